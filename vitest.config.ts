@@ -2,14 +2,14 @@ import { globSync, readFileSync } from 'node:fs'
 import { defineConfig } from 'vitest/config'
 import { BaseSequencer, type TestSpecification } from 'vitest/node'
 
-const live = (...names: readonly string[]): readonly string[] => names.map(name => `live/${name}`)
+const liveTests = (...names: readonly string[]): readonly string[] => names.map(name => `live/${name}`)
 
 /** The slowest files, in the order in which they start. */
-const longestFiles = [
+const slowestFiles = [
   ...['watch/watches', 'watch/webPage', 'server/consequences', 'engine.findings', 'object/objects', 'compat'],
   // These mostly wait, so they can run in parallel with the browser tests.
-  ...live('diagnosis/diagnosis'),
-  ...live(
+  ...liveTests('diagnosis/diagnosis'),
+  ...liveTests(
     'connectionLifecycle',
     'faults',
     'writing',
@@ -19,7 +19,7 @@ const longestFiles = [
     'connect/connect',
     'listParity',
   ),
-  ...live(
+  ...liveTests(
     'applyInterop',
     'workloadPods',
     'trace',
@@ -30,15 +30,15 @@ const longestFiles = [
     'impact',
     'allApis',
   ),
-  ...live('objectOperations', 'admissionCases', 'contexts', 'clusterViews', 'overview', 'dryRuns'),
+  ...liveTests('objectOperations', 'admissionCases', 'contexts', 'clusterViews', 'overview', 'dryRuns'),
 ]
 
 /** The slowest files start first, so that none of them runs alone at the end. */
-class LongestFirst extends BaseSequencer {
+class SlowestFirstSequencer extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
     const rank = ({ moduleId }: TestSpecification): number => {
-      const index = longestFiles.findIndex(name => moduleId.endsWith(`/${name}.test.ts`))
-      return index === -1 ? longestFiles.length : index
+      const index = slowestFiles.findIndex(name => moduleId.endsWith(`/${name}.test.ts`))
+      return index === -1 ? slowestFiles.length : index
     }
     return (await super.sort(files)).sort((a, b) => rank(a) - rank(b))
   }
@@ -47,16 +47,16 @@ class LongestFirst extends BaseSequencer {
 /** The default of one second is too short on a busy machine. */
 const expect = { poll: { timeout: 30_000 } }
 
-const unitFiles = '{main,renderer,shared,preload,build,test/compat,test/oracles}/**/*.test.{ts,tsx}'
+const unitGlob = '{main,renderer,shared,preload,build,test/compat,test/oracles}/**/*.test.{ts,tsx}'
 
 /** Unit test files share their process and modules, except those that replace a module or a global. */
-const mockingFiles = globSync(unitFiles, { cwd: import.meta.dirname })
+const mockingFiles = globSync(unitGlob, { cwd: import.meta.dirname })
   .map(file => file.replaceAll('\\', '/'))
   .filter(file =>
     /\bvi\s*\.(mock|stub|spyOn|useFakeTimers)/.test(readFileSync(new URL(file, import.meta.url), 'utf8')),
   )
 
-const unit = {
+const unitOptions = {
   expect,
   setupFiles: ['test/support/bundledWorkers.ts'],
   // Tests that start workers or the CLI take many times longer on a busy machine.
@@ -69,14 +69,14 @@ const unit = {
 export default defineConfig({
   test: {
     projects: [
-      { test: { ...unit, name: 'unit', include: [unitFiles], exclude: mockingFiles, isolate: false } },
-      { test: { ...unit, name: 'unit-isolated', include: mockingFiles } },
+      { test: { ...unitOptions, name: 'unit', include: [unitGlob], exclude: mockingFiles, isolate: false } },
+      { test: { ...unitOptions, name: 'unit-isolated', include: mockingFiles } },
       {
         test: {
           name: 'live',
           expect,
           include: ['test/{live,cluster}/**/*.test.ts'],
-          setupFiles: unit.setupFiles,
+          setupFiles: unitOptions.setupFiles,
           isolate: false,
           testTimeout: 300_000,
           hookTimeout: 300_000,
@@ -86,6 +86,6 @@ export default defineConfig({
       },
     ],
     reporters: ['default'],
-    sequence: { sequencer: LongestFirst },
+    sequence: { sequencer: SlowestFirstSequencer },
   },
 })

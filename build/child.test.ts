@@ -11,17 +11,17 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
 /** Runs `script` through a launcher process. */
 function launch(script: string) {
-  const [inner, outer] = [join(folder, 'inner.mjs'), join(folder, 'outer.mjs')]
-  writeFileSync(inner, script)
+  const [scriptPath, launcherPath] = [join(folder, 'inner.mjs'), join(folder, 'outer.mjs')]
+  writeFileSync(scriptPath, script)
   writeFileSync(
-    outer,
+    launcherPath,
     `import { forwardSignals, run } from ${JSON.stringify(pathToFileURL('build/child.mjs').href)}
 forwardSignals()
-process.exit(await run(process.execPath, [${JSON.stringify(inner)}], { stdio: 'inherit' }))`,
+process.exit(await run(process.execPath, [${JSON.stringify(scriptPath)}], { stdio: 'inherit' }))`,
   )
-  const child = spawn(process.execPath, [outer], { stdio: ['ignore', 'pipe', 'inherit'] })
-  const exitCode = new Promise<number | null>(resolve => child.once('close', resolve))
-  return { child, exitCode }
+  const launcher = spawn(process.execPath, [launcherPath], { stdio: ['ignore', 'pipe', 'inherit'] })
+  const exitCode = new Promise<number | null>(resolve => launcher.once('close', resolve))
+  return { launcher, exitCode }
 }
 
 it("propagates the child's exit code", async () => {
@@ -34,10 +34,12 @@ it.skipIf(process.platform === 'win32').each([
   ['SIGINT', '', 130],
   ['SIGTERM', '', 143],
 ] as const)('forwards %s to a child with the handler %j and exits with %i', async (signal, handler, code) => {
-  const { child, exitCode } = launch(`${handler}\nsetInterval(() => undefined, 1000)\nconsole.log('ready')`)
-  await new Promise(resolve => child.stdout.once('data', resolve))
+  const { launcher, exitCode } = launch(
+    `${handler}\nsetInterval(() => undefined, 1000)\nconsole.log('ready')`,
+  )
+  await new Promise(resolve => launcher.stdout.once('data', resolve))
   const start = performance.now()
-  child.kill(signal)
+  launcher.kill(signal)
   expect(await exitCode).toBe(code)
   reportBudget('launcher.signal', performance.now() - start, 'ms', 1000)
 })

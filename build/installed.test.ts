@@ -4,29 +4,32 @@ import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
 import { missingPackages } from './installed.mjs'
 
-const native = (os: string, cpu: string) => ({ version: '1', optional: true, os: [os], cpu: [cpu] })
-const locked: Readonly<Record<string, object>> = {
+const nativePackage = (os: string, cpu: string) => ({ version: '1', optional: true, os: [os], cpu: [cpu] })
+const lockedPackages: Readonly<Record<string, object>> = {
   tool: { version: '1' },
   extra: { version: '1', optional: true },
-  'linux-x64-gnu': native('linux', 'x64'),
-  'linux-x64-musl': native('linux', 'x64'),
-  'win32-x64': native('win32', 'x64'),
-  'win32-arm64': native('win32', 'arm64'),
+  'linux-x64-gnu': nativePackage('linux', 'x64'),
+  'linux-x64-musl': nativePackage('linux', 'x64'),
+  'win32-x64': nativePackage('win32', 'x64'),
+  'win32-arm64': nativePackage('win32', 'arm64'),
 }
 
-function createCheckout(names: readonly string[], overrides: Readonly<Record<string, object>> = {}): string {
+function createCheckout(
+  installedNames: readonly string[],
+  overrides: Readonly<Record<string, object>> = {},
+): string {
   const root = mkdtempSync(join(tmpdir(), 'installed-'))
   onTestFinished(() => rmSync(root, { recursive: true, force: true }))
-  const formatLockFile = (packageNames: readonly string[], entries: typeof locked): string =>
+  const formatLockFile = (packageNames: readonly string[], entries: typeof lockedPackages): string =>
     JSON.stringify({
       packages: Object.fromEntries(packageNames.map(name => [`node_modules/${name}`, entries[name]])),
     })
-  writeFileSync(join(root, 'package-lock.json'), formatLockFile(Object.keys(locked), locked))
-  for (const name of names) mkdirSync(join(root, 'node_modules', name), { recursive: true })
-  if (names.length > 0)
+  writeFileSync(join(root, 'package-lock.json'), formatLockFile(Object.keys(lockedPackages), lockedPackages))
+  for (const name of installedNames) mkdirSync(join(root, 'node_modules', name), { recursive: true })
+  if (installedNames.length > 0)
     writeFileSync(
       join(root, 'node_modules/.package-lock.json'),
-      formatLockFile(names, { ...locked, ...overrides }),
+      formatLockFile(installedNames, { ...lockedPackages, ...overrides }),
     )
   return root
 }

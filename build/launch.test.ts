@@ -41,9 +41,9 @@ it.skipIf(process.platform === 'win32').each([
   ],
   ['exits with 143 when Electron receives SIGTERM', [], "process.kill(process.pid, 'SIGTERM')", 143, /^$/],
   ['runs serve when given serve options', ['--no-open'], '', serveExitCode, /^$/],
-])('npm start %s', async (_name, args, fakeElectron, code, output) => {
+])('npm start %s', async (_name, args, electronScript, code, output) => {
   // Like Electron, Node runs the folder that it is given.
-  writeFileSync(join(root, 'index.js'), fakeElectron)
+  writeFileSync(join(root, 'index.js'), electronScript)
   const findElectron = async (): Promise<string> => process.execPath
   expect(await launch({ args, root, platform: 'linux', hasDisplay: true, findElectron })).toBe(code)
   expect(consoleError.mock.calls.join('\n')).toMatch(output)

@@ -5,10 +5,10 @@ import { expect, it } from 'vitest'
 import { runPackage } from './run-tool.ts'
 import { formatTotals, parseGoTotals, readVitestReport, vitestTotals } from './tally.ts'
 
-const lines = (...events: object[]): string => events.map(event => JSON.stringify(event)).join('\n')
+const toJsonLines = (...events: object[]): string => events.map(event => JSON.stringify(event)).join('\n')
 
 it('counts only leaf Go tests', () => {
-  const output = lines(
+  const output = toJsonLines(
     { Action: 'run', Package: 'p', Test: 'A' },
     { Action: 'pass', Package: 'p', Test: 'A/one' },
     { Action: 'fail', Package: 'p', Test: 'A/two' },
@@ -20,7 +20,11 @@ it('counts only leaf Go tests', () => {
 })
 
 it('counts a Go package that does not build as a failure', () => {
-  expect(parseGoTotals(lines({ Action: 'fail', Package: 'p' }))).toEqual({ passed: 0, failed: 1, skipped: 0 })
+  expect(parseGoTotals(toJsonLines({ Action: 'fail', Package: 'p' }))).toEqual({
+    passed: 0,
+    failed: 1,
+    skipped: 0,
+  })
 })
 
 it('reports failures as flaky only if their whole file passes when it runs again', async ({
@@ -28,22 +32,22 @@ it('reports failures as flaky only if their whole file passes when it runs again
 }) => {
   const cwd = await mkdtemp(join(tmpdir(), 'gatehouse-tally-'))
   onTestFinished(() => rm(cwd, { recursive: true }))
-  const failsFirst = `() => { if (process.env.RUN === 'first') throw new Error('stalled') }`
-  const failsSecond = `() => { if (process.env.RUN === 'second') throw new Error('late') }`
+  const failsOnFirstRun = `() => { if (process.env.RUN === 'first') throw new Error('stalled') }`
+  const failsOnSecondRun = `() => { if (process.env.RUN === 'second') throw new Error('late') }`
   const sources = {
-    flaky: `it('unstable', ${failsFirst}); it('stable', () => {}); it.skip('skipped')`,
-    setup: `beforeAll(${failsFirst}); it('after setup', () => {})`,
-    twice: `it('one', ${failsFirst}); it('other', ${failsSecond})`,
+    flaky: `it('unstable', ${failsOnFirstRun}); it('stable', () => {}); it.skip('skipped')`,
+    setup: `beforeAll(${failsOnFirstRun}); it('after setup', () => {})`,
+    twice: `it('one', ${failsOnFirstRun}); it('other', ${failsOnSecondRun})`,
   }
   for (const [name, source] of Object.entries(sources)) await writeFile(join(cwd, `${name}.test.js`), source)
-  const run = async (attempt: string) => {
+  const runVitest = async (attempt: string) => {
     const args = ['run', '--globals', '--reporter=json', '--outputFile=report.json']
     await runPackage('vitest', args, { cwd, quiet: true, env: { RUN: attempt } })
     return (await readVitestReport(join(cwd, 'report.json'))).toSorted((a, b) => a.name.localeCompare(b.name))
   }
-  const first = await run('first')
-  expect(vitestTotals(first)).toMatchObject({ passed: 2, failed: 3, skipped: 2, flaky: [] })
-  expect(vitestTotals(first, await run('second'))).toEqual({
+  const firstRun = await runVitest('first')
+  expect(vitestTotals(firstRun)).toMatchObject({ passed: 2, failed: 3, skipped: 2, flaky: [] })
+  expect(vitestTotals(firstRun, await runVitest('second'))).toEqual({
     passed: 3,
     failed: 1,
     skipped: 1,

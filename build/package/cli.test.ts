@@ -19,12 +19,9 @@ it.skipIf(process.platform === 'win32').each([
   ['keeps the link on an rpm upgrade', 'rpm', '1', false],
   ['removes the link on an rpm uninstall', 'rpm', '0', true],
   ['removes the link on a deb uninstall', 'deb', 'remove', true],
-] as const)(
-  '%s',
-  (_title, format, argument, removes) => {
-    // Stub update-alternatives so that the script exits before it changes anything.
-    const script = `update-alternatives() { echo "$1"; exit; }\n${readFileSync(scripts[format].afterRemove, 'utf8')}`
-    const { stdout, stderr } = spawnSync('bash', ['-c', script, 'postun', argument], { encoding: 'utf8' })
-    expect({ stdout, stderr }).toEqual({ stdout: removes ? '--remove\n' : '', stderr: '' })
-  },
-)
+] as const)('%s', (_title, format, argument, removesLink) => {
+  // Stub update-alternatives so that the script exits before it changes anything.
+  const script = `update-alternatives() { echo "$1"; exit; }\n${readFileSync(scripts[format].afterRemove, 'utf8')}`
+  const { stdout, stderr } = spawnSync('bash', ['-c', script, 'postun', argument], { encoding: 'utf8' })
+  expect({ stdout, stderr }).toEqual({ stdout: removesLink ? '--remove\n' : '', stderr: '' })
+})

@@ -2,21 +2,25 @@ import { expect, it } from 'vitest'
 import type { AsarFile } from './asar.ts'
 import { maxArchiveBytes, validateContents } from './contents.ts'
 
-const file = (path: string, text = 'x'): AsarFile => ({ path, content: Buffer.from(text), isIntact: true })
+const createFile = (path: string, text = 'x'): AsarFile => ({
+  path,
+  content: Buffer.from(text),
+  isIntact: true,
+})
 const validFiles: readonly AsarFile[] = [
-  file('LICENSE'),
-  file('package.json', '{"name":"gatehouse","main":"dist/main/index.js"}'),
-  file('dist/licences.txt'),
-  file('dist/main/index.js'),
-  file('dist/main/cli.js'),
-  file('dist/main/snapshot-worker.js'),
-  file('dist/main/schemas/discovery.json.gz'),
-  file('dist/preload/index.cjs'),
-  file('dist/renderer/index.html'),
+  createFile('LICENSE'),
+  createFile('package.json', '{"name":"gatehouse","main":"dist/main/index.js"}'),
+  createFile('dist/licences.txt'),
+  createFile('dist/main/index.js'),
+  createFile('dist/main/cli.js'),
+  createFile('dist/main/snapshot-worker.js'),
+  createFile('dist/main/schemas/discovery.json.gz'),
+  createFile('dist/preload/index.cjs'),
+  createFile('dist/renderer/index.html'),
 ]
-const machine = { folders: ['/build/gatehouse', '/home/builder'] }
+const buildHost = { folders: ['/build/gatehouse', '/home/builder'] }
 const validateWith = (...files: readonly AsarFile[]): readonly string[] =>
-  validateContents([...validFiles, ...files], machine)
+  validateContents([...validFiles, ...files], buildHost)
 
 it('accepts a minimal valid archive', () => {
   expect(validateWith()).toEqual([])
@@ -27,7 +31,7 @@ it('reports each missing required file', () => {
     expect(
       validateContents(
         validFiles.filter(entry => entry.path !== path),
-        machine,
+        buildHost,
       ),
     ).toContain(`${path} is missing`)
 })
@@ -53,28 +57,28 @@ it.each([
   ['dist/renderer/a.js', 'new Function("return this")', 'uses eval or Function'],
   ['dist/renderer/a.js', 'node.insertAdjacentHTML("beforeend", x)', 'inserts raw HTML'],
 ])('rejects %s with the content %j because it %s', (path, text, message) => {
-  expect(validateWith(file(path, text)).join('\n')).toContain(`${path} ${message}`)
+  expect(validateWith(createFile(path, text)).join('\n')).toContain(`${path} ${message}`)
 })
 
 it('ignores text that only resembles a secret or eval', () => {
   expect(
     validateWith(
-      file('dist/renderer/a.js', '/-----BEGIN [A-Z ]*PRIVATE KEY-----/; retrieval(1); medieval (2)'),
-      file('dist/renderer/b.js', 'class A{f(){return this.eval(1,2)}eval(t,n){return t}}'),
+      createFile('dist/renderer/a.js', '/-----BEGIN [A-Z ]*PRIVATE KEY-----/; retrieval(1); medieval (2)'),
+      createFile('dist/renderer/b.js', 'class A{f(){return this.eval(1,2)}eval(t,n){return t}}'),
     ),
   ).toEqual([])
 })
 
 it('reports extra package.json fields and hash mismatches', () => {
   const files = validFiles.map(entry =>
-    entry.path === 'package.json' ? file('package.json', '{"scripts":{}}') : entry,
+    entry.path === 'package.json' ? createFile('package.json', '{"scripts":{}}') : entry,
   )
-  expect(validateContents(files, machine)).toEqual(['package.json has the field scripts'])
-  expect(validateWith({ ...file('dist/main/a.js'), isIntact: false })).toHaveLength(1)
+  expect(validateContents(files, buildHost)).toEqual(['package.json has the field scripts'])
+  expect(validateWith({ ...createFile('dist/main/a.js'), isIntact: false })).toHaveLength(1)
 })
 
 it('enforces the archive size limit', () => {
-  expect(validateWith(file('dist/main/a.js', 'x'.repeat(maxArchiveBytes))).join()).toContain(
+  expect(validateWith(createFile('dist/main/a.js', 'x'.repeat(maxArchiveBytes))).join()).toContain(
     'bytes exceeds the limit',
   )
 })

@@ -1,21 +1,21 @@
 import { expect, it, vi } from 'vitest'
 import { emptySigningVariables, releaseConfiguration } from './release.ts'
 
-const feed = { GATEHOUSE_UPDATE_URL: 'https://example.com/releases' }
+const updateFeedEnv = { GATEHOUSE_UPDATE_URL: 'https://example.com/releases' }
 
 it('configures no feed, homepage or maintainer by default', () => {
   expect(releaseConfiguration('linux', { GATEHOUSE_UPDATE_URL: '' }, vi.fn())).toEqual({ mac: {} })
 })
 
 it('sets the update feed and keeps the default fuses for a signed macOS build', () => {
-  expect(releaseConfiguration('darwin', { ...feed, CSC_LINK: 'file' }, vi.fn())).toEqual({
+  expect(releaseConfiguration('darwin', { ...updateFeedEnv, CSC_LINK: 'file' }, vi.fn())).toEqual({
     mac: { notarize: false, sign: './build/package/sign-mac.mjs' },
-    publish: { provider: 'generic', url: feed.GATEHOUSE_UPDATE_URL },
+    publish: { provider: 'generic', url: updateFeedEnv.GATEHOUSE_UPDATE_URL },
   })
 })
 
 it('disables cookie encryption and the update feed for an ad hoc macOS build', () => {
-  const { electronFuses, publish } = releaseConfiguration('darwin', feed, vi.fn())
+  const { electronFuses, publish } = releaseConfiguration('darwin', updateFeedEnv, vi.fn())
   expect([electronFuses, publish]).toEqual([{ enableCookieEncryption: false }, undefined])
 })
 

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { chromium, type Page } from '@playwright/test'
 import { startApp } from '#test/e2e/app.ts'
 import { goTo } from '#test/e2e/navigation.ts'
-import { catalogPod } from '#test/e2e/traceExamples.ts'
+import { catalogPodManifest } from '#test/e2e/traceExamples.ts'
 import { ensureBrowser } from '../browser.ts'
 import { bundleIfStale } from '../bundle.ts'
 import { launchOptions } from '../chromium.ts'
@@ -37,7 +37,7 @@ const screenshots: readonly Screenshot[] = [
   { name: 'findings', path: 'findings' },
   {
     name: 'trace',
-    path: `whatif?${new URLSearchParams({ object: 'yaml', yaml: catalogPod })}`,
+    path: `whatif?${new URLSearchParams({ object: 'yaml', yaml: catalogPodManifest })}`,
     prepare: page => page.getByRole('status', { name: 'Verdict' }).waitFor(),
   },
   { name: 'access', path: 'access?verb=get&resource=configmaps&namespace=shop' },

@@ -71,8 +71,8 @@ function printConsequence({ severity, text, refs, total }: Consequence): void {
   if (total > refs.length) console.error(`  and ${total - refs.length} more`)
 }
 
-function formatPreview({ title, isUnchanged, isPreviewed, live, changes }: PlanStep): string {
-  if (!isPreviewed) return `${title}: no dry run`
+function formatPreview({ title, isUnchanged, hasDryRun, live, changes }: PlanStep): string {
+  if (!hasDryRun) return `${title}: no dry run`
   const summary = isUnchanged
     ? 'unchanged'
     : live === null
@@ -104,18 +104,18 @@ async function executePlan(
   const { run: id } = await engine.handlers['writes.send']({ plan: plan.id, typed: confirmation }, signal)
   const { promise, resolve } = Promise.withResolvers<Run>()
   const printed = new Set<number>()
-  const state = engine.handlers['writes.run']({ id }, () => {
-    const run = state.take()
-    for (const { index, title, phase, note } of run?.steps ?? []) {
-      if (phase !== 'done' || printed.has(index)) continue
+  const stream = engine.handlers['writes.run']({ id }, () => {
+    const run = stream.take()
+    for (const { index, title, getPhase, note } of run?.steps ?? []) {
+      if (getPhase !== 'done' || printed.has(index)) continue
       printed.add(index)
       console.log(oneLine(`${title}: done${note === undefined ? '' : `. ${note}`}`))
     }
     if (run !== undefined && run.phase !== 'running') resolve(run)
   })
   const run = await promise
-  state.close()
-  for (const { title, phase, error } of run.steps)
-    if (phase !== 'done' && phase !== 'unchanged') printError(`${title}: ${error?.message ?? phase}`)
+  stream.close()
+  for (const { title, getPhase, error } of run.steps)
+    if (getPhase !== 'done' && getPhase !== 'unchanged') printError(`${title}: ${error?.message ?? getPhase}`)
   return run.phase === 'done'
 }

@@ -6,12 +6,12 @@ afterEach(() => vi.restoreAllMocks())
 
 /** Parses a command line and returns its options and any warnings. */
 function parse(line: string) {
-  const warnings = vi.spyOn(console, 'error').mockImplementation(() => undefined)
+  const consoleError = vi.spyOn(console, 'error').mockImplementation(() => undefined)
   const program = createProgram()
   const [name, ...args] = normalizeArgs(program, line.split(' '))
   const command = program.commands.find(candidate => candidate.name() === name)!
   command.parseOptions(args)
-  return { options: command.opts(), warnings: warnings.mock.calls.flat() }
+  return { options: command.opts(), warnings: consoleError.mock.calls.flat() }
 }
 
 it.each([

@@ -1,6 +1,6 @@
 import type { Command, Option } from 'commander'
 import { UsageError } from './exit.ts'
-import { appendValue, collect, findOption } from './flags.ts'
+import { appendCommaSeparated, appendValue, findOption } from './flags.ts'
 
 /** A flag with its value, or any other argument. */
 interface Argument {
@@ -23,17 +23,17 @@ export function normalizeArgs(program: Command, args: readonly string[]): readon
   const leadingArgs = args.slice(0, args.length - rest.length)
   if (command === undefined) return rest[0] === 'help' ? rest : args
   rest.shift()
-  const before: Argument[] = []
+  const beforeCommand: Argument[] = []
   while (leadingArgs.length > 0) {
     const flag = shiftArgument(command.options, leadingArgs)
     // Joined, so that a flag that takes several values does not swallow the command's arguments.
-    before.push(flag.tokens.length > 1 ? { ...flag, tokens: [flag.tokens.join('=')] } : flag)
+    beforeCommand.push(flag.tokens.length > 1 ? { ...flag, tokens: [flag.tokens.join('=')] } : flag)
   }
-  const after: Argument[] = []
-  while (rest.length > 0 && rest[0] !== '--') after.push(shiftArgument(command.options, rest))
+  const afterCommand: Argument[] = []
+  while (rest.length > 0 && rest[0] !== '--') afterCommand.push(shiftArgument(command.options, rest))
   for (const option of command.options.filter(takesOneValue))
-    checkValues(command.name(), option, valuesOf(option, before), valuesOf(option, after))
-  const all = [...before, ...after]
+    checkRepeatedFlag(command.name(), option, valuesOf(option, beforeCommand), valuesOf(option, afterCommand))
+  const all = [...beforeCommand, ...afterCommand]
   const lastDisabledIndex = new Map(
     all.flatMap(({ option, tokens }, index) => (tokens.length === 0 ? [[option, index]] : [])),
   )
@@ -64,7 +64,8 @@ function shiftArgument(options: readonly Option[], args: string[]): Argument {
 
 /** Hidden flags and --output are exempt, since repeating them cannot drop any results. */
 function takesOneValue({ required, optional, variadic, parseArg, hidden, long }: Option): boolean {
-  const isList = variadic || (parseArg as unknown) === appendValue || (parseArg as unknown) === collect
+  const isList =
+    variadic || (parseArg as unknown) === appendValue || (parseArg as unknown) === appendCommaSeparated
   return (required || optional) && !isList && !hidden && long !== '--output'
 }
 
@@ -76,13 +77,13 @@ function valuesOf(option: Option, args: readonly Argument[]): readonly string[] 
 const lastValueCommands = ['get', 'apply', 'diff', 'explain', 'contexts', 'serve']
 
 /** A flag before the command usually comes from a shell alias, so a flag after the command may override it. */
-function checkValues(
+function checkRepeatedFlag(
   command: string,
   { long }: Option,
-  before: readonly string[],
-  after: readonly string[],
+  beforeCommand: readonly string[],
+  afterCommand: readonly string[],
 ): void {
-  const values = after.length > 0 ? after : before
+  const values = afterCommand.length > 0 ? afterCommand : beforeCommand
   const last = values.at(-1) ?? ''
   const isList = long === '--namespace' && last.includes(',')
   const allowsRepeats = lastValueCommands.includes(command) && long !== '--kustomize'
@@ -90,6 +91,6 @@ function checkValues(
     throw new UsageError(
       `"${command}" accepts only one ${long}, but got: ${values.join(', ')}. Run the command once for each value.`,
     )
-  if (new Set([...before, ...after]).size > 1)
+  if (new Set([...beforeCommand, ...afterCommand]).size > 1)
     console.error(`warning: ${long} was given more than once. Only the last value is used: ${last}`)
 }

@@ -8,9 +8,9 @@ const runCli = warmCli()
 const home = mkdtempSync(join(tmpdir(), 'assume-complete-'))
 afterAll(() => rmSync(home, { recursive: true, force: true }))
 
-const file = (name: string): string => join('test/cases/trace', `${name}.yaml`)
+const caseFile = (name: string): string => join('test/cases/trace', `${name}.yaml`)
 const run = (args: readonly string[], input = '') => runCli(args, { home, input })
-const policy = ['--snapshot', file('offline/policy')]
+const policySnapshotArgs = ['--snapshot', caseFile('offline/policy')]
 
 async function trace(path: string, flags: readonly string[], input?: string) {
   const { code, stdout } = await run(['trace', '-f', path, '-o', 'json', ...flags], input)
@@ -19,11 +19,11 @@ async function trace(path: string, flags: readonly string[], input?: string) {
 }
 
 it('reports definite verdicts only with --assume-complete', async () => {
-  expect(await trace(file('offline/pods'), policy)).toMatchObject({
+  expect(await trace(caseFile('offline/pods'), policySnapshotArgs)).toMatchObject({
     code: 3,
     traces: [{ verdict: 'unknown' }, { verdict: 'unknown' }],
   })
-  expect(await trace(file('offline/pods'), [...policy, '--assume-complete'])).toMatchObject({
+  expect(await trace(caseFile('offline/pods'), [...policySnapshotArgs, '--assume-complete'])).toMatchObject({
     code: 1,
     traces: [{ verdict: 'allowed' }, { verdict: 'denied', status: { code: 422 } }],
   })
@@ -34,7 +34,7 @@ it('gives no verdict if a policy cannot be parsed', async () => {
   writeFileSync(broken, 'apiVersion: networking.k8s.io/v1\nkind: NetworkPolicy\nspec:\n\tingress: []\n')
   const { code, stdout, stderr } = await run([
     'network',
-    ...policy,
+    ...policySnapshotArgs,
     '--snapshot',
     broken,
     '--assume-complete',
@@ -44,8 +44,8 @@ it('gives no verdict if a policy cannot be parsed', async () => {
 })
 
 it('assumes that an undeclared namespace exists and has only the default ServiceAccount', async () => {
-  const flags = [...policy, '--assume-complete']
-  expect((await trace(file('workloads/by-policy'), flags)).traces).toMatchObject([
+  const flags = [...policySnapshotArgs, '--assume-complete']
+  expect((await trace(caseFile('workloads/by-policy'), flags)).traces).toMatchObject([
     { verdict: 'allowed', pods: { verdict: 'allowed' } },
   ])
   const pod =
@@ -54,8 +54,8 @@ it('assumes that an undeclared namespace exists and has only the default Service
 })
 
 it('enforces a quota manifest that has no status', async () => {
-  const flags = ['--snapshot', file('setup'), '--assume-complete', '--fail-on-pods']
-  expect(await trace(file('workloads/by-quota'), flags)).toMatchObject({
+  const flags = ['--snapshot', caseFile('setup'), '--assume-complete', '--fail-on-pods']
+  expect(await trace(caseFile('workloads/by-quota'), flags)).toMatchObject({
     code: 1,
     traces: [{ verdict: 'allowed', pods: { status: { message: expect.stringContaining('requests.cpu') } } }],
   })
@@ -74,8 +74,8 @@ it('carries over the usage of a replaced quota and counts later documents agains
 })
 
 it('exits with 3 under --fail-on-pods if a webhook makes the Pod verdict unknown', async () => {
-  const manifest = file('workloads/by-policy')
-  const flags = ['--snapshot', file('offline/injector'), '--assume-complete']
+  const manifest = caseFile('workloads/by-policy')
+  const flags = ['--snapshot', caseFile('offline/injector'), '--assume-complete']
   expect((await trace(manifest, flags)).code).toBe(0)
   expect((await trace(manifest, [...flags, '--fail-on-pods'])).code).toBe(3)
 })
@@ -84,9 +84,9 @@ it('does not claim that a Pod without serviceAccountName is denied', async () =>
   const { code, stdout } = await run([
     'trace',
     '-f',
-    file('offline/pods'),
+    caseFile('offline/pods'),
     '--snapshot',
-    file('offline/injector'),
+    caseFile('offline/injector'),
   ])
   expect(code).toBe(3)
   expect(stdout).not.toMatch(/will deny|may deny|no service account/i)
@@ -95,12 +95,12 @@ it('does not claim that a Pod without serviceAccountName is denied', async () =>
 it.each([['findings', '--fail-on', 'high'], ['audit'], ['health', '-A']])(
   'gives a complete result for %s',
   async (...command) => {
-    const { code, stderr } = await run([...command, ...policy, '--assume-complete'])
+    const { code, stderr } = await run([...command, ...policySnapshotArgs, '--assume-complete'])
     expect([code, stderr.includes('incomplete')], stderr).toEqual([0, false])
   },
 )
 
 it('requires --snapshot', async () => {
-  const { code, stderr } = await run(['trace', '-f', file('offline/pods'), '--assume-complete'])
+  const { code, stderr } = await run(['trace', '-f', caseFile('offline/pods'), '--assume-complete'])
   expect([code, stderr]).toEqual([2, expect.stringContaining('--assume-complete requires --snapshot.')])
 })

@@ -1,10 +1,10 @@
 import type { Command } from 'commander'
 import {
   AuditSession,
+  createSnapshotChecks,
   findResourceForObject,
   notFoundReason,
   OwnerIndex,
-  snapshotChecks,
 } from '#main/features/admission/index.ts'
 import { systemClock } from '#shared/async/index.ts'
 import { AppError } from '#shared/errors/index.ts'
@@ -13,11 +13,11 @@ import { isMapping } from '#shared/kube/index.ts'
 import { getEngineGaps, toSarifLevel } from '#shared/policy/audit/export.ts'
 import { describeOmittedFindings } from '#shared/policy/audit/omitted.ts'
 import { groupByOwner } from '#shared/policy/audit/owners.ts'
-import { sumTotals } from '#shared/policy/audit/tally.ts'
+import { mergeTotals } from '#shared/policy/audit/tally.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { type EngineResults, loadEngineResults } from './auditEngines.ts'
 import { ExitError, UsageError } from './exit.ts'
-import { addSourceCommand, collect, failOnOption, outputOption } from './flags.ts'
+import { addSourceCommand, appendCommaSeparated, failOnOption, outputOption } from './flags.ts'
 import {
   hasInput,
   type InputObject,
@@ -49,13 +49,13 @@ export function addAudit(program: Command): void {
     .option(
       '--policy <name>',
       'policies to evaluate, comma-separated or repeated (default: all policies that have a binding)',
-      collect,
+      appendCommaSeparated,
       [],
     )
     .option(
       '-n, --namespace <namespace>',
       'namespaces to audit, comma-separated or repeated (default: all namespaces)',
-      collect,
+      appendCommaSeparated,
       [],
     )
     .addOption(failOnOption(severities))
@@ -75,17 +75,17 @@ async function audit(options: AuditOptions): Promise<void> {
   const { view, engines, text } = await withSource(options, source => runAudit(source, options, draft))
   console.log(text.trimEnd())
   for (const { message } of view.gaps) console.error(`incomplete: ${oneLine(message)}`)
-  const gaps = getEngineGaps(engines?.report)
-  for (const gap of gaps) console.error(`incomplete (engines): ${oneLine(gap)}`)
+  const engineGaps = getEngineGaps(engines?.report)
+  for (const gap of engineGaps) console.error(`incomplete (engines): ${oneLine(gap)}`)
   const omissions = options.output === 'text' ? [] : describeOmittedFindings(view.totals)
   for (const message of omissions) console.error(message)
   // The other formats already include the assumptions.
   if (options.output === 'csv')
     for (const assumption of view.assumptions) console.error(`assumption: ${oneLine(assumption)}`)
   const failOnEngines = options.failOnEngines === true && engines !== null
-  const totals = failOnEngines ? sumTotals(view.totals, engines.report.totals) : view.totals
+  const totals = failOnEngines ? mergeTotals(view.totals, engines.report.totals) : view.totals
   if (reachesSeverity(totals, options.failOn)) throw new ExitError(1)
-  if (view.gaps.length > 0 || omissions.length > 0 || (failOnEngines && gaps.length > 0))
+  if (view.gaps.length > 0 || omissions.length > 0 || (failOnEngines && engineGaps.length > 0))
     throw new ExitError(3)
 }
 
@@ -96,14 +96,14 @@ function serializeDraft(
   namespaces: readonly string[],
 ): string {
   const { resources } = source.api.discovery.get()
-  const fallback = defaultNamespace(source, namespaces.length === 1 ? (namespaces[0] ?? '') : '')
+  const fallbackNamespace = defaultNamespace(source, namespaces.length === 1 ? (namespaces[0] ?? '') : '')
   const lines = draft.map(({ object }) => {
     const { metadata } = object
     if (!isMapping(metadata) || !findResourceForObject(resources, object, '')?.namespaced)
       return JSON.stringify(object)
     return JSON.stringify({
       ...object,
-      metadata: { ...metadata, namespace: declaredNamespace(object) || fallback },
+      metadata: { ...metadata, namespace: declaredNamespace(object) || fallbackNamespace },
     })
   })
   return lines.join('\n--- ')
@@ -122,7 +122,7 @@ async function runAudit(
       clock: systemClock,
       opa: engine.opa,
       isSnapshot: entry.origin === 'snapshot',
-      sourcesFor: snapshotChecks(engine.snapshots).sourcesFor,
+      sourcesFor: createSnapshotChecks(engine.snapshots).sourcesFor,
       onChange: () => undefined,
     },
     {
@@ -148,8 +148,8 @@ async function runAudit(
     if (options.output === 'text') {
       const allFindings = [...new Set([...(await session.findings()), ...(engines?.report.findings ?? [])])]
       await owners.load(allFindings.map(({ object }) => object))
-      const rowCount = groupByOwner(allFindings, owners.ownerOf).length
-      return { view, engines, text: formatAudit(view, engines, failOnEngines, rowCount) }
+      const ownerRowCount = groupByOwner(allFindings, owners.ownerOf).length
+      return { view, engines, text: formatAudit(view, engines, failOnEngines, ownerRowCount) }
     }
     const engineOptions = engines === null ? {} : { engines: engines.report, countEngines: failOnEngines }
     return { view, engines, text: (await session.exportFile(options.output, signal, engineOptions)).text }
@@ -205,18 +205,20 @@ function formatAudit(
   view: AuditView,
   engines: EngineResults | null,
   failOnEngines: boolean,
-  rowCount: number,
+  ownerRowCount: number,
 ): string {
   const { groups, durationMs, gaps, assumptions } = view
-  const objects = engines === null ? view.totals.objects : view.done
-  const policies = view.policies + (engines?.report.policies ?? 0)
-  const { findings, omitted } = engines ? sumTotals(view.totals, engines.report.totals) : view.totals
+  const objectCount = engines === null ? view.totals.objects : view.done
+  const policyCount = view.policies + (engines?.report.policies ?? 0)
+  const { findings, omitted } = engines ? mergeTotals(view.totals, engines.report.totals) : view.totals
   const isIncomplete = gaps.length + getEngineGaps(engines?.report).length > 0
   const byOwner =
-    rowCount < findings && omitted === 0 ? ` (${rowCount.toLocaleString('en-US')} by top-level owner)` : ''
+    ownerRowCount < findings && omitted === 0
+      ? ` (${ownerRowCount.toLocaleString('en-US')} by top-level owner)`
+      : ''
   const seconds = (durationMs / 1000).toFixed(1)
   return [
-    `${pluralize(objects, 'object')}, ${pluralize(policies, 'policy', 'policies')}, ${pluralize(findings, 'finding')}${byOwner} in ${seconds} s${isIncomplete ? ' (incomplete)' : ''}`,
+    `${pluralize(objectCount, 'object')}, ${pluralize(policyCount, 'policy', 'policies')}, ${pluralize(findings, 'finding')}${byOwner} in ${seconds} s${isIncomplete ? ' (incomplete)' : ''}`,
     ...groups.flatMap(formatGroup),
     ...formatOmissions(view),
     ...(engines === null ? [] : formatEngineResults(engines, failOnEngines)),
@@ -228,7 +230,7 @@ function formatAudit(
 }
 
 function formatEngineResults(
-  { report, groups, otherGroups }: EngineResults,
+  { report, groups, otherGroups: omittedGroupCount }: EngineResults,
   failOnEngines: boolean,
 ): readonly string[] {
   const { policies, totals, notEvaluated } = report
@@ -242,18 +244,18 @@ function formatEngineResults(
     `Policy engines and reports: ${counts.join(', ')}`,
     ...(failOnEngines ? [] : ['These do not affect the exit code. Use --fail-on-engines to count them.']),
     ...groups.flatMap(formatGroup),
-    ...formatOmissions({ totals, otherGroups }),
+    ...formatOmissions({ totals, omittedGroupCount }),
   ]
 }
 
 function formatOmissions({
   totals,
-  otherGroups,
-}: Pick<AuditView, 'totals' | 'otherGroups'>): readonly string[] {
+  omittedGroupCount,
+}: Pick<AuditView, 'totals' | 'omittedGroupCount'>): readonly string[] {
   const { ungrouped } = totals
   const lines = [
-    ...(otherGroups > 0
-      ? [`… and ${pluralize(otherGroups, 'more group')}. Use -o csv or -o json to see them.`]
+    ...(omittedGroupCount > 0
+      ? [`… and ${pluralize(omittedGroupCount, 'more group')}. Use -o csv or -o json to see them.`]
       : []),
     ...(ungrouped > 0
       ? [`${pluralize(ungrouped, 'more finding')} could not be grouped because there are too many groups.`]

@@ -4,12 +4,12 @@ import {
   type AuditSession,
   filterByScope,
   mergeResults,
-  Reports,
   type ReportsState,
+  ReportWatcher,
 } from '#main/features/admission/index.ts'
 import type { ViolationScope } from '#shared/ipc/index.ts'
-import { formatViolationCap } from '#shared/policy/audit/labels.ts'
-import { AuditTally, sumTotals } from '#shared/policy/audit/tally.ts'
+import { formatTruncationNotice } from '#shared/policy/audit/labels.ts'
+import { AuditCounter, mergeTotals } from '#shared/policy/audit/tally.ts'
 import type { AuditGroup, EngineReport } from '#shared/policy/audit/types.ts'
 import type { OpenedSource } from './session.ts'
 import { waitForSettled } from './settled.ts'
@@ -24,11 +24,11 @@ const maxGroups = 100
 const noReports: ReportsState = { isLoading: false, hasReports: false, gaps: [], reported: [] }
 
 function loadReports({ api, engine, signal }: OpenedSource): Promise<ReportsState> {
-  const open = (onChange: () => void) => {
-    const reports = new Reports({ api, watches: engine.watches, onChange })
+  const openStream = (onChange: () => void) => {
+    const reports = new ReportWatcher({ api, watches: engine.watches, onChange })
     return { take: () => reports.state(), close: () => reports.close() }
   }
-  return waitForSettled(open, ({ isLoading }) => !isLoading, signal)
+  return waitForSettled(openStream, ({ isLoading }) => !isLoading, signal)
 }
 
 /**
@@ -46,13 +46,13 @@ export async function loadEngineResults(
   const auditFindings = await session.findings()
   const { rows, caps } = filterByScope(mergeResults(auditFindings, [], reported), scope)
   const localFindings = auditFindings.filter(({ engine }) => engine !== undefined)
-  const tally = new AuditTally()
+  const counter = new AuditCounter()
   const reportedFindings = rows.filter(({ source }) => source !== undefined)
-  tally.add(reportedFindings, 0, 0) // Reports add no object or evaluation counts.
-  const findings = [...localFindings, ...tally.findings]
-  const totals = engines === undefined ? tally.totals : sumTotals(engines.totals, tally.totals)
-  tally.add(localFindings, 0, 0) // Only for grouping: `engines.totals` already counts these.
-  const { groups, others } = tally.groups(maxGroups)
+  counter.add(reportedFindings, 0, 0) // Reports add no object or evaluation counts.
+  const findings = [...localFindings, ...counter.findings]
+  const totals = engines === undefined ? counter.totals : mergeTotals(engines.totals, counter.totals)
+  counter.add(localFindings, 0, 0) // Only for grouping: `engines.totals` already counts these.
+  const { groups, omittedGroupCount } = counter.groups(maxGroups)
   const report = {
     policies: engines?.policies ?? 0,
     totals,
@@ -62,9 +62,9 @@ export async function loadEngineResults(
       ...gaps,
       ...(isLoading ? ['Timed out loading reports.'] : []),
       // Gatekeeper's totals span all namespaces, so omit them when filtering by namespace.
-      ...(scope.namespaces?.length ? [] : caps.map(formatViolationCap)),
+      ...(scope.namespaces?.length ? [] : caps.map(formatTruncationNotice)),
     ],
     findings,
   }
-  return { report, groups, otherGroups: others }
+  return { report, groups, otherGroups: omittedGroupCount }
 }

@@ -1,4 +1,4 @@
-import { hiddenMark, visibleText } from '#shared/kube/index.ts'
+import { escapeHidden, hiddenCharPlaceholder } from '#shared/kube/index.ts'
 
 /** kubectl's minimum column width, excluding padding. */
 const minWidth = 3
@@ -12,7 +12,7 @@ export function alignColumns(
   rows: readonly (readonly string[])[],
   widths: number[] = [],
 ): string[] {
-  const lines = [header, ...rows].map(row => row.map(oneLine))
+  const lines = [header, ...rows].map(row => row.map(escapeCell))
   for (const line of lines)
     for (const [column, cell] of line.entries())
       widths[column] = Math.max(widths[column] ?? minWidth, cell.length)
@@ -25,6 +25,6 @@ export function alignColumns(
 }
 
 /** Escapes control characters so that a cell always occupies one line. */
-function oneLine(text: string): string {
-  return visibleText(text).replace(/[\t\r\n]/g, character => hiddenMark(character.charCodeAt(0)))
+function escapeCell(text: string): string {
+  return escapeHidden(text).replace(/[\t\r\n]/g, character => hiddenCharPlaceholder(character.charCodeAt(0)))
 }

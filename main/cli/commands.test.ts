@@ -13,7 +13,7 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }))
 const posixIt = it.skipIf(process.platform === 'win32')
 
 const run = (args: readonly string[]) => runCli(args, { home: folder })
-const start = (args: readonly string[], env: Readonly<Record<string, string>> = {}) =>
+const spawnCli = (args: readonly string[], env: Readonly<Record<string, string>> = {}) =>
   spawnProgram(args, folder, env)
 
 const invalidCommands = [
@@ -39,14 +39,14 @@ it.each(invalidCommands.map(args => [args]))('prints a usage error and exits wit
 })
 
 it('falls back to the sample cluster with a notice if there is no kubeconfig', async () => {
-  const { code, stdout, stderr } = await start(['get', 'po', '-n', 'shop,payments']).exited
+  const { code, stdout, stderr } = await spawnCli(['get', 'po', '-n', 'shop,payments']).exited
   expect(code).toBe(0)
   expect(stdout.split('\n')[0]).toMatch(/^NAMESPACE +NAME/)
   expect(stderr).toContain('sample cluster')
 })
 
 it('stops a watch silently and cleans up when its pipe is closed', async () => {
-  const { child, exited } = start(['get', 'po', '-A', '--watch'])
+  const { child, exited } = spawnCli(['get', 'po', '-A', '--watch'])
   child.stdout.destroy()
   const { code, stderr } = await exited
   expect(code).toBe(0)
@@ -58,7 +58,7 @@ posixIt.each([
   ['SIGTERM', 143],
   ['SIGHUP', 129],
 ] as const)('stops a watch and cleans up on %s', async (signal, code) => {
-  const { child, exited } = start(['get', 'po', '-A', '--watch'])
+  const { child, exited } = spawnCli(['get', 'po', '-A', '--watch'])
   await new Promise(resolve => child.stdout.once('data', resolve))
   child.kill(signal)
   expect((await exited).code).toBe(code)
@@ -66,7 +66,7 @@ posixIt.each([
 })
 
 posixIt.each(['SIGINT', 'SIGTERM', 'SIGHUP'] as const)('shuts down serve gracefully on %s', async signal => {
-  const { child, exited } = start(['serve', '--no-open'])
+  const { child, exited } = spawnCli(['serve', '--no-open'])
   await new Promise<void>(resolve => {
     child.stdout.on('data', chunk => {
       if (String(chunk).includes('#token=')) resolve()
@@ -106,7 +106,7 @@ posixIt.each([
       contexts: [{ name: 'a', context: { cluster: 'c', user: 'u' } }],
     }),
   )
-  const { child, exited } = start(['get', 'po'], { KUBECONFIG: config })
+  const { child, exited } = spawnCli(['get', 'po'], { KUBECONFIG: config })
   await expect.poll(() => existsSync(pidFile)).toBe(true)
   child.kill(signal)
   expect((await exited).code).toBe(code)

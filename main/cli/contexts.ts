@@ -1,4 +1,4 @@
-import { withReleasedKeys } from '#main/platform/diagnostics/releasedJson.ts'
+import { withLegacyKeys } from '#main/platform/diagnostics/releasedJson.ts'
 import type { ContextEntry } from '#shared/ipc/index.ts'
 import { alignColumns } from './columns.ts'
 import { startEngine } from './engine.ts'
@@ -15,7 +15,7 @@ export async function listContexts(options: ContextsOptions): Promise<void> {
   const { contexts, files, missingCurrent } = engine.kubeconfig.list.get()
   const entries = contexts.filter(({ origin }) => origin !== 'sample')
   if (options.output === 'json')
-    console.log(JSON.stringify({ contexts: withReleasedKeys(entries), files }, null, 2))
+    console.log(JSON.stringify({ contexts: withLegacyKeys(entries), files }, null, 2))
   else if (entries.length > 0) {
     for (const line of alignColumns(header, entries.map(toRow))) console.log(line)
   }

@@ -12,14 +12,16 @@ const storedObject = (apiVersion: string, kind: string, name: string, fields: ob
   metadata: { name, namespace: 'shop', labels: { app: name }, creationTimestamp: '2026-01-01T00:00:00Z' },
   ...fields,
 })
-const status = { phase: 'Running', conditions: [{ type: 'Ready', status: 'True' }] }
+const readyStatus = { phase: 'Running', conditions: [{ type: 'Ready', status: 'True' }] }
 const denyIngress = (app: string) =>
   storedObject('networking.k8s.io/v1', 'NetworkPolicy', app, {
     spec: { podSelector: { matchLabels: { app } } },
   })
 const items = [
   ...['kube-system', 'shop'].map(name => storedObject('v1', 'Namespace', name)),
-  ...['web', 'db'].map(name => storedObject('v1', 'Pod', name, { spec: { containers: [{ name }] }, status })),
+  ...['web', 'db'].map(name =>
+    storedObject('v1', 'Pod', name, { spec: { containers: [{ name }] }, status: readyStatus }),
+  ),
   storedObject('v1', 'Service', 'db'),
   denyIngress('web'),
   denyIngress('db'),

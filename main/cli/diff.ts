@@ -41,16 +41,19 @@ function handleFailure(error: unknown): number {
 export function formatDiff({
   live,
   result,
-  isPreviewed,
-  subject,
+  hasDryRun,
+  objectName,
   body,
   problem,
   isDryRunRejected,
 }: FileStep): readonly string[] {
   if (problem !== undefined || isDryRunRejected) return []
   // There is no dry run result if the same input also creates the object's namespace or CRD.
-  const [after, label] = isPreviewed ? [toYaml(result), 'applied'] : [body, 'manifest']
-  return unifiedDiff(toYaml(live), after, [`${oneLine(subject)} (live)`, `${oneLine(subject)} (${label})`])
+  const [after, label] = hasDryRun ? [toYaml(result), 'applied'] : [body, 'manifest']
+  return unifiedDiff(toYaml(live), after, [
+    `${oneLine(objectName)} (live)`,
+    `${oneLine(objectName)} (${label})`,
+  ])
 }
 
 function toYaml(object: KubeObject | null): string {

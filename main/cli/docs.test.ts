@@ -4,11 +4,11 @@ import { type Command, Help, type Option } from 'commander'
 import { expect, it } from 'vitest'
 import { createProgram } from './program.ts'
 
-const file = join(import.meta.dirname, '../../docs/cli.md')
-const generatedBlock = /<!-- generated: (.+?) -->.*?<!-- end -->/gs
+const docsPath = join(import.meta.dirname, '../../docs/cli.md')
+const generatedBlockPattern = /<!-- generated: (.+?) -->.*?<!-- end -->/gs
 const help = new Help()
 
-function table(heading: string, rows: readonly (readonly string[])[]): string {
+function formatTable(heading: string, rows: readonly (readonly string[])[]): string {
   const lines = rows.map(cells => `| ${cells.map(cell => cell.replaceAll('|', '\\|')).join(' | ')} |`)
   return [`| ${heading} | Description |`, '|---|---|', ...lines].join('\n')
 }
@@ -30,11 +30,11 @@ function commandReference(command: Command): string {
   const args = command.registeredArguments.map(argument => [`\`${argument.name()}\``, argument.description])
   const flags = command.options.filter(option => !option.hidden && !isGlobal(option)).map(flagRow)
   const heading = args.length > 0 ? 'Argument or flag' : 'Flag'
-  return `\`${help.commandUsage(command)}\`\n\n${table(heading, [...args, ...flags])}`
+  return `\`${help.commandUsage(command)}\`\n\n${formatTable(heading, [...args, ...flags])}`
 }
 
 function generateBlocks({ commands }: Command): ReadonlyMap<string, string> {
-  const index = commands.map(command => [
+  const commandRows = commands.map(command => [
     `[\`${command.name()}\`](#${command.name()})`,
     command.description(),
   ])
@@ -42,21 +42,21 @@ function generateBlocks({ commands }: Command): ReadonlyMap<string, string> {
     commands.flatMap(command => command.options.filter(isGlobal)).map(flag => [flag.flags, flagRow(flag)]),
   )
   return new Map([
-    ['commands', table('Command', index)],
-    ['global flags', table('Flag', [...globalFlags.values()])],
+    ['commands', formatTable('Command', commandRows)],
+    ['global flags', formatTable('Flag', [...globalFlags.values()])],
     ...commands.map(command => [command.name(), commandReference(command)] as const),
   ])
 }
 
 it('generates the commands and flags in docs/cli.md from the command definitions', async () => {
   const blocks = generateBlocks(createProgram())
-  const page = readFileSync(file, 'utf8')
-  const names = [...page.matchAll(generatedBlock)].map(([, name]) => name)
+  const page = readFileSync(docsPath, 'utf8')
+  const names = [...page.matchAll(generatedBlockPattern)].map(([, name]) => name)
   expect(names, 'docs/cli.md needs one generated block for each command').toEqual([...blocks.keys()])
 
   const updated = page.replace(
-    generatedBlock,
+    generatedBlockPattern,
     (_block, name: string) => `<!-- generated: ${name} -->\n\n${blocks.get(name)}\n\n<!-- end -->`,
   )
-  await expect(updated).toMatchFileSnapshot(file)
+  await expect(updated).toMatchFileSnapshot(docsPath)
 })

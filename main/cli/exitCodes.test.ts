@@ -10,19 +10,22 @@ const runCli = warmCli()
 const folder = mkdtempSync(join(tmpdir(), 'exit-codes-'))
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
-const file = (name: string, text: string): string => {
+const writeFixture = (name: string, text: string): string => {
   const path = join(folder, name)
   writeFileSync(path, text)
   return path
 }
-const deployment = file(
+const deploymentFile = writeFixture(
   'deployment.yaml',
   'apiVersion: apps/v1\nkind: Deployment\nmetadata:\n  name: nope\n  namespace: shop\nspec:\n  replicas: 1\n',
 )
-const broken = file('broken.yaml', 'kind: ConfigMap\nmetadata:\n  name: a\n  name: b\n')
-const binary = file('binary.yaml', 'kind: ConfigMap\ndata: {a: "\0"}\n')
-const unknownKind = file('kind.yaml', '# first\napiVersion: x.io/v1\nkind: Nope\nmetadata: {name: a}\n')
-const huge = file(
+const duplicateKeyFile = writeFixture('broken.yaml', 'kind: ConfigMap\nmetadata:\n  name: a\n  name: b\n')
+const binaryFile = writeFixture('binary.yaml', 'kind: ConfigMap\ndata: {a: "\0"}\n')
+const unknownKindFile = writeFixture(
+  'kind.yaml',
+  '# first\napiVersion: x.io/v1\nkind: Nope\nmetadata: {name: a}\n',
+)
+const oversizedFile = writeFixture(
   'huge.json',
   JSON.stringify({
     apiVersion: 'v1',
@@ -34,7 +37,7 @@ const huge = file(
 const emptyFolder = join(folder, 'empty')
 mkdirSync(emptyFolder)
 /** A kubeconfig whose server is unreachable. */
-const unreachableConfig = file(
+const unreachableConfig = writeFixture(
   'unreachable-config',
   JSON.stringify({
     apiVersion: 'v1',
@@ -52,7 +55,7 @@ describe('usage and input errors', () => {
   it.each<[string, readonly string[], string]>([
     [
       'an unknown context in trace',
-      ['trace', '-f', deployment, '--context', 'nope'],
+      ['trace', '-f', deploymentFile, '--context', 'nope'],
       'Context “nope” not found',
     ],
     ['an unknown context in audit', ['audit', '--context', 'nope'], 'Context “nope” not found'],
@@ -64,12 +67,16 @@ describe('usage and input errors', () => {
     ],
     ['a missing file', ['trace', '-f', 'missing.yaml'], 'missing.yaml: No such file'],
     ['an empty folder', ['trace', '-f', emptyFolder], `${emptyFolder}: The folder has no`],
-    ['a duplicate key', ['trace', '-f', broken], `${broken}:4:3: Duplicate key`],
-    ['a binary file', ['trace', '-f', binary], `${binary}:2:12: YAML does not allow this control character`],
+    ['a duplicate key', ['trace', '-f', duplicateKeyFile], `${duplicateKeyFile}:4:3: Duplicate key`],
+    [
+      'a binary file',
+      ['trace', '-f', binaryFile],
+      `${binaryFile}:2:12: YAML does not allow this control character`,
+    ],
     [
       'a kind that is not served',
-      ['trace', '-f', unknownKind],
-      `${unknownKind}:3:7: The server has no kind Nope in x.io/v1.`,
+      ['trace', '-f', unknownKindFile],
+      `${unknownKindFile}:3:7: The server has no kind Nope in x.io/v1.`,
     ],
     [
       'an unknown --resource',
@@ -78,14 +85,18 @@ describe('usage and input errors', () => {
     ],
     [
       'a namespace mismatch',
-      ['trace', '-f', deployment, '-n', 'other'],
-      `${deployment}:5:14: The namespace of the object`,
+      ['trace', '-f', deploymentFile, '-n', 'other'],
+      `${deploymentFile}:5:14: The namespace of the object`,
     ],
-    ['deleting a missing object', ['trace', '-f', deployment, '--operation', 'delete'], '"nope" not found'],
+    [
+      'deleting a missing object',
+      ['trace', '-f', deploymentFile, '--operation', 'delete'],
+      '"nope" not found',
+    ],
     [
       'a draft without a policy',
-      ['audit', '-f', deployment],
-      `${deployment}:1:1: The draft contains no policy, binding, parameter`,
+      ['audit', '-f', deploymentFile],
+      `${deploymentFile}:1:1: The draft contains no policy, binding, parameter`,
     ],
     ['an unknown policy', ['audit', '--policy', 'nope'], 'Policy not found: “nope”.'],
     ['an unknown namespace', ['audit', '-n', 'shop,nope'], 'Namespace not found: “nope”.'],
@@ -102,7 +113,7 @@ describe('usage and input errors', () => {
   )
 })
 
-it.each([['trace', '-f', deployment], ['audit'], ['findings']])(
+it.each([['trace', '-f', deploymentFile], ['audit'], ['findings']])(
   '%s exits with 3 if the cluster is unreachable',
   async (...args) => {
     const { code, stdout, stderr } = await run(...args, '--kubeconfig', unreachableConfig)
@@ -113,7 +124,7 @@ it.each([['trace', '-f', deployment], ['audit'], ['findings']])(
 )
 
 it('exits with 1 for an object over the request size limit', async () => {
-  const { code, stdout } = await run('trace', '-f', huge)
+  const { code, stdout } = await run('trace', '-f', oversizedFile)
   expect([code, stdout.split('\n')[1]]).toEqual([1, '  Denied with 413 RequestEntityTooLarge.'])
 }, 60_000)
 

@@ -1,6 +1,6 @@
 import type { Command } from 'commander'
 import type { SchemaField, SchemaFieldDetails } from '#shared/ipc/index.ts'
-import { type GroupVersionKind, parseApiVersion, visibleText } from '#shared/kube/index.ts'
+import { escapeHidden, type GroupVersionKind, parseApiVersion } from '#shared/kube/index.ts'
 import { UsageError } from './exit.ts'
 import { formatSchema } from './explainText.ts'
 import { addSourceCommand } from './flags.ts'
@@ -12,7 +12,7 @@ interface ExplainOptions extends SourceOptions {
   readonly recursive: boolean
 }
 
-export function addExplain(program: Command): void {
+export function addExplainCommand(program: Command): void {
   addSourceCommand(program, 'explain')
     .description('show the schema of a resource type or field')
     .argument('<kind.path>', 'resource type and optional field path, such as deployments.spec.strategy')
@@ -33,7 +33,7 @@ async function explain(source: OpenedSource, target: string, options: ExplainOpt
   )
   const gvk = { group, version, kind }
   const nestedFields = options.recursive ? await collectFields(source, gvk, node) : null
-  console.log(visibleText(formatSchema(gvk, node, nestedFields)).trimEnd())
+  console.log(escapeHidden(formatSchema(gvk, node, nestedFields)).trimEnd())
 }
 
 /** Group names also contain dots, so the longest prefix that names a kind wins. */

@@ -102,32 +102,35 @@ describe('piped text output', () => {
 })
 
 describe.skipIf(process.platform === 'win32')('output errors', () => {
-  async function shell(script: string) {
+  async function runShell(script: string) {
     const gatehouse = 'gatehouse() { "$NODE" "$CLI" "$@"; }'
     const env = { ...isolatedEnv(home), NODE: process.execPath, CLI: builtCli }
     const child = spawn('/bin/sh', ['-c', `${gatehouse}; ${script}`], { cwd: home, env })
     const [stderr, [code]] = await Promise.all([text(child.stderr), once(child, 'close')])
     return { code, stderr }
   }
-  const failure = { code: 2, stderr: expect.stringContaining('error: Could not write to standard output') }
+  const writeFailure = {
+    code: 2,
+    stderr: expect.stringContaining('error: Could not write to standard output'),
+  }
 
   it.skipIf(!existsSync('/dev/full')).each(['--help', 'get pods -A --watch', 'serve --no-open'])(
     '"gatehouse %s" fails when stdout is on a full disk',
     async args => {
-      expect(await shell(`gatehouse ${args} > /dev/full`)).toEqual(failure)
+      expect(await runShell(`gatehouse ${args} > /dev/full`)).toEqual(writeFailure)
     },
   )
 
   it('fails on a partial write', async () => {
-    expect(await shell('ulimit -f 1; gatehouse get --help > help.txt')).toEqual(failure)
+    expect(await runShell('ulimit -f 1; gatehouse get --help > help.txt')).toEqual(writeFailure)
     expect(readFileSync(join(home, 'help.txt'), 'utf8')).toMatch(/^Usage: /)
   })
 
   it('fails if a file size limit allows saving the settings but truncates the output', async () => {
-    expect(await shell('ulimit -f 16; gatehouse get pods -A -o yaml > pods.yaml')).toEqual(failure)
+    expect(await runShell('ulimit -f 16; gatehouse get pods -A -o yaml > pods.yaml')).toEqual(writeFailure)
   })
 
   it('ignores a closed pipe', async () => {
-    expect(await shell('{ gatehouse --help; echo $? >&2; } | true')).toEqual({ code: 0, stderr: '0\n' })
+    expect(await runShell('{ gatehouse --help; echo $? >&2; } | true')).toEqual({ code: 0, stderr: '0\n' })
   })
 })

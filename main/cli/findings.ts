@@ -12,7 +12,7 @@ import type { FindingsView } from '#shared/ipc/index.ts'
 import { formatFindingsJson, formatFindingsSarif, getFindingsGaps } from '#shared/policy/findings/export.ts'
 import { ExitError } from './exit.ts'
 import { addSourceCommand, failOnOption, outputOption } from './flags.ts'
-import { includedChecks } from './includedFindings.ts'
+import { optionalChecks } from './includedFindings.ts'
 import { type OpenedSource, type SourceOptions, withSource } from './session.ts'
 import { waitForSettled } from './settled.ts'
 import { indentLines, oneLine } from './terminal.ts'
@@ -21,19 +21,19 @@ import { version } from './version.ts'
 interface FindingsOptions extends SourceOptions {
   readonly failOn?: FindingSeverity
   readonly failOnEngines?: true
-  readonly include?: readonly (keyof typeof includedChecks)[]
+  readonly include?: readonly (keyof typeof optionalChecks)[]
   readonly readSecrets?: true
   readonly handshake?: true
   readonly output: 'text' | 'json' | 'sarif'
 }
 
-export function addFindings(program: Command): void {
+export function addFindingsCommand(program: Command): void {
   addSourceCommand(program, 'findings')
     .description('report problems and risks in the admission configuration')
     .addOption(failOnOption(severities))
     .option('--fail-on-engines', 'count Kyverno and Gatekeeper findings toward the exit code')
     .addOption(
-      new Option('--include <checks...>', 'also run these checks').choices(Object.keys(includedChecks)),
+      new Option('--include <checks...>', 'also run these checks').choices(Object.keys(optionalChecks)),
     )
     .option('--read-secrets', 'read Secrets to check webhook serving certificates')
     .option('--handshake', 'check webhook certificates with a TLS handshake over a port forward')
@@ -64,7 +64,7 @@ function reachesSeverity(findings: readonly Finding[], failOn: FindingSeverity |
 
 async function loadFindings(source: OpenedSource, options: FindingsOptions): Promise<FindingsView> {
   const view = await waitForFindings(source, options)
-  const included = await Promise.all([...new Set(options.include)].map(name => includedChecks[name](source)))
+  const included = await Promise.all([...new Set(options.include)].map(name => optionalChecks[name](source)))
   const rank = ({ severity }: Finding): number => severities.indexOf(severity)
   return {
     ...view,
@@ -105,7 +105,7 @@ function formatFindingsText(view: FindingsView): string {
   return [
     findings.length === 0 ? emptyMessage : `${total}${suffix}: ${counts.join(', ')}`,
     ...(engines.length === 0 ? [] : [`Engines: ${engines.map(({ name }) => name).join(', ')}`]),
-    ...groupFindings(findings).flatMap(formatRow),
+    ...groupFindings(findings).flatMap(formatFindingGroup),
     ...(omitted > 0 ? ['', `… and ${omitted} more ${omitted === 1 ? 'finding' : 'findings'}.`] : []),
     ...(notes.length === 0 ? [] : ['', ...notes.map(note => `note: ${note}`)]),
   ]
@@ -113,7 +113,7 @@ function formatFindingsText(view: FindingsView): string {
     .join('\n')
 }
 
-function formatRow({ id, severity, title, members }: FindingRow): readonly string[] {
+function formatFindingGroup({ id, severity, title, members }: FindingRow): readonly string[] {
   return [
     '',
     `${severity.toUpperCase()}  ${title}  [${id}]${members.length > 1 ? `  (${members.length} findings)` : ''}`,

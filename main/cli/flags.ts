@@ -14,7 +14,7 @@ export function appendValue(value: string, previous: readonly string[] = []): re
 }
 
 /** Parser for a repeatable flag that also takes comma-separated values. */
-export function collect(value: string, previous: readonly string[] = []): readonly string[] {
+export function appendCommaSeparated(value: string, previous: readonly string[] = []): readonly string[] {
   return [...new Set([...previous, ...value.split(',').filter(part => part !== '')])]
 }
 
@@ -99,5 +99,5 @@ export function failOnOption(severities: readonly string[]): Option {
 
 export function contextsOption(): Option {
   const description = 'contexts (comma-separated or repeated; default: the current context)'
-  return new Option('--context <name>', description).argParser(collect)
+  return new Option('--context <name>', description).argParser(appendCommaSeparated)
 }

@@ -5,20 +5,26 @@ import { mapConcurrent } from '#shared/async/index.ts'
 import { AppError, isAppError } from '#shared/errors/index.ts'
 import { JsonPathError } from '#shared/printing/jsonPath.ts'
 import { createExitSignal, ExitError, UsageError } from './exit.ts'
-import { appendValue, collect, contextsOption } from './flags.ts'
+import { appendCommaSeparated, appendValue, contextsOption } from './flags.ts'
 import { findKinds } from './kinds.ts'
 import { getResponseFormat, outputFormats, parseOutput, parsePath } from './output.ts'
 import { chooseContexts } from './ready.ts'
 import { RowPrinter } from './rowPrinter.ts'
 import { readRows, sortRows } from './rows.ts'
 import { type OpenedSource, openSource, withEngine } from './session.ts'
-import { expandTargets, type GetOptions, type GetTarget, parseSelections, type Selection } from './target.ts'
+import {
+  expandTargets,
+  type GetOptions,
+  type GetTarget,
+  parseSelections,
+  type ResourceSelection,
+} from './target.ts'
 import { printError } from './terminal.ts'
 import { watchRows } from './watch.ts'
 
 const maxParallelReads = 8
 
-export function addGet(program: Command): void {
+export function addGetCommand(program: Command): void {
   program
     .command('get')
     .description('list or show resources')
@@ -27,7 +33,7 @@ export function addGet(program: Command): void {
       'resource type (pods, deploy.apps), several types (po,svc), category (all), or TYPE/NAME',
     )
     .argument('[name...]', 'object names, or more TYPE/NAME arguments')
-    .option('-n, --namespace <namespace>', 'namespaces (comma-separated or repeated)', collect)
+    .option('-n, --namespace <namespace>', 'namespaces (comma-separated or repeated)', appendCommaSeparated)
     .option('-A, --all-namespaces', 'list across all namespaces')
     .addOption(contextsOption())
     .option('--snapshot <path>', 'read a snapshot instead of a cluster (repeatable)', appendValue)
@@ -40,7 +46,7 @@ export function addGet(program: Command): void {
     )
     .option('--no-headers', 'omit the header row')
     .option('--show-labels', 'add a column with all labels')
-    .option('-L, --label-columns <labels>', 'add a column for each of these labels', collect)
+    .option('-L, --label-columns <labels>', 'add a column for each of these labels', appendCommaSeparated)
     .option('--show-kind', 'prefix names with the resource type')
     .option('--show-managed-fields', 'keep managedFields in JSON and YAML')
     .option('--sort-by <jsonpath>', 'sort by a field, such as .metadata.name', parsePath)
@@ -52,7 +58,7 @@ export function addGet(program: Command): void {
     )
 }
 
-async function get(selections: readonly Selection[], options: GetOptions): Promise<void> {
+async function get(selections: readonly ResourceSelection[], options: GetOptions): Promise<void> {
   validate(selections, options)
   const signal = createExitSignal()
   try {
@@ -63,7 +69,7 @@ async function get(selections: readonly Selection[], options: GetOptions): Promi
   }
 }
 
-function validate(selections: readonly Selection[], options: GetOptions): void {
+function validate(selections: readonly ResourceSelection[], options: GetOptions): void {
   if (options.snapshot && options.context) throw new UsageError('--snapshot cannot be used with --context.')
   if (options.showLabels && !isTableOutput(options))
     throw new UsageError(`--show-labels cannot be used with -o ${options.output.format}.`)
@@ -73,14 +79,14 @@ function validate(selections: readonly Selection[], options: GetOptions): void {
 
 async function run(
   engine: Engine,
-  selections: readonly Selection[],
+  selections: readonly ResourceSelection[],
   options: GetOptions,
   signal: AbortSignal,
 ): Promise<void> {
-  const { context = [], snapshot = [] } = options
+  const { context: contexts = [], snapshot = [] } = options
   // Reject an unknown context before connecting to any of them.
-  if (context.length > 0) chooseContexts(engine.kubeconfig.list.get(), context)
-  const contextOptions = context.length === 0 ? [{}] : context.map(name => ({ context: name }))
+  if (contexts.length > 0) chooseContexts(engine.kubeconfig.list.get(), contexts)
+  const contextOptions = contexts.length === 0 ? [{}] : contexts.map(name => ({ context: name }))
   const sources = await Promise.all(
     contextOptions.map(option => openSource(engine, { snapshot, ...option }, signal)),
   )
@@ -95,7 +101,7 @@ async function run(
 
 function resolveTargets(
   { entry, api }: OpenedSource,
-  { type, names }: Selection,
+  { type, names }: ResourceSelection,
   options: GetOptions,
 ): readonly GetTarget[] {
   const { allNamespaces, selector: labelSelector = '', fieldSelector = '' } = options

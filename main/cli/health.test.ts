@@ -8,24 +8,27 @@ const runCli = warmCli()
 const home = mkdtempSync(join(tmpdir(), 'health-'))
 afterAll(() => rmSync(home, { recursive: true, force: true }))
 
-const health = (args: string, input = '') =>
+const runHealth = (args: string, input = '') =>
   runCli(['health', ...args.split(' ').filter(Boolean)], { home, input, cwd: home })
 const widget = (name: string, namespace: string, status: string) =>
   `{apiVersion: example.com/v1, kind: Widget, metadata: {name: ${name}, namespace: ${namespace}}, status: ${status}}`
-const good = widget('good', 'a', '{phase: Ready}')
-const bad = widget(
+const healthyWidget = widget('good', 'a', '{phase: Ready}')
+const degradedWidget = widget(
   'bad',
   'b',
   '{conditions: [{type: Ready, status: "False", reason: SyncFailed, message: "disk\\n\\e[31mfull", lastTransitionTime: "2026-01-01T00:00:00Z"}]}',
 )
 const configMap = '{apiVersion: v1, kind: ConfigMap, metadata: {name: settings, namespace: a}}'
-const manifest = '{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {replicas: 2}}'
-const documents = (...objects: readonly string[]) => objects.map(object => `---\n${object}\n`).join('')
-writeFileSync(join(home, 'snapshot.yaml'), documents(good, bad, configMap))
+const deployment = '{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {replicas: 2}}'
+const joinDocuments = (...objects: readonly string[]) => objects.map(object => `---\n${object}\n`).join('')
+writeFileSync(join(home, 'snapshot.yaml'), joinDocuments(healthyWidget, degradedWidget, configMap))
 
 describe('health -f', { timeout: 30_000 }, () => {
   it('evaluates each document in file order', async () => {
-    const { code, stdout } = await health('-f - -o json', documents(good, configMap, bad, manifest))
+    const { code, stdout } = await runHealth(
+      '-f - -o json',
+      joinDocuments(healthyWidget, configMap, degradedWidget, deployment),
+    )
     expect(code).toBe(1)
     expect(JSON.parse(stdout)).toMatchObject({
       version: 1,
@@ -42,7 +45,7 @@ describe('health -f', { timeout: 30_000 }, () => {
   })
 
   it('prints a count, then one line per object, unhealthy first and without escape sequences', async () => {
-    const { stdout } = await health('-f -', documents(good, bad))
+    const { stdout } = await runHealth('-f -', joinDocuments(healthyWidget, degradedWidget))
     expect(stdout.trimEnd().split('\n')).toEqual([
       '2 objects: 1 degraded, 1 healthy',
       '',
@@ -54,15 +57,15 @@ describe('health -f', { timeout: 30_000 }, () => {
   })
 
   it.each([
-    ['healthy objects', '-f -', documents(good, configMap), 0, /^$/],
-    ['a workload without a status', '-f -', manifest, 3, /^$/],
+    ['healthy objects', '-f -', joinDocuments(healthyWidget, configMap), 0, /^$/],
+    ['a workload without a status', '-f -', deployment, 3, /^$/],
     ['empty input', '-f -', '', 2, /no objects/],
     ['invalid YAML', '-f -', 'a: [', 2, /^error: /],
     ['a document without a kind', '-f -', 'apiVersion: v1', 2, /has no kind/],
     ['a missing file', '-f nope.yaml', '', 2, /nope.yaml/],
-    ['a kind together with a file', 'pods -f -', good, 2, /cannot be combined/],
+    ['a kind together with a file', 'pods -f -', healthyWidget, 2, /cannot be combined/],
   ])('sets the exit code for %s', async (_name, args, input, code, error) => {
-    expect(await health(args, input)).toMatchObject({ code, stderr: expect.stringMatching(error) })
+    expect(await runHealth(args, input)).toMatchObject({ code, stderr: expect.stringMatching(error) })
   })
 })
 
@@ -85,7 +88,7 @@ describe('health on a snapshot', { timeout: 30_000 }, () => {
     ['gadgets', 2, /no resource type "gadgets"/],
     ['widgets good -A', 2, /Use -n instead of -A/],
   ])('"health %s" exits with code %i', async (args, code, output) => {
-    const result = await health(`${args} --snapshot snapshot.yaml`)
+    const result = await runHealth(`${args} --snapshot snapshot.yaml`)
     // A slow machine prints a progress line.
     expect(result.stdout + result.stderr.replace(/^Loading .*\n/, '')).toMatch(output)
     expect(result.code).toBe(code)
@@ -93,7 +96,7 @@ describe('health on a snapshot', { timeout: 30_000 }, () => {
 })
 
 it('finds the denied rollout in the sample cluster', async () => {
-  const { code, stdout } = await health('-A')
+  const { code, stdout } = await runHealth('-A')
   expect(stdout).toMatch(/^degraded +\S+ +Deployment\/catalog .*FailedCreate/m)
   expect(code).toBe(1)
 }, 30_000)

@@ -5,7 +5,7 @@ import { isAppError, isNotInSnapshot } from '#shared/errors/index.ts'
 import { canHaveHealth, healthOf } from '#shared/kinds/index.ts'
 import { apiVersionOf, type KubeObject, type ResourceInfo, textAt } from '#shared/kube/index.ts'
 import { ExitError, UsageError } from './exit.ts'
-import { addSourceCommand, collect, outputOption } from './flags.ts'
+import { addSourceCommand, appendCommaSeparated, outputOption } from './flags.ts'
 import {
   formatHealthJson,
   formatHealthText,
@@ -20,7 +20,7 @@ import { defaultNamespace } from './namespace.ts'
 import { validateObjectType } from './objectType.ts'
 import { readPages } from './rows.ts'
 import { type OpenedSource, type SourceOptions, withSource } from './session.ts'
-import { expandTargets, type GetTarget, parseSelections, type Selection } from './target.ts'
+import { expandTargets, type GetTarget, parseSelections, type ResourceSelection } from './target.ts'
 
 interface HealthOptions extends SourceOptions, InputOptions {
   readonly namespace?: readonly string[]
@@ -39,7 +39,7 @@ export function addHealth(program: Command): void {
       'resource type, several types (deploy,sts) or TYPE/NAME (default: all kinds with a status)',
     )
     .argument('[name...]', 'object names')
-    .option('-n, --namespace <namespace>', 'namespaces (comma-separated or repeated)', collect)
+    .option('-n, --namespace <namespace>', 'namespaces (comma-separated or repeated)', appendCommaSeparated)
     .option('-A, --all-namespaces', 'check all namespaces and cluster-scoped kinds')
     .option('-l, --selector <selector>', 'label selector')
     .addOption(outputOption('text', 'json'))
@@ -52,12 +52,12 @@ export function addHealth(program: Command): void {
  * @throws ExitError with code 1 if an object is degraded or not found, otherwise 3 if any health is unknown
  * or a read failed
  */
-async function printHealth(selections: readonly Selection[], options: HealthOptions): Promise<void> {
+async function printHealth(selections: readonly ResourceSelection[], options: HealthOptions): Promise<void> {
   if (options.selector && selections.some(({ names }) => names.length > 0))
     throw new UsageError('Specify either names or a selector, not both.')
   const usesFiles = hasInput(options)
   const report = usesFiles
-    ? await checkInput(selections, options)
+    ? await checkFiles(selections, options)
     : await withSource(options, source => checkCluster(source, selections, options))
   const showAll = usesFiles || selections.length > 0
   console.log(options.output === 'json' ? formatHealthJson(report) : formatHealthText(report, showAll))
@@ -78,7 +78,10 @@ function toHealthItem(object: KubeObject): HealthItem {
   return { object: { apiVersion, kind, namespace, name }, health: healthOf(object) }
 }
 
-async function checkInput(selections: readonly Selection[], options: HealthOptions): Promise<HealthReport> {
+async function checkFiles(
+  selections: readonly ResourceSelection[],
+  options: HealthOptions,
+): Promise<HealthReport> {
   if (selections.length > 0 || options.snapshot.length > 0 || options.selector)
     throw new UsageError('-f and -k cannot be combined with a resource type, -l or --snapshot.')
   const builtInResources = getBuiltInResources()
@@ -96,7 +99,7 @@ async function checkInput(selections: readonly Selection[], options: HealthOptio
 
 async function checkCluster(
   source: OpenedSource,
-  selections: readonly Selection[],
+  selections: readonly ResourceSelection[],
   options: HealthOptions,
 ): Promise<HealthReport> {
   const targets =
@@ -156,14 +159,18 @@ function resolveTargets(
 /** Keeps only each object's health. Kinds without a health status, such as Secrets, are read as metadata. */
 async function checkTarget(target: GetTarget, signal: AbortSignal): Promise<HealthReport> {
   const { api, resource, namespace, name } = target
-  const type = { apiVersion: apiVersionOf(resource), kind: resource.kind }
+  const typeMeta = { apiVersion: apiVersionOf(resource), kind: resource.kind }
   const items: HealthItem[] = []
   try {
     const format = canHaveHealth(resource) ? 'objects' : 'table'
     for await (const page of readPages(target, { format, showWarnings: false }, signal))
       for (const row of page)
         items.push(
-          toHealthItem({ metadata: { namespace: row.namespace, name: row.name }, ...row.object, ...type }),
+          toHealthItem({
+            metadata: { namespace: row.namespace, name: row.name },
+            ...row.object,
+            ...typeMeta,
+          }),
         )
     return { items, skipped: [] }
   } catch (error) {
@@ -175,9 +182,9 @@ async function checkTarget(target: GetTarget, signal: AbortSignal): Promise<Heal
     const skipped = [{ resource: label, namespace, error: body, isMissing }]
     if (body.status !== 403 || namespace !== '' || !resource.namespaced) return { items, skipped }
     // If listing across the cluster is forbidden, fall back to the namespaces that the user can read.
-    const fallback: HealthReport[] = []
+    const namespaceReports: HealthReport[] = []
     for (const namespace of await api.allowedNamespaces('list', resource, api.session.knownNamespaces()))
-      fallback.push(await checkTarget({ ...target, namespace }, signal))
-    return { items: fallback.flatMap(report => report.items), skipped }
+      namespaceReports.push(await checkTarget({ ...target, namespace }, signal))
+    return { items: namespaceReports.flatMap(report => report.items), skipped }
   }
 }

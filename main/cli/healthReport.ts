@@ -37,13 +37,13 @@ export function formatHealthJson({ items, skipped }: HealthReport): string {
     version: 1,
     items: items.map(item => {
       const { message, since } = item.health
-      const start = since === undefined ? undefined : new Date(since).toISOString()
+      const sinceIso = since === undefined ? undefined : new Date(since).toISOString()
       return {
         object: item.object,
         health: stateOf(item),
         reason: healthLabel(item.health),
         message,
-        since: start,
+        since: sinceIso,
       }
     }),
     skipped: skipped.map(({ resource, namespace, error }) => ({
@@ -76,9 +76,9 @@ export function formatHealthText({ items, skipped }: HealthReport, showAll: bool
     truncate((item.health.message ?? '').replace(/\s+/g, ' '), maxMessageLength),
   ])
   const header = ['HEALTH', 'NAMESPACE', 'OBJECT', 'REASON', 'MESSAGE']
-  const isUsed = header.map((_, column) => rows.some(row => row[column] !== ''))
+  const columnHasValues = header.map((_, column) => rows.some(row => row[column] !== ''))
   const selectColumns = (row: readonly string[]): readonly string[] =>
-    row.filter((_, column) => isUsed[column])
+    row.filter((_, column) => columnHasValues[column])
   return [summary, '', ...alignColumns(selectColumns(header), rows.map(selectColumns))].join('\n')
 }
 

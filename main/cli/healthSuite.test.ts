@@ -21,7 +21,7 @@ interface Result {
 }
 
 /** One case has a duplicate key, which Gatehouse rejects. It gets no state and counts as a disagreement. */
-function firstDocument(file: string): KubeObject {
+function readFirstDocument(file: string): KubeObject {
   const parsed = readValues(readFileSync(file, 'utf8'))
   return (parsed.ok ? parsed.values.find(value => value !== null) : {}) as KubeObject
 }
@@ -34,8 +34,8 @@ function runSuite(): readonly Result[] {
   return readdirSync(root, { recursive: true, encoding: 'utf8' })
     .filter(file => file.endsWith('health_test.yaml'))
     .flatMap(file =>
-      listAt(firstDocument(join(root, file)), 'tests').map(entry => {
-        const object = firstDocument(
+      listAt(readFirstDocument(join(root, file)), 'tests').map(entry => {
+        const object = readFirstDocument(
           join(root, dirname(file), textAt(entry, 'inputPath') || textAt(entry, 'inputpath')),
         )
         return {
@@ -80,11 +80,11 @@ test.skipIf(!existsSync(archive))(
       results,
       ({ group }) => createHash('sha256').update(group).digest().readUInt8() % 2,
     )
-    for (const [half, part] of halves) {
-      const scores = Object.entries(computeScores(part)).map(
+    for (const [half, halfResults] of halves) {
+      const scores = Object.entries(computeScores(halfResults)).map(
         ([name, value]) => `${name} ${value.toFixed(1)}%`,
       )
-      console.log(`Half ${half + 1} (${part.length} cases): ${scores.join(', ')}`)
+      console.log(`Half ${half + 1} (${halfResults.length} cases): ${scores.join(', ')}`)
     }
     expect(results).toHaveLength(808)
     expect(totals.genericAgreement).toBeGreaterThanOrEqual(60)

@@ -7,7 +7,7 @@ import { oneLine } from './terminal.ts'
 const timeoutMs = 20_000
 const noticeAfterMs = 2000
 const maxCauses = 3
-const levels = { danger: 'danger', warning: 'warning', unknown: 'note', info: 'note' } as const
+const prefixBySeverity = { danger: 'danger', warning: 'warning', unknown: 'note', info: 'note' } as const
 
 const isSettled = ({ state }: Impact): boolean => state === 'done' || state === 'none'
 
@@ -22,8 +22,9 @@ export async function printImpact({ engine, signal }: OpenedSource, plan: Plan):
     noticeAfterMs,
   )
   try {
-    const open = (notify: () => void) => engine.handlers['impact.ofPlan']({ plan: plan.id, steps }, notify)
-    for (const line of formatImpact(await waitForSettled(open, isSettled, signal, timeoutMs)))
+    const openStream = (notify: () => void) =>
+      engine.handlers['impact.ofPlan']({ plan: plan.id, steps }, notify)
+    for (const line of formatImpact(await waitForSettled(openStream, isSettled, signal, timeoutMs)))
       console.error(line)
   } catch (error) {
     if (signal.aborted) throw error
@@ -49,7 +50,7 @@ function formatEffect({ severity, headline, causes, omittedCauses }: ImpactEffec
   const causeLines = causes.slice(0, maxCauses).map(({ source, message }) => `  ${source}: ${message}`)
   const omitted = causes.length + omittedCauses - causeLines.length
   return [
-    `${levels[severity]}: ${headline}`,
+    `${prefixBySeverity[severity]}: ${headline}`,
     ...causeLines,
     ...(omitted > 0 ? [`  and ${omitted} more`] : []),
   ]

@@ -1,20 +1,20 @@
 /** The access and network checks, as findings. `gatehouse findings` runs them only with `--include`. */
 
 import type { OptionalFindingId } from '#shared/admission/findings/ids.ts'
-import { optionalTexts } from '#shared/admission/findings/texts/optional.ts'
+import { optionalCheckTexts } from '#shared/admission/findings/texts/optional.ts'
 import type { Finding } from '#shared/admission/findings/types.ts'
-import { parseApiVersion, type SourceNote } from '#shared/kube/index.ts'
+import { parseApiVersion, type SourceLoadState } from '#shared/kube/index.ts'
 import type { NetworkRef } from '#shared/network/refs.ts'
 import type { RbacSubject } from '#shared/rbac/subjects.ts'
 import type { OpenedSource } from './session.ts'
 import { waitForSettled } from './settled.ts'
 
-export interface IncludedFindings {
+export interface OptionalFindings {
   readonly findings: readonly Finding[]
-  readonly sources: readonly SourceNote[]
+  readonly sources: readonly SourceLoadState[]
 }
 
-export const includedChecks = { access: loadAccessFindings, network: loadNetworkFindings }
+export const optionalChecks = { access: loadAccessFindings, network: loadNetworkFindings }
 
 function createFinding(
   { api }: OpenedSource,
@@ -23,7 +23,7 @@ function createFinding(
   evidence: readonly string[],
   isCertain = true,
 ): Finding {
-  const { severity, title, impact, fix } = optionalTexts[id]
+  const { severity, title, impact, fix } = optionalCheckTexts[id]
   const { group, version } = parseApiVersion(apiVersion)
   const resource = { group, version, resource: api.findKind(group, kind)?.resource ?? '' }
   return {
@@ -40,18 +40,18 @@ function createFinding(
 }
 
 /** Creates a load state that marks the result as incomplete. */
-function createIncompleteNote(kind: string, message: string): SourceNote {
+function createUnreadableState(kind: string, message: string): SourceLoadState {
   return { kind, state: 'unreadable', error: { kind: 'invalid', message } }
 }
 
-async function loadNetworkFindings(source: OpenedSource): Promise<IncludedFindings> {
+async function loadNetworkFindings(source: OpenedSource): Promise<OptionalFindings> {
   const { engine, entry, signal } = source
   const { sources, result } = await waitForSettled(
     notify => engine.handlers['network.view']({ context: entry.id, query: {} }, notify),
     state => state.result !== null,
     signal,
   )
-  const ids = {
+  const findingIds = {
     selectsNothing: 'network-selects-nothing',
     blocksDns: 'network-blocks-dns',
     servicePort: 'network-service-port',
@@ -60,12 +60,14 @@ async function loadNetworkFindings(source: OpenedSource): Promise<IncludedFindin
   } as const
   return {
     findings: (result?.problems ?? []).flatMap(({ check, policy, message }) =>
-      check === 'malformed' ? [] : createFinding(source, ids[check], policy, [message], check !== 'podsOnly'),
+      check === 'malformed'
+        ? []
+        : createFinding(source, findingIds[check], policy, [message], check !== 'podsOnly'),
     ),
     sources: [
       ...sources,
       ...(result?.incomplete ?? ['Timed out checking network policies.']).map(message =>
-        createIncompleteNote('NetworkPolicy', message),
+        createUnreadableState('NetworkPolicy', message),
       ),
     ],
   }
@@ -74,7 +76,7 @@ async function loadNetworkFindings(source: OpenedSource): Promise<IncludedFindin
 const formatSubject = ({ kind, namespace, name }: RbacSubject): string =>
   `${kind} ${namespace}${namespace && '/'}${name}`
 
-async function loadAccessFindings(source: OpenedSource): Promise<IncludedFindings> {
+async function loadAccessFindings(source: OpenedSource): Promise<OptionalFindings> {
   const { engine, entry, signal } = source
   const query = { type: 'risks', verb: '', resource: '', name: '', namespace: '', subject: '' } as const
   const { sources, malformed, result } = await waitForSettled(
@@ -87,7 +89,7 @@ async function loadAccessFindings(source: OpenedSource): Promise<IncludedFinding
       findings: [],
       sources: [
         ...sources,
-        createIncompleteNote(
+        createUnreadableState(
           'Role',
           typeof result === 'string' ? result : 'Timed out checking roles and bindings.',
         ),
@@ -115,6 +117,6 @@ async function loadAccessFindings(source: OpenedSource): Promise<IncludedFinding
   )
   return {
     findings: [...escalations, ...problems],
-    sources: [...sources, ...malformed.map(message => createIncompleteNote('Role', message))],
+    sources: [...sources, ...malformed.map(message => createUnreadableState('Role', message))],
   }
 }

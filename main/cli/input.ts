@@ -8,7 +8,7 @@ import { isAppError } from '#shared/errors/index.ts'
 import { LimitError, manifestLimits } from '#shared/manifest/limits.ts'
 import { type LocatedObject, readObjects } from '#shared/manifest/objects.ts'
 import { findPathPosition } from '#shared/manifest/pathRange.ts'
-import { findOversized } from '#shared/manifest/syntax/stream.ts'
+import { findOversizedFile } from '#shared/manifest/syntax/stream.ts'
 import { UsageError } from './exit.ts'
 import { appendValue } from './flags.ts'
 import { buildKustomization } from './kustomize.ts'
@@ -48,7 +48,7 @@ export function hasInput({ filename, kustomize }: InputOptions): boolean {
 /** @throws UsageError if any file cannot be read, or the input is too large */
 export async function readInputFiles(options: InputOptions): Promise<readonly ManifestFile[]> {
   const files = await loadFiles(options)
-  const oversized = findOversized(files)
+  const oversized = findOversizedFile(files)
   if (oversized !== undefined) throw new UsageError(`${oversized.source.file}: ${oversized.message}`)
   return files
 }

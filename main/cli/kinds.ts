@@ -7,10 +7,10 @@ import type { OpenedSource } from './session.ts'
 /** The resources of a category such as `all`, or else the one resource with this name. */
 export function findKinds(api: ApiClient, text: string, isSnapshot: boolean): readonly ResourceInfo[] {
   const { resources, failures } = api.discovery.get()
-  const members = resources.filter(info => info.preferred && info.categories.includes(text))
-  for (const { groupVersion } of members.length > 0 ? failures : [])
+  const categoryResources = resources.filter(info => info.preferred && info.categories.includes(text))
+  for (const { groupVersion } of categoryResources.length > 0 ? failures : [])
     console.error(`warning: Discovery failed for ${groupVersion}, so "${text}" may be incomplete.`)
-  return members.length > 0 ? members : [findKind(api, text, isSnapshot)]
+  return categoryResources.length > 0 ? categoryResources : [findKind(api, text, isSnapshot)]
 }
 
 /**

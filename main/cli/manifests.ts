@@ -1,10 +1,10 @@
 import type { Command } from 'commander'
 import { type FilesPlan, formatFileError } from '#main/features/writes/text/filePlan.ts'
-import { podResults } from '#shared/admission/trace/headline.ts'
+import { podOutcomeMessages } from '#shared/admission/trace/headline.ts'
 import type { Plan } from '#shared/ipc/index.ts'
 import { UsageError } from './exit.ts'
 import { type InputOptions, noObjectsMessage, readInputFiles, withInputOptions } from './input.ts'
-import { defaultNamespace, namespaceMismatch, namespaceOption } from './namespace.ts'
+import { defaultNamespace, getNamespaceMismatchError, namespaceOption } from './namespace.ts'
 import { type OpenedSource, type SourceOptions, withSource } from './session.ts'
 import { hangingIndent, oneLine } from './terminal.ts'
 
@@ -59,12 +59,12 @@ export async function withPlan<T>(
     )
     const errors = [...fileErrors]
     for (const step of steps) {
-      const message = namespaceMismatch(step.ref?.namespace ?? '', namespace)
+      const message = getNamespaceMismatchError(step.ref?.namespace ?? '', namespace)
       if (message !== undefined) errors.push({ ...step, message })
     }
-    const more = errors.length > maxErrors ? [`and ${errors.length - maxErrors} more`] : []
+    const overflowNote = errors.length > maxErrors ? [`and ${errors.length - maxErrors} more`] : []
     if (errors.length > 0)
-      throw new UsageError([...errors.slice(0, maxErrors).map(formatFileError), ...more].join('\n'))
+      throw new UsageError([...errors.slice(0, maxErrors).map(formatFileError), ...overflowNote].join('\n'))
     if (plan === null) throw new UsageError(noObjectsMessage)
     for (const step of steps) printProblems(step)
     return run(steps, plan, source)
@@ -78,7 +78,7 @@ function printProblems(step: FilesPlan['steps'][number]): void {
   for (const warning of warnings) console.error(`warning: ${withLocation(warning)}`)
   if (pods !== undefined && pods.outcome !== 'allowed') {
     const level = pods.outcome === 'unknown' ? 'note' : 'warning'
-    console.error(`${level}: ${withLocation(`${podResults[pods.outcome].sentence} ${pods.cause}`)}`)
+    console.error(`${level}: ${withLocation(`${podOutcomeMessages[pods.outcome].sentence} ${pods.cause}`)}`)
   }
   if (problem === undefined) return
   const hasConflicts = problem.kind === 'conflict' && conflicts.length > 0

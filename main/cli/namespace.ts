@@ -10,8 +10,12 @@ export function namespaceOption(): Option {
 }
 
 /** The namespace for objects that have none: -n, then the context's namespace, then `default`. */
-export function defaultNamespace({ engine, entry }: OpenedSource, flag: string): string {
-  return flag || (entry.origin === 'kubeconfig' && engine.kubeconfig.resolve(entry.id).namespace) || 'default'
+export function defaultNamespace({ engine, entry }: OpenedSource, namespaceFlag: string): string {
+  return (
+    namespaceFlag ||
+    (entry.origin === 'kubeconfig' && engine.kubeconfig.resolve(entry.id).namespace) ||
+    'default'
+  )
 }
 
 export function declaredNamespace({ metadata }: Readonly<Record<string, unknown>>): string {
@@ -19,7 +23,7 @@ export function declaredNamespace({ metadata }: Readonly<Record<string, unknown>
 }
 
 /** Returns an error message if an object's namespace differs from -n, as kubectl does. */
-export function namespaceMismatch(declared: string, flag: string): string | undefined {
-  if (declared === '' || flag === '' || declared === flag) return undefined
-  return `The namespace of the object (${declared}) does not match -n ${flag}. Remove -n, or change metadata.namespace.`
+export function getNamespaceMismatchError(declared: string, namespaceFlag: string): string | undefined {
+  if (declared === '' || namespaceFlag === '' || declared === namespaceFlag) return undefined
+  return `The namespace of the object (${declared}) does not match -n ${namespaceFlag}. Remove -n, or change metadata.namespace.`
 }

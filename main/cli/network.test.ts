@@ -26,9 +26,9 @@ spec:
   ingress: [{from: [{podSelector: {matchLabels: {app: web}}}], ports: [{port: 5432}]}]`,
 ]
 
-function runOnSnapshot(flags: string, extra: readonly string[] = [], command = 'network') {
+function runOnSnapshot(flags: string, extraManifests: readonly string[] = [], command = 'network') {
   const file = join(mkdtempSync(join(home, 'case-')), 'cluster.yaml')
-  writeFileSync(file, [...manifests, ...extra].join('\n---'))
+  writeFileSync(file, [...manifests, ...extraManifests].join('\n---'))
   return runCli([command, '--snapshot', file, ...flags.split(' ')], { home })
 }
 
@@ -70,7 +70,7 @@ it('exits with 3 (incomplete) if policies may be missing or cannot be evaluated'
 })
 
 it('adds access and network checks to findings only with --include', async () => {
-  const extra = [
+  const extraManifests = [
     '\napiVersion: networking.k8s.io/v1\nkind: NetworkPolicy\nmetadata: {name: deny-egress, namespace: shop}\nspec: {policyTypes: [Egress]}',
     `
 apiVersion: rbac.authorization.k8s.io/v1
@@ -79,10 +79,10 @@ metadata: {name: anonymous-access}
 roleRef: {kind: ClusterRole, name: missing}
 subjects: [{kind: User, name: 'system:anonymous'}]`,
   ]
-  const findings = (flags: string) =>
-    runOnSnapshot(`--assume-complete --fail-on low -o json${flags}`, extra, 'findings')
-  const byDefault = await findings('')
-  const withInclude = await findings(' --include access network')
+  const runFindings = (flags: string) =>
+    runOnSnapshot(`--assume-complete --fail-on low -o json${flags}`, extraManifests, 'findings')
+  const byDefault = await runFindings('')
+  const withInclude = await runFindings(' --include access network')
   expect([byDefault.code, withInclude.code]).toEqual([0, 1])
   expect(JSON.parse(withInclude.stdout).findings).toMatchObject([
     { id: 'rbac-anonymous' },

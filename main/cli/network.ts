@@ -33,8 +33,8 @@ export function addNetwork(program: Command): void {
     .option('-A, --all-namespaces', 'connections of all namespaces (default)')
     .addOption(outputOption('text', 'json'))
     .action(async (options: NetworkOptions) => {
-      const code = await withSource(options, source => printNetwork(source, options))
-      if (code !== 0) throw new ExitError(code)
+      const exitCode = await withSource(options, source => printNetwork(source, options))
+      if (exitCode !== 0) throw new ExitError(exitCode)
     })
 }
 
@@ -126,19 +126,19 @@ async function watchNamespaces(
 
 /** Expands the kind in `NAMESPACE/KIND/NAME` from a short or plural name. */
 function expandKind(peer: string, api: OpenedSource['api']): string {
-  const [namespace, type = '', name] = peer.split('/')
+  const [namespace, kindName = '', name] = peer.split('/')
   if (name === undefined) return peer
   const info = api.discovery
     .get()
-    .resources.find(resource => kindNames(resource).includes(type.toLowerCase()))
+    .resources.find(resource => kindNames(resource).includes(kindName.toLowerCase()))
   return info === undefined ? peer : `${namespace}/${info.kind}/${name}`
 }
 
 const formatPeer = (peer: PeerRef): string => ('cidr' in peer ? peer.cidr : refId(peer).replace(/^\//, ''))
 
-function formatConnections(list: readonly Connection[], emptyText: string): readonly string[] {
-  if (list.length === 0) return [emptyText]
-  return list.map(
+function formatConnections(connections: readonly Connection[], emptyText: string): readonly string[] {
+  if (connections.length === 0) return [emptyText]
+  return connections.map(
     ({ from, to, ports, uncertain }) =>
       `${formatPeer(from)} -> ${formatPeer(to)}  ${formatPorts(ports)}${uncertain.length === 0 ? '' : `  (uncertain: ${formatPorts(uncertain)})`}`,
   )

@@ -7,7 +7,7 @@ import { expect, onTestFinished, test } from 'vitest'
 import { kindInfo, kindOf } from '#shared/kinds/index.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
 import { readObjects } from '#shared/manifest/objects.ts'
-import { parseBlock } from '#shared/network/addresses.ts'
+import { parseCidrBlock } from '#shared/network/addresses.ts'
 import { listConnections, type PeerRef } from '#shared/network/connections.ts'
 import { NetworkModel } from '#shared/network/model.ts'
 import { toWorkloadInfo } from '#shared/network/workloads.ts'
@@ -38,14 +38,14 @@ function loadModel(folder: string) {
 }
 
 /** One line for each pair of workloads, and for each workload and port set with its merged IPv4 ranges. */
-function normalize(entries: { from: Endpoint; to: Endpoint; ports: string }[]) {
-  const merged = new Map<string, (readonly bigint[])[]>()
+function formatConnections(entries: { from: Endpoint; to: Endpoint; ports: string }[]) {
+  const rangesByConnection = new Map<string, (readonly bigint[])[]>()
   for (const { from, to, ports } of entries) {
     const range = [from, to].find(Array.isArray)
     const key = `${Array.isArray(from) ? 'external' : from} => ${Array.isArray(to) ? 'external' : to} : ${ports}`
-    merged.set(key, [...(merged.get(key) ?? []), ...(range ? [range] : [])])
+    rangesByConnection.set(key, [...(rangesByConnection.get(key) ?? []), ...(range ? [range] : [])])
   }
-  return [...merged]
+  return [...rangesByConnection]
     .map(([key, ranges]) => {
       // Adjacent ranges share a bound, so dropping repeated bounds merges them.
       const bounds = ranges.flat().sort((a, b) => (a < b ? -1 : 1))
@@ -57,7 +57,7 @@ function normalize(entries: { from: Endpoint; to: Endpoint; ports: string }[]) {
 function parseExpected(text: string) {
   const parsePeer = (name: string): Endpoint => {
     const [, first, last = ''] = /^([\d.]+)-([\d.]+)\[External]$/.exec(name) ?? []
-    return first === undefined ? name : [parseBlock(first)?.[0] ?? 0n, parseBlock(last)?.[1] ?? 0n]
+    return first === undefined ? name : [parseCidrBlock(first)?.[0] ?? 0n, parseCidrBlock(last)?.[1] ?? 0n]
   }
   const normalizePorts = (list: string) => {
     let protocol = ''
@@ -73,7 +73,7 @@ function parseExpected(text: string) {
           .sort()
           .join()
   }
-  return normalize(
+  return formatConnections(
     [...text.matchAll(/^([^{\s]\S*) => (\S+) : (.+?)\s*$/gm)].map(([, from = '', to = '', list = '']) => ({
       from: parsePeer(from),
       to: parsePeer(to),
@@ -84,8 +84,8 @@ function parseExpected(text: string) {
 
 function computeActual(model: NetworkModel) {
   const toEndpoint = (ref: PeerRef): Endpoint =>
-    'cidr' in ref ? (parseBlock(ref.cidr) ?? []) : `${ref.namespace}/${ref.name}[${ref.kind}]`
-  return normalize(
+    'cidr' in ref ? (parseCidrBlock(ref.cidr) ?? []) : `${ref.namespace}/${ref.name}[${ref.kind}]`
+  return formatConnections(
     [...listConnections(model)]
       .filter(
         ({ from, to, ports }) =>

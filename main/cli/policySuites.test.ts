@@ -9,16 +9,16 @@ import { sharedFolder } from '#test/support/sharedFolder.ts'
 import { countOutcomes } from './testReport.ts'
 import { findSuites, runSuites, type TestResult } from './testSuites.ts'
 
-const archiveOf = (name: string): string => join(sharedFolder, `suites/${name}.tar.gz`)
+const archivePath = (name: string): string => join(sharedFolder, `suites/${name}.tar.gz`)
 
-async function runArchive(
+async function runArchivedSuite(
   name: string,
   env = process.env,
   expectedErrors: readonly string[] = [],
 ): Promise<readonly TestResult[]> {
   const folder = mkdtempSync(join(tmpdir(), 'policy-suite-'))
   onTestFinished(() => rmSync(folder, { recursive: true, force: true }))
-  execFileSync('tar', ['-xzf', archiveOf(name), '-C', folder])
+  execFileSync('tar', ['-xzf', archivePath(name), '-C', folder])
   const root = join(folder, name)
   const { results, errors } = await runSuites(findSuites([root]), new Opa({ configuredPath: () => '', env }))
   expect(errors.map(({ file, message }) => `${relative(root, file).split(sep)[1]}: ${message}`)).toEqual(
@@ -30,11 +30,11 @@ async function runArchive(
   }))
 }
 
-test.runIf(existsSync(archiveOf('kyverno-policies')))(
+test.runIf(existsSync(archivePath('kyverno-policies')))(
   'matches the Kyverno policy library’s expected results, except for known differences',
   { timeout: 120_000 },
   async () => {
-    const results = await runArchive('kyverno-policies', process.env, [
+    const results = await runArchivedSuite('kyverno-policies', process.env, [
       'ensure-production-matches-staging: results must have at least one entry.',
     ])
     const isCel = ({ file }: TestResult): boolean => /-(cel|vpol|mpol)\//.test(file)
@@ -65,17 +65,17 @@ test.runIf(existsSync(archiveOf('kyverno-policies')))(
   },
 )
 
-test.runIf(existsSync(archiveOf('gatekeeper-library')))(
+test.runIf(existsSync(archivePath('gatekeeper-library')))(
   'matches the Gatekeeper library’s expected results, with and without OPA',
   { timeout: 120_000 },
   async () => {
     // With an empty environment, OPA is not found, so Rego cases are undetermined.
-    expect(countOutcomes(await runArchive('gatekeeper-library', {}))).toEqual({
+    expect(countOutcomes(await runArchivedSuite('gatekeeper-library', {}))).toEqual({
       passed: 120,
       failed: 0,
       undetermined: 86,
     })
-    expect(countOutcomes(await runArchive('gatekeeper-library'))).toEqual({
+    expect(countOutcomes(await runArchivedSuite('gatekeeper-library'))).toEqual({
       passed: 206,
       failed: 0,
       undetermined: 0,

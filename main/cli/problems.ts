@@ -116,12 +116,12 @@ export function formatClusterProblem({
 }: ClusterProblem): readonly string[] {
   const nameOf = ({ kind, namespace, name }: LinkedObject): string =>
     `${kind} ${namespace && `${namespace}/`}${name}`
-  const path = chain.map(nameOf)
-  const others = affected.map(nameOf).filter(name => !path.includes(name))
+  const chainNames = chain.map(nameOf)
+  const others = affected.map(nameOf).filter(name => !chainNames.includes(name))
   const lines = [
     detail,
     ...evidence.map(({ text }) => text),
-    `Cause: ${path.join(' → ')}`,
+    `Cause: ${chainNames.join(' → ')}`,
     others.length === 0 ? '' : `Affects: ${formatNameList(others, 8)}`,
     remedy && `Fix: ${remedy}`,
   ]

@@ -6,22 +6,22 @@ import { addAudit } from './audit.ts'
 import { listContexts } from './contexts.ts'
 import { addDiff } from './diff.ts'
 import { ExitError, type ExitReason, signalExitCode, terminationSignals, UsageError } from './exit.ts'
-import { addExplain } from './explain.ts'
-import { addFindings } from './findings.ts'
+import { addExplainCommand } from './explain.ts'
+import { addFindingsCommand } from './findings.ts'
 import { addGlobalFlags, assumeCompleteHelp, outputOption } from './flags.ts'
-import { addGet } from './get.ts'
+import { addGetCommand } from './get.ts'
 import { addHealth } from './health.ts'
 import { addNetwork } from './network.ts'
 import { addProblems } from './problems.ts'
 import { addSearch } from './search.ts'
 import { serveCommand } from './serve.ts'
-import { escapeWrites, printError } from './terminal.ts'
-import { addTest } from './testCommand.ts'
-import { addTrace } from './trace.ts'
+import { escapeTerminalOutput, printError } from './terminal.ts'
+import { addTestCommand } from './testCommand.ts'
+import { addTraceCommand } from './trace.ts'
 import { addTree } from './tree.ts'
 import { version } from './version.ts'
 import { addWhoCan } from './whoCan.ts'
-import { addWhy } from './why.ts'
+import { addWhyCommand } from './why.ts'
 
 export function createProgram(): Command {
   const program = new Command('gatehouse')
@@ -32,25 +32,25 @@ export function createProgram(): Command {
     .hook('preAction', (_program, command) => {
       // Escape control characters in piped text, since CI logs interpret them. JSON and diffs stay unchanged.
       const { output = command.name() === 'diff' ? 'diff' : 'text' } = command.opts()
-      if (output === 'text' && !process.stdout.isTTY) escapeWrites(process.stdout)
+      if (output === 'text' && !process.stdout.isTTY) escapeTerminalOutput(process.stdout)
     })
   addServe(program)
   addContexts(program)
-  addGet(program)
+  addGetCommand(program)
   addProblems(program)
   addHealth(program)
   addTree(program)
   addSearch(program)
-  addWhy(program)
+  addWhyCommand(program)
   addWhoCan(program)
   addNetwork(program)
   addDiff(program)
   addApply(program)
-  addTrace(program)
+  addTraceCommand(program)
   addAudit(program)
-  addFindings(program)
-  addTest(program)
-  addExplain(program)
+  addFindingsCommand(program)
+  addTestCommand(program)
+  addExplainCommand(program)
   addGlobalFlags(program)
   return program
 }

@@ -15,7 +15,7 @@ export function startProgress(
 ): Progress {
   let shownAt = performance.now()
   let isShown = false
-  const replace = (text: string): void => {
+  const rewriteLine = (text: string): void => {
     // A Buffer bypasses `escapeWrites`, which would escape the control characters.
     stream.write(Buffer.from(`\r\u001b[K${text}`))
   }
@@ -24,10 +24,10 @@ export function startProgress(
       if (!stream.isTTY || total < 2 || performance.now() - shownAt < intervalMs) return
       shownAt = performance.now()
       isShown = true
-      replace(`${verb} ${done}/${total}`)
+      rewriteLine(`${verb} ${done}/${total}`)
     },
     end() {
-      if (isShown) replace('')
+      if (isShown) rewriteLine('')
     },
   }
 }

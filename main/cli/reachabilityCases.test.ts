@@ -7,9 +7,9 @@ import { warmCli } from '#test/support/warmCli.ts'
 
 const runCli = warmCli()
 const folder = setUpTempFolder()
-const read = (file: string) => readFileSync(join(import.meta.dirname, '../../test/cases', file), 'utf8')
+const readCase = (file: string) => readFileSync(join(import.meta.dirname, '../../test/cases', file), 'utf8')
 
-async function run(command: string, ...documents: string[]) {
+async function runOnSnapshot(command: string, ...documents: string[]) {
   const snapshot = await folder.write('snapshot.yaml', documents.join('\n---\n'))
   return runCli([...command.split(' '), '--assume-complete', '--snapshot', snapshot], { home: folder.path })
 }
@@ -23,17 +23,17 @@ describe('network', () => {
       'does not evaluate ClusterNetworkPolicy (networking.k8s.aws)',
     ],
     ['node', '--from agent --to db --port 5432', 0, 'accepts traffic from its own node'],
-  ])('in the %s case, `network %s` exits with %i', async (file, flags, exitCode, text) => {
-    const { code, stdout, stderr } = await run(
+  ])('in the %s case, `network %s` exits with %i', async (file, flags, exitCode, expectedOutput) => {
+    const { code, stdout, stderr } = await runOnSnapshot(
       `network ${flags}`,
-      ...['base', file].map(name => read(`engines/network/${name}.yaml`)),
+      ...['base', file].map(name => readCase(`engines/network/${name}.yaml`)),
     )
-    expect([code, stdout + stderr]).toEqual([exitCode, expect.stringContaining(text)])
+    expect([code, stdout + stderr]).toEqual([exitCode, expect.stringContaining(expectedOutput)])
   })
 
   it('reports a NetworkPolicy that blocks the API server from reaching a webhook', async () => {
-    const files = ['policy', 'webhook'].map(name => read(`incidents/network/${name}.yaml`))
-    expect((await run('findings --include network -o json', ...files)).stdout).toContain(
+    const files = ['policy', 'webhook'].map(name => readCase(`incidents/network/${name}.yaml`))
+    expect((await runOnSnapshot('findings --include network -o json', ...files)).stdout).toContain(
       'network-blocks-webhook',
     )
   })
@@ -41,16 +41,16 @@ describe('network', () => {
 
 describe('the get permission on pods/exec', () => {
   const snapshotAtVersion = (version: string) =>
-    read('engines/access/exec-get.yaml').replace('v1.33.5', version)
+    readCase('engines/access/exec-get.yaml').replace('v1.33.5', version)
 
   it.each([
     ['v1.34.1', 1],
     ['v1.35.0', 0],
     ['unknown', 1],
   ])('the escalation check on version %s exits with %i', async (version, code) => {
-    expect((await run('findings --include access --fail-on medium', snapshotAtVersion(version))).code).toBe(
-      code,
-    )
+    expect(
+      (await runOnSnapshot('findings --include access --fail-on medium', snapshotAtVersion(version))).code,
+    ).toBe(code)
   })
 
   it.each([
@@ -58,7 +58,7 @@ describe('the get permission on pods/exec', () => {
     ['v1.35.0', 1],
   ])('infers version %s from the Nodes when tracing', async (version, exitCode) => {
     const request = '--operation connect --resource pods --subresource exec --name runner -n ci'
-    const { code, stdout } = await run(
+    const { code, stdout } = await runOnSnapshot(
       `trace ${request} --as bo --as-group support`,
       snapshotAtVersion(version),
     )
@@ -67,7 +67,10 @@ describe('the get permission on pods/exec', () => {
 })
 
 it('who-can separates verbs that apply in different namespaces', async () => {
-  const { stdout } = await run('who-can get,list,watch secrets -A', read('window/access-merged-verbs.yaml'))
+  const { stdout } = await runOnSnapshot(
+    'who-can get,list,watch secrets -A',
+    readCase('window/access-merged-verbs.yaml'),
+  )
   expect(stdout).toContain('User mixed: get cluster-wide; list, watch in default')
   expect(stdout).toContain('Nodes are not listed.')
 })

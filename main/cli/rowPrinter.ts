@@ -1,4 +1,4 @@
-import { formatGoValue, goJson } from '#shared/apiserver/go/index.ts'
+import { formatGoValue, toGoJson } from '#shared/apiserver/go/index.ts'
 import { printYaml } from '#shared/diff/index.ts'
 import { formatAge, ownValue } from '#shared/kube/index.ts'
 import { findAll } from '#shared/printing/jsonPath.ts'
@@ -90,10 +90,10 @@ export class RowPrinter {
   }
 
   #formatTable(key: string, header: readonly string[], rows: readonly (readonly string[])[]): string {
-    const isNew = key !== this.#tableKey
-    const hasHeader = isNew && this.#options.headers
+    const isNewTable = key !== this.#tableKey
+    const hasHeader = isNewTable && this.#options.headers
     const separator = hasHeader && this.#tableKey !== '' ? '\n' : ''
-    if (isNew) this.#widths = []
+    if (isNewTable) this.#widths = []
     this.#tableKey = key
     const [first, ...others] = hasHeader ? [header, ...rows] : rows
     return first === undefined ? '' : `${separator}${alignColumns(first, others, this.#widths).join('\n')}\n`
@@ -150,7 +150,7 @@ function formatCustomCell({ path }: CustomColumn, { object }: Row): string {
 }
 
 function formatTemplateValues(values: readonly unknown[]): string {
-  return values.map(value => (typeof value === 'object' ? goJson(value) : formatGoValue(value))).join(' ')
+  return values.map(value => (typeof value === 'object' ? toGoJson(value) : formatGoValue(value))).join(' ')
 }
 
 function formatJson(value: unknown): string {

@@ -11,7 +11,7 @@ function respond(response: { end(body: string): unknown }, body: string): boolea
   return true
 }
 
-async function print(server: ScriptedServer, format: string, name?: string): Promise<string> {
+async function printPods(server: ScriptedServer, format: string, name?: string): Promise<string> {
   const api = new TestApi(new TestSession(await server.start()))
   onTestFinished(() => server.stop())
   const entry = { id: 'test' } as ContextEntry
@@ -25,17 +25,17 @@ it('prints name and age when the server has no Table support', async () => {
   const server = new ScriptedServer()
   server.hasTables = false
   server.put('shop/web')
-  expect(await print(server, 'table')).toMatch(/^NAME {3}AGE\nweb {4}(\d+[dy])+\n$/)
+  expect(await printPods(server, 'table')).toMatch(/^NAME {3}AGE\nweb {4}(\d+[dy])+\n$/)
 })
 
 it('does not mistake a custom resource for a Table or a list', async () => {
   const server = new ScriptedServer()
   const object = { apiVersion: 'example.com/v1', kind: 'Table', metadata: { name: 'orders' }, items: [] }
-  server.script = (_, response) => respond(response, JSON.stringify(object))
-  expect(JSON.parse(await print(server, 'json', 'orders'))).toEqual(object)
+  server.intercept = (_, response) => respond(response, JSON.stringify(object))
+  expect(JSON.parse(await printPods(server, 'json', 'orders'))).toEqual(object)
 })
 
-const bareTable = (column: string): string =>
+const tableWithoutObjects = (column: string): string =>
   JSON.stringify({
     kind: 'Table',
     columnDefinitions: [{ name: column }, { name: 'Status' }],
@@ -47,18 +47,18 @@ it.each([
   ['name', 'pod/web\npod/db\n'],
 ])('prints Table rows that have no object (-o %s)', async (format, expected) => {
   const server = new ScriptedServer()
-  server.script = (_, response) => respond(response, bareTable('Name'))
-  expect(await print(server, format)).toBe(expected)
+  server.intercept = (_, response) => respond(response, tableWithoutObjects('Name'))
+  expect(await printPods(server, format)).toBe(expected)
 })
 
 it.each([
-  ['table', bareTable('Other')],
-  ['yaml', bareTable('Name')],
+  ['table', tableWithoutObjects('Other')],
+  ['yaml', tableWithoutObjects('Name')],
   ['json', '{"items": [{"metadata": {"name": "a"}}, {}]}'],
 ])('fails instead of omitting items that have no name (-o %s)', async (format, body) => {
   const server = new ScriptedServer()
-  server.script = (_, response) => respond(response, body)
-  await expect(print(server, format)).rejects.toThrow('invalid response')
+  server.intercept = (_, response) => respond(response, body)
+  await expect(printPods(server, format)).rejects.toThrow('invalid response')
 })
 
 const page = (name: string, token: string, leadingFields = {}): string =>
@@ -79,20 +79,20 @@ it.each([
     b: page('b', 'c'),
     c: page('c', ''),
   }
-  server.script = (_request, response) => {
+  server.intercept = (_request, response) => {
     const token = new URL(response.req.url ?? '', 'http://test').searchParams.get('continue') ?? ''
     tokens.push(token)
     return respond(response, pages[token] ?? page('wrong', ''))
   }
-  expect(await print(server, 'name')).toBe('pod/a\npod/b\npod/c\n')
+  expect(await printPods(server, 'name')).toBe('pod/a\npod/b\npod/c\n')
   expect(tokens).toEqual(expected)
 })
 
 it('fails if a prefetched page fails', async () => {
   const server = new ScriptedServer()
-  server.script = (_, response) => {
+  server.intercept = (_, response) => {
     if (response.req.url?.includes('continue=')) response.statusCode = 410
     return respond(response, page('a', 'b'))
   }
-  await expect(print(server, 'name')).rejects.toMatchObject({ body: { status: 410 } })
+  await expect(printPods(server, 'name')).rejects.toMatchObject({ body: { status: 410 } })
 })

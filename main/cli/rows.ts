@@ -8,7 +8,7 @@ import {
   type ReceivedItem,
 } from '#main/cluster/watch/index.ts'
 import { AppError } from '#shared/errors/index.ts'
-import { isMapping, quantityNumber } from '#shared/kube/index.ts'
+import { isMapping, quantityToNumber } from '#shared/kube/index.ts'
 import { findAll, type JsonPath, JsonPathError } from '#shared/printing/jsonPath.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { getResponseFormat } from './output.ts'
@@ -67,7 +67,7 @@ export async function* readPages(
 ): AsyncGenerator<readonly Row[]> {
   const { api, resource, namespace, name } = target
   const decoder = new Decoder(format, target, resource.kind, {
-    isExact: true,
+    preserveBigInts: true,
     keepRowObjects: true,
     allowBareRows: true,
   })
@@ -75,16 +75,16 @@ export async function* readPages(
   let columns: readonly ReceivedColumn[] = []
   let token = ''
   const reader = new PageReader(continueToken => {
-    const list = listRequest(
+    const baseRequest = listRequest(
       { target, format, isNamespaced: resource.namespaced, signal },
       pageSize,
       continueToken,
     )
     return api.session.request({
-      ...list,
+      ...baseRequest,
       whenThrottled: 'wait',
       ...(name === undefined
-        ? { query: { ...list.query, ...objectQuery } }
+        ? { query: { ...baseRequest.query, ...objectQuery } }
         : {
             query: objectQuery,
             path: resourcePath(resource, { namespace, name }),
@@ -99,7 +99,7 @@ export async function* readPages(
         for (const warning of response.warnings) console.error(`Warning: ${hangingIndent(warning)}`)
       const body = parseJson(response.text, decoder.parseJson)
       const isList = name === undefined || (isMapping(body) && isTable(body))
-      const page = decoder.page(isList ? body : { items: [body] })
+      const page = decoder.decodePage(isList ? body : { items: [body] })
       if (page === null || page.unnamedCount > 0)
         throw new AppError({
           kind: 'serverFault',
@@ -131,7 +131,7 @@ function compareKeys(a: unknown, b: unknown): number {
   if (a == null || b == null) return Number(a != null) - Number(b != null)
   if (typeof a === 'object' || typeof b === 'object')
     throw new JsonPathError('the --sort-by field must be a string or a number')
-  const [left, right] = [a, b].map(key => (typeof key === 'string' ? quantityNumber(key) : null))
+  const [left, right] = [a, b].map(key => (typeof key === 'string' ? quantityToNumber(key) : null))
   if (left != null && right != null) return left - right
   return Number(a > b) - Number(a < b)
 }

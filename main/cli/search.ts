@@ -7,7 +7,13 @@ import { apiVersionOf, type ContextId, dnsLabelErrors } from '#shared/kube/index
 import { pluralize } from '#shared/text/index.ts'
 import { alignColumns } from './columns.ts'
 import { createExitSignal, ExitError, UsageError } from './exit.ts'
-import { appendValue, collect, contextsOption, type GlobalOptions, outputOption } from './flags.ts'
+import {
+  appendCommaSeparated,
+  appendValue,
+  contextsOption,
+  type GlobalOptions,
+  outputOption,
+} from './flags.ts'
 import { chooseContexts } from './ready.ts'
 import { openSource, withEngine } from './session.ts'
 import { oneLine } from './terminal.ts'
@@ -25,7 +31,7 @@ export function addSearch(program: Command): void {
     .command('search')
     .description('find objects of any kind by name or label')
     .argument('<text...>', 'part of a name, or a label selector; optionally with a kind or namespace')
-    .option('-n, --namespace <namespace>', 'namespaces (comma-separated or repeated)', collect)
+    .option('-n, --namespace <namespace>', 'namespaces (comma-separated or repeated)', appendCommaSeparated)
     .option('-A, --all-namespaces', 'search all namespaces and cluster-scoped kinds (the default)')
     .addOption(contextsOption())
     .option('--snapshot <path>', 'read a snapshot instead of a cluster (repeatable)', appendValue)
@@ -42,20 +48,21 @@ async function search(text: string, options: SearchOptions): Promise<void> {
   if (keywords.length + selector.length === 0)
     throw new UsageError(error || 'Specify a name or a label selector.')
   if (options.snapshot && options.context) throw new UsageError('--snapshot cannot be used with --context.')
-  const badName = options.namespace?.find(name => dnsLabelErrors(name).length > 0)
-  if (badName !== undefined) throw new UsageError(`"${badName}" is not a valid namespace name.`)
+  const invalidNamespace = options.namespace?.find(name => dnsLabelErrors(name).length > 0)
+  if (invalidNamespace !== undefined)
+    throw new UsageError(`"${invalidNamespace}" is not a valid namespace name.`)
   const signal = createExitSignal()
   await withEngine(options, signal, async engine => {
-    const results = await run(engine, text, options, signal)
-    const nameOf = (context: ContextId): string => engine.kubeconfig.find(context)?.name ?? context
-    if (options.output === 'json') console.log(JSON.stringify(toJson(results, nameOf), null, 2))
-    else printText(results, nameOf, (options.context?.length ?? 0) > 1)
+    const results = await fetchResults(engine, text, options, signal)
+    const getContextName = (context: ContextId): string => engine.kubeconfig.find(context)?.name ?? context
+    if (options.output === 'json') console.log(JSON.stringify(toJson(results, getContextName), null, 2))
+    else printText(results, getContextName, (options.context?.length ?? 0) > 1)
     const { total, skipped } = results
     if (skipped.some(({ resource }) => total === 0 || resource === '*')) throw new ExitError(3)
   })
 }
 
-async function run(
+async function fetchResults(
   engine: Engine,
   text: string,
   options: SearchOptions,
@@ -87,7 +94,7 @@ async function run(
   })
 }
 
-function toJson({ hits, skipped }: SearchResults, nameOf: (context: ContextId) => string): object {
+function toJson({ hits, skipped }: SearchResults, getContextName: (context: ContextId) => string): object {
   return {
     version: 1,
     items: hits.flatMap(({ context, resource, kind, namespace, name, match }) =>
@@ -95,7 +102,7 @@ function toJson({ hits, skipped }: SearchResults, nameOf: (context: ContextId) =
         ? []
         : [
             {
-              context: nameOf(context),
+              context: getContextName(context),
               object: { apiVersion: apiVersionOf(resource), kind, namespace, name },
               match,
             },
@@ -103,18 +110,23 @@ function toJson({ hits, skipped }: SearchResults, nameOf: (context: ContextId) =
     ),
     helmReleases: hits
       .filter(({ resource }) => resource === null)
-      .map(({ context, namespace, name, match }) => ({ context: nameOf(context), namespace, name, match })),
-    skipped: skipped.map(entry => ({ ...entry, context: nameOf(entry.context) })),
+      .map(({ context, namespace, name, match }) => ({
+        context: getContextName(context),
+        namespace,
+        name,
+        match,
+      })),
+    skipped: skipped.map(entry => ({ ...entry, context: getContextName(entry.context) })),
   }
 }
 
 function printText(
   { hits, skipped }: SearchResults,
-  nameOf: (context: ContextId) => string,
+  getContextName: (context: ContextId) => string,
   showContext: boolean,
 ): void {
   const selectColumns = (...cells: readonly string[]): readonly string[] => cells.slice(showContext ? 0 : 1)
-  const rows = hits.map(hit => selectColumns(nameOf(hit.context), hit.namespace, hit.kind, hit.name))
+  const rows = hits.map(hit => selectColumns(getContextName(hit.context), hit.namespace, hit.kind, hit.name))
   if (rows.length > 0)
     console.log(alignColumns(selectColumns('CONTEXT', 'NAMESPACE', 'KIND', 'NAME'), rows).join('\n'))
   else
@@ -126,6 +138,6 @@ function printText(
     if (first === undefined) continue
     const kind = first.resource === '*' ? 'all kinds' : first.resource
     const suffix = others.length === 0 ? '' : ` and ${pluralize(others.length, 'other kind')}`
-    console.error(oneLine(`incomplete: ${nameOf(first.context)}: ${kind}${suffix}: ${first.reason}`))
+    console.error(oneLine(`incomplete: ${getContextName(first.context)}: ${kind}${suffix}: ${first.reason}`))
   }
 }

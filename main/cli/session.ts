@@ -6,7 +6,7 @@ import { startEngine } from './engine.ts'
 import { createExitSignal, ExitError, rejectOnAbort, UsageError } from './exit.ts'
 import type { GlobalOptions } from './flags.ts'
 import { chooseContexts, waitUntilReady } from './ready.ts'
-import { addSnapshot, snapshotProblems } from './snapshot.ts'
+import { addSnapshot, formatSnapshotProblems } from './snapshot.ts'
 import { hangingIndent, printError } from './terminal.ts'
 
 /** Options that select the cluster or snapshot for a command. */
@@ -85,12 +85,12 @@ export async function openSource(
   try {
     const api = await engine.contexts.open(entry.id)
     await waitUntilReady(api)
-    for (const problem of snapshotProblems(engine, entry)) console.error(hangingIndent(problem))
+    for (const problem of formatSnapshotProblems(engine, entry)) console.error(hangingIndent(problem))
     return { engine, entry, api, signal }
   } catch (error) {
     if (!isAppError(error)) throw error
     // A snapshot's error lists only its first problems.
-    const causes = new Set([...(error.body.causes ?? []), ...snapshotProblems(engine, entry)])
+    const causes = new Set([...(error.body.causes ?? []), ...formatSnapshotProblems(engine, entry)])
     throw new AppError({ ...error.body, causes: [...causes] })
   } finally {
     clearTimeout(progressTimer)

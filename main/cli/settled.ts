@@ -11,12 +11,12 @@ export async function waitForSettled<Value>(
   timeoutMs: number = defaultTimeoutMs,
 ): Promise<Value> {
   let wake: () => void = () => undefined
-  const state = open(() => wake())
+  const stream = open(() => wake())
   try {
     const deadline = Date.now() + timeoutMs
     let value: Value | undefined
     while (!signal.aborted) {
-      value = state.take() ?? value
+      value = stream.take() ?? value
       if (value !== undefined && (isSettled(value) || Date.now() > deadline)) return value
       await new Promise<void>(resolve => {
         const timer = setTimeout(resolve, 1000)
@@ -28,6 +28,6 @@ export async function waitForSettled<Value>(
     }
     throw signal.reason
   } finally {
-    state.close()
+    stream.close()
   }
 }

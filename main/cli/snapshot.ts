@@ -28,7 +28,7 @@ export async function addSnapshot(
 const maxListedProblems = 10
 
 /** A snapshot's warnings, followed by its first few read errors. Empty for other contexts. */
-export function snapshotProblems(engine: Engine, { id }: ContextEntry): readonly string[] {
+export function formatSnapshotProblems(engine: Engine, { id }: ContextEntry): readonly string[] {
   const snapshot = engine.snapshots.list.get().find(({ context }) => context === id)
   if (snapshot === undefined) return []
   const omittedCount = snapshot.problemCount - maxListedProblems

@@ -27,7 +27,7 @@ export interface GetOptions extends GlobalOptions {
 }
 
 /** A resource type or category as the user wrote it, and the names to get. No names means all. */
-export interface Selection {
+export interface ResourceSelection {
   readonly type: string
   readonly names: readonly string[]
 }
@@ -44,16 +44,16 @@ export interface GetTarget extends WatchTarget {
  * Parses `TYPE[,TYPE...] [NAME...]` or `TYPE/NAME...`.
  * @throws UsageError
  */
-export function parseSelections(args: readonly string[], command = 'get'): readonly Selection[] {
+export function parseSelections(args: readonly string[], command = 'get'): readonly ResourceSelection[] {
   if (args.some(arg => arg.includes('/'))) return args.map(arg => parseTypeAndName(arg, command))
-  const [list = '', ...names] = args
-  const types = [...new Set(list.split(','))].filter(type => type !== '')
+  const [typeList = '', ...names] = args
+  const types = [...new Set(typeList.split(','))].filter(type => type !== '')
   if (types.length === 0 || names.includes(''))
     throw new UsageError('Resource types and names cannot be empty.')
   return types.map(type => ({ type, names }))
 }
 
-function parseTypeAndName(arg: string, command: string): Selection {
+function parseTypeAndName(arg: string, command: string): ResourceSelection {
   const [, type, name] = /^([^/,]+)\/([^/]+)$/.exec(arg) ?? []
   if (type !== undefined && name !== undefined) return { type, names: [name] }
   throw new UsageError(
@@ -68,8 +68,8 @@ interface TargetSet extends Omit<GetTarget, 'namespace' | 'name'> {
 }
 
 /** Returns one target for each namespace and name. */
-export function expandTargets(set: TargetSet, verb: 'get' | 'check'): readonly GetTarget[] {
-  const { namespaces, allNamespaces, names, ...target } = set
+export function expandTargets(targetSet: TargetSet, verb: 'get' | 'check'): readonly GetTarget[] {
+  const { namespaces, allNamespaces, names, ...target } = targetSet
   if (target.resource.namespaced && allNamespaces && names.length > 0)
     throw new UsageError(`Cannot ${verb} an object by name across all namespaces. Use -n instead of -A.`)
   return (target.resource.namespaced && !allNamespaces ? namespaces : ['']).flatMap(namespace =>

@@ -1,6 +1,6 @@
 import { PassThrough } from 'node:stream'
 import { expect, it } from 'vitest'
-import { escapeForTerminal, escapeWrites, hangingIndent } from './terminal.ts'
+import { escapeForTerminal, escapeTerminalOutput, hangingIndent } from './terminal.ts'
 
 it.each([
   ['\u001B]0;title\u0007', '⟨U+001B⟩]0;title⟨U+0007⟩'],
@@ -15,7 +15,7 @@ it.each([
 
 it('escapes text written to a stream', () => {
   const stream = new PassThrough() as unknown as NodeJS.WriteStream
-  escapeWrites(stream)
+  escapeTerminalOutput(stream)
   stream.write('\u001B[2Jname\n')
   expect(String(stream.read())).toBe('⟨U+001B⟩[2Jname\n')
 })

@@ -1,4 +1,4 @@
-import { hiddenMark, visibleText } from '#shared/kube/index.ts'
+import { escapeHidden, hiddenCharPlaceholder } from '#shared/kube/index.ts'
 
 /** A bare carriage return would let later text overwrite the line. */
 const bareCarriageReturn = /\r(?!\n)/g
@@ -8,11 +8,11 @@ const bareCarriageReturn = /\r(?!\n)/g
  * set the window title, write the clipboard, trigger terminal replies or reorder text.
  */
 export function escapeForTerminal(text: string): string {
-  return visibleText(text).replace(bareCarriageReturn, hiddenMark(0x0d))
+  return escapeHidden(text).replace(bareCarriageReturn, hiddenCharPlaceholder(0x0d))
 }
 
 /** Passes every string written to the stream through `escapeForTerminal`. Buffers are unchanged. */
-export function escapeWrites(stream: NodeJS.WriteStream): void {
+export function escapeTerminalOutput(stream: NodeJS.WriteStream): void {
   const write = stream.write.bind(stream) as (...args: readonly unknown[]) => boolean
   stream.write = ((chunk: unknown, ...rest: readonly unknown[]) =>
     write(typeof chunk === 'string' ? escapeForTerminal(chunk) : chunk, ...rest)) as typeof stream.write
@@ -20,7 +20,7 @@ export function escapeWrites(stream: NodeJS.WriteStream): void {
 
 /** Escapes untrusted text and collapses it to one line. */
 export function oneLine(text: string): string {
-  return visibleText(text).replaceAll(/[\t\r\n]+/g, ' ')
+  return escapeHidden(text).replaceAll(/[\t\r\n]+/g, ' ')
 }
 
 /** Escapes a message and indents every line after the first. */

@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { Opa } from '#main/platform/opa/opa.ts'
 import { printYaml } from '#shared/diff/index.ts'
-import { writePolicyTest } from '#shared/policy/tests/save.ts'
+import { formatPolicyTest } from '#shared/policy/tests/save.ts'
 import { createObject, createRequest, pod } from '#test/support/admission/engines.ts'
 import { binding, policy, rule, webhooks } from '#test/support/admission/traceCluster.ts'
 import { warmCli } from '#test/support/warmCli.ts'
@@ -21,7 +21,7 @@ function folderWith(files: Readonly<Record<string, unknown>>): string {
   return folder
 }
 
-const run = (files: Readonly<Record<string, unknown>>): Promise<TestReport> =>
+const runTestFiles = (files: Readonly<Record<string, unknown>>): Promise<TestReport> =>
   runSuites(findSuites([folderWith(files)]), new Opa({ configuredPath: () => '', env: {} }))
 
 const outcomes = ({ results, errors }: TestReport): readonly string[] => [
@@ -76,7 +76,9 @@ test.each([
       'failed',
     ],
   ] as const
-  const report = await run({ 'tests.yaml': nativeSuite(objects, ...cases.map(([overrides]) => overrides)) })
+  const report = await runTestFiles({
+    'tests.yaml': nativeSuite(objects, ...cases.map(([overrides]) => overrides)),
+  })
   expect(outcomes(report)).toEqual(cases.map(([, outcome]) => outcome))
   expect(report.untested.map(({ expression }) => expression)).toEqual(
     objects === nativePolicies ? ['true'] : [],
@@ -90,7 +92,7 @@ test('runs a Kyverno mutation before a native validation', async () => {
   const suite = nativeSuite([...nativePolicies, mutatingPolicy], {
     expect: { verdict: 'allowed', object: { metadata: { labels: { team: 'a' } } } },
   })
-  expect(outcomes(await run({ 'tests.yaml': suite }))).toEqual(['passed'])
+  expect(outcomes(await runTestFiles({ 'tests.yaml': suite }))).toEqual(['passed'])
 })
 
 test('leaves a test undetermined if it depends on a webhook', async () => {
@@ -100,27 +102,30 @@ test('leaves a test undetermined if it depends on a webhook', async () => {
     { expect: { verdict: 'allowed' } },
     { assumeWebhooks: 'allow', expect: { verdict: 'allowed' } },
   )
-  expect(outcomes(await run({ 'tests.yaml': suite }))).toEqual(['undetermined', 'passed'])
+  expect(outcomes(await runTestFiles({ 'tests.yaml': suite }))).toEqual(['undetermined', 'passed'])
 })
 
 test('generates passing tests and omits Secret values', async () => {
   const secret = createObject('v1', 'Secret', 's', { data: { key: 'c2VjcmV0' } }, { namespace: 'shop' })
-  const deniedSuite = writePolicyTest({
+  const deniedSuite = formatPolicyTest({
     request: createRequest(pod()),
     objects: [...nativePolicies, secret],
     verdict: 'denied',
     policy: 'team',
     message: teamValidation.message,
   })
-  const allowedSuite = writePolicyTest({
+  const allowedSuite = formatPolicyTest({
     request: createRequest(validPod),
     objects: nativePolicies,
     verdict: 'allowed',
   })
   expect(deniedSuite).not.toContain('c2VjcmV0')
-  expect(outcomes(await run({ 'a.yaml': deniedSuite, 'b.yaml': allowedSuite }))).toEqual(['passed', 'passed'])
+  expect(outcomes(await runTestFiles({ 'a.yaml': deniedSuite, 'b.yaml': allowedSuite }))).toEqual([
+    'passed',
+    'passed',
+  ])
   expect(
-    writePolicyTest({
+    formatPolicyTest({
       request: createRequest(pod(), { subresource: 'status' }),
       objects: [],
       verdict: 'allowed',
@@ -155,7 +160,14 @@ test('passes a Kyverno test only if the actual result matches the expected one',
     { resources: ['db'] },
     { policy: 'other' },
   )
-  expect(outcomes(await run(files))).toEqual(['passed', 'passed', 'failed', 'failed', 'failed', 'failed'])
+  expect(outcomes(await runTestFiles(files))).toEqual([
+    'passed',
+    'passed',
+    'failed',
+    'failed',
+    'failed',
+    'failed',
+  ])
 })
 
 test.each([
@@ -170,34 +182,37 @@ test.each([
     ['failed', 'failed', 'failed'],
   ],
   [{ engine: 'Rego', source: { rego: 'package a' } }, 'Pod', ['undetermined', 'undetermined', 'passed']],
-])('runs a gator suite with template code %j and a constraint that matches kind %s', async (code, kind, expected) => {
-  const cases = [
-    {
-      object: 'pod.yaml',
-      assertions: [
-        { violations: 1, message: '^Add' },
-        { violations: 'no', message: 'other' },
-      ],
-    },
-    { object: 'pod.yaml', assertions: [{ violations: 'no' }] },
-    { object: 'other.yaml', assertions: [{ violations: 'no' }] },
-  ]
-  const report = await run({
-    'template.yaml': createObject('templates.gatekeeper.sh/v1', 'ConstraintTemplate', 'team', {
-      spec: { crd: { spec: { names: { kind: 'Team' } } }, targets: [{ code: [code] }] },
-    }),
-    'constraint.yaml': createObject('constraints.gatekeeper.sh/v1beta1', 'Team', 'team', {
-      spec: { match: { kinds: [{ kinds: [kind] }] } },
-    }),
-    'pod.yaml': pod(),
-    'other.yaml': configMap,
-    'suite.yaml': {
-      kind: 'Suite',
-      tests: [{ name: 'team', template: 'template.yaml', constraint: 'constraint.yaml', cases }],
-    },
-  })
-  expect(outcomes(report)).toEqual(expected)
-})
+])(
+  'runs a gator suite with template code %j and a constraint that matches kind %s',
+  async (code, kind, expected) => {
+    const cases = [
+      {
+        object: 'pod.yaml',
+        assertions: [
+          { violations: 1, message: '^Add' },
+          { violations: 'no', message: 'other' },
+        ],
+      },
+      { object: 'pod.yaml', assertions: [{ violations: 'no' }] },
+      { object: 'other.yaml', assertions: [{ violations: 'no' }] },
+    ]
+    const report = await runTestFiles({
+      'template.yaml': createObject('templates.gatekeeper.sh/v1', 'ConstraintTemplate', 'team', {
+        spec: { crd: { spec: { names: { kind: 'Team' } } }, targets: [{ code: [code] }] },
+      }),
+      'constraint.yaml': createObject('constraints.gatekeeper.sh/v1beta1', 'Team', 'team', {
+        spec: { match: { kinds: [{ kinds: [kind] }] } },
+      }),
+      'pod.yaml': pod(),
+      'other.yaml': configMap,
+      'suite.yaml': {
+        kind: 'Suite',
+        tests: [{ name: 'team', template: 'template.yaml', constraint: 'constraint.yaml', cases }],
+      },
+    })
+    expect(outcomes(report)).toEqual(expected)
+  },
+)
 
 test.each([
   ['kind: Test\npolicies:\n- missing.yaml\n', 3, 'Cannot read missing.yaml: it does not exist.'],
@@ -223,13 +238,16 @@ test.each([
   ],
   ['kind: Suite\ntests: "\n', 2, ''],
   ['', 1, 'The file is empty.'],
-])('reports the error line in a malformed suite and runs the other suites: %j', async (text, line, message) => {
-  const report = await run({ ...kyvernoFiles({}), 'suite.yaml': text })
-  expect(report.errors).toEqual([
-    { file: expect.stringMatching(/suite\.yaml$/), line, message: expect.stringContaining(message) },
-  ])
-  expect(report.results).toMatchObject([{ outcome: 'passed' }])
-})
+])(
+  'reports the error line in a malformed suite and runs the other suites: %j',
+  async (text, line, message) => {
+    const report = await runTestFiles({ ...kyvernoFiles({}), 'suite.yaml': text })
+    expect(report.errors).toEqual([
+      { file: expect.stringMatching(/suite\.yaml$/), line, message: expect.stringContaining(message) },
+    ])
+    expect(report.results).toMatchObject([{ outcome: 'passed' }])
+  },
+)
 
 test('prints text, JSON and JUnit with the exit code of the worst result', async () => {
   const cli = (files: Readonly<Record<string, unknown>>, output: string) => {

@@ -16,7 +16,7 @@ interface TestOptions {
   readonly all: boolean
 }
 
-export function addTest(program: Command): void {
+export function addTestCommand(program: Command): void {
   program
     .command('test')
     .description('run Kyverno, gator and native policy tests without a cluster')

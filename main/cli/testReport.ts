@@ -14,23 +14,23 @@ export function formatTestJson({ results, errors, untested }: TestReport): strin
   return JSON.stringify({ version: 1, summary: countOutcomes(results), results, errors, untested }, null, 2)
 }
 
-const labels = { passed: 'PASS', failed: 'FAIL', undetermined: 'UNDETERMINED' } as const
+const outcomeLabels = { passed: 'PASS', failed: 'FAIL', undetermined: 'UNDETERMINED' } as const
 
 /** Passed cases are listed only with `showAll`, or if they have a message. */
 export function formatTestText({ results, errors, untested }: TestReport, showAll: boolean): string {
-  const cases = results
+  const caseLines = results
     .filter(({ outcome, message }) => showAll || outcome !== 'passed' || message !== '')
     .flatMap(({ outcome, file, line, name, message }) => [
-      `${labels[outcome]} ${file}:${line} ${name}`,
+      `${outcomeLabels[outcome]} ${file}:${line} ${name}`,
       ...(message ? [`  ${message}`] : []),
     ])
-  const validations = untested.map(({ kind, policy, field }) => `  ${kind} ${policy} ${field}`)
+  const untestedLines = untested.map(({ kind, policy, field }) => `  ${kind} ${policy} ${field}`)
   const { passed, failed, undetermined } = countOutcomes(results)
   const errorSuffix = errors.length > 0 ? `, ${pluralize(errors.length, 'suite')} not read` : ''
   return [
-    cases,
-    validations.length > 0
-      ? [`${pluralize(validations.length, 'validation')} that no test made fail:`, ...validations]
+    caseLines,
+    untestedLines.length > 0
+      ? [`${pluralize(untestedLines.length, 'validation')} that no test made fail:`, ...untestedLines]
       : [],
     [`${passed} passed, ${failed} failed, ${undetermined} undetermined${errorSuffix}`],
   ]

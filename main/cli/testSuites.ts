@@ -43,14 +43,14 @@ const manifestPattern = /\.(ya?ml|json)$/i
 const suiteNamePattern = /^(kyverno-test|suite|gatehouse-test)\.ya?ml$/i
 const apiVersionPattern = /^\W*apiVersion\W+(cli\.kyverno\.io|test\.gatekeeper\.sh|gatehouse)\//m
 const kindPattern = /^["']?kind\W+(Test|Suite|PolicyTest)\b/im
-const topLevelSuiteApiVersion = /^["']?apiVersion\W+(cli\.kyverno\.io|test\.gatekeeper\.sh|gatehouse)\//m
+const topLevelApiVersionPattern = /^["']?apiVersion\W+(cli\.kyverno\.io|test\.gatekeeper\.sh|gatehouse)\//m
 /** The inputs of Kyverno tests. `Value` is tolerated as a spelling of `Values`. */
-const kyvernoInputKind = /^["']?kind\W+(Values?|UserInfo|Context|ClusterResource)\b/m
+const kyvernoInputPattern = /^["']?kind\W+(Values?|UserInfo|Context|ClusterResource)\b/m
 
 /** Also true for a misspelled kind, so that it is reported instead of skipped. */
 function hasSuiteApiVersion(document: string): boolean {
-  const group = topLevelSuiteApiVersion.exec(document)?.[1]
-  return group !== undefined && !(group === 'cli.kyverno.io' && kyvernoInputKind.test(document))
+  const group = topLevelApiVersionPattern.exec(document)?.[1]
+  return group !== undefined && !(group === 'cli.kyverno.io' && kyvernoInputPattern.test(document))
 }
 
 /** Recognizes a suite whose `apiVersion` is missing or misspelled. */
@@ -157,9 +157,9 @@ function loadSuites(file: string, builtIns: BuiltIns, errors: Diagnostic[]): rea
   if (!parsed.ok) return fail(parsed.line, parsed.message)
   if (parsed.objects.length === 0) return fail(1, 'The file is empty.')
   const source = { builtIns, now: Date.now(), load: createLoader(file) }
-  return parsed.objects.flatMap(({ object, document, path: root }) => {
+  return parsed.objects.flatMap(({ object, document, path: rootPath }) => {
     const lineOf = (path: SuiteError['path']): number =>
-      findPathPosition(text, document, [...root, ...path]).line
+      findPathPosition(text, document, [...rootPath, ...path]).line
     try {
       return [{ ...readSuite(object, source), file, lineOf }]
     } catch (error) {
@@ -181,8 +181,10 @@ export async function runSuites(
   const errors: Diagnostic[] = []
   const suites = files.flatMap(file => loadSuites(file, builtIns, errors))
   const regoResults = new Map<string, RegoResult>()
-  const rego = ({ key }: { readonly key: string }): RegoResult | undefined => regoResults.get(key)
-  const runs = suites.flatMap(suite => suite.cases.map(test => ({ suite, test, result: test.run(rego) })))
+  const getRegoResult = ({ key }: { readonly key: string }): RegoResult | undefined => regoResults.get(key)
+  const runs = suites.flatMap(suite =>
+    suite.cases.map(test => ({ suite, test, result: test.run(getRegoResult) })),
+  )
   for (let round = 0; round < maxRounds; round += 1) {
     const pending = runs.filter(({ result }) => result.queries?.length)
     for (const [key, regoResult] of await opa.evaluate(
@@ -190,7 +192,7 @@ export async function runSuites(
       signal,
     ))
       regoResults.set(key, regoResult)
-    for (const run of pending) run.result = run.test.run(rego)
+    for (const run of pending) run.result = run.test.run(getRegoResult)
   }
   const keyOf = ({ kind, policy, field, expression }: Validation): string =>
     JSON.stringify([kind, policy, field, expression])

@@ -4,7 +4,7 @@ import {
   InvalidRequestError,
   type TraceBatch,
 } from '#main/features/admission/index.ts'
-import { isAppError, isCancelled } from '#shared/errors/index.ts'
+import { isAppError, isCanceled } from '#shared/errors/index.ts'
 import type { TraceQuery } from '#shared/ipc/index.ts'
 import type { ResourceInfo } from '#shared/kube/index.ts'
 import { ExitError, UsageError } from './exit.ts'
@@ -18,7 +18,12 @@ import {
   withInputOptions,
 } from './input.ts'
 import { findKind, requireKind } from './kinds.ts'
-import { declaredNamespace, defaultNamespace, namespaceMismatch, namespaceOption } from './namespace.ts'
+import {
+  declaredNamespace,
+  defaultNamespace,
+  getNamespaceMismatchError,
+  namespaceOption,
+} from './namespace.ts'
 import { startProgress } from './progress.ts'
 import { type OpenedSource, type SourceOptions, withSource } from './session.ts'
 import { formatTrace, type TracedRequest, tracesToJson } from './traceOutput.ts'
@@ -34,7 +39,7 @@ export interface TraceOptions extends SourceOptions, TraceQueryOptions, InputOpt
 
 const exitCodes = { allowed: 0, denied: 1, unknown: 3, incomplete: 3 } as const
 
-export function addTrace(program: Command): void {
+export function addTraceCommand(program: Command): void {
   withInputOptions(addSourceCommand(program, 'trace'))
     .description('show how admission handles a request, step by step')
     .addOption(
@@ -97,7 +102,7 @@ async function trace(options: TraceOptions): Promise<void> {
             options,
           )
           // Makes the object visible to the traces of later input objects.
-          if (result.trace.verdict !== 'denied' && result.trace.status === null) batch.accept()
+          if (result.trace.verdict !== 'denied' && result.trace.status === null) batch.commit()
           progress.update(completed.push(result))
         }
       } finally {
@@ -105,8 +110,9 @@ async function trace(options: TraceOptions): Promise<void> {
       }
       return completed
     }
-    if (objects.length > 1 && options.dryRun !== 'server') return engine.traces.series(api, signal, traceAll)
-    const batch = engine.traces.batch(api, { signal })
+    if (objects.length > 1 && options.dryRun !== 'server')
+      return engine.traces.runBatch(api, signal, traceAll)
+    const batch = engine.traces.openBatch(api, { signal })
     return traceAll(batch).finally(() => batch.close())
   })
   if (options.output === 'json') console.log(JSON.stringify(tracesToJson(results), null, 2))
@@ -132,12 +138,12 @@ async function readOldObject(path: string): Promise<string> {
 }
 
 /** @throws UsageError if the object's namespace contradicts -n */
-function resolveNamespace(source: OpenedSource, input: InputObject | null, flag: string): string {
-  if (input === null) return defaultNamespace(source, flag)
+function resolveNamespace(source: OpenedSource, input: InputObject | null, namespaceFlag: string): string {
+  if (input === null) return defaultNamespace(source, namespaceFlag)
   const declared = declaredNamespace(input.object)
-  const mismatch = namespaceMismatch(declared, flag)
+  const mismatch = getNamespaceMismatchError(declared, namespaceFlag)
   if (mismatch !== undefined) throw inputError(input, mismatch, 'metadata.namespace')
-  return declared || defaultNamespace(source, flag)
+  return declared || defaultNamespace(source, namespaceFlag)
 }
 
 interface BatchSource extends OpenedSource {
@@ -161,7 +167,7 @@ async function traceObject(
     return options.dryRun === 'server' ? await withDryRun(source, query, prediction) : prediction
   } catch (error) {
     // Only invalid requests are usage errors. Other failures leave the verdict unknown.
-    if (!isAppError(error) || isCancelled(error)) throw error
+    if (!isAppError(error) || isCanceled(error)) throw error
     const { kind, message } = error.body
     if (kind !== 'invalid' && kind !== 'gone') throw error
     throw error instanceof InvalidRequestError ? toUsageError(error, input) : new UsageError(message)
@@ -183,7 +189,7 @@ async function withDryRun(
     if (standalone?.verdict !== trace.verdict || standalone.status?.message !== trace.status?.message)
       return { ...prediction, isDryRunSkipped: true }
   }
-  const check = await engine.traces.check(api, query, signal)
+  const check = await engine.traces.dryRun(api, query, signal)
   return { ...prediction, trace: check.trace, check }
 }
 

@@ -173,7 +173,7 @@ it.each([
   ],
 ] as const)('reports a dry run that %s', (_name, predicted, differences, expected) => {
   const result = tracedRequest([step({})])
-  const check = {
+  const dryRunResponse = {
     allowed: false,
     code: 422,
     reason: 'Invalid',
@@ -182,7 +182,7 @@ it.each([
     durationMs: 1,
   }
   const text = formatTrace(
-    { ...result, predicted, check: { ...check, differences, trace: result.trace } },
+    { ...result, predicted, check: { ...dryRunResponse, differences, trace: result.trace } },
     false,
   )
   expect(text).toContain(expected)

@@ -1,5 +1,5 @@
 import { formatOriginTitle, formatOriginType, getStepCause } from '#shared/admission/trace/children.ts'
-import { describePodCause, findUnmodeledKind, formatPodHeadline } from '#shared/admission/trace/headline.ts'
+import { explainPodOutcome, findUnmodeledKind, formatPodHeadline } from '#shared/admission/trace/headline.ts'
 import { findPossibleDenial } from '#shared/admission/trace/possibleDenial.ts'
 import { createPodRequest } from '#shared/admission/trace/workloadPod.ts'
 import type { PolicyOrigin, Trace, TraceRequest, TraceStep } from '#shared/apiserver/request/types.ts'
@@ -124,19 +124,19 @@ const outcomeLabels: Readonly<Record<TraceStep['outcome'], string>> = {
 
 /** Formats the verdict, followed by the matching steps. */
 export function formatTrace(result: TracedRequest, showAll: boolean): string {
-  const mainText = formatRequest(result, showAll)
+  const requestText = formatRequest(result, showAll)
   const pod = getPodTrace(result)
-  if (pod === null || (pod.trace.verdict === 'allowed' && !showAll)) return mainText
+  if (pod === null || (pod.trace.verdict === 'allowed' && !showAll)) return requestText
   const assumptions = pod.trace.assumptions.filter(
     assumption => !result.trace.assumptions.includes(assumption),
   )
-  const text = formatRequest({ ...pod, trace: { ...pod.trace, assumptions } }, showAll)
-  return `${mainText}\n\n${text.replaceAll(/^(?=.)/gm, '  ')}`
+  const podText = formatRequest({ ...pod, trace: { ...pod.trace, assumptions } }, showAll)
+  return `${requestText}\n\n${podText.replaceAll(/^(?=.)/gm, '  ')}`
 }
 
 function formatPodSummary({ request, trace: { verdict, pods } }: TracedRequest): readonly string[] {
   if (pods === undefined) return []
-  const lines = [`${formatPodHeadline(request.kind.kind, verdict, pods)}.`, describePodCause(pods)]
+  const lines = [`${formatPodHeadline(request.kind.kind, verdict, pods)}.`, explainPodOutcome(pods)]
   return lines.filter(line => line !== '').flatMap(line => indentLines(line))
 }
 
@@ -203,18 +203,23 @@ function formatVerdict(trace: Trace, check: DryRunCheckResult | null): string {
 function formatUnknownVerdict(trace: Trace): string {
   const denial = findPossibleDenial(trace)
   if (denial === null) return 'Unknown: the result depends on admission steps that cannot be predicted.'
-  const { step, values, mutators } = denial
+  const { step, failedComparison, mutators } = denial
   const { origin } = getStepCause(step)
   const stepName = step.webhook ?? (step.name === '' || step.phase === 'builtIn' ? step.kind : step.name)
   const source = origin === undefined ? stepName : formatOrigin(origin)
-  return `Unknown: ${source} will deny the request${values === null ? '' : ` (${values})`} unless ${mutators.join(' or ')} mutates the object first.`
+  return `Unknown: ${source} will deny the request${failedComparison === null ? '' : ` (${failedComparison})`} unless ${mutators.join(' or ')} mutates the object first.`
 }
 
 /** States whether the dry run was skipped or matched the prediction. */
-function formatDryRunNote({ trace, check, predicted, isDryRunSkipped }: TracedRequest): readonly string[] {
+function formatDryRunNote({
+  trace,
+  check,
+  predicted: predictedVerdict,
+  isDryRunSkipped,
+}: TracedRequest): readonly string[] {
   if (isDryRunSkipped) return ['  No dry run was sent, because the result depends on earlier documents.']
-  if (check === null || predicted === undefined || check.differences.length > 0) return []
-  return predicted === trace.verdict
+  if (check === null || predictedVerdict === undefined || check.differences.length > 0) return []
+  return predictedVerdict === trace.verdict
     ? ['  The dry run matches the prediction.']
     : [
         '  The overall result could not be predicted, but the dry run agrees with every step that was predicted.',
@@ -224,25 +229,27 @@ function formatDryRunNote({ trace, check, predicted, isDryRunSkipped }: TracedRe
 function formatSteps(steps: readonly TraceStep[], showAll: boolean): readonly string[] {
   const lines: string[] = []
   let phase: TraceStep['phase'] | null = null
-  let unmatched = 0
-  let unreached = 0
-  const flush = (): void => {
-    if (unmatched > 0) lines.push(`    ·  ${unmatched} ${unmatched === 1 ? 'does' : 'do'} not match`)
-    if (unreached > 0) lines.push(`    ·  ${unreached} ${unreached === 1 ? 'is' : 'are'} not reached`)
-    unmatched = 0
-    unreached = 0
+  let unmatchedCount = 0
+  let unreachedCount = 0
+  const flushCounts = (): void => {
+    if (unmatchedCount > 0)
+      lines.push(`    ·  ${unmatchedCount} ${unmatchedCount === 1 ? 'does' : 'do'} not match`)
+    if (unreachedCount > 0)
+      lines.push(`    ·  ${unreachedCount} ${unreachedCount === 1 ? 'is' : 'are'} not reached`)
+    unmatchedCount = 0
+    unreachedCount = 0
   }
   for (const step of steps) {
     if (step.phase !== phase) {
-      flush()
+      flushCounts()
       phase = step.phase
       lines.push(`  ${phaseLabels[phase]}`)
     }
-    if (!showAll && step.outcome === 'notMatched') unmatched++
-    else if (!showAll && step.isNotReached === true) unreached++
+    if (!showAll && step.outcome === 'notMatched') unmatchedCount++
+    else if (!showAll && step.isNotReached === true) unreachedCount++
     else lines.push(...formatStep(step), ...formatRules(step.children ?? [], showAll))
   }
-  flush()
+  flushCounts()
   return lines
 }
 
@@ -284,19 +291,19 @@ function formatStep(step: TraceStep): readonly string[] {
   const outcomeLabel =
     outcome === 'denied' && certainty === 'unknown' ? '?  may deny' : outcomeLabels[outcome]
   const [heading = ''] = alignColumns([outcomeLabel.padEnd(20), labels.join(', ')], [])
-  const details = expressions.filter(({ explanation }) => explanation !== undefined)
+  const explainedExpressions = expressions.filter(({ explanation }) => explanation !== undefined)
   const showDetails =
     outcome === 'denied' || outcome === 'warned' || outcome === 'audited' || outcome === 'error'
   return [
     `    ${heading}${observedSuffix}`,
     ...indentLines(step.reason, '       '),
-    ...(showDetails ? details.map(({ explanation = '' }) => `       ${explanation}`) : []),
-    ...(showDetails && origin !== undefined ? formatFields(step) : []),
+    ...(showDetails ? explainedExpressions.map(({ explanation = '' }) => `       ${explanation}`) : []),
+    ...(showDetails && origin !== undefined ? formatEvidencePaths(step) : []),
     ...(step.branches ?? []).map(({ when, then }) => `       if ${when}: ${then}`),
   ]
 }
 
-function formatFields({ evidence = [] }: TraceStep): readonly string[] {
+function formatEvidencePaths({ evidence = [] }: TraceStep): readonly string[] {
   const fields = new Set(evidence.flatMap(({ paths }) => paths.map(path => formatPath(path))))
   return fields.size === 0 ? [] : [`       at ${[...fields].join(', ')}`]
 }

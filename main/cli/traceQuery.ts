@@ -24,12 +24,12 @@ export function toUsageError({ problem }: InvalidRequestError, inputObject: Inpu
 }
 
 export function buildTraceQuery(
-  input: InputObject | null,
+  inputObject: InputObject | null,
   { group, version, resource }: ResourceInfo,
-  old: string | undefined,
+  oldManifest: string | undefined,
   options: TraceQueryOptions,
 ): TraceQuery {
-  const object = input?.object ?? null
+  const object = inputObject?.object ?? null
   return {
     operation: operations[options.operation],
     ...(options.operation === 'patch' ? { isPatch: true } : {}),
@@ -45,7 +45,7 @@ export function buildTraceQuery(
           : { type: 'stored' },
     user: options.as === undefined ? null : { username: options.as, groups: [...options.asGroup] },
     assumeWebhooks: options.assumeWebhooks,
-    ...(old === undefined ? {} : { old }),
+    ...(oldManifest === undefined ? {} : { old: oldManifest }),
   }
 }
 

@@ -29,27 +29,27 @@ export function addTree(program: Command): void {
       const [name, ...otherNames] = selection?.names ?? []
       if (selection === undefined || name === undefined || others.length + otherNames.length > 0)
         throw new UsageError('Specify one object, as KIND/NAME or KIND NAME.')
-      const code = await withSource(options, source => printTree(source, selection.type, name, options))
-      if (code !== 0) throw new ExitError(code)
+      const exitCode = await withSource(options, source => printTree(source, selection.type, name, options))
+      if (exitCode !== 0) throw new ExitError(exitCode)
     })
 }
 
 /** Returns the exit code: 0 for success, 1 if the object does not exist, 3 if loading failed. */
 async function printTree(
   source: OpenedSource,
-  type: string,
+  kindName: string,
   name: string,
   options: TreeOptions,
 ): Promise<0 | 1 | 3> {
   const { engine, entry, api, signal } = source
-  const { group, version, resource, kind, namespaced } = requireKind(source, type, findKind)
+  const { group, version, resource, kind, namespaced } = requireKind(source, kindName, findKind)
   const namespace = namespaced ? defaultNamespace(source, options.namespace ?? '') : ''
   const scope = {
     type: 'object',
     ref: { resource: { group, version, resource }, namespace, name },
     isFlat: true,
   } as const
-  const filters = {
+  const mapOptions = {
     groupBy: 'application' as const,
     expanded: [],
     collapsed: [],
@@ -58,25 +58,25 @@ async function printTree(
     group: '',
   }
   const map = await waitForSettled(
-    notify => engine.handlers['graph.map']({ context: entry.id, scope, options: filters }, notify),
+    notify => engine.handlers['graph.map']({ context: entry.id, scope, options: mapOptions }, notify),
     ({ complete }) => complete,
     signal,
   )
   const [tree] = map.groups
-  const subject = tree?.nodes.find(node => node.isSubject)
+  const focusNode = tree?.nodes.find(node => node.isFocused)
   const gaps = collectGaps(map)
-  if (tree !== undefined && subject?.type === 'object')
+  if (tree !== undefined && focusNode?.type === 'object')
     console.log(
       options.output === 'json'
         ? formatTreeJson(tree, api, map.notices, gaps)
-        : formatTreeText(tree, subject),
+        : formatTreeText(tree, focusNode),
     )
-  else if (subject?.type === 'missing')
+  else if (focusNode?.type === 'missing')
     console.error(oneLine(`error: ${kind} ${name} not found${namespace && ` in namespace ${namespace}`}.`))
   else console.error(oneLine(`error: Could not read ${kind} ${name}.`))
   for (const notice of map.notices) console.error(`warning: ${oneLine(notice)}`)
   for (const gap of gaps) console.error(`incomplete: ${oneLine(gap)}`)
-  return subject?.type === 'missing' ? 1 : subject?.type === 'object' && map.complete ? 0 : 3
+  return focusNode?.type === 'missing' ? 1 : focusNode?.type === 'object' && map.complete ? 0 : 3
 }
 
 function collectGaps({ unreadable, complete, groups }: ResourceMap): readonly string[] {
@@ -107,19 +107,19 @@ function formatTreeJson(
 }
 
 /** Formats the root cause, then the tree. Each object is expanded only at its first occurrence. */
-function formatTreeText({ nodes, edges }: MapGroup, subject: MapNode): string {
+function formatTreeText({ nodes, edges }: MapGroup, focusNode: MapNode): string {
   const byId = new Map(nodes.map(node => [node.id, node]))
   const outgoing = Map.groupBy(edges, edge => edge.from)
-  const targets = new Set(edges.map(edge => edge.to))
+  const childIds = new Set(edges.map(edge => edge.to))
   const lines =
-    subject.cause === null
+    focusNode.cause === null
       ? []
-      : [subject.cause.title, ...subject.cause.detail.split('\n').filter(line => line !== ''), '']
+      : [focusNode.cause.title, ...focusNode.cause.detail.split('\n').filter(line => line !== ''), '']
   const printed = new Set<string>()
   const print = (node: MapNode, prefix: string, indent: string): void => {
     const isRepeated = printed.has(node.id)
     printed.add(node.id)
-    lines.push(`${prefix}${formatNode(node, subject)}${isRepeated ? '  (see above)' : formatStatus(node)}`)
+    lines.push(`${prefix}${formatNode(node, focusNode)}${isRepeated ? '  (see above)' : formatStatus(node)}`)
     const childEdges = isRepeated ? [] : (outgoing.get(node.id) ?? [])
     for (const [index, { to, label }] of childEdges.entries()) {
       const [child, isLast] = [byId.get(to), index === childEdges.length - 1]
@@ -131,19 +131,19 @@ function formatTreeText({ nodes, edges }: MapGroup, subject: MapNode): string {
         )
     }
   }
-  let root = subject
+  let root = focusNode
   for (const seen = new Set<MapNode>(); !seen.has(root); ) {
     seen.add(root)
     root = byId.get(edges.find(({ to, label }) => to === root.id && label === 'owns')?.from ?? '') ?? root
   }
-  for (const node of [root, ...nodes.filter(({ id }) => !targets.has(id)), ...nodes])
+  for (const node of [root, ...nodes.filter(({ id }) => !childIds.has(id)), ...nodes])
     if (!printed.has(node.id)) print(node, '', '')
   return lines.map(oneLine).join('\n')
 }
 
-function formatNode({ kind, title, object }: MapNode, subject: MapNode): string {
+function formatNode({ kind, title, object }: MapNode, focusNode: MapNode): string {
   const namespace = object?.namespace ?? ''
-  return `${kind}/${title}${namespace === '' || namespace === subject.object?.namespace ? '' : ` -n ${namespace}`}`
+  return `${kind}/${title}${namespace === '' || namespace === focusNode.object?.namespace ? '' : ` -n ${namespace}`}`
 }
 
 function formatStatus({ health }: MapNode): string {

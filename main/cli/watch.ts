@@ -47,7 +47,7 @@ export async function watchRows(
       target.name === undefined ? target : { ...target, fieldSelector: nameSelector(target.name) },
       {
         format: getResponseFormat(options.output),
-        isExact: true,
+        preserveBigInts: true,
         keepRowObjects: true,
         create: () => store,
       },

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, it } from 'vitest'
-import { createMinimalGrant } from '#shared/rbac/permissions.ts'
+import { createMinimalRbac } from '#shared/rbac/permissions.ts'
 import { accessRequest, userSubject } from '#shared/rbac/subjects.ts'
 import { warmCli } from '#test/support/warmCli.ts'
 
@@ -10,7 +10,7 @@ const runCli = warmCli()
 const home = mkdtempSync(join(tmpdir(), 'who-can-'))
 afterAll(() => rmSync(home, { recursive: true, force: true }))
 
-const objects = Object.entries({
+const rbacObjects = Object.entries({
   ada: accessRequest('get', 'secrets', 'shop', 'db'),
   bob: accessRequest('list', 'secrets', 'shop'),
   cy: accessRequest('get', 'secrets', 'other'),
@@ -18,11 +18,11 @@ const objects = Object.entries({
   eve: { ...accessRequest('get', ''), path: '/metrics' },
   flo: accessRequest('get', 'nodes', 'shop'),
   gil: accessRequest('delete', 'namespaces', 'shop'),
-}).flatMap(([name, request]) => createMinimalGrant(userSubject(name), request))
+}).flatMap(([name, request]) => createMinimalRbac(userSubject(name), request))
 
-function whoCan(args: string, extra: readonly object[] = []) {
+function whoCan(args: string, extraObjects: readonly object[] = []) {
   const file = join(mkdtempSync(join(home, 'case-')), 'cluster.yaml')
-  writeFileSync(file, [...objects, ...extra].map(object => JSON.stringify(object)).join('\n---\n'))
+  writeFileSync(file, [...rbacObjects, ...extraObjects].map(object => JSON.stringify(object)).join('\n---\n'))
   return runCli(['who-can', ...args.split(' '), '--snapshot', file], { home })
 }
 

@@ -3,7 +3,7 @@ import { AppError, errorMessage } from '#shared/errors/index.ts'
 import type { AccessQuery, AllowedSubject } from '#shared/ipc/index.ts'
 import { getSourceWarnings, type ResourceInfo } from '#shared/kube/index.ts'
 import { virtualResources } from '#shared/rbac/scope.ts'
-import { accessRequest, rbacLabel, requestText, resourceText } from '#shared/rbac/subjects.ts'
+import { accessRequest, formatAccessRequest, formatAccessResource, rbacLabel } from '#shared/rbac/subjects.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { ExitError } from './exit.ts'
 import { addSourceCommand, outputOption } from './flags.ts'
@@ -39,8 +39,10 @@ export function addWhoCan(program: Command): void {
           ? { resource, name: '' }
           : resolveTarget(source, resource, name ?? '', options.subresource)
         // Queries about Namespace objects do not default to the context's namespace.
-        const fallback = /^namespaces(\/|$)/.test(target.resource) ? '' : source.entry.namespace || 'default'
-        const namespace = options.allNamespaces ? '' : options.namespace || fallback
+        const defaultNamespace = /^namespaces(\/|$)/.test(target.resource)
+          ? ''
+          : source.entry.namespace || 'default'
+        const namespace = options.allNamespaces ? '' : options.namespace || defaultNamespace
         return printWhoCan(source, { type: 'whoCan', verb, ...target, namespace, subject: '' }, options)
       })
       if (code !== 0) throw new ExitError(code)
@@ -78,7 +80,7 @@ function resolveTarget(
     console.error(oneLine(`note: ${suffix} is read as a subresource, not as a name.`))
   const subresource = isSubresource ? suffix : (subresourceFlag ?? '')
   return {
-    resource: resourceText({ group: info.group, resource: info.resource, subresource }),
+    resource: formatAccessResource({ group: info.group, resource: info.resource, subresource }),
     name: name || (isSubresource ? '' : suffix),
   }
 }
@@ -129,7 +131,7 @@ async function printWhoCan(
     const scope =
       query.namespace === '' && request.path === '' && request.namespace === '' ? ' in any namespace' : ''
     const lines = [
-      `${pluralize(allowedCount, 'subject')} can ${requestText({ ...request, verb: query.verb })}${scope}.`,
+      `${pluralize(allowedCount, 'subject')} can ${formatAccessRequest({ ...request, verb: query.verb })}${scope}.`,
       ...visibleSubjects.flatMap(formatSubject),
       ...notes,
       ...(hiddenCount > 0

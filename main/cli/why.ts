@@ -15,19 +15,19 @@ interface WhyOptions extends SourceOptions {
   readonly output: 'text' | 'json'
 }
 
-export function addWhy(program: Command): void {
+export function addWhyCommand(program: Command): void {
   addSourceCommand(program, 'why')
     .description('find the cause of an error from kubectl or Helm')
     .argument('[text]', 'the error (default: standard input)')
     .option('-n, --namespace <namespace>', 'namespace of the request, if the error does not name it')
     .addOption(outputOption('text', 'json'))
     .action(async (argument: string | undefined, options: WhyOptions) => {
-      const text = await readError(argument)
+      const text = await readErrorText(argument)
       if (!(await withSource(options, source => printCauses(source, text, options)))) throw new ExitError(3)
     })
 }
 
-async function readError(argument = '-'): Promise<string> {
+async function readErrorText(argument = '-'): Promise<string> {
   let text = argument === '-' ? '' : argument
   if (argument === '-' && !process.stdin.isTTY)
     for await (const chunk of process.stdin.setEncoding('utf8')) {
@@ -57,8 +57,8 @@ async function printCauses(source: OpenedSource, text: string, options: WhyOptio
   )
   const denials = findDenials(text)
   // Only failures have a root cause to look for. An intentional denial does not.
-  const malfunctions = denials.map(isMalfunction)
-  const problems = malfunctions.includes(true) ? await readProblems(source) : null
+  const isFailure = denials.map(isMalfunction)
+  const problems = isFailure.includes(true) ? await readProblems(source) : null
   const incomplete = new Set(denials.length === 0 ? ['Error not recognized.'] : [])
   // Keyed by the text output, because kubectl repeats an error for each object.
   const causes = new Map<string, object>()
@@ -68,8 +68,8 @@ async function printCauses(source: OpenedSource, text: string, options: WhyOptio
     else if (targets.length === 0) causes.set(note, { object: null, rule: '', reason: note })
     else if (note !== '') notes.add(oneLine(note))
     for (const target of targets) {
-      const rootCauses = malfunctions[index] ? findProblemsForObject(problems, target.object) : []
-      if (malfunctions[index] && (!problems?.complete || problems.unreadable.length > 0))
+      const rootCauses = isFailure[index] ? findProblemsForObject(problems, target.object) : []
+      if (isFailure[index] && (!problems?.complete || problems.unreadable.length > 0))
         notes.add('The search for a root cause was incomplete. Run gatehouse problems for details.')
       const lines = [target.title, ...indentLines(target.detail), ...rootCauses.flatMap(formatClusterProblem)]
       causes.set(lines.map(oneLine).join('\n'), {

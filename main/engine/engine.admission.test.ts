@@ -23,7 +23,7 @@ afterAll(async () => {
   rmSync(folder, { recursive: true, force: true })
 })
 
-const pod = (extraYaml = '') =>
+const podYaml = (extraYaml = '') =>
   `apiVersion: v1\nkind: Pod\nmetadata:\n  name: x\n  namespace: shop\nspec:\n  containers:\n  - name: a\n    image: nginx\n${extraYaml}`
 
 const traceQuery = (overrides: Partial<TraceQuery> = {}): TraceQuery => ({
@@ -32,24 +32,24 @@ const traceQuery = (overrides: Partial<TraceQuery> = {}): TraceQuery => ({
   subresource: '',
   namespace: '',
   name: '',
-  object: { type: 'text', text: pod() },
+  object: { type: 'text', text: podYaml() },
   user: null,
   assumeWebhooks: 'unknown',
   ...overrides,
 })
 
 /** Opens a stream, waits for a value that matches `predicate`, then closes the stream. */
-async function firstValue<Value>(
+async function waitForValue<Value>(
   open: (notify: () => void) => StreamSource<never, Value>,
   predicate: (value: Value) => boolean,
 ): Promise<Value> {
   let check: () => void = () => undefined
-  const state = open(() => check())
+  const stream = open(() => check())
   try {
     return await new Promise<Value>((resolve, reject) => {
       check = () => {
         try {
-          const value = state.take()
+          const value = stream.take()
           if (value !== undefined && predicate(value)) resolve(value)
         } catch (error) {
           reject(error)
@@ -58,13 +58,13 @@ async function firstValue<Value>(
       check()
     })
   } finally {
-    state.close()
+    stream.close()
   }
 }
 
 const isTraceDone = ({ state }: TraceView): boolean => state !== 'reading'
 const runTrace = (overrides: Partial<TraceQuery> = {}, contextId = context): Promise<TraceView> =>
-  firstValue(
+  waitForValue(
     notify =>
       engine.handlers['admission.trace'](
         { context: contextId, query: traceQuery(overrides) },
@@ -94,7 +94,9 @@ test.each(['CREATE', 'UPDATE', 'DELETE'] as const)(
       operation,
       object: { type: 'text', text: configMapYaml(value) },
       // The object does not exist in the cluster, so supply the old version.
-      ...(operation === 'CREATE' ? {} : { old: configMapYaml(operation === 'UPDATE' ? `${value}-before` : value) }),
+      ...(operation === 'CREATE'
+        ? {}
+        : { old: configMapYaml(operation === 'UPDATE' ? `${value}-before` : value) }),
     })
     const [small, large] = [await runTrace(request('b')), await runTrace(request('b'.repeat(200_000)))]
     if (small.state !== 'traced' || large.state !== 'traced')
@@ -107,7 +109,7 @@ test.each(['CREATE', 'UPDATE', 'DELETE'] as const)(
     if (operation === 'DELETE') return
     // Large objects are sent separately, as JSON text.
     expect(large.trace.objects).toEqual([])
-    const objects = JSON.parse(large.objectsText ?? '') as unknown[]
+    const objects = JSON.parse(large.objectsJson ?? '') as unknown[]
     expect(objects).toHaveLength(small.trace.objects.length)
     expect(objects.at(-1)).toMatchObject({
       metadata: { name: 'new-config', namespace: 'shop', labels: { app: 'x' } },
@@ -119,7 +121,7 @@ test.each(['CREATE', 'UPDATE', 'DELETE'] as const)(
 test.each([
   ['malformed YAML', { object: { type: 'text', text: 'a: [\n' } }, { line: 1 }],
   ['a duplicate key', { object: { type: 'text', text: 'kind: A\nkind: B\n' } }, { line: 2, column: 1 }],
-  ['two objects', { object: { type: 'text', text: `${pod()}---\n${pod()}` } }, { line: 11 }],
+  ['two objects', { object: { type: 'text', text: `${podYaml()}---\n${podYaml()}` } }, { line: 11 }],
   ['another kind', { object: { type: 'text', text: 'apiVersion: v1\nkind: Service\n' } }, { line: 1 }],
   [
     'another namespace',
@@ -202,7 +204,7 @@ test('masks Secret values', async () => {
 
 test('traces against a snapshot but rejects a dry run', async () => {
   const file = join(folder, 'snapshot.yaml')
-  writeFileSync(file, pod())
+  writeFileSync(file, podYaml())
   const snapshot = await engine.snapshots.add([file], { persist: false })
   await engine.contexts.open(snapshot)
   const view = await runTrace({}, snapshot)
@@ -226,7 +228,7 @@ function openAudit(overrides: object, notify: () => void): StreamSource<never, A
 test('audits the cluster, exports the findings and releases its resources', async () => {
   const openCountBefore = engine.watches.openCount
   let close: () => void = () => undefined
-  const view = await firstValue(notify => {
+  const view = await waitForValue(notify => {
     const stream = openAudit({}, notify)
     // Keep the stream open, because closing it discards the results that the export needs.
     close = () => stream.close()
@@ -237,7 +239,7 @@ test('audits the cluster, exports the findings and releases its resources', asyn
   expect(view.totals.objects).toBeGreaterThan(0)
   expect(view.done).toBe(view.total)
   expect(view.groups.length).toBeGreaterThan(0)
-  const { text } = await engine.handlers['admission.exportAudit']({ run: view.run, format: 'csv' }, signal)
+  const { text } = await engine.handlers['admission.exportAudit']({ run: view.runId, format: 'csv' }, signal)
   // Exclude the header and the empty string after the final line break.
   expect(text.split('\r\n').length - 2).toBe(
     view.totals.findings + (view.engines?.totals.findings ?? 0) + getEngineGaps(view.engines).length,
@@ -245,7 +247,7 @@ test('audits the cluster, exports the findings and releases its resources', asyn
   close()
   expect(engine.watches.openCount).toBe(openCountBefore)
   await expect(
-    engine.handlers['admission.exportAudit']({ run: view.run, format: 'csv' }, signal),
+    engine.handlers['admission.exportAudit']({ run: view.runId, format: 'csv' }, signal),
   ).rejects.toThrow(/no longer available/)
 })
 
@@ -260,13 +262,13 @@ spec:
   validations:
   - {expression: object.spec.replicas < 1, message: too many}
 `
-  const view = await firstValue(notify => openAudit({ draft, namespaces: ['shop'] }, notify), isAuditDone)
+  const view = await waitForValue(notify => openAudit({ draft, namespaces: ['shop'] }, notify), isAuditDone)
   expect(view).toMatchObject({
     state: 'done',
     groups: [{ policy: 'max-replicas', change: 'new', message: 'too many' }],
   })
   expect(view.assumptions.join(' ')).toContain('Policy max-replicas has no binding')
-  const invalid = await firstValue(notify => openAudit({ draft: 'a: 1\na: 2\n' }, notify), isAuditDone)
+  const invalid = await waitForValue(notify => openAudit({ draft: 'a: 1\na: 2\n' }, notify), isAuditDone)
   expect(invalid).toMatchObject({ state: 'invalid', line: 2, error: { kind: 'invalid' } })
 })
 
@@ -291,7 +293,7 @@ spec:
       { field: 'spec.validations[0].messageExpression', result: { text: '"has 1"' } },
     ],
   })
-  expect(await evaluate({ type: 'policy', text: pod() })).toMatchObject({
+  expect(await evaluate({ type: 'policy', text: podYaml() })).toMatchObject({
     state: 'invalid',
     part: 'input',
     line: 1,

@@ -2,12 +2,12 @@ import { describe, expect, it } from 'vitest'
 import {
   crashing,
   deployment,
-  edges,
+  findNode,
+  formatEdges,
   namespaceMap,
-  node,
   object,
   objectMap,
-  open,
+  openSnapshot,
   podSpec,
   podSpecWithEnvFrom,
   running,
@@ -26,30 +26,32 @@ const nodeNames = ({ groups }: Awaited<ReturnType<typeof namespaceMap>>) =>
 // A card is a single map node that stands for a workload and its related objects.
 describe('workload cards in the namespace map', () => {
   it('collapses Pods, Services, configuration and policies until expanded or matched by a search', async () => {
-    const context = await open([
+    const context = await openSnapshot([
       ...deployment('web', [running, running], { spec: podSpecWithEnvFrom('settings') }),
-      service('front', 'web'), policy('web'), object('ConfigMap/settings'),
+      service('front', 'web'),
+      policy('web'),
+      object('ConfigMap/settings'),
       object('ReplicaSet/web-0', { owner: 'Deployment/web', spec: { replicas: 0 }, status: { replicas: 0 } }),
       object('Ingress/site', { spec: { defaultBackend: { service: { name: 'front' } } } }),
     ])
     const map = await namespaceMap(context)
     expect(nodeNames(map)).toEqual(['Deployment/web', 'Ingress/site'])
-    expect(edges(map)).toEqual(['Ingress/site routes to Deployment/web'])
-    const { id, card } = node(map, 'Deployment', 'web')!
+    expect(formatEdges(map)).toEqual(['Ingress/site routes to Deployment/web'])
+    const { id, card } = findNode(map, 'Deployment', 'web')!
     expect(card).toMatchObject({ podCount: 2, services: [{ name: 'front' }], hiddenCount: 7 })
     expect(nodeNames(await namespaceMap(context, { expanded: [id] }))).toHaveLength(8)
-    expect(edges(await namespaceMap(context, { find: 'settings' }))).toContain(
+    expect(formatEdges(await namespaceMap(context, { find: 'settings' }))).toContain(
       'Deployment/web reads ConfigMap/settings',
     )
   })
 
   it('shows the cause of a problem, and does not link workloads through shared objects', async () => {
-    const context = await open([
+    const context = await openSnapshot([
       ...deployment('a', [running], { spec: podSpecWithEnvFrom('shared', 'missing') }),
       ...deployment('b', [crashing], { spec: podSpecWithEnvFrom('shared') }),
       object('ConfigMap/shared'),
     ])
-    expect(edges(await namespaceMap(context))).toEqual([
+    expect(formatEdges(await namespaceMap(context))).toEqual([
       'Deployment/a reads ConfigMap/missing (Not found)',
       'Deployment/b owns Pod/b-1-0',
     ])
@@ -57,12 +59,13 @@ describe('workload cards in the namespace map', () => {
 
   it('shows a NetworkPolicy once if it blocks an Ingress', async () => {
     const backend = { service: { name: 'web', port: { number: 80 } } }
-    const context = await open([
+    const context = await openSnapshot([
       ...deployment('web', [running]),
-      service('web', 'web', { ports: [{ port: 80 }] }), policy('web'),
+      service('web', 'web', { ports: [{ port: 80 }] }),
+      policy('web'),
       object('Ingress/site', { spec: { defaultBackend: backend } }),
     ])
-    expect(edges(await namespaceMap(context))).toEqual([
+    expect(formatEdges(await namespaceMap(context))).toEqual([
       'Ingress/site blocked by NetworkPolicy/web',
       'Ingress/site routes to Deployment/web',
     ])
@@ -71,8 +74,12 @@ describe('workload cards in the namespace map', () => {
   it('shows the TLS Secret of an Ingress, even if a workload reads it', async () => {
     const spec = podSpec({ containers: [{ name: 'app', envFrom: [{ secretRef: { name: 'tls' } }] }] })
     const ingress = object('Ingress/site', { spec: { tls: [{ secretName: 'tls' }] } })
-    const context = await open([...deployment('web', [running], { spec }), object('Secret/tls'), ingress])
-    expect(edges(await namespaceMap(context))).toContain('Ingress/site uses TLS Secret Secret/tls')
+    const context = await openSnapshot([
+      ...deployment('web', [running], { spec }),
+      object('Secret/tls'),
+      ingress,
+    ])
+    expect(formatEdges(await namespaceMap(context))).toContain('Ingress/site uses TLS Secret Secret/tls')
   })
 
   it.each([
@@ -85,7 +92,9 @@ describe('workload cards in the namespace map', () => {
       ],
     ],
   ])('reports the %s health of a collapsed object on its card', async (state, items) => {
-    expect(node(await namespaceMap(await open(items)), 'Deployment', 'web')?.descendantHealth).toBe(state)
+    expect(
+      findNode(await namespaceMap(await openSnapshot(items)), 'Deployment', 'web')?.descendantHealth,
+    ).toBe(state)
   })
 
   it.each([
@@ -94,16 +103,16 @@ describe('workload cards in the namespace map', () => {
   ])('draws %i unrelated workloads as %i group(s) with %i visible cards', async (count, groups, cards) => {
     const apps = Array.from({ length: count }, (_, index) => `app${index}`)
     const map = await namespaceMap(
-      await open(apps.flatMap(app => [...deployment(app, [running]), service(app), policy(app)])),
+      await openSnapshot(apps.flatMap(app => [...deployment(app, [running]), service(app), policy(app)])),
     )
     expect([map.groups.length, nodeNames(map).length, map.groups[0]?.omitted]).toEqual([groups, cards, 0])
   })
 })
 
 it('marks the Service of a failing workload as affected, but not its NetworkPolicy', async () => {
-  const context = await open([...deployment('web', [crashing]), service('web'), policy('web')])
+  const context = await openSnapshot([...deployment('web', [crashing]), service('web'), policy('web')])
   const map = await objectMap(context, 'Deployment/web')
-  expect(['Service', 'NetworkPolicy'].map(kind => node(map, kind, 'web')?.descendantHealth)).toEqual([
+  expect(['Service', 'NetworkPolicy'].map(kind => findNode(map, kind, 'web')?.descendantHealth)).toEqual([
     'degraded',
     null,
   ])
@@ -113,7 +122,7 @@ it('merges application instances into uniquely titled groups and still resolves 
   const instance = (name: string) => ({
     labels: { 'app.kubernetes.io/instance': name, 'app.kubernetes.io/part-of': 'metrics' },
   })
-  const context = await open([
+  const context = await openSnapshot([
     ...['k8s', 'main'].flatMap(name => deployment(name, [running], instance(name))),
     ...['web', 'db'].flatMap(name => deployment(name, [running])),
     object('ConfigMap/a', { annotations: { 'meta.helm.sh/release-name': 'shop' } }),

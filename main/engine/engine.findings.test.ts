@@ -31,9 +31,9 @@ afterAll(async () => {
 async function waitForFindings(context: string): Promise<FindingsView> {
   await engine.contexts.open(context)
   let onChange: () => void = () => undefined
-  const state = engine.handlers['admission.findings']({ context, readSecrets: true }, () => onChange())
+  const stream = engine.handlers['admission.findings']({ context, readSecrets: true }, () => onChange())
   try {
-    for (let view = state.take(); ; view = state.take()) {
+    for (let view = stream.take(); ; view = stream.take()) {
       if (view !== undefined && view.pendingCount === 0 && view.sampleRuns.done === view.sampleRuns.total)
         return view
       await new Promise<void>(resolve => {
@@ -41,20 +41,20 @@ async function waitForFindings(context: string): Promise<FindingsView> {
       })
     }
   } finally {
-    state.close()
+    stream.close()
   }
 }
 
 const base64 = (text: string): string => Buffer.from(text).toString('base64')
 const timestamp = '2026-01-01T00:00:00Z'
 
-function object(apiVersion: string, kind: string, name: string, rest: object, namespace = '') {
+function createObject(apiVersion: string, kind: string, name: string, fields: object, namespace = '') {
   const scope = namespace === '' ? {} : { namespace }
   return {
     apiVersion,
     kind,
     metadata: { name, ...scope, uid: `${kind}-${name}`, creationTimestamp: timestamp },
-    ...rest,
+    ...fields,
   }
 }
 
@@ -75,13 +75,19 @@ function clusterYaml(servingCert: string): string {
     timeoutSeconds: 5,
   }
   return [
-    object('v1', 'Namespace', 'kube-system', {}),
-    object('v1', 'Namespace', 'acme', {}),
-    object('admissionregistration.k8s.io/v1', 'ValidatingWebhookConfiguration', 'acme', {
+    createObject('v1', 'Namespace', 'kube-system', {}),
+    createObject('v1', 'Namespace', 'acme', {}),
+    createObject('admissionregistration.k8s.io/v1', 'ValidatingWebhookConfiguration', 'acme', {
       webhooks: [webhook],
     }),
-    object('v1', 'Service', 'hook', { spec: { selector: { app: 'hook' }, ports: [{ port: 443 }] } }, 'acme'),
-    object(
+    createObject(
+      'v1',
+      'Service',
+      'hook',
+      { spec: { selector: { app: 'hook' }, ports: [{ port: 443 }] } },
+      'acme',
+    ),
+    createObject(
       'discovery.k8s.io/v1',
       'EndpointSlice',
       'hook-1',
@@ -96,35 +102,36 @@ function clusterYaml(servingCert: string): string {
       },
       'acme',
     ),
-    object(
+    createObject(
       'v1',
       'Pod',
       'hook-0',
       { spec: { containers: [], volumes: [{ secret: { secretName: 'tls' } }] } },
       'acme',
     ),
-    object(
+    createObject(
       'v1',
       'Secret',
       'tls',
       { type: 'kubernetes.io/tls', data: { 'tls.crt': base64(servingCert), 'tls.key': base64('key') } },
       'acme',
     ),
-    object('admissionregistration.k8s.io/v1', 'ValidatingAdmissionPolicy', 'p', {
+    createObject('admissionregistration.k8s.io/v1', 'ValidatingAdmissionPolicy', 'p', {
       spec: {
         failurePolicy: 'Fail',
         matchConstraints: { resourceRules: rules },
         validations: [{ expression: 'object.data.mode == "on"' }],
       },
     }),
-    object('admissionregistration.k8s.io/v1', 'ValidatingAdmissionPolicyBinding', 'b', {
+    createObject('admissionregistration.k8s.io/v1', 'ValidatingAdmissionPolicyBinding', 'b', {
       spec: { policyName: 'p', validationActions: ['Deny'] },
     }),
-    object('v1', 'ConfigMap', 'no-data', {}, 'acme'),
+    createObject('v1', 'ConfigMap', 'no-data', {}, 'acme'),
   ]
     .map(item => {
-      const slice = item as { metadata: { labels?: object }; kind: string }
-      if (slice.kind === 'EndpointSlice') slice.metadata.labels = { 'kubernetes.io/service-name': 'hook' }
+      const manifest = item as { metadata: { labels?: object }; kind: string }
+      if (manifest.kind === 'EndpointSlice')
+        manifest.metadata.labels = { 'kubernetes.io/service-name': 'hook' }
       return stringify(item)
     })
     .join('---\n')
@@ -173,7 +180,7 @@ describe('findings in a snapshot', () => {
 
   it('finds a failing expression in a namespace beyond the first page of objects', async () => {
     const otherConfigMaps = Array.from({ length: 60 }, (_, index) =>
-      object('v1', 'ConfigMap', `c${index}`, {}, 'a'),
+      createObject('v1', 'ConfigMap', `c${index}`, {}, 'a'),
     )
     const scopedYaml = clusterYaml('')
       .replace('  policyName: p', '$&\n  matchResources: {namespaceSelector: {matchLabels: {team: acme}}}')
@@ -183,7 +190,7 @@ describe('findings in a snapshot', () => {
         'namespace-selector',
         [
           scopedYaml,
-          ...[object('v1', 'Namespace', 'a', {}), ...otherConfigMaps].map(item => stringify(item)),
+          ...[createObject('v1', 'Namespace', 'a', {}), ...otherConfigMaps].map(item => stringify(item)),
         ].join('---\n'),
       ),
     )
@@ -192,7 +199,7 @@ describe('findings in a snapshot', () => {
 
   it('notes kinds absent from the snapshot instead of reporting missing objects', async () => {
     const orphanBinding = stringify(
-      object('admissionregistration.k8s.io/v1', 'ValidatingAdmissionPolicyBinding', 'b', {
+      createObject('admissionregistration.k8s.io/v1', 'ValidatingAdmissionPolicyBinding', 'b', {
         metadata: { name: 'b' },
         spec: { policyName: 'missing', validationActions: ['Deny'] },
       }),
@@ -231,19 +238,19 @@ describe('findings in the sample cluster', () => {
 /** Returns the paths requested from a context, once it has been idle for a second. */
 async function requestedPaths(context: string): Promise<readonly string[]> {
   let onChange: () => void = () => undefined
-  const state = engine.handlers['diagnostics.timings']({ context }, () => onChange())
+  const stream = engine.handlers['diagnostics.timings']({ context }, () => onChange())
   try {
     for (let previousCount = -1; ; ) {
       await new Promise<void>(resolve => {
         onChange = resolve
       })
-      const detail = state.take()?.detail ?? null
+      const detail = stream.take()?.detail ?? null
       if (detail !== null && detail.total === previousCount)
         return [...detail.requests, ...detail.streams].map(({ path }) => path)
       previousCount = detail?.total ?? 0
     }
   } finally {
-    state.close()
+    stream.close()
   }
 }
 
@@ -251,26 +258,26 @@ describe('requests made for findings', () => {
   it('reads metrics, but reads Secrets only after the user opts in', async () => {
     const context = await addSnapshot('reads', clusterYaml(ca.issue('DNS:hook.acme.svc').cert))
     await engine.contexts.open(context)
-    const openState = () => engine.handlers['admission.findings']({ context }, () => undefined)
-    const state = openState()
+    const openStream = () => engine.handlers['admission.findings']({ context }, () => undefined)
+    const stream = openStream()
     await expect
       .poll(() => requestedPaths(context))
       .toEqual(expect.arrayContaining(['/metrics', '/api/v1/configmaps?limit=50']))
     expect((await requestedPaths(context)).filter(path => /secrets|\/pods/.test(path))).toEqual([])
-    const servingStates = () => state.take()?.webhooks.map(item => item.serving.state)
+    const servingStates = () => stream.take()?.webhooks.map(item => item.serving.state)
     expect(servingStates()).toEqual(['notChecked'])
-    state.update({ readSecrets: true })
+    stream.update({ readSecrets: true })
     await expect.poll(servingStates).toEqual(['known'])
     expect((await requestedPaths(context)).filter(path => path.includes('/secrets'))).toHaveLength(1)
-    state.close()
+    stream.close()
     // The opt-in lasts until the context is closed.
-    const secondView = openState()
-    await expect.poll(() => secondView.take()?.readSecrets).toBe(true)
-    secondView.close()
+    const secondStream = openStream()
+    await expect.poll(() => secondStream.take()?.readSecrets).toBe(true)
+    secondStream.close()
     await engine.contexts.close(context)
     await engine.contexts.open(context)
-    const reopenedView = openState()
-    await expect.poll(() => reopenedView.take()?.readSecrets).toBe(false)
-    reopenedView.close()
+    const reopenedStream = openStream()
+    await expect.poll(() => reopenedStream.take()?.readSecrets).toBe(false)
+    reopenedStream.close()
   }, 60_000)
 })

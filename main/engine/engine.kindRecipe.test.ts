@@ -23,7 +23,7 @@ vi.mock('#shared/kinds/registry.ts', async importOriginal => ({
 }))
 
 const workerKind = { group: 'example.com', kind: 'Worker' }
-const info = { ...workerKind, version: 'v1', resource: 'workers' }
+const workerResource = { ...workerKind, version: 'v1', resource: 'workers' }
 const worker = {
   apiVersion: 'example.com/v1',
   kind: 'Worker',
@@ -39,7 +39,7 @@ const revision = {
 const api = {
   discovery: new Observable({ readAt: 1, resources: [], failures: [] }),
   session: { state: new Observable({}) },
-  findKind: (group: string, kind: string) => ({ ...info, group, kind }),
+  findKind: (group: string, kind: string) => ({ ...workerResource, group, kind }),
   get: async () => worker,
   list: async () => ({ items: [revision] }),
 } as unknown as ApiClient
@@ -80,7 +80,9 @@ it("reads the kind's revision history", async () => {
 })
 
 it('restarts the workload using its custom Pod template path', async () => {
-  const ref = { resource: info, namespace: 'shop', name: 'mail' }
-  const { requests } = await planOperation({ api, info, clock } as never, [ref], { type: 'restart' })
+  const ref = { resource: workerResource, namespace: 'shop', name: 'mail' }
+  const { requests } = await planOperation({ api, info: workerResource, clock } as never, [ref], {
+    type: 'restart',
+  })
   expect(JSON.parse(String(requests[0]?.body))).toHaveProperty('spec.pod.metadata.annotations')
 })

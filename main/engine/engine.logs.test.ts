@@ -5,12 +5,12 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from 'vitest'
 import { sampleEntry } from '#main/offline/snapshot/sampleEntry.ts'
-import type { LogOptions, LogTarget, LogView, PodLogFrame, StreamSource } from '#shared/ipc/index.ts'
+import type { LogOptions, LogTarget, LogViewParams, PodLogFrame, StreamSource } from '#shared/ipc/index.ts'
 import { createEngine, type Engine } from './engine.ts'
 
 let home: string
 let engine: Engine
-const openStreams = new Set<StreamSource<{ view: LogView }, PodLogFrame>>()
+const openStreams = new Set<StreamSource<{ view: LogViewParams }, PodLogFrame>>()
 
 beforeAll(async () => {
   home = await mkdtemp(path.join(tmpdir(), 'gatehouse-engine-'))
@@ -33,7 +33,7 @@ afterAll(async () => {
   await rm(home, { recursive: true, force: true })
 })
 
-const view: LogView = {
+const view: LogViewParams = {
   window: { start: 'end', count: 500 },
   filter: {
     text: '',
@@ -65,7 +65,7 @@ function follow(context: string, target: LogTarget, options: Partial<LogOptions>
   )
   openStreams.add(stream)
   let lastFrame: PodLogFrame | null = null
-  const until = async (predicate: (frame: PodLogFrame) => boolean): Promise<PodLogFrame> => {
+  const waitForFrame = async (predicate: (frame: PodLogFrame) => boolean): Promise<PodLogFrame> => {
     await vi.waitFor(
       () => {
         lastFrame = stream.take() ?? lastFrame
@@ -75,7 +75,7 @@ function follow(context: string, target: LogTarget, options: Partial<LogOptions>
     )
     return lastFrame as unknown as PodLogFrame
   }
-  return { session, stream, until }
+  return { session, stream, waitForFrame }
 }
 
 const textsOf = ({ entries }: PodLogFrame): readonly string[] => entries.map(({ text }) => text)
@@ -93,8 +93,8 @@ describe('the sample cluster', () => {
   beforeAll(async () => void (await engine.contexts.open(sampleEntry.id)))
 
   it("merges a Deployment's Pod logs in time order, follows them and saves them", async () => {
-    const { until, session } = follow(sampleEntry.id, deployment('shop', 'web'))
-    const initial = await until(
+    const { waitForFrame, session } = follow(sampleEntry.id, deployment('shop', 'web'))
+    const initial = await waitForFrame(
       ({ bufferedCount, sources }) => bufferedCount >= 60 && sources.every(({ phase }) => phase === 'live'),
     )
     expect(initial.sources).toHaveLength(3)
@@ -103,7 +103,7 @@ describe('the sample cluster', () => {
     ).toBeGreaterThan(50)
     const times = initial.entries.slice(0, 60).map(entry => (entry.type === 'line' ? entry.time : ''))
     expect(times).toEqual([...times].sort())
-    const later = await until(({ bufferedCount }) => bufferedCount > initial.bufferedCount)
+    const later = await waitForFrame(({ bufferedCount }) => bufferedCount > initial.bufferedCount)
     expect(new Set(later.entries.map(({ seq }) => seq)).size).toBe(later.entries.length)
     const saved = await engine.handlers['logs.save'](
       { session, isFiltered: false, hasTimes: true, hasSources: true, path: path.join(home, 'web.log') },
@@ -115,7 +115,7 @@ describe('the sample cluster', () => {
 
   it('returns the same lines on every read', async () => {
     const read = async () => {
-      const { until, stream } = follow(
+      const { waitForFrame, stream } = follow(
         sampleEntry.id,
         selectorTarget('shop', 'app.kubernetes.io/name=cart'),
         {
@@ -124,8 +124,8 @@ describe('the sample cluster', () => {
           tail: null,
         },
       )
-      const frame = await until(
-        ({ sources, keys }) => keys.length > 0 && sources.every(({ phase }) => phase === 'ended'),
+      const frame = await waitForFrame(
+        ({ sources, jsonKeys }) => jsonKeys.length > 0 && sources.every(({ phase }) => phase === 'ended'),
       )
       stream.close()
       openStreams.delete(stream)
@@ -133,8 +133,8 @@ describe('the sample cluster', () => {
     }
     const [first, second] = [await read(), await read()]
     const secondTexts = new Set(textsOf(second))
-    expect(first.keys).toContain('req.url')
-    expect(first.levels.info).toBeGreaterThan(10)
+    expect(first.jsonKeys).toContain('req.url')
+    expect(first.levelCounts.info).toBeGreaterThan(10)
     // The oldest lines may have left the `sinceSeconds` window between the two reads.
     expect(
       textsOf(first)
@@ -147,37 +147,41 @@ describe('the sample cluster', () => {
     ['catalog', 'Go-style JSON', /^\{"level":"(?:info|warn|error)"/],
     ['search', 'Java', /^\S+ \S+\s+(?:INFO|WARN|ERROR) 1 --- \[search\]|^java|^\t|^Caused by/],
   ])('the %s Pods write %s logs', async (name, _format, pattern) => {
-    const { until } = follow(sampleEntry.id, selectorTarget('shop', `app.kubernetes.io/name=${name}`))
-    const frame = await until(({ bufferedCount }) => bufferedCount >= 40)
+    const { waitForFrame } = follow(sampleEntry.id, selectorTarget('shop', `app.kubernetes.io/name=${name}`))
+    const frame = await waitForFrame(({ bufferedCount }) => bufferedCount >= 40)
     expect(textsOf(frame).every(text => pattern.test(text))).toBe(true)
   })
 
   it('parses colors and klog lines', async () => {
-    const agent = follow(sampleEntry.id, selectorTarget('platform', 'app.kubernetes.io/name=log-agent'))
-    const colored = await agent.until(({ bufferedCount }) => bufferedCount >= 30)
+    const logAgent = follow(sampleEntry.id, selectorTarget('platform', 'app.kubernetes.io/name=log-agent'))
+    const colored = await logAgent.waitForFrame(({ bufferedCount }) => bufferedCount >= 30)
     expect(
       colored.entries.some(entry => entry.type === 'line' && entry.spans.some(({ color }) => color === 2)),
     ).toBe(true)
     expect(textsOf(colored).join()).not.toContain('\u001b')
-    const guard = follow(sampleEntry.id, deployment('platform', 'policy-guard'))
-    expect((await guard.until(({ bufferedCount }) => bufferedCount >= 20)).levels.none).toBeUndefined()
+    const policyGuard = follow(sampleEntry.id, deployment('platform', 'policy-guard'))
+    expect(
+      (await policyGuard.waitForFrame(({ bufferedCount }) => bufferedCount >= 20)).levelCounts.none,
+    ).toBeUndefined()
   })
 
   it('shows the stack trace and previous log of a crash-looping container', async () => {
     const target = deployment('payments', 'fraud-check')
-    const { until } = follow(sampleEntry.id, target)
-    const frame = await until(
+    const { waitForFrame } = follow(sampleEntry.id, target)
+    const frame = await waitForFrame(
       ({ sources, bufferedCount }) => sources[0]?.phase === 'waiting' && bufferedCount > 0,
     )
     expect(textsOf(frame).join('\n')).toContain('java.io.FileNotFoundException: /models/v7/weights.bin')
     expect(frame.sources[0]?.reason?.message).toContain('CrashLoopBackOff')
     const previous = follow(sampleEntry.id, target, { previous: true })
-    await previous.until(({ sources, bufferedCount }) => sources[0]?.phase === 'ended' && bufferedCount > 0)
+    await previous.waitForFrame(
+      ({ sources, bufferedCount }) => sources[0]?.phase === 'ended' && bufferedCount > 0,
+    )
   })
 
   it('reports a container that is waiting on ImagePullBackOff', async () => {
-    const { until } = follow(sampleEntry.id, deployment('platform', 'image-verifier'))
-    const frame = await until(({ sources }) => sources.length === 2)
+    const { waitForFrame } = follow(sampleEntry.id, deployment('platform', 'image-verifier'))
+    const frame = await waitForFrame(({ sources }) => sources.length === 2)
     expect(frame.sources[0]).toMatchObject({
       phase: 'waiting',
       reason: { message: expect.stringContaining('ImagePullBackOff') },
@@ -193,12 +197,12 @@ describe('the sample cluster', () => {
         name: 'coredns',
       },
     })
-    const frame = await configMap.until(({ problems }) => problems.length > 0)
+    const frame = await configMap.waitForFrame(({ problems }) => problems.length > 0)
     expect(frame.problems[0]?.message).toMatch(/has no label selector|was not found/)
     const missing = follow(sampleEntry.id, deployment('shop', 'none'))
-    expect((await missing.until(({ problems }) => problems.length > 0)).problems[0]?.message).toContain(
-      'none',
-    )
+    expect(
+      (await missing.waitForFrame(({ problems }) => problems.length > 0)).problems[0]?.message,
+    ).toContain('none')
   })
 
   it('rejects an invalid regular expression filter', () => {
@@ -258,8 +262,8 @@ describe('snapshots', () => {
       [`${root}/current.log`]: '2026-01-02T03:04:05.1Z one\n2026-01-02T03:04:06.2Z two\n',
       [`${root}/previous.log`]: '2026-01-01T03:04:05.1Z before\n',
     })
-    const { until } = follow(context, selectorTarget('shop', 'app=web'))
-    const frame = await until(
+    const { waitForFrame } = follow(context, selectorTarget('shop', 'app=web'))
+    const frame = await waitForFrame(
       ({ sources }) => sources.length === 2 && sources.every(({ phase }) => /ended|failed/.test(phase)),
     )
     expect(frame.entries.map(entry => [entry.text, entry.type === 'line' && entry.time])).toEqual([
@@ -278,7 +282,9 @@ describe('snapshots', () => {
       previous: true,
       containers: ['app'],
     })
-    expect(textsOf(await previous.until(({ bufferedCount }) => bufferedCount === 1))).toEqual(['before'])
+    expect(textsOf(await previous.waitForFrame(({ bufferedCount }) => bufferedCount === 1))).toEqual([
+      'before',
+    ])
   })
 
   it('splits kubectl cluster-info logs by container', async () => {
@@ -288,8 +294,8 @@ describe('snapshots', () => {
       'shop/pods.json': podJson('web', ['app', 'proxy']),
       'shop/web/logs.txt': logSection('app', 'a1\na2\na3\n') + logSection('proxy', 'p1\n'),
     })
-    const { until } = follow(context, selectorTarget('shop', ''), { tail: 2 })
-    const frame = await until(
+    const { waitForFrame } = follow(context, selectorTarget('shop', ''), { tail: 2 })
+    const frame = await waitForFrame(
       ({ sources, entries }) =>
         entries.length >= 3 && sources.length === 2 && sources.every(({ phase }) => phase === 'ended'),
     )

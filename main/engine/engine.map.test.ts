@@ -4,17 +4,17 @@ import {
   clusterScoped,
   crashing,
   deployment,
-  edges,
   engine,
+  findNode,
+  formatEdges,
+  getProblems,
   hoursAgo,
   namespaceMap,
-  node,
   object,
   objectMap,
-  open,
+  openSnapshot,
   podSpec,
   podSpecWithEnvFrom,
-  problems,
   running,
   setUpEngine,
 } from '#test/support/snapshotMaps.ts'
@@ -34,10 +34,10 @@ describe('object map', () => {
   ]
 
   it('shows children, references and dependents, and separates own health from descendant health', async () => {
-    const context = await open(web)
+    const context = await openSnapshot(web)
     const openCountBefore = engine.watches.openCount
     const map = await objectMap(context, 'Deployment/web')
-    expect(edges(map)).toEqual([
+    expect(formatEdges(map)).toEqual([
       'Deployment/web owns ReplicaSet/web-1',
       'Deployment/web reads ConfigMap/env',
       'Deployment/web reads ConfigMap/missing (Not found)',
@@ -47,52 +47,56 @@ describe('object map', () => {
       'ReplicaSet/web-1 owns Pod/web-1-2',
       'Service/web selects Deployment/web',
     ])
-    expect(node(map, 'Deployment', 'web')).toMatchObject({
+    expect(findNode(map, 'Deployment', 'web')).toMatchObject({
       health: { state: 'progressing' },
       descendantHealth: 'degraded',
       cause: { title: 'Container app of Deployment web keeps crashing' },
     })
     expect(engine.watches.openCount).toBe(openCountBefore)
 
-    const podEdges = edges(await objectMap(context, 'Pod/web-1-2'))
+    const podEdges = formatEdges(await objectMap(context, 'Pod/web-1-2'))
     expect(podEdges).toContain('Deployment/web owns ReplicaSet/web-1')
     expect(podEdges.filter(edge => edge.startsWith('ReplicaSet'))).toEqual([
       'ReplicaSet/web-1 owns Pod/web-1-2',
     ])
-    expect(edges(await objectMap(context, 'ConfigMap/env'))).toEqual(['Deployment/web reads ConfigMap/env'])
+    expect(formatEdges(await objectMap(context, 'ConfigMap/env'))).toEqual([
+      'Deployment/web reads ConfigMap/env',
+    ])
   })
 
   it('does not report an object as missing if its kind could not be read', async () => {
     const map = await objectMap(
-      await open(deployment('web', [running], { spec: podSpecWithEnvFrom('env') })),
+      await openSnapshot(deployment('web', [running], { spec: podSpecWithEnvFrom('env') })),
       'Deployment/web',
     )
-    expect(node(map, 'ConfigMap', 'env')).toMatchObject({ type: 'unknown', health: { state: 'unknown' } })
-    expect(node(map, 'Deployment', 'web')).toMatchObject({ cause: null, descendantHealth: 'unknown' })
+    expect(findNode(map, 'ConfigMap', 'env')).toMatchObject({ type: 'unknown', health: { state: 'unknown' } })
+    expect(findNode(map, 'Deployment', 'web')).toMatchObject({ cause: null, descendantHealth: 'unknown' })
   })
 
   it('treats an owner with another UID as missing', async () => {
     const orphan = object('Pod/x', { owner: 'ReplicaSet/web-1', spec: podSpec(), status: running })
-    const context = await open([orphan, object('ReplicaSet/web-1', { metadata: { uid: 'new' } })])
-    expect(edges(await objectMap(context, 'Pod/x'))).toEqual(['ReplicaSet/web-1 (Not found) owns Pod/x'])
+    const context = await openSnapshot([orphan, object('ReplicaSet/web-1', { metadata: { uid: 'new' } })])
+    expect(formatEdges(await objectMap(context, 'Pod/x'))).toEqual([
+      'ReplicaSet/web-1 (Not found) owns Pod/x',
+    ])
   })
 
   it('follows a webhook to the Service in the named namespace', async () => {
     const webhooks = [{ name: 'a.b.c', clientConfig: { service: { namespace: 'shop', name: 'web' } } }]
     const sameNamedService = object('Service/web', { metadata: { namespace: 'other', uid: 'other-uid' } })
-    const context = await open([
+    const context = await openSnapshot([
       ...web,
       sameNamedService,
       object('ValidatingWebhookConfiguration/guard', { webhooks }),
     ])
     const map = await objectMap(context, 'ValidatingWebhookConfiguration/guard')
-    expect(node(map, 'Service', 'web')?.object?.namespace).toBe('shop')
-    expect(edges(map)).toContain('ReplicaSet/web-1 owns Pod/web-1-2')
+    expect(findNode(map, 'Service', 'web')?.object?.namespace).toBe('shop')
+    expect(formatEdges(map)).toContain('ReplicaSet/web-1 owns Pod/web-1-2')
   })
 
   it('links a StatefulSet to its volumes, and a custom resource to the objects it owns', async () => {
     const volumes = [{ name: 'data', persistentVolumeClaim: { claimName: 'data-0' } }]
-    const context = await open([
+    const context = await openSnapshot([
       object('Shop/s'),
       object('StatefulSet/db', { owner: 'Shop/s' }),
       object('Pod/db-0', { owner: 'StatefulSet/db', spec: podSpec({ volumes }), status: running }),
@@ -100,7 +104,7 @@ describe('object map', () => {
       object('PersistentVolume/pv', { spec: { storageClassName: 'fast' } }),
       object('StorageClass/fast'),
     ])
-    expect(edges(await objectMap(context, 'Shop/s'))).toEqual([
+    expect(formatEdges(await objectMap(context, 'Shop/s'))).toEqual([
       'PersistentVolume/pv uses class StorageClass/fast',
       'PersistentVolumeClaim/data-0 bound to PersistentVolume/pv',
       'Pod/db-0 mounts PersistentVolumeClaim/data-0',
@@ -121,7 +125,9 @@ describe('object map', () => {
       binding('unrelated', { policyName: 'other' }),
     ]
     expect(
-      edges(await objectMap(await open(items, ['ConfigMap']), 'ValidatingAdmissionPolicy/limit')),
+      formatEdges(
+        await objectMap(await openSnapshot(items, ['ConfigMap']), 'ValidatingAdmissionPolicy/limit'),
+      ),
     ).toEqual([
       'ValidatingAdmissionPolicyBinding/anywhere binds ValidatingAdmissionPolicy/limit',
       'ValidatingAdmissionPolicyBinding/anywhere uses parameters ConfigMap/other',
@@ -161,7 +167,7 @@ describe('namespace map', () => {
   ]
 
   it('groups by release, GitOps object or label, and expands only failing groups', async () => {
-    const map = await namespaceMap(await open(items), { expanded: ['apps/Deployment|shop/api'] })
+    const map = await namespaceMap(await openSnapshot(items), { expanded: ['apps/Deployment|shop/api'] })
     expect(
       map.groups.map(item => [item.title, item.application?.source, item.state, item.count, item.isExpanded]),
     ).toEqual([
@@ -171,7 +177,7 @@ describe('namespace map', () => {
       ['search', 'Argo CD', 'healthy', 3, false],
       ['shop (other objects)', undefined, 'healthy', 3, false],
     ])
-    expect(edges(map)).toEqual([
+    expect(formatEdges(map)).toEqual([
       'Deployment/api owns ReplicaSet/api-1',
       'Deployment/api reads 2 ConfigMaps',
       'Deployment/api reads ConfigMap/shared',
@@ -181,7 +187,7 @@ describe('namespace map', () => {
   })
 
   it('puts a Service, Ingress and autoscaler without labels into the group of their workload', async () => {
-    const context = await open([
+    const context = await openSnapshot([
       ...deployment('web', [running], { annotations: helmAnnotations }),
       object('Service/front', { spec: { selector: { app: 'web' } } }),
       object('Ingress/site', { spec: { defaultBackend: { service: { name: 'front' } } } }),
@@ -193,14 +199,16 @@ describe('namespace map', () => {
   })
 
   it('expands grouped Pods, searches by name, filters to problems and groups by namespace', async () => {
-    const context = await open(items)
-    const stack = node(await namespaceMap(context), 'Pod', '2 Pods')!.id
-    expect(node(await namespaceMap(context, { expanded: [stack] }), 'Pod', 'api-1-0')?.stack).toBe(stack)
-    const found = await namespaceMap(context, { find: 'BLOG-1-0' })
-    expect(found.groups.map(({ title }) => title)).toEqual(['blog'])
-    expect(found.groups[0]?.nodes.filter(item => item.isMatch).map(item => item.title)).toEqual(['blog-1-0'])
+    const context = await openSnapshot(items)
+    const stack = findNode(await namespaceMap(context), 'Pod', '2 Pods')!.id
+    expect(findNode(await namespaceMap(context, { expanded: [stack] }), 'Pod', 'api-1-0')?.stack).toBe(stack)
+    const searchResult = await namespaceMap(context, { find: 'BLOG-1-0' })
+    expect(searchResult.groups.map(({ title }) => title)).toEqual(['blog'])
+    expect(searchResult.groups[0]?.nodes.filter(item => item.isMatch).map(item => item.title)).toEqual([
+      'blog-1-0',
+    ])
     const failing = await namespaceMap(context, { problemsOnly: true })
-    expect(edges(failing)).toEqual(['Deployment/api owns 2 Pods'])
+    expect(formatEdges(failing)).toEqual(['Deployment/api owns 2 Pods'])
     expect((await namespaceMap(context, { groupBy: 'namespace' })).groups).toMatchObject([
       { title: 'shop', count: 19 },
     ])
@@ -208,7 +216,7 @@ describe('namespace map', () => {
 
   it('reports an ownership cycle and draws the rest', async () => {
     const failing = { status: { conditions: [{ type: 'Ready', status: 'False', reason: 'Failed' }] } }
-    const context = await open([
+    const context = await openSnapshot([
       ...items,
       object('Shop/a', { owner: 'Shop/b', ...failing }),
       object('Shop/b', { owner: 'Shop/a', ...failing }),
@@ -216,9 +224,9 @@ describe('namespace map', () => {
     ])
     for (const map of [await namespaceMap(context), await objectMap(context, 'Shop/a')]) {
       expect(map.notices).toEqual([expect.stringContaining('form a cycle')])
-      expect(edges(map)).toEqual(expect.arrayContaining(['Shop/a owns Shop/b', 'Shop/b owns Shop/a']))
+      expect(formatEdges(map)).toEqual(expect.arrayContaining(['Shop/a owns Shop/b', 'Shop/b owns Shop/a']))
     }
-    expect((await problems(context)).map(({ code }) => code).sort()).toEqual(['crash', 'status'])
+    expect((await getProblems(context)).map(({ code }) => code).sort()).toEqual(['crash', 'status'])
   })
 
   it.each([
@@ -232,7 +240,7 @@ describe('namespace map', () => {
     const kinds = [...Object.keys(apiVersions), 'Pod', 'Service'].filter(
       kind => !clusterScoped.test(kind) && kind !== 'EndpointSlice',
     )
-    const context = await open(kinds.map(kind => object(`${kind}/malformed`, malformed)))
+    const context = await openSnapshot(kinds.map(kind => object(`${kind}/malformed`, malformed)))
     expect(
       (await namespaceMap(context, { find: 'malformed' })).groups.flatMap(({ nodes }) => nodes),
     ).toHaveLength(kinds.length)
@@ -256,7 +264,7 @@ describe('problems', () => {
       containers: [{ name: 'app', volumeMounts: [{ name: 'a' }] }],
       volumes: [{ name: 'a', configMap: { name: 'extra', optional: true } }],
     })
-    const history = [
+    const objects = [
       ...deployment('web', [running], { spec: optionalVolumeSpec }),
       ...deployment('scaled-down', [], { spec: podSpecWithEnvFrom('missing') }),
       object('Pod/evicted', {
@@ -269,15 +277,17 @@ describe('problems', () => {
       job('old', 'Failed', 3),
       object('Pod/old-x', { owner: 'Job/old', spec: podSpec(), status: failedStatus }),
     ]
-    expect(await problems(await open([...history, job('new', 'Complete', 2)], ['ConfigMap']))).toEqual([])
-    expect(await problems(await open(history, ['ConfigMap']))).toMatchObject([
+    expect(
+      await getProblems(await openSnapshot([...objects, job('new', 'Complete', 2)], ['ConfigMap'])),
+    ).toEqual([])
+    expect(await getProblems(await openSnapshot(objects, ['ConfigMap']))).toMatchObject([
       { code: 'crash', affected: [{ name: 'report' }] },
     ])
   })
 
   it('lists a workload without a status as unknown', async () => {
-    const context = await open([object('Deployment/draft', { spec: { replicas: 1 } })])
-    expect(await problems(context)).toMatchObject([{ state: 'unknown', responsible: { name: 'draft' } }])
+    const context = await openSnapshot([object('Deployment/draft', { spec: { replicas: 1 } })])
+    expect(await getProblems(context)).toMatchObject([{ state: 'unknown', responsible: { name: 'draft' } }])
   })
 
   it('attributes workload and Argo CD Application failures to a single failed node', async () => {
@@ -285,7 +295,7 @@ describe('problems', () => {
     const onNode = { spec: podSpec({ nodeName: 'n1' }) }
     const notReady = { ...running, conditions }
     const resources = [{ group: 'apps', kind: 'Deployment', namespace: 'shop', name: 'a' }]
-    const context = await open([
+    const context = await openSnapshot([
       ...deployment('a', [notReady, notReady], onNode),
       ...deployment('b', [notReady], onNode),
       object('Node/n1', { status: { conditions: [{ type: 'Ready', status: 'Unknown' }] } }),
@@ -294,7 +304,7 @@ describe('problems', () => {
         status: { health: { status: 'Degraded' }, resources },
       }),
     ])
-    expect(await problems(context)).toMatchObject([
+    expect(await getProblems(context)).toMatchObject([
       { code: 'node', responsible: { name: 'n1' }, podCount: 3, affectedCount: 4 },
     ])
   })
@@ -302,38 +312,41 @@ describe('problems', () => {
   it('lists the sync error of an Argo CD Application separately from its failing workload', async () => {
     const resources = [{ group: 'apps', kind: 'Deployment', namespace: 'shop', name: 'a' }]
     const conditions = [{ type: 'ComparisonError', message: 'authentication required' }]
-    const context = await open([
+    const context = await openSnapshot([
       ...deployment('a', [crashing]),
       object('Application/a', {
         spec: { destination: { name: 'in-cluster' } },
         status: { conditions, resources },
       }),
     ])
-    expect(await problems(context)).toMatchObject([{ code: 'crash' }, { detail: 'authentication required' }])
+    expect(await getProblems(context)).toMatchObject([
+      { code: 'crash' },
+      { detail: 'authentication required' },
+    ])
   })
 
   it('lists the missing Secret of a running workload', async () => {
     const spec = podSpec({ containers: [{ name: 'app', envFrom: [{ secretRef: { name: 'missing' } }] }] })
-    const context = await open(deployment('a', [running], { spec }), ['Secret'])
-    expect(await problems(context)).toMatchObject([{ title: 'Secret missing not found' }])
+    const context = await openSnapshot(deployment('a', [running], { spec }), ['Secret'])
+    expect(await getProblems(context)).toMatchObject([{ title: 'Secret missing not found' }])
   })
 
   it('does not count a finished Pod as the backend of a Service', async () => {
-    const context = await open([
+    const context = await openSnapshot([
       object('Service/api', { spec: { selector: { app: 'api' } } }),
       object('Pod/migration', { labels: { app: 'api' }, spec: podSpec(), status: { phase: 'Succeeded' } }),
     ])
-    expect(await problems(context)).toMatchObject([{ code: 'selector' }])
+    expect(await getProblems(context)).toMatchObject([{ code: 'selector' }])
   })
 
   it('does not blame a quota that has been deleted', async () => {
     const conditions = [
       { type: 'ReplicaFailure', status: 'True', message: 'exceeded quota: old, requested: pods=1' },
     ]
-    const context = await open(
+    const context = await openSnapshot(
       [object('ReplicaSet/a', { spec: { replicas: 1 }, status: { conditions } })],
       ['ResourceQuota'],
     )
-    expect(await problems(context)).toMatchObject([{ code: 'retry', responsible: { name: 'a' } }])
+    expect(await getProblems(context)).toMatchObject([{ code: 'retry', responsible: { name: 'a' } }])
   })
 })

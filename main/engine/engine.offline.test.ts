@@ -10,22 +10,24 @@ import { getRequestObject } from '#test/admission/send.ts'
 import { createEngine, type Engine } from './engine.ts'
 
 const home = mkdtempSync(join(tmpdir(), 'offline-'))
-const snapshot = join(home, 'cluster.json')
+const snapshotFile = join(home, 'cluster.json')
 const { signal } = new AbortController()
 const startEngine = (): Promise<Engine> => createEngine({ host: 'serve', version: '0', env: { HOME: home } })
 /** Admission test cases recorded on a real API server. Those with `class: 'R'` depend only on API objects. */
 const variants = readCases('core')
   // Case W27 is excluded because it calls an unreachable webhook.
   .filter(item => item.class === 'R' && item.id !== 'W27')
-  .flatMap(({ id, variants: all }) => all.map(variant => ({ ...variant, title: `${id} ${variant.id}` })))
+  .flatMap(({ id, variants: caseVariants }) =>
+    caseVariants.map(variant => ({ ...variant, title: `${id} ${variant.id}` })),
+  )
 let engine: Engine
 let api: ApiClient
 
 beforeAll(async () => {
   const items = variants.flatMap(({ setup }) => setup)
-  writeFileSync(snapshot, JSON.stringify({ apiVersion: 'v1', kind: 'List', items }))
+  writeFileSync(snapshotFile, JSON.stringify({ apiVersion: 'v1', kind: 'List', items }))
   engine = await startEngine()
-  const context = await engine.snapshots.add([snapshot], { persist: true })
+  const context = await engine.snapshots.add([snapshotFile], { persist: true })
   engine.snapshots.setComplete(context, true)
   api = await engine.contexts.open(context)
   await vi.waitUntil(() => api.discovery.get().readAt > 0, { timeout: 60_000 })
@@ -59,7 +61,7 @@ function toTraceQuery(request: CaseRequest, operation: TraceQuery['operation'], 
 it.each(variants)(
   'case $title has the same verdicts offline as on the API server',
   async ({ setup, requests }) => {
-    const batch = engine.traces.batch(api, { signal })
+    const batch = engine.traces.openBatch(api, { signal })
     const storedObjects: unknown[] = [...setup]
     try {
       for (const request of requests) {
@@ -78,7 +80,7 @@ it.each(variants)(
         const detail = `${request.id}: ${trace.status?.message ?? trace.steps.find(step => step.outcome === 'unknown')?.reason}`
         expect.soft(trace.verdict, detail).toBe(isDenied ? 'denied' : 'allowed')
         if (isDenied || request.dryRun) continue
-        batch.accept()
+        batch.commit()
         storedObjects.push(trace.objects.at(-1))
       }
     } finally {

@@ -8,8 +8,8 @@ import { afterEach, beforeEach, expect, onTestFinished, test } from 'vitest'
 import {
   getRequest,
   idToken,
-  json,
-  singleContext,
+  sendJson,
+  singleContextConfig,
   TestCa,
   TestIssuer,
   TestServer,
@@ -20,7 +20,7 @@ import { createEngine } from './engine.ts'
 const ca = new TestCa()
 const keyPair = ca.issue('IP:127.0.0.1,DNS:issuer.test')
 let home: string
-let file: string
+let kubeconfigPath: string
 let issuer: TestIssuer
 let server: TestServer
 
@@ -28,7 +28,7 @@ beforeEach(async () => {
   home = fs.mkdtempSync(join(tmpdir(), 'oidc-'))
   // Runs after the engines close, because Windows cannot delete a folder with an open log file.
   onTestFinished(() => fs.rmSync(home, { recursive: true }))
-  file = join(home, 'kubeconfig')
+  kubeconfigPath = join(home, 'kubeconfig')
   issuer = await new TestIssuer(keyPair).listen()
   server = await new TestServer(keyPair).listen()
   writeKubeconfig()
@@ -42,7 +42,7 @@ function writeKubeconfig(overrides: Record<string, string> = {}): void {
     server: `https://127.0.0.1:${server.port}`,
     'certificate-authority-data': btoa(ca.pair.cert),
   }
-  fs.writeFileSync(file, singleContext(cluster, issuer.user(ca.pair.cert, overrides)))
+  fs.writeFileSync(kubeconfigPath, singleContextConfig(cluster, issuer.user(ca.pair.cert, overrides)))
 }
 
 async function connect(shellEnv: Record<string, string> = {}) {
@@ -50,7 +50,7 @@ async function connect(shellEnv: Record<string, string> = {}) {
     host: 'serve',
     version: '0',
     env: { HOME: home },
-    shellEnv: { KUBECONFIG: file, ...shellEnv },
+    shellEnv: { KUBECONFIG: kubeconfigPath, ...shellEnv },
   })
   onTestFinished(() => engine.close())
   const { session } = await engine.contexts.open(engine.kubeconfig.list.get().contexts[0]!.id)
@@ -60,14 +60,14 @@ async function connect(shellEnv: Record<string, string> = {}) {
 const lastToken = () => server.requests.at(-1)?.headers.authorization?.replace('Bearer ', '')
 function rejectToken(token: string): void {
   server.handler = ({ headers }, response) =>
-    headers.authorization === `Bearer ${token}` && json(response, 401, {})
+    headers.authorization === `Bearer ${token}` && sendJson(response, 401, {})
 }
 
 test('a valid ID token is used without contacting the issuer or writing the file', async () => {
   writeKubeconfig({ 'id-token': idToken(3600) })
-  const { mtimeMs } = fs.statSync(file)
+  const { mtimeMs } = fs.statSync(kubeconfigPath)
   expect((await connect()).state.phase).toBe('ready')
-  expect([issuer.connections, fs.statSync(file).mtimeMs]).toEqual([0, mtimeMs])
+  expect([issuer.connections, fs.statSync(kubeconfigPath).mtimeMs]).toEqual([0, mtimeMs])
 })
 
 test('concurrent clients use the refresh token only once', async () => {
@@ -111,27 +111,27 @@ test.each([
 })
 
 test('saves the tokens on retry if the file became read-only during the refresh', async () => {
-  issuer.onRefresh = () => fs.chmodSync(file, 0o400)
+  issuer.onRefresh = () => fs.chmodSync(kubeconfigPath, 0o400)
   const { engine, session, state } = await connect()
   expect(state.reason?.message).toContain('Cannot save the refreshed OIDC tokens')
-  fs.chmodSync(file, 0o600)
+  fs.chmodSync(kubeconfigPath, 0o600)
   engine.contexts.retry(session.context)
   expect((await waitForState(session)).phase).toBe('ready')
-  expect(fs.readFileSync(file, 'utf8')).toContain('refresh-token: refresh-1')
+  expect(fs.readFileSync(kubeconfigPath, 'utf8')).toContain('refresh-token: refresh-1')
 })
 
 test('saves pending tokens after the context is reopened', async () => {
-  issuer.onRefresh = () => fs.chmodSync(file, 0o400)
+  issuer.onRefresh = () => fs.chmodSync(kubeconfigPath, 0o400)
   const { engine, session } = await connect()
   engine.contexts.close(session.context)
-  fs.chmodSync(file, 0o600)
+  fs.chmodSync(kubeconfigPath, 0o600)
   const reopened = await engine.contexts.open(session.context)
   expect([(await waitForState(reopened.session)).phase, issuer.refreshes]).toEqual(['ready', 1])
 })
 
 test('recovers from an issuer outage without a new sign-in', async () => {
   const { handler } = issuer
-  issuer.handler = (_request, response) => json(response, 503, {})
+  issuer.handler = (_request, response) => sendJson(response, 503, {})
   const { session, state } = await connect()
   expect(state.phase).toBe('unreachable')
   issuer.handler = handler
@@ -149,7 +149,7 @@ test('does not follow a token endpoint redirect to another origin', async () => 
   issuer.handler = (request, response) =>
     request.method === 'GET'
       ? handler(request, response)
-      : json(response, 307, {}, { location: `https://127.0.0.1:${server.port}/token` })
+      : sendJson(response, 307, {}, { location: `https://127.0.0.1:${server.port}/token` })
   expect((await connect()).state.reason?.message).toContain('status 307')
   expect(server.connections).toBe(0)
 })

@@ -70,7 +70,7 @@ async function withEngine<Result>(
   }
 }
 
-async function open(engine: Engine, name: string) {
+async function openContext(engine: Engine, name: string) {
   const api = await engine.contexts.open(
     engine.kubeconfig.list.get().contexts.find(entry => entry.name === name)?.id ?? name,
   )
@@ -84,20 +84,23 @@ function runProbes(isSnapshot: boolean, fault?: Fault): Promise<readonly ProbeRe
     const [snapshot, manifest] = [join(home, 'snapshot'), join(home, 'change.yaml')]
     writeFileSync(manifest, changeManifest)
     if (isSnapshot) writeSnapshot(snapshot, objects, fault)
-    const { context } = await open(
+    const { context } = await openContext(
       engine,
       isSnapshot ? await engine.snapshots.add([snapshot], { persist: false }) : 'faulty',
     )
-    const reference = (await open(engine, 'reference')).context
-    const subject = objects.get('events')?.at(-1)?.involvedObject
-    const eventSubject = { namespace: textAt(subject, 'namespace'), uid: textAt(subject, 'uid') }
-    const source = isSnapshot
+    const reference = (await openContext(engine, 'reference')).context
+    const involvedObject = objects.get('events')?.at(-1)?.involvedObject
+    const eventSubject = {
+      namespace: textAt(involvedObject, 'namespace'),
+      uid: textAt(involvedObject, 'uid'),
+    }
+    const sourceArgs = isSnapshot
       ? ['--snapshot', snapshot]
       : ['--kubeconfig', join(home, 'kubeconfig'), '--context', 'faulty']
     const runCommands = async () => {
       const results: ProbeResult[] = []
       for (const { command, input = '', read } of commandProbes)
-        results.push(read(await runCli([...command.split(' '), ...source], { home: folder, input })))
+        results.push(read(await runCli([...command.split(' '), ...sourceArgs], { home: folder, input })))
       return results
     }
     const target = { engine, context, reference, manifest, eventSubject }
@@ -116,18 +119,18 @@ const probeNames = [
   ...streamProbes.map(({ name }) => name),
   ...commandProbes.map(({ command }) => command.split(' ')[0]),
 ]
-const [fullCluster, fullSnapshot] = [once(() => runProbes(false)), once(() => runProbes(true))]
+const [getClusterBaseline, getSnapshotBaseline] = [once(() => runProbes(false)), once(() => runProbes(true))]
 
 beforeAll(async () => {
   sample = await startSample({ isStatic: true })
   const proxy = await startProxy(sample.socketPath)
-  const crd = `${proxy.url}/apis/apiextensions.k8s.io/v1/customresourcedefinitions/kustomizations.kustomize.toolkit.fluxcd.io`
+  const crdUrl = `${proxy.url}/apis/apiextensions.k8s.io/v1/customresourcedefinitions/kustomizations.kustomize.toolkit.fluxcd.io`
   const webhook = {
     conversionReviewVersions: ['v1'],
     clientConfig: { service: { namespace: 'cert-manager', name: 'cert-manager-webhook' } },
   }
   const body = JSON.stringify({ spec: { conversion: { strategy: 'Webhook', webhook } } })
-  const response = await fetch(crd, {
+  const response = await fetch(crdUrl, {
     method: 'PATCH',
     headers: { 'content-type': 'application/merge-patch+json' },
     body,
@@ -135,7 +138,7 @@ beforeAll(async () => {
   expect(response.ok, await response.text()).toBe(true)
   proxy.close()
   await withEngine(undefined, async engine => {
-    const api = await open(engine, 'reference')
+    const api = await openContext(engine, 'reference')
     for (const info of api.discovery.get().resources) {
       if (!info.preferred || !info.verbs.includes('watch') || objects.has(info.resource)) continue
       const { items } = await api.list(info, {})
@@ -164,7 +167,7 @@ it('covers or exempts every stream and command', () => {
 })
 
 it('returns a definite result for every probe when no fault is injected', async () => {
-  const results = await fullCluster()
+  const results = await getClusterBaseline()
   const isDefinite = ([key, verdict]: [string, unknown]) =>
     key !== '0' && verdict != null && verdict !== 'unknown'
   expect(
@@ -177,7 +180,7 @@ it.each(faults)(
   'does not contradict the full-data results under the fault $type on $target',
   async fault => {
     const isSnapshot = fault.type === 'corrupt'
-    const fullResults = await (isSnapshot ? fullSnapshot() : fullCluster())
+    const fullResults = await (isSnapshot ? getSnapshotBaseline() : getClusterBaseline())
     const partialResults = await runProbes(isSnapshot, fault)
     const mismatches = partialResults.flatMap((result, index) =>
       findContradictions(fullResults[index] as ProbeResult, result)

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSyn
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
-import { consentTo } from '#main/cluster/session/index.ts'
+import { createConsent } from '#main/cluster/session/index.ts'
 import { sampleEntry } from '#main/offline/snapshot/sampleEntry.ts'
 import { settingsFolder } from '#main/platform/settings/folder.ts'
 import { TestServer } from '#test/support/session/index.ts'
@@ -57,11 +57,15 @@ test('rejects a planned write while the settings are invalid, and accepts it onc
     expect(entry).toMatchObject({ isReadOnly: true, writeBlock: expect.stringContaining(settingsFile) })
   await engine.handlers['settings.change']({ theme: 'dark' }, signal)
   expect(readFileSync(settingsFile, 'utf8')).toBe(invalidSettings)
-  const read = { method: 'GET', path: '/api/v1/namespaces/shop/configmaps/guarded', purpose: 'read' } as const
-  await expect(api.session.request(read)).rejects.toMatchObject({ body: { status: 404 } })
+  const getRequest = {
+    method: 'GET',
+    path: '/api/v1/namespaces/shop/configmaps/guarded',
+    purpose: 'read',
+  } as const
+  await expect(api.session.request(getRequest)).rejects.toMatchObject({ body: { status: 404 } })
   writeFileSync(settingsFile, '{}')
   await send()
-  await expect.poll(async () => (await api.session.request(read)).status).toBe(200)
+  await expect.poll(async () => (await api.session.request(getRequest)).status).toBe(200)
 })
 
 test.each([
@@ -74,10 +78,10 @@ test.each([
   const { session } = await engine.contexts.open(`${join(home, 'link/config')}#live-eu`)
   expect(session.isReadOnly).toBe(false)
   writeFileSync(settingsFile, settings)
-  const write = { method: 'DELETE', path: '/api/v1/namespaces/shop', purpose: 'delete shop' } as const
-  await expect(session.request({ ...write, consent: consentTo(write, write.purpose) })).rejects.toMatchObject(
-    {
-      body: { reason: 'ProtectedContext' },
-    },
-  )
+  const deleteRequest = { method: 'DELETE', path: '/api/v1/namespaces/shop', purpose: 'delete shop' } as const
+  await expect(
+    session.request({ ...deleteRequest, consent: createConsent(deleteRequest, deleteRequest.purpose) }),
+  ).rejects.toMatchObject({
+    body: { reason: 'ProtectedContext' },
+  })
 })

@@ -36,23 +36,23 @@ async function problemsWith(changes: typeof routeObjects) {
   const { signal } = new AbortController()
   const { context } = await engine.handlers['snapshots.add']({ paths: [file] }, signal)
   await engine.contexts.open(context)
-  const state = engine.handlers['graph.problems']({ context, isBackground: false }, () => undefined)
-  const { problems } = await vi.waitUntil(() => [state.take()].find(item => item?.complete), {
+  const stream = engine.handlers['graph.problems']({ context, isBackground: false }, () => undefined)
+  const { problems } = await vi.waitUntil(() => [stream.take()].find(item => item?.complete), {
     timeout: 30_000,
     interval: 10,
   })
-  state.close()
+  stream.close()
   await engine.handlers['contexts.close']({ context }, signal)
   return problems.filter(({ code }) => code === 'networkPolicy')
 }
 
 const gatewayApi = 'gateway.networking.k8s.io/v1'
 const denyAll = policy({}, 'store/default-deny')
-const allow = (port: number | string, from: object[] = fromEdge) =>
+const allowPort = (port: number | string, from: object[] = fromEdge) =>
   policy({ ingress: [{ from, ports: [{ port }] }] })
-const sameNamespaceOnly = allow(8080, [{ podSelector: {} }])
+const sameNamespaceOnly = allowPort(8080, [{ podSelector: {} }])
 const withIpBlock = (cidr: string, podIP: string) => [
-  allow(8080, [{ ipBlock: { cidr } }]),
+  allowPort(8080, [{ ipBlock: { cidr } }]),
   { ...pod('edge/proxy', controllerLabels), status: { phase: 'Running', podIP } },
 ]
 const cloudIngress = ingress('site', 'alb')
@@ -62,7 +62,7 @@ const adminPolicy = (action: string) =>
     subject: { namespaces: {} },
     ingress: [{ action, from: [{ namespaces: {} }] }],
   })
-const route = (labels: object, weight = 1) => [
+const gatewayRouteObjects = (labels: object, weight = 1) => [
   cloudIngress,
   sameNamespaceOnly,
   pod('edge/proxy', labels),
@@ -84,10 +84,10 @@ it.concurrent.each([
     [denyAll, sameNamespaceOnly],
     /^NetworkPolicy web cuts off Ingress site.*edge.*ingress rules/,
   ],
-  ['a rule for the Service port', [allow(80)], /TCP 8080/],
+  ['a rule for the Service port', [allowPort(80)], /TCP 8080/],
   [
     'a rule for the name of the Service port',
-    [allow('www'), ingress('site', 'nginx', { name: 'www' })],
+    [allowPort('www'), ingress('site', 'nginx', { name: 'www' })],
     /TCP 8080/,
   ],
   [
@@ -95,11 +95,11 @@ it.concurrent.each([
     [policy({ policyTypes: ['Egress'] }, 'edge/deny-egress')],
     /^NetworkPolicy deny-egress.*egress rules/,
   ],
-  ['a port that no source can reach', [cloudIngress, allow(9090)], /No ingress rule allows TCP 8080/],
+  ['a port that no source can reach', [cloudIngress, allowPort(9090)], /No ingress rule allows TCP 8080/],
   ['a public ipBlock', withIpBlock('203.0.113.0/24', '10.1.0.7'), /TCP 8080/],
-  ['an AdminNetworkPolicy that denies', [adminPolicy('Deny'), allow(8080)], /^AdminNetworkPolicy guard/],
-  ['blocked Gateway Pods', route(gatewayLabels), /HTTPRoute api/],
-  ['blocked Envoy Gateway Pods', route(envoyLabels), /HTTPRoute api/],
+  ['an AdminNetworkPolicy that denies', [adminPolicy('Deny'), allowPort(8080)], /^AdminNetworkPolicy guard/],
+  ['blocked Gateway Pods', gatewayRouteObjects(gatewayLabels), /HTTPRoute api/],
+  ['blocked Envoy Gateway Pods', gatewayRouteObjects(envoyLabels), /HTTPRoute api/],
   ['two routes behind one policy', [denyAll, ingress('admin')], /Ingress admin/],
 ])('reports one problem for %s', async (_, changes, pattern) => {
   expect((await problemsWith(changes)).map(({ title, detail }) => `${title}. ${detail}`)).toEqual([
@@ -108,9 +108,9 @@ it.concurrent.each([
 })
 
 it.concurrent.each([
-  ['a rule for the target port', [denyAll, allow(8080)]],
-  ['a rule for the named port', [allow('http')]],
-  ['a rule for the Istio HBONE port', [allow(15_008)]],
+  ['a rule for the target port', [denyAll, allowPort(8080)]],
+  ['a rule for the named port', [allowPort('http')]],
+  ['a rule for the Istio HBONE port', [allowPort(15_008)]],
   ['a private ipBlock', withIpBlock('192.168.0.0/24', '10.1.0.7')],
   ['an ipBlock and a public Pod address', withIpBlock('203.0.113.0/24', '198.51.100.7')],
   ['an unknown controller and any allowed source', [cloudIngress, sameNamespaceOnly]],
@@ -124,9 +124,9 @@ it.concurrent.each([
   ['an AdminNetworkPolicy that allows', [denyAll, adminPolicy('Allow')]],
   ['a Cilium policy', [denyAll, object('cilium.io/v2', 'CiliumNetworkPolicy/store/allow', {})]],
   ['a Calico policy', [denyAll, object('crd.projectcalico.org/v1', 'GlobalNetworkPolicy/allow', {})]],
-  ['a malformed policy', [allow('8080')]],
-  ['a backend with weight 0', route(gatewayLabels, 0)],
-  ['a Gateway with unknown Pods', route({})],
+  ['a malformed policy', [allowPort('8080')]],
+  ['a backend with weight 0', gatewayRouteObjects(gatewayLabels, 0)],
+  ['a Gateway with unknown Pods', gatewayRouteObjects({})],
 ])('reports nothing for %s', async (_, changes) => {
   expect(await problemsWith(changes)).toEqual([])
 })

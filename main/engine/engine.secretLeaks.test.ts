@@ -14,15 +14,17 @@ let engine: Engine
 const secretValues: string[] = []
 const context: ContextId = sampleEntry.id
 const signal = new AbortController().signal
-const secrets = { group: '', version: 'v1', resource: 'secrets' }
-const webTls: ObjectRef = { resource: secrets, namespace: 'shop', name: 'web-tls' } as ObjectRef
+const secretsResource = { group: '', version: 'v1', resource: 'secrets' }
+const secretRef: ObjectRef = { resource: secretsResource, namespace: 'shop', name: 'web-tls' } as ObjectRef
 
 beforeAll(async () => {
   folder = mkdtempSync(join(tmpdir(), 'secret-leaks-'))
   engine = await createEngine({ host: 'serve', version: '0', env: { HOME: folder } })
   await engine.contexts.open(context)
   const api = engine.contexts.get(context)
-  const { data } = (await api.get(webTls)) as unknown as { readonly data: Readonly<Record<string, string>> }
+  const { data } = (await api.get(secretRef)) as unknown as {
+    readonly data: Readonly<Record<string, string>>
+  }
   // Strip the PEM header and footer, which would cause false positives.
   for (const value of Object.values(data))
     secretValues.push(
@@ -52,7 +54,7 @@ function findLeaks(value: unknown): readonly string[] {
 }
 
 const traceQuery = (overrides: Partial<TraceQuery> = {}): TraceQuery => ({
-  ...{ operation: 'UPDATE', resource: secrets, subresource: '', namespace: 'shop', name: 'web-tls' },
+  ...{ operation: 'UPDATE', resource: secretsResource, subresource: '', namespace: 'shop', name: 'web-tls' },
   ...{ object: { type: 'stored' }, user: null, assumeWebhooks: 'unknown' },
   ...overrides,
 })
@@ -63,11 +65,11 @@ async function waitForValue<Value>(
   beforeClose: (value: Value) => Promise<void> = async () => undefined,
 ): Promise<Value> {
   let check: () => void = () => undefined
-  const state = open(() => check())
+  const stream = open(() => check())
   try {
     const value = await new Promise<Value>(resolve => {
       check = () => {
-        const latest = state.take()
+        const latest = stream.take()
         if (latest !== undefined && predicate(latest)) resolve(latest)
       }
       check()
@@ -75,7 +77,7 @@ async function waitForValue<Value>(
     await beforeClose(value)
     return value
   } finally {
-    state.close()
+    stream.close()
   }
 }
 
@@ -116,7 +118,7 @@ test('does not leak Secret values in a dry run', async () => {
 
 test('does not leak Secret values in CLI text or JSON output', async () => {
   const api = engine.contexts.get(context)
-  const check = await engine.traces.check(api, traceQuery(), signal)
+  const check = await engine.traces.dryRun(api, traceQuery(), signal)
   const { trace, request } = await engine.traces.trace(api, traceQuery(), signal)
   const results = [{ trace, request, check, predicted: trace.verdict }]
   expect(findLeaks(tracesToJson(results))).toEqual([])
@@ -140,9 +142,9 @@ test('does not leak Secret values in an audit or its exports', async () => {
   const view = await waitForValue<AuditView>(
     notify => engine.handlers['admission.audit']({ context, draft, namespaces: ['shop'] }, notify) as never,
     ({ state }) => !['reading', 'running'].includes(state),
-    async ({ run }) => {
+    async ({ runId }) => {
       for (const format of ['csv', 'json', 'sarif'] as const) {
-        const { text } = await engine.handlers['admission.exportAudit']({ run, format }, signal)
+        const { text } = await engine.handlers['admission.exportAudit']({ run: runId, format }, signal)
         expect(text).toContain('web-tls')
         expect(findLeaks(text)).toEqual([])
       }

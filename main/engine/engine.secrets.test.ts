@@ -56,7 +56,7 @@ const ca = new TestCa()
 let folder: string
 let engine: Engine
 let server: Server
-let address: string
+let serverUrl: string
 
 const sessionCookie = createMarker('cookie')
 const secretData = createMarker('Secret data')
@@ -88,7 +88,10 @@ async function handleRequest(request: IncomingMessage, response: ServerResponse)
   response.setHeader('set-cookie', `session=${sessionCookie}; Path=/`)
   if (url.includes('openid-configuration'))
     return void response.end(
-      JSON.stringify({ issuer: `${address}${url.split('/.well')[0]}`, token_endpoint: `${address}/token` }),
+      JSON.stringify({
+        issuer: `${serverUrl}${url.split('/.well')[0]}`,
+        token_endpoint: `${serverUrl}/token`,
+      }),
     )
   if (url.startsWith('/token')) {
     if (body.includes('works'))
@@ -126,14 +129,14 @@ async function handleRequest(request: IncomingMessage, response: ServerResponse)
 
 /** Handles `/open`: accepts any credentials, and serves a Secret and errors that contain its data. */
 function handleAuthorized(url: string, response: ServerResponse): unknown {
-  const json = (status: number, value: unknown): unknown => {
+  const sendJson = (status: number, value: unknown): unknown => {
     response.writeHead(status, { 'content-type': 'application/json' })
     return response.end(JSON.stringify(value))
   }
   const path = url.replace('/open', '').split('?')[0]
-  if (path === '/version') return json(200, { gitVersion: 'v1.36.3' })
+  if (path === '/version') return sendJson(200, { gitVersion: 'v1.36.3' })
   if (path === '/api')
-    return json(200, {
+    return sendJson(200, {
       apiVersion: 'apidiscovery.k8s.io/v2',
       kind: 'APIGroupDiscoveryList',
       items: [
@@ -157,17 +160,17 @@ function handleAuthorized(url: string, response: ServerResponse): unknown {
       ],
     })
   if (path === '/apis')
-    return json(200, { apiVersion: 'apidiscovery.k8s.io/v2', kind: 'APIGroupDiscoveryList', items: [] })
-  if (path?.endsWith('/secrets/db')) return json(200, secretObject)
+    return sendJson(200, { apiVersion: 'apidiscovery.k8s.io/v2', kind: 'APIGroupDiscoveryList', items: [] })
+  if (path?.endsWith('/secrets/db')) return sendJson(200, secretObject)
   if (path?.endsWith('/secrets') && url.includes('watch'))
-    return json(422, {
+    return sendJson(422, {
       kind: 'Status',
       code: 422,
       reason: 'Invalid',
       message: `Secret "db" is invalid: data[password]: Invalid value: "${secretData}": invalid, in ${JSON.stringify(secretObject)}`,
     })
-  if (path?.endsWith('/secrets')) return json(500, secretObject)
-  return json(404, { kind: 'Status', code: 404, message: 'not found' })
+  if (path?.endsWith('/secrets')) return sendJson(500, secretObject)
+  return sendJson(404, { kind: 'Status', code: 404, message: 'not found' })
 }
 
 interface User {
@@ -192,10 +195,10 @@ function execUser(
 }
 
 function createUsers(): readonly User[] {
-  const stderr = createMarker('exec stderr')
-  const garbage = createMarker('invalid exec stdout')
+  const stderrMarker = createMarker('exec stderr')
+  const invalidStdout = createMarker('invalid exec stdout')
   const execToken = createMarker('exec token')
-  const half = Math.floor(stderr.length / 2)
+  const half = Math.floor(stderrMarker.length / 2)
   const tokenFile = join(folder, 'token')
   writeFileSync(tokenFile, createMarker('token file'))
   const credential = JSON.stringify({
@@ -203,7 +206,7 @@ function createUsers(): readonly User[] {
     kind: 'ExecCredential',
     status: { token: execToken },
   })
-  const oidc = (config: object) => ({
+  const oidcUser = (config: object) => ({
     'auth-provider': {
       name: 'oidc',
       config: { 'idp-certificate-authority-data': btoa(ca.pair.cert), 'client-id': 'me', ...config },
@@ -225,8 +228,8 @@ function createUsers(): readonly User[] {
       name: 'execFails',
       user: execUser(
         'fails',
-        `process.stderr.write('${stderr.slice(0, half)}')
-        setTimeout(() => process.stderr.write('${stderr.slice(half)}'), 50)
+        `process.stderr.write('${stderrMarker.slice(0, half)}')
+        setTimeout(() => process.stderr.write('${stderrMarker.slice(half)}'), 50)
         process.exitCode = 1`,
         [
           'login',
@@ -243,13 +246,16 @@ function createUsers(): readonly User[] {
     },
     {
       name: 'execInvalidOutput',
-      user: execUser('invalid-output', `console.log('${garbage}'); console.error('token: ${garbage}')`),
+      user: execUser(
+        'invalid-output',
+        `console.log('${invalidStdout}'); console.error('token: ${invalidStdout}')`,
+      ),
     },
     { name: 'execWorks', user: execUser('works', `console.log('${credential}')`) },
     {
       name: 'oidcFails',
-      user: oidc({
-        'idp-issuer-url': `${address}/issuer`,
+      user: oidcUser({
+        'idp-issuer-url': `${serverUrl}/issuer`,
         'client-secret': createMarker('OIDC client secret'),
         'id-token': jwt({ exp: 1 }, createMarker('OIDC id token')),
         'refresh-token': createMarker('OIDC refresh token'),
@@ -257,8 +263,8 @@ function createUsers(): readonly User[] {
     },
     {
       name: 'oidcWorks',
-      user: oidc({
-        'idp-issuer-url': `${address}/issuer2`,
+      user: oidcUser({
+        'idp-issuer-url': `${serverUrl}/issuer2`,
         'id-token': jwt({ exp: 1 }, createMarker('OIDC id token that is renewed')),
         'refresh-token': `works-${createMarker('OIDC refresh token that works')}`,
       }),
@@ -279,7 +285,7 @@ function createUsers(): readonly User[] {
     {
       name: 'open',
       user: { token: createMarker('token of an open context') },
-      cluster: { server: `${address}/open` },
+      cluster: { server: `${serverUrl}/open` },
     },
   ]
 }
@@ -290,7 +296,7 @@ function buildKubeconfig(users: readonly User[]): string {
     kind: 'Config',
     clusters: users.map(({ name, cluster }) => ({
       name,
-      cluster: { server: address, 'certificate-authority-data': btoa(ca.pair.cert), ...cluster },
+      cluster: { server: serverUrl, 'certificate-authority-data': btoa(ca.pair.cert), ...cluster },
     })),
     users: users.map(({ name, user }) => ({ name, user })),
     contexts: users.map(({ name }) => ({ name, context: { cluster: name, user: name } })),
@@ -304,7 +310,7 @@ beforeAll(async () => {
     (request, response) => void handleRequest(request, response),
   )
   await new Promise<void>(resolve => server.listen(0, '127.0.0.1', resolve))
-  address = `https://127.0.0.1:${(server.address() as AddressInfo).port}`
+  serverUrl = `https://127.0.0.1:${(server.address() as AddressInfo).port}`
   const file = join(folder, 'config')
   const invalidFile = join(folder, 'broken')
   writeFileSync(file, buildKubeconfig(createUsers()))
@@ -420,9 +426,9 @@ async function collectOutputs(): Promise<ReadonlyMap<string, string>> {
         await handlers['diagnostics.bundleFile']({ id: preview.id, name }, signal),
       )
   }
-  const logs = settingsFolder({ HOME: folder }, process.platform)
-  for (const name of readdirSync(logs).filter(entry => entry.includes('.log')))
-    outputs.set(name, readFileSync(join(logs, name), 'utf8'))
+  const logFolder = settingsFolder({ HOME: folder }, process.platform)
+  for (const name of readdirSync(logFolder).filter(entry => entry.includes('.log')))
+    outputs.set(name, readFileSync(join(logFolder, name), 'utf8'))
   const log = handlers['diagnostics.log']({}, () => undefined)
   outputs.set('log view', JSON.stringify(log.take()))
   log.close()

@@ -28,14 +28,14 @@ function startEngine(): Promise<Engine> {
   return createEngine({ host: 'serve', version: 'test', env })
 }
 
-async function write(name: string, content: string): Promise<string> {
+async function writeSnapshot(name: string, content: string): Promise<string> {
   const file = path.join(home, 'snapshots', name)
   await mkdir(path.dirname(file), { recursive: true })
   await writeFile(file, content)
   return file
 }
 
-const call = async (
+const callHandler = async (
   method: 'contexts.open' | 'contexts.close' | 'contexts.retry' | 'snapshots.remove',
   context: string,
 ) => {
@@ -53,7 +53,7 @@ async function waitUntil(predicate: () => boolean): Promise<void> {
   await expect.poll(predicate).toBe(true)
 }
 
-const configMap = (name: string): string =>
+const configMapJson = (name: string): string =>
   JSON.stringify({
     apiVersion: 'v1',
     kind: 'ConfigMap',
@@ -62,9 +62,9 @@ const configMap = (name: string): string =>
   })
 
 it('opens a snapshot without blocking, then lists its objects', async () => {
-  const context = await addSnapshot(await write('a.json', configMap('one')))
+  const context = await addSnapshot(await writeSnapshot('a.json', configMapJson('one')))
   expect(engine.kubeconfig.find(context)).toMatchObject({ name: 'a.json', origin: 'snapshot' })
-  await call('contexts.open', context)
+  await callHandler('contexts.open', context)
   expect(sessionStateOf(context)?.phase).toBe('connecting')
   await waitUntil(() => sessionStateOf(context)?.phase === 'ready')
   // 'dump' is the placeholder version that snapshots report.
@@ -74,41 +74,41 @@ it('opens a snapshot without blocking, then lists its objects', async () => {
   expect((await api.list({ group: '', version: 'v1', resource: 'configmaps' })).items).toMatchObject([
     { metadata: { name: 'one' } },
   ])
-  await call('contexts.close', context)
+  await callHandler('contexts.close', context)
   expect([sessionStateOf(context), snapshotStatusOf(context)]).toEqual([undefined, { phase: 'closed' }])
 })
 
 it('cancels loading on close and rereads the files on reopen', async () => {
-  const file = await write('a.json', configMap('one').repeat(50_000))
+  const file = await writeSnapshot('a.json', configMapJson('one').repeat(50_000))
   const context = await addSnapshot(file)
-  await call('contexts.open', context)
+  await callHandler('contexts.open', context)
   await waitUntil(() => snapshotStatusOf(context)?.phase === 'reading')
-  await call('contexts.close', context)
+  await callHandler('contexts.close', context)
   expect([sessionStateOf(context), snapshotStatusOf(context)]).toEqual([undefined, { phase: 'closed' }])
-  await write('a.json', configMap('two'))
-  await call('contexts.open', context)
+  await writeSnapshot('a.json', configMapJson('two'))
+  await callHandler('contexts.open', context)
   await waitUntil(() => snapshotStatusOf(context)?.phase === 'ready')
   expect(snapshotStatusOf(context)).toMatchObject({ objectCount: 1 })
 })
 
 it('marks an unreadable snapshot unreachable and reloads it on retry', async () => {
-  const context = await addSnapshot(await write('a.json', 'plain text'))
-  await call('contexts.open', context)
+  const context = await addSnapshot(await writeSnapshot('a.json', 'plain text'))
+  await callHandler('contexts.open', context)
   await waitUntil(() => sessionStateOf(context)?.phase === 'unreachable')
   expect(sessionStateOf(context)?.reason?.message).toContain('No objects found in a.json')
-  await write('a.json', configMap('one'))
-  await call('contexts.retry', context)
+  await writeSnapshot('a.json', configMapJson('one'))
+  await callHandler('contexts.retry', context)
   await waitUntil(() => sessionStateOf(context)?.phase === 'ready')
 })
 
 it('persists snapshots across restarts, and closes them on removal', async () => {
-  const context = await addSnapshot(await write('a.json', configMap('one')))
+  const context = await addSnapshot(await writeSnapshot('a.json', configMapJson('one')))
   await engine.close()
   engine = await startEngine()
   expect(engine.snapshots.list.get()).toMatchObject([{ context, status: { phase: 'closed' } }])
-  await call('contexts.open', context)
+  await callHandler('contexts.open', context)
   await waitUntil(() => sessionStateOf(context)?.phase === 'ready')
-  await call('snapshots.remove', context)
+  await callHandler('snapshots.remove', context)
   expect([sessionStateOf(context), engine.kubeconfig.find(context), engine.snapshots.list.get()]).toEqual([
     undefined,
     null,
@@ -119,14 +119,14 @@ it('persists snapshots across restarts, and closes them on removal', async () =>
   expect(engine.snapshots.list.get()).toEqual([])
 })
 
-const corpus = path.join(
+const corpusFolder = path.join(
   process.env.GATEHOUSE_SHARED ?? path.join(import.meta.dirname, '../../../shared'),
   'corpus',
 )
 
-it.skipIf(!existsSync(corpus))('loads the policies and webhooks of the corpus', async () => {
-  const context = await addSnapshot(corpus)
-  await call('contexts.open', context)
+it.skipIf(!existsSync(corpusFolder))('loads the policies and webhooks of the corpus', async () => {
+  const context = await addSnapshot(corpusFolder)
+  await callHandler('contexts.open', context)
   await waitUntil(() => sessionStateOf(context)?.phase === 'ready')
   const policies = engine.handlers['admission.policies']({ context }, () => undefined)
   const webhooks = engine.handlers['admission.webhooks']({ context }, () => undefined)

@@ -34,8 +34,8 @@ beforeAll(async () => {
   engine = await createEngine({ host: 'serve', version: '0', env: { HOME: folder } })
   const api = await engine.contexts.open(context)
   await vi.waitFor(() => expect(api.discovery.get().readAt).toBeGreaterThan(0), waitOptions)
-  await write(manifest(markers.first))
-  await write(manifest(markers.second))
+  await applyManifest(manifest(markers.first))
+  await applyManifest(manifest(markers.second))
   for (const text of [manifest(markers.draft), manifest(markers.secret, 'Secret')])
     await engine.handlers['writes.openDraft']({ context, ref: null, text }, signal)
   await plan(
@@ -59,23 +59,28 @@ const readStoredText = () =>
 const plan = (text: string) =>
   engine.handlers['writes.plan'](
     {
-      context, text, draft: null, namespace: 'shop', fieldValidation: 'Strict', leave: [],
+      context,
+      text,
+      draft: null,
+      namespace: 'shop',
+      fieldValidation: 'Strict',
+      leave: [],
       method: { type: 'apply', manager: 'gatehouse', force: false },
     },
     signal,
   )
 
-async function write(text: string): Promise<void> {
+async function applyManifest(text: string): Promise<void> {
   const { handlers } = engine
   const { id } = await plan(text)
   const { run } = await handlers['writes.send']({ plan: id, typed: '' }, signal)
-  const phase = () => {
+  const getPhase = () => {
     const stream = handlers['writes.run']({ id: run }, () => undefined)
     const state = stream.take()
     stream.close()
     return state?.phase
   }
-  await vi.waitFor(() => expect(phase()).toBe('done'), waitOptions)
+  await vi.waitFor(() => expect(getPhase()).toBe('done'), waitOptions)
 }
 
 const getHistory = () =>

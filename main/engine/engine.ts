@@ -15,7 +15,7 @@ import {
 } from '#main/cluster/kubeconfig/index.ts'
 import {
   createPluginPathLoader,
-  type OpenedSession,
+  type OwnedSession,
   openSession,
   type SessionTarget,
   SignIns,
@@ -32,11 +32,11 @@ import {
   createAdmission,
   createAdmissionImpact,
   createBundleDecoder,
-  createTraces,
+  createSnapshotChecks,
+  createTraceService,
   findAdmissionChanges,
   previewPods,
-  snapshotChecks,
-  type Traces,
+  type TraceService,
 } from '#main/features/admission/index.ts'
 import { createCompareHandlers, expandHome } from '#main/features/compare/index.ts'
 import { createEventHandlers } from '#main/features/events/index.ts'
@@ -109,7 +109,7 @@ export interface Engine {
   readonly signIns: SignIns
   readonly watches: Watches
   readonly snapshots: SnapshotRegistry
-  readonly traces: Traces
+  readonly traces: TraceService
   readonly opa: Opa
   /** All cluster writes go through this service. */
   readonly writes: Writes
@@ -127,9 +127,9 @@ export async function createEngine(options: EngineOptions): Promise<Engine> {
   const services = await createServices(options)
   const { log, settings, settingsFile, logFile, folder, home } = services
   const { kubeconfig, contexts, watches, snapshots, sample, signIns, opa } = services
-  const traces = createTraces(services)
+  const traces = createTraceService(services)
   const objects = createObjectService({ ...services, onUnexpectedError: createErrorLogger(log, 'objects') })
-  const streams = createStreams(services)
+  const streams = createStreamServices(services)
   const writeServices = createWriteServices(services, objects, traces)
   const unwatchSettings = settings.watch()
   const { version, host } = options
@@ -163,7 +163,7 @@ export async function createEngine(options: EngineOptions): Promise<Engine> {
         info: { version, host, node: process.versions.node, platform, settingsFile, logFile },
         connectionStats: () =>
           contexts.stats().map(stats => ({ ...stats, fallback: watches.fallbackOf(stats.context) })),
-        openWatches: () => watches.openCount,
+        openWatchCount: () => watches.openCount,
         settings: () => settings.value.get(),
         contexts: () => getBundleContexts(kubeconfig, contexts),
         files: () => kubeconfig.list.get().files,
@@ -212,7 +212,7 @@ async function createServices(options: EngineOptions) {
     env,
     home,
     dataFolder: folder,
-    extra: extraContexts,
+    offlineContexts: extraContexts,
     impersonate: options.impersonate,
     hasShellFailed: options.shellEnv === null,
   })
@@ -232,7 +232,7 @@ async function createServices(options: EngineOptions) {
   return {
     ...base,
     ...paths,
-    ...snapshotChecks(snapshots),
+    ...createSnapshotChecks(snapshots),
     contextDeps,
     contexts,
     opa,
@@ -240,7 +240,7 @@ async function createServices(options: EngineOptions) {
     log,
     maskSecret,
     isSnapshot: (context: ContextId) => snapshots.has(context),
-    takenAt: (context: ContextId) => snapshots.takenAt(context),
+    getSnapshotTime: (context: ContextId) => snapshots.getSnapshotTime(context),
     getContextEntry: (context: ContextId) => kubeconfig.find(context),
   }
 }
@@ -266,13 +266,13 @@ function createContextDeps(services: ContextServices) {
   const pluginPath = createPluginPathLoader(env, clock)
   const sessionOptions = { settings, clock, env, log, random: Math.random, pluginPath, recorder, signIns }
   const resolveTarget = async (context: ContextId): Promise<SessionTarget> => {
-    if (snapshots.has(context)) return { type: 'socket', ...(await snapshots.target(context)) }
+    if (snapshots.has(context)) return { type: 'socket', ...(await snapshots.getEndpoint(context)) }
     if (context === sampleEntry.id) return { type: 'socket', socketPath: await sample.socketPath() }
     const resolved = kubeconfig.resolve(context)
     secrets.add(...collectSecrets(resolved))
     return { type: 'kubeconfig', resolved }
   }
-  const open = (entry: ContextEntry, target: SessionTarget): OpenedSession =>
+  const open = (entry: ContextEntry, target: SessionTarget): OwnedSession =>
     openSession({
       ...sessionOptions,
       entry,
@@ -292,7 +292,7 @@ function createContextDeps(services: ContextServices) {
   }
 }
 
-function createViewHandlers(deps: Services, traces: Traces, openPort: Forwards['openPort']) {
+function createViewHandlers(deps: Services, traces: TraceService, openPort: Forwards['openPort']) {
   const { contexts, watches, kubeconfig, log, diagnostics } = deps
   const helm = createHelm(deps)
   const admission = createAdmission({ ...deps, releaseReader: helm.releaseReader, traces, openPort })
@@ -301,7 +301,7 @@ function createViewHandlers(deps: Services, traces: Traces, openPort: Forwards['
     decode: createBundleDecoder(),
     getCertificates: context => diagnostics.recorder.certificatesOf(context),
   })
-  const reports = [overview.failures, admission.failures, helm.failures]
+  const failureReports = [overview.failures, admission.watchFailures, helm.failures]
   const usage = createUsage(deps)
   return {
     ...resourceHandlers(contexts),
@@ -314,7 +314,7 @@ function createViewHandlers(deps: Services, traces: Traces, openPort: Forwards['
       onInternalError: createErrorLogger(log, 'tables'),
       watchMetric: usage.watchMetric,
     }),
-    ...createGraphHandlers({ ...deps, evidence: { reports, trace: admission.traceStalled } }),
+    ...createGraphHandlers({ ...deps, evidence: { reports: failureReports, trace: admission.traceStalled } }),
     ...helm.handlers,
     ...createAccessHandlers(deps, context => getDefaultNamespace(kubeconfig, context)),
     ...createNetworkHandlers(deps),
@@ -340,7 +340,7 @@ function createPlanImpactHandlers(deps: Services, writes: Writes) {
 }
 
 /** Logs, terminals, port forwards and file transfers. */
-function createStreams(services: Services) {
+function createStreamServices(services: Services) {
   const { log, home, folder, kubeconfig } = services
   const deps = { ...services, onInternalError: createErrorLogger(log, 'streams') }
   const logs = createLogs(deps)
@@ -362,7 +362,7 @@ function createStreams(services: Services) {
     openPort: forwards.openPort,
     isForwarded: forwards.isForwarded,
     close: async () => {
-      for (const stream of [logs, terminals, forwards]) stream.close()
+      for (const service of [logs, terminals, forwards]) service.close()
       await transfers.close()
     },
   }
@@ -372,14 +372,14 @@ function createStreams(services: Services) {
 function createWriteServices(
   deps: Services,
   objects: ReturnType<typeof createObjectService>,
-  traces: Traces,
+  traces: TraceService,
 ) {
   const { log, contexts, settings, kubeconfig, folder, home } = deps
   const contextName = (context: ContextId): string => kubeconfig.nameOf(context)
   const writes: Writes = createWrites({
     ...{ contexts, clock, settings, folder, isSecret, maskSecret, assertDryRunSupported, contextName },
     contextLabel: context => kubeconfig.find(context)?.label ?? contextName(context),
-    namespaceOf: context => getDefaultNamespace(kubeconfig, context),
+    defaultNamespaceOf: context => getDefaultNamespace(kubeconfig, context),
     watchObject: objects.watch,
     getCachedObject: objects.getCached,
     readManifests: (paths, signal) =>
@@ -396,12 +396,12 @@ function createWriteServices(
         grace: -1, // Use each object's default grace period.
         preconditions: 'uid',
       } as const
-      return operations['operations.plan']({ context, targets: [...refs], operation }, signal)
+      return operationHandlers['operations.plan']({ context, targets: [...refs], operation }, signal)
     },
     onInternalError: createErrorLogger(log, 'writes'),
   })
-  const operations = createOperationHandlers({ ...deps, writes })
-  const explorer = createExplorerHandlers({
+  const operationHandlers = createOperationHandlers({ ...deps, writes })
+  const explorerHandlers = createExplorerHandlers({
     ...deps,
     writes,
     contextName,
@@ -413,8 +413,8 @@ function createWriteServices(
     storage: { draftsFolder: paths.drafts, historyFile: paths.history, clearWrites: clear },
     handlers: {
       ...writes.handlers,
-      ...operations,
-      ...explorer,
+      ...operationHandlers,
+      ...explorerHandlers,
       ...createCompareHandlers({ ...deps, writes, onInternalError: createErrorLogger(log, 'compare') }),
     },
   }
@@ -441,7 +441,7 @@ function createSnapshotRegistry(
 }
 
 /** Closes the snapshot when its session closes, and reloads it when the user retries. */
-function bindSnapshotToSession(session: OpenedSession, snapshots: SnapshotRegistry): OpenedSession {
+function bindSnapshotToSession(session: OwnedSession, snapshots: SnapshotRegistry): OwnedSession {
   session.state.subscribe(({ phase, reason }) => {
     if (phase === 'closed') snapshots.close(session.context)
     // Automatic reconnects keep the previous `reason`, so a missing reason means a manual retry.

@@ -1,7 +1,9 @@
 import { expect, it, vi } from 'vitest'
 import { serveStaticFile } from './staticFiles.ts'
 
-vi.mock('node:path', async original => ({ ...(await original<typeof import('node:path')>()).win32 }))
+vi.mock('node:path', async importOriginal => ({
+  ...(await importOriginal<typeof import('node:path')>()).win32,
+}))
 // Each file contains its own path.
 vi.mock('node:fs/promises', () => ({ readFile: async (path: string) => Buffer.from(path) }))
 

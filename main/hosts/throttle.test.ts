@@ -29,38 +29,38 @@ function fakeClock(): Clock & { advance(ms: number): void } {
 it('runs immediately, and once more for all calls within the interval', () => {
   const clock = fakeClock()
   let runs = 0
-  const wake = throttle(
+  const throttled = throttle(
     () => {
       runs += 1
     },
     1000,
     clock,
   )
-  wake.trigger()
+  throttled.trigger()
   expect(runs).toBe(1)
-  for (let index = 0; index < 50; index++) wake.trigger()
+  for (let index = 0; index < 50; index++) throttled.trigger()
   expect(runs).toBe(1)
   clock.advance(1000)
   expect(runs).toBe(2)
   clock.advance(1000)
   expect(runs).toBe(2)
-  wake.trigger()
+  throttled.trigger()
   expect(runs).toBe(3)
 })
 
 it('drops the pending call when canceled', () => {
   const clock = fakeClock()
   let runs = 0
-  const wake = throttle(
+  const throttled = throttle(
     () => {
       runs += 1
     },
     1000,
     clock,
   )
-  wake.trigger()
-  wake.trigger()
-  wake.cancel()
+  throttled.trigger()
+  throttled.trigger()
+  throttled.cancel()
   clock.advance(5000)
   expect(runs).toBe(1)
 })

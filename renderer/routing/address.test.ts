@@ -4,7 +4,7 @@ import { defaultAdmissionQuery } from './admissionQuery.ts'
 import { defaultListQuery } from './listQuery.ts'
 import { defaultLogDisplay, defaultLogFilter, defaultLogOptions } from './logParams.ts'
 
-const arn = 'arn:aws:eks:eu-central-1:1234:cluster/shop#/home/me/.kube/config'
+const eksContext = 'arn:aws:eks:eu-central-1:1234:cluster/shop#/home/me/.kube/config'
 const pods = { group: '', version: 'v1', resource: 'pods' }
 
 describe('formatAddress and parseAddress', () => {
@@ -14,35 +14,39 @@ describe('formatAddress and parseAddress', () => {
     { view: 'contexts' },
     { view: 'settings' },
     { view: 'settings', section: 'editor' },
-    { view: 'start', context: arn },
+    { view: 'start', context: eksContext },
     { view: 'policies', context: 'a b%2F' },
     { view: 'webhooks', context: '..' },
     {
       view: 'policies',
-      context: arn,
+      context: eksContext,
       selection: {
         policy: 'validating/a',
         binding: 'validating/b',
         rules: ['validations[0]', 'validations[2]'],
       },
     },
-    { view: 'policies', context: arn, selection: { policy: '', binding: 'mutating/b', rules: [] } },
-    { view: 'webhooks', context: arn, selection: { webhook: 'a.example.com', configuration: 'mutating/a' } },
+    { view: 'policies', context: eksContext, selection: { policy: '', binding: 'mutating/b', rules: [] } },
+    {
+      view: 'webhooks',
+      context: eksContext,
+      selection: { webhook: 'a.example.com', configuration: 'mutating/a' },
+    },
     {
       view: 'object',
-      context: arn,
+      context: eksContext,
       ref: { resource: { group: '', version: 'v1', resource: 'namespaces' }, namespace: '', name: 'shop' },
       tab: 'summary',
       violation: { level: 'baseline:latest', checks: ['host namespaces (hostPID=true)'] },
     },
-    { view: 'findings', context: arn, finding: '' },
-    { view: 'findings', context: arn, finding: 'service-missing|Webhook//a#b[0]|&?' },
-    { view: 'fleet', context: arn },
-    { view: 'events', context: arn },
+    { view: 'findings', context: eksContext, finding: '' },
+    { view: 'findings', context: eksContext, finding: 'service-missing|Webhook//a#b[0]|&?' },
+    { view: 'fleet', context: eksContext },
+    { view: 'events', context: eksContext },
     { view: 'usage', context: 'c' },
     {
       view: 'logs',
-      context: arn,
+      context: eksContext,
       place: {
         target: { type: 'object', ref: { resource: pods, namespace: 'shop', name: 'web-0' } },
         options: defaultLogOptions,
@@ -101,7 +105,7 @@ describe('formatAddress and parseAddress', () => {
       scratch: { type: 'policy', text: '', from: 'validating/no-latest-tag' },
       question: defaultAdmissionQuery,
     },
-    { view: 'pipeline', context: arn, question: defaultAdmissionQuery },
+    { view: 'pipeline', context: eksContext, question: defaultAdmissionQuery },
     {
       view: 'pipeline',
       context: 'c',
@@ -133,7 +137,7 @@ describe('formatAddress and parseAddress', () => {
       context: 'c',
       question: { ...defaultAdmissionQuery, object: { type: 'stored' }, name: 'x' },
     },
-    { view: 'list', context: arn, resource: pods, query: defaultListQuery },
+    { view: 'list', context: eksContext, resource: pods, query: defaultListQuery },
     {
       view: 'list',
       context: 'prod',
@@ -146,13 +150,13 @@ describe('formatAddress and parseAddress', () => {
         sort: { column: 'Nominated Node', descending: true },
         isWide: true,
         hidden: ['Node', 'A & B'],
-        merged: [arn, 'dev'],
+        merged: [eksContext, 'dev'],
         row: 4200,
       },
     },
     {
       view: 'object',
-      context: arn,
+      context: eksContext,
       ref: {
         resource: { group: 'rbac.authorization.k8s.io', version: 'v1', resource: 'clusterroles' },
         namespace: '',

@@ -1,4 +1,4 @@
-import { type AdmissionQuery, getTextParam, toAdmissionValues, toTextParam } from './admissionQuery.ts'
+import { type AdmissionQuery, getTextParam, toAdmissionParams, toTextParam } from './admissionQuery.ts'
 import { toQueryString } from './queryString.ts'
 
 /** Route parameters of the audit view. */
@@ -46,7 +46,7 @@ export function formatPlaygroundParams(
 ): string {
   const textParam = text !== '' && toTextParam('text', text)
   return toQueryString({
-    ...toAdmissionValues(query),
+    ...toAdmissionParams(query),
     scratch: type === 'policy' && type, // The URL parameter keeps its released name.
     from,
     ...textParam,

@@ -29,10 +29,10 @@ const textCache = new Map<string, string>()
 
 /** Returns the query string, which is empty for the default query. */
 export function formatAdmissionQuery(query: AdmissionQuery): string {
-  return toQueryString(toAdmissionValues(query))
+  return toQueryString(toAdmissionParams(query))
 }
 
-export function toAdmissionValues(query: AdmissionQuery): QueryValues {
+export function toAdmissionParams(query: AdmissionQuery): QueryValues {
   const { operation, isPatch, resource, object, user } = query
   const isInline = object.type === 'text' && canInline(object.text) && resource?.resource !== 'secrets'
   return {
@@ -76,7 +76,7 @@ export function parseAdmissionQuery(params: URLSearchParams): AdmissionQuery {
       ? { type: 'text', text }
       : { type: params.get('object') === 'stored' ? 'stored' : 'unknown' },
     user: username === '' ? null : { username, groups: params.getAll('group').filter(group => group !== '') },
-    assumeWebhooks: parseAssumption(params.get('webhooks')),
+    assumeWebhooks: parseAssumeWebhooks(params.get('webhooks')),
     isTextAway: isTextMissing,
   }
 }
@@ -117,6 +117,6 @@ function parseOperation(text: string | null): Pick<AdmissionQuery, 'operation' |
   return { operation: operation ?? 'CREATE' }
 }
 
-function parseAssumption(text: string | null): AdmissionQuery['assumeWebhooks'] {
+function parseAssumeWebhooks(text: string | null): AdmissionQuery['assumeWebhooks'] {
   return text === 'allow' || text === 'deny' ? text : 'unknown'
 }

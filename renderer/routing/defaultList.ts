@@ -12,7 +12,7 @@ export function getDefaultNamespaces(context: ContextId): readonly string[] {
 /** The URL of a resource's list in the context's default namespaces. */
 export function getDefaultListUrl(
   context: ContextId,
-  { namespaced = true, ...kind }: Resource & { readonly namespaced?: boolean },
+  { namespaced = true, ...resource }: Resource & { readonly namespaced?: boolean },
 ): string {
-  return addressOf.list(context, kind, { namespaces: namespaced ? getDefaultNamespaces(context) : [] })
+  return addressOf.list(context, resource, { namespaces: namespaced ? getDefaultNamespaces(context) : [] })
 }

@@ -26,10 +26,10 @@ export function currentAddress(): Address {
 export function navigate(url: string, options: { readonly replace?: boolean } = {}): void {
   const next = parseAddress(url)
   if (next === null) return
-  const text = formatAddress(next)
-  if (text === formatAddress(currentAddress()) && location.hash !== '') return
-  if (options.replace) history.replaceState({ depth: getHistoryDepth() }, '', text)
-  else history.pushState({ depth: getHistoryDepth() + 1 }, '', text)
+  const nextUrl = formatAddress(next)
+  if (nextUrl === formatAddress(currentAddress()) && location.hash !== '') return
+  if (options.replace) history.replaceState({ depth: getHistoryDepth() }, '', nextUrl)
+  else history.pushState({ depth: getHistoryDepth() + 1 }, '', nextUrl)
   setCurrent(next)
 }
 

@@ -43,10 +43,10 @@ export function contextRoute<const View extends string, Params extends object = 
 }
 
 export function contextPath(context: ContextId, path: string): string {
-  return `#/c/${encode(context)}${path === '' ? '' : `/${path}`}`
+  return `#/c/${encodeSegment(context)}${path === '' ? '' : `/${path}`}`
 }
 
 /** Encodes a path segment. Dot segments are escaped so that URL parsers do not resolve them. */
-export function encode(segment: string): string {
+export function encodeSegment(segment: string): string {
   return /^\.+$/.test(segment) ? segment.replaceAll('.', '%2E') : encodeURIComponent(segment.toWellFormed())
 }

@@ -11,7 +11,7 @@ import { formatExplorerParams, parseExplorerParams } from './explorerParams.ts'
 import { formatListQuery, parseListQuery } from './listQuery.ts'
 import { formatLogParams, logTargetKey, parseLogParams } from './logParams.ts'
 import { readStringParams, toQueryString } from './queryString.ts'
-import { contextRoute, encode, type Route } from './route.ts'
+import { contextRoute, encodeSegment, type Route } from './route.ts'
 import { formatViolation, parseViolation, policyParams, webhookParams } from './selections.ts'
 
 export const defaultObjectTab = 'summary'
@@ -30,7 +30,7 @@ const settings: Route<{ readonly view: 'settings'; readonly section?: string | u
   path: 'settings',
   parse: ([prefix, section, ...rest]) =>
     prefix === 'settings' && rest.length === 0 ? { view: prefix, ...(section ? { section } : {}) } : null,
-  format: ({ section }) => (section === undefined ? '#/settings' : `#/settings/${encode(section)}`),
+  format: ({ section }) => (section === undefined ? '#/settings' : `#/settings/${encodeSegment(section)}`),
   identity: () => 'settings',
 }
 
@@ -41,7 +41,7 @@ const diagnostics: Route<{ readonly view: 'diagnostics'; readonly tab: string }>
     prefix === 'diagnostics' && rest.length === 0
       ? { view: prefix, tab: tab || defaultDiagnosticsTab }
       : null,
-  format: ({ tab }) => `#/diagnostics/${encode(tab)}`,
+  format: ({ tab }) => `#/diagnostics/${encodeSegment(tab)}`,
   identity: () => 'diagnostics',
 }
 
@@ -62,7 +62,7 @@ const pipeline: Route<{
 }
 
 /** Parses and formats string parameters. Missing parameters are empty. */
-function textParams<Field extends string>(...fields: readonly Field[]) {
+function stringParams<Field extends string>(...fields: readonly Field[]) {
   return {
     parse: (query: URLSearchParams) => readStringParams(query, ...fields),
     format: (params: Record<Field, string>) =>
@@ -72,7 +72,7 @@ function textParams<Field extends string>(...fields: readonly Field[]) {
 
 /** String parameters in the address's `place` field. */
 function nestedParams<Field extends string>(fields: readonly Field[]) {
-  const { parse, format } = textParams(...fields)
+  const { parse, format } = stringParams(...fields)
   return {
     parse: (query: URLSearchParams) => ({ place: parse(query) }),
     format: ({ place }: { readonly place: Record<Field, string> }) => format(place),
@@ -113,13 +113,13 @@ export const routes = {
   }),
   /** The list of releases if `name` is empty. */
   helm: contextRoute('helm', {
-    ...textParams('namespace', 'name', 'tab'),
+    ...stringParams('namespace', 'name', 'tab'),
     key: ({ namespace, name }) => (name === '' ? '' : `${namespace}/${name}`),
   }),
   events: contextRoute('events'),
   usage: contextRoute('usage'),
   policies: contextRoute('policies', policyParams),
-  coverage: contextRoute('coverage', textParams('namespace')),
+  coverage: contextRoute('coverage', stringParams('namespace')),
   webhooks: contextRoute('webhooks', webhookParams),
   /** `other` and `cluster` are the subject and the context to compare with. `schema` is a FlowSchema's UID. */
   access: contextRoute('access', nestedParams(accessFields)),
@@ -133,7 +133,7 @@ export const routes = {
   /** The Trace view. */
   whatif: contextRoute('whatif', admissionParams),
   pipeline,
-  findings: contextRoute('findings', textParams('finding')),
+  findings: contextRoute('findings', stringParams('finding')),
   audit: contextRoute('audit', {
     parse: query => ({ audit: parseAuditParams(query) }),
     format: ({ audit }) => formatAuditParams(audit),
@@ -189,7 +189,7 @@ export const routes = {
       }
     },
     format: ({ ref, tab, violation }) =>
-      `${resourcePath(ref.resource)}/${[ref.namespace || '_', ref.name, tab].map(encode).join('/')}${formatViolation(violation)}`,
+      `${resourcePath(ref.resource)}/${[ref.namespace || '_', ref.name, tab].map(encodeSegment).join('/')}${formatViolation(violation)}`,
     key: ({ ref }) => refKey(ref),
   }),
 }
@@ -199,5 +199,5 @@ function parseResource([group, version, resource]: readonly string[]): Resource 
 }
 
 function resourcePath({ group, version, resource }: Resource): string {
-  return `/${[group || 'core', version, resource].map(encode).join('/')}`
+  return `/${[group || 'core', version, resource].map(encodeSegment).join('/')}`
 }

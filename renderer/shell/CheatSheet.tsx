@@ -40,7 +40,7 @@ function ShortcutRow({ shortcut }: { readonly shortcut: Shortcut }) {
       <dt className="button-row secondary-text gap-1">
         <span className="visually-hidden">{keys.length === 0 ? 'Unassigned' : keys.join(' or ')}</span>
         {keys.map(key => (
-          <KeyHint key={key} keys={key} isLiteral />
+          <KeyHint key={key} keys={key} ignoreOverrides />
         ))}
       </dt>
       <dd>{shortcut.description}</dd>

@@ -5,17 +5,17 @@ import type { ContextProps } from '#renderer/components/view/props.ts'
 import {
   useContextEntry,
   useForwards,
-  useRuns,
   useTerminals,
   useTransfers,
+  useWriteRuns,
 } from '#renderer/platform/live/index.ts'
-import { activeWork } from '#shared/ipc/index.ts'
+import { filterActiveWork } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { closeContext } from './actions.ts'
 
 /** Handles a request to close a context. Asks for confirmation if that would stop active work. */
-export function CloseContext() {
+export function CloseContextDialog() {
   const context = useCloseRequest()
   return context === null ? null : <CloseConfirmation key={context} context={context} />
 }
@@ -50,16 +50,16 @@ function useActiveWorkLabels(context: ContextId): readonly string[] | null {
   const terminals = useTerminals()
   const forwards = useForwards()
   const transfers = useTransfers()
-  const runs = useRuns()
+  const runs = useWriteRuns()
   if (terminals === null || forwards === null || transfers === null || runs === null) return null
-  const active = activeWork({ terminals, forwards, transfers, runs })
-  const kinds = [
+  const active = filterActiveWork({ terminals, forwards, transfers, runs })
+  const categories = [
     ['terminal', active.terminals],
     ['port forward', active.forwards],
     ['file transfer', active.transfers],
     ['running change', active.runs],
   ] as const
-  return kinds.flatMap(([noun, items]) => {
+  return categories.flatMap(([noun, items]) => {
     const count = items.filter(item => item.context === context).length
     return count === 0 ? [] : [pluralize(count, noun)]
   })

@@ -34,7 +34,7 @@ import type { Discovery } from '#shared/ipc/index.ts'
 import { kindInfo, type NavGroup, navGroups } from '#shared/kinds/index.ts'
 import { pluralOf, type ResourceInfo } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
-import { togglePin } from './actions.ts'
+import { toggleKindPin } from './actions.ts'
 import styles from './ClusterNav.module.css'
 import { countActiveForwards } from './dock/dockTitles.ts'
 import { showInDock } from './dock/useDockSync.ts'
@@ -53,21 +53,21 @@ export const ClusterNav = memo(function ClusterNav({ context, address }: Cluster
   return (
     <nav className={styles.nav} aria-label="Cluster">
       <ul>
-        <Entries group="top" context={context} address={address} />
+        <ViewItems group="top" context={context} address={address} />
       </ul>
       <h2 className={styles.heading}>Policy</h2>
       <ul>
-        <Entries group="Policy" context={context} address={address} />
+        <ViewItems group="Policy" context={context} address={address} />
       </ul>
       <h2 className={styles.heading}>Resources</h2>
       {discovery === null || (discovery.resources.length === 0 && discovery.readAt === 0) ? (
         <p className={styles.note}>Connect to the context to see its resources.</p>
       ) : (
-        <Resources context={context} address={address} discovery={discovery} />
+        <ResourceNav context={context} address={address} discovery={discovery} />
       )}
       <ul className={styles.tools}>
-        <Group title="Tools" hasCurrent={viewOf(address)?.nav?.group === 'Tools'}>
-          <Entries group="Tools" context={context} address={address} />
+        <CollapsibleGroup title="Tools" hasCurrent={viewOf(address)?.nav?.group === 'Tools'}>
+          <ViewItems group="Tools" context={context} address={address} />
           <li className={styles.item}>
             <button type="button" className={styles.link} onClick={() => showInDock('forwards')}>
               <Cable aria-hidden="true" />
@@ -75,13 +75,13 @@ export const ClusterNav = memo(function ClusterNav({ context, address }: Cluster
               {forwardCount > 0 && <Count value={forwardCount} />}
             </button>
           </li>
-        </Group>
+        </CollapsibleGroup>
       </ul>
     </nav>
   )
 })
 
-const Entries = memo(function Entries({
+const ViewItems = memo(function Entries({
   group,
   context,
   address,
@@ -104,11 +104,11 @@ const Entries = memo(function Entries({
   })
 })
 
-interface ResourcesProps extends ClusterNavProps {
+interface ResourceNavProps extends ClusterNavProps {
   readonly discovery: Discovery
 }
 
-function Resources(props: ResourcesProps) {
+function ResourceNav(props: ResourceNavProps) {
   const { context, address, discovery } = props
   const [filter, setFilter] = useState('')
   const isFiltered = filter.trim() !== ''
@@ -122,11 +122,16 @@ function Resources(props: ResourcesProps) {
   const hasCurrent = (group: KindGroup) =>
     group.kinds.some(kind => isCurrentKind(kind, address) && !pinned.includes(kind))
   const renderGroup = (group: KindGroup) => (
-    <Group key={group.title} title={group.title} hasCurrent={hasCurrent(group)} isForcedOpen={isFiltered}>
+    <CollapsibleGroup
+      key={group.title}
+      title={group.title}
+      hasCurrent={hasCurrent(group)}
+      isForcedOpen={isFiltered}
+    >
       {group.kinds.map(kind => (
         <KindItem key={kindKey(kind)} {...props} kind={kind} />
       ))}
-    </Group>
+    </CollapsibleGroup>
   )
   return (
     <>
@@ -136,16 +141,16 @@ function Resources(props: ResourcesProps) {
       <ul>
         {!isFiltered &&
           pinned.map(kind => <KindItem key={kindKey(kind)} {...props} kind={kind} icon={iconOf(kind)} />)}
-        {matchesHelm && <Entries group="Resources" context={context} address={address} />}
+        {matchesHelm && <ViewItems group="Resources" context={context} address={address} />}
         {groups.filter(group => !customGroups.includes(group) && group.title !== 'More').map(renderGroup)}
         {customGroups.length > 0 && (
-          <Group
+          <CollapsibleGroup
             title="Custom resources"
             hasCurrent={customGroups.some(hasCurrent)}
             isForcedOpen={isFiltered}
           >
             {customGroups.map(renderGroup)}
-          </Group>
+          </CollapsibleGroup>
         )}
         {groups.filter(group => group.title === 'More').map(renderGroup)}
       </ul>
@@ -164,7 +169,7 @@ function Resources(props: ResourcesProps) {
   )
 }
 
-interface GroupProps {
+interface CollapsibleGroupProps {
   readonly title: string
   /** Whether the group contains the current view, which opens the group by default. */
   readonly hasCurrent: boolean
@@ -172,7 +177,7 @@ interface GroupProps {
   readonly children: ReactNode
 }
 
-function Group({ title, hasCurrent, isForcedOpen = false, children }: GroupProps) {
+function CollapsibleGroup({ title, hasCurrent, isForcedOpen = false, children }: CollapsibleGroupProps) {
   const [openOverride, setOpenOverride] = useState<boolean | null>(null)
   const isOpen = isForcedOpen || (openOverride ?? hasCurrent)
   return (
@@ -192,7 +197,7 @@ function Group({ title, hasCurrent, isForcedOpen = false, children }: GroupProps
   )
 }
 
-interface KindItemProps extends ResourcesProps {
+interface KindItemProps extends ResourceNavProps {
   readonly kind: ResourceInfo
   readonly icon?: LucideIcon
 }
@@ -202,16 +207,16 @@ function KindItem({ kind, icon, context, address, discovery }: KindItemProps) {
   const stats = useListStats(listKey(context, key))
   const isPinned = useSettings()?.pinned.includes(key) ?? false
   const isCurrent = isCurrentKind(kind, address)
-  const status = useSnapshot(context)?.status
+  const snapshotStatus = useSnapshot(context)?.status
   const title = joinParts(pluralOf(kind), getGroupIfAmbiguous(discovery.resources, kind))
-  const hasCount = stats !== null && stats.contextCount <= 1 && stats.liveness.state !== 'absent'
+  const hasCount = stats !== null && stats.contextCount <= 1 && stats.syncStatus.state !== 'absent'
   return (
     <NavItem
       context={context}
       href={getDefaultListUrl(context, kind)}
       title={title}
       icon={icon}
-      isMissing={status?.phase === 'ready' && !status.resources.includes(key)}
+      isMissing={snapshotStatus?.phase === 'ready' && !snapshotStatus.resources.includes(key)}
       isCurrent={isCurrent}
       badge={hasCount && <Count value={stats.total} />}
     >
@@ -220,7 +225,7 @@ function KindItem({ kind, icon, context, address, discovery }: KindItemProps) {
           icon="pin"
           label={isPinned ? `Unpin ${title}` : `Pin ${title}`}
           isPressed={isPinned}
-          onPress={() => togglePin(key)}
+          onPress={() => toggleKindPin(key)}
         />
       )}
     </NavItem>

@@ -16,7 +16,7 @@ import { type Address, addressOf, navigate } from '#renderer/routing/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import { callContextMethod } from './actions.ts'
 import styles from './ContextRail.module.css'
-import { moveOnRail, type RailItem, useRail } from './rail.ts'
+import { moveRailItem, type RailItem, useRailItems } from './rail.ts'
 import { getContextUrl } from './tabStore.ts'
 import { joinParts } from './tabTitles.ts'
 import { getTileStatus } from './tileStatus.ts'
@@ -24,7 +24,7 @@ import { useDropTarget } from './useDropTarget.ts'
 
 /** The vertical navigation rail: one tile per context, between the home and settings buttons. */
 export const ContextRail = memo(function ContextRail({ current }: { readonly current: Address }) {
-  const items = useRail()
+  const items = useRailItems()
   const tilesRef = useRef<HTMLUListElement>(null)
   const context = 'context' in current ? current.context : null
   // biome-ignore lint/correctness/useExhaustiveDependencies: scroll the active context into view when it changes
@@ -86,12 +86,12 @@ function Tile({ item, index, items, isCurrent }: TileProps) {
   const name = entry?.label ?? context
   const fullName = entry === null || entry.name === entry.shortName ? '' : entry.name
   const [menuPosition, setMenuPosition] = useState<{ readonly x: number; readonly y: number } | null>(null)
-  const { state, badge } = getTileStatus(session, entry)
+  const { label, badge } = getTileStatus(session, entry)
   const problems = useProblemBadge(context)
   const move = (to: number) => {
     const count = items.length
     if (to < 0 || to >= count) return
-    moveOnRail(getContextIds(items), context, to)
+    moveRailItem(getContextIds(items), context, to)
     announce(`Moved ${name} to position ${to + 1} of ${count}`)
   }
   const close = () => requestClose(context)
@@ -104,26 +104,26 @@ function Tile({ item, index, items, isCurrent }: TileProps) {
     event.stopPropagation()
   }
   const { isDropTarget, dropProps } = useDropTarget(dragType, dragged => {
-    if (dragged !== '') moveOnRail(getContextIds(items), dragged, index)
+    if (dragged !== '') moveRailItem(getContextIds(items), dragged, index)
   })
-  const hint = index < 9 ? keyLabel(`Mod ${index + 1}`) : ''
+  const shortcut = index < 9 ? keyLabel(`Mod ${index + 1}`) : ''
   return (
     <>
       <Tooltip
         text={joinParts(
           name,
           fullName,
-          state,
+          label,
           problems?.text ?? '',
           entry?.isReadOnly ? 'read-only' : '',
-          hint,
+          shortcut,
         )}
       >
         <button
           type="button"
           className={getTileClass(session !== null, isCurrent, isDropTarget)}
           data-context-color={entry?.color ?? 0}
-          aria-label={session?.phase === 'ready' && badge === null ? name : `${name}, ${state}`}
+          aria-label={session?.phase === 'ready' && badge === null ? name : `${name}, ${label}`}
           aria-description={problems?.text}
           aria-current={isCurrent ? 'true' : undefined}
           draggable
@@ -138,7 +138,7 @@ function Tile({ item, index, items, isCurrent }: TileProps) {
           {...dropProps}
         >
           {entry?.initials ?? '?'}
-          <TileBadge connection={badge} problems={problems} />
+          <TileBadge connectionTone={badge} problems={problems} />
           {entry?.isReadOnly && (
             <span className={styles.lock}>
               <Icon name="lock" />
@@ -159,16 +159,16 @@ function Tile({ item, index, items, isCurrent }: TileProps) {
 }
 
 interface TileBadgeProps {
-  readonly connection: Tone | null
+  readonly connectionTone: Tone | null
   readonly problems: { readonly tone: Tone; readonly count: number } | null
 }
 
 /** A connection problem replaces the problem count, which would be out of date. */
-function TileBadge({ connection, problems }: TileBadgeProps) {
-  if (connection !== null)
+function TileBadge({ connectionTone, problems }: TileBadgeProps) {
+  if (connectionTone !== null)
     return (
       <span className={styles.badge}>
-        <StatusIcon tone={connection} />
+        <StatusIcon tone={connectionTone} />
       </span>
     )
   if (problems === null) return null
@@ -183,11 +183,11 @@ const getContextIds = (items: readonly RailItem[]): readonly ContextId[] =>
   items.map(({ context }) => context)
 
 function getTileClass(isOpen: boolean, isCurrent: boolean, isDropTarget: boolean): string {
-  const parts = [styles.tile, styles.context]
-  if (!isOpen) parts.push(styles.closed)
-  if (isCurrent) parts.push(styles.current)
-  if (isDropTarget) parts.push(styles.dropTarget)
-  return parts.join(' ')
+  const classNames = [styles.tile, styles.context]
+  if (!isOpen) classNames.push(styles.closed)
+  if (isCurrent) classNames.push(styles.current)
+  if (isDropTarget) classNames.push(styles.dropTarget)
+  return classNames.join(' ')
 }
 
 /** Anchors the menu to the tile, because the Menu key provides no pointer position. */

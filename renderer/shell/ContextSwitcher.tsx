@@ -4,7 +4,7 @@ import type { ContextProps } from '#renderer/components/view/props.ts'
 import { useContextEntry, useContextList } from '#renderer/platform/live/index.ts'
 import { navigate } from '#renderer/routing/index.ts'
 import type { ContextEntry } from '#shared/ipc/index.ts'
-import { useRail } from './rail.ts'
+import { useRailItems } from './rail.ts'
 import styles from './TopBar.module.css'
 import { getContextUrl } from './tabStore.ts'
 import { getTileStatus } from './tileStatus.ts'
@@ -16,21 +16,24 @@ export interface ContextSwitcherProps extends ContextProps {
 /** The name of the current context. Its menu lists the open contexts, then the most recently used. */
 export function ContextSwitcher({ context, onOpen }: ContextSwitcherProps): ReactNode {
   const current = useContextEntry(context)
-  const openItems = useRail().filter(({ session }) => session !== null)
-  const states = new Map(openItems.map(item => [item.context, getTileStatus(item.session, item.entry).state]))
+  const openContexts = useRailItems().filter(({ session }) => session !== null)
+  const connectionStates = new Map(
+    openContexts.map(item => [item.context, getTileStatus(item.session, item.entry).label]),
+  )
   const closedEntries = (useContextList()?.contexts ?? [])
-    .filter(({ id }) => !states.has(id))
+    .filter(({ id }) => !connectionStates.has(id))
     .sort((a, b) => (b.lastOpened ?? 0) - (a.lastOpened ?? 0))
   return (
     <SearchSelect
       label="Switch context"
       placeholder=""
       value={context}
-      options={[...openItems.flatMap(({ entry }) => entry ?? []), ...closedEntries].map(entry => ({
+      options={[...openContexts.flatMap(({ entry }) => entry ?? []), ...closedEntries].map(entry => ({
         id: entry.id,
         label: entry.label,
         content: <ContextName entry={entry} />,
-        detail: states.get(entry.id) ?? (entry.label === entry.shortName ? (entry.subtitle ?? '') : ''),
+        detail:
+          connectionStates.get(entry.id) ?? (entry.label === entry.shortName ? (entry.subtitle ?? '') : ''),
         aliases: [entry.name.toLowerCase()],
       }))}
       onChange={id => {

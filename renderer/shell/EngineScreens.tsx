@@ -31,7 +31,7 @@ export function DisconnectedBanner({ since }: { readonly since: number }) {
 }
 
 /** Shown while the settings file is invalid or cannot be saved. */
-export function SettingsProblem() {
+export function SettingsProblemBanner() {
   const problem = useSettingsProblem()
   if (problem === null) return null
   if (problem.reason !== 'WritesBlocked') return <Banner tone="warning">{problem.message}</Banner>

@@ -35,14 +35,14 @@ export class ErrorBoundary extends Component<ErrorBoundaryProps, ErrorBoundarySt
       navigate(addressOf.contexts())
       retry()
     }
-    const scope = isRoot
+    const impactNote = isRoot
       ? 'Your contexts are still connected.'
       : 'The cluster and other views are not affected.'
     return (
       <EmptyState
         tone="bad"
         title={isRoot ? 'Could not display this page' : 'Could not display this view'}
-        detail={`An internal error occurred. See the log in Diagnostics. ${scope}`}
+        detail={`An internal error occurred. See the log in Diagnostics. ${impactNote}`}
         causes={[message]}
         actions={
           <>

@@ -10,7 +10,7 @@ import {
 import { engine } from '#renderer/platform/bridge/index.ts'
 import { formatAddress, navigate } from '#renderer/routing/index.ts'
 import type { ContextEntry } from '#shared/ipc/index.ts'
-import { visibleText } from '#shared/kube/index.ts'
+import { escapeHidden } from '#shared/kube/index.ts'
 import type { LinkOutcome } from './deepLinks.ts'
 import styles from './HostRequests.module.css'
 import { addKubeconfigs } from './openFiles.ts'
@@ -53,7 +53,7 @@ export function LinkDialog({ outcome, onOpen, onClose }: LinkDialogProps) {
             label="Context"
             options={candidates.map(({ id, name, server }) => ({
               id,
-              label: `${visibleText(name)} · ${visibleText(server)}`,
+              label: `${escapeHidden(name)} · ${escapeHidden(server)}`,
             }))}
             value={selectedId}
             onChange={setSelectedId}
@@ -96,20 +96,21 @@ function describeDestination(address: LinkDialogProps['outcome']['address']): st
 }
 
 interface BrokenLinkDialogProps {
-  readonly name: string | null
+  readonly contextName: string | null
   readonly onClose: () => void
 }
 
 /** Shown if a link refers to an unknown view or context. */
-export function BrokenLinkDialog({ name, onClose }: BrokenLinkDialogProps) {
+export function BrokenLinkDialog({ contextName, onClose }: BrokenLinkDialogProps) {
   return (
     <MessageDialog title="Cannot open link" onClose={onClose}>
       <p>
-        {name === null ? (
+        {contextName === null ? (
           'This version of Gatehouse does not have the linked view.'
         ) : (
           <>
-            Context <strong>{name}</strong> was not found. Add its kubeconfig, then open the link again.
+            Context <strong>{contextName}</strong> was not found. Add its kubeconfig, then open the link
+            again.
           </>
         )}
       </p>

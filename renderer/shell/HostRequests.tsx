@@ -8,9 +8,9 @@ import { errorBody } from '#shared/errors/index.ts'
 import type { ContextEntry, HostRequest } from '#shared/ipc/index.ts'
 import { type LinkOutcome, resolveLink } from './deepLinks.ts'
 import { AddFilesDialog, BrokenLinkDialog, LinkDialog } from './HostDialogs.tsx'
-import { type CommandTargets, useCommands } from './useCommands.ts'
+import { type CommandOptions, useCommands } from './useCommands.ts'
 
-export interface HostRequestsProps extends CommandTargets {
+export interface HostRequestsProps extends CommandOptions {
   readonly onOpen: (entry: ContextEntry) => void
 }
 
@@ -22,7 +22,7 @@ type OpenRequest = Exclude<HostRequest, { readonly type: 'command' }>
  */
 export function HostRequests(props: HostRequestsProps) {
   const { value } = useStream('host.requests', isDesktop() ? {} : null)
-  const run = useCommands(props)
+  const runCommand = useCommands(props)
   const handledIds = useRef(new Set<number>())
   // Reconnect as soon as the network is back. If the engine is unreachable, the page already shows a banner.
   useEventListener(window, 'online', () => engine.call('host.online', {}).catch(() => undefined))
@@ -31,9 +31,9 @@ export function HostRequests(props: HostRequestsProps) {
       if (request.type !== 'command' || handledIds.current.has(request.id)) continue
       handledIds.current.add(request.id)
       acknowledge(request.id)
-      run(request.command)
+      runCommand(request.command)
     }
-  }, [value, run])
+  }, [value, runCommand])
   const pending = value?.find((request): request is OpenRequest => request.type !== 'command')
   if (pending === undefined) return null
   return pending.type === 'link' ? (
@@ -56,12 +56,12 @@ function LinkRequest({ request, onOpen }: LinkRequestProps) {
   const list = useContextList()
   const sessions = useSessions()
   const [outcome, setOutcome] = useState<LinkOutcome | null>(null)
-  const isDone = useRef(false)
+  const hasResolved = useRef(false)
   const close = useCallback(() => acknowledge(request.id), [request.id])
   useEffect(() => {
     // Resolve only once, so that the dialog stays open if the context opens in the meantime.
-    if (list === null || sessions === null || isDone.current) return
-    isDone.current = true
+    if (list === null || sessions === null || hasResolved.current) return
+    hasResolved.current = true
     const isOpen = (id: string) => sessions.some(({ context, phase }) => context === id && phase !== 'closed')
     const resolved = resolveLink(request.route, list.contexts, isOpen)
     setOutcome(resolved)
@@ -70,7 +70,7 @@ function LinkRequest({ request, onOpen }: LinkRequestProps) {
     close()
   }, [list, sessions, request.route, close])
   if (outcome === null || outcome.type === 'navigate') return null
-  if (outcome.type === 'notFound') return <BrokenLinkDialog name={outcome.name} onClose={close} />
+  if (outcome.type === 'notFound') return <BrokenLinkDialog contextName={outcome.name} onClose={close} />
   return <LinkDialog outcome={outcome} onOpen={onOpen} onClose={close} />
 }
 

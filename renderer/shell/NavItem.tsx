@@ -49,13 +49,17 @@ export const NavItem = memo(function NavItem({
   isMissing,
   badge,
   children,
-  ...link
+  ...linkProps
 }: NavItemProps) {
   return (
     <li
-      className={`${styles.item} ${link.isCurrent ? styles.current : ''} ${isMissing ? styles.missing : ''}`}
+      className={`${styles.item} ${linkProps.isCurrent ? styles.current : ''} ${isMissing ? styles.missing : ''}`}
     >
-      <ViewLink {...link} className={styles.link} title={isMissing ? `${title}: not in the snapshot` : title}>
+      <ViewLink
+        {...linkProps}
+        className={styles.link}
+        title={isMissing ? `${title}: not in the snapshot` : title}
+      >
         {ItemIcon && <ItemIcon aria-hidden="true" />}
         <span className={styles.text}>
           {title
@@ -101,7 +105,7 @@ function StatusBadge({ badge }: { readonly badge: FindingBadge | null }) {
  * Returns the sidebar badge for Findings. Loading waits until the background problem checks start or Findings
  * is opened, so that it does not delay the first view.
  */
-function useFindingBadge(context: ContextId, isShown: boolean): FindingBadge | null {
-  const { value } = useFindings(useProblems(context) !== null || isShown ? context : null)
+function useFindingBadge(context: ContextId, isViewOpen: boolean): FindingBadge | null {
+  const { value } = useFindings(useProblems(context) !== null || isViewOpen ? context : null)
   return value && getFindingBadge(value.findings)
 }

@@ -7,10 +7,10 @@ import styles from './Palette.module.css'
 import type { PaletteItem } from './palette.ts'
 import { SearchStatus } from './SearchStatus.tsx'
 import { usePalette } from './usePalette.ts'
-import type { PaletteSource } from './usePaletteItems.ts'
+import type { PaletteItemOptions } from './usePaletteItems.ts'
 import { requestViewFocus } from './useRestoreFocus.ts'
 
-export interface PaletteProps extends PaletteSource {
+export interface PaletteProps extends PaletteItemOptions {
   readonly onClose: () => void
 }
 
@@ -26,14 +26,14 @@ export function Palette({ onClose, ...source }: PaletteProps) {
     >
       <Modal className={styles.modal ?? ''}>
         <Dialog aria-label="Command palette" className={styles.dialog ?? ''}>
-          <Search {...source} onClose={onClose} />
+          <PaletteSearch {...source} onClose={onClose} />
         </Dialog>
       </Modal>
     </ModalOverlay>
   )
 }
 
-function Search({ onClose, ...source }: PaletteProps) {
+function PaletteSearch({ onClose, ...source }: PaletteProps) {
   const id = useId()
   const run = (item: PaletteItem) => {
     const previousAddress = currentAddress()

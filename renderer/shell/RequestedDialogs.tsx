@@ -1,6 +1,6 @@
 import { Suspense } from 'react'
 import { closeOperation, useOperationDialog } from '#renderer/components/panels/operationDialog.ts'
-import { closeReview, useReview } from '#renderer/components/panels/review.ts'
+import { closeReview, useReviewPlan } from '#renderer/components/panels/review.ts'
 import {
   closeStreamDialog,
   type StreamDialogRequest,
@@ -23,12 +23,12 @@ const PlanReview = lazyNamed(async () => (await import('#renderer/features/write
 
 /** Dialogs that any view can open: Pod streams (such as exec or port forward), operations and plan review. */
 export function RequestedDialogs() {
-  const stream = useStreamDialog()
-  const plan = useReview()
+  const streamRequest = useStreamDialog()
+  const plan = useReviewPlan()
   const operation = useOperationDialog()
   return (
     <>
-      <Suspense>{stream && <StreamDialog request={stream} />}</Suspense>
+      <Suspense>{streamRequest && <StreamDialog request={streamRequest} />}</Suspense>
       <Suspense>{plan && <PlanReview key={plan.id} plan={plan} onClose={closeReview} />}</Suspense>
       <Suspense>{operation && <OperationDialog request={operation} onClose={closeOperation} />}</Suspense>
     </>

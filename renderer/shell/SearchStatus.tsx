@@ -24,9 +24,9 @@ export function SearchStatus({ search, hasItems, isWaiting }: SearchStatusProps)
     (a, b) => a.code.localeCompare(b.code) || a.resource.localeCompare(b.resource),
   )
   const reasonOf = ({ code, reason }: SkippedResource): string => reasons[code] ?? reason
-  const groups = Map.groupBy(skipped, entry => `${search.contextName(entry.context)}: ${reasonOf(entry)}`)
+  const groups = Map.groupBy(skipped, entry => `${search.getContextName(entry.context)}: ${reasonOf(entry)}`)
   const names = skipped.map(entry =>
-    entry.resource === '*' ? search.contextName(entry.context) : entry.resource,
+    entry.resource === '*' ? search.getContextName(entry.context) : entry.resource,
   )
   const isLimitedAccess = skipped.some(({ code }) => code === 'partial')
   return (

@@ -4,7 +4,7 @@ import { ProblemWatchers } from '#renderer/components/problems/ProblemWatchers.t
 import { KeyOverridesContext } from '#renderer/components/ui/index.ts'
 import {
   AddContextDialogs,
-  OpenDialog,
+  OpenContextDialog,
   SignInPrompts,
   useOpenContext,
 } from '#renderer/features/contexts/index.ts'
@@ -16,26 +16,26 @@ import {
   useSettings,
 } from '#renderer/platform/live/index.ts'
 import { ContextOpener, useAddress } from '#renderer/routing/index.ts'
-import { visibleText } from '#shared/kube/index.ts'
+import { escapeHidden } from '#shared/kube/index.ts'
 import { CheatSheet } from './CheatSheet.tsx'
-import { CloseContext } from './CloseContext.tsx'
+import { CloseContextDialog } from './CloseContext.tsx'
 import { ClusterNav } from './ClusterNav.tsx'
 import { ContextRail } from './ContextRail.tsx'
 import { DockContainer } from './dock/DockContainer.tsx'
-import { DisconnectedBanner, InvalidLinkScreen, SettingsProblem } from './EngineScreens.tsx'
+import { DisconnectedBanner, InvalidLinkScreen, SettingsProblemBanner } from './EngineScreens.tsx'
 import { HostRequests } from './HostRequests.tsx'
 import { Palette } from './Palette.tsx'
 import { usePersistRail } from './rail.ts'
 import { SectionTabs } from './SectionTabs.tsx'
 import styles from './Shell.module.css'
-import { StatusLine } from './StatusLine.tsx'
+import { StatusBar } from './StatusLine.tsx'
 import { TabBar } from './TabBar.tsx'
 import { TopBar } from './TopBar.tsx'
 import { usePersistTabs } from './tabStore.ts'
 import { useShortcuts } from './useShortcuts.ts'
 import { ViewHost } from './ViewHost.tsx'
 import { viewOf } from './viewRegistry.ts'
-import { useWindowIndex } from './windowLayout.ts'
+import { useSyncWindowIndex } from './windowLayout.ts'
 import './views.tsx'
 import { RequestedDialogs } from './RequestedDialogs.tsx'
 
@@ -46,11 +46,11 @@ export function Shell() {
   const [overlay, setOverlay] = useState<'palette' | 'shortcuts' | null>(null)
   const opener = useOpenContext()
   const backgroundOpener = useOpenContext({ skipNavigation: true })
-  useWindowIndex()
-  const isRestored = usePersistTabs(address, viewOf(address)?.keepsTab ?? false)
+  useSyncWindowIndex()
+  const isRestored = usePersistTabs(address, viewOf(address)?.skipsPreviewTab ?? false)
   usePersistRail()
   useAppearance()
-  useSampleWithoutKubeconfig(opener.open)
+  useSampleClusterFallback(opener.open)
   const context = 'context' in address ? address.context : null
   useDocumentTitle(context)
   const showPalette = useCallback(() => setOverlay('palette'), [])
@@ -58,17 +58,17 @@ export function Shell() {
   const closeOverlay = useCallback(() => setOverlay(null), [])
   useShortcuts({ context, showPalette, showShortcuts })
   const overrides = useSettings()?.shortcuts
-  const displayKeys = useMemo(() => getKeyHintOverrides(overrides ?? {}), [overrides])
+  const keyHintOverrides = useMemo(() => getKeyHintOverrides(overrides ?? {}), [overrides])
   const isDockMaximized = useDock(({ isOpen, isMaximized }) => isOpen && isMaximized)
   if (connection.status === 'refused') return <InvalidLinkScreen />
   return (
-    <KeyOverridesContext value={displayKeys}>
+    <KeyOverridesContext value={keyHintOverrides}>
       <div className={styles.frame}>
         <ContextRail current={address} />
         <div className={styles.main}>
           <TopBar context={context} onOpen={opener.open} onSearch={showPalette} />
           {connection.status === 'lost' && <DisconnectedBanner since={connection.since} />}
-          <SettingsProblem />
+          <SettingsProblemBanner />
           <div className={styles.middle}>
             {context !== null && <ClusterNav context={context} address={address} />}
             <ContextOpener value={backgroundOpener.open}>
@@ -83,11 +83,11 @@ export function Shell() {
             </ContextOpener>
           </div>
         </div>
-        <StatusLine address={address} />
+        <StatusBar address={address} />
         {overlay === 'palette' && (
           <Palette
             context={context}
-            open={opener.open}
+            openContext={opener.open}
             showShortcuts={showShortcuts}
             onClose={closeOverlay}
           />
@@ -101,12 +101,12 @@ export function Shell() {
           closeOverlay={closeOverlay}
           onOpen={opener.open}
         />
-        <OpenDialog opener={opener} />
-        <OpenDialog opener={backgroundOpener} />
+        <OpenContextDialog opener={opener} />
+        <OpenContextDialog opener={backgroundOpener} />
         <AddContextDialogs />
         <SignInPrompts />
         <RequestedDialogs />
-        <CloseContext />
+        <CloseContextDialog />
         <ProblemWatchers />
       </div>
     </KeyOverridesContext>
@@ -117,7 +117,7 @@ export function Shell() {
 function useDocumentTitle(context: string | null): void {
   const name = useContextEntry(context ?? '')?.label
   useEffect(() => {
-    document.title = name === undefined ? 'Gatehouse' : `${visibleText(name)} — Gatehouse`
+    document.title = name === undefined ? 'Gatehouse' : `${escapeHidden(name)} — Gatehouse`
   }, [name])
 }
 
@@ -135,17 +135,18 @@ function useAppearance(): void {
 let hasCheckedForKubeconfig = false
 
 /** Opens the sample cluster at startup if the machine has no kubeconfig. */
-function useSampleWithoutKubeconfig(open: ReturnType<typeof useOpenContext>['open']): void {
+function useSampleClusterFallback(open: ReturnType<typeof useOpenContext>['open']): void {
   const list = useContextList()
   const address = useAddress()
   useEffect(() => {
     if (list === null || hasCheckedForKubeconfig) return
     hasCheckedForKubeconfig = true
     const sample = list.contexts.find(({ origin }) => origin === 'sample')
-    const hasOthers = list.contexts.some(({ origin }) => origin !== 'sample')
-    const hasFiles = list.files.some(
+    const hasOtherContexts = list.contexts.some(({ origin }) => origin !== 'sample')
+    const hasKubeconfig = list.files.some(
       file => file.contexts > 0 || (file.problem !== undefined && file.problem.kind !== 'gone'),
     )
-    if (sample !== undefined && !hasOthers && !hasFiles && address.view === 'contexts') open(sample)
+    if (sample !== undefined && !hasOtherContexts && !hasKubeconfig && address.view === 'contexts')
+      open(sample)
   }, [list, address, open])
 }

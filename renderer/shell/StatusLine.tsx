@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { useDock } from '#renderer/components/panels/dock.ts'
-import { formatProgress, type Liveness } from '#renderer/components/table/index.ts'
+import { formatProgress, type SyncStatus } from '#renderer/components/table/index.ts'
 import { Age, StatusIcon, useAnnouncement } from '#renderer/components/ui/index.ts'
 import type { ContextProps } from '#renderer/components/view/props.ts'
 import { kindKey, type ListStats, listKey, useListStats } from '#renderer/features/resources/index.ts'
@@ -25,7 +25,7 @@ import { showInDock } from './dock/useDockSync.ts'
 import styles from './StatusLine.module.css'
 
 /** Shows the current list's watch status, row count and change rate, and connection statistics. */
-export function StatusLine({ address }: { readonly address: Address }) {
+export function StatusBar({ address }: { readonly address: Address }) {
   const context = 'context' in address ? address.context : null
   const announcement = useAnnouncement()
   return (
@@ -92,26 +92,26 @@ function ContextStatus({ context, address }: { readonly context: ContextId; read
   const key = address.view === 'list' ? listKey(context, kindKey(address.resource)) : ''
   const stats = useListStats(key)
   const fallback = useConnectionStats(context)?.fallback
-  const mergedCount = address.view === 'list' ? address.query.merged.length : 0
+  const otherContextCount = address.view === 'list' ? address.query.merged.length : 0
   return (
     <>
       <span className={styles.context} data-context-color={entry?.color ?? 0}>
         <span title={entry?.name}>{entry?.label ?? context}</span>
       </span>
-      {mergedCount > 0 && (
-        <span>{`and ${mergedCount} more ${mergedCount === 1 ? 'context' : 'contexts'}`}</span>
+      {otherContextCount > 0 && (
+        <span>{`and ${otherContextCount} more ${otherContextCount === 1 ? 'context' : 'contexts'}`}</span>
       )}
       {session?.userName !== undefined && <span className={styles.user}>{session.userName}</span>}
       {stats !== null && (
-        <ListStatus stats={stats} isSnapshot={entry?.origin === 'snapshot' && mergedCount === 0} />
+        <ListStatus stats={stats} isSnapshot={entry?.origin === 'snapshot' && otherContextCount === 0} />
       )}
-      {(stats === null || fallback === 'listWatch') && <Fallback fallback={fallback} />}
+      {(stats === null || fallback === 'listWatch') && <WatchFallbackLabel fallback={fallback} />}
     </>
   )
 }
 
 function ListStatus({ stats, isSnapshot }: { readonly stats: ListStats; readonly isSnapshot: boolean }) {
-  const { matching, total, changesPerSecond, liveness } = stats
+  const { matchCount, total, changesPerSecond, syncStatus: watchStatus } = stats
   // The last reported status is stale once the engine disconnects.
   const isDisconnected = useEngineConnection().status !== 'ready'
   return (
@@ -119,19 +119,19 @@ function ListStatus({ stats, isSnapshot }: { readonly stats: ListStats; readonly
       {isDisconnected ? (
         <Warning>not live</Warning>
       ) : (
-        <LivenessLabel liveness={liveness} isSnapshot={isSnapshot} />
+        <SyncStatusLabel syncStatus={watchStatus} isSnapshot={isSnapshot} />
       )}
       <span>
-        {matching === total
+        {matchCount === total
           ? `${formatProgress(total, null)} ${total === 1 ? 'row' : 'rows'}`
-          : `${formatProgress(total, null)} ${total === 1 ? 'row' : 'rows'} · ${formatProgress(matching, null)} match`}
+          : `${formatProgress(total, null)} ${total === 1 ? 'row' : 'rows'} · ${formatProgress(matchCount, null)} match`}
       </span>
       {!isDisconnected && changesPerSecond > 0 && <span>{formatChangeRate(changesPerSecond)}</span>}
     </>
   )
 }
 
-function Fallback({ fallback }: { readonly fallback: WatchFallback | undefined }) {
+function WatchFallbackLabel({ fallback }: { readonly fallback: WatchFallback | undefined }) {
   switch (fallback) {
     case undefined:
       return null
@@ -161,17 +161,17 @@ function formatChangeRate(changesPerSecond: number): string {
   return `${new Intl.NumberFormat().format(rounded)} ${rounded === 1 ? 'change' : 'changes'}/s`
 }
 
-interface LivenessLabelProps {
-  readonly liveness: Liveness
+interface SyncStatusLabelProps {
+  readonly syncStatus: SyncStatus
   /** A snapshot is never live, and a missing kind is not an access error. */
   readonly isSnapshot: boolean
 }
 
-function LivenessLabel({ liveness, isSnapshot }: LivenessLabelProps) {
-  if (isSnapshot && (liveness.state === 'live' || liveness.state === 'absent'))
-    return <span>{liveness.state === 'live' ? 'from snapshot' : 'not in snapshot'}</span>
-  if ('fallback' in liveness) return <Fallback fallback={liveness.fallback} />
-  switch (liveness.state) {
+function SyncStatusLabel({ syncStatus, isSnapshot }: SyncStatusLabelProps) {
+  if (isSnapshot && (syncStatus.state === 'live' || syncStatus.state === 'absent'))
+    return <span>{syncStatus.state === 'live' ? 'from snapshot' : 'not in snapshot'}</span>
+  if ('fallback' in syncStatus) return <WatchFallbackLabel fallback={syncStatus.fallback} />
+  switch (syncStatus.state) {
     case 'live':
       return (
         <span className={styles.good}>
@@ -183,21 +183,21 @@ function LivenessLabel({ liveness, isSnapshot }: LivenessLabelProps) {
     case 'relisting':
       return (
         <Warning>
-          {liveness.state === 'stale' ? 'stale' : 'reloading'} · <Age since={liveness.since} />
+          {syncStatus.state === 'stale' ? 'stale' : 'reloading'} · <Age since={syncStatus.since} />
         </Warning>
       )
     case 'loading':
-      return <span>{`loading ${formatProgress(liveness.received, liveness.total)}`}</span>
+      return <span>{`loading ${formatProgress(syncStatus.received, syncStatus.total)}`}</span>
     case 'waiting':
       return <span>waiting for connection</span>
     case 'absent':
       return (
         <Warning>
           unavailable{' '}
-          {liveness.since !== undefined && (
+          {syncStatus.since !== undefined && (
             <>
               {' '}
-              {' · '} <Age since={liveness.since} />{' '}
+              {' · '} <Age since={syncStatus.since} />{' '}
             </>
           )}
         </Warning>

@@ -10,7 +10,7 @@ import {
 import type { ContextProps } from '#renderer/components/view/props.ts'
 import { useDiscovery, useStream } from '#renderer/platform/live/index.ts'
 import { navigate, parseAddress } from '#renderer/routing/index.ts'
-import { type ContextId, visibleText } from '#shared/kube/index.ts'
+import { type ContextId, escapeHidden } from '#shared/kube/index.ts'
 import styles from './TabBar.module.css'
 import { closeTabAt, closeTabsBeside, keepTabOpen, moveTabTo, reopenClosedTab, useTabs } from './tabStore.ts'
 import { tabIdentity } from './tabs.ts'
@@ -19,7 +19,7 @@ import { type TabTitle, viewOf } from './viewRegistry.ts'
 
 /** A context's tabs. Middle-click closes a tab. Drag or Alt+Shift+Arrow moves it. */
 export const TabBar = memo(function TabBar({ context }: ContextProps) {
-  const { addresses, active, preview } = useTabs(context)
+  const { addresses, active: activeIndex, preview: previewIndex } = useTabs(context)
   const getTitle = useTabTitles(context)
   const listRef = useRef<HTMLElement>(null)
   const hasTabs = addresses.length > 0
@@ -37,7 +37,7 @@ export const TabBar = memo(function TabBar({ context }: ContextProps) {
     // Tabs grow when their titles load.
     for (const element of [bar, ...bar.children]) observer.observe(element)
     return () => observer.disconnect()
-  }, [active, context, hasTabs, addresses[active]])
+  }, [activeIndex, context, hasTabs, addresses[activeIndex]])
   if (!hasTabs) return null
   return (
     <div className={styles.bar}>
@@ -49,13 +49,13 @@ export const TabBar = memo(function TabBar({ context }: ContextProps) {
             address={address}
             index={index}
             count={addresses.length}
-            isActive={index === active}
-            isPreview={index === preview}
+            isActive={index === activeIndex}
+            isPreview={index === previewIndex}
             title={getTitle(address)}
           />
         ))}
       </nav>
-      <AllTabs context={context} addresses={addresses} active={active} getTitle={getTitle} />
+      <AllTabsMenu context={context} addresses={addresses} activeIndex={activeIndex} getTitle={getTitle} />
     </div>
   )
 })
@@ -183,20 +183,20 @@ function getTabMenuEntries(
   ]
 }
 
-interface AllTabsProps extends ContextProps {
+interface AllTabsMenuProps extends ContextProps {
   readonly addresses: readonly string[]
-  readonly active: number
+  readonly activeIndex: number
   readonly getTitle: (address: string) => TabTitle
 }
 
 /** Lists all tabs in a menu, including those that overflow the bar. */
-function AllTabs({ context, addresses, active, getTitle }: AllTabsProps) {
+function AllTabsMenu({ context, addresses, activeIndex, getTitle }: AllTabsMenuProps) {
   const entries: readonly MenuEntry[] = addresses.map((address, index) => {
     const { title, detail } = getTitle(address)
     return {
       id: tabIdentity(address),
-      label: visibleText(detail === '' ? title : `${title} · ${detail}`),
-      icon: <span className={styles.mark}>{index === active && <Icon name="check" />}</span>,
+      label: escapeHidden(detail === '' ? title : `${title} · ${detail}`),
+      icon: <span className={styles.mark}>{index === activeIndex && <Icon name="check" />}</span>,
       run: () => navigate(address),
     }
   })
@@ -216,7 +216,7 @@ function AllTabs({ context, addresses, active, getTitle }: AllTabsProps) {
             label: 'Close other tabs',
             isDisabled: addresses.length < 2,
             icon: <span className={styles.mark} />,
-            run: () => closeTabsBeside(context, active, 'others'),
+            run: () => closeTabsBeside(context, activeIndex, 'others'),
           },
           {
             id: 'reopen closed',

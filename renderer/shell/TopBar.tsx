@@ -45,7 +45,9 @@ export const TopBar = memo(function TopBar({ context, onOpen, onSearch }: TopBar
         <span className={styles.searchText}>Search objects, run a command, or paste an error</span>
         <KeyHint keys="Mod K" />
       </button>
-      <div className="shrinking-row action-row">{context !== null && <Connection context={context} />}</div>
+      <div className="shrinking-row action-row">
+        {context !== null && <ConnectionStatus context={context} />}
+      </div>
     </header>
   )
 })
@@ -53,7 +55,7 @@ export const TopBar = memo(function TopBar({ context, onOpen, onSearch }: TopBar
 function ContextTitle({ context, onOpen }: ContextSwitcherProps) {
   const entry = useContextEntry(context)
   const name = entry?.label ?? context
-  const [isConfiguring, setIsConfiguring] = useState(false)
+  const [isSettingsOpen, setIsSettingsOpen] = useState(false)
   return (
     <>
       <h1 className="visually-hidden">{name}</h1>
@@ -70,13 +72,13 @@ function ContextTitle({ context, onOpen }: ContextSwitcherProps) {
             run: () => callContextMethod('resources.refresh', context),
           },
           { id: 'address', label: 'Copy link', run: copyCurrentLink },
-          { id: 'settings', label: 'Context settings…', run: () => setIsConfiguring(true) },
+          { id: 'settings', label: 'Context settings…', run: () => setIsSettingsOpen(true) },
           { id: 'all', label: 'All contexts', run: () => navigate(addressOf.contexts()) },
           { id: 'close', label: 'Close context', run: () => requestClose(context) },
         ]}
       />
-      {isConfiguring && entry && (
-        <ContextOptionsDialog entry={entry} onClose={() => setIsConfiguring(false)} />
+      {isSettingsOpen && entry && (
+        <ContextOptionsDialog entry={entry} onClose={() => setIsSettingsOpen(false)} />
       )}
       {entry?.isReadOnly && (
         <span className="icon-label caption-text gap-1">
@@ -87,7 +89,7 @@ function ContextTitle({ context, onOpen }: ContextSwitcherProps) {
   )
 }
 
-function Connection({ context }: ContextProps) {
+function ConnectionStatus({ context }: ContextProps) {
   const session = useSession(context)
   const isDisconnected = useEngineConnection().status === 'lost'
   const isSnapshot = useContextEntry(context)?.origin === 'snapshot'

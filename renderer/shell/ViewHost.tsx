@@ -14,7 +14,7 @@ import type { ContextId } from '#shared/kube/index.ts'
 import { closeContext } from './actions.ts'
 import { ErrorBoundary } from './ErrorBoundary.tsx'
 import { featureSlots } from './resourceViews.tsx'
-import { closeAllTabs, keepTabOpen, useOpenIdentities } from './tabStore.ts'
+import { closeAllTabs, keepTabOpen, useOpenViewIds } from './tabStore.ts'
 import { useRestoreFocus } from './useRestoreFocus.ts'
 import styles from './ViewHost.module.css'
 import { useCachedViews } from './viewCache.ts'
@@ -22,14 +22,14 @@ import { viewOf } from './viewRegistry.ts'
 
 /** Renders the active view, and keeps recently used views mounted but hidden. */
 export function ViewHost({ address }: { readonly address: Address }) {
-  const openIdentities = useOpenIdentities()
+  const openTabIds = useOpenViewIds()
   const cachedViews = useCachedViews(
     address,
-    useMemo(() => new Set(openIdentities.split('\n')), [openIdentities]),
+    useMemo(() => new Set(openTabIds.split('\n')), [openTabIds]),
   )
-  const current = getTabIdentity(address)
+  const activeTabId = getTabIdentity(address)
   return cachedViews.map(({ identity, address: viewAddress }) => (
-    <ViewContainer key={identity} address={viewAddress} isActive={identity === current} />
+    <ViewContainer key={identity} address={viewAddress} isActive={identity === activeTabId} />
   ))
 }
 
@@ -80,15 +80,15 @@ function View({ address }: { readonly address: Address }) {
 type ContextAddress = Extract<Address, { readonly context: ContextId }>
 
 function ContextView({ address }: { readonly address: ContextAddress }) {
-  const list = useContextList()
+  const contextList = useContextList()
   const entry = useContextEntry(address.context)
   const session = useSession(address.context)
   // After the first connection, views stay mounted and report stale data themselves.
   const wasReady = useRef(false)
   if (session?.phase === 'ready') wasReady.current = true
-  if (list === null) return null
-  const isMerged = isMergedList(address)
-  if (!isMerged) {
+  if (contextList === null) return null
+  const isMultiContext = isMultiContextList(address)
+  if (!isMultiContext) {
     if (entry === null) return <ContextNotFound context={address.context} />
     const isClosed = session === null || session.phase === 'closed'
     if (isClosed) wasReady.current = false
@@ -97,14 +97,14 @@ function ContextView({ address }: { readonly address: ContextAddress }) {
   // Keep the same element tree when a list becomes multi-context, to preserve focus.
   return (
     <>
-      {!isMerged && entry !== null && <ConnectionBanner entry={entry} session={session} />}
+      {!isMultiContext && entry !== null && <ConnectionBanner entry={entry} session={session} />}
       <View address={address} />
     </>
   )
 }
 
 /** A multi-context list displays each context's connection status itself. */
-function isMergedList(address: ContextAddress): boolean {
+function isMultiContextList(address: ContextAddress): boolean {
   return address.view === 'list' && address.query.merged.length > 0
 }
 

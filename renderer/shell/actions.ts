@@ -5,7 +5,7 @@ import { openEditor } from '#renderer/components/panels/review.ts'
 import { announce, announceError } from '#renderer/components/ui/index.ts'
 import { saveSettings } from '#renderer/components/view/saveSettings.ts'
 import { showAddDialog } from '#renderer/features/contexts/index.ts'
-import { getListActions, kindKey } from '#renderer/features/resources/index.ts'
+import { getViewActions, kindKey } from '#renderer/features/resources/index.ts'
 import { engine, isDesktop } from '#renderer/platform/bridge/index.ts'
 import { currentSettings } from '#renderer/platform/live/index.ts'
 import { addressOf, currentAddress, formatAddress, navigate } from '#renderer/routing/index.ts'
@@ -119,7 +119,7 @@ export function closeContext(context: ContextId): void {
 
 /** Returns the row actions of the active list. */
 function getRowActions(): readonly PaletteItem[] {
-  return getListActions().map(({ title, aliases, run }) => action(title, aliases, run))
+  return getViewActions().map(({ title, aliases, run }) => action(title, aliases, run))
 }
 
 /** Errors are shown in the status bar. */
@@ -130,14 +130,14 @@ export function callContextMethod(
   engine.call(method, { context }).catch(announceError)
 }
 
-export function togglePin(key: string): void {
+export function toggleKindPin(key: string): void {
   const pinned = currentSettings()?.pinned ?? []
   saveSettings({ pinned: pinned.includes(key) ? pinned.filter(other => other !== key) : [...pinned, key] })
 }
 
 function toggleCurrentKindPin(): void {
   const address = currentAddress()
-  if (address.view === 'list') togglePin(kindKey(address.resource))
+  if (address.view === 'list') toggleKindPin(kindKey(address.resource))
 }
 
 function openWindow(): void {

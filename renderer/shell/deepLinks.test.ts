@@ -76,8 +76,10 @@ describe('resolveLink', () => {
   })
 
   it('drops closed contexts from a multi-context list', () => {
-    const merged = '?with=%2Fb%23dev&with=%2Fc%23dev'
-    expect(resolveLink(podsUrl('prod', merged), contexts, openContexts('/a#prod', '/b#dev'))).toEqual({
+    const mergedListQuery = '?with=%2Fb%23dev&with=%2Fc%23dev'
+    expect(
+      resolveLink(podsUrl('prod', mergedListQuery), contexts, openContexts('/a#prod', '/b#dev')),
+    ).toEqual({
       type: 'navigate',
       address: podsUrl('/a#prod', '?with=%2Fb%23dev'),
     })

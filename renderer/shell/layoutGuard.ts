@@ -6,11 +6,11 @@ export class LayoutGuard {
   canSave = true
   #hadInvalidValues = false
   #cancelRead: (() => void) | undefined
-  readonly #read: (onRead: () => void) => () => void
+  readonly #mergeSavedLayout: (onRead: () => void) => () => void
 
   /** @param read reads and merges the saved layout, then calls `onRead`. Returns a function that cancels it. */
   constructor(read: (onRead: () => void) => () => void) {
-    this.#read = read
+    this.#mergeSavedLayout = read
   }
 
   /** @param reason The reason code of the settings file's error, or undefined if the file is valid. */
@@ -20,7 +20,7 @@ export class LayoutGuard {
     if (reason === 'WritesBlocked' || this.#hadInvalidValues) this.canSave = false
     this.#hadInvalidValues = reason === 'InvalidValues'
     if (this.canSave || reason === 'WritesBlocked') return
-    this.#cancelRead = this.#read(() => {
+    this.#cancelRead = this.#mergeSavedLayout(() => {
       this.canSave = true
     })
   }

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { reportBudget } from '#test/support/budget.ts'
-import { findBestMatches, type PaletteItem, rank, stabilizeOrder } from './palette.ts'
+import { findBestMatches, type PaletteItem, scoreItem, stabilizeOrder } from './palette.ts'
 
 const item = (title: string, aliases: string[] = [], group: PaletteItem['group'] = 'Kinds'): PaletteItem => ({
   id: title,
@@ -49,14 +49,14 @@ describe('palette ranking', () => {
     ['psn', false],
     ['udgets', true],
   ])('matching %j against PodDisruptionBudgets returns %s', (text, isFound) => {
-    expect(rank(item('PodDisruptionBudgets'), text) > 0).toBe(isFound)
-    expect(rank(item('PersistentVolumeClaims'), 'team')).toBe(0)
+    expect(scoreItem(item('PodDisruptionBudgets'), text) > 0).toBe(isFound)
+    expect(scoreItem(item('PersistentVolumeClaims'), 'team')).toBe(0)
   })
 
   it('stays fast on a name with many possible abbreviations', () => {
-    const started = performance.now()
-    expect(rank(item('A'.repeat(253)), `${'a'.repeat(100)}b`)).toBe(0)
-    reportBudget('palette.long-name', performance.now() - started, 'ms', 500)
+    const startedAt = performance.now()
+    expect(scoreItem(item('A'.repeat(253)), `${'a'.repeat(100)}b`)).toBe(0)
+    reportBudget('palette.long-name', performance.now() - startedAt, 'ms', 500)
   })
 
   it("ranks a context's detail matches below name matches", () => {
@@ -78,8 +78,8 @@ describe('palette ranking', () => {
   })
 
   it.each(['Actions', 'Objects', 'Contexts'] as const)('does not fuzzy-match %s', group => {
-    expect(rank(item('Use dark theme', [], group), 'team')).toBe(0)
-    expect(rank(item('Use dark theme', [], group), 'dark')).toBeGreaterThan(0)
+    expect(scoreItem(item('Use dark theme', [], group), 'team')).toBe(0)
+    expect(scoreItem(item('Use dark theme', [], group), 'dark')).toBeGreaterThan(0)
   })
 
   it('ranks an exact object match below an exact kind match and above a partial kind match', () => {
@@ -105,7 +105,7 @@ describe('palette ranking', () => {
   })
 
   it('requires every word to match', () => {
-    expect(rank(item('Close tab'), 'tab close')).toBeGreaterThan(0)
-    expect(rank(item('Close tab'), 'tab open')).toBe(0)
+    expect(scoreItem(item('Close tab'), 'tab close')).toBeGreaterThan(0)
+    expect(scoreItem(item('Close tab'), 'tab open')).toBe(0)
   })
 })

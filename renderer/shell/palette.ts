@@ -28,10 +28,10 @@ const objectScores: Readonly<Record<SearchHit['match'], number>> = {
 }
 
 /** Only kinds match abbreviations, so that Enter never runs an action the user did not type. */
-export function rank(item: Omit<PaletteItem, 'id' | 'run'>, text: string): number {
+export function scoreItem(item: Omit<PaletteItem, 'id' | 'run'>, query: string): number {
   if (item.object !== undefined) return objectScores[item.object.match]
   const detail = item.isDetailSearchable ? item.detail : ''
-  return scoreMatch({ ...item, detail, isAbbreviable: item.group === 'Kinds' }, text)
+  return scoreMatch({ ...item, detail, isAbbreviable: item.group === 'Kinds' }, query)
 }
 
 const groupOrder: readonly PaletteItem['group'][] = ['Kinds', 'Objects', 'Contexts', 'Views', 'Actions']
@@ -39,11 +39,11 @@ const groupOrder: readonly PaletteItem['group'][] = ['Kinds', 'Objects', 'Contex
 /** Returns the top matches, sorted by score, then group, then title length. */
 export function findBestMatches(
   items: readonly PaletteItem[],
-  text: string,
+  query: string,
   limit: number,
 ): readonly PaletteItem[] {
   return items
-    .map(item => ({ item, score: rank(item, text) }))
+    .map(item => ({ item, score: scoreItem(item, query) }))
     .filter(({ score }) => score > 0)
     .sort(
       (a, b) =>
@@ -56,19 +56,19 @@ export function findBestMatches(
 }
 
 /** Whether the query is the full name of a kind, context, view or command, which no object can outrank. */
-export function isExactMatch(item: PaletteItem | undefined, text: string): boolean {
-  return item !== undefined && rank(item, text) > objectScores.exact
+export function isExactMatch(item: PaletteItem | undefined, query: string): boolean {
+  return item !== undefined && scoreItem(item, query) > objectScores.exact
 }
 
 /**
  * Returns how long to delay Enter while the search may still find a better match than `best`, measured from
  * the last keystroke.
  */
-export function getEnterDelayMs(best: PaletteItem | undefined, text: string): number {
+export function getEnterDelayMs(best: PaletteItem | undefined, query: string): number {
   if (best === undefined) return Number.POSITIVE_INFINITY
   if (best.object !== undefined) return 3000
   // Object names contain no spaces, so a multi-word query does not need to wait for the search.
-  return /\s/.test(text.trim()) ? 0 : 500
+  return /\s/.test(query.trim()) ? 0 : 500
 }
 
 /**

@@ -17,17 +17,17 @@ export interface RailItem {
 const emptyRail: readonly ContextId[] = []
 
 /** Returns the rail's contexts in the user's order, including restored ones that are not open yet. */
-export function useRail(): readonly RailItem[] {
+export function useRailItems(): readonly RailItem[] {
   const savedOrder = useSettings()?.rail ?? emptyRail
   const sessions = useSessions()
   const list = useContextList()
   return useMemo(() => {
-    const open = (sessions ?? []).filter(({ phase }) => phase !== 'closed')
+    const openSessions = (sessions ?? []).filter(({ phase }) => phase !== 'closed')
     return mergeOrder(
       savedOrder,
-      open.map(({ context }) => context),
+      openSessions.map(({ context }) => context),
     ).flatMap(context => {
-      const session = open.find(candidate => candidate.context === context) ?? null
+      const session = openSessions.find(candidate => candidate.context === context) ?? null
       const listedEntry = list?.contexts.find(({ id }) => id === context) ?? null
       // An open context keeps its last entry after it is removed from the kubeconfig.
       const change = session?.entryChange
@@ -41,18 +41,18 @@ export function useRail(): readonly RailItem[] {
 export function usePersistRail(): void {
   const sessions = useSessions()
   const settings = useSettings()
-  const previousOpen = useRef<ReadonlySet<ContextId>>(new Set())
+  const previousOpenIds = useRef<ReadonlySet<ContextId>>(new Set())
   useEffect(() => {
     if (sessions === null || settings === null) return
-    const open = sessions.filter(({ phase }) => phase !== 'closed').map(({ context }) => context)
-    const next = reconcileOrder(settings.rail, previousOpen.current, open)
-    previousOpen.current = new Set(open)
+    const openIds = sessions.filter(({ phase }) => phase !== 'closed').map(({ context }) => context)
+    const next = reconcileOrder(settings.rail, previousOpenIds.current, openIds)
+    previousOpenIds.current = new Set(openIds)
     if (next !== settings.rail) saveSettings({ rail: [...next] })
   }, [sessions, settings])
 }
 
 /** Moves a context to index `to` among the visible contexts. */
-export function moveOnRail(visible: readonly ContextId[], context: ContextId, to: number): void {
+export function moveRailItem(visible: readonly ContextId[], context: ContextId, to: number): void {
   const from = visible.indexOf(context)
   const next = moveItem(visible, from, to)
   if (next === visible) return

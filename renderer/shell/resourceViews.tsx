@@ -18,14 +18,14 @@ function LogsTab({ context, objectRef }: { readonly context: ContextId; readonly
 }
 
 export function ListPage({ context, resource, query }: Extract<Address, { readonly view: 'list' }>) {
-  const kind = useResourceInfo([context, ...query.merged], resource)
-  return <ResourceListView context={context} resource={resource} kind={kind ?? null} query={query} />
+  const info = useResourceInfo([context, ...query.merged], resource)
+  return <ResourceListView context={context} resource={resource} kind={info ?? null} query={query} />
 }
 
 /** Looks up the resource in the first connected context, since the primary one may be disconnected. */
 function useResourceInfo(contexts: readonly ContextId[], resource: Resource): ResourceInfo | null {
-  const ready = useReadyContexts()
-  const readyContext = contexts.find(context => ready.includes(context))
+  const readyContexts = useReadyContexts()
+  const readyContext = contexts.find(context => readyContexts.includes(context))
   const discovery = useDiscovery(readyContext ?? contexts[0] ?? null)
   const versions = discovery?.resources.filter(
     info => info.group === resource.group && info.resource === resource.resource,

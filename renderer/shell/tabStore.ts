@@ -9,7 +9,7 @@ import {
   type ContextTabs,
   closeOthers,
   closeTab,
-  keepTab,
+  makePermanent,
   mergeDuplicates,
   mergeSaved,
   moveTab,
@@ -23,12 +23,12 @@ import { onLayoutRepaired, saveLayout, saveOnChange, useSavedLayout } from './wi
 interface TabState {
   readonly contexts: Readonly<Record<ContextId, ContextTabs>>
   /** Addresses that the preview tab showed earlier, oldest first. Returning to one restores its state. */
-  readonly replaced: readonly string[]
+  readonly pastPreviews: readonly string[]
   readonly isRestored: boolean
 }
 
-const store = create<TabState>()(() => ({ contexts: {}, replaced: [], isRestored: false }))
-const maxReplaced = 50
+const store = create<TabState>()(() => ({ contexts: {}, pastPreviews: [], isRestored: false }))
+const maxPastPreviews = 50
 
 export function useTabs(context: ContextId | null): ContextTabs {
   return store(state => (context === null ? noTabs : tabsOf(state, context)))
@@ -38,9 +38,9 @@ export function useTabs(context: ContextId | null): ContextTabs {
  * Returns the IDs of the views that may stay mounted, joined by newlines: open tabs, and views that the
  * preview tab showed earlier.
  */
-export function useOpenIdentities(): string {
-  return store(({ contexts, replaced }) =>
-    [...Object.values(contexts).flatMap(tabs => tabs.addresses), ...replaced].map(tabIdentity).join('\n'),
+export function useOpenViewIds(): string {
+  return store(({ contexts, pastPreviews }) =>
+    [...Object.values(contexts).flatMap(tabs => tabs.addresses), ...pastPreviews].map(tabIdentity).join('\n'),
   )
 }
 
@@ -59,18 +59,21 @@ function visitTab(context: ContextId, address: string, isPermanent: boolean): vo
   const before = tabsOf(state, context)
   const tabs = visit(before, address, isPermanent)
   if (tabs === before) return
-  const replaced = [...state.replaced, ...before.addresses.filter(other => !tabs.addresses.includes(other))]
+  const pastPreviews = [
+    ...state.pastPreviews,
+    ...before.addresses.filter(other => !tabs.addresses.includes(other)),
+  ]
   const identity = tabIdentity(address)
   store.setState({
     contexts: { ...state.contexts, [context]: tabs },
-    replaced: replaced.filter(other => tabIdentity(other) !== identity).slice(-maxReplaced),
+    pastPreviews: pastPreviews.filter(other => tabIdentity(other) !== identity).slice(-maxPastPreviews),
   })
 }
 
 /** Makes the tab at `index` permanent; by default the active one. */
 export function keepTabOpen(context: ContextId, index?: number): void {
   const tabs = tabsOf(store.getState(), context)
-  setTabs(context, keepTab(tabs, index ?? tabs.active))
+  setTabs(context, makePermanent(tabs, index ?? tabs.active))
 }
 
 /** The context's active tab, or Overview if it has none. */
@@ -83,7 +86,7 @@ export function getContextUrl(context: ContextId): string {
 export function getLastUrl(context: ContextId, address: string): string {
   const state = store.getState()
   const identity = tabIdentity(address)
-  const candidates = [...tabsOf(state, context).addresses, ...state.replaced]
+  const candidates = [...tabsOf(state, context).addresses, ...state.pastPreviews]
   return withoutLinkedFilters(candidates.find(other => tabIdentity(other) === identity) ?? address)
 }
 

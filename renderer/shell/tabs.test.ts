@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import {
   closeOthers,
   closeTab,
-  keepTab,
+  makePermanent,
   mergeDuplicates,
   mergeSaved,
   moveTab,
@@ -13,20 +13,20 @@ import {
 
 const pods = '#/c/dev/l/core/v1/pods'
 const shopPods = '#/c/dev/l/core/v1/pods?ns=shop'
-const web = '#/c/dev/o/core/v1/pods/shop/web/summary'
+const webPod = '#/c/dev/o/core/v1/pods/shop/web/summary'
 const policies = '#/c/dev/policies'
 
 describe('tabs of a context', () => {
   it('opens a permanent tab next to the active one', () => {
     const tabs = [pods, policies].reduce((result, address) => visit(result, address, true), noTabs)
-    expect(visit(visit(tabs, pods), web, true)).toEqual({ addresses: [pods, web, policies], active: 1 })
+    expect(visit(visit(tabs, pods), webPod, true)).toEqual({ addresses: [pods, webPod, policies], active: 1 })
   })
 
   it('merges saved tabs with the open ones', () => {
     const saved = { addresses: [pods, policies], active: 1 }
     expect(mergeSaved(noTabs, saved)).toEqual(saved)
-    expect(mergeSaved(visit(noTabs, web), saved)).toEqual({
-      addresses: [pods, policies, web],
+    expect(mergeSaved(visit(noTabs, webPod), saved)).toEqual({
+      addresses: [pods, policies, webPod],
       active: 2,
       preview: 2,
     })
@@ -34,20 +34,24 @@ describe('tabs of a context', () => {
   })
 
   it('reuses the preview tab, even when another tab is active', () => {
-    expect(visit(visit(noTabs, pods), web)).toEqual({ addresses: [web], active: 0, preview: 0 })
+    expect(visit(visit(noTabs, pods), webPod)).toEqual({ addresses: [webPod], active: 0, preview: 0 })
     const tabs = { addresses: [pods, policies], active: 1, preview: 0 }
-    expect(visit(tabs, web)).toEqual({ addresses: [web, policies], active: 0, preview: 0 })
+    expect(visit(tabs, webPod)).toEqual({ addresses: [webPod, policies], active: 0, preview: 0 })
   })
 
   it('does not reuse a preview tab after it becomes permanent', () => {
     const preview = visit(noTabs, pods)
-    expect(visit(keepTab(preview, 0), web)).toEqual({ addresses: [pods, web], active: 1, preview: 1 })
-    expect(visit(preview, web, true)).toEqual({ addresses: [pods, web], active: 1 })
-    expect(moveTab({ addresses: [pods, web], active: 0, preview: 0 }, 0, 1).preview).toBeUndefined()
+    expect(visit(makePermanent(preview, 0), webPod)).toEqual({
+      addresses: [pods, webPod],
+      active: 1,
+      preview: 1,
+    })
+    expect(visit(preview, webPod, true)).toEqual({ addresses: [pods, webPod], active: 1 })
+    expect(moveTab({ addresses: [pods, webPod], active: 0, preview: 0 }, 0, 1).preview).toBeUndefined()
   })
 
   it('tracks the preview tab when other tabs close or move', () => {
-    const tabs = { addresses: [pods, web, policies], active: 0, preview: 2 }
+    const tabs = { addresses: [pods, webPod, policies], active: 0, preview: 2 }
     expect(closeTab(tabs, 0).preview).toBe(1)
     expect(moveTab(tabs, 0, 2).preview).toBe(1)
     expect(closeTab(tabs, 2).preview).toBeUndefined()
@@ -73,8 +77,8 @@ describe('tabs of a context', () => {
   })
 
   it("reuses an object's tab when its section changes", () => {
-    const tabs = visit(noTabs, web, true)
-    expect(visit(tabs, web.replace('summary', 'yaml')).addresses).toHaveLength(1)
+    const tabs = visit(noTabs, webPod, true)
+    expect(visit(tabs, webPod.replace('summary', 'yaml')).addresses).toHaveLength(1)
   })
 
   it('returns the same object if nothing changes', () => {

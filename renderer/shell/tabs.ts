@@ -29,7 +29,7 @@ export function visit(tabs: ContextTabs, address: string, isPermanent = false): 
     return { ...tabs, addresses: addresses.with(index, address), active: index }
   }
   const inserted = addresses.toSpliced(active + 1, 0, address)
-  if (isPermanent) return rearrange(keepTab(tabs, active), inserted, active + 1)
+  if (isPermanent) return withAddresses(makePermanent(tabs, active), inserted, active + 1)
   if (preview === undefined || addresses[preview] === undefined)
     return { addresses: inserted, active: active + 1, preview: active + 1 }
   return { addresses: addresses.with(preview, address), active: preview, preview }
@@ -42,7 +42,7 @@ export function mergeDuplicates(tabs: ContextTabs): ContextTabs {
     identity === identities[tabs.active] ? tabs.active : identities.indexOf(identity)
   const addresses = tabs.addresses.filter((_, index) => getPreferredIndex(identities[index]) === index)
   if (addresses.length === identities.length) return tabs
-  return rearrange(tabs, addresses, remapIndex(tabs, addresses, tabs.active) ?? -1)
+  return withAddresses(tabs, addresses, remapIndex(tabs, addresses, tabs.active) ?? -1)
 }
 
 /** Puts the saved tabs that are not open before the open ones. The active tab stays active. */
@@ -55,10 +55,10 @@ export function mergeSaved(open: ContextTabs, saved: ContextTabs): ContextTabs {
     (address, index) => index !== saved.preview && tabIdentity(address) === previewIdentity,
   )
   const tabs = isSavedAsPermanent ? { ...open, preview: undefined } : open
-  return rearrange(tabs, [...missing, ...open.addresses], missing.length + open.active)
+  return withAddresses(tabs, [...missing, ...open.addresses], missing.length + open.active)
 }
 
-export function keepTab(tabs: ContextTabs, index: number): ContextTabs {
+export function makePermanent(tabs: ContextTabs, index: number): ContextTabs {
   return index === tabs.preview ? { ...tabs, preview: undefined } : tabs
 }
 
@@ -66,23 +66,27 @@ export function keepTab(tabs: ContextTabs, index: number): ContextTabs {
 export function closeTab(tabs: ContextTabs, index: number): ContextTabs {
   const addresses = tabs.addresses.toSpliced(index, 1)
   const active = index < tabs.active ? tabs.active - 1 : Math.min(tabs.active, addresses.length - 1)
-  return rearrange(tabs, addresses, active)
+  return withAddresses(tabs, addresses, active)
 }
 
 /** Moves a tab, which makes it permanent. The active tab stays active. */
 export function moveTab(tabs: ContextTabs, from: number, to: number): ContextTabs {
   const addresses = moveItem(tabs.addresses, from, to)
   if (addresses === tabs.addresses) return tabs
-  return rearrange(keepTab(tabs, from), addresses, remapIndex(tabs, addresses, tabs.active) ?? tabs.active)
+  return withAddresses(
+    makePermanent(tabs, from),
+    addresses,
+    remapIndex(tabs, addresses, tabs.active) ?? tabs.active,
+  )
 }
 
 /** Closes all other tabs, or those on the right. */
 export function closeOthers(tabs: ContextTabs, index: number, scope: 'others' | 'right'): ContextTabs {
   const addresses = tabs.addresses.filter((_, i) => i === index || (scope === 'right' && i < index))
-  return rearrange(tabs, addresses, remapIndex(tabs, addresses, tabs.active) ?? addresses.length - 1)
+  return withAddresses(tabs, addresses, remapIndex(tabs, addresses, tabs.active) ?? addresses.length - 1)
 }
 
-function rearrange(tabs: ContextTabs, addresses: readonly string[], active: number): ContextTabs {
+function withAddresses(tabs: ContextTabs, addresses: readonly string[], active: number): ContextTabs {
   return { addresses, active, preview: remapIndex(tabs, addresses, tabs.preview ?? -1) }
 }
 

@@ -4,7 +4,7 @@ import type { ContextEntry, SessionState } from '#shared/ipc/index.ts'
 
 /** The status shown on a context's tile. */
 export interface TileStatus {
-  readonly state: string
+  readonly label: string
   /** Null if there is no problem to flag. */
   readonly badge: Tone | null
 }
@@ -14,11 +14,11 @@ export function getTileStatus(session: SessionState | null, entry: ContextEntry 
   const isSnapshot = entry?.origin === 'snapshot'
   if (session?.phase !== 'ready') {
     const status = getSessionStatus(session, isSnapshot)
-    return { state: status?.text ?? 'not open', badge: status?.tone ?? null }
+    return { label: status?.text ?? 'not open', badge: status?.tone ?? null }
   }
-  if (isSnapshot) return { state: 'snapshot', badge: null }
+  if (isSnapshot) return { label: 'snapshot', badge: null }
   return {
-    state: session.serverVersion === undefined ? 'connected' : `connected, ${session.serverVersion}`,
+    label: session.serverVersion === undefined ? 'connected' : `connected, ${session.serverVersion}`,
     badge: entry === null ? 'warning' : null,
   }
 }

@@ -12,7 +12,7 @@ import { copyCurrentLink } from './actions.ts'
 import { addKubeconfigs } from './openFiles.ts'
 import { closeActiveTab, cycleTab, useTabs } from './tabStore.ts'
 
-export interface CommandTargets {
+export interface CommandOptions {
   readonly context: ContextId | null
   readonly showPalette: () => void
   readonly showShortcuts: () => void
@@ -22,9 +22,9 @@ export interface CommandTargets {
 }
 
 /** Runs native menu commands and keeps the menu's enabled state up to date. */
-export function useCommands(targets: CommandTargets): (command: HostCommand) => void {
-  useMenuState(targets.context)
-  const latest = useLatest(targets)
+export function useCommands(options: CommandOptions): (command: HostCommand) => void {
+  useMenuState(options.context)
+  const latest = useLatest(options)
   return useCallback(command => {
     const { hasOverlay } = latest.current
     if (!hasOverlay && document.querySelector(dialogSelector) !== null) announce('Close the dialog first.')
@@ -35,27 +35,27 @@ export function useCommands(targets: CommandTargets): (command: HostCommand) => 
 /** Commands dismiss the palette and the cheat sheet, but are blocked by other dialogs. */
 const dialogSelector = '[role=dialog], [role=alertdialog]'
 
-function runCommand(command: HostCommand, targets: CommandTargets): void {
-  targets.closeOverlay()
-  actions[command](targets)
+function runCommand(command: HostCommand, options: CommandOptions): void {
+  options.closeOverlay()
+  handlers[command](options)
 }
 
-const inContext =
+const withContext =
   (run: (context: ContextId) => void) =>
-  ({ context }: CommandTargets) => {
+  ({ context }: CommandOptions) => {
     if (context !== null) run(context)
   }
 
-const actions: Readonly<Record<HostCommand, (targets: CommandTargets) => void>> = {
+const handlers: Readonly<Record<HostCommand, (options: CommandOptions) => void>> = {
   palette: ({ showPalette }) => showPalette(),
   shortcuts: ({ showShortcuts }) => showShortcuts(),
   settings: () => navigate(addressOf.settings()),
   contexts: () => navigate(addressOf.contexts()),
   openKubeconfig: () => pickPaths('Open kubeconfig files', 'filesOrFolders', addKubeconfigs),
   openSnapshot: () => showAddDialog('snapshot'),
-  closeTab: inContext(closeActiveTab),
-  nextTab: inContext(context => cycleTab(context, 1)),
-  previousTab: inContext(context => cycleTab(context, -1)),
+  closeTab: withContext(closeActiveTab),
+  nextTab: withContext(context => cycleTab(context, 1)),
+  previousTab: withContext(context => cycleTab(context, -1)),
   back: goBack,
   forward: () => history.forward(),
   themeSystem: () => saveSettings({ theme: 'system' }),
@@ -96,5 +96,5 @@ function getEnabledCommands(tabCount: number): HostCommand[] {
     back: canGoBack,
     forward: canGoForward,
   }
-  return (Object.keys(actions) as HostCommand[]).filter(command => ownValue(enabled, command) ?? true)
+  return (Object.keys(handlers) as HostCommand[]).filter(command => ownValue(enabled, command) ?? true)
 }

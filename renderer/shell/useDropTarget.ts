@@ -1,11 +1,11 @@
 import { type DragEvent, useState } from 'react'
 
 /** Accepts drops of one MIME type, and tracks whether such a drag is over the element. */
-export function useDropTarget(type: string, onDrop: (data: string) => void) {
+export function useDropTarget(mimeType: string, onDrop: (data: string) => void) {
   const [isDropTarget, setIsDropTarget] = useState(false)
   const dropProps = {
     onDragOver: (event: DragEvent) => {
-      if (!event.dataTransfer.types.includes(type)) return
+      if (!event.dataTransfer.types.includes(mimeType)) return
       event.preventDefault()
       setIsDropTarget(true)
     },
@@ -13,7 +13,7 @@ export function useDropTarget(type: string, onDrop: (data: string) => void) {
     onDrop: (event: DragEvent) => {
       event.preventDefault()
       setIsDropTarget(false)
-      onDrop(event.dataTransfer.getData(type))
+      onDrop(event.dataTransfer.getData(mimeType))
     },
   }
   return { isDropTarget, dropProps }

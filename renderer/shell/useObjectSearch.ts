@@ -12,7 +12,7 @@ export interface ObjectSearch {
   /** Null until the results for the current text arrive. */
   readonly results: SearchResults | null
   readonly error: string
-  readonly contextName: (context: ContextId) => string
+  readonly getContextName: (context: ContextId) => string
 }
 
 const limit = 50
@@ -29,13 +29,13 @@ export function useObjectSearch(context: ContextId | null, input: string, delayM
   }, [text, delayMs])
   const params = { text, limit, context, namespaces: [], kind: null }
   const { value, error } = useStream('search.objects', isStarted ? params : null, { updateWith: 'text' })
-  const contextName = useContextLabels()
+  const getContextName = useContextLabels()
   return useMemo(() => {
     const hits = text === '' ? [] : (value?.hits ?? [])
     const results = value?.text === text ? value : null
-    const items = hits.map(hit => toObjectItem(hit, hits, contextName(hit.context)))
-    return { items, results, error: error?.message ?? results?.error ?? '', contextName }
-  }, [value, error, text, contextName])
+    const items = hits.map(hit => toObjectItem(hit, hits, getContextName(hit.context)))
+    return { items, results, error: error?.message ?? results?.error ?? '', getContextName }
+  }, [value, error, text, getContextName])
 }
 
 function toObjectItem(hit: SearchHit, hits: readonly SearchHit[], contextName: string): PaletteItem {

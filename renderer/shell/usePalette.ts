@@ -7,7 +7,7 @@ import {
   stabilizeOrder,
 } from './palette.ts'
 import { type ObjectSearch, useObjectSearch } from './useObjectSearch.ts'
-import { type PaletteSource, usePaletteItems } from './usePaletteItems.ts'
+import { type PaletteItemOptions, usePaletteItems } from './usePaletteItems.ts'
 import { usePastedError } from './usePastedError.ts'
 
 interface PaletteState {
@@ -28,7 +28,7 @@ interface PaletteState {
 /** The user's selection, with the rows that were shown when it was made. */
 interface Selection {
   readonly id: string
-  readonly seen: readonly PaletteItem[]
+  readonly shownItems: readonly PaletteItem[]
 }
 
 const maxItems = 60
@@ -38,7 +38,7 @@ const searchDelayMs = 150
 const searchDelayAfterExactMatchMs = 600
 
 /** Manages the palette's text, rows and selection. Late results never move the user's selection. */
-export function usePalette(source: PaletteSource, run: (item: PaletteItem) => void): PaletteState {
+export function usePalette(source: PaletteItemOptions, run: (item: PaletteItem) => void): PaletteState {
   const [{ text, typedAt }, setInput] = useState({ text: '', typedAt: 0 })
   const [selection, setSelection] = useState<Selection | null>(null)
   const [isWaiting, setIsWaiting] = useState(false)
@@ -57,34 +57,38 @@ export function usePalette(source: PaletteSource, run: (item: PaletteItem) => vo
     [commandMatches, search.items, text],
   )
   const isTruncated = ranked.length === maxItems || (search.results?.total ?? 0) > search.items.length
-  const items = stabilizeOrder([...(pastedError?.items ?? []), ...ranked], selection?.seen ?? [], isTruncated)
+  const items = stabilizeOrder(
+    [...(pastedError?.items ?? []), ...ranked],
+    selection?.shownItems ?? [],
+    isTruncated,
+  )
   const userChoiceIndex = items.findIndex(({ id }) => id === selection?.id)
   const selectedIndex = userChoiceIndex >= 0 || items.length === 0 ? userChoiceIndex : 0
   // Objects that matched the previous text stay visible for a moment, but Enter must not open them.
-  const target =
+  const itemToRun =
     userChoiceIndex >= 0
       ? items[userChoiceIndex]
       : pastedError === null && search.results === null
         ? commandMatches[0]
         : items[0]
-  const isFinal =
+  const isChoiceFinal =
     userChoiceIndex >= 0 ||
     isExact ||
     text.trim() === '' ||
     search.error !== '' ||
-    search.results?.isBestFinal
+    search.results?.isTopHitFinal
   const getRemainingMs = (): number => {
     if (pastedError !== null) return pastedError.hasLocalCause ? 0 : Number.POSITIVE_INFINITY
-    return isFinal ? 0 : typedAt + getEnterDelayMs(target, text) - performance.now()
+    return isChoiceFinal ? 0 : typedAt + getEnterDelayMs(itemToRun, text) - performance.now()
   }
-  const finish = (): void => {
+  const runItem = (): void => {
     setIsWaiting(false)
-    if (target !== undefined) run(target)
+    if (itemToRun !== undefined) run(itemToRun)
   }
   useEffect(() => {
     const waitMs = getRemainingMs()
     if (!isWaiting || waitMs === Number.POSITIVE_INFINITY) return
-    const timer = setTimeout(finish, waitMs)
+    const timer = setTimeout(runItem, waitMs)
     return () => clearTimeout(timer)
   })
   return {
@@ -102,13 +106,13 @@ export function usePalette(source: PaletteSource, run: (item: PaletteItem) => vo
     select: index => {
       const id = items[index]?.id
       if (id === undefined || id === selection?.id) return
-      setSelection({ id, seen: items })
+      setSelection({ id, shownItems: items })
       setIsWaiting(false)
     },
     submit: () => {
-      const mustWait = pastedError === null ? getRemainingMs() > 0 : target === undefined
+      const mustWait = pastedError === null ? getRemainingMs() > 0 : itemToRun === undefined
       if (mustWait) setIsWaiting(true)
-      else finish()
+      else runItem()
     },
   }
 }

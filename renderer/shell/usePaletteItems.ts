@@ -11,25 +11,25 @@ import { getContextUrl, getLastUrl } from './tabStore.ts'
 import { getGroupIfAmbiguous, joinParts } from './tabTitles.ts'
 import { viewOf } from './viewRegistry.ts'
 
-export interface PaletteSource {
+export interface PaletteItemOptions {
   readonly context: ContextId | null
-  readonly open: (entry: ContextEntry) => void
+  readonly openContext: (entry: ContextEntry) => void
   readonly showShortcuts: () => void
 }
 
 /** The kinds, contexts, views and commands that the palette offers, not yet ranked. */
 export function usePaletteItems(
-  { context, open, showShortcuts }: PaletteSource,
+  { context, openContext, showShortcuts }: PaletteItemOptions,
   text: string,
 ): readonly PaletteItem[] {
-  const list = useContextList()
+  const contextList = useContextList()
   const sessions = useSessions()
   const discovery = useDiscovery(context)
   const staticItems = useMemo(() => {
     const isOpen = (id: ContextId) =>
       sessions?.some(session => session.context === id && session.phase !== 'closed')
-    const contexts = (list?.contexts ?? []).map(entry =>
-      toContextItem(entry, () => (isOpen(entry.id) ? navigate(getContextUrl(entry.id)) : open(entry))),
+    const contexts = (contextList?.contexts ?? []).map(entry =>
+      toContextItem(entry, () => (isOpen(entry.id) ? navigate(getContextUrl(entry.id)) : openContext(entry))),
     )
     const kinds =
       context === null
@@ -41,16 +41,16 @@ export function usePaletteItems(
     const clustersItems =
       context === null && readySession && clustersView ? [toViewItem(clustersView, readySession.context)] : []
     return [...kinds, ...contexts, ...clustersItems, ...getActionItems(context, showShortcuts)]
-  }, [list, sessions, discovery, context, open, showShortcuts])
-  const { names, incomplete } = useNamespaces(context === null ? [] : [context])
-  const namespaces = incomplete.length === 0 && names.length > 0 ? names : null
-  const isSnapshot = list?.contexts.find(({ id }) => id === context)?.origin === 'snapshot'
+  }, [contextList, sessions, discovery, context, openContext, showShortcuts])
+  const { names, incompleteContexts } = useNamespaces(context === null ? [] : [context])
+  const namespaces = incompleteContexts.length === 0 && names.length > 0 ? names : null
+  const isSnapshot = contextList?.contexts.find(({ id }) => id === context)?.origin === 'snapshot'
   return useMemo(() => {
     if (context === null) return staticItems
     const resources = discovery?.resources ?? []
     return [
       ...getNamespacedKindItems(context, resources, namespaces, text),
-      ...(isSnapshot ? [] : getCreateCommands(context, resources, text)),
+      ...(isSnapshot ? [] : getCreateItems(context, resources, text)),
       ...staticItems,
     ]
   }, [staticItems, context, discovery, namespaces, isSnapshot, text])
@@ -91,9 +91,11 @@ function getNamespacedKindItems(
   namespaces: readonly string[] | null,
   text: string,
 ): readonly PaletteItem[] {
-  const [word, namespace, ...extra] = text.trim().toLowerCase().split(/\s+/)
-  if (word === undefined || namespace === undefined || extra.length > 0) return []
-  const kind = getPreferredKinds(resources).find(info => info.namespaced && kindNames(info).includes(word))
+  const [kindName, namespace, ...extra] = text.trim().toLowerCase().split(/\s+/)
+  if (kindName === undefined || namespace === undefined || extra.length > 0) return []
+  const kind = getPreferredKinds(resources).find(
+    info => info.namespaced && kindNames(info).includes(kindName),
+  )
   if (kind === undefined || namespaces?.includes(namespace) === false) return []
   return [
     {
@@ -111,7 +113,7 @@ function getNamespacedKindItems(
  * Handles input such as `create netpol`. Items appear only once the text names a kind, because there are
  * hundreds of kinds.
  */
-function getCreateCommands(
+function getCreateItems(
   context: ContextId,
   resources: readonly ResourceInfo[],
   text: string,

@@ -37,10 +37,12 @@ export function usePastedError(context: ContextId | null, text: string): PastedE
     currentStream.error !== null ||
     ['missing', 'unknown'].includes(currentCauses[index]?.state ?? '')
   // List errors first, although kubectl prints warnings first.
-  const order = [...denials.keys()].sort(
+  const denialIndexes = [...denials.keys()].sort(
     (a, b) => Number(denials[a]?.isWarning) - Number(denials[b]?.isWarning),
   )
-  const otherParams = toParams(order.some(hasNoLocalCause) ? readyContexts.filter(id => id !== context) : [])
+  const otherParams = toParams(
+    denialIndexes.some(hasNoLocalCause) ? readyContexts.filter(id => id !== context) : [],
+  )
   const otherStream = useStream('admission.causes', otherParams)
   if (denials.length === 0)
     return looksLikeError(text)
@@ -61,8 +63,10 @@ export function usePastedError(context: ContextId | null, text: string): PastedE
   const isLoadingCurrent = context !== null && currentStream.error === null && isPending(currentStream.value)
   const isLoadingOthers = otherParams !== null && otherStream.error === null && isPending(otherStream.value)
   if (isLoadingCurrent) return { items: [], notes: ['Looking up the cause…'], hasLocalCause: false }
-  const otherItems = (otherStream.value ?? []).flatMap(entry => toItems(entry, order.filter(hasNoLocalCause)))
-  const rootCauses = denials
+  const otherItems = (otherStream.value ?? []).flatMap(entry =>
+    toItems(entry, denialIndexes.filter(hasNoLocalCause)),
+  )
+  const problemItems = denials
     .flatMap((denial, index) => (isMalfunction(denial) && currentCauses[index]?.targets) || [])
     .flatMap(({ object }) => findProblemsForObject(problems, object))
     .map(({ id, title, detail }): PaletteItem => {
@@ -70,16 +74,16 @@ export function usePastedError(context: ContextId | null, text: string): PastedE
       return { id, group: 'Causes', title: `Problem: ${title}`, detail, aliases: [], run }
     })
   const items = [
-    ...(currentStream.value ?? []).flatMap(entry => toItems(entry, order)),
-    ...rootCauses,
+    ...(currentStream.value ?? []).flatMap(entry => toItems(entry, denialIndexes)),
+    ...problemItems,
     ...otherItems,
   ]
   const notes = [
     currentStream.error?.message,
-    ...order.map(index => currentCauses[index]?.note),
+    ...denialIndexes.map(index => currentCauses[index]?.note),
     otherStream.error?.message,
     isLoadingOthers && 'Searching the other open contexts…',
-    order.some(hasNoLocalCause) &&
+    denialIndexes.some(hasNoLocalCause) &&
       !isLoadingOthers &&
       otherItems.length === 0 &&
       'If the error came from another cluster, open its context and paste the error again.',

@@ -2,7 +2,7 @@ import { focusDock } from '#renderer/components/panels/dock.ts'
 import { findActiveRowContainer } from '#renderer/components/table/index.ts'
 import { useEventListener } from '#renderer/components/ui/index.ts'
 import { hasMod, isMac, shortcutKey } from '#renderer/platform/keys/keyEvents.ts'
-import { commandOf } from '#renderer/platform/keys/keymap.ts'
+import { getKeyCommand } from '#renderer/platform/keys/keymap.ts'
 import type { ActionId } from '#renderer/platform/keys/shortcuts.ts'
 import { isInTerminal } from '#renderer/platform/keys/terminalKeys.ts'
 import { currentAddress, goBack, navigate } from '#renderer/routing/index.ts'
@@ -15,16 +15,16 @@ import {
   toggleDockFocus,
   toggleDockMaximized,
 } from './dock/dockFocus.ts'
-import { useRail } from './rail.ts'
+import { useRailItems } from './rail.ts'
 import { closeActiveTab, cycleTab, getContextUrl, reopenClosedTab } from './tabStore.ts'
 
-export interface ShortcutTargets {
+export interface ShortcutOptions {
   readonly context: ContextId | null
   readonly showPalette: () => void
   readonly showShortcuts: () => void
 }
 
-const rowMoves: ReadonlySet<string> = new Set([
+const rowNavigation: ReadonlySet<string> = new Set([
   'nextRow',
   'previousRow',
   'firstRow',
@@ -48,18 +48,18 @@ const rowActions: ReadonlySet<string> = new Set([
 ] satisfies ActionId[])
 
 /** Global shortcuts. They do not apply in dialogs, or to characters typed in a text field. */
-export function useShortcuts(targets: ShortcutTargets): void {
-  const railContexts = useRail().map(({ context }) => context)
+export function useShortcuts(options: ShortcutOptions): void {
+  const railContexts = useRailItems().map(({ context }) => context)
   useEventListener(window, 'keydown', event => {
     if (event.defaultPrevented || event.isComposing || isInDialog(event.target) || isTyping(event)) return
-    const run = findHandler(event, targets) ?? findFixedHandler(event, { ...targets, railContexts })
+    const run = findHandler(event, options) ?? findFixedHandler(event, { ...options, railContexts })
     if (run === null) return
     event.preventDefault()
     run()
   })
 }
 
-interface ShortcutState extends ShortcutTargets {
+interface ShortcutState extends ShortcutOptions {
   readonly railContexts: readonly ContextId[]
 }
 
@@ -67,26 +67,27 @@ type Handler = (() => void) | null
 
 function findHandler(
   event: KeyboardEvent,
-  { context, showPalette, showShortcuts }: ShortcutTargets,
+  { context, showPalette, showShortcuts }: ShortcutOptions,
 ): Handler {
-  const isDock = isInDock(event.target)
-  const inContext = (run: (context: ContextId) => void) => (context === null ? null : () => run(context))
-  const command = commandOf(event)
-  if (rowMoves.has(command) || rowActions.has(command)) return isDock ? null : sendToRows(event, command)
+  const isDockFocused = isInDock(event.target)
+  const withContext = (run: (context: ContextId) => void) => (context === null ? null : () => run(context))
+  const command = getKeyCommand(event)
+  if (rowNavigation.has(command) || rowActions.has(command))
+    return isDockFocused ? null : sendToRows(event, command)
   const handlers: Record<string, Handler> = {
     palette: showPalette,
     keys: showShortcuts,
-    filter: () => focusFilter(isDock ? '[data-dock-front]' : '[data-view-active]'),
+    filter: () => focusFilter(isDockFocused ? '[data-dock-front]' : '[data-view-active]'),
     back: goBack,
     forward: () => history.forward(),
-    previousTab: inContext(id => cycleTab(id, -1)),
-    nextTab: inContext(id => cycleTab(id, 1)),
-    closeTab: inContext(closeActiveTab),
-    reopenTab: inContext(reopenClosedTab),
+    previousTab: withContext(id => cycleTab(id, -1)),
+    nextTab: withContext(id => cycleTab(id, 1)),
+    closeTab: withContext(closeActiveTab),
+    reopenTab: withContext(reopenClosedTab),
     dock: toggleDock,
     maximiseDock: toggleDockMaximized,
     F6: isInTerminal(event.target) ? null : () => toggleDockFocus(event.target),
-    Escape: isDock ? focusView : currentAddress().view === 'object' ? goBack : null,
+    Escape: isDockFocused ? focusView : currentAddress().view === 'object' ? goBack : null,
   }
   return ownValue(handlers, command) ?? null
 }
@@ -136,11 +137,11 @@ function sendToRows(event: KeyboardEvent, command: string): Handler {
   if (rows === null || targetHandlesKey) return null
   return () => {
     // Focusing selects the first row, so navigation keys are dispatched first to avoid skipping it.
-    if (!rowMoves.has(command)) rows.focus()
+    if (!rowNavigation.has(command)) rows.focus()
     rows.dispatchEvent(
       new KeyboardEvent('keydown', { key, code, ctrlKey, metaKey, altKey, shiftKey, bubbles: true }),
     )
-    if (rowMoves.has(command) && !rows.contains(document.activeElement)) rows.focus()
+    if (rowNavigation.has(command) && !rows.contains(document.activeElement)) rows.focus()
   }
 }
 

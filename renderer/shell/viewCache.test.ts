@@ -6,11 +6,11 @@ const view = (context: string, name: string, lastVisit: number): ViewCacheEntry 
   address: { view: 'policies', context },
   lastVisit,
 })
-const names = (views: readonly ViewCacheEntry[]) => views.map(({ identity }) => identity)
+const identitiesOf = (views: readonly ViewCacheEntry[]) => views.map(({ identity }) => identity)
 
 it("keeps a context's 8 most recent views in order", () => {
   const views = Array.from({ length: 12 }, (_, index) => view('a', `${index}`, index))
-  expect(names(pruneViewCache(views))).toEqual(names(views.slice(4)))
+  expect(identitiesOf(pruneViewCache(views))).toEqual(identitiesOf(views.slice(4)))
 })
 
 it('keeps one view for each of 20 contexts', () => {
@@ -22,5 +22,5 @@ it('keeps one view for each of 20 contexts', () => {
 
 it('evicts the least recently used contexts beyond 20', () => {
   const views = Array.from({ length: 30 }, (_, index) => view(`c${index}`, 'x', index))
-  expect(names(pruneViewCache(views))).toEqual(names(views.slice(10)))
+  expect(identitiesOf(pruneViewCache(views))).toEqual(identitiesOf(views.slice(10)))
 })

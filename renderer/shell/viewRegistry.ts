@@ -42,7 +42,7 @@ interface ViewOptions<A> {
   /** Marks an alternative route to another view. Aliases have no section tab or palette entry. */
   readonly isAlias?: boolean
   /** The view never opens in the preview tab. */
-  readonly keepsTab?: boolean
+  readonly skipsPreviewTab?: boolean
   tabTitle?(address: A, data: TitleData): Partial<TabTitle>
 }
 

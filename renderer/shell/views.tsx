@@ -34,10 +34,10 @@ import {
 } from './tabTitles.ts'
 import { type NavEntry, registerView } from './viewRegistry.ts'
 
-const overview: NavEntry = { group: 'top', title: 'Overview', icon: Gauge, badge: ProblemsBadge }
+const overviewNav: NavEntry = { group: 'top', title: 'Overview', icon: Gauge, badge: ProblemsBadge }
 registerView('overview', {
   title: 'Overview',
-  nav: overview,
+  nav: overviewNav,
   keywords: ['dashboard', 'health', 'summary', 'problems'],
   component: lazyView(
     async () => (await import('#renderer/features/overview/OverviewView.tsx')).OverviewView,
@@ -45,13 +45,13 @@ registerView('overview', {
 })
 registerView('events', {
   title: 'Events',
-  nav: overview,
+  nav: overviewNav,
   keywords: ['warnings', 'ev'],
   component: lazyView(async () => (await import('#renderer/features/events/EventsView.tsx')).EventsView),
 })
 registerView('usage', {
   title: 'Usage',
-  nav: overview,
+  nav: overviewNav,
   keywords: ['top', 'metrics', 'cpu', 'memory', 'requests'],
   component: lazyView(async () => (await import('#renderer/features/usage/UsageView.tsx')).UsageView),
 })
@@ -71,37 +71,37 @@ registerView('helm', {
   component: lazyView(async () => (await import('#renderer/features/helm/HelmView.tsx')).HelmView),
 })
 
-const policies: NavEntry = { group: 'Policy', title: 'Policies', icon: ScrollText }
+const policiesNav: NavEntry = { group: 'Policy', title: 'Policies', icon: ScrollText }
 registerView('policies', {
   title: 'Policies',
-  nav: policies,
+  nav: policiesNav,
   keywords: ['policy', 'bindings'],
   component: lazyView(async () => (await import('#renderer/features/admission/index.ts')).PoliciesView),
 })
 registerView('coverage', {
   title: 'Coverage',
-  nav: policies,
+  nav: policiesNav,
   keywords: ['namespaces', 'exempt', 'enforced', 'matrix'],
   component: lazyView(async () => (await import('#renderer/features/admission/index.ts')).CoverageView),
 })
 const AuditView = lazyView(async () => (await import('#renderer/features/admission/index.ts')).AuditView)
 registerView('audit', {
   title: 'Violations',
-  nav: policies,
+  nav: policiesNav,
   keywords: ['audit', 'audit policies'],
   tabTitle: ({ audit }) => ({ detail: audit.draft === null ? '' : 'draft' }),
   component: ({ context, audit }) => <AuditView context={context} params={audit} />,
 })
 registerView('scratchpad', {
   title: 'Playground',
-  nav: policies,
+  nav: policiesNav,
   keywords: ['cel', 'expression', 'evaluate', 'scratchpad'],
   tabTitle: ({ scratch: params }) => ({ detail: params.from.replace(/^\w+\//, '') }),
   component: lazyView(async () => (await import('#renderer/features/admission/index.ts')).PlaygroundView),
 })
 registerView('fleet', {
   title: 'Clusters',
-  nav: policies,
+  nav: policiesNav,
   keywords: ['fleet', 'compare policies', 'drift'],
   component: lazyView(async () => (await import('#renderer/features/admission/index.ts')).ClustersView),
 })
@@ -113,15 +113,15 @@ registerView('webhooks', {
   component: lazyView(async () => (await import('#renderer/features/admission/index.ts')).WebhooksView),
 })
 
-const trace = {
+const traceView = {
   title: 'Trace',
   nav: { group: 'Policy', title: 'Trace', icon: Route } satisfies NavEntry,
   keywords: ['admission', 'dry run', 'pipeline', 'whatif', 'what happens if'],
   tabTitle: ({ question }: { readonly question: AdmissionQuery }) => ({ detail: getTraceDetail(question) }),
   component: lazyView(async () => (await import('#renderer/features/admission/index.ts')).TraceView),
 }
-registerView('whatif', trace)
-registerView('pipeline', { ...trace, isAlias: true })
+registerView('whatif', traceView)
+registerView('pipeline', { ...traceView, isAlias: true })
 
 registerView('findings', {
   title: 'Findings',
@@ -164,16 +164,16 @@ registerView('compare', {
   component: ({ context, compare }) => <CompareView context={context} params={compare} />,
 })
 
-const changes: NavEntry = { group: 'Tools', title: 'Changes', icon: FileClock, badge: DraftsBadge }
+const changesNav: NavEntry = { group: 'Tools', title: 'Changes', icon: FileClock, badge: DraftsBadge }
 registerView('drafts', {
   title: 'Drafts',
-  nav: changes,
+  nav: changesNav,
   keywords: ['changes', 'edit', 'unsaved'],
   component: lazyView(async () => (await import('#renderer/features/writes/index.ts')).DraftsView),
 })
 registerView('journal', {
   title: 'History',
-  nav: changes,
+  nav: changesNav,
   keywords: ['changes', 'change history', 'undo', 'journal'],
   component: lazyView(async () => (await import('#renderer/features/writes/index.ts')).HistoryView),
 })
@@ -208,7 +208,7 @@ registerView('logs', {
 const EditView = lazyView(async () => (await import('#renderer/features/writes/index.ts')).EditView)
 registerView('edit', {
   title: 'Draft',
-  keepsTab: true,
+  skipsPreviewTab: true,
   tabTitle: ({ draft }, { drafts }) => ({
     title: drafts.find(({ id }) => id === draft)?.title ?? 'Draft',
     detail: 'edit',

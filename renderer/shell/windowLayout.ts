@@ -6,14 +6,14 @@ import { useSettings, useSettingsProblem, useStream } from '#renderer/platform/l
 import { layoutOf, type WindowLayout } from '#shared/ipc/index.ts'
 import { LayoutGuard } from './layoutGuard.ts'
 
-const windowIndex = create<number | null>()(() => null)
+const windowIndexStore = create<number | null>()(() => null)
 const pageIdKey = 'gatehouse.page'
 let pageId: string | undefined
 
 const repairListeners = new Set<(layout: WindowLayout) => void>()
 
 // After the settings file is repaired, reload it on a new stream, because the shared one may be stale.
-const guard = new LayoutGuard(onRead => {
+const saveGuard = new LayoutGuard(onRead => {
   const stream = engine.openStream(
     'settings.get',
     {},
@@ -21,7 +21,7 @@ const guard = new LayoutGuard(onRead => {
       value: settings => {
         stream.close()
         onRead()
-        const index = windowIndex.getState()
+        const index = windowIndexStore.getState()
         if (index !== null) for (const listener of repairListeners) listener(layoutOf(settings, index))
       },
     },
@@ -45,18 +45,18 @@ function initPageId(): string {
 }
 
 /** Tracks the index under which this window saves its layout. */
-export function useWindowIndex(): void {
+export function useSyncWindowIndex(): void {
   pageId ??= initPageId()
   const { value } = useStream('host.window', { page: pageId })
-  useEffect(() => windowIndex.setState(value, true), [value])
+  useEffect(() => windowIndexStore.setState(value, true), [value])
   const problem = useSettingsProblem()
-  useEffect(() => guard.onProblemChange(problem?.reason), [problem])
+  useEffect(() => saveGuard.onProblemChange(problem?.reason), [problem])
 }
 
 /** The saved tabs and dock of this window; null while they load. */
 export function useSavedLayout(): WindowLayout | null {
   const settings = useSettings()
-  const index = windowIndex()
+  const index = windowIndexStore()
   return useMemo(
     () => (settings === null || index === null ? null : layoutOf(settings, index)),
     [settings, index],
@@ -64,8 +64,8 @@ export function useSavedLayout(): WindowLayout | null {
 }
 
 export function saveLayout(layout: Partial<WindowLayout>): void {
-  const index = windowIndex.getState()
-  if (index === null || !guard.canSave) return
+  const index = windowIndexStore.getState()
+  if (index === null || !saveGuard.canSave) return
   engine.call('settings.saveLayout', { window: index, ...layout }).catch(announceError)
 }
 

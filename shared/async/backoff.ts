@@ -1,8 +1,8 @@
 export interface Backoff {
-  readonly initial: number
+  readonly initialMs: number
   readonly factor: number
   /** Upper bound of a delay, before jitter. */
-  readonly maximum: number
+  readonly maxMs: number
   /** The randomized fraction of each delay, 0 to 1. Keeps clients from reconnecting in lockstep. */
   readonly jitter: number
 }
@@ -12,9 +12,9 @@ export interface Backoff {
  * @param random a source of numbers in [0, 1)
  */
 export function* backoffDelays(backoff: Backoff, random: () => number): Generator<number, never> {
-  let delay = backoff.initial
+  let delay = backoff.initialMs
   for (;;) {
     yield delay * (1 - backoff.jitter + backoff.jitter * random())
-    delay = Math.min(delay * backoff.factor, backoff.maximum)
+    delay = Math.min(delay * backoff.factor, backoff.maxMs)
   }
 }

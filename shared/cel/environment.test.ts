@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { evaluateOn, evaluateToString, plainEnvironment } from '#test/support/cel.ts'
+import { createTestEnvironment, evaluateOn, evaluateToString } from '#test/support/cel.ts'
 import { types } from './check/types.ts'
 
 const object = { replicas: 7, name: 'web', list: [3, 1, 2], nullField: null }
@@ -41,7 +41,7 @@ describe('values and errors', () => {
   })
 
   it('reports the expected result type', () => {
-    const compiled = plainEnvironment().compile('object.flag', { returns: [types.bool] })
+    const compiled = createTestEnvironment().compile('object.flag', { returns: [types.bool] })
     expect(compiled.message).toBe('must evaluate to bool but got dyn')
   })
 })
@@ -59,19 +59,19 @@ describe('runtime cost', () => {
     ['object.?missing.deep', 1],
     ["object.name == 'web'", 3],
   ])('%s costs %i', (source, cost) => {
-    expect(evaluateOn(plainEnvironment().compile(source), object).cost).toBe(cost)
+    expect(evaluateOn(createTestEnvironment().compile(source), object).cost).toBe(cost)
   })
 
   it('stops at the cost limit, even inside a logical operator', () => {
-    const compiled = plainEnvironment().compile('object.list.all(x, x > 0) || true')
+    const compiled = createTestEnvironment().compile('object.list.all(x, x > 0) || true')
     const { result } = evaluateOn(compiled, object, { costLimit: 5 })
     expect(result).toMatchObject({ message: 'operation cancelled: actual cost limit exceeded' })
   })
 
   it('stops a canceled evaluation', () => {
-    const compiled = plainEnvironment().compile('object.all(x, x >= 0)')
+    const compiled = createTestEnvironment().compile('object.all(x, x >= 0)')
     const list = Array.from({ length: 10_000 }, (_, index) => index)
-    const { result } = evaluateOn(compiled, list, { isCancelled: () => true })
+    const { result } = evaluateOn(compiled, list, { isCanceled: () => true })
     expect(result).toMatchObject({ message: 'operation interrupted' })
   })
 })
@@ -84,6 +84,6 @@ describe('older servers', () => {
     [29, "duration('x')", 'invalid duration argument'],
     [31, '[1].all(i, v, true)', 'undeclared reference'],
   ])('Kubernetes 1.%i rejects %s', (minor, source, expectedMessage) => {
-    expect(plainEnvironment(minor).compile(source).message).toContain(expectedMessage)
+    expect(createTestEnvironment(minor).compile(source).message).toContain(expectedMessage)
   })
 })

@@ -13,8 +13,8 @@ import {
   type Activation,
   CancellationError,
   CostMeter,
+  type NodeEvaluator,
   type NodeObservation,
-  type Step,
 } from './run/frame.ts'
 import { type FunctionDefinition, FunctionTable } from './run/functions.ts'
 import { plan } from './run/plan.ts'
@@ -35,7 +35,7 @@ export interface EnvironmentOptions {
 }
 
 /** A compiled expression, or its compile errors. */
-export interface Compiled {
+export interface CompiledExpression {
   readonly source: string
   readonly issues: readonly Issue[]
   /** The issues in the API server's format. Empty if there are none. */
@@ -58,7 +58,7 @@ export interface EvaluateOptions {
   readonly costLimit?: number
   /** Records the value of every node. */
   readonly trace?: boolean
-  readonly isCancelled?: () => boolean
+  readonly isCanceled?: () => boolean
 }
 
 export interface Evaluation {
@@ -69,7 +69,7 @@ export interface Evaluation {
 }
 
 /** The API server's cost limit for one expression. */
-export const perExpressionLimit = 1_000_000
+export const expressionCostLimit = 1_000_000
 
 const simpleTypes: ReadonlyMap<string, Type> = new Map<string, Type>([
   ['bool', types.bool],
@@ -162,7 +162,7 @@ export class Environment {
   }
 
   /** Reports errors in the result instead of throwing. */
-  compile(source: string, options: CompileOptions = {}): Compiled {
+  compile(source: string, options: CompileOptions = {}): CompiledExpression {
     try {
       const expr = parse(source, { macros: this.#macros, optionalSyntax: this.#options.minor >= 28 })
       const checked = check(expr, this.#declarations, { homogeneousLiterals: false })
@@ -183,15 +183,15 @@ export class Environment {
     }
   }
 
-  #plan(source: string, expr: Expr, checked: CheckedExpr): Compiled {
+  #plan(source: string, expr: Expr, checked: CheckedExpr): CompiledExpression {
     const construct =
       this.#options.construct ??
       (() => new CelError('object construction is not supported in this expression'))
     const { references, types: nodeTypes } = checked
     const context = { references, types: nodeTypes, functions: this.#functions, construct }
     try {
-      const step = plan(expr, { ...context, traced: false })
-      let tracedStep: Step | null = null
+      const program = plan(expr, { ...context, traced: false })
+      let tracedProgram: NodeEvaluator | null = null
       return {
         source,
         issues: [],
@@ -200,9 +200,9 @@ export class Environment {
         expr,
         checked,
         evaluate: options => {
-          if (options.trace !== true) return run(step, options)
-          tracedStep ??= plan(expr, { ...context, traced: true })
-          return run(tracedStep, options)
+          if (options.trace !== true) return runProgram(program, options)
+          tracedProgram ??= plan(expr, { ...context, traced: true })
+          return runProgram(tracedProgram, options)
         },
       }
     } catch (error) {
@@ -230,20 +230,20 @@ function checkResultType(type: Type, allowed: readonly Type[]): string | null {
     : `must evaluate to one of [${allowed.map(formatRuntimeType).join(' ')}] but got ${formatRuntimeType(type)}`
 }
 
-function run(step: Step, options: EvaluateOptions): Evaluation {
-  const cost = new CostMeter(options.costLimit ?? perExpressionLimit)
+function runProgram(program: NodeEvaluator, options: EvaluateOptions): Evaluation {
+  const cost = new CostMeter(options.costLimit ?? expressionCostLimit)
   const trace = options.trace === true ? new Map<number, NodeObservation>() : null
   const frame = {
     activation: options.activation,
     cost,
     locals: [],
     trace,
-    isCancelled: options.isCancelled ?? (() => false),
+    isCanceled: options.isCanceled ?? (() => false),
     iterations: 0,
   }
   const toEvaluation = (result: Result): Evaluation => ({ result, cost: cost.spent, trace: trace ?? noTrace })
   try {
-    return toEvaluation(step(frame))
+    return toEvaluation(program(frame))
   } catch (error) {
     if (error instanceof CancellationError) return toEvaluation(new CelError(error.message))
     if (error instanceof InvalidElementError) return toEvaluation(error.error)
@@ -255,7 +255,7 @@ function run(step: Step, options: EvaluateOptions): Evaluation {
 
 const noTrace: ReadonlyMap<number, NodeObservation> = new Map()
 
-function compileFailure(source: string, issues: readonly Issue[], expr?: Expr): Compiled {
+function compileFailure(source: string, issues: readonly Issue[], expr?: Expr): CompiledExpression {
   return createFailure(source, issues, `compilation failed: ${formatIssues(source, issues)}`, expr)
 }
 
@@ -264,9 +264,14 @@ const failureWithoutPosition = (
   issueMessage: string,
   message: string,
   expr?: Expr,
-): Compiled => createFailure(source, [{ message: issueMessage, at: -1 }], message, expr)
+): CompiledExpression => createFailure(source, [{ message: issueMessage, offset: -1 }], message, expr)
 
-function createFailure(source: string, issues: readonly Issue[], message: string, expr?: Expr): Compiled {
+function createFailure(
+  source: string,
+  issues: readonly Issue[],
+  message: string,
+  expr?: Expr,
+): CompiledExpression {
   return {
     source,
     issues,

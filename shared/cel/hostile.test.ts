@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, it } from 'vitest'
 import { reportBudget } from '#test/support/budget.ts'
-import { evaluateOn, plainEnvironment } from '#test/support/cel.ts'
+import { createTestEnvironment, evaluateOn } from '#test/support/cel.ts'
 
 const nest = (depth: number, wrap: (inner: string) => string, leaf: string): string => {
   let text = leaf
@@ -13,7 +13,7 @@ beforeEach(() => {
   return () => reportBudget('cel.hostile-expression', performance.now() - start, 'ms', 5000)
 })
 
-const object = { list: Array.from({ length: 100_000 }, (_, index) => index), text: 'a'.repeat(500_000) }
+const largeObject = { list: Array.from({ length: 100_000 }, (_, index) => index), text: 'a'.repeat(500_000) }
 
 describe('hostile expressions', () => {
   it.each([
@@ -32,7 +32,7 @@ describe('hostile expressions', () => {
     ],
     ['a regex with too many states', "'a'.matches('((a{1,100}){1,100}){1,100}')", 'invalid matches argument'],
   ])('rejects %s', (_, source, expectedMessage) => {
-    const { message } = plainEnvironment().compile(source)
+    const { message } = createTestEnvironment().compile(source)
     expect(message.includes(expectedMessage), message.slice(0, 200)).toBe(true)
   })
 
@@ -54,7 +54,7 @@ describe('hostile expressions', () => {
       'cost limit exceeded',
     ],
   ])('aborts %s', (_, source, expectedMessage) => {
-    expect(evaluateOn(plainEnvironment().compile(source), object).result).toMatchObject({
+    expect(evaluateOn(createTestEnvironment().compile(source), largeObject).result).toMatchObject({
       message: expect.stringContaining(expectedMessage),
     })
   })
@@ -65,13 +65,14 @@ describe('hostile expressions', () => {
     ['a long list of constants', `[${'1,'.repeat(49_000)}1].size() == 49001`, true],
     ['thousands of operands', `${'true && '.repeat(11_000)}true`, true],
   ])('evaluates %s', (_, source, expected) => {
-    const compiled = plainEnvironment().compile(source)
-    expect(evaluateOn(compiled, object, { costLimit: 10_000_000 }).result).toBe(expected)
+    const compiled = createTestEnvironment().compile(source)
+    expect(evaluateOn(compiled, largeObject, { costLimit: 10_000_000 }).result).toBe(expected)
   })
 
   it('treats Object.prototype names as ordinary keys', () => {
     const specialKeys = JSON.parse('{"__proto__": {"a": 1}, "constructor": 2}')
-    const evaluate = (source: string) => evaluateOn(plainEnvironment().compile(source), specialKeys).result
+    const evaluate = (source: string) =>
+      evaluateOn(createTestEnvironment().compile(source), specialKeys).result
     expect(evaluate('object.constructor == 2')).toBe(true)
     expect(evaluate('has(object.toString)')).toBe(false)
     expect(evaluate('object.__proto__.a == 1')).toBe(true)

@@ -3,7 +3,7 @@
  * `Environment` compiles and evaluates expressions, and `explain` shows which values determined a result.
  */
 export { formatRuntimeType } from './check/types.ts'
-export { type Compiled, perExpressionLimit } from './environment.ts'
+export { type CompiledExpression, expressionCostLimit } from './environment.ts'
 export { explain } from './run/explain.ts'
 export type { NodeObservation } from './run/frame.ts'
 export { childrenOf, type Expr } from './syntax/ast.ts'

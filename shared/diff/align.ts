@@ -18,7 +18,7 @@ export function alignSequences(before: readonly string[], after: readonly string
     suffixLength++
   return [
     ...Array.from({ length: prefixLength }, (_, index): IndexPair => [index, index]),
-    ...commonPairs(
+    ...pairCommonEntries(
       before.slice(prefixLength, before.length - suffixLength),
       after.slice(prefixLength, after.length - suffixLength),
       prefixLength,
@@ -30,21 +30,24 @@ export function alignSequences(before: readonly string[], after: readonly string
   ]
 }
 
-function commonPairs(before: readonly string[], after: readonly string[], offset: number): IndexPair[] {
+function pairCommonEntries(before: readonly string[], after: readonly string[], offset: number): IndexPair[] {
   if (before.length === 0 || after.length === 0) return []
-  const [left, right] = [sharedEntries(before, after), sharedEntries(after, before)]
+  const [left, right] = [keepSharedEntries(before, after), keepSharedEntries(after, before)]
   const pairs: IndexPair[] = []
-  let [from, to] = [0, 0]
+  let [leftIndex, rightIndex] = [0, 0]
   for (const { added, removed, count } of diffArrays(left.texts, right.texts, { maxEditLength }) ?? []) {
     for (let index = 0; index < count && !added && !removed; index++)
-      pairs.push([offset + (left.indices[from + index] ?? 0), offset + (right.indices[to + index] ?? 0)])
-    if (!added) from += count
-    if (!removed) to += count
+      pairs.push([
+        offset + (left.indices[leftIndex + index] ?? 0),
+        offset + (right.indices[rightIndex + index] ?? 0),
+      ])
+    if (!added) leftIndex += count
+    if (!removed) rightIndex += count
   }
   return pairs
 }
 
-function sharedEntries(
+function keepSharedEntries(
   entries: readonly string[],
   other: readonly string[],
 ): { readonly texts: string[]; readonly indices: readonly number[] } {

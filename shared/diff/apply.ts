@@ -8,8 +8,8 @@ import {
   type PathElement,
 } from '#shared/kube/index.ts'
 import type { Change } from './changes.ts'
-import { guessedDefaults } from './pairing.ts'
-import { type Shape, unknownShape } from './shape.ts'
+import { fallbackKeyDefaults } from './pairing.ts'
+import { type MergeSchema, unknownSchema } from './shape.ts'
 
 /**
  * Returns a copy of `value` with the changes applied. `value` and `schema` must be those the changes were
@@ -18,10 +18,10 @@ import { type Shape, unknownShape } from './shape.ts'
 export function applyChanges(
   value: unknown,
   changes: readonly Change[],
-  shape: Shape = unknownShape,
+  schema: MergeSchema = unknownSchema,
 ): unknown {
   const pending = changes.map(change => ({ change, rest: change.path }))
-  return applyAt(value, pending, [], shape)
+  return applyAt(value, pending, [], schema)
 }
 
 interface PendingChange {
@@ -30,14 +30,19 @@ interface PendingChange {
   readonly rest: FieldPath
 }
 
-function applyAt(value: unknown, pending: readonly PendingChange[], path: FieldPath, shape: Shape): unknown {
+function applyAt(
+  value: unknown,
+  pending: readonly PendingChange[],
+  path: FieldPath,
+  schema: MergeSchema,
+): unknown {
   const directChange = pending.find(
     ({ rest, change }) => rest.length === 0 && change.kind !== 'moved',
   )?.change
   if (directChange !== undefined) return 'after' in directChange ? directChange.after : undefined
   if (pending.length === 0) return value
-  if (Array.isArray(value)) return applyToList(value, pending, path, shape)
-  if (isMapping(value)) return applyToFields(value, pending, path, shape)
+  if (Array.isArray(value)) return applyToList(value, pending, path, schema)
+  if (isMapping(value)) return applyToFields(value, pending, path, schema)
   throw new Error(`no value at ${formatPath(path)}`)
 }
 
@@ -45,12 +50,12 @@ function applyToFields(
   value: Readonly<Record<string, unknown>>,
   pending: readonly PendingChange[],
   path: FieldPath,
-  shape: Shape,
+  schema: MergeSchema,
 ): Record<string, unknown> {
   const fields = new Map(Object.entries(value))
   for (const { element, children } of groupByFirstElement(pending)) {
     if (typeof element !== 'string') throw new Error(`a field was expected at ${formatPath(path)}`)
-    const result = applyAt(fields.get(element), children, [...path, element], shape.field(element))
+    const result = applyAt(fields.get(element), children, [...path, element], schema.field(element))
     if (result === undefined) fields.delete(element)
     else fields.set(element, result)
   }
@@ -61,7 +66,7 @@ function applyToList(
   list: readonly unknown[],
   pending: readonly PendingChange[],
   path: FieldPath,
-  shape: Shape,
+  schema: MergeSchema,
 ): unknown[] {
   const groups = groupByFirstElement(pending.filter(({ rest }) => rest.length > 0))
   const moveChange = pending.find(({ rest }) => rest.length === 0)?.change
@@ -69,7 +74,7 @@ function applyToList(
     ...groups.map(group => group.element),
     ...(moveChange?.kind === 'moved' ? moveChange.before : []),
   ]
-  const items = indexItems(list, elements, shape)
+  const items = indexItems(list, elements, schema)
   const addedItems: { readonly index: number; readonly item: unknown }[] = []
   for (const { element, children } of groups) {
     const change = children[0]?.change
@@ -79,7 +84,7 @@ function applyToList(
     }
     const key = elementKey(element)
     if (!items.has(key)) throw new Error(`no item ${formatPath([...path, element])}`)
-    items.set(key, applyAt(items.get(key), children, [...path, element], shape.item()))
+    items.set(key, applyAt(items.get(key), children, [...path, element], schema.item()))
   }
   const ordered: readonly unknown[] =
     moveChange?.kind === 'moved'
@@ -109,26 +114,28 @@ function groupByFirstElement(
 function indexItems(
   list: readonly unknown[],
   elements: readonly PathElement[],
-  shape: Shape,
+  schema: MergeSchema,
 ): Map<string, unknown> {
-  const sample = elements.find(element => typeof element === 'object')
-  return new Map(list.map((item, index) => [elementKey(toPathElement(item, index, sample, shape)), item]))
+  const sampleElement = elements.find(element => typeof element === 'object')
+  return new Map(
+    list.map((item, index) => [elementKey(toPathElement(item, index, sampleElement, schema)), item]),
+  )
 }
 
 function toPathElement(
   item: unknown,
   index: number,
-  sample: PathElement | undefined,
-  shape: Shape,
+  sampleElement: PathElement | undefined,
+  schema: MergeSchema,
 ): PathElement {
-  if (typeof sample !== 'object') return index
-  if ('value' in sample) return isScalar(item) ? { value: item } : index
-  const pairing = shape.pairing()
-  const defaults = pairing?.type === 'map' ? pairing.defaults : guessedDefaults
+  if (typeof sampleElement !== 'object') return index
+  if ('value' in sampleElement) return isScalar(item) ? { value: item } : index
+  const listType = schema.listType()
+  const defaults = listType?.type === 'map' ? listType.defaults : fallbackKeyDefaults
   return (
     getItemKey(
       item,
-      sample.key.map(([field]) => field),
+      sampleElement.key.map(([field]) => field),
       defaults,
     ) ?? index
   )

@@ -30,11 +30,11 @@ export type Change =
 /** Flattens a diff tree into changes, in YAML order. */
 export function listChanges(node: DiffNode): readonly Change[] {
   const changes: Change[] = []
-  collect(node, [], null, changes)
+  collectChanges(node, [], null, changes)
   return changes
 }
 
-function collect(node: DiffNode, path: FieldPath, index: number | null, changes: Change[]): void {
+function collectChanges(node: DiffNode, path: FieldPath, index: number | null, changes: Change[]): void {
   switch (node.type) {
     case 'same':
       return
@@ -48,7 +48,7 @@ function collect(node: DiffNode, path: FieldPath, index: number | null, changes:
       changes.push({ kind: 'changed', path, before: node.before, after: node.after })
       return
     case 'fields':
-      for (const field of node.fields) collect(field.node, [...path, field.name], null, changes)
+      for (const field of node.fields) collectChanges(field.node, [...path, field.name], null, changes)
       return
     case 'items':
       if (!node.isKeyed) changes.push({ kind: 'changed', path, before: node.before, after: node.after })
@@ -62,7 +62,7 @@ function collectItems(
   path: FieldPath,
   changes: Change[],
 ): void {
-  for (const item of items) collect(item.node, [...path, item.element], item.to ?? item.from, changes)
+  for (const item of items) collectChanges(item.node, [...path, item.element], item.to ?? item.from, changes)
   if (!isReordered) return
   const common = items.filter(item => item.from !== null && item.to !== null)
   const before = [...common].sort((a, b) => (a.from ?? 0) - (b.from ?? 0)).map(item => item.element)

@@ -2,7 +2,7 @@ import { isMapping, type PathElement } from '#shared/kube/index.ts'
 import { type DefaultRule, isDefaulted } from './defaults.ts'
 import { canonicalize, isEquivalentScalar } from './normalize.ts'
 import { pairItems } from './pairing.ts'
-import { type Shape, unknownShape } from './shape.ts'
+import { type MergeSchema, unknownSchema } from './shape.ts'
 import { definedKeys, sortFieldNames } from './yaml.ts'
 
 /** A node in the structural diff of two values. */
@@ -50,11 +50,11 @@ export interface DiffItem {
 
 export interface CompareOptions {
   /** The kind's schema. Without it, list items are paired by name if they all have one. */
-  readonly shape?: Shape
+  readonly schema?: MergeSchema
   /** A field present on only one side is ignored if it has its default value. */
   readonly defaults?: readonly DefaultRule[]
   /** Compares quantities and int-or-string fields by value, ignoring notation. */
-  readonly isByValue?: boolean
+  readonly ignoreNotation?: boolean
 }
 
 /** A path stored as a linked list from leaf to root, so extending it does not copy. */
@@ -69,32 +69,32 @@ const maxDepth = 500
 
 /** Diffs two values, ignoring key order. `1` differs from `"1"`, and null differs from an absent field. */
 export function compare(before: unknown, after: unknown, options: CompareOptions = {}): DiffNode {
-  return compareValues(before, after, options.shape ?? unknownShape, null, options)
+  return compareValues(before, after, options.schema ?? unknownSchema, null, options)
 }
 
 function compareValues(
   before: unknown,
   after: unknown,
-  shape: Shape,
+  schema: MergeSchema,
   path: PathNode | null,
   options: CompareOptions,
 ): DiffNode {
   if (before === after) return { type: 'same', before, after, isIdentical: true }
-  if (options.isByValue && isEquivalentScalar(before, after, shape))
+  if (options.ignoreNotation && isEquivalentScalar(before, after, schema))
     return { type: 'same', before, after, isIdentical: false }
   if (path !== null && path.depth >= maxDepth)
     return canonicalize(before) === canonicalize(after)
       ? { type: 'same', before, after, isIdentical: true }
       : { type: 'replaced', before, after }
-  if (isMapping(before) && isMapping(after)) return compareFields(before, after, shape, path, options)
-  if (Array.isArray(before) && Array.isArray(after)) return compareItems(before, after, shape, path, options)
+  if (isMapping(before) && isMapping(after)) return compareFields(before, after, schema, path, options)
+  if (Array.isArray(before) && Array.isArray(after)) return compareItems(before, after, schema, path, options)
   return { type: 'replaced', before, after }
 }
 
 function compareFields(
   before: Readonly<Record<string, unknown>>,
   after: Readonly<Record<string, unknown>>,
-  shape: Shape,
+  schema: MergeSchema,
   path: PathNode | null,
   options: CompareOptions,
 ): DiffNode {
@@ -105,7 +105,7 @@ function compareFields(
   let isIdentical = true
   const fields: DiffField[] = []
   for (const name of sortFieldNames(names, path === null)) {
-    const node = compareField(before, after, name, shape.field(name), childPath(path, name), options)
+    const node = compareField(before, after, name, schema.field(name), childPath(path, name), options)
     if (node.type !== 'same') isSame = false
     else if (!node.isIdentical) isIdentical = false
     fields.push({ name, node })
@@ -117,15 +117,15 @@ function compareField(
   before: Readonly<Record<string, unknown>>,
   after: Readonly<Record<string, unknown>>,
   name: string,
-  shape: Shape,
+  schema: MergeSchema,
   path: PathNode | null,
   options: CompareOptions,
 ): DiffNode {
   const hasBefore = Object.hasOwn(before, name) && before[name] !== undefined
   const hasAfter = Object.hasOwn(after, name) && after[name] !== undefined
-  if (hasBefore && hasAfter) return compareValues(before[name], after[name], shape, path, options)
+  if (hasBefore && hasAfter) return compareValues(before[name], after[name], schema, path, options)
   const value = hasBefore ? before[name] : after[name]
-  if (options.defaults !== undefined && isDefaulted(value, toSegments(path), shape, options.defaults))
+  if (options.defaults !== undefined && isDefaulted(value, toSegments(path), schema, options.defaults))
     return { type: 'same', before: before[name], after: after[name], isIdentical: false }
   return hasBefore ? { type: 'removed', before: value } : { type: 'added', after: value }
 }
@@ -133,12 +133,12 @@ function compareField(
 function compareItems(
   before: readonly unknown[],
   after: readonly unknown[],
-  shape: Shape,
+  schema: MergeSchema,
   path: PathNode | null,
   options: CompareOptions,
 ): DiffNode {
-  const { pairs, isKeyed } = pairItems(before, after, shape.pairing())
-  const itemShape = shape.item()
+  const { pairs, isKeyed } = pairItems(before, after, schema.listType())
+  const itemSchema = schema.item()
   const itemPath = childPath(path, '*')
   let isSame = true
   let isIdentical = true
@@ -151,7 +151,7 @@ function compareItems(
     else {
       if (from < maxOldIndex) isReordered = true
       maxOldIndex = Math.max(maxOldIndex, from)
-      node = compareValues(before[from], after[to], itemShape, itemPath, options)
+      node = compareValues(before[from], after[to], itemSchema, itemPath, options)
     }
     if (node.type !== 'same') isSame = false
     else if (!node.isIdentical) isIdentical = false

@@ -3,7 +3,7 @@ import { compare, type DiffNode } from './compare.ts'
 import { getDefaultRules } from './defaults.ts'
 import { withoutIgnored } from './ignore.ts'
 import { withoutServerFields } from './normalize.ts'
-import { type Shape, unknownShape } from './shape.ts'
+import { type MergeSchema, unknownSchema } from './shape.ts'
 
 export interface IgnoreOptions {
   /** Ignore fields set by the API server or controllers, including status. */
@@ -35,11 +35,11 @@ export function compareObjects(
   before: KubeObject,
   after: KubeObject,
   ignore: IgnoreOptions,
-  shape: Shape = unknownShape,
+  schema: MergeSchema = unknownSchema,
 ): DiffNode {
   return compare(stripIgnoredFields(before, ignore), stripIgnoredFields(after, ignore), {
-    shape,
-    isByValue: true,
+    schema,
+    ignoreNotation: true,
     ...(ignore.defaults ? { defaults: getDefaultRules(after.kind) } : {}),
   })
 }

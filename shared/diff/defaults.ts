@@ -1,5 +1,5 @@
 import { canonicalize } from './normalize.ts'
-import type { Shape } from './shape.ts'
+import type { MergeSchema } from './shape.ts'
 
 /**
  * A default that the API server sets on an absent field. `*` matches one path segment, and a leading `**` any
@@ -92,17 +92,17 @@ export function getDefaultRules(kind: string): readonly DefaultRule[] {
 export function isDefaulted(
   value: unknown,
   path: readonly string[],
-  shape: Shape,
+  schema: MergeSchema,
   rules: readonly DefaultRule[],
 ): boolean {
-  const schemaDefault = shape.defaultValue()
+  const schemaDefault = schema.defaultValue()
   if (schemaDefault !== undefined && canonicalize(schemaDefault) === canonicalize(value)) return true
   return rules.some(
-    candidate => matches(candidate.path, path) && canonicalize(candidate.value) === canonicalize(value),
+    candidate => matchesPath(candidate.path, path) && canonicalize(candidate.value) === canonicalize(value),
   )
 }
 
-function matches(pattern: readonly string[], path: readonly string[]): boolean {
+function matchesPath(pattern: readonly string[], path: readonly string[]): boolean {
   const isSuffix = pattern[0] === '**'
   const segments = isSuffix ? pattern.slice(1) : pattern
   if (isSuffix ? path.length < segments.length : path.length !== segments.length) return false

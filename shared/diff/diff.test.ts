@@ -6,7 +6,7 @@ import { compare } from './compare.ts'
 import { getDefaultRules } from './defaults.ts'
 import { diffLines, foldUnchanged } from './lines.ts'
 import { withoutServerFields } from './normalize.ts'
-import { shapeFromSchema } from './shape.ts'
+import { createMergeSchema } from './shape.ts'
 import { printYaml } from './yaml.ts'
 
 /** Mulberry32, a small seeded PRNG. */
@@ -194,7 +194,7 @@ describe('lists', () => {
       hosts: { type: 'array', 'x-kubernetes-patch-merge-key': 'ip', items: {} },
     },
   }
-  const shape = shapeFromSchema({
+  const schema = createMergeSchema({
     root: 'Root',
     schemas: { Root: rootSchema, Port: { properties: { protocol: { default: 'TCP' } } } },
   })
@@ -212,23 +212,24 @@ describe('lists', () => {
         { port: 53, protocol: 'TCP', name: 'new' },
       ],
     }
-    const changes = listChanges(compare(before, after, { shape }))
+    const changes = listChanges(compare(before, after, { schema }))
     expect(changes.map(change => formatPath(change.path))).toEqual([
       'ports[port=53,protocol=TCP].name',
       'ports[port=53,protocol=TCP].protocol',
       'ports',
     ])
-    expect(applyChanges(before, changes, shape)).toEqual(after)
+    expect(applyChanges(before, changes, schema)).toEqual(after)
   })
 
   it('honors set, atomic and merge-key list types', () => {
-    expect(summarizeChanges({ finalizers: ['a', 'b'] }, { finalizers: ['b', 'c'] }, { shape })).toEqual([
-      'removed finalizers[="a"]',
-      'added finalizers[="c"]',
-    ])
-    expect(summarizeChanges({ args: ['a', 'b'] }, { args: ['b'] }, { shape })).toEqual(['changed args'])
     expect(
-      summarizeChanges({ hosts: [{ ip: 'x', n: 1 }] }, { hosts: [{ ip: 'x', n: 2 }] }, { shape }),
+      summarizeChanges({ finalizers: ['a', 'b'] }, { finalizers: ['b', 'c'] }, { shape: schema }),
+    ).toEqual(['removed finalizers[="a"]', 'added finalizers[="c"]'])
+    expect(summarizeChanges({ args: ['a', 'b'] }, { args: ['b'] }, { shape: schema })).toEqual([
+      'changed args',
+    ])
+    expect(
+      summarizeChanges({ hosts: [{ ip: 'x', n: 1 }] }, { hosts: [{ ip: 'x', n: 2 }] }, { shape: schema }),
     ).toEqual(['changed hosts[ip=x].n'])
   })
 

@@ -1,5 +1,5 @@
 import { isMapping, isScalar, ownValue } from '#shared/kube/index.ts'
-import { guessedDefaults } from './pairing.ts'
+import { fallbackKeyDefaults } from './pairing.ts'
 
 /** Matches one path segment: a field by name or a list item by index. */
 type SegmentMatcher = (segment: string | number, value: unknown) => boolean
@@ -41,7 +41,7 @@ function createMatcher({ name, quoted, index, keys }: Readonly<Record<string, st
         key === ''
           ? item
           : isMapping(item)
-            ? (ownValue(item, key) ?? guessedDefaults.get(key) ?? null)
+            ? (ownValue(item, key) ?? fallbackKeyDefaults.get(key) ?? null)
             : undefined
       return isScalar(value) && String(value) === unquote(text)
     })

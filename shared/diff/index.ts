@@ -27,7 +27,7 @@ export {
 export { type MergeResult, mergeThreeWay } from './merge.ts'
 export { withoutServerFields, withoutServerMetadata } from './normalize.ts'
 export { pairItems } from './pairing.ts'
-export { dereference, type SchemaSet, type Shape, shapeFromSchema, unknownShape } from './shape.ts'
+export { createMergeSchema, dereference, type MergeSchema, type SchemaSet, unknownSchema } from './shape.ts'
 export { unifiedDiff } from './unified.ts'
 export { type LinePath, maxImplicitKeyLength, printYaml, type YamlLine, yamlLines } from './yaml.ts'
 export { doubleQuoted, needsQuotes, yamlKey, yamlScalar } from './yamlScalar.ts'

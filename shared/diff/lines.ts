@@ -178,17 +178,17 @@ class RowWriter {
   }
 
   writeReplaced(before: readonly YamlLine[], after: readonly YamlLine[]): void {
-    const anchors = alignSequences(
+    const matches = alignSequences(
       before.map(line => line.text),
       after.map(line => line.text),
     )
-    let from = 0
-    let to = 0
-    for (const [nextFrom, nextTo] of [...anchors, [before.length, after.length] as const]) {
-      while (from < nextFrom && to < nextTo) this.#push('changed', before[from++], after[to++])
-      while (from < nextFrom) this.#push('removed', before[from++], undefined)
-      while (to < nextTo) this.#push('added', undefined, after[to++])
-      if (from < before.length && to < after.length) this.#push('same', before[from++], after[to++])
+    let i = 0
+    let j = 0
+    for (const [beforeEnd, afterEnd] of [...matches, [before.length, after.length] as const]) {
+      while (i < beforeEnd && j < afterEnd) this.#push('changed', before[i++], after[j++])
+      while (i < beforeEnd) this.#push('removed', before[i++], undefined)
+      while (j < afterEnd) this.#push('added', undefined, after[j++])
+      if (i < before.length && j < after.length) this.#push('same', before[i++], after[j++])
     }
   }
 

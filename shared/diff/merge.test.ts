@@ -4,9 +4,9 @@ import { applyChanges } from './apply.ts'
 import { listChanges } from './changes.ts'
 import { compare } from './compare.ts'
 import { mergeThreeWay } from './merge.ts'
-import { type Shape, shapeFromSchema } from './shape.ts'
+import { createMergeSchema, type MergeSchema } from './shape.ts'
 
-const shape: Shape = shapeFromSchema({
+const schema: MergeSchema = createMergeSchema({
   root: 'root',
   schemas: {
     root: {
@@ -31,7 +31,7 @@ const shape: Shape = shapeFromSchema({
 })
 
 const merge = (base: object, mine: object, theirs: object) => {
-  const { merged, conflicts } = mergeThreeWay({ base, mine, theirs, shape })
+  const { merged, conflicts } = mergeThreeWay({ base, mine, theirs, shape: schema })
   return [merged, conflicts.map(({ path }) => formatPath(path))]
 }
 
@@ -168,8 +168,8 @@ it.each([
   ['remote reorder', ['a', 'b'], ['a', 'b'], ['b', 'a'], ['b', 'a']],
   ['remote reorder, local addition', ['a', 'b'], ['a', 'b', 'z'], ['b', 'a'], ['b', 'z', 'a']],
 ])('uses the item order of the side that reordered: %s', (_name, base, mine, theirs, order) => {
-  const objectWithItems = (names: readonly string[], side: string) => ({
-    list: names.map(name => ({ name, value: name === 'a' ? side : '' })),
+  const objectWithItems = (names: readonly string[], value: string) => ({
+    list: names.map(name => ({ name, value: name === 'a' ? value : '' })),
   })
   const { merged } = mergeThreeWay({
     base: objectWithItems(base, '1'),
@@ -183,25 +183,25 @@ it('satisfies merge invariants for random objects', () => {
   for (let seed = 1; seed <= 600; seed++) {
     const random = createRandom(seed)
     const [base, mine, theirs] = [randomObject(random), randomObject(random), randomObject(random)]
-    const build = (original: object, local: object, remote: object) =>
-      mergeThreeWay({ base: original, mine: local, theirs: remote, shape })
-    expect(build(base, base, theirs).merged, `seed ${seed}: no local changes`).toEqual(theirs)
-    expect(build(base, mine, base), `seed ${seed}: no remote changes`).toMatchObject({
+    const runMerge = (original: object, local: object, remote: object) =>
+      mergeThreeWay({ base: original, mine: local, theirs: remote, shape: schema })
+    expect(runMerge(base, base, theirs).merged, `seed ${seed}: no local changes`).toEqual(theirs)
+    expect(runMerge(base, mine, base), `seed ${seed}: no remote changes`).toMatchObject({
       merged: mine,
       conflicts: [],
       incomingPaths: [],
     })
-    expect(build(base, mine, mine), `seed ${seed}: identical changes`).toMatchObject({
+    expect(runMerge(base, mine, mine), `seed ${seed}: identical changes`).toMatchObject({
       merged: mine,
       conflicts: [],
     })
-    const conflictPaths = (result: ReturnType<typeof build>) =>
+    const conflictPaths = (result: ReturnType<typeof runMerge>) =>
       result.conflicts.map(({ path }) => formatPath(path)).sort()
-    expect(conflictPaths(build(base, mine, theirs)), `seed ${seed}: symmetric conflicts`).toEqual(
-      conflictPaths(build(base, theirs, mine)),
+    expect(conflictPaths(runMerge(base, mine, theirs)), `seed ${seed}: symmetric conflicts`).toEqual(
+      conflictPaths(runMerge(base, theirs, mine)),
     )
-    const remerged = build(base, build(base, mine, theirs).merged as object, theirs)
-    expect(remerged.merged, `seed ${seed}: merged twice`).toEqual(build(base, mine, theirs).merged)
+    const remerged = runMerge(base, runMerge(base, mine, theirs).merged as object, theirs)
+    expect(remerged.merged, `seed ${seed}: merged twice`).toEqual(runMerge(base, mine, theirs).merged)
   }
 })
 
@@ -209,9 +209,11 @@ it('round-trips random objects through applyChanges', () => {
   for (let seed = 1; seed <= 600; seed++) {
     const random = createRandom(seed)
     const [before, after] = [randomObject(random), randomObject(random)]
-    for (const testShape of [shape, undefined]) {
-      const changes = listChanges(compare(before, after, testShape === undefined ? {} : { shape: testShape }))
-      expect(applyChanges(before, changes, testShape), `seed ${seed}`).toEqual(after)
+    for (const optionalSchema of [schema, undefined]) {
+      const changes = listChanges(
+        compare(before, after, optionalSchema === undefined ? {} : { schema: optionalSchema }),
+      )
+      expect(applyChanges(before, changes, optionalSchema), `seed ${seed}`).toEqual(after)
     }
   }
 })
@@ -220,9 +222,9 @@ it('ignores notation differences at any depth', () => {
   const manifest = { cpu: 0.7, port: 80, limits: { memory: '1024Mi' } }
   const stored = { cpu: '700m', port: '80', limits: { memory: '1Gi' } }
   expect(merge(manifest, {}, stored)).toEqual([{}, []])
-  expect(compare(manifest, stored, { shape, isByValue: true }).type).toBe('same')
+  expect(compare(manifest, stored, { schema, ignoreNotation: true }).type).toBe('same')
   expect(
-    listChanges(compare(manifest, { ...stored, cpu: '701m', port: [80] }, { shape, isByValue: true })),
+    listChanges(compare(manifest, { ...stored, cpu: '701m', port: [80] }, { schema, ignoreNotation: true })),
   ).toHaveLength(2)
 })
 

@@ -9,7 +9,7 @@ import {
 } from '#shared/kube/index.ts'
 import { isEquivalentScalar } from './normalize.ts'
 import { type ItemPair, pairItems } from './pairing.ts'
-import { type Shape, unknownShape } from './shape.ts'
+import { type MergeSchema, unknownSchema } from './shape.ts'
 
 /** A path that both sides changed differently. A side is omitted if it has no value there. */
 export interface MergeConflict {
@@ -46,15 +46,15 @@ const maxDepth = 32
  * Quantities and int-or-string fields are compared by value.
  */
 export function mergeThreeWay({
-  shape = unknownShape,
+  shape = unknownSchema,
   ...sides
-}: Sides & { readonly shape?: Shape }): MergeResult {
+}: Sides & { readonly shape?: MergeSchema }): MergeResult {
   const state: MergeState = { conflicts: [], incomingPaths: [] }
   const merged = mergeAt(sides, shape, [], state)
   return { merged, ...state }
 }
 
-function mergeAt(sides: Sides, shape: Shape, path: FieldPath, state: MergeState): unknown {
+function mergeAt(sides: Sides, shape: MergeSchema, path: FieldPath, state: MergeState): unknown {
   const { base, mine, theirs } = sides
   const accept = (side: 'mine' | 'theirs'): unknown => {
     if (side === 'theirs') state.incomingPaths.push(path)
@@ -62,7 +62,7 @@ function mergeAt(sides: Sides, shape: Shape, path: FieldPath, state: MergeState)
   }
   // Compare without the schema first, so that a change from `80` (a port number) to `"80"` (possibly a port
   // name) counts as an edit. That edit is dropped only if the other side changed the value.
-  const changedSide = findChangedSide(sides, unknownShape)
+  const changedSide = findChangedSide(sides, unknownSchema)
   if (changedSide !== null) return accept(changedSide)
   if (path.length < maxDepth) {
     if (isMapping(mine) && isMapping(theirs) && !shape.isAtomicMap)
@@ -79,7 +79,7 @@ function mergeAt(sides: Sides, shape: Shape, path: FieldPath, state: MergeState)
 }
 
 /** Returns the side that contains all changes, or null if the sides diverge. */
-function findChangedSide({ base, mine, theirs }: Sides, shape: Shape): 'mine' | 'theirs' | null {
+function findChangedSide({ base, mine, theirs }: Sides, shape: MergeSchema): 'mine' | 'theirs' | null {
   if (isSame(mine, theirs, shape)) return 'mine'
   if (isSame(base, mine, shape)) return 'theirs'
   return isSame(base, theirs, shape) ? 'mine' : null
@@ -89,7 +89,7 @@ function mergeFields(
   base: Fields,
   mine: Fields,
   theirs: Fields,
-  shape: Shape,
+  shape: MergeSchema,
   path: FieldPath,
   state: MergeState,
 ): Fields {
@@ -107,17 +107,17 @@ function mergeItems(
   base: readonly unknown[],
   mine: readonly unknown[],
   theirs: readonly unknown[],
-  shape: Shape,
+  shape: MergeSchema,
   path: FieldPath,
   state: MergeState,
 ): readonly unknown[] | null {
-  const pairing = shape.pairing()
-  const [toMine, toTheirs, mineToTheirs] = [
+  const pairing = shape.listType()
+  const [baseToMine, baseToTheirs, mineToTheirs] = [
     pairItems(base, mine, pairing),
     pairItems(base, theirs, pairing),
     pairItems(mine, theirs, pairing),
   ]
-  if (!toMine.isKeyed || !toTheirs.isKeyed || !mineToTheirs.isKeyed) return null
+  if (!baseToMine.isKeyed || !baseToTheirs.isKeyed || !mineToTheirs.isKeyed) return null
   const indexByKey = (list: readonly unknown[], pairs: typeof mineToTheirs.pairs, side: 'from' | 'to') =>
     new Map(
       pairs
@@ -128,11 +128,11 @@ function mergeItems(
         .sort((a, b) => a.index - b.index)
         .map(item => [elementKey(item.element), item] as const),
     )
-  const baseItems = indexByKey(base, toMine.pairs, 'from')
+  const baseItems = indexByKey(base, baseToMine.pairs, 'from')
   const myItems = indexByKey(mine, mineToTheirs.pairs, 'from')
   const theirItems = indexByKey(theirs, mineToTheirs.pairs, 'to')
   const itemShape = shape.item()
-  return mergeKeyOrder([...myItems.keys()], [...theirItems.keys()], isReordered(toMine.pairs)).flatMap(
+  return mergeKeyOrder([...myItems.keys()], [...theirItems.keys()], isReordered(baseToMine.pairs)).flatMap(
     key => {
       const element = (myItems.get(key) ?? theirItems.get(key))?.element as PathElement
       const sides = {
@@ -173,7 +173,7 @@ function mergeKeyOrder(
 }
 
 /** Deep equality. Iterative because the API server accepts nesting that would overflow the stack. */
-function isSame(...args: [a: unknown, b: unknown, shape: Shape]): boolean {
+function isSame(...args: [a: unknown, b: unknown, shape: MergeSchema]): boolean {
   const stack = [args]
   for (let next = stack.pop(); next !== undefined; next = stack.pop()) {
     const [a, b, shape] = next

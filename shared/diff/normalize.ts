@@ -1,5 +1,5 @@
-import { isMapping, isScalar, type KubeObject, quantityNumber } from '#shared/kube/index.ts'
-import type { Shape } from './shape.ts'
+import { isMapping, isScalar, type KubeObject, quantityToNumber } from '#shared/kube/index.ts'
+import type { MergeSchema } from './shape.ts'
 import { definedKeys } from './yaml.ts'
 
 /** Serializes a value for equality checks, ignoring key order. Iterative, so any depth is safe. */
@@ -20,16 +20,16 @@ export function canonicalize(root: unknown): string {
 }
 
 /** Whether two scalars differ only in notation, such as `500m` and `0.5`, or `80` and `"80"`. */
-export function isEquivalentScalar(a: unknown, b: unknown, { equality }: Shape): boolean {
+export function isEquivalentScalar(a: unknown, b: unknown, { equality }: MergeSchema): boolean {
   if (equality === 'text' || !isScalar(a) || !isScalar(b)) return false
   if (String(a) === String(b)) return true
   if (equality !== 'quantity') return false
   // Round to 15 digits, because `700m` and `0.7` parse to different doubles.
-  const [left, right] = [a, b].map(value => quantityNumber(String(value))?.toPrecision(15))
+  const [left, right] = [a, b].map(value => quantityToNumber(String(value))?.toPrecision(15))
   return left !== undefined && left === right
 }
 
-const serverMetadata: ReadonlySet<string> = new Set([
+const serverMetadataKeys: ReadonlySet<string> = new Set([
   'managedFields',
   'resourceVersion',
   'generation',
@@ -37,7 +37,7 @@ const serverMetadata: ReadonlySet<string> = new Set([
   'creationTimestamp',
   'selfLink',
 ])
-const serverAnnotations: ReadonlySet<string> = new Set([
+const ignoredAnnotations: ReadonlySet<string> = new Set([
   'kubectl.kubernetes.io/last-applied-configuration',
   'deployment.kubernetes.io/revision',
 ])
@@ -47,10 +47,10 @@ export function withoutServerFields(object: KubeObject): KubeObject {
   const { status: _status, ...rest } = object
   if (!isMapping(object.metadata)) return rest as KubeObject
   const metadata = Object.fromEntries(
-    Object.entries(object.metadata).filter(([name]) => !serverMetadata.has(name)),
+    Object.entries(object.metadata).filter(([name]) => !serverMetadataKeys.has(name)),
   )
   if (isMapping(metadata.annotations)) {
-    const annotations = Object.entries(metadata.annotations).filter(([name]) => !serverAnnotations.has(name))
+    const annotations = Object.entries(metadata.annotations).filter(([name]) => !ignoredAnnotations.has(name))
     if (annotations.length > 0) metadata.annotations = Object.fromEntries(annotations)
     else delete metadata.annotations
   }

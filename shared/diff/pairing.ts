@@ -1,7 +1,7 @@
 import { elementKey, getItemKey, isMapping, isScalar, type PathElement } from '#shared/kube/index.ts'
 import { alignSequences } from './align.ts'
 import { canonicalize } from './normalize.ts'
-import type { ListPairing } from './shape.ts'
+import type { ListType } from './shape.ts'
 
 /** An item's index in the old list (`from`) and the new list (`to`), or null where it is absent. */
 export interface ItemPair {
@@ -29,13 +29,13 @@ const candidateKeys: readonly (readonly string[])[] = [
   ['id'],
 ]
 /** Defaults for omitted key fields when keys are guessed. */
-export const guessedDefaults: ReadonlyMap<string, string> = new Map([['protocol', 'TCP']])
+export const fallbackKeyDefaults: ReadonlyMap<string, string> = new Map([['protocol', 'TCP']])
 
 /** Pairs the items of two lists in the order of `after`. Removed items keep their position. */
 export function pairItems(
   before: readonly unknown[],
   after: readonly unknown[],
-  pairing: ListPairing | null,
+  pairing: ListType | null,
 ): PairedItems {
   const keyed = pairByKey(before, after, pairing)
   if (keyed !== null) return { pairs: keyed, isKeyed: true }
@@ -45,7 +45,7 @@ export function pairItems(
 function pairByKey(
   before: readonly unknown[],
   after: readonly unknown[],
-  pairing: ListPairing | null,
+  pairing: ListType | null,
 ): readonly ItemPair[] | null {
   if (pairing?.type === 'atomic') return null
   if (pairing?.type === 'set') return pairByElement(before, after, toValueElement)
@@ -60,12 +60,12 @@ function pairByKey(
 }
 
 function guessKey(item: unknown, keys: readonly string[]): PathElement | null {
-  const [first] = keys
-  if (!isMapping(item) || first === undefined || !isKeyValue(item[first])) return null
-  return getItemKey(item, keys, guessedDefaults)
+  const [primaryKey] = keys
+  if (!isMapping(item) || primaryKey === undefined || !isValidKey(item[primaryKey])) return null
+  return getItemKey(item, keys, fallbackKeyDefaults)
 }
 
-function isKeyValue(value: unknown): boolean {
+function isValidKey(value: unknown): boolean {
   return typeof value === 'string' || typeof value === 'number'
 }
 
@@ -83,12 +83,12 @@ function pairByElement(
   const afterByKey = beforeByKey === null ? null : indexByElement(after, elementOf)
   if (beforeByKey === null || afterByKey === null) return null
   const pairs: ItemPair[] = []
-  const keysBefore = [...beforeByKey.keys()]
+  const beforeKeys = [...beforeByKey.keys()]
   let nextIndex = 0
   const flushRemoved = (endIndex: number): void => {
     for (; nextIndex < endIndex; nextIndex++) {
-      const entry = beforeByKey.get(keysBefore[nextIndex] ?? '')
-      if (entry !== undefined && !afterByKey.has(keysBefore[nextIndex] ?? ''))
+      const entry = beforeByKey.get(beforeKeys[nextIndex] ?? '')
+      if (entry !== undefined && !afterByKey.has(beforeKeys[nextIndex] ?? ''))
         pairs.push({ element: entry.element, from: entry.index, to: null })
     }
   }

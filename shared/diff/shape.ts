@@ -1,7 +1,7 @@
 import { type Fields, isMapping, isScalar, type Scalar } from '#shared/kube/index.ts'
 
 /** How the items of two lists are matched. */
-export type ListPairing =
+export type ListType =
   | {
       readonly type: 'map'
       readonly keys: readonly string[]
@@ -13,16 +13,16 @@ export type ListPairing =
   | { readonly type: 'atomic' }
 
 /** Schema information for one path in an object. Any of it can be unknown. */
-export interface Shape {
-  field(name: string): Shape
-  item(): Shape
+export interface MergeSchema {
+  field(name: string): MergeSchema
+  item(): MergeSchema
   /** Returns null if the schema specifies no list type; it is then inferred from the items. */
-  pairing(): ListPairing | null
+  listType(): ListType | null
   /**
    * How server-side apply merges the list: by its declared type only, or as atomic. See apimachinery's
    * pkg/util/managedfields, which ignores patch strategies.
    */
-  appliedPairing(): ListPairing
+  applyListType(): ListType
   /** A mapping that is owned and replaced as a whole (`x-kubernetes-map-type: atomic`). */
   readonly isAtomicMap: boolean
   /** Whether the field is declared in `properties`. False for `additionalProperties` entries. */
@@ -36,14 +36,14 @@ export interface Shape {
   readonly type: string
 }
 
-const atomic: ListPairing = { type: 'atomic' }
+const atomic: ListType = { type: 'atomic' }
 
 /** The fallback when no schema is available. */
-export const unknownShape: Shape = {
-  field: () => unknownShape,
-  item: () => unknownShape,
-  pairing: () => null,
-  appliedPairing: () => atomic,
+export const unknownSchema: MergeSchema = {
+  field: () => unknownSchema,
+  item: () => unknownSchema,
+  listType: () => null,
+  applyListType: () => atomic,
   isAtomicMap: false,
   hasField: () => false,
   equality: 'text',
@@ -62,72 +62,79 @@ export interface SchemaSet {
  * Builds a `MergeSchema` from an OpenAPI v3 schema. List items are matched by `x-kubernetes-list-type` and
  * `x-kubernetes-list-map-keys`, falling back to `x-kubernetes-patch-merge-key`.
  */
-export function shapeFromSchema(schema: SchemaSet): Shape {
-  const cache = new Map<unknown, Shape>()
-  const resolve = (node: unknown): Shape => {
-    if (!isMapping(node)) return unknownShape
+export function createMergeSchema(schemaSet: SchemaSet): MergeSchema {
+  const cache = new Map<unknown, MergeSchema>()
+  const resolve = (node: unknown): MergeSchema => {
+    if (!isMapping(node)) return unknownSchema
     const cached = cache.get(node)
     if (cached !== undefined) return cached
-    const target = dereference(node, schema)
-    const shape = target === null ? unknownShape : createShape(target, node, resolve)
-    cache.set(node, shape)
-    return shape
+    const target = dereference(node, schemaSet)
+    const result = target === null ? unknownSchema : createSchemaNode(target, node, resolve)
+    cache.set(node, result)
+    return result
   }
-  return resolve(Object.hasOwn(schema.schemas, schema.root) ? schema.schemas[schema.root] : null)
+  return resolve(Object.hasOwn(schemaSet.schemas, schemaSet.root) ? schemaSet.schemas[schemaSet.root] : null)
 }
 
 /** @param referrer the node that references `target`; its extensions and description take precedence */
-function createShape(target: Fields, outer: Fields, resolve: (node: unknown) => Shape): Shape {
-  const getExtension = (name: string): unknown => outer[name] ?? target[name]
+function createSchemaNode(
+  target: Fields,
+  referrer: Fields,
+  resolve: (node: unknown) => MergeSchema,
+): MergeSchema {
+  const getKeyword = (name: string): unknown => referrer[name] ?? target[name]
   const properties = isMapping(target.properties) ? target.properties : null
-  const item = (): Shape => resolve(target.items)
+  const item = (): MergeSchema => resolve(target.items)
   return {
     field: name =>
       properties !== null && Object.hasOwn(properties, name)
         ? resolve(properties[name])
         : resolve(target.additionalProperties),
     item,
-    pairing: () => getPairing(getExtension, item),
-    appliedPairing: () => getListTypePairing(getExtension, item) ?? atomic,
-    isAtomicMap: getExtension('x-kubernetes-map-type') === 'atomic',
+    listType: () => getListType(getKeyword, item),
+    applyListType: () => getDeclaredListType(getKeyword, item) ?? atomic,
+    isAtomicMap: getKeyword('x-kubernetes-map-type') === 'atomic',
     hasField: name => properties !== null && Object.hasOwn(properties, name),
-    equality: getEquality(target, outer),
-    defaultValue: () => getExtension('default'),
-    description: String(getExtension('description') ?? ''),
+    equality: getEquality(target, referrer),
+    defaultValue: () => getKeyword('default'),
+    description: String(getKeyword('description') ?? ''),
     type: formatType(target, item),
   }
 }
 
-function formatType(target: Fields, item: () => Shape): string {
+function formatType(target: Fields, item: () => MergeSchema): string {
   if (target['x-kubernetes-int-or-string'] === true) return 'integer or string'
   if (target.type === 'array') return `list of ${item().type || 'any'}`
   const type = typeof target.type === 'string' ? target.type : isMapping(target.properties) ? 'object' : ''
   return typeof target.format === 'string' ? `${type} (${target.format})` : type
 }
 
-function getPairing(getExtension: (name: string) => unknown, item: () => Shape): ListPairing | null {
-  const listType = getListTypePairing(getExtension, item)
+function getListType(getKeyword: (name: string) => unknown, item: () => MergeSchema): ListType | null {
+  const listType = getDeclaredListType(getKeyword, item)
   if (listType !== null) return listType
-  const mergeKey = getExtension('x-kubernetes-patch-merge-key')
-  if (typeof mergeKey === 'string') return mapPairing([mergeKey], item())
-  return getExtension('x-kubernetes-patch-strategy') === 'merge' ? { type: 'set' } : null
+  const mergeKey = getKeyword('x-kubernetes-patch-merge-key')
+  if (typeof mergeKey === 'string') return mapListType([mergeKey], item())
+  return getKeyword('x-kubernetes-patch-strategy') === 'merge' ? { type: 'set' } : null
 }
 
-function getListTypePairing(getExtension: (name: string) => unknown, item: () => Shape): ListPairing | null {
-  const type = getExtension('x-kubernetes-list-type')
-  const keys = getExtension('x-kubernetes-list-map-keys')
-  if (type === 'map' && Array.isArray(keys)) return mapPairing(keys.map(String), item())
+function getDeclaredListType(
+  getKeyword: (name: string) => unknown,
+  item: () => MergeSchema,
+): ListType | null {
+  const type = getKeyword('x-kubernetes-list-type')
+  const keys = getKeyword('x-kubernetes-list-map-keys')
+  if (type === 'map' && Array.isArray(keys)) return mapListType(keys.map(String), item())
   return type === 'set' || type === 'atomic' ? { type } : null
 }
 
-function getEquality(target: Fields, outer: Fields): Shape['equality'] {
+function getEquality(target: Fields, referrer: Fields): MergeSchema['equality'] {
   // In CRDs, a quantity is recognized by the pattern that controller-gen generates.
   if (typeof target.pattern === 'string' && target.pattern.includes('[KMGTPE]i')) return 'quantity'
   if (target['x-kubernetes-int-or-string'] === true || target.format === 'int-or-string') return 'intOrString'
-  return getRefName(outer)?.endsWith('.api.resource.Quantity') === true ? 'quantity' : 'text'
+  return getRefName(referrer)?.endsWith('.api.resource.Quantity') === true ? 'quantity' : 'text'
 }
 
-function mapPairing(keys: readonly string[], item: Shape): ListPairing {
+function mapListType(keys: readonly string[], item: MergeSchema): ListType {
   const defaults = new Map<string, Scalar>()
   for (const key of keys) {
     const value = item.field(key).defaultValue()
@@ -137,13 +144,13 @@ function mapPairing(keys: readonly string[], item: Shape): ListPairing {
 }
 
 /** Resolves `$ref`, including one wrapped in a single-element `allOf` to attach a default. */
-export function dereference(node: unknown, schema: SchemaSet): Fields | null {
+export function dereference(node: unknown, schemaSet: SchemaSet): Fields | null {
   let current = node
-  for (let step = 0; step < 16; step++) {
+  for (let depth = 0; depth < 16; depth++) {
     if (!isMapping(current)) return null
     const reference = getRefName(current)
     if (reference === null) return current
-    current = Object.hasOwn(schema.schemas, reference) ? schema.schemas[reference] : null
+    current = Object.hasOwn(schemaSet.schemas, reference) ? schemaSet.schemas[reference] : null
   }
   return null
 }

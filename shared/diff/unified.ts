@@ -10,7 +10,7 @@ export function unifiedDiff(
 ): readonly string[] {
   const [oldLines, newLines] = [splitLines(before), splitLines(after)]
   const rows = buildRows(oldLines, newLines)
-  const changedIndices = rows.flatMap(({ mark }, index) => (mark === ' ' ? [] : [index]))
+  const changedIndices = rows.flatMap(({ prefix }, index) => (prefix === ' ' ? [] : [index]))
   if (changedIndices.length === 0) return []
   return [
     `--- ${names[0]}`,
@@ -20,7 +20,7 @@ export function unifiedDiff(
 }
 
 interface Row {
-  readonly mark: ' ' | '-' | '+'
+  readonly prefix: ' ' | '-' | '+'
   readonly text: string
   /** 0-based line indices in the old and new text. */
   readonly oldIndex: number
@@ -33,17 +33,18 @@ function splitLines(text: string): readonly string[] {
 
 function buildRows(oldLines: readonly string[], newLines: readonly string[]): readonly Row[] {
   const rows: Row[] = []
-  let from = 0
-  let to = 0
+  let oldIndex = 0
+  let newIndex = 0
   for (const [oldAnchor, newAnchor] of [
     ...alignSequences(oldLines, newLines),
     [oldLines.length, newLines.length] as const,
   ]) {
-    while (from < oldAnchor)
-      rows.push({ mark: '-', text: oldLines[from] ?? '', oldIndex: from++, newIndex: to })
-    while (to < newAnchor) rows.push({ mark: '+', text: newLines[to] ?? '', oldIndex: from, newIndex: to++ })
-    if (from < oldLines.length && to < newLines.length)
-      rows.push({ mark: ' ', text: oldLines[from] ?? '', oldIndex: from++, newIndex: to++ })
+    while (oldIndex < oldAnchor)
+      rows.push({ prefix: '-', text: oldLines[oldIndex] ?? '', oldIndex: oldIndex++, newIndex })
+    while (newIndex < newAnchor)
+      rows.push({ prefix: '+', text: newLines[newIndex] ?? '', oldIndex, newIndex: newIndex++ })
+    if (oldIndex < oldLines.length && newIndex < newLines.length)
+      rows.push({ prefix: ' ', text: oldLines[oldIndex] ?? '', oldIndex: oldIndex++, newIndex: newIndex++ })
   }
   return rows
 }
@@ -65,9 +66,9 @@ function findHunks(
 
 function formatHunk(rows: readonly Row[], from: number, to: number): readonly string[] {
   const hunkRows = rows.slice(from, to)
-  const countExcept = (mark: Row['mark']): number => hunkRows.filter(row => row.mark !== mark).length
+  const countExcept = (prefix: Row['prefix']): number => hunkRows.filter(row => row.prefix !== prefix).length
   const [first] = hunkRows
   const formatRange = (start: number, count: number): string => `${count === 0 ? start : start + 1},${count}`
   const header = `@@ -${formatRange(first?.oldIndex ?? 0, countExcept('+'))} +${formatRange(first?.newIndex ?? 0, countExcept('-'))} @@`
-  return [header, ...hunkRows.map(({ mark, text }) => `${mark}${text}`)]
+  return [header, ...hunkRows.map(({ prefix, text }) => `${prefix}${text}`)]
 }

@@ -7,14 +7,15 @@ const numberPattern =
   /^[-+]?(?:0b[-+]?[01_]+|0o?[0-7_]+|0x[\da-f_]+|\d[\d_]*(?::[0-5]?\d)*(?:\.[\d_]*)?(?:e[-+]?\d+)?|\.[\d_]+(?:e[-+]?\d+)?|e[-+]?\d+|\.inf|\.nan|\.)$/i
 const datePattern = /^\d{4}-\d{1,2}-\d{1,2}/
 /** Indicator characters, which cannot start a plain scalar. */
-const indicator = /^[-?:,[\]{}#&*!|>'"%@`\s]/
-const unsafeInside = /: |:$| #|\s$|\t/
+const indicatorPattern = /^[-?:,[\]{}#&*!|>'"%@`\s]/
+const unsafeSequencePattern = /: |:$| #|\s$|\t/
 /**
  * Characters that must be escaped: control characters, line separators, byte order marks, lone surrogates and
  * noncharacters.
  */
-const nonPrintable = /[\u0000-\u0008\u000b-\u001f\u007f-\u009f\u2028\u2029\ufeff\ufffe\uffff]|[\ud800-\udfff]/
-const surrogatePair = /[\ud800-\udbff][\udc00-\udfff]/g
+const nonPrintablePattern =
+  /[\u0000-\u0008\u000b-\u001f\u007f-\u009f\u2028\u2029\ufeff\ufffe\uffff]|[\ud800-\udfff]/
+const surrogatePairPattern = /[\ud800-\udbff][\udc00-\udfff]/g
 
 /** Set `isBlock` if the string would otherwise be printed as a literal block. */
 export function needsQuotes(text: string, isBlock = false): boolean {
@@ -26,7 +27,7 @@ export function needsQuotes(text: string, isBlock = false): boolean {
     text.includes('\t') ||
     keywordPattern.test(text) ||
     indicatorNeedsQuotes(text) ||
-    unsafeInside.test(text) ||
+    unsafeSequencePattern.test(text) ||
     numberPattern.test(text) ||
     // The API server's YAML parser ignores underscores anywhere in a number.
     (/^[-+.\d]/.test(text) && numberPattern.test(text.replaceAll('_', ''))) ||
@@ -37,13 +38,13 @@ export function needsQuotes(text: string, isBlock = false): boolean {
 }
 
 function hasNonPrintable(text: string): boolean {
-  if (!nonPrintable.test(text)) return false
-  return nonPrintable.test(text.replace(surrogatePair, ''))
+  if (!nonPrintablePattern.test(text)) return false
+  return nonPrintablePattern.test(text.replace(surrogatePairPattern, ''))
 }
 
 /** `-`, `?` and `:` can start a plain scalar unless they are alone or followed by a space. */
 function indicatorNeedsQuotes(text: string): boolean {
-  if (!indicator.test(text)) return false
+  if (!indicatorPattern.test(text)) return false
   return !/^[-?:][^\s,[\]{}]/.test(text)
 }
 

@@ -55,16 +55,16 @@ export function isAppError(error: unknown): error is AppError {
 }
 
 /** Whether the error is an `AbortError` or an `AppError` of kind `cancelled`. */
-export function isCancelled(error: unknown): boolean {
+export function isCanceled(error: unknown): boolean {
   if (error instanceof AppError) return error.body.kind === 'cancelled'
   return error instanceof Error && error.name === 'AbortError'
 }
 
 /** The error `reason` for a kind missing from a snapshot. The kind may still exist in the cluster. */
-export const notInSnapshot = 'NotInDump'
+export const notInSnapshotReason = 'NotInDump'
 
 export function isNotInSnapshot(error: AppErrorBody | null | undefined): boolean {
-  return error?.reason === notInSnapshot
+  return error?.reason === notInSnapshotReason
 }
 
 /** Makes the compiler check that a switch is exhaustive. */
@@ -87,7 +87,7 @@ export function errorBody(error: unknown): AppErrorBody {
  */
 export function ignoreErrors(...kinds: readonly AppErrorKind[]): (error: unknown) => null {
   return error => {
-    if (isAppError(error) && (kinds.length === 0 ? !isCancelled(error) : kinds.includes(error.body.kind)))
+    if (isAppError(error) && (kinds.length === 0 ? !isCanceled(error) : kinds.includes(error.body.kind)))
       return null
     throw error
   }

@@ -44,75 +44,79 @@ function parseIpv4(part: string, input: string): readonly number[] | string {
 }
 
 function parseIpv6(text: string): Address | string {
-  const percent = text.indexOf('%')
-  const zone = percent < 0 ? '' : text.slice(percent + 1)
-  if (percent >= 0 && zone === '') return parseError(text, 'zone must be a non-empty string')
-  let rest = percent < 0 ? text : text.slice(0, percent)
+  const percentIndex = text.indexOf('%')
+  const zone = percentIndex < 0 ? '' : text.slice(percentIndex + 1)
+  if (percentIndex >= 0 && zone === '') return parseError(text, 'zone must be a non-empty string')
+  let rest = percentIndex < 0 ? text : text.slice(0, percentIndex)
   const bytes: number[] = []
   /** The byte position of `::`, or -1. */
-  let gap = -1
+  let ellipsis = -1
   if (rest.startsWith('::')) {
-    gap = 0
+    ellipsis = 0
     rest = rest.slice(2)
   }
   while (bytes.length < 16 && rest !== '') {
-    const group = readGroup(text, rest, bytes.length, gap)
+    const group = readGroup(text, rest, bytes.length, ellipsis)
     if (typeof group === 'string') return group
     bytes.push(...group.bytes)
     rest = group.rest
-    if (!group.opensGap) continue
-    if (gap >= 0) return parseError(text, 'multiple :: in address', `:${rest}`)
-    gap = bytes.length
+    if (!group.hasEllipsis) continue
+    if (ellipsis >= 0) return parseError(text, 'multiple :: in address', `:${rest}`)
+    ellipsis = bytes.length
   }
   if (rest !== '') return parseError(text, 'trailing garbage after address', rest)
   if (bytes.length === 16)
-    return gap >= 0 ? parseError(text, 'the :: must expand to at least one field of zeros') : { bytes, zone }
-  if (gap < 0) return parseError(text, 'address string too short')
+    return ellipsis >= 0
+      ? parseError(text, 'the :: must expand to at least one field of zeros')
+      : { bytes, zone }
+  if (ellipsis < 0) return parseError(text, 'address string too short')
   const zeros = Array.from({ length: 16 - bytes.length }, () => 0)
-  return { bytes: [...bytes.slice(0, gap), ...zeros, ...bytes.slice(gap)], zone }
+  return { bytes: [...bytes.slice(0, ellipsis), ...zeros, ...bytes.slice(ellipsis)], zone }
 }
 
 interface Group {
   readonly bytes: readonly number[]
   readonly rest: string
   /** Whether `::` follows. */
-  readonly opensGap: boolean
+  readonly hasEllipsis: boolean
 }
 
 /** Reads one hex group and its trailing colon, or an embedded IPv4 address. */
-function readGroup(text: string, rest: string, position: number, gap: number): Group | string {
+function readGroup(text: string, rest: string, position: number, ellipsis: number): Group | string {
   const digits = /^[0-9a-fA-F]*/.exec(rest)?.[0] ?? ''
   if (digits.length > 4) return parseError(text, 'each group must have 4 or less digits', rest)
   if (digits === '') return parseError(text, 'each colon-separated field must have at least one digit', rest)
   if (rest.charAt(digits.length) === '.') {
-    if (gap < 0 && position !== 12)
+    if (ellipsis < 0 && position !== 12)
       return parseError(text, 'embedded IPv4 address must replace the final 2 fields of the address', rest)
     if (position + 4 > 16)
       return parseError(text, 'too many hex fields to fit an embedded IPv4 at the end of the address', rest)
     const ipv4 = parseIpv4(rest, text)
-    return typeof ipv4 === 'string' ? ipv4 : { bytes: ipv4, rest: '', opensGap: false }
+    return typeof ipv4 === 'string' ? ipv4 : { bytes: ipv4, rest: '', hasEllipsis: false }
   }
   const value = Number.parseInt(digits, 16)
   const bytes = [value >> 8, value & 0xff]
   const remainder = rest.slice(digits.length)
-  if (remainder === '') return { bytes, rest: '', opensGap: false }
+  if (remainder === '') return { bytes, rest: '', hasEllipsis: false }
   if (!remainder.startsWith(':')) return parseError(text, 'unexpected character, want colon', remainder)
   if (remainder.length === 1) return parseError(text, 'colon must be followed by more characters', remainder)
-  const opensGap = remainder.startsWith('::')
-  return { bytes, rest: remainder.slice(opensGap ? 2 : 1), opensGap }
+  const hasEllipsis = remainder.startsWith('::')
+  return { bytes, rest: remainder.slice(hasEllipsis ? 2 : 1), hasEllipsis }
 }
 
 /** The canonical form: lower case, the longest run of zero groups as `::`. */
-export function printAddress({ bytes, zone }: Address): string {
+export function formatIp({ bytes, zone }: Address): string {
   if (bytes.length === 4) return bytes.join('.')
   const groups = Array.from(
     { length: 8 },
     (_, index) => ((bytes[2 * index] ?? 0) << 8) | (bytes[2 * index + 1] ?? 0),
   )
   const { start, length } = findLongestZeroRun(groups)
-  const hex = (part: readonly number[]): string => part.map(group => group.toString(16)).join(':')
+  const formatGroups = (part: readonly number[]): string => part.map(group => group.toString(16)).join(':')
   const text =
-    length < 2 ? hex(groups) : `${hex(groups.slice(0, start))}::${hex(groups.slice(start + length))}`
+    length < 2
+      ? formatGroups(groups)
+      : `${formatGroups(groups.slice(0, start))}::${formatGroups(groups.slice(start + length))}`
   return zone === '' ? text : `${text}%${zone}`
 }
 
@@ -155,12 +159,12 @@ export interface Network {
 /** Returns an error message if the text is not a valid CIDR. */
 export function parseNetwork(text: string): Network | string {
   const prefixError = (message: string): string => `netip.ParsePrefix(${quoteGo(text)}): ${message}`
-  const slash = text.lastIndexOf('/')
-  if (slash < 0) return prefixError("no '/'")
-  const address = parseAddress(text.slice(0, slash))
+  const slashIndex = text.lastIndexOf('/')
+  if (slashIndex < 0) return prefixError("no '/'")
+  const address = parseAddress(text.slice(0, slashIndex))
   if (typeof address === 'string') return prefixError(address)
   if (address.zone !== '') return prefixError('IPv6 zones cannot be present in a prefix')
-  const bitsText = text.slice(slash + 1)
+  const bitsText = text.slice(slashIndex + 1)
   // Signs and leading zeros are not allowed.
   if (!/^(?:[0-9]|[1-9][0-9]{0,17})$/.test(bitsText))
     return prefixError(`bad bits after slash: ${quoteGo(bitsText)}`)

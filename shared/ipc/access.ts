@@ -1,30 +1,30 @@
-import type { SourceNote } from '#shared/kube/index.ts'
+import type { SourceLoadState } from '#shared/kube/index.ts'
 import type { BindingProblem } from '#shared/rbac/bindingChecks.ts'
 import type { EscalationPath } from '#shared/rbac/escalation.ts'
 import type { FlowSchemaRow } from '#shared/rbac/flowControl.ts'
 import type { Grant, SubjectGrants } from '#shared/rbac/model.ts'
-import type { NearGrant, ScopedRule } from '#shared/rbac/permissions.ts'
+import type { NearMissGrant, ScopedRule } from '#shared/rbac/permissions.ts'
 import type { Subject } from '#shared/rbac/request.ts'
 import type { AccessRequest, RbacSubject } from '#shared/rbac/subjects.ts'
 import { stateStream } from './define.ts'
 import { contextId, noParams, z } from './schemas.ts'
 
-const text = z.string().max(2000)
+const textSchema = z.string().max(2000)
 
-const accessQuery = z.strictObject({
+const accessQuerySchema = z.strictObject({
   type: z.enum(['whoCan', 'permissions', 'check', 'risks', 'flow']),
   /** `whoCan` accepts comma-separated verbs. Other query types use only the first verb. */
-  verb: text,
+  verb: textSchema,
   /** `RESOURCE[.GROUP][/SUBRESOURCE]`, or a non-resource URL, which starts with a slash. */
-  resource: text,
-  name: text,
+  resource: textSchema,
+  name: textSchema,
   /** Empty for any namespace, and `*` for the cluster scope. */
-  namespace: text,
+  namespace: textSchema,
   /** In `parseSubject` syntax. Empty for the current user. */
-  subject: text,
+  subject: textSchema,
 })
 
-export type AccessQuery = z.infer<typeof accessQuery>
+export type AccessQuery = z.infer<typeof accessQuerySchema>
 
 /**
  * A server-side access review. `skipped` for a snapshot or if there are too many subjects. `failed` usually
@@ -79,7 +79,7 @@ export interface PermissionsResult {
   /** Whether `rules` is exhaustive. */
   readonly isComplete: boolean
   /** True if the API server reported the rules, because RBAC objects are unreadable. */
-  readonly isFromReview: boolean
+  readonly isFromRulesReview: boolean
   readonly note: string
 }
 
@@ -91,7 +91,7 @@ export interface AccessCheckResult {
   readonly isAllowed: boolean
   readonly grant: Grant | null
   readonly review: AccessReview
-  readonly nearestGrants: readonly NearGrant[]
+  readonly nearestGrants: readonly NearMissGrant[]
   /** YAML of a role and a binding that allow only this request. */
   readonly draft: string
   /** A hint for the user if no binding references the subject. */
@@ -116,7 +116,7 @@ export type AccessResult = WhoCanResult | PermissionsResult | AccessCheckResult 
 export interface AccessState {
   /** The query that produced `result`. */
   readonly query: AccessQuery
-  readonly sources: readonly SourceNote[]
+  readonly sources: readonly SourceLoadState[]
   /** Roles and bindings that could not be fully evaluated. */
   readonly malformed: readonly string[]
   /** All subjects referenced by bindings. */
@@ -127,9 +127,12 @@ export interface AccessState {
 
 export const access = {
   'access.view': stateStream<AccessState>()(
-    z.strictObject({ context: contextId, query: accessQuery }),
-    accessQuery,
+    z.strictObject({ context: contextId, query: accessQuerySchema }),
+    accessQuerySchema,
   ),
   /** Resolves a FlowSchema UID to its name. Emits an empty string until the name is known. */
-  'access.flowSchemaName': stateStream<string>()(z.strictObject({ context: contextId, uid: text }), noParams),
+  'access.flowSchemaName': stateStream<string>()(
+    z.strictObject({ context: contextId, uid: textSchema }),
+    noParams,
+  ),
 }

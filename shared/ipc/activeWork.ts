@@ -11,7 +11,7 @@ export interface Work {
   readonly forwards: readonly Forward[]
 }
 
-export function activeWork({ runs, transfers, terminals, forwards }: Work): Work {
+export function filterActiveWork({ runs, transfers, terminals, forwards }: Work): Work {
   return {
     runs: runs.filter(({ phase }) => phase === 'running'),
     transfers: transfers.filter(({ phase }) => phase === 'running'),

@@ -78,7 +78,7 @@ export type TraceView =
       readonly state: 'traced'
       readonly trace: Trace
       /** Large objects are sent here as JSON, leaving `trace.objects` empty. */
-      readonly objectsText?: string
+      readonly objectsJson?: string
       readonly durationMs: number
       /** The number of webhooks and policies that were matched. */
       readonly matched: { readonly webhooks: number; readonly policies: number }
@@ -118,7 +118,7 @@ export type AuditRequest = z.infer<typeof auditRequest>
 
 export interface AuditView {
   /** The run ID for `admission.exportAudit`. Valid while the stream is open. */
-  readonly run: string
+  readonly runId: string
   readonly state: 'reading' | 'running' | 'done' | 'cancelled' | 'invalid' | 'failed'
   /** Why the audit failed to start or finish. */
   readonly error?: AppErrorBody
@@ -139,7 +139,7 @@ export interface AuditView {
   readonly engines?: EngineAudit
   /** Sorted by finding count, descending, and truncated for display. */
   readonly groups: readonly AuditGroup[]
-  readonly otherGroups: number
+  readonly omittedGroupCount: number
   /** Errors that make the result incomplete, such as unreadable kinds. */
   readonly gaps: readonly AppErrorBody[]
   readonly assumptions: readonly string[]
@@ -194,8 +194,8 @@ export const admission = {
       backend: z.strictObject({
         clientConfig: z.record(z.string(), z.unknown()),
         skipTlsVerify: z.boolean(),
-        isInjected: z.boolean(),
-        isManifest: z.boolean(),
+        hasCaInjection: z.boolean(),
+        isFromManifest: z.boolean(),
       }),
     }),
     noParams,

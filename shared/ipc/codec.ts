@@ -3,7 +3,7 @@ import type { Reply, Request } from './message.ts'
 /** In UTF-16 code units. Longer messages are split so that they do not block the channel. */
 export const maxFrameLength = 60_000
 
-interface Part {
+interface MessagePart {
   readonly part: number
   readonly total: number
   readonly messageId: number
@@ -27,7 +27,7 @@ export function* encodeFrames(message: Request | Reply): Generator<string, void>
     yield* encodeStringResult(message.id, message.value)
     return
   }
-  const text = isPlain(message) ? JSON.stringify(message) : JSON.stringify(message, tag)
+  const text = isJsonSafe(message) ? JSON.stringify(message) : JSON.stringify(message, replacer)
   if (text.length <= maxFrameLength) {
     yield text
     return
@@ -49,23 +49,23 @@ function* encodeStringResult(id: number, text: string): Generator<string, void> 
     const escaped = JSON.stringify(
       text.slice(part * stringChunkLength, (part + 1) * stringChunkLength),
     ).slice(1, -1)
-    const head = part === 0 ? `{"type":"result","id":${id},"value":"` : ''
-    yield encodePart(part, total, messageId, `${head}${escaped}${part === total - 1 ? '"}' : ''}`)
+    const prefix = part === 0 ? `{"type":"result","id":${id},"value":"` : ''
+    yield encodePart(part, total, messageId, `${prefix}${escaped}${part === total - 1 ? '"}' : ''}`)
   }
 }
 
 function encodePart(part: number, total: number, messageId: number, text: string): string {
-  return JSON.stringify({ part, total, messageId, text } satisfies Part)
+  return JSON.stringify({ part, total, messageId, text } satisfies MessagePart)
 }
 
 /** Reassembles a connection's frames into messages. Throws on an invalid frame. */
 export class FrameDecoder {
   readonly #parts = new Map<number, string[]>()
-  readonly #limit: number
+  readonly #maxLength: number
 
   /** @param maxLength the maximum message length in UTF-16 code units */
-  constructor(limit = 512 * 1024 * 1024) {
-    this.#limit = limit
+  constructor(maxLength = 512 * 1024 * 1024) {
+    this.#maxLength = maxLength
   }
 
   /** The message that `frame` completes, or null while parts are missing. */
@@ -73,14 +73,15 @@ export class FrameDecoder {
     const value = parse(frame)
     if (typeof value !== 'object' || value === null) throw new Error('a frame must be an object')
     if (!('part' in value)) return value as Request | Reply
-    return this.#join(value as Part)
+    return this.#addPart(value as MessagePart)
   }
 
-  #join({ part, total, messageId, text }: Part): Request | Reply | null {
+  #addPart({ part, total, messageId, text }: MessagePart): Request | Reply | null {
     const parts = this.#parts.get(messageId) ?? []
     if (parts.length !== part || typeof text !== 'string' || part >= total)
       throw new Error('parts of a message out of order')
-    if ((part + 1) * maxFrameLength > this.#limit + maxFrameLength) throw new Error('message over the limit')
+    if ((part + 1) * maxFrameLength > this.#maxLength + maxFrameLength)
+      throw new Error('message over the limit')
     parts.push(text)
     if (parts.length < total) {
       this.#parts.set(messageId, parts)
@@ -92,22 +93,22 @@ export class FrameDecoder {
 }
 
 /** Whether the value needs no tagging. This is nearly always true, and far cheaper than a replacer. */
-function isPlain(value: unknown): boolean {
-  return typeof value === 'object' && value !== null ? isPlainObject(value) : typeof value !== 'bigint'
+function isJsonSafe(value: unknown): boolean {
+  return typeof value === 'object' && value !== null ? isJsonSafeObject(value) : typeof value !== 'bigint'
 }
 
-function isPlainObject(value: object): boolean {
+function isJsonSafeObject(value: object): boolean {
   if (Array.isArray(value)) {
     // Uses an index loop and an inline string check, which are faster before the JIT warms up.
     for (let index = 0; index < value.length; index++)
-      if (typeof value[index] !== 'string' && !isPlain(value[index])) return false
+      if (typeof value[index] !== 'string' && !isJsonSafe(value[index])) return false
     return true
   }
   if (value instanceof Uint8Array) return false
   const members = value as Readonly<Record<string, unknown>>
   for (const key in members) {
     if (key.charCodeAt(0) === dollarCharCode && tagPattern.test(key)) return false
-    if (typeof members[key] !== 'string' && !isPlain(members[key])) return false
+    if (typeof members[key] !== 'string' && !isJsonSafe(members[key])) return false
   }
   return true
 }
@@ -116,14 +117,14 @@ const dollarCharCode = 36
 
 /** A reviver runs for every value, so use one only if the text might contain a tag. */
 function parse(text: string): unknown {
-  return tagPattern.test(text) ? JSON.parse(text, untag) : JSON.parse(text)
+  return tagPattern.test(text) ? JSON.parse(text, reviver) : JSON.parse(text)
 }
 
 const tagPattern = /\$(?:int64|bytes|literal)/
 
 // Encodes bigints as `{ $int64 }` and byte arrays as `{ $bytes }`. Data that already has such a shape is
 // wrapped in `$literal`, so it cannot be mistaken for a tag.
-function tag(this: Readonly<Record<string, unknown>>, key: string, value: unknown): unknown {
+function replacer(this: Readonly<Record<string, unknown>>, key: string, value: unknown): unknown {
   // Use `this[key]` because `value` has already been through `toJSON`.
   if (typeof this[key] === 'bigint') return { $int64: String(this[key]) }
   if (value instanceof Uint8Array) return { $bytes: toBase64(value) }
@@ -131,7 +132,7 @@ function tag(this: Readonly<Record<string, unknown>>, key: string, value: unknow
   return value
 }
 
-function untag(_key: string, value: unknown): unknown {
+function reviver(_key: string, value: unknown): unknown {
   if (!isTagged(value)) return value
   if ('$int64' in value) return BigInt(String(value.$int64))
   if ('$bytes' in value) return fromBase64(String(value.$bytes))

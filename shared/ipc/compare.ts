@@ -3,7 +3,7 @@ import type { KubeObject, ObjectRef } from '#shared/kube/index.ts'
 import { method, stateStream } from './define.ts'
 import { contextId, noParams, resource, z } from './schemas.ts'
 
-const ignoreOptions = z.strictObject({
+const ignoreOptionsSchema = z.strictObject({
   serverFields: z.boolean(),
   defaults: z.boolean(),
   paths: z.array(z.string().max(1000)).max(200),
@@ -52,7 +52,7 @@ export interface DriftRow {
   readonly message: string
 }
 
-export interface Drift {
+export interface DriftReport {
   /** The run ID for the other drift methods. Valid while the stream is open. */
   readonly id: string
   readonly phase: 'reading' | 'comparing' | 'done' | 'failed'
@@ -62,7 +62,7 @@ export interface Drift {
   readonly error?: AppErrorBody
 }
 
-const format = z.enum(['csv', 'json', 'patch'])
+const formatSchema = z.enum(['csv', 'json', 'patch'])
 
 export const compare = {
   /** Compares all objects of a kind across two contexts, without watching. */
@@ -73,21 +73,21 @@ export const compare = {
       resource,
       /** Empty for all namespaces. */
       namespaces: z.array(z.string().max(253)).max(100),
-      ignore: ignoreOptions,
+      ignore: ignoreOptionsSchema,
     }),
     noParams,
   ),
   /** Masks a Secret from a manifest the same way as live Secrets, so equal values compare equal. */
   'compare.maskSecret': method<KubeObject>()(z.strictObject({ secret: z.record(z.string(), z.unknown()) })),
   /** Uses server-side dry runs to report what applying a file or folder would change. */
-  'compare.drift': stateStream<Drift>()(
+  'compare.drift': stateStream<DriftReport>()(
     z.strictObject({
       context: contextId,
       path: z.string().min(1).max(4096),
       /** The default for namespaced objects that specify none. */
       namespace: z.string().max(253),
       /** Ignore rules in the settings format, with paths keyed by kind. */
-      rules: ignoreOptions.extend({ paths: z.record(z.string(), ignoreOptions.shape.paths) }),
+      rules: ignoreOptionsSchema.extend({ paths: z.record(z.string(), ignoreOptionsSchema.shape.paths) }),
     }),
     noParams,
   ),
@@ -95,9 +95,11 @@ export const compare = {
   'compare.driftRow': method<{ readonly live: KubeObject | null; readonly result: KubeObject | null }>()(
     z.strictObject({ id: z.uuid(), index: z.int().min(0) }),
   ),
-  'compare.exportDrift': method<{ readonly text: string }>()(z.strictObject({ id: z.uuid(), format })),
+  'compare.exportDrift': method<{ readonly text: string }>()(
+    z.strictObject({ id: z.uuid(), format: formatSchema }),
+  ),
   /** Writes the export to a new file in a local folder and returns its path. */
   'compare.saveDrift': method<{ readonly path: string }>()(
-    z.strictObject({ id: z.uuid(), format, folder: z.string().min(1).max(4096) }),
+    z.strictObject({ id: z.uuid(), format: formatSchema, folder: z.string().min(1).max(4096) }),
   ),
 }

@@ -4,7 +4,7 @@ import { method, stateStream } from './define.ts'
 import { contextId, noParams, z } from './schemas.ts'
 
 /** The authentication method, determined from the kubeconfig without running any plugin. */
-export type SignIn =
+export type AuthMethod =
   | { readonly type: 'clientCertificate' }
   | { readonly type: 'token' }
   | { readonly type: 'tokenFile' }
@@ -31,7 +31,7 @@ export interface ContextEntry {
   readonly cluster: string
   readonly server: string
   readonly user: string
-  readonly signIn: SignIn
+  readonly signIn: AuthMethod
   /** The context's default namespace; empty if unset. */
   readonly namespace: string
   readonly isCurrent: boolean

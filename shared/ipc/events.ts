@@ -28,7 +28,7 @@ export interface EventGroup {
   readonly namespace: string
   readonly name: string
   /** The involved object. Null if its kind is not served. */
-  readonly subject: ObjectRef | null
+  readonly objectRef: ObjectRef | null
   /** The newest event's message. */
   readonly message: string
   readonly source: string
@@ -73,20 +73,23 @@ export interface ObjectEvents {
   readonly omitted: number
 }
 
-const filterValues = z.array(z.string().max(300)).max(200)
-const filter = z.strictObject({
+const filterValuesSchema = z.array(z.string().max(300)).max(200)
+const filterSchema = z.strictObject({
   /** Each list matches any of its values. An empty list matches everything. */
-  types: filterValues,
-  reasons: filterValues,
-  kinds: filterValues,
-  namespaces: filterValues,
+  types: filterValuesSchema,
+  reasons: filterValuesSchema,
+  kinds: filterValuesSchema,
+  namespaces: filterValuesSchema,
   /** Search terms, all of which must match. */
   text: z.string().max(500),
 })
-export type EventFilter = import('zod').infer<typeof filter>
+export type EventFilter = import('zod').infer<typeof filterSchema>
 
 export const events = {
-  'events.groups': stateStream<EventGroups>()(z.strictObject({ context: contextId, filter }), filter),
+  'events.groups': stateStream<EventGroups>()(
+    z.strictObject({ context: contextId, filter: filterSchema }),
+    filterSchema,
+  ),
   /** Streams an object's events. Matching by UID excludes earlier objects with the same name. */
   'events.object': stateStream<ObjectEvents>()(
     z.strictObject({

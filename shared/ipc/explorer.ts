@@ -71,7 +71,7 @@ export interface ApiCatalog {
   /** OpenAPI documents that failed to load. Their operations are derived from discovery instead. */
   readonly failures: readonly { readonly document: string; readonly error: AppErrorBody }[]
   /** The number of documents still loading. */
-  readonly pending: number
+  readonly pendingCount: number
 }
 
 const operationId = z.string().min(1).max(2000)
@@ -90,13 +90,13 @@ const apiCall = z.strictObject(callFields)
 export type ApiCall = z.infer<typeof apiCall>
 
 /** How a call is executed. Mutating calls use `plan`, so they are previewed and confirmed first. */
-export type CallRoute = 'read' | 'stream' | 'channel' | 'plan'
+export type CallMode = 'read' | 'stream' | 'channel' | 'plan'
 
 export interface RequestPreview {
   readonly method: ApiMethod
   /** Includes the query string. Missing parameters appear as placeholders. */
   readonly path: string
-  readonly route: CallRoute
+  readonly route: CallMode
   /** A POSIX shell command with `$SERVER`, `$TOKEN` and `$CA_FILE` placeholders. */
   readonly curl: string
   /** Empty if there is no kubectl equivalent. */
@@ -132,7 +132,7 @@ export interface ApiStreamEntry {
   /** 0-based. */
   readonly seq: number
   /** Arrival time in milliseconds since the epoch. */
-  readonly at: number
+  readonly receivedAt: number
   /** `ADDED`, `MODIFIED`, `DELETED`, `BOOKMARK`, `ERROR`; `LINE` for text. */
   readonly type: string
   /** For example `Pod shop/web-1`. Empty for log lines. */
@@ -153,7 +153,7 @@ export interface ApiStreamFrame {
   readonly entries: readonly ApiStreamEntry[]
   readonly total: number
   /** The number of entries dropped because the consumer fell behind. */
-  readonly skipped: number
+  readonly droppedCount: number
   readonly bytes: number
   readonly isMasked: boolean
   readonly error?: AppErrorBody
@@ -165,7 +165,7 @@ export interface ChannelFrame {
   readonly protocol: string
   readonly messages: readonly {
     readonly seq: number
-    readonly at: number
+    readonly receivedAt: number
     /** `stdout`, `stderr`, `status`; `port 8080`. */
     readonly channel: string
     readonly bytes: number
@@ -173,7 +173,7 @@ export interface ChannelFrame {
     readonly text: string
   }[]
   readonly total: number
-  readonly skipped: number
+  readonly droppedCount: number
   /** The WebSocket close code. */
   readonly code?: number
   readonly error?: AppErrorBody

@@ -55,8 +55,8 @@ export interface ForwardChoices {
   readonly pods: readonly { readonly name: string; readonly isReady: boolean }[]
 }
 
-const id = z.uuid()
-const port = z.number().int().min(1).max(65_535)
+const idSchema = z.uuid()
+const portSchema = z.number().int().min(1).max(65_535)
 
 export const forwards = {
   'forwards.list': stateStream<ForwardList>()(noParams, noParams),
@@ -74,7 +74,7 @@ export const forwards = {
           z.strictObject({
             asked: z.string().min(1).max(63),
             /** 0 picks any free port. */
-            local: z.union([z.literal(0), port]),
+            local: z.union([z.literal(0), portSchema]),
           }),
         )
         .min(1)
@@ -83,9 +83,9 @@ export const forwards = {
       address: z.enum(['127.0.0.1', '::1', '0.0.0.0']),
     }),
   ),
-  'forwards.stop': method<null>()(z.strictObject({ id })),
+  'forwards.stop': method<null>()(z.strictObject({ id: idSchema })),
   /** Restarts a stopped forward on the same ports. */
-  'forwards.restart': method<null>()(z.strictObject({ id })),
+  'forwards.restart': method<null>()(z.strictObject({ id: idSchema })),
   /** Stops a forward and removes it from the list. */
-  'forwards.remove': method<null>()(z.strictObject({ id })),
+  'forwards.remove': method<null>()(z.strictObject({ id: idSchema })),
 }

@@ -66,7 +66,7 @@ export interface HelmDiff {
   readonly changes: readonly HelmChange[]
   readonly unchangedCount: number
   /** The number of manifest documents that could not be parsed, and so were not compared. */
-  readonly invalidDocuments: number
+  readonly invalidDocumentCount: number
 }
 
 export type HelmDrift =
@@ -89,7 +89,7 @@ export interface HelmResources {
   readonly isLoading: boolean
   readonly error: AppErrorBody | null
   readonly resources: readonly HelmResource[]
-  readonly invalidDocuments: number
+  readonly invalidDocumentCount: number
 }
 
 const namespace = z.string().min(1).max(maxNameLengths.namespace)

@@ -4,14 +4,15 @@
  */
 
 export type * from './access.ts'
-export { activeWork, type Work } from './activeWork.ts'
+export { filterActiveWork, type Work } from './activeWork.ts'
 export type * from './admission.ts'
 export type * from './causes.ts'
 export { type HistoryRange, historyRanges, type LogLevelName, logLevels } from './choices.ts'
 export { encode, encodeFrames, FrameDecoder } from './codec.ts'
-export type { Drift, DriftRow, KindComparison, KindDifference } from './compare.ts'
+export type { DriftReport, DriftRow, KindComparison, KindDifference } from './compare.ts'
 export { getContextIds, withReadOnly } from './contextIds.ts'
 export type {
+  AuthMethod,
   ContextEntry,
   ContextList,
   EntryChange,
@@ -20,7 +21,6 @@ export type {
   SessionDegradation,
   SessionPhase,
   SessionState,
-  SignIn,
 } from './contexts.ts'
 export { type Contract, contract } from './contract.ts'
 export { defaultSettings } from './defaultSettings.ts'
@@ -58,7 +58,7 @@ export type {
   ApiParameter,
   ApiStreamEntry,
   ApiStreamFrame,
-  CallRoute,
+  CallMode,
   ChannelFrame,
   FieldVersion,
   RequestPreview,
@@ -81,13 +81,13 @@ export type { Impact, ImpactCause, ImpactEffect, ImpactObject } from './impact.t
 export type {
   LogEntry,
   LogFilter,
-  LogMark,
+  LogNotice,
   LogOptions,
   LogSearch,
   LogSource,
   LogSpan,
   LogTarget,
-  LogView,
+  LogViewParams,
   PodLogFrame,
   PodLogLine,
 } from './logs.ts'
@@ -97,7 +97,7 @@ export type * from './network.ts'
 export type { ObjectPhase, ObjectState, Revision } from './objects.ts'
 export type {
   DeletionPreview,
-  KeyValue,
+  KeySummary,
   Operation,
   OperationType,
   StuckDeletion,
@@ -107,13 +107,13 @@ export type {
   ControlPlane,
   HealthCheck,
   HealthReport,
-  KindTallies,
+  KindCounts,
   NodeOverview,
   NodePressure,
   Overview,
   OverviewSource,
   ServerSummary,
-  Tally,
+  StateCount,
   TlsSecretCertificates,
 } from './overview.ts'
 export type { Discovery, DiscoveryFailure, KindSchema, NamespaceList } from './resources.ts'
@@ -128,11 +128,11 @@ export {
   settingsSchema,
 } from './settings.ts'
 export type { OutputPart, RunningSignIn } from './signIns.ts'
-export type { Snapshot, SnapshotPhase, SnapshotProblem } from './snapshots.ts'
+export type { Snapshot, SnapshotProblem, SnapshotStatus } from './snapshots.ts'
 export {
   type Cell,
   type Column,
-  type LabelTerms,
+  type LabelSuggestions,
   maxYamlObjects,
   type Row,
   type SourcePhase,
@@ -153,13 +153,12 @@ export type {
 export type { Tone } from './tone.ts'
 export type { ContainerFile, ContainerFolder, Transfer } from './transfers.ts'
 export type {
-  Allocatable,
   ClusterUsage,
   ComputeUsage,
   ContainerResourceUsage,
-  History,
   MetricsState,
   NamespaceUsage,
+  NodeCapacity,
   NodeUsage,
   ObjectUsage,
   PodUsage,
@@ -167,8 +166,9 @@ export type {
   PrometheusState,
   QuotaEntry,
   ResourceUsage,
-  RowsUsage,
   RowUsage,
+  TableUsage,
+  UsageHistory,
   UsageSeries,
 } from './usage.ts'
 export type * from './violations.ts'
@@ -184,7 +184,7 @@ export type {
   Plan,
   PlanStep,
   PodPreview,
-  Rebase,
+  RebaseResult,
   Run,
   RunStep,
   RunSummary,

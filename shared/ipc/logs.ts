@@ -50,13 +50,13 @@ export interface PodLogLine {
   /** The number of UTF-16 code units truncated from a long line. */
   readonly truncatedLength: number
   /** Whether the line matches the search. */
-  readonly isHit: boolean
+  readonly isMatch: boolean
   /** Whether the line is shown only as context around a filter match. */
   readonly isContext: boolean
 }
 
 /** An inline notice between log lines. */
-export interface LogMark {
+export interface LogNotice {
   readonly type: 'mark'
   readonly seq: number
   /** Null if the mark applies to all sources. */
@@ -66,7 +66,7 @@ export interface LogMark {
   readonly tone: 'warning' | 'unknown' | 'good'
 }
 
-export type LogEntry = PodLogLine | LogMark
+export type LogEntry = PodLogLine | LogNotice
 
 export interface PodLogFrame {
   readonly sources: readonly LogSource[]
@@ -81,28 +81,28 @@ export interface PodLogFrame {
   /** The number of buffered entries that match the filter. */
   readonly total: number
   /** The number of entries that a new filter has yet to scan. Absent once the scan is complete. */
-  readonly pending?: number
+  readonly unscannedCount?: number
   /** The number of lines in memory. */
   readonly bufferedCount: number
   readonly droppedCount: number
   /** Approximate memory use of the buffered lines. */
   readonly bytes: number
-  readonly rate: number
+  readonly linesPerSecond: number
   /** The number of lines received while paused. */
   readonly pausedLines: number
   /** Keys of JSON lines, the most frequent first, at most 50. */
-  readonly keys: readonly string[]
+  readonly jsonKeys: readonly string[]
   /** Buffered line counts by level, ignoring the filter. */
-  readonly levels: Readonly<Partial<Record<LogLevelName | 'none', number>>>
+  readonly levelCounts: Readonly<Partial<Record<LogLevelName | 'none', number>>>
   /** The number of search matches among the filtered lines; null without a search. */
-  readonly hitCount: number | null
+  readonly matchCount: number | null
 }
 
-const text = z.string().max(2000)
+const textSchema = z.string().max(2000)
 
-const logFilter = z.strictObject({
+const logFilterSchema = z.strictObject({
   /** Empty matches every line. */
-  text,
+  text: textSchema,
   isPattern: z.boolean(),
   isCaseSensitive: z.boolean(),
   /** Shows non-matching lines instead. */
@@ -111,40 +111,50 @@ const logFilter = z.strictObject({
   levels: z.array(z.enum([...logLevels, 'none'])).max(7),
   /** All conditions must match. A line without the key matches only `differs`. */
   fields: z
-    .array(z.strictObject({ key: text, how: z.enum(['is', 'differs', 'contains', 'exists']), value: text }))
+    .array(
+      z.strictObject({
+        key: textSchema,
+        how: z.enum(['is', 'differs', 'contains', 'exists']),
+        value: textSchema,
+      }),
+    )
     .max(20),
   /** IDs of the sources to exclude. */
   hidden: z.array(z.number().int().min(0)).max(10_000),
   /** Lines to show before and after each match, across all visible sources. Requires `text`. */
   around: z.number().int().min(0).max(100),
 })
-export type LogFilter = z.infer<typeof logFilter>
+export type LogFilter = z.infer<typeof logFilterSchema>
 
-const logSearch = z.strictObject({ text, isPattern: z.boolean(), isCaseSensitive: z.boolean() })
-export type LogSearch = z.infer<typeof logSearch>
+const logSearchSchema = z.strictObject({
+  text: textSchema,
+  isPattern: z.boolean(),
+  isCaseSensitive: z.boolean(),
+})
+export type LogSearch = z.infer<typeof logSearchSchema>
 
-const logView = z.strictObject({
+const logViewSchema = z.strictObject({
   /** A `start` of `end` tails the last `count` entries. */
   window: z.strictObject({
     start: z.union([z.number().int().min(0), z.literal('end')]),
     count: z.number().int().min(1).max(500),
   }),
-  filter: logFilter,
-  search: logSearch.nullable(),
+  filter: logFilterSchema,
+  search: logSearchSchema.nullable(),
   /** Freezes the view while new lines continue to be buffered. */
   isPaused: z.boolean(),
 })
-export type LogView = z.infer<typeof logView>
+export type LogViewParams = z.infer<typeof logViewSchema>
 
-const logTarget = z.discriminatedUnion('type', [
+const logTargetSchema = z.discriminatedUnion('type', [
   /** A pod, or the pods of a workload or Service, tracked as they are created and deleted. */
   z.strictObject({ type: z.literal('object'), ref: objectRef }),
   /** Pods matching a label selector. An empty namespace means all namespaces. */
-  z.strictObject({ type: z.literal('selector'), namespace: z.string().max(253), labelSelector: text }),
+  z.strictObject({ type: z.literal('selector'), namespace: z.string().max(253), labelSelector: textSchema }),
 ])
-export type LogTarget = z.infer<typeof logTarget>
+export type LogTarget = z.infer<typeof logTargetSchema>
 
-const logOptions = z.strictObject({
+const logOptionsSchema = z.strictObject({
   /** Container names, or null for all regular containers. */
   containers: z.array(z.string().max(253)).max(100).nullable(),
   /** Includes init and ephemeral containers. */
@@ -157,7 +167,7 @@ const logOptions = z.strictObject({
   /** Reads the logs of the previous container instance. */
   previous: z.boolean(),
 })
-export type LogOptions = z.infer<typeof logOptions>
+export type LogOptions = z.infer<typeof logOptionsSchema>
 
 export const logs = {
   /** Streams logs. The renderer generates a unique `session` ID, which the methods below refer to. */
@@ -165,11 +175,11 @@ export const logs = {
     z.strictObject({
       context: contextId,
       session: z.uuid(),
-      target: logTarget,
-      options: logOptions,
-      view: logView,
+      target: logTargetSchema,
+      options: logOptionsSchema,
+      view: logViewSchema,
     }),
-    z.strictObject({ view: logView }),
+    z.strictObject({ view: logViewSchema }),
   ),
   /**
    * Returns the index (as in `PodLogFrame.start`) of the next or previous search match, or null. `from` is

@@ -49,7 +49,7 @@ export interface MapNode {
   /** If the node belongs to an expanded stack, the ID of that stack. Use it to collapse the stack again. */
   readonly stack: string | null
   /** True for the object that the map was opened for. */
-  readonly isSubject: boolean
+  readonly isFocused: boolean
   /** Matches the `find` option. */
   readonly isMatch: boolean
   readonly card?: WorkloadCard
@@ -82,7 +82,7 @@ export interface MapGroup {
 }
 
 /** How much of the cluster a result covers. */
-export interface Coverage {
+export interface LoadStatus {
   /** False while objects are still loading. Nothing may be shown as healthy until then. */
   readonly complete: boolean
   /** Kinds that could not be read, or could be read only in some namespaces. */
@@ -96,7 +96,7 @@ export interface Coverage {
   readonly staleSince: number | null
 }
 
-export interface ResourceMap extends Coverage {
+export interface ResourceMap extends LoadStatus {
   /** Sorted by health, worst first. An object map has one group, which is always expanded. */
   readonly groups: readonly MapGroup[]
   readonly omittedGroups: number
@@ -127,7 +127,7 @@ export interface ClusterProblem extends Cause {
 }
 
 /** The failures that one feature, such as admission, adds to the problem list. */
-export interface FailureReport extends Coverage {
+export interface FailureReport extends LoadStatus {
   readonly failures: readonly Failure[]
   /** The number of findings that have not caused a failure. */
   readonly riskCount?: number
@@ -146,7 +146,7 @@ export interface StalledTrace {
   readonly matches: readonly { readonly kind: string; readonly name: string; readonly webhook: string }[]
 }
 
-export interface ClusterProblems extends Coverage {
+export interface ClusterProblems extends LoadStatus {
   /** Sorted by severity and impact. Limited to 100, except for the CLI. */
   readonly problems: readonly ClusterProblem[]
   readonly total: number
@@ -155,7 +155,7 @@ export interface ClusterProblems extends Coverage {
   readonly isPaused: boolean
 }
 
-const mapScope = z.discriminatedUnion('type', [
+const mapScopeSchema = z.discriminatedUnion('type', [
   /** An empty namespace means the whole cluster. */
   z.strictObject({ type: z.literal('namespace'), namespace: z.string().max(maxNameLengths.namespace) }),
   /**
@@ -169,14 +169,14 @@ const mapScope = z.discriminatedUnion('type', [
     commonKindsOnly: z.boolean().optional(),
   }),
 ])
-export type MapScope = z.infer<typeof mapScope>
+export type MapScope = z.infer<typeof mapScopeSchema>
 
-const ids = z.array(z.string().max(2048)).max(500)
-const mapOptions = z.strictObject({
+const idsSchema = z.array(z.string().max(2048)).max(500)
+const mapOptionsSchema = z.strictObject({
   groupBy: z.enum(['application', 'namespace']),
   /** IDs of groups, cards and stacks that the user opened or closed. Others follow the defaults. */
-  expanded: ids,
-  collapsed: ids,
+  expanded: idsSchema,
+  collapsed: idsSchema,
   /**
    * Search text. Only groups whose name or members match are shown. The first few are expanded and their
    * matching nodes are marked.
@@ -186,13 +186,13 @@ const mapOptions = z.strictObject({
   /** Shows only this group, expanded. Empty for all groups. */
   group: z.string().max(2048),
 })
-export type MapOptions = z.infer<typeof mapOptions>
+export type MapOptions = z.infer<typeof mapOptionsSchema>
 
 export const map = {
   /** Send new options as stream updates, which keeps the loaded objects. */
   'graph.map': stateStream<ResourceMap>()(
-    z.strictObject({ context: contextId, scope: mapScope, options: mapOptions }),
-    mapOptions,
+    z.strictObject({ context: contextId, scope: mapScopeSchema, options: mapOptionsSchema }),
+    mapOptionsSchema,
   ),
   'graph.problems': stateStream<ClusterProblems>()(
     z.strictObject({ context: contextId, isBackground: z.boolean(), listAll: z.boolean().optional() }),

@@ -1,24 +1,26 @@
-import type { SourceNote } from '#shared/kube/index.ts'
+import type { SourceLoadState } from '#shared/kube/index.ts'
 import type { NetworkProblem } from '#shared/network/checks.ts'
-import type { Connection, NamespaceMatrix, Reach } from '#shared/network/connections.ts'
+import type { Connection, NamespaceMatrix, Reachability } from '#shared/network/connections.ts'
 import type { ReachabilityResult } from '#shared/network/reachability.ts'
 import type { NetworkRef } from '#shared/network/refs.ts'
 import { stateStream } from './define.ts'
 import { contextId, z } from './schemas.ts'
 
-const peer = z.string().max(1500)
+const peerSchema = z.string().max(1500)
 
 /** Only the queries that are set are evaluated. A peer is `NAMESPACE/KIND/NAME`, an IP or a CIDR. */
 const networkQuery = z.strictObject({
   /** `port` is empty, `N` or `N/PROTOCOL`. */
-  check: z.strictObject({ from: peer, to: peer, port: z.string().max(20) }).optional(),
+  check: z.strictObject({ from: peerSchema, to: peerSchema, port: z.string().max(20) }).optional(),
   matrix: z.boolean().optional(),
   /** Expands one cell of the namespace matrix into workloads. An empty namespace means external addresses. */
-  cell: z.strictObject({ from: peer, to: peer }).optional(),
+  cell: z.strictObject({ from: peerSchema, to: peerSchema }).optional(),
   /** Requests the peers of this workload or policy. */
-  peersOf: peer.optional(),
+  peersOf: peerSchema.optional(),
   /** Requests the connections that match these filters. An empty filter matches everything. */
-  list: z.strictObject({ from: peer, to: peer, port: z.string().max(20), namespace: peer }).optional(),
+  list: z
+    .strictObject({ from: peerSchema, to: peerSchema, port: z.string().max(20), namespace: peerSchema })
+    .optional(),
 })
 
 export type NetworkQuery = z.infer<typeof networkQuery>
@@ -29,7 +31,7 @@ export interface WorkloadMatrix {
   readonly to: readonly string[]
   /** Indexes into `outcomes`, by source and then by target. */
   readonly cells: readonly (readonly number[])[]
-  readonly outcomes: readonly { readonly reach: Reach; readonly ports: string }[]
+  readonly outcomes: readonly { readonly reachability: Reachability; readonly ports: string }[]
 }
 
 /**
@@ -47,7 +49,7 @@ export interface PeerGroup {
 
 export interface NetworkPeers {
   /** The queried workload, or the workloads that the queried policy selects. */
-  readonly subjects: readonly NetworkRef[]
+  readonly workloads: readonly NetworkRef[]
   readonly sources: readonly PeerGroup[]
   readonly targets: readonly PeerGroup[]
 }
@@ -70,7 +72,7 @@ export interface NetworkResult {
 }
 
 export interface NetworkState {
-  readonly sources: readonly SourceNote[]
+  readonly sources: readonly SourceLoadState[]
   /** Null until all sources have loaded and the current query has been evaluated. */
   readonly result: NetworkResult | null
 }

@@ -3,10 +3,10 @@ import { method } from './define.ts'
 import { contextId, objectRef, z } from './schemas.ts'
 import type { Consequence, Plan } from './writes.ts'
 
-const name = z.string().max(253)
-const keyChanges = z.record(z.string().max(400), z.string().max(300_000).nullable())
-const propagation = z.enum(['Background', 'Foreground', 'Orphan'])
-const bytes = z.instanceof(Uint8Array)
+const nameSchema = z.string().max(253)
+const keyChangesSchema = z.record(z.string().max(400), z.string().max(300_000).nullable())
+const propagationSchema = z.enum(['Background', 'Foreground', 'Orphan'])
+const bytesSchema = z.instanceof(Uint8Array)
 /** -1 uses each object's own grace period, and 0 forces deletion. */
 const graceSecondsSchema = z.int().min(-1).max(86_400)
 
@@ -32,8 +32,8 @@ export const operation = z.discriminatedUnion('type', [
     podSelector: z.string().max(1000),
   }),
   /** A null value removes the key. */
-  z.strictObject({ type: z.literal('labels'), changes: keyChanges }),
-  z.strictObject({ type: z.literal('annotations'), changes: keyChanges }),
+  z.strictObject({ type: z.literal('labels'), changes: keyChangesSchema }),
+  z.strictObject({ type: z.literal('annotations'), changes: keyChangesSchema }),
   z.strictObject({
     type: z.literal('taints'),
     set: z
@@ -74,7 +74,7 @@ export const operation = z.discriminatedUnion('type', [
       z.strictObject({
         image: z.string().max(1000).optional(),
         /** Null removes the variable. A value also replaces `valueFrom`. */
-        env: keyChanges.optional(),
+        env: keyChangesSchema.optional(),
         requests: z.record(z.string(), z.string().max(60)).optional(),
         limits: z.record(z.string(), z.string().max(60)).optional(),
       }),
@@ -85,35 +85,35 @@ export const operation = z.discriminatedUnion('type', [
     audiences: z.array(z.string().max(1000)).max(20),
     /** The token lifetime; 0 uses the server default. */
     seconds: z.int().min(0).max(1_000_000_000),
-    boundPod: name,
+    boundPod: nameSchema,
   }),
-  z.strictObject({ type: z.literal('approve'), reason: name, message: z.string().max(2000) }),
-  z.strictObject({ type: z.literal('deny'), reason: name, message: z.string().max(2000) }),
-  z.strictObject({ type: z.literal('bind'), node: name }),
+  z.strictObject({ type: z.literal('approve'), reason: nameSchema, message: z.string().max(2000) }),
+  z.strictObject({ type: z.literal('deny'), reason: nameSchema, message: z.string().max(2000) }),
+  z.strictObject({ type: z.literal('bind'), node: nameSchema }),
   z.strictObject({ type: z.literal('suspend') }),
   z.strictObject({ type: z.literal('unsuspend') }),
   /** Creates a Job from a CronJob. */
-  z.strictObject({ type: z.literal('trigger'), jobName: name }),
+  z.strictObject({ type: z.literal('trigger'), jobName: nameSchema }),
   /** Sets ConfigMap or Secret keys to raw bytes. Null removes a key. */
   z.strictObject({
     type: z.literal('keys'),
-    set: z.record(z.string().max(253), bytes.nullable()),
+    set: z.record(z.string().max(253), bytesSchema.nullable()),
     /** The values the user saw. The write is rejected if a key being set has changed since. */
-    expected: z.record(z.string().max(253), bytes).optional(),
+    expected: z.record(z.string().max(253), bytesSchema).optional(),
   }),
   z.strictObject({
     type: z.literal('delete'),
-    propagation: propagation.nullable(),
+    propagation: propagationSchema.nullable(),
     grace: graceSecondsSchema,
     /** Fails if the object was recreated (`uid`) or modified (`version`) since it was shown. */
     preconditions: z.enum(['none', 'uid', 'version']),
   }),
   z.strictObject({
     type: z.literal('deleteCollection'),
-    namespace: name,
+    namespace: nameSchema,
     labelSelector: z.string().max(4000),
     fieldSelector: z.string().max(4000),
-    propagation: propagation.nullable(),
+    propagation: propagationSchema.nullable(),
     grace: graceSecondsSchema,
   }),
   z.strictObject({ type: z.literal('removeFinalizers'), finalizers: z.array(z.string().max(400)).max(100) }),
@@ -125,7 +125,11 @@ export type OperationType = Operation['type']
 export interface StuckDeletion {
   readonly since: number
   /** Each finalizer with its controller, if known, and that controller's health. */
-  readonly finalizers: readonly { readonly name: string; readonly owner: string; readonly state: string }[]
+  readonly finalizers: readonly {
+    readonly name: string
+    readonly controller: string
+    readonly state: string
+  }[]
   readonly causes: readonly Consequence[]
 }
 
@@ -143,7 +147,7 @@ export interface DeletionPreview {
 }
 
 /** Describes one key of a ConfigMap or Secret, without its value. */
-export interface KeyValue {
+export interface KeySummary {
   readonly key: string
   readonly bytes: number
   /** `text` if the value is valid UTF-8. */
@@ -170,7 +174,7 @@ export const operations = {
       readonly revision: number
       readonly name: string
       readonly at: number
-      readonly cause: string
+      readonly changeCause: string
       readonly images: readonly string[]
       readonly isCurrent: boolean
       readonly template: Readonly<Record<string, unknown>>
@@ -181,10 +185,10 @@ export const operations = {
     z.strictObject({
       context: contextId,
       targets: z.array(objectRef).min(1).max(1000),
-      propagation: propagation.nullable(),
+      propagation: propagationSchema.nullable(),
     }),
   ),
-  'operations.keys': method<readonly KeyValue[]>()(z.strictObject({ context: contextId, ref: objectRef })),
+  'operations.keys': method<readonly KeySummary[]>()(z.strictObject({ context: contextId, ref: objectRef })),
   /** Returns a key's raw bytes. Called only on explicit user request. */
   'operations.keyValue': method<Uint8Array>()(
     z.strictObject({ context: contextId, ref: objectRef, key: z.string().max(253) }),

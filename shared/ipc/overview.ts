@@ -22,7 +22,7 @@ export interface OverviewSource {
 }
 
 /** The number of objects in one state. */
-export interface Tally {
+export interface StateCount {
   readonly state: string
   readonly tone: Tone | null
   readonly count: number
@@ -31,10 +31,10 @@ export interface Tally {
 }
 
 /** Object counts by state for one kind, worst state first. */
-export interface KindTallies {
+export interface KindCounts {
   readonly source: OverviewSource
   readonly total: number
-  readonly tallies: readonly Tally[]
+  readonly stateCounts: readonly StateCount[]
 }
 
 export interface HealthCheck {
@@ -75,9 +75,9 @@ export interface NodePressure {
 export interface NodeOverview {
   readonly source: OverviewSource
   readonly total: number
-  readonly statuses: readonly Tally[]
-  readonly roles: readonly Tally[]
-  readonly versions: readonly Tally[]
+  readonly statuses: readonly StateCount[]
+  readonly roles: readonly StateCount[]
+  readonly versions: readonly StateCount[]
   readonly pressures: readonly NodePressure[]
 }
 
@@ -97,8 +97,8 @@ export interface ClusterCertificate {
 /** Nodes, workloads and PVCs, counted by state. */
 export interface Overview {
   readonly nodes: NodeOverview
-  readonly workloads: readonly KindTallies[]
-  readonly claims: KindTallies
+  readonly workloads: readonly KindCounts[]
+  readonly claims: KindCounts
 }
 
 /** The API server and the certificates that the cluster depends on. */

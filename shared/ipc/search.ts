@@ -35,11 +35,11 @@ export interface SearchResults {
   /** The number of kinds that are still loading. Until it is 0, hits can be missing or out of date. */
   readonly pending: number
   /** True once the kinds that are still loading can no longer change the top hit. */
-  readonly isBestFinal: boolean
+  readonly isTopHitFinal: boolean
   readonly skipped: readonly SkippedResource[]
 }
 
-const text = z.string().max(2048)
+const querySchema = z.string().max(2048)
 
 export const search = {
   /**
@@ -48,7 +48,7 @@ export const search = {
    */
   'search.objects': stateStream<SearchResults>()(
     z.strictObject({
-      text,
+      text: querySchema,
       limit: z.int().min(1).max(200),
       /** Matches in this context come before equally good ones in other contexts. */
       context: contextId.nullable(),
@@ -59,6 +59,6 @@ export const search = {
         .strictObject({ group: z.string().max(maxNameLengths.group), kind: z.string().max(253) })
         .nullable(),
     }),
-    text,
+    querySchema,
   ),
 }

@@ -28,7 +28,7 @@ const dockSchema = z.strictObject({
 const layoutSchema = z.strictObject({ tabs: tabsSchema, dock: dockSchema })
 
 /** Accepts the paths of every platform, because settings are copied between machines. */
-const readOnlyId = z
+const contextIdSchema = z
   .string()
   .regex(
     /^(?:sample|snapshot-[0-9a-f]+|(?:\/|\\\\|[A-Za-z]:[\\/])[^#]*#.*)$/s,
@@ -53,7 +53,7 @@ export const settingsSchema = z.strictObject({
   /** Glob patterns (`*` and `?`) for the names of read-only contexts. */
   protectedContexts: z.array(z.string()),
   /** IDs of contexts that are read-only regardless of name. */
-  protectedIds: z.array(readOnlyId),
+  protectedIds: z.array(contextIdSchema),
   /** Glob patterns for contexts that require typing their name to confirm a write. */
   confirmTyping: z.array(z.string()),
   /** Names to show instead of those in the kubeconfig, by context ID. */
@@ -134,8 +134,8 @@ export type Settings = import('zod').infer<typeof settingsSchema>
 export const maxUsedNamespaces = 20
 
 /** `pasted` holds pasted kubeconfigs, `drafts` unapplied edits, and `history` the writes that can be undone. */
-const storageCategory = z.enum(['settings', 'log', 'pasted', 'drafts', 'history'])
-export type StorageCategory = import('zod').infer<typeof storageCategory>
+const storageCategorySchema = z.enum(['settings', 'log', 'pasted', 'drafts', 'history'])
+export type StorageCategory = import('zod').infer<typeof storageCategorySchema>
 
 /** Data that Gatehouse stores locally. */
 export interface StoredItem {
@@ -162,5 +162,5 @@ export const settings = {
    * kept, and cleared history cannot be undone. `settings` restores the defaults.
    * @throws AppError `badConfig` on a file system error
    */
-  'settings.clear': method<null>()(z.strictObject({ category: storageCategory })),
+  'settings.clear': method<null>()(z.strictObject({ category: storageCategorySchema })),
 }

@@ -15,7 +15,7 @@ export interface SnapshotProblem {
 }
 
 /** Loading progress. A snapshot is not read until its context is opened. */
-export type SnapshotPhase =
+export type SnapshotStatus =
   | { readonly phase: 'closed' }
   | {
       readonly phase: 'reading'
@@ -44,7 +44,7 @@ export interface Snapshot {
   readonly paths: readonly string[]
   /** The files are assumed to be the whole cluster. */
   readonly assumeComplete?: true
-  readonly status: SnapshotPhase
+  readonly status: SnapshotStatus
   /** The first 1,000 problems from the last load. */
   readonly problems: readonly SnapshotProblem[]
   readonly problemCount: number

@@ -116,7 +116,7 @@ export interface YamlCopyProgress {
 }
 
 /** Labels of a kind with their values, most frequent first. */
-export interface LabelTerms {
+export interface LabelSuggestions {
   readonly labels: readonly { readonly key: string; readonly values: readonly string[] }[]
   /** The number of objects sampled. */
   readonly sampleSize: number
@@ -124,54 +124,54 @@ export interface LabelTerms {
   readonly isComplete: boolean
 }
 
-const sort = z.strictObject({
+const sortSchema = z.strictObject({
   /** Column name; `Name`, `Namespace`, `Context` and `Age` always exist. */
   column: z.string().max(256),
   descending: z.boolean(),
 })
-const rowWindow = z.strictObject({ start: z.int().min(0), count: z.int().min(0).max(1000) })
-const source = z.strictObject({
+const rowWindowSchema = z.strictObject({ start: z.int().min(0), count: z.int().min(0).max(1000) })
+const sourceSchema = z.strictObject({
   context: contextId,
   resource,
   /** Empty for all namespaces. */
   namespaces: z.array(z.string().min(1).max(253)).max(1000),
 })
 
-const segment = z.string().max(1024)
-const accessCheck = z.strictObject({
-  verb: segment,
-  group: segment,
-  resource: segment,
-  subresource: segment,
-  namespace: segment,
-  name: segment,
+const attributeSchema = z.string().max(1024)
+const accessCheckSchema = z.strictObject({
+  verb: attributeSchema,
+  group: attributeSchema,
+  resource: attributeSchema,
+  subresource: attributeSchema,
+  namespace: attributeSchema,
+  name: attributeSchema,
 })
 
 export const tables = {
   'tables.view': stateStream<TableFrame>()(
     z.strictObject({
-      sources: z.array(source).min(1).max(100),
+      sources: z.array(sourceSchema).min(1).max(100),
       labelSelector: z.string().max(10_000),
       fieldSelector: z.string().max(10_000),
       /** Search terms that must all match. Supports `a|b`, `column=value` and `column!=value`. */
       filter: z.string().max(1000),
-      sort,
-      window: rowWindow,
+      sort: sortSchema,
+      window: rowWindowSchema,
     }),
     z.strictObject({
       filter: z.string().max(1000).optional(),
-      sort: sort.optional(),
-      window: rowWindow.optional(),
+      sort: sortSchema.optional(),
+      window: rowWindowSchema.optional(),
     }),
   ),
   /** Returns the matching rows as clipboard text. */
   'tables.copy': method<string>()(
     z.strictObject({
-      sources: z.array(source).min(1).max(100),
+      sources: z.array(sourceSchema).min(1).max(100),
       labelSelector: z.string().max(10_000),
       fieldSelector: z.string().max(10_000),
       filter: z.string().max(1000),
-      sort,
+      sort: sortSchema,
       format: z.enum(['names', 'csv']),
       /** Row keys; empty for all matching rows. */
       keys: z.array(z.string()).max(100_000),
@@ -191,9 +191,9 @@ export const tables = {
     noParams,
   ),
   /** Returns a kind's labels for autocompletion. Large collections are sampled. */
-  'tables.labels': method<LabelTerms>()(z.strictObject({ context: contextId, resource })),
+  'tables.labels': method<LabelSuggestions>()(z.strictObject({ context: contextId, resource })),
   /** Runs access reviews for menu entries. A result is null if the review failed. */
   'tables.access': method<readonly (boolean | null)[]>()(
-    z.strictObject({ context: contextId, checks: z.array(accessCheck).max(40) }),
+    z.strictObject({ context: contextId, checks: z.array(accessCheckSchema).max(40) }),
   ),
 }

@@ -42,7 +42,7 @@ export interface LeftoverPod {
   readonly namespace: string
   readonly pod: string
   /** False if the create response was lost, so the pod may not exist. */
-  readonly isCertain: boolean
+  readonly isConfirmed: boolean
 }
 
 export interface TerminalList {
@@ -60,7 +60,7 @@ export interface TerminalOutput {
   readonly isEnded: boolean
 }
 
-const size = { columns: z.number().int().min(1).max(2000), rows: z.number().int().min(1).max(2000) }
+const sizeFields = { columns: z.number().int().min(1).max(2000), rows: z.number().int().min(1).max(2000) }
 const name = z.string().max(253)
 const id = z.uuid()
 
@@ -121,11 +121,11 @@ export const terminals = {
   'terminals.list': stateStream<TerminalList>()(noParams, noParams),
   /** Returns immediately; `terminals.list` reports progress. Rejected in read-only contexts. */
   'terminals.open': method<{ readonly id: string }>()(
-    z.strictObject({ context: contextId, target: terminalTarget, isTty: z.boolean(), ...size }),
+    z.strictObject({ context: contextId, target: terminalTarget, isTty: z.boolean(), ...sizeFields }),
   ),
   'terminals.planDebug': method<DebugPlan>()(z.strictObject({ context: contextId, target: debugTarget })),
   /** Executes a confirmed debug plan and opens a terminal. */
-  'terminals.openDebug': method<{ readonly id: string }>()(z.strictObject({ plan: id, ...size })),
+  'terminals.openDebug': method<{ readonly id: string }>()(z.strictObject({ plan: id, ...sizeFields })),
   /** Deletes the pod that a node terminal left behind. */
   'terminals.removeLeftoverPod': method<null>()(z.strictObject({ id })),
   'terminals.output': stateStream<TerminalOutput>()(
@@ -136,9 +136,9 @@ export const terminals = {
   'terminals.input': method<null>()(z.strictObject({ id, bytes: z.instanceof(Uint8Array) })),
   /** Closes standard input and leaves the output open (half-close of protocol v5). */
   'terminals.endInput': method<null>()(z.strictObject({ id })),
-  'terminals.resize': method<null>()(z.strictObject({ id, ...size })),
+  'terminals.resize': method<null>()(z.strictObject({ id, ...sizeFields })),
   /** Reconnects an ended terminal under the same ID. */
-  'terminals.reopen': method<null>()(z.strictObject({ id, ...size })),
+  'terminals.reopen': method<null>()(z.strictObject({ id, ...sizeFields })),
   /** Disconnects and removes the terminal. */
   'terminals.close': method<null>()(z.strictObject({ id })),
 }

@@ -34,7 +34,7 @@ export interface RowUsage {
   readonly memory: ResourceUsage & { readonly history: readonly (number | null)[] }
 }
 
-export interface RowsUsage {
+export interface TableUsage {
   readonly metrics: MetricsState
   /** If true, the receiver must discard all previously sent rows. */
   readonly isReset: boolean
@@ -59,14 +59,14 @@ export interface NodeUsage extends ComputeUsage {
   readonly name: string
   /** As the server prints it: `Ready`, `NotReady,SchedulingDisabled`. */
   readonly status: string
-  readonly allocatable: Allocatable
-  readonly capacity: Allocatable
+  readonly allocatable: NodeCapacity
+  readonly capacity: NodeCapacity
   /** The number of non-terminated pods. */
   readonly podCount: number
 }
 
 /** CPU is in millicores and memory in bytes. */
-export interface Allocatable {
+export interface NodeCapacity {
   readonly cpu: number | null
   readonly memory: number | null
   readonly pods: number | null
@@ -74,7 +74,7 @@ export interface Allocatable {
 
 /** A CPU or memory entry of a ResourceQuota. */
 export interface QuotaEntry {
-  readonly quota: string
+  readonly quotaName: string
   /** e.g. `requests.cpu`, `limits.memory`. */
   readonly resource: string
   readonly used: number
@@ -154,27 +154,27 @@ export type PrometheusState =
   | { readonly state: 'unreadable'; readonly error: AppErrorBody }
 
 /** An object's usage history from Prometheus. */
-export interface History {
+export interface UsageHistory {
   readonly times: readonly number[]
   readonly series: readonly UsageSeries[]
   /** The number of series dropped because of the limit. */
   readonly omitted: number
 }
 
-const rows = z.array(z.string().min(1).max(520)).max(400)
-const range = z.enum(historyRanges)
+const rowKeysSchema = z.array(z.string().min(1).max(520)).max(400)
+const historyRangeSchema = z.enum(historyRanges)
 
 export const usage = {
   /** Streams usage for the given table rows. */
-  'usage.rows': stateStream<RowsUsage>()(
+  'usage.rows': stateStream<TableUsage>()(
     z.strictObject({
       context: contextId,
       kind: z.enum(['pods', 'nodes']),
       /** Applies to pods only. Empty for all namespaces. */
       namespaces: z.array(z.string().min(1).max(253)).max(1000),
-      rows,
+      rows: rowKeysSchema,
     }),
-    z.strictObject({ rows }),
+    z.strictObject({ rows: rowKeysSchema }),
   ),
   'usage.cluster': stateStream<ClusterUsage>()(z.strictObject({ context: contextId }), noParams),
   'usage.object': stateStream<ObjectUsage>()(
@@ -192,5 +192,7 @@ export const usage = {
     z.strictObject({ context: contextId, service: z.string().min(1).max(700).nullable() }),
   ),
   /** @throws AppError `invalid` without consent or in a read-only context. Request errors propagate. */
-  'usage.history': method<History>()(z.strictObject({ context: contextId, ref: objectRef, range })),
+  'usage.history': method<UsageHistory>()(
+    z.strictObject({ context: contextId, ref: objectRef, range: historyRangeSchema }),
+  ),
 }

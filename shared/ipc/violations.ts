@@ -81,44 +81,46 @@ export interface ViolationSummary extends ViolationSources {
   readonly counts: readonly ViolationCount[]
 }
 
-const name = z.string().max(1024)
+const nameSchema = z.string().max(1024)
 
-const scope = z.strictObject({
+const scopeSchema = z.strictObject({
   context: contextId,
   /** The ID of the audit to include. Defaults to the context's latest audit that used no draft policies. */
   run: z.string().max(100).optional(),
   /** Names of policies or constraints. */
-  policies: z.array(name).max(2000).optional(),
-  policyKind: name.optional(),
-  namespaces: z.array(name).max(2000).optional(),
-  object: z.strictObject({ group: name, kind: name, namespace: name, name }).optional(),
+  policies: z.array(nameSchema).max(2000).optional(),
+  policyKind: nameSchema.optional(),
+  namespaces: z.array(nameSchema).max(2000).optional(),
+  object: z
+    .strictObject({ group: nameSchema, kind: nameSchema, namespace: nameSchema, name: nameSchema })
+    .optional(),
 })
 
-const query = z.strictObject({
+const querySchema = z.strictObject({
   start: z.int().min(0),
   count: z.int().min(0).max(1000),
   /** Words that must all occur in a row. */
   text: z.string().max(1000).optional(),
-  effect: name.optional(),
-  change: name.optional(),
+  effect: nameSchema.optional(),
+  change: nameSchema.optional(),
   /** Lists every result instead of one row for each top-level owner. */
   isUnfolded: z.boolean().optional(),
   groupBy: z.enum(['policy', 'namespace']).optional(),
   /** Lists the members of this group instead of the groups. */
   group: z.string().max(4096).optional(),
-  sort: z.strictObject({ column: name, descending: z.boolean() }).optional(),
+  sort: z.strictObject({ column: nameSchema, descending: z.boolean() }).optional(),
 })
 
-export type ViolationScope = z.infer<typeof scope>
-export type ViolationQuery = z.infer<typeof query>
+export type ViolationScope = z.infer<typeof scopeSchema>
+export type ViolationQuery = z.infer<typeof querySchema>
 
 export const violations = {
   /** A window of the results from the audit, PolicyReports and constraint status. */
-  'violations.view': stateStream<ViolationsView>()(scope.extend({ query }), query),
+  'violations.view': stateStream<ViolationsView>()(scopeSchema.extend({ query: querySchema }), querySchema),
   'violations.summary': stateStream<ViolationSummary>()(z.strictObject({ context: contextId }), noParams),
   /** The filtered results of an open view as CSV. */
-  'violations.export': method<string>()(z.strictObject({ id: name })),
+  'violations.export': method<string>()(z.strictObject({ id: nameSchema })),
   'violations.save': method<{ readonly path: string }>()(
-    z.strictObject({ id: name, folder: z.string().min(1).max(4096) }),
+    z.strictObject({ id: nameSchema, folder: z.string().min(1).max(4096) }),
   ),
 }

@@ -13,10 +13,13 @@ it('applies a legacy single-window layout only to window 0', () => {
 
 it('stores tabs separately for windows that show the same context', () => {
   let settings = defaultSettings
-  for (const window of [2, 0, 1])
-    settings = { ...settings, ...createLayoutPatch(settings, window, { tabs: tabsWith(`#${window}`) }) }
+  for (const windowIndex of [2, 0, 1])
+    settings = {
+      ...settings,
+      ...createLayoutPatch(settings, windowIndex, { tabs: tabsWith(`#${windowIndex}`) }),
+    }
   settings = { ...settings, ...createLayoutPatch(settings, 1, { dock }) }
-  expect([0, 1, 2].map(window => layoutOf(settings, window))).toEqual([
+  expect([0, 1, 2].map(windowIndex => layoutOf(settings, windowIndex))).toEqual([
     { tabs: tabsWith('#0'), dock: defaultSettings.dock },
     { tabs: tabsWith('#1'), dock },
     { tabs: tabsWith('#2'), dock: defaultSettings.dock },

@@ -5,19 +5,21 @@ import type { Settings } from './settings.ts'
 export type WindowLayout = Pick<Settings, 'tabs' | 'dock'>
 
 /** Window 0 uses the top-level keys, which is where releases with a single window stored its layout. */
-export function layoutOf(settings: Settings, window: number): WindowLayout {
-  const { tabs, dock } = window === 0 ? settings : (settings.windows[window] ?? defaultSettings)
+export function layoutOf(settings: Settings, windowId: number): WindowLayout {
+  const { tabs, dock } = windowId === 0 ? settings : (settings.windows[windowId] ?? defaultSettings)
   return { tabs, dock }
 }
 
 /** Returns the settings patch that saves the given parts of a window's layout. */
 export function createLayoutPatch(
   settings: Settings,
-  window: number,
+  windowId: number,
   change: { readonly [Key in keyof WindowLayout]?: WindowLayout[Key] | undefined },
 ): Partial<Settings> {
   const { tabs, dock } = change
-  const changed = { ...(tabs && { tabs }), ...(dock && { dock }) }
-  if (window === 0) return changed
-  return { windows: { ...settings.windows, [window]: { ...layoutOf(settings, window), ...changed } } }
+  const definedParts = { ...(tabs && { tabs }), ...(dock && { dock }) }
+  if (windowId === 0) return definedParts
+  return {
+    windows: { ...settings.windows, [windowId]: { ...layoutOf(settings, windowId), ...definedParts } },
+  }
 }

@@ -4,7 +4,7 @@ import type { ContextId, FieldPath, KubeObject, ObjectRef } from '#shared/kube/i
 import { method, stateStream } from './define.ts'
 import { contextId, noParams, objectRef, z } from './schemas.ts'
 
-const writeMethod = z.discriminatedUnion('type', [
+const writeMethodSchema = z.discriminatedUnion('type', [
   /** Server-side apply. `force` takes ownership of conflicting fields. */
   z.strictObject({
     type: z.literal('apply'),
@@ -19,16 +19,16 @@ const writeMethod = z.discriminatedUnion('type', [
   /** The text is a patch for the draft's object. */
   z.strictObject({ type: z.literal('patch'), patchType: z.enum(['json', 'merge', 'strategic']) }),
 ])
-export type WriteMethod = z.infer<typeof writeMethod>
+export type WriteMethod = z.infer<typeof writeMethodSchema>
 
 /** Write options, saved with the draft because they determine if its text is a patch or an object. */
-const draftChoices = z.strictObject({
+const draftChoicesSchema = z.strictObject({
   name: z.enum(['apply', 'create', 'replace', 'json', 'merge', 'strategic']), // The method or patch type.
   fieldValidation: z.enum(['Strict', 'Warn', 'Ignore']),
   /** The default for namespaced objects that specify none. If empty, uses the context's namespace. */
   namespace: z.string().max(253),
 })
-export type DraftChoices = Readonly<z.infer<typeof draftChoices>>
+export type DraftChoices = Readonly<z.infer<typeof draftChoicesSchema>>
 
 /** A server-side apply conflict with another field manager. */
 export interface FieldConflict {
@@ -99,7 +99,7 @@ export interface PlanStep {
   /** The problem's 1-based position in the draft. Absent for API errors without a field. */
   readonly position?: { readonly line: number; readonly column: number }
   /** False if the request does not support dry runs. */
-  readonly isPreviewed: boolean
+  readonly hasDryRun: boolean
   /** A webhook rejected the dry run. The step can still be sent after a typed confirmation. */
   readonly isDryRunRejected?: boolean
   /** Whether the step changes only `managedFields`. */
@@ -153,7 +153,7 @@ export interface RunStep {
   readonly index: number
   readonly title: string
   readonly ref: ObjectRef | null
-  readonly phase: StepPhase
+  readonly getPhase: StepPhase
   /** A progress or result message. */
   readonly note?: string
   readonly error?: AppErrorBody
@@ -213,7 +213,7 @@ export interface Draft extends DraftSummary {
 }
 
 /** The result of merging live changes into a draft. */
-export interface Rebase {
+export interface RebaseResult {
   /** Edits to the input text, last first, with UTF-16 offsets. */
   readonly edits: readonly { readonly from: number; readonly to: number; readonly insert: string }[]
   /** Fields that both sides changed. The draft keeps its value until the conflict is resolved. */
@@ -244,15 +244,22 @@ export interface WriteHistoryEntry {
 
 const id = z.uuid()
 const text = z.string().max(16_000_000)
-const scalar = z.union([z.string(), z.number(), z.bigint(), z.boolean(), z.null()])
-const key = z.array(z.tuple([z.string(), scalar]).readonly()).readonly()
-const path = z
-  .array(z.union([z.string(), z.int(), z.strictObject({ key }), z.strictObject({ value: scalar })]))
+const scalarSchema = z.union([z.string(), z.number(), z.bigint(), z.boolean(), z.null()])
+const listKeySchema = z.array(z.tuple([z.string(), scalarSchema]).readonly()).readonly()
+const fieldPathSchema = z
+  .array(
+    z.union([
+      z.string(),
+      z.int(),
+      z.strictObject({ key: listKeySchema }),
+      z.strictObject({ value: scalarSchema }),
+    ]),
+  )
   .min(1)
   .max(500)
   .readonly()
-const paths = z.array(path).max(10_000)
-const objectFields = z.array(z.strictObject({ ref: objectRef, path })).max(10_000)
+const fieldPathsSchema = z.array(fieldPathSchema).max(10_000)
+const objectFieldsSchema = z.array(z.strictObject({ ref: objectRef, path: fieldPathSchema })).max(10_000)
 
 export const writes = {
   'writes.drafts': stateStream<readonly DraftSummary[]>()(noParams, noParams),
@@ -263,7 +270,7 @@ export const writes = {
       ref: objectRef.nullable(),
       text: text.optional(),
       title: z.string().max(300).optional(),
-      choices: draftChoices.optional(),
+      choices: draftChoicesSchema.optional(),
     }),
   ),
   /**
@@ -277,7 +284,7 @@ export const writes = {
   'writes.draft': stateStream<Draft>()(z.strictObject({ id }), noParams),
   /** Resolves when the text is on disk (or in memory, for Secrets). */
   'writes.saveDraft': method<{ readonly version: number }>()(z.strictObject({ id, text })),
-  'writes.saveChoices': method<null>()(z.strictObject({ id, choices: draftChoices })),
+  'writes.saveChoices': method<null>()(z.strictObject({ id, choices: draftChoicesSchema })),
   /**
    * Saves the text as a new file in its original encoding.
    * @throws AppError
@@ -287,10 +294,15 @@ export const writes = {
   ),
   'writes.discardDraft': method<null>()(z.strictObject({ id })),
   /** Merges live changes into the text. Conflicts listed in `theirs` resolve to the live value. */
-  'writes.rebase': method<Rebase>()(z.strictObject({ id, text, theirs: paths.optional() })),
+  'writes.rebase': method<RebaseResult>()(z.strictObject({ id, text, theirs: fieldPathsSchema.optional() })),
   /** Accepts the result of `writes.rebase` as the new base. `undecided` paths remain conflicts. */
   'writes.rebased': method<{ readonly version: number }>()(
-    z.strictObject({ id, text, resourceVersion: z.string().max(200), undecided: paths.optional() }),
+    z.strictObject({
+      id,
+      text,
+      resourceVersion: z.string().max(200),
+      undecided: fieldPathsSchema.optional(),
+    }),
   ),
   /** Builds a plan by dry-running every document in the text. */
   'writes.plan': method<Plan>()(
@@ -298,13 +310,13 @@ export const writes = {
       context: contextId,
       text,
       draft: id.nullable(),
-      method: writeMethod,
-      namespace: draftChoices.shape.namespace,
-      fieldValidation: draftChoices.shape.fieldValidation,
+      method: writeMethodSchema,
+      namespace: draftChoicesSchema.shape.namespace,
+      fieldValidation: draftChoicesSchema.shape.fieldValidation,
       /** Conflicting fields to omit from the apply, leaving them to their current managers. */
-      leave: objectFields,
+      leave: objectFieldsSchema,
       /** Fields to give up ownership of. They keep their values and are omitted from the apply. */
-      release: objectFields.optional(),
+      release: objectFieldsSchema.optional(),
       /** Write only the text's `status`, to the status subresource. The draft stays open. */
       subresource: z.literal('status').optional(),
     }),

@@ -5,27 +5,27 @@ import {
   getBoundPolicy,
   getServicePorts,
   getSliceEndpoints,
-  getWebhookCalls,
+  getWebhookServiceRefs,
   matchesName,
 } from './admission.ts'
 
-const object = (fields: object): KubeObject => ({
+const createObject = (fields: object): KubeObject => ({
   apiVersion: 'v1',
   kind: 'X',
   metadata: { name: 'x' },
   ...fields,
 })
-const service = { group: '', kind: 'Service', namespace: 'shop', name: 'hook' }
+const serviceRef = { group: '', kind: 'Service', namespace: 'shop', name: 'hook' }
 
 it('resolves a binding to a policy of the matching kind', () => {
   const spec = { policyName: 'p' }
-  expect(getBoundPolicy(object({ kind: 'MutatingAdmissionPolicyBinding', spec }))?.kind).toBe(
+  expect(getBoundPolicy(createObject({ kind: 'MutatingAdmissionPolicyBinding', spec }))?.kind).toBe(
     'MutatingAdmissionPolicy',
   )
-  expect(getBoundPolicy(object({ kind: 'ValidatingAdmissionPolicyBinding', spec }))?.kind).toBe(
+  expect(getBoundPolicy(createObject({ kind: 'ValidatingAdmissionPolicyBinding', spec }))?.kind).toBe(
     'ValidatingAdmissionPolicy',
   )
-  expect(getBoundPolicy(object({ spec: { policyName: 7 } }))).toBeNull()
+  expect(getBoundPolicy(createObject({ spec: { policyName: 7 } }))).toBeNull()
 })
 
 it('resolves webhook Services and defaults to port 443', () => {
@@ -35,9 +35,9 @@ it('resolves webhook Services and defaults to port 443', () => {
     { name: 'c', clientConfig: { service: { namespace: 'shop', name: 'hook', port: 8443 } } },
     null,
   ]
-  expect(getWebhookCalls(object({ webhooks }))).toEqual([
-    { webhook: 'a', service, port: 443 },
-    { webhook: 'c', service, port: 8443 },
+  expect(getWebhookServiceRefs(createObject({ webhooks }))).toEqual([
+    { webhook: 'a', service: serviceRef, port: 443 },
+    { webhook: 'c', service: serviceRef, port: 8443 },
   ])
 })
 
@@ -47,21 +47,28 @@ describe('Services', () => {
     ['does not match another namespace', 'web', 'hook', false],
     ['does not match another name', 'shop', 'hook2', false],
   ])('%s', (_name, namespace, name, expected) => {
-    expect(matchesName(object({ metadata: { namespace, name } }), service)).toBe(expected)
+    expect(matchesName(createObject({ metadata: { namespace, name } }), serviceRef)).toBe(expected)
   })
 
   it('finds EndpointSlices by namespace and service-name label', () => {
-    const slice = (namespace: string, label: string) =>
-      object({ metadata: { name: 's', namespace, labels: { 'kubernetes.io/service-name': label } } })
+    const slice = (namespace: string, serviceName: string) =>
+      createObject({
+        metadata: { name: 's', namespace, labels: { 'kubernetes.io/service-name': serviceName } },
+      })
     const matching = slice('shop', 'hook')
     expect(
-      findServiceSlices(service, [matching, slice('web', 'hook'), slice('shop', 'hook2'), object({})]),
+      findServiceSlices(serviceRef, [
+        matching,
+        slice('web', 'hook'),
+        slice('shop', 'hook2'),
+        createObject({}),
+      ]),
     ).toEqual([matching])
   })
 
   it('defaults targetPort to the port', () => {
     const ports = [{ name: 'https', port: 443, targetPort: 'tls' }, { port: 80 }, null]
-    expect(getServicePorts(object({ spec: { ports } }))).toEqual([
+    expect(getServicePorts(createObject({ spec: { ports } }))).toEqual([
       { name: 'https', port: 443, targetPort: 'tls' },
       { name: '', port: 80, targetPort: '80' },
       { name: '', port: 0, targetPort: '0' },
@@ -79,7 +86,7 @@ it('treats an endpoint without conditions as ready and reads its Pod from target
     },
     7,
   ]
-  const parsed = getSliceEndpoints(object({ metadata: { name: 's', namespace: 'shop' }, endpoints }))
+  const parsed = getSliceEndpoints(createObject({ metadata: { name: 's', namespace: 'shop' }, endpoints }))
   expect(
     parsed.map(endpoint => [
       endpoint.isReady,

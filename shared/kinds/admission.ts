@@ -10,7 +10,7 @@ export interface NamedObject {
   readonly name: string
 }
 
-export interface WebhookCall {
+export interface WebhookServiceRef {
   /** Name of the webhook within its configuration. */
   readonly webhook: string
   readonly service: NamedObject
@@ -43,12 +43,12 @@ export function getBoundPolicy(binding: KubeObject): NamedObject | null {
 }
 
 /** Returns the Service that each webhook calls, in configuration order. */
-export function getWebhookCalls(configuration: KubeObject): readonly WebhookCall[] {
-  const calls: WebhookCall[] = []
+export function getWebhookServiceRefs(configuration: KubeObject): readonly WebhookServiceRef[] {
+  const refs: WebhookServiceRef[] = []
   for (const webhook of listAt(configuration, 'webhooks')) {
     const service = at(webhook, 'clientConfig', 'service')
     if (!isMapping(service)) continue
-    calls.push({
+    refs.push({
       webhook: textAt(webhook, 'name'),
       service: {
         group: '',
@@ -59,7 +59,7 @@ export function getWebhookCalls(configuration: KubeObject): readonly WebhookCall
       port: numberAt(service, 'port') ?? 443,
     })
   }
-  return calls
+  return refs
 }
 
 /** Compares only the namespace and name. */

@@ -7,7 +7,7 @@ const fluxSources = {
   'helm.toolkit.fluxcd.io': 'Flux HelmRelease',
   'kustomize.toolkit.fluxcd.io': 'Flux Kustomization',
 } as const
-const fluxLabels = Object.entries(fluxSources).map(([group, source]) => ({
+const fluxLabelKeys = Object.entries(fluxSources).map(([group, source]) => ({
   source,
   name: `${group}/name`,
   namespace: `${group}/namespace`,
@@ -35,7 +35,7 @@ export function detectApplication(object: KubeObject): Application | null {
     return { source: 'Argo CD', name, namespace: '' }
   if (group === 'helm.toolkit.fluxcd.io' || group === 'kustomize.toolkit.fluxcd.io')
     return { source: fluxSources[group], name, namespace }
-  const flux = fluxLabels.find(keys => getLabel(keys.name) !== '')
+  const flux = fluxLabelKeys.find(keys => getLabel(keys.name) !== '')
   if (flux !== undefined)
     return {
       source: flux.source,

@@ -1,12 +1,12 @@
 import { at, type KubeObject, parseApiVersion, textAt } from '#shared/kube/index.ts'
-import { getBoundPolicy, getWebhookCalls } from './admission.ts'
+import { getBoundPolicy, getWebhookServiceRefs } from './admission.ts'
 import { kinds, kindsIn, type Reference, referenceByName, selectorAt } from './lookup.ts'
 
 const group = 'admissionregistration.k8s.io'
 export const webhookKinds = kindsIn(group, 'ValidatingWebhookConfiguration', 'MutatingWebhookConfiguration')
 
 export function webhookReferences(configuration: KubeObject): readonly Reference[] {
-  return getWebhookCalls(configuration).flatMap(({ service }) =>
+  return getWebhookServiceRefs(configuration).flatMap(({ service }) =>
     referenceByName('calls', kinds.service, service.namespace, service.name),
   )
 }
@@ -30,7 +30,7 @@ export function policyBindingReferences(binding: KubeObject): readonly Reference
  * Returns references to a binding's parameter objects, whose kind is the policy's `paramKind`. If `paramRef`
  * has no namespace, parameters are looked up in the request's namespace.
  */
-export function bindingParameters(binding: KubeObject, policy: KubeObject): readonly Reference[] {
+export function bindingParamReferences(binding: KubeObject, policy: KubeObject): readonly Reference[] {
   const { group } = parseApiVersion(textAt(policy, 'spec', 'paramKind', 'apiVersion'))
   const kind = { group, kind: textAt(policy, 'spec', 'paramKind', 'kind') }
   const relation = 'uses parameters'

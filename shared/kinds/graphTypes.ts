@@ -54,7 +54,7 @@ export interface Cause {
 }
 
 /** How a failure affects the cluster, from most to least severe. */
-export type Effect = 'blocked' | 'bypassed' | 'failing' | 'stuck'
+export type FailureEffect = 'blocked' | 'bypassed' | 'failing' | 'stuck'
 
 export interface Evidence {
   readonly text: string
@@ -64,7 +64,7 @@ export interface Evidence {
 
 /** An admission, Helm or control plane failure that is not visible in any object's status. */
 export interface Failure extends Cause {
-  readonly effect: Effect
+  readonly effect: FailureEffect
   /** The unavailable Service or missing parameter behind the failure. */
   readonly dependency?: LinkedObject | undefined
   /** The Service that a failing webhook calls. Set even if the Service appears ready. */

@@ -3,7 +3,7 @@ import type { KubeObject } from '#shared/kube/index.ts'
 import { conditionTone, healthLabel, healthOf, healthTone, rowHealthOf, statusTextTone } from './health.ts'
 import { kindInfo } from './info.ts'
 
-const groups: Record<string, string> = {
+const groupPrefixes: Record<string, string> = {
   Deployment: 'apps/',
   ReplicaSet: 'apps/',
   DaemonSet: 'apps/',
@@ -14,15 +14,15 @@ const groups: Record<string, string> = {
   EndpointSlice: 'discovery.k8s.io/',
 }
 
-const object = (kind: string, rest: Record<string, unknown>, metadata = {}): KubeObject => ({
-  apiVersion: `${groups[kind] ?? ''}v1`,
+const kubeObject = (kind: string, rest: Record<string, unknown>, metadata = {}): KubeObject => ({
+  apiVersion: `${groupPrefixes[kind] ?? ''}v1`,
   kind,
   metadata: { name: 'x', ...metadata },
   ...rest,
 })
 const status = (value: Record<string, unknown>) => ({ status: value })
 const rollingStatefulSet = (partition: number) =>
-  object('StatefulSet', {
+  kubeObject('StatefulSet', {
     spec: { replicas: 3, updateStrategy: { rollingUpdate: { partition } } },
     status: { readyReplicas: 3, updatedReplicas: 1, currentRevision: 'a', updateRevision: 'b' },
   })
@@ -31,38 +31,44 @@ describe('health', () => {
   it.each<[string, KubeObject, string, string | null]>([
     [
       'a partially ready deployment',
-      object('Deployment', { spec: { replicas: 3 }, ...status({ readyReplicas: 2, updatedReplicas: 3 }) }),
+      kubeObject('Deployment', {
+        spec: { replicas: 3 },
+        ...status({ readyReplicas: 2, updatedReplicas: 3 }),
+      }),
       '2/3',
       'warning',
     ],
     [
       'a deployment without pods',
-      object('Deployment', { spec: { replicas: 3 }, ...status({ observedGeneration: 1 }) }),
+      kubeObject('Deployment', { spec: { replicas: 3 }, ...status({ observedGeneration: 1 }) }),
       '0/3',
       'bad',
     ],
-    ['a deployment scaled to zero', object('Deployment', { spec: { replicas: 0 } }), '0/0', null],
+    ['a deployment scaled to zero', kubeObject('Deployment', { spec: { replicas: 0 } }), '0/0', null],
     [
       'a deployment with the default replica count',
-      object('Deployment', status({ readyReplicas: 1, updatedReplicas: 1 })),
+      kubeObject('Deployment', status({ readyReplicas: 1, updatedReplicas: 1 })),
       '1/1',
       'good',
     ],
     [
       'an old ReplicaSet',
-      object('ReplicaSet', { spec: { replicas: 0 }, status: { replicas: 0 } }),
+      kubeObject('ReplicaSet', { spec: { replicas: 0 }, status: { replicas: 0 } }),
       '0/0',
       null,
     ],
     [
       'a DaemonSet',
-      object('DaemonSet', status({ desiredNumberScheduled: 2, numberReady: 2, updatedNumberScheduled: 2 })),
+      kubeObject(
+        'DaemonSet',
+        status({ desiredNumberScheduled: 2, numberReady: 2, updatedNumberScheduled: 2 }),
+      ),
       '2/2',
       'good',
     ],
     [
       'a DaemonSet whose ready pods are all old',
-      object('DaemonSet', status({ observedGeneration: 2, desiredNumberScheduled: 2, numberReady: 2 })),
+      kubeObject('DaemonSet', status({ observedGeneration: 2, desiredNumberScheduled: 2, numberReady: 2 })),
       '2/2, 0 updated',
       'warning',
     ],
@@ -70,7 +76,7 @@ describe('health', () => {
     ['a StatefulSet rolled out up to its partition', rollingStatefulSet(2), '3/3', 'good'],
     [
       'a pod without a node',
-      object(
+      kubeObject(
         'Pod',
         status({
           phase: 'Pending',
@@ -82,7 +88,7 @@ describe('health', () => {
     ],
     [
       'a starting pod',
-      object(
+      kubeObject(
         'Pod',
         status({
           phase: 'Pending',
@@ -94,7 +100,7 @@ describe('health', () => {
     ],
     [
       'an init container that fails',
-      object(
+      kubeObject(
         'Pod',
         status({
           phase: 'Pending',
@@ -106,7 +112,7 @@ describe('health', () => {
     ],
     [
       'a killed container',
-      object(
+      kubeObject(
         'Pod',
         status({
           phase: 'Running',
@@ -116,11 +122,11 @@ describe('health', () => {
       'OOMKilled',
       'bad',
     ],
-    ['an evicted pod', object('Pod', status({ phase: 'Failed', reason: 'Evicted' })), 'Evicted', 'bad'],
-    ['a completed pod', object('Pod', status({ phase: 'Succeeded' })), 'Completed', 'good'],
+    ['an evicted pod', kubeObject('Pod', status({ phase: 'Failed', reason: 'Evicted' })), 'Evicted', 'bad'],
+    ['a completed pod', kubeObject('Pod', status({ phase: 'Succeeded' })), 'Completed', 'good'],
     [
       'a failed job',
-      object(
+      kubeObject(
         'Job',
         status({ conditions: [{ type: 'Failed', status: 'True', reason: 'BackoffLimitExceeded' }] }),
       ),
@@ -129,7 +135,7 @@ describe('health', () => {
     ],
     [
       'a cordoned node',
-      object('Node', {
+      kubeObject('Node', {
         spec: { unschedulable: true },
         ...status({ conditions: [{ type: 'Ready', status: 'True' }] }),
       }),
@@ -138,40 +144,43 @@ describe('health', () => {
     ],
     [
       'an unresponsive node',
-      object('Node', status({ conditions: [{ type: 'Ready', status: 'Unknown' }] })),
+      kubeObject('Node', status({ conditions: [{ type: 'Ready', status: 'Unknown' }] })),
       'NotReady',
       'bad',
     ],
-    ['a lost PVC', object('PersistentVolumeClaim', status({ phase: 'Lost' })), 'Lost', 'bad'],
-    ['a slice without endpoints', object('EndpointSlice', { endpoints: null }), '0/0 ready', null],
+    ['a lost PVC', kubeObject('PersistentVolumeClaim', status({ phase: 'Lost' })), 'Lost', 'bad'],
+    ['a slice without endpoints', kubeObject('EndpointSlice', { endpoints: null }), '0/0 ready', null],
     [
       'a custom resource by its Ready condition',
-      object('Certificate', status({ conditions: [{ type: 'Ready', status: 'False', reason: 'Expired' }] })),
+      kubeObject(
+        'Certificate',
+        status({ conditions: [{ type: 'Ready', status: 'False', reason: 'Expired' }] }),
+      ),
       'Expired',
       'bad',
     ],
-    ['a kind without a status', object('Widget', {}), '', null],
+    ['a kind without a status', kubeObject('Widget', {}), '', null],
     [
       'a terminating object',
-      object('Pod', status({ phase: 'Running' }), { deletionTimestamp: '2026-01-01T00:00:00Z' }),
+      kubeObject('Pod', status({ phase: 'Running' }), { deletionTimestamp: '2026-01-01T00:00:00Z' }),
       'Terminating',
       'warning',
     ],
     [
       'a malformed status',
-      object('Pod', { status: { phase: 3, containerStatuses: 'x' } }),
+      kubeObject('Pod', { status: { phase: 3, containerStatuses: 'x' } }),
       'Unknown',
       'unknown',
     ],
-  ])('evaluates %s', (_name, subject, label, tone) => {
-    const health = healthOf(subject)
+  ])('evaluates %s', (_name, resource, label, tone) => {
+    const health = healthOf(resource)
     expect([healthLabel(health), healthTone(health.state)]).toEqual([label, tone])
   })
 })
 
 it('does not apply the rules of a built-in kind to a custom resource with the same name', () => {
   const job = {
-    ...object('Job', status({ state: { phase: 'Completed' } })),
+    ...kubeObject('Job', status({ state: { phase: 'Completed' } })),
     apiVersion: 'batch.volcano.sh/v1alpha1',
   }
   expect(healthOf(job)).toEqual({ state: 'healthy', reason: 'Completed', ready: '' })

@@ -5,22 +5,22 @@ import { polarityOf } from './healthKeywords.ts'
 import { findHealthOverride } from './healthOverrides.ts'
 import { health, withDetails } from './healthRules.ts'
 import { isBuiltInGroup, kindInfo } from './info.ts'
-import type { KindName } from './lookup.ts'
-import type { CellText, Health, HealthState, KindInfo } from './types.ts'
+import type { GroupKind } from './lookup.ts'
+import type { CellGetter, Health, HealthState, KindInfo } from './types.ts'
 
 type Tone = 'good' | 'warning' | 'bad' | 'unknown'
 
-const terminating = health('progressing', 'Terminating')
+const terminatingHealth = health('progressing', 'Terminating')
 
 /** Never throws, whatever the shape of the object. */
 export function healthOf(object: KubeObject): Health {
   const deletedAt = at(object, 'metadata', 'deletionTimestamp')
-  if (typeof deletedAt === 'string') return withDetails(terminating, { lastTransitionTime: deletedAt })
+  if (typeof deletedAt === 'string') return withDetails(terminatingHealth, { lastTransitionTime: deletedAt })
   const kind = { group: parseApiVersion(textAt(object, 'apiVersion')).group, kind: textAt(object, 'kind') }
   return getHealthRule(kind)?.(object) ?? health(null)
 }
 
-function getHealthRule(kind: KindName): KindInfo['health'] {
+function getHealthRule(kind: GroupKind): KindInfo['health'] {
   const builtInRule = kindInfo(kind).health
   return builtInRule !== undefined || isBuiltInGroup(kind.group)
     ? builtInRule
@@ -28,7 +28,7 @@ function getHealthRule(kind: KindName): KindInfo['health'] {
 }
 
 /** False for built-in kinds that report no state, such as ConfigMap. */
-export function canHaveHealth(kind: KindName): boolean {
+export function canHaveHealth(kind: GroupKind): boolean {
   return getHealthRule(kind) !== undefined
 }
 
@@ -41,9 +41,10 @@ export function needsObjectForHealth(info: KindInfo): boolean {
 export function rowHealthOf(
   info: KindInfo,
   row: { readonly deleting: boolean; readonly object?: KubeObject | null; readonly finalPhase?: string },
-  cell: CellText,
+  getCell: CellGetter,
 ): Health | undefined {
-  if (info.rowHealth !== undefined) return row.deleting ? terminating : info.rowHealth(cell, row.finalPhase)
+  if (info.rowHealth !== undefined)
+    return row.deleting ? terminatingHealth : info.rowHealth(getCell, row.finalPhase)
   return row.object && canHaveHealth(info) ? healthOf(row.object) : undefined
 }
 
@@ -71,7 +72,7 @@ export function healthText(health: Health | undefined): string {
 }
 
 /** Null (neutral) if it is unknown whether the condition should be True or False. */
-export function conditionTone(kind: KindName, type: string, status: string): Tone | null {
+export function conditionTone(kind: GroupKind, type: string, status: string): Tone | null {
   if (status !== 'True' && status !== 'False') return 'unknown'
   const { positive = [], negative = [] } = kindInfo(kind).conditions ?? {}
   const polarity = negative.includes(type)

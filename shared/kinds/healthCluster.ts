@@ -1,6 +1,6 @@
 /** The health rules of built-in kinds other than workloads. */
 import { at, listAt, numberAt, textAt } from '#shared/kube/index.ts'
-import { conditionOf, hasStatus, health, noStatus, withDetails } from './healthRules.ts'
+import { conditionOf, hasStatus, health, noStatusHealth, withDetails } from './healthRules.ts'
 import type { Health, HealthState } from './types.ts'
 
 /** Returns `state` if the condition has the given status; otherwise undefined. */
@@ -13,10 +13,7 @@ function fromCondition(
   const condition = conditionOf(object, type)
   if (condition.status !== status) return undefined
   const fallback = status === 'True' ? type : `Not ${type}`
-  return withDetails(
-    health(state, state === 'healthy' ? type : condition.reason || fallback),
-    condition.source,
-  )
+  return withDetails(health(state, state === 'healthy' ? type : condition.reason || fallback), condition.raw)
 }
 
 /** The STATUS column of `kubectl get nodes`. */
@@ -32,7 +29,7 @@ function nodeStatusHealth(status: string): Health {
   return health(status.startsWith('NotReady') ? 'degraded' : 'unknown', status)
 }
 
-export const nodeProblems: readonly string[] = [
+export const nodeProblemConditions: readonly string[] = [
   'MemoryPressure',
   'DiskPressure',
   'PIDPressure',
@@ -54,9 +51,10 @@ export const nodeProblems: readonly string[] = [
 
 export function nodeHealth(node: unknown): Health {
   const base = nodeStatusHealth(nodeStatus(node))
-  if (base.state === 'degraded') return withDetails(base, conditionOf(node, 'Ready').source)
+  if (base.state === 'degraded') return withDetails(base, conditionOf(node, 'Ready').raw)
   const problem = listAt(node, 'status', 'conditions').find(
-    condition => at(condition, 'status') === 'True' && nodeProblems.includes(textAt(condition, 'type')),
+    condition =>
+      at(condition, 'status') === 'True' && nodeProblemConditions.includes(textAt(condition, 'type')),
   )
   return problem === undefined ? base : withDetails(health('degraded', textAt(problem, 'type')), problem)
 }
@@ -96,29 +94,29 @@ export function autoscalerHealth(autoscaler: unknown): Health {
     fromCondition(autoscaler, 'ScalingActive', 'False', isDisabled ? 'suspended' : 'degraded') ??
     fromCondition(autoscaler, 'ScalingActive', 'True', 'healthy') ??
     fromCondition(autoscaler, 'AbleToScale', 'True', 'healthy') ??
-    noStatus
+    noStatusHealth
   )
 }
 
 /** A satisfied PodDisruptionBudget is healthy, even if it allows no disruptions. */
 export function pdbHealth(pdb: unknown): Health {
-  if (!hasStatus(pdb)) return noStatus
-  const { reason, source } = conditionOf(pdb, 'DisruptionAllowed')
-  if (reason === 'SyncFailed') return withDetails(health('degraded', reason), source)
+  if (!hasStatus(pdb)) return noStatusHealth
+  const { reason, raw } = conditionOf(pdb, 'DisruptionAllowed')
+  if (reason === 'SyncFailed') return withDetails(health('degraded', reason), raw)
   const count = (field: string): number => numberAt(pdb, 'status', field) ?? 0
   if (count('expectedPods') === 0 && count('currentHealthy') === 0) return health(null, 'No matching Pods')
   const ready = `${count('currentHealthy')}/${count('desiredHealthy')}`
   if (count('currentHealthy') < count('desiredHealthy'))
-    return withDetails(health('degraded', 'InsufficientPods', ready), source)
+    return withDetails(health('degraded', 'InsufficientPods', ready), raw)
   return health('healthy', count('disruptionsAllowed') === 0 ? 'No disruptions allowed' : 'Budget met')
 }
 
-export function apiServiceHealth(service: unknown): Health {
+export function apiServiceHealth(apiService: unknown): Health {
   return (
-    fromCondition(service, 'Available', 'False', 'degraded') ??
-    fromCondition(service, 'Available', 'True', 'healthy') ??
-    fromCondition(service, 'Available', 'Unknown', 'unknown') ??
-    noStatus
+    fromCondition(apiService, 'Available', 'False', 'degraded') ??
+    fromCondition(apiService, 'Available', 'True', 'healthy') ??
+    fromCondition(apiService, 'Available', 'Unknown', 'unknown') ??
+    noStatusHealth
   )
 }
 
@@ -131,7 +129,7 @@ export function crdHealth(crd: unknown): Health {
     fromCondition(crd, 'NonStructuralSchema', 'True', 'degraded') ??
     fromCondition(crd, 'Established', 'False', 'progressing') ??
     (established && hasWebhook ? health(null, 'Established') : established) ??
-    noStatus
+    noStatusHealth
   )
 }
 

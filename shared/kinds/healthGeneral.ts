@@ -37,7 +37,7 @@ const priorities: Readonly<Record<KeywordClass, number>> = {
   good: 2,
   unknown: 1,
 }
-const states: Readonly<Record<KeywordClass, HealthState>> = {
+const statesBySignal: Readonly<Record<KeywordClass, HealthState>> = {
   failure: 'degraded',
   paused: 'suspended',
   activity: 'progressing',
@@ -65,11 +65,11 @@ export function generalHealth(object: unknown): Health {
   )
   // If the phase is unrecognized, only a summary condition such as Ready can mark the object healthy. A
   // condition such as Initialized is not enough.
-  const isUnrecognized = fieldSignals.some(candidate => candidate?.type === 'unknown')
+  const hasUnknownPhase = fieldSignals.some(candidate => candidate?.type === 'unknown')
   const signal = pickTopSignal([
     ...conditionSignals.filter(
       candidate =>
-        !isUnrecognized || candidate?.type !== 'good' || polarityOf(candidate.reason) === 'summary',
+        !hasUnknownPhase || candidate?.type !== 'good' || polarityOf(candidate.reason) === 'summary',
     ),
     ...fieldSignals,
     ...getNestedSignals(status, generation),
@@ -80,7 +80,7 @@ export function generalHealth(object: unknown): Health {
     return health('progressing', 'Updating', ready)
   if (signal === null)
     return ready === '' && isStatusEmpty(object) ? waitingForStatus : health(null, '', ready)
-  const result = health(states[signal.type], signal.reason, ready)
+  const result = health(statesBySignal[signal.type], signal.reason, ready)
   return signal.type === 'good' ? result : withDetails(result, signal.source, status)
 }
 
@@ -198,13 +198,13 @@ function classifyUnmetCondition(
   return status === 'False' ? 'absent' : 'activity'
 }
 
-const stateField = /(phase|state|status|statuses|health|result|compliant)$/i
-const mainStateField = /^(phase|state|status|health)$/
-const readyField = /^(ready|healthy|available|readyToUse|pass|passed)$/
-const errorField = /^(error|errorMessage|failureReason|failureMessage)$/
+const stateFieldPattern = /(phase|state|status|statuses|health|result|compliant)$/i
+const mainStatePattern = /^(phase|state|status|health)$/
+const readyFieldPattern = /^(ready|healthy|available|readyToUse|pass|passed)$/
+const errorFieldPattern = /^(error|errorMessage|failureReason|failureMessage)$/
 
-const failureList = /^(errors|failures|failed[A-Z]\w*)$/
-const historyField = /^(last|previous)|history/i
+const failureListPattern = /^(errors|failures|failed[A-Z]\w*)$/
+const historyFieldPattern = /^(last|previous)|history/i
 
 function getMainState({ phase, state, status }: Fields): string {
   return stringOf(phase) || stringOf(state) || stringOf(status)
@@ -215,17 +215,17 @@ function getFieldSignals(source: Fields): readonly (Signal | null)[] {
     .slice(0, maxEntries)
     .map((name): Signal | null => {
       const value = source[name]
-      if (typeof value === 'boolean' && readyField.test(name))
+      if (typeof value === 'boolean' && readyFieldPattern.test(name))
         return { type: value ? 'good' : 'absent', reason: `${name}: ${value}`, source }
-      if (errorField.test(name)) {
+      if (errorFieldPattern.test(name)) {
         const message = typeof value === 'string' ? value : textAt(value, 'message')
         return message === '' ? null : { type: 'failure', reason: 'Error', source: { message } }
       }
-      if (failureList.test(name) && typeof value === 'object' && Object.keys(value ?? {}).length > 0)
+      if (failureListPattern.test(name) && typeof value === 'object' && Object.keys(value ?? {}).length > 0)
         return { type: 'failure', reason: name, source }
-      if (typeof value !== 'string' || value === '' || !stateField.test(name)) return null
+      if (typeof value !== 'string' || value === '' || !stateFieldPattern.test(name)) return null
       const type = classifyText(value)
-      if (mainStateField.test(name)) return { type: type ?? 'unknown', reason: value, source }
+      if (mainStatePattern.test(name)) return { type: type ?? 'unknown', reason: value, source }
       // A field such as `backupStatus: Disabled` describes one feature, not the object.
       return type === null || /^disabled$/i.test(value) ? null : { type, reason: value, source }
     })
@@ -235,7 +235,7 @@ function getFieldSignals(source: Fields): readonly (Signal | null)[] {
 function getNestedSignals(status: Fields, generation: number): readonly (Signal | null)[] {
   const signals: (Signal | null)[] = []
   for (const name of Object.keys(status).slice(0, maxEntries)) {
-    if (name === 'conditions' || historyField.test(name)) continue
+    if (name === 'conditions' || historyFieldPattern.test(name)) continue
     const value = status[name]
     const parts = Array.isArray(value)
       ? value
@@ -247,7 +247,7 @@ function getNestedSignals(status: Fields, generation: number): readonly (Signal 
       if (Array.isArray(part.conditions))
         signals.push(pickTopSignal(getConditionSignals(part.conditions, generation)))
       else if (
-        stateField.test(name) ||
+        stateFieldPattern.test(name) ||
         (Array.isArray(value) && getMainState(status) === '' && getMainState(part) !== '')
       ) {
         const signal = pickTopSignal(getFieldSignals(part))

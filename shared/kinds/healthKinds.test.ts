@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest'
 import type { KubeObject } from '#shared/kube/index.ts'
 import { canHaveHealth, healthLabel, healthOf } from './health.ts'
-import { registry } from './registry.ts'
+import { kindRegistry } from './registry.ts'
 
 /** @param type for example `apps/Deployment` */
-function object(type: string, fields: object): KubeObject {
+function createObject(type: string, fields: object): KubeObject {
   const [group, kind = ''] = type.split('/')
   return { apiVersion: group ? `${group}/v1` : 'v1', kind, metadata: { name: 'x', generation: 2 }, ...fields }
 }
@@ -19,7 +19,7 @@ const conditions = (...texts: readonly string[]) => ({
 
 /** Formats the health as `<state> <label>`. The state `null` means that the object has no health state. */
 function describeHealth(type: string, status: unknown, fields: object = {}): string {
-  const health = healthOf(object(type, { status, ...fields }))
+  const health = healthOf(createObject(type, { status, ...fields }))
   return `${health.state} ${healthLabel(health)}`.trim()
 }
 
@@ -31,7 +31,7 @@ const hpa = 'autoscaling/HorizontalPodAutoscaler'
 const pdb = 'policy/PodDisruptionBudget'
 const crd = 'apiextensions.k8s.io/CustomResourceDefinition'
 const csr = 'certificates.k8s.io/CertificateSigningRequest'
-const claim = 'resource.k8s.io/ResourceClaim'
+const resourceClaim = 'resource.k8s.io/ResourceClaim'
 const loadBalancerFields = { spec: { type: 'LoadBalancer' } }
 
 it.each<Case>([
@@ -91,9 +91,9 @@ it.each<Case>([
   [csr, {}, 'progressing Pending'],
   [csr, conditions('Denied=True'), 'degraded Denied'],
   [csr, { certificate: 'abc', ...conditions('Approved=True') }, 'healthy Issued'],
-  [claim, {}, 'progressing Pending'],
-  [claim, { allocation: {}, reservedFor: [{}] }, 'healthy Reserved'],
-  [claim, { allocation: {}, devices: [conditions('Ready=False:LinkDown')] }, 'degraded LinkDown'],
+  [resourceClaim, {}, 'progressing Pending'],
+  [resourceClaim, { allocation: {}, reservedFor: [{}] }, 'healthy Reserved'],
+  [resourceClaim, { allocation: {}, devices: [conditions('Ready=False:LinkDown')] }, 'degraded LinkDown'],
   ['storage.k8s.io/VolumeAttachment', { attachError: { message: 'timeout' } }, 'degraded AttachError'],
   [
     'discovery.k8s.io/EndpointSlice',
@@ -186,7 +186,7 @@ describe('health message', () => {
   const lastTransitionTime = '2026-01-01T00:00:00Z'
   const healthWithReady = (status: string) =>
     healthOf(
-      object('example.com/Widget', {
+      createObject('example.com/Widget', {
         status: { conditions: [{ type: 'Ready', status, message: 'x'.repeat(9000), lastTransitionTime }] },
       }),
     )
@@ -202,8 +202,8 @@ describe('health message', () => {
 })
 
 it('reports which kinds have health rules', () => {
-  const names = ['Secret', 'ConfigMap', 'Event', 'Pod', 'Service']
-  expect(names.filter(kind => canHaveHealth({ group: '', kind }))).toEqual(['Pod', 'Service'])
+  const kinds = ['Secret', 'ConfigMap', 'Event', 'Pod', 'Service']
+  expect(kinds.filter(kind => canHaveHealth({ group: '', kind }))).toEqual(['Pod', 'Service'])
   expect(canHaveHealth({ group: 'example.com', kind: 'Secret' })).toBe(true)
 })
 
@@ -241,7 +241,7 @@ it('never throws on malformed objects', () => {
     return randomInt(3) === 0 ? children : Object.fromEntries(children.map(child => [pick(keys), child]))
   }
   const types = [
-    ...Object.keys(registry),
+    ...Object.keys(kindRegistry),
     'example.com/Widget',
     'cluster.x-k8s.io/Machine',
     'gloo.solo.io/Upstream',
@@ -253,7 +253,7 @@ it('never throws on malformed objects', () => {
       status: randomValue(4),
       [pick(['metadata', 'kind', 'apiVersion', 'a', 'b', 'c'])]: randomValue(2),
     }
-    const { reason, ready } = healthOf(object(pick(types), fields))
+    const { reason, ready } = healthOf(createObject(pick(types), fields))
     if (typeof reason !== 'string' || typeof ready !== 'string')
       expect.fail(`Run ${run} returned a non-string field.`)
   }

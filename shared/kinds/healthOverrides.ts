@@ -2,19 +2,19 @@
 import { at, listAt, numberAt, textAt } from '#shared/kube/index.ts'
 import { generalHealth, waitingForStatus } from './healthGeneral.ts'
 import { conditionOf, health, withDetails } from './healthRules.ts'
-import type { KindName } from './lookup.ts'
+import type { GroupKind } from './lookup.ts'
 import type { Health, HealthState } from './types.ts'
 
-type Rule = (object: unknown) => Health
+type HealthRule = (object: unknown) => Health
 
 /** For kinds whose controller always writes a status: reports a missing status as "Waiting for status". */
-const requireStatus: Rule = object => {
+const requireStatus: HealthRule = object => {
   const baseHealth = generalHealth(object)
   return baseHealth.state === null && baseHealth.ready === '' ? waitingForStatus : baseHealth
 }
 
 /** For kinds that are not healthy until they have a Ready condition. */
-const requireReadyCondition: Rule = object => {
+const requireReadyCondition: HealthRule = object => {
   const baseHealth = requireStatus(object)
   return baseHealth.state === 'healthy' && conditionOf(object, 'Ready').status === ''
     ? waitingForStatus
@@ -22,7 +22,7 @@ const requireReadyCondition: Rule = object => {
 }
 
 /** For kinds that run to completion. */
-const jobLikeHealth: Rule = object =>
+const jobLikeHealth: HealthRule = object =>
   textAt(object, 'status', 'phase') === 'Running' ? health('progressing', 'Running') : requireStatus(object)
 
 const argoStates: ReadonlyMap<string, HealthState> = new Map([
@@ -59,9 +59,9 @@ function argoRolloutHealth(rollout: unknown): Health {
 function fluxHealth(object: unknown): Health {
   if (textAt(object, 'spec', 'type') === 'oci') return health(null)
   const baseHealth = requireStatus(object)
-  const { status, reason, source } = conditionOf(object, 'Ready')
+  const { status, reason, raw } = conditionOf(object, 'Ready')
   return baseHealth.state !== 'suspended' && status === 'False' && reason !== 'Progressing'
-    ? withDetails(health('degraded', reason || 'Not Ready'), source)
+    ? withDetails(health('degraded', reason || 'Not Ready'), raw)
     : baseHealth
 }
 
@@ -74,7 +74,7 @@ function glooHealth(object: unknown): Health {
 }
 
 /** Only managed resources have `forProvider`. Compositions and provider configurations have no health. */
-const crossplaneHealth: Rule = object =>
+const crossplaneHealth: HealthRule = object =>
   at(object, 'spec', 'forProvider') === undefined ? generalHealth(object) : requireReadyCondition(object)
 
 /** Cluster API reports Ready=False throughout provisioning, and its templates have no status. */
@@ -108,11 +108,11 @@ function policyReportHealth(report: unknown): Health {
   return withDetails(health('degraded', `${failedCount} failed`), firstFailure)
 }
 
-const rulesForKinds = (rule: Rule, group: string, kinds: string): (readonly [string, Rule])[] =>
+const rulesForKinds = (rule: HealthRule, group: string, kinds: string): (readonly [string, HealthRule])[] =>
   kinds.split(' ').map(kind => [`${group}/${kind}`, rule])
 
 /** Keyed by `group/Kind`, by `group`, or by `*.suffix` for all groups with that suffix. */
-const overrides: ReadonlyMap<string, Rule> = new Map([
+const overrides: ReadonlyMap<string, HealthRule> = new Map([
   ['argoproj.io/Application', argoApplicationHealth],
   ['argoproj.io/ApplicationSet', requireStatus],
   ['argoproj.io/Rollout', argoRolloutHealth],
@@ -153,7 +153,7 @@ const overrides: ReadonlyMap<string, Rule> = new Map([
   ['openreports.io', policyReportHealth],
 ])
 
-export function findHealthOverride({ group, kind }: KindName): Rule | undefined {
+export function findHealthOverride({ group, kind }: GroupKind): HealthRule | undefined {
   let rule = overrides.get(`${group}/${kind}`) ?? overrides.get(group)
   for (let dot = group.indexOf('.'); rule === undefined && dot >= 0; dot = group.indexOf('.', dot + 1))
     rule = overrides.get(`*${group.slice(dot)}`)

@@ -2,7 +2,7 @@
 import { at, fieldsOf, type KubeObject, listAt, numberAt, textAt, timeAt } from '#shared/kube/index.ts'
 import { truncate } from '#shared/text/index.ts'
 import { summarizePod } from './podStatus.ts'
-import type { CellText, Health, HealthState } from './types.ts'
+import type { CellGetter, Health, HealthState } from './types.ts'
 
 const maxReasonLength = 60
 const maxMessageLength = 500
@@ -34,12 +34,12 @@ export function statusOf(condition: unknown): 'True' | 'False' | 'Unknown' {
 export function conditionOf(
   object: unknown,
   type: string,
-): { readonly status: string; readonly reason: string; readonly source: unknown } {
-  const source = listAt(object, 'status', 'conditions').find(condition => textAt(condition, 'type') === type)
-  return { status: source === undefined ? '' : statusOf(source), reason: textAt(source, 'reason'), source }
+): { readonly status: string; readonly reason: string; readonly raw: unknown } {
+  const raw = listAt(object, 'status', 'conditions').find(condition => textAt(condition, 'type') === type)
+  return { status: raw === undefined ? '' : statusOf(raw), reason: textAt(raw, 'reason'), raw }
 }
 
-export const noStatus: Health = health('unknown', 'No status')
+export const noStatusHealth: Health = health('unknown', 'No status')
 
 /** False for a manifest, whose status is absent or has only zero counts. */
 export function hasStatus(object: unknown): boolean {
@@ -53,15 +53,15 @@ const desiredReplicas = (object: KubeObject): number => numberAt(object, 'spec',
 
 function replicaHealth(object: KubeObject, readyField: string, desired: number): Health {
   const ready = getStatusCount(object, readyField)
-  if (desired > 0 && !hasStatus(object)) return noStatus
-  const text = `${ready}/${desired}`
-  if (desired === 0) return health(ready === 0 ? null : 'progressing', '', text)
-  return health(ready >= desired ? 'healthy' : ready === 0 ? 'degraded' : 'progressing', '', text)
+  if (desired > 0 && !hasStatus(object)) return noStatusHealth
+  const readyText = `${ready}/${desired}`
+  if (desired === 0) return health(ready === 0 ? null : 'progressing', '', readyText)
+  return health(ready >= desired ? 'healthy' : ready === 0 ? 'degraded' : 'progressing', '', readyText)
 }
 
 /** Downgrades the health during a rollout, when the ready Pods may still use the old template. */
 function withRollout(object: KubeObject, base: Health, updated: number, desired: number): Health {
-  if (base.state === null || base.state === 'degraded' || base === noStatus) return base
+  if (base.state === null || base.state === 'degraded' || base === noStatusHealth) return base
   const observedGeneration = numberAt(object, 'status', 'observedGeneration')
   if (observedGeneration !== null && observedGeneration < (numberAt(object, 'metadata', 'generation') ?? 0))
     return health('progressing', 'Updating', base.ready)
@@ -77,9 +77,9 @@ function withRollout(object: KubeObject, base: Health, updated: number, desired:
 }
 
 function getReplicaFailure(object: KubeObject, { ready }: Health): Health | undefined {
-  const { status, reason, source } = conditionOf(object, 'ReplicaFailure')
+  const { status, reason, raw } = conditionOf(object, 'ReplicaFailure')
   if (status !== 'True') return undefined
-  return withDetails(health('degraded', reason || 'ReplicaFailure', ready), source)
+  return withDetails(health('degraded', reason || 'ReplicaFailure', ready), raw)
 }
 
 export function deploymentHealth(object: KubeObject): Health {
@@ -89,8 +89,8 @@ export function deploymentHealth(object: KubeObject): Health {
   if (failure !== undefined) return failure
   const progress = conditionOf(object, 'Progressing')
   if (progress.status === 'False')
-    return withDetails(health('degraded', progress.reason || 'Stalled', base.ready), progress.source)
-  if (base.state === 'degraded') return withDetails(base, conditionOf(object, 'Available').source)
+    return withDetails(health('degraded', progress.reason || 'Stalled', base.ready), progress.raw)
+  if (base.state === 'degraded') return withDetails(base, conditionOf(object, 'Available').raw)
   if (at(object, 'spec', 'paused') === true) return health('suspended', 'Paused', base.ready)
   return withRollout(object, base, getStatusCount(object, 'updatedReplicas'), desired)
 }
@@ -109,7 +109,7 @@ export function statefulSetHealth(object: KubeObject): Health {
 }
 
 export function daemonSetHealth(object: KubeObject): Health {
-  if (!hasStatus(object)) return noStatus
+  if (!hasStatus(object)) return noStatusHealth
   const desired = getStatusCount(object, 'desiredNumberScheduled')
   const base = replicaHealth(object, 'numberReady', desired)
   return withRollout(object, base, getStatusCount(object, 'updatedNumberScheduled'), desired)
@@ -124,7 +124,7 @@ export function podHealth(pod: KubeObject): Health {
   const { status, ready, readinessGates } = summarizePod(pod)
   const scheduled = conditionOf(pod, 'PodScheduled')
   if (status === 'Pending' && scheduled.status === 'False')
-    return withDetails(health('progressing', scheduled.reason || status), scheduled.source)
+    return withDetails(health('progressing', scheduled.reason || status), scheduled.raw)
   const base = podStatusHealth(status, ready, readinessGates, textAt(pod, 'status', 'phase'))
   if (base.state === 'healthy') return base
   const waitingMessage = [
@@ -133,13 +133,13 @@ export function podHealth(pod: KubeObject): Health {
   ]
     .map(container => textAt(container, 'state', 'waiting', 'message'))
     .find(message => message !== '')
-  const condition = conditionOf(pod, 'Ready').source
+  const condition = conditionOf(pod, 'Ready').raw
   const message = waitingMessage ?? (textAt(pod, 'status', 'message') || textAt(condition, 'message'))
   return withDetails(base, { message, lastTransitionTime: at(condition, 'lastTransitionTime') })
 }
 
-export function podRowHealth(cell: CellText, finalPhase = ''): Health {
-  return podStatusHealth(cell('status'), cell('ready'), cell('readiness gates'), finalPhase)
+export function podRowHealth(getCell: CellGetter, finalPhase = ''): Health {
+  return podStatusHealth(getCell('status'), getCell('ready'), getCell('readiness gates'), finalPhase)
 }
 
 const transitionalStatusPattern =
@@ -182,13 +182,13 @@ function jobStatusHealth(status: string, failureReason = ''): Health {
 }
 
 export function jobHealth(job: KubeObject): Health {
-  if (at(job, 'status') === undefined) return health('progressing', noStatus.reason)
-  const { reason, source } = conditionOf(job, 'Failed')
-  return withDetails(jobStatusHealth(jobStatus(job), reason), source)
+  if (at(job, 'status') === undefined) return health('progressing', noStatusHealth.reason)
+  const { reason, raw } = conditionOf(job, 'Failed')
+  return withDetails(jobStatusHealth(jobStatus(job), reason), raw)
 }
 
-export function jobRowHealth(cell: CellText): Health {
-  return jobStatusHealth(cell('status'))
+export function jobRowHealth(getCell: CellGetter): Health {
+  return jobStatusHealth(getCell('status'))
 }
 
 export function suspendHealth(isSuspended: boolean): Health {

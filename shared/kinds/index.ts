@@ -4,7 +4,7 @@
  */
 export * from './admission.ts'
 export { applicationGroupId, detectApplication } from './applications.ts'
-export { bindingParameters, webhookKinds } from './configuration.ts'
+export { bindingParamReferences, webhookKinds } from './configuration.ts'
 export type * from './graphTypes.ts'
 export * from './health.ts'
 export { nodeStatus } from './healthCluster.ts'
@@ -12,10 +12,10 @@ export { jobStatus } from './healthRules.ts'
 export * from './info.ts'
 export {
   edgeTypes,
-  type KindName,
+  type GroupKind,
   kinds,
   kindsIn,
-  mapSelector,
+  labelMapSelectorAt,
   podSelectorQuery,
   type Reference,
   type Relation,

@@ -1,14 +1,14 @@
 import {
   at,
   compareNames,
+  guessResourceName,
   type KubeObject,
   parseApiVersion,
   type ResourceInfo,
-  resourceOfKind,
 } from '#shared/kube/index.ts'
-import { type KindName, kinds, type Reference } from './lookup.ts'
+import { type GroupKind, kinds, type Reference } from './lookup.ts'
 import { constraintEntry, constraintGroup } from './policyEngines.ts'
-import { registry } from './registry.ts'
+import { kindRegistry } from './registry.ts'
 import type { KindEntry, KindInfo } from './types.ts'
 import { podReferences } from './workloads.ts'
 
@@ -24,12 +24,12 @@ export function isBuiltInGroup(group: string): boolean {
   return builtInGroups.has(group)
 }
 
-function withDefaults(name: KindName, entry: KindEntry, navOrder: number): KindInfo {
+function withDefaults(name: GroupKind, entry: KindEntry, navOrder: number): KindInfo {
   const defaults: KindEntry = builtInGroups.has(name.group) ? { navGroup: 'More', owns: [] } : {}
   return { ...defaults, ...entry, group: name.group, kind: name.kind, navOrder }
 }
 
-const entries = Object.entries(registry).map(([key, entry], index) => {
+const entries = Object.entries(kindRegistry).map(([key, entry], index) => {
   const [group = '', kind = ''] = key.split('/')
   return withDefaults({ group, kind }, entry, index)
 })
@@ -37,7 +37,7 @@ const workloads = entries.filter(({ navGroup, podTemplate }) => navGroup === 'Wo
 const templateDepth = ({ podTemplate = [] }: KindInfo): number => podTemplate.length
 
 /** The workload kinds by API group, owners first and Pods last. */
-export const workloadKinds: readonly KindName[] = workloads
+export const workloadKinds: readonly GroupKind[] = workloads
   .filter(info => templateDepth(info) > 0)
   .sort((a, b) => compareNames(a.group, b.group) || templateDepth(b) - templateDepth(a))
   .map(({ group, kind }) => ({ group, kind }))
@@ -49,7 +49,7 @@ export const primaryWorkloads: readonly KindInfo[] = workloads.filter(
 )
 
 /** The workload kinds that keep Pods running, unlike Jobs. */
-export const longRunningWorkloads: readonly KindName[] = primaryWorkloads
+export const longRunningWorkloads: readonly GroupKind[] = primaryWorkloads
   .filter(info => templateDepth(info) > 0 && info.group !== 'batch')
   .map(({ group, kind }) => ({ group, kind }))
 
@@ -58,11 +58,11 @@ const byResource = new Map<string, KindInfo>()
 for (const entry of entries) {
   const info = entry.isUsedByPods ? { ...entry, usedBy: [...workloadKinds, ...(entry.usedBy ?? [])] } : entry
   byKind.set(`${info.group}/${info.kind}`, info)
-  byResource.set(`${info.group}/${resourceOfKind(info.kind)}`, info)
+  byResource.set(`${info.group}/${guessResourceName(info.kind)}`, info)
 }
 
 /** The registry entry of a kind. Kinds without one get the defaults. */
-export function kindInfo(name: KindName): KindInfo {
+export function kindInfo(name: GroupKind): KindInfo {
   return (
     byKind.get(`${name.group}/${name.kind}`) ??
     withDefaults(name, name.group === constraintGroup ? constraintEntry : {}, byKind.size)
@@ -70,24 +70,24 @@ export function kindInfo(name: KindName): KindInfo {
 }
 
 /** The registry entry for a resource such as `apps/deployments`, if there is one. */
-export function resourceInfo(name: {
+export function kindInfoForResource(name: {
   readonly group: string
   readonly resource: string
 }): KindInfo | undefined {
   return byResource.get(`${name.group}/${name.resource}`)
 }
 
-export function kindOf(object: KubeObject): KindName {
+export function kindOf(object: KubeObject): GroupKind {
   return { group: parseApiVersion(String(object.apiVersion)).group, kind: String(object.kind) }
 }
 
 /** Custom resources without a registry entry usually follow the Deployment layout. */
-export function podTemplatePath(kind: KindName): readonly string[] {
+export function podTemplatePath(kind: GroupKind): readonly string[] {
   return kindInfo(kind).podTemplate ?? ['spec', 'template']
 }
 
 /** Nests `template` at the kind's Pod template path, for example to build a patch. */
-export function nestPodTemplate(kind: KindName, template: object): object {
+export function nestPodTemplate(kind: GroupKind, template: object): object {
   return podTemplatePath(kind).reduceRight<object>((inner, field) => ({ [field]: inner }), template)
 }
 
@@ -110,15 +110,15 @@ export type CreatableKind = Pick<ResourceInfo, 'group' | 'version' | 'kind' | 'n
  * `metadata.namespace` is omitted so that the Namespace field of the editor applies.
  */
 export function starterManifest({ group, version, kind }: CreatableKind, namespace: string): string {
-  const { starter = '' } = kindInfo({ group, kind })
+  const { starterYaml = '' } = kindInfo({ group, kind })
   const values: Readonly<Record<string, string>> = {
     $apiVersion: group === '' ? version : `${group}/${version}`,
     $name: `my-${kind.toLowerCase()}`,
     $namespace: namespace,
   }
-  const head = `apiVersion: $apiVersion\nkind: ${yamlScalar(kind)}\nmetadata:\n  name: $name\n`
-  return `${head}${starter && `${starter}\n`}`.replace(/\$(apiVersion|namespace|name)/g, token =>
-    yamlScalar(values[token] ?? ''),
+  const header = `apiVersion: $apiVersion\nkind: ${yamlScalar(kind)}\nmetadata:\n  name: $name\n`
+  return `${header}${starterYaml && `${starterYaml}\n`}`.replace(/\$(apiVersion|namespace|name)/g, variable =>
+    yamlScalar(values[variable] ?? ''),
   )
 }
 
@@ -129,6 +129,6 @@ function yamlScalar(text: string): string {
 }
 
 /** The Pod template that a ReplicaSet or ControllerRevision stores for its owner. */
-export function revisionTemplate(revision: KubeObject, owner: KindName): unknown {
+export function revisionTemplate(revision: KubeObject, owner: GroupKind): unknown {
   return at(revision, ...(kindInfo(kindOf(revision)).podTemplate ?? ['data', ...podTemplatePath(owner)]))
 }

@@ -4,13 +4,13 @@ import {
   type KubeObject,
   type LabelSelector,
   printLabelSelector,
-  textsAt,
+  stringMapAt,
   toLabelSelector,
 } from '#shared/kube/index.ts'
 import type { EdgeType } from './graphTypes.ts'
 
 /** Identifies a kind without a version. Lookups use the server's preferred version. */
-export interface KindName {
+export interface GroupKind {
   readonly group: string
   readonly kind: string
 }
@@ -48,7 +48,7 @@ export type Relation = keyof typeof edgeTypes
 /** A reference to one object by name, or to several by selector. The objects may not exist. */
 export interface Reference {
   readonly relation: Relation
-  readonly kind: KindName
+  readonly kind: GroupKind
   /** Empty for a cluster-scoped kind, or for any namespace. */
   readonly namespace: string
   /** Empty if there is a selector. */
@@ -72,17 +72,17 @@ export const kinds = {
   storageClass: { group: 'storage.k8s.io', kind: 'StorageClass' },
   volume: { group: '', kind: 'PersistentVolume' },
   volumeClaim: { group: '', kind: 'PersistentVolumeClaim' },
-} as const satisfies Record<string, KindName>
+} as const satisfies Record<string, GroupKind>
 
 /** The kinds of one API group. */
-export function kindsIn(group: string, ...names: readonly string[]): readonly KindName[] {
+export function kindsIn(group: string, ...names: readonly string[]): readonly GroupKind[] {
   return names.map(kind => ({ group, kind }))
 }
 
 /** Returns an empty array if the name or kind is empty. */
 export function referenceByName(
   relation: Relation,
-  kind: KindName,
+  kind: GroupKind,
   namespace: string,
   name: string,
   isOptional = false,
@@ -93,7 +93,7 @@ export function referenceByName(
 }
 
 /** Returns an empty array if the selector is null. */
-export function selectedPods(
+export function referenceToPods(
   object: KubeObject,
   selector: LabelSelector | null,
   isOptional = true,
@@ -105,8 +105,8 @@ export function selectedPods(
 }
 
 /** Reads a Service-style label map as a selector. Returns null (no matches) if absent or empty. */
-export function mapSelector(object: unknown, ...path: readonly string[]): LabelSelector | null {
-  const labels = textsAt(object, ...path)
+export function labelMapSelectorAt(object: unknown, ...path: readonly string[]): LabelSelector | null {
+  const labels = stringMapAt(object, ...path)
   if (labels === null || Object.keys(labels).length === 0) return null
   return Object.entries(labels).map(([key, value]) => ({ key, operator: 'in', values: [value] }))
 }
@@ -117,7 +117,7 @@ export function selectorAt(object: unknown, ...path: readonly string[]): LabelSe
   if (!isMapping(value)) return null
   const { matchLabels, matchExpressions } = value
   const parsed = toLabelSelector({
-    ...(isMapping(matchLabels) ? { matchLabels: textsAt(matchLabels) ?? {} } : {}),
+    ...(isMapping(matchLabels) ? { matchLabels: stringMapAt(matchLabels) ?? {} } : {}),
     ...(Array.isArray(matchExpressions)
       ? { matchExpressions: matchExpressions.filter(isMapping) as never }
       : {}),
@@ -132,7 +132,7 @@ export function namespaceOf(object: KubeObject): string {
 /** `spec.selector` as a query, or null if it has none. Services and ReplicationControllers use a plain map. */
 export function podSelectorQuery(object: KubeObject): string | null {
   const value = at(object, 'spec', 'selector')
-  const isPlain = ['matchLabels', 'matchExpressions'].every(field => at(value, field) === undefined)
-  const selector = (isPlain ? mapSelector : selectorAt)(value)
+  const isLabelMap = ['matchLabels', 'matchExpressions'].every(field => at(value, field) === undefined)
+  const selector = (isLabelMap ? labelMapSelectorAt : selectorAt)(value)
   return (selector && printLabelSelector(selector)) || null
 }

@@ -2,11 +2,11 @@ import { at, type KubeObject, listAt, textAt } from '#shared/kube/index.ts'
 import {
   kinds,
   kindsIn,
-  mapSelector,
+  labelMapSelectorAt,
   namespaceOf,
   type Reference,
   referenceByName,
-  selectedPods,
+  referenceToPods,
 } from './lookup.ts'
 
 const gatewayGroup = 'gateway.networking.k8s.io'
@@ -20,7 +20,7 @@ export function serviceReferences(service: KubeObject): readonly Reference[] {
   const isOptional =
     textAt(service, 'spec', 'clusterIP') === 'None' ||
     listAt(service, 'metadata', 'ownerReferences').length > 0
-  return selectedPods(service, mapSelector(service, 'spec', 'selector'), isOptional)
+  return referenceToPods(service, labelMapSelectorAt(service, 'spec', 'selector'), isOptional)
 }
 
 /** The `backendRefs` of a Gateway API route, or the `service` of each backend of an Ingress. */

@@ -6,10 +6,10 @@ import {
   parseApiVersion,
   textAt,
 } from '#shared/kube/index.ts'
-import type { KindName } from './lookup.ts'
+import type { GroupKind } from './lookup.ts'
 
 export interface Owner {
-  readonly kind: KindName
+  readonly kind: GroupKind
   readonly name: string
   readonly uid: string
   readonly isController: boolean

@@ -8,7 +8,7 @@ import { kindsIn, namespaceOf, type Reference, referenceByName } from './lookup.
 import type { Health, KindEntry } from './types.ts'
 
 export const constraintGroup = 'constraints.gatekeeper.sh'
-const celGroup = 'policies.kyverno.io'
+const kyvernoCelGroup = 'policies.kyverno.io'
 
 const getAdmissionPolicyKinds = (...phases: readonly string[]) =>
   kindsIn(
@@ -29,19 +29,19 @@ function kyvernoHealth(policy: KubeObject): Health {
 }
 
 function gatekeeperHealth(object: KubeObject): Health {
-  const pods = listAt(object, 'status', 'byPod')
-  const [error] = pods.flatMap(pod => listAt(pod, 'errors'))
+  const podStatuses = listAt(object, 'status', 'byPod')
+  const [error] = podStatuses.flatMap(pod => listAt(pod, 'errors'))
   const created = at(object, 'status', 'created')
-  if (error !== undefined || created === false || pods.some(pod => at(pod, 'enforced') === false))
+  if (error !== undefined || created === false || podStatuses.some(pod => at(pod, 'enforced') === false))
     return withDetails(health('degraded', 'NotReady'), error)
-  return created === true || pods.length > 0 ? health('healthy', 'Ready') : health(null)
+  return created === true || podStatuses.length > 0 ? health('healthy', 'Ready') : health(null)
 }
 
 function exceptionReferences(exception: KubeObject): readonly Reference[] {
   return listAt(exception, 'spec', 'policyRefs').flatMap(entry =>
     referenceByName(
       'exempts from',
-      { group: celGroup, kind: textAt(entry, 'kind') },
+      { group: kyvernoCelGroup, kind: textAt(entry, 'kind') },
       namespaceOf(exception),
       textAt(entry, 'name'),
       true,
@@ -76,22 +76,28 @@ export const constraintEntry: KindEntry = {
   owns: kindsIn('admissionregistration.k8s.io', 'ValidatingAdmissionPolicyBinding'),
 }
 
-const celEntries = ['Validating', 'Mutating', 'Generating', 'Deleting', 'ImageValidating'].flatMap(type => {
-  const entry: KindEntry = { health: kyvernoHealth, usedBy: kindsIn(celGroup, 'PolicyException'), owns: [] }
-  const owns = type === 'Validating' || type === 'Mutating' ? getAdmissionPolicyKinds(type) : []
-  return [
-    [`${celGroup}/${type}Policy`, { ...entry, owns }],
-    [`${celGroup}/Namespaced${type}Policy`, entry],
-  ] as const
-})
+const kyvernoCelEntries = ['Validating', 'Mutating', 'Generating', 'Deleting', 'ImageValidating'].flatMap(
+  type => {
+    const entry: KindEntry = {
+      health: kyvernoHealth,
+      usedBy: kindsIn(kyvernoCelGroup, 'PolicyException'),
+      owns: [],
+    }
+    const owns = type === 'Validating' || type === 'Mutating' ? getAdmissionPolicyKinds(type) : []
+    return [
+      [`${kyvernoCelGroup}/${type}Policy`, { ...entry, owns }],
+      [`${kyvernoCelGroup}/Namespaced${type}Policy`, entry],
+    ] as const
+  },
+)
 
-const legacyExceptions = kindsIn('kyverno.io', 'PolicyException')
+const legacyExceptionKinds = kindsIn('kyverno.io', 'PolicyException')
 
 export const policyEngineEntries: Readonly<Record<string, KindEntry>> = {
-  ...Object.fromEntries(celEntries),
-  [`${celGroup}/PolicyException`]: { references: exceptionReferences, owns: [] },
-  'kyverno.io/ClusterPolicy': { usedBy: legacyExceptions, owns: getAdmissionPolicyKinds('Validating') },
-  'kyverno.io/Policy': { usedBy: legacyExceptions, owns: [] },
+  ...Object.fromEntries(kyvernoCelEntries),
+  [`${kyvernoCelGroup}/PolicyException`]: { references: exceptionReferences, owns: [] },
+  'kyverno.io/ClusterPolicy': { usedBy: legacyExceptionKinds, owns: getAdmissionPolicyKinds('Validating') },
+  'kyverno.io/Policy': { usedBy: legacyExceptionKinds, owns: [] },
   'kyverno.io/PolicyException': { references: legacyExceptionReferences, owns: [] },
   'templates.gatekeeper.sh/ConstraintTemplate': {
     health: gatekeeperHealth,

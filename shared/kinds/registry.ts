@@ -16,7 +16,7 @@ import {
   endpointSliceHealth,
   flowSchemaHealth,
   nodeHealth,
-  nodeProblems,
+  nodeProblemConditions,
   pdbHealth,
   phaseHealth,
   resourceClaimHealth,
@@ -35,7 +35,7 @@ import {
   suspendHealth,
   withDetails,
 } from './healthRules.ts'
-import { kinds, kindsIn, selectedPods, selectorAt } from './lookup.ts'
+import { kinds, kindsIn, referenceToPods, selectorAt } from './lookup.ts'
 import {
   gatewayReferences,
   gatewayRouteKinds,
@@ -47,16 +47,16 @@ import {
 import { getUnavailablePodActions } from './podStatus.ts'
 import { policyEngineEntries } from './policyEngines.ts'
 import {
-  autoscalerStarter,
-  bindingStarter,
-  claimStarter,
   cronJobStarter,
+  hpaStarter,
   ingressStarter,
   jobStarter,
   networkPolicyStarter,
   podStarter,
   policyBindingStarter,
   policyStarter,
+  pvcStarter,
+  roleBindingStarter,
   roleStarter,
   serviceStarter,
   workloadStarter,
@@ -67,45 +67,45 @@ import { autoscalerReferences, podSelectorKinds } from './workloads.ts'
 
 const getActionsNeedingPods = (health: Health | undefined) =>
   health?.ready === '0/0' ? (['shell', 'forward'] as const) : []
-const workload: KindEntry = {
+const workloadEntry: KindEntry = {
   navGroup: 'Workloads',
   podTemplate: ['spec', 'template'],
   usedBy: [...podSelectorKinds, { group: 'autoscaling', kind: 'HorizontalPodAutoscaler' }],
   owns: [kinds.pod],
   podNameSuffix: '-[a-z0-9]{5}',
-  streams: ['logs', 'shell', 'forward'],
-  unavailableActions: (_cell, health) => getActionsNeedingPods(health),
+  streamActions: ['logs', 'shell', 'forward'],
+  unavailableActions: (_getCell, health) => getActionsNeedingPods(health),
 }
-const replicaSet: KindEntry = {
-  ...workload,
+const replicaSetEntry: KindEntry = {
+  ...workloadEntry,
   health: replicaSetHealth,
   fieldSelectors: { 'status.replicas': ['0'] },
   conditions: { negative: ['ReplicaFailure'] },
 }
 const phaseBasedEntry: KindEntry = {
   health: object => withDetails(phaseHealth(textAt(object, 'status', 'phase')), at(object, 'status')),
-  rowHealth: cell => phaseHealth(cell('status')),
+  rowHealth: getCell => phaseHealth(getCell('status')),
 }
 const controllerRevision = { group: 'apps', kind: 'ControllerRevision' }
-const route: KindEntry = { references: routeReferences, owns: [] }
+const routeEntry: KindEntry = { references: routeReferences, owns: [] }
 
 /** One entry for each kind, keyed by `group/Kind`. The sidebar lists kinds in this order. */
-export const registry: Readonly<Record<string, KindEntry>> = {
+export const kindRegistry: Readonly<Record<string, KindEntry>> = {
   '/Pod': {
     navGroup: 'Workloads',
     podTemplate: [],
     usedBy: podSelectorKinds,
     owns: [kinds.volumeClaim, kinds.resourceClaim],
     operations: ['evict', 'resize', 'containers', 'bind'],
-    streams: ['logs', 'shell', 'attach', 'debug', 'forward', 'files'],
+    streamActions: ['logs', 'shell', 'attach', 'debug', 'forward', 'files'],
     health: podHealth,
     rowHealth: podRowHealth,
     conditions: {
       positive: ['PodScheduled', 'Initialized', 'ContainersReady', 'PodReadyToStartContainers'],
       negative: ['DisruptionTarget'],
     },
-    unavailableActions: cell => getUnavailablePodActions(cell('node') !== '<none>', cell('status')),
-    starter: podStarter,
+    unavailableActions: getCell => getUnavailablePodActions(getCell('node') !== '<none>', getCell('status')),
+    starterYaml: podStarter,
     fieldSelectors: {
       'status.phase': ['Pending', 'Running', 'Succeeded', 'Failed', 'Unknown'],
       'spec.nodeName': [],
@@ -118,57 +118,57 @@ export const registry: Readonly<Record<string, KindEntry>> = {
     },
   },
   'apps/Deployment': {
-    ...workload,
+    ...workloadEntry,
     owns: [{ group: 'apps', kind: 'ReplicaSet' }],
     revisionKind: { group: 'apps', kind: 'ReplicaSet' },
     operations: ['restart', 'pause', 'resume', 'rollBack', 'containers'],
     health: deploymentHealth,
     idleLabel: 'scaled to zero',
     conditions: { positive: ['Progressing'], negative: ['ReplicaFailure'] },
-    unavailableActions: (_cell, health) => [
+    unavailableActions: (_getCell, health) => [
       ...getActionsNeedingPods(health),
       ...(health?.state === 'degraded'
         ? []
         : ([health?.state === 'suspended' ? 'pause' : 'resume'] as const)),
     ],
-    starter: workloadStarter('  replicas: 1\n'),
+    starterYaml: workloadStarter('  replicas: 1\n'),
     podNameSuffix: '-[a-z0-9]{1,10}-[a-z0-9]{5}',
   },
   'apps/StatefulSet': {
-    ...workload,
+    ...workloadEntry,
     owns: [kinds.pod, kinds.volumeClaim, controllerRevision],
     revisionKind: controllerRevision,
     operations: ['restart', 'rollBack', 'containers'],
     health: statefulSetHealth,
     idleLabel: 'scaled to zero',
-    starter: workloadStarter('  replicas: 1\n  serviceName: my-service\n'),
+    starterYaml: workloadStarter('  replicas: 1\n  serviceName: my-service\n'),
     podNameSuffix: '-[0-9]+',
   },
   'apps/DaemonSet': {
-    ...workload,
+    ...workloadEntry,
     owns: [kinds.pod, controllerRevision],
     revisionKind: controllerRevision,
     idleLabel: 'no matching nodes',
     operations: ['restart', 'rollBack', 'containers'],
     health: daemonSetHealth,
-    starter: workloadStarter(''),
+    starterYaml: workloadStarter(''),
   },
-  'apps/ReplicaSet': { ...replicaSet, starter: workloadStarter('  replicas: 1\n') },
+  'apps/ReplicaSet': { ...replicaSetEntry, starterYaml: workloadStarter('  replicas: 1\n') },
   'batch/Job': {
-    ...workload,
+    ...workloadEntry,
     operations: ['suspend', 'unsuspend'],
-    streams: ['logs', 'shell'],
+    streamActions: ['logs', 'shell'],
     health: jobHealth,
     rowHealth: jobRowHealth,
     conditions: { positive: ['Complete', 'SuccessCriteriaMet'], negative: ['FailureTarget'] },
-    unavailableActions: cell =>
-      cell('status') === 'Suspended'
+    unavailableActions: getCell =>
+      getCell('status') === 'Suspended'
         ? ['suspend', 'shell']
-        : /^(Complete|Failed)$/.test(cell('status'))
+        : /^(Complete|Failed)$/.test(getCell('status'))
           ? ['suspend', 'unsuspend', 'shell']
           : ['unsuspend'],
-    tickingWhile: { age: 'duration', column: 'status', value: 'Running' },
-    starter: jobStarter,
+    liveAgeWhile: { age: 'duration', column: 'status', value: 'Running' },
+    starterYaml: jobStarter,
     fieldSelectors: { 'status.successful': ['0', '1'] },
     podNameSuffix: '(-[0-9]+)?-[a-z0-9]{5}',
   },
@@ -178,11 +178,11 @@ export const registry: Readonly<Record<string, KindEntry>> = {
     owns: [{ group: 'batch', kind: 'Job' }],
     operations: ['trigger', 'suspend', 'unsuspend', 'containers'],
     health: job => suspendHealth(at(job, 'spec', 'suspend') === true),
-    rowHealth: cell => suspendHealth(cell('suspend') === 'True'),
-    unavailableActions: cell => [cell('suspend') === 'True' ? 'suspend' : 'unsuspend'],
+    rowHealth: getCell => suspendHealth(getCell('suspend') === 'True'),
+    unavailableActions: getCell => [getCell('suspend') === 'True' ? 'suspend' : 'unsuspend'],
     idleLabel: 'scheduled',
     ageColumns: ['last schedule'],
-    starter: cronJobStarter,
+    starterYaml: cronJobStarter,
     podNameSuffix: '-[0-9]+(-[0-9]+)?-[a-z0-9]{5}',
   },
   'autoscaling/HorizontalPodAutoscaler': {
@@ -190,13 +190,13 @@ export const registry: Readonly<Record<string, KindEntry>> = {
     health: autoscalerHealth,
     references: autoscalerReferences,
     conditions: { positive: ['AbleToScale', 'ScalingActive'] },
-    starter: autoscalerStarter,
+    starterYaml: hpaStarter,
   },
   'policy/PodDisruptionBudget': {
     navGroup: 'Workloads',
     health: pdbHealth,
-    references: pdb => selectedPods(pdb, selectorAt(pdb, 'spec', 'selector')),
-    starter: 'spec:\n  maxUnavailable: 1\n  selector:\n    matchLabels:\n      app: my-deployment',
+    references: pdb => referenceToPods(pdb, selectorAt(pdb, 'spec', 'selector')),
+    starterYaml: 'spec:\n  maxUnavailable: 1\n  selector:\n    matchLabels:\n      app: my-deployment',
   },
 
   '/Service': {
@@ -210,8 +210,8 @@ export const registry: Readonly<Record<string, KindEntry>> = {
       { group: 'apiregistration.k8s.io', kind: 'APIService' },
     ],
     owns: [kinds.endpointSlice],
-    streams: ['logs', 'forward'],
-    starter: serviceStarter,
+    streamActions: ['logs', 'forward'],
+    starterYaml: serviceStarter,
     fieldSelectors: {
       'spec.type': ['ClusterIP', 'NodePort', 'LoadBalancer', 'ExternalName'],
       'spec.clusterIP': ['None'],
@@ -224,27 +224,27 @@ export const registry: Readonly<Record<string, KindEntry>> = {
   'networking.k8s.io/Ingress': {
     navGroup: 'Networking',
     references: ingressReferences,
-    starter: ingressStarter,
+    starterYaml: ingressStarter,
   },
   'networking.k8s.io/IngressClass': { navGroup: 'Networking' },
   'networking.k8s.io/NetworkPolicy': {
     navGroup: 'Networking',
-    references: policy => selectedPods(policy, selectorAt(policy, 'spec', 'podSelector')),
-    starter: networkPolicyStarter,
+    references: policy => referenceToPods(policy, selectorAt(policy, 'spec', 'podSelector')),
+    starterYaml: networkPolicyStarter,
   },
 
   '/ConfigMap': {
     navGroup: 'Config',
     isUsedByPods: true,
     operations: ['keys'],
-    starter: 'data:\n  key: value',
+    starterYaml: 'data:\n  key: value',
   },
   '/Secret': {
     navGroup: 'Config',
     isUsedByPods: true,
     usedBy: [{ group: 'networking.k8s.io', kind: 'Ingress' }],
     operations: ['keys'],
-    starter: 'type: Opaque\nstringData:\n  key: value',
+    starterYaml: 'type: Opaque\nstringData:\n  key: value',
     fieldSelectors: {
       type: [
         'Opaque',
@@ -257,11 +257,11 @@ export const registry: Readonly<Record<string, KindEntry>> = {
   },
   '/ResourceQuota': {
     navGroup: 'Config',
-    starter: 'spec:\n  hard:\n    pods: 20',
+    starterYaml: 'spec:\n  hard:\n    pods: 20',
   },
   '/LimitRange': {
     navGroup: 'Config',
-    starter: 'spec:\n  limits:\n  - type: Container\n    defaultRequest: {cpu: 100m, memory: 64Mi}',
+    starterYaml: 'spec:\n  limits:\n  - type: Container\n    defaultRequest: {cpu: 100m, memory: 64Mi}',
   },
 
   '/PersistentVolumeClaim': {
@@ -269,7 +269,7 @@ export const registry: Readonly<Record<string, KindEntry>> = {
     references: claimReferences,
     isUsedByPods: true,
     ...phaseBasedEntry,
-    starter: claimStarter,
+    starterYaml: pvcStarter,
   },
   '/PersistentVolume': {
     navGroup: 'Storage',
@@ -280,7 +280,7 @@ export const registry: Readonly<Record<string, KindEntry>> = {
   'storage.k8s.io/StorageClass': {
     navGroup: 'Storage',
     usedBy: [kinds.volume, kinds.volumeClaim],
-    starter: 'provisioner: kubernetes.io/no-provisioner\nvolumeBindingMode: WaitForFirstConsumer',
+    starterYaml: 'provisioner: kubernetes.io/no-provisioner\nvolumeBindingMode: WaitForFirstConsumer',
   },
 
   '/ServiceAccount': {
@@ -292,31 +292,31 @@ export const registry: Readonly<Record<string, KindEntry>> = {
   'rbac.authorization.k8s.io/Role': {
     navGroup: 'RBAC',
     usedBy: roleBindingKinds,
-    starter: roleStarter,
+    starterYaml: roleStarter,
   },
   'rbac.authorization.k8s.io/RoleBinding': {
     navGroup: 'RBAC',
     references: bindingReferences,
-    starter: bindingStarter('Role'),
+    starterYaml: roleBindingStarter('Role'),
   },
   'rbac.authorization.k8s.io/ClusterRole': {
     navGroup: 'RBAC',
     usedBy: roleBindingKinds,
-    starter: roleStarter,
+    starterYaml: roleStarter,
   },
   'rbac.authorization.k8s.io/ClusterRoleBinding': {
     navGroup: 'RBAC',
     references: bindingReferences,
-    starter: bindingStarter('ClusterRole'),
+    starterYaml: roleBindingStarter('ClusterRole'),
   },
 
   '/Node': {
     navGroup: 'Cluster',
     operations: ['cordon', 'uncordon', 'drain', 'taints'],
-    streams: ['debug'],
+    streamActions: ['debug'],
     health: nodeHealth,
-    conditions: { negative: nodeProblems },
-    unavailableActions: cell => [cell('status').includes('SchedulingDisabled') ? 'cordon' : 'uncordon'],
+    conditions: { negative: nodeProblemConditions },
+    unavailableActions: getCell => [getCell('status').includes('SchedulingDisabled') ? 'cordon' : 'uncordon'],
     fieldSelectors: { 'spec.unschedulable': ['true', 'false'] },
   },
   '/Namespace': {
@@ -364,12 +364,12 @@ export const registry: Readonly<Record<string, KindEntry>> = {
   'admissionregistration.k8s.io/ValidatingAdmissionPolicy': {
     navGroup: 'Cluster',
     usedBy: kindsIn('admissionregistration.k8s.io', 'ValidatingAdmissionPolicyBinding'),
-    starter: policyStarter,
+    starterYaml: policyStarter,
   },
   'admissionregistration.k8s.io/ValidatingAdmissionPolicyBinding': {
     navGroup: 'Cluster',
     references: policyBindingReferences,
-    starter: policyBindingStarter,
+    starterYaml: policyBindingStarter,
   },
   'admissionregistration.k8s.io/MutatingAdmissionPolicy': {
     navGroup: 'Cluster',
@@ -392,7 +392,7 @@ export const registry: Readonly<Record<string, KindEntry>> = {
     health: signingRequestHealth,
     operations: ['approve', 'deny'],
     conditions: { positive: ['Approved'], negative: ['Denied'] },
-    unavailableActions: cell => (/Approved|Denied/.test(cell('condition')) ? ['approve', 'deny'] : []),
+    unavailableActions: getCell => (/Approved|Denied/.test(getCell('condition')) ? ['approve', 'deny'] : []),
     fieldSelectors: {
       'spec.signerName': [
         'kubernetes.io/kube-apiserver-client',
@@ -403,10 +403,10 @@ export const registry: Readonly<Record<string, KindEntry>> = {
   },
   'scheduling.k8s.io/PriorityClass': {
     navGroup: 'Cluster',
-    starter: 'value: 1000',
+    starterYaml: 'value: 1000',
   },
 
-  '/ReplicationController': { ...replicaSet, navGroup: 'More' },
+  '/ReplicationController': { ...replicaSetEntry, navGroup: 'More' },
   '/PodTemplate': { podTemplate: ['template'] },
   'flowcontrol.apiserver.k8s.io/FlowSchema': { health: flowSchemaHealth },
   'resource.k8s.io/ResourceClaim': { health: resourceClaimHealth },
@@ -419,8 +419,8 @@ export const registry: Readonly<Record<string, KindEntry>> = {
   'helm.toolkit.fluxcd.io/HelmRelease': { references: fluxReferences, owns: [] },
   'kustomize.toolkit.fluxcd.io/Kustomization': { references: fluxReferences, owns: [] },
   'gateway.networking.k8s.io/Gateway': { references: gatewayReferences, usedBy: gatewayRouteKinds },
-  'gateway.networking.k8s.io/HTTPRoute': route,
-  'gateway.networking.k8s.io/GRPCRoute': route,
-  'gateway.networking.k8s.io/TLSRoute': route,
-  'gateway.networking.k8s.io/TCPRoute': route,
+  'gateway.networking.k8s.io/HTTPRoute': routeEntry,
+  'gateway.networking.k8s.io/GRPCRoute': routeEntry,
+  'gateway.networking.k8s.io/TLSRoute': routeEntry,
+  'gateway.networking.k8s.io/TCPRoute': routeEntry,
 }

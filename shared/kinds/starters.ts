@@ -16,8 +16,8 @@ const selector = `selector:
   matchLabels:
     app: $name`
 
-export const workloadStarter = (fields: string): string => `spec:
-${fields}${indent(selector, 2)}
+export const workloadStarter = (extraSpecYaml: string): string => `spec:
+${extraSpecYaml}${indent(selector, 2)}
   template:
     metadata:
       labels:
@@ -38,7 +38,7 @@ export const cronJobStarter = `spec:
   jobTemplate:
 ${indent(jobStarter, 4)}`
 
-export const autoscalerStarter = `spec:
+export const hpaStarter = `spec:
   scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: my-deployment}
   minReplicas: 1
   maxReplicas: 3`
@@ -71,7 +71,7 @@ export const networkPolicyStarter = `spec:
   - from:
     - podSelector: {} # All Pods in this namespace.`
 
-export const claimStarter = `spec:
+export const pvcStarter = `spec:
   accessModes: [ReadWriteOnce]
   resources:
     requests:
@@ -83,7 +83,7 @@ export const roleStarter = `rules:
   verbs: [get, list, watch]`
 
 /** In a RoleBinding, a ServiceAccount subject defaults to the namespace of the binding. */
-export const bindingStarter = (roleKind: string): string => `roleRef:
+export const roleBindingStarter = (roleKind: string): string => `roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ${roleKind}
   name: my-${roleKind.toLowerCase()}

@@ -1,5 +1,5 @@
 import type { KubeObject } from '#shared/kube/index.ts'
-import type { KindName, Reference } from './lookup.ts'
+import type { GroupKind, Reference } from './lookup.ts'
 
 /** The sidebar's groups of built-in kinds, in order. */
 export const navGroups = ['Workloads', 'Networking', 'Config', 'Storage', 'RBAC', 'Cluster', 'More'] as const
@@ -49,7 +49,7 @@ export interface Health {
 }
 
 /** The text of a Table cell by lowercase column name. Empty if there is no such column. */
-export type CellText = (column: string) => string
+export type CellGetter = (column: string) => string
 
 export type ActionId = KindOperation | StreamActionId
 
@@ -63,15 +63,15 @@ export interface KindEntry {
    * Computes the same state as `health`, but from Table cells. Set it for kinds with many objects, because
    * lists otherwise request the full object for each row.
    */
-  readonly rowHealth?: (cell: CellText, finalPhase?: string) => Health
+  readonly rowHealth?: (cell: CellGetter, finalPhase?: string) => Health
   /** Condition types that should be True (positive) or False (negative), if their names do not show it. */
   readonly conditions?: { readonly positive?: readonly string[]; readonly negative?: readonly string[] }
   /** The template for a new object, without `apiVersion`, `kind` and `metadata`. See `starters.ts`. */
-  readonly starter?: string
+  readonly starterYaml?: string
   /** The Overview's label for objects that have no health state. */
   readonly idleLabel?: string
   /** The kind that stores earlier Pod templates, for History and Roll back. */
-  readonly revisionKind?: KindName
+  readonly revisionKind?: GroupKind
   /** Pod specs can reference this kind, so `usedBy` includes every workload kind. */
   readonly isUsedByPods?: boolean
   /**
@@ -82,28 +82,28 @@ export interface KindEntry {
   /** The objects that this one references or selects, in addition to those in its Pod template. */
   readonly references?: (object: KubeObject) => readonly Reference[]
   /** The kinds that can reference or select this one. The resource map searches them for referrers. */
-  readonly usedBy?: readonly KindName[]
+  readonly usedBy?: readonly GroupKind[]
   /** A pattern for what its controller appends to Pod names. Prometheus queries use it to find deleted Pods. */
   readonly podNameSuffix?: string
   /** Supported field selectors beyond name and namespace, with the values to suggest. */
   readonly fieldSelectors?: Readonly<Record<string, readonly string[]>>
   /** The kinds that its controller creates. Without it, a custom resource can own any kind. */
-  readonly owns?: readonly KindName[]
+  readonly owns?: readonly GroupKind[]
   /** The supported operations, in menu order. */
   readonly operations?: readonly KindOperation[]
-  readonly streams?: readonly StreamActionId[]
+  readonly streamActions?: readonly StreamActionId[]
   /** The actions that do not apply to a list row in its current state. */
-  readonly unavailableActions?: (cell: CellText, health: Health | undefined) => readonly ActionId[]
+  readonly unavailableActions?: (cell: CellGetter, health: Health | undefined) => readonly ActionId[]
   /** Lowercase names of Table columns that contain ages although their type is not `date`. */
   readonly ageColumns?: readonly string[]
   /**
    * The duration in the `age` column keeps increasing only while `column` equals `value`, as for a running
    * Job.
    */
-  readonly tickingWhile?: { readonly age: string; readonly column: string; readonly value: string }
+  readonly liveAgeWhile?: { readonly age: string; readonly column: string; readonly value: string }
 }
 
-export interface KindInfo extends KindEntry, KindName {
+export interface KindInfo extends KindEntry, GroupKind {
   /** Position within the navigation group. Kinds without an entry come last. */
   readonly navOrder: number
 }

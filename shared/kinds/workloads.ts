@@ -1,6 +1,6 @@
 import { at, type KubeObject, listAt, parseApiVersion, textAt } from '#shared/kube/index.ts'
 import {
-  type KindName,
+  type GroupKind,
   kinds,
   namespaceOf,
   type Reference,
@@ -9,7 +9,7 @@ import {
 } from './lookup.ts'
 
 /** The kinds that select Pods by label. */
-export const podSelectorKinds: readonly KindName[] = [
+export const podSelectorKinds: readonly GroupKind[] = [
   kinds.service,
   { group: 'policy', kind: 'PodDisruptionBudget' },
   { group: 'networking.k8s.io', kind: 'NetworkPolicy' },
@@ -21,7 +21,7 @@ export function podReferences(object: KubeObject, spec: unknown): readonly Refer
   const references: Reference[] = []
   const add = (
     relation: Relation,
-    kind: KindName,
+    kind: GroupKind,
     source: unknown,
     field = 'name',
     isOptional = false,

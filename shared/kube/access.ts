@@ -67,7 +67,10 @@ export function timeAt(value: unknown, ...path: readonly string[]): number {
 }
 
 /** A string map such as `metadata.labels`, or null. */
-export function textsAt(value: unknown, ...path: readonly string[]): Readonly<Record<string, string>> | null {
+export function stringMapAt(
+  value: unknown,
+  ...path: readonly string[]
+): Readonly<Record<string, string>> | null {
   const map = at(value, ...path)
   if (!isMapping(map)) return null
   return Object.fromEntries(

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { formatAge, parseAge, parseAgo, quantityNumber } from './index.ts'
+import { formatAge, parseAge, parseAgo, quantityToNumber } from './index.ts'
 
 const second = 1000
 const minute = 60 * second
@@ -56,9 +56,9 @@ describe('kubectl age format', () => {
   })
 
   test.each([
-    ['3 (5m ago)', { prefix: '3 (', age: 5 * minute, suffix: ' ago)' }],
-    ['12 (2d4h ago)', { prefix: '12 (', age: 52 * hour, suffix: ' ago)' }],
-    ['5m ago', { prefix: '', age: 5 * minute, suffix: ' ago' }],
+    ['3 (5m ago)', { prefix: '3 (', ageMs: 5 * minute, suffix: ' ago)' }],
+    ['12 (2d4h ago)', { prefix: '12 (', ageMs: 52 * hour, suffix: ' ago)' }],
+    ['5m ago', { prefix: '', ageMs: 5 * minute, suffix: ' ago' }],
     ['0', null],
     ['long ago', null],
     ['x (ago)', null],
@@ -78,5 +78,5 @@ test.each([
   ['x', null],
   ['', null],
 ])('parses the quantity %j as %s', (text, value) => {
-  expect(quantityNumber(text)).toBe(value)
+  expect(quantityToNumber(text)).toBe(value)
 })

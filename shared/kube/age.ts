@@ -11,27 +11,27 @@ const year = 365 * day
  */
 export function formatAge(milliseconds: number): string {
   if (!Number.isFinite(milliseconds) || milliseconds <= -2 * second) return '<invalid>'
-  const age = Math.max(0, milliseconds)
-  if (age < 2 * minute) return `${Math.floor(age / second)}s`
-  if (age < 10 * minute) return formatTwoUnits(age, minute, 'm', second, 's')
-  if (age < 3 * hour) return `${Math.floor(age / minute)}m`
-  if (age < 8 * hour) return formatTwoUnits(age, hour, 'h', minute, 'm')
-  if (age < 2 * day) return `${Math.floor(age / hour)}h`
-  if (age < 8 * day) return formatTwoUnits(age, day, 'd', hour, 'h')
-  if (age < 2 * year) return `${Math.floor(age / day)}d`
-  if (age < 8 * year) return formatTwoUnits(age, year, 'y', day, 'd')
-  return `${Math.floor(age / year)}y`
+  const ageMs = Math.max(0, milliseconds)
+  if (ageMs < 2 * minute) return `${Math.floor(ageMs / second)}s`
+  if (ageMs < 10 * minute) return formatTwoUnits(ageMs, minute, 'm', second, 's')
+  if (ageMs < 3 * hour) return `${Math.floor(ageMs / minute)}m`
+  if (ageMs < 8 * hour) return formatTwoUnits(ageMs, hour, 'h', minute, 'm')
+  if (ageMs < 2 * day) return `${Math.floor(ageMs / hour)}h`
+  if (ageMs < 8 * day) return formatTwoUnits(ageMs, day, 'd', hour, 'h')
+  if (ageMs < 2 * year) return `${Math.floor(ageMs / day)}d`
+  if (ageMs < 8 * year) return formatTwoUnits(ageMs, year, 'y', day, 'd')
+  return `${Math.floor(ageMs / year)}y`
 }
 
 function formatTwoUnits(
-  age: number,
+  ageMs: number,
   largeUnit: number,
   largeName: string,
   smallUnit: number,
   smallName: string,
 ): string {
-  const smallCount = Math.floor((age % largeUnit) / smallUnit)
-  const largePart = `${Math.floor(age / largeUnit)}${largeName}`
+  const smallCount = Math.floor((ageMs % largeUnit) / smallUnit)
+  const largePart = `${Math.floor(ageMs / largeUnit)}${largeName}`
   return smallCount === 0 ? largePart : `${largePart}${smallCount}${smallName}`
 }
 
@@ -54,7 +54,7 @@ export function parseAge(text: string): number | null {
 /** An age embedded in text: `3 (5m ago)` has the prefix `3 (` and the suffix ` ago)`. */
 export interface AgeInText {
   readonly prefix: string
-  readonly age: number
+  readonly ageMs: number
   readonly suffix: string
 }
 
@@ -65,7 +65,7 @@ export function parseAgo(text: string): AgeInText | null {
   // Fast path: this runs for every cell, and few match.
   if (!text.endsWith(' ago)') && !text.endsWith(' ago')) return null
   const match = agoPattern.exec(text)
-  const age = match?.[2] === undefined ? null : parseAge(match[2])
-  if (match === null || age === null) return null
-  return { prefix: match[1] ?? '', age, suffix: match[3] ?? '' }
+  const ageMs = match?.[2] === undefined ? null : parseAge(match[2])
+  if (match === null || ageMs === null) return null
+  return { prefix: match[1] ?? '', ageMs, suffix: match[3] ?? '' }
 }

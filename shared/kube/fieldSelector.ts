@@ -14,9 +14,9 @@ export type FieldSelector = readonly FieldRequirement[]
  */
 export function parseFieldSelector(text: string): ParsedSelector<FieldSelector> {
   return tryParse(() =>
-    splitUnescaped(text)
+    splitTerms(text)
       .filter(({ term }) => term !== '')
-      .map(({ term, offset }) => readFieldTerm(term, offset)),
+      .map(({ term, offset }) => parseTerm(term, offset)),
   )
 }
 
@@ -42,7 +42,7 @@ interface FieldTerm {
   readonly offset: number
 }
 
-function splitUnescaped(text: string): readonly FieldTerm[] {
+function splitTerms(text: string): readonly FieldTerm[] {
   const terms: FieldTerm[] = []
   let start = 0
   for (let index = 0; index < text.length; index++) {
@@ -56,7 +56,7 @@ function splitUnescaped(text: string): readonly FieldTerm[] {
   return terms
 }
 
-function readFieldTerm(term: string, offset: number): FieldRequirement {
+function parseTerm(term: string, offset: number): FieldRequirement {
   const match = /^([^=!]*)(!=|==|=)([\s\S]*)$/.exec(term)
   if (match === null)
     throw new SelectorSyntaxError(`"${term}" is invalid: expected field=value or field!=value`, offset)
@@ -65,11 +65,11 @@ function readFieldTerm(term: string, offset: number): FieldRequirement {
   return {
     field,
     negated: operator === '!=',
-    value: unescapeField(raw, offset + field.length + operator.length),
+    value: unescapeValue(raw, offset + field.length + operator.length),
   }
 }
 
-function unescapeField(text: string, offset: number): string {
+function unescapeValue(text: string, offset: number): string {
   let value = ''
   for (let index = 0; index < text.length; index++) {
     const character = text[index]

@@ -1,5 +1,5 @@
 import { isMapping } from './access.ts'
-import { tryParseExact } from './json.ts'
+import { tryParseJsonExact } from './json.ts'
 import type { KubeObject, ManagedFieldsEntry } from './object.ts'
 import { type FieldPath, isScalar, type PathElement, type Scalar } from './path.ts'
 
@@ -26,12 +26,12 @@ export interface Ownership {
   readonly children: ReadonlyMap<string | number, Ownership>
 }
 
-interface SetNode {
+interface FieldSetNode {
   readonly element: PathElement | null
   readonly owners: FieldOwner[]
   /** The subset of `owners` that also own all descendants. */
   readonly subtreeOwners: FieldOwner[]
-  readonly children: Map<string, SetNode>
+  readonly children: Map<string, FieldSetNode>
 }
 
 /** Lists the paths that each `managedFields` entry owns. Malformed entries own nothing. */
@@ -86,30 +86,30 @@ export function parseElement(text: string): PathElement | null {
   if (text.startsWith('f:')) return body
   if (text.startsWith('i:')) return /^\d+$/.test(body) ? Number(body) : null
   if (!text.startsWith('k:') && !text.startsWith('v:')) return null
-  const parsed = tryParseExact(body)
+  const parsed = tryParseJsonExact(body)
   if (text.startsWith('v:')) return isScalar(parsed) ? { value: parsed } : null
   if (!isMapping(parsed)) return null
   const key = Object.entries(parsed).filter((pair): pair is [string, Scalar] => isScalar(pair[1]))
   return { key: key.sort(([a], [b]) => (a < b ? -1 : 1)) }
 }
 
-function collectPaths(set: unknown, path: FieldPath, paths: FieldPath[]): void {
-  if (!isMapping(set)) return
-  const names = Object.keys(set)
+function collectPaths(fieldSet: unknown, path: FieldPath, paths: FieldPath[]): void {
+  if (!isMapping(fieldSet)) return
+  const names = Object.keys(fieldSet)
   if (path.length > 0 && (names.length === 0 || names.includes('.'))) paths.push(path)
   for (const name of names) {
     const element = parseElement(name)
-    if (element !== null) collectPaths(set[name], [...path, element], paths)
+    if (element !== null) collectPaths(fieldSet[name], [...path, element], paths)
   }
 }
 
-function newNode(element: PathElement | null): SetNode {
+function newNode(element: PathElement | null): FieldSetNode {
   return { element, owners: [], subtreeOwners: [], children: new Map() }
 }
 
-function addEntry(node: SetNode, set: unknown, owner: FieldOwner): void {
-  if (!isMapping(set)) return
-  const names = Object.keys(set)
+function addEntry(node: FieldSetNode, fieldSet: unknown, owner: FieldOwner): void {
+  if (!isMapping(fieldSet)) return
+  const names = Object.keys(fieldSet)
   if (node.element !== null && (names.length === 0 || names.includes('.'))) node.owners.push(owner)
   if (node.element !== null && names.length === 0) node.subtreeOwners.push(owner)
   for (const name of names) {
@@ -117,13 +117,17 @@ function addEntry(node: SetNode, set: unknown, owner: FieldOwner): void {
     if (element === null) continue
     const child = node.children.get(name) ?? newNode(element)
     node.children.set(name, child)
-    addEntry(child, set[name], owner)
+    addEntry(child, fieldSet[name], owner)
   }
 }
 
 const noOwners: readonly FieldOwner[] = []
 
-function buildOwnership(node: SetNode | null, value: unknown, inherited: readonly FieldOwner[]): Ownership {
+function buildOwnership(
+  node: FieldSetNode | null,
+  value: unknown,
+  inherited: readonly FieldOwner[],
+): Ownership {
   const owners = node === null ? inherited : mergeOwners(node.owners, inherited)
   const childOwners = node === null ? inherited : mergeOwners(node.subtreeOwners, inherited)
   const children = new Map<string | number, Ownership>()
@@ -147,10 +151,10 @@ function mergeOwners(owners: readonly FieldOwner[], inherited: readonly FieldOwn
 
 /** Indexes the node's children once and returns a lookup from list item to child node. */
 function createItemMatcher(
-  node: SetNode,
+  node: FieldSetNode,
   list: readonly unknown[],
-): (item: unknown, index: number) => SetNode | null {
-  const byKey = new Map<string, SetNode>()
+): (item: unknown, index: number) => FieldSetNode | null {
+  const byKey = new Map<string, FieldSetNode>()
   const keyFields = new Map<string, readonly string[]>()
   for (const child of node.children.values()) {
     const element = child.element

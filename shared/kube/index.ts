@@ -4,7 +4,7 @@ export * from './access.ts'
 export { formatAge, parseAge, parseAgo } from './age.ts'
 export { type FieldSelector, fieldText, matchesFields, parseFieldSelector } from './fieldSelector.ts'
 export { type FieldOwner, ownersAt, parseElement, readOwnedFields, readOwnership } from './fields.ts'
-export { parseExact, tryParseExact, tryParseJson } from './json.ts'
+export { parseJsonExact, tryParseJson, tryParseJsonExact } from './json.ts'
 export * from './listState.ts'
 export * from './lookups.ts'
 export * from './meta.ts'
@@ -23,9 +23,9 @@ export {
   type PathElement,
   type Scalar,
 } from './path.ts'
-export { pluralOf, resourceOfKind } from './plural.ts'
+export { guessResourceName, pluralOf } from './plural.ts'
 export { formatPointer, parsePointer } from './pointer.ts'
-export { quantityNumber } from './quantity.ts'
+export { quantityToNumber } from './quantity.ts'
 export { isAllReady } from './readiness.ts'
 export { type ContextId, type ObjectRef, refKey, toRef, toResource } from './ref.ts'
 export {
@@ -52,5 +52,5 @@ export {
 } from './selector.ts'
 export * from './stringFormats.ts'
 export * from './users.ts'
-export { minorOf, newestMinor, parseMinorVersion } from './version.ts'
-export { hasHiddenCharacters, hiddenCharacters, hiddenMark, visibleText } from './visible.ts'
+export { getMinorOrNewest, newestMinor, parseMinorVersion } from './version.ts'
+export { escapeHidden, hasHiddenCharacters, hiddenCharPlaceholder, invisibleCharPattern } from './visible.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { parseExact } from './json.ts'
+import { parseJsonExact } from './json.ts'
 
 test.each([
   ['9007199254740991', 9007199254740991],
@@ -9,11 +9,11 @@ test.each([
   ['0.30000000000000004', 0.30000000000000004],
   ['": 9007199254740993"', ': 9007199254740993'],
 ])('round-trips %s without losing precision', (text, value) => {
-  expect(parseExact(text)).toBe(value)
+  expect(parseJsonExact(text)).toBe(value)
   const json = `{"__proto__":${text},"list":[${text},9223372036854775807]}`
-  expect(JSON.stringify(parseExact(json))).toBe(json)
+  expect(JSON.stringify(parseJsonExact(json))).toBe(json)
 })
 
 test('parses deeply nested JSON that also contains a large integer', () => {
-  expect(parseExact(`[9007199254740993,${'['.repeat(9000)}${']'.repeat(9000)}]`)).toHaveLength(2)
+  expect(parseJsonExact(`[9007199254740993,${'['.repeat(9000)}${']'.repeat(9000)}]`)).toHaveLength(2)
 })

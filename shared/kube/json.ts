@@ -10,15 +10,15 @@ Object.defineProperty(BigInt.prototype, 'toJSON', {
 })
 
 /** 2^53 has 16 digits. A reviver is several times slower, so use one only if this matches. */
-const longNumber = /(?<![\w".])\d{16}/
+const longNumberPattern = /(?<![\w".])\d{16}/
 
 /**
  * `JSON.parse` that preserves int64 values. Use it for data that is compared or written back.
  * @throws SyntaxError
  */
-export function parseExact(text: string): unknown {
+export function parseJsonExact(text: string): unknown {
   try {
-    return longNumber.test(text) ? JSON.parse(text, reviveBigInt) : JSON.parse(text)
+    return longNumberPattern.test(text) ? JSON.parse(text, reviveBigInt) : JSON.parse(text)
   } catch (error) {
     // A reviver overflows the stack on deep nesting, and one such object must not fail a whole list.
     if (error instanceof RangeError) return JSON.parse(text)
@@ -42,4 +42,4 @@ export function tryParseJson(text: string, parse: (text: string) => unknown = JS
   }
 }
 
-export const tryParseExact = (text: string): unknown => tryParseJson(text, parseExact)
+export const tryParseJsonExact = (text: string): unknown => tryParseJson(text, parseJsonExact)

@@ -25,7 +25,7 @@ export function getListError(list: ObjectListState): AppErrorBody | null {
 }
 
 /** The load state of a kind that a view depends on, for banners and empty states. */
-export interface SourceNote {
+export interface SourceLoadState {
   readonly kind: string
   readonly state: 'loading' | 'live' | 'stale' | 'unreadable' | 'notServed'
   /** Present with `stale`: when the list was last current, in milliseconds since the epoch. */
@@ -34,7 +34,7 @@ export interface SourceNote {
   readonly error?: AppErrorBody
 }
 
-export function toSourceNote(kind: string, list: ObjectListState): SourceNote {
+export function toSourceLoadState(kind: string, list: ObjectListState): SourceLoadState {
   if (list.state === 'known') {
     // A non-empty partial list from a snapshot counts as readable, so its manifests are still checked.
     if (list.partial !== undefined && (list.items.length === 0 || !isNotInSnapshot(list.partial)))
@@ -49,14 +49,14 @@ export function toSourceNote(kind: string, list: ObjectListState): SourceNote {
 }
 
 /** Like `toSourceLoadState`, but every partial list counts as unreadable. */
-export function toStrictSourceNote(kind: string, list: ObjectListState): SourceNote {
+export function toStrictLoadState(kind: string, list: ObjectListState): SourceLoadState {
   const error = getListError(list)
-  return error === null ? toSourceNote(kind, list) : { kind, state: 'unreadable', error }
+  return error === null ? toSourceLoadState(kind, list) : { kind, state: 'unreadable', error }
 }
 
 /** Returns a message for each source that is not live, without duplicates. */
-export function getSourceWarnings(notes: readonly SourceNote[]): readonly string[] {
-  const incomplete = notes.filter(({ state }) => state !== 'live')
+export function getSourceWarnings(sources: readonly SourceLoadState[]): readonly string[] {
+  const incomplete = sources.filter(({ state }) => state !== 'live')
   return [
     ...new Set(
       incomplete.map(({ kind, error }) => error?.message ?? `Could not load the current ${kind} objects.`),

@@ -43,8 +43,8 @@ export type ObjectLookup =
   | UnknownLookup
 
 /** Lists a kind's objects in a namespace, sorted by name. Pass `''` for cluster-scoped kinds. */
-export function listObjects(source: ObjectSource, query: GroupVersionKind, namespace: string): ListLookup {
-  const list = source.objects({ ...query, namespace, name: '' })
+export function listObjects(source: ObjectSource, gvk: GroupVersionKind, namespace: string): ListLookup {
+  const list = source.objects({ ...gvk, namespace, name: '' })
   switch (list.state) {
     case 'known': {
       const items = filterAndSort(list.items, namespace)
@@ -54,7 +54,7 @@ export function listObjects(source: ObjectSource, query: GroupVersionKind, names
     case 'notServed':
       return { state: 'known', items: [] }
     case 'loading':
-      return { state: 'unknown', reason: `Loading ${query.kind} objects${namespaceSuffix(namespace)}.` }
+      return { state: 'unknown', reason: `Loading ${gvk.kind} objects${namespaceSuffix(namespace)}.` }
     case 'unreadable':
       return { state: 'unknown', reason: list.error.message, error: list.error }
   }
@@ -88,11 +88,11 @@ export function checkIncomplete(lookup: ListLookup): UnknownLookup | null {
 
 export function findObject(
   source: ObjectSource,
-  query: GroupVersionKind,
+  gvk: GroupVersionKind,
   namespace: string,
   name: string,
 ): ObjectLookup {
-  const list = source.objects({ ...query, namespace, name })
+  const list = source.objects({ ...gvk, namespace, name })
   switch (list.state) {
     case 'known': {
       const object = list.items.find(item => {
@@ -107,7 +107,7 @@ export function findObject(
     case 'notServed':
       return { state: 'absent' }
     case 'loading':
-      return { state: 'unknown', reason: `Loading ${query.kind} ${name}${namespaceSuffix(namespace)}.` }
+      return { state: 'unknown', reason: `Loading ${gvk.kind} ${name}${namespaceSuffix(namespace)}.` }
     case 'unreadable':
       return { state: 'unknown', reason: list.error.message, error: list.error }
   }

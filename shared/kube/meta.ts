@@ -26,7 +26,7 @@ export function identityOf(object: KubeObject): ObjectIdentity {
 }
 
 /** A field manager from `managedFields`. */
-export interface Writer {
+export interface FieldManager {
   readonly manager: string
   readonly operation: string
   /** The time of the last write in milliseconds since the epoch, or 0. */
@@ -34,8 +34,8 @@ export interface Writer {
 }
 
 /** Returns distinct managers, most recent first. Ignores writes to subresources such as status. */
-export function getWriters(object: KubeObject): readonly Writer[] {
-  const latest = new Map<string, Writer>()
+export function getFieldManagers(object: KubeObject): readonly FieldManager[] {
+  const latest = new Map<string, FieldManager>()
   for (const entry of listOf(fieldsOf(object.metadata).managedFields)) {
     const fields = fieldsOf(entry)
     const manager = stringOf(fields.manager)

@@ -1,9 +1,9 @@
 /** Port of apimachinery's `validate/content`. Error messages match the API server's. */
 
-const dnsLabel = '[a-z0-9]([-a-z0-9]*[a-z0-9])?'
-const dnsSubdomain = `${dnsLabel}(\\.${dnsLabel})*`
-const labelKey = '([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9]'
-const labelValuePattern = `(${labelKey})?`
+const dnsLabelPattern = '[a-z0-9]([-a-z0-9]*[a-z0-9])?'
+const dnsSubdomainPattern = `${dnsLabelPattern}(\\.${dnsLabelPattern})*`
+const labelKeyPattern = '([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9]'
+const labelValuePattern = `(${labelKeyPattern})?`
 
 /** Returns the UTF-8 length, which is what name limits count. */
 export function byteLength(text: string): number {
@@ -17,8 +17,8 @@ export function byteLength(text: string): number {
 
 const tooLongMessage = (max: number): string => `must be no more than ${max} bytes`
 
-const isLabel = (text: string): boolean => /^[a-z0-9]([-a-z0-9]*[a-z0-9])?$/.test(text)
-const isSubdomain = (text: string): boolean => text.split('.').every(isLabel)
+const isDnsLabel = (text: string): boolean => /^[a-z0-9]([-a-z0-9]*[a-z0-9])?$/.test(text)
+const isDnsSubdomain = (text: string): boolean => text.split('.').every(isDnsLabel)
 
 function regexError(message: string, pattern: string, examples: readonly string[]): string {
   return `${message} (e.g. ${examples.map(example => `'${example}', `).join(' or ')}regex used for validation is '${pattern}')`
@@ -26,11 +26,11 @@ function regexError(message: string, pattern: string, examples: readonly string[
 
 export function dnsSubdomainErrors(text: string): readonly string[] {
   const errors = byteLength(text) > 253 ? [tooLongMessage(253)] : []
-  if (!isSubdomain(text))
+  if (!isDnsSubdomain(text))
     errors.push(
       regexError(
         "a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters, '-' or '.', and must start and end with an alphanumeric character",
-        dnsSubdomain,
+        dnsSubdomainPattern,
         ['example.com'],
       ),
     )
@@ -39,13 +39,13 @@ export function dnsSubdomainErrors(text: string): readonly string[] {
 
 export function dnsLabelErrors(text: string): readonly string[] {
   const errors = byteLength(text) > 63 ? [tooLongMessage(63)] : []
-  if (isLabel(text)) return errors
+  if (isDnsLabel(text)) return errors
   errors.push(
-    isSubdomain(text)
+    isDnsSubdomain(text)
       ? 'must not contain dots'
       : regexError(
           "a lowercase RFC 1123 label must consist of lower case alphanumeric characters or '-', and must start and end with an alphanumeric character",
-          dnsLabel,
+          dnsLabelPattern,
           ['my-name', '123-abc'],
         ),
   )
@@ -65,7 +65,7 @@ export function qualifiedNameErrors(text: string): readonly string[] {
   const parts = text.split('/')
   if (parts.length > 2)
     return [
-      `a valid label key ${regexError(labelKeyMessage, labelKey, keyExamples)} with an optional DNS subdomain prefix and '/' (e.g. 'example.com/MyName')`,
+      `a valid label key ${regexError(labelKeyMessage, labelKeyPattern, keyExamples)} with an optional DNS subdomain prefix and '/' (e.g. 'example.com/MyName')`,
     ]
   const errors: string[] = []
   const name = parts.at(-1) ?? ''
@@ -77,7 +77,7 @@ export function qualifiedNameErrors(text: string): readonly string[] {
   if (name === '') errors.push('name part must be non-empty')
   else if (byteLength(name) > 63) errors.push(`name part ${tooLongMessage(63)}`)
   if (!/^([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9]$/.test(name))
-    errors.push(`name part ${regexError(labelKeyMessage, labelKey, keyExamples)}`)
+    errors.push(`name part ${regexError(labelKeyMessage, labelKeyPattern, keyExamples)}`)
   return errors
 }
 
@@ -121,7 +121,7 @@ export const maskTrailingDash = (text: string): string =>
 
 export function dns1035LabelErrors(text: string): readonly string[] {
   const errors = byteLength(text) > 63 ? [tooLongMessage(63)] : []
-  return isLabel(text) && /^[a-z]/.test(text) ? errors : [...errors, dns1035Message]
+  return isDnsLabel(text) && /^[a-z]/.test(text) ? errors : [...errors, dns1035Message]
 }
 
 /** Length limits always count bytes, but some of the API server's messages say characters. */

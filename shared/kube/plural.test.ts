@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { pluralOf, resourceOfKind } from './plural.ts'
+import { guessResourceName, pluralOf } from './plural.ts'
 
 it.each([
   ['Pod', 'Pods'],
@@ -20,7 +20,7 @@ it.each([
   const resource = plural.toLowerCase()
   expect(pluralOf({ kind })).toBe(plural)
   expect(pluralOf({ kind, resource })).toBe(plural)
-  expect(resourceOfKind(kind)).toBe(resource)
+  expect(guessResourceName(kind)).toBe(resource)
 })
 
 it.each([

@@ -12,7 +12,7 @@ export function pluralOf({ kind, resource }: KindName): string {
 }
 
 /** The conventional resource name of a kind. Use it only if discovery does not list the kind. */
-export function resourceOfKind(kind: string): string {
+export function guessResourceName(kind: string): string {
   return englishPlural(kind).toLowerCase()
 }
 

@@ -21,7 +21,7 @@ const factors: ReadonlyMap<string, number> = new Map([
  * Parses a quantity (`500m`, `1.5Gi`, `1e3`) for sorting and approximate sums. Returns null if invalid. Loses
  * precision above 2^53.
  */
-export function quantityNumber(text: string): number | null {
+export function quantityToNumber(text: string): number | null {
   const match = /^([+-]?(?:\d+\.?\d*|\.\d+))(?:[eE]([+-]?\d+)|([numkMGTPE]i?|Ki)?)$/.exec(text)
   if (match === null) return null
   const [, digits = '', exponent, suffix = ''] = match

@@ -28,7 +28,7 @@ export type Labels = Readonly<Record<string, string>>
 /** Parses `kubectl -l` syntax. Follows k8s.io/apimachinery/pkg/labels/selector.go. */
 export function parseLabelSelector(text: string): ParsedSelector<LabelSelector> {
   return tryParse(() => {
-    const reader = new Reader(text)
+    const reader = new TokenReader(text)
     const requirements: LabelRequirement[] = []
     if (reader.peek() === '') return requirements
     for (;;) {
@@ -109,7 +109,7 @@ const expressionOperators: ReadonlyMap<string, LabelOperator> = new Map([
 ])
 
 /** A tokenizer that tracks offsets for error messages. */
-class Reader {
+class TokenReader {
   readonly #tokens: readonly { readonly text: string; readonly offset: number }[]
   readonly #endOffset: number
   #index = 0
@@ -156,7 +156,7 @@ class Reader {
 
 const isIdentifier = (token: string): boolean => token !== '' && !/^[=!(),<>]/.test(token)
 
-function readRequirement(reader: Reader): LabelRequirement {
+function readRequirement(reader: TokenReader): LabelRequirement {
   if (reader.peek() === '!') {
     reader.consume()
     return { key: readKey(reader), operator: 'notExists', values: [] }
@@ -188,7 +188,7 @@ function readRequirement(reader: Reader): LabelRequirement {
   }
 }
 
-function readKey(reader: Reader): string {
+function readKey(reader: TokenReader): string {
   const offset = reader.offset
   const key = reader.expectIdentifier('a label key')
   const slash = key.indexOf('/')
@@ -205,7 +205,7 @@ function readKey(reader: Reader): string {
 }
 
 /** A value may be empty: `key=` and `key in (,a)` name the empty label value. */
-function readValue(reader: Reader): string {
+function readValue(reader: TokenReader): string {
   const offset = reader.offset
   if (!isIdentifier(reader.peek())) return ''
   const value = reader.consume()
@@ -217,7 +217,7 @@ function readValue(reader: Reader): string {
   return value
 }
 
-function readInteger(reader: Reader): string {
+function readInteger(reader: TokenReader): string {
   const offset = reader.offset
   const value = reader.expectIdentifier('an integer')
   if (!isInteger(value)) throw new SelectorSyntaxError(`"${value}" is not an integer`, offset)
@@ -226,7 +226,7 @@ function readInteger(reader: Reader): string {
 
 const isInteger = (text: string): boolean => /^[+-]?[0-9]{1,19}$/.test(text)
 
-function readValues(reader: Reader): readonly string[] {
+function readValues(reader: TokenReader): readonly string[] {
   reader.expect('(')
   const values = [readValue(reader)]
   while (reader.peek() === ',') {

@@ -7,6 +7,6 @@ export function parseMinorVersion(serverVersion: string | undefined): number | n
   return minor === undefined ? null : Number(minor)
 }
 
-export function minorOf(serverVersion: string | undefined): number {
+export function getMinorOrNewest(serverVersion: string | undefined): number {
   return parseMinorVersion(serverVersion) ?? newestMinor
 }

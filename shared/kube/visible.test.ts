@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { visibleText } from './visible.ts'
+import { escapeHidden } from './visible.ts'
 
 it.each([
   ['preserves plain text', 'web-1 läuft · 日本語 · عربي', 'web-1 läuft · 日本語 · عربي'],
@@ -12,5 +12,5 @@ it.each([
   ['escapes zero-width characters', 'pay\u200Bpal\uFEFF', 'pay⟨U+200B⟩pal⟨U+FEFF⟩'],
   ['escapes tag characters', '\u{E0041}', '⟨U+E0041⟩'],
 ])('%s', (_name, text, expected) => {
-  expect(visibleText(text)).toBe(expected)
+  expect(escapeHidden(text)).toBe(expected)
 })

@@ -3,7 +3,7 @@ import { SequenceParser } from './sequences.ts'
 import { applySgr, createSpan, plainStyle, type Style } from './style.ts'
 
 /** A line with its escape sequences converted to style spans. */
-export interface PlainLine {
+export interface ParsedAnsiLine {
   readonly text: string
   /** Contiguous from the start of `text`. Any remaining text is unstyled. */
   readonly spans: readonly LogSpan[]
@@ -21,24 +21,24 @@ const maxSpans = 2000
  * movement. Carriage returns and backspaces overwrite as in a terminal, and NUL becomes U+FFFD. Runs in
  * linear time.
  */
-export function parseAnsiLine(raw: string, isTruncated = false): PlainLine {
+export function parseAnsiLine(raw: string, isTruncated = false): ParsedAnsiLine {
   const line = raw.endsWith('\r') && !isTruncated ? raw.slice(0, -1) : raw
   if (!controlPattern.test(line)) return { text: line, spans: [] }
   const screen = new Screen()
-  const sequences = new SequenceParser(line, isTruncated)
-  const finder = new RegExp(controlPattern.source, 'g')
+  const parser = new SequenceParser(line, isTruncated)
+  const controlRegex = new RegExp(controlPattern.source, 'g')
   let index = 0
   while (index < line.length) {
-    finder.lastIndex = index
-    const next = finder.exec(line)?.index ?? line.length
+    controlRegex.lastIndex = index
+    const next = controlRegex.exec(line)?.index ?? line.length
     if (next > index) screen.write(line.slice(index, next))
-    index = next < line.length ? applyControl(line, next, sequences, screen) : next
+    index = next < line.length ? applyControl(line, next, parser, screen) : next
   }
   return screen.toLine()
 }
 
 /** Applies the control character or sequence at `index` and returns the index after it. */
-function applyControl(line: string, index: number, sequences: SequenceParser, screen: Screen): number {
+function applyControl(line: string, index: number, parser: SequenceParser, screen: Screen): number {
   switch (line.charCodeAt(index)) {
     case 0x00:
       screen.write('\ufffd')
@@ -55,9 +55,9 @@ function applyControl(line: string, index: number, sequences: SequenceParser, sc
     case 0x0f:
       return index + 1
   }
-  const { end, final, parameters } = sequences.parseAt(index)
-  if (final === 'm' && !/[<=>?]/.test(parameters)) screen.style = applySgr(screen.style, parameters)
-  else if (final === 'K') screen.erase(parameters)
+  const { end, finalByte, parameters } = parser.parseAt(index)
+  if (finalByte === 'm' && !/[<=>?]/.test(parameters)) screen.style = applySgr(screen.style, parameters)
+  else if (finalByte === 'K') screen.erase(parameters)
   return end
 }
 
@@ -116,7 +116,7 @@ class Screen {
     if (parameters !== '1') cells.length = Math.min(cells.length, this.#column)
   }
 
-  toLine(): PlainLine {
+  toLine(): ParsedAnsiLine {
     const runs = this.#cells === null ? this.#runs : this.#fillGaps(this.#cells)
     let text = ''
     const spans: LogSpan[] = []

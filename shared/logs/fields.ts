@@ -17,20 +17,20 @@ const maxDepth = 5
  * Flattens a JSON log line into dotted keys (`request.path`) and string values. Arrays stay as JSON. Extra
  * fields are dropped and long values truncated. Returns null if the line is not a JSON object.
  */
-export function jsonFields(
+export function parseJsonFields(
   text: string,
   limits: FieldLimits = defaultLimits,
 ): Readonly<Record<string, string>> | null {
   const object = parseObject(text)
   if (object === null) return null
   const fields = new Map<string, string>()
-  let total = 0
+  let totalLength = 0
   const addField = (key: string, value: unknown): boolean => {
-    if (fields.size >= limits.maxFields || total >= limits.maxTotal) return false
+    if (fields.size >= limits.maxFields || totalLength >= limits.maxTotal) return false
     const fullText = stringify(value)
-    const maxLength = Math.min(limits.maxLength, limits.maxTotal - total)
+    const maxLength = Math.min(limits.maxLength, limits.maxTotal - totalLength)
     const truncated = fullText.length > maxLength ? `${fullText.slice(0, maxLength)}…` : fullText
-    total += truncated.length
+    totalLength += truncated.length
     fields.set(key, truncated)
     return true
   }
@@ -80,13 +80,13 @@ function flatten(
 }
 
 /** Detects numbers, such as IDs, that would lose digits as doubles. */
-const longNumber = /\d{16}/
+const longNumberPattern = /\d{16}/
 
 function parseObject(text: string): Readonly<Record<string, unknown>> | null {
   const line = text.trim()
   if (!line.startsWith('{') || !line.endsWith('}')) return null
   try {
-    const value: unknown = longNumber.test(line) ? JSON.parse(line, preserveDigits) : JSON.parse(line)
+    const value: unknown = longNumberPattern.test(line) ? JSON.parse(line, preserveDigits) : JSON.parse(line)
     return isMapping(value) ? value : null
   } catch {
     return null

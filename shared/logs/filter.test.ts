@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { AppError } from '#shared/errors/index.ts'
 import type { LogFilter } from '#shared/ipc/index.ts'
 import { ContextLines } from './contextLines.ts'
-import { jsonFields } from './fields.ts'
+import { parseJsonFields } from './fields.ts'
 import { compileFilter, compileSearch } from './filter.ts'
 
 const emptyFilter: LogFilter = {
@@ -31,7 +31,9 @@ describe('text filters', () => {
     [{ text: 'x', isInverted: true }, 'abc', true],
     [{ text: 'B', isInverted: true }, 'abc', false],
     [{ text: 'ü' }, 'ÜBER', true],
-  ])('the filter %j applied to %j returns %s', (filter, line, expected) => expect(matches(filter, line)).toBe(expected))
+  ])('the filter %j applied to %j returns %s', (filter, line, expected) =>
+    expect(matches(filter, line)).toBe(expected),
+  )
 
   it.each([
     ['a(b', 'missing closing ), opened at character 2'],
@@ -45,8 +47,8 @@ describe('text filters', () => {
   })
 
   it('finishes a pattern that would backtrack exponentially', () => {
-    const test = compileSearch({ text: '(a+)+$', isPattern: true, isCaseSensitive: true })
-    expect(test?.(`${'a'.repeat(10_000)}!`)).toBe(false)
+    const isMatch = compileSearch({ text: '(a+)+$', isPattern: true, isCaseSensitive: true })
+    expect(isMatch?.(`${'a'.repeat(10_000)}!`)).toBe(false)
   })
 })
 
@@ -55,7 +57,7 @@ describe('JSON fields', () => {
     '{"msg":"x","http":{"status":500,"path":"/Cart"},"a.b":1,"list":[1,{"c":2}],"none":null,"nested":{"empty":{}}}'
 
   it('flattens nested keys with dots', () => {
-    expect(jsonFields(line)).toEqual({
+    expect(parseJsonFields(line)).toEqual({
       msg: 'x',
       'http.status': '500',
       'http.path': '/Cart',
@@ -67,27 +69,27 @@ describe('JSON fields', () => {
   })
 
   it.each(['not JSON', '[1]', '{"a":1', '"a"', '{}x', ''])('returns null for %j', text =>
-    expect(jsonFields(text)).toBeNull(),
+    expect(parseJsonFields(text)).toBeNull(),
   )
 
   it('preserves large integers and enforces size limits', () => {
-    expect(jsonFields('{"id":12345678901234567890}')).toEqual({
+    expect(parseJsonFields('{"id":12345678901234567890}')).toEqual({
       id: process.versions.node.startsWith('20.') ? '12345678901234567000' : '12345678901234567890',
     })
     const wideLine = JSON.stringify(
       Object.fromEntries(Array.from({ length: 1000 }, (_, index) => [`k${index}`, index])),
     )
-    expect(Object.keys(jsonFields(wideLine) ?? {})).toHaveLength(100)
-    expect(jsonFields(JSON.stringify({ a: 'x'.repeat(100_000) }))?.a).toHaveLength(2001)
+    expect(Object.keys(parseJsonFields(wideLine) ?? {})).toHaveLength(100)
+    expect(parseJsonFields(JSON.stringify({ a: 'x'.repeat(100_000) }))?.a).toHaveLength(2001)
   })
 
   it('treats __proto__ as an ordinary key', () => {
-    expect(Object.entries(jsonFields('{"__proto__":"x"}') ?? {})).toEqual([['__proto__', 'x']])
+    expect(Object.entries(parseJsonFields('{"__proto__":"x"}') ?? {})).toEqual([['__proto__', 'x']])
   })
 
   it('stops flattening at the depth limit', () => {
-    expect(jsonFields(`{"a":${'['.repeat(100_000)}${']'.repeat(100_000)}}`)).toBeDefined()
-    expect(jsonFields(`${'{"a":'.repeat(20)}1${'}'.repeat(20)}`)).toEqual({
+    expect(parseJsonFields(`{"a":${'['.repeat(100_000)}${']'.repeat(100_000)}}`)).toBeDefined()
+    expect(parseJsonFields(`${'{"a":'.repeat(20)}1${'}'.repeat(20)}`)).toEqual({
       'a.a.a.a.a': `${'{"a":'.repeat(15)}1${'}'.repeat(15)}`,
     })
   })
@@ -101,9 +103,9 @@ describe('JSON fields', () => {
     [{ key: 'missing', how: 'differs', value: 'x' }, true],
     [{ key: 'msg', how: 'differs', value: 'x' }, false],
     [{ key: 'toString', how: 'exists', value: '' }, false],
-  ])('evaluates the field condition %j as %s', (term, expected) => {
-    expect(matches({ fields: [term] }, line)).toBe(expected)
-    expect(matches({ fields: [term] }, 'not JSON')).toBe(term.how === 'differs')
+  ])('evaluates the field condition %j as %s', (condition, expected) => {
+    expect(matches({ fields: [condition] }, line)).toBe(expected)
+    expect(matches({ fields: [condition] }, 'not JSON')).toBe(condition.how === 'differs')
   })
 })
 

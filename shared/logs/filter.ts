@@ -72,10 +72,10 @@ function compilePattern(pattern: string, isCaseSensitive: boolean): RE2JS {
 function describePatternError(pattern: string, error: unknown): string {
   const details = error as { readonly error?: unknown; readonly input?: unknown }
   const reason = typeof details.error === 'string' ? details.error : 'syntax error'
-  const part = typeof details.input === 'string' ? details.input.replace(/^\(\?i\)/, '') : ''
-  if (part === '' || part === pattern) return `${reason}${locateUnbalancedParen(pattern, reason)}`
-  const index = pattern.indexOf(part)
-  return index < 0 ? reason : `${reason} at character ${index + 1} (${part})`
+  const fragment = typeof details.input === 'string' ? details.input.replace(/^\(\?i\)/, '') : ''
+  if (fragment === '' || fragment === pattern) return `${reason}${locateUnbalancedParen(pattern, reason)}`
+  const index = pattern.indexOf(fragment)
+  return index < 0 ? reason : `${reason} at character ${index + 1} (${fragment})`
 }
 
 /** RE2 reports the whole pattern for an unbalanced parenthesis, so find its position here. */
@@ -94,8 +94,8 @@ function locateUnbalancedParen(pattern: string, reason: string): string {
 type FieldTerm = LogFilter['fields'][number]
 
 function createFieldsMatcher(terms: readonly FieldTerm[]): TextMatcher {
-  const tests = terms.map(createFieldMatcher)
-  return line => tests.every(test => test(line))
+  const matchers = terms.map(createFieldMatcher)
+  return line => matchers.every(matches => matches(line))
 }
 
 function createFieldMatcher({ key, how, value }: FieldTerm): TextMatcher {

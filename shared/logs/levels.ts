@@ -14,15 +14,15 @@ const levelsByKeyword: ReadonlyMap<string, LogLevelName> = new Map<string, LogLe
 ])
 
 /** The number of leading characters to scan for a level. */
-const headLength = 400
+const textScanLength = 400
 /** The number of leading characters to scan for a bare keyword. */
 const keywordScanLength = 120
 /** The number of characters to scan in a JSON line. */
 const jsonScanLength = 16_384
 
-const klog = /^[IWEF]\d{4} \d\d:\d\d:\d\d/
+const klogPattern = /^[IWEF]\d{4} \d\d:\d\d:\d\d/
 const klogLevels: Readonly<Record<string, LogLevelName>> = { I: 'info', W: 'warn', E: 'error', F: 'fatal' }
-const logfmt = /(?:^|[\s,{[])(?:level|lvl|severity|loglevel)=["']?([A-Za-z]{2,13})/
+const logfmtPattern = /(?:^|[\s,{[])(?:level|lvl|severity|loglevel)=["']?([A-Za-z]{2,13})/
 const bracketedPattern =
   /[[(<|]\s{0,4}(trace|trc|debug|dbg|info|inf|notice|warn|warning|wrn|error|err|fatal|ftl|critical|crit|alert|emerg|panic)\s{0,6}[\])>|:]/i
 const uppercasePattern =
@@ -41,16 +41,16 @@ export function detectLevel(text: string): LogLevelName | null {
   if (firstCode === 0x7b /* { */) return detectJsonLevel(text)
   if ((firstCode === 0x20 || firstCode === 0x09) && text.trimStart().startsWith('{'))
     return detectJsonLevel(text)
-  const head = text.length > headLength ? text.slice(0, headLength) : text
-  if (klog.test(head)) return klogLevels[head[0] ?? ''] ?? null
-  const [, logfmtLevel] = logfmt.exec(head) ?? []
+  const prefix = text.length > textScanLength ? text.slice(0, textScanLength) : text
+  if (klogPattern.test(prefix)) return klogLevels[prefix[0] ?? ''] ?? null
+  const [, logfmtLevel] = logfmtPattern.exec(prefix) ?? []
   if (logfmtLevel !== undefined) return levelsByKeyword.get(logfmtLevel.toLowerCase()) ?? null
-  return detectKeywordLevel(head.length > keywordScanLength ? head.slice(0, keywordScanLength) : head)
+  return detectKeywordLevel(prefix.length > keywordScanLength ? prefix.slice(0, keywordScanLength) : prefix)
 }
 
 /** The earliest keyword wins. */
-function detectKeywordLevel(head: string): LogLevelName | null {
-  const matches = [leadingPattern.exec(head), bracketedPattern.exec(head), uppercasePattern.exec(head)]
+function detectKeywordLevel(prefix: string): LogLevelName | null {
+  const matches = [leadingPattern.exec(prefix), bracketedPattern.exec(prefix), uppercasePattern.exec(prefix)]
   let best: LogLevelName | null = null
   let bestOffset = Number.POSITIVE_INFINITY
   for (const match of matches) {
@@ -86,13 +86,17 @@ function detectJsonLevel(text: string): LogLevelName | null {
   for (let index = 0; index < end; index++) {
     const code = text.charCodeAt(index)
     if (code === 0x22 /* " */) {
-      const close = findClosingQuote(text, index + 1, end)
-      if (close < 0) return null
-      if (depth === 1 && isKey(text, close + 1) && levelKeys.has(text.slice(index + 1, close))) {
-        const level = parseLevelValue(text, close + 1)
+      const quoteIndex = findClosingQuote(text, index + 1, end)
+      if (quoteIndex < 0) return null
+      if (
+        depth === 1 &&
+        isColonNext(text, quoteIndex + 1) &&
+        levelKeys.has(text.slice(index + 1, quoteIndex))
+      ) {
+        const level = parseLevelValue(text, quoteIndex + 1)
         if (level !== null) return level
       }
-      index = close
+      index = quoteIndex
     } else if (code === 0x7b /* { */ || code === 0x5b /* [ */) depth++
     else if (code === 0x7d /* } */ || code === 0x5d /* ] */) depth--
   }
@@ -102,14 +106,14 @@ function detectJsonLevel(text: string): LogLevelName | null {
 /** Returns -1 if the string is unterminated. */
 function findClosingQuote(text: string, from: number, end: number): number {
   for (let index = text.indexOf('"', from); index >= 0 && index < end; index = text.indexOf('"', index + 1)) {
-    let slashes = 0
-    while (index - 1 - slashes >= from && text.charCodeAt(index - 1 - slashes) === 0x5c) slashes++
-    if (slashes % 2 === 0) return index
+    let backslashes = 0
+    while (index - 1 - backslashes >= from && text.charCodeAt(index - 1 - backslashes) === 0x5c) backslashes++
+    if (backslashes % 2 === 0) return index
   }
   return -1
 }
 
-function isKey(text: string, from: number): boolean {
+function isColonNext(text: string, from: number): boolean {
   let index = from
   while (text.charCodeAt(index) === 0x20) index++
   return text.charCodeAt(index) === 0x3a // Colon.
@@ -119,14 +123,14 @@ const valuePattern = /\s{0,8}:\s{0,8}(?:"([A-Za-z]{2,13})"|(\d{1,3})(?![\d.]))/y
 
 function parseLevelValue(text: string, from: number): LogLevelName | null {
   valuePattern.lastIndex = from
-  const [, keyword, number] = valuePattern.exec(text) ?? []
+  const [, keyword, numericLevel] = valuePattern.exec(text) ?? []
   if (keyword !== undefined) return levelsByKeyword.get(keyword.toLowerCase()) ?? null
-  return number === undefined ? null : fromNumericLevel(Number(number))
+  return numericLevel === undefined ? null : fromNumericLevel(Number(numericLevel))
 }
 
 /** Maps bunyan and pino numeric levels, rounding down. */
-function fromNumericLevel(number: number): LogLevelName | null {
-  if (number < 10 || number > 100) return null
+function fromNumericLevel(numericLevel: number): LogLevelName | null {
+  if (numericLevel < 10 || numericLevel > 100) return null
   const names = ['trace', 'debug', 'info', 'warn', 'error', 'fatal'] as const
-  return names[Math.min(5, Math.floor(number / 10) - 1)] ?? null
+  return names[Math.min(5, Math.floor(numericLevel / 10) - 1)] ?? null
 }

@@ -1,9 +1,9 @@
 /** A parsed escape sequence. */
-export interface Sequence {
+export interface EscapeSequence {
   /** The exclusive end index. */
   readonly end: number
   /** The final byte of a CSI sequence; empty for other sequences. */
-  readonly final: string
+  readonly finalByte: string
   readonly parameters: string
 }
 
@@ -31,7 +31,7 @@ export class SequenceParser {
   }
 
   /** @param index the position of ESC or a C1 control; must not decrease between calls */
-  parseAt(index: number): Sequence {
+  parseAt(index: number): EscapeSequence {
     const first = this.#text.charCodeAt(index)
     if (first === csi) return parseCsi(this.#text, index + 1)
     if (stringIntroducers.has(first)) return this.#skipString(index + 1)
@@ -43,7 +43,7 @@ export class SequenceParser {
   }
 
   /** Skips a control string terminated by BEL, ST or `ESC \`. */
-  #skipString(from: number): Sequence {
+  #skipString(from: number): EscapeSequence {
     const text = this.#text
     if (this.#stringEnd < from) this.#stringEnd = findStringEnd(text, from)
     const index = this.#stringEnd
@@ -62,26 +62,26 @@ function findStringEnd(text: string, from: number): number {
   return index
 }
 
-const ignoredSequence = (end: number): Sequence => ({ end, final: '', parameters: '' })
+const ignoredSequence = (end: number): EscapeSequence => ({ end, finalByte: '', parameters: '' })
 
 /** Parameters 30–3F, intermediates 20–2F, one final byte 40–7E. */
-function parseCsi(text: string, from: number): Sequence {
+function parseCsi(text: string, from: number): EscapeSequence {
   let index = from
-  while (isWithin(text, index, 0x30, 0x3f)) index++
+  while (isCodeInRange(text, index, 0x30, 0x3f)) index++
   const parameters = text.slice(from, index)
-  while (isWithin(text, index, 0x20, 0x2f)) index++
-  if (!isWithin(text, index, 0x40, 0x7e)) return ignoredSequence(index)
-  return { end: index + 1, final: text[index] ?? '', parameters }
+  while (isCodeInRange(text, index, 0x20, 0x2f)) index++
+  if (!isCodeInRange(text, index, 0x40, 0x7e)) return ignoredSequence(index)
+  return { end: index + 1, finalByte: text[index] ?? '', parameters }
 }
 
 /** `ESC ( B`, `ESC c` and the like: intermediates 20–2F and one final byte 30–7E. */
-function skipEscape(text: string, from: number): Sequence {
+function skipEscape(text: string, from: number): EscapeSequence {
   let index = from
-  while (isWithin(text, index, 0x20, 0x2f)) index++
-  return ignoredSequence(isWithin(text, index, 0x30, 0x7e) ? index + 1 : index)
+  while (isCodeInRange(text, index, 0x20, 0x2f)) index++
+  return ignoredSequence(isCodeInRange(text, index, 0x30, 0x7e) ? index + 1 : index)
 }
 
-function isWithin(text: string, index: number, from: number, to: number): boolean {
+function isCodeInRange(text: string, index: number, min: number, max: number): boolean {
   const code = text.charCodeAt(index)
-  return code >= from && code <= to
+  return code >= min && code <= max
 }

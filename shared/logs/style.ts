@@ -30,15 +30,17 @@ export function applySgr(style: Style, parameters: string): Style {
   const codes = parameters.split(';', maxParameters)
   let next = style
   for (let index = 0; index < codes.length; index++) {
-    const [code = '', ...parts] = (codes[index] ?? '').split(':')
-    const number = Number(code)
-    if (number === 38 || number === 48 || number === 58) {
+    const [codeText = '', ...subparams] = (codes[index] ?? '').split(':')
+    const codeNumber = Number(codeText)
+    if (codeNumber === 38 || codeNumber === 48 || codeNumber === 58) {
       const parsed =
-        parts.length > 0 ? parseColonColor(parts) : parseSemicolonColor(codes.slice(index + 1, index + 5))
-      if (parts.length === 0) index += parsed.length
-      if (parsed.color !== null && number !== 58)
-        next = number === 38 ? { ...next, color: parsed.color } : { ...next, background: parsed.color }
-    } else next = applyCode(next, number, parts[0])
+        subparams.length > 0
+          ? parseColonColor(subparams)
+          : parseSemicolonColor(codes.slice(index + 1, index + 5))
+      if (subparams.length === 0) index += parsed.consumed
+      if (parsed.color !== null && codeNumber !== 58)
+        next = codeNumber === 38 ? { ...next, color: parsed.color } : { ...next, background: parsed.color }
+    } else next = applyCode(next, codeNumber, subparams[0])
   }
   return next
 }
@@ -70,22 +72,22 @@ const changesByCode: Readonly<Record<number, Partial<Style>>> = {
 interface ParsedColor {
   readonly color: number | null
   /** The number of parameters consumed. */
-  readonly length: number
+  readonly consumed: number
 }
 
 /** Parses the parameters after 38 in `38;5;N` or `38;2;R;G;B`. */
 function parseSemicolonColor(codes: readonly string[]): ParsedColor {
-  if (codes[0] === '5') return { color: parseIndexedColor(codes[1]), length: 2 }
-  if (codes[0] === '2') return { color: parseRgbColor(codes.slice(1, 4)), length: 4 }
-  return { color: null, length: 0 }
+  if (codes[0] === '5') return { color: parseIndexedColor(codes[1]), consumed: 2 }
+  if (codes[0] === '2') return { color: parseRgbColor(codes.slice(1, 4)), consumed: 4 }
+  return { color: null, consumed: 0 }
 }
 
 /** Parses `38:5:N` or `38:2:SPACE:R:G:B`. Older programs omit the color space. */
-function parseColonColor(parts: readonly string[]): ParsedColor {
-  if (parts[0] === '5') return { color: parseIndexedColor(parts[1]), length: 0 }
-  if (parts[0] === '2')
-    return { color: parseRgbColor(parts.slice(parts.length > 4 ? 2 : 1).slice(0, 3)), length: 0 }
-  return { color: null, length: 0 }
+function parseColonColor(subparams: readonly string[]): ParsedColor {
+  if (subparams[0] === '5') return { color: parseIndexedColor(subparams[1]), consumed: 0 }
+  if (subparams[0] === '2')
+    return { color: parseRgbColor(subparams.slice(subparams.length > 4 ? 2 : 1).slice(0, 3)), consumed: 0 }
+  return { color: null, consumed: 0 }
 }
 
 function parseIndexedColor(text: string | undefined): number | null {
@@ -96,8 +98,8 @@ function parseIndexedColor(text: string | undefined): number | null {
 function parseRgbColor(channels: readonly string[]): number | null {
   const [red, green, blue] = channels.map(text => Number(text))
   if (red === undefined || green === undefined || blue === undefined) return null
-  const isColor = [red, green, blue].every(part => part >= 0 && part <= 255)
-  return isColor ? nearestColor(red, green, blue) : null
+  const isValid = [red, green, blue].every(part => part >= 0 && part <= 255)
+  return isValid ? nearestColor(red, green, blue) : null
 }
 
 /** Inverse video with default colors renders as black on white. */

@@ -3,7 +3,7 @@ import { applyEdits } from './applyEdits.ts'
 import type { Addition, EditableEntry, EditCollector, ReorderedItem } from './editTypes.ts'
 
 /** Edits the entries of a block-style mapping or list. */
-export class BlockEntries {
+export class BlockEntryEditor {
   readonly #editor: EditCollector
   readonly #column: number
 
@@ -20,17 +20,17 @@ export class BlockEntries {
       this.#editor.push(
         firstKept.from,
         firstKept.from,
-        this.#format(prepended) + this.#editor.lineEnd + ' '.repeat(this.#column),
+        this.#format(prepended) + this.#editor.newline + ' '.repeat(this.#column),
       )
     for (const [index, entry] of entries.entries()) {
-      if (entry.isKept) entry.change()
+      if (entry.isKept) entry.emitEdits()
       else this.#remove(entries, index)
       if (entry.additions.length === 0) continue
       const offset = lines.entryEnd(entry.to, this.#column)
       this.#editor.push(
         offset,
         offset,
-        this.#editor.lineEnd + ' '.repeat(this.#column) + this.#format(entry.additions),
+        this.#editor.newline + ' '.repeat(this.#column) + this.#format(entry.additions),
       )
     }
   }
@@ -63,38 +63,39 @@ export class BlockEntries {
       this.#editor.push(entry.from, next.from, '')
       return
     }
-    const blankCount = /[ \t]*$/.exec(text.slice(lines.lineStart(entry.from), entry.from))?.[0].length ?? 0
-    this.#editor.push(entry.from - blankCount, end, '')
+    const whitespaceLength =
+      /[ \t]*$/.exec(text.slice(lines.lineStart(entry.from), entry.from))?.[0].length ?? 0
+    this.#editor.push(entry.from - whitespaceLength, end, '')
   }
 
   /** Reorders items along with their leading comments. */
-  rearrange(
+  reorder(
     items: readonly { readonly from: number; readonly to: number }[],
     newOrder: readonly ReorderedItem[],
   ): void {
-    const { lines, text, lineEnd } = this.#editor
+    const { lines, text, newline } = this.#editor
     const indent = ' '.repeat(this.#column)
     const [first] = items
     const last = items.at(-1)
     if (first === undefined || last === undefined) return
-    const pieces = newOrder.map(({ from: oldIndex, value, change }) => {
+    const itemTexts = newOrder.map(({ oldIndex, value, emitEdits }) => {
       const item = oldIndex === null ? undefined : items[oldIndex]
       if (item === undefined || oldIndex === null) return indent + this.#format([{ name: null, value }])
       const start = oldIndex === 0 ? first.from : lines.nextLineStart(items[oldIndex - 1]?.to ?? 0)
       const end = lines.lineEnd(item.to)
-      const edits = this.#editor.capture(change)
+      const edits = this.#editor.capture(emitEdits)
       const relativeEdits = edits.map(edit => ({ ...edit, from: edit.from - start, to: edit.to - start }))
       return (oldIndex === 0 ? indent : '') + applyEdits(text.slice(start, end), relativeEdits)
     })
-    this.#editor.push(first.from, lines.lineEnd(last.to), pieces.join(lineEnd).slice(indent.length))
+    this.#editor.push(first.from, lines.lineEnd(last.to), itemTexts.join(newline).slice(indent.length))
   }
 
   /** Formats new entries. The first line is not indented. */
   #format(added: readonly Addition[]): string {
     const lines = added.flatMap(formatAddition)
-    const indent = this.#editor.lineEnd + ' '.repeat(this.#column)
+    const indent = this.#editor.newline + ' '.repeat(this.#column)
     return lines
-      .map((line, index) => (index === 0 ? line : line === '' ? this.#editor.lineEnd : indent + line))
+      .map((line, index) => (index === 0 ? line : line === '' ? this.#editor.newline : indent + line))
       .join('')
   }
 }

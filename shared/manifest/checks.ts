@@ -4,9 +4,9 @@ import { invalidOctal, yaml11Boolean, yaml11Octal } from './scalars.ts'
 import { syntaxMessages } from './syntax/errors.ts'
 import {
   findEntry,
+  getMergeSources,
   type MapEntry,
   type MapNode,
-  mergeSources,
   type ScalarNode,
   type TreeNode,
 } from './tree.ts'
@@ -25,12 +25,12 @@ interface CheckContext {
 export function checkTree(root: TreeNode, text: string, lines: LineIndex, problems: ProblemList): boolean {
   const context = { problems, lines, text, isTemplate: false }
   checkNode(root, context)
-  const separator = text.slice(root.from, root.to).search(/[\u0085\u2028\u2029]/)
-  if (separator >= 0)
+  const separatorIndex = text.slice(root.from, root.to).search(/[\u0085\u2028\u2029]/)
+  if (separatorIndex >= 0)
     problems.add(
       'warning',
       'Kubernetes reads this Unicode line separator as a line break in YAML. Escape it inside double quotes.',
-      { from: root.from + separator, to: root.from + separator + 1 },
+      { from: root.from + separatorIndex, to: root.from + separatorIndex + 1 },
     )
   return !context.isTemplate
 }
@@ -43,7 +43,7 @@ function checkNode(node: TreeNode | null, context: CheckContext): void {
 }
 
 function checkMap(node: MapNode, context: CheckContext): void {
-  if (node.isFlow && context.text.startsWith('{{', node.start)) {
+  if (node.isFlow && context.text.startsWith('{{', node.contentFrom)) {
     context.isTemplate = true
     context.problems.add('error', syntaxMessages.template, node)
     return
@@ -78,12 +78,12 @@ function checkKey(entry: MapEntry, seen: Map<string, MapEntry>, { problems, line
       'warning',
       `Kubernetes reads the key ${key.text} as "${name}" (YAML 1.1). Quote the key.`,
       key,
-      addQuotesFix(key),
+      createQuoteFix(key),
     )
 }
 
 function checkMerge(entry: MapEntry, { problems }: CheckContext): void {
-  for (const source of mergeSources(entry)) {
+  for (const source of getMergeSources(entry)) {
     const target = source?.type === 'alias' ? source.target : source
     if (target?.type !== 'map')
       problems.add(
@@ -105,14 +105,14 @@ function checkScalar(node: ScalarNode, { problems }: CheckContext): void {
       'note',
       `Kubernetes reads ${text} as ${value} (YAML 1.1). Write ${value} for a boolean, or "${text}" for a string.`,
       node,
-      addQuotesFix(node),
+      createQuoteFix(node),
     )
   else if (invalidOctal.test(text))
     problems.add(
       'warning',
       `${text} is not a valid octal number, so Kubernetes reads it as ${value}. Write ${value}, or quote it.`,
       node,
-      addQuotesFix(node),
+      createQuoteFix(node),
     )
   else if (yaml11Octal.test(text))
     problems.add(
@@ -122,10 +122,10 @@ function checkScalar(node: ScalarNode, { problems }: CheckContext): void {
     )
 }
 
-function addQuotesFix(node: ScalarNode) {
+function createQuoteFix(node: ScalarNode) {
   return {
     title: 'Add quotes',
-    edits: [{ from: node.start, to: node.to, insert: `"${node.text}"` }],
+    edits: [{ from: node.contentFrom, to: node.to, insert: `"${node.text}"` }],
   }
 }
 
@@ -150,12 +150,12 @@ export function checkObject(root: MapNode, problems: ProblemList): void {
         'error',
         `metadata.${name} must be a string. Quote the value: "${value.text}".`,
         value,
-        addQuotesFix(value),
+        createQuoteFix(value),
       )
   }
-  const version = findEntry(root, 'apiVersion')?.value
+  const apiVersion = findEntry(root, 'apiVersion')?.value
   const isBuiltIn =
-    version?.type === 'scalar' && /^(?:[a-z0-9]+\/)?v\d[a-z0-9]*$|\.k8s\.io\//.test(version.text)
+    apiVersion?.type === 'scalar' && /^(?:[a-z0-9]+\/)?v\d[a-z0-9]*$|\.k8s\.io\//.test(apiVersion.text)
   checkMetadata(root, isBuiltIn ? 'error' : 'warning', problems, true)
 }
 
@@ -207,7 +207,7 @@ function checkStringMap(
         severity,
         `The ${noun} ${name} must be a string, but ${resolved.text} is read as a ${typeof resolved.value === 'boolean' ? 'boolean' : 'number'}. Quote the value: "${resolved.text}".`,
         value ?? key,
-        value?.type === 'scalar' ? addQuotesFix(value) : undefined,
+        value?.type === 'scalar' ? createQuoteFix(value) : undefined,
       )
   }
 }

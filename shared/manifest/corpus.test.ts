@@ -40,10 +40,10 @@ function createRandom(seed: number): () => number {
   }
 }
 
-type Container = Record<string | number, unknown>
+type JsonCollection = Record<string | number, unknown>
 
 interface FieldRef {
-  readonly parent: Container
+  readonly parent: JsonCollection
   readonly key: string | number
   readonly path: readonly (string | number)[]
 }
@@ -54,8 +54,8 @@ function listFields(value: unknown, prefix: readonly (string | number)[] = []): 
     const key = Array.isArray(value) ? Number(name) : name
     const fieldPath = [...prefix, key]
     return [
-      { parent: value as Container, key, path: fieldPath },
-      ...listFields((value as Container)[key], fieldPath),
+      { parent: value as JsonCollection, key, path: fieldPath },
+      ...listFields((value as JsonCollection)[key], fieldPath),
     ]
   })
 }
@@ -132,9 +132,9 @@ describe.skipIf(!hasCorpus)('open-source manifest corpus', () => {
     for (const { name, text: original } of smallFiles)
       for (const text of [original, original.replaceAll('\n', '\r\n')])
         for (const { index, value } of parseManifest(text).documents) {
-          const after = structuredClone(value)
+          const modified = structuredClone(value)
           const leaf = pick(
-            listFields(after).filter(({ parent, key, path: fieldPath }) => {
+            listFields(modified).filter(({ parent, key, path: fieldPath }) => {
               const range = findPathRange(text, index, fieldPath)
               const isScalar = parent[key] !== null && typeof parent[key] !== 'object'
               return isScalar && range !== null && !text.slice(range.from, range.to).includes('\n')
@@ -142,14 +142,14 @@ describe.skipIf(!hasCorpus)('open-source manifest corpus', () => {
           )
           if (leaf === undefined) continue
           leaf.parent[leaf.key] = pick(sampleStrings.filter(sample => !sample.includes('\n')))
-          const editedText = applyEdits(text, computeEdits(text, index, after))
+          const editedText = applyEdits(text, computeEdits(text, index, modified))
           const lines = editedText.split('\n')
           const changedLineCount = text
             .split('\n')
             .filter((line, position) => line !== lines[position]).length
           expect(lines.length, name).toBe(text.split('\n').length)
           expect(changedLineCount, `${name} ${leaf.path.join('.')}`).toBeLessThanOrEqual(1)
-          expect(parseManifest(editedText).documents[index]?.value, name).toEqual(after)
+          expect(parseManifest(editedText).documents[index]?.value, name).toEqual(modified)
           count++
         }
     expect(count).toBeGreaterThan(250)
@@ -162,8 +162,8 @@ describe.skipIf(!hasCorpus)('open-source manifest corpus', () => {
     for (const { name, text: original } of smallFiles)
       for (const text of [original, original.replaceAll('\n', '\r\n')])
         for (const { index, value } of parseManifest(text).documents) {
-          const after = structuredClone(value)
-          const fields = listFields(after)
+          const modified = structuredClone(value)
+          const fields = listFields(modified)
           if (fields.length === 0) continue
           const { parent, key, path: fieldPath } = pick(fields)
           mutate(
@@ -172,9 +172,9 @@ describe.skipIf(!hasCorpus)('open-source manifest corpus', () => {
             pick(['set', 'set', 'remove', 'add', 'reverse', 'rename']),
             random() < 0.6 ? pick(sampleStrings) : pick(sampleValues),
           )
-          const editedText = applyEdits(text, computeEdits(text, index, after))
+          const editedText = applyEdits(text, computeEdits(text, index, modified))
           const parsed = parseManifest(editedText).documents[index]?.value
-          const expected = fieldPath.length === 0 ? after : normalizeEmptyStrings(after)
+          const expected = fieldPath.length === 0 ? modified : normalizeEmptyStrings(modified)
           expect(
             compare(normalizeEmptyStrings(parsed), expected).type,
             `${name} ${fieldPath.join('.')}`,
@@ -190,9 +190,9 @@ describe.skipIf(!hasCorpus)('open-source manifest corpus', () => {
       for (const { index, value } of parseManifest(text).documents)
         if (value !== undefined && value !== null) expect(computeEdits(text, index, value), name).toEqual([])
       for (const charset of ['utf-8', 'utf-16le', 'utf-16be'] as const)
-        for (const hasMark of [true, false]) {
-          const bytes = encodeText(text, { charset, hasMark })
-          expect(decodeText(bytes)).toEqual({ text, encoding: { charset, hasMark } })
+        for (const hasBom of [true, false]) {
+          const bytes = encodeText(text, { charset, hasMark: hasBom })
+          expect(decodeText(bytes)).toEqual({ text, encoding: { charset, hasMark: hasBom } })
         }
     }
   })
@@ -203,10 +203,10 @@ describe.skipIf(!hasCorpus)('open-source manifest corpus', () => {
     const parseStart = performance.now()
     const { documents, problems } = parseManifest(text)
     const parseEnd = performance.now()
-    const after = structuredClone(documents[0]?.value) as { spec: { scope: string } }
-    after.spec.scope = 'Cluster'
+    const modified = structuredClone(documents[0]?.value) as { spec: { scope: string } }
+    modified.spec.scope = 'Cluster'
     const editStart = performance.now()
-    const edits = computeEdits(text, 0, after)
+    const edits = computeEdits(text, 0, modified)
     const editEnd = performance.now()
     console.log(`figure manifest.huge.parse ${Math.round(parseEnd - parseStart)} ms must <2000`)
     console.log(`figure manifest.huge.edit ${Math.round(editEnd - editStart)} ms must <2000`)
@@ -215,17 +215,17 @@ describe.skipIf(!hasCorpus)('open-source manifest corpus', () => {
   })
 })
 
-function mutate(parent: Container, key: string | number, kind: string, value: unknown): void {
-  if (kind === 'set') parent[key] = value
+function mutate(parent: JsonCollection, key: string | number, mutation: string, value: unknown): void {
+  if (mutation === 'set') parent[key] = value
   else if (Array.isArray(parent)) {
-    if (kind === 'add') parent.splice(Number(key), 0, value)
-    else if (kind === 'reverse') parent.reverse()
+    if (mutation === 'add') parent.splice(Number(key), 0, value)
+    else if (mutation === 'reverse') parent.reverse()
     else parent.splice(Number(key), 1)
   } else {
     const old = parent[key]
-    if (kind === 'add') parent['a/new key'] = value
+    if (mutation === 'add') parent['a/new key'] = value
     else delete parent[key]
-    if (kind === 'rename') parent[`${key}x`] = old
+    if (mutation === 'rename') parent[`${key}x`] = old
   }
 }
 

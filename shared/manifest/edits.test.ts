@@ -9,12 +9,12 @@ type MutableDocument = Record<string, unknown> & { [name: string]: never }
 /** Applies `change` to the first document and returns the edited text. */
 function edit(text: string, change: (value: never) => unknown): string {
   const value = structuredClone(parseManifest(text).documents[0]?.value)
-  const replaced = change(value as never)
-  return applyEdits(text, computeEdits(text, 0, replaced === undefined ? value : replaced))
+  const replacement = change(value as never)
+  return applyEdits(text, computeEdits(text, 0, replacement === undefined ? value : replacement))
 }
 
 /** Returns a function that sets a dotted path, or deletes it if `newValue` is undefined. */
-const set =
+const setPath =
   (path: string, newValue: unknown) =>
   (value: never): void => {
     const segments = path.split('.')
@@ -92,11 +92,11 @@ it.each([
   ['a: 1\r\nb: |\r\n  x\r\n', 'b', 'x\ny\n', 'a: 1\r\nb: |\r\n  x\r\n  y\r\n'],
   ['a: 1\r\n', 'c', 2, 'a: 1\r\nc: 2\r\n'],
 ] as const)('edits %j in place to set %s to %j', (text, path, newValue, expected) => {
-  expect(edit(text, set(path, newValue))).toBe(expected)
+  expect(edit(text, setPath(path, newValue))).toBe(expected)
 })
 
 it('preserves all digits of a 64-bit integer', () => {
-  expect(edit('a: 1\n', set('a', 12345678901234567890n))).toBe('a: 12345678901234567890\n')
+  expect(edit('a: 1\n', setPath('a', 12345678901234567890n))).toBe('a: 12345678901234567890\n')
 })
 
 it('moves comments with reordered items', () => {

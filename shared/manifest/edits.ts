@@ -1,4 +1,4 @@
-import { compare, type Shape, unknownShape } from '#shared/diff/index.ts'
+import { compare, type MergeSchema, unknownSchema } from '#shared/diff/index.ts'
 import { AppError } from '#shared/errors/index.ts'
 import { applyEdits } from './applyEdits.ts'
 import { EditBuilder } from './editBuilder.ts'
@@ -13,29 +13,34 @@ import type { TextEdit } from './problems.ts'
  */
 export function computeEdits(
   text: string,
-  document: number,
-  after: unknown,
-  shape: Shape = unknownShape,
+  documentIndex: number,
+  newValue: unknown,
+  schema: MergeSchema = unknownSchema,
 ): readonly TextEdit[] {
   const parsed = parseTextCached(text)
-  const tree = parsed.trees[document]
-  const before = parsed.manifest.documents[document]
+  const tree = parsed.trees[documentIndex]
+  const original = parsed.manifest.documents[documentIndex]
   if (
     tree === undefined ||
-    tree.isBroken ||
-    before === undefined ||
-    (before.value === undefined && !before.isEmpty)
+    tree.hasParseError ||
+    original === undefined ||
+    (original.value === undefined && !original.isEmpty)
   )
     throw invalidError('The text is not valid YAML. Fix the marked errors first.')
-  const edits = new EditBuilder(parsed, tree).build(before.value ?? null, after, shape)
-  if (edits.length > 0) verify(parsed, document, edits, after)
+  const edits = new EditBuilder(parsed, tree).build(original.value ?? null, newValue, schema)
+  if (edits.length > 0) verifyEdits(parsed, documentIndex, edits, newValue)
   return [...edits].reverse()
 }
 
-function verify(parsed: ParsedText, document: number, edits: readonly TextEdit[], after: unknown): void {
+function verifyEdits(
+  parsed: ParsedText,
+  documentIndex: number,
+  edits: readonly TextEdit[],
+  newValue: unknown,
+): void {
   const changed = parseTextCached(applyEdits(parsed.text, edits))
-  const value = changed.manifest.documents[document]?.value
-  if (value === undefined || compare(value, fillEmptyLabels(after)).type !== 'same')
+  const value = changed.manifest.documents[documentIndex]?.value
+  if (value === undefined || compare(value, fillEmptyLabels(newValue)).type !== 'same')
     throw invalidError(
       'Cannot make this change without rewriting other parts of the YAML. Edit the YAML manually.',
     )

@@ -8,10 +8,10 @@ const templateFields = ['spec', 'template', 'jobTemplate', 'volumeClaimTemplates
  * Replaces null label and annotation values with "", as the API server stores them. Does not modify its input.
  * Inside the spec of a custom resource, null may mean something else and is kept.
  */
-export function fillEmptyLabels(value: unknown, isInBuiltIn = true): unknown {
-  if (Array.isArray(value)) return value.map(item => fillEmptyLabels(item, isInBuiltIn))
+export function fillEmptyLabels(value: unknown, isParentBuiltIn = true): unknown {
+  if (Array.isArray(value)) return value.map(item => fillEmptyLabels(item, isParentBuiltIn))
   if (!isMapping(value)) return value
-  const isBuiltIn = typeof value.apiVersion === 'string' ? !value.apiVersion.includes('.') : isInBuiltIn
+  const isBuiltIn = typeof value.apiVersion === 'string' ? !value.apiVersion.includes('.') : isParentBuiltIn
   const fields = isList(value) ? ['items'] : isBuiltIn ? templateFields : []
   const filled = mapFields(value, fields, field => fillEmptyLabels(field, isBuiltIn))
   return mapFields(filled, ['metadata'], metadata =>

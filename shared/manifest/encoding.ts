@@ -1,6 +1,6 @@
 export interface FileEncoding {
   readonly charset: 'utf-8' | 'utf-16le' | 'utf-16be'
-  readonly hasMark: boolean 
+  readonly hasMark: boolean
 }
 
 export const plainUtf8: FileEncoding = { charset: 'utf-8', hasMark: false }

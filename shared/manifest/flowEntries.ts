@@ -23,12 +23,12 @@ export class FlowEntries {
       this.#editor.push(
         firstKept.from,
         firstKept.from,
-        prepended.map(added => `${this.#format(added)},${separator}`).join(''),
+        prepended.map(addition => `${this.#format(addition)},${separator}`).join(''),
       )
     }
     const lastKeptIndex = entries.findLastIndex(entry => entry.isKept)
     for (const [index, entry] of entries.slice(0, lastKeptIndex + 1).entries()) {
-      if (entry.isKept) entry.change()
+      if (entry.isKept) entry.emitEdits()
       else this.#remove(entries, index)
       if (entry.additions.length > 0 && (index < lastKeptIndex || lastKeptIndex === entries.length - 1))
         this.#add(entry)
@@ -47,11 +47,11 @@ export class FlowEntries {
     const comment = /^\s*,(\s*#.*)$/.exec(rest)?.[1] ?? ''
     const addedText = keptEntry.additions.map(addition => separator + this.#format(addition)).join(',')
     // A comment runs to the end of the line, so start a new one.
-    const gap = comment !== '' && !separator.includes('\n') ? this.#editor.lineEnd : ''
+    const lineBreak = comment !== '' && !separator.includes('\n') ? this.#editor.newline : ''
     this.#editor.push(
       keptEntry.to,
       lastEntry.to,
-      addedText === '' ? comment : `,${comment}${gap}${addedText}`,
+      addedText === '' ? comment : `,${comment}${lineBreak}${addedText}`,
     )
   }
 
@@ -81,14 +81,14 @@ export class FlowEntries {
     else this.#editor.push(entry.from, entries[index + 1]?.from ?? entry.to, '')
   }
 
-  rearrange(
+  reorder(
     items: readonly { readonly from: number; readonly to: number }[],
     newOrder: readonly ReorderedItem[],
   ): void {
-    const pieces = newOrder.map(({ from: oldIndex, value, change }) => {
+    const itemTexts = newOrder.map(({ oldIndex, value, emitEdits }) => {
       const item = oldIndex === null ? undefined : items[oldIndex]
       if (item === undefined) return formatFlowValue(value, this.#hasQuotedKeys)
-      const edits = this.#editor.capture(change)
+      const edits = this.#editor.capture(emitEdits)
       const relativeEdits = edits.map(edit => ({
         ...edit,
         from: edit.from - item.from,
@@ -96,15 +96,15 @@ export class FlowEntries {
       }))
       return applyEdits(this.#editor.text.slice(item.from, item.to), relativeEdits)
     })
-    this.#editor.push(this.#node.start, this.#node.to, `[${pieces.join(', ')}]`)
+    this.#editor.push(this.#node.contentFrom, this.#node.to, `[${itemTexts.join(', ')}]`)
   }
 
   /** The separator is a space, or a line break plus the entry's indentation. */
   #getLayout(from: number): { readonly separator: string; readonly isOwnLine: boolean } {
-    const { text, lines, lineEnd } = this.#editor
+    const { text, lines, newline } = this.#editor
     const prefix = text.slice(lines.lineStart(from), from)
-    const isOwnLine = /^\s*$/.test(prefix) && lines.lineStart(from) > this.#node.start
-    return { separator: isOwnLine ? lineEnd + prefix : ' ', isOwnLine }
+    const isOwnLine = /^\s*$/.test(prefix) && lines.lineStart(from) > this.#node.contentFrom
+    return { separator: isOwnLine ? newline + prefix : ' ', isOwnLine }
   }
 
   #format({ name, value }: Addition): string {

@@ -26,7 +26,7 @@ export class LimitError extends Error {
 }
 
 /** Tracks parsed content against `manifestLimits`. */
-export class Budget {
+export class LimitTracker {
   nodeCount = 0
   #characterCount = 0
   #lineCount = 0

@@ -81,15 +81,15 @@ export function getListAdditions(
   after: readonly unknown[],
 ): Additions<number> {
   const prepended: Addition[] = []
-  const following = new Map<number, Addition[]>()
+  const insertedAfter = new Map<number, Addition[]>()
   let previousIndex = -1
   for (const { from, to } of pairs) {
     if (to === null) continue
     const addition = { name: null, value: after[to] }
     if (from !== null) previousIndex = from
     else if (previousIndex < 0) prepended.push(addition)
-    else if (following.has(previousIndex)) following.get(previousIndex)?.push(addition)
-    else following.set(previousIndex, [addition])
+    else if (insertedAfter.has(previousIndex)) insertedAfter.get(previousIndex)?.push(addition)
+    else insertedAfter.set(previousIndex, [addition])
   }
-  return { prepended, following }
+  return { prepended, insertedAfter }
 }

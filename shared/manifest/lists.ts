@@ -49,6 +49,7 @@ export function* listItems(
 
 export function asKubeObject(value: unknown): KubeObject | null {
   const hasTypeMeta =
-    isMapping(value) && [value.apiVersion, value.kind].every(name => typeof name === 'string' && name !== '')
+    isMapping(value) &&
+    [value.apiVersion, value.kind].every(field => typeof field === 'string' && field !== '')
   return hasTypeMeta ? (value as KubeObject) : null
 }

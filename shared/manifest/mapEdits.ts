@@ -16,27 +16,29 @@ export interface FieldStates {
  */
 export function getFieldStates(
   node: MapNode,
-  after: Fields,
+  newFields: Fields,
   anchorValues: ReadonlyMap<TreeNode, unknown>,
 ): FieldStates {
   const ownEntries = new Map<string, MapEntry>()
   for (const entry of node.entries)
     if (!entry.isMerge && entry.name !== null) ownEntries.set(entry.name, entry)
   const merged = mergedValues(node, anchorValues)
-  const lastMerge = node.entries.findLastIndex(entry => entry.isMerge)
-  const namesAfterMerge = new Set(node.entries.slice(lastMerge + 1).map(entry => entry.name))
-  const isInAfter = (name: string): boolean => Object.hasOwn(after, name) && after[name] !== undefined
+  const lastMergeIndex = node.entries.findLastIndex(entry => entry.isMerge)
+  const namesAfterMerge = new Set(node.entries.slice(lastMergeIndex + 1).map(entry => entry.name))
+  const isInNewFields = (name: string): boolean =>
+    Object.hasOwn(newFields, name) && newFields[name] !== undefined
   const isMergeKept = [...merged].every(
     ([name, value]) =>
-      isInAfter(name) && (!ownEntries.has(name) || namesAfterMerge.has(name) || isSame(value, after[name])),
+      isInNewFields(name) &&
+      (!ownEntries.has(name) || namesAfterMerge.has(name) || isSame(value, newFields[name])),
   )
   return {
     isKept: entry => {
       if (entry.isMerge) return isMergeKept
-      return entry.name === null || (isInAfter(entry.name) && ownEntries.get(entry.name) === entry)
+      return entry.name === null || (isInNewFields(entry.name) && ownEntries.get(entry.name) === entry)
     },
     isPresent: name =>
-      ownEntries.has(name) || (isMergeKept && merged.has(name) && isSame(merged.get(name), after[name])),
+      ownEntries.has(name) || (isMergeKept && merged.has(name) && isSame(merged.get(name), newFields[name])),
   }
 }
 
@@ -64,13 +66,13 @@ function isSame(a: unknown, b: unknown): boolean {
 export interface Additions<Key> {
   /** Entries to insert before the first kept entry. */
   readonly prepended: readonly Addition[]
-  readonly following: ReadonlyMap<Key, readonly Addition[]>
+  readonly insertedAfter: ReadonlyMap<Key, readonly Addition[]>
 }
 
 /** Positions each new field after its predecessor in `newFields`, or last if a merge key is kept. */
 export function getMapAdditions(
   node: MapNode,
-  after: Fields,
+  newFields: Fields,
   { isKept, isPresent }: FieldStates,
 ): Additions<MapEntry> {
   const keptEntries = new Map(node.entries.filter(isKept).map(entry => [entry.name, entry]))
@@ -78,9 +80,9 @@ export function getMapAdditions(
     ? node.entries.findLast(isKept)
     : undefined
   const prepended: Addition[] = []
-  const following = new Map<MapEntry, Addition[]>()
+  const insertedAfter = new Map<MapEntry, Addition[]>()
   let previousEntry: MapEntry | undefined
-  for (const [name, value] of Object.entries(after)) {
+  for (const [name, value] of Object.entries(newFields)) {
     if (value === undefined) continue
     if (isPresent(name)) {
       previousEntry = keptEntries.get(name) ?? previousEntry
@@ -88,8 +90,8 @@ export function getMapAdditions(
     }
     const predecessor = finalEntry ?? previousEntry
     if (predecessor === undefined) prepended.push({ name, value })
-    else if (following.has(predecessor)) following.get(predecessor)?.push({ name, value })
-    else following.set(predecessor, [{ name, value }])
+    else if (insertedAfter.has(predecessor)) insertedAfter.get(predecessor)?.push({ name, value })
+    else insertedAfter.set(predecessor, [{ name, value }])
   }
-  return { prepended, following }
+  return { prepended, insertedAfter }
 }

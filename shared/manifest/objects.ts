@@ -1,7 +1,7 @@
 import { isMapping } from '#shared/kube/index.ts'
 import { fillEmptyLabels } from './emptyLabels.ts'
 import { listItems } from './lists.ts'
-import { type Fragment, notAnObject, parseText } from './parse.ts'
+import { type FragmentOptions, notAnObjectMessage, parseText } from './parse.ts'
 import type { ManifestProblem } from './problems.ts'
 import { nearestNode } from './tree.ts'
 
@@ -38,7 +38,7 @@ export function readObjects(text: string): ReadResult<{
     if (root === null || values[index] === null) continue
     for (const { path, value } of listItems(values[index])) {
       const position = lines.at(nearestNode(root, path).from)
-      if (!isMapping(value)) return { ok: false, message: notAnObject, ...position }
+      if (!isMapping(value)) return { ok: false, message: notAnObjectMessage, ...position }
       objects.push({ object: value, document: index, path, line: position.line })
     }
   }
@@ -48,7 +48,7 @@ export function readObjects(text: string): ReadResult<{
 /** The value of each document, or the first error. */
 export function readValues(
   text: string,
-  fragment?: Fragment,
+  fragment?: FragmentOptions,
 ): ReadResult<{ readonly values: readonly unknown[] }> {
   const { problems, documents } = parseText(text, 'values', fragment).manifest
   return firstError(problems) ?? { ok: true, values: documents.map(({ value }) => value) }

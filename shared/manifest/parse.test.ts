@@ -202,8 +202,8 @@ it('fills in the kind and metadata of typed list items', () => {
 })
 
 it('round-trips strings that look like numbers', () => {
-  const letters = ['', ...'01_-+.ex']
-  const pairs = letters.flatMap(a => letters.map(b => a + b))
+  const characters = ['', ...'01_-+.ex']
+  const pairs = characters.flatMap(a => characters.map(b => a + b))
   const texts = ['7'.repeat(64), ...new Set(pairs.flatMap(a => pairs.map(b => a + b)))]
   expect(parseManifest(printYaml({ texts })).documents[0]?.value).toEqual({ texts })
 })

@@ -1,7 +1,7 @@
 import { formatPath, type KubeObject } from '#shared/kube/index.ts'
 import { checkObject, checkTree } from './checks.ts'
 import { fillEmptyLabels } from './emptyLabels.ts'
-import { Budget, LimitError } from './limits.ts'
+import { LimitError, LimitTracker } from './limits.ts'
 import { type LineGap, LineIndex } from './lines.ts'
 import { asKubeObject, listItems } from './lists.ts'
 import { type ManifestProblem, ProblemList } from './problems.ts'
@@ -61,12 +61,12 @@ export function parseManifest(text: string): ParsedManifest {
  * Like `parseManifest`, but any value is allowed, and a null label stays null so that a patch can remove it.
  * @param budget shared to apply the size limits to several texts together
  */
-export function parsePatch(text: string, budget?: Budget): ParsedManifest {
+export function parsePatch(text: string, budget?: LimitTracker): ParsedManifest {
   return parseText(text, 'values', undefined, budget).manifest
 }
 
 /** Describes a text that was extracted from a larger file. */
-export interface Fragment {
+export interface FragmentOptions {
   readonly firstLine: number
   readonly gap?: LineGap | undefined
   /** Shared between the items of one List. */
@@ -76,9 +76,9 @@ export interface Fragment {
 /** Uncached. With `objects`, also checks that every document is a Kubernetes object. */
 export function parseText(
   text: string,
-  expected: 'objects' | 'values',
-  fragment?: Fragment,
-  budget: Budget = new Budget(),
+  mode: 'objects' | 'values',
+  fragment?: FragmentOptions,
+  budget: LimitTracker = new LimitTracker(),
 ): ParsedText {
   const lines = new LineIndex(text, fragment?.firstLine, fragment?.gap)
   const problems = new ProblemList(lines)
@@ -86,7 +86,7 @@ export function parseText(
     if (root === null) return null
     const value = new ValueReader(budget).read(root, problems)
     const isValid = checkTree(root, text, lines, problems)
-    if (expected === 'values' || value === null || value === undefined) return value
+    if (mode === 'values' || value === null || value === undefined) return value
     if (isValid) checkObjects(root, value, problems)
     return fillEmptyLabels(value)
   }
@@ -94,33 +94,33 @@ export function parseText(
   const documents: ManifestDocument[] = []
   try {
     for (const tree of parseStream(text, lines, problems, fragment?.anchors)) {
-      const { index, from, to, root, isBroken } = tree
-      const value = isBroken ? undefined : readValue(root)
+      const { index, from, to, root, hasParseError } = tree
+      const value = hasParseError ? undefined : readValue(root)
       trees.push(tree)
       documents.push({ index, from, to, object: asKubeObject(value), value, isEmpty: value === null })
     }
   } catch (error) {
     if (!(error instanceof LimitError)) throw error
     const wholeText = { index: 0, from: 0, to: text.length }
-    problems.document = 0
+    problems.documentIndex = 0
     problems.add('error', error.message, { from: 0, to: 0 })
-    trees.splice(0, trees.length, { ...wholeText, root: null, isBroken: true })
+    trees.splice(0, trees.length, { ...wholeText, root: null, hasParseError: true })
     documents.splice(0, documents.length, { ...wholeText, object: null, value: undefined, isEmpty: false })
   }
   return {
     text,
     lines,
     trees,
-    manifest: { documents, problems: problems.all(), nodeCount: budget.nodeCount },
+    manifest: { documents, problems: problems.getAll(), nodeCount: budget.nodeCount },
   }
 }
 
-export const notAnObject =
+export const notAnObjectMessage =
   'Expected a Kubernetes object with apiVersion and kind, but found a list or a scalar.'
 
 function checkObjects(root: TreeNode, value: unknown, problems: ProblemList): void {
   if (root.type === 'map') checkObject(root, problems)
-  else problems.add('error', notAnObject, { from: root.from, to: root.from + 1 })
+  else problems.add('error', notAnObjectMessage, { from: root.from, to: root.from + 1 })
   for (const { path, value: item } of listItems(value)) {
     if (path.length === 0 || asKubeObject(item) !== null) continue
     const { from } = nearestNode(root, path)

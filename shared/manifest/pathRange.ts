@@ -15,9 +15,9 @@ export interface PathRange {
 }
 
 /** Returns null if the path does not exist in the document. */
-export function findPathRange(text: string, document: number, path: ManifestPath): PathRange | null {
+export function findPathRange(text: string, documentIndex: number, path: ManifestPath): PathRange | null {
   const { trees, lines } = parseTextCached(text)
-  let node: TreeNode | null = trees[document]?.root ?? null
+  let node: TreeNode | null = trees[documentIndex]?.root ?? null
   if (node === null) return null
   let range: { readonly from: number; readonly to: number } = node
   for (const segment of path) {
@@ -37,10 +37,10 @@ export function findPathRange(text: string, document: number, path: ManifestPath
 /** Line and column of the value at a path, or of its closest ancestor that exists. */
 export function findPathPosition(
   text: string,
-  document: number,
+  documentIndex: number,
   path: ManifestPath,
 ): Pick<PathRange, 'line' | 'column'> {
   const { trees, lines } = parseTextCached(text)
-  const root = trees[document]?.root
-  return lines.at(root ? nearestNode(root, path).start : 0)
+  const root = trees[documentIndex]?.root
+  return lines.at(root ? nearestNode(root, path).contentFrom : 0)
 }

@@ -18,7 +18,7 @@ export interface ManifestProblem {
   readonly line: number
   readonly column: number
   /** Index of the document. */
-  readonly document: number
+  readonly documentIndex: number
   /** A quick fix. */
   readonly fix?: { readonly title: string; readonly edits: readonly TextEdit[] }
 }
@@ -32,7 +32,7 @@ const maxMessageLength = 500
 export class ProblemList {
   readonly #problems: ManifestProblem[] = []
   readonly #lines: LineIndex
-  document = 0
+  documentIndex = 0
 
   constructor(lines: LineIndex) {
     this.#lines = lines
@@ -50,13 +50,13 @@ export class ProblemList {
   ): void {
     if (this.isFull && severity !== 'error') return
     if (this.#problems.length >= maxProblems * 2) return // Errors have a higher limit than warnings.
-    const location = { from, to, ...this.#lines.at(from), document: this.document }
+    const location = { from, to, ...this.#lines.at(from), documentIndex: this.documentIndex }
     const truncated = message.length > maxMessageLength ? `${message.slice(0, maxMessageLength)}…` : message
     this.#problems.push({ severity, message: truncated, ...location, ...(fix === undefined ? {} : { fix }) })
   }
 
   /** Returns the problems sorted by position, then severity. */
-  all(): readonly ManifestProblem[] {
+  getAll(): readonly ManifestProblem[] {
     const severityRank = { error: 0, warning: 1, note: 2 }
     return this.#problems.sort(
       (a, b) => a.from - b.from || severityRank[a.severity] - severityRank[b.severity],

@@ -19,52 +19,52 @@ export interface ScalarContext {
 export function formatScalarReplacement(
   node: ScalarNode,
   source: string,
-  after: unknown,
+  value: unknown,
   context: ScalarContext,
 ): string {
-  if (typeof after !== 'string') return formatInSameBase(source, node.value, after) ?? yamlScalar(after)
-  for (const candidate of generateCandidates(node, source, after, context))
-    if (candidate !== null && roundTrips(candidate, after, context)) return candidate
-  return doubleQuoted(after)
+  if (typeof value !== 'string') return formatInSameBase(source, node.value, value) ?? yamlScalar(value)
+  for (const candidate of generateCandidates(node, source, value, context))
+    if (candidate !== null && roundTrips(candidate, value, context)) return candidate
+  return doubleQuoted(value)
 }
 
 function* generateCandidates(
   node: ScalarNode,
   source: string,
-  after: string,
+  value: string,
   context: ScalarContext,
 ): Generator<string | null> {
   const isBlock = node.style === 'literal' || node.style === 'folded'
   // A `|+` block would absorb the blank lines after it, so use one only if the original already did.
-  const canUseBlock = !after.endsWith('\n\n') || node.text.endsWith('\n\n')
-  if (node.style === 'literal' && canUseBlock) yield reformatLiteral(source, after, context)
+  const canUseBlock = !value.endsWith('\n\n') || node.text.endsWith('\n\n')
+  if (node.style === 'literal' && canUseBlock) yield reformatLiteral(source, value, context)
   else if (
     node.style !== 'literal' &&
     source.includes('\n') &&
-    (node.style !== 'plain' || typeof resolvePlainScalar(after) === 'string')
+    (node.style !== 'plain' || typeof resolvePlainScalar(value) === 'string')
   )
-    yield rewriteMultilineScalar(node, source, after)
-  if (node.style === 'single' && !after.includes('\n')) yield `'${after.replaceAll("'", "''")}'`
-  if (node.style === 'double' || node.style === 'single') yield doubleQuoted(after)
-  if (isBlock && canUseBlock && after.includes('\n')) yield reformatLiteral(source, after, context)
-  if (after.includes('\n') && !context.isFlow) yield formatLiteral(after, context)
-  const isString = typeof node.value === 'string'
-  if (!needsQuotes(after) && (!context.isFlow || (isString && !/[,[\]{}]/.test(after)))) yield after
+    yield rewriteMultilineScalar(node, source, value)
+  if (node.style === 'single' && !value.includes('\n')) yield `'${value.replaceAll("'", "''")}'`
+  if (node.style === 'double' || node.style === 'single') yield doubleQuoted(value)
+  if (isBlock && canUseBlock && value.includes('\n')) yield reformatLiteral(source, value, context)
+  if (value.includes('\n') && !context.isFlow) yield formatLiteral(value, context)
+  const wasString = typeof node.value === 'string'
+  if (!needsQuotes(value) && (!context.isFlow || (wasString && !/[,[\]{}]/.test(value)))) yield value
 }
 
 /** Formats a literal block with the existing block's indentation and header. */
-function reformatLiteral(source: string, after: string, context: ScalarContext): string | null {
+function reformatLiteral(source: string, value: string, context: ScalarContext): string | null {
   const match = /^[|>]([-+]?)([1-9]?)([-+]?)([^\r\n]*)/.exec(source)
   if (match === null) return null
   const [header = '', , indentIndicator = '', , headerSuffix = ''] = match
   const firstLine = /\n( *)[^\s]/.exec(source.slice(header.length))
   const indent = firstLine?.[1] ?? ' '.repeat(Math.max(0, context.column) + 2)
-  return formatBlock(after, indentIndicator, headerSuffix, indent, context.lineEnd)
+  return formatBlock(value, indentIndicator, headerSuffix, indent, context.lineEnd)
 }
 
-function formatLiteral(after: string, context: ScalarContext): string | null {
-  if (/^\s/.test(after)) return null
-  return formatBlock(after, '', '', ' '.repeat(Math.max(0, context.column) + 2), context.lineEnd)
+function formatLiteral(value: string, context: ScalarContext): string | null {
+  if (/^\s/.test(value)) return null
+  return formatBlock(value, '', '', ' '.repeat(Math.max(0, context.column) + 2), context.lineEnd)
 }
 
 function formatBlock(
@@ -95,10 +95,10 @@ function roundTrips(candidate: string, value: string, { column, isFlow }: Scalar
 }
 
 /** Formats an integer in the original's base. */
-function formatInSameBase(source: string, before: unknown, after: unknown): string | null {
-  if (typeof after !== 'number' || typeof before !== 'number' || !Number.isInteger(after) || after < 0)
+function formatInSameBase(source: string, oldValue: unknown, value: unknown): string | null {
+  if (typeof value !== 'number' || typeof oldValue !== 'number' || !Number.isInteger(value) || value < 0)
     return null
-  if (/^0[0-7]+$/.test(source)) return `0${after.toString(8)}`
-  if (/^0o[0-7]+$/.test(source)) return `0o${after.toString(8)}`
-  return /^0x[0-9a-fA-F]+$/.test(source) ? `0x${after.toString(16)}` : null
+  if (/^0[0-7]+$/.test(source)) return `0${value.toString(8)}`
+  if (/^0o[0-7]+$/.test(source)) return `0o${value.toString(8)}`
+  return /^0x[0-9a-fA-F]+$/.test(source) ? `0x${value.toString(16)}` : null
 }

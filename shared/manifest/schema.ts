@@ -9,7 +9,7 @@ export interface FieldSchema {
   readonly isIntOrString: boolean
   readonly allowsUnknownFields: boolean
   readonly required: readonly string[]
-  readonly choices: readonly unknown[] | null
+  readonly enumValues: readonly unknown[] | null
   readonly defaultValue: unknown
   readonly keywords: Fields
   readonly propertyNames: readonly string[]
@@ -24,9 +24,9 @@ export function schemaRoot(set: SchemaSet): FieldSchema | null {
     if (!isMapping(node)) return null
     const cached = cache.get(node)
     if (cached !== undefined) return cached
-    const target = dereference(node, set)
-    if (target === null) return null
-    const schema = createFieldSchema(node, target, resolve)
+    const resolved = dereference(node, set)
+    if (resolved === null) return null
+    const schema = createFieldSchema(node, resolved, resolve)
     cache.set(node, schema)
     return schema
   }
@@ -42,34 +42,36 @@ export function schemaAt(set: SchemaSet, path: readonly (string | number)[]): Fi
 }
 
 function createFieldSchema(
-  outer: Fields,
-  target: Fields,
+  unresolved: Fields,
+  resolved: Fields,
   resolve: (node: unknown) => FieldSchema | null,
 ): FieldSchema {
-  const properties = isMapping(target.properties) ? target.properties : null
-  const extra = target.additionalProperties
-  const getKeyword = (name: string): unknown => outer[name] ?? target[name]
-  const isEmbedded = target['x-kubernetes-embedded-resource'] === true
+  const properties = isMapping(resolved.properties) ? resolved.properties : null
+  const additional = resolved.additionalProperties
+  const getKeyword = (name: string): unknown => unresolved[name] ?? resolved[name]
+  const isEmbedded = resolved['x-kubernetes-embedded-resource'] === true
   return {
-    type: typeof target.type === 'string' ? target.type : properties === null ? '' : 'object',
-    format: typeof target.format === 'string' ? target.format : '',
+    type: typeof resolved.type === 'string' ? resolved.type : properties === null ? '' : 'object',
+    format: typeof resolved.format === 'string' ? resolved.format : '',
     description: stringOf(getKeyword('description')),
-    isIntOrString: target['x-kubernetes-int-or-string'] === true || target.format === 'int-or-string',
+    isIntOrString: resolved['x-kubernetes-int-or-string'] === true || resolved.format === 'int-or-string',
     allowsUnknownFields:
       isEmbedded ||
-      target['x-kubernetes-preserve-unknown-fields'] === true ||
-      extra === true ||
-      isMapping(extra) ||
+      resolved['x-kubernetes-preserve-unknown-fields'] === true ||
+      additional === true ||
+      isMapping(additional) ||
       properties === null,
-    required: Array.isArray(target.required) ? target.required.filter(name => typeof name === 'string') : [],
-    choices: Array.isArray(target.enum) ? target.enum : null,
+    required: Array.isArray(resolved.required)
+      ? resolved.required.filter(name => typeof name === 'string')
+      : [],
+    enumValues: Array.isArray(resolved.enum) ? resolved.enum : null,
     defaultValue: getKeyword('default'),
-    keywords: target,
+    keywords: resolved,
     propertyNames: properties === null ? [] : Object.keys(properties),
     field: name => {
       if (properties !== null && Object.hasOwn(properties, name)) return resolve(properties[name])
-      return resolve(extra)
+      return resolve(additional)
     },
-    item: () => resolve(target.items),
+    item: () => resolve(resolved.items),
   }
 }

@@ -11,7 +11,7 @@ const maxNodes = 1_000_000
 const maxPatternInputLength = 100_000
 
 /** Validates a document's nodes against a schema. A partial document may omit required fields. */
-export class SchemaCheck {
+export class SchemaChecker {
   readonly #problems: ProblemList
 
   readonly #isPartial: boolean
@@ -48,7 +48,7 @@ export class SchemaCheck {
         this.#problems.add(
           'warning',
           `${name === '' ? 'The object' : name} is missing the required field ${requiredName}.`,
-          headRange(node, errorNode),
+          getErrorRange(node, errorNode),
         )
   }
 
@@ -56,12 +56,12 @@ export class SchemaCheck {
     const suggestion = schema.propertyNames.find(field => isLikelyTypo(field, entry.name ?? ''))
     const hint = suggestion === undefined ? '' : ` Did you mean ${suggestion}?`
     const { from, to } = alias ?? entry.key
-    const isPlain = entry.key.type === 'scalar' && entry.key.style === 'plain' && alias === null
+    const isPlainKey = entry.key.type === 'scalar' && entry.key.style === 'plain' && alias === null
     this.#problems.add(
       'warning',
       `Unknown field ${entry.name}.${hint}`,
       { from, to },
-      suggestion !== undefined && isPlain
+      suggestion !== undefined && isPlainKey
         ? { title: `Change to ${suggestion}`, edits: [{ from, to, insert: suggestion }] }
         : undefined,
     )
@@ -69,7 +69,7 @@ export class SchemaCheck {
 
   #checkList(node: ListNode, schema: FieldSchema, name: string, errorNode: TreeNode): void {
     if (this.#reportTypeMismatch(['array'], 'a list', schema, name, errorNode)) return
-    this.#report(lengthErrors(node.items.length, schema), name, headRange(node, errorNode))
+    this.#report(itemCountErrors(node.items.length, schema), name, getErrorRange(node, errorNode))
     const childSchema = schema.item()
     if (childSchema !== null)
       for (const { value } of node.items)
@@ -81,15 +81,15 @@ export class SchemaCheck {
     if (value === null) return
     const actual = `the ${typeName(value)} ${truncate(node.text, 60)}`
     if (this.#reportTypeMismatch(typesOf(value), actual, schema, name, errorNode)) return
-    if (schema.choices !== null && !schema.choices.includes(value)) {
-      const choices = schema.choices.map(choice => String(choice))
+    if (schema.enumValues !== null && !schema.enumValues.includes(value)) {
+      const choices = schema.enumValues.map(choice => String(choice))
       const suggestion = choices.find(choice => isLikelyTypo(choice, node.text))
       const fix =
         suggestion === undefined || errorNode !== node
           ? undefined
           : {
               title: `Change to ${suggestion}`,
-              edits: [{ from: node.start, to: node.to, insert: suggestion }],
+              edits: [{ from: node.contentFrom, to: node.to, insert: suggestion }],
             }
       this.#problems.add(
         'error',
@@ -124,10 +124,12 @@ export class SchemaCheck {
       allowed.includes('string')
         ? {
             title: 'Add quotes',
-            edits: [{ from: errorNode.start, to: errorNode.to, insert: JSON.stringify(errorNode.text) }],
+            edits: [
+              { from: errorNode.contentFrom, to: errorNode.to, insert: JSON.stringify(errorNode.text) },
+            ],
           }
         : undefined
-    const range = errorNode.type === 'scalar' ? errorNode : headRange(errorNode, errorNode)
+    const range = errorNode.type === 'scalar' ? errorNode : getErrorRange(errorNode, errorNode)
     this.#problems.add(
       'error',
       `${name === '' ? 'The object' : name} must be ${labels.join(' or ')}, not ${actual}.`,
@@ -170,7 +172,7 @@ function typeName(value: unknown): string {
 }
 
 /** Returns a short range at the start of the node, to avoid underlining a whole mapping. */
-function headRange(node: TreeNode, errorNode: TreeNode): { readonly from: number; readonly to: number } {
+function getErrorRange(node: TreeNode, errorNode: TreeNode): { readonly from: number; readonly to: number } {
   if (errorNode !== node) return errorNode
   if (node.type !== 'map' || node.entries[0] === undefined)
     return { from: node.from, to: Math.min(node.to, node.from + 1) }
@@ -184,7 +186,10 @@ function formatChoices(choices: readonly string[]): string {
   return visible.length < 2 ? visible.join('') : `${visible.slice(0, -1).join(', ')} or ${visible.at(-1)}`
 }
 
-function* lengthErrors(count: number, { keywords: { minItems, maxItems } }: FieldSchema): Generator<string> {
+function* itemCountErrors(
+  count: number,
+  { keywords: { minItems, maxItems } }: FieldSchema,
+): Generator<string> {
   if (typeof minItems === 'number' && count < minItems)
     yield `must have at least ${pluralize(minItems, 'item')}`
   if (typeof maxItems === 'number' && count > maxItems)

@@ -2,7 +2,7 @@ import type { SchemaSet } from '#shared/diff/index.ts'
 import { parseTextCached } from './parse.ts'
 import { type ManifestProblem, ProblemList } from './problems.ts'
 import { schemaRoot } from './schema.ts'
-import { SchemaCheck } from './schemaCheck.ts'
+import { SchemaChecker } from './schemaCheck.ts'
 
 /**
  * Validates a document against its schema: types, unknown and missing fields, enums, patterns and bounds. The
@@ -11,20 +11,20 @@ import { SchemaCheck } from './schemaCheck.ts'
  */
 export function schemaProblems(
   text: string,
-  document: number,
+  documentIndex: number,
   schema: SchemaSet,
   { isPartial = false }: { readonly isPartial?: boolean } = {},
 ): readonly ManifestProblem[] {
-  const tree = parseTextCached(text).trees[document]
+  const tree = parseTextCached(text).trees[documentIndex]
   const rootSchema = schemaRoot(schema)
-  if (tree === undefined || tree.root === null || tree.isBroken || rootSchema === null) return []
-  const problems = createProblemList(text, document)
-  new SchemaCheck(problems, isPartial).check(tree.root, rootSchema, '')
-  return problems.all()
+  if (tree === undefined || tree.root === null || tree.hasParseError || rootSchema === null) return []
+  const problems = createProblemList(text, documentIndex)
+  new SchemaChecker(problems, isPartial).check(tree.root, rootSchema, '')
+  return problems.getAll()
 }
 
-export function createProblemList(text: string, document: number): ProblemList {
+export function createProblemList(text: string, documentIndex: number): ProblemList {
   const problems = new ProblemList(parseTextCached(text).lines)
-  problems.document = document
+  problems.documentIndex = documentIndex
   return problems
 }

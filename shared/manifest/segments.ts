@@ -4,32 +4,32 @@ import type { ScalarNode } from './tree.ts'
  * Rewrites a multiline scalar, keeping unchanged leading and trailing lines and collapsing the changed range
  * into one line. Returns null if that is not possible.
  */
-export function rewriteMultilineScalar(node: ScalarNode, source: string, after: string): string | null {
-  const lines = splitSegments(node, source)
+export function rewriteMultilineScalar(node: ScalarNode, source: string, newValue: string): string | null {
+  const lines = splitScalarLines(node, source)
   if (lines === null) return null
-  const before = node.text
-  const minLength = Math.min(before.length, after.length)
+  const oldValue = node.text
+  const minLength = Math.min(oldValue.length, newValue.length)
   let prefixLength = 0
-  while (prefixLength < minLength && before[prefixLength] === after[prefixLength]) prefixLength++
+  while (prefixLength < minLength && oldValue[prefixLength] === newValue[prefixLength]) prefixLength++
   let suffixLength = 0
   while (
     suffixLength < minLength - prefixLength &&
-    before[before.length - 1 - suffixLength] === after[after.length - 1 - suffixLength]
+    oldValue[oldValue.length - 1 - suffixLength] === newValue[newValue.length - 1 - suffixLength]
   )
     suffixLength++
   const first = lines.findLast(line => line.offset <= prefixLength)
-  const last = lines.find(line => line.offset + line.text.length >= before.length - suffixLength)
+  const last = lines.find(line => line.offset + line.text.length >= oldValue.length - suffixLength)
   if (first === undefined || last === undefined || last.offset < first.offset) return null
-  const replacement = after.slice(
+  const replacement = newValue.slice(
     first.offset,
-    after.length - (before.length - last.offset - last.text.length),
+    newValue.length - (oldValue.length - last.offset - last.text.length),
   )
   if (replacement.includes('\n') || replacement.trim() !== replacement || replacement === '') return null
   const escaped = node.style === 'single' ? replacement.replaceAll("'", "''") : replacement
   return source.slice(0, first.from) + escaped + source.slice(last.to)
 }
 
-interface Segment {
+interface ScalarLine {
   /** Offsets in the YAML source. */
   readonly from: number
   readonly to: number
@@ -39,13 +39,13 @@ interface Segment {
 }
 
 /** Maps each non-blank source line to its position in the decoded value. */
-function splitSegments(node: ScalarNode, source: string): readonly Segment[] | null {
+function splitScalarLines(node: ScalarNode, source: string): readonly ScalarLine[] | null {
   const isQuoted = node.style === 'single' || node.style === 'double'
   if (node.style === 'double' && source.includes('\\')) return null
   const isFolded = node.style === 'folded'
   const from = isFolded ? source.indexOf('\n') + 1 : isQuoted ? 1 : 0
   const body = source.slice(0, isQuoted ? -1 : undefined)
-  const segments: Segment[] = []
+  const lines: ScalarLine[] = []
   let offset = 0
   for (const match of body.slice(from).matchAll(/[^\s](?:[^\r\n]*[^\s])?/g)) {
     const [escaped] = match
@@ -57,8 +57,8 @@ function splitSegments(node: ScalarNode, source: string): readonly Segment[] | n
     )
       offset++
     if (!node.text.startsWith(text, offset)) return null
-    segments.push({ from: from + match.index, to: from + match.index + escaped.length, offset, text })
+    lines.push({ from: from + match.index, to: from + match.index + escaped.length, offset, text })
     offset += text.length
   }
-  return segments.length === 0 ? null : segments
+  return lines.length === 0 ? null : lines
 }

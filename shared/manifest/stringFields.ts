@@ -15,20 +15,20 @@ export interface StringField {
 export function findStringFields(
   text: string,
   keys: ReadonlySet<string>,
-  document?: number,
+  documentIndex?: number,
 ): readonly StringField[] {
-  const find = (node: TreeNode | null, field: string, isMatchingKey: boolean): readonly StringField[] => {
+  const visit = (node: TreeNode | null, field: string, isMatchingKey: boolean): readonly StringField[] => {
     if (node?.type === 'list')
-      return node.items.flatMap(({ value }, index) => find(value, `${field}[${index}]`, false))
+      return node.items.flatMap(({ value }, index) => visit(value, `${field}[${index}]`, false))
     if (node?.type === 'map')
       return node.entries.flatMap(({ name, value }) =>
-        name === null ? [] : find(value, field === '' ? name : `${field}.${name}`, keys.has(name)),
+        name === null ? [] : visit(value, field === '' ? name : `${field}.${name}`, keys.has(name)),
       )
     if (!isMatchingKey || node?.type !== 'scalar' || typeof node.value !== 'string') return []
-    const { value, start, to: end, style } = node
-    return [{ field, value, start, end, isBlock: style === 'literal' || style === 'folded' }]
+    const { value, contentFrom, to: end, style } = node
+    return [{ field, value, start: contentFrom, end, isBlock: style === 'literal' || style === 'folded' }]
   }
   const { trees } = parseTextCached(text)
-  const tree = trees.find(({ root, index }) => root !== null && index === (document ?? index))
-  return find(tree?.root ?? null, '', false)
+  const tree = trees.find(({ root, index }) => root !== null && index === (documentIndex ?? index))
+  return visit(tree?.root ?? null, '', false)
 }

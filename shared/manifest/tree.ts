@@ -3,7 +3,7 @@ interface BaseNode {
   /** The start offset, including the anchor and tag. */
   readonly from: number
   /** The start offset, excluding the anchor and tag. */
-  readonly start: number
+  readonly contentFrom: number
   /** The end offset, excluding trailing comments and line breaks. */
   readonly to: number
   readonly anchor: string | null
@@ -38,7 +38,7 @@ export interface MapEntry {
   /** The offset of the key or its `?` indicator. */
   readonly from: number
   /** The offset just after the colon, or -1 if there is none. */
-  readonly colon: number
+  readonly afterColon: number
   readonly to: number
 }
 
@@ -70,11 +70,11 @@ export interface TreeDocument {
   readonly to: number
   /** Null for an empty document. */
   readonly root: TreeNode | null
-  readonly isBroken: boolean
+  readonly hasParseError: boolean
 }
 
 /** The mappings or aliases after a `<<` key. The first takes precedence. */
-export function mergeSources({ value }: MapEntry): readonly (TreeNode | null)[] {
+export function getMergeSources({ value }: MapEntry): readonly (TreeNode | null)[] {
   return value?.type === 'list' ? value.items.map(item => item.value) : [value]
 }
 
@@ -85,7 +85,7 @@ export function findEntry(node: TreeNode | null, name: string, seen = new Set<Tr
   seen.add(map)
   for (const entry of map.entries.toReversed()) {
     if (!entry.isMerge && entry.name === name) return entry
-    for (const source of entry.isMerge ? mergeSources(entry) : []) {
+    for (const source of entry.isMerge ? getMergeSources(entry) : []) {
       const merged = findEntry(source, name, seen)
       if (merged !== null) return merged
     }

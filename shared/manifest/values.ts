@@ -1,27 +1,29 @@
-import { type Budget, manifestLimits, tooDeepMessage } from './limits.ts'
+import { type LimitTracker, manifestLimits, tooDeepMessage } from './limits.ts'
 import { countLineFeeds } from './lines.ts'
 import type { ProblemList } from './problems.ts'
-import { type MapNode, mergeSources, type TreeNode } from './tree.ts'
+import { getMergeSources, type MapNode, type TreeNode } from './tree.ts'
 
 /** Beyond this depth, the indentation that printing would add counts toward the size limit. */
 const depthThreshold = 40
-const aliasRangeLow = 400_000
-const aliasRangeHigh = 4_000_000
+const aliasRatioMinNodes = 400_000
+const aliasRatioMaxNodes = 4_000_000
 
 /** The fraction of nodes that may come from aliases. It falls from 99% to 10%, as in kubectl (go-yaml). */
-function allowedAliasRatio(count: number): number {
-  return 0.99 - (0.89 * Math.max(0, count - aliasRangeLow)) / (aliasRangeHigh - aliasRangeLow)
+function allowedAliasRatio(nodeCount: number): number {
+  return (
+    0.99 - (0.89 * Math.max(0, nodeCount - aliasRatioMinNodes)) / (aliasRatioMaxNodes - aliasRatioMinNodes)
+  )
 }
 
 class ExpansionError extends Error {}
 
 /** Converts the tree of one document to a JSON value, expanding aliases and merge keys. */
 export class ValueReader {
-  readonly #budget: Budget
+  readonly #budget: LimitTracker
   #nodeCount = 0
-  #aliasCount = 0
+  #aliasedNodeCount = 0
 
-  constructor(budget: Budget) {
+  constructor(budget: LimitTracker) {
     this.#budget = budget
   }
 
@@ -59,7 +61,10 @@ export class ValueReader {
     this.#nodeCount++
     if (!isAliased) return
     if (depth > manifestLimits.depth) throw new ExpansionError(tooDeepMessage)
-    if (++this.#aliasCount > 1000 && this.#aliasCount / this.#nodeCount > allowedAliasRatio(this.#nodeCount))
+    if (
+      ++this.#aliasedNodeCount > 1000 &&
+      this.#aliasedNodeCount / this.#nodeCount > allowedAliasRatio(this.#nodeCount)
+    )
       throw new ExpansionError(
         'The aliases in this document expand to too much data. Use fewer nested aliases.',
       )
@@ -71,7 +76,7 @@ export class ValueReader {
       const { name, isMerge } = entry
       if (name === null) continue
       this.#countNode(depth, isAliased, name)
-      if (isMerge) this.#merge(fields, mergeSources(entry), depth + 1, isAliased)
+      if (isMerge) this.#merge(fields, getMergeSources(entry), depth + 1, isAliased)
       else setField(fields, name, this.#readNode(entry.value, depth, isAliased))
     }
     return fields

@@ -1,4 +1,4 @@
-import { parseAddress, printAddress } from '#shared/ip/address.ts'
+import { formatIp, parseAddress } from '#shared/ip/address.ts'
 import { pairsOf, type Ranges, unionAll } from './ranges.ts'
 
 /** Both families share one integer space. IPv6 starts after a gap so that no range spans both. */
@@ -9,13 +9,13 @@ export const allIpv6: Ranges = [ipv6Offset, ipv6Offset + (1n << 128n)]
 export const anyAddress: Ranges = [...allIpv4, ...allIpv6]
 
 /** The addresses of a CIDR block or a single address, or null. Host bits are ignored. */
-export function parseBlock(text: string): Ranges | null {
-  const [host = '', length, ...rest] = text.split('/')
+export function parseCidrBlock(text: string): Ranges | null {
+  const [host = '', prefix, ...rest] = text.split('/')
   const address = parseAddress(host)
   if (typeof address === 'string' || rest.length > 0) return null
   const width = address.bytes.length * 8
-  if (length !== undefined && !(/^\d{1,3}$/.test(length) && Number(length) <= width)) return null
-  const size = 1n << BigInt(width - Number(length ?? width))
+  if (prefix !== undefined && !(/^\d{1,3}$/.test(prefix) && Number(prefix) <= width)) return null
+  const size = 1n << BigInt(width - Number(prefix ?? width))
   const value = address.bytes.reduce((sum, byte) => (sum << 8n) + BigInt(byte), 0n)
   const start = value - (value % size) + (width === 32 ? 0n : ipv6Offset)
   return [start, start + size]
@@ -24,7 +24,7 @@ export function parseBlock(text: string): Ranges | null {
 /** The ranges from which clusters usually assign Pod addresses. */
 export const privateAddresses: Ranges = unionAll(
   ['10.0.0.0/8', '100.64.0.0/10', '172.16.0.0/12', '192.168.0.0/16', 'fc00::/7'].map(
-    block => parseBlock(block) ?? [],
+    block => parseCidrBlock(block) ?? [],
   ),
 )
 
@@ -33,15 +33,15 @@ export const privateIpv4OrIpv6: Ranges = unionAll([privateAddresses, allIpv6])
 /** The fewest CIDR blocks that make up the set. */
 export function toCidrs(ranges: Ranges): readonly string[] {
   const cidrs: string[] = []
-  for (const [first, last] of pairsOf(ranges)) {
-    const [offset, width] = first < ipv6Offset ? [0n, 32] : [ipv6Offset, 128]
-    for (let start = first - offset; start < last - offset; ) {
+  for (const [rangeStart, rangeEnd] of pairsOf(ranges)) {
+    const [offset, width] = rangeStart < ipv6Offset ? [0n, 32] : [ipv6Offset, 128]
+    for (let start = rangeStart - offset; start < rangeEnd - offset; ) {
       let hostBits = BigInt(width)
-      while (start % (1n << hostBits) !== 0n || start + (1n << hostBits) > last - offset) hostBits--
+      while (start % (1n << hostBits) !== 0n || start + (1n << hostBits) > rangeEnd - offset) hostBits--
       const bytes = Array.from({ length: width / 8 }, (_, index) =>
         Number((start >> BigInt(width - 8 - 8 * index)) & 255n),
       )
-      cidrs.push(`${printAddress({ bytes, zone: '' })}/${width - Number(hostBits)}`)
+      cidrs.push(`${formatIp({ bytes, zone: '' })}/${width - Number(hostBits)}`)
       start += 1n << hostBits
     }
   }

@@ -48,9 +48,9 @@ export function findBlockingPolicy(
   if (source === undefined || target === undefined) return null
   const { allowed, uncertain } = model.evaluateDirection('ingress', target.endpoint, source.endpoint)
   const direction = overlaps(unionAll([allowed, uncertain]), target.ports) ? 'egress' : 'ingress'
-  const [subject, other] = direction === 'egress' ? [source, target] : [target, source]
+  const [local, remote] = direction === 'egress' ? [source, target] : [target, source]
   const [policy] = model
-    .getSteps(direction, subject.endpoint, other.endpoint)
+    .getSteps(direction, local.endpoint, remote.endpoint)
     .flatMap(step => (step.action === 'deny' && overlaps(step.ports, target.ports) ? step.policies : []))
     .sort((a, b) => (b.rules[direction]?.length ?? 0) - (a.rules[direction]?.length ?? 0))
   return policy ? { direction, policy: policy.ref, ports: formatPorts(toPorts(target.ports)) } : null

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import type { KubeObject } from '#shared/kube/index.ts'
 import { createTargetFinder } from './candidates.ts'
-import { buildNamespaceMatrix, getExternalPeers, reachOf, sharesNode } from './connections.ts'
+import { buildNamespaceMatrix, getExternalPeers, getReachability, sharesNode } from './connections.ts'
 import { NetworkModel } from './model.ts'
 import { toWorkloadInfo } from './workloads.ts'
 
@@ -28,17 +28,17 @@ function clusterPolicy(index: number, spec: object): KubeObject {
   }
 }
 
-const neighbor = (index: number) => [{ namespaceSelector: {}, podSelector: appSelector(index + 1) }]
+const nextAppPeer = (index: number) => [{ namespaceSelector: {}, podSelector: appSelector(index + 1) }]
 
 it.each([
   [
     'ingress policies',
-    range(100).map(n => policy(n, { podSelector: appSelector(n), ingress: [{ from: neighbor(n) }] })),
+    range(100).map(n => policy(n, { podSelector: appSelector(n), ingress: [{ from: nextAppPeer(n) }] })),
   ],
   [
     'egress policies',
     range(100).map(n =>
-      policy(n, { podSelector: appSelector(n), policyTypes: ['Egress'], egress: [{ to: neighbor(n) }] }),
+      policy(n, { podSelector: appSelector(n), policyTypes: ['Egress'], egress: [{ to: nextAppPeer(n) }] }),
     ),
   ],
   [
@@ -61,11 +61,11 @@ function randomModel(seed: number): NetworkModel {
   const randomNamespaceSelector = () => ({
     matchLabels: { 'kubernetes.io/metadata.name': `ns${randomInt(4)}` },
   })
-  const expression = (operator: string) => ({
+  const randomExpression = (operator: string) => ({
     matchExpressions: [{ key: 'app', operator, values: [`app${randomInt(12)}`, `app${randomInt(12)}`] }],
   })
   const randomPodSelector = () =>
-    pick<object>({}, appSelector(randomInt(12)), expression('In'), expression('NotIn'))
+    pick<object>({}, appSelector(randomInt(12)), randomExpression('In'), randomExpression('NotIn'))
   const randomRule = (peersKey: string) => ({
     [peersKey]: pick<unknown>(
       undefined,
@@ -118,8 +118,8 @@ it('builds the same namespace matrix as a brute-force evaluation of random polic
         for (const source of sources)
           for (const target of targets)
             if (source.ref !== null || target.ref !== null) {
-              const reach = reachOf(model.evaluatePeers(source, target))
-              counts[reach === 'none' && sharesNode(source, target) ? 'some' : reach]++
+              const reachability = getReachability(model.evaluatePeers(source, target))
+              counts[reachability === 'none' && sharesNode(source, target) ? 'some' : reachability]++
             }
         return counts
       }),

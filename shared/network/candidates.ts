@@ -8,24 +8,24 @@ import { getOrCreate, type NetworkModel, type Peer } from './model.ts'
  */
 export function createTargetFinder(
   model: NetworkModel,
-  to: readonly Peer[],
+  targets: readonly Peer[],
 ): (source: Peer) => readonly number[] {
-  const allIndexes = to.map((_, index) => index)
-  const indexByEndpoint = new Map(to.flatMap((peer, index) => peer.endpoints.map(item => [item, index])))
+  const allIndexes = targets.map((_, index) => index)
+  const indexByEndpoint = new Map(targets.flatMap((peer, index) => peer.endpoints.map(item => [item, index])))
   // Peers outside the cluster have no `ref`.
-  const externalIndexes = allIndexes.filter(index => to[index]?.ref === null)
+  const externalIndexes = allIndexes.filter(index => targets[index]?.ref === null)
   const unrestrictedIndexes: number[] = []
-  const bySource = new Map<Endpoint, number[]>()
-  for (const [index, { endpoints }] of to.entries()) {
+  const targetsBySource = new Map<Endpoint, number[]>()
+  for (const [index, { endpoints }] of targets.entries()) {
     const sources = endpoints.map(endpoint => model.possiblePeers('ingress', endpoint))
     if (sources.includes(null)) unrestrictedIndexes.push(index)
     else
       for (const item of sources)
-        for (const source of item ?? []) getOrCreate(bySource, source, () => []).push(index)
+        for (const source of item ?? []) getOrCreate(targetsBySource, source, () => []).push(index)
   }
   const findCandidates = (source: Endpoint): readonly number[] => {
     const egressTargets = model.possiblePeers('egress', source)
-    const ingressTargets = bySource.get(source) ?? []
+    const ingressTargets = targetsBySource.get(source) ?? []
     return egressTargets !== null && egressTargets.length < ingressTargets.length + unrestrictedIndexes.length
       ? externalIndexes.concat(egressTargets.flatMap(target => indexByEndpoint.get(target) ?? []))
       : unrestrictedIndexes.concat(ingressTargets)

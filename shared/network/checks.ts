@@ -28,7 +28,7 @@ export function findNetworkProblems(
   webhooks: readonly WebhookService[],
 ): readonly NetworkProblem[] {
   const problems = new Map<string, NetworkProblem & { readonly workloads: NetworkRef[] }>()
-  const add = (
+  const report = (
     check: NetworkProblem['check'],
     policy: NetworkRef,
     message: string,
@@ -40,12 +40,15 @@ export function findNetworkProblems(
     if (workload && !problem.workloads.includes(workload)) problem.workloads.push(workload)
   }
   for (const { ref, subject, tier, problems: errors } of model.policies) {
-    for (const error of errors) add('malformed', ref, error)
-    if (model.select(subject, tier).length === 0) add('selectsNothing', ref, 'The policy selects no Pods.')
+    for (const error of errors) report('malformed', ref, error)
+    if (model.select(subject, tier).length === 0) report('selectsNothing', ref, 'The policy selects no Pods.')
   }
-  const dns = getDnsTargets(model)
+  const dnsTargets = getDnsTargets(model)
   // A resolver outside the cluster, such as a cache on the node, also counts.
-  const resolvers = [...dns, ...model.getExternalEndpoints().map(endpoint => ({ endpoint, ports: dnsPort }))]
+  const resolvers = [
+    ...dnsTargets,
+    ...model.getExternalEndpoints().map(endpoint => ({ endpoint, ports: dnsPort })),
+  ]
   for (const workload of model.workloads)
     for (const endpoint of workload.endpoints) {
       if (model.policiesFor('egress', endpoint).length === 0) continue
@@ -54,13 +57,13 @@ export function findNetworkProblems(
         return overlaps(allowed, target.ports) || overlaps(uncertain, target.ports)
       })
       if (isReachable) continue
-      if (dns.length === 0 && couldAllowDns(model, endpoint)) continue
+      if (dnsTargets.length === 0 && couldAllowDns(model, endpoint)) continue
       const steps = resolvers
         .slice(0, 1)
         .flatMap(target => model.getSteps('egress', endpoint, target.endpoint))
       for (const { ref } of steps.find(({ action, ports }) => action === 'deny' && overlaps(ports, dnsPort))
         ?.policies ?? [])
-        add(
+        report(
           'blocksDns',
           ref,
           'The policy restricts egress, and no rule allows DNS (UDP port 53).',
@@ -77,10 +80,10 @@ export function findNetworkProblems(
           ? `The policy isolates the Pods of webhook ${webhook}, and no rule allows their port.`
           : `The policy allows only Pods to reach webhook ${webhook}. The API server usually connects from a node or an external address.`
       for (const { ref } of policies.filter(({ tier }) => tier === 'namespace'))
-        add(peers.length === 0 ? 'blocksWebhook' : 'podsOnly', ref, message, peer.ref)
+        report(peers.length === 0 ? 'blocksWebhook' : 'podsOnly', ref, message, peer.ref)
     }
   for (const { policy, message, workload } of findServicePortErrors(model))
-    add('servicePort', policy, message, workload)
+    report('servicePort', policy, message, workload)
   return [...problems.values()]
 }
 

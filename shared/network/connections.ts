@@ -59,7 +59,7 @@ export function* listConnections(model: NetworkModel, filter: ConnectionFilter =
 function* evaluatePairs<Result>(
   from: readonly Peer[],
   to: readonly Peer[],
-  getCandidates: (source: Peer) => readonly number[],
+  getTargetIndexes: (source: Peer) => readonly number[],
   evaluate: (source: Peer, target: Peer) => Result | false,
 ): Generator<{ readonly source: PeerRef; readonly target: PeerRef; readonly result: Result }> {
   function* mergeIntoCidrs(
@@ -80,8 +80,8 @@ function* evaluatePairs<Result>(
   ]
   for (const source of from) {
     if (source.ref === null) continue
-    for (const position of getCandidates(source)) {
-      const target = to[position]
+    for (const index of getTargetIndexes(source)) {
+      const target = to[index]
       if (target === undefined || target.ref === null || target === source) continue
       const result = evaluate(source, target)
       if (result !== false) yield { source: source.ref, target: target.ref, result }
@@ -95,13 +95,13 @@ function* evaluatePairs<Result>(
         yield { source, target: target.ref, result }
 }
 
-export type Reach = 'all' | 'some' | 'none' | 'unknown'
+export type Reachability = 'all' | 'some' | 'none' | 'unknown'
 
 /**
  * Classifies an outcome by how many ports it allows. Returns `unknown` if only uncertain ports might be
  * allowed.
  */
-export function reachOf({ allowed, uncertain }: Outcome): Reach {
+export function getReachability({ allowed, uncertain }: Outcome): Reachability {
   const certain = subtract(allowed, uncertain)
   if (certain.length === 0) return uncertain.length === 0 ? 'none' : 'unknown'
   return covers(certain, allPorts) ? 'all' : 'some'
@@ -116,7 +116,7 @@ export interface NamespaceMatrix {
   /** Sorted. The last entry is empty and represents external addresses. */
   readonly namespaces: readonly string[]
   /** `cells[from][to]` counts how many pairs of peers can connect on all, some, no or unknown ports. */
-  readonly cells: readonly (readonly Readonly<Record<Reach, number>>[])[]
+  readonly cells: readonly (readonly Readonly<Record<Reachability, number>>[])[]
 }
 
 /**
@@ -126,10 +126,10 @@ export function buildNamespaceMatrix(model: NetworkModel, isComplete = true): Na
   const groups = Map.groupBy(model.workloads, ({ ref }) => ref.namespace)
   const namespaces = [...[...groups.keys()].sort(), '']
   const peers = namespaces.map(namespace => groups.get(namespace) ?? getExternalPeers(model))
-  const reachCache = new Map<Outcome, Reach>()
+  const cache = new Map<Outcome, Reachability>()
   const targets = peers.flatMap((group, column) => group.map(peer => ({ peer, column })))
-  const getCandidates = createTargetFinder(model, peers.flat())
-  const buildRow = (sources: readonly Peer[]): readonly Record<Reach, number>[] => {
+  const getTargetIndexes = createTargetFinder(model, peers.flat())
+  const buildRow = (sources: readonly Peer[]): readonly Record<Reachability, number>[] => {
     const isExternal = sources[0]?.ref === null
     // Every pair starts as denied. Policies do not apply between external addresses.
     const cells = peers.map(group => {
@@ -138,14 +138,14 @@ export function buildNamespaceMatrix(model: NetworkModel, isComplete = true): Na
     })
     if (!isComplete) return cells.map(cell => ({ ...cell, none: 0, unknown: cell.none }))
     for (const source of sources)
-      for (const position of getCandidates(source)) {
-        const target = targets[position]
+      for (const index of getTargetIndexes(source)) {
+        const target = targets[index]
         const counts = target && cells[target.column]
         if (target === undefined || counts === undefined || (isExternal && target.peer.ref === null)) continue
         const outcome = model.evaluatePeers(source, target.peer)
         counts.none--
-        const reach = reachCache.get(outcome) ?? getOrCreate(reachCache, outcome, () => reachOf(outcome))
-        counts[reach === 'none' && sharesNode(source, target.peer) ? 'some' : reach]++
+        const reachability = cache.get(outcome) ?? getOrCreate(cache, outcome, () => getReachability(outcome))
+        counts[reachability === 'none' && sharesNode(source, target.peer) ? 'some' : reachability]++
       }
     return cells
   }
@@ -172,12 +172,12 @@ export function* diffConnections(before: NetworkModel, after: NetworkModel): Gen
   const externalPeers = before
     .getExternalEndpoints(union(before.addressSpace, after.addressSpace))
     .flatMap(({ addresses }) => getExternalPeers(after, addresses))
-  const changes = new Map<Outcome, Map<Outcome, PortChange | false>>()
+  const changeCache = new Map<Outcome, Map<Outcome, PortChange | false>>()
   const getChange = (source: Peer, target: Peer) => {
     const old = before.evaluatePeers(oldPeers.get(source) ?? source, oldPeers.get(target) ?? target)
     const current = after.evaluatePeers(source, target)
     return getOrCreate(
-      getOrCreate(changes, old, () => new Map()),
+      getOrCreate(changeCache, old, () => new Map()),
       current,
       () =>
         `${old.allowed} ${old.uncertain}` !== `${current.allowed} ${current.uncertain}` && {
@@ -193,7 +193,7 @@ export function* diffConnections(before: NetworkModel, after: NetworkModel): Gen
     allPeers.map(peer => oldPeers.get(peer) ?? peer),
   )
   const findNewTargets = createTargetFinder(after, allPeers)
-  const getCandidates = (source: Peer): readonly number[] => {
+  const getTargetIndexes = (source: Peer): readonly number[] => {
     const candidateLists = [findOldTargets(oldPeers.get(source) ?? source), findNewTargets(source)]
     return (
       candidateLists.find(({ length }) => length === allPeers.length) ?? sortedUnique(candidateLists.flat())
@@ -202,7 +202,7 @@ export function* diffConnections(before: NetworkModel, after: NetworkModel): Gen
   for (const { source, target, result } of evaluatePairs<PortChange>(
     allPeers,
     allPeers,
-    getCandidates,
+    getTargetIndexes,
     getChange,
   ))
     yield { from: source, to: target, ...result }

@@ -15,7 +15,7 @@ export interface AppliedPolicy {
   readonly rules: readonly { readonly rule: NetworkRule; readonly match: Match }[]
 }
 
-export interface Step {
+export interface PortDecision {
   readonly action: Action
   readonly ports: Ranges
   /**
@@ -40,29 +40,29 @@ const tieMessage = 'Another policy has the same priority, so the network plugin 
  * Lists the allow, deny and pass decisions in evaluation order, each with the ports it covers. A port can be
  * both allowed and denied if a match is uncertain. `policies` must be sorted by priority.
  */
-export function getPossibleSteps(
+export function getPossibleDecisions(
   policies: readonly AppliedPolicy[],
   destination: PodNetworkInfo | null,
-): readonly Step[] {
-  const steps: Step[] = []
+): readonly PortDecision[] {
+  const decisions: PortDecision[] = []
   const filterByTier = (tier: Tier): readonly AppliedPolicy[] =>
     policies.filter(({ policy }) => policy.tier === tier)
-  let remaining = applyOrderedTier(filterByTier('admin'), allPorts, destination, steps)
-  remaining = applyNamespaceTier(filterByTier('namespace'), remaining, destination, steps)
-  remaining = applyOrderedTier(filterByTier('baseline'), remaining, destination, steps)
-  steps.push({ action: 'allow', ports: remaining, policies: [], rule: null, uncertainty: '' })
-  return steps.filter(({ ports }) => ports.length > 0)
+  let remaining = applyOrderedTier(filterByTier('admin'), allPorts, destination, decisions)
+  remaining = applyNamespaceTier(filterByTier('namespace'), remaining, destination, decisions)
+  remaining = applyOrderedTier(filterByTier('baseline'), remaining, destination, decisions)
+  decisions.push({ action: 'allow', ports: remaining, policies: [], rule: null, uncertainty: '' })
+  return decisions.filter(({ ports }) => ports.length > 0)
 }
 
 export function evaluatePolicies(
   policies: readonly AppliedPolicy[],
   destination: PodNetworkInfo | null,
 ): Outcome {
-  const getPortsForAction = (action: Action, steps: readonly Step[]): Ranges =>
-    unionAll(steps.filter(step => step.action === action).map(({ ports }) => ports))
-  const steps = getPossibleSteps(policies, destination)
-  const uncertain = intersect(getPortsForAction('allow', steps), getPortsForAction('deny', steps))
-  if (uncertain.length === 0) return { allowed: getPortsForAction('allow', steps), uncertain }
+  const getPortsForAction = (action: Action, decisions: readonly PortDecision[]): Ranges =>
+    unionAll(decisions.filter(decision => decision.action === action).map(({ ports }) => ports))
+  const decisions = getPossibleDecisions(policies, destination)
+  const uncertain = intersect(getPortsForAction('allow', decisions), getPortsForAction('deny', decisions))
+  if (uncertain.length === 0) return { allowed: getPortsForAction('allow', decisions), uncertain }
   // Evaluate again with each uncertain match set to its most likely result. List order breaks priority ties.
   const resolvedPolicies = policies
     .filter(({ subjectMatch }) => subjectMatch.matches)
@@ -71,7 +71,10 @@ export function evaluatePolicies(
       subjectMatch: definiteMatch,
       rules: rules.map(({ rule, match }) => ({ rule, match: match.matches ? definiteMatch : noMatch })),
     }))
-  return { allowed: getPortsForAction('allow', getPossibleSteps(resolvedPolicies, destination)), uncertain }
+  return {
+    allowed: getPortsForAction('allow', getPossibleDecisions(resolvedPolicies, destination)),
+    uncertain,
+  }
 }
 
 /**
@@ -82,13 +85,13 @@ function applyRules(
   { policy, subjectMatch, rules }: AppliedPolicy,
   remaining: Ranges,
   destination: PodNetworkInfo | null,
-  steps: Step[],
+  decisions: PortDecision[],
 ): Ranges {
   let matched: Ranges = []
   for (const { rule, match } of rules) {
     if (match === noMatch) continue
     const ports = subtract(intersect(remaining, resolveRulePorts(rule, destination)), matched)
-    steps.push({
+    decisions.push({
       action: rule.action,
       ports,
       policies: [policy],
@@ -117,26 +120,26 @@ function applyOrderedTier(
   policies: readonly AppliedPolicy[],
   inputPorts: Ranges,
   destination: PodNetworkInfo | null,
-  steps: Step[],
+  decisions: PortDecision[],
 ): Ranges {
   let remaining = inputPorts
   let passedPorts: Ranges = []
   for (const priority of new Set(policies.map(({ policy }) => policy.priority))) {
-    const prioritySteps: Step[] = []
+    const priorityDecisions: PortDecision[] = []
     const samePriority = policies.filter(({ policy }) => policy.priority === priority)
     remaining = subtract(
       remaining,
-      unionAll(samePriority.map(applied => applyRules(applied, remaining, destination, prioritySteps))),
+      unionAll(samePriority.map(applied => applyRules(applied, remaining, destination, priorityDecisions))),
     )
-    for (const step of prioritySteps) {
-      const isTied = prioritySteps.some(
+    for (const decision of priorityDecisions) {
+      const isTied = priorityDecisions.some(
         other =>
-          other.policies[0] !== step.policies[0] &&
-          other.action !== step.action &&
-          intersect(other.ports, step.ports).length > 0,
+          other.policies[0] !== decision.policies[0] &&
+          other.action !== decision.action &&
+          intersect(other.ports, decision.ports).length > 0,
       )
-      steps.push(isTied ? { ...step, uncertainty: tieMessage } : step)
-      if (step.action === 'pass') passedPorts = union(passedPorts, step.ports)
+      decisions.push(isTied ? { ...decision, uncertainty: tieMessage } : decision)
+      if (decision.action === 'pass') passedPorts = union(passedPorts, decision.ports)
     }
   }
   return union(remaining, passedPorts)
@@ -150,7 +153,7 @@ function applyNamespaceTier(
   policies: readonly AppliedPolicy[],
   remaining: Ranges,
   destination: PodNetworkInfo | null,
-  steps: Step[],
+  decisions: PortDecision[],
 ): Ranges {
   if (policies.length === 0) return remaining
   // If no policy definitely selects the Pod (for example, with hostNetwork), treat likely matches as
@@ -159,10 +162,10 @@ function applyNamespaceTier(
   const assumeSelected = (applied: AppliedPolicy): AppliedPolicy =>
     isIsolated || !applied.subjectMatch.matches ? applied : { ...applied, subjectMatch: definiteMatch }
   const allowed = unionAll(
-    policies.map(applied => applyRules(assumeSelected(applied), remaining, destination, steps)),
+    policies.map(applied => applyRules(assumeSelected(applied), remaining, destination, decisions)),
   )
   const uncertainty = isIsolated ? '' : (policies[0]?.subjectMatch.uncertainty ?? '')
-  steps.push({
+  decisions.push({
     action: 'deny',
     ports: subtract(remaining, allowed),
     policies: policies.map(({ policy }) => policy),

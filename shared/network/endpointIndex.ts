@@ -6,13 +6,13 @@ type LabelIndex = Map<string, Endpoint[]>
 
 /** Finds the Pods that a selector matches without testing every Pod. */
 export class EndpointIndex {
-  readonly #all: readonly Endpoint[]
+  readonly #endpoints: readonly Endpoint[]
   readonly #byPodLabel: LabelIndex = new Map()
   readonly #byNamespaceLabel: LabelIndex = new Map()
   readonly #matchCache = new Map<string, readonly Endpoint[]>()
 
   constructor(endpoints: readonly Endpoint[]) {
-    this.#all = endpoints
+    this.#endpoints = endpoints
     for (const endpoint of endpoints) {
       addToIndex(this.#byPodLabel, endpoint.pod?.labels ?? {}, endpoint)
       addToIndex(this.#byNamespaceLabel, endpoint.namespaceLabels, endpoint)
@@ -34,18 +34,21 @@ export class EndpointIndex {
 
   /** The endpoints that satisfy the most selective `in` requirement. */
   #findCandidates(selector: PeerSelector): readonly Endpoint[] {
-    if (selector.type !== 'pods') return this.#all
-    const lookUp = (index: LabelIndex, requirements: LabelSelector): readonly (readonly Endpoint[])[][] =>
+    if (selector.type !== 'pods') return this.#endpoints
+    const listsPerRequirement = (
+      index: LabelIndex,
+      requirements: LabelSelector,
+    ): readonly (readonly Endpoint[])[][] =>
       requirements
         .filter(({ operator }) => operator === 'in')
         .map(({ key, values }) => [...new Set(values)].map(value => index.get(labelId(key, value)) ?? []))
     const totalLength = (lists: readonly (readonly Endpoint[])[]): number =>
       lists.reduce((sum, { length }) => sum + length, 0)
     return [
-      ...lookUp(this.#byPodLabel, selector.pods),
-      ...lookUp(this.#byNamespaceLabel, selector.namespaces),
+      ...listsPerRequirement(this.#byPodLabel, selector.pods),
+      ...listsPerRequirement(this.#byNamespaceLabel, selector.namespaces),
     ]
-      .reduce((best, lists) => (totalLength(lists) < totalLength(best) ? lists : best), [this.#all])
+      .reduce((best, lists) => (totalLength(lists) < totalLength(best) ? lists : best), [this.#endpoints])
       .flat()
   }
 }

@@ -31,27 +31,27 @@ export const definiteMatch: Match = { matches: true, uncertainty: '' }
 export const noMatch: Match = { matches: false, uncertainty: '' }
 
 // Matches are constants, so that results can be cached by their identity.
-const malformed: Match = {
+const malformedMatch: Match = {
   matches: false,
   uncertainty: 'The policy is malformed here, so its effect is unknown.',
 }
-const hostNetwork: Match = {
+const hostNetworkMatch: Match = {
   matches: true,
   uncertainty: 'The Pod uses the host network. Many network plugins treat it as its node instead.',
 }
-const podInBlock: Match = {
+const podInIpBlockMatch: Match = {
   matches: false,
   uncertainty: 'The ipBlock contains the Pod’s address. Only some network plugins apply ipBlock to Pods.',
 }
-const unknownAddress: Match = {
+const unknownAddressMatch: Match = {
   matches: false,
   uncertainty: 'The Pod’s address is unknown, and the rule’s address range may contain it.',
 }
-const someAddresses: Match = {
+const partialAddressMatch: Match = {
   matches: true,
   uncertainty: 'The rule’s address range contains only some addresses of these Pods.',
 }
-const unresolved: Match = {
+const unresolvedMatch: Match = {
   matches: false,
   uncertainty: 'The rule selects nodes or domain names, and Gatehouse does not resolve their addresses.',
 }
@@ -62,19 +62,19 @@ export function matchPeer(selector: PeerSelector, tier: Tier, endpoint: Endpoint
     case 'any':
       return definiteMatch
     case 'malformed':
-      return malformed
+      return malformedMatch
     case 'unresolved':
-      return pod === null || (pod.isHostNetwork && selector.field === 'nodes') ? unresolved : noMatch
+      return pod === null || (pod.isHostNetwork && selector.field === 'nodes') ? unresolvedMatch : noMatch
     case 'pods':
       if (pod === null || !matchesLabels(selector.namespaces, endpoint.namespaceLabels)) return noMatch
       if (!matchesLabels(selector.pods, pod.labels)) return noMatch
-      return pod.isHostNetwork ? (tier === 'namespace' ? hostNetwork : noMatch) : definiteMatch
+      return pod.isHostNetwork ? (tier === 'namespace' ? hostNetworkMatch : noMatch) : definiteMatch
     case 'addresses':
       if (addresses.length === 0)
-        return overlaps(selector.addresses, privateAddresses) ? unknownAddress : noMatch
+        return overlaps(selector.addresses, privateAddresses) ? unknownAddressMatch : noMatch
       if (!overlaps(selector.addresses, addresses)) return noMatch
-      if (pod !== null && tier === 'namespace') return podInBlock
-      return covers(selector.addresses, addresses) ? definiteMatch : someAddresses
+      if (pod !== null && tier === 'namespace') return podInIpBlockMatch
+      return covers(selector.addresses, addresses) ? definiteMatch : partialAddressMatch
   }
 }
 
@@ -84,18 +84,18 @@ export function matchPeer(selector: PeerSelector, tier: Tier, endpoint: Endpoint
  */
 export function getNodeOverlap(source: Endpoint, { pod }: Endpoint): 'all' | 'some' | 'none' {
   if (source.pod?.isHostNetwork === false || pod === null || pod.isHostNetwork) return 'none'
-  const sourceNodes = source.pod?.nodes ?? source.addresses
-  if (source.pod !== null && (sourceNodes.length === 0 || pod.nodes.length === 0)) return 'some'
-  if (!covers(pod.nodes, sourceNodes))
-    return source.pod !== null && overlaps(pod.nodes, sourceNodes) ? 'some' : 'none'
-  const families = [allIpv4, allIpv6].map(family => intersect(pod.nodes, family))
-  return families.every(ranges => (ranges.at(-1) ?? 0n) - (ranges[0] ?? 0n) <= 1n) ? 'all' : 'some'
+  const sourceNodes = source.pod?.nodeAddresses ?? source.addresses
+  if (source.pod !== null && (sourceNodes.length === 0 || pod.nodeAddresses.length === 0)) return 'some'
+  if (!covers(pod.nodeAddresses, sourceNodes))
+    return source.pod !== null && overlaps(pod.nodeAddresses, sourceNodes) ? 'some' : 'none'
+  const nodeIpsByFamily = [allIpv4, allIpv6].map(family => intersect(pod.nodeAddresses, family))
+  return nodeIpsByFamily.every(ranges => (ranges.at(-1) ?? 0n) - (ranges[0] ?? 0n) <= 1n) ? 'all' : 'some'
 }
 
 /** A rule matches if any of its peers does. */
 export function matchRule({ peers }: NetworkRule, tier: Tier, endpoint: Endpoint): Match {
-  const matches = peers.map(peer => matchPeer(peer, tier, endpoint))
-  return matches.includes(definiteMatch)
+  const results = peers.map(peer => matchPeer(peer, tier, endpoint))
+  return results.includes(definiteMatch)
     ? definiteMatch
-    : (matches.find(match => match.matches) ?? matches.find(match => match !== noMatch) ?? noMatch)
+    : (results.find(match => match.matches) ?? results.find(match => match !== noMatch) ?? noMatch)
 }

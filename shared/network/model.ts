@@ -1,7 +1,13 @@
-import { type KindName, kindOf } from '#shared/kinds/index.ts'
-import { at, type KubeObject, type Labels, parseApiVersion, textsAt } from '#shared/kube/index.ts'
+import { type GroupKind, kindOf } from '#shared/kinds/index.ts'
+import { at, type KubeObject, type Labels, parseApiVersion, stringMapAt } from '#shared/kube/index.ts'
 import { allIpv4, allIpv6 } from './addresses.ts'
-import { type AppliedPolicy, evaluatePolicies, getPossibleSteps, type Outcome, type Step } from './decide.ts'
+import {
+  type AppliedPolicy,
+  evaluatePolicies,
+  getPossibleDecisions,
+  type Outcome,
+  type PortDecision,
+} from './decide.ts'
 import { EndpointIndex } from './endpointIndex.ts'
 import { definiteMatch, type Endpoint, type Match, matchPeer, matchRule, noMatch } from './matching.ts'
 import {
@@ -25,13 +31,13 @@ export const policyKinds = [
   })),
 ]
 
-const networkKindName =
+const networkKindPattern =
   /(net|network|egress|ingress|fqdn|securitygroup)policy$|gress\w*firewall$|networkattachmentdefinition|userdefinednetwork/i
 
 /** Whether a kind looks like a CNI plugin's policy or a secondary network. These are not evaluated. */
-export function isUnevaluatedKind({ group, kind }: KindName): boolean {
+export function isUnevaluatedKind({ group, kind }: GroupKind): boolean {
   return (
-    networkKindName.test(kind) &&
+    networkKindPattern.test(kind) &&
     !policyKinds.some(policyKind => policyKind.group === group && policyKind.kind === kind)
   )
 }
@@ -57,7 +63,7 @@ export interface Workload extends Peer {
  * remote peer, so peers that match the same rules share an outcome.
  */
 interface OutcomeTree {
-  readonly next: Map<Match | string, OutcomeTree>
+  readonly children: Map<Match | string, OutcomeTree>
   outcome?: Outcome
 }
 
@@ -76,7 +82,7 @@ interface EndpointPolicies {
 
 const allowAll: Outcome = { allowed: allPorts, uncertain: [] }
 
-const hasKind = (kinds: readonly KindName[], object: KubeObject): boolean =>
+const hasKind = (kinds: readonly GroupKind[], object: KubeObject): boolean =>
   kinds.some(({ group, kind }) => kind === object.kind && group === parseApiVersion(object.apiVersion).group)
 
 export const isNetworkPolicy = (object: KubeObject): boolean => hasKind(policyKinds, object)
@@ -86,7 +92,7 @@ export class NetworkModel {
   readonly policies: readonly NetworkPolicy[]
   readonly workloads: readonly Workload[]
   /** All Pods and workloads, before they are grouped by top-level owner. */
-  readonly summaries: readonly WorkloadInfo[]
+  readonly ungroupedWorkloads: readonly WorkloadInfo[]
   readonly services: readonly KubeObject[]
   /** Objects that may affect the results but are not evaluated. */
   readonly unevaluated: readonly NetworkRef[]
@@ -104,13 +110,13 @@ export class NetworkModel {
   }
   readonly #sharedPolicyCache = new Map<string, EndpointPolicies>()
   readonly #endpointIds = new Map<Endpoint, number>()
-  readonly #matches = new Map<NetworkRule, Match[]>()
+  readonly #matchesByRule = new Map<NetworkRule, Match[]>()
   /** Keyed by the allowed and the uncertain ports, separated by a space. */
-  readonly #outcomes = new Map<string, Outcome>([[`${allPorts} `, allowAll]])
+  readonly #internedOutcomes = new Map<string, Outcome>([[`${allPorts} `, allowAll]])
   readonly #combinedOutcomes = new Map<Outcome, Map<Outcome, Outcome>>()
 
   constructor({ objects, workloads }: NetworkInput) {
-    this.summaries = workloads
+    this.ungroupedWorkloads = workloads
     this.policies = objects
       .filter(isNetworkPolicy)
       .map(readNetworkPolicy)
@@ -123,16 +129,19 @@ export class NetworkModel {
     ])
     const labelKeys = new Set([
       ...selectors.flatMap(item => (item.type === 'pods' ? item.pods.map(({ key }) => key) : [])),
-      ...this.services.flatMap(service => Object.keys(textsAt(service, 'spec', 'selector') ?? {})),
+      ...this.services.flatMap(service => Object.keys(stringMapAt(service, 'spec', 'selector') ?? {})),
     ])
-    const labels = new Map(
+    const labelsByNamespace = new Map(
       objects
         .filter(({ kind }) => kind === 'Namespace')
         .map(object => [object.metadata.name, at(object, 'metadata', 'labels') as Labels | undefined]),
     )
     this.workloads = groupWorkloads(workloads, labelKeys).map(({ ref, pods }) => {
       const { namespace } = ref
-      const namespaceLabels = { ...labels.get(namespace), 'kubernetes.io/metadata.name': namespace }
+      const namespaceLabels = {
+        ...labelsByNamespace.get(namespace),
+        'kubernetes.io/metadata.name': namespace,
+      }
       return {
         ref,
         endpoints: pods.map(pod => ({
@@ -144,15 +153,15 @@ export class NetworkModel {
         })),
       }
     })
-    const blocks = selectors.flatMap(item => (item.type === 'addresses' ? [item.addresses] : []))
+    const ipBlocks = selectors.flatMap(item => (item.type === 'addresses' ? [item.addresses] : []))
     const usedAddresses = [
-      ...blocks,
+      ...ipBlocks,
       ...this.workloads.flatMap(({ endpoints }) => endpoints.map(({ addresses }) => addresses)),
     ]
     this.addressSpace = usedAddresses.some(item => overlaps(item, allIpv6))
       ? union(allIpv4, allIpv6)
       : allIpv4
-    this.#addressBounds = [...new Set(blocks.flat())].sort((a, b) => (a < b ? -1 : 1))
+    this.#addressBounds = [...new Set(ipBlocks.flat())].sort((a, b) => (a < b ? -1 : 1))
     this.#workloadByEndpoint = new Map(
       this.workloads.flatMap(item => item.endpoints.map(endpoint => [endpoint, item])),
     )
@@ -181,10 +190,9 @@ export class NetworkModel {
    * few Pods for the list to be useful.
    */
   possiblePeers(direction: Direction, endpoint: Endpoint): readonly Endpoint[] | null {
-    const subject = this.#getEndpointPolicies(direction, endpoint)
-    if (subject.possiblePeers === undefined)
-      subject.possiblePeers = this.#findPossiblePeers(direction, subject)
-    return subject.possiblePeers
+    const entry = this.#getEndpointPolicies(direction, endpoint)
+    if (entry.possiblePeers === undefined) entry.possiblePeers = this.#findPossiblePeers(direction, entry)
+    return entry.possiblePeers
   }
 
   /** The Pods that rules select. Null if traffic may be allowed by default or by a catch-all rule. */
@@ -252,17 +260,19 @@ export class NetworkModel {
     const ingress = this.evaluateDirection('ingress', target, source)
     if (egress === allowAll || ingress === allowAll) return egress === allowAll ? ingress : egress
     const byIngress =
-      this.#combinedOutcomes.get(egress) ?? store(this.#combinedOutcomes, egress, new Map<Outcome, Outcome>())
+      this.#combinedOutcomes.get(egress) ??
+      setAndReturn(this.#combinedOutcomes, egress, new Map<Outcome, Outcome>())
     return (
-      byIngress.get(ingress) ?? store(byIngress, ingress, this.#intern(intersectOutcomes(egress, ingress)))
+      byIngress.get(ingress) ??
+      setAndReturn(byIngress, ingress, this.#intern(intersectOutcomes(egress, ingress)))
     )
   }
 
   /** Returns the policy decisions for the ingress or egress traffic between `endpoint` and `other`. */
-  getSteps(direction: Direction, subject: Endpoint, other: Endpoint): readonly Step[] {
-    return getPossibleSteps(
-      this.#getAppliedPolicies(direction, subject, other),
-      (direction === 'egress' ? other : subject).pod,
+  getSteps(direction: Direction, endpoint: Endpoint, other: Endpoint): readonly PortDecision[] {
+    return getPossibleDecisions(
+      this.#getAppliedPolicies(direction, endpoint, other),
+      (direction === 'egress' ? other : endpoint).pod,
     )
   }
 
@@ -275,15 +285,16 @@ export class NetworkModel {
   evaluateDirection(direction: Direction, endpoint: Endpoint, other: Endpoint): Outcome {
     const { policies, rules, hasNamedPorts, tree } = this.#getEndpointPolicies(direction, endpoint)
     if (policies.length === 0) return allowAll
-    const index = this.#endpointIds.get(other) ?? store(this.#endpointIds, other, this.#endpointIds.size)
+    const index =
+      this.#endpointIds.get(other) ?? setAndReturn(this.#endpointIds, other, this.#endpointIds.size)
     let node = tree
     for (const { rule, tier, matches } of rules) {
       matches[index] ??= matchRule(rule, tier, other)
       const match = matches[index]
-      node = node.next.get(match) ?? store(node.next, match, newTree())
+      node = node.children.get(match) ?? setAndReturn(node.children, match, newTree())
     }
     const { pod, portsKey } = direction === 'egress' ? other : endpoint
-    if (hasNamedPorts) node = node.next.get(portsKey) ?? store(node.next, portsKey, newTree())
+    if (hasNamedPorts) node = node.children.get(portsKey) ?? setAndReturn(node.children, portsKey, newTree())
     node.outcome ??= this.#intern(evaluatePolicies(this.#getAppliedPolicies(direction, endpoint, other), pod))
     return node.outcome
   }
@@ -309,7 +320,7 @@ export class NetworkModel {
       (policy.rules[direction] ?? []).map(rule => ({
         rule,
         tier: policy.tier,
-        matches: getOrCreate(this.#matches, rule, () => []),
+        matches: getOrCreate(this.#matchesByRule, rule, () => []),
       })),
     )
     // Endpoints that are selected by the same policies share one cache entry.
@@ -317,17 +328,17 @@ export class NetworkModel {
       direction,
       ...policies.map(({ policy, subjectMatch }) => refId(policy.ref) + subjectMatch.uncertainty),
     ].join('\n')
-    const subject = getOrCreate(this.#sharedPolicyCache, key, () => ({
+    const entry = getOrCreate(this.#sharedPolicyCache, key, () => ({
       policies,
       rules,
       hasNamedPorts: rules.some(({ rule }) => rule.namedPorts.length > 0),
       tree: newTree(),
     }))
-    return store(this.#policyCache[direction], endpoint, subject)
+    return setAndReturn(this.#policyCache[direction], endpoint, entry)
   }
 
   #intern(outcome: Outcome): Outcome {
-    return getOrCreate(this.#outcomes, `${outcome.allowed} ${outcome.uncertain}`, () => outcome)
+    return getOrCreate(this.#internedOutcomes, `${outcome.allowed} ${outcome.uncertain}`, () => outcome)
   }
 }
 
@@ -335,7 +346,7 @@ function matchesEveryPod(peer: PeerSelector): boolean {
   return peer.type === 'any' || (peer.type === 'pods' && peer.namespaces.length + peer.pods.length === 0)
 }
 
-const newTree = (): OutcomeTree => ({ next: new Map() })
+const newTree = (): OutcomeTree => ({ children: new Map() })
 
 function intersectOutcomes(a: Outcome, b: Outcome): Outcome {
   const possible = intersect(union(a.allowed, a.uncertain), union(b.allowed, b.uncertain))
@@ -346,11 +357,11 @@ function intersectOutcomes(a: Outcome, b: Outcome): Outcome {
 }
 
 export function getOrCreate<Key, Value>(map: Map<Key, Value>, key: Key, create: () => Value): Value {
-  return map.get(key) ?? store(map, key, create())
+  return map.get(key) ?? setAndReturn(map, key, create())
 }
 
 /** Hot loops use this instead of `getOrCreate`, which would allocate a closure on each call. */
-function store<Key, Value>(map: Map<Key, Value>, key: Key, value: Value): Value {
+function setAndReturn<Key, Value>(map: Map<Key, Value>, key: Key, value: Value): Value {
   map.set(key, value)
   return value
 }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { parseBlock, toCidrs } from './addresses.ts'
+import { parseCidrBlock, toCidrs } from './addresses.ts'
 import { findNetworkProblems } from './checks.ts'
 import { buildNamespaceMatrix, diffConnections } from './connections.ts'
 import { NetworkModel } from './model.ts'
@@ -8,12 +8,12 @@ import { intersect, subtract, union } from './ranges.ts'
 import { checkReachability, findTargets } from './reachability.ts'
 import { toWorkloadInfo } from './workloads.ts'
 
-const object = (apiVersion: string, kind: string, id: string, rest: object) => {
-  const [name = '', namespace] = id.split('/').reverse()
+const kubeObject = (apiVersion: string, kind: string, namespacedName: string, rest: object) => {
+  const [name = '', namespace] = namespacedName.split('/').reverse()
   return { apiVersion, kind, metadata: { name, ...(namespace ? { namespace } : {}) }, ...rest }
 }
-function pod(id: string, { labels = {}, owner = '', ip = '', spec = {} } = {}) {
-  const base = object('v1', 'Pod', id, {
+function pod(namespacedName: string, { labels = {}, owner = '', ip = '', spec = {} } = {}) {
+  const base = kubeObject('v1', 'Pod', namespacedName, {
     spec: { containers: [{ ports: [{ name: 'http', containerPort: 8080 }] }], ...spec },
     status: { podIP: ip },
   })
@@ -24,25 +24,28 @@ function pod(id: string, { labels = {}, owner = '', ip = '', spec = {} } = {}) {
     metadata: { ...base.metadata, labels: { app: owner || base.metadata.name, ...labels }, ownerReferences },
   }
 }
-const policy = (id: string, spec: object) => object('networking.k8s.io/v1', 'NetworkPolicy', id, { spec })
+const policy = (namespacedName: string, spec: object) =>
+  kubeObject('networking.k8s.io/v1', 'NetworkPolicy', namespacedName, { spec })
 const clusterPolicy = (name: string, tier: string, priority: number, rules: object) =>
-  object('policy.networking.k8s.io/v1beta1', 'ClusterNetworkPolicy', name, {
+  kubeObject('policy.networking.k8s.io/v1beta1', 'ClusterNetworkPolicy', name, {
     spec: { tier, priority, subject: { namespaces: {} }, ...rules },
   })
-const service = (id: string, app: string, port: object) =>
-  object('v1', 'Service', id, { spec: { selector: { app }, ports: [port], clusterIP: '10.96.0.9' } })
-const fromAll = (action: string, protocols?: object[]) => ({
+const service = (namespacedName: string, app: string, port: object) =>
+  kubeObject('v1', 'Service', namespacedName, {
+    spec: { selector: { app }, ports: [port], clusterIP: '10.96.0.9' },
+  })
+const ingressFromAll = (action: string, protocols?: object[]) => ({
   ingress: [{ action, from: [{ namespaces: {} }], protocols }],
 })
 const pods = [pod('a/web', { ip: '10.0.0.1' }), pod('b/db', { ip: '10.0.0.2' })]
 const isolateDb = policy('b/deny', { podSelector: {} })
 
-function createModel(objects: ReturnType<typeof object>[], workloads = pods) {
+function createModel(objects: ReturnType<typeof kubeObject>[], workloads = pods) {
   return new NetworkModel({ objects, workloads: workloads.map(toWorkloadInfo) })
 }
 
 function checkFromWeb(
-  objects: ReturnType<typeof object>[],
+  objects: ReturnType<typeof kubeObject>[],
   { to = 'b/Pod/db', port = 80, workloads = pods } = {},
 ) {
   const model = createModel(objects, workloads)
@@ -69,16 +72,16 @@ it('computes the union, intersection and difference of ranges', () => {
 })
 
 it('parses and formats CIDR blocks', () => {
-  expect(toCidrs(subtract(parseBlock('10.0.0.9/29') ?? [], parseBlock('10.0.0.8') ?? []))).toEqual([
+  expect(toCidrs(subtract(parseCidrBlock('10.0.0.9/29') ?? [], parseCidrBlock('10.0.0.8') ?? []))).toEqual([
     '10.0.0.9/32',
     '10.0.0.10/31',
     '10.0.0.12/30',
   ])
-  expect(toCidrs(union(parseBlock('::/0') ?? [], parseBlock('0.0.0.0/0') ?? []))).toEqual([
+  expect(toCidrs(union(parseCidrBlock('::/0') ?? [], parseCidrBlock('0.0.0.0/0') ?? []))).toEqual([
     '0.0.0.0/0',
     '::/0',
   ])
-  expect(['10.0.0.0/33', '10.0.0/8', '10.0.0.0/', ''].map(parseBlock)).toEqual([null, null, null, null])
+  expect(['10.0.0.0/33', '10.0.0/8', '10.0.0.0/', ''].map(parseCidrBlock)).toEqual([null, null, null, null])
 })
 
 describe('ClusterNetworkPolicy', () => {
@@ -86,37 +89,46 @@ describe('ClusterNetworkPolicy', () => {
   it.each([
     [
       'Admin Deny overrides a NetworkPolicy',
-      [clusterPolicy('x', 'Admin', 1, fromAll('Deny')), allowDb],
+      [clusterPolicy('x', 'Admin', 1, ingressFromAll('Deny')), allowDb],
       'denied',
     ],
     [
       'Admin Accept overrides isolation',
-      [clusterPolicy('x', 'Admin', 1, fromAll('Accept')), isolateDb],
+      [clusterPolicy('x', 'Admin', 1, ingressFromAll('Accept')), isolateDb],
       'allowed',
     ],
     [
       'the lower priority value wins',
-      [clusterPolicy('x', 'Admin', 2, fromAll('Deny')), clusterPolicy('y', 'Admin', 1, fromAll('Accept'))],
+      [
+        clusterPolicy('x', 'Admin', 2, ingressFromAll('Deny')),
+        clusterPolicy('y', 'Admin', 1, ingressFromAll('Accept')),
+      ],
       'allowed',
     ],
     [
       'Pass skips the rest of its tier',
-      [clusterPolicy('x', 'Admin', 1, fromAll('Pass')), clusterPolicy('y', 'Admin', 2, fromAll('Deny'))],
+      [
+        clusterPolicy('x', 'Admin', 1, ingressFromAll('Pass')),
+        clusterPolicy('y', 'Admin', 2, ingressFromAll('Deny')),
+      ],
       'allowed',
     ],
     [
       'Baseline applies without a NetworkPolicy',
-      [clusterPolicy('x', 'Baseline', 1, fromAll('Deny'))],
+      [clusterPolicy('x', 'Baseline', 1, ingressFromAll('Deny'))],
       'denied',
     ],
     [
       'a NetworkPolicy overrides Baseline',
-      [clusterPolicy('x', 'Baseline', 1, fromAll('Deny')), allowDb],
+      [clusterPolicy('x', 'Baseline', 1, ingressFromAll('Deny')), allowDb],
       'allowed',
     ],
     [
       'a priority tie gives an unknown verdict',
-      [clusterPolicy('x', 'Admin', 1, fromAll('Deny')), clusterPolicy('y', 'Admin', 1, fromAll('Accept'))],
+      [
+        clusterPolicy('x', 'Admin', 1, ingressFromAll('Deny')),
+        clusterPolicy('y', 'Admin', 1, ingressFromAll('Accept')),
+      ],
       'unknown',
     ],
     [
@@ -126,14 +138,21 @@ describe('ClusterNetworkPolicy', () => {
           'x',
           'Admin',
           1,
-          fromAll('Deny', [{ tcp: { destinationPort: { range: { start: 70, end: 80 } } } }]),
+          ingressFromAll('Deny', [{ tcp: { destinationPort: { range: { start: 70, end: 80 } } } }]),
         ),
       ],
       'denied',
     ],
     [
       'another protocol does not match',
-      [clusterPolicy('x', 'Admin', 1, fromAll('Deny', [{ udp: { destinationPort: { number: 80 } } }]))],
+      [
+        clusterPolicy(
+          'x',
+          'Admin',
+          1,
+          ingressFromAll('Deny', [{ udp: { destinationPort: { number: 80 } } }]),
+        ),
+      ],
       'allowed',
     ],
     [
@@ -213,7 +232,7 @@ it.each([
   policy('b/p', { ingress: [{ ports: [{ port: 90, endPort: 80 }] }] }),
   policy('b/p', { ingress: 'all' }),
   policy('b/p', { podSelector: { matchExpressions: [{ key: 'a', operator: 'Like' }] } }),
-  clusterPolicy('p', 'Admin', 1, fromAll('Drop')),
+  clusterPolicy('p', 'Admin', 1, ingressFromAll('Drop')),
   clusterPolicy('p', 'Admin', 1, { ingress: [{ action: 'Deny', from: [{ future: {} }] }] }),
 ])('reports a malformed policy and returns an unknown verdict: %j', malformed => {
   expect(checkFromWeb([malformed]).verdict).toBe('unknown')
@@ -238,7 +257,7 @@ it('counts connections by namespace and lists added and removed connections', ()
 
 describe('findNetworkProblems', () => {
   const getFailedChecks = (
-    objects: ReturnType<typeof object>[],
+    objects: ReturnType<typeof kubeObject>[],
     webhooks: Parameters<typeof findNetworkProblems>[1] = [],
   ) => findNetworkProblems(createModel(objects), webhooks).map(({ check }) => check)
 
@@ -318,7 +337,7 @@ it('resolves the second address of a dual-stack Service', () => {
     clusterIPs: ['10.96.0.9', 'fd00::9'],
   }
   expect(
-    checkFromWeb([isolateDb, object('v1', 'Service', 'b/db', { spec })], { to: 'fd00::9' }).verdict,
+    checkFromWeb([isolateDb, kubeObject('v1', 'Service', 'b/db', { spec })], { to: 'fd00::9' }).verdict,
   ).toBe('denied')
 })
 

@@ -11,7 +11,7 @@ import {
   textAt,
   toLabelSelector,
 } from '#shared/kube/index.ts'
-import { parseBlock } from './addresses.ts'
+import { parseCidrBlock } from './addresses.ts'
 import { allPorts, portRange, protocols } from './ports.ts'
 import { type Ranges, subtract, unionAll } from './ranges.ts'
 import { type NetworkRef, refOf } from './refs.ts'
@@ -83,11 +83,11 @@ export function readNetworkPolicy(object: KubeObject): NetworkPolicy {
         : readClusterPeer(at(spec, 'subject')),
     { type: 'malformed' },
   )
-  const unknownKey = findUnknownField(spec, ['podSelector', 'policyTypes', ...directions])
+  const unknownField = findUnknownField(spec, ['podSelector', 'policyTypes', ...directions])
   const policyTypes = isNamespaced
     ? tryRead(
-        `spec.${unknownKey ?? 'policyTypes'}`,
-        () => (unknownKey === undefined ? readPolicyTypes(spec) : fail('unknown field')),
+        `spec.${unknownField ?? 'policyTypes'}`,
+        () => (unknownField === undefined ? readPolicyTypes(spec) : fail('unknown field')),
         null,
       )
     : directions
@@ -98,9 +98,9 @@ export function readNetworkPolicy(object: KubeObject): NetworkPolicy {
     return (Array.isArray(rawRules) ? rawRules : ['']).flatMap((rule: unknown, index) => {
       const field = `spec.${direction}[${index}]`
       // A malformed rule may match any traffic and may have any effect.
-      const actions: readonly Action[] = isNamespaced ? ['allow'] : ['allow', 'deny']
+      const possibleActions: readonly Action[] = isNamespaced ? ['allow'] : ['allow', 'deny']
       const peers = [{ type: 'malformed' } as const]
-      const fallbackRules = actions.map(action => ({
+      const fallbackRules = possibleActions.map(action => ({
         field,
         name: '',
         action,
@@ -152,7 +152,11 @@ function readRule(
   if (!isMapping(rule)) fail('expected a list of rules')
   const peersKey = direction === 'ingress' ? 'from' : 'to'
   const portsKey = kind === 'ClusterNetworkPolicy' ? 'protocols' : 'ports'
-  checkFields(rule, 'a rule', [peersKey, portsKey, ...(kind === 'NetworkPolicy' ? [] : ['name', 'action'])])
+  rejectUnknownFields(rule, 'a rule', [
+    peersKey,
+    portsKey,
+    ...(kind === 'NetworkPolicy' ? [] : ['name', 'action']),
+  ])
   const peers = readList(rule, peersKey)
   const ports = readList(rule, portsKey).map(kind === 'NetworkPolicy' ? readNamespacedPort : readClusterPort)
   const common = {
@@ -182,14 +186,14 @@ function findUnknownField(value: unknown, knownFields: readonly string[]): strin
 }
 
 /** Ignoring a misspelled field would usually make a rule match more than its author meant. */
-function checkFields(value: unknown, description: string, knownFields: readonly string[]): void {
+function rejectUnknownFields(value: unknown, description: string, knownFields: readonly string[]): void {
   const unknownField = findUnknownField(value, knownFields)
   if (unknownField !== undefined) fail(`${description} has no field "${unknownField}"`)
 }
 
 function readSelector(value: unknown): LabelSelector {
   if (!isMapping(value)) fail('a selector must be an object')
-  checkFields(value, 'a selector', ['matchLabels', 'matchExpressions'])
+  rejectUnknownFields(value, 'a selector', ['matchLabels', 'matchExpressions'])
   const isRequirement = (entry: unknown): boolean => isMapping(entry) && Array.isArray(entry.values ?? [])
   if (!isMapping(value.matchLabels ?? {}) || !readList(value, 'matchExpressions').every(isRequirement))
     fail('the selector is malformed')
@@ -198,13 +202,13 @@ function readSelector(value: unknown): LabelSelector {
 }
 
 function readCidr(cidr: unknown): Ranges {
-  return parseBlock(stringOf(cidr)) ?? fail(`"${stringOf(cidr)}" is not a CIDR block`)
+  return parseCidrBlock(stringOf(cidr)) ?? fail(`"${stringOf(cidr)}" is not a CIDR block`)
 }
 
 function readNamespacedPeer(peer: unknown, namespace: string): PeerSelector {
   const { ipBlock, namespaceSelector, podSelector } = fieldsOf(peer)
-  checkFields(peer, 'a peer', ['ipBlock', 'namespaceSelector', 'podSelector'])
-  checkFields(ipBlock, 'an ipBlock', ['cidr', 'except'])
+  rejectUnknownFields(peer, 'a peer', ['ipBlock', 'namespaceSelector', 'podSelector'])
+  rejectUnknownFields(ipBlock, 'an ipBlock', ['cidr', 'except'])
   const hasSelector = isSet(peer, 'namespaceSelector') || isSet(peer, 'podSelector')
   if (isSet(peer, 'ipBlock') === hasSelector) fail('a peer needs either a selector or an ipBlock')
   if (isSet(peer, 'ipBlock'))
@@ -245,7 +249,7 @@ function readPorts(protocol: unknown, start: unknown, end: unknown): Ranges {
 
 function readNamespacedPort(entry: unknown): Ranges | NamedPort {
   const { protocol, port, endPort } = isMapping(entry) ? entry : fail('a port must be an object')
-  checkFields(entry, 'a port', ['protocol', 'port', 'endPort'])
+  rejectUnknownFields(entry, 'a port', ['protocol', 'port', 'endPort'])
   if (typeof port === 'string' && /^\d+$/.test(port)) fail('a port number must not be quoted')
   if (typeof port === 'string') return { name: port, protocol: stringOf(protocol) || 'TCP' }
   return readPorts(protocol, port, endPort ?? port)

@@ -4,13 +4,13 @@ import {
   type KubeObject,
   type LabelSelector,
   listAt,
+  stringMapAt,
   stringOf,
   textAt,
-  textsAt,
 } from '#shared/kube/index.ts'
-import { parseBlock, toCidrs } from './addresses.ts'
+import { parseCidrBlock, toCidrs } from './addresses.ts'
 import type { PeerRef } from './connections.ts'
-import type { Step } from './decide.ts'
+import type { PortDecision } from './decide.ts'
 import { type Endpoint, getNodeOverlap } from './matching.ts'
 import type { NetworkModel, Peer } from './model.ts'
 import type { Action, Direction } from './policies.ts'
@@ -71,7 +71,7 @@ export function findTargets(
 ): readonly Target[] | string {
   const toTargets = (peers: readonly Peer[]): readonly Target[] =>
     peers.flatMap(peer => peer.endpoints.map(endpoint => ({ peer, endpoint, ports })))
-  const addresses = parseBlock(text)
+  const addresses = parseCidrBlock(text)
   const name = addresses === null ? resolveName(model, text) : ''
   const matchesName = (ref: NetworkRef): boolean => refId(ref).toLowerCase() === name
   const isSingleIp = addresses !== null && (addresses[1] ?? 0n) - (addresses[0] ?? 0n) === 1n
@@ -91,14 +91,14 @@ export function findTargets(
     return toTargets(
       model.getExternalEndpoints(addresses).map(endpoint => ({ ref: null, endpoints: [endpoint] })),
     )
-  const owner = findTopOwner(model.summaries, matchesName)
+  const owner = findTopOwner(model.ungroupedWorkloads, matchesName)
   if (owner !== null) return `${text} is listed under its owner. Use ${refId(owner)}.`
   return `No single workload or Service matches ${text}. Use NAMESPACE/KIND/NAME, an address or a CIDR block.`
 }
 
 function getClusterIps({ spec }: KubeObject): Ranges {
   const addresses = [at(spec, 'clusterIP'), ...listAt(spec, 'clusterIPs')]
-  return unionAll(addresses.map(address => parseBlock(stringOf(address)) ?? []))
+  return unionAll(addresses.map(address => parseCidrBlock(stringOf(address)) ?? []))
 }
 
 /**
@@ -125,15 +125,16 @@ export function getServiceTargets(
   const { namespace, name } = refOf(service)
   if (at(service, 'spec', 'type') === 'ExternalName')
     return `Service ${namespace}/${name} is a DNS alias. Ask about the address of its external name.`
-  const selector = Object.entries(textsAt(service, 'spec', 'selector') ?? {})
+  const selector = Object.entries(stringMapAt(service, 'spec', 'selector') ?? {})
   if (selector.length === 0)
     return `Service ${namespace}/${name} has no selector. Ask about the address of its backend.`
   const toPortRange = (entry: unknown, port: unknown): Ranges =>
     portRange(textAt(entry, 'protocol') || 'TCP', port ?? 0, port ?? 0) ?? []
-  const entries = listAt(service, 'spec', 'ports').filter(entry =>
+  const servicePorts = listAt(service, 'spec', 'ports').filter(entry =>
     overlaps(queriedPorts, toPortRange(entry, at(entry, 'port'))),
   )
-  if (!isPodPort && entries.length === 0) return `Service ${namespace}/${name} does not expose that port.`
+  if (!isPodPort && servicePorts.length === 0)
+    return `Service ${namespace}/${name} does not expose that port.`
   const toSelector = (labels: readonly (readonly [string, string])[]): LabelSelector =>
     labels.map(([key, value]) => ({ key, operator: 'in', values: [value] }))
   const namespaces = toSelector([['kubernetes.io/metadata.name', namespace]])
@@ -142,7 +143,7 @@ export function getServiceTargets(
     if (endpoint.pod?.isFinished) return []
     if (isPodPort) return { peer, endpoint, ports: queriedPorts }
     const ports = unionAll(
-      entries.map(entry => {
+      servicePorts.map(entry => {
         const target = at(entry, 'targetPort') || at(entry, 'port')
         if (typeof target !== 'string') return toPortRange(entry, target)
         return (
@@ -222,7 +223,7 @@ function toPeerRef({ peer, endpoint }: Target): PeerRef {
   return peer.ref ?? { cidr: toCidrs(endpoint.addresses).join(', ') }
 }
 
-function toDecisions(steps: readonly Step[], queriedPorts: Ranges): readonly Decision[] {
+function toDecisions(steps: readonly PortDecision[], queriedPorts: Ranges): readonly Decision[] {
   return steps
     .filter(({ ports }) => overlaps(ports, queriedPorts))
     .map(({ action, ports, policies, rule, uncertainty }) => ({

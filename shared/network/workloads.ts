@@ -1,6 +1,14 @@
 import { kindInfo, kindOf } from '#shared/kinds/index.ts'
-import { at, type KubeObject, type Labels, listAt, numberAt, textAt, textsAt } from '#shared/kube/index.ts'
-import { parseBlock } from './addresses.ts'
+import {
+  at,
+  type KubeObject,
+  type Labels,
+  listAt,
+  numberAt,
+  stringMapAt,
+  textAt,
+} from '#shared/kube/index.ts'
+import { parseCidrBlock } from './addresses.ts'
 import { portRange } from './ports.ts'
 import { type Ranges, union, unionAll } from './ranges.ts'
 import { type NetworkRef, refId, refOf } from './refs.ts'
@@ -18,7 +26,7 @@ export interface PodNetworkInfo {
   /** Empty if unknown. */
   readonly addresses: Ranges
   /** The addresses of the nodes that run the Pods. Empty if unknown. */
-  readonly nodes: Ranges
+  readonly nodeAddresses: Ranges
   readonly isFinished: boolean
 }
 
@@ -50,7 +58,7 @@ export function toWorkloadInfo(object: KubeObject): WorkloadInfo {
   ]
   const addressesAt = (field: string): Ranges => {
     const ips = listAt(template, 'status', `${field}s`).map(entry => textAt(entry, 'ip'))
-    return unionAll([textAt(template, 'status', field), ...ips].map(entry => parseBlock(entry) ?? []))
+    return unionAll([textAt(template, 'status', field), ...ips].map(entry => parseCidrBlock(entry) ?? []))
   }
   return {
     ref,
@@ -64,12 +72,12 @@ export function toWorkloadInfo(object: KubeObject): WorkloadInfo {
             name: textAt(owner, 'name'),
           },
     pod: {
-      labels: { ...getControllerLabels(object), ...textsAt(template, 'metadata', 'labels') },
+      labels: { ...getControllerLabels(object), ...stringMapAt(template, 'metadata', 'labels') },
       ports: containers.flatMap(container => listAt(container, 'ports').flatMap(readNamedPort)),
       isHostNetwork: at(template, 'spec', 'hostNetwork') === true,
       // A finished Pod's IP address may have been reassigned to another Pod.
       addresses: isFinished ? [] : addressesAt('podIP'),
-      nodes: addressesAt('hostIP'),
+      nodeAddresses: addressesAt('hostIP'),
       isFinished,
     },
     replicaLabels: getReplicaLabels(object),
@@ -104,8 +112,8 @@ function getReplicaLabels({ kind, metadata, spec }: KubeObject): readonly Labels
 
 function readNamedPort(entry: unknown): readonly ContainerPort[] {
   const [name, protocol] = [textAt(entry, 'name'), textAt(entry, 'protocol') || 'TCP']
-  const number = at(entry, 'containerPort') ?? 0
-  const port = portRange(protocol, number, number)
+  const portNumber = at(entry, 'containerPort') ?? 0
+  const port = portRange(protocol, portNumber, portNumber)
   return name === '' || port === null ? [] : [{ name, protocol, port }]
 }
 
@@ -130,8 +138,11 @@ export function groupWorkloads(
     groups.set(refId(ref), group)
     const labels = Object.entries(pod.labels).filter(([key]) => labelKeys.has(key))
     const key = JSON.stringify([labels.sort(), portsKey(pod), pod.isHostNetwork, pod.isFinished])
-    const { addresses = [], nodes = [] } = group.pods.get(key) ?? {}
-    const merged = { addresses: union(pod.addresses, addresses), nodes: union(pod.nodes, nodes) }
+    const { addresses = [], nodeAddresses = [] } = group.pods.get(key) ?? {}
+    const merged = {
+      addresses: union(pod.addresses, addresses),
+      nodeAddresses: union(pod.nodeAddresses, nodeAddresses),
+    }
     group.pods.set(key, { ...pod, ...merged })
   }
   for (const workload of workloads)

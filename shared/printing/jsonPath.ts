@@ -14,7 +14,7 @@ type Step =
       readonly type: 'slice'
       readonly start: number
       readonly end: number | undefined
-      readonly step: number
+      readonly stride: number
     }
   | { readonly type: 'all' }
   | { readonly type: 'descendants' }
@@ -80,7 +80,7 @@ function parseSubscript(text: string): Step | null {
     type: 'slice',
     start: Number(start),
     end: end === undefined ? end : Number(end),
-    step: Number(step),
+    stride: Number(step),
   }
 }
 
@@ -126,20 +126,20 @@ export function unquote(text: string): string | null {
 
 /** All values at a path. Missing fields are skipped. @throws JsonPathError */
 export function findAll(path: JsonPath, root: unknown): readonly unknown[] {
-  return new Evaluation(maxResults).run(path, [root])
+  return new Evaluator(maxResults).run(path, [root])
 }
 
 /** Returns the first match for a printer column, or undefined on no match or an evaluation error. */
 export function findFirst(path: JsonPath, root: unknown): unknown {
   try {
-    return new Evaluation(maxColumnResults).run(path, [root])[0]
+    return new Evaluator(maxColumnResults).run(path, [root])[0]
   } catch (error) {
     if (error instanceof JsonPathError) return undefined
     throw error
   }
 }
 
-class Evaluation {
+class Evaluator {
   #remainingResults: number
 
   constructor(limit: number) {
@@ -176,7 +176,7 @@ class Evaluation {
       case 'slice':
         return requireList(value)
           .slice(step.start, step.end)
-          .filter((_, index) => index % step.step === 0)
+          .filter((_, index) => index % step.stride === 0)
       case 'all':
         return Object.values(value)
       case 'descendants':

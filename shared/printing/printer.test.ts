@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { findFirst, parseJsonPath } from './jsonPath.ts'
 import { createPrinter, defaultPrinter } from './printer.ts'
 
-const object = {
+const backup = {
   apiVersion: 'example.com/v1',
   kind: 'Backup',
   metadata: {
@@ -22,7 +22,7 @@ const object = {
 test('defaults to Name and Age columns', () => {
   const printer = defaultPrinter()
   expect(printer.columns.map(column => column.name)).toEqual(['Name', 'Age'])
-  expect(printer.cells(object)).toEqual(['nightly', '2026-01-02T03:04:05Z'])
+  expect(printer.cells(backup)).toEqual(['nightly', '2026-01-02T03:04:05Z'])
 })
 
 test('converts column values as the API server does', () => {
@@ -35,7 +35,7 @@ test('converts column values as the API server does', () => {
     { name: 'Missing', type: 'string', jsonPath: '.spec.missing.nested.field' },
     { name: 'InvalidPath', type: 'string', jsonPath: '.spec[' },
   ])
-  expect(printer.cells(object)).toEqual(['nightly', 3, false, '{"x":1}', 'False', null, null, null])
+  expect(printer.cells(backup)).toEqual(['nightly', 3, false, '{"x":1}', 'False', null, null, null])
   expect(printer.columns.at(4)).toEqual({ name: 'Ready', type: 'string', description: '', priority: 1 })
 })
 
@@ -61,7 +61,7 @@ describe('JSONPath', () => {
   ])('resolves %s to %j', (text, value) => {
     const path = parseJsonPath(text)
     expect(path).not.toBeNull()
-    expect(findFirst(path!, object)).toBe(value)
+    expect(findFirst(path!, backup)).toBe(value)
   })
 
   test('aborts a path with exponentially many matches', () => {

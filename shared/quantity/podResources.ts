@@ -1,12 +1,18 @@
 import { isSet, type JsonObject, objectOf, objectsAt, ownValue, textAt } from '#shared/kube/index.ts'
 import { compareQuantities } from './quantity.ts'
-import { addLists, countQuantity, maxLists, type ResourceList, resourceListAt } from './resourceList.ts'
+import {
+  addResources,
+  maxResources,
+  quantityFromCount,
+  type ResourceList,
+  resourceListAt,
+} from './resourceList.ts'
 
 export type RequestsOrLimits = 'requests' | 'limits'
 
 interface SumOptions {
   /** Selects the resources for which Pod-level values override the container totals. */
-  readonly podLevel?: (resource: string) => boolean
+  readonly isPodLevel?: (resource: string) => boolean
   /** Uses the resources in a container's status if they exceed its spec. */
   readonly withStatus?: boolean
   readonly withOverhead?: boolean
@@ -28,7 +34,7 @@ export function sumPodResources(
       : resourcesOf(container, field)
   let sum: ResourceList = new Map()
   for (const container of objectsAt(spec, 'containers'))
-    sum = addLists(sum, getResources(container, 'containerStatuses'))
+    sum = addResources(sum, getResources(container, 'containerStatuses'))
   let sidecarSum: ResourceList = new Map()
   let initMax: ResourceList = new Map()
   for (const container of objectsAt(spec, 'initContainers')) {
@@ -36,13 +42,13 @@ export function sumPodResources(
     const resources = isSidecar
       ? getResources(container, 'initContainerStatuses')
       : resourcesOf(container, field)
-    if (isSidecar) sum = addLists(sum, resources)
+    if (isSidecar) sum = addResources(sum, resources)
     // Operand order matters: a sum takes the format of its first operand.
-    const inUse = isSidecar ? addLists(sidecarSum, resources) : addLists(resources, sidecarSum)
+    const inUse = isSidecar ? addResources(sidecarSum, resources) : addResources(resources, sidecarSum)
     if (isSidecar) sidecarSum = inUse
-    initMax = maxLists(initMax, inUse)
+    initMax = maxResources(initMax, inUse)
   }
-  const containerTotal = maxLists(sum, initMax)
+  const containerTotal = maxResources(sum, initMax)
   const total = withPodLevel(containerTotal, spec, field, options)
   return options.withOverhead === true ? withOverhead(total, spec, field) : total
 }
@@ -54,24 +60,24 @@ function withPodLevel(
   sum: ResourceList,
   spec: JsonObject,
   field: RequestsOrLimits,
-  { podLevel }: SumOptions,
+  { isPodLevel }: SumOptions,
 ): ResourceList {
-  if (podLevel === undefined || !isSet(spec, 'resources')) return sum
+  if (isPodLevel === undefined || !isSet(spec, 'resources')) return sum
   const total = new Map(sum)
   for (const [name, quantity] of resourceListAt(objectOf(ownValue(spec, 'resources')), field))
-    if (podLevel(name)) total.set(name, quantity)
+    if (isPodLevel(name)) total.set(name, quantity)
   return total
 }
 
 /** Overhead is added to all requests, but only to nonzero limits. */
 function withOverhead(sum: ResourceList, spec: JsonObject, field: RequestsOrLimits): ResourceList {
   const overhead = resourceListAt(spec, 'overhead')
-  if (field === 'requests') return addLists(sum, overhead)
+  if (field === 'requests') return addResources(sum, overhead)
   const applicable = [...overhead].filter(([name]) => {
     const limit = sum.get(name)
-    return limit !== undefined && compareQuantities(limit, countQuantity(0)) !== 0
+    return limit !== undefined && compareQuantities(limit, quantityFromCount(0)) !== 0
   })
-  return addLists(sum, new Map(applicable))
+  return addResources(sum, new Map(applicable))
 }
 
 function effectiveResources(
@@ -87,8 +93,10 @@ function effectiveResources(
   if (containerStatus === undefined || !isSet(containerStatus, 'resources')) return desired
   const actual = resourcesOf(containerStatus, field)
   const allocated =
-    field === 'requests' ? maxLists(actual, resourceListAt(containerStatus, 'allocatedResources')) : actual
-  return isResizeInfeasible(status) ? allocated : maxLists(desired, allocated)
+    field === 'requests'
+      ? maxResources(actual, resourceListAt(containerStatus, 'allocatedResources'))
+      : actual
+  return isResizeInfeasible(status) ? allocated : maxResources(desired, allocated)
 }
 
 function isResizeInfeasible(status: JsonObject): boolean {

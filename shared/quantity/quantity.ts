@@ -115,17 +115,17 @@ function parseBigQuantity(
   const rounded = unrounded === 0n ? exact : roundUp(exact, nanoExponent)
   const isOverflow = isBinary && compareQuantities(rounded, { unscaled: maxInt64, exponent: 0 }) > 0
   const { unscaled, exponent } = isOverflow ? { unscaled: maxInt64, exponent: 0 } : rounded
-  const isSmall =
+  const isBelowOne =
     unscaled > 0n && compareQuantities({ unscaled, exponent }, { unscaled: 1n, exponent: 0 }) < 0
   return {
     unscaled: isNegative ? -unscaled : unscaled,
     exponent,
     isBig: true,
-    format: isBinary && isSmall ? 'decimalSI' : format,
+    format: isBinary && isBelowOne ? 'decimalSI' : format,
   }
 }
 
-interface Scaled {
+interface Decimal {
   readonly unscaled: bigint
   readonly exponent: number
 }
@@ -134,7 +134,7 @@ interface Scaled {
 const maxDigits = 5000
 
 /** Rescales to the `target` exponent, rounding away from zero. */
-function roundUp({ unscaled, exponent }: Scaled, target: number): Scaled {
+function roundUp({ unscaled, exponent }: Decimal, target: number): Decimal {
   if (exponent >= target)
     return exponent - target > maxDigits
       ? { unscaled, exponent }
@@ -154,17 +154,18 @@ export function roundQuantityUp({ unscaled, exponent, isBig, format }: Quantity,
 const signOf = (value: bigint): number => (value > 0n ? 1 : value < 0n ? -1 : 0)
 
 /** The number of digits before the decimal point, for a nonzero value. */
-function magnitude({ unscaled, exponent }: Scaled): number {
+function magnitude({ unscaled, exponent }: Decimal): number {
   return (unscaled < 0n ? -unscaled : unscaled).toString().length + exponent
 }
 
-export function compareQuantities(a: Scaled, b: Scaled): number {
+export function compareQuantities(a: Decimal, b: Decimal): number {
   const [sign, otherSign] = [signOf(a.unscaled), signOf(b.unscaled)]
   if (sign !== otherSign || sign === 0) return Math.sign(sign - otherSign)
   const [size, otherSize] = [magnitude(a), magnitude(b)]
   if (size !== otherSize) return size > otherSize ? sign : -sign
   const minExponent = Math.min(a.exponent, b.exponent)
-  const rescale = ({ unscaled, exponent }: Scaled): bigint => unscaled * 10n ** BigInt(exponent - minExponent)
+  const rescale = ({ unscaled, exponent }: Decimal): bigint =>
+    unscaled * 10n ** BigInt(exponent - minExponent)
   return signOf(rescale(a) - rescale(b))
 }
 
@@ -197,7 +198,7 @@ export function addQuantities(a: Quantity, b: Quantity): Quantity | string {
 }
 
 /** Returns null on overflow. */
-function addInt64(a: Scaled, b: Scaled): Scaled | null {
+function addInt64(a: Decimal, b: Decimal): Decimal | null {
   if (b.unscaled === 0n) return { unscaled: a.unscaled, exponent: a.exponent }
   if (a.unscaled === 0n) return { unscaled: b.unscaled, exponent: b.exponent }
   const minExponent = Math.min(a.exponent, b.exponent)

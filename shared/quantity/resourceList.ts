@@ -27,11 +27,11 @@ export function toQuantity(value: unknown): Quantity | null {
   return typeof quantity === 'string' ? null : quantity
 }
 
-export const countQuantity = (value: number): Quantity => ({
+export const quantityFromCount = (value: number): Quantity => ({
   ...integerQuantity(BigInt(value)),
   format: 'decimalSI',
 })
-const zero = countQuantity(0)
+const zero = quantityFromCount(0)
 
 /** Falls back to the larger operand if the magnitudes are too far apart to add. */
 function addOrMax(a: Quantity, b: Quantity): Quantity {
@@ -40,7 +40,7 @@ function addOrMax(a: Quantity, b: Quantity): Quantity {
   return compareQuantities(a, b) > 0 ? a : b
 }
 
-export function addLists(a: ResourceList, b: ResourceList): ResourceList {
+export function addResources(a: ResourceList, b: ResourceList): ResourceList {
   const sums = new Map(a)
   for (const [name, quantity] of b) {
     const existing = sums.get(name)
@@ -49,7 +49,7 @@ export function addLists(a: ResourceList, b: ResourceList): ResourceList {
   return sums
 }
 
-export function maxLists(a: ResourceList, b: ResourceList): ResourceList {
+export function maxResources(a: ResourceList, b: ResourceList): ResourceList {
   const result = new Map(a)
   for (const [name, quantity] of b) {
     const existing = result.get(name)
@@ -59,17 +59,17 @@ export function maxLists(a: ResourceList, b: ResourceList): ResourceList {
 }
 
 /** Subtracts `b` from `a` per resource, clamping at zero. */
-export function subtractLists(a: ResourceList, b: ResourceList): ResourceList {
+export function subtractResources(a: ResourceList, b: ResourceList): ResourceList {
   const remainder = new Map<string, Quantity>()
   for (const [name, quantity] of a) {
-    const existing = b.get(name)
-    const difference = existing === undefined ? quantity : addOrMax(quantity, negateQuantity(existing))
+    const subtrahend = b.get(name)
+    const difference = subtrahend === undefined ? quantity : addOrMax(quantity, negateQuantity(subtrahend))
     remainder.set(name, difference.unscaled > 0n ? difference : zero)
   }
   return remainder
 }
 
-export function maskResources(resources: ResourceList, names: Iterable<string>): ResourceList {
+export function pickResources(resources: ResourceList, names: Iterable<string>): ResourceList {
   const nameSet = new Set(names)
   return new Map([...resources].filter(([name]) => nameSet.has(name)))
 }

@@ -21,10 +21,10 @@ const rbacKind = (kind: string): GroupVersionKind => ({
   version: 'v1',
   kind,
 })
-export const clusterRoleBindings = rbacKind('ClusterRoleBinding')
-export const roleBindings = rbacKind('RoleBinding')
-export const clusterRoles = rbacKind('ClusterRole')
-export const roles = rbacKind('Role')
+export const clusterRoleBindingKind = rbacKind('ClusterRoleBinding')
+export const roleBindingKind = rbacKind('RoleBinding')
+export const clusterRoleKind = rbacKind('ClusterRole')
+export const roleKind = rbacKind('Role')
 
 export interface RbacDecision {
   /** Undefined if a role or binding that might allow the request is unavailable. */
@@ -57,9 +57,9 @@ export function decideByRbac(source: ObjectSource, request: AuthorizationQuery):
     }
   }
   const search = new RuleSearch(source, request)
-  search.tryBindings(listObjects(source, clusterRoleBindings, ''), '')
+  search.tryBindings(listObjects(source, clusterRoleBindingKind, ''), '')
   const namespace = request.kind === 'resource' ? request.resource.namespace : ''
-  if (namespace !== '') search.tryBindings(() => listObjects(source, roleBindings, namespace), namespace)
+  if (namespace !== '') search.tryBindings(() => listObjects(source, roleBindingKind, namespace), namespace)
   return search.decision()
 }
 
@@ -68,7 +68,7 @@ class RuleSearch {
   readonly #source: ObjectSource
   readonly #request: AuthorizationQuery
   readonly #gaps: AppErrorBody[] = []
-  readonly #errors = new Set<string>()
+  readonly #roleRefErrors = new Set<string>()
   #unknownReason = ''
   #allowDecision: RbacDecision | null = null
 
@@ -91,7 +91,7 @@ class RuleSearch {
 
   decision(): RbacDecision {
     if (this.#allowDecision !== null) return this.#allowDecision
-    const errors = [...this.#errors]
+    const errors = [...this.#roleRefErrors]
     const reason =
       errors.length === 0 ? '' : `RBAC: ${errors.length === 1 ? errors[0] : `[${errors.join(', ')}]`}`
     return {
@@ -120,7 +120,7 @@ class RuleSearch {
     const name = stringOf(roleRef.name)
     const kind = stringOf(roleRef.kind)
     if (kind !== 'ClusterRole' && (kind !== 'Role' || namespace === '')) {
-      this.#errors.add(
+      this.#roleRefErrors.add(
         kind === 'Role'
           ? 'must provide namespace when getting role'
           : `unsupported role reference kind: ${JSON.stringify(kind)}`,
@@ -130,12 +130,14 @@ class RuleSearch {
     const isClusterRole = kind === 'ClusterRole'
     const lookup = listObjects(
       this.#source,
-      isClusterRole ? clusterRoles : roles,
+      isClusterRole ? clusterRoleKind : roleKind,
       isClusterRole ? '' : namespace,
     )
     const role = this.#getItems(lookup).find(candidate => identityOf(candidate).name === name)
     if (role === undefined && lookup.state === 'known' && lookup.error === undefined)
-      this.#errors.add(`${kind.toLowerCase()}.rbac.authorization.k8s.io ${JSON.stringify(name)} not found`)
+      this.#roleRefErrors.add(
+        `${kind.toLowerCase()}.rbac.authorization.k8s.io ${JSON.stringify(name)} not found`,
+      )
     return role !== undefined && rulesAllow(role, this.#request)
   }
 }
@@ -216,10 +218,12 @@ export function ruleAllows(rule: Fields | RoleRule, request: AuthorizationQuery)
   const { group, resource, subresource, name } = request.resource
   const groups = stringsOf(rule.apiGroups)
   if (!groups.includes('*') && !groups.includes(group)) return false
-  const combined = subresource === '' ? resource : `${resource}/${subresource}`
+  const resourcePath = subresource === '' ? resource : `${resource}/${subresource}`
   const matchesResource = stringsOf(rule.resources).some(
     candidate =>
-      candidate === '*' || candidate === combined || (subresource !== '' && candidate === `*/${subresource}`),
+      candidate === '*' ||
+      candidate === resourcePath ||
+      (subresource !== '' && candidate === `*/${subresource}`),
   )
   if (!matchesResource) return false
   const names = stringsOf(rule.resourceNames)

@@ -1,6 +1,6 @@
 /** Compares the permissions of subjects in two states of a cluster. */
 
-import { type AccessModel, type Binding, type BoundRule, masters } from './model.ts'
+import { type AccessModel, type Binding, type BoundRule, mastersGroup } from './model.ts'
 import { maxPermissions, permissionCount } from './permissions.ts'
 import type { Subject } from './request.ts'
 import { identityOfSubject, type RbacSubject, subjectKey } from './subjects.ts'
@@ -17,7 +17,7 @@ export interface PermissionChange {
   readonly lost: readonly Binding[]
 }
 
-export class TooManyPermissions extends Error {}
+export class TooManyPermissionsError extends Error {}
 
 function memoize<Key, Value>(compute: (key: Key) => Value): (key: Key) => Value {
   const results = new Map<Key, Value>()
@@ -32,10 +32,10 @@ function memoize<Key, Value>(compute: (key: Key) => Value): (key: Key) => Value 
  * same array if nothing is removed, so that later calls hit the cache.
  */
 function createSubtractor(
-  covers: (granted: Rules) => (rule: BoundRule) => boolean,
+  createCoverCheck: (granted: Rules) => (rule: BoundRule) => boolean,
 ): (rules: Rules, granted: Rules) => Rules {
   const getSubtractor = memoize((granted: Rules) => {
-    const isCovered = covers(granted)
+    const isCovered = createCoverCheck(granted)
     return memoize((rules: Rules) => {
       const uncovered = rules.filter(rule => !isCovered(rule))
       return uncovered.length === rules.length ? rules : uncovered
@@ -46,8 +46,8 @@ function createSubtractor(
 
 function splitPermissions(rules: Rules): Rules {
   if (rules.reduce((sum, { rule }) => sum + permissionCount(rule), 0) > maxPermissions)
-    throw new TooManyPermissions()
-  return rules.flatMap(bound => breakDownRule(bound.rule).map(rule => ({ ...bound, rule })))
+    throw new TooManyPermissionsError()
+  return rules.flatMap(boundRule => breakDownRule(boundRule.rule).map(rule => ({ ...boundRule, rule })))
 }
 
 /**
@@ -63,21 +63,23 @@ export function createPermissionDiffer(
     return rule => texts.has(serialize(rule))
   })
   const withoutCovered = createSubtractor(
-    granted => part => granted.some(({ rule }) => ruleCovers(rule, part.rule)),
+    granted => permission => granted.some(({ rule }) => ruleCovers(rule, permission.rule)),
   )
   const splitRules = memoize(splitPermissions)
-  const withoutUrls = memoize((parts: Rules) => parts.filter(({ rule }) => rule.nonResourceURLs.length === 0))
+  const withoutUrls = memoize((permissions: Rules) =>
+    permissions.filter(({ rule }) => rule.nonResourceURLs.length === 0),
+  )
   return (identity, bindings) => {
-    if (identity.groups.includes(masters.name)) return []
+    if (identity.groups.includes(mastersGroup.name)) return []
     const getGrantedRules = memoize((namespace: string) => [
       ...new Set(model.bindingsOf(identity, namespace).map(({ rules }) => rules ?? noRules)),
     ])
     return bindings.flatMap(binding => {
       const { namespace } = binding.ref
       const granted = getGrantedRules(namespace)
-      const parts = splitRules(granted.reduce(withoutIdentical, binding.rules ?? noRules))
+      const permissions = splitRules(granted.reduce(withoutIdentical, binding.rules ?? noRules))
       // Non-resource URLs can be granted only by a ClusterRoleBinding.
-      const rules = granted.reduce(withoutCovered, namespace === '' ? parts : withoutUrls(parts))
+      const rules = granted.reduce(withoutCovered, namespace === '' ? permissions : withoutUrls(permissions))
       return rules.length === 0 ? [] : { ...binding, rules }
     })
   }
@@ -100,7 +102,7 @@ export function diffPermissions(before: AccessModel, after: AccessModel): readon
     )
   const [previous, current] = [indexByContent(before), indexByContent(after)]
   const changes = new Map<string, { subject: RbacSubject; gained: Binding[]; lost: Binding[] }>()
-  for (const [side, source, other] of [
+  for (const [changeType, source, other] of [
     ['lost', previous, current],
     ['gained', current, previous],
   ] as const)
@@ -108,7 +110,7 @@ export function diffPermissions(before: AccessModel, after: AccessModel): readon
       for (const subject of other.has(content) ? [] : binding.subjects) {
         const change = changes.get(subjectKey(subject)) ?? { subject, gained: [], lost: [] }
         changes.set(subjectKey(subject), change)
-        change[side].push(binding)
+        change[changeType].push(binding)
       }
   const [findMissingBefore, findMissingAfter] = [
     createPermissionDiffer(before),

@@ -1,8 +1,8 @@
 /** Finds the shortest chain of steps by which each subject can become a cluster administrator. */
 import { newestMinor } from '#shared/kube/index.ts'
 import type { EscalationContext, ServiceAccountUsage } from './escalationRules.ts'
-import { type Escalator, Escalators } from './escalators.ts'
-import { type AccessModel, type Binding, findGrant, type Grant, masters } from './model.ts'
+import { type EscalationCandidate, EscalatorIndex } from './escalators.ts'
+import { type AccessModel, type Binding, findGrant, type Grant, mastersGroup } from './model.ts'
 import {
   type AccessRequest,
   accessRequest,
@@ -53,7 +53,7 @@ export function findEscalationPaths(
 ): readonly EscalationPath[] {
   // Before AuthorizePodWebsocketUpgradeCreatePermission (1.35), `get` opens a WebSocket shell.
   const execVerbs = (minor ?? 0) < 35 ? ['create', 'get'] : ['create']
-  const paths: EscalationPath[] = [{ subject: masters, steps: [], isDefault: true }]
+  const paths: EscalationPath[] = [{ subject: mastersGroup, steps: [], isDefault: true }]
   const unvisited = new Set<RbacSubject>()
   for (const subject of getCandidateSubjects(model)) {
     const adminGrant = findGrant(
@@ -63,16 +63,16 @@ export function findEscalationPaths(
     if (adminGrant === null) unvisited.add(subject)
     else paths.push({ subject, steps: [], isDefault: adminGrant.isDefault })
   }
-  const escalators = new Escalators(model, [...unvisited])
+  const candidates = new EscalatorIndex(model, [...unvisited])
   const adminRoles = [...new Set(['cluster-admin', ...model.clusterRolesAllowing(wildcardRequest)])]
   const [podsOf, tokensOf] = [indexByServiceAccount(usages.pods), indexByServiceAccount(usages.tokens)]
   // A breadth-first search backward from the administrators. The loop also visits the paths that it adds.
   for (const { subject: target, steps } of paths) {
     const targetInfo = { pods: podsOf(target), tokens: tokensOf(target), isAdmin: steps.length === 0 }
     const context = { ...targetInfo, adminRoles, execVerbs }
-    for (const escalator of escalators.getCandidates(target, targetInfo)) {
-      const { subject } = escalator
-      const step = unvisited.has(subject) ? findStep(model, escalator, target, context) : null
+    for (const candidate of candidates.getCandidates(target, targetInfo)) {
+      const { subject } = candidate
+      const step = unvisited.has(subject) ? findStep(model, candidate, target, context) : null
       if (step === null) continue
       unvisited.delete(subject)
       paths.push({
@@ -97,7 +97,7 @@ function getCandidateSubjects(model: AccessModel): readonly RbacSubject[] {
       : [subject, { kind: 'ServiceAccount', name: 'default', namespace: match[1] ?? 'default' }]
   })
   const byKey = new Map(subjects.map(subject => [subjectKey(subject), subject]))
-  byKey.delete(subjectKey(masters))
+  byKey.delete(subjectKey(mastersGroup))
   return [...byKey.values()]
 }
 
@@ -113,9 +113,9 @@ function indexByServiceAccount(
 
 function findStep(
   model: AccessModel,
-  { subject: from, identity, rules, impersonationScopes }: Escalator,
+  { subject: from, identity, rules, impersonationNamespaces }: EscalationCandidate,
   target: RbacSubject,
-  targetInfo: Omit<EscalationContext, 'bindings' | 'impersonationScopes'>,
+  targetInfo: Omit<EscalationContext, 'bindings' | 'impersonationNamespaces'>,
 ): EscalationStep | null {
   const bindings = sortDefaultsLast(model.bindingsOf(identity, target.namespace))
   const findRequestGrant = (request: AccessRequest): Grant | null =>
@@ -125,15 +125,15 @@ function findStep(
         : model.bindingsOf(identity, request.namespace),
       request,
     )
-  const context = { ...targetInfo, bindings, impersonationScopes }
-  const isKnown = ({ name }: ServiceAccountUsage): boolean => name !== ''
-  const knownContext = {
+  const context = { ...targetInfo, bindings, impersonationNamespaces }
+  const isListed = ({ name }: ServiceAccountUsage): boolean => name !== ''
+  const listedContext = {
     ...context,
-    pods: context.pods.filter(isKnown),
-    tokens: context.tokens.filter(isKnown),
+    pods: context.pods.filter(isListed),
+    tokens: context.tokens.filter(isListed),
   }
-  const hasUnknown = ![...context.pods, ...context.tokens].every(isKnown)
-  for (const variant of hasUnknown ? [knownContext, context] : [knownContext])
+  const hasPlaceholders = ![...context.pods, ...context.tokens].every(isListed)
+  for (const variant of hasPlaceholders ? [listedContext, context] : [listedContext])
     for (const { id, summary, getRequirements } of rules)
       for (const requests of getRequirements(target, variant)) {
         if (!requests.every(request => findRequestGrant(request) !== null)) continue
@@ -141,7 +141,7 @@ function findStep(
           const grant = findRequestGrant(request)
           return grant === null ? [] : { request, grant }
         })
-        const to = target === masters && id !== 'impersonate' ? null : target
+        const to = target === mastersGroup && id !== 'impersonate' ? null : target
         return { rule: id, summary, from, to, permissions, isAssumed: variant === context }
       }
   return null

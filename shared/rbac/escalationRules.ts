@@ -13,7 +13,7 @@ export interface EscalationContext {
   /** The bindings of the subject that escalates, cluster-wide and in the target's namespace. */
   readonly bindings: readonly Binding[]
   /** The namespaces in which the subject may be able to impersonate. */
-  readonly impersonationScopes: readonly string[]
+  readonly impersonationNamespaces: readonly string[]
   /** The ClusterRoles that allow everything. */
   readonly adminRoles: readonly string[]
   /** The Pods and token Secrets of the target. A single entry without a name if they are unknown. */
@@ -43,11 +43,11 @@ export interface EscalationRule {
 
 const rbac = (resource: string): string => `${resource}.rbac.authorization.k8s.io`
 const admission = (resource: string): string => `${resource}.admissionregistration.k8s.io`
-const csr = 'certificatesigningrequests.certificates.k8s.io'
+const csrResource = 'certificatesigningrequests.certificates.k8s.io'
 const readVerbs = ['get', 'list', 'watch']
 const writeVerbs = ['create', 'update', 'patch']
 const execResources = ['pods/exec', 'pods/attach']
-const workloads = [
+const workloadResources = [
   'replicationcontrollers',
   'deployments.apps',
   'daemonsets.apps',
@@ -59,7 +59,7 @@ const workloads = [
 
 const pluralOf = (resource: string): string => resource.split('.')[0] ?? ''
 
-const isMasters = ({ kind, name }: RbacSubject): boolean => kind === 'Group' && name === 'system:masters'
+const isMastersGroup = ({ kind, name }: RbacSubject): boolean => kind === 'Group' && name === 'system:masters'
 
 const forServiceAccounts =
   (getRequirements: EscalationRule['getRequirements']): EscalationRule['getRequirements'] =>
@@ -75,7 +75,9 @@ const forTargetScope =
     getRequirements: (namespace: string, context: EscalationContext) => Alternatives,
   ): EscalationRule['getRequirements'] =>
   (target, context) =>
-    isMasters(target) || target.kind === 'ServiceAccount' ? getRequirements(target.namespace, context) : []
+    isMastersGroup(target) || target.kind === 'ServiceAccount'
+      ? getRequirements(target.namespace, context)
+      : []
 
 /**
  * Returns the `resourceNames` of the subject's rules for a verb and resource, plus an empty name that
@@ -172,7 +174,7 @@ export const escalationRules: readonly EscalationRule[] = [
         ...getResourceNames('impersonate', 'users', context).map(user =>
           request('impersonate', 'users', '', user),
         ),
-        ...context.impersonationScopes.map(scope => request('impersonate', 'serviceaccounts', scope)),
+        ...context.impersonationNamespaces.map(scope => request('impersonate', 'serviceaccounts', scope)),
       ]
       return users.map(user => [request('impersonate', 'groups', '', name), user])
     },
@@ -189,7 +191,7 @@ export const escalationRules: readonly EscalationRule[] = [
     },
     getRequirements(target, context) {
       const { kind, name, namespace } = target
-      if (!context.isAdmin || isMasters(target)) return []
+      if (!context.isAdmin || isMastersGroup(target)) return []
       const mode = kind === 'ServiceAccount' ? 'serviceaccount' : 'user-info'
       const impersonate = (resource: string, subject: string): AccessRequest =>
         request(`impersonate:${mode}`, `${resource}.authentication.k8s.io`, namespace, subject)
@@ -225,10 +227,12 @@ export const escalationRules: readonly EscalationRule[] = [
   {
     id: 'create-pod',
     summary: 'run a Pod as',
-    uses: { verbs: writeVerbs, resources: ['pods', ...workloads.map(pluralOf)] },
+    uses: { verbs: writeVerbs, resources: ['pods', ...workloadResources.map(pluralOf)] },
     getRequirements: forServiceAccounts(({ namespace }, context) => [
       [request('create', 'pods', namespace)],
-      ...workloads.flatMap(resource => getWriteRequests(resource, namespace, context).map(item => [item])),
+      ...workloadResources.flatMap(resource =>
+        getWriteRequests(resource, namespace, context).map(item => [item]),
+      ),
     ]),
   },
   {
@@ -254,17 +258,17 @@ export const escalationRules: readonly EscalationRule[] = [
     summary: 'issue itself a client certificate for',
     uses: {
       verbs: ['approve', ...writeVerbs],
-      resources: ['signers', pluralOf(csr), `${pluralOf(csr)}/approval`],
+      resources: ['signers', pluralOf(csrResource), `${pluralOf(csrResource)}/approval`],
     },
     // The API server rejects certificate requests for system:masters.
     getRequirements: target =>
-      isMasters(target)
+      isMastersGroup(target)
         ? []
         : ['kubernetes.io/kube-apiserver-client', 'kubernetes.io/*'].flatMap(signer =>
             ['update', 'patch'].map(verb => [
               request('approve', 'signers.certificates.k8s.io', '', signer),
-              request('create', csr),
-              request(verb, `${csr}/approval`),
+              request('create', csrResource),
+              request(verb, `${csrResource}/approval`),
             ]),
           ),
   },

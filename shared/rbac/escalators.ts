@@ -6,13 +6,13 @@ import type { Subject } from './request.ts'
 import type { RoleRule } from './roleRule.ts'
 import { identityOfSubject, type RbacSubject, subjectKey, subjectKeysOf } from './subjects.ts'
 
-export interface Escalator {
+export interface EscalationCandidate {
   readonly subject: RbacSubject
   readonly identity: Subject
   /** The escalation rules for which the subject has at least one permission. */
   readonly rules: readonly EscalationRule[]
   /** The namespaces of the bindings that grant `impersonate`. An empty string means cluster-wide. */
-  readonly impersonationScopes: readonly string[]
+  readonly impersonationNamespaces: readonly string[]
 }
 
 type TargetInfo = Pick<EscalationContext, 'pods' | 'tokens' | 'isAdmin'>
@@ -24,7 +24,7 @@ interface RuleMatch {
   readonly names: readonly string[]
 }
 
-function isUsedBy({ uses }: EscalationRule, { verbs, resources }: RoleRule): boolean {
+function grantsAnyPermission({ uses }: EscalationRule, { verbs, resources }: RoleRule): boolean {
   const matches = (granted: string, required: string): boolean =>
     granted === '*' ||
     granted === required ||
@@ -35,7 +35,7 @@ function isUsedBy({ uses }: EscalationRule, { verbs, resources }: RoleRule): boo
   )
 }
 
-function append<Value>(lists: Map<string, Value[]>, key: string, value: Value): void {
+function appendUnlessLast<Value>(lists: Map<string, Value[]>, key: string, value: Value): void {
   const list = lists.get(key)
   if (list === undefined) lists.set(key, [value])
   else if (list.at(-1) !== value) list.push(value)
@@ -48,24 +48,24 @@ function groupMatchesBySubject(model: AccessModel): ReadonlyMap<string, readonly
     const roleMatches =
       byRole.get(rules) ??
       escalationRules.flatMap(rule => {
-        const relevant = (rules ?? []).filter(entry => isUsedBy(rule, entry.rule))
-        return relevant.length === 0
+        const grantingRules = (rules ?? []).filter(entry => grantsAnyPermission(rule, entry.rule))
+        return grantingRules.length === 0
           ? []
-          : { rule, names: relevant.flatMap(entry => entry.rule.resourceNames) }
+          : { rule, names: grantingRules.flatMap(entry => entry.rule.resourceNames) }
       })
     byRole.set(rules, roleMatches)
     for (const entry of roleMatches)
       for (const subject of subjects)
-        append(bySubject, subjectKey(subject), { ...entry, namespace: ref.namespace })
+        appendUnlessLast(bySubject, subjectKey(subject), { ...entry, namespace: ref.namespace })
   }
   return bySubject
 }
 
-export class Escalators {
-  readonly #byNamespace = new Map<string, Escalator[]>()
+export class EscalatorIndex {
+  readonly #byNamespace = new Map<string, EscalationCandidate[]>()
   /** Keyed by `namespace/name`, for each entry in `resourceNames`. */
-  readonly #byName = new Map<string, Escalator[]>()
-  readonly #seenKeys = new Set<string>()
+  readonly #byName = new Map<string, EscalationCandidate[]>()
+  readonly #searchedTargetKeys = new Set<string>()
 
   constructor(model: AccessModel, subjects: readonly RbacSubject[]) {
     const bySubject = groupMatchesBySubject(model)
@@ -76,14 +76,15 @@ export class Escalators {
       const scopesOf = (id: string): readonly string[] =>
         ruleMatches.filter(({ rule }) => rule.id === id).map(({ namespace }) => namespace)
       const rules = escalationRules.filter(rule => ruleMatches.some(entry => entry.rule === rule))
-      const escalator = { subject, identity, rules, impersonationScopes: scopesOf('impersonate') }
+      const escalator = { subject, identity, rules, impersonationNamespaces: scopesOf('impersonate') }
       for (const { namespace, names } of ruleMatches) {
-        append(this.#byNamespace, namespace, escalator)
-        for (const name of names) append(this.#byName, `${namespace}/${name}`, escalator)
+        appendUnlessLast(this.#byNamespace, namespace, escalator)
+        for (const name of names) appendUnlessLast(this.#byName, `${namespace}/${name}`, escalator)
       }
       // With cluster-wide `escalate`, a binding to any role can become sensitive.
       if (scopesOf('escalate').includes(''))
-        for (const { ref } of model.bindingsOf(identity)) append(this.#byNamespace, ref.namespace, escalator)
+        for (const { ref } of model.bindingsOf(identity))
+          appendUnlessLast(this.#byNamespace, ref.namespace, escalator)
     }
   }
 
@@ -91,7 +92,10 @@ export class Escalators {
    * Returns the subjects that might escalate to `target`. If a similar target in the same namespace was
    * already searched, only subjects whose `resourceNames` match this target can give a new result.
    */
-  getCandidates(target: RbacSubject, { pods, tokens, isAdmin }: TargetInfo): ReadonlySet<Escalator> {
+  getCandidates(
+    target: RbacSubject,
+    { pods, tokens, isAdmin }: TargetInfo,
+  ): ReadonlySet<EscalationCandidate> {
     const targetTraits = [
       target.kind,
       target.name === 'system:masters',
@@ -102,8 +106,10 @@ export class Escalators {
     const names = [target, ...pods, ...tokens].map(({ name }) => name)
     const lists = [...new Set(['', target.namespace])].flatMap(namespace => {
       const key = `${targetTraits} ${namespace}`
-      const namespaceCandidates = this.#seenKeys.has(key) ? [] : (this.#byNamespace.get(namespace) ?? [])
-      this.#seenKeys.add(key)
+      const namespaceCandidates = this.#searchedTargetKeys.has(key)
+        ? []
+        : (this.#byNamespace.get(namespace) ?? [])
+      this.#searchedTargetKeys.add(key)
       return [namespaceCandidates, ...names.map(name => this.#byName.get(`${namespace}/${name}`) ?? [])]
     })
     return new Set(lists.flat())

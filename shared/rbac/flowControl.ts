@@ -17,7 +17,7 @@ export interface FlowSchemaRow {
 /** The FlowSchemas in the order in which the API server tries them. */
 export function orderFlowSchemas(
   schemas: readonly KubeObject[],
-  levels: readonly KubeObject[],
+  priorityLevels: readonly KubeObject[],
 ): readonly FlowSchemaRow[] {
   return schemas
     .map(({ metadata, spec }) => {
@@ -27,7 +27,7 @@ export function orderFlowSchemas(
         uid: metadata.uid ?? '',
         precedence: numberAt(spec, 'matchingPrecedence') || 1000,
         priorityLevel,
-        isDangling: !levels.some(level => level.metadata.name === priorityLevel),
+        isDangling: !priorityLevels.some(level => level.metadata.name === priorityLevel),
         rules: listAt(spec, 'rules'),
       }
     })
@@ -74,20 +74,20 @@ function matchesRequest(
   rule: unknown,
   { verb, group, resource, subresource, namespace, path }: AccessRequest,
 ): boolean {
-  const allows = (entry: unknown, field: string, value: string): boolean =>
+  const fieldMatches = (entry: unknown, field: string, value: string): boolean =>
     listAt(entry, field).some(item => item === '*' || item === value)
   if (path !== '')
     return listAt(rule, 'nonResourceRules').some(
       entry =>
-        allows(entry, 'verbs', verb) &&
-        (allows(entry, 'nonResourceURLs', path) ||
+        fieldMatches(entry, 'verbs', verb) &&
+        (fieldMatches(entry, 'nonResourceURLs', path) ||
           listAt(entry, 'nonResourceURLs').some(url => path.startsWith(String(url).replace(/\/?\*?$/, '/')))),
     )
   return listAt(rule, 'resourceRules').some(
     entry =>
-      allows(entry, 'verbs', verb) &&
-      allows(entry, 'apiGroups', group) &&
-      allows(entry, 'resources', subresource === '' ? resource : `${resource}/${subresource}`) &&
-      (namespace === '' ? at(entry, 'clusterScope') === true : allows(entry, 'namespaces', namespace)),
+      fieldMatches(entry, 'verbs', verb) &&
+      fieldMatches(entry, 'apiGroups', group) &&
+      fieldMatches(entry, 'resources', subresource === '' ? resource : `${resource}/${subresource}`) &&
+      (namespace === '' ? at(entry, 'clusterScope') === true : fieldMatches(entry, 'namespaces', namespace)),
   )
 }

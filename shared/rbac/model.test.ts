@@ -4,7 +4,7 @@ import { findBindingProblems } from './bindingChecks.ts'
 import { diffPermissions } from './changes.ts'
 import { findEscalationPaths } from './escalation.ts'
 import { AccessModel } from './model.ts'
-import { createMinimalGrant, expandPermissions, findNearestGrants, getSubjectRules } from './permissions.ts'
+import { createMinimalRbac, expandPermissions, findNearestGrants, getSubjectRules } from './permissions.ts'
 import { accessRequest, identityOfSubject, userSubject } from './subjects.ts'
 
 const apiVersion = 'rbac.authorization.k8s.io/v1'
@@ -67,7 +67,10 @@ it('lists added and removed permissions, including aggregated ones', () => {
     binding('all', '', { kind: 'Group', name: 'system:authenticated' }),
   ]
   const modelWithVerbs = (verbs: string[]) =>
-    new AccessModel([...commonObjects, role('pod-access', rules(verbs, ['pods']), { aggregateTo: 'view' })], true)
+    new AccessModel(
+      [...commonObjects, role('pod-access', rules(verbs, ['pods']), { aggregateTo: 'view' })],
+      true,
+    )
   const singleVerbBindings = (verb: string) => [
     { ref: { namespace: 'shop' }, rules: [{ rule: { verbs: [verb] } }] },
   ]
@@ -90,7 +93,7 @@ it('finds the nearest grants of a forbidden request, and a minimal grant that al
     getDifferences('get', 'secrets', 'shop'),
   ]).toEqual([['verb'], ['namespace'], ['subresource'], []])
   const request = accessRequest('get', 'secrets', 'shop', 'key')
-  const model = new AccessModel(createMinimalGrant(ada, request))
+  const model = new AccessModel(createMinimalRbac(ada, request))
   expect(
     [request, { ...request, name: 'other' }, { ...request, namespace: 'ci' }].map(item =>
       model.can(identity, item),
@@ -104,10 +107,10 @@ it('flags malformed rules, anonymous grants, and missing roles and ServiceAccoun
     binding('open', '', { kind: 'User', name: 'system:anonymous' }),
     binding('missing-role', 'shop', { kind: 'ServiceAccount', name: 'robot' }),
   ])
-  const getFailedChecks = (isKnown: boolean) =>
+  const getFailedChecks = (isLoaded: boolean) =>
     findBindingProblems(model, {
-      isRoleListLoaded: () => isKnown,
-      serviceAccountExists: () => (isKnown ? false : null),
+      isRoleListLoaded: () => isLoaded,
+      serviceAccountExists: () => (isLoaded ? false : null),
     }).map(({ check }) => check)
   expect(getFailedChecks(true)).toEqual(['malformed', 'anonymous', 'missingRole', 'missingAccount'])
   expect(getFailedChecks(false)).toEqual(['malformed', 'anonymous'])
@@ -118,7 +121,7 @@ it('marks an escalation step as assumed if Pods could not be listed', () => {
   const model = new AccessModel([
     role('all', { rules: [{ apiGroups: ['*'], resources: ['*'], verbs: ['*'] }] }),
     binding('all', '', admin),
-    ...createMinimalGrant(ada, accessRequest('create', 'pods/exec', 'ops')),
+    ...createMinimalRbac(ada, accessRequest('create', 'pods/exec', 'ops')),
   ])
   const steps = (pods: [] | null) =>
     findEscalationPaths(model, { pods, tokens: [] }).find(({ subject }) => subject.name === 'ada')?.steps
@@ -162,14 +165,14 @@ describe('escalation to one of several administrators', () => {
     Array.from({ length: 30 }, (_, index) => ({ namespace, name: `${name}-${index}`, serviceAccount: name })),
   )
   const rbacSuffix = '.rbac.authorization.k8s.io'
-  const webhooks = 'mutatingwebhookconfigurations.admissionregistration.k8s.io'
+  const webhookResource = 'mutatingwebhookconfigurations.admissionregistration.k8s.io'
 
   it.each<[string, string | undefined, ...Parameters<typeof accessRequest>[]]>([
     ['enter-pod', 'ops/admin', ['create', 'pods/exec', 'ops', 'admin-29']],
     ['token-request', 'ops/first', ['create', 'serviceaccounts/token', '', 'first']],
     ['token-secret', 'ops/first', ['get', 'secrets'], ['create', 'secrets', 'ops']],
     ['create-pod', 'ops/first', ['patch', 'deployments.apps', 'ops', 'web']],
-    ['admission', 'a/admin', ['update', webhooks, '', 'injector']],
+    ['admission', 'a/admin', ['update', webhookResource, '', 'injector']],
     [
       'escalate',
       'ops/first',
@@ -185,7 +188,7 @@ describe('escalation to one of several administrators', () => {
     ],
     ['impersonate', '/system:masters', ['impersonate', 'groups'], ['impersonate', 'serviceaccounts', 'shop']],
   ])('finds an escalation through the %s rule', (rule, target, ...requests) => {
-    const grants = requests.flatMap(item => createMinimalGrant(ada, accessRequest(...item)))
+    const grants = requests.flatMap(item => createMinimalRbac(ada, accessRequest(...item)))
     const paths = findEscalationPaths(new AccessModel([...admins, ...grants]), { pods, tokens: [] })
     const steps = paths.find(({ subject }) => subject.name === 'ada')?.steps
     expect(

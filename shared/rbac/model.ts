@@ -18,7 +18,7 @@ import {
   type RbacSubject,
   subjectKey,
   subjectKeysOf,
-  toAuthorizationRequest,
+  toAuthorizationQuery,
   userSubject,
 } from './subjects.ts'
 
@@ -57,10 +57,10 @@ export interface SubjectGrants extends RbacSubject {
   readonly grants: readonly Grant[]
 }
 
-export const masters = groupSubject('system:masters')
+export const mastersGroup = groupSubject('system:masters')
 const apiVersion = 'rbac.authorization.k8s.io/v1'
 const defaultRolePattern = /^(cluster-admin|admin|edit|view|system:.*)$/
-const anyUser: Subject = { username: '', groups: [] }
+const placeholderUser: Subject = { username: '', groups: [] }
 
 const refOf = ({ kind, metadata }: KubeObject): RbacRef => ({
   apiVersion,
@@ -73,10 +73,10 @@ const refKey = ({ kind, namespace, name }: RbacRef): string => `${kind}/${namesp
 export function allows({ rule }: BoundRule, request: AccessRequest): boolean {
   // Checking the verb first is much faster.
   const hasVerb = rule.verbs.includes(request.verb) || rule.verbs.includes('*')
-  return hasVerb && ruleAllows(rule, toAuthorizationRequest(anyUser, request))
+  return hasVerb && ruleAllows(rule, toAuthorizationQuery(placeholderUser, request))
 }
 
-const appliesIn = ({ ref }: Binding, { namespace, path }: AccessRequest): boolean =>
+const bindingApplies = ({ ref }: Binding, { namespace, path }: AccessRequest): boolean =>
   ref.kind === 'ClusterRoleBinding' || (path === '' && ref.namespace === namespace)
 
 /** A cluster's roles and bindings, indexed for access queries. */
@@ -90,7 +90,7 @@ export class AccessModel {
    */
   readonly absentDefaultRoles = new Set<string>()
   readonly #roles: ReadonlyMap<string, KubeObject>
-  readonly #rules = new Map<KubeObject, readonly BoundRule[]>()
+  readonly #rulesCache = new Map<KubeObject, readonly BoundRule[]>()
   /** Bindings keyed by both `subject` and `subject\nnamespace`. */
   readonly #bySubject = new Map<string, Binding[]>()
   readonly #reaggregate: boolean
@@ -103,7 +103,7 @@ export class AccessModel {
     this.#reaggregate = reaggregate
     const roles = objects.filter(({ kind }) => kind.endsWith('Role'))
     this.#roles = new Map(roles.map(role => [refKey(refOf(role)), role]))
-    for (const role of roles) this.#checkRules(role)
+    for (const role of roles) this.#recordMalformedRules(role)
     this.bindings = objects
       .filter(({ kind }) => kind.endsWith('RoleBinding'))
       .map(item => this.#readBinding(item))
@@ -119,11 +119,11 @@ export class AccessModel {
 
   /** The subjects that may make a request. With `inAnyNamespace`, the RoleBindings of every namespace count. */
   whoCan(request: AccessRequest, inAnyNamespace = false): readonly SubjectGrants[] {
-    const bySubject = new Map([[subjectKey(masters), { ...masters, grants: [] as Grant[] }]])
+    const bySubject = new Map([[subjectKey(mastersGroup), { ...mastersGroup, grants: [] as Grant[] }]])
     const matchCache = new Map<readonly BoundRule[], BoundRule | undefined>()
     for (const binding of this.bindings) {
       const { rules } = binding
-      if (rules === null || !(appliesIn(binding, request) || (inAnyNamespace && request.path === '')))
+      if (rules === null || !(bindingApplies(binding, request) || (inAnyNamespace && request.path === '')))
         continue
       if (!matchCache.has(rules))
         matchCache.set(
@@ -157,7 +157,7 @@ export class AccessModel {
 
   can(identity: Subject, request: AccessRequest): boolean {
     return (
-      identity.groups.includes(masters.name) ||
+      identity.groups.includes(mastersGroup.name) ||
       findGrant(this.bindingsOf(identity, request.namespace), request) !== null
     )
   }
@@ -197,9 +197,9 @@ export class AccessModel {
       if (subject === null) this.malformed.push({ ref, field: `subjects[${index}]` })
       return subject === null ? [] : [[subjectKey(subject), subject] as const]
     })
-    const object = this.#roles.get(refKey(role))
+    const roleObject = this.#roles.get(refKey(role))
     const isDefaultRole = kind === 'ClusterRole' && defaultRolePattern.test(role.name)
-    if (object === undefined && isDefaultRole && !this.#roles.has('ClusterRole//cluster-admin'))
+    if (roleObject === undefined && isDefaultRole && !this.#roles.has('ClusterRole//cluster-admin'))
       this.absentDefaultRoles.add(role.name)
     // Without a namespace, a RoleBinding would count as cluster-wide.
     const isNamespaceMissing = ref.kind === 'RoleBinding' && ref.namespace === ''
@@ -207,13 +207,13 @@ export class AccessModel {
     return {
       ref,
       role,
-      rules: object === undefined ? null : this.#resolveRules(object),
+      rules: roleObject === undefined ? null : this.#resolveRules(roleObject),
       subjects: isNamespaceMissing ? [] : [...new Map(subjects).values()],
       isDefault: binding.metadata.labels?.['kubernetes.io/bootstrapping'] === 'rbac-defaults',
     }
   }
 
-  #checkRules(role: KubeObject): void {
+  #recordMalformedRules(role: KubeObject): void {
     const markMalformed = (field: string): number => this.malformed.push({ ref: refOf(role), field })
     if (!Array.isArray(role.rules ?? [])) markMalformed('rules')
     for (const [index, rule] of listAt(role, 'rules').entries())
@@ -228,7 +228,7 @@ export class AccessModel {
    * as the aggregation controller would.
    */
   #resolveRules(role: KubeObject): readonly BoundRule[] {
-    const cached = this.#rules.get(role)
+    const cached = this.#rulesCache.get(role)
     if (cached !== undefined) return cached
     const stored = getValidRules(role)
     const collected = this.#findAggregatedRoles(role, new Set([role])).flatMap(source =>
@@ -238,7 +238,7 @@ export class AccessModel {
     const rules = useCollected
       ? collected
       : stored.map(rule => collected.find(item => isEqual(item.rule, rule)) ?? { rule, aggregatedFrom: '' })
-    this.#rules.set(role, rules)
+    this.#rulesCache.set(role, rules)
     return rules
   }
 
@@ -301,7 +301,9 @@ export function toGrant({ ref, role, isDefault }: Binding, rule: BoundRule): Gra
 
 export function findGrant(bindings: readonly Binding[], request: AccessRequest): Grant | null {
   for (const binding of bindings) {
-    const rule = appliesIn(binding, request) ? binding.rules?.find(item => allows(item, request)) : undefined
+    const rule = bindingApplies(binding, request)
+      ? binding.rules?.find(item => allows(item, request))
+      : undefined
     if (rule !== undefined) return toGrant(binding, rule)
   }
   return null

@@ -1,7 +1,7 @@
 /** Expands a subject's RBAC rules into individual permissions that can be listed and compared. */
 
 import type { KubeObject } from '#shared/kube/index.ts'
-import { type AccessModel, allows, type Binding, type Grant, masters, toGrant } from './model.ts'
+import { type AccessModel, allows, type Binding, type Grant, mastersGroup, toGrant } from './model.ts'
 import type { Subject } from './request.ts'
 import type { RoleRule } from './roleRule.ts'
 import type { AccessRequest, RbacSubject } from './subjects.ts'
@@ -32,16 +32,16 @@ const wildcardRule: RoleRule = {
 
 export function toScopedRules(bindings: readonly Binding[]): readonly ScopedRule[] {
   return bindings.flatMap(binding =>
-    (binding.rules ?? []).map(bound => ({
+    (binding.rules ?? []).map(boundRule => ({
       namespace: binding.ref.namespace,
-      rule: bound.rule,
-      grant: toGrant(binding, bound),
+      rule: boundRule.rule,
+      grant: toGrant(binding, boundRule),
     })),
   )
 }
 
 export function getSubjectRules(model: AccessModel, identity: Subject): readonly ScopedRule[] {
-  const superuserRules = identity.groups.includes(masters.name)
+  const superuserRules = identity.groups.includes(mastersGroup.name)
     ? [{ namespace: '', rule: wildcardRule, grant: null }]
     : []
   return [...superuserRules, ...toScopedRules(model.bindingsOf(identity))]
@@ -50,17 +50,17 @@ export function getSubjectRules(model: AccessModel, identity: Subject): readonly
 export function expandPermissions(rules: readonly ScopedRule[]): readonly Permission[] {
   const byKey = new Map<string, Permission & { readonly grants: Grant[] }>()
   for (const { namespace, rule, grant } of rules) {
-    for (const part of breakDownRule(rule)) {
-      const [path = ''] = part.nonResourceURLs
+    for (const singleRule of breakDownRule(rule)) {
+      const [path = ''] = singleRule.nonResourceURLs
       // Non-resource URLs can be granted only by a ClusterRoleBinding.
       if (path !== '' && namespace !== '') continue
       const permission = {
         namespace,
         path,
-        group: part.apiGroups[0] ?? '',
-        resource: part.resources[0] ?? '',
-        name: part.resourceNames[0] ?? '',
-        verb: part.verbs[0] ?? '',
+        group: singleRule.apiGroups[0] ?? '',
+        resource: singleRule.resources[0] ?? '',
+        name: singleRule.resourceNames[0] ?? '',
+        verb: singleRule.verbs[0] ?? '',
       }
       const key = Object.values(permission).join('\n')
       const entry = byKey.get(key) ?? { ...permission, grants: [] }
@@ -87,7 +87,7 @@ export function permissionCount({
   )
 }
 
-export interface NearGrant extends Grant {
+export interface NearMissGrant extends Grant {
   /** The one part of the request that the grant does not allow. */
   readonly differs: 'verb' | 'namespace' | 'name' | 'subresource' | 'group'
 }
@@ -97,12 +97,12 @@ export function findNearestGrants(
   model: AccessModel,
   identity: Subject,
   request: AccessRequest,
-): readonly NearGrant[] {
+): readonly NearMissGrant[] {
   return model.bindingsOf(identity).flatMap(binding => {
     const inScope = binding.ref.namespace === '' || binding.ref.namespace === request.namespace
-    return (binding.rules ?? []).flatMap((bound): NearGrant | [] => {
-      const { verbs, resourceNames, apiGroups } = bound.rule
-      const variants: readonly (readonly [NearGrant['differs'], Partial<AccessRequest>])[] = inScope
+    return (binding.rules ?? []).flatMap((boundRule): NearMissGrant | [] => {
+      const { verbs, resourceNames, apiGroups } = boundRule.rule
+      const variants: readonly (readonly [NearMissGrant['differs'], Partial<AccessRequest>])[] = inScope
         ? [
             ['verb', { verb: verbs[0] ?? '' }],
             ['name', { name: resourceNames[0] ?? '' }],
@@ -110,16 +110,16 @@ export function findNearestGrants(
             ['group', { group: apiGroups[0] ?? '' }],
           ]
         : [['namespace', {}]]
-      const match = variants.find(([, change]) => allows(bound, { ...request, ...change }))
-      return match === undefined || (inScope && allows(bound, request))
+      const match = variants.find(([, change]) => allows(boundRule, { ...request, ...change }))
+      return match === undefined || (inScope && allows(boundRule, request))
         ? []
-        : { ...toGrant(binding, bound), differs: match[0] }
+        : { ...toGrant(binding, boundRule), differs: match[0] }
     })
   })
 }
 
 /** Returns the least-privilege role and binding that allow one request. */
-export function createMinimalGrant(subject: RbacSubject, request: AccessRequest): readonly KubeObject[] {
+export function createMinimalRbac(subject: RbacSubject, request: AccessRequest): readonly KubeObject[] {
   const { verb, group, resource, subresource, namespace, name, path } = request
   const kind = namespace === '' || path !== '' ? 'ClusterRole' : 'Role'
   const rawName = [subject.name, verb, path || resource, subresource].join('-').toLowerCase()

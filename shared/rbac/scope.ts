@@ -11,7 +11,7 @@ export const apiVerbs = ['get', 'list', 'watch', 'create', 'update', 'patch', 'd
  * on a ClusterRole is checked in the RoleBinding's namespace.
  */
 const clusterVerbs = [...apiVerbs, '*', 'escalate', 'impersonate']
-const objectVerbs = ['get', 'update', 'patch', 'delete']
+const singleObjectVerbs = ['get', 'update', 'patch', 'delete']
 
 /**
  * Returns the scope in which a request is authorized, which determines the RoleBindings that apply. `self`
@@ -23,7 +23,7 @@ export function scopeOf(
   info: Pick<ResourceInfo, 'namespaced'> | undefined,
 ): 'cluster' | 'namespace' | 'self' {
   if (group === '' && resource === 'namespaces')
-    return objectVerbs.includes(verb) || subresource !== ''
+    return singleObjectVerbs.includes(verb) || subresource !== ''
       ? 'self'
       : clusterVerbs.includes(verb)
         ? 'cluster'

@@ -26,11 +26,11 @@ export interface AccessRequest {
 /** `resource` is written as `RESOURCE[.GROUP][/SUBRESOURCE]`. */
 export function accessRequest(verb: string, resource: string, namespace = '', name = ''): AccessRequest {
   const [qualified = '', subresource = ''] = resource.split('/')
-  const [plural = '', ...group] = qualified.split('.')
-  return { verb, group: group.join('.'), resource: plural, subresource, namespace, name, path: '' }
+  const [plural = '', ...groupParts] = qualified.split('.')
+  return { verb, group: groupParts.join('.'), resource: plural, subresource, namespace, name, path: '' }
 }
 
-export function toAuthorizationRequest(
+export function toAuthorizationQuery(
   subject: Subject,
   { verb, path, ...resource }: AccessRequest,
 ): AuthorizationQuery {
@@ -85,7 +85,7 @@ export function rbacLabel({ kind, namespace, name }: Record<keyof RbacSubject, s
 }
 
 /** Returns `RESOURCE[.GROUP][/SUBRESOURCE]` or a URL. `resource` may include the subresource. */
-export function resourceText(
+export function formatAccessResource(
   request: Pick<AccessRequest, 'group' | 'resource'> & Partial<AccessRequest>,
 ): string {
   const { group, resource, subresource, path } = request
@@ -96,9 +96,11 @@ export function resourceText(
 }
 
 /** Formats a request, such as `get secrets "db" in namespace shop`. */
-export function requestText(request: Omit<AccessRequest, 'subresource'> & Partial<AccessRequest>): string {
+export function formatAccessRequest(
+  request: Omit<AccessRequest, 'subresource'> & Partial<AccessRequest>,
+): string {
   const { verb, name, namespace } = request
-  return [verb, resourceText(request), name && `"${name}"`, namespace && `in namespace ${namespace}`]
+  return [verb, formatAccessResource(request), name && `"${name}"`, namespace && `in namespace ${namespace}`]
     .filter(Boolean)
     .join(' ')
 }

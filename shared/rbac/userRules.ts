@@ -11,12 +11,12 @@ import {
   type UnknownLookup,
 } from '#shared/kube/index.ts'
 import {
-  clusterRoleBindings,
-  clusterRoles,
+  clusterRoleBindingKind,
+  clusterRoleKind,
   decideByRbac,
   findMatchingSubject,
-  roleBindings,
-  roles,
+  roleBindingKind,
+  roleKind,
 } from './authorize.ts'
 import type { AuthorizationLookup, AuthorizationQuery, AuthorizationResult, Subject } from './request.ts'
 import { type RoleRule, readRoleRules } from './roleRule.ts'
@@ -54,8 +54,8 @@ export function resolveUserRules(
       else failedLookup ??= role
     }
   }
-  collect(listObjects(source, clusterRoleBindings, ''), '')
-  if (namespace !== '') collect(listObjects(source, roleBindings, namespace), namespace)
+  collect(listObjects(source, clusterRoleBindingKind, ''), '')
+  if (namespace !== '') collect(listObjects(source, roleBindingKind, namespace), namespace)
   return { rules, errors: [...errors], failedLookup }
 }
 
@@ -73,7 +73,11 @@ export function resolveRoleRef(
 ): ReferencedRules {
   const name = stringOf(roleRef.name)
   const isClusterRole = stringOf(roleRef.kind) === 'ClusterRole'
-  const lookup = listObjects(source, isClusterRole ? clusterRoles : roles, isClusterRole ? '' : namespace)
+  const lookup = listObjects(
+    source,
+    isClusterRole ? clusterRoleKind : roleKind,
+    isClusterRole ? '' : namespace,
+  )
   const role =
     lookup.state === 'known' ? lookup.items.find(item => identityOf(item).name === name) : undefined
   if (role !== undefined) return { state: 'found', rules: readRoleRules(role.rules) }
@@ -92,20 +96,25 @@ export const authorizeRequest = (
  * format. Source: k8s.io/component-helpers/auth/rbac/validation.
  */
 export function findUncoveredRules(
-  owned: readonly RoleRule[],
+  held: readonly RoleRule[],
   granted: readonly RoleRule[],
 ): readonly string[] {
   const uncovered = new Map<string, RoleRule>()
-  for (const part of granted.flatMap(breakDownRule)) {
-    if (owned.some(rule => ruleCovers(rule, part))) continue
-    const isPath = part.nonResourceURLs.length > 0
-    const key = JSON.stringify([part.apiGroups, part.resources, part.resourceNames, part.nonResourceURLs])
+  for (const subrule of granted.flatMap(breakDownRule)) {
+    if (held.some(rule => ruleCovers(rule, subrule))) continue
+    const isPath = subrule.nonResourceURLs.length > 0
+    const key = JSON.stringify([
+      subrule.apiGroups,
+      subrule.resources,
+      subrule.resourceNames,
+      subrule.nonResourceURLs,
+    ])
     const existing = uncovered.get(key)
-    if (isPath) uncovered.set(`${key} ${part.verbs.join()}`, part)
+    if (isPath) uncovered.set(`${key} ${subrule.verbs.join()}`, subrule)
     else
       uncovered.set(
         key,
-        existing === undefined ? part : { ...existing, verbs: [...existing.verbs, ...part.verbs] },
+        existing === undefined ? subrule : { ...existing, verbs: [...existing.verbs, ...subrule.verbs] },
       )
   }
   return [...new Set([...uncovered.values()].map(formatRule))].toSorted(compareNames)
@@ -133,29 +142,29 @@ export function breakDownRule(rule: RoleRule): readonly RoleRule[] {
   return [...resourceRules, ...pathRules]
 }
 
-const coversAll = (owned: readonly string[], required: readonly string[]): boolean =>
-  owned.includes('*') || required.every(item => owned.includes(item))
+const coversAll = (held: readonly string[], required: readonly string[]): boolean =>
+  held.includes('*') || required.every(item => held.includes(item))
 
-export function ruleCovers(owned: RoleRule, part: RoleRule): boolean {
-  const names = owned.resourceNames
+export function ruleCovers(held: RoleRule, subrule: RoleRule): boolean {
+  const names = held.resourceNames
   return (
-    coversAll(owned.verbs, part.verbs) &&
-    coversAll(owned.apiGroups, part.apiGroups) &&
-    (owned.resources.includes('*') || part.resources.every(item => coversResource(owned.resources, item))) &&
+    coversAll(held.verbs, subrule.verbs) &&
+    coversAll(held.apiGroups, subrule.apiGroups) &&
+    (held.resources.includes('*') || subrule.resources.every(item => coversResource(held.resources, item))) &&
     (names.length === 0 ||
-      (part.resourceNames.length > 0 && part.resourceNames.every(item => names.includes(item)))) &&
-    part.nonResourceURLs.every(path => owned.nonResourceURLs.some(url => coversPath(url, path)))
+      (subrule.resourceNames.length > 0 && subrule.resourceNames.every(item => names.includes(item)))) &&
+    subrule.nonResourceURLs.every(path => held.nonResourceURLs.some(url => coversPath(url, path)))
   )
 }
 
-function coversResource(owned: readonly string[], resource: string): boolean {
-  if (owned.includes(resource)) return true
+function coversResource(held: readonly string[], resource: string): boolean {
+  if (held.includes(resource)) return true
   const slash = resource.indexOf('/')
-  return slash >= 0 && owned.includes(`*${resource.slice(slash)}`)
+  return slash >= 0 && held.includes(`*${resource.slice(slash)}`)
 }
 
-const coversPath = (owned: string, path: string): boolean =>
-  owned === path || (owned.endsWith('*') && path.startsWith(owned.replace(/\*+$/, '')))
+const coversPath = (held: string, path: string): boolean =>
+  held === path || (held.endsWith('*') && path.startsWith(held.replace(/\*+$/, '')))
 
 function formatRule(rule: RoleRule): string {
   const parts = (
@@ -167,8 +176,8 @@ function formatRule(rule: RoleRule): string {
       ['Verbs', rule.verbs],
     ] as const
   ).filter(([, list]) => list.length > 0)
-  return `{${parts.map(([name, list]) => `${name}:${quotedList(list)}`).join(', ')}}`
+  return `{${parts.map(([name, list]) => `${name}:${formatQuotedList(list)}`).join(', ')}}`
 }
 
-export const quotedList = (list: readonly string[]): string =>
+export const formatQuotedList = (list: readonly string[]): string =>
   `[${list.map(item => JSON.stringify(item)).join(' ')}]`

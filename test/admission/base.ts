@@ -29,7 +29,7 @@ const admissionResources = new Set([
 ])
 
 /** Reads a server's initial objects, discovery data and schemas. */
-export async function readBase(server: ApiServer, minor: number): Promise<BaseState> {
+export async function readBaseState(server: ApiServer, minor: number): Promise<BaseState> {
   const resources = await server.resources()
   const kinds = resources.filter(({ resource, preferred }) => preferred && admissionResources.has(resource))
   const [user, lists, documents] = await Promise.all([

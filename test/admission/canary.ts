@@ -3,7 +3,7 @@ import type { KubeObject } from '#shared/kube/index.ts'
 import { toApiPath } from './apiPath.ts'
 import { fieldsOf } from './json.ts'
 import type { ApiServer, ApiServerResponse } from './server.ts'
-import { until, type Writer } from './writer.ts'
+import { type ObjectWriter, until } from './writer.ts'
 
 /** Each admission kind targets a different resource, so the canaries do not interfere. */
 const targets = {
@@ -22,7 +22,11 @@ const apiVersion = 'admissionregistration.k8s.io/v1'
  * until it is active. The API server loads objects in write order.
  * @param tag makes the canary names unique
  */
-export async function waitForAdmissionSync(server: ApiServer, writer: Writer, tag: string): Promise<void> {
+export async function waitForAdmissionSync(
+  server: ApiServer,
+  writer: ObjectWriter,
+  tag: string,
+): Promise<void> {
   const namespace = `canary-${tag}`
   await writer.put({ apiVersion: 'v1', kind: 'Namespace', metadata: { name: namespace } })
   const kinds = Object.keys(targets) as Kind[]

@@ -19,14 +19,14 @@ export interface CorpusObject {
 }
 
 /** This file has text after the YAML document end marker (`...`), so the parser rejects it. */
-export const rejectedFile = 'broken-failure-policy-ignore-ellipsis.yaml'
+export const knownInvalidFile = 'broken-failure-policy-ignore-ellipsis.yaml'
 
 /** Parses every object in the corpus. Returns an empty array if the corpus is missing. */
 export function readCorpusObjects(): readonly CorpusObject[] {
   if (!existsSync(corpusFolder)) return []
   const files = readdirSync(corpusFolder, { recursive: true, encoding: 'utf8' }).sort()
   return files
-    .filter(file => file.endsWith('.yaml') && !file.endsWith(rejectedFile))
+    .filter(file => file.endsWith('.yaml') && !file.endsWith(knownInvalidFile))
     .flatMap(file => {
       const parsed = readManifest(readFileSync(join(corpusFolder, file), 'utf8'))
       if (parsed.type === 'invalid') throw new Error(`${file}: ${JSON.stringify(parsed.problem)}`)

@@ -1,4 +1,4 @@
-import { CompiledPolicies } from '#shared/admission/evaluation/compiled.ts'
+import { PolicyCache } from '#shared/admission/evaluation/compiled.ts'
 import { traceRequest } from '#shared/admission/trace/traceRequest.ts'
 import type { Trace } from '#shared/apiserver/request/types.ts'
 import type { JsonObject, KubeObject, ResourceInfo } from '#shared/kube/index.ts'
@@ -38,7 +38,7 @@ export function checkExplanations(
       now: 0,
       webhookResponse: () => null,
     })
-    const compiled = new CompiledPolicies()
+    const compiled = new PolicyCache()
     for (const { info, subresource, operation } of getRequestTargets(objects, base.resources))
       for (const object of sampleObjects(info, corpus)) {
         const trace = traceRequest(

@@ -10,7 +10,7 @@ import { fieldsOf } from './json.ts'
 import type { RecordedRequest } from './recording.ts'
 import { send, statusOf } from './send.ts'
 import type { ApiServer, ApiServerResponse } from './server.ts'
-import { inParallel, until, type Writer } from './writer.ts'
+import { inParallel, type ObjectWriter, until } from './writer.ts'
 
 const retryDelayMs = 300
 const policyReloadMs = 1200
@@ -21,9 +21,9 @@ const triesAfterChange = 10
 export class LiveCaseRunner {
   readonly #cluster: Cluster
   readonly #server: ApiServer
-  readonly #writer: Writer
+  readonly #writer: ObjectWriter
 
-  constructor(cluster: Cluster, server: ApiServer, writer: Writer) {
+  constructor(cluster: Cluster, server: ApiServer, writer: ObjectWriter) {
     this.#cluster = cluster
     this.#server = server
     this.#writer = writer

@@ -16,7 +16,7 @@ export interface ApiServerResponse {
   /** The request's ID in the audit log. */
   readonly auditId: string
   /** The UIDs of the FlowSchema and the priority level that served the request. */
-  readonly flow?: readonly string[]
+  readonly flowControlUids?: readonly string[]
 }
 
 export interface CallOptions {
@@ -71,7 +71,7 @@ export class ApiServer {
             body: parseBody(Buffer.concat(chunks).toString('utf8')),
             warnings: parseWarnings(response.rawHeaders),
             auditId: textOf(response.headers['audit-id']),
-            flow: ['flowschema', 'prioritylevel'].map(name =>
+            flowControlUids: ['flowschema', 'prioritylevel'].map(name =>
               textOf(response.headers[`x-kubernetes-pf-${name}-uid`]),
             ),
           }),

@@ -131,7 +131,7 @@ function variant(phase: 'Mutating' | 'Validating', failurePolicy: 'Fail' | 'Igno
   }
 }
 
-export const webhookResponses: AdmissionCase = {
+export const webhookResponseCase: AdmissionCase = {
   id: 'responses',
   class: 'S', // The class of cases that need a responding webhook.
   text: 'unusual and invalid webhook responses',

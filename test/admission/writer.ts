@@ -38,7 +38,7 @@ export async function until<T>(
 }
 
 /** Creates or replaces objects on a test API server. */
-export class Writer {
+export class ObjectWriter {
   readonly #server: ApiServer
   #resources: readonly ResourceInfo[]
 

@@ -1,7 +1,7 @@
 import { computeAccessEffects } from '#main/features/access/changes.ts'
 import { findEscalationPaths } from '#shared/rbac/escalation.ts'
 import { AccessModel } from '#shared/rbac/model.ts'
-import { createMinimalGrant } from '#shared/rbac/permissions.ts'
+import { createMinimalRbac } from '#shared/rbac/permissions.ts'
 import { accessRequest, userSubject } from '#shared/rbac/subjects.ts'
 import { escalationCluster, roleEdit } from './accessObjects.ts'
 import { percentile, report } from './figures.ts'
@@ -10,7 +10,7 @@ import { percentile, report } from './figures.ts'
 export async function benchAccess(): Promise<void> {
   for (const count of [1000, 10_000]) {
     const objects = Array.from({ length: count }, (_, index) =>
-      createMinimalGrant(
+      createMinimalRbac(
         userSubject(`user-${index}`),
         accessRequest('get', index % 4 === 0 ? 'secrets' : 'pods', `team-${index % 200}`),
       ),

@@ -1,6 +1,6 @@
 /** Generated roles and bindings for the access benchmark. */
 import type { KubeObject } from '#shared/kube/index.ts'
-import { createMinimalGrant } from '#shared/rbac/permissions.ts'
+import { createMinimalRbac } from '#shared/rbac/permissions.ts'
 import { accessRequest, identityOfSubject, userSubject } from '#shared/rbac/subjects.ts'
 
 const apiVersion = 'rbac.authorization.k8s.io/v1'
@@ -61,7 +61,7 @@ export function escalationCluster(count: number) {
   const bindings = namespaces.flatMap(namespace => [
     binding('', `${namespace}-operator`, 'cluster-admin', [account(namespace, 'operator')]),
     binding(namespace, 'deployer', 'deployer', [account('ci', namespace)]),
-    ...createMinimalGrant(
+    ...createMinimalRbac(
       userSubject(`${namespace}-developer`),
       accessRequest('create', 'serviceaccounts/token', 'ci', namespace),
     ),

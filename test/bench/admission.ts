@@ -66,7 +66,7 @@ export function benchAdmission(): Promise<void> {
     served,
     services: () => loadedList([]),
     slices: () => loadedList([]),
-    decode: () => ({ certificates: [], invalidCount: 0, failure: 'notPem' }) as const,
+    decodeCaBundle: () => ({ certificates: [], invalidCount: 0, failure: 'notPem' }) as const,
     now: 0,
   }
   const policies = {

@@ -68,7 +68,7 @@ async function measureTrace(client: Client, context: string, app: MeasuredApp): 
   if (first.state !== 'traced') throw new Error('expected a trace')
   report('trace.matched.webhooks', first.matched.webhooks, 'webhooks')
   report('trace.matched.policies', first.matched.policies, 'policies')
-  await app.watchLoop()
+  await app.monitorEventLoop()
   const computeTimes: number[] = []
   const roundTripTimes: number[] = []
   for (let iteration = 2; iteration < 40; iteration++) {
@@ -91,7 +91,7 @@ async function measureTrace(client: Client, context: string, app: MeasuredApp): 
 }
 
 async function measureAudit(client: Client, context: string, app: MeasuredApp): Promise<void> {
-  await app.watchLoop()
+  await app.monitorEventLoop()
   const stream = client.open('admission.audit', { context })
   const view = await stream.until(hasEnded, timeoutMs)
   const { longestTask } = await app.loopStats()

@@ -33,7 +33,7 @@ async function measure(browser: Browser, folder: Folder, count: number, seconds:
       window.bench.longTasks.length = 0
       window.bench.keys.length = 0
     })
-    await app.watchLoop()
+    await app.monitorEventLoop()
     await pressKeys(page, seconds)
     const loop = await app.loopStats()
     const { keys, longTasks } = await page.evaluate(() => window.bench)

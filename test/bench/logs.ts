@@ -50,7 +50,7 @@ export async function benchLogs(): Promise<void> {
 
 async function measureFlood(app: MeasuredApp, { stream }: LogSubscription, idleBytes: number): Promise<void> {
   await stream.until(frame => frame.bufferedCount > 0)
-  await app.watchLoop()
+  await app.monitorEventLoop()
   const start = performance.now()
   const initialLines = stream.value?.sources[0]?.lineCount ?? 0
   const scrollTimes: number[] = []
@@ -80,8 +80,9 @@ async function measureFlood(app: MeasuredApp, { stream }: LogSubscription, idleB
 }
 
 async function measureFilters(app: MeasuredApp, { stream }: LogSubscription): Promise<void> {
-  const lineCount = (await stream.until(frame => frame.bufferedCount > 0 && frame.pending === undefined))
-    .bufferedCount
+  const lineCount = (
+    await stream.until(frame => frame.bufferedCount > 0 && frame.unscannedCount === undefined)
+  ).bufferedCount
   report('logs.filter.lines', lineCount, 'lines')
   const filters: Readonly<Record<string, Partial<LogFilter>>> = {
     text: { text: '77777' },
@@ -94,11 +95,14 @@ async function measureFilters(app: MeasuredApp, { stream }: LogSubscription): Pr
   for (const [name, filter] of Object.entries(filters)) {
     stream.update({ view: tailView(100) })
     await stream.until(({ total, entries }) => total >= lineCount && entries.length === 100)
-    await app.watchLoop()
+    await app.monitorEventLoop()
     const start = performance.now()
     stream.update({ view: tailView(100, filter) })
     // Every filter matches fewer than 100 lines, which distinguishes its frame from the previous one.
-    await stream.until(({ entries, pending }) => entries.length < 100 && pending === undefined, 120_000)
+    await stream.until(
+      ({ entries, unscannedCount }) => entries.length < 100 && unscannedCount === undefined,
+      120_000,
+    )
     report(
       `logs.filter.${name}`,
       (performance.now() - start) * (maxBufferedLines / lineCount),

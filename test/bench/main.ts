@@ -190,7 +190,7 @@ async function withApp(
 /** Reports the main process's longest event loop task during `run`. */
 async function measureBlocking(name: string, app: MeasuredApp, run: () => Promise<unknown>): Promise<void> {
   await pause(300)
-  await app.watchLoop()
+  await app.monitorEventLoop()
   const start = performance.now()
   await run()
   const elapsedMs = performance.now() - start

@@ -67,7 +67,7 @@ async function measureWindow(
     await openContext(page, kubeconfig, 'crowd')
     const measureHeap = async (): Promise<number> => (await app.memory()).live + (await measurePageHeap(page))
     const before = await measureHeap()
-    await app.watchLoop()
+    await app.monitorEventLoop()
     const painted = page.evaluate(() =>
       window.bench.painted(() => document.querySelector('[data-map-complete="true"]') !== null),
     )

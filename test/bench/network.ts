@@ -76,7 +76,7 @@ async function measure(workloadCount: number): Promise<void> {
     await client.open('resources.discovery', { context }).until(({ readAt }) => readAt > 0, 60_000)
     await pause(3000)
     const before = await app.memory()
-    await app.watchLoop()
+    await app.monitorEventLoop()
     const id = `network.${workloadCount * 10}-pods`
     const start = performance.now()
     const stream = client.open('network.view', { context, query: { matrix: true } })

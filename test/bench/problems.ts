@@ -11,7 +11,7 @@ export function benchProblems(): Promise<void> {
     withFakeCluster(folder, 0, { applications: 20_000, admission: 1 }, async ({ app, client, context }) => {
       await pause(1000)
       const before = await app.memory()
-      await app.watchLoop()
+      await app.monitorEventLoop()
       const start = performance.now()
       const { problems } = await client
         .open('graph.problems', { context, isBackground: false })
@@ -29,7 +29,7 @@ export function benchProblems(): Promise<void> {
       const getRequestCount = (): number => timings.value?.detail?.total ?? Number.NaN
       // The simulated server has no APIServices. Wait so that the watch's first two retries are not counted.
       await pause(65_000)
-      await app.watchLoop()
+      await app.monitorEventLoop()
       const counts = [getRequestCount()]
       for (let step = 0; step < idleMinutes * 6; step++)
         counts.push(await pause(10_000).then(getRequestCount))

@@ -13,7 +13,7 @@ export interface MeasuredApp extends App {
   /** Returns memory usage after garbage collection. */
   memory(): Promise<MemoryStats>
   /** Starts monitoring the event loop. */
-  watchLoop(): Promise<void>
+  monitorEventLoop(): Promise<void>
   /** Returns event loop statistics since `watchLoop`. */
   loopStats(): Promise<LoopStats>
 }
@@ -34,7 +34,7 @@ export async function startMeasuredApp(options: AppOptions): Promise<MeasuredApp
   return {
     ...app,
     memory: async () => (await queryProbe(socketPath, 'memory')) as MemoryStats,
-    watchLoop: async () => void (await queryProbe(socketPath, 'watch')),
+    monitorEventLoop: async () => void (await queryProbe(socketPath, 'watch')),
     loopStats: async () => (await queryProbe(socketPath, 'loop')) as LoopStats,
     stop: async () => {
       await app.stop()

@@ -37,7 +37,7 @@ async function measure(cluster: Cluster, kubectlMs: number): Promise<void> {
   try {
     const context = await openContext(client)
     const before = await app.memory()
-    await app.watchLoop()
+    await app.monitorEventLoop()
     const start = performance.now()
     // Every object lacks this label, so the total is the size of the index.
     const params = { text: '!no-such-label', limit: 50, context, namespaces: [], kind: null }

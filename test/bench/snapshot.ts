@@ -2,7 +2,7 @@ import { once } from 'node:events'
 import { createWriteStream } from 'node:fs'
 import { readFile, stat } from 'node:fs/promises'
 import { join } from 'node:path'
-import type { SnapshotPhase } from '#shared/ipc/index.ts'
+import type { SnapshotStatus } from '#shared/ipc/index.ts'
 import { type Client, connectClient } from '../client/index.ts'
 import { isLive, tableViewParams } from '../live/runningApp.ts'
 import { createLargeStore } from '../support/simulator/largeCluster.ts'
@@ -24,13 +24,13 @@ export function benchSnapshot(): Promise<void> {
       const client = await connectClient(app.url)
       const { context } = await client.call('snapshots.add', { paths: [file] })
       const status = client.open('snapshots.list', {})
-      const waitForPhase = (predicate: (phase: SnapshotPhase) => boolean) =>
+      const waitForPhase = (predicate: (phase: SnapshotStatus) => boolean) =>
         status.until(
           list => list.some(snapshot => snapshot.context === context && predicate(snapshot.status)),
           timeoutMs,
         )
       const idleMiB = (await readPeakBytes(app.pid)) / mebibyte
-      await app.watchLoop()
+      await app.monitorEventLoop()
       const start = performance.now()
       await client.call('contexts.open', { context })
       await waitForPhase(({ phase }) => phase === 'ready')

@@ -1,4 +1,4 @@
-import { CompiledPolicies } from '#shared/admission/evaluation/compiled.ts'
+import { PolicyCache } from '#shared/admission/evaluation/compiled.ts'
 import { traceRequest } from '#shared/admission/trace/traceRequest.ts'
 import type { ClusterState, TraceRequest } from '#shared/apiserver/request/types.ts'
 import { type KubeObject, parseApiVersion, type ResourceInfo } from '#shared/kube/index.ts'
@@ -201,7 +201,7 @@ export async function benchTrace(): Promise<void> {
 }
 
 function measure(id: string, cluster: ClusterState, engineRuleCount: number): void {
-  const compiled = new CompiledPolicies()
+  const compiled = new PolicyCache()
   const start = performance.now()
   const { steps } = traceRequest(request, cluster, { compiled })
   report(`${id}.cold`, performance.now() - start, 'ms')

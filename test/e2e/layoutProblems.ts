@@ -1,9 +1,9 @@
 /** Finds overlapping controls, sideways scrolling and stray characters on the current screen. */
 import type { Page } from '@playwright/test'
-import { hiddenCharacters } from '#shared/kube/index.ts'
+import { invisibleCharPattern } from '#shared/kube/index.ts'
 
 /** Control characters and their placeholders. The Enter key's ↵ is allowed in key hints. */
-const strayCharacterPattern = `${hiddenCharacters.source}|[\u2400-\u2426\u23ce\u21b5\ufffd]|⟨U\\+[0-9A-F]+⟩`
+const strayCharacterPattern = `${invisibleCharPattern.source}|[\u2400-\u2426\u23ce\u21b5\ufffd]|⟨U\\+[0-9A-F]+⟩`
 
 export async function findLayoutProblems(page: Page): Promise<readonly string[]> {
   const problems = await Promise.all([

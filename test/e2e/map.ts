@@ -3,10 +3,10 @@ import { expect, type Locator, type Page } from '@playwright/test'
 
 export const graph = (page: Page): Locator => page.getByRole('application', { name: 'Resource map' })
 export const outline = (page: Page): Locator => page.getByRole('tree', { name: 'Resource map' })
-export const details = (page: Page): Locator => page.getByRole('region', { name: 'Details' })
+export const detailsPane = (page: Page): Locator => page.getByRole('region', { name: 'Details' })
 
 /** A node or a group of the graph. */
-export const item = (page: Page, name: RegExp): Locator => graph(page).getByRole('button', { name })
+export const graphItem = (page: Page, name: RegExp): Locator => graph(page).getByRole('button', { name })
 export const selectedItem = (page: Page): Locator => graph(page).locator('[aria-current=true]')
 
 export async function expectMapPainted(page: Page): Promise<void> {

@@ -2,7 +2,7 @@ import { expect, type Locator, type Page } from '@playwright/test'
 
 export const sidebar = (page: Page): Locator => page.getByRole('navigation', { name: 'Cluster', exact: true })
 export const sectionTabs = (page: Page): Locator => page.getByRole('navigation', { name: 'Section' })
-export const openTabs = (page: Page): Locator => page.getByRole('navigation', { name: 'Tabs' })
+export const tabBar = (page: Page): Locator => page.getByRole('navigation', { name: 'Tabs' })
 
 /** Waits until a context is open, then goes to a path in it, such as `l/core/v1/pods` or `audit`. */
 export async function goTo(page: Page, path: string): Promise<void> {
@@ -37,8 +37,8 @@ export async function openSection(page: Page, name: string): Promise<void> {
 }
 
 /** Makes the active preview tab permanent. Moves the focus to the tab. */
-export async function keepTab(page: Page): Promise<void> {
-  const tab = openTabs(page).locator('[aria-current]')
+export async function pinTab(page: Page): Promise<void> {
+  const tab = tabBar(page).locator('[aria-current]')
   await tab.dblclick()
   await expect(tab).not.toHaveAttribute('data-preview')
 }
@@ -63,7 +63,7 @@ export async function closeDialogs(page: Page): Promise<void> {
 }
 
 /** Moves the focus from the dock to the view. Until the next frame, keys still go to the dock. */
-export async function goToView(page: Page, modifier = 'ControlOrMeta'): Promise<void> {
+export async function focusMainView(page: Page, modifier = 'ControlOrMeta'): Promise<void> {
   await page.keyboard.press(`${modifier}+Shift+ArrowUp`)
   await expect(page.locator('[data-view-active] :focus')).toHaveCount(1)
 }

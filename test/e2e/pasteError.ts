@@ -7,6 +7,6 @@ export async function pasteError(page: Page, text: string): Promise<void> {
   await page.keyboard.insertText(text)
 }
 
-export const markedRule = (page: Page): Locator =>
+export const highlightedRule = (page: Page): Locator =>
   page.locator('[aria-current="true"]').filter({ hasText: 'Matches the error' })
 export const paletteStatus = (page: Page): Locator => page.getByRole('dialog').getByRole('status')

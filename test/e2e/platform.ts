@@ -1,7 +1,7 @@
 /** Browser tests on the platform fixture. All tests share one cluster, so they must undo their changes. */
 import { cloudContexts, writeCloudKubeconfig } from '../support/platform/contexts.ts'
 import { type Platform, startPlatform } from '../support/platform/index.ts'
-import { canInstallRealistic } from '../support/realistic/index.ts'
+import { hasHelm } from '../support/realistic/index.ts'
 import { test as base, expect } from './fixtures.ts'
 
 export { expect }
@@ -15,7 +15,7 @@ export const test = base.extend<Fixtures, { readonly platform: Platform }>({
   platform: [
     // biome-ignore lint/correctness/noEmptyPattern: Playwright reads a fixture's dependencies from this pattern
     async ({}, use) => {
-      base.skip(!canInstallRealistic, 'helm is not installed')
+      base.skip(!hasHelm, 'helm is not installed')
       const platform = await startPlatform()
       await use(platform)
       await platform.stop()

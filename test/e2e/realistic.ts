@@ -1,10 +1,10 @@
 /** Browser tests on the realistic fixture. All tests of a worker share one cluster, so they must undo their changes. */
 import type { Page } from '@playwright/test'
 import { type Cluster, type ClusterUser, startCluster } from '../cluster/harness/index.ts'
-import { canInstallRealistic, installRealistic } from '../support/realistic/index.ts'
+import { hasHelm, installRealistic } from '../support/realistic/index.ts'
 import { test as base, expect } from './fixtures.ts'
 
-export { realistic } from '../support/realistic/index.ts'
+export { realisticFixture } from '../support/realistic/index.ts'
 export { expect, expectAccessible } from './fixtures.ts'
 
 interface Fixtures {
@@ -16,7 +16,7 @@ export const test = base.extend<Fixtures, { readonly cluster: Cluster }>({
   cluster: [
     // biome-ignore lint/correctness/noEmptyPattern: Playwright reads a fixture's dependencies from this pattern
     async ({}, use) => {
-      base.skip(!canInstallRealistic, 'helm is not installed')
+      base.skip(!hasHelm, 'helm is not installed')
       const cluster = await startCluster()
       try {
         await installRealistic(cluster)

@@ -6,7 +6,7 @@ export const steps = (page: Page): Locator => page.getByRole('region', { name: '
 export const tracePath = (yaml: string, params: Record<string, string> = {}): string =>
   `whatif?${new URLSearchParams({ object: 'yaml', yaml, ...params })}`
 
-export async function openFolds(page: Page): Promise<void> {
+export async function expandGroups(page: Page): Promise<void> {
   const folds = steps(page).getByRole('button', { name: /^\d+ /, expanded: false })
   while ((await folds.count()) > 0) await folds.first().click()
 }

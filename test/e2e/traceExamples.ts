@@ -1,7 +1,7 @@
 /** Manifests from the examples in docs/trace.md, used by their test and screenshots. */
 
 /** Uses an external registry, which a policy is intended to deny. */
-export const linkChecker = `apiVersion: apps/v1
+export const linkCheckerManifest = `apiVersion: apps/v1
 kind: Deployment
 metadata:
   name: link-checker
@@ -24,7 +24,7 @@ spec:
 `
 
 /** A catalog pod labeled for log shipping. */
-export const catalogPod = `apiVersion: v1
+export const catalogPodManifest = `apiVersion: v1
 kind: Pod
 metadata:
   name: catalog-next

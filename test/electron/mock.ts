@@ -61,7 +61,7 @@ export async function startOnMock(options: DesktopOptions = {}): Promise<Desktop
   }
 }
 
-export function getNativeRecord(desktop: Desktop): Promise<NativeRecord> {
+export function getNativeCalls(desktop: Desktop): Promise<NativeRecord> {
   return desktop.evaluate(electron => Reflect.get(electron, 'record') as NativeRecord, null)
 }
 

@@ -3,13 +3,13 @@ import { afterAll, beforeAll, expect, it } from 'vitest'
 import type { AccessQuery, StreamSource } from '#shared/ipc/index.ts'
 import type { Cluster } from '../cluster/harness/index.ts'
 import { sharedCluster } from './sharedCluster.ts'
-import { apply, startWriteHarness, type WriteHarness } from './writesEngine.ts'
+import { serverSideApply, startWriteHarness, type WriteHarness } from './writesEngine.ts'
 
 let cluster: Cluster
 let admin: WriteHarness
 let team: WriteHarness
 const kubectl = (args: string) => cluster.kubectl(args.split(' '))
-const role = (resources: readonly string[]) =>
+const roleManifest = (resources: readonly string[]) =>
   JSON.stringify({
     apiVersion: 'rbac.authorization.k8s.io/v1',
     kind: 'Role',
@@ -21,7 +21,7 @@ const role = (resources: readonly string[]) =>
 
 beforeAll(async () => {
   cluster = sharedCluster()
-  await cluster.apply(role(['secrets', 'roles', 'rolebindings']))
+  await cluster.apply(roleManifest(['secrets', 'roles', 'rolebindings']))
   await kubectl('create rolebinding team --role=team --user=team')
   admin = await startWriteHarness(cluster.kubeconfig)
   team = await startWriteHarness(cluster.userKubeconfig('team'))
@@ -55,7 +55,7 @@ function queryAccess({ engine, context }: WriteHarness, overrides: Partial<Acces
   return observe(engine.handlers['access.view']({ context, query }, () => undefined))
 }
 
-const forcedApply = apply(true)
+const forcedApply = serverSideApply(true)
 
 const arrayWithMatch = (value: object) => expect.arrayContaining([expect.objectContaining(value)])
 
@@ -98,7 +98,11 @@ it('works for a user who cannot read ClusterRoles or create reviews', async () =
   ] as const
   const rule = expect.objectContaining({ resources: expect.arrayContaining(['secrets']) })
   await views[0].waitFor({
-    result: { isFromReview: true, isComplete: true, rules: arrayWithMatch({ namespace: 'default', rule }) },
+    result: {
+      isFromRulesReview: true,
+      isComplete: true,
+      rules: arrayWithMatch({ namespace: 'default', rule }),
+    },
   })
   await views[1].waitFor({
     sources: arrayWithMatch({ kind: 'ClusterRoleBinding', state: 'unreadable' }),
@@ -114,7 +118,7 @@ it('works for a user who cannot read ClusterRoles or create reviews', async () =
 })
 
 it('predicts a lockout that the API server then enforces', async () => {
-  const reducedRole = role(['roles', 'rolebindings'])
+  const reducedRole = roleManifest(['roles', 'rolebindings'])
   const plan = await team.plan(reducedRole, { method: forcedApply })
   const impact = observe(
     team.engine.handlers['impact.ofPlan']({ plan: plan.id, steps: [0] }, () => undefined),
@@ -124,7 +128,7 @@ it('predicts a lockout that the API server then enforces', async () => {
   await cluster.apply(reducedRole)
   const planUndo = async () =>
     JSON.stringify(
-      (await team.plan(role(['secrets', 'roles', 'rolebindings']), { method: forcedApply })).steps,
+      (await team.plan(roleManifest(['secrets', 'roles', 'rolebindings']), { method: forcedApply })).steps,
     )
   await expect.poll(planUndo).toContain('not currently held')
 })

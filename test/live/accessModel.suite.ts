@@ -5,7 +5,7 @@ import { findEscalationPaths } from '#shared/rbac/escalation.ts'
 import { escalationRules } from '#shared/rbac/escalationRules.ts'
 import { classifyRequest, orderFlowSchemas } from '#shared/rbac/flowControl.ts'
 import { AccessModel } from '#shared/rbac/model.ts'
-import { createMinimalGrant } from '#shared/rbac/permissions.ts'
+import { createMinimalRbac } from '#shared/rbac/permissions.ts'
 import {
   type AccessRequest,
   accessRequest,
@@ -56,7 +56,7 @@ async function replaceObjects(objects: readonly KubeObject[]) {
   )
   for (const object of [
     ...objects,
-    ...markerRequests.flatMap(request => createMinimalGrant(userSubject('marker'), request)),
+    ...markerRequests.flatMap(request => createMinimalRbac(userSubject('marker'), request)),
   ]) {
     await server.call('DELETE', `${pathOf(object)}/${object.metadata.name}`)
     const { code, body } = await server.call('POST', pathOf(object), { body: object })
@@ -89,7 +89,7 @@ async function readModel() {
 const pickSome = <T>(list: readonly T[], max: number) => [
   ...new Set([random.pick(list), ...random.pickMany(list, max - 1)]),
 ]
-const group = (name: string): RbacSubject => ({ kind: 'Group', name, namespace: '' })
+const groupSubject = (name: string): RbacSubject => ({ kind: 'Group', name, namespace: '' })
 const users = [
   'ada',
   'bob',
@@ -101,9 +101,11 @@ const users = [
 describe('who-can', () => {
   const subjects = [
     ...users,
-    ...['devs', 'system:serviceaccounts:one', 'system:serviceaccounts', 'system:unauthenticated'].map(group),
+    ...['devs', 'system:serviceaccounts:one', 'system:serviceaccounts', 'system:unauthenticated'].map(
+      groupSubject,
+    ),
   ]
-  const rule = (canHaveUrls: boolean) => ({
+  const randomRule = (canHaveUrls: boolean) => ({
     verbs: pickSome(['get', 'list', 'create', 'update', '*'], 2),
     ...(canHaveUrls && random.chance(0.2)
       ? { nonResourceURLs: pickSome(['*', '/logs', '/logs/*', '/debug*'], 2) }
@@ -134,7 +136,12 @@ describe('who-can', () => {
           name: random.pick(['r1', 'r2', 'r3', 'view', 'missing']),
         }
         return [
-          { apiVersion, kind, metadata, rules: pickSome([1, 2, 3], 3).map(() => rule(namespace === '')) },
+          {
+            apiVersion,
+            kind,
+            metadata,
+            rules: pickSome([1, 2, 3], 3).map(() => randomRule(namespace === '')),
+          },
           { apiVersion, kind: `${kind}Binding`, metadata, roleRef, subjects: boundSubjects },
         ]
       }),
@@ -165,13 +172,13 @@ describe('who-can', () => {
       const model = await readModel()
       await inParallel(Array.from({ length: 50 }, randomRequest), 6, async request => {
         const listedSubjects = model.whoCan(request)
-        const keys = new Set(listedSubjects.map(subjectKey))
+        const listedKeys = new Set(listedSubjects.map(subjectKey))
         // Every listed subject must be allowed, and every allowed one must be listed itself or through a group.
         for (const subject of new Map(
           [...subjects, ...listedSubjects.slice(0, 6)].map(item => [subjectKey(item), item]),
         ).values()) {
-          const isListed = [subject, ...identityOfSubject(subject).groups.map(group)].some(item =>
-            keys.has(subjectKey(item)),
+          const isListed = [subject, ...identityOfSubject(subject).groups.map(groupSubject)].some(item =>
+            listedKeys.has(subjectKey(item)),
           )
           if (isListed) allowedCount++
           if (isListed !== (await isAllowedByServer(subject, request)))
@@ -211,7 +218,7 @@ describe('escalation', () => {
    * The permissions that each escalation rule needs, as [verb, resource, namespace, name]. User `<rule>` gets
    * them all. User `no-<rule>` gets the last one only for another name or namespace.
    */
-  const cases: Record<string, readonly (readonly [string, string, string?, string?])[]> = {
+  const permissionsByRule: Record<string, readonly (readonly [string, string, string?, string?])[]> = {
     bind: [
       ['create', bindings],
       ['bind', roles, '', 'cluster-admin'],
@@ -240,10 +247,10 @@ describe('escalation', () => {
     'node-proxy': [['get', 'nodes/proxy']],
     admission: [['create', 'mutatingwebhookconfigurations.admissionregistration.k8s.io']],
   }
-  let paths: ReturnType<typeof findEscalationPaths>
+  let escalationPaths: ReturnType<typeof findEscalationPaths>
 
   beforeAll(async () => {
-    const grants = Object.entries(cases).flatMap(([id, permissions]) => {
+    const grants = Object.entries(permissionsByRule).flatMap(([id, permissions]) => {
       const requests = permissions.map(permission => accessRequest(...permission))
       const last = requests.at(-1) as AccessRequest
       const insufficientRequests = [
@@ -251,16 +258,16 @@ describe('escalation', () => {
         last.name === '' ? { ...last, namespace: 'one' } : { ...last, name: 'other' },
       ]
       return [
-        ...requests.flatMap(item => createMinimalGrant(userSubject(id), item)),
-        ...insufficientRequests.flatMap(item => createMinimalGrant(userSubject(`no-${id}`), item)),
+        ...requests.flatMap(item => createMinimalRbac(userSubject(id), item)),
+        ...insufficientRequests.flatMap(item => createMinimalRbac(userSubject(`no-${id}`), item)),
       ]
     })
-    const hop = userSubject('system:serviceaccount:two:hop')
+    const intermediateAccount = userSubject('system:serviceaccount:two:hop')
     await replaceObjects([
       ...grants,
       adminBinding('vault-admin', admin),
-      ...createMinimalGrant(hop, accessRequest('create', 'pods', 'vault')),
-      ...createMinimalGrant(
+      ...createMinimalRbac(intermediateAccount, accessRequest('create', 'pods', 'vault')),
+      ...createMinimalRbac(
         userSubject('multi-step'),
         accessRequest('create', 'serviceaccounts/token', 'two', 'hop'),
       ),
@@ -268,10 +275,10 @@ describe('escalation', () => {
     await server.call('POST', '/api/v1/namespaces/vault/serviceaccounts', {
       body: { metadata: { name: 'admin' } },
     })
-    paths = findEscalationPaths(await readModel(), serviceAccountUses)
+    escalationPaths = findEscalationPaths(await readModel(), serviceAccountUses)
   })
 
-  const stepsOf = (name: string) => paths.find(({ subject }) => subject.name === name)?.steps
+  const stepsOf = (name: string) => escalationPaths.find(({ subject }) => subject.name === name)?.steps
 
   it.each(escalationRules.map(({ id }) => id))(
     '%s: access reviews confirm that the path exists only with all permissions',
@@ -316,16 +323,18 @@ describe('escalation', () => {
       { rule: 'create-pod', to: admin },
     ])
     expect(
-      paths.filter(({ subject }) => subject.namespace === 'kube-system').map(({ isDefault }) => isDefault),
+      escalationPaths
+        .filter(({ subject }) => subject.namespace === 'kube-system')
+        .map(({ isDefault }) => isDefault),
     ).toContain(true)
     expect(
-      paths.filter(({ subject, isDefault }) => subject.namespace === 'kube-system' && !isDefault),
+      escalationPaths.filter(({ subject, isDefault }) => subject.namespace === 'kube-system' && !isDefault),
     ).toEqual([])
   })
 })
 
 it('predicts the FlowSchema and priority level of a request', async () => {
-  const api = '/apis/flowcontrol.apiserver.k8s.io/v1'
+  const flowControlPath = '/apis/flowcontrol.apiserver.k8s.io/v1'
   const subjects = [
     ...['ada', 'bob'].map(name => ({ kind: 'User', user: { name } })),
     ...['devs', 'system:serviceaccounts:two'].map(name => ({ kind: 'Group', group: { name } })),
@@ -333,7 +342,7 @@ it('predicts the FlowSchema and priority level of a request', async () => {
   ]
   const pickOrWildcard = (list: string[]) => (random.chance(0.35) ? ['*'] : pickSome(list, 2))
   const createFlowSchema = (name: string, matchingPrecedence: number, level: string, rules: object[]) =>
-    server.call('POST', `${api}/flowschemas`, {
+    server.call('POST', `${flowControlPath}/flowschemas`, {
       body: {
         metadata: { name },
         spec: { matchingPrecedence, priorityLevelConfiguration: { name: level }, rules },
@@ -373,10 +382,10 @@ it('predicts the FlowSchema and priority level of a request', async () => {
   await until(
     'the FlowSchemas',
     () => server.call('GET', '/version', { as: { user: 'marker' } }),
-    ({ flow }) => flow?.[0] === textAt(markerSchema.body, 'metadata', 'uid'),
+    ({ flowControlUids }) => flowControlUids?.[0] === textAt(markerSchema.body, 'metadata', 'uid'),
   )
-  const levels = await server.list(`${api}/prioritylevelconfigurations`)
-  const orderedSchemas = orderFlowSchemas(await server.list(`${api}/flowschemas`), levels)
+  const levels = await server.list(`${flowControlPath}/prioritylevelconfigurations`)
+  const orderedSchemas = orderFlowSchemas(await server.list(`${flowControlPath}/flowschemas`), levels)
   const matchedSchemaNames = new Set<string>()
   for (let index = 0; index < 200; index++) {
     const identity = identityOfSubject(
@@ -385,7 +394,7 @@ it('predicts the FlowSchema and priority level of a request', async () => {
     const user = { ...identity, groups: [...identity.groups, ...random.pickMany(['devs'], 1)] }
     const verb = random.pick(['get', 'list', 'delete'])
     const namespace = random.pick(verb === 'list' ? ['', ...namespaces] : namespaces)
-    const resource = accessRequest(
+    const resourceRequest = accessRequest(
       verb,
       random.pick(['pods', 'deployments.apps', ...(verb === 'get' ? ['pods/status'] : [])]),
       namespace,
@@ -396,7 +405,7 @@ it('predicts the FlowSchema and priority level of a request', async () => {
           ...accessRequest('get', ''),
           path: random.pick(['/version', '/logs/absent', '/logsx', '/debug/absent']),
         }
-      : resource
+      : resourceRequest
     const segments = [
       request.group === '' ? 'api/v1' : 'apis/apps/v1',
       namespace && `namespaces/${namespace}`,
@@ -404,14 +413,14 @@ it('predicts the FlowSchema and priority level of a request', async () => {
       request.name,
       request.subresource,
     ]
-    const { flow } = await server.call(
+    const { flowControlUids } = await server.call(
       request.verb === 'delete' ? 'DELETE' : 'GET',
       request.path || `/${segments.filter(Boolean).join('/')}`,
       { as: { user: user.username, groups: user.groups } },
     )
     const predicted = classifyRequest(orderedSchemas, user, request)?.schema
     const level = levels.find(({ metadata }) => metadata.name === predicted?.priorityLevel)
-    expect([predicted?.uid, level?.metadata.uid], JSON.stringify({ user, request })).toEqual(flow)
+    expect([predicted?.uid, level?.metadata.uid], JSON.stringify({ user, request })).toEqual(flowControlUids)
     matchedSchemaNames.add(predicted?.name ?? '')
   }
   reportFigure('access.flowControl', '200/200', 'requests', 'all')

@@ -31,7 +31,7 @@ const containsAll = (value: unknown, ...substrings: readonly string[]): boolean 
 
 /** Applies a change and reports how long it takes to appear, against a one-second budget. */
 async function measureLatency(
-  id: string,
+  metricName: string,
   change: () => Promise<void>,
   updateReceived: Promise<unknown>,
 ): Promise<void> {
@@ -40,7 +40,7 @@ async function measureLatency(
   const appliedAt = performance.now()
   await updateReceived
   const elapsedMs = Math.round(performance.now() - appliedAt)
-  reportBudget(`admission.${id}`, elapsedMs, 'ms', 1000)
+  reportBudget(`admission.${metricName}`, elapsedMs, 'ms', 1000)
 }
 
 it('shows a policy with its two bindings and parameter within a second', async () => {
@@ -55,7 +55,10 @@ it('shows a policy with its two bindings and parameter within a second', async (
   )
   const value = await stream.until(inventory => {
     const found = inventory.policies.find(({ policy }) => policy.name === 'replica-limit')
-    return found !== undefined && inventory.bindings.filter(({ policy: policyId }) => policyId === found.id).length === 2
+    return (
+      found !== undefined &&
+      inventory.bindings.filter(({ policy: policyId }) => policyId === found.id).length === 2
+    )
   })
   expect(value.bindings.map(({ binding }) => binding.name).sort()).toContain('replica-limit-strict')
   stream.close()
@@ -77,7 +80,7 @@ it('shows type-check warnings at their expression, only for the current generati
     const policy = findTypoPolicy(inventory)
     return policy?.typeChecking.state === state && policy.validations[0]?.expression === expression
   }
-  await cluster.apply(typoPolicy('object.replicas > 1'))
+  await cluster.apply(typoPolicyYaml('object.replicas > 1'))
   const first = findTypoPolicy(await stream.until(hasState('warnings', 'object.replicas > 1'), 30_000))
   expect(first?.typeChecking).toMatchObject({
     warnings: [
@@ -87,10 +90,10 @@ it('shows type-check warnings at their expression, only for the current generati
       },
     ],
   })
-  await cluster.apply(typoPolicy('object.copies > 1'))
+  await cluster.apply(typoPolicyYaml('object.copies > 1'))
   const second = findTypoPolicy(await stream.until(hasState('warnings', 'object.copies > 1'), 30_000))
   expect(containsAll(second?.typeChecking, "undefined field 'copies'")).toBe(true)
-  await cluster.apply(typoPolicy('object.spec.replicas > 1'))
+  await cluster.apply(typoPolicyYaml('object.spec.replicas > 1'))
   await stream.until(hasState('checked', 'object.spec.replicas > 1'), 30_000)
   expect(stalePolicies).toEqual([])
   stream.close()
@@ -101,19 +104,19 @@ it('shows a mutating policy with its binding', async () => {
   await stream.until(value => value !== null)
   await measureLatency(
     'mutating',
-    () => cluster.apply(mutatingPolicy),
+    () => cluster.apply(mutatingPolicyYaml),
     stream.until(value => containsAll(value, 'team-label', 'team-label-all')),
   )
   stream.close()
 })
 
 it("reports a webhook's expired CA and ignores a same-named Service in another namespace", async () => {
-  const bundle = createExpiredCa('old-ca')
+  const caBundle = createExpiredCa('old-ca')
   const stream = app.client.open('admission.webhooks', { context })
   await stream.until(value => value !== null)
   await measureLatency(
     'webhook',
-    () => cluster.apply(webhookYaml(bundle)),
+    () => cluster.apply(webhookYaml(caBundle)),
     stream.until(value => containsAll(value, 'check.example.com')),
   )
   const isTestWebhook = ({ webhook: { name } }: WebhookEntry): boolean => name === 'check.example.com'
@@ -151,9 +154,9 @@ function createExpiredCa(name: string): string {
     `/CN=${name}`,
   )
   openssl('x509', '-req', '-in', 'ca.csr', '-signkey', 'ca.key', '-days', '-1', '-out', 'ca.crt')
-  const bundle = readFileSync(join(folder, 'ca.crt')).toString('base64')
+  const caBundle = readFileSync(join(folder, 'ca.crt')).toString('base64')
   rmSync(folder, { recursive: true })
-  return bundle
+  return caBundle
 }
 
 const policyYaml = `
@@ -188,7 +191,7 @@ spec:
   paramRef: {name: limits, namespace: default, parameterNotFoundAction: Allow}
   matchResources: {namespaceSelector: {matchLabels: {team: shop}}}
 `
-const typoPolicy = (expression: string): string => `
+const typoPolicyYaml = (expression: string): string => `
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata: {name: typo}
@@ -197,7 +200,7 @@ spec:
     resourceRules: [{apiGroups: [apps], apiVersions: [v1], operations: [CREATE], resources: [deployments]}]
   validations: [{expression: "${expression}"}]
 `
-const mutatingPolicy = `
+const mutatingPolicyYaml = `
 apiVersion: admissionregistration.k8s.io/v1
 kind: MutatingAdmissionPolicy
 metadata: {name: team-label}
@@ -214,7 +217,7 @@ kind: MutatingAdmissionPolicyBinding
 metadata: {name: team-label-all}
 spec: {policyName: team-label, matchResources: {namespaceSelector: {matchLabels: {mutate: "yes"}}}}
 `
-const webhookYaml = (bundle: string): string => `
+const webhookYaml = (caBundle: string): string => `
 apiVersion: v1
 kind: Namespace
 metadata: {name: hooks}
@@ -244,7 +247,7 @@ webhooks:
   sideEffects: None
   failurePolicy: Ignore
   clientConfig:
-    caBundle: ${bundle}
+    caBundle: ${caBundle}
     service: {namespace: hooks, name: check}
   rules: [{apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [configmaps]}]
   namespaceSelector: {matchLabels: {checked: "yes"}}

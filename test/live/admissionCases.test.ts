@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { readBase } from '../admission/base.ts'
+import { readBaseState } from '../admission/base.ts'
 import { type AdmissionCase, readCases } from '../admission/case.ts'
 import { findDifferences, getAdmissionExpectation, type Observed } from '../admission/expectation.ts'
 import { findDisagreements } from '../admission/fuzz/compare.ts'
@@ -7,8 +7,8 @@ import { LiveCaseRunner } from '../admission/liveCaseRunner.ts'
 import { type Recording, saveRecording } from '../admission/recording.ts'
 import { ApiServer } from '../admission/server.ts'
 import { simulateRequest } from '../admission/simulate.ts'
-import { webhookResponses } from '../admission/webhookResponses.ts'
-import { Writer } from '../admission/writer.ts'
+import { webhookResponseCase } from '../admission/webhookResponses.ts'
+import { ObjectWriter } from '../admission/writer.ts'
 import { type Cluster, startCluster } from '../cluster/harness/index.ts'
 import { reportFigure } from './figures.ts'
 
@@ -24,17 +24,17 @@ const extraCases = readCases('own')
 interface Mismatches {
   readonly server: ReadonlyMap<string, readonly string[]>
   /** From Gatehouse's own admission simulator. */
-  readonly library: ReadonlyMap<string, readonly string[]>
+  readonly simulator: ReadonlyMap<string, readonly string[]>
 }
 let mismatches: Mismatches
 
 beforeAll(async () => {
   cluster = await startCluster({ audit: true })
   const server = new ApiServer(cluster)
-  const base = await readBase(server, Number(/^v1\.(\d+)/.exec(cluster.version)?.[1]))
-  const runner = new LiveCaseRunner(cluster, server, new Writer(server, base.resources))
-  const requests = await runner.run([...coreCases, ...extraCases, webhookResponses])
-  const isWebhookResponseCase = ({ id }: RecordedCase): boolean => id.startsWith(`${webhookResponses.id}/`)
+  const base = await readBaseState(server, Number(/^v1\.(\d+)/.exec(cluster.version)?.[1]))
+  const runner = new LiveCaseRunner(cluster, server, new ObjectWriter(server, base.resources))
+  const requests = await runner.run([...coreCases, ...extraCases, webhookResponseCase])
+  const isWebhookResponseCase = ({ id }: RecordedCase): boolean => id.startsWith(`${webhookResponseCase.id}/`)
   recording = { base, requests: requests.filter(item => !isWebhookResponseCase(item)) }
   responseRecording = { base, requests: requests.filter(isWebhookResponseCase) }
   saveRecording('fuzz-responses', responseRecording)
@@ -42,32 +42,35 @@ beforeAll(async () => {
   server.close()
   mismatches = {
     server: groupMismatchesByCase(({ request, seen }) => findDifferences(request.expect, seen)),
-    library: groupMismatchesByCase(checkInLibrary),
+    simulator: groupMismatchesByCase(checkInSimulator),
   }
 })
 afterAll(() => cluster?.stop())
 
 type RecordedCase = Recording['requests'][number]
 
-const checkInLibrary = (recorded: RecordedCase): readonly string[] =>
+const checkInSimulator = (recorded: RecordedCase): readonly string[] =>
   findDifferences(getAdmissionExpectation(recorded.request), simulateRequest(recording.base, recorded))
 
 function groupMismatchesByCase(
   check: (recorded: RecordedCase) => readonly string[],
 ): ReadonlyMap<string, readonly string[]> {
-  const texts = Map.groupBy(
+  const byCase = Map.groupBy(
     recording.requests.flatMap(recorded => check(recorded).map(text => ({ id: recorded.id, text }))),
     ({ id }) => id.split('/')[0] ?? '',
   )
   return new Map(
-    [...texts].map(([id, entries]) => [id, entries.map(({ id: requestId, text }) => `${requestId}: ${text}`)]),
+    [...byCase].map(([id, entries]) => [
+      id,
+      entries.map(({ id: requestId, text }) => `${requestId}: ${text}`),
+    ]),
   )
 }
 
-const passes = ({ id }: AdmissionCase): boolean => !mismatches.server.has(id) && !mismatches.library.has(id)
+const passes = ({ id }: AdmissionCase): boolean => !mismatches.server.has(id) && !mismatches.simulator.has(id)
 
 /** Decoder error messages mention Go internals, so Gatehouse predicts only their status code. */
-const isDecoderError =
+const decoderErrorCasePattern =
   /mutating-\w+\/(text-patch|truncated-patch|list-document|(other|unknown|no)-(kind|version))-/
 
 describe('admission cases', () => {
@@ -76,13 +79,13 @@ describe('admission cases', () => {
   })
 
   it.each([...coreCases, ...extraCases])('$id in the simulator: $text', ({ id }) => {
-    expect(mismatches.library.get(id) ?? []).toEqual([])
+    expect(mismatches.simulator.get(id) ?? []).toEqual([])
   })
 
   it('predicts the status causes of every rejection', () => {
     const failures = [...recording.requests, ...responseRecording.requests].flatMap(recorded => {
       const { seen, id, request } = recorded
-      if (seen.code < 400 || request.operation === 'connect' || isDecoderError.test(id)) return []
+      if (seen.code < 400 || request.operation === 'connect' || decoderErrorCasePattern.test(id)) return []
       const predicted = simulateRequest(recording.base, recorded)
       // A transport error's text, and the denial that arrives first, vary between runs.
       const formatCauses = ({ causes }: Observed): string =>
@@ -97,7 +100,7 @@ describe('admission cases', () => {
   it('predicts the result of unusual and invalid webhook responses', () => {
     const failures = responseRecording.requests.flatMap(recorded =>
       findDisagreements(responseRecording.base, recorded)
-        .filter(text => !(isDecoderError.test(recorded.id) && /^(message|reason): /.test(text)))
+        .filter(text => !(decoderErrorCasePattern.test(recorded.id) && /^(message|reason): /.test(text)))
         .map(text => `${recorded.id}: ${text}`),
     )
     expect(responseRecording.requests.filter(({ seen }) => seen.calls.length === 0)).toEqual([])
@@ -106,11 +109,11 @@ describe('admission cases', () => {
 
   it('all cases pass on both the server and the simulator', () => {
     for (const item of [...coreCases, ...extraCases]) {
-      const [server, library] = [mismatches.server.get(item.id), mismatches.library.get(item.id)]
+      const [server, simulator] = [mismatches.server.get(item.id), mismatches.simulator.get(item.id)]
       const formatStatus = (texts: readonly string[] | undefined) =>
         texts === undefined ? 'as expected' : 'DIFFERS'
       console.log(
-        `${item.id.padEnd(5)} server ${formatStatus(server).padEnd(12)} library ${formatStatus(library)}`,
+        `${item.id.padEnd(5)} server ${formatStatus(server).padEnd(12)} library ${formatStatus(simulator)}`,
       )
     }
     reportFigure('admission-core', `${coreCases.filter(passes).length}/${coreCases.length}`, 'cases', 'all')

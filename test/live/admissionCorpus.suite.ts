@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { beforeAll, describe, expect, it } from 'vitest'
 import { readManifest } from '#main/features/admission/trace/manifest.ts'
-import { readBase } from '../admission/base.ts'
+import { readBaseState } from '../admission/base.ts'
 import {
   type CorpusObject,
   corpusFolder,
@@ -18,7 +18,7 @@ import { findDisagreements, findPartialDisagreements } from '../admission/fuzz/c
 import { type RecordedRequest, type Recording, saveRecording } from '../admission/recording.ts'
 import { send, statusOf } from '../admission/send.ts'
 import { ApiServer } from '../admission/server.ts'
-import { inParallel, Writer } from '../admission/writer.ts'
+import { inParallel, ObjectWriter } from '../admission/writer.ts'
 import type { Cluster } from '../cluster/harness/index.ts'
 import { isSoak, sampled } from '../support/soak.ts'
 import { reportFigure } from './figures.ts'
@@ -38,8 +38,8 @@ beforeAll(async () => {
   if (!hasCorpus) return
   cluster = sharedCluster()
   const server = new ApiServer(cluster)
-  const base = await readBase(server, Number(/^v1\.(\d+)/.exec(cluster.version)?.[1]))
-  const writer = new Writer(server, base.resources)
+  const base = await readBaseState(server, Number(/^v1\.(\d+)/.exec(cluster.version)?.[1]))
+  const writer = new ObjectWriter(server, base.resources)
   await writer.put({ apiVersion: 'v1', kind: 'Namespace', metadata: { name: namespace } })
   const sampledEntries = sampled(corpus, 3).map(entry => ({
     ...entry,
@@ -61,7 +61,7 @@ beforeAll(async () => {
 async function recordDryRuns(
   server: ApiServer,
   entries: readonly CorpusObject[],
-  { resources }: Writer,
+  { resources }: ObjectWriter,
 ): Promise<readonly RecordedRequest[]> {
   const objects = [
     ...(await server.list('/api/v1/namespaces')),
@@ -73,7 +73,8 @@ async function recordDryRuns(
     const { code, warnings } = response
     const observed = { ...statusOf(response), code, warnings, audit: {}, calls: [] }
     // In the recording format, `answers` holds webhook responses and `seen` is the API server's response.
-    return { ...{ id: request.id, request, stored: null, objects, documents: {}, answers: {}, at: Date.now() },
+    return {
+      ...{ id: request.id, request, stored: null, objects, documents: {}, answers: {}, at: Date.now() },
       seen: { ...observed, object: code < 400 ? response.body : null },
     }
   })

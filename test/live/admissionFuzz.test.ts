@@ -10,7 +10,7 @@ import { reportFigure } from './figures.ts'
 
 const seed = Number(process.env.ADMISSION_SEED ?? 20_260)
 /** A cell is one randomly generated admission configuration, with the requests sent against it. */
-const cells = Number(process.env.ADMISSION_CELLS ?? (isSoak ? 50 : 12))
+const cellCount = Number(process.env.ADMISSION_CELLS ?? (isSoak ? 50 : 12))
 const requestsPerCell = 12
 
 let cluster: Cluster
@@ -20,7 +20,7 @@ beforeAll(async () => {
   cluster = await startCluster({ audit: true })
   const server = new ApiServer(cluster)
   const fuzzer = await Fuzzer.create(cluster, server)
-  recording = await fuzzer.run({ seed, cells, requestsPerCell })
+  recording = await fuzzer.run({ seed, cells: cellCount, requestsPerCell })
   saveRecording('fuzz', recording)
   server.close()
 })
@@ -31,11 +31,16 @@ it("predicts the server's response to random requests", () => {
     const differences = findDisagreements(recording.base, request)
     return differences.length === 0 ? [] : [{ request, differences }]
   })
-  const count = recording.requests.length
-  reportFigure('admission-fuzz', `${count - mismatches.length}/${count}`, `requests of seed ${seed}`, 'all')
+  const requestCount = recording.requests.length
+  reportFigure(
+    'admission-fuzz',
+    `${requestCount - mismatches.length}/${requestCount}`,
+    `requests of seed ${seed}`,
+    'all',
+  )
   for (const { request, differences } of mismatches.slice(0, 3))
     console.log(`${request.id}\n${differences.join('\n')}\n${toCaseYaml(request, requestsPerCell)}`)
   expect(mismatches.map(({ request, differences }) => `${request.id}: ${differences.join('\n')}`)).toEqual([])
   // Some requests are skipped because their prerequisites could not be created.
-  expect(count).toBeGreaterThan((cells * requestsPerCell) / 2)
+  expect(requestCount).toBeGreaterThan((cellCount * requestsPerCell) / 2)
 })

@@ -15,22 +15,32 @@ import { reportFigure } from './figures.ts'
 let cluster: Cluster
 let clusterState: ClusterState
 
-const kinds = [
-  'namespaces', 'limitranges', 'resourcequotas', 'serviceaccounts', 'priorityclasses', 'runtimeclasses',
-  'storageclasses', 'ingressclasses', 'roles', 'rolebindings', 'clusterroles', 'clusterrolebindings',
+const resourcesToLoad = [
+  'namespaces',
+  'limitranges',
+  'resourcequotas',
+  'serviceaccounts',
+  'priorityclasses',
+  'runtimeclasses',
+  'storageclasses',
+  'ingressclasses',
+  'roles',
+  'rolebindings',
+  'clusterroles',
+  'clusterrolebindings',
 ]
 
-interface List {
+interface ObjectList {
   readonly items: readonly { readonly kind: string }[]
 }
 
 beforeAll(async () => {
   cluster = await startCluster({ profile: 'default' })
-  await cluster.apply(setup)
-  const listObjects = async (): Promise<List> => {
-    const { stdout, stderr } = await cluster.kubectl(['get', kinds.join(','), '-A', '-o', 'json'])
+  await cluster.apply(setupManifests)
+  const listObjects = async (): Promise<ObjectList> => {
+    const { stdout, stderr } = await cluster.kubectl(['get', resourcesToLoad.join(','), '-A', '-o', 'json'])
     if (stdout === '') throw new Error(stderr)
-    return JSON.parse(stdout) as List
+    return JSON.parse(stdout) as ObjectList
   }
   let list = await listObjects()
   // Wait for the controllers to compute quota usage and create the default ServiceAccounts.
@@ -43,7 +53,7 @@ beforeAll(async () => {
 })
 afterAll(() => cluster?.stop())
 
-function isSettled({ items }: List): boolean {
+function isSettled({ items }: ObjectList): boolean {
   const texts = items.map(item => JSON.stringify(item))
   const hasServiceAccounts = ['shop', 'limited', 'strict'].every(name =>
     texts.some(text => text.includes(`"name":"default","namespace":"${name}"`)),
@@ -52,7 +62,7 @@ function isSettled({ items }: List): boolean {
   return hasServiceAccounts && texts.some(text => text.includes('"used":{"count/configmaps":"1"'))
 }
 
-const setup = `
+const setupManifests = `
 apiVersion: v1
 kind: Namespace
 metadata: {name: shop}
@@ -151,7 +161,7 @@ const manifest = (apiVersion: string, kind: string, namespace: string, fields: J
   metadata: { name: 'x', ...(namespace === '' ? {} : { namespace }) },
   ...fields,
 })
-const claim = (storage: string, fields: JsonObject = {}): JsonObject => ({
+const pvcFields = (storage: string, fields: JsonObject = {}): JsonObject => ({
   spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage } }, ...fields },
 })
 const bindingTo = (kind: string, name: string): JsonObject => ({
@@ -164,7 +174,7 @@ const restrictedContext: JsonObject = {
   seccompProfile: { type: 'RuntimeDefault' },
   capabilities: { drop: ['ALL'] },
 }
-const template = (spec: JsonObject): JsonObject => ({
+const deploymentFields = (spec: JsonObject): JsonObject => ({
   spec: {
     selector: { matchLabels: { app: 'x' } },
     template: { metadata: { labels: { app: 'x' } }, spec: { containers: [container], ...spec } },
@@ -212,12 +222,12 @@ const requests: readonly (readonly [string, JsonObject])[] = [
       },
     }),
   ],
-  ['a PVC', manifest('v1', 'PersistentVolumeClaim', 'shop', claim('1Gi'))],
+  ['a PVC', manifest('v1', 'PersistentVolumeClaim', 'shop', pvcFields('1Gi'))],
   [
     'a PVC without a class',
-    manifest('v1', 'PersistentVolumeClaim', 'shop', claim('1Gi', { storageClassName: '' })),
+    manifest('v1', 'PersistentVolumeClaim', 'shop', pvcFields('1Gi', { storageClassName: '' })),
   ],
-  ['a PVC above a limit', manifest('v1', 'PersistentVolumeClaim', 'limited', claim('5Gi'))],
+  ['a PVC above a limit', manifest('v1', 'PersistentVolumeClaim', 'limited', pvcFields('5Gi'))],
   [
     'an ingress',
     manifest('networking.k8s.io/v1', 'Ingress', 'shop', {
@@ -236,8 +246,14 @@ const requests: readonly (readonly [string, JsonObject])[] = [
     manifest('scheduling.k8s.io/v1', 'PriorityClass', '', { value: 1, globalDefault: true }),
   ],
   ['a Pod that violates Pod Security', pod('strict')],
-  ['a Pod that satisfies Pod Security', pod('strict', { containers: [{ ...container, securityContext: restrictedContext }] })],
-  ['a Pod template that violates Pod Security', manifest('apps/v1', 'Deployment', 'strict', template({ hostPID: true }))],
+  [
+    'a Pod that satisfies Pod Security',
+    pod('strict', { containers: [{ ...container, securityContext: restrictedContext }] }),
+  ],
+  [
+    'a Pod template that violates Pod Security',
+    manifest('apps/v1', 'Deployment', 'strict', deploymentFields({ hostPID: true })),
+  ],
   [
     'a namespace with an invalid Pod Security level',
     manifest('v1', 'Namespace', '', {
@@ -246,7 +262,7 @@ const requests: readonly (readonly [string, JsonObject])[] = [
   ],
 ]
 
-const resources: Readonly<Record<string, string>> = {
+const resourceByKind: Readonly<Record<string, string>> = {
   Pod: 'pods',
   ConfigMap: 'configmaps',
   Service: 'services',
@@ -266,17 +282,17 @@ interface Metadata {
   readonly namespace?: string
 }
 
-function toCreateRequest(object: JsonObject, changes: Partial<TraceRequest> = {}): TraceRequest {
+function toCreateRequest(object: JsonObject, overrides: Partial<TraceRequest> = {}): TraceRequest {
   const [version = '', group = ''] = String(object.apiVersion).split('/').reverse()
   const kind = { group, version, kind: String(object.kind) }
   const metadata = object.metadata as unknown as Metadata
   return createRequest(withDefaults(kind, object).object, {
     kind,
-    resource: { group, version, resource: resources[kind.kind] ?? '' },
+    resource: { group, version, resource: resourceByKind[kind.kind] ?? '' },
     name: metadata.name,
     namespace: kind.kind === 'Namespace' ? metadata.name : (metadata.namespace ?? ''),
     user: { username: 'root', groups: ['system:masters'] },
-    ...changes,
+    ...overrides,
   })
 }
 
@@ -359,18 +375,21 @@ describe('simulated admission compared with a real server', () => {
     ['pods', 'delete', ['delete', 'pod', 'p', '-n', 'shop', '--as=ada']],
     ['pods', 'delete', ['delete', 'pod', 'p', '-n', 'shop', '--as=bob']],
     ['nodes', 'get', ['get', 'node', 'p', '--as=ada']],
-  ])('returns the same Forbidden message for resource %s, verb %s and kubectl arguments %j', async (resource, verb, args) => {
-    const { stderr } = await cluster.kubectl(args)
-    const isNamespaced = resource === 'pods'
-    const request = toCreateRequest(pod('shop'), {
-      operation: verb === 'delete' ? 'DELETE' : 'CONNECT',
-      verb,
-      resource: { group: '', version: 'v1', resource },
-      namespace: isNamespaced ? 'shop' : '',
-      user: { username: args.at(-1)?.replace('--as=', '') ?? '', groups: ['system:authenticated'] },
-    })
-    expect(authorize(request, clusterState).denied?.message).toBe(extractMessage(stderr))
-  })
+  ])(
+    'returns the same Forbidden message for resource %s, verb %s and kubectl arguments %j',
+    async (resource, verb, args) => {
+      const { stderr } = await cluster.kubectl(args)
+      const isNamespaced = resource === 'pods'
+      const request = toCreateRequest(pod('shop'), {
+        operation: verb === 'delete' ? 'DELETE' : 'CONNECT',
+        verb,
+        resource: { group: '', version: 'v1', resource },
+        namespace: isNamespaced ? 'shop' : '',
+        user: { username: args.at(-1)?.replace('--as=', '') ?? '', groups: ['system:authenticated'] },
+      })
+      expect(authorize(request, clusterState).denied?.message).toBe(extractMessage(stderr))
+    },
+  )
 
   it.each([
     [

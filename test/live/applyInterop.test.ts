@@ -15,7 +15,7 @@ import { builtCli, isolatedEnv } from '../support/cli.ts'
 import { TestCa } from '../support/session/index.ts'
 import { findTool } from '../support/tools.ts'
 import { warmCli } from '../support/warmCli.ts'
-import { apply, startWriteHarness, type WriteHarness } from './writesEngine.ts'
+import { serverSideApply, startWriteHarness, type WriteHarness } from './writesEngine.ts'
 
 const runCli = warmCli()
 const lastAppliedAnnotation = 'kubectl.kubernetes.io/last-applied-configuration'
@@ -85,7 +85,11 @@ async function planEdit(
   options: Parameters<WriteHarness['plan']>[1] = {},
 ) {
   const { id } = await app.engine.handlers['writes.openDraft']({ context: app.context, ref }, signal)
-  return app.plan(app.getDraft(id).text.replace(from, to), { draft: id, method: apply(true), ...options })
+  return app.plan(app.getDraft(id).text.replace(from, to), {
+    draft: id,
+    method: serverSideApply(true),
+    ...options,
+  })
 }
 const planOperation = (ref: ObjectRef, operation: Operation) =>
   app.engine.handlers['operations.plan']({ context: app.context, targets: [ref], operation }, signal)
@@ -138,10 +142,10 @@ describe.each(['apply', 'apply --server-side'])('with kubectl %s', command => {
     ['an apply', (ref: ObjectRef) => app.plan(configMap(ref, { a: 'two' }))],
     ['an edit', (ref: ObjectRef) => planEdit(ref, 'a: one', 'a: two')],
     ['a deletion', (ref: ObjectRef) => planOperation(ref, deletion)],
-  ])('lets kubectl change and remove fields after %s is undone', async (_name, write) => {
+  ])('lets kubectl change and remove fields after %s is undone', async (_name, planWrite) => {
     const ref = newRef()
     await kubectl(command, configMap(ref, { a: 'one', b: 'old' }))
-    await send(planUndo(await send(write(ref))))
+    await send(planUndo(await send(planWrite(ref))))
     expect(await getData(ref)).toEqual({ a: 'one', b: 'old' })
     expect((await kubectl(command, configMap(ref, { a: 'three' }))).stderr).toBe('')
     expect(await getData(ref)).toEqual({ a: 'three' })
@@ -192,7 +196,7 @@ it('clears a replaced Secret value when a custom manager migrates the object', a
   const secret = (a: string) => manifest('Secret', ref, { data: { a: base64(a), b: base64('b') } })
   await kubectl('apply', secret('first-password'))
   await send(planOperation(ref, { type: 'keys', set: { a: Buffer.from('second-password') } }))
-  await send(app.plan(secret('third-password'), { method: { ...apply(true), manager: 'ci' } }))
+  await send(app.plan(secret('third-password'), { method: { ...serverSideApply(true), manager: 'ci' } }))
   expect(JSON.stringify(await app.get(ref))).not.toContain(base64('second-password'))
 })
 
@@ -287,11 +291,11 @@ describe.each(['data', 'stringData'])('a Secret that kubectl applied with %s', f
       'a key change',
       (ref: ObjectRef) => planOperation(ref, { type: 'keys', set: { password: Buffer.from(newValue) } }),
     ],
-  ])('does not retain the previous password after %s or after undoing it', async (_name, write) => {
+  ])('does not retain the previous password after %s or after undoing it', async (_name, planWrite) => {
     const ref = newRef('secrets')
     const plainOrBase64 = (value: string) => new RegExp(`${value}|${base64(value)}`)
     await kubectl('apply', secret(ref, oldValue, { user: encode('admin') }))
-    const plan = await write(ref)
+    const plan = await planWrite(ref)
     for (const value of [oldValue, newValue]) expect(JSON.stringify(plan)).not.toMatch(plainOrBase64(value))
     const run = await send(plan)
     const stored = await app.get(ref)
@@ -322,7 +326,7 @@ it.each([
 })
 
 describe.skipIf(findTool('helm') === undefined)('with Helm 4', () => {
-  async function upgrade({ name }: ObjectRef, template: string) {
+  async function helmUpgrade({ name }: ObjectRef, template: string) {
     const chart = join(app.home, name)
     await mkdir(join(chart, 'templates'), { recursive: true })
     await writeFile(join(chart, 'Chart.yaml'), `apiVersion: v2\nname: ${name}\nversion: 1.0.0\n`)
@@ -333,29 +337,29 @@ describe.skipIf(findTool('helm') === undefined)('with Helm 4', () => {
 
   it('warns that an edit will break the next upgrade, which succeeds after an undo', async () => {
     const ref = newRef()
-    await upgrade(ref, configMap(ref, { a: 'one' }))
+    await helmUpgrade(ref, configMap(ref, { a: 'one' }))
     const plan = await planEdit(ref, 'a: one', 'a: two')
     expect(warningsOf(plan)).toContain(`Managed by Helm release ${ref.name}.`)
     expect(warningsOf(plan)).toMatch(/helm upgrade will fail .* data\.a\./)
     const run = await send(plan)
-    await expect(upgrade(ref, configMap(ref, { a: 'three' }))).rejects.toThrow(/conflict/)
+    await expect(helmUpgrade(ref, configMap(ref, { a: 'three' }))).rejects.toThrow(/conflict/)
     const undoPlan = await planUndo(run)
     expect(warningsOf(undoPlan)).not.toContain('will fail')
     await send(undoPlan)
-    await upgrade(ref, configMap(ref, { a: 'three' }))
+    await helmUpgrade(ref, configMap(ref, { a: 'three' }))
     expect(await getData(ref)).toEqual({ a: 'three' })
   })
 
   it('warns about a conflict only for fields that Helm sets', async () => {
     const ref = newRef('deployments', 'apps')
-    await upgrade(ref, deployment(ref, {}))
+    await helmUpgrade(ref, deployment(ref, {}))
     expect(warningsOf(await planOperation(ref, { type: 'scale', replicas: 1 }))).toMatch(
       /will fail .* spec\.replicas/,
     )
     const restart = await planOperation(ref, { type: 'restart' })
     expect(warningsOf(restart)).not.toContain('will fail')
     expect(warningsOf(await planUndo(await send(restart)))).toContain('triggers a rollout')
-    await upgrade(ref, deployment(ref, { image: 'app:2' }))
+    await helmUpgrade(ref, deployment(ref, { image: 'app:2' }))
   })
 })
 
@@ -393,7 +397,7 @@ webhooks:
     .poll(async () => (await app.plan(changed)).confirmation?.text, { timeout: 20_000 })
     .toBe('no preview')
   // `typed` is the confirmation text that the user entered.
-  await expect(app.send(await app.plan(changed), { typed: '' })).rejects.toMatchObject({
+  await expect(app.send(await app.plan(changed), { confirmationText: '' })).rejects.toMatchObject({
     body: { reason: 'NotTyped' },
   })
   expect(await gatehouse('diff', changed)).toMatchObject({ code: 2, stdout: '' })

@@ -1,10 +1,10 @@
 /** Compares predicted server-side apply results with dry runs on a real API server. */
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { consentTo } from '#main/cluster/session/index.ts'
+import { createConsent } from '#main/cluster/session/index.ts'
 import { formatServerPath } from '#shared/apiserver/apply/formatServerPath.ts'
 import { predictApply } from '#shared/apiserver/apply/predict.ts'
 import { withDefaults } from '#shared/apiserver/defaults/decode.ts'
-import { compare, listChanges, type Shape, shapeFromSchema } from '#shared/diff/index.ts'
+import { compare, createMergeSchema, listChanges, type MergeSchema } from '#shared/diff/index.ts'
 import { AppError } from '#shared/errors/index.ts'
 import { type KubeObject, type ObjectRef, parseApiVersion } from '#shared/kube/index.ts'
 import { isSoak } from '../support/soak.ts'
@@ -66,7 +66,7 @@ async function send(
   const { session } = harness.engine.contexts.get(harness.context)
   try {
     const response = await session.request(
-      isDryRun ? request : { ...request, consent: consentTo(request, request.purpose) },
+      isDryRun ? request : { ...request, consent: createConsent(request, request.purpose) },
     )
     return { object: (await response.json()) as KubeObject }
   } catch (error) {
@@ -75,22 +75,25 @@ async function send(
   }
 }
 
-const shapes = new Map<string, Shape>()
+const mergeSchemas = new Map<string, MergeSchema>()
 
-async function loadShape({ apiVersion, kind }: KubeObject): Promise<Shape> {
-  const cached = shapes.get(kind)
+async function loadMergeSchema({ apiVersion, kind }: KubeObject): Promise<MergeSchema> {
+  const cached = mergeSchemas.get(kind)
   if (cached !== undefined) return cached
   const api = harness.engine.contexts.get(harness.context)
-  const fetchShape = async (groupVersion: string, kindName: string) => {
+  const fetchMergeSchema = async (groupVersion: string, kindName: string) => {
     const { group, version } = parseApiVersion(groupVersion)
-    return shapeFromSchema(await api.schema(group, version, kindName))
+    return createMergeSchema(await api.schema(group, version, kindName))
   }
-  const [shape, pod] = await Promise.all([fetchShape(apiVersion, kind), fetchShape('v1', 'Pod')])
-  const merged: Shape = {
-    ...shape,
-    field: name => (name === 'metadata' ? pod.field('metadata') : shape.field(name)),
+  const [schema, podSchema] = await Promise.all([
+    fetchMergeSchema(apiVersion, kind),
+    fetchMergeSchema('v1', 'Pod'),
+  ])
+  const merged: MergeSchema = {
+    ...schema,
+    field: name => (name === 'metadata' ? podSchema.field('metadata') : schema.field(name)),
   }
-  shapes.set(kind, merged)
+  mergeSchemas.set(kind, merged)
   return merged
 }
 
@@ -107,7 +110,7 @@ function normalize(object: KubeObject): unknown {
     ...rest
   } = JSON.parse(JSON.stringify(defaulted)) as KubeObject & { status?: unknown }
   const {
-    managedFields: _owners,
+    managedFields: _managedFields,
     resourceVersion: _version,
     generation: _generation,
     ...stableMetadata
@@ -122,7 +125,7 @@ function withThingDefaults(thing: Record<string, unknown>): Record<string, unkno
   return { ...thing, spec: { ...spec, ports: spec.ports.map(port => ({ protocol: 'TCP', ...port })) } }
 }
 
-const versionOf = ({ metadata }: KubeObject): string | undefined => metadata.resourceVersion
+const resourceVersionOf = ({ metadata }: KubeObject): string | undefined => metadata.resourceVersion
 
 /** Returns the sorted managedFields without timestamps. */
 function normalizeManagedFields({ metadata }: KubeObject): unknown {
@@ -172,7 +175,7 @@ it('predicts the same object and conflicts as the API server', {
     const kind = kinds[(index / editsPerObject) % kinds.length] ?? kinds[0]
     const name = `o${index}`
     const ref: ObjectRef = { resource: kind.resource, namespace, name }
-    for (let write = 0; write < 3; write++)
+    for (let writeIndex = 0; writeIndex < 3; writeIndex++)
       await send(ref, kind.generate(random, name), {
         manager: random.pick(managers),
         force: true,
@@ -180,7 +183,7 @@ it('predicts the same object and conflicts as the API server', {
       })
     if (random.isOneIn(2)) {
       const live = await harness.get(ref)
-      const { managedFields: _owners, ...metadata } = live.metadata
+      const { managedFields: _managedFields, ...metadata } = live.metadata
       const changed = {
         ...kind.generate(random, name),
         metadata: { ...metadata, labels: { replaced: 'true' } },
@@ -194,7 +197,7 @@ it('predicts the same object and conflicts as the API server', {
       )
     }
     let live = await harness.get(ref)
-    for (let edit = 0; edit < Math.min(editsPerObject, editCount - index); edit++) {
+    for (let editIndex = 0; editIndex < Math.min(editsPerObject, editCount - index); editIndex++) {
       const [manager, force, applied] = [
         random.pick(managers),
         random.isOneIn(3),
@@ -204,14 +207,14 @@ it('predicts the same object and conflicts as the API server', {
       // A controller may have written since the object was read.
       for (
         let latest = await harness.get(ref);
-        versionOf(latest) !== versionOf(live);
+        resourceVersionOf(latest) !== resourceVersionOf(live);
         latest = await harness.get(ref)
       ) {
         live = latest
         response = await send(ref, applied, { manager, force, isDryRun: true })
       }
-      const shape = await loadShape(applied)
-      const predicted = predictApply({ live, applied, manager, force, shape, now: '2026-01-01T00:00:00Z' })
+      const schema = await loadMergeSchema(applied)
+      const predicted = predictApply({ live, applied, manager, force, schema, now: '2026-01-01T00:00:00Z' })
       const conflicts = predicted.conflicts
         .flatMap(({ path, managers: others }) => others.map(other => `${formatServerPath(path)} ${other}`))
         .sort()
@@ -224,7 +227,7 @@ it('predicts the same object and conflicts as the API server', {
         else
           differences.push({
             index,
-            edit,
+            edit: editIndex,
             manager,
             force,
             status,
@@ -234,23 +237,25 @@ it('predicts the same object and conflicts as the API server', {
           })
       } else {
         const [predictedObject, serverObject] = [normalize(predicted.object), normalize(response.object)]
-        const [predictedOwners, serverManagedFields] = [
+        const [predictedManagedFields, serverManagedFields] = [
           normalizeManagedFields(predicted.object),
           normalizeManagedFields(response.object),
         ]
         if (
           conflicts.length === 0 &&
           isEqual(predictedObject, serverObject) &&
-          isEqual(predictedOwners, serverManagedFields)
+          isEqual(predictedManagedFields, serverManagedFields)
         )
           matchCount++
         else
           differences.push({
-            ...{ index, edit, manager, force, conflicts },
+            ...{ index, edit: editIndex, manager, force, conflicts },
             ...(isEqual(predictedObject, serverObject)
               ? {}
               : { changes: listChanges(compare(predictedObject, serverObject)) }),
-            ...(isEqual(predictedOwners, serverManagedFields) ? {} : { predictedOwners, serverManagedFields }),
+            ...(isEqual(predictedManagedFields, serverManagedFields)
+              ? {}
+              : { predictedOwners: predictedManagedFields, serverManagedFields }),
           })
       }
     }

@@ -8,23 +8,23 @@ import { reportFigure } from './figures.ts'
 import { oraclePath, requireOracle } from './prerequisites.ts'
 
 /** The oracle: a Go program that runs upstream CEL. Built by `node test/cluster/build.mjs cel`. */
-const binary = oraclePath('cel')
+const oracleBinary = oraclePath('cel')
 
 /** The oracle takes at least 4 ms per expression, and a file has up to 3,000. */
 const timeoutMs = 600_000
 
-const { text, value } = readCaseObject()
+const { text: objectJson, value: inputObject } = readCaseObject()
 
 /** Returns the differences from the oracle for each expression. */
 function compareWithOracle(queries: readonly CelQuery[]): readonly (readonly string[])[] {
-  const results = evaluateInOracle(binary, text, queries)
+  const results = evaluateInOracle(oracleBinary, objectJson, queries)
   return queries.map(({ expr, version, isNew }, index) => {
     const compiled = getEnvironment(version, isNew).compile(expr)
     const expected = results[index]
     if (expected === undefined) return ['the oracle returned no result']
     return diffResults(
       expected,
-      evaluateLocally(compiled, program => evaluateOn(value, program)),
+      evaluateLocally(compiled, program => evaluateOn(inputObject, program)),
     )
   })
 }

@@ -1,6 +1,6 @@
 import { Buffer } from 'node:buffer'
 import { formatRuntimeType } from '#shared/cel/check/types.ts'
-import type { Compiled, Evaluation } from '#shared/cel/environment.ts'
+import type { CompiledExpression, Evaluation } from '#shared/cel/environment.ts'
 import { printDouble } from '#shared/cel/values/numbers.ts'
 import {
   CelError,
@@ -52,7 +52,10 @@ export function evaluateInOracle(
 }
 
 /** Evaluates an expression locally and returns the result in the oracle's format. */
-export function evaluateLocally(compiled: Compiled, evaluate: (compiled: Compiled) => Evaluation): CelResult {
+export function evaluateLocally(
+  compiled: CompiledExpression,
+  evaluate: (compiled: CompiledExpression) => Evaluation,
+): CelResult {
   if (compiled.issues.length > 0) return { issues: compiled.message, cost: 0 }
   const { result, cost } = evaluate(compiled)
   const type = formatRuntimeType(compiled.type)

@@ -1,5 +1,5 @@
 import { types } from '#shared/cel/check/types.ts'
-import { type Compiled, Environment, type Evaluation } from '#shared/cel/environment.ts'
+import { type CompiledExpression, Environment, type Evaluation } from '#shared/cel/environment.ts'
 import {
   admissionStructs,
   createTypeProvider,
@@ -40,7 +40,7 @@ export function getEnvironment(version: string, isNew: boolean): Environment {
 }
 
 /** Evaluates against `object`. The other variables are null, as in the oracle. */
-export function evaluateOn(object: unknown, compiled: Compiled): Evaluation {
+export function evaluateOn(object: unknown, compiled: CompiledExpression): Evaluation {
   const value = fromJson(object)
   const resolve = (name: string) => (name === 'object' ? value : variables.has(name) ? null : undefined)
   return compiled.evaluate({ activation: { resolve } })

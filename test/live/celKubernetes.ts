@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import type { Compiled, Evaluation } from '#shared/cel/environment.ts'
+import type { CompiledExpression, Evaluation } from '#shared/cel/environment.ts'
 import {
   EvaluationGroup,
   PolicyCompiler,
@@ -158,7 +158,7 @@ function evaluatePolicyCase(testCase: KubernetesCase): CelResult {
 }
 
 /** Compiles a patch as a JSON patch first, and falls back to an apply configuration. */
-function compileCase(policy: PolicyCompiler, testCase: KubernetesCase): Compiled {
+function compileCase(policy: PolicyCompiler, testCase: KubernetesCase): CompiledExpression {
   const compiled = policy.compile(testCase.patch === true ? 'jsonPatch' : 'variable', testCase.expr)
   return compiled.message.startsWith('must evaluate to list')
     ? policy.compile('applyConfiguration', testCase.expr)

@@ -1,7 +1,7 @@
 /** Runs sample CEL expressions in policies on a real API server, and compares with Gatehouse's results. */
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import type { KubeObject } from '#shared/kube/index.ts'
-import { readBase } from '../admission/base.ts'
+import { readBaseState } from '../admission/base.ts'
 import { waitForAdmissionSync } from '../admission/canary.ts'
 import {
   buildCelPolicies,
@@ -13,7 +13,7 @@ import type { BaseState, RecordedRequest } from '../admission/recording.ts'
 import { send, statusOf } from '../admission/send.ts'
 import { ApiServer } from '../admission/server.ts'
 import { simulateRequest } from '../admission/simulate.ts'
-import { inParallel, Writer } from '../admission/writer.ts'
+import { inParallel, ObjectWriter } from '../admission/writer.ts'
 import type { Cluster } from '../cluster/harness/index.ts'
 import { reportFigure } from './figures.ts'
 import { sharedCluster } from './sharedCluster.ts'
@@ -24,14 +24,14 @@ const invalidExpressions = expressions.filter(item => !compiles(item))
 
 let cluster: Cluster
 let server: ApiServer
-let base: BaseState
+let baseState: BaseState
 let objects: readonly KubeObject[]
 
 beforeAll(async () => {
   cluster = sharedCluster()
   server = new ApiServer(cluster)
-  base = await readBase(server, Number(/^v1\.(\d+)/.exec(cluster.version)?.[1]))
-  const writer = new Writer(server, base.resources)
+  baseState = await readBaseState(server, Number(/^v1\.(\d+)/.exec(cluster.version)?.[1]))
+  const writer = new ObjectWriter(server, baseState.resources)
   objects = buildCelPolicies(validExpressions)
   await inParallel(objects, 8, object => writer.put(object))
   await waitForAdmissionSync(server, writer, 'cel')
@@ -45,8 +45,14 @@ const toRecord = (
   request: RecordedRequest['request'],
   observed: RecordedRequest['seen'],
 ): RecordedRequest => ({
-  id: request.id, request, stored: null, documents: {}, answers: {}, at: Date.now(), seen: observed,
-  objects: [...objects, ...base.objects],
+  id: request.id,
+  request,
+  stored: null,
+  documents: {},
+  answers: {},
+  at: Date.now(),
+  seen: observed,
+  objects: [...objects, ...baseState.objects],
 })
 
 async function sendAndRecord(request: RecordedRequest['request']): Promise<RecordedRequest> {
@@ -63,7 +69,7 @@ async function sendAndRecord(request: RecordedRequest['request']): Promise<Recor
 }
 
 it('produces the same values, runtime errors and compile errors as the API server', async () => {
-  const mismatches = [...(await diffValues()), ...(await diffRejections())]
+  const mismatches = [...(await diffWarnings()), ...(await diffRejections())]
   reportFigure(
     'cel.server',
     `${expressions.length - mismatches.length}/${expressions.length}`,
@@ -76,14 +82,21 @@ it('produces the same values, runtime errors and compile errors as the API serve
 })
 
 /** The policies report values and runtime errors as warnings. Returns those that only one side produces. */
-async function diffValues(): Promise<readonly string[]> {
+async function diffWarnings(): Promise<readonly string[]> {
   const policyNames = [...Map.groupBy(validExpressions, ({ policy }) => policy).keys()]
   const mismatches = await inParallel(policyNames, 6, async policy => {
     const record = await sendAndRecord({
-      id: policy, operation: 'create', group: '', version: 'v1', resource: 'configmaps',
-      namespace: 'default', object: createTargetObject(policy), dryRun: true, expect: { outcome: 'allowed' },
+      id: policy,
+      operation: 'create',
+      group: '',
+      version: 'v1',
+      resource: 'configmaps',
+      namespace: 'default',
+      object: createTargetObject(policy),
+      dryRun: true,
+      expect: { outcome: 'allowed' },
     })
-    const [observed, predicted] = [record.seen.warnings, simulateRequest(base, record).warnings]
+    const [observed, predicted] = [record.seen.warnings, simulateRequest(baseState, record).warnings]
     expect(observed.length, policy).toBeGreaterThan(0)
     return [
       ...observed.filter(item => !predicted.includes(item)).map(item => `server: ${item}`),
@@ -99,10 +112,16 @@ async function diffRejections(): Promise<readonly string[]> {
   const mismatches = await inParallel(policies, 6, async object => {
     const { name } = object.metadata
     const record = await sendAndRecord({
-      id: name, operation: 'create', group: 'admissionregistration.k8s.io', version: 'v1',
-      resource: 'validatingadmissionpolicies', object, dryRun: true, expect: { outcome: 'rejected' },
+      id: name,
+      operation: 'create',
+      group: 'admissionregistration.k8s.io',
+      version: 'v1',
+      resource: 'validatingadmissionpolicies',
+      object,
+      dryRun: true,
+      expect: { outcome: 'rejected' },
     })
-    const [expected, actual] = [record.seen.message, simulateRequest(base, record).message]
+    const [expected, actual] = [record.seen.message, simulateRequest(baseState, record).message]
     return expected === actual ? [] : [`server: ${expected}\n  ours: ${actual}`]
   })
   return mismatches.flat()

@@ -12,7 +12,7 @@ import { sharedCluster } from './sharedCluster.ts'
 
 const runCli = warmCli()
 /** These cover age columns, wide columns, cluster-scoped kinds and custom resources. */
-const printedKinds = [
+const comparedKinds = [
   'pods',
   'services',
   'nodes',
@@ -57,7 +57,7 @@ async function runBoth(...args: readonly string[]) {
 
 it('prints the same header, rows and cells as kubectl get', async () => {
   const mismatches: string[] = []
-  for (const kind of printedKinds) {
+  for (const kind of comparedKinds) {
     const findDifference = async () => {
       const { actual, expected, elapsedMs } = await runBoth(kind, '-A', '-o', 'wide')
       return diffTables(parseTable(actual), parseTable(expected), elapsedMs)[0]
@@ -68,7 +68,7 @@ it('prints the same header, rows and cells as kubectl get', async () => {
   }
   reportFigure(
     'commands.equal',
-    `${printedKinds.length - mismatches.length}/${printedKinds.length}`,
+    `${comparedKinds.length - mismatches.length}/${comparedKinds.length}`,
     'lists',
     'all',
   )

@@ -14,22 +14,22 @@ let context: string
 let folder: string
 
 const ignoreOptions = { serverFields: true, defaults: true, paths: [] }
-const rules = { ...ignoreOptions, paths: { configmaps: ['metadata.labels.noise'] } }
+const ignoreRules = { ...ignoreOptions, paths: { configmaps: ['metadata.labels.noise'] } }
 const configMaps = { group: '', version: 'v1', resource: 'configmaps' }
 const secrets = { group: '', version: 'v1', resource: 'secrets' }
 
-const manifest = (name: string, value: string): string =>
+const configMapYaml = (name: string, value: string): string =>
   `apiVersion: v1\nkind: ConfigMap\nmetadata: {name: ${name}, namespace: shop}\ndata: {key: "${value}"}\n`
-const secret = (name: string, value: string): string =>
+const secretYaml = (name: string, value: string): string =>
   `apiVersion: v1\nkind: Secret\nmetadata: {name: ${name}, namespace: shop}\nstringData: {same: "1", other: "${value}"}\n`
 
 beforeAll(async () => {
   cluster = sharedCluster()
   app = await startGatehouse({ kubeconfig: cluster.kubeconfig })
   await cluster.apply('apiVersion: v1\nkind: Namespace\nmetadata: {name: shop}\n')
-  for (const name of ['same', 'changed']) await cluster.apply(manifest(name, '1'))
-  await cluster.apply(secret('one', 'aaaa'))
-  await cluster.kubectl(['apply', '-f', '-'], { input: manifest('by-kubectl', '1') })
+  for (const name of ['same', 'changed']) await cluster.apply(configMapYaml(name, '1'))
+  await cluster.apply(secretYaml('one', 'aaaa'))
+  await cluster.kubectl(['apply', '-f', '-'], { input: configMapYaml('by-kubectl', '1') })
   context = (await app.openContext()).id
   folder = await mkdtemp(join(tmpdir(), 'compare-'))
 })
@@ -87,23 +87,26 @@ it('masks Secrets from YAML and from the cluster alike, so equal values compare 
 
 it('compares a folder of manifests with the cluster by dry run, without writing', async () => {
   await mkdir(join(folder, 'deep'))
-  await writeFile(join(folder, 'a.yaml'), `${manifest('same', '1')}---\n${manifest('changed', '2')}`)
+  await writeFile(
+    join(folder, 'a.yaml'),
+    `${configMapYaml('same', '1')}---\n${configMapYaml('changed', '2')}`,
+  )
   await writeFile(
     join(folder, 'deep/b.yml'),
-    encodeText(manifest('absent', '1').replaceAll('\n', '\r\n'), { charset: 'utf-16le', hasMark: true }),
+    encodeText(configMapYaml('absent', '1').replaceAll('\n', '\r\n'), { charset: 'utf-16le', hasMark: true }),
   )
   await writeFile(
     join(folder, 'deep/c.json'),
     '{"apiVersion":"v1","kind":"UnknownKind","metadata":{"name":"x"}}',
   )
-  await writeFile(join(folder, 'deep/d.yaml'), secret('one', 'cccc'))
+  await writeFile(join(folder, 'deep/d.yaml'), secretYaml('one', 'cccc'))
   await writeFile(join(folder, 'broken.yaml'), 'kind: A\nopen: "quote')
   await writeFile(
     join(folder, 'c.yaml'),
-    `%YAML 1.1\n---\n${manifest('by-kubectl, labels: {noise: x}', '1')}`,
+    `%YAML 1.1\n---\n${configMapYaml('by-kubectl, labels: {noise: x}', '1')}`,
   )
   await writeFile(join(folder, 'README.md'), 'not a manifest')
-  const drift = app.client.open('compare.drift', { context, path: folder, namespace: '', rules })
+  const drift = app.client.open('compare.drift', { context, path: folder, namespace: '', rules: ignoreRules })
   const result = await drift.until(({ phase }) => phase === 'done' || phase === 'failed')
   expect(result.error).toBeUndefined()
   const rows = result.rows.map(({ file, line, state, fields }) => ({ file, line, state, fields }))
@@ -140,7 +143,10 @@ it('compares a folder of manifests with the cluster by dry run, without writing'
 
 it('reports a missing path', async () => {
   const drift = app.client.open('compare.drift', {
-    context, path: join(folder, 'missing'), namespace: '', rules,
+    context,
+    path: join(folder, 'missing'),
+    namespace: '',
+    rules: ignoreRules,
   })
   const result = await drift.until(({ phase }) => phase === 'failed')
   expect(result.error).toMatchObject({ kind: 'badConfig', reason: 'ENOENT' })
@@ -150,10 +156,10 @@ it('reports a missing path', async () => {
 it('detects a difference that follows many large objects', async () => {
   const path = join(folder, 'large.yaml')
   const largeManifests = Array.from({ length: 60 }, (_, index) =>
-    manifest(`large-${index}`, 'x'.repeat(70_000)),
+    configMapYaml(`large-${index}`, 'x'.repeat(70_000)),
   )
-  await writeFile(path, [...largeManifests, manifest('changed', '2')].join('---\n'))
-  const drift = app.client.open('compare.drift', { context, path, namespace: '', rules })
+  await writeFile(path, [...largeManifests, configMapYaml('changed', '2')].join('---\n'))
+  const drift = app.client.open('compare.drift', { context, path, namespace: '', rules: ignoreRules })
   const { counts } = await drift.until(({ phase }) => phase === 'done' || phase === 'failed')
   expect(counts).toMatchObject({ missing: 60, different: 1 })
   drift.close()
@@ -168,12 +174,19 @@ it.each([
     '{apiVersion: v1, kind: Secret, stringData: {b: [hunter2]}}',
     /stringData.b: expected string/,
   ],
-])('explains a rejected Secret patch without leaking values (%s)', async (patchType, body, expectedMessage) => {
-  const { error } = await app.client.call('explorer.call', {
-    context, body, accept: '', contentType: `application/${patchType}`, reveal: false,
-    operation: 'PATCH /api/v1/namespaces/{namespace}/secrets/{name}',
-    values: Object.entries({ namespace: 'shop', name: 'one', dryRun: 'All', fieldManager: 'test' }),
-  })
-  expect(error?.message).toMatch(expectedMessage)
-  expect(JSON.stringify(error)).not.toMatch(/hunter2|YWFhYQ/)
-})
+])(
+  'explains a rejected Secret patch without leaking values (%s)',
+  async (patchType, body, expectedMessage) => {
+    const { error } = await app.client.call('explorer.call', {
+      context,
+      body,
+      accept: '',
+      contentType: `application/${patchType}`,
+      reveal: false,
+      operation: 'PATCH /api/v1/namespaces/{namespace}/secrets/{name}',
+      values: Object.entries({ namespace: 'shop', name: 'one', dryRun: 'All', fieldManager: 'test' }),
+    })
+    expect(error?.message).toMatch(expectedMessage)
+    expect(JSON.stringify(error)).not.toMatch(/hunter2|YWFhYQ/)
+  },
+)

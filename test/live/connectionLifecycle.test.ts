@@ -24,8 +24,8 @@ let sessions: OpenStream<'contexts.sessions'>
 const contextIds = new Map<string, string>()
 const views = new Map<string, WatchedView>()
 const configMaps = { group: '', version: 'v1', resource: 'configmaps' }
-const contextCount = isSoak ? 20 : 3
-const watchedKinds = ['configmaps', 'secrets', 'services', 'pods', 'serviceaccounts']
+const extraContextCount = isSoak ? 20 : 3
+const watchedResources = ['configmaps', 'secrets', 'services', 'pods', 'serviceaccounts']
 
 beforeAll(async () => {
   cluster = await startCluster()
@@ -33,13 +33,13 @@ beforeAll(async () => {
   await cluster.load({ kind: 'configmaps', count: 20, namespace: 'lifecycle' })
   await cluster.apply(viewerBinding)
   await writePlugin('admin-token')
-  gatehouse = await startGatehouse({ kubeconfig: await writeContexts() })
+  gatehouse = await startGatehouse({ kubeconfig: await writeKubeconfig() })
   for (const { name, id } of gatehouse.contexts) contextIds.set(name, id)
   sessions = gatehouse.client.open('contexts.sessions', {})
   for (const name of ['direct', 'proxied', 'plugin', 'viewer']) {
     await gatehouse.openContext(name)
     const view = watchView(onFrame =>
-      gatehouse.client.open('tables.view', tableViewParams(idOf(name), configMaps), onFrame),
+      gatehouse.client.open('tables.view', tableViewParams(contextIdOf(name), configMaps), onFrame),
     )
     await view.stream.until(isLive)
     views.set(name, view)
@@ -52,7 +52,7 @@ afterAll(async () => {
 })
 beforeEach(() => proxy.clearFaults())
 
-const idOf = (name: string): string => contextIds.get(name) ?? ''
+const contextIdOf = (name: string): string => contextIds.get(name) ?? ''
 const getView = (name: string): WatchedView => views.get(name) as WatchedView
 const pluginFile = (): string => join(cluster.dir, 'lifecycle', 'plugin')
 
@@ -69,14 +69,14 @@ async function writePlugin(token: string | null): Promise<void> {
   await chmod(pluginFile(), 0o755)
 }
 
-async function writeContexts(): Promise<string> {
+async function writeKubeconfig(): Promise<string> {
   const file = join(cluster.dir, 'lifecycle', 'config')
   const exec = {
     apiVersion: 'client.authentication.k8s.io/v1',
     command: pluginFile(),
     interactiveMode: 'Never',
   }
-  const extraNames = Array.from({ length: contextCount }, (_, index) => `extra-${index}`)
+  const extraNames = Array.from({ length: extraContextCount }, (_, index) => `extra-${index}`)
   const context = (name: string, clusterName: string, user: string) => ({
     name,
     context: { cluster: clusterName, user },
@@ -124,7 +124,7 @@ async function waitForSession(
   name: string,
   predicate: (state: SessionState) => boolean,
 ): Promise<SessionState> {
-  const matches = (state: SessionState): boolean => state.context === idOf(name) && predicate(state)
+  const matches = (state: SessionState): boolean => state.context === contextIdOf(name) && predicate(state)
   const states = await sessions.until(list => list.some(matches))
   return states.find(matches) as SessionState
 }
@@ -137,17 +137,21 @@ async function createConfigMap(): Promise<string> {
   return name
 }
 
-const hasRow = (name: string, row: string): boolean =>
-  getView(name)
+const hasRow = (contextName: string, rowName: string): boolean =>
+  getView(contextName)
     .receiver.window()
-    .some(item => item.name === row)
+    .some(item => item.name === rowName)
 
 const elapsedSince = (start: number): number => Math.round(performance.now() - start)
 
 /** Waits for the row, then compares with kubectl. Returns the milliseconds from `start` to recovery. */
-async function waitForRecovery(name: string, row: string, start = performance.now()): Promise<number> {
-  const view = getView(name)
-  await view.stream.until(frame => isLive(frame) && hasRow(name, row))
+async function waitForRecovery(
+  contextName: string,
+  rowName: string,
+  start = performance.now(),
+): Promise<number> {
+  const view = getView(contextName)
+  await view.stream.until(frame => isLive(frame) && hasRow(contextName, rowName))
   const elapsedMs = elapsedSince(start)
   expect(await waitUntilEqual(cluster, 'configmaps', view)).toEqual([])
   return elapsedMs
@@ -163,10 +167,10 @@ it('marks the list stale and the server unresponsive when connections stall', as
   reportBudget('life.blackhole.session', elapsedSince(start), 'ms', 12_000)
   expect(state.reason?.message).toMatch(/has not responded/)
   expect(stale.since).toBeLessThanOrEqual(Date.now())
-  const row = await createConfigMap()
+  const rowName = await createConfigMap()
   const resumedAt = performance.now()
   await proxy.resume()
-  reportBudget('life.blackhole.back', await waitForRecovery('proxied', row, resumedAt), 'ms', 5000)
+  reportBudget('life.blackhole.back', await waitForRecovery('proxied', rowName, resumedAt), 'ms', 5000)
   await waitForSession('proxied', ({ phase }) => phase === 'ready')
 })
 
@@ -180,10 +184,10 @@ it('reports server errors, keeps the rows and recovers', async () => {
   expect(getView('proxied').receiver.frame?.total).toBeGreaterThanOrEqual(20)
   // In soak runs, let the retry backoff grow first.
   if (isSoak) await new Promise(resolve => setTimeout(resolve, 4000))
-  const row = await createConfigMap()
+  const rowName = await createConfigMap()
   const resumedAt = performance.now()
   await proxy.clearFaults()
-  reportBudget('life.faults.back', await waitForRecovery('proxied', row, resumedAt), 'ms', 6000)
+  reportBudget('life.faults.back', await waitForRecovery('proxied', rowName, resumedAt), 'ms', 6000)
 })
 
 it('detects a revoked permission even though the server keeps the watch open', async () => {
@@ -217,21 +221,21 @@ it("shows the plugin's redacted error when the login expires, and keeps the rows
   expect(getView('plugin').receiver.frame?.total).toBeGreaterThanOrEqual(20)
   await proxy.clearFaults()
   await writePlugin('admin-token')
-  const row = await createConfigMap()
+  const rowName = await createConfigMap()
   const start = performance.now()
-  await gatehouse.client.call('contexts.retry', { context: idOf('plugin') })
-  reportBudget('life.login.back', await waitForRecovery('plugin', row, start), 'ms', 5000)
+  await gatehouse.client.call('contexts.retry', { context: contextIdOf('plugin') })
+  reportBudget('life.login.back', await waitForRecovery('plugin', rowName, start), 'ms', 5000)
   // The other proxied contexts also received a 401, so they need a manual retry.
   for (const name of ['proxied', 'viewer'])
-    await gatehouse.client.call('contexts.retry', { context: idOf(name) })
+    await gatehouse.client.call('contexts.retry', { context: contextIdOf(name) })
   await getView('proxied').stream.until(isLive)
 })
 
 it('reports an unavailable aggregated API with its APIService status, and keeps other lists live', async () => {
-  const discovery = gatehouse.client.open('resources.discovery', { context: idOf('direct') })
+  const discovery = gatehouse.client.open('resources.discovery', { context: contextIdOf('direct') })
   await discovery.until(({ readAt }) => readAt > 0)
   const start = performance.now()
-  await cluster.apply(downService)
+  await cluster.apply(unavailableApiService)
   const { failures } = await discovery.until(value =>
     value.failures.some(({ error }) => error.message.includes('is unavailable')),
   )
@@ -245,7 +249,7 @@ it('reports an unavailable aggregated API with its APIService status, and keeps 
 })
 
 it('updates discovery and open lists when a CRD is changed, deleted and recreated', async () => {
-  const discovery = gatehouse.client.open('resources.discovery', { context: idOf('direct') })
+  const discovery = gatehouse.client.open('resources.discovery', { context: contextIdOf('direct') })
   const waitForPreferred = (version: string) =>
     discovery.until(({ resources }) =>
       resources.some(item => item.resource === 'widgets' && item.version === version && item.preferred),
@@ -261,7 +265,7 @@ it('updates discovery and open lists when a CRD is changed, deleted and recreate
   await waitForPreferred('v1beta1')
   const widgets = { group: 'lifecycle.example.com', version: 'v1beta1', resource: 'widgets' }
   const view = watchView(onFrame =>
-    gatehouse.client.open('tables.view', tableViewParams(idOf('direct'), widgets), onFrame),
+    gatehouse.client.open('tables.view', tableViewParams(contextIdOf('direct'), widgets), onFrame),
   )
   await view.stream.until(isLive)
   await cluster.apply(crd({ v1beta1: true, v1: true }, 'v1'))
@@ -280,9 +284,9 @@ it('updates discovery and open lists when a CRD is changed, deleted and recreate
 
 it('reconnects many contexts after the process is suspended, with a bounded number of requests', async () => {
   const openViews: { readonly view: WatchedView; readonly kind: string }[] = []
-  for (let index = 0; index < contextCount; index++) {
+  for (let index = 0; index < extraContextCount; index++) {
     const { id } = await gatehouse.openContext(`extra-${index}`)
-    for (const kind of watchedKinds) {
+    for (const kind of watchedResources) {
       const resource = { group: '', version: 'v1', resource: kind }
       openViews.push({
         view: watchView(onFrame =>
@@ -298,17 +302,17 @@ it('reconnects many contexts after the process is suspended, with a bounded numb
   process.kill(gatehouse.app.pid, 'SIGSTOP')
   await new Promise(resolve => setTimeout(resolve, 6000))
   await proxy.cut()
-  const row = await createConfigMap()
+  const rowName = await createConfigMap()
   const requestsBefore = sumRequests((await proxy.stats()).requests)
   const start = performance.now()
   process.kill(gatehouse.app.pid, 'SIGCONT')
   for (const { view, kind } of openViews) {
     // Receiving the missed change proves that the watch has reconnected.
     const hasNewRow = (): boolean =>
-      kind !== 'configmaps' || view.receiver.window().some(({ name }) => name === row)
+      kind !== 'configmaps' || view.receiver.window().some(({ name }) => name === rowName)
     await view.stream.until(frame => isLive(frame) && hasNewRow())
   }
-  await waitForRecovery('proxied', row, start)
+  await waitForRecovery('proxied', rowName, start)
   reportBudget('life.herd.back', elapsedSince(start), 'ms', 5000)
   // For kinds without a new row, the wait above can match a stale frame, so check them again.
   await expect
@@ -316,12 +320,12 @@ it('reconnects many contexts after the process is suspended, with a bounded numb
     .toEqual([])
   const requests = sumRequests((await proxy.stats()).requests) - requestsBefore
   // Each view needs a watch and a resourceVersion check, and each session a few requests. Allow for a retry.
-  const maxRequests = (openViews.length + 4 * contextCount) * 4
+  const maxRequests = (openViews.length + 4 * extraContextCount) * 4
   reportFigure('life.herd.requests', requests, 'requests', `<= ${maxRequests}`)
   expect(requests).toBeLessThanOrEqual(maxRequests)
   for (const { view } of openViews) view.close()
-  for (let index = 0; index < contextCount; index++) {
-    await gatehouse.client.call('contexts.close', { context: idOf(`extra-${index}`) })
+  for (let index = 0; index < extraContextCount; index++) {
+    await gatehouse.client.call('contexts.close', { context: contextIdOf(`extra-${index}`) })
   }
 })
 
@@ -340,8 +344,8 @@ it('recovers from an API server restart and from an etcd restore', async () => {
   await cp(etcd, backup, { recursive: true })
   await cluster.bringUp()
   const restartedAt = performance.now()
-  const row = await createConfigMap()
-  reportBudget('life.restart.back', await waitForRecovery('direct', row, restartedAt), 'ms', 5000)
+  const rowName = await createConfigMap()
+  reportBudget('life.restart.back', await waitForRecovery('direct', rowName, restartedAt), 'ms', 5000)
 
   // A restore rolls back the resourceVersion. The rollback is detectable only if more writes are lost than
   // the server makes during startup.
@@ -353,7 +357,7 @@ it('recovers from an API server restart and from an etcd restore', async () => {
   await cluster.bringUp()
   const restoredAt = performance.now()
   expect(await waitUntilEqual(cluster, 'configmaps', view)).toEqual([])
-  expect(hasRow('direct', row)).toBe(false)
+  expect(hasRow('direct', rowName)).toBe(false)
   reportBudget('life.restored.equal', elapsedSince(restoredAt), 'ms', 15_000)
 })
 
@@ -377,7 +381,7 @@ metadata: {name: lifecycle-viewer}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: view}
 subjects: [{apiGroup: rbac.authorization.k8s.io, kind: User, name: viewer}]
 `
-const downService = `
+const unavailableApiService = `
 apiVersion: apiregistration.k8s.io/v1
 kind: APIService
 metadata: {name: v1.down.example.com}
@@ -390,7 +394,7 @@ spec:
   service: {namespace: default, name: missing-backend}
 `
 
-function crd(versions: Readonly<Record<string, boolean>>, storage: string): string {
+function crd(versions: Readonly<Record<string, boolean>>, storageVersion: string): string {
   const schema = { openAPIV3Schema: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true } }
   return JSON.stringify({
     apiVersion: 'apiextensions.k8s.io/v1',
@@ -403,7 +407,7 @@ function crd(versions: Readonly<Record<string, boolean>>, storage: string): stri
       versions: Object.entries(versions).map(([name, served]) => ({
         name,
         served,
-        storage: name === storage,
+        storage: name === storageVersion,
         schema,
       })),
     },

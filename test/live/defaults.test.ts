@@ -20,12 +20,12 @@ import { runOracle } from './oracleCache.ts'
 import { oraclePath, requireOracle } from './prerequisites.ts'
 
 /** The oracle: a program that uses the upstream Go types. Built by `node test/cluster/build.mjs defaults`. */
-const binary = oraclePath('defaults')
+const oracleBinary = oraclePath('defaults')
 const generatedFile = join(import.meta.dirname, '../../shared/apiserver/defaults/builtIn.gen.json')
 
 const timeoutMs = 300_000
 const seed = Number(process.env.DEFAULTS_SEED ?? 20_260_101)
-const count = Number(process.env.DEFAULTS_COUNT ?? (isSoak ? 4000 : 1000))
+const objectCount = Number(process.env.DEFAULTS_COUNT ?? (isSoak ? 4000 : 1000))
 
 const randomQueries = (size: number, invalidRate = 0): readonly DefaultsQuery[] => {
   const generator = new ObjectGenerator(seed, invalidRate)
@@ -34,12 +34,14 @@ const randomQueries = (size: number, invalidRate = 0): readonly DefaultsQuery[] 
 
 /** Removes `timeAdded`, which the server sets to the current time. */
 function withoutTimeAdded(value: unknown): unknown {
-  return JSON.parse(JSON.stringify(value), (key, fieldValue) => (key === 'timeAdded' ? undefined : fieldValue))
+  return JSON.parse(JSON.stringify(value), (key, fieldValue) =>
+    key === 'timeAdded' ? undefined : fieldValue,
+  )
 }
 
 /** Returns the differences from the oracle for each object. */
 function compareWithOracle(queries: readonly DefaultsQuery[]): readonly (readonly string[])[] {
-  const results = runDefaultsOracle(binary, queries)
+  const results = runDefaultsOracle(oracleBinary, queries)
   return queries.map((query, index) => {
     const { object, problem } = withDefaults(toGroupVersionKind(query), query.object as JsonObject)
     const result = results[index]
@@ -61,7 +63,7 @@ const groupOf = (apiVersion: string) => (apiVersion.includes('/') ? apiVersion.s
 /** Generates autoscaling/v1 HPAs that carry v2-only fields in annotations. */
 function v1Autoscalers(): readonly DefaultsQuery[] {
   const v1Kind = { group: 'autoscaling', version: 'v1', kind: 'HorizontalPodAutoscaler' }
-  return randomQueries(count).flatMap(({ apiVersion, kind, object }) => {
+  return randomQueries(objectCount).flatMap(({ apiVersion, kind, object }) => {
     const input = { ...(object as JsonObject), apiVersion, kind }
     const converted =
       apiVersion === 'autoscaling/v2' && kind === v1Kind.kind ? convertBuiltIn(input, v1Kind) : null
@@ -118,7 +120,7 @@ describe('built-in types compared with upstream', () => {
   requireOracle('defaults')
   let totalCount = 0
   let totalMatches = 0
-  const tally = (diffs: readonly (readonly string[])[]) => {
+  const addToTotals = (diffs: readonly (readonly string[])[]) => {
     totalCount += diffs.length
     totalMatches += diffs.filter(({ length }) => length === 0).length
   }
@@ -126,19 +128,19 @@ describe('built-in types compared with upstream', () => {
   it.for([
     ['the corpus', corpusQueries],
     ['the sample cluster', sampleQueries],
-    ['random objects', () => randomQueries(count)],
+    ['random objects', () => randomQueries(objectCount)],
     ['autoscalers with annotations', v1Autoscalers],
   ] as const)('decodes %s identically', { timeout: timeoutMs }, ([, getQueries], { skip }) => {
     skip(getQueries === corpusQueries && !hasCorpus, 'No corpus: set GATEHOUSE_SHARED.')
     const queries = getQueries()
     expect(queries.length).toBeGreaterThan(0)
     const diffs = compareWithOracle(queries)
-    tally(diffs)
+    addToTotals(diffs)
     expect(formatMismatches(queries, diffs).slice(0, 20)).toEqual([])
   })
 
   it('rejects the same undecodable objects', { timeout: timeoutMs }, () => {
-    const queries = randomQueries(count / 2, 0.01)
+    const queries = randomQueries(objectCount / 2, 0.01)
     const diffs = compareWithOracle(queries)
     reportFigure(
       'admission.defaults.refused',
@@ -150,12 +152,12 @@ describe('built-in types compared with upstream', () => {
   })
 
   it('converts objects to other versions identically', { timeout: timeoutMs }, () => {
-    const pairs = toConversionQueries([...randomQueries(count), ...v1Autoscalers()]).flatMap(query => {
+    const pairs = toConversionQueries([...randomQueries(objectCount), ...v1Autoscalers()]).flatMap(query => {
       const converted = convertBuiltIn(query.object as JsonObject, toGroupVersionKind(query.to))
       return converted === null ? [] : [{ query, converted }]
     })
     const results = runDefaultsOracle(
-      binary,
+      oracleBinary,
       pairs.map(({ query }) => query),
     )
     const diffs = pairs.map(({ converted }, index) =>
@@ -168,13 +170,13 @@ describe('built-in types compared with upstream', () => {
       kind: `${query.kind} to ${query.to.apiVersion}`,
     }))
     expect(formatMismatches(labeled, diffs).slice(0, 20)).toEqual([])
-    expect(diffs.length).toBeGreaterThan(count / 4)
+    expect(diffs.length).toBeGreaterThan(objectCount / 4)
   })
 
   it('has an up-to-date builtIn.gen.json', {
     timeout: timeoutMs,
   }, () => {
-    const stdout = runOracle(binary, '', ['types'])
+    const stdout = runOracle(oracleBinary, '', ['types'])
     // To regenerate: node test/cluster/build.mjs defaults && test/cluster/bin/defaults types > FILE
     expect(stdout === readFileSync(generatedFile, 'utf8')).toBe(true)
   })

@@ -26,7 +26,7 @@ interface Workload {
   readonly spec?: string
 }
 
-const workload = ({ name, replicas, pdb, spec = '' }: Workload): string => `
+const workloadYaml = ({ name, replicas, pdb, spec = '' }: Workload): string => `
 apiVersion: apps/v1
 kind: Deployment
 metadata: {name: ${name}, namespace: ${ns}}
@@ -42,7 +42,7 @@ spec:
 ${pdb === undefined ? '' : `---\napiVersion: policy/v1\nkind: PodDisruptionBudget\nmetadata: {name: ${name}, namespace: ${ns}}\nspec: {${pdb}, selector: {matchLabels: {app: ${name}}}}`}
 ---`
 
-const objects = `
+const manifests = `
 apiVersion: v1
 kind: Namespace
 metadata: {name: ${ns}}
@@ -61,7 +61,7 @@ ${[
   { name: 'overlap', replicas: 1, pdb: 'minAvailable: 0' },
   { name: 'emptydir', replicas: 1, spec: 'volumes: [{name: tmp, emptyDir: {}}]' },
 ]
-  .map(workload)
+  .map(workloadYaml)
   .join('\n')}
 apiVersion: policy/v1
 kind: PodDisruptionBudget
@@ -103,7 +103,7 @@ spec:
 beforeAll(async () => {
   harness = await startEngine()
   await harness.execute({ type: 'cordon' }, node('node-2'))
-  await harness.cluster.apply(objects)
+  await harness.cluster.apply(manifests)
   await eventually('all Pods are ready on node-1', async () => {
     const pods = await listPods('')
     return pods.filter(isReady).length === 13
@@ -132,7 +132,7 @@ const isReady = (pod: unknown): boolean =>
   listAt(pod, 'status', 'conditions').some(
     condition => textAt(condition, 'type') === 'Ready' && textAt(condition, 'status') === 'True',
   ) && at(pod, 'metadata', 'deletionTimestamp') === undefined
-const stepNames = (plan: Plan): readonly string[] =>
+const stepNamePrefixes = (plan: Plan): readonly string[] =>
   plan.steps
     .filter(({ problem }) => problem === undefined)
     .map(({ ref }) => (ref?.name ?? '').split('-')[0] ?? '')
@@ -142,7 +142,7 @@ const consequenceText = (plan: Plan): string =>
 
 it('explains in the plan which Pods will not be evicted, and skips them', async () => {
   const plan = await harness.plan(drain(), node('node-1'))
-  expect(stepNames(plan).toSorted()).toEqual(['node', 'tight', 'tight', 'web', 'web', 'web'])
+  expect(stepNamePrefixes(plan).toSorted()).toEqual(['node', 'tight', 'tight', 'web', 'web', 'web'])
   const summary = consequenceText(plan)
   const expected = [
     /danger: 1 Pod cannot be evicted\. PodDisruptionBudget frozen \(maxUnavailable: 0\) .* its only Pod to be healthy/,
@@ -166,7 +166,7 @@ it('explains in the plan which Pods will not be evicted, and skips them', async 
     drain({ deleteEmptyDir: true, deleteUnmanaged: true }),
     node('node-1'),
   )
-  expect(stepNames(forcedPlan)).toEqual(expect.arrayContaining(['emptydir', 'unmanaged']))
+  expect(stepNamePrefixes(forcedPlan)).toEqual(expect.arrayContaining(['emptydir', 'unmanaged']))
 })
 
 it('does not evict a Pod again after it is recreated with the same name', async () => {
@@ -174,7 +174,7 @@ it('does not evict a Pod again after it is recreated with the same name', async 
   await eventually('the Pod is ready', async () => (await listPods('db')).some(isReady))
   const [before] = await listPods('db')
   const run = await harness.execute(drain({ podSelector: 'app=db' }), node('node-1'))
-  expect(run.steps.map(({ phase }) => phase)).toEqual(['done', 'done'])
+  expect(run.steps.map(({ getPhase }) => getPhase)).toEqual(['done', 'done'])
   await eventually('the Pod is recreated', async () => (await listPods('db')).some(isReady))
   const [after] = await listPods('db')
   expect(after?.metadata.name).toBe(before?.metadata.name)
@@ -202,9 +202,9 @@ it('respects PDBs, reports blocked evictions and keeps completed steps on cancel
   const blockedState = await run
     .until(
       state =>
-        stepsOf(state, 'web').every(({ phase }) => phase === 'done') &&
+        stepsOf(state, 'web').every(({ getPhase }) => getPhase === 'done') &&
         stepsOf(state, 'tight')
-          .map(({ phase }) => phase)
+          .map(({ getPhase }) => getPhase)
           .sort()
           .join() === 'done,held' &&
         // The first note can predate the status update of the PodDisruptionBudget.
@@ -214,7 +214,7 @@ it('respects PDBs, reports blocked evictions and keeps completed steps on cancel
       isDone = true
     })
   await monitor
-  const note = stepsOf(blockedState, 'tight').find(({ phase }) => phase === 'held')?.note
+  const note = stepsOf(blockedState, 'tight').find(({ getPhase }) => getPhase === 'held')?.note
   expect(note).toContain(
     'PodDisruptionBudget tight (minAvailable: 1) requires 1 healthy Pod. Currently healthy: 1 of 2.',
   )
@@ -232,7 +232,7 @@ it('respects PDBs, reports blocked evictions and keeps completed steps on cancel
     { run: run.id },
     new AbortController().signal,
   )
-  expect(stepNames(retryPlan)).toEqual(['tight'])
+  expect(stepNamePrefixes(retryPlan)).toEqual(['tight'])
   // Replacement Pods on other nodes were not evicted.
   expect((await listPods('web')).map(({ metadata }) => metadata.uid).sort()).toEqual(
     after.map(({ metadata }) => metadata.uid).sort(),
@@ -242,13 +242,13 @@ it('respects PDBs, reports blocked evictions and keeps completed steps on cancel
 it('reports the blocker on timeout, and succeeds on retry once it is removed', async () => {
   const run = await harness.send(await harness.plan(drain({ timeout: 3 }), node('node-1')))
   const finalState = await run.finished()
-  const [step] = finalState.steps.filter(({ phase }) => phase !== 'done')
+  const [step] = finalState.steps.filter(({ getPhase }) => getPhase !== 'done')
   expect(step?.error?.message).toMatch(
     /^Timed out after 3 seconds\. PodDisruptionBudget tight .* healthy: 1 of 2\. Pod tight-\S+ is not scheduled/,
   )
   await harness.cluster.kubectl(['delete', 'pdb', 'tight', '-n', ns])
   const resumed = await run.retry()
-  expect(stepsOf(resumed, 'tight').map(({ phase }) => phase)).toEqual(['done'])
+  expect(stepsOf(resumed, 'tight').map(({ getPhase }) => getPhase)).toEqual(['done'])
   // A retry still skips the blocked Pods, and the run fails because they remain.
   // NeverMet means that PDBs can never allow the eviction, and Stays that the drain options exclude the Pod.
   const blockedReasons = resumed.steps.flatMap(({ error }) => error?.reason ?? []).sort()

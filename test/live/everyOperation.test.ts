@@ -8,7 +8,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { type ApiRequest, type ClusterSession, consentTo } from '#main/cluster/session/index.ts'
+import { type ApiRequest, type ClusterSession, createConsent } from '#main/cluster/session/index.ts'
 import { createEngine, type Engine } from '#main/engine/engine.ts'
 import { isAppError } from '#shared/errors/index.ts'
 import type { ApiCall, ApiCatalog, ApiOperationSummary } from '#shared/ipc/index.ts'
@@ -59,7 +59,7 @@ afterAll(async () => {
 
 /** Sends a setup request directly, bypassing the explorer. */
 async function send(request: Omit<ApiRequest, 'purpose'>): Promise<Record<string, unknown>> {
-  const consent = request.method === 'GET' ? {} : { consent: consentTo(request, 'prepare') }
+  const consent = request.method === 'GET' ? {} : { consent: createConsent(request, 'prepare') }
   const response = await session.request({ ...request, ...consent, purpose: 'prepare' })
   return (await response.json()) as Record<string, unknown>
 }
@@ -75,7 +75,7 @@ async function createFixture(): Promise<OperationFixture> {
     kind: 'Namespace',
     metadata: { name: namespace },
   })
-  const account = await waitFor(() =>
+  const serviceAccount = await waitFor(() =>
     send({ method: 'GET', path: `/api/v1/namespaces/${namespace}/serviceaccounts/default` }).catch(
       () => null,
     ),
@@ -95,7 +95,7 @@ async function createFixture(): Promise<OperationFixture> {
       caCert: readFileSync(cluster.caFile).toString('base64'),
       pod: {
         ...{ name: 'running', uid: uidOf(runningPod), node: { name: nodeName, uid: uidOf(node) } },
-        account: { name: 'default', uid: uidOf(account) },
+        account: { name: 'default', uid: uidOf(serviceAccount) },
       },
     },
     proxyTargets: {
@@ -132,12 +132,12 @@ function waitForRunning(name: string): Promise<Record<string, unknown>> {
 }
 
 /** Polls until `condition` returns a truthy value. Throws after 90 s. */
-async function waitFor<T>(probe: () => T | Promise<T>): Promise<NonNullable<T>> {
+async function waitFor<T>(condition: () => T | Promise<T>): Promise<NonNullable<T>> {
   for (const deadline = Date.now() + 90_000; Date.now() < deadline; await sleep(50)) {
-    const result = await probe()
+    const result = await condition()
     if (result) return result
   }
-  throw new Error(`Timed out waiting for ${probe}`)
+  throw new Error(`Timed out waiting for ${condition}`)
 }
 
 /** Creates a Service for the host-network Pod, which leads to the test backend. */
@@ -170,7 +170,7 @@ async function readCatalog(): Promise<ApiCatalog> {
   try {
     return await waitFor(() => {
       const value = stream.take()
-      return value?.pending === 0 ? value : null
+      return value?.pendingCount === 0 ? value : null
     })
   } finally {
     stream.close()
@@ -193,11 +193,11 @@ const actionOrder = [
 
 /** Returns one batch of operations per resource, in the order in which they must run. */
 function groupByResource(): readonly (readonly ApiOperationSummary[])[] {
-  const groups = Map.groupBy(
+  const batches = Map.groupBy(
     catalog.operations,
     ({ group, version, resource }) => `${group}/${version}/${resource}`,
   )
-  return [...groups.values()].map(operations =>
+  return [...batches.values()].map(operations =>
     [...operations].sort(
       (a, b) =>
         actionOrder.indexOf(a.action) - actionOrder.indexOf(b.action) ||
@@ -211,7 +211,7 @@ interface Failure {
   readonly reason: string
 }
 
-async function runGroup(operations: readonly ApiOperationSummary[]): Promise<readonly Failure[]> {
+async function runBatch(operations: readonly ApiOperationSummary[]): Promise<readonly Failure[]> {
   const failures: Failure[] = []
   const [first] = operations
   const name = first === undefined || first.resource === '' ? '' : generateName(first, fixture.nextId())
@@ -268,15 +268,15 @@ const expectedFailures: readonly { readonly id: RegExp; readonly reason: RegExp 
 it('every operation succeeds, except for the expected failures', async () => {
   // The core group has all the special cases: proxies, streams, tokens and evictions.
   const isCore = ([first]: readonly ApiOperationSummary[]): boolean => first?.group === ''
-  const allGroups = groupByResource()
-  const nonCoreGroups = allGroups.filter(batch => !isCore(batch))
-  const selected = new Set([...allGroups.filter(isCore), ...sampled(nonCoreGroups, 6)])
-  const groups = allGroups.filter(batch => selected.has(batch))
-  const total = groups.flat().length
+  const allBatches = groupByResource()
+  const nonCoreBatches = allBatches.filter(batch => !isCore(batch))
+  const selected = new Set([...allBatches.filter(isCore), ...sampled(nonCoreBatches, 6)])
+  const batches = allBatches.filter(batch => selected.has(batch))
+  const total = batches.flat().length
   const failures: Failure[] = []
   const runWorker = async (): Promise<void> => {
-    for (let batch = groups.shift(); batch !== undefined; batch = groups.shift())
-      failures.push(...(await runGroup(batch)))
+    for (let batch = batches.shift(); batch !== undefined; batch = batches.shift())
+      failures.push(...(await runBatch(batch)))
   }
   await Promise.all(Array.from({ length: 4 }, runWorker))
   const isExpected = ({ id, reason }: Failure): boolean =>
@@ -336,7 +336,7 @@ async function isRejected(call: ApiCall): Promise<boolean> {
     ...(call.body === '' ? {} : { body: call.body, contentType: call.contentType }),
   }
   return session
-    .request({ ...request, consent: consentTo(request, 'test write'), purpose: 'test write' })
+    .request({ ...request, consent: createConsent(request, 'test write'), purpose: 'test write' })
     .then(
       () => false,
       (error: unknown) => isAppError(error) && error.body.reason === 'ProtectedContext',

@@ -24,13 +24,13 @@ let heapFile: string
 /** Heap object counts while a view is open. All must be nonzero, or the leak check is ineffective. */
 let countsWhileOpen: ReadonlyMap<string, number>
 let baseline: { readonly fileCount: number; readonly objectCounts: ReadonlyMap<string, number> }
-const path = '/api/v1/configmaps'
+const configMapsPath = '/api/v1/configmaps'
 const configMaps = { group: '', version: 'v1', resource: 'configmaps' }
 const configMapRequests = { path: '^/api/v1/configmaps' }
 
 /** A view and its status history. */
 interface RecordedView extends WatchedView {
-  readonly history: { readonly status: SourcePhase; readonly at: number; readonly rows: number }[]
+  readonly history: { readonly status: SourcePhase; readonly at: number; readonly rowCount: number }[]
 }
 let view: RecordedView
 
@@ -68,7 +68,7 @@ async function openView(): Promise<RecordedView> {
   const watchedView = watchView(onFrame =>
     gatehouse.client.open('tables.view', tableViewParams(context, configMaps), frame => {
       onFrame(frame)
-      history.push({ status: frame.sources[0]!.status, at: performance.now(), rows: frame.total })
+      history.push({ status: frame.sources[0]!.status, at: performance.now(), rowCount: frame.total })
     }),
   )
   await watchedView.stream.until(isLive)
@@ -143,7 +143,7 @@ async function reconnectWithFaults(...faults: readonly Fault[]): Promise<void> {
 
 /** Asserts that the rows stayed visible in every phase. */
 function expectRowsKept(): void {
-  expect(Math.min(...view.history.map(({ rows }) => rows))).toBeGreaterThanOrEqual(20)
+  expect(Math.min(...view.history.map(({ rowCount }) => rowCount))).toBeGreaterThanOrEqual(20)
 }
 
 describe('transient faults', () => {
@@ -268,7 +268,7 @@ describe('persistent errors', () => {
 
 describe('while one watch is stalled', () => {
   let secretsView: WatchedView
-  let recoveryTime: Promise<number>
+  let recoveryMs: Promise<number>
   const timeoutMs = 120_000
 
   beforeAll(async () => {
@@ -286,11 +286,11 @@ describe('while one watch is stalled', () => {
     })
     await cluster.kubectl(['create', 'secret', 'generic', 'missed', '-n', 'faults'])
     const start = performance.now()
-    recoveryTime = secretsView.stream
+    recoveryMs = secretsView.stream
       .until(() => secretsView.receiver.window().some(({ name }) => name === 'missed'), timeoutMs)
       .then(() => Math.round(performance.now() - start))
     // Avoid an unhandled rejection before a later test awaits it.
-    recoveryTime.catch(() => undefined)
+    recoveryMs.catch(() => undefined)
   })
   beforeEach(waitUntilStable)
 
@@ -306,11 +306,14 @@ describe('while one watch is stalled', () => {
     await expect.poll(() => waitForPhase('stale')).toMatchObject({ reason: { kind: 'throttled' } })
     const { retryAt } = await waitForPhase('stale')
     expect(retryAt).toBeGreaterThan(start + 1500)
-    const [requestsBefore, countedFrom] = [(await proxy.stats()).requests[path] ?? 0, performance.now()]
+    const [requestsBefore, countStartedAt] = [
+      (await proxy.stats()).requests[configMapsPath] ?? 0,
+      performance.now(),
+    ]
     await new Promise(resolve => setTimeout(resolve, 4000))
-    const requests = ((await proxy.stats()).requests[path] ?? 0) - requestsBefore
+    const requests = ((await proxy.stats()).requests[configMapsPath] ?? 0) - requestsBefore
     // One request every two seconds, plus one for the renewal of idle watches.
-    const maxRequests = Math.floor((performance.now() - countedFrom) / 2000) + 1
+    const maxRequests = Math.floor((performance.now() - countStartedAt) / 2000) + 1
     reportFigure('throttled.requests', requests, 'in 4 s', `<= ${maxRequests}`)
     expect(requests).toBeLessThanOrEqual(maxRequests)
     expectRowsKept()
@@ -326,9 +329,9 @@ describe('while one watch is stalled', () => {
         source.status.reason.kind === 'serverFault' &&
         source.status.reason.status === status,
     )
-    const requestsBefore = (await proxy.stats()).requests[path] ?? 0
+    const requestsBefore = (await proxy.stats()).requests[configMapsPath] ?? 0
     await new Promise(resolve => setTimeout(resolve, 1500))
-    const requests = ((await proxy.stats()).requests[path] ?? 0) - requestsBefore
+    const requests = ((await proxy.stats()).requests[configMapsPath] ?? 0) - requestsBefore
     expect(requests).toBeLessThanOrEqual(6)
     expectRowsKept()
     await clearFaults()
@@ -338,7 +341,7 @@ describe('while one watch is stalled', () => {
   it(
     'detects the stalled watch and delivers the missed events',
     async () => {
-      reportFigure('recovery.silent', await recoveryTime, 'ms', `<= ${timeoutMs}`)
+      reportFigure('recovery.silent', await recoveryMs, 'ms', `<= ${timeoutMs}`)
       expect(await waitUntilEqual(cluster, 'secrets', secretsView)).toEqual([])
       secretsView.close()
       await proxy.clearFaults()

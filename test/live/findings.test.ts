@@ -35,7 +35,7 @@ it('reports no findings for a new cluster', async () => {
 })
 
 /** Invalid manifests and similar valid ones. The boolean is whether the server accepts each. */
-const declarations: readonly (readonly [string, string, boolean])[] = [
+const manifestCases: readonly (readonly [string, string, boolean])[] = [
   ['a path without a slash', webhook({ path: 'check' }), false],
   ['a path with an empty segment', webhook({ path: '/a//b' }), false],
   ['a path segment that is not a DNS name', webhook({ path: '/A' }), false],
@@ -43,8 +43,8 @@ const declarations: readonly (readonly [string, string, boolean])[] = [
   ['a name with two segments', webhook({ name: 'a.b' }), false],
   ['a name with three segments', webhook({ name: 'a.b.c' }), true],
   ['* combined with another operation', webhook({ operations: '["*", CREATE]' }), false],
-  ['a timeout of 31 seconds', webhook({ timeout: 31 }), false],
-  ['a timeout of 30 seconds', webhook({ timeout: 30 }), true],
+  ['a timeout of 31 seconds', webhook({ timeoutSeconds: 31 }), false],
+  ['a timeout of 30 seconds', webhook({ timeoutSeconds: 30 }), true],
   ['a URL without TLS', webhook({ url: 'http://a.example.com/x' }), false],
   ['a URL with a query', webhook({ url: 'https://a.example.com/x?y' }), false],
   ['a URL with a user', webhook({ url: 'https://u@a.example.com/x' }), false],
@@ -68,7 +68,7 @@ interface WebhookOptions {
   readonly path?: string
   readonly url?: string
   readonly operations?: string
-  readonly timeout?: number
+  readonly timeoutSeconds?: number
   readonly conditions?: string
 }
 
@@ -78,12 +78,12 @@ function webhook(options: WebhookOptions): string {
     path = '/x',
     url,
     operations = '[CREATE]',
-    timeout = 5,
+    timeoutSeconds = 5,
     conditions = '[]',
   } = options
   const clientConfig =
     url === undefined ? `{service: {namespace: a, name: b, path: "${path}"}}` : `{url: "${url}"}`
-  return `{apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingWebhookConfiguration, metadata: {name: example}, webhooks: [{name: ${name}, clientConfig: ${clientConfig}, sideEffects: None, admissionReviewVersions: [v1], timeoutSeconds: ${timeout}, matchConditions: ${conditions}, rules: [{operations: ${operations}, apiGroups: [""], apiVersions: [v1], resources: [configmaps]}]}]}`
+  return `{apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingWebhookConfiguration, metadata: {name: example}, webhooks: [{name: ${name}, clientConfig: ${clientConfig}, sideEffects: None, admissionReviewVersions: [v1], timeoutSeconds: ${timeoutSeconds}, matchConditions: ${conditions}, rules: [{operations: ${operations}, apiGroups: [""], apiVersions: [v1], resources: [configmaps]}]}]}`
 }
 
 function policy(validation: string): string {
@@ -95,7 +95,7 @@ function binding(actions: string): string {
 }
 
 it('flags exactly the manifests that the server rejects', async () => {
-  const cases = declarations.map(([title, yaml, isValid], index) => {
+  const cases = manifestCases.map(([title, yaml, isValid], index) => {
     const name = `example-${index}`
     return { title, yaml: yaml.replace('name: example', `name: ${name}`), isValid, name }
   })
@@ -129,7 +129,7 @@ it.each([
 ])('agrees with the server on whether %s is atomic', async (_title, fields, isAtomic) => {
   const expression = `Object{spec: Object.spec{${fields}}}`
   const name = `atomic-${Math.random().toString(36).slice(2, 8)}`
-  await cluster.apply(mutation(name, expression))
+  await cluster.apply(mutatingPolicyYaml(name, expression))
   await expect
     .poll(
       async () =>
@@ -144,7 +144,7 @@ it.each([
   await cluster.kubectl(['delete', 'mutatingadmissionpolicybinding,mutatingadmissionpolicy', name])
 })
 
-function mutation(name: string, expression: string): string {
+function mutatingPolicyYaml(name: string, expression: string): string {
   return `
 apiVersion: admissionregistration.k8s.io/v1
 kind: MutatingAdmissionPolicy
@@ -152,7 +152,7 @@ metadata: {name: ${name}}
 spec:
   failurePolicy: Fail
   reinvocationPolicy: Never
-  matchConstraints: {objectSelector: {matchLabels: {policy: ${name}}}, resourceRules: ${rule('pods')}}
+  matchConstraints: {objectSelector: {matchLabels: {policy: ${name}}}, resourceRules: ${rulesYaml('pods')}}
   mutations: [{patchType: ApplyConfiguration, applyConfiguration: {expression: '${expression}'}}]
 ---
 apiVersion: admissionregistration.k8s.io/v1
@@ -164,7 +164,7 @@ spec: {policyName: ${name}}
 
 it('reports failing webhook calls, failing expressions and mutations of atomic lists', async () => {
   const caBundle = Buffer.from(cluster.webhook.caPem).toString('base64')
-  await cluster.apply(configuration(caBundle))
+  await cluster.apply(brokenAdmissionYaml(caBundle))
   // Wait until the server has counted a failed webhook call and rejects the mutation.
   await expect
     .poll(async () => {
@@ -196,11 +196,11 @@ it('reports failing webhook calls, failing expressions and mutations of atomic l
   expect(evidenceFor('object-selector-dodgeable')).toBe('')
 })
 
-function rule(resource: string): string {
+function rulesYaml(resource: string): string {
   return `[{operations: [CREATE, UPDATE], apiGroups: [""], apiVersions: [v1], resources: [${resource}]}]`
 }
 
-function configuration(caBundle: string): string {
+function brokenAdmissionYaml(caBundle: string): string {
   return `
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingWebhookConfiguration
@@ -208,7 +208,7 @@ metadata: {name: dead}
 webhooks:
 - name: dead.example.com
   clientConfig: {url: "https://127.0.0.1:1/x", caBundle: ${caBundle}}
-  rules: ${rule('configmaps')}
+  rules: ${rulesYaml('configmaps')}
   failurePolicy: Ignore
   sideEffects: None
   admissionReviewVersions: [v1]
@@ -219,7 +219,7 @@ kind: ValidatingAdmissionPolicy
 metadata: {name: mode}
 spec:
   failurePolicy: Fail
-  matchConstraints: {resourceRules: ${rule('serviceaccounts')}}
+  matchConstraints: {resourceRules: ${rulesYaml('serviceaccounts')}}
   validations: [{expression: 'object.data.mode == "on"'}]
 ---
 apiVersion: admissionregistration.k8s.io/v1
@@ -233,7 +233,7 @@ metadata: {name: tolerate}
 spec:
   failurePolicy: Fail
   reinvocationPolicy: Never
-  matchConstraints: {resourceRules: ${rule('pods')}}
+  matchConstraints: {resourceRules: ${rulesYaml('pods')}}
   mutations:
   - patchType: ApplyConfiguration
     applyConfiguration:

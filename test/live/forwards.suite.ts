@@ -31,7 +31,7 @@ let echoServer: Server
 beforeAll(async () => {
   cluster = sharedCluster()
   proxy = await startProxy(cluster)
-  await cluster.apply(objects)
+  await cluster.apply(manifests)
   await cluster.kubectl(['rollout', 'status', 'deployment/web', '--timeout=90s'])
   home = mkdtempSync(join(tmpdir(), 'gatehouse-forwards-'))
   await launchApp()
@@ -44,7 +44,7 @@ afterAll(async () => {
   if (home !== undefined) rmSync(home, { recursive: true, force: true })
 })
 
-const objects = `
+const manifests = `
 apiVersion: apps/v1
 kind: Deployment
 metadata: {name: web, namespace: default}
@@ -196,9 +196,9 @@ endpoints: [{addresses: [10.9.9.9], targetRef: {kind: Pod, name: ${stdout}, name
         message: expect.stringContaining('by the port forward to Deployment default/web in'),
       },
     })
-    const holder = process.platform === 'linux' ? `(process ${process.pid})` : 'by another program'
+    const portOwner = process.platform === 'linux' ? `(process ${process.pid})` : 'by another program'
     await expect(startForward(directContext, service, '80', portOf(echoServer))).rejects.toMatchObject({
-      body: { kind: 'conflict', message: expect.stringContaining(holder) },
+      body: { kind: 'conflict', message: expect.stringContaining(portOwner) },
     })
     expect(forwardsStream.value?.forwards).toHaveLength(1)
     await removeForward(forward.id)
@@ -234,7 +234,7 @@ describe('when a Pod terminates', () => {
       ({ podChanges, pod }) => podChanges === 1 && pod !== '' && pod !== firstPod,
     )
     podDeleted.resolve()
-    const intactCount = (await Promise.all(clients)).filter(isEqual => isEqual).length
+    const intactCount = (await Promise.all(clients)).filter(isIntact => isIntact).length
     await waitForForward(
       forward.id,
       item => item.connections.open === 0 && item.connections.total >= 2 * connections,
@@ -278,15 +278,15 @@ it('randomly dropped connections neither hang nor leak', async () => {
   const outcomes = { intact: 0, dropped: 0, corrupted: 0 }
   const controller = new AbortController()
   const rounds = Number(process.env.GATEHOUSE_FORWARD_CUTS ?? (isSoak ? 8 : 4))
-  const pauses = randomBytes(rounds, Number(process.env.GATEHOUSE_STREAM_SEED ?? 1))
-  const cuts = (async () => {
+  const jitterMs = randomBytes(rounds, Number(process.env.GATEHOUSE_STREAM_SEED ?? 1))
+  const disconnectLoop = (async () => {
     for (let round = 0; round < rounds; round++) {
-      await new Promise(resolve => setTimeout(resolve, 100 + (pauses[round] ?? 0)))
+      await new Promise(resolve => setTimeout(resolve, 100 + (jitterMs[round] ?? 0)))
       await proxy.cut()
     }
     controller.abort()
   })()
-  const client = async (seed: number): Promise<void> => {
+  const runClient = async (seed: number): Promise<void> => {
     while (!controller.signal.aborted) {
       const bytes = randomBytes(300_000, seed)
       const received = await sendEcho(localPortOf(forward), bytes).response.catch(() => null)
@@ -294,7 +294,7 @@ it('randomly dropped connections neither hang nor leak', async () => {
       if (received === null) await new Promise(resolve => setTimeout(resolve, 20))
     }
   }
-  await Promise.all([cuts, ...[1, 2, 3, 4, 5].map(client)])
+  await Promise.all([disconnectLoop, ...[1, 2, 3, 4, 5].map(runClient)])
   expect(outcomes.corrupted).toBe(0)
   expect(outcomes.dropped).toBeGreaterThan(0)
   const bytes = randomBytes(300_000, 9)
@@ -349,10 +349,12 @@ describe('a webhook’s serving certificate', () => {
     server.listen(0, '127.0.0.1')
     await once(server, 'listening')
     const bundle = (pem: string): string => Buffer.from(pem).toString('base64')
-    await cluster.apply(hookObjects(portOf(server), bundle(ca.pair.cert), bundle(new TestCa('x').pair.cert)))
+    await cluster.apply(
+      webhookManifests(portOf(server), bundle(ca.pair.cert), bundle(new TestCa('x').pair.cert)),
+    )
     await cluster.kubectl(['rollout', 'status', 'deployment/hook', '--timeout=60s'])
     // The EndpointSlice can lag behind the Deployment, and a failed handshake is not repeated for minutes.
-    const slices = [
+    const readinessArgs = [
       'get',
       'endpointslices',
       '-l',
@@ -360,7 +362,7 @@ describe('a webhook’s serving certificate', () => {
       '-o',
       'jsonpath={..ready}',
     ]
-    await expect.poll(async () => (await cluster.kubectl(slices)).stdout).toBe('true')
+    await expect.poll(async () => (await cluster.kubectl(readinessArgs)).stdout).toBe('true')
     await openContext(directContext)
     const findings = app.client.open('admission.findings', { context: directContext })
     const servingStates = ({
@@ -408,7 +410,7 @@ it('a read-only context stops its forwards and rejects new ones', async () => {
   await expect(app.client.call('forwards.restart', { id: forward.id })).rejects.toMatchObject(expectedError)
 })
 
-function hookObjects(port: number, bundle: string, otherBundle: string): string {
+function webhookManifests(port: number, bundle: string, otherBundle: string): string {
   return `
 apiVersion: apps/v1
 kind: Deployment

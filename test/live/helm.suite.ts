@@ -5,16 +5,16 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import type { HelmResources, HelmRevision, HelmRevisions } from '#shared/ipc/index.ts'
 import { readValues } from '#shared/manifest/objects.ts'
 import type { Cluster } from '../cluster/harness/index.ts'
-import { realistic, runHelm, upgradeRelease } from '../support/realistic/index.ts'
+import { realisticFixture, runHelm, upgradeRelease } from '../support/realistic/index.ts'
 import { isSoak, sampled } from '../support/soak.ts'
 import { type RunningApp, startGatehouse } from './runningApp.ts'
 import { sharedCluster } from './sharedCluster.ts'
 
 type Release = { readonly namespace: string; readonly name: string }
 
-const { checkout, dashboards } = realistic.releases
+const { checkout, dashboards } = realisticFixture.releases
 let cluster: Cluster
-let admin: RunningApp
+let adminApp: RunningApp
 let context: string
 
 const isComplete = ({ isLoading, revisions }: HelmRevisions): boolean =>
@@ -24,15 +24,19 @@ const driftStates = ({ resources }: HelmResources): Record<string, string> =>
 const isDriftLoaded = ({ isLoading, resources }: HelmResources): boolean =>
   !isLoading && resources.every(({ drift }) => drift.state !== 'loading')
 
-async function fetchHistory(release: Release, app = admin, id = context): Promise<readonly HelmRevision[]> {
-  const stream = app.client.open('helm.history', { context: id, ...release })
+async function fetchHistory(
+  release: Release,
+  app = adminApp,
+  contextId = context,
+): Promise<readonly HelmRevision[]> {
+  const stream = app.client.open('helm.history', { context: contextId, ...release })
   const { revisions } = await stream.until(isComplete)
   stream.close()
   return revisions
 }
 
-async function fetchLatest(release: Release, app = admin, id = context): Promise<HelmRevision> {
-  const [latest] = await fetchHistory(release, app, id)
+async function fetchLatest(release: Release, app = adminApp, contextId = context): Promise<HelmRevision> {
+  const [latest] = await fetchHistory(release, app, contextId)
   if (latest === undefined) throw new Error(`release ${release.name} has no revisions`)
   return latest
 }
@@ -72,7 +76,7 @@ async function expectEqualToHelm(release: Release): Promise<void> {
   for (const { revision, storage } of revisions) {
     const get = (...args: readonly string[]): Promise<string> =>
       helm('get', ...args, `--revision=${revision}`)
-    const content = await admin.client.call('helm.content', { context, storage, reveal: true })
+    const content = await adminApp.client.call('helm.content', { context, storage, reveal: true })
     expect(parseValues(content.values)).toEqual(JSON.parse(await get('values', '-o=json')))
     expect(parseValues(content.computedValues)).toEqual(JSON.parse(await get('values', '--all', '-o=json')))
     expect(`${content.manifest}\n`).toBe(await get('manifest'))
@@ -83,22 +87,22 @@ async function expectEqualToHelm(release: Release): Promise<void> {
 
 beforeAll(async () => {
   cluster = sharedCluster()
-  admin = await startGatehouse({ kubeconfig: cluster.kubeconfig })
-  context = (await admin.openContext()).id
+  adminApp = await startGatehouse({ kubeconfig: cluster.kubeconfig })
+  context = (await adminApp.openContext()).id
 }, 300_000)
 afterAll(async () => {
-  await admin?.stop()
+  await adminApp?.stop()
 })
 
 describe('releases installed by helm', () => {
-  it.each(sampled(Object.values(realistic.releases), 3))(
+  it.each(sampled(Object.values(realisticFixture.releases), 3))(
     '$name matches helm history and helm get',
     expectEqualToHelm,
   )
 
-  it.each(Object.values(realistic.releases))('$name is healthy and has no drift', async release => {
+  it.each(Object.values(realisticFixture.releases))('$name is healthy and has no drift', async release => {
     const { storage } = await fetchLatest(release)
-    const stream = admin.client.open('helm.resources', { context, storage, reveal: true })
+    const stream = adminApp.client.open('helm.resources', { context, storage, reveal: true })
     const { resources } = await stream.until(isDriftLoaded)
     stream.close()
     expect(resources.filter(({ drift }) => drift.state !== 'inSync')).toEqual([])
@@ -152,12 +156,15 @@ describe('releases installed by helm', () => {
     if (after === undefined || before === undefined) throw new Error('checkout has too few revisions')
     const read = async (reveal: boolean): Promise<string> =>
       JSON.stringify([
-        await admin.client.call('helm.content', { context, storage: after, reveal }),
-        await admin.client.call('helm.diff', { context, before, after, reveal }),
+        await adminApp.client.call('helm.content', { context, storage: after, reveal }),
+        await adminApp.client.call('helm.diff', { context, before, after, reveal }),
       ])
     const [hidden, revealed] = [await read(false), await read(true)]
-    const keys = Object.values(realistic.lastUpgrade).flatMap(({ apiKey }) => [apiKey, btoa(apiKey)])
-    for (const secret of [...keys, 'unchanged-database-password']) {
+    const apiKeys = Object.values(realisticFixture.lastUpgrade).flatMap(({ apiKey }) => [
+      apiKey,
+      btoa(apiKey),
+    ])
+    for (const secret of [...apiKeys, 'unchanged-database-password']) {
       expect(hidden).not.toContain(secret)
       expect(revealed).toContain(secret)
     }
@@ -168,7 +175,7 @@ describe('releases installed by helm', () => {
 describe('changed and unreadable releases', () => {
   it('detects drift and deleted objects as they happen', async () => {
     const { storage } = await fetchLatest(checkout)
-    const stream = admin.client.open('helm.resources', { context, storage, reveal: false })
+    const stream = adminApp.client.open('helm.resources', { context, storage, reveal: false })
     await stream.until(isDriftLoaded)
     await kubectl('scale deployment checkout -n shop --replicas=1')
     await kubectl('delete ingress checkout -n shop')
@@ -186,21 +193,21 @@ describe('changed and unreadable releases', () => {
   it('reports unreadable objects as unknown for a user with permissions in one namespace', async () => {
     const rules = [{ apiGroups: [''], resources: ['secrets', 'services'], verbs: ['get', 'list', 'watch'] }]
     await kubectl(`patch role team -n shop -p ${JSON.stringify({ rules })}`)
-    const team = await startGatehouse({ kubeconfig: cluster.userKubeconfig('team') })
+    const teamApp = await startGatehouse({ kubeconfig: cluster.userKubeconfig('team') })
     try {
-      const { id } = await team.openContext()
-      const list = await team.client
+      const { id } = await teamApp.openContext()
+      const list = await teamApp.client
         .open('helm.releases', { context: id })
         .until(value => isComplete(value) && value.revisions.length > 0)
       expect(list.revisions.map(({ name }) => name).sort()).toEqual(['checkout', 'redis', 'storefront'])
       expect(list.gap?.kind).toBe('denied')
-      const { storage } = await fetchLatest(realistic.releases.redis, team, id)
-      const value = await team.client
+      const { storage } = await fetchLatest(realisticFixture.releases.redis, teamApp, id)
+      const value = await teamApp.client
         .open('helm.resources', { context: id, storage, reveal: false })
         .until(isDriftLoaded)
       expect(driftStates(value)).toEqual({ Service: 'inSync', StatefulSet: 'unknown' })
     } finally {
-      await team.stop()
+      await teamApp.stop()
     }
   })
 
@@ -208,7 +215,7 @@ describe('changed and unreadable releases', () => {
     await kubectl(
       'patch secret sh.helm.release.v1.checkout.v2 -n shop -p {"stringData":{"release":"H4sIAAAA"}}',
     )
-    const stream = admin.client.open('helm.history', { context, ...checkout })
+    const stream = adminApp.client.open('helm.history', { context, ...checkout })
     const { revisions } = await stream.until(
       value => isComplete(value) && value.revisions.some(({ error }) => error !== null),
     )
@@ -222,9 +229,9 @@ describe('changed and unreadable releases', () => {
     for (const item of list.items) if (item.metadata.labels?.name === 'storefront') item.data = undefined
     const file = join(cluster.dir, 'snapshot.json')
     await writeFile(file, JSON.stringify(list))
-    const { context: id } = await admin.client.call('snapshots.add', { paths: [file] })
-    await admin.client.call('contexts.open', { context: id })
-    const { revisions } = await admin.client.open('helm.releases', { context: id }).until(isComplete)
+    const { context: id } = await adminApp.client.call('snapshots.add', { paths: [file] })
+    await adminApp.client.call('contexts.open', { context: id })
+    const { revisions } = await adminApp.client.open('helm.releases', { context: id }).until(isComplete)
     expect(
       Object.fromEntries(revisions.map(({ name, chart, error }) => [name, error?.reason ?? chart])),
     ).toEqual({
@@ -232,8 +239,8 @@ describe('changed and unreadable releases', () => {
       redis: 'cache-0.9.2',
       storefront: 'NoReleaseData',
     })
-    const { storage } = await fetchLatest(realistic.releases.redis, admin, id)
-    const value = await admin.client
+    const { storage } = await fetchLatest(realisticFixture.releases.redis, adminApp, id)
+    const value = await adminApp.client
       .open('helm.resources', { context: id, storage, reveal: false })
       .until(isDriftLoaded)
     expect(driftStates(value)).toEqual({ Service: 'inSync', StatefulSet: 'unknown' })
@@ -241,7 +248,7 @@ describe('changed and unreadable releases', () => {
 
   it('lists the releases of many namespaces', async () => {
     const { data, type } = JSON.parse(await kubectl('get secret sh.helm.release.v1.redis.v1 -n shop -o json'))
-    const releaseSecrets = realistic.namespaces.slice(0, isSoak ? undefined : 16).flatMap(namespace =>
+    const releaseSecrets = realisticFixture.namespaces.slice(0, isSoak ? undefined : 16).flatMap(namespace =>
       ['one', 'two'].map(name => {
         const labels = { owner: 'helm', name, status: 'deployed', version: '1' }
         const metadata = { namespace, name: `sh.helm.release.v1.${name}.v1`, labels }
@@ -249,7 +256,7 @@ describe('changed and unreadable releases', () => {
       }),
     )
     await cluster.kubectl(['create', '-f', '-'], { input: releaseSecrets.join('\n') })
-    const { revisions } = await admin.client
+    const { revisions } = await adminApp.client
       .open('helm.releases', { context })
       .until(value => isComplete(value) && value.revisions.length > releaseSecrets.length)
     expect(revisions.filter(({ chart }) => chart === 'cache-0.9.2')).toHaveLength(releaseSecrets.length + 1)

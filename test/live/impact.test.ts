@@ -5,15 +5,15 @@ import type { ObjectRef } from '#shared/kube/index.ts'
 import { type Cluster, startCluster } from '../cluster/harness/index.ts'
 import { warmCli } from '../support/warmCli.ts'
 import { eventually } from './operationsEngine.ts'
-import { apply, startWriteHarness, type WriteHarness } from './writesEngine.ts'
+import { serverSideApply, startWriteHarness, type WriteHarness } from './writesEngine.ts'
 
 const runCli = warmCli()
 let cluster: Cluster
 let app: WriteHarness
 const signal = new AbortController().signal
-const group = 'admissionregistration.k8s.io'
+const admissionGroup = 'admissionregistration.k8s.io'
 const admissionObject = (kind: string, name: string, rest: object) => ({
-  apiVersion: `${group}/v1`,
+  apiVersion: `${admissionGroup}/v1`,
   kind,
   metadata: { name },
   ...rest,
@@ -37,9 +37,14 @@ const webhook = (overrides: object = {}) =>
   admissionObject('ValidatingWebhookConfiguration', 'hook', {
     webhooks: [
       {
-        name: 'hook.example.com', sideEffects: 'None', admissionReviewVersions: ['v1'], failurePolicy: 'Ignore',
+        name: 'hook.example.com',
+        sideEffects: 'None',
+        admissionReviewVersions: ['v1'],
+        failurePolicy: 'Ignore',
         clientConfig: { service: { namespace: 'one', name: 'absent' } },
-        rules: [rule], namespaceSelector, ...overrides,
+        rules: [rule],
+        namespaceSelector,
+        ...overrides,
       },
     ],
   })
@@ -51,7 +56,9 @@ const configMap = (name: string, max: string) => ({
 })
 const podSpec = { containers: [{ name: 'app', image: 'app:1' }] }
 const deployment = (namespace: string, name: string, replicas: number) => ({
-  apiVersion: 'apps/v1', kind: 'Deployment', metadata: { namespace, name },
+  apiVersion: 'apps/v1',
+  kind: 'Deployment',
+  metadata: { namespace, name },
   spec: {
     replicas,
     paused: true,
@@ -72,8 +79,14 @@ beforeAll(async () => {
       { apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'one', labels: { guarded: 'yes' } } },
       { apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'two' } },
       { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'bare', namespace: 'default' }, spec: podSpec },
-      deployment('one', 'small', 1), deployment('one', 'large', 4), deployment('two', 'huge', 9), deployment('default', 'web', 1),
-      configMap('limits', '5'), policy('limit', limitExpression, { paramKind }), binding('limit', 'Deny', { paramRef }), webhook(),
+      deployment('one', 'small', 1),
+      deployment('one', 'large', 4),
+      deployment('two', 'huge', 9),
+      deployment('default', 'web', 1),
+      configMap('limits', '5'),
+      policy('limit', limitExpression, { paramKind }),
+      binding('limit', 'Deny', { paramRef }),
+      webhook(),
     ]),
   )
   app = await startWriteHarness(cluster.kubeconfig)
@@ -105,7 +118,7 @@ async function getImpact(plan: Plan, { engine } = app): Promise<Impact> {
   return latest as Impact
 }
 const getApplyImpact = async (...objects: readonly object[]) =>
-  getImpact(await app.plan(joinDocuments(objects), { method: apply(true) }))
+  getImpact(await app.plan(joinDocuments(objects), { method: serverSideApply(true) }))
 const getOperationImpact = async (operation: Operation, target: ObjectRef) =>
   getImpact(
     await app.engine.handlers['operations.plan'](
@@ -118,7 +131,7 @@ const ref = (apiGroup: string, resource: string, name: string, namespace = ''): 
   namespace,
   name,
 })
-const deletion = { type: 'delete', propagation: null, grace: -1, preconditions: 'none' } as const
+const deleteOperation = { type: 'delete', propagation: null, grace: -1, preconditions: 'none' } as const
 const getLabelImpact = (name: string, key: string, value: string | null) =>
   getOperationImpact({ type: 'labels', changes: { [key]: value } }, ref('', 'namespaces', name))
 const headlines = ({ effects }: Impact) => effects.map(({ headline }) => headline)
@@ -174,20 +187,20 @@ it('evaluates a changed and a deleted parameter', async () => {
   expect(headlines(await getApplyImpact(configMap('limits', '3')))).toEqual([
     'Would deny 1 existing Deployment',
   ])
-  const deleted = headlines(await getOperationImpact(deletion, ref('', 'configmaps', 'limits', 'one')))
+  const deleted = headlines(await getOperationImpact(deleteOperation, ref('', 'configmaps', 'limits', 'one')))
   expect(deleted).toEqual(
     expect.arrayContaining(['Would deny 2 existing Deployments', 'Would add 1 finding']),
   )
 })
 
 it('reports a weakened and a deleted binding', async () => {
-  const target = ref(group, 'validatingadmissionpolicybindings', 'limit')
+  const target = ref(admissionGroup, 'validatingadmissionpolicybindings', 'limit')
   const { id } = await app.engine.handlers['writes.openDraft']({ context: app.context, ref: target }, signal)
   const text = app.getDraft(id).text.replace('- Deny', '- Warn')
-  expect(headlines(await getImpact(await app.plan(text, { draft: id, method: apply(true) })))).toContain(
-    'Would no longer be enforced for 2 existing Deployments',
-  )
-  const deleted = await getOperationImpact(deletion, target)
+  expect(
+    headlines(await getImpact(await app.plan(text, { draft: id, method: serverSideApply(true) }))),
+  ).toContain('Would no longer be enforced for 2 existing Deployments')
+  const deleted = await getOperationImpact(deleteOperation, target)
   expect(headlines(deleted)).toEqual(
     expect.arrayContaining(['Would no longer cover 2 existing Deployments', 'Would add 1 finding']),
   )
@@ -221,8 +234,8 @@ it('applies webhook match conditions, and lists what it did not check', async ()
   expect(headlines(await getApplyImpact(webhook({ matchConditions })))).toContain(
     'Would no longer send 1 existing Deployment to a webhook',
   )
-  const secrets = { ...rule, apiGroups: [''], operations: ['CREATE', 'DELETE'], resources: ['secrets'] }
-  const impact = await getApplyImpact(webhook({ rules: [rule, secrets] }))
+  const secretsRule = { ...rule, apiGroups: [''], operations: ['CREATE', 'DELETE'], resources: ['secrets'] }
+  const impact = await getApplyImpact(webhook({ rules: [rule, secretsRule] }))
   expect(impact.effects.find(({ id }) => id === 'rulesAdded')?.causes[0]?.message).toBe(
     'CREATE secrets, DELETE secrets',
   )
@@ -262,7 +275,7 @@ it('prints the impact on standard error in diff and a dry run, but not in apply 
     metadata: { name: 'deny-all', namespace: 'two' },
     spec: { podSelector: {}, policyTypes: ['Ingress', 'Egress'] },
   }
-  const grant = {
+  const adminBinding = {
     apiVersion: 'rbac.authorization.k8s.io/v1',
     kind: 'RoleBinding',
     metadata: { name: 'carol', namespace: 'two' },
@@ -273,7 +286,7 @@ it('prints the impact on standard error in diff and a dry run, but not in apply 
   const diff = await cli('diff', configMap('limits', '3'))
   expect(diff).toMatchObject({ code: 1, stdout: expect.not.stringContaining('Would') })
   expect(diff.stderr).toContain('danger: Would deny 1 existing Deployment\n  Policy limit: ')
-  const dryRun = await cli('apply --dry-run=server', denyAll, grant)
+  const dryRun = await cli('apply --dry-run=server', denyAll, adminBinding)
   expect(dryRun).toMatchObject({ code: 0, stdout: expect.not.stringContaining('Would') })
   for (const text of ['DNS', 'Would block traffic on', 'Would grant permissions to 1 subject'])
     expect(dryRun.stderr).toContain(text)
@@ -289,7 +302,10 @@ it('warns of a lockout in the CLI when the user can read only the changed namesp
     ...rest,
   })
   const ownerBinding = (name: string) =>
-    rbacObject('RoleBinding', { roleRef: { kind: 'Role', name: 'owner' }, subjects: [{ kind: 'User', name }] })
+    rbacObject('RoleBinding', {
+      roleRef: { kind: 'Role', name: 'owner' },
+      subjects: [{ kind: 'User', name }],
+    })
   const rules = [{ apiGroups: ['*'], resources: ['*'], verbs: ['*'] }]
   await cluster.apply(joinDocuments([rbacObject('Role', { rules }), ownerBinding('team')]))
   const kubeconfig = cluster.userKubeconfig('team')

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
 import type { ClusterProblem, ClusterProblems } from '#shared/ipc/index.ts'
 import { type Cluster, startCluster } from '../cluster/harness/index.ts'
-import { canInstallRealistic, runHelm } from '../support/realistic/index.ts'
+import { hasHelm, runHelm } from '../support/realistic/index.ts'
 import { warmCli } from '../support/warmCli.ts'
 import { mapOptions, type RunningApp, startGatehouse } from './runningApp.ts'
 
@@ -14,13 +14,13 @@ const casesDir = join(import.meta.dirname, '../cases')
 let cluster: Cluster
 let app: RunningApp
 let context: string
-let stream: { readonly value: ClusterProblems | null | undefined }
+let problemStream: { readonly value: ClusterProblems | null | undefined }
 
 beforeAll(async () => {
   cluster = await startCluster()
   app = await startGatehouse({ kubeconfig: cluster.kubeconfig })
   context = (await app.openContext()).id
-  stream = app.client.open('graph.problems', { context, isBackground: true })
+  problemStream = app.client.open('graph.problems', { context, isBackground: true })
 })
 afterAll(async () => {
   await app?.stop()
@@ -45,14 +45,14 @@ async function apply(file: string, edit = (text: string) => text): Promise<void>
   })
 }
 
-const probePod = (namespace: string, until: string) =>
+const dryRunPodUntil = (namespace: string, until: string) =>
   kubectl(`run app --image=app:1 --dry-run=server --request-timeout=3s -n ${namespace}`, { until })
-const names = (...list: string[]) => list.map(name => ({ name }))
+const objectsNamed = (...list: string[]) => list.map(name => ({ name }))
 
 /** Waits for exactly one matching problem, and checks that each affected object's map shows the same cause. */
 function expectProblem(affected: RegExp, expected: object): Promise<ClusterProblem> {
   return vi.waitFor(async () => {
-    const matching = (stream.value?.problems ?? []).filter(problem =>
+    const matching = (problemStream.value?.problems ?? []).filter(problem =>
       problem.affected.some(({ kind, namespace, name }) => affected.test(`${kind} ${namespace}/${name}`)),
     )
     expect(matching).toMatchObject([expected])
@@ -66,7 +66,7 @@ function expectProblem(affected: RegExp, expected: object): Promise<ClusterProbl
       const { groups } = await map
         .until(({ complete }) => complete, pollOptions.timeout)
         .finally(() => map.close())
-      expect(groups[0]?.nodes.find(node => node.isSubject)?.cause).toMatchObject({
+      expect(groups[0]?.nodes.find(node => node.isFocused)?.cause).toMatchObject({
         id,
         title,
         code,
@@ -81,16 +81,19 @@ describe.concurrent('incidents', { timeout: 180_000 }, () => {
   it('reports the webhooks that make Pod creation time out', async () => {
     await apply('incidents/slow-webhooks.yaml')
     // Matches both "Timeout" and "timeout".
-    await probePod('slowtest', 'imeout')
+    await dryRunPodUntil('slowtest', 'imeout')
     await kubectl('create deploy web -n slowtest --image=app:1')
-    await expectProblem(/^Deployment slowtest/, { chain: names('slow-1', 'slow-2'), blocksRequests: true })
+    await expectProblem(/^Deployment slowtest/, {
+      chain: objectsNamed('slow-1', 'slow-2'),
+      blocksRequests: true,
+    })
   })
 
   it('reports the policy that denies the removal of a finalizer', async () => {
     await apply('incidents/job.yaml')
     await kubectl('get pods -n batch', { until: 'Running' })
     await apply('incidents/job-policy.yaml')
-    await probePod('batch', 'require-team')
+    await dryRunPodUntil('batch', 'require-team')
     await kubectl('delete job export -n batch')
     await expectProblem(/^Pod batch/, {
       code: 'policy',
@@ -118,7 +121,9 @@ describe.concurrent('incidents', { timeout: 180_000 }, () => {
     })
     await kubectl('label pvc data a=b -n claims --dry-run=server', { until: 'failed calling' })
     await kubectl('delete pvc data -n claims --wait=false')
-    await expectProblem(/^PersistentVolumeClaim claims/, { chain: names('claims-operator', 'operator') })
+    await expectProblem(/^PersistentVolumeClaim claims/, {
+      chain: objectsNamed('claims-operator', 'operator'),
+    })
   })
 
   it('reports an unreachable DELETE webhook as the cause of a stuck namespace deletion', async () => {
@@ -127,7 +132,7 @@ describe.concurrent('incidents', { timeout: 180_000 }, () => {
     await kubectl('delete ns retired --wait=false')
     await expectProblem(/^Namespace \/retired/, {
       title: 'ConfigMap deletions are blocked in retired',
-      chain: names('retired-operator', 'operator'),
+      chain: objectsNamed('retired-operator', 'operator'),
       evidence: expect.arrayContaining([
         expect.objectContaining({ text: expect.stringContaining('Failed to delete all resource types') }),
       ]),
@@ -135,13 +140,13 @@ describe.concurrent('incidents', { timeout: 180_000 }, () => {
   })
 
   it.each([
-    ['mutating-policy.yaml', 'maptest', names('add-proxy')],
-    ['two-injectors.yaml', 'mesh', names('injector', 'injector-old')],
+    ['mutating-policy.yaml', 'maptest', objectsNamed('add-proxy')],
+    ['two-injectors.yaml', 'mesh', objectsNamed('injector', 'injector-old')],
   ])('reports the mutations that make Pods invalid: %s', async (file, namespace, chain) => {
     const patch = [{ op: 'add', path: '/spec/containers/-', value: { name: 'proxy', image: 'proxy:1' } }]
     await cluster.webhook.setResponse('/add', { allowed: true, patch })
     await apply(`incidents/${file}`)
-    await probePod(namespace, 'Duplicate value')
+    await dryRunPodUntil(namespace, 'Duplicate value')
     await kubectl(`create deploy web -n ${namespace} --image=example.test/app:1`)
     await expectProblem(new RegExp(`^Deployment ${namespace}`), {
       chain,
@@ -149,7 +154,7 @@ describe.concurrent('incidents', { timeout: 180_000 }, () => {
     })
   })
 
-  it.skipIf(!canInstallRealistic)(
+  it.skipIf(!hasHelm)(
     'reports the policy that failed a Helm upgrade in both the problem list and the map',
     async () => {
       const chart = join(casesDir, 'window/failed-release')
@@ -180,7 +185,7 @@ describe.concurrent('incidents', { timeout: 180_000 }, () => {
   )
 })
 
-async function gatehouse(command: string) {
+async function runCliJson(command: string) {
   const { code, stdout } = await runCli(
     [...command.split(' '), '-o=json', '--kubeconfig', cluster.kubeconfig],
     { home: cluster.dir },
@@ -191,14 +196,14 @@ async function gatehouse(command: string) {
 it('shows all dependents of a built-in object in `gatehouse tree`', async () => {
   const uid = await kubectl('get node node-1 -o jsonpath={.metadata.uid}')
   await apply('incidents/owned.yaml', text => text.replace('@UID@', uid))
-  const { nodes } = await gatehouse('tree node/node-1')
+  const { nodes } = await runCliJson('tree node/node-1')
   expect(nodes.map(({ object }: { object: { name: string } }) => object.name)).toContain('node-notes')
 })
 
 it('filters `gatehouse problems` by namespace', async () => {
   // Delete these webhooks first: the CLI cannot tell when they failed and would report an incomplete result.
   await kubectl('delete mutatingwebhookconfigurations slow-1 slow-2')
-  expect(await gatehouse('problems -n retired')).toMatchObject({
+  expect(await runCliJson('problems -n retired')).toMatchObject({
     code: 1,
     version: 1,
     incomplete: [],
@@ -209,13 +214,19 @@ it('filters `gatehouse problems` by namespace', async () => {
       },
     ],
   })
-  expect(await gatehouse('problems -n kube-public')).toMatchObject({ code: 0, problems: [] })
+  expect(await runCliJson('problems -n kube-public')).toMatchObject({ code: 0, problems: [] })
 })
 
 // Runs last, because a broken conversion also stalls garbage collection and namespace deletion.
 it('reports the CRD and the Service of a missing conversion webhook', { timeout: 120_000 }, async () => {
   for (const file of ['conversion-1', 'pool', 'conversion-2']) await apply(`incidents/${file}.yaml`)
   await apply('window/crd-conversion-missing.yaml')
-  await expectProblem(/\/pools\./, { code: 'conversion', chain: names('pools.example.test', 'converter') })
-  await expectProblem(/\/widgets\./, { blocksRequests: true, chain: names('widgets.example.com', 'absent') })
+  await expectProblem(/\/pools\./, {
+    code: 'conversion',
+    chain: objectsNamed('pools.example.test', 'converter'),
+  })
+  await expectProblem(/\/widgets\./, {
+    blocksRequests: true,
+    chain: objectsNamed('widgets.example.com', 'absent'),
+  })
 })

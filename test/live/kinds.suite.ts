@@ -1,35 +1,35 @@
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { kindInfo, resourceInfo, starterManifest } from '#shared/kinds/index.ts'
+import { kindInfo, kindInfoForResource, starterManifest } from '#shared/kinds/index.ts'
 import type { Cluster } from '../cluster/harness/index.ts'
 import { type RunningApp, startGatehouse, tableViewParams } from './runningApp.ts'
 import { sharedCluster } from './sharedCluster.ts'
 
 let cluster: Cluster
-let admin: RunningApp
-let team: RunningApp
+let adminApp: RunningApp
+let teamApp: RunningApp
 
 beforeAll(async () => {
   cluster = sharedCluster()
   // The namespace is named "123" to check that starter manifests quote numeric names.
-  await cluster.apply(objects)
-  admin = await startGatehouse({ kubeconfig: cluster.kubeconfig })
-  team = await startGatehouse({ kubeconfig: cluster.userKubeconfig('team') })
+  await cluster.apply(fixtureManifest)
+  adminApp = await startGatehouse({ kubeconfig: cluster.kubeconfig })
+  teamApp = await startGatehouse({ kubeconfig: cluster.userKubeconfig('team') })
 })
 afterAll(async () => {
-  await admin?.stop()
-  await team?.stop()
+  await adminApp?.stop()
+  await teamApp?.stop()
 })
 
 it('the API server accepts every starter manifest, and registered plurals resolve to their kinds', async () => {
-  const { id } = await admin.openContext()
-  const { resources } = await admin.client
+  const { id } = await adminApp.openContext()
+  const { resources } = await adminApp.client
     .open('resources.discovery', { context: id })
     .until(({ readAt }) => readAt > 0)
   const preferred = resources.filter(kind => kind.preferred)
   for (const kind of preferred.filter(resource => kindInfo(resource).navGroup !== 'More'))
-    expect(resourceInfo(kind)?.kind).toBe(kind.kind)
+    expect(kindInfoForResource(kind)?.kind).toBe(kind.kind)
   const kinds = preferred.filter(
-    kind => kindInfo(kind).starter !== undefined || ['Namespace', 'ServiceAccount'].includes(kind.kind),
+    kind => kindInfo(kind).starterYaml !== undefined || ['Namespace', 'ServiceAccount'].includes(kind.kind),
   )
   expect(kinds.length).toBeGreaterThanOrEqual(27)
   const input = kinds.map(kind => starterManifest(kind, '123')).join('---\n')
@@ -45,26 +45,29 @@ it('the API server accepts every starter manifest, and registered plurals resolv
 })
 
 it('a list row shows a rollout whose Pods the API server rejects', async () => {
-  const { id } = await admin.openContext()
+  const { id } = await adminApp.openContext()
   const deployments = { group: 'apps', version: 'v1', resource: 'deployments' }
-  const stream = admin.client.open('tables.view', tableViewParams(id, deployments, { namespaces: ['123'] }))
+  const stream = adminApp.client.open(
+    'tables.view',
+    tableViewParams(id, deployments, { namespaces: ['123'] }),
+  )
   const { rows } = await stream.until(frame => frame.rows[0]?.health?.reason === 'FailedCreate', 60_000)
   expect(rows[0]?.health).toEqual({ state: 'degraded', reason: 'FailedCreate', ready: '0/1' })
   stream.close()
 })
 
 it('access reviews report what the user can do', async () => {
-  const { id } = await team.openContext()
+  const { id } = await teamApp.openContext()
   const pod = { group: '', resource: 'pods', subresource: '', namespace: '123', name: 'web' }
   const checks = [
     { ...pod, verb: 'get', subresource: 'log' },
     { ...pod, verb: 'get', subresource: 'log', namespace: 'default' },
     { ...pod, verb: 'delete' },
   ]
-  expect(await team.client.call('tables.access', { context: id, checks })).toEqual([true, false, false])
+  expect(await teamApp.client.call('tables.access', { context: id, checks })).toEqual([true, false, false])
 })
 
-const objects = `
+const fixtureManifest = `
 apiVersion: v1
 kind: Namespace
 metadata: {name: "123"}

@@ -159,7 +159,7 @@ function isSameCell(ours: string, theirs: string, spanMs: number): boolean {
 
 function parseAgeCell(text: string): { readonly rest: string; readonly age: number } | null {
   const ago = parseAgo(text)
-  if (ago !== null) return { rest: `${ago.prefix}…${ago.suffix}`, age: ago.age }
+  if (ago !== null) return { rest: `${ago.prefix}…${ago.suffix}`, age: ago.ageMs }
   const age = parseAge(text)
   return age === null ? null : { rest: '', age }
 }

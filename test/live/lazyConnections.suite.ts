@@ -58,7 +58,7 @@ async function writePlugin(name: string, body: string): Promise<void> {
   await writeFile(join(folder, name), `#!/bin/sh\necho "$1" >> '${pluginLog}'\n${body}\n`, { mode: 0o755 })
 }
 
-const exec = (plugin: string, name: string): object => ({
+const execUser = (plugin: string, name: string): object => ({
   exec: {
     apiVersion: 'client.authentication.k8s.io/v1',
     command: join(folder, plugin),
@@ -67,7 +67,7 @@ const exec = (plugin: string, name: string): object => ({
   },
 })
 
-const kubeconfig = (
+const buildKubeconfig = (
   entries: readonly { readonly name: string; readonly server: object; readonly user: object }[],
 ): string =>
   JSON.stringify({
@@ -86,20 +86,23 @@ const realServer = (): object => ({ server: cluster.server, 'certificate-authori
 /** Writes contexts that point to the silent server. The first file also has the special cases. */
 async function writeKubeconfig(index: number): Promise<string> {
   const specialContexts = [
-    { name: 'real', server: realServer(), user: exec('plugin', 'real') },
-    { name: 'second', server: realServer(), user: exec('plugin', 'second') },
-    { name: 'refusing', server: { server: 'https://127.0.0.1:1' }, user: exec('plugin', 'refusing') },
-    { name: 'hanging', server: realServer(), user: exec('hanging', 'hanging') },
+    { name: 'real', server: realServer(), user: execUser('plugin', 'real') },
+    { name: 'second', server: realServer(), user: execUser('plugin', 'second') },
+    { name: 'refusing', server: { server: 'https://127.0.0.1:1' }, user: execUser('plugin', 'refusing') },
+    { name: 'hanging', server: realServer(), user: execUser('hanging', 'hanging') },
   ]
   const silentContexts = Array.from(
     { length: contextsPerFile - (index === 0 ? specialContexts.length : 0) },
     (_, position) => {
       const name = `silent-${index}-${position}`
-      return { name, server: silentServer(), user: exec('plugin', name) }
+      return { name, server: silentServer(), user: execUser('plugin', name) }
     },
   )
   const path = join(folder, `config-${index}`)
-  await writeFile(path, kubeconfig(index === 0 ? [...specialContexts, ...silentContexts] : silentContexts))
+  await writeFile(
+    path,
+    buildKubeconfig(index === 0 ? [...specialContexts, ...silentContexts] : silentContexts),
+  )
   return path
 }
 
@@ -108,7 +111,7 @@ const readPluginRuns = async (): Promise<readonly string[]> =>
 
 const wait = (ms: number): Promise<void> => new Promise(resolve => setTimeout(resolve, ms))
 
-const idOf = (name: string): string => app.contexts.find(context => context.name === name)!.id
+const contextIdOf = (name: string): string => app.contexts.find(context => context.name === name)!.id
 
 it('lists 500 contexts from 20 files without contacting a server or running a plugin', async () => {
   const list = await app.client
@@ -146,7 +149,7 @@ it('opening a context contacts only its server and runs only its plugin, once', 
 
 it('slow and unreachable contexts do not delay others', async () => {
   for (const name of ['silent-3-1', 'silent-7-2', 'silent-9-9', 'refusing', 'hanging'])
-    await app.client.call('contexts.open', { context: idOf(name) })
+    await app.client.call('contexts.open', { context: contextIdOf(name) })
   await expect.poll(() => connectionCount, { timeout: 5000 }).toBeGreaterThan(0)
   const startedAt = performance.now()
   const { id } = await app.openContext('second')
@@ -161,19 +164,19 @@ it('slow and unreachable contexts do not delay others', async () => {
 
   const sessions = app.client.open('contexts.sessions', {})
   const states = await sessions.until(all =>
-    all.some(({ context, phase }) => context === idOf('refusing') && phase === 'unreachable'),
+    all.some(({ context, phase }) => context === contextIdOf('refusing') && phase === 'unreachable'),
   )
-  const phaseOf = (name: string) => states.find(({ context }) => context === idOf(name))?.phase
+  const phaseOf = (name: string) => states.find(({ context }) => context === contextIdOf(name))?.phase
   expect([phaseOf('hanging'), phaseOf('real'), phaseOf('second')]).toEqual(['connecting', 'ready', 'ready'])
   sessions.close()
 })
 
 it('closing contexts immediately closes their connections and stops their plugins', async () => {
   for (const name of ['silent-3-1', 'silent-7-2', 'silent-9-9', 'refusing', 'hanging'])
-    await app.client.call('contexts.close', { context: idOf(name) })
+    await app.client.call('contexts.close', { context: contextIdOf(name) })
   const readChildPids = async (): Promise<string> => {
-    const tasks = await readFile(`/proc/${app.app.pid}/task/${app.app.pid}/children`, 'utf8')
-    return tasks.trim()
+    const pids = await readFile(`/proc/${app.app.pid}/task/${app.app.pid}/children`, 'utf8')
+    return pids.trim()
   }
   await expect.poll(() => openSockets.size, { timeout: 2000 }).toBe(0)
   await expect.poll(readChildPids, { timeout: 2000 }).toBe('')
@@ -216,7 +219,7 @@ it('removing an open context from its file does not affect the others', async ()
   await list.until(({ contexts }) => !contexts.some(({ name }) => name === 'second'))
   const view = app.client.open(
     'tables.view',
-    tableViewParams(idOf('real'), { group: '', version: 'v1', resource: 'nodes' }),
+    tableViewParams(contextIdOf('real'), { group: '', version: 'v1', resource: 'nodes' }),
   )
   await view.until(isLive)
   view.close()

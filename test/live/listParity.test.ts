@@ -18,9 +18,9 @@ let cluster: Cluster
 let proxy: FaultProxy
 let app: RunningApp
 /** Tolerance for Event ages, which arrive as text and can lag on a busy machine. */
-const maxDelayMs = 30_000
+const ageToleranceMs = 30_000
 const views = new Map<string, WatchedView>()
-const groupCount = new Set(comparedKinds.map(({ group }) => group)).size
+const apiGroupCount = new Set(comparedKinds.map(({ group }) => group)).size
 
 beforeAll(async () => {
   cluster = await startCluster()
@@ -48,13 +48,13 @@ async function compareAll(figureId: string): Promise<void> {
   const runWorker = async (): Promise<void> => {
     for (let next = queue.pop(); next !== undefined; next = queue.pop()) {
       const [kind, view] = next
-      const differences = await waitUntilEqual(cluster, kind, view, undefined, maxDelayMs)
+      const differences = await waitUntilEqual(cluster, kind, view, undefined, ageToleranceMs)
       if (differences.length === 0) matchCount++
       else mismatches.push(`${kind}: ${differences.slice(0, 3).join('; ')}`)
     }
   }
   await Promise.all([runWorker(), runWorker()])
-  reportFigure(figureId, `${matchCount}/${views.size}`, `kinds of ${groupCount} groups`, 'all')
+  reportFigure(figureId, `${matchCount}/${views.size}`, `kinds of ${apiGroupCount} groups`, 'all')
   expect(mismatches).toEqual([])
 }
 
@@ -62,7 +62,7 @@ const countRows = (): number =>
   [...views.values()].reduce((sum, { receiver }) => sum + receiver.window().length, 0)
 
 it("lists match kubectl's columns, names, counts and cells", async () => {
-  expect(groupCount).toBeGreaterThanOrEqual(12)
+  expect(apiGroupCount).toBeGreaterThanOrEqual(12)
   await compareAll('lists.equal')
   for (const [kind, { receiver }] of views) expect(receiver.window().length, kind).toBeGreaterThan(0)
   reportFigure('lists.rows', countRows(), 'rows', '>= 100')
@@ -132,7 +132,9 @@ it('updates the columns of an open list when its CRD changes', async () => {
 it('an initially empty list matches kubectl after an object is added', async () => {
   const { id } = await app.openContext()
   const resource = { group: '', version: 'v1', resource: 'replicationcontrollers' }
-  const emptyView = watchView(onFrame => app.client.open('tables.view', tableViewParams(id, resource), onFrame))
+  const emptyView = watchView(onFrame =>
+    app.client.open('tables.view', tableViewParams(id, resource), onFrame),
+  )
   await emptyView.stream.until(isLive)
   expect(emptyView.receiver.frame?.total).toBe(0)
   await cluster.apply(`

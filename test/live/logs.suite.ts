@@ -13,7 +13,7 @@ import {
   createPod,
   type LogSubscription,
   linesOf,
-  marksOf,
+  noticesOf,
   objectTarget,
   openLog,
   readSavedLog,
@@ -51,8 +51,9 @@ afterAll(async () => {
   await proxy?.stop()
 })
 
-const open = (...args: Parameters<typeof openLog> extends [unknown, unknown, ...infer Rest] ? Rest : never) =>
-  openLog(client, context, ...args)
+const followLogs = (
+  ...args: Parameters<typeof openLog> extends [unknown, unknown, ...infer Rest] ? Rest : never
+) => openLog(client, context, ...args)
 
 /** Extracts the sequence numbers from lines such as `n 17 …`. */
 const parseSequenceNumbers = (text: string): readonly number[] =>
@@ -73,7 +74,7 @@ describe('a single Pod', () => {
   )
 
   it("follows the log with the node's timestamps", async () => {
-    const { stream } = open(objectTarget('pods', 'plain'))
+    const { stream } = followLogs(objectTarget('pods', 'plain'))
     const frame = await stream.until(update => textsOf(update).includes('late'))
     expect(textsOf(frame)).toEqual(['line 1', 'line 2', 'line 3', 'line 4', 'line 5', 'late'])
     expect(linesOf(frame)[0]?.time).toMatch(/^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d+Z$/)
@@ -82,17 +83,19 @@ describe('a single Pod', () => {
   })
 
   it('supports tail and sinceSeconds', async () => {
-    const tail = open(objectTarget('pods', 'plain'), { tail: 2, follow: false })
-    const ended = await tail.stream.until(update => update.sources[0]?.phase === 'ended')
+    const tailLog = followLogs(objectTarget('pods', 'plain'), { tail: 2, follow: false })
+    const ended = await tailLog.stream.until(update => update.sources[0]?.phase === 'ended')
     expect(textsOf(ended)).toEqual(['line 5', 'late'])
-    const since = open(objectTarget('pods', 'plain'), { sinceSeconds: 3600, follow: false })
-    expect(textsOf(await since.stream.until(update => update.sources[0]?.phase === 'ended'))).toHaveLength(6)
-    tail.stream.close()
-    since.stream.close()
+    const sinceLog = followLogs(objectTarget('pods', 'plain'), { sinceSeconds: 3600, follow: false })
+    expect(textsOf(await sinceLog.stream.until(update => update.sources[0]?.phase === 'ended'))).toHaveLength(
+      6,
+    )
+    tailLog.stream.close()
+    sinceLog.stream.close()
   })
 
   it('reports that there are no previous logs', async () => {
-    const { stream } = open(objectTarget('pods', 'plain'), { previous: true })
+    const { stream } = followLogs(objectTarget('pods', 'plain'), { previous: true })
     const frame = await stream.until(update => update.sources[0]?.phase === 'failed')
     expect(frame.sources[0]?.reason?.message).toBe(
       'No previous logs for container app in Pod plain. The container has not restarted, or the node removed the log.',
@@ -101,12 +104,12 @@ describe('a single Pod', () => {
   })
 
   it('waits for a missing Pod and starts streaming automatically', async () => {
-    const { stream } = open(objectTarget('pods', 'delayed'))
+    const { stream } = followLogs(objectTarget('pods', 'delayed'))
     await stream.until(update => update.sources.length === 0 && update.problems.length === 0)
     const releaseFile = join(app.dataFolder, 'release-init')
-    const prepare = `echo preparing; until [ -e '${releaseFile}' ]; do sleep 0.1; done`
+    const initScript = `echo preparing; until [ -e '${releaseFile}' ]; do sleep 0.1; done`
     await createPod(cluster, 'delayed', {
-      initContainers: [{ name: 'prepare', command: shell(prepare) }],
+      initContainers: [{ name: 'prepare', command: shell(initScript) }],
       containers: [{ name: 'app', command: shell('echo started; sleep 1000') }],
     })
     await stream.until(update => update.sources[0]?.phase === 'waiting')
@@ -114,7 +117,7 @@ describe('a single Pod', () => {
     const frame = await stream.until(update => textsOf(update).includes('started'))
     expect(frame.sources.map(({ container }) => container)).toEqual(['app'])
     stream.close()
-    const allContainers = open(objectTarget('pods', 'delayed'), { isAll: true })
+    const allContainers = followLogs(objectTarget('pods', 'delayed'), { isAll: true })
     const combinedFrame = await allContainers.stream.until(update => textsOf(update).length === 2)
     expect(textsOf(combinedFrame)).toEqual(['preparing', 'started'])
     expect(combinedFrame.sources.map(({ kind }) => kind)).toEqual(['init', 'container'])
@@ -125,14 +128,14 @@ describe('a single Pod', () => {
     await createPod(cluster, 'crashing', {
       containers: [{ name: 'app', command: shell('echo "run $$ begins"; echo "run $$ ends"; exit 3') }],
     })
-    const { stream } = open(objectTarget('pods', 'crashing'))
+    const { stream } = followLogs(objectTarget('pods', 'crashing'))
     const frame = await stream.until(update => linesOf(update).length >= 6)
     const texts = textsOf(frame)
     expect(new Set(texts).size).toBe(texts.length)
-    expect(marksOf(frame)[0]).toBe('Container app exited with code 3 and restarted.')
-    expect(marksOf(frame).join()).not.toContain('missing')
+    expect(noticesOf(frame)[0]).toBe('Container app exited with code 3 and restarted.')
+    expect(noticesOf(frame).join()).not.toContain('missing')
     stream.close()
-    const previous = open(objectTarget('pods', 'crashing'), { previous: true })
+    const previous = followLogs(objectTarget('pods', 'crashing'), { previous: true })
     const previousFrame = await previous.stream.until(update => update.sources[0]?.phase === 'ended')
     expect(textsOf(previousFrame)).toHaveLength(2)
     previous.stream.close()
@@ -141,7 +144,7 @@ describe('a single Pod', () => {
 
 describe('pods of a Deployment', () => {
   it('are merged by timestamp, and a new Pod is read from its first line', async () => {
-    const template = (replicas: number) =>
+    const deploymentManifest = (replicas: number) =>
       JSON.stringify({
         apiVersion: 'apps/v1',
         kind: 'Deployment',
@@ -166,22 +169,22 @@ describe('pods of a Deployment', () => {
           },
         },
       })
-    await cluster.apply(template(2))
-    const first = open(objectTarget('deployments', 'web'))
+    await cluster.apply(deploymentManifest(2))
+    const first = followLogs(objectTarget('deployments', 'web'))
     await first.stream.until(update => linesOf(update).length === 12)
     first.stream.close()
-    const { stream } = open(objectTarget('deployments', 'web'))
+    const { stream } = followLogs(objectTarget('deployments', 'web'))
     const merged = await stream.until(update => linesOf(update).length === 12)
     const times = linesOf(merged).map(({ time }) => Date.parse(time))
     expect(times).toEqual([...times].sort((a, b) => a - b))
     expect(new Set(linesOf(merged).map(({ source }) => source)).size).toBe(2)
-    await cluster.apply(template(3))
+    await cluster.apply(deploymentManifest(3))
     const scaledUp = await stream.until(update => linesOf(update).length === 18)
-    expect(marksOf(scaledUp).join()).toMatch(/Now following Pod web-\S+\./)
-    await cluster.apply(template(2))
+    expect(noticesOf(scaledUp).join()).toMatch(/Now following Pod web-\S+\./)
+    await cluster.apply(deploymentManifest(2))
     const scaledDown = await stream.until(update => update.sources.some(({ phase }) => phase === 'ended'))
     expect(scaledDown.sources.map(({ lineCount }) => lineCount)).toEqual([6, 6, 6])
-    expect(marksOf(scaledDown).filter(text => text.includes('missing'))).toEqual([])
+    expect(noticesOf(scaledDown).filter(text => text.includes('missing'))).toEqual([])
     stream.close()
   })
 })
@@ -193,7 +196,7 @@ it('neither loses nor repeats lines across repeated disconnects', {
   await createPod(cluster, 'counting', {
     containers: [{ name: 'app', command: counterCommand(lineCount, 500) }],
   })
-  const { session, stream } = open(objectTarget('pods', 'counting'))
+  const { session, stream } = followLogs(objectTarget('pods', 'counting'))
   await stream.until(update => linesOf(update).length > 0)
   let faultCount = 0
   while ((stream.value?.sources[0]?.lineCount ?? 0) < lineCount && faultCount < lineCount / 100) {
@@ -222,21 +225,21 @@ it('neither loses nor repeats lines across repeated disconnects', {
 it('accounts for every line at 50,000 lines per second, in bounded memory', {
   timeout: 300_000 + floodSeconds * 10_000,
 }, async () => {
-  const rate = 50_000
-  const count = floodSeconds * rate
+  const linesPerSecond = 50_000
+  const count = floodSeconds * linesPerSecond
   // The test node keeps all logs in memory.
-  const width = floodSeconds > 10 ? 60 : 250
+  const lineLength = floodSeconds > 10 ? 60 : 250
   await createPod(cluster, 'flood', {
-    containers: [{ name: 'app', command: counterCommand(count, rate, width) }],
+    containers: [{ name: 'app', command: counterCommand(count, linesPerSecond, lineLength) }],
   })
-  await app.watchLoop()
-  const log = open(objectTarget('pods', 'flood'))
+  await app.monitorEventLoop()
+  const log = followLogs(objectTarget('pods', 'flood'))
   const frame = await waitForAllLines(log, count)
-  const loop = await app.loopStats()
+  const eventLoop = await app.loopStats()
   reportFigure('logs.accounted', `${frame.bufferedCount + frame.droppedCount}/${count}`, 'lines', 'all')
   reportFigure('logs.memory', Math.round(frame.bytes / 2 ** 20), 'MiB', '<= 64')
   console.log(
-    `buffered ${frame.bufferedCount}, dropped ${frame.droppedCount}; longest main process task: ${loop.longestTask.toFixed(0)} ms CPU time, ${loop.longestDelay.toFixed(0)} ms wall time; ${(loop.cpu * 100).toFixed(0)} % of a core`,
+    `buffered ${frame.bufferedCount}, dropped ${frame.droppedCount}; longest main process task: ${eventLoop.longestTask.toFixed(0)} ms CPU time, ${eventLoop.longestDelay.toFixed(0)} ms wall time; ${(eventLoop.cpu * 100).toFixed(0)} % of a core`,
   )
   expect(frame.bufferedCount + frame.droppedCount).toBe(count)
   expect(frame.bytes).toBeLessThanOrEqual(64 * 2 ** 20)

@@ -1,5 +1,12 @@
 import { randomUUID } from 'node:crypto'
-import type { LogFilter, LogOptions, LogTarget, LogView, PodLogFrame, PodLogLine } from '#shared/ipc/index.ts'
+import type {
+  LogFilter,
+  LogOptions,
+  LogTarget,
+  LogViewParams,
+  PodLogFrame,
+  PodLogLine,
+} from '#shared/ipc/index.ts'
 import type { Client, OpenStream } from '../client/index.ts'
 import type { Cluster } from '../cluster/harness/index.ts'
 
@@ -14,7 +21,7 @@ export const emptyFilter: LogFilter = {
   around: 0,
 }
 
-export const tailView = (count = 500, filter: Partial<LogFilter> = {}): LogView => ({
+export const tailView = (count = 500, filter: Partial<LogFilter> = {}): LogViewParams => ({
   window: { start: 'end', count },
   filter: { ...emptyFilter, ...filter },
   search: null,
@@ -40,7 +47,7 @@ export function openLog(
   context: string,
   target: LogTarget,
   options: Partial<LogOptions> = {},
-  view: LogView = tailView(),
+  view: LogViewParams = tailView(),
 ): LogSubscription {
   const session = randomUUID()
   return {
@@ -69,7 +76,7 @@ export const linesOf = (frame: PodLogFrame): readonly PodLogLine[] =>
   frame.entries.filter(entry => entry.type === 'line')
 export const textsOf = (frame: PodLogFrame): readonly string[] => linesOf(frame).map(({ text }) => text)
 /** Returns the notices that appear between log lines, such as container restarts. */
-export const marksOf = (frame: PodLogFrame): readonly string[] =>
+export const noticesOf = (frame: PodLogFrame): readonly string[] =>
   frame.entries.flatMap(entry => (entry.type === 'mark' ? [entry.text] : []))
 
 /** Returns a session's whole buffer, using `logs.save`. */

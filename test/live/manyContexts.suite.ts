@@ -21,15 +21,15 @@ const configMaps = { group: '', version: 'v1', resource: 'configmaps' }
 const rounds = isSoak ? 7 : 1
 
 let cluster: Cluster
-let clusters: ClusterSet
+let clusterSet: ClusterSet
 
 beforeAll(async () => {
   cluster = sharedCluster()
   await cluster.load({ kind: 'configmaps', count: 300, namespace: 'many' })
-  clusters = await startClusterSet([...(await buildHealthyContexts()), ...failingContexts])
+  clusterSet = await startClusterSet([...(await buildHealthyContexts()), ...failingContexts])
 })
 afterAll(async () => {
-  await clusters?.stop()
+  await clusterSet?.stop()
 })
 
 /** Builds three contexts for the real server, with the credentials from its kubeconfig. */
@@ -46,9 +46,9 @@ async function buildHealthyContexts() {
 }
 
 /** Measures the milliseconds from opening a context to receiving its rows. */
-async function timeToRows(app: RunningApp, name: string): Promise<number> {
+async function measureFirstRowsMs(app: RunningApp, name: string): Promise<number> {
   const startedAt = performance.now()
-  const id = idOf(app, name)
+  const id = contextIdOf(app, name)
   await app.client.call('contexts.open', { context: id })
   const view = app.client.open('tables.view', tableViewParams(id, configMaps))
   await view.until(frame => frame.total > 0 && phasesOf(frame).includes('live'))
@@ -61,27 +61,27 @@ async function timeToRows(app: RunningApp, name: string): Promise<number> {
 const median = (times: readonly number[]): number =>
   times.toSorted((a, b) => a - b)[Math.floor(times.length / 2)]!
 
-const idOf = (app: RunningApp, name: string): string =>
+const contextIdOf = (app: RunningApp, name: string): string =>
   app.contexts.find(context => context.name === name)!.id
 
 it('17 failing contexts do not delay three healthy ones', async () => {
   // Alternate between two app instances, so that machine load affects both equally.
-  const baseline = await startGatehouse({ kubeconfig: clusters.kubeconfig })
-  const withFailures = await startGatehouse({ kubeconfig: clusters.kubeconfig })
+  const baseline = await startGatehouse({ kubeconfig: clusterSet.kubeconfig })
+  const withFailures = await startGatehouse({ kubeconfig: clusterSet.kubeconfig })
   try {
-    const ids = failingContexts.map(({ name }) => idOf(withFailures, name))
+    const ids = failingContexts.map(({ name }) => contextIdOf(withFailures, name))
     for (const context of ids) await withFailures.client.call('contexts.open', { context })
-    for (const app of [baseline, withFailures]) await timeToRows(app, 'healthy-1')
+    for (const app of [baseline, withFailures]) await measureFirstRowsMs(app, 'healthy-1')
     const baselineTimes: number[] = []
-    const failureTimes: number[] = []
+    const timesWithFailures: number[] = []
     for (let round = 0; round < rounds; round++)
       for (const name of healthyNames) {
-        baselineTimes.push(await timeToRows(baseline, name))
-        failureTimes.push(await timeToRows(withFailures, name))
+        baselineTimes.push(await measureFirstRowsMs(baseline, name))
+        timesWithFailures.push(await measureFirstRowsMs(withFailures, name))
       }
-    const ratio = median(failureTimes) / median(baselineTimes)
+    const ratio = median(timesWithFailures) / median(baselineTimes)
     reportFigure('many.alone', Math.round(median(baselineTimes)), 'ms', 'report')
-    reportFigure('many.with-17-failing', Math.round(median(failureTimes)), 'ms', 'report')
+    reportFigure('many.with-17-failing', Math.round(median(timesWithFailures)), 'ms', 'report')
     reportBudget('many.healthy-delay', ratio, 'times', 2)
     const sessions = withFailures.client.open('contexts.sessions', {})
     const states = await sessions.until(all =>
@@ -96,9 +96,11 @@ it('17 failing contexts do not delay three healthy ones', async () => {
 })
 
 it('a merged list of 20 contexts shows the healthy rows promptly and the status of the others', async () => {
-  const app = await startGatehouse({ kubeconfig: clusters.kubeconfig })
+  const app = await startGatehouse({ kubeconfig: clusterSet.kubeconfig })
   try {
-    const ids = [...failingContexts.map(({ name }) => name), ...healthyNames].map(name => idOf(app, name))
+    const ids = [...failingContexts.map(({ name }) => name), ...healthyNames].map(name =>
+      contextIdOf(app, name),
+    )
     for (const context of ids) await app.client.call('contexts.open', { context })
     const startedAt = performance.now()
     const view = app.client.open('tables.view', {

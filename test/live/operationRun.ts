@@ -1,9 +1,9 @@
 /** Runs an API explorer operation the same way as the UI and returns the outcome. */
 import { AppError, isAppError } from '#shared/errors/index.ts'
-import type { ApiCall, CallRoute, Handlers, StreamSource } from '#shared/ipc/index.ts'
+import type { ApiCall, CallMode, Handlers, StreamSource } from '#shared/ipc/index.ts'
 
 export interface Outcome {
-  readonly route: CallRoute
+  readonly route: CallMode
   readonly isDone: boolean
   /** The server's error message, if the operation failed. */
   readonly reason: string
@@ -62,9 +62,9 @@ export async function runCall(handlers: ExplorerHandlers, call: ApiCall): Promis
           ({ phase, steps: [sentStep] }) =>
             phase === 'running'
               ? null
-              : sentStep?.phase === 'done' && /^Status 2\d\d in \d+ ms, audit ID/.test(sentStep.note ?? '')
+              : sentStep?.getPhase === 'done' && /^Status 2\d\d in \d+ ms, audit ID/.test(sentStep.note ?? '')
                 ? success
-                : failure(`${sentStep?.phase ?? phase}: ${formatError(sentStep?.error)}`),
+                : failure(`${sentStep?.getPhase ?? phase}: ${formatError(sentStep?.error)}`),
         )
       }
     }

@@ -33,7 +33,7 @@ afterAll(async () => {
 })
 
 const refTo = (resource: string, name: string): ObjectRef => harness.ref(resource, name, ns)
-const node = (name: string): ObjectRef => harness.ref('nodes', name)
+const nodeRef = (name: string): ObjectRef => harness.ref('nodes', name)
 
 interface Case {
   readonly operation: Operation
@@ -47,19 +47,19 @@ const testCase = (operation: Operation, target: () => ObjectRef, verify: Case['v
   target,
   verify,
 })
-const web = () => refTo('deployments.apps', 'web')
-const db = () => refTo('statefulsets.apps', 'db')
+const webRef = () => refTo('deployments.apps', 'web')
+const dbRef = () => refTo('statefulsets.apps', 'db')
 const widgetRef = () => refTo('widgets.test.dev', 'one')
 /** A grace period of -1 uses the object's default. */
-const deletion = { propagation: null, grace: -1, preconditions: 'uid' } as const
+const deleteOptions = { propagation: null, grace: -1, preconditions: 'uid' } as const
 
 /** Order matters: later cases depend on earlier ones. */
 const cases: readonly Case[] = [
-  testCase({ type: 'scale', replicas: 3 }, web, object => expect(at(object, 'spec', 'replicas')).toBe(3)),
+  testCase({ type: 'scale', replicas: 3 }, webRef, object => expect(at(object, 'spec', 'replicas')).toBe(3)),
   testCase({ type: 'scale', replicas: 5 }, widgetRef, object => expect(at(object, 'spec', 'size')).toBe(5)),
-  testCase({ type: 'scale', replicas: 0 }, db, object => expect(at(object, 'spec', 'replicas')).toBe(0)),
-  testCase({ type: 'scale', replicas: 1 }, db, object => expect(at(object, 'spec', 'replicas')).toBe(1)),
-  testCase({ type: 'restart' }, web, object =>
+  testCase({ type: 'scale', replicas: 0 }, dbRef, object => expect(at(object, 'spec', 'replicas')).toBe(0)),
+  testCase({ type: 'scale', replicas: 1 }, dbRef, object => expect(at(object, 'spec', 'replicas')).toBe(1)),
+  testCase({ type: 'restart' }, webRef, object =>
     expect(
       textAt(object, 'spec', 'template', 'metadata', 'annotations', 'kubectl.kubernetes.io/restartedAt'),
     ).toMatch(/^\d{4}-.*Z$/),
@@ -72,8 +72,8 @@ const cases: readonly Case[] = [
         textAt(object, 'spec', 'template', 'metadata', 'annotations', 'kubectl.kubernetes.io/restartedAt'),
       ).not.toBe(''),
   ),
-  testCase({ type: 'pause' }, web, object => expect(at(object, 'spec', 'paused')).toBe(true)),
-  testCase({ type: 'resume' }, web, object => expect(at(object, 'spec', 'paused')).toBeUndefined()),
+  testCase({ type: 'pause' }, webRef, object => expect(at(object, 'spec', 'paused')).toBe(true)),
+  testCase({ type: 'resume' }, webRef, object => expect(at(object, 'spec', 'paused')).toBeUndefined()),
   testCase(
     {
       type: 'containers',
@@ -86,7 +86,7 @@ const cases: readonly Case[] = [
         },
       },
     },
-    web,
+    webRef,
     object => {
       const [container] = listAt(object, 'spec', 'template', 'spec', 'containers')
       expect(container).toMatchObject({ image: 'shop:2', resources: { requests: { cpu: '15m' } } })
@@ -99,26 +99,26 @@ const cases: readonly Case[] = [
     () => refTo('cronjobs.batch', 'nightly'),
     object => expect(JSON.stringify(object)).toContain('nightly:2'),
   ),
-  testCase({ type: 'rollBack', revision: 1 }, web, object => {
+  testCase({ type: 'rollBack', revision: 1 }, webRef, object => {
     const template = at(object, 'spec', 'template')
     expect(JSON.stringify(template)).toContain('shop:1')
     expect(JSON.stringify(template)).not.toContain('pod-template-hash')
   }),
-  testCase({ type: 'containers', containers: { main: { image: 'db:2' } } }, db, object =>
+  testCase({ type: 'containers', containers: { main: { image: 'db:2' } } }, dbRef, object =>
     expect(JSON.stringify(object)).toContain('db:2'),
   ),
   // Revision 0 means the previous revision.
-  testCase({ type: 'rollBack', revision: 0 }, db, object =>
+  testCase({ type: 'rollBack', revision: 0 }, dbRef, object =>
     expect(JSON.stringify(at(object, 'spec', 'template'))).toContain('db:1'),
   ),
   testCase(
     { type: 'cordon' },
-    () => node('node-2'),
+    () => nodeRef('node-2'),
     object => expect(at(object, 'spec', 'unschedulable')).toBe(true),
   ),
   testCase(
     { type: 'uncordon' },
-    () => node('node-2'),
+    () => nodeRef('node-2'),
     object => expect(at(object, 'spec', 'unschedulable')).toBeUndefined(),
   ),
   testCase(
@@ -130,7 +130,7 @@ const cases: readonly Case[] = [
       ],
       remove: [],
     },
-    () => node('node-1'),
+    () => nodeRef('node-1'),
     object =>
       expect(listAt(object, 'spec', 'taints')).toEqual([
         { key: 'dev/only', value: 'yes', effect: 'NoSchedule' },
@@ -146,7 +146,7 @@ const cases: readonly Case[] = [
         { key: 'other', effect: 'PreferNoSchedule' },
       ],
     },
-    () => node('node-1'),
+    () => nodeRef('node-1'),
     object => expect(listAt(object, 'spec', 'taints')).toEqual([]),
   ),
   testCase(
@@ -242,7 +242,7 @@ const cases: readonly Case[] = [
     },
   ),
   testCase(
-    { type: 'delete', ...deletion },
+    { type: 'delete', ...deleteOptions },
     () => refTo('secrets', 'spare'),
     object => expect(object).toBeNull(),
   ),
@@ -281,7 +281,8 @@ it('every operation has its planned effect on the server', async () => {
     try {
       const run = await harness.execute(operation, target())
       const [step] = run.steps
-      if (run.phase !== 'done' || step?.phase !== 'done') throw new Error(step?.error?.message ?? step?.phase)
+      if (run.phase !== 'done' || step?.getPhase !== 'done')
+        throw new Error(step?.error?.message ?? step?.getPhase)
       await verify(await harness.find(target()), run)
     } catch (error) {
       failures.push(
@@ -306,23 +307,23 @@ it.each<[string, () => Operation, () => ObjectRef, RegExp]>([
     () => refTo('pods', 'unscheduled'),
     /Only Deployments, StatefulSets and DaemonSets/,
   ],
-  ['resuming a rollout that is not paused', () => ({ type: 'resume' }), web, /not paused/],
+  ['resuming a rollout that is not paused', () => ({ type: 'resume' }), webRef, /not paused/],
   [
     'rolling back to a missing revision',
     () => ({ type: 'rollBack', revision: 99 }),
-    web,
+    webRef,
     /Revision 99 of Deployment ops\/web was not found/,
   ],
   [
     'an invalid label value',
     () => ({ type: 'labels', changes: { team: 'has space' } }),
-    web,
+    webRef,
     /a valid label must be/,
   ],
   [
     'an invalid taint key',
     () => ({ type: 'taints', set: [{ key: 'a b', value: '', effect: 'NoSchedule' }], remove: [] }),
-    () => node('node-1'),
+    () => nodeRef('node-1'),
     /name part must consist/,
   ],
   [
@@ -352,7 +353,7 @@ it.each<[string, () => Operation, () => ObjectRef, RegExp]>([
   [
     'an unknown container',
     () => ({ type: 'containers', containers: { missing: { image: 'x' } } }),
-    web,
+    webRef,
     /has no container missing\. Available containers: main/,
   ],
   [
@@ -372,16 +373,16 @@ it('fails with a conflict after a concurrent write and preserves that write', as
   const plan = await harness.plan({ type: 'keys', set: { a: new TextEncoder().encode('mine') } }, ref)
   await harness.cluster.kubectl(['patch', 'configmap', 'raced', '-n', ns, '-p', '{"data":{"a":"theirs"}}'])
   const run = await (await harness.send(plan)).finished()
-  expect(run.steps[0]).toMatchObject({ phase: 'failed', error: { kind: 'conflict' } })
+  expect(run.steps[0]).toMatchObject({ getPhase: 'failed', error: { kind: 'conflict' } })
   expect(at(await harness.get(ref), 'data', 'a')).toBe('theirs')
 })
 
 it('reports a conflict instead of overwriting a concurrent replica change', async () => {
-  const plan = await harness.plan({ type: 'scale', replicas: 4 }, web())
+  const plan = await harness.plan({ type: 'scale', replicas: 4 }, webRef())
   await harness.cluster.kubectl(['scale', 'deployment', 'web', '-n', ns, '--replicas', '1'])
   const run = await (await harness.send(plan)).finished()
   expect(run.steps[0]).toMatchObject({
-    phase: 'failed',
+    getPhase: 'failed',
     error: {
       kind: 'conflict',
       message: expect.stringMatching(
@@ -389,7 +390,7 @@ it('reports a conflict instead of overwriting a concurrent replica change', asyn
       ),
     },
   })
-  expect(at(await harness.get(web()), 'spec', 'replicas')).toBe(1)
+  expect(at(await harness.get(webRef()), 'spec', 'replicas')).toBe(1)
 })
 
 it.each(['configmaps', 'secrets'])('round-trips text and binary keys of %s byte for byte', async resource => {
@@ -430,12 +431,12 @@ it.each(['configmaps', 'secrets'])('round-trips text and binary keys of %s byte 
 })
 
 it.each<[string, () => Operation, () => ObjectRef, string]>([
-  ['scaling', () => ({ type: 'scale', replicas: 2 }), web, 'spec'],
-  ['cordoning', () => ({ type: 'cordon' }), () => node('node-2'), 'spec'],
+  ['scaling', () => ({ type: 'scale', replicas: 2 }), webRef, 'spec'],
+  ['cordoning', () => ({ type: 'cordon' }), () => nodeRef('node-2'), 'spec'],
   [
     'tainting',
     () => ({ type: 'taints', set: [{ key: 'undo', value: 'x', effect: 'NoSchedule' }], remove: [] }),
-    () => node('node-1'),
+    () => nodeRef('node-1'),
     'spec',
   ],
   [
@@ -465,8 +466,8 @@ it.each<[string, () => Operation, () => ObjectRef, string]>([
     )
     const undoRun = await (await harness.send(plan)).finished()
     const [step] = undoRun.steps
-    if (step?.phase === 'failed' && step.error?.kind !== 'conflict') throw new Error(step.error?.message)
-    return step?.phase === 'done'
+    if (step?.getPhase === 'failed' && step.error?.kind !== 'conflict') throw new Error(step.error?.message)
+    return step?.getPhase === 'done'
   })
   // The node controller removes its taint shortly after a node is uncordoned.
   await expect.poll(async () => getField(await harness.get(target()))).toEqual(before)
@@ -474,18 +475,18 @@ it.each<[string, () => Operation, () => ObjectRef, string]>([
 
 it('lists revisions with their change cause and images, newest first', async () => {
   const revisions = await harness.engine.handlers['operations.revisions'](
-    { context: harness.context, ref: web() },
+    { context: harness.context, ref: webRef() },
     signal,
   )
   const numbers = revisions.map(({ revision }) => revision)
   expect(numbers).toEqual([...numbers].sort((a, b) => b - a))
   expect(revisions.filter(({ isCurrent }) => isCurrent)).toMatchObject([
-    { images: ['shop:1'], cause: 'first' },
+    { images: ['shop:1'], changeCause: 'first' },
   ])
 })
 
 it('warns that an HPA will override the replica count', async () => {
-  const { consequences } = await harness.plan({ type: 'scale', replicas: 9 }, web())
+  const { consequences } = await harness.plan({ type: 'scale', replicas: 9 }, webRef())
   expect(consequences.map(({ text }) => text)).toContain(
     'HorizontalPodAutoscaler web will scale the workload back down to at most 4 (maxReplicas).',
   )

@@ -31,7 +31,7 @@ const consequenceText = ({ consequences }: Pick<Plan, 'consequences'>): string =
 
 /** Lists the objects in a namespace, except kinds that controllers change on their own. */
 async function listObjectKeys(namespace: string): Promise<ReadonlySet<string>> {
-  const kinds = [
+  const resourceNames = [
     'deployments.apps',
     'replicasets.apps',
     'pods',
@@ -42,8 +42,8 @@ async function listObjectKeys(namespace: string): Promise<ReadonlySet<string>> {
     'services',
   ]
   const lists = await Promise.all(
-    kinds.map(async kind => {
-      const { resource } = harness.ref(kind, 'x')
+    resourceNames.map(async resourceName => {
+      const { resource } = harness.ref(resourceName, 'x')
       const { items } = await api().list(resource, { namespace })
       return items.map(({ metadata }) => refKey({ resource, namespace, name: metadata.name }))
     }),
@@ -71,7 +71,7 @@ async function createOwnershipTree(namespace: string): Promise<void> {
     const object = await harness.get(harness.ref(kind, name, namespace))
     uids.set(name, object.metadata.uid ?? '')
   }
-  const top = {
+  const rootOwner = {
     apiVersion: 'apps/v1',
     kind: 'Deployment',
     name: 'top',
@@ -85,12 +85,12 @@ async function createOwnershipTree(namespace: string): Promise<void> {
     name: 'missing',
     uid: '00000000-0000-4000-8000-000000000000',
   }
-  await setOwners(namespace, 'configmap', 'child', [top])
+  await setOwners(namespace, 'configmap', 'child', [rootOwner])
   await setOwners(namespace, 'gadget', 'grandchild', [configMap('child')])
   // Survives, because it has another owner.
-  await setOwners(namespace, 'secret', 'shared', [top, configMap('other-owner')])
+  await setOwners(namespace, 'secret', 'shared', [rootOwner, configMap('other-owner')])
   // Is deleted, because its other owner does not exist.
-  await setOwners(namespace, 'secret', 'stale-owner', [top, missingOwner])
+  await setOwners(namespace, 'secret', 'stale-owner', [rootOwner, missingOwner])
   await eventually(
     'the Pods exist',
     async () => [...(await listObjectKeys(namespace))].filter(key => key.includes('/pods|')).length === 2,
@@ -119,7 +119,7 @@ async function setOwners(
 }
 
 it('warns that deleting a Job orphans its Pods by default', async () => {
-  await harness.cluster.apply(job)
+  await harness.cluster.apply(jobManifest)
   const listPods = async () =>
     (
       await api().list(harness.ref('pods', 'x').resource, {
@@ -160,7 +160,7 @@ it("counts a namespace's objects, requires typed confirmation and explains a stu
   )
   const explanation = await explainStuck()
   expect(explanation?.finalizers).toMatchObject([
-    { name: 'kubernetes', owner: expect.stringContaining('namespace controller') },
+    { name: 'kubernetes', controller: expect.stringContaining('namespace controller') },
   ])
   const finalizerCause = explanation?.causes.find(({ text }) =>
     text.startsWith('Objects in the namespace still have finalizers'),
@@ -173,7 +173,7 @@ it("counts a namespace's objects, requires typed confirmation and explains a stu
     signal,
   )
   expect(configMapExplanation?.finalizers).toMatchObject([
-    { name: 'test.dev/hold', owner: expect.stringMatching(/unknown controller; field manager: test/) },
+    { name: 'test.dev/hold', controller: expect.stringMatching(/unknown controller; field manager: test/) },
   ])
   // Unblock the deletion by removing the finalizer and the unavailable APIService.
   const finalizerPlan = await harness.plan(
@@ -185,10 +185,10 @@ it("counts a namespace's objects, requires typed confirmation and explains a stu
     /If you remove the finalizer manually: Resources that the controller would clean up may be left behind/,
   )
   expect((await (await harness.send(finalizerPlan)).finished()).phase).toBe('done')
-  const service = harness.ref('apiservices.apiregistration.k8s.io', 'v1.broken.test.dev')
-  const servicePlan = await harness.plan(deleteOperation(), service)
-  expect(consequenceText(servicePlan)).toMatch(/broken\.test\.dev\/v1 will no longer be served/)
-  expect((await (await harness.send(servicePlan)).finished()).phase).toBe('done')
+  const apiService = harness.ref('apiservices.apiregistration.k8s.io', 'v1.broken.test.dev')
+  const apiServicePlan = await harness.plan(deleteOperation(), apiService)
+  expect(consequenceText(apiServicePlan)).toMatch(/broken\.test\.dev\/v1 will no longer be served/)
+  expect((await (await harness.send(apiServicePlan)).finished()).phase).toBe('done')
   await eventually('the namespace is gone', async () => (await harness.find(target)) === null)
 })
 
@@ -211,9 +211,9 @@ it.each(['Background', 'Foreground', 'Orphan'] as const)(
     expected.delete(refKey(target))
     expect(preview.dependents.length).toBe(propagation === 'Orphan' ? 0 : 6)
     expect((await harness.execute(deleteOperation({ propagation }), target)).phase).toBe('done')
-    const isSettled = async (): Promise<boolean> =>
+    const arePreviewedDeleted = async (): Promise<boolean> =>
       [...(await listObjectKeys(namespace))].every(key => expected.has(key))
-    await eventually('the previewed objects are deleted', isSettled)
+    await eventually('the previewed objects are deleted', arePreviewedDeleted)
     // Wait for the garbage collector to finish, so that any extra deletions are visible.
     await eventually(
       'the shared Secret has one owner left',
@@ -259,7 +259,7 @@ it('reports forbidden kinds and marks the preview incomplete', async () => {
 })
 
 it('counts the custom resources that are deleted with a CRD', async () => {
-  await harness.cluster.apply(gadgets)
+  await harness.cluster.apply(gadgetManifests)
   const target: ObjectRef = harness.ref('customresourcedefinitions.apiextensions.k8s.io', 'gadgets.test.dev')
   const plan = await harness.plan(deleteOperation(), target)
   const total = (await api().list(harness.ref('gadgets.test.dev', 'x').resource)).items.length
@@ -270,7 +270,7 @@ it('counts the custom resources that are deleted with a CRD', async () => {
   ).toBeNull()
 })
 
-const create = (kind: string, metadata: object, rest: object = {}) =>
+const createCoreObject = (kind: string, metadata: object, rest: object = {}) =>
   harness.cluster.apply(JSON.stringify({ apiVersion: 'v1', kind, metadata, ...rest }))
 const gadgetCrdRef = () => harness.ref('customresourcedefinitions.apiextensions.k8s.io', 'gadgets.test.dev')
 
@@ -283,7 +283,7 @@ it('warns of PVC data loss and requires typed confirmation when deleting its own
   const gadget = harness.ref('gadgets.test.dev', 'g1', 'default')
   const accessModes = ['ReadWriteOnce']
   const size = { storage: '1Gi' }
-  await create(
+  await createCoreObject(
     'PersistentVolume',
     { name: 'owned' },
     {
@@ -295,7 +295,7 @@ it('warns of PVC data loss and requires typed confirmation when deleting its own
       },
     },
   )
-  await create(
+  await createCoreObject(
     'PersistentVolumeClaim',
     { name: 'owned', namespace: 'default', ...(await ownedBy(gadget)) },
     { spec: { accessModes, volumeName: 'owned', resources: { requests: size } } },
@@ -310,9 +310,12 @@ it('warns of PVC data loss and requires typed confirmation when deleting its own
 })
 
 it('includes an owned namespace and its contents', async () => {
-  await create('Namespace', { name: 'parent' })
-  await create('Namespace', { name: 'child', ...(await ownedBy(harness.ref('namespaces', 'parent'))) })
-  await create('Secret', { name: 'inside', namespace: 'child' })
+  await createCoreObject('Namespace', { name: 'parent' })
+  await createCoreObject('Namespace', {
+    name: 'child',
+    ...(await ownedBy(harness.ref('namespaces', 'parent'))),
+  })
+  await createCoreObject('Secret', { name: 'inside', namespace: 'child' })
   expect(consequenceText(await harness.plan(deleteOperation(), harness.ref('namespaces', 'parent')))).toMatch(
     /All objects in namespace child will be deleted: .*1 Secret/,
   )
@@ -321,10 +324,10 @@ it('includes an owned namespace and its contents', async () => {
 it('retries only the failed deletions, with an updated preview', async () => {
   const refs = ['unchanged', 'changed'].map(name => harness.ref('configmaps', name, 'default'))
   const changedRef = harness.ref('configmaps', 'changed', 'default')
-  for (const { name, namespace } of refs) await create('ConfigMap', { name, namespace })
+  for (const { name, namespace } of refs) await createCoreObject('ConfigMap', { name, namespace })
   const firstPlan = await harness.plan(deleteOperation({ preconditions: 'version' }), ...refs)
   await harness.execute({ type: 'labels', changes: { a: 'b' } }, changedRef)
-  await create('Secret', { name: 'later', namespace: 'default', ...(await ownedBy(changedRef)) })
+  await createCoreObject('Secret', { name: 'later', namespace: 'default', ...(await ownedBy(changedRef)) })
   const { id } = await (await harness.send(firstPlan)).finished()
   const plan = await harness.engine.handlers['writes.planRetry']({ run: id }, signal)
   expect(plan).toMatchObject({ canSend: true, steps: [{ ref: changedRef }] })
@@ -387,7 +390,7 @@ kind: Gadget
 metadata: {name: grandchild, namespace: ${namespace}}
 `
 
-const job = `
+const jobManifest = `
 apiVersion: batch/v1
 kind: Job
 metadata: {name: report, namespace: default}
@@ -458,7 +461,7 @@ roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: configmap-reade
 subjects: [{apiGroup: rbac.authorization.k8s.io, kind: User, name: viewer}]
 `
 
-const gadgets = [1, 2, 3]
+const gadgetManifests = [1, 2, 3]
   .map(
     number => `
 apiVersion: test.dev/v1

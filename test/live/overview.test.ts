@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import type { Overview, Tally } from '#shared/ipc/index.ts'
+import type { Overview, StateCount } from '#shared/ipc/index.ts'
 import { type Cluster, startCluster } from '../cluster/harness/index.ts'
 import { type RunningApp, startGatehouse } from './runningApp.ts'
 
@@ -9,7 +9,7 @@ let restrictedApp: RunningApp
 
 beforeAll(async () => {
   cluster = await startCluster()
-  await cluster.apply(objects)
+  await cluster.apply(manifests)
   adminApp = await startGatehouse({ kubeconfig: cluster.kubeconfig })
   restrictedApp = await startGatehouse({ kubeconfig: cluster.userKubeconfig('team') })
 })
@@ -19,8 +19,8 @@ afterAll(async () => {
   await cluster?.stop()
 })
 
-const countsByState = (tallies: readonly Tally[] | undefined) =>
-  new Map(tallies?.map(({ state, count }) => [state, count]))
+const countsByState = (stateCounts: readonly StateCount[] | undefined) =>
+  new Map(stateCounts?.map(({ state, count }) => [state, count]))
 const findWorkload = (overview: Overview, kind: string) =>
   overview.workloads.find(({ source }) => source.kind === kind)
 
@@ -50,9 +50,9 @@ it('counts workloads and PVCs by state', async () => {
       [...value.workloads, value.claims].every(({ source }) => source.state === 'live') &&
       findWorkload(value, 'Pod')?.total === 1,
   )
-  expect(countsByState(findWorkload(overview, 'Pod')?.tallies).get('Pending')).toBe(1)
-  expect(countsByState(findWorkload(overview, 'Deployment')?.tallies).get('scaled to zero')).toBe(1)
-  expect(countsByState(overview.claims.tallies).get('Pending')).toBe(1)
+  expect(countsByState(findWorkload(overview, 'Pod')?.stateCounts).get('Pending')).toBe(1)
+  expect(countsByState(findWorkload(overview, 'Deployment')?.stateCounts).get('scaled to zero')).toBe(1)
+  expect(countsByState(overview.claims.stateCounts).get('Pending')).toBe(1)
   stream.close()
 })
 
@@ -96,7 +96,7 @@ it("records a session's requests with status and audit ID, and its open streams"
   stream.close()
 })
 
-const objects = `
+const manifests = `
 apiVersion: v1
 kind: Namespace
 metadata: {name: shop}

@@ -2,7 +2,7 @@
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
 import type { CauseTarget, DenialCause } from '#shared/ipc/index.ts'
 import type { Cluster } from '../cluster/harness/index.ts'
-import { canInstallRealistic, upgradeRelease } from '../support/realistic/index.ts'
+import { hasHelm, upgradeRelease } from '../support/realistic/index.ts'
 import { namespaces, pastedErrorObjects } from './pastedErrorObjects.ts'
 import { type RunningApp, startGatehouse, startWithCluster } from './runningApp.ts'
 
@@ -13,7 +13,7 @@ let context: string
 
 const toJsonLines = (objects: readonly object[]): string =>
   objects.map(item => JSON.stringify(item)).join('\n')
-const kubectl = async (command: string, ...objects: readonly object[]): Promise<string> =>
+const kubectlStderr = async (command: string, ...objects: readonly object[]): Promise<string> =>
   (await cluster.kubectl(command.split(' '), { input: toJsonLines(objects) })).stderr
 
 const configMap = (name: string, key: string) => ({
@@ -26,13 +26,13 @@ const configMap = (name: string, key: string) => ({
 const configMapError =
   (key: string, namespace = 'rules') =>
   () =>
-    kubectl(`create configmap ${key} -n ${namespace} --from-literal=${key}=x --dry-run=server`)
+    kubectlStderr(`create configmap ${key} -n ${namespace} --from-literal=${key}=x --dry-run=server`)
 const podSpec = (container: object = {}, spec: object = {}) => ({
   containers: [{ name: 'app', image: 'app:1', ...container }],
   ...spec,
 })
 const podError = (namespace: string, container?: object, spec?: object) => () =>
-  kubectl(`create -n ${namespace} -f -`, {
+  kubectlStderr(`create -n ${namespace} -f -`, {
     apiVersion: 'v1',
     kind: 'Pod',
     metadata: { name: 'denied' },
@@ -49,7 +49,7 @@ const controllerError =
       spec: podSpec(container, isJob ? { restartPolicy: 'Never' } : {}),
     }
     const spec = isJob ? { template } : { template, selector: { matchLabels: { name } } }
-    await kubectl(`create -n ${namespace} -f -`, {
+    await kubectlStderr(`create -n ${namespace} -f -`, {
       apiVersion: isJob ? 'batch/v1' : 'apps/v1',
       kind,
       metadata: { name },
@@ -83,8 +83,12 @@ function summarize(target: CauseTarget): string {
   return [`${resource.resource} ${namespace}/${name}`, ...checks].join(', ')
 }
 
-async function findCauses(text: string, { client } = app, id = context): Promise<readonly DenialCause[]> {
-  const stream = client.open('admission.causes', { contexts: [id], text, namespace: '' })
+async function findCauses(
+  text: string,
+  { client } = app,
+  contextId = context,
+): Promise<readonly DenialCause[]> {
+  const stream = client.open('admission.causes', { contexts: [contextId], text, namespace: '' })
   const [result] = await stream.until(
     ([first]) => first?.causes.every(({ state }) => state !== 'loading') === true,
   )
@@ -107,26 +111,38 @@ async function expectCauses(text: string, expected: readonly string[]): Promise<
 }
 
 /** The result of `summarize` for a rule of a validating policy. */
-const rule = (policy: string, path: string, binding = policy): string =>
+const ruleSummary = (policy: string, path: string, binding = policy): string =>
   `validating/${policy} validating/${binding} ${path}`
-const keysRule = (index: number): string => rule('keys', `validations[${index}]`, 'keys-rules')
-const latestTagRule = rule('images', 'validations[1]')
+const keysPolicyRule = (index: number): string => ruleSummary('keys', `validations[${index}]`, 'keys-rules')
+const latestTagRule = ruleSummary('images', 'validations[1]')
 const restrictedViolations =
   'namespaces /strict, allowPrivilegeEscalation != false, unrestricted capabilities, runAsNonRoot != true, seccompProfile'
 
-const cases: readonly (readonly [name: string, produceError: () => Promise<string>, ...expected: string[]])[] = [
-  ['a static message', configMapError('short'), keysRule(0)],
-  ['a message that starts with another rule’s message', configMapError('long'), keysRule(1)],
-  ['a rule without a message', configMapError('bare'), keysRule(2)],
-  ['a concatenated messageExpression', configMapError('joined'), keysRule(3)],
-  ['a formatted messageExpression', configMapError('format'), keysRule(4)],
-  ['a CEL runtime error', configMapError('crash'), keysRule(5)],
-  ['two rules with one message', configMapError('twin-b'), `${keysRule(6)} validations[7]`],
-  ['a messageExpression that fails', configMapError('fallback'), keysRule(8)],
-  ['a second binding', configMapError('short', 'other'), rule('keys', 'validations[0]', 'keys-other')],
-  ['a match condition that fails', configMapError('condition'), rule('condition', 'matchConditions[1]')],
-  ['a warning', configMapError('advice'), rule('advice', 'validations[0]')],
-  ['a missing parameter', () => kubectl('create secret generic s -n other'), 'validating/params-missing'],
+const cases: readonly (readonly [
+  name: string,
+  produceError: () => Promise<string>,
+  ...expected: string[],
+])[] = [
+  ['a static message', configMapError('short'), keysPolicyRule(0)],
+  ['a message that starts with another rule’s message', configMapError('long'), keysPolicyRule(1)],
+  ['a rule without a message', configMapError('bare'), keysPolicyRule(2)],
+  ['a concatenated messageExpression', configMapError('joined'), keysPolicyRule(3)],
+  ['a formatted messageExpression', configMapError('format'), keysPolicyRule(4)],
+  ['a CEL runtime error', configMapError('crash'), keysPolicyRule(5)],
+  ['two rules with one message', configMapError('twin-b'), `${keysPolicyRule(6)} validations[7]`],
+  ['a messageExpression that fails', configMapError('fallback'), keysPolicyRule(8)],
+  ['a second binding', configMapError('short', 'other'), ruleSummary('keys', 'validations[0]', 'keys-other')],
+  [
+    'a match condition that fails',
+    configMapError('condition'),
+    ruleSummary('condition', 'matchConditions[1]'),
+  ],
+  ['a warning', configMapError('advice'), ruleSummary('advice', 'validations[0]')],
+  [
+    'a missing parameter',
+    () => kubectlStderr('create secret generic s -n other'),
+    'validating/params-missing',
+  ],
   [
     'a mutation’s CEL error',
     configMapError('mutate-error'),
@@ -139,29 +155,37 @@ const cases: readonly (readonly [name: string, produceError: () => Promise<strin
   ],
   [
     'kubectl apply of a change',
-    () => kubectl('apply -n rules -f -', configMap('stored', 'joined')),
-    keysRule(3),
+    () => kubectlStderr('apply -n rules -f -', configMap('stored', 'joined')),
+    keysPolicyRule(3),
   ],
   [
     'server-side apply',
-    () => kubectl('apply --server-side -n rules -f -', configMap('a', 'bare')),
-    keysRule(2),
+    () => kubectlStderr('apply --server-side -n rules -f -', configMap('a', 'bare')),
+    keysPolicyRule(2),
   ],
   [
     'kubectl apply with three errors',
     () =>
-      kubectl(
+      kubectlStderr(
         'apply -n rules -f -',
         configMap('a', 'short'),
         configMap('b', 'deny'),
         configMap('c', 'format'),
       ),
-    keysRule(0),
+    keysPolicyRule(0),
     'validating/checks deny.example.com',
-    keysRule(4),
+    keysPolicyRule(4),
   ],
-  ['kubectl delete', () => kubectl('delete configmap stored -n rules'), rule('keep', 'validations[0]')],
-  ['kubectl exec', () => kubectl('exec -n rules running -- true'), rule('no-exec', 'validations[0]')],
+  [
+    'kubectl delete',
+    () => kubectlStderr('delete configmap stored -n rules'),
+    ruleSummary('keep', 'validations[0]'),
+  ],
+  [
+    'kubectl exec',
+    () => kubectlStderr('exec -n rules running -- true'),
+    ruleSummary('no-exec', 'validations[0]'),
+  ],
   ['a webhook denial', configMapError('deny'), 'validating/checks deny.example.com'],
   ['a webhook’s HTTP 500', configMapError('error'), 'validating/checks error.example.com'],
   ['a webhook timeout', configMapError('slow'), 'validating/checks slow.example.com'],
@@ -196,7 +220,7 @@ const cases: readonly (readonly [name: string, produceError: () => Promise<strin
   ],
   [
     'a Pod Security warning',
-    () => kubectl('create deployment web -n strict --image=app:1 --dry-run=server'),
+    () => kubectlStderr('create deployment web -n strict --image=app:1 --dry-run=server'),
     restrictedViolations,
   ],
   [
@@ -212,7 +236,7 @@ const cases: readonly (readonly [name: string, produceError: () => Promise<strin
   [
     'a StatefulSet event from a policy',
     controllerError('StatefulSet', 'rules', { image: 'app' }),
-    rule('images', 'validations[0]'),
+    ruleSummary('images', 'validations[0]'),
   ],
   ['a StatefulSet event from Pod Security', controllerError('StatefulSet', 'strict'), restrictedViolations],
   ['a Job event from a policy', controllerError('Job', 'rules', { image: 'app:latest' }), latestTagRule],
@@ -223,7 +247,7 @@ const cases: readonly (readonly [name: string, produceError: () => Promise<strin
   ],
   [
     'an RBAC denial',
-    () => kubectl('get deployments -n rules --as=intern'),
+    () => kubectlStderr('get deployments -n rules --as=intern'),
     'No RoleBinding or ClusterRoleBinding allowed intern to list deployments.apps in namespace rules.',
   ],
 ]
@@ -231,7 +255,7 @@ const cases: readonly (readonly [name: string, produceError: () => Promise<strin
 beforeAll(async () => {
   ;({ cluster, app } = await startWithCluster())
   context = (await app.openContext()).id
-  expect(await kubectl('create -f -', ...pastedErrorObjects(cluster.webhook))).toBe('')
+  expect(await kubectlStderr('create -f -', ...pastedErrorObjects(cluster.webhook))).toBe('')
   // The API server loads policies and webhooks in the background.
   // Mutating policies fail with a 503 until the API server has also loaded the OpenAPI schemas.
   const isRuleError = (text: string): boolean => text !== '' && !text.includes('There can be a delay')
@@ -239,18 +263,20 @@ beforeAll(async () => {
     await vi.waitUntil(async () => isRuleError(await configMapError(key)()), pollOptions)
   await vi.waitUntil(
     () =>
-      kubectl('run probe -n rules --image=app --dry-run=server').then(text => text.includes('need a tag')),
+      kubectlStderr('run probe -n rules --image=app --dry-run=server').then(text =>
+        text.includes('need a tag'),
+      ),
     pollOptions,
   )
   for (const name of namespaces)
     await vi.waitUntil(
-      async () => (await kubectl(`get serviceaccount default -n ${name}`)) === '',
+      async () => (await kubectlStderr(`get serviceaccount default -n ${name}`)) === '',
       pollOptions,
     )
-  await kubectl('wait resourcequota --all -A --for=jsonpath={.status.used}')
-  await kubectl('apply -n rules -f -', configMap('stored', 'fine'))
-  await kubectl('run running -n rules --image=app:1')
-  await kubectl('wait pod running -n rules --for=condition=Ready')
+  await kubectlStderr('wait resourcequota --all -A --for=jsonpath={.status.used}')
+  await kubectlStderr('apply -n rules -f -', configMap('stored', 'fine'))
+  await kubectlStderr('run running -n rules --image=app:1')
+  await kubectlStderr('wait pod running -n rules --for=condition=Ready')
 }, 240_000)
 
 afterAll(async () => {
@@ -261,13 +287,13 @@ afterAll(async () => {
 for (const [name, produceError, ...expected] of cases)
   it(`finds the cause for ${name}`, async () => expectCauses(await produceError(), expected))
 
-describe.skipIf(!canInstallRealistic)('Helm', () => {
+describe.skipIf(!hasHelm)('Helm', () => {
   it('finds the cause of a failed install', async () =>
-    expectCauses(await helmError('first', 7), [rule('replicas', 'validations[0]')]))
+    expectCauses(await helmError('first', 7), [ruleSummary('replicas', 'validations[0]')]))
 
   it('finds the cause of a failed upgrade', async () => {
     expect(await helmError('second', 1)).toBe('')
-    await expectCauses(await helmError('second', 6), [rule('replicas', 'validations[1]')])
+    await expectCauses(await helmError('second', 6), [ruleSummary('replicas', 'validations[1]')])
   })
 })
 

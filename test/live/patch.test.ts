@@ -20,7 +20,7 @@ import {
 import { oraclePath, requireOracle } from './prerequisites.ts'
 
 /** The oracle runs the upstream code. Built by `node test/cluster/build.mjs patch`. */
-const binary = oraclePath('patch')
+const oracleBinary = oraclePath('patch')
 
 interface Result {
   readonly document?: Value
@@ -46,7 +46,7 @@ interface Query {
 }
 
 function queryOracle(queries: readonly Query[]): readonly Result[] {
-  const { status, stdout, stderr } = spawnSync(binary, [], {
+  const { status, stdout, stderr } = spawnSync(oracleBinary, [], {
     input: queries.map(query => JSON.stringify(query)).join('\n'),
     encoding: 'utf8',
     maxBuffer: 256 * 1024 * 1024,
@@ -172,10 +172,10 @@ describe('patches and schemas compared with upstream', () => {
     const queries = Array.from({ length: 1500 }, () => generators[kind](random))
     const expected = queryOracle(queries)
     const failures = queries.flatMap((query, index) => {
-      const oracle = expected[index] ?? {}
-      if (!isComparable(oracle)) return []
+      const oracleResult = expected[index] ?? {}
+      if (!isComparable(oracleResult)) return []
       total += 1
-      const diffs = diffResults(oracle, evaluateLocally(query))
+      const diffs = diffResults(oracleResult, evaluateLocally(query))
       if (diffs.length === 0) matched += 1
       return diffs.length === 0
         ? []

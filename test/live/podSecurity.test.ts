@@ -10,10 +10,10 @@ import { createClusterState, createRequest } from '../support/admission/pluginCl
 import { reportFigure } from './figures.ts'
 import { PodGenerator } from './podRandom.ts'
 import { oraclePath, requireOracle } from './prerequisites.ts'
-import { randomAccess } from './rbacRandom.ts'
+import { generateRbacQueries } from './rbacRandom.ts'
 
 /** The test oracle: upstream admission code, built by `node test/cluster/build.mjs podsecurity`. */
-const binary = oraclePath('podsecurity')
+const oracleBinary = oraclePath('podsecurity')
 
 interface OracleResult {
   readonly detail?: string
@@ -26,7 +26,7 @@ interface OracleResult {
 
 function queryOracle(queries: readonly unknown[]): readonly OracleResult[] {
   const input = queries.map(query => JSON.stringify(query)).join('\n')
-  const { stdout, stderr, status } = spawnSync(binary, { input, maxBuffer: 1 << 30, encoding: 'utf8' })
+  const { stdout, stderr, status } = spawnSync(oracleBinary, { input, maxBuffer: 1 << 30, encoding: 'utf8' })
   if (status !== 0) throw new Error(`the oracle exited with ${status}: ${stderr.slice(0, 2000)}`)
   return stdout
     .trim()
@@ -125,7 +125,7 @@ describe('admission plugins compared with upstream', () => {
   })
 
   it('makes the same RBAC decisions for the same reasons', () => {
-    const queries = randomAccess(11, 4000)
+    const queries = generateRbacQueries(11, 4000)
     const results = queryOracle(queries.map(access => ({ access })))
     const mismatches = queries.flatMap((access, index) => {
       const cluster = createClusterState(

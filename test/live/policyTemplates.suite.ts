@@ -1,6 +1,6 @@
 /** Checks on a real API server that each policy template is valid and warns only about violating objects. */
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { policyTemplates, templateManifest } from '#shared/policy/authoring/templates.ts'
+import { policyTemplates, renderPolicyTemplate } from '#shared/policy/authoring/templates.ts'
 import { checkExpressions, getExpressionGroups } from '#shared/policy/playground/index.ts'
 import type { Cluster } from '../cluster/harness/index.ts'
 import { sharedCluster } from './sharedCluster.ts'
@@ -12,7 +12,7 @@ let app: WriteHarness
 beforeAll(async () => {
   cluster = sharedCluster()
   app = await startWriteHarness(cluster.kubeconfig)
-  const text = policyTemplates.map(templateManifest).join('---\n')
+  const text = policyTemplates.map(renderPolicyTemplate).join('---\n')
   expect(await app.write(text, { method: { type: 'create' } })).toMatchObject({
     phase: 'done',
     counts: { failed: 0 },
@@ -131,9 +131,11 @@ it.each(policyTemplates)(
     const kinds = await Promise.all(
       matchedResources.map(async ({ kind }) => ({ kind, schema: await api.schema(group, 'v1', kind) })),
     )
-    const setup = { minor: 36, kinds, params: await api.schema('', 'v1', 'ConfigMap') }
+    const typeCheckOptions = { minor: 36, kinds, params: await api.schema('', 'v1', 'ConfigMap') }
     expect(
-      getExpressionGroups(await getPolicy()).map(expressions => checkExpressions(expressions, setup)),
+      getExpressionGroups(await getPolicy()).map(expressions =>
+        checkExpressions(expressions, typeCheckOptions),
+      ),
     ).toEqual([[]])
 
     const [validObject = {}, ...invalidObjects] = cases[name] ?? []

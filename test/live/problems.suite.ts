@@ -8,7 +8,7 @@ import { sharedCluster } from './sharedCluster.ts'
 
 const runCli = warmCli()
 
-const timeout = 120_000
+const timeoutMs = 120_000
 let cluster: Cluster
 let gatehouse: RunningApp
 let context: string
@@ -35,7 +35,10 @@ async function waitForDenial(
     cluster.kubectl(['create', '--dry-run=server', '--validate=false', '-f', '-'], {
       input: JSON.stringify(pod),
     })
-  await vi.waitUntil(async () => (await dryRun()).stderr.includes(message), { timeout, interval: 250 })
+  await vi.waitUntil(async () => (await dryRun()).stderr.includes(message), {
+    timeout: timeoutMs,
+    interval: 250,
+  })
 }
 
 const causeOf = ({ responsible }: ClusterProblem) => `${responsible.kind}/${responsible.name}`
@@ -52,7 +55,7 @@ describe('problems and maps on a realistic cluster', () => {
 
   it('reports nothing while the cluster is healthy', async () => {
     const stream = gatehouse.client.open('graph.problems', { context, isBackground: true })
-    expect(await stream.until(({ complete }) => complete, timeout)).toMatchObject({
+    expect(await stream.until(({ complete }) => complete, timeoutMs)).toMatchObject({
       problems: [],
       unreadable: [],
     })
@@ -65,8 +68,10 @@ describe('problems and maps on a realistic cluster', () => {
       const scope = { type: 'namespace', namespace: '' } as const
       const map = await client
         .open('graph.map', { context: id, scope, options: mapOptions })
-        .until(({ complete }) => complete, timeout)
-      return map.groups.map(({ application, title, state }) => `${application?.source ?? 'no application'} ${title} ${state}`)
+        .until(({ complete }) => complete, timeoutMs)
+      return map.groups.map(
+        ({ application, title, state }) => `${application?.source ?? 'no application'} ${title} ${state}`,
+      )
     }
     try {
       const releases = ['checkout', 'redis', 'storefront'].map(name => `Helm release ${name} healthy`)
@@ -79,7 +84,7 @@ describe('problems and maps on a realistic cluster', () => {
       )
       const { problems, unreadable } = await teamApp.client
         .open('graph.problems', { context: id, isBackground: false })
-        .until(({ complete }) => complete, timeout)
+        .until(({ complete }) => complete, timeoutMs)
       expect(problems).toEqual([])
       expect(unreadable.map(({ kind }) => kind)).toEqual(expect.arrayContaining(['Pod', 'Node']))
     } finally {
@@ -170,13 +175,13 @@ describe('problems and maps on a realistic cluster', () => {
           value.complete &&
           value.total < reportedProblems.length &&
           !value.problems.map(causeOf).includes('Service/frontend'),
-        timeout,
+        timeoutMs,
       )
       expect(problems.map(causeOf)).not.toContain('Service/frontend')
       await kubectl(['delete', 'service', 'frontend', '-n', namespace])
-      await stream.until(value => value.problems.map(causeOf).includes('Service/frontend'), timeout)
+      await stream.until(value => value.problems.map(causeOf).includes('Service/frontend'), timeoutMs)
       await kubectl(['delete', 'deployment', 'blog', '-n', 'blog'])
-      await stream.until(value => value.problems.map(causeOf).includes('Service/blog'), timeout)
+      await stream.until(value => value.problems.map(causeOf).includes('Service/blog'), timeoutMs)
     })
   })
 })

@@ -27,7 +27,7 @@ const resources = ['pods', 'deployments', '*', 'pods/*', 'pods/log', '*/log', '*
 const paths = ['*', '/healthz', '/api/*', '/api*', '/apis', '/metrics/**']
 
 /** Generates seeded random access requests. */
-export function randomAccess(seed: number, count: number): readonly RandomAccess[] {
+export function generateRbacQueries(seed: number, count: number): readonly RandomAccess[] {
   const random = new PodGenerator(seed)
   const rule = (): Fields =>
     random.chance(0.2)

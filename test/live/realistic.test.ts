@@ -1,10 +1,10 @@
 /** Order matters: `health` and `problems` need a healthy cluster, and `helm` corrupts releases. */
 import { beforeAll, describe } from 'vitest'
-import { canInstallRealistic, installRealistic } from '../support/realistic/index.ts'
+import { hasHelm, installRealistic } from '../support/realistic/index.ts'
 import { isSoak } from '../support/soak.ts'
 import { describeOnOneCluster, sharedCluster } from './sharedCluster.ts'
 
-describe.skipIf(!canInstallRealistic)('realistic cluster', () => {
+describe.skipIf(!hasHelm)('realistic cluster', () => {
   describeOnOneCluster({
     health: () => import('./health.suite.ts'),
     problems: () => import('./problems.suite.ts'),

@@ -26,7 +26,7 @@ const nameOf = ({ group, version, resource }: ResourceInfo): string =>
   `${resource}.${version}.${group || 'core'}`
 
 /** Lists a resource and opens its first object, if its verbs allow. Returns an error message or null. */
-async function openKind(info: ResourceInfo): Promise<string | null> {
+async function checkResource(info: ResourceInfo): Promise<string | null> {
   const supports = (verb: string): boolean => info.verbs.includes(verb)
   if (!supports('list') && !supports('get'))
     return supports('create') ? null : `no supported verb: ${info.verbs}`
@@ -49,13 +49,13 @@ async function openKind(info: ResourceInfo): Promise<string | null> {
     if (frame.total > 0 && frame.columns.length === 0) return 'the list has no columns'
     const [key] = frame.keys
     const row = frame.rows.find(candidate => candidate.key === key)
-    return row === undefined || !supports('get') ? null : await openObject(info, row.namespace, row.name)
+    return row === undefined || !supports('get') ? null : await checkObject(info, row.namespace, row.name)
   } finally {
     view.close()
   }
 }
 
-async function openObject(info: ResourceInfo, namespace: string, name: string): Promise<string | null> {
+async function checkObject(info: ResourceInfo, namespace: string, name: string): Promise<string | null> {
   const { group, version, resource } = info
   const ref = { resource: { group, version, resource }, namespace, name }
   const stream = app.client.open('objects.watch', { context, ref })
@@ -73,7 +73,7 @@ async function openObject(info: ResourceInfo, namespace: string, name: string): 
 it('lists, watches and opens every discovered resource that supports it', async () => {
   const failures: string[] = []
   for (const info of discovery.resources) {
-    const failure = await openKind(info).catch((error: Error) => error.message)
+    const failure = await checkResource(info).catch((error: Error) => error.message)
     if (failure !== null) failures.push(`${nameOf(info)}: ${failure}`)
   }
   const total = discovery.resources.length
@@ -122,9 +122,9 @@ it.skipIf(referenceOperations.length === 0)('discovers every resource of the API
 it('discovers and lists a new CRD without reconnecting', async () => {
   const stream = app.client.open('resources.discovery', { context })
   await stream.until(({ resources }) => resources.length > 0)
-  await cluster.apply(crd)
+  await cluster.apply(crdYaml)
   await stream.until(({ resources }) => resources.some(({ resource }) => resource === 'lanterns'))
-  await cluster.apply(lantern)
+  await cluster.apply(customResourceYaml)
   const view = app.client.open(
     'tables.view',
     tableViewParams(context, { group: 'example.com', version: 'v1', resource: 'lanterns' }),
@@ -136,7 +136,7 @@ it('discovers and lists a new CRD without reconnecting', async () => {
   stream.close()
 })
 
-const crd = `
+const crdYaml = `
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata: {name: lanterns.example.com}
@@ -154,7 +154,7 @@ spec:
         type: object
         properties: {spec: {type: object, properties: {oil: {type: string}}}}
 `
-const lantern = `
+const customResourceYaml = `
 apiVersion: example.com/v1
 kind: Lantern
 metadata: {name: north, namespace: default}

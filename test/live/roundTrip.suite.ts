@@ -14,13 +14,13 @@ import { computeEdits } from '#shared/manifest/edits.ts'
 import { decodeText, encodeText } from '#shared/manifest/encoding.ts'
 import { parseManifest } from '#shared/manifest/parse.ts'
 import { findPathRange } from '#shared/manifest/pathRange.ts'
-import { corpusFolder, readCorpusObjects, rejectedFile } from '../admission/corpus.ts'
+import { corpusFolder, knownInvalidFile, readCorpusObjects } from '../admission/corpus.ts'
 import { inParallel } from '../admission/writer.ts'
 import type { Cluster } from '../cluster/harness/index.ts'
 import { isSoak, sampled } from '../support/soak.ts'
 import { reportFigure } from './figures.ts'
 import { sharedCluster } from './sharedCluster.ts'
-import { apply, startWriteHarness, type WriteHarness } from './writesEngine.ts'
+import { serverSideApply, startWriteHarness, type WriteHarness } from './writesEngine.ts'
 
 const hasCorpus = existsSync(corpusFolder)
 if (!hasCorpus) console.warn(`skipped: no corpus of manifests at ${corpusFolder} (set GATEHOUSE_SHARED)`)
@@ -58,7 +58,7 @@ describe.skipIf(!hasCorpus)('manifests from public projects', () => {
       .filter(file => !file.endsWith('.md') && statSync(join(corpusFolder, file)).isFile())
       .sort()
     const files = [
-      ...new Set([...sampled(allFiles, 7), ...allFiles.filter(file => file.endsWith(rejectedFile))]),
+      ...new Set([...sampled(allFiles, 7), ...allFiles.filter(file => file.endsWith(knownInvalidFile))]),
     ]
     const outcomes = await inParallel(files, 3, file => roundTrip(file, allFiles.indexOf(file)))
     const failures = outcomes.filter(outcome => outcome !== '')
@@ -87,17 +87,21 @@ async function roundTrip(file: string, fileIndex: number): Promise<string> {
   ])
   counts.objects += count
   if (errors.length > 0) counts.rejectedFiles++
-  if (file.endsWith(rejectedFile))
-    return errors.length > 0 && expected.failure !== '' ? '' : `${file}: not rejected by both`
+  if (file.endsWith(knownInvalidFile))
+    return errors.length > 0 && expected.errorOutput !== '' ? '' : `${file}: not rejected by both`
   // kubectl prints no objects if any of them is rejected.
   if (
     errors.length === 0 &&
     JSON.stringify(objects.map(normalize)) !== JSON.stringify(expected.objects.map(normalize))
   )
-    return `${file}: the dry runs differ\n ours ${JSON.stringify(objects.map(normalize))}\n kubectl ${JSON.stringify(expected.objects.map(normalize))} ${expected.failure}`
+    return `${file}: the dry runs differ\n ours ${JSON.stringify(objects.map(normalize))}\n kubectl ${JSON.stringify(expected.objects.map(normalize))} ${expected.errorOutput}`
   const isSame =
-    errors.length === 0 ? expected.failure === '' : errors.every(error => expected.failure.includes(error))
-  return isSame ? '' : `${file}: the errors differ\n ours ${errors.join('; ')}\n kubectl ${expected.failure}`
+    errors.length === 0
+      ? expected.errorOutput === ''
+      : errors.every(error => expected.errorOutput.includes(error))
+  return isSame
+    ? ''
+    : `${file}: the errors differ\n ours ${errors.join('; ')}\n kubectl ${expected.errorOutput}`
 }
 
 /** Gatehouse never sends managedFields. kubectl would, and the server would reject the request. */
@@ -125,12 +129,12 @@ function withOneLineChanged(text: string, fileIndex: number): string {
   // Multiplying by a prime varies the chosen field from file to file.
   const leaf = candidates[(fileIndex * 7919 + seed) % Math.max(1, candidates.length)]
   if (leaf === undefined) return text
-  const after = structuredClone(first.object) as unknown as Record<string, unknown>
-  let parent: Record<string | number, unknown> = after
-  for (const step of leaf.path.slice(0, -1)) parent = parent[step] as Record<string | number, unknown>
+  const edited = structuredClone(first.object) as unknown as Record<string, unknown>
+  let parent: Record<string | number, unknown> = edited
+  for (const segment of leaf.path.slice(0, -1)) parent = parent[segment] as Record<string | number, unknown>
   const lastKey = leaf.path.at(-1) ?? ''
   parent[lastKey] = alterValue(parent[lastKey])
-  return applyEdits(text, computeEdits(text, 0, after))
+  return applyEdits(text, computeEdits(text, 0, edited))
 }
 
 interface Leaf {
@@ -169,7 +173,7 @@ function countChangedLines(before: string, after: string): number {
 async function dryRunFile(path: string) {
   const { steps, errors } = await app.engine.writes.planFiles(
     await readManifests([path], {}),
-    { context: app.context, namespace: '', method: apply(), fieldValidation: 'Strict' },
+    { context: app.context, namespace: '', method: serverSideApply(), fieldValidation: 'Strict' },
     new AbortController().signal,
   )
   return {
@@ -189,16 +193,16 @@ function getStepErrors({ problem, kind }: PlanStep): readonly string[] {
 
 interface KubectlRun {
   readonly objects: readonly KubeObject[]
-  readonly failure: string
+  readonly errorOutput: string
 }
 
 async function kubectlDryRun(file: string): Promise<KubectlRun> {
   const flags = ['--server-side', '--dry-run=server', '--field-manager=gatehouse', '-o', 'json']
   const { code, stdout, stderr } = await cluster.kubectl(['apply', ...flags, '-f', file])
-  const failure = code === 0 ? '' : oneLine(stderr)
-  if (stdout.trim() === '') return { objects: [], failure }
+  const errorOutput = code === 0 ? '' : oneLine(stderr)
+  if (stdout.trim() === '') return { objects: [], errorOutput }
   const output = JSON.parse(stdout) as KubeObject & { readonly items?: readonly KubeObject[] }
-  return { objects: output.kind === 'List' ? (output.items ?? []) : [output], failure }
+  return { objects: output.kind === 'List' ? (output.items ?? []) : [output], errorOutput }
 }
 
 const oneLine = (text: string): string => text.replace(/\s+/g, ' ').trim()

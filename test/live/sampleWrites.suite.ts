@@ -21,7 +21,7 @@ type Send = (step: Step, path: string) => Promise<ApiResponse>
 let cluster: Cluster
 let server: SnapshotServer
 let sendToReal: Send
-let sendToMemory: Send
+let sendToSimulator: Send
 
 const namespace = {
   apiVersion: 'v1',
@@ -44,19 +44,19 @@ beforeAll(async () => {
   const socketPath = join(tmpdir(), `gatehouse-writes-${process.pid}.sock`)
   const store = new SnapshotStore()
   store.load({ group: '', resource: 'namespaces' }, namespace)
-  const account = {
+  const serviceAccount = {
     apiVersion: 'v1',
     kind: 'ServiceAccount',
     metadata: { name: 'default', namespace: 'writes' },
   }
-  store.load({ group: '', resource: 'serviceaccounts' }, account)
+  store.load({ group: '', resource: 'serviceaccounts' }, serviceAccount)
   server = createSnapshotServer(store, {
     user: { username: 'admin', groups: ['system:masters', 'system:authenticated'] },
     dryRuns: { webhooks: new Map() },
     isWritable: true,
   })
   await server.listen(socketPath)
-  sendToMemory = createSender(options => httpRequest({ socketPath, ...options }), {})
+  sendToSimulator = createSender(options => httpRequest({ socketPath, ...options }), {})
   await cluster.kubectl(['create', 'namespace', 'writes'])
   await cluster.kubectl(['wait', '--for=create', 'serviceaccount/default', '-n', 'writes', '--timeout=60s'])
 })
@@ -64,14 +64,14 @@ afterAll(async () => {
   await server?.close()
 })
 
-interface Options {
+interface RequestOptions {
   readonly path: string
   readonly method: string
   readonly headers: Record<string, string>
 }
 
 function createSender(
-  open: (options: Options) => ReturnType<typeof httpRequest>,
+  createRequest: (options: RequestOptions) => ReturnType<typeof httpRequest>,
   extraHeaders: Record<string, string>,
 ): Send {
   return ({ method, body, type = 'application/json' }, path) =>
@@ -80,7 +80,7 @@ function createSender(
       const bodyHeaders =
         body === undefined ? {} : { 'content-type': type, 'content-length': String(Buffer.byteLength(text)) }
       const headers = { 'user-agent': 'tester/1.0', ...extraHeaders, ...bodyHeaders }
-      const request = open({ path, method, headers })
+      const request = createRequest({ path, method, headers })
       request.on('error', reject)
       request.on('response', response => {
         const chunks: Buffer[] = []
@@ -170,11 +170,11 @@ async function runSequence(send: Send, { steps }: Sequence): Promise<readonly un
     if (response.status < 300) lastBody = response.body
     if (uidOf(response.body) !== '') uids.add(uidOf(response.body))
     // For objects that controllers create, compare only their existence.
-    const isFound = untilStatus !== undefined && response.status < 300
+    const isExistenceCheck = untilStatus !== undefined && response.status < 300
     results.push({
       step: `${step.method} ${step.path}`,
       status: response.status,
-      body: isFound ? null : normalize(response.body, uids),
+      body: isExistenceCheck ? null : normalize(response.body, uids),
     })
   }
   return results
@@ -184,7 +184,7 @@ let passedCount = 0
 it.each(sequences)('matches the real server: $name', async sequence => {
   const [expected, actual] = [
     await runSequence(sendToReal, sequence),
-    await runSequence(sendToMemory, sequence),
+    await runSequence(sendToSimulator, sequence),
   ]
   expect(actual).toEqual(expected)
   passedCount++

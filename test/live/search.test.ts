@@ -106,10 +106,10 @@ async function search(text: string, context: string | null = null): Promise<Sear
   stream.close()
   return results
 }
-const nameOf = (id: string) => app.contexts.find(entry => entry.id === id)?.name
+const contextNameOf = (id: string) => app.contexts.find(entry => entry.id === id)?.name
 const formatHits = ({ hits }: SearchResults) =>
-  hits.map(hit => `${nameOf(hit.context)} ${hit.kind} ${hit.name}`)
-const cli = (...args: string[]): Promise<CliResult> =>
+  hits.map(hit => `${contextNameOf(hit.context)} ${hit.kind} ${hit.name}`)
+const runSearchCli = (...args: string[]): Promise<CliResult> =>
   runCli(['search', ...args], { home, env: { KUBECONFIG: kubeconfig } })
 
 it('finds built-in and custom objects by name and label, and never by annotation', async () => {
@@ -162,13 +162,13 @@ it('searches all open contexts, falls back to readable namespaces and reports sk
 it('never contacts a context that is not open', async () => {
   const unopenedId = app.contexts.find(({ name }) => name === 'unopened')?.id ?? ''
   expect((await search('needle', unopenedId)).total).toBe(4)
-  expect((await cli('needle')).code).toBe(0)
+  expect((await runSearchCli('needle')).code).toBe(0)
   expect(connectionCount).toBe(0)
 })
 
 it('prints the same Pods as kubectl for a selector, across several pages', async () => {
   // The selector matches every seeded Pod.
-  const { stdout } = await cli(
+  const { stdout } = await runSearchCli(
     'pods',
     'test-cluster.gatehouse.test/shown-only!=no',
     '-n',
@@ -188,12 +188,12 @@ it('prints the same Pods as kubectl for a selector, across several pages', async
 
 it('prints several contexts as text and JSON', async () => {
   const args = ['needle-settings', '--context', 'admin', '--context', 'team']
-  const text = await cli(...args)
+  const text = await runSearchCli(...args)
   expect(text.stdout).toMatch(
     /^CONTEXT +NAMESPACE +KIND +NAME\n(\w+ +shop +ConfigMap +needle-settings\n){2}$/,
   )
   expect(text.stderr).toContain('incomplete: team: ')
-  const json = JSON.parse((await cli(...args, '-o', 'json')).stdout)
+  const json = JSON.parse((await runSearchCli(...args, '-o', 'json')).stdout)
   const object = { apiVersion: 'v1', kind: 'ConfigMap', namespace: 'shop', name: 'needle-settings' }
   expect(json).toMatchObject({ version: 1, items: [{ object }, { object }] })
   expect(json.skipped).toContainEqual(expect.objectContaining({ context: 'team', resource: 'secrets' }))
@@ -201,7 +201,13 @@ it('prints several contexts as text and JSON', async () => {
 
 it('searches a snapshot', async () => {
   await writeFile(join(home, 'objects.yaml'), manifests)
-  const { stdout, code } = await cli('app=needle', '--snapshot', join(home, 'objects.yaml'), '-o', 'json')
+  const { stdout, code } = await runSearchCli(
+    'app=needle',
+    '--snapshot',
+    join(home, 'objects.yaml'),
+    '-o',
+    'json',
+  )
   expect(code).toBe(0)
   expect(JSON.parse(stdout).items).toMatchObject([{ object: { name: 'needle-settings' } }])
 })
@@ -218,5 +224,5 @@ it.each([
   [2, ['needle', '-n', '../x']],
   [2, ['needle', '--snapshot', '/missing/path']],
 ])('exits with %i for %j', async (code, args) => {
-  expect((await cli(...args)).code).toBe(code)
+  expect((await runSearchCli(...args)).code).toBe(code)
 })

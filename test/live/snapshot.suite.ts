@@ -15,7 +15,7 @@ import { loadSample } from './sampleOnCluster.ts'
 import { sharedCluster } from './sharedCluster.ts'
 
 type Query = (path: string, accept?: string, body?: object) => Promise<RawResponse>
-type Send = (write: WriteRequest) => Promise<RawResponse>
+type SendWrite = (write: WriteRequest) => Promise<RawResponse>
 
 const tableAccept = 'application/json;as=Table;v=v1;g=meta.k8s.io'
 const metadataAccept = 'application/json;as=PartialObjectMetadata;v=v1;g=meta.k8s.io'
@@ -25,16 +25,16 @@ let cluster: Cluster
 let server: SnapshotServer
 let queryReal: Query
 let querySnapshot: Query
-let sendReal: Send
-let sendSnapshot: Send
+let sendReal: SendWrite
+let sendSnapshot: SendWrite
 
 /** A resource to compare, at a version that the in-memory server serves. */
-interface Kind {
-  readonly root: string
+interface ComparedResource {
+  readonly basePath: string
   readonly group: string
   readonly resource: string
 }
-let comparedKinds: readonly Kind[] = []
+let comparedResources: readonly ComparedResource[] = []
 
 /** The resourceVersion of each object when it was copied. */
 const copiedVersions = new Map<string, string>()
@@ -44,7 +44,7 @@ beforeAll(async () => {
   const connection = await connect(cluster)
   queryReal = (path, accept = 'application/json', body) =>
     request(connection.open, path, { ...connection.headers, accept }, body)
-  sendReal = write => send(connection.open, write, connection.headers)
+  sendReal = write => sendWrite(connection.open, write, connection.headers)
   await loadSample(cluster)
   const socketPath = join(tmpdir(), `gatehouse-compare-${process.pid}.sock`)
   const store = new SnapshotStore()
@@ -54,7 +54,7 @@ beforeAll(async () => {
   await server.listen(socketPath)
   const open: OpenRequest = options => httpRequest({ socketPath, ...options })
   querySnapshot = (path, accept = 'application/json', body) => request(open, path, { accept }, body)
-  sendSnapshot = write => send(open, write, {})
+  sendSnapshot = write => sendWrite(open, write, {})
   await copyObjects(store)
 })
 afterAll(async () => {
@@ -77,21 +77,25 @@ async function connect({ tokenKubeconfig, caPem, server: address }: Cluster): Pr
   }
 }
 
-interface Options {
+interface RequestOptions {
   readonly path: string
   readonly method: string
   readonly headers: Record<string, string>
 }
 
-type OpenRequest = (options: Options) => ReturnType<typeof httpRequest>
+type OpenRequest = (options: RequestOptions) => ReturnType<typeof httpRequest>
 
-function send(open: OpenRequest, write: WriteRequest, headers: Record<string, string>): Promise<RawResponse> {
+function sendWrite(
+  open: OpenRequest,
+  write: WriteRequest,
+  headers: Record<string, string>,
+): Promise<RawResponse> {
   const { method, path, body, type = 'application/json', headers: extraHeaders = {} } = write
   const text = body === undefined || typeof body === 'string' ? body : JSON.stringify(body)
   // Set explicitly, because Node.js assumes that a DELETE request has no body.
   const bodyHeaders = { 'content-type': type, 'content-length': String(Buffer.byteLength(text ?? '')) }
   const allHeaders = { ...headers, ...extraHeaders, ...(text === undefined ? {} : bodyHeaders) }
-  return exchange(open, { path, method, headers: allHeaders }, text)
+  return sendRequest(open, { path, method, headers: allHeaders }, text)
 }
 
 function request(
@@ -102,14 +106,18 @@ function request(
 ): Promise<RawResponse> {
   const method = body === undefined ? 'GET' : 'POST'
   const allHeaders = body === undefined ? headers : { ...headers, 'content-type': 'application/json' }
-  return exchange(
+  return sendRequest(
     open,
     { path, method, headers: allHeaders },
     body === undefined ? undefined : JSON.stringify(body),
   )
 }
 
-function exchange(open: OpenRequest, options: Options, body: string | undefined): Promise<RawResponse> {
+function sendRequest(
+  open: OpenRequest,
+  options: RequestOptions,
+  body: string | undefined,
+): Promise<RawResponse> {
   return new Promise((resolve, reject) => {
     const request = open(options)
     request.on('error', reject)
@@ -135,35 +143,38 @@ interface List {
 
 /** Copies all objects of the kinds that the in-memory server serves, starting with CRDs. */
 async function copyObjects(store: SnapshotStore): Promise<void> {
-  const crds: Kind = {
-    root: '/apis/apiextensions.k8s.io/v1',
+  const crds: ComparedResource = {
+    basePath: '/apis/apiextensions.k8s.io/v1',
     group: 'apiextensions.k8s.io',
     resource: 'customresourcedefinitions',
   }
-  await copyKind(store, crds)
+  await copyResource(store, crds)
   const groups = [
     ...parseBody<Discovery>(await querySnapshot('/api', discoveryAccept)).items,
     ...parseBody<Discovery>(await querySnapshot('/apis', discoveryAccept)).items,
   ]
-  comparedKinds = groups.flatMap(({ metadata: { name = '' }, versions }) =>
+  comparedResources = groups.flatMap(({ metadata: { name = '' }, versions }) =>
     versions.flatMap(({ version, resources }) =>
       resources
         .filter(({ verbs, resource }) => verbs.includes('watch') && resource !== 'customresourcedefinitions')
         .map(({ resource }) => ({
-          root: name === '' ? `/api/${version}` : `/apis/${name}/${version}`,
+          basePath: name === '' ? `/api/${version}` : `/apis/${name}/${version}`,
           group: name,
           resource,
         })),
     ),
   )
-  for (const kind of comparedKinds) await copyKind(store, kind)
+  for (const kind of comparedResources) await copyResource(store, kind)
 }
 
-async function copyKind(store: SnapshotStore, { root, group, resource }: Kind): Promise<void> {
-  const { kind, apiVersion, items } = parseBody<List>(await queryReal(`${root}/${resource}`))
+async function copyResource(
+  store: SnapshotStore,
+  { basePath, group, resource }: ComparedResource,
+): Promise<void> {
+  const { kind, apiVersion, items } = parseBody<List>(await queryReal(`${basePath}/${resource}`))
   for (const item of items) {
     const { namespace = '', name, resourceVersion = '' } = item.metadata
-    copiedVersions.set(`${root}/${resource}/${namespace}/${name}`, resourceVersion)
+    copiedVersions.set(`${basePath}/${resource}/${namespace}/${name}`, resourceVersion)
     store.load({ group, resource }, { ...item, apiVersion, kind: kind.replace(/List$/, '') })
   }
 }
@@ -211,9 +222,9 @@ it('returns the same table columns and cells as the real server for every kind',
   const mismatches: object[] = []
   let rowCount = 0
   let kindCount = 0
-  for (const { root, resource } of comparedKinds) {
-    const expected = parseBody<Table>(await queryReal(`${root}/${resource}`, tableAccept))
-    const actual = parseBody<Table>(await querySnapshot(`${root}/${resource}`, tableAccept))
+  for (const { basePath, resource } of comparedResources) {
+    const expected = parseBody<Table>(await queryReal(`${basePath}/${resource}`, tableAccept))
+    const actual = parseBody<Table>(await querySnapshot(`${basePath}/${resource}`, tableAccept))
     expect(actual.columnDefinitions, resource).toEqual(expected.columnDefinitions)
     if ((actual.rows ?? []).length === (expected.rows ?? []).length)
       expect(actual.rows === null, `${resource}: null for no rows`).toBe(expected.rows === null)
@@ -223,7 +234,7 @@ it('returns the same table columns and cells as the real server for every kind',
       // Skip objects that changed on the real cluster after they were copied.
       if (
         expectedRow === undefined ||
-        expectedRow.version !== copiedVersions.get(`${root}/${resource}/${name}`)
+        expectedRow.version !== copiedVersions.get(`${basePath}/${resource}/${name}`)
       )
         continue
       if (
@@ -248,13 +259,13 @@ it('returns the same table columns and cells as the real server for every kind',
 
 describe('discovery', () => {
   it('describes each group-version as the real server does', async () => {
-    for (const root of new Set(comparedKinds.map(kind => kind.root))) {
-      const expected = parseBody<{ readonly resources: readonly object[] }>(await queryReal(root))
-      const actual = parseBody<{ readonly resources: readonly object[] }>(await querySnapshot(root))
+    for (const basePath of new Set(comparedResources.map(kind => kind.basePath))) {
+      const expected = parseBody<{ readonly resources: readonly object[] }>(await queryReal(basePath))
+      const actual = parseBody<{ readonly resources: readonly object[] }>(await querySnapshot(basePath))
       const withoutHash = expected.resources.map(resource => ({ ...resource, storageVersionHash: undefined }))
       const sortByJson = (list: readonly object[]) =>
         [...list].sort((a, b) => JSON.stringify(a).localeCompare(JSON.stringify(b)))
-      expect({ ...actual, resources: sortByJson(actual.resources) }, root).toEqual({
+      expect({ ...actual, resources: sortByJson(actual.resources) }, basePath).toEqual({
         ...expected,
         resources: sortByJson(withoutHash.map(entry => JSON.parse(JSON.stringify(entry)) as object)),
       })
@@ -274,7 +285,7 @@ describe('discovery', () => {
   })
 })
 
-interface WatchLine {
+interface WatchEvent {
   readonly type: string
   readonly object: {
     readonly kind: string
@@ -285,7 +296,7 @@ interface WatchLine {
 }
 
 /** Ignores the fields of non-table bookmarks, where the real server includes empty Go structs. */
-const fieldsOf = (type: string, object: object): readonly string[] =>
+const fieldNames = (type: string, object: object): readonly string[] =>
   type === 'BOOKMARK' && !('rows' in object) ? [] : Object.keys(object).sort()
 
 /** Reduces a watch response to the comparable parts of each event. */
@@ -293,14 +304,14 @@ const summarizeEvents = ({ text }: RawResponse) =>
   text
     .trim()
     .split('\n')
-    .map(line => JSON.parse(line) as WatchLine)
+    .map(line => JSON.parse(line) as WatchEvent)
     .map(({ type, object }) => ({
       type,
       kind: object.kind,
       columns: object.columnDefinitions,
       cells: object.rows?.[0]?.cells.map(withoutAges),
       annotations: object.rows?.[0]?.object.metadata.annotations ?? object.metadata?.annotations,
-      fields: fieldsOf(type, object),
+      fields: fieldNames(type, object),
     }))
 
 const watchListQuery =
@@ -321,9 +332,9 @@ it.concurrent.each([
   const readEvents = async (request: Query, path: string) => {
     const response = await request(`${path}?${query}`, accept)
     // Ignore bookmarks after the initial events, because their timing is arbitrary.
-    const isLate = ({ type, annotations }: ReturnType<typeof summarizeEvents>[number]): boolean =>
+    const isPeriodicBookmark = ({ type, annotations }: ReturnType<typeof summarizeEvents>[number]): boolean =>
       type === 'BOOKMARK' && !JSON.stringify(annotations ?? {}).includes('initial-events-end')
-    return response.text === '' ? [] : summarizeEvents(response).filter(line => !isLate(line))
+    return response.text === '' ? [] : summarizeEvents(response).filter(line => !isPeriodicBookmark(line))
   }
   // Initial events are unordered, and only the first one has the column definitions.
   const sortEvents = (list: ReturnType<typeof summarizeEvents>) =>
@@ -333,10 +344,10 @@ it.concurrent.each([
     '/apis/policy.lanternfish.example/v1/replicalimits',
     '/api/v1/namespaces/kube-public/pods',
   ]
-  const pairs = paths.map(
+  const results = paths.map(
     async path => [path, await readEvents(querySnapshot, path), await readEvents(queryReal, path)] as const,
   )
-  for (const [path, actual, expected] of await Promise.all(pairs)) {
+  for (const [path, actual, expected] of await Promise.all(results)) {
     expect(sortEvents(actual), path).toEqual(sortEvents(expected))
     expect(actual.map(({ columns }) => columns)).toEqual(expected.map(({ columns }) => columns))
   }
@@ -366,17 +377,20 @@ it.each([
   ['/api/v1/pods?continue=abc', 'application/json', 'message'],
   ['/api/v1/pods', 'text/csv', 'message'],
   ['/api/v1/pods', metadataAccept, 'message'],
-])('returns the same error as the real server for %s (Accept: %s)', async (path, accept, ignoredField = '') => {
-  const pick = ({ code, reason, message, details }: Status) => ({
-    code,
-    reason,
-    ...(ignoredField === 'message' ? {} : { message, details: details ?? {} }),
-  })
-  const actual = await querySnapshot(path, accept)
-  const expected = await queryReal(path, accept)
-  expect(actual.status).toBe(expected.status)
-  expect(pick(parseBody<Status>(actual))).toEqual(pick(parseBody<Status>(expected)))
-})
+])(
+  'returns the same error as the real server for %s (Accept: %s)',
+  async (path, accept, ignoredField = '') => {
+    const comparableFields = ({ code, reason, message, details }: Status) => ({
+      code,
+      reason,
+      ...(ignoredField === 'message' ? {} : { message, details: details ?? {} }),
+    })
+    const actual = await querySnapshot(path, accept)
+    const expected = await queryReal(path, accept)
+    expect(actual.status).toBe(expected.status)
+    expect(comparableFields(parseBody<Status>(actual))).toEqual(comparableFields(parseBody<Status>(expected)))
+  },
+)
 
 it.each(['/apis/unknown.example/v1/things', '/unknown', '/apis/unknown.example'])(
   'returns the same not-found response for %s',

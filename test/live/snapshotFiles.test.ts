@@ -61,7 +61,13 @@ async function kubectl(args: readonly string[]): Promise<CommandResult> {
   return result
 }
 
-const getArgs = (kindNames: readonly string[]): string[] => ['get', kindNames.join(','), '-A', '-o', 'wide']
+const buildGetArgs = (kindNames: readonly string[]): string[] => [
+  'get',
+  kindNames.join(','),
+  '-A',
+  '-o',
+  'wide',
+]
 const parseTables = (output: string): PrintedTable[] =>
   output.split('\n\n').map(parseTable).map(withoutEmptyNamespace)
 
@@ -75,10 +81,10 @@ function withoutEmptyNamespace({ header, rows }: PrintedTable): PrintedTable {
 function findDifferences(
   actual: readonly PrintedTable[],
   expected: readonly PrintedTable[],
-  spanMs: number,
+  ageToleranceMs: number,
 ): string[] {
   return Array.from({ length: Math.max(actual.length, expected.length) }, (_, index) =>
-    diffTables(actual[index] ?? emptyTable, expected[index] ?? emptyTable, spanMs).slice(0, 1),
+    diffTables(actual[index] ?? emptyTable, expected[index] ?? emptyTable, ageToleranceMs).slice(0, 1),
   ).flat()
 }
 
@@ -88,9 +94,9 @@ async function captureWhenStable(
   kindNames: readonly string[],
   exportSnapshot: () => Promise<void>,
 ): Promise<void> {
-  const fetchTables = async () => parseTables((await kubectl(getArgs(kindNames))).stdout)
+  const fetchTables = async () => parseTables((await kubectl(buildGetArgs(kindNames))).stdout)
   let before = await fetchTables()
-  for (let tries = 0; tries < 10; tries++) {
+  for (let attempt = 0; attempt < 10; attempt++) {
     const capturedAt = Date.now()
     await exportSnapshot()
     const tables = await fetchTables()
@@ -136,9 +142,9 @@ it.each([
   ['a must-gather', 'must-gather', 'must-gather', 'get'],
   ['kubectl cluster-info dump in a folder', 'tree', 'tree', 'cluster-info'],
   ['kubectl cluster-info dump in one stream', 'stream', 'stream.txt', 'cluster-info'],
-])('prints the same tables as kubectl from %s', async (_title, id, path, source) => {
-  const { capturedAt, kinds: capturedKinds, tables } = captures.get(source) as Capture
-  const args = [...getArgs(capturedKinds), '--snapshot', join(folder, path)]
+])('prints the same tables as kubectl from %s', async (_title, id, path, captureName) => {
+  const { capturedAt, kinds: capturedKinds, tables } = captures.get(captureName) as Capture
+  const args = [...buildGetArgs(capturedKinds), '--snapshot', join(folder, path)]
   const { code, stdout, stderr } = await runCli(args, { home: cluster.dir })
   expect([code, stderr]).toEqual([0, ''])
   const mismatches = findDifferences(parseTables(stdout), tables, Date.now() - capturedAt)

@@ -47,9 +47,9 @@ it('predicts the errors of invalid selectors that are already stored', async () 
   const errorLines = (await dryRun()).stderr.trim().split('\n')
   const args = ['trace', '-f', '-', '-o', 'json', '--kubeconfig', cluster.kubeconfig]
   const { traces } = JSON.parse((await runCli(args, { home: cluster.dir, input })).stdout)
-  const statuses = errorLines.map(line => {
+  const expectedTraces = errorLines.map(line => {
     const message = line.split('Internal error occurred: ')[1]
     return { status: { code: 500, message: `Internal error occurred: ${message}`, causes: [{ message }] } }
   })
-  expect(traces).toMatchObject(statuses)
+  expect(traces).toMatchObject(expectedTraces)
 })

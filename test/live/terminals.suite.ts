@@ -27,7 +27,7 @@ const seed = Number(process.env.GATEHOUSE_STREAM_SEED ?? 20_261_201)
 
 let cluster: Cluster
 let proxy: FaultProxy
-let direct: RunningApp
+let directApp: RunningApp
 let proxiedApp: RunningApp
 let heapFile: string
 let context: string
@@ -38,10 +38,10 @@ beforeAll(async () => {
   proxy = await startProxy(cluster)
   await cluster.apply(terminalPods)
   heapFile = join(cluster.dir, 'engine.heapsnapshot')
-  direct = await startGatehouse({ kubeconfig: cluster.kubeconfig })
+  directApp = await startGatehouse({ kubeconfig: cluster.kubeconfig })
   proxiedApp = await startGatehouse({ kubeconfig: proxy.kubeconfig, env: heapProbeEnv(heapFile) })
-  context = (await direct.openContext()).id
-  terminals = createTerminalDriver(direct.client, context)
+  context = (await directApp.openContext()).id
+  terminals = createTerminalDriver(directApp.client, context)
   await cluster.kubectl([
     'wait',
     '-n',
@@ -61,20 +61,20 @@ beforeAll(async () => {
   ])
 })
 afterAll(async () => {
-  await direct?.stop()
+  await directApp?.stop()
   await proxiedApp?.stop()
   await proxy?.stop()
 })
 
-const podKind = { group: '', version: 'v1', resource: 'pods' }
-const shell = {
+const podResource = { group: '', version: 'v1', resource: 'pods' }
+const shellTarget = {
   kind: 'shell',
   namespace: 'terminals',
   pod: 'shop',
   container: '',
   command: [] as string[],
 } as const
-const commandTarget = (...command: string[]) => ({ ...shell, command })
+const commandTarget = (...command: string[]) => ({ ...shellTarget, command })
 
 const catchError = (promise: Promise<unknown>): Promise<AppErrorBody> =>
   promise.then(
@@ -84,7 +84,7 @@ const catchError = (promise: Promise<unknown>): Promise<AppErrorBody> =>
 
 describe('a shell', () => {
   it('starts in the default container, reports its exit code and can be reopened', async () => {
-    const terminal = await terminals.open(shell)
+    const terminal = await terminals.open(shellTarget)
     const opened = await terminal.waitFor(({ phase }) => phase === 'open')
     expect(opened).toMatchObject({ container: 'second', isTty: true, canReopen: false })
     expect(['bash', 'ash', 'sh']).toContain(opened.command[0])
@@ -105,14 +105,14 @@ describe('a shell', () => {
   })
 
   it('receives the initial terminal size and later resizes', async () => {
-    const terminal = await terminals.open(shell, { columns: 91, rows: 33 })
+    const terminal = await terminals.open(shellTarget, { columns: 91, rows: 33 })
     // Sizes and input use separate streams, so the input can arrive first.
-    const printSizeAfter = (old: string) =>
-      terminal.type(`while [ "$(stty size)" = "${old}" ]; do sleep 0.05; done; stty size\n`)
-    await printSizeAfter('0 0')
+    const printSizeOnChange = (oldSize: string) =>
+      terminal.type(`while [ "$(stty size)" = "${oldSize}" ]; do sleep 0.05; done; stty size\n`)
+    await printSizeOnChange('0 0')
     await terminal.waitForText('33 91')
     await terminal.resize(132, 50)
-    await printSizeAfter('33 91')
+    await printSizeOnChange('33 91')
     await terminal.waitForText('50 132')
     await terminal.close()
   })
@@ -165,7 +165,7 @@ describe('a terminal that fails to open', () => {
       message: /is waiting: (ErrImagePull|ImagePullBackOff)/,
     },
   ])('reports $title', async ({ target, expected, reason, message }) => {
-    const terminal = await terminals.open({ ...shell, ...target })
+    const terminal = await terminals.open({ ...shellTarget, ...target })
     const finalState = await terminal.waitForExit()
     expect(finalState).toMatchObject(expected)
     expect(finalState.reason?.reason).toBe(reason)
@@ -182,19 +182,21 @@ describe('a terminal that fails to open', () => {
   })
 
   it('reports that the sample cluster runs no containers', async () => {
-    const { client } = direct
-    const sample = 'sample'
-    await client.call('contexts.open', { context: sample })
-    const view = watchView(onFrame => client.open('tables.view', tableViewParams(sample, podKind), onFrame))
+    const { client } = directApp
+    const sampleContext = 'sample'
+    await client.call('contexts.open', { context: sampleContext })
+    const view = watchView(onFrame =>
+      client.open('tables.view', tableViewParams(sampleContext, podResource), onFrame),
+    )
     await view.stream.until(isLive)
     const runningPod = view.receiver.window().find(({ cells }) => cells.includes('Running'))
     view.close()
     const podTarget = { namespace: runningPod?.namespace ?? '', pod: runningPod?.name ?? '' }
-    const terminal = await createTerminalDriver(client, sample).open({ ...shell, ...podTarget })
+    const terminal = await createTerminalDriver(client, sampleContext).open({ ...shellTarget, ...podTarget })
     const { reason } = await terminal.waitForExit()
     expect([reason?.reason, reason?.message]).toEqual(['NothingRuns', expect.stringContaining('simulated')])
     await terminal.close()
-    await client.call('contexts.close', { context: sample })
+    await client.call('contexts.close', { context: sampleContext })
   })
 })
 
@@ -243,9 +245,14 @@ it('round-trips data byte for byte', { timeout: 300_000 + megabytes * 5000 }, as
   await terminal.endInput()
   expect(await terminal.waitForExit(60_000 + megabytes * 3000)).toMatchObject({ phase: 'ended', exitCode: 0 })
   await terminal.drain()
-  const isEqual = sentHash.digest('hex') === receivedHash.digest('hex')
-  reportFigure('terminals.bytes', `${isEqual ? receivedBytes / 1024 / 1024 : 0}/${megabytes}`, 'MB', 'all')
-  expect([receivedBytes, terminal.skippedBytes(), isEqual]).toEqual([total, 0, true])
+  const hashesMatch = sentHash.digest('hex') === receivedHash.digest('hex')
+  reportFigure(
+    'terminals.bytes',
+    `${hashesMatch ? receivedBytes / 1024 / 1024 : 0}/${megabytes}`,
+    'MB',
+    'all',
+  )
+  expect([receivedBytes, terminal.skippedBytes(), hashesMatch]).toEqual([total, 0, true])
   await terminal.close()
 })
 
@@ -336,7 +343,7 @@ it('detects a stalled connection', async () => {
 
 describe('debugging', () => {
   const size = { columns: 80, rows: 24 }
-  const container: DebugTarget = {
+  const containerTarget: DebugTarget = {
     kind: 'container',
     namespace: 'terminals',
     pod: 'shop',
@@ -345,7 +352,7 @@ describe('debugging', () => {
     profile: 'general',
     command: ['sh'],
   }
-  const node: DebugTarget = {
+  const nodeTarget: DebugTarget = {
     kind: 'node',
     namespace: 'terminals',
     node: 'node-1',
@@ -353,8 +360,8 @@ describe('debugging', () => {
     profile: 'general',
     command: ['sh'],
   }
-  const plan = (target: DebugTarget) => direct.client.call('terminals.planDebug', { context, target })
-  const podNames = async (): Promise<string> =>
+  const planDebug = (target: DebugTarget) => directApp.client.call('terminals.planDebug', { context, target })
+  const listPodNames = async (): Promise<string> =>
     (await cluster.kubectl(['get', 'pods', '-n', 'terminals', '-o', 'name'])).stdout
   const getEphemeralContainers = async (): Promise<string> =>
     (
@@ -370,7 +377,7 @@ describe('debugging', () => {
     ).stdout
 
   it('adds an ephemeral container after confirmation and opens a terminal in it', async () => {
-    const { id, result, object, summary, problem } = await plan(container)
+    const { id, result, object, summary, problem } = await planDebug(containerTarget)
     expect(problem).toBeUndefined()
     expect(summary).toMatch(/Adds ephemeral container debugger-\w{5} with image busybox to Pod shop/)
     for (const text of [object, result].map(value => JSON.stringify(value))) {
@@ -378,7 +385,7 @@ describe('debugging', () => {
       expect(text).toContain('SYS_PTRACE')
     }
     expect(await getEphemeralContainers(), 'planning writes nothing').toBe('')
-    const opened = await direct.client.call('terminals.openDebug', { plan: id, ...size })
+    const opened = await directApp.client.call('terminals.openDebug', { plan: id, ...size })
     const terminal = terminals.openReader(opened.id)
     await terminal.waitFor(({ phase }) => phase === 'open')
     await terminal.type('echo inside-$((2+3))\n')
@@ -392,19 +399,19 @@ describe('debugging', () => {
       canReopen: false,
     })
     await terminal.close()
-    expect((await catchError(direct.client.call('terminals.openDebug', { plan: id, ...size }))).reason).toBe(
-      'NoPlan',
-    )
+    expect(
+      (await catchError(directApp.client.call('terminals.openDebug', { plan: id, ...size }))).reason,
+    ).toBe('NoPlan')
   })
 
   it('creates a node debug Pod after confirmation and removes it on request', async () => {
-    const before = await podNames()
-    const { id, result, summary, problem } = await plan(node)
+    const before = await listPodNames()
+    const { id, result, summary, problem } = await planDebug(nodeTarget)
     expect(problem).toBeUndefined()
     expect(summary).toMatch(/Creates Pod node-debugger-node-1-\w{5} .* file system at \/host/)
     expect(result).toMatchObject({ spec: { hostNetwork: true } })
-    expect(await podNames(), 'planning writes nothing').toBe(before)
-    const opened = await direct.client.call('terminals.openDebug', { plan: id, ...size })
+    expect(await listPodNames(), 'planning writes nothing').toBe(before)
+    const opened = await directApp.client.call('terminals.openDebug', { plan: id, ...size })
     const terminal = terminals.openReader(opened.id)
     const { leftover, pod } = await terminal.waitFor(({ phase }) => phase === 'open')
     expect(leftover).toBe(`Pod terminals/${pod}`)
@@ -412,16 +419,19 @@ describe('debugging', () => {
     await terminal.waitForText('inside-5')
     await terminal.type('exit\n')
     expect(await terminal.waitForExit()).toMatchObject({ kind: 'node', phase: 'ended', leftover })
-    await direct.client.call('terminals.removeLeftoverPod', { id: terminal.id })
+    await directApp.client.call('terminals.removeLeftoverPod', { id: terminal.id })
     expect((await terminal.waitFor(state => state.leftover === undefined)).id).toBe(terminal.id)
     await cluster.kubectl(['wait', '-n', 'terminals', `pod/${pod}`, '--for=delete', '--timeout=60s'])
-    expect(await podNames()).toBe(before)
+    expect(await listPodNames()).toBe(before)
     await terminal.close()
   })
 
   it('lists a node debug Pod that outlives its terminal until the Pod is removed', async () => {
-    const list = direct.client.open('terminals.list', {})
-    const opened = await direct.client.call('terminals.openDebug', { plan: (await plan(node)).id, ...size })
+    const list = directApp.client.open('terminals.list', {})
+    const opened = await directApp.client.call('terminals.openDebug', {
+      plan: (await planDebug(nodeTarget)).id,
+      ...size,
+    })
     const terminal = terminals.openReader(opened.id)
     const { pod } = await terminal.waitFor(({ phase }) => phase === 'open')
     expect(list.value?.leftoverPods).toEqual([])
@@ -430,19 +440,19 @@ describe('debugging', () => {
     await terminal.close()
     const { leftoverPods } = await list.until(value => value.leftoverPods.length > 0)
     expect(leftoverPods).toEqual([
-      { id: opened.id, context, node: 'node-1', namespace: 'terminals', pod, isCertain: true },
+      { id: opened.id, context, node: 'node-1', namespace: 'terminals', pod, isConfirmed: true },
     ])
-    expect(await podNames()).toContain(pod)
-    await direct.client.call('terminals.removeLeftoverPod', { id: opened.id })
+    expect(await listPodNames()).toContain(pod)
+    await directApp.client.call('terminals.removeLeftoverPod', { id: opened.id })
     await list.until(value => value.leftoverPods.length === 0)
     await cluster.kubectl(['wait', '-n', 'terminals', `pod/${pod}`, '--for=delete', '--timeout=60s'])
-    expect(await podNames()).not.toContain(pod)
+    expect(await listPodNames()).not.toContain(pod)
     list.close()
   })
 
   it("fails with the kubelet's reason if the image cannot be pulled", async () => {
-    const { id } = await plan({ ...container, image: 'registry.invalid/x' })
-    const opened = await direct.client.call('terminals.openDebug', { plan: id, ...size })
+    const { id } = await planDebug({ ...containerTarget, image: 'registry.invalid/x' })
+    const opened = await directApp.client.call('terminals.openDebug', { plan: id, ...size })
     const terminal = terminals.openReader(opened.id)
     const { phase, reason } = await terminal.waitForExit(60_000)
     expect([phase, reason?.reason]).toEqual(['failed', 'ImagePullBackOff'])
@@ -451,22 +461,22 @@ describe('debugging', () => {
   })
 
   it('reports an invalid target container in the plan', async () => {
-    const { problem, result } = await plan({ ...container, target: 'none' })
+    const { problem, result } = await planDebug({ ...containerTarget, target: 'none' })
     expect([problem?.kind, result]).toEqual(['invalid', null])
   })
 
   it('disconnects terminals and rejects new ones when the context becomes read-only', async () => {
-    const debugPlan = await plan(node)
-    const before = await podNames()
-    const runningTerminal = await terminals.open(shell)
+    const debugPlan = await planDebug(nodeTarget)
+    const before = await listPodNames()
+    const runningTerminal = await terminals.open(shellTarget)
     await runningTerminal.waitFor(({ phase }) => phase === 'open')
     // `protectedIds` is the settings key for read-only contexts.
-    await direct.client.call('settings.change', { protectedIds: [context] })
+    await directApp.client.call('settings.change', { protectedIds: [context] })
     const attempts = [
-      terminals.open(shell),
-      plan(node),
-      plan(container),
-      direct.client.call('terminals.openDebug', { plan: debugPlan.id, ...size }),
+      terminals.open(shellTarget),
+      planDebug(nodeTarget),
+      planDebug(containerTarget),
+      directApp.client.call('terminals.openDebug', { plan: debugPlan.id, ...size }),
     ]
     for (const { reason } of await Promise.all(attempts.map(catchError)))
       expect(reason).toBe('ProtectedContext')
@@ -475,23 +485,23 @@ describe('debugging', () => {
       reason: { message: expect.stringContaining('read-only') },
     })
     expect((await catchError(runningTerminal.reopen())).reason).toBe('ProtectedContext')
-    expect(await podNames()).toBe(before)
-    await direct.client.call('settings.change', { protectedIds: [] })
+    expect(await listPodNames()).toBe(before)
+    await directApp.client.call('settings.change', { protectedIds: [] })
     await runningTerminal.close()
   })
 })
 
 it('disconnects a terminal when its context is closed', async () => {
-  const terminal = await terminals.open(shell)
+  const terminal = await terminals.open(shellTarget)
   await terminal.waitFor(({ phase }) => phase === 'open')
-  await direct.client.call('contexts.close', { context })
+  await directApp.client.call('contexts.close', { context })
   expect(await terminal.waitForExit()).toMatchObject({
     phase: 'lost',
     canReopen: true,
     reason: { message: expect.stringContaining('The context was closed') },
   })
   expect((await catchError(terminal.reopen())).kind).toBe('notOpen')
-  await direct.openContext()
+  await directApp.openContext()
   await terminal.reopen()
   await terminal.type('echo back-$((1+1))\n')
   await terminal.waitForText('back-2')

@@ -52,7 +52,7 @@ interface TraceOutput {
   }
 }
 
-const gatehouse = (args: readonly string[]) =>
+const runGatehouse = (args: readonly string[]) =>
   runCli(args, { home: cluster.dir, env: { KUBECONFIG: cluster.kubeconfig } })
 
 let fileCount = 0
@@ -63,7 +63,7 @@ async function trace(
 ): Promise<{ readonly code: number | null; readonly output: TraceOutput }> {
   const file = join(cluster.dir, `traced-${fileCount++}.json`)
   await writeFile(file, JSON.stringify(object))
-  const { code, stdout, stderr } = await gatehouse(['trace', '-f', file, '-o', 'json', ...args])
+  const { code, stdout, stderr } = await runGatehouse(['trace', '-f', file, '-o', 'json', ...args])
   if (stdout === '') throw new Error(`exit ${code}: ${stderr}`)
   return { code, output: JSON.parse(stdout) as TraceOutput }
 }
@@ -247,7 +247,15 @@ it('updates a trace when policies change', async () => {
 })
 
 it('audits existing objects against stored and draft policies', async () => {
-  const storedAudit = await gatehouse(['audit', '--policy', 'critical', '-o', 'json', '--fail-on', 'error'])
+  const storedAudit = await runGatehouse([
+    'audit',
+    '--policy',
+    'critical',
+    '-o',
+    'json',
+    '--fail-on',
+    'error',
+  ])
   expect([storedAudit.code, storedAudit.stderr]).toEqual([0, ''])
   const draft = join(cluster.dir, 'draft.json')
   await writeFile(
@@ -260,7 +268,7 @@ it('audits existing objects against stored and draft policies', async () => {
       }),
     }),
   )
-  const draftAudit = await gatehouse([
+  const draftAudit = await runGatehouse([
     'audit',
     '-f',
     draft,
@@ -284,7 +292,7 @@ it('audits existing objects against stored and draft policies', async () => {
       },
     ],
   })
-  const sarif = await gatehouse(['audit', '-f', draft, '-n', 'traced', '-o', 'sarif'])
+  const sarif = await runGatehouse(['audit', '-f', draft, '-n', 'traced', '-o', 'sarif'])
   expect(JSON.parse(sarif.stdout)).toMatchObject({
     version: '2.1.0',
     runs: [{ results: [{ level: 'error' }] }],
@@ -305,7 +313,7 @@ it.each([
 ])('$args exits with code $code', async ({ args, code, error }) => {
   const file = join(cluster.dir, 'any.json')
   await writeFile(file, JSON.stringify(configMap('any')))
-  const result = await gatehouse(args.map(arg => (arg === 'FILE' ? file : arg)))
+  const result = await runGatehouse(args.map(arg => (arg === 'FILE' ? file : arg)))
   expect([result.code, result.stdout]).toEqual([code, ''])
   expect(result.stderr).toMatch(error)
 })
@@ -316,7 +324,7 @@ function setupObjects(): readonly object[] {
     kind: 'Namespace',
     metadata: { name, labels },
   })
-  const hook = (name: string, path: string, condition: string, overrides: object = {}) => ({
+  const webhook = (name: string, path: string, condition: string, overrides: object = {}) => ({
     name,
     clientConfig: cluster.webhook.clientConfig(path),
     rules: [{ apiGroups: [''], apiVersions: ['v1'], operations: ['CREATE'], resources: ['configmaps'] }],
@@ -356,14 +364,14 @@ function setupObjects(): readonly object[] {
       apiVersion: admissionApiVersion,
       kind: 'MutatingWebhookConfiguration',
       metadata: { name: 'traced' },
-      webhooks: [hook('mutate.traced.example.com', '/traced/mutate', hookCondition)],
+      webhooks: [webhook('mutate.traced.example.com', '/traced/mutate', hookCondition)],
     },
     {
       apiVersion: admissionApiVersion,
       kind: 'ValidatingWebhookConfiguration',
       metadata: { name: 'traced' },
       webhooks: [
-        hook(
+        webhook(
           'reject.traced.example.com',
           '/traced/reject',
           `${hookCondition} && object.metadata.name.startsWith("rejected")`,
@@ -382,7 +390,7 @@ async function waitForPolicies(): Promise<void> {
     allowed: false,
     status: { message: 'denied by test' },
   })
-  const waitFor = (command: string, text: string) =>
+  const waitForOutput = (command: string, text: string) =>
     vi.waitFor(
       async () => {
         const { stdout, stderr } = await cluster.kubectl(command.split(' '))
@@ -391,14 +399,14 @@ async function waitForPolicies(): Promise<void> {
       { timeout: 60_000, interval: 250 },
     )
   // The API server loads policies in order, so probe the last one of each kind.
-  await waitFor('delete configmap critical -n traced --dry-run=server', 'cannot be deleted')
-  await waitFor(
+  await waitForOutput('delete configmap critical -n traced --dry-run=server', 'cannot be deleted')
+  await waitForOutput(
     'create configmap probe -n traced --from-literal=label=web --dry-run=server -o json',
     '"injected"',
   )
   // Controllers fill in the quota status and create these objects.
-  await waitFor('get quota small -n limited -o jsonpath={.status.used}', 'requests.cpu')
-  await waitFor('get configmaps -n traced -o name', 'kube-root-ca.crt')
+  await waitForOutput('get quota small -n limited -o jsonpath={.status.used}', 'requests.cpu')
+  await waitForOutput('get configmaps -n traced -o name', 'kube-root-ca.crt')
   for (const name of ['traced', 'limited'])
-    await waitFor(`get serviceaccounts -n ${name} -o name`, 'serviceaccount/default')
+    await waitForOutput(`get serviceaccounts -n ${name} -o name`, 'serviceaccount/default')
 }

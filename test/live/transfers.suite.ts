@@ -29,10 +29,10 @@ const largeFileBytes = 1_000_000 * Number(process.env.GATEHOUSE_COPY_MEGABYTES ?
 beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), 'transfers-'))
   await Promise.all(['remote', 'local', 'no-tar', 'slow'].map(name => mkdir(join(folder, name))))
-  await writePrograms()
+  await writeContainerTools()
   cluster = sharedCluster()
   proxy = await startProxy(cluster)
-  await cluster.apply(JSON.stringify(pod()))
+  await cluster.apply(JSON.stringify(createPodManifest()))
   gatehouse = await startGatehouse({ kubeconfig: proxy.kubeconfig })
   context = (await gatehouse.openContext()).id
   transferList = gatehouse.client.open('transfers.list', {})
@@ -49,7 +49,7 @@ const localPath = (name: string): string => join(folder, 'local', name)
 const remotePath = (name: string): string => join(folder, 'remote', name)
 
 /** Has three containers: a normal one, one without tar, and one whose tar pauses midway. */
-function pod(): object {
+function createPodManifest(): object {
   const container = (name: string, path?: string) => ({
     name,
     image: 'i:1',
@@ -69,7 +69,7 @@ function pod(): object {
   }
 }
 
-async function writePrograms(): Promise<void> {
+async function writeContainerTools(): Promise<void> {
   const which = (name: string): string => execFileSync('which', [name]).toString().trim()
   for (const name of ['sh', 'cat', 'mkdir', 'mv', 'rm', 'chmod', 'sleep'])
     await symlink(which(name), join(folder, 'no-tar', name))
@@ -88,7 +88,7 @@ esac
 
 const containerRef = (container = 'main') => ({ context, namespace: 'default', pod: 'files', container })
 
-async function start(
+async function startTransfer(
   direction: Transfer['direction'],
   paths: { readonly source: string; readonly destination: string },
   { container, overwrite = false }: { readonly container?: string; readonly overwrite?: boolean } = {},
@@ -110,8 +110,8 @@ async function waitFor(id: string, predicate: (transfer: Transfer) => boolean): 
 
 const waitForEnd = (id: string): Promise<Transfer> => waitFor(id, ({ phase }) => phase !== 'running')
 
-async function expectCopied(...request: Parameters<typeof start>): Promise<Transfer> {
-  const transfer = await waitForEnd(await start(...request))
+async function expectCopied(...request: Parameters<typeof startTransfer>): Promise<Transfer> {
+  const transfer = await waitForEnd(await startTransfer(...request))
   expect(transfer).toMatchObject({ phase: 'done', skipped: [] })
   return transfer
 }
@@ -203,7 +203,7 @@ it('copies a file into a directory and overwrites only when allowed', async () =
   await writeFile(localPath('note'), 'new')
   await writeFile(remotePath('note'), 'old')
   const request = { source: localPath('note'), destination: join(folder, 'remote') }
-  const rejected = await waitForEnd(await start('toContainer', request))
+  const rejected = await waitForEnd(await startTransfer('toContainer', request))
   expect(rejected).toMatchObject({ phase: 'failed', reason: { reason: 'AlreadyExists' } })
   expect(await readFile(remotePath('note'), 'utf8')).toBe('old')
   const done = await expectCopied('toContainer', request, { overwrite: true })
@@ -212,7 +212,7 @@ it('copies a file into a directory and overwrites only when allowed', async () =
 
   await writeFile(localPath('note'), 'local edit')
   const downloadRequest = { source: remotePath('note'), destination: join(folder, 'local') }
-  expect((await waitForEnd(await start('fromContainer', downloadRequest))).reason).toMatchObject({
+  expect((await waitForEnd(await startTransfer('fromContainer', downloadRequest))).reason).toMatchObject({
     reason: 'AlreadyExists',
   })
   await expectCopied('fromContainer', downloadRequest, { overwrite: true })
@@ -245,7 +245,10 @@ it('skips and reports pipes and links that escape the destination, and copies th
   execFileSync('mkfifo', [remotePath('special/pipe')])
   await writeFile(remotePath('special/file'), 'fine')
   const transfer = await waitForEnd(
-    await start('fromContainer', { source: remotePath('special'), destination: localPath('special') }),
+    await startTransfer('fromContainer', {
+      source: remotePath('special'),
+      destination: localPath('special'),
+    }),
   )
   expect(transfer).toMatchObject({ phase: 'done', skippedCount: 3 })
   expect(transfer.skipped.map(({ path }) => path.replace('./', '')).sort()).toEqual(['passwd', 'pipe', 'up'])
@@ -259,16 +262,16 @@ async function startStalledTransfer(direction: Transfer['direction']): Promise<s
   const destination = direction === 'toContainer' ? remotePath('partial') : localPath('partial')
   await writeFile(source, '')
   await truncate(source, 80_000_000)
-  const id = await start(direction, { source, destination }, { container: 'slow' })
+  const id = await startTransfer(direction, { source, destination }, { container: 'slow' })
   await waitFor(id, ({ bytes }) => bytes > (direction === 'toContainer' ? 300_000 : 2_000_000))
   return id
 }
 
 /** Whether the slow tar is still running. A zombie counts as exited. */
 function isTarRunning(): boolean {
-  const status = `/proc/${readFileSync(join(folder, 'slow/pid'), 'utf8').trim()}/status`
+  const statusPath = `/proc/${readFileSync(join(folder, 'slow/pid'), 'utf8').trim()}/status`
   try {
-    return !/^State:\s+Z/m.test(readFileSync(status, 'utf8'))
+    return !/^State:\s+Z/m.test(readFileSync(statusPath, 'utf8'))
   } catch (error) {
     // The process can end at any moment, even during the read.
     if (['ENOENT', 'ESRCH'].includes((error as NodeJS.ErrnoException).code ?? '')) return false
@@ -277,12 +280,12 @@ function isTarRunning(): boolean {
 }
 
 const expectCleanedUp = async (): Promise<void> => {
-  const leftovers = () =>
+  const listLeftovers = () =>
     ['local', 'remote'].flatMap(item =>
       readdirSync(join(folder, item)).filter(name => /^partial|gatehouse/.test(name)),
     )
-  await eventually(() => leftovers().length === 0)
-  expect(leftovers()).toEqual([])
+  await eventually(() => listLeftovers().length === 0)
+  expect(listLeftovers()).toEqual([])
   // Unpause tar, because it notices the closed connection only when it reads or writes.
   await rm(join(folder, 'slow/hold'))
   await eventually(() => !isTarRunning())
@@ -365,7 +368,7 @@ it('without tar, copies single files and reports an error for directories', asyn
       source,
       destination: direction === 'toContainer' ? remotePath('copy') : localPath('copy'),
     }
-    const transfer = await waitForEnd(await start(direction, request, withoutTar))
+    const transfer = await waitForEnd(await startTransfer(direction, request, withoutTar))
     expect(transfer).toMatchObject({ phase: 'failed', reason: { reason: 'NoTar' } })
   }
   const listing = await gatehouse.client.call('transfers.folder', {
@@ -379,7 +382,7 @@ it('never overwrites settings or kubeconfigs', async () => {
   for (const destination of ['~/config/gatehouse/settings.json', '~/.kube/config', proxy.kubeconfig]) {
     await mkdir(join(gatehouse.app.dataFolder, '.kube'), { recursive: true })
     const request = { source: remotePath('note'), destination }
-    const transfer = await waitForEnd(await start('fromContainer', request, { overwrite: true }))
+    const transfer = await waitForEnd(await startTransfer('fromContainer', request, { overwrite: true }))
     expect(transfer).toMatchObject({ phase: 'failed', reason: { kind: 'invalid' } })
     expect(transfer.reason?.message).toContain('contains Gatehouse settings or a kubeconfig')
   }
@@ -404,7 +407,9 @@ it('rejects transfers in the sample cluster and in read-only contexts', async ()
   await gatehouse.client.call('settings.change', { protectedContexts: ['*'] })
   for (const rejected of await Promise.all([
     catchError(gatehouse.client.call('transfers.folder', { ...containerRef(), path: '/' })),
-    catchError(start('fromContainer', { source: remotePath('note'), destination: localPath('read-only') })),
+    catchError(
+      startTransfer('fromContainer', { source: remotePath('note'), destination: localPath('read-only') }),
+    ),
   ])) {
     expect(rejected).toMatchObject({ kind: 'invalid', reason: 'ProtectedContext' })
   }

@@ -14,7 +14,7 @@ let prometheus: FakePrometheus | undefined
 beforeAll(async () => {
   cluster = sharedCluster()
   app = await startGatehouse({ kubeconfig: cluster.kubeconfig })
-  await cluster.apply(objects)
+  await cluster.apply(manifests)
   context = (await app.openContext()).id
 })
 
@@ -23,8 +23,8 @@ afterAll(async () => {
   await prometheus?.stop()
 })
 
-const names = ['plain', 'sidecar', 'with-init', 'pod-level', 'two']
-const pods = { group: '', version: 'v1', resource: 'pods' }
+const podNames = ['plain', 'sidecar', 'with-init', 'pod-level', 'two']
+const podsResource = { group: '', version: 'v1', resource: 'pods' }
 
 async function kubectl(...args: readonly string[]): Promise<string> {
   const { stdout, stderr, code } = await cluster.kubectl(args)
@@ -57,7 +57,7 @@ it('usage matches kubectl top, and lists sort by it', async () => {
   await expect
     .poll(() => cluster.kubectl(['get', 'pods.metrics.k8s.io,nodes.metrics.k8s.io']))
     .toMatchObject({ code: 0 })
-  const podMetrics = names.map((name, index) => ({
+  const podMetrics = podNames.map((name, index) => ({
     namespace: 'shop',
     name,
     containers: {
@@ -89,7 +89,7 @@ it('usage matches kubectl top, and lists sort by it', async () => {
     labelSelector: '',
   })
   const namespaceUsage = await namespaceStream.until(
-    ({ podList }) => podList.filter(pod => pod.cpu.used !== null).length === names.length,
+    ({ podList }) => podList.filter(pod => pod.cpu.used !== null).length === podNames.length,
   )
   namespaceStream.close()
   const actual = new Map([...nodeUsage, ...namespaceUsage.podList].map(item => [item.name, item] as const))
@@ -108,7 +108,7 @@ it('usage matches kubectl top, and lists sort by it', async () => {
 
 async function expectSortedByUsage(): Promise<void> {
   const view = app.client.open('tables.view', {
-    ...tableViewParams(context, pods, { namespaces: ['shop'] }),
+    ...tableViewParams(context, podsResource, { namespaces: ['shop'] }),
     sort: { column: 'CPU', descending: true },
   })
   // An update contains only the changed rows, but always all keys.
@@ -159,7 +159,7 @@ it('sends Prometheus only range queries, only after consent, and never in a read
   const fetchHistory = () =>
     client.call('usage.history', {
       context,
-      ref: { resource: pods, namespace: 'shop', name: 'plain' },
+      ref: { resource: podsResource, namespace: 'shop', name: 'plain' },
       range: '1h',
     })
   const stream = client.open('usage.prometheus', { context })
@@ -173,12 +173,12 @@ it('sends Prometheus only range queries, only after consent, and never in a read
   expect(times).toHaveLength(241)
   expect(series).toEqual([{ name: 'main', cpu: times.map(() => 250), memory: times.map(() => 250_000_000) }])
   expect(prometheus.requests.every(line => line.startsWith('GET /api/v1/query_range?'))).toBe(true)
-  const before = prometheus.requests.length
+  const requestCount = prometheus.requests.length
   // `protectedIds` is the settings key for read-only contexts.
   await client.call('settings.change', { protectedIds: [context] })
   await stream.until(value => value.state === 'found' && value.isReadOnly)
   await expect(fetchHistory()).rejects.toMatchObject({ body: { reason: 'ProtectedContext' } })
-  expect(prometheus.requests.length).toBe(before)
+  expect(prometheus.requests.length).toBe(requestCount)
   await client.call('settings.change', { protectedIds: [] })
   stream.close()
 })
@@ -188,8 +188,8 @@ it("groups cluster events and lists an object's events individually", async () =
     context,
     filter: { types: [], reasons: ['Scheduled'], kinds: [], namespaces: ['shop'], text: '' },
   })
-  const { groups: result } = await groups.until(({ matchCount }) => matchCount === names.length)
-  expect(new Set(result.map(({ name }) => name))).toEqual(new Set(names))
+  const { groups: result } = await groups.until(({ matchCount }) => matchCount === podNames.length)
+  expect(new Set(result.map(({ name }) => name))).toEqual(new Set(podNames))
   groups.update({ types: [], reasons: [], kinds: [], namespaces: ['shop'], text: 'plain assigned' })
   await groups.until(({ matchCount }) => matchCount === 1)
   groups.close()
@@ -203,7 +203,7 @@ it("groups cluster events and lists an object's events individually", async () =
 })
 
 function hasScheduledPods(usage: ClusterUsage): boolean {
-  return usage.nodes.reduce((sum, node) => sum + node.podCount, 0) >= names.length
+  return usage.nodes.reduce((sum, node) => sum + node.podCount, 0) >= podNames.length
 }
 
 /** Parses CPU (millicores) and memory (bytes) requests and limits from `kubectl describe node`. */
@@ -248,7 +248,7 @@ spec: ${spec}
 
 const sleepContainer = 'image: "sleep:1", command: ["sleep", "600"]'
 
-const objects = `
+const manifests = `
 apiVersion: v1
 kind: Namespace
 metadata: {name: shop}

@@ -40,7 +40,12 @@ beforeAll(async () => {
   }
   comparer = await TraceComparer.create(server, [...namespaces, 'shop'])
   for (const manifest of manifests) {
-    const { code, message, trace } = await comparer.compare(manifest, namespaceOf(manifest), null, /* dryRun */ false)
+    const { code, message, trace } = await comparer.compare(
+      manifest,
+      namespaceOf(manifest),
+      null,
+      /* dryRun */ false,
+    )
     expect([code, message, trace.status]).toEqual([201, '', null])
   }
 })
@@ -106,7 +111,12 @@ describe('gatehouse trace', () => {
       ])
       expect(applied.stderr).toContain(` ${field}: `)
     } else {
-      const { message } = await comparer.compare(parse(readFileSync(file, 'utf8')), 'shop', null, /* dryRun */ false)
+      const { message } = await comparer.compare(
+        parse(readFileSync(file, 'utf8')),
+        'shop',
+        null,
+        /* dryRun */ false,
+      )
       expect(output.status.message).toBe(message)
     }
   })
@@ -148,21 +158,21 @@ it('allows applying the manifest of a stored object again', async () => {
   expect(results.length).toBeGreaterThanOrEqual(manifests.length - 1)
 })
 
-const strings = { type: 'array', items: { type: 'string' } }
-const boundedStrings = { type: 'array', maxItems: 20, items: { type: 'string', maxLength: 60 } }
+const stringListSchema = { type: 'array', items: { type: 'string' } }
+const boundedListSchema = { type: 'array', maxItems: 20, items: { type: 'string', maxLength: 60 } }
 const withRule = (schema: object, rule: string, rest: object = {}) => ({
   ...schema,
   'x-kubernetes-validations': [{ rule, ...rest }],
 })
 
 it.each([
-  [201, withRule(boundedStrings, 'self.all(a, self.exists_one(b, a == b))')],
-  [201, withRule(strings, "self.all(a, a.startsWith('x'))")],
-  [422, withRule(strings, "self.all(a, a.contains('x'))")],
-  [422, withRule({ ...strings, maxItems: 100 }, "self.all(a, a.matches('^[a-z]+$'))")],
+  [201, withRule(boundedListSchema, 'self.all(a, self.exists_one(b, a == b))')],
+  [201, withRule(stringListSchema, "self.all(a, a.startsWith('x'))")],
+  [422, withRule(stringListSchema, "self.all(a, a.contains('x'))")],
+  [422, withRule({ ...stringListSchema, maxItems: 100 }, "self.all(a, a.matches('^[a-z]+$'))")],
   [422, { type: 'array', items: withRule({ type: 'string', maxLength: 100 }, "self.matches('^[a-z]+$')") }],
   [422, { type: 'object', additionalProperties: withRule({ type: 'string' }, 'self == oldSelf') }],
-  [422, { ...boundedStrings, items: withRule(boundedStrings.items, 'self == oldSelf') }],
+  [422, { ...boundedListSchema, items: withRule(boundedListSchema.items, 'self == oldSelf') }],
   [422, withRule({ type: 'integer' }, 'self > 0', { optionalOldSelf: true })],
   [422, withRule({ type: 'integer' }, 'self > 0', { message: 'a\nb' })],
   [422, withRule({ type: 'integer' }, 'self.size > 0')],
@@ -184,8 +194,8 @@ async function tryMutation(mutator: ManifestMutator, manifest: JsonObject, isUpd
   return isUpdate && result.code === 409 ? [] : [{ title, ...result }]
 }
 
-async function expectAgreement(
-  id: string,
+async function expectPredictionsMatchServer(
+  metricId: string,
   originals: readonly JsonObject[],
   withUpdates: boolean,
 ): Promise<void> {
@@ -201,11 +211,11 @@ async function expectAgreement(
     result => result.message !== result.trace.status?.message && !missed.includes(result),
   )
   const valid = results.filter(isValid)
-  const denied = valid.filter(({ trace }) => trace.verdict === 'denied')
+  const falseDenials = valid.filter(({ trace }) => trace.verdict === 'denied')
   const matchPercent = (mismatches: number): number =>
     Math.floor(1000 * (1 - mismatches / rejected.length)) / 10
   for (const { title, message, trace } of [
-    ...denied,
+    ...falseDenials,
     ...missed,
     ...(process.env.VALIDATION_MESSAGES ? messageMismatches : []),
   ])
@@ -213,35 +223,35 @@ async function expectAgreement(
       `${title}\n  server: ${message.slice(0, 600)}\n  trace:  ${trace.status?.message.slice(0, 600)}`,
     )
   console.log(
-    `${id}: seed ${seed}, ${results.length} writes, ${valid.length} valid, ${rejected.length} rejected with 422, ${missed.length} missed, ${matchPercent(missed.length + messageMismatches.length)}% with the same message`,
+    `${metricId}: seed ${seed}, ${results.length} writes, ${valid.length} valid, ${rejected.length} rejected with 422, ${missed.length} missed, ${matchPercent(missed.length + messageMismatches.length)}% with the same message`,
   )
-  reportFigure(`${id}-predicted`, matchPercent(missed.length), '%', '>=97')
-  reportFigure(`${id}-false-denials`, denied.length, 'objects', '0')
-  expect(denied.map(({ title }) => title)).toEqual([])
+  reportFigure(`${metricId}-predicted`, matchPercent(missed.length), '%', '>=97')
+  reportFigure(`${metricId}-false-denials`, falseDenials.length, 'objects', '0')
+  expect(falseDenials.map(({ title }) => title)).toEqual([])
   expect(matchPercent(missed.length)).toBeGreaterThanOrEqual(97)
   expect(Math.min(rejected.length, valid.length)).toBeGreaterThan(mutationCount / 10)
 }
 
 it(
   'predicts the rejections of random single-field mutations',
-  () => expectAgreement('validation', manifests, /* withUpdates */ true),
+  () => expectPredictionsMatchServer('validation', manifests, /* withUpdates */ true),
   900_000,
 )
 
 /** Returns the manifests that the API server accepts. */
-async function expectNoFalseDenial(id: string, entries: readonly { readonly object: unknown }[]) {
+async function expectNoFalseDenial(metricId: string, entries: readonly { readonly object: unknown }[]) {
   const accepted: JsonObject[] = []
-  const denied: string[] = []
+  const falseDenials: string[] = []
   for (const manifest of sampled(entries, 5).map(({ object }) => objectOf(object))) {
     if (comparer.findResource(manifest)?.verbs.includes('list') !== true) continue
     const metadata = { ...objectOf(manifest.metadata), resourceVersion: '' }
     const result = await comparer.compare({ ...manifest, metadata }, 'empty', null)
     if (!isValid(result)) continue
     accepted.push({ ...manifest, metadata })
-    if (result.trace.verdict === 'denied') denied.push(result.trace.status?.message ?? '')
+    if (result.trace.verdict === 'denied') falseDenials.push(result.trace.status?.message ?? '')
   }
-  reportFigure(id, denied.length, `of-${accepted.length}-valid-objects`, '0')
-  expect(denied).toEqual([])
+  reportFigure(metricId, falseDenials.length, `of-${accepted.length}-valid-objects`, '0')
+  expect(falseDenials).toEqual([])
   expect(accepted.length).toBeGreaterThan(isSoak ? 100 : 20)
   return accepted
 }
@@ -255,7 +265,7 @@ it.skipIf(!hasCorpus)(
   async () => {
     const accepted = await expectNoFalseDenial('validation-corpus-denied', corpusQueries())
     const kinds = new Set(manifests.map(({ kind }) => kind))
-    await expectAgreement(
+    await expectPredictionsMatchServer(
       'validation-corpus',
       accepted.filter(({ kind }) => kinds.has(kind)),
       false,

@@ -4,7 +4,7 @@ import type { Impact, StreamSource, ViolationsView } from '#shared/ipc/index.ts'
 import { type Cluster, startCluster } from '../cluster/harness/index.ts'
 import { runCli } from '../support/cli.ts'
 import { eventually } from './operationsEngine.ts'
-import { apply, startWriteHarness, type WriteHarness } from './writesEngine.ts'
+import { serverSideApply, startWriteHarness, type WriteHarness } from './writesEngine.ts'
 
 let cluster: Cluster
 let app: WriteHarness
@@ -55,7 +55,7 @@ const report = (apiVersion: string, kind: string, namespace: string | undefined,
     },
     { namespace },
   )
-const template = (condition: string) =>
+const constraintTemplate = (condition: string) =>
   object(templatesApi, 'ConstraintTemplate', 'owner', {
     spec: {
       crd: { spec: { names: { kind: 'Owner' } } },
@@ -128,7 +128,7 @@ const namespace = (name: string, guarded: string) =>
 const service = (name: string, namespace: string) =>
   object('v1', 'Service', name, { spec: { clusterIP: 'None' } }, { namespace })
 
-async function waitFor<Value>(
+async function waitForValue<Value>(
   stream: Pick<StreamSource<never, Value>, 'take'>,
   isDone: (value: Value) => boolean,
 ): Promise<Value> {
@@ -146,7 +146,7 @@ const openView = ({ engine, context }: WriteHarness) =>
     { context, query: { start: 0, count: 10, isUnfolded: true } },
     () => undefined,
   )
-const isLimited = (gap: string): boolean => gap.includes('only these namespaces')
+const isNamespaceLimitNote = (gap: string): boolean => gap.includes('only these namespaces')
 const isLoaded = ({ isLoading }: ViolationsView): boolean => !isLoading
 
 beforeAll(async () => {
@@ -161,7 +161,7 @@ afterAll(async () => {
 it('starts watching reports only after their CRDs are installed', async () => {
   const watchCount = app.engine.watches.openCount
   const view = openView(app)
-  expect(await waitFor(view, isLoaded)).toMatchObject({ total: 0, hasReports: false, gaps: [] })
+  expect(await waitForValue(view, isLoaded)).toMatchObject({ total: 0, hasReports: false, gaps: [] })
   expect(app.engine.watches.openCount).toBe(watchCount)
   await cluster.apply(
     toManifest([
@@ -191,13 +191,13 @@ it('starts watching reports only after their CRDs are installed', async () => {
       report(reportsApi, 'PolicyReport', 'two', 'two'),
       report(reportsApi, 'ClusterPolicyReport', undefined, 'a'),
       report(openReportsApi, 'ClusterReport', undefined, 'b'),
-      template('not input.review.object.metadata.labels.owner'),
+      constraintTemplate('not input.review.object.metadata.labels.owner'),
       constraint(['one']),
       policy('object.metadata.namespace == "one"'),
     ]),
   )
   // `caps` lists the constraints whose status has a truncated list of violations.
-  const { id, rows, caps } = await waitFor(view, ({ total, isLoading }) => total === 24 && !isLoading)
+  const { id, rows, caps } = await waitForValue(view, ({ total, isLoading }) => total === 24 && !isLoading)
   expect([rows.length, caps]).toEqual([10, [{ policy: 'owner', binding: 'owners', listed: 20, total: 25 }]])
   const csv = await app.engine.handlers['violations.export']({ id }, signal)
   // A leading "=" is escaped so that spreadsheets do not run the message as a formula.
@@ -209,14 +209,14 @@ it('starts watching reports only after their CRDs are installed', async () => {
 it("an audit finds violations beyond a constraint's status limit", async () => {
   const audit = app.engine.handlers['admission.audit']({ context: app.context }, () => undefined)
   const view = openView(app)
-  const { engines } = await waitFor(audit, ({ state }) => state === 'done')
+  const { engines } = await waitForValue(audit, ({ state }) => state === 'done')
   expect(engines).toMatchObject({
     policies: 2,
     totals: { byEffect: { denied: 25 } },
     notEvaluated: [],
     gaps: [],
   })
-  expect(await waitFor(view, item => item.run !== null && isLoaded(item))).toMatchObject({
+  expect(await waitForValue(view, item => item.run !== null && isLoaded(item))).toMatchObject({
     total: 29,
     caps: [],
   })
@@ -245,14 +245,14 @@ it('counts Kyverno and Gatekeeper results toward the exit code only with --fail-
 it.each([
   ['a Kyverno policy', policy('object.metadata.name != "s1"'), { denied: 1 }],
   ['a Kyverno exception', exception, { uncovered: 1 }],
-  ['a template', template('input.review.name == "s1"'), { allowed: 24 }],
+  ['a template', constraintTemplate('input.review.name == "s1"'), { allowed: 24 }],
   ['a constraint', constraint(['two']), { denied: 1, uncovered: 25, allowed: 25 }],
   ['an added namespace label', namespace('two', 'yes'), { denied: 1 }],
   ['a removed namespace label', namespace('one', 'no'), { uncovered: 25 }],
 ])('previews the impact of %s', async (_, changed, expected) => {
-  const plan = await app.plan(toManifest([changed]), { method: apply(true) })
+  const plan = await app.plan(toManifest([changed]), { method: serverSideApply(true) })
   const stream = app.engine.handlers['impact.ofPlan']({ plan: plan.id, steps: [0] }, () => undefined)
-  const { effects } = await waitFor<Impact>(stream, ({ state }) => state === 'done')
+  const { effects } = await waitForValue<Impact>(stream, ({ state }) => state === 'done')
   stream.close()
   const objectEffects = effects.filter(({ id }) => id !== 'findings' && id !== 'resolved')
   expect(Object.fromEntries(objectEffects.map(({ id, count }) => [id, count]))).toEqual(expected)
@@ -262,16 +262,16 @@ it('lists the rules that were not evaluated for one object, unless the engine re
   const { handlers } = app.engine
   const { context } = app
   const httpExpression = 'http.Get("https://example.invalid").ok'
-  await cluster.apply(toManifest([policy(httpExpression), template('external_data({})')]))
+  await cluster.apply(toManifest([policy(httpExpression), constraintTemplate('external_data({})')]))
   const audit = handlers['admission.audit']({ context }, () => undefined)
-  await waitFor(audit, ({ state }) => state === 'done')
+  await waitForValue(audit, ({ state }) => state === 'done')
   const fetchResults = async (name: string, namespace: string) => {
     const object = { group: '', kind: 'Service', namespace, name }
     const view = handlers['violations.view'](
       { context, object, query: { start: 0, count: 10 } },
       () => undefined,
     )
-    const { rows } = await waitFor(view, item => item.run !== null && isLoaded(item))
+    const { rows } = await waitForValue(view, item => item.run !== null && isLoaded(item))
     view.close()
     return rows.map(({ policy, effect }) => `${policy} ${effect}`)
   }
@@ -297,9 +297,9 @@ it('shows a namespace-scoped user their own reports and notes which kinds are fo
   const team = await startWriteHarness(kubeconfig)
   try {
     const view = openView(team)
-    const { rows, gaps } = await waitFor(
+    const { rows, gaps } = await waitForValue(
       view,
-      item => isLoaded(item) && item.gaps.filter(isLimited).length === 2,
+      item => isLoaded(item) && item.gaps.filter(isNamespaceLimitNote).length === 2,
     )
     view.close()
     expect(rows).toMatchObject([{ message: '=same', object: { namespace: 'one' } }])
@@ -346,14 +346,16 @@ it('counts a CronJob with its Job and Pods once in the table, the summary, a pre
     { context, object: { ...cronJob, group: 'batch' }, query },
     () => undefined,
   )
-  const { id, rows } = await waitFor(view, ({ rows }) => rows[0]?.count === 2)
+  const { id, rows } = await waitForValue(view, ({ rows }) => rows[0]?.count === 2)
   expect(rows).toMatchObject([{ object: cronJob, members: resources.map(object => ({ object })) }])
   expect((await handlers['violations.export']({ id }, signal)).match(/,Pod,default,/g)).toHaveLength(2)
   view.update({ ...query, isUnfolded: true })
   expect(view.take()?.total).toBe(2)
   view.close()
   const summary = handlers['violations.summary']({ context }, () => undefined)
-  await waitFor(summary, ({ counts }) => counts.some(({ policy, count }) => policy === 'pods' && count === 1))
+  await waitForValue(summary, ({ counts }) =>
+    counts.some(({ policy, count }) => policy === 'pods' && count === 1),
+  )
   summary.close()
 
   const cli = await runCli(['audit', '--kubeconfig', cluster.kubeconfig, '-n', 'default'], {
@@ -375,9 +377,9 @@ it('counts a CronJob with its Job and Pods once in the table, the summary, a pre
         validations: [{ expression: 'false' }],
       },
     })
-    const plan = await app.plan(toManifest([draft]), { method: apply(true) })
+    const plan = await app.plan(toManifest([draft]), { method: serverSideApply(true) })
     const stream = handlers['impact.ofPlan']({ plan: plan.id, steps: [0] }, () => undefined)
-    const { effects } = await waitFor<Impact>(stream, ({ state }) => state === 'done')
+    const { effects } = await waitForValue<Impact>(stream, ({ state }) => state === 'done')
     stream.close()
     expect(effects[0]).toMatchObject({
       headline,

@@ -10,7 +10,7 @@ import { mapOptions, startGatehouse, tableViewParams } from './runningApp.ts'
 import { sharedCluster } from './sharedCluster.ts'
 
 const configMaps = { group: '', version: 'v1', resource: 'configmaps' }
-const timeout = 60_000
+const timeoutMs = 60_000
 let cluster: Cluster
 
 beforeAll(() => {
@@ -25,28 +25,28 @@ function modeOf({ sources: [source] }: TableFrame): string | undefined {
   return source?.status.phase === 'live' ? (source.status.fallback ?? 'streaming') : source?.status.phase
 }
 
-async function setUpGateway(namespace: string, relay: Relay | 'nginx', test: TestContext): Promise<string> {
+async function setUpProxy(namespace: string, relay: Relay | 'nginx', test: TestContext): Promise<string> {
   if (relay === 'nginx' && findTool('nginx') === undefined) test.skip()
   await apply({ apiVersion: 'v1', kind: 'Namespace', metadata: { name: namespace } })
   await applyConfigMap(namespace, 'first')
-  const gateway = await startGateway(cluster, relay)
-  test.onTestFinished(gateway.stop)
-  return gateway.kubeconfig
+  const proxy = await startGateway(cluster, relay)
+  test.onTestFinished(proxy.stop)
+  return proxy.kubeconfig
 }
 
 async function openList(namespace: string, kubeconfig: string, test: TestContext) {
   const app = await startGatehouse({ kubeconfig })
   test.onTestFinished(app.stop)
   const { id: context } = await app.openContext()
-  const modes = new Set<string | undefined>()
+  const seenModes = new Set<string | undefined>()
   const query = {
     ...tableViewParams(context, configMaps, { namespaces: [namespace] }),
     fieldSelector: 'metadata.name!=kube-root-ca.crt',
   }
-  const list = app.client.open('tables.view', query, frame => modes.add(modeOf(frame)))
-  const until = (mode: WatchFallback | 'streaming', total: number) =>
-    list.until(frame => modeOf(frame) === mode && frame.total === total, timeout)
-  return { client: app.client, context, modes, until }
+  const list = app.client.open('tables.view', query, frame => seenModes.add(modeOf(frame)))
+  const waitForList = (mode: WatchFallback | 'streaming', total: number) =>
+    list.until(frame => modeOf(frame) === mode && frame.total === total, timeoutMs)
+  return { client: app.client, context, modes: seenModes, waitForList }
 }
 
 function watchInCli(namespace: string, kubeconfig: string, test: TestContext): () => string {
@@ -80,7 +80,7 @@ function admissionObjects(name: string): readonly object[] {
   ]
 }
 
-describe.concurrent('watch fallback', { timeout: 2 * timeout }, () => {
+describe.concurrent('watch fallback', { timeout: 2 * timeoutMs }, () => {
   it.for<[string, Relay | 'nginx', WatchFallback, string]>([
     ['nginx', 'nginx', 'polling', 'Falling back to polling'],
     ['buffered', bufferBody, 'polling', 'Falling back to polling'],
@@ -89,9 +89,9 @@ describe.concurrent('watch fallback', { timeout: 2 * timeout }, () => {
     'keeps views and the CLI current behind the %s proxy',
     async ([namespace, relay, mode, notice], test) => {
       const { expect } = test
-      const kubeconfig = await setUpGateway(namespace, relay, test)
-      const output = watchInCli(namespace, kubeconfig, test)
-      const { client, context, modes, until } = await openList(namespace, kubeconfig, test)
+      const kubeconfig = await setUpProxy(namespace, relay, test)
+      const getOutput = watchInCli(namespace, kubeconfig, test)
+      const { client, context, modes: seenModes, waitForList } = await openList(namespace, kubeconfig, test)
       const ref = { resource: configMaps, namespace, name: 'first' }
       const object = client.open('objects.watch', { context, ref })
       const map = client.open('graph.map', { context, scope: { type: 'object', ref }, options: mapOptions })
@@ -108,34 +108,36 @@ describe.concurrent('watch fallback', { timeout: 2 * timeout }, () => {
         client.open('admission.webhooks', { context }),
         client.open('admission.trace', { context, query: request }),
       ]
-      await until(mode, 1)
-      await expect.poll(output, { timeout }).toContain(notice)
+      await waitForList(mode, 1)
+      await expect.poll(getOutput, { timeout: timeoutMs }).toContain(notice)
       await client.open('resources.namespaces', { context }).until(({ names }) => names.includes(namespace))
-      const { groups } = await map.until(({ complete }) => complete, timeout)
+      const { groups } = await map.until(({ complete }) => complete, timeoutMs)
       expect(groups[0]?.nodes).toMatchObject([{ type: 'object', title: 'first' }])
       // The object view and the CLI have separate watches. Wait until both have the initial version.
-      await object.until(({ revisions }) => revisions.length === 1, timeout)
-      await expect.poll(output, { timeout }).toMatch(/^first /m)
+      await object.until(({ revisions }) => revisions.length === 1, timeoutMs)
+      await expect.poll(getOutput, { timeout: timeoutMs }).toMatch(/^first /m)
 
       await applyConfigMap(namespace, 'second')
       await applyConfigMap(namespace, 'first', 'changed')
-      for (const added of admissionObjects(`added-${namespace}`)) await apply(added)
-      await until(mode, 2)
-      await expect.poll(output, { timeout }).toContain('second')
+      for (const admissionObject of admissionObjects(`added-${namespace}`)) await apply(admissionObject)
+      await waitForList(mode, 2)
+      await expect.poll(getOutput, { timeout: timeoutMs }).toContain('second')
       for (const view of views)
-        await expect.poll(() => JSON.stringify(view.value), { timeout }).toContain(`added-${namespace}`)
-      const { status } = await object.until(({ revisions }) => revisions.length === 2, timeout)
+        await expect
+          .poll(() => JSON.stringify(view.value), { timeout: timeoutMs })
+          .toContain(`added-${namespace}`)
+      const { status } = await object.until(({ revisions }) => revisions.length === 2, timeoutMs)
       expect(status).toEqual(mode === 'polling' ? { phase: 'live', isPolling: true } : { phase: 'live' })
       await cluster.kubectl(['delete', 'cm', 'second', '-n', namespace])
-      await expect.poll(output, { timeout }).toMatch(/second.*\(deleted\)/)
-      expect(output().match(/^first /gm)).toHaveLength(2)
-      expect(modes).not.toContain('streaming')
-      expect(modes.has('listWatch')).toBe(mode === 'listWatch')
+      await expect.poll(getOutput, { timeout: timeoutMs }).toMatch(/second.*\(deleted\)/)
+      expect(getOutput().match(/^first /gm)).toHaveLength(2)
+      expect(seenModes).not.toContain('streaming')
+      expect(seenModes.has('listWatch')).toBe(mode === 'listWatch')
     },
   )
 
   it('waits for a list that takes 12 seconds', async test => {
-    const kubeconfig = await setUpGateway(
+    const kubeconfig = await setUpProxy(
       'slow-pages',
       (upstream, response, url) => {
         const isList = url.pathname.endsWith('/configmaps') && !url.searchParams.has('watch')
@@ -144,29 +146,29 @@ describe.concurrent('watch fallback', { timeout: 2 * timeout }, () => {
       },
       test,
     )
-    const output = watchInCli('slow-pages', kubeconfig, test)
-    await test.expect.poll(output, { timeout }).toContain('first')
-    test.expect(output()).not.toMatch(/error|failed/)
+    const getOutput = watchInCli('slow-pages', kubeconfig, test)
+    await test.expect.poll(getOutput, { timeout: timeoutMs }).toContain('first')
+    test.expect(getOutput()).not.toMatch(/error|failed/)
   })
 
   it('returns from polling to watching if watch responses are delayed but not buffered', async test => {
-    const kubeconfig = await setUpGateway(
+    const kubeconfig = await setUpProxy(
       'slow',
       (upstream, response, url) => {
         setTimeout(() => passThrough(upstream, response, url), url.searchParams.has('watch') ? 2500 : 0)
       },
       test,
     )
-    const { until } = await openList('slow', kubeconfig, test)
-    await until('listWatch', 1)
+    const { waitForList } = await openList('slow', kubeconfig, test)
+    await waitForList('listWatch', 1)
     await applyConfigMap('slow', 'second')
-    test.expect((await until('listWatch', 2)).total).toBe(2)
+    test.expect((await waitForList('listWatch', 2)).total).toBe(2)
   })
 
   it('switches to polling when a reconnect goes through a buffering proxy', async test => {
     let relay = passThrough
     const disconnectors: (() => void)[] = []
-    const kubeconfig = await setUpGateway(
+    const kubeconfig = await setUpProxy(
       'reconnect',
       (upstream, response, url) => {
         if (url.searchParams.has('watch')) disconnectors.push(() => response.destroy())
@@ -174,11 +176,13 @@ describe.concurrent('watch fallback', { timeout: 2 * timeout }, () => {
       },
       test,
     )
-    const { modes, until } = await openList('reconnect', kubeconfig, test)
-    await test.expect.poll(() => modes.has('streaming') || modes.has('listWatch'), { timeout }).toBe(true)
+    const { modes: seenModes, waitForList } = await openList('reconnect', kubeconfig, test)
+    await test.expect
+      .poll(() => seenModes.has('streaming') || seenModes.has('listWatch'), { timeout: timeoutMs })
+      .toBe(true)
     relay = bufferBody
     for (const disconnect of disconnectors) disconnect()
     await applyConfigMap('reconnect', 'second')
-    await until('polling', 2)
+    await waitForList('polling', 2)
   })
 })

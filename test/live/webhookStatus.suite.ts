@@ -17,10 +17,10 @@ const sessions = new Map<string, { app: RunningApp; context: string }>()
 const kubectl = (command: string) => sharedCluster().kubectl(command.split(' '))
 const manifestWithCa = (ca: string): string =>
   readFileSync('test/cases/window/webhook-wrong-ca.yaml', 'utf8').replaceAll('CA_BUNDLE', ca)
-const createIngress = async (): Promise<string> =>
+const getIngressDryRunError = async (): Promise<string> =>
   (await kubectl('create ingress x --rule=/=x:80 --dry-run=server')).stderr
 
-const objects = `---
+const setupManifests = `---
 {apiVersion: v1, kind: Namespace, metadata: {name: hooks}}
 ---
 {apiVersion: v1, kind: ConfigMap, metadata: {name: a, namespace: hooks, labels: {delete: a}}, data: {key: a}}
@@ -37,7 +37,7 @@ spec:
 {apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRole, metadata: {name: no-metrics}, rules: [{apiGroups: ['*'], resources: ['*'], verbs: ['*']}]}
 `
 
-function webhook(name: string, operation: string, target: string, fields: object = {}): object {
+function webhook(name: string, operation: string, resourceName: string, fields: object = {}): object {
   return {
     name: `${name}.example.com`,
     admissionReviewVersions: ['v1'],
@@ -45,14 +45,14 @@ function webhook(name: string, operation: string, target: string, fields: object
     clientConfig: sharedCluster().webhook.clientConfig(`/allow/${name}`),
     namespaceSelector: { matchLabels: { 'kubernetes.io/metadata.name': 'hooks' } },
     objectSelector: { matchLabels: { [name]: 'a' } },
-    rules: [{ apiGroups: ['*'], apiVersions: ['*'], operations: [operation], resources: [target] }],
+    rules: [{ apiGroups: ['*'], apiVersions: ['*'], operations: [operation], resources: [resourceName] }],
     ...fields,
   }
 }
 
 beforeAll(async () => {
   const cluster = sharedCluster()
-  await cluster.apply(objects)
+  await cluster.apply(setupManifests)
   await kubectl('create clusterrolebinding no-metrics --clusterrole=no-metrics --user=viewer')
   await cluster.webhook.createService('hooks', 'hook', '/')
   await cluster.webhook.setResponse('/', { allowed: true })
@@ -79,7 +79,7 @@ beforeAll(async () => {
     }),
   )
   await cluster.apply(manifestWithCa(wrongCa))
-  await vi.waitFor(async () => expect(await createIngress()).toContain('x509'), { timeout: 10_000 })
+  await vi.waitFor(async () => expect(await getIngressDryRunError()).toContain('x509'), { timeout: 10_000 })
   for (const user of ['admin', 'viewer'] as const) {
     const app = await startGatehouse({ kubeconfig: cluster.userKubeconfig(user) })
     sessions.set(user, { app, context: (await app.openContext()).id })
@@ -99,7 +99,7 @@ function sessionOf(user: string): { client: RunningApp['client']; context: strin
   return { client: session.app.client, context: session.context }
 }
 
-function runTest(user: string, name: string, configuration = 'tested'): Promise<WebhookTest> {
+function testWebhook(user: string, name: string, configuration = 'tested'): Promise<WebhookTest> {
   const { client, context } = sessionOf(user)
   const ref = { resource, namespace: '', name: configuration }
   return client.call('admission.testWebhook', { context, ref, name: `${name}.example.com`, consented: false })
@@ -128,14 +128,14 @@ it('tracks the status before and after a wrong CA is fixed, with and without met
   const [waitForAdminStatus, waitForViewerStatus] = [watchStatus('admin'), watchStatus('viewer')]
   await waitForAdminStatus(/^failing .* since the API server started/)
   await waitForViewerStatus(/^notVerified/)
-  expect(await runTest('viewer', 'wrong-ca', 'wrong-ca')).toMatchObject({ outcome: 'failed' })
+  expect(await testWebhook('viewer', 'wrong-ca', 'wrong-ca')).toMatchObject({ outcome: 'failed' })
   await waitForViewerStatus(/^failing certificate signed by unknown authority$/)
   expect(await runProblemsCommand()).toMatch(/Ingress changes are blocked.*\n.*signed by unknown authority/)
   await sharedCluster().apply(manifestWithCa(btoa(sharedCluster().webhook.caPem)))
   await Promise.all([waitForAdminStatus(/^notVerified/), waitForViewerStatus(/^notVerified/)])
-  await expect.poll(createIngress).toBe('')
+  await expect.poll(getIngressDryRunError).toBe('')
   expect(await runProblemsCommand()).not.toContain('Ingress changes are blocked')
-  for (const user of sessions.keys()) await runTest(user, 'wrong-ca', 'wrong-ca')
+  for (const user of sessions.keys()) await testWebhook(user, 'wrong-ca', 'wrong-ca')
   await Promise.all([waitForAdminStatus(/^working/), waitForViewerStatus(/^working/)])
 })
 
@@ -151,7 +151,7 @@ it.each([
   ['admin', 'ignored', /^passed/],
   ['admin', 'fail-open', /^failed/],
 ])('reports the outcome when %s tests the %s webhook', async (user, name, expected) => {
-  const { outcome, request, message } = await runTest(user, name)
+  const { outcome, request, message } = await testWebhook(user, name)
   expect(`${outcome} ${request} ${message}`).toMatch(expected)
 })
 
@@ -159,7 +159,7 @@ it('copies an existing custom resource, and sends only dry runs', async () => {
   await sharedCluster().apply(
     '{"apiVersion": "hooks.example.com/v1", "kind": "Probe", "metadata": {"name": "a", "namespace": "hooks"}, "size": 1}',
   )
-  expect(await runTest('viewer', 'custom')).toMatchObject({ outcome: 'passed' })
+  expect(await testWebhook('viewer', 'custom')).toMatchObject({ outcome: 'passed' })
   for (const name of ['custom', 'update', 'delete']) {
     const calls = await sharedCluster().webhook.requests(`/allow/${name}`)
     expect([...new Set(calls.map(({ review }) => review.request.dryRun))]).toEqual([true])

@@ -26,7 +26,7 @@ beforeAll(async () => {
 })
 afterAll(() => app?.stop())
 
-const home = (): string => join(dirname(sharedCluster().kubeconfig), 'why')
+const getHomeDir = (): string => join(dirname(sharedCluster().kubeconfig), 'why')
 const kubectl = (command: string, input = '') => sharedCluster().kubectl(command.split(' '), { input })
 const apply = async (text: string): Promise<void> =>
   expect(await kubectl('apply -f -', text)).toMatchObject({ code: 0 })
@@ -43,15 +43,15 @@ async function readIncident(file: string): Promise<string> {
   return text.replaceAll('@URL@/', url).replaceAll('@CA@', caBundle)
 }
 
-async function gatehouse(command: string, input: string) {
+async function runJsonCommand(command: string, input: string) {
   const args = [...command.split(' '), '-o=json', `--kubeconfig=${sharedCluster().kubeconfig}`]
-  const { code, stdout, stderr } = await runCli(args, { home: home(), input })
+  const { code, stdout, stderr } = await runCli(args, { home: getHomeDir(), input })
   expect(stdout, stderr).not.toBe('')
   return { code, ...JSON.parse(stdout) }
 }
 
 async function expectCauses(error: string, kind: string, ...names: readonly string[]): Promise<void> {
-  expect(await gatehouse('why', error), error).toMatchObject({
+  expect(await runJsonCommand('why', error), error).toMatchObject({
     code: 0,
     incomplete: [],
     causes: names.map(name => ({ object: { kind, name } })),
@@ -66,7 +66,7 @@ it('reports the webhooks that made a valid Pod invalid', async () => {
   await waitForError('create -n mesh --dry-run=server -f -', 'Duplicate value', pod)
   const deployment = (await kubectl('create deployment web --image=app:1 --dry-run=client -o=json')).stdout
   for (const manifest of [pod, deployment]) {
-    const trace = await gatehouse('trace -n mesh --dry-run -f -', manifest)
+    const trace = await runJsonCommand('trace -n mesh --dry-run -f -', manifest)
     const steps: readonly TraceStep[] = (trace.pods ?? trace).steps
     const deniedIndex = steps.findIndex(({ outcome }) => outcome === 'denied')
     expect(steps[deniedIndex]?.reason).toContain('sidecar.example.test or namespace.sidecar.example.test')
@@ -82,7 +82,10 @@ it.each([
   ['other text', 'pod/a created', 3, 'not recognized'],
   ['a missing webhook', 'admission webhook "gone" denied the request', 3, 'was not found'],
 ])('reports no cause for %s', async (_, input, code, message) => {
-  const result = await runCli(['why', `--kubeconfig=${sharedCluster().kubeconfig}`], { home: home(), input })
+  const result = await runCli(['why', `--kubeconfig=${sharedCluster().kubeconfig}`], {
+    home: getHomeDir(),
+    input,
+  })
   expect(result).toMatchObject({ code, stderr: expect.stringContaining(message) })
 })
 
@@ -94,7 +97,7 @@ it('finds the slow webhooks for a timeout', async () => {
 
 // The API server responds after 34 seconds.
 it.runIf(isSoak)('keeps the trace when a dry run times out', { timeout: 120_000 }, async () => {
-  const trace = await gatehouse('trace -n slowtest --dry-run -f -', await readIncident('pod.yaml'))
+  const trace = await runJsonCommand('trace -n slowtest --dry-run -f -', await readIncident('pod.yaml'))
   expect(trace).toMatchObject({ code: 1, status: { code: 504 } })
   expect(trace.steps.at(-1).reason).toMatch(/slow1\.example\.test.*slow2\.example\.test/)
 })
@@ -127,7 +130,7 @@ describe('a Helm release', () => {
     namespace: 'rel',
     name: `sh.helm.release.v1.probe.v${revision}`,
   })
-  async function fetchLatest(): Promise<HelmRevision | undefined> {
+  async function fetchLatestRevision(): Promise<HelmRevision | undefined> {
     const stream = app.client.open('helm.history', { context, ...release })
     const { revisions } = await stream.until(value => value.revisions[0]?.isLoaded === true)
     stream.close()
@@ -166,7 +169,7 @@ describe('a Helm release', () => {
   })
 
   it('shows an object with resource-policy keep as kept', async () => {
-    const emptyChart = join(home(), 'chart')
+    const emptyChart = join(getHomeDir(), 'chart')
     await cp(chart, emptyChart, { recursive: true })
     await writeFile(join(emptyChart, 'templates/all.yaml'), '')
     expect(await upgrade(emptyChart)).toBe('')
@@ -188,11 +191,11 @@ describe('a Helm release', () => {
   it('blocks upgrades while it is pending, and is reported as failed after ten minutes', async () => {
     await rewriteRevision('pending-upgrade', 1)
     await expect
-      .poll(fetchLatest, pollOptions)
+      .poll(fetchLatestRevision, pollOptions)
       .toMatchObject({ failure: null, upgradeBlocker: expect.stringContaining('helm rollback probe -n rel') })
     await expectCauses(await upgrade(), 'HelmRelease', 'probe')
     await rewriteRevision('pending-upgrade', 13)
-    await expect.poll(fetchLatest, pollOptions).toMatchObject({ failure: { code: 'releasePending' } })
+    await expect.poll(fetchLatestRevision, pollOptions).toMatchObject({ failure: { code: 'releasePending' } })
   })
 
   it('blocks upgrades while its manifest uses a removed API', async () => {
@@ -202,7 +205,7 @@ describe('a Helm release', () => {
       'apiVersion: policy/v1beta1\nkind: PodDisruptionBudget\nmetadata: {name: old}\n',
     )
     await expect
-      .poll(fetchLatest, pollOptions)
+      .poll(fetchLatestRevision, pollOptions)
       .toMatchObject({ upgradeBlocker: expect.stringContaining('policy/v1beta1 PodDisruptionBudget') })
     await expectCauses(await upgrade(), 'HelmRelease', 'probe')
   })
@@ -210,29 +213,29 @@ describe('a Helm release', () => {
   it('is identified from the error message of a failed upgrade', async () => {
     await rewriteRevision('deployed', 1)
     await writeFile(
-      join(home(), 'chart/templates/all.yaml'),
+      join(getHomeDir(), 'chart/templates/all.yaml'),
       'apiVersion: v1\nkind: Service\nmetadata: {name: no-ports}\n',
     )
-    await expectCauses(await upgrade(join(home(), 'chart')), 'HelmRelease', 'probe')
+    await expectCauses(await upgrade(join(getHomeDir(), 'chart')), 'HelmRelease', 'probe')
     await expect
-      .poll(fetchLatest, pollOptions)
+      .poll(fetchLatestRevision, pollOptions)
       .toMatchObject({ failure: { code: 'releaseFailed' }, upgradeBlocker: '' })
   })
 })
 
 describe('a conversion webhook without a Service', () => {
-  let pool: string
+  let poolYaml: string
   let error: string
   beforeAll(async () => {
     await apply(await readIncident('conversion-1.yaml'))
     await vi.waitFor(async () => apply(await readIncident('pool.yaml')), pollOptions)
     await apply(await readIncident('conversion-2.yaml'))
-    pool = (await readIncident('pool.yaml')).replace('name: a', 'name: b')
-    error = await waitForError('create --dry-run=server -f -', 'conversion webhook', pool)
+    poolYaml = (await readIncident('pool.yaml')).replace('name: a', 'name: b')
+    error = await waitForError('create --dry-run=server -f -', 'conversion webhook', poolYaml)
   })
 
   it('is identified from the error message, with the missing Service as the root cause', async () => {
-    expect(await gatehouse('why', error)).toMatchObject({
+    expect(await runJsonCommand('why', error)).toMatchObject({
       code: 0,
       causes: [
         {
@@ -244,16 +247,16 @@ describe('a conversion webhook without a Service', () => {
   })
 
   it('denies only a request that needs conversion', async () => {
-    const predicted = await gatehouse('trace -f -', pool)
+    const predicted = await runJsonCommand('trace -f -', poolYaml)
     expect(predicted.verdict).toBe('denied')
     expect(error).toContain(predicted.status.message)
-    expect((await gatehouse('trace --dry-run -f -', pool)).check).toMatchObject({
+    expect((await runJsonCommand('trace --dry-run -f -', poolYaml)).check).toMatchObject({
       code: 500,
       differences: [],
     })
-    const storageVersionPool = pool.replace('v1beta1', 'v1')
-    expect((await gatehouse('trace -f -', storageVersionPool)).verdict).toBe('allowed')
-    expect((await kubectl('create --dry-run=server -f -', storageVersionPool)).code).toBe(0)
+    const storageVersionYaml = poolYaml.replace('v1beta1', 'v1')
+    expect((await runJsonCommand('trace -f -', storageVersionYaml)).verdict).toBe('allowed')
+    expect((await kubectl('create --dry-run=server -f -', storageVersionYaml)).code).toBe(0)
   })
 
   it('makes the kind unreadable, and is not reported as throttling', async () => {

@@ -19,7 +19,11 @@ const casesFolder = join(import.meta.dirname, '../cases/trace')
 const pollOptions = { timeout: 90_000, interval: 500 }
 let cluster: Cluster
 
-function cli(args: readonly string[], objects: readonly object[] = [], kubeconfig = cluster.kubeconfig) {
+function runGatehouse(
+  args: readonly string[],
+  objects: readonly object[] = [],
+  kubeconfig = cluster.kubeconfig,
+) {
   const input = objects.map(item => JSON.stringify(item)).join('\n')
   return runCli([...args, '--kubeconfig', kubeconfig], { home: cluster.dir, input })
 }
@@ -28,7 +32,7 @@ async function runTrace(
   args: readonly string[],
   objects: readonly object[] = [],
 ): Promise<readonly TraceJson[]> {
-  const { stdout, stderr } = await cli(['trace', '-o', 'json', ...args], objects)
+  const { stdout, stderr } = await runGatehouse(['trace', '-o', 'json', ...args], objects)
   expect(stdout, stderr).not.toBe('')
   const json = JSON.parse(stdout)
   return json.traces ?? [json]
@@ -44,7 +48,7 @@ async function kubectl(args: readonly string[], objects: readonly object[] = [])
 const listItems = async (...args: readonly string[]): Promise<readonly unknown[]> =>
   listAt(JSON.parse(await kubectl(['get', ...args, '-o', 'json'])), 'items')
 
-interface Cause {
+interface DenialCause {
   readonly name: string
   readonly namespace?: string
   readonly app?: string
@@ -53,7 +57,7 @@ interface Cause {
 }
 
 /** Each entry violates one rule of `admissionSetup`, except `none`, whose Pods are allowed. */
-const causes: readonly Cause[] = [
+const denialCauses: readonly DenialCause[] = [
   { name: 'policy', container: { image: 'app:latest' } },
   { name: 'webhook', app: 'denied' },
   { name: 'outage', app: 'unreachable' },
@@ -73,7 +77,10 @@ const kinds = [
   'CronJob',
 ]
 
-function workload(kind: string, { name: cause, namespace = 'broken', app = cause, container, spec }: Cause) {
+function workload(
+  kind: string,
+  { name: cause, namespace = 'broken', app = cause, container, spec }: DenialCause,
+) {
   const name = `${cause}-${kind.toLowerCase()}`
   const labels = { app, workload: name }
   const isBatch = kind.endsWith('Job')
@@ -102,7 +109,7 @@ function workload(kind: string, { name: cause, namespace = 'broken', app = cause
   return { apiVersion, kind, metadata: { name, namespace }, spec: specs[kind] ?? { selector, template } }
 }
 
-const scenarios = causes.flatMap(cause =>
+const scenarios = denialCauses.flatMap(cause =>
   kinds.map(kind => ({ cause: cause.name, kind, object: workload(kind, cause) })),
 )
 const objects = scenarios.map(({ object }) => object)
@@ -111,38 +118,44 @@ beforeAll(async () => {
   cluster = await startCluster()
   await kubectl(['apply', '-f', join(casesFolder, 'setup.yaml')])
   await kubectl(['create', '-f', '-'], admissionSetup(cluster.webhook.clientConfig('/deny')))
-  const probe = async (namespace: string, text: string): Promise<void> => {
+  const waitForDenial = async (namespace: string, text: string): Promise<void> => {
     const args = ['run', 'probe', '-n', namespace, '--image=app:latest', '--dry-run=server']
     await vi.waitUntil(async () => (await cluster.kubectl(args)).stderr.includes(text), pollOptions)
   }
-  await probe('broken', 'no-latest')
-  await probe('locked', 'no-latest')
+  await waitForDenial('broken', 'no-latest')
+  await waitForDenial('locked', 'no-latest')
   const hasUsage = (quota: unknown): boolean => at(quota, 'status', 'used') !== undefined
   await vi.waitUntil(async () => (await listItems('quota', '-A')).every(hasUsage), pollOptions)
 }, 180_000)
 afterAll(() => cluster?.stop())
 
 describe('a workload whose Pods will be denied', () => {
-  const file = (name: string): string => join(casesFolder, 'workloads', `${name}.yaml`)
+  const workloadFile = (name: string): string => join(casesFolder, 'workloads', `${name}.yaml`)
 
   it.each([
     ['by-policy', 'pods need a team label'],
     ['by-quota', 'must specify requests.cpu'],
   ])('reports in trace, diff and apply why the Pods of %s.yaml are denied', async (name, cause) => {
-    const trace = await cli(['trace', '-f', file(name)])
-    const failing = await cli(['trace', '-f', file(name), '--fail-on-pods', '--dry-run'])
-    const diff = await cli(['diff', '-f', file(name)])
-    const apply = await cli(['apply', '-f', file(name), '--dry-run=server'])
-    expect([trace.code, failing.code, diff.code, apply.code]).toEqual([0, 1, 1, 0])
+    const trace = await runGatehouse(['trace', '-f', workloadFile(name)])
+    const failOnPodsTrace = await runGatehouse([
+      'trace',
+      '-f',
+      workloadFile(name),
+      '--fail-on-pods',
+      '--dry-run',
+    ])
+    const diff = await runGatehouse(['diff', '-f', workloadFile(name)])
+    const apply = await runGatehouse(['apply', '-f', workloadFile(name), '--dry-run=server'])
+    expect([trace.code, failOnPodsTrace.code, diff.code, apply.code]).toEqual([0, 1, 1, 0])
     expect(trace.stdout).toContain('The Deployment is allowed, but its Pods are denied.')
-    for (const text of [trace.stdout, failing.stdout, diff.stderr, apply.stderr])
+    for (const text of [trace.stdout, failOnPodsTrace.stdout, diff.stderr, apply.stderr])
       expect(text).toContain(cause)
   })
 
   it('names the matching webhook, and shows in a dry run that it is unreachable', async () => {
-    const { code, stdout } = await cli(['trace', '-f', file('by-webhook'), '--fail-on-pods'])
+    const { code, stdout } = await runGatehouse(['trace', '-f', workloadFile('by-webhook'), '--fail-on-pods'])
     expect([code, stdout]).toEqual([3, expect.stringContaining('Depends on pods.guard.example.com.')])
-    const [trace] = await runTrace(['-f', file('by-webhook'), '--dry-run'])
+    const [trace] = await runTrace(['-f', workloadFile('by-webhook'), '--dry-run'])
     expect(trace?.pods).toMatchObject({
       verdict: 'denied',
       status: {
@@ -157,7 +170,7 @@ describe('a workload whose Pods will be denied', () => {
     await kubectl('create rolebinding team -n broken --clusterrole=edit --user=team'.split(' '))
     const listAsTeam = 'get deployments -n broken --as=team'.split(' ')
     await expect.poll(async () => (await cluster.kubectl(listAsTeam)).code).toBe(0)
-    const { stdout } = await cli(
+    const { stdout } = await runGatehouse(
       ['trace', '-f', '-', '-o', 'json', '--dry-run'],
       [object],
       cluster.userKubeconfig('team'),
@@ -227,11 +240,11 @@ describe('documents that depend on earlier ones', () => {
   })
 
   it('accounts for a Namespace and ServiceAccount in the input of diff', async () => {
-    const complete = await cli(
+    const complete = await runGatehouse(
       ['diff', '-f', '-'],
       [app, coreObject('Namespace', 'new'), coreObject('ServiceAccount', 'robot')],
     )
-    const partial = await cli(['diff', '-f', '-'], [app, coreObject('Namespace', 'new')])
+    const partial = await runGatehouse(['diff', '-f', '-'], [app, coreObject('Namespace', 'new')])
     expect([complete.code, complete.stderr.includes('Pods')], complete.stderr).toEqual([1, false])
     expect(partial.stderr).toContain('serviceaccount "robot" not found')
   })
@@ -243,7 +256,7 @@ describe('Pod verdicts and the real controllers', () => {
   let dryRunTraces: readonly TraceJson[]
   let events: readonly unknown[] = []
   let pods: readonly unknown[] = []
-  const findFailure = (name: string): string =>
+  const findFailureMessage = (name: string): string =>
     textAt(
       events.find(event => textAt(event, 'involvedObject', 'name').startsWith(name)),
       'message',
@@ -276,7 +289,7 @@ describe('Pod verdicts and the real controllers', () => {
       events = await listItems('events', '-A', '--field-selector=reason=FailedCreate')
       pods = await listItems('pods', '-n', 'broken')
       return objects.every(
-        ({ metadata: { name } }) => findFailure(name) !== '' || findPod(name) !== undefined,
+        ({ metadata: { name } }) => findFailureMessage(name) !== '' || findPod(name) !== undefined,
       )
     }, pollOptions)
   }, 240_000)
@@ -288,7 +301,7 @@ describe('Pod verdicts and the real controllers', () => {
   it.each(indexedScenarios.filter(({ cause }) => cause !== 'none'))(
     "predicts the controller's error for a $kind (cause: $cause)",
     ({ cause, object, index }) => {
-      const controllerError = withoutPodName(findFailure(object.metadata.name))
+      const controllerError = withoutPodName(findFailureMessage(object.metadata.name))
       // A webhook's response is known only from a dry run.
       if (cause === 'webhook') expect(predictedTraces[index]?.pods?.verdict).toBe('unknown')
       for (const trace of cause === 'webhook'

@@ -6,7 +6,7 @@ import type { ObjectRef } from '#shared/kube/index.ts'
 import type { Cluster } from '../cluster/harness/index.ts'
 import { eventually } from './operationsEngine.ts'
 import { sharedCluster } from './sharedCluster.ts'
-import { apply, startWriteHarness, type WriteHarness } from './writesEngine.ts'
+import { serverSideApply, startWriteHarness, type WriteHarness } from './writesEngine.ts'
 
 let cluster: Cluster
 let app: WriteHarness
@@ -27,13 +27,13 @@ const ref = (resource: ObjectRef['resource'], name: string, namespace = 'default
   namespace,
   name,
 })
-const configMap = (name: string, data: Readonly<Record<string, string>>, namespace = 'default'): string =>
+const configMapYaml = (name: string, data: Readonly<Record<string, string>>, namespace = 'default'): string =>
   `apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: ${name}\n  namespace: ${namespace}\ndata:\n${Object.entries(
     data,
   )
     .map(([key, value]) => `  ${key}: ${JSON.stringify(value)}\n`)
     .join('')}`
-const deployment = (
+const deploymentYaml = (
   name: string,
   image: string,
   replicas: number | null,
@@ -60,7 +60,7 @@ kind: Widget
 metadata: { name: one, namespace: planned }
 spec: { size: 3 }
 ---
-${configMap('settings', { a: '1' }, 'planned')}---
+${configMapYaml('settings', { a: '1' }, 'planned')}---
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata: { name: widgets.example.com }
@@ -93,9 +93,9 @@ metadata: { name: g }
   ])
   expect(plan.steps[4]?.problem?.message).toMatch(/does not serve kind Gadget in unknown.example.com\/v1/)
   expect(plan.steps[4]?.position).toEqual({ line: 32, column: 1 })
-  expect(plan.steps[3]).toMatchObject({ dependsOn: [0, 1], isPreviewed: false })
+  expect(plan.steps[3]).toMatchObject({ dependsOn: [0, 1], hasDryRun: false })
   const run = await app.waitForRun(await app.send(plan))
-  expect(run.steps.map(({ phase }) => phase)).toEqual(['done', 'done', 'done', 'done', 'failed'])
+  expect(run.steps.map(({ getPhase }) => getPhase)).toEqual(['done', 'done', 'done', 'done', 'failed'])
   const widget = await app.get(
     ref({ group: 'example.com', version: 'v1', resource: 'widgets' }, 'one', 'planned'),
   )
@@ -106,24 +106,24 @@ metadata: { name: g }
 })
 
 it('reports field manager conflicts and supports forcing, omitting or releasing a field', async () => {
-  await cluster.apply(deployment('contested', 'nginx:1', 2))
-  const text = deployment('contested', 'nginx:2', 3, '          ports: [{ containerPort: 80 }]\n')
-  const [conflicted] = (await app.plan(text)).steps
-  expect(conflicted?.problem?.message).toMatch(/2 fields are managed by test/)
-  expect(conflicted?.conflicts).toMatchObject([
+  await cluster.apply(deploymentYaml('contested', 'nginx:1', 2))
+  const text = deploymentYaml('contested', 'nginx:2', 3, '          ports: [{ containerPort: 80 }]\n')
+  const [conflictingStep] = (await app.plan(text)).steps
+  expect(conflictingStep?.problem?.message).toMatch(/2 fields are managed by test/)
+  expect(conflictingStep?.conflicts).toMatchObject([
     { field: 'spec.replicas', managers: ['test'], draftValue: '3', liveValue: '2' },
     { field: 'spec.template.spec.containers[name=web].image', draftValue: 'nginx:2', liveValue: 'nginx:1' },
   ])
   const replicasField = [{ ref: ref(deployments, 'contested'), path: ['spec', 'replicas'] }]
   // Force the apply to take ownership of the image, but omit replicas so that its manager keeps it.
-  const partial = await app.plan(text, { method: apply(true), leave: replicasField })
-  expect(partial.steps[0]?.problem).toBeUndefined()
-  expect(partial.steps[0]?.changes.map(({ field, cause }) => [field, cause.by])).toEqual([
+  const partialPlan = await app.plan(text, { method: serverSideApply(true), leave: replicasField })
+  expect(partialPlan.steps[0]?.problem).toBeUndefined()
+  expect(partialPlan.steps[0]?.changes.map(({ field, cause }) => [field, cause.by])).toEqual([
     ['spec.template.spec.containers[name=web].image', 'mine'],
     ['spec.template.spec.containers[name=web].ports[containerPort=80,protocol=TCP].containerPort', 'mine'],
     ['spec.template.spec.containers[name=web].ports[containerPort=80,protocol=TCP].protocol', 'defaulting'],
   ])
-  const run = await app.waitForRun(await app.send(partial))
+  const run = await app.waitForRun(await app.send(partialPlan))
   expect(run.phase).toBe('done')
   const object = await app.get(ref(deployments, 'contested'))
   expect(object.spec).toMatchObject({
@@ -131,33 +131,37 @@ it('reports field manager conflicts and supports forcing, omitting or releasing 
     template: { spec: { containers: [{ image: 'nginx:2' }] } },
   })
   // A write after the review causes a new conflict, even if the plan was forced.
-  const forced = await app.plan(deployment('contested', 'nginx:3', null), { method: apply(true) })
-  await cluster.apply(deployment('contested', 'nginx:2', 5))
-  const rejected = await app.waitForRun(await app.send(forced))
-  expect(rejected.steps[0]).toMatchObject({ phase: 'failed', error: { kind: 'conflict' } })
-  const replanned = await app.plan(deployment('contested', 'nginx:3', 5), { method: apply(true) })
+  const forcedPlan = await app.plan(deploymentYaml('contested', 'nginx:3', null), {
+    method: serverSideApply(true),
+  })
+  await cluster.apply(deploymentYaml('contested', 'nginx:2', 5))
+  const rejectedRun = await app.waitForRun(await app.send(forcedPlan))
+  expect(rejectedRun.steps[0]).toMatchObject({ getPhase: 'failed', error: { kind: 'conflict' } })
+  const replanned = await app.plan(deploymentYaml('contested', 'nginx:3', 5), {
+    method: serverSideApply(true),
+  })
   expect((await app.waitForRun(await app.send(replanned))).phase).toBe('done')
   // Releasing ownership must not remove the field.
-  const released = await app.plan(deployment('contested', 'nginx:3', 5), { release: replicasField })
-  const releaseRun = await app.waitForRun(await app.send(released))
+  const releasePlan = await app.plan(deploymentYaml('contested', 'nginx:3', 5), { release: replicasField })
+  const releaseRun = await app.waitForRun(await app.send(releasePlan))
   expect(releaseRun.phase).toBe('done')
   expect((await app.get(ref(deployments, 'contested'))).spec).toMatchObject({ replicas: 5 })
 })
 
 it('never overwrites a value that changed after the review, but tolerates unrelated changes', async () => {
-  await cluster.apply(deployment('watched', 'nginx:1', 2))
-  const manifest = deployment('watched', 'nginx:1', 3)
+  await cluster.apply(deploymentYaml('watched', 'nginx:1', 2))
+  const manifest = deploymentYaml('watched', 'nginx:1', 3)
   const patch = (text: string) =>
     cluster.kubectl(['patch', 'deployment', 'watched', '--field-manager=other', '-p', text])
-  const reviewedPlan = await app.plan(manifest, { method: apply(true) })
+  const reviewedPlan = await app.plan(manifest, { method: serverSideApply(true) })
   await patch('{"spec":{"replicas":7}}')
-  const rejected = await app.waitForRun(await app.send(reviewedPlan))
-  expect(rejected.steps[0]).toMatchObject({
-    phase: 'failed',
+  const rejectedRun = await app.waitForRun(await app.send(reviewedPlan))
+  expect(rejectedRun.steps[0]).toMatchObject({
+    getPhase: 'failed',
     error: { reason: 'ChangedSince', message: expect.stringContaining('spec.replicas') as string },
   })
   expect((await app.get(ref(deployments, 'watched'))).spec).toMatchObject({ replicas: 7 })
-  const replanned = await app.plan(manifest, { method: apply(true) })
+  const replanned = await app.plan(manifest, { method: serverSideApply(true) })
   await patch('{"metadata":{"labels":{"other":"writer"}}}')
   expect((await app.waitForRun(await app.send(replanned))).phase).toBe('done')
   const object = await app.get(ref(deployments, 'watched'))
@@ -165,7 +169,7 @@ it('never overwrites a value that changed after the review, but tolerates unrela
 })
 
 it('applies only the edited fields, and removes deleted fields regardless of their manager', async () => {
-  await cluster.apply(configMap('edited', { a: '1', b: '2', c: '3' }))
+  await cluster.apply(configMapYaml('edited', { a: '1', b: '2', c: '3' }))
   const { handlers } = app.engine
   const { id } = await handlers['writes.openDraft'](
     { context: app.context, ref: ref(configMaps, 'edited') },
@@ -177,14 +181,14 @@ it('applies only the edited fields, and removes deleted fields regardless of the
   await handlers['writes.saveDraft']({ id, text: edited }, signal)
   const unforcedPlan = await app.plan(edited, { draft: id })
   expect(unforcedPlan.steps[0]?.conflicts.map(({ field }) => field)).toEqual(['data.a', 'data.b'])
-  const plan = await app.plan(edited, { draft: id, method: apply(true) })
+  const plan = await app.plan(edited, { draft: id, method: serverSideApply(true) })
   expect(plan.steps).toMatchObject([{ method: 'PUT', conflicts: [{ field: 'data.a' }, { field: 'data.b' }] }])
   expect(plan.steps[0]?.changes.map(({ field, kind, cause }) => [field, kind, cause.by])).toEqual([
     ['data.a', 'changed', 'mine'],
     ['data.b', 'removed', 'mine'],
   ])
   const run = await app.waitForRun(await app.send(plan))
-  expect(run.steps.map(({ phase }) => phase)).toEqual(['done'])
+  expect(run.steps.map(({ getPhase }) => getPhase)).toEqual(['done'])
   const object = await app.get(ref(configMaps, 'edited'))
   expect(object.data).toEqual({ a: '9', c: '3' })
   const ownEntry = object.metadata.managedFields?.find(({ manager }) => manager === 'gatehouse')
@@ -198,9 +202,9 @@ it('applies only the edited fields, and removes deleted fields regardless of the
 })
 
 it('migrates client-side apply ownership, so that omitted fields are removed', async () => {
-  const before = configMap('migrated', { kept: '1', dropped: '2' })
+  const before = configMapYaml('migrated', { kept: '1', dropped: '2' })
   await cluster.kubectl(['apply', '-f', '-'], { input: before })
-  const plan = await app.plan(configMap('migrated', { kept: '3' }))
+  const plan = await app.plan(configMapYaml('migrated', { kept: '3' }))
   expect(plan.steps.map(step => step.isOwnershipOnly)).toEqual([true, false])
   expect(plan.steps[1]?.changes.map(({ field, kind }) => [field, kind])).toEqual([
     ['data.dropped', 'removed'],
@@ -218,8 +222,8 @@ it('migrates client-side apply ownership, so that omitted fields are removed', a
 })
 
 it('reports immutable fields with their old and new values', async () => {
-  await app.write(deployment('fixed', 'nginx:1', 1))
-  const text = deployment('fixed', 'nginx:1', 1).replaceAll('app: fixed', 'app: other')
+  await app.write(deploymentYaml('fixed', 'nginx:1', 1))
+  const text = deploymentYaml('fixed', 'nginx:1', 1).replaceAll('app: fixed', 'app: other')
   const [step] = (await app.plan(text)).steps
   expect(step?.immutableChanges).toEqual([
     { field: 'spec.selector', before: 'matchLabels:\n  app: fixed', after: 'matchLabels:\n  app: other' },
@@ -252,8 +256,8 @@ spec:
   const counter = ref({ group: 'example.com', version: 'v1', resource: 'counters' }, 'c')
   const readStoredFields = async () =>
     (await cluster.kubectl(['get', 'counter', 'c', '-o', 'jsonpath={.count} {.ids} {.mixed}'])).stdout
-  const view = handlers['objects.watch']({ context, ref: counter }, () => undefined)
-  for (const method of [apply(), { type: 'replace' } as const]) {
+  const objectWatch = handlers['objects.watch']({ context, ref: counter }, () => undefined)
+  for (const method of [serverSideApply(), { type: 'replace' } as const]) {
     const { id } = await handlers['writes.openDraft']({ context, ref: counter }, signal)
     const text = app.getDraft(id).text.replace('740993', '740992').replace('- one', '- two')
     const plan = await app.plan(text, { draft: id, method })
@@ -271,15 +275,18 @@ spec:
     expect(await readStoredFields()).toBe(
       '9007199254740993 [9223372036854775807] [-9223372036854775807,"one"]',
     )
-    await eventually('the watch has the exact value', () => view.take()?.object?.count === 9007199254740993n)
+    await eventually(
+      'the watch has the exact value',
+      () => objectWatch.take()?.object?.count === 9007199254740993n,
+    )
   }
-  view.close()
+  objectWatch.close()
 })
 
 it('plans and sends create, replace and all three patch types', async () => {
-  const created = await app.write(configMap('methods', { a: '1' }), { method: { type: 'create' } })
+  const created = await app.write(configMapYaml('methods', { a: '1' }), { method: { type: 'create' } })
   expect(created.phase).toBe('done')
-  const duplicate = await app.plan(configMap('methods', { a: '1' }), { method: { type: 'create' } })
+  const duplicate = await app.plan(configMapYaml('methods', { a: '1' }), { method: { type: 'create' } })
   expect(duplicate.steps[0]?.problem).toMatchObject({ kind: 'conflict', reason: 'AlreadyExists' })
   const { handlers } = app.engine
   const openDraft = () =>
@@ -305,8 +312,8 @@ it('plans and sends create, replace and all three patch types', async () => {
 it('undoes a write from history, keeps later changes and stores no Secret data on disk', async () => {
   const { handlers } = app.engine
   const latestEntry = async () => {
-    const unforcedPlan = { search: '', context: app.context, from: 0, count: 1 }
-    const [entry] = (await handlers['writes.history'](unforcedPlan, signal)).entries
+    const query = { search: '', context: app.context, from: 0, count: 1 }
+    const [entry] = (await handlers['writes.history'](query, signal)).entries
     if (entry === undefined) throw new Error('the history is empty')
     return entry
   }
@@ -314,9 +321,9 @@ it('undoes a write from history, keeps later changes and stores no Secret data o
     const plan = await handlers['writes.undo']({ entries: [(await latestEntry()).id] }, signal)
     return app.waitForRun(await app.send(plan))
   }
-  await app.write(configMap('undone', { a: '1', b: '1' }))
+  await app.write(configMapYaml('undone', { a: '1', b: '1' }))
   const creation = await latestEntry()
-  await app.write(configMap('undone', { a: '2', b: '1' }))
+  await app.write(configMapYaml('undone', { a: '2', b: '1' }))
   expect(await latestEntry()).toMatchObject({
     title: 'apply ConfigMap default/undone',
     fields: ['data.a'],
@@ -369,17 +376,17 @@ it('undoes a write from history, keeps later changes and stores no Secret data o
 
 it('plans but never writes in a read-only context, and enforces typed confirmation', async () => {
   const { handlers } = app.engine
-  const text = configMap('guarded', { a: '1' })
+  const text = configMapYaml('guarded', { a: '1' })
   await handlers['settings.change']({ confirmTyping: ['*'] }, signal)
   const guardedPlan = await app.plan(text)
   expect(guardedPlan.confirmation?.text).toBeTruthy()
-  await expect(app.send(guardedPlan, { typed: 'something else' })).rejects.toThrow(/type/)
+  await expect(app.send(guardedPlan, { confirmationText: 'something else' })).rejects.toThrow(/type/)
   const earlierPlan = await app.plan(text)
   // `protectedIds` is the settings key for read-only contexts, and `ProtectedContext` is their error reason.
   await handlers['settings.change']({ confirmTyping: [], protectedIds: [app.context] }, signal)
   // The context became read-only after planning, so the write fails when it is sent.
   const run = await app.waitForRun(await app.send(earlierPlan))
-  expect(run.steps[0]).toMatchObject({ phase: 'failed', error: { reason: 'ProtectedContext' } })
+  expect(run.steps[0]).toMatchObject({ getPhase: 'failed', error: { reason: 'ProtectedContext' } })
   const plan = await app.plan(text)
   expect(plan).toMatchObject({ isReadOnly: true, canSend: false })
   await expect(app.send(plan)).rejects.toMatchObject({ body: { reason: 'ProtectedContext' } })

@@ -41,9 +41,9 @@ it('diff prints changes and signals them by exit code, and apply performs a dry 
   expect((await gatehouse(['diff', '-f', folder])).code).toBe(1)
   // Without a terminal, apply cannot prompt for confirmation.
   expect((await gatehouse(['apply', '-f', folder])).code).toBe(2)
-  const written = await gatehouse(['apply', '-f', folder, '-R', '--yes'])
-  expect(written).toMatchObject({ code: 0, stderr: '' })
-  expect(written.stdout).toContain('apply ConfigMap default/two: done')
+  const applied = await gatehouse(['apply', '-f', folder, '-R', '--yes'])
+  expect(applied).toMatchObject({ code: 0, stderr: '' })
+  expect(applied.stdout).toContain('apply ConfigMap default/two: done')
   expect(await gatehouse(['diff', '-f', folder, '-R'])).toMatchObject({ code: 0, stdout: '' })
   const changed = await gatehouse(['diff', '-f', '-'], Buffer.from(configMap('one', '2'), 'utf16le'))
   expect(changed.code).toBe(1)

@@ -13,7 +13,7 @@ import { reportFigure } from './figures.ts'
 import { eventually } from './operationsEngine.ts'
 import { SeededRandom } from './patchRandom.ts'
 import { sharedCluster } from './sharedCluster.ts'
-import { apply, startWriteHarness, type WriteHarness } from './writesEngine.ts'
+import { serverSideApply, startWriteHarness, type WriteHarness } from './writesEngine.ts'
 
 const seed = Number(process.env.APPLY_SEED ?? 20_260)
 const editCount = Number(process.env.APPLY_COUNT ?? (isSoak ? 80 : 16))
@@ -38,7 +38,7 @@ const ref = (name: string, resource = 'configmaps'): ObjectRef => ({
   name,
 })
 const asManager = (manager: string) => ({ method: { type: 'apply', manager, force: true } }) as const
-const phasesOf = ({ steps }: Run) => steps.map(({ phase }) => phase)
+const phasesOf = ({ steps }: Run) => steps.map(({ getPhase }) => getPhase)
 const sendAndWait = async (plan: Plan) => app.waitForRun(await app.send(plan))
 const openDraft = async (target: ObjectRef | null, text?: string) =>
   (await app.engine.handlers['writes.openDraft']({ context: app.context, ref: target, text }, signal)).id
@@ -81,7 +81,7 @@ async function runRandomEdit(
     : null
   const text = mergedObject ? toYaml(withoutServerFields(mergedObject)) : newManifest
   const expected = await dryRunPut(text)
-  const plan = await app.plan(text, { draft, method: apply(true) })
+  const plan = await app.plan(text, { draft, method: serverSideApply(true) })
   const run = await sendAndWait(plan)
   await app.engine.handlers['writes.discardDraft']({ id: draft }, signal)
   const stored = withoutServerFields(await app.get(target))
@@ -99,8 +99,8 @@ it('stores an edited object as written and as previewed, regardless of field own
   timeout: 300_000 + editCount * 1000,
 }, async () => {
   const edits: Awaited<ReturnType<typeof runRandomEdit>>[] = []
-  for (let from = 0; from < editCount; from += kinds.length)
-    edits.push(...(await Promise.all(kinds.map((_, offset) => runRandomEdit(from + offset)))))
+  for (let batchStart = 0; batchStart < editCount; batchStart += kinds.length)
+    edits.push(...(await Promise.all(kinds.map((_, offset) => runRandomEdit(batchStart + offset)))))
   const succeeded = edits.filter(({ errors }) => errors.length === 0)
   reportFigure('writes.edits', `${succeeded.length}/${edits.length}`, `edits from seed ${seed}`, 'all')
   expect(edits.flatMap(({ errors }) => errors).slice(0, 3)).toEqual([])
@@ -120,7 +120,10 @@ it('a conflict resolution applies to one field of one object, even if the key co
     )
   await app.write(twoConfigMaps('theirs'), asManager('other'))
   // `leave` omits a field from the apply, so its current manager keeps it.
-  await app.write(twoConfigMaps('mine'), { method: apply(true), leave: [{ ref: ref('omitted'), path }] })
+  await app.write(twoConfigMaps('mine'), {
+    method: serverSideApply(true),
+    leave: [{ ref: ref('omitted'), path }],
+  })
   expect((await app.get(ref('omitted'))).data).toEqual({ 'app.example.com': 'theirs' })
   expect((await app.get(ref('forced'))).data).toEqual({ 'app.example.com': 'mine' })
 })
@@ -134,7 +137,7 @@ it('omits, releases and removes different fields in one edit', async () => {
   const fieldAt = (key: string) => [{ ref: ref('three'), path: ['data', key] }]
   const options = {
     draft: await openDraft(ref('three')),
-    method: apply(true),
+    method: serverSideApply(true),
     leave: fieldAt('a'),
     release: fieldAt('b'),
   }
@@ -178,7 +181,7 @@ it('keeps merging other fields and blocks sending while a conflict is unresolved
       signal,
     )
   }
-  expect((await app.plan(text, { draft: id, method: apply(true) })).canSend).toBe(false)
+  expect((await app.plan(text, { draft: id, method: serverSideApply(true) })).canSend).toBe(false)
 })
 
 it.each([
@@ -227,10 +230,10 @@ it('a retried edit keeps a concurrent change, is sent only once and discards its
   await app.write(sharedManifest({ a: 'old', c: 'theirs' }))
   const run = await sendAndWait(first)
   expect(run.steps).toMatchObject([{ error: { reason: 'ChangedSince' } }])
-  const [retry, other] = [await planRetry(run), await planRetry(run)]
+  const [retry, duplicateRetry] = [await planRetry(run), await planRetry(run)]
   const runId = await app.send(retry)
   // `RunWentOn` means that the run has continued since this retry was planned.
-  await expect(app.send(other)).rejects.toMatchObject({ body: { reason: 'RunWentOn' } })
+  await expect(app.send(duplicateRetry)).rejects.toMatchObject({ body: { reason: 'RunWentOn' } })
   await app.waitForRun(runId)
   expect((await app.get(ref('shared'))).data).toEqual({ a: 'mine', c: 'theirs' })
   await eventually('the draft is discarded', async () => (await openDraft(ref('shared'))) !== draft)
@@ -256,7 +259,7 @@ it('warns that objects cannot be renamed, including on retry', async () => {
     expect(consequences).toMatchObject([{ text: expect.stringContaining('cannot be renamed') }])
 })
 
-const hook = (name: string, path: string, labels: object) => ({
+const mutatingWebhook = (name: string, path: string, labels: object) => ({
   apiVersion: 'admissionregistration.k8s.io/v1',
   kind: 'MutatingWebhookConfiguration',
   metadata: { name },
@@ -279,7 +282,7 @@ it("attributes a webhook's changes to the webhook instead of defaulting", async 
     { op: 'add', path: '/spec/sessionAffinity', value: 'None' },
   ]
   await cluster.webhook.setResponse('/stamp', { patch })
-  await app.write(toYaml(hook('stamp', '/stamp', labels)))
+  await app.write(toYaml(mutatingWebhook('stamp', '/stamp', labels)))
   const text = toYaml(
     coreObject(
       'Service',
@@ -308,7 +311,7 @@ it('applies webhooks last and ServiceAccounts before Pods, and undoes in reverse
   const spec = { serviceAccountName: 'runner', containers: [{ name: 'c', image: 'c' }] }
   const run = await app.write(
     toYaml(
-      hook('closed', '/closed', labels),
+      mutatingWebhook('closed', '/closed', labels),
       coreObject('Pod', 'worker', { spec }, { labels }),
       coreObject('ConfigMap', 'inside', {}, { labels, namespace: 'staged' }),
       coreObject('ServiceAccount', 'runner'),
@@ -332,11 +335,11 @@ it('applies webhooks last and ServiceAccounts before Pods, and undoes in reverse
 })
 
 it('undo skips a recreated object and supports generated names', async () => {
-  const version = (a: string) => toYaml(coreObject('ConfigMap', 'recreated', { data: { a } }))
-  await app.write(version('1'))
-  const run = await app.write(version('2'))
+  const manifestWith = (a: string) => toYaml(coreObject('ConfigMap', 'recreated', { data: { a } }))
+  await app.write(manifestWith('1'))
+  const run = await app.write(manifestWith('2'))
   await cluster.kubectl(['delete', 'configmap', 'recreated'])
-  await app.write(version('2'))
+  await app.write(manifestWith('2'))
   expect((await planUndo(run)).steps[0]?.problem?.message).toMatch(/deleted and recreated/)
   const job = `apiVersion: batch/v1
 kind: Job
@@ -344,7 +347,7 @@ metadata: { generateName: job- }
 spec: { suspend: true, template: { spec: { restartPolicy: Never, containers: [{ name: c, image: c }] } } }`
   const deleted = await sendAndWait(await planUndo(await app.write(job, { method: { type: 'create' } })))
   expect(deleted.steps).toMatchObject([
-    { phase: 'done', title: expect.stringMatching(/^delete Job default\/job-/) },
+    { getPhase: 'done', title: expect.stringMatching(/^delete Job default\/job-/) },
   ])
   expect(phasesOf(await sendAndWait(await planUndo(deleted)))).toEqual(['done'])
 })
@@ -364,7 +367,7 @@ it('does not overwrite an atomic field that gained a key after the review', asyn
   const service = (selector: object) =>
     toYaml(coreObject('Service', 'atomic', { spec: { selector, ports: [{ port: 80 }] } }))
   await app.write(service({ a: '1' }), asManager('other'))
-  const plan = await app.plan(service({ a: '2' }), { method: apply(true) })
+  const plan = await app.plan(service({ a: '2' }), { method: serverSideApply(true) })
   await app.write(service({ a: '1', b: 'new' }), asManager('other'))
   expect((await sendAndWait(plan)).steps[0]?.error?.message).toContain('spec.selector.b')
 })

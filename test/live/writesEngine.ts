@@ -14,7 +14,10 @@ export interface WriteHarness {
   readonly context: string
   readonly home: string
   plan(text: string, overrides?: Partial<PlanParams>): Promise<Plan>
-  send(plan: Plan, overrides?: { readonly typed?: string; readonly only?: number[] }): Promise<string>
+  send(
+    plan: Plan,
+    overrides?: { readonly confirmationText?: string; readonly only?: number[] },
+  ): Promise<string>
   getRun(id: string): Run
   waitForRun(id: string): Promise<Run>
   /** Plans and sends a write, and waits for it to finish. */
@@ -24,7 +27,7 @@ export interface WriteHarness {
   stop(): Promise<void>
 }
 
-export const apply = (force = false) => ({ type: 'apply', manager: 'gatehouse', force }) as const
+export const serverSideApply = (force = false) => ({ type: 'apply', manager: 'gatehouse', force }) as const
 const signal = new AbortController().signal
 
 export async function startWriteHarness(kubeconfig: string, existingHome?: string): Promise<WriteHarness> {
@@ -43,7 +46,7 @@ export async function startWriteHarness(kubeconfig: string, existingHome?: strin
         context,
         text,
         draft: null,
-        method: apply(),
+        method: serverSideApply(),
         namespace: 'default',
         fieldValidation: 'Strict',
         leave: [],
@@ -52,7 +55,11 @@ export async function startWriteHarness(kubeconfig: string, existingHome?: strin
       signal,
     )
   const send: WriteHarness['send'] = async ({ id, confirmation }, overrides = {}) => {
-    const params = { plan: id, typed: overrides.typed ?? confirmation?.text ?? '', only: overrides.only }
+    const params = {
+      plan: id,
+      typed: overrides.confirmationText ?? confirmation?.text ?? '',
+      only: overrides.only,
+    }
     return (await handlers['writes.send'](params, signal)).run
   }
   const getRun = (id: string): Run => {

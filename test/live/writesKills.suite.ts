@@ -36,7 +36,7 @@ function createRandom(seed: number): () => number {
 
 /** When to kill the process: `delayMs` after it prints the line `marker`, or during its request. */
 interface KillPoint {
-  readonly after: string
+  readonly marker: string
   readonly delayMs: number
   readonly isInFlight: boolean
 }
@@ -52,8 +52,8 @@ function createKillPoints(count: number, random: () => number): readonly KillPoi
       'in flight',
       `typed ${keystroke}`,
     ]
-    const after = markers[index % markers.length] ?? 'sent'
-    return { after, delayMs: Math.floor(random() * 12), isInFlight: after === 'in flight' }
+    const marker = markers[index % markers.length] ?? 'sent'
+    return { marker, delayMs: Math.floor(random() * 12), isInFlight: marker === 'in flight' }
   })
 }
 
@@ -75,7 +75,7 @@ async function runUntilKilled(
   if (child.stdout === null) throw new Error('the child process has no stdout')
   createInterface({ input: child.stdout }).on('line', line => {
     lines.push(line)
-    if (line === killPoint.after) setTimeout(() => child.kill('SIGKILL'), killPoint.delayMs)
+    if (line === killPoint.marker) setTimeout(() => child.kill('SIGKILL'), killPoint.delayMs)
   })
   await closed
   const maxCount = (prefix: string): number =>
@@ -109,23 +109,25 @@ async function checkRecovery(proxy: LossyProxy, killPoint: KillPoint, index: num
         name,
       })
       // The child process replaces the initial value "0" with one "x" per keystroke.
-      const stored = isMapping(data) ? String(data.typed) : ''
+      const serverValue = isMapping(data) ? String(data.typed) : ''
       const history = await app.engine.handlers['writes.history'](
         { search: name, context: '', from: 0, count: 1 },
         new AbortController().signal,
       )
-      if (stored !== '0' && history.total !== 1) return 'the write is missing from the history'
+      if (serverValue !== '0' && history.total !== 1) return 'the write is missing from the history'
       if (draft === undefined)
-        return stored.length === keystrokeCount ? '' : 'the draft is gone and was not written'
+        return serverValue.length === keystrokeCount ? '' : 'the draft is gone and was not written'
       const recovered = /typed: "?(x*|0)"?/.exec(app.getDraft(draft.id).text)?.[1] ?? ''
-      const length = recovered === '0' ? 0 : recovered.length
-      if (length < savedCount || length > typedCount)
-        return `recovered ${length} of ${savedCount} saved characters`
-      if (draft.state === 'open') return stored === '0' ? '' : 'the draft is still open after the write'
+      const recoveredCount = recovered === '0' ? 0 : recovered.length
+      if (recoveredCount < savedCount || recoveredCount > typedCount)
+        return `recovered ${recoveredCount} of ${savedCount} saved characters`
+      if (draft.state === 'open') return serverValue === '0' ? '' : 'the draft is still open after the write'
       await eventually('the outcome is reported', () => (listDrafts(app)[0]?.outcome ?? '') !== '')
-      const isWritten = stored.length === keystrokeCount
+      const isWritten = serverValue.length === keystrokeCount
       const outcome = listDrafts(app)[0]?.outcome ?? ''
-      return /was not applied/.test(outcome) === isWritten ? `reported “${outcome}”, stored ${stored}` : ''
+      return /was not applied/.test(outcome) === isWritten
+        ? `reported “${outcome}”, stored ${serverValue}`
+        : ''
     } finally {
       await app.stop()
     }
@@ -152,7 +154,7 @@ it('recovers saved drafts and reports the correct write outcome after kills at r
       const [index, killPoint] = next
       const failure = await checkRecovery(proxy, killPoint, index)
       if (failure !== '')
-        failures.push(`killed ${killPoint.delayMs} ms after “${killPoint.after}”: ${failure}`)
+        failures.push(`killed ${killPoint.delayMs} ms after “${killPoint.marker}”: ${failure}`)
     }
     proxy.stop()
   }

@@ -63,13 +63,13 @@ const topLevelFieldCount = isSoak ? 24 : 3
 function buildLargeCrd(): string {
   const sentence =
     'A long description of this field, like those that schema generators copy from Go comments. '
-  const fields = (depth: number): object =>
+  const buildProperties = (depth: number): object =>
     Object.fromEntries(
       Array.from({ length: depth === 0 ? topLevelFieldCount : 6 }, (_, index) => [
         `field${index}`,
         depth === 3
           ? { type: 'string', description: sentence.repeat(2) }
-          : { type: 'object', description: sentence, properties: fields(depth + 1) },
+          : { type: 'object', description: sentence, properties: buildProperties(depth + 1) },
       ]),
     )
   return printYaml({
@@ -88,7 +88,7 @@ function buildLargeCrd(): string {
           schema: {
             openAPIV3Schema: {
               type: 'object',
-              properties: { spec: { type: 'object', properties: fields(0) } },
+              properties: { spec: { type: 'object', properties: buildProperties(0) } },
             },
           },
         },
@@ -103,7 +103,7 @@ it('opens, edits and applies a large CRD', async () => {
   expect((await app.write(text)).phase).toBe('done')
   const ref: ObjectRef = { resource: crds, namespace: '', name: 'larges.example.com' }
   const { handlers } = app.engine
-  const delay = monitorEventLoopDelay({ resolution: 5 })
+  const eventLoopDelay = monitorEventLoopDelay({ resolution: 5 })
   const timed = async <T>(name: string, work: () => Promise<T>, budgetMs: number): Promise<T> => {
     const startedAt = performance.now()
     const result = await work()
@@ -119,11 +119,11 @@ it('opens, edits and applies a large CRD', async () => {
   reportFigure('writes.large.size', Math.round(bytes / 1000), 'kB', isSoak ? '>= 1300' : 'report')
   const edited = original.replace('A long description', 'An edited description')
   expect(edited).not.toBe(original)
-  delay.enable()
+  eventLoopDelay.enable()
   await timed('save', () => handlers['writes.saveDraft']({ id, text: edited }, signal), 1000)
   const plan = await timed('plan', () => app.plan(edited, { draft: id }), 5000)
-  delay.disable()
-  reportFigure('writes.large.blocked', Math.round(delay.max / 1e6), 'ms at most', '<= 50')
+  eventLoopDelay.disable()
+  reportFigure('writes.large.blocked', Math.round(eventLoopDelay.max / 1e6), 'ms at most', '<= 50')
   expect(plan.steps[0]?.changes).toHaveLength(1)
   expect(plan.steps[0]?.problem).toBeUndefined()
   await handlers['writes.rebase']({ id, text: edited }, signal)

@@ -8,7 +8,7 @@ import { reportFigure } from './figures.ts'
 import { startLossyProxy } from './lossyProxy.ts'
 import { eventually } from './operationsEngine.ts'
 import { sharedCluster } from './sharedCluster.ts'
-import { apply, startWriteHarness, type WriteHarness } from './writesEngine.ts'
+import { serverSideApply, startWriteHarness, type WriteHarness } from './writesEngine.ts'
 
 let cluster: Cluster
 let app: WriteHarness
@@ -28,17 +28,17 @@ afterAll(async () => {
 
 const configMaps = { group: '', version: 'v1', resource: 'configmaps' }
 const ref = (name: string): ObjectRef => ({ resource: configMaps, namespace: 'default', name })
-const configMap = (name: string, data: string): string =>
+const configMapYaml = (name: string, data: string): string =>
   `apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: ${name}\n  namespace: default\ndata:\n${data}`
 
 /** Starts another field manager that writes its own field every 100 ms. `stop` returns the write count. */
 function startWriter(name: string): { stop(): Promise<number> } {
   let count = 0
   let isStopped = false
-  const work = (async () => {
+  const writeLoop = (async () => {
     while (!isStopped) {
       count++
-      const text = configMap(name, `  theirs: "${count}"\n`)
+      const text = configMapYaml(name, `  theirs: "${count}"\n`)
       await otherUser.write(text, { method: { type: 'apply', manager: 'writer', force: true } })
       await new Promise(resolve => setTimeout(resolve, 100))
     }
@@ -47,7 +47,7 @@ function startWriter(name: string): { stop(): Promise<number> } {
   return {
     stop: () => {
       isStopped = true
-      return work
+      return writeLoop
     },
   }
 }
@@ -58,10 +58,10 @@ it('saves an edit to a constantly changing object without losing data', async ()
   const { handlers } = app.engine
   for (let round = 0; round < rounds; round++) {
     const name = `raced-${round}`
-    await otherUser.write(configMap(name, '  mine: "0"\n  theirs: "0"\n  kept: "1"\n'), {
+    await otherUser.write(configMapYaml(name, '  mine: "0"\n  theirs: "0"\n  kept: "1"\n'), {
       method: { type: 'apply', manager: 'seed', force: true },
     })
-    await otherUser.write(configMap(name, '  theirs: "0"\n'), {
+    await otherUser.write(configMapYaml(name, '  theirs: "0"\n'), {
       method: { type: 'apply', manager: 'writer', force: true },
     })
     const { id } = await handlers['writes.openDraft']({ context: app.context, ref: ref(name) }, signal)
@@ -75,7 +75,7 @@ it('saves an edit to a constantly changing object without losing data', async ()
       await handlers['writes.rebased']({ id, text, resourceVersion }, signal)
       const plan = await app.plan(text, {
         draft: id,
-        method: round % 2 === 0 ? apply(true) : { type: 'replace' },
+        method: round % 2 === 0 ? serverSideApply(true) : { type: 'replace' },
       })
       // The other writer continues during the review. The plan must succeed without a manual retry.
       await eventually(
@@ -101,8 +101,8 @@ it('saves an edit to a constantly changing object without losing data', async ()
 it('applies even if the object changes while each request is in flight', async () => {
   await using proxy = await startProxy(cluster)
   const slowClient = await startWriteHarness(proxy.kubeconfig)
-  await otherUser.write(configMap('high-latency', '  mine: "0"\n'))
-  const plan = await slowClient.plan(configMap('high-latency', '  mine: "1"\n'))
+  await otherUser.write(configMapYaml('high-latency', '  mine: "0"\n'))
+  const plan = await slowClient.plan(configMapYaml('high-latency', '  mine: "1"\n'))
   await proxy.addFault({ action: 'delay', delayMs: 500, match: { method: 'PATCH' } })
   const concurrentWriter = startWriter('high-latency')
   const run = await slowClient.waitForRun(await slowClient.send(plan)).finally(concurrentWriter.stop)
@@ -117,13 +117,13 @@ it('applies even if the object changes while each request is in flight', async (
 it('plans an ownership change while a burst of updates makes its dry runs conflict', async () => {
   await using proxy = await startProxy(cluster)
   const client = await startWriteHarness(proxy.kubeconfig)
-  const text = configMap('busy', '  mine: "0"\n  released: "0"\n')
+  const text = configMapYaml('busy', '  mine: "0"\n  released: "0"\n')
   await otherUser.write(text)
   await proxy.addFault({ action: 'status', status: 409, count: 16, match: { path: 'dryRun=All' } })
   const release = [{ ref: ref('busy'), path: ['data', 'released'] }]
   const run = await client.write(text, { release }).finally(client.stop)
   expect((await proxy.stats()).requests['/api/v1/namespaces/default/configmaps/busy']).toBeGreaterThan(16)
-  expect(run).toMatchObject({ phase: 'done', steps: [{ phase: 'done' }, { phase: 'done' }] })
+  expect(run).toMatchObject({ phase: 'done', steps: [{ getPhase: 'done' }, { getPhase: 'done' }] })
 })
 
 it('determines the outcome after a lost response and never writes twice', async () => {
@@ -131,7 +131,12 @@ it('determines the outcome after a lost response and never writes twice', async 
   const client = await startWriteHarness(lossyProxy.kubeconfig)
   let correctCount = 0
   let total = 0
-  const check = (label: string, phase: string | undefined, note: string, isCorrect: boolean): void => {
+  const recordOutcome = (
+    label: string,
+    phase: string | undefined,
+    note: string,
+    isCorrect: boolean,
+  ): void => {
     total++
     if (isCorrect) correctCount++
     else console.log(`${label} was reported as ${phase}: ${note}`)
@@ -139,27 +144,27 @@ it('determines the outcome after a lost response and never writes twice', async 
   const send = async (text: string, overrides: object = {}) => {
     const run = await client.waitForRun(await client.send(await client.plan(text, overrides)))
     const [step] = run.steps
-    return { phase: step?.phase, note: step?.note ?? step?.error?.message ?? '' }
+    return { phase: step?.getPhase, note: step?.note ?? step?.error?.message ?? '' }
   }
   try {
-    const methods = [apply(), { type: 'replace' }] as const
+    const methods = [serverSideApply(), { type: 'replace' }] as const
     for (const [index, method] of methods.entries()) {
       for (const fault of ['dropResponse', 'dropRequest'] as const) {
         const name = `lossy-${fault.toLowerCase()}-${index}`
-        await otherUser.write(configMap(name, '  a: "1"\n'))
+        await otherUser.write(configMapYaml(name, '  a: "1"\n'))
         if (fault === 'dropResponse') lossyProxy.dropNextResponse(name)
         else lossyProxy.dropNextRequest(name)
-        const { phase, note } = await send(configMap(name, '  a: "2"\n'), { method })
+        const { phase, note } = await send(configMapYaml(name, '  a: "2"\n'), { method })
         const { data } = await otherUser.get(ref(name))
         const isWritten = isMapping(data) && data.a === '2'
         const isCorrect =
           fault === 'dropResponse' ? isWritten && phase === 'done' : !isWritten && phase === 'failed'
-        check(`${fault} of ${method.type}`, phase, note, isCorrect && /connection/i.test(note))
+        recordOutcome(`${fault} of ${method.type}`, phase, note, isCorrect && /connection/i.test(note))
       }
     }
     lossyProxy.dropNextResponse('/configmaps?')
-    const created = await send(configMap('lossy-created', '  a: "1"\n'), { method: { type: 'create' } })
-    check(
+    const created = await send(configMapYaml('lossy-created', '  a: "1"\n'), { method: { type: 'create' } })
+    recordOutcome(
       'creation',
       created.phase,
       created.note,
@@ -169,8 +174,8 @@ it('determines the outcome after a lost response and never writes twice', async 
     lossyProxy.dropNextResponse('/configmaps?')
     const generateNameYaml = 'apiVersion: v1\nkind: ConfigMap\nmetadata: { generateName: generated- }\n'
     const generated = await send(generateNameYaml, { method: { type: 'create' } })
-    check('generated name', generated.phase, generated.note, generated.phase === 'unknown')
-    const checkUndo = async (): Promise<void> => {
+    recordOutcome('generated name', generated.phase, generated.note, generated.phase === 'unknown')
+    const checkDeletionByUndo = async (): Promise<void> => {
       const { handlers } = client.engine
       const { entries } = await handlers['writes.history'](
         { search: 'lossy-deleted', context: '', from: 0, count: 1 },
@@ -180,15 +185,15 @@ it('determines the outcome after a lost response and never writes twice', async 
       lossyProxy.dropNextResponse('lossy-deleted')
       const run = await client.waitForRun(await client.send(plan))
       const [step] = run.steps
-      check(
+      recordOutcome(
         'deletion',
-        step?.phase,
+        step?.getPhase,
         step?.note ?? '',
-        step?.phase === 'done' && /was deleted/.test(step.note ?? ''),
+        step?.getPhase === 'done' && /was deleted/.test(step.note ?? ''),
       )
     }
-    await send(configMap('lossy-deleted', '  a: "1"\n'))
-    await checkUndo()
+    await send(configMapYaml('lossy-deleted', '  a: "1"\n'))
+    await checkDeletionByUndo()
     const duplicates = lossyProxy.writes.filter(
       (write, index) => /lossy-/.test(write) && lossyProxy.writes.indexOf(write) !== index,
     )

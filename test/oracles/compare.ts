@@ -4,11 +4,11 @@ import { getBuiltInResources, getBuiltInSchema } from '#main/offline/simulator/c
 import type { Opa } from '#main/platform/opa/opa.ts'
 import { collectPendingQueries } from '#shared/admission/engines/engine.ts'
 import type { RegoQuery } from '#shared/admission/engines/model.ts'
-import { CompiledPolicies } from '#shared/admission/evaluation/compiled.ts'
-import { getStepCause, withChildren } from '#shared/admission/trace/children.ts'
+import { PolicyCache } from '#shared/admission/evaluation/compiled.ts'
+import { flattenSteps, getStepCause } from '#shared/admission/trace/children.ts'
 import { traceRequest } from '#shared/admission/trace/traceRequest.ts'
 import type { Trace, TraceStep } from '#shared/apiserver/request/types.ts'
-import { isEqual, textsAt } from '#shared/kube/index.ts'
+import { isEqual, stringMapAt } from '#shared/kube/index.ts'
 import { createTestCluster, createTestRequest } from '#shared/policy/tests/testCluster.ts'
 import type { OracleRecording, OracleResponse } from './record.ts'
 import { seededRequests } from './requests.ts'
@@ -28,7 +28,7 @@ async function predict({ seed, objects }: OracleRecording, opa: Opa): Promise<re
     const request = createTestRequest(cluster, object, parts)
     return object.kind === 'Namespace' ? { ...request, namespace: request.name } : request
   })
-  const options = { compiled: new CompiledPolicies(), authorize: () => undefined }
+  const options = { compiled: new PolicyCache(), authorize: () => undefined }
   const queries: RegoQuery[] = []
   for (const request of requests)
     traceRequest(request, cluster, {
@@ -59,7 +59,7 @@ function verdictDifferences(trace: Trace, response: OracleResponse): readonly st
   const denials = trace.steps.flatMap(({ status, isNotReached }) => (status && !isNotReached ? status : []))
   if (code < 400) {
     if (denials.length > 0) return [`allowed, but predicted ${denials[0]?.message}`]
-    const predictedLabels = textsAt(trace.objects.at(-1), 'metadata', 'labels') ?? {}
+    const predictedLabels = stringMapAt(trace.objects.at(-1), 'metadata', 'labels') ?? {}
     return trace.objects[0] === null || isEqual(predictedLabels, labels)
       ? []
       : [`labels ${JSON.stringify(predictedLabels)}`]
@@ -113,7 +113,7 @@ function attributeToRules(trace: Trace, { code, message = '', warnings = [] }: O
   const observed = mergeDryRun(trace, response)
   const { steps } = observed.trace
   const denyingStep = steps.find(({ outcome, certainty }) => outcome === 'denied' && certainty === 'observed')
-  const warningSteps = withChildren(steps).filter(
+  const warningSteps = flattenSteps(steps).filter(
     ({ outcome, certainty }) => outcome === 'warned' && certainty === 'observed',
   )
   const mentions = (text: string, rule: TraceStep): boolean =>
@@ -128,7 +128,7 @@ function attributeToRules(trace: Trace, { code, message = '', warnings = [] }: O
   }
 }
 
-export async function compare(recording: OracleRecording, opa: Opa): Promise<Comparison> {
+export async function compareWithRecording(recording: OracleRecording, opa: Opa): Promise<Comparison> {
   const traces = await predict(recording, opa)
   const verdicts: Record<string, number> = {}
   let attributed = 0

@@ -7,12 +7,12 @@ import { getEngineResources } from '#shared/admission/engines/engine.ts'
 import type { EngineId } from '#shared/admission/engines/model.ts'
 import {
   fieldsOf,
+  guessResourceName,
   type KubeObject,
   listAt,
   parseApiVersion,
-  resourceOfKind,
+  stringMapAt,
   textAt,
-  textsAt,
 } from '#shared/kube/index.ts'
 import { toApiPath } from '../admission/apiPath.ts'
 import { ApiServer } from '../admission/server.ts'
@@ -43,7 +43,7 @@ function fixture(name: string): readonly KubeObject[] {
 
 function objectPath({ apiVersion, kind, metadata }: KubeObject, isCollection = false): string {
   const { namespace = '', name } = metadata
-  const resource = resourceOfKind(kind)
+  const resource = guessResourceName(kind)
   return toApiPath({ ...parseApiVersion(apiVersion), resource, namespace, name: isCollection ? '' : name })
 }
 
@@ -121,7 +121,7 @@ async function send(server: ApiServer, { operation, object, user }: OracleReques
     query: { dryRun: 'All' },
     as: { user: user.username, groups: user.groups },
   })
-  const [labels, annotations] = ['labels', 'annotations'].map(key => textsAt(body, 'metadata', key))
+  const [labels, annotations] = ['labels', 'annotations'].map(key => stringMapAt(body, 'metadata', key))
   return {
     code,
     ...(code >= 400 && { message: textAt(body, 'message') }),

@@ -4,9 +4,9 @@ import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { Opa } from '#main/platform/opa/opa.ts'
 import { findOpa } from '#main/platform/opa/program.ts'
-import { compare } from './compare.ts'
+import { compareWithRecording } from './compare.ts'
 
-const isOpaMissing = findOpa('', process.env.PATH ?? '') === null && process.env.CI === undefined
+const shouldSkipOpa = findOpa('', process.env.PATH ?? '') === null && process.env.CI === undefined
 
 test.for([
   ['kyverno', { allowed: 135, denied: 54, unknown: 11 }, 113],
@@ -14,13 +14,13 @@ test.for([
 ] as const)(
   'agrees with %s on 200 requests',
   { timeout: 60_000 },
-  async ([engine, verdicts, attributed], { skip }) => {
-    skip(engine === 'gatekeeper' && isOpaMissing, 'opa is not installed')
+  async ([engine, verdicts, attributedCount], { skip }) => {
+    skip(engine === 'gatekeeper' && shouldSkipOpa, 'opa is not installed')
     const file = join(import.meta.dirname, `../cases/engines/${engine}.json`)
     const opa = new Opa({ configuredPath: () => '', env: process.env })
-    expect(await compare(JSON.parse(readFileSync(file, 'utf8')), opa)).toEqual({
+    expect(await compareWithRecording(JSON.parse(readFileSync(file, 'utf8')), opa)).toEqual({
       verdicts,
-      attributed,
+      attributed: attributedCount,
       differences: [],
     })
   },

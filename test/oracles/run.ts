@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { parseArgs } from 'node:util'
 import { Opa } from '#main/platform/opa/opa.ts'
-import { compare } from './compare.ts'
+import { compareWithRecording } from './compare.ts'
 import { type OracleRecording, record } from './record.ts'
 
 const flag = { type: 'boolean' } as const
@@ -26,7 +26,7 @@ for (const engine of ['kyverno', 'gatekeeper'] as const) {
     ? JSON.parse(readFileSync(file, 'utf8'))
     : await record(engine, seed)
   if (values.record) writeFileSync(file, print(recording))
-  const { verdicts, attributed, differences } = await compare(recording, opa)
+  const { verdicts, attributed, differences } = await compareWithRecording(recording, opa)
   for (const difference of differences) console.error(`${engine} ${difference}`)
   console.log(
     `${engine}, seed ${recording.seed}: ${JSON.stringify(verdicts)}, ${attributed} attributed, ${differences.length} differences`,

@@ -1,11 +1,16 @@
 import { types } from '#shared/cel/check/types.ts'
-import { type Compiled, Environment, type EvaluateOptions, type Evaluation } from '#shared/cel/environment.ts'
+import {
+  type CompiledExpression,
+  Environment,
+  type EvaluateOptions,
+  type Evaluation,
+} from '#shared/cel/environment.ts'
 import { fromJson } from '#shared/cel/values/json.ts'
-import { showValue } from '#shared/cel/values/show.ts'
+import { formatValue } from '#shared/cel/values/show.ts'
 import { isError } from '#shared/cel/values/value.ts'
 
 /** An environment with no Kubernetes libraries and one dynamic variable, `object`. */
-export const plainEnvironment = (minor = 36): Environment =>
+export const createTestEnvironment = (minor = 36): Environment =>
   new Environment({
     minor,
     variables: new Map([['object', types.dyn]]),
@@ -14,7 +19,7 @@ export const plainEnvironment = (minor = 36): Environment =>
   })
 
 export function evaluateOn(
-  compiled: Compiled,
+  compiled: CompiledExpression,
   object: unknown,
   options: Partial<EvaluateOptions> = {},
 ): Evaluation {
@@ -27,8 +32,8 @@ export function evaluateOn(
 
 /** Returns the formatted value, or the error message prefixed with `!`. */
 export function evaluateToString(source: string, object: unknown = null, minor = 36): string {
-  const compiled = plainEnvironment(minor).compile(source)
+  const compiled = createTestEnvironment(minor).compile(source)
   if (compiled.issues.length > 0) return `!${compiled.message}`
   const { result } = evaluateOn(compiled, object)
-  return isError(result) ? `!${result.message}` : showValue(result)
+  return isError(result) ? `!${result.message}` : formatValue(result)
 }

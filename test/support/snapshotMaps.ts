@@ -108,7 +108,10 @@ export function deployment(
 }
 
 /** Opens the objects as a snapshot, adding one object of each of `completeKinds` to mark it as exported. */
-export async function open(items: readonly object[], completeKinds: readonly string[] = []): Promise<string> {
+export async function openSnapshot(
+  items: readonly object[],
+  completeKinds: readonly string[] = [],
+): Promise<string> {
   const placeholders = completeKinds.map(kind =>
     object(`${kind}/other`, { metadata: clusterScoped.test(kind) ? {} : { namespace: 'shop' } }),
   )
@@ -173,13 +176,13 @@ export function objectMap(context: string, id: string) {
   )
 }
 
-export const problems = async (context: string) =>
+export const getProblems = async (context: string) =>
   (await waitForComplete(engine.handlers['graph.problems']({ context, isBackground: false }, ignore)))
     .problems
 
 type MapResult = Awaited<ReturnType<typeof namespaceMap>>
 
-export function edges({ groups }: MapResult): readonly string[] {
+export function formatEdges({ groups }: MapResult): readonly string[] {
   return groups.flatMap(({ nodes, edges }) => {
     const formatNode = (id: string) => {
       const { type, kind, title, health } = nodes.find(node => node.id === id) ?? expect.unreachable()
@@ -191,7 +194,7 @@ export function edges({ groups }: MapResult): readonly string[] {
   })
 }
 
-export const node = ({ groups }: MapResult, kind: string, title: string) =>
+export const findNode = ({ groups }: MapResult, kind: string, title: string) =>
   groups.flatMap(({ nodes }) => nodes).find(item => item.kind === kind && item.title === title)
 export const podSpecWithEnvFrom = (...names: string[]) =>
   podSpec({ containers: [{ name: 'app', envFrom: names.map(name => ({ configMapRef: { name } })) }] })

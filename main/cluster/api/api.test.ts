@@ -7,8 +7,8 @@ import { type ReadonlyObservable, systemClock } from '#shared/async/index.ts'
 import type { Discovery } from '#shared/ipc/index.ts'
 import {
   createTestContext,
-  json,
   openTestSession,
+  sendJson,
   TestClock,
   TestServer,
 } from '#test/support/session/index.ts'
@@ -17,7 +17,7 @@ import { type ApiClient, createApi, resourcePath } from './index.ts'
 let folder: string
 let server: TestServer
 let clock: TestClock
-const closers: (() => void)[] = []
+const cleanups: (() => void)[] = []
 
 beforeEach(async () => {
   folder = mkdtempSync(path.join(tmpdir(), 'api-'))
@@ -25,16 +25,16 @@ beforeEach(async () => {
   server = await new TestServer().listen()
 })
 afterEach(async () => {
-  for (const close of closers.splice(0)) close()
+  for (const close of cleanups.splice(0)) close()
   await server.close()
   rmSync(folder, { recursive: true, force: true })
 })
 
-function open(): ApiClient {
+function createClient(): ApiClient {
   const settings = createSettings(path.join(folder, 'settings.json'), { clock: systemClock })
   const session = openTestSession(createTestContext(`http://127.0.0.1:${server.port}`), { settings, clock })
   const api = createApi(session, { clock })
-  closers.push(() => {
+  cleanups.push(() => {
     api.close()
     session.close()
   })
@@ -77,7 +77,7 @@ const pods = resource('pods', 'Pod', {
     { subresource: 'log', verbs: ['get'] },
   ],
 })
-const core = discoveryList([
+const coreGroup = discoveryList([
   {
     metadata: {},
     versions: [
@@ -109,15 +109,16 @@ function serve(documents: Readonly<Record<string, unknown>>, etag = ''): void {
   server.handler = ({ url, headers }, response) => {
     const document = documents[url.split('?')[0] ?? '']
     if (document === undefined) return false
-    if (typeof document === 'number') return json(response, document, { kind: 'Status', message: 'broken' })
+    if (typeof document === 'number')
+      return sendJson(response, document, { kind: 'Status', message: 'broken' })
     if (etag !== '' && headers['if-none-match'] === etag) return Boolean(response.writeHead(304).end())
-    return json(response, 200, document, etag === '' ? {} : { etag })
+    return sendJson(response, 200, document, etag === '' ? {} : { etag })
   }
 }
 
 test('parses resources, subresources, preferred versions and failures from aggregated discovery', async () => {
-  serve({ '/api': core, '/apis': apiGroups })
-  const api = open()
+  serve({ '/api': coreGroup, '/apis': apiGroups })
+  const api = createClient()
   const { resources, failures } = await waitForDiscovery(api)
   expect(resources.map(info => [info.group, info.version, info.resource, info.preferred])).toEqual([
     ['', 'v1', 'pods', true],
@@ -173,7 +174,7 @@ test('falls back to legacy discovery and reports failed groups', async () => {
     },
     '/apis/metrics.k8s.io/v1beta1': 503,
   })
-  const { resources, failures } = await waitForDiscovery(open())
+  const { resources, failures } = await waitForDiscovery(createClient())
   expect(resources.map(info => [info.version, info.resource, info.preferred])).toEqual([
     ['v1', 'pods', true],
     ['v2', 'things', false],
@@ -185,8 +186,8 @@ test('falls back to legacy discovery and reports failed groups', async () => {
 })
 
 test('keeps partial and cached discovery results when /api or /apis fails', async () => {
-  serve({ '/api': core, '/apis': 500 })
-  const api = open()
+  serve({ '/api': coreGroup, '/apis': 500 })
+  const api = createClient()
   expect(await waitForDiscovery(api)).toMatchObject({
     resources: [{ resource: 'pods' }, { resource: 'nodes' }],
     failures: [{ groupVersion: 'all API groups' }],
@@ -208,15 +209,15 @@ test('uses ETags and notifies subscribers only when discovery changes', async ()
       versions: [{ version: 'v1', resources: [resource('things', 'Thing')] }],
     },
   ])
-  serve({ '/api': core, '/apis': healthyGroups }, '"one"')
-  const api = open()
+  serve({ '/api': coreGroup, '/apis': healthyGroups }, '"one"')
+  const api = createClient()
   const first = await waitForDiscovery(api)
   let notifications = 0
   api.discovery.subscribe(() => notifications++)
   await api.refreshDiscovery()
   expect(api.discovery.get()).toBe(first)
   expect(server.requestsTo('/apis').at(-1)?.headers['if-none-match']).toBe('"one"')
-  serve({ '/api': core, '/apis': apiGroups }, '"two"')
+  serve({ '/api': coreGroup, '/apis': apiGroups }, '"two"')
   await api.refreshDiscovery()
   expect(notifications).toBe(1)
   expect(api.findKind('acme.com', 'Gadget')).not.toBeNull()
@@ -244,13 +245,13 @@ test.each([
     '/api': document === null ? {} : document,
     '/apis': { ...(document as object), kind: 'APIGroupDiscoveryList' },
   })
-  await waitForDiscovery(open())
+  await waitForDiscovery(createClient())
 })
 
 test('refreshes discovery every minute', async () => {
   clock = new TestClock(1000)
-  serve({ '/api': core, '/apis': apiGroups })
-  await waitForDiscovery(open())
+  serve({ '/api': coreGroup, '/apis': apiGroups })
+  await waitForDiscovery(createClient())
   for (const count of [1, 2]) {
     await expect.poll(() => server.requestsTo('/api').length).toBeGreaterThan(count)
     clock.advance(60_000)
@@ -300,21 +301,21 @@ test.each([
 test('sends no request for an invalid object name', async () => {
   const resource = { group: '', version: 'v1', resource: 'services' }
   const ref = { context: 'a' as never, resource, namespace: 'shop', name: 'web/proxy/shutdown' }
-  await expect(open().get(ref as never)).rejects.toMatchObject({ body: { kind: 'invalid' } })
+  await expect(createClient().get(ref as never)).rejects.toMatchObject({ body: { kind: 'invalid' } })
   expect(server.requestsTo('/api/v1/namespaces/shop')).toEqual([])
 })
 
 test('list sends the selector and limit and sets item kinds; get rejects malformed or missing objects', async () => {
   server.handler = ({ url }, response) => {
-    if (url.startsWith('/api/v1/namespaces/a/pods/malformed')) return json(response, 200, [])
+    if (url.startsWith('/api/v1/namespaces/a/pods/malformed')) return sendJson(response, 200, [])
     if (!url.startsWith('/api/v1/namespaces/a/pods')) return false
-    return json(response, 200, {
+    return sendJson(response, 200, {
       kind: 'PodList',
       metadata: { resourceVersion: '5', continue: 'c', remainingItemCount: 3 },
       items: [{ metadata: { name: 'x' } }],
     })
   }
-  const api = open()
+  const api = createClient()
   const gvr = { group: '', version: 'v1', resource: 'pods' }
   expect(await api.list(gvr, { namespace: 'a', labelSelector: 'a=b', limit: 1 })).toEqual({
     items: [{ apiVersion: 'v1', kind: 'Pod', metadata: { name: 'x' } }],
@@ -363,7 +364,7 @@ test('returns a schema with its references and caches the document', async () =>
       },
     },
   })
-  const api = open()
+  const api = createClient()
   const schema = await api.schema('acme.com', 'v1', 'Thing')
   expect(schema.root).toBe('Thing')
   expect(Object.keys(schema.schemas).sort()).toEqual(['Item', 'Spec', 'Thing'])
@@ -379,21 +380,21 @@ test('returns a schema with its references and caches the document', async () =>
 test('finds the namespaces in which a verb is allowed', async () => {
   server.handler = ({ url, body }, response) => {
     if (url.startsWith('/api/v1/namespaces'))
-      return json(response, 403, { kind: 'Status', message: 'forbidden' })
+      return sendJson(response, 403, { kind: 'Status', message: 'forbidden' })
     if (!url.endsWith('/selfsubjectaccessreviews')) return false
     const { namespace } = JSON.parse(body).spec.resourceAttributes
-    return json(response, 201, { status: { allowed: namespace === 'shop' } })
+    return sendJson(response, 201, { status: { allowed: namespace === 'shop' } })
   }
-  const api = open()
+  const api = createClient()
   expect(
     await api.allowedNamespaces('list', { group: '', version: 'v1', resource: 'pods' }, ['a', 'shop', 'b']),
   ).toEqual(['shop'])
 })
 
 test('leaves no timers or sockets after close', async () => {
-  serve({ '/api': core, '/apis': apiGroups })
-  const api = open()
+  serve({ '/api': coreGroup, '/apis': apiGroups })
+  const api = createClient()
   await waitForDiscovery(api)
-  for (const close of closers.splice(0)) close()
+  for (const close of cleanups.splice(0)) close()
   await expect.poll(() => [clock.activeTimers, server.openSockets]).toEqual([0, 0])
 })

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { withConditions } from './apiServices.ts'
+import { withApiServiceDetails } from './apiServices.ts'
 
 const apiService = (
   conditions: unknown,
@@ -18,7 +18,7 @@ const failure = {
   groupVersion: 'metrics.k8s.io/v1beta1',
   error: { kind: 'serverFault', message: 'stale' },
 } as const
-const messageFor = (...items: unknown[]) => withConditions([failure], { items })[0]?.error.message
+const messageFor = (...items: unknown[]) => withApiServiceDetails([failure], { items })[0]?.error.message
 
 test.each([
   [
@@ -47,6 +47,6 @@ test.each([
 
 test('leaves unrelated failures unchanged', () => {
   const other = { ...failure, groupVersion: 'a/v1' }
-  expect(withConditions([other], { items: [apiService([unavailableCondition])] })).toEqual([other])
-  expect(withConditions([failure], 'nonsense')).toEqual([failure])
+  expect(withApiServiceDetails([other], { items: [apiService([unavailableCondition])] })).toEqual([other])
+  expect(withApiServiceDetails([failure], 'nonsense')).toEqual([failure])
 })

@@ -8,7 +8,10 @@ export const apiServicesPath = '/apis/apiregistration.k8s.io/v1/apiservices'
  * discovery failure.
  * @param list the response from `apiServicesPath`
  */
-export function withConditions(failures: readonly DiscoveryFailure[], list: unknown): DiscoveryFailure[] {
+export function withApiServiceDetails(
+  failures: readonly DiscoveryFailure[],
+  list: unknown,
+): DiscoveryFailure[] {
   const messages = new Map<string, string>()
   for (const item of listOf(fieldsOf(list).items)) {
     const { group, version, service } = fieldsOf(fieldsOf(item).spec)

@@ -31,13 +31,13 @@ export class RequestBudget {
    */
   after(delayMs: number, cost: number, run: () => void, group?: string): Timer {
     const task = { cost, run, group }
-    const delay = this.#clock.after(delayMs, () => {
+    const delayTimer = this.#clock.after(delayMs, () => {
       this.#queue.add(task)
       this.#drain()
     })
     return {
       cancel: () => {
-        delay.cancel()
+        delayTimer.cancel()
         this.#queue.delete(task)
         if (this.#queue.size === 0) this.#timer?.cancel()
       },

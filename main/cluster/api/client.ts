@@ -7,7 +7,7 @@ import {
   type KubeObject,
   listOf,
   type ObjectRef,
-  parseExact,
+  parseJsonExact,
   type Resource,
   type ResourceInfo,
   stringOf,
@@ -25,20 +25,20 @@ const metadataAccept = 'application/json;as=PartialObjectMetadataList;v=v1;g=met
 export function createApi(session: ClusterSession, { clock }: { readonly clock: Clock }): ApiClient {
   const discovery = new DiscoveryCache(session, clock)
   const schemas = new OpenApiSchemas(session)
-  const resources = (): readonly ResourceInfo[] => discovery.value.get().resources
+  const getResources = (): readonly ResourceInfo[] => discovery.value.get().resources
   return {
     context: session.context,
     session,
     discovery: discovery.value,
     refreshDiscovery: () => discovery.refresh(),
-    find: resource => resources().find(info => isSameResource(info, resource)) ?? null,
+    find: resource => getResources().find(info => isSameResource(info, resource)) ?? null,
     findKind: (group, kind) => {
-      const served = resources().filter(info => info.group === group && info.kind === kind)
-      return served.find(({ preferred }) => preferred) ?? served[0] ?? null
+      const versions = getResources().filter(info => info.group === group && info.kind === kind)
+      return versions.find(({ preferred }) => preferred) ?? versions[0] ?? null
     },
     get: (ref, signal) => getObject(session, ref, signal),
     list: (resource, options = {}) => listObjects(session, resource, options),
-    schema: (group, version, kind) => schemas.schema(group, version, kind),
+    schema: (group, version, kind) => schemas.getSchema(group, version, kind),
     allowedNamespaces: (verb, resource, candidates) => allowedNamespaces(session, verb, resource, candidates),
     close: () => discovery.close(),
   }
@@ -57,7 +57,7 @@ async function getObject(session: ClusterSession, ref: ObjectRef, signal?: Abort
     purpose: `get ${resource.resource} ${name}${namespace === '' ? '' : ` in namespace ${namespace}`}`,
     ...(signal === undefined ? {} : { signal }),
   })
-  return toKubeObject(await response.json(parseExact), session.context)
+  return toKubeObject(await response.json(parseJsonExact), session.context)
 }
 
 function toKubeObject(value: unknown, context: string): KubeObject {
@@ -93,7 +93,7 @@ export async function listObjects(
       `list ${resource.resource} in ${namespace === '' ? 'all namespaces' : `namespace ${namespace}`}`,
     ...(signal === undefined ? {} : { signal }),
   })
-  const list = fieldsOf(await response.json(options.metadataOnly ? undefined : parseExact))
+  const list = fieldsOf(await response.json(options.metadataOnly ? undefined : parseJsonExact))
   const metadata = fieldsOf(list.metadata)
   const { remainingItemCount } = metadata
   return {

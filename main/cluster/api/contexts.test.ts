@@ -24,7 +24,7 @@ let activeWatches = 0
 const tempPath = (name: string) => path.join(folder, name)
 const hasPluginRun = () => existsSync(tempPath('runs'))
 /** Context c0 uses `token`, c1 uses an exec plugin, and c2 uses a token file that does not exist. */
-const config = (token: string) => {
+const kubeconfigYaml = (token: string) => {
   const names = servers.map((_server, index) => `c${index}`)
   return `contexts:\n${names.map(name => `- {name: ${name}, context: {cluster: ${name}, user: ${name}}}\n`).join('')}clusters:\n${servers
     .map(
@@ -40,7 +40,7 @@ beforeEach(async () => {
   folder = mkdtempSync(path.join(tmpdir(), 'contexts-'))
   servers = await Promise.all([0, 1, 2].map(() => new TestServer(keyPair).listen()))
   writeFileSync(tempPath('plugin.cjs'), "require('fs').writeFileSync(__dirname + '/runs', '')")
-  writeFileSync(tempPath('config'), config('one'))
+  writeFileSync(tempPath('config'), kubeconfigYaml('one'))
   settings = createSettings(tempPath('settings.json'), { clock: systemClock })
   kubeconfig = await createKubeconfig({
     settings,
@@ -83,14 +83,14 @@ afterEach(async () => {
   for (const server of servers) await server.close()
   rmSync(folder, { recursive: true, force: true })
 })
-const id = (name: string) => kubeconfig.list.get().contexts.find(entry => entry.name === name)!.id
-const getPhase = (name: string) => contexts.sessions.get().find(state => state.context === id(name))?.phase
+const idOf = (name: string) => kubeconfig.list.get().contexts.find(entry => entry.name === name)!.id
+const getPhase = (name: string) => contexts.sessions.get().find(state => state.context === idOf(name))?.phase
 
 test('connects only to the opened context, and runs no plugin while listing', async () => {
   await new Promise(resolve => setTimeout(resolve, 300))
   expect(servers.map(({ connections }) => connections)).toEqual([0, 0, 0])
   expect(hasPluginRun()).toBe(false)
-  await contexts.open(id('c0'))
+  await contexts.open(idOf('c0'))
   await expect.poll(() => getPhase('c0')).toBe('ready')
   expect(servers[0]?.requests[0]?.headers.authorization).toBe('Bearer one')
   expect(servers.slice(1).map(({ connections }) => connections)).toEqual([0, 0])
@@ -98,31 +98,31 @@ test('connects only to the opened context, and runs no plugin while listing', as
 })
 
 test('records lastOpened, reuses the client, and releases resources on close', async () => {
-  const [api, second] = await Promise.all([contexts.open(id('c0')), contexts.open(id('c0'))])
+  const [api, second] = await Promise.all([contexts.open(idOf('c0')), contexts.open(idOf('c0'))])
   expect(second).toBe(api)
-  expect(contexts.get(id('c0'))).toBe(api)
-  expect(kubeconfig.find(id('c0'))?.lastOpened).toBe(1)
+  expect(contexts.get(idOf('c0'))).toBe(api)
+  expect(kubeconfig.find(idOf('c0'))?.lastOpened).toBe(1)
   expect(activeWatches).toBe(1)
   await expect.poll(() => getPhase('c0')).toBe('ready')
-  contexts.close(id('c0'))
+  contexts.close(idOf('c0'))
   expect(activeWatches).toBe(0)
   expect(contexts.sessions.get()).toEqual([])
-  expect(() => contexts.get(id('c0'))).toThrow(/not open/)
+  expect(() => contexts.get(idOf('c0'))).toThrow(/not open/)
   await expect.poll(() => servers[0]?.openSockets).toBe(0)
 })
 
 test('applies changed credentials to an open context', async () => {
-  await contexts.open(id('c0'))
+  await contexts.open(idOf('c0'))
   await expect.poll(() => getPhase('c0')).toBe('ready')
-  writeFileSync(tempPath('config'), config('two'))
+  writeFileSync(tempPath('config'), kubeconfigYaml('two'))
   await expect.poll(() => servers[0]?.requests.at(-1)?.headers.authorization).toBe('Bearer two')
 })
 
 test('does not reconnect when another context changes', async () => {
-  await contexts.open(id('c0'))
+  await contexts.open(idOf('c0'))
   await expect.poll(() => getPhase('c0')).toBe('ready')
-  writeFileSync(tempPath('config'), config('one').replace('tokenFile: missing', 'token: other'))
-  await expect.poll(() => kubeconfig.find(id('c2'))?.signIn.type).toBe('token')
+  writeFileSync(tempPath('config'), kubeconfigYaml('one').replace('tokenFile: missing', 'token: other'))
+  await expect.poll(() => kubeconfig.find(idOf('c2'))?.signIn.type).toBe('token')
   expect(servers[0]?.requestsTo('/version')).toHaveLength(1)
 })
 
@@ -130,62 +130,62 @@ const getEntryChange = (name: string) =>
   contexts.sessions.get().find(state => state.context.endsWith(`#${name}`))?.entryChange
 
 test('reports changed credentials, but not a rewrite with the same entry', async () => {
-  await contexts.open(id('c0'))
+  await contexts.open(idOf('c0'))
   await expect.poll(() => getPhase('c0')).toBe('ready')
-  writeFileSync(tempPath('config'), `${config('one')}\n# touched\ncurrent-context: c1\n`)
-  await expect.poll(() => kubeconfig.find(id('c1'))?.isCurrent).toBe(true)
+  writeFileSync(tempPath('config'), `${kubeconfigYaml('one')}\n# touched\ncurrent-context: c1\n`)
+  await expect.poll(() => kubeconfig.find(idOf('c1'))?.isCurrent).toBe(true)
   expect(getEntryChange('c0')).toBeUndefined()
   expect(servers[0]?.requestsTo('/version')).toHaveLength(1)
-  writeFileSync(tempPath('config'), config('two'))
+  writeFileSync(tempPath('config'), kubeconfigYaml('two'))
   await expect.poll(() => getEntryChange('c0')).toMatchObject({ type: 'applied', parts: ['credentials'] })
 })
 
 test('reports a changed server and switches to it only after a reopen', async () => {
-  await contexts.open(id('c0'))
+  await contexts.open(idOf('c0'))
   await expect.poll(() => getPhase('c0')).toBe('ready')
-  const movedConfig = config('one').replace(`:${servers[0]?.port}"`, `:${servers[2]?.port}"`)
+  const movedConfig = kubeconfigYaml('one').replace(`:${servers[0]?.port}"`, `:${servers[2]?.port}"`)
   writeFileSync(tempPath('config'), movedConfig)
   await expect.poll(() => getEntryChange('c0')).toMatchObject({ type: 'changed', parts: ['server'] })
   expect(getPhase('c0')).toBe('ready')
   expect(servers[2]?.connections).toBe(0)
-  writeFileSync(tempPath('config'), config('one'))
+  writeFileSync(tempPath('config'), kubeconfigYaml('one'))
   await expect.poll(() => getEntryChange('c0')).toBeUndefined()
   writeFileSync(tempPath('config'), movedConfig)
   await expect.poll(() => getEntryChange('c0')).toMatchObject({ type: 'changed' })
-  contexts.close(id('c0'))
-  await contexts.open(id('c0'))
+  contexts.close(idOf('c0'))
+  await contexts.open(idOf('c0'))
   await expect.poll(() => getPhase('c0')).toBe('ready')
   expect(getEntryChange('c0')).toBeUndefined()
   expect(servers[2]?.connections).toBeGreaterThan(0)
 })
 
 test('applies a changed server if the context never connected', async () => {
-  const broken = config('one').replace(`:${servers[0]?.port}"`, ':1"')
+  const broken = kubeconfigYaml('one').replace(`:${servers[0]?.port}"`, ':1"')
   writeFileSync(tempPath('config'), broken)
-  await expect.poll(() => kubeconfig.find(id('c0'))?.server).toContain(':1')
-  await contexts.open(id('c0'))
+  await expect.poll(() => kubeconfig.find(idOf('c0'))?.server).toContain(':1')
+  await contexts.open(idOf('c0'))
   await expect.poll(() => getPhase('c0')).toBe('unreachable')
-  writeFileSync(tempPath('config'), config('one'))
+  writeFileSync(tempPath('config'), kubeconfigYaml('one'))
   await expect.poll(() => getPhase('c0')).toBe('ready')
 })
 
 test('keeps a renamed context connected, and reports renamed and invalid entries', async () => {
-  await contexts.open(id('c0'))
+  await contexts.open(idOf('c0'))
   await expect.poll(() => getPhase('c0')).toBe('ready')
   const contextId = contexts.sessions.get()[0]!.context
   writeFileSync(
     tempPath('config'),
-    config('one').replace('- {name: c0, context', '- {name: renamed, context'),
+    kubeconfigYaml('one').replace('- {name: c0, context', '- {name: renamed, context'),
   )
   await expect
     .poll(() => getEntryChange('c0'))
     .toMatchObject({ type: 'gone', entry: { name: 'c0' }, renamedTo: contextId.replace('#c0', '#renamed') })
   expect(contexts.get(contextId).session.state.get().phase).toBe('ready')
-  writeFileSync(tempPath('config'), config('one'))
+  writeFileSync(tempPath('config'), kubeconfigYaml('one'))
   await expect.poll(() => getEntryChange('c0')).toBeUndefined()
   writeFileSync(
     tempPath('config'),
-    config('one').replace('cluster: c0, user: c0', 'cluster: unknown, user: c0'),
+    kubeconfigYaml('one').replace('cluster: c0, user: c0', 'cluster: unknown, user: c0'),
   )
   await expect.poll(() => getEntryChange('c0')).toMatchObject({ type: 'broken' })
   contexts.close(contextId)
@@ -193,45 +193,45 @@ test('keeps a renamed context connected, and reports renamed and invalid entries
 })
 
 test('applies namespace and read-only settings to an open session', async () => {
-  const { session } = await contexts.open(id('c0'))
+  const { session } = await contexts.open(idOf('c0'))
   expect(session.knownNamespaces()).toEqual(['default'])
   settings.change({
-    usedNamespaces: { [id('c0')]: ['shop'] },
-    defaultNamespaces: { [id('c0')]: ['pay', 'shop'] },
+    usedNamespaces: { [idOf('c0')]: ['shop'] },
+    defaultNamespaces: { [idOf('c0')]: ['pay', 'shop'] },
   })
   expect(session.knownNamespaces()).toEqual(['default', 'pay', 'shop'])
   expect(session.isReadOnly).toBe(false)
   // `protectedIds` is the stored key for read-only contexts.
-  settings.change({ protectedIds: [id('c0')] })
+  settings.change({ protectedIds: [idOf('c0')] })
   expect(session.isReadOnly).toBe(true)
-  expect(kubeconfig.find(id('c0'))?.isReadOnly).toBe(true)
+  expect(kubeconfig.find(idOf('c0'))?.isReadOnly).toBe(true)
 })
 
 test('cancels a pending open on close, and allows reopening', async () => {
-  const opening = contexts.open(id('c0'))
-  contexts.close(id('c0'))
+  const opening = contexts.open(idOf('c0'))
+  contexts.close(idOf('c0'))
   await expect(opening).rejects.toMatchObject({ body: { kind: 'cancelled' } })
   expect(contexts.sessions.get()).toEqual([])
-  await contexts.open(id('c0'))
+  await contexts.open(idOf('c0'))
   await expect.poll(() => getPhase('c0')).toBe('ready')
 })
 
 test('cancels only the first open in an open, close, open sequence', async () => {
-  const first = contexts.open(id('c0'))
-  contexts.close(id('c0'))
-  const second = contexts.open(id('c0'))
+  const first = contexts.open(idOf('c0'))
+  contexts.close(idOf('c0'))
+  const second = contexts.open(idOf('c0'))
   const [cancelled, opened] = await Promise.allSettled([first, second])
   expect(cancelled).toMatchObject({ status: 'rejected', reason: { body: { kind: 'cancelled' } } })
-  expect(opened).toMatchObject({ status: 'fulfilled', value: contexts.get(id('c0')) })
-  expect(await contexts.open(id('c0'))).toBe(contexts.get(id('c0')))
+  expect(opened).toMatchObject({ status: 'fulfilled', value: contexts.get(idOf('c0')) })
+  expect(await contexts.open(idOf('c0'))).toBe(contexts.get(idOf('c0')))
   await expect.poll(() => getPhase('c0')).toBe('ready')
-  contexts.close(id('c0'))
+  contexts.close(idOf('c0'))
   expect(contexts.sessions.get()).toEqual([])
 })
 
 test('reports an unexpected error for one context and still updates the others', async () => {
   const errors: unknown[] = []
-  const failingId = id('c1')
+  const failingId = idOf('c1')
   let isBroken = false
   contexts.closeAll()
   contexts = new Contexts({
@@ -242,10 +242,10 @@ test('reports an unexpected error for one context and still updates the others',
     },
     onInternalError: error => errors.push(error),
   })
-  for (const name of ['c1', 'c0']) await contexts.open(id(name))
+  for (const name of ['c1', 'c0']) await contexts.open(idOf(name))
   await expect.poll(() => getPhase('c0')).toBe('ready')
   isBroken = true
-  writeFileSync(tempPath('config'), config('two'))
+  writeFileSync(tempPath('config'), kubeconfigYaml('two'))
   await expect.poll(() => servers[0]?.requests.at(-1)?.headers.authorization).toBe('Bearer two')
   expect(errors).toEqual([new TypeError('unexpected failure')])
 })
@@ -253,20 +253,20 @@ test('reports an unexpected error for one context and still updates the others',
 test('reports connection errors per context and rejects unknown contexts', async () => {
   const handlers = contextHandlers(contexts, deps)
   const { signal } = new AbortController()
-  await handlers['contexts.open']({ context: id('c2') }, signal)
+  await handlers['contexts.open']({ context: idOf('c2') }, signal)
   await expect.poll(() => getPhase('c2')).toBe('unreachable')
-  await handlers['contexts.open']({ context: id('c1') }, signal)
+  await handlers['contexts.open']({ context: idOf('c1') }, signal)
   await expect.poll(() => getPhase('c1')).toBe('loginNeeded')
   await expect(handlers['contexts.open']({ context: 'unknown' }, signal)).rejects.toMatchObject({
     body: { kind: 'gone' },
   })
   writeFileSync(tempPath('missing'), 'token')
-  await handlers['contexts.retry']({ context: id('c2') }, signal)
+  await handlers['contexts.retry']({ context: idOf('c2') }, signal)
   await expect.poll(() => getPhase('c2')).toBe('ready')
 })
 
 test('rejects a pending open after closeAll', async () => {
-  const opening = contexts.open(id('c0'))
+  const opening = contexts.open(idOf('c0'))
   contexts.closeAll()
   await expect(opening).rejects.toThrow('not open')
   expect(contexts.sessions.get()).toEqual([])

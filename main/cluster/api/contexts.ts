@@ -1,6 +1,6 @@
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import type { Kubeconfig } from '#main/cluster/kubeconfig/index.ts'
-import type { OpenedSession, SessionTarget } from '#main/cluster/session/index.ts'
+import type { OwnedSession, SessionTarget } from '#main/cluster/session/index.ts'
 import { type Clock, Observable, observeState, type Timer } from '#shared/async/index.ts'
 import { AppError, isAppError } from '#shared/errors/index.ts'
 import type {
@@ -12,7 +12,7 @@ import type {
 } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import { createApi } from './client.ts'
-import { changedParts, isEqualExceptName, isRenewal, withRefreshedTokens } from './entryChange.ts'
+import { changedParts, isCredentialRotation, isEqualExceptName, withRefreshedTokens } from './entryChange.ts'
 import type { ApiClient, OpenContexts } from './types.ts'
 
 export interface ContextsDependencies {
@@ -23,7 +23,7 @@ export interface ContextsDependencies {
    * @throws AppError if its kubeconfig entry is unusable
    */
   readonly resolveTarget: (context: ContextId) => Promise<SessionTarget>
-  readonly openSession: (entry: ContextEntry, target: SessionTarget) => OpenedSession
+  readonly openSession: (entry: ContextEntry, target: SessionTarget) => OwnedSession
   /** Keeps the client's discovery up to date. Returns a function that stops watching. */
   readonly watchDiscovery: (api: ApiClient) => () => void
   readonly onOpen: (context: ContextId) => void
@@ -38,7 +38,7 @@ interface PendingContext {
 }
 
 interface ActiveContext {
-  readonly session: OpenedSession
+  readonly session: OwnedSession
   readonly api: ApiClient
   readonly entry: ContextEntry
   /** The connection settings in use, compared with the kubeconfig after each reload. */
@@ -51,7 +51,7 @@ interface ActiveContext {
 }
 
 /** After system sleep, reconnects are staggered over this period. */
-const wakeSpreadMs = 800
+const reconnectWindowMs = 800
 
 /** Manages the open contexts and their connection state. */
 export class Contexts implements OpenContexts {
@@ -69,7 +69,7 @@ export class Contexts implements OpenContexts {
   }
 
   get(context: ContextId): ApiClient {
-    return this.#find(context).api
+    return this.#requireActive(context).api
   }
 
   /**
@@ -106,7 +106,7 @@ export class Contexts implements OpenContexts {
   wake(): void {
     for (const timer of this.#wakeTimers) timer.cancel()
     // Stagger the contexts so that their streams do not all reconnect at once.
-    const intervalMs = wakeSpreadMs / Math.max(this.#active.size, 1)
+    const intervalMs = reconnectWindowMs / Math.max(this.#active.size, 1)
     this.#wakeTimers = [...this.#active.values()].map(({ session }, index) =>
       this.#deps.clock.after(index * intervalMs, () => session.wake()),
     )
@@ -117,7 +117,7 @@ export class Contexts implements OpenContexts {
    * @throws AppError `notOpen`
    */
   retry(context: ContextId): void {
-    this.#find(context).session.retry()
+    this.#requireActive(context).session.retry()
   }
 
   stats(): readonly ConnectionStats[] {
@@ -154,20 +154,20 @@ export class Contexts implements OpenContexts {
     return api
   }
 
-  #find(context: ContextId): ActiveContext {
+  #requireActive(context: ContextId): ActiveContext {
     const active = this.#active.get(context)
     if (active === undefined) throw notOpenError(context)
     return active
   }
 
   #publishSessions(): void {
-    this.sessions.set([...this.#active.values()].map(stateOf))
+    this.sessions.set([...this.#active.values()].map(syncSessionState))
   }
 
   /** Checks the open contexts for changes after a kubeconfig reload. */
   async #reconcileAll(): Promise<void> {
     for (const [context, active] of [...this.#active]) {
-      const before = active.change
+      const previous = active.change
       try {
         const latest = await this.#tryResolveTarget(context)
         if (this.#active.get(context) !== active) continue
@@ -175,7 +175,7 @@ export class Contexts implements OpenContexts {
       } catch (error) {
         this.#deps.onInternalError(error)
       }
-      if (active.change !== before) this.#publishSessions()
+      if (active.change !== previous) this.#publishSessions()
     }
   }
 
@@ -206,7 +206,7 @@ export class Contexts implements OpenContexts {
     const parts = changedParts(active.target, latest)
     // The entry matches the settings in use: it is unchanged, or the change was reverted.
     if (parts.length === 0) return change?.type === 'applied' ? change : null
-    if (active.wasReady && !isRenewal(parts))
+    if (active.wasReady && !isCredentialRotation(parts))
       return keepIfUnchanged(change, { type: 'changed', parts, since })
     active.target = latest
     active.session.retarget(latest)
@@ -225,12 +225,12 @@ export class Contexts implements OpenContexts {
 }
 
 /** Returns `before` if only the timestamp differs, to preserve the original time. */
-function keepIfUnchanged(before: EntryChange | null, after: EntryChange): EntryChange {
+function keepIfUnchanged(previous: EntryChange | null, next: EntryChange): EntryChange {
   const serialize = (change: EntryChange): string => JSON.stringify({ ...change, since: 0 })
-  return before !== null && serialize(before) === serialize(after) ? before : after
+  return previous !== null && serialize(previous) === serialize(next) ? previous : next
 }
 
-function stateOf(active: ActiveContext): SessionState {
+function syncSessionState(active: ActiveContext): SessionState {
   const state = active.session.state.get()
   if (state.phase === 'ready') active.wasReady = true
   return active.change === null ? state : { ...state, entryChange: active.change }

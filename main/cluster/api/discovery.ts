@@ -1,10 +1,10 @@
-import { setImmediate as nextTurn } from 'node:timers/promises'
+import { setImmediate as yieldToEventLoop } from 'node:timers/promises'
 import type { ClusterSession } from '#main/cluster/session/index.ts'
 import { type Clock, Observable, type ReadonlyObservable, type Timer } from '#shared/async/index.ts'
 import { isAppError } from '#shared/errors/index.ts'
 import type { Discovery, DiscoveryFailure } from '#shared/ipc/index.ts'
 import { aggregatedAccept, type DiscoveryResult, isAggregated, readAggregated } from './aggregated.ts'
-import { apiServicesPath, withConditions } from './apiServices.ts'
+import { apiServicesPath, withApiServiceDetails } from './apiServices.ts'
 import { getRequestBudget } from './budget.ts'
 import { readLegacyDiscovery } from './legacyDiscovery.ts'
 import { markPreferred } from './preferred.ts'
@@ -72,7 +72,7 @@ export class DiscoveryCache {
   async #refreshLoop(): Promise<void> {
     do {
       this.#isRefreshQueued = false
-      await this.#read()
+      await this.#refreshOnce()
     } while (this.#isRefreshQueued && !this.#abortController.signal.aborted)
     this.#timer?.cancel()
     if (!this.#abortController.signal.aborted)
@@ -87,9 +87,9 @@ export class DiscoveryCache {
     if (this.#session.state.get().phase === 'ready') await this.refresh()
   }
 
-  async #read(): Promise<void> {
-    const failures = (await Promise.all(roots.map(root => this.#readRoot(root)))).flat()
-    await nextTurn()
+  async #refreshOnce(): Promise<void> {
+    const failures = (await Promise.all(roots.map(root => this.#refreshRoot(root)))).flat()
+    await yieldToEventLoop()
     if (this.#abortController.signal.aborted) return
     const entries = roots.flatMap(root => this.#entries.get(root) ?? [])
     const previous = this.#value.get()
@@ -109,7 +109,7 @@ export class DiscoveryCache {
   async #explainFailures(failures: readonly DiscoveryFailure[]): Promise<readonly DiscoveryFailure[]> {
     if (failures.length === 0) return failures
     try {
-      return withConditions(failures, (await this.#fetch(apiServicesPath, '')).document)
+      return withApiServiceDetails(failures, (await this.#fetch(apiServicesPath, '')).document)
     } catch (error) {
       if (isAppError(error)) return failures
       throw error
@@ -117,14 +117,14 @@ export class DiscoveryCache {
   }
 
   /** Returns any failure. The cached result is then kept, since it is probably still valid. */
-  async #readRoot(root: Root): Promise<readonly DiscoveryFailure[]> {
+  async #refreshRoot(root: Root): Promise<readonly DiscoveryFailure[]> {
     try {
       const cached = this.#entries.get(root)
       const { etag, document } = await this.#fetch(root, cached?.etag ?? '')
       if (document === null) return []
       // Yield to I/O before processing thousands of kinds. The first immediate runs before any I/O.
-      await nextTurn()
-      await nextTurn()
+      await yieldToEventLoop()
+      await yieldToEventLoop()
       const result = isAggregated(document)
         ? readAggregated(document)
         : await readLegacyDiscovery(
@@ -163,9 +163,9 @@ export class DiscoveryCache {
 function isSameResult(result: DiscoveryResult, previous: DiscoveryResult): boolean {
   return (
     result.resources.length === previous.resources.length &&
-    result.resources.every((kind, index) => {
+    result.resources.every((resource, index) => {
       const cached = previous.resources[index]
-      return kind === cached || JSON.stringify(kind) === JSON.stringify(cached)
+      return resource === cached || JSON.stringify(resource) === JSON.stringify(cached)
     }) &&
     JSON.stringify(result.failures) === JSON.stringify(previous.failures)
   )

@@ -26,7 +26,7 @@ export function changedParts(before: SessionTarget, after: SessionTarget): reado
 }
 
 /** Whether only the credentials or the CA changed. Like kubectl, we apply such changes without prompting. */
-export function isRenewal(parts: readonly EntryPart[]): boolean {
+export function isCredentialRotation(parts: readonly EntryPart[]): boolean {
   return parts.every(part => part === 'credentials' || part === 'certificate authority')
 }
 

@@ -14,7 +14,7 @@ import {
 } from '#shared/kube/index.ts'
 import type { DiscoveryResult } from './aggregated.ts'
 
-type Fetch = (path: string) => Promise<unknown>
+type FetchJson = (path: string) => Promise<unknown>
 
 interface ServedVersion extends GroupVersion {
   readonly preferred: boolean
@@ -32,14 +32,14 @@ const maxConcurrency = 8
 export async function readLegacyDiscovery(
   core: unknown,
   groups: unknown,
-  fetch: Fetch,
+  fetchJson: FetchJson,
 ): Promise<DiscoveryResult> {
   const versions = [...parseCoreVersions(core), ...parseGroupVersions(groups)]
   const failures: DiscoveryFailure[] = []
   const resources = await mapConcurrent(versions, maxConcurrency, async version => {
     const path = `${version.group === '' ? '/api' : `/apis/${version.group}`}/${version.version}`
     try {
-      return readResourceList(await fetch(path), version)
+      return parseResourceList(await fetchJson(path), version)
     } catch (error) {
       if (!isAppError(error)) throw error
       failures.push({ groupVersion: apiVersionOf(version), error: error.body })
@@ -68,7 +68,7 @@ function parseGroupVersions(document: unknown): readonly ServedVersion[] {
   })
 }
 
-function readResourceList(document: unknown, served: ServedVersion): ResourceInfo[] {
+function parseResourceList(document: unknown, served: ServedVersion): ResourceInfo[] {
   const entries = listOf(fieldsOf(document).resources).map(fieldsOf)
   return entries
     .filter(fields => stringOf(fields.name) !== '' && !stringOf(fields.name).includes('/'))
@@ -83,11 +83,11 @@ function readResourceList(document: unknown, served: ServedVersion): ResourceInf
       namespaced: fields.namespaced === true,
       verbs: stringsOf(fields.verbs),
       preferred: served.preferred,
-      subresources: readSubresources(entries, stringOf(fields.name)),
+      subresources: parseSubresources(entries, stringOf(fields.name)),
     }))
 }
 
-function readSubresources(entries: readonly Fields[], resource: string): readonly SubresourceInfo[] {
+function parseSubresources(entries: readonly Fields[], resource: string): readonly SubresourceInfo[] {
   const prefix = `${resource}/`
   return entries
     .filter(fields => stringOf(fields.name).startsWith(prefix))

@@ -47,7 +47,7 @@ export async function reviewAccess(
 }
 
 /** The current user with groups and extra fields. */
-export async function readSelf(session: ClusterSession, signal: AbortSignal): Promise<Subject> {
+export async function readCurrentUser(session: ClusterSession, signal: AbortSignal): Promise<Subject> {
   const { userInfo } = await sendReview(session, {
     ...(await selfReviewRequest()),
     purpose: 'identify the current user',
@@ -56,12 +56,14 @@ export async function readSelf(session: ClusterSession, signal: AbortSignal): Pr
   const { username, groups, uid, extra } = fieldsOf(userInfo)
   if (typeof username !== 'string')
     throw appError('serverFault', 'The API server did not identify the current user.')
-  const extras = Object.entries(fieldsOf(extra)).map(([key, values]) => [key, stringsOf(values)] as const)
+  const extraEntries = Object.entries(fieldsOf(extra)).map(
+    ([key, values]) => [key, stringsOf(values)] as const,
+  )
   return {
     username,
     groups: stringsOf(groups),
     ...(stringOf(uid) === '' ? {} : { uid: stringOf(uid) }),
-    ...(extras.length === 0 ? {} : { extra: new Map(extras) }),
+    ...(extraEntries.length === 0 ? {} : { extra: new Map(extraEntries) }),
   }
 }
 

@@ -3,7 +3,7 @@ import type { ApiRequest, ClusterSession } from '#main/cluster/session/index.ts'
 import type { Clock } from '#shared/async/index.ts'
 import { AppError, type AppErrorKind } from '#shared/errors/index.ts'
 import type { AuthorizationQuery, Subject } from '#shared/rbac/request.ts'
-import { Reviews, reviewTtlMs } from './reviews.ts'
+import { ReviewCache, reviewTtlMs } from './reviews.ts'
 
 const currentUser: Subject = { username: 'alice', groups: ['g'] }
 const otherUser: Subject = { username: 'bob', groups: [] }
@@ -22,7 +22,7 @@ const query = (subject: Subject, resource = 'pods'): AuthorizationQuery => ({
   resource: { ...attributes, resource },
 })
 
-function harness() {
+function createHarness() {
   const sent: ApiRequest[] = []
   const timers: (() => void)[] = []
   let elapsed = 1000
@@ -42,7 +42,7 @@ function harness() {
   }
   const onChange = vi.fn()
   const session = { request } as unknown as ClusterSession
-  const reviews = new Reviews(session, { isEnabled: true, onChange, clock })
+  const reviews = new ReviewCache(session, { isEnabled: true, onChange, clock })
   return {
     ...{ reviews, sent, state, onChange, timers },
     decision: () => reviews.results()[0]?.result?.decision ?? null,
@@ -58,7 +58,7 @@ function harness() {
 }
 
 it('notices a revoked permission within a minute', async () => {
-  const { reviews, state, settle, advanceMinute, decision, sent, onChange } = harness()
+  const { reviews, state, settle, advanceMinute, decision, sent, onChange } = createHarness()
   reviews.request([query(currentUser)], currentUser)
   await settle()
   expect(decision()).toBe('allow')
@@ -73,7 +73,7 @@ it('notices a revoked permission within a minute', async () => {
 })
 
 it('does not notify for an unchanged result, and stops renewing unused reviews', async () => {
-  const { reviews, settle, advanceMinute, sent, onChange, timers } = harness()
+  const { reviews, settle, advanceMinute, sent, onChange, timers } = createHarness()
   reviews.request([query(currentUser)], currentUser)
   await settle()
   onChange.mockClear()
@@ -90,7 +90,7 @@ it('does not notify for an unchanged result, and stops renewing unused reviews',
 it.each(['unreachable', 'serverFault', 'throttled'] as const)(
   'retries a failed review (%s) without delaying the others',
   async kind => {
-    const { reviews, state, settle, advanceMinute, decision } = harness()
+    const { reviews, state, settle, advanceMinute, decision } = createHarness()
     state.failure = kind
     reviews.request([query(otherUser)], currentUser)
     await settle()
@@ -108,7 +108,7 @@ it.each(['unreachable', 'serverFault', 'throttled'] as const)(
 it.each(['denied', 'gone'] as const)(
   'pauses reviews of other users for a minute after a rejection (%s)',
   async kind => {
-    const { reviews, state, settle, advanceMinute, sent } = harness()
+    const { reviews, state, settle, advanceMinute, sent } = createHarness()
     state.failure = kind
     reviews.request([query(otherUser)], currentUser)
     await settle()
@@ -127,7 +127,7 @@ it.each(['denied', 'gone'] as const)(
 )
 
 it('uses a self review for a current user without a name', async () => {
-  const { reviews, settle, sent } = harness()
+  const { reviews, settle, sent } = createHarness()
   const unnamedUser = { username: '', groups: ['system:authenticated'] }
   reviews.request([query(unnamedUser)], unnamedUser)
   await settle()
@@ -136,7 +136,7 @@ it('uses a self review for a current user without a name', async () => {
 })
 
 it('leaves no timer when closed', async () => {
-  const { reviews, settle, timers } = harness()
+  const { reviews, settle, timers } = createHarness()
   reviews.request([query(currentUser)], currentUser)
   await settle()
   reviews.close()
@@ -144,7 +144,7 @@ it('leaves no timer when closed', async () => {
 })
 
 it('repeats a review when its cache version changes, and evicts reviews that are no longer read', async () => {
-  const { reviews, state, settle, sent } = harness()
+  const { reviews, state, settle, sent } = createHarness()
   const read = async (version: string) => {
     reviews.access(query(otherUser), false, version)
     reviews.flush()

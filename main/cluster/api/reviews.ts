@@ -4,7 +4,7 @@ import { errorMessage, isAppError } from '#shared/errors/index.ts'
 import { isEqual } from '#shared/kube/index.ts'
 import type { AuthorizationQuery, AuthorizationResult, Subject } from '#shared/rbac/request.ts'
 import { getRequestBudget } from './budget.ts'
-import { type OwnRules, readOwnRules, readSelf, reviewAccess } from './reviewRequests.ts'
+import { type OwnRules, readCurrentUser, readOwnRules, reviewAccess } from './reviewRequests.ts'
 
 const maxConcurrentReviews = 8
 /** Reviews beyond this limit are skipped. */
@@ -35,7 +35,7 @@ interface Entry extends Review<unknown> {
   completedAt: number
 }
 
-interface ReviewsOptions {
+interface ReviewCacheOptions {
   /** False for snapshots, which have no server to query. */
   readonly isEnabled: boolean
   readonly onChange: () => void
@@ -48,9 +48,9 @@ interface ReviewsOptions {
  * `flush` to send the missing reviews, or pass a batch to `request`. If the server forbids reviewing another
  * user, such reviews pause for a minute.
  */
-export class Reviews {
+export class ReviewCache {
   readonly #session: ClusterSession
-  readonly #options: ReviewsOptions
+  readonly #options: ReviewCacheOptions
   readonly #entries = new Map<string, Entry>()
   /** Keys of the entries read since the last `flush` or `request`. */
   readonly #readKeys = new Set<string>()
@@ -58,15 +58,15 @@ export class Reviews {
   #queue: Entry[] = []
   #inFlightCount = 0
   #timer: Timer | null = null
-  #lastDenial: { readonly at: number; readonly reason: string } | null = null
+  #lastDenial: { readonly deniedAt: number; readonly reason: string } | null = null
 
-  constructor(session: ClusterSession, options: ReviewsOptions) {
+  constructor(session: ClusterSession, options: ReviewCacheOptions) {
     this.#session = session
     this.#options = options
   }
 
-  self(): ReviewOutcome<Subject> {
-    return this.#getOrEnqueue('self', { send: signal => readSelf(this.#session, signal) })
+  currentUser(): ReviewOutcome<Subject> {
+    return this.#getOrEnqueue('self', { send: signal => readCurrentUser(this.#session, signal) })
   }
 
   ownRules(namespace: string): ReviewOutcome<OwnRules> {
@@ -93,14 +93,14 @@ export class Reviews {
   }
 
   /** Sends the missing access reviews. Other results stay cached but are no longer renewed. */
-  request(queries: readonly AuthorizationQuery[], self: Subject | null): void {
+  request(queries: readonly AuthorizationQuery[], currentUser: Subject | null): void {
     if (this.#entries.size + queries.length > maxReviews) {
       // Evict unrelated entries so that a long batch does not reach the limit.
       const requestedKeys = new Set(queries.map(keyOf))
       for (const [key, { isSending }] of this.#entries)
         if (!isSending && !requestedKeys.has(key)) this.#entries.delete(key)
     }
-    for (const query of queries) this.access(query, isSameUser(self, query.subject))
+    for (const query of queries) this.access(query, isSameUser(currentUser, query.subject))
     this.#markUsedAndSend()
   }
 
@@ -156,7 +156,7 @@ export class Reviews {
   }
 
   #isPaused({ isForOtherUser = false }: Review<unknown>): boolean {
-    return isForOtherUser && this.#lastDenial !== null && !this.#isExpired(this.#lastDenial.at)
+    return isForOtherUser && this.#lastDenial !== null && !this.#isExpired(this.#lastDenial.deniedAt)
   }
 
   #markUsedAndSend(): void {
@@ -204,7 +204,7 @@ export class Reviews {
     } catch (error) {
       outcome = { state: 'failed', reason: errorMessage(error) }
       if (entry.isForOtherUser && isAppError(error) && ['denied', 'gone'].includes(error.body.kind))
-        this.#lastDenial = { at: now(), reason: outcome.reason }
+        this.#lastDenial = { deniedAt: now(), reason: outcome.reason }
     }
     entry.isSending = false
     entry.completedAt = now()
@@ -218,10 +218,10 @@ function keyOf({ subject, ...rest }: AuthorizationQuery): string {
   return JSON.stringify([rest, { ...subject, extra: [...(subject.extra ?? [])] }])
 }
 
-function isSameUser(self: Subject | null, { username, groups }: Subject): boolean {
+function isSameUser(currentUser: Subject | null, { username, groups }: Subject): boolean {
   return (
-    self?.username === username &&
-    self.groups.length === groups.length &&
-    self.groups.every(group => groups.includes(group))
+    currentUser?.username === username &&
+    currentUser.groups.length === groups.length &&
+    currentUser.groups.every(group => groups.includes(group))
   )
 }

@@ -13,7 +13,7 @@ const maxCachedDocuments = 6
  * Subresource kinds (Scale, Eviction, TokenRequest) are defined in their parent resource's document instead
  * of their own group's. The core document contains all of them.
  */
-const coreDocument = 'api/v1'
+const coreGroupPath = 'api/v1'
 
 /** Lazily loads a server's OpenAPI v3 documents, one per group version. */
 export class OpenApiSchemas {
@@ -26,11 +26,11 @@ export class OpenApiSchemas {
   }
 
   /** @throws AppError `gone` when the server has no schema for the kind. */
-  async schema(group: string, version: string, kind: string): Promise<KindSchema> {
+  async getSchema(group: string, version: string, kind: string): Promise<KindSchema> {
     const groupPath = `${group === '' ? 'api' : `apis/${group}`}/${version}`
     const index = fieldsOf(fieldsOf(await this.#fetchJson('/openapi/v3')).paths)
     const isServed = Object.hasOwn(index, groupPath)
-    for (const key of isServed ? new Set([groupPath, coreDocument]) : []) {
+    for (const key of isServed ? new Set([groupPath, coreGroupPath]) : []) {
       const url = stringOf(fieldsOf(index[key]).serverRelativeURL)
       const schemas = url === '' ? {} : await this.#loadDocument(url)
       const root = Object.keys(schemas).find(name => describesKind(schemas[name], group, version, kind))

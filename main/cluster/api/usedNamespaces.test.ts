@@ -5,7 +5,7 @@ import { afterEach, beforeEach, expect, test } from 'vitest'
 import { createSettings, type SettingsStore } from '#main/platform/settings/store.ts'
 import { systemClock } from '#shared/async/index.ts'
 import { maxUsedNamespaces } from '#shared/ipc/index.ts'
-import { createNamespaceRecorder, namespaceOf } from './usedNamespaces.ts'
+import { createNamespaceRecorder, getReadNamespace } from './usedNamespaces.ts'
 
 let folder: string
 let settings: SettingsStore
@@ -24,18 +24,18 @@ test.each([
   ['POST', '/api/v1/namespaces/shop/pods', null],
   ['GET', '/api/v1/namespaces/%E0%A4%A/pods', null],
 ] as const)('namespaceOf(%s %s) returns %j', (method, urlPath, expected) => {
-  expect(namespaceOf({ method, path: urlPath })).toBe(expected)
+  expect(getReadNamespace({ method, path: urlPath })).toBe(expected)
 })
 
 test('stores a limited number of namespaces per context, most recent first', () => {
   const record = createNamespaceRecorder(settings, 'a#b')
-  let changes = 0
-  settings.value.subscribe(() => changes++)
+  let changeCount = 0
+  settings.value.subscribe(() => changeCount++)
   for (let index = 0; index < 30; index++)
-    for (const kind of ['pods', 'secrets'])
-      record({ method: 'GET', path: `/api/v1/namespaces/ns-${index}/${kind}`, purpose: '' })
+    for (const resource of ['pods', 'secrets'])
+      record({ method: 'GET', path: `/api/v1/namespaces/ns-${index}/${resource}`, purpose: '' })
   const used = settings.value.get().usedNamespaces['a#b']
   expect(used).toHaveLength(maxUsedNamespaces)
   expect(used?.[0]).toBe('ns-29')
-  expect(changes).toBe(30)
+  expect(changeCount).toBe(30)
 })

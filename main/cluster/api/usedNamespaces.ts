@@ -8,7 +8,7 @@ import { decodeUrlPart } from '#shared/text/index.ts'
 const namespacePattern = /^\/(?:api\/[^/]+|apis\/[^/]+\/[^/]+)\/namespaces\/([^/]+)\/./
 
 /** Returns the namespace of a namespaced GET request, or null for any other request. */
-export function namespaceOf({ method, path }: Pick<ApiRequest, 'method' | 'path'>): string | null {
+export function getReadNamespace({ method, path }: Pick<ApiRequest, 'method' | 'path'>): string | null {
   const segment = method === 'GET' ? namespacePattern.exec(path)?.[1] : undefined
   return segment === undefined ? null : decodeUrlPart(segment)
 }
@@ -23,7 +23,7 @@ export function createNamespaceRecorder(
 ): (request: ApiRequest) => void {
   const recorded = new Set(ownValue(settings.value.get().usedNamespaces, context))
   return request => {
-    const namespace = namespaceOf(request)
+    const namespace = getReadNamespace(request)
     if (namespace === null || recorded.has(namespace)) return
     recorded.add(namespace)
     const { usedNamespaces } = settings.value.get()

@@ -19,10 +19,10 @@ it('yields buffered chunks in order after end', async () => {
 it('blocks the writer until the reader catches up', async () => {
   const queue = new ByteQueue()
   expect(await isSettled(queue.push(bytes(200_000)))).toBe(true)
-  const pushed = queue.push(bytes(200_000))
-  expect(await isSettled(pushed)).toBe(false)
+  const pendingPush = queue.push(bytes(200_000))
+  expect(await isSettled(pendingPush)).toBe(false)
   await queue[Symbol.asyncIterator]().next()
-  expect(await isSettled(pushed)).toBe(true)
+  expect(await isSettled(pendingPush)).toBe(true)
 })
 
 it('a lossy queue without a reader never blocks and keeps only the last 64 KB', async () => {
@@ -32,9 +32,9 @@ it('a lossy queue without a reader never blocks and keeps only the last 64 KB', 
   queue.end()
   const chunks: Uint8Array[] = []
   for await (const chunk of queue) chunks.push(chunk)
-  const all = Buffer.concat(chunks)
-  expect(all.byteLength).toBe(64 * 1024)
-  expect([all[0], all.at(-1)]).toEqual([93, 99])
+  const retained = Buffer.concat(chunks)
+  expect(retained.byteLength).toBe(64 * 1024)
+  expect([retained[0], retained.at(-1)]).toEqual([93, 99])
 })
 
 it('a lossy queue applies backpressure once a reader attaches', async () => {
@@ -47,8 +47,8 @@ it('a lossy queue applies backpressure once a reader attaches', async () => {
 
 it('unblocks the reader and the writer on discard', async () => {
   const queue = new ByteQueue()
-  const pushed = queue.push(bytes(300_000))
+  const pendingPush = queue.push(bytes(300_000))
   queue.discard()
-  await pushed
+  await pendingPush
   expect((await queue[Symbol.asyncIterator]().next()).done).toBe(true)
 })

@@ -3,14 +3,14 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { afterEach, beforeEach, expect, it } from 'vitest'
 import type { WebSocket } from 'ws'
-import type { OpenedSession } from '#main/cluster/session/index.ts'
+import type { OwnedSession } from '#main/cluster/session/index.ts'
 import { createSettings } from '#main/platform/settings/store.ts'
 import { systemClock } from '#shared/async/index.ts'
 import { type AppErrorBody, isAppError } from '#shared/errors/index.ts'
 import {
   createTestContext,
-  json,
   openTestSession,
+  sendJson,
   TestServer,
   waitForState,
 } from '#test/support/session/index.ts'
@@ -18,7 +18,7 @@ import { attach, exec } from './exec.ts'
 
 let folder: string
 let server: TestServer
-let session: OpenedSession
+let session: OwnedSession
 /** Client messages as `channel:text`. Channels: 0 stdin, 1 stdout, 2 stderr, 3 status, 4 resize, 255 close. */
 let received: string[]
 let protocol: string
@@ -38,7 +38,7 @@ afterEach(async () => {
   rmSync(folder, { recursive: true, force: true })
 })
 
-const request = {
+const execRequest = {
   namespace: 'n',
   pod: 'p',
   container: 'main',
@@ -46,10 +46,10 @@ const request = {
   hasInput: true,
   isTty: false,
 }
-const success = JSON.stringify({ metadata: {}, status: 'Success' })
+const successStatus = JSON.stringify({ metadata: {}, status: 'Success' })
 
 /** Sets the fake kubelet's handler for new connections. */
-function serve(
+function setKubeletHandler(
   onConnect: (send: (channel: number, text: string | Buffer) => void, socket: WebSocket) => void,
 ): void {
   server.onChannel = socket => {
@@ -75,17 +75,17 @@ async function readAll(stream: AsyncIterable<Uint8Array>): Promise<string> {
 }
 
 it('multiplexes stdio, resizes and the exit code over channels', async () => {
-  serve((send, socket) => {
+  setKubeletHandler((send, socket) => {
     send(1, 'out')
     send(2, 'err')
     send(1, 'put')
     socket.on('message', data => {
       if ((data as Buffer)[0] !== 255) return
-      send(3, success)
+      send(3, successStatus)
       socket.close(1000)
     })
   })
-  const process = await exec(session, { ...request, size: { columns: 80, rows: 24 } })
+  const process = await exec(session, { ...execRequest, size: { columns: 80, rows: 24 } })
   expect(protocol).toBe('v5.channel.k8s.io')
   await process.write(Buffer.from('a'))
   process.resize(100, 30)
@@ -101,13 +101,13 @@ it('multiplexes stdio, resizes and the exit code over channels', async () => {
 })
 
 it('encodes the options in the URL', async () => {
-  serve(() => undefined)
-  const shell = await exec(session, { ...request, command: ['sh', '-c', 'a b'], isTty: true })
-  const process = await attach(session, { ...request, hasInput: false })
-  const pod = '/api/v1/namespaces/n/pods/p'
+  setKubeletHandler(() => undefined)
+  const shell = await exec(session, { ...execRequest, command: ['sh', '-c', 'a b'], isTty: true })
+  const process = await attach(session, { ...execRequest, hasInput: false })
+  const podPath = '/api/v1/namespaces/n/pods/p'
   expect(server.requests.slice(-2).map(({ url }) => url)).toEqual([
-    `${pod}/exec?container=main&stdin=true&stdout=true&stderr=false&tty=true&command=sh&command=-c&command=a+b`,
-    `${pod}/attach?container=main&stdin=false&stdout=true&stderr=true&tty=false`,
+    `${podPath}/exec?container=main&stdin=true&stdout=true&stderr=false&tty=true&command=sh&command=-c&command=a+b`,
+    `${podPath}/attach?container=main&stdin=false&stdout=true&stderr=true&tty=false`,
   ])
   expect((await captureError(process.write(Buffer.from('x')))).reason).toBe('NoInput')
   shell.close()
@@ -119,8 +119,8 @@ it('supports v4, except for closing stdin', async () => {
     incoming.headers['sec-websocket-protocol'] = 'v4.channel.k8s.io'
     return false
   }
-  serve(send => send(1, 'x'))
-  const process = await exec(session, request)
+  setKubeletHandler(send => send(1, 'x'))
+  const process = await exec(session, execRequest)
   expect(protocol).toBe('v4.channel.k8s.io')
   await process.write(Buffer.from('a'))
   expect(await captureError(process.endInput())).toMatchObject({ kind: 'invalid', reason: 'NoHalfClose' })
@@ -130,41 +130,41 @@ it('supports v4, except for closing stdin', async () => {
 })
 
 it('reports an unknown outcome if the connection closes without a status', async () => {
-  serve((send, socket) => {
+  setKubeletHandler((send, socket) => {
     send(1, 'partial output')
     socket.terminate()
   })
-  const terminatedProcess = await exec(session, request)
+  const terminatedProcess = await exec(session, execRequest)
   await readAll(terminatedProcess.output)
   expect(await captureError(terminatedProcess.exit)).toMatchObject({
     kind: 'unreachable',
     reason: 'OutcomeUnknown',
   })
-  serve((_send, socket) => socket.close(1000))
-  const closedProcess = await exec(session, request)
+  setKubeletHandler((_send, socket) => socket.close(1000))
+  const closedProcess = await exec(session, execRequest)
   expect(await captureError(closedProcess.exit)).toMatchObject({ reason: 'OutcomeUnknown' })
   expect(await captureError(closedProcess.write(Buffer.from('x')))).toMatchObject({ reason: 'NoInput' })
 })
 
 it('rejects the exit promise if the command cannot start', async () => {
   const message = 'error executing command: exec: "cat": executable file not found in $PATH'
-  serve((send, socket) => {
+  setKubeletHandler((send, socket) => {
     send(3, JSON.stringify({ status: 'Failure', reason: 'InternalError', message }))
     socket.close(1000)
   })
-  const process = await exec(session, request)
+  const process = await exec(session, execRequest)
   expect(await captureError(process.exit)).toMatchObject({ kind: 'gone', reason: 'CommandNotFound' })
 })
 
 it('reports an HTTP 400 for an unknown container as ContainerNotFound', async () => {
   server.handler = (incoming, response) =>
     incoming.url.includes('/exec') &&
-    json(response, 400, {
+    sendJson(response, 400, {
       kind: 'Status',
       reason: 'BadRequest',
       message: 'container main is not valid for pod p',
     })
-  expect(await captureError(exec(session, request))).toMatchObject({
+  expect(await captureError(exec(session, execRequest))).toMatchObject({
     kind: 'gone',
     reason: 'ContainerNotFound',
     message: 'Pod p has no container main.',
@@ -172,24 +172,24 @@ it('reports an HTTP 400 for an unknown container as ContainerNotFound', async ()
 })
 
 it('does not block stdout when stderr is unread', async () => {
-  serve((send, socket) => {
+  setKubeletHandler((send, socket) => {
     for (let part = 0; part < 100; part++) {
       send(2, Buffer.alloc(30_000))
       send(1, 'a')
     }
-    send(3, success)
+    send(3, successStatus)
     socket.close(1000)
   })
-  const process = await exec(session, request)
+  const process = await exec(session, execRequest)
   expect(await readAll(process.output)).toBe('a'.repeat(100))
   expect((await readAll(process.errors)).length).toBe(64 * 1024)
 })
 
 it('closes the connection when the signal aborts', async () => {
   const initialSocketCount = server.openSockets
-  serve(send => send(1, 'a'))
+  setKubeletHandler(send => send(1, 'a'))
   const controller = new AbortController()
-  const process = await exec(session, request, controller.signal)
+  const process = await exec(session, execRequest, controller.signal)
   const output = readAll(process.output)
   controller.abort()
   expect(await output).toMatch(/^a?$/)

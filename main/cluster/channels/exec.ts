@@ -26,8 +26,8 @@ export function exec(
   request: ExecRequest,
   signal?: AbortSignal,
 ): Promise<RemoteProcess> {
-  const command = request.command.map(arg => ['command', arg] as const)
-  return open(session, 'exec', request, command, signal)
+  const commandQuery = request.command.map(arg => ['command', arg] as const)
+  return openProcess(session, 'exec', request, commandQuery, signal)
 }
 
 /**
@@ -39,20 +39,20 @@ export function attach(
   request: Omit<ExecRequest, 'command'>,
   signal?: AbortSignal,
 ): Promise<RemoteProcess> {
-  return open(session, 'attach', { ...request, command: [] }, [], signal)
+  return openProcess(session, 'attach', { ...request, command: [] }, [], signal)
 }
 
-async function open(
+async function openProcess(
   session: ClusterSession,
   subresource: 'exec' | 'attach',
   request: ExecRequest,
-  command: readonly (readonly [string, string])[],
+  commandQuery: readonly (readonly [string, string])[],
   signal: AbortSignal | undefined,
 ): Promise<RemoteProcess> {
   const { namespace, pod, container, hasInput, isTty, size } = request
   const program = request.command[0] ?? ''
   const target: ProcessTarget = { context: session.context, namespace, pod, container, program }
-  const verb = subresource === 'exec' ? `run ${program} in` : 'attach to'
+  const action = subresource === 'exec' ? `run ${program} in` : 'attach to'
   try {
     const socket = await session.connect({
       path: resourcePath(pods, { namespace, name: pod, subresource }),
@@ -63,10 +63,10 @@ async function open(
         // A TTY has a single output stream, and the server rejects requests for both.
         ['stderr', String(!isTty)],
         ['tty', String(isTty)],
-        ...command,
+        ...commandQuery,
       ],
       protocols,
-      purpose: `${verb} container ${container} of pod ${pod} in namespace ${namespace}`,
+      purpose: `${action} container ${container} of pod ${pod} in namespace ${namespace}`,
       ...(signal === undefined ? {} : { signal }),
     })
     const process = new SocketProcess(socket, hasInput, target)

@@ -3,22 +3,22 @@ import { AppError } from '#shared/errors/index.ts'
 import { type ProcessTarget, parseExitStatus, toProcessError } from './outcome.ts'
 
 const target: ProcessTarget = { context: 'c', namespace: 'n', pod: 'p', container: 'main', program: 'bash' }
-const status = (value: object): string => JSON.stringify({ metadata: {}, ...value })
+const statusJson = (value: object): string => JSON.stringify({ metadata: {}, ...value })
 const parse = (text: string) => {
   const outcome = parseExitStatus(text, target)
   return outcome instanceof AppError ? outcome.body : outcome
 }
 
 it('parses success and non-zero exit codes', () => {
-  expect(parse(status({ status: 'Success' }))).toEqual({ code: 0 })
+  expect(parse(statusJson({ status: 'Success' }))).toEqual({ code: 0 })
   const causes = [{ reason: 'ExitCode', message: '137' }]
   const failed = {
     status: 'Failure',
     reason: 'NonZeroExitCode',
     message: 'command terminated with non-zero exit code',
   }
-  expect(parse(status({ ...failed, details: { causes } }))).toEqual({ code: 137 })
-  expect(parse(status(failed))).toMatchObject({ kind: 'serverFault', reason: 'NonZeroExitCode' })
+  expect(parse(statusJson({ ...failed, details: { causes } }))).toEqual({ code: 137 })
+  expect(parse(statusJson(failed))).toMatchObject({ kind: 'serverFault', reason: 'NonZeroExitCode' })
 })
 
 it.each([
@@ -53,11 +53,14 @@ it.each([
 ])('classifies "%s" as %s', (message, reason, expectedMessage) => {
   const { body } = toProcessError({ kind: 'serverFault', message }, target)
   expect(body).toMatchObject({ reason, message: expectedMessage, causes: [message], context: 'c' })
-  expect(parse(status({ status: 'Failure', message }))).toMatchObject({ reason, message: expectedMessage })
+  expect(parse(statusJson({ status: 'Failure', message }))).toMatchObject({
+    reason,
+    message: expectedMessage,
+  })
 })
 
 it("keeps the server's message for unrecognized errors", () => {
-  expect(parse(status({ status: 'Failure', message: 'the node is on fire', reason: 'Fire' }))).toEqual({
+  expect(parse(statusJson({ status: 'Failure', message: 'the node is on fire', reason: 'Fire' }))).toEqual({
     kind: 'serverFault',
     context: 'c',
     resource: 'pod p in namespace n',

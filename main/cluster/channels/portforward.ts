@@ -26,7 +26,7 @@ export async function openPort(
 ): Promise<Duplex> {
   const { namespace, pod, port } = target
   const socket = await session.connect({
-    path: resourcePath(pods, { namespace, name: pod, subresource: 'portforward' }),
+    path: resourcePath(podResource, { namespace, name: pod, subresource: 'portforward' }),
     query: [['ports', String(port)]],
     protocols: ['v4.channel.k8s.io'],
     purpose: `forward to port ${port} of pod ${namespace}/${pod}`,
@@ -35,11 +35,11 @@ export async function openPort(
   return new PortStream(socket, target, session.context)
 }
 
-const pods = { group: '', version: 'v1', resource: 'pods' }
+const podResource = { group: '', version: 'v1', resource: 'pods' }
 const dataChannel = 0
 const errorChannel = 1
 /** Each channel starts with the port number, little-endian. */
-const portBytes = 2
+const portHeaderBytes = 2
 /** Kubelet errors are normally one or two lines. */
 const maxErrorLength = 4096
 /** Servers buffer a whole message before forwarding it. */
@@ -51,7 +51,7 @@ class PortStream extends Duplex {
   readonly #target: PortTarget
   readonly #context: ContextId
   /** Bytes of the port header still expected on each channel. */
-  readonly #headerBytesLeft = [portBytes, portBytes]
+  readonly #headerBytesLeft = [portHeaderBytes, portHeaderBytes]
   #receivedPort = 0
   #errorText = ''
 
@@ -116,7 +116,7 @@ class PortStream extends Duplex {
     this.#headerBytesLeft[channel] = remaining - consumed
     if (channel === dataChannel) {
       for (let offset = 0; offset < consumed; offset++)
-        this.#receivedPort |= (message[offset + 1] ?? 0) << (8 * (portBytes - remaining + offset))
+        this.#receivedPort |= (message[offset + 1] ?? 0) << (8 * (portHeaderBytes - remaining + offset))
       if (remaining === consumed && this.#receivedPort !== this.#target.port)
         throw new AppError(this.#portMismatchError())
     }

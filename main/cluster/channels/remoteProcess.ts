@@ -29,7 +29,7 @@ export interface RemoteProcess {
 
 /** Source: kubernetes, k8s.io/apimachinery/pkg/util/remotecommand/constants.go. */
 export const protocols = ['v5.channel.k8s.io', 'v4.channel.k8s.io'] as const
-const channel = { input: 0, output: 1, errors: 2, status: 3, resize: 4, close: 255 } as const
+const channel = { stdin: 0, stdout: 1, stderr: 2, status: 3, resize: 4, close: 255 } as const
 /** Matches kubectl. Older servers reject much larger messages. */
 const maxChunkBytes = 32 * 1024
 const maxStatusLength = 64 * 1024
@@ -59,7 +59,7 @@ export class SocketProcess implements RemoteProcess {
     if (!this.#canWrite) return Promise.reject(this.#noInputError())
     return this.#enqueue(async () => {
       for (let offset = 0; offset < bytes.byteLength; offset += maxChunkBytes)
-        await this.#socket.send(encodeFrame(channel.input, bytes.subarray(offset, offset + maxChunkBytes)))
+        await this.#socket.send(encodeFrame(channel.stdin, bytes.subarray(offset, offset + maxChunkBytes)))
     })
   }
 
@@ -67,7 +67,7 @@ export class SocketProcess implements RemoteProcess {
     if (!this.#canWrite) return Promise.reject(this.#noInputError())
     if (this.#socket.protocol !== protocols[0]) return Promise.reject(this.#noHalfCloseError())
     this.#canWrite = false
-    return this.#enqueue(() => this.#socket.send(Uint8Array.of(channel.close, channel.input)))
+    return this.#enqueue(() => this.#socket.send(Uint8Array.of(channel.close, channel.stdin)))
   }
 
   resize(columns: number, rows: number): void {
@@ -95,11 +95,11 @@ export class SocketProcess implements RemoteProcess {
     let status = ''
     for await (const message of this.#socket.messages) {
       const bytes = message.subarray(1)
-      if (message[0] === channel.output) await this.output.push(bytes)
-      else if (message[0] === channel.errors) await this.errors.push(bytes)
+      if (message[0] === channel.stdout) await this.output.push(bytes)
+      else if (message[0] === channel.stderr) await this.errors.push(bytes)
       else if (message[0] === channel.status) {
         status = (status + Buffer.from(bytes).toString('utf8')).slice(0, maxStatusLength)
-        this.#settle(status)
+        this.#settleExit(status)
       }
     }
     const { error } = await this.#socket.closed
@@ -110,7 +110,7 @@ export class SocketProcess implements RemoteProcess {
   }
 
   /** The status usually arrives in one message, but may be split. */
-  #settle(status: string): void {
+  #settleExit(status: string): void {
     if (tryParseJson(status) === undefined) return
     const outcome = parseExitStatus(status, this.#target)
     if (outcome instanceof AppError) this.#exitResolvers.reject(outcome)

@@ -34,7 +34,7 @@ beforeEach(() => {
 })
 afterEach(() => rmSync(home, { recursive: true, force: true }))
 
-async function open(...files: readonly string[]) {
+async function loadKubeconfig(...files: readonly string[]) {
   const env = { KUBECONFIG: files.join(path.delimiter) }
   const kubeconfig = await createKubeconfig({
     settings,
@@ -48,51 +48,51 @@ async function open(...files: readonly string[]) {
   return {
     kubeconfig,
     readOnlyNames: () => contexts().flatMap(({ isReadOnly, name }) => (isReadOnly ? [name] : [])),
-    setReadOnly: (isOn: boolean) =>
+    setReadOnly: (isReadOnly: boolean) =>
       settings.change({
         // The `protected*` settings keys store the read-only contexts.
-        protectedIds: withReadOnly(settings.value.get().protectedIds, contexts()[0]!, isOn),
+        protectedIds: withReadOnly(settings.value.get().protectedIds, contexts()[0]!, isReadOnly),
       }),
   }
 }
 
-async function expectSameContext(otherPath: string): Promise<void> {
+async function expectSharedReadOnly(otherPath: string): Promise<void> {
   for (const [storedPath, openedPath] of [
     [homePath(configPath), otherPath],
     [otherPath, homePath(configPath)],
   ] as const) {
     // Earlier releases stored a single ID with the unresolved path.
     settings.change({ protectedIds: [formatContextId(path.resolve(storedPath), 'prod#eu')] })
-    const fixture = await open(openedPath)
+    const fixture = await loadKubeconfig(openedPath)
     expect(fixture.readOnlyNames()).toEqual(['prod#eu'])
     fixture.setReadOnly(false)
     expect(settings.value.get().protectedIds).toEqual([])
   }
 }
 
-test('recognizes a context through a symlinked folder', () => expectSameContext(homePath('linked/config')))
+test('recognizes a context through a symlinked folder', () => expectSharedReadOnly(homePath('linked/config')))
 
-test('matches a relative path', () => expectSameContext(path.relative('.', homePath('linked/config'))))
+test('matches a relative path', () => expectSharedReadOnly(path.relative('.', homePath('linked/config'))))
 
 test.skipIf(process.platform === 'win32')('recognizes a context through a symlinked file', async () => {
   symlinkSync(homePath(configPath), homePath('link'))
-  await expectSameContext(homePath('link'))
+  await expectSharedReadOnly(homePath('link'))
 })
 
 test('recognizes a context through a hard link', async () => {
   linkSync(homePath(configPath), homePath('hard-link'))
-  await expectSameContext(homePath('hard-link'))
+  await expectSharedReadOnly(homePath('hard-link'))
 })
 
 test('matches a differently cased path on a case-insensitive file system', async ({ skip }) => {
   skip(!existsSync(homePath(configPath.toUpperCase())))
-  await expectSameContext(homePath(configPath.toUpperCase()))
+  await expectSharedReadOnly(homePath(configPath.toUpperCase()))
 })
 
 test('matches a file that KUBECONFIG lists under several paths', async () => {
   linkSync(homePath(configPath), homePath('hard-link'))
   settings.change({ protectedIds: [formatContextId(homePath(configPath), 'prod#eu')] })
-  const fixture = await open(
+  const fixture = await loadKubeconfig(
     homePath('missing'),
     homePath('linked/config'),
     homePath(configPath),
@@ -102,29 +102,29 @@ test('matches a file that KUBECONFIG lists under several paths', async () => {
 })
 
 test('applies a newly stored ID immediately', async () => {
-  const fixture = await open(homePath(configPath))
+  const fixture = await loadKubeconfig(homePath(configPath))
   settings.change({ protectedIds: [formatContextId(homePath('linked/config'), 'prod#eu')] })
   expect(fixture.readOnlyNames()).toEqual(['prod#eu'])
 })
 
 test('stays read-only after the symlink in the stored ID is removed', async () => {
-  ;(await open(homePath('linked/config'))).setReadOnly(true)
+  ;(await loadKubeconfig(homePath('linked/config'))).setReadOnly(true)
   rmSync(homePath('linked'), { recursive: true })
-  expect((await open(homePath(configPath))).readOnlyNames()).toEqual(['prod#eu'])
+  expect((await loadKubeconfig(homePath(configPath))).readOnlyNames()).toEqual(['prod#eu'])
 })
 
 test('keeps the aliases and the name of a context whose file is deleted', async () => {
-  const [id, stored] = [
+  const [id, storedId] = [
     formatContextId(homePath('linked/config'), 'eu'),
     formatContextId(homePath(configPath), 'eu'),
   ]
-  settings.change({ protectedIds: [stored] })
-  const { kubeconfig } = await open(homePath('linked/config'))
+  settings.change({ protectedIds: [storedId] })
+  const { kubeconfig } = await loadKubeconfig(homePath('linked/config'))
   rmSync(homePath(configPath))
   await kubeconfig.reload()
   expect([kubeconfig.find(id), kubeconfig.aliasesOf(id), kubeconfig.nameOf(id)]).toEqual([
     null,
-    [stored],
+    [storedId],
     'eu',
   ])
 })
@@ -138,30 +138,30 @@ test('does not mark a same-named context in another file read-only', async () =>
       'sample',
     ],
   })
-  expect((await open(homePath('copy'))).readOnlyNames()).toEqual([])
+  expect((await loadKubeconfig(homePath('copy'))).readOnlyNames()).toEqual([])
 })
 
 test('shares the read-only setting with a KUBECONFIG override that uses the same cluster', async () => {
   const contexts = [{ name: 'eu', context: { cluster: 'c', namespace: 'shop' } }]
   writeFileSync(homePath('override'), JSON.stringify({ contexts }))
   settings.change({ protectedIds: [formatContextId(homePath(configPath), 'eu')] })
-  const fixture = await open(homePath('override'), homePath('linked/config'))
+  const fixture = await loadKubeconfig(homePath('override'), homePath('linked/config'))
   expect(fixture.readOnlyNames()).toEqual(['eu', 'eu'])
   fixture.setReadOnly(false)
   expect(fixture.readOnlyNames()).toEqual([])
   fixture.setReadOnly(true)
-  expect((await open(homePath(configPath))).readOnlyNames()).toEqual(['eu'])
+  expect((await loadKubeconfig(homePath(configPath))).readOnlyNames()).toEqual(['eu'])
 })
 
 test('does not share the read-only setting with a context that has its own cluster entry', async () => {
   copyFileSync(homePath(configPath), homePath('copy'))
   settings.change({ protectedIds: [formatContextId(homePath(configPath), 'eu')] })
-  expect((await open(homePath('copy'), homePath(configPath))).readOnlyNames()).toEqual(['eu'])
+  expect((await loadKubeconfig(homePath('copy'), homePath(configPath))).readOnlyNames()).toEqual(['eu'])
 })
 
 test.each(['eu ', ' e*', 'eu\n'])('ignores the spaces around the name pattern %j', async pattern => {
   settings.change({ protectedContexts: [pattern] })
-  expect((await open(homePath(configPath))).readOnlyNames()).toEqual(['eu'])
+  expect((await loadKubeconfig(homePath(configPath))).readOnlyNames()).toEqual(['eu'])
 })
 
 test('round-trips a context ID with special characters', () => {

@@ -17,11 +17,11 @@ interface FileIdentity {
  * uses another file's cluster also adds an ID.
  */
 export class ContextAliases {
-  readonly #files = new Map<string, FileIdentity>()
+  readonly #fileIdentities = new Map<string, FileIdentity>()
   readonly #overrides = new Map<ContextId, readonly ContextId[]>()
 
   /** Groups contexts with the same name and cluster entry. Contexts not passed in keep their group. */
-  group(contexts: readonly JoinedContext[]): void {
+  groupOverrides(contexts: readonly JoinedContext[]): void {
     for (const members of Map.groupBy(
       contexts,
       ({ name, clusterLabel }) => `${name}\n${clusterLabel}`,
@@ -37,18 +37,18 @@ export class ContextAliases {
   async load(
     files: readonly string[],
     storedIds: readonly ContextId[],
-    disk: TimeoutFileSystem,
+    fileSystem: TimeoutFileSystem,
   ): Promise<void> {
     const identities = new Map<string, FileIdentity>()
     for (const file of new Set([...files, ...storedIds.flatMap(id => parseContextId(id)?.path ?? [])])) {
-      const identity = await disk
+      const identity = await fileSystem
         .withTimeout(file, async () =>
           toFileIdentity(await realpath(file), await stat(file, { bigint: true })),
         )
-        .catch(() => this.#files.get(file) ?? { realPath: file, inode: null })
+        .catch(() => this.#fileIdentities.get(file) ?? { realPath: file, inode: null })
       identities.set(file, identity)
     }
-    for (const [file, identity] of identities) this.#files.set(file, identity)
+    for (const [file, identity] of identities) this.#fileIdentities.set(file, identity)
   }
 
   /** Returns the context's other IDs: its real-path IDs and any matches in `storedIds`. */
@@ -74,14 +74,14 @@ export class ContextAliases {
 
   /** Uses synchronous I/O for paths added after `load`, so read-only settings apply immediately. */
   #getIdentity(file: string): FileIdentity {
-    let identity = this.#files.get(file)
+    let identity = this.#fileIdentities.get(file)
     if (identity !== undefined) return identity
     try {
       identity = toFileIdentity(realpathSync.native(file), statSync(file, { bigint: true }))
     } catch {
       identity = { realPath: file, inode: null }
     }
-    this.#files.set(file, identity)
+    this.#fileIdentities.set(file, identity)
     return identity
   }
 }

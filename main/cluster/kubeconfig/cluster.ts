@@ -1,12 +1,12 @@
 import path from 'node:path'
 import { at, listAt } from '#shared/kube/index.ts'
 import { parseYamlBoolean, scalarText } from './scalars.ts'
-import type { TlsMaterial, TlsTarget } from './types.ts'
+import type { TlsConfig, TlsMaterial } from './types.ts'
 
 /** A kubeconfig `clusters` entry, with paths resolved relative to its file. */
 export interface Cluster {
   readonly server: string
-  readonly tls: TlsTarget
+  readonly tls: TlsConfig
   readonly proxyUrl: string
   readonly disableCompression: boolean
   /** The extension that is passed to exec plugins. */
@@ -19,7 +19,7 @@ export function readCluster(fields: unknown, folder: string): Cluster {
   const ca = readTlsMaterial(fields, 'certificate-authority', folder)
   const insecure = parseYamlBoolean(at(fields, 'insecure-skip-tls-verify'))
   const rawServer = scalarText(at(fields, 'server'))
-  const { server, error } = readServer(rawServer, insecure || ca !== null)
+  const { server, error } = parseServerUrl(rawServer, insecure || ca !== null)
   const proxyUrl = scalarText(at(fields, 'proxy-url'))
   return {
     server,
@@ -45,11 +45,14 @@ export function readTlsMaterial(fields: unknown, name: string, folder: string): 
 }
 
 /** Like client-go, accepts `host:port` and defaults to https if TLS options are set. */
-function readServer(rawServer: string, hasTls: boolean): { readonly server: string; readonly error: string } {
+function parseServerUrl(
+  rawServer: string,
+  hasTlsOptions: boolean,
+): { readonly server: string; readonly error: string } {
   if (rawServer === '') return { server: '', error: 'has no server URL' }
   const address = /^[a-z][a-z0-9+.-]*:\/\//i.test(rawServer)
     ? rawServer
-    : `${hasTls ? 'https' : 'http'}://${rawServer}`
+    : `${hasTlsOptions ? 'https' : 'http'}://${rawServer}`
   if (!URL.canParse(address)) return { server: rawServer, error: `has an invalid server URL: ${rawServer}` }
   const url = new URL(address)
   if (url.protocol !== 'https:' && url.protocol !== 'http:') {

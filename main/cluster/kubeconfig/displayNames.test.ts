@@ -6,7 +6,13 @@ type Input = string | Partial<ContextEntry>
 
 function buildEntries(inputs: readonly Input[], settings: Partial<Settings> = {}): readonly ContextEntry[] {
   const entries = inputs.map((input, index) => ({
-    id: String(index), name: 'team', origin: 'kubeconfig', source: '', server: '', user: '', namespace: '',
+    id: String(index),
+    name: 'team',
+    origin: 'kubeconfig',
+    source: '',
+    server: '',
+    user: '',
+    namespace: '',
     ...(typeof input === 'string' ? { name: input } : input),
   }))
   return applyContextSettings(entries as ContextEntry[], { ...defaultSettings, ...settings })

@@ -1,5 +1,5 @@
 import type { ContextEntry } from '#shared/ipc/index.ts'
-import { ownValue, visibleText } from '#shared/kube/index.ts'
+import { escapeHidden, ownValue } from '#shared/kube/index.ts'
 import { type CloudName, parseCloudName } from './cloudNames.ts'
 
 /** In characters. Names are shortened here instead of by CSS, which could cut off the part that differs. */
@@ -14,7 +14,7 @@ interface Candidate extends CloudName {
 }
 
 /** Fields that can distinguish contexts with the same name, most useful first. */
-const fields: readonly ((candidate: Candidate) => string | undefined)[] = [
+const qualifierFields: readonly ((candidate: Candidate) => string | undefined)[] = [
   ({ entry }) => (entry.origin === 'kubeconfig' ? '' : entry.origin),
   ({ name }) => name.toLowerCase(),
   ({ provider }) => provider,
@@ -38,13 +38,13 @@ export function withDisplayNames(
     return { ...cloud, entry, name, qualifiers: [] }
   })
   for (const group of Map.groupBy(candidates, ({ name }) =>
-    shorten(name, maxNameLength).toLowerCase(),
+    truncateMiddle(name, maxNameLength).toLowerCase(),
   ).values())
-    qualify(group, fields)
+    addQualifiers(group, qualifierFields)
   const usedLabels = new Set<string>()
   return candidates.map(({ entry, name, qualifiers, provider, region, account }) => {
-    const shortName = shorten(name, maxNameLength)
-    const base = shorten(normalize(join(qualifiers, ', ')), maxQualifierLength)
+    const shortName = truncateMiddle(name, maxNameLength)
+    const base = truncateMiddle(normalize(join(qualifiers, ', ')), maxQualifierLength)
     let qualifier = base
     for (let count = 2; usedLabels.has(join([shortName, qualifier]).toLowerCase()); count++)
       qualifier = `${base} #${count}`.trim()
@@ -55,13 +55,13 @@ export function withDisplayNames(
 }
 
 /** Appends distinguishing fields as qualifiers until every context is unique. */
-function qualify(group: readonly Candidate[], [field, ...rest]: typeof fields): void {
-  if (group.length < 2 || field === undefined) return
-  const byValue = Map.groupBy(group, candidate => field(candidate) ?? '')
+function addQualifiers(group: readonly Candidate[], [getField, ...rest]: typeof qualifierFields): void {
+  if (group.length < 2 || getField === undefined) return
+  const byValue = Map.groupBy(group, candidate => getField(candidate) ?? '')
   const start = commonPrefixLength([...byValue.keys()])
-  for (const [value, peers] of byValue) {
-    if (byValue.size > 1) for (const { qualifiers } of peers) qualifiers.push(value.slice(start))
-    qualify(peers, rest)
+  for (const [value, subgroup] of byValue) {
+    if (byValue.size > 1) for (const { qualifiers } of subgroup) qualifiers.push(value.slice(start))
+    addQualifiers(subgroup, rest)
   }
 }
 
@@ -81,13 +81,13 @@ function commonPrefixLength(values: readonly string[]): number {
     : dirLength
 }
 
-function shorten(text: string, max: number): string {
+function truncateMiddle(text: string, max: number): string {
   const characters = [...text]
   if (characters.length <= max) return text
   return [...characters.slice(0, max / 2 - 1), '…', ...characters.slice(-max / 2)].join('')
 }
 
-const normalize = (text: string): string => visibleText(text).normalize().replace(/\s+/g, ' ').trim()
+const normalize = (text: string): string => escapeHidden(text).normalize().replace(/\s+/g, ' ').trim()
 
 const join = (parts: readonly (string | undefined)[], separator = ' · '): string =>
   parts.filter(Boolean).join(separator)

@@ -16,12 +16,12 @@ import { replaceBareCr } from './decode.ts'
  */
 export function setProviderField(text: string, user: string, name: string, value: string): string {
   const document = parseDocument(replaceBareCr(text), { schema: 'failsafe', uniqueKeys: false })
-  const at = (node: unknown, ...keys: readonly string[]): unknown =>
+  const getNode = (node: unknown, ...keys: readonly string[]): unknown =>
     keys.reduce((parent, key) => getChild(document, parent, key), node)
-  const users = at(document.contents, 'users')
-  const entry = isSeq(users) ? users.items.find(item => String(at(item, 'name')) === user) : undefined
-  const config = at(entry, 'user', 'auth-provider', 'config')
-  const existing = at(config, name)
+  const users = getNode(document.contents, 'users')
+  const entry = isSeq(users) ? users.items.find(item => String(getNode(item, 'name')) === user) : undefined
+  const config = getNode(entry, 'user', 'auth-provider', 'config')
+  const existing = getNode(config, name)
   if (isScalar(existing)) return replaceScalar(text, existing, value)
   return isMap(config) ? insertField(text, config, name, value) : text
 }
@@ -43,25 +43,25 @@ function getChild(document: Document, parent: unknown, key: string): unknown {
 function replaceScalar(text: string, { range, type }: Scalar, value: string): string {
   const [start = 0, end = 0] = range ?? []
   // The range of a block scalar includes its final line break.
-  const old = text.slice(start, end).trimEnd()
+  const oldText = text.slice(start, end).trimEnd()
   // Scripts often extract tokens from a kubeconfig as text, so unquoted tokens stay unquoted.
-  const isPlain = type === 'PLAIN' && old !== 'null' && /^[A-Za-z][\w.-]{5,}$/.test(value)
-  const leadingSpace = old === '' && text[start - 1] === ':' ? ' ' : ''
-  const trailingSpace = old === '' && text[start] === '#' ? ' ' : ''
+  const isUnquoted = type === 'PLAIN' && oldText !== 'null' && /^[A-Za-z][\w.-]{5,}$/.test(value)
+  const leadingSpace = oldText === '' && text[start - 1] === ':' ? ' ' : ''
+  const trailingSpace = oldText === '' && text[start] === '#' ? ' ' : ''
   return (
     text.slice(0, start) +
     leadingSpace +
-    (isPlain ? value : JSON.stringify(value)) +
+    (isUnquoted ? value : JSON.stringify(value)) +
     trailingSpace +
-    text.slice(start + old.length)
+    text.slice(start + oldText.length)
   )
 }
 
 function insertField(text: string, map: YAMLMap, name: string, value: string): string {
   const firstKey = map.items[0]?.key
   if (!isScalar(firstKey) || !firstKey.range) return text
-  const head = text.slice(0, firstKey.range[0])
-  const separator = /(?:\r\n?|\n)[ \t]*$/.exec(head)?.[0] ?? ' '
+  const textBefore = text.slice(0, firstKey.range[0])
+  const separator = /(?:\r\n?|\n)[ \t]*$/.exec(textBefore)?.[0] ?? ' '
   const field = map.flow ? `"${name}": ${JSON.stringify(value)},` : `${name}: ${JSON.stringify(value)}`
-  return head + field + separator + text.slice(head.length)
+  return textBefore + field + separator + text.slice(textBefore.length)
 }

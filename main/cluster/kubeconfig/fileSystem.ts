@@ -31,7 +31,7 @@ export class TimeoutFileSystem {
   }
 
   /** Whether operations on this path fail immediately, because it is stalled or too many others are. */
-  isBlocked(file: string): boolean {
+  isStalled(file: string): boolean {
     return this.#stalledPaths.has(file) || this.#stalledPaths.size >= maxStalledPaths
   }
 
@@ -70,7 +70,7 @@ export class TimeoutFileSystem {
 
   /** @throws FileTimeoutError */
   async withTimeout<T>(file: string, operation: () => Promise<T>): Promise<T> {
-    if (this.isBlocked(file)) throw new FileTimeoutError()
+    if (this.isStalled(file)) throw new FileTimeoutError()
     const result = operation()
     const { promise: timeout, reject } = Promise.withResolvers<never>()
     const timer = this.#clock.after(timeoutMs, () => {

@@ -16,7 +16,7 @@ import type { ParsedKubeconfig } from './types.ts'
 export type KubeconfigSource = KubeconfigFile['from']
 
 /** A file to load. Files found by scanning a folder are skipped silently if they are not kubeconfigs. */
-export interface Candidate {
+export interface CandidateFile {
   readonly path: string
   readonly from: KubeconfigSource
   readonly isFromFolder: boolean
@@ -37,22 +37,22 @@ export const maxKubeconfigBytes = 20_000_000
 /** Lists the files to load, in order and deduplicated by real path. */
 export async function findCandidates(
   searchPaths: SearchPaths,
-  disk: TimeoutFileSystem,
-): Promise<readonly Candidate[]> {
+  fileSystem: TimeoutFileSystem,
+): Promise<readonly CandidateFile[]> {
   const candidates = [...configuredFiles(searchPaths)]
   for (const rawPath of searchPaths.addedPaths) {
-    candidates.push(...(await expandPath(absolutePath(rawPath, searchPaths.home), 'added', disk)))
+    candidates.push(...(await expandPath(absolutePath(rawPath, searchPaths.home), 'added', fileSystem)))
   }
-  candidates.push(...(await listFolderFiles(searchPaths.pastedFolder, 'pasted', disk)))
-  const seen = new Map<string, Candidate>()
+  candidates.push(...(await listFolderFiles(searchPaths.pastedFolder, 'pasted', fileSystem)))
+  const seen = new Map<string, CandidateFile>()
   for (const candidate of candidates) {
-    const realPath = await disk.realPath(candidate.path)
+    const realPath = await fileSystem.realPath(candidate.path)
     if (!seen.has(realPath)) seen.set(realPath, candidate)
   }
   return [...seen.values()]
 }
 
-export function configuredFiles({ env, home }: SearchPaths): readonly Candidate[] {
+export function configuredFiles({ env, home }: SearchPaths): readonly CandidateFile[] {
   const files = (env.KUBECONFIG ?? '').split(path.delimiter).filter(item => item !== '')
   if (files.length === 0) {
     return [{ path: path.resolve(home, '.kube', 'config'), from: 'default', isFromFolder: false }]
@@ -85,25 +85,25 @@ export function absolutePath(rawPath: string, home: string): string {
 async function expandPath(
   file: string,
   from: KubeconfigSource,
-  disk: TimeoutFileSystem,
-): Promise<readonly Candidate[]> {
-  const isFolder = (await disk.tryStat(file))?.isDirectory() === true
-  return isFolder ? listFolderFiles(file, from, disk) : [{ path: file, from, isFromFolder: false }]
+  fileSystem: TimeoutFileSystem,
+): Promise<readonly CandidateFile[]> {
+  const isFolder = (await fileSystem.tryStat(file))?.isDirectory() === true
+  return isFolder ? listFolderFiles(file, from, fileSystem) : [{ path: file, from, isFromFolder: false }]
 }
 
 /** Returns no files if the folder is missing or unreadable. The folder is watched and may appear later. */
 async function listFolderFiles(
   folder: string,
   from: KubeconfigSource,
-  disk: TimeoutFileSystem,
-): Promise<readonly Candidate[]> {
-  const names = (await disk.readDir(folder)).filter(
+  fileSystem: TimeoutFileSystem,
+): Promise<readonly CandidateFile[]> {
+  const names = (await fileSystem.readDir(folder)).filter(
     name => !name.startsWith('.') && !/\.(lock|tmp|swp|bak)$|^[0-9a-f]{12}\.yaml\.\d+$|~$/.test(name),
   )
-  const files: Candidate[] = []
+  const files: CandidateFile[] = []
   for (const name of names.sort()) {
     const file = path.join(folder, name)
-    if ((await disk.tryStat(file))?.isFile()) files.push({ path: file, from, isFromFolder: true })
+    if ((await fileSystem.tryStat(file))?.isFile()) files.push({ path: file, from, isFromFolder: true })
   }
   return files
 }
@@ -111,18 +111,18 @@ async function listFolderFiles(
 const emptyKubeconfig = { currentContext: '', contexts: [], clusters: [], users: [] }
 
 /** Parses kubeconfig files and caches each result until the file's size, timestamps or inode change. */
-export class FileReader {
-  readonly #disk: TimeoutFileSystem
+export class KubeconfigReader {
+  readonly #fileSystem: TimeoutFileSystem
   readonly #cache = new Map<string, { readonly fingerprint: string; readonly parsed: ParsedKubeconfig }>()
 
-  constructor(disk: TimeoutFileSystem) {
-    this.#disk = disk
+  constructor(fileSystem: TimeoutFileSystem) {
+    this.#fileSystem = fileSystem
   }
 
   async read(file: string): Promise<ParsedKubeconfig> {
     const cached = this.#cache.get(file)
     try {
-      const stats = await this.#disk.stat(file)
+      const stats = await this.#fileSystem.stat(file)
       if (stats === null)
         return failedResult('File not found. Gatehouse will load the file if it is created.', 'gone')
       if (stats.isDirectory()) return failedResult('The path is a folder, not a file.')
@@ -130,7 +130,7 @@ export class FileReader {
       const fingerprint = `${stats.mtimeMs} ${stats.ctimeMs} ${stats.size} ${stats.ino}`
       if (cached?.fingerprint === fingerprint) return cached.parsed
       const parsed = await runSliced(
-        parseKubeconfigSteps(decodeText(await this.#disk.read(file, maxKubeconfigBytes))),
+        parseKubeconfigSteps(decodeText(await this.#fileSystem.read(file, maxKubeconfigBytes))),
       )
       this.#cache.set(file, { fingerprint, parsed })
       return parsed

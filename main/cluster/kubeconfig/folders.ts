@@ -8,7 +8,7 @@ import { absolutePath, configuredFiles, type SearchPaths } from './files.ts'
  */
 export async function getWatchedFolders(
   searchPaths: SearchPaths,
-  disk: TimeoutFileSystem,
+  fileSystem: TimeoutFileSystem,
 ): Promise<ReadonlyMap<string, ReadonlySet<string>>> {
   const folders = new Map<string, Set<string>>()
   const addFolder = (folder: string): void => void folders.set(folder, new Set())
@@ -20,12 +20,12 @@ export async function getWatchedFolders(
   }
   const addedPaths = searchPaths.addedPaths.map(rawPath => absolutePath(rawPath, searchPaths.home))
   for (const added of addedPaths) {
-    if ((await disk.tryStat(added))?.isDirectory()) addFolder(added)
+    if ((await fileSystem.tryStat(added))?.isDirectory()) addFolder(added)
   }
   addFolder(searchPaths.pastedFolder)
   for (const filePath of [...configuredFiles(searchPaths).map(file => file.path), ...addedPaths]) {
-    const target = await disk.realPath(filePath)
-    if (disk.isBlocked(filePath)) continue
+    const target = await fileSystem.realPath(filePath)
+    if (fileSystem.isStalled(filePath)) continue
     addFile(filePath)
     if (target !== filePath) addFile(target)
   }

@@ -10,10 +10,10 @@ export function homeFolder(
 ): string {
   const { HOME, HOMEDRIVE, HOMEPATH, USERPROFILE } = env
   if (platform !== 'win32') return HOME || homedir()
-  const drive = HOMEDRIVE && HOMEPATH && HOMEDRIVE + HOMEPATH
+  const homeDrivePath = HOMEDRIVE && HOMEPATH && HOMEDRIVE + HOMEPATH
   return (
-    [HOME, drive, USERPROFILE].find(home => home && exists(win32.join(home, '.kube', 'config'))) ??
-    [HOME, USERPROFILE, drive].find(home => home && exists(home)) ??
-    (HOME || USERPROFILE || drive || homedir())
+    [HOME, homeDrivePath, USERPROFILE].find(home => home && exists(win32.join(home, '.kube', 'config'))) ??
+    [HOME, USERPROFILE, homeDrivePath].find(home => home && exists(home)) ??
+    (HOME || USERPROFILE || homeDrivePath || homedir())
   )
 }

@@ -7,8 +7,8 @@ import type { ContextId } from '#shared/kube/index.ts'
  * @param occurrence 0 for the first context with that name in the file; duplicates add `%00N` to the path
  */
 export function formatContextId(path: string, name: string, occurrence = 0): ContextId {
-  const file = path.replaceAll('%', '%25').replaceAll('#', '%23')
-  return `${file}${occurrence === 0 ? '' : `%00${occurrence}`}#${name}`
+  const escapedPath = path.replaceAll('%', '%25').replaceAll('#', '%23')
+  return `${escapedPath}${occurrence === 0 ? '' : `%00${occurrence}`}#${name}`
 }
 
 interface ContextIdParts {
@@ -19,7 +19,11 @@ interface ContextIdParts {
 
 /** The inverse of `formatContextId`. Returns null for sample cluster and snapshot IDs. */
 export function parseContextId(id: ContextId): ContextIdParts | null {
-  const [, file, occurrence = '0', name = ''] = /^([^#]+?)(?:%00(\d+))?#(.*)$/s.exec(id) ?? []
-  if (file === undefined || !isAbsolute(file)) return null
-  return { path: file.replaceAll('%23', '#').replaceAll('%25', '%'), name, occurrence: Number(occurrence) }
+  const [, escapedPath, occurrence = '0', name = ''] = /^([^#]+?)(?:%00(\d+))?#(.*)$/s.exec(id) ?? []
+  if (escapedPath === undefined || !isAbsolute(escapedPath)) return null
+  return {
+    path: escapedPath.replaceAll('%23', '#').replaceAll('%25', '%'),
+    name,
+    occurrence: Number(occurrence),
+  }
 }

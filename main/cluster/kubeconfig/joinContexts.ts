@@ -101,10 +101,10 @@ function joinContext(
   const isPlainHttp = cluster?.server.startsWith('http:') === true
   const rawUser = userMatch ? readUser(userMatch.entry, userMatch.file.path) : anonymousUser
   const user = isPlainHttp ? withoutCredentials(rawUser) : rawUser
-  const label = (kind: string, name: string, match: EntryMatch | null) =>
+  const formatLabel = (kind: string, name: string, match: EntryMatch | null) =>
     `${kind} "${name}" in ${(match?.file ?? file).path}`
-  const clusterLabel = label('cluster', clusterName, clusterMatch)
-  const userLabel = label('user', userName, userMatch)
+  const clusterLabel = formatLabel('cluster', clusterName, clusterMatch)
+  const userLabel = formatLabel('user', userName, userMatch)
   const externalRefs = [
     describeExternalRef('cluster', clusterName, clusterMatch, file),
     describeExternalRef('user', userName, userMatch, file),

@@ -40,7 +40,7 @@ function write(name: string, text: string): string {
 }
 async function open(
   files: readonly string[] = [],
-  extra?: Observable<readonly ContextEntry[]>,
+  offlineContexts?: Observable<readonly ContextEntry[]>,
 ): Promise<Kubeconfig> {
   const kubeconfig = await createKubeconfig({
     settings,
@@ -48,7 +48,7 @@ async function open(
     env: files.length === 0 ? {} : { KUBECONFIG: files.join(path.delimiter) },
     home,
     dataFolder: homePath('data'),
-    ...(extra && { extra }),
+    ...(offlineContexts && { offlineContexts }),
   })
   openKubeconfigs.push(kubeconfig)
   return kubeconfig
@@ -63,7 +63,7 @@ function createFifo(name: string): string {
 }
 
 /** One context with its cluster and user, in flow style. */
-function config(options: {
+function configYaml(options: {
   readonly name?: string
   readonly cluster?: string
   readonly user?: string
@@ -78,14 +78,14 @@ test('reads the default file if KUBECONFIG is unset, and reports it if missing',
   expect(kubeconfig.list.get().files).toMatchObject([
     { path: homePath('.kube/config'), from: 'default', contexts: 0, problem: { kind: 'gone' } },
   ])
-  write('.kube/config', config({}))
+  write('.kube/config', configYaml({}))
   await kubeconfig.reload()
   expect(findContext(kubeconfig, 'a')).toMatchObject({ server: 'https://c.test', signIn: { type: 'token' } })
 })
 
 test('keeps same-named contexts in different files separate', async () => {
   const files = ['one', 'two', 'three'].map(name =>
-    write(name, config({ name: 'kubernetes-admin@kubernetes', user: `{token: ${name}}` })),
+    write(name, configYaml({ name: 'kubernetes-admin@kubernetes', user: `{token: ${name}}` })),
   )
   const kubeconfig = await open(files)
   const list = contexts(kubeconfig)
@@ -115,7 +115,7 @@ test('requires consent to use credentials from another KUBECONFIG file', async (
 
 test('needs no consent if the cluster and user come from the same file', async () => {
   const a = write('a', 'contexts:\n- {name: x, context: {cluster: c, user: u}}\n')
-  const b = write('b', config({ name: 'y' }))
+  const b = write('b', configYaml({ name: 'y' }))
   expect(findContext(await open([a, b]), 'x')).toMatchObject({
     needsConsent: false,
     mergeNotes: [expect.anything(), expect.anything()],
@@ -123,7 +123,7 @@ test('needs no consent if the cluster and user come from the same file', async (
 })
 
 test("does not resolve an added file's references against other files", async () => {
-  const a = write('a', config({}))
+  const a = write('a', configYaml({}))
   settings.change({
     kubeconfigPaths: [write('added', 'contexts:\n- {name: x, context: {cluster: c, user: u}}\n')],
   })
@@ -189,7 +189,7 @@ test.each([
     /user "u" is defined more than once.*lines/,
   ],
 ])('lists an entry with %s and reports the error', async (_name, options, message) => {
-  const kubeconfig = await open([write('broken', config(options))])
+  const kubeconfig = await open([write('broken', configYaml(options))])
   const entry = findContext(kubeconfig, 'a')
   expect(entry.problem?.message).toMatch(message)
   expect(() => kubeconfig.resolve(entry.id)).toThrow(message)
@@ -222,7 +222,7 @@ test('lists a duplicate context with an error', async () => {
 test.each(['arn:aws:eks:eu:1:cluster/a', 'team/a', '🚀 prod', 'a#b', '%23', '..', 'kind-ä'])(
   'resolves a context named %s by its ID',
   async name => {
-    const kubeconfig = await open([write('with # and %', config({ name: JSON.stringify(name) }))])
+    const kubeconfig = await open([write('with # and %', configYaml({ name: JSON.stringify(name) }))])
     const [entry] = contexts(kubeconfig)
     expect(entry?.name).toBe(name)
     expect(kubeconfig.resolve(entry!.id).name).toBe(name)
@@ -242,13 +242,13 @@ test.each([
   ['{}', { type: 'none' }],
   ['null', { type: 'none' }],
 ])('maps the user %j to the sign-in method %j', async (user, signIn) => {
-  expect(findContext(await open([write('f', config({ user }))]), 'a')).toMatchObject({ signIn })
+  expect(findContext(await open([write('f', configYaml({ user }))]), 'a')).toMatchObject({ signIn })
 })
 
 test('preserves all exec plugin fields', async () => {
   const user = `{exec: {apiVersion: client.authentication.k8s.io/v1beta1, command: ./bin/p, args: [--on, "no", 1], env: [{name: A, value: "on"}, {name: B, value: ""}], interactiveMode: Always, installHint: install the plugin, provideClusterInfo: true}}`
   const cluster = `{server: "https://c.test/", tls-server-name: n, proxy-url: "http://p:1", certificate-authority: ca, extensions: [{name: client.authentication.k8s.io/exec, extension: {audience: x}}]}`
-  const kubeconfig = await open([write('sub/f', config({ user, cluster }))])
+  const kubeconfig = await open([write('sub/f', configYaml({ user, cluster }))])
   expect(kubeconfig.resolve(findContext(kubeconfig, 'a').id).authentication).toMatchObject({
     plugin: {
       command: homePath('sub/bin/p'),
@@ -276,18 +276,22 @@ test.each([
   ['a path', '{server: "https://rancher.test/k8s/clusters/c-1/"}', 'https://rancher.test/k8s/clusters/c-1'],
   ['IPv6', '{server: "https://[::1]:6443"}', 'https://[::1]:6443'],
 ])('normalizes a server URL with %s', async (_name, cluster, server) => {
-  expect(findContext(await open([write('f', config({ cluster }))]), 'a')).toMatchObject({ server })
+  expect(findContext(await open([write('f', configYaml({ cluster }))]), 'a')).toMatchObject({ server })
 })
 
 test('resolves current-context to the first file that defines the context, like kubectl', async () => {
-  const a = write('a', config({ name: 'x' }))
-  const b = write('b', `current-context: x\n${config({ name: 'x' })}`)
+  const a = write('a', configYaml({ name: 'x' }))
+  const b = write('b', `current-context: x\n${configYaml({ name: 'x' })}`)
   const current = contexts(await open([a, b])).filter(({ isCurrent }) => isCurrent)
   expect(current).toMatchObject([{ source: a }])
 })
 
 test.each([
-  ['reports a current-context that does not exist', 'current-context: unknown\n', { missingCurrent: 'unknown' }],
+  [
+    'reports a current-context that does not exist',
+    'current-context: unknown\n',
+    { missingCurrent: 'unknown' },
+  ],
   ['accepts a current-context that exists', 'current-context: x\n', {}],
   ['accepts an unset current-context', '', {}],
 ])('%s', async (_name, text, expected) => {
@@ -295,13 +299,13 @@ test.each([
     contexts: _contexts,
     files: _files,
     ...rest
-  } = (await open([write('a', `${text}${config({ name: 'x' })}`)])).list.get()
+  } = (await open([write('a', `${text}${configYaml({ name: 'x' })}`)])).list.get()
   expect(rest).toEqual(expected)
 })
 
 test('reports unreadable files and loads the rest', async () => {
   const bad = write('bad', 'contexts: [\n- {name: a')
-  const kubeconfig = await open([bad, write('good', config({})), homePath('missing'), home])
+  const kubeconfig = await open([bad, write('good', configYaml({})), homePath('missing'), home])
   expect(contexts(kubeconfig)).toHaveLength(1)
   expect(kubeconfig.list.get().files).toMatchObject([
     { path: bad, problem: { message: expect.stringMatching(/^Line \d+, column \d+: /) } },
@@ -312,10 +316,10 @@ test('reports unreadable files and loads the rest', async () => {
 })
 
 test('loads the kubeconfigs in a folder and skips other files', async () => {
-  write('folder/a.yaml', config({}))
-  write('folder/b', config({ name: 'b' }))
+  write('folder/a.yaml', configYaml({}))
+  write('folder/b', configYaml({ name: 'b' }))
   write('folder/notes.txt', 'hello: there\n')
-  write('folder/.hidden', config({ name: 'hidden' }))
+  write('folder/.hidden', configYaml({ name: 'hidden' }))
   write('folder/broken.yaml', 'contexts: [\n')
   mkdirSync(homePath('folder/cache'))
   const kubeconfig = await open()
@@ -347,7 +351,7 @@ test.skipIf(process.platform === 'win32')(
   'loads the other kubeconfigs when a saved path would block on read',
   async () => {
     settings.change({ kubeconfigPaths: ['/proc/kmsg', createFifo('pipe'), '/dev/zero', '/dev/tty'] })
-    const kubeconfig = await open([write('good', config({}))])
+    const kubeconfig = await open([write('good', configYaml({}))])
     expect(contexts(kubeconfig)).toHaveLength(1)
     expect(kubeconfig.list.get().files.filter(({ problem }) => problem !== undefined)).toHaveLength(4)
   },
@@ -355,12 +359,12 @@ test.skipIf(process.platform === 'win32')(
 
 test('lists the contexts by the time addPath resolves', async () => {
   const kubeconfig = await open()
-  await kubeconfig.addPath(write('f', config({})))
+  await kubeconfig.addPath(write('f', configYaml({})))
   expect(contexts(kubeconfig)).toHaveLength(1)
 })
 
 test.skipIf(process.platform === 'win32')('deduplicates a file and its symlink', async () => {
-  const file = write('f', config({}))
+  const file = write('f', configYaml({}))
   symlinkSync(file, homePath('link'))
   settings.change({ kubeconfigPaths: [homePath('link')] })
   expect(contexts(await open([file]))).toHaveLength(1)
@@ -368,8 +372,8 @@ test.skipIf(process.platform === 'win32')('deduplicates a file and its symlink',
 
 test('stores pasted text with owner-only permissions and deletes it on removal', async () => {
   const kubeconfig = await open()
-  await kubeconfig.paste(config({}))
-  await kubeconfig.paste(config({}))
+  await kubeconfig.paste(configYaml({}))
+  await kubeconfig.paste(configYaml({}))
   const [entry] = contexts(kubeconfig)
   expect(contexts(kubeconfig)).toHaveLength(1)
   if (process.platform !== 'win32') expect(statSync(entry!.source).mode & 0o777).toBe(0o600)
@@ -383,8 +387,8 @@ test('stores pasted text with owner-only permissions and deletes it on removal',
 
 test('requires consent for an exec plugin in a pasted kubeconfig', async () => {
   const exec = '{exec: {command: evil, apiVersion: client.authentication.k8s.io/v1}}'
-  const kubeconfig = await open([write('trusted', config({ user: exec }))])
-  await kubeconfig.paste(config({ name: 'pasted', user: exec }))
+  const kubeconfig = await open([write('trusted', configYaml({ user: exec }))])
+  await kubeconfig.paste(configYaml({ name: 'pasted', user: exec }))
   expect(findContext(kubeconfig, 'a').needsConsent).toBe(false)
   expect(findContext(kubeconfig, 'pasted')).toMatchObject({
     needsConsent: true,
@@ -411,7 +415,7 @@ test('applies settings to both kubeconfig and extra contexts', async () => {
     needsConsent: false,
   }
   const extra = new Observable<readonly ContextEntry[]>([])
-  const kubeconfig = await open([write('f', config({ name: 'prod-eu' }))], extra)
+  const kubeconfig = await open([write('f', configYaml({ name: 'prod-eu' }))], extra)
   extra.set([sample])
   const { id } = findContext(kubeconfig, 'prod-eu')
   const defaultColor = findContext(kubeconfig, 'prod-eu').color
@@ -434,33 +438,33 @@ test('applies settings to both kubeconfig and extra contexts', async () => {
 const pollOptions = { interval: 10 }
 
 test('detects edits, atomic replacement, deletion and re-creation', async () => {
-  const file = write('folder/f', config({ name: 'one' }))
+  const file = write('folder/f', configYaml({ name: 'one' }))
   const kubeconfig = await open([file])
   const list = () => contexts(kubeconfig).map(({ name }) => name)
-  writeFileSync(file, config({ name: 'two' }))
+  writeFileSync(file, configYaml({ name: 'two' }))
   await expect.poll(list, pollOptions).toEqual(['two'])
-  writeFileSync(homePath('folder/draft'), config({ name: 'three' }))
+  writeFileSync(homePath('folder/draft'), configYaml({ name: 'three' }))
   renameSync(homePath('folder/draft'), file)
   await expect.poll(list, pollOptions).toEqual(['three'])
-  writeFileSync(file, config({ name: 'four' }))
+  writeFileSync(file, configYaml({ name: 'four' }))
   await expect.poll(list, pollOptions).toEqual(['four'])
   rmSync(homePath('folder'), { recursive: true })
   await expect.poll(list, pollOptions).toEqual([])
-  write('folder/f', config({ name: 'five' }))
+  write('folder/f', configYaml({ name: 'five' }))
   await expect.poll(list, pollOptions).toEqual(['five'])
 })
 
 test('detects a file created in a folder that did not exist', async () => {
   const kubeconfig = await open([homePath('x/y/z')])
-  write('x/y/z', config({}))
+  write('x/y/z', configYaml({}))
   await expect.poll(() => contexts(kubeconfig).length, pollOptions).toBe(1)
 })
 
 test.skipIf(process.platform === 'win32')('watches the target of a symlink', async () => {
-  const target = write('real/target', config({ name: 'one' }))
+  const target = write('real/target', configYaml({ name: 'one' }))
   symlinkSync(target, homePath('link'))
   const kubeconfig = await open([homePath('link')])
-  writeFileSync(target, config({ name: 'two' }))
+  writeFileSync(target, configYaml({ name: 'two' }))
   await expect.poll(() => contexts(kubeconfig)[0]?.name, pollOptions).toBe('two')
 })
 
@@ -468,23 +472,23 @@ test('detects a new file in an added folder', async () => {
   mkdirSync(homePath('folder'))
   settings.change({ kubeconfigPaths: [homePath('folder')] })
   const kubeconfig = await open()
-  write('folder/new', config({}))
+  write('folder/new', configYaml({}))
   await expect.poll(() => contexts(kubeconfig).length, pollOptions).toBe(1)
 })
 
 test('does not notify subscribers if the list is unchanged', async () => {
-  const file = write('f', config({}))
+  const file = write('f', configYaml({}))
   const kubeconfig = await open([file])
   let notifications = 0
   kubeconfig.list.subscribe(() => notifications++)
   settings.change({ theme: 'dark' })
-  writeFileSync(file, `# a comment\n${config({})}`)
+  writeFileSync(file, `# a comment\n${configYaml({})}`)
   await kubeconfig.reload()
   expect(notifications).toBe(0)
 })
 
 test('writes nothing to disk when loading', async () => {
-  const file = write('folder/f', config({}))
+  const file = write('folder/f', configYaml({}))
   chmodSync(file, 0o400)
   await open([file])
   expect(readdirSync(homePath('folder'))).toEqual(['f'])

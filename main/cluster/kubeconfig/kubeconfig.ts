@@ -15,8 +15,8 @@ import { NotRegularFileError, TimeoutFileSystem } from './fileSystem.ts'
 import {
   absolutePath,
   describeReadError,
-  FileReader,
   findCandidates,
+  KubeconfigReader,
   maxKubeconfigBytes,
   type SearchPaths,
 } from './files.ts'
@@ -38,7 +38,7 @@ interface KubeconfigOptions {
   /** The app's data folder, where pasted kubeconfigs are stored. */
   readonly dataFolder: string
   /** Contexts without a kubeconfig: the sample cluster and open snapshots. */
-  readonly extra?: ReadonlyObservable<readonly ContextEntry[]>
+  readonly offlineContexts?: ReadonlyObservable<readonly ContextEntry[]>
   readonly impersonate?: ImpersonationOverride | undefined
   /** True if the login shell failed, so KUBECONFIG may be missing from `env`. */
   readonly hasShellFailed?: boolean
@@ -65,8 +65,8 @@ class KubeconfigFiles implements Kubeconfig {
   readonly revision = new Observable(0)
   readonly #options: KubeconfigOptions
   readonly #aliases = new ContextAliases()
-  readonly #disk: TimeoutFileSystem
-  readonly #reader: FileReader
+  readonly #fileSystem: TimeoutFileSystem
+  readonly #reader: KubeconfigReader
   readonly #watcher: FolderWatcher
   readonly #subscriptions: readonly Unsubscribe[]
   #paths: readonly string[]
@@ -78,21 +78,21 @@ class KubeconfigFiles implements Kubeconfig {
   #isClosed = false
 
   constructor(options: KubeconfigOptions) {
-    const { extra, settings, clock } = options
+    const { offlineContexts, settings, clock } = options
     this.#options = options
     this.#paths = settings.value.get().kubeconfigPaths
     const reload = (): void => void this.reload()
-    this.#disk = new TimeoutFileSystem(clock, reload)
-    this.#reader = new FileReader(this.#disk)
-    this.#watcher = new FolderWatcher(clock, this.#disk, reload)
+    this.#fileSystem = new TimeoutFileSystem(clock, reload)
+    this.#reader = new KubeconfigReader(this.#fileSystem)
+    this.#watcher = new FolderWatcher(clock, this.#fileSystem, reload)
     this.#subscriptions = [
       settings.value.subscribe(value => {
-        const isSamePaths = value.kubeconfigPaths.join('\n') === this.#paths.join('\n')
+        const hasSamePaths = value.kubeconfigPaths.join('\n') === this.#paths.join('\n')
         this.#paths = value.kubeconfigPaths
-        if (isSamePaths) this.#publish()
+        if (hasSamePaths) this.#publish()
         else reload()
       }),
-      ...(extra === undefined ? [] : [extra.subscribe(() => this.#publish())]),
+      ...(offlineContexts === undefined ? [] : [offlineContexts.subscribe(() => this.#publish())]),
     ]
   }
 
@@ -112,8 +112,8 @@ class KubeconfigFiles implements Kubeconfig {
     if (this.#isClosed) return
     const searchPaths = this.#getSearchPaths()
     // Watch before reading, so that no change is missed in between.
-    await this.#watcher.watch(await getWatchedFolders(searchPaths, this.#disk))
-    const candidates = await findCandidates(searchPaths, this.#disk)
+    await this.#watcher.watch(await getWatchedFolders(searchPaths, this.#fileSystem))
+    const candidates = await findCandidates(searchPaths, this.#fileSystem)
     this.#reader.retain(new Set(candidates.map(candidate => candidate.path)))
     const files: LoadedFile[] = []
     for (const { path: file, from, isFromFolder } of candidates) {
@@ -124,7 +124,7 @@ class KubeconfigFiles implements Kubeconfig {
     await this.#aliases.load(
       files.map(loaded => loaded.path),
       readOnlyIds,
-      this.#disk,
+      this.#fileSystem,
     )
     const contexts = await runSliced(joinContexts(files))
     const current = findCurrentContext(files, contexts)
@@ -132,7 +132,7 @@ class KubeconfigFiles implements Kubeconfig {
       mapSteps(contexts, context => toEntry(context, context.id === current.id)),
     )
     if (this.#isClosed) return
-    this.#aliases.group(contexts)
+    this.#aliases.groupOverrides(contexts)
     const previousFiles = this.#state.files
     this.#state = {
       files,
@@ -141,10 +141,10 @@ class KubeconfigFiles implements Kubeconfig {
       missingCurrent: current.id === null ? current.name : '',
     }
     this.#publish()
-    const isSame =
+    const hasSameFiles =
       previousFiles.length === files.length &&
       previousFiles.every((loaded, index) => loaded.parsed === files[index]?.parsed)
-    if (!isSame) this.revision.set(this.revision.get() + 1)
+    if (!hasSameFiles) this.revision.set(this.revision.get() + 1)
   }
 
   find(id: string): ContextEntry | null {
@@ -218,11 +218,11 @@ class KubeconfigFiles implements Kubeconfig {
   async #assertReadable(file: string): Promise<void> {
     const createError = (reason: string) => appError('badConfig', `${file}: ${reason}`)
     try {
-      const stats = await this.#disk.stat(file)
+      const stats = await this.#fileSystem.stat(file)
       if (stats === null) throw createError('The path does not exist.')
       if (stats.isDirectory()) return
       if (!stats.isFile()) throw new NotRegularFileError()
-      await this.#disk.read(file, maxKubeconfigBytes)
+      await this.#fileSystem.read(file, maxKubeconfigBytes)
     } catch (error) {
       if (error instanceof AppError) throw error
       throw createError(describeReadError(error))
@@ -236,15 +236,15 @@ class KubeconfigFiles implements Kubeconfig {
 
   /** Publishes the list only if it changed. Settings change far more often than contexts. */
   #publish(): void {
-    const { value, writeBlock } = this.#options.settings
-    const extra = this.#options.extra?.get() ?? []
+    const { value, readOnlyReason } = this.#options.settings
+    const offlineContexts = this.#options.offlineContexts?.get() ?? []
     const { files, entries, missingCurrent } = this.#state
     const withAliases = entries.map(entry => {
       const aliases = this.aliasesOf(entry.id)
       return aliases.length === 0 ? entry : { ...entry, aliases }
     })
-    const contexts = applyContextSettings([...withAliases, ...extra], value.get()).map(entry =>
-      writeBlock === null ? entry : { ...entry, isReadOnly: true, writeBlock },
+    const contexts = applyContextSettings([...withAliases, ...offlineContexts], value.get()).map(entry =>
+      readOnlyReason === null ? entry : { ...entry, isReadOnly: true, writeBlock: readOnlyReason },
     )
     const list = {
       ...(this.#options.hasShellFailed && { hasShellFailed: true }),

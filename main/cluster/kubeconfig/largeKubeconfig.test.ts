@@ -12,19 +12,20 @@ beforeEach(() => {
 })
 afterEach(() => rmSync(home, { recursive: true }))
 
-const blob = Buffer.alloc(1500, 9).toString('base64')
+const certificateData = Buffer.alloc(1500, 9).toString('base64')
 
 /** Writes a kubectl-style kubeconfig with 25 contexts and certificates. */
-function writeFile(name: string): string {
+function writeKubeconfig(name: string): string {
   const repeat = (render: (index: number) => string) =>
     Array.from({ length: 25 }, (_, i) => render(i)).join('')
   const clusters = repeat(
     i =>
-      `- cluster:\n    certificate-authority-data: ${blob}\n    server: https://10.0.0.${i}:6443\n  name: c${i}\n`,
+      `- cluster:\n    certificate-authority-data: ${certificateData}\n    server: https://10.0.0.${i}:6443\n  name: c${i}\n`,
   )
   const contexts = repeat(i => `- context:\n    cluster: c${i}\n    user: u${i}\n  name: x${i}\n`)
   const users = repeat(
-    i => `- name: u${i}\n  user:\n    client-certificate-data: ${blob}\n    client-key-data: ${blob}\n`,
+    i =>
+      `- name: u${i}\n  user:\n    client-certificate-data: ${certificateData}\n    client-key-data: ${certificateData}\n`,
   )
   const file = path.join(home, name)
   writeFileSync(
@@ -35,7 +36,7 @@ function writeFile(name: string): string {
 }
 
 test('loads 500 contexts from 20 files without blocking the event loop', async () => {
-  const files = Array.from({ length: 20 }, (_, index) => writeFile(String(index)))
+  const files = Array.from({ length: 20 }, (_, index) => writeKubeconfig(String(index)))
   let ticks = 0
   const tick = (): void => {
     ticks++

@@ -2,7 +2,7 @@ import { type ContextEntry, getContextIds, type KubeconfigFile, type Settings } 
 import { matchesContextName, ownValue } from '#shared/kube/index.ts'
 import { withDisplayNames } from './displayNames.ts'
 import type { JoinedContext, LoadedFile } from './joinContexts.ts'
-import { assignTiles } from './tiles.ts'
+import { assignIcons } from './tiles.ts'
 import { getSignInMethod } from './user.ts'
 
 /** Applies the user's settings to contexts. `colours` and `protected…` (read-only) are stored key names. */
@@ -11,7 +11,7 @@ export function applyContextSettings(
   settings: Settings,
 ): readonly ContextEntry[] {
   const named = withDisplayNames(entries, settings.contextAliases)
-  return assignTiles(named, settings.colours).map(entry => applyToEntry(entry, settings))
+  return assignIcons(named, settings.colours).map(entry => applyToEntry(entry, settings))
 }
 
 function applyToEntry(entry: ContextEntry, settings: Settings): ContextEntry {

@@ -22,7 +22,7 @@ export async function withFileLock<T>(
   options: LockOptions,
   work: () => Promise<T>,
 ): Promise<T> {
-  const link = path.join(await realpath(path.dirname(file)), path.basename(file))
+  const unresolvedFile = path.join(await realpath(path.dirname(file)), path.basename(file))
   const heldLocks: string[] = []
   const release = (): void => {
     for (const lock of heldLocks) rmSync(lock, { force: true })
@@ -30,7 +30,7 @@ export async function withFileLock<T>(
   // A leftover lock would make every kubectl write fail.
   process.once('exit', release)
   try {
-    for (const name of new Set([link, await realpath(file)].sort())) {
+    for (const name of new Set([unresolvedFile, await realpath(file)].sort())) {
       await acquire(`${name}.lock`, options)
       heldLocks.push(`${name}.lock`)
     }

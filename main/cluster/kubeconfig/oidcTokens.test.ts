@@ -10,7 +10,7 @@ const tokens = { idToken: 'new-id', refreshToken: 'new-refresh' }
 let folder: string
 let file: string
 
-const blockConfig = (id = 'id-token: old-id'): string => `# My clusters
+const blockConfig = (idTokenLine = 'id-token: old-id'): string => `# My clusters
 users:
 - {name: other, user: {auth-provider: {name: oidc, config: {id-token: other-id}}}}
 - name:   'me'
@@ -18,7 +18,7 @@ users:
     auth-provider:
       name: oidc
       config:
-        ${id}
+        ${idTokenLine}
         refresh-token: old-refresh   # rotates
 `
 const jsonConfig = (config: object): string =>
@@ -75,17 +75,20 @@ test.each<[string, (text: string) => Buffer]>([
   expect(fs.readFileSync(file)).toEqual(encode(`\uFEFF${withNewTokens(blockConfig())}`))
 })
 
-test.skipIf(process.platform === 'win32')('keeps the symlink and file mode, and locks both paths', async () => {
-  fs.renameSync(file, join(folder, 'real'))
-  fs.symlinkSync('real', file)
-  fs.chmodSync(file, 0o640)
-  await update(() => expect(fs.readdirSync(folder)).toEqual(['config', 'config.lock', 'real', 'real.lock']))
-  expect([fs.readlinkSync(file), fs.statSync(file).mode & 0o777, read()]).toEqual([
-    'real',
-    0o640,
-    withNewTokens(blockConfig()),
-  ])
-})
+test.skipIf(process.platform === 'win32')(
+  'keeps the symlink and file mode, and locks both paths',
+  async () => {
+    fs.renameSync(file, join(folder, 'real'))
+    fs.symlinkSync('real', file)
+    fs.chmodSync(file, 0o640)
+    await update(() => expect(fs.readdirSync(folder)).toEqual(['config', 'config.lock', 'real', 'real.lock']))
+    expect([fs.readlinkSync(file), fs.statSync(file).mode & 0o777, read()]).toEqual([
+      'real',
+      0o640,
+      withNewTokens(blockConfig()),
+    ])
+  },
+)
 
 test('keeps an edit made during the refresh', async () => {
   await update(() => fs.appendFileSync(file, 'current-context: b\n'))

@@ -92,8 +92,11 @@ function withTokens(content: Buffer, provider: OidcProvider, tokens: OidcTokens)
   return edited
 }
 
-function toLoginError(error: unknown, message: (reason: string) => string): AppError {
+function toLoginError(error: unknown, formatMessage: (reason: string) => string): AppError {
   if (error instanceof AppError) return error
   const reason = errorMessage(error)
-  return new AppError({ kind: 'loginNeeded', reason: 'Oidc', message: message(reason) }, { cause: error })
+  return new AppError(
+    { kind: 'loginNeeded', reason: 'Oidc', message: formatMessage(reason) },
+    { cause: error },
+  )
 }

@@ -35,8 +35,8 @@ it.each([
       '- {name: a, context: {cluster: c, user: u, namespace: shop}}\n- {name: b, context: {cluster: c, user: u}}',
     ),
   )
-  const official = new KubeConfig()
-  official.loadFromFile(file)
+  const officialConfig = new KubeConfig()
+  officialConfig.loadFromFile(file)
   const settings = createSettings(path.join(folder, 'settings.json'), { clock: systemClock })
   const kubeconfig = await createKubeconfig({
     settings,
@@ -47,16 +47,16 @@ it.each([
   })
   try {
     const contexts = kubeconfig.list.get().contexts
-    expect(contexts.map(({ name }) => name)).toEqual(official.getContexts().map(({ name }) => name))
-    expect(contexts.find(({ isCurrent }) => isCurrent)?.name).toBe(official.getCurrentContext())
+    expect(contexts.map(({ name }) => name)).toEqual(officialConfig.getContexts().map(({ name }) => name))
+    expect(contexts.find(({ isCurrent }) => isCurrent)?.name).toBe(officialConfig.getCurrentContext())
     for (const entry of contexts) {
-      official.setCurrentContext(entry.name)
+      officialConfig.setCurrentContext(entry.name)
       const resolved = kubeconfig.resolve(entry.id)
-      expect(resolved.server).toBe(official.getCurrentCluster()?.server)
-      expect(resolved.tls.serverName).toBe(official.getCurrentCluster()?.tlsServerName ?? '')
-      expect(entry.user).toBe(official.getCurrentUser()?.name)
-      expect(entry.namespace).toBe(official.getContextObject(entry.name)?.namespace ?? '')
-      const { token, username, exec } = official.getCurrentUser() as {
+      expect(resolved.server).toBe(officialConfig.getCurrentCluster()?.server)
+      expect(resolved.tls.serverName).toBe(officialConfig.getCurrentCluster()?.tlsServerName ?? '')
+      expect(entry.user).toBe(officialConfig.getCurrentUser()?.name)
+      expect(entry.namespace).toBe(officialConfig.getContextObject(entry.name)?.namespace ?? '')
+      const { token, username, exec } = officialConfig.getCurrentUser() as {
         token?: string
         username?: string
         exec?: { command: string }

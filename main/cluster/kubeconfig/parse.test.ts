@@ -128,8 +128,8 @@ test.each([
   ['arbitrary bytes', 0, 1, 251],
   ['invalid UTF-8', 128, 1, 127],
   ['bytes that begin like UTF-16', 0, 77, 256],
-])('reports a short error for a large binary file of %s', (_name, first, step, count) => {
-  const bytes = Uint8Array.from({ length: 200_000 }, (_item, index) => first + ((index * step) % count))
+])('reports a short error for a large binary file of %s', (_name, first, step, modulus) => {
+  const bytes = Uint8Array.from({ length: 200_000 }, (_item, index) => first + ((index * step) % modulus))
   const { problem, isKubeconfig, contexts } = parseKubeconfig(decodeText(bytes))
   expect(problem?.message).toMatch(/^[\x20-\x7e]{10,120}$/)
   expect([isKubeconfig, contexts]).toEqual([false, []])

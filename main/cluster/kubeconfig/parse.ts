@@ -29,7 +29,7 @@ export function* parseKubeconfigSteps(text: string): Steps<ParsedKubeconfig> {
   if (root === null || root === '') return { ...noEntries, isKubeconfig: false }
   if (!isMapping(root)) return { ...noEntries, isKubeconfig: false, problem: notKubeconfigError }
   const isKubeconfig = ['contexts', 'clusters', 'users'].some(name => Object.hasOwn(root, name))
-  const readEntries = (list: string, field: string) => namedEntries(result.tree, list, field)
+  const readEntries = (listKey: string, field: string) => namedEntries(result.tree, listKey, field)
   return {
     currentContext: scalarText(root['current-context']),
     contexts: readEntries('contexts', 'context'),
@@ -59,8 +59,8 @@ function looksLikeKubeconfig(text: string): boolean {
   return /^["']?(contexts|clusters|users|current-context)["']?\s*:/m.test(text)
 }
 
-function namedEntries({ root, lineOf }: YamlTree, list: string, field: string): readonly NamedEntry[] {
-  return listAt(root, list)
+function namedEntries({ root, lineOf }: YamlTree, listKey: string, field: string): readonly NamedEntry[] {
+  return listAt(root, listKey)
     .filter(isMapping)
     .map(item => ({ name: rawText(at(item, 'name')), fields: item[field], line: lineOf(item) }))
 }
@@ -115,7 +115,7 @@ function* readTree(text: string): Steps<ParseResult> {
 function checkExtraDocuments(
   text: string,
   { errors }: YamlDocument,
-  lines: LineCounter,
+  lineCounter: LineCounter,
 ): { readonly warning?: AppErrorBody } {
   const start = errors.find(({ code }) => code === 'MULTIPLE_DOCS')?.pos[0]
   if (
@@ -126,7 +126,7 @@ function checkExtraDocuments(
       .trim() === ''
   )
     return {}
-  const message = `Line ${lines.linePos(start).line}: only the first YAML document is read. Move the other documents to separate files.`
+  const message = `Line ${lineCounter.linePos(start).line}: only the first YAML document is read. Move the other documents to separate files.`
   return { warning: { kind: 'badConfig', message } }
 }
 
@@ -136,8 +136,8 @@ function syntaxError(line: number, column: number, reason: string): AppErrorBody
 
 /** The parser throws a `ReferenceError` for both excessive and unresolved aliases, so check the message. */
 function aliasError(error: unknown): AppErrorBody {
-  const isBomb = error instanceof Error && error.message.startsWith('Excessive alias count')
-  const reason = isBomb
+  const isAliasBomb = error instanceof Error && error.message.startsWith('Excessive alias count')
+  const reason = isAliasBomb
     ? 'the result would be too large'
     : 'an alias has no anchor before it, or an anchor contains itself'
   return { kind: 'badConfig', message: `Cannot expand the YAML aliases: ${reason}.` }
@@ -150,9 +150,9 @@ function mapEntryLines(
   lineCounter: LineCounter,
 ): ReadonlyMap<unknown, number> {
   const lines = new Map<unknown, number>()
-  for (const list of ['contexts', 'clusters', 'users']) {
-    listAt(root, list).forEach((item, index) => {
-      const node = document.getIn([list, index])
+  for (const listKey of ['contexts', 'clusters', 'users']) {
+    listAt(root, listKey).forEach((item, index) => {
+      const node = document.getIn([listKey, index])
       if (node instanceof YAMLMap && node.range) lines.set(item, lineCounter.linePos(node.range[0]).line)
     })
   }

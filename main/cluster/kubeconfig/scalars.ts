@@ -13,7 +13,7 @@ export function parseYamlBoolean(value: unknown): boolean {
   return /^(true|yes|on|y)$/i.test(scalarText(value))
 }
 
-export function scalarTexts(value: unknown): readonly string[] {
+export function rawTextList(value: unknown): readonly string[] {
   return listOf(value).map(rawText)
 }
 

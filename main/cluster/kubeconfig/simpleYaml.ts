@@ -35,11 +35,11 @@ const linePattern =
 
 function* splitLines(text: string): Steps<Line[] | null> {
   const result: Line[] = []
-  const rows = text.replace(/^\uFEFF/, '').split(/\r?\n/)
-  for (const [index, row] of rows.entries()) {
+  const rawLines = text.replace(/^\uFEFF/, '').split(/\r?\n/)
+  for (const [index, rawLine] of rawLines.entries()) {
     if (index % 100 === 0) yield
-    if (row === '' || /^ *(#.*)?$/.test(row) || (row === '---' && result.length === 0)) continue
-    const match = linePattern.exec(row)
+    if (rawLine === '' || /^ *(#.*)?$/.test(rawLine) || (rawLine === '---' && result.length === 0)) continue
+    const match = linePattern.exec(rawLine)
     if (match === null) return null
     const [, indent = '', dash = '', key, raw] = match
     const value = raw === undefined ? null : parseScalar(raw)
@@ -70,32 +70,32 @@ function parseScalar(raw: string): unknown {
 class SimpleYamlParser {
   readonly lineNumbers = new Map<unknown, number>()
   readonly #lines: readonly Line[]
-  #next = 0
+  #lineIndex = 0
 
   constructor(lines: readonly Line[]) {
     this.#lines = lines
   }
 
   get isAtEnd(): boolean {
-    return this.#next === this.#lines.length
+    return this.#lineIndex === this.#lines.length
   }
 
   /** Parses a mapping or list at exactly this column. Returns null for unsupported syntax. */
   parseNode(column: number): unknown {
-    const line = this.#lines[this.#next]
+    const line = this.#lines[this.#lineIndex]
     if (line === undefined || line.column !== column) return null
     return line.isItem ? this.#parseList(column) : this.#parseMapping(column)
   }
 
   #parseMapping(column: number): unknown {
     const mapping: Record<string, unknown> = {}
-    this.lineNumbers.set(mapping, this.#lines[this.#next]?.lineNumber ?? 0)
+    this.lineNumbers.set(mapping, this.#lines[this.#lineIndex]?.lineNumber ?? 0)
     for (;;) {
-      const line = this.#lines[this.#next]
+      const line = this.#lines[this.#lineIndex]
       if (line === undefined || line.column < column || (line.isItem && line.column === column))
         return mapping
       if (line.column > column || line.key === null || Object.hasOwn(mapping, line.key)) return null
-      this.#next++
+      this.#lineIndex++
       const value = line.value ?? this.#parseNestedValue(column)
       if (value === null) return null
       mapping[line.key] = value
@@ -104,7 +104,7 @@ class SimpleYamlParser {
 
   /** Parses a value that starts on the next line: an indented node, or a list at the same column. */
   #parseNestedValue(column: number): unknown {
-    const line = this.#lines[this.#next]
+    const line = this.#lines[this.#lineIndex]
     if (line === undefined || line.column < column) return ''
     if (line.column > column) return this.parseNode(line.column)
     return line.isItem ? this.#parseList(column) : ''
@@ -113,7 +113,7 @@ class SimpleYamlParser {
   #parseList(column: number): unknown {
     const list: unknown[] = []
     for (;;) {
-      const line = this.#lines[this.#next]
+      const line = this.#lines[this.#lineIndex]
       if (line === undefined || line.column < column || (line.column === column && !line.isItem)) return list
       if (line.column > column) return null
       const item = this.#parseItem(line)
@@ -124,7 +124,7 @@ class SimpleYamlParser {
 
   #parseItem(line: Line): unknown {
     if (line.key === null) {
-      this.#next++
+      this.#lineIndex++
       return line.value
     }
     // The mapping's first key follows the dash, and its other keys align with it.

@@ -2,9 +2,9 @@ import { expect, test } from 'vitest'
 import { runSteps, type Steps } from '#shared/async/index.ts'
 import { runSliced } from './steps.ts'
 
-function* sum(steps: number, onStep: () => void): Steps<number> {
+function* sum(stepCount: number, onStep: () => void): Steps<number> {
   let result = 0
-  for (let step = 0; step < steps; step++) {
+  for (let step = 0; step < stepCount; step++) {
     onStep()
     result += step
     yield

@@ -9,7 +9,7 @@ const hues = 'blue orange purple green red orange blue purple green red green gr
  * Assigns each context the initials and color of its icon. Considers all listed contexts, so that
  * opening or closing one does not change the others.
  */
-export function assignTiles(
+export function assignIcons(
   entries: readonly ContextEntry[],
   chosenColors: Readonly<Record<string, number>>,
 ): readonly ContextEntry[] {
@@ -23,7 +23,7 @@ export function assignTiles(
   const lastNumbers = new Map<string, number>()
   const usedInitials = new Set<string>()
   const colorCounts = hues.map(() => 0)
-  const tiles = new Map(
+  const icons = new Map(
     ordered.map(entry => {
       const candidates = candidatesByEntry.get(entry) ?? []
       const isAmbiguous = (entriesByInitials.get(candidates[0])?.length ?? 0) > 1
@@ -40,10 +40,10 @@ export function assignTiles(
   // Apply user-chosen colors last, and reassign only the contexts that conflict with them.
   const reserved = new Set(entries.flatMap(({ id }) => ownValue(chosenColors, id) ?? []))
   for (const color of reserved) colorCounts[color] = entries.length
-  for (const [id, tile] of tiles)
-    tile.color =
-      ownValue(chosenColors, id) ?? (reserved.has(tile.color) ? pickColor(id, colorCounts) : tile.color)
-  return entries.map(entry => ({ ...entry, ...tiles.get(entry.id) }))
+  for (const [id, icon] of icons)
+    icon.color =
+      ownValue(chosenColors, id) ?? (reserved.has(icon.color) ? pickColor(id, colorCounts) : icon.color)
+  return entries.map(entry => ({ ...entry, ...icons.get(entry.id) }))
 }
 
 /** Picks the least used color and counts it. Prefers an unused hue, and breaks ties by hashing the name. */
@@ -57,9 +57,11 @@ function pickColor(name: string, colorCounts: number[]): number {
 
 function pickUnusedColor(name: string, colorCounts: readonly number[]): number {
   const start = hash('sha256', name, 'buffer').readUInt32BE(0)
-  const free = hues.map((_, step) => (start + step) % hues.length).filter(color => colorCounts[color] === 0)
+  const unusedColors = hues
+    .map((_, step) => (start + step) % hues.length)
+    .filter(color => colorCounts[color] === 0)
   const usedHues = hues.filter((_, color) => colorCounts[color] !== 0)
-  return free.find(candidate => !usedHues.includes(hues[candidate] ?? '')) ?? free[0] ?? 0
+  return unusedColors.find(candidate => !usedHues.includes(hues[candidate] ?? '')) ?? unusedColors[0] ?? 0
 }
 
 /** Returns candidate initials, best first: PR, P12 and PE for `prod-eu-12`. */

@@ -8,7 +8,7 @@ export type TlsMaterial =
   | { readonly type: 'data'; readonly base64: string }
   | { readonly type: 'file'; readonly path: string; readonly rawPath: string }
 
-export interface TlsTarget {
+export interface TlsConfig {
   readonly ca?: TlsMaterial
   /** Overrides the server's host name for SNI and certificate verification. */
   readonly serverName: string
@@ -83,7 +83,7 @@ export interface ResolvedContext {
   readonly userLabel: string
   /** An absolute URL without a trailing slash. Can include a path. */
   readonly server: string
-  readonly tls: TlsTarget
+  readonly tls: TlsConfig
   readonly proxyUrl: string
   readonly disableCompression: boolean
   readonly namespace: string

@@ -1,8 +1,8 @@
 import path from 'node:path'
-import type { SignIn } from '#shared/ipc/index.ts'
+import type { AuthMethod } from '#shared/ipc/index.ts'
 import { at, isMapping, listAt } from '#shared/kube/index.ts'
 import { readTlsMaterial } from './cluster.ts'
-import { parseYamlBoolean, rawText, scalarText, scalarTexts } from './scalars.ts'
+import { parseYamlBoolean, rawText, rawTextList, scalarText } from './scalars.ts'
 import type {
   Authentication,
   ClientCertificate,
@@ -44,7 +44,7 @@ export function readUser(entry: NamedEntry, file: string): User {
 }
 
 /** Returns the sign-in method shown in the context list. */
-export function getSignInMethod(user: User): SignIn {
+export function getSignInMethod(user: User): AuthMethod {
   const { authentication } = user
   if (authentication.type === 'exec') return { type: 'exec', command: authentication.plugin.command }
   if (authentication.type !== 'none') return { type: authentication.type }
@@ -54,13 +54,13 @@ export function getSignInMethod(user: User): SignIn {
 /** Uses client-go's precedence: token file, token, password, then plugin. */
 function readAuthentication({ name: user, fields }: NamedEntry, file: string): Authentication {
   const folder = path.dirname(file)
-  const text = (name: string) => scalarText(at(fields, name))
-  const token = text('token')
-  const tokenFile = text('tokenFile')
+  const getField = (name: string) => scalarText(at(fields, name))
+  const token = getField('token')
+  const tokenFile = getField('tokenFile')
   if (tokenFile !== '') return { type: 'tokenFile', file: path.resolve(folder, tokenFile), fallback: token }
   if (token !== '') return { type: 'token', token }
-  if (text('username') !== '' || text('password') !== '') {
-    return { type: 'basic', username: text('username'), password: text('password') }
+  if (getField('username') !== '' || getField('password') !== '') {
+    return { type: 'basic', username: getField('username'), password: getField('password') }
   }
   const exec = at(fields, 'exec')
   if (isMapping(exec)) return { type: 'exec', plugin: readExec(exec, folder) }
@@ -77,7 +77,7 @@ function readExec(exec: unknown, folder: string): ExecPlugin {
   return {
     apiVersion: scalarText(at(exec, 'apiVersion')),
     command: isRelative ? path.join(folder, command) : command,
-    args: scalarTexts(at(exec, 'args')),
+    args: rawTextList(at(exec, 'args')),
     env: listAt(exec, 'env')
       .map(item => ({ name: scalarText(at(item, 'name')), value: rawText(at(item, 'value')) }))
       .filter(item => item.name !== ''),
@@ -89,16 +89,16 @@ function readExec(exec: unknown, folder: string): ExecPlugin {
 }
 
 function readOidc(config: unknown, file: string, user: string): OidcProvider {
-  const text = (name: string) => scalarText(at(config, name))
+  const getField = (name: string) => scalarText(at(config, name))
   const ca = readTlsMaterial(config, 'idp-certificate-authority', path.dirname(file))
   return {
     file,
     user,
-    issuer: text('idp-issuer-url'),
-    clientId: text('client-id'),
-    clientSecret: text('client-secret'),
-    idToken: text('id-token'),
-    refreshToken: text('refresh-token'),
+    issuer: getField('idp-issuer-url'),
+    clientId: getField('client-id'),
+    clientSecret: getField('client-secret'),
+    idToken: getField('id-token'),
+    refreshToken: getField('refresh-token'),
     ...(ca && { ca }),
   }
 }
@@ -106,11 +106,11 @@ function readOidc(config: unknown, file: string, user: string): OidcProvider {
 function readImpersonation(fields: unknown): Impersonation | null {
   const user = scalarText(at(fields, 'as'))
   const uid = scalarText(at(fields, 'as-uid'))
-  const groups = scalarTexts(at(fields, 'as-groups'))
+  const groups = rawTextList(at(fields, 'as-groups'))
   const extra = at(fields, 'as-user-extra')
   const extras = Object.entries(isMapping(extra) ? extra : {}).map(([key, values]) => [
     key,
-    scalarTexts(values),
+    rawTextList(values),
   ])
   if (user === '' && uid === '' && groups.length === 0 && extras.length === 0) return null
   return { user, uid, groups, extra: Object.fromEntries(extras) as Impersonation['extra'] }

@@ -11,16 +11,16 @@ const debounceMs = 80
  * does not exist, watches its nearest existing ancestor.
  */
 export class FolderWatcher {
-  readonly #watches = new Map<string, FSWatcher>()
+  readonly #watchers = new Map<string, FSWatcher>()
   readonly #onChange: () => void
   readonly #clock: Clock
-  readonly #disk: TimeoutFileSystem
+  readonly #fileSystem: TimeoutFileSystem
   #timer: Timer | null = null
   #isClosed = false
 
-  constructor(clock: Clock, disk: TimeoutFileSystem, onChange: () => void) {
+  constructor(clock: Clock, fileSystem: TimeoutFileSystem, onChange: () => void) {
     this.#clock = clock
-    this.#disk = disk
+    this.#fileSystem = fileSystem
     this.#onChange = onChange
   }
 
@@ -28,7 +28,7 @@ export class FolderWatcher {
   async watch(folders: ReadonlyMap<string, ReadonlySet<string>>): Promise<void> {
     const targets = new Map<string, Set<string>>()
     for (const [folder, names] of folders) {
-      const ancestor = await findExistingAncestor(folder, this.#disk)
+      const ancestor = await findExistingAncestor(folder, this.#fileSystem)
       if (ancestor === null) continue
       const newNames = ancestor === folder ? names : new Set<string>()
       const allNames = targets.get(ancestor)
@@ -37,8 +37,8 @@ export class FolderWatcher {
       else allNames.clear()
     }
     if (this.#isClosed) return
-    for (const watcher of this.#watches.values()) watcher.close()
-    this.#watches.clear()
+    for (const watcher of this.#watchers.values()) watcher.close()
+    this.#watchers.clear()
     for (const [folder, names] of targets) this.#watchFolder(folder, names)
   }
 
@@ -46,8 +46,8 @@ export class FolderWatcher {
     this.#isClosed = true
     this.#timer?.cancel()
     this.#timer = null
-    for (const watcher of this.#watches.values()) watcher.close()
-    this.#watches.clear()
+    for (const watcher of this.#watchers.values()) watcher.close()
+    this.#watchers.clear()
   }
 
   #watchFolder(folder: string, names: ReadonlySet<string>): void {
@@ -57,7 +57,7 @@ export class FolderWatcher {
       })
       // The folder may have been deleted. The next `watch` call falls back to an ancestor.
       watcher.on('error', () => this.#scheduleChange())
-      this.#watches.set(folder, watcher)
+      this.#watchers.set(folder, watcher)
     } catch {
       // Watching can fail because of OS limits or permissions. Changes in this folder then go undetected.
     }
@@ -73,9 +73,10 @@ export class FolderWatcher {
 }
 
 /** Returns null if the file system is not responding. */
-async function findExistingAncestor(folder: string, disk: TimeoutFileSystem): Promise<string | null> {
+async function findExistingAncestor(folder: string, fileSystem: TimeoutFileSystem): Promise<string | null> {
   for (let current = folder; ; current = path.dirname(current)) {
-    if ((await disk.tryStat(current))?.isDirectory() || path.dirname(current) === current) return current
-    if (disk.isBlocked(current)) return null
+    if ((await fileSystem.tryStat(current))?.isDirectory() || path.dirname(current) === current)
+      return current
+    if (fileSystem.isStalled(current)) return null
   }
 }

@@ -37,7 +37,7 @@ export class CrdSummaryWatch extends KindWatch<KubeObject> {
   }
 
   #getResult(): ObjectListState {
-    const { state, since, error } = this.source()
+    const { state, since, error } = this.getStatus()
     if (state === 'loading' || state === 'notServed') return { state }
     if (state === 'unreadable' && error !== null) return { state, error }
     return {

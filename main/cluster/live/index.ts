@@ -11,8 +11,8 @@ export { LiveView, type LiveViewOptions, type ViewDependencies } from './liveVie
 export { missingKindState } from './loadState.ts'
 export { maxFallbackNamespaces, NamespaceFallback } from './namespaceFallback.ts'
 export {
-  combineStates,
-  mapState,
+  combineStreams,
+  mapStream,
   perSession,
   type StreamFactory,
   shareStream,

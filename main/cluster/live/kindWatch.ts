@@ -38,7 +38,7 @@ export class KindWatch<Summary> {
   readonly #unsubscribe: () => void
   #isClosed = false
   #info: ResourceInfo | null = null
-  #main: WatchHandle<Summary> | null = null
+  #primary: WatchHandle<Summary> | null = null
   #fallback: NamespaceFallback<WatchHandle<Summary>> | null = null
 
   constructor(options: KindWatchOptions, query: KindQuery<Summary>) {
@@ -64,19 +64,24 @@ export class KindWatch<Summary> {
     if (info === null) return
     if (info.namespaced && this.#query.namespace === undefined)
       this.#fallback = new NamespaceFallback(namespace => this.#acquire(info, namespace))
-    this.#main = this.#acquire(info, this.#query.namespace ?? '')
-    this.#fallback?.update(this.#main.watch.phase.get())
+    this.#primary = this.#acquire(info, this.#query.namespace ?? '')
+    this.#fallback?.update(this.#primary.watch.phase.get())
   }
 
   /** The primary store, or one store per readable namespace while falling back. */
   get stores(): readonly SummaryStore<Summary>[] {
-    const handles = this.#fallbacks.length > 0 ? this.#fallbacks : this.#main === null ? [] : [this.#main]
+    const handles =
+      this.#namespaceWatches.length > 0
+        ? this.#namespaceWatches
+        : this.#primary === null
+          ? []
+          : [this.#primary]
     return handles.map(({ watch }) => watch.store)
   }
 
   /** True while any per-namespace fallback watch is loading. */
   get isFallbackLoading(): boolean {
-    return this.#fallbacks.some(
+    return this.#namespaceWatches.some(
       ({ watch }) => loadStateOf(watch.phase.get(), watch.isSynced).state === 'loading',
     )
   }
@@ -99,23 +104,23 @@ export class KindWatch<Summary> {
   }
 
   /** The kind's load state, progress and error. */
-  source(): OverviewSource {
+  getStatus(): OverviewSource {
     const { kind } = this.#query
     const info = this.#info
     const resource = info && { group: info.group, version: info.version, resource: info.resource }
     const base = { kind, resource, received: 0, expected: null, since: 0, error: null, namespaces: [] }
-    if (this.#main === null)
+    if (this.#primary === null)
       return { ...base, ...missingKindState(this.#options.api.discovery.get(), this.#query.group) }
-    const phase = this.#main.watch.phase.get()
-    const isReadable = this.#fallbacks.some(({ watch }) => watch.isSynced)
+    const phase = this.#primary.watch.phase.get()
+    const isReadable = this.#namespaceWatches.some(({ watch }) => watch.isSynced)
     if (phase.phase === 'denied' && isReadable) {
-      const namespaces = this.#fallbacks.map(({ namespace }) => namespace)
+      const namespaces = this.#namespaceWatches.map(({ namespace }) => namespace)
       return { ...base, state: 'live', error: phase.error, namespaces }
     }
     const { snapshotError } = this.#options.api.session.state.get()
     return {
       ...base,
-      ...loadStateOf(phase, this.#main.watch.isSynced),
+      ...loadStateOf(phase, this.#primary.watch.isSynced),
       ...(snapshotError && { error: snapshotError }),
     }
   }
@@ -128,12 +133,12 @@ export class KindWatch<Summary> {
 
   #stop(): void {
     this.#fallback?.release()
-    this.#main?.release()
+    this.#primary?.release()
     this.#fallback = null
-    this.#main = null
+    this.#primary = null
   }
 
-  get #fallbacks(): readonly WatchHandle<Summary>[] {
+  get #namespaceWatches(): readonly WatchHandle<Summary>[] {
     return this.#fallback?.watches ?? []
   }
 

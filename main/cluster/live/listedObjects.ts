@@ -21,12 +21,12 @@ export class ListedObjects {
   /** Returns the current result. The same instance is returned until something changes. */
   getResult(staleSince: number | null): ObjectListState {
     const { changes } = this.#watch
-    const isSame =
+    const isUnchanged =
       this.#result !== null &&
       changes !== undefined &&
       changes.version === this.#version &&
       staleSince === this.#staleSince
-    if (isSame && this.#result !== null) return this.#result
+    if (isUnchanged && this.#result !== null) return this.#result
     this.#version = changes?.version ?? -1
     this.#staleSince = staleSince
     this.#result = this.#createResult(staleSince)
@@ -66,7 +66,7 @@ export class ListedObjects {
       staleSince,
       ...(phase.phase === 'live' && phase.partial && { partial: phase.partial }),
     }
-    sources.set(result, this)
+    listByResult.set(result, this)
     return result
   }
 
@@ -78,9 +78,9 @@ export class ListedObjects {
   }
 }
 
-const sources = new WeakMap<ObjectListState, ListedObjects>()
+const listByResult = new WeakMap<ObjectListState, ListedObjects>()
 
 /** Returns the list that produced a result, for change tracking, or null if there is none. */
 export function getListSource(result: ObjectListState): ListedObjects | null {
-  return sources.get(result) ?? null
+  return listByResult.get(result) ?? null
 }

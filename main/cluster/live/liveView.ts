@@ -40,14 +40,14 @@ export class LiveView implements KindWatchOptions {
   readonly #openedAt: number
   #getValue: () => unknown = () => undefined
   #refreshTimer: Timer | null = null
-  #timer: Timer | null = null
+  #debounceTimer: Timer | null = null
   #isDirty = false
   #isRunning = false
   #isFirstRun = true
   #isClosed = false
   #lastJson = ''
   #pendingValue: unknown
-  #failure: unknown
+  #error: unknown
 
   constructor(options: LiveViewOptions) {
     this.api = options.api
@@ -103,8 +103,9 @@ export class LiveView implements KindWatchOptions {
     const { clock, debounceMs = defaultDebounceMs, isLazy } = this.#options
     // The first objects arrive just after a view opens, so the debounce starts short and grows.
     const maxMs = isLazy ? Math.max(initialDebounceMs, (clock.now() - this.#openedAt) / 4) : debounceMs
-    this.#timer ??= clock.after(this.#isFirstRun ? initialDebounceMs : Math.min(debounceMs, maxMs), () =>
-      this.#flush(),
+    this.#debounceTimer ??= clock.after(
+      this.#isFirstRun ? initialDebounceMs : Math.min(debounceMs, maxMs),
+      () => this.#flush(),
     )
   }
 
@@ -116,8 +117,8 @@ export class LiveView implements KindWatchOptions {
   }
 
   #flush(): void {
-    this.#timer?.cancel()
-    this.#timer = null
+    this.#debounceTimer?.cancel()
+    this.#debounceTimer = null
     this.#isFirstRun = false
     this.#isDirty = true
     if (this.#options.isLazy || this.#compute()) this.#options.notify()
@@ -125,7 +126,7 @@ export class LiveView implements KindWatchOptions {
 
   #take(): unknown {
     if (this.#isDirty) this.#compute()
-    if (this.#failure !== undefined) throw this.#failure
+    if (this.#error !== undefined) throw this.#error
     const value = this.#pendingValue
     this.#pendingValue = undefined
     return value
@@ -133,7 +134,7 @@ export class LiveView implements KindWatchOptions {
 
   #close(): void {
     this.#isClosed = true
-    this.#timer?.cancel()
+    this.#debounceTimer?.cancel()
     this.#refreshTimer?.cancel()
     // A running computation can still start watches, so `#awaitResult` closes the inputs afterward.
     if (!this.#isRunning) for (const input of this.#inputs.splice(0)) input.close()
@@ -145,12 +146,12 @@ export class LiveView implements KindWatchOptions {
     this.#isDirty = false
     try {
       const value = this.#getValue()
-      if (!(value instanceof Promise)) return this.#store(value)
+      if (!(value instanceof Promise)) return this.#storeIfChanged(value)
       void this.#awaitResult(value)
       return false
     } catch (error) {
       // Rethrown by `take()`, so that the IPC router reports it to the client.
-      this.#failure = error
+      this.#error = error
       return true
     }
   }
@@ -158,18 +159,18 @@ export class LiveView implements KindWatchOptions {
   async #awaitResult(result: Promise<unknown>): Promise<void> {
     this.#isRunning = true
     try {
-      this.#store(await result)
+      this.#storeIfChanged(await result)
     } catch (error) {
-      this.#failure = error
+      this.#error = error
     }
     this.#isRunning = false
     if (this.#isClosed) return this.#close()
     if (this.#isDirty) this.onChange()
     this.#isDirty = false
-    if (this.#pendingValue !== undefined || this.#failure !== undefined) this.#options.notify()
+    if (this.#pendingValue !== undefined || this.#error !== undefined) this.#options.notify()
   }
 
-  #store(value: unknown): boolean {
+  #storeIfChanged(value: unknown): boolean {
     const text = JSON.stringify(value)
     if (text === this.#lastJson) return false
     this.#lastJson = text

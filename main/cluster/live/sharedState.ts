@@ -4,7 +4,7 @@ import type { StreamSource } from '#shared/ipc/index.ts'
 export type StreamFactory<Update, Value> = (api: ApiClient, notify: () => void) => StreamSource<Update, Value>
 
 interface SharedStream<Update, Value> {
-  readonly state: StreamSource<Update, Value>
+  readonly source: StreamSource<Update, Value>
   readonly listeners: Set<() => void>
   latest: Value | undefined
 }
@@ -14,10 +14,10 @@ export function shareStream<Update, Value>(open: StreamFactory<Update, Value>): 
   const streams = new WeakMap<ApiClient, SharedStream<Update, Value>>()
   const start = (api: ApiClient): SharedStream<Update, Value> => {
     const listeners = new Set<() => void>()
-    const state = open(api, () => {
+    const source = open(api, () => {
       for (const listener of [...listeners]) listener()
     })
-    return { state, listeners, latest: undefined }
+    return { source, listeners, latest: undefined }
   }
   return (api, notify) => {
     const stream = streams.get(api) ?? start(api)
@@ -28,31 +28,31 @@ export function shareStream<Update, Value>(open: StreamFactory<Update, Value>): 
     notify()
     return {
       take() {
-        stream.latest = stream.state.take() ?? stream.latest
+        stream.latest = stream.source.take() ?? stream.latest
         if (lastEmitted === stream.latest) return undefined
         lastEmitted = stream.latest
         return lastEmitted
       },
-      update: update => stream.state.update(update),
+      update: update => stream.source.update(update),
       close() {
         if (stream.listeners.delete(listener) && stream.listeners.size === 0 && streams.delete(api))
-          stream.state.close()
+          stream.source.close()
       },
     }
   }
 }
 
-export function mapState<Update, From, To>(
-  state: StreamSource<Update, From>,
+export function mapStream<Update, From, To>(
+  source: StreamSource<Update, From>,
   convert: (value: From) => To,
 ): StreamSource<Update, To> {
   return {
     take() {
-      const value = state.take()
+      const value = source.take()
       return value === undefined ? undefined : convert(value)
     },
-    update: update => state.update(update),
-    close: () => state.close(),
+    update: update => source.update(update),
+    close: () => source.close(),
   }
 }
 
@@ -60,24 +60,24 @@ export function mapState<Update, From, To>(
 export function perSession<T extends { close(): void }>(
   create: (api: ApiClient) => T,
 ): (api: ApiClient) => T {
-  const resources = new Map<ApiClient, T>()
+  const instances = new Map<ApiClient, T>()
   return api => {
-    const existing = resources.get(api)
+    const existing = instances.get(api)
     if (existing !== undefined) return existing
-    const resource = create(api)
-    resources.set(api, resource)
+    const instance = create(api)
+    instances.set(api, instance)
     const unsubscribe = api.session.state.subscribe(({ phase }) => {
       if (phase !== 'closed') return
       unsubscribe()
-      resources.delete(api)
-      resource.close()
+      instances.delete(api)
+      instance.close()
     })
-    return resource
+    return instance
   }
 }
 
 /** Emits the latest values of all streams when any of them changes. A value is undefined until it arrives. */
-export function combineStates<From, To>(
+export function combineStreams<From, To>(
   streams: readonly StreamSource<unknown, From>[],
   combine: (values: readonly (From | undefined)[]) => To,
 ): StreamSource<unknown, To> {

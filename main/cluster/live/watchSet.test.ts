@@ -7,7 +7,7 @@ const error = { kind: 'denied', message: 'pods is forbidden' }
 function createRestrictedCluster() {
   const watchedNamespaces = new Set<string>()
   const cluster = { phase: { phase: 'denied', error, readableNamespaces: ['shop'] } }
-  const objects = (_api: unknown, { namespace }: { namespace: string }) => {
+  const watchObjects = (_api: unknown, { namespace }: { namespace: string }) => {
     watchedNamespaces.add(namespace)
     return {
       phase: { get: () => (namespace === '' ? cluster.phase : { phase: 'live' }) },
@@ -18,7 +18,7 @@ function createRestrictedCluster() {
     }
   }
   return {
-    watchSet: new WatchSet({} as never, { objects } as never, () => undefined),
+    watchSet: new WatchSet({} as never, { objects: watchObjects } as never, () => undefined),
     watchedNamespaces,
     cluster,
   }

@@ -29,7 +29,7 @@ export class WatchSet {
   readonly #watches: Pick<Watches, 'objects'>
   readonly #onChange: () => void
   readonly #entries = new Map<string, Entry>()
-  readonly #used = new Set<string>()
+  readonly #usedKeys = new Set<string>()
 
   constructor(api: ApiClient, watches: Pick<Watches, 'objects'>, onChange: () => void) {
     this.#api = api
@@ -43,27 +43,27 @@ export class WatchSet {
     const key = [resourceKey(info), namespace, labelSelector, fieldSelector, format].join('|')
     const entry = this.#entries.get(key) ?? this.#open(query)
     this.#entries.set(key, entry)
-    this.#used.add(key)
+    this.#usedKeys.add(key)
     const result = getResult(entry)
     if (!query.allowPartial || !info.namespaced || namespace !== '') return result
     entry.fallback.update(entry.watch.phase.get())
-    const parts = entry.fallback.watches.map(getResult).filter(part => part.state === 'known')
-    if (result.state !== 'unreadable' || parts.length === 0) return result
-    const staleSince = parts.find(part => part.staleSince !== null)?.staleSince ?? null
-    return { state: 'known', items: parts.flatMap(itemsOf), staleSince, partial: result.error }
+    const namespaceResults = entry.fallback.watches.map(getResult).filter(part => part.state === 'known')
+    if (result.state !== 'unreadable' || namespaceResults.length === 0) return result
+    const staleSince = namespaceResults.find(part => part.staleSince !== null)?.staleSince ?? null
+    return { state: 'known', items: namespaceResults.flatMap(itemsOf), staleSince, partial: result.error }
   }
 
   releaseUnused(): void {
     for (const [key, entry] of this.#entries) {
-      if (this.#used.has(key)) continue
+      if (this.#usedKeys.has(key)) continue
       this.#entries.delete(key)
       entry.release()
     }
-    this.#used.clear()
+    this.#usedKeys.clear()
   }
 
   close(): void {
-    this.#used.clear()
+    this.#usedKeys.clear()
     this.releaseUnused()
   }
 

@@ -39,14 +39,14 @@ const ambiguousCharacters = /[/%\\\u0000-\u001f\u007f]/
 
 /** Returns null for non-resource paths, such as discovery. */
 export function parseApiPath(segments: readonly string[]): ApiPath | null {
-  const [root, first = ''] = segments
+  const [root, groupSegment = ''] = segments
   if (root !== 'api' && root !== 'apis') return null
   const rest = segments.slice(root === 'api' ? 2 : 3)
   const [scope, , nested] = rest
   const isNamespaced = scope === 'namespaces' && nested !== undefined && !namespaceSubresources.has(nested)
   const [resource, name = '', ...trailing] = isNamespaced ? rest.slice(2) : rest
   if (resource === undefined) return null
-  return { group: root === 'api' ? '' : first, resource, name, subresource: trailing.join('/') }
+  return { group: root === 'api' ? '' : groupSegment, resource, name, subresource: trailing.join('/') }
 }
 
 /** Whether the decoded path is an exec, attach, port-forward or proxy endpoint. True if it is malformed. */

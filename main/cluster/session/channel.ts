@@ -42,12 +42,12 @@ export class Channel implements ChannelSocket {
   readonly #options: ChannelOptions
   readonly #socket: Duplex
   readonly #sender: Sender
-  readonly #end = Promise.withResolvers<ChannelEnd>()
+  readonly #closeResolvers = Promise.withResolvers<ChannelEnd>()
   readonly #queue: Uint8Array[] = []
   #queuedBytes = 0
   #messageReady = Promise.withResolvers<void>()
   #isClosed = false
-  #timer: Timer
+  #pingTimer: Timer
   #missedPings = 0
   #hasReceivedData = false
   #bytesSinceReply = 0
@@ -58,9 +58,9 @@ export class Channel implements ChannelSocket {
     this.#options = options
     this.#socket = socket
     this.#sender = new Sender(socket)
-    this.closed = this.#end.promise
+    this.closed = this.#closeResolvers.promise
     this.messages = { [Symbol.asyncIterator]: () => this.#read() }
-    this.#timer = options.clock.after(pingIntervalMs, () => this.#heartbeat())
+    this.#pingTimer = options.clock.after(pingIntervalMs, () => this.#heartbeat())
     options.signal.addEventListener('abort', this.#abort, { once: true })
     const tcp = socket as Partial<Socket>
     tcp.setNoDelay?.(true)
@@ -155,7 +155,7 @@ export class Channel implements ChannelSocket {
    * Counts intervals instead of elapsed time, because a pong may still be unread after this process stalls.
    */
   #heartbeat(): void {
-    this.#timer = this.#options.clock.after(pingIntervalMs, () => this.#heartbeat())
+    this.#pingTimer = this.#options.clock.after(pingIntervalMs, () => this.#heartbeat())
     const isSilent = !this.#hasReceivedData && !this.#socket.isPaused()
     this.#missedPings = isSilent ? this.#missedPings + 1 : 0
     this.#hasReceivedData = false
@@ -194,10 +194,10 @@ export class Channel implements ChannelSocket {
 
   #finish(end: ChannelEnd): void {
     this.#isClosed = true
-    this.#timer.cancel()
+    this.#pingTimer.cancel()
     this.#options.signal.removeEventListener('abort', this.#abort)
     this.#messageReady.resolve()
-    this.#end.resolve(end)
+    this.#closeResolvers.resolve(end)
     this.#options.onClose(end.error)
   }
 

@@ -1,15 +1,15 @@
-import type { Recorder } from '#main/platform/diagnostics/recorder.ts'
+import type { RequestRecorder } from '#main/platform/diagnostics/recorder.ts'
 import type { SettingsStore } from '#main/platform/settings/store.ts'
 import type { Unsubscribe } from '#shared/async/index.ts'
 import { AppError, type AppErrorBody } from '#shared/errors/index.ts'
 import { type ConnectOptions, connect } from './connect.ts'
-import type { Link } from './link.ts'
+import type { Transport } from './link.ts'
 import type { ChannelRequest, ChannelSocket } from './types.ts'
 import { assertChannelAllowed } from './writeGuard.ts'
 
-interface ChannelsOptions extends Omit<ConnectOptions, 'link' | 'closeSignal' | 'recording'> {
+interface ChannelsOptions extends Omit<ConnectOptions, 'transport' | 'closeSignal' | 'recording'> {
   readonly settings: SettingsStore
-  readonly recorder: Recorder | undefined
+  readonly recorder: RequestRecorder | undefined
   readonly isReadOnly: () => boolean
 }
 
@@ -28,14 +28,14 @@ export class Channels {
   }
 
   /** @throws AppError */
-  async connect(request: ChannelRequest, link: Link): Promise<ChannelSocket> {
+  async connect(request: ChannelRequest, transport: Transport): Promise<ChannelSocket> {
     const { recorder, isReadOnly, ...rest } = this.#options
     assertChannelAllowed(request, isReadOnly())
     const { context } = rest
     // Do not record the command, which may be sensitive.
     const query = Object.fromEntries(request.query.filter(([name]) => name !== 'command'))
     const recording = recorder?.begin({ context, method: 'GET', path: request.path, query, isStream: true })
-    return connect(request, { ...rest, link, recording, closeSignal: this.#controller.signal })
+    return connect(request, { ...rest, transport, recording, closeSignal: this.#controller.signal })
   }
 
   abortOnContextChange(): void {

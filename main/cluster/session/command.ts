@@ -22,15 +22,17 @@ export function getCommandCandidates(
   env: Environment,
   platform: NodeJS.Platform,
 ): readonly string[] {
-  const paths = platform === 'win32' ? path.win32 : path.posix
+  const platformPath = platform === 'win32' ? path.win32 : path.posix
   const { PATH = '', PATHEXT } = normalizeEnvironment(env, platform)
-  const folders = (platform === 'win32' ? PATH.replaceAll('"', '') : PATH).split(paths.delimiter)
+  const folders = (platform === 'win32' ? PATH.replaceAll('"', '') : PATH).split(platformPath.delimiter)
   const files = /[/\\]/.test(command)
     ? [command]
-    : folders.filter(folder => paths.isAbsolute(folder)).map(folder => paths.join(folder, command))
+    : folders
+        .filter(folder => platformPath.isAbsolute(folder))
+        .map(folder => platformPath.join(folder, command))
   if (platform !== 'win32') return files
   const extensions = (PATHEXT || '.com;.exe;.bat;.cmd').toLowerCase().split(';').filter(Boolean)
-  if (paths.extname(command) !== '') extensions.unshift('')
+  if (platformPath.extname(command) !== '') extensions.unshift('')
   return files.flatMap(file => extensions.map(extension => file + extension))
 }
 

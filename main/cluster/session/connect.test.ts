@@ -10,22 +10,22 @@ import { systemClock } from '#shared/async/index.ts'
 import { type AppErrorBody, isAppError } from '#shared/errors/index.ts'
 import {
   createTestContext,
-  json,
   openTestSession,
+  sendJson,
   TestClock,
   TestServer,
-  token,
+  tokenAuth,
   waitForState,
 } from '#test/support/session/index.ts'
-import type { ChannelRequest, ChannelSocket, OpenedSession } from './types.ts'
+import type { ChannelRequest, ChannelSocket, OwnedSession } from './types.ts'
 
 let folder: string
 let settings: SettingsStore
 let server: TestServer
-let session: OpenedSession
+let session: OwnedSession
 let clock: TestClock
 /** The number of pooled connections before any channel opens. */
-let idleSockets: number
+let idleSocketCount: number
 
 beforeEach(async () => {
   folder = mkdtempSync(path.join(tmpdir(), 'connect-'))
@@ -34,7 +34,7 @@ beforeEach(async () => {
   clock = new TestClock()
   session = openTestSession(createTestContext(`http://127.0.0.1:${server.port}`), { settings, clock })
   await waitForState(session, ({ userName }) => userName !== undefined)
-  idleSockets = server.openSockets
+  idleSocketCount = server.openSockets
 })
 afterEach(async () => {
   session.close()
@@ -59,7 +59,7 @@ const expectError = (work: Promise<unknown>): Promise<AppErrorBody> =>
     (error: unknown) => (isAppError(error) ? error.body : Promise.reject(error)),
   )
 
-async function read(channel: ChannelSocket, count: number): Promise<readonly string[]> {
+async function readMessages(channel: ChannelSocket, count: number): Promise<readonly string[]> {
   const texts: string[] = []
   for await (const bytes of channel.messages) {
     texts.push(Buffer.from(bytes).toString())
@@ -79,7 +79,7 @@ describe('opening', () => {
   it("uses the session's URL, credentials and impersonation, without compression", async () => {
     const extra = { 'example.com/a': ['b'] }
     await reopen(`http://127.0.0.1:${server.port}/base/`, {
-      authentication: token('secret'),
+      authentication: tokenAuth('secret'),
       impersonation: { user: 'jane', uid: '', groups: ['g', 'h'], extra },
     })
     const channel = await session.connect(execRequest)
@@ -105,11 +105,12 @@ describe('opening', () => {
     writeFileSync(file, 'new')
     server.handler = ({ headers }, response) =>
       headers.authorization !== 'Bearer new' &&
-      json(response, 401, { kind: 'Status', message: 'Unauthorized' })
+      sendJson(response, 401, { kind: 'Status', message: 'Unauthorized' })
     const channel = await session.connect(execRequest)
     channel.close()
     writeFileSync(file, 'third')
-    server.handler = (_request, response) => json(response, 401, { kind: 'Status', message: 'Unauthorized' })
+    server.handler = (_request, response) =>
+      sendJson(response, 401, { kind: 'Status', message: 'Unauthorized' })
     expect(await expectError(session.connect(execRequest))).toMatchObject({
       kind: 'loginNeeded',
       resource: execRequest.purpose,
@@ -125,7 +126,7 @@ describe('opening', () => {
     [200, {}, 'serverFault', 'does not support WebSockets'],
   ])("reports the server's error for status %d", async (code, fields, kind, message) => {
     server.handler = (request, response) =>
-      request.url.includes('exec') && json(response, code, { kind: 'Status', code, ...fields })
+      request.url.includes('exec') && sendJson(response, code, { kind: 'Status', code, ...fields })
     const body = await expectError(session.connect(execRequest))
     expect(body).toMatchObject({
       kind,
@@ -134,7 +135,7 @@ describe('opening', () => {
       context: session.context,
     })
     expect(body.message).toContain(message)
-    await expect.poll(() => server.openSockets).toBe(idleSockets)
+    await expect.poll(() => server.openSockets).toBe(idleSocketCount)
   })
 
   it('aborts the handshake without leaking a connection', async () => {
@@ -144,7 +145,7 @@ describe('opening', () => {
     await expect.poll(() => server.requestsTo(execRequest.path)).toHaveLength(1)
     controller.abort()
     expect(await connectError).toMatchObject({ kind: 'cancelled' })
-    await expect.poll(() => server.openSockets).toBe(idleSockets)
+    await expect.poll(() => server.openSockets).toBe(idleSocketCount)
     const secondError = expectError(session.connect(execRequest))
     await expect.poll(() => server.requestsTo(execRequest.path)).toHaveLength(2)
     session.close()
@@ -165,7 +166,7 @@ describe('opening', () => {
     const timings = recorder.getTimings(session.context, true)
     expect(timings.streams.map(stream => stream.path)).toEqual([`${execRequest.path}?container=main`])
     channel.close()
-    server.handler = (_request, response) => json(response, 403, { kind: 'Status', message: 'Forbidden' })
+    server.handler = (_request, response) => sendJson(response, 403, { kind: 'Status', message: 'Forbidden' })
     await expectError(session.connect(execRequest))
     const { requests, streams } = recorder.getTimings(session.context, true)
     expect(streams).toEqual([])
@@ -184,7 +185,7 @@ describe('opening', () => {
     )
     const channel = await socketSession.connect(execRequest)
     await channel.send(Buffer.from('a'))
-    expect(await read(channel, 1)).toEqual(['a'])
+    expect(await readMessages(channel, 1)).toEqual(['a'])
     socketSession.close()
     await socketServer.close()
   })
@@ -232,17 +233,17 @@ describe('opening', () => {
     server.handler = (request, response) => {
       if (!request.url.includes('exec')) return false
       response.writeHead(500, { 'content-type': 'text/plain' })
-      const trickle = (): void => {
-        if (!response.destroyed) response.write('x'.repeat(20_000), () => setTimeout(trickle, 1))
+      const writeForever = (): void => {
+        if (!response.destroyed) response.write('x'.repeat(20_000), () => setTimeout(writeForever, 1))
       }
-      trickle()
+      writeForever()
       return true
     }
     expect(await expectError(session.connect(execRequest))).toMatchObject({
       kind: 'serverFault',
       status: 500,
     })
-    await expect.poll(() => server.openSockets, { timeout: 8000 }).toBe(idleSockets)
+    await expect.poll(() => server.openSockets, { timeout: 8000 }).toBe(idleSocketCount)
   })
 
   it('closes and rejects channels when the context becomes read-only', async () => {
@@ -276,7 +277,7 @@ describe('an open channel', () => {
     expect(received.every((bytes, index) => bytes.equals(sent[index]!))).toBe(true)
     channel.close()
     expect(await channel.closed).toEqual({ code: 1000, reason: '' })
-    await expect.poll(() => server.openSockets).toBe(idleSockets)
+    await expect.poll(() => server.openSockets).toBe(idleSocketCount)
     await expect.poll(() => clock.activeTimers).toBe(0)
   })
 
@@ -315,7 +316,7 @@ describe('an open channel', () => {
     }
     const channel = await session.connect(execRequest)
     expect(await channel.closed).toEqual({ code: 4000, reason: 'shutting down' })
-    expect(await read(channel, 9)).toEqual(['a', 'b'])
+    expect(await readMessages(channel, 9)).toEqual(['a', 'b'])
     expect(await expectError(channel.send(Buffer.from('c')))).toMatchObject({ kind: 'unreachable' })
   })
 
@@ -324,7 +325,7 @@ describe('an open channel', () => {
     const channel = await session.connect(execRequest)
     const { code, error } = await channel.closed
     expect([code, error?.kind, error?.resource]).toEqual([1006, 'unreachable', execRequest.purpose])
-    expect(await read(channel, 1)).toEqual([])
+    expect(await readMessages(channel, 1)).toEqual([])
   })
 
   it('fails on invalid frames', async () => {
@@ -347,18 +348,18 @@ describe('an open channel', () => {
     session.wake()
     await expect.poll(() => server.requestsTo('/version').length).toBe(2)
     await channel.send(Buffer.from('a'))
-    expect(await read(channel, 1)).toEqual(['a'])
+    expect(await readMessages(channel, 1)).toEqual(['a'])
     channel.close()
   })
 })
 
 /** Polls until the value stops changing. */
-async function waitUntilStable(value: () => number): Promise<number> {
-  for (let stableCount = 0, before = -1; ; ) {
+async function waitUntilStable(getValue: () => number): Promise<number> {
+  for (let stableCount = 0, previous = -1; ; ) {
     await new Promise(resolve => setTimeout(resolve, 20))
-    stableCount = value() === before && before > 0 ? stableCount + 1 : 0
-    before = value()
-    if (stableCount === 25) return before
+    stableCount = getValue() === previous && previous > 0 ? stableCount + 1 : 0
+    previous = getValue()
+    if (stableCount === 25) return previous
   }
 }
 
@@ -368,7 +369,7 @@ describe('heartbeat', () => {
     clock = new TestClock(100)
     session = openTestSession(createTestContext(`http://127.0.0.1:${server.port}`), { settings, clock })
     await waitForState(session, ({ userName }) => userName !== undefined)
-    idleSockets = server.openSockets
+    idleSocketCount = server.openSockets
   })
 
   test('keeps an idle channel open while the server responds to pings', async () => {
@@ -389,7 +390,7 @@ describe('heartbeat', () => {
     const { error } = await channel.closed
     expect(error).toMatchObject({ kind: 'unreachable', reason: 'CHANNEL_SILENT' })
     connection?.resume()
-    await expect.poll(() => server.openSockets).toBe(idleSockets)
+    await expect.poll(() => server.openSockets).toBe(idleSocketCount)
   })
 
   test('probes the server if unread input could explain the missed pings', async () => {

@@ -2,23 +2,23 @@ import type { RequestRecording } from '#main/platform/diagnostics/recorder.ts'
 import type { Clock } from '#shared/async/index.ts'
 import { AppError, type AppErrorBody } from '#shared/errors/index.ts'
 import { Channel } from './channel.ts'
-import { networkFailure } from './failure.ts'
+import { toNetworkError } from './failure.ts'
 import { type HandshakeResponse, handshake } from './handshake.ts'
-import type { Link, Route } from './link.ts'
-import { orAborted } from './orAborted.ts'
+import type { RequestConfig, Transport } from './link.ts'
+import { raceWithAbort } from './orAborted.ts'
 import { flattenHeaders } from './response.ts'
 import { statusError } from './statusError.ts'
 import type { ChannelRequest, ChannelSocket } from './types.ts'
 
 export interface ConnectOptions {
   readonly context: string
-  readonly link: Link
+  readonly transport: Transport
   readonly clock: Clock
   /** Aborts the handshake and the channel. The abort reason is an AppError. */
   readonly closeSignal: AbortSignal
   readonly recording: RequestRecording | undefined
   /** Converts a rejected upgrade to a user-facing error. */
-  readonly explainRejection: (error: AppError, route: Route) => AppError
+  readonly explainAuthError: (error: AppError, config: RequestConfig) => AppError
   readonly isServerReachable: () => Promise<boolean>
 }
 
@@ -28,12 +28,12 @@ export interface ConnectOptions {
  * @throws AppError
  */
 export async function connect(request: ChannelRequest, options: ConnectOptions): Promise<ChannelSocket> {
-  const { closeSignal, link, recording } = options
-  const toError = (error: unknown): AppError => networkFailure(error, link.destination, request.purpose)
+  const { closeSignal, transport, recording } = options
+  const toError = (error: unknown): AppError => toNetworkError(error, transport.destination, request.purpose)
   const signal = request.signal === undefined ? closeSignal : AbortSignal.any([closeSignal, request.signal])
   try {
-    const { response, route } = await handshakeWithRenewal(request, options, signal)
-    if (response.socket === null) throw upgradeError(response, route, request, options)
+    const { response, config } = await handshakeWithRenewal(request, options, signal)
+    if (response.socket === null) throw upgradeError(response, config, request, options)
     const protocol = String(response.headers['sec-websocket-protocol'] ?? '')
     if (signal.aborted || !request.protocols.includes(protocol)) {
       response.socket.destroy()
@@ -59,31 +59,35 @@ export async function connect(request: ChannelRequest, options: ConnectOptions):
 
 async function handshakeWithRenewal(
   request: ChannelRequest,
-  { link, recording }: ConnectOptions,
+  { transport, recording }: ConnectOptions,
   signal: AbortSignal,
-): Promise<{ readonly response: HandshakeResponse; readonly route: Route }> {
+): Promise<{ readonly response: HandshakeResponse; readonly config: RequestConfig }> {
   for (let canRenew = true; ; canRenew = false) {
-    const route = await orAborted(link.open(), signal)
-    const response = await handshake(route, request, signal)
+    const config = await raceWithAbort(transport.open(), signal)
+    const response = await handshake(config, request, signal)
     recording?.onResponse(response.status, response.headers)
-    if (response.status !== 401 || !canRenew || !(await orAborted(link.renew(route.grant), signal)))
-      return { response, route }
+    if (
+      response.status !== 401 ||
+      !canRenew ||
+      !(await raceWithAbort(transport.renew(config.credentials), signal))
+    )
+      return { response, config }
     recording?.onRetry()
   }
 }
 
 function upgradeError(
   { status, headers, text }: HandshakeResponse,
-  route: Route,
+  config: RequestConfig,
   { purpose, path }: ChannelRequest,
-  { context, explainRejection }: ConnectOptions,
+  { context, explainAuthError }: ConnectOptions,
 ): AppError {
   const error = statusError({ status, headers: flattenHeaders(headers), text }, context, purpose)
   if (status === 403 && error.body.message.includes('cannot get resource')) {
     const message = `${error.body.message}. Gatehouse connects with a WebSocket, which requires both "get" and "create" on pods/${path.split('/').at(-1)}. kubectl can fall back to SPDY, which requires only "create". Add the "get" verb to the user’s Role or ClusterRole.`
     return new AppError({ ...error.body, message })
   }
-  if (status >= 300) return explainRejection(error, route)
+  if (status >= 300) return explainAuthError(error, config)
   const message = `The API server or a proxy does not support WebSockets. The upgrade request returned status ${status}.`
   return new AppError({ kind: 'serverFault', context, resource: purpose, status, message })
 }

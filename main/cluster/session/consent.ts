@@ -4,9 +4,9 @@ import type { ApiRequest, Consent } from './types.ts'
 export type ConsentedRequest = Pick<ApiRequest, 'method' | 'path' | 'query' | 'contentType' | 'body'>
 
 interface ConsentRecord {
-  readonly content: string
+  readonly serializedRequest: string
   /** The request that used this consent. Any other request is rejected. */
-  request: ApiRequest | null
+  usedBy: ApiRequest | null
 }
 
 const records = new WeakMap<Consent, ConsentRecord>()
@@ -15,19 +15,19 @@ const records = new WeakMap<Consent, ConsentRecord>()
  * Records the user's approval of a write. Valid for a single, byte-identical request.
  * @param purpose a description, e.g. `create a debug Pod on node x`
  */
-export function consentTo(request: ConsentedRequest, purpose: string): Consent {
+export function createConsent(request: ConsentedRequest, purpose: string): Consent {
   const consent = Object.freeze({ purpose })
-  records.set(consent, { content: serializeRequest(request), request: null })
+  records.set(consent, { serializedRequest: serializeRequest(request), usedBy: null })
   return consent
 }
 
 /** Whether the user approved exactly this request. If so, binds the consent to it. */
-export function isConsented(request: ApiRequest): boolean {
+export function tryUseConsent(request: ApiRequest): boolean {
   const record = request.consent === undefined ? undefined : records.get(request.consent)
-  if (record === undefined || record.content !== serializeRequest(request)) return false
+  if (record === undefined || record.serializedRequest !== serializeRequest(request)) return false
   // The session resends the same request after a 401, a 429 or a redirect, none of which wrote anything.
-  if (record.request !== null && record.request !== request) return false
-  record.request = request
+  if (record.usedBy !== null && record.usedBy !== request) return false
+  record.usedBy = request
   return true
 }
 

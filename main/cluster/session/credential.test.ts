@@ -8,8 +8,8 @@ import { systemClock } from '#shared/async/index.ts'
 import {
   createTestContext,
   getRequest,
-  json,
   openTestSession,
+  sendJson,
   TestCa,
   TestClock,
   TestServer,
@@ -17,13 +17,13 @@ import {
 } from '#test/support/session/index.ts'
 import { createPluginPathLoader, loadShellEnvironment } from './loginShell.ts'
 import { SignIns } from './signIns.ts'
-import type { OpenedSession } from './types.ts'
+import type { OwnedSession } from './types.ts'
 
 let folder: string
 let settings: SettingsStore
 let server: TestServer
 const servers: TestServer[] = []
-const sessions: OpenedSession[] = []
+const sessions: OwnedSession[] = []
 
 beforeEach(async () => {
   folder = mkdtempSync(path.join(tmpdir(), 'credential-'))
@@ -39,7 +39,7 @@ afterEach(async () => {
 
 const tempPath = (name: string) => path.join(folder, name)
 type Options = Partial<Parameters<typeof openTestSession>[1]>
-function open(overrides: Partial<ResolvedContext>, options: Options = {}): OpenedSession {
+function openSession(overrides: Partial<ResolvedContext>, options: Options = {}): OwnedSession {
   const session = openTestSession(createTestContext(`http://127.0.0.1:${server.port}`, overrides), {
     settings,
     ...options,
@@ -48,17 +48,17 @@ function open(overrides: Partial<ResolvedContext>, options: Options = {}): Opene
   return session
 }
 const authHeaders = () => server.requests.map(({ headers }) => headers.authorization)
-const get = async (session: OpenedSession) => (await session.request(getRequest('/version'))).text()
+const getVersion = async (session: OwnedSession) => (await session.request(getRequest('/version'))).text()
 
 /** Responds with 401 to all other tokens. */
 function acceptOnly(...tokens: readonly string[]): void {
   server.handler = ({ headers }, response) =>
     !tokens.some(accepted => headers.authorization === `Bearer ${accepted}`) &&
-    json(response, 401, { kind: 'Status' })
+    sendJson(response, 401, { kind: 'Status' })
 }
 
 /** Writes an exec plugin that records each run in the file `runs`, then runs `script`. Returns its config. */
-function plugin(script: string, overrides: Partial<ExecPlugin> = {}): Partial<ResolvedContext> {
+function writePlugin(script: string, overrides: Partial<ExecPlugin> = {}): Partial<ResolvedContext> {
   const prelude =
     "const fs = require('fs'), tempPath = name => __dirname + '/' + name; fs.appendFileSync(tempPath('runs'), 'run\\n')"
   writeFileSync(tempPath('plugin.cjs'), `${prelude};\n${script}`)
@@ -91,33 +91,35 @@ const onInput = (script: string) =>
 const keepRunning = 'setInterval(() => {}, 1000)'
 
 test('basic credentials are sent as UTF-8', async () => {
-  await waitForState(open({ authentication: { type: 'basic', username: 'jürgen', password: 'a:b' } }))
+  await waitForState(openSession({ authentication: { type: 'basic', username: 'jürgen', password: 'a:b' } }))
   expect(authHeaders()[0]).toBe(`Basic ${Buffer.from('jürgen:a:b').toString('base64')}`)
 })
 
 test('rereads the token file within a minute', async () => {
   writeFileSync(tempPath('token'), 'one\n')
   const clock = new TestClock()
-  const session = open(
+  const session = openSession(
     { authentication: { type: 'tokenFile', file: tempPath('token'), fallback: '' } },
     { clock },
   )
   await waitForState(session)
   writeFileSync(tempPath('token'), 'two\n')
-  await get(session)
+  await getVersion(session)
   clock.advance(60_000)
-  await get(session)
+  await getVersion(session)
   expect(authHeaders()[0]).toBe('Bearer one')
   expect(authHeaders().at(-1)).toBe('Bearer two')
 })
 
 test('rereads the token file after a 401 and retries', async () => {
   writeFileSync(tempPath('token'), 'one')
-  const session = open({ authentication: { type: 'tokenFile', file: tempPath('token'), fallback: '' } })
+  const session = openSession({
+    authentication: { type: 'tokenFile', file: tempPath('token'), fallback: '' },
+  })
   await waitForState(session, ({ userName }) => userName !== undefined)
   acceptOnly('two')
   writeFileSync(tempPath('token'), 'two')
-  await get(session)
+  await getVersion(session)
   expect(authHeaders().slice(-2)).toEqual(['Bearer one', 'Bearer two'])
   expect(session.state.get().phase).toBe('ready')
 })
@@ -126,7 +128,7 @@ test('recovers from loginNeeded when the token file changes', async () => {
   writeFileSync(tempPath('token'), 'one')
   acceptOnly('two')
   const clock = new TestClock(50)
-  const session = open(
+  const session = openSession(
     { authentication: { type: 'tokenFile', file: tempPath('token'), fallback: '' } },
     { clock },
   )
@@ -137,15 +139,15 @@ test('recovers from loginNeeded when the token file changes', async () => {
 
 test('reports a missing token file unless there is a fallback token', async () => {
   const file = tempPath('missing')
-  const state = await waitForState(open({ authentication: { type: 'tokenFile', file, fallback: '' } }))
+  const state = await waitForState(openSession({ authentication: { type: 'tokenFile', file, fallback: '' } }))
   expect(state.reason).toMatchObject({ kind: 'badConfig', message: expect.stringContaining(file) })
-  await waitForState(open({ authentication: { type: 'tokenFile', file, fallback: 'fallback-token' } }))
+  await waitForState(openSession({ authentication: { type: 'tokenFile', file, fallback: 'fallback-token' } }))
   expect(authHeaders()[0]).toBe('Bearer fallback-token')
 })
 
 test('a plugin runs once for many requests', async () => {
-  const session = open(plugin(printCredential('{"token":"t"}')))
-  await Promise.all([waitForState(session), ...Array.from({ length: 20 }, () => get(session))])
+  const session = openSession(writePlugin(printCredential('{"token":"t"}')))
+  await Promise.all([waitForState(session), ...Array.from({ length: 20 }, () => getVersion(session))])
   expect(countPluginRuns()).toBe(1)
   expect(new Set(authHeaders())).toEqual(new Set(['Bearer t']))
 })
@@ -153,36 +155,41 @@ test('a plugin runs once for many requests', async () => {
 test('a plugin runs again when its credential is about to expire', async () => {
   const clock = new TestClock()
   const expiresAt = new Date(Date.now() + 60_000).toISOString()
-  const session = open(plugin(printCredential(`{"token":"t","expirationTimestamp":"${expiresAt}"}`)), {
-    clock,
-  })
+  const session = openSession(
+    writePlugin(printCredential(`{"token":"t","expirationTimestamp":"${expiresAt}"}`)),
+    {
+      clock,
+    },
+  )
   await waitForState(session, ({ userName }) => userName !== undefined)
   expect(countPluginRuns()).toBe(1)
   clock.advance(51_000)
-  await get(session)
-  await get(session)
+  await getVersion(session)
+  await getVersion(session)
   expect(countPluginRuns()).toBe(2)
 })
 
 test('reruns the plugin once for concurrent 401 responses', async () => {
-  const script = printCredential("{ token: 't' + fs.readFileSync(tempPath('runs'), 'utf8').match(/run/g).length }")
-  const session = open(plugin(script))
+  const script = printCredential(
+    "{ token: 't' + fs.readFileSync(tempPath('runs'), 'utf8').match(/run/g).length }",
+  )
+  const session = openSession(writePlugin(script))
   await waitForState(session, ({ userName }) => userName !== undefined)
   acceptOnly('t2')
-  await Promise.all(Array.from({ length: 10 }, () => get(session)))
+  await Promise.all(Array.from({ length: 10 }, () => getVersion(session)))
   expect(countPluginRuns()).toBe(2)
   acceptOnly('none')
-  await expect(get(session)).rejects.toMatchObject({ body: { kind: 'loginNeeded' } })
+  await expect(getVersion(session)).rejects.toMatchObject({ body: { kind: 'loginNeeded' } })
   expect(session.state.get().phase).toBe('loginNeeded')
   const runCount = countPluginRuns()
   session.wake()
-  await expect(get(session)).rejects.toMatchObject({ body: { kind: 'loginNeeded' } })
+  await expect(getVersion(session)).rejects.toMatchObject({ body: { kind: 'loginNeeded' } })
   expect(countPluginRuns()).toBe(runCount)
 })
 
 test('passes cluster info, arguments and environment variables to the plugin', async () => {
   writeFileSync(tempPath('ca'), 'PEM')
-  const overrides = plugin(
+  const overrides = writePlugin(
     `fs.writeFileSync(tempPath('info'), process.env.KUBERNETES_EXEC_INFO)
     fs.writeFileSync(tempPath('env'), process.env.A + '-' + process.argv[2])
     ${printCredential('{"token":"t"}')}`,
@@ -197,7 +204,7 @@ test('passes cluster info, arguments and environment variables to the plugin', a
       },
     },
   )
-  await waitForState(open({ ...overrides, tls: { serverName: '', insecure: false } }))
+  await waitForState(openSession({ ...overrides, tls: { serverName: '', insecure: false } }))
   expect(readFileSync(tempPath('env'), 'utf8')).toBe('b c-x y')
   expect(JSON.parse(readFileSync(tempPath('info'), 'utf8'))).toEqual({
     apiVersion: 'client.authentication.k8s.io/v1',
@@ -247,7 +254,7 @@ test.each([
     null,
   ],
 ] as const)('reports a plugin that %s', async (_name, script, overrides, message, cause) => {
-  const { phase, reason } = await waitForState(open(plugin(script, overrides)))
+  const { phase, reason } = await waitForState(openSession(writePlugin(script, overrides)))
   expect(phase).toBe('loginNeeded')
   expect(reason?.message).toMatch(message)
   if (cause) expect(reason?.causes?.join('\n')).toMatch(cause)
@@ -256,7 +263,9 @@ test.each([
 
 test("redacts tokens in a failing plugin's output", async () => {
   const jwt = `eyJhbGciOiJSUzI1NiJ9.eyJzdWIiOiJ4In0.c2lnbmF0dXJl`
-  const { reason } = await waitForState(open(plugin(`console.error('token: ${jwt}'); process.exitCode = 1`)))
+  const { reason } = await waitForState(
+    openSession(writePlugin(`console.error('token: ${jwt}'); process.exitCode = 1`)),
+  )
   expect(JSON.stringify(reason)).not.toContain(jwt)
 })
 
@@ -264,7 +273,7 @@ const { signal } = new AbortController()
 
 function openWithPrompt(context: Partial<ResolvedContext>) {
   const signIns = new SignIns()
-  const session = open(context, { signIns })
+  const session = openSession(context, { signIns })
   const waitForPrompt = async (): Promise<number> => {
     await expect.poll(() => signIns.running.get()[0]?.output.length).toBeGreaterThan(0)
     return signIns.running.get()[0]!.id
@@ -276,7 +285,7 @@ test.each(['IfAvailable', 'Always'])(
   'passes user input to a plugin with interactiveMode %s',
   async interactiveMode => {
     const script = `console.error('https://login.test/a'); ${onInput(printCredential('{ token: line }'))}`
-    const { signIns, session, waitForPrompt } = openWithPrompt(plugin(script, { interactiveMode }))
+    const { signIns, session, waitForPrompt } = openWithPrompt(writePlugin(script, { interactiveMode }))
     const id = await waitForPrompt()
     expect(['a', 'b'].map(page => signIns.hasLink(`https://login.test/${page}`))).toEqual([true, false])
     await signIns.handlers['signIns.input']({ id, line: '123456' }, signal)
@@ -287,14 +296,14 @@ test.each(['IfAvailable', 'Always'])(
 )
 
 test('passes no input to a plugin with interactiveMode Never', async () => {
-  const { reason } = await waitForState(open(plugin(onInput(''), { interactiveMode: 'Never' })))
+  const { reason } = await waitForState(openSession(writePlugin(onInput(''), { interactiveMode: 'Never' })))
   expect(reason?.message).toContain('exited with code 7')
 })
 
 test('does not rerun the plugin after a canceled sign-in, even if no request was waiting', async () => {
-  const { signIns, session, waitForPrompt } = openWithPrompt(plugin(printCredential('{"token":"t"}')))
+  const { signIns, session, waitForPrompt } = openWithPrompt(writePlugin(printCredential('{"token":"t"}')))
   await waitForState(session, ({ userName }) => userName !== undefined)
-  plugin(`console.error('Code:'); ${onInput('')}`)
+  writePlugin(`console.error('Code:'); ${onInput('')}`)
   acceptOnly('other')
   const controller = new AbortController()
   const request = session.request(getRequest('/version', { signal: controller.signal }))
@@ -303,7 +312,7 @@ test('does not rerun the plugin after a canceled sign-in, even if no request was
   await expect(request).rejects.toThrow()
   await signIns.handlers['signIns.cancel']({ id }, signal)
   await waitForState(session, ({ phase }) => phase === 'loginNeeded')
-  await expect(get(session)).rejects.toThrow('canceled')
+  await expect(getVersion(session)).rejects.toThrow('canceled')
   expect(countPluginRuns()).toBe(2)
 })
 
@@ -311,15 +320,17 @@ test('canceling a sign-in stops the plugin and its children', async () => {
   const script = `const { pid } = require('child_process').spawn(process.execPath, ['-e', '${keepRunning}'])
     fs.writeFileSync(tempPath('child'), String(pid))
     console.error('waiting')`
-  const { signIns, session, waitForPrompt } = openWithPrompt(plugin(script))
+  const { signIns, session, waitForPrompt } = openWithPrompt(writePlugin(script))
   await signIns.handlers['signIns.cancel']({ id: await waitForPrompt() }, signal)
   expect((await waitForState(session)).reason?.message).toBe('Sign-in was canceled.')
-  const child = Number(readFileSync(tempPath('child'), 'utf8'))
-  await expect.poll(() => isRunning(child)).toBe(false)
+  const childPid = Number(readFileSync(tempPath('child'), 'utf8'))
+  await expect.poll(() => isRunning(childPid)).toBe(false)
 })
 
 test('stops a running plugin when the session closes', async () => {
-  const session = open(plugin(`fs.writeFileSync(tempPath('pid'), String(process.pid)); ${keepRunning}`))
+  const session = openSession(
+    writePlugin(`fs.writeFileSync(tempPath('pid'), String(process.pid)); ${keepRunning}`),
+  )
   await expect.poll(countPluginRuns).toBe(1)
   await expect.poll(() => readFileSync(tempPath('pid'), 'utf8')).not.toBe('')
   const pid = Number(readFileSync(tempPath('pid'), 'utf8'))
@@ -339,20 +350,20 @@ function isRunning(pid: number): boolean {
 
 test('uses a client certificate returned by the plugin', async () => {
   const ca = new TestCa()
-  const pair = ca.issue('IP:127.0.0.1')
-  const jane = ca.issue('', { subject: '/CN=jane' })
-  const tlsServer = await new TestServer({ ...pair, ca: ca.pair.cert }).listen()
+  const serverKeyPair = ca.issue('IP:127.0.0.1')
+  const clientKeyPair = ca.issue('', { subject: '/CN=jane' })
+  const tlsServer = await new TestServer({ ...serverKeyPair, ca: ca.pair.cert }).listen()
   servers.push(tlsServer)
   writeFileSync(
     tempPath('out'),
     JSON.stringify({
       apiVersion: 'client.authentication.k8s.io/v1',
       kind: 'ExecCredential',
-      status: { clientCertificateData: jane.cert, clientKeyData: jane.key },
+      status: { clientCertificateData: clientKeyPair.cert, clientKeyData: clientKeyPair.key },
     }),
   )
-  const session = open({
-    ...plugin("process.stdout.write(fs.readFileSync(tempPath('out')))"),
+  const session = openSession({
+    ...writePlugin("process.stdout.write(fs.readFileSync(tempPath('out')))"),
     server: `https://127.0.0.1:${tlsServer.port}`,
     tls: {
       ca: { type: 'data', base64: Buffer.from(ca.pair.cert).toString('base64') },
@@ -375,7 +386,9 @@ test.skipIf(process.platform === 'win32')(
     )()
     expect(pluginPath).toBe(`/bin:${folder}`)
     symlinkSync(process.execPath, tempPath('plugin'))
-    const session = open(plugin(printCredential('{"token":"t"}'), { command: 'plugin' }), { pluginPath })
+    const session = openSession(writePlugin(printCredential('{"token":"t"}'), { command: 'plugin' }), {
+      pluginPath,
+    })
     expect((await waitForState(session)).phase).toBe('ready')
   },
 )

@@ -3,12 +3,12 @@ import type { ResolvedContext } from '#main/cluster/kubeconfig/index.ts'
 import type { Clock } from '#shared/async/index.ts'
 import { AppError, errorMessage } from '#shared/errors/index.ts'
 import { ExecCredential, type ExecOptions } from './execCredential.ts'
-import type { Credential, Grant } from './grant.ts'
+import type { CredentialProvider, Credentials } from './grant.ts'
 import { OidcCredential, type OidcOptions } from './oidc.ts'
 
 export type CredentialOptions = ExecOptions & OidcOptions
 
-export function createCredential(context: ResolvedContext, options: CredentialOptions): Credential {
+export function createCredential(context: ResolvedContext, options: CredentialOptions): CredentialProvider {
   const { authentication } = context
   switch (authentication.type) {
     case 'none':
@@ -29,12 +29,12 @@ export function createCredential(context: ResolvedContext, options: CredentialOp
 }
 
 /** Used for the in-memory API server's socket. */
-export const noCredential: Credential = staticCredential('')
+export const noCredential: CredentialProvider = staticCredential('')
 
-function staticCredential(authorization: string): Credential {
-  const grant: Grant = { authorization, certificate: null }
+function staticCredential(authorization: string): CredentialProvider {
+  const auth: Credentials = { authorization, certificate: null }
   return {
-    grant: async () => grant,
+    getCredentials: async () => auth,
     renew: async () => false,
     hasChanged: async () => false,
     close: () => undefined,
@@ -44,54 +44,54 @@ function staticCredential(authorization: string): Credential {
 /** Projected tokens are rotated in place. This is half of client-go's one-minute interval. */
 const rereadIntervalMs = 30_000
 
-class TokenFileCredential implements Credential {
+class TokenFileCredential implements CredentialProvider {
   readonly #context: ResolvedContext
   readonly #file: string
-  readonly #fallback: string
+  readonly #fallbackToken: string
   readonly #clock: Clock
-  #grant: Grant | null = null
+  #auth: Credentials | null = null
   #readAt = Number.NEGATIVE_INFINITY
 
   constructor(context: ResolvedContext, file: string, fallback: string, clock: Clock) {
     this.#context = context
     this.#file = file
-    this.#fallback = fallback
+    this.#fallbackToken = fallback
     this.#clock = clock
   }
 
-  async grant(): Promise<Grant> {
-    if (this.#grant !== null && this.#clock.elapsed() - this.#readAt < rereadIntervalMs) return this.#grant
+  async getCredentials(): Promise<Credentials> {
+    if (this.#auth !== null && this.#clock.elapsed() - this.#readAt < rereadIntervalMs) return this.#auth
     return this.#read()
   }
 
-  async renew(rejected: Grant): Promise<boolean> {
+  async renew(rejected: Credentials): Promise<boolean> {
     const fresh = await this.#read()
     return fresh.authorization !== rejected.authorization
   }
 
-  async hasChanged(rejected: Grant | null): Promise<boolean> {
+  async hasChanged(rejected: Credentials | null): Promise<boolean> {
     return rejected !== null && this.renew(rejected)
   }
 
   close(): void {
-    this.#grant = null
+    this.#auth = null
   }
 
   /** Keeps the last token if the file is temporarily unreadable. */
-  async #read(): Promise<Grant> {
+  async #read(): Promise<Credentials> {
     try {
       const token = (await readFile(this.#file, 'utf8')).trim()
       if (token === '') throw new Error('the file is empty')
-      this.#grant = { authorization: `Bearer ${token}`, certificate: null }
+      this.#auth = { authorization: `Bearer ${token}`, certificate: null }
     } catch (error) {
-      if (this.#grant === null && this.#fallback === '') throw this.#readError(error)
-      this.#grant ??= { authorization: `Bearer ${this.#fallback}`, certificate: null }
+      if (this.#auth === null && this.#fallbackToken === '') throw this.#toReadError(error)
+      this.#auth ??= { authorization: `Bearer ${this.#fallbackToken}`, certificate: null }
     }
     this.#readAt = this.#clock.elapsed()
-    return this.#grant
+    return this.#auth
   }
 
-  #readError(error: unknown): AppError {
+  #toReadError(error: unknown): AppError {
     const reason = errorMessage(error)
     const message = `Cannot use the token file ${this.#file} of the ${this.#context.userLabel}: ${reason}.`
     return new AppError({ kind: 'badConfig', context: this.#context.id, message }, { cause: error })

@@ -6,9 +6,9 @@ import type { Clock } from '#shared/async/index.ts'
 import { AppError, type AppErrorBody } from '#shared/errors/index.ts'
 import { textAt } from '#shared/kube/index.ts'
 import { type Environment, findCommand, formatCommandLine, normalizeEnvironment } from './command.ts'
-import type { Credential, Grant } from './grant.ts'
+import type { CredentialProvider, Credentials } from './grant.ts'
 import type { PluginOutcome, SignIns } from './signIns.ts'
-import { readMaterial } from './tls.ts'
+import { readTlsMaterial } from './tls.ts'
 
 export interface ExecOptions {
   readonly clock: Clock
@@ -23,7 +23,7 @@ export interface ExecOptions {
 /** Renew early so that a token does not expire while a request is in flight. */
 const expiryMarginMs = 10_000
 
-interface CachedGrant extends Grant {
+interface CachedGrant extends Credentials {
   /** Epoch milliseconds. Infinite when the credential does not expire. */
   readonly renewAt: number
 }
@@ -32,11 +32,11 @@ interface CachedGrant extends Grant {
  * Gets credentials from an exec plugin (client.authentication.k8s.io v1 or v1beta1). The plugin first runs on
  * demand, and concurrent requests share one run.
  */
-export class ExecCredential implements Credential {
+export class ExecCredential implements CredentialProvider {
   readonly #context: ResolvedContext
   readonly #plugin: ExecPlugin
   readonly #options: ExecOptions
-  readonly #abort = new AbortController()
+  readonly #abortController = new AbortController()
   #cached: CachedGrant | null = null
   #activeRun: Promise<CachedGrant> | null = null
 
@@ -46,14 +46,14 @@ export class ExecCredential implements Credential {
     this.#options = options
   }
 
-  async grant(): Promise<Grant> {
+  async getCredentials(): Promise<Credentials> {
     if (this.#cached !== null && this.#cached.renewAt > this.#options.clock.now()) {
       return this.#cached
     }
     return this.#run()
   }
 
-  async renew(rejected: Grant): Promise<boolean> {
+  async renew(rejected: Credentials): Promise<boolean> {
     // Another request may already have renewed the credential.
     if (this.#activeRun === null && this.#cached !== null && this.#cached !== rejected) return true
     await this.#run()
@@ -65,13 +65,14 @@ export class ExecCredential implements Credential {
   }
 
   close(): void {
-    this.#abort.abort()
+    this.#abortController.abort()
   }
 
   #run(): Promise<CachedGrant> {
     this.#activeRun ??= this.#runOnce()
       .catch((error: unknown) => {
-        if (error instanceof AppError && !this.#abort.signal.aborted) this.#options.onSignInFailure?.(error)
+        if (error instanceof AppError && !this.#abortController.signal.aborted)
+          this.#options.onSignInFailure?.(error)
         throw error
       })
       .finally(() => {
@@ -89,7 +90,7 @@ export class ExecCredential implements Credential {
       )
     }
     const isInteractive = interactiveMode !== 'Never' && signIns.canPrompt
-    const { command, env } = await this.#locate()
+    const { command, env } = await this.#findExecutable()
     const outcome = await signIns.run({
       context: this.#context.id,
       command,
@@ -100,13 +101,13 @@ export class ExecCredential implements Credential {
       ),
       isInteractive,
       clock,
-      signal: this.#abort.signal,
+      signal: this.#abortController.signal,
     })
     this.#cached = this.#toGrant(outcome)
     return this.#cached
   }
 
-  async #locate(): Promise<{ readonly command: string; readonly env: Environment }> {
+  async #findExecutable(): Promise<{ readonly command: string; readonly env: Environment }> {
     const { command: name, installHint } = this.#plugin
     const executable = await findCommand(name, this.#options.env)
     if (executable !== null) return { command: executable, env: this.#options.env }
@@ -125,7 +126,7 @@ export class ExecCredential implements Credential {
     const { ca } = this.#context.tls
     const caPem =
       provideClusterInfo && ca?.type === 'file'
-        ? await readMaterial(ca, `CA certificate of the ${this.#context.clusterLabel}`, this.#context)
+        ? await readTlsMaterial(ca, `CA certificate of the ${this.#context.clusterLabel}`, this.#context)
         : null
     const spec = {
       ...(provideClusterInfo && {
@@ -144,18 +145,19 @@ export class ExecCredential implements Credential {
 
   #toGrant(outcome: PluginOutcome): CachedGrant {
     const name = formatCommandLine(this.#plugin.command, this.#plugin.args)
-    if (this.#abort.signal.aborted) {
+    if (this.#abortController.signal.aborted) {
       throw new AppError({ kind: 'cancelled', context: this.#context.id, message: 'The context was closed.' })
     }
     if (outcome.type === 'cancelled') throw this.#loginError('Sign-in was canceled.')
-    const fail = (message: string): AppError => this.#loginError(message, outcome.stderr)
+    const pluginError = (message: string): AppError => this.#loginError(message, outcome.stderr)
     if (outcome.type === 'failed')
-      throw fail(`The exec plugin ${name} could not be started: ${outcome.reason}.`)
-    if (outcome.code === null) throw fail(`The exec plugin ${name} was terminated by ${outcome.signal}.`)
-    if (outcome.code !== 0) throw fail(`The exec plugin ${name} exited with code ${outcome.code}.`)
+      throw pluginError(`The exec plugin ${name} could not be started: ${outcome.reason}.`)
+    if (outcome.code === null)
+      throw pluginError(`The exec plugin ${name} was terminated by ${outcome.signal}.`)
+    if (outcome.code !== 0) throw pluginError(`The exec plugin ${name} exited with code ${outcome.code}.`)
     const grant = parseExecCredential(outcome.stdout, this.#plugin.apiVersion, this.#options.clock.now())
     if (typeof grant === 'string')
-      throw fail(`The exec plugin ${name} returned an invalid credential: ${grant}.`)
+      throw pluginError(`The exec plugin ${name} returned an invalid credential: ${grant}.`)
     return grant
   }
 
@@ -180,24 +182,24 @@ function parseExecCredential(stdout: string, apiVersion: string, now: number): C
   if (stdout.trim() === '') return 'the output is empty'
   const output = parseOutput(stdout)
   if (typeof output !== 'object') return 'the output is not a JSON or YAML object'
-  const field = (...path: readonly string[]): string => textAt(output, ...path)
-  if (!['', 'ExecCredential'].includes(field('kind')))
-    return `kind is ${field('kind')} instead of ExecCredential`
-  if (field('apiVersion') !== apiVersion)
-    return `apiVersion is ${field('apiVersion') || 'empty'} instead of ${apiVersion}`
-  const token = field('status', 'token')
-  const certificate = field('status', 'clientCertificateData')
-  const key = field('status', 'clientKeyData')
+  const stringField = (...path: readonly string[]): string => textAt(output, ...path)
+  if (!['', 'ExecCredential'].includes(stringField('kind')))
+    return `kind is ${stringField('kind')} instead of ExecCredential`
+  if (stringField('apiVersion') !== apiVersion)
+    return `apiVersion is ${stringField('apiVersion') || 'empty'} instead of ${apiVersion}`
+  const token = stringField('status', 'token')
+  const certificate = stringField('status', 'clientCertificateData')
+  const key = stringField('status', 'clientKeyData')
   if ((certificate === '') !== (key === '')) return 'clientCertificateData and clientKeyData must both be set'
   if (token === '' && certificate === '') return 'status has neither a token nor a client certificate'
-  const expires = Date.parse(field('status', 'expirationTimestamp'))
+  const expiresAt = Date.parse(stringField('status', 'expirationTimestamp'))
   // Skip the margin for a nearly expired token, which the plugin would just return again.
-  const margin = expires - now > expiryMarginMs ? expiryMarginMs : 0
+  const marginMs = expiresAt - now > expiryMarginMs ? expiryMarginMs : 0
   return {
     authorization: token === '' ? '' : `Bearer ${token}`,
     certificate: certificate === '' ? null : { certificate, key },
     // Go's zero time, in the year 1, means no expiry.
-    renewAt: expires >= 0 ? expires - margin : Number.POSITIVE_INFINITY,
+    renewAt: expiresAt >= 0 ? expiresAt - marginMs : Number.POSITIVE_INFINITY,
   }
 }
 

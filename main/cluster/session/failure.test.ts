@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { networkFailure } from './failure.ts'
+import { toNetworkError } from './failure.ts'
 
 const destination = {
   context: 'lab',
@@ -13,13 +13,16 @@ it.each([
   ['darwin', 'EHOSTUNREACH', true],
   ['darwin', 'ECONNREFUSED', false],
   ['linux', 'EHOSTUNREACH', false],
-] as const)('mentions the Local Network permission only for an unreachable host on macOS (%s, %s)', (platform, code, isMentioned) => {
-  const { message } = networkFailure(
-    Object.assign(new Error(code), { code }),
-    destination,
-    'list pods',
-    platform,
-  )
-  expect(message).toContain('https://lab.example')
-  expect(message.includes('Privacy & Security › Local Network')).toBe(isMentioned)
-})
+] as const)(
+  'mentions the Local Network permission only for an unreachable host on macOS (%s, %s)',
+  (platform, code, isMentioned) => {
+    const { message } = toNetworkError(
+      Object.assign(new Error(code), { code }),
+      destination,
+      'list pods',
+      platform,
+    )
+    expect(message).toContain('https://lab.example')
+    expect(message.includes('Privacy & Security › Local Network')).toBe(isMentioned)
+  },
+)

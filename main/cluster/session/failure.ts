@@ -20,7 +20,7 @@ const localNetworkAdvice =
  * Converts a DNS, connection, TLS, timeout or proxy failure to a user-facing error.
  * @param purpose the operation, e.g. `list pods`
  */
-export function networkFailure(
+export function toNetworkError(
   error: unknown,
   destination: Destination,
   purpose: string,

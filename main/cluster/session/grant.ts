@@ -1,7 +1,7 @@
 import type { CertificatePair } from './tls.ts'
 
 /** The credentials currently used to authenticate requests. */
-export interface Grant {
+export interface Credentials {
   /** The Authorization header value, or '' for none. */
   readonly authorization: string
   /** The client certificate returned by an exec plugin, if any. */
@@ -9,12 +9,12 @@ export interface Grant {
 }
 
 /** Provides and renews a session's credentials. */
-export interface Credential {
+export interface CredentialProvider {
   /** @throws AppError `loginNeeded` or `badConfig` if credentials are unavailable */
-  grant(): Promise<Grant>
+  getCredentials(): Promise<Credentials>
   /** Renews rejected credentials, even if they have not expired. Returns false if there are no newer ones. */
-  renew(rejected: Grant): Promise<boolean>
+  renew(rejected: Credentials): Promise<boolean>
   /** Whether new credentials are available without running a plugin or prompting the user. */
-  hasChanged(rejected: Grant | null): Promise<boolean>
+  hasChanged(rejected: Credentials | null): Promise<boolean>
   close(): void
 }

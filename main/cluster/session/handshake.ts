@@ -1,8 +1,8 @@
 import { createHash, randomBytes } from 'node:crypto'
 import type { Duplex } from 'node:stream'
 import type { Dispatcher } from 'undici'
-import type { Route } from './link.ts'
-import { orAborted } from './orAborted.ts'
+import type { RequestConfig } from './link.ts'
+import { raceWithAbort } from './orAborted.ts'
 import { userAgent } from './transport.ts'
 import type { ChannelRequest } from './types.ts'
 
@@ -26,13 +26,13 @@ const maxErrorBytes = 200_000
  * @throws the undici error if there is no response, or the signal's reason if it aborts
  */
 export async function handshake(
-  route: Route,
+  config: RequestConfig,
   request: ChannelRequest,
   signal: AbortSignal,
 ): Promise<HandshakeResponse> {
-  const response = dispatchUpgrade(route, request, signal)
+  const response = dispatchUpgrade(config, request, signal)
   try {
-    return await orAborted(response, signal)
+    return await raceWithAbort(response, signal)
   } catch (error) {
     response.then(
       ({ socket }) => socket?.destroy(),
@@ -44,23 +44,23 @@ export async function handshake(
 
 /** undici can abort a request only after connecting, so `handshake` also races against the signal. */
 function dispatchUpgrade(
-  route: Route,
+  config: RequestConfig,
   request: ChannelRequest,
   signal: AbortSignal,
 ): Promise<HandshakeResponse> {
   const { promise, resolve, reject } = Promise.withResolvers<HandshakeResponse>()
   const key = randomBytes(16).toString('base64')
-  let head: { readonly status: number; readonly headers: ResponseHeaders } | null = null
+  let responseHead: { readonly status: number; readonly headers: ResponseHeaders } | null = null
   let text = ''
   let abort = (): void => undefined
   const cleanup = (): void => signal.removeEventListener('abort', abort)
   const finish = (): void => {
     cleanup()
-    if (head !== null) resolve({ ...head, socket: null, text })
+    if (responseHead !== null) resolve({ ...responseHead, socket: null, text })
   }
   const options = {
-    origin: route.origin,
-    path: `${route.basePath}${request.path}?${new URLSearchParams(request.query.map(([name, value]) => [name, value] as [string, string]))}`,
+    origin: config.origin,
+    path: `${config.basePath}${request.path}?${new URLSearchParams(request.query.map(([name, value]) => [name, value] as [string, string]))}`,
     method: 'GET' as const,
     upgrade: 'websocket',
     headersTimeout: handshakeTimeoutMs,
@@ -70,10 +70,10 @@ function dispatchUpgrade(
       'sec-websocket-key': key,
       'sec-websocket-version': '13',
       'sec-websocket-protocol': request.protocols.join(', '),
-      ...(route.headers as Record<string, string | string[]>),
+      ...(config.headers as Record<string, string | string[]>),
     },
   }
-  route.channels.dispatch(options, {
+  config.webSocketDispatcher.dispatch(options, {
     onRequestStart: controller => {
       abort = () => controller.abort(asError(signal.reason))
       if (signal.aborted) abort()
@@ -87,7 +87,7 @@ function dispatchUpgrade(
       reject(new Error('invalid WebSocket handshake response'))
     },
     onResponseStart: (_controller, status, headers) => {
-      head = { status, headers }
+      responseHead = { status, headers }
     },
     onResponseData: (controller, chunk) => {
       text += chunk.toString('utf8')

@@ -2,9 +2,9 @@
  * The session of an open context: its HTTP client, connection state and authentication (certificates, tokens,
  * exec plugins, OIDC and impersonation).
  */
-export { type ConsentedRequest, consentTo } from './consent.ts'
+export { type ConsentedRequest, createConsent } from './consent.ts'
 export { createPluginPathLoader, loadShellEnvironment } from './loginShell.ts'
-export { orAborted } from './orAborted.ts'
+export { raceWithAbort } from './orAborted.ts'
 export { parseJson } from './response.ts'
 export { openSession } from './session.ts'
 export { SignIns } from './signIns.ts'
@@ -22,7 +22,7 @@ export type {
   ChannelRequest,
   ChannelSocket,
   ClusterSession,
-  OpenedSession,
+  OwnedSession,
   SessionTarget,
 } from './types.ts'
 export {

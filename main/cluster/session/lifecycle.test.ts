@@ -9,21 +9,21 @@ import { type AppErrorBody, isAppError } from '#shared/errors/index.ts'
 import {
   createTestContext,
   getRequest,
-  json,
   openTestSession,
+  sendJson,
   TestCa,
   TestClock,
   TestServer,
-  token,
+  tokenAuth,
   waitForState,
 } from '#test/support/session/index.ts'
-import type { OpenedSession } from './types.ts'
+import type { OwnedSession } from './types.ts'
 
 let folder: string
 let settings: SettingsStore
 let ca: TestCa
 const servers: TestServer[] = []
-const sessions: OpenedSession[] = []
+const sessions: OwnedSession[] = []
 
 beforeAll(() => {
   ca = new TestCa()
@@ -38,20 +38,20 @@ afterEach(async () => {
   rmSync(folder, { recursive: true, force: true })
 })
 
-async function serve(...tls: ConstructorParameters<typeof TestServer>): Promise<TestServer> {
+async function startServer(...tls: ConstructorParameters<typeof TestServer>): Promise<TestServer> {
   const server = await new TestServer(...tls).listen()
   servers.push(server)
   return server
 }
-function open(target: Parameters<typeof openTestSession>[0], clock = new TestClock()): OpenedSession {
+function open(target: Parameters<typeof openTestSession>[0], clock = new TestClock()): OwnedSession {
   const session = openTestSession(target, { settings, clock })
   sessions.push(session)
   return session
 }
 const urlOf = (server: TestServer, scheme = 'http') => `${scheme}://127.0.0.1:${server.port}`
 const inlinePem = (pem: string) => ({ type: 'data', base64: Buffer.from(pem).toString('base64') }) as const
-const expectError = (work: Promise<unknown>): Promise<AppErrorBody> =>
-  work.then(
+const expectError = (promise: Promise<unknown>): Promise<AppErrorBody> =>
+  promise.then(
     () => Promise.reject(new Error('expected a rejection')),
     (error: unknown) => (isAppError(error) ? error.body : Promise.reject(error)),
   )
@@ -61,7 +61,12 @@ function respondWith(server: TestServer, times: number, status: number, headers:
   let remaining = times
   server.handler = ({ url }, response) => {
     if (!url.includes('/x')) return false
-    return json(response, remaining-- > 0 ? status : 200, { kind: 'Status', message: 'slow down' }, headers)
+    return sendJson(
+      response,
+      remaining-- > 0 ? status : 200,
+      { kind: 'Status', message: 'slow down' },
+      headers,
+    )
   }
 }
 
@@ -69,26 +74,29 @@ test.each([
   ['seconds', () => '2', 2000, 3000],
   // Allow for truncation to whole seconds and for response latency.
   ['a date', () => new Date(Date.now() + 8000).toUTCString(), 4000, 8000],
-])('delays a retry according to Retry-After given as %s', async (_form, retryAfter, minDelay, maxDelay) => {
-  const server = await serve()
-  const delays: number[] = []
-  class RecordingClock extends TestClock {
-    override after(delayMs: number, run: () => void) {
-      delays.push(delayMs)
-      return super.after(delayMs, run)
+])(
+  'delays a retry according to Retry-After given as %s',
+  async (_form, retryAfter, minDelayMs, maxDelayMs) => {
+    const server = await startServer()
+    const delaysMs: number[] = []
+    class RecordingClock extends TestClock {
+      override after(delayMs: number, run: () => void) {
+        delaysMs.push(delayMs)
+        return super.after(delayMs, run)
+      }
     }
-  }
-  const session = open(createTestContext(urlOf(server)), new RecordingClock(20))
-  await waitForState(session, ({ userName }) => userName !== undefined)
-  respondWith(server, 1, 429, { 'retry-after': retryAfter() })
-  expect((await session.request(getRequest('/x'))).status).toBe(200)
-  expect(delays.some(delay => delay >= minDelay && delay <= maxDelay)).toBe(true)
-  expect(server.requestsTo('/x')).toHaveLength(2)
-  expect(session.state.get().degradation?.reason).toMatchObject({ kind: 'throttled', message: 'slow down' })
-})
+    const session = open(createTestContext(urlOf(server)), new RecordingClock(20))
+    await waitForState(session, ({ userName }) => userName !== undefined)
+    respondWith(server, 1, 429, { 'retry-after': retryAfter() })
+    expect((await session.request(getRequest('/x'))).status).toBe(200)
+    expect(delaysMs.some(delay => delay >= minDelayMs && delay <= maxDelayMs)).toBe(true)
+    expect(server.requestsTo('/x')).toHaveLength(2)
+    expect(session.state.get().degradation?.reason).toMatchObject({ kind: 'throttled', message: 'slow down' })
+  },
+)
 
 test('fails immediately if whenThrottled is "fail" or Retry-After is too long', async () => {
-  const server = await serve()
+  const server = await startServer()
   const session = open(createTestContext(urlOf(server)))
   await waitForState(session, ({ userName }) => userName !== undefined)
   respondWith(server, 9, 429, { 'retry-after': '20' })
@@ -100,19 +108,19 @@ test('fails immediately if whenThrottled is "fail" or Retry-After is too long', 
 })
 
 test('cancels a pending retry on abort and on session close', async () => {
-  const server = await serve()
+  const server = await startServer()
   const clock = new TestClock()
   const session = open(createTestContext(urlOf(server)), clock)
   await waitForState(session, ({ userName }) => userName !== undefined)
   respondWith(server, 9, 429, { 'retry-after': '20' })
-  const abort = new AbortController()
+  const controller = new AbortController()
   const [abortError, closeError] = [
-    expectError(session.request(getRequest('/x', { signal: abort.signal }))),
+    expectError(session.request(getRequest('/x', { signal: controller.signal }))),
     expectError(session.request(getRequest('/x'))),
   ]
   await expect.poll(() => server.requestsTo('/x').length).toBe(2)
   await new Promise(resolve => setTimeout(resolve, 50))
-  abort.abort()
+  controller.abort()
   expect((await abortError).kind).toBe('cancelled')
   session.close()
   expect((await closeError).kind).toBe('cancelled')
@@ -120,7 +128,7 @@ test('cancels a pending retry on abort and on session close', async () => {
 })
 
 test('reports repeated server errors until they stop', async () => {
-  const server = await serve()
+  const server = await startServer()
   const clock = new TestClock(20)
   const session = open(createTestContext(urlOf(server)), clock)
   await waitForState(session, ({ userName }) => userName !== undefined)
@@ -128,7 +136,7 @@ test('reports repeated server errors until they stop', async () => {
   server.handler = ({ url }, response) =>
     isFailing &&
     /^\/(api|apis)\//.test(url) &&
-    json(response, 503, { kind: 'Status', message: 'etcd is unavailable' })
+    sendJson(response, 503, { kind: 'Status', message: 'etcd is unavailable' })
   for (const requestPath of ['/api/v1/pods', '/api/v1/nodes'])
     await expectError(session.request(getRequest(requestPath)))
   expect(session.state.get()).not.toHaveProperty('degradation')
@@ -142,10 +150,11 @@ test('reports repeated server errors until they stop', async () => {
 })
 
 test('does not report the server as degraded if only one API group fails', async () => {
-  const server = await serve()
+  const server = await startServer()
   const session = open(createTestContext(urlOf(server)))
   await waitForState(session, ({ userName }) => userName !== undefined)
-  server.handler = ({ url }, response) => url.startsWith('/apis/metrics.k8s.io/') && json(response, 503, {})
+  server.handler = ({ url }, response) =>
+    url.startsWith('/apis/metrics.k8s.io/') && sendJson(response, 503, {})
   for (let count = 0; count < 6; count++) {
     await expectError(session.request(getRequest('/apis/metrics.k8s.io/v1beta1/pods')))
   }
@@ -153,35 +162,35 @@ test('does not report the server as degraded if only one API group fails', async
 })
 
 test('reconnects to an unresponsive server and ends requests on the old connections', async () => {
-  const server = await serve()
-  let isSilent = false
+  const server = await startServer()
+  let isUnresponsive = false
   server.handler = ({ url }, response) => {
     if (url === '/watch') return Boolean(response.writeHead(200).write('a'))
-    return isSilent
+    return isUnresponsive
   }
   const session = open(createTestContext(urlOf(server)))
   await waitForState(session, ({ userName }) => userName !== undefined)
-  const watch = await session.request(getRequest('/watch', { idleTimeout: null }))
+  const watch = await session.request(getRequest('/watch', { idleTimeoutMs: null }))
   const watchError = expectError(watch.text())
-  const { connections } = server
+  const { connections: initialConnectionCount } = server
   const reason: AppErrorBody = {
     kind: 'unreachable',
     message: 'The API server has not responded for 3 seconds.',
   }
-  isSilent = true
+  isUnresponsive = true
   const lostAt = 5
   session.reportUnresponsive(reason, lostAt)
   expect(session.state.get()).toMatchObject({ phase: 'connecting', reason, lostAt })
-  isSilent = false
+  isUnresponsive = false
   server.dropConnections()
   await waitForState(session, ({ phase }) => phase === 'ready')
   expect((await watchError).kind).toBe('unreachable')
-  expect(server.connections).toBeGreaterThan(connections)
+  expect(server.connections).toBeGreaterThan(initialConnectionCount)
   expect(session.state.get()).not.toHaveProperty('reason')
 })
 
 test('keeps the time of the lost connection across retries', async () => {
-  const server = await serve()
+  const server = await startServer()
   const session = open(createTestContext(urlOf(server)), new TestClock(10))
   await waitForState(session)
   await server.close()
@@ -194,21 +203,21 @@ test('keeps the time of the lost connection across retries', async () => {
 })
 
 test('coalesces wake events that arrive together', async () => {
-  const server = await serve()
+  const server = await startServer()
   const session = open(createTestContext(urlOf(server)))
   await waitForState(session, ({ userName }) => userName !== undefined)
-  const { connections } = server
-  const wakeups = session.wakeups.get()
+  const { connections: initialConnectionCount } = server
+  const initialWakeupCount = session.resumeCount.get()
   for (let count = 0; count < 5; count++) session.wake()
-  expect(session.wakeups.get()).toBe(wakeups + 1)
-  await expect.poll(() => server.connections).toBeGreaterThan(connections)
+  expect(session.resumeCount.get()).toBe(initialWakeupCount + 1)
+  await expect.poll(() => server.connections).toBeGreaterThan(initialConnectionCount)
   // The version and user requests open at most one connection each.
   await new Promise(resolve => setTimeout(resolve, 100))
-  expect(server.connections).toBeLessThanOrEqual(connections + 2)
+  expect(server.connections).toBeLessThanOrEqual(initialConnectionCount + 2)
 })
 
 test('does not probe the server after a failed request if a probe is already running', async () => {
-  const server = await serve()
+  const server = await startServer()
   const clock = new TestClock()
   const session = open(createTestContext(urlOf(server)), clock)
   await waitForState(session, ({ userName }) => userName !== undefined)
@@ -216,7 +225,7 @@ test('does not probe the server after a failed request if a probe is already run
   server.handler = ({ url }, response) => {
     if (url === '/x') response.destroy()
     if (url !== '/version') return url === '/x'
-    pendingResponses.push(() => json(response, 200, { gitVersion: 'v1.36.3' }))
+    pendingResponses.push(() => sendJson(response, 200, { gitVersion: 'v1.36.3' }))
     return true
   }
   session.wake()
@@ -232,7 +241,7 @@ test('does not probe the server after a failed request if a probe is already run
 })
 
 test('reports the expiry date of a server certificate', async () => {
-  const server = await serve(ca.issue('IP:127.0.0.1', { isExpired: true }))
+  const server = await startServer(ca.issue('IP:127.0.0.1', { isExpired: true }))
   const tls = { ca: inlinePem(ca.pair.cert), serverName: '', insecure: false }
   const state = await waitForState(open(createTestContext(urlOf(server, 'https'), { tls })))
   expect(state.reason?.message).toBe(
@@ -242,8 +251,8 @@ test('reports the expiry date of a server certificate', async () => {
 })
 
 test('reports an expired client certificate and recovers when it is replaced', async () => {
-  const server = await serve({ ...ca.issue('IP:127.0.0.1'), ca: ca.pair.cert })
-  server.handler = ({ client }, response) => client !== 'new' && json(response, 401, { kind: 'Status' })
+  const server = await startServer({ ...ca.issue('IP:127.0.0.1'), ca: ca.pair.cert })
+  server.handler = ({ client }, response) => client !== 'new' && sendJson(response, 401, { kind: 'Status' })
   const tls = { ca: inlinePem(ca.pair.cert), serverName: '', insecure: false }
   const expiredPair = ca.issue('', { subject: '/CN=old', isExpired: true })
   const certificate = { certificate: inlinePem(expiredPair.cert), key: inlinePem(expiredPair.key) }
@@ -266,11 +275,11 @@ test('reports an expired client certificate and recovers when it is replaced', a
 })
 
 test('trusts a restarted server with a new certificate from the same CA', async () => {
-  const server = await serve(ca.issue('IP:127.0.0.1'))
+  const server = await startServer(ca.issue('IP:127.0.0.1'))
   const { port } = server
   const tls = { ca: inlinePem(ca.pair.cert), serverName: '', insecure: false }
   const session = open(
-    createTestContext(urlOf(server, 'https'), { tls, authentication: token('t') }),
+    createTestContext(urlOf(server, 'https'), { tls, authentication: tokenAuth('t') }),
     new TestClock(10),
   )
   await waitForState(session)

@@ -3,25 +3,25 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { expect, test } from 'vitest'
 import { createTestContext, TestCa, TestClock } from '#test/support/session/index.ts'
-import { Link } from './link.ts'
+import { Transport } from './link.ts'
 import { SignIns } from './signIns.ts'
 
 test('causes no unhandled rejection when closed while opening, then reopened with a changed CA file', async () => {
   const folder = mkdtempSync(path.join(tmpdir(), 'link-'))
   const cas = [new TestCa('one'), new TestCa('two')] as const
-  const file = path.join(folder, 'ca.crt')
+  const caFile = path.join(folder, 'ca.crt')
   const unhandled: unknown[] = []
   const onUnhandled = (error: unknown): unknown => unhandled.push(error)
   process.on('unhandledRejection', onUnhandled)
-  writeFileSync(file, cas[0].pair.cert)
+  writeFileSync(caFile, cas[0].pair.cert)
   const clock = new TestClock()
   const tls = {
-    ca: { type: 'file', path: file, rawPath: file },
+    ca: { type: 'file', path: caFile, rawPath: caFile },
     serverName: '',
     insecure: false,
   } as const
   const resolved = createTestContext('https://127.0.0.1:1', { tls })
-  const link = new Link(
+  const transport = new Transport(
     'a',
     { type: 'kubeconfig', resolved },
     {
@@ -32,14 +32,14 @@ test('causes no unhandled rejection when closed while opening, then reopened wit
       warn: () => undefined,
     },
   )
-  const opening = link.open()
-  link.close()
+  const opening = transport.open()
+  transport.close()
   await opening
-  writeFileSync(file, cas[1].pair.cert)
+  writeFileSync(caFile, cas[1].pair.cert)
   clock.advance(60_000)
-  await link.open()
+  await transport.open()
   await new Promise(resolve => setTimeout(resolve, 20))
-  link.close()
+  transport.close()
   process.off('unhandledRejection', onUnhandled)
   expect(unhandled).toEqual([])
   rmSync(folder, { recursive: true })

@@ -2,24 +2,24 @@ import type { Dispatcher } from 'undici'
 import type { Clock } from '#shared/async/index.ts'
 import { type CredentialOptions, createCredential, noCredential } from './credential.ts'
 import type { Destination } from './failure.ts'
-import type { Credential, Grant } from './grant.ts'
+import type { CredentialProvider, Credentials } from './grant.ts'
 import { impersonationHeaders } from './impersonation.ts'
 import { proxyFromEnvironment } from './proxy.ts'
 import { type CertificatePair, loadTls, type TlsHooks } from './tls.ts'
-import { createTransport, type TransportTarget } from './transport.ts'
+import { createConnectionPool, type TransportTarget } from './transport.ts'
 import type { SessionTarget } from './types.ts'
 
 /** The dispatchers, base URL and credentials for one request attempt. */
-export interface Route {
+export interface RequestConfig {
   readonly dispatcher: Dispatcher
   /** Opens a new connection for each WebSocket, because a pooled one may have died silently. */
-  readonly channels: Dispatcher
+  readonly webSocketDispatcher: Dispatcher
   readonly origin: string
   /** The path prefix from the server URL. */
   readonly basePath: string
   readonly headers: Readonly<Record<string, string | readonly string[]>>
   readonly canCompress: boolean
-  readonly grant: Grant
+  readonly credentials: Credentials
 }
 
 /**
@@ -28,10 +28,10 @@ export interface Route {
  */
 interface Pools {
   readonly requests: Dispatcher
-  readonly channels: Dispatcher
+  readonly webSockets: Dispatcher
 }
 
-type LinkOptions = CredentialOptions & TlsHooks
+type TransportOptions = CredentialOptions & TlsHooks
 
 /** Placeholder origin for requests over a local socket. It is never resolved. */
 const socketOrigin = 'http://localhost'
@@ -43,35 +43,35 @@ const rereadIntervalMs = 30_000
  * Manages the connection pools for one target. When certificates change, new requests use a new pool and the
  * old pool closes after its last stream.
  */
-export class Link {
+export class Transport {
   readonly destination: Destination
   /** Null if there is no client certificate. */
   clientCertExpiry: Date | null = null
   readonly #tlsHooks: TlsHooks
-  readonly #onSecret: LinkOptions['onSecret']
-  #lastRegisteredGrant: Grant | null = null
+  readonly #onSecret: TransportOptions['onSecret']
+  #registeredCredentials: Credentials | null = null
   readonly #target: SessionTarget
   readonly #clock: Clock
-  readonly #credential: Credential
+  readonly #credentialProvider: CredentialProvider
   readonly #retiredPools = new Set<Dispatcher>()
   #pools: Pools | null = null
   #fingerprint = ''
   #certificate: CertificatePair | null = null
-  #readAt = Number.NEGATIVE_INFINITY
+  #certsReadAt = Number.NEGATIVE_INFINITY
   #pendingLoad: Promise<Pools> | null = null
   #isClosed = false
 
-  constructor(context: string, target: SessionTarget, options: LinkOptions) {
+  constructor(context: string, target: SessionTarget, options: TransportOptions) {
     this.#tlsHooks = { onCertificates: options.onCertificates, warn: options.warn }
     this.#onSecret = options.onSecret
     this.#target = target
     this.#clock = options.clock
     if (target.type === 'socket') {
-      this.#credential = noCredential
+      this.#credentialProvider = noCredential
       const server = 'the in-memory API server'
       this.destination = { context, server, proxyUrl: '', clusterLabel: server, tlsServerName: '' }
     } else {
-      this.#credential = createCredential(target.resolved, options)
+      this.#credentialProvider = createCredential(target.resolved, options)
       const { server, clusterLabel } = target.resolved
       const proxyUrl = target.resolved.proxyUrl || proxyFromEnvironment(server, options.env)
       const tlsServerName = target.resolved.tls.serverName
@@ -80,23 +80,23 @@ export class Link {
   }
 
   /** @throws AppError if credentials or certificates cannot be loaded */
-  async open(): Promise<Route> {
+  async open(): Promise<RequestConfig> {
     if (this.#target.type === 'socket') await this.#target.ready?.()
-    const grant = await this.#credential.grant()
-    this.#registerSecrets(grant)
-    const { requests: dispatcher, channels } = await this.#getPools(grant.certificate)
+    const credentials = await this.#credentialProvider.getCredentials()
+    this.#registerSecrets(credentials)
+    const { requests: dispatcher, webSockets } = await this.#getPools(credentials.certificate)
     const target = this.#target
-    const authorization = grant.authorization === '' ? {} : { authorization: grant.authorization }
+    const authorization = credentials.authorization === '' ? {} : { authorization: credentials.authorization }
     if (target.type === 'socket') {
-      const socketRoute = { origin: socketOrigin, basePath: '', headers: {}, canCompress: false }
-      return { dispatcher, channels, grant, ...socketRoute }
+      const socketConfig = { origin: socketOrigin, basePath: '', headers: {}, canCompress: false }
+      return { dispatcher, webSocketDispatcher: webSockets, credentials, ...socketConfig }
     }
     const { server, impersonation, disableCompression } = target.resolved
     const url = new URL(server)
     return {
       dispatcher,
-      channels,
-      grant,
+      webSocketDispatcher: webSockets,
+      credentials,
       origin: url.origin,
       basePath: url.pathname.replace(/\/+$/, ''),
       headers: { ...authorization, ...impersonationHeaders(impersonation) },
@@ -105,23 +105,23 @@ export class Link {
   }
 
   /** Renews rejected credentials. Returns false if there are no newer ones. */
-  async renew(rejected: Grant): Promise<boolean> {
+  async renew(rejected: Credentials): Promise<boolean> {
     const oldFingerprint = this.#fingerprint
-    const isRenewed = await this.#credential.renew(rejected)
+    const isRenewed = await this.#credentialProvider.renew(rejected)
     if (!this.#usesFiles) return isRenewed
-    this.#readAt = Number.NEGATIVE_INFINITY
+    this.#certsReadAt = Number.NEGATIVE_INFINITY
     await this.#getPools(rejected.certificate)
     return isRenewed || this.#fingerprint !== oldFingerprint
   }
 
   /** Whether new credentials are available without running a plugin or prompting the user. */
-  async hasChanged(rejected: Grant | null): Promise<boolean> {
+  async credentialsChanged(rejected: Credentials | null): Promise<boolean> {
     const oldFingerprint = this.#fingerprint
     if (this.#usesFiles && rejected !== null) {
-      this.#readAt = Number.NEGATIVE_INFINITY
+      this.#certsReadAt = Number.NEGATIVE_INFINITY
       await this.#getPools(rejected.certificate)
     }
-    return this.#fingerprint !== oldFingerprint || (await this.#credential.hasChanged(rejected))
+    return this.#fingerprint !== oldFingerprint || (await this.#credentialProvider.hasChanged(rejected))
   }
 
   /**
@@ -132,7 +132,7 @@ export class Link {
     const old = this.#pools?.requests ?? null
     this.#pools = null
     this.#fingerprint = ''
-    this.#readAt = Number.NEGATIVE_INFINITY
+    this.#certsReadAt = Number.NEGATIVE_INFINITY
     if (old === null) return () => undefined
     this.#retiredPools.add(old)
     return () => {
@@ -142,18 +142,18 @@ export class Link {
   }
 
   /** Registers the current credentials for redaction in logs. */
-  #registerSecrets(grant: Grant): void {
-    if (grant === this.#lastRegisteredGrant) return
-    this.#lastRegisteredGrant = grant
-    const [, token = ''] = /^\S+\s+(.+)$/.exec(grant.authorization) ?? []
+  #registerSecrets(credentials: Credentials): void {
+    if (credentials === this.#registeredCredentials) return
+    this.#registeredCredentials = credentials
+    const [, token = ''] = /^\S+\s+(.+)$/.exec(credentials.authorization) ?? []
     this.#onSecret?.(token)
-    this.#onSecret?.(grant.certificate?.key ?? '')
+    this.#onSecret?.(credentials.certificate?.key ?? '')
   }
 
   close(): void {
     this.#isClosed = true
-    this.#credential.close()
-    if (this.#pools !== null) destroy(this.#pools)
+    this.#credentialProvider.close()
+    if (this.#pools !== null) destroyPools(this.#pools)
     for (const pool of this.#retiredPools) void pool.destroy()
     this.#pools = null
     this.#retiredPools.clear()
@@ -172,7 +172,7 @@ export class Link {
   async #getPools(certificate: CertificatePair | null): Promise<Pools> {
     const isCurrent =
       certificate === this.#certificate &&
-      (!this.#usesFiles || this.#clock.elapsed() - this.#readAt < rereadIntervalMs)
+      (!this.#usesFiles || this.#clock.elapsed() - this.#certsReadAt < rereadIntervalMs)
     if (this.#pools !== null && isCurrent) return this.#pools
     this.#pendingLoad ??= this.#load(certificate).finally(() => {
       this.#pendingLoad = null
@@ -183,14 +183,14 @@ export class Link {
   async #load(certificate: CertificatePair | null): Promise<Pools> {
     const { fingerprint, transport } = await this.#loadTransport(certificate)
     this.#certificate = certificate
-    this.#readAt = this.#clock.elapsed()
+    this.#certsReadAt = this.#clock.elapsed()
     if (this.#pools !== null && fingerprint === this.#fingerprint) return this.#pools
     if (this.#pools !== null) this.#retire(this.#pools.requests)
-    const pool = { requests: createTransport(transport), channels: createTransport(transport) }
-    if (this.#isClosed) destroy(pool)
+    const pools = { requests: createConnectionPool(transport), webSockets: createConnectionPool(transport) }
+    if (this.#isClosed) destroyPools(pools)
     this.#fingerprint = fingerprint
-    this.#pools = pool
-    return pool
+    this.#pools = pools
+    return pools
   }
 
   async #loadTransport(
@@ -222,7 +222,7 @@ export class Link {
   }
 }
 
-function destroy({ requests, channels }: Pools): void {
+function destroyPools({ requests, webSockets }: Pools): void {
   void requests.destroy()
-  void channels.destroy()
+  void webSockets.destroy()
 }

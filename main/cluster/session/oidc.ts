@@ -7,7 +7,7 @@ import {
   updateOidcTokens,
 } from '#main/cluster/kubeconfig/index.ts'
 import type { Clock } from '#shared/async/index.ts'
-import type { Credential, Grant } from './grant.ts'
+import type { CredentialProvider, Credentials } from './grant.ts'
 import { type IssuerOptions, OidcIssuer } from './oidcIssuer.ts'
 
 const expiryMarginMs = 10_000
@@ -28,15 +28,15 @@ export interface OidcOptions extends IssuerOptions {
  * The `oidc` auth-provider. Refresh tokens are often single-use and shared with kubectl, so every refresh
  * reads from and writes to the kubeconfig file.
  */
-export class OidcCredential implements Credential {
+export class OidcCredential implements CredentialProvider {
   readonly #provider: OidcProvider
   readonly #options: OidcOptions
   readonly #issuer: OidcIssuer
-  readonly #abort = new AbortController()
+  readonly #abortController = new AbortController()
   /** The tokens last seen in the file. */
   #tokens: OidcTokens
   readonly #userKey: string
-  #grant: Grant | null = null
+  #credentials: Credentials | null = null
   #activeRefresh: Promise<void> | null = null
 
   constructor(context: ResolvedContext, provider: OidcProvider, options: OidcOptions) {
@@ -47,14 +47,15 @@ export class OidcCredential implements Credential {
     this.#userKey = JSON.stringify([provider.file, provider.user])
   }
 
-  async grant(): Promise<Grant> {
+  async getCredentials(): Promise<Credentials> {
     if (this.#isExpired(this.#tokens)) await this.#refresh()
     const authorization = `Bearer ${this.#tokens.idToken}`
-    if (this.#grant?.authorization !== authorization) this.#grant = { authorization, certificate: null }
-    return this.#grant
+    if (this.#credentials?.authorization !== authorization)
+      this.#credentials = { authorization, certificate: null }
+    return this.#credentials
   }
 
-  async renew(rejected: Grant): Promise<boolean> {
+  async renew(rejected: Credentials): Promise<boolean> {
     if (rejected.authorization === `Bearer ${this.#tokens.idToken}`) await this.#refresh()
     return true
   }
@@ -65,7 +66,7 @@ export class OidcCredential implements Credential {
   }
 
   close(): void {
-    this.#abort.abort()
+    this.#abortController.abort()
   }
 
   #isExpired({ idToken }: OidcTokens): boolean {
@@ -91,7 +92,7 @@ export class OidcCredential implements Credential {
         'the token has expired or was rejected, and the kubeconfig is missing refresh-token, idp-issuer-url or client-id',
       )
     }
-    const { signal } = this.#abort
+    const { signal } = this.#abortController
     const endpoint = await this.#issuer.fetchTokenEndpoint(signal)
     this.#tokens = await updateOidcTokens(
       this.#provider,

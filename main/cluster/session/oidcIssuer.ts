@@ -5,12 +5,12 @@ import { redactText } from '#main/platform/diagnostics/redact.ts'
 import { AppError } from '#shared/errors/index.ts'
 import { textAt, tryParseJson } from '#shared/kube/index.ts'
 import type { Environment } from './command.ts'
-import { networkFailure } from './failure.ts'
+import { toNetworkError } from './failure.ts'
 import { proxyFromEnvironment } from './proxy.ts'
 import { getRedirectUrl, maxRedirects } from './redirect.ts'
 import { readLimitedText } from './response.ts'
-import { readMaterial } from './tls.ts'
-import { createTransport, userAgent } from './transport.ts'
+import { readTlsMaterial } from './tls.ts'
+import { createConnectionPool, userAgent } from './transport.ts'
 import { getTrustOptions, verifyHostname } from './trust.ts'
 
 export interface IssuerOptions {
@@ -19,11 +19,11 @@ export interface IssuerOptions {
   readonly warn: (message: string) => void
 }
 
-type Request = Pick<Dispatcher.RequestOptions, 'method' | 'body'> & {
+type IssuerRequest = Pick<Dispatcher.RequestOptions, 'method' | 'body'> & {
   readonly headers?: Readonly<Record<string, string>>
   readonly signal?: AbortSignal
 }
-type Response = Pick<Dispatcher.ResponseData, 'statusCode' | 'headers'> & { readonly value: unknown }
+type IssuerResponse = Pick<Dispatcher.ResponseData, 'statusCode' | 'headers'> & { readonly json: unknown }
 
 const timeoutMs = 30_000
 
@@ -41,9 +41,9 @@ export class OidcIssuer {
 
   async fetchTokenEndpoint(signal: AbortSignal): Promise<string> {
     const address = `${this.#provider.issuer.replace(/\/+$/, '')}/.well-known/openid-configuration`
-    const { value, statusCode } = await this.#fetch(address, { method: 'GET', signal })
-    this.#checkAvailable(statusCode)
-    const endpoint = textAt(value, 'token_endpoint')
+    const { json, statusCode } = await this.#fetch(address, { method: 'GET', signal })
+    this.#assertAvailable(statusCode)
+    const endpoint = textAt(json, 'token_endpoint')
     if (endpoint === '') throw this.loginError(`${address} returned no token_endpoint (status ${statusCode})`)
     return endpoint
   }
@@ -51,7 +51,7 @@ export class OidcIssuer {
   /** Exchanges a refresh token. Either returned token may be empty. */
   async refresh(endpoint: string, refreshToken: string): Promise<OidcTokens> {
     const { clientId, clientSecret } = this.#provider
-    const post = (fields: Record<string, string>, headers: Record<string, string>): Promise<Response> =>
+    const post = (fields: Record<string, string>, headers: Record<string, string>): Promise<IssuerResponse> =>
       this.#fetch(endpoint, {
         method: 'POST',
         headers: { ...headers, 'content-type': 'application/x-www-form-urlencoded' },
@@ -65,8 +65,8 @@ export class OidcIssuer {
     if (response.statusCode >= 400) {
       response = await post({ client_id: clientId, ...(clientSecret && { client_secret: clientSecret }) }, {})
     }
-    this.#checkAvailable(response.statusCode)
-    const field = (name: string): string => textAt(response.value, name)
+    this.#assertAvailable(response.statusCode)
+    const field = (name: string): string => textAt(response.json, name)
     if (response.statusCode < 300) return { idToken: field('id_token'), refreshToken: field('refresh_token') }
     const reason =
       field('error_description') || field('error') || `${endpoint} returned status ${response.statusCode}`
@@ -80,37 +80,38 @@ export class OidcIssuer {
   }
 
   /** An outage leaves the refresh token valid, so the session retries instead of asking for a sign-in. */
-  #checkAvailable(status: number): void {
+  #assertAvailable(status: number): void {
     if (status !== 429 && status < 500) return
     const message = `Cannot refresh the ID token: the issuer returned status ${status}. Try again later.`
     throw new AppError({ kind: 'unreachable', context: this.#context.id, message, reason: 'Oidc' })
   }
 
-  async #fetch(address: string, request: Request, redirects = 0): Promise<Response> {
+  async #fetch(address: string, request: IssuerRequest, redirects = 0): Promise<IssuerResponse> {
     const url = URL.parse(address)
     const protocols = this.#provider.issuer.startsWith('http:') ? ['http:', 'https:'] : ['https:']
     if (url === null || !protocols.includes(url.protocol))
       throw this.loginError(`${address} is not an HTTPS URL`)
     const response = await this.#send(url, request)
-    const next = getRedirectUrl(response, address)
-    if (next === null || redirects === maxRedirects) return response
+    const redirectUrl = getRedirectUrl(response, address)
+    if (redirectUrl === null || redirects === maxRedirects) return response
     // Only the discovery request, which has no credentials, may be redirected to another origin.
-    const isSafe = request.method === 'GET' || (next.origin === url.origin && response.statusCode >= 307)
-    return isSafe ? this.#fetch(next.href, request, redirects + 1) : response
+    const isSafe =
+      request.method === 'GET' || (redirectUrl.origin === url.origin && response.statusCode >= 307)
+    return isSafe ? this.#fetch(redirectUrl.href, request, redirects + 1) : response
   }
 
-  async #send({ origin, pathname, search }: URL, request: Request): Promise<Response> {
+  async #send({ origin, pathname, search }: URL, request: IssuerRequest): Promise<IssuerResponse> {
     const { env, warn } = this.#options
     const { ca: caSource } = this.#provider
     const { id, userLabel } = this.#context
     const ca =
-      caSource && (await readMaterial(caSource, `idp-certificate-authority of the ${userLabel}`, { id }))
+      caSource && (await readTlsMaterial(caSource, `idp-certificate-authority of the ${userLabel}`, { id }))
     const proxyUrl = proxyFromEnvironment(origin, env)
     const tls = {
       secureContext: createSecureContext(getTrustOptions(ca, warn)),
       checkServerIdentity: verifyHostname,
     }
-    const transport = createTransport({ origin, socketPath: '', proxyUrl, tls, warn })
+    const transport = createConnectionPool({ origin, socketPath: '', proxyUrl, tls, warn })
     try {
       const response = await transport.request({
         ...request,
@@ -120,7 +121,7 @@ export class OidcIssuer {
         headersTimeout: timeoutMs,
         bodyTimeout: timeoutMs,
       })
-      return { ...response, value: tryParseJson(await readLimitedText(response)) }
+      return { ...response, json: tryParseJson(await readLimitedText(response)) }
     } catch (error) {
       const destination = {
         context: id,
@@ -129,7 +130,7 @@ export class OidcIssuer {
         clusterLabel: userLabel,
         tlsServerName: '',
       }
-      const { body } = networkFailure(error, destination, 'refresh the ID token')
+      const { body } = toNetworkError(error, destination, 'refresh the ID token')
       throw new AppError({ ...body, reason: 'Oidc', message: `Cannot refresh the ID token. ${body.message}` })
     } finally {
       void transport.destroy()

@@ -1,5 +1,5 @@
 import type { Log } from '#main/platform/diagnostics/log.ts'
-import type { Recorder } from '#main/platform/diagnostics/recorder.ts'
+import type { RequestRecorder } from '#main/platform/diagnostics/recorder.ts'
 import type { SettingsStore } from '#main/platform/settings/store.ts'
 import type { Clock } from '#shared/async/index.ts'
 import type { ContextEntry } from '#shared/ipc/index.ts'
@@ -22,7 +22,7 @@ export interface SessionOptions {
   /** Runs exec plugins. */
   readonly signIns?: SignIns
   /** Records requests, certificates and credentials for diagnostics and log redaction. */
-  readonly recorder?: Recorder
+  readonly recorder?: RequestRecorder
   /** Called after each successful request. */
   readonly onSuccess?: (request: ApiRequest) => void
 }

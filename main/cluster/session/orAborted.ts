@@ -1,5 +1,5 @@
 /** Rejects when the signal aborts, without canceling `work`, which other callers may share. */
-export async function orAborted<T>(work: Promise<T>, signal: AbortSignal | undefined): Promise<T> {
+export async function raceWithAbort<T>(work: Promise<T>, signal: AbortSignal | undefined): Promise<T> {
   if (signal === undefined) return work
   // Avoid an unhandled rejection if the signal aborts first.
   work.catch(() => undefined)

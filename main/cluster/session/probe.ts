@@ -11,11 +11,11 @@ export async function readVersion(send: Send): Promise<string> {
   try {
     return textAt(await readJson(send, '/version'), 'gitVersion')
   } catch (error) {
-    if (hasKind(error, 'denied', 'gone')) return ''
-    if (!hasKind(error, 'serverFault', 'invalid')) throw error
+    if (isErrorOfKind(error, 'denied', 'gone')) return ''
+    if (!isErrorOfKind(error, 'serverFault', 'invalid')) throw error
     // Some gateways forward only /api and /apis.
     await readJson(send, '/api', 'fail').catch((apiError: unknown) => {
-      throw hasKind(apiError, 'loginNeeded') ? apiError : error
+      throw isErrorOfKind(apiError, 'loginNeeded') ? apiError : error
     })
     return ''
   }
@@ -23,11 +23,11 @@ export async function readVersion(send: Send): Promise<string> {
 
 async function readJson(send: Send, path: string, whenThrottled: 'wait' | 'fail' = 'wait'): Promise<unknown> {
   const purpose = 'get the API server version'
-  const response = await send({ method: 'GET', path, purpose, whenThrottled, idleTimeout: timeoutMs })
+  const response = await send({ method: 'GET', path, purpose, whenThrottled, idleTimeoutMs: timeoutMs })
   return response.json()
 }
 
-function hasKind(error: unknown, ...kinds: readonly AppError['body']['kind'][]): boolean {
+function isErrorOfKind(error: unknown, ...kinds: readonly AppError['body']['kind'][]): boolean {
   return error instanceof AppError && kinds.includes(error.body.kind)
 }
 
@@ -35,7 +35,7 @@ function hasKind(error: unknown, ...kinds: readonly AppError['body']['kind'][]):
 export function isReachable(send: Send): Promise<boolean> {
   return readJson(send, '/version', 'fail').then(
     () => true,
-    (error: unknown) => !hasKind(error, 'unreachable'),
+    (error: unknown) => !isErrorOfKind(error, 'unreachable'),
   )
 }
 
@@ -51,7 +51,7 @@ export async function readUserName(send: Send): Promise<string> {
     body: JSON.stringify({ apiVersion: 'authentication.k8s.io/v1', kind: 'SelfSubjectReview' }),
     purpose: 'get the current user',
     whenThrottled: 'fail',
-    idleTimeout: timeoutMs,
+    idleTimeoutMs: timeoutMs,
   })
   return textAt(await response.json(), 'status', 'userInfo', 'username')
 }

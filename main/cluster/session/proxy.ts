@@ -20,29 +20,31 @@ function isExcluded(url: URL, noProxy: string): boolean {
   const port = url.port || (url.protocol === 'https:' ? '443' : '80')
   return noProxy
     .split(',')
-    .map(item => item.trim().toLowerCase())
-    .filter(item => item !== '')
-    .some(item => matches(item, host, port))
+    .map(entry => entry.trim().toLowerCase())
+    .filter(entry => entry !== '')
+    .some(entry => matchesNoProxyEntry(entry, host, port))
 }
 
 /** Matches a NO_PROXY entry: `*`, a domain, an IP address or a CIDR range, with an optional port. */
-function matches(item: string, host: string, port: string): boolean {
-  if (item === '*') return true
-  if (item.includes('/')) return isInRange(item, host)
-  const [, name = item, onlyPort = ''] = isIP(item) === 6 ? [] : (/^\[?(.*?)\]?(?::(\d+))?$/.exec(item) ?? [])
-  if (onlyPort !== '' && onlyPort !== port) return false
-  if (isIP(name) !== 0 || isIP(host) !== 0) return name === host
-  const domain = name.replace(/^\*?\./, '')
-  return host.endsWith(`.${domain}`) || (host === domain && domain === name)
+function matchesNoProxyEntry(entry: string, host: string, port: string): boolean {
+  if (entry === '*') return true
+  if (entry.includes('/')) return isInCidr(entry, host)
+  const [, entryHost = entry, entryPort = ''] =
+    isIP(entry) === 6 ? [] : (/^\[?(.*?)\]?(?::(\d+))?$/.exec(entry) ?? [])
+  if (entryPort !== '' && entryPort !== port) return false
+  if (isIP(entryHost) !== 0 || isIP(host) !== 0) return entryHost === host
+  const domain = entryHost.replace(/^\*?\./, '')
+  return host.endsWith(`.${domain}`) || (host === domain && domain === entryHost)
 }
 
-function isInRange(range: string, host: string): boolean {
+function isInCidr(range: string, host: string): boolean {
   const [address = '', bits] = range.split('/')
   const type = isIP(host) === 6 ? 'ipv6' : 'ipv4'
   if (isIP(host) === 0 || isIP(host) !== isIP(address)) return false
-  const length = Number(bits)
-  if (!Number.isInteger(length) || length < 0 || length > (type === 'ipv6' ? 128 : 32)) return false
+  const prefixLength = Number(bits)
+  if (!Number.isInteger(prefixLength) || prefixLength < 0 || prefixLength > (type === 'ipv6' ? 128 : 32))
+    return false
   const list = new BlockList()
-  list.addSubnet(address, length, type)
+  list.addSubnet(address, prefixLength, type)
   return list.check(host, type)
 }

@@ -7,26 +7,26 @@ import { systemClock } from '#shared/async/index.ts'
 import { isAppError } from '#shared/errors/index.ts'
 import {
   createTestContext,
-  json,
   openTestSession,
+  sendJson,
   TestServer,
   waitForState,
 } from '#test/support/session/index.ts'
 import { getSideEffect } from '#test/support/session/sideEffects.ts'
-import { consentTo } from './consent.ts'
-import type { ApiRequest, OpenedSession } from './types.ts'
+import { createConsent } from './consent.ts'
+import type { ApiRequest, OwnedSession } from './types.ts'
 import { dryRunDeleteBody } from './writeGuard.ts'
 
 let folder: string
 let settings: SettingsStore
 let server: TestServer
-let session: OpenedSession
+let session: OwnedSession
 
 beforeEach(async () => {
   folder = mkdtempSync(path.join(tmpdir(), 'read-only-'))
   settings = createSettings(path.join(folder, 'settings.json'), { clock: systemClock })
   server = await new TestServer().listen()
-  server.handler = (_request, response) => json(response, 200, { kind: 'Status', apiVersion: 'v1' })
+  server.handler = (_request, response) => sendJson(response, 200, { kind: 'Status', apiVersion: 'v1' })
   session = openTestSession(createTestContext(`http://127.0.0.1:${server.port}`), { settings })
   await waitForState(session, ({ phase }) => phase === 'ready')
 })
@@ -47,7 +47,7 @@ function seededRandom(seed: number): () => number {
   }
 }
 
-const roots = [
+const apiPrefixes = [
   '/api/v1',
   '/apis/apps/v1',
   '/apis/example.com/v1',
@@ -56,9 +56,33 @@ const roots = [
   '',
 ]
 const segments = [
-  'pods', 'serviceaccounts', 'services', 'deployments', 'namespaces', 'proxy', 'watch', 'x', 'a:b',
-  'status', 'scale', 'token', 'exec', 'eviction', 'binding', 'start', 'finalize', 'selfsubjectaccessreviews',
-  '..', '.', '', 'x/exec', 'x/../token', 'x%2Fproxy', 'x?dryRun=All', 'x#y', 'é',
+  'pods',
+  'serviceaccounts',
+  'services',
+  'deployments',
+  'namespaces',
+  'proxy',
+  'watch',
+  'x',
+  'a:b',
+  'status',
+  'scale',
+  'token',
+  'exec',
+  'eviction',
+  'binding',
+  'start',
+  'finalize',
+  'selfsubjectaccessreviews',
+  '..',
+  '.',
+  '',
+  'x/exec',
+  'x/../token',
+  'x%2Fproxy',
+  'x?dryRun=All',
+  'x#y',
+  'é',
 ]
 const bodies = [
   ...[undefined, '', '{}', dryRunDeleteBody, '{"dryRun":["All"]}', '{"kind":"DeleteOptions","dryRun":[]}'],
@@ -97,7 +121,7 @@ function randomRequest(random: () => number): ApiRequest {
   const request = {
     method: pick(methods),
     path: [
-      isNearValid ? pick(['/api/v1', '/apis/apps/v1']) : pick(roots),
+      isNearValid ? pick(['/api/v1', '/apis/apps/v1']) : pick(apiPrefixes),
       ...(isNearValid ? nearValidSegments : [...namespaceSegments, ...names]),
     ].join('/'),
     query: isNearValid ? { dryRun: 'All' } : pick(queries),
@@ -144,7 +168,7 @@ it('sends each approved write unmodified and at most once, and none in a read-on
       JSON.stringify(Object.entries(query).map(([key, value]) => [key, String(value)])),
       body,
     ].join(' ')
-  const mutations = [
+  const modifiers = [
     (request: ApiRequest): ApiRequest => request,
     (request: ApiRequest): ApiRequest => ({ ...request, body: `${request.body ?? ''} ` }),
     (request: ApiRequest): ApiRequest => ({ ...request, path: `${request.path}x` }),
@@ -156,10 +180,10 @@ it('sends each approved write unmodified and at most once, and none in a read-on
     // Make the context read-only for the remaining requests.
     if (count === 4000) settings.change({ protectedIds: [session.context] })
     const { consent: _consent, ...request } = randomRequest(random)
-    const consent = consentTo(request, 'test request')
+    const consent = createConsent(request, 'test request')
     // Half of the indexes are out of range, which leaves the request unmodified.
-    const mutate = mutations[Math.floor(random() * mutations.length * 2)] ?? mutations[0]
-    const attempt = { ...(mutate?.(request) ?? request), consent }
+    const modify = modifiers[Math.floor(random() * modifiers.length * 2)] ?? modifiers[0]
+    const attempt = { ...(modify?.(request) ?? request), consent }
     // The second attempt tries to reuse the consent.
     for (let i = 0; i < 2; i++) {
       const error = await session.request({ ...attempt }).then(
@@ -167,7 +191,7 @@ it('sends each approved write unmodified and at most once, and none in a read-on
         (caught: unknown) => (isAppError(caught) ? caught.body : null),
       )
       if (typeof error === 'object' && error !== null && error.reason !== undefined) continue
-      if (count < 4000 && mutate === mutations[0]) approvedWrites.push(serialize(request))
+      if (count < 4000 && modify === modifiers[0]) approvedWrites.push(serialize(request))
     }
   }
   const sideEffects = server.requests
@@ -208,9 +232,9 @@ it('opens only Pod exec, attach and port-forward channels, and none in a read-on
   for (let count = 0; count < 3000; count++) {
     // Make the context read-only for the remaining requests.
     if (count === 2000) settings.change({ protectedIds: [session.context] })
-    const nearValid = suffixes[Math.floor(random() * suffixes.length * 2)]
+    const suffix = suffixes[Math.floor(random() * suffixes.length * 2)]
     const channelPath =
-      nearValid === undefined ? randomRequest(random).path : `/api/v1/namespaces/a/pods/${nearValid}`
+      suffix === undefined ? randomRequest(random).path : `/api/v1/namespaces/a/pods/${suffix}`
     const query = [[random() < 0.5 ? 'container' : 'ports', 'x']] as const
     const error = await session
       .connect({ path: channelPath, query, protocols: ['v5.channel.k8s.io'], purpose: 'test request' })

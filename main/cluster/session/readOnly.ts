@@ -4,6 +4,6 @@ import type { SessionOptions } from './options.ts'
 /** Rereads the settings file first. If it is unreadable (`writeBlock`), every context is read-only. */
 export function isReadOnly({ settings, entry, aliases }: SessionOptions): boolean {
   settings.refresh()
-  if (settings.writeBlock !== null) return true
+  if (settings.readOnlyReason !== null) return true
   return isReadOnlyContext(settings.value.get(), { ...entry, aliases: aliases?.() ?? [] })
 }

@@ -99,14 +99,14 @@ function toArray(value: string | readonly string[] | undefined): readonly string
   return typeof value === 'string' ? [value] : value
 }
 
-const maxErrorBytes = 200_000
+const maxTextLength = 200_000
 
 /** The decompressed body of a response that should be small, truncated if it is not. */
 export async function readLimitedText(response: Dispatcher.ResponseData): Promise<string> {
   let text = ''
   for await (const chunk of decodeBody(response).setEncoding('utf8')) {
     text += String(chunk)
-    if (text.length > maxErrorBytes) break
+    if (text.length > maxTextLength) break
   }
   return text
 }

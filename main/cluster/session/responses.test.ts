@@ -16,7 +16,7 @@ test.each([
   expect(parseWarnings(headers)).toEqual(texts)
 })
 
-const status = (fields: object) => JSON.stringify({ kind: 'Status', ...fields })
+const statusJson = (fields: object) => JSON.stringify({ kind: 'Status', ...fields })
 const toErrorBody = (code: number, text: string, headers: Record<string, string> = {}) =>
   statusError({ status: code, headers, text }, 'ctx', 'list pods').body
 
@@ -34,7 +34,7 @@ test.each([
   [503, 'serverFault'],
   [302, 'serverFault'],
 ] as const)('maps HTTP status %d to the error kind %s', (code, kind) => {
-  expect(toErrorBody(code, status({ message: 'm', reason: 'R' }))).toEqual({
+  expect(toErrorBody(code, statusJson({ message: 'm', reason: 'R' }))).toEqual({
     kind,
     context: 'ctx',
     resource: 'list pods',
@@ -46,7 +46,7 @@ test.each([
 
 test('prefixes each cause with its field', () => {
   const details = { causes: [{ field: 'spec.x', message: 'bad' }, { message: 'no field' }, {}, null, 5] }
-  expect(toErrorBody(422, status({ message: 'm', details })).causes).toEqual(['spec.x: bad', 'no field'])
+  expect(toErrorBody(422, statusJson({ message: 'm', details })).causes).toEqual(['spec.x: bad', 'no field'])
 })
 
 test.each([
@@ -58,7 +58,7 @@ test.each([
   [{ 'retry-after': '-1' }, {}, undefined],
   [{ 'retry-after': '' }, {}, undefined],
 ] as const)('parses Retry-After from headers %j and status %j', (headers, fields, seconds) => {
-  expect(toErrorBody(429, status(fields), headers).retryAfterSeconds).toBe(seconds)
+  expect(toErrorBody(429, statusJson(fields), headers).retryAfterSeconds).toBe(seconds)
 })
 
 test('compares a Retry-After date with the local clock if there is no Date header', () => {

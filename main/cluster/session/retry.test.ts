@@ -6,13 +6,13 @@ import { createSettings } from '#main/platform/settings/store.ts'
 import {
   createTestContext,
   getRequest,
-  json,
   openTestSession,
+  sendJson,
   TestClock,
   TestServer,
   waitForState,
 } from '#test/support/session/index.ts'
-import { consentTo } from './consent.ts'
+import { createConsent } from './consent.ts'
 import type { ApiRequest } from './types.ts'
 
 const path = '/api/v1/namespaces/a/pods/b'
@@ -21,7 +21,7 @@ const dryRun = { ...patch, query: { dryRun: 'All' } }
 /** Adds the single-use token that the session requires for a write. */
 const withConsent = (request: ApiRequest = patch): ApiRequest => ({
   ...request,
-  consent: consentTo(request, 'test'),
+  consent: createConsent(request, 'test'),
 })
 const retryAfter = { 'retry-after': '1' }
 
@@ -29,7 +29,7 @@ const retryAfter = { 'retry-after': '1' }
 async function setUp(
   status: number,
   headers: Record<string, string>,
-  times = 1,
+  failureCount = 1,
   onRequest = (): void => undefined,
 ) {
   const folder = mkdtempSync(join(tmpdir(), 'retry-'))
@@ -46,7 +46,7 @@ async function setUp(
   server.requests.length = 0
   server.handler = (_request, response) => {
     onRequest()
-    return json(response, server.requests.length > times ? 200 : status, {}, headers)
+    return sendJson(response, server.requests.length > failureCount ? 200 : status, {}, headers)
   }
   return { session, settings, requests: server.requests }
 }

@@ -1,6 +1,6 @@
 import type { Clock } from '#shared/async/index.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
-import { orAborted } from './orAborted.ts'
+import { raceWithAbort } from './orAborted.ts'
 import { isSafeToRetry } from './send.ts'
 import type { ApiRequest } from './types.ts'
 
@@ -11,7 +11,7 @@ const maxRetriesWithoutHeader = 3
 const maxDelayMs = 30_000
 
 /** Milliseconds to wait before sending a failed request again, or null if it must not be retried. */
-export function getRetryDelay(
+export function getRetryDelayMs(
   request: ApiRequest,
   { status = 0, retryAfterSeconds, message }: AppErrorBody,
   retries: number,
@@ -27,19 +27,19 @@ export function getRetryDelay(
   }
   // A write rejected with 429 was not applied. After a 5xx it may have been, so do not resend it.
   const isRetryable = status === 429 || (status >= 500 && isSafeToRetry(request))
-  const delay = Math.max(retryAfterSeconds, 1) * 1000
-  return isRetryable && retries < maxRetries && delay <= maxDelayMs ? delay : null
+  const delayMs = Math.max(retryAfterSeconds, 1) * 1000
+  return isRetryable && retries < maxRetries && delayMs <= maxDelayMs ? delayMs : null
 }
 
 /** Resolves to false if a signal aborts before the delay has passed. */
 export function waitToRetry(
-  delay: number,
+  delayMs: number,
   clock: Clock,
   signals: readonly (AbortSignal | undefined)[],
 ): Promise<boolean> {
   const { promise, resolve } = Promise.withResolvers<boolean>()
-  const timer = clock.after(delay, () => resolve(true))
-  return orAborted(promise, AbortSignal.any(signals.filter(signal => signal !== undefined)))
+  const timer = clock.after(delayMs, () => resolve(true))
+  return raceWithAbort(promise, AbortSignal.any(signals.filter(signal => signal !== undefined)))
     .catch(() => false)
     .finally(() => timer.cancel())
 }

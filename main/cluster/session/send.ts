@@ -1,6 +1,6 @@
 import type { Dispatcher } from 'undici'
 import { AppError } from '#shared/errors/index.ts'
-import type { Route } from './link.ts'
+import type { RequestConfig } from './link.ts'
 import { getSafeRedirect, maxRedirects } from './redirect.ts'
 import { userAgent } from './transport.ts'
 import type { ApiRequest } from './types.ts'
@@ -17,48 +17,53 @@ const watchHeadersTimeoutMs = 60_000
  * @throws AppError for a blocked write or conflicting impersonation
  */
 export async function send(
-  route: Route,
+  config: RequestConfig,
   request: ApiRequest,
   isReadOnly: () => boolean,
 ): Promise<Dispatcher.ResponseData> {
-  let path = `${route.basePath}${request.path}${formatQuery(request)}`
+  let path = `${config.basePath}${request.path}${formatQuery(request)}`
   for (let redirects = 0; ; redirects++) {
     assertRequestAllowed(request, isReadOnly())
-    assertSingleImpersonation(route, request)
-    const response = await dispatch(route, request, path)
-    const next = redirects < maxRedirects ? getSafeRedirect(request, response, route.origin + path) : null
-    if (next === null) return response
+    assertSingleImpersonation(config, request)
+    const response = await dispatch(config, request, path)
+    const redirectPath =
+      redirects < maxRedirects ? getSafeRedirect(request, response, config.origin + path) : null
+    if (redirectPath === null) return response
     await response.body.dump()
-    path = next
+    path = redirectPath
   }
 }
 
-function dispatch(route: Route, request: ApiRequest, path: string): Promise<Dispatcher.ResponseData> {
-  const isWatch = request.idleTimeout === null
-  const idleMs = request.idleTimeout ?? defaultIdleTimeoutMs
-  return route.dispatcher.request({
-    origin: route.origin,
+function dispatch(
+  config: RequestConfig,
+  request: ApiRequest,
+  path: string,
+): Promise<Dispatcher.ResponseData> {
+  const isWatch = request.idleTimeoutMs === null
+  const idleTimeoutMs = request.idleTimeoutMs ?? defaultIdleTimeoutMs
+  return config.dispatcher.request({
+    origin: config.origin,
     path,
     method: request.method,
     headers: {
       accept: request.accept ?? 'application/json',
       'user-agent': userAgent,
       // Compression would buffer and delay watch events.
-      ...(route.canCompress && !isWatch ? { 'accept-encoding': 'gzip' } : {}),
+      ...(config.canCompress && !isWatch ? { 'accept-encoding': 'gzip' } : {}),
       ...(request.body === undefined ? {} : { 'content-type': request.contentType ?? 'application/json' }),
       ...(request.headers as Record<string, string | string[]> | undefined),
-      ...(route.headers as Record<string, string | string[]>),
+      ...(config.headers as Record<string, string | string[]>),
     },
     body: request.body ?? null,
-    headersTimeout: isWatch ? watchHeadersTimeoutMs : idleMs,
-    bodyTimeout: isWatch ? 0 : idleMs,
+    headersTimeout: isWatch ? watchHeadersTimeoutMs : idleTimeoutMs,
+    bodyTimeout: isWatch ? 0 : idleTimeoutMs,
     ...(request.signal === undefined ? {} : { signal: request.signal }),
   })
 }
 
 /** Given two Impersonate-User headers, the API server would silently use only one. */
-function assertSingleImpersonation(route: Route, { headers, purpose }: ApiRequest): void {
-  if (headers?.['impersonate-user'] === undefined || route.headers['impersonate-user'] === undefined) return
+function assertSingleImpersonation(config: RequestConfig, { headers, purpose }: ApiRequest): void {
+  if (headers?.['impersonate-user'] === undefined || config.headers['impersonate-user'] === undefined) return
   throw new AppError({
     kind: 'invalid',
     reason: 'ActsAsAnother',

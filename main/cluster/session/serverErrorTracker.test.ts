@@ -34,30 +34,30 @@ function setup() {
   const clock = new ManualClock()
   const changes: (SessionDegradation | null)[] = []
   const tracker = new ServerErrorTracker(clock, change => changes.push(change))
-  const fail = (path: string, times = 1): void => {
+  const recordErrors = (path: string, times = 1): void => {
     for (let count = 0; count < times; count++) tracker.recordError(serverError, path)
   }
-  return { clock, tracker, changes, fail }
+  return { clock, tracker, changes, fail: recordErrors }
 }
 
 test('recovers even if one API group keeps failing', () => {
-  const { clock, tracker, fail } = setup()
-  fail(corePath, 3)
+  const { clock, tracker, fail: recordErrors } = setup()
+  recordErrors(corePath, 3)
   expect(tracker.current?.reason).toBe(serverError)
   for (let count = 0; count < 12; count++) {
     clock.advance(5000)
-    fail(groupPath)
+    recordErrors(groupPath)
   }
   expect(tracker.current).toBeNull()
 })
 
 test('stays degraded until 15 s after the last error', () => {
-  const { clock, tracker, fail } = setup()
+  const { clock, tracker, fail: recordErrors } = setup()
   const since = clock.wallMs
-  fail(corePath, 3)
+  recordErrors(corePath, 3)
   for (let count = 0; count < 12; count++) {
     clock.advance(9000)
-    fail(corePath)
+    recordErrors(corePath)
   }
   expect(tracker.current?.since).toBe(since)
   clock.advance(14_999)
@@ -67,18 +67,18 @@ test('stays degraded until 15 s after the last error', () => {
 })
 
 test('expires errors after 30 s even if the wall clock moves back', () => {
-  const { clock, tracker, fail } = setup()
-  fail(corePath, 2)
+  const { clock, tracker, fail: recordErrors } = setup()
+  recordErrors(corePath, 2)
   clock.wallMs -= 3_600_000
   clock.advance(31_000)
-  fail(corePath, 2)
+  recordErrors(corePath, 2)
   expect(tracker.current).toBeNull()
-  fail(corePath)
+  recordErrors(corePath)
   expect(tracker.current?.since).toBe(clock.wallMs)
 })
 
 test('ignores errors from Pod log requests, which the kubelet serves', () => {
-  const { changes, fail } = setup()
-  fail('/api/v1/namespaces/shop/pods/web/log', 10)
+  const { changes, fail: recordErrors } = setup()
+  recordErrors('/api/v1/namespaces/shop/pods/web/log', 10)
   expect(changes).toEqual([])
 })

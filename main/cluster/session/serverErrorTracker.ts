@@ -9,7 +9,7 @@ const errorWindowMs = 30_000
 const recoveryMs = 15_000
 
 interface ErrorRecord {
-  readonly elapsedMs: number
+  readonly monotonicMs: number
   readonly timestamp: number
   readonly group: string
 }
@@ -42,19 +42,19 @@ export class ServerErrorTracker {
     // A PDB also rejects evictions with 429, which is not throttling.
     const isThrottled = error.kind === 'throttled' && !/disruption budget/.test(error.message)
     if (!isThrottled && !(error.kind === 'serverFault' && (error.status ?? 0) >= 500)) return
-    const [elapsedMs, timestamp] = [this.#clock.elapsed(), this.#clock.now()]
+    const [monotonicMs, timestamp] = [this.#clock.elapsed(), this.#clock.now()]
     this.#errors = [
-      ...this.#errors.filter(record => elapsedMs - record.elapsedMs < errorWindowMs),
-      { elapsedMs, timestamp, group: parseApiGroup(path) },
+      ...this.#errors.filter(record => monotonicMs - record.monotonicMs < errorWindowMs),
+      { monotonicMs, timestamp, group: parseApiGroup(path) },
     ].slice(-20)
     if (!isThrottled && !this.#isServerWide()) return
     this.#recoveryTimer?.cancel()
-    const seconds = error.retryAfterSeconds ?? 0
-    this.#recoveryTimer = this.#clock.after(recoveryMs + seconds * 1000, () => this.#publish(null))
+    const retryAfterSeconds = error.retryAfterSeconds ?? 0
+    this.#recoveryTimer = this.#clock.after(recoveryMs + retryAfterSeconds * 1000, () => this.#publish(null))
     this.#publish({
       since: this.#current?.since ?? this.#errors[0]?.timestamp ?? timestamp,
       reason: error,
-      retryAt: error.retryAfterSeconds === undefined ? null : timestamp + seconds * 1000,
+      retryAt: error.retryAfterSeconds === undefined ? null : timestamp + retryAfterSeconds * 1000,
     })
   }
 

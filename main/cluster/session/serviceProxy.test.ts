@@ -4,17 +4,17 @@ import { assertProxyAllowed, toProxiedError } from './serviceProxy.ts'
 import type { ApiRequest } from './types.ts'
 import { assertRequestAllowed } from './writeGuard.ts'
 
-const service = '/api/v1/namespaces/monitoring/services/http%3Aprometheus%3A9090/proxy'
+const proxyPath = '/api/v1/namespaces/monitoring/services/http%3Aprometheus%3A9090/proxy'
 const createRequest = (request: object): ApiRequest =>
   ({ method: 'GET', purpose: 'read', proxyTarget: 'prometheus', ...request }) as ApiRequest
 const approvedService = 'monitoring/http:prometheus:9090'
 
 it.each([
-  `${service}/api/v1/query_range`,
-  `${service}/api/v1/query`,
-  `${service}/api/v1/labels`,
-  `${service}/prometheus/api/v1/query_range`,
-  `${service}/select/0/prometheus/api/v1/query_range`,
+  `${proxyPath}/api/v1/query_range`,
+  `${proxyPath}/api/v1/query`,
+  `${proxyPath}/api/v1/labels`,
+  `${proxyPath}/prometheus/api/v1/query_range`,
+  `${proxyPath}/select/0/prometheus/api/v1/query_range`,
 ])('allows %s only as a Prometheus read in a writable context', path => {
   expect(() => assertRequestAllowed(createRequest({ path }), false)).not.toThrow()
   expect(() => assertRequestAllowed(createRequest({ path }), true)).toThrow(/is read-only/)
@@ -25,25 +25,25 @@ it.each([
 
 describe('other requests marked as Prometheus reads', () => {
   it.each([
-    { path: `${service}/api/v1/admin/tsdb/delete_series` },
-    { path: `${service}/-/reload` },
-    { path: `${service}/api/v1/query_range/` },
-    { path: `${service}/api/v1/query_range/../../../-/quit` },
-    { path: `${service}/api/v1/%71uery` },
-    { path: `${service}/x/api/v1/query` },
+    { path: `${proxyPath}/api/v1/admin/tsdb/delete_series` },
+    { path: `${proxyPath}/-/reload` },
+    { path: `${proxyPath}/api/v1/query_range/` },
+    { path: `${proxyPath}/api/v1/query_range/../../../-/quit` },
+    { path: `${proxyPath}/api/v1/%71uery` },
+    { path: `${proxyPath}/x/api/v1/query` },
     { path: '/api/v1/namespaces/a/services/prometheus/proxy/api/v1/query' },
     { path: '/api/v1/namespaces/a/pods/http%3Aprometheus%3A9090/proxy/api/v1/query' },
     { path: '/api/v1/nodes/http%3Ax%3A9090/proxy/api/v1/query' },
-    { method: 'POST', path: `${service}/api/v1/query` },
-    { method: 'DELETE', path: `${service}/api/v1/query` },
-    { path: `${service}/api/v1/query`, body: 'query=up' },
+    { method: 'POST', path: `${proxyPath}/api/v1/query` },
+    { method: 'DELETE', path: `${proxyPath}/api/v1/query` },
+    { path: `${proxyPath}/api/v1/query`, body: 'query=up' },
   ])('blocks %o', request => {
     expect(() => assertRequestAllowed(createRequest(request))).toThrow(/only read requests/)
   })
 })
 
 it('allows only the approved Service, and none in a read-only context', () => {
-  const request = createRequest({ path: `${service}/api/v1/query_range` })
+  const request = createRequest({ path: `${proxyPath}/api/v1/query_range` })
   expect(() => assertProxyAllowed(request, false, approvedService)).not.toThrow()
   expect(() => assertProxyAllowed(request, true, approvedService)).toThrow(/is read-only/)
   for (const other of [undefined, '', 'monitoring/https:prometheus:9090', 'a/http:prometheus:9090'])

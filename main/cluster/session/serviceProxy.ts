@@ -29,7 +29,8 @@ export function assertProxyAllowed(
   if (isReadOnly) throw readOnlyProxyError(purpose)
   const [, namespace, scheme, name, port] = prometheusPathPattern.exec(path) ?? []
   if (approvedService !== undefined && approvedService === `${namespace}/${scheme}:${name}:${port}`) return
-  const message = 'Gatehouse needs your permission to send requests to this Service through the API server proxy.'
+  const message =
+    'Gatehouse needs your permission to send requests to this Service through the API server proxy.'
   throw new AppError({ kind: 'invalid', reason: 'NotAgreed', resource: purpose, message })
 }
 

@@ -10,20 +10,20 @@ import { reportBudget } from '#test/support/budget.ts'
 import {
   createTestContext,
   getRequest,
-  json,
   openTestSession,
+  sendJson,
   TestClock,
   TestServer,
-  token,
+  tokenAuth,
   waitForState,
 } from '#test/support/session/index.ts'
-import type { OpenedSession } from './types.ts'
+import type { OwnedSession } from './types.ts'
 import { dryRunDeleteBody } from './writeGuard.ts'
 
 let folder: string
 let settings: SettingsStore
 const servers: TestServer[] = []
-const sessions: OpenedSession[] = []
+const sessions: OwnedSession[] = []
 
 beforeEach(() => {
   folder = mkdtempSync(path.join(tmpdir(), 'session-'))
@@ -43,7 +43,7 @@ async function serve(address?: string | number): Promise<TestServer> {
 function open(
   target: Parameters<typeof openTestSession>[0],
   options?: Partial<Parameters<typeof openTestSession>[1]>,
-): OpenedSession {
+): OwnedSession {
   const session = openTestSession(target, { settings, ...options })
   sessions.push(session)
   return session
@@ -60,7 +60,7 @@ async function expectError(work: Promise<unknown>): Promise<AppErrorBody> {
 
 test('fetches the version and user name, then becomes ready', async () => {
   const server = await serve()
-  const session = open(createTestContext(urlOf(server), { authentication: token('t') }))
+  const session = open(createTestContext(urlOf(server), { authentication: tokenAuth('t') }))
   const state = await waitForState(session, ({ userName }) => userName !== undefined)
   expect(state).toMatchObject({ phase: 'ready', serverVersion: 'v1.36.3', userName: 'jane' })
   expect(server.requests.map(({ headers }) => headers.authorization)).toEqual(['Bearer t', 'Bearer t'])
@@ -68,7 +68,8 @@ test('fetches the version and user name, then becomes ready', async () => {
 
 test.each([403, 404])('becomes ready even if the version and user name requests return %d', async code => {
   const server = await serve()
-  server.handler = (_request, response) => json(response, code, { kind: 'Status', message: 'probe rejected' })
+  server.handler = (_request, response) =>
+    sendJson(response, code, { kind: 'Status', message: 'probe rejected' })
   expect(await waitForState(open(createTestContext(urlOf(server))))).toMatchObject({ phase: 'ready' })
 })
 
@@ -83,7 +84,7 @@ test("sends the query, body and headers, and exposes the response's headers, war
   const server = await serve()
   server.handler = ({ url }, response) =>
     url.includes('/x') &&
-    json(response, 200, { a: 1 }, { Warning: ['299 - "one"', '299 - "two"'], ETag: '"e"' })
+    sendJson(response, 200, { a: 1 }, { Warning: ['299 - "one"', '299 - "two"'], ETag: '"e"' })
   const session = open(createTestContext(urlOf(server)))
   const response = await session.request({
     method: 'PUT',
@@ -129,7 +130,7 @@ test('decompresses responses and skips compression for watches and with disable-
   }
   const session = open(createTestContext(urlOf(server)))
   expect(await (await session.request(getRequest('/x'))).text()).toBe('hello '.repeat(9999))
-  expect(await (await session.request(getRequest('/x', { idleTimeout: null }))).text()).toBe('plain')
+  expect(await (await session.request(getRequest('/x', { idleTimeoutMs: null }))).text()).toBe('plain')
   const uncompressed = open(createTestContext(urlOf(server), { disableCompression: true }))
   expect(await (await uncompressed.request(getRequest('/x'))).text()).toBe('plain')
 })
@@ -156,7 +157,8 @@ test('reports a non-JSON response', async () => {
 test('includes the context, purpose and server message in errors', async () => {
   const server = await serve()
   server.handler = ({ url }, response) =>
-    url === '/x' && json(response, 403, { kind: 'Status', reason: 'Forbidden', message: 'pods is forbidden' })
+    url === '/x' &&
+    sendJson(response, 403, { kind: 'Status', reason: 'Forbidden', message: 'pods is forbidden' })
   expect(await expectError(open(createTestContext(urlOf(server))).request(getRequest('/x')))).toEqual({
     kind: 'denied',
     context: '/home/me/config#dev',
@@ -191,14 +193,14 @@ test('sends correctly encoded impersonation headers', async () => {
 
 test('retries reads and reviews once after a dropped connection, but does not retry writes', async () => {
   const server = await serve()
-  let drops = 0
+  let attempts = 0
   server.handler = ({ url, method }, response) => {
     if (!url.includes('/x') && !url.startsWith('/apis/authorization')) return false
-    if (method === 'PATCH' || drops++ % 2 === 0) {
+    if (method === 'PATCH' || attempts++ % 2 === 0) {
       response.destroy()
       return true
     }
-    return json(response, 200, {})
+    return sendJson(response, 200, {})
   }
   const session = open(createTestContext(urlOf(server)))
   await waitForState(session)
@@ -240,7 +242,7 @@ test('times out if the server does not respond', async () => {
   server.handler = ({ url }) => url === '/x'
   const session = open(createTestContext(urlOf(server)))
   await waitForState(session)
-  expect(await expectError(session.request(getRequest('/x', { idleTimeout: 300 })))).toMatchObject({
+  expect(await expectError(session.request(getRequest('/x', { idleTimeoutMs: 300 })))).toMatchObject({
     kind: 'unreachable',
     message: expect.stringContaining('Timed out waiting for a response'),
   })
@@ -257,7 +259,9 @@ test('cancels a request both before and after the response starts', async () => 
   await waitForState(session)
   const abort = new AbortController()
   const unansweredRequest = session.request(getRequest('/silent', { signal: abort.signal }))
-  const streaming = await session.request(getRequest('/stream', { idleTimeout: null, signal: abort.signal }))
+  const streaming = await session.request(
+    getRequest('/stream', { idleTimeoutMs: null, signal: abort.signal }),
+  )
   const bodyError = expectError(streaming.text())
   setTimeout(() => abort.abort(), 50)
   expect(await expectError(unansweredRequest)).toMatchObject({ kind: 'cancelled' })
@@ -295,13 +299,13 @@ test('reconnects after a network error and notifies subscribers on recovery', as
   const { port } = server
   const session = open(createTestContext(urlOf(server)), { clock: new TestClock(10) })
   await waitForState(session)
-  const wakeups = session.wakeups.get()
+  const countBefore = session.resumeCount.get()
   await server.close()
   expect(await expectError(session.request(getRequest('/x')))).toMatchObject({ kind: 'unreachable' })
   await waitForState(session, ({ phase }) => phase === 'unreachable')
   await serve(port)
   await waitForState(session, ({ phase }) => phase === 'ready')
-  expect(session.wakeups.get()).toBe(wakeups + 1)
+  expect(session.resumeCount.get()).toBe(countBefore + 1)
 })
 
 test('reconnects after system sleep and ends requests on the old connections', async () => {
@@ -309,7 +313,7 @@ test('reconnects after system sleep and ends requests on the old connections', a
   server.handler = ({ url }, response) => url === '/watch' && Boolean(response.writeHead(200).write('a'))
   const session = open(createTestContext(urlOf(server)))
   await waitForState(session)
-  const watch = await session.request(getRequest('/watch', { idleTimeout: null }))
+  const watch = await session.request(getRequest('/watch', { idleTimeoutMs: null }))
   const { connections } = server
   const watchError = expectError(watch.text())
   session.wake()
@@ -323,8 +327,9 @@ test('fails fast after static credentials are rejected, until retry is called', 
   const server = await serve()
   let isRejecting = true
   server.handler = (_request, response) =>
-    isRejecting && json(response, 401, { kind: 'Status', reason: 'Unauthorized', message: 'Unauthorized' })
-  const session = open(createTestContext(urlOf(server), { authentication: token('old') }))
+    isRejecting &&
+    sendJson(response, 401, { kind: 'Status', reason: 'Unauthorized', message: 'Unauthorized' })
+  const session = open(createTestContext(urlOf(server), { authentication: tokenAuth('old') }))
   const state = await waitForState(session)
   expect(state).toMatchObject({
     phase: 'loginNeeded',
@@ -351,7 +356,7 @@ test('switches to a new target immediately', async () => {
   await waitForState(session)
   session.retarget({
     type: 'kubeconfig',
-    resolved: createTestContext(urlOf(second), { authentication: token('new') }),
+    resolved: createTestContext(urlOf(second), { authentication: tokenAuth('new') }),
   })
   await waitForState(session, ({ phase }) => phase === 'ready')
   expect(second.requests[0]?.headers.authorization).toBe('Bearer new')
@@ -371,7 +376,7 @@ test('counts watches and requests until their bodies end', async () => {
     url.startsWith('/stream') && Boolean(response.writeHead(200).write('a'))
   const session = open(createTestContext(urlOf(server)))
   await waitForState(session, ({ userName }) => userName !== undefined)
-  const watch = await session.request(getRequest('/stream', { idleTimeout: null }))
+  const watch = await session.request(getRequest('/stream', { idleTimeoutMs: null }))
   const read = await session.request(getRequest('/stream2'))
   expect(session.getStats()).toMatchObject({
     watches: 1,
@@ -401,15 +406,15 @@ test.each(['ready', 'unreachable', 'loginNeeded', 'connecting'] as const)(
     const clock = new TestClock()
     server.handler = ({ url }, response) => {
       if (phase === 'connecting' || url === '/silent') return true
-      if (phase === 'loginNeeded') return json(response, 401, {})
-      if (phase === 'unreachable') return json(response, 503, {})
+      if (phase === 'loginNeeded') return sendJson(response, 401, {})
+      if (phase === 'unreachable') return sendJson(response, 503, {})
       return url === '/watch' && Boolean(response.writeHead(200).write('a'))
     }
     const session = open(createTestContext(urlOf(server)), { clock })
     await waitForState(session, state => state.phase === phase)
     const results: Promise<AppErrorBody>[] = []
     if (phase === 'ready') {
-      const watch = await session.request(getRequest('/watch', { idleTimeout: null }))
+      const watch = await session.request(getRequest('/watch', { idleTimeoutMs: null }))
       results.push(expectError(watch.text()), expectError(session.request(getRequest('/silent'))))
     }
     await expect.poll(() => server.openSockets).toBeGreaterThan(0)

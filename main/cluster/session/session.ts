@@ -4,16 +4,16 @@ import { AppError, type AppErrorBody } from '#shared/errors/index.ts'
 import type { ConnectionStats, SessionDegradation, SessionPhase, SessionState } from '#shared/ipc/index.ts'
 import { omitUndefined, ownValue } from '#shared/kube/index.ts'
 import { Channels } from './channels.ts'
-import { isConnectionLost, networkFailure, toErrorBody } from './failure.ts'
-import type { Grant } from './grant.ts'
-import { Link, type Route } from './link.ts'
+import { isConnectionLost, toErrorBody, toNetworkError } from './failure.ts'
+import type { Credentials } from './grant.ts'
+import { type RequestConfig, Transport } from './link.ts'
 import { createPluginPathLoader } from './loginShell.ts'
 import type { SessionOptions } from './options.ts'
-import { orAborted } from './orAborted.ts'
+import { raceWithAbort } from './orAborted.ts'
 import { isReachable, readUserName, readVersion } from './probe.ts'
 import { isReadOnly } from './readOnly.ts'
 import { flattenHeaders, isUnexpectedHtml, readLimitedText, toResponse, webPageError } from './response.ts'
-import { getRetryDelay, waitToRetry } from './retry.ts'
+import { getRetryDelayMs, waitToRetry } from './retry.ts'
 import { isSafeToRetry, send } from './send.ts'
 import { ServerErrorTracker } from './serverErrorTracker.ts'
 import { assertProxyAllowed, toProxiedError } from './serviceProxy.ts'
@@ -25,14 +25,14 @@ import type {
   ApiResponse,
   ChannelRequest,
   ChannelSocket,
-  OpenedSession,
+  OwnedSession,
   SessionTarget,
 } from './types.ts'
 import { explainUnauthorized } from './unauthorized.ts'
-import { describeValidity, formatUtcDate } from './validity.ts'
+import { describeCertValidity, formatUtcDate } from './validity.ts'
 import { isProxiedRequest } from './writeGuard.ts'
 
-const reconnectBackoff: Backoff = { initial: 500, factor: 2, maximum: 30_000, jitter: 0.3 }
+const reconnectBackoff: Backoff = { initialMs: 500, factor: 2, maxMs: 30_000, jitter: 0.3 }
 /** Minimum delay before a response triggers an early reconnect. The response may come from a proxy. */
 const minReconnectIntervalMs = 1000
 const wakeDebounceMs = 1000
@@ -40,23 +40,23 @@ const wakeDebounceMs = 1000
 const credentialPollMs = 10_000
 
 /** Opens a session that connects immediately and reconnects until it is closed. */
-export function openSession(options: SessionOptions): OpenedSession {
+export function openSession(options: SessionOptions): OwnedSession {
   return new Session(options)
 }
 
-class Session implements OpenedSession {
+class Session implements OwnedSession {
   readonly context: string
   readonly state: Observable<SessionState>
   /** Incremented when the computer wakes from sleep and when the session becomes ready. */
-  readonly wakeups = new Observable(0)
+  readonly resumeCount = new Observable(0)
   readonly lastError = new Observable<AppErrorBody | null>(null)
   lastResponseAt = Number.NEGATIVE_INFINITY
   readonly #options: SessionOptions
   readonly #stats = new RequestStats()
   readonly #pluginPath: () => Promise<string>
   #target: SessionTarget
-  #link: Link
-  #delays: Generator<number, never>
+  #transport: Transport
+  #backoffDelays: Generator<number, never>
   #timer: Timer | null = null
   /** Incremented for each connection attempt, so that outdated results can be ignored. */
   #attempt = 0
@@ -68,12 +68,12 @@ class Session implements OpenedSession {
   /** Avoids logging the same failure on every attempt. */
   #lastLoggedError = ''
   /** Callbacks that destroy replaced connections once the new ones have been tested. */
-  readonly #staleConnections: (() => void)[] = []
-  #rejectedGrant: Grant | null = null
+  readonly #staleConnectionClosers: (() => void)[] = []
+  #rejectedCredentials: Credentials | null = null
   readonly #errorTracker: ServerErrorTracker
   readonly #channels: Channels
   /** Aborted on close, to cancel pending retry delays. */
-  readonly #abort = new AbortController()
+  readonly #abortController = new AbortController()
 
   constructor(options: SessionOptions) {
     this.#options = options
@@ -93,12 +93,12 @@ class Session implements OpenedSession {
       settings: options.settings,
       recorder: options.recorder,
       isReadOnly: () => this.isReadOnly,
-      explainRejection: (error, route) => this.#explainRejection(error, route),
+      explainAuthError: (error, config) => this.#explainAuthError(error, config),
       isServerReachable: () => isReachable(request => this.#send(request)),
     })
     this.#target = options.target
-    this.#link = this.#createLink(options.target)
-    this.#delays = this.#createDelays()
+    this.#transport = this.#createTransport(options.target)
+    this.#backoffDelays = this.#createBackoffDelays()
     void this.#connect()
   }
 
@@ -142,26 +142,26 @@ class Session implements OpenedSession {
   /** Reports a skew of a minute or more. Ignores changes under 30 s and a missing Date header (NaN). */
   #measureClockSkew({ headers }: ApiResponse): void {
     const { clockSkew = 0, ...state } = this.state.get()
-    const skew = Date.parse(headers.date ?? '') - this.#options.clock.now()
-    if (state.phase !== 'ready' || !(Math.abs(skew - clockSkew) >= 30_000)) return
-    if (Math.abs(skew) >= 60_000) this.state.set({ ...state, clockSkew: skew })
+    const skewMs = Date.parse(headers.date ?? '') - this.#options.clock.now()
+    if (state.phase !== 'ready' || !(Math.abs(skewMs - clockSkew) >= 30_000)) return
+    if (Math.abs(skewMs) >= 60_000) this.state.set({ ...state, clockSkew: skewMs })
     else if (clockSkew !== 0) this.state.set(state)
   }
 
   connect(request: ChannelRequest): Promise<ChannelSocket> {
-    return this.#runIfOpen(request, () => this.#channels.connect(request, this.#link))
+    return this.#runIfOpen(request, () => this.#channels.connect(request, this.#transport))
   }
 
   /** Runs a request if the session is usable. An error's `resource` field describes the failed request. */
-  async #runIfOpen<T>({ purpose }: Pick<ApiRequest, 'purpose'>, work: () => Promise<T>): Promise<T> {
+  async #runIfOpen<T>({ purpose }: Pick<ApiRequest, 'purpose'>, action: () => Promise<T>): Promise<T> {
     const { phase, reason } = this.state.get()
     if (phase === 'closed') throw this.#notOpenError(purpose)
     if (phase === 'loginNeeded' && reason !== undefined) throw new AppError({ ...reason, resource: purpose })
-    const link = this.#link
+    const transport = this.#transport
     try {
-      return await work()
+      return await action()
     } catch (error) {
-      if (error instanceof AppError && link === this.#link) this.#handleRequestError(error)
+      if (error instanceof AppError && transport === this.#transport) this.#handleRequestError(error)
       if (error instanceof AppError) this.lastError.set(error.body)
       throw error
     }
@@ -172,14 +172,14 @@ class Session implements OpenedSession {
     // The OS event and the clock jump can both report the same wake-up.
     if (this.#isClosed || now - this.#wokeAt < wakeDebounceMs) return
     this.#wokeAt = now
-    this.wakeups.set(this.wakeups.get() + 1)
+    this.resumeCount.set(this.resumeCount.get() + 1)
     // Do not rerun the exec plugin, which could open a browser unprompted.
     const { phase, reason } = this.state.get()
     if (phase === 'loginNeeded') {
       if (reason !== undefined) void this.#checkCredentials(reason)
       return
     }
-    this.#staleConnections.push(this.#link.replaceConnections())
+    this.#staleConnectionClosers.push(this.#transport.replaceConnections())
     this.#resetBackoff()
     void this.#probe()
   }
@@ -190,7 +190,7 @@ class Session implements OpenedSession {
     // During a sign-in, requests wait for the user and not for the server.
     const isSigningIn = this.#options.signIns?.running.get().some(({ context }) => context === this.context)
     if (state.phase !== 'ready' || isSigningIn) return
-    this.#staleConnections.push(this.#link.replaceConnections())
+    this.#staleConnectionClosers.push(this.#transport.replaceConnections())
     this.#resetBackoff()
     this.#logOnce(reason)
     this.#setPhase('connecting', reason, lostAt)
@@ -199,7 +199,7 @@ class Session implements OpenedSession {
 
   retry(): void {
     if (this.#isClosed) return
-    const destroyOldConnections = this.#link.replaceConnections()
+    const destroyOldConnections = this.#transport.replaceConnections()
     destroyOldConnections()
     this.#resetBackoff()
     this.#setPhase('connecting')
@@ -209,9 +209,9 @@ class Session implements OpenedSession {
   retarget(target: SessionTarget): void {
     if (this.#isClosed) return
     this.#channels.abortOnContextChange()
-    this.#link.close()
+    this.#transport.close()
     this.#target = target
-    this.#link = this.#createLink(target)
+    this.#transport = this.#createTransport(target)
     this.retry()
   }
 
@@ -224,18 +224,18 @@ class Session implements OpenedSession {
     this.#attempt++
     this.#timer?.cancel()
     this.#setPhase('closed')
-    this.#abort.abort()
+    this.#abortController.abort()
     this.#channels.close()
-    this.#link.close()
+    this.#transport.close()
   }
 
   get #isClosed(): boolean {
     return this.state.get().phase === 'closed'
   }
 
-  #createLink(target: SessionTarget): Link {
+  #createTransport(target: SessionTarget): Transport {
     const { clock, env, signIns = new SignIns(), recorder } = this.#options
-    return new Link(this.context, target, {
+    return new Transport(this.context, target, {
       clock,
       env,
       signIns,
@@ -285,12 +285,12 @@ class Session implements OpenedSession {
 
   /** Destroys replaced connections and any requests still waiting on them. */
   #closeStaleConnections(): void {
-    for (const destroy of this.#staleConnections.splice(0)) destroy()
+    for (const destroy of this.#staleConnectionClosers.splice(0)) destroy()
   }
 
   #setReady(serverVersion: string): void {
     this.#resetBackoff()
-    this.#rejectedGrant = null
+    this.#rejectedCredentials = null
     this.#lastLoggedError = ''
     const { phase, userName } = this.state.get()
     if (phase === 'ready') return
@@ -303,15 +303,15 @@ class Session implements OpenedSession {
       ...(serverVersion === '' ? {} : { serverVersion }),
       ...(userName === undefined ? {} : { userName }),
     })
-    this.wakeups.set(this.wakeups.get() + 1)
+    this.resumeCount.set(this.resumeCount.get() + 1)
   }
 
   async #addCertificateDetails(reason: AppErrorBody): Promise<AppErrorBody> {
-    const { destination, clientCertExpiry } = this.#link
+    const { destination, clientCertExpiry } = this.#transport
     const isClientExpired = /CERTIFICATE_EXPIRED/.test(reason.reason ?? '') && clientCertExpiry !== null
     const details = isClientExpired
       ? ` The client certificate expired on ${formatUtcDate(clientCertExpiry)}.`
-      : await describeValidity(reason.reason, destination, this.#abort.signal)
+      : await describeCertValidity(reason.reason, destination, this.#abortController.signal)
     return details === '' ? reason : { ...reason, message: `${reason.message}${details}` }
   }
 
@@ -322,8 +322,8 @@ class Session implements OpenedSession {
       return
     }
     this.#setPhase('unreachable', reason)
-    const delay = Math.max(this.#delays.next().value, (reason.retryAfterSeconds ?? 0) * 1000)
-    this.#timer = this.#options.clock.after(delay, () => this.#reconnectNow())
+    const delayMs = Math.max(this.#backoffDelays.next().value, (reason.retryAfterSeconds ?? 0) * 1000)
+    this.#timer = this.#options.clock.after(delayMs, () => this.#reconnectNow())
   }
 
   #logOnce(reason: AppErrorBody): void {
@@ -353,7 +353,7 @@ class Session implements OpenedSession {
 
   async #checkCredentials(reason: AppErrorBody): Promise<void> {
     const attempt = this.#attempt
-    const hasChanged = await this.#link.hasChanged(this.#rejectedGrant).catch(() => false)
+    const hasChanged = await this.#transport.credentialsChanged(this.#rejectedCredentials).catch(() => false)
     if (attempt !== this.#attempt) return
     if (hasChanged) this.retry()
     else this.#requireLogin(reason)
@@ -368,7 +368,7 @@ class Session implements OpenedSession {
   }
 
   async #send(request: ApiRequest): Promise<ApiResponse> {
-    const isStream = request.idleTimeout === null
+    const isStream = request.idleTimeoutMs === null
     const { method, path, query = {} } = request
     const recording = this.#options.recorder?.begin({ context: this.context, method, path, query, isStream })
     const stopCounting = this.#stats.begin(isStream)
@@ -379,10 +379,10 @@ class Session implements OpenedSession {
     try {
       return await this.#sendWithRetry(request, onFinish, recording)
     } catch (error) {
-      const isCancelled = request.signal?.aborted || this.#isClosed
-      recording?.onEnd(isCancelled ? 'cancelled' : toErrorBody(error).kind)
+      const isCanceled = request.signal?.aborted || this.#isClosed
+      recording?.onEnd(isCanceled ? 'cancelled' : toErrorBody(error).kind)
       onFinish()
-      if (isCancelled) throw this.#canceledError(request)
+      if (isCanceled) throw this.#canceledError(request)
       throw error
     }
   }
@@ -393,20 +393,21 @@ class Session implements OpenedSession {
     onFinish: () => void,
     recording: RequestRecording | undefined,
   ): Promise<ApiResponse> {
-    const link = this.#link
+    const transport = this.#transport
     let canRetry = isSafeToRetry(request)
     let canRenew = true
     let retries = 0
     for (;;) {
-      const route = await orAborted(link.open(), request.signal)
-      const toError = (error: unknown) => this.#toNetworkError(error, link, request)
+      const config = await raceWithAbort(transport.open(), request.signal)
+      const toError = (error: unknown) => this.#toNetworkError(error, transport, request)
       const startedAt = performance.now()
       try {
-        const rawResponse = await send(route, request, () => this.isReadOnly)
+        const rawResponse = await send(config, request, () => this.isReadOnly)
         this.#stats.recordLatency(performance.now() - startedAt)
         recording?.onResponse(rawResponse.statusCode, rawResponse.headers)
-        const isUnchanged = rawResponse.statusCode === 304 && request.headers?.['if-none-match'] !== undefined
-        if (isUnchanged || (rawResponse.statusCode >= 200 && rawResponse.statusCode < 300)) {
+        const isNotModified =
+          rawResponse.statusCode === 304 && request.headers?.['if-none-match'] !== undefined
+        if (isNotModified || (rawResponse.statusCode >= 200 && rawResponse.statusCode < 300)) {
           const response = toResponse(rawResponse, { onEnd: onFinish, toError, onData: recording?.onData })
           if (!isUnexpectedHtml(request, rawResponse)) return response
           response.dispose()
@@ -416,7 +417,7 @@ class Session implements OpenedSession {
         const isProxied = request.proxyTarget !== undefined || isProxiedRequest(request)
         if (rawResponse.statusCode === 401 && canRenew && !isProxied) {
           canRenew = false
-          if (await orAborted(link.renew(route.grant), request.signal)) {
+          if (await raceWithAbort(transport.renew(config.credentials), request.signal)) {
             recording?.onRetry()
             continue
           }
@@ -425,10 +426,10 @@ class Session implements OpenedSession {
         const error = statusError(failure, this.context, request.purpose)
         if (isProxied) throw toProxiedError(error)
         this.#errorTracker.recordError(error.body, request.path)
-        const delay = getRetryDelay(request, error.body, retries++)
-        const signals = [this.#abort.signal, request.signal, request.retrySignal]
-        if (delay !== null && (await waitToRetry(delay, this.#options.clock, signals))) continue
-        throw this.#explainRejection(error, route)
+        const delayMs = getRetryDelayMs(request, error.body, retries++)
+        const signals = [this.#abortController.signal, request.signal, request.retrySignal]
+        if (delayMs !== null && (await waitToRetry(delayMs, this.#options.clock, signals))) continue
+        throw this.#explainAuthError(error, config)
       } catch (error) {
         if (!canRetry || request.signal?.aborted || !isConnectionLost(error)) throw toError(error)
         canRetry = false
@@ -437,29 +438,29 @@ class Session implements OpenedSession {
     }
   }
 
-  #explainRejection(error: AppError, route: Route): AppError {
+  #explainAuthError(error: AppError, config: RequestConfig): AppError {
     if (error.body.kind !== 'loginNeeded') return error
-    this.#rejectedGrant = route.grant
+    this.#rejectedCredentials = config.credentials
     return explainUnauthorized(
       error,
-      route,
+      config,
       this.#target,
-      this.#link.clientCertExpiry,
+      this.#transport.clientCertExpiry,
       this.#options.clock.now(),
     )
   }
 
-  #toNetworkError(error: unknown, link: Link, request: ApiRequest): AppError {
+  #toNetworkError(error: unknown, transport: Transport, request: ApiRequest): AppError {
     if (request.signal?.aborted || this.#isClosed) return this.#canceledError(request)
-    return networkFailure(error, link.destination, request.purpose)
+    return toNetworkError(error, transport.destination, request.purpose)
   }
 
-  #createDelays(): Generator<number, never> {
+  #createBackoffDelays(): Generator<number, never> {
     return backoffDelays(reconnectBackoff, this.#options.random ?? Math.random)
   }
 
   #resetBackoff(): void {
-    this.#delays = this.#createDelays()
+    this.#backoffDelays = this.#createBackoffDelays()
   }
 
   #setPhase(phase: SessionPhase, reason?: AppErrorBody, timestamp = this.#options.clock.now()): void {

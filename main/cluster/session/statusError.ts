@@ -19,7 +19,8 @@ export function statusError(response: ErrorResponse, context: string, purpose: s
   const causes = status === null ? parseFailedChecks(response.text) : formatCauses(details)
   const warnings = parseWarnings([response.headers.warning ?? ''])
   const retryAfterSeconds = parseRetryAfter(response.headers, at(details, 'retryAfterSeconds'))
-  const flowSchema = response.status === 429 ? response.headers['x-kubernetes-pf-flowschema-uid'] : undefined
+  const flowSchemaUid =
+    response.status === 429 ? response.headers['x-kubernetes-pf-flowschema-uid'] : undefined
   const body: AppErrorBody = {
     kind: toErrorKind(response.status),
     context,
@@ -29,7 +30,7 @@ export function statusError(response: ErrorResponse, context: string, purpose: s
     ...(reason === '' ? {} : { reason }),
     ...(warnings.length === 0 ? {} : { warnings }),
     ...(response.headers['audit-id'] ? { auditId: response.headers['audit-id'] } : {}),
-    ...(flowSchema ? { flowSchema: flowSchema.slice(0, 64) } : {}),
+    ...(flowSchemaUid ? { flowSchema: flowSchemaUid.slice(0, 64) } : {}),
     ...(causes.length === 0 ? {} : { causes }),
     ...(retryAfterSeconds === null ? {} : { retryAfterSeconds }),
   }
@@ -59,13 +60,13 @@ function toErrorKind(status: number): AppErrorKind {
 
 /** Ignores HTML error pages from proxies. */
 function getFallbackMessage({ status, text: body, headers }: ErrorResponse): string {
-  const isText = body.trim() !== '' && !/^\s*</.test(body) && body.length < 500
+  const isShortPlainText = body.trim() !== '' && !/^\s*</.test(body) && body.length < 500
   if (status >= 300 && status < 400 && headers.location) {
     // The query of a login redirect can hold session state.
     const [target] = headers.location.split(/[?#]/)
     return `The API server redirected the request to ${target} (status ${status}). Gatehouse does not follow redirects that loop, go to another host, or would alter a write request. Check the server URL in the kubeconfig.`
   }
-  if (isText) return body.trim()
+  if (isShortPlainText) return body.trim()
   return `The API server returned status ${status}.`
 }
 
@@ -92,7 +93,7 @@ function formatCauses(details: unknown): readonly string[] {
  * Retry-After is seconds or a date (RFC 9110, 10.2.3). A date is compared with the server's Date header, if
  * present.
  */
-function parseRetryAfter(headers: ErrorResponse['headers'], detail: unknown): number | null {
+function parseRetryAfter(headers: ErrorResponse['headers'], statusRetrySeconds: unknown): number | null {
   const header = (headers['retry-after'] ?? '').trim()
   const seconds = Number(header)
   if (header !== '' && Number.isFinite(seconds) && seconds >= 0) return seconds
@@ -101,7 +102,7 @@ function parseRetryAfter(headers: ErrorResponse['headers'], detail: unknown): nu
     const now = Date.parse(headers.date ?? '')
     return Math.max(0, Math.ceil((date - (Number.isNaN(now) ? Date.now() : now)) / 1000))
   }
-  return typeof detail === 'number' && detail > 0 ? detail : null
+  return typeof statusRetrySeconds === 'number' && statusRetrySeconds > 0 ? statusRetrySeconds : null
 }
 
 /** All three HTTP date formats start with the day of the week. */

@@ -10,29 +10,29 @@ import { systemClock } from '#shared/async/index.ts'
 import {
   createTestContext,
   getRequest,
-  json,
   openTestSession,
   type PemPair,
+  sendJson,
   TestCa,
   TestClock,
   TestServer,
-  token,
+  tokenAuth,
   waitForState,
 } from '#test/support/session/index.ts'
-import type { OpenedSession } from './types.ts'
+import type { OwnedSession } from './types.ts'
 
 const folder = mkdtempSync(path.join(tmpdir(), 'tls-'))
 const settings = createSettings(path.join(folder, 'settings.json'), { clock: systemClock })
 let ca: TestCa
 let otherCa: TestCa
-let pairs: Record<'host' | 'otherHost' | 'expired' | 'jane' | 'joe', PemPair>
+let keyPairs: Record<'host' | 'otherHost' | 'expired' | 'jane' | 'joe', PemPair>
 const servers: { close(): unknown }[] = []
-const sessions: OpenedSession[] = []
+const sessions: OwnedSession[] = []
 
 beforeAll(() => {
   ca = new TestCa()
   otherCa = new TestCa('another')
-  pairs = {
+  keyPairs = {
     host: ca.issue('IP:127.0.0.1,DNS:localhost'),
     otherHost: ca.issue('DNS:kube.example.com'),
     expired: ca.issue('IP:127.0.0.1', { isExpired: true }),
@@ -48,7 +48,7 @@ afterAll(() => {
   rmSync(folder, { recursive: true, force: true })
 })
 
-async function serve(pair: PemPair): Promise<TestServer> {
+async function startServer(pair: PemPair): Promise<TestServer> {
   const server = await new TestServer({ ...pair, ca: ca.pair.cert }).listen()
   servers.push(server)
   return server
@@ -61,14 +61,14 @@ const writePemFile = (name: string, content: string): TlsMaterial => {
   writeFileSync(path.join(folder, name), content)
   return { type: 'file', path: path.join(folder, name), rawPath: name }
 }
-function open(
+function openSession(
   server: TestServer,
   tls: Partial<ResolvedContext['tls']>,
   overrides: Partial<ResolvedContext> = {},
   clock?: TestClock,
-): OpenedSession {
+): OwnedSession {
   const context = createTestContext(`https://127.0.0.1:${server.port}`, {
-    authentication: token('secret'),
+    authentication: tokenAuth('secret'),
     tls: { serverName: '', insecure: false, ...tls },
     ...overrides,
   })
@@ -79,7 +79,13 @@ function open(
 
 test.each([
   ['accepts a certificate for the host', 'host', '', 'ready', undefined],
-  ['rejects a certificate for another host', 'otherHost', '', 'unreachable', /is for a different hostname.*tls-server-name/],
+  [
+    'rejects a certificate for another host',
+    'otherHost',
+    '',
+    'unreachable',
+    /is for a different hostname.*tls-server-name/,
+  ],
   ['accepts a certificate that matches tls-server-name', 'otherHost', 'kube.example.com', 'ready', undefined],
   [
     'rejects a certificate that matches the host but not tls-server-name',
@@ -91,8 +97,8 @@ test.each([
   ['accepts a certificate that matches an IP in tls-server-name', 'host', '127.0.0.1', 'ready', undefined],
   ['rejects an expired certificate', 'expired', '', 'unreachable', /has expired/],
 ] as const)('%s', async (_name, pair, serverName, phase, message) => {
-  const server = await serve(pairs[pair])
-  const state = await waitForState(open(server, { ca: inlinePem(ca.pair.cert), serverName }))
+  const server = await startServer(keyPairs[pair])
+  const state = await waitForState(openSession(server, { ca: inlinePem(ca.pair.cert), serverName }))
   expect(state.phase).toBe(phase)
   if (message) {
     expect(state.reason?.message).toMatch(message)
@@ -101,9 +107,9 @@ test.each([
 })
 
 test('rejects an unknown CA before sending any token', async () => {
-  const server = await serve(pairs.host)
+  const server = await startServer(keyPairs.host)
   for (const tls of [{ ca: inlinePem(otherCa.pair.cert) }, {}]) {
-    const { reason } = await waitForState(open(server, tls))
+    const { reason } = await waitForState(openSession(server, tls))
     expect(reason?.message).toMatch(
       /not signed by the CA configured for the cluster "c" of \/home\/me\/config/,
     )
@@ -112,8 +118,8 @@ test('rejects an unknown CA before sending any token', async () => {
 })
 
 test('accepts an expired certificate with insecure-skip-tls-verify', async () => {
-  const server = await serve(pairs.expired)
-  expect((await waitForState(open(server, { insecure: true }))).phase).toBe('ready')
+  const server = await startServer(keyPairs.expired)
+  expect((await waitForState(openSession(server, { insecure: true }))).phase).toBe('ready')
 })
 
 test.each([
@@ -135,28 +141,30 @@ test.each([
   ],
   ['a mismatched key', { pair: { certificate: 'jane', key: 'joe' } }, /do not match/],
 ] as const)('reports %s without connecting', async (_name, badConfig, message) => {
-  const server = await serve(pairs.host)
+  const server = await startServer(keyPairs.host)
   const tls = 'tls' in badConfig ? (badConfig.tls as { ca: TlsMaterial }) : { ca: inlinePem(ca.pair.cert) }
   const clientCertificate =
     'pair' in badConfig
       ? {
-          certificate: inlinePem(pairs[badConfig.pair.certificate].cert),
-          key: inlinePem(badConfig.pair.key === 'joe' ? pairs.joe.key : 'hello'),
+          certificate: inlinePem(keyPairs[badConfig.pair.certificate].cert),
+          key: inlinePem(badConfig.pair.key === 'joe' ? keyPairs.joe.key : 'hello'),
         }
       : undefined
-  const { reason } = await waitForState(open(server, tls, clientCertificate ? { clientCertificate } : {}))
+  const { reason } = await waitForState(
+    openSession(server, tls, clientCertificate ? { clientCertificate } : {}),
+  )
   expect(reason).toMatchObject({ kind: 'badConfig', message: expect.stringMatching(message) })
   expect(server.connections).toBe(0)
 })
 
 test('sends a client certificate and picks up a rotated file', async () => {
-  const server = await serve(pairs.host)
+  const server = await startServer(keyPairs.host)
   const clientCertificate = {
-    certificate: writePemFile('c.crt', pairs.jane.cert),
-    key: writePemFile('c.key', pairs.jane.key),
+    certificate: writePemFile('c.crt', keyPairs.jane.cert),
+    key: writePemFile('c.key', keyPairs.jane.key),
   }
   const clock = new TestClock()
-  const session = open(
+  const session = openSession(
     server,
     { ca: writePemFile('ca.crt', ca.pair.cert) },
     { authentication: { type: 'none' }, clientCertificate },
@@ -164,28 +172,28 @@ test('sends a client certificate and picks up a rotated file', async () => {
   )
   await waitForState(session)
   expect(server.requests[0]?.client).toBe('jane')
-  writePemFile('c.crt', pairs.joe.cert)
-  writePemFile('c.key', pairs.joe.key)
+  writePemFile('c.crt', keyPairs.joe.cert)
+  writePemFile('c.key', keyPairs.joe.key)
   clock.advance(60_000)
   await session.request(getRequest('/version')).then(response => response.text())
   expect(server.requests.at(-1)?.client).toBe('joe')
 })
 
 test('reloads a rejected client certificate and retries', async () => {
-  const server = await serve(pairs.host)
+  const server = await startServer(keyPairs.host)
   const clientCertificate = {
-    certificate: writePemFile('d.crt', pairs.jane.cert),
-    key: writePemFile('d.key', pairs.jane.key),
+    certificate: writePemFile('d.crt', keyPairs.jane.cert),
+    key: writePemFile('d.key', keyPairs.jane.key),
   }
-  const session = open(
+  const session = openSession(
     server,
     { ca: inlinePem(ca.pair.cert) },
     { authentication: { type: 'none' }, clientCertificate },
   )
   await waitForState(session)
-  server.handler = ({ client }, response) => client === 'jane' && json(response, 401, {})
-  writePemFile('d.crt', pairs.joe.cert)
-  writePemFile('d.key', pairs.joe.key)
+  server.handler = ({ client }, response) => client === 'jane' && sendJson(response, 401, {})
+  writePemFile('d.crt', keyPairs.joe.cert)
+  writePemFile('d.key', keyPairs.joe.key)
   expect((await session.request(getRequest('/version'))).status).toBe(200)
   expect(session.state.get().phase).toBe('ready')
 })
@@ -193,12 +201,12 @@ test('reloads a rejected client certificate and retries', async () => {
 test('reports a server that does not use TLS', async () => {
   const httpServer = await new TestServer().listen()
   servers.push(httpServer)
-  const { reason } = await waitForState(open(httpServer, { ca: inlinePem(ca.pair.cert) }))
+  const { reason } = await waitForState(openSession(httpServer, { ca: inlinePem(ca.pair.cert) }))
   expect(reason?.message).toMatch(/does not use TLS|TLS handshake with/)
 })
 
 /** Sends a message over a WebSocket and returns the echo. */
-async function echo(session: OpenedSession): Promise<string> {
+async function echo(session: OwnedSession): Promise<string> {
   const channel = await session.connect({
     path: '/api/v1/namespaces/a/pods/x/exec',
     query: [],
@@ -256,21 +264,21 @@ test.each([
 ])(
   'tunnels through an HTTP proxy (credentials "%s") and still verifies the host name',
   async (urlCredentials, credentials) => {
-    const server = await serve(pairs.host)
+    const server = await startServer(keyPairs.host)
     const proxy = await startHttpProxy(credentials, urlCredentials)
     const tls = { ca: inlinePem(ca.pair.cert) }
-    const session = open(server, tls, { proxyUrl: proxy.url })
+    const session = openSession(server, tls, { proxyUrl: proxy.url })
     expect((await waitForState(session)).phase).toBe('ready')
     expect(proxy.tunnels).toContain(`127.0.0.1:${server.port}`)
     expect(await echo(session)).toBe('ping')
-    const namedServer = await serve(pairs.otherHost)
-    expect((await waitForState(open(namedServer, tls, { proxyUrl: proxy.url }))).reason?.message).toMatch(
-      /different hostname/,
-    )
+    const otherHostServer = await startServer(keyPairs.otherHost)
+    expect(
+      (await waitForState(openSession(otherHostServer, tls, { proxyUrl: proxy.url }))).reason?.message,
+    ).toMatch(/different hostname/)
     expect(
       (
         await waitForState(
-          open(namedServer, { ...tls, serverName: 'kube.example.com' }, { proxyUrl: proxy.url }),
+          openSession(otherHostServer, { ...tls, serverName: 'kube.example.com' }, { proxyUrl: proxy.url }),
         )
       ).phase,
     ).toBe('ready')
@@ -278,10 +286,10 @@ test.each([
 )
 
 test("reports a proxy's rejection without leaking the password", async () => {
-  const server = await serve(pairs.host)
+  const server = await startServer(keyPairs.host)
   const proxy = await startHttpProxy('me:pass')
   const proxyUrl = proxy.url.replace('pass', 'wr0ng')
-  const { reason } = await waitForState(open(server, { ca: inlinePem(ca.pair.cert) }, { proxyUrl }))
+  const { reason } = await waitForState(openSession(server, { ca: inlinePem(ca.pair.cert) }, { proxyUrl }))
   expect(reason?.message).toMatch(/proxy http:\/\/127\.0\.0\.1:\d+.*407/)
   expect(JSON.stringify(reason)).not.toContain('wr0ng')
 })
@@ -320,20 +328,24 @@ async function startSocksProxy(): Promise<{ readonly address: string; readonly t
 test.each(['socks5', 'socks5h'])(
   'tunnels through a %s proxy and still verifies the host name',
   async scheme => {
-    const server = await serve(pairs.host)
+    const server = await startServer(keyPairs.host)
     const proxy = await startSocksProxy()
     const tls = { ca: inlinePem(ca.pair.cert) }
     const proxyUrl = `${scheme}://${proxy.address}`
-    const session = open(server, tls, { proxyUrl })
+    const session = openSession(server, tls, { proxyUrl })
     expect((await waitForState(session)).phase).toBe('ready')
     expect(proxy.tunnels).toContain(server.port)
     expect(await echo(session)).toBe('ping')
-    const namedServer = await serve(pairs.otherHost)
-    expect((await waitForState(open(namedServer, tls, { proxyUrl }))).reason?.message).toMatch(
+    const otherHostServer = await startServer(keyPairs.otherHost)
+    expect((await waitForState(openSession(otherHostServer, tls, { proxyUrl }))).reason?.message).toMatch(
       /different hostname/,
     )
     expect(
-      (await waitForState(open(namedServer, { ...tls, serverName: 'kube.example.com' }, { proxyUrl }))).phase,
+      (
+        await waitForState(
+          openSession(otherHostServer, { ...tls, serverName: 'kube.example.com' }, { proxyUrl }),
+        )
+      ).phase,
     ).toBe('ready')
     session.close()
     await expect.poll(() => server.openSockets).toBe(0)
@@ -341,11 +353,11 @@ test.each(['socks5', 'socks5h'])(
 )
 
 test('uses the client certificate and tls-server-name for WebSockets', async () => {
-  const server = await serve(pairs.otherHost)
-  const session = open(
+  const server = await startServer(keyPairs.otherHost)
+  const session = openSession(
     server,
     { ca: inlinePem(ca.pair.cert), serverName: 'kube.example.com' },
-    { clientCertificate: { certificate: inlinePem(pairs.jane.cert), key: inlinePem(pairs.jane.key) } },
+    { clientCertificate: { certificate: inlinePem(keyPairs.jane.cert), key: inlinePem(keyPairs.jane.key) } },
   )
   await waitForState(session)
   expect(await echo(session)).toBe('ping')

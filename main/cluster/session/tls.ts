@@ -14,7 +14,7 @@ export interface CertificatePair {
 }
 
 /** The TLS options for server verification and client authentication. */
-export type TrustOptions = Pick<
+export type TlsConnectOptions = Pick<
   tls.ConnectionOptions,
   'secureContext' | 'rejectUnauthorized' | 'servername' | 'checkServerIdentity'
 >
@@ -28,7 +28,7 @@ export interface TlsHooks {
 
 /** TLS options with a content fingerprint for change detection. */
 export interface TlsSettings {
-  readonly options: TrustOptions
+  readonly options: TlsConnectOptions
   readonly fingerprint: string
   /** Null if there is no client certificate. */
   readonly clientCertExpiry: Date | null
@@ -46,53 +46,58 @@ export async function loadTls(
   { onCertificates, warn }: TlsHooks,
 ): Promise<TlsSettings> {
   const { ca, insecure, serverName } = context.tls
-  const caPem = ca && (await readMaterial(ca, `CA certificate of the ${context.clusterLabel}`, context))
-  const pair = pluginCertificate ?? (await readPair(context))
-  if (caPem !== undefined) requireCertificate(caPem, `CA certificate of the ${context.clusterLabel}`, context)
-  if (pair !== null) requirePair(pair, context)
+  const caPem = ca && (await readTlsMaterial(ca, `CA certificate of the ${context.clusterLabel}`, context))
+  const keyPair = pluginCertificate ?? (await readKeyPair(context))
+  if (caPem !== undefined)
+    validateCertificate(caPem, `CA certificate of the ${context.clusterLabel}`, context)
+  if (keyPair !== null) validateKeyPair(keyPair, context)
   const host = new URL(context.server).hostname.replace(/^\[|\]$/g, '')
   const expectedHost = serverName || host
-  const isPlain = new URL(context.server).protocol === 'http:'
-  const client = pair && { cert: pair.certificate, key: pair.key }
-  const options: TrustOptions = {
+  const isPlainHttp = new URL(context.server).protocol === 'http:'
+  const clientOptions = keyPair && { cert: keyPair.certificate, key: keyPair.key }
+  const options: TlsConnectOptions = {
     // Loading the system CAs is slow, and unnecessary for plain HTTP.
-    ...(isPlain
+    ...(isPlainHttp
       ? {}
-      : { secureContext: tls.createSecureContext({ ...getTrustOptions(caPem, warn), ...client }) }),
+      : { secureContext: tls.createSecureContext({ ...getTrustOptions(caPem, warn), ...clientOptions }) }),
     rejectUnauthorized: !insecure,
     // SNI cannot be an IP address. The address is still verified below.
     ...(isIP(expectedHost) === 0 ? { servername: expectedHost } : {}),
     checkServerIdentity: (_host, certificate) => {
       onCertificates?.({
         server: certificate.raw,
-        client: pair?.certificate ?? null,
+        client: keyPair?.certificate ?? null,
         verification: 'verified',
       })
       return verifyHostname(expectedHost, certificate)
     },
   }
-  const verification = isPlain ? 'plain' : insecure ? 'notVerified' : 'verified'
-  onCertificates?.({ server: null, client: isPlain ? null : (pair?.certificate ?? null), verification })
-  const content = JSON.stringify([caPem, pair, insecure, expectedHost])
+  const verification = isPlainHttp ? 'plain' : insecure ? 'notVerified' : 'verified'
+  onCertificates?.({
+    server: null,
+    client: isPlainHttp ? null : (keyPair?.certificate ?? null),
+    verification,
+  })
+  const content = JSON.stringify([caPem, keyPair, insecure, expectedHost])
   return {
     options,
     fingerprint: createHash('sha256').update(content).digest('hex'),
-    clientCertExpiry: pair && new X509Certificate(pair.certificate).validToDate,
+    clientCertExpiry: keyPair && new X509Certificate(keyPair.certificate).validToDate,
   }
 }
 
-async function readPair(context: ResolvedContext): Promise<CertificatePair | null> {
+async function readKeyPair(context: ResolvedContext): Promise<CertificatePair | null> {
   const { clientCertificate, userLabel } = context
   if (clientCertificate === undefined) return null
   const { certificate, key } = clientCertificate
   return {
-    certificate: await readMaterial(certificate, `client certificate of the ${userLabel}`, context),
-    key: await readMaterial(key, `client key of the ${userLabel}`, context),
+    certificate: await readTlsMaterial(certificate, `client certificate of the ${userLabel}`, context),
+    key: await readTlsMaterial(key, `client key of the ${userLabel}`, context),
   }
 }
 
 /** @throws AppError `badConfig` that names the resolved path */
-export async function readMaterial(
+export async function readTlsMaterial(
   material: TlsMaterial,
   description: string,
   context: Pick<ResolvedContext, 'id'>,
@@ -113,7 +118,7 @@ export async function readMaterial(
 }
 
 /** Node silently ignores text without a certificate, which causes a confusing TLS error later. */
-function requireCertificate(pem: string, description: string, context: ResolvedContext): void {
+function validateCertificate(pem: string, description: string, context: ResolvedContext): void {
   try {
     if (!/-----BEGIN (TRUSTED |X509 )?CERTIFICATE-----/.test(pem)) throw new Error('no PEM certificate found')
     new X509Certificate(pem)
@@ -122,18 +127,19 @@ function requireCertificate(pem: string, description: string, context: ResolvedC
   }
 }
 
-function requirePair(pair: CertificatePair, context: ResolvedContext): void {
+function validateKeyPair(keyPair: CertificatePair, context: ResolvedContext): void {
   const { userLabel } = context
-  requireCertificate(pair.certificate, `client certificate of the ${userLabel}`, context)
+  validateCertificate(keyPair.certificate, `client certificate of the ${userLabel}`, context)
   let isMatch: boolean
   try {
-    isMatch = new X509Certificate(pair.certificate).checkPrivateKey(createPrivateKey(pair.key))
+    isMatch = new X509Certificate(keyPair.certificate).checkPrivateKey(createPrivateKey(keyPair.key))
   } catch (error) {
     throw badConfig(context.id, `The client key of the ${userLabel} is not a valid private key.`, error)
   }
-  if (!isMatch) throw badConfig(context.id, `The client certificate and key of the ${userLabel} do not match.`)
+  if (!isMatch)
+    throw badConfig(context.id, `The client certificate and key of the ${userLabel} do not match.`)
 }
 
-function badConfig(context: string, message: string, cause?: unknown): AppError {
-  return new AppError({ kind: 'badConfig', context, message }, { cause })
+function badConfig(contextId: string, message: string, cause?: unknown): AppError {
+  return new AppError({ kind: 'badConfig', context: contextId, message }, { cause })
 }

@@ -1,7 +1,7 @@
 import { createServer, type Server, type Socket } from 'node:net'
 import { afterEach, expect, test } from 'vitest'
 import { reportBudget } from '#test/support/budget.ts'
-import { createTransport } from './transport.ts'
+import { createConnectionPool } from './transport.ts'
 
 const servers: Server[] = []
 afterEach(() => {
@@ -45,39 +45,45 @@ test.each<{
   readonly name: string
   readonly scheme: 'http' | 'https'
   /** Empty for a direct connection. */
-  readonly proxy: string
+  readonly proxyScheme: string
   readonly replies: readonly (string | Uint8Array)[]
-  readonly messages: number
+  readonly messagesBeforeHang: number
 }>([
-  { name: 'an HTTP server', scheme: 'http', proxy: '', replies: [], messages: 1 },
-  { name: 'an HTTPS server', scheme: 'https', proxy: '', replies: [], messages: 1 },
-  { name: 'a CONNECT proxy', scheme: 'https', proxy: 'http', replies: [], messages: 1 },
-  { name: 'a proxy with TLS', scheme: 'https', proxy: 'https', replies: [], messages: 1 },
-  { name: 'a server behind a tunnel', scheme: 'https', proxy: 'http', replies: [connectReply], messages: 2 },
-  { name: 'a forwarding proxy', scheme: 'http', proxy: 'http', replies: [], messages: 1 },
-  { name: 'a SOCKS proxy', scheme: 'https', proxy: 'socks5', replies: [], messages: 1 },
+  { name: 'an HTTP server', scheme: 'http', proxyScheme: '', replies: [], messagesBeforeHang: 1 },
+  { name: 'an HTTPS server', scheme: 'https', proxyScheme: '', replies: [], messagesBeforeHang: 1 },
+  { name: 'a CONNECT proxy', scheme: 'https', proxyScheme: 'http', replies: [], messagesBeforeHang: 1 },
+  { name: 'a proxy with TLS', scheme: 'https', proxyScheme: 'https', replies: [], messagesBeforeHang: 1 },
+  {
+    name: 'a server behind a tunnel',
+    scheme: 'https',
+    proxyScheme: 'http',
+    replies: [connectReply],
+    messagesBeforeHang: 2,
+  },
+  { name: 'a forwarding proxy', scheme: 'http', proxyScheme: 'http', replies: [], messagesBeforeHang: 1 },
+  { name: 'a SOCKS proxy', scheme: 'https', proxyScheme: 'socks5', replies: [], messagesBeforeHang: 1 },
   {
     name: 'a SOCKS CONNECT request',
     scheme: 'https',
-    proxy: 'socks5',
+    proxyScheme: 'socks5',
     replies: [socksNoAuthReply],
-    messages: 2,
+    messagesBeforeHang: 2,
   },
   {
     name: 'a server behind a SOCKS proxy',
     scheme: 'https',
-    proxy: 'socks5',
+    proxyScheme: 'socks5',
     replies: [socksNoAuthReply, socksSuccessReply],
-    messages: 3,
+    messagesBeforeHang: 3,
   },
 ])('closes pending connections on destroy if $name hangs', async testCase => {
   const { port, openSockets, messageCount } = await startHangingServer(testCase.replies)
-  const origin = `${testCase.scheme}://127.0.0.1:${testCase.proxy === '' ? port : 1}`
-  const proxyUrl = testCase.proxy === '' ? '' : `${testCase.proxy}://127.0.0.1:${port}`
-  const transport = createTransport({ origin, socketPath: '', proxyUrl, tls: {} })
+  const origin = `${testCase.scheme}://127.0.0.1:${testCase.proxyScheme === '' ? port : 1}`
+  const proxyUrl = testCase.proxyScheme === '' ? '' : `${testCase.proxyScheme}://127.0.0.1:${port}`
+  const transport = createConnectionPool({ origin, socketPath: '', proxyUrl, tls: {} })
   const request = transport.request({ origin, path: '/version', method: 'GET' })
   request.catch(() => undefined)
-  await expect.poll(messageCount).toBe(testCase.messages)
+  await expect.poll(messageCount).toBe(testCase.messagesBeforeHang)
   const start = performance.now()
   await transport.destroy()
   await expect(request).rejects.toThrow()

@@ -1,6 +1,6 @@
 import { buildConnector, type Dispatcher, Pool, ProxyAgent, Socks5ProxyAgent } from 'undici'
 import { decodeUrlPart } from '#shared/text/index.ts'
-import type { TrustOptions } from './tls.ts'
+import type { TlsConnectOptions } from './tls.ts'
 import { getTrustOptions } from './trust.ts'
 
 export interface TransportTarget {
@@ -9,7 +9,7 @@ export interface TransportTarget {
   /** A Unix socket or named pipe to use instead of TCP, or ''. */
   readonly socketPath: string
   readonly proxyUrl: string
-  readonly tls: TrustOptions
+  readonly tls: TlsConnectOptions
   /** Logs a failure to load the system CAs for an HTTPS proxy. */
   readonly warn?: (message: string) => void
 }
@@ -28,7 +28,7 @@ const keepAliveMs = 30_000
  * the same speed. However, requests stall for 60 s when watches exhaust a connection's streams, and a dead
  * peer takes 60 s to detect. Isolated failures are worth the extra handshakes.
  */
-export function createTransport(target: TransportTarget): Dispatcher {
+export function createConnectionPool(target: TransportTarget): Dispatcher {
   const controller = new AbortController()
   return abortOnDestroy(controller, createDispatcher(target, controller.signal))
 }
@@ -71,7 +71,7 @@ function createDispatcher(target: TransportTarget, signal: AbortSignal): Dispatc
 
 /** Leaves stray percent signs unchanged, because users often do not encode passwords. */
 function decodeLeniently(text: string): string {
-  return text.replace(/(?:%[0-9a-f]{2})+/gi, codes => decodeUrlPart(codes) ?? codes)
+  return text.replace(/(?:%[0-9a-f]{2})+/gi, escapes => decodeUrlPart(escapes) ?? escapes)
 }
 
 /**

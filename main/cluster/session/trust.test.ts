@@ -7,7 +7,13 @@ import path from 'node:path'
 import tls from 'node:tls'
 import { promisify } from 'node:util'
 import { afterAll, afterEach, beforeAll, expect, test, vi } from 'vitest'
-import { json, type PemPair, singleContext, TestCa, TestServer } from '#test/support/session/index.ts'
+import {
+  type PemPair,
+  sendJson,
+  singleContextConfig,
+  TestCa,
+  TestServer,
+} from '#test/support/session/index.ts'
 import { getTrustOptions, trustExtraCas } from './trust.ts'
 
 /** Only Linux reads the system's CAs from SSL_CERT_FILE. */
@@ -16,13 +22,13 @@ const folder = mkdtempSync(path.join(tmpdir(), 'trust-'))
 /** A corporate CA in the system trust store. */
 let companyCa: TestCa
 let clusterCa: TestCa
-let pairs: { readonly company: PemPair; readonly cluster: PemPair }
+let serverCerts: { readonly company: PemPair; readonly cluster: PemPair }
 const cleanups: (() => unknown)[] = []
 
 beforeAll(() => {
   companyCa = new TestCa('company')
   clusterCa = new TestCa('cluster')
-  pairs = { company: companyCa.issue('IP:127.0.0.1'), cluster: clusterCa.issue('IP:127.0.0.1') }
+  serverCerts = { company: companyCa.issue('IP:127.0.0.1'), cluster: clusterCa.issue('IP:127.0.0.1') }
   writeFileSync(path.join(folder, 'system.pem'), companyCa.pair.cert)
 })
 afterEach(async () => {
@@ -32,7 +38,7 @@ afterAll(() => {
   rmSync(folder, { recursive: true, force: true })
 })
 
-async function serve(pair: PemPair): Promise<TestServer> {
+async function startServer(pair: PemPair): Promise<TestServer> {
   const server = await new TestServer(pair).listen()
   cleanups.push(() => server.close())
   return server
@@ -73,13 +79,13 @@ async function connectInSubprocess(server: TestServer, overrides: object, prelud
 }
 
 linuxTest('trusts a system CA for the OIDC issuer in a fresh process', async () => {
-  const server = await serve(pairs.cluster)
-  const issuer = await serve(pairs.company)
+  const server = await startServer(serverCerts.cluster)
+  const issuer = await startServer(serverCerts.company)
   const url = `https://127.0.0.1:${issuer.port}`
   issuer.handler = ({ url: requestUrl }, response) =>
     requestUrl === '/token'
-      ? json(response, 200, { id_token: 'a.b.c' })
-      : json(response, 200, { issuer: url, token_endpoint: `${url}/token` })
+      ? sendJson(response, 200, { id_token: 'a.b.c' })
+      : sendJson(response, 200, { issuer: url, token_endpoint: `${url}/token` })
   const provider = {
     issuer: url,
     clientId: 'c',
@@ -90,15 +96,15 @@ linuxTest('trusts a system CA for the OIDC issuer in a fresh process', async () 
     user: 'corp',
   }
   const config = { 'idp-issuer-url': url, 'client-id': 'c', 'refresh-token': 'r' }
-  writeFileSync(provider.file, singleContext({}, { 'auth-provider': { name: 'oidc', config } }))
+  writeFileSync(provider.file, singleContextConfig({}, { 'auth-provider': { name: 'oidc', config } }))
   expect(await connectInSubprocess(server, { authentication: { type: 'oidc', provider } })).toMatchObject({
     phase: 'ready',
   })
 })
 
 linuxTest('trusts a system CA for an HTTPS proxy in a fresh process', async () => {
-  const server = await serve(pairs.cluster)
-  const proxy = https.createServer(pairs.company).on('connect', (request, socket) => {
+  const server = await startServer(serverCerts.cluster)
+  const proxy = https.createServer(serverCerts.company).on('connect', (request, socket) => {
     const upstream = net.connect(Number(request.url?.split(':')[1]), '127.0.0.1', () => {
       socket.write('HTTP/1.1 200 OK\r\n\r\n')
       upstream.pipe(socket).pipe(upstream)
@@ -140,7 +146,7 @@ linuxTest.each([
 ])('trusts a system CA when the runtime %s', async (_name, patch) => {
   const withoutCa = { tls: { serverName: '', insecure: false } }
   const state = await connectInSubprocess(
-    await serve(pairs.company),
+    await startServer(serverCerts.company),
     withoutCa,
     `import tls from 'node:tls'; ${patch}`,
   )
@@ -152,16 +158,16 @@ test('trusts the CAs of an extra file, and keeps the system CAs if the file is i
   const setDefault = vi.spyOn(tls, 'setDefaultCACertificates').mockImplementation(() => undefined)
   const file = path.join(folder, 'extra.pem')
   const warnings: string[] = []
-  const load = (text: string): unknown => {
+  const loadExtraCas = (text: string): unknown => {
     writeFileSync(file, text)
     trustExtraCas(file)
     getTrustOptions(undefined, message => warnings.push(message))
     return setDefault.mock.lastCall?.[0]
   }
   const certificates = [companyCa.pair.cert, clusterCa.pair.cert].map(pem => pem.replaceAll('\r', ''))
-  expect(load(`# Company CAs\n${certificates.join('')}`)).toEqual(['system', ...certificates])
+  expect(loadExtraCas(`# Company CAs\n${certificates.join('')}`)).toEqual(['system', ...certificates])
   expect(warnings).toEqual([])
-  expect(load('not PEM')).toEqual(['system'])
+  expect(loadExtraCas('not PEM')).toEqual(['system'])
   expect(warnings).toEqual([
     `Cannot load NODE_EXTRA_CA_CERTS (${file}): the file contains no PEM certificate`,
   ])

@@ -38,7 +38,7 @@ export interface ApiRequest {
   /** Describes the request in errors, e.g. `list pods in namespace shop`. */
   readonly purpose: string
   /** Defaults to 70 seconds. Use null for watches, which detect stalls themselves. */
-  readonly idleTimeout?: number | null
+  readonly idleTimeoutMs?: number | null
   /** `wait` (the default) retries as `retry.ts` describes. `fail` is for callers that retry themselves. */
   readonly whenThrottled?: 'wait' | 'fail'
   /** Stops further retries without aborting a write in flight. The request fails with its last error. */
@@ -133,7 +133,7 @@ export interface ClusterSession {
    */
   reportUnresponsive(reason: AppErrorBody, lostAt?: number): void
   /** Incremented on every `wake` and every return to `ready`. Watches retry immediately when it changes. */
-  readonly wakeups: ReadonlyObservable<number>
+  readonly resumeCount: ReadonlyObservable<number>
   /** The error of the last request that failed. */
   readonly lastError: ReadonlyObservable<AppErrorBody | null>
   /** When a request last succeeded, from `Clock.elapsed`. */
@@ -143,7 +143,7 @@ export interface ClusterSession {
 }
 
 /** A session with the controls that only its owner needs. */
-export interface OpenedSession extends ClusterSession {
+export interface OwnedSession extends ClusterSession {
   /** Clears the current failure and reconnects, signing in again if needed. */
   retry(): void
   /** Switches to updated kubeconfig settings and closes existing streams. */

@@ -1,5 +1,5 @@
 import { AppError } from '#shared/errors/index.ts'
-import type { Route } from './link.ts'
+import type { RequestConfig } from './link.ts'
 import type { SessionTarget } from './types.ts'
 import { formatUtcDate } from './validity.ts'
 
@@ -9,7 +9,7 @@ import { formatUtcDate } from './validity.ts'
  */
 export function explainUnauthorized(
   { body }: AppError,
-  { grant }: Route,
+  { credentials }: RequestConfig,
   target: SessionTarget,
   clientCertExpiry: Date | null,
   now: number,
@@ -17,7 +17,7 @@ export function explainUnauthorized(
   if (
     target.type === 'kubeconfig' &&
     target.resolved.server.startsWith('http:') &&
-    grant.authorization === ''
+    credentials.authorization === ''
   ) {
     const message = `The API server requires credentials, but Gatehouse never sends them over plain HTTP. Use an https:// URL for ${target.resolved.clusterLabel}.`
     return new AppError({ ...body, message, causes: [body.message] })
@@ -26,7 +26,7 @@ export function explainUnauthorized(
   const isExpired = clientCertExpiry !== null && clientCertExpiry.getTime() < now
   const message = isExpired
     ? `The client certificate of the ${userLabel} expired on ${formatUtcDate(clientCertExpiry)}. Renew it.`
-    : grant.authorization === '' && grant.certificate === null
+    : credentials.authorization === '' && credentials.certificate === null
       ? `The API server requires credentials, but the ${userLabel} has none.`
       : `The API server rejected the credentials of the ${userLabel}. Sign in again.`
   return new AppError({ ...body, message, causes: [body.message] })

@@ -21,7 +21,7 @@ export function formatUtcDate(date: Date): string {
  * handshake does not expose the certificate, so this reconnects without verification and sends no data.
  * @param code the TLS error code
  */
-export async function describeValidity(
+export async function describeCertValidity(
   code: string | undefined,
   { server, proxyUrl, tlsServerName }: Destination,
   signal: AbortSignal,

@@ -1,6 +1,6 @@
 import { AppError } from '#shared/errors/index.ts'
 import { type ApiPath, hasLegacyVerb, isConnectPath, parseApiPath, splitApiPath } from './apiPath.ts'
-import { isConsented } from './consent.ts'
+import { tryUseConsent } from './consent.ts'
 import { isPrometheusRead, readOnlyProxyError } from './serviceProxy.ts'
 import type { ApiRequest, ChannelRequest } from './types.ts'
 
@@ -105,7 +105,7 @@ export function assertRequestAllowed(request: ApiRequest, isReadOnly = true): vo
   if (reason === null) return
   if (request.consent !== undefined && canBeApproved(request)) {
     if (isReadOnly) throw readOnlyContextError(request.purpose)
-    if (isConsented(request)) return
+    if (tryUseConsent(request)) return
   }
   throw new AppError({
     kind: 'invalid',
@@ -116,7 +116,7 @@ export function assertRequestAllowed(request: ApiRequest, isReadOnly = true): vo
 }
 
 /** Streaming Pod subresources and their allowed query parameters. */
-const channelParams: Readonly<Record<string, readonly string[]>> = {
+const streamingParams: Readonly<Record<string, readonly string[]>> = {
   attach: ['container', 'stdin', 'stdout', 'stderr', 'tty'],
   exec: ['container', 'stdin', 'stdout', 'stderr', 'tty', 'command'],
   portforward: ['ports'],
@@ -132,8 +132,13 @@ export function assertChannelAllowed({ path, query, purpose }: ChannelRequest, i
   const segments = splitApiPath(path)
   const [root, version, namespaces, , pods, , subresource = ''] = segments ?? []
   const isPod = [root, version, namespaces, pods].join(' ') === 'api v1 namespaces pods'
-  const names = Object.hasOwn(channelParams, subresource) ? channelParams[subresource] : undefined
-  if (segments?.length === 7 && isPod && names !== undefined && query.every(([name]) => names.includes(name)))
+  const allowedParams = Object.hasOwn(streamingParams, subresource) ? streamingParams[subresource] : undefined
+  if (
+    segments?.length === 7 &&
+    isPod &&
+    allowedParams !== undefined &&
+    query.every(([name]) => allowedParams.includes(name))
+  )
     return
   throw new AppError({
     kind: 'invalid',
@@ -165,9 +170,9 @@ function canBeApproved({ method, path, headers, body }: ApiRequest): boolean {
   const apiPath = segments && parseApiPath(segments)
   if (!apiPath || hasLegacyVerb(apiPath)) return false
   const { name, subresource } = apiPath
-  const [first = ''] = subresource.split('/')
-  if (Object.hasOwn(channelParams, first)) return false
-  if (first === 'proxy') return isBodyless(method) ? body === undefined : writeMethods.has(method)
+  const [subresourceName = ''] = subresource.split('/')
+  if (Object.hasOwn(streamingParams, subresourceName)) return false
+  if (subresourceName === 'proxy') return isBodyless(method) ? body === undefined : writeMethods.has(method)
   if (hasTrailingSlash) return false
   switch (method) {
     case 'POST':

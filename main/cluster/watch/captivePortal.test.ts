@@ -2,14 +2,14 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import type { OpenedSession } from '#main/cluster/session/index.ts'
+import type { OwnedSession } from '#main/cluster/session/index.ts'
 import { createLog } from '#main/platform/diagnostics/log.ts'
 import { createSettings } from '#main/platform/settings/store.ts'
 import { systemClock } from '#shared/async/index.ts'
 import {
   createTestContext,
-  json,
   openTestSession,
+  sendJson,
   TestServer,
   waitForState,
 } from '#test/support/session/index.ts'
@@ -23,7 +23,7 @@ const target = { resource: pods, namespace: '', labelSelector: '', fieldSelector
 
 let folder: string
 let server: TestServer
-let session: OpenedSession
+let session: OwnedSession
 let watch: ObjectWatch
 let logLines: string[]
 
@@ -40,7 +40,7 @@ afterEach(async () => {
   rmSync(folder, { recursive: true, force: true })
 })
 
-function open(): void {
+function openSessionAndWatch(): void {
   const settings = createSettings(path.join(folder, 'settings.json'), { clock: systemClock })
   const log = createLog({ write: line => void logLines.push(line) })
   session = openTestSession(createTestContext(`http://127.0.0.1:${server.port}`), { settings, log })
@@ -63,10 +63,10 @@ test.each([
   ['with a JSON content type', 'application/json', '<html><p>Log in</p></html>'],
 ])(
   'reports a login page served %s, backs off and limits logging',
-  async (_label, type, page) => {
+  async (_label, contentType, page) => {
     server.handler = (_request, response) =>
-      Boolean(response.writeHead(200, type === '' ? {} : { 'content-type': type }).end(page))
-    open()
+      Boolean(response.writeHead(200, contentType === '' ? {} : { 'content-type': contentType }).end(page))
+    openSessionAndWatch()
     await waitThreeSeconds()
     expect(server.requests.length).toBeGreaterThan(3)
     expect(server.requests.length).toBeLessThan(20)
@@ -85,7 +85,7 @@ test.each([
 test('fails the watch but not the session if only /api paths return a web page', async () => {
   server.handler = ({ url }, response) =>
     url.startsWith('/api/') && Boolean(response.writeHead(200, { 'content-type': 'text/html' }).end('<p>x'))
-  open()
+  openSessionAndWatch()
   await waitThreeSeconds()
   expect(session.state.get().phase).toBe('ready')
   expect(watch.phase.get()).toMatchObject({ phase: 'failed', error: { reason: 'WebPage' } })
@@ -93,12 +93,12 @@ test('fails the watch but not the session if only /api paths return a web page',
 })
 
 test('detects a portal that appears later and backs off', async () => {
-  let isPortal = false
+  let isPortalActive = false
   server.handler = (_request, response) =>
-    isPortal && Boolean(response.writeHead(200, { 'content-type': 'text/html' }).end('<p>x'))
-  open()
+    isPortalActive && Boolean(response.writeHead(200, { 'content-type': 'text/html' }).end('<p>x'))
+  openSessionAndWatch()
   await waitForState(session, ({ phase }) => phase === 'ready')
-  isPortal = true
+  isPortalActive = true
   session.wake()
   const initialRequestCount = server.requests.length
   await waitThreeSeconds()
@@ -107,12 +107,12 @@ test('detects a portal that appears later and backs off', async () => {
 })
 
 test('rechecks the connection when a request returns a web page', async () => {
-  let isPortal = false
+  let isPortalActive = false
   server.handler = (_request, response) =>
-    isPortal && Boolean(response.writeHead(200, { 'content-type': 'text/html' }).end('<p>x'))
-  open()
+    isPortalActive && Boolean(response.writeHead(200, { 'content-type': 'text/html' }).end('<p>x'))
+  openSessionAndWatch()
   await waitForState(session, ({ phase }) => phase === 'ready')
-  isPortal = true
+  isPortalActive = true
   await expect(session.request({ method: 'GET', path: '/x', purpose: 'read x' })).rejects.toThrow(/web page/)
   expect(await waitForState(session, ({ phase }) => phase === 'unreachable')).toMatchObject({
     reason: { reason: 'WebPage' },
@@ -120,17 +120,17 @@ test('rechecks the connection when a request returns a web page', async () => {
 })
 
 test('recovers once the portal is gone', async () => {
-  let isPortal = true
+  let isPortalActive = true
   server.handler = ({ url }, response) => {
-    if (isPortal) return Boolean(response.writeHead(200, { 'content-type': 'text/html' }).end('<p>x'))
+    if (isPortalActive) return Boolean(response.writeHead(200, { 'content-type': 'text/html' }).end('<p>x'))
     if (!url.startsWith('/api/v1/pods')) return false
     if (url.includes('watch='))
-      return json(response, 400, { kind: 'Status', message: 'watch is not supported' })
-    return json(response, 200, { kind: 'PodList', metadata: { resourceVersion: '1' }, items: [] })
+      return sendJson(response, 400, { kind: 'Status', message: 'watch is not supported' })
+    return sendJson(response, 200, { kind: 'PodList', metadata: { resourceVersion: '1' }, items: [] })
   }
-  open()
+  openSessionAndWatch()
   await waitForState(session, ({ phase }) => phase === 'unreachable')
-  isPortal = false
+  isPortalActive = false
   await waitForState(session, ({ phase }) => phase === 'ready')
   await expect.poll(() => watch.isSynced).toBe(true)
 })

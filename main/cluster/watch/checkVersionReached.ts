@@ -3,8 +3,8 @@ import type { Clock } from '#shared/async/index.ts'
 import { type AppErrorBody, isAppError } from '#shared/errors/index.ts'
 import { isVersionAhead } from './decisions.ts'
 
-const firstRetryMs = 500
-const lastRetryMs = 16_000
+const initialRetryMs = 500
+const maxRetryMs = 16_000
 
 /**
  * Checks whether the server has reached a resourceVersion. A server restored from a backup accepts a watch
@@ -18,7 +18,7 @@ export async function checkVersionReached(
   request: ApiRequest,
   isStillNeeded: () => boolean,
 ): Promise<'reached' | 'unknown' | AppErrorBody> {
-  for (let delayMs = firstRetryMs; delayMs <= lastRetryMs && isStillNeeded(); delayMs *= 2) {
+  for (let delayMs = initialRetryMs; delayMs <= maxRetryMs && isStillNeeded(); delayMs *= 2) {
     try {
       // Reading the body lets the connection be reused.
       await (await session.request(request)).text()

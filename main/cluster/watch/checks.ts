@@ -1,11 +1,11 @@
 import { Buffer } from 'node:buffer'
 import type { Clock } from '#shared/async/index.ts'
-import type { Connection } from './connection.ts'
+import type { WatchConnection } from './connection.ts'
 
 /** Client-side timeout, because some servers ignore the request's one-second `timeoutSeconds`. */
-const checkTimeoutMs = 2500
+const probeTimeoutMs = 2500
 /** Time allowed for the same event to reach the main watch. */
-const checkGraceMs = 400
+const deliveryGraceMs = 400
 /** How long a probe must stay open after an event, to rule out a proxy flushing on close. */
 const minOpenMs = 100
 const newline = 0x0a
@@ -14,16 +14,16 @@ const newline = 0x0a
  * Reads a short-lived watch that starts at the main watch's resourceVersion. Returns true if it receives an
  * event or 410 Gone, which suggests that the main watch missed events.
  */
-export async function detectMissedEvents(check: Connection, clock: Clock): Promise<boolean> {
-  const timer = clock.after(checkTimeoutMs, () => check.interrupt({ type: 'ended' }))
+export async function detectMissedEvents(probe: WatchConnection, clock: Clock): Promise<boolean> {
+  const timer = clock.after(probeTimeoutMs, () => probe.interrupt({ type: 'ended' }))
   try {
     for (;;) {
-      const chunk = await check.next()
+      const chunk = await probe.next()
       if (chunk.type !== 'bytes') return false
       const text = Buffer.from(chunk.bytes).toString('latin1')
       if (text.includes('"type":"ERROR"') && !text.includes('"code":410')) return false
       if (text.trim() === '') continue
-      await new Promise<void>(resolve => clock.after(checkGraceMs, resolve))
+      await new Promise<void>(resolve => clock.after(deliveryGraceMs, resolve))
       return true
     }
   } catch {
@@ -31,7 +31,7 @@ export async function detectMissedEvents(check: Connection, clock: Clock): Promi
     return false
   } finally {
     timer.cancel()
-    check.close()
+    probe.close()
   }
 }
 
@@ -39,7 +39,7 @@ export async function detectMissedEvents(check: Connection, clock: Clock): Promi
  * Returns true if the probe watch receives complete events and stays open. A buffering proxy fails this test,
  * because it stalls in the middle of a line.
  */
-export async function deliversEvents(probe: Connection, clock: Clock): Promise<boolean> {
+export async function deliversEvents(probe: WatchConnection, clock: Clock): Promise<boolean> {
   try {
     let chunk = await probe.next()
     while (chunk.type === 'bytes' && chunk.bytes.at(-1) !== newline) chunk = await probe.next()

@@ -5,23 +5,23 @@ import { type AppErrorBody, isAppError } from '#shared/errors/index.ts'
 import type { WatchFallback } from '#shared/ipc/index.ts'
 import { deliversEvents, detectMissedEvents } from './checks.ts'
 import { checkVersionReached } from './checkVersionReached.ts'
-import { Connection, connectionError, headerTimeoutReason } from './connection.ts'
-import type { Outcome, Step } from './decisions.ts'
-import { Decoder, totalOf, type WatchEvent } from './decode.ts'
+import { connectionError, headerTimeoutReason, WatchConnection } from './connection.ts'
+import type { Step, WatchOutcome } from './decisions.ts'
+import { Decoder, getTotalCount, type WatchEvent } from './decode.ts'
 import type { ProbeSource } from './delivery.ts'
-import type { WatchEnvironment } from './environment.ts'
+import type { WatchDependencies } from './environment.ts'
 import type { MonitoredStream } from './heartbeat.ts'
 import { LineSplitter, LineTooLong } from './lines.ts'
 import type { PhaseTracker } from './phaseTracker.ts'
 import { StallGuard } from './stallGuard.ts'
 import {
-  checkRequest,
   countRequest,
   describeTarget,
   listRequest,
   type ObjectName,
-  probeRequest,
-  streamRequest,
+  objectWatchRequest,
+  shortWatchRequest,
+  streamingListRequest,
   versionCheckRequest,
   watchRequest,
 } from './target.ts'
@@ -35,7 +35,7 @@ const streamTimeoutMs = 5000
 const watchHeaderTimeoutMs = 4000
 /** The API server itself gives up on a request after 60 seconds. */
 const requestTimeoutMs = 65_000
-const verifyJitterMs = 500
+const versionCheckJitterMs = 500
 const openingBrace = 0x7b
 
 /**
@@ -49,14 +49,14 @@ export class CollectionReader implements MonitoredStream, ProbeSource {
   readonly isBackground: boolean
   readonly #store: WatchStore
   readonly #phases: PhaseTracker
-  readonly #environment: WatchEnvironment
+  readonly #environment: WatchDependencies
   /** Aborts the current step's requests. */
   #stepController = new AbortController()
   readonly #lifetime = new AbortController()
-  #interruption: Outcome | null = null
+  #interruption: WatchOutcome | null = null
   /** Monotonic time from `clock.elapsed()`, as are `#openedAt` and `lastByteAt`. */
   #startedAt = 0
-  #connection: Connection | null = null
+  #connection: WatchConnection | null = null
   #openedAt: number | null = null
   #itemCount = 0
   /** The resourceVersion to watch from; empty while there is no complete list. */
@@ -66,8 +66,8 @@ export class CollectionReader implements MonitoredStream, ProbeSource {
   #headerTimeoutMs = watchHeaderTimeoutMs
   /** An existing object to watch when testing whether a proxy buffers events. */
   #probeObject: ObjectName | null = null
-  #probeAbort: AbortController | null = null
-  #isStreamed = false
+  #probeController: AbortController | null = null
+  #usedStreamingList = false
 
   constructor(
     api: ApiClient,
@@ -75,7 +75,7 @@ export class CollectionReader implements MonitoredStream, ProbeSource {
     factory: StoreFactory<WatchStore>,
     store: WatchStore,
     phases: PhaseTracker,
-    environment: WatchEnvironment,
+    environment: WatchDependencies,
   ) {
     this.#api = api
     this.#target = target
@@ -96,12 +96,12 @@ export class CollectionReader implements MonitoredStream, ProbeSource {
   }
 
   async probe(signal: AbortSignal): Promise<boolean> {
-    const sample = this.#probeObject
-    if (sample === null) return false
-    this.#probeAbort = new AbortController()
-    const combinedSignal = AbortSignal.any([signal, this.#probeAbort.signal])
+    const probeObject = this.#probeObject
+    if (probeObject === null) return false
+    this.#probeController = new AbortController()
+    const combinedSignal = AbortSignal.any([signal, this.#probeController.signal])
     return this.#open(requestTimeoutMs, combinedSignal, requestSignal =>
-      probeRequest(this.#requestOptions(requestSignal), sample),
+      objectWatchRequest(this.#requestOptions(requestSignal), probeObject),
     )
       .then(connection => deliversEvents(connection, this.#environment.clock))
       .catch(() => false)
@@ -113,17 +113,17 @@ export class CollectionReader implements MonitoredStream, ProbeSource {
   }
 
   /** Returns the step's outcome and how long its connection was open. */
-  async perform(step: Step): Promise<{ readonly outcome: Outcome; readonly openMs: number }> {
+  async perform(step: Step): Promise<{ readonly outcome: WatchOutcome; readonly openMs: number }> {
     this.#stepController = new AbortController()
     this.#interruption = null
     this.#startedAt = this.#now()
     this.#openedAt = null
-    const outcome = await this.#attempt(step)
+    const outcome = await this.#runStep(step)
     return { outcome, openMs: this.#openedAt === null ? 0 : this.#now() - this.#openedAt }
   }
 
   /** Interrupts the current step, unless its request is younger than `minAgeMs`. */
-  interrupt(outcome: Outcome, minAgeMs: number): void {
+  interrupt(outcome: WatchOutcome, minAgeMs: number): void {
     if (this.#now() - (this.#openedAt ?? this.#startedAt) < minAgeMs) return
     if (this.#connection !== null) this.#connection.interrupt(outcome)
     else {
@@ -133,7 +133,7 @@ export class CollectionReader implements MonitoredStream, ProbeSource {
   }
 
   onDeliveryChange(): void {
-    if (this.isWatching && this.#environment.delivery.state.get() === 'direct')
+    if (this.isWatching && this.#environment.buffering.state.get() === 'direct')
       this.#markLive(this.#getFallback())
   }
 
@@ -143,13 +143,13 @@ export class CollectionReader implements MonitoredStream, ProbeSource {
     if (connection === null || version === '') return 'alive'
     try {
       const testWatch = await this.#open(timeoutMs, this.#lifetime.signal, signal =>
-        checkRequest(this.#requestOptions(signal), version),
+        shortWatchRequest(this.#requestOptions(signal), version),
       )
       // The headers show that the server is alive. Read the body in the background.
       void detectMissedEvents(testWatch, this.#environment.clock).then(hasMissed => {
         const isStillSilent = this.#connection === connection && this.lastByteAt === lastByteAt
         if (!hasMissed || !isStillSilent) return
-        this.#environment.delivery.verify()
+        this.#environment.buffering.verify()
         connection.interrupt({ type: 'renewed' })
       })
       return 'alive'
@@ -183,7 +183,7 @@ export class CollectionReader implements MonitoredStream, ProbeSource {
     return this.#environment.clock.elapsed()
   }
 
-  async #attempt(step: Step): Promise<Outcome> {
+  async #runStep(step: Step): Promise<WatchOutcome> {
     try {
       switch (step) {
         case 'stream':
@@ -203,23 +203,23 @@ export class CollectionReader implements MonitoredStream, ProbeSource {
       if (error.body.reason === headerTimeoutReason) {
         if (step === 'stream') return { type: 'incompleteStream' }
         this.#headerTimeoutMs = Math.min(this.#headerTimeoutMs * 2, requestTimeoutMs)
-        this.#environment.delivery.verify()
+        this.#environment.buffering.verify()
       }
       return { type: 'failed', error: error.body }
     }
   }
 
-  async #stream(): Promise<Outcome> {
+  async #stream(): Promise<WatchOutcome> {
     this.version = ''
     this.#itemCount = 0
-    this.#isStreamed = true
+    this.#usedStreamingList = true
     this.#probeObject = null
     this.#phases.startList()
     const countController = new AbortController()
     if (this.#factory.format === 'table') void this.#fetchTotal(countController.signal)
     try {
       const connection = await this.#open(this.#streamTimeoutMs(), this.#stepController.signal, signal =>
-        streamRequest(this.#requestOptions(signal), this.#randomTimeoutSeconds()),
+        streamingListRequest(this.#requestOptions(signal), this.#randomTimeoutSeconds()),
       )
       this.#store.begin()
       return await this.#consume(connection)
@@ -228,7 +228,7 @@ export class CollectionReader implements MonitoredStream, ProbeSource {
     }
   }
 
-  async #watch(): Promise<Outcome> {
+  async #watch(): Promise<WatchOutcome> {
     const { version } = this
     const connection = await this.#open(this.#headerTimeoutMs, this.#stepController.signal, signal =>
       watchRequest(this.#requestOptions(signal), version, this.#randomTimeoutSeconds()),
@@ -237,16 +237,16 @@ export class CollectionReader implements MonitoredStream, ProbeSource {
     this.#markLive(this.#getFallback())
     // Delay the version check so that reconnecting watches finish their TLS handshakes first.
     const { clock, random } = this.#environment
-    const delayMs = this.#now() - this.#startedAt + random() * verifyJitterMs
+    const delayMs = this.#now() - this.#startedAt + random() * versionCheckJitterMs
     const timer = this.#needsVersionCheck
       ? clock.after(delayMs, () => void this.#verifyVersion(connection, version))
       : null
     return this.#consume(connection).finally(() => timer?.cancel())
   }
 
-  async #verifyVersion(connection: Connection, version: string): Promise<void> {
+  async #verifyVersion(connection: WatchConnection, version: string): Promise<void> {
     // The new connection may pass through a different proxy.
-    this.#environment.delivery.verify()
+    this.#environment.buffering.verify()
     const request = versionCheckRequest(this.#requestOptions(this.#stepController.signal), version)
     const isOpen = (): boolean => this.#connection === connection
     const result = await checkVersionReached(this.#api.session, this.#environment.clock, request, isOpen)
@@ -255,36 +255,36 @@ export class CollectionReader implements MonitoredStream, ProbeSource {
     if (result !== 'reached') connection.interrupt({ type: 'failed', error: result })
   }
 
-  async #list(step: 'pages' | 'poll'): Promise<Outcome> {
+  async #list(step: 'pages' | 'poll'): Promise<WatchOutcome> {
     // Later polls refresh silently. Only the first list shows progress.
     const isQuiet = step === 'poll' && this.#phases.isSynced
     if (!isQuiet) this.#phases.startList()
     const decoder = this.#createDecoder()
-    let token = ''
-    let received = 0
+    let continueToken = ''
+    let receivedCount = 0
     let version = ''
     this.version = ''
-    this.#isStreamed = false
+    this.#usedStreamingList = false
     this.#probeObject = null
     this.#store.begin()
     do {
-      const response = await this.#api.session.request(this.#pageRequest(token))
+      const response = await this.#api.session.request(this.#pageRequest(continueToken))
       this.#openedAt ??= this.#now()
-      const page = decoder.page(decoder.parseJson(await response.text()))
+      const page = decoder.decodePage(decoder.parseJson(await response.text()))
       if (page === null) return this.#malformedOutcome('not a list')
       if (page.unnamedCount > 0) return this.#malformedOutcome('the list has items without metadata')
       if (page.columns !== null) this.#store.setColumns(page.columns)
       for (const item of page.items) {
         this.#store.put(item)
-        if (this.#environment.slicer.shouldYield()) await this.#environment.slicer.pause()
+        if (this.#environment.timeSlicer.shouldYield()) await this.#environment.timeSlicer.pause()
         if (this.#isClosed) return { type: 'ended' }
       }
-      received += page.items.length
-      if (!isQuiet) this.#phases.reportProgress(received, totalOf(page, received))
+      receivedCount += page.items.length
+      if (!isQuiet) this.#phases.reportProgress(receivedCount, getTotalCount(page, receivedCount))
       this.#probeObject = page.items[0] ?? this.#probeObject
       version = page.version
-      token = page.continue
-    } while (token !== '')
+      continueToken = page.continue
+    } while (continueToken !== '')
     this.version = version
     this.#store.commit()
     this.#markLive(step === 'poll' ? 'polling' : this.#getFallback())
@@ -292,7 +292,7 @@ export class CollectionReader implements MonitoredStream, ProbeSource {
   }
 
   /** Reads a watch to its end. Without a version, it begins with the initial events. */
-  async #consume(connection: Connection): Promise<Outcome> {
+  async #consume(connection: WatchConnection): Promise<WatchOutcome> {
     const decoder = this.#createDecoder()
     const lines = new LineSplitter()
     this.#connection = connection
@@ -301,26 +301,26 @@ export class CollectionReader implements MonitoredStream, ProbeSource {
     const guard = new StallGuard(this.#environment.clock, this.#streamTimeoutMs(), () =>
       this.#handleStall(connection),
     )
-    let isStreaming = this.version === ''
+    let isInitialList = this.version === ''
     try {
       for (;;) {
-        if (this.version === '') guard.expect('initialEvents')
-        else if (lines.hasPartialLine) guard.expect('restOfLine')
+        if (this.version === '') guard.startTimer('initialEvents')
+        else if (lines.hasPartialLine) guard.startTimer('restOfLine')
         const chunk = await connection.next()
         if (chunk.type === 'interrupted') {
           if (chunk.outcome.type !== 'stalled') this.#phases.markUpToDate()
           return chunk.outcome
         }
         this.#phases.markUpToDate()
-        if (chunk.type === 'end') return this.#getEndOutcome(lines.rest())
+        if (chunk.type === 'end') return this.#getEndOutcome(lines.flush())
         this.lastByteAt = this.#now()
         guard.recordBytes(chunk.bytes.length)
         const outcome = await this.#applyLines(decoder, lines.push(chunk.bytes))
         if (outcome !== null) return outcome
         if (this.version === '') continue
-        if (isStreaming && !lines.hasPartialLine) {
-          isStreaming = false
-          this.#environment.delivery.recordStreamSuccess()
+        if (isInitialList && !lines.hasPartialLine) {
+          isInitialList = false
+          this.#environment.buffering.recordStreamSuccess()
         }
         this.#markLive(this.#getFallback())
       }
@@ -328,7 +328,7 @@ export class CollectionReader implements MonitoredStream, ProbeSource {
       if (error instanceof LineTooLong) throw error
       this.#phases.markUpToDate()
       this.#needsVersionCheck = true
-      return { type: 'disconnected', error: connectionError(error, this.#api.session, this.#purpose()) }
+      return { type: 'disconnected', error: connectionError(error, this.#api.session, this.#describeWatch()) }
     } finally {
       guard.cancel()
       this.#connection = null
@@ -337,22 +337,22 @@ export class CollectionReader implements MonitoredStream, ProbeSource {
   }
 
   /** Applies watch events. Returns an outcome if the stream must end. */
-  async #applyLines(decoder: Decoder, lines: Iterable<Buffer>): Promise<Outcome | null> {
-    const { slicer } = this.#environment
+  async #applyLines(decoder: Decoder, lines: Iterable<Buffer>): Promise<WatchOutcome | null> {
+    const { timeSlicer } = this.#environment
     for (const line of lines) {
-      for (const event of decoder.events(line)) {
+      for (const event of decoder.decodeEvents(line)) {
         if (this.version === '' && decoder.hasSeenChange) return { type: 'incompleteStream' }
         const outcome = this.#applyEvent(event)
         if (outcome !== null) return outcome
       }
-      if (slicer.shouldYield()) await slicer.pause()
+      if (timeSlicer.shouldYield()) await timeSlicer.pause()
       if (this.#isClosed) return { type: 'ended' }
     }
     if (this.version === '' && this.#itemCount > 0) this.#phases.reportProgress(this.#itemCount, null)
     return null
   }
 
-  #applyEvent(event: WatchEvent): Outcome | null {
+  #applyEvent(event: WatchEvent): WatchOutcome | null {
     switch (event.type) {
       case 'columns':
         this.#store.setColumns(event.columns)
@@ -360,14 +360,14 @@ export class CollectionReader implements MonitoredStream, ProbeSource {
       case 'put':
         this.#probeObject ??= event.item
         this.#store.put(event.item)
-        return this.#advance(event.item.version)
+        return this.#advanceVersion(event.item.version)
       case 'remove':
         if (this.#probeObject?.name === event.item.name) {
           this.#probeObject = null
-          this.#probeAbort?.abort()
+          this.#probeController?.abort()
         }
         this.#store.remove(event.item.namespace, event.item.name)
-        return this.#advance(event.item.version)
+        return this.#advanceVersion(event.item.version)
       case 'bookmark':
         return this.#handleBookmark(event.version, event.endsInitialEvents)
       case 'error':
@@ -378,13 +378,13 @@ export class CollectionReader implements MonitoredStream, ProbeSource {
   }
 
   /** The version of an initial event is not a valid resume point. */
-  #advance(version: string): null {
+  #advanceVersion(version: string): null {
     if (this.version === '') this.#itemCount++
     else if (version !== '') this.version = version
     return null
   }
 
-  #handleBookmark(version: string, endsInitialEvents: boolean): Outcome | null {
+  #handleBookmark(version: string, endsInitialEvents: boolean): WatchOutcome | null {
     if (version === '') return this.#malformedOutcome('a bookmark has no resourceVersion')
     if (this.version === '') {
       if (!endsInitialEvents) return null
@@ -394,37 +394,37 @@ export class CollectionReader implements MonitoredStream, ProbeSource {
     return null
   }
 
-  #handleStall(connection: Connection): void {
+  #handleStall(connection: WatchConnection): void {
     if (this.version === '') connection.interrupt({ type: 'incompleteStream' })
     else {
       const message = 'The watch stopped in the middle of an event.'
-      this.#environment.delivery.verify()
+      this.#environment.buffering.verify()
       connection.interrupt({ type: 'stalled', error: this.#withContext({ kind: 'unreachable', message }) })
     }
   }
 
   #getFallback(): WatchFallback | undefined {
-    if (this.#environment.delivery.state.get() !== 'direct') return 'unconfirmed'
-    return this.#isStreamed ? undefined : 'listWatch'
+    if (this.#environment.buffering.state.get() !== 'direct') return 'unconfirmed'
+    return this.#usedStreamingList ? undefined : 'listWatch'
   }
 
   #markLive(fallback: WatchFallback | undefined): void {
     if (this.#isClosed) return
-    const { heartbeat, delivery } = this.#environment
+    const { heartbeat, buffering } = this.#environment
     heartbeat.add(this)
-    if (fallback === 'unconfirmed' || delivery.state.get() === 'buffered') delivery.verify()
+    if (fallback === 'unconfirmed' || buffering.state.get() === 'buffered') buffering.verify()
     this.#phases.setLive(fallback, this.#api.session.state.get().snapshotError)
   }
 
   #streamTimeoutMs(): number {
-    return this.#environment.delivery.hasStreamed ? streamTimeoutMs : firstStreamTimeoutMs
+    return this.#environment.buffering.hasStreamed ? streamTimeoutMs : firstStreamTimeoutMs
   }
 
   /** Fetches the total for the progress indicator, on a best-effort basis. */
   async #fetchTotal(signal: AbortSignal): Promise<void> {
     try {
       const response = await this.#api.session.request(countRequest(this.#requestOptions(signal)))
-      const page = this.#createDecoder().page(await response.json())
+      const page = this.#createDecoder().decodePage(await response.json())
       // `remainingItemCount` is omitted with selectors, and when there is only one page.
       if (page?.remaining == null || signal.aborted || this.version !== '') return
       this.#phases.reportProgress(this.#itemCount, page.remaining + 1)
@@ -437,13 +437,13 @@ export class CollectionReader implements MonitoredStream, ProbeSource {
     timeoutMs: number,
     signal: AbortSignal,
     request: (signal: AbortSignal) => ApiRequest,
-  ): Promise<Connection> {
-    return Connection.open(this.#api.session, this.#environment.clock, timeoutMs, signal, request)
+  ): Promise<WatchConnection> {
+    return WatchConnection.open(this.#api.session, this.#environment.clock, timeoutMs, signal, request)
   }
 
-  #pageRequest(token: string): ApiRequest {
-    const request = listRequest(this.#requestOptions(this.#stepController.signal), pageSize, token)
-    return { ...request, idleTimeout: requestTimeoutMs }
+  #pageRequest(continueToken: string): ApiRequest {
+    const request = listRequest(this.#requestOptions(this.#stepController.signal), pageSize, continueToken)
+    return { ...request, idleTimeoutMs: requestTimeoutMs }
   }
 
   #requestOptions(signal: AbortSignal) {
@@ -474,17 +474,17 @@ export class CollectionReader implements MonitoredStream, ProbeSource {
     return describeTarget(this.#target, this.#isNamespaced())
   }
 
-  #purpose(): string {
+  #describeWatch(): string {
     return `watch ${this.#describeTarget()}`
   }
 
-  #malformedOutcome(reason: string): Outcome {
+  #malformedOutcome(reason: string): WatchOutcome {
     const message = `Invalid response from the API server (${reason}). Reloading the list.`
     return { type: 'malformed', error: this.#withContext({ kind: 'serverFault', message }) }
   }
 
   /** @param rest the bytes after the last newline */
-  #getEndOutcome(rest: Buffer): Outcome {
+  #getEndOutcome(rest: Buffer): WatchOutcome {
     if (rest.length === 0) return { type: this.version === '' ? 'incompleteStream' : 'ended' }
     if (rest[0] !== openingBrace) return this.#malformedOutcome('invalid JSON at the end of the stream')
     const message = 'The connection was lost in the middle of a watch event.'
@@ -492,6 +492,6 @@ export class CollectionReader implements MonitoredStream, ProbeSource {
   }
 
   #withContext(error: AppErrorBody): AppErrorBody {
-    return { context: this.#api.context, resource: this.#purpose(), ...error }
+    return { context: this.#api.context, resource: this.#describeWatch(), ...error }
   }
 }

@@ -1,28 +1,28 @@
 import type { ApiRequest, ApiResponse, ClusterSession } from '#main/cluster/session/index.ts'
 import type { Clock } from '#shared/async/index.ts'
 import { AppError, type AppErrorBody, isAppError } from '#shared/errors/index.ts'
-import type { Outcome } from './decisions.ts'
+import type { WatchOutcome } from './decisions.ts'
 
 /** `reason` of the error for response headers that did not arrive in time. */
 export const headerTimeoutReason = 'WatchHeaderTimeout'
 
-export type Chunk =
+export type ReadResult =
   | { readonly type: 'bytes'; readonly bytes: Uint8Array }
   | { readonly type: 'end' }
-  | { readonly type: 'interrupted'; readonly outcome: Outcome }
+  | { readonly type: 'interrupted'; readonly outcome: WatchOutcome }
 
 /** An open watch response. A pending read can be interrupted with an outcome. */
-export class Connection {
+export class WatchConnection {
   readonly #response: ApiResponse
-  readonly #abort: (isOpen: boolean) => void
+  readonly #cleanUp: (shouldAbort: boolean) => void
   readonly #iterator: AsyncIterator<Uint8Array>
   #hasEnded = false
-  #interruption: Outcome | null = null
-  #resolveRead: ((chunk: Chunk) => void) | null = null
+  #interruption: WatchOutcome | null = null
+  #resolveRead: ((result: ReadResult) => void) | null = null
 
-  private constructor(response: ApiResponse, cleanUp: (isOpen: boolean) => void) {
+  private constructor(response: ApiResponse, cleanUp: (shouldAbort: boolean) => void) {
     this.#response = response
-    this.#abort = cleanUp
+    this.#cleanUp = cleanUp
     this.#iterator = response.body[Symbol.asyncIterator]()
   }
 
@@ -36,7 +36,7 @@ export class Connection {
     timeoutMs: number,
     signal: AbortSignal,
     createRequest: (signal: AbortSignal) => ApiRequest,
-  ): Promise<Connection> {
+  ): Promise<WatchConnection> {
     const controller = new AbortController()
     const abort = () => controller.abort()
     signal.addEventListener('abort', abort, { once: true })
@@ -47,9 +47,9 @@ export class Connection {
     })
     const request = createRequest(controller.signal)
     try {
-      return new Connection(await session.request(request), isOpen => {
+      return new WatchConnection(await session.request(request), shouldAbort => {
         signal.removeEventListener('abort', abort)
-        if (isOpen) abort()
+        if (shouldAbort) abort()
       })
     } catch (error) {
       signal.removeEventListener('abort', abort)
@@ -61,7 +61,7 @@ export class Connection {
   }
 
   /** @throws if the connection fails */
-  next(): Promise<Chunk> {
+  next(): Promise<ReadResult> {
     return new Promise((resolve, reject) => {
       if (this.#interruption !== null) {
         resolve({ type: 'interrupted', outcome: this.#interruption })
@@ -76,14 +76,14 @@ export class Connection {
   }
 
   /** Ends reading with `outcome`. Only the first call has an effect. */
-  interrupt(outcome: Outcome): void {
+  interrupt(outcome: WatchOutcome): void {
     this.#interruption ??= outcome
     this.#resolveRead?.({ type: 'interrupted', outcome: this.#interruption })
   }
 
   close(): void {
     // Do not abort a completed response, so that its socket can be reused.
-    this.#abort(!this.#hasEnded)
+    this.#cleanUp(!this.#hasEnded)
     if (!this.#hasEnded) this.#response.dispose()
   }
 }

@@ -4,29 +4,33 @@ import {
   type Decision,
   decideNextStep,
   getFirstStep,
-  type Outcome,
   type ReflectorState,
   type Step,
+  type WatchOutcome,
 } from './decisions.ts'
 
 const initialState: ReflectorState = {
   canList: true,
   canWatch: true,
   canStream: true,
-  hasVersion: false,
+  hasResourceVersion: false,
   failures: 0,
   relists: 0,
 }
-const watchingState: ReflectorState = { ...initialState, hasVersion: true }
-const error = (kind: AppErrorKind, status?: number, overrides: Partial<AppErrorBody> = {}): AppErrorBody => ({
+const watchingState: ReflectorState = { ...initialState, hasResourceVersion: true }
+const createError = (
+  kind: AppErrorKind,
+  status?: number,
+  overrides: Partial<AppErrorBody> = {},
+): AppErrorBody => ({
   kind,
   message: kind,
   ...(status === undefined ? {} : { status }),
   ...overrides,
 })
-const failed = (kind: AppErrorKind, status?: number, overrides?: Partial<AppErrorBody>): Outcome => ({
+const failed = (kind: AppErrorKind, status?: number, overrides?: Partial<AppErrorBody>): WatchOutcome => ({
   type: 'failed',
-  error: error(kind, status, overrides),
+  error: createError(kind, status, overrides),
 })
 /**
  * Formats a decision as "next step, status update, wait type". The step `stream` is a streaming list and
@@ -44,7 +48,7 @@ test.each([
   expect(getFirstStep(state)).toBe(step)
 })
 
-const cases: readonly [string, ReflectorState, Step, Outcome, string][] = [
+const cases: readonly [string, ReflectorState, Step, WatchOutcome, string][] = [
   ['watches after a paginated list', initialState, 'pages', { type: 'listed' }, 'watch, keep, none'],
   [
     'keeps polling after a poll',
@@ -64,21 +68,21 @@ const cases: readonly [string, ReflectorState, Step, Outcome, string][] = [
     'delays the stale status after a disconnect',
     watchingState,
     'watch',
-    { type: 'disconnected', error: error('unreachable') },
+    { type: 'disconnected', error: createError('unreachable') },
     'watch, staleSoon, backoff',
   ],
   [
     'restarts an interrupted initial list',
     initialState,
     'stream',
-    { type: 'disconnected', error: error('unreachable') },
+    { type: 'disconnected', error: createError('unreachable') },
     'stream, staleSoon, backoff',
   ],
   [
     'reports a stall immediately',
     watchingState,
     'watch',
-    { type: 'stalled', error: error('unreachable') },
+    { type: 'stalled', error: createError('unreachable') },
     'watch, stale, none',
   ],
   [
@@ -96,7 +100,13 @@ const cases: readonly [string, ReflectorState, Step, Outcome, string][] = [
     'watch, stale, backoff',
   ],
   ['renews a watch immediately', watchingState, 'watch', { type: 'renewed' }, 'watch, keep, none'],
-  ['resumes with backoff after system sleep', watchingState, 'watch', { type: 'woken' }, 'watch, keep, backoff'],
+  [
+    'resumes with backoff after system sleep',
+    watchingState,
+    'watch',
+    { type: 'woken' },
+    'watch, keep, backoff',
+  ],
   [
     'paginates if the initial events never end',
     initialState,
@@ -108,14 +118,14 @@ const cases: readonly [string, ReflectorState, Step, Outcome, string][] = [
     'relists after a malformed event',
     watchingState,
     'watch',
-    { type: 'malformed', error: error('serverFault') },
+    { type: 'malformed', error: createError('serverFault') },
     'stream, relisting, backoff',
   ],
   [
     'reports repeated malformed events',
     { ...watchingState, relists: 1 },
     'watch',
-    { type: 'malformed', error: error('serverFault') },
+    { type: 'malformed', error: createError('serverFault') },
     'stream, stale, backoff',
   ],
   ['relists on 410', watchingState, 'watch', failed('gone', 410), 'stream, relisting, backoff'],
@@ -218,18 +228,25 @@ test.each(cases)('%s', (_label, state, step, outcome, expected) => {
 })
 
 describe('backoff', () => {
-  const decideRepeatedly = (outcome: Outcome, openMs: number, times: number) => {
-    let decision = decideNextStep(watchingState, 'watch', outcome, openMs)
+  const decideRepeatedly = (outcome: WatchOutcome, connectedMs: number, times: number) => {
+    let decision = decideNextStep(watchingState, 'watch', outcome, connectedMs)
     for (let count = 1; count < times; count++)
-      decision = decideNextStep({ ...decision.state, hasVersion: true }, 'watch', outcome, openMs)
+      decision = decideNextStep(
+        { ...decision.state, hasResourceVersion: true },
+        'watch',
+        outcome,
+        connectedMs,
+      )
     return decision
   }
 
   test('grows when connections drop immediately', () => {
-    expect(decideRepeatedly({ type: 'disconnected', error: error('unreachable') }, 10, 5).wait).toEqual({
-      type: 'backoff',
-      failures: 4,
-    })
+    expect(decideRepeatedly({ type: 'disconnected', error: createError('unreachable') }, 10, 5).wait).toEqual(
+      {
+        type: 'backoff',
+        failures: 4,
+      },
+    )
   })
 
   test('grows when watches end immediately', () => {
@@ -250,7 +267,7 @@ describe('backoff', () => {
       decideNextStep(watchingState, 'watch', failed('throttled', 429, { retryAfterSeconds: 0 }), 0).wait,
     ).toEqual({
       type: 'pause',
-      milliseconds: 1000,
+      delayMs: 1000,
     })
   })
 })

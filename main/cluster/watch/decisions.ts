@@ -6,7 +6,7 @@ import { type AppErrorBody, assertNever } from '#shared/errors/index.ts'
  */
 export type Step = 'stream' | 'pages' | 'watch' | 'poll'
 
-export type Outcome =
+export type WatchOutcome =
   /** A list is complete. */
   | { readonly type: 'listed' }
   /** The server closed the watch normally, e.g. after `timeoutSeconds`. */
@@ -30,7 +30,7 @@ export interface ReflectorState {
   readonly canWatch: boolean
   /** False once the server has rejected `sendInitialEvents`. */
   readonly canStream: boolean
-  readonly hasVersion: boolean
+  readonly hasResourceVersion: boolean
   /** Consecutive failures. */
   readonly failures: number
   /** Consecutive relists without a stable watch in between. */
@@ -60,7 +60,7 @@ export interface Decision {
   readonly wait:
     | { readonly type: 'none' }
     | { readonly type: 'poll' }
-    | { readonly type: 'pause'; readonly milliseconds: number }
+    | { readonly type: 'pause'; readonly delayMs: number }
     | {
         readonly type: 'backoff'
         readonly failures: number
@@ -71,7 +71,7 @@ export interface Decision {
 }
 
 /** There is no notification when a permission or kind is restored, so poll for it. */
-const deniedRecheckMs = 10_000
+const defaultRecheckMs = 10_000
 const goneRecheckMs = 30_000
 
 /** A server that returns errors can recover at any time, so keep retrying often. */
@@ -97,7 +97,7 @@ const resetRelistsAfterMs = 30_000
 export function decideNextStep(
   previous: ReflectorState,
   step: Step,
-  outcome: Outcome,
+  outcome: WatchOutcome,
   openMs: number,
 ): Decision {
   const state = resetCounters(previous, openMs)
@@ -170,7 +170,7 @@ function reconnect(state: ReflectorState, openMs: number, status: StatusUpdate):
 }
 
 function handleListed(state: ReflectorState, step: Step): Decision {
-  const next = { ...state, failures: 0, hasVersion: state.canWatch }
+  const next = { ...state, failures: 0, hasResourceVersion: state.canWatch }
   return {
     state: next,
     status: keepStatus,
@@ -181,13 +181,13 @@ function handleListed(state: ReflectorState, step: Step): Decision {
 
 function getResumeStep(state: ReflectorState): Step {
   if (!state.canWatch) return 'poll'
-  return state.hasVersion ? 'watch' : state.canStream ? 'stream' : 'pages'
+  return state.hasResourceVersion ? 'watch' : state.canStream ? 'stream' : 'pages'
 }
 
 /** Relists while keeping the current rows. Repeated relists back off. */
 function relist(state: ReflectorState, step: Step, reason: AppErrorBody): Decision {
   const isMalformed = reason.kind === 'serverFault'
-  const next = { ...state, hasVersion: false, relists: state.relists + 1 }
+  const next = { ...state, hasResourceVersion: false, relists: state.relists + 1 }
   return {
     state: next,
     // One malformed response may be a fluke. Show an error after two in a row.
@@ -204,11 +204,15 @@ function handleFailure(state: ReflectorState, step: Step, error: AppErrorBody): 
       return handleForbidden(state, step, error)
     case 'gone':
       if (error.status === 410) return relist(state, step, error)
-      return hold({ ...state, hasVersion: false }, { type: 'kindGone', error }, goneRecheckMs)
+      return waitForChange(
+        { ...state, hasResourceVersion: false },
+        { type: 'kindGone', error },
+        goneRecheckMs,
+      )
     case 'invalid':
       return handleUnsupported(state, step, error)
     case 'loginNeeded':
-      return hold(state, { type: 'loginNeeded', error })
+      return waitForChange(state, { type: 'loginNeeded', error })
     case 'throttled':
     case 'unreachable':
     case 'serverFault':
@@ -219,7 +223,7 @@ function handleFailure(state: ReflectorState, step: Step, error: AppErrorBody): 
     case 'notOpen':
     case 'cancelled':
     case 'internal':
-      return hold(state, { type: 'failed', error })
+      return waitForChange(state, { type: 'failed', error })
     default:
       return assertNever(error.kind)
   }
@@ -228,14 +232,14 @@ function handleFailure(state: ReflectorState, step: Step, error: AppErrorBody): 
 function retry(state: ReflectorState, step: Step, error: AppErrorBody): Decision {
   // A refused connection suggests a restart, possibly from a backup. The server could then reuse resource
   // versions undetectably, so relist.
-  const hasVersion = state.hasVersion && error.reason !== 'ECONNREFUSED'
-  const next = { ...state, failures: state.failures + 1, hasVersion }
+  const canResume = state.hasResourceVersion && error.reason !== 'ECONNREFUSED'
+  const next = { ...state, failures: state.failures + 1, hasResourceVersion: canResume }
   const { retryAfterSeconds } = error
   // A server that fails streaming lists may still serve pages, so alternate between them.
   const tryPages = step === 'stream' && error.kind === 'serverFault' && state.failures % 2 === 1
   // The server returns exactly this message while its watch cache starts up, so do not report it at first. A
   // real failure appends a reason.
-  const isStarting = error.message === 'storage is (re)initializing' && !hasVersion && state.failures < 2
+  const isStarting = error.message === 'storage is (re)initializing' && !canResume && state.failures < 2
   return {
     state: next,
     status: isStarting ? keepStatus : { type: 'stale', error },
@@ -247,7 +251,7 @@ function retry(state: ReflectorState, step: Step, error: AppErrorBody): Decision
             failures: next.failures,
             ...(error.kind === 'serverFault' ? { maxDelayMs: maxServerErrorRetryMs } : {}),
           }
-        : { type: 'pause', milliseconds: Math.max(retryAfterSeconds, 1) * 1000 },
+        : { type: 'pause', delayMs: Math.max(retryAfterSeconds, 1) * 1000 },
   }
 }
 
@@ -255,7 +259,7 @@ function retry(state: ReflectorState, step: Step, error: AppErrorBody): Decision
 function handleForbidden(state: ReflectorState, step: Step, error: AppErrorBody): Decision {
   if (step === 'stream') return fallBackTo('pages', state)
   if (step === 'watch') return fallBackTo('poll', state)
-  return { ...hold({ ...state, hasVersion: false }, { type: 'denied', error }), step }
+  return { ...waitForChange({ ...state, hasResourceVersion: false }, { type: 'denied', error }), step }
 }
 
 /** Handles 400, 405 and 422 by falling back to a simpler step. */
@@ -263,10 +267,10 @@ function handleUnsupported(state: ReflectorState, step: Step, error: AppErrorBod
   if (step === 'stream') return fallBackTo('pages', state)
   if (step === 'watch' && error.status === 405) return fallBackTo('poll', state)
   if (step === 'watch') return relist(state, step, error)
-  return hold(state, { type: 'failed', error })
+  return waitForChange(state, { type: 'failed', error })
 }
 
-function hold(state: ReflectorState, status: StatusUpdate, recheckMs = deniedRecheckMs): Decision {
+function waitForChange(state: ReflectorState, status: StatusUpdate, recheckMs = defaultRecheckMs): Decision {
   const next = { ...state, failures: 0 }
   return { state: next, status, step: getResumeStep(next), wait: { type: 'hold', recheckMs } }
 }

@@ -11,7 +11,7 @@ const target = {
   fieldSelector: '',
 }
 const decode = (value: unknown, format: WatchFormat = 'table'): WatchEvent[] => [
-  ...new Decoder(format, target, 'Deployment').events(
+  ...new Decoder(format, target, 'Deployment').decodeEvents(
     Buffer.from(typeof value === 'string' ? value : JSON.stringify(value)),
   ),
 ]
@@ -22,7 +22,7 @@ const table = (metadata: unknown, cells: unknown = ['web']) => ({
   columnDefinitions: null,
   rows: [{ cells, object: { kind: 'PartialObjectMetadata', apiVersion: 'meta.k8s.io/v1', metadata } }],
 })
-const fieldEntries = [
+const managedFields = [
   { manager: 'kubectl', fieldsV1: { 'f:metadata': { 'f:labels': { '.': {}, 'f:app': {} } } } },
 ]
 
@@ -45,21 +45,18 @@ describe('rows', () => {
 
   // Most fields follow managedFields here, so a naive fast path would lose them.
   const { name, ...others } = metadata
-  const reorderedMetadata = { name, managedFields: fieldEntries, ...others }
+  const reorderedMetadata = { name, managedFields, ...others }
 
   test.each([
-    ['last, as the API server sends it', { ...metadata, managedFields: fieldEntries }],
-    ['before the name and UID', { labels: {}, managedFields: fieldEntries, ...metadata }],
-    ['in the middle', { generation: 1, managedFields: fieldEntries, ...metadata, labels: {} }],
+    ['last, as the API server sends it', { ...metadata, managedFields }],
+    ['before the name and UID', { labels: {}, managedFields, ...metadata }],
+    ['in the middle', { generation: 1, managedFields, ...metadata, labels: {} }],
     ['before another array', { labels: {}, ...reorderedMetadata, ownerReferences: [{ uid: 'o' }] }],
-    [
-      'also mentioned in a label value',
-      { ...metadata, labels: { a: ',"managedFields":[' }, managedFields: fieldEntries },
-    ],
+    ['also mentioned in a label value', { ...metadata, labels: { a: ',"managedFields":[' }, managedFields }],
     ['absent', metadata],
     ['empty', { ...metadata, managedFields: [] }],
-  ])('decode identically when managedFields is %s', (_label, shape) => {
-    expect(decode({ type: 'ADDED', object: table(shape) })).toMatchObject([
+  ])('decode identically when managedFields is %s', (_label, rowMetadata) => {
+    expect(decode({ type: 'ADDED', object: table(rowMetadata) })).toMatchObject([
       { type: 'put', item: { ...expected, cells: ['web'] } },
     ])
   })
@@ -93,13 +90,13 @@ describe('rows', () => {
 })
 
 test('gives metadata objects the requested kind and leaves full objects unchanged', () => {
-  const metadata = { name: 'web', managedFields: fieldEntries }
+  const metadata = { name: 'web', managedFields }
   const partialObject = { kind: 'PartialObjectMetadata', apiVersion: 'meta.k8s.io/v1', metadata }
   expect(decode({ type: 'ADDED', object: partialObject }, 'metadata')).toMatchObject([
     { item: { object: { kind: 'Deployment', apiVersion: 'apps/v1', metadata: { name: 'web' } } } },
   ])
   expect(decode({ type: 'ADDED', object: partialObject }, 'metadata')).not.toMatchObject([
-    { item: { object: { metadata: { managedFields: fieldEntries } } } },
+    { item: { object: { metadata: { managedFields } } } },
   ])
   const fullObject = { kind: 'Deployment', apiVersion: 'apps/v1', metadata, spec: {} }
   expect(decode({ type: 'ADDED', object: fullObject }, 'objects')).toMatchObject([
@@ -156,11 +153,11 @@ test.each([
 })
 
 test.each([null, 1, [], {}, { kind: 'Status' }, { items: 7 }])('rejects %j as a list', response => {
-  expect(new Decoder('table', target, '').page(response)).toBeNull()
+  expect(new Decoder('table', target, '').decodePage(response)).toBeNull()
 })
 
 test('a list whose items are null is empty', () => {
-  const page = new Decoder('objects', target, '').page({
+  const page = new Decoder('objects', target, '').decodePage({
     kind: 'List',
     metadata: { resourceVersion: '3' },
     items: null,
@@ -180,7 +177,7 @@ describe('LineSplitter', () => {
         for (const line of splitter.push(bytes.subarray(start, start + size)))
           lines.push(line.toString('utf8'))
       expect(lines).toEqual(['{"a":"ä€😀"}', '{"b":1}'])
-      expect(splitter.rest().toString('utf8')).toBe('rest')
+      expect(splitter.flush().toString('utf8')).toBe('rest')
     }
   })
 

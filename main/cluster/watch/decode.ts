@@ -5,7 +5,7 @@ import {
   isMapping,
   type KubeObject,
   type ObjectMeta,
-  parseExact,
+  parseJsonExact,
   stringOf,
 } from '#shared/kube/index.ts'
 import { defaultPrinter, type Printer } from '#shared/printing/printer.ts'
@@ -43,7 +43,7 @@ export class Decoder {
   readonly #keepRowObjects: boolean
   /** The namespace of Table rows without an object. Null if such rows are not accepted. */
   readonly #fallbackNamespace: string | null
-  #nameColumn = -1
+  #nameColumnIndex = -1
   readonly parseJson: (text: string) => unknown
   /** True after a MODIFIED or DELETED event. Initial events are all ADDED. */
   hasSeenChange = false
@@ -53,14 +53,14 @@ export class Decoder {
   /** @param kind fallback for list items that omit their kind; may be empty */
   constructor(format: WatchFormat, target: WatchTarget, kind: string, options: DecodeOptions = {}) {
     this.#keepRowObjects = options.keepRowObjects === true
-    this.parseJson = options.isExact ? parseExact : JSON.parse
+    this.parseJson = options.preserveBigInts ? parseJsonExact : JSON.parse
     this.#format = format
     this.#fallbackNamespace = format === 'table' && options.allowBareRows ? target.namespace : null
     this.#apiVersion = apiVersionOf(target.resource)
     this.#kind = kind
   }
 
-  *events(line: Buffer): Generator<WatchEvent> {
+  *decodeEvents(line: Buffer): Generator<WatchEvent> {
     const event = this.#parse(line)
     if (!isMapping(event) || typeof event.type !== 'string' || !isMapping(event.object)) {
       yield { type: 'malformed', reason: `a line of ${line.length} bytes is not a watch event` }
@@ -88,17 +88,18 @@ export class Decoder {
   }
 
   /** Returns null if the response is not a list. */
-  page(response: unknown): ListPage | null {
+  decodePage(response: unknown): ListPage | null {
     if (!isMapping(response)) return null
-    const hasRows = isTable(response)
-    const entries = hasRows ? response.rows : response.items
+    const isTableResponse = isTable(response)
+    const entries = isTableResponse ? response.rows : response.items
     // Some servers encode an empty list as `null`.
-    if (!Array.isArray(entries) && entries !== null && !(hasRows && entries === undefined)) return null
+    if (!Array.isArray(entries) && entries !== null && !(isTableResponse && entries === undefined))
+      return null
     const metadata = isMapping(response.metadata) ? response.metadata : {}
-    const columns = hasRows ? this.#readColumns(response) : this.#getFallbackColumns()
+    const columns = isTableResponse ? this.#readColumns(response) : this.#getFallbackColumns()
     const items: ReceivedItem[] = []
     for (const entry of entries ?? []) {
-      const item = hasRows ? this.#decodeRow(entry) : this.#decodeObject(entry)
+      const item = isTableResponse ? this.#decodeRow(entry) : this.#decodeObject(entry)
       if (item !== null) items.push(item)
     }
     return {
@@ -113,8 +114,8 @@ export class Decoder {
 
   #parse(line: Buffer): unknown {
     try {
-      const isFull = this.#format === 'objects' || this.#keepRowObjects
-      return isFull ? this.parseJson(line.toString('utf8')) : parseWithoutManagedFields(line)
+      const keepsManagedFields = this.#format === 'objects' || this.#keepRowObjects
+      return keepsManagedFields ? this.parseJson(line.toString('utf8')) : parseWithoutManagedFields(line)
     } catch {
       return null
     }
@@ -141,7 +142,8 @@ export class Decoder {
 
   #readColumns({ columnDefinitions }: Fields): readonly ReceivedColumn[] | null {
     const columns = parseColumns(columnDefinitions)
-    if (columns !== null) this.#nameColumn = columns.findIndex(({ name }) => name.toLowerCase() === 'name')
+    if (columns !== null)
+      this.#nameColumnIndex = columns.findIndex(({ name }) => name.toLowerCase() === 'name')
     return columns
   }
 
@@ -154,7 +156,7 @@ export class Decoder {
     let item: ReceivedItem | null = null
     if (isMapping(object) && isMapping(object.metadata))
       item = toItem(object.metadata, cells, this.#keepRowObjects ? (object as KubeObject) : null)
-    else if (namespace !== null) item = toItem({ namespace, name: cells[this.#nameColumn] }, cells, null)
+    else if (namespace !== null) item = toItem({ namespace, name: cells[this.#nameColumnIndex] }, cells, null)
     return item && Array.isArray(conditions) ? { ...item, finalPhase: stringOf(conditions[0]?.reason) } : item
   }
 
@@ -250,7 +252,7 @@ function parseTime(text: unknown): number {
   return Number.isNaN(time) ? 0 : time
 }
 
-export function totalOf(page: ListPage, received: number): number | null {
-  if (page.continue === '') return received
-  return page.remaining === null ? null : received + page.remaining
+export function getTotalCount(page: ListPage, receivedCount: number): number | null {
+  if (page.continue === '') return receivedCount
+  return page.remaining === null ? null : receivedCount + page.remaining
 }

@@ -1,7 +1,7 @@
 import { type Clock, Observable, type Timer } from '#shared/async/index.ts'
 
 /** Whether a proxy buffers watch events. `buffered` is also assumed when a probe times out. */
-export type DeliveryState = 'unknown' | 'direct' | 'buffered'
+export type BufferingState = 'unknown' | 'direct' | 'buffered'
 
 export interface ProbeSource {
   /** True when the collection has an object to watch. */
@@ -19,8 +19,8 @@ const probeRetryMs = 500
 const retryStreamingAfterMs = 300_000
 
 /** Detects buffering proxies between Gatehouse and one context's API server. */
-export class DeliveryMonitor {
-  readonly state = new Observable<DeliveryState>('unknown')
+export class BufferingDetector {
+  readonly state = new Observable<BufferingState>('unknown')
   readonly #clock: Clock
   readonly #sources = new Set<ProbeSource>()
   #probe: AbortController | null = null
@@ -28,7 +28,7 @@ export class DeliveryMonitor {
   #nextProbe: Timer | null = null
   #streamFailedAt = Number.NEGATIVE_INFINITY
   #hasStreamed = false
-  #failures = 0
+  #failureCount = 0
 
   constructor(clock: Clock) {
     this.#clock = clock
@@ -73,10 +73,10 @@ export class DeliveryMonitor {
       this.#hasStreamed = false
       this.state.set('buffered')
     })
-    if (source !== undefined) void this.#run(source)
+    if (source !== undefined) void this.#runProbe(source)
   }
 
-  async #run(source: ProbeSource): Promise<void> {
+  async #runProbe(source: ProbeSource): Promise<void> {
     // Rotate the sources, in case one collection cannot be watched.
     this.#sources.delete(source)
     this.#sources.add(source)
@@ -88,7 +88,7 @@ export class DeliveryMonitor {
     if (isDirect) this.#markDirect()
     // An error response does not indicate buffering, so keep watching.
     else if (this.state.get() === 'direct') this.stop()
-    else this.#scheduleProbe(Math.min(probeRetryMs * 2 ** this.#failures++, probeTimeoutMs))
+    else this.#scheduleProbe(Math.min(probeRetryMs * 2 ** this.#failureCount++, probeTimeoutMs))
   }
 
   #scheduleProbe(delayMs: number): void {
@@ -112,6 +112,6 @@ export class DeliveryMonitor {
     this.#nextProbe?.cancel()
     this.#probe = null
     this.#deadline = null
-    this.#failures = 0
+    this.#failureCount = 0
   }
 }

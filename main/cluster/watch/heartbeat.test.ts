@@ -10,8 +10,8 @@ class ManualClock implements Clock {
   time = 1_000_000
   timers: { readonly due: number; readonly run: () => void }[] = []
   /** Offset of the wall clock from monotonic time. */
-  dateOffset = 0
-  now = () => this.time + this.dateOffset
+  wallClockOffsetMs = 0
+  now = () => this.time + this.wallClockOffsetMs
   elapsed = () => this.time
   after(milliseconds: number, run: () => void) {
     const timer = { due: this.time + milliseconds, run }
@@ -43,7 +43,7 @@ class FakeStream implements MonitoredStream {
   readonly checkTimes: number[] = []
   result: 'alive' | 'silent' = 'alive'
   lostAt: number | undefined
-  stalledWith: AppErrorBody | null = null
+  stallError: AppErrorBody | null = null
   readonly #clock: Clock
   constructor(clock: Clock) {
     this.#clock = clock
@@ -55,7 +55,7 @@ class FakeStream implements MonitoredStream {
   }
   onStall(error: AppErrorBody, lostAt?: number): void {
     this.lostAt = lostAt
-    this.stalledWith = error
+    this.stallError = error
   }
 }
 
@@ -73,21 +73,28 @@ test.each([1, 7, 50, 200])(
   'sends at most 12 requests per minute for four polls and %d silent watch(es)',
   async count => {
     const { clock, session, streams } = setUp(count)
-    const poll = (intervalMs: number, requests: number, sent: number[] = []): number[] => {
-      getRequestBudget(session, clock).after(intervalMs, requests, () => {
+    const startPolling = (intervalMs: number, requestCount: number, sendTimes: number[] = []): number[] => {
+      getRequestBudget(session, clock).after(intervalMs, requestCount, () => {
         session.lastResponseAt = clock.elapsed()
-        sent.push(...Array<number>(requests).fill(clock.elapsed()))
-        poll(intervalMs, requests, sent)
+        sendTimes.push(...Array<number>(requestCount).fill(clock.elapsed()))
+        startPolling(intervalMs, requestCount, sendTimes)
       })
-      return sent
+      return sendTimes
     }
-    const polls = [poll(15_000, 2), poll(30_000, 2), poll(60_000, 1), poll(120_000, 2)]
+    const pollTimes = [
+      startPolling(15_000, 2),
+      startPolling(30_000, 2),
+      startPolling(60_000, 1),
+      startPolling(120_000, 2),
+    ]
     await clock.advance(1_800_000)
-    const times = [...polls.flat(), ...streams.flatMap(({ checkTimes }) => checkTimes)].sort((a, b) => a - b)
+    const times = [...pollTimes.flat(), ...streams.flatMap(({ checkTimes }) => checkTimes)].sort(
+      (a, b) => a - b,
+    )
     const perMinute = times.map(start => times.filter(time => time >= start && time < start + 60_000).length)
     expect(Math.max(...perMinute)).toBeLessThanOrEqual(12)
     expect(Math.max(...times.slice(1).map((time, index) => time - times[index]!))).toBeLessThan(9000)
-    expect(Math.min(...polls.map(sent => sent.length))).toBeGreaterThan(10)
+    expect(Math.min(...pollTimes.map(sendTimes => sendTimes.length))).toBeGreaterThan(10)
   },
 )
 
@@ -124,7 +131,7 @@ test('stalls every watch and reports the session as unresponsive if the server i
   const { clock, session, streams } = setUp(3)
   for (const stream of streams) stream.result = 'silent'
   await clock.advance(9000)
-  expect(streams.map(({ stalledWith }) => stalledWith?.kind)).toEqual(Array(3).fill('unreachable'))
+  expect(streams.map(({ stallError }) => stallError?.kind)).toEqual(Array(3).fill('unreachable'))
   expect(session.unresponsiveReportCount).toBe(1)
 })
 
@@ -144,24 +151,24 @@ test('marks the session and silent watches stale as of the last server response'
   expect(phases.observable.get()).toMatchObject({ phase: 'stale', since: lostAt })
 })
 
-test.each([-3_600_000, -5000, 3000])('keeps checking after the wall clock jumps by %d ms', async jump => {
+test.each([-3_600_000, -5000, 3000])('keeps checking after the wall clock jumps by %d ms', async jumpMs => {
   const { clock, session, streams } = setUp(2)
   await clock.advance(30_000)
-  clock.dateOffset += jump
+  clock.wallClockOffsetMs += jumpMs
   const checkCounts = streams.map(({ checkTimes }) => checkTimes.length)
   await clock.advance(18_000)
   expect(streams.every(({ checkTimes }, index) => checkTimes.length > checkCounts[index]!)).toBe(true)
   for (const stream of streams) stream.result = 'silent'
   await clock.advance(9000)
-  expect(streams.map(({ stalledWith }) => stalledWith?.kind)).toEqual(['unreachable', 'unreachable'])
-  expect(session.wakeups.get()).toBe(0)
+  expect(streams.map(({ stallError }) => stallError?.kind)).toEqual(['unreachable', 'unreachable'])
+  expect(session.resumeCount.get()).toBe(0)
 })
 
 test('detects sleep when only the wall clock advances', async () => {
   const { clock, session } = setUp(1)
-  clock.dateOffset += 600_000
+  clock.wallClockOffsetMs += 600_000
   await clock.advance(6000)
-  expect(session.wakeups.get()).toBe(1)
+  expect(session.resumeCount.get()).toBe(1)
 })
 
 test('detects sleep from a late timer and wakes the session within a second', async () => {
@@ -170,7 +177,7 @@ test('detects sleep from a late timer and wakes the session within a second', as
   await clock.advance(0)
   expect(streams[0]!.checkTimes).toEqual([])
   await clock.advance(1000)
-  expect(session.wakeups.get()).toBe(1)
+  expect(session.resumeCount.get()).toBe(1)
   await clock.advance(9000)
   expect(streams[0]!.checkTimes).toHaveLength(1)
 })

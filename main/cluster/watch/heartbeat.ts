@@ -78,12 +78,12 @@ export class Heartbeat {
     this.#timer = clock.after(delayMs, () => {
       // On some systems the monotonic clock stops during sleep, so compare wall-clock time too.
       const lateMs = Math.max(clock.elapsed() - elapsed, clock.now() - wallTime) - delayMs
-      if (lateMs > sleepThresholdMs) this.#wake()
+      if (lateMs > sleepThresholdMs) this.#resumeAfterSleep()
       else this.#tick()
     })
   }
 
-  #wake(): void {
+  #resumeAfterSleep(): void {
     this.#timer = this.#clock.after(this.#random() * wakeJitterMs, () => {
       this.#lastCheckAt = this.#clock.elapsed()
       this.#schedule()

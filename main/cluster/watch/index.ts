@@ -12,7 +12,7 @@
 export { Decoder, isTable } from './decode.ts'
 export { LineSplitter } from './lines.ts'
 export { namespaceHandlers } from './namespaces.ts'
-export { diagnosisSlicer, Slicer } from './slicer.ts'
+export { checksTimeSlicer, TimeSlicer } from './slicer.ts'
 export { listRequest, nameSelector } from './target.ts'
 export type {
   ObjectWatch,

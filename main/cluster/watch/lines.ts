@@ -15,13 +15,13 @@ const newline = 0x0a
  * and lets callers skip parts of a line.
  */
 export class LineSplitter {
-  readonly #limit: number
+  readonly #maxLineBytes: number
   #pending: Buffer[] = []
   #pendingLength = 0
 
   /** @param limit maximum bytes per line; etcd rejects objects above a few megabytes */
   constructor(limit = 64 * 1024 * 1024) {
-    this.#limit = limit
+    this.#maxLineBytes = limit
   }
 
   get hasPartialLine(): boolean {
@@ -36,7 +36,7 @@ export class LineSplitter {
     const bytes = Buffer.from(chunk.buffer, chunk.byteOffset, chunk.byteLength)
     let start = 0
     for (let end = bytes.indexOf(newline); end >= 0; end = bytes.indexOf(newline, start)) {
-      const line = this.#complete(bytes.subarray(start, end))
+      const line = this.#completeLine(bytes.subarray(start, end))
       start = end + 1
       if (line.length > 0) yield line
     }
@@ -44,19 +44,19 @@ export class LineSplitter {
   }
 
   /** Removes and returns the bytes after the last newline. */
-  rest(): Buffer {
-    return this.#complete(Buffer.alloc(0))
+  flush(): Buffer {
+    return this.#completeLine(Buffer.alloc(0))
   }
 
   #append(part: Buffer): void {
     this.#pendingLength += part.length
-    if (this.#pendingLength > this.#limit) throw new LineTooLong(this.#limit)
+    if (this.#pendingLength > this.#maxLineBytes) throw new LineTooLong(this.#maxLineBytes)
     this.#pending.push(part)
   }
 
-  #complete(last: Buffer): Buffer {
-    if (this.#pendingLength === 0) return last
-    const line = Buffer.concat([...this.#pending, last])
+  #completeLine(lastPart: Buffer): Buffer {
+    if (this.#pendingLength === 0) return lastPart
+    const line = Buffer.concat([...this.#pending, lastPart])
     this.#pending = []
     this.#pendingLength = 0
     return line

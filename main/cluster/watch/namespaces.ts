@@ -5,8 +5,8 @@ import type { HandlersOf, NamespaceList } from '#shared/ipc/index.ts'
 import { backgroundStoreFactory, ObjectWatchHandle } from './objectStore.ts'
 import type { ObjectWatch, Watches } from './types.ts'
 
-const pods = { group: '', version: 'v1', resource: 'pods' }
-const target = {
+const podsResource = { group: '', version: 'v1', resource: 'pods' }
+const namespaceWatchTarget = {
   resource: { group: '', version: 'v1', resource: 'namespaces' },
   namespace: '',
   labelSelector: '',
@@ -22,7 +22,10 @@ export function namespaceHandlers(
   return {
     'resources.namespaces': ({ context }, notify) => {
       const api = contexts.get(context)
-      const watch = new ObjectWatchHandle(watches.share(api, target, backgroundStoreFactory), clock)
+      const watch = new ObjectWatchHandle(
+        watches.share(api, namespaceWatchTarget, backgroundStoreFactory),
+        clock,
+      )
       const list = new Observable<NamespaceList>({ names: [], complete: false })
       let latestRunId = 0
       const update = async (): Promise<void> => {
@@ -33,12 +36,12 @@ export function namespaceHandlers(
       watch.subscribe(() => void update())
       void update()
       const unsubscribe = api.session.onKnownNamespacesChange(() => void update())
-      const state = observeState(list, notify)
+      const stream = observeState(list, notify)
       return {
-        ...state,
+        ...stream,
         close: () => {
           unsubscribe()
-          state.close()
+          stream.close()
           watch.release()
         },
       }
@@ -47,19 +50,19 @@ export function namespaceHandlers(
 }
 
 async function readList(api: ApiClient, watch: ObjectWatch): Promise<NamespaceList> {
-  const phase = watch.phase.get()
-  if (phase.phase === 'denied')
-    return { names: await findAccessibleNamespaces(api), complete: false, error: phase.error }
+  const status = watch.phase.get()
+  if (status.phase === 'denied')
+    return { names: await findAccessibleNamespaces(api), complete: false, error: status.error }
   const names = watch.isSynced ? [...watch.objects.values()].map(({ metadata }) => metadata.name).sort() : []
-  if (phase.phase === 'live' && phase.partial) return { names, complete: false, error: phase.partial }
-  return { names, complete: watch.isSynced, ...('error' in phase && { error: phase.error }) }
+  if (status.phase === 'live' && status.partial) return { names, complete: false, error: status.partial }
+  return { names, complete: watch.isSynced, ...('error' in status && { error: status.error }) }
 }
 
 /** Namespaces from the kubeconfig, the settings and earlier use in which the user may list pods. */
 async function findAccessibleNamespaces(api: ApiClient): Promise<readonly string[]> {
   const candidates = [...api.session.knownNamespaces()].sort()
   try {
-    return await api.allowedNamespaces('list', pods, candidates)
+    return await api.allowedNamespaces('list', podsResource, candidates)
   } catch (error) {
     if (isAppError(error)) return candidates
     throw error

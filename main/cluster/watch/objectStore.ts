@@ -84,35 +84,35 @@ export const metadataStoreFactory: StoreFactory<ObjectStore> = {
 
 /** A handle to a shared object watch, with its own throttled listeners. */
 export class ObjectWatchHandle implements ObjectWatch {
-  readonly #shared: SharedWatch<ObjectStore>
+  readonly #sharedWatch: SharedWatch<ObjectStore>
   readonly #clock: Clock
   readonly #listeners = new Set<() => void>()
   readonly #subscriptions: readonly Unsubscribe[]
   #timer: Timer | null = null
 
-  constructor(shared: SharedWatch<ObjectStore>, clock: Clock) {
-    this.#shared = shared
+  constructor(sharedWatch: SharedWatch<ObjectStore>, clock: Clock) {
+    this.#sharedWatch = sharedWatch
     this.#clock = clock
     this.#subscriptions = [
-      shared.store.onChange(() => this.#scheduleNotify()),
-      shared.phase.subscribe(() => this.#scheduleNotify()),
+      sharedWatch.store.onChange(() => this.#scheduleNotify()),
+      sharedWatch.phase.subscribe(() => this.#scheduleNotify()),
     ]
   }
 
   get phase(): ReadonlyObservable<SourcePhase> {
-    return this.#shared.phase
+    return this.#sharedWatch.phase
   }
 
   get objects(): ReadonlyMap<string, KubeObject> {
-    return this.#shared.store.objects
+    return this.#sharedWatch.store.objects
   }
 
   get changes(): Changes {
-    return this.#shared.store.changes
+    return this.#sharedWatch.store.changes
   }
 
   get isSynced(): boolean {
-    return this.#shared.isSynced
+    return this.#sharedWatch.isSynced
   }
 
   subscribe(listener: () => void): Unsubscribe {
@@ -125,7 +125,7 @@ export class ObjectWatchHandle implements ObjectWatch {
     this.#timer?.cancel()
     this.#timer = null
     this.#listeners.clear()
-    this.#shared.release()
+    this.#sharedWatch.release()
   }
 
   #scheduleNotify(): void {

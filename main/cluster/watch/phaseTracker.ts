@@ -62,12 +62,16 @@ export class PhaseTracker {
     else this.#set({ phase: 'loading', received, total: this.#total })
   }
 
-  setLive(fallback: WatchFallback | undefined, partial?: AppErrorBody): void {
+  setLive(fallback: WatchFallback | undefined, partialListError?: AppErrorBody): void {
     this.isSynced = true
     this.#upToDateAt = this.#clock.now()
     const current = this.#phase.get()
     if (current.phase !== 'live' || current.fallback !== fallback || this.#staleTimer !== null)
-      this.#set({ phase: 'live', ...(fallback && { fallback }), ...(partial && { partial }) })
+      this.#set({
+        phase: 'live',
+        ...(fallback && { fallback }),
+        ...(partialListError && { partial: partialListError }),
+      })
   }
 
   markUpToDate(): void {

@@ -6,11 +6,11 @@ import {
   type Decision,
   decideNextStep,
   getFirstStep,
-  type Outcome,
   type ReflectorState,
   type Step,
+  type WatchOutcome,
 } from './decisions.ts'
-import type { WatchEnvironment } from './environment.ts'
+import type { WatchDependencies } from './environment.ts'
 import { PhaseTracker } from './phaseTracker.ts'
 import { describeTarget } from './target.ts'
 import type { StoreFactory, WatchStore, WatchTarget } from './types.ts'
@@ -25,7 +25,7 @@ const maxPollIntervalMs = 30_000
 /** Number of quick retries for a forbidden or missing collection before rate limiting applies. */
 const maxQuickRechecks = 2
 const maxRecheckMs = 300_000
-const reconnectBackoff = { initial: 300, factor: 2, maximum: 30_000, jitter: 0.5 } as const
+const reconnectBackoff = { initialMs: 300, factor: 2, maxMs: 30_000, jitter: 0.5 } as const
 
 /**
  * Keeps a store in sync with a server collection. Each iteration runs a step, passes its outcome to
@@ -35,8 +35,8 @@ export class Reflector {
   readonly #api: ApiClient
   readonly #target: WatchTarget
   readonly #store: WatchStore
-  readonly #environment: WatchEnvironment
-  readonly #phases: PhaseTracker
+  readonly #environment: WatchDependencies
+  readonly #phaseTracker: PhaseTracker
   readonly #reader: CollectionReader
   /** Interrupts the wait before a retry. */
   readonly #retrySignal: WakeSignal
@@ -50,7 +50,7 @@ export class Reflector {
   #stepDurationMs = 0
   /** Rechecks since the collection was last readable. */
   #recheckCount = 0
-  #verbs: string
+  #verbsKey: string
   /** Prevents logging the same error on every attempt. */
   #lastLoggedMessage = ''
 
@@ -59,22 +59,22 @@ export class Reflector {
     target: WatchTarget,
     factory: StoreFactory<WatchStore>,
     store: WatchStore,
-    environment: WatchEnvironment,
+    environment: WatchDependencies,
   ) {
     this.#api = api
     this.#target = target
     this.#store = store
     this.#environment = environment
-    this.#phases = new PhaseTracker(environment.clock)
-    this.#reader = new CollectionReader(api, target, factory, store, this.#phases, environment)
+    this.#phaseTracker = new PhaseTracker(environment.clock)
+    this.#reader = new CollectionReader(api, target, factory, store, this.#phaseTracker, environment)
     this.#retrySignal = new WakeSignal(environment.clock)
     this.#sessionSignal = new WakeSignal(environment.clock)
     this.#sessionPhase = api.session.state.get().phase
-    this.#verbs = this.#getVerbs()
-    environment.delivery.add(this.#reader)
+    this.#verbsKey = this.#getVerbsKey()
+    environment.buffering.add(this.#reader)
     this.#subscriptions = [
-      environment.delivery.state.subscribe(() => this.#onDeliveryChange()),
-      api.session.wakeups.subscribe(() => this.#wake()),
+      environment.buffering.state.subscribe(() => this.#onBufferingChange()),
+      api.session.resumeCount.subscribe(() => this.#handleWakeUp()),
       api.session.state.subscribe(({ phase }) => this.#onSessionChange(phase)),
       api.session.onKnownNamespacesChange(added => void this.#findReadableNamespaces(added)),
       api.discovery.subscribe(() => this.#handleDiscovery()),
@@ -83,19 +83,19 @@ export class Reflector {
   }
 
   get phase(): ReadonlyObservable<SourcePhase> {
-    return this.#phases.observable
+    return this.#phaseTracker.observable
   }
 
   get isSynced(): boolean {
-    return this.#phases.isSynced
+    return this.#phaseTracker.isSynced
   }
 
   close(): void {
     this.#isClosed = true
     for (const unsubscribe of this.#subscriptions) unsubscribe()
-    this.#environment.delivery.remove(this.#reader)
+    this.#environment.buffering.remove(this.#reader)
     this.#reader.close()
-    this.#phases.close()
+    this.#phaseTracker.close()
     this.#retrySignal.notify()
     this.#sessionSignal.notify()
   }
@@ -109,15 +109,15 @@ export class Reflector {
       if (step === null) await this.#waitUntilListable()
       else {
         const wakeCount = this.#wakeCount
-        step = this.#toUsableStep(step)
+        step = this.#applyFallback(step)
         const result = await this.#perform(step)
         if (this.#isClosed) return
         const { openMs } = result
         // Ignore failures of requests that started before a wake-up.
         const predatesWake = result.outcome.type === 'failed' && wakeCount !== this.#wakeCount
-        const outcome: Outcome = predatesWake ? { type: 'woken' } : result.outcome
-        const hasVersion = this.#reader.version !== ''
-        const decision = decideNextStep({ ...state, hasVersion }, step, outcome, openMs)
+        const outcome: WatchOutcome = predatesWake ? { type: 'woken' } : result.outcome
+        const hasResourceVersion = this.#reader.version !== ''
+        const decision = decideNextStep({ ...state, hasResourceVersion }, step, outcome, openMs)
         this.#logOutcome(step, outcome, openMs)
         await this.#applyDecision(decision)
         state = decision.state
@@ -133,27 +133,27 @@ export class Reflector {
   }
 
   /** Falls back to polling behind a buffering proxy, and to a paginated list if streaming lists hang. */
-  #toUsableStep(step: Step): Step {
-    const { delivery } = this.#environment
-    if (delivery.state.get() === 'buffered') return 'poll'
-    return step === 'stream' && !delivery.shouldStream ? 'pages' : step
+  #applyFallback(step: Step): Step {
+    const { buffering: deliveryMonitor } = this.#environment
+    if (deliveryMonitor.state.get() === 'buffered') return 'poll'
+    return step === 'stream' && !deliveryMonitor.shouldStream ? 'pages' : step
   }
 
   async #perform(step: Step): ReturnType<CollectionReader['perform']> {
-    const { clock, delivery } = this.#environment
+    const { clock, buffering: deliveryMonitor } = this.#environment
     const startedAt = clock.elapsed()
     this.#step = step
     const result = await this.#reader.perform(step)
     this.#stepDurationMs = clock.elapsed() - startedAt
     if (this.#reader.version !== '') this.#recheckCount = 0
-    if (result.outcome.type === 'incompleteStream') delivery.recordStreamTimeout()
+    if (result.outcome.type === 'incompleteStream') deliveryMonitor.recordStreamTimeout()
     if (result.outcome.type === 'ended' && !this.#isClosed)
       getRequestBudget(this.#api.session, clock).spend(1)
     return result
   }
 
-  #onDeliveryChange(): void {
-    const isBuffered = this.#environment.delivery.state.get() === 'buffered'
+  #onBufferingChange(): void {
+    const isBuffered = this.#environment.buffering.state.get() === 'buffered'
     if (isBuffered && (this.#step === 'watch' || this.#step === 'stream'))
       this.#reader.interrupt({ type: 'renewed' }, 0)
     if (this.#step === 'poll') this.#retrySignal.notify()
@@ -162,13 +162,16 @@ export class Reflector {
 
   /** Updates the phase, then waits for the delay or an earlier notification. */
   async #applyDecision({ status, wait, state }: Decision): Promise<void> {
-    if (!state.hasVersion) this.#reader.version = ''
-    const delay = this.#getDelay(wait)
-    this.#phases.apply(status, Number.isFinite(delay) ? this.#environment.clock.now() + delay : null)
+    if (!state.hasResourceVersion) this.#reader.version = ''
+    const delayMs = this.#getDelayMs(wait)
+    this.#phaseTracker.apply(
+      status,
+      Number.isFinite(delayMs) ? this.#environment.clock.now() + delayMs : null,
+    )
     if (status.type === 'kindGone') this.#store.clear()
     if (status.type === 'denied') void this.#findReadableNamespaces(this.#api.session.knownNamespaces())
-    if (wait.type === 'hold') await this.#waitForRecheck(delay)
-    else if (delay > 0) await this.#retrySignal.wait(delay)
+    if (wait.type === 'hold') await this.#waitForRecheck(delayMs)
+    else if (delayMs > 0) await this.#retrySignal.wait(delayMs)
   }
 
   async #waitForRecheck(delayMs: number): Promise<void> {
@@ -187,7 +190,7 @@ export class Reflector {
     timer.cancel()
   }
 
-  #getDelay(wait: Decision['wait']): number {
+  #getDelayMs(wait: Decision['wait']): number {
     switch (wait.type) {
       case 'none':
         return 0
@@ -197,7 +200,7 @@ export class Reflector {
           ? maxPollIntervalMs
           : Math.min(Math.max(pollIntervalMs, this.#stepDurationMs * 5), maxPollIntervalMs)
       case 'pause':
-        return wait.milliseconds
+        return wait.delayMs
       case 'hold':
         return wait.recheckMs
       case 'backoff': {
@@ -205,10 +208,10 @@ export class Reflector {
         // Retry quickly, with jitter so that many watches do not reconnect at once.
         if (wait.failures === 0) return random() * 100
         const delays = backoffDelays(reconnectBackoff, random)
-        let delay = 0
-        for (let count = 0; count < Math.min(wait.failures, 20); count++) delay = delays.next().value
-        const { maxDelayMs = reconnectBackoff.maximum } = wait
-        return delay <= maxDelayMs ? delay : maxDelayMs * (1 - reconnectBackoff.jitter * random())
+        let delayMs = 0
+        for (let count = 0; count < Math.min(wait.failures, 20); count++) delayMs = delays.next().value
+        const { maxDelayMs = reconnectBackoff.maxMs } = wait
+        return delayMs <= maxDelayMs ? delayMs : maxDelayMs * (1 - reconnectBackoff.jitter * random())
       }
     }
   }
@@ -221,7 +224,7 @@ export class Reflector {
       canList: verbs?.includes('list') ?? true,
       canWatch,
       canStream: canWatch,
-      hasVersion: false,
+      hasResourceVersion: false,
       failures: 0,
       relists: 0,
     }
@@ -235,7 +238,7 @@ export class Reflector {
     for (;;) {
       const state = this.#api.session.state.get()
       if (this.#isClosed || state.phase === 'ready' || state.phase === 'unreachable') return
-      this.#phases.setSessionUnavailable(state)
+      this.#phaseTracker.setSessionUnavailable(state)
       await this.#sessionSignal.wait(Number.POSITIVE_INFINITY)
     }
   }
@@ -243,11 +246,11 @@ export class Reflector {
   async #waitUntilListable(): Promise<void> {
     const message = `The API server does not support list or watch for ${this.#describeTarget()}.`
     const error = { kind: 'invalid', message, context: this.#api.context } as const
-    this.#phases.apply({ type: 'failed', error }, null)
+    this.#phaseTracker.apply({ type: 'failed', error }, null)
     await this.#retrySignal.wait(Number.POSITIVE_INFINITY)
   }
 
-  #wake(): void {
+  #handleWakeUp(): void {
     this.#wakeCount++
     this.#reader.requireVersionCheck()
     this.#reader.interrupt({ type: 'woken' }, minInterruptAgeMs)
@@ -261,7 +264,7 @@ export class Reflector {
   #onSessionChange(phase: SessionPhase): void {
     const hasChanged = phase !== this.#sessionPhase
     if (phase === 'unreachable' || phase === 'connecting') this.#reader.requireVersionCheck()
-    if (phase !== 'ready') this.#environment.delivery.stop()
+    if (phase !== 'ready') this.#environment.buffering.stop()
     this.#sessionPhase = phase
     this.#sessionSignal.notify()
     if (hasChanged && (phase === 'ready' || phase === 'loginNeeded' || phase === 'closed'))
@@ -269,13 +272,13 @@ export class Reflector {
   }
 
   #handleDiscovery(): void {
-    const verbs = this.#getVerbs()
-    if (verbs === this.#verbs) return
-    this.#verbs = verbs
+    const verbs = this.#getVerbsKey()
+    if (verbs === this.#verbsKey) return
+    this.#verbsKey = verbs
     this.#retrySignal.notify()
   }
 
-  #getVerbs(): string {
+  #getVerbsKey(): string {
     return this.#api.find(this.#target.resource)?.verbs.join() ?? 'none'
   }
 
@@ -284,7 +287,7 @@ export class Reflector {
     if (this.#target.namespace !== '' || namespaces.length === 0 || this.phase.get().phase !== 'denied')
       return
     try {
-      this.#phases.addReadableNamespaces(
+      this.#phaseTracker.addReadableNamespaces(
         await this.#api.allowedNamespaces('list', this.#target.resource, namespaces),
       )
     } catch (error) {
@@ -292,7 +295,7 @@ export class Reflector {
     }
   }
 
-  #logOutcome(step: Step, outcome: Outcome, openMs: number): void {
+  #logOutcome(step: Step, outcome: WatchOutcome, openMs: number): void {
     const message = 'error' in outcome ? `${outcome.type}: ${outcome.error.message}` : ''
     const isRepeated = message === this.#lastLoggedMessage && openMs < logRepeatAfterMs
     this.#lastLoggedMessage = message
@@ -307,6 +310,6 @@ export class Reflector {
   #handleInternalError(error: unknown): void {
     this.#environment.log('error', `watch of ${this.#describeTarget()} failed`, error)
     const message = `Cannot watch ${this.#describeTarget()} because of an internal error. See the log in Diagnostics.`
-    this.#phases.apply({ type: 'failed', error: { kind: 'internal', message } }, null)
+    this.#phaseTracker.apply({ type: 'failed', error: { kind: 'internal', message } }, null)
   }
 }

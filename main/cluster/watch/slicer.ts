@@ -5,7 +5,7 @@ import type { Steps } from '#shared/async/index.ts'
  * Cooperative time slicing for the main thread. Work runs for a few milliseconds per event loop iteration,
  * one task at a time, so that input stays responsive while large lists load.
  */
-export class Slicer {
+export class TimeSlicer {
   readonly #budgetMs: number
   #sliceStartedAt: number | null = null
   readonly #waiters: (() => void)[] = []
@@ -32,7 +32,7 @@ export class Slicer {
   pause(): Promise<void> {
     return new Promise(resolve => {
       this.#waiters.push(resolve)
-      if (this.#waiters.length === 1) setImmediate(() => this.#release())
+      if (this.#waiters.length === 1) setImmediate(() => this.#resumeNext())
     })
   }
 
@@ -45,12 +45,12 @@ export class Slicer {
     }
   }
 
-  #release(): void {
+  #resumeNext(): void {
     const next = this.#waiters.shift()
-    if (this.#waiters.length > 0) setImmediate(() => this.#release())
+    if (this.#waiters.length > 0) setImmediate(() => this.#resumeNext())
     next?.()
   }
 }
 
 /** Shared by the graph and admission checks, so that together they use one slice per iteration. */
-export const diagnosisSlicer = new Slicer(3)
+export const checksTimeSlicer = new TimeSlicer(3)

@@ -23,10 +23,10 @@ export class StallGuard {
   }
 
   /** Starts the stall timer. Call just before a read, so that processing time is not counted. */
-  expect(expected: 'initialEvents' | 'restOfLine'): void {
+  startTimer(waitingFor: 'initialEvents' | 'restOfLine'): void {
     this.#waitingSince = this.#clock.elapsed()
     const timeoutMs =
-      expected === 'restOfLine' ? partialLineTimeoutMs : this.#initialTimeoutMs - this.#waitedMs
+      waitingFor === 'restOfLine' ? partialLineTimeoutMs : this.#initialTimeoutMs - this.#waitedMs
     if (timeoutMs <= 0) this.#onStall()
     else
       this.#timer = this.#clock.after(timeoutMs, () => {

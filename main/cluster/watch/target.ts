@@ -9,9 +9,9 @@ export function collectionPath({ resource, namespace }: WatchTarget): string {
 
 /** `pods in namespace shop`, `pods in all namespaces`, `nodes`. */
 export function describeTarget({ resource, namespace }: WatchTarget, isNamespaced: boolean): string {
-  const kind = resource.group === '' ? resource.resource : `${resource.resource}.${resource.group}`
-  if (namespace !== '') return `${kind} in namespace ${namespace}`
-  return isNamespaced ? `${kind} in all namespaces` : kind
+  const name = resource.group === '' ? resource.resource : `${resource.resource}.${resource.group}`
+  if (namespace !== '') return `${name} in namespace ${namespace}`
+  return isNamespaced ? `${name} in all namespaces` : name
 }
 
 /** Always includes plain JSON, because some aggregated API servers support nothing else. */
@@ -37,8 +37,11 @@ interface RequestOptions {
 }
 
 /** One page of a list. */
-export function listRequest(options: RequestOptions, limit: number, token: string): ApiRequest {
-  return collectionRequest(options, 'list', { limit, continue: token === '' ? undefined : token })
+export function listRequest(options: RequestOptions, limit: number, continueToken: string): ApiRequest {
+  return collectionRequest(options, 'list', {
+    limit,
+    continue: continueToken === '' ? undefined : continueToken,
+  })
 }
 
 /** A minimal list, used only to count objects. */
@@ -50,26 +53,30 @@ export function countRequest(options: RequestOptions): ApiRequest {
 }
 
 /** A watch that resumes from a resourceVersion. */
-export function watchRequest(options: RequestOptions, version: string, timeoutSeconds: number): ApiRequest {
+export function watchRequest(
+  options: RequestOptions,
+  resourceVersion: string,
+  timeoutSeconds: number,
+): ApiRequest {
   return collectionRequest(options, 'watch', {
     allowWatchBookmarks: true,
     timeoutSeconds,
-    resourceVersion: version,
+    resourceVersion,
   })
 }
 
 /** A one-second watch from a resourceVersion. It ends normally, so its connection can be reused. */
-export function checkRequest(options: RequestOptions, version: string): ApiRequest {
+export function shortWatchRequest(options: RequestOptions, resourceVersion: string): ApiRequest {
   return collectionRequest(options, 'watch', {
     includeObject: options.format === 'table' ? 'None' : undefined,
 
     timeoutSeconds: 1,
-    resourceVersion: version,
+    resourceVersion,
   })
 }
 
 /** A watch on one existing object. Without a resourceVersion, the server sends that object immediately. */
-export function probeRequest(options: RequestOptions, { namespace, name }: ObjectName): ApiRequest {
+export function objectWatchRequest(options: RequestOptions, { namespace, name }: ObjectName): ApiRequest {
   return {
     ...baseRequest({ ...options, format: 'metadata', target: { ...options.target, namespace } }, 'watch'),
 
@@ -85,13 +92,13 @@ export function nameSelector(name: string): string {
 }
 
 /** A minimal list that fails if the server has not reached the resourceVersion. */
-export function versionCheckRequest(options: RequestOptions, version: string): ApiRequest {
+export function versionCheckRequest(options: RequestOptions, resourceVersion: string): ApiRequest {
   const { query, ...request } = countRequest(options)
-  return { ...request, query: { ...query, resourceVersion: version, resourceVersionMatch: 'NotOlderThan' } }
+  return { ...request, query: { ...query, resourceVersion, resourceVersionMatch: 'NotOlderThan' } }
 }
 
 /** A streaming list: a watch that starts with all existing objects (KEP-3157). */
-export function streamRequest(options: RequestOptions, timeoutSeconds: number): ApiRequest {
+export function streamingListRequest(options: RequestOptions, timeoutSeconds: number): ApiRequest {
   return collectionRequest(options, 'watch', {
     sendInitialEvents: true,
     resourceVersionMatch: 'NotOlderThan',
@@ -115,7 +122,7 @@ function baseRequest(options: RequestOptions, verb: 'list' | 'watch') {
     path: collectionPath(options.target),
     accept: getAcceptHeader(options.format, verb),
     signal: options.signal,
-    ...(verb === 'watch' && { idleTimeout: null }),
+    ...(verb === 'watch' && { idleTimeoutMs: null }),
     purpose: `${verb} ${describeTarget(options.target, options.isNamespaced)}`,
     // The reflector handles 429 itself, so that the user sees the wait.
     whenThrottled: 'fail',

@@ -91,7 +91,7 @@ export interface WatchStore {
 
 export interface DecodeOptions {
   /** Parses integers beyond 2^53 as bigints. Needed for objects that are printed or written back. */
-  readonly isExact?: boolean
+  readonly preserveBigInts?: boolean
   /** Keeps the object or metadata that comes with each Table row. */
   readonly keepRowObjects?: boolean
   /** Accepts Table rows without an object. Their name comes from a cell, and their namespace from the target. */

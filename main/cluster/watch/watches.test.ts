@@ -35,11 +35,13 @@ afterEach(async () => {
   await eventually(() => expect(server.streams.size).toBe(0))
   api.close()
   await server.stop()
-  expect(session.wakeups.listenerCount + session.state.listenerCount + api.discovery.listenerCount).toBe(0)
+  expect(session.resumeCount.listenerCount + session.state.listenerCount + api.discovery.listenerCount).toBe(
+    0,
+  )
   expect(logLines.filter(line => line.startsWith('error'))).toEqual([])
 })
 
-function open(format: 'objects' | 'metadata' = 'metadata'): ObjectWatch {
+function openWatch(format: 'objects' | 'metadata' = 'metadata'): ObjectWatch {
   const watch = watches.objects(api, target, format)
   openWatches.push(watch)
   phases.push(watch.phase.get())
@@ -69,12 +71,12 @@ const waitUntilLive = (watch: ObjectWatch) =>
 const phaseSequence = () =>
   phases.map(({ phase }) => phase).filter((phase, index, all) => phase !== all[index - 1])
 const countLists = () => server.requests.filter(({ query }) => query.get('watch') === null).length
-const countStreams = () =>
+const countStreamingLists = () =>
   server.requests.filter(({ query }) => query.get('sendInitialEvents') === 'true').length
 
 describe('initial sync', () => {
   test('lists and watches with a single streaming request', async () => {
-    const watch = open()
+    const watch = openWatch()
     await waitUntilLive(watch)
     server.put('shop/d')
     server.remove('shop/a')
@@ -84,9 +86,9 @@ describe('initial sync', () => {
   })
 
   test('paginates and then watches if streaming lists are unsupported', async () => {
-    server.canStream = false
+    server.supportsStreamingList = false
     for (let index = 0; index < 1200; index++) server.put(`shop/p${index}`)
-    const watch = open()
+    const watch = openWatch()
     await waitUntilLive(watch)
     server.put('shop/later')
     await waitUntilLive(watch)
@@ -95,31 +97,31 @@ describe('initial sync', () => {
   })
 
   test('falls back when the server ignores sendInitialEvents', async () => {
-    server.script = ({ query }, response) => {
+    server.intercept = ({ query }, response) => {
       if (query.get('sendInitialEvents') !== 'true') return false
       response.writeHead(200).flushHeaders()
       return true
     }
-    const watch = open()
+    const watch = openWatch()
     await waitUntilLive(watch)
     expect(countLists()).toBe(1)
   })
 
   test.each(['ADDED', 'MODIFIED'])('falls back when %s events keep coming without a bookmark', async type => {
     const event = JSON.stringify({ type, object: { metadata: { namespace: 'shop', name: 'a' } } })
-    server.script = ({ query }, response) => {
+    server.intercept = ({ query }, response) => {
       if (!query.has('sendInitialEvents')) return false
       const timer = setInterval(() => response.write(`${event}\n`), 20)
       response.on('close', () => clearInterval(timer))
       return true
     }
-    const watch = open()
+    const watch = openWatch()
     await eventually(() => expect(watch.phase.get()).toEqual({ phase: 'live', fallback: 'listWatch' }))
     expect(watch.objects.size).toBe(3)
   })
 
   test('becomes stale and reconnects if the stream stalls in the middle of an event', async () => {
-    const watch = open()
+    const watch = openWatch()
     await waitUntilLive(watch)
     server.sendRaw('{"type":"MODIF')
     await eventually(() => expect(phaseSequence().slice(-2)).toEqual(['stale', 'live']))
@@ -127,14 +129,14 @@ describe('initial sync', () => {
 
   test('polls a kind that does not support watch', async () => {
     api = new TestApi(session, [{ ...pods, verbs: ['list'] }])
-    const watch = open()
+    const watch = openWatch()
     await waitUntilLive(watch)
     expect(server.requests.every(({ query }) => query.get('watch') === null)).toBe(true)
   })
 
   test('fails for a kind that supports neither list nor watch', () => {
     api = new TestApi(session, [{ ...pods, verbs: ['create'] }])
-    const watch = open()
+    const watch = openWatch()
     return eventually(() =>
       expect(watch.phase.get()).toMatchObject({
         phase: 'failed',
@@ -145,7 +147,7 @@ describe('initial sync', () => {
 
   test('sends no requests until the session is ready', async () => {
     session.setPhase('connecting')
-    const watch = open()
+    const watch = openWatch()
     await new Promise(resolve => setTimeout(resolve, 50))
     expect(server.requests).toHaveLength(0)
     expect(watch.phase.get()).toEqual({ phase: 'waiting' })
@@ -155,8 +157,8 @@ describe('initial sync', () => {
   })
 
   test('shares one stream between equal targets until the last release', async () => {
-    const first = open()
-    const second = open()
+    const first = openWatch()
+    const second = openWatch()
     await waitUntilLive(first)
     expect(server.streams.size).toBe(1)
     first.release()
@@ -169,7 +171,7 @@ describe('initial sync', () => {
 
 describe('content', () => {
   test('strips managedFields and last-applied-configuration from metadata, and sets the kind', async () => {
-    const watch = open('metadata')
+    const watch = openWatch('metadata')
     await waitUntilLive(watch)
     const object = watch.objects.get('shop/a')!
     expect(object.metadata.managedFields).toBeUndefined()
@@ -178,15 +180,15 @@ describe('content', () => {
   })
 
   test('sets kind and apiVersion on list items', async () => {
-    server.canStream = false
-    const watch = open('objects')
+    server.supportsStreamingList = false
+    const watch = openWatch('objects')
     await waitUntilLive(watch)
     expect(watch.objects.get('shop/a')).toMatchObject({ kind: 'Pod', apiVersion: 'v1' })
     expect(watch.objects.get('shop/a')?.metadata.managedFields).toHaveLength(1)
   })
 
   test('advances the version on a bookmark without adding an object', async () => {
-    const watch = open()
+    const watch = openWatch()
     await waitUntilLive(watch)
     server.version = 5000
     server.bookmark()
@@ -199,18 +201,18 @@ describe('content', () => {
 
 describe('recovery', () => {
   test('stays live and resumes when the server closes the watch', async () => {
-    const watch = open()
+    const watch = openWatch()
     await waitUntilLive(watch)
     await new Promise(resolve => setTimeout(resolve, 1100))
     server.endStreams()
     server.put('shop/d')
     await waitUntilLive(watch)
     expect(phaseSequence()).toEqual(['waiting', 'loading', 'live'])
-    expect(countStreams()).toBe(1)
+    expect(countStreamingLists()).toBe(1)
   })
 
   test('reconnects after a disconnect without missing events', async () => {
-    const watch = open()
+    const watch = openWatch()
     await waitUntilLive(watch)
     server.dropConnections()
     server.put('shop/d')
@@ -220,9 +222,9 @@ describe('recovery', () => {
   })
 
   test('keeps stale rows while the server is unreachable', async () => {
-    const watch = open()
+    const watch = openWatch()
     await waitUntilLive(watch)
-    server.script = (_, response) => {
+    server.intercept = (_, response) => {
       response.destroy()
       return true
     }
@@ -234,12 +236,12 @@ describe('recovery', () => {
     expect(phase.since).toBeGreaterThanOrEqual(disconnectedAt)
     expect(watch.objects.size).toBe(3)
     server.put('shop/d')
-    server.script = null
+    server.intercept = null
     await waitUntilLive(watch)
   })
 
   test.each(['410 ERROR event', '410 response'])('relists and keeps the rows after a %s', async variant => {
-    const watch = open()
+    const watch = openWatch()
     await waitUntilLive(watch)
     let minSize = 3
     watch.subscribe(() => {
@@ -249,14 +251,14 @@ describe('recovery', () => {
     server.compact()
     if (variant === '410 ERROR event') server.sendError(410, 'Expired')
     else server.endStreams()
-    await eventually(() => expect(countStreams()).toBe(2))
+    await eventually(() => expect(countStreamingLists()).toBe(2))
     await waitUntilLive(watch)
     expect(minSize).toBeGreaterThanOrEqual(3)
     expect(phaseSequence()).toEqual(['waiting', 'loading', 'live', 'relisting', 'live'])
   })
 
   test('backs off on repeated 410 errors', async () => {
-    const watch = open()
+    const watch = openWatch()
     await waitUntilLive(watch)
     const requestsBefore = server.requests.length
     const interval = setInterval(() => server.sendError(410, 'Expired'), 5)
@@ -267,25 +269,25 @@ describe('recovery', () => {
   })
 
   test('restarts pagination after a 410', async () => {
-    server.canStream = false
+    server.supportsStreamingList = false
     for (let index = 0; index < 1200; index++) server.put(`shop/p${index}`)
     let secondPageRequests = 0
-    server.script = ({ query }, response) => {
+    server.intercept = ({ query }, response) => {
       if (query.get('continue') !== '500' || secondPageRequests++ > 0) return false
       sendFailure(response, 410, 'Expired')
       return true
     }
-    const watch = open()
+    const watch = openWatch()
     await waitUntilLive(watch)
     expect(secondPageRequests).toBe(2)
     expect(countLists()).toBe(5)
   })
 
   test('retries the version check and relists after a restore from backup', async () => {
-    const watch = open()
+    const watch = openWatch()
     await waitUntilLive(watch)
     let checkCount = 0
-    server.script = ({ query }, response) => {
+    server.intercept = ({ query }, response) => {
       if (query.get('resourceVersionMatch') !== 'NotOlderThan' || query.has('watch')) return false
       if (++checkCount < 3) sendFailure(response, 503, 'ServiceUnavailable')
       else sendFailure(response, 504, 'Too large resource version')
@@ -297,9 +299,9 @@ describe('recovery', () => {
   })
 
   test('waits for a login after a 401', async () => {
-    const watch = open()
+    const watch = openWatch()
     await waitUntilLive(watch)
-    server.script = (_, response) => {
+    server.intercept = (_, response) => {
       sendFailure(response, 401, 'Unauthorized')
       return true
     }
@@ -308,7 +310,7 @@ describe('recovery', () => {
     const requestsBefore = server.requests.length
     await new Promise(resolve => setTimeout(resolve, 400))
     expect(server.requests.length).toBe(requestsBefore)
-    server.script = null
+    server.intercept = null
     server.put('shop/d')
     session.setPhase('ready')
     await waitUntilLive(watch)
@@ -317,11 +319,11 @@ describe('recovery', () => {
   test('reports readable namespaces after a 403', async () => {
     session.namespaces.set(['shop', 'web', 'bank'])
     api.readableNamespaces = ['shop', 'web']
-    server.script = (_, response) => {
+    server.intercept = (_, response) => {
       sendFailure(response, 403, 'Forbidden')
       return true
     }
-    const watch = open()
+    const watch = openWatch()
     await eventually(() =>
       expect(watch.phase.get()).toMatchObject({
         phase: 'denied',
@@ -336,25 +338,25 @@ describe('recovery', () => {
       expect(watch.phase.get()).toMatchObject({ readableNamespaces: ['shop', 'web', 'lab'] }),
     )
     expect(server.requests).toHaveLength(2)
-    server.script = null
+    server.intercept = null
     session.wake()
     await waitUntilLive(watch)
   })
 
   test('lists objects when only watch is forbidden', async () => {
-    server.script = ({ query }, response) => {
+    server.intercept = ({ query }, response) => {
       if (query.get('watch') === null) return false
       sendFailure(response, 403, 'Forbidden')
       return true
     }
-    const watch = open()
+    const watch = openWatch()
     await waitUntilLive(watch)
   })
 
   test('reports a removed kind after a 404 until discovery has it again', async () => {
-    const watch = open()
+    const watch = openWatch()
     await waitUntilLive(watch)
-    server.script = (_, response) => {
+    server.intercept = (_, response) => {
       sendFailure(response, 404, 'NotFound')
       return true
     }
@@ -364,16 +366,16 @@ describe('recovery', () => {
     const discovery = api.discovery.get()
     api.discovery.set({ ...discovery, resources: [] })
     await eventually(() => expect(watch.phase.get()).toMatchObject({ phase: 'kindGone' }))
-    server.script = null
+    server.intercept = null
     api.discovery.set(discovery)
     await waitUntilLive(watch)
   })
 
   test('honors Retry-After on a 429', async () => {
-    const watch = open()
+    const watch = openWatch()
     await waitUntilLive(watch)
     const requestTimes: number[] = []
-    server.script = (_, response) => {
+    server.intercept = (_, response) => {
       requestTimes.push(Date.now())
       if (requestTimes.length > 1) return false
       response.setHeader('retry-after', '1')
@@ -390,10 +392,10 @@ describe('recovery', () => {
   test.each(['{"type":"ADDED","obj\n', 'null\n', '{"type":"UNKNOWN","object":{}}\n'])(
     'relists with a reason after the malformed line %j',
     async line => {
-      const watch = open()
+      const watch = openWatch()
       await waitUntilLive(watch)
       server.sendRaw(line)
-      await eventually(() => expect(countStreams()).toBe(2))
+      await eventually(() => expect(countStreamingLists()).toBe(2))
       await waitUntilLive(watch)
       expect(phases).toContainEqual(
         expect.objectContaining({
@@ -405,14 +407,14 @@ describe('recovery', () => {
   )
 
   test('reports persistent 500 errors and also tries pagination', async () => {
-    server.script = (_, response) => {
+    server.intercept = (_, response) => {
       sendFailure(response, 500, 'InternalError')
       return true
     }
-    const watch = open()
+    const watch = openWatch()
     await eventually(() => expect(countLists()).toBeGreaterThan(0))
     expect(watch.phase.get()).toMatchObject({ phase: 'failed', error: { kind: 'serverFault' } })
-    server.script = null
+    server.intercept = null
     await waitUntilLive(watch)
   })
 
@@ -424,26 +426,26 @@ describe('recovery', () => {
       after: (milliseconds, run) => systemClock.after(milliseconds + (areTimersFrozen ? 1_000_000 : 0), run),
     }
     watches = createWatches({ clock, random: () => 0.5, log: (_level, message) => logLines.push(message) })
-    const watch = open()
+    const watch = openWatch()
     await waitUntilLive(watch)
     areTimersFrozen = true
-    server.script = (_, response) => {
+    server.intercept = (_, response) => {
       response.destroy()
       return true
     }
     server.dropConnections()
     await new Promise(resolve => setTimeout(resolve, 300))
-    const { length } = server.requests
+    const { length: requestCount } = server.requests
     await new Promise(resolve => setTimeout(resolve, 300))
-    expect(server.requests).toHaveLength(length)
+    expect(server.requests).toHaveLength(requestCount)
     areTimersFrozen = false
-    server.script = null
+    server.intercept = null
     session.wake()
     await waitUntilLive(watch)
   })
 
   test('becomes stale when the server is silent, then recovers', async () => {
-    const watch = open()
+    const watch = openWatch()
     await waitUntilLive(watch)
     const stalledAt = Date.now()
     server.isStalled = true
@@ -455,7 +457,7 @@ describe('recovery', () => {
   })
 
   test('relists if the stream stalls and its resourceVersion has expired', async () => {
-    const watch = open()
+    const watch = openWatch()
     await waitUntilLive(watch)
     server.streams.clear()
     server.put('shop/d')
@@ -464,7 +466,7 @@ describe('recovery', () => {
   })
 
   test('recovers from a stalled stream on a healthy server without missing events', async () => {
-    const watch = open()
+    const watch = openWatch()
     await waitUntilLive(watch)
     // The server forgets the stream; the connection stays open and silent.
     server.streams.clear()

@@ -1,12 +1,12 @@
 import type { ApiClient } from '#main/cluster/api/index.ts'
 import type { WatchFallback } from '#shared/ipc/index.ts'
 import { resourceKey } from '#shared/kube/index.ts'
-import { DeliveryMonitor } from './delivery.ts'
-import type { WatchEnvironment } from './environment.ts'
+import { BufferingDetector } from './delivery.ts'
+import type { WatchDependencies } from './environment.ts'
 import { Heartbeat } from './heartbeat.ts'
 import { metadataStoreFactory, ObjectWatchHandle, objectStoreFactory } from './objectStore.ts'
 import { Reflector } from './reflector.ts'
-import { Slicer } from './slicer.ts'
+import { TimeSlicer } from './slicer.ts'
 import type { SharedWatch, StoreFactory, Watches, WatchStore, WatchTarget } from './types.ts'
 
 interface Entry {
@@ -15,25 +15,25 @@ interface Entry {
   refCount: number
 }
 
-export function createWatches(options: Pick<WatchEnvironment, 'clock' | 'random' | 'log'>): Watches {
-  return new Registry({ ...options, slicer: new Slicer() })
+export function createWatches(options: Pick<WatchDependencies, 'clock' | 'random' | 'log'>): Watches {
+  return new WatchRegistry({ ...options, timeSlicer: new TimeSlicer() })
 }
 
-type ProcessEnvironment = Omit<WatchEnvironment, 'heartbeat' | 'delivery'>
+type SharedDependencies = Omit<WatchDependencies, 'heartbeat' | 'buffering'>
 
-class Registry implements Watches {
-  readonly #environment: ProcessEnvironment
-  readonly #environments = new WeakMap<ApiClient, WatchEnvironment>()
+class WatchRegistry implements Watches {
+  readonly #sharedDeps: SharedDependencies
+  readonly #depsByClient = new WeakMap<ApiClient, WatchDependencies>()
   /** Keyed by client, because a reopened context has a new client. */
   readonly #byClient = new Map<ApiClient, Map<StoreFactory<WatchStore>, Map<string, Entry>>>()
 
-  constructor(environment: ProcessEnvironment) {
-    this.#environment = environment
+  constructor(deps: SharedDependencies) {
+    this.#sharedDeps = deps
   }
 
   objects(api: ApiClient, target: WatchTarget, format: 'objects' | 'metadata'): ObjectWatchHandle {
     const factory = format === 'objects' ? objectStoreFactory : metadataStoreFactory
-    return new ObjectWatchHandle(this.share(api, target, factory), this.#environment.clock)
+    return new ObjectWatchHandle(this.share(api, target, factory), this.#sharedDeps.clock)
   }
 
   get openCount(): number {
@@ -49,7 +49,7 @@ class Registry implements Watches {
     let entry = entries.get(key)
     if (entry === undefined) {
       const store = factory.create(api, target)
-      const reflector = new Reflector(api, target, factory, store, this.#getEnvironment(api))
+      const reflector = new Reflector(api, target, factory, store, this.#getClientDeps(api))
       entry = { store, reflector, refCount: 0 }
       entries.set(key, entry)
     }
@@ -70,15 +70,15 @@ class Registry implements Watches {
     )
   }
 
-  #getEnvironment(api: ApiClient): WatchEnvironment {
-    const { clock, random } = this.#environment
-    const environment = this.#environments.get(api) ?? {
-      ...this.#environment,
+  #getClientDeps(api: ApiClient): WatchDependencies {
+    const { clock, random } = this.#sharedDeps
+    const deps = this.#depsByClient.get(api) ?? {
+      ...this.#sharedDeps,
       heartbeat: new Heartbeat(api.session, clock, random),
-      delivery: new DeliveryMonitor(clock),
+      buffering: new BufferingDetector(clock),
     }
-    this.#environments.set(api, environment)
-    return environment
+    this.#depsByClient.set(api, deps)
+    return deps
   }
 
   #getOrCreateEntries(api: ApiClient, factory: StoreFactory<WatchStore>): Map<string, Entry> {

@@ -6,7 +6,7 @@ const managedFieldsKey = Buffer.from(',"managedFields":[')
 const eventSuffix = Buffer.from(']}}}]}}')
 
 /** The end of an array with another field after it. Within managedFields there are no arrays. */
-const endOfOtherArray = Buffer.from('],"')
+const arrayEndBeforeField = Buffer.from('],"')
 
 /**
  * Parses a watch line, skipping managedFields, which make up most of its bytes. The fast path requires the
@@ -18,7 +18,7 @@ const endOfOtherArray = Buffer.from('],"')
  */
 export function parseWithoutManagedFields(line: Buffer): unknown {
   const keyIndex = line.indexOf(managedFieldsKey)
-  if (keyIndex >= 0 && endsWith(line, eventSuffix) && line.indexOf(endOfOtherArray, keyIndex) < 0) {
+  if (keyIndex >= 0 && endsWith(line, eventSuffix) && line.indexOf(arrayEndBeforeField, keyIndex) < 0) {
     const parsed = tryParseJson(
       line.toString('utf8', 0, keyIndex) + line.toString('utf8', line.length - eventSuffix.length + 1),
     )

@@ -1,17 +1,17 @@
 import { describe, expect, it } from 'vitest'
 import type { KubeObject } from '#shared/kube/index.ts'
-import { createMinimalGrant } from '#shared/rbac/permissions.ts'
+import { createMinimalRbac } from '#shared/rbac/permissions.ts'
 import { accessRequest, identityOfSubject, userSubject } from '#shared/rbac/subjects.ts'
 import { computeAccessEffects } from './changes.ts'
 
 const ada = userSubject('ada')
 /** Returns a Role and RoleBinding that give ada one permission in the namespace shop. */
 const grant = (verb: string, resource: string) =>
-  createMinimalGrant(ada, accessRequest(verb, resource, 'shop')) as [KubeObject, KubeObject]
+  createMinimalRbac(ada, accessRequest(verb, resource, 'shop')) as [KubeObject, KubeObject]
 const [role, binding] = grant('get', 'secrets')
-const createGrant = grant('create', 'rolebindings.rbac.authorization.k8s.io')
-const bindGrant = grant('bind', 'roles.rbac.authorization.k8s.io')
-const deleteBinding = (others: readonly KubeObject[]) =>
+const canCreateBindings = grant('create', 'rolebindings.rbac.authorization.k8s.io')
+const canBindRoles = grant('bind', 'roles.rbac.authorization.k8s.io')
+const effectsOfDeletingBinding = (others: readonly KubeObject[]) =>
   computeAccessEffects([role, binding, ...others], [{ before: binding, after: null }], identityOfSubject(ada))
     .effects
 
@@ -22,9 +22,13 @@ it('lists gained permissions by subject', () => {
 })
 
 it('warns of a lockout only if the user could not restore the binding', () => {
-  expect(deleteBinding([])[0]?.causes[0]?.message).toBe('You would have no permission to create it.')
-  expect(deleteBinding(createGrant)[0]?.causes[0]?.message).toContain('permissions that you no longer hold')
-  expect(deleteBinding([...createGrant, ...bindGrant]).map(({ id }) => id)).toEqual([
+  expect(effectsOfDeletingBinding([])[0]?.causes[0]?.message).toBe(
+    'You would have no permission to create it.',
+  )
+  expect(effectsOfDeletingBinding(canCreateBindings)[0]?.causes[0]?.message).toContain(
+    'permissions that you no longer hold',
+  )
+  expect(effectsOfDeletingBinding([...canCreateBindings, ...canBindRoles]).map(({ id }) => id)).toEqual([
     'ownPermissionsLost',
     'permissionsLost',
   ])
@@ -113,17 +117,19 @@ describe('a binding whose role cannot be read', () => {
     subjects,
   })
   const [ownBinding, bob] = [adminBinding([ada]), userSubject('bob')]
-  const review = (
+  const getEffects = (
     before: KubeObject,
     after: KubeObject | null,
     others: readonly KubeObject[] = [],
-    kinds = ['ClusterRole'],
-  ) => computeAccessEffects([before, ...others], [{ before, after }], identityOfSubject(ada), kinds).effects
-  const effectIds = (...args: Parameters<typeof review>) => review(...args).map(({ id }) => id)
+    unreadableKinds = ['ClusterRole'],
+  ) =>
+    computeAccessEffects([before, ...others], [{ before, after }], identityOfSubject(ada), unreadableKinds)
+      .effects
+  const effectIds = (...args: Parameters<typeof getEffects>) => getEffects(...args).map(({ id }) => id)
 
   it('lists who gains and loses the role, and warns of a lockout', () => {
     const message = 'ClusterRole shop-admin in namespace shop'
-    expect(review(ownBinding, adminBinding([bob]))).toMatchObject([
+    expect(getEffects(ownBinding, adminBinding([bob]))).toMatchObject([
       { id: 'possibleLockout', severity: 'danger' },
       { id: 'rolesLost', causes: [{ source: 'User ada', message }] },
       { id: 'rolesGained', causes: [{ source: 'User bob', message }] },
@@ -144,53 +150,53 @@ describe('a binding whose role cannot be read', () => {
   })
 
   it('reports only a possible lockout while the user keeps an unreadable role', () => {
-    expect(review(binding, null, [role, ownBinding])[0]?.headline).toMatch(/^May lock you out/)
-    expect(review(binding, null, [role])[0]?.headline).toMatch(/^Would lock you out/)
+    expect(getEffects(binding, null, [role, ownBinding])[0]?.headline).toMatch(/^May lock you out/)
+    expect(getEffects(binding, null, [role])[0]?.headline).toMatch(/^Would lock you out/)
   })
 })
 
 describe('escalation paths', () => {
-  const account = (name: string) => userSubject(`system:serviceaccount:${name}`)
+  const serviceAccount = (name: string) => userSubject(`system:serviceaccount:${name}`)
   const stored = [
-    ...createMinimalGrant(account('data:admin'), accessRequest('*', '*.*')),
-    ...createMinimalGrant(
-      account('shop:deployer'),
+    ...createMinimalRbac(serviceAccount('data:admin'), accessRequest('*', '*.*')),
+    ...createMinimalRbac(
+      serviceAccount('shop:deployer'),
       accessRequest('create', 'serviceaccounts/token', 'data', 'admin'),
     ),
   ]
-  const addObjects = (added: readonly KubeObject[], others: readonly KubeObject[] = []) =>
+  const evaluateAddition = (added: readonly KubeObject[], others: readonly KubeObject[] = []) =>
     computeAccessEffects(
       [...stored, ...others],
       added.map(after => ({ before: null, after })),
       null,
     )
-  const jobGrant = grant('create', 'jobs.batch')
+  const canCreateJobs = grant('create', 'jobs.batch')
 
   it('reports a new path with its steps', () => {
     const message =
       'Could run a Pod as ServiceAccount shop/deployer, then request a token for ServiceAccount data/admin, which is a cluster administrator.'
-    expect(addObjects(jobGrant).effects).toMatchObject([
+    expect(evaluateAddition(canCreateJobs).effects).toMatchObject([
       { id: 'escalation', severity: 'danger', causes: [{ source: 'User ada', message }] },
       { id: 'permissionsGained' },
     ])
   })
 
   it('reports subjects that can escalate through a newly added administrator', () => {
-    const added = createMinimalGrant(account('ci:runner'), accessRequest('*', '*.*'))
-    const { effects } = addObjects(added, createMinimalGrant(ada, accessRequest('create', 'pods', 'ci')))
+    const added = createMinimalRbac(serviceAccount('ci:runner'), accessRequest('*', '*.*'))
+    const { effects } = evaluateAddition(added, createMinimalRbac(ada, accessRequest('create', 'pods', 'ci')))
     expect(effects[0]?.causes.map(({ source }) => source)).toEqual(['ServiceAccount ci/runner', 'User ada'])
   })
 
   it('does not report a harmless grant, or a subject that had a path already', () => {
     for (const { effects } of [
-      addObjects(grant('get', 'pods')),
-      addObjects(jobGrant, grant('create', 'pods')),
+      evaluateAddition(grant('get', 'pods')),
+      evaluateAddition(canCreateJobs, grant('create', 'pods')),
     ])
       expect(effects.map(({ id }) => id)).toEqual(['permissionsGained'])
   })
 
   it('finds an escalation path in a cluster with more than 1,000 subjects', () => {
-    expect(addObjects(jobGrant, [bindingTo('many', numberedNames('u', 1000))])).toMatchObject({
+    expect(evaluateAddition(canCreateJobs, [bindingTo('many', numberedNames('u', 1000))])).toMatchObject({
       effects: [{ id: 'escalation' }, { id: 'permissionsGained' }],
       gaps: [],
     })

@@ -1,11 +1,11 @@
 import type { ImpactCause, ImpactEffect } from '#shared/ipc/index.ts'
 import { type KubeObject, textAt } from '#shared/kube/index.ts'
 import type { PlannedChanges } from '#shared/policy/audit/types.ts'
-import { createPermissionDiffer, diffPermissions, TooManyPermissions } from '#shared/rbac/changes.ts'
+import { createPermissionDiffer, diffPermissions, TooManyPermissionsError } from '#shared/rbac/changes.ts'
 import { AccessModel, type Binding } from '#shared/rbac/model.ts'
 import { expandPermissions, toScopedRules } from '#shared/rbac/permissions.ts'
 import type { Subject } from '#shared/rbac/request.ts'
-import { accessRequest, rbacLabel, requestText } from '#shared/rbac/subjects.ts'
+import { accessRequest, formatAccessRequest, rbacLabel } from '#shared/rbac/subjects.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { createCause, createEffect, maxCauses } from './effects.ts'
 import { malformedMessages, rbacGroup } from './inputs.ts'
@@ -30,7 +30,7 @@ const labelOf = (object: KubeObject): string =>
 export function computeAccessEffects(
   stored: readonly KubeObject[],
   changes: readonly Change[],
-  self: Subject | null,
+  currentUser: Subject | null,
   unreadableKinds: readonly string[] = [],
 ): { readonly effects: readonly ImpactEffect[]; readonly gaps: readonly string[] } {
   const changedLabels = new Set(changes.flatMap(({ before, after }) => before ?? after ?? []).map(labelOf))
@@ -54,14 +54,14 @@ export function computeAccessEffects(
       (role.kind === 'ClusterRole' && [before, after].some(model => model.absentDefaultRoles.has(role.name))))
   const isAffected = (binding: Binding): boolean =>
     hasUnknownRole(binding) && changedLabels.has(rbacLabel(binding.ref))
-  const unknownRoleEffects = getUnknownRoleEffects(before, after, isAffected, self)
+  const unknownRoleEffects = getUnknownRoleEffects(before, after, isAffected, currentUser)
   try {
-    const effects = computeEffects(before, after, changes, self, hasUnknownRole)
+    const effects = computeEffects(before, after, changes, currentUser, hasUnknownRole)
     const hasGains = effects.some(({ id, count }) => id === 'permissionsGained' && count > 0)
     const escalationEffects = hasGains ? [getEscalationEffect(before, after)] : []
     return { effects: sortBySeverity([...unknownRoleEffects, ...effects, ...escalationEffects]), gaps }
   } catch (error) {
-    if (!(error instanceof TooManyPermissions)) throw error
+    if (!(error instanceof TooManyPermissionsError)) throw error
     return {
       effects: sortBySeverity(unknownRoleEffects),
       gaps: [...gaps, 'The change affects too many permissions to compare.'],
@@ -80,7 +80,7 @@ function computeEffects(
   before: AccessModel,
   after: AccessModel,
   changes: readonly Change[],
-  self: Subject | null,
+  currentUser: Subject | null,
   hasUnknownRole: (binding: Binding) => boolean,
 ): readonly ImpactEffect[] {
   const subjects = diffPermissions(before, after)
@@ -92,24 +92,29 @@ function computeEffects(
         createCause(rbacLabel(entry.subject), index < maxCauses ? summarizePermissions(entry[side]) : ''),
       ),
   )
-  const lostOwnBindings = self === null ? [] : createPermissionDiffer(after)(self, before.bindingsOf(self))
-  const sources = getSourceLabels(lostOwnBindings)
+  const lostOwnBindings =
+    currentUser === null ? [] : createPermissionDiffer(after)(currentUser, before.bindingsOf(currentUser))
+  const lostSources = getSourceLabels(lostOwnBindings)
   const undoBlockers = changes.flatMap(change =>
-    self === null || lostOwnBindings.length === 0 ? [] : findUndoBlocker(change, after, self, sources),
+    currentUser === null || lostOwnBindings.length === 0
+      ? []
+      : findUndoBlocker(change, after, currentUser, lostSources),
   )
   const ownCause =
     lostOwnBindings.length === 0
       ? []
-      : [createCause(`You (${self?.username}) would lose`, summarizePermissions(lostOwnBindings))]
+      : [createCause(`You (${currentUser?.username}) would lose`, summarizePermissions(lostOwnBindings))]
   // If the user remains bound to a role that could not be read, it might let them undo the change. Built-in
   // bindings are ignored, because they grant too little for that.
   const keepsUnknownRole =
-    self !== null &&
+    currentUser !== null &&
     undoBlockers.length > 0 &&
     changes
       .flatMap(change => change.before ?? change.after ?? [])
       .some(object =>
-        after.bindingsOf(self, namespaceOf(object)).some(entry => !entry.isDefault && hasUnknownRole(entry)),
+        after
+          .bindingsOf(currentUser, namespaceOf(object))
+          .some(entry => !entry.isDefault && hasUnknownRole(entry)),
       )
   const lockoutHeadline = keepsUnknownRole
     ? 'May lock you out: the roles that you can read would not let you undo this change'
@@ -146,14 +151,17 @@ function getSourceLabels(bindings: readonly Binding[]): ReadonlySet<string> {
 function findUndoBlocker(
   { before, after }: Change,
   model: AccessModel,
-  self: Subject,
+  currentUser: Subject,
   lostSources: ReadonlySet<string>,
 ): ImpactCause | [] {
   const object = before ?? after
   if (object === null) return []
   const label = labelOf(object)
   const can = (verb: string, kind = object.kind, name = object.metadata.name): boolean =>
-    model.can(self, accessRequest(verb, `${kind.toLowerCase()}s.${rbacGroup}`, namespaceOf(object), name))
+    model.can(
+      currentUser,
+      accessRequest(verb, `${kind.toLowerCase()}s.${rbacGroup}`, namespaceOf(object), name),
+    )
   const verbs = before === null ? ['delete'] : after === null ? ['create'] : ['update', 'patch']
   if (!verbs.some(verb => can(verb, object.kind, verb === 'create' ? '' : object.metadata.name)))
     return createCause(label, `You would have no permission to ${verbs[0]} it.`)
@@ -179,7 +187,7 @@ function summarizePermissions(bindings: readonly Binding[]): string {
   })
   const groups = [
     ...Map.groupBy(permissions, entry =>
-      requestText({ ...entry, verb: '' }).replace(/^\*\.\*/, 'all resources'),
+      formatAccessRequest({ ...entry, verb: '' }).replace(/^\*\.\*/, 'all resources'),
     ),
   ]
   const descriptions = groups

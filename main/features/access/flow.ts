@@ -4,31 +4,31 @@ import {
   itemsOf,
   type KubeObject,
   numberAt,
-  type SourceNote,
+  type SourceLoadState,
   textAt,
-  toStrictSourceNote,
+  toStrictLoadState,
 } from '#shared/kube/index.ts'
 import { classifyRequest, orderFlowSchemas } from '#shared/rbac/flowControl.ts'
 import { isLoading } from './inputs.ts'
 import { type AccessQueryInput, noSubjectMessage, resolveIdentity } from './queryInput.ts'
 
-export const flowGroup = 'flowcontrol.apiserver.k8s.io'
+export const flowControlGroup = 'flowcontrol.apiserver.k8s.io'
 
 export function evaluateFlowControl(
   sources: Sources,
   input: AccessQueryInput,
-): { readonly notes: readonly SourceNote[]; readonly result: FlowResult | null } {
-  const flowSchemas = sources.readKind(flowGroup, 'FlowSchema')
-  const priorityLevels = sources.readKind(flowGroup, 'PriorityLevelConfiguration')
+): { readonly notes: readonly SourceLoadState[]; readonly result: FlowResult | null } {
+  const flowSchemas = sources.readKind(flowControlGroup, 'FlowSchema')
+  const priorityLevels = sources.readKind(flowControlGroup, 'PriorityLevelConfiguration')
   const notes = [
-    toStrictSourceNote('FlowSchema', flowSchemas),
-    toStrictSourceNote('PriorityLevelConfiguration', priorityLevels),
+    toStrictLoadState('FlowSchema', flowSchemas),
+    toStrictLoadState('PriorityLevelConfiguration', priorityLevels),
   ]
   if (isLoading(notes)) return { notes, result: null }
-  const ordered = orderFlowSchemas(itemsOf(flowSchemas), itemsOf(priorityLevels))
+  const orderedSchemas = orderFlowSchemas(itemsOf(flowSchemas), itemsOf(priorityLevels))
   const isLoaded = notes.every(({ state }) => state === 'live' || state === 'stale')
   const identity = resolveIdentity(input)
-  const classification = identity && classifyRequest(ordered, identity, input.request)
+  const classification = identity && classifyRequest(orderedSchemas, identity, input.request)
   const match =
     identity === null
       ? noSubjectMessage
@@ -37,7 +37,7 @@ export function evaluateFlowControl(
     notes,
     result: {
       type: 'flow',
-      schemas: ordered.map(({ rules: _rules, ...schema }) => {
+      schemas: orderedSchemas.map(({ rules: _rules, ...schema }) => {
         const level = itemsOf(priorityLevels).find(({ metadata }) => metadata.name === schema.priorityLevel)
         return {
           ...schema,

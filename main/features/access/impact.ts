@@ -1,4 +1,4 @@
-import { Reviews } from '#main/cluster/api/index.ts'
+import { ReviewCache } from '#main/cluster/api/index.ts'
 import { LiveView } from '#main/cluster/live/index.ts'
 import type { Impact, StreamSource } from '#shared/ipc/index.ts'
 import { getSourceWarnings, isEqual, type KubeObject, parseApiVersion, textAt } from '#shared/kube/index.ts'
@@ -12,7 +12,7 @@ import {
   rbacGroup,
   rbacKinds,
 } from './inputs.ts'
-import { currentUser } from './queryInput.ts'
+import { getCurrentUser } from './queryInput.ts'
 
 const isRbac = (object: KubeObject | null): boolean =>
   object !== null &&
@@ -31,13 +31,13 @@ const pendingImpact: Impact = {
 
 /** Streams the permissions that a plan grants and revokes. Returns null if no role or binding changes. */
 export function watchAccessImpact(
-  { contexts, watches, clock, sourcesFor, fromSnapshot }: AccessDependencies,
+  { contexts, watches, clock, sourcesFor, isSnapshot }: AccessDependencies,
   planned: PlannedChanges,
   notify: () => void,
 ): StreamSource<unknown, Impact> | null {
   const { context } = planned
   const changes = planned.changes.filter(({ before, after }) => isRbac(before) || isRbac(after))
-  const dryRunGaps = planned.unknown
+  const dryRunGaps = planned.unpreviewed
     .filter(({ kind }) => rbacKinds.includes(kind))
     .map(({ title }) => `The request “${title}” has no dry run result, so its impact is unknown.`)
   if (changes.length + dryRunGaps.length === 0) return null
@@ -45,18 +45,18 @@ export function watchAccessImpact(
   const view = new LiveView({ api, watches, clock, notify, debounceMs: 200 })
   const { onChange } = view
   const reviews = view.register(
-    new Reviews(api.session, { isEnabled: !fromSnapshot(context), clock, onChange }),
+    new ReviewCache(api.session, { isEnabled: !isSnapshot(context), clock, onChange }),
   )
   const reader = new RbacReader()
   const worker = view.register(createAccessWorker<ImpactJob, ReturnType<typeof computeAccessEffects>>())
   return view.start((sources): Impact => {
-    const { notes, objects } = reader.read(sourcesFor(context, sources))
-    const self = currentUser(reviews)
+    const { loadStates: statuses, objects } = reader.read(sourcesFor(context, sources))
+    const user = getCurrentUser(reviews)
     reviews.flush()
-    if (isLoading(notes) || self === undefined) return pendingImpact
-    const unreadable = notes.filter(({ state }) => state === 'unreadable')
+    if (isLoading(statuses) || user === undefined) return pendingImpact
+    const unreadable = statuses.filter(({ state }) => state === 'unreadable')
     const forbidden = unreadable.filter(({ error }) => error?.reason === 'Forbidden')
-    const job: ImpactJob = [objects, changes, self, unreadable.map(note => note.kind)]
+    const job: ImpactJob = [objects, changes, user, unreadable.map(status => status.kind)]
     if (!isEqual(worker.last?.job, job)) void worker.start(job, onChange)
     if (worker.last === undefined) return pendingImpact
     const { effects, gaps: analysisGaps } = worker.last.result
@@ -65,9 +65,9 @@ export function watchAccessImpact(
       ...(forbidden.length > 0
         ? ['You cannot read all roles and bindings, so some effects may be missing.']
         : []),
-      ...getSourceWarnings(notes.filter(note => !forbidden.includes(note))),
+      ...getSourceWarnings(statuses.filter(status => !forbidden.includes(status))),
       ...analysisGaps,
-      ...(self === null && !fromSnapshot(context)
+      ...(user === null && !isSnapshot(context)
         ? ['The current user is unknown, so a lockout was not checked.']
         : []),
     ]

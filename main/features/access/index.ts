@@ -1,12 +1,12 @@
 /** IPC handlers for access queries, computed live from RBAC objects and confirmed with access reviews. */
 
-import { Reviews } from '#main/cluster/api/index.ts'
+import { ReviewCache } from '#main/cluster/api/index.ts'
 import { LiveView, type Sources } from '#main/cluster/live/index.ts'
 import type { AccessQuery, AccessState, HandlersOf, StreamSource } from '#shared/ipc/index.ts'
 import { type ContextId, itemsOf } from '#shared/kube/index.ts'
-import { evaluateFlowControl, flowGroup } from './flow.ts'
+import { evaluateFlowControl, flowControlGroup } from './flow.ts'
 import { type AccessDependencies, isLoading, RbacReader } from './inputs.ts'
-import { type AccessQueryInput, buildRequests, currentUser, maxVerbs } from './queryInput.ts'
+import { type AccessQueryInput, buildRequests, getCurrentUser, maxVerbs } from './queryInput.ts'
 import { RiskReader } from './risks.ts'
 import { checkAccess, listPermissions } from './subject.ts'
 import { whoCan } from './whoCan.ts'
@@ -24,7 +24,7 @@ export function createAccessHandlers(
     'access.flowSchemaName': ({ context, uid }, notify) =>
       new LiveView({ api: contexts.get(context), watches, clock, notify }).start(
         sources =>
-          itemsOf(sources.readKind(flowGroup, 'FlowSchema', { format: 'metadata' })).find(
+          itemsOf(sources.readKind(flowControlGroup, 'FlowSchema', { format: 'metadata' })).find(
             ({ metadata }) => metadata.uid === uid,
           )?.metadata.name ?? '',
       ),
@@ -32,7 +32,7 @@ export function createAccessHandlers(
 }
 
 function openAccessView(
-  { contexts, watches, clock, sourcesFor, fromSnapshot }: AccessDependencies,
+  { contexts, watches, clock, sourcesFor, isSnapshot }: AccessDependencies,
   context: ContextId,
   defaultNamespace: string,
   initialQuery: AccessQuery,
@@ -42,7 +42,7 @@ function openAccessView(
   const view = new LiveView({ api, watches, clock, notify, debounceMs: 100 })
   const { onChange } = view
   const reviews = view.register(
-    new Reviews(api.session, { isEnabled: !fromSnapshot(context), clock, onChange }),
+    new ReviewCache(api.session, { isEnabled: !isSnapshot(context), clock, onChange }),
   )
   const reader = new RbacReader()
   let riskReader: RiskReader | undefined
@@ -51,11 +51,11 @@ function openAccessView(
     sources: Sources,
     input: AccessQueryInput,
   ): Pick<AccessState, 'sources' | 'result'> => {
-    const { notes } = input.rbac
+    const { loadStates } = input.rbac
     if (query.type === 'risks') {
-      riskReader ??= new RiskReader(view, fromSnapshot(context))
+      riskReader ??= new RiskReader(view, isSnapshot(context))
       const evaluation = riskReader.read(sources, input.rbac)
-      return { sources: [...notes, ...evaluation.notes], result: evaluation.result }
+      return { sources: [...loadStates, ...evaluation.notes], result: evaluation.result }
     }
     riskReader?.close()
     riskReader = undefined
@@ -63,18 +63,18 @@ function openAccessView(
       const evaluation = evaluateFlowControl(sources, input)
       return { sources: evaluation.notes, result: evaluation.result }
     }
-    if (isLoading(notes)) return { sources: notes, result: null }
+    if (isLoading(loadStates)) return { sources: loadStates, result: null }
     if (query.type === 'permissions')
-      return { sources: notes, result: listPermissions(input, defaultNamespace) }
+      return { sources: loadStates, result: listPermissions(input, defaultNamespace) }
     if (input.request.verb === '' || query.resource === '')
-      return { sources: notes, result: 'Choose a verb and a resource.' }
+      return { sources: loadStates, result: 'Choose a verb and a resource.' }
     if (input.requests.length > maxVerbs)
-      return { sources: notes, result: `Choose at most ${maxVerbs} verbs.` }
-    return { sources: notes, result: query.type === 'check' ? checkAccess(input) : whoCan(input) }
+      return { sources: loadStates, result: `Choose at most ${maxVerbs} verbs.` }
+    return { sources: loadStates, result: query.type === 'check' ? checkAccess(input) : whoCan(input) }
   }
   view.register({ close: () => riskReader?.close() })
-  const compute = (live: Sources): AccessState => {
-    const sources = sourcesFor(context, live)
+  const compute = (liveSources: Sources): AccessState => {
+    const sources = sourcesFor(context, liveSources)
     const resolved = buildRequests(query, sources.served.resources)
     const namespace = resolved.requests.map(({ request }) => request.namespace).find(Boolean) ?? '*'
     const namespaceByQueryType = {
@@ -85,7 +85,7 @@ function openAccessView(
       whoCan: resolved.requests.some(({ inAnyNamespace }) => inAnyNamespace) ? '' : namespace,
     }
     const rbac = reader.read(sources, namespaceByQueryType[query.type])
-    const self = currentUser(reviews)
+    const self = getCurrentUser(reviews)
     const evaluation =
       self === undefined
         ? { sources: [], result: null }

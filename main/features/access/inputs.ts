@@ -1,13 +1,13 @@
 import type { Sources, ViewDependencies } from '#main/cluster/live/index.ts'
-import { LiveJob } from '#main/platform/workers/liveJob.ts'
+import { CachingJobWorker } from '#main/platform/workers/liveJob.ts'
 import { workerUrl } from '#main/platform/workers/spawn.ts'
 import {
   type ContextId,
   getListError,
   itemsOf,
   type KubeObject,
-  type SourceNote,
-  toStrictSourceNote,
+  type SourceLoadState,
+  toStrictLoadState,
 } from '#shared/kube/index.ts'
 import { AccessModel } from '#shared/rbac/model.ts'
 import { rbacLabel } from '#shared/rbac/subjects.ts'
@@ -15,11 +15,11 @@ import { rbacLabel } from '#shared/rbac/subjects.ts'
 export interface AccessDependencies extends ViewDependencies {
   /** Wraps `sources` to flag data that may be missing from a snapshot. */
   readonly sourcesFor: (context: ContextId, sources: Sources) => Sources
-  readonly fromSnapshot: (context: ContextId) => boolean
+  readonly isSnapshot: (context: ContextId) => boolean
 }
 
 export interface Rbac {
-  readonly notes: readonly SourceNote[]
+  readonly loadStates: readonly SourceLoadState[]
   /** The same array instance until a role or binding changes. */
   readonly objects: readonly KubeObject[]
   readonly model: AccessModel
@@ -30,11 +30,15 @@ export interface Rbac {
 export const rbacGroup = 'rbac.authorization.k8s.io'
 export const rbacKinds = ['ClusterRole', 'ClusterRoleBinding', 'Role', 'RoleBinding']
 
-export const createAccessWorker = <Job, Result>(): LiveJob<Job, Result> =>
-  new LiveJob({ url: workerUrl(import.meta.url, 'access-worker'), memoryMb: 1024, timeoutMs: 60_000 })
+export const createAccessWorker = <Job, Result>(): CachingJobWorker<Job, Result> =>
+  new CachingJobWorker({
+    url: workerUrl(import.meta.url, 'access-worker'),
+    memoryMb: 1024,
+    timeoutMs: 60_000,
+  })
 
-export const isLoading = (notes: readonly SourceNote[]): boolean =>
-  notes.some(({ state }) => state === 'loading')
+export const isLoading = (loadStates: readonly SourceLoadState[]): boolean =>
+  loadStates.some(({ state }) => state === 'loading')
 
 export function malformedMessages({ malformed }: AccessModel): readonly string[] {
   return malformed.map(({ ref, field }) => `${rbacLabel(ref)}: ${field} is malformed.`)
@@ -61,11 +65,11 @@ export class RbacReader {
       this.#items = items
       this.#cache = { objects, model: new AccessModel(objects) }
     }
-    const notes = lists.flatMap(({ kind, list, isNeeded }) =>
-      isNeeded ? toStrictSourceNote(kind, list) : [],
+    const loadStates = lists.flatMap(({ kind, list, isNeeded }) =>
+      isNeeded ? toStrictLoadState(kind, list) : [],
     )
     const { model } = this.#cache
-    const hasAllRoles = notes.some(({ kind, state }) => kind === 'ClusterRole' && state === 'live')
+    const hasAllRoles = loadStates.some(({ kind, state }) => kind === 'ClusterRole' && state === 'live')
     const missingRoles = hasAllRoles ? [...model.absentDefaultRoles] : []
     const gaps = [
       ...malformedMessages(model),
@@ -73,6 +77,6 @@ export class RbacReader {
         name => `The default ClusterRole ${name} is bound but not included, so its rules are unknown.`,
       ),
     ]
-    return { notes, gaps, ...this.#cache }
+    return { loadStates, gaps, ...this.#cache }
   }
 }

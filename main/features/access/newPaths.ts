@@ -10,18 +10,18 @@ const rbacOnly = { pods: [], tokens: [] }
 
 function formatPath({ steps }: EscalationPath): string {
   if (steps.length === 0) return 'Would be a cluster administrator.'
-  const texts = steps.map(({ summary, to }) => (to === null ? summary : `${summary} ${rbacLabel(to)}`))
-  return `Could ${texts.join(', then ')}${steps.at(-1)?.to ? ', which is a cluster administrator' : ''}.`
+  const stepTexts = steps.map(({ summary, to }) => (to === null ? summary : `${summary} ${rbacLabel(to)}`))
+  return `Could ${stepTexts.join(', then ')}${steps.at(-1)?.to ? ', which is a cluster administrator' : ''}.`
 }
 
 export function getEscalationEffect(before: AccessModel, after: AccessModel): ImpactEffect {
-  const existingSubjects = new Set(
+  const subjectsWithPath = new Set(
     findEscalationPaths(before, rbacOnly).map(({ subject }) => subjectKey(subject)),
   )
   const causes = findEscalationPaths(after, rbacOnly)
     // A previously unbound subject may already have had a path through an implicit group.
     .filter(
-      ({ subject }) => !subjectKeysOf(identityOfSubject(subject)).some(key => existingSubjects.has(key)),
+      ({ subject }) => !subjectKeysOf(identityOfSubject(subject)).some(key => subjectsWithPath.has(key)),
     )
     .map(path => createCause(rbacLabel(path.subject), formatPath(path)))
   const headline = `Would give ${pluralize(causes.length, 'subject')} a path to cluster-admin`

@@ -1,17 +1,17 @@
 import { describe, expect, it } from 'vitest'
 import type { AccessQuery, AccessReview } from '#shared/ipc/index.ts'
-import type { KubeObject, ResourceInfo, SourceNote } from '#shared/kube/index.ts'
+import type { KubeObject, ResourceInfo, SourceLoadState } from '#shared/kube/index.ts'
 import { createPermissionDiffer } from '#shared/rbac/changes.ts'
 import { AccessModel } from '#shared/rbac/model.ts'
-import { createMinimalGrant, expandPermissions, toScopedRules } from '#shared/rbac/permissions.ts'
-import { accessRequest, identityOfSubject, requestText, userSubject } from '#shared/rbac/subjects.ts'
+import { createMinimalRbac, expandPermissions, toScopedRules } from '#shared/rbac/permissions.ts'
+import { accessRequest, formatAccessRequest, identityOfSubject, userSubject } from '#shared/rbac/subjects.ts'
 import { type AccessQueryInput, buildRequests } from './queryInput.ts'
 import { listPermissions } from './subject.ts'
 import { whoCan } from './whoCan.ts'
 
 const grant = (user: string, verb: string, resource: string, namespace = 'shop') =>
-  createMinimalGrant(userSubject(user), accessRequest(verb, resource, namespace))
-const unreadableNotes: readonly SourceNote[] = [{ kind: 'RoleBinding', state: 'unreadable' }]
+  createMinimalRbac(userSubject(user), accessRequest(verb, resource, namespace))
+const unreadableBindings: readonly SourceLoadState[] = [{ kind: 'RoleBinding', state: 'unreadable' }]
 const resources = [
   { group: '', resource: 'secrets', namespaced: true },
   { group: '', resource: 'namespaces', namespaced: false },
@@ -20,33 +20,33 @@ const resources = [
 ] as ResourceInfo[]
 
 interface Setup {
-  readonly hasWebhook?: boolean
+  readonly hasWebhookAuthorizer?: boolean
   readonly query?: Partial<AccessQuery>
-  readonly notes?: readonly SourceNote[]
+  readonly loadStatuses?: readonly SourceLoadState[]
   /** Review results by user name. The other reviews agree with RBAC. */
-  readonly states?: Readonly<Record<string, AccessReview['state']>>
+  readonly reviewStates?: Readonly<Record<string, AccessReview['state']>>
 }
 
 function createInput(
   objects: readonly KubeObject[],
-  { notes = [], states = {}, ...setup }: Setup,
+  { loadStatuses = [], reviewStates = {}, ...setup }: Setup,
 ): AccessQueryInput {
   const query: AccessQuery = {
     ...{ type: 'whoCan', verb: 'get', resource: 'secrets', name: '', namespace: 'shop', subject: '' },
     ...setup.query,
   }
   const access: AccessQueryInput['reviews']['access'] = ({ subject }, isCurrentUser) => {
-    const state = states[subject.username] ?? (isCurrentUser ? 'denied' : 'allowed')
+    const state = reviewStates[subject.username] ?? (isCurrentUser ? 'denied' : 'allowed')
     if (state !== 'allowed' && state !== 'denied') return { state, reason: 'timeout' }
     return { state: 'done', value: { decision: state === 'allowed' ? 'allow' : 'noOpinion', reason: '' } }
   }
   return {
     query,
     ...buildRequests(query, resources),
-    rbac: { notes, objects, gaps: [], model: new AccessModel(objects) },
+    rbac: { loadStates: loadStatuses, objects, gaps: [], model: new AccessModel(objects) },
     reviews: {
       access,
-      ownRules: () => ({ state: 'done', value: { rules: [], isComplete: !setup.hasWebhook } }),
+      ownRules: () => ({ state: 'done', value: { rules: [], isComplete: !setup.hasWebhookAuthorizer } }),
     },
     self: identityOfSubject(userSubject('me')),
   }
@@ -61,33 +61,33 @@ describe('access reviews', () => {
   })
 
   it('marks results as incomplete if the cluster has a webhook authorizer', () => {
-    expect(queryWhoCan({ hasWebhook: true }).disagreements).toEqual([
+    expect(queryWhoCan({ hasWebhookAuthorizer: true }).disagreements).toEqual([
       expect.stringContaining('webhook authorizer'),
     ])
-    const input = createInput(objects, { hasWebhook: true, query: { subject: 'User:iam-admin' } })
+    const input = createInput(objects, { hasWebhookAuthorizer: true, query: { subject: 'User:iam-admin' } })
     expect(listPermissions(input, 'shop')).toMatchObject({ isComplete: false })
   })
 
   it('reports the subjects that the API server denies', () => {
-    expect(queryWhoCan({ states: { b: 'denied' } }).disagreements).toEqual([
+    expect(queryWhoCan({ reviewStates: { b: 'denied' } }).disagreements).toEqual([
       'Another authorizer disagrees with RBAC: the API server denies User b.',
     ])
     expect(
-      queryWhoCan({ states: { a: 'denied', b: 'denied', c: 'denied', d: 'denied' } }).disagreements,
+      queryWhoCan({ reviewStates: { a: 'denied', b: 'denied', c: 'denied', d: 'denied' } }).disagreements,
     ).toEqual([expect.stringContaining('denies User a, User b, User c and others.')])
   })
 
   it('reports that the API server allows the current user although RBAC does not', () => {
-    expect(queryWhoCan({ states: { me: 'allowed' } }).disagreements).toEqual([
+    expect(queryWhoCan({ reviewStates: { me: 'allowed' } }).disagreements).toEqual([
       expect.stringContaining('also allows you (me), through another authorizer.'),
     ])
-    expect(queryWhoCan({ states: { me: 'allowed' }, notes: unreadableNotes }).disagreements).toEqual([
-      expect.stringContaining('through a binding that you cannot read or another authorizer.'),
-    ])
+    expect(
+      queryWhoCan({ reviewStates: { me: 'allowed' }, loadStatuses: unreadableBindings }).disagreements,
+    ).toEqual([expect.stringContaining('through a binding that you cannot read or another authorizer.')])
   })
 
   it('does not count a failed or pending review as a disagreement', () => {
-    expect(queryWhoCan({ states: { a: 'failed', b: 'pending' } })).toMatchObject({
+    expect(queryWhoCan({ reviewStates: { a: 'failed', b: 'pending' } })).toMatchObject({
       disagreements: [],
       warnings: ['Could not confirm the subjects with access reviews: timeout'],
       isReviewing: true,
@@ -169,9 +169,13 @@ describe('subject permissions', () => {
     ...grant('ada', 'delete', 'secrets'),
     ...grant('bob', '*', 'pods', ''),
   ]
-  function getPermissions(subject: string, rbacObjects = objects, notes: readonly SourceNote[] = []) {
+  function getPermissions(
+    subject: string,
+    rbacObjects = objects,
+    loadStatuses: readonly SourceLoadState[] = [],
+  ) {
     const result = listPermissions(
-      createInput(rbacObjects, { notes, query: { type: 'permissions', subject } }),
+      createInput(rbacObjects, { loadStatuses, query: { type: 'permissions', subject } }),
       'shop',
     )
     if (result === null || typeof result === 'string') throw new Error(`Expected permissions, got: ${result}`)
@@ -183,8 +187,8 @@ describe('subject permissions', () => {
     const model = new AccessModel(objects)
     const difference = (subject: typeof ada, other: typeof ada) =>
       expandPermissions(toScopedRules(createPermissionDiffer(model)(other, model.bindingsOf(subject))))
-    expect(difference(ada, bob).map(requestText)).toEqual(['delete secrets in namespace shop'])
-    expect(difference(bob, ada).map(requestText)).toEqual(['* pods'])
+    expect(difference(ada, bob).map(formatAccessRequest)).toEqual(['delete secrets in namespace shop'])
+    expect(difference(bob, ada).map(formatAccessRequest)).toEqual(['* pods'])
     expect(difference(ada, ada)).toEqual([])
   })
 
@@ -192,7 +196,7 @@ describe('subject permissions', () => {
     expect(getPermissions('carol').note).toBe(
       'No binding names User carol. Any permissions come from its groups.',
     )
-    expect(getPermissions('carol', objects, unreadableNotes).note).toBe(
+    expect(getPermissions('carol', objects, unreadableBindings).note).toBe(
       'No readable binding names User carol.',
     )
     for (const subject of ['ada', 'User:ada', '', 'Group:system:masters'])
@@ -201,7 +205,7 @@ describe('subject permissions', () => {
 
   it('marks permissions as incomplete if bindings are unreadable', () => {
     expect(getPermissions('ada').isComplete).toBe(true)
-    expect(getPermissions('ada', objects, unreadableNotes).isComplete).toBe(false)
+    expect(getPermissions('ada', objects, unreadableBindings).isComplete).toBe(false)
   })
 
   it('omits a rule with too many permissions to show', () => {

@@ -1,4 +1,4 @@
-import type { Reviews } from '#main/cluster/api/index.ts'
+import type { ReviewCache } from '#main/cluster/api/index.ts'
 import type { AccessQuery, AccessReview } from '#shared/ipc/index.ts'
 import type { ResourceInfo } from '#shared/kube/index.ts'
 import type { Subject } from '#shared/rbac/request.ts'
@@ -9,7 +9,7 @@ import {
   identityOfSubject,
   parseSubject,
   type RbacSubject,
-  toAuthorizationRequest,
+  toAuthorizationQuery,
 } from '#shared/rbac/subjects.ts'
 import type { Rbac } from './inputs.ts'
 
@@ -29,7 +29,7 @@ export interface AccessQueryInput {
   readonly requests: readonly ScopedRequest[]
   readonly isUnknownResource: boolean
   readonly rbac: Rbac
-  readonly reviews: Pick<Reviews, 'access' | 'ownRules'>
+  readonly reviews: Pick<ReviewCache, 'access' | 'ownRules'>
   /** The current user. Null if unknown. */
   readonly self: Subject | null
 }
@@ -45,10 +45,12 @@ export function buildRequests(
   const target = isUrl
     ? { ...accessRequest('', ''), path: query.resource }
     : accessRequest('', query.resource, query.namespace === '*' ? '' : query.namespace, query.name)
-  const info = resources.find(({ group, resource }) => group === target.group && resource === target.resource)
+  const resourceInfo = resources.find(
+    ({ group, resource }) => group === target.group && resource === target.resource,
+  )
   const verbs = [...new Set(query.verb.split(',').map(verb => verb.trim()))].filter(Boolean)
   const requests = verbs.map((verb): ScopedRequest => {
-    const scope = isUrl ? 'cluster' : scopeOf({ ...target, verb }, info)
+    const scope = isUrl ? 'cluster' : scopeOf({ ...target, verb }, resourceInfo)
     // The scope `self` is for Namespace objects, which are authorized in their own namespace.
     const fixedNamespace =
       scope === 'cluster' ? '' : scope === 'self' && target.name !== '' ? target.name : null
@@ -63,13 +65,13 @@ export function buildRequests(
   return {
     request: requests[0]?.request ?? target,
     requests,
-    isUnknownResource: info === undefined && !isOutsideDiscovery,
+    isUnknownResource: resourceInfo === undefined && !isOutsideDiscovery,
   }
 }
 
 /** The current user. Undefined while loading, and null if unknown. */
-export function currentUser(reviews: Reviews): Subject | null | undefined {
-  const outcome = reviews.self()
+export function getCurrentUser(reviews: ReviewCache): Subject | null | undefined {
+  const outcome = reviews.currentUser()
   if (outcome.state !== 'done') return outcome.state === 'pending' ? undefined : null
   const { username, groups } = outcome.value
   return username === '' ? null : { username, groups }
@@ -93,7 +95,7 @@ export function reviewAccess(
   expected: boolean,
 ): AccessReview {
   const isSelf = identity === self
-  const outcome = reviews.access(toAuthorizationRequest(identity, request), isSelf, `${isSelf} ${expected}`)
+  const outcome = reviews.access(toAuthorizationQuery(identity, request), isSelf, `${isSelf} ${expected}`)
   if (outcome.state === 'failed') return outcome
   if (outcome.state !== 'done') return { state: outcome.state, reason: '' }
   const { decision, reason, error = '' } = outcome.value

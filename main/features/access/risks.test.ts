@@ -3,7 +3,7 @@ import type { KindWatchOptions, Sources } from '#main/cluster/live/index.ts'
 import type { ObjectListState } from '#shared/kube/index.ts'
 import { findEscalationPaths } from '#shared/rbac/escalation.ts'
 import { AccessModel } from '#shared/rbac/model.ts'
-import { createMinimalGrant } from '#shared/rbac/permissions.ts'
+import { createMinimalRbac } from '#shared/rbac/permissions.ts'
 import { accessRequest, userSubject } from '#shared/rbac/subjects.ts'
 import { RiskReader } from './risks.ts'
 import type { EscalationJob } from './worker.ts'
@@ -22,7 +22,8 @@ vi.mock('#main/cluster/live/index.ts', () => ({
 
 vi.mock('#main/platform/workers/jobWorker.ts', () => ({
   JobWorker: class {
-    run = async (job: () => EscalationJob) => findEscalationPaths(new AccessModel(job().objects), job().uses)
+    run = async (job: () => EscalationJob) =>
+      findEscalationPaths(new AccessModel(job().objects), job().usages)
   },
 }))
 
@@ -32,12 +33,12 @@ const watchOptions = {
 } as unknown as KindWatchOptions
 
 const objects = [
-  ...createMinimalGrant(userSubject('system:serviceaccount:ops:admin'), accessRequest('*', '*.*')),
-  ...createMinimalGrant(userSubject('ada'), accessRequest('create', 'pods/exec', 'ops')),
+  ...createMinimalRbac(userSubject('system:serviceaccount:ops:admin'), accessRequest('*', '*.*')),
+  ...createMinimalRbac(userSubject('ada'), accessRequest('create', 'pods/exec', 'ops')),
 ]
 const emptyList = { state: 'known', items: [], staleSince: null } as const
 
-const rbac = { notes: [], gaps: [], objects, model: new AccessModel(objects) }
+const rbac = { loadStates: [], gaps: [], objects, model: new AccessModel(objects) }
 
 async function getEscalationSteps(pods: ObjectListState, reader = new RiskReader(watchOptions, true)) {
   const sources = { readKind: (_group, kind) => (kind === 'Pod' ? pods : emptyList) } as Sources
@@ -57,13 +58,13 @@ it('assumes a Pod exists if the snapshot may be missing Pods', async () => {
 
 it('reruns the search only if a changed Pod uses a ServiceAccount with an escalation path', async () => {
   const reader = new RiskReader(watchOptions, false)
-  const stepsWith = (...accounts: readonly string[]) => {
-    mockWatch.pods = accounts.map(name => ({ namespace: 'ops', name, serviceAccount: name }))
+  const getStepsWithPods = (...serviceAccounts: readonly string[]) => {
+    mockWatch.pods = serviceAccounts.map(name => ({ namespace: 'ops', name, serviceAccount: name }))
     return getEscalationSteps(emptyList, reader)
   }
-  expect(await stepsWith('web')).toBeUndefined()
-  const steps = await stepsWith('web', 'admin')
+  expect(await getStepsWithPods('web')).toBeUndefined()
+  const steps = await getStepsWithPods('web', 'admin')
   expect(steps).toMatchObject([{ rule: 'enter-pod', isAssumed: false }])
-  expect(await stepsWith('admin')).toBe(steps)
-  expect(await stepsWith()).toBeUndefined()
+  expect(await getStepsWithPods('admin')).toBe(steps)
+  expect(await getStepsWithPods()).toBeUndefined()
 })

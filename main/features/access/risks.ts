@@ -10,9 +10,9 @@ import {
   isEqual,
   itemsOf,
   parseMinorVersion,
-  type SourceNote,
+  type SourceLoadState,
   textAt,
-  toStrictSourceNote,
+  toStrictLoadState,
 } from '#shared/kube/index.ts'
 import { findBindingProblems } from '#shared/rbac/bindingChecks.ts'
 import type { EscalationPath, ServiceAccountUsages } from '#shared/rbac/escalation.ts'
@@ -41,14 +41,14 @@ function hasSameUsage(
   const serviceAccounts = new Set(paths.map(({ subject }) => `${subject.namespace}/${subject.name}`))
   const filterRelevant = ({ pods, tokens }: ServiceAccountUsages) =>
     [pods, tokens].map(list =>
-      list?.filter(use => serviceAccounts.has(`${use.namespace}/${use.serviceAccount}`)),
+      list?.filter(usage => serviceAccounts.has(`${usage.namespace}/${usage.serviceAccount}`)),
     )
   return isEqual(filterRelevant(a), filterRelevant(b))
 }
 
 /** Finds privilege escalation paths and broken bindings. Reads only the metadata of Secrets. */
 export class RiskReader {
-  readonly #pods: KindWatch<ServiceAccountUsage>
+  readonly #podWatch: KindWatch<ServiceAccountUsage>
   readonly #isSnapshot: boolean
   readonly #options: KindWatchOptions
   readonly #worker = createAccessWorker<EscalationJob, readonly EscalationPath[]>()
@@ -56,51 +56,51 @@ export class RiskReader {
   constructor(options: KindWatchOptions, isSnapshot: boolean) {
     this.#options = options
     this.#isSnapshot = isSnapshot
-    this.#pods = new KindWatch(options, { group: '', kind: 'Pod', storeFactory: podStoreFactory })
+    this.#podWatch = new KindWatch(options, { group: '', kind: 'Pod', storeFactory: podStoreFactory })
   }
 
   read(
     sources: Sources,
     rbac: Rbac,
-  ): { readonly notes: readonly SourceNote[]; readonly result: RisksResult | null } {
+  ): { readonly notes: readonly SourceLoadState[]; readonly result: RisksResult | null } {
     const { model, objects } = rbac
     const serviceAccounts = sources.readKind('', 'ServiceAccount', { format: 'metadata' })
     const secrets = sources.readKind('', 'Secret', {
       format: 'metadata',
       fieldSelector: 'type=kubernetes.io/service-account-token',
     })
-    const pods = this.#pods.source()
+    const podStatus = this.#podWatch.getStatus()
     // The Pod watch cannot detect that a snapshot is incomplete, so also read Pods through `sources`.
     const snapshotPods = this.#isSnapshot ? sources.readKind('', 'Pod', { format: 'metadata' }) : null
-    const notes: readonly SourceNote[] = [
-      toStrictSourceNote('ServiceAccount', serviceAccounts),
-      toStrictSourceNote('Secret', secrets),
+    const loadStates: readonly SourceLoadState[] = [
+      toStrictLoadState('ServiceAccount', serviceAccounts),
+      toStrictLoadState('Secret', secrets),
       snapshotPods !== null && (snapshotPods.state === 'loading' || getListError(snapshotPods) !== null)
-        ? toStrictSourceNote('Pod', snapshotPods)
-        : pods.error !== null && pods.state !== 'stale'
-          ? { kind: 'Pod', state: 'unreadable', error: pods.error }
-          : { kind: 'Pod', state: pods.state, since: pods.since },
+        ? toStrictLoadState('Pod', snapshotPods)
+        : podStatus.error !== null && podStatus.state !== 'stale'
+          ? { kind: 'Pod', state: 'unreadable', error: podStatus.error }
+          : { kind: 'Pod', state: podStatus.state, since: podStatus.since },
     ]
-    if (isLoading([...rbac.notes, ...notes])) return { notes, result: null }
+    if (isLoading([...rbac.loadStates, ...loadStates])) return { notes: loadStates, result: null }
     const isLoaded = (kind: string): boolean =>
-      [...rbac.notes, ...notes].some(
-        note => note.kind === kind && (note.state === 'live' || note.state === 'stale'),
+      [...rbac.loadStates, ...loadStates].some(
+        entry => entry.kind === kind && (entry.state === 'live' || entry.state === 'stale'),
       )
     const tokens = itemsOf(secrets).map(({ metadata: { namespace = '', name, annotations } }) => ({
       namespace,
       name,
       serviceAccount: textAt(annotations, 'kubernetes.io/service-account.name'),
     }))
-    const uses = {
-      pods: isLoaded('Pod') ? this.#pods.summaries : null,
+    const usages = {
+      pods: isLoaded('Pod') ? this.#podWatch.summaries : null,
       tokens: isLoaded('Secret') ? tokens : null,
     }
     const { last } = this.#worker
     const minorVersion = parseMinorVersion(this.#options.api.session.state.get().serverVersion)
-    if (last?.job.objects !== objects || !hasSameUsage(last.result, last.job.uses, uses))
-      void this.#worker.start({ objects, uses, minorVersion }, this.#options.onChange)
-    if (last === undefined) return { notes, result: null }
-    const names = new Set(
+    if (last?.job.objects !== objects || !hasSameUsage(last.result, last.job.usages, usages))
+      void this.#worker.start({ objects, usages, minorVersion }, this.#options.onChange)
+    if (last === undefined) return { notes: loadStates, result: null }
+    const accountKeys = new Set(
       itemsOf(serviceAccounts).map(({ metadata }) => `${metadata.namespace}/${metadata.name}`),
     )
     const problems = findBindingProblems(model, {
@@ -108,18 +108,18 @@ export class RiskReader {
         isLoaded(kind) && !(kind === 'ClusterRole' && model.absentDefaultRoles.has(name)),
       serviceAccountExists: (namespace, name) =>
         serviceAccounts.state === 'known' && getListError(serviceAccounts) === null
-          ? names.has(`${namespace}/${name}`)
+          ? accountKeys.has(`${namespace}/${name}`)
           : null,
     })
     const paths = last.result.map(path => ({
       ...path,
       isDefault: path.isDefault && isSystemComponent(path.subject),
     }))
-    return { notes, result: { type: 'risks', paths, problems } }
+    return { notes: loadStates, result: { type: 'risks', paths, problems } }
   }
 
   close(): void {
-    this.#pods.close()
+    this.#podWatch.close()
     this.#worker.close()
   }
 }

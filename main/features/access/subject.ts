@@ -3,7 +3,7 @@ import type { AccessCheckResult, PermissionsResult } from '#shared/ipc/index.ts'
 import { isEqual } from '#shared/kube/index.ts'
 import { findGrant } from '#shared/rbac/model.ts'
 import {
-  createMinimalGrant,
+  createMinimalRbac,
   findNearestGrants,
   getSubjectRules,
   maxPermissions,
@@ -21,7 +21,7 @@ import {
 } from './queryInput.ts'
 
 const maxRules = 5000
-const maxNearest = 10
+const maxNearestGrants = 10
 
 /** Returns a warning if the subject has no bindings, which often indicates a typo. Otherwise returns ''. */
 function getUnboundWarning({ query, rbac }: AccessQueryInput): string {
@@ -30,7 +30,7 @@ function getUnboundWarning({ query, rbac }: AccessQueryInput): string {
   // The group system:masters needs no binding.
   if (query.subject === '' || query.subject === 'Group:system:masters') return ''
   if (rbac.model.subjects().some(item => subjectKey(item) === key)) return ''
-  return rbac.notes.some(({ state }) => state === 'unreadable')
+  return rbac.loadStates.some(({ state }) => state === 'unreadable')
     ? `No readable binding names ${rbacLabel(subject)}.`
     : `No binding names ${rbacLabel(subject)}. Any permissions come from its groups.`
 }
@@ -42,7 +42,7 @@ export function listPermissions(
   const { query, rbac, self } = input
   const identity = resolveIdentity(input)
   if (identity === null) return noSubjectMessage
-  const isReadable = rbac.notes.every(({ state }) => state === 'live' || state === 'stale')
+  const isReadable = rbac.loadStates.every(({ state }) => state === 'live' || state === 'stale')
   if (!isReadable && identity === self)
     return listOwnPermissions(input, identity, query.namespace || defaultNamespace)
   const rules = getSubjectRules(rbac.model, identity).filter(
@@ -63,7 +63,7 @@ export function listPermissions(
     identity,
     rules: visibleRules,
     isComplete: isReadable && !isTruncated && rbac.gaps.length === 0 && authorizer === 'rbac',
-    isFromReview: false,
+    isFromRulesReview: false,
     note: isTruncated ? 'The subject has too many rules to show. Choose a namespace.' : note,
   }
 }
@@ -85,7 +85,7 @@ function listOwnPermissions(
   )
   if (clusterReview === undefined || namespaceReview === undefined) return null
   const isComplete = clusterReview.isComplete && namespaceReview.isComplete
-  const notes = [
+  const caveats = [
     'You cannot read all roles and bindings, so these are the rules that the API server reports for you.',
     query.namespace === '' &&
       `Only namespace ${namespace} is included. Choose another namespace to see its rules.`,
@@ -101,8 +101,8 @@ function listOwnPermissions(
         .map(rule => ({ namespace, rule, grant: null })),
     ],
     isComplete,
-    isFromReview: true,
-    note: notes.filter(Boolean).join(' '),
+    isFromRulesReview: true,
+    note: caveats.filter(Boolean).join(' '),
   }
 }
 
@@ -119,9 +119,11 @@ export function checkAccess(input: AccessQueryInput): AccessCheckResult | string
     isAllowed,
     grant: findGrant(rbac.model.bindingsOf(identity), request),
     review: reviewAccess(input, identity, request, isAllowed),
-    nearestGrants: isAllowed ? [] : findNearestGrants(rbac.model, identity, request).slice(0, maxNearest),
+    nearestGrants: isAllowed
+      ? []
+      : findNearestGrants(rbac.model, identity, request).slice(0, maxNearestGrants),
     note: getUnboundWarning(input),
-    draft: createMinimalGrant(subject, request)
+    draft: createMinimalRbac(subject, request)
       .map(object => printYaml(object).trimEnd())
       .join('\n---\n')
       .concat('\n'),

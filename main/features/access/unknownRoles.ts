@@ -15,10 +15,10 @@ const hasRole = (model: AccessModel, identity: Subject, { ref, role }: Binding):
   model.bindingsOf(identity, ref.namespace).some(binding => rbacLabel(binding.role) === rbacLabel(role))
 
 /** Returns an entry for each subject of `bindings` that does not have the same role in `model`. */
-function findSubjectsWithoutRole(other: AccessModel, bindings: readonly Binding[]): readonly ImpactCause[] {
+function findSubjectsWithoutRole(model: AccessModel, bindings: readonly Binding[]): readonly ImpactCause[] {
   const pairs = bindings.flatMap(binding =>
     binding.subjects
-      .filter(subject => !hasRole(other, identityOfSubject(subject), binding))
+      .filter(subject => !hasRole(model, identityOfSubject(subject), binding))
       .map(subject => ({ subject: rbacLabel(subject), role: formatRole(binding) })),
   )
   return [...Map.groupBy(pairs, ({ subject }) => subject)].map(([subject, group]) =>
@@ -34,25 +34,25 @@ export function getUnknownRoleEffects(
   before: AccessModel,
   after: AccessModel,
   isAffected: (binding: Binding) => boolean,
-  self: Subject | null,
+  currentUser: Subject | null,
 ): readonly ImpactEffect[] {
   const lost = findSubjectsWithoutRole(after, before.bindings.filter(isAffected))
   const gained = findSubjectsWithoutRole(before, after.bindings.filter(isAffected))
-  const ownLosses =
-    self === null
+  const lockoutCauses =
+    currentUser === null
       ? []
       : before
-          .bindingsOf(self)
-          .filter(binding => isAffected(binding) && !hasRole(after, self, binding))
-          .filter(({ ref }) => !after.can(self, accessRequest('*', '*.*', ref.namespace)))
+          .bindingsOf(currentUser)
+          .filter(binding => isAffected(binding) && !hasRole(after, currentUser, binding))
+          .filter(({ ref }) => !after.can(currentUser, accessRequest('*', '*.*', ref.namespace)))
           .map(binding =>
             createCause(
               rbacLabel(binding.ref),
-              `You (${self.username}) would lose ${formatRole(binding)}, and might not be able to undo this change.`,
+              `You (${currentUser.username}) would lose ${formatRole(binding)}, and might not be able to undo this change.`,
             ),
           )
   return [
-    createEffect('possibleLockout', 'danger', 'May lock you out', ownLosses),
+    createEffect('possibleLockout', 'danger', 'May lock you out', lockoutCauses),
     createEffect(
       'rolesLost',
       'warning',

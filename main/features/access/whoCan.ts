@@ -3,10 +3,10 @@ import type { Grant } from '#shared/rbac/model.ts'
 import { apiVerbs } from '#shared/rbac/scope.ts'
 import {
   type AccessRequest,
+  formatAccessResource,
   identityOfSubject,
   type RbacSubject,
   rbacLabel,
-  resourceText,
   subjectKey,
 } from '#shared/rbac/subjects.ts'
 import { pluralize } from '#shared/text/index.ts'
@@ -22,7 +22,7 @@ const maxReviews = 50
 const skippedReview: AccessReview = { state: 'skipped', reason: '' }
 const specialVerbs = /^(\*|bind|escalate|approve|sign|attest|use|proxy|post|put|head|options|impersonate.*)$/
 
-interface Match extends RbacSubject {
+interface MatchedSubject extends RbacSubject {
   readonly grants: Grant[]
   readonly byVerb: { readonly request: AccessRequest; readonly grants: readonly Grant[] }[]
 }
@@ -31,8 +31,8 @@ interface Match extends RbacSubject {
 function findAllowedSubjects({
   requests,
   rbac,
-}: AccessQueryInput): readonly (Match & { readonly isDefault: boolean })[] {
-  const matches = new Map<string, Match>()
+}: AccessQueryInput): readonly (MatchedSubject & { readonly isDefault: boolean })[] {
+  const matches = new Map<string, MatchedSubject>()
   for (const { request, inAnyNamespace } of requests)
     for (const subject of rbac.model.whoCan(request, inAnyNamespace)) {
       const entry = matches.get(subjectKey(subject)) ?? { ...subject, grants: [], byVerb: [] }
@@ -49,8 +49,8 @@ function findAllowedSubjects({
     .sort((a, b) => Number(a.isDefault) - Number(b.isDefault))
 }
 
-function groupScopes(
-  byVerb: Match['byVerb'],
+function groupVerbsByScope(
+  byVerb: MatchedSubject['byVerb'],
   review: (request: AccessRequest) => AccessReview,
 ): readonly AllowedScope[] {
   const scopes = new Map<string, AllowedScope>()
@@ -81,7 +81,7 @@ function getScopeNotes({ query, request, requests }: AccessQueryInput): readonly
         : 'A RoleBinding allows this only on its own Namespace.'),
     isMixed &&
       query.namespace !== '*' &&
-      `Only ClusterRoleBindings can allow ${clusterVerbs.join(' or ')} on ${resourceText(request)}.`,
+      `Only ClusterRoleBindings can allow ${clusterVerbs.join(' or ')} on ${formatAccessResource(request)}.`,
   ]
   return notes.filter(item => typeof item === 'string')
 }
@@ -92,7 +92,7 @@ function getSecretReaderNotes(
   shownSubjects: readonly RbacSubject[],
 ): readonly string[] {
   const getRequest = input.requests.find(({ request }) => request.verb === 'get')
-  if (getRequest === undefined || resourceText(getRequest.request) !== 'secrets') return []
+  if (getRequest === undefined || formatAccessResource(getRequest.request) !== 'secrets') return []
   const requests = ['list', 'watch']
     .filter(verb => !input.requests.some(({ request }) => request.verb === verb))
     .map(verb => ({ ...getRequest, request: { ...getRequest.request, verb } }))
@@ -110,7 +110,7 @@ function getSecretReaderNotes(
 export function whoCan(input: AccessQueryInput): WhoCanResult {
   const { request, requests, isUnknownResource, rbac, self } = input
   const subjects = findAllowedSubjects(input).map(({ byVerb, ...subject }, index): AllowedSubject => {
-    const scopes = groupScopes(byVerb, scoped =>
+    const scopes = groupVerbsByScope(byVerb, scoped =>
       index < maxReviews ? reviewAccess(input, identityOfSubject(subject), scoped, true) : skippedReview,
     )
     const worstScope = scopes.find(({ review }) => review.state !== 'allowed') ?? scopes[0]
@@ -125,7 +125,7 @@ export function whoCan(input: AccessQueryInput): WhoCanResult {
   )
   const failedSubject = subjects.find(({ review }) => review.state === 'failed')
   const denied = subjects.filter(({ review }) => review.state === 'denied')
-  const isComplete = rbac.notes.every(({ state }) => state === 'live')
+  const isComplete = rbac.loadStates.every(({ state }) => state === 'live')
   const disagreements = [
     denied.length > 0 &&
       `Another authorizer disagrees with RBAC: the API server denies ${denied.slice(0, 3).map(rbacLabel).join(', ')}${denied.length > 3 ? ' and others' : ''}.`,

@@ -6,12 +6,12 @@ import { computeAccessEffects } from './changes.ts'
 
 export type EscalationJob = {
   objects: readonly KubeObject[]
-  uses: ServiceAccountUsages // The Pods and token Secrets that use ServiceAccounts.
+  usages: ServiceAccountUsages // The Pods and token Secrets that use ServiceAccounts.
   minorVersion: number | null
 }
 
 serveJobs<EscalationJob | Parameters<typeof computeAccessEffects>>(job =>
-  'uses' in job
-    ? findEscalationPaths(new AccessModel(job.objects), job.uses, job.minorVersion)
+  'usages' in job
+    ? findEscalationPaths(new AccessModel(job.objects), job.usages, job.minorVersion)
     : computeAccessEffects(...job),
 )

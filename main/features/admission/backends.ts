@@ -15,16 +15,16 @@ import {
   type KubeObject,
   parseApiVersion,
   textAt,
-  toSourceNote,
+  toSourceLoadState,
 } from '#shared/kube/index.ts'
 import type { BundleDecoder } from './bundle.ts'
-import { readBackend } from './webhooks.ts'
+import { readBackendHealth } from './webhooks.ts'
 
-export function readBackends(sources: Sources, decode: BundleDecoder): BackendInventory {
+export function readBackends(sources: Sources, decodeCa: BundleDecoder): BackendInventory {
   const crds = sources.readKind('apiextensions.k8s.io', 'CustomResourceDefinition')
   const apiServices = sources.readKind('apiregistration.k8s.io', 'APIService')
-  const toEntry = (type: BackendEntry['type'], object: KubeObject, client: unknown): BackendEntry => ({
-    ...readBackend(sources, decode, toBackend(object, fieldsOf(client))),
+  const toEntry = (type: BackendEntry['type'], object: KubeObject, clientConfig: unknown): BackendEntry => ({
+    ...readBackendHealth(sources, decodeCa, toBackend(object, fieldsOf(clientConfig))),
     type,
     ref: {
       resource: { ...parseApiVersion(object.apiVersion), resource: `${object.kind.toLowerCase()}s` },
@@ -34,7 +34,10 @@ export function readBackends(sources: Sources, decode: BundleDecoder): BackendIn
     unavailableReason: getUnavailableReason(object),
   })
   return {
-    sources: [toSourceNote('CustomResourceDefinition', crds), toSourceNote('APIService', apiServices)],
+    sources: [
+      toSourceLoadState('CustomResourceDefinition', crds),
+      toSourceLoadState('APIService', apiServices),
+    ],
     backends: [
       ...itemsOf(crds)
         .filter(object => textAt(object, 'spec', 'conversion', 'strategy') === 'Webhook')
@@ -48,8 +51,8 @@ export function readBackends(sources: Sources, decode: BundleDecoder): BackendIn
   }
 }
 
-function getUnavailableReason(service: KubeObject): string | null {
-  const condition = findCondition(service, 'Available')
+function getUnavailableReason(apiService: KubeObject): string | null {
+  const condition = findCondition(apiService, 'Available')
   return textAt(condition, 'status') === 'False'
     ? textAt(condition, 'message') || textAt(condition, 'reason')
     : null

@@ -8,23 +8,23 @@ import type { PolicyCatalog } from '#shared/policy/catalog/types.ts'
 import type { FindingsView } from '#shared/policy/findings/view.ts'
 import type { BundleDecoder } from './bundle.ts'
 import { readEngineSnapshot } from './engines.ts'
-import { policySnapshot } from './policies.ts'
-import { readWebhookSnapshot } from './webhooks.ts'
+import { readPolicySnapshot } from './policies.ts'
+import { readWebhookInputs } from './webhooks.ts'
 
 /** The policies of all engines. Webhooks are read only if Kyverno or Gatekeeper has policies. */
 export function readCatalog(
   sources: Sources,
-  decode: BundleDecoder,
+  decodeCaBundle: BundleDecoder,
   getFindings: () => FindingsView | undefined,
 ): PolicyCatalog {
-  const snapshot = policySnapshot(sources)
+  const snapshot = readPolicySnapshot(sources)
   const { policies, ...rest } = buildNativeCatalog(snapshot)
   const expressionFindings = getFindings()?.findings.filter(
     finding => /^(expression|mutation)-/.test(finding.id) && finding.severity === 'high',
   )
   const policiesWithErrors = policies.map(policy => {
     const failure = expressionFindings?.find(
-      ({ objects: [subject] }) => subject?.kind === policy.kind && subject.ref.name === policy.name,
+      ({ objects: [target] }) => target?.kind === policy.kind && target.ref.name === policy.name,
     )
     const problem = failure && {
       ...failure,
@@ -35,25 +35,27 @@ export function readCatalog(
     return problem ? { ...policy, problems: [problem, ...policy.problems] } : policy
   })
   const nativeCatalog = { ...rest, policies: policiesWithErrors }
-  const { state, notes } = readEngineSnapshot(sources)
+  const { state: engines, notes: loadStates } = readEngineSnapshot(sources)
   const isPartial = sources.served.isPartial === true && sources.served.isComplete !== true
-  if (state.policies.length === 0)
+  if (engines.policies.length === 0)
     return {
-      ...buildPolicyCatalog(snapshot.namespaces, [nativeCatalog, { sources: notes, policies: [] }]),
+      ...buildPolicyCatalog(snapshot.namespaces, [nativeCatalog, { sources: loadStates, policies: [] }]),
       isPartial,
     }
-  const webhookState = readWebhookSnapshot(sources, decode)
+  const webhookSnapshot = readWebhookInputs(sources, decodeCaBundle)
   const cluster = createEngineCluster(
-    state,
-    { ...snapshot, ...webhookState },
-    buildWebhookInventory(webhookState).webhooks,
+    engines,
+    { ...snapshot, ...webhookSnapshot },
+    buildWebhookInventory(webhookSnapshot).webhooks,
     getFindings()?.webhooks,
   )
   const hasMetrics = (getFindings()?.metrics.state ?? 'notRead') !== 'notRead'
   // Webhook health comes from metrics, so webhooks count as loading until those are read.
-  const sourceNotes = hasMetrics ? notes : [...notes, { kind: 'Webhook', state: 'loading' } as const]
+  const allLoadStates = hasMetrics
+    ? loadStates
+    : [...loadStates, { kind: 'Webhook', state: 'loading' } as const]
   return {
-    ...buildPolicyCatalog(snapshot.namespaces, [withEnginePolicies(nativeCatalog, cluster, sourceNotes)]),
+    ...buildPolicyCatalog(snapshot.namespaces, [withEnginePolicies(nativeCatalog, cluster, allLoadStates)]),
     isPartial,
   }
 }

@@ -6,9 +6,9 @@
 import type { ApiClient } from '#main/cluster/api/index.ts'
 import {
   CrdSummaryWatch,
-  combineStates,
+  combineStreams,
   LiveView,
-  mapState,
+  mapStream,
   type Sources,
   type StreamFactory,
   shareStream,
@@ -29,17 +29,17 @@ import { OpenAudits } from './audit/openAudits.ts'
 import { readBackends } from './backends.ts'
 import { createBundleDecoder } from './bundle.ts'
 import { readCatalog } from './catalog.ts'
-import { createCauseReader, type RevisionReader } from './causes/index.ts'
+import { createCauseReader, type HelmRevisionReader } from './causes/index.ts'
 import { openFindings } from './findings/index.ts'
 import { ObservedCalls } from './health/calls.ts'
-import type { OpenPort } from './health/certificateProber.ts'
+import type { OpenPortForward } from './health/certificateProber.ts'
 import { readPolicies } from './policies.ts'
-import { type SnapshotChecks, snapshotChecks } from './snapshotChecks.ts'
+import { createSnapshotChecks, type SnapshotChecks } from './snapshotChecks.ts'
 import { traceStalledRequest } from './stalledRequests.ts'
 import { AdmissionWorker } from './trace/admissionWorker.ts'
-import type { Traces } from './trace/handlers.ts'
+import type { TraceService } from './trace/handlers.ts'
 import { violationHandlers } from './violations/index.ts'
-import { readBackend, readWebhooks } from './webhooks.ts'
+import { readBackendHealth, readWebhooks } from './webhooks.ts'
 
 export { AuditSession } from './audit/auditSession.ts'
 export { notFoundReason } from './audit/validateRequest.ts'
@@ -48,31 +48,31 @@ export { OwnerIndex } from './owners.ts'
 export { findAdmissionChanges } from './trace/admissionChanges.ts'
 export type { TraceBatch } from './trace/batch.ts'
 export { assertDryRunSupported } from './trace/dryRunSupport.ts'
-export { createTraces, type Traces } from './trace/handlers.ts'
+export { createTraceService, type TraceService } from './trace/handlers.ts'
 export { previewPods } from './trace/podPreview.ts'
 export { findResourceForObject } from './trace/request.ts'
 export { InvalidRequestError } from './trace/runTrace.ts'
-export { filterByScope, mergeResults, Reports, type ReportsState } from './violations/index.ts'
-export { createBundleDecoder, ObservedCalls, snapshotChecks }
+export { filterByScope, mergeResults, type ReportsState, ReportWatcher } from './violations/index.ts'
+export { createBundleDecoder, createSnapshotChecks, ObservedCalls }
 
 export interface AdmissionDependencies extends ViewDependencies, SnapshotChecks {
-  readonly traces: Traces
-  readonly releaseReader: (view: LiveView) => RevisionReader
+  readonly traces: TraceService
+  readonly releaseReader: (view: LiveView) => HelmRevisionReader
   /** Opens a TCP connection to a Pod. Used to probe serving certificates after the user opts in. */
-  readonly openPort: OpenPort
+  readonly openPort: OpenPortForward
   readonly opa: Pick<Opa, 'evaluate'>
 }
 
 interface Admission {
   readonly handlers: HandlersOf<'admission' | 'violations'>
-  readonly failures: StreamFactory<never, FailureReport>
+  readonly watchFailures: StreamFactory<never, FailureReport>
   traceStalled(api: ApiClient, request: StalledRequest, notify: () => void): StreamSource<never, StalledTrace>
 }
 
 export function createAdmission(deps: AdmissionDependencies): Admission {
   const { contexts, watches, clock, sourcesFor, traces, releaseReader, openPort } = deps
   const audits = new OpenAudits()
-  const decode = createBundleDecoder()
+  const decodeCaBundle = createBundleDecoder()
   const secretReadOptIns = new WeakSet<ApiClient>()
   const serverProbeOptIns = new WeakSet<ApiClient>()
   // Shared by all contexts. The worker exits when idle.
@@ -83,7 +83,17 @@ export function createAdmission(deps: AdmissionDependencies): Admission {
     createView(context, notify).start(sources => read(sourcesFor(context, sources)))
   const watchFindings = shareStream((api, notify) =>
     openFindings({
-      ...{ api, watches, clock, worker, notify, decode, secretReadOptIns, serverProbeOptIns, openPort },
+      ...{
+        api,
+        watches,
+        clock,
+        worker,
+        notify,
+        decodeCaBundle,
+        secretReadOptIns,
+        serverProbeOptIns,
+        openPort,
+      },
       wrapSources: sources => sourcesFor(api.context, sources),
     }),
   )
@@ -94,23 +104,25 @@ export function createAdmission(deps: AdmissionDependencies): Admission {
     'admission.policies': ({ context }, notify) => startView(context, notify, readPolicies),
     'admission.catalog': ({ context }, notify) => {
       const liveView = createView(context, notify)
-      let state: ReturnType<typeof watchFindings> | undefined
+      let stream: ReturnType<typeof watchFindings> | undefined
       let latest: FindingsView | undefined
       const getFindings = (): typeof latest => {
-        state ??= liveView.register(watchFindings(liveView.api, () => queueMicrotask(liveView.onChange)))
-        latest = state.take()?.view ?? latest
+        stream ??= liveView.register(watchFindings(liveView.api, () => queueMicrotask(liveView.onChange)))
+        latest = stream.take()?.view ?? latest
         return latest
       }
-      return liveView.start(sources => readCatalog(sourcesFor(context, sources), decode, getFindings))
+      return liveView.start(sources => readCatalog(sourcesFor(context, sources), decodeCaBundle, getFindings))
     },
     'admission.webhooks': ({ context }, notify) =>
-      startView(context, notify, sources => readWebhooks(sources, decode)),
+      startView(context, notify, sources => readWebhooks(sources, decodeCaBundle)),
     'admission.backend': ({ context, backend }, notify) =>
-      startView(context, notify, sources => readBackend(sources, decode, backend)),
+      startView(context, notify, sources => readBackendHealth(sources, decodeCaBundle, backend)),
     'admission.backends': ({ context }, notify) => {
       const liveView = createView(context, notify)
       const crds = liveView.register(new CrdSummaryWatch(liveView))
-      return liveView.start(sources => readBackends(sourcesFor(context, crds.wrapSources(sources)), decode))
+      return liveView.start(sources =>
+        readBackends(sourcesFor(context, crds.wrapSources(sources)), decodeCaBundle),
+      )
     },
     'admission.causes': ({ contexts: ids, text, namespace }, notify) => {
       const read = createCauseReader(text, namespace)
@@ -122,17 +134,17 @@ export function createAdmission(deps: AdmissionDependencies): Admission {
         const releases = releaseReader(liveView)
         return liveView.start(sources => ({ context, causes: read(sourcesFor(context, sources), releases) }))
       })
-      return combineStates(views, values => values.filter(value => value !== undefined))
+      return combineStreams(views, values => values.filter(value => value !== undefined))
     },
     'admission.findings': ({ context, ...options }, notify) => {
-      const state = watchFindings(contexts.get(context), notify)
-      state.update(options)
-      return mapState(state, ({ view }) => view)
+      const stream = watchFindings(contexts.get(context), notify)
+      stream.update(options)
+      return mapStream(stream, ({ view }) => view)
     },
   }
   return {
     handlers,
     traceStalled: (...args) => traceStalledRequest(traces, ...args),
-    failures: (api, notify) => mapState(watchFindings(api, notify), ({ report }) => report),
+    watchFailures: (api, notify) => mapStream(watchFindings(api, notify), ({ report }) => report),
   }
 }

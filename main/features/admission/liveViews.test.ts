@@ -5,7 +5,7 @@ import { type Clock, Observable } from '#shared/async/index.ts'
 import { AppError } from '#shared/errors/index.ts'
 import type { Discovery, PolicyInventory, SourcePhase, WebhookInventory } from '#shared/ipc/index.ts'
 import { apiVersionOf, type KubeObject, type ResourceInfo, resourceKey } from '#shared/kube/index.ts'
-import { createAdmission, createTraces } from './index.ts'
+import { createAdmission, createTraceService } from './index.ts'
 
 /** In-memory fake that tracks open watches. */
 class MemoryWatches implements Pick<Watches, 'objects'> {
@@ -75,7 +75,7 @@ class ManualClock implements Clock {
 }
 
 const admissionGroup = 'admissionregistration.k8s.io'
-const info = (group: string, version: string, resource: string, kind: string): ResourceInfo => ({
+const resourceInfo = (group: string, version: string, resource: string, kind: string): ResourceInfo => ({
   group,
   version,
   resource,
@@ -89,18 +89,18 @@ const info = (group: string, version: string, resource: string, kind: string): R
   subresources: [],
 })
 const allResources = [
-  info('', 'v1', 'namespaces', 'Namespace'),
-  info('', 'v1', 'configmaps', 'ConfigMap'),
-  info('', 'v1', 'pods', 'Pod'),
-  info('', 'v1', 'services', 'Service'),
-  info('discovery.k8s.io', 'v1', 'endpointslices', 'EndpointSlice'),
-  info(admissionGroup, 'v1', 'validatingadmissionpolicies', 'ValidatingAdmissionPolicy'),
-  info(admissionGroup, 'v1', 'validatingadmissionpolicybindings', 'ValidatingAdmissionPolicyBinding'),
-  info(admissionGroup, 'v1', 'validatingwebhookconfigurations', 'ValidatingWebhookConfiguration'),
-  info(admissionGroup, 'v1', 'mutatingwebhookconfigurations', 'MutatingWebhookConfiguration'),
+  resourceInfo('', 'v1', 'namespaces', 'Namespace'),
+  resourceInfo('', 'v1', 'configmaps', 'ConfigMap'),
+  resourceInfo('', 'v1', 'pods', 'Pod'),
+  resourceInfo('', 'v1', 'services', 'Service'),
+  resourceInfo('discovery.k8s.io', 'v1', 'endpointslices', 'EndpointSlice'),
+  resourceInfo(admissionGroup, 'v1', 'validatingadmissionpolicies', 'ValidatingAdmissionPolicy'),
+  resourceInfo(admissionGroup, 'v1', 'validatingadmissionpolicybindings', 'ValidatingAdmissionPolicyBinding'),
+  resourceInfo(admissionGroup, 'v1', 'validatingwebhookconfigurations', 'ValidatingWebhookConfiguration'),
+  resourceInfo(admissionGroup, 'v1', 'mutatingwebhookconfigurations', 'MutatingWebhookConfiguration'),
 ]
 
-function harness(resources: readonly ResourceInfo[] = allResources) {
+function createFixture(resources: readonly ResourceInfo[] = allResources) {
   const discovery = new Observable<Discovery>({ resources, failures: [], readAt: 1 })
   const api = {
     context: 'c',
@@ -118,11 +118,11 @@ function harness(resources: readonly ResourceInfo[] = allResources) {
   const clock = new ManualClock()
   const isSnapshot = () => false
   const sourcesFor = <Sources>(_context: string, sources: Sources) => sources
-  const traces = createTraces({
+  const traces = createTraceService({
     contexts,
     watches,
     clock,
-    fromSnapshot: isSnapshot,
+    isSnapshot,
     sourcesFor,
     maskSecret: secret => secret,
   })
@@ -135,7 +135,7 @@ function harness(resources: readonly ResourceInfo[] = allResources) {
     contexts,
     watches: Object.assign(watches, { share }),
     clock,
-    fromSnapshot: isSnapshot,
+    isSnapshot,
     sourcesFor,
     traces,
     releaseReader: () => {
@@ -152,15 +152,19 @@ const object = (apiVersion: string, kind: string, name: string, overrides: objec
   metadata: { name },
   ...overrides,
 })
-const inNamespace = (kind: string, namespace: string, name: string, overrides: object = {}): KubeObject =>
-  object('v1', kind, name, { metadata: { name, namespace }, ...overrides })
+const namespacedObject = (
+  kind: string,
+  namespace: string,
+  name: string,
+  overrides: object = {},
+): KubeObject => object('v1', kind, name, { metadata: { name, namespace }, ...overrides })
 const policyKey = `${admissionGroup}/v1/validatingadmissionpolicies`
 const bindingKey = `${admissionGroup}/v1/validatingadmissionpolicybindings`
 const webhookKey = `${admissionGroup}/v1/validatingwebhookconfigurations`
 const policy = object(`${admissionGroup}/v1`, 'ValidatingAdmissionPolicy', 'p', {
   spec: { paramKind: { apiVersion: 'v1', kind: 'ConfigMap' } },
 })
-const bindingTo = (name: string) =>
+const bindingWithParam = (name: string) =>
   object(`${admissionGroup}/v1`, 'ValidatingAdmissionPolicyBinding', 'b', {
     spec: { policyName: 'p', paramRef: { name, namespace: 'shop', parameterNotFoundAction: 'Deny' } },
   })
@@ -171,14 +175,15 @@ const webhookInNamespace = (namespace: string) =>
 
 describe('the policy view', () => {
   const open = (resources?: readonly ResourceInfo[]) => {
-    const fixture = harness(resources)
+    const fixture = createFixture(resources)
     let notifyCount = 0
-    const state = fixture.handlers['admission.policies']({ context: 'c' }, () => {
+    const stream = fixture.handlers['admission.policies']({ context: 'c' }, () => {
       notifyCount += 1
     })
     return {
-      ...fixture, stream: state,
-      take: () => state.take() as PolicyInventory | undefined,
+      ...fixture,
+      stream,
+      take: () => stream.take() as PolicyInventory | undefined,
       notifyCount: () => notifyCount,
     }
   }
@@ -199,29 +204,29 @@ describe('the policy view', () => {
   })
 
   it('watches only the parameters that bindings currently reference', () => {
-    const { watches, clock, take, stream: state } = open()
-    watches.set('/v1/configmaps', inNamespace('ConfigMap', 'shop', 'one'))
+    const { watches, clock, take, stream } = open()
+    watches.set('/v1/configmaps', namespacedObject('ConfigMap', 'shop', 'one'))
     watches.set(policyKey, policy)
-    watches.set(bindingKey, bindingTo('one'))
+    watches.set(bindingKey, bindingWithParam('one'))
     clock.advance(50)
     expect(watches.openedTargets.at(-1)).toBe('/v1/configmaps shop  metadata.name=one')
     expect(take()?.bindings[0]?.problems).toEqual([])
     const openCount = watches.open.size
-    watches.set(bindingKey, bindingTo('two'))
+    watches.set(bindingKey, bindingWithParam('two'))
     clock.advance(50)
     expect(watches.openedTargets.at(-1)).toBe('/v1/configmaps shop  metadata.name=two')
     expect(take()?.bindings[0]?.problems[0]?.id).toBe('parameter-missing')
     expect(watches.open.size).toBe(openCount)
-    state.close()
+    stream.close()
   })
 
   it('reports a forbidden kind as unreadable, not empty', () => {
-    const fixture = harness()
+    const fixture = createFixture()
     const error = { kind: 'denied', message: 'Forbidden' } as const
     fixture.watches.phases.set(bindingKey, { phase: 'denied', error, readableNamespaces: [] })
     fixture.watches.set(policyKey, policy)
-    const state = fixture.handlers['admission.policies']({ context: 'c' }, () => undefined)
-    const value = state.take()
+    const stream = fixture.handlers['admission.policies']({ context: 'c' }, () => undefined)
+    const value = stream.take()
     expect(value?.sources.find(item => item.kind.endsWith('PolicyBinding'))).toMatchObject({
       state: 'unreadable',
       error,
@@ -260,9 +265,9 @@ describe('the policy view', () => {
 
 describe('the webhook view', () => {
   it("watches Services and EndpointSlices only in the webhooks' namespaces", () => {
-    const { watches, clock, handlers } = harness()
+    const { watches, clock, handlers } = createFixture()
     watches.store.set(webhookKey, [webhookInNamespace('acme')])
-    const state = handlers['admission.webhooks']({ context: 'c' }, () => undefined)
+    const stream = handlers['admission.webhooks']({ context: 'c' }, () => undefined)
     const watchedTargets = () =>
       [...watches.open.values()].map(({ target }) => `${target.resource.resource} ${target.namespace}`)
     expect(watchedTargets()).toEqual(expect.arrayContaining(['services acme', 'endpointslices acme']))
@@ -270,11 +275,11 @@ describe('the webhook view', () => {
     clock.advance(50)
     expect(watchedTargets()).toEqual(expect.arrayContaining(['services shop', 'endpointslices shop']))
     expect(watchedTargets()).not.toContain('services acme')
-    state.close()
+    stream.close()
   })
 
   it('reschedules the certificate expiry check without notifying when nothing has expired', () => {
-    const { watches, clock, handlers } = harness()
+    const { watches, clock, handlers } = createFixture()
     let notifyCount = 0
     watches.store.set(webhookKey, [webhookInNamespace('acme')])
     handlers['admission.webhooks']({ context: 'c' }, () => {
@@ -288,34 +293,34 @@ describe('the webhook view', () => {
   })
 
   it('ignores a Service with the same name in another namespace', () => {
-    const { watches, handlers } = harness()
+    const { watches, handlers } = createFixture()
     watches.store.set(webhookKey, [webhookInNamespace('acme')])
-    watches.store.set('/v1/services', [inNamespace('Service', 'shop', 'hook')])
-    const state = handlers['admission.webhooks']({ context: 'c' }, () => undefined)
-    const value = state.take() as WebhookInventory
+    watches.store.set('/v1/services', [namespacedObject('Service', 'shop', 'hook')])
+    const stream = handlers['admission.webhooks']({ context: 'c' }, () => undefined)
+    const value = stream.take() as WebhookInventory
     expect(value.webhooks[0]?.path.service?.state).toBe('missing')
   })
 })
 
 it.each(['admission.policies', 'admission.webhooks'] as const)('%s leaves nothing open after close', name => {
-  const { watches, clock, discovery, handlers } = harness()
+  const { watches, clock, discovery, handlers } = createFixture()
   watches.store.set(policyKey, [policy])
-  watches.store.set(bindingKey, [bindingTo('one')])
+  watches.store.set(bindingKey, [bindingWithParam('one')])
   watches.store.set(webhookKey, [webhookInNamespace('acme')])
-  const state = handlers[name]({ context: 'c' }, () => undefined)
+  const stream = handlers[name]({ context: 'c' }, () => undefined)
   clock.advance(50)
   expect(watches.open.size).toBeGreaterThan(0)
-  state.close()
+  stream.close()
   expect(watches.open.size).toBe(0)
   expect(clock.timers.size).toBe(0)
   expect(discovery.listenerCount).toBe(0)
 })
 
 it('throws for a context that is not open', () => {
-  const { handlers } = harness()
+  const { handlers } = createFixture()
   expect(() => handlers['admission.policies']({ context: 'x' }, () => undefined)).toThrow(AppError)
-  })
-  
-  it('formats the API version of the admission group', () => {
+})
+
+it('formats the API version of the admission group', () => {
   expect(apiVersionOf({ group: admissionGroup, version: 'v1' })).toBe(`${admissionGroup}/v1`)
 })

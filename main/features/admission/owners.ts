@@ -44,7 +44,7 @@ export class OwnerIndex {
     const onChange = (): void => {
       const isLoading = this.#kindWatches
         .values()
-        .some(watch => watch.source().state === 'loading' || watch.isFallbackLoading)
+        .some(watch => watch.getStatus().state === 'loading' || watch.isFallbackLoading)
       if (!isLoading && this.#kindWatches.size === ownedKinds.size) this.#loaded.resolve()
       this.#options.onChange?.()
     }

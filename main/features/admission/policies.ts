@@ -19,10 +19,10 @@ export const isAdmissionKind = (kind: string): boolean =>
 
 /** Builds the policy inventory. Reads only the parameter objects that bindings reference. */
 export function readPolicies(sources: Sources): PolicyInventory {
-  return buildPolicyInventory(policySnapshot(sources))
+  return buildPolicyInventory(readPolicySnapshot(sources))
 }
 
-export function policySnapshot(sources: Sources): PolicySnapshot {
+export function readPolicySnapshot(sources: Sources): PolicySnapshot {
   return {
     policies: {
       validating: sources.readKind(group, 'ValidatingAdmissionPolicy'),

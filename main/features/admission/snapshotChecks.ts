@@ -4,7 +4,7 @@ import { toSnapshotSources } from './snapshotSources.ts'
 
 export interface SnapshotChecks {
   /** Whether the context is a snapshot instead of a live cluster. */
-  readonly fromSnapshot: (context: ContextId) => boolean
+  readonly isSnapshot: (context: ContextId) => boolean
   /** Flags data that may be missing from a snapshot. Returns a live cluster's sources unchanged. */
   readonly sourcesFor: (context: ContextId, sources: Sources) => Sources
 }
@@ -14,9 +14,9 @@ interface Snapshots {
   isComplete(context: ContextId): boolean
 }
 
-export function snapshotChecks(snapshots: Snapshots): SnapshotChecks {
+export function createSnapshotChecks(snapshots: Snapshots): SnapshotChecks {
   return {
-    fromSnapshot: context => snapshots.has(context),
+    isSnapshot: context => snapshots.has(context),
     sourcesFor: (context, sources) =>
       snapshots.has(context) ? toSnapshotSources(sources, snapshots.isComplete(context)) : sources,
   }

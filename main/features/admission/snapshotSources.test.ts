@@ -1,6 +1,6 @@
 import { describe, expect, it, test } from 'vitest'
 import type { LiveQuery, Sources } from '#main/cluster/live/index.ts'
-import { isNotInSnapshot, notInSnapshot } from '#shared/errors/index.ts'
+import { isNotInSnapshot, notInSnapshotReason } from '#shared/errors/index.ts'
 import type { KubeObject, ObjectListState, ResourceInfo } from '#shared/kube/index.ts'
 import { readPolicies } from './policies.ts'
 import { toSnapshotSources } from './snapshotSources.ts'
@@ -9,7 +9,7 @@ import { readWebhooks } from './webhooks.ts'
 const timestamp = '2026-01-01T00:00:00Z'
 
 /** An empty `created` omits creationTimestamp, which makes it a manifest instead of an exported object. */
-function object(
+function createObject(
   kind: string,
   name: string,
   namespace = '',
@@ -24,7 +24,7 @@ function object(
   return { apiVersion: 'v1', kind, metadata, ...fields }
 }
 
-const info = (kind: string, group = ''): ResourceInfo => ({
+const createResourceInfo = (kind: string, group = ''): ResourceInfo => ({
   group,
   version: 'v1',
   resource: `${kind.toLowerCase()}s`,
@@ -46,7 +46,10 @@ function fakeSnapshot(...objects: readonly KubeObject[]): Sources {
   ): ObjectListState => {
     const all = objects.filter(item => item.kind === kind)
     if (all.length === 0)
-      return { state: 'unreadable', error: { kind: 'gone', reason: notInSnapshot, message: `no ${kind}` } }
+      return {
+        state: 'unreadable',
+        error: { kind: 'gone', reason: notInSnapshotReason, message: `no ${kind}` },
+      }
     const items = all.filter(
       ({ metadata }) =>
         (namespace === '' || metadata.namespace === namespace) &&
@@ -55,7 +58,10 @@ function fakeSnapshot(...objects: readonly KubeObject[]): Sources {
     return { state: 'known', items, staleSince: null }
   }
   return {
-    served: { resources: [info('Pod'), info('ConfigMap')], failedGroups: new Set() },
+    served: {
+      resources: [createResourceInfo('Pod'), createResourceInfo('ConfigMap')],
+      failedGroups: new Set(),
+    },
     readKind: (_group, kind, options = {}) => list(kind, options),
     read: query => list(query.info.kind, query),
     now: 0,
@@ -63,7 +69,7 @@ function fakeSnapshot(...objects: readonly KubeObject[]): Sources {
 }
 
 const webhookConfig = (created = timestamp) =>
-  object(
+  createObject(
     'ValidatingWebhookConfiguration',
     'guard',
     '',
@@ -94,26 +100,30 @@ function readWebhook(...objects: readonly KubeObject[]) {
   return { ...entry, codes: entry.problems.map(({ id, severity }) => `${severity} ${id}`) }
 }
 
-const kubeSystem = object('Namespace', 'kube-system')
+const kubeSystem = createObject('Namespace', 'kube-system')
 
 describe('missing webhook Service', () => {
   test.each([
     ['has no Services', [webhookConfig()], 'info unchecked'],
-    ['has only manifests', [webhookConfig(), object('Service', 'other', 'guard', {}, '')], 'info unchecked'],
     [
-      'mixes manifests with exported objects',
-      [webhookConfig(), object('Service', 'a', 'guard'), object('Service', 'b', 'guard', {}, '')],
+      'has only manifests',
+      [webhookConfig(), createObject('Service', 'other', 'guard', {}, '')],
       'info unchecked',
     ],
-    ['has only other namespaces', [webhookConfig(), object('Service', 'a', 'shop')], 'info unchecked'],
+    [
+      'mixes manifests with exported objects',
+      [webhookConfig(), createObject('Service', 'a', 'guard'), createObject('Service', 'b', 'guard', {}, '')],
+      'info unchecked',
+    ],
+    ['has only other namespaces', [webhookConfig(), createObject('Service', 'a', 'shop')], 'info unchecked'],
     [
       'has the Services of the namespace',
-      [webhookConfig(), object('Service', 'a', 'guard')],
+      [webhookConfig(), createObject('Service', 'a', 'guard')],
       'high service-missing',
     ],
     [
       'has a full namespace list without this namespace',
-      [webhookConfig(), object('Service', 'a', 'shop'), kubeSystem],
+      [webhookConfig(), createObject('Service', 'a', 'shop'), kubeSystem],
       'high service-missing',
     ],
   ])('picks the problem and severity for a snapshot that %s', (_case, objects, expected) => {
@@ -122,9 +132,9 @@ describe('missing webhook Service', () => {
 })
 
 it('never reports a kind as not served in a snapshot', () => {
-  const { codes, reach } = readWebhook(webhookConfig())
+  const { codes, matchScope } = readWebhook(webhookConfig())
   expect(codes.filter(code => code.endsWith('notServed'))).toEqual([])
-  expect(reach.currentSummary).toBe('namespaces not in snapshot and cluster-scoped objects')
+  expect(matchScope.currentSummary).toBe('namespaces not in snapshot and cluster-scoped objects')
 })
 
 test.each([
@@ -135,12 +145,12 @@ test.each([
 })
 
 it('omits inferred namespaces', () => {
-  const sources = toSnapshotSources(fakeSnapshot(kubeSystem, object('Namespace', 'shop', '', {}, '')))
+  const sources = toSnapshotSources(fakeSnapshot(kubeSystem, createObject('Namespace', 'shop', '', {}, '')))
   expect(readWebhooks(sources, () => ({}) as never).namespaces).toEqual(['kube-system'])
 })
 
 const policy = (created: string) =>
-  object(
+  createObject(
     'ValidatingAdmissionPolicy',
     'p',
     '',
@@ -157,7 +167,7 @@ const policy = (created: string) =>
     created,
   )
 const binding = (policyName: string) =>
-  object('ValidatingAdmissionPolicyBinding', 'b', '', {
+  createObject('ValidatingAdmissionPolicyBinding', 'b', '', {
     apiVersion: 'admissionregistration.k8s.io/v1',
     spec: {
       policyName,
@@ -173,7 +183,7 @@ test.each([
   ['a binding and no ConfigMaps', [policy(timestamp), binding('p')], 'info unchecked'],
   [
     'a binding and other ConfigMaps of its namespace',
-    [policy(timestamp), binding('p'), object('ConfigMap', 'x', 'shop')],
+    [policy(timestamp), binding('p'), createObject('ConfigMap', 'x', 'shop')],
     'high parameter-missing',
   ],
 ])('reports policy problems in a snapshot with %s', (_case, objects, expected) => {

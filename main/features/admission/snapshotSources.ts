@@ -3,7 +3,7 @@ import {
   createDefaultNamespace,
   createDefaultServiceAccount,
 } from '#shared/admission/trace/controlPlaneDefaults.ts'
-import { type AppErrorBody, notInSnapshot } from '#shared/errors/index.ts'
+import { type AppErrorBody, notInSnapshotReason } from '#shared/errors/index.ts'
 import {
   itemsOf,
   type KubeObject,
@@ -19,7 +19,7 @@ import {
 export function toSnapshotSources(sources: Sources, isComplete = false): Sources {
   if (isComplete) return toCompleteSnapshotSources(sources)
   const namespaces = toCompleteNamespaceList(sources.readKind('', 'Namespace', { format: 'metadata' }))
-  const names =
+  const namespaceNames =
     namespaces.state === 'known' ? new Set(namespaces.items.map(({ metadata }) => metadata.name)) : null
   const markIfPartial = (
     list: ObjectListState,
@@ -27,10 +27,10 @@ export function toSnapshotSources(sources: Sources, isComplete = false): Sources
     namespace: string,
     readUnfiltered: () => ObjectListState,
   ): ObjectListState => {
-    if (list.state !== 'known' || list.partial !== undefined || isServerList(list.items)) return list
-    if (names !== null && namespace !== '' && !names.has(namespace)) return list
+    if (list.state !== 'known' || list.partial !== undefined || isExportedList(list.items)) return list
+    if (namespaceNames !== null && namespace !== '' && !namespaceNames.has(namespace)) return list
     const unfiltered = readUnfiltered()
-    if (unfiltered.state === 'known' && isServerList(unfiltered.items)) return list
+    if (unfiltered.state === 'known' && isExportedList(unfiltered.items)) return list
     return { ...list, partial: incompleteListError(kind, namespace) }
   }
   return {
@@ -43,7 +43,7 @@ export function toSnapshotSources(sources: Sources, isComplete = false): Sources
             sources.readKind(group, kind, options),
             kind,
             options.namespace ?? '',
-            () => notLoaded,
+            () => loadingList,
           ),
     read: query =>
       markIfPartial(sources.read(query), query.info.kind, query.namespace ?? '', () =>
@@ -74,7 +74,7 @@ function toCompleteSnapshotSources(sources: Sources): Sources {
         // Manifests never include EndpointSlices, so their absence does not mean that a Service is down.
         const services = sources.readKind('', 'Service', { namespace })
         if (services.state === 'loading') return services
-        return itemsOf(services).every(isFromServer) ? list : { state: 'notServed' }
+        return itemsOf(services).every(isExported) ? list : { state: 'notServed' }
       }
       default:
         return list
@@ -96,7 +96,7 @@ function toCompleteSnapshotSources(sources: Sources): Sources {
 
 /** Whether the Namespace is a placeholder, created because other objects in the snapshot refer to it. */
 function isInferred(namespace: KubeObject): boolean {
-  return textAt(namespace, 'status', 'phase') === notInSnapshot
+  return textAt(namespace, 'status', 'phase') === notInSnapshotReason
 }
 
 /** A real API server also serves autoscaling/v1, so rules for that version match every HPA. */
@@ -106,7 +106,7 @@ function withAutoscalingV1(resources: readonly ResourceInfo[]): readonly Resourc
   return [...resources, { ...first, version: 'v1', preferred: false }]
 }
 
-const notLoaded: ObjectListState = { state: 'loading' }
+const loadingList: ObjectListState = { state: 'loading' }
 
 function withoutSelectors({ info, namespace = '' }: LiveQuery): LiveQuery {
   return { info, namespace, format: 'metadata' }
@@ -116,19 +116,19 @@ function withoutSelectors({ info, namespace = '' }: LiveQuery): LiveQuery {
 function toCompleteNamespaceList(list: ObjectListState): ObjectListState {
   if (list.state !== 'known') return list
   if (list.partial !== undefined) return { state: 'unreadable', error: list.partial }
-  const items = list.items.filter(isFromServer)
+  const items = list.items.filter(isExported)
   if (!items.some(({ metadata }) => metadata.name === 'kube-system'))
     return { state: 'unreadable', error: incompleteListError('Namespace', '') }
   return { ...list, items }
 }
 
 /** Whether the items were all exported from an API server, with no manifests mixed in. */
-function isServerList(items: readonly KubeObject[]): boolean {
-  return items.length > 0 && items.every(isFromServer)
+function isExportedList(items: readonly KubeObject[]): boolean {
+  return items.length > 0 && items.every(isExported)
 }
 
 /** Only the API server sets creationTimestamp. */
-function isFromServer({ metadata }: KubeObject): boolean {
+function isExported({ metadata }: KubeObject): boolean {
   return typeof metadata.creationTimestamp === 'string' && metadata.creationTimestamp !== ''
 }
 
@@ -136,7 +136,7 @@ function incompleteListError(kind: string, namespace: string): AppErrorBody {
   const scope = namespace === '' ? '' : ` in namespace ${namespace}`
   return {
     kind: 'gone',
-    reason: notInSnapshot,
+    reason: notInSnapshotReason,
     message: `The snapshot does not include every ${kind}${scope}. Missing objects may still exist in the cluster.`,
   }
 }

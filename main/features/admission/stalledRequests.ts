@@ -6,8 +6,8 @@ import { isAppError } from '#shared/errors/index.ts'
 import type { StalledRequest, StalledTrace, StreamSource, TraceQuery } from '#shared/ipc/index.ts'
 import { finalizersOf } from '#shared/kinds/index.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
-import type { Traces } from './trace/handlers.ts'
-import { createQuery } from './trace/request.ts'
+import type { TraceService } from './trace/handlers.ts'
+import { buildCreateQuery } from './trace/request.ts'
 
 const noTrace: StalledTrace = { denial: '', matches: [] }
 /** The kube-system ServiceAccount that removes each finalizer. The default is the garbage collector. */
@@ -19,13 +19,13 @@ const controllersByFinalizer: ReadonlyMap<string, string> = new Map([
 
 /** Traces a request that a controller may be stuck on: creating a Pod, or removing finalizers. */
 export function traceStalledRequest(
-  traces: Traces,
+  traces: TraceService,
   api: ApiClient,
   request: StalledRequest,
   notify: () => void,
 ): StreamSource<never, StalledTrace> {
   const abortController = new AbortController()
-  let stream: ReturnType<Traces['watch']> | undefined
+  let stream: ReturnType<TraceService['watch']> | undefined
   let failure: unknown
   // Secret values are never read in the background.
   const isSecret = request.ref.resource.resource === 'secrets'
@@ -47,7 +47,7 @@ export function traceStalledRequest(
       if (failure !== undefined) throw failure
       const view = stream?.take()
       return view?.state === 'traced'
-        ? summarize(view.trace)
+        ? summarizeTrace(view.trace)
         : view?.state === 'invalid'
           ? noTrace
           : undefined
@@ -61,10 +61,10 @@ export function traceStalledRequest(
 }
 
 function toTraceQuery({ type, ref }: StalledRequest, object: KubeObject): TraceQuery {
-  if (type === 'pod') return { ...createQuery(ref, object), assumeWebhooks: 'allow' }
+  if (type === 'pod') return { ...buildCreateQuery(ref, object), assumeWebhooks: 'allow' }
   const controller = controllersByFinalizer.get(finalizersOf(object)[0] ?? '') ?? 'generic-garbage-collector'
   return {
-    ...createQuery(ref, { ...object, metadata: { ...object.metadata, finalizers: [] } }),
+    ...buildCreateQuery(ref, { ...object, metadata: { ...object.metadata, finalizers: [] } }),
     assumeWebhooks: 'allow',
     operation: 'UPDATE',
     ...(controller === 'job-controller' && { isPatch: true }),
@@ -73,7 +73,7 @@ function toTraceQuery({ type, ref }: StalledRequest, object: KubeObject): TraceQ
   }
 }
 
-function summarize({ status, steps }: Trace): StalledTrace {
+function summarizeTrace({ status, steps }: Trace): StalledTrace {
   const matches = steps.filter(({ phase, outcome, webhook }) =>
     webhook === undefined
       ? phase === 'mutatingPolicy' && outcome === 'mutated'

@@ -6,48 +6,52 @@ import {
 } from '#shared/admission/inventory/backendHealth.ts'
 import {
   buildWebhookInventory,
+  type WebhookInputs,
   type WebhookInventory,
-  type WebhookSnapshot,
 } from '#shared/admission/inventory/webhookInventory.ts'
 import type { BundleDecoder } from './bundle.ts'
 
-const group = 'admissionregistration.k8s.io'
+const admissionGroup = 'admissionregistration.k8s.io'
 
 /** Builds the webhook inventory. Reads Services and EndpointSlices only in the webhooks' namespaces. */
-export function readWebhooks(sources: Sources, decode: BundleDecoder): WebhookInventory {
-  return buildWebhookInventory(readWebhookSnapshot(sources, decode))
+export function readWebhooks(sources: Sources, decodeCaBundle: BundleDecoder): WebhookInventory {
+  return buildWebhookInventory(readWebhookInputs(sources, decodeCaBundle))
 }
 
-export function readWebhookSnapshot(sources: Sources, decode: BundleDecoder): WebhookSnapshot {
+export function readWebhookInputs(sources: Sources, decodeCaBundle: BundleDecoder): WebhookInputs {
   return {
     configurations: {
-      mutating: sources.readKind(group, 'MutatingWebhookConfiguration'),
-      validating: sources.readKind(group, 'ValidatingWebhookConfiguration'),
+      mutating: sources.readKind(admissionGroup, 'MutatingWebhookConfiguration'),
+      validating: sources.readKind(admissionGroup, 'ValidatingWebhookConfiguration'),
     },
     namespaces: sources.readKind('', 'Namespace', { format: 'metadata' }),
-    ...createBackendSources(sources, decode),
+    ...createBackendSources(sources, decodeCaBundle),
   }
 }
 
-export function readBackend(sources: Sources, decode: BundleDecoder, backend: Backend): BackendHealth {
-  return checkBackendHealth(backend, createBackendSources(sources, decode))
+export function readBackendHealth(
+  sources: Sources,
+  decodeCaBundle: BundleDecoder,
+  backend: Backend,
+): BackendHealth {
+  return checkBackendHealth(backend, createBackendSources(sources, decodeCaBundle))
 }
 
 function createBackendSources(
   sources: Sources,
-  decode: BundleDecoder,
-): Omit<WebhookSnapshot, 'configurations' | 'namespaces'> {
+  decodeCaBundle: BundleDecoder,
+): Omit<WebhookInputs, 'configurations' | 'namespaces'> {
   return {
     served: sources.served,
     services: namespace => readInNamespace(sources, '', 'Service', namespace),
     slices: namespace => readInNamespace(sources, 'discovery.k8s.io', 'EndpointSlice', namespace),
-    decode,
+    decodeCaBundle,
     now: sources.now,
   }
 }
 
 // Returns no items for an empty namespace, which `readKind` would treat as all namespaces.
-function readInNamespace(sources: Sources, kindGroup: string, kind: string, namespace: string) {
+function readInNamespace(sources: Sources, apiGroup: string, kind: string, namespace: string) {
   if (namespace === '') return { state: 'known', items: [], staleSince: null } as const
-  return sources.readKind(kindGroup, kind, { namespace })
+  return sources.readKind(apiGroup, kind, { namespace })
 }

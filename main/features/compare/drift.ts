@@ -10,7 +10,7 @@ import {
   kindKey,
   listChanges,
 } from '#shared/diff/index.ts'
-import type { Drift, DriftRow, HandlersOf, PlanStep } from '#shared/ipc/index.ts'
+import type { DriftReport, DriftRow, HandlersOf, PlanStep } from '#shared/ipc/index.ts'
 import { formatPath, type KubeObject } from '#shared/kube/index.ts'
 import { ComparisonRun } from './run.ts'
 
@@ -25,7 +25,7 @@ export interface DriftDependencies {
 const maxFields = 20
 
 /** Computes what applying a folder of manifests would change, using one plan for all of them. */
-export class DriftRun extends ComparisonRun<Drift> {
+export class DriftRun extends ComparisonRun<DriftReport> {
   readonly #deps: DriftDependencies
   readonly #request: DriftRequest
   #steps: FilesPlan['steps'] = []
@@ -54,7 +54,7 @@ export class DriftRun extends ComparisonRun<Drift> {
     this.publish({ phase: 'done', ...this.#buildRows(plan) })
   }
 
-  getIgnoreRules({ ref }: Pick<DriftRow, 'ref'>): IgnoreOptions {
+  ignoreOptionsFor({ ref }: Pick<DriftRow, 'ref'>): IgnoreOptions {
     return getIgnoreOptions(this.#request.rules, ref === null ? '' : kindKey(ref.resource))
   }
 
@@ -63,11 +63,11 @@ export class DriftRun extends ComparisonRun<Drift> {
     return { live: step?.live ?? null, result: step?.result ?? null }
   }
 
-  #buildRows({ steps, errors }: FilesPlan): Pick<Drift, 'rows' | 'counts'> {
+  #buildRows({ steps, errors }: FilesPlan): Pick<DriftReport, 'rows' | 'counts'> {
     const rows = [
       ...steps.map(step => {
-        const { kind, ref, subject, file, line, column } = step
-        return { kind, ref, title: subject, file, line, column, ...this.#classify(step) }
+        const { kind, ref, objectName, file, line, column } = step
+        return { kind, ref, title: objectName, file, line, column, ...this.#classify(step) }
       }),
       ...errors.map(error => ({
         ...error,
@@ -88,7 +88,7 @@ export class DriftRun extends ComparisonRun<Drift> {
     if (problem !== undefined) return { state: 'refused', message: problem.message }
     if (live === null) return { state: 'missing' }
     if (result === null) return { state: 'refused', message: warnings.join(' ') }
-    const changes = listChanges(compareObjects(live, result, this.getIgnoreRules(step)))
+    const changes = listChanges(compareObjects(live, result, this.ignoreOptionsFor(step)))
     const fields = changes.slice(0, maxFields).map(({ path }) => formatPath(path))
     return { state: changes.length === 0 ? 'same' : 'different', changes: changes.length, fields }
   }

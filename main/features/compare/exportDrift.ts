@@ -12,7 +12,7 @@ export function exportDrift(run: DriftRun, format: Format): { readonly name: str
   const name = `drift.${format}`
   switch (format) {
     case 'csv':
-      return { name, text: [header, ...rows.map(csvCells)].map(csvLine).join('') }
+      return { name, text: [csvHeader, ...rows.map(csvCells)].map(csvLine).join('') }
     case 'json':
       return { name, text: `${JSON.stringify({ counts, documents: rows }, null, 2)}\n` }
     case 'patch':
@@ -26,7 +26,7 @@ export function exportDrift(run: DriftRun, format: Format): { readonly name: str
   }
 }
 
-const header = ['file', 'line', 'kind', 'namespace', 'name', 'state', 'changes', 'fields', 'message']
+const csvHeader = ['file', 'line', 'kind', 'namespace', 'name', 'state', 'changes', 'fields', 'message']
 
 function csvCells({ file, line, kind, ref, state, changes, fields, message }: DriftRow): (string | number)[] {
   return [file, line, kind, ref?.namespace ?? '', ref?.name ?? '', state, changes, fields.join(' '), message]
@@ -39,7 +39,7 @@ function formatPatch(run: DriftRun, row: DriftRow): string {
   if (result === null)
     return `# ${formatFileError({ ...row, message: `${title}: ${message || state}` }).replace(/\s+/g, ' ')}\n`
   const [before = '', after = ''] = [live, result].map(side =>
-    side === null ? '' : printYaml(stripIgnoredFields(side, run.getIgnoreRules(row))),
+    side === null ? '' : printYaml(stripIgnoredFields(side, run.ignoreOptionsFor(row))),
   )
   return `${unifiedDiff(before, after, [`${title} (live)`, `${title} (${file})`]).join('\n')}\n`
 }

@@ -10,7 +10,7 @@ import type { HandlersOf } from '#shared/ipc/index.ts'
 import { fieldsOf, type KubeObject } from '#shared/kube/index.ts'
 import { type DriftDependencies, DriftRun } from './drift.ts'
 import { exportDrift } from './exportDrift.ts'
-import { KindRun } from './kind.ts'
+import { KindComparisonRun } from './kind.ts'
 
 export { expandHome } from './drift.ts'
 
@@ -23,15 +23,15 @@ export interface CompareDependencies extends DriftDependencies {
 
 export function createCompareHandlers(deps: CompareDependencies): HandlersOf<'compare'> {
   const { contexts, maskSecret, onInternalError } = deps
-  const drifts = new Map<string, DriftRun>()
-  const getDrift = (id: string): DriftRun => {
-    const run = drifts.get(id)
+  const driftRuns = new Map<string, DriftRun>()
+  const getDriftRun = (id: string): DriftRun => {
+    const run = driftRuns.get(id)
     if (run === undefined) throw appError('gone', 'This comparison is no longer available. Run it again.')
     return run
   }
   return {
     'compare.kind': (request, notify) => {
-      const run = new KindRun(contexts, request, notify)
+      const run = new KindComparisonRun(contexts, request, notify)
       run.start().catch(onInternalError)
       return { take: () => run.take(), update: () => undefined, close: () => run.close() }
     },
@@ -44,21 +44,21 @@ export function createCompareHandlers(deps: CompareDependencies): HandlersOf<'co
     },
     'compare.drift': (request, notify) => {
       const run = new DriftRun(deps, request, notify)
-      drifts.set(run.state.id, run)
+      driftRuns.set(run.state.id, run)
       run.start().catch(onInternalError)
       return {
         take: () => run.take(),
         update: () => undefined,
         close: () => {
-          drifts.delete(run.state.id)
+          driftRuns.delete(run.state.id)
           run.close()
         },
       }
     },
-    'compare.driftRow': async ({ id, index }) => getDrift(id).getObjects(index),
-    'compare.exportDrift': async ({ id, format }) => ({ text: exportDrift(getDrift(id), format).text }),
+    'compare.driftRow': async ({ id, index }) => getDriftRun(id).getObjects(index),
+    'compare.exportDrift': async ({ id, format }) => ({ text: exportDrift(getDriftRun(id), format).text }),
     'compare.saveDrift': async ({ id, format, folder }) => {
-      const { name, text } = exportDrift(getDrift(id), format)
+      const { name, text } = exportDrift(getDriftRun(id), format)
       return { path: await writeNewFile({ folder, name, content: text, description: 'The comparison' }) }
     },
   }

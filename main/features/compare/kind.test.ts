@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { OpenContexts } from '#main/cluster/api/index.ts'
-import { KindRun } from './kind.ts'
+import { KindComparisonRun } from './kind.ts'
 
 it('stops listing once the size limit is exceeded', async () => {
   const data = 'x'.repeat(1_000_000)
@@ -12,13 +12,13 @@ it('stops listing once the size limit is exceeded', async () => {
   const contexts = { get: () => ({ list, find: () => null }) } as unknown as OpenContexts
   const resource = { group: '', version: 'v1', resource: 'configmaps' }
   const ignore = { serverFields: true, defaults: true, paths: [] }
-  const run = new KindRun(
+  const comparison = new KindComparisonRun(
     contexts,
     { before: 'a', after: 'b', resource, namespaces: [], ignore },
     () => undefined,
   )
-  await run.start()
-  expect(run.take()).toMatchObject({ phase: 'failed', error: { reason: 'TooMany' } })
+  await comparison.start()
+  expect(comparison.take()).toMatchObject({ phase: 'failed', error: { reason: 'TooMany' } })
   // Each page is 1 MB, so listing must stop well before the last of the 300 pages.
   expect(pageCount).toBeLessThan(140)
 })

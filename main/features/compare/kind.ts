@@ -1,6 +1,12 @@
 import { setImmediate } from 'node:timers/promises'
 import type { ApiClient, OpenContexts } from '#main/cluster/api/index.ts'
-import { compareObjects, listChanges, type Shape, shapeFromSchema, unknownShape } from '#shared/diff/index.ts'
+import {
+  compareObjects,
+  createMergeSchema,
+  listChanges,
+  type MergeSchema,
+  unknownSchema,
+} from '#shared/diff/index.ts'
 import { AppError, appError } from '#shared/errors/index.ts'
 import type { HandlersOf, KindComparison, KindDifference } from '#shared/ipc/index.ts'
 import { type ContextId, formatPath, type KubeObject } from '#shared/kube/index.ts'
@@ -20,10 +26,10 @@ const maxFields = 5
 const timeSliceMs = 10
 
 /** Compares all objects of a kind across two contexts. */
-export class KindRun extends ComparisonRun<KindComparison> {
+export class KindComparisonRun extends ComparisonRun<KindComparison> {
   readonly #contexts: OpenContexts
   readonly #request: CompareRequest
-  #bytes = 0
+  #totalBytes = 0
 
   constructor(contexts: OpenContexts, request: CompareRequest, notify: () => void) {
     const counts = { same: 0, different: 0, onlyBefore: 0, onlyAfter: 0 }
@@ -33,26 +39,26 @@ export class KindRun extends ComparisonRun<KindComparison> {
   }
 
   protected async run(): Promise<void> {
-    const [before, after, shape] = await Promise.all([
-      this.#read('before', this.#request.before),
-      this.#read('after', this.#request.after),
-      this.#loadShape(),
+    const [before, after, schema] = await Promise.all([
+      this.#readSide('before', this.#request.before),
+      this.#readSide('after', this.#request.after),
+      this.#loadSchema(),
     ])
-    await this.#compare(before, after, shape)
+    await this.#compare(before, after, schema)
   }
 
-  async #read(side: 'before' | 'after', context: ContextId): Promise<ReadonlyMap<string, KubeObject>> {
+  async #readSide(side: 'before' | 'after', context: ContextId): Promise<ReadonlyMap<string, KubeObject>> {
     const api = this.#contexts.get(context)
     const objects = new Map<string, KubeObject>()
     const { namespaces } = this.#request
     for (const namespace of namespaces.length === 0 ? [''] : namespaces)
-      await this.#readAll(api, namespace, objects, side)
+      await this.#readNamespace(api, namespace, objects, side)
     const { snapshotError } = api.session.state.get()
     if (snapshotError) throw new AppError(snapshotError)
     return objects
   }
 
-  async #readAll(
+  async #readNamespace(
     api: ApiClient,
     namespace: string,
     objects: Map<string, KubeObject>,
@@ -70,9 +76,9 @@ export class KindRun extends ComparisonRun<KindComparison> {
         const { managedFields: _managedFields, ...metadata } = object.metadata
         const trimmed = { ...object, metadata }
         objects.set(keyOf(trimmed), trimmed)
-        this.#bytes += JSON.stringify(trimmed).length
+        this.#totalBytes += JSON.stringify(trimmed).length
       }
-      if (objects.size > maxObjects || this.#bytes > maxBytes)
+      if (objects.size > maxObjects || this.#totalBytes > maxBytes)
         throw appError(
           'invalid',
           `The comparison exceeds the limit of ${maxObjects.toLocaleString('en')} objects or ${maxBytes / 1e6} MB. Select fewer namespaces.`,
@@ -84,23 +90,23 @@ export class KindRun extends ComparisonRun<KindComparison> {
   }
 
   /** Without a schema, list items are matched by name. */
-  async #loadShape(): Promise<Shape> {
+  async #loadSchema(): Promise<MergeSchema> {
     const api = this.#contexts.get(this.#request.after)
     const info = api.find(this.#request.resource)
-    if (info === null) return unknownShape
-    return api.schema(info.group, info.version, info.kind).then(shapeFromSchema, () => unknownShape)
+    if (info === null) return unknownSchema
+    return api.schema(info.group, info.version, info.kind).then(createMergeSchema, () => unknownSchema)
   }
 
   async #compare(
     before: ReadonlyMap<string, KubeObject>,
     after: ReadonlyMap<string, KubeObject>,
-    shape: Shape,
+    schema: MergeSchema,
   ): Promise<void> {
     const rows: KindDifference[] = []
     const counts = { same: 0, different: 0, onlyBefore: 0, onlyAfter: 0 }
     let sliceStart = performance.now()
     for (const key of [...new Set([...before.keys(), ...after.keys()])].sort()) {
-      const row = this.#compareObject(before.get(key), after.get(key), shape)
+      const row = this.#compareObject(before.get(key), after.get(key), schema)
       counts[row?.state ?? 'same']++
       if (row !== null && rows.length < maxRows) rows.push(row)
       if (performance.now() - sliceStart < timeSliceMs) continue
@@ -114,13 +120,13 @@ export class KindRun extends ComparisonRun<KindComparison> {
   #compareObject(
     before: KubeObject | undefined,
     after: KubeObject | undefined,
-    shape: Shape,
+    schema: MergeSchema,
   ): KindDifference | null {
     const { namespace = '', name } = (after ?? before)?.metadata ?? { name: '' }
     const row = { namespace, name, changes: 0, fields: [] }
     if (before === undefined) return { ...row, state: 'onlyAfter' }
     if (after === undefined) return { ...row, state: 'onlyBefore' }
-    const changes = listChanges(compareObjects(before, after, this.#request.ignore, shape))
+    const changes = listChanges(compareObjects(before, after, this.#request.ignore, schema))
     if (changes.length === 0) return null
     const fields = changes.slice(0, maxFields).map(({ path }) => formatPath(path))
     return { ...row, state: 'different', changes: changes.length, fields }

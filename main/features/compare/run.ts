@@ -1,13 +1,13 @@
 import { isAppError } from '#shared/errors/index.ts'
-import type { Drift, KindComparison } from '#shared/ipc/index.ts'
+import type { DriftReport, KindComparison } from '#shared/ipc/index.ts'
 
 /** A comparison that streams its progress and result. */
-export abstract class ComparisonRun<State extends Drift | KindComparison> {
+export abstract class ComparisonRun<State extends DriftReport | KindComparison> {
   state: State
   readonly #notify: () => void
   readonly #abortController = new AbortController()
   protected readonly signal = this.#abortController.signal
-  #isChanged = true
+  #hasUpdate = true
 
   constructor(state: State, notify: () => void) {
     this.state = state
@@ -31,8 +31,8 @@ export abstract class ComparisonRun<State extends Drift | KindComparison> {
   }
 
   take(): State | undefined {
-    if (!this.#isChanged) return undefined
-    this.#isChanged = false
+    if (!this.#hasUpdate) return undefined
+    this.#hasUpdate = false
     return this.state
   }
 
@@ -42,7 +42,7 @@ export abstract class ComparisonRun<State extends Drift | KindComparison> {
 
   protected publish(change: Partial<State>): void {
     this.state = { ...this.state, ...change }
-    this.#isChanged = true
+    this.#hasUpdate = true
     this.#notify()
   }
 }

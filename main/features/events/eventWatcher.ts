@@ -2,7 +2,7 @@ import { KindWatch, type KindWatchOptions } from '#main/cluster/live/index.ts'
 import type { OverviewSource } from '#shared/ipc/index.ts'
 import { type EventSummary, eventStoreFactory } from './record.ts'
 
-interface Scope {
+interface EventScope {
   /** Empty for all namespaces. */
   readonly namespace: string
   /** UID of the involved object, or empty for all objects. */
@@ -15,11 +15,11 @@ interface Scope {
  */
 export class EventWatcher {
   readonly #options: KindWatchOptions
-  readonly #scope: Scope
+  readonly #scope: EventScope
   readonly #core: KindWatch<EventSummary>
   #fallback: KindWatch<EventSummary> | null = null
 
-  constructor(options: KindWatchOptions, scope: Scope) {
+  constructor(options: KindWatchOptions, scope: EventScope) {
     this.#options = {
       ...options,
       onChange: () => {
@@ -34,8 +34,8 @@ export class EventWatcher {
 
   /** The load status of the API that supplies the events. */
   source(): OverviewSource {
-    const core = this.#core.source()
-    const fallback = this.#fallback?.source()
+    const core = this.#core.getStatus()
+    const fallback = this.#fallback?.getStatus()
     return fallback?.state === 'live' && (core.state !== 'live' || this.#core.total === 0) ? fallback : core
   }
 
@@ -47,7 +47,7 @@ export class EventWatcher {
   }
 
   /** The number of core `v1` events dropped because of the size limit. */
-  get omitted(): number {
+  get omittedCount(): number {
     return this.#core.stores.reduce((sum, store) => sum + store.omittedCount, 0)
   }
 
@@ -69,9 +69,9 @@ export class EventWatcher {
 
   // Can be called from the constructor, before `#core` is assigned.
   #startFallbackIfNeeded(): void {
-    const core = (this.#core as KindWatch<EventSummary> | undefined)?.source()
-    const isMissing = core?.state === 'unreadable' || core?.state === 'notServed'
-    if (!isMissing || this.#fallback !== null) return
+    const core = (this.#core as KindWatch<EventSummary> | undefined)?.getStatus()
+    const isUnavailable = core?.state === 'unreadable' || core?.state === 'notServed'
+    if (!isUnavailable || this.#fallback !== null) return
     this.#fallback = this.#watch('events.k8s.io', 'regarding.uid')
   }
 }

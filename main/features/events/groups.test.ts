@@ -32,12 +32,12 @@ function parseEvent(object: object): EventSummary {
   return event
 }
 
-const subject = { kind: 'Pod', apiVersion: 'v1', namespace: 'shop', name: 'web-1' }
+const podRef = { kind: 'Pod', apiVersion: 'v1', namespace: 'shop', name: 'web-1' }
 const timestamp = (seconds: number) => new Date(seconds * 1000).toISOString()
 
 test('parses v1 and events.k8s.io events identically', () => {
   const coreEvent = parseEvent({
-    involvedObject: subject,
+    involvedObject: podRef,
     type: 'Warning',
     reason: 'BackOff',
     message: 'Back-off restarting container',
@@ -47,7 +47,7 @@ test('parses v1 and events.k8s.io events identically', () => {
     count: 3,
   })
   const eventsApiEvent = parseEvent({
-    regarding: subject,
+    regarding: podRef,
     type: 'Warning',
     reason: 'BackOff',
     note: 'Back-off restarting container',
@@ -83,20 +83,20 @@ test('distinguishes different messages', () => {
 test('groups similar events, sorts them newest first and filters them', () => {
   const event = (overrides: object) =>
     parseEvent({
-      involvedObject: subject,
+      involvedObject: podRef,
       type: 'Warning',
       reason: 'Unhealthy',
       message: 'failed 1',
       ...overrides,
     })
-  const records = [
+  const events = [
     event({ count: 4, firstTimestamp: timestamp(1), lastTimestamp: timestamp(30) }),
     event({ count: 2, firstTimestamp: timestamp(3), lastTimestamp: timestamp(40), message: 'failed 2' }),
     event({ type: 'Normal', reason: 'Pulled', lastTimestamp: timestamp(50) }),
   ]
-  const all = filterGroups(groupEvents(records), noFilter, api)
+  const unfiltered = filterGroups(groupEvents(events), noFilter, api)
   expect(
-    all.groups.map(({ reason, count, eventCount, firstSeen, lastSeen }) => [
+    unfiltered.groups.map(({ reason, count, eventCount, firstSeen, lastSeen }) => [
       reason,
       count,
       eventCount,
@@ -107,13 +107,13 @@ test('groups similar events, sorts them newest first and filters them', () => {
     ['Pulled', 1, 1, 5000, 50_000],
     ['Unhealthy', 6, 2, 1000, 40_000],
   ])
-  expect(all.types).toEqual([
+  expect(unfiltered.types).toEqual([
     { value: 'Normal', groupCount: 1 },
     { value: 'Warning', groupCount: 1 },
   ])
-  expect(filterGroups(groupEvents(records), { ...noFilter, types: ['Warning'] }, api).matchCount).toBe(1)
-  expect(filterGroups(groupEvents(records), { ...noFilter, text: 'WEB failed' }, api).matchCount).toBe(2)
-  expect(filterGroups(groupEvents(records), { ...noFilter, text: 'nonexistent' }, api)).toMatchObject({
+  expect(filterGroups(groupEvents(events), { ...noFilter, types: ['Warning'] }, api).matchCount).toBe(1)
+  expect(filterGroups(groupEvents(events), { ...noFilter, text: 'WEB failed' }, api).matchCount).toBe(2)
+  expect(filterGroups(groupEvents(events), { ...noFilter, text: 'nonexistent' }, api)).toMatchObject({
     matchCount: 0,
     total: 2,
   })

@@ -57,16 +57,16 @@ export function filterGroups(
   filter: EventFilter,
   api: ApiClient,
 ): Omit<EventGroups, 'source' | 'eventCount' | 'omitted'> {
-  const words = splitFilterTerms(filter.text)
-  const allows = (values: readonly string[], value: string): boolean =>
+  const terms = splitFilterTerms(filter.text)
+  const matchesFacet = (values: readonly string[], value: string): boolean =>
     values.length === 0 || values.includes(value)
   const matching = groups.filter(
     ({ newest }) =>
-      allows(filter.types, newest.type) &&
-      allows(filter.reasons, newest.reason) &&
-      allows(filter.kinds, newest.kind) &&
-      allows(filter.namespaces, newest.namespace) &&
-      (words.length === 0 || matchesSearch(newest, words)),
+      matchesFacet(filter.types, newest.type) &&
+      matchesFacet(filter.reasons, newest.reason) &&
+      matchesFacet(filter.kinds, newest.kind) &&
+      matchesFacet(filter.namespaces, newest.namespace) &&
+      (terms.length === 0 || matchesSearch(newest, terms)),
   )
   const sorted = matching.sort((a, b) => b.newest.lastSeen - a.newest.lastSeen || (a.key < b.key ? -1 : 1))
   return {
@@ -82,10 +82,10 @@ export function filterGroups(
 
 function matchesSearch(
   { reason, message, kind, namespace, name, source }: EventSummary,
-  words: readonly string[],
+  terms: readonly string[],
 ): boolean {
   const text = [reason, message, kind, namespace, name, source].join('\n').toLowerCase()
-  return words.every(word => text.includes(word))
+  return terms.every(term => text.includes(term))
 }
 
 function countFacets(
@@ -105,11 +105,14 @@ function toEventGroup({ key, newest, eventCount, count, firstSeen }: Group, api:
   return {
     id: key,
     ...{ type, reason, kind, namespace, name, message, source },
-    ...{ eventCount, count, firstSeen, lastSeen, subject: subjectOf(newest, api) },
+    ...{ eventCount, count, firstSeen, lastSeen, objectRef: getInvolvedObjectRef(newest, api) },
   }
 }
 
-function subjectOf({ apiVersion, kind, namespace, name }: EventSummary, api: ApiClient): ObjectRef | null {
+function getInvolvedObjectRef(
+  { apiVersion, kind, namespace, name }: EventSummary,
+  api: ApiClient,
+): ObjectRef | null {
   if (name === '') return null
   const info = api.findKind(parseApiVersion(apiVersion).group, kind)
   return info && toRef(info, info.namespaced ? namespace : '', name)

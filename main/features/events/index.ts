@@ -19,9 +19,9 @@ export function createEventHandlers({ contexts, watches, clock }: ViewDependenci
       const events = view.register(new EventWatcher(view, { namespace: '', uid: '' }))
       let filter = initialFilter
       const compute = (): EventGroups => {
-        const { summaries, omitted } = events
+        const { summaries, omittedCount } = events
         const result = filterGroups(groupEvents(summaries), filter, view.api)
-        return { source: events.source(), eventCount: summaries.length, omitted, ...result }
+        return { source: events.source(), eventCount: summaries.length, omitted: omittedCount, ...result }
       }
       return view.start(compute, next => {
         filter = next

@@ -22,7 +22,7 @@ const maxEvents = 30_000
  * with `deprecated`. Source: kubernetes, pkg/apis/core/v1 and pkg/apis/events/v1, conversion.go.
  */
 function readEvent({ object, namespace, name, uid, created }: ReceivedItem): EventSummary {
-  const subject = at(object, 'involvedObject') ?? at(object, 'regarding')
+  const involvedObject = at(object, 'involvedObject') ?? at(object, 'regarding')
   const parseTimes = (...paths: readonly (readonly string[])[]): readonly number[] =>
     paths.map(path => Date.parse(textAt(object, ...path))).filter(time => time > 0)
   const firstTimes = parseTimes(['firstTimestamp'], ['deprecatedFirstTimestamp'], ['eventTime'])
@@ -39,14 +39,14 @@ function readEvent({ object, namespace, name, uid, created }: ReceivedItem): Eve
     reason: truncate(textAt(object, 'reason'), 128),
     message: truncate((textAt(object, 'message') || textAt(object, 'note')).trim(), maxMessageLength),
     source: sourceOf(object),
-    fieldPath: truncate(textAt(subject, 'fieldPath'), 200),
+    fieldPath: truncate(textAt(involvedObject, 'fieldPath'), 200),
     count: countOf(object),
     firstSeen: Math.min(lastSeen, firstTimes.length === 0 ? created || lastSeen : Math.min(...firstTimes)),
     lastSeen,
-    kind: textAt(subject, 'kind'),
-    apiVersion: textAt(subject, 'apiVersion'),
-    namespace: textAt(subject, 'namespace'),
-    name: textAt(subject, 'name'),
+    kind: textAt(involvedObject, 'kind'),
+    apiVersion: textAt(involvedObject, 'apiVersion'),
+    namespace: textAt(involvedObject, 'namespace'),
+    name: textAt(involvedObject, 'name'),
   }
 }
 

@@ -22,11 +22,11 @@ export interface ChannelOptions {
 }
 
 /** Streams the messages of a WebSocket connection to a Pod, labeled by channel. */
-export class OpenChannel implements StreamSource<{ readonly input: string }, ChannelFrame> {
+export class ChannelStream implements StreamSource<{ readonly input: string }, ChannelFrame> {
   readonly #request: BuiltRequest
   readonly #options: ChannelOptions
   readonly #abortController = new AbortController()
-  readonly #isForward: boolean
+  readonly #isPortForward: boolean
   #socket: ChannelSocket | null = null
   #phase: ChannelFrame['phase'] = 'connecting'
   #buffer: Message[] = []
@@ -39,7 +39,7 @@ export class OpenChannel implements StreamSource<{ readonly input: string }, Cha
   constructor(session: ClusterSession, request: BuiltRequest, options: ChannelOptions) {
     this.#request = request
     this.#options = options
-    this.#isForward = request.operation.subresource === 'portforward'
+    this.#isPortForward = request.operation.subresource === 'portforward'
     queueMicrotask(options.notify)
     this.#run(session).catch(options.onInternalError)
   }
@@ -54,7 +54,7 @@ export class OpenChannel implements StreamSource<{ readonly input: string }, Cha
       protocol: this.#socket?.protocol ?? '',
       messages,
       total: this.#totalCount,
-      skipped: this.#skippedCount,
+      droppedCount: this.#skippedCount,
       ...(this.#closeCode === undefined ? {} : { code: this.#closeCode }),
       ...(this.#error === undefined ? {} : { error: this.#error }),
     }
@@ -79,13 +79,13 @@ export class OpenChannel implements StreamSource<{ readonly input: string }, Cha
       const socket = await session.connect({
         path,
         query,
-        protocols: this.#isForward ? ['v4.channel.k8s.io'] : remoteProtocols,
+        protocols: this.#isPortForward ? ['v4.channel.k8s.io'] : remoteProtocols,
         purpose: operation.documentation === '' ? `connect to ${path}` : operation.documentation,
         signal: this.#abortController.signal,
       })
       this.#socket = socket
       this.#setPhase('open')
-      for await (const message of socket.messages) this.#add(Buffer.from(message))
+      for await (const message of socket.messages) this.#addMessage(Buffer.from(message))
       const closeResult = await socket.closed
       this.#closeCode = closeResult.code
       this.#error = closeResult.error
@@ -103,12 +103,12 @@ export class OpenChannel implements StreamSource<{ readonly input: string }, Cha
     this.#notifyChanged()
   }
 
-  #add(message: Buffer): void {
+  #addMessage(message: Buffer): void {
     if (message.byteLength === 0) return
     const content = message.subarray(1)
     this.#buffer.push({
       seq: this.#totalCount++,
-      at: this.#options.clock.now(),
+      receivedAt: this.#options.clock.now(),
       channel: this.#channelName(message[0] ?? 0),
       bytes: content.byteLength,
       text: formatPayload(content.subarray(0, maxMessageBytes)),
@@ -122,7 +122,7 @@ export class OpenChannel implements StreamSource<{ readonly input: string }, Cha
 
   /** Each forwarded port has a data channel and an error channel. */
   #channelName(channel: number): string {
-    if (!this.#isForward) return remoteChannels[channel] ?? `channel ${channel}`
+    if (!this.#isPortForward) return remoteChannels[channel] ?? `channel ${channel}`
     const ports = this.#request.query.filter(([name]) => name === 'ports').map(([, value]) => value)
     return `${channel % 2 === 0 ? 'port' : 'errors for port'} ${ports[Math.floor(channel / 2)] ?? channel}`
   }

@@ -12,20 +12,20 @@ export function shellQuote(text: string): string {
 /** Formats the request as a curl command. Uses `$SERVER`, `$TOKEN` and `$CA_FILE` instead of real values. */
 export function toCurlCommand(request: BuiltRequest): string {
   const { operation, route, body, contentType, accept } = request
-  const isChannel = route === 'channel'
-  const data = getBodyArgs(request)
+  const isWebSocket = route === 'channel'
+  const bodyArgs = getBodyArgs(request)
   const args = [
-    `curl --request ${isChannel ? 'GET --http1.1 --include' : operation.method}`,
+    `curl --request ${isWebSocket ? 'GET --http1.1 --include' : operation.method}`,
     ...(operation.method === 'HEAD' ? ['--head'] : []),
     ...(route === 'stream' ? ['--no-buffer'] : []),
     '--cacert "$CA_FILE"',
     '--header "Authorization: Bearer $TOKEN"',
     `--header ${shellQuote(`Accept: ${accept}`)}`,
-    ...(isChannel ? upgradeHeaders.map(header => `--header ${shellQuote(header)}`) : []),
-    ...(body === null ? [] : [`--header ${shellQuote(`Content-Type: ${contentType}`)}`, data.option]),
+    ...(isWebSocket ? upgradeHeaders.map(header => `--header ${shellQuote(header)}`) : []),
+    ...(body === null ? [] : [`--header ${shellQuote(`Content-Type: ${contentType}`)}`, bodyArgs.option]),
     `"$SERVER"${shellQuote(`${request.path}${formatQuery(request.query)}`)}`,
   ]
-  return `${args.join(' \\\n  ')}${data.heredoc}`
+  return `${args.join(' \\\n  ')}${bodyArgs.heredoc}`
 }
 
 const upgradeHeaders = [
@@ -134,10 +134,10 @@ function getVerbArgs(request: BuiltRequest): readonly string[] | null {
   const { namespace = '', name = '' } = pathValues(request)
   const resourceArg = group === '' ? resource : `${resource}.${version}.${group}`
   const namespaceArgs = namespace === '' ? [] : ['-n', namespace]
-  const withOptions = (verb: string, args: readonly string[], skip: readonly string[] = []) => {
+  const withFlags = (verb: string, args: readonly string[], skippedParams: readonly string[] = []) => {
     const mappers = flagsByVerb[verb] ?? {}
     const flags: string[] = []
-    for (const [name, value] of query.filter(([param]) => !skip.includes(param))) {
+    for (const [name, value] of query.filter(([param]) => !skippedParams.includes(param))) {
       const mapper = Object.hasOwn(mappers, name) ? mappers[name] : undefined
       const mapped = mapper?.(value) ?? null
       if (mapped === null) return null
@@ -149,29 +149,29 @@ function getVerbArgs(request: BuiltRequest): readonly string[] | null {
   if (operation.path.includes('/watch/')) return null
   switch (action) {
     case 'get':
-      if (subresource === 'log') return withOptions('log', ['logs', name])
-      return withOptions('get', ['get', resourceArg, name, ...subresourceArgs, ...output])
+      if (subresource === 'log') return withFlags('log', ['logs', name])
+      return withFlags('get', ['get', resourceArg, name, ...subresourceArgs, ...output])
     case 'list':
-      return withOptions('list', ['get', resourceArg, ...(namespace === '' ? ['-A'] : []), ...output])
+      return withFlags('list', ['get', resourceArg, ...(namespace === '' ? ['-A'] : []), ...output])
     case 'delete':
       return isBodyRedundant(request) && subresource === ''
-        ? withOptions('delete', ['delete', resourceArg, name])
+        ? withFlags('delete', ['delete', resourceArg, name])
         : null
     case 'create':
     case 'replace':
       return action === 'create' && subresource !== ''
         ? null
-        : withOptions('apply', [action, ...subresourceArgs, '-f', 'body.yaml'])
+        : withFlags('apply', [action, ...subresourceArgs, '-f', 'body.yaml'])
     case 'patch': {
       if (contentType.includes('apply-patch'))
-        return withOptions('apply', ['apply', '--server-side', ...subresourceArgs, '-f', 'body.yaml'])
+        return withFlags('apply', ['apply', '--server-side', ...subresourceArgs, '-f', 'body.yaml'])
       const type = /(?:application\/)(json|merge|strategic)/.exec(contentType)?.[1]
       if (type === undefined) return null
       const patchArgs = [`--type=${type}`, '--patch-file', 'body.yaml']
-      return withOptions('patch', ['patch', resourceArg, name, ...subresourceArgs, ...patchArgs])
+      return withFlags('patch', ['patch', resourceArg, name, ...subresourceArgs, ...patchArgs])
     }
     case 'connect':
-      return getConnectArgs(request, name, withOptions)
+      return getConnectArgs(request, name, withFlags)
     default:
       return null
   }
@@ -186,14 +186,18 @@ function isBodyRedundant({ body, query, problems }: BuiltRequest): boolean {
 function getConnectArgs(
   { operation: { subresource, resource }, query }: BuiltRequest,
   name: string,
-  withOptions: (verb: string, args: readonly string[], skip?: readonly string[]) => readonly string[] | null,
+  withFlags: (
+    verb: string,
+    args: readonly string[],
+    skippedParams?: readonly string[],
+  ) => readonly string[] | null,
 ): readonly string[] | null {
   if (resource !== 'pods') return null
-  const values = (key: string) => query.filter(([param]) => param === key).map(([, value]) => value)
+  const queryValues = (key: string) => query.filter(([param]) => param === key).map(([, value]) => value)
   if (subresource === 'portforward')
-    return withOptions('portforward', ['port-forward', name, ...values('ports')], ['ports'])
-  if (subresource === 'attach') return withOptions('exec', ['attach', name])
+    return withFlags('portforward', ['port-forward', name, ...queryValues('ports')], ['ports'])
+  if (subresource === 'attach') return withFlags('exec', ['attach', name])
   if (subresource !== 'exec') return null
-  const args = withOptions('exec', ['exec', name], ['command'])
-  return args === null ? null : [...args, '--', ...values('command')]
+  const args = withFlags('exec', ['exec', name], ['command'])
+  return args === null ? null : [...args, '--', ...queryValues('command')]
 }

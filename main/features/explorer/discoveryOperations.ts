@@ -71,7 +71,7 @@ function createOperation(
   subresource: string,
   kind: string,
 ): ApiOperation {
-  const isWrite = action === 'create' || action === 'replace'
+  const sendsObject = action === 'create' || action === 'replace'
   const contentTypes =
     action === 'patch'
       ? patchTypes
@@ -80,7 +80,7 @@ function createOperation(
         : method === 'DELETE'
           ? ['application/json']
           : ['application/yaml', 'application/json']
-  const body = isWrite
+  const body = sendsObject
     ? { contentTypes, isRequired: true, group: '', version: '', kind }
     : method !== 'GET' && method !== 'HEAD' && method !== 'OPTIONS'
       ? { contentTypes, isRequired: action === 'patch', group: '', version: '', kind: '' }
@@ -135,13 +135,13 @@ export function getNonResourceOperations(serverPaths: readonly string[]): readon
     documentation: nonResourcePaths[path] ?? '',
     parameters: [...pathParameters(path), ...(healthCheckPattern.test(path) ? healthCheckParameters : [])],
     body: null,
-    accepts: isText(path) ? ['text/plain', '*/*'] : ['application/json', '*/*'],
+    accepts: isPlainTextPath(path) ? ['text/plain', '*/*'] : ['application/json', '*/*'],
     isDeprecated: false,
   }))
 }
 
 /** These endpoints serve plain text. Their JSON form, if any, needs a specific media type. */
-function isText(path: string): boolean {
+function isPlainTextPath(path: string): boolean {
   return /^\/(?:statusz|flagz|metrics|healthz|livez|readyz|logs|debug)(?:\/|$)/.test(path)
 }
 

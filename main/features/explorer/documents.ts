@@ -13,10 +13,10 @@ const maxConcurrency = 3
 type Failure = ApiCatalog['failures'][number]
 
 /** A server's operation catalog. Built from discovery first, then refined as the OpenAPI documents load. */
-export class ApiDocuments {
+export class ApiCatalogLoader {
   readonly #api: ApiClient
   readonly #abortController = new AbortController()
-  readonly #catalog = new Observable<ApiCatalog>({ operations: [], failures: [], pending: 1 })
+  readonly #catalog = new Observable<ApiCatalog>({ operations: [], failures: [], pendingCount: 1 })
   /** Keyed by document name, such as `apis/apps/v1`. The URL includes the document's hash. */
   readonly #documents = new Map<
     string,
@@ -25,7 +25,7 @@ export class ApiDocuments {
   readonly #unsubscribe: () => void
   #failures: readonly Failure[] = []
   #operations: ReadonlyMap<string, ApiOperation> = new Map()
-  #listedPaths: readonly string[] = []
+  #rootPaths: readonly string[] = []
   #pendingCount = 1
   #loading: Promise<void> | null = null
   #isOutdated = false
@@ -66,19 +66,19 @@ export class ApiDocuments {
       this.#isOutdated = true
       return
     }
-    this.#loading = this.#readAll().finally(() => {
+    this.#loading = this.#loadUntilCurrent().finally(() => {
       this.#loading = null
     })
   }
 
-  async #readAll(): Promise<void> {
+  async #loadUntilCurrent(): Promise<void> {
     do {
       this.#isOutdated = false
-      await this.#readOnce()
+      await this.#loadDocuments()
     } while (this.#isOutdated && !this.#abortController.signal.aborted)
   }
 
-  async #readOnce(): Promise<void> {
+  async #loadDocuments(): Promise<void> {
     const failures: Failure[] = []
     const recordFailure = (document: string, error: unknown): void => {
       if (!isAppError(error)) throw error
@@ -89,7 +89,7 @@ export class ApiDocuments {
       // Most users cannot read `/`, so fall back to the well-known paths.
       this.#fetchJson('/').catch(() => undefined),
     ])
-    this.#listedPaths = listOf(fieldsOf(rootDocument).paths).filter(path => typeof path === 'string')
+    this.#rootPaths = listOf(fieldsOf(rootDocument).paths).filter(path => typeof path === 'string')
     const documentUrls = Object.entries(fieldsOf(fieldsOf(index).paths)).map(
       ([name, entry]) => [name, stringOf(fieldsOf(entry).serverRelativeURL)] as const,
     )
@@ -100,7 +100,7 @@ export class ApiDocuments {
     this.#pendingCount = queue.length
     await mapConcurrent(queue, maxConcurrency, async ([name, url]) => {
       if (this.#abortController.signal.aborted) return
-      await this.#readDocument(name, url).catch(error => recordFailure(name, error))
+      await this.#loadDocument(name, url).catch(error => recordFailure(name, error))
       if (--this.#pendingCount % 8 === 0) this.#rebuildCatalog()
     })
     this.#failures = failures
@@ -108,7 +108,7 @@ export class ApiDocuments {
     this.#rebuildCatalog()
   }
 
-  async #readDocument(name: string, url: string): Promise<void> {
+  async #loadDocument(name: string, url: string): Promise<void> {
     const document = await this.#fetchJson(url)
     // Yield between parsing and processing, since each document is several MB.
     await setImmediate()
@@ -139,13 +139,13 @@ export class ApiDocuments {
     for (const { operations } of this.#documents.values()) for (const entry of operations) add(entry)
     for (const info of this.#api.discovery.get().resources)
       for (const entry of getDiscoveredOperations(info)) add(entry)
-    for (const entry of getNonResourceOperations(this.#listedPaths)) add(entry)
+    for (const entry of getNonResourceOperations(this.#rootPaths)) add(entry)
     const operations = [...byKey.values()].sort(compareOperations)
     this.#operations = new Map(operations.map(entry => [entry.id, entry]))
     this.#catalog.set({
       operations: operations.map(toSummary),
       failures: this.#failures,
-      pending: this.#pendingCount,
+      pendingCount: this.#pendingCount,
     })
   }
 }

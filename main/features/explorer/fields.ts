@@ -29,7 +29,7 @@ export function getFieldDetails(schema: KindSchema, path: readonly string[]): Sc
 }
 
 function fieldNotFoundError(schema: KindSchema, path: readonly string[]): AppError {
-  const validDepth = path.findLastIndex((_step, index) => nodeAt(schema, path.slice(0, index)) !== null)
+  const validDepth = path.findLastIndex((_segment, index) => nodeAt(schema, path.slice(0, index)) !== null)
   const parent = nodeAt(schema, path.slice(0, Math.max(0, validDepth)))
   const names = parent === null ? [] : childrenOf(schema, parent).map(({ name }) => name)
   const parentPath = path.slice(0, validDepth).join('.')
@@ -54,29 +54,29 @@ export function* walkFields(schema: KindSchema): Generator<SchemaNode> {
 }
 
 /** Returns the fields whose path or documentation contains every search term, name matches first. */
-export function searchFields(schema: KindSchema, text: string): readonly SchemaField[] {
-  const terms = splitFilterTerms(text)
+export function searchFields(schema: KindSchema, query: string): readonly SchemaField[] {
+  const terms = splitFilterTerms(query)
   if (terms.length === 0) return []
-  const byName: SchemaField[] = []
-  const byText: SchemaField[] = []
+  const nameMatches: SchemaField[] = []
+  const docMatches: SchemaField[] = []
   for (const node of walkFields(schema)) {
     const path = toDottedPath(node.path).toLowerCase()
     const name = node.name.toLowerCase()
     const isNameMatch = terms.every(term => path.includes(term)) && terms.some(term => name.includes(term))
-    if (isNameMatch) byName.push(describeNode(schema, node))
-    else if (byText.length < maxResults) {
+    if (isNameMatch) nameMatches.push(describeNode(schema, node))
+    else if (docMatches.length < maxResults) {
       const field = describeNode(schema, node)
       const documentation = field.documentation.toLowerCase()
-      if (terms.every(term => documentation.includes(term))) byText.push(field)
+      if (terms.every(term => documentation.includes(term))) docMatches.push(field)
     }
-    if (byName.length >= maxResults) break
+    if (nameMatches.length >= maxResults) break
   }
-  return [...byName, ...byText].slice(0, maxResults)
+  return [...nameMatches, ...docMatches].slice(0, maxResults)
 }
 
 /** Joins a path with dots, omitting list and map markers. */
 export function toDottedPath(path: readonly string[]): string {
-  return path.filter(step => step !== '[]' && step !== '{}').join('.')
+  return path.filter(segment => segment !== '[]' && segment !== '{}').join('.')
 }
 
 /** Looks up a field in one API version. `schema` is null if the version is not served or has no schema. */
@@ -100,16 +100,16 @@ export function diffSchemas(from: KindSchema, to: KindSchema): readonly VersionD
       const oldChildren = new Map(childrenOf(from, before).map(node => [node.name, node]))
       const newChildren = new Map(childrenOf(to, after).map(node => [node.name, node]))
       for (const name of [...new Set([...oldChildren.keys(), ...newChildren.keys()])].sort()) {
-        const a = oldChildren.get(name)
-        const b = newChildren.get(name)
-        if (a === undefined && b !== undefined)
-          differences.push({ path: b.path, change: 'added', detail: '' })
-        else if (b === undefined && a !== undefined)
-          differences.push({ path: a.path, change: 'removed', detail: '' })
-        else if (a !== undefined && b !== undefined) {
-          const detail = describeChange(describeNode(from, a), describeNode(to, b))
-          if (detail !== '') differences.push({ path: b.path, change: 'changed', detail })
-          if (!isRecursive(from, a) && !isRecursive(to, b)) next.push([a, b])
+        const oldNode = oldChildren.get(name)
+        const newNode = newChildren.get(name)
+        if (oldNode === undefined && newNode !== undefined)
+          differences.push({ path: newNode.path, change: 'added', detail: '' })
+        else if (newNode === undefined && oldNode !== undefined)
+          differences.push({ path: oldNode.path, change: 'removed', detail: '' })
+        else if (oldNode !== undefined && newNode !== undefined) {
+          const detail = describeChange(describeNode(from, oldNode), describeNode(to, newNode))
+          if (detail !== '') differences.push({ path: newNode.path, change: 'changed', detail })
+          if (!isRecursive(from, oldNode) && !isRecursive(to, newNode)) next.push([oldNode, newNode])
         }
         if (differences.length >= maxDifferences) return differences
       }

@@ -5,9 +5,9 @@ import { type Clock, observeState } from '#shared/async/index.ts'
 import { ignoreErrors } from '#shared/errors/index.ts'
 import type { ApiCall, HandlersOf, StreamSource } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
-import { OpenChannel } from './channel.ts'
+import { ChannelStream } from './channel.ts'
 import { toCurlCommand, toKubectlCommand } from './commands.ts'
-import { ApiDocuments } from './documents.ts'
+import { ApiCatalogLoader } from './documents.ts'
 import { diffSchemas, getFieldDetails, getFieldVersion, searchFields } from './fields.ts'
 import type { Mask } from './masking.ts'
 import { toPlanRequest } from './plan.ts'
@@ -27,12 +27,13 @@ export interface ExplorerDependencies {
 
 /** IPC handlers for browsing and calling API operations, and for browsing schemas. */
 export function createExplorerHandlers(deps: ExplorerDependencies): HandlersOf<'explorer'> {
-  const getSessionDocuments = perSession(api => new ApiDocuments(api))
-  const getDocuments = (context: ContextId): ApiDocuments => getSessionDocuments(deps.contexts.get(context))
-  const build = async (call: ApiCall) =>
+  const getSessionDocuments = perSession(api => new ApiCatalogLoader(api))
+  const getDocuments = (context: ContextId): ApiCatalogLoader =>
+    getSessionDocuments(deps.contexts.get(context))
+  const toRequest = async (call: ApiCall) =>
     buildRequest(await getDocuments(call.context).operation(call.operation), call)
-  const buildValid = async (call: ApiCall) => {
-    const request = await build(call)
+  const toValidRequest = async (call: ApiCall) => {
+    const request = await toRequest(call)
     assertValidRequest(request)
     return request
   }
@@ -40,7 +41,7 @@ export function createExplorerHandlers(deps: ExplorerDependencies): HandlersOf<'
     'explorer.catalog': ({ context }, notify) => observeState(getDocuments(context).catalog, notify),
     'explorer.operation': ({ context, operation }) => getDocuments(context).operation(operation),
     'explorer.preview': async call => {
-      const request = await build(call)
+      const request = await toRequest(call)
       return {
         method: request.operation.method,
         path: `${request.path}${formatQuery(request.query)}`,
@@ -51,7 +52,7 @@ export function createExplorerHandlers(deps: ExplorerDependencies): HandlersOf<'
       }
     },
     'explorer.call': async (call, signal) => {
-      const request = await buildValid(call)
+      const request = await toValidRequest(call)
       const { session } = deps.contexts.get(call.context)
       return sendRequest(session, request, { reveal: call.reveal, mask: deps.maskSecret, signal })
     },
@@ -59,19 +60,23 @@ export function createExplorerHandlers(deps: ExplorerDependencies): HandlersOf<'
       const { session } = deps.contexts.get(call.context)
       const { clock, maskSecret: mask, onInternalError } = deps
       const options = { clock, mask, onInternalError, notify, reveal: call.reveal }
-      return deferStream(buildValid(call), request => new ResponseStream(session, request, options), notify)
+      return deferStream(
+        toValidRequest(call),
+        request => new ResponseStream(session, request, options),
+        notify,
+      )
     },
     'explorer.channel': (call, notify) => {
       const { session } = deps.contexts.get(call.context)
       const { clock, onInternalError } = deps
       return deferStream(
-        buildValid(call),
-        request => new OpenChannel(session, request, { clock, onInternalError, notify }),
+        toValidRequest(call),
+        request => new ChannelStream(session, request, { clock, onInternalError, notify }),
         notify,
       )
     },
     'explorer.plan': async (call, signal) => {
-      const request = await buildValid(call)
+      const request = await toValidRequest(call)
       const api = deps.contexts.get(call.context)
       return deps.writes.plan(call.context, toPlanRequest(request, api), signal)
     },
@@ -84,11 +89,11 @@ export function createExplorerHandlers(deps: ExplorerDependencies): HandlersOf<'
         version === '' ? null : await tryLoadSchema(api, group, version, kind),
       )
     },
-    ...schemaHandlers(deps),
+    ...createSchemaHandlers(deps),
   }
 }
 
-function schemaHandlers({ contexts }: ExplorerDependencies) {
+function createSchemaHandlers({ contexts }: ExplorerDependencies) {
   return {
     'explorer.fields': async ({ context, group, version, kind, path }) =>
       getFieldDetails(await contexts.get(context).schema(group, version, kind), path),
@@ -126,12 +131,12 @@ function deferStream<Request, Update, Value>(
   open: (request: Request) => StreamSource<Update, Value>,
   notify: () => void,
 ): StreamSource<Update, Value> {
-  let state: StreamSource<Update, Value> | null = null
+  let stream: StreamSource<Update, Value> | null = null
   let failure: { readonly error: unknown } | null = null
   let isClosed = false
   request.then(
     resolved => {
-      if (!isClosed) state = open(resolved)
+      if (!isClosed) stream = open(resolved)
     },
     (error: unknown) => {
       failure = { error }
@@ -141,12 +146,12 @@ function deferStream<Request, Update, Value>(
   return {
     take: () => {
       if (failure !== null) throw failure.error
-      return state?.take()
+      return stream?.take()
     },
-    update: params => state?.update(params),
+    update: params => stream?.update(params),
     close: () => {
       isClosed = true
-      state?.close()
+      stream?.close()
     },
   }
 }

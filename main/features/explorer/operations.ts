@@ -17,10 +17,10 @@ const actions: Readonly<Record<string, ApiAction>> = {
   connect: 'connect',
 }
 
-const json = 'application/json'
-const protobuf = 'application/vnd.kubernetes.protobuf'
-const table = 'application/json;as=Table;v=v1;g=meta.k8s.io'
-const partialMediaType = (kind: string): string => `application/json;as=${kind};v=v1;g=meta.k8s.io`
+const jsonType = 'application/json'
+const protobufType = 'application/vnd.kubernetes.protobuf'
+const tableType = 'application/json;as=Table;v=v1;g=meta.k8s.io'
+const metadataMediaType = (kind: string): string => `application/json;as=${kind};v=v1;g=meta.k8s.io`
 
 /** Parses the operations in an OpenAPI v3 document. Identical parameters share one object. */
 export function parseOperations(document: unknown): readonly ApiOperation[] {
@@ -51,22 +51,22 @@ function parseOperation(
   method: ApiMethod,
   path: string,
   definition: Fields,
-  pathParams: unknown,
+  sharedParameters: unknown,
   schemas: Fields,
 ): ApiOperation {
   const target = parsePathTemplate(path)
   const action = actions[stringOf(definition['x-kubernetes-action'])] ?? 'read'
-  const kind = fieldsOf(definition['x-kubernetes-group-version-kind'])
+  const gvk = fieldsOf(definition['x-kubernetes-group-version-kind'])
   const responseTypes = Object.keys(fieldsOf(fieldsOf(fieldsOf(definition.responses)['200']).content))
   const documentation = stringOf(definition.description)
-  const parameters = readParameters(path, [definition.parameters, pathParams])
+  const parameters = readParameters(path, [definition.parameters, sharedParameters])
   // If the document declares no query parameters, add the standard ones that every server accepts.
   const hasQuery = parameters.some(parameter => parameter.in === 'query')
   return {
     id: `${method} ${path}`,
     ...{ method, path, action, documentation },
     ...target,
-    kind: stringOf(kind.kind),
+    kind: stringOf(gvk.kind),
     parameters: hasQuery ? parameters : [...parameters, ...getStandardParameters(action)],
     body: parseRequestBody(method, action, fieldsOf(definition.requestBody), schemas, responseTypes),
     accepts: getAcceptTypes(action, target.subresource, responseTypes),
@@ -104,34 +104,38 @@ function parseRequestBody(
   const acceptsAnyType = declaredTypes.length === 0 || declaredTypes.includes('*/*')
   if (!takesBody(method) || (declaredTypes.length === 0 && action !== 'connect')) return null
   if (action === 'connect')
-    return { contentTypes: ['text/plain', json], isRequired: false, group: '', version: '', kind: '' }
+    return { contentTypes: ['text/plain', jsonType], isRequired: false, group: '', version: '', kind: '' }
   const [firstType = ''] = declaredTypes
-  const reference =
+  const schemaKey =
     stringOf(fieldsOf(fieldsOf(content[firstType]).schema).$ref)
       .split('/')
       .at(-1) ?? ''
-  const kinds = fieldsOf(schemas[reference])['x-kubernetes-group-version-kind']
-  const kind = fieldsOf(Array.isArray(kinds) && kinds.length === 1 ? kinds[0] : {})
-  const schemaName = reference.split('.').at(-1) ?? ''
+  const gvks = fieldsOf(schemas[schemaKey])['x-kubernetes-group-version-kind']
+  const gvk = fieldsOf(Array.isArray(gvks) && gvks.length === 1 ? gvks[0] : {})
+  const schemaName = schemaKey.split('.').at(-1) ?? ''
   return {
     // DELETE bodies are JSON only, because they are inspected before sending.
     contentTypes:
       method === 'DELETE'
-        ? [json]
+        ? [jsonType]
         : acceptsAnyType
           ? getRequestTypes(responseTypes)
           : sortPatchTypes(declaredTypes),
     isRequired: definition.required === true && method !== 'DELETE',
-    group: stringOf(kind.group),
-    version: stringOf(kind.version),
-    kind: stringOf(kind.kind) || (method === 'PATCH' ? '' : schemaName),
+    group: stringOf(gvk.group),
+    version: stringOf(gvk.version),
+    kind: stringOf(gvk.kind) || (method === 'PATCH' ? '' : schemaName),
   }
 }
 
 /** A server accepts requests in the same media types that it responds with. */
 function getRequestTypes(responseTypes: readonly string[]): readonly string[] {
   const mediaTypes = responseTypes.filter(type => !type.includes(';'))
-  return ['application/yaml', json, ...mediaTypes.filter(type => ![json, 'application/yaml'].includes(type))]
+  return [
+    'application/yaml',
+    jsonType,
+    ...mediaTypes.filter(type => ![jsonType, 'application/yaml'].includes(type)),
+  ]
 }
 
 function sortPatchTypes(types: readonly string[]): readonly string[] {
@@ -149,22 +153,22 @@ function getAcceptTypes(
   if (action === 'connect') return ['*/*']
   // The log endpoint rejects `Accept: text/plain`, but returns text for the wildcard type.
   if (subresource === 'log') return ['*/*']
-  const jsonTypes = mediaTypes.includes(json) ? [json] : []
-  const otherTypes = mediaTypes.filter(type => type !== json)
+  const preferredTypes = mediaTypes.includes(jsonType) ? [jsonType] : []
+  const otherTypes = mediaTypes.filter(type => type !== jsonType)
   if (subresource !== '' || !['get', 'list', 'watch'].includes(action))
-    return mediaTypes.length === 0 ? ['*/*'] : [...jsonTypes, ...otherTypes]
+    return mediaTypes.length === 0 ? ['*/*'] : [...preferredTypes, ...otherTypes]
   const alternateTypes = [
-    table,
-    partialMediaType(action === 'list' ? 'PartialObjectMetadataList' : 'PartialObjectMetadata'),
+    tableType,
+    metadataMediaType(action === 'list' ? 'PartialObjectMetadataList' : 'PartialObjectMetadata'),
   ]
-  return [...jsonTypes, ...alternateTypes, ...otherTypes]
+  return [...preferredTypes, ...alternateTypes, ...otherTypes]
 }
 
 /** Media types for a resource that is known only from discovery. */
 export function getDefaultAcceptTypes(action: ApiAction, subresource: string): readonly string[] {
-  return getAcceptTypes(action, subresource, [json, 'application/yaml'])
+  return getAcceptTypes(action, subresource, [jsonType, 'application/yaml'])
 }
 
 export function isBinaryMediaType(type: string): boolean {
-  return type.startsWith(protobuf) || /\bcbor\b/.test(type)
+  return type.startsWith(protobufType) || /\bcbor\b/.test(type)
 }

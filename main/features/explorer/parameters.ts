@@ -57,7 +57,7 @@ const standardParameters: Readonly<Record<string, readonly [ParameterType, strin
   watch: ['boolean', 'Stream changes instead of returning a single response.'],
 }
 
-const choices: Readonly<Record<string, readonly string[]>> = {
+const allowedValues: Readonly<Record<string, readonly string[]>> = {
   dryRun: ['All'],
   fieldValidation: ['Strict', 'Warn', 'Ignore'],
   propagationPolicy: ['Background', 'Foreground', 'Orphan'],
@@ -108,21 +108,21 @@ export function pathParameters(path: string): readonly ApiParameter[] {
       name,
       in: 'path',
       type: 'string',
-      documentation: describeSegment(name),
+      documentation: describePathParameter(name),
       isRequired: true,
     }),
   )
 }
 
-function describeSegment(name: string): string {
+function describePathParameter(name: string): string {
   if (name === 'namespace') return 'Namespace of the object.'
   return name === 'name' ? 'Name of the object.' : 'Remainder of the URL path.'
 }
 
 /** The first parameter with a given name wins, so operation parameters override path item parameters. */
-export function readParameters(path: string, lists: readonly unknown[]): readonly ApiParameter[] {
+export function readParameters(path: string, parameterLists: readonly unknown[]): readonly ApiParameter[] {
   const parameters = new Map<string, ApiParameter>()
-  for (const value of lists.flatMap(listOf)) {
+  for (const value of parameterLists.flatMap(listOf)) {
     const fields = fieldsOf(value)
     const location = fields.in === 'path' ? 'path' : fields.in === 'query' ? 'query' : null
     const name = stringOf(fields.name)
@@ -146,7 +146,7 @@ function parseParameter(fields: Fields, name: string, location: 'path' | 'query'
   const documentation =
     stringOf(fields.description) ||
     standardParameters[name]?.[1] ||
-    (location === 'path' ? describeSegment(name) : '')
+    (location === 'path' ? describePathParameter(name) : '')
   return createParameter({ name, in: location, type, documentation, isRequired: fields.required === true })
 }
 
@@ -159,7 +159,8 @@ function createParameter(
     ...fields,
     // exec takes one `command` parameter per argument, although OpenAPI declares a single string.
     isRepeated: name === 'command' || name === 'ports',
-    choices: type === 'boolean' ? ['true', 'false'] : fields.in === 'query' ? (choices[name] ?? []) : [],
+    choices:
+      type === 'boolean' ? ['true', 'false'] : fields.in === 'query' ? (allowedValues[name] ?? []) : [],
   }
 }
 

@@ -10,17 +10,17 @@ export function toPlanRequest(request: BuiltRequest, api: ApiClient): PlanReques
   const { operation, path, query, body, contentType } = request
   const title = `${operation.method} ${path}`
   const target = resolveTarget(request, api)
-  const isConnection = operation.action === 'connect'
-  const planned: PlannedRequest = {
+  const isConnect = operation.action === 'connect'
+  const plannedRequest: PlannedRequest = {
     ref: target.ref,
     kind: target.kind,
     title,
     method: operation.method as PlannedRequest['method'],
     path,
     query: Object.fromEntries(query),
-    ...(body === null ? {} : { body, contentType, ...parseIntent(body, contentType) }),
-    ...(isConnection ? { accept: request.accept } : {}),
-    dryRun: !isConnection && checkDryRunSupport(request) ? 'query' : 'none',
+    ...(body === null ? {} : { body, contentType, ...parseYamlBody(body, contentType) }),
+    ...(isConnect ? { accept: request.accept } : {}),
+    dryRun: !isConnect && canDryRun(request) ? 'query' : 'none',
     keepResponse: true,
     isAlwaysSent: true,
     undo: target.ref === null ? 'none' : 'default',
@@ -30,7 +30,7 @@ export function toPlanRequest(request: BuiltRequest, api: ApiClient): PlanReques
   }
   return {
     title: `${title}${formatQuery(query)}`.slice(0, 200),
-    requests: [planned],
+    requests: [plannedRequest],
     consequences: getConsequences(request),
     ...(isBulkDelete(request)
       ? {
@@ -44,13 +44,16 @@ export function toPlanRequest(request: BuiltRequest, api: ApiClient): PlanReques
 }
 
 /** Parses a YAML body into the object that the user intends to write. */
-function parseIntent(body: string | Uint8Array, contentType: string): { readonly intent?: unknown } {
+function parseYamlBody(
+  body: string | Uint8Array,
+  contentType: string,
+): { readonly requestedObject?: unknown } {
   if (typeof body !== 'string' || !contentType.includes('yaml')) return {}
   const [document] = parseManifest(body).documents
-  return document?.object ? { intent: document.object } : {}
+  return document?.object ? { requestedObject: document.object } : {}
 }
 
-function checkDryRunSupport({ operation }: BuiltRequest): boolean {
+function canDryRun({ operation }: BuiltRequest): boolean {
   const { group, resource, subresource, method } = operation
   if (resource === '') return false
   return supportsDryRun(method as PlannedRequest['method'], { group, resource, subresource })
@@ -76,20 +79,23 @@ function isBulkDelete({ operation: { action, resource } }: BuiltRequest): boolea
 
 function getConsequences(request: BuiltRequest): readonly Consequence[] {
   const { operation } = request
-  const consequence = (severity: Consequence['severity'], text: string): readonly Consequence[] => [
+  const singleConsequence = (severity: Consequence['severity'], text: string): readonly Consequence[] => [
     { severity, text, refs: [], total: 0 },
   ]
   if (operation.action === 'connect')
-    return consequence(
+    return singleConsequence(
       'warning',
       `The API server forwards this request to the target of ${operation.resource}/${operation.subresource}. Its effect cannot be previewed.`,
     )
   if (operation.action === 'deletecollection')
-    return consequence(
+    return singleConsequence(
       'danger',
       `Every ${operation.kind || operation.resource} that matches the selectors will be deleted. If no selector is set, all of them will be deleted.`,
     )
   return isBulkDelete(request)
-    ? consequence('danger', `Deleting this ${operation.kind} also deletes all objects that belong to it.`)
+    ? singleConsequence(
+        'danger',
+        `Deleting this ${operation.kind} also deletes all objects that belong to it.`,
+      )
     : []
 }

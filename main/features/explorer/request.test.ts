@@ -8,14 +8,14 @@ import { ResponseStream } from './responseStream.ts'
 
 const queryParam = (name: string, type = 'string') => ({ name, in: 'query', schema: { type } })
 const pathParam = (name: string) => ({ name, in: 'path', required: true, schema: { type: 'string' } })
-const gvkExtension = (name: string) => ({
-  'x-kubernetes-group-version-kind': { group: 'apps', version: 'v1', kind: name },
+const gvkExtension = (kind: string) => ({
+  'x-kubernetes-group-version-kind': { group: 'apps', version: 'v1', kind },
 })
-const deployments = '/apis/apps/v1/namespaces/{namespace}/deployments'
+const deploymentsPath = '/apis/apps/v1/namespaces/{namespace}/deployments'
 const podPath = '/api/v1/namespaces/{namespace}/pods/{name}'
 const document = {
   paths: {
-    [deployments]: {
+    [deploymentsPath]: {
       get: {
         'x-kubernetes-action': 'list',
         ...gvkExtension('Deployment'),
@@ -43,7 +43,7 @@ const document = {
       },
       parameters: [pathParam('namespace'), queryParam('pretty')],
     },
-    [`${deployments}/{name}`]: {
+    [`${deploymentsPath}/{name}`]: {
       patch: {
         'x-kubernetes-action': 'patch',
         parameters: [queryParam('force', 'boolean'), queryParam('fieldManager')],
@@ -110,13 +110,16 @@ describe('OpenAPI operations', () => {
   })
 
   it('lists path parameters in order, before query parameters', () => {
-    expect(operation(`PATCH ${deployments}/{name}`).parameters.map(({ name }) => name)).toEqual([
-      'namespace', 'name', 'force', 'fieldManager',
+    expect(operation(`PATCH ${deploymentsPath}/{name}`).parameters.map(({ name }) => name)).toEqual([
+      'namespace',
+      'name',
+      'force',
+      'fieldManager',
     ])
   })
 
   it('offers the Table media type and omits stream types', () => {
-    const { accepts } = operation(`GET ${deployments}`)
+    const { accepts } = operation(`GET ${deploymentsPath}`)
     expect(accepts.some(mediaType => mediaType.includes('as=Table'))).toBe(true)
     expect(accepts.some(mediaType => mediaType.includes('stream='))).toBe(false)
   })
@@ -124,18 +127,18 @@ describe('OpenAPI operations', () => {
 
 describe('buildRequest', () => {
   it('encodes path segments and reports missing or invalid parameters', () => {
-    const built = request(`GET ${deployments}`, [
+    const built = request(`GET ${deploymentsPath}`, [
       ['namespace', 'a:b'],
       ['limit', 'x'],
     ])
     expect(built.path).toBe('/apis/apps/v1/namespaces/a%3Ab/deployments')
     expect(built.problems).toEqual([{ parameter: 'limit', message: 'limit must be an integer.' }])
-    expect(request(`GET ${deployments}`, []).problems[0]?.parameter).toBe('namespace')
+    expect(request(`GET ${deploymentsPath}`, []).problems[0]?.parameter).toBe('namespace')
   })
 
   it.each(['..', '.', 'a/b', 'a%2Fb', 'a\\b'])('rejects the unsafe name %s', name => {
     expect(
-      request(`DELETE ${deployments}/{name}`, [
+      request(`DELETE ${deploymentsPath}/{name}`, [
         ['namespace', 'a'],
         ['name', name],
       ]).problems,
@@ -143,12 +146,12 @@ describe('buildRequest', () => {
   })
 
   it.each([
-    [`GET ${deployments}`, [], 'read'],
-    [`GET ${deployments}`, [['watch', 'true']], 'stream'],
+    [`GET ${deploymentsPath}`, [], 'read'],
+    [`GET ${deploymentsPath}`, [['watch', 'true']], 'stream'],
     [`GET ${podPath}/log`, [['follow', 'true']], 'stream'],
-    [`POST ${deployments}`, [], 'plan'],
-    [`POST ${deployments}`, [['dryRun', 'All']], 'read'],
-    [`DELETE ${deployments}/{name}`, [], 'plan'],
+    [`POST ${deploymentsPath}`, [], 'plan'],
+    [`POST ${deploymentsPath}`, [['dryRun', 'All']], 'read'],
+    [`DELETE ${deploymentsPath}/{name}`, [], 'plan'],
     [`GET ${podPath}/exec`, [], 'channel'],
     [`GET ${podPath}/proxy`, [], 'plan'],
     [`PUT ${podPath}/proxy/{path}`, [], 'plan'],
@@ -175,10 +178,12 @@ describe('buildRequest', () => {
   it('requires base64 for a binary body', () => {
     const binary = { contentType: 'application/vnd.kubernetes.protobuf' }
     const values: ApiCall['values'] = [['namespace', 'a']]
-    expect(request(`POST ${deployments}`, values, { ...binary, body: 'aGk=' }).body).toEqual(
+    expect(request(`POST ${deploymentsPath}`, values, { ...binary, body: 'aGk=' }).body).toEqual(
       Buffer.from('hi'),
     )
-    expect(request(`POST ${deployments}`, values, { ...binary, body: 'no base64!' }).problems).toHaveLength(1)
+    expect(
+      request(`POST ${deploymentsPath}`, values, { ...binary, body: 'no base64!' }).problems,
+    ).toHaveLength(1)
   })
 
   it('adds a trailing slash to a proxy root and preserves slashes in a proxy path', () => {
@@ -208,7 +213,7 @@ describe('generated commands', () => {
 
   it('uses a token placeholder and a unique heredoc delimiter', () => {
     const body = "kind: x\nBODY\n'$(id)'\n"
-    const curl = toCurlCommand(request(`POST ${deployments}`, [['namespace', 'a']], { body }))
+    const curl = toCurlCommand(request(`POST ${deploymentsPath}`, [['namespace', 'a']], { body }))
     expect(curl).toContain('"Authorization: Bearer $TOKEN"')
     expect(curl).toContain(`<<'BODY_'\n${body}BODY_`)
   })
@@ -227,7 +232,7 @@ describe('generated commands', () => {
     ['application/json-patch+json', [['force', 'true']], ''],
   ] as const)('maps a patch of type %s to a kubectl verb if possible', (contentType, query, expected) => {
     const built = request(
-      `PATCH ${deployments}/{name}`,
+      `PATCH ${deploymentsPath}/{name}`,
       [...values, ...query.map(([name, value]): [string, string] => [name, value])],
       { contentType, body: '{}' },
     )
@@ -237,7 +242,7 @@ describe('generated commands', () => {
   it('falls back to --raw', () => {
     expect(
       toKubectlCommand(
-        request(`GET ${deployments}`, [
+        request(`GET ${deploymentsPath}`, [
           ['namespace', 'a'],
           ['pretty', 'true'],
         ]),
@@ -255,7 +260,7 @@ it.each([
   [{ gracePeriodSeconds: '0' }, 'dryRun: [All]', '--grace-period=0 --force --dry-run=server'],
   [{ gracePeriodSeconds: '0', dryRun: 'All' }, '', '--grace-period=0 --force --dry-run=server'],
 ])('merges the DELETE query %j and body %j into one dry run', (values, body, flags) => {
-  const built = request(`DELETE ${deployments}/{name}`, valuesWith(values), {
+  const built = request(`DELETE ${deploymentsPath}/{name}`, valuesWith(values), {
     body,
     contentType: 'application/yaml',
   })
@@ -270,10 +275,10 @@ it('does not repeat a proxy path in the query', () => {
 })
 
 describe('Secret values', () => {
-  const secrets = '/api/v1/namespaces/{namespace}/secrets'
+  const secretsPath = '/api/v1/namespaces/{namespace}/secrets'
 
   it('are omitted from generated commands', () => {
-    const built = request(`POST ${secrets}`, valuesWith(), { body: 'stringData: {a: hunter2}' })
+    const built = request(`POST ${secretsPath}`, valuesWith(), { body: 'stringData: {a: hunter2}' })
     expect(toCurlCommand(built)).toContain('--data-binary @body')
     expect(toCurlCommand(built) + toKubectlCommand(built, '')).not.toContain('hunter2')
   })
@@ -288,7 +293,7 @@ describe('Secret values', () => {
       notify: vi.fn(),
       onInternalError: vi.fn(),
     }
-    const stream = new ResponseStream(session as never, request(`GET ${secrets}`, valuesWith()), options)
+    const stream = new ResponseStream(session as never, request(`GET ${secretsPath}`, valuesWith()), options)
     await expect.poll(() => stream.take()?.entries).toMatchObject([{ text: '(hidden)' }])
   })
 })

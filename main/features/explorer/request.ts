@@ -1,5 +1,5 @@
 import { AppError, errorMessage } from '#shared/errors/index.ts'
-import type { ApiCall, ApiOperation, ApiParameter, CallRoute, RequestPreview } from '#shared/ipc/index.ts'
+import type { ApiCall, ApiOperation, ApiParameter, CallMode, RequestPreview } from '#shared/ipc/index.ts'
 import { isMapping, listOf } from '#shared/kube/index.ts'
 import { parseManifest } from '#shared/manifest/parse.ts'
 import { decodeUrlPart } from '#shared/text/index.ts'
@@ -17,14 +17,14 @@ export interface BuiltRequest {
   readonly contentType: string
   readonly body: string | Uint8Array | null
   /** How to send it: a direct `read`, a `stream`, a WebSocket `channel`, or a `plan` to confirm. */
-  readonly route: CallRoute
+  readonly route: CallMode
   readonly problems: RequestPreview['problems']
 }
 
 type CallInput = Pick<ApiCall, 'values' | 'accept' | 'contentType' | 'body'>
 
 const truePattern = /^(?:true|t|1)$/i
-const channelSubresources = new Set(['attach', 'exec', 'portforward'])
+const streamingSubresources = new Set(['attach', 'exec', 'portforward'])
 
 /** Reviews are sent as create requests, but change nothing. */
 const reviewResources = new Set([
@@ -63,9 +63,9 @@ export function buildRequest(operation: ApiOperation, call: CallInput): BuiltReq
   // The server redirects `proxy` to `proxy/`, the root path of the backend.
   if (operation.action === 'connect' && path.endsWith('/proxy')) path = `${path}/`
   const contentType = call.contentType || (operation.body?.contentTypes[0] ?? '')
-  const body =
+  const parsed =
     operation.body === null ? { body: null, problem: '' } : parseBody(operation, call.body, contentType)
-  if (body.problem !== '') problems.push({ parameter: 'body', message: body.problem })
+  if (parsed.problem !== '') problems.push({ parameter: 'body', message: parsed.problem })
   const accept = call.accept || (operation.accepts[0] ?? '*/*')
   if (/[\r\n]/.test(accept))
     problems.push({ parameter: 'accept', message: 'The Accept header must be a single line.' })
@@ -74,8 +74,8 @@ export function buildRequest(operation: ApiOperation, call: CallInput): BuiltReq
     problems.push({ parameter: 'accept', message: 'Select a JSON response format for streaming requests.' })
   const request = {
     ...{ operation, path, query, accept, route, problems },
-    contentType: body.body === null ? '' : contentType,
-    body: body.body,
+    contentType: parsed.body === null ? '' : contentType,
+    body: parsed.body,
   }
   return operation.method === 'DELETE' && operation.action !== 'connect'
     ? withOptionsInBody(request)
@@ -121,13 +121,13 @@ export function assertValidRequest({ problems, operation }: BuiltRequest): void 
   })
 }
 
-function chooseRoute(operation: ApiOperation, getValues: (name: string) => readonly string[]): CallRoute {
+function chooseRoute(operation: ApiOperation, getValues: (name: string) => readonly string[]): CallMode {
   const { method, action, subresource, group, resource } = operation
-  const isOn = (name: string): boolean => getValues(name).some(value => truePattern.test(value))
+  const isEnabled = (name: string): boolean => getValues(name).some(value => truePattern.test(value))
   // The POST variants use an older streaming protocol, but are also opened as WebSockets.
-  if (action === 'connect') return channelSubresources.has(subresource) ? 'channel' : 'plan'
+  if (action === 'connect') return streamingSubresources.has(subresource) ? 'channel' : 'plan'
   if (method === 'GET')
-    return action === 'watch' || isOn('watch') || (subresource === 'log' && isOn('follow'))
+    return action === 'watch' || isEnabled('watch') || (subresource === 'log' && isEnabled('follow'))
       ? 'stream'
       : 'read'
   const isReview =
@@ -165,12 +165,12 @@ function validateQueryValue({ name, type }: ApiParameter, value: string): string
   return ''
 }
 
-interface Body {
+interface ParsedBody {
   readonly body: string | Uint8Array | null
   readonly problem: string
 }
 
-function parseBody({ body, method }: ApiOperation, text: string, contentType: string): Body {
+function parseBody({ body, method }: ApiOperation, text: string, contentType: string): ParsedBody {
   if (text.trim() === '') {
     const problem = body?.isRequired ? `This ${method} request requires a body.` : ''
     return { body: null, problem }

@@ -3,7 +3,7 @@ import { LineSplitter } from '#main/cluster/watch/index.ts'
 import type { Clock } from '#shared/async/index.ts'
 import { isAppError } from '#shared/errors/index.ts'
 import type { ApiStreamEntry, ApiStreamFrame, StreamSource } from '#shared/ipc/index.ts'
-import { type Fields, fieldsOf, stringOf, tryParseExact } from '#shared/kube/index.ts'
+import { type Fields, fieldsOf, stringOf, tryParseJsonExact } from '#shared/kube/index.ts'
 import { type Mask, maskSecretsDeep, returnsSecrets } from './masking.ts'
 import type { BuiltRequest } from './request.ts'
 import { getResponseHead, toApiRequest } from './sendRequest.ts'
@@ -27,7 +27,7 @@ export class ResponseStream implements StreamSource<unknown, ApiStreamFrame> {
   readonly #request: BuiltRequest
   readonly #options: ResponseStreamOptions
   readonly #abortController = new AbortController()
-  readonly #isSecret: boolean
+  readonly #isMasked: boolean
   #head: Pick<ApiStreamFrame, 'status' | 'headers' | 'warnings' | 'auditId'> = {
     ...{ status: 0, headers: [], warnings: [], auditId: '' },
   }
@@ -36,14 +36,14 @@ export class ResponseStream implements StreamSource<unknown, ApiStreamFrame> {
   #buffer: ApiStreamEntry[] = []
   #bufferedChars = 0
   #total = 0
-  #skipCount = 0
+  #droppedCount = 0
   #bytes = 0
   #isChanged = true
 
   constructor(session: ClusterSession, request: BuiltRequest, options: ResponseStreamOptions) {
     this.#request = request
     this.#options = options
-    this.#isSecret = returnsSecrets(request) && !options.reveal
+    this.#isMasked = returnsSecrets(request) && !options.reveal
     queueMicrotask(options.notify)
     this.#run(session).catch(options.onInternalError)
   }
@@ -56,8 +56,14 @@ export class ResponseStream implements StreamSource<unknown, ApiStreamFrame> {
     this.#bufferedChars = 0
     return {
       ...this.#head,
-      ...{ phase: this.#phase, entries, total: this.#total, skipped: this.#skipCount, bytes: this.#bytes },
-      isMasked: this.#isSecret,
+      ...{
+        phase: this.#phase,
+        entries,
+        total: this.#total,
+        droppedCount: this.#droppedCount,
+        bytes: this.#bytes,
+      },
+      isMasked: this.#isMasked,
       ...(this.#error === undefined ? {} : { error: this.#error }),
     }
   }
@@ -74,7 +80,7 @@ export class ResponseStream implements StreamSource<unknown, ApiStreamFrame> {
     try {
       const response = await session.request({
         ...toApiRequest(this.#request, this.#abortController.signal),
-        idleTimeout: null,
+        idleTimeoutMs: null,
       })
       this.#head = getResponseHead(response)
       this.#setPhase('open')
@@ -84,7 +90,7 @@ export class ResponseStream implements StreamSource<unknown, ApiStreamFrame> {
         this.#bytes += chunk.byteLength
         for (const line of lines.push(chunk)) this.#add(line.toString('utf8'), isJson)
       }
-      const rest = lines.rest().toString('utf8')
+      const rest = lines.flush().toString('utf8')
       if (rest !== '') this.#add(rest, isJson)
       this.#setPhase('ended')
     } catch (error) {
@@ -112,7 +118,7 @@ export class ResponseStream implements StreamSource<unknown, ApiStreamFrame> {
     const entry = {
       ...this.#toEntry(line, isJson),
       seq: this.#total++,
-      at: this.#options.clock.now(),
+      receivedAt: this.#options.clock.now(),
     }
     this.#buffer.push(entry)
     this.#bufferedChars += entry.text.length
@@ -120,17 +126,17 @@ export class ResponseStream implements StreamSource<unknown, ApiStreamFrame> {
       const dropped = this.#buffer.shift()
       if (dropped === undefined) break
       this.#bufferedChars -= dropped.text.length
-      this.#skipCount++
+      this.#droppedCount++
     }
     this.#notifyChanged()
   }
 
-  #toEntry(line: string, isJson: boolean): Omit<ApiStreamEntry, 'seq' | 'at'> {
+  #toEntry(line: string, isJson: boolean): Omit<ApiStreamEntry, 'seq' | 'receivedAt'> {
     const event = isJson ? parseEvent(line) : null
     // A truncated or non-JSON event cannot be masked, so hide it.
-    if (event === null) return textEntry(this.#isSecret ? '(hidden)' : line)
+    if (event === null) return textEntry(this.#isMasked ? '(hidden)' : line)
     const { reveal, mask } = this.#options
-    const object = reveal ? event.object : maskSecretsDeep(event.object, mask, this.#isSecret)
+    const object = reveal ? event.object : maskSecretsDeep(event.object, mask, this.#isMasked)
     return {
       type: stringOf(event.type) || 'LINE',
       title: formatTitle(fieldsOf(object)),
@@ -141,19 +147,19 @@ export class ResponseStream implements StreamSource<unknown, ApiStreamFrame> {
 }
 
 function parseEvent(line: string): Fields | null {
-  const value = fieldsOf(tryParseExact(line))
+  const value = fieldsOf(tryParseJsonExact(line))
   return typeof value.type === 'string' ? value : null
 }
 
-function textEntry(line: string): Omit<ApiStreamEntry, 'seq' | 'at'> {
+function textEntry(line: string): Omit<ApiStreamEntry, 'seq' | 'receivedAt'> {
   return { type: 'LINE', title: '', resourceVersion: '', text: line.slice(0, maxEntryLength) }
 }
 
 /** In Table format, an event has a single row that contains the object's metadata. */
 function formatTitle(object: Fields): string {
   const [row] = Array.isArray(object.rows) ? object.rows : []
-  const subject = row === undefined ? object : fieldsOf(fieldsOf(row).object)
-  const { name, namespace } = fieldsOf(subject.metadata)
+  const item = row === undefined ? object : fieldsOf(fieldsOf(row).object)
+  const { name, namespace } = fieldsOf(item.metadata)
   const kind = row === undefined ? stringOf(object.kind) : 'Row'
   if (stringOf(name) === '') return kind
   return `${kind} ${stringOf(namespace) === '' ? '' : `${stringOf(namespace)}/`}${stringOf(name)}`.trim()

@@ -58,11 +58,11 @@ export function childrenOf(kindSchema: KindSchema, node: SchemaNode): readonly S
 /** Returns the node at `path`, or null. The `[]` and `{}` segments for lists and maps are optional. */
 export function nodeAt(kindSchema: KindSchema, path: readonly string[]): SchemaNode | null {
   let node = rootNode(kindSchema)
-  for (const step of path) {
+  for (const segment of path) {
     const next =
-      step === '[]' || step === '{}'
+      segment === '[]' || segment === '{}'
         ? getElementNode(kindSchema, node)
-        : childrenOf(kindSchema, node).find(({ name }) => name === step)
+        : childrenOf(kindSchema, node).find(({ name }) => name === segment)
     if (!next) return null
     node = next
   }
@@ -79,7 +79,7 @@ function createNode(
   const rawSchema = fieldsOf(schema)
   let target = rawSchema
   let reference = ''
-  for (let step = 0; step < maxRefDepth; step++) {
+  for (let depth = 0; depth < maxRefDepth; depth++) {
     const next = referenceOf(target)
     if (next === '' || !Object.hasOwn(kindSchema.schemas, next)) break
     reference = next
@@ -104,7 +104,7 @@ export function isRecursive(kindSchema: KindSchema, node: SchemaNode): boolean {
 }
 
 export function describeNode(kindSchema: KindSchema, node: SchemaNode): SchemaField {
-  const attribute = (name: string): unknown => node.rawSchema[name] ?? node.schema[name]
+  const getKeyword = (name: string): unknown => node.rawSchema[name] ?? node.schema[name]
   const objectNode = unwrapCollections(kindSchema, node)
   return {
     path: node.path,
@@ -112,17 +112,17 @@ export function describeNode(kindSchema: KindSchema, node: SchemaNode): SchemaFi
     type: formatType(kindSchema, node),
     documentation: stringOf(node.rawSchema.description) || stringOf(node.schema.description),
     isRequired: node.isRequired,
-    isNullable: attribute('nullable') === true,
+    isNullable: getKeyword('nullable') === true,
     listType:
-      stringOf(attribute('x-kubernetes-list-type')) ||
-      (attribute('x-kubernetes-patch-strategy') === 'merge' ? 'merge' : ''),
-    listKeys: getListKeys(attribute),
-    defaultValue: attribute('default') === undefined ? '' : JSON.stringify(attribute('default')),
-    choices: listOf(attribute('enum')).map(choice =>
+      stringOf(getKeyword('x-kubernetes-list-type')) ||
+      (getKeyword('x-kubernetes-patch-strategy') === 'merge' ? 'merge' : ''),
+    listKeys: getListKeys(getKeyword),
+    defaultValue: getKeyword('default') === undefined ? '' : JSON.stringify(getKeyword('default')),
+    choices: listOf(getKeyword('enum')).map(choice =>
       typeof choice === 'string' ? choice : JSON.stringify(choice),
     ),
     constraints: describeConstraints({ ...node.schema, ...node.rawSchema }),
-    rules: listOf(attribute('x-kubernetes-validations')).map(rule => ({
+    rules: listOf(getKeyword('x-kubernetes-validations')).map(rule => ({
       rule: stringOf(fieldsOf(rule).rule),
       message: stringOf(fieldsOf(rule).message) || stringOf(fieldsOf(rule).messageExpression),
     })),
@@ -131,9 +131,9 @@ export function describeNode(kindSchema: KindSchema, node: SchemaNode): SchemaFi
   }
 }
 
-function getListKeys(attribute: (name: string) => unknown): readonly string[] {
-  const keys = listOf(attribute('x-kubernetes-list-map-keys')).map(String)
-  const mergeKey = stringOf(attribute('x-kubernetes-patch-merge-key'))
+function getListKeys(getKeyword: (name: string) => unknown): readonly string[] {
+  const keys = listOf(getKeyword('x-kubernetes-list-map-keys')).map(String)
+  const mergeKey = stringOf(getKeyword('x-kubernetes-patch-merge-key'))
   return keys.length > 0 || mergeKey === '' ? keys : [mergeKey]
 }
 

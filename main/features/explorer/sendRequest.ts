@@ -2,7 +2,7 @@ import { readUpTo } from '#main/cluster/api/index.ts'
 import { type ApiResponse, buildDryRunDeleteBody, type ClusterSession } from '#main/cluster/session/index.ts'
 import { isAppError } from '#shared/errors/index.ts'
 import type { ApiCallResponse } from '#shared/ipc/index.ts'
-import { fieldsOf, tryParseExact } from '#shared/kube/index.ts'
+import { fieldsOf, tryParseJsonExact } from '#shared/kube/index.ts'
 import { formatHex } from '#shared/text/index.ts'
 import { type Mask, maskSecretsDeep, returnsSecrets } from './masking.ts'
 import { isBinaryMediaType } from './operations.ts'
@@ -68,7 +68,7 @@ export function toApiRequest(request: BuiltRequest, signal: AbortSignal) {
     // The session recognizes a dry-run DELETE only by this exact body format.
     ...(isDryRunDelete
       ? {
-          body: buildDryRunDeleteBody(fieldsOf(tryParseExact(String(body)))),
+          body: buildDryRunDeleteBody(fieldsOf(tryParseJsonExact(String(body)))),
           contentType: 'application/json',
         }
       : {}),
@@ -101,19 +101,19 @@ function formatBody(
   isTruncated: boolean,
   { reveal, mask }: { readonly reveal: boolean; readonly mask: Mask },
 ): DisplayBody {
-  const isSecret = returnsSecrets(request) && !reveal
+  const hideSecrets = returnsSecrets(request) && !reveal
   const isBinary = isBinaryMediaType(contentType) || (bytes.byteLength > 0 && looksBinary(bytes))
   if (!isBinary && /json/.test(contentType) && !isTruncated) {
     const text = bytes.toString('utf8')
-    const value = tryParseExact(text)
+    const value = tryParseJsonExact(text)
     if (value !== undefined) {
       if (reveal) return { contentType, body: text, format: 'json', isMasked: false }
-      const masked = JSON.stringify(maskSecretsDeep(value, mask, isSecret))
+      const masked = JSON.stringify(maskSecretsDeep(value, mask, hideSecrets))
       const isMasked = masked !== JSON.stringify(value)
       return { contentType, body: isMasked ? masked : text, format: 'json', isMasked }
     }
   }
-  if (isSecret) return { contentType, body: '', format: 'text', isMasked: true }
+  if (hideSecrets) return { contentType, body: '', format: 'text', isMasked: true }
   return isBinary
     ? { contentType, body: formatHex(bytes.subarray(0, maxHexBytes)), format: 'binary', isMasked: false }
     : { contentType, body: bytes.toString('utf8'), format: 'text', isMasked: false }

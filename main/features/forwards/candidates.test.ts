@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { KubeObject } from '#shared/kube/index.ts'
-import { type Candidate, podToCandidate, selectPod, slicesToCandidates } from './candidates.ts'
+import { type CandidatePod, podToCandidate, selectPod, slicesToCandidates } from './candidates.ts'
 
 const ports = [
   { name: 'http', containerPort: 8080 },
@@ -46,7 +46,7 @@ describe('Pod selection', () => {
     expect(podToCandidate(object, options).isReady).toBe(expected)
   })
 
-  const candidate = (uid: string, createdAt: number, isReady = true): Candidate => ({
+  const candidate = (uid: string, createdAt: number, isReady = true): CandidatePod => ({
     namespace: 'shop',
     name: uid,
     uid,
@@ -59,7 +59,7 @@ describe('Pod selection', () => {
     ['prefers the newest Pod', '', [], 'newer'],
     ['keeps the current Pod while it is ready', 'older', [], 'older'],
     ['skips an excluded Pod', 'newer', ['newer'], 'older'],
-    ] as const)('%s', (_label, current, excluded, expected) => {
+  ] as const)('%s', (_label, current, excluded, expected) => {
     const candidates = [candidate('older', 1), candidate('newer', 2)]
     expect(selectPod(candidates, current, new Set(excluded))?.uid).toBe(expected)
   })

@@ -1,9 +1,9 @@
 import { findServicePort, isPortNumber, resolvePodPort, resolveTargetPort } from '#shared/kinds/index.ts'
 import { at, isPodReady, type KubeObject, listAt, numberAt, textAt } from '#shared/kube/index.ts'
-import type { Target } from './target.ts'
+import type { ForwardTarget } from './target.ts'
 
 /** A Pod that a port forward could connect to. */
-export interface Candidate {
+export interface CandidatePod {
   readonly namespace: string
   readonly name: string
   /** Falls back to `namespace/name` if the EndpointSlice has no UID. */
@@ -26,11 +26,11 @@ export interface CandidateOptions {
 }
 
 /** Readiness is ignored for a Pod targeted by name, and with `publishNotReadyAddresses`. */
-export function allowsUnreadyPods({ pods, service }: Target): boolean {
-  return pods.type === 'pod' || at(service, 'spec', 'publishNotReadyAddresses') === true
+export function allowsUnreadyPods({ podSource, service }: ForwardTarget): boolean {
+  return podSource.type === 'pod' || at(service, 'spec', 'publishNotReadyAddresses') === true
 }
 
-export function podToCandidate(pod: KubeObject, { service, allowUnready }: CandidateOptions): Candidate {
+export function podToCandidate(pod: KubeObject, { service, allowUnready }: CandidateOptions): CandidatePod {
   const phase = textAt(pod, 'status', 'phase')
   const isTerminating = pod.metadata.deletionTimestamp !== undefined
   const spec = pod.spec
@@ -50,7 +50,10 @@ export function podToCandidate(pod: KubeObject, { service, allowUnready }: Candi
 }
 
 /** For a Service without a selector. Endpoints that are not Pods cannot be forwarded to. */
-export function slicesToCandidates(slices: Iterable<KubeObject>, service: KubeObject): readonly Candidate[] {
+export function slicesToCandidates(
+  slices: Iterable<KubeObject>,
+  service: KubeObject,
+): readonly CandidatePod[] {
   return [...slices].flatMap(slice =>
     listAt(slice, 'endpoints').flatMap(endpoint => {
       const target = at(endpoint, 'targetRef')
@@ -88,10 +91,10 @@ function resolveSlicePort(slice: KubeObject, service: KubeObject, requested: str
  * @param excluded UIDs of Pods that just failed to connect
  */
 export function selectPod(
-  candidates: readonly Candidate[],
+  candidates: readonly CandidatePod[],
   currentUid: string,
   excluded: ReadonlySet<string> = new Set(),
-): Candidate | null {
+): CandidatePod | null {
   const ready = candidates.filter(({ isReady, uid }) => isReady && !excluded.has(uid))
   const currentPod = ready.find(({ uid }) => uid === currentUid && currentUid !== '')
   return (

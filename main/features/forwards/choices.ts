@@ -3,35 +3,39 @@ import type { ForwardChoices } from '#shared/ipc/index.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
 import {
   allowsUnreadyPods,
-  type Candidate,
+  type CandidatePod,
   podToCandidate,
   selectPod,
   slicesToCandidates,
 } from './candidates.ts'
 import { findFreePort } from './listen.ts'
 import { getDeclaredPorts } from './ports.ts'
-import { podCollection, type Target } from './target.ts'
+import { type ForwardTarget, getPodWatchTarget } from './target.ts'
 
 /** Enough for a list that the user picks from. */
 const maxListedPods = 200
 
 export interface PodListing {
-  readonly candidates: readonly Candidate[]
+  readonly candidates: readonly CandidatePod[]
   /** Spec of the preferred Pod, or else of the first. Null if unknown. */
   readonly podSpec: unknown
 }
 
 /** Lists the target's Pods without watching them. */
-export async function readPods(api: ApiClient, target: Target, signal?: AbortSignal): Promise<PodListing> {
-  const { pods: source, object, service } = target
+export async function readPods(
+  api: ApiClient,
+  target: ForwardTarget,
+  signal?: AbortSignal,
+): Promise<PodListing> {
+  const { podSource: source, object, service } = target
   if (source.type === 'pod') return toPodListing([object], target)
-  const { resource, ...scope } = podCollection(target)
+  const { resource, ...scope } = getPodWatchTarget(target)
   const list = await api.list(resource, { ...scope, limit: maxListedPods, ...(signal && { signal }) })
   if (source.type === 'selector') return toPodListing(list.items, target)
   return { candidates: service === null ? [] : slicesToCandidates(list.items, service), podSpec: null }
 }
 
-function toPodListing(objects: readonly KubeObject[], target: Target): PodListing {
+function toPodListing(objects: readonly KubeObject[], target: ForwardTarget): PodListing {
   const options = { service: target.service, allowUnready: allowsUnreadyPods(target) }
   const candidates = objects.map(pod => podToCandidate(pod, options))
   const preferred = selectPod(candidates, '')
@@ -44,7 +48,7 @@ function toPodListing(objects: readonly KubeObject[], target: Target): PodListin
  * field is the name or number by which the user requests it.
  */
 export async function getForwardChoices(
-  target: Target,
+  target: ForwardTarget,
   { candidates, podSpec }: PodListing,
 ): Promise<ForwardChoices> {
   const preferred = selectPod(candidates, '')

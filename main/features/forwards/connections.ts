@@ -3,7 +3,7 @@ import type { Duplex } from 'node:stream'
 import type { Clock } from '#shared/async/index.ts'
 import { AppError, type AppErrorBody, appError, isAppError } from '#shared/errors/index.ts'
 import type { Forward } from '#shared/ipc/index.ts'
-import type { Candidate } from './candidates.ts'
+import type { CandidatePod } from './candidates.ts'
 import { pipeConnection } from './pipeConnection.ts'
 
 export interface ConnectionsOptions {
@@ -12,8 +12,8 @@ export interface ConnectionsOptions {
    * Resolves with the Pod for a new connection, waiting if none is ready.
    * @throws AppError
    */
-  readonly waitForPod: (excluded: ReadonlySet<string>, signal: AbortSignal) => Promise<Candidate>
-  readonly open: (pod: Candidate, port: number, signal: AbortSignal) => Promise<Duplex>
+  readonly waitForPod: (excludedUids: ReadonlySet<string>, signal: AbortSignal) => Promise<CandidatePod>
+  readonly open: (pod: CandidatePod, port: number, signal: AbortSignal) => Promise<Duplex>
   readonly onChange: () => void
   readonly onInternalError: (error: unknown) => void
 }
@@ -25,7 +25,7 @@ const retryableErrorKinds: ReadonlySet<AppErrorBody['kind']> = new Set(['gone', 
 interface Connection {
   readonly local: Socket
   readonly controller: AbortController
-  pod: string
+  podUid: string
   remote: Duplex | null
 }
 
@@ -53,7 +53,7 @@ export class Connections {
 
   /** Forwards a paused local socket to a Pod's port. */
   async accept(local: Socket, requestedPort: string): Promise<void> {
-    const connection: Connection = { local, controller: new AbortController(), pod: '', remote: null }
+    const connection: Connection = { local, controller: new AbortController(), podUid: '', remote: null }
     this.#active.add(connection)
     this.#totalCount += 1
     this.#options.onChange()
@@ -62,7 +62,7 @@ export class Connections {
     local.on('close', () => connection.controller.abort())
     try {
       const remote = await this.#connect(connection, requestedPort)
-      const failure = await pipeConnection(local, remote, this.#counters, this.#options.clock)
+      const failure = await pipeConnection(local, remote, this.#trafficListeners, this.#options.clock)
       if (failure !== null) this.#recordFailure(failure)
     } catch (error) {
       local.resetAndDestroy()
@@ -87,12 +87,12 @@ export class Connections {
 
   /** Closes the connections to a terminated Pod. */
   closeForPod(uid: string, reason: AppErrorBody): void {
-    for (const { pod, remote } of this.#active) if (pod === uid) remote?.destroy(new AppError(reason))
+    for (const { podUid, remote } of this.#active) if (podUid === uid) remote?.destroy(new AppError(reason))
   }
 
   /** The Pods that have open connections. */
   get podUids(): ReadonlySet<string> {
-    return new Set([...this.#active].filter(({ remote }) => remote !== null).map(({ pod }) => pod))
+    return new Set([...this.#active].filter(({ remote }) => remote !== null).map(({ podUid }) => podUid))
   }
 
   close(): void {
@@ -104,34 +104,34 @@ export class Connections {
   }
 
   async #connect(connection: Connection, requestedPort: string): Promise<Duplex> {
-    const excluded = new Set<string>()
+    const excludedUids = new Set<string>()
     const { signal } = connection.controller
     let firstError: unknown = null
     for (;;) {
-      const pod = await this.#options.waitForPod(excluded, signal).catch((error: unknown) => {
+      const pod = await this.#options.waitForPod(excludedUids, signal).catch((error: unknown) => {
         throw firstError ?? error
       })
       const port = pod.resolvePort(requestedPort)
-      if (port === null) throw noSuchPort(pod, requestedPort)
+      if (port === null) throw noSuchPortError(pod, requestedPort)
       try {
         const remote = await this.#options.open(pod, port, signal)
         if (signal.aborted) {
           remote.destroy()
           signal.throwIfAborted()
         }
-        connection.pod = pod.uid
+        connection.podUid = pod.uid
         connection.remote = remote
         return remote
       } catch (error) {
         if (!isAppError(error) || !retryableErrorKinds.has(error.body.kind)) throw error
         firstError ??= error
-        excluded.add(pod.uid)
-        if (excluded.size >= maxPodAttempts) throw firstError
+        excludedUids.add(pod.uid)
+        if (excludedUids.size >= maxPodAttempts) throw firstError
       }
     }
   }
 
-  get #counters() {
+  get #trafficListeners() {
     return {
       onSent: (bytes: number): void => {
         this.#bytesSent += bytes
@@ -159,6 +159,6 @@ export class Connections {
   }
 }
 
-function noSuchPort({ namespace, name }: Candidate, requestedPort: string): AppError {
+function noSuchPortError({ namespace, name }: CandidatePod, requestedPort: string): AppError {
   return appError('invalid', `Pod ${namespace}/${name} has no port named ${requestedPort}.`, 'NoPort')
 }

@@ -6,17 +6,17 @@ import { type Clock, pause, type Unsubscribe } from '#shared/async/index.ts'
 import { AppError } from '#shared/errors/index.ts'
 import type { Forward, ForwardedPort } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
-import { type Candidate, selectPod } from './candidates.ts'
+import { type CandidatePod, selectPod } from './candidates.ts'
 import { Connections } from './connections.ts'
 import { type Listener, listen } from './listen.ts'
 import { getForwardPhase, podTerminatedError, podTimeoutError } from './phase.ts'
-import type { Target } from './target.ts'
+import type { ForwardTarget } from './target.ts'
 import { TargetPods } from './targetPods.ts'
 
 export interface ForwardOptions {
   readonly id: string
   readonly api: ApiClient
-  readonly target: Target
+  readonly target: ForwardTarget
   readonly address: string
   /**
    * `asked` is the port name or number that the user requested. A `local` of 0 picks any free port. `remote`
@@ -44,10 +44,10 @@ export class RunningForward {
   readonly #unsubscribe: Unsubscribe
   readonly #startedAt: number
   #listeners: readonly Listener[] = []
-  #pod: Candidate | null = null
+  #pod: CandidatePod | null = null
   /** UID of the last selected Pod, kept even while no Pod is ready. */
   #lastPodUid = ''
-  #podSwitches = -1 // Selecting the first Pod is not a change.
+  #podChanges = -1 // Selecting the first Pod is not a change.
   #isClosed = false
 
   constructor(options: ForwardOptions) {
@@ -60,7 +60,7 @@ export class RunningForward {
       clock,
       onChange,
       onInternalError,
-      waitForPod: (excluded, signal) => this.#waitForPod(excluded, signal),
+      waitForPod: (excludedUids, signal) => this.#waitForPod(excludedUids, signal),
       open: (pod, port, signal) =>
         openPort(api.session, { namespace: pod.namespace, pod: pod.name, port }, signal),
     })
@@ -75,8 +75,8 @@ export class RunningForward {
     const { address, ports, describeForwardOnPort } = this.#options
     const listeners: Listener[] = []
     try {
-      for (const { asked, local } of ports) {
-        const onConnection = (socket: Socket): void => void this.#connections.accept(socket, asked)
+      for (const { asked: requestedPort, local } of ports) {
+        const onConnection = (socket: Socket): void => void this.#connections.accept(socket, requestedPort)
         const onAcceptError = (error: Error): void => this.#connections.recordAcceptError(error)
         listeners.push(
           await listen({ address, port: local, describeForwardOnPort, onConnection, onAcceptError }),
@@ -109,13 +109,13 @@ export class RunningForward {
       phase,
       ...(reason === undefined ? {} : { reason }),
       pod: this.#pod?.name ?? '',
-      podChanges: Math.max(this.#podSwitches, 0),
+      podChanges: Math.max(this.#podChanges, 0),
       ...this.#connections.stats,
       startedAt: this.#startedAt,
     }
   }
 
-  get target(): Target {
+  get target(): ForwardTarget {
     return this.#options.target
   }
 
@@ -144,10 +144,10 @@ export class RunningForward {
   }
 
   #resolvePorts(): readonly ForwardedPort[] {
-    return this.#options.ports.map(({ asked, local, remote, scheme }, index) => ({
-      asked,
+    return this.#options.ports.map(({ asked: requestedPort, local, remote, scheme }, index) => ({
+      asked: requestedPort,
       scheme,
-      remote: this.#pod?.resolvePort(asked) ?? remote,
+      remote: this.#pod?.resolvePort(requestedPort) ?? remote,
       local: this.#listeners[index]?.port ?? local,
     }))
   }
@@ -159,25 +159,25 @@ export class RunningForward {
     this.#pod = selectPod(candidates, previous?.uid ?? '')
     if (this.#pod !== null && this.#pod.uid !== previous?.uid && this.#pod.uid !== this.#lastPodUid) {
       this.#lastPodUid = this.#pod.uid
-      this.#podSwitches += 1
+      this.#podChanges += 1
     }
     if (this.#pods.watchStatus.state === 'current') this.#closeDeadConnections(candidates)
     this.#options.onChange()
   }
 
-  #closeDeadConnections(candidates: readonly Candidate[]): void {
+  #closeDeadConnections(candidates: readonly CandidatePod[]): void {
     const liveUids = new Set(candidates.filter(({ isTerminated }) => !isTerminated).map(({ uid }) => uid))
     for (const uid of this.#connections.podUids)
       if (!liveUids.has(uid)) this.#connections.closeForPod(uid, podTerminatedError(this.#options.target))
   }
 
-  async #waitForPod(excluded: ReadonlySet<string>, signal: AbortSignal): Promise<Candidate> {
+  async #waitForPod(excludedUids: ReadonlySet<string>, signal: AbortSignal): Promise<CandidatePod> {
     const { clock, target } = this.#options
-    const timeoutMs = excluded.size === 0 ? podTimeoutMs : retryPodTimeoutMs
+    const timeoutMs = excludedUids.size === 0 ? podTimeoutMs : retryPodTimeoutMs
     const deadline = clock.elapsed() + timeoutMs
     for (;;) {
       signal.throwIfAborted()
-      const pod = selectPod(this.#pods.candidates, this.#pod?.uid ?? '', excluded)
+      const pod = selectPod(this.#pods.candidates, this.#pod?.uid ?? '', excludedUids)
       if (pod !== null) return pod
       const { watchStatus } = this.#pods
       if (watchStatus.state === 'lost') throw new AppError(watchStatus.reason)

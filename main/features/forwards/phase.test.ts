@@ -1,24 +1,24 @@
 import { expect, it } from 'vitest'
 import type { KubeObject } from '#shared/kube/index.ts'
-import type { Candidate } from './candidates.ts'
+import type { CandidatePod } from './candidates.ts'
 import { getForwardPhase } from './phase.ts'
-import type { Target } from './target.ts'
+import type { ForwardTarget } from './target.ts'
 import type { PodWatchStatus } from './targetPods.ts'
 
-const target = (kind: string, pods: Target['pods']): Target => ({
+const target = (kind: string, podSource: ForwardTarget['podSource']): ForwardTarget => ({
   ref: { resource: { group: '', version: 'v1', resource: 'x' }, namespace: 'shop', name: 'web' },
   kind,
   object: {} as KubeObject,
-  pods,
+  podSource,
   service: null,
 })
 const deployment = target('Deployment', { type: 'selector', selector: 'app=web' })
-const pod = { name: 'web-1' } as Candidate
-const currentWatch: PodWatchStatus = { state: 'current' }
+const pod = { name: 'web-1' } as CandidatePod
+const healthyWatch: PodWatchStatus = { state: 'current' }
 const reason = { kind: 'unreachable', message: 'connection lost' } as const
 
 it.each([
-  ['open when a Pod is ready', currentWatch, pod, { phase: 'open' }],
+  ['open when a Pod is ready', healthyWatch, pod, { phase: 'open' }],
   ['open with a reason while the watch is stale', { state: 'stale', reason }, pod, { phase: 'open', reason }],
   [
     'waiting while the watch is stale and no Pod is known',
@@ -44,7 +44,7 @@ it.each([
     /has no selector, and its EndpointSlices reference no Pods/,
   ],
 ])('explains why no Pod is ready (case %#)', (forwardTarget, candidates, message) => {
-  const { phase, reason: waitReason } = getForwardPhase(currentWatch, null, candidates, forwardTarget)
+  const { phase, reason: waitReason } = getForwardPhase(healthyWatch, null, candidates, forwardTarget)
   expect(phase).toBe('waiting')
   expect(waitReason?.message).toMatch(message)
 })

@@ -1,18 +1,18 @@
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { Forward } from '#shared/ipc/index.ts'
-import type { Candidate } from './candidates.ts'
-import { type Target, targetName } from './target.ts'
+import type { CandidatePod } from './candidates.ts'
+import { type ForwardTarget, formatTarget } from './target.ts'
 import type { PodWatchStatus } from './targetPods.ts'
 
-type Phase = Pick<Forward, 'phase' | 'reason'>
+type PhaseWithReason = Pick<Forward, 'phase' | 'reason'>
 
 /** Derives a running forward's phase from its Pods and the state of their watch. */
 export function getForwardPhase(
   watchStatus: PodWatchStatus,
-  pod: Candidate | null,
-  candidates: readonly Candidate[],
-  target: Target,
-): Phase {
+  pod: CandidatePod | null,
+  candidates: readonly CandidatePod[],
+  target: ForwardTarget,
+): PhaseWithReason {
   switch (watchStatus.state) {
     case 'reading':
       return { phase: 'starting' }
@@ -27,7 +27,7 @@ export function getForwardPhase(
   }
 }
 
-function waitingReason(target: Target, candidates: readonly Candidate[]): AppErrorBody {
+function waitingReason(target: ForwardTarget, candidates: readonly CandidatePod[]): AppErrorBody {
   return {
     kind: 'gone',
     message: `${describeNoReadyPod(target, candidates)} New connections wait for a ready Pod.`,
@@ -35,8 +35,8 @@ function waitingReason(target: Target, candidates: readonly Candidate[]): AppErr
 }
 
 export function podTimeoutError(
-  target: Target,
-  candidates: readonly Candidate[],
+  target: ForwardTarget,
+  candidates: readonly CandidatePod[],
   timeoutMs: number,
 ): AppErrorBody {
   return {
@@ -46,21 +46,21 @@ export function podTimeoutError(
   }
 }
 
-export function podTerminatedError(target: Target): AppErrorBody {
+export function podTerminatedError(target: ForwardTarget): AppErrorBody {
   return {
     kind: 'gone',
     reason: 'PodOver',
-    message: `The connection closed because the target Pod for ${targetName(target)} terminated.`,
+    message: `The connection closed because the target Pod for ${formatTarget(target)} terminated.`,
   }
 }
 
-function describeNoReadyPod(target: Target, candidates: readonly Candidate[]): string {
-  const name = targetName(target)
-  if (target.pods.type === 'pod')
+function describeNoReadyPod(target: ForwardTarget, candidates: readonly CandidatePod[]): string {
+  const name = formatTarget(target)
+  if (target.podSource.type === 'pod')
     return candidates.length === 0 ? `${name} was not found.` : `${name} is not running.`
   if (candidates.length === 1) return `The Pod of ${name} is not ready.`
   if (candidates.length > 1) return `None of the ${candidates.length} Pods of ${name} is ready.`
-  return target.pods.type === 'slices'
+  return target.podSource.type === 'slices'
     ? `${name} has no selector, and its EndpointSlices reference no Pods.`
     : `${name} has no Pods.`
 }

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import type { KubeObject } from '#shared/kube/index.ts'
 import { getDeclaredPorts, resolveRequestedPort } from './ports.ts'
-import type { Target } from './target.ts'
+import type { ForwardTarget } from './target.ts'
 
 const template = {
   spec: {
@@ -21,19 +21,19 @@ const template = {
     ],
   },
 }
-function target(kind: 'Deployment' | 'Service', spec: object): Target {
+function createTarget(kind: 'Deployment' | 'Service', spec: object): ForwardTarget {
   const object = { apiVersion: 'v1', kind, metadata: { name: 'web' }, spec } as KubeObject
   const resource = { group: '', version: 'v1', resource: `${kind.toLowerCase()}s` }
   return {
     ref: { resource, namespace: 'shop', name: 'web' },
     kind,
     object,
-    pods: { type: 'selector', selector: 'app=web' },
+    podSource: { type: 'selector', selector: 'app=web' },
     service: kind === 'Service' ? object : null,
   }
 }
-const workload = target('Deployment', { template })
-const service = target('Service', {
+const workload = createTarget('Deployment', { template })
+const service = createTarget('Service', {
   ports: [
     { port: 443, name: 'secure', targetPort: 'web' },
     { port: 53, protocol: 'UDP' },

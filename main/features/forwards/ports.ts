@@ -3,7 +3,7 @@ import type { ForwardedPort } from '#shared/ipc/index.ts'
 import { isPortNumber, podPorts, podSpecOf, resolveTargetPort } from '#shared/kinds/index.ts'
 import { listAt, numberAt, textAt } from '#shared/kube/index.ts'
 import { guessScheme } from './scheme.ts'
-import { type Target, targetName } from './target.ts'
+import { type ForwardTarget, formatTarget } from './target.ts'
 
 export interface DeclaredPort {
   /** The requested port name or number. The field name matches the key in saved forwards. */
@@ -20,7 +20,10 @@ export interface DeclaredPort {
  * Returns the ports of a Service, or else the container ports.
  * @param podSpec the spec of one of the target's Pods, or null if unknown
  */
-export function getDeclaredPorts({ service, object }: Target, podSpec: unknown): readonly DeclaredPort[] {
+export function getDeclaredPorts(
+  { service, object }: ForwardTarget,
+  podSpec: unknown,
+): readonly DeclaredPort[] {
   if (service === null) {
     return podPorts(podSpec ?? podSpecOf(object)).map(
       ({ number: portNumber, name, protocol, container }) => ({
@@ -53,7 +56,11 @@ export function getDeclaredPorts({ service, object }: Target, podSpec: unknown):
 }
 
 /** @throws AppError if the target has no such port, or it is not a TCP port */
-export function resolveRequestedPort(target: Target, requested: string, podSpec: unknown): DeclaredPort {
+export function resolveRequestedPort(
+  target: ForwardTarget,
+  requested: string,
+  podSpec: unknown,
+): DeclaredPort {
   const declared = getDeclaredPorts(target, podSpec)
   const isRequested = (port: DeclaredPort): boolean =>
     port.asked === requested ||
@@ -66,7 +73,7 @@ export function resolveRequestedPort(target: Target, requested: string, podSpec:
   if (nonTcp !== undefined && (target.service !== null || !isPortNumber(requested)))
     throw appError(
       'invalid',
-      `Port ${requested} of ${targetName(target)} uses ${nonTcp.protocol}. Port forwarding supports only TCP.`,
+      `Port ${requested} of ${formatTarget(target)} uses ${nonTcp.protocol}. Port forwarding supports only TCP.`,
       'NoPort',
     )
   // A container may listen on a port that it does not declare.
@@ -79,7 +86,7 @@ export function resolveRequestedPort(target: Target, requested: string, podSpec:
     }
   throw appError(
     'invalid',
-    `${targetName(target)} has no port ${requested}. ${formatAvailablePorts(declared)}`,
+    `${formatTarget(target)} has no port ${requested}. ${formatAvailablePorts(declared)}`,
     'NoPort',
   )
 }

@@ -4,15 +4,15 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { createApi } from '#main/cluster/api/index.ts'
-import type { OpenedSession } from '#main/cluster/session/index.ts'
+import type { OwnedSession } from '#main/cluster/session/index.ts'
 import { createWatches } from '#main/cluster/watch/index.ts'
 import { createSettings, type SettingsStore } from '#main/platform/settings/store.ts'
 import { systemClock } from '#shared/async/index.ts'
 import { defaultSettings, type Forward } from '#shared/ipc/index.ts'
 import {
   createTestContext,
-  json,
   openTestSession,
+  sendJson,
   TestServer,
   waitForState,
 } from '#test/support/session/index.ts'
@@ -28,7 +28,7 @@ const pod = {
   spec: { containers: [{ name: 'main' }] },
   status: { phase: 'Running' },
 }
-const podKind = {
+const podResource = {
   name: 'pods',
   singularName: 'pod',
   namespaced: true,
@@ -40,7 +40,7 @@ const pollOptions = { timeout: 10_000 }
 let folder: string
 let server: TestServer
 let settings: SettingsStore
-let session: OpenedSession
+let session: OwnedSession
 let registry: ForwardRegistry
 /** Selects the requests that never get a response. Defaults to watches. */
 let shouldHang: (url: string) => boolean
@@ -56,12 +56,12 @@ beforeEach(async () => {
   contextOpened = Promise.resolve()
   server.handler = ({ url }, response) => {
     if (shouldHang(url)) return true
-    if (url === '/api') return json(response, 200, { kind: 'APIVersions', versions: ['v1'] })
-    if (url === '/apis') return json(response, 200, { kind: 'APIGroupList', groups: [] })
-    if (url === '/api/v1') return json(response, 200, { groupVersion: 'v1', resources: [podKind] })
-    if (url.startsWith('/api/v1/namespaces/a/pods/web')) return json(response, 200, pod)
+    if (url === '/api') return sendJson(response, 200, { kind: 'APIVersions', versions: ['v1'] })
+    if (url === '/apis') return sendJson(response, 200, { kind: 'APIGroupList', groups: [] })
+    if (url === '/api/v1') return sendJson(response, 200, { groupVersion: 'v1', resources: [podResource] })
+    if (url.startsWith('/api/v1/namespaces/a/pods/web')) return sendJson(response, 200, pod)
     if (url.startsWith('/api/v1/namespaces/a/pods'))
-      return json(response, 200, {
+      return sendJson(response, 200, {
         kind: 'PodList',
         apiVersion: 'v1',
         metadata: { resourceVersion: '1' },

@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto'
 import type { ApiClient, OpenContexts } from '#main/cluster/api/index.ts'
-import { orAborted } from '#main/cluster/session/index.ts'
+import { raceWithAbort } from '#main/cluster/session/index.ts'
 import type { Watches } from '#main/cluster/watch/index.ts'
 import type { SettingsStore } from '#main/platform/settings/store.ts'
 import { type Clock, Observable, type Timer, type Unsubscribe } from '#shared/async/index.ts'
@@ -12,7 +12,7 @@ import { readPods } from './choices.ts'
 import { RunningForward } from './forward.ts'
 import { resolveRequestedPort } from './ports.ts'
 import { type SavedForward, toSavedForward, toStoppedForward, upsertForward } from './savedForwards.ts'
-import { readTarget, targetName } from './target.ts'
+import { formatTarget, readTarget } from './target.ts'
 
 export interface ForwardsOptions {
   readonly contexts: OpenContexts & {
@@ -51,7 +51,7 @@ export class ForwardRegistry {
   /** Last known state of forwards that are not running. */
   readonly #lastStates = new Map<string, Forward>()
   readonly #unsubscribe: Unsubscribe
-  #timer: Timer | null = null
+  #publishTimer: Timer | null = null
   #isClosed = false
 
   constructor(options: ForwardsOptions) {
@@ -87,7 +87,7 @@ export class ForwardRegistry {
       await this.#withStartSignal(id, async signal => {
         isStopped = () => signal.aborted
         assertCanForward(this.#options.getContextEntry(context), context)
-        const api = await orAborted(this.#options.contexts.open(context), signal)
+        const api = await raceWithAbort(this.#options.contexts.open(context), signal)
         await this.#run(id, api, { ref, address, ports }, signal)
       })
     } catch (error) {
@@ -100,7 +100,7 @@ export class ForwardRegistry {
   }
 
   stop(id: string, reason?: AppErrorBody): void {
-    this.#abort(id)
+    this.#abortStart(id)
     const running = this.#running.get(id)
     const lastState = this.#lastStates.get(id)
     if (running !== undefined) {
@@ -118,7 +118,7 @@ export class ForwardRegistry {
   }
 
   remove(id: string): void {
-    this.#abort(id)
+    this.#abortStart(id)
     const running = this.#running.get(id)
     if (running !== undefined) this.#dispose(id, running)
     this.#lastStates.delete(id)
@@ -135,8 +135,8 @@ export class ForwardRegistry {
   close(): void {
     this.#isClosed = true
     this.#unsubscribe()
-    this.#timer?.cancel()
-    for (const id of [...this.#starting.keys()]) this.#abort(id)
+    this.#publishTimer?.cancel()
+    for (const id of [...this.#starting.keys()]) this.#abortStart(id)
     for (const [id, running] of [...this.#running]) this.#dispose(id, running)
   }
 
@@ -152,7 +152,7 @@ export class ForwardRegistry {
     }
   }
 
-  #abort(id: string): void {
+  #abortStart(id: string): void {
     this.#starting.get(id)?.abort(notStartedError())
     this.#starting.delete(id)
   }
@@ -246,19 +246,19 @@ export class ForwardRegistry {
     for (const { forward } of this.#running.values()) {
       if (!forward.listensOn(port)) continue
       const { context } = forward
-      return `the port forward to ${targetName(forward.target)} in ${this.#options.getContextEntry(context)?.name ?? context}`
+      return `the port forward to ${formatTarget(forward.target)} in ${this.#options.getContextEntry(context)?.name ?? context}`
     }
     return null
   }
 
   #schedulePublish(): void {
     if (this.#isClosed) return
-    this.#timer ??= this.#options.clock.after(publishIntervalMs, () => this.#publish())
+    this.#publishTimer ??= this.#options.clock.after(publishIntervalMs, () => this.#publish())
   }
 
   #publish(): void {
-    this.#timer?.cancel()
-    this.#timer = null
+    this.#publishTimer?.cancel()
+    this.#publishTimer = null
     if (this.#isClosed) return
     const saved = this.#options.settings.value.get().forwards.map(item => {
       const running = this.#running.get(item.id)

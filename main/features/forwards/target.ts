@@ -1,7 +1,7 @@
 import { type ApiClient, getJson, resourcePath } from '#main/cluster/api/index.ts'
 import type { WatchTarget } from '#main/cluster/watch/index.ts'
 import { AppError, ignoreErrors } from '#shared/errors/index.ts'
-import { mapSelector, podSelectorQuery } from '#shared/kinds/index.ts'
+import { labelMapSelectorAt, podSelectorQuery } from '#shared/kinds/index.ts'
 import { type KubeObject, type ObjectRef, printLabelSelector, textAt } from '#shared/kube/index.ts'
 
 /** How to find a target's Pods. */
@@ -13,44 +13,48 @@ export type PodSource =
   | { readonly type: 'slices'; readonly service: string }
 
 /** The object to forward to, as read when the forward started. */
-export interface Target {
+export interface ForwardTarget {
   readonly ref: ObjectRef
   readonly kind: string
   readonly object: KubeObject
-  readonly pods: PodSource
+  readonly podSource: PodSource
   /** Set if the target is a Service, whose ports must be mapped to Pod ports. */
   readonly service: KubeObject | null
 }
 
 /** @throws AppError if the object cannot be read or does not select Pods */
-export async function readTarget(api: ApiClient, ref: ObjectRef, signal?: AbortSignal): Promise<Target> {
+export async function readTarget(
+  api: ApiClient,
+  ref: ObjectRef,
+  signal?: AbortSignal,
+): Promise<ForwardTarget> {
   const object = await api.get(ref, signal)
   const kind = object.kind ?? ref.resource.resource
   const { group, resource } = ref.resource
   if (group === '' && resource === 'pods')
-    return { ref, kind, object, service: null, pods: { type: 'pod', name: ref.name } }
+    return { ref, kind, object, service: null, podSource: { type: 'pod', name: ref.name } }
   if (group === '' && resource === 'services')
-    return { ref, kind, object, service: object, pods: getServicePodSource(api, ref, object) }
+    return { ref, kind, object, service: object, podSource: getServicePodSource(api, ref, object) }
   const selector = podSelectorQuery(object) ?? (await fetchScaleSelector(api, ref, signal))
   if (selector === '' || ref.namespace === '') throw noPodsError(api, ref, noPodsMessage(kind, ref.name))
-  return { ref, kind, object, service: null, pods: { type: 'selector', selector } }
+  return { ref, kind, object, service: null, podSource: { type: 'selector', selector } }
 }
 
 /** For example, `Service shop/web`. */
-export function targetName({ kind, ref: { namespace, name } }: Target): string {
+export function formatTarget({ kind, ref: { namespace, name } }: ForwardTarget): string {
   return `${kind} ${namespace === '' ? name : `${namespace}/${name}`}`
 }
 
 function getServicePodSource(api: ApiClient, ref: ObjectRef, service: KubeObject): PodSource {
   if (textAt(service, 'spec', 'type') === 'ExternalName') {
-    const external = textAt(service, 'spec', 'externalName')
+    const externalName = textAt(service, 'spec', 'externalName')
     throw noPodsError(
       api,
       ref,
-      `Service ${ref.name} is an ExternalName for ${external}, so it has no Pods to forward to.`,
+      `Service ${ref.name} is an ExternalName for ${externalName}, so it has no Pods to forward to.`,
     )
   }
-  const selector = mapSelector(service, 'spec', 'selector')
+  const selector = labelMapSelectorAt(service, 'spec', 'selector')
   return selector === null
     ? { type: 'slices', service: ref.name }
     : { type: 'selector', selector: printLabelSelector(selector) }
@@ -77,11 +81,11 @@ function noPodsError(api: ApiClient, ref: ObjectRef, message: string): AppError 
 }
 
 /** Returns what to watch: the target's Pods, or their EndpointSlices. */
-export function podCollection({ pods, ref }: Target): WatchTarget {
+export function getPodWatchTarget({ podSource, ref }: ForwardTarget): WatchTarget {
   const resource = { group: '', version: 'v1', resource: 'pods' }
-  const all = { resource, namespace: ref.namespace, labelSelector: '', fieldSelector: '' }
-  if (pods.type === 'pod') return { ...all, fieldSelector: `metadata.name=${pods.name}` }
-  if (pods.type === 'selector') return { ...all, labelSelector: pods.selector }
+  const allPods = { resource, namespace: ref.namespace, labelSelector: '', fieldSelector: '' }
+  if (podSource.type === 'pod') return { ...allPods, fieldSelector: `metadata.name=${podSource.name}` }
+  if (podSource.type === 'selector') return { ...allPods, labelSelector: podSource.selector }
   const slices = { group: 'discovery.k8s.io', version: 'v1', resource: 'endpointslices' }
-  return { ...all, resource: slices, labelSelector: `kubernetes.io/service-name=${pods.service}` }
+  return { ...allPods, resource: slices, labelSelector: `kubernetes.io/service-name=${podSource.service}` }
 }

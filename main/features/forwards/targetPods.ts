@@ -3,8 +3,8 @@ import type { ObjectWatch, Watches } from '#main/cluster/watch/index.ts'
 import type { Unsubscribe } from '#shared/async/index.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { SourcePhase } from '#shared/ipc/index.ts'
-import { allowsUnreadyPods, type Candidate, podToCandidate, slicesToCandidates } from './candidates.ts'
-import { podCollection, type Target } from './target.ts'
+import { allowsUnreadyPods, type CandidatePod, podToCandidate, slicesToCandidates } from './candidates.ts'
+import { type ForwardTarget, getPodWatchTarget } from './target.ts'
 
 export type PodWatchStatus =
   | { readonly state: 'reading' }
@@ -14,20 +14,20 @@ export type PodWatchStatus =
 
 /** Watches the Pods that a port forward can connect to, either directly or through EndpointSlices. */
 export class TargetPods {
-  readonly #target: Target
+  readonly #target: ForwardTarget
   readonly #watch: ObjectWatch
 
-  constructor(api: ApiClient, watches: Pick<Watches, 'objects'>, target: Target) {
+  constructor(api: ApiClient, watches: Pick<Watches, 'objects'>, target: ForwardTarget) {
     this.#target = target
-    this.#watch = watches.objects(api, podCollection(target), 'objects')
+    this.#watch = watches.objects(api, getPodWatchTarget(target), 'objects')
   }
 
   get watchStatus(): PodWatchStatus {
     return toWatchStatus(this.#watch.phase.get(), this.#watch.isSynced, this.#usesInitialPod)
   }
 
-  get candidates(): readonly Candidate[] {
-    const { service, pods: source, object } = this.#target
+  get candidates(): readonly CandidatePod[] {
+    const { service, podSource: source, object } = this.#target
     if (service !== null && source.type === 'slices')
       return slicesToCandidates(this.#watch.objects.values(), service)
     const options = { service, allowUnready: allowsUnreadyPods(this.#target) }
@@ -45,7 +45,7 @@ export class TargetPods {
 
   /** Without permission to watch, a Pod target falls back to the initially fetched object. */
   get #usesInitialPod(): boolean {
-    return this.#target.pods.type === 'pod' && this.#watch.phase.get().phase === 'denied'
+    return this.#target.podSource.type === 'pod' && this.#watch.phase.get().phase === 'denied'
   }
 }
 

@@ -25,19 +25,19 @@ it.each([
   ['plain text', doubleBase64('hunter2'), 'not valid JSON'],
   ['JSON null', doubleBase64('null'), 'not a Helm release'],
   ['a malformed info field', doubleBase64('{"name":"web","info":[]}'), 'not a Helm release'],
-  ])('rejects %s, naming the Secret and the cause but not the content', (_name, data, cause) => {
+])('rejects %s, naming the Secret and the cause but not the content', (_name, data, cause) => {
   expect(() => decode(data)).toThrow(new RegExp(`^Cannot read Secret web.v1: (?!.*hunter2).*${cause}`))
 })
 
 it('rejects a gzip bomb and oversized data', () => {
   const bomb = Buffer.concat(Array(200).fill(gzipSync(Buffer.alloc(10_000_000))))
   expect(() => decode(doubleBase64(bomb))).toThrow('the decompressed release exceeds the limit of 32')
-  expect(() => decode('A'.repeat(releaseLimits.stored + 4))).toThrow(
+  expect(() => decode('A'.repeat(releaseLimits.storedBytes + 4))).toThrow(
     'the stored release exceeds the limit of 4',
   )
 })
 
-const withConfig = (config: string): string =>
+const encodeWithConfig = (config: string): string =>
   doubleBase64(gzipSync(`{"name":"web","info":{},"config":${config}}`))
 
 it.each([
@@ -46,12 +46,12 @@ it.each([
   ['16,000,000 characters of indentation', `${'['.repeat(90)}${'1,'.repeat(100_000)}1${']'.repeat(90)}`],
   ['1,000,000 lines', JSON.stringify('\n'.repeat(releaseLimits.lines + 1))],
 ])('rejects a small release that expands to more than %s', (limit, config) => {
-  expect(() => decode(withConfig(config))).toThrow(
+  expect(() => decode(encodeWithConfig(config))).toThrow(
     `Cannot read Secret web.v1: the release exceeds the limit of ${limit}.`,
   )
 })
 
 it('does not count brackets inside strings as structure', () => {
   const text = `\\"${'['.repeat(200)}\\`
-  expect(decode(withConfig(JSON.stringify([text, text]))).config).toEqual([text, text])
+  expect(decode(encodeWithConfig(JSON.stringify([text, text]))).config).toEqual([text, text])
 })

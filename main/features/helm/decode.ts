@@ -1,7 +1,7 @@
 /** Helm's storage format: JSON, compressed with gzip and encoded as base64. A Secret encodes it once more. */
 import { gunzipSync } from 'node:zlib'
 import { AppError } from '#shared/errors/index.ts'
-import { at, type Fields, isMapping, parseExact, textAt } from '#shared/kube/index.ts'
+import { at, type Fields, isMapping, parseJsonExact, textAt } from '#shared/kube/index.ts'
 import { formatBytes } from '#shared/text/index.ts'
 import { findExceededLimit, releaseLimits } from './limits.ts'
 
@@ -24,23 +24,23 @@ export function decodeRelease({ kind, name, data }: StoredRelease): Fields {
       'CorruptRelease',
       `data.release ${detail}. The revision is corrupt, or a snapshot tool redacted it.`,
     )
-  const tooLarge = (limit: number, state: string): AppError =>
+  const tooLarge = (maxBytes: number, stage: string): AppError =>
     invalid(
       'TooMuch',
-      `the ${state} release exceeds the limit of ${formatBytes(limit)}. Use helm get instead.`,
+      `the ${stage} release exceeds the limit of ${formatBytes(maxBytes)}. Use helm get instead.`,
     )
   if (data === '')
     throw invalid('NoReleaseData', `data.release is missing. A snapshot must include the ${kind}’s data.`)
-  if (data.length > releaseLimits.stored) throw tooLarge(releaseLimits.stored, 'stored')
+  if (data.length > releaseLimits.storedBytes) throw tooLarge(releaseLimits.storedBytes, 'stored')
   const encoded = kind === 'Secret' ? fromBase64(data)?.toString('latin1') : data
   let bytes = encoded === undefined ? undefined : fromBase64(encoded)
   if (bytes === undefined) throw corrupt('is not valid base64')
   try {
     if (bytes[0] === 0x1f && bytes[1] === 0x8b)
-      bytes = gunzipSync(bytes, { maxOutputLength: releaseLimits.decompressed })
+      bytes = gunzipSync(bytes, { maxOutputLength: releaseLimits.decompressedBytes })
   } catch (error) {
     throw error instanceof RangeError
-      ? tooLarge(releaseLimits.decompressed, 'decompressed')
+      ? tooLarge(releaseLimits.decompressedBytes, 'decompressed')
       : corrupt('is not valid gzip data')
   }
   const limit = findExceededLimit(bytes)
@@ -48,7 +48,7 @@ export function decodeRelease({ kind, name, data }: StoredRelease): Fields {
     throw invalid('TooMuch', `the release exceeds the limit of ${limit}. Use helm get instead.`)
   let release: unknown
   try {
-    release = parseExact(bytes.toString('utf8'))
+    release = parseJsonExact(bytes.toString('utf8'))
   } catch {
     throw corrupt('is not valid JSON')
   }

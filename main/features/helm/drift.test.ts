@@ -2,24 +2,24 @@ import { expect, it } from 'vitest'
 import type { KubeObject } from '#shared/kube/index.ts'
 import { detectDrift } from './drift.ts'
 
-const object = (apiVersion: string, kind: string, fields: object): KubeObject => ({
+const createObject = (apiVersion: string, kind: string, fields: object): KubeObject => ({
   apiVersion,
   kind,
   metadata: { name: 'web' },
   ...fields,
 })
 const pod = (container: object, spec: object = {}): KubeObject =>
-  object('v1', 'Pod', { spec: { containers: [{ name: 'app', ...container }], ...spec } })
+  createObject('v1', 'Pod', { spec: { containers: [{ name: 'app', ...container }], ...spec } })
 const role = (...rules: readonly object[]): KubeObject =>
-  object('rbac.authorization.k8s.io/v1', 'Role', { rules })
+  createObject('rbac.authorization.k8s.io/v1', 'Role', { rules })
 const binding = (...names: readonly string[]): KubeObject =>
-  object('rbac.authorization.k8s.io/v1', 'RoleBinding', {
+  createObject('rbac.authorization.k8s.io/v1', 'RoleBinding', {
     subjects: names.map(name => ({ kind: 'User', name })),
   })
-const customResource = (spec: object): KubeObject => object('example.com/v1', 'Database', { spec })
-const configMap = (data: object): KubeObject => object('v1', 'ConfigMap', { data })
-const secret = (fields: object): KubeObject => object('v1', 'Secret', fields)
-const cpu = (value: unknown): object => ({ resources: { limits: { cpu: value } } })
+const customResource = (spec: object): KubeObject => createObject('example.com/v1', 'Database', { spec })
+const configMap = (data: object): KubeObject => createObject('v1', 'ConfigMap', { data })
+const secret = (fields: object): KubeObject => createObject('v1', 'Secret', fields)
+const cpuLimit = (value: unknown): object => ({ resources: { limits: { cpu: value } } })
 const [envA, envB] = ['A', 'B'].map(name => ({ name, value: name }))
 
 it.each([
@@ -28,7 +28,7 @@ it.each([
     pod({ ports: [{ containerPort: 80 }] }),
     pod({ ports: [{ containerPort: 80, protocol: 'TCP' }] }),
   ],
-  ['equivalent quantities', pod(cpu(0.5)), pod(cpu('500m'))],
+  ['equivalent quantities', pod(cpuLimit(0.5)), pod(cpuLimit('500m'))],
   ['empty values', pod({ args: [], tty: false }, { nodeSelector: {}, affinity: null }), pod({})],
   ['a defaulted empty string', pod({ imagePullPolicy: '' }), pod({ imagePullPolicy: 'Always' })],
   ['list order', pod({ env: [envA, envB] }), pod({ env: [envB, envA] })],
@@ -46,8 +46,8 @@ it.each([
   ['stringData', secret({ stringData: { a: 'é' } }), secret({ data: { a: 'w6k=' } })],
   [
     'a custom resource written back by its operator',
-    customResource({ paused: false, ...cpu(1) }),
-    customResource(cpu('1000m')),
+    customResource({ paused: false, ...cpuLimit(1) }),
+    customResource(cpuLimit('1000m')),
   ],
 ])('reports no drift for %s', (_, manifest, live) => {
   expect(detectDrift(manifest, live, true)).toEqual({ state: 'inSync' })
@@ -55,7 +55,7 @@ it.each([
 
 it.each([
   ['a changed value', pod({ image: 'a' }), pod({ image: 'b' })],
-  ['a changed quantity', pod(cpu(0.5)), pod(cpu('5'))],
+  ['a changed quantity', pod(cpuLimit(0.5)), pod(cpuLimit('5'))],
   ['a removed item', pod({ env: [envA, envB] }), pod({ env: [envA] })],
   ['a removed explicit false', pod({ securityContext: { allowPrivilegeEscalation: false } }), pod({})],
   ['false changed to true', pod({}, { hostNetwork: false }), pod({}, { hostNetwork: true })],

@@ -13,7 +13,7 @@ import {
   listOf,
   objectOf,
   parseApiVersion,
-  quantityNumber,
+  quantityToNumber,
 } from '#shared/kube/index.ts'
 import { maskSecrets } from './mask.ts'
 
@@ -28,14 +28,14 @@ const quantityMaps = ['requests', 'limits', 'hard']
 /** An explicit `false` in the manifest that the API server omits when storing the object. */
 const omittedFalse = Symbol('false')
 
-const isZero = (value: unknown): boolean => value === '' || value === 0 || value === false
+const isZeroValue = (value: unknown): boolean => value === '' || value === 0 || value === false
 
-export function detectDrift(manifest: KubeObject, live: KubeObject, reveal: boolean): HelmDrift {
+export function detectDrift(manifest: KubeObject, live: KubeObject, revealSecrets: boolean): HelmDrift {
   const kind = { ...parseApiVersion(manifest.apiVersion), kind: manifest.kind }
   const declared = getDeclaredFields(manifest)
   const decoded = withDefaults(kind, objectOf(declared)).object
   let expected = toStoredForm(declared, decoded)
-  let actual = new Projection(!isBuiltIn(kind)).project(expected, live, '', '')
+  let actual = new LiveProjector(!isBuiltIn(kind)).project(expected, live, '', '')
   // An added field can make a NetworkPolicy more permissive, so compare its whole spec.
   if (kind.group === 'networking.k8s.io' && kind.kind === 'NetworkPolicy') {
     expected = { ...fieldsOf(expected), spec: decoded.spec }
@@ -43,8 +43,10 @@ export function detectDrift(manifest: KubeObject, live: KubeObject, reveal: bool
   }
   if (isEqual(expected, actual)) return { state: 'inSync' }
   const [before, after] = [expected, actual].map(restoreFalse)
-  const node = reveal ? compare(before, after) : compare(maskSecrets(before), maskSecrets(after, before))
-  return { state: 'drifted', rows: diffLines(node) }
+  const diff = revealSecrets
+    ? compare(before, after)
+    : compare(maskSecrets(before), maskSecrets(after, before))
+  return { state: 'drifted', rows: diffLines(diff) }
 }
 
 function restoreFalse(value: unknown): unknown {
@@ -86,24 +88,24 @@ function toStoredForm(declared: unknown, decoded: unknown, field = ''): unknown 
   }
   if (declared === null) return undefined
   // The API server drops or defaults most zero values. Of those, only `false` is still compared.
-  if (isZero(declared) && String(decoded) !== String(declared))
+  if (isZeroValue(declared) && String(decoded) !== String(declared))
     return declared === false ? omittedFalse : undefined
   return typeof decoded === 'string' ? decoded : declared
 }
 
 /** Reduces a live value to the expected fields. Equivalent values are replaced by the expected ones. */
-class Projection {
+class LiveProjector {
   /** Operators write custom resources back without zero values and with canonical quantities. */
-  readonly #isCustom: boolean
+  readonly #isCustomResource: boolean
 
-  constructor(isCustom: boolean) {
-    this.#isCustom = isCustom
+  constructor(isCustomResource: boolean) {
+    this.#isCustomResource = isCustomResource
   }
 
-  project(expected: unknown, live: unknown, field: string, parent: string): unknown {
+  project(expected: unknown, live: unknown, field: string, parentField: string): unknown {
     if (isEqual(expected, [])) return live ?? expected
     if (isEqual(expected, {}) && /selector$/i.test(field))
-      return (live || this.#isCustom) && toStoredForm(live, live) === undefined ? expected : live
+      return (live || this.#isCustomResource) && toStoredForm(live, live) === undefined ? expected : live
     if (isMapping(expected) && (isMapping(live) || live === undefined || live === null)) {
       const entries = Object.entries(expected)
         .map(([key, value]) => [key, this.project(value, at(live, key), key, field)])
@@ -111,15 +113,15 @@ class Projection {
       return entries.length === 0 && !isMapping(live) ? undefined : Object.fromEntries(entries)
     }
     if (Array.isArray(expected) && Array.isArray(live)) return this.#projectList(expected, live, field)
-    return this.#isEquivalent(expected, live, parent) ? expected : live
+    return this.#isEquivalent(expected, live, parentField) ? expected : live
   }
 
-  #isEquivalent(expected: unknown, live: unknown, parent: string): boolean {
+  #isEquivalent(expected: unknown, live: unknown, parentField: string): boolean {
     if (expected === omittedFalse) return live === undefined || live === false
-    if (!this.#isCustom) return false
-    if (live === undefined) return isZero(expected)
-    if (!quantityMaps.includes(parent) || !isScalar(live)) return false
-    const [left, right] = [expected, live].map(value => quantityNumber(String(value))?.toPrecision(15))
+    if (!this.#isCustomResource) return false
+    if (live === undefined) return isZeroValue(expected)
+    if (!quantityMaps.includes(parentField) || !isScalar(live)) return false
+    const [left, right] = [expected, live].map(value => quantityToNumber(String(value))?.toPrecision(15))
     return left !== undefined && left === right
   }
 

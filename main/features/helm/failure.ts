@@ -46,11 +46,11 @@ function formatPendingRemedy({ namespace, name, status }: Release): string {
 export function findUpgradeBlocker(release: Release, served: ServedResources | null): string {
   if (/^(pending|uninstalling)/.test(release.status)) return formatPendingRemedy(release)
   if (served === null || release.status === 'uninstalled') return ''
-  const removed = release.apis.filter(api => {
+  const removedApis = release.apis.filter(api => {
     const [apiVersion = '', kind] = api.split(' ')
     const isServed = served.resources.some(info => info.kind === kind && apiVersionOf(info) === apiVersion)
     return !isServed && !served.failedGroups.has(parseApiVersion(apiVersion).group)
   })
-  if (removed.length === 0) return ''
-  return `Upgrades fail because the cluster does not serve ${removed.join(', ')}. Restore the API, or update the stored manifest with the mapkubeapis plugin: helm mapkubeapis ${release.name} -n ${release.namespace}`
+  if (removedApis.length === 0) return ''
+  return `Upgrades fail because the cluster does not serve ${removedApis.join(', ')}. Restore the API, or update the stored manifest with the mapkubeapis plugin: helm mapkubeapis ${release.name} -n ${release.namespace}`
 }

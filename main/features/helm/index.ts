@@ -19,7 +19,7 @@ import { type HelmViewOptions, readStoredRelease } from './storage.ts'
 
 interface HelmOptions extends ViewDependencies {
   readonly isSnapshot: (context: string) => boolean
-  readonly takenAt: (context: string) => number | null
+  readonly getSnapshotTime: (context: string) => number | null
 }
 
 export interface Helm {
@@ -29,22 +29,22 @@ export interface Helm {
   readonly releaseReader: (view: LiveView) => RevisionReader
 }
 
-export function createHelm({ contexts, watches, clock, isSnapshot, takenAt }: HelmOptions): Helm {
+export function createHelm({ contexts, watches, clock, isSnapshot, getSnapshotTime }: HelmOptions): Helm {
   const worker = new JobWorker<Job>({
     url: workerUrl(import.meta.url, 'helm-worker'),
     memoryMb: 1024,
-    youngMemoryMb: 12,
+    youngGenerationMb: 12,
     timeoutMs: 30_000,
   })
-  const run = ((signal, name, ...args) => worker.run(() => ({ name, args }), { signal })) as RunJob
+  const runInWorker = ((signal, name, ...args) => worker.run(() => ({ name, args }), { signal })) as RunJob
   const viewOptions = (context: string, notify: () => void): HelmViewOptions => ({
     api: contexts.get(context),
     watches,
     clock,
     notify,
-    run,
+    runInWorker,
     isSnapshot: isSnapshot(context),
-    takenAt: () => takenAt(context),
+    getSnapshotTime: () => getSnapshotTime(context),
   })
   const handlers: Helm['handlers'] = {
     'helm.releases': ({ context }, notify) => watchRevisions(viewOptions(context, notify), {}),
@@ -53,14 +53,14 @@ export function createHelm({ contexts, watches, clock, isSnapshot, takenAt }: He
     'helm.resources': ({ context, storage, reveal }, notify) =>
       watchResources(viewOptions(context, notify), storage, reveal),
     'helm.content': async ({ context, storage, reveal }, signal) =>
-      run(signal, 'content', await readStoredRelease(contexts.get(context), storage, signal), reveal),
+      runInWorker(signal, 'content', await readStoredRelease(contexts.get(context), storage, signal), reveal),
     'helm.diff': async ({ context, before, after, reveal }, signal) => {
       const api = contexts.get(context)
-      const [old, next] = await Promise.all([
+      const [oldRelease, newRelease] = await Promise.all([
         before && readStoredRelease(api, before, signal),
         readStoredRelease(api, after, signal),
       ])
-      return run(signal, 'diff', old, next, reveal)
+      return runInWorker(signal, 'diff', oldRelease, newRelease, reveal)
     },
   }
   return {

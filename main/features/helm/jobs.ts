@@ -7,9 +7,10 @@ import { diffReleases, getReleaseContent, getReleaseDetails } from './release.ts
 
 export const jobs = {
   details: (stored: StoredRelease) => getReleaseDetails(decodeRelease(stored)),
-  content: (stored: StoredRelease, reveal: boolean) => getReleaseContent(decodeRelease(stored), reveal),
-  diff: (before: StoredRelease | null, after: StoredRelease, reveal: boolean) =>
-    diffReleases(before === null ? {} : decodeRelease(before), decodeRelease(after), reveal),
+  content: (stored: StoredRelease, revealSecrets: boolean) =>
+    getReleaseContent(decodeRelease(stored), revealSecrets),
+  diff: (before: StoredRelease | null, after: StoredRelease, revealSecrets: boolean) =>
+    diffReleases(before === null ? {} : decodeRelease(before), decodeRelease(after), revealSecrets),
   /** The result includes Secret data and must stay in the main process. */
   objects: (stored: StoredRelease) => parseManifestObjects(textAt(decodeRelease(stored), 'manifest')),
   drift: detectDrift,

@@ -3,8 +3,8 @@ import { manifestLimits } from '#shared/manifest/limits.ts'
 /** Limits on the memory used by one revision. Documented in docs/helm.md. */
 export const releaseLimits = {
   /** The API server limits a Secret to 1 MiB, so only a snapshot can exceed this. */
-  stored: 4_000_000,
-  decompressed: 32_000_000,
+  storedBytes: 4_000_000,
+  decompressedBytes: 32_000_000,
   /** Applied separately to the release JSON and the manifest YAML. */
   nodes: manifestLimits.nodes,
   lines: manifestLimits.lines,
@@ -39,7 +39,7 @@ export function findExceededLimit(json: Buffer): string | null {
     const byte = json[index]
     if (byte === quote) inString = !inString
     else if (inString) {
-      if (byte !== backslash || !isLineFeed(json, ++index)) continue
+      if (byte !== backslash || !mayBeLineFeed(json, ++index)) continue
       if (++lines > releaseLimits.lines) return formatLimit('lines')
       indentation += 2 * depth
     } else if (byte === closeBrace || byte === closeBracket) depth--
@@ -53,7 +53,7 @@ export function findExceededLimit(json: Buffer): string | null {
 }
 
 /** Whether the escape sequence at `index` is `n` or `u00XX`, which includes the line feed `u000a`. */
-function isLineFeed(json: Buffer, index: number): boolean {
+function mayBeLineFeed(json: Buffer, index: number): boolean {
   return (
     json[index] === letterN ||
     (json[index] === letterU && json[index + 3] === zero && json[index + 2] === zero)

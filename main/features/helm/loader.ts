@@ -21,8 +21,8 @@ export class Loader<Value> {
   readonly #versions = new Map<string, string>()
   readonly #queue = new Map<string, LoadFn<Value>>()
   readonly #running = new Set<string>()
-  readonly #retries = new Set<Timer>()
-  readonly #abort = new AbortController()
+  readonly #retryTimers = new Set<Timer>()
+  readonly #abortController = new AbortController()
   readonly #onChange: () => void
 
   constructor(clock: Clock, onChange: () => void) {
@@ -32,8 +32,8 @@ export class Loader<Value> {
 
   close(): void {
     this.#queue.clear()
-    this.#abort.abort()
-    for (const timer of this.#retries) timer.cancel()
+    this.#abortController.abort()
+    for (const timer of this.#retryTimers) timer.cancel()
   }
 
   /** Starts loading if `version` is new. Returns the previous result until that load finishes. */
@@ -52,7 +52,7 @@ export class Loader<Value> {
       if (this.#running.has(key)) continue
       this.#queue.delete(key)
       this.#running.add(key)
-      load(this.#abort.signal).then(
+      load(this.#abortController.signal).then(
         value => this.#finish(key, { value }),
         (error: unknown) => this.#finish(key, { error: errorBody(error) }),
       )
@@ -60,16 +60,16 @@ export class Loader<Value> {
   }
 
   #finish(key: string, result: LoadResult<Value>): void {
-    if (this.#abort.signal.aborted) return
+    if (this.#abortController.signal.aborted) return
     this.#running.delete(key)
     this.#results.set(key, result)
     if ('error' in result && transientErrors.includes(result.error.kind)) {
       const timer = this.#clock.after(retryMs, () => {
-        this.#retries.delete(timer)
+        this.#retryTimers.delete(timer)
         this.#versions.delete(key)
         this.#onChange()
       })
-      this.#retries.add(timer)
+      this.#retryTimers.add(timer)
     }
     this.#onChange()
     this.#startNext()

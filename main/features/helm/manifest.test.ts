@@ -5,7 +5,7 @@ it('masks a Secret that merges into the next object because a separator is missi
   const secret = 'apiVersion: v1\nkind: Secret\nmetadata: {name: a}\nstringData: {password: hunter2}\n'
   const manifest = `---\n${secret}apiVersion: v1\nkind: ConfigMap\nmetadata: {name: b}\n`
   expect(maskManifest(manifest)).not.toContain('hunter2')
-  expect(parseManifestObjects(manifest)).toEqual({ objects: [], invalidDocuments: 1 })
+  expect(parseManifestObjects(manifest)).toEqual({ objects: [], invalidDocumentCount: 1 })
 })
 
 it.each([
@@ -17,7 +17,7 @@ it.each([
 
 it('applies the alias expansion limit across all documents', () => {
   const document = `---\nkind: A\na: &a ${'x'.repeat(10_000)}\nb: [${'*a,'.repeat(900)}]\n`
-  expect(parseManifestObjects(document).invalidDocuments).toBe(1)
+  expect(parseManifestObjects(document).invalidDocumentCount).toBe(1)
   expect(() => parseManifestObjects(document + document)).toThrow(
     '16,000,000 characters after alias expansion',
   )

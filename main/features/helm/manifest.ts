@@ -3,16 +3,16 @@
 import { printYaml } from '#shared/diff/index.ts'
 import { type AppError, appError } from '#shared/errors/index.ts'
 import { at, fieldsOf, isMapping, type KubeObject, textAt } from '#shared/kube/index.ts'
-import { Budget } from '#shared/manifest/limits.ts'
+import { LimitTracker } from '#shared/manifest/limits.ts'
 import { listItems } from '#shared/manifest/lists.ts'
 import { parsePatch } from '#shared/manifest/parse.ts'
-import { findOversized } from '#shared/manifest/syntax/stream.ts'
+import { findOversizedFile } from '#shared/manifest/syntax/stream.ts'
 import { formatLimit, releaseLimits } from './limits.ts'
 import { containsSecret, maskSecrets } from './mask.ts'
 
 export interface ManifestObjects {
   readonly objects: readonly KubeObject[]
-  readonly invalidDocuments: number
+  readonly invalidDocumentCount: number
 }
 
 /**
@@ -22,7 +22,8 @@ export interface ManifestObjects {
 function splitDocuments(manifest: string): readonly string[] {
   const texts = manifest.split(/^(?=---(?:\s|$))/m, releaseLimits.documents + 1)
   if (texts.length > releaseLimits.documents) throw tooLargeError(formatLimit('documents'))
-  if (findOversized(texts.map(text => ({ text }))) !== undefined) throw tooLargeError(formatLimit('nodes'))
+  if (findOversizedFile(texts.map(text => ({ text }))) !== undefined)
+    throw tooLargeError(formatLimit('nodes'))
   return texts
 }
 
@@ -32,7 +33,7 @@ function tooLargeError(limit: string): AppError {
 }
 
 /** Null for invalid YAML or a document without a kind. As in Helm, the last of two duplicate keys wins. */
-function parseDocument(text: string, budget: Budget): readonly unknown[] | null {
+function parseDocument(text: string, budget: LimitTracker): readonly unknown[] | null {
   const values = parsePatch(text, budget).documents.map(({ value }) => value)
   if (budget.isExceeded)
     throw tooLargeError(`${formatLimit('nodes')} or ${formatLimit('characters')} after alias expansion`)
@@ -44,7 +45,7 @@ function parseDocument(text: string, budget: Budget): readonly unknown[] | null 
     : null
 }
 
-function isObject(value: unknown): value is KubeObject {
+function isKubeObject(value: unknown): value is KubeObject {
   return [['apiVersion'], ['kind'], ['metadata', 'name']].every(path => textAt(value, ...path) !== '')
 }
 
@@ -56,21 +57,21 @@ function withName(value: unknown): unknown {
 
 export function parseManifestObjects(manifest: string): ManifestObjects {
   const objects: KubeObject[] = []
-  const budget = new Budget()
-  let invalidDocuments = 0
+  const budget = new LimitTracker()
+  let invalidDocumentCount = 0
   for (const text of splitDocuments(manifest)) {
     const items = parseDocument(text, budget)?.flatMap(root =>
       [...listItems(root)].map(({ value }) => withName(value)),
     )
-    if (items === undefined || !items.every(isObject)) invalidDocuments++
-    for (const item of items ?? []) if (isObject(item)) objects.push(item)
+    if (items === undefined || !items.every(isKubeObject)) invalidDocumentCount++
+    for (const item of items ?? []) if (isKubeObject(item)) objects.push(item)
   }
-  return { objects, invalidDocuments }
+  return { objects, invalidDocumentCount }
 }
 
 /** Documents without a Secret keep their exact text. An invalid document could hold a Secret, so it is hidden. */
 export function maskManifest(manifest: string): string {
-  const budget = new Budget()
+  const budget = new LimitTracker()
   return splitDocuments(manifest)
     .map(text => {
       const values = parseDocument(text, budget)

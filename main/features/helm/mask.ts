@@ -5,7 +5,7 @@ export const hiddenText = '(hidden)'
 const hiddenChangedText = '(hidden, changed)'
 const lastAppliedKey = 'kubectl.kubernetes.io/last-applied-configuration'
 /** Ignores case, because a manifest with a misspelled field still contains the credentials. */
-const dataField = /^(string)?data$/i
+const dataFieldPattern = /^(string)?data$/i
 
 export type Mask = (value: unknown, previous?: unknown) => unknown
 
@@ -29,7 +29,7 @@ export function maskSecrets(value: unknown, previous?: unknown): unknown {
   // The items of a typed list can omit their kind.
   if (value.kind === 'SecretList') return { ...value, items: maskValues(value.items, at(previous, 'items')) }
   return mapFields(value, (field, key) => {
-    const isSecret = key === lastAppliedKey || (value.kind === 'Secret' && dataField.test(key))
+    const isSecret = key === lastAppliedKey || (value.kind === 'Secret' && dataFieldPattern.test(key))
     return (isSecret ? maskValues : maskSecrets)(field, at(previous, key))
   })
 }
@@ -41,17 +41,17 @@ export function containsSecret(value: unknown): boolean {
 }
 
 /** The data of every Secret in a value, both plain and in base64. */
-export function collectSecretValues(value: unknown, isInSecret = false, field = ''): readonly string[] {
+export function collectSecretValues(value: unknown, isInSecret = false, dataField = ''): readonly string[] {
   if (typeof value === 'object' && value !== null) {
     const isSecret = isInSecret || /^Secret(List)?$/.test(textAt(value, 'kind'))
     return Object.entries(value).flatMap(([key, item]) =>
-      collectSecretValues(item, isSecret, field || (isSecret && dataField.test(key) ? key : '')),
+      collectSecretValues(item, isSecret, dataField || (isSecret && dataFieldPattern.test(key) ? key : '')),
     )
   }
-  if (field === '' || value === null) return []
+  if (dataField === '' || value === null) return []
   const text = String(value)
   return [
     text,
-    /^data$/i.test(field) ? Buffer.from(text, 'base64').toString() : Buffer.from(text).toString('base64'),
+    /^data$/i.test(dataField) ? Buffer.from(text, 'base64').toString() : Buffer.from(text).toString('base64'),
   ]
 }

@@ -3,9 +3,11 @@ import type { HelmDiff } from '#shared/ipc/index.ts'
 import { parseManifestObjects } from './manifest.ts'
 import { diffReleases, getReleaseContent, getReleaseDetails } from './release.ts'
 
-const document = (text: string): string => `---\n# Source: web/templates/a.yaml\n${text}\n`
+const yamlDocument = (text: string): string => `---\n# Source: web/templates/a.yaml\n${text}\n`
 const configMap = (name: string, level = 'info'): string =>
-  document(`apiVersion: v1\nkind: ConfigMap\nmetadata: {name: ${name}} # a comment\ndata: {level: ${level}}`)
+  yamlDocument(
+    `apiVersion: v1\nkind: ConfigMap\nmetadata: {name: ${name}} # a comment\ndata: {level: ${level}}`,
+  )
 const secret = (password: string): string =>
   `{apiVersion: v1, kind: Secret, metadata: {name: db}, stringData: {password: ${password}, user: s3cret-user}}`
 const createRelease = (manifest: string, fields: object = {}) => ({
@@ -33,7 +35,7 @@ it.each([
   'apiVersion: v1\nkind: Secret\nmetadata: {name: a}\nstringdata: {a: s3cret}',
   'apiVersion: v1\nkind: Secret\nmetadata: {name: a, annotations: {kubectl.kubernetes.io/last-applied-configuration: s3cret}}',
 ])('hides Secret data in manifests, hooks and diffs until revealed: %j', text => {
-  const release = createRelease(configMap('a') + document(text) + configMap('b'), {
+  const release = createRelease(configMap('a') + yamlDocument(text) + configMap('b'), {
     hooks: [{ path: 'hook.yaml', manifest: text }],
     info: { notes: 's3cret' },
     config: { list: ['s3cret'], nested: { key: 's3cret' } },
@@ -49,13 +51,13 @@ it.each([
 
 it('shows which hidden keys changed, and which objects were added and removed', () => {
   const before = createRelease(
-    document(secret('one')) + configMap('a') + configMap('old') + configMap('same'),
+    yamlDocument(secret('one')) + configMap('a') + configMap('old') + configMap('same'),
     {
       config: { tag: '1', same: true },
     },
   )
   const after = createRelease(
-    configMap('same') + document(secret('two')) + configMap('a', 'debug') + configMap('new'),
+    configMap('same') + yamlDocument(secret('two')) + configMap('a', 'debug') + configMap('new'),
     {
       config: { tag: '2', same: true },
     },
@@ -72,18 +74,19 @@ it('shows which hidden keys changed, and which objects were added and removed', 
 })
 
 it('reads duplicate keys as Helm does, skips empty documents and counts invalid ones', () => {
-  const duplicate = document('apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a, name: b}')
-  const { objects, invalidDocuments } = parseManifestObjects(
-    duplicate + document('') + document('a: [') + document('a: 1'),
+  const duplicate = yamlDocument('apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a, name: b}')
+  const { objects, invalidDocumentCount } = parseManifestObjects(
+    duplicate + yamlDocument('') + yamlDocument('a: [') + yamlDocument('a: 1'),
   )
   expect(objects.map(({ metadata }) => metadata.name)).toEqual(['b'])
-  expect(invalidDocuments).toBe(2)
+  expect(invalidDocumentCount).toBe(2)
 })
 
 it('hides Secret data quoted in the description of a failed upgrade', () => {
   const description = `Upgrade "web" failed: cannot patch: {"password":"${btoa('s3cret-pw')}"} s3cret-user`
   expect(
-    getReleaseDetails(createRelease(document(secret('s3cret-pw')), { info: { description } })).description,
+    getReleaseDetails(createRelease(yamlDocument(secret('s3cret-pw')), { info: { description } }))
+      .description,
   ).toBe('Upgrade "web" failed: cannot patch: {"password":"(hidden)"} (hidden)')
 })
 
@@ -98,7 +101,7 @@ const maskedValues = (config: object, manifest = ''): string =>
 
 it('shows booleans and numbers, and hides strings', () => {
   const config = { create: true, replicas: 1, tag: 'v1', keycloak: { ports: [{ name: 'http', port: 80 }] } }
-  const values = maskedValues(config, document(secret('"retries=1 tls=true"')))
+  const values = maskedValues(config, yamlDocument(secret('"retries=1 tls=true"')))
   for (const line of ['create: true', 'replicas: 1', 'tag: (hidden)', 'name: (hidden)', 'port: 80'])
     expect(values).toContain(line)
 })

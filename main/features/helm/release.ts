@@ -78,10 +78,10 @@ const parseManifests = (release: Fields): readonly [manifest: ManifestObjects, h
 ]
 
 /** Masks all values if a document cannot be parsed, since it could be a Secret containing any of them. */
-const createMask = (parts: readonly ManifestObjects[]): Mask =>
-  parts.some(({ invalidDocuments }) => invalidDocuments > 0)
+const createMask = (manifests: readonly ManifestObjects[]): Mask =>
+  manifests.some(({ invalidDocumentCount }) => invalidDocumentCount > 0)
     ? maskValues
-    : createValueMask(collectSecretValues(parts))
+    : createValueMask(collectSecretValues(manifests))
 
 export function getReleaseContent(release: Fields, reveal: boolean): HelmContent {
   const mask: Mask = reveal ? value => value : createMask(parseManifests(release))
@@ -113,7 +113,7 @@ function diffEntry(title: string, before: unknown, after: unknown, mask: Mask): 
 /** Indexes objects and hooks by group, kind, namespace and name, so a new API version shows as a change. */
 function indexObjects(release: Fields): {
   readonly byKey: ReadonlyMap<string, { readonly title: string; readonly object: KubeObject }>
-  readonly parts: readonly ManifestObjects[]
+  readonly manifests: readonly ManifestObjects[]
 } {
   const releaseNamespace = textAt(release, 'namespace')
   const [manifest, hooks] = parseManifests(release)
@@ -127,7 +127,7 @@ function indexObjects(release: Fields): {
       ...manifest.objects.map(object => toEntry(object, '')),
       ...hooks.objects.map(object => toEntry(object, ' (hook)')),
     ]),
-    parts: [manifest, hooks],
+    manifests: [manifest, hooks],
   }
 }
 
@@ -138,10 +138,10 @@ export function diffReleases(before: Fields, after: Fields, reveal: boolean): He
     const [old, next] = [before, after]
       .map(read)
       .map(fields => (Object.keys(fields).length > 0 ? fields : undefined))
-    return diffEntry(title, old, next, maskUnlessRevealed(createMask(parts)))
+    return diffEntry(title, old, next, maskUnlessRevealed(createMask(manifests)))
   }
   const [old, next] = [indexObjects(before), indexObjects(after)]
-  const parts = [...old.parts, ...next.parts]
+  const manifests = [...old.manifests, ...next.manifests]
   const allObjects = new Map([...next.byKey, ...old.byKey])
   const objectChanges = [...allObjects].flatMap(([key, { title }]) =>
     diffEntry(
@@ -158,6 +158,6 @@ export function diffReleases(before: Fields, after: Fields, reveal: boolean): He
       ...diffValues('Chart default values', getDefaultValues),
     ],
     unchangedCount: allObjects.size - objectChanges.length,
-    invalidDocuments: parts.reduce((sum, part) => sum + part.invalidDocuments, 0),
+    invalidDocumentCount: manifests.reduce((sum, manifest) => sum + manifest.invalidDocumentCount, 0),
   }
 }

@@ -18,26 +18,26 @@ import { type HelmViewOptions, readStoredRelease } from './storage.ts'
 
 type LiveState = Pick<HelmResource, 'health' | 'drift'>
 
-const loading: LiveState = { health: null, drift: { state: 'loading' } }
+const loadingState: LiveState = { health: null, drift: { state: 'loading' } }
 const missingState: LiveState = { health: null, drift: { state: 'missing' } }
 const unknownState = (reason: string): LiveState => ({ health: null, drift: { state: 'unknown', reason } })
 
 export function watchResources(
   options: HelmViewOptions,
-  storage: ObjectRef,
-  reveal: boolean,
+  storageRef: ObjectRef,
+  revealSecrets: boolean,
 ): StreamSource<unknown, HelmResources> {
-  const { api, run, clock } = options
+  const { api, runInWorker, clock } = options
   const view = new LiveView({ ...options, debounceMs: 150 })
-  const manifests = view.register(new Loader<ManifestObjects>(clock, view.onChange))
-  const states = view.register(new Loader<LiveState>(clock, view.onChange))
+  const manifestLoader = view.register(new Loader<ManifestObjects>(clock, view.onChange))
+  const stateLoader = view.register(new Loader<LiveState>(clock, view.onChange))
 
   const loadState = async (manifest: KubeObject, ref: ObjectRef, signal: AbortSignal): Promise<LiveState> => {
     const { apiVersion, kind } = manifest
     const live = { ...(await api.get(ref, signal)), kind }
     const { drift } =
       live.apiVersion === apiVersion
-        ? { drift: await run(signal, 'drift', manifest, live, reveal) }
+        ? { drift: await runInWorker(signal, 'drift', manifest, live, revealSecrets) }
         : unknownState(`The manifest uses ${apiVersion}, but the object is served as ${live.apiVersion}.`)
     return { health: healthOf(live), drift }
   }
@@ -47,12 +47,12 @@ export function watchResources(
     const { group, version } = parseApiVersion(manifest.apiVersion)
     const versions = sources.served.resources.filter(info => info.group === group && info.kind === kind)
     const info = versions.find(candidate => candidate.version === version) ?? versions[0]
-    const namespace = info?.namespaced === false ? '' : textAt(metadata, 'namespace') || storage.namespace
+    const namespace = info?.namespaced === false ? '' : textAt(metadata, 'namespace') || storageRef.namespace
     const { name } = metadata
     const ref = info && toRef(info, namespace, name)
     const getState = (): LiveState => {
       const list = sources.readKind(group, kind, { namespace, format: 'metadata' })
-      if (list.state === 'loading') return loading
+      if (list.state === 'loading') return loadingState
       if (list.state === 'unreadable') return unknownState(list.error.message)
       if (list.state === 'notServed' && options.isSnapshot)
         return unknownState('The snapshot does not include this kind.')
@@ -62,11 +62,11 @@ export function watchResources(
       const listError = getListError(list)
       if (listItem === undefined || ref === undefined)
         return listError ? unknownState(listError.message) : missingState
-      const result = states.read(String(index), listItem.metadata.resourceVersion ?? '', signal =>
+      const result = stateLoader.read(String(index), listItem.metadata.resourceVersion ?? '', signal =>
         loadState(manifest, ref, signal),
       )
       return result === undefined
-        ? loading
+        ? loadingState
         : 'error' in result
           ? unknownState(result.error.message)
           : result.value
@@ -75,18 +75,18 @@ export function watchResources(
   }
 
   return view.start(sources => {
-    const result = manifests.read('', '', async signal =>
-      run(signal, 'objects', await readStoredRelease(api, storage, signal)),
+    const result = manifestLoader.read('', '', async signal =>
+      runInWorker(signal, 'objects', await readStoredRelease(api, storageRef, signal)),
     )
     if (result === undefined || 'error' in result)
       return {
         isLoading: result === undefined,
         error: result?.error ?? null,
         resources: [],
-        invalidDocuments: 0,
+        invalidDocumentCount: 0,
       }
-    const { objects, invalidDocuments } = result.value
+    const { objects, invalidDocumentCount } = result.value
     const resources = objects.map((manifest, index) => toResource(sources, manifest, index))
-    return { isLoading: false, error: null, resources, invalidDocuments }
+    return { isLoading: false, error: null, resources, invalidDocumentCount }
   })
 }

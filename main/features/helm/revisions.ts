@@ -52,7 +52,7 @@ const caches = new WeakMap<ApiClient, Map<string, HelmDetails>>()
 const maxCached = 5000
 
 async function loadDetails(
-  { api, run }: HelmViewOptions,
+  { api, runInWorker }: HelmViewOptions,
   storage: ObjectRef,
   version: string,
   signal: AbortSignal,
@@ -61,7 +61,7 @@ async function loadDetails(
   caches.set(api, cache)
   const key = `${refKey(storage)} ${version}`
   const details =
-    cache.get(key) ?? (await run(signal, 'details', await readStoredRelease(api, storage, signal)))
+    cache.get(key) ?? (await runInWorker(signal, 'details', await readStoredRelease(api, storage, signal)))
   if (cache.size >= maxCached) cache.clear()
   cache.set(key, details)
   return details
@@ -74,7 +74,7 @@ interface Query {
   /** Selects every revision of this release, instead of the latest revision of every release. */
   readonly name?: string
   /** Revisions that fail this filter are not downloaded. */
-  readonly hasStatus?: (status: string) => boolean
+  readonly statusFilter?: (status: string) => boolean
 }
 
 /** Reads revisions inside a `LiveView`. */
@@ -107,11 +107,11 @@ export function createRevisionReader(options: HelmViewOptions, view: LiveView): 
     return {
       ...revision,
       upgradeBlocker,
-      failure: detectReleaseFailure(revision, since, options.takenAt() ?? sources.now),
+      failure: detectReleaseFailure(revision, since, options.getSnapshotTime() ?? sources.now),
     }
   }
   return {
-    read(sources, { namespace = '', name, hasStatus = () => true }) {
+    read(sources, { namespace = '', name, statusFilter = () => true }) {
       const query = {
         namespace,
         labelSelector: 'owner=helm',
@@ -127,7 +127,7 @@ export function createRevisionReader(options: HelmViewOptions, view: LiveView): 
       const revisions = uniqueBy(allRevisions, item =>
         name ? item.revision : `${item.namespace}/${item.name}`,
       )
-        .filter(({ status }) => hasStatus(status))
+        .filter(({ status }) => statusFilter(status))
         .map(item => withDetails(item, sources))
       return { lists, revisions }
     },
@@ -155,7 +155,7 @@ export function watchFailures(options: HelmViewOptions): StreamSource<unknown, F
   const view = new LiveView({ ...options, debounceMs: 150 })
   const { read } = createRevisionReader(options, view)
   return view.start((sources): FailureReport => {
-    const { lists, revisions } = read(sources, { hasStatus: isFailedOrPending })
+    const { lists, revisions } = read(sources, { statusFilter: isFailedOrPending })
     const errors = [
       ...lists.map((list, index) => ({ kind: storageKinds[index] ?? '', error: getListError(list) })),
       { kind: 'HelmRelease', error: revisions.find(({ error }) => error !== null)?.error },

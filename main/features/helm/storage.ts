@@ -5,10 +5,10 @@ import type { StoredRelease } from './decode.ts'
 import type { RunJob } from './jobs.ts'
 
 export interface HelmViewOptions extends LiveViewOptions {
-  readonly run: RunJob
+  readonly runInWorker: RunJob
   readonly isSnapshot: boolean
   /** When the snapshot was taken. Null for a live cluster. */
-  readonly takenAt: () => number | null
+  readonly getSnapshotTime: () => number | null
 }
 
 /** Reads the Secret or ConfigMap of one revision. */

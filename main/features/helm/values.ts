@@ -17,7 +17,7 @@ const isSecretName = (name: string): boolean =>
 export function createValueMask(secretValues: readonly string[]): Mask {
   const exactValues = new Set(secretValues.map(text => text.trim()))
   const secretNumbers = [...new Set(secretValues.join(' ').match(/\d[\d.e+]{2,}/g))].join(' ')
-  const isEmbedded = (value: number): boolean =>
+  const appearsInSecret = (value: number): boolean =>
     String(value).length >= minEmbeddedLength &&
     // Go templates print large numbers as 1.234567e+06.
     [String(value), value.toExponential().replace(/\+(\d)$/, '+0$1')].some(text =>
@@ -25,16 +25,18 @@ export function createValueMask(secretValues: readonly string[]): Mask {
     )
   const mask: Mask = (value, previous) => {
     if (isMapping(value)) {
-      const isSecret = ['name', 'key', 'kind'].some(field => isSecretName(textAt(value, field)))
+      const hasSecretName = ['name', 'key', 'kind'].some(field => isSecretName(textAt(value, field)))
       return mapFields(value, (child, key) =>
-        (isSecret || isSecretName(key) ? maskValues : mask)(child, at(previous, key)),
+        (hasSecretName || isSecretName(key) ? maskValues : mask)(child, at(previous, key)),
       )
     }
     // A list with any string is masked as a whole: it can be a command line such as [--pin, 1234].
     if (Array.isArray(value) && value.every(item => typeof item !== 'string'))
       return value.map((item, index) => mask(item, listOf(previous)[index]))
     const isSafe =
-      typeof value === 'number' ? !isEmbedded(Math.abs(value)) : typeof value === 'boolean' || value === null
+      typeof value === 'number'
+        ? !appearsInSecret(Math.abs(value))
+        : typeof value === 'boolean' || value === null
     return isSafe && !exactValues.has(String(value)) ? value : maskValues(value, previous)
   }
   return mask

@@ -2,13 +2,13 @@ import { Buffer } from 'node:buffer'
 import { type LogLevelName, logLevels } from '#shared/ipc/index.ts'
 
 /** Capacity of one block. */
-export const blockLines = 4096
+export const maxBlockEntries = 4096
 export const blockBytes = 256 * 1024
 /** Per-entry overhead: end offset, source, prefix length and level code. */
-export const entryBytes = 4 + 4 + 1 + 1
+export const entryOverheadBytes = 4 + 4 + 1 + 1
 
 /** The level code reserved for markers, the notices that Gatehouse inserts between log lines. */
-export const markCode = 255
+export const markerCode = 255
 
 /** Returns 0 for no level, otherwise the 1-based index in `logLevels`. */
 export function levelCode(level: LogLevelName | null): number {
@@ -32,10 +32,10 @@ export class Block {
   readonly levelCounts = new Uint32Array(logLevels.length + 1)
   #bytes: Buffer
   #usedBytes = 0
-  readonly #endOffsets = new Uint32Array(blockLines)
-  readonly #sources = new Uint32Array(blockLines)
-  readonly #prefixLengths = new Uint8Array(blockLines)
-  readonly #codes = new Uint8Array(blockLines)
+  readonly #endOffsets = new Uint32Array(maxBlockEntries)
+  readonly #sources = new Uint32Array(maxBlockEntries)
+  readonly #prefixLengths = new Uint8Array(maxBlockEntries)
+  readonly #codes = new Uint8Array(maxBlockEntries)
 
   constructor(firstSeq: number, capacity: number) {
     this.firstSeq = firstSeq
@@ -49,12 +49,12 @@ export class Block {
   }
 
   /** Memory usage in bytes. */
-  get size(): number {
-    return this.#bytes.length + blockLines * entryBytes
+  get sizeBytes(): number {
+    return this.#bytes.length + maxBlockEntries * entryOverheadBytes
   }
 
   hasRoom(length: number): boolean {
-    return this.entryCount < blockLines && this.#usedBytes + length <= this.#bytes.length
+    return this.entryCount < maxBlockEntries && this.#usedBytes + length <= this.#bytes.length
   }
 
   addLine(source: number, bytes: Uint8Array, prefixLength: number, code: number): void {
@@ -65,8 +65,8 @@ export class Block {
     this.#addEntry(source, prefixLength, code)
   }
 
-  addMark(source: number): void {
-    this.#addEntry(source, 0, markCode)
+  addMarker(source: number): void {
+    this.#addEntry(source, 0, markerCode)
   }
 
   /** Shrinks the buffer to release unused space. */
@@ -81,7 +81,7 @@ export class Block {
     return this.#sources[seq - this.firstSeq] ?? 0
   }
 
-  code(seq: number): number {
+  levelCode(seq: number): number {
     return this.#codes[seq - this.firstSeq] ?? 0
   }
 
@@ -97,10 +97,10 @@ export class Block {
   /** Returns the line's timestamp prefix, or an empty string. */
   time(seq: number): string {
     const index = seq - this.firstSeq
-    const begin = this.#startOffset(index)
+    const start = this.#startOffset(index)
     const length = this.#prefixLengths[index] ?? 0
     // The prefix includes a trailing space.
-    return this.#bytes.toString('latin1', begin, begin + length).trimEnd()
+    return this.#bytes.toString('latin1', start, start + length).trimEnd()
   }
 
   #startOffset(index: number): number {

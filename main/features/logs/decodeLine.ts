@@ -1,5 +1,5 @@
 import { Buffer } from 'node:buffer'
-import { type PlainLine, parseAnsiLine } from '#shared/logs/ansi.ts'
+import { type ParsedAnsiLine, parseAnsiLine } from '#shared/logs/ansi.ts'
 import { detectLevel } from '#shared/logs/levels.ts'
 import { levelCode } from './block.ts'
 
@@ -7,7 +7,7 @@ import { levelCode } from './block.ts'
 const levelScanBytes = 400
 const jsonLevelScanBytes = 16_384
 const openBrace = 0x7b
-const esc = 0x1b
+const escapeByte = 0x1b
 
 /** Filters and searches ignore the rest of a longer line. */
 export const maxSearchBytes = 64 * 1024
@@ -16,15 +16,15 @@ export function detectLevelCode(bytes: Uint8Array, prefixLength: number): number
   const maxBytes = bytes[prefixLength] === openBrace ? jsonLevelScanBytes : levelScanBytes
   const end = Math.min(bytes.length, prefixLength + maxBytes)
   const text = asBuffer(bytes).toString('latin1', prefixLength, end)
-  const isPlain = bytes[prefixLength] !== esc && !text.includes('\u001b')
-  return levelCode(detectLevel(isPlain ? text : parseAnsiLine(text, end < bytes.length).text))
+  const isAnsiFree = bytes[prefixLength] !== escapeByte && !text.includes('\u001b')
+  return levelCode(detectLevel(isAnsiFree ? text : parseAnsiLine(text, end < bytes.length).text))
 }
 
 /** Decodes up to `maxBytes` for display. Invalid UTF-8 becomes U+FFFD. */
-export function decodeLine(bytes: Buffer, maxBytes: number): PlainLine {
+export function decodeLine(bytes: Buffer, maxBytes: number): ParsedAnsiLine {
   const isTruncated = bytes.length > maxBytes
-  const part = isTruncated ? bytes.subarray(0, findCharBoundary(bytes, maxBytes)) : bytes
-  return parseAnsiLine(part.toString('utf8'), isTruncated)
+  const visibleBytes = isTruncated ? bytes.subarray(0, findCharBoundary(bytes, maxBytes)) : bytes
+  return parseAnsiLine(visibleBytes.toString('utf8'), isTruncated)
 }
 
 export function toSearchText(bytes: Buffer): string {
@@ -35,7 +35,7 @@ export function toSearchText(bytes: Buffer): string {
 function findCharBoundary(bytes: Buffer, maxBytes: number): number {
   let end = maxBytes
   // Continuation bytes are 10xxxxxx; no character has more than three.
-  for (let back = 0; back < 3 && ((bytes[end] ?? 0) & 0xc0) === 0x80; back++) end--
+  for (let steps = 0; steps < 3 && ((bytes[end] ?? 0) & 0xc0) === 0x80; steps++) end--
   return end
 }
 

@@ -1,7 +1,7 @@
 import type { LogEntry, LogSpan, PodLogLine } from '#shared/ipc/index.ts'
-import type { PlainLine } from '#shared/logs/ansi.ts'
-import { jsonFields } from '#shared/logs/fields.ts'
-import { type Block, levelName, markCode } from './block.ts'
+import type { ParsedAnsiLine } from '#shared/logs/ansi.ts'
+import { parseJsonFields } from '#shared/logs/fields.ts'
+import { type Block, levelName, markerCode } from './block.ts'
 import { decodeLine, maxSearchBytes, toSearchText } from './decodeLine.ts'
 import { type LineStore, maxLineBytes } from './lineStore.ts'
 
@@ -21,11 +21,11 @@ export interface EntryOptions {
 }
 
 interface RenderedLine {
-  readonly visible: PlainLine
+  readonly visible: ParsedAnsiLine
   /** The limit that `visible` was truncated to. */
   readonly maxLength: number
   /** Length of the full line. Null until computed, which is expensive. */
-  length: number | null
+  fullLength: number | null
   /** Undefined until parsed. */
   fields: PodLogLine['fields'] | undefined
 }
@@ -60,9 +60,9 @@ export class EntryRenderer {
   }
 
   render(seq: number, options: EntryOptions): LogEntry {
-    const block = this.#store.block(seq)
-    if (block.code(seq) !== markCode) return this.#toLogLine(block, seq, options)
-    const { source, text, tone } = this.#store.markAt(seq) ?? {
+    const block = this.#store.blockAt(seq)
+    if (block.levelCode(seq) !== markerCode) return this.#toLogLine(block, seq, options)
+    const { source, text, tone } = this.#store.markerAt(seq) ?? {
       source: null,
       text: '',
       tone: 'unknown',
@@ -84,10 +84,10 @@ export class EntryRenderer {
       time: block.time(seq),
       text,
       spans: truncateSpans(line.visible.spans, text.length),
-      level: levelName(block.code(seq)),
+      level: levelName(block.levelCode(seq)),
       fields,
       truncatedLength: this.#getFullLength(line, bytes) - text.length + this.#store.truncatedBytesAt(seq),
-      isHit: !isContext && isMatch?.(seq, text) === true,
+      isMatch: !isContext && isMatch?.(seq, text) === true,
       isContext,
     }
   }
@@ -103,16 +103,16 @@ export class EntryRenderer {
     if (line.fields !== undefined) return line.fields
     if (!this.#tryReserve(Math.min(bytes.length, maxSearchBytes))) return null
     const { text } = line.visible
-    line.fields = jsonFields(line.length === text.length ? text : toSearchText(bytes))
+    line.fields = parseJsonFields(line.fullLength === text.length ? text : toSearchText(bytes))
     return line.fields
   }
 
   /** Uses the byte count as an upper bound until the length is computed. */
   #getFullLength(line: RenderedLine, bytes: Buffer): number {
-    if (line.length !== null) return line.length
+    if (line.fullLength !== null) return line.fullLength
     if (!this.#tryReserve(bytes.length)) return bytes.length
-    line.length = decodeLine(bytes, maxLineBytes).text.length
-    return line.length
+    line.fullLength = decodeLine(bytes, maxLineBytes).text.length
+    return line.fullLength
   }
 
   /** Reserves part of the frame's parsing budget. Always succeeds for short lines. */
@@ -134,7 +134,7 @@ function renderLine(bytes: Buffer, maxLength: number): RenderedLine {
   return {
     visible: { text: visibleText, spans: truncateSpans(spans, visibleText.length) },
     maxLength,
-    length: bytes.length <= maxBytes ? text.length : null,
+    fullLength: bytes.length <= maxBytes ? text.length : null,
     fields: undefined,
   }
 }

@@ -1,6 +1,6 @@
-import type { Slicer } from '#main/cluster/watch/index.ts'
+import type { TimeSlicer } from '#main/cluster/watch/index.ts'
 import { pluralize } from '#shared/text/index.ts'
-import { type Block, markCode } from './block.ts'
+import { type Block, markerCode } from './block.ts'
 import { decodeLine } from './decodeLine.ts'
 import { maxLineBytes, type StoreSnapshot } from './lineStore.ts'
 import type { LogSession } from './session.ts'
@@ -16,7 +16,7 @@ export interface SaveOptions {
 }
 
 export interface ExportContext {
-  readonly slicer: Slicer
+  readonly slicer: TimeSlicer
   readonly signal: AbortSignal
   /** Incremented for each exported line. */
   readonly counter: { lines: number }
@@ -31,16 +31,16 @@ export async function* exportLog(
   const { store } = session
   const snapshot = store.snapshot()
   const seqs = options.isFiltered ? session.view.allSeqs() : null
-  const marks = collectMarks(session, snapshot)
-  const names = options.hasSources ? session.sourceNames() : null
+  const markers = collectMarkers(session, snapshot)
+  const sourceNames = options.hasSources ? session.sourceNames() : null
   let text =
     snapshot.droppedLines === 0
       ? ''
       : `# ${pluralize(snapshot.droppedLines, 'earlier line was', 'earlier lines were')} dropped because the log buffer was full.\n`
   for (const { block, seq } of iterateEntries(snapshot, seqs)) {
-    if (block.code(seq) === markCode) text += `# ${marks.get(seq) ?? ''}\n`
+    if (block.levelCode(seq) === markerCode) text += `# ${markers.get(seq) ?? ''}\n`
     else {
-      text += `${formatLine(block, seq, options.hasTimes, names)}\n`
+      text += `${formatLine(block, seq, options.hasTimes, sourceNames)}\n`
       counter.lines++
     }
     if (text.length > chunkLength) {
@@ -54,14 +54,17 @@ export async function* exportLog(
 }
 
 /** Copies the marker texts, which could be evicted while the file is being written. */
-function collectMarks({ store }: LogSession, { blocks, endSeq }: StoreSnapshot): ReadonlyMap<number, string> {
-  const marks = new Map<number, string>()
+function collectMarkers(
+  { store }: LogSession,
+  { blocks, endSeq }: StoreSnapshot,
+): ReadonlyMap<number, string> {
+  const markers = new Map<number, string>()
   for (const block of blocks) {
     if (block.lineCount === block.entryCount) continue
     for (let seq = block.firstSeq; seq < Math.min(endSeq, block.endSeq); seq++)
-      if (block.code(seq) === markCode) marks.set(seq, store.markAt(seq)?.text ?? '')
+      if (block.levelCode(seq) === markerCode) markers.set(seq, store.markerAt(seq)?.text ?? '')
   }
-  return marks
+  return markers
 }
 
 function* iterateEntries(
@@ -87,10 +90,10 @@ function formatLine(
   block: Block,
   seq: number,
   hasTime: boolean,
-  names: ReadonlyMap<number, string> | null,
+  sourceNames: ReadonlyMap<number, string> | null,
 ): string {
   const { text } = decodeLine(block.text(seq), maxLineBytes)
-  const name = names === null ? '' : `${names.get(block.source(seq)) ?? '-'} `
+  const name = sourceNames === null ? '' : `${sourceNames.get(block.source(seq)) ?? '-'} `
   return hasTime ? `${block.time(seq)} ${name}${text}` : `${name}${text}`
 }
 
@@ -99,10 +102,10 @@ export function getClipboardText(session: LogSession, start: number, count: numb
   const lines: string[] = []
   let length = 0
   for (const seq of session.view.seqsInRange(start, count)) {
-    const block = session.store.block(seq)
+    const block = session.store.blockAt(seq)
     const line =
-      block.code(seq) === markCode
-        ? `# ${session.store.markAt(seq)?.text ?? ''}`
+      block.levelCode(seq) === markerCode
+        ? `# ${session.store.markerAt(seq)?.text ?? ''}`
         : decodeLine(block.text(seq), maxLineBytes).text
     length += line.length + 1
     if (length > maxTextLength && lines.length > 0) break
@@ -114,7 +117,7 @@ export function getClipboardText(session: LogSession, start: number, count: numb
 /** Returns null if the line has been evicted. */
 export function getFullLine({ store }: LogSession, seq: number): string | null {
   if (seq < store.firstSeq || seq >= store.endSeq) return null
-  const block = store.block(seq)
-  if (block.code(seq) === markCode) return store.markAt(seq)?.text ?? null
+  const block = store.blockAt(seq)
+  if (block.levelCode(seq) === markerCode) return store.markerAt(seq)?.text ?? null
   return decodeLine(block.text(seq), maxLineBytes).text.slice(0, maxTextLength)
 }

@@ -3,19 +3,19 @@ import type { ServerResponse } from 'node:http'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
-import type { OpenedSession } from '#main/cluster/session/index.ts'
-import { Slicer } from '#main/cluster/watch/index.ts'
+import type { OwnedSession } from '#main/cluster/session/index.ts'
+import { TimeSlicer } from '#main/cluster/watch/index.ts'
 import { createSettings } from '#main/platform/settings/store.ts'
 import { systemClock } from '#shared/async/index.ts'
 import type { LogOptions, LogSource } from '#shared/ipc/index.ts'
-import { createTestContext, json, openTestSession, TestServer } from '#test/support/session/index.ts'
+import { createTestContext, openTestSession, sendJson, TestServer } from '#test/support/session/index.ts'
 import { Follower } from './follower.ts'
 import type { ContainerRecord } from './pods.ts'
 
 /** Serves one container's log like a kubelet. */
 class FakeKubeletLog {
   lines: { readonly time: number; readonly text: string }[] = []
-  previous: readonly string[] | null = null
+  previousLines: readonly string[] | null = null
   /** Overrides the responses to the next requests. */
   readonly queuedResponses: ((response: ServerResponse) => void)[] = []
   readonly queries: URLSearchParams[] = []
@@ -28,7 +28,7 @@ class FakeKubeletLog {
     this.queries.push(searchParams)
     const respond = this.queuedResponses.shift()
     if (respond !== undefined) respond(response)
-    else if (searchParams.get('previous') === 'true') response.end(this.previous?.join('') ?? '')
+    else if (searchParams.get('previous') === 'true') response.end(this.previousLines?.join('') ?? '')
     else this.#send(searchParams, response)
     return true
   }
@@ -77,10 +77,10 @@ class FakeKubeletLog {
 const withTimestamp = (time: number, text: string): string =>
   `${new Date(time).toISOString().slice(0, -1)}000000Z ${text}\n`
 
-const running: ContainerRecord = {
+const runningContainer: ContainerRecord = {
   name: 'app',
   kind: 'container',
-  run: 0,
+  restartCount: 0,
   isRunning: true,
   willRestart: true,
   termination: null,
@@ -97,14 +97,14 @@ const defaultOptions: LogOptions = {
 
 let folder: string
 let server: TestServer
-let session: OpenedSession
+let session: OwnedSession
 let log: FakeKubeletLog
 let follower: Follower | null = null
-let done: Promise<void> = Promise.resolve()
+let followerDone: Promise<void> = Promise.resolve()
 const lines: string[] = []
-const marks: string[] = []
+const markers: string[] = []
 let phase: LogSource['phase'] | null = null
-let reason = ''
+let errorMessage = ''
 
 beforeEach(async () => {
   folder = mkdtempSync(path.join(tmpdir(), 'logs-'))
@@ -114,44 +114,44 @@ beforeEach(async () => {
   const settings = createSettings(path.join(folder, 'settings.json'), { clock: systemClock })
   session = openTestSession(createTestContext(`http://127.0.0.1:${server.port}`), { settings })
   lines.length = 0
-  marks.length = 0
+  markers.length = 0
   phase = null
 })
 afterEach(async () => {
   follower?.close()
-  await done
+  await followerDone
   session.close()
   await server.close()
   rmSync(folder, { recursive: true, force: true })
 })
 
-function follow(record = running, options: Partial<LogOptions> = {}): Follower {
+function follow(record = runningContainer, options: Partial<LogOptions> = {}): Follower {
   follower = new Follower(record, 'uid-1', {
     session,
     clock: systemClock,
     random: () => 0,
-    slicer: new Slicer(),
+    slicer: new TimeSlicer(),
     source: { namespace: 'a', pod: 'web', container: 'app' },
-    options: { ...defaultOptions, ...options },
+    logOptions: { ...defaultOptions, ...options },
     isNewPod: false,
     tail: null,
     sink: {
       onLine: (bytes, time) => lines.push(bytes.toString('utf8', time.prefixLength)),
-      onMark: text => marks.push(text),
+      onMarker: text => markers.push(text),
       onPhase: (next, error) => {
         phase = next
-        reason = error?.message ?? ''
+        errorMessage = error?.message ?? ''
       },
     },
   })
-  done = follower.run()
+  followerDone = follower.run()
   return follower
 }
 
 const statusResponse =
   (code: number, message: string, headers = {}) =>
   (response: ServerResponse) =>
-    void json(response, code, { kind: 'Status', message, code }, headers)
+    void sendJson(response, code, { kind: 'Status', message, code }, headers)
 
 const waitFor = (assertion: () => void): Promise<void> =>
   vi.waitFor(assertion, { timeout: 20_000, interval: 5 })
@@ -167,7 +167,7 @@ describe('after a disconnect', () => {
     log.write('b', 'c')
     await waitForLines('a', 'b', 'b', 'b', 'c')
     expect(log.queries.at(-1)?.get('sinceTime')).toMatch(/^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ$/)
-    expect(marks).toEqual([])
+    expect(markers).toEqual([])
   })
 
   it('emits a partially received line once, in full', async () => {
@@ -184,7 +184,7 @@ describe('after a disconnect', () => {
     ]
     follow()
     await waitForLines('first', 'a long line')
-    expect(marks).toEqual([])
+    expect(markers).toEqual([])
   })
 
   it('marks a possible gap if the log was rotated', async () => {
@@ -195,12 +195,12 @@ describe('after a disconnect', () => {
     log.lines = []
     log.write('after the rotation')
     await waitForLines('a', 'after the rotation')
-    expect(marks).toHaveLength(1)
-    expect(marks[0]).toContain('Log lines may be missing')
+    expect(markers).toHaveLength(1)
+    expect(markers[0]).toContain('Log lines may be missing')
   })
 
   it('misses no lines if none had been received yet', async () => {
-    follow(running, { tail: 0 })
+    follow(runningContainer, { tail: 0 })
     await waitForConnection()
     log.disconnect()
     log.write('while disconnected')
@@ -209,12 +209,12 @@ describe('after a disconnect', () => {
 
   it('does not emit lines older than the requested tail', async () => {
     log.write('1', '2', '3', '4')
-    follow(running, { tail: 1 })
+    follow(runningContainer, { tail: 1 })
     await waitForLines('4')
     log.disconnect()
     log.write('5')
     await waitForLines('4', '5')
-    expect(marks).toEqual([])
+    expect(markers).toEqual([])
   })
 })
 
@@ -227,7 +227,7 @@ describe('when a container exits', () => {
     log.end()
     activeFollower.update(
       {
-        ...running,
+        ...runningContainer,
         isRunning: false,
         termination: { exitCode: 2, reason: 'Error' },
         waitingReason: 'CrashLoopBackOff',
@@ -235,16 +235,19 @@ describe('when a container exits', () => {
       'uid-1',
     )
     await waitFor(() =>
-      expect([phase, reason]).toEqual([
+      expect([phase, errorMessage]).toEqual([
         'waiting',
         'Container app of Pod web has not started: CrashLoopBackOff.',
       ]),
     )
     log.lines = []
     log.write('run 1')
-    activeFollower.update({ ...running, run: 1, termination: { exitCode: 2, reason: 'Error' } }, 'uid-1')
+    activeFollower.update(
+      { ...runningContainer, restartCount: 1, termination: { exitCode: 2, reason: 'Error' } },
+      'uid-1',
+    )
     await waitForLines('run 0', 'final line', 'run 1')
-    expect(marks).toEqual(['Container app exited with code 2 and restarted.'])
+    expect(markers).toEqual(['Container app exited with code 2 and restarted.'])
   })
 
   it('recovers missed lines from the previous log', async () => {
@@ -254,15 +257,15 @@ describe('when a container exits', () => {
     await waitForLines('run 0')
     log.queuedResponses.push(response => response.destroy())
     log.disconnect()
-    log.previous = [first?.text ?? '', withTimestamp(Date.now(), 'missed line')]
+    log.previousLines = [first?.text ?? '', withTimestamp(Date.now(), 'missed line')]
     log.lines = []
     log.write('run 1')
     activeFollower.update(
-      { ...running, run: 1, termination: { exitCode: 137, reason: 'OOMKilled' } },
+      { ...runningContainer, restartCount: 1, termination: { exitCode: 137, reason: 'OOMKilled' } },
       'uid-1',
     )
     await waitForLines('run 0', 'missed line', 'run 1')
-    expect(marks).toEqual(['Container app exited with code 137 (OOMKilled) and restarted.'])
+    expect(markers).toEqual(['Container app exited with code 137 (OOMKilled) and restarted.'])
   })
 
   it('reports container instances that were missed entirely', async () => {
@@ -273,10 +276,13 @@ describe('when a container exits', () => {
     log.disconnect()
     log.lines = []
     log.write('run 3')
-    activeFollower.update({ ...running, run: 3, termination: { exitCode: 1, reason: 'Error' } }, 'uid-1')
+    activeFollower.update(
+      { ...runningContainer, restartCount: 3, termination: { exitCode: 1, reason: 'Error' } },
+      'uid-1',
+    )
     await waitForLines('run 0', 'run 3')
-    expect(marks.join(' ')).toContain('Logs from 2 intermediate container instances are missing')
-    expect(marks.join(' ')).toContain('may be missing')
+    expect(markers.join(' ')).toContain('Logs from 2 intermediate container instances are missing')
+    expect(markers.join(' ')).toContain('may be missing')
   })
 
   it('stops if the container will not restart', async () => {
@@ -285,12 +291,17 @@ describe('when a container exits', () => {
     await waitForLines('a')
     log.write('b')
     activeFollower.update(
-      { ...running, isRunning: false, willRestart: false, termination: { exitCode: 0, reason: 'Completed' } },
+      {
+        ...runningContainer,
+        isRunning: false,
+        willRestart: false,
+        termination: { exitCode: 0, reason: 'Completed' },
+      },
       'uid-1',
     )
     log.end()
-    await done
-    expect([lines, marks, phase]).toEqual([['a', 'b'], [], 'ended'])
+    await followerDone
+    expect([lines, markers, phase]).toEqual([['a', 'b'], [], 'ended'])
   })
 
   it('stops if the Pod was deleted', async () => {
@@ -299,8 +310,8 @@ describe('when a container exits', () => {
     await waitForLines('a')
     activeFollower.update(null, 'uid-1')
     log.end()
-    await done
-    expect([marks, phase]).toEqual([[], 'ended'])
+    await followerDone
+    expect([markers, phase]).toEqual([[], 'ended'])
   })
 
   it('ends when a 404 arrives before the watch reports the deleted Pod', async () => {
@@ -309,9 +320,9 @@ describe('when a container exits', () => {
     await waitForLines('a')
     log.queuedResponses.push(...Array(5).fill(statusResponse(404, 'pods "web" not found')))
     log.disconnect()
-    await waitFor(() => expect(reason).toContain('not found'))
+    await waitFor(() => expect(errorMessage).toContain('not found'))
     activeFollower.update(null, 'uid-1')
-    await done
+    await followerDone
     expect(phase).toBe('ended')
   })
 
@@ -321,12 +332,12 @@ describe('when a container exits', () => {
     await waitForLines('a')
     log.queuedResponses.push(statusResponse(404, 'pods "web" not found'))
     log.disconnect()
-    await waitFor(() => expect(reason).toContain('not found'))
+    await waitFor(() => expect(errorMessage).toContain('not found'))
     log.lines = []
     log.write('b')
-    activeFollower.update(running, 'uid-2')
+    activeFollower.update(runningContainer, 'uid-2')
     await waitForLines('a', 'b')
-    await waitFor(() => expect(marks).toContain('Pod web was recreated.'))
+    await waitFor(() => expect(markers).toContain('Pod web was recreated.'))
   })
 
   it('reconnects if only the stream ended', async () => {
@@ -336,7 +347,7 @@ describe('when a container exits', () => {
     log.end()
     log.write('b')
     await waitForLines('a', 'b')
-    expect(marks).toEqual([])
+    expect(markers).toEqual([])
   })
 })
 
@@ -358,7 +369,7 @@ describe('error responses', () => {
     )
     follow()
     await waitFor(() =>
-      expect([phase, reason]).toEqual([
+      expect([phase, errorMessage]).toEqual([
         'waiting',
         'Container app of Pod web has not started: ContainerCreating.',
       ]),
@@ -375,7 +386,7 @@ describe('error responses', () => {
       ),
     )
     follow()
-    await waitFor(() => expect(reason).toContain('cannot reach the kubelet on the node of Pod web'))
+    await waitFor(() => expect(errorMessage).toContain('cannot reach the kubelet on the node of Pod web'))
     log.write('reconnected')
     await waitForLines('reconnected')
   })
@@ -385,9 +396,9 @@ describe('error responses', () => {
       statusResponse(403, 'pods "web" is forbidden: User "jane" cannot get resource "pods/log"'),
     )
     follow()
-    await done
+    await followerDone
     expect(phase).toBe('failed')
-    expect(reason).toContain('cannot get resource "pods/log"')
+    expect(errorMessage).toContain('cannot get resource "pods/log"')
   })
 
   it('shows a runtime error as a marker instead of a line', async () => {
@@ -395,10 +406,15 @@ describe('error responses', () => {
       response.writeHead(200)
       response.end('unable to retrieve container logs for containerd://1234')
     })
-    follow({ ...running, isRunning: false, willRestart: false, termination: { exitCode: 0, reason: '' } })
-    await done
+    follow({
+      ...runningContainer,
+      isRunning: false,
+      willRestart: false,
+      termination: { exitCode: 0, reason: '' },
+    })
+    await followerDone
     expect(lines).toEqual([])
-    expect(marks).toEqual([
+    expect(markers).toEqual([
       'The log of container app in Pod web was removed or rotated on the node. Kubelet message: unable to retrieve container logs for containerd://1234',
     ])
   })
@@ -408,29 +424,34 @@ describe('error responses', () => {
     follow()
     await waitForLines('a')
     server.handler = (_, response) =>
-      json(response, 401, { kind: 'Status', message: 'Unauthorized', code: 401 })
+      sendJson(response, 401, { kind: 'Status', message: 'Unauthorized', code: 401 })
     log.disconnect()
     await waitFor(() => expect([phase, session.state.get().phase]).toEqual(['retrying', 'loginNeeded']))
     log.write('b')
     server.handler = ({ url }, response) => log.serve(url, response)
     session.retry()
     await waitForLines('a', 'b')
-    expect(marks).toEqual([])
+    expect(markers).toEqual([])
   })
 })
 
 it('does not leak listeners while a waiting container receives updates', async () => {
   const addListener = vi.spyOn(EventTarget.prototype, 'addEventListener')
   const removeListener = vi.spyOn(EventTarget.prototype, 'removeEventListener')
-  const waiting = { ...running, run: null, isRunning: false, waitingReason: 'CrashLoopBackOff' }
+  const waiting = {
+    ...runningContainer,
+    restartCount: null,
+    isRunning: false,
+    waitingReason: 'CrashLoopBackOff',
+  }
   const activeFollower = follow(waiting)
   for (let update = 0; update < 500; update++) {
     activeFollower.update(waiting, 'uid-1')
     await new Promise(setImmediate)
-    expect(session.wakeups.listenerCount).toBeLessThanOrEqual(1)
+    expect(session.resumeCount.listenerCount).toBeLessThanOrEqual(1)
   }
   activeFollower.close()
-  await done
+  await followerDone
   const leakedCount = addListener.mock.calls.length - removeListener.mock.calls.length
   vi.restoreAllMocks()
   // The server's sockets add a few listeners.
@@ -442,7 +463,7 @@ it('closes the connection and cancels waits on close', async () => {
   const activeFollower = follow()
   await waitForConnection()
   activeFollower.close()
-  await done
+  await followerDone
   await waitFor(() => expect(log.openStreamCount).toBe(0))
-  expect(session.wakeups.listenerCount).toBe(0)
+  expect(session.resumeCount.listenerCount).toBe(0)
 })

@@ -1,8 +1,8 @@
 import type { ClusterSession } from '#main/cluster/session/index.ts'
-import type { Slicer } from '#main/cluster/watch/index.ts'
+import type { TimeSlicer } from '#main/cluster/watch/index.ts'
 import { type Backoff, backoffDelays, type Clock } from '#shared/async/index.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
-import type { LogMark, LogOptions, LogSource } from '#shared/ipc/index.ts'
+import type { LogNotice, LogOptions, LogSource } from '#shared/ipc/index.ts'
 import {
   type ContainerRef,
   classifyLogError,
@@ -19,9 +19,9 @@ import type { TailInput } from './tailMerge.ts'
 import { type LineTime, TimestampParser } from './timestamps.ts'
 
 /** Receives a follower's lines, markers and phase changes. */
-export interface SourceSink {
+export interface FollowerSink {
   onLine(bytes: Buffer, time: LineTime, truncatedBytes: number): void
-  onMark(text: string, tone: LogMark['tone']): void
+  onMarker(text: string, tone: LogNotice['tone']): void
   onPhase(phase: LogSource['phase'], reason?: AppErrorBody): void
 }
 
@@ -29,17 +29,17 @@ export interface FollowerOptions {
   readonly session: ClusterSession
   readonly clock: Clock
   readonly random: () => number
-  readonly slicer: Slicer
+  readonly slicer: TimeSlicer
   readonly source: ContainerRef
-  readonly options: LogOptions
+  readonly logOptions: LogOptions
   /** True if the Pod appeared after the session started, so its whole log is read. */
   readonly isNewPod: boolean
   /** Receives the initial lines when several logs are merged by timestamp. */
   readonly tail: { readonly input: TailInput; readonly merged: Promise<void> } | null
-  readonly sink: SourceSink
+  readonly sink: FollowerSink
 }
 
-const backoff: Backoff = { initial: 500, factor: 2, maximum: 15_000, jitter: 0.3 }
+const backoff: Backoff = { initialMs: 500, factor: 2, maxMs: 15_000, jitter: 0.3 }
 /** How long the kubelet may take to report termination after a container's log ends. */
 const statusDelayMs = 2500
 const maxDrainAttempts = 5
@@ -52,8 +52,8 @@ export class Follower {
   readonly #options: FollowerOptions
   readonly #timestampParser = new TimestampParser()
   readonly #abortController = new AbortController()
-  #record: ContainerRecord | null
-  #uid: string
+  #container: ContainerRecord | null
+  #podUid: string
   /** Ends the current wait, if that wait can be interrupted by updates. */
   #wake: () => void = () => undefined
   /** Ends the current wait unconditionally. */
@@ -61,30 +61,30 @@ export class Follower {
   readonly #seenLines = new SeenLines()
   #delays: Generator<number, never>
   /** Whether the backoff has advanced since the last line. */
-  #hasWaited = false
+  #hasBackedOff = false
   /** Server time of the first response. Used to resume if the connection drops before any line. */
   #openedAt = Number.NaN
   #hasOpened = false
   #isTailDone = false
-  #lastMark = ''
+  #lastMarker = ''
   /** Why the last attempt failed; undefined once one succeeds. */
   #lastError: AppErrorBody | undefined
   /** The connection was lost, and later reads have not yet confirmed that no lines were missed. */
   #hasPossibleGap = false
 
-  constructor(record: ContainerRecord, uid: string, options: FollowerOptions) {
-    this.#record = record
-    this.#uid = uid
+  constructor(container: ContainerRecord, uid: string, options: FollowerOptions) {
+    this.#container = container
+    this.#podUid = uid
     this.#options = options
-    this.#delays = this.#newDelays()
+    this.#delays = this.#createDelays()
   }
 
   /** Follows until the container finishes or `close` is called. Rejects only on internal errors. */
   async run(): Promise<void> {
-    const { options } = this.#options
+    const { logOptions } = this.#options
     try {
-      if (options.previous) await this.#readOnce({ previous: true, ...toInitialQuery(options) })
-      else if (!options.follow) await this.#readOnce(toInitialQuery(options))
+      if (logOptions.previous) await this.#readOnce({ previous: true, ...toInitialQuery(logOptions) })
+      else if (!logOptions.follow) await this.#readOnce(toInitialQuery(logOptions))
       else await this.#follow()
     } finally {
       this.#options.tail?.input.end()
@@ -92,9 +92,9 @@ export class Follower {
   }
 
   /** Updates the container's state. `container` is null if the Pod was deleted. */
-  update(record: ContainerRecord | null, uid: string): void {
-    if (record !== null) this.#uid = uid
-    this.#record = record
+  update(container: ContainerRecord | null, uid: string): void {
+    if (container !== null) this.#podUid = uid
+    this.#container = container
     this.#wake()
   }
 
@@ -108,12 +108,12 @@ export class Follower {
   }
 
   async #follow(): Promise<void> {
-    const { isNewPod, options } = this.#options
-    let query = isNewPod ? {} : toInitialQuery(options)
+    const { isNewPod, logOptions } = this.#options
+    let query = isNewPod ? {} : toInitialQuery(logOptions)
     while (!this.#isClosed) {
       const run = await this.#waitForStart()
       if (run === null) return
-      this.#seenLines.newRun()
+      this.#seenLines.onRestart()
       if (!(await this.#followRun(run, query))) return
       if (!(await this.#waitForNextRun(run))) return
       query = {}
@@ -121,21 +121,21 @@ export class Follower {
   }
 
   /** Returns null if the container will never start. `container.run` is the latest run's restart count. */
-  async #waitForStart(): Promise<Run | null> {
+  async #waitForStart(): Promise<ContainerRun | null> {
     for (;;) {
-      const record = this.#record
-      if (this.#isClosed || record === null) {
+      const container = this.#container
+      if (this.#isClosed || container === null) {
         this.#setPhase('ended')
         return null
       }
-      if (record.run !== null) return { uid: this.#uid, restartCount: record.run }
-      this.#setPhase('waiting', waitingError(this.#options.source, record.waitingReason))
+      if (container.restartCount !== null) return { uid: this.#podUid, restartCount: container.restartCount }
+      this.#setPhase('waiting', waitingError(this.#options.source, container.waitingReason))
       await this.#waitForChange()
     }
   }
 
   /** Reads one run to its end. Returns false if following should stop. */
-  async #followRun(run: Run, initialQuery: LogQuery): Promise<boolean> {
+  async #followRun(run: ContainerRun, initialQuery: LogQuery): Promise<boolean> {
     await this.#readTail(initialQuery)
     this.#hasPossibleGap = false
     while (!this.#isClosed) {
@@ -150,7 +150,7 @@ export class Follower {
         if (this.#isRunning(run)) await this.#waitForChange(statusDelayMs)
       } else if (!(await this.#waitToRetry(result, this.#hasOpened))) return false
       if (!this.#isRunning(run)) return this.#drainRun(run, initialQuery)
-      if (result.type === 'ended') await this.#waitForChange(this.#nextDelay())
+      if (result.type === 'ended') await this.#waitForChange(this.#nextDelayMs())
     }
     return false
   }
@@ -169,12 +169,12 @@ export class Follower {
    * Fetches lines that a dropped connection may have missed at the end of a run. Returns false if following
    * should stop.
    */
-  async #drainRun(run: Run, initialQuery: LogQuery): Promise<boolean> {
-    for (let tries = 0; tries < maxDrainAttempts && !this.#isClosed; tries++) {
-      const record = this.#record
-      if (record === null) break
-      const isSameRun = this.#uid === run.uid && record.run === run.restartCount
-      const isPrevious = this.#uid === run.uid && record.run === run.restartCount + 1
+  async #drainRun(run: ContainerRun, initialQuery: LogQuery): Promise<boolean> {
+    for (let attempt = 0; attempt < maxDrainAttempts && !this.#isClosed; attempt++) {
+      const container = this.#container
+      if (container === null) break
+      const isSameRun = this.#podUid === run.uid && container.restartCount === run.restartCount
+      const isPrevious = this.#podUid === run.uid && container.restartCount === run.restartCount + 1
       if (!isSameRun && !isPrevious) break
       const result = await this.#read(
         { ...this.#getResumeQuery(initialQuery), previous: isPrevious || undefined },
@@ -186,40 +186,45 @@ export class Follower {
         break
       }
       if (classifyLogError(result.error, this.#options.source).type === 'fatal') break
-      await this.#waitForChange(this.#nextDelay())
+      await this.#waitForChange(this.#nextDelayMs())
     }
     if (this.#hasPossibleGap)
-      this.#addMark(this.#record === null ? podDeletedMessage(this.#options.source) : gapMessage, 'warning')
+      this.#addMarker(
+        this.#container === null ? podDeletedMessage(this.#options.source) : gapMessage,
+        'warning',
+      )
     this.#hasPossibleGap = false
     return true
   }
 
   /** Returns false if the container will not restart. */
-  async #waitForNextRun(run: Run): Promise<boolean> {
+  async #waitForNextRun(run: ContainerRun): Promise<boolean> {
     const { source } = this.#options
     for (;;) {
-      const record = this.#record
-      if (this.#isClosed || record === null) {
+      const container = this.#container
+      if (this.#isClosed || container === null) {
         this.#setPhase('ended')
         return false
       }
-      const isNewRun = this.#uid !== run.uid || (record.run !== null && record.run !== run.restartCount)
+      const isNewRun =
+        this.#podUid !== run.uid ||
+        (container.restartCount !== null && container.restartCount !== run.restartCount)
       if (isNewRun) {
-        const isRecreated = this.#uid !== run.uid
-        const missedRuns = (record.run ?? 0) - run.restartCount - 1
-        this.#addMark(
+        const isRecreated = this.#podUid !== run.uid
+        const missedRuns = (container.restartCount ?? 0) - run.restartCount - 1
+        this.#addMarker(
           isRecreated
             ? `Pod ${source.pod} was recreated.`
-            : restartMessage(source, record.termination, missedRuns),
-          isRecreated || record.termination?.exitCode === 0 ? 'unknown' : 'warning',
+            : restartMessage(source, container.termination, missedRuns),
+          isRecreated || container.termination?.exitCode === 0 ? 'unknown' : 'warning',
         )
         return true
       }
-      if (!record.willRestart && !record.isRunning) {
+      if (!container.willRestart && !container.isRunning) {
         this.#setPhase('ended')
         return false
       }
-      this.#setPhase('waiting', waitingError(source, record.waitingReason))
+      this.#setPhase('waiting', waitingError(source, container.waitingReason))
       await this.#waitForChange()
     }
   }
@@ -236,14 +241,17 @@ export class Follower {
     }
   }
 
-  #isRunning(run: Run): boolean {
-    const record = this.#record
-    return record?.isRunning === true && record.run === run.restartCount && this.#uid === run.uid
+  #isRunning(run: ContainerRun): boolean {
+    const container = this.#container
+    return (
+      container?.isRunning === true && container.restartCount === run.restartCount && this.#podUid === run.uid
+    )
   }
 
   #getResumeQuery(initialQuery: LogQuery): LogQuery {
-    const from = this.#seenLines.resumeFrom
-    if (from !== null) return { sinceTime: new Date(from * 1000).toISOString().replace('.000Z', 'Z') }
+    const epochSeconds = this.#seenLines.resumeFromSeconds
+    if (epochSeconds !== null)
+      return { sinceTime: new Date(epochSeconds * 1000).toISOString().replace('.000Z', 'Z') }
     // No lines yet. Resume from the first response, since `tailLines` could skip lines written since.
     if (initialQuery.tailLines === undefined || Number.isNaN(this.#openedAt)) return initialQuery
     return { sinceTime: new Date(this.#openedAt - 1000).toISOString() }
@@ -267,7 +275,7 @@ export class Follower {
         this.#setPhase('live')
       },
       onLine: (bytes, truncatedBytes) => this.#handleLine(bytes, truncatedBytes, input),
-      pause: () => input?.waitForSpace() ?? Promise.resolve(),
+      waitForDrain: () => input?.waitForSpace() ?? Promise.resolve(),
     })
     if (result.type === 'lost') this.#hasPossibleGap = true
     if (result.type === 'ended' && !this.#seenLines.hasGap) this.#hasPossibleGap = false
@@ -276,23 +284,23 @@ export class Follower {
 
   #handleLine(bytes: Buffer, truncatedBytes: number, input: TailInput | null): void {
     const { source, sink } = this.#options
-    const time = this.#timestampParser.read(bytes)
+    const time = this.#timestampParser.parse(bytes)
     const warning =
       time.prefixLength === 0 ? describeInlineError(bytes.toString('utf8', 0, 1000), source) : null
     if (warning !== null) {
-      this.#addMark(warning, 'warning')
+      this.#addMarker(warning, 'warning')
       return
     }
     const kind = this.#seenLines.add(bytes, time)
     if (kind === 'repeat') return
     if (kind === 'gap') {
-      this.#addMark(this.#seenLines.takeWarning() || gapMessage, 'warning')
+      this.#addMarker(this.#seenLines.takeWarning() || gapMessage, 'warning')
       this.#hasPossibleGap = false
     }
-    this.#lastMark = ''
+    this.#lastMarker = ''
     // Reset the backoff now that lines are arriving.
-    if (this.#hasWaited) this.#delays = this.#newDelays()
-    this.#hasWaited = false
+    if (this.#hasBackedOff) this.#delays = this.#createDelays()
+    this.#hasBackedOff = false
     if (input !== null) input.push({ bytes, truncatedBytes, time })
     else sink.onLine(bytes, time, truncatedBytes)
   }
@@ -310,22 +318,22 @@ export class Follower {
         ? ({ type: 'retryable', error: result.error } as const)
         : classifyLogError(result.error, this.#options.source)
     if (failure.type === 'fatal') {
-      this.#setPhase(this.#record === null ? 'ended' : 'failed', failure.error)
+      this.#setPhase(this.#container === null ? 'ended' : 'failed', failure.error)
       return false
     }
     this.#lastError = failure.error
     this.#setPhase(failure.type === 'waiting' ? 'waiting' : 'retrying', failure.error)
-    const delay = Math.max(this.#nextDelay(), (failure.error.retryAfterSeconds ?? 0) * 1000)
-    await this.#waitForChange(delay, failure.error.kind !== 'throttled')
+    const delayMs = Math.max(this.#nextDelayMs(), (failure.error.retryAfterSeconds ?? 0) * 1000)
+    await this.#waitForChange(delayMs, failure.error.kind !== 'throttled')
     return !this.#isClosed
   }
 
-  #nextDelay(): number {
-    this.#hasWaited = true
+  #nextDelayMs(): number {
+    this.#hasBackedOff = true
     return this.#delays.next().value
   }
 
-  #newDelays(): Generator<number, never> {
+  #createDelays(): Generator<number, never> {
     return backoffDelays(backoff, this.#options.random)
   }
 
@@ -335,10 +343,10 @@ export class Follower {
   }
 
   /** Suppresses consecutive duplicate markers. */
-  #addMark(text: string, tone: LogMark['tone']): void {
-    if (this.#isClosed || text === this.#lastMark) return
-    this.#lastMark = text
-    this.#options.sink.onMark(text, tone)
+  #addMarker(text: string, tone: LogNotice['tone']): void {
+    if (this.#isClosed || text === this.#lastMarker) return
+    this.#lastMarker = text
+    this.#options.sink.onMarker(text, tone)
   }
 
   /** Waits for a container update, a session reconnect or the timeout. */
@@ -347,7 +355,7 @@ export class Follower {
     const { clock, session } = this.#options
     const { promise, resolve } = Promise.withResolvers<void>()
     const timer = timeoutMs === undefined ? null : clock.after(timeoutMs, resolve)
-    const unsubscribe = isInterruptible ? session.wakeups.subscribe(() => resolve()) : () => undefined
+    const unsubscribe = isInterruptible ? session.resumeCount.subscribe(() => resolve()) : () => undefined
     this.#wake = isInterruptible ? resolve : () => undefined
     this.#stopWaiting = resolve
     try {
@@ -360,7 +368,7 @@ export class Follower {
 }
 
 /** One run of a container, identified by Pod UID and restart count. */
-interface Run {
+interface ContainerRun {
   readonly uid: string
   readonly restartCount: number
 }

@@ -1,8 +1,8 @@
-import { Slicer } from '#main/cluster/watch/index.ts'
+import { TimeSlicer } from '#main/cluster/watch/index.ts'
 import { appError } from '#shared/errors/index.ts'
 import type { HandlersOf } from '#shared/ipc/index.ts'
 import { exportLog, getClipboardText, getFullLine } from './exportLog.ts'
-import { type StoreLimits, storeLimits } from './lineStore.ts'
+import { defaultStoreLimits, type StoreLimits } from './lineStore.ts'
 import { saveText } from './saveText.ts'
 import { LogSession, type SessionDependencies } from './session.ts'
 
@@ -20,10 +20,14 @@ export interface Logs {
 }
 
 /** Handlers for the `logs.*` methods. A session lives as long as its stream. */
-export function createLogs({ random = Math.random, limits = storeLimits, ...options }: LogsOptions): Logs {
+export function createLogs({
+  random = Math.random,
+  limits = defaultStoreLimits,
+  ...options
+}: LogsOptions): Logs {
   const sessions = new Map<string, LogSession>()
   // Logs yield after only 4 ms, because rendering runs in the same event loop iteration.
-  const slicer = new Slicer(4)
+  const slicer = new TimeSlicer(4)
   const dependencies = { ...options, random, limits, slicer }
   const getSession = (id: string): LogSession => {
     const session = sessions.get(id)

@@ -1,39 +1,39 @@
-import type { Slicer } from '#main/cluster/watch/index.ts'
+import type { TimeSlicer } from '#main/cluster/watch/index.ts'
 import type { TextMatcher } from '#shared/logs/filter.ts'
-import { markCode } from './block.ts'
+import { markerCode } from './block.ts'
 import { ClockThrottle } from './clockThrottle.ts'
 import { toSearchText } from './decodeLine.ts'
 import type { LineStore } from './lineStore.ts'
 import { NumberList } from './numberList.ts'
-import type { Selection } from './selection.ts'
+import type { FilteredLines } from './selection.ts'
 
 /** Finds search matches in the filtered log lines incrementally, yielding to the event loop. */
 export class SearchHits {
   readonly #store: LineStore
-  readonly #selection: Selection
+  readonly #filtered: FilteredLines
   readonly #matcher: TextMatcher
-  readonly #slicer: Slicer
+  readonly #slicer: TimeSlicer
   readonly #onChange: () => void
   /** Sequence numbers of the matching entries. */
   readonly #hits = new NumberList()
   /** Entries below this sequence number have been searched. */
-  #position = 0
+  #nextSeq = 0
   #isRunning = false
   #isClosed = false
   readonly #waiters: (() => void)[] = []
-  readonly #wake = (): void => {
+  readonly #wakeWaiters = (): void => {
     for (const wake of this.#waiters.splice(0)) wake()
   }
 
   constructor(
     store: LineStore,
-    selection: Selection,
+    filtered: FilteredLines,
     matcher: TextMatcher,
-    slicer: Slicer,
+    slicer: TimeSlicer,
     onChange: () => void,
   ) {
     this.#store = store
-    this.#selection = selection
+    this.#filtered = filtered
     this.#matcher = matcher
     this.#slicer = slicer
     this.#onChange = onChange
@@ -42,7 +42,7 @@ export class SearchHits {
 
   /** Falls back to the visible text if the entry has not been searched yet. */
   has(seq: number, visibleText: string): boolean {
-    if (seq >= this.#position) return this.#matcher(visibleText)
+    if (seq >= this.#nextSeq) return this.#matcher(visibleText)
     const index = this.#hits.lowerBound(seq)
     return index < this.#hits.length && this.#hits.at(index) === seq
   }
@@ -55,11 +55,11 @@ export class SearchHits {
   async find(from: number, limit: number, isBackward: boolean, signal: AbortSignal): Promise<number | null> {
     // Do not wait for lines that arrive later.
     const end = Math.min(limit, this.#store.endSeq)
-    signal.addEventListener('abort', this.#wake)
+    signal.addEventListener('abort', this.#wakeWaiters)
     try {
       for (;;) {
         this.#dropEvicted()
-        const isSearched = this.#position >= (isBackward ? Math.min(from + 1, end) : end)
+        const isSearched = this.#nextSeq >= (isBackward ? Math.min(from + 1, end) : end)
         const hitSeq = this.#findNearest(from, isBackward)
         const isFound = hitSeq !== null && hitSeq < limit
         if ((isFound && !isBackward) || isSearched || this.#isClosed || signal.aborted)
@@ -67,25 +67,25 @@ export class SearchHits {
         await new Promise<void>(resolve => this.#waiters.push(resolve))
       }
     } finally {
-      signal.removeEventListener('abort', this.#wake)
+      signal.removeEventListener('abort', this.#wakeWaiters)
     }
   }
 
   advance(): void {
     this.#dropEvicted()
-    if (!this.#isRunning && this.#position < this.#selection.position) void this.#run()
+    if (!this.#isRunning && this.#nextSeq < this.#filtered.position) void this.#run()
   }
 
   close(): void {
     this.#isClosed = true
-    this.#wake()
+    this.#wakeWaiters()
   }
 
   async #run(): Promise<void> {
     this.#isRunning = true
-    while (!this.#isClosed && this.#position < this.#selection.position) {
+    while (!this.#isClosed && this.#nextSeq < this.#filtered.position) {
       this.#searchSlice()
-      this.#wake()
+      this.#wakeWaiters()
       this.#onChange()
       await this.#slicer.pause()
       this.#dropEvicted()
@@ -94,19 +94,19 @@ export class SearchHits {
   }
 
   #searchSlice(): void {
-    const end = this.#selection.position
+    const end = this.#filtered.position
     const throttle = new ClockThrottle()
-    for (let index = this.#selection.lowerBound(this.#position); index < this.#selection.length; index++) {
-      const seq = this.#selection.at(index)
-      const block = this.#store.block(seq)
-      this.#position = seq + 1
+    for (let index = this.#filtered.lowerBound(this.#nextSeq); index < this.#filtered.length; index++) {
+      const seq = this.#filtered.at(index)
+      const block = this.#store.blockAt(seq)
+      this.#nextSeq = seq + 1
       // Inline notices (marks) and context lines do not count as matches.
-      const isLine = block.code(seq) !== markCode && !this.#selection.isContext(index)
+      const isSearchable = block.levelCode(seq) !== markerCode && !this.#filtered.isContext(index)
       const bytes = block.text(seq)
-      if (isLine && this.#matcher(toSearchText(bytes))) this.#hits.push(seq)
+      if (isSearchable && this.#matcher(toSearchText(bytes))) this.#hits.push(seq)
       if (throttle.shouldCheckClock(bytes.length) && this.#slicer.shouldYield()) return
     }
-    this.#position = end
+    this.#nextSeq = end
   }
 
   #findNearest(from: number, isBackward: boolean): number | null {
@@ -116,6 +116,6 @@ export class SearchHits {
 
   #dropEvicted(): void {
     this.#hits.dropBelow(this.#store.firstSeq)
-    this.#position = Math.max(this.#position, this.#store.firstSeq)
+    this.#nextSeq = Math.max(this.#nextSeq, this.#store.firstSeq)
   }
 }

@@ -1,4 +1,4 @@
-import { jsonFields } from '#shared/logs/fields.ts'
+import { parseJsonFields } from '#shared/logs/fields.ts'
 
 const openBrace = 0x7b
 /** After the first `initialSampleSize` JSON lines, only every nth is sampled. */
@@ -13,30 +13,30 @@ const parseLimits = { maxFields: 100, maxLength: 1, maxTotal: 100_000 }
 const maxLineBytes = 32 * 1024
 
 /** Samples JSON log lines to find their most common keys. */
-export class LineKeys {
+export class JsonKeySampler {
   readonly #counts = new Map<string, number>()
   #lineCount = 0
-  #cachedTop: readonly string[] | null = []
+  #cachedTopKeys: readonly string[] | null = []
 
   /** @param prefixLength length of the timestamp at the start of `bytes` */
   sample(bytes: Buffer, prefixLength: number): void {
     if (bytes[prefixLength] !== openBrace || bytes.length > maxLineBytes) return
     this.#lineCount++
     if (this.#lineCount > initialSampleSize && this.#lineCount % sampleInterval !== 0) return
-    for (const key of Object.keys(jsonFields(bytes.toString('utf8', prefixLength), parseLimits) ?? {})) {
+    for (const key of Object.keys(parseJsonFields(bytes.toString('utf8', prefixLength), parseLimits) ?? {})) {
       const count = this.#counts.get(key)
       if (key.length > maxKeyLength || (count === undefined && this.#counts.size >= maxTrackedKeys)) continue
       this.#counts.set(key, (count ?? 0) + 1)
-      this.#cachedTop = null
+      this.#cachedTopKeys = null
     }
   }
 
   /** Keys in descending order of frequency. */
-  get top(): readonly string[] {
-    this.#cachedTop ??= [...this.#counts]
+  get topKeys(): readonly string[] {
+    this.#cachedTopKeys ??= [...this.#counts]
       .sort((a, b) => b[1] - a[1])
       .slice(0, maxTopKeys)
       .map(([key]) => key)
-    return this.#cachedTop
+    return this.#cachedTopKeys
   }
 }

@@ -1,4 +1,4 @@
-import type { LogMark } from '#shared/ipc/index.ts'
+import type { LogNotice } from '#shared/ipc/index.ts'
 import { Block, blockBytes } from './block.ts'
 import { detectLevelCode } from './decodeLine.ts'
 
@@ -7,15 +7,15 @@ export interface StoreLimits {
   readonly lines: number
 }
 
-export const storeLimits: StoreLimits = { bytes: 64 * 1024 * 1024, lines: 500_000 }
+export const defaultStoreLimits: StoreLimits = { bytes: 64 * 1024 * 1024, lines: 500_000 }
 
 /** Longer lines are truncated. */
 export const maxLineBytes = 1024 * 1024
 
-type MarkContent = Pick<LogMark, 'source' | 'text' | 'tone'>
+type MarkerContent = Pick<LogNotice, 'source' | 'text' | 'tone'>
 
 /** Source ID for markers that apply to all sources. */
-const allSources = 0xffffffff
+const allSourcesId = 0xffffffff
 
 /**
  * A bounded buffer of log lines and markers (notices such as a container restart) in arrival order. When full,
@@ -29,14 +29,14 @@ export class LineStore {
   #bytes = 0
   #firstSeq = 0
   readonly levelCounts = new Uint32Array(8)
-  readonly #marks = new Map<number, MarkContent>()
+  readonly #markers = new Map<number, MarkerContent>()
   /** Keyed by sequence number. */
   readonly #truncatedBytes = new Map<number, number>()
   droppedLines = 0
   /** Includes evicted lines. */
   totalLines = 0
 
-  constructor(limits: StoreLimits = storeLimits) {
+  constructor(limits: StoreLimits = defaultStoreLimits) {
     this.#limits = limits
   }
 
@@ -65,23 +65,23 @@ export class LineStore {
   addLine(source: number, bytes: Uint8Array, prefixLength: number, truncatedBytes = 0): void {
     const block = this.#getWritableBlock(bytes.length)
     if (truncatedBytes > 0) this.#truncatedBytes.set(block.endSeq, truncatedBytes)
-    const code = detectLevelCode(bytes, prefixLength)
-    block.addLine(source, bytes, prefixLength, code)
-    this.levelCounts[code] = (this.levelCounts[code] ?? 0) + 1
+    const levelCode = detectLevelCode(bytes, prefixLength)
+    block.addLine(source, bytes, prefixLength, levelCode)
+    this.levelCounts[levelCode] = (this.levelCounts[levelCode] ?? 0) + 1
     this.#lineCount++
     this.totalLines++
     if (this.#lineCount > this.#limits.lines) this.#evictOldest()
   }
 
-  addMark(mark: MarkContent): void {
+  addMarker(marker: MarkerContent): void {
     const block = this.#getWritableBlock(0)
-    this.#marks.set(block.endSeq, mark)
-    block.addMark(mark.source ?? allSources)
+    this.#markers.set(block.endSeq, marker)
+    block.addMarker(marker.source ?? allSourcesId)
   }
 
   /** Returns null if the entry is not a marker or has been evicted. */
-  markAt(seq: number): MarkContent | null {
-    return this.#marks.get(seq) ?? null
+  markerAt(seq: number): MarkerContent | null {
+    return this.#markers.get(seq) ?? null
   }
 
   truncatedBytesAt(seq: number): number {
@@ -89,7 +89,7 @@ export class LineStore {
   }
 
   /** Returns the block that contains a buffered entry. */
-  block(seq: number): Block {
+  blockAt(seq: number): Block {
     let low = 0
     let high = this.#blocks.length - 1
     while (low < high) {
@@ -116,12 +116,12 @@ export class LineStore {
     const last = this.#blocks.at(-1)
     if (last?.hasRoom(length) === true) return last
     if (last !== undefined) {
-      this.#bytes -= last.size
+      this.#bytes -= last.sizeBytes
       last.seal()
-      this.#bytes += last.size
+      this.#bytes += last.sizeBytes
     }
     const block = new Block(this.endSeq, Math.max(length, blockBytes))
-    this.#bytes += block.size
+    this.#bytes += block.sizeBytes
     this.#blocks.push(block)
     while (this.#bytes > this.#limits.bytes && this.#blocks.length > 1) this.#evictOldest()
     return block
@@ -130,13 +130,13 @@ export class LineStore {
   #evictOldest(): void {
     const block = this.#blocks.length > 1 ? this.#blocks.shift() : undefined
     if (block === undefined) return
-    this.#bytes -= block.size
+    this.#bytes -= block.sizeBytes
     this.#lineCount -= block.lineCount
     this.droppedLines += block.lineCount
     this.#firstSeq = block.endSeq
-    for (const [code, count] of block.levelCounts.entries())
-      this.levelCounts[code] = (this.levelCounts[code] ?? 0) - count
-    deleteKeysBelow(this.#marks, this.#firstSeq)
+    for (const [levelCode, count] of block.levelCounts.entries())
+      this.levelCounts[levelCode] = (this.levelCounts[levelCode] ?? 0) - count
+    deleteKeysBelow(this.#markers, this.#firstSeq)
     deleteKeysBelow(this.#truncatedBytes, this.#firstSeq)
   }
 }
@@ -149,9 +149,9 @@ export interface StoreSnapshot {
 }
 
 /** Relies on the keys being inserted in ascending order. */
-function deleteKeysBelow(map: Map<number, unknown>, first: number): void {
+function deleteKeysBelow(map: Map<number, unknown>, minSeq: number): void {
   for (const seq of map.keys()) {
-    if (seq >= first) return
+    if (seq >= minSeq) return
     map.delete(seq)
   }
 }

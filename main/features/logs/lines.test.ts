@@ -73,7 +73,7 @@ describe('LineSplitter', () => {
 })
 
 describe('TimestampParser', () => {
-  const read = (line: string) => new TimestampParser().read(Buffer.from(line))
+  const read = (line: string) => new TimestampParser().parse(Buffer.from(line))
 
   it.each([
     ['2026-01-02T03:04:05.123456789Z text', 31, '2026-01-02T03:04:05Z', 123_456_789],
@@ -102,15 +102,15 @@ describe('LineStore', () => {
   it('numbers log lines and status marks in one sequence', () => {
     const store = new LineStore()
     store.addLine(3, Buffer.from('2026-01-02T03:04:05Z [error] a'), 21)
-    store.addMark({ source: null, text: 'a gap', tone: 'warning' })
+    store.addMarker({ source: null, text: 'a gap', tone: 'warning' })
     addLine(store, 'info: b')
-    const block = store.block(0)
+    const block = store.blockAt(0)
     expect([block.text(0).toString(), block.time(0), block.source(0)]).toEqual([
       '[error] a',
       '2026-01-02T03:04:05Z',
       3,
     ])
-    expect(store.markAt(1)?.text).toBe('a gap')
+    expect(store.markerAt(1)?.text).toBe('a gap')
     expect([store.firstSeq, store.endSeq, store.lineCount, store.totalLines]).toEqual([0, 3, 2, 2])
   })
 
@@ -121,10 +121,10 @@ describe('LineStore', () => {
     expect(store.lineCount + store.droppedLines).toBe(100_000)
     expect(store.droppedLines).toBeGreaterThan(50_000)
     expect(store.firstSeq).toBe(store.droppedLines)
-    expect(store.block(store.firstSeq).text(store.firstSeq).toString()).toMatch(
+    expect(store.blockAt(store.firstSeq).text(store.firstSeq).toString()).toMatch(
       new RegExp(`^line ${store.firstSeq} `),
     )
-    expect(store.block(99_999).text(99_999).toString()).toMatch(/^line 99999 /)
+    expect(store.blockAt(99_999).text(99_999).toString()).toMatch(/^line 99999 /)
     expect([...store.levelCounts].reduce((sum, count) => sum + count)).toBe(store.lineCount)
   })
 
@@ -133,7 +133,7 @@ describe('LineStore', () => {
     for (let line = 0; line < 30_000; line++) addLine(store, 'x')
     expect(store.lineCount).toBeLessThanOrEqual(10_000)
     addLine(store, 'y'.repeat(1024 * 1024))
-    expect(store.block(30_000).text(30_000)).toHaveLength(1024 * 1024)
+    expect(store.blockAt(30_000).text(30_000)).toHaveLength(1024 * 1024)
   })
 
   it('keeps a snapshot readable after eviction', () => {
@@ -166,7 +166,7 @@ describe('SeenLines', () => {
   const parser = new TimestampParser()
   const setUp = () => {
     const seen = new SeenLines()
-    const add = (text: string) => seen.add(Buffer.from(text), parser.read(Buffer.from(text)))
+    const add = (text: string) => seen.add(Buffer.from(text), parser.parse(Buffer.from(text)))
     return { seen, add }
   }
 
@@ -185,10 +185,10 @@ describe('SeenLines', () => {
 
   it('resumes one second before the last line', () => {
     const { seen, add } = setUp()
-    expect(seen.resumeFrom).toBeNull()
+    expect(seen.resumeFromSeconds).toBeNull()
     add(line(5, 'a'))
     add(line(9, 'b'))
-    expect(seen.resumeFrom).toBe(Date.parse('2026-01-02T03:04:08Z') / 1000)
+    expect(seen.resumeFromSeconds).toBe(Date.parse('2026-01-02T03:04:08Z') / 1000)
   })
 
   it('reports a gap once if the resumed log does not overlap', () => {
@@ -243,8 +243,8 @@ describe('SeenLines', () => {
   it('does not require overlap after a restart', () => {
     const { seen, add } = setUp()
     add(line(5, 'a'))
-    seen.newRun()
-    expect(seen.resumeFrom).toBeNull()
+    seen.onRestart()
+    expect(seen.resumeFromSeconds).toBeNull()
     seen.resume()
     expect([add(line(5, 'a')), add(line(3, 'earlier timestamp'))]).toEqual(['repeat', 'new'])
   })

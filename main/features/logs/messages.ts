@@ -16,29 +16,29 @@ export type LogFailure =
   | { readonly type: 'fatal'; readonly error: AppErrorBody }
 
 /** Decides whether a failed log request can be retried, and clarifies its message. */
-export function classifyLogError(error: AppErrorBody, source: ContainerRef): LogFailure {
+export function classifyLogError(error: AppErrorBody, ref: ContainerRef): LogFailure {
   const { message, kind } = error
   if (/waiting to start|no logs yet/.test(message))
-    return { type: 'waiting', error: parseWaitingError(error, source) }
+    return { type: 'waiting', error: parseWaitingError(error, ref) }
   if (/previous terminated container .* not found/.test(message))
-    return { type: 'fatal', error: { ...error, message: noPreviousLogMessage(source), causes: [message] } }
+    return { type: 'fatal', error: { ...error, message: noPreviousLogMessage(ref), causes: [message] } }
   if (kind === 'unreachable' || kind === 'throttled' || kind === 'loginNeeded')
     return { type: 'retryable', error }
-  if (kind === 'serverFault') return { type: 'retryable', error: explainKubeletError(error, source) }
+  if (kind === 'serverFault') return { type: 'retryable', error: explainKubeletError(error, ref) }
   return { type: 'fatal', error }
 }
 
-function parseWaitingError(error: AppErrorBody, source: ContainerRef): AppErrorBody {
+function parseWaitingError(error: AppErrorBody, ref: ContainerRef): AppErrorBody {
   const [, detail = ''] = /waiting to start: (.+)$/s.exec(error.message) ?? []
-  return waitingError(source, detail, error)
+  return waitingError(ref, detail, error)
 }
 
 export function waitingError(
-  source: ContainerRef,
+  ref: ContainerRef,
   detail: string,
   error: Partial<AppErrorBody> = {},
 ): AppErrorBody {
-  const { pod, container } = source
+  const { pod, container } = ref
   const reason = detail === '' ? '' : `: ${detail}`
   return {
     ...error,
@@ -90,11 +90,11 @@ export function describeTermination(termination: Termination | null): string {
 export function restartMessage(
   { container }: ContainerRef,
   termination: Termination | null,
-  missedRuns: number,
+  missedInstances: number,
 ): string {
   const message = `Container ${container} ${describeTermination(termination)} and restarted.`
-  if (missedRuns <= 0) return message
-  return `${message} Logs from ${pluralize(missedRuns, 'intermediate container instance')} are missing.`
+  if (missedInstances <= 0) return message
+  return `${message} Logs from ${pluralize(missedInstances, 'intermediate container instance')} are missing.`
 }
 
 export const gapMessage =

@@ -13,7 +13,7 @@ export interface ContainerRecord {
   readonly name: string
   readonly kind: LogSource['kind']
   /** Null if the container has not started. */
-  readonly run: number | null
+  readonly restartCount: number | null
   readonly isRunning: boolean
   /** Whether the kubelet restarts the container after it exits. */
   readonly willRestart: boolean
@@ -93,7 +93,7 @@ function toContainerRecord(
   return {
     name: stringOf(container.name),
     kind: isSidecar ? 'container' : kind,
-    run: hasStarted ? Number(status.restartCount) || 0 : null,
+    restartCount: hasStarted ? Number(status.restartCount) || 0 : null,
     isRunning,
     willRestart:
       kind !== 'ephemeral' &&

@@ -1,7 +1,7 @@
 import { resourcePath } from '#main/cluster/api/index.ts'
 import type { ApiResponse, ClusterSession } from '#main/cluster/session/index.ts'
-import type { Slicer } from '#main/cluster/watch/index.ts'
-import { type AppErrorBody, isAppError, isCancelled } from '#shared/errors/index.ts'
+import type { TimeSlicer } from '#main/cluster/watch/index.ts'
+import { type AppErrorBody, isAppError, isCanceled } from '#shared/errors/index.ts'
 import { LineSplitter } from './lineSplitter.ts'
 import { maxLineBytes } from './lineStore.ts'
 import type { ContainerRef } from './messages.ts'
@@ -10,7 +10,7 @@ export type LogQuery = Readonly<Record<string, string | number | boolean | undef
 
 export interface ReadLogOptions {
   readonly session: ClusterSession
-  readonly slicer: Slicer
+  readonly slicer: TimeSlicer
   readonly source: ContainerRef
   readonly query: LogQuery
   readonly signal: AbortSignal
@@ -18,7 +18,7 @@ export interface ReadLogOptions {
   readonly onOpen: (date: number) => void
   readonly onLine: (bytes: Buffer, truncatedBytes: number) => void
   /** Awaited after each chunk to apply backpressure. */
-  readonly pause: () => Promise<void>
+  readonly waitForDrain: () => Promise<void>
   /** Emits a last line that has no newline. Set when the log can no longer grow. */
   readonly flushPartialLine: boolean
 }
@@ -43,19 +43,19 @@ export async function readLog(options: ReadLogOptions): Promise<ReadLogResult> {
       path: resourcePath(podResource, { namespace, name: pod, subresource: 'log' }),
       query: { ...query, container, timestamps: true },
       accept: 'application/json, */*',
-      idleTimeout: null,
+      idleTimeoutMs: null,
       whenThrottled: 'fail',
       purpose: `read the log of container ${container} in pod ${pod}`,
       signal,
     })
   } catch (error) {
-    return isCancelled(error) ? { type: 'closed' } : { type: 'refused', error: toErrorBody(error) }
+    return isCanceled(error) ? { type: 'closed' } : { type: 'refused', error: toErrorBody(error) }
   }
   try {
     options.onOpen(Date.parse(response.headers.date ?? ''))
     return await readBody(options, response)
   } catch (error) {
-    return signal.aborted || isCancelled(error)
+    return signal.aborted || isCanceled(error)
       ? { type: 'closed' }
       : { type: 'lost', error: toErrorBody(error) }
   } finally {
@@ -64,18 +64,18 @@ export async function readLog(options: ReadLogOptions): Promise<ReadLogResult> {
 }
 
 async function readBody(
-  { slicer, onLine, pause, signal, flushPartialLine }: ReadLogOptions,
+  { slicer, onLine, waitForDrain, signal, flushPartialLine }: ReadLogOptions,
   response: ApiResponse,
 ): Promise<ReadLogResult> {
   const splitter = new LineSplitter(maxLineBytes)
   for await (const chunk of response.body) {
     splitter.push(chunk, onLine)
-    await pause()
+    await waitForDrain()
     if (slicer.shouldYield()) await slicer.pause()
     if (signal.aborted) return { type: 'closed' }
   }
   if (flushPartialLine) splitter.flush(onLine)
-  await pause()
+  await waitForDrain()
   return { type: 'ended' }
 }
 

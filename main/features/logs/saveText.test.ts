@@ -2,8 +2,8 @@ import { mkdir, mkdtemp, open, readdir, readFile, rm, stat, writeFile } from 'no
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { Slicer } from '#main/cluster/watch/index.ts'
-import { isAppError, isCancelled } from '#shared/errors/index.ts'
+import { TimeSlicer } from '#main/cluster/watch/index.ts'
+import { isAppError, isCanceled } from '#shared/errors/index.ts'
 import { exportLog } from './exportLog.ts'
 import { LineStore } from './lineStore.ts'
 import { saveText } from './saveText.ts'
@@ -58,12 +58,12 @@ it('cleans up after a failure', async () => {
 })
 
 it('handles partial writes', async () => {
-  const probe = await open(path.join(folder, 'probe'), 'w')
-  const handlePrototype = Object.getPrototypeOf(probe) as typeof probe
-  await probe.close()
+  const fileHandle = await open(path.join(folder, 'probe'), 'w')
+  const handlePrototype = Object.getPrototypeOf(fileHandle) as typeof fileHandle
+  await fileHandle.close()
   const { write } = handlePrototype
   const writeSpy = vi.spyOn(handlePrototype, 'write').mockImplementation(function (
-    this: typeof probe,
+    this: typeof fileHandle,
     bytes: Buffer,
   ) {
     return Reflect.apply(write, this, [bytes, 0, Math.ceil(bytes.length / 2)])
@@ -80,7 +80,7 @@ it('cleans up after cancellation', async () => {
   for (let line = 0; line < 1000; line++) store.addLine(0, Buffer.from(`line ${line}`), 0)
   const controller = new AbortController()
   const counter = { lines: 0 }
-  const slicer = new Slicer()
+  const slicer = new TimeSlicer()
   // Abort partway through the write.
   slicer.shouldYield = () => {
     if (counter.lines === 100) controller.abort()
@@ -89,7 +89,7 @@ it('cleans up after cancellation', async () => {
   const context = { slicer, signal: controller.signal, counter }
   const input = { isFiltered: false, hasTimes: true, hasSources: false }
   const saved = save(path.join(folder, 'a.log'), exportLog({ store } as LogSession, input, context))
-  await expect(saved).rejects.toSatisfy(isCancelled)
+  await expect(saved).rejects.toSatisfy(isCanceled)
   expect(counter.lines).toBe(100)
   expect(await readdir(folder)).toEqual([])
 })

@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto'
 import { access, link, mkdir, open, readFile, rename, rm } from 'node:fs/promises'
 import path from 'node:path'
 import { resolveLocalPath } from '#main/platform/files/localPath.ts'
-import { type AppError, appError, errorMessage, isAppError, isCancelled } from '#shared/errors/index.ts'
+import { type AppError, appError, errorMessage, isAppError, isCanceled } from '#shared/errors/index.ts'
 
 export interface SavedFile {
   readonly path: string
@@ -38,7 +38,7 @@ export async function saveText(
     await moveWithoutOverwrite(tempFile, file)
     return { path: file, bytes }
   } catch (error) {
-    if (isAppError(error) || isCancelled(error)) throw error
+    if (isAppError(error) || isCanceled(error)) throw error
     throw appError('badConfig', `Cannot save the log: ${errorMessage(error)}.`)
   } finally {
     await rm(tempFile, { force: true })

@@ -16,47 +16,47 @@ interface Bucket {
  * requests one extra second. Identical lines are matched by count.
  */
 export class SeenLines {
-  #last: Bucket | null = null
-  #previous: Bucket | null = null
+  #currentBucket: Bucket | null = null
+  #previousBucket: Bucket | null = null
   /** Counts of the lines expected to repeat, by hash. Null if none are expected. */
-  #expected: Map<number, number> | null = null
+  #expectedRepeats: Map<number, number> | null = null
   #lastHash = 0
   /** Timestamp of the first line. Resuming can return older lines, which are dropped. */
   #firstTime: LineTime | null = null
-  #hasOverlap = true
+  #isContiguous = true
   /** Whether any line has been received since the container last started. */
-  #hasRunLines = false
+  #hasLinesSinceStart = false
   /** Explains why deduplication is unreliable, or empty. */
   #warning = ''
 
   /** The `sinceTime` to resume from, in epoch seconds. Null until a timestamped line arrives. */
-  get resumeFrom(): number | null {
-    return this.#last === null || !this.#hasRunLines ? null : this.#last.second - 1
+  get resumeFromSeconds(): number | null {
+    return this.#currentBucket === null || !this.#hasLinesSinceStart ? null : this.#currentBucket.second - 1
   }
 
   /**
    * Called when the container restarts. Hashes are kept, in case the new run's first lines were already read
    * as part of the previous run.
    */
-  newRun(): void {
-    this.#hasRunLines = false
+  onRestart(): void {
+    this.#hasLinesSinceStart = false
     this.#firstTime = null
-    this.#hasOverlap = true
+    this.#isContiguous = true
   }
 
   /** Prepares to drop the lines that the next request repeats. */
   resume(): void {
-    if (this.#last === null) return
+    if (this.#currentBucket === null) return
     const expected = new Map<number, number>()
-    for (const bucket of [this.#previous, this.#last]) {
-      if (bucket === null || bucket.second < this.#last.second - 1) continue
+    for (const bucket of [this.#previousBucket, this.#currentBucket]) {
+      if (bucket === null || bucket.second < this.#currentBucket.second - 1) continue
       for (let index = 0; index < bucket.count; index++) {
         const hash = bucket.hashes[index] ?? 0
         expected.set(hash, (expected.get(hash) ?? 0) + 1)
       }
     }
-    this.#expected = expected
-    this.#hasOverlap = !this.#hasRunLines
+    this.#expectedRepeats = expected
+    this.#isContiguous = !this.#hasLinesSinceStart
   }
 
   /**
@@ -66,24 +66,24 @@ export class SeenLines {
    */
   add(line: Uint8Array, time: LineTime): 'new' | 'repeat' | 'gap' {
     const hash = hashBytes(line)
-    if (this.#expected !== null) {
-      const count = this.#expected.get(hash) ?? 0
+    if (this.#expectedRepeats !== null) {
+      const count = this.#expectedRepeats.get(hash) ?? 0
       if (count > 0) {
-        if (count === 1) this.#expected.delete(hash)
-        else this.#expected.set(hash, count - 1)
-        if (hash === this.#lastHash) this.#hasOverlap = true
-        this.#hasRunLines = true
-        if (this.#expected.size === 0) this.#expected = null
+        if (count === 1) this.#expectedRepeats.delete(hash)
+        else this.#expectedRepeats.set(hash, count - 1)
+        if (hash === this.#lastHash) this.#isContiguous = true
+        this.#hasLinesSinceStart = true
+        if (this.#expectedRepeats.size === 0) this.#expectedRepeats = null
         return 'repeat'
       }
       if (this.#firstTime !== null && isBefore(time, this.#firstTime)) return 'repeat'
     }
-    const isGap = !this.#hasOverlap
-    this.#hasOverlap = true
+    const isGap = !this.#isContiguous
+    this.#isContiguous = true
     const hasTimestamp = time.prefixLength > 0
     if (hasTimestamp) {
       this.#firstTime ??= time
-      this.#hasRunLines = true
+      this.#hasLinesSinceStart = true
       this.#storeHash(hash, time.second)
     }
     return isGap ? 'gap' : 'new'
@@ -91,7 +91,7 @@ export class SeenLines {
 
   /** Whether the last known line has not been repeated since `resume`. */
   get hasGap(): boolean {
-    return !this.#hasOverlap
+    return !this.#isContiguous
   }
 
   takeWarning(): string {
@@ -117,18 +117,19 @@ export class SeenLines {
   }
 
   #getBucket(second: number): Bucket {
-    const last = this.#last
-    if (last?.second === second) return last
+    const current = this.#currentBucket
+    if (current?.second === second) return current
     // stdout and stderr can be slightly out of order.
-    if (last !== null && second === last.second - 1) {
-      this.#previous = this.#previous?.second === second ? this.#previous : createBucket(second)
-      return this.#previous
+    if (current !== null && second === current.second - 1) {
+      this.#previousBucket =
+        this.#previousBucket?.second === second ? this.#previousBucket : createBucket(second)
+      return this.#previousBucket
     }
-    if (last !== null && second < last.second)
-      this.#warning = `The node's clock moved back by ${last.second - second} s. Some lines may repeat after reconnecting.`
-    this.#previous = last
-    this.#last = createBucket(second)
-    return this.#last
+    if (current !== null && second < current.second)
+      this.#warning = `The node's clock moved back by ${current.second - second} s. Some lines may repeat after reconnecting.`
+    this.#previousBucket = current
+    this.#currentBucket = createBucket(second)
+    return this.#currentBucket
   }
 }
 

@@ -1,14 +1,14 @@
-import type { Slicer } from '#main/cluster/watch/index.ts'
+import type { TimeSlicer } from '#main/cluster/watch/index.ts'
 import { ContextLines } from '#shared/logs/contextLines.ts'
 import type { CompiledFilter } from '#shared/logs/filter.ts'
-import { type Block, levelName, markCode } from './block.ts'
+import { type Block, levelName, markerCode } from './block.ts'
 import { ClockThrottle } from './clockThrottle.ts'
 import { toSearchText } from './decodeLine.ts'
 import type { LineStore } from './lineStore.ts'
 import { NumberList } from './numberList.ts'
 
 /** The log entries that pass a filter, computed incrementally. */
-export interface Selection {
+export interface FilteredLines {
   /** Number of selected entries that are still buffered. */
   readonly length: number
   /** Number of selected entries that have been evicted. */
@@ -27,18 +27,18 @@ export interface Selection {
 }
 
 /** @param onChange called when more entries are selected */
-export function createSelection(
+export function filterLines(
   store: LineStore,
   filter: CompiledFilter,
-  slicer: Slicer,
+  slicer: TimeSlicer,
   onChange: () => void,
-): Selection {
+): FilteredLines {
   return filter.isEmpty
     ? new UnfilteredSelection(store)
     : new FilteredSelection(store, filter, slicer, onChange)
 }
 
-class UnfilteredSelection implements Selection {
+class UnfilteredSelection implements FilteredLines {
   readonly #store: LineStore
   readonly #initialSeq: number
 
@@ -80,31 +80,31 @@ class UnfilteredSelection implements Selection {
   }
 }
 
-class FilteredSelection implements Selection {
+class FilteredSelection implements FilteredLines {
   readonly #store: LineStore
   readonly #filter: CompiledFilter
-  readonly #slicer: Slicer
+  readonly #slicer: TimeSlicer
   readonly #onChange: () => void
-  readonly #context: ContextLines
+  readonly #contextLines: ContextLines
   /** Encoded as `seq * 2`, plus 1 for context lines. */
-  readonly #list = new NumberList()
+  readonly #entries = new NumberList()
   #position: number
   #isRunning = false
   #isClosed = false
   evictedCount = 0
 
-  constructor(store: LineStore, filter: CompiledFilter, slicer: Slicer, onChange: () => void) {
+  constructor(store: LineStore, filter: CompiledFilter, slicer: TimeSlicer, onChange: () => void) {
     this.#store = store
     this.#filter = filter
     this.#slicer = slicer
     this.#onChange = onChange
-    this.#context = new ContextLines(filter.contextLines)
+    this.#contextLines = new ContextLines(filter.contextLines)
     this.#position = store.firstSeq
     this.advance()
   }
 
   get length(): number {
-    return this.#list.length
+    return this.#entries.length
   }
 
   get position(): number {
@@ -112,15 +112,15 @@ class FilteredSelection implements Selection {
   }
 
   at(index: number): number {
-    return Math.floor(this.#list.at(index) / 2)
+    return Math.floor(this.#entries.at(index) / 2)
   }
 
   isContext(index: number): boolean {
-    return this.#list.at(index) % 2 === 1
+    return this.#entries.at(index) % 2 === 1
   }
 
   lowerBound(seq: number): number {
-    return this.#list.lowerBound(seq * 2)
+    return this.#entries.lowerBound(seq * 2)
   }
 
   advance(): void {
@@ -136,9 +136,9 @@ class FilteredSelection implements Selection {
   async #run(): Promise<void> {
     this.#isRunning = true
     while (!this.#isClosed && this.#position < this.#store.endSeq) {
-      const previousLength = this.#list.length
+      const previousLength = this.#entries.length
       this.#filterSlice()
-      if (this.#list.length !== previousLength) this.#onChange()
+      if (this.#entries.length !== previousLength) this.#onChange()
       await this.#slicer.pause()
       this.#dropEvicted()
     }
@@ -149,7 +149,7 @@ class FilteredSelection implements Selection {
   #filterSlice(): void {
     const throttle = new ClockThrottle()
     while (this.#position < this.#store.endSeq) {
-      const block = this.#store.block(this.#position)
+      const block = this.#store.blockAt(this.#position)
       const end = block.endSeq
       while (this.#position < end) {
         const seq = this.#position++
@@ -161,27 +161,27 @@ class FilteredSelection implements Selection {
 
   #dropEvicted(): void {
     const first = this.#store.firstSeq
-    this.evictedCount += this.#list.dropBelow(first * 2)
+    this.evictedCount += this.#entries.dropBelow(first * 2)
     if (this.#position >= first) return
     this.#position = first
-    this.#context.dropBefore(first)
+    this.#contextLines.dropBefore(first)
   }
 
   #filterEntry(block: Block, seq: number): void {
     const { hiddenSources } = this.#filter
     if (hiddenSources.size > 0 && hiddenSources.has(block.source(seq))) return
-    if (block.code(seq) === markCode) {
-      this.#context.dropBefore(seq)
-      this.#list.push(seq * 2)
+    if (block.levelCode(seq) === markerCode) {
+      this.#contextLines.dropBefore(seq)
+      this.#entries.push(seq * 2)
     } else if (this.#matches(block, seq)) {
-      for (const contextSeq of this.#context.addMatch()) this.#list.push(contextSeq * 2 + 1)
-      this.#list.push(seq * 2)
-    } else if (this.#context.addNonMatch(seq)) this.#list.push(seq * 2 + 1)
+      for (const contextSeq of this.#contextLines.addMatch()) this.#entries.push(contextSeq * 2 + 1)
+      this.#entries.push(seq * 2)
+    } else if (this.#contextLines.addNonMatch(seq)) this.#entries.push(seq * 2 + 1)
   }
 
   #matches(block: Block, seq: number): boolean {
     const { levels, matchesText, matchesFields } = this.#filter
-    if (levels !== null && !levels.has(levelName(block.code(seq)))) return false
+    if (levels !== null && !levels.has(levelName(block.levelCode(seq)))) return false
     if (matchesText === null && matchesFields === null) return true
     const text = toSearchText(block.text(seq))
     return (matchesText === null || matchesText(text)) && (matchesFields === null || matchesFields(text))

@@ -1,20 +1,20 @@
 import type { ViewDependencies } from '#main/cluster/live/index.ts'
-import type { Slicer } from '#main/cluster/watch/index.ts'
+import type { TimeSlicer } from '#main/cluster/watch/index.ts'
 import type { Timer } from '#shared/async/index.ts'
 import { type AppErrorBody, isAppError } from '#shared/errors/index.ts'
-import type { Contract, LogView, ParamsOf, PodLogFrame, StreamSource } from '#shared/ipc/index.ts'
-import { LineKeys } from './keys.ts'
+import type { Contract, LogViewParams, ParamsOf, PodLogFrame, StreamSource } from '#shared/ipc/index.ts'
+import { JsonKeySampler } from './keys.ts'
 import { LineStore, type StoreLimits } from './lineStore.ts'
 import { LineRate } from './rate.ts'
-import { Sources } from './sources.ts'
-import { TargetPods } from './targets.ts'
-import { LinesView, levelCounts } from './view.ts'
+import { LogSources } from './sources.ts'
+import { LogTargetWatcher } from './targets.ts'
+import { getLevelCounts, LinesView } from './view.ts'
 
 export type FollowParams = ParamsOf<Contract['logs.follow']>
 
 export interface SessionDependencies extends ViewDependencies {
   readonly random: () => number
-  readonly slicer: Slicer
+  readonly slicer: TimeSlicer
   readonly limits: StoreLimits
   /** Snapshot logs are static and cannot be followed. */
   readonly isSnapshot: (context: string) => boolean
@@ -30,24 +30,24 @@ const openRetryMs = 500
 const rateIntervalMs = 1000
 
 /** A log session, with its sources, line buffer and view. */
-export class LogSession implements StreamSource<{ readonly view: LogView }, PodLogFrame> {
+export class LogSession implements StreamSource<{ readonly view: LogViewParams }, PodLogFrame> {
   readonly store: LineStore
   readonly view: LinesView
   readonly #params: FollowParams
   readonly #deps: SessionDependencies
   readonly #notify: () => void
   readonly #rate = new LineRate()
-  readonly #keys = new LineKeys()
+  readonly #keySampler = new JsonKeySampler()
   readonly #timers = new Map<string, Timer>()
-  #targets: TargetPods | null = null
-  #sources: Sources | null = null
+  #targetPods: LogTargetWatcher | null = null
+  #sources: LogSources | null = null
   #openError: AppErrorBody | null = null
   #notifiedAt = Number.NEGATIVE_INFINITY
   #isChanged = true
   #isClosed = false
   /** Lines received in the current event loop iteration. */
   #newLineCount = 0
-  #isAdvancing = false
+  #isUpdateScheduled = false
 
   /** @throws AppError `invalid` for an invalid filter or search */
   constructor(params: FollowParams, deps: SessionDependencies, notify: () => void) {
@@ -63,9 +63,9 @@ export class LogSession implements StreamSource<{ readonly view: LogView }, PodL
   take(): PodLogFrame | undefined {
     if (!this.#isChanged || this.#isClosed) return undefined
     this.#isChanged = false
-    const rate = this.#rate.perSecond(this.#deps.clock.elapsed())
+    const linesPerSecond = this.#rate.perSecond(this.#deps.clock.elapsed())
     // Refresh later so that the rate drops to zero if lines stop arriving.
-    if (rate > 0) this.#scheduleOnce('rate', rateIntervalMs, () => this.#markChanged())
+    if (linesPerSecond > 0) this.#scheduleOnce('rate', rateIntervalMs, () => this.#markChanged())
     return {
       sources: this.#sources?.list ?? [],
       problems: this.#collectProblems(),
@@ -73,13 +73,13 @@ export class LogSession implements StreamSource<{ readonly view: LogView }, PodL
       bufferedCount: this.store.lineCount,
       droppedCount: this.store.droppedLines,
       bytes: this.store.bytes,
-      rate,
-      keys: this.#keys.top,
-      levels: levelCounts(this.store),
+      linesPerSecond,
+      jsonKeys: this.#keySampler.topKeys,
+      levelCounts: getLevelCounts(this.store),
     }
   }
 
-  update({ view }: { readonly view: LogView }): void {
+  update({ view }: { readonly view: LogViewParams }): void {
     this.view.update(view)
     this.#isChanged = true
     this.#notifiedAt = Number.NEGATIVE_INFINITY
@@ -102,7 +102,7 @@ export class LogSession implements StreamSource<{ readonly view: LogView }, PodL
     for (const timer of this.#timers.values()) timer.cancel()
     this.view.close()
     this.#sources?.close()
-    this.#targets?.close()
+    this.#targetPods?.close()
   }
 
   #open(): void {
@@ -111,20 +111,20 @@ export class LogSession implements StreamSource<{ readonly view: LogView }, PodL
     try {
       const api = contexts.get(context)
       this.#openError = null
-      this.#sources = new Sources({
+      this.#sources = new LogSources({
         ...{ api, clock, random, slicer, onInternalError },
-        options: isSnapshot(context) ? { ...options, follow: false } : options,
+        logOptions: isSnapshot(context) ? { ...options, follow: false } : options,
         onLine: (source, { bytes, time, truncatedBytes }) =>
           this.#addLine(source, bytes, time.prefixLength, truncatedBytes),
-        onMark: mark => {
-          this.store.addMark(mark)
-          this.#advance()
+        onMarker: marker => {
+          this.store.addMarker(marker)
+          this.#scheduleViewUpdate()
         },
         onChange: () => this.#markChanged(),
       })
       const schedulePodSync = (): void =>
         this.#scheduleOnce('syncPods', podSyncDelayMs, () => this.#syncPods())
-      this.#targets = new TargetPods(target, { api, watches, clock, onChange: schedulePodSync })
+      this.#targetPods = new LogTargetWatcher(target, { api, watches, clock, onChange: schedulePodSync })
       schedulePodSync()
     } catch (error) {
       if (!isAppError(error)) throw error
@@ -135,28 +135,28 @@ export class LogSession implements StreamSource<{ readonly view: LogView }, PodL
   }
 
   #syncPods(): void {
-    if (this.#targets?.isSynced === true) this.#sources?.sync(this.#targets.pods)
+    if (this.#targetPods?.isSynced === true) this.#sources?.sync(this.#targetPods.pods)
     this.#markChanged()
   }
 
   #collectProblems(): readonly AppErrorBody[] {
     const openErrors = this.#openError === null ? [] : [this.#openError]
-    return [...openErrors, ...(this.#targets?.problems ?? []), ...(this.#sources?.problems ?? [])]
+    return [...openErrors, ...(this.#targetPods?.problems ?? []), ...(this.#sources?.problems ?? [])]
   }
 
-  #addLine(source: number, bytes: Buffer, prefixLength: number, truncatedBytes: number): void {
-    this.store.addLine(source, bytes, prefixLength, truncatedBytes)
-    this.#keys.sample(bytes, prefixLength)
+  #addLine(sourceId: number, bytes: Buffer, prefixLength: number, truncatedBytes: number): void {
+    this.store.addLine(sourceId, bytes, prefixLength, truncatedBytes)
+    this.#keySampler.sample(bytes, prefixLength)
     this.#newLineCount++
-    this.#advance()
+    this.#scheduleViewUpdate()
   }
 
   /** Updates the view at most once per event loop iteration. */
-  #advance(): void {
-    if (this.#isAdvancing) return
-    this.#isAdvancing = true
+  #scheduleViewUpdate(): void {
+    if (this.#isUpdateScheduled) return
+    this.#isUpdateScheduled = true
     setImmediate(() => {
-      this.#isAdvancing = false
+      this.#isUpdateScheduled = false
       if (this.#isClosed) return
       this.#rate.add(this.#newLineCount, this.#deps.clock.elapsed())
       this.#newLineCount = 0

@@ -4,14 +4,14 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { createApi } from '#main/cluster/api/index.ts'
-import { Slicer } from '#main/cluster/watch/index.ts'
+import { TimeSlicer } from '#main/cluster/watch/index.ts'
 import { createSettings } from '#main/platform/settings/store.ts'
 import { systemClock } from '#shared/async/index.ts'
 import type { LogOptions } from '#shared/ipc/index.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
-import { createTestContext, json, openTestSession, TestServer } from '#test/support/session/index.ts'
+import { createTestContext, openTestSession, sendJson, TestServer } from '#test/support/session/index.ts'
 import { type PodRecord, toPodRecord } from './pods.ts'
-import { Sources } from './sources.ts'
+import { LogSources } from './sources.ts'
 
 const runningStatus = { state: { running: {} }, restartCount: 0 }
 
@@ -48,10 +48,10 @@ const defaultOptions: LogOptions = {
 
 let folder: string
 let server: TestServer
-let sources: Sources
+let sources: LogSources
 let closeAll: () => void
 const lines: [number, string][] = []
-const marks: string[] = []
+const markers: string[] = []
 /** Initial log content by Pod name. */
 const logs = new Map<string, string>()
 const openResponses = new Set<ServerResponse>()
@@ -63,7 +63,7 @@ beforeEach(async () => {
     const [, name] = /\/pods\/([^/]+)\/log\?/.exec(url) ?? []
     if (name === undefined) return false
     if (name === 'gone')
-      return json(response, 404, { kind: 'Status', message: 'pods "gone" not found', code: 404 })
+      return sendJson(response, 404, { kind: 'Status', message: 'pods "gone" not found', code: 404 })
     response.writeHead(200)
     response.flushHeaders()
     const since = new URL(url, 'http://x').searchParams.get('sinceTime') ?? ''
@@ -77,7 +77,7 @@ beforeEach(async () => {
     return true
   }
   lines.length = 0
-  marks.length = 0
+  markers.length = 0
   logs.clear()
 })
 afterEach(async () => {
@@ -90,15 +90,15 @@ function createSources(overrides: Partial<LogOptions> = {}): void {
   const settings = createSettings(path.join(folder, 'settings.json'), { clock: systemClock })
   const session = openTestSession(createTestContext(`http://127.0.0.1:${server.port}`), { settings })
   const api = createApi(session, { clock: systemClock })
-  const instance = new Sources({
+  const instance = new LogSources({
     api,
     // Makes the merge timeout ten times longer, in case the machine is busy.
     clock: { ...systemClock, elapsed: () => systemClock.elapsed() / 10 },
     random: () => 0,
-    slicer: new Slicer(),
-    options: { ...defaultOptions, ...overrides },
+    slicer: new TimeSlicer(),
+    logOptions: { ...defaultOptions, ...overrides },
     onLine: (source, { bytes, time }) => lines.push([source, bytes.toString('utf8', time.prefixLength)]),
-    onMark: ({ text }) => marks.push(text),
+    onMarker: ({ text }) => markers.push(text),
     onChange: () => undefined,
     onInternalError: error => expect.unreachable(String(error)),
   })
@@ -174,7 +174,7 @@ it('announces new and recreated Pods and reads them from the start', async () =>
   await waitFor(() => expect(lines).toHaveLength(1))
   syncPods(pod('one'), pod('two'))
   await waitFor(() => expect(openResponses.size).toBe(2))
-  expect(marks).toEqual(['Now following Pod two.'])
+  expect(markers).toEqual(['Now following Pod two.'])
   expect(server.requests.at(-1)?.url).not.toContain('tailLines')
   syncPods(pod('one'))
   for (const response of [...openResponses]) response.end()
@@ -182,7 +182,7 @@ it('announces new and recreated Pods and reads them from the start', async () =>
   const recreated = pod('two')
   sources.sync([toPodRecord(pod('one')), { ...toPodRecord(recreated), uid: 'new-uid' } satisfies PodRecord])
   await waitFor(() => expect(sources.list.find(({ pod: name }) => name === 'two')?.phase).toBe('live'))
-  expect(marks).toContain('Pod two was recreated.')
+  expect(markers).toContain('Pod two was recreated.')
   expect(sources.list).toHaveLength(2)
 })
 

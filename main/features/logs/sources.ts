@@ -1,8 +1,8 @@
 import type { ApiClient } from '#main/cluster/api/index.ts'
-import type { Slicer } from '#main/cluster/watch/index.ts'
+import type { TimeSlicer } from '#main/cluster/watch/index.ts'
 import type { Clock } from '#shared/async/index.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
-import type { LogMark, LogOptions, LogSource } from '#shared/ipc/index.ts'
+import type { LogNotice, LogOptions, LogSource } from '#shared/ipc/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { Follower } from './follower.ts'
 import type { ContainerRecord, PodRecord } from './pods.ts'
@@ -22,19 +22,19 @@ interface Source extends Pick<LogSource, 'id' | 'namespace' | 'pod' | 'container
   follower: Follower | null
 }
 
-interface Tail {
+interface InitialMerge {
   readonly merge: TailMerge
   readonly merged: Promise<void>
 }
 
-export interface SourcesOptions {
+export interface LogSourcesOptions {
   readonly api: ApiClient
   readonly clock: Clock
   readonly random: () => number
-  readonly slicer: Slicer
-  readonly options: LogOptions
+  readonly slicer: TimeSlicer
+  readonly logOptions: LogOptions
   readonly onLine: (source: number, line: TailLine) => void
-  readonly onMark: (mark: Pick<LogMark, 'source' | 'text' | 'tone'>) => void
+  readonly onMarker: (mark: Pick<LogNotice, 'source' | 'text' | 'tone'>) => void
   readonly onChange: () => void
   readonly onInternalError: (error: unknown) => void
 }
@@ -48,8 +48,8 @@ interface Candidate {
 }
 
 /** Tracks the followed containers as Pods are added and removed. */
-export class Sources {
-  readonly #options: SourcesOptions
+export class LogSources {
+  readonly #options: LogSourcesOptions
   readonly #sources = new Map<string, Source>()
   #nextId = 0
   #merge: TailMerge | null = null
@@ -61,7 +61,7 @@ export class Sources {
   #skippedCount = 0
   #isClosed = false
 
-  constructor(options: SourcesOptions) {
+  constructor(options: LogSourcesOptions) {
     this.#options = options
   }
 
@@ -100,7 +100,7 @@ export class Sources {
     const added = pending.slice(0, freeSlots).sort(byName)
     if (!hasStarted) this.#startInitial(added)
     else for (const candidate of added) this.#addSource(candidate, null)
-    if (hasStarted) this.#announce(added)
+    if (hasStarted) this.#addNewPodsMarker(added)
     this.#pruneFinished()
   }
 
@@ -111,7 +111,7 @@ export class Sources {
   }
 
   #getCandidates(pods: readonly PodRecord[]): readonly Candidate[] {
-    const { containers, isAll } = this.#options.options
+    const { containers, isAll } = this.#options.logOptions
     return pods.flatMap(pod =>
       pod.containers
         .filter(({ name, kind }) =>
@@ -129,9 +129,9 @@ export class Sources {
   /** Starts the initial containers and merges their first lines by timestamp. */
   #startInitial(added: readonly Candidate[]): void {
     this.#hasStarted = true
-    const { clock, slicer, options, onLine } = this.#options
-    const started = added.filter(({ container }) => container.run !== null)
-    if (started.length < 2 || options.tail === 0) {
+    const { clock, slicer, logOptions, onLine } = this.#options
+    const started = added.filter(({ container }) => container.restartCount !== null)
+    if (started.length < 2 || logOptions.tail === 0) {
       for (const candidate of added) this.#addSource(candidate, null)
       return
     }
@@ -150,7 +150,7 @@ export class Sources {
     })
   }
 
-  #addSource({ key, pod, container }: Candidate, tail: Tail | null): void {
+  #addSource({ key, pod, container }: Candidate, tail: InitialMerge | null): void {
     const source: Source = {
       id: this.#nextId++,
       namespace: pod.namespace,
@@ -168,7 +168,7 @@ export class Sources {
     this.#follow(source, container, tail)
   }
 
-  #follow(source: Source, container: ContainerRecord, tail: Tail | null): void {
+  #follow(source: Source, container: ContainerRecord, tail: InitialMerge | null): void {
     const { api, onChange } = this.#options
     const { id, namespace, pod } = source
     const follower = new Follower(container, source.uid, {
@@ -182,7 +182,7 @@ export class Sources {
           source.lineCount++
           this.#options.onLine(id, { bytes, time, truncatedBytes })
         },
-        onMark: (text, tone) => this.#options.onMark({ source: id, text, tone }),
+        onMarker: (text, tone) => this.#options.onMarker({ source: id, text, tone }),
         onPhase: (phase, reason) => {
           source.phase = phase
           source.reason = reason
@@ -211,7 +211,7 @@ export class Sources {
     const isRecreated = candidate !== undefined && candidate.pod.uid !== source.uid
     if (candidate !== undefined) source.uid = candidate.pod.uid
     if (isRecreated && isFinished(source.phase)) {
-      this.#options.onMark({
+      this.#options.onMarker({
         source: source.id,
         tone: 'unknown',
         text: `Pod ${source.pod} was recreated.`,
@@ -221,12 +221,12 @@ export class Sources {
   }
 
   /** Adds one marker for all Pods that were added together. */
-  #announce(added: readonly Candidate[]): void {
+  #addNewPodsMarker(added: readonly Candidate[]): void {
     const names = [...new Set(added.map(({ pod }) => pod.name))]
     if (names.length === 0) return
     const firstNames = names.slice(0, 3).join(', ')
     const suffix = names.length > 3 ? ` and ${names.length - 3} more` : ''
-    this.#options.onMark({
+    this.#options.onMarker({
       source: null,
       tone: 'good',
       text: `Now following ${names.length === 1 ? 'Pod' : 'Pods'} ${firstNames}${suffix}.`,

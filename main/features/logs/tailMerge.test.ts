@@ -1,20 +1,20 @@
 import { Buffer } from 'node:buffer'
 import { expect, it, vi } from 'vitest'
-import { Slicer } from '#main/cluster/watch/index.ts'
+import { TimeSlicer } from '#main/cluster/watch/index.ts'
 import { systemClock } from '#shared/async/index.ts'
 import { type TailInput, TailMerge } from './tailMerge.ts'
 
-const pushLine = (input: TailInput, time: number, length = 1): void =>
+const pushLine = (input: TailInput, second: number, lineBytes = 1): void =>
   input.push({
-    bytes: Buffer.alloc(length),
+    bytes: Buffer.alloc(lineBytes),
     truncatedBytes: 0,
-    time: { prefixLength: 0, second: time, nanosecond: 0 },
+    time: { prefixLength: 0, second, nanosecond: 0 },
   })
 
 /** Pushes lines until the input is full and returns their count. */
-async function fill(input: TailInput, length: number): Promise<number> {
+async function fill(input: TailInput, lineBytes: number): Promise<number> {
   for (let count = 1; count < 10_000; count++) {
-    pushLine(input, count, length)
+    pushLine(input, count, lineBytes)
     const hasSpace = await Promise.race([
       input.waitForSpace().then(() => true),
       Promise.resolve().then(() => false),
@@ -26,7 +26,7 @@ async function fill(input: TailInput, length: number): Promise<number> {
 
 it('merges lines in timestamp order', async () => {
   const emitted: [number, number][] = []
-  const merge = new TailMerge(systemClock, new Slicer(), (source, { time }) =>
+  const merge = new TailMerge(systemClock, new TimeSlicer(), (source, { time }) =>
     emitted.push([source, time.second]),
   )
   const [a, b] = [merge.add(0), merge.add(1)]
@@ -51,18 +51,21 @@ it.each([
   [1024, 1024],
   [100_000, 11],
   [1024 * 1024, 1],
-])('pauses an input of %d-byte lines at line %d (limits: 1 MiB or 2,000 lines)', async (length, capacity) => {
-  const emit = vi.fn()
-  const merge = new TailMerge(systemClock, new Slicer(), emit)
-  const [fullInput, idleInput] = [merge.add(0), merge.add(1)]
-  const done = merge.run()
-  expect(await fill(fullInput, length)).toBe(capacity)
-  expect(emit).not.toHaveBeenCalled()
-  const spaceAvailable = fullInput.waitForSpace()
-  idleInput.end()
-  // Resolves once all buffered lines have been emitted.
-  await spaceAvailable
-  expect(emit).toHaveBeenCalledTimes(capacity)
-  fullInput.end()
-  await done
-})
+])(
+  'pauses an input of %d-byte lines at line %d (limits: 1 MiB or 2,000 lines)',
+  async (lineBytes, capacity) => {
+    const emit = vi.fn()
+    const merge = new TailMerge(systemClock, new TimeSlicer(), emit)
+    const [fullInput, idleInput] = [merge.add(0), merge.add(1)]
+    const done = merge.run()
+    expect(await fill(fullInput, lineBytes)).toBe(capacity)
+    expect(emit).not.toHaveBeenCalled()
+    const spaceAvailable = fullInput.waitForSpace()
+    idleInput.end()
+    // Resolves once all buffered lines have been emitted.
+    await spaceAvailable
+    expect(emit).toHaveBeenCalledTimes(capacity)
+    fullInput.end()
+    await done
+  },
+)

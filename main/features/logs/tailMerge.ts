@@ -1,4 +1,4 @@
-import type { Slicer } from '#main/cluster/watch/index.ts'
+import type { TimeSlicer } from '#main/cluster/watch/index.ts'
 import type { Clock } from '#shared/async/index.ts'
 import type { LineTime } from './timestamps.ts'
 
@@ -28,13 +28,13 @@ export interface TailInput {
  */
 export class TailMerge {
   readonly #clock: Clock
-  readonly #slicer: Slicer
+  readonly #slicer: TimeSlicer
   readonly #emit: (source: number, line: TailLine) => void
-  readonly #inputs: Input[] = []
+  readonly #inputs: BufferedInput[] = []
   #wake: () => void = () => undefined
   #isClosed = false
 
-  constructor(clock: Clock, slicer: Slicer, emit: (source: number, line: TailLine) => void) {
+  constructor(clock: Clock, slicer: TimeSlicer, emit: (source: number, line: TailLine) => void) {
     this.#clock = clock
     this.#slicer = slicer
     this.#emit = emit
@@ -42,7 +42,7 @@ export class TailMerge {
 
   /** Must be called before `run`. */
   add(source: number): TailInput {
-    const input = new Input(source, this.#clock.elapsed(), () => {
+    const input = new BufferedInput(source, this.#clock.elapsed(), () => {
       input.lastActivityAt = this.#clock.elapsed()
       this.#wake()
     })
@@ -70,9 +70,9 @@ export class TailMerge {
   }
 
   /** Emits up to 200 lines in timestamp order, stopping when an input runs empty. */
-  #emitBatch(inputs: readonly Input[]): void {
+  #emitBatch(inputs: readonly BufferedInput[]): void {
     for (let count = 0; count < 200; count++) {
-      let earliest: Input | null = null
+      let earliest: BufferedInput | null = null
       for (const input of inputs) {
         if (input.isEmpty) continue
         if (earliest === null || isEarlier(input.head, earliest.head)) earliest = input
@@ -96,7 +96,7 @@ export class TailMerge {
   }
 }
 
-class Input implements TailInput {
+class BufferedInput implements TailInput {
   readonly source: number
   readonly #onChange: () => void
   /** A value of `clock.elapsed()`. */

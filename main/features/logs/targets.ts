@@ -12,7 +12,7 @@ const podResource = { group: '', version: 'v1', resource: 'pods' }
 /** Used if the user can get a Pod but cannot watch Pods. */
 const pollIntervalMs = 5000
 
-export interface TargetPodsOptions {
+export interface LogTargetWatcherOptions {
   readonly api: ApiClient
   readonly watches: Pick<Watches, 'objects' | 'share'>
   readonly clock: Clock
@@ -21,22 +21,22 @@ export interface TargetPodsOptions {
 }
 
 /** Watches the Pods whose logs are shown. If an owner selects them, also watches its selector. */
-export class TargetPods {
+export class LogTargetWatcher {
   readonly #target: LogTarget
-  readonly #options: TargetPodsOptions
+  readonly #options: LogTargetWatcherOptions
   #ownerWatch: ObjectWatch | null = null
   #podWatch: {
-    readonly share: SharedWatch<SummaryStore<PodRecord>>
+    readonly watch: SharedWatch<SummaryStore<PodRecord>>
     readonly stop: () => void
     readonly key: string
   } | null = null
-  #problem: AppErrorBody | null = null
+  #ownerError: AppErrorBody | null = null
   /** Set when a single Pod is polled because watching is forbidden. */
   #polledPod: PodRecord | null = null
-  #timer: Timer | null = null
+  #pollTimer: Timer | null = null
   readonly #abortController = new AbortController()
 
-  constructor(target: LogTarget, options: TargetPodsOptions) {
+  constructor(target: LogTarget, options: LogTargetWatcherOptions) {
     this.#target = target
     this.#options = options
     if (target.type === 'selector') this.#watchPods(target.namespace, target.labelSelector, '')
@@ -46,22 +46,22 @@ export class TargetPods {
 
   /** True once the initial Pod list has loaded. */
   get isSynced(): boolean {
-    return this.#podWatch?.share.isSynced === true || this.#polledPod !== null
+    return this.#podWatch?.watch.isSynced === true || this.#polledPod !== null
   }
 
   get pods(): readonly PodRecord[] {
     if (this.#polledPod !== null) return [this.#polledPod]
-    return [...(this.#podWatch?.share.store.summaries.values() ?? [])]
+    return [...(this.#podWatch?.watch.store.summaries.values() ?? [])]
   }
 
   get problems(): readonly AppErrorBody[] {
-    const watchError = this.#polledPod === null ? errorOf(this.#podWatch?.share.phase.get()) : null
-    return [this.#problem, watchError].filter(problem => problem !== null)
+    const watchError = this.#polledPod === null ? errorOf(this.#podWatch?.watch.phase.get()) : null
+    return [this.#ownerError, watchError].filter(problem => problem !== null)
   }
 
   close(): void {
     this.#abortController.abort()
-    this.#timer?.cancel()
+    this.#pollTimer?.cancel()
     this.#releasePods()
     this.#ownerWatch?.release()
     this.#ownerWatch = null
@@ -72,20 +72,20 @@ export class TargetPods {
     if (this.#podWatch?.key === key) return
     this.#releasePods()
     const target = { resource: podResource, namespace, labelSelector, fieldSelector }
-    const share = this.#options.watches.share(this.#options.api, target, podStoreFactory)
-    const stops = [
-      share.store.subscribe(this.#options.onChange),
-      share.phase.subscribe(phase => {
-        if (phase.phase === 'denied') this.#poll()
+    const watch = this.#options.watches.share(this.#options.api, target, podStoreFactory)
+    const unsubscribers = [
+      watch.store.subscribe(this.#options.onChange),
+      watch.phase.subscribe(phase => {
+        if (phase.phase === 'denied') this.#startPolling()
         this.#options.onChange()
       }),
     ]
-    this.#podWatch = { share, key, stop: () => stops.forEach(stop => void stop()) }
+    this.#podWatch = { watch, key, stop: () => unsubscribers.forEach(stop => void stop()) }
   }
 
   #releasePods(): void {
     this.#podWatch?.stop()
-    this.#podWatch?.share.release()
+    this.#podWatch?.watch.release()
     this.#podWatch = null
   }
 
@@ -107,20 +107,20 @@ export class TargetPods {
     const { context } = this.#options.api
     if (owner === undefined) {
       const message = `${name} was not found, so its Pods are unknown.`
-      this.#problem = error ?? (watch.isSynced ? { kind: 'gone', context, message } : null)
+      this.#ownerError = error ?? (watch.isSynced ? { kind: 'gone', context, message } : null)
       return
     }
     const selector = podSelectorQuery(owner)
     const message = `${owner.kind} ${name} has no label selector. Open the logs of one of its Pods instead.`
-    this.#problem = selector === null ? { kind: 'invalid', message, context } : error
+    this.#ownerError = selector === null ? { kind: 'invalid', message, context } : error
     if (selector !== null) this.#watchPods(owner.metadata.namespace ?? '', selector, '')
   }
 
   /** Falls back to GET requests for a single Pod when watching is forbidden. */
-  #poll(): void {
+  #startPolling(): void {
     const target = this.#target
-    if (target.type !== 'object' || !isPod(target.ref) || this.#timer !== null) return
-    const read = async (): Promise<void> => {
+    if (target.type !== 'object' || !isPod(target.ref) || this.#pollTimer !== null) return
+    const poll = async (): Promise<void> => {
       try {
         this.#polledPod = toPodRecord(await this.#options.api.get(target.ref, this.#abortController.signal))
       } catch (error) {
@@ -129,9 +129,9 @@ export class TargetPods {
       }
       if (this.#abortController.signal.aborted) return
       this.#options.onChange()
-      this.#timer = this.#options.clock.after(pollIntervalMs, () => void read())
+      this.#pollTimer = this.#options.clock.after(pollIntervalMs, () => void poll())
     }
-    this.#timer = this.#options.clock.after(0, () => void read())
+    this.#pollTimer = this.#options.clock.after(0, () => void poll())
   }
 }
 

@@ -19,16 +19,16 @@ export class TimestampParser {
   #hourStart = 0
 
   /** Parses the kubelet's RFC 3339 prefix, such as `2026-01-02T03:04:05.123Z`. The fraction is optional. */
-  read(bytes: Uint8Array): LineTime {
+  parse(bytes: Uint8Array): LineTime {
     // Check the `-`, `T` and `:` separators.
     if (bytes.length < 21 || bytes[4] !== 0x2d || bytes[10] !== 0x54 || bytes[13] !== 0x3a) return noTimestamp
     const dayKey =
       parseDigits(bytes, 0, 4) * 1e6 + parseDigits(bytes, 5, 2) * 1e4 + parseDigits(bytes, 8, 2) * 100
     const key = dayKey + parseDigits(bytes, 11, 2)
-    const second = parseDigits(bytes, 14, 2) * 60 + parseDigits(bytes, 17, 2)
-    if (!Number.isFinite(key) || !Number.isFinite(second)) return noTimestamp
+    const secondsIntoHour = parseDigits(bytes, 14, 2) * 60 + parseDigits(bytes, 17, 2)
+    if (!Number.isFinite(key) || !Number.isFinite(secondsIntoHour)) return noTimestamp
     if (key !== this.#hourKey) this.#cacheHour(key, bytes)
-    return this.#parseSuffix(bytes, this.#hourStart + second)
+    return this.#parseSuffix(bytes, this.#hourStart + secondsIntoHour)
   }
 
   #cacheHour(key: number, bytes: Uint8Array): void {
@@ -48,19 +48,23 @@ export class TimestampParser {
         scale = Math.floor(scale / 10)
       }
     }
-    const sign = bytes[index]
-    let offset = 0
-    if (sign === 0x5a) index++
-    else if (sign === 0x2b || sign === 0x2d) {
-      offset =
+    const zoneByte = bytes[index]
+    let offsetSeconds = 0
+    if (zoneByte === 0x5a) index++
+    else if (zoneByte === 0x2b || zoneByte === 0x2d) {
+      offsetSeconds =
         (parseDigits(bytes, index + 1, 2) * 60 + parseDigits(bytes, index + 4, 2)) *
-        (sign === 0x2d ? -60 : 60)
+        (zoneByte === 0x2d ? -60 : 60)
       index += 6
     } else return noTimestamp
     // An empty line may have no space after the timestamp.
     const isTerminated = index === bytes.length || bytes[index] === 0x20
-    if (!isTerminated || index > maxTimestampLength || !Number.isFinite(offset)) return noTimestamp
-    return { prefixLength: index === bytes.length ? index : index + 1, second: second - offset, nanosecond }
+    if (!isTerminated || index > maxTimestampLength || !Number.isFinite(offsetSeconds)) return noTimestamp
+    return {
+      prefixLength: index === bytes.length ? index : index + 1,
+      second: second - offsetSeconds,
+      nanosecond,
+    }
   }
 }
 

@@ -1,8 +1,8 @@
 import { Buffer } from 'node:buffer'
 import { getEventListeners } from 'node:events'
 import { describe, expect, it, vi } from 'vitest'
-import { Slicer } from '#main/cluster/watch/index.ts'
-import type { LogFilter, LogView } from '#shared/ipc/index.ts'
+import { TimeSlicer } from '#main/cluster/watch/index.ts'
+import type { LogFilter, LogViewParams } from '#shared/ipc/index.ts'
 import { reportBudget } from '#test/support/budget.ts'
 import { LineStore } from './lineStore.ts'
 import { LinesView } from './view.ts'
@@ -17,7 +17,10 @@ const emptyFilter: LogFilter = {
   hidden: [],
   around: 0, // Context lines around each match.
 }
-const viewOptions = (overrides: Partial<LogView> = {}, filter: Partial<LogFilter> = {}): LogView => ({
+const viewOptions = (
+  overrides: Partial<LogViewParams> = {},
+  filter: Partial<LogFilter> = {},
+): LogViewParams => ({
   window: { start: 'end', count: 10 },
   filter: { ...emptyFilter, ...filter },
   search: null,
@@ -27,7 +30,7 @@ const viewOptions = (overrides: Partial<LogView> = {}, filter: Partial<LogFilter
 const search = (text: string) => ({ text, isPattern: false, isCaseSensitive: false })
 
 /** Counts how often the time budget is checked. */
-class CountingSlicer extends Slicer {
+class CountingSlicer extends TimeSlicer {
   checks = 0
 
   override shouldYield(): boolean {
@@ -37,7 +40,7 @@ class CountingSlicer extends Slicer {
 }
 
 /** Pauses immediately and never resumes. */
-class BlockedSlicer extends Slicer {
+class BlockedSlicer extends TimeSlicer {
   override shouldYield(): boolean {
     return true
   }
@@ -65,7 +68,7 @@ describe('a filter', () => {
     view.update(viewOptions({}, { text: 'keep' }))
     addLine('keep 1')
     addLine('drop')
-    store.addMark({ source: 0, text: 'marker', tone: 'warning' })
+    store.addMarker({ source: 0, text: 'marker', tone: 'warning' })
     addLine('keep 2', 1)
     view.advance()
     await waitForTotal(3)
@@ -172,7 +175,7 @@ describe('a search', () => {
     const { view, addLine } = setUp()
     for (let line = 0; line < 1000; line++) addLine(`line ${line}${line % 100 === 50 ? ' here' : ''}`)
     view.update(viewOptions({ search: search('HERE') }))
-    await expect.poll(() => view.render().hitCount).toBe(10)
+    await expect.poll(() => view.render().matchCount).toBe(10)
     const signal = new AbortController().signal
     const find = (from: number, isBackward: boolean) => view.find(from, isBackward, signal)
     expect(await find(-1, false)).toBe(50)
@@ -182,11 +185,11 @@ describe('a search', () => {
     expect(await find(-1, true)).toBe(950)
     expect(await find(949, true)).toBe(850)
     expect(await find(49, true)).toBeNull()
-    expect(view.render().entries.every(entry => entry.type === 'line' && !entry.isHit)).toBe(true)
+    expect(view.render().entries.every(entry => entry.type === 'line' && !entry.isMatch)).toBe(true)
     view.update(viewOptions({ window: { start: 50, count: 1 }, search: search('here') }))
-    expect(view.render().entries[0]).toMatchObject({ isHit: true })
+    expect(view.render().entries[0]).toMatchObject({ isMatch: true })
     view.update(viewOptions())
-    expect([view.render().hitCount, await find(-1, false)]).toEqual([null, null])
+    expect([view.render().matchCount, await find(-1, false)]).toEqual([null, null])
   })
 
   it('stops immediately on abort', async () => {
@@ -244,12 +247,12 @@ describe('long lines', () => {
     const { view, addLine } = setUp()
     for (let line = 0; line < 40; line++) addLine(longLine(line))
     view.update(viewOptions({ ...largeWindow, search: search('here') }))
-    await vi.waitFor(() => expect(view.render().hitCount).toBe(40), { timeout: 20_000 })
-    expect(view.render().entries.every(entry => entry.type === 'line' && entry.isHit)).toBe(true)
+    await vi.waitFor(() => expect(view.render().matchCount).toBe(40), { timeout: 20_000 })
+    expect(view.render().entries.every(entry => entry.type === 'line' && entry.isMatch)).toBe(true)
   })
 
   it('render within the time budget while a search is active', async () => {
-    const measure = async (length: number): Promise<number> => {
+    const measureRenderMs = async (length: number): Promise<number> => {
       const { view, addLine } = setUp()
       const request = { text: '(x+)+y', isPattern: true, isCaseSensitive: true }
       for (let line = 0; line < 60; line++) addLine(JSON.stringify({ text: 'x'.repeat(length) }))
@@ -265,7 +268,12 @@ describe('long lines', () => {
       view.close()
       return Math.min(...Array.from({ length: 5 }, timeFrames))
     }
-    reportBudget('logs.long-line-frames', (await measure(60_000)) / (await measure(3000)), 'times', 9)
+    reportBudget(
+      'logs.long-line-frames',
+      (await measureRenderMs(60_000)) / (await measureRenderMs(3000)),
+      'times',
+      9,
+    )
   })
 })
 

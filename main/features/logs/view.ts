@@ -1,101 +1,99 @@
-import type { Slicer } from '#main/cluster/watch/index.ts'
-import { type LogLevelName, type LogView, logLevels, type PodLogFrame } from '#shared/ipc/index.ts'
+import type { TimeSlicer } from '#main/cluster/watch/index.ts'
+import { type LogLevelName, type LogViewParams, logLevels, type PodLogFrame } from '#shared/ipc/index.ts'
 import { compileFilter, compileSearch } from '#shared/logs/filter.ts'
 import { EntryRenderer } from './entries.ts'
 import { SearchHits } from './hits.ts'
 import type { LineStore } from './lineStore.ts'
-import { createSelection, type Selection } from './selection.ts'
+import { type FilteredLines, filterLines } from './selection.ts'
 
 export type ViewFrame = Pick<
   PodLogFrame,
-  'start' | 'entries' | 'total' | 'pending' | 'hitCount' | 'pausedLines'
+  'start' | 'entries' | 'total' | 'unscannedCount' | 'matchCount' | 'pausedLines'
 >
 
 /** A window onto the filtered lines of a store. While paused, it excludes new lines. */
 export class LinesView {
   readonly #store: LineStore
-  readonly #slicer: Slicer
+  readonly #slicer: TimeSlicer
   readonly #onChange: () => void
   readonly #renderer: EntryRenderer
-  #view: LogView
-  #selection: Selection
+  #params: LogViewParams
+  #filtered: FilteredLines
   #hits: SearchHits | null = null
   /** Window offset, including evicted entries, so that eviction does not scroll the view. */
   #start = 0
   #isFrameScheduled = false
   #isClosed = false
   /** While paused: the first hidden sequence number and the total line count at that time. */
-  #pausedAt: { readonly seq: number; readonly lines: number } | null = null
+  #pausedAt: { readonly seq: number; readonly lineCount: number } | null = null
 
   /** @throws AppError `invalid` for an invalid pattern */
-  constructor(store: LineStore, view: LogView, slicer: Slicer, onChange: () => void) {
+  constructor(store: LineStore, params: LogViewParams, slicer: TimeSlicer, onChange: () => void) {
     this.#store = store
     this.#slicer = slicer
     this.#onChange = onChange
     this.#renderer = new EntryRenderer(store)
-    this.#view = view
-    this.#selection = createSelection(store, compileFilter(view.filter), slicer, () =>
-      this.#handleSelectionChange(),
+    this.#params = params
+    this.#filtered = filterLines(store, compileFilter(params.filter), slicer, () =>
+      this.#handleFilterProgress(),
     )
-    this.#restartSearch(view)
-    this.#updateWindow(view)
+    this.#restartSearch(params)
+    this.#updateWindow(params)
   }
 
   /** @throws AppError `invalid` for an invalid pattern, leaving the view unchanged */
-  update(view: LogView): void {
-    const previous = this.#view
-    const filter = compileFilter(view.filter)
-    const isMatch = compileSearch(view.search)
-    const isFilterChanged = JSON.stringify(view.filter) !== JSON.stringify(previous.filter)
-    this.#view = view
+  update(params: LogViewParams): void {
+    const previous = this.#params
+    const filter = compileFilter(params.filter)
+    const isMatch = compileSearch(params.search)
+    const isFilterChanged = JSON.stringify(params.filter) !== JSON.stringify(previous.filter)
+    this.#params = params
     if (isFilterChanged) {
-      this.#selection.close()
-      this.#selection = createSelection(this.#store, filter, this.#slicer, () =>
-        this.#handleSelectionChange(),
-      )
+      this.#filtered.close()
+      this.#filtered = filterLines(this.#store, filter, this.#slicer, () => this.#handleFilterProgress())
     }
-    if (isFilterChanged || JSON.stringify(view.search) !== JSON.stringify(previous.search))
-      this.#restartSearch(view, isMatch)
-    this.#updateWindow(view)
+    if (isFilterChanged || JSON.stringify(params.search) !== JSON.stringify(previous.search))
+      this.#restartSearch(params, isMatch)
+    this.#updateWindow(params)
   }
 
   /** Processes lines added to the store. */
   advance(): void {
-    this.#selection.advance()
+    this.#filtered.advance()
     this.#hits?.advance()
   }
 
   render(): ViewFrame {
     const total = this.#total
-    const { count } = this.#view.window
+    const { count } = this.#params.window
     const requestedStart =
-      this.#view.window.start === 'end' ? total : this.#start - this.#selection.evictedCount
+      this.#params.window.start === 'end' ? total : this.#start - this.#filtered.evictedCount
     const start = Math.max(0, Math.min(requestedStart, total - count))
     this.#renderer.beginFrame()
     const hits = this.#hits
     const isMatch = hits === null ? null : (seq: number, visibleText: string) => hits.has(seq, visibleText)
     const entries = Array.from({ length: Math.min(count, total - start) }, (_, index) =>
-      this.#renderer.render(this.#selection.at(start + index), {
-        isContext: this.#selection.isContext(start + index),
+      this.#renderer.render(this.#filtered.at(start + index), {
+        isContext: this.#filtered.isContext(start + index),
         isMatch,
       }),
     )
     if (!this.#renderer.isComplete) void this.#scheduleFrame()
-    const pending = Math.min(this.#visibleEnd, this.#store.endSeq) - this.#selection.position
+    const unscannedCount = Math.min(this.#visibleEnd, this.#store.endSeq) - this.#filtered.position
     return {
       start,
       entries,
       total,
-      ...(pending > 0 ? { pending } : {}),
-      hitCount: hits === null ? null : hits.countBelow(this.#visibleEnd),
-      pausedLines: this.#pausedAt === null ? 0 : this.#store.totalLines - this.#pausedAt.lines,
+      ...(unscannedCount > 0 ? { unscannedCount } : {}),
+      matchCount: hits === null ? null : hits.countBelow(this.#visibleEnd),
+      pausedLines: this.#pausedAt === null ? 0 : this.#store.totalLines - this.#pausedAt.lineCount,
     }
   }
 
   /** Returns the sequence numbers for a range of filtered rows. */
   seqsInRange(start: number, count: number): readonly number[] {
     const length = Math.max(0, Math.min(count, this.#total - start))
-    return Array.from({ length }, (_, index) => this.#selection.at(start + index))
+    return Array.from({ length }, (_, index) => this.#filtered.at(start + index))
   }
 
   /** Returns the sequence numbers of all filtered rows. */
@@ -108,15 +106,15 @@ export class LinesView {
     const total = this.#total
     if (this.#hits === null || total === 0 || from >= total) return null
     const startIndex = from >= 0 ? from : isBackward ? total - 1 : 0
-    const seq = await this.#hits.find(this.#selection.at(startIndex), this.#visibleEnd, isBackward, signal)
+    const seq = await this.#hits.find(this.#filtered.at(startIndex), this.#visibleEnd, isBackward, signal)
     if (seq === null) return null
-    const index = this.#selection.lowerBound(seq)
+    const index = this.#filtered.lowerBound(seq)
     return index < this.#total ? index : null
   }
 
   close(): void {
     this.#isClosed = true
-    this.#selection.close()
+    this.#filtered.close()
     this.#hits?.close()
   }
 
@@ -126,8 +124,8 @@ export class LinesView {
   }
 
   get #total(): number {
-    const { length } = this.#selection
-    return this.#pausedAt === null ? length : Math.min(length, this.#selection.lowerBound(this.#pausedAt.seq))
+    const { length } = this.#filtered
+    return this.#pausedAt === null ? length : Math.min(length, this.#filtered.lowerBound(this.#pausedAt.seq))
   }
 
   /** Requests another frame to finish deferred parsing. */
@@ -139,27 +137,27 @@ export class LinesView {
     if (!this.#isClosed) this.#onChange()
   }
 
-  #handleSelectionChange(): void {
+  #handleFilterProgress(): void {
     this.#hits?.advance()
     this.#onChange()
   }
 
-  #restartSearch(view: LogView, isMatch = compileSearch(view.search)): void {
+  #restartSearch(params: LogViewParams, isMatch = compileSearch(params.search)): void {
     this.#hits?.close()
     this.#hits =
       isMatch === null
         ? null
-        : new SearchHits(this.#store, this.#selection, isMatch, this.#slicer, () => this.#onChange())
+        : new SearchHits(this.#store, this.#filtered, isMatch, this.#slicer, () => this.#onChange())
   }
 
-  #updateWindow({ window, isPaused }: LogView): void {
-    if (window.start !== 'end') this.#start = window.start + this.#selection.evictedCount
+  #updateWindow({ window, isPaused }: LogViewParams): void {
+    if (window.start !== 'end') this.#start = window.start + this.#filtered.evictedCount
     if (!isPaused) this.#pausedAt = null
-    else this.#pausedAt ??= { seq: this.#store.endSeq, lines: this.#store.totalLines }
+    else this.#pausedAt ??= { seq: this.#store.endSeq, lineCount: this.#store.totalLines }
   }
 }
 
-export function levelCounts(store: LineStore): PodLogFrame['levels'] {
+export function getLevelCounts(store: LineStore): PodLogFrame['levelCounts'] {
   const counts: Partial<Record<LogLevelName | 'none', number>> = {}
   for (const [index, name] of (['none', ...logLevels] as const).entries()) {
     const count = store.levelCounts[index] ?? 0

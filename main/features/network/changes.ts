@@ -33,46 +33,46 @@ const formatPeer = (peer: PeerRef): string =>
   'cidr' in peer ? peer.cidr : `${peer.kind} ${peer.namespace}${peer.namespace && '/'}${peer.name}`
 
 export function computeNetworkChanges(
-  inputs: NetworkSnapshot,
+  snapshot: NetworkSnapshot,
   changes: readonly PlannedChange[],
 ): NetworkChanges {
-  const changed = changes.flatMap(({ before, after }) => after ?? before ?? [])
-  const changedKeys = new Set(changed.map(keyOf))
-  const unchanged = inputs.objects.filter(object => !changedKeys.has(keyOf(object)))
+  const changedObjects = changes.flatMap(({ before, after }) => after ?? before ?? [])
+  const changedKeys = new Set(changedObjects.map(keyOf))
+  const unchanged = snapshot.objects.filter(object => !changedKeys.has(keyOf(object)))
   const [before, after] = (['before', 'after'] as const).map(
     side =>
       new NetworkModel({
-        ...inputs,
+        ...snapshot,
         objects: [...unchanged, ...changes.flatMap(change => change[side] ?? [])],
       }),
   ) as [NetworkModel, NetworkModel]
   const connections = [...diffConnections(before, after)]
-  const namespaces = new Set(changed.map(({ metadata }) => metadata.namespace))
+  const changedNamespaces = new Set(changedObjects.map(({ metadata }) => metadata.namespace))
   const existingProblems = new Set(
-    findNetworkProblems(before, inputs.webhooks).map(({ policy, message }) => refId(policy) + message),
+    findNetworkProblems(before, snapshot.webhooks).map(({ policy, message }) => refId(policy) + message),
   )
-  const problems = findNetworkProblems(after, inputs.webhooks).filter(
+  const newProblems = findNetworkProblems(after, snapshot.webhooks).filter(
     ({ policy, message }) => !existingProblems.has(refId(policy) + message),
   )
   const problemEffect: NetworkEffect = {
     id: 'networkProblems',
-    severity: problems.every(({ check }) => check === 'selectsNothing') ? 'warning' : 'danger',
-    headline: `Would cause ${pluralize(problems.length, 'network policy problem')}`,
-    count: problems.length,
-    causes: problems.slice(0, maxCauses).map(({ policy, message, workloads }) => ({
+    severity: newProblems.every(({ check }) => check === 'selectsNothing') ? 'warning' : 'danger',
+    headline: `Would cause ${pluralize(newProblems.length, 'network policy problem')}`,
+    count: newProblems.length,
+    causes: newProblems.slice(0, maxCauses).map(({ policy, message, workloads }) => ({
       source: formatPeer(policy),
       message,
       count: workloads.length,
       examples: workloads.slice(0, maxExamples),
     })),
-    omittedCauses: Math.max(0, problems.length - maxCauses),
+    omittedCauses: Math.max(0, newProblems.length - maxCauses),
   }
   const uncertainCount = connections.filter(({ isUncertain }) => isUncertain).length
   return {
     effects: [
       problemEffect,
-      buildEffect('lost', connections, namespaces),
-      buildEffect('gained', connections, namespaces),
+      buildConnectionEffect('lost', connections, changedNamespaces),
+      buildConnectionEffect('gained', connections, changedNamespaces),
     ].filter(({ count }) => count > 0),
     gaps: [
       ...getIncompleteReasons(after),
@@ -87,20 +87,20 @@ export function computeNetworkChanges(
 }
 
 /** Groups connections by source if the change looks like an egress change, and otherwise by destination. */
-function buildEffect(
-  side: 'gained' | 'lost',
+function buildConnectionEffect(
+  changeType: 'gained' | 'lost',
   changes: readonly ConnectionChange[],
-  namespaces: ReadonlySet<string | undefined>,
+  changedNamespaces: ReadonlySet<string | undefined>,
 ): NetworkEffect {
-  const connections = changes.filter(connection => connection[side].length > 0)
+  const connections = changes.filter(connection => connection[changeType].length > 0)
   const isInChangedNamespace = (peer: PeerRef): boolean =>
-    'namespace' in peer && namespaces.has(peer.namespace)
+    'namespace' in peer && changedNamespaces.has(peer.namespace)
   const isEgress = ({ from, to }: ConnectionChange): boolean =>
     'cidr' in to || (isInChangedNamespace(from) && !isInChangedNamespace(to))
   const groups = Map.groupBy(
     connections,
     change =>
-      `${isEgress(change) ? `From ${formatPeer(change.from)}` : `To ${formatPeer(change.to)}`}\n${formatPorts(change[side])}`,
+      `${isEgress(change) ? `From ${formatPeer(change.from)}` : `To ${formatPeer(change.to)}`}\n${formatPorts(change[changeType])}`,
   )
   const causes = [...groups].map(([key, group]) => {
     const [source = '', ports] = key.split('\n')
@@ -115,9 +115,9 @@ function buildEffect(
     return { source, message, count: workloads.length, examples: workloads.slice(0, maxExamples) }
   })
   return {
-    id: `connections${side === 'lost' ? 'Lost' : 'Gained'}`,
+    id: `connections${changeType === 'lost' ? 'Lost' : 'Gained'}`,
     severity: 'warning',
-    headline: `Would ${side === 'lost' ? 'block' : 'allow'} traffic on ${pluralize(connections.length, 'connection')}`,
+    headline: `Would ${changeType === 'lost' ? 'block' : 'allow'} traffic on ${pluralize(connections.length, 'connection')}`,
     count: connections.length,
     causes: causes.sort((a, b) => b.count - a.count).slice(0, maxCauses),
     omittedCauses: Math.max(0, causes.length - maxCauses),

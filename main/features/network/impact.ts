@@ -1,4 +1,4 @@
-import { mapState } from '#main/cluster/live/index.ts'
+import { mapStream } from '#main/cluster/live/index.ts'
 import type { Impact, ImpactObject, StreamSource } from '#shared/ipc/index.ts'
 import { getSourceWarnings, isEqual, parseApiVersion, toRef } from '#shared/kube/index.ts'
 import { isNetworkPolicy, policyKinds } from '#shared/network/model.ts'
@@ -8,7 +8,7 @@ import type { NetworkChanges, PlannedChange } from './changes.ts'
 import { type NetworkOptions, openNetworkStream } from './session.ts'
 
 /** Namespace labels affect reachability, because policies can select peers by them. */
-function isRelabeling({ before, after }: PlannedChange): boolean {
+function changesNamespaceLabels({ before, after }: PlannedChange): boolean {
   return (
     before?.kind === 'Namespace' && after !== null && !isEqual(before.metadata.labels, after.metadata.labels)
   )
@@ -27,8 +27,8 @@ export function watchNetworkImpact(
   const policyChanges = planned.changes.filter(({ before, after }) =>
     [before, after].some(object => object !== null && isNetworkPolicy(object)),
   )
-  const changes = [...policyChanges, ...planned.changes.filter(isRelabeling)]
-  const dryRunGaps = planned.unknown
+  const changes = [...policyChanges, ...planned.changes.filter(changesNamespaceLabels)]
+  const dryRunGaps = planned.unpreviewed
     .filter(step => policyKinds.some(({ kind }) => kind === step.kind))
     .map(({ title }) => `The request “${title}” has no dry run result, so its impact is unknown.`)
   if (changes.length + dryRunGaps.length === 0) return null
@@ -38,7 +38,7 @@ export function watchNetworkImpact(
     return info === null ? [] : { kind, ref: toRef(info, namespace, name) }
   }
   const stream = openNetworkStream<NetworkChanges>(options, context, { changes }, notify)
-  return mapState(stream, (state): Impact => {
+  return mapStream(stream, (state): Impact => {
     const { effects = [], gaps = [], workloadCount = 0 }: Partial<NetworkChanges> = state.result ?? {}
     const sourceWarnings = getSourceWarnings(state.sources.filter(source => source.state !== 'loading'))
     const allGaps = [...dryRunGaps, ...sourceWarnings, ...gaps]

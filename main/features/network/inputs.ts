@@ -6,16 +6,16 @@
 import { LRUCache } from 'lru-cache'
 import { defineSummaryStore, type KindWatch, type LiveView, type Sources } from '#main/cluster/live/index.ts'
 import { isNotInSnapshot } from '#shared/errors/index.ts'
-import { isBuiltInGroup, type KindName, kindInfo, kinds, primaryWorkloads } from '#shared/kinds/index.ts'
+import { type GroupKind, isBuiltInGroup, kindInfo, kinds, primaryWorkloads } from '#shared/kinds/index.ts'
 import {
   isEqual,
   itemsOf,
   type KubeObject,
   listAt,
   numberAt,
-  type SourceNote,
+  type SourceLoadState,
   textAt,
-  toStrictSourceNote,
+  toStrictLoadState,
 } from '#shared/kube/index.ts'
 import type { WebhookService } from '#shared/network/checks.ts'
 import { isUnevaluatedKind, type NetworkInput, policyKinds } from '#shared/network/model.ts'
@@ -33,31 +33,31 @@ const workloadKinds = [
   kinds.pod,
   { group: '', kind: 'ReplicationController' },
   ...primaryWorkloads
-    .flatMap((info): KindName[] => (info.revisionKind ? [info, info.revisionKind] : [info]))
+    .flatMap((info): GroupKind[] => (info.revisionKind ? [info, info.revisionKind] : [info]))
     .filter(kind => kindInfo(kind).podTemplate?.length),
 ].map(kindInfo)
 
 /** Pods with the same owner are nearly identical, so they share common fields to save memory. */
-const lastSummariesByOwner = new LRUCache<string, WorkloadInfo>({ max: 5000 })
+const lastWorkloadByOwner = new LRUCache<string, WorkloadInfo>({ max: 5000 })
 
-function internSummaries(summaries: WorkloadInfo): WorkloadInfo {
-  if (summaries.owner === null || summaries.ref.kind !== 'Pod') return summaries
-  const key = refId(summaries.owner)
-  const previous = lastSummariesByOwner.get(key)
-  const { addresses, nodes } = summaries.pod
+function internWorkload(workload: WorkloadInfo): WorkloadInfo {
+  if (workload.owner === null || workload.ref.kind !== 'Pod') return workload
+  const key = refId(workload.owner)
+  const previous = lastWorkloadByOwner.get(key)
+  const { addresses, nodeAddresses } = workload.pod
   const interned = previous && {
-    ref: summaries.ref,
+    ref: workload.ref,
     owner: previous.owner,
-    pod: { ...previous.pod, addresses, nodes },
+    pod: { ...previous.pod, addresses, nodeAddresses },
   }
-  if (interned && isEqual([summaries.owner, summaries.pod], [interned.owner, interned.pod])) return interned
-  lastSummariesByOwner.set(key, summaries)
-  return summaries
+  if (interned && isEqual([workload.owner, workload.pod], [interned.owner, interned.pod])) return interned
+  lastWorkloadByOwner.set(key, workload)
+  return workload
 }
 
 const storeFactory = defineSummaryStore(
   'objects',
-  ({ object }) => object && internSummaries(toWorkloadInfo(object)),
+  ({ object }) => object && internWorkload(toWorkloadInfo(object)),
 )
 
 export class NetworkReader {
@@ -68,11 +68,17 @@ export class NetworkReader {
   }
 
   /** `inputs` is null while anything is loading. */
-  read(sources: Sources): { readonly notes: readonly SourceNote[]; readonly inputs: NetworkSnapshot | null } {
-    const notes: SourceNote[] = []
-    const read = ({ group, kind }: KindName, format: 'objects' | 'metadata'): readonly KubeObject[] => {
+  read(sources: Sources): {
+    readonly notes: readonly SourceLoadState[]
+    readonly inputs: NetworkSnapshot | null
+  } {
+    const loadStates: SourceLoadState[] = []
+    const readObjects = (
+      { group, kind }: GroupKind,
+      format: 'objects' | 'metadata',
+    ): readonly KubeObject[] => {
       const result = sources.readKind(group, kind, { format, allowPartial: true })
-      if (result.state !== 'notServed') notes.push(toStrictSourceNote(kind, result))
+      if (result.state !== 'notServed') loadStates.push(toStrictLoadState(kind, result))
       return itemsOf(result).map(({ metadata: { name, namespace = '', labels = {} }, spec, apiVersion }) => ({
         apiVersion: format === 'objects' ? apiVersion : `${group}/v1`.replace(/^\//, ''),
         kind,
@@ -85,29 +91,31 @@ export class NetworkReader {
     // Report unavailable API groups, because they may serve network policies (Calico's does).
     for (const group of failedGroups)
       if (!isBuiltInGroup(group) && !group.includes('metrics.'))
-        notes.push(toStrictSourceNote(group, sources.readKind(group, '')))
+        loadStates.push(toStrictLoadState(group, sources.readKind(group, '')))
     const objects = [
-      ...[...policyKinds, { group: '', kind: 'Service' }].flatMap(kind => read(kind, 'objects')),
-      ...[...unevaluatedKinds, { group: '', kind: 'Namespace' }].flatMap(kind => read(kind, 'metadata')),
+      ...[...policyKinds, { group: '', kind: 'Service' }].flatMap(kind => readObjects(kind, 'objects')),
+      ...[...unevaluatedKinds, { group: '', kind: 'Namespace' }].flatMap(kind =>
+        readObjects(kind, 'metadata'),
+      ),
     ]
     for (const watch of this.#workloadWatches) {
-      const { kind, state, since, error } = watch.source()
-      if (watch.isFallbackLoading) notes.push({ kind, state: 'loading' })
-      else if (state === 'stale') notes.push({ kind, state, since })
+      const { kind, state, since, error } = watch.getStatus()
+      if (watch.isFallbackLoading) loadStates.push({ kind, state: 'loading' })
+      else if (state === 'stale') loadStates.push({ kind, state, since })
       // Snapshots rarely include every workload kind.
       else if (error !== null && (kind === 'Pod' || !isNotInSnapshot(error)))
-        notes.push({ kind, state: 'unreadable', error })
-      else if (state === 'loading') notes.push({ kind, state })
+        loadStates.push({ kind, state: 'unreadable', error })
+      else if (state === 'loading') loadStates.push({ kind, state })
     }
-    const configurations = ['Validating', 'Mutating'].map(type =>
+    const webhookConfigs = ['Validating', 'Mutating'].map(type =>
       sources.readKind('admissionregistration.k8s.io', `${type}WebhookConfiguration`),
     )
-    const isLoading = [...notes, ...configurations].some(({ state }) => state === 'loading')
-    if (isLoading) return { notes, inputs: null }
-    const webhooks = configurations.flatMap(itemsOf).flatMap(getWebhookServices)
+    const isLoading = [...loadStates, ...webhookConfigs].some(({ state }) => state === 'loading')
+    if (isLoading) return { notes: loadStates, inputs: null }
+    const webhooks = webhookConfigs.flatMap(itemsOf).flatMap(getWebhookServices)
     const workloads = this.#workloadWatches.flatMap(({ summaries }) => summaries)
-    const unreadable = notes.filter(({ state }) => state === 'unreadable').map(({ kind }) => kind)
-    return { notes, inputs: { objects, webhooks, workloads, unreadable } }
+    const unreadable = loadStates.filter(({ state }) => state === 'unreadable').map(({ kind }) => kind)
+    return { notes: loadStates, inputs: { objects, webhooks, workloads, unreadable } }
   }
 }
 

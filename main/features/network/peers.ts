@@ -19,11 +19,11 @@ export function findPeers(model: NetworkModel, id: string, isComplete: boolean):
             policy,
           ),
         )
-  const subjects = model.workloads.filter(isSelected)
-  if (subjects.length === 0)
+  const selected = model.workloads.filter(isSelected)
+  if (selected.length === 0)
     return policy === undefined ? 'Choose a workload or a policy.' : 'The policy selects no Pods.'
   const groupPeers = (side: 'from' | 'to'): readonly PeerGroup[] => {
-    const connections = listConnections(model, side === 'from' ? { to: subjects } : { from: subjects })
+    const connections = listConnections(model, side === 'from' ? { to: selected } : { from: selected })
     const byPorts = new Map<string, Set<string>>()
     for (const connection of connections) {
       const key = JSON.stringify([
@@ -34,20 +34,20 @@ export function findPeers(model: NetworkModel, id: string, isComplete: boolean):
     }
     return [...byPorts].flatMap(([key, ids]) => {
       const [ports, isUncertain] = JSON.parse(key) as [string, boolean]
-      const others = model.workloads.filter(workload => subjects.length > 1 || workload !== subjects[0])
-      return summarize(
+      const others = model.workloads.filter(workload => selected.length > 1 || workload !== selected[0])
+      return collapsePeers(
         ids,
         others.map(({ ref }) => ref),
       ).map(group => ({ ...group, ports, isUncertain }))
     })
   }
-  return { subjects: subjects.map(({ ref }) => ref), sources: groupPeers('from'), targets: groupPeers('to') }
+  return { workloads: selected.map(({ ref }) => ref), sources: groupPeers('from'), targets: groupPeers('to') }
 }
 
 const idOf = (peer: PeerRef): string => ('cidr' in peer ? peer.cidr : refId(peer))
 
 /** Replaces all workloads of a namespace, or of the cluster, with one entry. */
-function summarize(
+function collapsePeers(
   ids: ReadonlySet<string>,
   workloads: readonly NetworkRef[],
 ): readonly Omit<PeerGroup, 'ports' | 'isUncertain'>[] {

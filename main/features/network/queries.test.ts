@@ -26,7 +26,7 @@ const service = (app: string) =>
 const workload = (kind: string, namespace: string, template: string) =>
   `{apiVersion: apps/v1, kind: ${kind}, metadata: {name: sync, namespace: ${namespace}}, spec: {replicas: 2, template: ${template}}}`
 const daemonSet = workload('DaemonSet', 'ops', '{spec: {hostNetwork: true}}')
-const variants: Record<string, readonly string[]> = {
+const manifestsByCase: Record<string, readonly string[]> = {
   otherNode: [readCase('node').replaceAll('1.10', '1.11')],
   daemonSet: [daemonSet],
   replicas: [workload('Deployment', 'shop', '{metadata: {labels: {app: db}}}')],
@@ -61,14 +61,14 @@ it.each([
   ['headless', 'client', 'moved', '5432', 'is a DNS alias'],
   ['cloud-policy', 'client', 'db', '5432', 'unknown'],
 ])('in the %s case, a check from %s to %s on port "%s" reports "%s"', (name, from, to, port, expected) => {
-  const { check } = createHandler(variants[name] ?? [readCase(name)])({ check: { from, to, port } })
+  const { check } = createHandler(manifestsByCase[name] ?? [readCase(name)])({ check: { from, to, port } })
   expect(typeof check === 'string' ? check : check?.verdict).toContain(expected)
 })
 
 it('shows a host network DaemonSet as partly allowed in the namespace and workload matrices', () => {
   const { matrix, cell } = createHandler([daemonSet])({ matrix: true, cell: { from: 'ops', to: 'shop' } })
   expect(matrix?.cells[0]?.[1]).toEqual({ all: 1, some: 1, none: 0, unknown: 0 })
-  expect(cell?.cells[0]?.map(index => cell.outcomes[index]?.reach)).toEqual(['all', 'some'])
+  expect(cell?.cells[0]?.map(index => cell.outcomes[index]?.reachability)).toEqual(['all', 'some'])
 })
 
 it('reports unknown if a policy kind cannot be read', () => {
@@ -79,7 +79,7 @@ it('reports unknown if a policy kind cannot be read', () => {
   ).toBe(2)
   const { matrix, cell, peers } = createHandler([statefulSet], ['AdminNetworkPolicy'])(query)
   expect(matrix?.cells[1]?.[0]).toEqual({ all: 0, some: 0, none: 0, unknown: 2 })
-  expect(cell?.cells.flat().map(index => cell.outcomes[index]?.reach)).toEqual(['unknown', 'unknown'])
+  expect(cell?.cells.flat().map(index => cell.outcomes[index]?.reachability)).toEqual(['unknown', 'unknown'])
   expect(peers).toMatchObject({ sources: [{ isUncertain: true }, { isUncertain: true }] })
 })
 

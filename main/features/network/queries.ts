@@ -6,9 +6,9 @@ import {
   buildNamespaceMatrix,
   type Connection,
   getExternalPeers,
+  getReachability,
   listConnections,
   peerId,
-  reachOf,
   sharesNode,
 } from '#shared/network/connections.ts'
 import { NetworkModel, type Peer } from '#shared/network/model.ts'
@@ -19,23 +19,23 @@ import { pluralize } from '#shared/text/index.ts'
 import type { NetworkSnapshot } from './inputs.ts'
 import { findPeers } from './peers.ts'
 
-type Query = { readonly [Part in keyof NetworkQuery]-?: NonNullable<NetworkQuery[Part]> }
+type RequiredQuery = { readonly [Part in keyof NetworkQuery]-?: NonNullable<NetworkQuery[Part]> }
 
 const maxConnections = 250_000
 const invalidPortMessage = 'Enter a port from 1 to 65535, such as 443 or 53/UDP.'
 
 /** Builds the model once and returns a function that queries it. */
-export function createQueryHandler(inputs: NetworkSnapshot): (query: NetworkQuery) => NetworkResult {
-  const model = new NetworkModel(inputs)
+export function createQueryHandler(snapshot: NetworkSnapshot): (query: NetworkQuery) => NetworkResult {
+  const model = new NetworkModel(snapshot)
   const incomplete = getIncompleteReasons(model)
-  const isComplete = incomplete.length + inputs.unreadable.length === 0
-  const hasAllPods = inputs.unreadable.every(kind => /(Policy|Service)$/.test(kind))
+  const isComplete = incomplete.length + snapshot.unreadable.length === 0
+  const hasAllPods = snapshot.unreadable.every(kind => /(Policy|Service)$/.test(kind))
   const getMatrix = once(() => buildNamespaceMatrix(model, isComplete))
   const baseResult = {
     workloads: model.workloads.map(({ ref }) => ref),
     services: model.services.map(refOf),
     policies: model.policies.map(({ ref }) => ref),
-    problems: findNetworkProblems(model, inputs.webhooks).filter(
+    problems: findNetworkProblems(model, snapshot.webhooks).filter(
       ({ check }) => hasAllPods || check !== 'selectsNothing',
     ),
     incomplete,
@@ -69,7 +69,7 @@ export function getIncompleteReasons({ policies, unevaluated }: NetworkModel): r
 /** Like `findTargets` and `runListQuery`, returns an error message as a string. */
 function runCheckQuery(
   model: NetworkModel,
-  { from, to, port }: Query['check'],
+  { from, to, port }: RequiredQuery['check'],
   isComplete: boolean,
 ): ReachabilityResult | string {
   const ports = parsePorts(port)
@@ -85,34 +85,41 @@ function runCheckQuery(
 }
 
 /** Expands one cell of the namespace matrix. Each resulting cell is an index into `outcomes`. */
-function buildWorkloadMatrix(model: NetworkModel, cell: Query['cell'], isComplete: boolean): WorkloadMatrix {
+function buildWorkloadMatrix(
+  model: NetworkModel,
+  cell: RequiredQuery['cell'],
+  isComplete: boolean,
+): WorkloadMatrix {
   const [sources = [], targets = []] = [cell.from, cell.to].map((namespace): readonly Peer[] =>
     namespace === ''
       ? getExternalPeers(model)
       : model.workloads.filter(({ ref }) => ref.namespace === namespace),
   )
   const outcomes: WorkloadMatrix['outcomes'][number][] = []
-  const unknownIndex = outcomes.push({ reach: 'unknown', ports: '' }) - 1
-  const sameNodeIndex = outcomes.push({ reach: 'some', ports: 'Only on the same node' }) - 1
-  const samePodIndex = outcomes.push({ reach: 'some', ports: 'Only from each Pod to itself' }) - 1
-  const allowedIndex = outcomes.push({ reach: 'all', ports: '' }) - 1
-  const indexes = new Map<ReturnType<NetworkModel['evaluatePeers']>, number>()
+  const unknownIndex = outcomes.push({ reachability: 'unknown', ports: '' }) - 1
+  const sameNodeIndex = outcomes.push({ reachability: 'some', ports: 'Only on the same node' }) - 1
+  const samePodIndex = outcomes.push({ reachability: 'some', ports: 'Only from each Pod to itself' }) - 1
+  const allowedIndex = outcomes.push({ reachability: 'all', ports: '' }) - 1
+  const indexByOutcome = new Map<ReturnType<NetworkModel['evaluatePeers']>, number>()
   const cells = sources.map(source =>
     targets.map(target => {
       if (!isComplete) return unknownIndex
       if (source === target && source.ref?.kind === 'Pod') return allowedIndex
       const outcome = model.evaluatePeers(source, target)
-      const index = indexes.get(outcome) ?? outcomes.length
-      indexes.set(outcome, index)
-      outcomes[index] ??= { reach: reachOf(outcome), ports: formatPorts(toPorts(outcome.allowed)) }
-      if (outcomes[index].reach !== 'none') return index
+      const index = indexByOutcome.get(outcome) ?? outcomes.length
+      indexByOutcome.set(outcome, index)
+      outcomes[index] ??= {
+        reachability: getReachability(outcome),
+        ports: formatPorts(toPorts(outcome.allowed)),
+      }
+      if (outcomes[index].reachability !== 'none') return index
       return source === target ? samePodIndex : sharesNode(source, target) ? sameNodeIndex : index
     }),
   )
   return { from: sources.map(peerId), to: targets.map(peerId), cells, outcomes }
 }
 
-function runListQuery(model: NetworkModel, filter: Query['list']): readonly Connection[] | string {
+function runListQuery(model: NetworkModel, filter: RequiredQuery['list']): readonly Connection[] | string {
   const requestedPorts = parsePorts(filter.port)
   if (requestedPorts === null) return invalidPortMessage
   const [sources, targets] = [

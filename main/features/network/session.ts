@@ -1,8 +1,8 @@
 import { LiveView, type Sources, type ViewDependencies } from '#main/cluster/live/index.ts'
-import { LiveJob } from '#main/platform/workers/liveJob.ts'
+import { CachingJobWorker } from '#main/platform/workers/liveJob.ts'
 import { workerUrl } from '#main/platform/workers/spawn.ts'
 import type { NetworkQuery, StreamSource } from '#shared/ipc/index.ts'
-import { type ContextId, isEqual, type SourceNote } from '#shared/kube/index.ts'
+import { type ContextId, isEqual, type SourceLoadState } from '#shared/kube/index.ts'
 import type { PlannedChange } from './changes.ts'
 import { NetworkReader, type NetworkSnapshot } from './inputs.ts'
 
@@ -27,12 +27,15 @@ export function openNetworkStream<Result>(
   context: ContextId,
   initialQuery: NetworkRequest,
   notify: () => void,
-): StreamSource<NetworkRequest, { readonly sources: readonly SourceNote[]; readonly result: Result | null }> {
+): StreamSource<
+  NetworkRequest,
+  { readonly sources: readonly SourceLoadState[]; readonly result: Result | null }
+> {
   const api = contexts.get(context)
-  const worker = new LiveJob<NetworkJob, Result>({
+  const worker = new CachingJobWorker<NetworkJob, Result>({
     url: workerUrl(import.meta.url, 'network-worker'),
     memoryMb: 1024,
-    youngMemoryMb: 12,
+    youngGenerationMb: 12,
     timeoutMs: 120_000,
     idleMs: null,
   })
@@ -40,7 +43,7 @@ export function openNetworkStream<Result>(
   const reader = new NetworkReader(liveView)
   let [query, isClosed, hasNewResult] = [initialQuery, false, false]
   let inputs: NetworkSnapshot | null = null
-  const run = (): void => {
+  const runIfChanged = (): void => {
     const lastJob = worker.last?.job
     if (inputs === null || (lastJob?.inputs === inputs && lastJob.query === query)) return
     void worker.start({ inputs, query }, onDone, {
@@ -56,23 +59,23 @@ export function openNetworkStream<Result>(
     const current = reader.read(sourcesFor(context, sources))
     // Most Pod updates do not affect reachability.
     if (current.inputs !== null && !isEqual(current.inputs, inputs)) inputs = current.inputs
-    run()
+    runIfChanged()
     return current.notes
   })
-  let statuses: readonly SourceNote[] = []
+  let statuses: readonly SourceLoadState[] = []
   return {
     take() {
       if (isClosed) return undefined
-      run()
-      const notes = stream.take()
-      if (notes === undefined && !hasNewResult) return undefined
-      statuses = notes ?? statuses
+      runIfChanged()
+      const nextStatuses = stream.take()
+      if (nextStatuses === undefined && !hasNewResult) return undefined
+      statuses = nextStatuses ?? statuses
       hasNewResult = false
       return { sources: statuses, result: worker.last?.job.query === query ? worker.last.result : null }
     },
     update(next) {
       query = next
-      run()
+      runIfChanged()
     },
     close() {
       isClosed = true

@@ -1,12 +1,12 @@
 import type { Consequence } from '#shared/ipc/index.ts'
 import { at, listAt, textAt } from '#shared/kube/index.ts'
 import { actionRequest, createConsequence, type Planner, planForTargets } from './requests.ts'
-import { operationError, requireOperation, type Target } from './targets.ts'
+import { assertOperationSupported, operationError, type Target } from './targets.ts'
 
 /** Adds an Approved or Denied condition to CertificateSigningRequests. */
 export const planCsrReview: Planner<'approve' | 'deny'> = async (ctx, targets, review) => {
   const isApproval = review.type === 'approve'
-  requireOperation(
+  assertOperationSupported(
     ctx,
     review.type,
     `Only CertificateSigningRequests can be ${isApproval ? 'approved' : 'denied'}.`,
@@ -14,13 +14,13 @@ export const planCsrReview: Planner<'approve' | 'deny'> = async (ctx, targets, r
   const now = new Date(ctx.clock.now()).toISOString().replace(/\.\d+Z$/, 'Z')
   const type = isApproval ? 'Approved' : 'Denied'
   const plan = planForTargets(ctx, targets, review.type, (target, name) => {
-    const decision = listAt(target.object, 'status', 'conditions').find(condition =>
+    const existingDecision = listAt(target.object, 'status', 'conditions').find(condition =>
       ['Approved', 'Denied'].includes(textAt(condition, 'type')),
     )
-    if (decision !== undefined)
+    if (existingDecision !== undefined)
       throw operationError(
         'Decided',
-        `${name} is already ${textAt(decision, 'type').toLowerCase()} (${textAt(decision, 'reason')}). The decision cannot be changed.`,
+        `${name} is already ${textAt(existingDecision, 'type').toLowerCase()} (${textAt(existingDecision, 'reason')}). The decision cannot be changed.`,
       )
     const condition = {
       ...{ type, status: 'True', lastUpdateTime: now },
@@ -35,7 +35,7 @@ export const planCsrReview: Planner<'approve' | 'deny'> = async (ctx, targets, r
       noUndoReason: 'The approval or denial of a CertificateSigningRequest cannot be undone.',
     })
   })
-  return { ...plan, consequences: isApproval ? await Promise.all(targets.found.map(describeApproval)) : [] }
+  return { ...plan, consequences: isApproval ? await Promise.all(targets.items.map(describeApproval)) : [] }
 }
 
 async function describeApproval(target: Target): Promise<Consequence> {

@@ -1,7 +1,7 @@
 import { formatObjectName } from '#main/features/writes/plan/request.ts'
 import type { Operation } from '#shared/ipc/index.ts'
 import { kindInfo, nestPodTemplate, podSpecOf } from '#shared/kinds/index.ts'
-import { listAt, ownValue, quantityNumber, textAt } from '#shared/kube/index.ts'
+import { listAt, ownValue, quantityToNumber, textAt } from '#shared/kube/index.ts'
 import {
   consequenceIfAny,
   createConsequence,
@@ -10,7 +10,7 @@ import {
   planForTargets,
 } from './requests.ts'
 import { restartConsequences } from './rollouts.ts'
-import { operationError, requireOperation, type Target } from './targets.ts'
+import { assertOperationSupported, operationError, type Target } from './targets.ts'
 
 type ContainersOperation = Extract<Operation, { readonly type: 'containers' }>
 type ResizeOperation = Extract<Operation, { readonly type: 'resize' }>
@@ -33,15 +33,15 @@ export const planContainers: Planner<'containers'> = async (ctx, targets, { cont
       'Immutable',
       'Only the container image can be edited on a running Pod. To change CPU or memory, use Resize. To change environment variables, edit the workload that owns the Pod.',
     )
-  for (const [name, { requests, limits }] of changes) checkQuantities(name, requests, limits)
+  for (const [name, { requests, limits }] of changes) validateQuantities(name, requests, limits)
   const plan = planForTargets(ctx, targets, 'edit containers of', target => {
     const spec = buildSpecPatch(target, Object.fromEntries(changes))
     const patch = nestPodTemplate(ctx.info, { spec })
     const title = `edit container ${changes.map(([name]) => name).join(', ')} of ${formatObjectName(target.kind, target.ref)}`
     return patchRequest(target, title, 'strategic', patch)
   })
-  const note = ownValue(consequencesByKind, ctx.info.kind)
-  return { ...plan, consequences: note ? [note] : restartConsequences(targets.found) }
+  const consequence = ownValue(consequencesByKind, ctx.info.kind)
+  return { ...plan, consequences: consequence ? [consequence] : restartConsequences(targets.items) }
 }
 
 const newPodsOnly = createConsequence(
@@ -149,9 +149,9 @@ function emptyToNull(quantities: Quantities): Readonly<Record<string, string | n
   )
 }
 
-function checkQuantities(container: string, requests: Quantities = {}, limits: Quantities = {}): void {
+function validateQuantities(container: string, requests: Quantities = {}, limits: Quantities = {}): void {
   for (const [name, text] of [...Object.entries(requests), ...Object.entries(limits)]) {
-    const value = text === '' ? 0 : quantityNumber(text)
+    const value = text === '' ? 0 : quantityToNumber(text)
     if (value === null || value < 0)
       throw operationError(
         'Invalid',
@@ -162,7 +162,7 @@ function checkQuantities(container: string, requests: Quantities = {}, limits: Q
 
 /** Plans an in-place resize of a running Pod's containers. */
 export const planResize: Planner<'resize'> = async (ctx, targets, { containers }) => {
-  requireOperation(ctx, 'resize', 'Only Pods can be resized.')
+  assertOperationSupported(ctx, 'resize', 'Only Pods can be resized.')
   if (!ctx.info.subresources.some(({ name }) => name === 'resize'))
     throw operationError(
       'NoResize',
@@ -171,7 +171,7 @@ export const planResize: Planner<'resize'> = async (ctx, targets, { containers }
   const names = Object.keys(containers)
   if (names.length === 0) throw operationError('NothingToDo', 'Specify a container to resize.')
   for (const [name, { requests, limits }] of Object.entries(containers))
-    checkQuantities(name, requests, limits)
+    validateQuantities(name, requests, limits)
   const plan = planForTargets(ctx, targets, 'resize', (target, name) => {
     const phase = textAt(target.object, 'status', 'phase')
     if (phase === 'Succeeded' || phase === 'Failed')
@@ -179,7 +179,7 @@ export const planResize: Planner<'resize'> = async (ctx, targets, { containers }
     const patch = { metadata: { uid: target.object.metadata.uid }, spec: buildSpecPatch(target, containers) }
     return patchRequest(target, `resize ${name}`, 'strategic', patch, { subresource: 'resize' })
   })
-  const restarted = targets.found.filter(target =>
+  const podsToRestart = targets.items.filter(target =>
     names.some(name => requiresRestart(target, name, containers[name])),
   )
   return {
@@ -190,7 +190,7 @@ export const planResize: Planner<'resize'> = async (ctx, targets, { containers }
         "The resize stays pending until the node has enough capacity. The workload's Pod template does not change.",
       ),
       ...consequenceIfAny(
-        restarted,
+        podsToRestart,
         'warning',
         'Containers with the resize policy RestartContainer will restart.',
       ),

@@ -9,7 +9,7 @@ const concurrency = 4
  * Sends independent steps concurrently. Reports a failed JSON Patch `test` as a conflict, because the API
  * server returns only a generic error for it.
  */
-export const sendIndependently: Executor = async (run, steps, signal, indices) => {
+export const sendConcurrently: Executor = async (run, steps, signal, indices) => {
   await mapConcurrent(indices, concurrency, async index => {
     if (signal.aborted) return
     const step = steps[index]
@@ -17,15 +17,15 @@ export const sendIndependently: Executor = async (run, steps, signal, indices) =
       const { response } = await run.send(index)
       const finalizers = step?.method === 'DELETE' ? finalizersOf(response) : []
       if (finalizers.length > 0)
-        run.set(index, {
-          phase: 'done',
+        run.setState(index, {
+          getPhase: 'done',
           note: `Marked for deletion. Waiting for finalizers: ${finalizers.join(', ')}.`,
         })
     } catch (error) {
       if (!isAppError(error)) throw error
-      if (signal.aborted && error.body.kind === 'cancelled') run.set(index, { phase: 'waiting' })
-      else if (step !== undefined && isTestFailed(step, error.body))
-        run.set(index, { phase: 'failed', error: toConflictError(error.body) })
+      if (signal.aborted && error.body.kind === 'cancelled') run.setState(index, { getPhase: 'waiting' })
+      else if (step !== undefined && isPatchTestFailure(step, error.body))
+        run.setState(index, { getPhase: 'failed', error: toConflictError(error.body) })
     }
   })
 }
@@ -34,7 +34,7 @@ export const sendIndependently: Executor = async (run, steps, signal, indices) =
  * Detects a failed JSON Patch `test`. The message is from NewGenericServerResponse in apimachinery's
  * pkg/api/errors.
  */
-function isTestFailed(
+function isPatchTestFailure(
   { contentType, body }: PlannedRequest,
   { status, causes = [], message }: AppErrorBody,
 ): boolean {

@@ -7,8 +7,8 @@ import { type ContextId, type ObjectRef, type Resource, refKey, resourceKey } fr
 import { checkOperationAccess } from './access.ts'
 import { getParameterWarnings } from './deletion/parameters.ts'
 import { previewDeletion } from './deletion/preview.ts'
-import { explainStuck } from './deletion/stuck.ts'
-import { sendIndependently } from './execute.ts'
+import { explainStuckDeletion } from './deletion/stuck.ts'
+import { sendConcurrently } from './execute.ts'
 import { getDataValue, listDataKeys } from './keys.ts'
 import { planOperation } from './operation.ts'
 import { listRevisions } from './revisions.ts'
@@ -35,17 +35,17 @@ export function createOperationHandlers(options: OperationsOptions): HandlersOf<
     operation: Operation,
     signal: AbortSignal,
   ): Promise<PlanRequest> => ({
-    execute: sendIndependently,
+    execute: sendConcurrently,
     ...(await planOperation(
       createContext(context, getCommonResource(context, targets), signal),
       targets,
       operation,
     )),
     // `retryKeys` is empty for drains and collection deletes, which re-plan all targets.
-    replan: (origins, retrySignal) =>
+    replan: (retryKeys, retrySignal) =>
       buildPlanRequest(
         context,
-        targets.filter(ref => origins.size === 0 || origins.has(refKey(ref))),
+        targets.filter(ref => retryKeys.size === 0 || retryKeys.has(refKey(ref))),
         operation,
         retrySignal,
       ),
@@ -68,16 +68,16 @@ export function createOperationHandlers(options: OperationsOptions): HandlersOf<
     },
     'operations.stuck': async ({ context, ref }, signal) => {
       const { ctx, target } = await loadTarget(context, ref, signal)
-      return explainStuck(ctx, target)
+      return explainStuckDeletion(ctx, target)
     },
     'operations.deletionPreview': async ({ context, targets, propagation }, signal) => {
       const ctx = createContext(context, getCommonResource(context, targets), signal)
-      const { found } = await readTargets(ctx, targets)
+      const { items } = await readTargets(ctx, targets)
       // A grace period of -1 means the object's default.
-      const preview = await previewDeletion(ctx, found, { propagation, grace: -1 })
+      const preview = await previewDeletion(ctx, items, { propagation, grace: -1 })
       return {
         ...preview,
-        consequences: [...(await getParameterWarnings(ctx, found)), ...preview.consequences],
+        consequences: [...(await getParameterWarnings(ctx, items)), ...preview.consequences],
       }
     },
     'operations.keys': async ({ context, ref }, signal) =>
@@ -102,11 +102,11 @@ function getCommonResource(context: ContextId, [first, ...others]: readonly Obje
 }
 
 function notServedError(context: ContextId, { group, version, resource }: Resource): AppError {
-  const kind = group === '' ? resource : `${resource}.${group}`
+  const name = group === '' ? resource : `${resource}.${group}`
   return new AppError({
     kind: 'gone',
     context,
-    resource: kind,
-    message: `The API server does not serve ${kind} in version ${version}.`,
+    resource: name,
+    message: `The API server does not serve ${name} in version ${version}.`,
   })
 }

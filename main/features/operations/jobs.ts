@@ -10,7 +10,7 @@ import {
   isMapping,
   listAt,
   numberAt,
-  textsAt,
+  stringMapAt,
   toRef,
 } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
@@ -23,11 +23,11 @@ import {
   postRequest,
 } from './requests.ts'
 import {
+  assertOperationSupported,
   kindKey,
   type OperationContext,
   operationError,
   refsOf,
-  requireOperation,
   type Target,
 } from './targets.ts'
 
@@ -35,10 +35,10 @@ import {
 export const planSuspend: Planner<'suspend' | 'unsuspend'> = async (ctx, targets, { type }) => {
   const suspend = type === 'suspend'
   const plan = planForTargets(ctx, targets, suspend ? 'suspend' : 'resume', (target, name) => {
-    const current = at(target.object, 'spec', 'suspend')
-    if (!canSuspend(ctx, current))
+    const currentSuspend = at(target.object, 'spec', 'suspend')
+    if (!canSuspend(ctx, currentSuspend))
       throw operationError('WrongKind', `${name} cannot be suspended because it has no spec.suspend field.`)
-    if ((current === true) === suspend)
+    if ((currentSuspend === true) === suspend)
       throw operationError('NothingToDo', `${name} is ${suspend ? 'already suspended' : 'not suspended'}.`)
     if (target.kind === 'Job' && ['Complete', 'Failed'].some(type => hasCondition(target.object, type)))
       throw operationError('Finished', `${name} has already finished.`)
@@ -46,13 +46,13 @@ export const planSuspend: Planner<'suspend' | 'unsuspend'> = async (ctx, targets
       spec: { suspend },
     })
   })
-  return { ...plan, consequences: suspendConsequences(ctx, targets.found, suspend) }
+  return { ...plan, consequences: suspendConsequences(ctx, targets.items, suspend) }
 }
 
-function canSuspend({ info }: OperationContext, current: unknown): boolean {
+function canSuspend({ info }: OperationContext, currentSuspend: unknown): boolean {
   const isKnownKind =
     kindInfo(info).operations?.includes('suspend') || info.group.endsWith('.toolkit.fluxcd.io')
-  return isKnownKind || typeof current === 'boolean'
+  return isKnownKind || typeof currentSuspend === 'boolean'
 }
 
 function suspendConsequences({ info }: OperationContext, targets: readonly Target[], suspend: boolean) {
@@ -91,7 +91,7 @@ const manualAnnotation = { 'cronjob.kubernetes.io/instantiate': 'manual' }
 
 /** Creates a Job from a CronJob, like `kubectl create job --from`. */
 export const planTrigger: Planner<'trigger'> = async (ctx, targets, { jobName }) => {
-  requireOperation(ctx, 'trigger', 'Only CronJobs can be run manually.')
+  assertOperationSupported(ctx, 'trigger', 'Only CronJobs can be run manually.')
   if (jobName !== '' && refsOf(targets).length > 1)
     throw operationError('ManyTargets', 'Leave the Job name empty when running multiple CronJobs.')
   const jobInfo = ctx.api.findKind('batch', 'Job')
@@ -101,14 +101,14 @@ export const planTrigger: Planner<'trigger'> = async (ctx, targets, { jobName })
     const name = jobName || generateJobName(target.ref.name, ctx.clock.now())
     return createJobRequest(target, toRef(jobInfo, target.ref.namespace, name))
   })
-  const busy = targets.found.filter(({ object }) => listAt(object, 'status', 'active').length > 0)
+  const withActiveJobs = targets.items.filter(({ object }) => listAt(object, 'status', 'active').length > 0)
   return {
     ...plan,
     consequences: [
       ...consequenceIfAny(
-        busy,
+        withActiveJobs,
         'warning',
-        `${pluralize(busy.length, 'CronJob')} already ${busy.length === 1 ? 'has' : 'have'} a running Job. A manual Job ignores concurrencyPolicy and runs in parallel.`,
+        `${pluralize(withActiveJobs.length, 'CronJob')} already ${withActiveJobs.length === 1 ? 'has' : 'have'} a running Job. A manual Job ignores concurrencyPolicy and runs in parallel.`,
       ),
       createConsequence(
         'info',
@@ -140,8 +140,8 @@ function createJobRequest({ ref, object }: Target, job: NonNullable<PlannedReque
       metadata: {
         name: job.name,
         namespace: job.namespace,
-        labels: textsAt(template, 'metadata', 'labels') ?? {},
-        annotations: { ...textsAt(template, 'metadata', 'annotations'), ...manualAnnotation },
+        labels: stringMapAt(template, 'metadata', 'labels') ?? {},
+        annotations: { ...stringMapAt(template, 'metadata', 'annotations'), ...manualAnnotation },
         // Omit blockOwnerDeletion, which requires permission to update the CronJob's finalizers.
         ownerReferences: [
           {

@@ -1,26 +1,26 @@
 import { isDeepStrictEqual } from 'node:util'
 import { formatObjectName } from '#main/features/writes/plan/request.ts'
 import { AppError } from '#shared/errors/index.ts'
-import type { KeyValue } from '#shared/ipc/index.ts'
+import type { KeySummary } from '#shared/ipc/index.ts'
 import { kinds, podSpecOf } from '#shared/kinds/index.ts'
 import { at, isMapping, type KubeObject, listAt, textAt } from '#shared/kube/index.ts'
 import { decodeUtf8, pluralize } from '#shared/text/index.ts'
 import { listInNamespaces } from './listing.ts'
 import { validateDataKeys } from './metadata.ts'
 import { consequenceIfAny, type Planner, patchRequest, planForTargets } from './requests.ts'
-import { type OperationContext, operationError, requireOperation, type Target } from './targets.ts'
+import { assertOperationSupported, type OperationContext, operationError, type Target } from './targets.ts'
 
 /** The total size of all values. Source: MaxSecretSize in kubernetes/pkg/apis/core. */
 const maxDataBytes = 1024 * 1024
 
 /** New values by key. Null removes the key. */
-type Changes = Readonly<Record<string, Uint8Array | null>>
+type KeyChanges = Readonly<Record<string, Uint8Array | null>>
 
 /**
  * Lists the keys by name with their size and format, but without values.
  * @throws AppError unless the target is a ConfigMap or Secret
  */
-export function listDataKeys(target: Target): readonly KeyValue[] {
+export function listDataKeys(target: Target): readonly KeySummary[] {
   const isSecret = target.kind === 'Secret'
   return [...decodeValues(target)]
     .map(([key, bytes]) => ({
@@ -47,25 +47,25 @@ function decodeValues({ kind, ref, object }: Target): ReadonlyMap<string, Uint8A
   if (ref.resource.group !== '' || (kind !== 'ConfigMap' && kind !== 'Secret'))
     throw operationError('WrongKind', 'Only ConfigMaps and Secrets have keys.')
   const values = new Map<string, Uint8Array>()
-  const read = (field: 'data' | 'binaryData', encoding: 'utf8' | 'base64'): void => {
+  const decodeField = (field: 'data' | 'binaryData', encoding: 'utf8' | 'base64'): void => {
     const entries = object[field]
     if (!isMapping(entries)) return
     for (const [key, value] of Object.entries(entries))
       values.set(key, new Uint8Array(Buffer.from(typeof value === 'string' ? value : '', encoding)))
   }
-  read('data', kind === 'Secret' ? 'base64' : 'utf8')
-  if (kind === 'ConfigMap') read('binaryData', 'base64')
+  decodeField('data', kind === 'Secret' ? 'base64' : 'utf8')
+  if (kind === 'ConfigMap') decodeField('binaryData', 'base64')
   return values
 }
 
 /** Sets and removes individual keys, preserving their exact bytes. */
 export const planKeys: Planner<'keys'> = async (ctx, targets, { set, expected = {} }) => {
-  requireOperation(ctx, 'keys', 'Only ConfigMaps and Secrets have keys.')
+  assertOperationSupported(ctx, 'keys', 'Only ConfigMaps and Secrets have keys.')
   const keys = Object.keys(set)
   if (keys.length === 0) throw operationError('NothingToDo', 'Specify at least one key to set or remove.')
   validateDataKeys(keys)
   const plan = planForTargets(ctx, targets, 'edit keys of', target => {
-    checkChange(target, set)
+    validateChanges(target, set)
     const title = `${describeChange(keys, set)} of ${formatObjectName(target.kind, target.ref)}`
     const values = decodeValues(target)
     const [staleKey] =
@@ -78,10 +78,10 @@ export const planKeys: Planner<'keys'> = async (ctx, targets, { set, expected = 
         'ChangedMeanwhile',
         `Another client changed the key ${staleKey} after you opened it. Copy your new value, revert your edit, then open the key again.`,
       )
-    const change = target.kind === 'Secret' ? buildSecretPatch(set) : buildConfigMapPatch(target, set)
+    const dataPatch = target.kind === 'Secret' ? buildSecretPatch(set) : buildConfigMapPatch(target, set)
     const buildPatch = ({ metadata: { resourceVersion } }: KubeObject) => ({
       metadata: { resourceVersion },
-      ...change,
+      ...dataPatch,
     })
     const pickEditedValues = (object: KubeObject) => [
       object.metadata.uid,
@@ -98,22 +98,22 @@ export const planKeys: Planner<'keys'> = async (ctx, targets, { set, expected = 
         ),
     })
   })
-  return { ...plan, consequences: await describeConsumers(ctx, targets.found) }
+  return { ...plan, consequences: await describeConsumers(ctx, targets.items) }
 }
 
-function describeChange(keys: readonly string[], changes: Changes): string {
+function describeChange(keys: readonly string[], changes: KeyChanges): string {
   const isRemoval = keys.every(key => changes[key] === null)
   return `${isRemoval ? 'remove' : 'set'} ${keys.slice(0, 5).join(', ')}${keys.length > 5 ? ` and ${keys.length - 5} more` : ''}`
 }
 
 /** @throws AppError if the object is immutable, a removed key is missing, or the data is too large */
-function checkChange(target: Target, changes: Changes): void {
+function validateChanges(target: Target, changes: KeyChanges): void {
   const name = formatObjectName(target.kind, target.ref)
   if (target.object.immutable === true)
     throw operationError('Immutable', `${name} is immutable. To change it, delete and recreate it.`)
   const values = new Map(decodeValues(target))
-  const absent = Object.keys(changes).filter(key => changes[key] === null && !values.has(key))
-  if (absent.length > 0) throw operationError('NoKey', `${name} has no key ${absent.join(', ')}.`)
+  const missingKeys = Object.keys(changes).filter(key => changes[key] === null && !values.has(key))
+  if (missingKeys.length > 0) throw operationError('NoKey', `${name} has no key ${missingKeys.join(', ')}.`)
   for (const [key, bytes] of Object.entries(changes)) values.set(key, bytes ?? new Uint8Array())
   const totalBytes = [...values.values()].reduce((sum, value) => sum + value.byteLength, 0)
   if (totalBytes > maxDataBytes)
@@ -123,13 +123,13 @@ function checkChange(target: Target, changes: Changes): void {
     )
 }
 
-function buildSecretPatch(changes: Changes) {
+function buildSecretPatch(changes: KeyChanges) {
   const entries = Object.entries(changes)
   return { data: Object.fromEntries(entries.map(([key, bytes]) => [key, bytes && toBase64(bytes)])) }
 }
 
 /** UTF-8 text goes in `data` and everything else in `binaryData`. A key cannot be in both. */
-function buildConfigMapPatch({ object }: Target, changes: Changes) {
+function buildConfigMapPatch({ object }: Target, changes: KeyChanges) {
   // Without a prototype, `__proto__` is an ordinary key.
   const data: Record<string, string | null> = Object.create(null)
   const binaryData: Record<string, string | null> = Object.create(null)
@@ -154,24 +154,24 @@ function toBase64(bytes: Uint8Array): string {
 export async function findConsumerPods(
   ctx: OperationContext,
   targets: readonly Target[],
-): Promise<{ readonly atStart: readonly Target[]; readonly mounted: readonly Target[] }> {
-  const { found: pods } = await listInNamespaces(ctx, kinds.pod, targets)
+): Promise<{ readonly readAtStart: readonly Target[]; readonly mounted: readonly Target[] }> {
+  const { items: pods } = await listInNamespaces(ctx, kinds.pod, targets)
   const filterPods = (predicate: typeof mountsTarget) =>
     pods.filter(pod =>
       targets.some(target => target.ref.namespace === pod.ref.namespace && predicate(pod, target)),
     )
-  const atStart = filterPods(readsAtStart)
-  return { atStart, mounted: filterPods(mountsTarget).filter(pod => !atStart.includes(pod)) }
+  const readAtStart = filterPods(readsAtStartup)
+  return { readAtStart, mounted: filterPods(mountsTarget).filter(pod => !readAtStart.includes(pod)) }
 }
 
 /** Describes when consuming Pods will see the change. */
 async function describeConsumers(ctx: OperationContext, targets: readonly Target[]) {
-  const { atStart, mounted } = await findConsumerPods(ctx, targets)
+  const { readAtStart, mounted } = await findConsumerPods(ctx, targets)
   return [
     ...consequenceIfAny(
-      atStart,
+      readAtStart,
       'warning',
-      `${pluralize(atStart.length, 'Pod')} must be restarted to use the new values, because environment variables and subPath mounts are not updated automatically.`,
+      `${pluralize(readAtStart.length, 'Pod')} must be restarted to use the new values, because environment variables and subPath mounts are not updated automatically.`,
     ),
     ...consequenceIfAny(
       mounted,
@@ -181,13 +181,13 @@ async function describeConsumers(ctx: OperationContext, targets: readonly Target
   ]
 }
 
-function readsAtStart({ object }: Target, target: Target): boolean {
+function readsAtStartup({ object }: Target, target: Target): boolean {
   const spec = podSpecOf(object)
   const [sourceRef, keyRef] =
     target.kind === 'Secret' ? ['secretRef', 'secretKeyRef'] : ['configMapRef', 'configMapKeyRef']
   const volumes = findVolumeNames(spec, target)
-  return ['initContainers', 'containers'].some(list =>
-    listAt(spec, list).some(
+  return ['initContainers', 'containers'].some(field =>
+    listAt(spec, field).some(
       container =>
         listAt(container, 'envFrom').some(source => textAt(source, sourceRef, 'name') === target.ref.name) ||
         listAt(container, 'env').some(

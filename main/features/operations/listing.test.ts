@@ -16,6 +16,6 @@ it('counts objects beyond the limit when the server omits remainingItemCount', a
     api: { session: { request } },
     info: { group: '', version: 'v1', resource: 'pods' },
   } as unknown as OperationContext
-  const { found, total } = await listKind(ctx, ctx.info, { labelSelector: 'a', limit: 1000 })
-  expect([found.length, total]).toEqual([1000, 1700])
+  const { items, total } = await listKind(ctx, ctx.info, { labelSelector: 'a', limit: 1000 })
+  expect([items.length, total]).toEqual([1000, 1700])
 })

@@ -1,7 +1,7 @@
 import { listObjects } from '#main/cluster/api/index.ts'
 import { mapConcurrent } from '#shared/async/index.ts'
 import { isAppError } from '#shared/errors/index.ts'
-import { type KindName, kinds } from '#shared/kinds/index.ts'
+import { type GroupKind, kinds } from '#shared/kinds/index.ts'
 import {
   apiVersionOf,
   type KubeObject,
@@ -22,8 +22,8 @@ interface ListOptions {
   readonly metadataOnly?: boolean
 }
 
-export interface Listing {
-  readonly found: readonly Target[]
+export interface ListResult {
+  readonly items: readonly Target[]
   /** Includes objects beyond the limit. */
   readonly total: number
   /** False if the limit was reached or the list failed (see `listError`). */
@@ -35,14 +35,14 @@ const pageSize = 500
 const defaultLimit = 5000
 
 /** Lists objects by group and kind. Returns an empty list if the kind is not served. */
-export async function listIfReadable(
+export async function listByGroupKind(
   ctx: OperationContext,
   { group, kind }: { readonly group: string; readonly kind: string },
   options: ListOptions = {},
-): Promise<Listing> {
+): Promise<ListResult> {
   const info = ctx.api.findKind(group, kind)
   return info === null
-    ? { found: [], total: 0, isComplete: true, listError: null }
+    ? { items: [], total: 0, isComplete: true, listError: null }
     : listKind(ctx, info, options)
 }
 
@@ -51,33 +51,33 @@ export async function listKind(
   ctx: OperationContext,
   info: ResourceInfo,
   options: ListOptions = {},
-): Promise<Listing> {
+): Promise<ListResult> {
   const { limit = defaultLimit } = options
   const request = { ...options, limit: Math.min(pageSize, limit), signal: ctx.signal }
   const readPage = (overrides: ListOptions = {}) =>
-    listObjects(ctx.api.session, info, { ...request, ...overrides, continue: token })
-  const found: Target[] = []
-  let token = ''
+    listObjects(ctx.api.session, info, { ...request, ...overrides, continue: continueToken })
+  const items: Target[] = []
+  let continueToken = ''
   try {
     let remainingCount: number | null
     do {
       const page = await readPage()
-      found.push(...page.items.map(object => toTarget(info, object)))
-      token = page.continue
-      remainingCount = token === '' ? 0 : page.remaining
-    } while (token !== '' && found.length < limit)
-    const isComplete = token === ''
-    let total = found.length + (remainingCount ?? 0)
+      items.push(...page.items.map(object => toTarget(info, object)))
+      continueToken = page.continue
+      remainingCount = continueToken === '' ? 0 : page.remaining
+    } while (continueToken !== '' && items.length < limit)
+    const isComplete = continueToken === ''
+    let total = items.length + (remainingCount ?? 0)
     // The API server omits remainingItemCount when a selector is used.
-    while (remainingCount === null && token !== '') {
+    while (remainingCount === null && continueToken !== '') {
       const page = await readPage({ metadataOnly: true, limit: pageSize })
       total += page.items.length
-      token = page.continue
+      continueToken = page.continue
     }
-    return { found, total, isComplete, listError: null }
+    return { items, total, isComplete, listError: null }
   } catch (error) {
     if (!isAppError(error) || ctx.signal.aborted) throw error
-    return { found, total: found.length, isComplete: false, listError: error.body.message }
+    return { items, total: items.length, isComplete: false, listError: error.body.message }
   }
 }
 
@@ -90,9 +90,9 @@ export function toTarget(info: ResourceInfo, object: KubeObject): Target {
   }
 }
 
-function mergeListings(lists: readonly Listing[]): Listing {
+function mergeListResults(lists: readonly ListResult[]): ListResult {
   return {
-    found: lists.flatMap(({ found }) => found),
+    items: lists.flatMap(({ items }) => items),
     total: lists.reduce((sum, { total }) => sum + total, 0),
     isComplete: lists.every(({ isComplete }) => isComplete),
     listError: lists.find(({ listError }) => listError !== null)?.listError ?? null,
@@ -102,19 +102,19 @@ function mergeListings(lists: readonly Listing[]): Listing {
 /** Lists a kind in each namespace that has a target. */
 export async function listInNamespaces(
   ctx: OperationContext,
-  kind: KindName,
+  kind: GroupKind,
   targets: readonly Target[],
   options: ListOptions = {},
-): Promise<Listing> {
+): Promise<ListResult> {
   const namespaces = [...new Set(targets.map(({ ref }) => ref.namespace))]
-  const list = (namespace: string) => listIfReadable(ctx, kind, { ...options, namespace })
-  return mergeListings(await mapConcurrent(namespaces, 8, list))
+  const list = (namespace: string) => listByGroupKind(ctx, kind, { ...options, namespace })
+  return mergeListResults(await mapConcurrent(namespaces, 8, list))
 }
 
 export async function listNodePods(ctx: OperationContext, nodes: readonly Target[], metadataOnly = false) {
   const list = ({ ref }: Target) =>
-    listIfReadable(ctx, kinds.pod, { fieldSelector: `spec.nodeName=${ref.name}`, metadataOnly })
-  return mergeListings(await mapConcurrent(nodes, 4, list))
+    listByGroupKind(ctx, kinds.pod, { fieldSelector: `spec.nodeName=${ref.name}`, metadataOnly })
+  return mergeListResults(await mapConcurrent(nodes, 4, list))
 }
 
 /** Lists the Pods that use any of the targets, as determined by `uses`. */
@@ -123,8 +123,8 @@ export async function listConsumers(
   targets: readonly Target[],
   uses: (pod: Target, target: Target) => boolean,
 ): Promise<readonly Target[]> {
-  const { found } = await listInNamespaces(ctx, kinds.pod, targets)
-  return found.filter(pod =>
+  const { items } = await listInNamespaces(ctx, kinds.pod, targets)
+  return items.filter(pod =>
     targets.some(target => target.ref.namespace === pod.ref.namespace && uses(pod, target)),
   )
 }

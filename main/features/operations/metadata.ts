@@ -9,7 +9,7 @@ import {
   labelValueErrors,
   matchesLabels,
   qualifiedNameErrors,
-  textsAt,
+  stringMapAt,
 } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { consequenceIfAny, type Planner, patchRequest, planForTargets } from './requests.ts'
@@ -23,40 +23,40 @@ const maxAnnotationBytes = 256 * 1024
 
 /** Patches individual labels or annotations, preserving concurrent changes to other keys. */
 export const planMetadata: Planner<'labels' | 'annotations'> = async (ctx, targets, { type, changes }) => {
-  const names = Object.keys(changes)
-  if (names.length === 0) throw operationError('NothingToDo', `Specify the ${type} to set or remove.`)
+  const keys = Object.keys(changes)
+  if (keys.length === 0) throw operationError('NothingToDo', `Specify the ${type} to set or remove.`)
   validateMetadataChanges(type, changes)
-  const summary = names.map(key => formatChange(key, changes[key] ?? null)).join(', ')
+  const summary = keys.map(key => formatChange(key, changes[key] ?? null)).join(', ')
   const plan = planForTargets(ctx, targets, type === 'labels' ? 'label' : 'annotate', (target, name) => {
-    const current = textsAt(target.object, 'metadata', type) ?? {}
-    if (names.every(key => (Object.hasOwn(current, key) ? current[key] : null) === changes[key]))
+    const current = stringMapAt(target.object, 'metadata', type) ?? {}
+    if (keys.every(key => (Object.hasOwn(current, key) ? current[key] : null) === changes[key]))
       throw operationError('NothingToDo', `${name} already has these ${type}.`)
-    if (type === 'annotations') checkSize(name, { ...current, ...changes })
+    if (type === 'annotations') validateAnnotationSize(name, { ...current, ...changes })
     return patchRequest(target, `${type === 'labels' ? 'label' : 'annotate'} ${name}: ${summary}`, 'merge', {
       metadata: { [type]: changes },
     })
   })
   return {
     ...plan,
-    consequences: type === 'labels' ? await getOrphanWarnings(ctx, targets.found, changes) : [],
+    consequences: type === 'labels' ? await getOrphanWarnings(ctx, targets.items, changes) : [],
   }
 }
 
 /** Truncates long values. The diff shows them in full. */
-function formatChange(name: string, value: string | null): string {
-  if (value === null) return `${name} removed`
-  return value.length > 60 ? `${name}=${value.slice(0, 60)}…` : `${name}=${value}`
+function formatChange(key: string, value: string | null): string {
+  if (value === null) return `${key} removed`
+  return value.length > 60 ? `${key}=${value.slice(0, 60)}…` : `${key}=${value}`
 }
 
 /** @throws AppError listing each invalid key or value */
 export function validateMetadataChanges(type: MetadataOperation['type'], changes: Changes): void {
-  const errors = Object.entries(changes).flatMap(([name, value]) => [
+  const errors = Object.entries(changes).flatMap(([key, value]) => [
     // Annotation keys are validated in lowercase, so their prefix can contain uppercase letters.
-    ...qualifiedNameErrors(type === 'annotations' ? name.toLowerCase() : name).map(
-      error => `Key ${JSON.stringify(name)}: ${error}`,
+    ...qualifiedNameErrors(type === 'annotations' ? key.toLowerCase() : key).map(
+      error => `Key ${JSON.stringify(key)}: ${error}`,
     ),
     ...(type === 'labels' && value !== null
-      ? labelValueErrors(value).map(error => `Value ${JSON.stringify(value)} of ${name}: ${error}`)
+      ? labelValueErrors(value).map(error => `Value ${JSON.stringify(value)} of ${key}: ${error}`)
       : []),
   ])
   if (errors.length > 0) throw validationError(`Invalid ${type}.`, errors)
@@ -79,7 +79,7 @@ function validationError(message: string, causes: readonly string[]): AppError {
   })
 }
 
-function checkSize(name: string, annotations: Changes): void {
+function validateAnnotationSize(objectName: string, annotations: Changes): void {
   const bytes = Object.entries(annotations).reduce(
     (sum, [key, value]) => sum + (value === null ? 0 : Buffer.byteLength(key) + Buffer.byteLength(value)),
     0,
@@ -87,7 +87,7 @@ function checkSize(name: string, annotations: Changes): void {
   if (bytes > maxAnnotationBytes)
     throw operationError(
       'TooLong',
-      `The annotations of ${name} would total ${bytes} bytes. The limit is ${maxAnnotationBytes}.`,
+      `The annotations of ${objectName} would total ${bytes} bytes. The limit is ${maxAnnotationBytes}.`,
     )
 }
 
@@ -124,7 +124,7 @@ async function fetchOwnerSelector(
 }
 
 function stopsMatching(selector: LabelSelector, { object }: Target, changes: Changes): boolean {
-  const before = textsAt(object, 'metadata', 'labels') ?? {}
+  const before = stringMapAt(object, 'metadata', 'labels') ?? {}
   const after = Object.fromEntries(
     Object.entries({ ...before, ...changes }).filter((pair): pair is [string, string] => pair[1] !== null),
   )

@@ -5,18 +5,18 @@ import { pluralize } from '#shared/text/index.ts'
 import { listNodePods } from './listing.ts'
 import { validateMetadataChanges } from './metadata.ts'
 import { createConsequence, type Planner, patchRequest, planForTargets } from './requests.ts'
-import { type OperationContext, operationError, requireOperation, type Target } from './targets.ts'
+import { assertOperationSupported, type OperationContext, operationError, type Target } from './targets.ts'
 
 export const planCordon: Planner<'cordon' | 'uncordon'> = async (ctx, targets, { type }) => {
-  const cordon = type === 'cordon'
-  const verb = cordon ? 'cordon' : 'uncordon'
-  requireOperation(ctx, verb, `Only Nodes can be ${verb}ed.`)
+  const shouldCordon = type === 'cordon'
+  const verb = shouldCordon ? 'cordon' : 'uncordon'
+  assertOperationSupported(ctx, verb, `Only Nodes can be ${verb}ed.`)
   const plan = planForTargets(ctx, targets, verb, (target, name) => {
-    if (isCordoned(target) === cordon)
-      throw operationError('NothingToDo', `${name} is ${cordon ? 'already cordoned' : 'not cordoned'}.`)
-    return cordonRequest(target, cordon)
+    if (isCordoned(target) === shouldCordon)
+      throw operationError('NothingToDo', `${name} is ${shouldCordon ? 'already cordoned' : 'not cordoned'}.`)
+    return cordonRequest(target, shouldCordon)
   })
-  const text = cordon
+  const text = shouldCordon
     ? 'No new Pods will be scheduled on the node, except Pods that tolerate cordoning, such as DaemonSet Pods. Existing Pods keep running.'
     : 'New Pods can be scheduled on the node again. Evicted Pods do not move back automatically.'
   return { ...plan, consequences: [createConsequence('info', text)] }
@@ -26,9 +26,9 @@ export function isCordoned({ object }: Target): boolean {
   return at(object, 'spec', 'unschedulable') === true
 }
 
-export function cordonRequest(target: Target, cordon: boolean) {
-  const title = `${cordon ? 'cordon' : 'uncordon'} ${formatObjectName('Node', target.ref)}`
-  return patchRequest(target, title, 'merge', { spec: { unschedulable: cordon ? true : null } })
+export function cordonRequest(target: Target, shouldCordon: boolean) {
+  const title = `${shouldCordon ? 'cordon' : 'uncordon'} ${formatObjectName('Node', target.ref)}`
+  return patchRequest(target, title, 'merge', { spec: { unschedulable: shouldCordon ? true : null } })
 }
 
 type TaintsOperation = Extract<Operation, { readonly type: 'taints' }>
@@ -39,7 +39,7 @@ const formatTaint = ({ key, value, effect }: Taint): string =>
 
 /** Sets and removes taints. A taint is identified by its key and effect. */
 export const planTaints: Planner<'taints'> = async (ctx, targets, operation) => {
-  requireOperation(ctx, 'taints', 'Only Nodes have taints.')
+  assertOperationSupported(ctx, 'taints', 'Only Nodes have taints.')
   if (operation.set.length + operation.remove.length === 0)
     throw operationError('NothingToDo', 'Specify at least one taint to set or remove.')
   validateMetadataChanges('labels', Object.fromEntries(operation.set.map(({ key, value }) => [key, value])))
@@ -64,7 +64,7 @@ export const planTaints: Planner<'taints'> = async (ctx, targets, operation) => 
       refreshBody: live => JSON.stringify(buildPatch(live)),
     })
   })
-  return { ...plan, consequences: await describeTaintEvictions(ctx, targets.found, operation.set) }
+  return { ...plan, consequences: await describeTaintEvictions(ctx, targets.items, operation.set) }
 }
 
 /** Preserves the order of existing taints, and `timeAdded` unless the value changes. */
@@ -104,7 +104,9 @@ async function describeTaintEvictions(
   const taints = newTaints.filter(({ effect }) => effect === 'NoExecute')
   if (taints.length === 0) return []
   const pods = await listNodePods(ctx, nodes.slice(0, maxCheckedNodes))
-  const evicted = pods.found.filter(({ object }) => !taints.every(taint => tolerates(object, taint)))
+  const evicted = pods.items.filter(
+    ({ object }) => !taints.every(taint => toleratesIndefinitely(object, taint)),
+  )
   const summary = taints.map(formatTaint).join(', ')
   const isIncomplete = !pods.isComplete || nodes.length > maxCheckedNodes
   const caveat = isIncomplete ? ' Some Pods could not be checked.' : ''
@@ -116,7 +118,7 @@ async function describeTaintEvictions(
 }
 
 /** Ignores time-limited tolerations. Source: ToleratesTaint in k8s.io/api, core/v1/toleration.go. */
-export function tolerates(pod: unknown, { key, value, effect }: Taint): boolean {
+export function toleratesIndefinitely(pod: unknown, { key, value, effect }: Taint): boolean {
   return listAt(pod, 'spec', 'tolerations').some(toleration => {
     const operator = textAt(toleration, 'operator') || 'Equal'
     const tolerationKey = textAt(toleration, 'key')

@@ -7,7 +7,7 @@ import { formatKindCounts } from './deletion/preview.ts'
 import { generateJobName } from './jobs.ts'
 import { getDataValue, listDataKeys } from './keys.ts'
 import { validateDataKeys, validateMetadataChanges } from './metadata.ts'
-import { applyTaintChanges, tolerates } from './nodes.ts'
+import { applyTaintChanges, toleratesIndefinitely } from './nodes.ts'
 import { getPatchIntent, replaceIfUnchanged } from './patches.ts'
 import { restartConsequences } from './rollouts.ts'
 import { getScaleSideEffects } from './scale.ts'
@@ -57,7 +57,7 @@ describe('getPatchIntent', () => {
       { op: 'remove', path: '/metadata/finalizers' },
     ] as const
     expect(getPatchIntent('json', steps)).toEqual({
-      intent: { spec: { a: 2 }, metadata: { annotations: { 'x/y': 'z' } } },
+      requestedObject: { spec: { a: 2 }, metadata: { annotations: { 'x/y': 'z' } } },
       droppedFields: ['metadata.finalizers'],
     })
   })
@@ -105,7 +105,7 @@ describe('taints', () => {
       [{ key: 'a', effect: 'NoExecute' }],
       [existing[0], existing[2]],
     ],
-  ] as const)('%s', (_rule, set, remove, expected) => {
+  ] as const)('%s', (_name, set, remove, expected) => {
     expect(applyTaintChanges(existing, { set: [...set], remove: [...remove] })).toEqual(expected)
   })
 
@@ -120,7 +120,7 @@ describe('taints', () => {
     [{ value: 'v' }, false],
     [{ key: 'k', operator: 'Exists', tolerationSeconds: 300 }, false],
   ])('checks whether %j tolerates the taint indefinitely (expected: %s)', (toleration, expected) => {
-    expect(tolerates({ spec: { tolerations: [toleration] } }, taint)).toBe(expected)
+    expect(toleratesIndefinitely({ spec: { tolerations: [toleration] } }, taint)).toBe(expected)
   })
 })
 
@@ -205,7 +205,7 @@ describe('finalizers', () => {
     ['kubernetes.io/pvc-protection', /PVC protection controller/],
     ['external-attacher/ebs-csi-aws-com', /external attacher of CSI driver ebs\.csi\.aws\.com/],
   ])('recognizes %s', (name, owner) => {
-    expect(findKnownFinalizer(name)?.owner).toMatch(owner)
+    expect(findKnownFinalizer(name)?.controller).toMatch(owner)
   })
 
   it.each(['constructor', 'example.com/custom'])('does not recognize %s', name => {

@@ -10,7 +10,7 @@ import {
 } from '#shared/kube/index.ts'
 
 /** A JSON Patch operation (RFC 6902). */
-export interface PatchStep {
+export interface JsonPatchOperation {
   readonly op: 'test' | 'add' | 'remove' | 'replace'
   readonly path: string
   readonly value?: unknown
@@ -25,26 +25,28 @@ export type PatchType = 'json' | 'merge' | 'strategic'
 export function replaceIfUnchanged(
   object: unknown,
   path: readonly string[],
-  after: unknown,
-): readonly PatchStep[] {
+  newValue: unknown,
+): readonly JsonPatchOperation[] {
   const pointer = formatPointer(path)
-  const before = at(object, ...path)
-  const test: PatchStep = { op: 'test', path: pointer, value: before ?? null }
-  if (after !== undefined) return [test, { op: 'add', path: pointer, value: after }]
-  return before === undefined ? [] : [test, { op: 'remove', path: pointer }]
+  const oldValue = at(object, ...path)
+  const test: JsonPatchOperation = { op: 'test', path: pointer, value: oldValue ?? null }
+  if (newValue !== undefined) return [test, { op: 'add', path: pointer, value: newValue }]
+  return oldValue === undefined ? [] : [test, { op: 'remove', path: pointer }]
 }
 
 /** Returns the fields that a patch sets and removes, so that they can be distinguished from side effects. */
 export function getPatchIntent(
   type: PatchType,
   patch: unknown,
-): Pick<PlannedRequest, 'intent' | 'droppedFields'> {
+): Pick<PlannedRequest, 'requestedObject' | 'droppedFields'> {
   if (type !== 'json') return { droppedFields: findRemovedPaths(patch, []).map(formatPath) }
-  const steps = patch as readonly PatchStep[]
-  const writes = steps.filter(({ op, path }) => (op === 'add' || op === 'replace') && !path.endsWith('/-'))
-  const removals = steps.filter(({ op }) => op === 'remove')
+  const operations = patch as readonly JsonPatchOperation[]
+  const writes = operations.filter(
+    ({ op, path }) => (op === 'add' || op === 'replace') && !path.endsWith('/-'),
+  )
+  const removals = operations.filter(({ op }) => op === 'remove')
   return {
-    intent: writes.reduce<unknown>(
+    requestedObject: writes.reduce<unknown>(
       (object, { path, value }) => withField(object, parsePointer(path), value),
       {},
     ),

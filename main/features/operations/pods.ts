@@ -13,19 +13,19 @@ import {
   planForTargets,
   warningIf,
 } from './requests.ts'
-import { operationError, requireOperation, type Target } from './targets.ts'
+import { assertOperationSupported, operationError, type Target } from './targets.ts'
 
 /** Evicts Pods through the Eviction API, which respects PodDisruptionBudgets. */
 export const planEvict: Planner<'evict'> = async (ctx, targets, { grace: graceSeconds }) => {
-  requireOperation(ctx, 'evict', 'Only Pods can be evicted.')
+  assertOperationSupported(ctx, 'evict', 'Only Pods can be evicted.')
   const plan = planForTargets(ctx, targets, 'evict', target => createEvictionRequest(target, graceSeconds))
-  const pdbs = await loadPdbs(ctx, targets.found)
-  const evaluated = targets.found.map(target => ({ target, verdict: evaluateEviction(target, pdbs) }))
+  const pdbs = await loadPdbs(ctx, targets.items)
+  const evaluated = targets.items.map(target => ({ target, verdict: evaluateEviction(target, pdbs) }))
   return {
     ...plan,
     consequences: [
       ...(graceSeconds === 0 ? [zeroGracePeriodWarning()] : []),
-      ...unmanagedPodWarnings(targets.found),
+      ...unmanagedPodWarnings(targets.items),
       ...evaluated.flatMap(({ target, verdict }) => pdbWarnings(target, verdict)),
     ].slice(0, 100),
   }
@@ -70,7 +70,7 @@ export function createEvictionRequest({ ref, kind, object }: Target, graceSecond
 
 /** Binds pending Pods to a node, bypassing the scheduler. */
 export const planBind: Planner<'bind'> = async (ctx, targets, { node }) => {
-  requireOperation(ctx, 'bind', 'Only Pods can be bound to a node.')
+  assertOperationSupported(ctx, 'bind', 'Only Pods can be bound to a node.')
   const nodeInfo = ctx.api.findKind('', 'Node')
   if (node === '' || nodeInfo === null) throw operationError('NoNode', 'Specify a node to bind the Pod to.')
   const nodeObject = await ctx.api.get({ resource: nodeInfo, namespace: '', name: node }, ctx.signal)

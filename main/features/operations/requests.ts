@@ -82,40 +82,45 @@ export function actionRequest(
  */
 export function planForTargets<T extends Target>(
   { info }: OperationContext,
-  { found, missing }: Omit<Targets, 'found'> & { readonly found: readonly T[] },
+  { items, missing }: Omit<Targets, 'items'> & { readonly items: readonly T[] },
   verb: string,
   build: (target: T, name: string) => PlannedRequest,
 ): PlanRequest {
-  const requests = found.map(target => {
+  const requests = items.map(target => {
     try {
-      return { ...build(target, formatObjectName(target.kind, target.ref)), origin: refKey(target.ref) }
+      return { ...build(target, formatObjectName(target.kind, target.ref)), sourceId: refKey(target.ref) }
     } catch (error) {
-      if (!isAppError(error) || found.length + missing.length === 1) throw error
+      if (!isAppError(error) || items.length + missing.length === 1) throw error
       return rejectedRequest(target.ref, info.kind, verb, error.body)
     }
   })
   return {
-    title: formatTitle(verb.charAt(0).toUpperCase() + verb.slice(1), info, refsOf({ found, missing })),
+    title: formatTitle(verb.charAt(0).toUpperCase() + verb.slice(1), info, refsOf({ items, missing })),
     requests: [...requests, ...missing.map(({ ref, error }) => rejectedRequest(ref, info.kind, verb, error))],
   }
 }
 
-function rejectedRequest(ref: ObjectRef, kind: string, verb: string, problem: AppErrorBody): PlannedRequest {
+function rejectedRequest(
+  ref: ObjectRef,
+  kind: string,
+  verb: string,
+  knownError: AppErrorBody,
+): PlannedRequest {
   const title = `${verb} ${formatObjectName(kind, ref)}`
-  const emptyPatch = patchRequest({ ref, kind }, title, 'merge', {}, { origin: refKey(ref) })
+  const emptyPatch = patchRequest({ ref, kind }, title, 'merge', {}, { sourceId: refKey(ref) })
   // A target that is already in the desired state is not an error. The dry run reports it as unchanged.
-  if (problem.reason === 'NothingToDo') return { ...emptyPatch, warnings: [problem.message] }
-  return { ...emptyPatch, dryRun: 'none', problem }
+  if (knownError.reason === 'NothingToDo') return { ...emptyPatch, warnings: [knownError.message] }
+  return { ...emptyPatch, dryRun: 'none', knownError }
 }
 
 /** Formats a title such as "Restart Deployment shop/web" or "Restart 3 Deployments". */
 export function formatTitle(verb: string, info: ResourceInfo, refs: readonly ObjectRef[]): string {
   const [first] = refs
-  const subject =
+  const targetLabel =
     first !== undefined && refs.length === 1
       ? formatObjectName(info.kind, first)
       : pluralize(refs.length, info.kind, pluralOf(info))
-  return `${verb} ${subject}`
+  return `${verb} ${targetLabel}`
 }
 
 /** The maximum number of objects listed in a consequence (a side effect shown with the plan). */

@@ -7,10 +7,10 @@ import {
   listAt,
   numberAt,
   printLabelSelector,
+  stringMapAt,
   textAt,
-  textsAt,
 } from '#shared/kube/index.ts'
-import { listIfReadable } from './listing.ts'
+import { listByGroupKind } from './listing.ts'
 import { type OperationContext, operationError, type Target } from './targets.ts'
 
 export interface WorkloadRevision {
@@ -19,7 +19,7 @@ export interface WorkloadRevision {
   readonly name: string
   readonly at: number
   /** The `kubernetes.io/change-cause` annotation, or '' if unset. */
-  readonly cause: string
+  readonly changeCause: string
   readonly images: readonly string[]
   readonly isCurrent: boolean
   readonly template: Readonly<Record<string, unknown>>
@@ -39,12 +39,12 @@ export async function listRevisions(
   const { revisionKind } = kindInfo(ctx.info)
   if (revisionKind === undefined)
     throw operationError('WrongKind', 'Only Deployments, StatefulSets and DaemonSets have revisions.')
-  const { found, listError } = await listIfReadable(ctx, revisionKind, {
+  const { items, listError } = await listByGroupKind(ctx, revisionKind, {
     namespace: target.ref.namespace,
     labelSelector: printLabelSelector(selectorAt(target.object, 'spec', 'selector') ?? []),
   })
   if (listError !== null) throw operationError('Unreadable', `Cannot list revisions. ${listError}`)
-  const owned = found.filter(({ object }) => isOwnedBy(object, target.object))
+  const owned = items.filter(({ object }) => isOwnedBy(object, target.object))
   const revisions = owned.flatMap(({ object }) => parseRevision(object, target.object))
   revisions.sort((a, b) => b.revision - a.revision)
   // Defaults from another server version can prevent an exact template match. In that case, the newest
@@ -62,7 +62,7 @@ function isOwnedBy(object: KubeObject, owner: KubeObject): boolean {
 }
 
 function parseRevision(object: KubeObject, owner: KubeObject): readonly WorkloadRevision[] {
-  const annotations = textsAt(object, 'metadata', 'annotations') ?? {}
+  const annotations = stringMapAt(object, 'metadata', 'annotations') ?? {}
   const isReplicaSet = object.kind === 'ReplicaSet'
   const template = normalizeTemplate(revisionTemplate(object, kindOf(owner)))
   const revision = isReplicaSet
@@ -74,7 +74,7 @@ function parseRevision(object: KubeObject, owner: KubeObject): readonly Workload
       revision,
       name: object.metadata.name,
       at: Date.parse(object.metadata.creationTimestamp ?? '') || 0,
-      cause: annotations[changeCauseAnnotation] ?? '',
+      changeCause: annotations[changeCauseAnnotation] ?? '',
       images: imagesOf(template),
       isCurrent: isDeepStrictEqual(template, at(owner, ...podTemplatePath(kindOf(owner)))),
       template,
@@ -86,13 +86,13 @@ function parseRevision(object: KubeObject, owner: KubeObject): readonly Workload
 function normalizeTemplate(value: unknown): Readonly<Record<string, unknown>> | null {
   if (!isMapping(value)) return null
   const { $patch: _directive, ...template } = value
-  const labels = textsAt(template, 'metadata', 'labels')
+  const labels = stringMapAt(template, 'metadata', 'labels')
   if (labels === null || !Object.hasOwn(labels, 'pod-template-hash')) return template
   const { 'pod-template-hash': _hash, ...userLabels } = labels
   return { ...template, metadata: { ...(template.metadata as object), labels: userLabels } }
 }
 
 function imagesOf(template: unknown): readonly string[] {
-  const containers = ['initContainers', 'containers'].flatMap(list => listAt(template, 'spec', list))
+  const containers = ['initContainers', 'containers'].flatMap(field => listAt(template, 'spec', field))
   return [...new Set(containers.map(container => textAt(container, 'image')))]
 }

@@ -2,8 +2,8 @@ import { formatObjectName } from '#main/features/writes/plan/request.ts'
 import type { PlannedRequest } from '#main/features/writes/types.ts'
 import { mapConcurrent } from '#shared/async/index.ts'
 import { kindOf, podTemplatePath } from '#shared/kinds/index.ts'
-import { at, textsAt } from '#shared/kube/index.ts'
-import { type PatchStep, replaceIfUnchanged } from './patches.ts'
+import { at, stringMapAt } from '#shared/kube/index.ts'
+import { type JsonPatchOperation, replaceIfUnchanged } from './patches.ts'
 import { createConsequence, type Planner, patchRequest, planForTargets } from './requests.ts'
 import { changeCauseAnnotation, listRevisions, type WorkloadRevision } from './revisions.ts'
 import { restartConsequences } from './rollouts.ts'
@@ -18,7 +18,7 @@ export const planRollBack: Planner<'rollBack'> = async (ctx, targets, { revision
     throw operationError('ManyTargets', 'To roll back to a specific revision, select a single workload.')
   const revisions = new Map(
     await mapConcurrent(
-      targets.found,
+      targets.items,
       4,
       async target => [target, await listRevisions(ctx, target)] as const,
     ),
@@ -34,7 +34,7 @@ export const planRollBack: Planner<'rollBack'> = async (ctx, targets, { revision
         'info',
         'Only the Pod template is rolled back. Replicas, strategy and other fields do not change.',
       ),
-      ...restartConsequences(targets.found),
+      ...restartConsequences(targets.items),
     ],
   }
 }
@@ -74,24 +74,24 @@ function findPrevious(revisions: readonly WorkloadRevision[]): WorkloadRevision 
 
 function createRollbackRequest(
   target: Target,
-  { revision, template, cause }: WorkloadRevision,
+  { revision, template, changeCause }: WorkloadRevision,
 ): PlannedRequest {
   const title = `roll back ${formatObjectName(target.kind, target.ref)} to revision ${revision}`
-  const steps = [
+  const patch = [
     ...replaceIfUnchanged(target.object, podTemplatePath(kindOf(target.object)), template),
-    ...buildChangeCausePatch(target, cause),
+    ...buildChangeCausePatch(target, changeCause),
   ]
-  return patchRequest(target, title, 'json', steps)
+  return patchRequest(target, title, 'json', patch)
 }
 
 /** Like kubectl, also restores the revision's change-cause annotation. */
-function buildChangeCausePatch({ object, kind }: Target, cause: string): readonly PatchStep[] {
-  const annotations = textsAt(object, 'metadata', 'annotations')
+function buildChangeCausePatch({ object, kind }: Target, changeCause: string): readonly JsonPatchOperation[] {
+  const annotations = stringMapAt(object, 'metadata', 'annotations')
   const currentCause = annotations?.[changeCauseAnnotation] ?? ''
-  if (kind !== 'Deployment' || annotations === null || currentCause === cause) return []
+  if (kind !== 'Deployment' || annotations === null || currentCause === changeCause) return []
   return replaceIfUnchanged(
     object,
     ['metadata', 'annotations', changeCauseAnnotation],
-    cause === '' ? undefined : cause,
+    changeCause === '' ? undefined : changeCause,
   )
 }

@@ -8,13 +8,13 @@ import {
   patchRequest,
   planForTargets,
 } from './requests.ts'
-import { operationError, requireOperation, type Target } from './targets.ts'
+import { assertOperationSupported, operationError, type Target } from './targets.ts'
 
 const restartedAtKey = 'kubectl.kubernetes.io/restartedAt'
 
 /** Replaces all Pods by annotating the template, like `kubectl rollout restart`. */
 export const planRestart: Planner<'restart'> = async (ctx, targets) => {
-  requireOperation(ctx, 'restart', 'Only Deployments, StatefulSets and DaemonSets can be restarted.')
+  assertOperationSupported(ctx, 'restart', 'Only Deployments, StatefulSets and DaemonSets can be restarted.')
   const now = new Date(ctx.clock.now()).toISOString().replace(/\.\d+Z$/, 'Z')
   const patch = nestPodTemplate(ctx.info, { metadata: { annotations: { [restartedAtKey]: now } } })
   const plan = planForTargets(ctx, targets, 'restart', (target, name) => {
@@ -25,7 +25,7 @@ export const planRestart: Planner<'restart'> = async (ctx, targets) => {
       )
     return patchRequest(target, `restart ${name}`, 'merge', patch, { isAlwaysSent: true })
   })
-  return { ...plan, consequences: restartConsequences(targets.found) }
+  return { ...plan, consequences: restartConsequences(targets.items) }
 }
 
 /** Describes how a template change affects running Pods. */
@@ -71,15 +71,15 @@ const isSingleWithoutSurge = ({ object, kind }: Target): boolean =>
 
 /** Pauses or resumes a Deployment's rollout. */
 export const planPause: Planner<'pause' | 'resume'> = async (ctx, targets, { type }) => {
-  const pause = type === 'pause'
-  const verb = pause ? 'pause' : 'resume'
-  requireOperation(ctx, verb, `Only Deployments can be ${verb}d.`)
+  const isPausing = type === 'pause'
+  const verb = isPausing ? 'pause' : 'resume'
+  assertOperationSupported(ctx, verb, `Only Deployments can be ${verb}d.`)
   const plan = planForTargets(ctx, targets, verb, (target, name) => {
-    if (isPaused(target) === pause)
-      throw operationError('NothingToDo', `${name} is ${pause ? 'already paused' : 'not paused'}.`)
-    return patchRequest(target, `${verb} ${name}`, 'merge', { spec: { paused: pause ? true : null } })
+    if (isPaused(target) === isPausing)
+      throw operationError('NothingToDo', `${name} is ${isPausing ? 'already paused' : 'not paused'}.`)
+    return patchRequest(target, `${verb} ${name}`, 'merge', { spec: { paused: isPausing ? true : null } })
   })
-  const text = pause
+  const text = isPausing
     ? 'Pod template changes will not roll out until you resume the Deployment. Any rollout in progress is paused. Scaling still works.'
     : 'Pod template changes made while the Deployment was paused will roll out now.'
   return { ...plan, consequences: [createConsequence('info', text)] }

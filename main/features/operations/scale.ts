@@ -15,7 +15,7 @@ import {
 } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { listInNamespaces } from './listing.ts'
-import { type PatchStep, replaceIfUnchanged } from './patches.ts'
+import { type JsonPatchOperation, replaceIfUnchanged } from './patches.ts'
 import {
   consequenceIfAny,
   createConsequence,
@@ -41,7 +41,7 @@ export const planScale: Planner<'scale'> = async (ctx, targets, { replicas }) =>
     throw operationError('NoScale', `${info.kind} cannot be scaled. ${hint}`)
   }
   const scales = new Map(
-    await mapConcurrent(targets.found, 8, async target => {
+    await mapConcurrent(targets.items, 8, async target => {
       const path = resourcePath(target.ref.resource, { ...target.ref, subresource: 'scale' })
       const purpose = `get the scale of ${formatObjectName(target.kind, target.ref)}`
       const scale = await getJson(api, path, purpose, signal).catch((error: unknown) => {
@@ -54,17 +54,17 @@ export const planScale: Planner<'scale'> = async (ctx, targets, { replicas }) =>
   const plan = planForTargets(ctx, targets, 'scale', target => {
     const scale = scales.get(target)
     if (isAppError(scale)) throw scale
-    const steps = buildScalePatch(scale, replicas)
+    const patch = buildScalePatch(scale, replicas)
     const title = `scale ${formatObjectName(target.kind, target.ref)} from ${replicasOf(scale)} to ${replicas}`
-    return patchRequest(target, title, 'json', steps, { subresource: 'scale' })
+    return patchRequest(target, title, 'json', patch, { subresource: 'scale' })
   })
   return {
     ...plan,
     title: `${plan.title} to ${replicas}`,
     consequences: [
-      ...(await getAutoscalerWarnings(ctx, targets.found, replicas)),
-      ...getScaleToZeroWarnings(targets.found, scales, replicas),
-      ...getScaleSideEffects(targets.found, replicas),
+      ...(await getAutoscalerWarnings(ctx, targets.items, replicas)),
+      ...getScaleToZeroWarnings(targets.items, scales, replicas),
+      ...getScaleSideEffects(targets.items, replicas),
     ],
   }
 }
@@ -74,7 +74,7 @@ function replicasOf(scale: unknown): number {
 }
 
 /** The patch fails if the replica count has changed. The API server omits `replicas` when it is 0. */
-function buildScalePatch(scale: unknown, replicas: number): readonly PatchStep[] {
+function buildScalePatch(scale: unknown, replicas: number): readonly JsonPatchOperation[] {
   if (at(scale, 'spec') === undefined) return [{ op: 'add', path: '/spec', value: { replicas } }]
   return replaceIfUnchanged(scale, ['spec', 'replicas'], replicas)
 }
@@ -84,10 +84,10 @@ function getScaleToZeroWarnings(
   scales: ReadonlyMap<Target, unknown>,
   replicas: number,
 ): readonly Consequence[] {
-  const stopped = replicas > 0 ? [] : targets.filter(target => replicasOf(scales.get(target)) > 0)
-  const podCount = stopped.reduce((sum, target) => sum + replicasOf(scales.get(target)), 0)
+  const scaledToZero = replicas > 0 ? [] : targets.filter(target => replicasOf(scales.get(target)) > 0)
+  const podCount = scaledToZero.reduce((sum, target) => sum + replicasOf(scales.get(target)), 0)
   return consequenceIfAny(
-    stopped,
+    scaledToZero,
     'warning',
     `${pluralize(podCount, 'replica')} will be terminated, leaving no Pods to serve traffic.`,
   )
@@ -123,7 +123,7 @@ async function getAutoscalerWarnings(
   replicas: number,
 ): Promise<readonly Consequence[]> {
   const kind = { group: 'autoscaling', kind: 'HorizontalPodAutoscaler' }
-  const { found: hpas } = await listInNamespaces(ctx, kind, targets)
+  const { items: hpas } = await listInNamespaces(ctx, kind, targets)
   return targets.flatMap(target =>
     hpas
       .filter(({ object }) => scalesTarget(object, target))
@@ -132,12 +132,12 @@ async function getAutoscalerWarnings(
 }
 
 function scalesTarget(hpa: KubeObject, { ref, kind }: Target): boolean {
-  const target = at(hpa, 'spec', 'scaleTargetRef')
-  const { group } = parseApiVersion(textAt(target, 'apiVersion'))
+  const targetRef = at(hpa, 'spec', 'scaleTargetRef')
+  const { group } = parseApiVersion(textAt(targetRef, 'apiVersion'))
   return (
     hpa.metadata.namespace === ref.namespace &&
-    textAt(target, 'kind') === kind &&
-    textAt(target, 'name') === ref.name &&
+    textAt(targetRef, 'kind') === kind &&
+    textAt(targetRef, 'name') === ref.name &&
     group === ref.resource.group
   )
 }
@@ -147,12 +147,12 @@ function describeAutoscaler({ object }: Target, replicas: number): string {
   const minReplicas = numberAt(object, 'spec', 'minReplicas') ?? 1
   const maxReplicas = numberAt(object, 'spec', 'maxReplicas') ?? minReplicas
   const owner = listAt(object, 'metadata', 'ownerReferences')[0]
-  const subject = `HorizontalPodAutoscaler ${object.metadata.name}${owner === undefined ? '' : ` (owned by ${textAt(owner, 'kind')} ${textAt(owner, 'name')})`}`
+  const hpaLabel = `HorizontalPodAutoscaler ${object.metadata.name}${owner === undefined ? '' : ` (owned by ${textAt(owner, 'kind')} ${textAt(owner, 'name')})`}`
   if (replicas === 0 && minReplicas > 0)
-    return `${subject} stops autoscaling while the workload has 0 replicas. Scale the workload up manually to resume autoscaling.`
+    return `${hpaLabel} stops autoscaling while the workload has 0 replicas. Scale the workload up manually to resume autoscaling.`
   if (replicas < minReplicas)
-    return `${subject} will scale the workload back up to at least ${minReplicas} (minReplicas).`
+    return `${hpaLabel} will scale the workload back up to at least ${minReplicas} (minReplicas).`
   if (replicas > maxReplicas)
-    return `${subject} will scale the workload back down to at most ${maxReplicas} (maxReplicas).`
-  return `${subject} will override this replica count with a value from ${minReplicas} to ${maxReplicas}.`
+    return `${hpaLabel} will scale the workload back down to at most ${maxReplicas} (maxReplicas).`
+  return `${hpaLabel} will override this replica count with a value from ${minReplicas} to ${maxReplicas}.`
 }

@@ -23,7 +23,7 @@ export interface Target {
 }
 
 export interface Targets {
-  readonly found: readonly Target[]
+  readonly items: readonly Target[]
   /** Targets that could not be read. */
   readonly missing: readonly { readonly ref: ObjectRef; readonly error: AppErrorBody }[]
 }
@@ -38,7 +38,7 @@ export async function readTarget({ api, info, signal }: OperationContext, ref: O
 /** @throws AppError if the only target cannot be read, or if canceled */
 export async function readTargets(ctx: OperationContext, refs: readonly ObjectRef[]): Promise<Targets> {
   if (refs.length === 1 && refs[0] !== undefined)
-    return { found: [await readTarget(ctx, refs[0])], missing: [] }
+    return { items: [await readTarget(ctx, refs[0])], missing: [] }
   const results = await mapConcurrent(refs, readConcurrency, async ref => {
     try {
       return await readTarget(ctx, ref)
@@ -48,7 +48,7 @@ export async function readTargets(ctx: OperationContext, refs: readonly ObjectRe
     }
   })
   return {
-    found: results.filter(result => 'object' in result),
+    items: results.filter(result => 'object' in result),
     missing: results.filter(result => 'error' in result),
   }
 }
@@ -58,8 +58,8 @@ export function operationError(reason: string, message: string): AppError {
 }
 
 /** Returns the references of all targets, including those that could not be read. */
-export function refsOf({ found, missing }: Targets) {
-  return [...found, ...missing].map(({ ref }) => ref)
+export function refsOf({ items, missing }: Targets) {
+  return [...items, ...missing].map(({ ref }) => ref)
 }
 
 /** Returns a key such as `apps/Deployment`, or `/Pod` for the core group. */
@@ -68,6 +68,10 @@ export function kindKey({ group, kind }: Pick<ResourceInfo, 'group' | 'kind'>): 
 }
 
 /** @throws AppError if the kind registry does not list the operation for this kind */
-export function requireOperation({ info }: OperationContext, type: KindOperation, message: string): void {
+export function assertOperationSupported(
+  { info }: OperationContext,
+  type: KindOperation,
+  message: string,
+): void {
   if (!kindInfo(info).operations?.includes(type)) throw operationError('WrongKind', message)
 }

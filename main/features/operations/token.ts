@@ -3,36 +3,42 @@ import { tokenRequest } from '#main/cluster/session/index.ts'
 import { formatObjectName } from '#main/features/writes/plan/request.ts'
 import { textAt } from '#shared/kube/index.ts'
 import { createConsequence, type Planner, planForTargets } from './requests.ts'
-import { type OperationContext, operationError, refsOf, requireOperation, type Target } from './targets.ts'
+import {
+  assertOperationSupported,
+  type OperationContext,
+  operationError,
+  refsOf,
+  type Target,
+} from './targets.ts'
 
 /** Limits from kubernetes/pkg/apis/authentication/validation. */
-const minSeconds = 600
-const maxSeconds = 2 ** 32
+const minExpirationSeconds = 600
+const maxExpirationSeconds = 2 ** 32
 
 /**
  * Plans a TokenRequest for a ServiceAccount. Skips the dry run, because the API server would issue a token
  * anyway.
  */
 export const planToken: Planner<'token'> = async (ctx, targets, operation) => {
-  requireOperation(ctx, 'token', 'Tokens can be created only for ServiceAccounts.')
+  assertOperationSupported(ctx, 'token', 'Tokens can be created only for ServiceAccounts.')
   const { seconds, boundPod, audiences } = operation
-  if (seconds > 0 && (seconds < minSeconds || seconds > maxSeconds))
+  if (seconds > 0 && (seconds < minExpirationSeconds || seconds > maxExpirationSeconds))
     throw operationError(
       'Invalid',
-      `The token duration must be between ${minSeconds} seconds (10 minutes) and ${maxSeconds} seconds.`,
+      `The token duration must be between ${minExpirationSeconds} seconds (10 minutes) and ${maxExpirationSeconds} seconds.`,
     )
   if (boundPod !== '' && refsOf(targets).length > 1)
     throw operationError('ManyTargets', 'To bind a token to a Pod, select a single ServiceAccount.')
-  const podRef = boundPod === '' ? null : await getPodRef(ctx, targets.found[0], boundPod)
+  const podRef = boundPod === '' ? null : await getPodRef(ctx, targets.items[0], boundPod)
   const spec = {
     audiences: audiences.filter(audience => audience !== ''),
     ...(seconds > 0 ? { expirationSeconds: seconds } : {}),
     ...(podRef === null ? {} : { boundObjectRef: podRef }),
   }
-  const found = await Promise.all(
-    targets.found.map(async target => ({ ...target, request: await tokenRequest(target.ref, spec) })),
+  const items = await Promise.all(
+    targets.items.map(async target => ({ ...target, request: await tokenRequest(target.ref, spec) })),
   )
-  const plan = planForTargets(ctx, { ...targets, found }, 'create token for', ({ ref, kind, request }) => ({
+  const plan = planForTargets(ctx, { ...targets, items }, 'create token for', ({ ref, kind, request }) => ({
     ...request,
     ref,
     kind,
@@ -53,7 +59,7 @@ export const planToken: Planner<'token'> = async (ctx, targets, operation) => {
       createConsequence(
         'warning',
         `The token grants all permissions of the ServiceAccount until it expires. ${revokeHint} The token is shown once and is not saved.`,
-        targets.found,
+        targets.items,
       ),
     ],
   }

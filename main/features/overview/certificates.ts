@@ -12,10 +12,10 @@ export type BundleDecoder = (caBundle: string) => CertificateBundle
 const maxCertificates = 200
 
 interface CertificateInputs {
-  readonly services: KindWatch<KubeObject>
-  readonly conversions: KindWatch<KubeObject>
+  readonly apiServices: KindWatch<KubeObject>
+  readonly conversionCrds: KindWatch<KubeObject>
   readonly decode: BundleDecoder
-  readonly observed: ConnectionCertificates | null
+  readonly connection: ConnectionCertificates | null
 }
 
 /** A bundle is valid until its last certificate expires. `item` is null if none can be decoded. */
@@ -24,7 +24,7 @@ function readBundles(
   location: 'apiService' | 'conversion',
   decode: BundleDecoder,
 ) {
-  const { resource } = watch.source()
+  const { resource } = watch.getStatus()
   const path = location === 'conversion' ? ['conversion', 'webhook', 'clientConfig'] : []
   return watch.summaries.flatMap(
     ({ metadata: { name }, spec }): { name: string; item: ClusterCertificate | null }[] => {
@@ -40,30 +40,32 @@ function readBundles(
 }
 
 export function summarizeCertificates(inputs: CertificateInputs): ControlPlane['certificates'] {
-  const { services, conversions, observed, decode } = inputs
-  const sources = [services.source(), conversions.source()]
+  const { apiServices, conversionCrds, connection, decode } = inputs
+  const sources = [apiServices.getStatus(), conversionCrds.getStatus()]
   const bundles = [
-    ...readBundles(services, 'apiService', decode),
-    ...readBundles(conversions, 'conversion', decode),
+    ...readBundles(apiServices, 'apiService', decode),
+    ...readBundles(conversionCrds, 'conversion', decode),
   ]
   const items = [
-    ...toCertificateItems(observed?.server ?? null, 'server', 'Serving certificate of this connection'),
-    ...toCertificateItems(observed?.client ?? null, 'client', 'Client certificate of the user'),
+    ...toCertificateItems(connection?.server ?? null, 'server', 'Serving certificate of this connection'),
+    ...toCertificateItems(connection?.client ?? null, 'client', 'Client certificate of the user'),
     ...bundles.flatMap(({ item }) => item ?? []),
   ]
   return {
     sources,
     items: items.sort((a, b) => a.notAfter - b.notAfter).slice(0, maxCertificates),
     undecodable: bundles.flatMap(({ name, item }) => (item === null ? [name] : [])),
-    connection: getConnectionStatus(observed),
+    connection: getNoCertificateReason(connection),
   }
 }
 
 /** Why the serving certificate is unknown (`plain` means plain HTTP), or an empty string if it is known. */
-function getConnectionStatus(tls: ConnectionCertificates | null): ControlPlane['certificates']['connection'] {
-  if (tls === null || tls.verification === 'plain') return 'plain'
-  if (tls.server !== null) return ''
-  return tls.verification === 'notVerified' ? 'notVerified' : 'notYetSeen'
+function getNoCertificateReason(
+  connection: ConnectionCertificates | null,
+): ControlPlane['certificates']['connection'] {
+  if (connection === null || connection.verification === 'plain') return 'plain'
+  if (connection.server !== null) return ''
+  return connection.verification === 'notVerified' ? 'notVerified' : 'notYetSeen'
 }
 
 function toCertificateItems(

@@ -15,10 +15,10 @@ export interface ControlPlaneOptions {
   /** The certificates of a context's connection. Null for the sample cluster and snapshots. */
   readonly getCertificates: (context: ContextId) => ConnectionCertificates | null
   /** The newest timestamp in a snapshot, in milliseconds since the epoch. Null for other contexts. */
-  readonly takenAt: (context: ContextId) => number | null
+  readonly getSnapshotTime: (context: ContextId) => number | null
 }
 
-const apiServices = {
+const apiServiceKind = {
   group: 'apiregistration.k8s.io',
   kind: 'APIService',
   storeFactory: defineSummaryStore('objects', ({ object }) => object),
@@ -27,24 +27,24 @@ const debounceMs = 500
 
 /** The API server's version and health checks, and the certificates that the cluster depends on. */
 export function watchControlPlane(
-  { watches, clock, getCertificates, takenAt, decode }: ControlPlaneOptions,
+  { watches, clock, getCertificates, getSnapshotTime, decode }: ControlPlaneOptions,
   api: ApiClient,
   notify: () => void,
 ): StreamSource<unknown, ControlPlane> {
   const view = new LiveView({ api, watches, clock, notify, debounceMs, isLazy: true })
-  const apiServiceWatch = view.watchKind(apiServices)
+  const apiServiceWatch = view.watchKind(apiServiceKind)
   const crdWatch = view.register(new CrdSummaryWatch(view))
   const health = view.register(new ServerHealth(api, clock, view.onChange))
   return view.start(() => ({
-    takenAt: takenAt(api.context),
+    takenAt: getSnapshotTime(api.context),
     server: health.server,
     // A snapshot has no API server to check.
-    health: takenAt(api.context) === null ? health.reports : [],
+    health: getSnapshotTime(api.context) === null ? health.reports : [],
     certificates: summarizeCertificates({
-      services: apiServiceWatch,
-      conversions: crdWatch,
+      apiServices: apiServiceWatch,
+      conversionCrds: crdWatch,
       decode,
-      observed: getCertificates(api.context),
+      connection: getCertificates(api.context),
     }),
   }))
 }

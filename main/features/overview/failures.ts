@@ -62,8 +62,12 @@ function getCertificateFailure(certificate: ClusterCertificate, now: number): Fa
   const warningPeriodMs = Math.min(30 * dayMs, (notAfter - notBefore) / 4)
   if (name === undefined || (notBefore <= now && notAfter - now > warningPeriodMs)) return null
   const isValid = notBefore <= now && now < notAfter
-  const span = formatTimeUntil(notAfter, now)
-  const status = isValid ? `expires in ${span}` : notBefore > now ? 'is not valid yet' : `expired ${span}`
+  const relativeTime = formatTimeUntil(notAfter, now)
+  const status = isValid
+    ? `expires in ${relativeTime}`
+    : notBefore > now
+      ? 'is not valid yet'
+      : `expired ${relativeTime}`
   return {
     ...apiServerFields,
     id: `certificate ${location}`,

@@ -55,13 +55,13 @@ export class ServerHealth {
     return oldestFirst.every(({ state }) => state === 'good') ? oldestFirst.slice(0, 1) : oldestFirst
   }
 
-  async #poll(includeVersion = false): Promise<void> {
+  async #poll(isFullRefresh = false): Promise<void> {
     if (this.#isPolling) return
     this.#isPolling = true
     this.#timer?.cancel()
-    const dueReports = includeVersion ? this.reports : this.#dueReports
+    const dueReports = isFullRefresh ? this.reports : this.#dueReports
     const [server, ...reports] = await Promise.all([
-      includeVersion || this.server.error?.kind === 'unreachable' ? this.#fetchVersion() : this.server,
+      isFullRefresh || this.server.error?.kind === 'unreachable' ? this.#fetchVersion() : this.server,
       ...this.reports.map(report => (dueReports.includes(report) ? this.#fetchReport(report.path) : report)),
     ])
     this.#isPolling = false
@@ -81,7 +81,7 @@ export class ServerHealth {
   async #fetchReport(path: HealthReport['path']): Promise<HealthReport> {
     const checkedAt = this.#clock.now()
     try {
-      const text = await this.#read(path, 'text/plain', { verbose: true })
+      const text = await this.#fetchText(path, 'text/plain', { verbose: true })
       return { path, state: 'good', checks: parseHealthChecks(text), error: null, checkedAt }
     } catch (error) {
       const { body } = toAppError(error)
@@ -93,28 +93,32 @@ export class ServerHealth {
 
   async #fetchVersion(): Promise<ServerSummary> {
     try {
-      const version: unknown = JSON.parse(await this.#read('/version', 'application/json'))
-      const info = {
+      const version: unknown = JSON.parse(await this.#fetchText('/version', 'application/json'))
+      const summary = {
         version: textAt(version, 'gitVersion'),
         platform: textAt(version, 'platform'),
         error: null,
       }
       const kubeletVersion = textAt(version, 'kubeletVersion')
-      return kubeletVersion === '' ? info : { ...info, kubeletVersion }
+      return kubeletVersion === '' ? summary : { ...summary, kubeletVersion }
     } catch (error) {
       if (error instanceof SyntaxError) return this.server
       return { ...this.server, error: toAppError(error).body }
     }
   }
 
-  async #read(path: string, accept: string, query: Readonly<Record<string, boolean>> = {}): Promise<string> {
+  async #fetchText(
+    path: string,
+    accept: string,
+    query: Readonly<Record<string, boolean>> = {},
+  ): Promise<string> {
     const response = await this.#api.session.request({
       method: 'GET',
       path,
       query,
       accept,
       purpose: `get ${path}`,
-      idleTimeout: timeoutMs,
+      idleTimeoutMs: timeoutMs,
       signal: this.#abort.signal,
     })
     return response.text()

@@ -4,7 +4,7 @@
  */
 
 import type { OpenContexts } from '#main/cluster/api/index.ts'
-import { mapState, type StreamFactory, shareStream } from '#main/cluster/live/index.ts'
+import { mapStream, type StreamFactory, shareStream } from '#main/cluster/live/index.ts'
 import type { FailureReport, HandlersOf } from '#shared/ipc/index.ts'
 import { type ControlPlaneOptions, watchControlPlane } from './controlPlane.ts'
 import { getControlPlaneFailures } from './failures.ts'
@@ -20,15 +20,17 @@ export function createOverview(options: OverviewOptions): {
   readonly failures: StreamFactory<never, FailureReport>
 } {
   const { contexts } = options
-  const openControlPlane = shareStream((api, notify) => watchControlPlane(options, api, notify))
+  const openControlPlaneStream = shareStream((api, notify) => watchControlPlane(options, api, notify))
   const handlers: HandlersOf<'overview'> = {
     'overview.view': ({ context }, notify) => watchInventory(options, contexts.get(context), notify),
-    'overview.controlPlane': ({ context }, notify) => openControlPlane(contexts.get(context), notify),
+    'overview.controlPlane': ({ context }, notify) => openControlPlaneStream(contexts.get(context), notify),
     'overview.tlsSecrets': ({ context }, signal) => listTlsCertificates(contexts.get(context), signal),
   }
   return {
     handlers,
     failures: (api, notify) =>
-      mapState(openControlPlane(api, notify), value => getControlPlaneFailures(value, options.clock.now())),
+      mapStream(openControlPlaneStream(api, notify), value =>
+        getControlPlaneFailures(value, options.clock.now()),
+      ),
   }
 }

@@ -30,7 +30,7 @@ export function watchInventory(
   return view.start(() => ({
     nodes: summarizeNodes(nodes),
     workloads: workloadWatches
-      .filter(({ kind, watch }) => isBuiltInGroup(kind.group) || watch.source().state !== 'notServed')
+      .filter(({ kind, watch }) => isBuiltInGroup(kind.group) || watch.getStatus().state !== 'notServed')
       .map(({ kind, watch }) => countByState(watch, kind)),
     claims: countByState(pvcs, pvcInfo),
   }))

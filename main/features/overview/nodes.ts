@@ -1,9 +1,9 @@
 import type { KindWatch } from '#main/cluster/live/index.ts'
 import type { ReceivedItem } from '#main/cluster/watch/index.ts'
-import type { NodeOverview, NodePressure, Tally } from '#shared/ipc/index.ts'
+import type { NodeOverview, NodePressure, StateCount } from '#shared/ipc/index.ts'
 import { conditionTone, type HealthState, healthOf, healthTone, nodeStatus } from '#shared/kinds/index.ts'
 import { at, listAt, textAt } from '#shared/kube/index.ts'
-import { equalFilter } from './filters.ts'
+import { buildColumnFilter } from './filters.ts'
 import { sortBySeverity } from './workloads.ts'
 
 /** Values match the API server's Table output, so that they can be used in list filters. */
@@ -48,7 +48,7 @@ function formatRoles(labels: unknown): string {
 export function summarizeNodes(watch: KindWatch<NodeSummary>): NodeOverview {
   const { summaries } = watch
   return {
-    source: watch.source(),
+    source: watch.getStatus(),
     total: summaries.length,
     statuses: sortBySeverity(countByStatus(summaries)),
     roles: sortBySeverity(countByColumn(summaries, 'roles')),
@@ -58,16 +58,14 @@ export function summarizeNodes(watch: KindWatch<NodeSummary>): NodeOverview {
 }
 
 /** A Ready node can still be degraded, for example by memory pressure. */
-function countByStatus(summaries: readonly NodeSummary[]): readonly Tally[] {
+function countByStatus(summaries: readonly NodeSummary[]): readonly StateCount[] {
   return [...Map.groupBy(summaries, ({ state }) => state)].flatMap(([state, nodes]) =>
-    countByColumn(nodes, 'status').map(tally => ({
-      ...tally,
+    countByColumn(nodes, 'status').map(item => ({
+      ...item,
       state:
-        state === 'degraded' && tally.state.startsWith('Ready')
-          ? `${tally.state}, with problems`
-          : tally.state,
+        state === 'degraded' && item.state.startsWith('Ready') ? `${item.state}, with problems` : item.state,
       tone: healthTone(state),
-      filter: tally.filter && `${tally.filter} is:${state}`,
+      filter: item.filter && `${item.filter} is:${state}`,
     })),
   )
 }
@@ -75,14 +73,14 @@ function countByStatus(summaries: readonly NodeSummary[]): readonly Tally[] {
 function countByColumn(
   summaries: readonly NodeSummary[],
   column: 'status' | 'roles' | 'version',
-): readonly Tally[] {
+): readonly StateCount[] {
   const counts = new Map<string, number>()
   for (const node of summaries) counts.set(node[column], (counts.get(node[column]) ?? 0) + 1)
   return [...counts].map(([state, count]) => ({
     state,
     count,
     tone: null,
-    filter: equalFilter(column, state),
+    filter: buildColumnFilter(column, state),
   }))
 }
 
@@ -95,6 +93,6 @@ function groupByPressure(summaries: readonly NodeSummary[]): readonly NodePressu
   return [...byCondition].map(([condition, nodes]) => ({
     condition,
     nodes: nodes.sort().slice(0, 50),
-    filter: equalFilter('name', ...nodes),
+    filter: buildColumnFilter('name', ...nodes),
   }))
 }

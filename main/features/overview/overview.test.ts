@@ -43,27 +43,27 @@ interface FakeWatch {
 
 /** Fake watches whose events are emitted by the test. Keyed by `<resource>` or `<resource> <namespace>`. */
 class ManualWatches implements Pick<Watches, 'share'> {
-  readonly open = new Map<string, FakeWatch>()
+  readonly active = new Map<string, FakeWatch>()
 
   share<S extends WatchStore>(api: ApiClient, target: WatchTarget, factory: StoreFactory<S>) {
     const key = `${target.resource.resource} ${target.namespace}`.trim()
     const store = factory.create(api, target)
     const phase = new Observable<SourcePhase>({ phase: 'loading', received: 0, total: null })
     const watch: FakeWatch = { target, store, phase, isSynced: false }
-    if (this.open.has(key)) throw new Error(`${key} was opened twice`)
-    this.open.set(key, watch)
+    if (this.active.has(key)) throw new Error(`${key} was opened twice`)
+    this.active.set(key, watch)
     return {
       store,
       phase,
       get isSynced() {
         return watch.isSynced
       },
-      release: () => void this.open.delete(key),
+      release: () => void this.active.delete(key),
     }
   }
 
   get(key: string): FakeWatch {
-    const watch = this.open.get(key)
+    const watch = this.active.get(key)
     if (watch === undefined) throw new Error(`${key} is not open`)
     return watch
   }
@@ -157,14 +157,14 @@ function setup(responses: Readonly<Record<string, string | Error>> = {}) {
       discovery.get().resources.find(item => item.group === group && item.kind === kind) ?? null,
   } as unknown as ApiClient
   const contexts: OpenContexts = { get: () => api }
-  const decode = () => ({ certificates: [], invalidCount: 0, failure: 'notPem' as const })
+  const decodeCaBundle = () => ({ certificates: [], invalidCount: 0, failure: 'notPem' as const })
   const { handlers } = createOverview({
     contexts,
     watches: watches as never,
     clock,
-    decode,
+    decode: decodeCaBundle,
     getCertificates: () => null,
-    takenAt: () => null,
+    getSnapshotTime: () => null,
   })
   let notifyCount = 0
   const view = handlers['overview.view']({ context: 'test' }, () => notifyCount++)
@@ -190,7 +190,7 @@ test('counts Pods by state, worst first, with a matching filter', () => {
   ])
   const [pods] = nextValue().workloads
   expect(pods?.total).toBe(5)
-  expect(pods?.tallies).toEqual([
+  expect(pods?.stateCounts).toEqual([
     { state: 'CrashLoopBackOff', count: 1, tone: 'bad', filter: 'status=CrashLoopBackOff is:degraded' },
     { state: 'Pending', count: 1, tone: 'warning', filter: 'status=Pending is:progressing' },
     { state: 'Running, not ready', count: 1, tone: 'warning', filter: 'status=Running is:progressing' },
@@ -207,12 +207,12 @@ test('updates the counts when a Pod changes or disappears in a relist', () => {
   ])
   nextValue()
   watches.get('pods').store.put(createItem({ name: 'a', cells: ['a', '0/1', 'Error'] }))
-  expect(nextValue().workloads[0]?.tallies.map(({ state, count }) => [state, count])).toEqual([
+  expect(nextValue().workloads[0]?.stateCounts.map(({ state, count }) => [state, count])).toEqual([
     ['Error', 1],
     ['Running', 1],
   ])
   watches.emitRows('pods', podColumns, [['b', '1/1', 'Running']])
-  expect(nextValue().workloads[0]?.tallies.map(({ state, count }) => [state, count])).toEqual([
+  expect(nextValue().workloads[0]?.stateCounts.map(({ state, count }) => [state, count])).toEqual([
     ['Running', 1],
   ])
 })
@@ -227,7 +227,7 @@ test('counts Deployments by health and lists those scaled to zero separately', (
     status: { readyReplicas, updatedReplicas: replicas },
   })
   watches.emitObjects('deployments', [deployment('a', 2, 3), deployment('b', 3, 3), deployment('c', 0, 0)])
-  expect(nextValue().workloads[1]?.tallies.map(({ state, filter }) => [state, filter])).toEqual([
+  expect(nextValue().workloads[1]?.stateCounts.map(({ state, filter }) => [state, filter])).toEqual([
     ['progressing', 'is:progressing'],
     ['healthy', 'is:healthy'],
     ['scaled to zero', 'is:none'],
@@ -301,7 +301,7 @@ test('reports a forbidden list and falls back to readable namespaces', () => {
   expect(pods?.total).toBe(2)
   watches.emitRows('pods', podColumns, [['b', '1/1', 'Running']])
   expect(nextValue().workloads[0]).toMatchObject({ total: 1, source: { state: 'live', namespaces: [] } })
-  expect([...watches.open.keys()].filter(key => key.startsWith('pods '))).toEqual([])
+  expect([...watches.active.keys()].filter(key => key.startsWith('pods '))).toEqual([])
 })
 
 test('reports an unserved kind and watches it once it is served', () => {
@@ -309,7 +309,7 @@ test('reports an unserved kind and watches it once it is served', () => {
   expect(nextValue().workloads.find(({ source }) => source.kind === 'Job')?.source.state).toBe('notServed')
   discovery.set({ ...discovery.get(), resources: [...resources, createResource('batch', 'jobs', 'Job')] })
   watches.emitRows('jobs', ['Name', 'Status'], [['a', 'Failed']])
-  expect(nextValue().workloads.find(({ source }) => source.kind === 'Job')?.tallies).toEqual([
+  expect(nextValue().workloads.find(({ source }) => source.kind === 'Job')?.stateCounts).toEqual([
     { state: 'Failed', count: 1, tone: 'bad', filter: 'status=Failed is:degraded' },
   ])
 })
@@ -334,16 +334,16 @@ test('reports each health check and unreadable CA bundles, and releases its watc
   })
   expect(controlPlane?.certificates.undecodable).toEqual(['v1beta1.metrics.k8s.io'])
   stream.close()
-  expect(watches.open.size).toBe(0)
+  expect(watches.active.size).toBe(0)
   expect(clock.timers.size).toBe(0)
 })
 
 test('closing the view releases every watch and every timer', async () => {
   const { clock, watches, view } = setup()
-  expect(watches.open.size).toBe(4)
+  expect(watches.active.size).toBe(4)
   await new Promise(resolve => setTimeout(resolve, 5))
   view.close()
-  expect(watches.open.size).toBe(0)
+  expect(watches.active.size).toBe(0)
   expect(clock.timers.size).toBe(0)
 })
 

@@ -21,12 +21,12 @@ export async function listTlsCertificates(
   const items: ClusterCertificate[] = []
   const undecodable: string[] = []
   let secretCount = 0
-  let token = ''
+  let continueToken = ''
   do {
     const page = await api.list(resource, {
       fieldSelector: `type=${tlsType}`,
       limit: pageSize,
-      continue: token,
+      continue: continueToken,
       signal,
     })
     for (const object of page.items) {
@@ -37,14 +37,14 @@ export async function listTlsCertificates(
         undecodable.push(`${textAt(object, 'metadata', 'namespace')}/${object.metadata.name}`)
       else items.push(entry)
     }
-    token = page.continue
-  } while (token !== '' && secretCount < maxSecrets)
+    continueToken = page.continue
+  } while (continueToken !== '' && secretCount < maxSecrets)
   items.sort((a, b) => a.notAfter - b.notAfter)
   return {
     items,
     secretCount,
     undecodable: undecodable.slice(0, maxUndecodableNames),
-    isComplete: token === '',
+    isComplete: continueToken === '',
   }
 }
 

@@ -1,6 +1,6 @@
 import { defineSummaryStore, type KindWatch, type SummaryStore } from '#main/cluster/live/index.ts'
 import type { StoreFactory } from '#main/cluster/watch/index.ts'
-import type { KindTallies, Tally } from '#shared/ipc/index.ts'
+import type { KindCounts, StateCount } from '#shared/ipc/index.ts'
 import {
   type HealthState,
   healthTone,
@@ -8,22 +8,22 @@ import {
   needsObjectForHealth,
   rowHealthOf,
 } from '#shared/kinds/index.ts'
-import { equalFilter } from './filters.ts'
+import { buildColumnFilter } from './filters.ts'
 
 /** Stores one string for each object: its health state, a space, and its STATUS cell if the kind has one. */
 export function createHealthStoreFactory(info: KindInfo): StoreFactory<SummaryStore<string>> {
-  return defineSummaryStore(needsObjectForHealth(info) ? 'objects' : 'table', (item, cell) => {
-    return `${rowHealthOf(info, item, cell)?.state ?? 'none'} ${cell('status')}`
+  return defineSummaryStore(needsObjectForHealth(info) ? 'objects' : 'table', (item, getCell) => {
+    return `${rowHealthOf(info, item, getCell)?.state ?? 'none'} ${getCell('status')}`
   })
 }
 
-function toTally(healthKey: string, count: number, { kind, idleLabel = '' }: KindInfo): Tally {
+function toTally(healthKey: string, count: number, { kind, idleLabel = '' }: KindInfo): StateCount {
   const state = healthKey.slice(0, healthKey.indexOf(' ')) as HealthState | 'none'
   const status = healthKey.slice(state.length + 1)
   const tone = healthTone(state === 'none' ? null : state)
   if (status === '')
     return { state: state === 'none' ? idleLabel : state, count, tone, filter: `is:${state}` }
-  const filter = equalFilter('status', status)
+  const filter = buildColumnFilter('status', status)
   const label = healthKey === 'progressing Running' && kind === 'Pod' ? 'Running, not ready' : status
   return { state: label, count, tone, filter: filter && `${filter} is:${state}` }
 }
@@ -33,12 +33,12 @@ const severityOrder = { bad: 0, warning: 1, unknown: 2, good: 3, none: 4 } as co
 const maxStates = 24
 
 /** Counts a kind's objects by state, worst first. */
-export function countByState(watch: KindWatch<string>, kind: KindInfo): KindTallies {
+export function countByState(watch: KindWatch<string>, kind: KindInfo): KindCounts {
   const tallies = [...watch.counts].map(([healthKey, count]) => toTally(healthKey, count, kind))
-  return { source: watch.source(), total: watch.total, tallies: sortBySeverity(tallies) }
+  return { source: watch.getStatus(), total: watch.total, stateCounts: sortBySeverity(tallies) }
 }
 
-export function sortBySeverity(tallies: readonly Tally[]): readonly Tally[] {
+export function sortBySeverity(tallies: readonly StateCount[]): readonly StateCount[] {
   const sorted = [...tallies].sort(
     (a, b) =>
       severityOrder[a.tone ?? 'none'] - severityOrder[b.tone ?? 'none'] ||

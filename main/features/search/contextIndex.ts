@@ -7,13 +7,13 @@ import type { ResourceInfo } from '#shared/kube/index.ts'
 import { type EntryGroup, getSearchableKinds, groupEntries, qualifiedName } from './kinds.ts'
 import { listMetadata } from './list.ts'
 
-export type Scope = Pick<ParamsOf<Contract['search.objects']>, 'namespaces' | 'kind'>
+export type SearchScope = Pick<ParamsOf<Contract['search.objects']>, 'namespaces' | 'kind'>
 type SkipReason = Pick<SkippedResource, 'code' | 'reason'>
 
 const maxParallelLists = 6
 export const maxIndexedObjects = 250_000
 
-interface Refresh {
+interface RefreshState {
   readonly controller: AbortController
   readonly pending: Set<ResourceInfo>
   readonly skipped: SkippedResource[]
@@ -23,12 +23,12 @@ interface Refresh {
 /** The names and labels of the objects in one context. */
 export class ContextIndex {
   readonly api: ApiClient
-  readonly #scope: Scope
+  readonly #scope: SearchScope
   readonly #onChange: () => void
   readonly #groups = new Map<string, readonly EntryGroup[]>()
-  #refresh: Refresh | null = null
+  #refresh: RefreshState | null = null
 
-  constructor(api: ApiClient, scope: Scope, onChange: () => void) {
+  constructor(api: ApiClient, scope: SearchScope, onChange: () => void) {
     this.api = api
     this.#scope = scope
     this.#onChange = onChange
@@ -77,14 +77,14 @@ export class ContextIndex {
     this.#refresh?.controller.abort()
   }
 
-  async #load(info: ResourceInfo, refresh: Refresh): Promise<void> {
+  async #load(info: ResourceInfo, refresh: RefreshState): Promise<void> {
     const { signal } = refresh.controller
     if (signal.aborted) return
     const resource = qualifiedName(info)
     const groups: EntryGroup[] = []
     // On the first load, each page is searchable as soon as it arrives.
     if (!this.#groups.has(resource)) this.#groups.set(resource, groups)
-    const skipReason = await this.#listReadable(info, groups, refresh)
+    const skipReason = await this.#listWithFallback(info, groups, refresh)
     if (signal.aborted) return
     this.#groups.set(resource, groups)
     if (skipReason !== null) refresh.skipped.push({ context: this.api.context, resource, ...skipReason })
@@ -96,10 +96,10 @@ export class ContextIndex {
    * Lists one kind, falling back to individual namespaces if the cluster-wide list is forbidden. Returns null
    * if the list is complete.
    */
-  async #listReadable(
+  async #listWithFallback(
     info: ResourceInfo,
     groups: EntryGroup[],
-    refresh: Refresh,
+    refresh: RefreshState,
   ): Promise<SkipReason | null> {
     let { namespaces } = this.#scope
     let skipReason: SkipReason | null = null
@@ -126,15 +126,15 @@ export class ContextIndex {
     info: ResourceInfo,
     namespace: string,
     groups: EntryGroup[],
-    refresh: Refresh,
+    refresh: RefreshState,
   ): Promise<SkipReason | null> {
     if (refresh.objectCount > maxIndexedObjects) return overLimitReason
-    const releases = new Set<string>()
+    const seenHelmReleases = new Set<string>()
     try {
       for await (const entries of listMetadata(this.api, info, namespace, refresh.controller.signal)) {
         refresh.objectCount += entries.length
         if (refresh.objectCount > maxIndexedObjects) return overLimitReason
-        groups.push(...groupEntries(info, entries, releases))
+        groups.push(...groupEntries(info, entries, seenHelmReleases))
         this.#onChange()
       }
       return null

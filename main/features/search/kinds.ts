@@ -1,7 +1,7 @@
 /** Which kinds are searched, and how their objects rank. */
 
 import { longRunningWorkloads } from '#shared/kinds/index.ts'
-import { kindNames, type Resource, type ResourceInfo, resourceOfKind } from '#shared/kube/index.ts'
+import { guessResourceName, kindNames, type Resource, type ResourceInfo } from '#shared/kube/index.ts'
 import type { ObjectEntry } from './protobuf.ts'
 
 /** Objects of one kind and rank. */
@@ -12,7 +12,7 @@ export interface EntryGroup {
   /** Lowercase words that narrow a query to this kind. */
   readonly names: readonly string[]
   /** Lower ranks come first. */
-  readonly rank: number
+  readonly kindRank: number
   readonly entries: readonly ObjectEntry[]
 }
 
@@ -21,7 +21,7 @@ const rank = { workload: 0, application: 1, common: 2, other: 3, pod: 4, generat
 const ranksByResource: ReadonlyMap<string, number> = new Map(
   Object.entries({
     workload: [
-      ...longRunningWorkloads.map(({ group, kind }) => `${resourceOfKind(kind)}.${group}`),
+      ...longRunningWorkloads.map(({ group, kind }) => `${guessResourceName(kind)}.${group}`),
       'cronjobs.batch',
       'rollouts.argoproj.io',
     ],
@@ -39,7 +39,7 @@ const ranksByResource: ReadonlyMap<string, number> = new Map(
       'endpointslices.discovery.k8s.io',
       'leases.coordination.k8s.io',
     ],
-  }).flatMap(([level, names]) => names.map(name => [name, rank[level as keyof typeof rank]] as const)),
+  }).flatMap(([category, names]) => names.map(name => [name, rank[category as keyof typeof rank]] as const)),
 )
 
 /** Excluded from search, because their names duplicate those of other objects. */
@@ -58,7 +58,7 @@ function rankOf(info: Resource): number {
  * Returns the best rank that a search result from this resource can have. Secrets and ConfigMaps can store
  * Helm releases, which rank as applications.
  */
-export function bestRankOf(info: Resource): number {
+export function bestPossibleRank(info: Resource): number {
   return storesHelmReleases(info) ? rank.application : rankOf(info)
 }
 
@@ -67,12 +67,13 @@ export function bestRankOf(info: Resource): number {
  * take the longest.
  */
 export function getSearchableKinds(resources: readonly ResourceInfo[]): readonly ResourceInfo[] {
-  const order = (info: Resource): number => (rankOf(info) === rank.pod ? rank.common : bestRankOf(info))
+  const loadOrder = (info: Resource): number =>
+    rankOf(info) === rank.pod ? rank.common : bestPossibleRank(info)
   return resources
     .filter(
       info => info.preferred && info.verbs.includes('list') && !excludedPattern.test(qualifiedName(info)),
     )
-    .sort((a, b) => order(a) - order(b))
+    .sort((a, b) => loadOrder(a) - loadOrder(b))
 }
 
 /**
@@ -86,7 +87,7 @@ export function groupEntries(
 ): readonly EntryGroup[] {
   const resource = { group: info.group, version: info.version, resource: info.resource }
   const names = [...kindNames(info), qualifiedName(info)]
-  const group = { resource, kind: info.kind, names, rank: rankOf(info), entries }
+  const group = { resource, kind: info.kind, names, kindRank: rankOf(info), entries }
   if (!storesHelmReleases(info)) return [group]
   const revisions = entries.filter(isHelmRevision)
   const releases = revisions.flatMap(({ namespace, labels: { name = '' } }) => {
@@ -94,11 +95,11 @@ export function groupEntries(
     seenReleases.add(`${namespace}/${name}`)
     return [{ name, namespace, labels: {} }]
   })
-  const helm = { resource: null, kind: 'Helm release', names: ['helm', 'release', 'releases'] }
+  const releaseGroup = { resource: null, kind: 'Helm release', names: ['helm', 'release', 'releases'] }
   return [
     { ...group, entries: entries.filter(entry => !isHelmRevision(entry)) },
-    { ...group, rank: rank.generated, entries: revisions },
-    { ...helm, rank: rank.application, entries: releases },
+    { ...group, kindRank: rank.generated, entries: revisions },
+    { ...releaseGroup, kindRank: rank.application, entries: releases },
   ]
 }
 

@@ -1,18 +1,19 @@
 import { Buffer } from 'node:buffer'
 import type { ApiClient } from '#main/cluster/api/index.ts'
-import { listRequest, Slicer } from '#main/cluster/watch/index.ts'
+import { listRequest, TimeSlicer } from '#main/cluster/watch/index.ts'
 import { type AppError, appError } from '#shared/errors/index.ts'
-import { at, listAt, type ResourceInfo, textAt, textsAt, tryParseJson } from '#shared/kube/index.ts'
+import { at, listAt, type ResourceInfo, stringMapAt, textAt, tryParseJson } from '#shared/kube/index.ts'
 import { decodeMetadataList, isProtobuf, type MetadataPage, type ObjectEntry } from './protobuf.ts'
 
-const protobufList = 'application/vnd.kubernetes.protobuf;as=PartialObjectMetadataList;v=v1;g=meta.k8s.io'
+const protobufMediaType =
+  'application/vnd.kubernetes.protobuf;as=PartialObjectMetadataList;v=v1;g=meta.k8s.io'
 /** JSON parsing blocks the event loop, so JSON pages are small. Protobuf is decoded incrementally. */
 const jsonPageSize = 500
 const protobufPageSize = 2000
 const idleTimeoutMs = 20_000
 
 /** Yields to the event loop periodically. All searches share it, so they share one time budget. */
-export const slicer: Slicer = new Slicer()
+export const timeSlicer: TimeSlicer = new TimeSlicer()
 
 /** Lists the names and labels of one kind, page by page. @throws AppError */
 export async function* listMetadata(
@@ -29,20 +30,20 @@ export async function* listMetadata(
     const request = listRequest(listOptions, pageSize, continueToken)
     const response = await api.session.request({
       ...request,
-      accept: `${protobufList},${request.accept}`,
+      accept: `${protobufMediaType},${request.accept}`,
       whenThrottled: 'wait',
-      idleTimeout: idleTimeoutMs,
+      idleTimeoutMs,
     })
     const chunks: Uint8Array[] = []
     for await (const chunk of response.body) chunks.push(chunk)
-    if (slicer.shouldYield()) await slicer.pause()
+    if (timeSlicer.shouldYield()) await timeSlicer.pause()
     const body = Buffer.concat(chunks)
     if (isProtobuf(body)) pageSize = protobufPageSize
     const page = isProtobuf(body) ? decodeMetadataList(body) : decodeJsonList(body)
     const entries: ObjectEntry[] = []
     for (const entry of page.entries) {
       if (entry.name !== '') entries.push(entry)
-      if (entries.length % 64 === 0 && slicer.shouldYield()) await slicer.pause()
+      if (entries.length % 64 === 0 && timeSlicer.shouldYield()) await timeSlicer.pause()
     }
     signal.throwIfAborted()
     yield entries
@@ -58,7 +59,7 @@ function decodeJsonList(body: Buffer): MetadataPage {
     entries: listAt(list, 'items').map(item => ({
       name: textAt(item, 'metadata', 'name'),
       namespace: textAt(item, 'metadata', 'namespace'),
-      labels: textsAt(item, 'metadata', 'labels') ?? {},
+      labels: stringMapAt(item, 'metadata', 'labels') ?? {},
     })),
     continue: textAt(list, 'metadata', 'continue'),
   }

@@ -19,7 +19,7 @@ export interface MetadataPage {
 }
 
 const magic = 'k8s\0'
-const fields = { raw: 2, metadata: 1, items: 2, continue: 3, name: 1, namespace: 3, labels: 11 }
+const fieldNumbers = { raw: 2, metadata: 1, items: 2, continue: 3, name: 1, namespace: 3, labels: 11 }
 
 export function isProtobuf(body: Buffer): boolean {
   return body.toString('latin1', 0, magic.length) === magic
@@ -27,10 +27,10 @@ export function isProtobuf(body: Buffer): boolean {
 
 /** Entries are decoded while they are iterated. @throws AppError for a malformed message */
 export function decodeMetadataList(body: Buffer): MetadataPage {
-  const list = (): Message => new Message(body, magic.length, body.length).find(fields.raw)
+  const openList = (): Message => new Message(body, magic.length, body.length).find(fieldNumbers.raw)
   return {
-    entries: decodeEntries(list()),
-    continue: list().find(fields.metadata).find(fields.continue).text(),
+    entries: decodeEntries(openList()),
+    continue: openList().find(fieldNumbers.metadata).find(fieldNumbers.continue).text(),
   }
 }
 
@@ -40,34 +40,34 @@ function* decodeEntries(list: Message): Generator<ObjectEntry> {
   const labelSets = new Map<string, ObjectEntry['labels']>()
   const intern = (text: string): string => strings.get(text) ?? strings.set(text, text).get(text) ?? text
   for (let item = list.next(); item !== null; item = list.next()) {
-    if (item.field !== fields.items) continue
-    const metadata = item.find(fields.metadata)
-    const pairs: Message[] = []
+    if (item.fieldNumber !== fieldNumbers.items) continue
+    const metadata = item.find(fieldNumbers.metadata)
+    const labelPairs: Message[] = []
     let name = ''
     let namespace = ''
     for (let part = metadata.next(); part !== null; part = metadata.next()) {
-      if (part.field === fields.name) name = part.text()
-      else if (part.field === fields.namespace) namespace = part.text()
-      else if (part.field === fields.labels) pairs.push(part)
+      if (part.fieldNumber === fieldNumbers.name) name = part.text()
+      else if (part.fieldNumber === fieldNumbers.namespace) namespace = part.text()
+      else if (part.fieldNumber === fieldNumbers.labels) labelPairs.push(part)
     }
-    const labelText = pairs[0]?.rawTextUntil(pairs.at(-1)) ?? ''
+    const cacheKey = labelPairs[0]?.rawTextUntil(labelPairs.at(-1)) ?? ''
     const labels =
-      labelSets.get(labelText) ??
-      Object.fromEntries(pairs.map(pair => [pair.find(1).text(), intern(pair.find(2).text())]))
-    labelSets.set(labelText, labels)
+      labelSets.get(cacheKey) ??
+      Object.fromEntries(labelPairs.map(pair => [pair.find(1).text(), intern(pair.find(2).text())]))
+    labelSets.set(cacheKey, labels)
     yield { name, namespace: intern(namespace), labels }
   }
 }
 
 /** A length-delimited field, with a cursor over the fields inside it. */
 class Message {
-  readonly field: number
+  readonly fieldNumber: number
   readonly #bytes: Buffer
   readonly #end: number
   #position: number
 
-  constructor(bytes: Buffer, start: number, end: number, field = 0) {
-    this.field = field
+  constructor(bytes: Buffer, start: number, end: number, fieldNumber = 0) {
+    this.fieldNumber = fieldNumber
     this.#bytes = bytes
     this.#position = start
     this.#end = end
@@ -88,8 +88,9 @@ class Message {
   }
 
   /** Advances to a field. Returns an empty message if the field is absent. */
-  find(field: number): Message {
-    for (let part = this.next(); part !== null; part = this.next()) if (part.field === field) return part
+  find(fieldNumber: number): Message {
+    for (let part = this.next(); part !== null; part = this.next())
+      if (part.fieldNumber === fieldNumber) return part
     return new Message(this.#bytes, 0, 0)
   }
 

@@ -18,8 +18,8 @@ const maxKeywords = 8
 
 /** Splits a query such as `deploy/web tier in (a, b)` into keywords and a label selector. */
 export function parseQuery(text: string): Query {
-  const compact = text.replace(/\s+/g, ' ').replace(/ ?(,|!=|==?) ?/g, '$1')
-  const terms = compact.match(/(?: (?:not)?in ?\([^)]*\)?|\S)+/g) ?? []
+  const normalized = text.replace(/\s+/g, ' ').replace(/ ?(,|!=|==?) ?/g, '$1')
+  const terms = normalized.match(/(?: (?:not)?in ?\([^)]*\)?|\S)+/g) ?? []
   const isSelector = (term: string): boolean => /[=(]|^!/.test(term)
   const keywords = terms
     .filter(term => !isSelector(term))
@@ -46,18 +46,18 @@ export function createMatcher(
   const nameKeywords = keywords.filter(keyword => !kindNames.includes(keyword))
   return entry => {
     const name = entry.name.toLowerCase()
-    let match = -1
+    let rank = -1
     for (const keyword of nameKeywords)
-      if (keyword !== entry.namespace) match = Math.max(match, matchName(name, keyword))
-    if (match === noMatch || !matchesLabels(selector, entry.labels)) return noMatch
-    if (match >= 0) return match
-    match = selector.length > 0 ? matchTypes.indexOf('label') : noMatch
-    for (const keyword of keywords) match = Math.min(match, matchName(name, keyword))
-    return match
+      if (keyword !== entry.namespace) rank = Math.max(rank, rankNameMatch(name, keyword))
+    if (rank === noMatch || !matchesLabels(selector, entry.labels)) return noMatch
+    if (rank >= 0) return rank
+    rank = selector.length > 0 ? matchTypes.indexOf('label') : noMatch
+    for (const keyword of keywords) rank = Math.min(rank, rankNameMatch(name, keyword))
+    return rank
   }
 }
 
-function matchName(name: string, keyword: string): number {
+function rankNameMatch(name: string, keyword: string): number {
   const position = name.indexOf(keyword)
   if (position < 0) return noMatch
   return matchTypes.indexOf(position > 0 ? 'substring' : name.length > keyword.length ? 'prefix' : 'exact')

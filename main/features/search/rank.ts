@@ -1,7 +1,7 @@
 import type { SearchHit } from '#shared/ipc/index.ts'
 import { type ContextId, compareNames } from '#shared/kube/index.ts'
 import type { EntryGroup } from './kinds.ts'
-import { slicer } from './list.ts'
+import { timeSlicer } from './list.ts'
 import type { ObjectEntry } from './protobuf.ts'
 import { createMatcher, matchTypes, noMatch, type Query } from './query.ts'
 
@@ -14,11 +14,11 @@ export interface Ranking {
   readonly hits: readonly SearchHit[]
   readonly total: number
   /** The kind rank of the first hit if its name matches exactly. Otherwise infinite. */
-  readonly exactRank: number
+  readonly exactKindRank: number
 }
 
 interface Candidate {
-  readonly match: number // An index into `matchTypes`. Lower is better, and 0 is an exact match.
+  readonly matchRank: number // An index into `matchTypes`. Lower is better, and 0 is an exact match.
   readonly sourceOrder: number
   readonly context: ContextId
   readonly group: EntryGroup
@@ -37,13 +37,13 @@ export async function rankMatches(
   let total = 0
   for (const [sourceOrder, { context, groups }] of sources.entries()) {
     for (const group of groups) {
-      if (slicer.shouldYield()) await slicer.pause()
-      const score = createMatcher(query, group.names)
+      if (timeSlicer.shouldYield()) await timeSlicer.pause()
+      const getMatchRank = createMatcher(query, group.names)
       for (const entry of group.entries) {
-        const match = score(entry)
-        if (match === noMatch) continue
+        const matchRank = getMatchRank(entry)
+        if (matchRank === noMatch) continue
         total++
-        const candidate = { match, sourceOrder, context, group, entry }
+        const candidate = { matchRank, sourceOrder, context, group, entry }
         if (cutoff !== undefined && compare(candidate, cutoff) >= 0) continue
         if (best.push(candidate) < 2 * limit) continue
         best.sort(compare).splice(limit)
@@ -52,14 +52,14 @@ export async function rankMatches(
     }
   }
   best.sort(compare).splice(limit)
-  const exactRank = best[0]?.match === 0 ? best[0].group.rank : Number.POSITIVE_INFINITY
-  return { hits: best.map(toHit), total, exactRank }
+  const exactKindRank = best[0]?.matchRank === 0 ? best[0].group.kindRank : Number.POSITIVE_INFINITY
+  return { hits: best.map(toHit), total, exactKindRank }
 }
 
 function compare(a: Candidate, b: Candidate): number {
   return (
-    a.match - b.match ||
-    a.group.rank - b.group.rank ||
+    a.matchRank - b.matchRank ||
+    a.group.kindRank - b.group.kindRank ||
     a.sourceOrder - b.sourceOrder ||
     a.entry.name.length - b.entry.name.length ||
     compareNames(a.entry.name, b.entry.name) ||
@@ -70,9 +70,9 @@ function compare(a: Candidate, b: Candidate): number {
 
 function toHit({
   context,
-  match,
+  matchRank,
   group: { resource, kind },
   entry: { namespace, name },
 }: Candidate): SearchHit {
-  return { context, resource, kind, namespace, name, match: matchTypes[match] ?? 'label' }
+  return { context, resource, kind, namespace, name, match: matchTypes[matchRank] ?? 'label' }
 }

@@ -8,12 +8,21 @@ import type { SearchResults, SessionState } from '#shared/ipc/index.ts'
 import type { ResourceInfo } from '#shared/kube/index.ts'
 import { maxIndexedObjects } from './contextIndex.ts'
 import { createSearch, parseQuery } from './index.ts'
-import { idleReleaseMs } from './indexCache.ts'
+import { idleTimeoutMs } from './indexCache.ts'
 import { decodeMetadataList } from './protobuf.ts'
 
 const createResource = (kind: string, group = '', shortNames: string[] = []): ResourceInfo => ({
-  group, version: 'v1', resource: `${kind.toLowerCase()}s`, kind, singular: '', shortNames,
-  categories: [], namespaced: true, verbs: ['list'], preferred: true, subresources: [],
+  group,
+  version: 'v1',
+  resource: `${kind.toLowerCase()}s`,
+  kind,
+  singular: '',
+  shortNames,
+  categories: [],
+  namespaced: true,
+  verbs: ['list'],
+  preferred: true,
+  subresources: [],
 })
 const object = (name: string, labels = {}, namespace = 'shop') => ({ metadata: { name, namespace, labels } })
 const builtInResources = [
@@ -23,18 +32,21 @@ const builtInResources = [
   createResource('Secret'),
 ]
 
-type List = readonly object[] | Error | Promise<readonly object[]>
+type ListResponse = readonly object[] | Error | Promise<readonly object[]>
 
-function setup(lists: Record<string, List>, resources = [...builtInResources, createResource('Event')]) {
+function setup(
+  lists: Record<string, ListResponse>,
+  resources = [...builtInResources, createResource('Event')],
+) {
   const state = new Observable<SessionState>({ context: 'a', phase: 'ready', since: 0 })
   const sessions = new Observable([state.get()])
   const requests: ApiRequest[] = []
-  const load = { running: 0, peak: 0 }
+  const concurrency = { running: 0, peak: 0 }
   const request = async (apiRequest: ApiRequest) => {
     requests.push(apiRequest)
-    load.peak = Math.max(load.peak, ++load.running)
+    concurrency.peak = Math.max(concurrency.peak, ++concurrency.running)
     const items = await (lists[apiRequest.path.split('/').at(-1) ?? ''] ?? [])
-    load.running--
+    concurrency.running--
     if (items instanceof Error) throw items
     return { body: [Buffer.from(JSON.stringify({ items }))] }
   }
@@ -45,7 +57,7 @@ function setup(lists: Record<string, List>, resources = [...builtInResources, cr
   const clock: Clock = {
     ...systemClock,
     after: (ms, run) => {
-      if (ms !== idleReleaseMs) return systemClock.after(0, run)
+      if (ms !== idleTimeoutMs) return systemClock.after(0, run)
       idleTimers.add(run)
       return { cancel: () => void idleTimers.delete(run) }
     },
@@ -61,7 +73,7 @@ function setup(lists: Record<string, List>, resources = [...builtInResources, cr
     }
     return { stream, values, waitForPending }
   }
-  return { open, requests, load, state, idleTimers }
+  return { open, requests, concurrency, state, idleTimers }
 }
 
 const hitNames = ({ hits }: SearchResults) => hits.map(({ kind, name }) => `${kind} ${name}`)
@@ -132,14 +144,14 @@ describe('the index', () => {
 
   it('limits concurrency and cancels its requests when the search closes', async () => {
     const kinds = Array.from({ length: 40 }, (_, index) => createResource(`Kind${index}`))
-    const { open, load, requests } = setup(
+    const { open, concurrency, requests } = setup(
       Object.fromEntries(kinds.map(kind => [kind.resource, neverResolves])),
       kinds,
     )
     const { stream, waitForPending } = open('web')
     await waitForPending(40)
     stream.close()
-    expect(load.peak).toBe(6)
+    expect(concurrency.peak).toBe(6)
     expect(requests.every(({ signal }) => signal?.aborted)).toBe(true)
   })
 
@@ -148,17 +160,17 @@ describe('the index', () => {
       await setup({ ...shopLists, pods: neverResolves })
         .open('web')
         .waitForPending(1),
-    ).toMatchObject({ isBestFinal: true })
+    ).toMatchObject({ isTopHitFinal: true })
     expect(
       await setup({ ...shopLists, deployments: neverResolves })
         .open('web')
         .waitForPending(1),
-    ).toMatchObject({ isBestFinal: false })
+    ).toMatchObject({ isTopHitFinal: false })
     expect(
       await setup({ ...shopLists, pods: neverResolves })
         .open('we')
         .waitForPending(1),
-    ).toMatchObject({ isBestFinal: false })
+    ).toMatchObject({ isTopHitFinal: false })
   })
 
   it.each([
@@ -166,7 +178,7 @@ describe('the index', () => {
     ['the idle timeout expires', 0],
     ['the context closes', 0],
   ])('when %s between searches, the cached object count is %i', async (event, cachedCount) => {
-    const lists: Record<string, List> = { pods: [object('web')] }
+    const lists: Record<string, ListResponse> = { pods: [object('web')] }
     const { open, state, idleTimers } = setup(lists)
     const first = open('web')
     await first.waitForPending(0)
@@ -175,7 +187,7 @@ describe('the index', () => {
     if (event === 'the context closes')
       for (const phase of ['closed', 'ready'] as const) state.set({ ...state.get(), phase })
     lists.pods = neverResolves
-    expect(await open('web').waitForPending(1)).toMatchObject({ total: cachedCount, isBestFinal: false })
+    expect(await open('web').waitForPending(1)).toMatchObject({ total: cachedCount, isTopHitFinal: false })
   })
 
   it('reports the kinds that failed or exceed the size limit', async () => {
@@ -196,30 +208,34 @@ describe('the index', () => {
 })
 
 describe('protobuf', () => {
-  const field = (fieldNumber: number, ...parts: (string | Buffer)[]): Buffer => {
+  const encodeField = (fieldNumber: number, ...parts: (string | Buffer)[]): Buffer => {
     const body = Buffer.concat(parts.map(part => Buffer.from(part)))
     return Buffer.concat([Buffer.from([fieldNumber * 8 + 2, body.length]), body])
   }
-  const pair = (fieldNumber: number, key: string, value: string) =>
-    field(fieldNumber, field(1, key), field(2, value))
+  const mapEntry = (fieldNumber: number, key: string, value: string) =>
+    encodeField(fieldNumber, encodeField(1, key), encodeField(2, value))
   const generation = Buffer.from([7 * 8, 0x80, 0x01])
   // ObjectMeta field numbers: 1 name, 3 namespace, 7 generation, 11 labels, 12 annotations.
   const items = [
-    field(
+    encodeField(
       2,
-      field(
+      encodeField(
         1,
-        field(1, 'a'),
-        field(3, 'shop'),
+        encodeField(1, 'a'),
+        encodeField(3, 'shop'),
         generation,
-        pair(11, 'app', 'web'),
-        pair(12, 'note', 'secret'),
+        mapEntry(11, 'app', 'web'),
+        mapEntry(12, 'note', 'secret'),
       ),
     ),
-    field(2, field(1, field(1, 'b'), field(3, 'shop'), pair(11, 'app', 'db'))),
-    field(2, field(1, field(1, 'c'))),
+    encodeField(2, encodeField(1, encodeField(1, 'b'), encodeField(3, 'shop'), mapEntry(11, 'app', 'db'))),
+    encodeField(2, encodeField(1, encodeField(1, 'c'))),
   ]
-  const body = Buffer.concat([Buffer.from('k8s\0'), field(1), field(2, field(1, field(3, 'next')), ...items)])
+  const body = Buffer.concat([
+    Buffer.from('k8s\0'),
+    encodeField(1),
+    encodeField(2, encodeField(1, encodeField(3, 'next')), ...items),
+  ])
 
   it('reads names and labels, and skips annotations', () => {
     const page = decodeMetadataList(body)

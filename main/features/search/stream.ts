@@ -4,7 +4,7 @@ import type { Contract, ParamsOf, SearchResults, SkippedResource, StreamSource }
 import type { ContextId } from '#shared/kube/index.ts'
 import type { ContextIndex } from './contextIndex.ts'
 import type { IndexCache, IndexLease } from './indexCache.ts'
-import { bestRankOf } from './kinds.ts'
+import { bestPossibleRank } from './kinds.ts'
 import { parseQuery } from './query.ts'
 import { rankMatches } from './rank.ts'
 
@@ -16,7 +16,7 @@ interface SearchStreamOptions {
   readonly notify: () => void
 }
 
-interface Source {
+interface ContextSource {
   readonly api: ApiClient
   readonly unsubscribe: Unsubscribe
   /** Null until the context is connected and its kinds are known. */
@@ -29,7 +29,7 @@ const throttleMs = 60
 /** One search session, such as an open palette. It reads only contexts that are already open. */
 export class SearchStream implements StreamSource<string, SearchResults> {
   readonly #options: SearchStreamOptions
-  readonly #sources = new Map<ContextId, Source>()
+  readonly #sources = new Map<ContextId, ContextSource>()
   readonly #unsubscribe: Unsubscribe
   #text: string
   #timer: Timer | null = null
@@ -86,7 +86,7 @@ export class SearchStream implements StreamSource<string, SearchResults> {
   async #search(text: string): Promise<SearchResults> {
     const query = parseQuery(text)
     if (query.keywords.length + query.selector.length === 0)
-      return { text, error: query.error, hits: [], total: 0, pending: 0, isBestFinal: true, skipped: [] }
+      return { text, error: query.error, hits: [], total: 0, pending: 0, isTopHitFinal: true, skipped: [] }
     const indexes: ContextIndex[] = []
     const pendingRanks: number[] = []
     const skipped: SkippedResource[] = []
@@ -98,18 +98,18 @@ export class SearchStream implements StreamSource<string, SearchResults> {
       else if (lease === null) pendingRanks.push(0)
       else {
         indexes.push(lease.index)
-        pendingRanks.push(...lease.index.pending.map(bestRankOf))
+        pendingRanks.push(...lease.index.pending.map(bestPossibleRank))
         skipped.push(...lease.index.skipped)
       }
     }
     const sources = indexes.map(({ api, groups }) => ({ context: api.context, groups }))
-    const { hits, total, exactRank } = await rankMatches(sources, query, this.#options.params.limit)
-    const isBestFinal = pendingRanks.every(rank => rank > exactRank)
-    return { text, error: '', hits, total, pending: pendingRanks.length, isBestFinal, skipped }
+    const { hits, total, exactKindRank } = await rankMatches(sources, query, this.#options.params.limit)
+    const isTopHitFinal = pendingRanks.every(rank => rank > exactKindRank)
+    return { text, error: '', hits, total, pending: pendingRanks.length, isTopHitFinal, skipped }
   }
 
   /** Tracks contexts as they open, connect and close. Returns the preferred context first. */
-  #syncSources(): readonly Source[] {
+  #syncSources(): readonly ContextSource[] {
     const { contexts, cache, params } = this.#options
     const apis = contexts.sessions
       .get()

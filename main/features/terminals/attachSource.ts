@@ -5,11 +5,11 @@ import { isAppError } from '#shared/errors/index.ts'
 import type { TerminalTarget } from '#shared/ipc/index.ts'
 import {
   exitCodeOf,
+  getRestartCount,
   type Pod,
   readPod,
   requireRunningContainer,
   resolveContainer,
-  restartsOf,
 } from './pod.ts'
 import type { GetApi, Size, TerminalConnection, TerminalSource } from './terminalSource.ts'
 
@@ -46,10 +46,10 @@ export async function attachTo(
     process.resize(columns + 1, rows)
     process.resize(columns, rows)
   }
-  const restarts = restartsOf(pod, name)
+  const restartCount = getRestartCount(pod, name)
   return {
     ...{ process, container: name, command: [], isTty },
-    fetchExitCode: () => pollExitCode(api, pod, name, restarts, signal),
+    fetchExitCode: () => pollExitCode(api, pod, name, restartCount, signal),
   }
 }
 
@@ -62,12 +62,12 @@ async function pollExitCode(
   api: ApiClient,
   { metadata: { namespace, name: pod } }: Pod,
   container: string,
-  restarts: number,
+  restartCount: number,
   signal: AbortSignal,
 ): Promise<number | null> {
   for (let waitedMs = 0; waitedMs < exitCodeTimeoutMs; waitedMs += pollIntervalMs) {
     try {
-      const code = exitCodeOf(await readPod(api, { namespace, pod }, signal), container, restarts)
+      const code = exitCodeOf(await readPod(api, { namespace, pod }, signal), container, restartCount)
       if (code !== null) return code
     } catch (error) {
       if (isAppError(error)) return null

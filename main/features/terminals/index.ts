@@ -48,7 +48,7 @@ export function createTerminals({ contexts, clock, onInternalError }: TerminalsO
         return { id: registry.open(source, size).terminal.id }
       },
       ...debugHandlers,
-      'terminals.output': ({ id, from }, notify) => registry.get(id).output.read(from, notify),
+      'terminals.output': ({ id, from }, notify) => registry.get(id).output.openReader(from, notify),
       'terminals.input': async ({ id, bytes }) => {
         await registry.get(id).write(bytes)
         return null
@@ -62,9 +62,9 @@ export function createTerminals({ contexts, clock, onInternalError }: TerminalsO
         return null
       },
       'terminals.reopen': async ({ id, ...size }) => {
-        const terminal = registry.get(id)
-        getWritableApi(terminal.terminal.context, 'open a terminal in a container') // Throws if read-only.
-        terminal.reopen(size)
+        const session = registry.get(id)
+        getWritableApi(session.terminal.context, 'open a terminal in a container') // Throws if read-only.
+        session.reopen(size)
         return null
       },
       'terminals.close': async ({ id }) => {

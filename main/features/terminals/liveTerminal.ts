@@ -26,7 +26,7 @@ export class LiveTerminal {
   #size: Size
   #abortController = new AbortController()
   /** Resolves once the current connection is open. */
-  #process = Promise.withResolvers<RemoteProcess>()
+  #processResolvers = Promise.withResolvers<RemoteProcess>()
   #inputQueue: Promise<void> = Promise.resolve()
   #pendingBytes = 0
 
@@ -58,7 +58,7 @@ export class LiveTerminal {
    * @throws AppError
    */
   async write(bytes: Uint8Array): Promise<void> {
-    this.#assertOpen()
+    this.#assertNotEnded()
     if (this.#pendingBytes + bytes.byteLength > maxPendingInputBytes)
       throw this.#invalidStateError(
         'TooMuchInput',
@@ -74,7 +74,7 @@ export class LiveTerminal {
 
   /** @throws AppError */
   async endInput(): Promise<void> {
-    this.#assertOpen()
+    this.#assertNotEnded()
     await this.#enqueue(process => process.endInput())
   }
 
@@ -84,7 +84,7 @@ export class LiveTerminal {
     this.#size = size
     const { isTty, phase } = this.#terminal
     if (isTty && phase === 'open')
-      void this.#process.promise.then(process => process.resize(size.columns, size.rows))
+      void this.#processResolvers.promise.then(process => process.resize(size.columns, size.rows))
   }
 
   /** @throws AppError if the terminal is still open or cannot be reopened */
@@ -97,19 +97,19 @@ export class LiveTerminal {
       )
     this.#size = size
     this.#abortController = new AbortController()
-    this.#process = Promise.withResolvers()
+    this.#processResolvers = Promise.withResolvers()
     this.#inputQueue = Promise.resolve()
     const { exitCode: _code, reason: _reason, endedAt: _at, ...rest } = this.#terminal
     this.output.setEnded(false)
     const { clock } = this.#options
-    this.#set({ ...rest, phase: 'connecting', startedAt: clock.now(), canReopen: false })
+    this.#setTerminal({ ...rest, phase: 'connecting', startedAt: clock.now(), canReopen: false })
     this.#connect()
   }
 
   /** Describes what remains in the cluster after the terminal ends. An empty string clears it. */
   setLeftover(leftover: string): void {
     const { leftover: _leftover, ...rest } = this.#terminal
-    this.#set(leftover === '' ? rest : { ...rest, leftover })
+    this.#setTerminal(leftover === '' ? rest : { ...rest, leftover })
   }
 
   close(): void {
@@ -119,19 +119,19 @@ export class LiveTerminal {
 
   #connect(): void {
     // Avoid an unhandled rejection if nothing awaits the process.
-    this.#process.promise.catch(() => undefined)
+    this.#processResolvers.promise.catch(() => undefined)
     this.#run(this.#abortController.signal).catch(this.#options.onInternalError)
   }
 
   async #run(signal: AbortSignal): Promise<void> {
-    const processResolvers = this.#process
+    const processResolvers = this.#processResolvers
     const { source } = this.#options
     const initialSize = this.#size
     try {
-      const report = (progress: string): void => this.#set({ ...this.#terminal, progress })
-      const { process, fetchExitCode, ...details } = await source.connect(initialSize, report, signal)
+      const reportProgress = (progress: string): void => this.#setTerminal({ ...this.#terminal, progress })
+      const { process, fetchExitCode, ...details } = await source.connect(initialSize, reportProgress, signal)
       const { progress: _progress, ...rest } = this.#terminal
-      this.#set({ ...rest, ...details, phase: 'open' })
+      this.#setTerminal({ ...rest, ...details, phase: 'open' })
       if (details.isTty && this.#size !== initialSize) process.resize(this.#size.columns, this.#size.rows)
       processResolvers.resolve(process)
       await Promise.all([this.#pipeToOutput(process.output), this.#pipeToOutput(process.errors)])
@@ -160,23 +160,23 @@ export class LiveTerminal {
 
   #finish(result: Pick<Terminal, 'phase' | 'exitCode' | 'reason'>, canReopen: boolean): void {
     const { progress: _progress, ...rest } = this.#terminal
-    this.#set({ ...rest, ...result, canReopen, endedAt: this.#options.clock.now() })
+    this.#setTerminal({ ...rest, ...result, canReopen, endedAt: this.#options.clock.now() })
     this.output.setEnded(true)
   }
 
   #enqueue(work: (process: RemoteProcess) => Promise<void>): Promise<void> {
-    const { promise } = this.#process
+    const { promise } = this.#processResolvers
     const done = this.#inputQueue.then(async () => work(await promise))
     this.#inputQueue = done.catch(() => undefined)
     return done
   }
 
-  #set(terminal: Terminal): void {
+  #setTerminal(terminal: Terminal): void {
     this.#terminal = terminal
     this.#options.onChange()
   }
 
-  #assertOpen(): void {
+  #assertNotEnded(): void {
     if (this.hasEnded) throw this.#invalidStateError('NotOpen', "The terminal's process has exited.")
   }
 

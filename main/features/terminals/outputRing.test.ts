@@ -31,11 +31,11 @@ function drain(reader: StreamSource<unknown, TerminalOutput>): {
 it.each([1, 1000, 65_535, 65_536, 65_537, 200_000, 262_143, 262_144, 262_145, 700_000])(
   'keeps the newest bytes at their original offsets after writing %d bytes',
   async total => {
-    const output = createRing()
+    const ring = createRing()
     for (let offset = 0; offset < total; offset += 10_007)
-      await output.push(testBytes(offset, Math.min(10_007, total - offset)))
-    expect(output.end).toBe(total)
-    const { bytes, from, skipped } = drain(output.read(0, () => undefined))
+      await ring.push(testBytes(offset, Math.min(10_007, total - offset)))
+    expect(ring.end).toBe(total)
+    const { bytes, from, skipped } = drain(ring.openReader(0, () => undefined))
     const retained = Math.min(total, capacity)
     expect([from, skipped, bytes.byteLength]).toEqual([total - retained, total - retained, retained])
     expect(bytes.equals(testBytes(from, retained))).toBe(true)
@@ -43,10 +43,10 @@ it.each([1, 1000, 65_535, 65_536, 65_537, 200_000, 262_143, 262_144, 262_145, 70
 )
 
 it('returns at most 64 KB per read and notifies if more is available', async () => {
-  const output = createRing()
-  await output.push(testBytes(0, 100_000))
+  const ring = createRing()
+  await ring.push(testBytes(0, 100_000))
   let notifications = 0
-  const reader = output.read(0, () => notifications++)
+  const reader = ring.openReader(0, () => notifications++)
   expect(reader.take()?.bytes.byteLength).toBe(65_536)
   expect(notifications).toBe(1)
   expect(reader.take()).toMatchObject({ from: 65_536, skipped: 0, isEnded: false })
@@ -54,20 +54,20 @@ it('returns at most 64 KB per read and notifies if more is available', async () 
 })
 
 it('starts at the requested offset, clamped to the end', async () => {
-  const output = createRing()
-  await output.push(testBytes(0, 1000))
-  expect(drain(output.read(900, () => undefined)).bytes.equals(testBytes(900, 100))).toBe(true)
-  const pastEnd = output.read(5000, () => undefined)
+  const ring = createRing()
+  await ring.push(testBytes(0, 1000))
+  expect(drain(ring.openReader(900, () => undefined)).bytes.equals(testBytes(900, 100))).toBe(true)
+  const pastEnd = ring.openReader(5000, () => undefined)
   expect(pastEnd.take()).toBeUndefined()
-  await output.push(testBytes(1000, 10))
+  await ring.push(testBytes(1000, 10))
   expect(pastEnd.take()).toMatchObject({ from: 1000, skipped: 0 })
 })
 
 it('blocks the writer until an active reader catches up', async () => {
-  const output = createRing()
-  const reader = output.read(0, () => undefined)
-  await output.push(testBytes(0, capacity))
-  const pendingPush = output.push(testBytes(capacity, 10_000))
+  const ring = createRing()
+  const reader = ring.openReader(0, () => undefined)
+  await ring.push(testBytes(0, capacity))
+  const pendingPush = ring.push(testBytes(capacity, 10_000))
   expect(await isSettled(pendingPush)).toBe(false)
   const first = reader.take()
   expect(await isSettled(pendingPush)).toBe(true)
@@ -78,13 +78,13 @@ it('blocks the writer until an active reader catches up', async () => {
 })
 
 it('wakes all blocked writers when a reader advances', async () => {
-  const output = createRing()
-  const reader = output.read(0, () => undefined)
-  await output.push(testBytes(0, capacity))
+  const ring = createRing()
+  const reader = ring.openReader(0, () => undefined)
+  await ring.push(testBytes(0, capacity))
   const writers = [
-    output.push(testBytes(0, 1000)),
-    output.push(testBytes(0, 1000)),
-    output.push(testBytes(0, 1000)),
+    ring.push(testBytes(0, 1000)),
+    ring.push(testBytes(0, 1000)),
+    ring.push(testBytes(0, 1000)),
   ]
   for (const writer of writers) expect(await isSettled(writer)).toBe(false)
   reader.take()
@@ -103,28 +103,28 @@ it('stops waiting for an idle or closed reader', async () => {
       return { cancel: () => undefined }
     },
   }
-  const output = new OutputRing(clock, capacity)
-  const idleReader = output.read(0, () => undefined)
-  await output.push(testBytes(0, capacity))
-  const first = output.push(testBytes(0, 10))
+  const ring = new OutputRing(clock, capacity)
+  const idleReader = ring.openReader(0, () => undefined)
+  await ring.push(testBytes(0, capacity))
+  const first = ring.push(testBytes(0, 10))
   expect(await isSettled(first)).toBe(false)
   now += 5000
   for (const run of timers.splice(0)) run()
   expect(await isSettled(first)).toBe(true)
   expect(idleReader.take()?.skipped).toBe(10)
-  const second = output.push(testBytes(0, capacity + 1))
+  const second = ring.push(testBytes(0, capacity + 1))
   expect(await isSettled(second)).toBe(false)
   idleReader.close()
   expect(await isSettled(second)).toBe(true)
 })
 
 it('reports the end of output once and can resume afterward', async () => {
-  const output = createRing()
-  const reader = output.read(0, () => undefined)
-  await output.push(testBytes(0, 5))
-  output.setEnded(true)
+  const ring = createRing()
+  const reader = ring.openReader(0, () => undefined)
+  await ring.push(testBytes(0, 5))
+  ring.setEnded(true)
   expect(reader.take()).toMatchObject({ isEnded: true })
   expect(reader.take()).toBeUndefined()
-  output.setEnded(false)
+  ring.setEnded(false)
   expect(reader.take()).toMatchObject({ from: 5, isEnded: false })
 })

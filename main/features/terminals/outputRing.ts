@@ -47,9 +47,9 @@ export class OutputRing {
   async push(bytes: Uint8Array): Promise<void> {
     const chunkBytes = Math.min(maxChunkBytes, this.#capacity)
     for (let offset = 0; offset < bytes.byteLength; offset += chunkBytes) {
-      const part = bytes.subarray(offset, offset + chunkBytes)
-      while (this.#wouldOverrunReader(part.byteLength)) await this.#waitForReader()
-      this.#write(part)
+      const chunk = bytes.subarray(offset, offset + chunkBytes)
+      while (this.#wouldOverrunReader(chunk.byteLength)) await this.#waitForReader()
+      this.#write(chunk)
     }
   }
 
@@ -67,7 +67,7 @@ export class OutputRing {
   }
 
   /** @param from offset of the first byte to read */
-  read(from: number, notify: () => void): StreamSource<unknown, TerminalOutput> {
+  openReader(from: number, notify: () => void): StreamSource<unknown, TerminalOutput> {
     const reader: Reader = {
       offset: Math.min(from, this.#end),
       lastReadAt: this.#clock.elapsed(),

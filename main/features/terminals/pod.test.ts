@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { type AppErrorBody, isAppError } from '#shared/errors/index.ts'
 import { exitCodeOf, getNotRunningError, isWindowsPod, type Pod, parsePod, resolveContainer } from './pod.ts'
 
-function pod(overrides: { annotations?: object; spec?: object; status?: object } = {}): Pod {
+function createPod(overrides: { annotations?: object; spec?: object; status?: object } = {}): Pod {
   const value = {
     metadata: { name: 'p', namespace: 'n', uid: 'u', annotations: overrides.annotations ?? {} },
     spec: {
@@ -19,19 +19,19 @@ function pod(overrides: { annotations?: object; spec?: object; status?: object }
   return parsed
 }
 
-const annotation = { 'kubectl.kubernetes.io/default-container': 'b' }
+const defaultContainerAnnotation = { 'kubectl.kubernetes.io/default-container': 'b' }
 
 describe('resolveContainer', () => {
   it.each([
     ['the first container by default', {}, '', 'a'],
-    ['the annotated default container', { annotations: annotation }, '', 'b'],
+    ['the annotated default container', { annotations: defaultContainerAnnotation }, '', 'b'],
     [
       'the first container if the annotated one is missing',
       { annotations: { 'kubectl.kubernetes.io/default-container': 'z' } },
       '',
       'a',
     ],
-    ['the requested container', { annotations: annotation }, 'a', 'a'],
+    ['the requested container', { annotations: defaultContainerAnnotation }, 'a', 'a'],
     ['an init container by its name', {}, 'i', 'i'],
     [
       'a debug container by its name',
@@ -40,13 +40,13 @@ describe('resolveContainer', () => {
       'debugger-x',
     ],
   ] as const)('returns %s', (_label, overrides, requested, expected) => {
-    expect(resolveContainer(pod(overrides), requested).name).toBe(expected)
+    expect(resolveContainer(createPod(overrides), requested).name).toBe(expected)
   })
 
   it('throws for an unknown container', () => {
     let body: AppErrorBody | null = null
     try {
-      resolveContainer(pod(), 'z')
+      resolveContainer(createPod(), 'z')
     } catch (error) {
       body = isAppError(error) ? error.body : null
     }
@@ -55,19 +55,19 @@ describe('resolveContainer', () => {
 })
 
 describe('getNotRunningError', () => {
-  const state = (containerState: object) => ({
+  const withContainerState = (containerState: object) => ({
     status: { phase: 'Running', containerStatuses: [{ name: 'a', state: containerState }] },
   })
   it.each([
-    ['returns null for a running container', state({ running: { startedAt: 'x' } }), null],
+    ['returns null for a running container', withContainerState({ running: { startedAt: 'x' } }), null],
     [
       'describes a waiting container',
-      state({ waiting: { reason: 'ImagePullBackOff', message: 'no such image' } }),
+      withContainerState({ waiting: { reason: 'ImagePullBackOff', message: 'no such image' } }),
       'Container a of Pod p is waiting: ImagePullBackOff.',
     ],
     [
       'describes a terminated container',
-      state({ terminated: { exitCode: 137, reason: 'OOMKilled' } }),
+      withContainerState({ terminated: { exitCode: 137, reason: 'OOMKilled' } }),
       'Container a of Pod p exited with code 137 (OOMKilled).',
     ],
     [
@@ -77,12 +77,15 @@ describe('getNotRunningError', () => {
     ],
     ['handles a missing status', {}, 'Container a of Pod p is not running yet.'],
   ])('%s', (_label, overrides, message) => {
-    expect(getNotRunningError(pod(overrides), 'a')?.message ?? null).toBe(message)
+    expect(getNotRunningError(createPod(overrides), 'a')?.message ?? null).toBe(message)
   })
 
   it("includes the kubelet's message as a cause", () => {
     expect(
-      getNotRunningError(pod(state({ waiting: { reason: 'x', message: 'no such image' } })), 'a')?.causes,
+      getNotRunningError(
+        createPod(withContainerState({ waiting: { reason: 'x', message: 'no such image' } })),
+        'a',
+      )?.causes,
     ).toEqual(['no such image'])
   })
 })
@@ -93,7 +96,7 @@ it.each([
   [{ os: { name: 'linux' } }, false],
   [{ nodeSelector: { 'kubernetes.io/os': 'windows' } }, true],
 ])('isWindowsPod(%o) is %s', (spec, expected) => {
-  expect(isWindowsPod(pod({ spec }))).toBe(expected)
+  expect(isWindowsPod(createPod({ spec }))).toBe(expected)
 })
 
 it.each([
@@ -109,7 +112,8 @@ it.each([
 })
 
 describe('exitCodeOf', () => {
-  const podWithStatus = (status: object) => pod({ status: { containerStatuses: [{ name: 'a', ...status }] } })
+  const podWithStatus = (status: object) =>
+    createPod({ status: { containerStatuses: [{ name: 'a', ...status }] } })
   it.each([
     [
       'uses the current state if it is terminated',

@@ -3,44 +3,51 @@ import { type ApiClient, getJson, resourcePath } from '#main/cluster/api/index.t
 import { AppError, type AppErrorBody, appError, ignoreErrors } from '#shared/errors/index.ts'
 import { textAt } from '#shared/kube/index.ts'
 
-const text = z.string().catch('')
-const flag = z.boolean().catch(false)
-const labels = z.record(z.string(), z.string()).catch({})
+const stringSchema = z.string().catch('')
+const booleanSchema = z.boolean().catch(false)
+const stringMapSchema = z.record(z.string(), z.string()).catch({})
 
-const container = z.object({ name: z.string(), stdin: flag, tty: flag })
-const state = z
+const containerSchema = z.object({ name: z.string(), stdin: booleanSchema, tty: booleanSchema })
+const stateSchema = z
   .object({
     running: z.object({}).optional(),
-    waiting: z.object({ reason: text, message: text }).optional(),
-    terminated: z.object({ exitCode: z.number().catch(-1), reason: text, message: text }).optional(),
+    waiting: z.object({ reason: stringSchema, message: stringSchema }).optional(),
+    terminated: z
+      .object({ exitCode: z.number().catch(-1), reason: stringSchema, message: stringSchema })
+      .optional(),
   })
   .catch({})
-const containerStatus = z.object({
+const containerStatusSchema = z.object({
   name: z.string(),
-  state,
-  lastState: state,
+  state: stateSchema,
+  lastState: stateSchema,
   restartCount: z.number().catch(0),
 })
-const containerListSchema = z.array(container).catch([])
-const statuses = z.array(containerStatus).catch([])
+const containerListSchema = z.array(containerSchema).catch([])
+const statusListSchema = z.array(containerStatusSchema).catch([])
 const podSchema = z.object({
-  metadata: z.object({ name: text, namespace: text, uid: text, annotations: labels }),
+  metadata: z.object({
+    name: stringSchema,
+    namespace: stringSchema,
+    uid: stringSchema,
+    annotations: stringMapSchema,
+  }),
   spec: z.object({
-    nodeName: text,
-    nodeSelector: labels,
-    os: z.object({ name: text }).catch({ name: '' }),
+    nodeName: stringSchema,
+    nodeSelector: stringMapSchema,
+    os: z.object({ name: stringSchema }).catch({ name: '' }),
     containers: containerListSchema,
     initContainers: containerListSchema,
     ephemeralContainers: containerListSchema,
   }),
   status: z
     .object({
-      phase: text,
-      reason: text,
-      message: text,
-      containerStatuses: statuses,
-      initContainerStatuses: statuses,
-      ephemeralContainerStatuses: statuses,
+      phase: stringSchema,
+      reason: stringSchema,
+      message: stringSchema,
+      containerStatuses: statusListSchema,
+      initContainerStatuses: statusListSchema,
+      ephemeralContainerStatuses: statusListSchema,
     })
     .catch({
       ...{ phase: '', reason: '', message: '' },
@@ -50,8 +57,8 @@ const podSchema = z.object({
 
 /** The Pod fields that terminals use. */
 export type Pod = z.infer<typeof podSchema>
-type Container = z.infer<typeof container>
-type ContainerStatus = z.infer<typeof containerStatus>
+type Container = z.infer<typeof containerSchema>
+type ContainerStatus = z.infer<typeof containerStatusSchema>
 
 export interface PodRef {
   readonly namespace: string
@@ -102,19 +109,20 @@ export function resolveContainer(pod: Pod, requestedName: string): Container {
   throw appError('gone', message, 'ContainerNotFound')
 }
 
-export function stateOf(pod: Pod, name: string): ContainerStatus['state'] {
+export function getContainerState(pod: Pod, name: string): ContainerStatus['state'] {
   return statusOf(pod, name)?.state ?? {}
 }
 
-export function restartsOf(pod: Pod, name: string): number {
+export function getRestartCount(pod: Pod, name: string): number {
   return statusOf(pod, name)?.restartCount ?? 0
 }
 
 /** Returns the exit code of the container instance with this restart count, or null if not known yet. */
-export function exitCodeOf(pod: Pod, name: string, restarts: number): number | null {
+export function exitCodeOf(pod: Pod, name: string, restartCount: number): number | null {
   const status = statusOf(pod, name)
   if (status === undefined) return null
-  const terminated = status.restartCount > restarts ? status.lastState.terminated : status.state.terminated
+  const terminated =
+    status.restartCount > restartCount ? status.lastState.terminated : status.state.terminated
   return terminated?.exitCode ?? null
 }
 
@@ -126,25 +134,25 @@ function statusOf({ status }: Pod, name: string): ContainerStatus | undefined {
 
 /** Returns null if the container is running. */
 export function getNotRunningError(pod: Pod, name: string): AppErrorBody | null {
-  const { running, waiting, terminated } = stateOf(pod, name)
+  const { running, waiting, terminated } = getContainerState(pod, name)
   if (running !== undefined) return null
-  const subject = `Container ${name} of Pod ${pod.metadata.name}`
+  const label = `Container ${name} of Pod ${pod.metadata.name}`
   const body = { kind: 'gone', reason: 'ContainerNotRunning' } as const
   if (terminated !== undefined) {
     const suffix = terminated.reason === '' ? '' : ` (${terminated.reason})`
-    return { ...body, message: `${subject} exited with code ${terminated.exitCode}${suffix}.` }
+    return { ...body, message: `${label} exited with code ${terminated.exitCode}${suffix}.` }
   }
-  if (waiting !== undefined) return { ...body, ...describeWaiting(subject, waiting) }
-  const phase = pod.status.phase === '' ? '' : ` The Pod is ${pod.status.phase}.`
-  return { ...body, message: `${subject} is not running yet.${phase}` }
+  if (waiting !== undefined) return { ...body, ...describeWaiting(label, waiting) }
+  const phaseSuffix = pod.status.phase === '' ? '' : ` The Pod is ${pod.status.phase}.`
+  return { ...body, message: `${label} is not running yet.${phaseSuffix}` }
 }
 
 export function describeWaiting(
-  subject: string,
+  label: string,
   { reason, message }: { readonly reason: string; readonly message: string },
 ): Pick<AppErrorBody, 'message' | 'causes'> {
   const suffix = reason === '' ? '' : `: ${reason}`
-  return { message: `${subject} is waiting${suffix}.`, ...(message === '' ? {} : { causes: [message] }) }
+  return { message: `${label} is waiting${suffix}.`, ...(message === '' ? {} : { causes: [message] }) }
 }
 
 const nodeResource = { group: '', version: 'v1', resource: 'nodes' }

@@ -16,16 +16,18 @@ describe.skipIf(process.platform === 'win32')('shell launcher', () => {
     { installed: ['ash'], expected: 'ash' },
     { installed: [], expected: 'sh' },
   ])('picks $expected when the shells besides sh are $installed', ({ installed, expected }) => {
-    const path = mkdtempSync(join(folder, 'path-'))
+    const binFolder = mkdtempSync(join(folder, 'path-'))
     // The fake shells print their names. The real sh runs the launcher.
     for (const name of installed)
-      writeFileSync(join(path, name), `#!/bin/sh\necho ran ${name}\n`, { mode: 0o755 })
-    symlinkSync('/bin/sh', join(path, 'sh'))
+      writeFileSync(join(binFolder, name), `#!/bin/sh\necho ran ${name}\n`, { mode: 0o755 })
+    symlinkSync('/bin/sh', join(binFolder, 'sh'))
     const [, ...args] = getShellCommands(false, true)[0] ?? []
-    const { stdout } = spawnSync('/bin/sh', args, { env: { PATH: path }, input: 'echo ran sh $TERM\n' })
+    const { stdout } = spawnSync('/bin/sh', args, { env: { PATH: binFolder }, input: 'echo ran sh $TERM\n' })
     const { shell, rest } = parseShellMarker(stdout)
     expect(shell).toBe(expected)
-    expect(Buffer.from(rest).toString().trim()).toBe(expected === 'sh' ? 'ran sh xterm-256color' : `ran ${expected}`)
+    expect(Buffer.from(rest).toString().trim()).toBe(
+      expected === 'sh' ? 'ran sh xterm-256color' : `ran ${expected}`,
+    )
   })
 
   it('prints no marker without a TTY', () => {

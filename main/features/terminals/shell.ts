@@ -25,8 +25,8 @@ export function parseShellMarker(output: Uint8Array): {
   readonly shell: string | null
   readonly rest: Uint8Array
 } {
-  const head = Buffer.from(output.buffer, output.byteOffset, Math.min(output.byteLength, 64))
-  const [marker = '', shell = null] = markerPattern.exec(head.toString('latin1')) ?? []
+  const prefix = Buffer.from(output.buffer, output.byteOffset, Math.min(output.byteLength, 64))
+  const [marker = '', shell = null] = markerPattern.exec(prefix.toString('latin1')) ?? []
   return { shell, rest: output.subarray(marker.length) }
 }
 

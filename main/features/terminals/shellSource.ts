@@ -18,7 +18,7 @@ export function createShellSource(
   return {
     ...{ kind: 'shell', context, namespace, pod, node: '', container, command, isTty },
     canReopen: () => true,
-    connect: async (size, _report, signal) => {
+    connect: async (size, _onProgress, signal) => {
       const api = getApi()
       // Exec is a separate permission, and may be allowed although reading the Pod is not.
       const livePod = await readPod(api, { namespace, pod }, signal).catch(ignoreErrors('denied'))
@@ -32,7 +32,7 @@ export function createShellSource(
   }
 }
 
-interface ShellSearch {
+interface ShellOptions {
   readonly api: ApiClient
   /** Null if reading the Pod is forbidden. */
   readonly pod: Pod | null
@@ -47,20 +47,20 @@ interface ShellSearch {
  * Starts the first available shell.
  * @throws AppError `gone`, reason `NoShell`
  */
-async function startShell(search: ShellSearch): Promise<TerminalConnection> {
-  const { api, pod, signal } = search
+async function startShell(options: ShellOptions): Promise<TerminalConnection> {
+  const { api, pod, signal } = options
   const isWindows = pod !== null && isWindowsPod(pod)
-  const connection = await tryShells(search, isWindows)
+  const connection = await tryShells(options, isWindows)
   if (connection !== null) return connection
   const isWindowsNode = pod !== null && !isWindows && (await isOnWindowsNode(api, pod, signal))
-  const windowsConnection = isWindowsNode ? await tryShells(search, true) : null
+  const windowsConnection = isWindowsNode ? await tryShells(options, true) : null
   if (windowsConnection !== null) return windowsConnection
-  throw noShellError(search, formatShellNames(isWindows || isWindowsNode))
+  throw noShellError(options, formatShellNames(isWindows || isWindowsNode))
 }
 
-async function tryShells(search: ShellSearch, isWindows: boolean): Promise<TerminalConnection | null> {
-  for (const args of getShellCommands(isWindows, search.isTty)) {
-    const connection = await tryShell(search, args)
+async function tryShells(options: ShellOptions, isWindows: boolean): Promise<TerminalConnection | null> {
+  for (const args of getShellCommands(isWindows, options.isTty)) {
+    const connection = await tryShell(options, args)
     if (connection !== null) return connection
   }
   return null
@@ -68,16 +68,16 @@ async function tryShells(search: ShellSearch, isWindows: boolean): Promise<Termi
 
 /** Returns null if the program does not exist in the container. */
 async function tryShell(
-  { container, isTty, run }: ShellSearch,
+  { container, isTty, run }: ShellOptions,
   args: readonly string[],
 ): Promise<TerminalConnection | null> {
   try {
     const process = await run(args)
     // Without a TTY, a shell prints nothing until it receives input.
     if (!isTty) return { process, container, command: args, isTty }
-    const { first, withFirstChunk } = await peek(process)
-    if (first === null && isNotFoundCode((await process.exit).code)) return null
-    const { shell, rest } = parseShellMarker(first ?? new Uint8Array())
+    const { firstChunk, withFirstChunk } = await peek(process)
+    if (firstChunk === null && isNotFoundCode((await process.exit).code)) return null
+    const { shell, rest } = parseShellMarker(firstChunk ?? new Uint8Array())
     return { process: withFirstChunk(rest), container, command: [shell ?? args[0] ?? ''], isTty }
   } catch (error) {
     if (isAppError(error) && error.body.reason === 'CommandNotFound') return null
@@ -85,16 +85,16 @@ async function tryShell(
   }
 }
 
-function noShellError({ container, podName }: ShellSearch, shells: string): AppError {
+function noShellError({ container, podName }: ShellOptions, shells: string): AppError {
   const message = `Container ${container} of Pod ${podName} has no shell (tried ${shells}). Use a debug container instead.`
   return appError('gone', message, 'NoShell')
 }
 
 interface PeekedProcess {
   /** The first output chunk, or null if the process ended without output. */
-  readonly first: Uint8Array | null
+  readonly firstChunk: Uint8Array | null
   /** Returns the process with `firstChunk` in place of the chunk that was read. */
-  withFirstChunk(first: Uint8Array): RemoteProcess
+  withFirstChunk(firstChunk: Uint8Array): RemoteProcess
 }
 
 /** Waits for the first output chunk or the end of the output. */
@@ -102,9 +102,9 @@ async function peek(process: RemoteProcess): Promise<PeekedProcess> {
   const chunks = process.output[Symbol.asyncIterator]()
   const { done, value } = await chunks.next()
   return {
-    first: done === true ? null : value,
-    withFirstChunk: first => ({
-      output: prepend(first, chunks),
+    firstChunk: done === true ? null : value,
+    withFirstChunk: firstChunk => ({
+      output: prepend(firstChunk, chunks),
       errors: process.errors,
       exit: process.exit,
       write: bytes => process.write(bytes),
@@ -115,7 +115,7 @@ async function peek(process: RemoteProcess): Promise<PeekedProcess> {
   }
 }
 
-async function* prepend(first: Uint8Array, rest: AsyncIterator<Uint8Array>): AsyncGenerator<Uint8Array> {
-  yield first
+async function* prepend(firstChunk: Uint8Array, rest: AsyncIterator<Uint8Array>): AsyncGenerator<Uint8Array> {
+  yield firstChunk
   yield* { [Symbol.asyncIterator]: () => rest }
 }

@@ -32,5 +32,9 @@ export interface TerminalSource extends Pick<Terminal, 'kind' | 'namespace' | 'p
   /** @param error why the terminal ended, or null if the process exited */
   readonly canReopen: (error: AppErrorBody | null) => boolean
   /** @throws AppError */
-  connect(size: Size, report: (progress: string) => void, signal: AbortSignal): Promise<TerminalConnection>
+  connect(
+    size: Size,
+    onProgress: (progress: string) => void,
+    signal: AbortSignal,
+  ): Promise<TerminalConnection>
 }

@@ -19,7 +19,7 @@ export interface RegistryOptions {
 
 /** More concurrent transfers would only slow each other down. */
 const maxRunning = 8
-const maxListed = 100
+const maxHistorySize = 100
 /** An unresponsive disk must not block shutdown. */
 const closeTimeoutMs = 2000
 
@@ -44,12 +44,12 @@ export class TransferRegistry {
     if (running.length >= maxRunning) throw tooManyTransfersError()
     const id = randomUUID()
     const target = { context, namespace, pod, container }
-    const copy = { container: { session, ...target }, source, destination, overwrite, localPaths }
-    const work: TransferOptions['work'] = controls =>
-      (isDownload ? copyFromContainer : copyToContainer)({ ...copy, ...controls })
+    const copyOptions = { container: { session, ...target }, source, destination, overwrite, localPaths }
+    const copy: TransferOptions['copy'] = controls =>
+      (isDownload ? copyFromContainer : copyToContainer)({ ...copyOptions, ...controls })
     const transfer = new RunningTransfer(
       { ...target, id, direction, source, destination, startedAt: clock.now() },
-      { clock, session, onInternalError, onChange: () => this.#publish(), work },
+      { clock, session, onInternalError, onChange: () => this.#publish(), copy },
     )
     this.#transfers.set(id, transfer)
     this.#pruneFinished()
@@ -88,7 +88,7 @@ export class TransferRegistry {
 
   #pruneFinished(): void {
     for (const [id, { state }] of this.#transfers) {
-      if (this.#transfers.size <= maxListed) return
+      if (this.#transfers.size <= maxHistorySize) return
       if (state.phase !== 'running') this.#transfers.delete(id)
     }
   }

@@ -1,10 +1,10 @@
 import type { ClusterSession } from '#main/cluster/session/index.ts'
 import type { Clock, Timer } from '#shared/async/index.ts'
-import { AppError, isAppError, isCancelled } from '#shared/errors/index.ts'
+import { AppError, isAppError, isCanceled } from '#shared/errors/index.ts'
 import type { Transfer } from '#shared/ipc/index.ts'
-import type { CopyRequest, Progress } from './copies/copy.ts'
+import type { CopyRequest, ProgressCallbacks } from './copies/copy.ts'
 
-const noProgress = {
+const initialProgress = {
   bytes: 0,
   totalBytes: null,
   bytesPerSecond: 0,
@@ -13,13 +13,13 @@ const noProgress = {
   skippedCount: 0,
 }
 
-export type TransferStart = Omit<Transfer, keyof typeof noProgress | 'phase'>
+export type TransferInit = Omit<Transfer, keyof typeof initialProgress | 'phase'>
 
 export interface TransferOptions {
   readonly clock: Clock
   readonly session: ClusterSession
   /** Performs the copy. Must stop when the signal aborts. */
-  readonly work: (controls: Pick<CopyRequest, 'signal' | 'progress'>) => Promise<void>
+  readonly copy: (controls: Pick<CopyRequest, 'signal' | 'progress'>) => Promise<void>
   readonly onChange: () => void
   readonly onInternalError: (error: unknown) => void
 }
@@ -44,9 +44,9 @@ export class RunningTransfer {
   #skippedCount = 0
   #timer: Timer
 
-  constructor(start: TransferStart, options: TransferOptions) {
+  constructor(init: TransferInit, options: TransferOptions) {
     this.#options = options
-    this.#state = { ...start, ...noProgress, phase: 'running' }
+    this.#state = { ...init, ...initialProgress, phase: 'running' }
     this.#timer = options.clock.after(progressIntervalMs, () => this.#tick())
     this.done = this.#run()
   }
@@ -60,15 +60,15 @@ export class RunningTransfer {
   }
 
   async #run(): Promise<void> {
-    const { session, work, onInternalError } = this.#options
+    const { session, copy, onInternalError } = this.#options
     const unsubscribe = session.state.subscribe(({ phase }) => {
       if (phase === 'closed') this.cancel('The transfer was canceled because the context was closed.')
     })
     try {
-      await work({ signal: this.#abortController.signal, progress: this.#progress })
+      await copy({ signal: this.#abortController.signal, progress: this.#progress })
       this.#finish({ phase: 'done' })
     } catch (error) {
-      const isExpected = isAppError(error) || isCancelled(error)
+      const isExpected = isAppError(error) || isCanceled(error)
       if (!isExpected) onInternalError(error)
       this.#finish(this.#toFailure(error))
     } finally {
@@ -84,7 +84,7 @@ export class RunningTransfer {
     return { phase: 'cancelled', reason: causes === undefined ? reason : { ...reason, causes } }
   }
 
-  readonly #progress: Progress = {
+  readonly #progress: ProgressCallbacks = {
     onPaths: paths => {
       this.#state = { ...this.#state, ...paths }
     },
@@ -126,8 +126,8 @@ export class RunningTransfer {
 
   #publish(change: Partial<Transfer>): void {
     const counts = { bytes: this.#bytes, totalBytes: this.#totalBytes, fileCount: this.#fileCount }
-    const isSame = this.#state.skippedCount === this.#skippedCount
-    const skipped = isSame ? this.#state.skipped : [...this.#skipped]
+    const isSkippedUnchanged = this.#state.skippedCount === this.#skippedCount
+    const skipped = isSkippedUnchanged ? this.#state.skipped : [...this.#skipped]
     this.#state = { ...this.#state, ...counts, skipped, skippedCount: this.#skippedCount, ...change }
     this.#options.onChange()
   }

@@ -7,14 +7,14 @@ import type {
   QuotaEntry,
   StreamSource,
 } from '#shared/ipc/index.ts'
-import { nodeResourceStores, type PodResources, podResourceStores, quotaResourceStores } from './resources.ts'
+import { nodeStoreFactory, type PodResources, podStoreFactory, quotaStoreFactory } from './resources.ts'
 import type { UsageStreamOptions } from './rows.ts'
 import {
   addPodToTotals,
   createEmptyTotals,
+  toComputeUsage,
   toNodeUsage,
   toPodUsage,
-  toUsageValues,
   type UsageTotals,
 } from './totals.ts'
 
@@ -28,23 +28,25 @@ const debounceMs = 2000
 export function watchClusterUsage(options: UsageStreamOptions): StreamSource<unknown, ClusterUsage> {
   const { feed } = options
   const view = new LiveView({ ...options, debounceMs, isLazy: true })
-  const pods = view.watchKind({ group: '', kind: 'Pod', storeFactory: podResourceStores })
-  const nodes = view.watchKind({ group: '', kind: 'Node', storeFactory: nodeResourceStores })
-  const quotas = view.watchKind({ group: '', kind: 'ResourceQuota', storeFactory: quotaResourceStores })
+  const pods = view.watchKind({ group: '', kind: 'Pod', storeFactory: podStoreFactory })
+  const nodes = view.watchKind({ group: '', kind: 'Node', storeFactory: nodeStoreFactory })
+  const quotas = view.watchKind({ group: '', kind: 'ResourceQuota', storeFactory: quotaStoreFactory })
   const subscriptions = [
     view.register(feed.subscribe([{ kind: 'pods', namespace: '' }], view.onChange)),
     view.register(feed.subscribe([{ kind: 'nodes', namespace: '' }], view.onChange)),
   ]
   return view.start(() => {
-    const podSource = pods.source()
+    const podSource = pods.getStatus()
     const { byNode, byNamespace, incomplete } = aggregatePods(pods.summaries, options)
     const nodeList = nodes.summaries
       .slice(0, maxNodes)
-      .map(node => toNodeUsage(node, byNode.get(node.name), feed.nodes.items.get(`/${node.name}`), podSource))
+      .map(node =>
+        toNodeUsage(node, byNode.get(node.name), feed.nodes.histories.get(`/${node.name}`), podSource),
+      )
     const namespaces = buildNamespaceUsage(byNamespace, quotas.summaries)
     return {
       metrics: getWorstMetricsState(subscriptions.map(subscription => subscription.state())),
-      sources: [podSource, nodes.source(), quotas.source()],
+      sources: [podSource, nodes.getStatus(), quotas.getStatus()],
       nodes: nodeList,
       namespaces: namespaces.slice(0, maxNamespaces),
       incomplete: incomplete.slice(0, maxIncompletePods),
@@ -62,12 +64,12 @@ function aggregatePods(pods: readonly PodResources[], { feed }: UsageStreamOptio
   const byNamespace = new Map<string, UsageTotals>()
   const incomplete: PodUsage[] = []
   for (const pod of pods) {
-    const metrics = feed.pods.items.get(`${pod.namespace}/${pod.name}`)
+    const metrics = feed.pods.histories.get(`${pod.namespace}/${pod.name}`)
     const totals = byNamespace.get(pod.namespace) ?? createEmptyTotals()
     byNamespace.set(pod.namespace, totals)
     addPodToTotals(totals, pod, metrics)
     if (hasIncompleteResources(pod)) {
-      totals.incomplete++
+      totals.incompleteCount++
       incomplete.push(toPodUsage(pod, metrics))
     }
     if (pod.node === '') continue
@@ -91,15 +93,10 @@ function buildNamespaceUsage(
   const quotasByNamespace = Map.groupBy(quotas, ({ namespace }) => namespace)
   const names = [...new Set([...totalsByNamespace.keys(), ...quotasByNamespace.keys()])].sort()
   return names.map(name => {
-    const {
-      requests,
-      limits,
-      used,
-      pods: podCount,
-      incomplete: incompleteCount,
-    } = totalsByNamespace.get(name) ?? createEmptyTotals()
+    const { requests, limits, used, podCount, incompleteCount } =
+      totalsByNamespace.get(name) ?? createEmptyTotals()
     const entries = quotasByNamespace.get(name)?.flatMap(quota => quota.entries) ?? []
-    return { name, podCount, incompleteCount, quotas: entries, ...toUsageValues(used, requests, limits) }
+    return { name, podCount, incompleteCount, quotas: entries, ...toComputeUsage(used, requests, limits) }
   })
 }
 

@@ -15,8 +15,8 @@ import { RowUsageStream, type UsageStreamOptions } from './rows.ts'
 import { watchUsageColumn } from './usageColumn.ts'
 
 /** A context's data is released when its session closes. */
-export function createUsage(options: UsageDependencies) {
-  const { contexts, watches, clock } = options
+export function createUsage(dependencies: UsageDependencies) {
+  const { contexts, watches, clock } = dependencies
   const getFeed = perSession(api => new MetricsFeed(api, clock))
   const getStreamOptions = (context: ContextId, notify: () => void): UsageStreamOptions => {
     const api = contexts.get(context)
@@ -24,7 +24,7 @@ export function createUsage(options: UsageDependencies) {
   }
   return {
     handlers: {
-      ...createPrometheusHandlers(options),
+      ...createPrometheusHandlers(dependencies),
       'usage.rows': (params, notify) => new RowUsageStream(params, getStreamOptions(params.context, notify)),
       'usage.cluster': ({ context }, notify) => watchClusterUsage(getStreamOptions(context, notify)),
       'usage.object': (params, notify) => watchObjectUsage(params, getStreamOptions(params.context, notify)),

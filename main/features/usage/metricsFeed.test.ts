@@ -103,7 +103,7 @@ test('keeps the history for later subscribers', async () => {
   await clock.advance(40_000)
   first.close()
   expect(subscribe().state()).toMatchObject({ state: 'live' })
-  const history = feed.pods.items.get('shop/web')
+  const history = feed.pods.histories.get('shop/web')
   expect(history?.latest).toEqual({ cpu: 10, memory: 2 ** 20 })
   expect(feed.timeline.recent().times.length).toBeGreaterThanOrEqual(2)
 })
@@ -139,7 +139,7 @@ test('keeps the last sample and its timestamp when the server fails', async () =
     sampledAt,
     error: { message: 'service unavailable' },
   })
-  expect(feed.pods.items.get('shop/web')?.latest.cpu).toBe(10)
+  expect(feed.pods.histories.get('shop/web')?.latest.cpu).toBe(10)
 })
 
 test('falls back to allowed namespaces if the cluster-wide list is forbidden', async () => {
@@ -154,7 +154,7 @@ test('falls back to allowed namespaces if the cluster-wide list is forbidden', a
     namespaces: ['shop'],
     error: { message: 'forbidden' },
   })
-  expect(feed.pods.items.has('shop/web')).toBe(true)
+  expect(feed.pods.histories.has('shop/web')).toBe(true)
 })
 
 test('tries a forbidden fallback namespace only once per poll', async () => {
@@ -231,7 +231,7 @@ test('expires missing Pods and tolerates malformed responses', async () => {
     respond = () => malformed
     await clock.advance(15_000)
   }
-  expect(feed.pods.items.has('shop/web')).toBe(true)
+  expect(feed.pods.histories.has('shop/web')).toBe(true)
   await clock.advance(200_000)
-  expect(feed.pods.items.has('shop/web')).toBe(false)
+  expect(feed.pods.histories.has('shop/web')).toBe(false)
 })

@@ -1,6 +1,6 @@
 import { type ApiClient, getRequestBudget, resourcePath } from '#main/cluster/api/index.ts'
 import { maxFallbackNamespaces, missingKindState } from '#main/cluster/live/index.ts'
-import { Slicer } from '#main/cluster/watch/index.ts'
+import { TimeSlicer } from '#main/cluster/watch/index.ts'
 import type { Clock, Timer, Unsubscribe } from '#shared/async/index.ts'
 import { type AppErrorBody, isAppError } from '#shared/errors/index.ts'
 import type { MetricsState } from '#shared/ipc/index.ts'
@@ -16,7 +16,7 @@ const largePodCount = 2000
 const minPollIntervalMs = 1000
 const timeoutMs = 20_000
 const fallbackTtlMs = 300_000
-const group = 'metrics.k8s.io'
+const metricsGroup = 'metrics.k8s.io'
 const internalError: AppErrorBody = {
   kind: 'internal',
   message: 'Could not load metrics because of an internal error. See the log in Diagnostics.',
@@ -58,7 +58,7 @@ export class MetricsFeed {
   readonly nodes = new MetricsStore(this.timeline)
   readonly #api: ApiClient
   readonly #clock: Clock
-  readonly #slicer = new Slicer()
+  readonly #slicer = new TimeSlicer()
   readonly #entries = new Map<string, ScopeEntry>()
   readonly #listeners = new Set<() => void>()
   readonly #subscriptions: readonly Unsubscribe[]
@@ -143,9 +143,10 @@ export class MetricsFeed {
         ...unavailable,
         sampledAt: Math.max(0, ...entries.map(({ updatedAt }) => updatedAt)),
       }
-    const sources = entries.map(entry => this.#getCoveringEntry(entry))
-    const findByState = (state: ScopeEntry['state']) => sources.find(entry => entry.state === state)
-    const entry = findByState('failing') ?? findByState('denied') ?? findByState('loading') ?? sources[0]
+    const coveringEntries = entries.map(entry => this.#getCoveringEntry(entry))
+    const findByState = (state: ScopeEntry['state']) => coveringEntries.find(entry => entry.state === state)
+    const entry =
+      findByState('failing') ?? findByState('denied') ?? findByState('loading') ?? coveringEntries[0]
     if (entry === undefined) return { ...defaults, state: 'loading' }
     const namespaces = entry.state === 'live' ? (entry.fallback?.namespaces ?? []) : []
     return { state: entry.state, error: entry.error, sampledAt: entry.updatedAt, namespaces }
@@ -154,13 +155,13 @@ export class MetricsFeed {
   /** Returns null if the metrics API is available. */
   #getUnavailableState(kind: Scope['kind']): Pick<MetricsState, 'state' | 'error'> | null {
     if (this.#findResource(kind) !== null) return null
-    const missing = missingKindState(this.#api.discovery.get(), group)
+    const missing = missingKindState(this.#api.discovery.get(), metricsGroup)
     if (missing.state === 'unreadable') return { state: 'failing', error: missing.error }
     return { state: missing.state === 'loading' ? 'loading' : 'absent', error: null }
   }
 
   #findResource(kind: Scope['kind']) {
-    const info = this.#api.findKind(group, kind === 'pods' ? 'PodMetrics' : 'NodeMetrics')
+    const info = this.#api.findKind(metricsGroup, kind === 'pods' ? 'PodMetrics' : 'NodeMetrics')
     return info === null ? null : { group: info.group, version: info.version, resource: info.resource }
   }
 
@@ -173,15 +174,15 @@ export class MetricsFeed {
     const isReady = this.#api.session.state.get().phase === 'ready'
     if (entries.length === 0 || !isReady || this.#isPolling || this.#abortController.signal.aborted) return
     if (entries.every(({ scope }) => this.#findResource(scope.kind) === null)) return
-    const intervalMs = this.pods.items.size > largePodCount ? largePollIntervalMs : pollIntervalMs
-    const isNew = entries.some(({ updatedAt, state }) => updatedAt === 0 && state === 'loading')
-    const dueAt = this.#polledAt + (isNew ? minPollIntervalMs : intervalMs)
+    const intervalMs = this.pods.histories.size > largePodCount ? largePollIntervalMs : pollIntervalMs
+    const hasNewScope = entries.some(({ updatedAt, state }) => updatedAt === 0 && state === 'loading')
+    const dueAt = this.#polledAt + (hasNewScope ? minPollIntervalMs : intervalMs)
     const delayMs = dueAt - this.#clock.elapsed()
     const poll = (): void => void this.#poll(entries)
     const requestCount = entries.reduce((sum, { fallback }) => sum + (fallback?.namespaces.length ?? 1), 0)
     // Skip the shared rate limit for the first poll, so that a newly opened view loads quickly.
     this.#timer =
-      isNew || (delayMs <= 0 && !wasScheduled)
+      hasNewScope || (delayMs <= 0 && !wasScheduled)
         ? this.#clock.after(Math.max(0, delayMs), poll)
         : getRequestBudget(this.#api.session, this.#clock).after(delayMs, requestCount, poll)
   }
@@ -204,18 +205,18 @@ export class MetricsFeed {
 
   /** If the cluster-wide list is forbidden, tries the allowed namespaces once per poll. */
   async #pollScope(entry: ScopeEntry, tick: number): Promise<void> {
-    if ((await this.#read(entry, tick)) || entry.state !== 'denied') return
+    if ((await this.#tryFetchScope(entry, tick)) || entry.state !== 'denied') return
     const { scope, error } = entry
     entry.fallback = null
     if (error === null || scope.kind !== 'pods' || scope.namespace !== '') return
     const namespaces = await this.#fetchAllowedNamespaces()
     if (namespaces.length === 0 || this.#abortController.signal.aborted) return
     entry.fallback = { namespaces, expiresAt: this.#clock.now() + fallbackTtlMs, forbiddenError: error }
-    if (!(await this.#read(entry, tick))) entry.fallback = null
+    if (!(await this.#tryFetchScope(entry, tick))) entry.fallback = null
   }
 
   /** On failure, records the error and returns false. */
-  async #read(entry: ScopeEntry, tick: number): Promise<boolean> {
+  async #tryFetchScope(entry: ScopeEntry, tick: number): Promise<boolean> {
     const { kind, namespace } = entry.scope
     if (entry.fallback !== null && entry.fallback.expiresAt <= this.#clock.now()) entry.fallback = null
     try {
@@ -251,7 +252,7 @@ export class MetricsFeed {
       path: resourcePath(resource, { namespace }),
       accept: 'application/json',
       purpose: `list the metrics of ${kind}${suffix}`,
-      idleTimeout: timeoutMs,
+      idleTimeoutMs: timeoutMs,
       whenThrottled: 'fail',
       signal: this.#abortController.signal,
     })

@@ -64,7 +64,7 @@ const retentionMs = 150_000
 
 /** Histories keyed by `namespace/name` for Pods, or `/name` for nodes. */
 export class MetricsStore {
-  readonly items = new Map<string, MetricsHistory>()
+  readonly histories = new Map<string, MetricsHistory>()
   readonly #timeline: Timeline
 
   constructor(timeline: Timeline) {
@@ -73,8 +73,8 @@ export class MetricsStore {
 
   record(tick: number, item: unknown): void {
     const key = `${textAt(item, 'metadata', 'namespace')}/${textAt(item, 'metadata', 'name')}`
-    const history = this.items.get(key) ?? new MetricsHistory()
-    this.items.set(key, history)
+    const history = this.histories.get(key) ?? new MetricsHistory()
+    this.histories.set(key, history)
     const usage = at(item, 'usage')
     history.record(
       tick,
@@ -88,10 +88,10 @@ export class MetricsStore {
 
   /** Removes expired histories in a namespace. An empty string means all namespaces. */
   prune(namespace: string): void {
-    const cutoff = this.#timeline.at(this.#timeline.last) - retentionMs
-    for (const [key, { tick }] of this.items) {
-      if (this.#timeline.at(tick) < cutoff && (namespace === '' || key.startsWith(`${namespace}/`)))
-        this.items.delete(key)
+    const cutoff = this.#timeline.timeOf(this.#timeline.lastTick) - retentionMs
+    for (const [key, { tick }] of this.histories) {
+      if (this.#timeline.timeOf(tick) < cutoff && (namespace === '' || key.startsWith(`${namespace}/`)))
+        this.histories.delete(key)
     }
   }
 }

@@ -12,20 +12,20 @@ import { getWorstMetricsState } from './cluster.ts'
 import type { Scope } from './metricsFeed.ts'
 import type { MetricsHistory } from './metricsStore.ts'
 import { addCpuMemory, type CpuMemory, unsetCpuMemory } from './quantities.ts'
-import { type NodeResources, nodeResourceStores, type PodDetail, podDetailStores } from './resources.ts'
+import { type NodeResources, nodeStoreFactory, type PodDetail, podDetailStoreFactory } from './resources.ts'
 import type { UsageStreamOptions } from './rows.ts'
 import {
   addPodToTotals,
   createEmptyTotals,
   isListComplete,
+  toComputeUsage,
   toNodeUsage,
   toPodUsage,
-  toUsageValues,
 } from './totals.ts'
 
 const debounceMs = 1000
 const maxPods = 500
-const maxChartLines = 12
+const maxSeries = 12
 
 type Params = ParamsOf<Contract['usage.object']>
 type TargetKind = 'pod' | 'workload' | 'node' | 'namespace'
@@ -76,7 +76,7 @@ function startWatches({ ref, labelSelector }: Params, targetKind: TargetKind, vi
   const namespace = targetKind === 'namespace' ? ref.name : ref.namespace
   const pods = view.watchKind({
     ...toCoreKind('Pod'),
-    storeFactory: podDetailStores,
+    storeFactory: podDetailStoreFactory,
     ...(targetKind === 'node' ? { fieldSelector: `spec.nodeName=${ref.name}` } : { namespace }),
     ...(targetKind === 'pod' ? { fieldSelector: `metadata.name=${ref.name}` } : {}),
     ...(targetKind === 'workload' ? { labelSelector } : {}),
@@ -85,7 +85,7 @@ function startWatches({ ref, labelSelector }: Params, targetKind: TargetKind, vi
     targetKind === 'node'
       ? view.watchKind({
           ...toCoreKind('Node'),
-          storeFactory: nodeResourceStores,
+          storeFactory: nodeStoreFactory,
           fieldSelector: `metadata.name=${ref.name}`,
         })
       : null
@@ -99,21 +99,21 @@ function computeUsage(
   metrics: MetricsState,
   { feed }: UsageStreamOptions,
 ): ObjectUsage {
-  const source = pods.source()
+  const listStatus = pods.getStatus()
   const getHistory = (pod: PodDetail): MetricsHistory | undefined =>
-    feed.pods.items.get(`${pod.namespace}/${pod.name}`)
+    feed.pods.histories.get(`${pod.namespace}/${pod.name}`)
   const { summaries: podDetails } = pods
   const podTotals = createEmptyTotals()
   for (const pod of podDetails) addPodToTotals(podTotals, pod, getHistory(pod))
-  const nodeHistory = targetKind === 'node' ? feed.nodes.items.get(`/${ref.name}`) : undefined
+  const nodeHistory = targetKind === 'node' ? feed.nodes.histories.get(`/${ref.name}`) : undefined
   const [nodeResources] = node?.summaries ?? []
-  const total = toUsageValues(
+  const total = toComputeUsage(
     targetKind === 'node' ? (nodeHistory?.latest ?? unsetCpuMemory) : podTotals.used,
-    isListComplete(source) ? podTotals.requests : unsetCpuMemory,
-    isListComplete(source) ? podTotals.limits : unsetCpuMemory,
+    isListComplete(listStatus) ? podTotals.requests : unsetCpuMemory,
+    isListComplete(listStatus) ? podTotals.limits : unsetCpuMemory,
   )
   const podHistories = podDetails.map(pod => ({ pod, history: getHistory(pod) }))
-  const { from, times } = feed.timeline.recent()
+  const { from: firstSample, times } = feed.timeline.recent()
   const allHistories = targetKind === 'node' ? [nodeHistory] : podHistories.map(({ history }) => history)
   const isPerContainer = targetKind === 'pod' || targetKind === 'workload'
   const containers = isPerContainer ? sumByContainer(podHistories) : []
@@ -122,14 +122,14 @@ function computeUsage(
     : isPerContainer
       ? containers
           .filter(({ type }) => type !== 'init')
-          .slice(0, maxChartLines)
-          .map(({ name }) => buildChartLine(name, allHistories, name, from, times.length))
-      : [buildChartLine(ref.name, allHistories, null, from, times.length)]
+          .slice(0, maxSeries)
+          .map(({ name }) => buildSeries(name, allHistories, name, firstSample, times.length))
+      : [buildSeries(ref.name, allHistories, null, firstSample, times.length)]
   return {
     metrics,
-    podSource: source,
+    podSource: listStatus,
     total,
-    node: nodeResources === undefined ? null : toNodeUsage(nodeResources, podTotals, nodeHistory, source),
+    node: nodeResources === undefined ? null : toNodeUsage(nodeResources, podTotals, nodeHistory, listStatus),
     containers,
     podList: podHistories.slice(0, maxPods).map(({ pod, history }) => toPodUsage(pod, history)),
     totalPods: podDetails.length,
@@ -160,21 +160,21 @@ function sumByContainer(podHistories: PodHistories): readonly ContainerResourceU
   return [...containers].map(([name, { type, used, requests, limits }]) => ({
     name,
     type,
-    ...toUsageValues(used, requests, limits),
+    ...toComputeUsage(used, requests, limits),
   }))
 }
 
 /** Sums usage over time for one container, or for all containers if `container` is null. */
-function buildChartLine(
+function buildSeries(
   name: string,
   histories: readonly (MetricsHistory | undefined)[],
   container: string | null,
-  from: number,
-  length: number,
+  firstSample: number,
+  sampleCount: number,
 ): UsageSeries {
   const cpu: (number | null)[] = []
   const memory: (number | null)[] = []
-  for (let tick = from; tick < from + length; tick++) {
+  for (let sample = firstSample; sample < firstSample + sampleCount; sample++) {
     let total: CpuMemory = unsetCpuMemory
     for (const history of histories) {
       if (history === undefined) continue
@@ -182,7 +182,7 @@ function buildChartLine(
       if (series === undefined) continue
       total = addCpuMemory(
         total,
-        series === null ? history.at(tick) : { cpu: series.cpuAt(tick), memory: series.memoryAt(tick) },
+        series === null ? history.at(sample) : { cpu: series.cpuAt(sample), memory: series.memoryAt(sample) },
       )
     }
     cpu.push(total.cpu === null ? null : Math.round(total.cpu * 1000) / 1000)

@@ -1,4 +1,4 @@
-import { quantityNumber } from '#shared/kube/index.ts'
+import { quantityToNumber } from '#shared/kube/index.ts'
 import { milliValue, type ResourceList } from '#shared/quantity/resourceList.ts'
 
 /** Parses a quantity such as `250m` or `12345678n`, with nanocore precision. Null if invalid. */
@@ -15,7 +15,7 @@ export function parseWholeUnits(quantity: unknown): number | null {
 
 function toNumber(quantity: unknown): number | null {
   if (typeof quantity === 'number') return quantity
-  return typeof quantity === 'string' ? quantityNumber(quantity) : null
+  return typeof quantity === 'string' ? quantityToNumber(quantity) : null
 }
 
 /** CPU in millicores and memory in bytes. Null means unset. */

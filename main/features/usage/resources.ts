@@ -1,6 +1,6 @@
 import { defineSummaryStore } from '#main/cluster/live/index.ts'
 import type { ReceivedItem } from '#main/cluster/watch/index.ts'
-import type { Allocatable, ContainerResourceUsage, QuotaEntry } from '#shared/ipc/index.ts'
+import type { ContainerResourceUsage, NodeCapacity, QuotaEntry } from '#shared/ipc/index.ts'
 import { nodeStatus } from '#shared/kinds/index.ts'
 import { at, listAt, textAt } from '#shared/kube/index.ts'
 import { isPodLevelResource, sumPodResources } from '#shared/quantity/podResources.ts'
@@ -35,8 +35,8 @@ export interface PodDetail extends PodResources {
 export interface NodeResources {
   readonly name: string
   readonly status: string
-  readonly allocatable: Allocatable
-  readonly capacity: Allocatable
+  readonly allocatable: NodeCapacity
+  readonly capacity: NodeCapacity
 }
 
 export interface QuotaResources {
@@ -46,7 +46,7 @@ export interface QuotaResources {
 
 type PodObject = Parameters<typeof sumPodResources>[0]
 /** Like the scheduler, use the resources in the status if they exceed the spec. */
-const schedulerOptions = { podLevel: isPodLevelResource, withStatus: true, withOverhead: true }
+const schedulerOptions = { isPodLevel: isPodLevelResource, withStatus: true, withOverhead: true }
 
 /** Returns null for a finished Pod, which no longer reserves resources. */
 function readPod({ namespace, name, created, object }: ReceivedItem): PodResources | null {
@@ -124,7 +124,7 @@ function readNode({ name, object }: ReceivedItem): NodeResources {
   }
 }
 
-function readNodeQuantities(node: unknown, field: string): Allocatable {
+function readNodeQuantities(node: unknown, field: string): NodeCapacity {
   return {
     cpu: parseMillicores(at(node, 'status', field, 'cpu')),
     memory: parseWholeUnits(at(node, 'status', field, 'memory')),
@@ -147,14 +147,19 @@ function readQuota({ namespace, name, object }: ReceivedItem): QuotaResources | 
     const hardLimit = parse?.(limit) ?? null
     if (parse === null || hardLimit === null) return []
     return [
-      { quota: name, resource, hard: hardLimit, used: parse(at(object, 'status', 'used', resource)) ?? 0 },
+      {
+        quotaName: name,
+        resource,
+        hard: hardLimit,
+        used: parse(at(object, 'status', 'used', resource)) ?? 0,
+      },
     ]
   })
   return entries.length === 0 ? null : { namespace, entries }
 }
 
 // Store factories are defined once here, because consumers share a watch only if they use the same factory.
-export const podResourceStores = defineSummaryStore('objects', readPod)
-export const podDetailStores = defineSummaryStore('objects', readPodDetail)
-export const nodeResourceStores = defineSummaryStore('objects', readNode)
-export const quotaResourceStores = defineSummaryStore('objects', readQuota)
+export const podStoreFactory = defineSummaryStore('objects', readPod)
+export const podDetailStoreFactory = defineSummaryStore('objects', readPodDetail)
+export const nodeStoreFactory = defineSummaryStore('objects', readNode)
+export const quotaStoreFactory = defineSummaryStore('objects', readQuota)

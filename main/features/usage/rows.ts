@@ -1,10 +1,10 @@
 import { KindWatch, type LiveViewOptions } from '#main/cluster/live/index.ts'
 import type { Timer } from '#shared/async/index.ts'
-import type { Contract, ParamsOf, RowsUsage, RowUsage, StreamSource, UpdateOf } from '#shared/ipc/index.ts'
+import type { Contract, ParamsOf, RowUsage, StreamSource, TableUsage, UpdateOf } from '#shared/ipc/index.ts'
 import type { MetricsFeed, MetricsSubscription } from './metricsFeed.ts'
 import type { MetricsHistory } from './metricsStore.ts'
 import { type CpuMemory, unsetCpuMemory } from './quantities.ts'
-import { type NodeResources, nodeResourceStores, type PodResources, podResourceStores } from './resources.ts'
+import { type NodeResources, nodeStoreFactory, type PodResources, podStoreFactory } from './resources.ts'
 
 /** As many points as fit in a row's sparkline. */
 const maxPoints = 24
@@ -17,7 +17,7 @@ export interface UsageStreamOptions extends LiveViewOptions {
 }
 
 /** Streams usage for a table's visible rows. Requests and limits are watched once metrics are live. */
-export class RowUsageStream implements StreamSource<UpdateOf<Contract['usage.rows']>, RowsUsage> {
+export class RowUsageStream implements StreamSource<UpdateOf<Contract['usage.rows']>, TableUsage> {
   readonly #options: UsageStreamOptions
   readonly #kind: 'pods' | 'nodes'
   readonly #namespaces: readonly string[]
@@ -43,7 +43,7 @@ export class RowUsageStream implements StreamSource<UpdateOf<Contract['usage.row
     this.#handleMetricsChange()
   }
 
-  take(): RowsUsage | undefined {
+  take(): TableUsage | undefined {
     const isReset = this.#needsFullUpdate
     const unsentKeys = this.#visibleKeys.filter(key => isReset || !this.#sentKeys.has(key))
     if (!isReset && unsentKeys.length === 0) return undefined
@@ -92,11 +92,11 @@ export class RowUsageStream implements StreamSource<UpdateOf<Contract['usage.row
       this.#nodeWatch = new KindWatch(watchOptions, {
         group: '',
         kind: 'Node',
-        storeFactory: nodeResourceStores,
+        storeFactory: nodeStoreFactory,
       })
       return
     }
-    const query = { group: '', kind: 'Pod', storeFactory: podResourceStores }
+    const query = { group: '', kind: 'Pod', storeFactory: podStoreFactory }
     this.#podWatches =
       this.#namespaces.length === 0
         ? [new KindWatch(watchOptions, query)]
@@ -116,7 +116,7 @@ export class RowUsageStream implements StreamSource<UpdateOf<Contract['usage.row
   #buildRow(key: string): RowUsage | null {
     const { feed } = this.#options
     const store = this.#kind === 'pods' ? feed.pods : feed.nodes
-    const metrics = store.items.get(key)
+    const metrics = store.histories.get(key)
     if (metrics === undefined) return null
     const { requests, limits } = this.#getResources(key)
     const { cpu, memory } = metrics.latest
@@ -152,13 +152,13 @@ function getEffectiveLimits({ limits, missing }: PodResources): CpuMemory {
 /** Downsamples the last hour, keeping each bucket's maximum so that peaks stay visible. */
 function downsample(metrics: MetricsHistory, feed: MetricsFeed): Record<'cpu' | 'memory', (number | null)[]> {
   const { from, times } = feed.timeline.recent()
-  const step = Math.max(1, Math.ceil(times.length / maxPoints))
+  const bucketSize = Math.max(1, Math.ceil(times.length / maxPoints))
   const cpu: (number | null)[] = []
   const memory: (number | null)[] = []
-  for (let start = (times.length % step) - step; start < times.length; start += step) {
-    if (start + step <= 0) continue
+  for (let start = (times.length % bucketSize) - bucketSize; start < times.length; start += bucketSize) {
+    if (start + bucketSize <= 0) continue
     let peak: CpuMemory = unsetCpuMemory
-    for (let index = Math.max(0, start); index < Math.min(start + step, times.length); index++) {
+    for (let index = Math.max(0, start); index < Math.min(start + bucketSize, times.length); index++) {
       const sample = metrics.at(from + index)
       peak = { cpu: maxNullable(peak.cpu, sample.cpu), memory: maxNullable(peak.memory, sample.memory) }
     }

@@ -30,6 +30,6 @@ test('returns the last hour of ticks without renumbering them', () => {
   for (let index = 0; index < 600; index++) timeline.add(1_000_000 + index * 30_000)
   const { from, times } = timeline.recent()
   expect(times.length).toBe(121)
-  expect(from + times.length - 1).toBe(timeline.last)
-  expect(timeline.at(timeline.last)).toBe(1_000_000 + 599 * 30_000)
+  expect(from + times.length - 1).toBe(timeline.lastTick)
+  expect(timeline.timeOf(timeline.lastTick)).toBe(1_000_000 + 599 * 30_000)
 })

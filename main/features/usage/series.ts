@@ -22,12 +22,12 @@ export class Timeline {
   }
 
   /** The latest tick, or -1 if there is none. */
-  get last(): number {
+  get lastTick(): number {
     return this.#firstTick + this.#times.length - 1
   }
 
   /** Returns milliseconds since the epoch, or 0 if the tick was dropped. */
-  at(tick: number): number {
+  timeOf(tick: number): number {
     return this.#times[tick - this.#firstTick] ?? 0
   }
 
@@ -50,7 +50,7 @@ export class Series {
 
   write(tick: number, cpu: number, memory: number): void {
     if (this.#length === 0) this.#firstTick = tick
-    if (tick - this.#firstTick >= maxTicks) this.#drop(tick)
+    if (tick - this.#firstTick >= maxTicks) this.#dropOldest(tick)
     const index = tick - this.#firstTick
     this.#grow(index + 1)
     this.#cpu.fill(Number.NaN, this.#length, index)
@@ -74,7 +74,7 @@ export class Series {
     return value === undefined || Number.isNaN(value) ? null : value
   }
 
-  #drop(tick: number): void {
+  #dropOldest(tick: number): void {
     const dropCount = Math.min(this.#length, tick - this.#firstTick - maxTicks + 1 + dropBatchSize)
     this.#cpu.copyWithin(0, dropCount, this.#length)
     this.#memory.copyWithin(0, dropCount, this.#length)

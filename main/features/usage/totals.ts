@@ -8,17 +8,17 @@ export interface UsageTotals {
   requests: CpuMemory
   limits: CpuMemory
   used: CpuMemory
-  pods: number
+  podCount: number
   /** Pods that lack a request or a memory limit. */
-  incomplete: number
+  incompleteCount: number
 }
 
 export const createEmptyTotals = (): UsageTotals => ({
   requests: unsetCpuMemory,
   limits: unsetCpuMemory,
   used: unsetCpuMemory,
-  pods: 0,
-  incomplete: 0,
+  podCount: 0,
+  incompleteCount: 0,
 })
 
 export function addPodToTotals(
@@ -29,10 +29,10 @@ export function addPodToTotals(
   totals.requests = addCpuMemory(totals.requests, pod.requests)
   totals.limits = addCpuMemory(totals.limits, pod.limits)
   if (history !== undefined) totals.used = addCpuMemory(totals.used, history.latest)
-  totals.pods++
+  totals.podCount++
 }
 
-export function toUsageValues(used: CpuMemory, requests: CpuMemory, limits: CpuMemory): ComputeUsage {
+export function toComputeUsage(used: CpuMemory, requests: CpuMemory, limits: CpuMemory): ComputeUsage {
   const valuesFor = (name: 'cpu' | 'memory'): ResourceUsage => ({
     used: used[name],
     requests: requests[name],
@@ -43,7 +43,7 @@ export function toUsageValues(used: CpuMemory, requests: CpuMemory, limits: CpuM
 
 export function toPodUsage(pod: PodResources, history: MetricsHistory | undefined): PodUsage {
   const { namespace, name, node, phase, created, missing } = pod
-  const values = toUsageValues(history?.latest ?? unsetCpuMemory, pod.requests, pod.limits)
+  const values = toComputeUsage(history?.latest ?? unsetCpuMemory, pod.requests, pod.limits)
   return { namespace, name, node, phase, created, missing, ...values }
 }
 
@@ -62,8 +62,8 @@ export function toNodeUsage(
     status,
     allocatable,
     capacity,
-    podCount: totals.pods,
-    ...toUsageValues(
+    podCount: totals.podCount,
+    ...toComputeUsage(
       history?.latest ?? unsetCpuMemory,
       addCpuMemory(baseline, totals.requests),
       addCpuMemory(baseline, totals.limits),

@@ -16,9 +16,9 @@ export function watchUsageColumn(
   column: string,
   onChange: () => void,
 ): MetricWatch | null {
-  const name = column.toLowerCase()
+  const metric = column.toLowerCase()
   const isSupported = group === '' && (resource === 'pods' || resource === 'nodes')
-  if (!isSupported || (name !== 'cpu' && name !== 'memory')) return null
+  if (!isSupported || (metric !== 'cpu' && metric !== 'memory')) return null
   const targetNamespaces = resource === 'nodes' || namespaces.length === 0 ? [''] : namespaces
   const scopes = targetNamespaces.map((namespace): Scope => ({ kind: resource, namespace }))
   const feed = getFeed()
@@ -32,8 +32,8 @@ export function watchUsageColumn(
     values: () => {
       if (cached !== null) return cached
       const values = new Map<string, number>()
-      for (const [key, history] of store.items) {
-        const value = history.latest[name]
+      for (const [key, history] of store.histories) {
+        const value = history.latest[metric]
         if (value !== null) values.set(key, value)
       }
       cached = values

@@ -7,15 +7,15 @@ import type { HandlersOf } from '#shared/ipc/index.ts'
 import { encodeText } from '#shared/manifest/encoding.ts'
 import { fileNameOf } from './drafts/draft.ts'
 import { Drafts } from './drafts/drafts.ts'
-import { resolvePendingOutcomes, settleDraft, toPendingRequests } from './drafts/outcomes.ts'
+import { resolvePendingOutcomes, toPendingRequests, updateDraftAfterRun } from './drafts/outcomes.ts'
 import { commitRebase, rebase } from './drafts/rebase.ts'
 import { planUndo } from './history/undo.ts'
 import { WriteHistory } from './history/writeHistory.ts'
 import { getPlannedChanges, Plans } from './plan/plans.ts'
 import { planRetry } from './runs/retry.ts'
-import { Runs } from './runs/runs.ts'
+import { RunRegistry } from './runs/runs.ts'
 import { formatFilesTitle, joinFilesForEditing, planFiles } from './text/files.ts'
-import { planPatch, planText } from './text/plan.ts'
+import { planManifest, planPatch } from './text/plan.ts'
 import type { Writes, WritesDependencies } from './types.ts'
 import { ManifestWorker } from './work/manifestWorker.ts'
 
@@ -26,10 +26,10 @@ export function createWrites(deps: WritesDependencies): Writes {
   const history = new WriteHistory(deps.folder, deps.onInternalError)
   const draftsFolder = join(deps.folder, 'drafts')
   const drafts = new Drafts(deps, draftsFolder)
-  const runs = new Runs({
+  const runs = new RunRegistry({
     ...deps,
     history,
-    onEnd: run => void settleDraft(drafts, run, deps.onInternalError),
+    onEnd: run => void updateDraftAfterRun(drafts, run, deps.onInternalError),
   })
   const services: Services = { deps, plans, history, drafts, runs, worker }
   return {
@@ -37,14 +37,14 @@ export function createWrites(deps: WritesDependencies): Writes {
     planFiles: (files, params, signal) =>
       planFiles(files, worker, async text => {
         // `leave` lists the conflicting fields to leave to their current field managers.
-        const { id } = await planText(services, { ...params, text, draft: null, leave: [] }, signal)
+        const { id } = await planManifest(services, { ...params, text, draft: null, leave: [] }, signal)
         return plans.find(id)
       }),
     getChanges: (plan, steps) => getPlannedChanges(plans.find(plan), steps),
     handlers: {
       ...createDraftHandlers(services),
       ...createRunHandlers(services),
-      'writes.plan': (params, signal) => planText({ deps, plans, drafts, worker }, params, signal),
+      'writes.plan': (params, signal) => planManifest({ deps, plans, drafts, worker }, params, signal),
       'writes.planPatch': (params, signal) => planPatch({ deps, plans }, params, signal),
       'writes.history': params => history.search(params),
       'writes.historyVersion': (_params, notify) => observeState(history.version, notify),
@@ -73,7 +73,7 @@ interface Services {
   readonly plans: Plans
   readonly history: WriteHistory
   readonly drafts: Drafts
-  readonly runs: Runs
+  readonly runs: RunRegistry
   readonly worker: ManifestWorker
 }
 
@@ -130,25 +130,26 @@ function createDraftHandlers({ deps, drafts, worker }: Services) {
 function createRunHandlers({ deps: { settings }, plans, drafts, runs }: Services) {
   return {
     'writes.send': async ({ plan: id, typed: confirmationText, only: selectedSteps }) => {
-      const { plan, draft, steps, retries } = plans.find(id)
+      const { plan, draftId, steps, retriedRun: previousRun } = plans.find(id)
       settings.refresh()
-      if (plan.isReadOnly || settings.writeBlock !== null)
+      if (plan.isReadOnly || settings.readOnlyReason !== null)
         throw new AppError({
           kind: 'invalid',
           reason: 'ProtectedContext',
           context: plan.context,
           message:
-            settings.writeBlock ?? 'This context is read-only. Allow writes in Settings to apply changes.',
+            settings.readOnlyReason ??
+            'This context is read-only. Allow writes in Settings to apply changes.',
         })
       if (plan.confirmation !== null && plan.confirmation.text !== confirmationText)
         throw appError('invalid', `To confirm, type “${plan.confirmation.text}” exactly.`, 'NotTyped')
       const confirmedPlan = {
-        ...(draft === null ? {} : { draftText: drafts.find(draft).text }),
+        ...(draftId === null ? {} : { draftText: drafts.find(draftId).text }),
         ...plans.take(id),
       }
-      if (retries !== undefined) runs.find(retries.id).markRetried(retries)
+      if (previousRun !== undefined) runs.find(previousRun.id).markRetried(previousRun)
       // Persist first, so that after a crash the draft shows that it may have been applied.
-      if (draft !== null) await drafts.markSent(draft, toPendingRequests(steps))
+      if (draftId !== null) await drafts.markSent(draftId, toPendingRequests(steps))
       return { run: runs.start(confirmedPlan, selectedSteps ?? null).id }
     },
     'writes.runs': (_params, notify) => observeState(runs.summaries, notify),

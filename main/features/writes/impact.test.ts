@@ -6,7 +6,7 @@ import { createImpactHandlers } from './impact.ts'
 test('closes the open streams if a later predictor throws', () => {
   const close = vi.fn()
   const handlers = createImpactHandlers(
-    { getChanges: () => ({ context: 'a' as ContextId, changes: [], unknown: [] }) },
+    { getChanges: () => ({ context: 'a' as ContextId, changes: [], unpreviewed: [] }) },
     [
       () => ({ take: () => undefined, update: () => undefined, close }),
       () => null,
@@ -27,7 +27,7 @@ test.each<[Impact['state'][], Impact['state']]>([
   [['none', 'done'], 'done'],
 ])('combines the states %j into %s', (states, expected) => {
   const handlers = createImpactHandlers(
-    { getChanges: () => ({ context: 'a' as ContextId, changes: [], unknown: [] }) },
+    { getChanges: () => ({ context: 'a' as ContextId, changes: [], unpreviewed: [] }) },
     states.map(state => () => ({
       take: () => ({ state, checked: 0, total: 0, effects: [], gaps: [], assumptions: [] }),
       update: () => undefined,

@@ -1,4 +1,4 @@
-import { combineStates } from '#main/cluster/live/index.ts'
+import { combineStreams } from '#main/cluster/live/index.ts'
 import type { HandlersOf, Impact, ImpactEffect, StreamSource } from '#shared/ipc/index.ts'
 import type { PlannedChanges } from '#shared/policy/audit/types.ts'
 import type { Writes } from './types.ts'
@@ -15,7 +15,7 @@ export function createImpactHandlers(
 ): HandlersOf<'impact'> {
   return {
     'impact.ofPlan': ({ plan, steps }, notify) =>
-      combineStates(openAll(predictors, getChanges(plan, steps), notify), combineImpacts),
+      combineStreams(openAll(predictors, getChanges(plan, steps), notify), combineImpacts),
   }
 }
 

@@ -18,7 +18,7 @@ export interface PlannedRequest {
   /** Starts with a verb, e.g. `scale Deployment shop/web to 3`. */
   readonly title: string
   /** The object's kind and name, for requests made from a manifest: `Deployment shop/web`. */
-  readonly subject?: string
+  readonly objectLabel?: string
   /** The manifest sets `status`, which only the status subresource can change. */
   readonly isStatusIgnored?: boolean
   readonly method: ApiRequest['method']
@@ -35,18 +35,18 @@ export interface PlannedRequest {
    */
   readonly dryRun: 'query' | 'none'
   /** Builds a substitute dry-run request from the live object, for a step that depends on another. */
-  readonly preview?: (
+  readonly buildDryRun?: (
     live: KubeObject,
   ) => Pick<PlannedRequest, 'method' | 'path' | 'query' | 'contentType' | 'body'>
   /** Indexes of the steps that must finish first. */
-  readonly after?: readonly number[]
+  readonly dependsOn?: readonly number[]
   /**
    * Indexes from `dependsOn` that create something the dry run needs, such as a Pod's ServiceAccount or a CRD.
    * The dry run may fail until those steps are applied.
    */
   readonly enabledBy?: readonly number[]
   /** Identifies the source document, target or history entry for `PlanRequest.replan`. */
-  readonly origin?: string
+  readonly sourceId?: string
   /** Steps in different stages never run concurrently. */
   readonly stage?: number
   /** Keeps the response in memory so that the UI can fetch it. */
@@ -66,13 +66,13 @@ export interface PlannedRequest {
    */
   readonly refreshBody?: (live: KubeObject) => string
   /** An error known in advance. The request is neither dry-run nor sent. */
-  readonly problem?: AppErrorBody
+  readonly knownError?: AppErrorBody
   /** Position of the document in the source text. */
   readonly position?: { readonly line: number; readonly column: number }
   /** Finds a field in the source text, to position server errors. */
-  readonly locate?: (field: string) => Promise<{ readonly line: number; readonly column: number } | null>
+  readonly locateField?: (field: string) => Promise<{ readonly line: number; readonly column: number } | null>
   /** The object as requested, to distinguish user changes from server changes. Defaults to the body. */
-  readonly intent?: unknown
+  readonly requestedObject?: unknown
   /** Fields that the request removes, as paths like `spec.replicas`. */
   readonly droppedFields?: readonly string[]
   /** Changes only `managedFields`. */
@@ -109,11 +109,11 @@ export interface RunHandle {
    * @throws AppError if it failed or the outcome is unknown, after updating the step
    */
   send(index: number): Promise<{ readonly response: unknown; readonly warnings: readonly string[] }>
-  set(
+  setState(
     index: number,
-    state: { readonly phase: StepPhase; readonly note?: string; readonly error?: AppErrorBody },
+    state: { readonly getPhase: StepPhase; readonly note?: string; readonly error?: AppErrorBody },
   ): void
-  phase(index: number): StepPhase
+  getPhase(index: number): StepPhase
 }
 
 /** @param indices the remaining steps in order; a subset of the plan when resuming */
@@ -172,7 +172,7 @@ export interface WritesDependencies {
   readonly contextName: (context: ContextId) => string
   readonly contextLabel: (context: ContextId) => string
   /** Returns the context's default namespace. */
-  readonly namespaceOf: (context: ContextId) => string
+  readonly defaultNamespaceOf: (context: ContextId) => string
   readonly isSecret: (ref: ObjectRef) => boolean
   /**
    * Reads manifests from files or folders.

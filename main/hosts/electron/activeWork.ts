@@ -1,5 +1,5 @@
-import { activeWork, type EngineHandlers, type StreamSource, type Work } from '#shared/ipc/index.ts'
-import { type ContextId, visibleText } from '#shared/kube/index.ts'
+import { type EngineHandlers, filterActiveWork, type StreamSource, type Work } from '#shared/ipc/index.ts'
+import { type ContextId, escapeHidden } from '#shared/kube/index.ts'
 import { excerpt } from '#shared/text/index.ts'
 
 /** A native dialog does not scroll. */
@@ -7,12 +7,12 @@ const maxLines = 8
 
 /** Returns the current writes, file transfers, terminals and port forwards. */
 export function getCurrentWork(handlers: EngineHandlers): Work {
-  const ignore = (): void => undefined
+  const noop = (): void => undefined
   return {
-    runs: firstValue(handlers['writes.runs']({}, ignore)),
-    transfers: firstValue(handlers['transfers.list']({}, ignore)).transfers,
-    terminals: firstValue(handlers['terminals.list']({}, ignore)).terminals,
-    forwards: firstValue(handlers['forwards.list']({}, ignore)).forwards,
+    runs: firstValue(handlers['writes.runs']({}, noop)),
+    transfers: firstValue(handlers['transfers.list']({}, noop)).transfers,
+    terminals: firstValue(handlers['terminals.list']({}, noop)).terminals,
+    forwards: firstValue(handlers['forwards.list']({}, noop)).forwards,
   }
 }
 
@@ -28,9 +28,9 @@ export function describeActiveWork(
   work: Work,
   getContextName: (context: ContextId) => string,
 ): readonly string[] {
-  const { runs, transfers, terminals, forwards } = activeWork(work)
+  const { runs, transfers, terminals, forwards } = filterActiveWork(work)
   const formatLine = (text: string, context: ContextId): string =>
-    visibleText(`${excerpt(text, 120)} (${excerpt(getContextName(context), 60)})`)
+    escapeHidden(`${excerpt(text, 120)} (${excerpt(getContextName(context), 60)})`)
   const lines = [
     ...runs.map(({ title, context }) => formatLine(`Change: ${title}`, context)),
     ...transfers.map(({ direction, source, namespace, pod, context }) =>

@@ -1,18 +1,18 @@
 import { app, type BrowserWindow, dialog } from 'electron'
-import type { RouterLog } from '#main/platform/ipc/router.ts'
+import type { ErrorLogger } from '#main/platform/ipc/router.ts'
 import { showMessage } from './dialogs.ts'
 
 /** Offers to reload the window if its renderer crashes or hangs. The engine keeps its connections. */
-export function handleRendererFailures(window: BrowserWindow, log: RouterLog): void {
+export function handleRendererFailures(window: BrowserWindow, log: ErrorLogger): void {
   const contents = window.webContents
   let isReloading = false
-  let isPrompting = false
+  let isCrashDialogOpen = false
   contents.on('render-process-gone', (_event, { reason, exitCode }) => {
-    if (reason === 'clean-exit' || isReloading || isPrompting || window.isDestroyed()) return
+    if (reason === 'clean-exit' || isReloading || isCrashDialogOpen || window.isDestroyed()) return
     log.error('renderer process exited', { reason, exitCode })
-    isPrompting = true
+    isCrashDialogOpen = true
     void showCrashDialog(window, reason).then(choice => {
-      isPrompting = false
+      isCrashDialogOpen = false
       // Reload even after Quit, because the user can still cancel quitting if work is active.
       if (!window.isDestroyed()) contents.reload()
       if (choice === 'quit') app.quit()
@@ -70,8 +70,8 @@ async function showUnresponsiveDialog(
  * Logs uncaught errors and shows at most one dialog at a time. Errors during startup are fatal.
  * @param getLog returns null until the log is available
  */
-export function reportUncaught(getLog: () => RouterLog | null): void {
-  let isShowing = false
+export function reportUncaught(getLog: () => ErrorLogger | null): void {
+  let isDialogOpen = false
   const report = (error: unknown): void => {
     const stack = error instanceof Error ? (error.stack ?? error.message) : String(error)
     const log = getLog()
@@ -80,8 +80,8 @@ export function reportUncaught(getLog: () => RouterLog | null): void {
       return
     }
     log.error('uncaught exception', { error: stack })
-    if (isShowing) return
-    isShowing = true
+    if (isDialogOpen) return
+    isDialogOpen = true
     void showMessage({
       type: 'error',
       message: 'Internal error',
@@ -89,7 +89,7 @@ export function reportUncaught(getLog: () => RouterLog | null): void {
       buttons: ['Continue', 'Quit'],
       cancelId: 0,
     }).then(response => {
-      isShowing = false
+      isDialogOpen = false
       if (response === 1) app.quit()
     })
   }

@@ -1,7 +1,7 @@
 import { mkdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { app, powerMonitor } from 'electron'
-import type { RouterLog } from '#main/platform/ipc/router.ts'
+import type { ErrorLogger } from '#main/platform/ipc/router.ts'
 import { type ReadonlyObservable, systemClock } from '#shared/async/index.ts'
 import type { EngineHandlers, RunningSignIn, Settings } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
@@ -13,19 +13,19 @@ import { setDefaultDialogParent, showMessage } from './dialogs.ts'
 import { forwardToCli } from './installedCli.ts'
 import { acquireInstanceLock } from './instance.ts'
 import { LaunchHandler } from './launchHandler.ts'
-import { showMenuBar } from './menuBar.ts'
-import { registerScheme, servePage } from './protocol.ts'
-import { lockDown } from './security.ts'
+import { installMenuBar } from './menuBar.ts'
+import { registerScheme, serveRenderer } from './protocol.ts'
+import { applySecurityPolicy } from './security.ts'
 import { closeBeforeQuit, guardQuit } from './shutdown.ts'
 import { syncNativeTheme } from './theme.ts'
-import { Updates } from './updates.ts'
+import { UpdateChecker } from './updates.ts'
 import { WindowStateStore } from './windowStateStore.ts'
 import { Windows } from './windows.ts'
 
 /** The part of the engine that the desktop host needs. */
 export interface DesktopEngine {
   readonly handlers: EngineHandlers
-  readonly log: RouterLog
+  readonly log: ErrorLogger
   readonly settings: ReadonlyObservable<Settings>
   /** Whether an active port forward listens on this local port. */
   isForwarded(port: number): boolean
@@ -56,7 +56,7 @@ export function runDesktop(options: DesktopOptions): void {
   }
   let engine: DesktopEngine | null = null
   reportUncaught(() => engine?.log ?? null)
-  prepare(options.folder)
+  configureApp(options.folder)
   // Links and files can arrive before the app is ready.
   const started = Promise.withResolvers<Windows>()
   const show = (): void => void started.promise.then(windows => windows.reveal())
@@ -76,8 +76,8 @@ export function runDesktop(options: DesktopOptions): void {
   void app
     .whenReady()
     .then(async () => {
-      servePage(join(options.dist, 'renderer'))
-      lockDown(
+      serveRenderer(join(options.dist, 'renderer'))
+      applySecurityPolicy(
         app,
         port => engine?.isForwarded(port) === true,
         url => engine?.signIns.hasLink(url) === true,
@@ -90,7 +90,7 @@ export function runDesktop(options: DesktopOptions): void {
 }
 
 /** Setup that must run before the app is ready. */
-function prepare(folder: string): void {
+function configureApp(folder: string): void {
   app.setName('Gatehouse')
   app.setAppUserModelId('gatehouse.client')
   app.setAboutPanelOptions({
@@ -110,9 +110,9 @@ function prepare(folder: string): void {
 function start({ dist, folder }: DesktopOptions, engine: DesktopEngine): Windows {
   const { log, settings, handlers } = engine
   const wake = throttle(() => engine.wake(), wakeThrottleMs, systemClock)
-  const updates = new Updates(folder, log)
+  const updates = new UpdateChecker(folder, log)
   const contextName = (context: ContextId): string => engine.kubeconfig.find(context)?.label ?? context
-  const guard = guardQuit(
+  const quitGuard = guardQuit(
     () => describeActiveWork(getCurrentWork(handlers), contextName),
     () => windows.reveal(),
   )
@@ -122,12 +122,12 @@ function start({ dist, folder }: DesktopOptions, engine: DesktopEngine): Windows
     handlers,
     signIns: engine.signIns.running,
     log,
-    isQuitting: () => guard.isQuitting,
-    canCloseLast: () => guard.canCloseLastWindow(),
+    isQuitting: () => quitGuard.isQuitting,
+    canCloseLast: () => quitGuard.canCloseLastWindow(),
     onOnline: wake.trigger,
   })
   setDefaultDialogParent(() => windows.dialogParent())
-  showMenuBar({
+  installMenuBar({
     extraHelp: app.isPackaged ? [cliMenuEntry, ...updates.menuEntries()] : [],
     settings,
     commands: windows.commands,

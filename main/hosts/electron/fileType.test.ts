@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import { detectFileType } from './fileType.ts'
 
-const bytes = (text: string): Uint8Array => new TextEncoder().encode(text)
-const config = `# made by a tool
+const encode = (text: string): Uint8Array => new TextEncoder().encode(text)
+const kubeconfig = `# made by a tool
 apiVersion: v1
 clusters:
 - cluster:
@@ -18,10 +18,10 @@ users: []
 
 describe('detects a kubeconfig', () => {
   it.each([
-    ['as kubectl writes it', config],
-    ['with a byte order mark and CRLF', `\uFEFF${config.replaceAll('\n', '\r\n')}`],
-    ['after a document separator', `---\n${config}`],
-    ['without kind and version', config.replace('kind: Config\n', '').replace('apiVersion: v1\n', '')],
+    ['as kubectl writes it', kubeconfig],
+    ['with a byte order mark and CRLF', `\uFEFF${kubeconfig.replaceAll('\n', '\r\n')}`],
+    ['after a document separator', `---\n${kubeconfig}`],
+    ['without kind and version', kubeconfig.replace('kind: Config\n', '').replace('apiVersion: v1\n', '')],
     ['with quoted keys', '"kind": "Config"\n"apiVersion": \'v1\'\n'],
     ['with a trailing comment', 'kind: Config # comment\n'],
     ['as JSON', JSON.stringify({ kind: 'Config', apiVersion: 'v1', clusters: [{ kind: 'x' }] }, null, 2)],
@@ -32,7 +32,7 @@ describe('detects a kubeconfig', () => {
         .replace('{', '{"kind":"Config",')
         .slice(0, 120),
     ],
-  ])('%s', (_name, text) => expect(detectFileType(bytes(text))).toBe('kubeconfig'))
+  ])('%s', (_name, text) => expect(detectFileType(encode(text))).toBe('kubeconfig'))
 })
 
 describe('classifies any other file as Kubernetes objects', () => {
@@ -45,12 +45,12 @@ describe('classifies any other file as Kubernetes objects', () => {
     ['JSON objects', JSON.stringify({ kind: 'List', apiVersion: 'v1', items: [{ kind: 'Config' }] })],
     ['an empty file', ''],
     ['JSON with a Config inside', JSON.stringify({ items: [{ kind: 'Config', apiVersion: 'v1' }] })],
-  ])('%s', (_name, text) => expect(detectFileType(bytes(text))).toBe('objects'))
+  ])('%s', (_name, text) => expect(detectFileType(encode(text))).toBe('objects'))
 
   it.each([
     ['gzip', [0x1f, 0x8b, 8, 0]],
     ['zip', [0x50, 0x4b, 3, 4]],
-    ['tar', [...Array.from({ length: 257 }, () => 0), ...bytes('ustar')]],
+    ['tar', [...Array.from({ length: 257 }, () => 0), ...encode('ustar')]],
     ['binary data', [0xff, 0xfe, 0x00, 0x80]],
-  ])('%s', (_name, head) => expect(detectFileType(Uint8Array.from(head))).toBe('objects'))
+  ])('%s', (_name, leadingBytes) => expect(detectFileType(Uint8Array.from(leadingBytes))).toBe('objects'))
 })

@@ -9,13 +9,13 @@ export const headSize = 64 * 1024
 export function detectFileType(head: Uint8Array): 'kubeconfig' | 'objects' {
   if (isArchive(head)) return 'objects'
   const text = new TextDecoder().decode(head).replace(/^\uFEFF/, '')
-  const keys = /^\s*\{/.test(text) ? scanJsonKeys(text) : scanYamlKeys(text)
-  const kind = keys.get('kind')
-  const version = keys.get('apiVersion')
+  const fields = /^\s*\{/.test(text) ? scanJsonKeys(text) : scanYamlKeys(text)
+  const kind = fields.get('kind')
+  const apiVersion = fields.get('apiVersion')
   if (kind !== undefined && kind !== 'Config') return 'objects'
-  if (version !== undefined && version !== 'v1') return 'objects'
+  if (apiVersion !== undefined && apiVersion !== 'v1') return 'objects'
   if (kind === 'Config') return 'kubeconfig'
-  return keys.has('clusters') && (keys.has('contexts') || keys.has('users')) ? 'kubeconfig' : 'objects'
+  return fields.has('clusters') && (fields.has('contexts') || fields.has('users')) ? 'kubeconfig' : 'objects'
 }
 
 /** Checks the magic numbers of gzip, zip, bzip2, xz, zstd and tar. */
@@ -33,20 +33,20 @@ function isArchive(head: Uint8Array): boolean {
 
 /** Returns the top-level keys of the first document, with their inline values. */
 function scanYamlKeys(text: string): ReadonlyMap<string, string> {
-  const keys = new Map<string, string>()
+  const fields = new Map<string, string>()
   for (const line of text.split(/\r?\n/)) {
-    if (/^(---|\.\.\.)/.test(line) && keys.size > 0) break
+    if (/^(---|\.\.\.)/.test(line) && fields.size > 0) break
     const match = /^(?:---\s+)?["']?([A-Za-z][\w-]*)["']?\s*:(?:\s+(.*))?$/.exec(line)
     if (match?.[1] === undefined) continue
     const value = (match[2] ?? '').replace(/(^|\s)#.*$/, '').trim()
-    if (!keys.has(match[1])) keys.set(match[1], value.replace(/^(["'])(.*)\1$/, '$2'))
+    if (!fields.has(match[1])) fields.set(match[1], value.replace(/^(["'])(.*)\1$/, '$2'))
   }
-  return keys
+  return fields
 }
 
 /** Returns the top-level keys and string values. Scans tokens because the JSON may be truncated. */
 function scanJsonKeys(text: string): ReadonlyMap<string, string> {
-  const keys = new Map<string, string>()
+  const fields = new Map<string, string>()
   let depth = 0
   let key: string | null = null
   let lastString: string | null = null
@@ -56,13 +56,13 @@ function scanJsonKeys(text: string): ReadonlyMap<string, string> {
     else if (depth !== 1) continue
     else if (token === ':') {
       key = lastString
-      if (key !== null && !keys.has(key)) keys.set(key, '')
+      if (key !== null && !fields.has(key)) fields.set(key, '')
     } else if (token === ',') key = null
     else {
       lastString = token.slice(1, -1)
-      if (key !== null) keys.set(key, lastString)
+      if (key !== null) fields.set(key, lastString)
     }
     if (depth === 0) break
   }
-  return keys
+  return fields
 }

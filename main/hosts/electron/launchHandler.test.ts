@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { type Clock, systemClock } from '#shared/async/index.ts'
 import { LaunchHandler } from './launchHandler.ts'
-import type { NewRequest } from './requests.ts'
+import type { HostRequestInput } from './requests.ts'
 
 let folder: string
 beforeAll(async () => {
@@ -16,8 +16,8 @@ beforeAll(async () => {
 })
 afterAll(() => rm(folder, { recursive: true }))
 
-const launch = async (...steps: readonly { links?: readonly string[]; paths?: readonly string[] }[]) => {
-  const requests: NewRequest[] = []
+const launch = async (...openCalls: readonly { links?: readonly string[]; paths?: readonly string[] }[]) => {
+  const requests: HostRequestInput[] = []
   const errors: string[] = []
   let pendingTimers = 0
   const after: Clock['after'] = (delayMs, run) => {
@@ -32,7 +32,7 @@ const launch = async (...steps: readonly { links?: readonly string[]; paths?: re
     onRequest: request => void requests.push(request),
     onError: reason => void errors.push(reason),
   })
-  for (const { links = [], paths = [] } of steps) {
+  for (const { links = [], paths = [] } of openCalls) {
     handler.open({ links, paths: paths.map(path => join(folder, path)) })
   }
   // Wait for the batch to flush.

@@ -5,7 +5,7 @@ import { excerpt } from '#shared/text/index.ts'
 import type { LaunchTargets } from './argv.ts'
 import { detectFileType, headSize } from './fileType.ts'
 import { addressOfLink } from './links.ts'
-import type { NewRequest } from './requests.ts'
+import type { HostRequestInput } from './requests.ts'
 
 /** The OS can deliver files one at a time. Files that arrive within this delay are opened together. */
 const batchDelayMs = 60
@@ -15,7 +15,7 @@ const maxReportedErrors = 5
 
 export interface LaunchHandlerOptions {
   readonly clock: Clock
-  readonly onRequest: (request: NewRequest) => void
+  readonly onRequest: (request: HostRequestInput) => void
   /** Called with one user-facing line for each item that cannot be opened. */
   readonly onError: (reason: string) => void
 }
@@ -23,7 +23,7 @@ export interface LaunchHandlerOptions {
 /** Converts links and files from the OS into renderer requests. Reads only the start of each file. */
 export class LaunchHandler {
   readonly #options: LaunchHandlerOptions
-  #paths: string[] = []
+  #pendingPaths: string[] = []
   #pendingErrors: string[] = []
   #timer: Timer | null = null
 
@@ -33,8 +33,8 @@ export class LaunchHandler {
 
   open({ links, paths }: LaunchTargets): void {
     for (const link of links) this.#openLink(link)
-    this.#paths.push(...paths)
-    if (this.#paths.length === 0 && this.#pendingErrors.length === 0) return
+    this.#pendingPaths.push(...paths)
+    if (this.#pendingPaths.length === 0 && this.#pendingErrors.length === 0) return
     this.#timer ??= this.#options.clock.after(batchDelayMs, () => void this.#flush())
   }
 
@@ -45,8 +45,8 @@ export class LaunchHandler {
   }
 
   async #flush(): Promise<void> {
-    const paths = [...new Set(this.#paths)]
-    this.#paths = []
+    const paths = [...new Set(this.#pendingPaths)]
+    this.#pendingPaths = []
     this.#timer = null
     const fileTypes = await Promise.all(paths.map(classifyPath))
     for (const contentType of ['kubeconfig', 'objects'] as const) {

@@ -18,7 +18,7 @@ export interface MenuBarOptions {
 const themeCommands = { system: 'themeSystem', light: 'themeLight', dark: 'themeDark' } as const
 
 /** Installs the application menu and keeps it in sync with the renderer and settings. */
-export function showMenuBar(options: MenuBarOptions): void {
+export function installMenuBar(options: MenuBarOptions): void {
   const { settings, commands, extraHelp } = options
   const environment = { platform: process.platform, productName: app.name, isPackaged: app.isPackaged }
   const template = buildApplicationMenu(environment, extraHelp).map(entry => toMenuItem(entry, options))
@@ -31,14 +31,14 @@ export function showMenuBar(options: MenuBarOptions): void {
   }
   syncTheme()
   settings.subscribe(syncTheme)
-  const enableCommands = (): void => {
+  const syncEnabledCommands = (): void => {
     for (const command of hostCommands) {
       const item = menu.getMenuItemById(command)
       if (item !== null) item.enabled = commands.get().includes(command)
     }
   }
-  enableCommands()
-  commands.subscribe(enableCommands)
+  syncEnabledCommands()
+  commands.subscribe(syncEnabledCommands)
 }
 
 function toMenuItem(entry: MenuEntry, options: MenuBarOptions): MenuItemConstructorOptions {

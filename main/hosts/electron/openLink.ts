@@ -7,11 +7,11 @@ import { parseExternalLink } from './externalLink.ts'
 const windowsWithPrompt = new WeakSet<BrowserWindow>()
 
 /** The dialog is native so that the page cannot confirm it. @throws AppError */
-export async function confirmAndOpenLink(window: BrowserWindow, text: string): Promise<null> {
-  const { href, host } = parseExternalLink(text)
+export async function confirmAndOpenLink(window: BrowserWindow, url: string): Promise<null> {
+  const { href, host } = parseExternalLink(url)
   if (windowsWithPrompt.has(window)) return null
   windowsWithPrompt.add(window)
-  const button = await showMessage({
+  const buttonIndex = await showMessage({
     parent: window,
     type: 'question',
     message: `Open ${host} in your browser?`,
@@ -19,8 +19,8 @@ export async function confirmAndOpenLink(window: BrowserWindow, text: string): P
     buttons: ['Cancel', 'Copy Link', 'Open Link'],
     cancelId: 0,
   }).finally(() => windowsWithPrompt.delete(window))
-  if (button === 1) await clipboard.writeText(href)
-  if (button === 2)
+  if (buttonIndex === 1) await clipboard.writeText(href)
+  if (buttonIndex === 2)
     await shell.openExternal(href).catch((error: unknown) => {
       const message = `Cannot open the link: ${errorMessage(error)}. Copy it into your browser instead.`
       throw new AppError({ kind: 'badConfig', message })

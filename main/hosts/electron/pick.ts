@@ -11,8 +11,8 @@ const lastFolders = new Map<string, string>()
 
 /** Starts in `.kube` if it exists, because Linux dialogs hide dot folders. */
 function initialFolder(): string {
-  const kube = join(homedir(), '.kube')
-  return existsSync(kube) ? kube : homedir()
+  const kubeFolder = join(homedir(), '.kube')
+  return existsSync(kubeFolder) ? kubeFolder : homedir()
 }
 
 /** Shows the native open dialog. Returns null if the user cancels. */
@@ -29,7 +29,7 @@ export async function pickPaths(
     title,
     message: title,
     defaultPath,
-    properties: properties[resolvedMode],
+    properties: propertiesByMode[resolvedMode],
   }
   const { canceled, filePaths } = await dialog.showOpenDialog(window, options)
   if (canceled || filePaths[0] === undefined) return null
@@ -38,7 +38,7 @@ export async function pickPaths(
 }
 
 // Hidden files are shown because kubeconfigs live in `.kube`.
-const properties: Readonly<Record<PickMode, NonNullable<OpenDialogOptions['properties']>>> = {
+const propertiesByMode: Readonly<Record<PickMode, NonNullable<OpenDialogOptions['properties']>>> = {
   files: ['openFile', 'multiSelections', 'showHiddenFiles'],
   folder: ['openDirectory', 'multiSelections', 'showHiddenFiles'],
   filesOrFolders: ['openFile', 'openDirectory', 'multiSelections', 'showHiddenFiles'],

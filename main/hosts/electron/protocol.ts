@@ -10,7 +10,7 @@ export function registerScheme(): void {
 }
 
 /** Serves `app://gatehouse/…` from the renderer's build folder. */
-export function servePage(folder: string): void {
+export function serveRenderer(folder: string): void {
   protocol.handle(appScheme, async request => {
     const { status, headers, body } = await handlePageRequest(folder, request.url, request.method)
     return new Response(new Uint8Array(body), { status, headers: { ...headers } })

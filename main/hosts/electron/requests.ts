@@ -2,7 +2,7 @@ import { Observable, type ReadonlyObservable } from '#shared/async/index.ts'
 import type { HostRequest } from '#shared/ipc/index.ts'
 
 type WithoutId<Request> = Request extends { readonly id: number } ? Omit<Request, 'id'> : never
-export type NewRequest = WithoutId<HostRequest>
+export type HostRequestInput = WithoutId<HostRequest>
 
 /** Limits the backlog that builds up while the renderer is unavailable. */
 const maxPending = 20
@@ -17,7 +17,7 @@ export class RequestQueue {
   }
 
   /** Queues a request unless an identical one is pending or the queue is full. */
-  add(request: NewRequest): void {
+  add(request: HostRequestInput): void {
     const pending = this.#pending.get()
     const serialized = JSON.stringify(request)
     if (pending.length >= maxPending) return

@@ -1,5 +1,5 @@
 import type { RunningSignIn } from '#shared/ipc/index.ts'
-import type { NewRequest } from './requests.ts'
+import type { HostRequestInput } from './requests.ts'
 
 export interface RoutedWindow {
   /** The context that the window shows. */
@@ -11,7 +11,7 @@ export interface RoutedWindow {
  * @param windows most recently focused first
  */
 export function findTargetWindow<W extends RoutedWindow>(
-  request: NewRequest,
+  request: HostRequestInput,
   windows: readonly W[],
 ): W | undefined {
   const segment = request.type === 'link' ? /^#\/c\/([^/?]+)/.exec(request.route)?.[1] : undefined

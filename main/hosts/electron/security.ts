@@ -7,7 +7,7 @@ import { canLoadUrl, isAppUrl, isPermitted, parseLoopbackPort } from './origin.t
  * open in the user's browser. Certificate errors are never overridden.
  * @param isForwarded whether an active port forward listens on a local port
  */
-export function lockDown(
+export function applySecurityPolicy(
   app: App,
   isForwarded: (port: number) => boolean,
   isSignInLink: (url: string) => boolean,

@@ -1,5 +1,5 @@
 import { app, powerMonitor } from 'electron'
-import type { RouterLog } from '#main/platform/ipc/router.ts'
+import type { ErrorLogger } from '#main/platform/ipc/router.ts'
 import { showMessage } from './dialogs.ts'
 import { QuitGuard } from './quitGuard.ts'
 
@@ -7,9 +7,9 @@ import { QuitGuard } from './quitGuard.ts'
 const shutdownTimeoutMs = 3000
 
 /** Prompts before quitting while work is active. A downloaded update installs only after the app quits. */
-export function guardQuit(activeWork: () => readonly string[], reveal: () => void): QuitGuard {
+export function guardQuit(activeWork: () => readonly string[], focusWindow: () => void): QuitGuard {
   const confirm = async (work: readonly string[]): Promise<boolean> => {
-    reveal()
+    focusWindow()
     const button = await showMessage({
       type: 'warning',
       message: 'Quit Gatehouse?',
@@ -32,7 +32,7 @@ export function guardQuit(activeWork: () => readonly string[], reveal: () => voi
 }
 
 /** Delays quitting until `close` completes or times out. */
-export function closeBeforeQuit(close: () => Promise<void>, log: RouterLog): void {
+export function closeBeforeQuit(close: () => Promise<void>, log: ErrorLogger): void {
   let state: 'open' | 'closing' | 'closed' = 'open'
   app.on('will-quit', event => {
     if (state === 'closed') return
@@ -47,7 +47,7 @@ export function closeBeforeQuit(close: () => Promise<void>, log: RouterLog): voi
   })
 }
 
-async function closeWithTimeout(close: () => Promise<void>, log: RouterLog): Promise<void> {
+async function closeWithTimeout(close: () => Promise<void>, log: ErrorLogger): Promise<void> {
   let timer: NodeJS.Timeout | undefined
   const timeout = new Promise<void>(resolve => {
     timer = setTimeout(() => {

@@ -1,5 +1,5 @@
 import { type BrowserWindow, type IpcMainEvent, ipcMain } from 'electron'
-import { Connection, type RouterLog } from '#main/platform/ipc/router.ts'
+import { Connection, type ErrorLogger } from '#main/platform/ipc/router.ts'
 import type { Handlers } from '#shared/ipc/index.ts'
 import { isAppUrl } from './origin.ts'
 
@@ -12,7 +12,7 @@ const channel = 'gatehouse'
 export function connectWindow(
   window: BrowserWindow,
   handlers: Handlers,
-  log: RouterLog,
+  log: ErrorLogger,
   onDisconnect: () => void,
 ): void {
   const contents = window.webContents
@@ -27,16 +27,16 @@ export function connectWindow(
     connection?.close()
     connection = new Connection(
       handlers,
-      frame => {
-        if (!contents.isDestroyed()) contents.send(channel, frame)
+      message => {
+        if (!contents.isDestroyed()) contents.send(channel, message)
       },
       log,
       reason => log.error('protocol error from the renderer', { reason }),
     )
   }
-  const onMessage = (event: IpcMainEvent, frame: unknown): void => {
-    if (event.sender !== contents || !isAppMainFrame(event.senderFrame) || typeof frame !== 'string') return
-    connection?.receive(frame)
+  const onMessage = (event: IpcMainEvent, message: unknown): void => {
+    if (event.sender !== contents || !isAppMainFrame(event.senderFrame) || typeof message !== 'string') return
+    connection?.receive(message)
   }
   ipcMain.on(channel, onMessage)
   // `did-navigate` fires before the new document can send messages. Earlier events are unsuitable, because

@@ -2,22 +2,22 @@ import { existsSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { app } from 'electron'
 import type { AppUpdater } from 'electron-updater'
-import type { RouterLog } from '#main/platform/ipc/router.ts'
+import type { ErrorLogger } from '#main/platform/ipc/router.ts'
 import { writeAtomically } from '#main/platform/settings/file.ts'
 import { errorMessage } from '#shared/errors/index.ts'
 import { showMessage } from './dialogs.ts'
 import type { MenuEntry } from './menu.ts'
 
 /** The opt-in update check. It makes no request until the user asks for one. */
-export class Updates {
+export class UpdateChecker {
   /** electron-builder writes this file only when the build has a release feed. */
   readonly #hasFeed = app.isPackaged && existsSync(join(process.resourcesPath, 'app-update.yml'))
   /** This file exists if the user opted in. It is not a setting, so importing settings cannot opt in. */
   readonly #optInFile: string
-  readonly #log: RouterLog
+  readonly #log: ErrorLogger
   #isBusy = false
 
-  constructor(settingsFolder: string, log: RouterLog) {
+  constructor(settingsFolder: string, log: ErrorLogger) {
     this.#optInFile = join(settingsFolder, 'check-for-updates')
     this.#log = log
   }
@@ -85,14 +85,14 @@ async function loadUpdater(): Promise<AppUpdater> {
 }
 
 async function offerUpdate(updater: AppUpdater, version: string): Promise<void> {
-  const button = await showMessage({
+  const buttonIndex = await showMessage({
     type: 'info',
     message: `Gatehouse ${version} is available`,
     detail: `You have ${app.getVersion()}. The update downloads in the background and is installed when you quit.`,
     buttons: ['Later', 'Download'],
     cancelId: 0,
   })
-  if (button !== 1) return
+  if (buttonIndex !== 1) return
   await updater.downloadUpdate()
   await showMessage({ type: 'info', message: `Gatehouse ${version} will be installed when you quit` })
 }

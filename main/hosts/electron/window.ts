@@ -24,10 +24,10 @@ const showTimeoutMs = 2000
 
 /** Opens a window, which stays hidden until it has content. */
 export function openWindow({ preload, savedState, cascadeFrom, saveState }: WindowOptions): OpenedWindow {
-  const displays = [screen.getPrimaryDisplay(), ...screen.getAllDisplays()].map(({ workArea }) => workArea)
+  const workAreas = [screen.getPrimaryDisplay(), ...screen.getAllDisplays()].map(({ workArea }) => workArea)
   const { isMaximised, ...geometry } = getWindowGeometry(
-    savedState ?? (cascadeFrom && cascade(cascadeFrom, displays)),
-    displays,
+    savedState ?? (cascadeFrom && cascade(cascadeFrom, workAreas)),
+    workAreas,
   )
   const window = new BrowserWindow({
     ...geometry,

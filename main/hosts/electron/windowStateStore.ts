@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import type { RouterLog } from '#main/platform/ipc/router.ts'
+import type { ErrorLogger } from '#main/platform/ipc/router.ts'
 import { writeAtomically } from '#main/platform/settings/file.ts'
 import { parseWindowState, type WindowState } from './bounds.ts'
 
@@ -10,9 +10,9 @@ const maxRestoredWindows = 20
 /** Persists window positions and the list of open windows. Uses defaults if a file is missing or corrupt. */
 export class WindowStateStore {
   readonly #folder: string
-  readonly #log: RouterLog
+  readonly #log: ErrorLogger
 
-  constructor(folder: string, log: RouterLog) {
+  constructor(folder: string, log: ErrorLogger) {
     this.#folder = folder
     this.#log = log
   }

@@ -1,12 +1,12 @@
 import type { BrowserWindow } from 'electron'
-import type { RouterLog } from '#main/platform/ipc/router.ts'
+import type { ErrorLogger } from '#main/platform/ipc/router.ts'
 import { Observable, observeState, type ReadonlyObservable } from '#shared/async/index.ts'
 import type { EngineHandlers, Handlers, HostCommand, RunningSignIn } from '#shared/ipc/index.ts'
 import { addContextMenu } from './contextMenu.ts'
 import { handleRendererFailures } from './crashHandling.ts'
 import { confirmAndOpenLink } from './openLink.ts'
 import { pickPaths } from './pick.ts'
-import { type NewRequest, RequestQueue } from './requests.ts'
+import { type HostRequestInput, RequestQueue } from './requests.ts'
 import { findTargetWindow, type RoutedWindow, SignInRouter } from './routing.ts'
 import { connectWindow } from './transport.ts'
 import { bringToFront, type OpenedWindow, openWindow } from './window.ts'
@@ -27,7 +27,7 @@ export interface WindowsOptions {
   readonly stateStore: WindowStateStore
   readonly handlers: EngineHandlers
   readonly signIns: ReadonlyObservable<readonly RunningSignIn[]>
-  readonly log: RouterLog
+  readonly log: ErrorLogger
   readonly isQuitting: () => boolean
   /** Called before the last window closes. Return false to keep it open. */
   readonly canCloseLast: () => boolean
@@ -70,21 +70,21 @@ export class Windows {
 
   /** A window that can be the parent of a dialog. Opens one if necessary. Null while the app quits. */
   async dialogParent(): Promise<BrowserWindow | null> {
-    const [front] = this.#ensureOpen()
-    await front?.shown
-    if (front === undefined || front.window.isDestroyed()) return null
-    if (front.window.isMinimized()) front.window.restore()
-    return front.window
+    const [frontWindow] = this.#ensureOpen()
+    await frontWindow?.shown
+    if (frontWindow === undefined || frontWindow.window.isDestroyed()) return null
+    if (frontWindow.window.isMinimized()) frontWindow.window.restore()
+    return frontWindow.window
   }
 
   /** Shows and focuses the front window. Opens one if necessary. */
   reveal(): void {
-    const [front] = this.#ensureOpen()
-    if (front !== undefined) void bringToFront(front)
+    const [frontWindow] = this.#ensureOpen()
+    if (frontWindow !== undefined) void bringToFront(frontWindow)
   }
 
   /** Passes a menu command, link or files to the right window. */
-  send(request: NewRequest): void {
+  send(request: HostRequestInput): void {
     const target = findTargetWindow(request, this.#ensureOpen())
     if (target === undefined) return
     target.requests.add(request)
@@ -113,17 +113,17 @@ export class Windows {
       context: null,
     }
     const { window } = appWindow
-    const others = (): readonly AppWindow[] => this.#windows.filter(other => other !== appWindow)
+    const getOtherWindows = (): readonly AppWindow[] => this.#windows.filter(other => other !== appWindow)
     window.on('focus', () => {
-      if (this.#windows.includes(appWindow)) this.#setWindows([appWindow, ...others()])
+      if (this.#windows.includes(appWindow)) this.#setWindows([appWindow, ...getOtherWindows()])
     })
     window.on('close', event => {
       // A taskbar's Close All sends `close` to every window before the first one has closed.
-      if (others().some(other => !other.isClosing) || canCloseLast()) appWindow.isClosing = true
+      if (getOtherWindows().some(other => !other.isClosing) || canCloseLast()) appWindow.isClosing = true
       else event.preventDefault()
     })
     window.once('closed', () => {
-      this.#setWindows(others())
+      this.#setWindows(getOtherWindows())
       // Skip saving when quitting or closing the last window, so that those windows are restored.
       if (!isQuitting() && this.#windows.length > 0) this.#saveOpenWindows()
     })
@@ -167,8 +167,8 @@ export class Windows {
 
   #refresh(): void {
     this.commands.set(this.#windows[0]?.commands ?? windowlessCommands)
-    for (const [window, prompts] of this.#signInRouter.route(this.#options.signIns.get(), this.#windows))
-      if (prompts.length > 0 || window.signIns.get().length > 0) window.signIns.set(prompts)
+    for (const [window, signIns] of this.#signInRouter.route(this.#options.signIns.get(), this.#windows))
+      if (signIns.length > 0 || window.signIns.get().length > 0) window.signIns.set(signIns)
   }
 
   #saveOpenWindows(): void {

@@ -7,13 +7,13 @@ const signal = new AbortController().signal
 it('emits a single empty list of host requests', async () => {
   let notifyCount = 0
   const handlers = createBrowserHostHandlers({ trigger: () => undefined })
-  const state = handlers['host.requests']({}, () => {
+  const stream = handlers['host.requests']({}, () => {
     notifyCount += 1
   })
   await Promise.resolve()
   expect(notifyCount).toBe(1)
-  expect(state.take()).toEqual([])
-  expect(state.take()).toBeUndefined()
+  expect(stream.take()).toEqual([])
+  expect(stream.take()).toBeUndefined()
 })
 
 it('rejects the native file picker with an explanation', async () => {

@@ -17,14 +17,14 @@ beforeAll(async () => {
   await writeFile(join(rendererDir, 'index.html'), html)
   await writeFile(join(rendererDir, 'app.js'), 'export {}')
   await writeFile(join(rendererDir, 'secret.key'), 'unsupported file type')
-  host = await start()
+  host = await startHost()
 })
 afterAll(async () => {
   await host.close()
   await rm(rendererDir, { recursive: true })
 })
 
-const start = (): Promise<ServeHost> =>
+const startHost = (): Promise<ServeHost> =>
   serve({ handlers: {} as Handlers, rendererDir, port: 0, log: { error: () => undefined } })
 
 interface HttpResponse {
@@ -33,7 +33,11 @@ interface HttpResponse {
   readonly body: string
 }
 
-const get = (path: string, headers: Record<string, string> = {}, method = 'GET'): Promise<HttpResponse> =>
+const sendRequest = (
+  path: string,
+  headers: Record<string, string> = {},
+  method = 'GET',
+): Promise<HttpResponse> =>
   new Promise((resolve, reject) => {
     request({ host: '127.0.0.1', port: host.port, path, method, headers }, response => {
       let body = ''
@@ -47,7 +51,7 @@ const get = (path: string, headers: Record<string, string> = {}, method = 'GET')
   })
 
 /** Connects and sends `message`. Resolves with the first reply, the close code or the error message. */
-const dial = (
+const connectAndSend = (
   server: ServeHost,
   message: object | null,
   options: { origin?: string; host?: string; path?: string } = {},
@@ -69,7 +73,7 @@ const tokenOf = (server: ServeHost): string => new URL(server.address).hash.repl
 
 describe('static files', () => {
   it('serves the page uncached, with a CSP and a fresh nonce', async () => {
-    const [first, second] = [await get('/'), await get('/index.html')]
+    const [first, second] = [await sendRequest('/'), await sendRequest('/index.html')]
     const policy = String(first.headers['content-security-policy'])
     expect(policy).toContain("default-src 'none'")
     expect(policy).not.toMatch(/unsafe|\*/)
@@ -90,13 +94,13 @@ describe('static files', () => {
     '/missing.js',
     '/..\\x.js',
   ])('returns 404 for %s', async path => {
-    expect((await get(path)).status).toBe(404)
+    expect((await sendRequest(path)).status).toBe(404)
   })
 
   it('rejects an unknown Host and unsupported methods', async () => {
-    expect((await get('/', { host: 'evil.example' })).status).toBe(403)
-    expect((await get('/', { host: `evil.example:${host.port}` })).status).toBe(403)
-    expect((await get('/', {}, 'POST')).status).toBe(405)
+    expect((await sendRequest('/', { host: 'evil.example' })).status).toBe(403)
+    expect((await sendRequest('/', { host: `evil.example:${host.port}` })).status).toBe(403)
+    expect((await sendRequest('/', {}, 'POST')).status).toBe(405)
   })
 })
 
@@ -143,12 +147,12 @@ describe('raw requests', () => {
   it('does not serve a file outside the renderer folder', async () => {
     const outside = await mkdtemp(join(tmpdir(), 'outside-'))
     await writeFile(join(outside, 'x.js'), 'secret')
-    expect((await get(`/${relative(rendererDir, join(outside, 'x.js'))}`)).status).toBe(404)
+    expect((await sendRequest(`/${relative(rendererDir, join(outside, 'x.js'))}`)).status).toBe(404)
     await rm(outside, { recursive: true })
   })
 
   it('sets security headers and no CORS headers or cookies', async () => {
-    const { headers } = await get('/', { origin: 'http://evil.example' })
+    const { headers } = await sendRequest('/', { origin: 'http://evil.example' })
     expect(headers['access-control-allow-origin']).toBeUndefined()
     expect(headers['set-cookie']).toBeUndefined()
     expect(headers['x-content-type-options']).toBe('nosniff')
@@ -160,11 +164,11 @@ describe('raw requests', () => {
 
 describe('WebSocket', () => {
   it('accepts the token once, and the session key afterwards', async () => {
-    const freshHost = await start()
-    const first = await dial(freshHost, { token: tokenOf(freshHost) })
+    const freshHost = await startHost()
+    const first = await connectAndSend(freshHost, { token: tokenOf(freshHost) })
     const { session } = JSON.parse(first) as { session: string }
-    expect(await dial(freshHost, { token: tokenOf(freshHost) })).toBe('closed 4401')
-    expect(JSON.parse(await dial(freshHost, { session }))).toEqual({ session })
+    expect(await connectAndSend(freshHost, { token: tokenOf(freshHost) })).toBe('closed 4401')
+    expect(JSON.parse(await connectAndSend(freshHost, { session }))).toEqual({ session })
     await freshHost.close()
   })
 
@@ -177,17 +181,17 @@ describe('WebSocket', () => {
     ['a session key of __proto__', { session: '__proto__' }],
     ['a protocol message before authentication', { type: 'cancel', id: 1 }],
   ])('closes with code 4401 on %s', async (_name, message) => {
-    expect(await dial(host, message)).toBe('closed 4401')
+    expect(await connectAndSend(host, message)).toBe('closed 4401')
   })
 
   it('closes if the first message is oversized or malformed', async () => {
-    expect(await dial(host, { token: 'x'.repeat(2 * 1024 * 1024) })).toMatch(/closed (1009|1006)/)
-    expect(await dial(host, { token: 'x'.repeat(100_000) })).toBe('closed 4401')
-    expect(await dial(host, 'token' as unknown as object)).toBe('closed 4401')
+    expect(await connectAndSend(host, { token: 'x'.repeat(2 * 1024 * 1024) })).toMatch(/closed (1009|1006)/)
+    expect(await connectAndSend(host, { token: 'x'.repeat(100_000) })).toBe('closed 4401')
+    expect(await connectAndSend(host, 'token' as unknown as object)).toBe('closed 4401')
   })
 
   it('ignores a valid token sent after an invalid one', async () => {
-    const freshHost = await start()
+    const freshHost = await startHost()
     const replies = await new Promise<readonly string[]>(resolve => {
       const received: string[] = []
       const socket = new WebSocket(`ws://127.0.0.1:${freshHost.port}/ws`, {
@@ -201,7 +205,9 @@ describe('WebSocket', () => {
       socket.on('close', () => resolve(received))
     })
     expect(replies).toEqual([])
-    expect(JSON.parse(await dial(freshHost, { token: tokenOf(freshHost) }))).toHaveProperty('session')
+    expect(JSON.parse(await connectAndSend(freshHost, { token: tokenOf(freshHost) }))).toHaveProperty(
+      'session',
+    )
     await freshHost.close()
   })
 
@@ -212,18 +218,22 @@ describe('WebSocket', () => {
     'null',
     'file://',
   ])('rejects the origin %s', async origin => {
-    expect(await dial(host, null, { origin: origin.replace('PORT', String(host.port)) })).toContain('403')
+    expect(await connectAndSend(host, null, { origin: origin.replace('PORT', String(host.port)) })).toContain(
+      '403',
+    )
   })
 
   it('rejects an unknown Origin, Host or path', async () => {
-    expect(await dial(host, null, { origin: 'http://evil.example' })).toContain('403')
-    expect(await dial(host, null, { host: 'evil.example', origin: 'http://evil.example' })).toContain('403')
-    expect(await dial(host, null, { path: '/other' })).toContain('404')
+    expect(await connectAndSend(host, null, { origin: 'http://evil.example' })).toContain('403')
+    expect(
+      await connectAndSend(host, null, { host: 'evil.example', origin: 'http://evil.example' }),
+    ).toContain('403')
+    expect(await connectAndSend(host, null, { path: '/other' })).toContain('404')
   })
 })
 
 describe('socket resets', () => {
-  const upgrade = (origin: string, version: number): string =>
+  const upgradeRequest = (origin: string, version: number): string =>
     [
       'GET /ws HTTP/1.1',
       `Host: 127.0.0.1:${host.port}`,
@@ -236,9 +246,9 @@ describe('socket resets', () => {
     ].join('\r\n')
 
   it.each([
-    ['an upgrade with a bad origin', () => upgrade('http://evil.example', 13)],
-    ['an upgrade with a bad version', () => upgrade(`http://127.0.0.1:${host.port}`, 99)],
-    ['an accepted upgrade', () => upgrade(`http://127.0.0.1:${host.port}`, 13)],
+    ['an upgrade with a bad origin', () => upgradeRequest('http://evil.example', 13)],
+    ['an upgrade with a bad version', () => upgradeRequest(`http://127.0.0.1:${host.port}`, 99)],
+    ['an accepted upgrade', () => upgradeRequest(`http://127.0.0.1:${host.port}`, 13)],
     ['a plain request', () => `GET / HTTP/1.1\r\nHost: 127.0.0.1:${host.port}\r\n\r\n`],
   ])('survives a reset during %s', async (_name, buildRequest) => {
     const uncaught: unknown[] = []
@@ -255,7 +265,7 @@ describe('socket resets', () => {
     }
     process.off('uncaughtException', onUncaught)
     expect(uncaught).toEqual([])
-    expect((await get('/')).status).toBe(200)
+    expect((await sendRequest('/')).status).toBe(200)
   })
 })
 

@@ -3,7 +3,7 @@ import { createServer, type IncomingMessage, type ServerResponse } from 'node:ht
 import type { AddressInfo } from 'node:net'
 import type { Duplex } from 'node:stream'
 import { type WebSocket, WebSocketServer } from 'ws'
-import { Connection, type RouterLog } from '#main/platform/ipc/router.ts'
+import { Connection, type ErrorLogger } from '#main/platform/ipc/router.ts'
 import type { Handlers } from '#shared/ipc/index.ts'
 import { serveStaticFile } from '../staticFiles.ts'
 import { Authenticator } from './authenticator.ts'
@@ -14,7 +14,7 @@ export interface ServeOptions {
   readonly rendererDir: string
   /** Use 0 to pick any free port. */
   readonly port: number
-  readonly log: RouterLog
+  readonly log: ErrorLogger
 }
 
 export interface ServeHost {
@@ -22,7 +22,7 @@ export interface ServeHost {
   readonly address: string
   readonly port: number
   /** The number of connected renderers. */
-  readonly connections: number
+  readonly connectionCount: number
   close(): Promise<void>
 }
 
@@ -37,7 +37,7 @@ export async function serve(options: ServeOptions): Promise<ServeHost> {
   await once(server.listen(options.port, '127.0.0.1'), 'listening')
   const port = (server.address() as AddressInfo).port
   const allowedHosts = new Set([`127.0.0.1:${port}`, `localhost:${port}`, `[::1]:${port}`])
-  const sockets = new WebSocketServer({ noServer: true, maxPayload: 1024 * 1024, perMessageDeflate: false })
+  const wsServer = new WebSocketServer({ noServer: true, maxPayload: 1024 * 1024, perMessageDeflate: false })
   const connections = new Set<Connection>()
 
   server.on(
@@ -47,23 +47,23 @@ export async function serve(options: ServeOptions): Promise<ServeHost> {
   server.on('upgrade', (request, socket, head) => {
     // Without an error listener, a reset on a rejected socket would crash the process.
     socket.on('error', () => socket.destroy())
-    const reason = validateUpgrade(request, allowedHosts)
-    if (reason !== null) return rejectUpgrade(socket, reason)
-    sockets.handleUpgrade(request, socket, head, webSocket =>
+    const errorStatus = validateUpgrade(request, allowedHosts)
+    if (errorStatus !== null) return rejectUpgrade(socket, errorStatus)
+    wsServer.handleUpgrade(request, socket, head, webSocket =>
       authenticateSocket(webSocket, authenticator, options, connections),
     )
   })
   return {
     address: `http://127.0.0.1:${port}/#token=${authenticator.token}`,
     port,
-    get connections() {
+    get connectionCount() {
       return connections.size
     },
     close: async () => {
       // Release subscriptions now instead of waiting for each socket's close event.
       for (const connection of connections) connection.close()
-      for (const client of sockets.clients) client.terminate()
-      sockets.close()
+      for (const client of wsServer.clients) client.terminate()
+      wsServer.close()
       server.closeAllConnections()
       await new Promise<void>(resolve => server.close(() => resolve()))
     },
@@ -116,9 +116,9 @@ function authenticateSocket(
   const timer = setTimeout(() => socket.close(unauthorizedCloseCode, 'no first message'), authTimeoutMs)
   socket.once('message', data => {
     clearTimeout(timer)
-    const session = authenticator.authenticate(data.toString())
-    if (session === null) return socket.close(unauthorizedCloseCode, 'no valid token or session key')
-    socket.send(JSON.stringify({ session }))
+    const sessionKey = authenticator.authenticate(data.toString())
+    if (sessionKey === null) return socket.close(unauthorizedCloseCode, 'no valid token or session key')
+    socket.send(JSON.stringify({ session: sessionKey }))
     attachRouter(socket, options, connections)
   })
   socket.on('error', () => socket.terminate())

@@ -4,10 +4,10 @@ export class WindowIndexes {
    * Each slot keeps the ID of the last tab that used it, so a reloaded tab gets the same index. Connections
    * are counted because the new one can open before the old one closes.
    */
-  readonly #slots: { readonly pageId: string; connections: number }[] = []
+  readonly #slots: { readonly tabId: string; connections: number }[] = []
 
-  claim(pageId: string): { readonly index: number; release(): void } {
-    const slot = this.#slots.find(candidate => candidate.pageId === pageId) ?? { pageId, connections: 0 }
+  claim(tabId: string): { readonly index: number; release(): void } {
+    const slot = this.#slots.find(candidate => candidate.tabId === tabId) ?? { tabId, connections: 0 }
     if (!this.#slots.includes(slot)) {
       const freeIndex = this.#slots.findIndex(({ connections }) => connections === 0)
       this.#slots[freeIndex < 0 ? this.#slots.length : freeIndex] = slot

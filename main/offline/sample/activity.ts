@@ -25,8 +25,8 @@ export interface ActivityOptions {
   readonly isManaged?: (uid: string) => boolean
 }
 
-const second = 1000
-const minute = 60 * second
+const secondMs = 1000
+const minuteMs = 60 * secondMs
 
 /**
  * Simulates a live cluster: Lease renewals, a crash-looping Pod, varying load and a rollout every few
@@ -39,28 +39,28 @@ export function startSampleActivity(
 ): SampleActivity {
   const random = seededRandom(seed)
   const timers = new Set<Timer>()
-  const after = (delayMs: number, run: () => void): void => {
+  const runAfter = (delayMs: number, run: () => void): void => {
     const timer = clock.after(delayMs, () => {
       timers.delete(timer)
       run()
     })
     timers.add(timer)
   }
-  const every = (delayMs: number, run: (now: number) => void): void =>
-    after(delayMs, () => {
+  const runEvery = (delayMs: number, run: (now: number) => void): void =>
+    runAfter(delayMs, () => {
       run(clock.now())
-      every(delayMs, run)
+      runEvery(delayMs, run)
     })
   const rollout = new RollingUpdate(store, isManaged)
-  every(10 * second, now => renewNodeLeases(store, now))
-  every(15 * second, () => updateAutoscalerMetrics(store, random))
-  every(15 * second, now => updateMetrics(store, now))
-  every(45 * second, now => recordCrash(store, now))
+  runEvery(10 * secondMs, now => renewNodeLeases(store, now))
+  runEvery(15 * secondMs, () => updateAutoscalerMetrics(store, random))
+  runEvery(15 * secondMs, now => updateMetrics(store, now))
+  runEvery(45 * secondMs, now => recordCrash(store, now))
   const stepRollout = (): void => {
-    const next = rollout.step(clock.now())
-    after(next === 'more' ? 2 * second : 4 * minute, stepRollout)
+    const progress = rollout.step(clock.now())
+    runAfter(progress === 'more' ? 2 * secondMs : 4 * minuteMs, stepRollout)
   }
-  after(25 * second, stepRollout)
+  runAfter(25 * secondMs, stepRollout)
   return {
     stop: () => {
       for (const timer of timers) timer.cancel()

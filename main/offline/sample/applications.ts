@@ -4,7 +4,7 @@ import { printYaml } from '#shared/diff/index.ts'
 import { fieldsOf, type KubeObject, parseApiVersion } from '#shared/kube/index.ts'
 import type { SampleBuilder } from './builder.ts'
 import { base64 } from './certificates.ts'
-import { days, hours, makeObject, toTimestamp } from './objects.ts'
+import { dayMs, hourMs, makeObject, toTimestamp } from './objects.ts'
 import { fraudWorkload } from './payments.ts'
 import { cartWorkload } from './shop.ts'
 import { getRolloutTime, makePodTemplate, selectorOf, type WorkloadOptions } from './workloads.ts'
@@ -21,15 +21,15 @@ export function addApplications(builder: SampleBuilder): void {
   addFluxKustomization(builder)
 }
 
-type Tracking = Pick<KubeObject['metadata'], 'labels' | 'annotations'>
+type TrackingMetadata = Pick<KubeObject['metadata'], 'labels' | 'annotations'>
 
 /** Adds a tool's metadata to objects given as `Kind/name`, and makes the tool their field manager. */
-function adopt(
+function markManaged(
   builder: SampleBuilder,
   namespace: string,
   names: readonly string[],
   manager: string,
-  getTracking: (object: KubeObject) => Tracking,
+  getTracking: (object: KubeObject) => TrackingMetadata,
 ): readonly KubeObject[] {
   return builder.update(
     ({ kind, metadata }) => metadata.namespace === namespace && names.includes(`${kind}/${metadata.name}`),
@@ -59,8 +59,8 @@ function addRelease(
   extraObjects: readonly string[],
   replicaCounts: readonly number[],
 ): void {
-  const { namespace, name, tags, image } = workload
-  const objects = adopt(
+  const { namespace, name, imageTags, image } = workload
+  const objects = markManaged(
     builder,
     namespace,
     [`Deployment/${name}`, `Service/${name}`, ...extraObjects],
@@ -70,10 +70,10 @@ function addRelease(
       annotations: { 'meta.helm.sh/release-name': name, 'meta.helm.sh/release-namespace': namespace },
     }),
   )
-  for (const [index, tag] of tags.entries()) {
+  for (const [index, tag] of imageTags.entries()) {
     const version = index + 1
     const deployedAt = getRolloutTime(builder, workload, index)
-    const status = version === tags.length ? 'deployed' : 'superseded'
+    const status = version === imageTags.length ? 'deployed' : 'superseded'
     const password = storePasswords[index] ?? ''
     const replicas = replicaCounts[index] ?? 1
     const documents = objects.map(object => {
@@ -106,7 +106,7 @@ function addRelease(
   }
 }
 
-interface Values {
+interface ChartValues {
   readonly workload: WorkloadOptions
   readonly tag: string
   readonly replicas: number
@@ -114,15 +114,15 @@ interface Values {
 }
 
 /** Renders a live object as the chart would for one revision. */
-function render(object: KubeObject, { workload, tag, replicas, password }: Values): object {
+function render(object: KubeObject, { workload, tag, replicas, password }: ChartValues): object {
   const { apiVersion, kind, metadata, spec, data } = object
-  const head = { apiVersion, kind, metadata: { name: metadata.name, labels: metadata.labels } }
+  const base = { apiVersion, kind, metadata: { name: metadata.name, labels: metadata.labels } }
   const selector = selectorOf(workload)
-  if (kind === 'Secret') return { ...head, data: { ...fieldsOf(data), STORE_PASSWORD: base64(password) } }
-  if (kind === 'Service') return { ...head, spec: { selector, ports: fieldsOf(spec).ports } }
-  if (kind !== 'Deployment') return { ...head, spec }
+  if (kind === 'Secret') return { ...base, data: { ...fieldsOf(data), STORE_PASSWORD: base64(password) } }
+  if (kind === 'Service') return { ...base, spec: { selector, ports: fieldsOf(spec).ports } }
+  if (kind !== 'Deployment') return { ...base, spec }
   return {
-    ...head,
+    ...base,
     spec: { replicas, selector: { matchLabels: selector }, template: makePodTemplate(workload, tag) },
   }
 }
@@ -130,12 +130,18 @@ function render(object: KubeObject, { workload, tag, replicas, password }: Value
 function addArgoApplication(builder: SampleBuilder): void {
   const [namespace, name] = ['payments', 'gateway']
   const names = ['Deployment/gateway', 'Service/gateway', 'Ingress/gateway', 'Certificate/gateway-tls']
-  const objects = adopt(builder, namespace, names, 'argocd-controller', ({ apiVersion, kind, metadata }) => ({
-    annotations: {
-      'argocd.argoproj.io/tracking-id': `${name}:${parseApiVersion(apiVersion).group}/${kind}:${namespace}/${metadata.name}`,
-    },
-  }))
-  const createdAt = builder.ago(300 * days)
+  const objects = markManaged(
+    builder,
+    namespace,
+    names,
+    'argocd-controller',
+    ({ apiVersion, kind, metadata }) => ({
+      annotations: {
+        'argocd.argoproj.io/tracking-id': `${name}:${parseApiVersion(apiVersion).group}/${kind}:${namespace}/${metadata.name}`,
+      },
+    }),
+  )
+  const createdAt = builder.ago(300 * dayMs)
   const application = makeObject('Application', 'platform', name, createdAt, {
     generation: 1,
     spec: {
@@ -162,7 +168,7 @@ function addArgoApplication(builder: SampleBuilder): void {
 function addFluxKustomization(builder: SampleBuilder): void {
   const [namespace, name] = ['shop', 'search']
   const names = ['StatefulSet/search', 'Service/search', 'NetworkPolicy/search-from-catalog']
-  const objects = adopt(builder, namespace, names, 'kustomize-controller', () => ({
+  const objects = markManaged(builder, namespace, names, 'kustomize-controller', () => ({
     labels: { 'kustomize.toolkit.fluxcd.io/name': name, 'kustomize.toolkit.fluxcd.io/namespace': 'platform' },
   }))
   const entries = objects.map(({ apiVersion, kind, metadata }) => {
@@ -175,9 +181,9 @@ function addFluxKustomization(builder: SampleBuilder): void {
     status: 'True',
     reason: 'ReconciliationSucceeded',
     message: `Applied revision: ${revision}`,
-    lastTransitionTime: toTimestamp(builder.ago(2 * hours)),
+    lastTransitionTime: toTimestamp(builder.ago(2 * hourMs)),
   }
-  const createdAt = builder.ago(120 * days)
+  const createdAt = builder.ago(120 * dayMs)
   const kustomization = makeObject('Kustomization', 'platform', name, createdAt, {
     generation: 1,
     spec: {

@@ -1,22 +1,22 @@
 import type { KubeObject } from '#shared/kube/index.ts'
 import type { SampleBuilder } from './builder.ts'
 import { makeEvent } from './events.ts'
-import { minutes, toTimestamp } from './objects.ts'
+import { minuteMs, toTimestamp } from './objects.ts'
 import { podName } from './pods.ts'
 import {
   makeDeployment,
   makePodTemplate,
-  makeReplica,
+  makeReplicaPod,
   makeReplicaSet,
   type WorkloadOptions,
 } from './workloads.ts'
 
 interface BlockedRollout {
-  readonly tag: string
+  readonly imageTag: string
   /** Labels added by the rollout. */
   readonly labels: Readonly<Record<string, string>>
   /** Time since the rollout started. */
-  readonly age: number
+  readonly ageMs: number
   /** Returns the API server's error for a rejected Pod. */
   readonly getError: (pod: string) => string
 }
@@ -25,17 +25,17 @@ interface BlockedRollout {
 export function addBlockedRollout(
   builder: SampleBuilder,
   workload: WorkloadOptions,
-  blocked: BlockedRollout,
+  rollout: BlockedRollout,
 ): void {
-  const { age, labels, getError } = blocked
-  const startedAt = builder.ago(age)
+  const { ageMs, labels, getError } = rollout
+  const startedAt = builder.ago(ageMs)
   const updatedWorkload: WorkloadOptions = {
     ...workload,
-    tags: [...workload.tags, blocked.tag],
+    imageTags: [...workload.imageTags, rollout.imageTag],
     labels: { ...workload.labels, ...labels },
   }
   const deployment = makeDeployment(builder, workload)
-  const newTagIndex = workload.tags.length
+  const newTagIndex = workload.imageTags.length
   const newReplicaSet = makeReplicaSet(builder, deployment, updatedWorkload, newTagIndex, true)
   const message = getError(podName(newReplicaSet, 0))
   builder.add(
@@ -45,12 +45,12 @@ export function addBlockedRollout(
       replicaSetName: newReplicaSet.metadata.name,
     }),
   )
-  for (const [tagIndex] of workload.tags.entries()) {
+  for (const [tagIndex] of workload.imageTags.entries()) {
     const isCurrent = tagIndex === newTagIndex - 1
     const replicaSet = makeReplicaSet(builder, deployment, workload, tagIndex, isCurrent)
     builder.add(replicaSet)
     for (let podIndex = 0; isCurrent && podIndex < workload.replicas; podIndex++)
-      builder.add(makeReplica(builder, replicaSet, workload, podIndex))
+      builder.add(makeReplicaPod(builder, replicaSet, workload, podIndex))
   }
   const blockedReplicaSet = {
     ...newReplicaSet,
@@ -86,12 +86,12 @@ function withStalledRollout(
   { startedAt, message, replicaSetName }: StalledRollout,
 ): KubeObject {
   const { metadata, spec, status } = deployment
-  const revision = { 'deployment.kubernetes.io/revision': String(updatedWorkload.tags.length) }
+  const revision = { 'deployment.kubernetes.io/revision': String(updatedWorkload.imageTags.length) }
   const condition = (type: string, isTrue: boolean, reason: string, text: string): object => ({
     type,
     status: isTrue ? 'True' : 'False',
-    lastUpdateTime: toTimestamp(startedAt + 10 * minutes),
-    lastTransitionTime: toTimestamp(startedAt + 10 * minutes),
+    lastUpdateTime: toTimestamp(startedAt + 10 * minuteMs),
+    lastTransitionTime: toTimestamp(startedAt + 10 * minuteMs),
     reason,
     message: text,
   })
@@ -132,7 +132,7 @@ function makeFailedCreateEvent(
     message: `Error creating: ${message}`,
     component: 'replicaset-controller',
     firstSeen: startedAt,
-    lastSeen: now - 2 * minutes,
+    lastSeen: now - 2 * minuteMs,
     count: 14,
   })
 }

@@ -5,7 +5,7 @@ import { SampleBuilder } from './builder.ts'
 import { addCrds } from './crds.ts'
 import { addEnginePolicies } from './enginePolicies.ts'
 import { addFlowControl } from './flowControl.ts'
-import { addFoundation } from './foundation.ts'
+import { addBaseObjects } from './foundation.ts'
 import { addIncidents } from './incidents.ts'
 import { getStoredResource } from './kinds.ts'
 import { addMutatingPolicies } from './mutatingPolicies.ts'
@@ -20,7 +20,7 @@ import { addWebhooks } from './webhooks.ts'
 /** All objects of the sample cluster as they are at `now` (milliseconds since the epoch). */
 export function sampleObjects(now: number): readonly KubeObject[] {
   const builder = new SampleBuilder(now)
-  addFoundation(builder)
+  addBaseObjects(builder)
   addCrds(builder)
   addPlatform(builder)
   addShop(builder)

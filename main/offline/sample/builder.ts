@@ -1,5 +1,5 @@
 import type { KubeObject } from '#shared/kube/index.ts'
-import { type Managers, withManagedFields } from './managedFields.ts'
+import { type ManagerOptions, withDefaultManagers } from './managedFields.ts'
 import { makeObject, stableSuffix } from './objects.ts'
 
 export const nodeNames = ['mill-a1', 'mill-a2', 'mill-b1'] as const
@@ -11,7 +11,7 @@ export class SampleBuilder {
   /** Epoch milliseconds, rounded down to a whole second. */
   readonly now: number
   readonly #objects: KubeObject[] = []
-  readonly #podsOnNode = new Map<string, number>()
+  readonly #lastOctetByNode = new Map<string, number>()
   #nextNode = 0
 
   constructor(now: number) {
@@ -23,8 +23,8 @@ export class SampleBuilder {
   }
 
   /** Adds an object with typical managedFields. */
-  apply(object: KubeObject, managers?: Managers): void {
-    this.add(withManagedFields(object, managers))
+  apply(object: KubeObject, managers?: ManagerOptions): void {
+    this.add(withDefaultManagers(object, managers))
   }
 
   /** Adds a new object that Argo CD manages. */
@@ -35,11 +35,11 @@ export class SampleBuilder {
   /** Replaces the matching objects, and returns the new ones. */
   update(
     matches: (object: KubeObject) => boolean,
-    change: (object: KubeObject) => KubeObject,
+    transform: (object: KubeObject) => KubeObject,
   ): readonly KubeObject[] {
     return this.#objects.flatMap((object, index) => {
       if (!matches(object)) return []
-      const changed = change(object)
+      const changed = transform(object)
       this.#objects[index] = changed
       return [changed]
     })
@@ -49,7 +49,7 @@ export class SampleBuilder {
     return this.#objects
   }
 
-  pods(namespace: string, labels: Readonly<Record<string, string>>): readonly KubeObject[] {
+  findPods(namespace: string, labels: Readonly<Record<string, string>>): readonly KubeObject[] {
     return this.#objects.filter(
       ({ kind, metadata }) =>
         kind === 'Pod' &&
@@ -59,8 +59,8 @@ export class SampleBuilder {
   }
 
   /** Returns a time in epoch milliseconds. */
-  ago(age: number): number {
-    return this.now - age
+  ago(ageMs: number): number {
+    return this.now - ageMs
   }
 
   allocateNode(): string {
@@ -68,8 +68,8 @@ export class SampleBuilder {
   }
 
   allocatePodIp(node: string): string {
-    const lastOctet = (this.#podsOnNode.get(node) ?? 10) + 1
-    this.#podsOnNode.set(node, lastOctet)
+    const lastOctet = (this.#lastOctetByNode.get(node) ?? 10) + 1
+    this.#lastOctetByNode.set(node, lastOctet)
     return `10.42.${nodeNames.indexOf(node as (typeof nodeNames)[number]) + 1}.${lastOctet}`
   }
 }

@@ -18,11 +18,11 @@ function encodeLength(length: number): Buffer {
 }
 
 const sequence = (...parts: readonly Uint8Array[]): Buffer => derElement(0x30, ...parts)
-const set = (...parts: readonly Uint8Array[]): Buffer => derElement(0x31, ...parts)
-const octets = (content: Uint8Array): Buffer => derElement(0x04, content)
-const utf8 = (text: string): Buffer => derElement(0x0c, Buffer.from(text))
+const derSet = (...parts: readonly Uint8Array[]): Buffer => derElement(0x31, ...parts)
+const octetString = (content: Uint8Array): Buffer => derElement(0x04, content)
+const utf8String = (text: string): Buffer => derElement(0x0c, Buffer.from(text))
 const derTrue = Buffer.from([0x01, 0x01, 0xff])
-const bits = (content: Uint8Array, unusedBits = 0): Buffer =>
+const bitString = (content: Uint8Array, unusedBits = 0): Buffer =>
   derElement(0x03, Buffer.from([unusedBits]), content)
 
 /** An object identifier, from its DER content in hex (RFC 5280, RFC 8410). */
@@ -45,8 +45,8 @@ function encodeTime(epochMs: number): Buffer {
 }
 
 function distinguishedName(name: string): Buffer {
-  const part = (type: Buffer, value: string): Buffer => set(sequence(type, utf8(value)))
-  return sequence(part(organization, 'Lanternfish Trading'), part(commonName, name))
+  const attribute = (type: Buffer, value: string): Buffer => derSet(sequence(type, utf8String(value)))
+  return sequence(attribute(organization, 'Lanternfish Trading'), attribute(commonName, name))
 }
 
 function derivePrivateKey(name: string): KeyObject {
@@ -55,7 +55,7 @@ function derivePrivateKey(name: string): KeyObject {
   return createPrivateKey({ key: Buffer.concat([pkcs8Header, seed]), format: 'der', type: 'pkcs8' })
 }
 
-export interface CertificateRequest {
+export interface CertificateOptions {
   readonly name: string
   /** The signing CA. If it equals `name`, the certificate is a self-signed CA. */
   readonly issuer: string
@@ -66,27 +66,27 @@ export interface CertificateRequest {
   readonly dnsNames?: readonly string[]
 }
 
-function encodeExtensions({ name, issuer, dnsNames = [] }: CertificateRequest): Buffer {
+function encodeExtensions({ name, issuer, dnsNames = [] }: CertificateOptions): Buffer {
   const entries =
     name === issuer
       ? [
-          sequence(basicConstraints, derTrue, octets(sequence(derTrue))),
-          sequence(keyUsage, derTrue, octets(bits(Buffer.from([0x06]), 1))), // keyCertSign, cRLSign
+          sequence(basicConstraints, derTrue, octetString(sequence(derTrue))),
+          sequence(keyUsage, derTrue, octetString(bitString(Buffer.from([0x06]), 1))), // keyCertSign, cRLSign
         ]
       : [
-          sequence(keyUsage, derTrue, octets(bits(Buffer.from([0x80]), 7))), // digitalSignature
-          sequence(extendedKeyUsage, octets(sequence(serverAuth))),
+          sequence(keyUsage, derTrue, octetString(bitString(Buffer.from([0x80]), 7))), // digitalSignature
+          sequence(extendedKeyUsage, octetString(sequence(serverAuth))),
           sequence(
             subjectAltName,
-            octets(sequence(...dnsNames.map(dns => derElement(0x82, Buffer.from(dns))))),
+            octetString(sequence(...dnsNames.map(dns => derElement(0x82, Buffer.from(dns))))),
           ),
         ]
   return derElement(0xa3, sequence(...entries))
 }
 
 /** Returns a PEM-encoded certificate. */
-export function createCertificate(request: CertificateRequest): string {
-  const { name, issuer, notBefore, notAfter } = request
+export function createCertificate(options: CertificateOptions): string {
+  const { name, issuer, notBefore, notAfter } = options
   const publicKey = createPublicKey(derivePrivateKey(name)).export({ format: 'der', type: 'spki' })
   const serial = createHash('sha256').update(`${name}|${issuer}|${notBefore}`).digest().subarray(0, 16)
   serial[0] = ((serial[0] ?? 0) & 0x7f) | 0x40 // Positive, with no leading zero byte.
@@ -98,10 +98,10 @@ export function createCertificate(request: CertificateRequest): string {
     sequence(encodeTime(notBefore), encodeTime(notAfter)),
     distinguishedName(name),
     publicKey,
-    encodeExtensions(request),
+    encodeExtensions(options),
   )
   const signature = sign(null, tbsCertificate, derivePrivateKey(issuer))
-  return toPem('CERTIFICATE', sequence(tbsCertificate, ed25519, bits(signature)))
+  return toPem('CERTIFICATE', sequence(tbsCertificate, ed25519, bitString(signature)))
 }
 
 /** Returns the PEM-encoded private key for `createCertificate({ name })`. */

@@ -1,6 +1,6 @@
 import type { KubeObject } from '#shared/kube/index.ts'
 import type { SampleBuilder } from './builder.ts'
-import { days, makeObject, minutes, toTimestamp } from './objects.ts'
+import { dayMs, makeObject, minuteMs, toTimestamp } from './objects.ts'
 
 interface CrdOptions {
   readonly group: string
@@ -25,9 +25,9 @@ export function addCrds(builder: SampleBuilder): void {
   addCertificate(builder, 'payments', 'gateway-tls', 'pay.lanternfish.example', 41)
 }
 
-const text = { type: 'string' }
-const dateTime = { type: 'string', format: 'date-time' }
-const integer = { type: 'integer', format: 'int32' }
+const stringSchema = { type: 'string' }
+const dateTimeSchema = { type: 'string', format: 'date-time' }
+const int32Schema = { type: 'integer', format: 'int32' }
 
 const replicaLimits: CrdOptions = {
   group: 'policy.lanternfish.example',
@@ -48,9 +48,9 @@ const replicaLimits: CrdOptions = {
     type: 'object',
     required: ['maxReplicas'],
     properties: {
-      maxReplicas: { ...integer, minimum: 1 },
-      minReplicas: { ...integer, minimum: 0 },
-      exempt: { type: 'array', items: text },
+      maxReplicas: { ...int32Schema, minimum: 1 },
+      minReplicas: { ...int32Schema, minimum: 0 },
+      exempt: { type: 'array', items: stringSchema },
     },
     'x-kubernetes-validations': [
       {
@@ -76,28 +76,34 @@ const certificates: CrdOptions = {
     type: 'object',
     required: ['secretName', 'issuerRef'],
     properties: {
-      secretName: text,
-      dnsNames: { type: 'array', items: text },
-      issuerRef: { type: 'object', properties: { name: text, kind: text } },
+      secretName: stringSchema,
+      dnsNames: { type: 'array', items: stringSchema },
+      issuerRef: { type: 'object', properties: { name: stringSchema, kind: stringSchema } },
     },
   },
   status: {
     type: 'object',
     properties: {
-      notAfter: dateTime,
-      renewalTime: dateTime,
+      notAfter: dateTimeSchema,
+      renewalTime: dateTimeSchema,
       conditions: {
         type: 'array',
         items: {
           type: 'object',
-          properties: { type: text, status: text, reason: text, message: text, lastTransitionTime: dateTime },
+          properties: {
+            type: stringSchema,
+            status: stringSchema,
+            reason: stringSchema,
+            message: stringSchema,
+            lastTransitionTime: dateTimeSchema,
+          },
         },
       },
     },
   },
 }
 
-export const anyObject = { type: 'object', 'x-kubernetes-preserve-unknown-fields': true }
+export const anyObjectSchema = { type: 'object', 'x-kubernetes-preserve-unknown-fields': true }
 
 const applications: CrdOptions = {
   group: 'argoproj.io',
@@ -109,8 +115,8 @@ const applications: CrdOptions = {
     { name: 'Sync Status', type: 'string', jsonPath: '.status.sync.status' },
     { name: 'Health Status', type: 'string', jsonPath: '.status.health.status' },
   ],
-  spec: anyObject,
-  status: anyObject,
+  spec: anyObjectSchema,
+  status: anyObjectSchema,
 }
 
 const kustomizations: CrdOptions = {
@@ -123,21 +129,21 @@ const kustomizations: CrdOptions = {
     { name: 'Ready', type: 'string', jsonPath: '.status.conditions[?(@.type=="Ready")].status' },
     { name: 'Status', type: 'string', jsonPath: '.status.conditions[?(@.type=="Ready")].message' },
   ],
-  spec: anyObject,
-  status: anyObject,
+  spec: anyObjectSchema,
+  status: anyObjectSchema,
 }
 
 export function addCrd(builder: SampleBuilder, options: CrdOptions): void {
   const { group, version = 'v1', plural, kind, shortNames, scope = 'Namespaced' } = options
   const { columns, spec, status, hasOtherFields } = options
-  const createdAt = builder.ago(340 * days)
+  const createdAt = builder.ago(340 * dayMs)
   const names = { plural, singular: kind.toLowerCase(), kind, listKind: `${kind}List`, shortNames }
   const schema = {
     openAPIV3Schema: {
-      ...(hasOtherFields ? anyObject : { type: 'object' }),
+      ...(hasOtherFields ? anyObjectSchema : { type: 'object' }),
       properties: {
-        apiVersion: text,
-        kind: text,
+        apiVersion: stringSchema,
+        kind: stringSchema,
         metadata: { type: 'object' },
         spec,
         ...(status === undefined ? {} : { status }),
@@ -183,7 +189,7 @@ export function addCrd(builder: SampleBuilder, options: CrdOptions): void {
 }
 
 function addReplicaLimit(builder: SampleBuilder, namespace: string, name: string, spec: object): void {
-  const createdAt = builder.ago(95 * days)
+  const createdAt = builder.ago(95 * dayMs)
   builder.create('ReplicaLimit', namespace, name, createdAt, {
     labels: { team: namespace },
     generation: 1,
@@ -198,8 +204,8 @@ function addCertificate(
   host: string,
   daysLeft: number,
 ): void {
-  const createdAt = builder.ago(210 * days)
-  const issuedAt = builder.ago((90 - daysLeft) * days)
+  const createdAt = builder.ago(210 * dayMs)
+  const issuedAt = builder.ago((90 - daysLeft) * dayMs)
   const object: KubeObject = makeObject('Certificate', namespace, name, createdAt, {
     labels: { team: namespace },
     generation: 1,
@@ -209,18 +215,21 @@ function addCertificate(
       issuerRef: { name: 'lanternfish-public', kind: 'ClusterIssuer' },
     },
     status: {
-      notAfter: toTimestamp(builder.now + daysLeft * days),
-      renewalTime: toTimestamp(builder.now + (daysLeft - 30) * days),
+      notAfter: toTimestamp(builder.now + daysLeft * dayMs),
+      renewalTime: toTimestamp(builder.now + (daysLeft - 30) * dayMs),
       conditions: [
         {
           type: 'Ready',
           status: 'True',
           reason: 'Ready',
           message: 'Certificate is up to date and has not expired',
-          lastTransitionTime: toTimestamp(issuedAt + minutes),
+          lastTransitionTime: toTimestamp(issuedAt + minuteMs),
         },
       ],
     },
   })
-  builder.apply(object, { controller: 'cert-manager-certificates-readiness', statusTime: issuedAt + minutes })
+  builder.apply(object, {
+    controller: 'cert-manager-certificates-readiness',
+    statusTime: issuedAt + minuteMs,
+  })
 }

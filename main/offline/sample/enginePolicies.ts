@@ -5,7 +5,7 @@
 import type { KubeObject } from '#shared/kube/index.ts'
 import { registry, type SampleBuilder } from './builder.ts'
 import type { SampleKindName } from './kinds.ts'
-import { days, makeObject, minutes, type ObjectFields, toTimestamp } from './objects.ts'
+import { dayMs, makeObject, minuteMs, type ObjectFields, toTimestamp } from './objects.ts'
 import { labsSelector } from './policyEngines.ts'
 import { addDeployment } from './workloads.ts'
 
@@ -23,7 +23,7 @@ const operations = ['CREATE', 'UPDATE']
 type AddObject = (kind: SampleKindName, namespace: string, name: string, content: ObjectFields) => KubeObject
 
 export function addEnginePolicies(builder: SampleBuilder): void {
-  const created = builder.ago(30 * days)
+  const created = builder.ago(30 * dayMs)
   const add: AddObject = (kind, namespace, name, content) => {
     const object = makeObject(kind, namespace, name, created, { generation: 1, ...content })
     builder.apply(object, { controller: 'policy-controller' })
@@ -35,20 +35,20 @@ export function addEnginePolicies(builder: SampleBuilder): void {
       namespace: 'labs',
       team: 'labs',
       name,
-      age: 60 * days,
+      ageMs: 60 * dayMs,
       image,
-      tags: ['2.1.0'],
+      imageTags: ['2.1.0'],
       replicas: 0,
       container: { name },
     })
   const notebook = addLabsDeployment('notebook', notebookImage)
   const oldReport = addLabsDeployment('old-report', `${registry}/labs/old-report`)
-  const datasets = makeObject('ConfigMap', 'labs', 'datasets', builder.ago(60 * days), {
+  const datasets = makeObject('ConfigMap', 'labs', 'datasets', builder.ago(60 * dayMs), {
     data: { orders: 's3://labs/orders' },
   })
-  builder.apply(datasets, { time: builder.ago(60 * days) })
+  builder.apply(datasets, { time: builder.ago(60 * dayMs) })
   addKyvernoPolicies(add, toTimestamp(created))
-  addGatekeeperPolicies(add, toTimestamp(builder.ago(1 * minutes)))
+  addGatekeeperPolicies(add, toTimestamp(builder.ago(1 * minuteMs)))
   const ownerPolicy = { policy: 'require-owner', source: 'KyvernoValidatingPolicy' }
   addReport(builder, notebook, { ...ownerPolicy, result: 'fail', message: engineMessages.owner })
   addReport(builder, oldReport, {
@@ -97,7 +97,7 @@ function addKyvernoPolicies(add: AddObject, lastTransitionTime: string): void {
       matchConditions: [{ name: 'old-report', expression: "object.metadata.name.startsWith('old-report')" }],
     },
   })
-  addGeneratedMutation(add, makeMatchConstraints('apps', 'deployments'), status)
+  addMutatingPolicy(add, makeMatchConstraints('apps', 'deployments'), status)
   add('ClusterPolicy', '', 'require-data-class', {
     spec: {
       rules: [
@@ -117,7 +117,7 @@ function addKyvernoPolicies(add: AddObject, lastTransitionTime: string): void {
 }
 
 /** A MutatingPolicy that Kyverno runs as a MutatingAdmissionPolicy, not through its webhook. */
-function addGeneratedMutation(add: AddObject, match: object, status: object): void {
+function addMutatingPolicy(add: AddObject, match: object, status: object): void {
   const expression = "Object{metadata: Object.metadata{labels: {'cost-center': 'research'}}}"
   const spec = {
     matchConstraints: { ...match, matchPolicy: 'Equivalent', objectSelector: {} },
@@ -160,9 +160,9 @@ function addGatekeeperPolicies(add: AddObject, auditTimestamp: string): void {
     kind: SampleKindName,
     name: string,
     spec: { readonly enforcementAction: string; readonly parameters: object },
-    messages: Readonly<Record<string, string>>,
+    messagesByDeployment: Readonly<Record<string, string>>,
   ): void => {
-    const violations = Object.entries(messages).map(([deployment, message]) => ({
+    const violations = Object.entries(messagesByDeployment).map(([deployment, message]) => ({
       enforcementAction: spec.enforcementAction,
       group: 'apps',
       version: 'v1',
@@ -212,13 +212,13 @@ function addGatekeeperPolicies(add: AddObject, auditTimestamp: string): void {
 /** Kyverno writes one report per object, named after the object's UID. */
 function addReport(
   builder: SampleBuilder,
-  subject: KubeObject,
+  object: KubeObject,
   result: Readonly<Record<string, string>>,
 ): void {
-  const { apiVersion, kind, metadata } = subject
+  const { apiVersion, kind, metadata } = object
   const { name, namespace = '', uid = '' } = metadata
-  const scannedAt = builder.ago(20 * minutes)
-  const report = makeObject('PolicyReport', namespace, uid, builder.ago(30 * days), {
+  const scannedAt = builder.ago(20 * minuteMs)
+  const report = makeObject('PolicyReport', namespace, uid, builder.ago(30 * dayMs), {
     labels: { 'app.kubernetes.io/managed-by': 'kyverno' },
     scope: { apiVersion, kind, namespace, name, uid },
     results: [{ ...result, scored: true, timestamp: { seconds: scannedAt / 1000, nanos: 0 } }],

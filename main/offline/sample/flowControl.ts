@@ -1,23 +1,23 @@
 import type { SampleBuilder } from './builder.ts'
-import { days, makeObject, toTimestamp } from './objects.ts'
+import { dayMs, makeObject, toTimestamp } from './objects.ts'
 
-const group = (name: string) => ({ kind: 'Group', group: { name } })
-const user = (name: string) => ({ kind: 'User', user: { name } })
+const groupSubject = (name: string) => ({ kind: 'Group', group: { name } })
+const userSubject = (name: string) => ({ kind: 'User', user: { name } })
 const serviceAccounts = (namespace: string) => ({
   kind: 'ServiceAccount',
   serviceAccount: { namespace, name: '*' },
 })
-const allUsers = [group('system:authenticated'), group('system:unauthenticated')]
+const allUsers = [groupSubject('system:authenticated'), groupSubject('system:unauthenticated')]
 
-const resources = (verbs: readonly string[], apiGroup: string, resource: string) => ({
+const matchResources = (verbs: readonly string[], apiGroup: string, resource: string) => ({
   resourceRules: [
     { verbs, apiGroups: [apiGroup], resources: [resource], clusterScope: true, namespaces: ['*'] },
   ],
 })
-const urls = (verb: string, ...nonResourceURLs: readonly string[]) => ({
+const matchUrls = (verb: string, ...nonResourceURLs: readonly string[]) => ({
   nonResourceRules: [{ verbs: [verb], nonResourceURLs }],
 })
-const allRequests = { ...resources(['*'], '*', '*'), ...urls('*', '*') }
+const allRequests = { ...matchResources(['*'], '*', '*'), ...matchUrls('*', '*') }
 
 const makeLimitedLevel = (nominalConcurrencyShares: number, lendablePercent: number, queues: number) => ({
   type: 'Limited',
@@ -42,9 +42,9 @@ const priorityLevels = {
 }
 
 const controlPlaneSubjects = [
-  group('system:nodes'),
-  user('system:kube-scheduler'),
-  user('system:kube-controller-manager'),
+  groupSubject('system:nodes'),
+  userSubject('system:kube-scheduler'),
+  userSubject('system:kube-controller-manager'),
 ]
 
 /** Name, precedence, priority level, subjects and requests. */
@@ -55,8 +55,8 @@ const flowSchemas: readonly (readonly [
   readonly object[],
   object,
 ])[] = [
-  ['exempt', 1, 'exempt', [group('system:masters')], allRequests],
-  ['health-checks', 10, 'exempt', allUsers, urls('get', '/healthz', '/livez', '/readyz')],
+  ['exempt', 1, 'exempt', [groupSubject('system:masters')], allRequests],
+  ['health-checks', 10, 'exempt', allUsers, matchUrls('get', '/healthz', '/livez', '/readyz')],
   [
     'control-plane',
     400,
@@ -65,15 +65,21 @@ const flowSchemas: readonly (readonly [
     allRequests,
   ],
   ['admission-backends', 1500, 'admission-backends', [serviceAccounts('platform')], allRequests],
-  ['event-lists', 7000, 'bulk-reads', [group('system:serviceaccounts')], resources(['list'], '', 'events')],
-  ['workloads', 8000, 'workloads', [group('system:serviceaccounts')], allRequests],
-  ['interactive', 9500, 'interactive', [group('system:authenticated')], allRequests],
+  [
+    'event-lists',
+    7000,
+    'bulk-reads',
+    [groupSubject('system:serviceaccounts')],
+    matchResources(['list'], '', 'events'),
+  ],
+  ['workloads', 8000, 'workloads', [groupSubject('system:serviceaccounts')], allRequests],
+  ['interactive', 9500, 'interactive', [groupSubject('system:authenticated')], allRequests],
   ['catch-all', 10_000, 'catch-all', allUsers, allRequests],
 ]
 
 /** FlowSchemas and priority levels. Every cluster has `exempt` and `catch-all`. */
 export function addFlowControl(builder: SampleBuilder): void {
-  const created = builder.ago(90 * days)
+  const created = builder.ago(90 * dayMs)
   const add = (kind: 'FlowSchema' | 'PriorityLevelConfiguration', name: string, content: object): void => {
     const manager = ['exempt', 'catch-all'].includes(name) ? 'kube-apiserver' : 'argocd-controller'
     builder.apply(makeObject(kind, '', name, created, { generation: 1, ...content }), { manager })

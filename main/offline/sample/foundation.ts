@@ -1,12 +1,12 @@
 import { getNodeIp, nodeNames, type SampleBuilder } from './builder.ts'
-import { withManagedFields } from './managedFields.ts'
+import { withDefaultManagers } from './managedFields.ts'
 import { addService } from './networking.ts'
-import { days, hours, makeObject, minutes, toTimestamp } from './objects.ts'
+import { dayMs, hourMs, makeObject, minuteMs, toTimestamp } from './objects.ts'
 import { addDaemonSet } from './stateful.ts'
 import { addDeployment, selectorOf } from './workloads.ts'
 
 /** Adds namespaces, nodes, storage classes and the standard kube-system workloads. */
-export function addFoundation(builder: SampleBuilder): void {
+export function addBaseObjects(builder: SampleBuilder): void {
   addNamespaces(builder)
   for (const node of nodeNames) addNode(builder, node)
   addStorageClasses(builder)
@@ -27,40 +27,40 @@ function addNamespaces(builder: SampleBuilder): void {
     ['payments', 'payments', 'restricted'],
   ]
   for (const [name, team, podSecurityLevel] of namespaces) {
-    const created = builder.ago((team === '' ? 412 : 398) * days)
+    const createdAt = builder.ago((team === '' ? 412 : 398) * dayMs)
     const labels = {
       'kubernetes.io/metadata.name': name,
       ...(team === ''
         ? {}
         : { team, environment: 'production', 'pod-security.kubernetes.io/enforce': podSecurityLevel }),
     }
-    const object = makeObject('Namespace', '', name, created, {
+    const object = makeObject('Namespace', '', name, createdAt, {
       labels,
       ...(team === '' ? {} : { annotations: { 'lanternfish.example/owner': `${team}@lanternfish.example` } }),
       spec: { finalizers: ['kubernetes'] },
       status: { phase: 'Active' },
     })
     builder.apply(object, { manager: team === '' ? 'kube-apiserver' : 'argocd-controller' })
-    const serviceAccount = makeObject('ServiceAccount', name, 'default', created + 1000)
+    const serviceAccount = makeObject('ServiceAccount', name, 'default', createdAt + 1000)
     builder.add(serviceAccount)
   }
   const quota = {
     hard: { pods: '60', 'requests.cpu': '12', 'requests.memory': '24Gi', 'limits.memory': '48Gi' },
     used: { pods: '9', 'requests.cpu': '1450m', 'requests.memory': '2560Mi', 'limits.memory': '4Gi' },
   }
-  const object = makeObject('ResourceQuota', 'payments', 'team-quota', builder.ago(398 * days), {
+  const object = makeObject('ResourceQuota', 'payments', 'team-quota', builder.ago(398 * dayMs), {
     spec: { hard: quota.hard },
     status: quota,
   })
-  builder.apply(object, { controller: 'kube-controller-manager', statusTime: builder.ago(3 * hours) })
+  builder.apply(object, { controller: 'kube-controller-manager', statusTime: builder.ago(3 * hourMs) })
 }
 
-function makeNodeConditions(builder: SampleBuilder, created: number): readonly object[] {
+function makeNodeConditions(builder: SampleBuilder, createdAt: number): readonly object[] {
   const condition = (type: string, status: string, reason: string, message: string): object => ({
     type,
     status,
-    lastHeartbeatTime: toTimestamp(builder.ago(2 * minutes)),
-    lastTransitionTime: toTimestamp(created + minutes),
+    lastHeartbeatTime: toTimestamp(builder.ago(2 * minuteMs)),
+    lastTransitionTime: toTimestamp(createdAt + minuteMs),
     reason,
     message,
   })
@@ -78,7 +78,7 @@ function makeNodeConditions(builder: SampleBuilder, created: number): readonly o
 }
 
 function addNode(builder: SampleBuilder, name: string): void {
-  const created = builder.ago((name === 'mill-b1' ? 96 : 412) * days)
+  const createdAt = builder.ago((name === 'mill-b1' ? 96 : 412) * dayMs)
   const zone = name.includes('-a') ? 'lisbon-a' : 'lisbon-b'
   const capacity = { cpu: '8', memory: '32780Mi', pods: '110', 'ephemeral-storage': '203056560Ki' }
   const status = {
@@ -88,7 +88,7 @@ function addNode(builder: SampleBuilder, name: string): void {
     ],
     capacity,
     allocatable: { ...capacity, cpu: '7800m', memory: '31200Mi' },
-    conditions: makeNodeConditions(builder, created),
+    conditions: makeNodeConditions(builder, createdAt),
     daemonEndpoints: { kubeletEndpoint: { Port: 10250 } },
     nodeInfo: {
       architecture: 'amd64',
@@ -118,23 +118,23 @@ function addNode(builder: SampleBuilder, name: string): void {
     name === 'mill-b1'
       ? { taints: [{ key: 'maintenance', value: 'planned', effect: 'PreferNoSchedule' }] }
       : {}
-  const node = makeObject('Node', '', name, created, {
+  const node = makeObject('Node', '', name, createdAt, {
     labels,
     spec: { podCIDR, podCIDRs: [podCIDR], ...taints },
     status,
   })
-  builder.apply(node, { manager: 'kubelet', controller: 'kubelet', statusTime: builder.ago(2 * minutes) })
-  builder.add(makeNodeLease(builder.now, node.metadata.name, created, node.metadata.uid ?? ''))
+  builder.apply(node, { manager: 'kubelet', controller: 'kubelet', statusTime: builder.ago(2 * minuteMs) })
+  builder.add(makeNodeLease(builder.now, node.metadata.name, createdAt, node.metadata.uid ?? ''))
 }
 
 /** Creates a node's heartbeat Lease, renewed at `now`. */
 function makeNodeLease(
   now: number,
   name: string,
-  created: number,
+  createdAt: number,
   uid: string,
 ): ReturnType<typeof makeObject> {
-  const lease = makeObject('Lease', 'kube-node-lease', name, created, {
+  const lease = makeObject('Lease', 'kube-node-lease', name, createdAt, {
     spec: {
       holderIdentity: name,
       leaseDurationSeconds: 40,
@@ -145,21 +145,21 @@ function makeNodeLease(
     ...lease,
     metadata: { ...lease.metadata, ownerReferences: [{ apiVersion: 'v1', kind: 'Node', name, uid }] },
   }
-  return withManagedFields(leaseWithOwner, { manager: 'kubelet', time: now })
+  return withDefaultManagers(leaseWithOwner, { manager: 'kubelet', time: now })
 }
 
 function addStorageClasses(builder: SampleBuilder): void {
-  const created = builder.ago(410 * days)
-  for (const [name, policy] of [
+  const createdAt = builder.ago(410 * dayMs)
+  for (const [name, reclaimPolicy] of [
     ['block-ssd', 'Delete'],
     ['block-archive', 'Retain'],
   ] as const) {
     const isDefault = name === 'block-ssd'
-    const object = makeObject('StorageClass', '', name, created, {
+    const object = makeObject('StorageClass', '', name, createdAt, {
       ...(isDefault ? { annotations: { 'storageclass.kubernetes.io/is-default-class': 'true' } } : {}),
       provisioner: 'block.csi.lanternfish.example',
       parameters: { tier: isDefault ? 'ssd' : 'hdd' },
-      reclaimPolicy: policy,
+      reclaimPolicy,
       allowVolumeExpansion: isDefault,
       volumeBindingMode: 'WaitForFirstConsumer',
     })
@@ -168,13 +168,13 @@ function addStorageClasses(builder: SampleBuilder): void {
 }
 
 function addPriorityClasses(builder: SampleBuilder): void {
-  const created = builder.ago(400 * days)
+  const createdAt = builder.ago(400 * dayMs)
   const classes = [
     ['system-cluster-critical', 2_000_000_000, ''],
     ['customer-facing', 100_000, 'For customer-facing workloads.'],
   ] as const
   for (const [name, value, description] of classes) {
-    const object = makeObject('PriorityClass', '', name, created, {
+    const object = makeObject('PriorityClass', '', name, createdAt, {
       value,
       globalDefault: false,
       ...(description === '' ? {} : { description }),
@@ -185,8 +185,8 @@ function addPriorityClasses(builder: SampleBuilder): void {
 }
 
 function addIngressClass(builder: SampleBuilder): void {
-  const created = builder.ago(398 * days)
-  builder.create('IngressClass', '', 'edge', created, {
+  const createdAt = builder.ago(398 * dayMs)
+  builder.create('IngressClass', '', 'edge', createdAt, {
     generation: 1,
     annotations: { 'ingressclass.kubernetes.io/is-default-class': 'true' },
     spec: { controller: 'lanternfish.example/edge' },
@@ -197,7 +197,7 @@ function addSystemWorkloads(builder: SampleBuilder): void {
   const common = {
     namespace: 'kube-system',
     team: 'kube-system',
-    age: 412 * days,
+    ageMs: 412 * dayMs,
     manager: 'kubectl-client-side-apply',
   }
   const dns = {
@@ -205,7 +205,7 @@ function addSystemWorkloads(builder: SampleBuilder): void {
     name: 'coredns',
     replicas: 2,
     image: 'registry.k8s.io/coredns/coredns',
-    tags: ['v1.11.3', 'v1.12.1'],
+    imageTags: ['v1.11.3', 'v1.12.1'],
     container: { name: 'coredns', args: ['-conf', '/etc/coredns/Corefile'] },
     spec: { priorityClassName: 'system-cluster-critical', dnsPolicy: 'Default' },
   }
@@ -215,11 +215,11 @@ function addSystemWorkloads(builder: SampleBuilder): void {
     ...common,
     name: 'kube-proxy',
     image: 'registry.k8s.io/kube-proxy',
-    tags: ['v1.36.1', 'v1.36.3'],
+    imageTags: ['v1.36.1', 'v1.36.3'],
     container: { name: 'kube-proxy', hasLimits: false },
     spec: { hostNetwork: true, priorityClassName: 'system-cluster-critical' },
   })
-  const config = makeObject('ConfigMap', 'kube-system', 'coredns', builder.ago(common.age), {
+  const config = makeObject('ConfigMap', 'kube-system', 'coredns', builder.ago(common.ageMs), {
     data: {
       Corefile:
         '.:53 {\n    errors\n    health\n    kubernetes cluster.local in-addr.arpa ip6.arpa\n    forward . /etc/resolv.conf\n    cache 30\n}\n',

@@ -1,10 +1,10 @@
 import type { SnapshotStore } from '#main/offline/simulator/store/index.ts'
-import { integer } from '#main/offline/simulator/tables/index.ts'
+import { toInteger } from '#main/offline/simulator/tables/index.ts'
 import { at, isPodReady, type KubeObject, listAt } from '#shared/kube/index.ts'
 import { nodeNames } from './builder.ts'
 import { makeBackOffEvent, makeStartedEvent } from './incidents.ts'
 import { getStoredResource, kinds } from './kinds.ts'
-import { minutes, toTimestamp } from './objects.ts'
+import { minuteMs, toTimestamp } from './objects.ts'
 import { fraudWorkload } from './payments.ts'
 import { makeContainerStatus } from './pods.ts'
 import { makeContainer } from './workloads.ts'
@@ -37,7 +37,7 @@ export function updateAutoscalerMetrics(store: SnapshotStore, random: () => numb
 export function recordCrash(store: SnapshotStore, now: number): void {
   for (const pod of store.collection(kinds.Pod).list('payments')) {
     if (pod.metadata.labels?.['app.kubernetes.io/name'] !== fraudWorkload.name || isPodReady(pod)) continue
-    const previousRestarts = integer(at(listAt(pod, 'status', 'containerStatuses')[0], 'restartCount'))
+    const previousRestarts = toInteger(at(listAt(pod, 'status', 'containerStatuses')[0], 'restartCount'))
     // A replacement Pod may not be scheduled yet.
     if (previousRestarts === 0) continue
     const restarts = previousRestarts + 1
@@ -45,12 +45,12 @@ export function recordCrash(store: SnapshotStore, now: number): void {
     const status = makeContainerStatus(
       pod,
       container,
-      { type: 'crashLooping', restarts, lastRestartAge: 0 },
+      { type: 'crashLooping', restarts, lastRestartAgeMs: 0 },
       now,
     )
     const crashedPod = store.put(
       kinds.Pod,
-      touchManager(mergeFields(pod, 'status', { containerStatuses: [status] }), 'kubelet', now),
+      touchManagedFields(mergeFields(pod, 'status', { containerStatuses: [status] }), 'kubelet', now),
     )
     upsertEvent(store, event => makeBackOffEvent(crashedPod, event.firstSeen, now, event.count + 2), now)
     upsertEvent(store, event => makeStartedEvent(crashedPod, event.firstSeen, now, event.count + 1), now)
@@ -68,18 +68,18 @@ function upsertEvent(
   createEvent: (series: EventSeries) => KubeObject,
   now: number,
 ): void {
-  const draft = createEvent({ firstSeen: now, count: 0 })
+  const template = createEvent({ firstSeen: now, count: 0 })
   const existing = store
     .collection(kinds.Event)
-    .list(draft.metadata.namespace)
+    .list(template.metadata.namespace)
     .find(
       event =>
-        event.reason === draft.reason &&
+        event.reason === template.reason &&
         (event.involvedObject as { readonly uid?: string }).uid ===
-          (draft.involvedObject as { readonly uid?: string }).uid,
+          (template.involvedObject as { readonly uid?: string }).uid,
     )
   if (existing === undefined) {
-    store.put(getStoredResource(draft), createEvent({ firstSeen: now - minutes, count: 1 }))
+    store.put(getStoredResource(template), createEvent({ firstSeen: now - minuteMs, count: 1 }))
     return
   }
   const updated = createEvent({
@@ -90,7 +90,7 @@ function upsertEvent(
 }
 
 /** Updates the timestamp of a managedFields entry. */
-export function touchManager(object: KubeObject, manager: string, now: number): KubeObject {
+export function touchManagedFields(object: KubeObject, manager: string, now: number): KubeObject {
   const managedFields = (object.metadata.managedFields ?? []).map(entry =>
     entry.manager === manager ? { ...entry, time: toTimestamp(now) } : entry,
   )

@@ -1,7 +1,7 @@
 import { type KubeObject, textAt } from '#shared/kube/index.ts'
 import type { SampleBuilder } from './builder.ts'
 import { makeEvent } from './events.ts'
-import { hours, minutes } from './objects.ts'
+import { hourMs, minuteMs } from './objects.ts'
 
 function getKubeletEventFields(pod: KubeObject, container: string) {
   const host = textAt(pod, 'spec', 'nodeName')
@@ -11,22 +11,22 @@ function getKubeletEventFields(pod: KubeObject, container: string) {
 /** Adds the Events of the last hour. */
 export function addIncidents(builder: SampleBuilder): void {
   const { now } = builder
-  for (const pod of builder.pods('payments', { 'app.kubernetes.io/name': 'fraud-check' })) {
+  for (const pod of builder.findPods('payments', { 'app.kubernetes.io/name': 'fraud-check' })) {
     builder.add(
-      makeBackOffEvent(pod, now - 1 * hours, now - 3 * minutes, 41),
-      makeStartedEvent(pod, now - 1 * hours, now - 3 * minutes, 17),
+      makeBackOffEvent(pod, now - 1 * hourMs, now - 3 * minuteMs, 41),
+      makeStartedEvent(pod, now - 1 * hourMs, now - 3 * minuteMs, 17),
     )
   }
-  for (const pod of builder.pods('platform', { 'app.kubernetes.io/name': 'image-verifier' })) {
+  for (const pod of builder.findPods('platform', { 'app.kubernetes.io/name': 'image-verifier' })) {
     const message = 'Error: ImagePullBackOff'
     const event = { ...getKubeletEventFields(pod, 'image-verifier'), reason: 'Failed', message, count: 218 }
     builder.add(
-      makeEvent({ ...event, type: 'Warning', firstSeen: now - 55 * minutes, lastSeen: now - 4 * minutes }),
+      makeEvent({ ...event, type: 'Warning', firstSeen: now - 55 * minuteMs, lastSeen: now - 4 * minuteMs }),
     )
   }
-  const find = (kind: string, name: string): KubeObject | undefined =>
+  const findObject = (kind: string, name: string): KubeObject | undefined =>
     builder.objects.find(object => object.kind === kind && object.metadata.name === name)
-  const autoscaler = find('HorizontalPodAutoscaler', 'web')
+  const autoscaler = findObject('HorizontalPodAutoscaler', 'web')
   if (autoscaler !== undefined)
     builder.add(
       makeEvent({
@@ -34,25 +34,25 @@ export function addIncidents(builder: SampleBuilder): void {
         reason: 'SuccessfulRescale',
         message: 'New size: 3; reason: All metrics below target',
         component: 'horizontal-pod-autoscaler',
-        firstSeen: now - 31 * minutes,
+        firstSeen: now - 31 * minuteMs,
       }),
     )
-  const gateway = builder.objects.find(
+  const gatewayReplicaSet = builder.objects.find(
     ({ kind, metadata, spec }) =>
       kind === 'ReplicaSet' &&
       metadata.name.startsWith('gateway-') &&
       (spec as { readonly replicas: number }).replicas > 0,
   )
-  if (gateway !== undefined)
+  if (gatewayReplicaSet !== undefined)
     builder.add(
       makeEvent({
-        involvedObject: gateway,
+        involvedObject: gatewayReplicaSet,
         type: 'Warning',
         reason: 'FailedCreate',
         message: `Error creating: Internal error occurred: failed calling webhook "signatures.images.lanternfish.example": failed to call webhook: Post "https://image-verifier.platform.svc:443/verify?timeout=15s": no endpoints available for service "image-verifier"`,
         component: 'replicaset-controller',
-        firstSeen: now - 48 * minutes,
-        lastSeen: now - 17 * minutes,
+        firstSeen: now - 48 * minuteMs,
+        lastSeen: now - 17 * minuteMs,
         count: 9,
       }),
     )
@@ -66,8 +66,16 @@ export function makeBackOffEvent(
 ): KubeObject {
   const { name, namespace = '', uid = '' } = pod.metadata
   const message = `Back-off restarting failed container fraud-check in pod ${name}_${namespace}(${uid})`
-  const source = getKubeletEventFields(pod, 'fraud-check')
-  return makeEvent({ ...source, type: 'Warning', reason: 'BackOff', message, firstSeen, lastSeen, count })
+  const kubeletFields = getKubeletEventFields(pod, 'fraud-check')
+  return makeEvent({
+    ...kubeletFields,
+    type: 'Warning',
+    reason: 'BackOff',
+    message,
+    firstSeen,
+    lastSeen,
+    count,
+  })
 }
 
 export function makeStartedEvent(
@@ -76,6 +84,13 @@ export function makeStartedEvent(
   lastSeen: number,
   count: number,
 ): KubeObject {
-  const source = getKubeletEventFields(pod, 'fraud-check')
-  return makeEvent({ ...source, reason: 'Started', message: 'Container started', firstSeen, lastSeen, count })
+  const kubeletFields = getKubeletEventFields(pod, 'fraud-check')
+  return makeEvent({
+    ...kubeletFields,
+    reason: 'Started',
+    message: 'Container started',
+    firstSeen,
+    lastSeen,
+    count,
+  })
 }

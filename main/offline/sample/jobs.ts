@@ -1,6 +1,6 @@
 import type { KubeObject } from '#shared/kube/index.ts'
 import type { SampleBuilder } from './builder.ts'
-import { days, makeObject, minutes, toTimestamp } from './objects.ts'
+import { dayMs, makeObject, minuteMs, toTimestamp } from './objects.ts'
 import { type ContainerOptions, makePod, makePodSpec, podName } from './pods.ts'
 import { appLabels, makeContainer, type WorkloadOptions } from './workloads.ts'
 
@@ -13,13 +13,13 @@ export interface CronJobOptions extends Omit<WorkloadOptions, 'replicas'> {
 
 /** Adds a CronJob with its recent completed Jobs and their Pods. */
 export function addCronJob(builder: SampleBuilder, options: CronJobOptions): KubeObject {
-  const { namespace, name, age, schedule, runAges, durationMs } = options
+  const { namespace, name, ageMs, schedule, runAges, durationMs } = options
   const container = makeContainer({ ...options, replicas: 1 })
   const podTemplate = {
     metadata: { labels: appLabels(options) },
     spec: makePodSpec(container, { restartPolicy: 'OnFailure', ...options.spec }),
   }
-  const created = builder.ago(age)
+  const created = builder.ago(ageMs)
   const spec = {
     schedule,
     timeZone: 'Etc/UTC',
@@ -29,7 +29,7 @@ export function addCronJob(builder: SampleBuilder, options: CronJobOptions): Kub
     successfulJobsHistoryLimit: 3,
     failedJobsHistoryLimit: 1,
   }
-  const lastRunAt = builder.ago(runAges[0] ?? days)
+  const lastRunAt = builder.ago(runAges[0] ?? dayMs)
   const status =
     runAges.length === 0
       ? {}
@@ -50,11 +50,11 @@ function addJob(
   container: ContainerOptions,
 ): void {
   const { namespace, durationMs } = options
-  const name = `${options.name}-${Math.floor(startedAt / minutes)}`
-  const base = makeObject('Job', namespace, name, startedAt, { owner: cronJob })
+  const name = `${options.name}-${Math.floor(startedAt / minuteMs)}`
+  const jobStub = makeObject('Job', namespace, name, startedAt, { owner: cronJob })
   const labels = {
     ...appLabels(options),
-    'batch.kubernetes.io/controller-uid': base.metadata.uid ?? '',
+    'batch.kubernetes.io/controller-uid': jobStub.metadata.uid ?? '',
     'batch.kubernetes.io/job-name': name,
     'job-name': name,
   }
@@ -77,7 +77,7 @@ function addJob(
       parallelism: 1,
       completions: 1,
       backoffLimit: 3,
-      selector: { matchLabels: { 'batch.kubernetes.io/controller-uid': base.metadata.uid } },
+      selector: { matchLabels: { 'batch.kubernetes.io/controller-uid': jobStub.metadata.uid } },
       template: { metadata: { labels }, spec: template.spec },
       completionMode: 'NonIndexed',
       suspend: false,
@@ -95,7 +95,7 @@ function addJob(
   builder.apply(job, { manager, controller: manager, statusTime: startedAt + durationMs })
   const pod = {
     name: podName(job, 0),
-    created: startedAt,
+    createdAt: startedAt,
     owner: job,
     labels,
     spec: template.spec,

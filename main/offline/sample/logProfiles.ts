@@ -23,7 +23,7 @@ const randomInt = ({ random }: LogContext, from: number, to: number): number =>
   from + Math.floor(random() * (to - from + 1))
 const randomHex = (ctx: LogContext, length: number): string =>
   Array.from({ length }, () => randomInt(ctx, 0, 15).toString(16)).join('')
-const iso = (now: number): string => new Date(now).toISOString()
+const isoTime = (now: number): string => new Date(now).toISOString()
 const randomIp = (ctx: LogContext): string => `10.42.${randomInt(ctx, 1, 3)}.${randomInt(ctx, 11, 60)}`
 
 const products = [
@@ -42,7 +42,7 @@ const paths = [
   '/assets/app.4f1c.js',
   '/api/cart/items',
 ] as const
-const agents = [
+const userAgents = [
   'Mozilla/5.0 (X11; Linux x86_64; rv:145.0) Gecko/20100101 Firefox/145.0',
   'Mozilla/5.0 (iPhone; CPU iPhone OS 19_1 like Mac OS X) AppleWebKit/605.1.15',
   'kube-probe/1.36',
@@ -61,8 +61,8 @@ const nginx: LogProfile = {
     const status = pick(ctx, [200, 200, 200, 200, 200, 304, 304, 404, 499, 502])
     const path = pick(ctx, paths)
     const date = new Date(ctx.now)
-    const timestamp = `${String(date.getUTCDate()).padStart(2, '0')}/${months[date.getUTCMonth()]}/${date.getUTCFullYear()}:${iso(ctx.now).slice(11, 19)} +0000`
-    const line = `${randomIp(ctx)} - - [${timestamp}] "GET ${path} HTTP/1.1" ${status} ${randomInt(ctx, 0, 42_000)} "-" "${pick(ctx, agents)}" ${(ctx.random() * 0.4).toFixed(3)}`
+    const timestamp = `${String(date.getUTCDate()).padStart(2, '0')}/${months[date.getUTCMonth()]}/${date.getUTCFullYear()}:${isoTime(ctx.now).slice(11, 19)} +0000`
+    const line = `${randomIp(ctx)} - - [${timestamp}] "GET ${path} HTTP/1.1" ${status} ${randomInt(ctx, 0, 42_000)} "-" "${pick(ctx, userAgents)}" ${(ctx.random() * 0.4).toFixed(3)}`
     if (status !== 502) return [line]
     return [
       `${nginxTime(ctx.now)} [error] 29#29: *${randomInt(ctx, 1000, 99_999)} connect() failed (111: Connection refused) while connecting to upstream, client: ${randomIp(ctx)}, server: shop, request: "GET ${path} HTTP/1.1", upstream: "http://10.96.21.64:8080${path}"`,
@@ -71,10 +71,10 @@ const nginx: LogProfile = {
   },
 }
 
-const nginxTime = (now: number): string => iso(now).slice(0, 19).replaceAll('-', '/').replace('T', ' ')
+const nginxTime = (now: number): string => isoTime(now).slice(0, 19).replaceAll('-', '/').replace('T', ' ')
 
 function klogLine(ctx: LogContext, severity: 'I' | 'W' | 'E', file: string, text: string): string {
-  const timestamp = iso(ctx.now)
+  const timestamp = isoTime(ctx.now)
   const prefix = `${severity}${timestamp.slice(5, 7)}${timestamp.slice(8, 10)} ${timestamp.slice(11, 23)}000`
   return `${prefix}       1 ${file}] ${text}`
 }
@@ -184,7 +184,7 @@ const zap: LogProfile = {
 }
 
 function zapLine({ now }: LogContext, level: string, caller: string, msg: string, fields: object): string {
-  return JSON.stringify({ level, ts: iso(now), caller, msg, ...fields })
+  return JSON.stringify({ level, ts: isoTime(now), caller, msg, ...fields })
 }
 
 const javaTrace = [
@@ -199,7 +199,7 @@ const javaTrace = [
 ]
 
 const javaLine = ({ now }: LogContext, level: string, logger: string, text: string): string =>
-  `${iso(now).slice(0, 23).replace('T', ' ')} ${level.padStart(5)} 1 --- [search] e.lanternfish.${logger.padEnd(26)} : ${text}`
+  `${isoTime(now).slice(0, 23).replace('T', ' ')} ${level.padStart(5)} 1 --- [search] e.lanternfish.${logger.padEnd(26)} : ${text}`
 
 /** A Java service with occasional stack traces. */
 const java: LogProfile = {
@@ -233,25 +233,25 @@ const java: LogProfile = {
 
 const logfmt: LogProfile = {
   intervalMs: 2000,
-  startup: ({ now }) => [`time=${iso(now)} level=INFO msg="gateway ready" port=8443 version=4.1.1`],
+  startup: ({ now }) => [`time=${isoTime(now)} level=INFO msg="gateway ready" port=8443 version=4.1.1`],
   recurring: ctx => {
     const payment = `pay_${randomHex(ctx, 10)}`
     switch (randomInt(ctx, 0, 9)) {
       case 0:
         return [
-          `time=${iso(ctx.now)} level=ERROR msg="capture failed" payment=${payment} provider=tidepay code=card_declined`,
+          `time=${isoTime(ctx.now)} level=ERROR msg="capture failed" payment=${payment} provider=tidepay code=card_declined`,
         ]
       case 1:
         return [
-          `time=${iso(ctx.now)} level=WARN msg="provider slow" provider=tidepay elapsed=${randomInt(ctx, 900, 2800)}ms`,
+          `time=${isoTime(ctx.now)} level=WARN msg="provider slow" provider=tidepay elapsed=${randomInt(ctx, 900, 2800)}ms`,
         ]
       case 2:
         return [
-          `time=${iso(ctx.now)} level=DEBUG msg="idempotency key seen before" key=${randomHex(ctx, 16)}`,
+          `time=${isoTime(ctx.now)} level=DEBUG msg="idempotency key seen before" key=${randomHex(ctx, 16)}`,
         ]
       default:
         return [
-          `time=${iso(ctx.now)} level=INFO msg="payment captured" payment=${payment} amount=${randomInt(ctx, 500, 99_000)} currency=EUR elapsed=${randomInt(ctx, 40, 420)}ms`,
+          `time=${isoTime(ctx.now)} level=INFO msg="payment captured" payment=${payment} amount=${randomInt(ctx, 500, 99_000)} currency=EUR elapsed=${randomInt(ctx, 40, 420)}ms`,
         ]
     }
   },
@@ -261,11 +261,11 @@ const logfmt: LogProfile = {
 const database: LogProfile = {
   intervalMs: 12_000,
   startup: ({ now }) => [
-    `${iso(now).replace('T', ' ').replace('Z', '')} UTC [1] LOG:  starting ledger 8.3.1, 64-bit`,
-    `${iso(now).replace('T', ' ').replace('Z', '')} UTC [1] LOG:  database system is ready to accept connections`,
+    `${isoTime(now).replace('T', ' ').replace('Z', '')} UTC [1] LOG:  starting ledger 8.3.1, 64-bit`,
+    `${isoTime(now).replace('T', ' ').replace('Z', '')} UTC [1] LOG:  database system is ready to accept connections`,
   ],
   recurring: ctx => {
-    const prefix = `${iso(ctx.now).replace('T', ' ').replace('Z', '')} UTC [${randomInt(ctx, 30, 90)}]`
+    const prefix = `${isoTime(ctx.now).replace('T', ' ').replace('Z', '')} UTC [${randomInt(ctx, 30, 90)}]`
     if (ctx.random() < 0.12)
       return [
         `${prefix} ERROR:  deadlock detected`,
@@ -277,14 +277,14 @@ const database: LogProfile = {
   },
 }
 
-const colors: Readonly<Record<string, number>> = { info: 32, warn: 33, error: 31, debug: 36 }
+const ansiColorByLevel: Readonly<Record<string, number>> = { info: 32, warn: 33, error: 31, debug: 36 }
 
 /** Output with ANSI colors. */
 const colored: LogProfile = {
   intervalMs: 6000,
   startup: ({ now }) => [
     `\u001b[1mLog Agent v3.2.0\u001b[0m`,
-    `[${iso(now)}] [\u001b[32m info\u001b[0m] [engine] started (pid=1)`,
+    `[${isoTime(now)}] [\u001b[32m info\u001b[0m] [engine] started (pid=1)`,
   ],
   recurring: ctx => {
     const level = pick(ctx, ['info', 'info', 'info', 'info', 'warn', 'debug', 'error'])
@@ -294,7 +294,7 @@ const colored: LogProfile = {
       debug: `[output:http] ${randomInt(ctx, 20, 400)} records sent`,
       error: '[output:http] logs.lanternfish.example:443, HTTP status=\u001b[1m503\u001b[22m',
     }[level]
-    return [`[${iso(ctx.now)}] [\u001b[${colors[level]}m${level.padStart(5)}\u001b[0m] ${text}`]
+    return [`[${isoTime(ctx.now)}] [\u001b[${ansiColorByLevel[level]}m${level.padStart(5)}\u001b[0m] ${text}`]
   },
 }
 

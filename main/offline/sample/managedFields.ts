@@ -39,7 +39,7 @@ const unmanagedMetadata = new Set([
 
 /** Builds the `fieldsV1` set that covers exactly `value`. */
 function toFieldsV1(value: unknown, name = ''): object {
-  if (Array.isArray(value)) return listFields(value, name)
+  if (Array.isArray(value)) return listToFieldsV1(value, name)
   if (typeof value !== 'object' || value === null) return {}
   const entries = Object.entries(value as Fields)
     .filter(([key, child]) => child !== undefined && !(name === 'metadata' && unmanagedMetadata.has(key)))
@@ -48,7 +48,7 @@ function toFieldsV1(value: unknown, name = ''): object {
   return Object.fromEntries(isMap ? [['.', {}] as const, ...entries] : entries)
 }
 
-function listFields(items: readonly unknown[], name: string): object {
+function listToFieldsV1(items: readonly unknown[], name: string): object {
   if (name === 'finalizers')
     return Object.fromEntries([['.', {}], ...items.map(item => [`v:${JSON.stringify(item)}`, {}])])
   const first = items[0] as Fields | undefined
@@ -77,7 +77,7 @@ interface ManagerEntry {
 }
 
 /** Returns a copy of the object with one managedFields entry per manager. */
-export function withManagers(object: KubeObject, entries: readonly ManagerEntry[]): KubeObject {
+export function withManagerEntries(object: KubeObject, entries: readonly ManagerEntry[]): KubeObject {
   const managedFields = entries.map(
     ({ manager, operation = 'Update', subresource, time, fields }): ManagedFieldsEntry => ({
       manager,
@@ -94,7 +94,7 @@ export function withManagers(object: KubeObject, entries: readonly ManagerEntry[
   return { ...object, metadata: { ...object.metadata, managedFields } }
 }
 
-export interface Managers {
+export interface ManagerOptions {
   /** Owns everything except the status. Defaults to Argo CD. */
   readonly manager?: string | undefined
   /** Epoch milliseconds. Defaults to the creation time. */
@@ -105,14 +105,14 @@ export interface Managers {
 }
 
 /** Adds typical managedFields. */
-export function withManagedFields(object: KubeObject, managers: Managers = {}): KubeObject {
+export function withDefaultManagers(object: KubeObject, options: ManagerOptions = {}): KubeObject {
   const created = timeAt(object, 'metadata', 'creationTimestamp')
-  const { manager = 'argocd-controller', time = created, controller, statusTime = time } = managers
+  const { manager = 'argocd-controller', time = created, controller, statusTime = time } = options
   const { metadata, status, apiVersion: _apiVersion, kind: _kind, ...rest } = object
   const { labels, annotations, ownerReferences, finalizers } = metadata
   const managedMetadata = omitUndefined({ labels, annotations, ownerReferences, finalizers })
   const operation = manager === 'argocd-controller' ? ('Apply' as const) : ('Update' as const)
-  return withManagers(object, [
+  return withManagerEntries(object, [
     {
       manager,
       operation,

@@ -1,10 +1,10 @@
 import { createHash } from 'node:crypto'
 import type { ExtraKinds } from '#main/offline/simulator/catalog/inferred.ts'
 import type { SnapshotStore } from '#main/offline/simulator/store/index.ts'
-import { text } from '#main/offline/simulator/tables/index.ts'
-import { at, listAt, quantityNumber } from '#shared/kube/index.ts'
+import { toText } from '#main/offline/simulator/tables/index.ts'
+import { at, listAt, quantityToNumber } from '#shared/kube/index.ts'
 import { kinds } from './kinds.ts'
-import { minutes, toTimestamp } from './objects.ts'
+import { minuteMs, toTimestamp } from './objects.ts'
 
 const groupVersion = { group: 'metrics.k8s.io', version: 'v1beta1' }
 const podMetrics = { ...groupVersion, resource: 'pods' }
@@ -13,8 +13,8 @@ const nodeMetrics = { ...groupVersion, resource: 'nodes' }
 /** The resources that metrics-server provides. */
 export const metricsKinds: ExtraKinds = {
   inferred: [
-    { ...nodeMetrics, kind: 'NodeMetrics', namespaced: false, stored: nodeMetrics },
-    { ...podMetrics, kind: 'PodMetrics', namespaced: true, stored: podMetrics },
+    { ...nodeMetrics, kind: 'NodeMetrics', namespaced: false, storageResource: nodeMetrics },
+    { ...podMetrics, kind: 'PodMetrics', namespaced: true, storageResource: podMetrics },
   ],
   hidden: new Set(),
 }
@@ -34,11 +34,11 @@ export function updateMetrics(store: SnapshotStore, now: number): void {
   const byNode = new Map<string, Usage>()
   const runningPodKeys = new Set<string>()
   for (const pod of store.collection(kinds.Pod).list()) {
-    if (text(at(pod, 'status', 'phase')) !== 'Running') continue
+    if (toText(at(pod, 'status', 'phase')) !== 'Running') continue
     const { namespace = '', name, labels } = pod.metadata
     const containers = listAt(pod, 'spec', 'containers').map(container => ({
-      name: text(at(container, 'name')),
-      usage: simulateUsage(`${namespace}/${name}/${text(at(container, 'name'))}`, container, now),
+      name: toText(at(container, 'name')),
+      usage: simulateUsage(`${namespace}/${name}/${toText(at(container, 'name'))}`, container, now),
     }))
     runningPodKeys.add(`${namespace}/${name}`)
     store.put(podMetrics, {
@@ -48,7 +48,7 @@ export function updateMetrics(store: SnapshotStore, now: number): void {
         usage: formatUsage(usage),
       })),
     })
-    const node = text(at(pod, 'spec', 'nodeName'))
+    const node = toText(at(pod, 'spec', 'nodeName'))
     byNode.set(
       node,
       containers.reduce((sum, { usage }) => addUsage(sum, usage), byNode.get(node) ?? systemUsage),
@@ -101,17 +101,17 @@ function simulateUsage(key: string, container: unknown, now: number): Usage {
     .update(key)
     .digest()
   const getRequest = (name: string, fallback: number): number =>
-    quantityNumber(text(at(container, 'resources', 'requests', name))) ?? fallback
-  const wave = (period: number): number => Math.sin((now / period + phaseByte / 256) * 2 * Math.PI)
+    quantityToNumber(toText(at(container, 'resources', 'requests', name))) ?? fallback
+  const wave = (periodMs: number): number => Math.sin((now / periodMs + phaseByte / 256) * 2 * Math.PI)
   const jitterByte =
     createHash('sha256')
       .update(`${key}${Math.floor(now / 15_000)}`)
       .digest()[0] ?? 0
   const baseLoad = 0.25 + (loadByte / 256) * 0.75
   const cpu =
-    baseLoad * (1 + 0.25 * wave(11 * minutes) + 0.12 * wave(2.5 * minutes)) +
+    baseLoad * (1 + 0.25 * wave(11 * minuteMs) + 0.12 * wave(2.5 * minuteMs)) +
     (jitterByte / 256) * (noiseByte / 1500)
   // Skewed so that about one container in twenty is close to its request.
-  const memory = 0.3 + (memoryByte / 256) ** 3 * 0.68 + 0.03 * wave(17 * minutes)
+  const memory = 0.3 + (memoryByte / 256) ** 3 * 0.68 + 0.03 * wave(17 * minuteMs)
   return { cpu: cpu * getRequest('cpu', 0.05), memory: memory * getRequest('memory', 64 * 2 ** 20) }
 }

@@ -1,7 +1,7 @@
 import type { Fields } from '#shared/kube/index.ts'
 import { registry, type SampleBuilder } from './builder.ts'
-import { withManagedFields } from './managedFields.ts'
-import { days, makeObject, requirement } from './objects.ts'
+import { withDefaultManagers } from './managedFields.ts'
+import { dayMs, makeObject, selectorWith } from './objects.ts'
 import { matchConstraints, matchResources, podRule } from './validatingPolicies.ts'
 
 type PolicySpec = Fields & { readonly binding: Fields }
@@ -9,10 +9,10 @@ type PolicySpec = Fields & { readonly binding: Fields }
 function addPolicy(
   builder: SampleBuilder,
   name: string,
-  age: number,
+  ageDays: number,
   { binding, ...spec }: PolicySpec,
 ): void {
-  const created = builder.ago(age * days)
+  const created = builder.ago(ageDays * dayMs)
   const labels = { team: 'platform' }
   const policy = makeObject('MutatingAdmissionPolicy', '', name, created, { labels, generation: 1, spec })
   const policyBinding = makeObject('MutatingAdmissionPolicyBinding', '', name, created, {
@@ -21,17 +21,17 @@ function addPolicy(
     spec: { policyName: name, ...binding },
   })
   builder.add(
-    withManagedFields(policy, { manager: 'kubectl-client-side-apply' }),
-    withManagedFields(policyBinding, { manager: 'kubectl-client-side-apply' }),
+    withDefaultManagers(policy, { manager: 'kubectl-client-side-apply' }),
+    withDefaultManagers(policyBinding, { manager: 'kubectl-client-side-apply' }),
   )
 }
 
-const podCreation = matchConstraints({ ...podRule, operations: ['CREATE'] })
+const podCreateConstraints = matchConstraints({ ...podRule, operations: ['CREATE'] })
 
 /** Mutating policies of both patch types. */
 export function addMutatingPolicies(builder: SampleBuilder): void {
   addPolicy(builder, 'spread-over-zones', 64, {
-    matchConstraints: podCreation,
+    matchConstraints: podCreateConstraints,
     matchConditions: [{ name: 'not-spread-yet', expression: '!has(object.spec.topologySpreadConstraints)' }],
     mutations: [
       {
@@ -44,12 +44,12 @@ export function addMutatingPolicies(builder: SampleBuilder): void {
     ],
     failurePolicy: 'Ignore',
     reinvocationPolicy: 'Never',
-    binding: { matchResources: matchResources(requirement('team', 'In', ['shop', 'payments'])) },
+    binding: { matchResources: matchResources(selectorWith('team', 'In', ['shop', 'payments'])) },
   })
   addPolicy(builder, 'pods-carry-their-team', 120, {
     paramKind: { apiVersion: 'v1', kind: 'ConfigMap' },
     variables: [{ name: 'team', expression: `params.data[?'team'].orValue('unknown')` }],
-    matchConstraints: podCreation,
+    matchConstraints: podCreateConstraints,
     matchConditions: [
       {
         name: 'no-team-yet',
@@ -68,8 +68,8 @@ export function addMutatingPolicies(builder: SampleBuilder): void {
     reinvocationPolicy: 'IfNeeded',
     binding: { paramRef: { name: 'team-defaults', namespace: 'platform', parameterNotFoundAction: 'Allow' } },
   })
-  addLogShipping(builder)
-  const created = builder.ago(120 * days)
+  addLogShippingPolicy(builder)
+  const created = builder.ago(120 * dayMs)
   builder.create('ConfigMap', 'platform', 'team-defaults', created, {
     labels: { team: 'platform' },
     data: { team: 'platform' },
@@ -80,13 +80,13 @@ export function addMutatingPolicies(builder: SampleBuilder): void {
  * Injects a container with a `latest` image, which `no-latest-tag` denies. Each policy is valid, but they
  * conflict.
  */
-function addLogShipping(builder: SampleBuilder): void {
-  const type = 'Object.spec.containers'
-  const resources = `${type}.resources{requests: {"cpu": "10m", "memory": "24Mi"}, limits: {"memory": "48Mi"}}`
-  const security = `${type}.securityContext{allowPrivilegeEscalation: false, runAsNonRoot: true, capabilities: ${type}.securityContext.capabilities{drop: ["ALL"]}, seccompProfile: ${type}.securityContext.seccompProfile{type: "RuntimeDefault"}}`
-  const shipper = `${type}{name: "log-shipper", image: "${registry}/platform/log-shipper:latest", resources: ${resources}, securityContext: ${security}}`
+function addLogShippingPolicy(builder: SampleBuilder): void {
+  const containerType = 'Object.spec.containers'
+  const resources = `${containerType}.resources{requests: {"cpu": "10m", "memory": "24Mi"}, limits: {"memory": "48Mi"}}`
+  const securityContext = `${containerType}.securityContext{allowPrivilegeEscalation: false, runAsNonRoot: true, capabilities: ${containerType}.securityContext.capabilities{drop: ["ALL"]}, seccompProfile: ${containerType}.securityContext.seccompProfile{type: "RuntimeDefault"}}`
+  const shipper = `${containerType}{name: "log-shipper", image: "${registry}/platform/log-shipper:latest", resources: ${resources}, securityContext: ${securityContext}}`
   addPolicy(builder, 'ship-logs', 9, {
-    matchConstraints: podCreation,
+    matchConstraints: podCreateConstraints,
     matchConditions: [
       {
         name: 'not-shipped-yet',

@@ -1,6 +1,6 @@
 import { isPodReady, type KubeObject } from '#shared/kube/index.ts'
 import { domain, getClusterIp, type SampleBuilder } from './builder.ts'
-import { withManagedFields } from './managedFields.ts'
+import { withDefaultManagers } from './managedFields.ts'
 import { makeObject, stableSuffix } from './objects.ts'
 import { selectorOf, type WorkloadOptions } from './workloads.ts'
 
@@ -11,20 +11,20 @@ export interface ServiceOptions {
   readonly portName?: string
   readonly isHeadless?: boolean
   /** If set, the Service has type LoadBalancer. */
-  readonly loadBalancer?: string
+  readonly externalIp?: string
 }
 
 /** Adds a Service and an EndpointSlice for the matching Pods added so far. */
 export function addService(
   builder: SampleBuilder,
-  { namespace, name, age }: Pick<WorkloadOptions, 'namespace' | 'name' | 'age'>,
+  { namespace, name, ageMs }: Pick<WorkloadOptions, 'namespace' | 'name' | 'ageMs'>,
   options: ServiceOptions,
 ): void {
-  const { port, targetPort = port, portName = 'http', isHeadless = false, loadBalancer } = options
+  const { port, targetPort = port, portName = 'http', isHeadless = false, externalIp } = options
   const selector = options.selector ?? selectorOf({ name })
-  const created = builder.ago(age)
-  const address = isHeadless ? 'None' : getClusterIp(namespace, name)
-  const partOf = builder.pods(namespace, selector)[0]?.metadata.labels?.['app.kubernetes.io/part-of']
+  const createdAt = builder.ago(ageMs)
+  const clusterIp = isHeadless ? 'None' : getClusterIp(namespace, name)
+  const partOf = builder.findPods(namespace, selector)[0]?.metadata.labels?.['app.kubernetes.io/part-of']
   const labels = { ...selector, ...(partOf && { 'app.kubernetes.io/part-of': partOf }) }
   const spec = {
     ports: [
@@ -33,25 +33,27 @@ export function addService(
         protocol: 'TCP',
         port,
         targetPort,
-        ...(loadBalancer === undefined ? {} : { nodePort: 31_443 }),
+        ...(externalIp === undefined ? {} : { nodePort: 31_443 }),
       },
     ],
     selector,
-    clusterIP: address,
-    clusterIPs: [address],
-    type: loadBalancer === undefined ? 'ClusterIP' : 'LoadBalancer',
+    clusterIP: clusterIp,
+    clusterIPs: [clusterIp],
+    type: externalIp === undefined ? 'ClusterIP' : 'LoadBalancer',
     sessionAffinity: 'None',
     ipFamilies: ['IPv4'],
     ipFamilyPolicy: 'SingleStack',
     internalTrafficPolicy: 'Cluster',
   }
   const status = {
-    loadBalancer: loadBalancer === undefined ? {} : { ingress: [{ ip: loadBalancer, ipMode: 'VIP' }] },
+    loadBalancer: externalIp === undefined ? {} : { ingress: [{ ip: externalIp, ipMode: 'VIP' }] },
   }
-  const service = withManagedFields(makeObject('Service', namespace, name, created, { labels, spec, status }))
+  const service = withDefaultManagers(
+    makeObject('Service', namespace, name, createdAt, { labels, spec, status }),
+  )
   builder.add(
     service,
-    makeEndpointSlice(service, builder.pods(namespace, selector), created, targetPort, portName),
+    makeEndpointSlice(service, builder.findPods(namespace, selector), createdAt, targetPort, portName),
   )
 }
 
@@ -59,7 +61,7 @@ export function addService(
 export function makeEndpointSlice(
   service: KubeObject,
   pods: readonly KubeObject[],
-  created: number,
+  createdAt: number,
   port: number,
   portName: string,
 ): KubeObject {
@@ -77,7 +79,7 @@ export function makeEndpointSlice(
     }
   })
   const sliceName = `${name}-${stableSuffix(5, 'slice', namespace, name)}`
-  const slice = makeObject('EndpointSlice', namespace, sliceName, created, {
+  const slice = makeObject('EndpointSlice', namespace, sliceName, createdAt, {
     labels: {
       ...service.metadata.labels,
       'endpointslice.kubernetes.io/managed-by': 'endpointslice-controller.k8s.io',
@@ -89,18 +91,18 @@ export function makeEndpointSlice(
     endpoints,
     ports: [{ name: portName, protocol: 'TCP', port }],
   })
-  return withManagedFields(slice, { manager: 'kube-controller-manager' })
+  return withDefaultManagers(slice, { manager: 'kube-controller-manager' })
 }
 
 export function addIngress(
   builder: SampleBuilder,
-  { namespace, name, age }: WorkloadOptions,
-  host: string,
+  { namespace, name, ageMs }: WorkloadOptions,
+  subdomain: string,
 ): void {
-  const created = builder.ago(age)
+  const createdAt = builder.ago(ageMs)
   const backend = { service: { name, port: { name: 'http' } } }
-  const fqdn = `${host}.${domain}`
-  const object = makeObject('Ingress', namespace, name, created, {
+  const fqdn = `${subdomain}.${domain}`
+  const object = makeObject('Ingress', namespace, name, createdAt, {
     labels: { 'app.kubernetes.io/name': name, team: namespace },
     annotations: { 'cert-manager.io/cluster-issuer': 'lanternfish-public' },
     generation: 1,

@@ -2,9 +2,9 @@ import { createHash } from 'node:crypto'
 import { type KubeObject, type ObjectMeta, type OwnerReference, omitUndefined } from '#shared/kube/index.ts'
 import { kinds, type SampleKindName } from './kinds.ts'
 
-export const minutes = 60_000
-export const hours = 60 * minutes
-export const days = 24 * hours
+export const minuteMs = 60_000
+export const hourMs = 60 * minuteMs
+export const dayMs = 24 * hourMs
 
 /** Formats epoch milliseconds as a Kubernetes timestamp. */
 export function toTimestamp(epochMs: number): string {
@@ -77,12 +77,12 @@ export function annotate(object: KubeObject, annotations: Readonly<Record<string
 }
 
 /** Milliseconds since the last two runs of a schedule that fires `offsetMs` into each UTC period. */
-export function getLastRunAges(now: number, period: number, offset: number): readonly number[] {
-  const age = (now - offset) % period
-  return [age, age + period]
+export function getLastRunAges(now: number, periodMs: number, offsetMs: number): readonly number[] {
+  const ageMs = (now - offsetMs) % periodMs
+  return [ageMs, ageMs + periodMs]
 }
 
 /** A label selector with one requirement. */
-export function requirement(key: string, operator: string, values?: readonly string[]): object {
+export function selectorWith(key: string, operator: string, values?: readonly string[]): object {
   return { matchExpressions: [{ key, operator, ...(values && { values }) }] }
 }

@@ -2,7 +2,7 @@ import { registry, type SampleBuilder } from './builder.ts'
 import { base64 } from './certificates.ts'
 import { addCronJob } from './jobs.ts'
 import { addIngress, addService } from './networking.ts'
-import { days, getLastRunAges, hours, makeObject, minutes, requirement } from './objects.ts'
+import { dayMs, getLastRunAges, hourMs, makeObject, minuteMs, selectorWith } from './objects.ts'
 import { addStatefulSet } from './stateful.ts'
 import { addDeployment, type WorkloadOptions } from './workloads.ts'
 
@@ -14,12 +14,12 @@ export const fraudWorkload: WorkloadOptions = {
   namespace,
   team,
   name: 'fraud-check',
-  age: 75 * days,
+  ageMs: 75 * dayMs,
   image: `${registry}/payments/fraud-check`,
-  tags: ['0.21.3', '0.22.0'],
+  imageTags: ['0.21.3', '0.22.0'],
   replicas: 1,
-  container: { name: 'fraud-check', port: 8080, environment: { MODEL_PATH: '/models/v7' }, memory: '512Mi' },
-  states: [{ type: 'crashLooping', restarts: 17, lastRestartAge: 3 * minutes }],
+  container: { name: 'fraud-check', port: 8080, env: { MODEL_PATH: '/models/v7' }, memory: '512Mi' },
+  states: [{ type: 'crashLooping', restarts: 17, lastRestartAgeMs: 3 * minuteMs }],
 }
 
 /** Adds the payments team's gateway, ledger, fraud check and nightly settlement CronJob. */
@@ -28,23 +28,23 @@ export function addPayments(builder: SampleBuilder): void {
     namespace,
     team,
     name: 'gateway',
-    age: 300 * days,
+    ageMs: 300 * dayMs,
     image: `${registry}/payments/gateway`,
-    tags: ['4.0.9', '4.1.0', '4.1.1'],
+    imageTags: ['4.0.9', '4.1.0', '4.1.1'],
     replicas: 3,
     container: { name: 'gateway', port: 8443, secret: 'acquirer-credentials', cpu: '200m', memory: '256Mi' },
     labels: { 'pci-scope': 'in' },
   }
   addDeployment(builder, gateway)
-  addService(builder, gateway, { port: 443, targetPort: 8443, loadBalancer: '203.0.113.41' })
+  addService(builder, gateway, { port: 443, targetPort: 8443, externalIp: '203.0.113.41' })
   addIngress(builder, gateway, 'pay')
   const ledger: WorkloadOptions = {
     namespace,
     team,
     name: 'ledger',
-    age: 300 * days,
+    ageMs: 300 * dayMs,
     image: `${registry}/payments/ledger`,
-    tags: ['8.2.0', '8.3.1'],
+    imageTags: ['8.2.0', '8.3.1'],
     replicas: 3,
     container: { name: 'ledger', port: 5432, cpu: '500m', memory: '2Gi' },
     labels: { 'pci-scope': 'in' },
@@ -57,48 +57,48 @@ export function addPayments(builder: SampleBuilder): void {
     namespace,
     team,
     name: 'settle',
-    age: 290 * days,
+    ageMs: 290 * dayMs,
     image: `${registry}/payments/settle`,
-    tags: ['2.5.0'],
+    imageTags: ['2.5.0'],
     container: { name: 'settle', secret: 'acquirer-credentials' },
     schedule: '30 2 * * *',
-    runAges: getLastRunAges(builder.now, days, 2.5 * hours),
-    durationMs: 11 * minutes + 20_000,
+    runAges: getLastRunAges(builder.now, dayMs, 2.5 * hourMs),
+    durationMs: 11 * minuteMs + 20_000,
   })
-  addObjects(builder)
+  addSupportingObjects(builder)
 }
 
-function addObjects(builder: SampleBuilder): void {
-  const created = builder.ago(300 * days)
+function addSupportingObjects(builder: SampleBuilder): void {
+  const createdAt = builder.ago(300 * dayMs)
   const objects = [
-    makeObject('Secret', namespace, 'acquirer-credentials', created, {
+    makeObject('Secret', namespace, 'acquirer-credentials', createdAt, {
       type: 'Opaque',
       labels: { team },
       data: { MERCHANT_ID: base64('lanternfish-0417'), API_KEY: base64('not-a-real-key') },
     }),
-    makeObject('ServiceAccount', namespace, 'settle', created, { labels: { team } }),
-    makeObject('RoleBinding', namespace, 'payments-developers', created, {
+    makeObject('ServiceAccount', namespace, 'settle', createdAt, { labels: { team } }),
+    makeObject('RoleBinding', namespace, 'payments-developers', createdAt, {
       roleRef: { apiGroup: 'rbac.authorization.k8s.io', kind: 'ClusterRole', name: 'team-developer' },
       subjects: [
         { apiGroup: 'rbac.authorization.k8s.io', kind: 'Group', name: 'payments-developers' },
         { apiGroup: 'rbac.authorization.k8s.io', kind: 'User', name: 'ines@lanternfish.example' },
       ],
     }),
-    makeObject('NetworkPolicy', namespace, 'default-deny', created, {
+    makeObject('NetworkPolicy', namespace, 'default-deny', createdAt, {
       generation: 1,
       spec: { podSelector: {}, policyTypes: ['Ingress'] },
     }),
-    makeObject('NetworkPolicy', namespace, 'ledger-from-gateway', created, {
+    makeObject('NetworkPolicy', namespace, 'ledger-from-gateway', createdAt, {
       generation: 2,
       spec: {
         podSelector: { matchLabels: { 'app.kubernetes.io/name': 'ledger' } },
         ingress: [
-          { from: [{ podSelector: requirement('app.kubernetes.io/name', 'In', ['gateway', 'settle']) }] },
+          { from: [{ podSelector: selectorWith('app.kubernetes.io/name', 'In', ['gateway', 'settle']) }] },
         ],
         policyTypes: ['Ingress'],
       },
     }),
-    makeObject('ConfigMap', namespace, 'settlement-calendar', created, {
+    makeObject('ConfigMap', namespace, 'settlement-calendar', createdAt, {
       labels: { team },
       // No controller removes this finalizer, so deleting the object or its namespace gets stuck.
       finalizers: ['lanternfish.example/archive'],

@@ -1,7 +1,7 @@
 import { registry, type SampleBuilder } from './builder.ts'
-import { base64, type CertificateRequest, createCertificate, getPrivateKeyPem } from './certificates.ts'
+import { base64, type CertificateOptions, createCertificate, getPrivateKeyPem } from './certificates.ts'
 import { addService } from './networking.ts'
-import { days, hours, makeObject } from './objects.ts'
+import { dayMs, hourMs, makeObject } from './objects.ts'
 import { addDaemonSet } from './stateful.ts'
 import { addDeployment, selectorOf, type WorkloadOptions } from './workloads.ts'
 
@@ -10,18 +10,23 @@ const team = 'platform'
 
 /** The CAs that sign the webhook backends' certificates. */
 const webhookCas = {
-  guard: { issuer: 'Platform Webhook CA', age: 300, daysLeft: 20 * 365 },
-  quota: { issuer: 'Tenant Quota CA', age: 377, daysLeft: -12 },
-  certManager: { issuer: 'cert-manager webhook CA', age: 357, daysLeft: 8 },
+  guard: { issuer: 'Platform Webhook CA', ageDays: 300, daysLeft: 20 * 365 },
+  quota: { issuer: 'Tenant Quota CA', ageDays: 377, daysLeft: -12 },
+  certManager: { issuer: 'cert-manager webhook CA', ageDays: 357, daysLeft: 8 },
 } as const
 
 const webhookPort = { port: 443, targetPort: 9443, portName: 'https' }
 
 type CaName = keyof typeof webhookCas
 
-function makeCaRequest(builder: SampleBuilder, name: CaName): CertificateRequest {
-  const { issuer, age, daysLeft } = webhookCas[name]
-  return { name: issuer, issuer, notBefore: builder.ago(age * days), notAfter: builder.now + daysLeft * days }
+function makeCaRequest(builder: SampleBuilder, name: CaName): CertificateOptions {
+  const { issuer, ageDays, daysLeft } = webhookCas[name]
+  return {
+    name: issuer,
+    issuer,
+    notBefore: builder.ago(ageDays * dayMs),
+    notAfter: builder.now + daysLeft * dayMs,
+  }
 }
 
 /** Returns the CA certificate encoded for a `caBundle` field. */
@@ -32,12 +37,12 @@ export function caBundle(builder: SampleBuilder, name: CaName): string {
 function addServingSecret(builder: SampleBuilder, backend: WorkloadOptions, caName: CaName): void {
   const name = `${backend.name}-tls`
   const dnsName = `${backend.name}.${backend.namespace}.svc`
-  const notBefore = builder.ago(Math.min(60, webhookCas[caName].age) * days)
+  const notBefore = builder.ago(Math.min(60, webhookCas[caName].ageDays) * dayMs)
   const request = {
     name: dnsName,
     issuer: webhookCas[caName].issuer,
     notBefore,
-    notAfter: builder.now + 60 * days,
+    notAfter: builder.now + 60 * dayMs,
     dnsNames: [dnsName, `${dnsName}.cluster.local`],
   }
   const secret = makeObject('Secret', backend.namespace, name, notBefore, {
@@ -54,20 +59,34 @@ function addServingSecret(builder: SampleBuilder, backend: WorkloadOptions, caNa
 
 /** Adds the platform team's webhook backends, agents and certificates. */
 export function addPlatform(builder: SampleBuilder): void {
-  addWebhookBackend(builder, { namespace, name: 'policy-guard', tags: ['1.5.2', '1.6.0'], age: 260 * days })
-  addWebhookBackend(builder, { namespace, name: 'sidecar-injector', tags: ['0.11.0'], age: 200 * days })
-  addWebhookBackend(builder, { namespace, name: 'tenant-quota', tags: ['0.4.1'], age: 377 * days }, 'quota')
+  addWebhookBackend(builder, {
+    namespace,
+    name: 'policy-guard',
+    imageTags: ['1.5.2', '1.6.0'],
+    ageMs: 260 * dayMs,
+  })
+  addWebhookBackend(builder, {
+    namespace,
+    name: 'sidecar-injector',
+    imageTags: ['0.11.0'],
+    ageMs: 200 * dayMs,
+  })
+  addWebhookBackend(
+    builder,
+    { namespace, name: 'tenant-quota', imageTags: ['0.4.1'], ageMs: 377 * dayMs },
+    'quota',
+  )
   const certManager = { namespace: 'cert-manager', name: 'cert-manager-webhook' }
-  addWebhookBackend(builder, { ...certManager, tags: ['1.19.1'], age: 357 * days }, 'certManager')
+  addWebhookBackend(builder, { ...certManager, imageTags: ['1.19.1'], ageMs: 357 * dayMs }, 'certManager')
   addBrokenBackend(builder)
   addSameNameService(builder)
   addDaemonSet(builder, {
     namespace,
     team,
     name: 'log-agent',
-    age: 250 * days,
+    ageMs: 250 * dayMs,
     image: `${registry}/platform/log-agent`,
-    tags: ['3.1.0', '3.2.0'],
+    imageTags: ['3.1.0', '3.2.0'],
     container: { name: 'log-agent', hasLimits: false },
   })
   addRoles(builder)
@@ -75,7 +94,7 @@ export function addPlatform(builder: SampleBuilder): void {
 
 export function addWebhookBackend(
   builder: SampleBuilder,
-  backend: Pick<WorkloadOptions, 'namespace' | 'name' | 'tags' | 'age'>,
+  backend: Pick<WorkloadOptions, 'namespace' | 'name' | 'imageTags' | 'ageMs'>,
   caName: CaName = 'guard',
   args?: readonly string[],
 ): void {
@@ -97,9 +116,9 @@ function addBrokenBackend(builder: SampleBuilder): void {
     namespace,
     team,
     name: 'image-verifier',
-    age: 40 * days,
+    ageMs: 40 * dayMs,
     image: `${registry}/platform/image-verifier`,
-    tags: ['0.3.0', '0.4.0-rc1'],
+    imageTags: ['0.3.0', '0.4.0-rc1'],
     replicas: 2,
     container: { name: 'image-verifier', port: 9443 },
     states: [{ type: 'imagePullBackOff' }, { type: 'imagePullBackOff' }],
@@ -114,11 +133,11 @@ function addBrokenBackend(builder: SampleBuilder): void {
  */
 function addSameNameService(builder: SampleBuilder): void {
   const selector = selectorOf({ name: 'policy-guard' })
-  addService(builder, { namespace, name: 'ledger-guard', age: 30 * days }, { ...webhookPort, selector })
+  addService(builder, { namespace, name: 'ledger-guard', ageMs: 30 * dayMs }, { ...webhookPort, selector })
 }
 
 function addRoles(builder: SampleBuilder): void {
-  const created = builder.ago(390 * days)
+  const created = builder.ago(390 * dayMs)
   const rules = [
     {
       apiGroups: ['', 'apps', 'batch', 'networking.k8s.io'],
@@ -157,12 +176,12 @@ function addRoles(builder: SampleBuilder): void {
     makeObject('ServiceAccount', namespace, 'policy-guard', created, { labels: { team } }),
   ]
   for (const object of objects) builder.apply(object)
-  const lease = makeObject('Lease', namespace, 'policy-guard-leader', builder.ago(9 * hours), {
+  const lease = makeObject('Lease', namespace, 'policy-guard-leader', builder.ago(9 * hourMs), {
     spec: {
       holderIdentity: 'policy-guard-0_6c0b',
       leaseDurationSeconds: 15,
       leaseTransitions: 4,
-      acquireTime: new Date(builder.ago(9 * hours)).toISOString().replace('Z', '000Z'),
+      acquireTime: new Date(builder.ago(9 * hourMs)).toISOString().replace('Z', '000Z'),
       renewTime: new Date(builder.now).toISOString().replace('Z', '000Z'),
     },
   })

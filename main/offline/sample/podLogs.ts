@@ -20,7 +20,7 @@ interface ContainerRun {
 }
 
 /** A slot is one `intervalMs` period with one log entry. Older slots are dropped, as by log rotation. */
-const maxEntries = 5000
+const maxSlots = 5000
 
 /**
  * Generates logs for the sample Pods. Output depends only on the Pod and the time, so repeated requests
@@ -72,7 +72,7 @@ function getLinesBetween(
   const end = Math.min(until, run.end ?? until)
   const { intervalMs } = profile
   const lastSlot = Math.floor(end / intervalMs)
-  const firstSlot = Math.max(Math.floor(Math.max(from, run.start) / intervalMs), lastSlot - maxEntries)
+  const firstSlot = Math.max(Math.floor(Math.max(from, run.start) / intervalMs), lastSlot - maxSlots)
   const lines: Line[] =
     firstSlot <= Math.floor(run.start / intervalMs)
       ? generateLines(profile.startup, 'begin', run.start, pod, run)
@@ -88,12 +88,12 @@ function getLinesBetween(
 
 function generateLines(
   generate: LogProfile['recurring'],
-  slot: string,
+  seedSuffix: string,
   time: number,
   pod: KubeObject,
   { seed }: ContainerRun,
 ): Line[] {
-  const random = createRandom(`${seed}/${slot}`)
+  const random = createRandom(`${seed}/${seedSuffix}`)
   return generate({ random, now: time, pod: pod.metadata.name }).map((text, index) => ({
     time: time + index,
     text,

@@ -1,14 +1,14 @@
 import { createHash } from 'node:crypto'
 import type { KubeObject } from '#shared/kube/index.ts'
 import { getNodeIp, type SampleBuilder } from './builder.ts'
-import { withManagers } from './managedFields.ts'
-import { makeObject, minutes, ownerReference, stableSuffix, toTimestamp } from './objects.ts'
+import { withManagerEntries } from './managedFields.ts'
+import { makeObject, minuteMs, ownerReference, stableSuffix, toTimestamp } from './objects.ts'
 
 export interface ContainerOptions {
   readonly name: string
   readonly image: string
   readonly port?: number
-  readonly environment?: Readonly<Record<string, string>>
+  readonly env?: Readonly<Record<string, string>>
   /** Secret whose keys become environment variables. */
   readonly secret?: string
   readonly args?: readonly string[]
@@ -19,8 +19,8 @@ export interface ContainerOptions {
 }
 
 export type PodState =
-  | { readonly type: 'running'; readonly restarts?: number; readonly lastRestartAge?: number }
-  | { readonly type: 'crashLooping'; readonly restarts: number; readonly lastRestartAge: number }
+  | { readonly type: 'running'; readonly restarts?: number; readonly lastRestartAgeMs?: number }
+  | { readonly type: 'crashLooping'; readonly restarts: number; readonly lastRestartAgeMs: number }
   | { readonly type: 'imagePullBackOff' }
   | { readonly type: 'pending'; readonly reason: string }
   | { readonly type: 'completed'; readonly durationMs: number }
@@ -29,7 +29,7 @@ const defaultState: PodState = { type: 'running' }
 
 export interface PodOptions {
   readonly name: string
-  readonly created: number
+  readonly createdAt: number
   readonly owner: KubeObject
   readonly labels: Readonly<Record<string, string>>
   readonly spec: Readonly<Record<string, unknown>>
@@ -53,9 +53,9 @@ export function makePodSpec(
           ? {}
           : { ports: [{ name: 'http', containerPort: container.port, protocol: 'TCP' }] }),
         ...(container.secret === undefined ? {} : { envFrom: [{ secretRef: { name: container.secret } }] }),
-        ...(container.environment === undefined
+        ...(container.env === undefined
           ? {}
-          : { env: Object.entries(container.environment).map(([name, value]) => ({ name, value })) }),
+          : { env: Object.entries(container.env).map(([name, value]) => ({ name, value })) }),
         resources: { requests: { cpu, memory }, ...(hasLimits ? { limits: { memory } } : {}) },
         ...(container.port === undefined
           ? {}
@@ -118,7 +118,7 @@ export function makeContainerStatus(
   now: number,
 ): object {
   const { name, namespace = '', uid = '' } = pod.metadata
-  const created = Date.parse(pod.metadata.creationTimestamp ?? '')
+  const createdAt = Date.parse(pod.metadata.creationTimestamp ?? '')
   const common = {
     name: container.name,
     image: container.image,
@@ -130,13 +130,13 @@ export function makeContainerStatus(
   }
   switch (state.type) {
     case 'running': {
-      const { restarts = 0, lastRestartAge = 0 } = state
+      const { restarts = 0, lastRestartAgeMs = 0 } = state
       const lastState =
         restarts === 0
           ? {}
-          : makeTerminatedState(container, 137, now - lastRestartAge, 40 * minutes, `${uid}${restarts}`)
+          : makeTerminatedState(container, 137, now - lastRestartAgeMs, 40 * minuteMs, `${uid}${restarts}`)
       const running = {
-        startedAt: toTimestamp(restarts === 0 ? created + 4000 : now - lastRestartAge + 1000),
+        startedAt: toTimestamp(restarts === 0 ? createdAt + 4000 : now - lastRestartAgeMs + 1000),
       }
       return {
         ...makeStatus({ running }, restarts, lastState),
@@ -144,10 +144,10 @@ export function makeContainerStatus(
       }
     }
     case 'crashLooping': {
-      const { restarts, lastRestartAge } = state
+      const { restarts, lastRestartAgeMs } = state
       const message = `back-off 5m0s restarting failed container=${container.name} pod=${name}_${namespace}(${uid})`
       const waiting = { reason: 'CrashLoopBackOff', message }
-      const lastState = makeTerminatedState(container, 1, now - lastRestartAge, 2000, `${uid}${restarts}`)
+      const lastState = makeTerminatedState(container, 1, now - lastRestartAgeMs, 2000, `${uid}${restarts}`)
       return {
         ...makeStatus({ waiting }, restarts, lastState),
         containerID: containerId(uid, String(restarts)),
@@ -160,14 +160,14 @@ export function makeContainerStatus(
     case 'pending':
       return { ...makeStatus({ waiting: { reason: state.reason } }), imageID: '' }
     case 'completed': {
-      const completed = makeTerminatedState(container, 0, created + state.durationMs, state.durationMs, uid)
+      const completed = makeTerminatedState(container, 0, createdAt + state.durationMs, state.durationMs, uid)
       return { ...makeStatus(completed), containerID: containerId(uid) }
     }
   }
 }
 
 export function makePodConditions(
-  created: number,
+  createdAt: number,
   isReady: boolean,
   readySince: number,
   unreadyReason = 'ContainersNotReady',
@@ -179,11 +179,11 @@ export function makePodConditions(
     ...(isTrue ? {} : { reason: unreadyReason, message: 'containers with unready status' }),
   })
   return [
-    condition('PodReadyToStartContainers', true, created + 2000),
-    condition('Initialized', true, created),
+    condition('PodReadyToStartContainers', true, createdAt + 2000),
+    condition('Initialized', true, createdAt),
     condition('Ready', isReady, readySince),
     condition('ContainersReady', isReady, readySince),
-    condition('PodScheduled', true, created),
+    condition('PodScheduled', true, createdAt),
   ]
 }
 
@@ -194,12 +194,12 @@ function makePodStatus(
   podIp: string,
   now: number,
 ): object {
-  const { state = defaultState, container, created } = options
+  const { state = defaultState, container, createdAt } = options
   const isReady = state.type === 'running'
   const readySince =
     state.type === 'running' && state.restarts !== undefined
-      ? now - (state.lastRestartAge ?? 0)
-      : created + 8000
+      ? now - (state.lastRestartAgeMs ?? 0)
+      : createdAt + 8000
   const phases = {
     running: 'Running',
     crashLooping: 'Running',
@@ -210,7 +210,7 @@ function makePodStatus(
   return {
     phase: phases[state.type],
     conditions: makePodConditions(
-      created,
+      createdAt,
       isReady,
       readySince,
       state.type === 'completed' ? 'PodCompleted' : undefined,
@@ -219,7 +219,7 @@ function makePodStatus(
     hostIPs: [{ ip: getNodeIp(node) }],
     podIP: podIp,
     podIPs: [{ ip: podIp }],
-    startTime: toTimestamp(created),
+    startTime: toTimestamp(createdAt),
     containerStatuses: [makeContainerStatus(pod, container, state, now)],
     qosClass: 'Burstable',
   }
@@ -227,10 +227,10 @@ function makePodStatus(
 
 /** Creates a Pod with the fields that its controller and the kubelet would set. */
 export function makePod(builder: SampleBuilder, options: PodOptions): KubeObject {
-  const { name, created, owner, labels, spec, state = defaultState } = options
+  const { name, createdAt, owner, labels, spec, state = defaultState } = options
   const node = options.node ?? builder.allocateNode()
   const podIp = spec.hostNetwork === true ? getNodeIp(node) : builder.allocatePodIp(node)
-  const base = makeObject('Pod', owner.metadata.namespace ?? '', name, created, {
+  const base = makeObject('Pod', owner.metadata.namespace ?? '', name, createdAt, {
     labels,
     owner,
     generation: 1,
@@ -241,11 +241,12 @@ export function makePod(builder: SampleBuilder, options: PodOptions): KubeObject
     metadata: { ...base.metadata, generateName: name.slice(0, name.lastIndexOf('-') + 1) },
   }
   const status = makePodStatus(pod, options, node, podIp, builder.now)
-  const statusUpdatedAt = state.type === 'crashLooping' ? builder.now - state.lastRestartAge : created + 8000
-  return withManagers({ ...pod, status }, [
+  const statusUpdatedAt =
+    state.type === 'crashLooping' ? builder.now - state.lastRestartAgeMs : createdAt + 8000
+  return withManagerEntries({ ...pod, status }, [
     {
       manager: 'kube-controller-manager',
-      time: created,
+      time: createdAt,
       fields: { metadata: { labels, ownerReferences: [ownerReference(owner)] }, spec },
     },
     { manager: 'kubelet', subresource: 'status', time: statusUpdatedAt, fields: { status } },

@@ -3,10 +3,10 @@
  * only the `labs` namespace.
  */
 import type { SampleBuilder } from './builder.ts'
-import { addCrd, anyObject } from './crds.ts'
+import { addCrd, anyObjectSchema } from './crds.ts'
 import { kinds, type SampleKindName } from './kinds.ts'
-import { withManagedFields } from './managedFields.ts'
-import { days, makeObject } from './objects.ts'
+import { withDefaultManagers } from './managedFields.ts'
+import { dayMs, makeObject } from './objects.ts'
 import { addWebhookBackend, caBundle } from './platform.ts'
 import { makeClientConfig, makeWebhook, rule } from './webhooks.ts'
 
@@ -14,7 +14,7 @@ const namespace = 'policy-engines'
 
 export const labsSelector = { matchLabels: { 'kubernetes.io/metadata.name': 'labs' } }
 
-const clusterKinds: readonly SampleKindName[] = [
+const clusterScopedKinds: readonly SampleKindName[] = [
   'ValidatingPolicy',
   'MutatingPolicy',
   'ClusterPolicy',
@@ -24,52 +24,52 @@ const clusterKinds: readonly SampleKindName[] = [
 ]
 
 export function addPolicyEngines(builder: SampleBuilder): void {
-  const created = builder.ago(80 * days)
+  const createdAt = builder.ago(80 * dayMs)
   for (const name of [namespace, 'labs']) {
-    const object = makeObject('Namespace', '', name, created, {
+    const object = makeObject('Namespace', '', name, createdAt, {
       labels: { 'kubernetes.io/metadata.name': name },
       spec: { finalizers: ['kubernetes'] },
       status: { phase: 'Active' },
     })
-    builder.add(withManagedFields(object), makeObject('ServiceAccount', name, 'default', created))
+    builder.add(withDefaultManagers(object), makeObject('ServiceAccount', name, 'default', createdAt))
   }
-  for (const kind of [...clusterKinds, 'PolicyException', 'Config', 'PolicyReport'] as const) {
+  for (const kind of [...clusterScopedKinds, 'PolicyException', 'Config', 'PolicyReport'] as const) {
     const { group, resource, apiVersion } = kinds[kind]
     addCrd(builder, {
       group,
       version: apiVersion.slice(group.length + 1),
       plural: resource,
       kind,
-      scope: clusterKinds.includes(kind) ? 'Cluster' : 'Namespaced',
+      scope: clusterScopedKinds.includes(kind) ? 'Cluster' : 'Namespaced',
       shortNames: [],
       columns: [{ name: 'Age', type: 'date', jsonPath: '.metadata.creationTimestamp' }],
-      spec: anyObject,
-      status: anyObject,
+      spec: anyObjectSchema,
+      status: anyObjectSchema,
       hasOtherFields: kind === 'PolicyReport',
     })
   }
   const addBackend = (name: string, tag: string, args: readonly string[]): void =>
-    addWebhookBackend(builder, { namespace, name, tags: [tag], age: 80 * days }, 'guard', args)
+    addWebhookBackend(builder, { namespace, name, imageTags: [tag], ageMs: 80 * dayMs }, 'guard', args)
   addBackend('kyverno', '1.19.1', ['--enablePolicyException=true'])
   addBackend('gatekeeper', '3.23.1', ['--default-create-vap-for-templates=false'])
   const settings = [
-    makeObject('ConfigMap', namespace, 'kyverno', created, {
+    makeObject('ConfigMap', namespace, 'kyverno', createdAt, {
       data: {
         excludeGroups: 'system:nodes',
         resourceFilters: `[Event,*,*] [ReplicaSet,*,*] [*/*,kube-system,*] [*/*,${namespace},*]`,
       },
     }),
-    makeObject('Config', namespace, 'config', created, {
+    makeObject('Config', namespace, 'config', createdAt, {
       spec: { match: [{ excludedNamespaces: ['kube-*', namespace], processes: ['*'] }] },
     }),
   ]
   for (const object of settings) builder.apply(object)
-  addEngineWebhooks(builder, created)
+  addEngineWebhooks(builder, createdAt)
 }
 
-function addEngineWebhooks(builder: SampleBuilder, created: number): void {
+function addEngineWebhooks(builder: SampleBuilder, createdAt: number): void {
   const writeOperations = ['CREATE', 'UPDATE']
-  const deployments = rule(['apps'], ['deployments'], writeOperations)
+  const deploymentRule = rule(['apps'], ['deployments'], writeOperations)
   const makeEngineWebhook = (
     name: string,
     path: string,
@@ -87,18 +87,29 @@ function addEngineWebhooks(builder: SampleBuilder, created: number): void {
       name,
     }
   }
-  const add = (kind: SampleKindName, name: string, manager: string, webhooks: readonly object[]): void =>
-    builder.apply(makeObject(kind, '', name, created, { generation: 1, webhooks }), { manager })
-  add('ValidatingWebhookConfiguration', 'kyverno-resource-validating-webhook-cfg', 'kyverno', [
+  const addConfiguration = (
+    kind: SampleKindName,
+    name: string,
+    manager: string,
+    webhooks: readonly object[],
+  ): void => builder.apply(makeObject(kind, '', name, createdAt, { generation: 1, webhooks }), { manager })
+  addConfiguration('ValidatingWebhookConfiguration', 'kyverno-resource-validating-webhook-cfg', 'kyverno', [
     makeEngineWebhook('validate.kyverno.svc-fail', '/validate/fail', [
       rule([''], ['configmaps'], writeOperations),
     ]),
     makeEngineWebhook('vpol.validate.kyverno.svc-fail', '/vpol/require-owner', [
       rule([''], ['pods', 'pods/ephemeralcontainers'], writeOperations),
-      deployments,
+      deploymentRule,
     ]),
   ])
-  add('ValidatingWebhookConfiguration', 'gatekeeper-validating-webhook-configuration', 'argocd-controller', [
-    makeEngineWebhook('validation.gatekeeper.sh', '/v1/admit', [deployments], { failurePolicy: 'Ignore' }),
-  ])
+  addConfiguration(
+    'ValidatingWebhookConfiguration',
+    'gatekeeper-validating-webhook-configuration',
+    'argocd-controller',
+    [
+      makeEngineWebhook('validation.gatekeeper.sh', '/v1/admit', [deploymentRule], {
+        failurePolicy: 'Ignore',
+      }),
+    ],
+  )
 }

@@ -2,7 +2,7 @@ import type { SnapshotStore } from '#main/offline/simulator/store/index.ts'
 import { at, isPodReady, type KubeObject } from '#shared/kube/index.ts'
 import { SampleBuilder } from './builder.ts'
 import { makeEvent } from './events.ts'
-import { mergeFields, touchManager } from './heartbeats.ts'
+import { mergeFields, touchManagedFields } from './heartbeats.ts'
 import { getStoredResource, kinds } from './kinds.ts'
 import { makeEndpointSlice } from './networking.ts'
 import { annotate, toTimestamp } from './objects.ts'
@@ -10,7 +10,7 @@ import { webWorkload } from './shop.ts'
 import {
   makeDeploymentStatus,
   makePodTemplate,
-  makeReplica,
+  makeReplicaPod,
   makeReplicaSet,
   templateHash,
   type WorkloadOptions,
@@ -52,21 +52,21 @@ export class RollingUpdate {
   }
 
   #begin(now: number): void {
-    const tags = [...this.#workload.tags, nextTag(this.#workload.tags.at(-1) ?? '')].slice(-3)
-    this.#workload = { ...webWorkload, tags }
+    const imageTags = [...this.#workload.imageTags, nextTag(this.#workload.imageTags.at(-1) ?? '')].slice(-3)
+    this.#workload = { ...webWorkload, imageTags }
     const deployment = this.#getDeployment()
     if (deployment === null) return
     const { namespace } = this.#workload
-    const hash = templateHash(namespace, this.#workload.name, tags.at(-1) ?? '')
+    const hash = templateHash(namespace, this.#workload.name, imageTags.at(-1) ?? '')
     const revision = revisionOf(deployment) + 1
     const template = makePodTemplate(this.#workload)
-    const bumped = annotate(mergeFields(deployment, 'spec', { template }), {
+    const withNewRevision = annotate(mergeFields(deployment, 'spec', { template }), {
       'deployment.kubernetes.io/revision': String(revision),
     })
     const generation = (deployment.metadata.generation ?? 0) + 1
-    const updated = { ...bumped, metadata: { ...bumped.metadata, generation } }
-    this.#store.put(kinds.Deployment, touchManager(updated, 'argocd-controller', now))
-    const replicaSet = makeReplicaSet(this.#builder, updated, this.#workload, tags.length - 1, true)
+    const updated = { ...withNewRevision, metadata: { ...withNewRevision.metadata, generation } }
+    this.#store.put(kinds.Deployment, touchManagedFields(updated, 'argocd-controller', now))
+    const replicaSet = makeReplicaSet(this.#builder, updated, this.#workload, imageTags.length - 1, true)
     const newReplicaSet = annotate(replicaSet, { 'deployment.kubernetes.io/revision': String(revision) })
     this.#store.put(kinds.ReplicaSet, {
       ...newReplicaSet,
@@ -82,11 +82,11 @@ export class RollingUpdate {
   }
 
   #replacePod(index: number, now: number): void {
-    const { namespace, name, tags } = this.#workload
-    const hash = templateHash(namespace, name, tags.at(-1) ?? '')
+    const { namespace, name, imageTags } = this.#workload
+    const hash = templateHash(namespace, name, imageTags.at(-1) ?? '')
     const replicaSet = this.#store.get(kinds.ReplicaSet, namespace, `${name}-${hash}`)
     if (replicaSet === null) return
-    const pod = makeReplica(this.#builder, replicaSet, this.#workload, index, now)
+    const pod = makeReplicaPod(this.#builder, replicaSet, this.#workload, index, now)
     this.#store.put(kinds.Pod, pod)
     const [oldPod] = this.#list('Pod').filter(
       ({ metadata }) => metadata.labels?.['pod-template-hash'] !== hash,
@@ -102,8 +102,8 @@ export class RollingUpdate {
   }
 
   #finish(now: number): void {
-    const { namespace, name, tags, replicas } = this.#workload
-    const hash = templateHash(namespace, name, tags.at(-1) ?? '')
+    const { namespace, name, imageTags, replicas } = this.#workload
+    const hash = templateHash(namespace, name, imageTags.at(-1) ?? '')
     for (const replicaSet of this.#list('ReplicaSet')) {
       const isCurrent = replicaSet.metadata.name === `${name}-${hash}`
       const spec = replicaSet.spec as { readonly replicas: number }
@@ -121,7 +121,10 @@ export class RollingUpdate {
     if (deployment === null) return
     const created = Date.parse(deployment.metadata.creationTimestamp ?? '')
     const status = makeDeploymentStatus(deployment, replicas, replicas, created, now)
-    this.#store.put(kinds.Deployment, touchManager({ ...deployment, status }, 'kube-controller-manager', now))
+    this.#store.put(
+      kinds.Deployment,
+      touchManagedFields({ ...deployment, status }, 'kube-controller-manager', now),
+    )
   }
 
   #getDeployment(): KubeObject | null {
@@ -170,8 +173,8 @@ export class RollingUpdate {
   }
 }
 
-function revisionOf(replicaSet: KubeObject): number {
-  return Number(replicaSet.metadata.annotations?.['deployment.kubernetes.io/revision'] ?? 0)
+function revisionOf(object: KubeObject): number {
+  return Number(object.metadata.annotations?.['deployment.kubernetes.io/revision'] ?? 0)
 }
 
 /** The next patch version. */

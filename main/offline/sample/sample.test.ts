@@ -13,7 +13,7 @@ import { startSampleActivity } from './activity.ts'
 import { createSampleStore, sampleObjects } from './build.ts'
 import { createCertificate } from './certificates.ts'
 import { getStoredResource, kinds } from './kinds.ts'
-import { days, minutes } from './objects.ts'
+import { dayMs, minuteMs } from './objects.ts'
 
 function required<T>(value: T | null | undefined): T {
   if (value === null || value === undefined) throw new Error('expected a value')
@@ -77,17 +77,17 @@ describe('sample cluster', () => {
   })
 
   it('records multiple field managers', () => {
-    const managers = ({ metadata }: KubeObject) =>
+    const managersOf = ({ metadata }: KubeObject) =>
       (metadata.managedFields ?? []).map(({ manager }) => manager)
-    expect(managers(findObject('Deployment', 'web', 'shop') as KubeObject)).toEqual([
+    expect(managersOf(findObject('Deployment', 'web', 'shop') as KubeObject)).toEqual([
       'argocd-controller',
       'kube-controller-manager',
     ])
-    expect(managers(findObject('ValidatingWebhookConfiguration', 'policy-guard') as KubeObject)).toEqual([
+    expect(managersOf(findObject('ValidatingWebhookConfiguration', 'policy-guard') as KubeObject)).toEqual([
       'argocd-controller',
       'cert-manager-cainjector',
     ])
-    expect(new Set(objects.flatMap(managers)).size).toBeGreaterThan(6)
+    expect(new Set(objects.flatMap(managersOf)).size).toBeGreaterThan(6)
   })
 })
 
@@ -125,16 +125,16 @@ const allWebhooks = objects
   .flatMap(({ webhooks }) => webhooks as readonly Webhook[])
 const findWebhook = (name: string): Webhook =>
   allWebhooks.find(webhook => webhook.name.startsWith(name)) as Webhook
-const parseBundle = ({ clientConfig }: Webhook) =>
+const parseCaBundle = ({ clientConfig }: Webhook) =>
   new X509Certificate(Buffer.from(clientConfig.caBundle ?? '', 'base64'))
-const daysLeft = (bundle: X509Certificate): number => (Date.parse(bundle.validTo) - now) / days
+const daysLeft = (bundle: X509Certificate): number => (Date.parse(bundle.validTo) - now) / dayMs
 
 describe('sample webhooks', () => {
   it('include at least eight, covering each misconfiguration', () => {
     expect(allWebhooks.length).toBeGreaterThanOrEqual(8)
-    expect(daysLeft(parseBundle(findWebhook('namespaces.quota')))).toBeCloseTo(-12)
-    expect(daysLeft(parseBundle(findWebhook('webhook.cert-manager')))).toBeCloseTo(8)
-    expect(daysLeft(parseBundle(findWebhook('images.guard')))).toBeGreaterThan(1000)
+    expect(daysLeft(parseCaBundle(findWebhook('namespaces.quota')))).toBeCloseTo(-12)
+    expect(daysLeft(parseCaBundle(findWebhook('webhook.cert-manager')))).toBeCloseTo(8)
+    expect(daysLeft(parseCaBundle(findWebhook('images.guard')))).toBeGreaterThan(1000)
     expect(findWebhook('changes.audit').clientConfig.url).toMatch(/^https:/)
     expect(findWebhook('images.guard').matchConditions?.length).toBe(2)
     expect(findWebhook('images.guard').objectSelector).toMatchObject({
@@ -150,11 +150,11 @@ describe('sample webhooks', () => {
   })
 
   it('include a fail-closed webhook that blocks its own unready backend', () => {
-    const deadlock = findWebhook('signatures.images')
-    const namespace = findObject('Namespace', deadlock.clientConfig.service?.namespace ?? '')
-    const selector = toLabelSelector(deadlock.namespaceSelector)
+    const blockingWebhook = findWebhook('signatures.images')
+    const namespace = findObject('Namespace', blockingWebhook.clientConfig.service?.namespace ?? '')
+    const selector = toLabelSelector(blockingWebhook.namespaceSelector)
     expect([
-      deadlock.failurePolicy,
+      blockingWebhook.failurePolicy,
       selector.ok && matchesLabels(selector.selector, namespace?.metadata.labels),
     ]).toEqual(['Fail', true])
     const slice = ofKind('EndpointSlice').find(
@@ -176,7 +176,7 @@ describe('sample webhooks', () => {
         Buffer.from((required(secret).data as Readonly<Record<string, string>>)['tls.crt'] ?? '', 'base64'),
       )
       expect(certificate.checkHost(`${name}.${namespace}.svc`)).toBe(`${name}.${namespace}.svc`)
-      expect(certificate.verify(parseBundle(webhook).publicKey)).toBe(true)
+      expect(certificate.verify(parseCaBundle(webhook).publicKey)).toBe(true)
     }
   })
 })
@@ -203,13 +203,13 @@ interface Binding {
 
 describe('sample policies', () => {
   const bindings = ofKind('ValidatingAdmissionPolicyBinding') as unknown as readonly Binding[]
-  const policy = (name: string) => findObject('ValidatingAdmissionPolicy', name) as unknown as Policy
+  const findPolicy = (name: string) => findObject('ValidatingAdmissionPolicy', name) as unknown as Policy
   const bindingsOf = (name: string) => bindings.filter(({ spec }) => spec.policyName === name)
 
   it('cover valid, unbound and dangling policies and each kind of parameter reference', () => {
     expect(bindingsOf('replica-limits').length).toBe(2)
     expect(bindingsOf('no-host-network')).toEqual([])
-    expect(bindings.filter(({ spec }) => policy(spec.policyName) === undefined).length).toBe(1)
+    expect(bindings.filter(({ spec }) => findPolicy(spec.policyName) === undefined).length).toBe(1)
     const paramRef = bindingsOf('deploy-window')[0]?.spec.paramRef
     expect(paramRef?.parameterNotFoundAction).toBe('Deny')
     expect(findObject('ConfigMap', paramRef?.name ?? '', paramRef?.namespace)).toBeUndefined()
@@ -221,9 +221,9 @@ describe('sample policies', () => {
   })
 
   it('have both current and stale type-check warnings', () => {
-    const countWarnings = (name: string) => policy(name).status.typeChecking.expressionWarnings?.length
+    const countWarnings = (name: string) => findPolicy(name).status.typeChecking.expressionWarnings?.length
     const generationLag = (name: string) =>
-      policy(name).metadata.generation - policy(name).status.observedGeneration
+      findPolicy(name).metadata.generation - findPolicy(name).status.observedGeneration
     expect([countWarnings('resource-hygiene'), generationLag('resource-hygiene')]).toEqual([2, 0])
     expect([countWarnings('no-latest-tag'), generationLag('no-latest-tag')]).toEqual([1, 1])
     expect([countWarnings('replica-limits'), generationLag('replica-limits')]).toEqual([undefined, 0])
@@ -289,11 +289,11 @@ class TestClock implements Clock {
   }
 }
 
-function simulate(duration: number, seed = 1) {
+function simulate(durationMs: number, seed = 1) {
   const clock = new TestClock()
   const store = createSampleStore(now)
   const activity = startSampleActivity(store, clock, { seed })
-  clock.advance(duration)
+  clock.advance(durationMs)
   return { clock, store, activity }
 }
 
@@ -302,13 +302,13 @@ const listAll = (store: ReturnType<typeof createSampleStore>) =>
 
 describe('sample activity', () => {
   it('is deterministic and cancels its timers when stopped', () => {
-    const first = simulate(30 * minutes)
-    expect(listAll(simulate(30 * minutes).store)).toEqual(listAll(first.store))
-    expect(listAll(simulate(30 * minutes, 2).store)).not.toEqual(listAll(first.store))
+    const first = simulate(30 * minuteMs)
+    expect(listAll(simulate(30 * minuteMs).store)).toEqual(listAll(first.store))
+    expect(listAll(simulate(30 * minuteMs, 2).store)).not.toEqual(listAll(first.store))
     first.activity.stop()
     expect(first.clock.timers).toEqual([])
     const { version } = first.store
-    first.clock.advance(60 * minutes)
+    first.clock.advance(60 * minuteMs)
     expect(first.store.version).toBe(version)
   })
 
@@ -316,24 +316,25 @@ describe('sample activity', () => {
     const { store, clock } = simulate(0)
     for (const kind of Object.values(kinds))
       for (const object of [...store.collection(kind).list()]) store.put(kind, { ...object, status })
-    expect(() => clock.advance(2 * minutes)).not.toThrow()
+    expect(() => clock.advance(2 * minuteMs)).not.toThrow()
   })
 
   it('schedules no Pods on cordoned nodes', () => {
     const { store, clock } = simulate(0)
-    const podNames = () => store
+    const podNames = () =>
+      store
         .collection(kinds.Pod)
         .list('shop')
         .map(({ metadata }) => metadata.name)
     const before = podNames()
     for (const node of [...store.collection(kinds.Node).list()])
       store.put(kinds.Node, { ...node, spec: { unschedulable: true } })
-    clock.advance(2 * minutes)
+    clock.advance(2 * minuteMs)
     expect(podNames()).toEqual(before)
   })
 
   it('keeps restarting the crashing Pod and increments its Event count', () => {
-    const { store } = simulate(10 * minutes)
+    const { store } = simulate(10 * minuteMs)
     const pod = store
       .collection(kinds.Pod)
       .list('payments')
@@ -351,7 +352,7 @@ describe('sample activity', () => {
   })
 
   it('replaces Pods, updates endpoints and prunes old ReplicaSets in a rollout', () => {
-    const { store } = simulate(3 * 60 * minutes)
+    const { store } = simulate(3 * 60 * minuteMs)
     const pods = store
       .collection(kinds.Pod)
       .list('shop')
@@ -375,7 +376,7 @@ describe('sample activity', () => {
   })
 
   it('renews node Leases', () => {
-    const { store } = simulate(1 * minutes)
+    const { store } = simulate(1 * minuteMs)
     const lease = store.get(
       getStoredResource(findObject('Lease', 'mill-a1', 'kube-node-lease') as KubeObject),
       'kube-node-lease',

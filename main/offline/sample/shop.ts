@@ -3,7 +3,7 @@ import { registry, type SampleBuilder } from './builder.ts'
 import { base64, createCertificate, getPrivateKeyPem } from './certificates.ts'
 import { addCronJob } from './jobs.ts'
 import { addIngress, addService } from './networking.ts'
-import { days, getLastRunAges, hours, makeObject, minutes, toTimestamp } from './objects.ts'
+import { dayMs, getLastRunAges, hourMs, makeObject, minuteMs, toTimestamp } from './objects.ts'
 import { addStatefulSet } from './stateful.ts'
 import { addDeployment, type WorkloadOptions } from './workloads.ts'
 
@@ -15,14 +15,14 @@ export const webWorkload: WorkloadOptions = {
   namespace,
   team,
   name: 'web',
-  age: 214 * days,
+  ageMs: 214 * dayMs,
   image: `${registry}/shop/web`,
-  tags: ['2.13.0', '2.13.4', '2.14.1'],
+  imageTags: ['2.13.0', '2.13.4', '2.14.1'],
   replicas: 3,
   container: {
     name: 'web',
     port: 8080,
-    environment: { CATALOG_URL: 'http://catalog:8080', LOG_LEVEL: 'info' },
+    env: { CATALOG_URL: 'http://catalog:8080', LOG_LEVEL: 'info' },
     cpu: '250m',
     memory: '256Mi',
   },
@@ -33,9 +33,9 @@ export const webWorkload: WorkloadOptions = {
 export function addShop(builder: SampleBuilder): void {
   addWeb(builder)
   addCart(builder)
-  addCatalog(builder)
+  addCatalogAndSearch(builder)
   addThumbnails(builder)
-  addAccess(builder)
+  addRbacAndNetworkPolicy(builder)
 }
 
 function addWeb(builder: SampleBuilder): void {
@@ -44,20 +44,20 @@ function addWeb(builder: SampleBuilder): void {
   addIngress(builder, webWorkload, 'shop')
   addAutoscaler(builder, 'web')
   addPdb(builder, 'web', { minAvailable: 2 }, 1)
-  const notBefore = builder.ago(20 * days)
-  const request = {
+  const notBefore = builder.ago(20 * dayMs)
+  const certOptions = {
     name: 'shop.lanternfish.example',
     issuer: 'Lanternfish Public CA',
     notBefore,
-    notAfter: builder.now + 70 * days,
+    notAfter: builder.now + 70 * dayMs,
     dnsNames: ['shop.lanternfish.example'],
   }
-  const secret = makeObject('Secret', namespace, 'web-tls', builder.ago(webWorkload.age), {
+  const secret = makeObject('Secret', namespace, 'web-tls', builder.ago(webWorkload.ageMs), {
     type: 'kubernetes.io/tls',
     annotations: { 'cert-manager.io/certificate-name': 'web-tls' },
     data: {
-      'tls.crt': base64(createCertificate(request)),
-      'tls.key': base64(getPrivateKeyPem(request.name)),
+      'tls.crt': base64(createCertificate(certOptions)),
+      'tls.key': base64(getPrivateKeyPem(certOptions.name)),
     },
   })
   builder.apply(secret, { manager: 'cert-manager-certificates-issuing', time: notBefore })
@@ -67,12 +67,12 @@ export const cartWorkload: WorkloadOptions = {
   namespace,
   team,
   name: 'cart',
-  age: 180 * days,
+  ageMs: 180 * dayMs,
   image: `${registry}/shop/cart`,
-  tags: ['1.8.0', '1.8.2'],
+  imageTags: ['1.8.0', '1.8.2'],
   replicas: 2,
   container: { name: 'cart', port: 8080, secret: 'cart-store' },
-  states: [{ type: 'running' }, { type: 'running', restarts: 2, lastRestartAge: 26 * hours }],
+  states: [{ type: 'running' }, { type: 'running', restarts: 2, lastRestartAgeMs: 26 * hourMs }],
 }
 
 function addCart(builder: SampleBuilder): void {
@@ -80,8 +80,8 @@ function addCart(builder: SampleBuilder): void {
   addDeployment(builder, workload)
   addService(builder, workload, { port: 8080 })
   addPdb(builder, 'cart', { maxUnavailable: '50%' }, 1)
-  const created = builder.ago(workload.age)
-  builder.create('Secret', namespace, 'cart-store', created, {
+  const createdAt = builder.ago(workload.ageMs)
+  builder.create('Secret', namespace, 'cart-store', createdAt, {
     type: 'Opaque',
     data: {
       STORE_URL: base64('redis://cart-store.shop.svc:6379/0'),
@@ -90,22 +90,22 @@ function addCart(builder: SampleBuilder): void {
   })
 }
 
-function addCatalog(builder: SampleBuilder): void {
+function addCatalogAndSearch(builder: SampleBuilder): void {
   const workload: WorkloadOptions = {
     namespace,
     team,
     name: 'catalog',
-    age: 214 * days,
+    ageMs: 214 * dayMs,
     image: `${registry}/shop/catalog`,
-    tags: ['5.2.0', '5.3.0'],
+    imageTags: ['5.2.0', '5.3.0'],
     replicas: 2,
-    container: { name: 'catalog', port: 8080, environment: { INDEX_URL: 'http://search:9200' } },
+    container: { name: 'catalog', port: 8080, env: { INDEX_URL: 'http://search:9200' } },
   }
   // The label makes a mutating policy inject a log shipper, whose image a validating policy denies.
   addBlockedRollout(builder, workload, {
-    tag: '5.4.0',
+    imageTag: '5.4.0',
     labels: { logs: 'ship', 'sidecar.lanternfish.example/inject': 'false' },
-    age: 52 * minutes,
+    ageMs: 52 * minuteMs,
     getError: pod =>
       `pods "${pod}" is forbidden: ValidatingAdmissionPolicy 'no-latest-tag' with binding 'no-latest-tag' denied request: images must have a tag other than latest`,
   })
@@ -114,20 +114,20 @@ function addCatalog(builder: SampleBuilder): void {
     namespace,
     team,
     name: 'search',
-    age: 120 * days,
+    ageMs: 120 * dayMs,
     image: `${registry}/shop/search-index`,
-    tags: ['3.0.4'],
+    imageTags: ['3.0.4'],
     replicas: 2,
     container: { name: 'search', port: 9200, cpu: '500m', memory: '1Gi' },
   }
   addStatefulSet(builder, { ...search, storage: '20Gi', storageClass: 'block-ssd' })
   addService(builder, search, { port: 9200, isHeadless: true })
-  const created = builder.ago(workload.age)
-  const features = makeObject('ConfigMap', namespace, 'feature-flags', created, {
+  const createdAt = builder.ago(workload.ageMs)
+  const features = makeObject('ConfigMap', namespace, 'feature-flags', createdAt, {
     labels: { team },
     data: { 'flags.yaml': 'newCheckout: true\nvouchers: false\nsearchSuggestions: true\n' },
   })
-  builder.apply(features, { time: builder.ago(3 * days) })
+  builder.apply(features, { time: builder.ago(3 * dayMs) })
 }
 
 function addThumbnails(builder: SampleBuilder): void {
@@ -135,20 +135,20 @@ function addThumbnails(builder: SampleBuilder): void {
     namespace,
     team,
     name: 'thumbnails',
-    age: 90 * days,
+    ageMs: 90 * dayMs,
     image: `${registry}/shop/thumbnails`,
-    tags: ['0.9.7'],
+    imageTags: ['0.9.7'],
     container: { name: 'thumbnails', args: ['--since=1h'] },
     schedule: '15 * * * *',
-    runAges: getLastRunAges(builder.now, hours, 15 * minutes),
+    runAges: getLastRunAges(builder.now, hourMs, 15 * minuteMs),
     durationMs: 95_000,
   })
 }
 
-function addAccess(builder: SampleBuilder): void {
-  const created = builder.ago(214 * days)
-  builder.create('ServiceAccount', namespace, 'web', created, { labels: { team } })
-  const role = makeObject('Role', namespace, 'flag-reader', created, {
+function addRbacAndNetworkPolicy(builder: SampleBuilder): void {
+  const createdAt = builder.ago(214 * dayMs)
+  builder.create('ServiceAccount', namespace, 'web', createdAt, { labels: { team } })
+  const role = makeObject('Role', namespace, 'flag-reader', createdAt, {
     rules: [
       {
         apiGroups: [''],
@@ -158,15 +158,15 @@ function addAccess(builder: SampleBuilder): void {
       },
     ],
   })
-  const binding = makeObject('RoleBinding', namespace, 'web-reads-flags', created, {
+  const binding = makeObject('RoleBinding', namespace, 'web-reads-flags', createdAt, {
     roleRef: { apiGroup: 'rbac.authorization.k8s.io', kind: 'Role', name: 'flag-reader' },
     subjects: [{ kind: 'ServiceAccount', name: 'web', namespace }],
   })
-  const developers = makeObject('RoleBinding', namespace, 'shop-developers', created, {
+  const developers = makeObject('RoleBinding', namespace, 'shop-developers', createdAt, {
     roleRef: { apiGroup: 'rbac.authorization.k8s.io', kind: 'ClusterRole', name: 'team-developer' },
     subjects: [{ apiGroup: 'rbac.authorization.k8s.io', kind: 'Group', name: 'shop-developers' }],
   })
-  const policy = makeObject('NetworkPolicy', namespace, 'search-from-catalog', created, {
+  const policy = makeObject('NetworkPolicy', namespace, 'search-from-catalog', createdAt, {
     generation: 1,
     spec: {
       podSelector: { matchLabels: { 'app.kubernetes.io/name': 'search' } },
@@ -183,35 +183,35 @@ function addAccess(builder: SampleBuilder): void {
 }
 
 function addAutoscaler(builder: SampleBuilder, target: string): void {
-  const cpu = (fields: object): object => ({ type: 'Resource', resource: { name: 'cpu', ...fields } })
-  const created = builder.ago(150 * days)
-  const object = makeObject('HorizontalPodAutoscaler', namespace, target, created, {
+  const cpuMetric = (fields: object): object => ({ type: 'Resource', resource: { name: 'cpu', ...fields } })
+  const createdAt = builder.ago(150 * dayMs)
+  const object = makeObject('HorizontalPodAutoscaler', namespace, target, createdAt, {
     labels: { team },
     spec: {
       scaleTargetRef: { apiVersion: 'apps/v1', kind: 'Deployment', name: target },
       minReplicas: 3,
       maxReplicas: 12,
-      metrics: [cpu({ target: { type: 'Utilization', averageUtilization: 70 } })],
+      metrics: [cpuMetric({ target: { type: 'Utilization', averageUtilization: 70 } })],
     },
     status: {
       currentReplicas: 3,
       desiredReplicas: 3,
-      currentMetrics: [cpu({ current: { averageUtilization: 61, averageValue: '152m' } })],
+      currentMetrics: [cpuMetric({ current: { averageUtilization: 61, averageValue: '152m' } })],
       conditions: [
         { type: 'AbleToScale', reason: 'ReadyForNewScale' },
         { type: 'ScalingActive', reason: 'ValidMetricFound' },
-      ].map(condition => ({ ...condition, status: 'True', lastTransitionTime: toTimestamp(created) })),
+      ].map(condition => ({ ...condition, status: 'True', lastTransitionTime: toTimestamp(createdAt) })),
     },
   })
-  builder.apply(object, { controller: 'kube-controller-manager', statusTime: builder.ago(minutes) })
+  builder.apply(object, { controller: 'kube-controller-manager', statusTime: builder.ago(minuteMs) })
 }
 
-function addPdb(builder: SampleBuilder, name: string, limit: object, disruptionsAllowed: number): void {
-  const created = builder.ago(150 * days)
-  const object = makeObject('PodDisruptionBudget', namespace, name, created, {
+function addPdb(builder: SampleBuilder, name: string, threshold: object, disruptionsAllowed: number): void {
+  const createdAt = builder.ago(150 * dayMs)
+  const object = makeObject('PodDisruptionBudget', namespace, name, createdAt, {
     labels: { team },
     generation: 1,
-    spec: { ...limit, selector: { matchLabels: { 'app.kubernetes.io/name': name } } },
+    spec: { ...threshold, selector: { matchLabels: { 'app.kubernetes.io/name': name } } },
     status: {
       observedGeneration: 1,
       disruptionsAllowed,

@@ -1,5 +1,5 @@
 import { domain, type SampleBuilder } from './builder.ts'
-import { makeObject, minutes } from './objects.ts'
+import { makeObject, minuteMs } from './objects.ts'
 
 /**
  * Generated with `openssl req` for `/O=shop/CN=ada` and `/O=system:masters/CN=ci-runner`. The keys were
@@ -13,7 +13,7 @@ const requests = {
 
 /** Adds two CSRs: an ordinary one, and one that requests `system:masters`. */
 export function addSigningRequests(builder: SampleBuilder): void {
-  const created = builder.ago(20 * minutes)
+  const created = builder.ago(20 * minuteMs)
   for (const [name, body] of Object.entries(requests)) {
     const spec = {
       request: btoa(`-----BEGIN CERTIFICATE REQUEST-----\n${body}\n-----END CERTIFICATE REQUEST-----\n`),

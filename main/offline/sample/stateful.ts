@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto'
 import type { KubeObject } from '#shared/kube/index.ts'
 import { nodeNames, type SampleBuilder } from './builder.ts'
-import { makeObject, minutes } from './objects.ts'
+import { makeObject, minuteMs } from './objects.ts'
 import { makePod, makePodSpec, podName } from './pods.ts'
 import {
   appLabels,
@@ -16,14 +16,14 @@ import {
 
 /** Adds the ControllerRevisions of a StatefulSet or DaemonSet, and returns the current hash. */
 function addRevisions(builder: SampleBuilder, owner: KubeObject, options: WorkloadOptions): string {
-  const { namespace, name, tags } = options
+  const { namespace, name, imageTags } = options
   let hash = ''
-  for (const [index, tag] of tags.entries()) {
+  for (const [index, tag] of imageTags.entries()) {
     hash = templateHash(namespace, name, tag)
-    const created = getRolloutTime(builder, options, index)
+    const createdAt = getRolloutTime(builder, options, index)
     const labels = { ...appLabels(options), 'controller.kubernetes.io/hash': hash }
     const content = { spec: { template: { $patch: 'replace', ...makePodTemplate(options, tag) } } }
-    const object = makeObject('ControllerRevision', namespace, `${name}-${hash}`, created, {
+    const object = makeObject('ControllerRevision', namespace, `${name}-${hash}`, createdAt, {
       labels,
       owner,
       data: content,
@@ -41,10 +41,10 @@ interface StatefulSetOptions extends WorkloadOptions {
 }
 
 export function addStatefulSet(builder: SampleBuilder, options: StatefulSetOptions): KubeObject {
-  const { namespace, name, replicas, tags, age, storage, storageClass } = options
-  const created = builder.ago(age)
+  const { namespace, name, replicas, imageTags, ageMs, storage, storageClass } = options
+  const createdAt = builder.ago(ageMs)
   const labels = appLabels(options)
-  const claim = {
+  const claimTemplate = {
     metadata: { name: 'data' },
     spec: {
       accessModes: ['ReadWriteOnce'],
@@ -59,18 +59,22 @@ export function addStatefulSet(builder: SampleBuilder, options: StatefulSetOptio
     serviceName: name,
     template: makePodTemplate(options),
     volumeClaimTemplates: [
-      { apiVersion: 'v1', kind: 'PersistentVolumeClaim', ...claim, status: { phase: 'Pending' } },
+      { apiVersion: 'v1', kind: 'PersistentVolumeClaim', ...claimTemplate, status: { phase: 'Pending' } },
     ],
     podManagementPolicy: 'OrderedReady',
     updateStrategy: { type: 'RollingUpdate', rollingUpdate: { partition: 0 } },
     revisionHistoryLimit: 10,
   }
-  const base = makeObject('StatefulSet', namespace, name, created, { labels, generation: tags.length, spec })
-  const hash = addRevisions(builder, base, options)
+  const statefulSet = makeObject('StatefulSet', namespace, name, createdAt, {
+    labels,
+    generation: imageTags.length,
+    spec,
+  })
+  const hash = addRevisions(builder, statefulSet, options)
   const readyCount = countReadyReplicas(options)
   const revision = `${name}-${hash}`
   const status = {
-    observedGeneration: tags.length,
+    observedGeneration: imageTags.length,
     replicas,
     readyReplicas: readyCount,
     currentReplicas: replicas,
@@ -80,9 +84,10 @@ export function addStatefulSet(builder: SampleBuilder, options: StatefulSetOptio
     updateRevision: revision,
     collisionCount: 0,
   }
-  builder.apply({ ...base, status }, { controller: 'kube-controller-manager' })
-  for (let index = 0; index < replicas; index++) addStatefulReplica(builder, base, options, index, hash)
-  return base
+  builder.apply({ ...statefulSet, status }, { controller: 'kube-controller-manager' })
+  for (let index = 0; index < replicas; index++)
+    addStatefulReplica(builder, statefulSet, options, index, hash)
+  return statefulSet
 }
 
 function addStatefulReplica(
@@ -92,44 +97,45 @@ function addStatefulReplica(
   index: number,
   hash: string,
 ): void {
-  const { name, tags } = options
+  const { name, imageTags } = options
   const container = makeContainer(options)
-  const pod = `${name}-${index}`
-  const claim = `data-${pod}`
+  const replicaName = `${name}-${index}`
+  const claimName = `data-${replicaName}`
   const labels = {
     ...appLabels(options),
     'apps.kubernetes.io/pod-index': String(index),
     'controller-revision-hash': `${name}-${hash}`,
-    'statefulset.kubernetes.io/pod-name': pod,
+    'statefulset.kubernetes.io/pod-name': replicaName,
   }
-  const created = getRolloutTime(builder, options, tags.length - 1) + (options.replicas - index) * minutes
+  const createdAt =
+    getRolloutTime(builder, options, imageTags.length - 1) + (options.replicas - index) * minuteMs
   const spec = {
     ...makePodSpec(container, options.spec),
-    hostname: pod,
+    hostname: replicaName,
     subdomain: name,
-    volumes: [{ name: 'data', persistentVolumeClaim: { claimName: claim } }],
+    volumes: [{ name: 'data', persistentVolumeClaim: { claimName } }],
   }
   const state = options.states?.[index]
-  builder.add(makePod(builder, { name: pod, created, owner, labels, spec, container, state }))
-  addVolume(builder, options, claim)
+  builder.add(makePod(builder, { name: replicaName, createdAt, owner, labels, spec, container, state }))
+  addVolume(builder, options, claimName)
 }
 
 /** Adds a PVC and its bound PersistentVolume. */
-function addVolume(builder: SampleBuilder, options: StatefulSetOptions, claim: string): void {
-  const { namespace, storage, storageClass, age } = options
-  const created = builder.ago(age)
+function addVolume(builder: SampleBuilder, options: StatefulSetOptions, claimName: string): void {
+  const { namespace, storage, storageClass, ageMs } = options
+  const createdAt = builder.ago(ageMs)
   const common = { accessModes: ['ReadWriteOnce'], storageClassName: storageClass, volumeMode: 'Filesystem' }
-  const pvc = makeObject('PersistentVolumeClaim', namespace, claim, created, {
+  const pvc = makeObject('PersistentVolumeClaim', namespace, claimName, createdAt, {
     labels: selectorOf(options),
     finalizers: ['kubernetes.io/pvc-protection'],
     annotations: { 'pv.kubernetes.io/bind-completed': 'yes' },
   })
-  const volume = `pvc-${pvc.metadata.uid}`
-  const claimSpec = { ...common, resources: { requests: { storage } }, volumeName: volume }
+  const volumeName = `pvc-${pvc.metadata.uid}`
+  const claimSpec = { ...common, resources: { requests: { storage } }, volumeName }
   const status = { phase: 'Bound', accessModes: common.accessModes, capacity: { storage } }
   const manager = 'kube-controller-manager'
   builder.apply({ ...pvc, spec: claimSpec, status }, { manager, controller: manager })
-  const handle = createHash('sha1').update(volume).digest('hex').slice(0, 12)
+  const handle = createHash('sha1').update(volumeName).digest('hex').slice(0, 12)
   const volumeSpec = {
     ...common,
     capacity: { storage },
@@ -138,12 +144,12 @@ function addVolume(builder: SampleBuilder, options: StatefulSetOptions, claim: s
       apiVersion: 'v1',
       kind: 'PersistentVolumeClaim',
       namespace,
-      name: claim,
+      name: claimName,
       uid: pvc.metadata.uid,
     },
     persistentVolumeReclaimPolicy: 'Delete',
   }
-  const object = makeObject('PersistentVolume', '', volume, created + 3000, {
+  const object = makeObject('PersistentVolume', '', volumeName, createdAt + 3000, {
     annotations: { 'pv.kubernetes.io/provisioned-by': 'block.csi.lanternfish.example' },
     finalizers: ['kubernetes.io/pv-protection'],
     spec: volumeSpec,
@@ -153,44 +159,46 @@ function addVolume(builder: SampleBuilder, options: StatefulSetOptions, claim: s
 }
 
 export function addDaemonSet(builder: SampleBuilder, options: Omit<WorkloadOptions, 'replicas'>): KubeObject {
-  const { namespace, name, tags, age } = options
+  const { namespace, name, imageTags, ageMs } = options
   const workload = { ...options, replicas: nodeNames.length }
-  const created = builder.ago(age)
+  const createdAt = builder.ago(ageMs)
   const spec = {
     selector: { matchLabels: selectorOf(options) },
     template: makePodTemplate(workload),
     updateStrategy: { type: 'RollingUpdate', rollingUpdate: { maxUnavailable: 1, maxSurge: 0 } },
     revisionHistoryLimit: 10,
   }
-  const base = makeObject('DaemonSet', namespace, name, created, {
+  const daemonSet = makeObject('DaemonSet', namespace, name, createdAt, {
     labels: appLabels(options),
-    annotations: { 'deprecated.daemonset.template.generation': String(tags.length) },
-    generation: tags.length,
+    annotations: { 'deprecated.daemonset.template.generation': String(imageTags.length) },
+    generation: imageTags.length,
     spec,
   })
-  const hash = addRevisions(builder, base, workload)
+  const hash = addRevisions(builder, daemonSet, workload)
   const nodeCount = nodeNames.length
   const status = {
     currentNumberScheduled: nodeCount,
     numberMisscheduled: 0,
     desiredNumberScheduled: nodeCount,
     numberReady: nodeCount,
-    observedGeneration: tags.length,
+    observedGeneration: imageTags.length,
     updatedNumberScheduled: nodeCount,
     numberAvailable: nodeCount,
   }
-  builder.apply({ ...base, status }, { manager: options.manager, controller: 'kube-controller-manager' })
+  builder.apply({ ...daemonSet, status }, { manager: options.manager, controller: 'kube-controller-manager' })
   for (const [index, node] of nodeNames.entries()) {
     const labels = {
       ...appLabels(options),
       'controller-revision-hash': hash,
-      'pod-template-generation': String(tags.length),
+      'pod-template-generation': String(imageTags.length),
     }
     const container = makeContainer(workload)
-    const podCreated = getRolloutTime(builder, workload, tags.length - 1) + index * minutes
+    const podCreatedAt = getRolloutTime(builder, workload, imageTags.length - 1) + index * minuteMs
     const spec = makePodSpec(container, options.spec)
-    const name = podName(base, index)
-    builder.add(makePod(builder, { name, created: podCreated, owner: base, labels, spec, container, node }))
+    const name = podName(daemonSet, index)
+    builder.add(
+      makePod(builder, { name, createdAt: podCreatedAt, owner: daemonSet, labels, spec, container, node }),
+    )
   }
-  return base
+  return daemonSet
 }

@@ -1,7 +1,7 @@
 import type { SampleBuilder } from './builder.ts'
-import { days, makeObject, requirement } from './objects.ts'
+import { dayMs, makeObject, selectorWith } from './objects.ts'
 
-type Content = Readonly<Record<string, unknown>>
+type ObjectFields = Readonly<Record<string, unknown>>
 
 const writeOperations = ['CREATE', 'UPDATE']
 export const podRule = {
@@ -21,16 +21,16 @@ interface PolicyOptions {
   readonly name: string
   readonly ageDays: number
   readonly generation?: number
-  readonly spec: Content
+  readonly spec: ObjectFields
   /** Overrides `typeChecking` and `observedGeneration`. */
-  readonly status?: Content
+  readonly status?: ObjectFields
 }
 
 function addPolicy(
   builder: SampleBuilder,
   { name, ageDays, generation = 1, spec, status }: PolicyOptions,
 ): void {
-  const created = builder.ago(ageDays * days)
+  const created = builder.ago(ageDays * dayMs)
   const object = makeObject('ValidatingAdmissionPolicy', '', name, created, {
     labels: { team: 'platform' },
     generation,
@@ -40,8 +40,8 @@ function addPolicy(
   builder.apply(object, { manager: 'kubectl-client-side-apply', controller: 'kube-controller-manager' })
 }
 
-function addBinding(builder: SampleBuilder, name: string, ageDays: number, spec: Content): void {
-  const created = builder.ago(ageDays * days)
+function addBinding(builder: SampleBuilder, name: string, ageDays: number, spec: ObjectFields): void {
+  const created = builder.ago(ageDays * dayMs)
   const object = makeObject('ValidatingAdmissionPolicyBinding', '', name, created, {
     labels: { team: 'platform' },
     generation: 1,
@@ -65,7 +65,7 @@ export function addValidatingPolicies(builder: SampleBuilder): void {
   addRegistryPolicy(builder)
   addDeployWindow(builder)
   addIngressHosts(builder)
-  addUnboundAndDangling(builder)
+  addUnboundPolicyAndOrphanBinding(builder)
 }
 
 /** A valid policy with custom resource parameters and two bindings with different actions. */
@@ -136,7 +136,7 @@ function addTeamLabelPolicy(builder: SampleBuilder): void {
   })
   addBinding(builder, 'workloads-name-their-team', 180, {
     policyName: 'workloads-name-their-team',
-    matchResources: matchResources(requirement('team', 'Exists')),
+    matchResources: matchResources(selectorWith('team', 'Exists')),
     validationActions: ['Deny'],
   })
 }
@@ -235,7 +235,7 @@ function addRegistryPolicy(builder: SampleBuilder): void {
   })
   addBinding(builder, 'images-from-our-registry', 31, {
     policyName: 'images-from-our-registry',
-    matchResources: matchResources(requirement('team', 'Exists')),
+    matchResources: matchResources(selectorWith('team', 'Exists')),
     validationActions: ['Deny'],
   })
 }
@@ -267,7 +267,7 @@ function addDeployWindow(builder: SampleBuilder): void {
 
 /** A policy with parameters chosen by selector. A request must pass for every matching ConfigMap. */
 function addIngressHosts(builder: SampleBuilder): void {
-  const created = builder.ago(33 * days)
+  const created = builder.ago(33 * dayMs)
   const addHostsConfig = (name: string, domain: string): void => {
     builder.create('ConfigMap', 'platform', name, created, {
       labels: { team: 'platform', purpose: 'ingress-hosts' },
@@ -305,7 +305,7 @@ function addIngressHosts(builder: SampleBuilder): void {
   })
 }
 
-function addUnboundAndDangling(builder: SampleBuilder): void {
+function addUnboundPolicyAndOrphanBinding(builder: SampleBuilder): void {
   addPolicy(builder, {
     name: 'no-host-network',
     ageDays: 12,

@@ -1,5 +1,5 @@
-import type { WebhookScript } from '#main/offline/simulator/server/index.ts'
-import { text } from '#main/offline/simulator/tables/index.ts'
+import type { WebhookHandler } from '#main/offline/simulator/server/index.ts'
+import { toText } from '#main/offline/simulator/tables/index.ts'
 import { at, fieldsOf, listAt } from '#shared/kube/index.ts'
 import { registry } from './builder.ts'
 import { engineMessages } from './enginePolicies.ts'
@@ -9,7 +9,7 @@ import { engineMessages } from './enginePolicies.ts'
 const allowed = { type: 'answered', allowed: true } as const
 const simulatedWarning = (message: string): readonly string[] => [`simulated: ${message}`]
 
-const forbidden = (message: string): ReturnType<WebhookScript> => ({
+const forbidden = (message: string): ReturnType<WebhookHandler> => ({
   type: 'answered',
   allowed: false,
   status: { code: 403, reason: 'Forbidden', message },
@@ -21,7 +21,7 @@ const containersOf = (object: unknown, ...path: readonly string[]): readonly unk
   ['containers', 'initContainers', 'ephemeralContainers'].flatMap(field => listAt(object, ...path, field))
 
 /** Injects a proxy sidecar unless the Pod already has one. */
-const injectProxy: WebhookScript = ({ object }) => {
+const injectProxy: WebhookHandler = ({ object }) => {
   const containers = listAt(object, 'spec', 'containers')
   if (containers.some(container => at(container, 'name') === 'proxy')) return allowed
   const proxy = {
@@ -44,7 +44,7 @@ const injectProxy: WebhookScript = ({ object }) => {
 }
 
 /** Annotates a Deployment's Pod template with the proxy version. */
-const annotateTemplate: WebhookScript = ({ object }) => {
+const annotateTemplate: WebhookHandler = ({ object }) => {
   const annotation = 'sidecar.lanternfish.example/proxy'
   const annotations = fieldsOf(at(object, 'spec', 'template', 'metadata', 'annotations'))
   if (at(annotations, annotation) !== undefined) return allowed
@@ -63,59 +63,63 @@ const annotateTemplate: WebhookScript = ({ object }) => {
 }
 
 /** Denies images from unapproved registries. */
-const validateImages: WebhookScript = ({ object }) => {
+const validateImages: WebhookHandler = ({ object }) => {
   const disallowed = containersOf(object, 'spec').find(
-    container => !/^(registry\.lanternfish\.example|registry\.k8s\.io)\//.test(text(at(container, 'image'))),
+    container =>
+      !/^(registry\.lanternfish\.example|registry\.k8s\.io)\//.test(toText(at(container, 'image'))),
   )
   if (disallowed === undefined) return allowed
-  const message = `image ${text(at(disallowed, 'image'))} is not from an allowed registry`
+  const message = `image ${toText(at(disallowed, 'image'))} is not from an allowed registry`
   return forbidden(message)
 }
 
 /** Denies Pod templates that use the `latest` tag. */
-const validateWorkloads: WebhookScript = ({ object }) => {
+const validateWorkloads: WebhookHandler = ({ object }) => {
   const path = at(object, 'kind') === 'CronJob' ? ['spec', 'jobTemplate', ...podSpecPath] : podSpecPath
   const offender = containersOf(object, ...path).find(container =>
-    text(at(container, 'image')).endsWith(':latest'),
+    toText(at(container, 'image')).endsWith(':latest'),
   )
   if (offender === undefined) return allowed
-  const message = `container ${text(at(offender, 'name'))}: the latest tag is not allowed`
+  const message = `container ${toText(at(offender, 'name'))}: the latest tag is not allowed`
   return forbidden(message)
 }
 
-const denied = (code: number, message: string): ReturnType<WebhookScript> => ({
+const policyEngineDenial = (code: number, message: string): ReturnType<WebhookHandler> => ({
   type: 'answered',
   allowed: false,
   status: { code, reason: '', message },
 })
 
-const requireOwner: WebhookScript = ({ object }) => {
+const requireOwner: WebhookHandler = ({ object }) => {
   const pod = at(object, 'kind') === 'Pod' ? object : at(object, 'spec', 'template')
-  const isExempt = text(at(object, 'metadata', 'name')).startsWith('old-report')
+  const isExempt = toText(at(object, 'metadata', 'name')).startsWith('old-report')
   return isExempt || at(pod, 'metadata', 'labels', 'owner') !== undefined
     ? allowed
-    : denied(400, `Policy require-owner failed: ${engineMessages.owner}`)
+    : policyEngineDenial(400, `Policy require-owner failed: ${engineMessages.owner}`)
 }
 
-const requireDataClass: WebhookScript = ({ object }) => {
+const requireDataClass: WebhookHandler = ({ object }) => {
   if (at(object, 'metadata', 'labels', 'data-class')) return allowed
-  const resource = `ConfigMap/labs/${text(at(object, 'metadata', 'name'))}`
+  const resource = `ConfigMap/labs/${toText(at(object, 'metadata', 'name'))}`
   const rules = `require-data-class:\n  check-label: '${engineMessages.dataClass}'\n`
-  return denied(400, `\n\nresource ${resource} was blocked due to the following policies \n\n${rules}`)
+  return policyEngineDenial(
+    400,
+    `\n\nresource ${resource} was blocked due to the following policies \n\n${rules}`,
+  )
 }
 
-const checkConstraints: WebhookScript = ({ object }) => {
+const checkConstraints: WebhookHandler = ({ object }) => {
   if (at(object, 'metadata', 'annotations', 'expires') === undefined)
-    return denied(403, `[labs-expiry] ${engineMessages.expires}`)
+    return policyEngineDenial(403, `[labs-expiry] ${engineMessages.expires}`)
   const warnings = listAt(object, ...podSpecPath, 'containers')
-    .map(container => text(at(container, 'image')))
+    .map(container => toText(at(container, 'image')))
     .filter(image => !image.startsWith(`${registry}/`))
     .map(image => `[labs-registry] ${engineMessages.registry(image)}`)
   return { ...allowed, warnings }
 }
 
 /** Keyed by webhook name. Other webhooks allow every request. */
-export const sampleWebhooks: ReadonlyMap<string, WebhookScript> = new Map([
+export const sampleWebhooks: ReadonlyMap<string, WebhookHandler> = new Map([
   ['proxy.sidecar.lanternfish.example', injectProxy],
   ['defaults.sidecar.lanternfish.example', annotateTemplate],
   ['images.guard.lanternfish.example', validateImages],

@@ -1,12 +1,12 @@
 import type { KubeObject } from '#shared/kube/index.ts'
 import type { SampleBuilder } from './builder.ts'
-import { withManagers } from './managedFields.ts'
-import { days, makeObject, type ObjectFields, requirement } from './objects.ts'
+import { withManagerEntries } from './managedFields.ts'
+import { dayMs, makeObject, type ObjectFields, selectorWith } from './objects.ts'
 import { caBundle } from './platform.ts'
 
 type Webhook = Readonly<Record<string, unknown>> & { readonly name: string; readonly clientConfig: object }
 
-const suffix = 'lanternfish.example'
+const domain = 'lanternfish.example'
 
 /** Includes the API server's defaults, so that the webhook looks like a stored one. */
 export function makeWebhook(
@@ -16,7 +16,7 @@ export function makeWebhook(
   overrides: Readonly<Record<string, unknown>> = {},
 ): Webhook {
   return {
-    name: `${name}.${suffix}`,
+    name: `${name}.${domain}`,
     clientConfig,
     rules: rules.map(rule => ({ scope: '*', ...rule })),
     failurePolicy: 'Fail',
@@ -49,85 +49,87 @@ export const rule = (
 })
 
 const writeOperations = ['CREATE', 'UPDATE']
-const nonSystemSelector = requirement('kubernetes.io/metadata.name', 'NotIn', ['kube-system', 'platform'])
+const nonSystemSelector = selectorWith('kubernetes.io/metadata.name', 'NotIn', ['kube-system', 'platform'])
 
 /** Adds healthy webhooks and one example of each common misconfiguration. */
 export function addWebhooks(builder: SampleBuilder): void {
-  const add = (
+  const addConfiguration = (
     phase: 'Validating' | 'Mutating',
     name: string,
     ageDays: number,
     webhooks: readonly Webhook[],
     fields: ObjectFields = {},
   ): void => {
-    const created = builder.ago(ageDays * days)
-    const object = makeObject(`${phase}WebhookConfiguration`, '', name, created, {
+    const createdAt = builder.ago(ageDays * dayMs)
+    const object = makeObject(`${phase}WebhookConfiguration`, '', name, createdAt, {
       labels: { team: 'platform' },
       generation: 3,
       ...fields,
       webhooks,
     })
-    builder.add(withFieldManagers(object, webhooks, created, builder.ago(Math.min(ageDays, 20) * days)))
+    builder.add(withWebhookManagers(object, webhooks, createdAt, builder.ago(Math.min(ageDays, 20) * dayMs)))
   }
-  add('Validating', 'policy-guard', 260, makePolicyGuardWebhooks(builder))
-  add('Validating', 'image-signatures', 40, makeSignatureWebhooks(builder))
-  add('Validating', 'ledger-guard', 160, makeLedgerWebhooks(builder))
-  add('Validating', 'tenant-quota', 377, makeQuotaWebhooks(builder))
-  add('Validating', 'compliance-audit', 90, makeAuditWebhooks())
+  addConfiguration('Validating', 'policy-guard', 260, makePolicyGuardWebhooks(builder))
+  addConfiguration('Validating', 'image-signatures', 40, makeSignatureWebhooks(builder))
+  addConfiguration('Validating', 'ledger-guard', 160, makeLedgerWebhooks(builder))
+  addConfiguration('Validating', 'tenant-quota', 377, makeQuotaWebhooks(builder))
+  addConfiguration('Validating', 'compliance-audit', 90, makeAuditWebhooks())
   const caInjectionFields = {
     annotations: { 'cert-manager.io/inject-ca-from-secret': 'cert-manager/cert-manager-webhook-tls' },
   }
-  add(
+  addConfiguration(
     'Validating',
     'cert-manager-webhook',
     357,
     makeCertManagerWebhooks(builder, 'validate'),
     caInjectionFields,
   )
-  add(
+  addConfiguration(
     'Mutating',
     'cert-manager-webhook',
     357,
-    makeCertManagerWebhooks(builder, 'mutate').map(hook => ({ ...hook, reinvocationPolicy: 'Never' })),
+    makeCertManagerWebhooks(builder, 'mutate').map(webhook => ({ ...webhook, reinvocationPolicy: 'Never' })),
     caInjectionFields,
   )
-  add('Mutating', 'sidecar-injector', 200, makeSidecarWebhooks(builder))
+  addConfiguration('Mutating', 'sidecar-injector', 200, makeSidecarWebhooks(builder))
 }
 
 /** Adds managedFields in which Argo CD owns the configuration and cert-manager owns each `caBundle`. */
-function withFieldManagers(
+function withWebhookManagers(
   object: KubeObject,
   webhooks: readonly Webhook[],
-  created: number,
+  createdAt: number,
   injectedAt: number,
 ): KubeObject {
   const { labels, annotations } = object.metadata
-  const applied = webhooks.map(hook => ({
-    ...hook,
-    clientConfig: Object.fromEntries(Object.entries(hook.clientConfig).filter(([key]) => key !== 'caBundle')),
+  const applied = webhooks.map(webhook => ({
+    ...webhook,
+    clientConfig: Object.fromEntries(
+      Object.entries(webhook.clientConfig).filter(([key]) => key !== 'caBundle'),
+    ),
   }))
-  const bundles = webhooks
-    .filter(hook => 'caBundle' in hook.clientConfig)
-    .map(hook => ({ name: hook.name, clientConfig: { caBundle: '' } }))
-  return withManagers(object, [
+  const caBundleFields = webhooks
+    .filter(webhook => 'caBundle' in webhook.clientConfig)
+    .map(webhook => ({ name: webhook.name, clientConfig: { caBundle: '' } }))
+  return withManagerEntries(object, [
     {
       manager: 'argocd-controller',
       operation: 'Apply',
-      time: created,
+      time: createdAt,
       fields: {
         metadata: { labels, ...(annotations === undefined ? {} : { annotations }) },
         webhooks: applied,
       },
     },
-    ...(bundles.length === 0
+    ...(caBundleFields.length === 0
       ? []
-      : [{ manager: 'cert-manager-cainjector', time: injectedAt, fields: { webhooks: bundles } }]),
+      : [{ manager: 'cert-manager-cainjector', time: injectedAt, fields: { webhooks: caBundleFields } }]),
   ])
 }
 
 function makePolicyGuardWebhooks(builder: SampleBuilder): readonly Webhook[] {
   const bundle = caBundle(builder, 'guard')
-  const optOut = requirement('guard.lanternfish.example/skip', 'DoesNotExist')
+  const optOutSelector = selectorWith('guard.lanternfish.example/skip', 'DoesNotExist')
   return [
     makeWebhook(
       'images.guard',
@@ -135,7 +137,7 @@ function makePolicyGuardWebhooks(builder: SampleBuilder): readonly Webhook[] {
       [rule([''], ['pods', 'pods/ephemeralcontainers'], writeOperations, { scope: 'Namespaced' })],
       {
         namespaceSelector: nonSystemSelector,
-        objectSelector: optOut,
+        objectSelector: optOutSelector,
         matchConditions: [
           { name: 'not-by-nodes', expression: '!("system:nodes" in request.userInfo.groups)' },
           {
@@ -155,7 +157,7 @@ function makePolicyGuardWebhooks(builder: SampleBuilder): readonly Webhook[] {
         rule(['batch'], ['jobs', 'cronjobs'], writeOperations),
       ],
       {
-        namespaceSelector: requirement('team', 'In', ['shop', 'payments']),
+        namespaceSelector: selectorWith('team', 'In', ['shop', 'payments']),
         failurePolicy: 'Ignore',
         timeoutSeconds: 5,
       },
@@ -230,7 +232,7 @@ function makeCertManagerWebhooks(builder: SampleBuilder, path: string): readonly
         [rule(['cert-manager.io', 'acme.cert-manager.io'], ['*/*'], writeOperations)],
         {
           timeoutSeconds: 30,
-          namespaceSelector: requirement('cert-manager.io/disable-validation', 'NotIn', ['true']),
+          namespaceSelector: selectorWith('cert-manager.io/disable-validation', 'NotIn', ['true']),
         },
       ),
       name: 'webhook.cert-manager.io',
@@ -252,7 +254,7 @@ function makeSidecarWebhooks(builder: SampleBuilder): readonly Webhook[] {
             { key: 'kubernetes.io/metadata.name', operator: 'NotIn', values: ['platform', 'cert-manager'] },
           ],
         },
-        objectSelector: requirement('sidecar.lanternfish.example/inject', 'NotIn', ['false']),
+        objectSelector: selectorWith('sidecar.lanternfish.example/inject', 'NotIn', ['false']),
         reinvocationPolicy: 'IfNeeded',
       },
     ),

@@ -1,7 +1,7 @@
 import type { KubeObject } from '#shared/kube/index.ts'
 import type { SampleBuilder } from './builder.ts'
-import { withManagers } from './managedFields.ts'
-import { makeObject, minutes, ownerReference, stableSuffix, toTimestamp } from './objects.ts'
+import { withManagerEntries } from './managedFields.ts'
+import { makeObject, minuteMs, ownerReference, stableSuffix, toTimestamp } from './objects.ts'
 import { type ContainerOptions, makePod, makePodSpec, type PodState, podName } from './pods.ts'
 
 export interface WorkloadOptions {
@@ -9,12 +9,12 @@ export interface WorkloadOptions {
   readonly name: string
   readonly team: string
   /** Milliseconds since the workload was first applied. */
-  readonly age: number
+  readonly ageMs: number
   readonly container: Omit<ContainerOptions, 'image'>
   /** Image without its tag. */
   readonly image: string
   /** Tags that were rolled out, oldest first; the last one runs now. */
-  readonly tags: readonly string[]
+  readonly imageTags: readonly string[]
   readonly replicas: number
   readonly states?: readonly PodState[]
   readonly spec?: Readonly<Record<string, unknown>>
@@ -38,13 +38,13 @@ export function selectorOf(workload: { readonly name: string }): Record<string, 
 export function addDeployment(builder: SampleBuilder, workload: WorkloadOptions): KubeObject {
   const deployment = makeDeployment(builder, workload)
   builder.add(deployment)
-  for (const [index] of workload.tags.entries()) {
-    const isCurrent = index === workload.tags.length - 1
+  for (const [index] of workload.imageTags.entries()) {
+    const isCurrent = index === workload.imageTags.length - 1
     const replicaSet = makeReplicaSet(builder, deployment, workload, index, isCurrent)
     builder.add(replicaSet)
     if (!isCurrent) continue
     for (let podIndex = 0; podIndex < workload.replicas; podIndex++)
-      builder.add(makeReplica(builder, replicaSet, workload, podIndex))
+      builder.add(makeReplicaPod(builder, replicaSet, workload, podIndex))
   }
   return deployment
 }
@@ -52,15 +52,15 @@ export function addDeployment(builder: SampleBuilder, workload: WorkloadOptions)
 /** Returns the time when the rollout of `tags[index]` started. */
 export function getRolloutTime(
   builder: SampleBuilder,
-  { age, tags }: WorkloadOptions,
+  { ageMs, imageTags }: WorkloadOptions,
   index: number,
 ): number {
   return builder.ago(
-    Math.round(age / (1 + index * 3) - (index === 0 ? 0 : (tags.length - index) * 7 * minutes)),
+    Math.round(ageMs / (1 + index * 3) - (index === 0 ? 0 : (imageTags.length - index) * 7 * minuteMs)),
   )
 }
 
-export function makeContainer(workload: WorkloadOptions, tag = workload.tags.at(-1)): ContainerOptions {
+export function makeContainer(workload: WorkloadOptions, tag = workload.imageTags.at(-1)): ContainerOptions {
   return { ...workload.container, image: `${workload.image}:${tag}` }
 }
 
@@ -76,10 +76,10 @@ export function makePodTemplate(workload: WorkloadOptions, tag?: string): object
 }
 
 export function makeDeployment(builder: SampleBuilder, workload: WorkloadOptions): KubeObject {
-  const { namespace, name, replicas, tags, age } = workload
-  const created = builder.ago(age)
-  const updatedAt = getRolloutTime(builder, workload, tags.length - 1)
-  const annotations = { 'deployment.kubernetes.io/revision': String(tags.length) }
+  const { namespace, name, replicas, imageTags, ageMs } = workload
+  const createdAt = builder.ago(ageMs)
+  const updatedAt = getRolloutTime(builder, workload, imageTags.length - 1)
+  const annotations = { 'deployment.kubernetes.io/revision': String(imageTags.length) }
   const spec = {
     replicas,
     selector: { matchLabels: selectorOf(workload) },
@@ -89,14 +89,14 @@ export function makeDeployment(builder: SampleBuilder, workload: WorkloadOptions
     progressDeadlineSeconds: 600,
   }
   const labels = appLabels(workload)
-  const object = makeObject('Deployment', namespace, name, created, {
+  const object = makeObject('Deployment', namespace, name, createdAt, {
     labels,
     annotations,
-    generation: tags.length + 1,
+    generation: imageTags.length + 1,
     spec,
   })
-  const status = makeDeploymentStatus(object, replicas, countReadyReplicas(workload), created, updatedAt)
-  return withManagers({ ...object, status }, [
+  const status = makeDeploymentStatus(object, replicas, countReadyReplicas(workload), createdAt, updatedAt)
+  return withManagerEntries({ ...object, status }, [
     {
       manager: workload.manager ?? 'argocd-controller',
       operation: workload.manager === undefined ? 'Apply' : 'Update',
@@ -116,7 +116,7 @@ export function makeDeploymentStatus(
   object: KubeObject,
   replicas: number,
   readyCount: number,
-  created: number,
+  createdAt: number,
   updatedAt: number,
 ): object {
   const isAvailable = readyCount >= Math.ceil(replicas * 0.75)
@@ -125,7 +125,7 @@ export function makeDeploymentStatus(
     type,
     status: isTrue ? 'True' : 'False',
     lastUpdateTime: toTimestamp(updatedAt + 20_000),
-    lastTransitionTime: toTimestamp(type === 'Progressing' ? created : updatedAt + 20_000),
+    lastTransitionTime: toTimestamp(type === 'Progressing' ? createdAt : updatedAt + 20_000),
     reason,
     message,
   })
@@ -163,11 +163,11 @@ export function makeReplicaSet(
   index: number,
   isCurrent: boolean,
 ): KubeObject {
-  const { namespace, name, replicas, tags } = workload
-  const tag = tags[index] ?? ''
+  const { namespace, name, replicas, imageTags } = workload
+  const tag = imageTags[index] ?? ''
   const hash = templateHash(namespace, name, tag)
   const labels = { ...appLabels(workload), 'pod-template-hash': hash }
-  const created = getRolloutTime(builder, workload, index)
+  const createdAt = getRolloutTime(builder, workload, index)
   const desiredCount = isCurrent ? replicas : 0
   const readyCount = isCurrent ? countReadyReplicas(workload) : 0
   const annotations = {
@@ -186,7 +186,7 @@ export function makeReplicaSet(
     ...(readyCount === 0 ? {} : { readyReplicas: readyCount, availableReplicas: readyCount }),
     observedGeneration: isCurrent ? 1 : 2,
   }
-  const object = makeObject('ReplicaSet', namespace, `${name}-${hash}`, created, {
+  const object = makeObject('ReplicaSet', namespace, `${name}-${hash}`, createdAt, {
     labels,
     annotations,
     owner: deployment,
@@ -194,22 +194,27 @@ export function makeReplicaSet(
     spec,
     status,
   })
-  return withManagers(object, [
+  return withManagerEntries(object, [
     {
       manager: 'kube-controller-manager',
-      time: created,
+      time: createdAt,
       fields: { metadata: { annotations, labels, ownerReferences: [ownerReference(deployment)] }, spec },
     },
-    { manager: 'kube-controller-manager', subresource: 'status', time: created + 15_000, fields: { status } },
+    {
+      manager: 'kube-controller-manager',
+      subresource: 'status',
+      time: createdAt + 15_000,
+      fields: { status },
+    },
   ])
 }
 
-export function makeReplica(
+export function makeReplicaPod(
   builder: SampleBuilder,
   replicaSet: KubeObject,
   workload: WorkloadOptions,
   index: number,
-  created = Date.parse(replicaSet.metadata.creationTimestamp ?? '') + 1000 + index * 2000,
+  createdAt = Date.parse(replicaSet.metadata.creationTimestamp ?? '') + 1000 + index * 2000,
 ): KubeObject {
   const { labels = {} } = replicaSet.metadata
   const container = makeContainer(workload)
@@ -217,7 +222,7 @@ export function makeReplica(
   const state = workload.states?.[index]
   return makePod(builder, {
     name: podName(replicaSet, index),
-    created,
+    createdAt,
     owner: replicaSet,
     labels,
     spec,

@@ -20,9 +20,9 @@ const socketName = 'api.sock'
 const cleanedParents = new Set<string>()
 
 /** Folders to remove if the process exits without stopping its servers. */
-const folders = new Set<string>()
+const activeFolders = new Set<string>()
 process.once('exit', () => {
-  for (const folder of folders) rmSync(folder, { recursive: true, force: true })
+  for (const folder of activeFolders) rmSync(folder, { recursive: true, force: true })
 })
 
 /**
@@ -34,17 +34,17 @@ export async function createPrivateAddress(parent: string): Promise<SocketAddres
     const socketPath = `\\\\.\\pipe\\gatehouse-${randomBytes(16).toString('hex')}`
     return { socketPath, remove: () => Promise.resolve() }
   }
-  const fits = Buffer.byteLength(join(parent, 'gatehouse-XXXXXX', socketName)) <= maxSocketPathBytes
-  const baseDir = fits ? parent : tmpdir()
+  const fitsPathLimit = Buffer.byteLength(join(parent, 'gatehouse-XXXXXX', socketName)) <= maxSocketPathBytes
+  const baseDir = fitsPathLimit ? parent : tmpdir()
   if (!cleanedParents.has(baseDir)) void removeStaleSockets(baseDir)
   cleanedParents.add(baseDir)
   const folder = await mkdtemp(join(baseDir, 'gatehouse-'))
-  folders.add(folder)
+  activeFolders.add(folder)
   return {
     socketPath: join(folder, socketName),
     remove: async () => {
       await rm(folder, { recursive: true, force: true })
-      folders.delete(folder)
+      activeFolders.delete(folder)
     },
   }
 }
@@ -58,11 +58,11 @@ export async function removeStaleSockets(parent: string): Promise<void> {
     if (!/^gatehouse-[A-Za-z0-9]{6}$/.test(name)) continue
     const folder = join(parent, name)
     try {
-      const [stats, content] = [await lstat(folder), await readdir(folder)]
+      const [stats, fileNames] = [await lstat(folder), await readdir(folder)]
       const isOwnedByUser = stats.isDirectory() && stats.uid === process.getuid?.()
-      if (!isOwnedByUser || content.join() !== socketName) continue
+      if (!isOwnedByUser || fileNames.join() !== socketName) continue
       const socketPath = join(folder, socketName)
-      if (!(await isAbandoned(socketPath))) continue
+      if (!(await isStaleSocket(socketPath))) continue
       await unlink(socketPath)
       await rmdir(folder)
     } catch {
@@ -71,7 +71,7 @@ export async function removeStaleSockets(parent: string): Promise<void> {
   }
 }
 
-function isAbandoned(socketPath: string): Promise<boolean> {
+function isStaleSocket(socketPath: string): Promise<boolean> {
   return new Promise(resolve => {
     const socket = connect(socketPath, () => {
       socket.destroy()

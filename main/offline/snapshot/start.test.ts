@@ -12,7 +12,7 @@ import { startBench } from '#test/bench/changingCluster.ts'
 import { getJson, openWatch, sendRequest } from '#test/support/simulator/client.ts'
 import { startSample } from './start.ts'
 
-const testDir = dirname(fileURLToPath(import.meta.url))
+const testFolder = dirname(fileURLToPath(import.meta.url))
 /** Windows uses named pipes, which have no folder. */
 const hasSocketFolder = process.platform !== 'win32'
 let folder: string
@@ -24,8 +24,8 @@ afterEach(() => rm(folder, { recursive: true }))
 
 it('serves the sample cluster on a socket in a private folder, and removes the folder on stop', async () => {
   const sample = await startSample({ folder })
-  const socketDir = dirname(sample.socketPath)
-  if (hasSocketFolder) expect(statSync(socketDir).mode & 0o777).toBe(0o700)
+  const socketFolder = dirname(sample.socketPath)
+  if (hasSocketFolder) expect(statSync(socketFolder).mode & 0o777).toBe(0o700)
   expect(await getJson(sample.socketPath, '/version')).toMatchObject({
     gitVersion: expect.stringMatching(/-sample$/),
   })
@@ -37,7 +37,7 @@ it('serves the sample cluster on a socket in a private folder, and removes the f
   await watch.waitForLines(20)
   await Promise.all([sample.stop(), sample.stop()])
   await watch.ended
-  if (hasSocketFolder) expect(existsSync(socketDir)).toBe(false)
+  if (hasSocketFolder) expect(existsSync(socketFolder)).toBe(false)
   expect(await readdir(folder)).toEqual([])
 })
 
@@ -74,7 +74,7 @@ it('finds its worker and schemas when bundled', async () => {
   const entry = join(folder, 'entry.ts')
   await writeFile(
     entry,
-    `import { startSample } from ${JSON.stringify(join(testDir, 'start.ts'))}
+    `import { startSample } from ${JSON.stringify(join(testFolder, 'start.ts'))}
      const sample = await startSample({ folder: ${JSON.stringify(folder)}, isStatic: true })
      console.log(sample.socketPath)
      if (process.argv[2] === 'stop') await sample.stop()`,
@@ -84,7 +84,7 @@ it('finds its worker and schemas when bundled', async () => {
     platform: 'node',
     format: 'esm',
     splitting: true,
-    entryPoints: { entry, 'snapshot-worker': join(testDir, 'worker.ts') },
+    entryPoints: { entry, 'snapshot-worker': join(testFolder, 'worker.ts') },
     outdir: join(folder, 'out'),
     logLevel: 'error',
     // Matches the production build. Some CommonJS packages require() Node built-ins.
@@ -92,7 +92,7 @@ it('finds its worker and schemas when bundled', async () => {
       js: "import { createRequire } from 'node:module'; const require = createRequire(import.meta.url);",
     },
   })
-  await cp(join(testDir, '../simulator/schemas'), join(folder, 'out/schemas'), { recursive: true })
+  await cp(join(testFolder, '../simulator/schemas'), join(folder, 'out/schemas'), { recursive: true })
   for (const exitMode of ['stop', 'exit without stopping']) {
     const { stdout } = await promisify(execFile)(process.execPath, [join(folder, 'out/entry.js'), exitMode])
     expect(stdout.trim()).toMatch(hasSocketFolder ? /api\.sock$/ : /\\pipe\\gatehouse-/)
@@ -103,7 +103,7 @@ it('finds its worker and schemas when bundled', async () => {
 it('the benchmark server changes Pods and exits when stdin closes', async () => {
   const child = spawn(
     process.execPath,
-    [join(testDir, '../../../test/bench/changingCluster.ts'), '--pods', '200', '--churn', '500'],
+    [join(testFolder, '../../../test/bench/changingCluster.ts'), '--pods', '200', '--churn', '500'],
     {
       stdio: ['pipe', 'pipe', 'inherit'],
     },

@@ -22,7 +22,7 @@ async function serveSample({ socketPath, isStatic, seed }: SampleWorkerOptions):
   sample.updateMetrics(store, systemClock.now())
   const server = createSnapshotServer(store, {
     versionSuffix: 'sample',
-    kinds: sample.metricsKinds,
+    extraKinds: sample.metricsKinds,
     dryRuns: { webhooks: sample.sampleWebhooks },
     isWritable: true,
     seed,

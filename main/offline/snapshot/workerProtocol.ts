@@ -42,12 +42,12 @@ export type SnapshotWorkerMessage =
   | { readonly kind: 'progress'; readonly progress: SnapshotLoadProgress }
   | {
       readonly kind: 'read'
-      readonly files: number
-      readonly objects: number
-      readonly kinds: number
+      readonly fileCount: number
+      readonly objectCount: number
+      readonly kindCount: number
       readonly includedKinds: readonly string[]
       readonly latestTimestamp: number
-      readonly isDamaged: boolean
+      readonly hasDataLoss: boolean
       readonly report: SnapshotLoadReport
     }
   | { readonly kind: 'failed'; readonly error: AppErrorBody; readonly report: SnapshotLoadReport }

@@ -53,8 +53,8 @@ export class SupportBundles {
   }
 
   /** @throws AppError `gone` if a newer bundle has replaced this one, or the file does not exist */
-  text(id: number, name: string): string {
-    const entry = this.#find(id).entries.find(file => file.name === name)
+  getFileText(id: number, name: string): string {
+    const entry = this.#getPrepared(id).entries.find(file => file.name === name)
     if (entry === undefined) throw appError('gone', `The support bundle has no file named ${name}.`)
     return entry.text
   }
@@ -64,12 +64,12 @@ export class SupportBundles {
    * @throws AppError `gone` if the bundle was replaced, or `badConfig` if the folder is not writable
    */
   async write(id: number, folder: string): Promise<string> {
-    const { entries, fileName } = this.#find(id)
+    const { entries, fileName } = this.#getPrepared(id)
     const bytes = await createArchive(entries, fileName.replace(/\.tar\.gz$/, ''), new Date(this.#now()))
     return writeNewFile({ folder, name: fileName, content: bytes, description: 'The support bundle' })
   }
 
-  #find(id: number): PreparedBundle {
+  #getPrepared(id: number): PreparedBundle {
     if (this.#prepared?.id === id) return this.#prepared
     throw appError('gone', 'This support bundle has expired. Create it again.')
   }

@@ -13,7 +13,7 @@ import type {
 import { Anonymizer } from './anonymizer.ts'
 import type { KnownSecrets } from './knownSecrets.ts'
 import { redact, redactText } from './redact.ts'
-import { withReleasedKeys } from './releasedJson.ts'
+import { withLegacyKeys } from './releasedJson.ts'
 
 export interface BundleEntry {
   readonly name: string
@@ -45,36 +45,36 @@ const maxLogBytes = 2_000_000
 /** Builds a support bundle's files, without credentials, kubeconfig contents or cluster objects. */
 export function buildBundleEntries(sources: BundleSources, hideNames: boolean): readonly BundleEntry[] {
   const anonymizer = hideNames ? createAnonymizer(sources) : null
-  const json = (value: unknown): string =>
+  const toJson = (value: unknown): string =>
     `${JSON.stringify(anonymizer?.anonymizeJson(value) ?? value, null, 2)}\n`
   const { info } = sources
   const timings = sources.timings.map(context => anonymizeTimings(context, anonymizer))
-  const contexts = withReleasedKeys(sources.contexts.map(summarizeContext))
+  const contexts = withLegacyKeys(sources.contexts.map(summarizeContext))
   const files: readonly BundleEntry[] = [
     {
       name: 'versions.json',
       description: 'Versions of Gatehouse, its runtime and the operating system',
-      text: json(collectVersions(info)),
+      text: toJson(collectVersions(info)),
     },
     {
       name: 'settings.json',
       description: 'Settings, without kubeconfig contents',
-      text: json(redact(sources.settings)),
+      text: toJson(redact(sources.settings)),
     },
     {
       name: 'contexts.json',
       description: 'Contexts, connection states, API resource counts and kubeconfig paths',
-      text: json(redact({ contexts, files: sources.files.map(summarizeFile) })),
+      text: toJson(redact({ contexts, files: sources.files.map(summarizeFile) })),
     },
     {
       name: 'timings.json',
       description: 'Recent requests: method, path, status and duration, without headers or bodies',
-      text: json(redact(withReleasedKeys(timings))),
+      text: toJson(redact(withLegacyKeys(timings))),
     },
     {
       name: 'process.json',
       description: 'Memory usage and event loop delay',
-      text: json(withReleasedKeys(sources.process)),
+      text: toJson(withLegacyKeys(sources.process)),
     },
     { name: 'log.jsonl', description: 'Recent log entries', text: readLog(info.logFile, anonymizer) },
   ]
@@ -126,7 +126,7 @@ function summarizeDiscovery({ resources, failures, readAt }: Discovery): unknown
   const kindCounts = new Map<string, number>()
   for (const { group, version } of resources) {
     // Custom API group names can identify products and companies.
-    const key = !isCustom(group) ? `${group === '' ? '' : `${group} `}${version}` : 'custom API groups'
+    const key = !isCustomGroup(group) ? `${group === '' ? '' : `${group} `}${version}` : 'custom API groups'
     kindCounts.set(key, (kindCounts.get(key) ?? 0) + 1)
   }
   return {
@@ -137,7 +137,7 @@ function summarizeDiscovery({ resources, failures, readAt }: Discovery): unknown
   }
 }
 
-function isCustom(group: string): boolean {
+function isCustomGroup(group: string): boolean {
   return group.includes('.') && !group.endsWith('.k8s.io')
 }
 
@@ -197,7 +197,8 @@ function createAnonymizer({ contexts, files, settings }: BundleSources): Anonymi
   const anonymizer = new Anonymizer()
   for (const { entry, session, discovery } of contexts) {
     if (entry.origin === 'sample') continue
-    for (const { group } of discovery?.resources ?? []) if (isCustom(group)) anonymizer.add('group', group)
+    for (const { group } of discovery?.resources ?? [])
+      if (isCustomGroup(group)) anonymizer.add('group', group)
     anonymizer.add('file', entry.source)
     anonymizer.add('context', entry.name)
     anonymizer.add('cluster', entry.cluster)
@@ -235,7 +236,7 @@ function buildReadme(files: readonly BundleEntry[], hideNames: boolean, info: Ap
   const namesNote = hideNames
     ? 'Names of contexts, clusters, users, servers, files, namespaces and objects are replaced with placeholders. The same name always has the same placeholder.'
     : 'This bundle includes the real names of contexts, clusters, users, servers, files, namespaces and objects.'
-  const text = [
+  const lines = [
     `Gatehouse ${info.version} support bundle`,
     '',
     'This bundle was created on your computer. Gatehouse does not upload it.',
@@ -245,5 +246,5 @@ function buildReadme(files: readonly BundleEntry[], hideNames: boolean, info: Ap
     ...files.map(({ name, description }) => `${name}: ${description}.`),
     '',
   ]
-  return { name: 'README.txt', description: 'Description of this bundle', text: text.join('\n') }
+  return { name: 'README.txt', description: 'Description of this bundle', text: lines.join('\n') }
 }

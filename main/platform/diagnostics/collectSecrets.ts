@@ -8,9 +8,9 @@ const credentialFields = new Set(['token', 'fallback', 'password', 'clientSecret
  * Collects the credentials in a resolved context: tokens, passwords, keys, URL credentials, and secrets in an
  * exec plugin's arguments or environment. Accepts any value.
  */
-export function collectSecrets(target: unknown): readonly string[] {
+export function collectSecrets(context: unknown): readonly string[] {
   const secrets: string[] = []
-  visit(target, [], secrets)
+  visit(context, [], secrets)
   return secrets
 }
 
@@ -29,13 +29,13 @@ function visitList(list: readonly unknown[], path: readonly string[], secrets: s
     return
   }
   for (const item of list) {
-    if (isVariable(item) && path.at(-1) === 'env') {
+    if (isEnvVar(item) && path.at(-1) === 'env') {
       if (isSecretName(item.name) || looksLikeSecret(item.value)) secrets.push(item.value)
     } else visit(item, path, secrets)
   }
 }
 
-function isVariable(item: unknown): item is { readonly name: string; readonly value: string } {
+function isEnvVar(item: unknown): item is { readonly name: string; readonly value: string } {
   return (
     typeof item === 'object' &&
     item !== null &&

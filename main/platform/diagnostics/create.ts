@@ -10,14 +10,14 @@ import { KnownSecrets } from './knownSecrets.ts'
 import { createLog, type Log } from './log.ts'
 import { LogBuffer } from './logBuffer.ts'
 import { ProcessMonitor } from './processMonitor.ts'
-import { Recorder } from './recorder.ts'
+import { RequestRecorder } from './recorder.ts'
 import { findSecretsInEnv } from './secretDetection.ts'
 
 /** Accessors through which diagnostics read the engine's current state. */
 export interface DiagnosticsProviders {
   readonly info: AppInfo
   readonly connectionStats: () => readonly ConnectionStats[]
-  readonly openWatches: () => number
+  readonly openWatchCount: () => number
   readonly settings: () => unknown
   readonly contexts: () => readonly BundleContext[]
   readonly files: () => readonly KubeconfigFile[]
@@ -27,7 +27,7 @@ export interface Diagnostics {
   readonly log: Log
   /** Credentials added here are masked in all later log lines and support bundles. */
   readonly secrets: KnownSecrets
-  readonly recorder: Recorder
+  readonly recorder: RequestRecorder
   handlers(providers: DiagnosticsProviders): HandlersOf<'diagnostics'>
 }
 
@@ -42,11 +42,11 @@ export function createDiagnostics(options: {
   secrets.add(...findSecretsInEnv(options.env))
   const logBuffer = new LogBuffer()
   const log = createLog(logFile, { secrets, extraSink: logBuffer })
-  const recorder = new Recorder(clock, secrets)
+  const recorder = new RequestRecorder(clock, secrets)
   const handlers = (providers: DiagnosticsProviders): HandlersOf<'diagnostics'> => {
     const { info, connectionStats } = providers
-    const processMonitor = new ProcessMonitor(providers.openWatches)
-    const collect = (hideNames: boolean) => {
+    const processMonitor = new ProcessMonitor(providers.openWatchCount)
+    const collectBundleEntries = (hideNames: boolean) => {
       const openContexts = new Set(connectionStats().map(({ context }) => context))
       const sources = {
         info,
@@ -59,7 +59,7 @@ export function createDiagnostics(options: {
       }
       return buildBundleEntries(sources, hideNames)
     }
-    const bundles = new SupportBundles(defaultBundleFolder(), () => clock.now(), collect)
+    const bundles = new SupportBundles(defaultBundleFolder(), () => clock.now(), collectBundleEntries)
     return createDiagnosticsHandlers({
       log,
       clock,

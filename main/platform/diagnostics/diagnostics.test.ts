@@ -207,7 +207,7 @@ test('rotates an already full log once, on the first write', () => {
 test('appends to an existing log after reopening', () => {
   const folder = mkdtempSync(path.join(tmpdir(), 'log-'))
   const file = path.join(folder, 'gatehouse.log')
-  for (let start = 0; start < 12; start++) {
+  for (let run = 0; run < 12; run++) {
     const sink = createRotatingFile(file, 1000)
     sink.write(`${'x'.repeat(99)}\n`)
     sink.close?.()
@@ -238,16 +238,16 @@ test('emits connection statistics only when they change', async () => {
   const handlers = diagnostics.handlers({
     info,
     connectionStats,
-    openWatches: () => 0,
+    openWatchCount: () => 0,
     settings: () => ({}),
     contexts: () => [],
     files: () => [],
   })
-  const state = handlers['diagnostics.connectionStats']({}, () => notifyCount++)
+  const stream = handlers['diagnostics.connectionStats']({}, () => notifyCount++)
   await expect.poll(() => notifyCount).toBe(1)
-  expect(state.take()).toEqual(connectionStats())
-  expect(state.take()).toBeUndefined()
+  expect(stream.take()).toEqual(connectionStats())
+  expect(stream.take()).toBeUndefined()
   watches = 2
   await expect.poll(() => notifyCount).toBe(2)
-  state.close()
+  stream.close()
 })

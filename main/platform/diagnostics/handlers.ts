@@ -14,7 +14,7 @@ import type { Log } from './log.ts'
 import type { LogBuffer } from './logBuffer.ts'
 import { writeNewFile } from './newFile.ts'
 import type { ProcessMonitor } from './processMonitor.ts'
-import type { Recorder } from './recorder.ts'
+import type { RequestRecorder } from './recorder.ts'
 
 interface DiagnosticsSources {
   readonly log: Log
@@ -22,7 +22,7 @@ interface DiagnosticsSources {
   readonly info: AppInfo
   readonly connectionStats: () => readonly ConnectionStats[]
   readonly logBuffer: LogBuffer
-  readonly recorder: Recorder
+  readonly recorder: RequestRecorder
   readonly processMonitor: ProcessMonitor
   readonly bundles: SupportBundles
 }
@@ -42,7 +42,7 @@ export function createDiagnosticsHandlers(sources: DiagnosticsSources): Handlers
     'diagnostics.log': (_params, notify) => openLogStream(sources, notify),
     'diagnostics.timings': ({ context }, notify) => openTimingsStream(sources, context, notify),
     'diagnostics.prepareBundle': async ({ hideNames }) => bundles.prepare(hideNames),
-    'diagnostics.bundleFile': async ({ id, name }) => bundles.text(id, name),
+    'diagnostics.bundleFile': async ({ id, name }) => bundles.getFileText(id, name),
     'diagnostics.writeBundle': async ({ id, folder }) => ({ path: await bundles.write(id, folder) }),
     'diagnostics.saveImage': async ({ folder, name, base64 }) => ({
       path: await writeNewFile({

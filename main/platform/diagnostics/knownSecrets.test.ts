@@ -2,8 +2,8 @@ import { generateKeyPairSync, randomBytes } from 'node:crypto'
 import { expect, test } from 'vitest'
 import { KnownSecrets } from './knownSecrets.ts'
 
-const token = (): string => randomBytes(33).toString('base64url')
-const privateKey = (): string =>
+const randomToken = (): string => randomBytes(33).toString('base64url')
+const generatePrivateKey = (): string =>
   generateKeyPairSync('ec', { namedCurve: 'P-521' }).privateKey.export({
     type: 'pkcs8',
     format: 'pem',
@@ -16,20 +16,20 @@ const isMasked = (secrets: KnownSecrets, value: string): boolean =>
 
 test('evicts only the oldest tokens and keeps the rest fully masked', () => {
   const secrets = new KnownSecrets()
-  const tokens = Array.from({ length: 1500 }, token)
+  const tokens = Array.from({ length: 1500 }, randomToken)
   for (const value of tokens) secrets.add(value)
   const masked = tokens.map(value => isMasked(secrets, value))
-  const first = masked.indexOf(true)
-  expect(masked.slice(first)).toEqual(masked.slice(first).map(() => true))
-  expect(masked.length - first).toBe(secrets.size)
+  const firstMasked = masked.indexOf(true)
+  expect(masked.slice(firstMasked)).toEqual(masked.slice(firstMasked).map(() => true))
+  expect(masked.length - firstMasked).toBe(secrets.size)
   expect(secrets.size).toBeGreaterThan(300)
   expect(secrets.size).toBeLessThan(1500)
 })
 
 test('adding a secret again prevents its eviction, or restores it after eviction', () => {
   const secrets = new KnownSecrets()
-  const refreshed = token()
-  const [evicted = '', ...others] = Array.from({ length: 1500 }, token)
+  const refreshed = randomToken()
+  const [evicted = '', ...others] = Array.from({ length: 1500 }, randomToken)
   secrets.add(refreshed, evicted)
   for (const value of others) secrets.add(value, refreshed)
   expect([isMasked(secrets, refreshed), isMasked(secrets, evicted)]).toEqual([true, false])
@@ -39,14 +39,16 @@ test('adding a secret again prevents its eviction, or restores it after eviction
 
 test('keeps recent tokens when large keys are added', () => {
   const secrets = new KnownSecrets()
-  const values = Array.from({ length: 60 }, (_, index) => (index % 2 === 0 ? token() : privateKey()))
+  const values = Array.from({ length: 60 }, (_, index) =>
+    index % 2 === 0 ? randomToken() : generatePrivateKey(),
+  )
   for (const value of values) secrets.add(value)
   for (const recent of values.slice(-20)) expect(isMasked(secrets, recent.trim())).toBe(true)
 })
 
 test('never evicts the only secret, however large', () => {
   const secrets = new KnownSecrets()
-  const lines = Array.from({ length: 2000 }, token)
+  const lines = Array.from({ length: 2000 }, randomToken)
   secrets.add(lines.join('\n'))
   expect(secrets.mask(lines[7] ?? '')).toBe('[redacted]')
 })

@@ -28,7 +28,7 @@ export class KnownSecrets {
       if (value.length < minSecretLength) continue
       const existing = this.#variantsBySecret.get(value)
       this.#variantsBySecret.delete(value)
-      this.#variantsBySecret.set(value, existing ?? this.#index(buildVariants(value)))
+      this.#variantsBySecret.set(value, existing ?? this.#addToIndex(buildVariants(value)))
     }
     for (const oldest of this.#variantsBySecret.keys()) {
       if (this.#variantCount <= maxVariants || this.#variantsBySecret.size === 1) break
@@ -38,22 +38,22 @@ export class KnownSecrets {
 
   mask(text: string): string {
     let result = ''
-    let end = 0
-    let isMasked = false
+    let maskedEnd = 0
+    let hasMatched = false
     for (let index = 0; index + minSecretLength <= text.length; index++) {
       const variant = this.#variantsByPrefix
         .get(prefixAt(text, index))
         ?.find(candidate => text.startsWith(candidate.text, index))
       if (variant === undefined) continue
       const { from, to } = matchRange(variant, text, index)
-      if (!isMasked || from >= end) result += text.slice(end, Math.max(from, end)) + mask
-      isMasked = true
-      end = Math.max(end, to)
+      if (!hasMatched || from >= maskedEnd) result += text.slice(maskedEnd, Math.max(from, maskedEnd)) + mask
+      hasMatched = true
+      maskedEnd = Math.max(maskedEnd, to)
     }
-    return result + text.slice(end)
+    return result + text.slice(maskedEnd)
   }
 
-  #index(variants: readonly Variant[]): readonly Variant[] {
+  #addToIndex(variants: readonly Variant[]): readonly Variant[] {
     this.#variantCount += variants.length
     for (const variant of variants) {
       const bucket = this.#variantsByPrefix.get(prefixAt(variant.text, 0)) ?? []

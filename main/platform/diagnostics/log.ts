@@ -42,9 +42,9 @@ export function createLog(target: LogTarget, options: LogOptions = {}): Log {
   const destination = {
     write: (line: string) => {
       const text = redactText(line)
-      const safe = options.secrets?.mask(text) ?? text
-      sink.write(safe)
-      options.extraSink?.write(safe)
+      const masked = options.secrets?.mask(text) ?? text
+      sink.write(masked)
+      options.extraSink?.write(masked)
     },
   }
   const logger = pino(

@@ -39,7 +39,7 @@ export class LogBuffer implements LineSink {
   }
 }
 
-const levels: ReadonlyMap<unknown, LogLevel> = new Map([
+const pinoLevels: ReadonlyMap<unknown, LogLevel> = new Map([
   [20, 'debug'],
   [30, 'info'],
   [40, 'warn'],
@@ -55,7 +55,7 @@ export function parseLogLine(id: number, text: string): LogLine {
   return {
     id,
     time: Date.parse(String(time)) || 0,
-    level: levels.get(level) ?? 'info',
+    level: pinoLevels.get(level) ?? 'info',
     message: typeof msg === 'string' ? msg : '',
     context: typeof context === 'string' ? context : '',
     fields: Object.keys(rest).length === 0 ? '' : JSON.stringify(rest),

@@ -19,11 +19,11 @@ export interface NewFile {
  */
 export async function writeNewFile({ folder, name, content, description }: NewFile): Promise<string> {
   const directory = resolveFolder(folder)
-  const file = path.basename(name)
-  if (['', '.', '..'].includes(file)) throw appError('invalid', `“${name}” is not a valid file name.`)
+  const fileName = path.basename(name)
+  if (['', '.', '..'].includes(fileName)) throw appError('invalid', `“${name}” is not a valid file name.`)
   try {
     await mkdir(directory, { recursive: true, mode: 0o700 })
-    return await writeNumbered(path.join(directory, file), content)
+    return await writeWithUniqueName(path.join(directory, fileName), content)
   } catch (error) {
     const reason = errorMessage(error)
     throw appError('badConfig', `${description} could not be saved: ${reason}.`)
@@ -36,16 +36,16 @@ function resolveFolder(folder: string): string {
   throw appError('invalid', `“${folder}” is not an absolute path. Start it with / or ~/.`)
 }
 
-async function writeNumbered(file: string, content: Uint8Array | string): Promise<string> {
+async function writeWithUniqueName(file: string, content: Uint8Array | string): Promise<string> {
   for (let attempt = 1; ; attempt++) {
-    const name = attempt === 1 ? file : file.replace(/((?:(?:\.tar)?\.[^./\\]+)?)$/, `-${attempt}$1`)
+    const candidate = attempt === 1 ? file : file.replace(/((?:(?:\.tar)?\.[^./\\]+)?)$/, `-${attempt}$1`)
     try {
-      await writeFile(name, content, { flag: 'wx', mode: 0o600 })
-      return name
+      await writeFile(candidate, content, { flag: 'wx', mode: 0o600 })
+      return candidate
     } catch (error) {
       const { code, syscall } = error as NodeJS.ErrnoException
       // A truncated file could be mistaken for a complete one.
-      if (syscall === 'write') await rm(name, { force: true })
+      if (syscall === 'write') await rm(candidate, { force: true })
       if (code !== 'EEXIST' || attempt >= 100) throw error
     }
   }

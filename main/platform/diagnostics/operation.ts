@@ -30,7 +30,7 @@ export function parseApiPath(path: string): ApiPath | null {
   return resource === '' ? null : { group, resource, namespace, name, subresource }
 }
 
-const verbs: ReadonlyMap<string, string> = new Map([
+const writeVerbs: ReadonlyMap<string, string> = new Map([
   ['POST', 'create'],
   ['PUT', 'update'],
   ['PATCH', 'patch'],
@@ -45,8 +45,8 @@ export function describeOperation({ method, path, query }: RequestTarget): strin
   if (parts === null) return `${method} ${path.startsWith('/openapi') ? '/openapi' : path}`
   const { group, resource, name, subresource } = parts
   const readVerb = query.watch !== undefined ? 'watch' : name === '' ? 'list' : 'get'
-  const kind = `${resource}${group === '' ? '' : `.${group}`}${subresource === '' ? '' : `/${subresource}`}`
-  return `${verbs.get(method) ?? readVerb} ${kind}`
+  const qualifiedResource = `${resource}${group === '' ? '' : `.${group}`}${subresource === '' ? '' : `/${subresource}`}`
+  return `${writeVerbs.get(method) ?? readVerb} ${qualifiedResource}`
 }
 
 /** Formats a path and query for display, hiding continue tokens and credentials. */

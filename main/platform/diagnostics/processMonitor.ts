@@ -7,32 +7,32 @@ const resolutionMs = 20
 
 /** Reports memory use and event loop delay. The delay is measured only between `start` and `stop`. */
 export class ProcessMonitor {
-  readonly #openWatches: () => number
-  #delay: ReturnType<typeof monitorEventLoopDelay> | null = null
+  readonly #countWatches: () => number
+  #histogram: ReturnType<typeof monitorEventLoopDelay> | null = null
   #refCount = 0
 
-  constructor(openWatches: () => number) {
-    this.#openWatches = openWatches
+  constructor(countWatches: () => number) {
+    this.#countWatches = countWatches
   }
 
   start(): void {
     this.#refCount++
-    if (this.#delay !== null) return
-    this.#delay = monitorEventLoopDelay({ resolution: resolutionMs })
-    this.#delay.enable()
+    if (this.#histogram !== null) return
+    this.#histogram = monitorEventLoopDelay({ resolution: resolutionMs })
+    this.#histogram.enable()
   }
 
   stop(): void {
     this.#refCount--
     if (this.#refCount > 0) return
-    this.#delay?.disable()
-    this.#delay = null
+    this.#histogram?.disable()
+    this.#histogram = null
   }
 
   /** The delay statistics cover the time since the previous call. */
   read(): ProcessStats {
     const memory = process.memoryUsage()
-    const delay = this.#delay
+    const histogram = this.#histogram
     const toDelayMs = (nanos: number | undefined): number =>
       nanos === undefined || !Number.isFinite(nanos) ? 0 : Math.max(0, nanos / nsPerMs - resolutionMs)
     const stats = {
@@ -41,12 +41,12 @@ export class ProcessMonitor {
       heapUsedBytes: memory.heapUsed,
       heapTotalBytes: memory.heapTotal,
       externalBytes: memory.external,
-      loopDelayP50: toDelayMs(delay?.percentile(50)),
-      loopDelayP99: toDelayMs(delay?.percentile(99)),
-      loopDelayMax: toDelayMs(delay?.count === 0 ? undefined : delay?.max),
-      openWatches: this.#openWatches(),
+      loopDelayP50: toDelayMs(histogram?.percentile(50)),
+      loopDelayP99: toDelayMs(histogram?.percentile(99)),
+      loopDelayMax: toDelayMs(histogram?.count === 0 ? undefined : histogram?.max),
+      openWatches: this.#countWatches(),
     }
-    delay?.reset()
+    histogram?.reset()
     return stats
   }
 }

@@ -3,27 +3,27 @@ import { systemClock } from '#shared/async/index.ts'
 import { KnownSecrets } from './knownSecrets.ts'
 import { LogBuffer } from './logBuffer.ts'
 import { describeOperation, formatRequestPath } from './operation.ts'
-import { Recorder } from './recorder.ts'
+import { RequestRecorder } from './recorder.ts'
 import { quantile } from './summary.ts'
 
-const target = (path: string, query: Record<string, string | number> = {}, method = 'GET') => ({
+const createRequest = (path: string, query: Record<string, string | number> = {}, method = 'GET') => ({
   method,
   path,
   query,
 })
 
 test.each([
-  [target('/api/v1/pods'), 'list pods'],
-  [target('/api/v1/namespaces/shop/pods', { watch: 1 }), 'watch pods'],
-  [target('/api/v1/namespaces/shop'), 'get namespaces'],
-  [target('/api/v1/namespaces/shop/pods/web/log'), 'get pods/log'],
-  [target('/apis/apps/v1/namespaces/shop/deployments/web'), 'get deployments.apps'],
+  [createRequest('/api/v1/pods'), 'list pods'],
+  [createRequest('/api/v1/namespaces/shop/pods', { watch: 1 }), 'watch pods'],
+  [createRequest('/api/v1/namespaces/shop'), 'get namespaces'],
+  [createRequest('/api/v1/namespaces/shop/pods/web/log'), 'get pods/log'],
+  [createRequest('/apis/apps/v1/namespaces/shop/deployments/web'), 'get deployments.apps'],
   [
-    target('/apis/authorization.k8s.io/v1/selfsubjectaccessreviews', {}, 'POST'),
+    createRequest('/apis/authorization.k8s.io/v1/selfsubjectaccessreviews', {}, 'POST'),
     'create selfsubjectaccessreviews.authorization.k8s.io',
   ],
-  [target('/version'), 'GET /version'],
-  [target('/openapi/v3/apis/apps/v1'), 'GET /openapi'],
+  [createRequest('/version'), 'GET /version'],
+  [createRequest('/openapi/v3/apis/apps/v1'), 'GET /openapi'],
 ])('describes %j as %s', (request, operation) => {
   expect(describeOperation(request)).toBe(operation)
 })
@@ -36,7 +36,7 @@ test('formats a path without continue tokens or credentials', () => {
 })
 
 test('keeps recent requests, newest first, and all open streams', () => {
-  const recorder = new Recorder(systemClock, new KnownSecrets())
+  const recorder = new RequestRecorder(systemClock, new KnownSecrets())
   const begin = (path: string, isStream = false) =>
     recorder.begin({ context: 'a', method: 'GET', path, query: isStream ? { watch: 1 } : {}, isStream })
   const stream = begin('/api/v1/pods', true)
@@ -66,7 +66,7 @@ test('keeps recent requests, newest first, and all open streams', () => {
 })
 
 test('keeps at most 60 contexts, including the most recent one', () => {
-  const recorder = new Recorder(systemClock, new KnownSecrets())
+  const recorder = new RequestRecorder(systemClock, new KnownSecrets())
   for (let index = 0; index < 100; index++)
     recorder
       .begin({ context: `c${index}`, method: 'GET', path: '/version', query: {}, isStream: false })

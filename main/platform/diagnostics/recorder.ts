@@ -4,7 +4,7 @@ import type { ContextTimings, RequestTiming } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import type { KnownSecrets } from './knownSecrets.ts'
 import { describeOperation, formatRequestPath } from './operation.ts'
-import { summarize } from './summary.ts'
+import { summarizeRequests } from './summary.ts'
 
 const maxRequestsPerContext = 200
 /** The least recently used contexts are evicted beyond this limit. */
@@ -39,7 +39,7 @@ export interface ConnectionCertificates {
 interface RequestRecord extends StartedRequest {
   readonly id: number
   readonly startedAt: number
-  readonly startMs: number
+  readonly monotonicStartMs: number
   status: number | null
   failure: AppErrorKind | null
   headersMs: number | null
@@ -51,7 +51,7 @@ interface RequestRecord extends StartedRequest {
   lastBytesAt: number
 }
 
-interface ContextRecord {
+interface RequestLog {
   total: number
   failed: number
   /** A ring buffer. The newest entry is just before index `next`. */
@@ -64,12 +64,12 @@ interface ContextRecord {
  * Records each context's recent and in-flight requests, without headers or bodies. Summaries are computed on
  * demand.
  */
-export class Recorder {
+export class RequestRecorder {
   readonly secrets: KnownSecrets
   readonly #clock: Clock
-  readonly #contexts = new Map<ContextId, ContextRecord>()
+  readonly #contexts = new Map<ContextId, RequestLog>()
   readonly #certificates = new Map<ContextId, ConnectionCertificates>()
-  #id = 0
+  #lastId = 0
 
   constructor(clock: Clock, secrets: KnownSecrets) {
     this.#clock = clock
@@ -77,12 +77,12 @@ export class Recorder {
   }
 
   begin(request: StartedRequest): RequestRecording {
-    const record = this.#getOrCreateRecord(request.context)
+    const log = this.#getOrCreateLog(request.context)
     const entry: RequestRecord = {
       ...request,
-      id: ++this.#id,
+      id: ++this.#lastId,
       startedAt: this.#clock.now(),
-      startMs: performance.now(),
+      monotonicStartMs: performance.now(),
       status: null,
       failure: null,
       headersMs: null,
@@ -93,16 +93,16 @@ export class Recorder {
       auditId: '',
       lastBytesAt: 0,
     }
-    record.total++
-    record.ring[record.next] = entry
-    record.next = (record.next + 1) % maxRequestsPerContext
-    record.inFlight.add(entry)
-    return this.#createRecording(record, entry)
+    log.total++
+    log.ring[log.next] = entry
+    log.next = (log.next + 1) % maxRequestsPerContext
+    log.inFlight.add(entry)
+    return this.#createRecording(log, entry)
   }
 
   recordCertificates(context: ContextId, certificates: ConnectionCertificates): void {
-    const before = this.#certificates.get(context)
-    const server = certificates.server ?? before?.server ?? null
+    const previous = this.#certificates.get(context)
+    const server = certificates.server ?? previous?.server ?? null
     this.#certificates.set(context, { ...certificates, server })
   }
 
@@ -116,37 +116,37 @@ export class Recorder {
 
   /** A cheap summary for the context list. */
   getTotals(context: ContextId): Record<'total' | 'failed' | 'streamCount', number> {
-    const record = this.#contexts.get(context)
-    const streamCount = [...(record?.inFlight ?? [])].filter(({ isStream }) => isStream).length
-    return { total: record?.total ?? 0, failed: record?.failed ?? 0, streamCount }
+    const log = this.#contexts.get(context)
+    const streamCount = [...(log?.inFlight ?? [])].filter(({ isStream }) => isStream).length
+    return { total: log?.total ?? 0, failed: log?.failed ?? 0, streamCount }
   }
 
   getTimings(context: ContextId, isOpen: boolean): ContextTimings {
-    const record = this.#contexts.get(context)
-    if (record === undefined)
+    const log = this.#contexts.get(context)
+    if (log === undefined)
       return { context, isOpen, total: 0, failed: 0, requests: [], streams: [], operations: [] }
-    const { ring, next, inFlight } = record
+    const { ring, next, inFlight } = log
     const newestFirst = [...ring.slice(0, next).reverse(), ...ring.slice(next).reverse()]
     const requests = newestFirst.map(toTiming)
     return {
       context,
       isOpen,
-      total: record.total,
-      failed: record.failed,
+      total: log.total,
+      failed: log.failed,
       requests,
       streams: [...inFlight].filter(({ isStream }) => isStream).map(toTiming),
-      operations: summarize(requests),
+      operations: summarizeRequests(requests),
     }
   }
 
-  #createRecording(record: ContextRecord, entry: RequestRecord): RequestRecording {
+  #createRecording(log: RequestLog, entry: RequestRecord): RequestRecording {
     return {
       onRetry: () => {
         entry.retries++
       },
       onResponse: (status, headers) => {
         entry.status = status
-        entry.headersMs = performance.now() - entry.startMs
+        entry.headersMs = performance.now() - entry.monotonicStartMs
         const { warning } = headers
         entry.warnings = warning === undefined ? 0 : [warning].flat().length
         entry.auditId = [headers['audit-id'] ?? ''].flat()[0]?.slice(0, 64) ?? ''
@@ -156,25 +156,25 @@ export class Recorder {
         entry.lastBytesAt = this.#clock.now()
       },
       onEnd: failure => {
-        if (!record.inFlight.delete(entry)) return
-        entry.totalMs = performance.now() - entry.startMs
+        if (!log.inFlight.delete(entry)) return
+        entry.totalMs = performance.now() - entry.monotonicStartMs
         entry.failure = failure
-        if (failure !== null && failure !== 'cancelled') record.failed++
+        if (failure !== null && failure !== 'cancelled') log.failed++
       },
     }
   }
 
-  #getOrCreateRecord(context: ContextId): ContextRecord {
+  #getOrCreateLog(context: ContextId): RequestLog {
     const existing = this.#contexts.get(context)
     // Reinsert the entry to keep the map in LRU order.
     this.#contexts.delete(context)
-    const record = existing ?? { total: 0, failed: 0, ring: [], next: 0, inFlight: new Set<RequestRecord>() }
-    this.#contexts.set(context, record)
+    const log = existing ?? { total: 0, failed: 0, ring: [], next: 0, inFlight: new Set<RequestRecord>() }
+    this.#contexts.set(context, log)
     if (this.#contexts.size > maxContexts) {
       const [oldest] = this.#contexts.keys()
       if (oldest !== undefined) this.#contexts.delete(oldest)
     }
-    return record
+    return log
   }
 }
 

@@ -2,7 +2,7 @@ import { mask } from './mask.ts'
 import { textRules } from './textRules.ts'
 
 /** Names of credential fields in kubeconfigs, HTTP headers and OAuth. */
-const secretNames = new Set(
+const credentialNames = new Set(
   [
     'authorization',
     'proxy-authorization',
@@ -44,7 +44,7 @@ function normalizeName(name: string): string {
  * kept.
  */
 function isCredentialField(name: string, value: unknown): boolean {
-  if (secretNames.has(normalizeName(name))) return true
+  if (credentialNames.has(normalizeName(name))) return true
   if (typeof value !== 'string') return false
   return (
     /(?:token|password|passwd|passphrase|secret|apikey|accesskey|privatekey)$/.test(normalizeName(name)) ||
@@ -101,28 +101,29 @@ function maskSecretText(text: string): string {
  * Nesting beyond 12 levels is truncated, which also handles cycles.
  */
 export function redact(value: unknown): unknown {
-  return redactAt(value, 0, false)
+  return redactValue(value, 0, false)
 }
 
 /** @param isSecretItem true for the items of a `SecretList`, which have no `kind` */
-function redactAt(value: unknown, depth: number, isSecret: boolean): unknown {
+function redactValue(value: unknown, depth: number, isSecretItem: boolean): unknown {
   if (typeof value === 'string') return redactText(value)
   if (typeof value === 'bigint') return value.toString()
   if (value instanceof Uint8Array) return `[${value.byteLength} bytes]`
   if (typeof value !== 'object' || value === null) return value
   if (depth > 12) return '[too deep]'
   if (value instanceof Error) return redactError(value, depth)
-  if (Array.isArray(value)) return value.map(item => redactAt(item, depth + 1, isSecret))
-  if (value instanceof Map) return redactAt(Object.fromEntries(value), depth, isSecret)
+  if (Array.isArray(value)) return value.map(item => redactValue(item, depth + 1, isSecretItem))
+  if (value instanceof Map) return redactValue(Object.fromEntries(value), depth, isSecretItem)
   const { kind } = value as { readonly kind?: unknown }
-  const hasSecrets = isSecret || kind === 'Secret'
-  const isFailure = isErrorBody(value)
+  const isSecretObject = isSecretItem || kind === 'Secret'
+  const isAppErrorBody = isErrorBody(value)
   return Object.fromEntries(
     Object.entries(value).map(([name, item]) => {
-      if (isFailure && name === 'causes' && Array.isArray(item)) return [name, omittedLinesNote(item.length)]
-      const isMasked = isCredentialField(name, item) || (hasSecrets && /^(data|stringData)$/.test(name))
+      if (isAppErrorBody && name === 'causes' && Array.isArray(item))
+        return [name, omittedLinesNote(item.length)]
+      const isMasked = isCredentialField(name, item) || (isSecretObject && /^(data|stringData)$/.test(name))
       if (isMasked && item !== undefined && item !== null) return [name, mask]
-      return [name, redactAt(item, depth + 1, kind === 'SecretList' && name === 'items')]
+      return [name, redactValue(item, depth + 1, kind === 'SecretList' && name === 'items')]
     }),
   )
 }
@@ -132,8 +133,8 @@ function isErrorBody(value: object): boolean {
   return 'kind' in value && 'message' in value && typeof value.message === 'string'
 }
 
-function omittedLinesNote(lines: number): string {
-  return `[${lines} ${lines === 1 ? 'line' : 'lines'} of output not recorded]`
+function omittedLinesNote(count: number): string {
+  return `[${count} ${count === 1 ? 'line' : 'lines'} of output not recorded]`
 }
 
 function redactError(error: Error, depth: number): unknown {
@@ -142,7 +143,7 @@ function redactError(error: Error, depth: number): unknown {
     message: redactText(error.message),
     stack: redactText(error.stack ?? ''),
     ...('code' in error ? { code: error.code } : {}),
-    ...('body' in error ? { body: redactAt(error.body, depth + 1, false) } : {}),
-    ...(error.cause === undefined ? {} : { cause: redactAt(error.cause, depth + 1, false) }),
+    ...('body' in error ? { body: redactValue(error.body, depth + 1, false) } : {}),
+    ...(error.cause === undefined ? {} : { cause: redactValue(error.cause, depth + 1, false) }),
   }
 }

@@ -1,6 +1,6 @@
 import { isMapping } from '#shared/kube/index.ts'
 
-const releasedKeys: ReadonlyMap<string, string> = new Map([
+const legacyKeys: ReadonlyMap<string, string> = new Map([
   ['color', 'colour'],
   ['consentPrompt', 'consentQuestion'],
   ['degradation', 'trouble'],
@@ -18,10 +18,10 @@ const releasedKeys: ReadonlyMap<string, string> = new Map([
  * Renames fields to the legacy names used by earlier releases, so that CLI JSON output and support bundles
  * stay compatible.
  */
-export function withReleasedKeys(value: unknown): unknown {
-  if (Array.isArray(value)) return value.map(withReleasedKeys)
+export function withLegacyKeys(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map(withLegacyKeys)
   if (!isMapping(value)) return value
   return Object.fromEntries(
-    Object.entries(value).map(([key, field]) => [releasedKeys.get(key) ?? key, withReleasedKeys(field)]),
+    Object.entries(value).map(([key, field]) => [legacyKeys.get(key) ?? key, withLegacyKeys(field)]),
   )
 }

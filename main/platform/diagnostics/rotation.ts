@@ -14,18 +14,18 @@ const maxBackups = 2
  * that the last line survives a crash. Write errors are ignored, since logging must not crash the app.
  */
 export function createRotatingFile(file: string, maxBytes: number): LineSink {
-  let handle: number | null = null
+  let currentFd: number | null = null
   let size = 0
 
   const open = (): number => {
     mkdirSync(path.dirname(file), { recursive: true, mode: 0o700 })
-    handle = openSync(file, 'a', 0o600)
-    size = fstatSync(handle).size
-    return handle
+    currentFd = openSync(file, 'a', 0o600)
+    size = fstatSync(currentFd).size
+    return currentFd
   }
   const close = (): void => {
-    if (handle !== null) closeSync(handle)
-    handle = null
+    if (currentFd !== null) closeSync(currentFd)
+    currentFd = null
   }
   const rotate = (): void => {
     close()
@@ -36,13 +36,13 @@ export function createRotatingFile(file: string, maxBytes: number): LineSink {
   }
   const write = (line: string): void => {
     try {
-      let descriptor = handle ?? open()
+      let fd = currentFd ?? open()
       if (size > maxBytes) {
         rotate()
-        descriptor = open()
+        fd = open()
       }
       // Update `size` only after `open`, which resets it.
-      const written = writeSync(descriptor, line)
+      const written = writeSync(fd, line)
       size += written
     } catch {
       close()

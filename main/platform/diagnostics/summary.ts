@@ -1,7 +1,7 @@
 import type { OperationSummary, RequestTiming } from '#shared/ipc/index.ts'
 
 /** Summarizes requests by operation, slowest first. Ignores requests canceled before a response. */
-export function summarize(requests: readonly RequestTiming[]): readonly OperationSummary[] {
+export function summarizeRequests(requests: readonly RequestTiming[]): readonly OperationSummary[] {
   const measured = requests.filter(({ failure, headersMs }) => failure !== 'cancelled' || headersMs !== null)
   const byOperation = Map.groupBy(measured, ({ operation }) => operation)
   return [...byOperation]

@@ -1,9 +1,9 @@
 import { mask } from './mask.ts'
 
 /** Masks one kind of credential, keeping its label for context. */
-type Rule = (text: string) => string
+type RedactionRule = (text: string) => string
 
-function rule(pattern: RegExp, replacement: string): Rule {
+function regexRule(pattern: RegExp, replacement: string): RedactionRule {
   return text => text.replace(pattern, replacement)
 }
 
@@ -16,7 +16,7 @@ const unquotedValue = String.raw`\\*["']?(?!\[redacted\])(?:[^\s"'\\,;&}]|[,;](?
  * Matches `name: value`, `name=value` and `"name":"value"`, escaped or not.
  * @param minLength shorter values are kept, since ordinary messages also use words like "token"
  */
-function fieldRule(names: string, minLength: number, flags = 'gi'): Rule {
+function fieldRule(names: string, minLength: number, flags = 'gi'): RedactionRule {
   const name = String.raw`((?:${names})\\*["']?\s*[:=]\s*)`
   const pattern = new RegExp(`${name}(?:${quotedValue}|${unquotedValue}{${minLength},})`, flags)
   return text =>
@@ -58,27 +58,27 @@ const tokenFormatPattern =
   /\b(?:sha256~[\w-]{20,}|gh[pousr]_\w{20,}|github_pat_\w{20,}|glpat-[\w-]{16,}|xox[abeoprs]-[\w-]{10,}|(?:AKIA|ASIA)[A-Z0-9]{16}|k8s-aws-v1\.[\w-]+|ya29\.[\w-]{20,}|[a-z0-9]{6}\.[a-z0-9]{16})(?![\w.-])/g
 
 /** Redaction rules for free text, applied in order. */
-export const textRules: readonly Rule[] = [
-  rule(/-----BEGIN [A-Z ]*PRIVATE KEY-----[\s\S]*?(?:-----END [A-Z ]*PRIVATE KEY-----|$)/g, mask),
-  rule(/\b(Bearer|Basic|Negotiate|Digest)\s+(?!\[redacted\])[\w.~+/=-]{6,}/gi, `$1 ${mask}`),
-  // A JWT: two base64url JSON objects and a signature. 
-  rule(/\beyJ[\w-]{6,}\.eyJ[\w-]*(?:\.[\w-]*)*/g, mask),
+export const textRules: readonly RedactionRule[] = [
+  regexRule(/-----BEGIN [A-Z ]*PRIVATE KEY-----[\s\S]*?(?:-----END [A-Z ]*PRIVATE KEY-----|$)/g, mask),
+  regexRule(/\b(Bearer|Basic|Negotiate|Digest)\s+(?!\[redacted\])[\w.~+/=-]{6,}/gi, `$1 ${mask}`),
+  // A JWT: two base64url JSON objects and a signature.
+  regexRule(/\beyJ[\w-]{6,}\.eyJ[\w-]*(?:\.[\w-]*)*/g, mask),
   // Base64-encoded PEM data. The prefix decodes to `-----BEGIN`.
-  rule(/\bLS0tLS1CRUdJTi[\w+/=]{20,}/g, mask),
+  regexRule(/\bLS0tLS1CRUdJTi[\w+/=]{20,}/g, mask),
   // Credentials in a URL. Passwords may contain unescaped `/` and `@`. Digits before a slash are a port.
-  rule(
+  regexRule(
     /\b([a-z][a-z0-9+.-]{0,30}:\/\/)(?!\[redacted\])[^\s/?#@:"'\\]{0,300}:(?!\d{1,5}[/?#])[^\s"'\\]{0,300}@/gi,
     `$1${mask}@`,
   ),
-  rule(/\b([a-z][a-z0-9+.-]{0,30}:\/\/)(?!\[redacted\])[^\s/?#"'\\]{1,300}@/gi, `$1${mask}@`),
-  rule(headerPattern, `$1$2${mask}`),
-  rule(parameterPattern, `$1${mask}`),
-  rule(flagPattern, `$1${mask}`),
+  regexRule(/\b([a-z][a-z0-9+.-]{0,30}:\/\/)(?!\[redacted\])[^\s/?#"'\\]{1,300}@/gi, `$1${mask}@`),
+  regexRule(headerPattern, `$1$2${mask}`),
+  regexRule(parameterPattern, `$1${mask}`),
+  regexRule(flagPattern, `$1${mask}`),
   fieldRule(variableNames, 1, 'g'),
-  rule(tokenFormatPattern, mask),
+  regexRule(tokenFormatPattern, mask),
   // Validation errors quote the rejected value, which may come from a Secret.
-  rule(/(Invalid value: )(?:\\*"(?:[^"\\]|\\(?!")){3,}\\*"|'[^'\n]{3,}'|\{[^\n]*)/g, `$1${mask}`),
+  regexRule(/(Invalid value: )(?:\\*"(?:[^"\\]|\\(?!")){3,}\\*"|'[^'\n]{3,}'|\{[^\n]*)/g, `$1${mask}`),
   fieldRule('(?:id|access|refresh|bearer|session|security)[-_]?token|token', 12),
-  rule(yamlLinePattern, `$1${mask}`),
+  regexRule(yamlLinePattern, `$1${mask}`),
   fieldRule(passwordNames, 3),
 ]

@@ -10,7 +10,7 @@ function setup() {
   return { frames, outbox: new Outbox(frame => frames.push(frame)) }
 }
 
-function decodeIds(frames: readonly string[]): readonly string[] {
+function decodeReplies(frames: readonly string[]): readonly string[] {
   const decoder = new FrameDecoder()
   return frames
     .map(frame => decoder.push(frame) as Reply | null)
@@ -32,8 +32,8 @@ it('lets a short reply overtake long replies to other calls', async () => {
   outbox.enqueue(result(3, 'short'))
   expect(frames.length).toBeLessThan(20)
   for (let i = 0; i < 300; i++) await tick()
-  expect(decodeIds(frames)[0]).toBe('result 3')
-  expect([...decodeIds(frames)].sort()).toEqual(['result 1', 'result 2', 'result 3'])
+  expect(decodeReplies(frames)[0]).toBe('result 3')
+  expect([...decodeReplies(frames)].sort()).toEqual(['result 1', 'result 2', 'result 3'])
 })
 
 it('keeps the replies of one stream in order', async () => {
@@ -41,14 +41,14 @@ it('keeps the replies of one stream in order', async () => {
   outbox.enqueue({ type: 'next', id: 1, seq: 0, revision: 1, value: [longText] })
   outbox.enqueue({ type: 'end', id: 1 })
   for (let i = 0; i < 300; i++) await tick()
-  expect(decodeIds(frames)).toEqual(['next 1', 'end 1'])
+  expect(decodeReplies(frames)).toEqual(['next 1', 'end 1'])
 })
 
 it('sends nothing after close', async () => {
   const { frames, outbox } = setup()
   outbox.enqueue(result(1, longText))
-  const before = frames.length
+  const sentCount = frames.length
   outbox.close()
   for (let i = 0; i < 10; i++) await tick()
-  expect(frames).toHaveLength(before)
+  expect(frames).toHaveLength(sentCount)
 })

@@ -1,16 +1,16 @@
 import { z } from 'zod'
 import type { Request } from '#shared/ipc/index.ts'
 
-const id = z.int().min(0)
-const name = z.string().max(200)
+const idSchema = z.int().min(0)
+const nameSchema = z.string().max(200)
 
 const requestSchema = z.discriminatedUnion('type', [
-  z.strictObject({ type: z.literal('call'), id, method: name, params: z.unknown() }),
-  z.strictObject({ type: z.literal('cancel'), id }),
-  z.strictObject({ type: z.literal('open'), id, stream: name, params: z.unknown() }),
-  z.strictObject({ type: z.literal('update'), id, seq: z.int().min(0), params: z.unknown() }),
-  z.strictObject({ type: z.literal('ack'), id, revision: z.int().min(0) }),
-  z.strictObject({ type: z.literal('close'), id }),
+  z.strictObject({ type: z.literal('call'), id: idSchema, method: nameSchema, params: z.unknown() }),
+  z.strictObject({ type: z.literal('cancel'), id: idSchema }),
+  z.strictObject({ type: z.literal('open'), id: idSchema, stream: nameSchema, params: z.unknown() }),
+  z.strictObject({ type: z.literal('update'), id: idSchema, seq: z.int().min(0), params: z.unknown() }),
+  z.strictObject({ type: z.literal('ack'), id: idSchema, revision: z.int().min(0) }),
+  z.strictObject({ type: z.literal('close'), id: idSchema }),
 ])
 
 /**

@@ -10,16 +10,16 @@ import {
 } from '#shared/ipc/index.ts'
 import { Connection } from './router.ts'
 
-interface Source {
+interface FakeSource {
   readonly notify: () => void
   readonly state: { value: unknown; closeCount: number; updates: unknown[]; takeCount: number }
 }
 
 /** Connects to stub handlers and records the replies. */
-function start(handlers: Record<string, unknown>) {
+function connect(handlers: Record<string, unknown>) {
   const replies: Reply[] = []
   const protocolErrors: string[] = []
-  const logged: string[] = []
+  const loggedErrors: string[] = []
   const decoder = new FrameDecoder()
   const connection: Connection = new Connection(
     handlers as unknown as Handlers,
@@ -27,31 +27,31 @@ function start(handlers: Record<string, unknown>) {
       const message = decoder.push(frame)
       if (message !== null) replies.push(message as Reply)
     },
-    { error: message => void logged.push(message) },
+    { error: message => void loggedErrors.push(message) },
     reason => protocolErrors.push(reason),
   )
   const send = (request: Request): void => {
     for (const frame of encode(request)) connection.receive(frame)
   }
-  return { connection, send, replies, protocolErrors, logged }
+  return { connection, send, replies, protocolErrors, logged: loggedErrors }
 }
 
-function createFakeSource(): {
+function createFakeStream(): {
   open: (params: unknown, notify: () => void) => StreamSource<unknown, unknown>
-  sources: Source[]
+  sources: FakeSource[]
 } {
-  const sources: Source[] = []
+  const sources: FakeSource[] = []
   return {
     sources,
     open: (_params, notify) => {
       const state = { value: 0 as unknown, closeCount: 0, updates: [] as unknown[], takeCount: 0 }
-      let last: unknown
+      let lastValue: unknown
       sources.push({ notify, state })
       return {
         take: () => {
           state.takeCount += 1
-          if (state.value === last) return undefined
-          last = state.value
+          if (state.value === lastValue) return undefined
+          lastValue = state.value
           return state.value
         },
         update: update => state.updates.push(update),
@@ -69,7 +69,7 @@ afterEach(() => vi.restoreAllMocks())
 describe('calls', () => {
   it('passes parsed params to the handler and replies with its result', async () => {
     const received: unknown[] = []
-    const { send, replies } = start({
+    const { send, replies } = connect({
       'contexts.open': async (params: unknown) => {
         received.push(params)
         return null
@@ -89,7 +89,7 @@ describe('calls', () => {
     ['an unknown parameter', 'contexts.open', { context: 'a', force: true }],
     ['a parameter of the wrong type', 'contexts.open', { context: 4 }],
   ])('rejects %s as invalid', async (_name, method, params) => {
-    const { send, replies } = start({ 'contexts.open': async () => null })
+    const { send, replies } = connect({ 'contexts.open': async () => null })
     send({ type: 'call', id: 1, method, params })
     await tick()
     expect(replies).toMatchObject([{ type: 'error', id: 1, error: { kind: 'invalid' } }])
@@ -97,7 +97,7 @@ describe('calls', () => {
 
   it('forwards an AppError, but logs and hides an unexpected error', async () => {
     const denied = { kind: 'denied', message: 'forbidden' } as const
-    const failing = start({
+    const failing = connect({
       'contexts.open': async () => Promise.reject(new AppError(denied)),
       'contexts.close': async () => Promise.reject(new TypeError('secret detail')),
     })
@@ -119,7 +119,7 @@ describe('calls', () => {
           reject(new DOMException('aborted', 'AbortError'))
         })
       })
-    const { send, replies, connection } = start({ 'contexts.open': waitForAbort })
+    const { send, replies, connection } = connect({ 'contexts.open': waitForAbort })
     send({ type: 'call', id: 1, method: 'contexts.open', params: { context: 'a' } })
     send({ type: 'call', id: 2, method: 'contexts.open', params: { context: 'b' } })
     send({ type: 'cancel', id: 1 })
@@ -132,8 +132,8 @@ describe('calls', () => {
 
 describe('duplicate IDs', () => {
   it('logs the duplicate and leaves the existing stream open', async () => {
-    const { open, sources } = createFakeSource()
-    const { send, connection, replies, logged } = start({ 'contexts.list': open })
+    const { open, sources } = createFakeStream()
+    const { send, connection, replies, logged: loggedErrors } = connect({ 'contexts.list': open })
     send({ type: 'open', id: 5, stream: 'contexts.list', params: {} })
     await tick()
     send({ type: 'open', id: 5, stream: 'contexts.list', params: {} })
@@ -145,13 +145,17 @@ describe('duplicate IDs', () => {
       { type: 'next', id: 5, value: 0 },
       { type: 'next', id: 5, value: 'updated' },
     ])
-    expect([sources.length, connection.activeCount, logged.length]).toEqual([1, 1, 1])
+    expect([sources.length, connection.activeCount, loggedErrors.length]).toEqual([1, 1, 1])
   })
 
   it('logs the duplicate and completes the existing call', async () => {
     const received: string[] = []
     let resolveCall: (value: null) => void = () => undefined
-    const { send, replies, logged } = start({
+    const {
+      send,
+      replies,
+      logged: loggedErrors,
+    } = connect({
       'contexts.open': ({ context }: { context: string }) => {
         received.push(context)
         return new Promise(resolve => {
@@ -165,13 +169,13 @@ describe('duplicate IDs', () => {
     await tick()
     expect(received).toEqual(['a'])
     expect(replies).toEqual([{ type: 'result', id: 1, value: null }])
-    expect(logged).toHaveLength(1)
+    expect(loggedErrors).toHaveLength(1)
   })
 })
 
 it('rejects calls over the concurrency limit without affecting active calls', async () => {
   const resolvers: ((value: null) => void)[] = []
-  const { send, connection, replies } = start({
+  const { send, connection, replies } = connect({
     'contexts.open': () => new Promise(resolve => resolvers.push(resolve)),
   })
   const call = (id: number) => send({ type: 'call', id, method: 'contexts.open', params: { context: 'a' } })
@@ -191,8 +195,8 @@ it('rejects calls over the concurrency limit without affecting active calls', as
 
 describe('state streams', () => {
   it('sends the latest value only after the previous one is acknowledged', async () => {
-    const { open, sources } = createFakeSource()
-    const { send, replies } = start({ 'contexts.list': open })
+    const { open, sources } = createFakeStream()
+    const { send, replies } = connect({ 'contexts.list': open })
     send({ type: 'open', id: 5, stream: 'contexts.list', params: {} })
     await tick()
     const { notify, state } = sources[0]!
@@ -209,8 +213,8 @@ describe('state streams', () => {
   })
 
   it('coalesces notifications within one tick', async () => {
-    const { open, sources } = createFakeSource()
-    const { send } = start({ 'contexts.list': open })
+    const { open, sources } = createFakeStream()
+    const { send } = connect({ 'contexts.list': open })
     send({ type: 'open', id: 5, stream: 'contexts.list', params: {} })
     send({ type: 'ack', id: 5, revision: 0 })
     const { notify, state } = sources[0]!
@@ -223,8 +227,8 @@ describe('state streams', () => {
   })
 
   it('includes the sequence number of the last applied update', async () => {
-    const { open, sources } = createFakeSource()
-    const { send, replies } = start({ 'tables.view': open })
+    const { open, sources } = createFakeStream()
+    const { send, replies } = connect({ 'tables.view': open })
     const params = {
       sources: [{ context: 'a', resource: { group: '', version: 'v1', resource: 'pods' }, namespaces: [] }],
       labelSelector: '',
@@ -244,14 +248,14 @@ describe('state streams', () => {
   })
 
   it('closes the source exactly once on close, error or disconnect', async () => {
-    const { open, sources } = createFakeSource()
+    const { open, sources } = createFakeStream()
     const failing = (params: unknown, notify: () => void) => ({
       ...open(params, notify),
       take: () => {
         throw new AppError({ kind: 'notOpen', message: 'closed' })
       },
     })
-    const { send, replies, connection } = start({ 'contexts.list': open, 'contexts.sessions': failing })
+    const { send, replies, connection } = connect({ 'contexts.list': open, 'contexts.sessions': failing })
     send({ type: 'open', id: 1, stream: 'contexts.list', params: {} })
     send({ type: 'open', id: 2, stream: 'contexts.list', params: {} })
     send({ type: 'open', id: 3, stream: 'contexts.sessions', params: {} })
@@ -273,8 +277,8 @@ describe('frames', () => {
     ['an unknown field', JSON.stringify({ type: 'cancel', id: 1, extra: true })],
     ['a non-numeric ID', JSON.stringify({ type: 'cancel', id: 'x' })],
   ])('closes the connection on an invalid frame (%s)', async (_name, frame) => {
-    const { open, sources } = createFakeSource()
-    const { send, connection, protocolErrors } = start({ 'contexts.list': open })
+    const { open, sources } = createFakeStream()
+    const { send, connection, protocolErrors } = connect({ 'contexts.list': open })
     send({ type: 'open', id: 1, stream: 'contexts.list', params: {} })
     connection.receive(frame)
     expect(protocolErrors).toHaveLength(1)

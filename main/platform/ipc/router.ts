@@ -1,21 +1,21 @@
-import { AppError, type AppErrorBody, appError, isCancelled } from '#shared/errors/index.ts'
+import { AppError, type AppErrorBody, appError, isCanceled } from '#shared/errors/index.ts'
 import { contract, FrameDecoder, type Handlers, type Reply, type Request } from '#shared/ipc/index.ts'
 import { Outbox } from './outbox.ts'
 import { parseRequest } from './parse.ts'
 import { OpenStream } from './stream.ts'
 
-export interface RouterLog {
+export interface ErrorLogger {
   error(message: string, fields?: Readonly<Record<string, unknown>>): void
 }
 
 /** Limit for calls, and separately for streams. Exceeding it indicates a renderer bug. */
-const maxActive = 2000
+const maxActiveRequests = 2000
 
 /** A connection to one renderer. */
 export class Connection {
   readonly #handlers: Handlers
   readonly #outbox: Outbox
-  readonly #log: RouterLog
+  readonly #log: ErrorLogger
   readonly #onProtocolError: (reason: string) => void
   readonly #decoder = new FrameDecoder(16 * 1024 * 1024)
   readonly #calls = new Map<number, AbortController>()
@@ -25,7 +25,7 @@ export class Connection {
   constructor(
     handlers: Handlers,
     send: (frame: string) => void,
-    log: RouterLog,
+    log: ErrorLogger,
     onProtocolError: (reason: string) => void,
   ) {
     this.#handlers = handlers
@@ -76,10 +76,10 @@ export class Connection {
         return
       case 'open':
         if (this.#streams.has(request.id)) this.#logDuplicateId(request.id, request.stream)
-        else this.#open(request.id, request.stream, request.params)
+        else this.#openStream(request.id, request.stream, request.params)
         return
       case 'update':
-        this.#update(request.id, request.seq, request.params)
+        this.#updateStream(request.id, request.seq, request.params)
         return
       case 'ack':
         this.#streams.get(request.id)?.acknowledge(request.revision)
@@ -97,7 +97,7 @@ export class Connection {
 
   async #call(id: number, name: string, params: unknown): Promise<void> {
     const controller = new AbortController()
-    const isOverLimit = this.#calls.size >= maxActive
+    const isOverLimit = this.#calls.size >= maxActiveRequests
     this.#calls.set(id, controller)
     try {
       if (isOverLimit) throw appError('invalid', 'too many concurrent calls')
@@ -109,39 +109,39 @@ export class Connection {
       const value = (await handler(parsed, controller.signal)) ?? null
       this.#reply({ type: 'result', id, value })
     } catch (error) {
-      this.#reply({ type: 'error', id, error: this.#errorBody(error, name) })
+      this.#reply({ type: 'error', id, error: this.#toErrorBody(error, name) })
     } finally {
       this.#calls.delete(id)
     }
   }
 
-  #open(id: number, name: string, params: unknown): void {
+  #openStream(id: number, name: string, params: unknown): void {
     try {
-      if (this.#streams.size >= maxActive) throw appError('invalid', 'too many open streams')
+      if (this.#streams.size >= maxActiveRequests) throw appError('invalid', 'too many open streams')
       const parsed = parseParams('stream', name, params)
       const handler = this.#handlers[name as keyof Handlers] as OpenStream['handler']
       const stream = new OpenStream(name, handler, parsed, {
         next: (seq, revision, value) => this.#reply({ type: 'next', id, seq, revision, value }),
-        error: error => this.#end(id, this.#errorBody(error, name)),
+        error: error => this.#endStream(id, this.#toErrorBody(error, name)),
       })
       this.#streams.set(id, stream)
       stream.start()
     } catch (error) {
-      this.#end(id, this.#errorBody(error, name))
+      this.#endStream(id, this.#toErrorBody(error, name))
     }
   }
 
-  #update(id: number, seq: number, params: unknown): void {
+  #updateStream(id: number, seq: number, params: unknown): void {
     const stream = this.#streams.get(id)
     if (stream === undefined) return
     try {
       stream.update(seq, parseParams('update', stream.name, params))
     } catch (error) {
-      this.#end(id, this.#errorBody(error, stream.name))
+      this.#endStream(id, this.#toErrorBody(error, stream.name))
     }
   }
 
-  #end(id: number, error: AppErrorBody): void {
+  #endStream(id: number, error: AppErrorBody): void {
     this.#streams.get(id)?.close()
     this.#streams.delete(id)
     this.#reply({ type: 'end', id, error })
@@ -152,9 +152,9 @@ export class Connection {
     this.#outbox.enqueue(reply)
   }
 
-  #errorBody(error: unknown, name: string): AppErrorBody {
+  #toErrorBody(error: unknown, name: string): AppErrorBody {
     if (error instanceof AppError) return error.body
-    if (isCancelled(error)) return { kind: 'cancelled', message: 'canceled' }
+    if (isCanceled(error)) return { kind: 'cancelled', message: 'canceled' }
     this.#log.error('a handler failed', { name, error: error instanceof Error ? error.stack : String(error) })
     return {
       kind: 'internal',

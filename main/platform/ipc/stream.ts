@@ -14,12 +14,12 @@ export class OpenStream {
   readonly handler: (params: unknown, notify: () => void) => StreamSource<unknown, unknown>
   readonly #params: unknown
   readonly #receiver: Receiver
-  #state: StreamSource<unknown, unknown> | null = null
+  #source: StreamSource<unknown, unknown> | null = null
   #seq = 0 // The sequence number of the latest parameter update.
   #revision = 0 // Incremented for each value sent.
   #acknowledged = true
   #isDirty = true
-  #scheduled: NodeJS.Immediate | null = null
+  #pendingFlush: NodeJS.Immediate | null = null
   #closed = false
 
   constructor(name: string, handler: OpenStream['handler'], params: unknown, receiver: Receiver) {
@@ -31,48 +31,48 @@ export class OpenStream {
 
   /** Opens the source. Throws if the handler throws. */
   start(): void {
-    this.#state = this.handler(this.#params, () => this.#markDirty())
-    this.#schedule()
+    this.#source = this.handler(this.#params, () => this.#markDirty())
+    this.#scheduleFlush()
   }
 
   update(seq: number, params: unknown): void {
     this.#seq = seq
-    this.#state?.update(params)
+    this.#source?.update(params)
     this.#markDirty()
   }
 
   acknowledge(revision: number): void {
     if (revision !== this.#revision) return
     this.#acknowledged = true
-    if (this.#isDirty) this.#schedule()
+    if (this.#isDirty) this.#scheduleFlush()
   }
 
   close(): void {
     if (this.#closed) return
     this.#closed = true
-    if (this.#scheduled !== null) clearImmediate(this.#scheduled)
-    this.#state?.close()
+    if (this.#pendingFlush !== null) clearImmediate(this.#pendingFlush)
+    this.#source?.close()
   }
 
   #markDirty(): void {
     this.#isDirty = true
-    if (this.#acknowledged) this.#schedule()
+    if (this.#acknowledged) this.#scheduleFlush()
   }
 
   // Defers the flush so that changes in the same tick are coalesced.
-  #schedule(): void {
-    if (this.#closed || this.#scheduled !== null) return
-    this.#scheduled = setImmediate(() => {
-      this.#scheduled = null
+  #scheduleFlush(): void {
+    if (this.#closed || this.#pendingFlush !== null) return
+    this.#pendingFlush = setImmediate(() => {
+      this.#pendingFlush = null
       this.#flush()
     })
   }
 
   #flush(): void {
-    if (this.#closed || !this.#acknowledged || this.#state === null) return
+    if (this.#closed || !this.#acknowledged || this.#source === null) return
     this.#isDirty = false
     try {
-      const value = this.#state.take()
+      const value = this.#source.take()
       if (value === undefined) return
       this.#revision += 1
       this.#acknowledged = false

@@ -34,6 +34,6 @@ export function exceedsMemory(stderr: string, limitMb: number): boolean {
   )
 }
 
-export function withoutMemoryReports(stderr: string): string {
+export function withoutGcTraces(stderr: string): string {
   return stderr.replace(/^gc \d+ @[^{\n]*\n?/gm, '')
 }

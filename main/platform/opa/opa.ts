@@ -62,16 +62,16 @@ export class Opa {
       else resultsByKey.set(query.key, cached)
     }
     if (pending.size === 0) return resultsByKey
-    const opa = await this.#setUp(signal)
+    const setup = await this.#setUp(signal)
     const groups = [...Map.groupBy(pending.values(), ({ batchKey }) => batchKey).values()]
     await mapConcurrent(groups, maxParallel, async group => {
-      let failure = 'type' in opa ? opa : null
+      let failure = 'type' in setup ? setup : null
       for (let start = 0; start < group.length; start += maxBatchSize) {
         const batch = group.slice(start, start + maxBatchSize)
         const results =
-          failure !== null || 'type' in opa
+          failure !== null || 'type' in setup
             ? []
-            : await this.#runBatch(batch, { ...opa, signal, retriesLeft: maxRetries })
+            : await this.#runBatch(batch, { ...setup, signal, retriesLeft: maxRetries })
         for (const [index, { key }] of batch.entries()) {
           const result = results[index] ?? failure ?? unexpectedOutput
           resultsByKey.set(key, result)
@@ -207,16 +207,16 @@ const noViolationRule: RegoResult = {
 }
 
 function buildArgs({ rego, version }: RegoProgram, files: readonly string[]): readonly string[] | null {
-  const name = /^[ \t]*package[ \t]+([A-Za-z_][\w.]*)/m.exec(rego)?.[1]
-  if (name === undefined) return null
+  const packageName = /^[ \t]*package[ \t]+([A-Za-z_][\w.]*)/m.exec(rego)?.[1]
+  if (packageName === undefined) return null
   // Read `input.inventory` first, because `with input as` replaces `input`. If the package has no `violation`
   // rule, the query yields no result, rather than an empty list that would look like a pass.
-  const messages = `all := data.${name}.violation with input as c with data.inventory as synced; found := [m | all[v]; m := v.msg]`
+  const queryBody = `all := data.${packageName}.violation with input as c with data.inventory as synced; found := [m | all[v]; m := v.msg]`
   return [
     ...['eval', '--format=json', '--stdin-input', '--capabilities=capabilities.json'],
     ...(version === 'v0' ? ['--v0-compatible'] : []),
     ...files.map(file => `--data=${file}`),
-    `[found | synced := input.inventory; c := input.cases[_]; ${messages}]`,
+    `[found | synced := input.inventory; c := input.cases[_]; ${queryBody}]`,
   ]
 }
 

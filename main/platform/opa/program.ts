@@ -1,7 +1,7 @@
 import { type ChildProcess, execFile, spawn } from 'node:child_process'
 import { accessSync, constants, statSync } from 'node:fs'
 import { delimiter, isAbsolute, join } from 'node:path'
-import { exceedsMemory, memoryEnv, memoryLimitMb, withoutMemoryReports } from './memory.ts'
+import { exceedsMemory, memoryEnv, memoryLimitMb, withoutGcTraces } from './memory.ts'
 
 export interface RunOptions {
   readonly cwd: string
@@ -17,7 +17,7 @@ export type RunResult =
   | { readonly type: 'failed'; readonly reason: string }
 
 const maxOutputBytes = 16_000_000
-const shimVariable =
+const allowedEnvPattern =
   /^(?:PATH|PATHEXT|HOME|USERPROFILE|SYSTEMROOT|(?:LOCAL)?APPDATA|(?:XDG|ASDF|MISE|AQUA|PROTO)_\w+)$/i
 
 function isExecutable(path: string): boolean {
@@ -33,10 +33,10 @@ function isExecutable(path: string): boolean {
  * Returns the configured program, or `opa` on PATH. Ignores relative paths, so that a file in the working
  * directory is never run.
  */
-export function findOpa(configured: string, path: string): string | null {
+export function findOpa(configured: string, searchPath: string): string | null {
   const name = process.platform === 'win32' ? 'opa.exe' : 'opa'
   const candidates =
-    configured === '' ? path.split(delimiter).map(folder => join(folder, name)) : [configured]
+    configured === '' ? searchPath.split(delimiter).map(folder => join(folder, name)) : [configured]
   return candidates.find(candidate => isAbsolute(candidate) && isExecutable(candidate)) ?? null
 }
 
@@ -49,7 +49,7 @@ export function runOpa(
   return new Promise((resolve, reject) => {
     signal?.throwIfAborted()
     const limitMb = memoryLimitMb(input.length)
-    const allowedEnv = Object.entries(env).filter(([name]) => shimVariable.test(name))
+    const allowedEnv = Object.entries(env).filter(([name]) => allowedEnvPattern.test(name))
     const child = spawn(program, args, {
       cwd,
       env: { ...Object.fromEntries(allowedEnv), ...memoryEnv(limitMb) },
@@ -74,8 +74,7 @@ export function runOpa(
       if (signal?.aborted) reject(signal.reason)
       else if (failure !== undefined || code === null)
         resolve({ type: 'failed', reason: failure ?? `opa failed (${killedBy}).` })
-      else
-        resolve({ type: 'exited', code, stdout: output.stdout, stderr: withoutMemoryReports(output.stderr) })
+      else resolve({ type: 'exited', code, stdout: output.stdout, stderr: withoutGcTraces(output.stderr) })
     })
     for (const name of ['stdout', 'stderr'] as const)
       child[name].setEncoding('utf8').on('data', (text: string) => {

@@ -32,7 +32,7 @@ const validJson = '{"protectedContexts": ["prod-é*"]}'
 const isWindows = process.platform === 'win32'
 const readSaved = () => JSON.parse(readFileSync(file, 'utf8'))
 
-function open(text?: string | Buffer) {
+function loadSettings(text?: string | Buffer) {
   if (text !== undefined) writeFileSync(file, text)
   return createSettings(file, { clock: systemClock })
 }
@@ -65,10 +65,10 @@ test.each<[string, string | Buffer, string]>([
   ['entries of a newer version', '{"protectedContexts": [{"pattern": "*"}]}', 'list of strings'],
   ['keys of a newer version', '{"version": 2, "contexts": [{"readOnly": true}]}', '"contexts.readOnly"'],
 ])('blocks writes and leaves the file unchanged for %s', (_name, text, reason) => {
-  const settings = open(text)
-  expect(settings.writeBlock).toContain(reason)
-  expect(settings.writeBlock).toContain(file)
-  expect(settings.problem.get()).toMatchObject({ reason: 'WritesBlocked', message: settings.writeBlock })
+  const settings = loadSettings(text)
+  expect(settings.readOnlyReason).toContain(reason)
+  expect(settings.readOnlyReason).toContain(file)
+  expect(settings.problem.get()).toMatchObject({ reason: 'WritesBlocked', message: settings.readOnlyReason })
   settings.change({ theme: 'dark', tabs: {} })
   expect(settings.value.get().theme).toBe('dark')
   expect(() => settings.change({ protectedIds: [] })).toThrow('Repair the file')
@@ -83,35 +83,35 @@ test.each<[string, string | Buffer]>([
   ['unknown keys', validJson.replace('{', '{"future": {"theme": "{\\"a\\": }"}, "theme": "dark",')],
   ['context names that resemble keys', validJson.replace('{', '{"colours": {"/a#readonly": 1},')],
 ])('reads a file with %s', (_name, text) => {
-  const settings = open(text)
+  const settings = loadSettings(text)
   expect(settings.problem.get()).toBeNull()
   expect(settings.value.get().protectedContexts).toEqual(['prod-é*'])
 })
 
 test('blocks writes if the path is a folder', () => {
   mkdirSync(file)
-  expect(open().writeBlock).toContain('not a regular file')
+  expect(loadSettings().readOnlyReason).toContain('not a regular file')
 })
 
 test.skipIf(isWindows)('blocks writes if the file is a broken link', () => {
   symlinkSync(path.join(folder, 'unmounted', 'settings.json'), file)
-  expect(open().writeBlock).toContain('symbolic link')
+  expect(loadSettings().readOnlyReason).toContain('symbolic link')
 })
 
 test.skipIf(isWindows || process.getuid?.() === 0)('blocks writes until the file is readable', () => {
   writeFileSync(file, validJson, { mode: 0 })
-  const settings = open()
-  expect(settings.writeBlock).toContain('EACCES')
+  const settings = loadSettings()
+  expect(settings.readOnlyReason).toContain('EACCES')
   chmodSync(file, 0o600)
   settings.refresh()
-  expect(settings.writeBlock).toBeNull()
+  expect(settings.readOnlyReason).toBeNull()
 })
 
 test('blocks writes when the watched file becomes invalid, and allows them after a repair', () => {
   vi.useFakeTimers()
-  const settings = open('{"theme": "dark"}')
-  const blockStates: boolean[] = []
-  settings.value.subscribe(() => blockStates.push(settings.writeBlock !== null))
+  const settings = loadSettings('{"theme": "dark"}')
+  const readOnlyStates: boolean[] = []
+  settings.value.subscribe(() => readOnlyStates.push(settings.readOnlyReason !== null))
   const unwatch = settings.watch()
   writeFileSync(file, '{"theme": ')
   vi.advanceTimersByTime(3000)
@@ -119,13 +119,13 @@ test('blocks writes when the watched file becomes invalid, and allows them after
   writeFileSync(file, validJson)
   vi.advanceTimersByTime(3000)
   unwatch()
-  expect(blockStates).toEqual([true, false])
+  expect(readOnlyStates).toEqual([true, false])
   expect(settings.problem.get()).toBeNull()
   expect(settings.value.get().protectedContexts).toEqual(['prod-é*'])
 })
 
 test('does not overwrite repaired values with changes that were based on defaults', () => {
-  const settings = open('{"kubeconfigPaths": ["/existing"],}')
+  const settings = loadSettings('{"kubeconfigPaths": ["/existing"],}')
   settings.change({ kubeconfigPaths: ['/new'] })
   writeFileSync(file, '{"kubeconfigPaths": ["/existing"]}')
   settings.change({ theme: 'dark' })
@@ -133,22 +133,22 @@ test('does not overwrite repaired values with changes that were based on default
 })
 
 test('does not overwrite a read-only list that was repaired since the last read', () => {
-  const settings = open('{')
+  const settings = loadSettings('{')
   writeFileSync(file, validJson)
   expect(() => settings.change({ protectedContexts: ['new'] })).toThrow('Try again')
   expect(settings.value.get().protectedContexts).toEqual(['prod-é*'])
 })
 
 test('keeps the read-only list while the file is missing, as when an editor replaces it', () => {
-  const settings = open(validJson)
+  const settings = loadSettings(validJson)
   rmSync(file)
   settings.refresh()
   expect(settings.value.get().protectedContexts).toEqual(['prod-é*'])
 })
 
 test('keeps an invalid preference in the file and still allows writes', () => {
-  const settings = open('{"theme": "dark", "tabs": 7, "other": 1}')
-  expect(settings.writeBlock).toBeNull()
+  const settings = loadSettings('{"theme": "dark", "tabs": 7, "other": 1}')
+  expect(settings.readOnlyReason).toBeNull()
   const tabs = { a: { addresses: [], active: 0 } }
   settings.change({ tabs, density: 'comfortable' })
   expect(settings.value.get()).toMatchObject({ theme: 'dark', tabs })
@@ -157,12 +157,12 @@ test('keeps an invalid preference in the file and still allows writes', () => {
 })
 
 test.each(['', '{"tabs": 7}'])('reset keeps the invalid file %j as a backup', text => {
-  const settings = open(text)
+  const settings = loadSettings(text)
   settings.reset()
   const backups = readdirSync(folder).filter(name => name.includes('.broken-'))
   expect(backups.map(name => readFileSync(path.join(folder, name), 'utf8'))).toEqual([text])
   expect(readSaved()).toMatchObject({ protectedContexts: [], tabs: {} })
-  expect([settings.writeBlock, settings.problem.get()]).toEqual([null, null])
+  expect([settings.readOnlyReason, settings.problem.get()]).toEqual([null, null])
 })
 
 test('accepts the context IDs of every platform, even if the kubeconfig is gone', () => {
@@ -173,8 +173,8 @@ test('accepts the context IDs of every platform, even if the kubeconfig is gone'
     'C:\\Users\\me\\.kube\\config#prod',
     '\\\\server\\share\\config#prod',
   ]
-  const settings = open(JSON.stringify({ protectedIds: readOnlyIds }))
-  expect(settings.writeBlock).toBeNull()
+  const settings = loadSettings(JSON.stringify({ protectedIds: readOnlyIds }))
+  expect(settings.readOnlyReason).toBeNull()
   expect(settings.value.get().protectedIds).toEqual(readOnlyIds)
 })
 
@@ -188,7 +188,7 @@ test.each([
   ['{\n"a": yes,\n"b": 2\n}\n', 2],
   ['{\n"a":\n', 2],
 ])('reports the line of the syntax error in %j', (text, line) => {
-  expect(open(text).writeBlock).toContain(`not valid JSON (line ${line}: `)
+  expect(loadSettings(text).readOnlyReason).toContain(`not valid JSON (line ${line}: `)
 })
 
 test('computes the line from the position that Node 20 reports', () => {

@@ -6,7 +6,7 @@ import { readText } from './file.ts'
 import { describeSyntaxError } from './syntaxError.ts'
 
 /** Read-only contexts and typed confirmation. Falling back to the defaults would remove these restrictions. */
-export const writeGuardKeys = ['protectedContexts', 'protectedIds', 'confirmTyping'] as const
+export const writeRestrictionKeys = ['protectedContexts', 'protectedIds', 'confirmTyping'] as const
 
 export interface SettingsFile {
   /** The whole file, including unknown keys and invalid values. Null if it is missing or malformed. */
@@ -64,28 +64,28 @@ function validateContextIds(ids: unknown): string | null {
 }
 
 function validateKeys(text: string, invalidKeys: readonly string[]): string | null {
-  const invalidKey = writeGuardKeys.find(key => invalidKeys.includes(key))
+  const invalidKey = writeRestrictionKeys.find(key => invalidKeys.includes(key))
   if (invalidKey !== undefined) return `"${invalidKey}" must be a list of strings.`
   const seen = new Set<string>()
-  let parent = ''
+  let topLevelKey = ''
   for (const { key, depth } of scanJsonKeys(text)) {
     if (depth === 1) {
       // JSON.parse keeps the last duplicate, so a default empty list could override the user's entry.
       if (seen.has(key)) return `The key ${JSON.stringify(key)} appears more than once.`
       seen.add(key)
-      parent = key
+      topLevelKey = key
     }
-    if (depth > 1 && writeGuardKeys.some(guardKey => guardKey === key))
-      return `The key "${key}" is inside ${JSON.stringify(parent)}. Move it to the top level.`
+    if (depth > 1 && writeRestrictionKeys.some(name => name === key))
+      return `The key "${key}" is inside ${JSON.stringify(topLevelKey)}. Move it to the top level.`
     // Other nested keys of known settings are user data, such as context IDs.
-    if (isSetting(parent) || !resemblesWriteGuardKey(key)) continue
-    return `The key ${JSON.stringify(depth === 1 ? key : `${parent}.${key}`)} is misspelled or from a newer version. The supported keys are ${writeGuardKeys.join(', ')}.`
+    if (isSetting(topLevelKey) || !resemblesRestrictionKey(key)) continue
+    return `The key ${JSON.stringify(depth === 1 ? key : `${topLevelKey}.${key}`)} is misspelled or from a newer version. The supported keys are ${writeRestrictionKeys.join(', ')}.`
   }
   return null
 }
 
-function resemblesWriteGuardKey(key: string): boolean {
-  return /protect|read.?only|confirm.?typ/i.test(key) || nearestName(key, writeGuardKeys) !== null
+function resemblesRestrictionKey(key: string): boolean {
+  return /protect|read.?only|confirm.?typ/i.test(key) || nearestName(key, writeRestrictionKeys) !== null
 }
 
 /** The object keys of valid JSON text in order, including duplicates. */

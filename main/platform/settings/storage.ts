@@ -21,11 +21,11 @@ type WriteDataKind = 'drafts' | 'history'
 export function getStorageUsage(paths: StoragePaths): readonly StoredItem[] {
   const { settingsFile, logFile, pastedFolder, draftsFolder, historyFile } = paths
   return [
-    { category: 'settings', path: settingsFile, ...measure(listRelatedFiles(settingsFile)) },
-    { category: 'log', path: logFile, ...measure(listRelatedFiles(logFile)) },
-    { category: 'pasted', path: pastedFolder, ...measure(listFiles(pastedFolder)) },
-    { category: 'drafts', path: draftsFolder, ...measure(listFiles(draftsFolder)) },
-    { category: 'history', path: historyFile, ...measure(listRelatedFiles(historyFile)) },
+    { category: 'settings', path: settingsFile, ...getDiskUsage(listRelatedFiles(settingsFile)) },
+    { category: 'log', path: logFile, ...getDiskUsage(listRelatedFiles(logFile)) },
+    { category: 'pasted', path: pastedFolder, ...getDiskUsage(listFiles(pastedFolder)) },
+    { category: 'drafts', path: draftsFolder, ...getDiskUsage(listFiles(draftsFolder)) },
+    { category: 'history', path: historyFile, ...getDiskUsage(listRelatedFiles(historyFile)) },
   ]
 }
 
@@ -68,7 +68,7 @@ function listFiles(folder: string): readonly string[] {
   }
 }
 
-function measure(files: readonly string[]): Pick<StoredItem, 'files' | 'bytes'> {
+function getDiskUsage(files: readonly string[]): Pick<StoredItem, 'files' | 'bytes'> {
   const sizes = files.map(file => statSync(file, { throwIfNoEntry: false })?.size ?? 0)
   return { files: files.length, bytes: sizes.reduce((sum, size) => sum + size, 0) }
 }

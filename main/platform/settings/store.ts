@@ -2,7 +2,7 @@ import { type Clock, Observable, type ReadonlyObservable, type Unsubscribe } fro
 import { AppError, type AppErrorBody, errorMessage } from '#shared/errors/index.ts'
 import { defaultSettings, type Settings } from '#shared/ipc/index.ts'
 import { backUpInvalidFile, getFileFingerprint, writeAtomically } from './file.ts'
-import { readSettings, type SettingsFile, writeGuardKeys } from './read.ts'
+import { readSettings, type SettingsFile, writeRestrictionKeys } from './read.ts'
 
 export interface SettingsStore {
   /** Also notifies when `writeBlock` changes. */
@@ -13,7 +13,7 @@ export interface SettingsStore {
    * Explains why all cluster writes are blocked. Set while the settings that mark contexts as read-only
    * cannot be loaded.
    */
-  readonly writeBlock: string | null
+  readonly readOnlyReason: string | null
   /** Rereads the file if it changed on disk. */
   refresh(): void
   /** Calls `refresh` periodically. */
@@ -41,7 +41,7 @@ export function createSettings(file: string, { clock }: { readonly clock: Clock 
 class FileSettings implements SettingsStore {
   readonly value = new Observable<Settings>(defaultSettings)
   readonly problem = new Observable<AppErrorBody | null>(null)
-  writeBlock: string | null = null
+  readOnlyReason: string | null = null
   readonly #file: string
   readonly #clock: Clock
   #fingerprint: string | null = null
@@ -79,8 +79,8 @@ class FileSettings implements SettingsStore {
     const blockReason = this.#getWriteBlockReason()
     // If the file was just repaired, reject the patch, because the caller computed it from default values.
     const rejection =
-      blockReason ?? (this.writeBlock === null ? null : 'The settings file has changed. Try again.')
-    if (rejection !== null && writeGuardKeys.some(key => key in changed)) {
+      blockReason ?? (this.readOnlyReason === null ? null : 'The settings file has changed. Try again.')
+    if (rejection !== null && writeRestrictionKeys.some(key => key in changed)) {
       this.#publish()
       throw new AppError({ kind: 'badConfig', message: rejection })
     }
@@ -114,7 +114,9 @@ class FileSettings implements SettingsStore {
     // Changes made while the file was invalid were based on defaults, and would overwrite the repaired
     // values.
     if (previous.error !== null && content.error === null)
-      this.#unsaved = pick(this.#unsaved, key => writeGuardKeys.some(guardKey => guardKey === key))
+      this.#unsaved = pick(this.#unsaved, key =>
+        writeRestrictionKeys.some(restrictionKey => restrictionKey === key),
+      )
     const repaired = previous.invalidKeys.filter(key => !content.invalidKeys.includes(key))
     this.#unsaved = pick(this.#unsaved, key => !repaired.includes(key))
   }
@@ -133,11 +135,11 @@ class FileSettings implements SettingsStore {
   }
 
   #publish(): void {
-    this.writeBlock = this.#getWriteBlockReason()
+    this.readOnlyReason = this.#getWriteBlockReason()
     const message = this.#getLoadError() ?? this.#saveError
     if (message !== (this.problem.get()?.message ?? null)) {
       const reason =
-        this.writeBlock !== null
+        this.readOnlyReason !== null
           ? 'WritesBlocked'
           : message === this.#saveError
             ? 'NotSaved'
@@ -149,7 +151,7 @@ class FileSettings implements SettingsStore {
 
   /** Serializes the load errors and write restrictions, so that `refresh` can detect changes to them. */
   #serializeRestrictions(): string {
-    return JSON.stringify([this.#getLoadError(), writeGuardKeys.map(key => this.#saved[key])])
+    return JSON.stringify([this.#getLoadError(), writeRestrictionKeys.map(key => this.#saved[key])])
   }
 
   #getWriteBlockReason(): string | null {

@@ -28,13 +28,15 @@ it.each([
 })
 
 it('replaces a worker that ignores cancellation', async () => {
-  const abort = new AbortController()
+  const controller = new AbortController()
   const spin = () => {
-    setImmediate(() => abort.abort())
+    setImmediate(() => controller.abort())
     return 'spin'
   }
   const firstGeneration = await worker.run(generation => generation)
-  await expect(worker.run(spin, { signal: abort.signal })).rejects.toMatchObject({ body: { kind: 'cancelled' } })
+  await expect(worker.run(spin, { signal: controller.signal })).rejects.toMatchObject({
+    body: { kind: 'cancelled' },
+  })
   expect(await worker.run(generation => generation)).toBe(Number(firstGeneration) + 1)
 })
 

@@ -1,7 +1,7 @@
 import type { Worker } from 'node:worker_threads'
 import { type BirpcReturn, createBirpc } from 'birpc'
 import { AppError, appError } from '#shared/errors/index.ts'
-import { nestedTooDeeply, type WorkerApi } from './serveJobs.ts'
+import { nestingError, type WorkerApi } from './serveJobs.ts'
 import { isOutOfMemory, spawnWorker, type WorkerLimits } from './spawn.ts'
 
 interface JobWorkerOptions extends WorkerLimits {
@@ -52,15 +52,15 @@ export class JobWorker<Job> {
     const { signal, timeoutMs = this.#options.timeoutMs } = options
     if (signal?.aborted) throw canceledError()
     const { promise, resolve, reject } = Promise.withResolvers<unknown>()
-    const abort = new AbortController()
+    const controller = new AbortController()
     const cancel = (): void => {
-      abort.abort()
+      controller.abort()
       reject(canceledError())
     }
     this.#cancelCallbacks.add(cancel)
     signal?.addEventListener('abort', cancel)
     this.#queue = this.#queue
-      .then(() => this.#execute(createJob, timeoutMs, abort.signal))
+      .then(() => this.#execute(createJob, timeoutMs, controller.signal))
       .then(resolve, reject)
     return promise.finally(() => {
       this.#cancelCallbacks.delete(cancel)
@@ -103,7 +103,7 @@ export class JobWorker<Job> {
       if (!(error instanceof RangeError)) throw error
       // The job could not be cloned. Restart the worker, which missed the state sent with the job.
       this.#stop(canceledError())
-      throw new AppError(nestedTooDeeply)
+      throw new AppError(nestingError)
     } finally {
       signal.onabort = null
       clearTimeout(timer)

@@ -1,7 +1,7 @@
 import { JobWorker } from './jobWorker.ts'
 
 /** Runs a live view's expensive computation in a worker and caches the latest result. */
-export class LiveJob<Job, Result> extends JobWorker<Job> {
+export class CachingJobWorker<Job, Result> extends JobWorker<Job> {
   #last: { readonly job: Job; readonly result: Result } | undefined
   #isBusy = false
   #failure: unknown
@@ -13,11 +13,11 @@ export class LiveJob<Job, Result> extends JobWorker<Job> {
   }
 
   /** Does nothing while busy. `payload` is sent in place of `job`, to omit data the worker already has. */
-  async start(job: Job, onDone: () => void, message: Job = job): Promise<void> {
+  async start(job: Job, onDone: () => void, payload: Job = job): Promise<void> {
     if (this.#isBusy) return
     this.#isBusy = true
     try {
-      this.#last = { job, result: (await this.run(() => message)) as Result }
+      this.#last = { job, result: (await this.run(() => payload)) as Result }
     } catch (error) {
       this.#failure = error
     }

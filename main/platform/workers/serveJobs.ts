@@ -7,25 +7,25 @@ export interface WorkerApi<Job> {
   run(job: Job): { readonly value: unknown } | { readonly error: AppErrorBody }
 }
 
-export const nestedTooDeeply: AppErrorBody = {
+export const nestingError: AppErrorBody = {
   kind: 'invalid',
   reason: 'TooMuch',
   message: 'The input is nested too deeply to process.',
 }
 
 /** Runs a `JobWorker`'s jobs. Long jobs should poll `isCancelled`, or canceling restarts the worker. */
-export function serveJobs<Job>(handle: (job: Job, isCancelled: () => boolean) => unknown): void {
+export function serveJobs<Job>(handle: (job: Job, isCanceled: () => boolean) => unknown): void {
   const port = parentPort
   if (port === null) throw new Error('serveJobs must run in a worker thread')
-  const isCancelled = (): boolean => Atomics.load(workerData as Int32Array, 0) === 1
+  const isCanceled = (): boolean => Atomics.load(workerData as Int32Array, 0) === 1
   const api: WorkerApi<Job> = {
     ready: () => undefined,
     run(job) {
       try {
-        return { value: handle(job, isCancelled) }
+        return { value: handle(job, isCanceled) }
       } catch (error) {
         if (isAppError(error)) return { error: error.body }
-        if (error instanceof RangeError) return { error: nestedTooDeeply }
+        if (error instanceof RangeError) return { error: nestingError }
         throw error
       }
     },

@@ -3,7 +3,7 @@ import { Worker } from 'node:worker_threads'
 export interface WorkerLimits {
   readonly memoryMb: number
   /** V8 grows the young generation on demand and keeps it. A limit saves memory in a long-lived worker. */
-  readonly youngMemoryMb?: number
+  readonly youngGenerationMb?: number
 }
 
 interface SpawnOptions extends WorkerLimits {
@@ -16,11 +16,11 @@ interface SpawnOptions extends WorkerLimits {
 /** Electron's V8 has 4 GB for all heaps of the process, and aborts the app when they are used up. */
 export const maxElectronMemoryMb = 1024
 
-export function spawnWorker({ url, memoryMb, youngMemoryMb, data, onExit }: SpawnOptions): Worker {
+export function spawnWorker({ url, memoryMb, youngGenerationMb, data, onExit }: SpawnOptions): Worker {
   const maxMemoryMb = process.versions.electron === undefined ? memoryMb : maxElectronMemoryMb
   const resourceLimits = {
     maxOldGenerationSizeMb: Math.min(memoryMb, maxMemoryMb),
-    maxYoungGenerationSizeMb: youngMemoryMb,
+    maxYoungGenerationSizeMb: youngGenerationMb,
   }
   const worker = new Worker(url, { workerData: data, resourceLimits })
   let failure: unknown

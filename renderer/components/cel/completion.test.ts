@@ -40,7 +40,7 @@ const sources: CompletionSources = {
   },
 }
 
-const labels = (text: string, customSources = sources) =>
+const getSuggestedLabels = (text: string, customSources = sources) =>
   getCelSuggestions(text, customSources)?.options.map(({ label }) => label) ?? null
 
 describe('CEL completion', () => {
@@ -66,7 +66,7 @@ describe('CEL completion', () => {
     ['oldObject.spec.', ['containers']],
     ['1 < 2 && ', ['object']],
   ])('after %j, suggests %j', (text, expected) =>
-    expect(labels(text)).toEqual(expect.arrayContaining(expected)),
+    expect(getSuggestedLabels(text)).toEqual(expect.arrayContaining(expected)),
   )
 
   it.each([
@@ -74,10 +74,10 @@ describe('CEL completion', () => {
     ['object.spec.containers.all(c, true) && ', 'c'],
     ['request.', 'startsWith'],
     ['params.', 'metadata'],
-  ])('after %j, does not suggest %s', (text, label) => expect(labels(text)).not.toContain(label))
+  ])('after %j, does not suggest %s', (text, label) => expect(getSuggestedLabels(text)).not.toContain(label))
 
   it.each(["'obje", '12', 'object ', '"a'])('suggests nothing after %j', text =>
-    expect(labels(text)).toBeNull(),
+    expect(getSuggestedLabels(text)).toBeNull(),
   )
 
   it('replaces the word that is being typed', () => {
@@ -87,11 +87,15 @@ describe('CEL completion', () => {
   it.each([
     ['a __proto__ field', 'object.__proto__.', sources],
     ['a constructor field', 'object.constructor.', sources],
-    ['a circular $ref', 'object.', { ...sources, schema: { root: 'Loop', schemas: sources.schema?.schemas ?? {} } }],
+    [
+      'a circular $ref',
+      'object.',
+      { ...sources, schema: { root: 'Loop', schemas: sources.schema?.schemas ?? {} } },
+    ],
     ['a root schema named __proto__', 'object.', { ...sources, schema: { root: '__proto__', schemas: {} } }],
     ['deeply nested calls', 'object.a('.repeat(2000), sources],
     ['unbalanced brackets', ']]]].', sources],
   ] as const)('does not throw on %s', (_, text, customSources) =>
-    expect(() => labels(text, customSources)).not.toThrow(),
+    expect(() => getSuggestedLabels(text, customSources)).not.toThrow(),
   )
 })

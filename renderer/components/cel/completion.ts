@@ -36,11 +36,11 @@ export function getCelSuggestions(text: string, sources: CompletionSources): Sug
   const last = tokens.at(-1)
   if (last === undefined) return { from: text.length, options: suggestGlobals(sources, []) }
   // There is nothing to complete in a literal.
-  if (last.type === 'string' ||  last.type === 'number') return null
+  if (last.type === 'string' || last.type === 'number') return null
   const isName = /^[A-Za-z_]/.test(last.text) && text.endsWith(last.text)
-  const before = isName ? tokens.slice(0, -1) : tokens
+  const precedingTokens = isName ? tokens.slice(0, -1) : tokens
   const from = isName ? text.length - last.text.length : text.length
-  const lexemes = before.map(token => token.text)
+  const lexemes = precedingTokens.map(token => token.text)
   const withoutOptional = lexemes.at(-1) === '?' && lexemes.at(-2) === '.' ? lexemes.slice(0, -1) : lexemes
   if (withoutOptional.at(-1) !== '.') {
     const canStartOperand = isName || /[([{,!&|?:=<>+\-*/%]$/.test(text.trimEnd())
@@ -50,14 +50,14 @@ export function getCelSuggestions(text: string, sources: CompletionSources): Sug
   return { from, options: suggestMembers(node, sources) }
 }
 
-type ValueNode =
+type InferredType =
   | { readonly type: 'schema'; readonly schema: Mapping; readonly kindSchema: KindSchema }
   | { readonly type: 'record'; readonly fields: ReadonlyMap<string, string> }
   | { readonly type: 'variables' }
   | { readonly type: 'unknown' }
 
 type Mapping = Readonly<Record<string, unknown>>
-const unknownNode: ValueNode = { type: 'unknown' }
+const unknownType: InferredType = { type: 'unknown' }
 
 const requestFields = new Map([
   ['kind', 'group, version, kind'],
@@ -95,14 +95,14 @@ const globalVariables: ReadonlyMap<string, string> = new Map([
   ['authorizer', 'checks the user’s permissions'],
 ])
 
-function suggestGlobals({ functions }: CompletionSources, before: readonly string[]): readonly Suggestion[] {
-  const loopItems = findLoopVariables(before).map(
+function suggestGlobals({ functions }: CompletionSources, lexemes: readonly string[]): readonly Suggestion[] {
+  const loopVariables = findLoopVariables(lexemes).map(
     ({ name }): Suggestion => ({ label: name, detail: 'item', info: '', kind: 'variable' }),
   )
   const variables = [...globalVariables].map(
     ([label, info]): Suggestion => ({ label, detail: '', info, kind: 'variable' }),
   )
-  return [...loopItems, ...variables, ...functions.filter(({ isMember }) => !isMember).map(toSuggestion)]
+  return [...loopVariables, ...variables, ...functions.filter(({ isMember }) => !isMember).map(toSuggestion)]
 }
 
 function toSuggestion({ name, signature }: KnownFunction): Suggestion {
@@ -114,17 +114,17 @@ function findLoopVariables(
   lexemes: readonly string[],
 ): readonly { readonly name: string; readonly list: readonly string[] }[] {
   const variables: { readonly name: string; readonly list: readonly string[] }[] = []
-  const depths: (number | null)[] = []
+  const scopeStarts: (number | null)[] = []
   for (const [index, lexeme] of lexemes.entries()) {
     if (lexeme === '(') {
       const isLoop =
         lexemes[index - 2] === '.' && loopMacros.has(lexemes[index - 1] ?? '') && lexemes[index + 2] === ','
       const name = lexemes[index + 1] ?? ''
-      depths.push(isLoop ? variables.length : null)
+      scopeStarts.push(isLoop ? variables.length : null)
       if (isLoop && /^[A-Za-z_]\w*$/.test(name)) variables.push({ name, list: lexemes.slice(0, index - 2) })
     } else if (lexeme === ')') {
-      const depth = depths.pop()
-      if (typeof depth === 'number') variables.length = depth
+      const scopeStart = scopeStarts.pop()
+      if (typeof scopeStart === 'number') variables.length = scopeStart
     }
   }
   return variables
@@ -134,17 +134,17 @@ const loopMacros = new Set(['all', 'exists', 'exists_one', 'existsOne', 'map', '
 const maxDepth = 8
 
 /** Infers the type of the longest path at the end of the tokens. */
-function inferType(lexemes: readonly string[], sources: CompletionSources, depth: number): ValueNode {
-  if (depth > maxDepth) return unknownNode
+function inferType(lexemes: readonly string[], sources: CompletionSources, depth: number): InferredType {
+  if (depth > maxDepth) return unknownType
   const [path, start] = parseTrailingPath(lexemes)
-  const [root, ...steps] = path
-  if (root === undefined) return unknownNode
+  const [root, ...segments] = path
+  if (root === undefined) return unknownType
   const loop = findLoopVariables(lexemes.slice(0, start)).findLast(({ name }) => name === root)
   let node =
     loop === undefined
       ? resolveVariable(root, sources)
       : resolveItem(inferType(loop.list, sources, depth + 1))
-  for (const step of steps) node = step === '[]' ? resolveItem(node) : resolveField(node, step)
+  for (const segment of segments) node = segment === '[]' ? resolveItem(node) : resolveField(node, segment)
   return node
 }
 
@@ -173,23 +173,23 @@ function parseTrailingPath(lexemes: readonly string[]): readonly [path: readonly
   return [[], 0]
 }
 
-function resolveVariable(name: string, { schema, params }: CompletionSources): ValueNode {
+function resolveVariable(name: string, { schema, params }: CompletionSources): InferredType {
   if (name === 'request') return { type: 'record', fields: requestFields }
   if (name === 'variables') return { type: 'variables' }
   if (name === 'namespaceObject') return { type: 'record', fields: namespaceFields }
   if (name === 'params') return resolveRoot(params)
-  return name === 'object' || name === 'oldObject' ? resolveRoot(schema) : unknownNode
+  return name === 'object' || name === 'oldObject' ? resolveRoot(schema) : unknownType
 }
 
-function resolveRoot(kindSchema: KindSchema | null): ValueNode {
-  if (kindSchema === null) return unknownNode
+function resolveRoot(kindSchema: KindSchema | null): InferredType {
+  if (kindSchema === null) return unknownType
   return resolveSchema(
     Object.hasOwn(kindSchema.schemas, kindSchema.root) ? kindSchema.schemas[kindSchema.root] : null,
     kindSchema,
   )
 }
 
-function resolveSchema(node: unknown, kindSchema: KindSchema): ValueNode {
+function resolveSchema(node: unknown, kindSchema: KindSchema): InferredType {
   let target = node
   for (let hops = 0; hops < 5 && isMapping(target); hops++) {
     const [first] = Array.isArray(target.allOf) ? target.allOf : []
@@ -198,29 +198,29 @@ function resolveSchema(node: unknown, kindSchema: KindSchema): ValueNode {
     const name = ref.slice(ref.lastIndexOf('/') + 1)
     target = Object.hasOwn(kindSchema.schemas, name) ? kindSchema.schemas[name] : null
   }
-  return isMapping(target) ? { type: 'schema', schema: target, kindSchema } : unknownNode
+  return isMapping(target) ? { type: 'schema', schema: target, kindSchema } : unknownType
 }
 
-function resolveField(node: ValueNode, name: string): ValueNode {
+function resolveField(node: InferredType, name: string): InferredType {
   if (node.type === 'record') {
     const fields = nestedRequestFields.get(name)
     return fields === undefined
-      ? unknownNode
+      ? unknownType
       : { type: 'record', fields: new Map(fields.map(field => [field, 'string'])) }
   }
-  if (node.type !== 'schema') return unknownNode
+  if (node.type !== 'schema') return unknownType
   const { properties, additionalProperties } = node.schema
   if (isMapping(properties) && Object.hasOwn(properties, name))
     return resolveSchema(properties[name], node.kindSchema)
   return resolveSchema(additionalProperties, node.kindSchema)
 }
 
-function resolveItem(node: ValueNode): ValueNode {
-  if (node.type !== 'schema') return unknownNode
+function resolveItem(node: InferredType): InferredType {
+  if (node.type !== 'schema') return unknownType
   return resolveSchema(node.schema.items ?? node.schema.additionalProperties, node.kindSchema)
 }
 
-function suggestMembers(node: ValueNode, sources: CompletionSources): readonly Suggestion[] {
+function suggestMembers(node: InferredType, sources: CompletionSources): readonly Suggestion[] {
   const field = (label: string, detail: string, info = ''): Suggestion => ({
     label,
     detail,

@@ -21,13 +21,17 @@ export function completeCel(
   location: ExpressionLocation,
   sources: CompletionSources,
 ): CompletionResult | null {
-  const before = sourceBefore(location, context.pos, context.state.sliceDoc(context.pos - 1, context.pos))
+  const prefix = getExpressionPrefix(
+    location,
+    context.pos,
+    context.state.sliceDoc(context.pos - 1, context.pos),
+  )
   // After whitespace or an operator, complete only if the user explicitly asks.
-  if (!/[\w.?]$/.test(before) && !context.explicit) return null
-  const suggestions = getCelSuggestions(before, sources)
+  if (!/[\w.?]$/.test(prefix) && !context.explicit) return null
+  const suggestions = getCelSuggestions(prefix, sources)
   if (suggestions === null) return null
   return {
-    from: context.pos - (before.length - suggestions.from),
+    from: context.pos - (prefix.length - suggestions.from),
     options: suggestions.options.map(({ label, detail, info, kind }) => ({
       label,
       detail,
@@ -40,13 +44,13 @@ export function completeCel(
 }
 
 /** The expression up to a position in the text, without YAML quotes, escapes and indentation. */
-function sourceBefore(
+function getExpressionPrefix(
   { source, toTextOffset }: ExpressionLocation,
   position: number,
   previousChar: string,
 ): string {
   let length = 0
   while (length < source.length && toTextOffset(length) < position) length++
-  const before = source.slice(0, length)
-  return /\s/.test(previousChar) ? `${before} ` : before
+  const prefix = source.slice(0, length)
+  return /\s/.test(previousChar) ? `${prefix} ` : prefix
 }

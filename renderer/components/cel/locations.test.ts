@@ -35,23 +35,19 @@ describe('findExpressions', () => {
 
   it.each(['object', 'replicas', '5', "'it", 'metadata', "s'", 'b', 'string', '+'])(
     'maps %j to its offset in the YAML regardless of quoting and folding',
-    word => {
+    substring => {
       for (const { source, toTextOffset } of findExpressions(policy)) {
-        const offset = source.indexOf(word)
-        if (offset >= 0) expect(policy.slice(toTextOffset(offset)).startsWith(word)).toBe(true)
+        const offset = source.indexOf(substring)
+        if (offset >= 0) expect(policy.slice(toTextOffset(offset)).startsWith(substring)).toBe(true)
       }
     },
   )
 
-  it.each([
-    '',
-    'a: [',
-    '- expression: x',
-    'spec: &a\n  x: *a',
-    '\u0000',
-    'spec:\n  expression: 5',
-  ])('finds nothing in %j', text => expect(findExpressions(text)).toEqual([]))
-  
+  it.each(['', 'a: [', '- expression: x', 'spec: &a\n  x: *a', '\u0000', 'spec:\n  expression: 5'])(
+    'finds nothing in %j',
+    text => expect(findExpressions(text)).toEqual([]),
+  )
+
   it('finds nothing in 20,000 unclosed brackets', () => {
     expect(findExpressions('['.repeat(20_000))).toEqual([])
   })

@@ -22,8 +22,8 @@ export function findExpressions(text: string): readonly ExpressionLocation[] {
 }
 
 /** The expressions of one document, by default the first that is not empty. */
-export function findDocumentExpressions(text: string, document?: number): readonly ExpressionLocation[] {
-  return findStringFields(text, expressionKeys, document)
+export function findDocumentExpressions(text: string, documentIndex?: number): readonly ExpressionLocation[] {
+  return findStringFields(text, expressionKeys, documentIndex)
     .filter(({ field }) => /^(?:spec\.|webhooks\[)/.test(field))
     .map(field => toLocation(text, field))
 }
@@ -34,9 +34,9 @@ export function issueRange(
   offset: number,
 ): { readonly start: number; readonly end: number } {
   // The checker points at the dot before a field name.
-  const word = /^(?:\.?\w+|\s*(?:[=!<>]=|&&|\|\||\S))/.exec(source.slice(offset))?.[0] ?? ''
+  const token = /^(?:\.?\w+|\s*(?:[=!<>]=|&&|\|\||\S))/.exec(source.slice(offset))?.[0] ?? ''
   const start = toTextOffset(Math.min(offset, Math.max(0, source.length - 1)))
-  return { start, end: Math.max(start + 1, toTextOffset(offset + Math.max(0, word.length - 1)) + 1) }
+  return { start, end: Math.max(start + 1, toTextOffset(offset + Math.max(0, token.length - 1)) + 1) }
 }
 
 function toLocation(text: string, { field, value, start, end, isBlock }: StringField): ExpressionLocation {
@@ -67,7 +67,8 @@ function mapOffsets(
       )
         position++
     const escapeSize = escapeLength(text, position, quote)
-    for (let unit = 0; unit < character.length; unit++) offsets.push(Math.min(position + unit, end))
+    for (let codeUnit = 0; codeUnit < character.length; codeUnit++)
+      offsets.push(Math.min(position + codeUnit, end))
     if (escapeSize > 0) position += escapeSize
     else if (!isSpace || /\s/.test(text.charAt(position))) position += character.length
   }

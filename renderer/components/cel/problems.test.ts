@@ -3,54 +3,57 @@ import { validateManifest } from '#renderer/components/yaml/validation.ts'
 import type { ResourceInfo } from '#shared/kube/index.ts'
 import { applyEdits } from '#shared/manifest/applyEdits.ts'
 
-const object = (properties: object) => ({ type: 'object', properties })
-const string = { type: 'string' }
-const schema = (root: string, properties: object) => ({
+const objectSchema = (properties: object) => ({ type: 'object', properties })
+const stringSchema = { type: 'string' }
+const kindSchema = (root: string, properties: object) => ({
   root,
   schemas: {
-    [root]: object({
-      apiVersion: string,
-      kind: string,
-      metadata: object({ name: string, generateName: string, namespace: string }),
+    [root]: objectSchema({
+      apiVersion: stringSchema,
+      kind: stringSchema,
+      metadata: objectSchema({ name: stringSchema, generateName: stringSchema, namespace: stringSchema }),
       ...properties,
     }),
   },
 })
-const containers = { type: 'array', items: object({ image: string }) }
+const containers = { type: 'array', items: objectSchema({ image: stringSchema }) }
 const schemas = new Map([
   [
     'apps/v1 Deployment',
-    schema('Deployment', { spec: object({ replicas: { type: 'integer' }, containers }) }),
+    kindSchema('Deployment', { spec: objectSchema({ replicas: { type: 'integer' }, containers }) }),
   ],
-  ['apps/v1 DaemonSet', schema('DaemonSet', { spec: object({ containers }) })],
-  ['example.com/v1 Limit', schema('Limit', { maximum: { type: 'integer' } })],
+  ['apps/v1 DaemonSet', kindSchema('DaemonSet', { spec: objectSchema({ containers }) })],
+  ['example.com/v1 Limit', kindSchema('Limit', { maximum: { type: 'integer' } })],
 ])
 const resources = ['Deployment', 'DaemonSet'].map(
   kind => ({ group: 'apps', version: 'v1', kind, resource: `${kind.toLowerCase()}s` }) as ResourceInfo,
 )
-const rules = (names: string) =>
-  `[{apiGroups: [apps], apiVersions: [v1], operations: [CREATE], resources: [${names}]}]`
+const rules = (resourceNames: string) =>
+  `[{apiGroups: [apps], apiVersions: [v1], operations: [CREATE], resources: [${resourceNames}]}]`
 /** Starts with an unrelated document, so that the tests also cover offsets in later documents. */
 const header = (kind: string) =>
   `apiVersion: v1\nkind: Other\n---\napiVersion: admissionregistration.k8s.io/v1\nkind: ${kind}\nmetadata: {name: a}\n`
-const policy = (spec: string, names = 'deployments', kind = 'ValidatingAdmissionPolicy') =>
-  `${header(kind)}spec:\n  paramKind: {apiVersion: example.com/v1, kind: Limit}\n  matchConstraints: {resourceRules: ${rules(names)}}\n  ${spec}\n`
-const validation = (scalar: string, names?: string) =>
-  policy(`validations:\n  - expression: ${scalar}`, names)
+const policy = (spec: string, resourceNames = 'deployments', kind = 'ValidatingAdmissionPolicy') =>
+  `${header(kind)}spec:\n  paramKind: {apiVersion: example.com/v1, kind: Limit}\n  matchConstraints: {resourceRules: ${rules(resourceNames)}}\n  ${spec}\n`
+const policyWithValidation = (scalar: string, resourceNames?: string) =>
+  policy(`validations:\n  - expression: ${scalar}`, resourceNames)
 const validate = (text: string) =>
   validateManifest(text, schemas, 'whole', { minor: 36, resources, functions: [] }).problems
 
 it.each([
-  ['a plain scalar', validation('object.spec.replicaz >= 3')],
-  ['single quotes', validation(`'object.kind == ''x'' || object.spec.replicaz >= 3'`)],
-  ['double quotes', validation(String.raw`"object.kind == \"\u00e9\" ||\n object.spec.replicaz >= 3"`)],
-  ['a folded block', validation('>-\n      true &&\n      object.spec.replicaz >= 3')],
+  ['a plain scalar', policyWithValidation('object.spec.replicaz >= 3')],
+  ['single quotes', policyWithValidation(`'object.kind == ''x'' || object.spec.replicaz >= 3'`)],
+  [
+    'double quotes',
+    policyWithValidation(String.raw`"object.kind == \"\u00e9\" ||\n object.spec.replicaz >= 3"`),
+  ],
+  ['a folded block', policyWithValidation('>-\n      true &&\n      object.spec.replicaz >= 3')],
   [
     'a literal block with CRLF',
-    validation('|\n      true &&\n        object.spec.replicaz >= 3').replaceAll('\n', '\r\n'),
+    policyWithValidation('|\n      true &&\n        object.spec.replicaz >= 3').replaceAll('\n', '\r\n'),
   ],
-  ['has()', validation('has(object.spec.replicaz)')],
-  ['an optional field', validation('object.spec.?replicaz.hasValue()')],
+  ['has()', policyWithValidation('has(object.spec.replicaz)')],
+  ['an optional field', policyWithValidation('object.spec.?replicaz.hasValue()')],
   ['a variable', policy('variables: [{name: a, expression: object.spec.replicaz}]')],
   ['a match condition', policy('matchConditions: [{name: a, expression: oldObject.spec.replicaz > 1}]')],
   [
@@ -92,24 +95,24 @@ it.each([
   ['objct.spec.replicas > 1', 'error', "undeclared reference to 'objct'. Did you mean object?"],
   ['size(object.kind >', 'error', "Unexpected end of expression: missing ')'."],
 ])('reports a problem in %s', (expression, severity, message) => {
-  expect(validate(validation(expression))).toMatchObject([{ severity, message }])
+  expect(validate(policyWithValidation(expression))).toMatchObject([{ severity, message }])
 })
 
 it.each(["object.metadata.namespace != ''", "authorizer.requestResource.check('get').allowed()"])(
   'accepts %s',
   expression => {
-    expect(validate(validation(expression))).toEqual([])
+    expect(validate(policyWithValidation(expression))).toEqual([])
   },
 )
 
 it('reports which kinds are missing a field', () => {
-  expect(validate(validation('object.spec.replicas > 1', 'deployments, daemonsets'))).toMatchObject([
-    { message: "DaemonSet: undefined field 'replicas'" },
-  ])
+  expect(validate(policyWithValidation('object.spec.replicas > 1', 'deployments, daemonsets'))).toMatchObject(
+    [{ message: "DaemonSet: undefined field 'replicas'" }],
+  )
 })
 
 it('notes the resources that it cannot type-check', () => {
-  expect(validate(validation('object.spec.replicaz > 1', '"*"'))).toMatchObject([
+  expect(validate(policyWithValidation('object.spec.replicaz > 1', '"*"'))).toMatchObject([
     { severity: 'note', message: expect.stringContaining('not type-checked for *') },
   ])
 })

@@ -11,34 +11,34 @@ import {
 import { nearestName } from '#shared/text/index.ts'
 import { type CompletionSources, getCelSuggestions } from './completion.ts'
 import { type ExpressionLocation, findDocumentExpressions, issueRange } from './locations.ts'
-import { type CelEditorContext, type CelScope, findMatchingKinds, type KindName } from './targets.ts'
+import { type CelEditorContext, type CelScope, findMatchingKinds, type KindRef } from './targets.ts'
 
 /** Undefined while the schema is loading, and null if there is none. */
-type SchemaLookup = (kind: KindName) => SchemaSet | null | undefined
+type SchemaLookup = (kind: KindRef) => SchemaSet | null | undefined
 
 /** Returns the CEL problems in one YAML document, and the completion scope of each policy or webhook. */
 export function findCelProblems(
   text: string,
-  document: number,
+  documentIndex: number,
   object: KubeObject,
-  environment: CelEditorContext,
+  context: CelEditorContext,
   getSchema: SchemaLookup,
 ): { readonly problems: readonly ManifestProblem[]; readonly scopes: readonly CelScope[] } {
   const groups = getExpressionGroups(object)
   if (groups.length === 0) return { problems: [], scopes: [] }
-  const locations = findDocumentExpressions(text, document)
-  const problems = createProblemList(text, document)
+  const locations = findDocumentExpressions(text, documentIndex)
+  const problems = createProblemList(text, documentIndex)
   const scopes = groups.map(group => {
-    const { prefix, paramKind, texts } = group
-    const { kinds, skipped } = findMatchingKinds(group.rules, environment.resources)
+    const { prefix: pathPrefix, paramKind, texts: expressions } = group
+    const { kinds, skipped } = findMatchingKinds(group.rules, context.resources)
     const typedKinds = kinds.flatMap(name => {
       const schema = getSchema(name)
       return schema ? [{ kind: name.kind, schema }] : []
     })
     const params = (paramKind && getSchema(paramKind)) ?? null
-    const variables = texts.flatMap(({ name }) => name ?? [])
-    const groupLocations = locations.filter(({ field }) => field.startsWith(prefix))
-    for (const issue of checkExpressions(group, { minor: environment.minor, kinds: typedKinds, params })) {
+    const variables = expressions.flatMap(({ name }) => name ?? [])
+    const groupLocations = locations.filter(({ field }) => field.startsWith(pathPrefix))
+    for (const issue of checkExpressions(group, { minor: context.minor, kinds: typedKinds, params })) {
       const location = groupLocations.find(({ field }) => field === issue.field) ?? groupLocations[0]
       if (location === undefined) continue
       const schema =
@@ -65,13 +65,13 @@ export function findCelProblems(
         `Fields are not type-checked for ${unchecked.join(', ')}. Type checking needs a resource that is named in full and has a schema in this cluster.`,
         { from: firstObjectUse.start - 1, to: firstObjectUse.start },
       )
-    return { document, prefix, kinds, paramKind, variables }
+    return { documentIndex, pathPrefix, kinds, paramKind, variables }
   })
-  return { problems: problems.all(), scopes }
+  return { problems: problems.getAll(), scopes }
 }
 
 function explainIssue(
-  { message: original, offset: issueOffset, field }: ExpressionIssue,
+  { message: rawMessage, offset: issueOffset, field }: ExpressionIssue,
   location: ExpressionLocation,
   sources: CompletionSources,
 ): {
@@ -81,9 +81,9 @@ function explainIssue(
 } {
   // An expression written as a YAML alias has no location of its own.
   if (field !== location.field)
-    return { message: `${field}: ${original}`, range: { from: location.start, to: location.end } }
-  const message = describeIssue(original, location.source)
-  const name = /^(?:undefined field|undeclared reference to) '(\w+)'/.exec(original)?.[1]
+    return { message: `${field}: ${rawMessage}`, range: { from: location.start, to: location.end } }
+  const message = describeIssue(rawMessage, location.source)
+  const name = /^(?:undefined field|undeclared reference to) '(\w+)'/.exec(rawMessage)?.[1]
   const offset = name === undefined ? -1 : findNameOffset(location.source, name, issueOffset)
   if (name === undefined || offset < 0) {
     const { start, end } =

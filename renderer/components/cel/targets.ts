@@ -9,17 +9,17 @@ export interface CelEditorContext {
   readonly functions: readonly KnownFunction[]
 }
 
-export interface KindName {
+export interface KindRef {
   readonly apiVersion: string
   readonly kind: string
 }
 
 /** The completion scope of one policy or webhook. */
 export interface CelScope {
-  readonly document: number
-  readonly prefix: string
-  readonly kinds: readonly KindName[]
-  readonly paramKind: KindName | null
+  readonly documentIndex: number
+  readonly pathPrefix: string
+  readonly kinds: readonly KindRef[]
+  readonly paramKind: KindRef | null
   readonly variables: readonly string[]
 }
 
@@ -31,8 +31,8 @@ const sameKindSubresource = /\/(?:status|ephemeralcontainers|resize)$/
 export function findMatchingKinds(
   rules: ExpressionGroup['rules'],
   apiResources: readonly ResourceInfo[],
-): { readonly kinds: readonly KindName[]; readonly skipped: readonly string[] } {
-  const kinds = new Map<string, KindName>()
+): { readonly kinds: readonly KindRef[]; readonly skipped: readonly string[] } {
+  const kinds = new Map<string, KindRef>()
   const skipped = new Set<string>()
   const matches = (values: readonly string[], value: string): boolean =>
     values.includes('*') || values.includes(value)

@@ -1,7 +1,7 @@
 import { useEffect, useEffectEvent, useRef, useState } from 'react'
 import { formatTimestamp } from '#renderer/components/ui/index.ts'
-import { visibleText } from '#shared/kube/index.ts'
-import { lineToken, onThemeChange } from './colors.ts'
+import { escapeHidden } from '#shared/kube/index.ts'
+import { lineColorToken, onThemeChange } from './colors.ts'
 import { formatUsage, formatUsageWithUnit } from './format.ts'
 import type { ChartData, Plot } from './plot.ts'
 import styles from './TimeChart.module.css'
@@ -15,7 +15,7 @@ export interface TimeChartProps extends ChartData {
 export function TimeChart({ title, ...data }: TimeChartProps) {
   const [hoveredIndex, setHoveredIndex] = useState<number | null>(null)
   const container = usePlot(data, setHoveredIndex)
-  const { unit, times, lines, bounds } = data
+  const { unit, times, lines, thresholds } = data
   const lastIndex = times.length - 1
   const index = hoveredIndex === null ? lastIndex : Math.min(hoveredIndex, lastIndex)
   return (
@@ -25,14 +25,16 @@ export function TimeChart({ title, ...data }: TimeChartProps) {
         <ul className={styles.legend}>
           {lines.map(({ name, values }, lineIndex) => (
             <li key={name} className="icon-label shrinkable">
-              <span className={styles.key} style={{ background: `var(${lineToken(lineIndex)})` }} />
-              {lines.length > 1 && <span className="secondary-text break-anywhere">{visibleText(name)}</span>}
+              <span className={styles.key} style={{ background: `var(${lineColorToken(lineIndex)})` }} />
+              {lines.length > 1 && (
+                <span className="secondary-text break-anywhere">{escapeHidden(name)}</span>
+              )}
               <span className={styles.value}>{formatValue(unit, values[index] ?? null)}</span>
             </li>
           ))}
-          {bounds.map(({ name, value, token }) => (
+          {thresholds.map(({ name, value, colorToken }) => (
             <li key={name} className="icon-label shrinkable">
-              <span className={styles.dash} style={{ borderColor: `var(${token})` }} />
+              <span className={styles.dash} style={{ borderColor: `var(${colorToken})` }} />
               <span className="secondary-text break-anywhere">{name}</span>
               <span className={styles.value}>{formatUsage(unit, value)}</span>
             </li>
@@ -51,18 +53,18 @@ function formatValue(unit: ChartData['unit'], value: number | null): string {
   return value === null ? '–' : formatUsage(unit, value)
 }
 
-function describeChart(title: string, { unit, times, lines, bounds }: ChartData): string {
+function describeChart(title: string, { unit, times, lines, thresholds }: ChartData): string {
   const parts = lines.map(({ name, values }) => {
     const samples = values.filter(value => value !== null)
     const current = samples.at(-1)
-    const prefix = lines.length > 1 ? `${visibleText(name)}: ` : ''
+    const prefix = lines.length > 1 ? `${escapeHidden(name)}: ` : ''
     return current === undefined
       ? `${prefix}no metrics`
       : `${prefix}current ${formatUsageWithUnit(unit, current)}, peak ${formatUsageWithUnit(unit, Math.max(...samples))}`
   })
-  const limits = bounds.map(({ name, value }) => `${name} ${formatUsageWithUnit(unit, value)}`)
+  const thresholdTexts = thresholds.map(({ name, value }) => `${name} ${formatUsageWithUnit(unit, value)}`)
   const since = times.length > 1 ? ` since ${formatTimestamp(times[0] ?? 0)}` : ''
-  return `${title}${since}: ${[...parts, ...limits].join('; ')}`
+  return `${title}${since}: ${[...parts, ...thresholdTexts].join('; ')}`
 }
 
 /** Creates a plot in the returned container and destroys it on unmount. */
@@ -72,10 +74,10 @@ function usePlot(data: ChartData, onHover: (index: number | null) => void) {
   const [themeVersion, setThemeVersion] = useState(0)
   const getLatestData = useEffectEvent(() => data)
   // The plot is recreated when the lines or thresholds change. New values only update its data.
-  const shape = JSON.stringify([
+  const layoutKey = JSON.stringify([
     data.unit,
     data.lines.map(({ name }) => name),
-    data.bounds.map(({ name, value }) => [name, value]),
+    data.thresholds.map(({ name, value }) => [name, value]),
   ])
   useEffect(() => onThemeChange(() => setThemeVersion(count => count + 1)), [])
   // biome-ignore lint/correctness/useExhaustiveDependencies: the plot is recreated only when its layout or the theme changes
@@ -95,7 +97,7 @@ function usePlot(data: ChartData, onHover: (index: number | null) => void) {
       plot.current?.destroy()
       plot.current = null
     }
-  }, [shape, themeVersion])
+  }, [layoutKey, themeVersion])
   useEffect(() => plot.current?.setData(data))
   return container
 }

@@ -1,28 +1,28 @@
 import type { ResourceUsage } from '#shared/ipc/index.ts'
-import type { Unit } from './format.ts'
+import type { ComputeResource } from './format.ts'
 import { ShareBar } from './ShareBar.tsx'
 import styles from './UsageBar.module.css'
-import { type BoundLabel, toUsageDisplay } from './usageDisplay.ts'
+import { type LimitLabel, toUsageDisplay } from './usageDisplay.ts'
 
 export interface UsageBarProps {
-  readonly unit: Unit
+  readonly unit: ComputeResource
   readonly usage: ResourceUsage
-  readonly bound?: BoundLabel
+  readonly limitLabel?: LimitLabel
 }
 
 /**
  * Shows a resource's usage as a bar relative to its limit or request. The tooltip and screen reader text have
  * the full details.
  */
-export function UsageBar({ unit, usage, bound = 'limit' }: UsageBarProps) {
-  const { text, share, mark, level, description } = toUsageDisplay(unit, usage, bound)
+export function UsageBar({ unit, usage, limitLabel = 'limit' }: UsageBarProps) {
+  const { text, fraction, requestMarker, level, description } = toUsageDisplay(unit, usage, limitLabel)
   return (
     <span className={styles.usage} title={description}>
       <span className={styles.text} aria-hidden="true">
         {text === '' ? '–' : text}
       </span>
       <span className="visually-hidden">{description}</span>
-      <ShareBar share={share} variant={level} mark={mark} />
+      <ShareBar share={fraction} variant={level} tick={requestMarker} />
     </span>
   )
 }

@@ -1,8 +1,8 @@
 /** CSS custom properties for chart lines, in assignment order. Charts reuse the context color palette. */
-const lineTokens = [0, 1, 2, 3, 4, 5, 7, 8, 9, 10, 11, 6].map(colorIndex => `--context-${colorIndex}`)
+const lineColorTokens = [0, 1, 2, 3, 4, 5, 7, 8, 9, 10, 11, 6].map(colorIndex => `--context-${colorIndex}`)
 
-export function lineToken(index: number): string {
-  return lineTokens[index % lineTokens.length] ?? '--accent'
+export function lineColorToken(index: number): string {
+  return lineColorTokens[index % lineColorTokens.length] ?? '--accent'
 }
 
 /** Resolves a token to its computed color, because a canvas cannot use CSS custom properties. */
@@ -17,12 +17,12 @@ export function resolveColor(element: HTMLElement, token: string): string {
 
 /** Subscribes to app and system theme changes. Returns a function that unsubscribes. */
 export function onThemeChange(listener: () => void): () => void {
-  const system = matchMedia('(prefers-color-scheme: dark)')
+  const darkSchemeQuery = matchMedia('(prefers-color-scheme: dark)')
   const observer = new MutationObserver(listener)
   observer.observe(document.documentElement, { attributes: true, attributeFilter: ['data-theme'] })
-  system.addEventListener('change', listener)
+  darkSchemeQuery.addEventListener('change', listener)
   return () => {
     observer.disconnect()
-    system.removeEventListener('change', listener)
+    darkSchemeQuery.removeEventListener('change', listener)
   }
 }

@@ -1,10 +1,10 @@
 /** CPU is measured in millicores and memory in bytes. */
-export type Unit = 'cpu' | 'memory'
+export type ComputeResource = 'cpu' | 'memory'
 
 const binarySuffixes = ['', 'Ki', 'Mi', 'Gi', 'Ti', 'Pi', 'Ei'] as const
 
 /** Formats a quantity like kubectl: `12m`, `1.25`, `345Mi`, `1.2Gi`. Millicores are rounded up. */
-export function formatUsage(unit: Unit, value: number): string {
+export function formatUsage(unit: ComputeResource, value: number): string {
   return unit === 'cpu' ? formatCpu(value) : formatMemory(value)
 }
 
@@ -25,12 +25,12 @@ function formatMemory(bytes: number): string {
 }
 
 function toThreeDigits(value: number): string {
-  const digits = value < 10 ? 2 : value < 100 ? 1 : 0
-  return String(Number(value.toFixed(digits)))
+  const decimals = value < 10 ? 2 : value < 100 ? 1 : 0
+  return String(Number(value.toFixed(decimals)))
 }
 
 /** Like `formatUsage`, but adds a unit to values in cores: `1.25 cores`. */
-export function formatUsageWithUnit(unit: Unit, value: number): string {
+export function formatUsageWithUnit(unit: ComputeResource, value: number): string {
   const text = formatUsage(unit, value)
   if (unit === 'memory' || text.endsWith('m')) return text
   return `${text} ${text === '1' ? 'core' : 'cores'}`

@@ -1,7 +1,7 @@
 import uPlot from 'uplot'
 import 'uplot/dist/uPlot.min.css'
-import { lineToken, resolveColor } from './colors.ts'
-import { formatUsage, type Unit } from './format.ts'
+import { lineColorToken, resolveColor } from './colors.ts'
+import { type ComputeResource, formatUsage } from './format.ts'
 
 /** A data series. Null values are gaps. */
 export interface ChartLine {
@@ -10,18 +10,18 @@ export interface ChartLine {
 }
 
 /** A constant value, drawn as a dashed line. */
-export interface ChartBound {
+export interface ChartThreshold {
   readonly name: string
   readonly value: number
-  readonly token: string
+  readonly colorToken: string
 }
 
 export interface ChartData {
-  readonly unit: Unit
+  readonly unit: ComputeResource
   /** Milliseconds since the epoch, ascending. */
   readonly times: readonly number[]
   readonly lines: readonly ChartLine[]
-  readonly bounds: readonly ChartBound[]
+  readonly thresholds: readonly ChartThreshold[]
 }
 
 export interface Plot {
@@ -32,12 +32,12 @@ export interface Plot {
 
 export const plotHeight = 132
 /** Thresholds above this multiple of the peak usage are not drawn, because they would flatten the lines. */
-const maxBoundRatio = 5
+const maxThresholdRatio = 5
 
 /** Returns the thresholds to draw. The others appear only in the legend. */
-export function getVisibleBounds({ lines, bounds }: ChartData): readonly ChartBound[] {
+export function getVisibleThresholds({ lines, thresholds }: ChartData): readonly ChartThreshold[] {
   const max = Math.max(0, ...lines.flatMap(({ values }) => values.map(value => value ?? 0)))
-  return bounds.filter(({ value }) => max === 0 || value <= max * maxBoundRatio)
+  return thresholds.filter(({ value }) => max === 0 || value <= max * maxThresholdRatio)
 }
 
 /**
@@ -49,31 +49,34 @@ export function createPlot(
   initialData: ChartData,
   onHover: (index: number | null) => void,
 ): Plot {
-  const bounds = getVisibleBounds(initialData)
+  const thresholds = getVisibleThresholds(initialData)
   const plot = new uPlot(
-    buildOptions(container, initialData, bounds, onHover),
-    toAlignedData(initialData, bounds),
+    buildOptions(container, initialData, thresholds, onHover),
+    toAlignedData(initialData, thresholds),
     container,
   )
   return {
-    setData: data => plot.setData(toAlignedData(data, bounds)),
+    setData: data => plot.setData(toAlignedData(data, thresholds)),
     resize: width => plot.setSize({ width, height: plotHeight }),
     destroy: () => plot.destroy(),
   }
 }
 
-function toAlignedData({ times, lines }: ChartData, bounds: readonly ChartBound[]): uPlot.AlignedData {
+function toAlignedData(
+  { times, lines }: ChartData,
+  thresholds: readonly ChartThreshold[],
+): uPlot.AlignedData {
   return [
     times.map(time => time / 1000),
     ...lines.map(({ values }) => [...values]),
-    ...bounds.map(({ value }) => times.map(() => value)),
+    ...thresholds.map(({ value }) => times.map(() => value)),
   ]
 }
 
 function buildOptions(
   container: HTMLElement,
   { unit, lines }: ChartData,
-  bounds: readonly ChartBound[],
+  thresholds: readonly ChartThreshold[],
   onHover: (index: number | null) => void,
 ): uPlot.Options {
   const textColor = resolveColor(container, '--text-2')
@@ -103,22 +106,22 @@ function buildOptions(
         font,
         size: 52,
         space: 32,
-        incrs: unit === 'cpu' ? cpuSteps : memorySteps,
+        incrs: unit === 'cpu' ? millicoreSteps : byteSteps,
         values: (_plot, values) => values.map(value => formatUsage(unit, value)),
       },
     ],
     series: [
       {},
       ...lines.map((_line, index) => ({
-        stroke: resolveColor(container, lineToken(index)),
+        stroke: resolveColor(container, lineColorToken(index)),
         width: 1.5,
         points: { show: false },
         ...(lines.length === 1
-          ? { fill: `color-mix(in srgb, ${resolveColor(container, lineToken(0))} 12%, transparent)` }
+          ? { fill: `color-mix(in srgb, ${resolveColor(container, lineColorToken(0))} 12%, transparent)` }
           : {}),
       })),
-      ...bounds.map(({ token }) => ({
-        stroke: resolveColor(container, token),
+      ...thresholds.map(({ colorToken }) => ({
+        stroke: resolveColor(container, colorToken),
         width: 1,
         dash: [5, 4],
         points: { show: false },
@@ -128,10 +131,10 @@ function buildOptions(
   }
 }
 
-const cpuSteps = [
+const millicoreSteps = [
   1, 2, 5, 10, 20, 25, 50, 100, 200, 250, 500, 1000, 2000, 5000, 10_000, 20_000, 50_000, 100_000,
 ]
-const memorySteps = Array.from({ length: 42 }, (_, index) => 2 ** (index + 10))
+const byteSteps = Array.from({ length: 42 }, (_, index) => 2 ** (index + 10))
 
 const minuteFormat = new Intl.DateTimeFormat(undefined, { hour: '2-digit', minute: '2-digit' })
 const secondFormat = new Intl.DateTimeFormat(undefined, {
@@ -146,8 +149,8 @@ function formatTimeTicks(
   values: number[],
   _axis: number,
   _space: number,
-  step: number,
+  stepSeconds: number,
 ): string[] {
-  const format = step >= 86_400 ? dayFormat : step < 60 ? secondFormat : minuteFormat
+  const format = stepSeconds >= 86_400 ? dayFormat : stepSeconds < 60 ? secondFormat : minuteFormat
   return values.map(value => format.format(value * 1000))
 }

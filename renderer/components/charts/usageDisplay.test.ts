@@ -32,8 +32,8 @@ describe('toUsageDisplay', () => {
   test('compares usage with the limit and marks the request', () => {
     expect(toUsageDisplay('cpu', { used: 90, requests: 50, limits: 100 })).toEqual({
       text: '90m',
-      share: 0.9,
-      mark: 0.5,
+      fraction: 0.9,
+      requestMarker: 0.5,
       level: 'warning',
       description: '90m used, 50m requested (180%), limit 100m (90%)',
     })
@@ -41,13 +41,13 @@ describe('toUsageDisplay', () => {
 
   test('compares usage with the request and never warns if there is no limit', () => {
     const display = toUsageDisplay('memory', { used: 4096, requests: 1024, limits: null })
-    expect([display.share, display.mark, display.level]).toEqual([1, null, 'plain'])
+    expect([display.fraction, display.requestMarker, display.level]).toEqual([1, null, 'plain'])
   })
 
   test('reports missing metrics', () => {
     expect(toUsageDisplay('cpu', { used: null, requests: null, limits: null })).toMatchObject({
       text: '',
-      share: null,
+      fraction: null,
       description: 'no metrics, resource request and limit are not set or unknown',
     })
   })

@@ -1,17 +1,17 @@
 import type { ResourceUsage } from '#shared/ipc/index.ts'
-import { formatShare, formatUsage, formatUsageWithUnit, type Unit } from './format.ts'
+import { type ComputeResource, formatShare, formatUsage, formatUsageWithUnit } from './format.ts'
 
 /** How close usage is to its limit. */
-export type Level = 'plain' | 'warning' | 'bad'
+export type UsageLevel = 'plain' | 'warning' | 'bad'
 
 /** The values needed to render a usage bar. */
 export interface UsageDisplay {
   readonly text: string
   /** The filled fraction, from 0 to 1. Null without metrics, or without a limit or request. */
-  readonly share: number | null
+  readonly fraction: number | null
   /** The request's position on the bar. Null unless both a request and a limit are set. */
-  readonly mark: number | null
-  readonly level: Level
+  readonly requestMarker: number | null
+  readonly level: UsageLevel
   /** A full description for tooltips and screen readers. */
   readonly description: string
 }
@@ -20,46 +20,54 @@ const criticalThreshold = 0.95
 const warningThreshold = 0.8
 
 /** The label of the upper bound. */
-export type BoundLabel = 'limit' | 'allocatable' | 'quota'
+export type LimitLabel = 'limit' | 'allocatable' | 'quota'
 
 /** Compares usage with the limit, or with the request if there is no limit. */
-export function toUsageDisplay(unit: Unit, usage: ResourceUsage, bound: BoundLabel = 'limit'): UsageDisplay {
+export function toUsageDisplay(
+  resource: ComputeResource,
+  usage: ResourceUsage,
+  boundLabel: LimitLabel = 'limit',
+): UsageDisplay {
   const { used, requests, limits } = usage
   const capacity = limits ?? requests
-  const share = used === null || capacity === null || capacity === 0 ? null : used / capacity
+  const fraction = used === null || capacity === null || capacity === 0 ? null : used / capacity
   return {
-    text: used === null ? '' : formatUsage(unit, used),
-    share: share === null ? null : Math.min(1, share),
-    mark: limits !== null && limits > 0 && requests !== null ? Math.min(1, requests / limits) : null,
-    level: share === null || limits === null ? 'plain' : levelOf(share),
-    description: describeUsage(unit, usage, bound),
+    text: used === null ? '' : formatUsage(resource, used),
+    fraction: fraction === null ? null : Math.min(1, fraction),
+    requestMarker: limits !== null && limits > 0 && requests !== null ? Math.min(1, requests / limits) : null,
+    level: fraction === null || limits === null ? 'plain' : getUsageLevel(fraction),
+    description: describeUsage(resource, usage, boundLabel),
   }
 }
 
-export function levelOf(share: number): Level {
-  return share >= criticalThreshold ? 'bad' : share >= warningThreshold ? 'warning' : 'plain'
+export function getUsageLevel(fraction: number): UsageLevel {
+  return fraction >= criticalThreshold ? 'bad' : fraction >= warningThreshold ? 'warning' : 'plain'
 }
 
-function describeUsage(unit: Unit, { used, requests, limits }: ResourceUsage, bound: BoundLabel): string {
+function describeUsage(
+  resource: ComputeResource,
+  { used, requests, limits }: ResourceUsage,
+  boundLabel: LimitLabel,
+): string {
   const percentSuffix = (total: number): string => (used === null ? '' : ` (${formatShare(used, total)})`)
   const parts = [
-    used === null ? 'no metrics' : `${formatUsageWithUnit(unit, used)} used`,
-    requests === null ? null : `${formatUsage(unit, requests)} requested${percentSuffix(requests)}`,
-    limits === null ? null : `${bound} ${formatUsage(unit, limits)}${percentSuffix(limits)}`,
+    used === null ? 'no metrics' : `${formatUsageWithUnit(resource, used)} used`,
+    requests === null ? null : `${formatUsage(resource, requests)} requested${percentSuffix(requests)}`,
+    limits === null ? null : `${boundLabel} ${formatUsage(resource, limits)}${percentSuffix(limits)}`,
     requests === null && limits === null ? 'resource request and limit are not set or unknown' : null,
   ]
   return parts.filter(part => part !== null).join(', ')
 }
 
 /** The sparkline's size in pixels. */
-export const sparkWidth = 44
-export const sparkHeight = 14
+export const sparklineWidth = 44
+export const sparklineHeight = 14
 
 /** Returns a sparkline's SVG path, with gaps for null values. Empty if there are fewer than two points. */
 export function buildSparklinePath(history: readonly (number | null)[]): string {
   const peak = history.reduce<number>((max, value) => Math.max(max, value ?? 0), 0)
   if (history.filter(value => value !== null).length < 2) return ''
-  const step = sparkWidth / Math.max(1, history.length - 1)
+  const step = sparklineWidth / Math.max(1, history.length - 1)
   let path = ''
   let isDrawing = false
   for (const [index, value] of history.entries()) {
@@ -68,7 +76,8 @@ export function buildSparklinePath(history: readonly (number | null)[]): string 
       continue
     }
     const x = Math.round(index * step * 10) / 10
-    const y = Math.round((sparkHeight - 1 - (peak === 0 ? 0 : value / peak) * (sparkHeight - 2)) * 10) / 10
+    const y =
+      Math.round((sparklineHeight - 1 - (peak === 0 ? 0 : value / peak) * (sparklineHeight - 2)) * 10) / 10
     path += `${isDrawing ? 'L' : 'M'}${x} ${y}`
     isDrawing = true
   }

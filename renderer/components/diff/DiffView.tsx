@@ -46,20 +46,20 @@ function Row({ row }: { readonly row: DiffRow }) {
     kind === 'changed' && before !== null && after !== null ? diffLineParts(before.text, after.text) : null
   return (
     <span className={styles.row} role="presentation">
-      <Side side={before} kind={kind} parts={parts?.before ?? null} isBefore />
-      <Side side={after} kind={kind} parts={parts?.after ?? null} isBefore={false} />
+      <SideCell side={before} kind={kind} parts={parts?.before ?? null} isBefore />
+      <SideCell side={after} kind={kind} parts={parts?.after ?? null} isBefore={false} />
     </span>
   )
 }
 
-interface SideProps {
+interface SideCellProps {
   readonly side: DiffSide | null
   readonly kind: DiffRow['kind']
   readonly parts: LineParts | null
   readonly isBefore: boolean
 }
 
-function Side({ side, kind, parts, isBefore }: SideProps) {
+function SideCell({ side, kind, parts, isBefore }: SideCellProps) {
   const change = kind === 'same' ? 'same' : side === null ? 'absent' : isBefore ? 'removed' : 'added'
   const sign = change === 'absent' ? '' : signs[change]
   return (

@@ -21,7 +21,7 @@ interface FoldedDiffProps<Line> {
 export function FoldedDiff<Line extends Pick<DiffRow, 'kind'>>(props: FoldedDiffProps<Line>) {
   const { rows, emptyDetail, columnCount, header, toLines, children } = props
   const [expanded, setExpanded] = useState<ReadonlySet<number>>(new Set())
-  const { lines, changes } = useMemo(() => {
+  const { lines, changes: hunkStarts } = useMemo(() => {
     const lines = foldUnchanged(rows).flatMap<Line | DiffSegment>(segment =>
       segment.type === 'fold' && !expanded.has(segment.from)
         ? segment
@@ -33,7 +33,7 @@ export function FoldedDiff<Line extends Pick<DiffRow, 'kind'>>(props: FoldedDiff
   if (rows.every(row => row.kind === 'same'))
     return <EmptyState title="No differences" detail={emptyDetail} />
   return (
-    <LineTable label="Differences" count={lines.length} changes={changes} header={header}>
+    <LineTable label="Differences" count={lines.length} changeStarts={hunkStarts} header={header}>
       {index => {
         const line = lines[index]
         if (line === undefined) return null

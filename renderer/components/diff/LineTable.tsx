@@ -13,13 +13,20 @@ export interface LineTableProps {
   readonly header?: ReactNode
   readonly count: number
   /** The first line of each change, in ascending order. `n` and `p` jump to the next and previous change. */
-  readonly changes?: readonly number[]
+  readonly changeStarts?: readonly number[]
   /** Renders the cells of a line. */
   readonly children: (index: number) => ReactNode
 }
 
 /** A virtualized table of text lines with variable heights. */
-export function LineTable({ label, className = '', header, count, changes = [], children }: LineTableProps) {
+export function LineTable({
+  label,
+  className = '',
+  header,
+  count,
+  changeStarts = [],
+  children,
+}: LineTableProps) {
   const scroller = useRef<HTMLDivElement>(null)
   const virtualizer = useVirtualizer({
     count,
@@ -30,19 +37,19 @@ export function LineTable({ label, className = '', header, count, changes = [], 
   const [currentLine, setCurrentLine] = useState<number | null>(null)
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.ctrlKey || event.metaKey || event.altKey) return
-    if ((event.key !== 'n' && event.key !== 'p') || changes.length === 0) return
+    if ((event.key !== 'n' && event.key !== 'p') || changeStarts.length === 0) return
     event.preventDefault()
     event.stopPropagation()
-    const changeIndex = nextChange(changes, currentLine, event.key === 'n' ? 1 : -1)
-    const line = changes[changeIndex] ?? 0
+    const changeIndex = nextChange(changeStarts, currentLine, event.key === 'n' ? 1 : -1)
+    const line = changeStarts[changeIndex] ?? 0
     setCurrentLine(line)
     virtualizer.scrollToIndex(line, { align: 'center' })
   }
-  const position = currentLine === null ? -1 : changes.indexOf(currentLine)
+  const position = currentLine === null ? -1 : changeStarts.indexOf(currentLine)
   return (
     <>
       <span role="status" className="visually-hidden">
-        {position < 0 ? '' : `Change ${position + 1} of ${changes.length}`}
+        {position < 0 ? '' : `Change ${position + 1} of ${changeStarts.length}`}
       </span>
       <div
         ref={scroller}

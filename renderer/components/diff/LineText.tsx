@@ -1,4 +1,4 @@
-import { visibleText } from '#shared/kube/index.ts'
+import { escapeHidden } from '#shared/kube/index.ts'
 import styles from './DiffView.module.css'
 import type { LineParts } from './intraline.ts'
 import { hangingIndent } from './LineTable.tsx'
@@ -11,12 +11,12 @@ export function LineText({ text, parts }: { readonly text: string; readonly part
         isChanged ? (
           // biome-ignore lint/suspicious/noArrayIndexKey: parts are identified by position
           <mark key={index} className={styles.changedText}>
-            {visibleText(value)}
+            {escapeHidden(value)}
           </mark>
         ) : (
-          visibleText(value)
+          escapeHidden(value)
         ),
-      ) ?? visibleText(text)}
+      ) ?? escapeHidden(text)}
     </span>
   )
 }

@@ -18,7 +18,7 @@ import {
   useState,
 } from 'react'
 import { Button, EmptyState } from '#renderer/components/ui/index.ts'
-import { commandOf } from '#renderer/platform/keys/keymap.ts'
+import { getKeyCommand } from '#renderer/platform/keys/keymap.ts'
 import { type FlowNode, nodeTypes, toFlowNodes } from './flowNodes.tsx'
 import styles from './Graph.module.css'
 import type { Size } from './layout/geometry.ts'
@@ -74,8 +74,8 @@ const inlineOptions = { panOnScroll: false, zoomOnScroll: false, preventScrollin
 export function Graph({ resetKey, isInline, onPaint, ref, ...props }: CanvasProps): ReactNode {
   const { groups, selected } = props
   const elementId = useId()
-  const container = useRef<HTMLDivElement>(null)
-  const size = useSize(container)
+  const containerRef = useRef<HTMLDivElement>(null)
+  const size = useSize(containerRef)
   const [fitRequest, setFitRequest] = useState({ resetKey: '', count: 0 })
   const fitHeight = fitRequest.resetKey === resetKey ? size.height : undefined
   const { graph, isCurrent, error } = useLayout(
@@ -88,12 +88,12 @@ export function Graph({ resetKey, isInline, onPaint, ref, ...props }: CanvasProp
   const layout = graph?.layout
   const boxes = useMemo(() => (layout === undefined ? new Map() : getSelectableBoxes(layout)), [layout])
   // The selection is kept in view until the user pans or zooms.
-  const [untrackedKey, setUntrackedKey] = useState<string | null>(null)
+  const [pausedSelectionKey, setPausedSelectionKey] = useState<string | null>(null)
   const selectionKey = `${resetKey} ${selected}`
-  const stopTracking = useCallback(() => setUntrackedKey(selectionKey), [selectionKey])
+  const stopTracking = useCallback(() => setPausedSelectionKey(selectionKey), [selectionKey])
   const onMove = useCallback((event: unknown) => event && stopTracking(), [stopTracking])
   const trackedBox =
-    selected === null || untrackedKey === selectionKey
+    selected === null || pausedSelectionKey === selectionKey
       ? undefined
       : (layout?.groups.get(selected)?.box ?? boxes.get(selected))
   useViewport(graph, size, trackedBox)
@@ -111,10 +111,10 @@ export function Graph({ resetKey, isInline, onPaint, ref, ...props }: CanvasProp
     return () => cancelAnimationFrame(frame)
   }, [isCurrent, resetKey, onPaint])
   const onKeyDown = (event: KeyboardEvent) => {
-    const command = commandOf(event)
+    const command = getKeyCommand(event)
     const target = getNavigationTarget(boxes, selected, command)
     if (target !== null) {
-      setUntrackedKey(null)
+      setPausedSelectionKey(null)
       props.onSelect(target)
     } else if (command === '+' || command === '=') zoomBy(1.2)
     else if (command === '-') zoomBy(1 / 1.2)
@@ -123,7 +123,7 @@ export function Graph({ resetKey, isInline, onPaint, ref, ...props }: CanvasProp
     event.preventDefault()
   }
   return (
-    <div ref={container} className={styles.canvas}>
+    <div ref={containerRef} className={styles.canvas}>
       <ReactFlow
         {...flowOptions}
         {...(isInline && inlineOptions)}
@@ -185,11 +185,15 @@ function LayoutError({ message }: { readonly message: string }): ReactNode {
   )
 }
 
-function useFlowNodes(graph: PositionedGraph | null, id: string | null, elementId: string): FlowNode[] {
+function useFlowNodes(
+  graph: PositionedGraph | null,
+  selectedId: string | null,
+  elementId: string,
+): FlowNode[] {
   const previous = useRef<FlowNode[]>([])
   previous.current = useMemo(
-    () => (graph === null ? [] : toFlowNodes(graph, { id, elementId }, previous.current)),
-    [graph, id, elementId],
+    () => (graph === null ? [] : toFlowNodes(graph, { id: selectedId, elementId }, previous.current)),
+    [graph, selectedId, elementId],
   )
   return previous.current
 }

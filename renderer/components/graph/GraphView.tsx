@@ -50,9 +50,9 @@ export function GraphView(props: GraphViewProps): ReactNode {
   const [isOutline, setIsOutline] = useState(false)
   const [paintedKey, setPaintedKey] = useState<string | null>(null)
   const graphRef = useRef<GraphHandle>(null)
-  const body = useRef<HTMLDivElement>(null)
+  const bodyRef = useRef<HTMLDivElement>(null)
   useImperativeHandle(props.ref, () => ({
-    focus: () => body.current?.querySelector<HTMLElement>('[tabindex="0"]')?.focus(),
+    focus: () => bodyRef.current?.querySelector<HTMLElement>('[tabindex="0"]')?.focus(),
   }))
   const resetKey = `${isLoading ? `loading ${groups.length}` : 'loaded'} ${props.resetKey}`
   const hasCanvas = !isOutline && groups.length > 0
@@ -67,13 +67,13 @@ export function GraphView(props: GraphViewProps): ReactNode {
       ) : (
         <div className="toolbar">
           {props.toolbar}
-          <Tools {...{ isOutline, setIsOutline, hasCanvas, graphRef }} fileName={props.fileName} />
+          <ViewControls {...{ isOutline, setIsOutline, hasCanvas, graphRef }} fileName={props.fileName} />
         </div>
       )}
       {props.banners}
       {/* biome-ignore lint/a11y/noStaticElementInteractions: receives keys from the focused graph or outline */}
       <div
-        ref={body}
+        ref={bodyRef}
         className={styles.body}
         onKeyDown={event => event.defaultPrevented || props.onKeyDown?.(event)}
       >
@@ -97,7 +97,7 @@ export function GraphView(props: GraphViewProps): ReactNode {
   )
 }
 
-interface ToolsProps {
+interface ViewControlsProps {
   readonly isOutline: boolean
   readonly setIsOutline: (isOutline: boolean) => void
   readonly hasCanvas: boolean
@@ -106,7 +106,13 @@ interface ToolsProps {
 }
 
 /** Memoized, so that live updates do not render the buttons again. */
-const Tools = memo(function Tools({ isOutline, setIsOutline, hasCanvas, fileName, graphRef }: ToolsProps) {
+const ViewControls = memo(function Tools({
+  isOutline,
+  setIsOutline,
+  hasCanvas,
+  fileName,
+  graphRef,
+}: ViewControlsProps) {
   return (
     <span className="row push-right">
       <span className={styles.modes}>

@@ -5,16 +5,16 @@ import { layoutGraph } from './layout/layoutGraph.ts'
 import type { PositionedGraph } from './layout/useLayout.ts'
 
 const ids = ['a', 'b', 'c']
-const shape = {
+const group = {
   id: 'g',
   layoutKey: '',
   hasHeader: false,
-  important: [],
+  priorityNodes: [],
   isExpanded: true,
   nodes: ids,
   edges: [['a', 'b'] as const],
 }
-const layout = layoutGraph({ groups: [shape], width: 1000, previous: null })
+const layout = layoutGraph({ groups: [group], width: 1000, previous: null })
 
 function createGraph(failingId: string): PositionedGraph {
   const nodes = ids.map(id => {
@@ -22,7 +22,7 @@ function createGraph(failingId: string): PositionedGraph {
     return { id, icon: Box, caption: '', title: id, status }
   })
   const edges = [{ from: 'a', to: 'b', label: 'owns', isDashed: false, isFailing: false }]
-  return { layout, epoch: '', groups: [{ id: 'g', header: null, isExpanded: true, nodes, edges }] }
+  return { layout, positionsKey: '', groups: [{ id: 'g', header: null, isExpanded: true, nodes, edges }] }
 }
 
 it('replaces only the node whose status changed', () => {

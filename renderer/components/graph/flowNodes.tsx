@@ -96,7 +96,7 @@ export function routeGroupEdges(
   { content }: GroupLayout,
   selected: string | null,
 ): RoutedEdge[] {
-  const labeled = new Set<string>()
+  const labeledArrows = new Set<string>()
   const edges = group.edges.flatMap(edge => {
     const route = content === null ? null : routeEdge(content, edge.from, edge.to)
     return route === null
@@ -107,8 +107,8 @@ export function routeGroupEdges(
   return edges
     .sort((a, b) => Number(b.isSelected) - Number(a.isSelected) || Number(b.isFailing) - Number(a.isFailing))
     .map(edge => {
-      const showLabel = (edge.isSelected || group.header === null) && !labeled.has(edge.route.arrow)
-      labeled.add(edge.route.arrow)
+      const showLabel = (edge.isSelected || group.header === null) && !labeledArrows.has(edge.route.arrow)
+      labeledArrows.add(edge.route.arrow)
       return { ...edge, showLabel }
     })
     .reverse()
@@ -129,7 +129,7 @@ function Title({ text }: { readonly text: string }): ReactNode {
   )
 }
 
-function Item({ data: { node, activeId } }: NodeProps<ItemNode>): ReactNode {
+function ItemView({ data: { node, activeId } }: NodeProps<ItemNode>): ReactNode {
   const label = nodeLabel(node)
   const isExpanded = getExpandedState(node)
   return (
@@ -171,7 +171,7 @@ function Item({ data: { node, activeId } }: NodeProps<ItemNode>): ReactNode {
   )
 }
 
-function Group({
+function GroupView({
   id,
   data: { header, isExpanded, inset, edges, activeId },
 }: NodeProps<GroupNode>): ReactNode {
@@ -222,13 +222,13 @@ function Group({
 
 const Edge = memo(function Edge({ edge }: { readonly edge: RoutedEdge }) {
   const { line, arrow } = edge.route
-  const color = edge.isFailing ? styles.failing : edge.isSelected ? styles.adjacent : undefined
+  const colorClass = edge.isFailing ? styles.failing : edge.isSelected ? styles.adjacent : undefined
   return (
-    <g className={color}>
+    <g className={colorClass}>
       <path d={line} className={styles.edgeLine} strokeDasharray={edge.isDashed ? '4 3' : undefined} />
       <path d={arrow} />
     </g>
   )
 }, isEqual)
 
-export const nodeTypes = { item: memo(Item), frame: memo(Group) }
+export const nodeTypes = { item: memo(ItemView), frame: memo(GroupView) }

@@ -1,8 +1,8 @@
 /** Keyboard navigation for the graph and the outline. */
 
 import type { KeyboardEvent } from 'react'
-import { commandOf } from '#renderer/platform/keys/keymap.ts'
-import { stepIndex } from '#renderer/platform/keys/rowKeys.ts'
+import { getKeyCommand } from '#renderer/platform/keys/keymap.ts'
+import { getRowForStepKey } from '#renderer/platform/keys/rowKeys.ts'
 import { type Box, headerHeight, type Layout, nodeBox } from './layout/geometry.ts'
 import type { GraphProps } from './model.ts'
 
@@ -14,7 +14,7 @@ export function getSelectableBoxes({ groups }: Layout): ReadonlyMap<string, Box>
     else if (group.inset.y === headerHeight)
       boxes.set(id, { ...group.box, width: group.content.nodeSize.width, height: headerHeight })
     const nodes = [...(group.content?.nodes ?? [])].sort(([, a], [, b]) => a.y - b.y || a.x - b.x)
-    for (const [node, point] of nodes) boxes.set(node, nodeBox(group, point))
+    for (const [nodeId, point] of nodes) boxes.set(nodeId, nodeBox(group, point))
   }
   return boxes
 }
@@ -22,14 +22,14 @@ export function getSelectableBoxes({ groups }: Layout): ReadonlyMap<string, Box>
 /** Returns the ID to select after a navigation command, or null for any other command. */
 export function getNavigationTarget(
   boxes: ReadonlyMap<string, Box>,
-  from: string | null,
+  selectedId: string | null,
   command: string,
 ): string | null {
   const ids = [...boxes.keys()]
-  const origin = from === null ? undefined : boxes.get(from)
+  const origin = selectedId === null ? undefined : boxes.get(selectedId)
   if (command.startsWith('Arrow'))
-    return origin === undefined ? (ids[0] ?? null) : (findNearestBox(boxes, origin, command) ?? from)
-  const index = stepIndex(command, from === null ? -1 : ids.indexOf(from), ids.length)
+    return origin === undefined ? (ids[0] ?? null) : (findNearestBox(boxes, origin, command) ?? selectedId)
+  const index = getRowForStepKey(command, selectedId === null ? -1 : ids.indexOf(selectedId), ids.length)
   return index === null ? null : (ids[index] ?? null)
 }
 
@@ -44,8 +44,8 @@ function findNearestBox(boxes: ReadonlyMap<string, Box>, origin: Box, arrow: str
       ArrowUp: origin.y - box.y - box.height,
     }
     const gap = gaps[arrow] ?? -1
-    const isSideways = arrow === 'ArrowLeft' || arrow === 'ArrowRight'
-    const cost = gap + (isSideways ? 2 * Math.abs(box.y - origin.y) : Math.abs(box.x - origin.x) / 2)
+    const isHorizontal = arrow === 'ArrowLeft' || arrow === 'ArrowRight'
+    const cost = gap + (isHorizontal ? 2 * Math.abs(box.y - origin.y) : Math.abs(box.x - origin.x) / 2)
     if (gap >= 0 && cost < bestCost) [best, bestCost] = [id, cost]
   }
   return best
@@ -54,7 +54,7 @@ function findNearestBox(boxes: ReadonlyMap<string, Box>, origin: Box, arrow: str
 /** Handles the keys that act on the selected item. Returns whether the key was handled. */
 export function handleSelectionKey(event: KeyboardEvent, props: GraphProps): boolean {
   const { selected } = props
-  const command = commandOf(event)
+  const command = getKeyCommand(event)
   if (selected === null) return false
   if (command === 'Enter') props.onOpen(selected)
   else if (command === ' ') props.onToggle?.(selected)

@@ -8,26 +8,26 @@ import type { PositionedGraph } from './layout/useLayout.ts'
  * @param trackedBox the box to keep in view, if any
  */
 export function useViewport(graph: PositionedGraph | null, size: Size, trackedBox: Box | undefined): void {
-  const flow = useReactFlow()
-  const last = useRef<Pick<PositionedGraph, 'layout' | 'epoch'> | null>(null)
-  const { layout, epoch = '' } = graph ?? {}
-  const isReady = flow.viewportInitialized
+  const reactFlow = useReactFlow()
+  const previousRef = useRef<Pick<PositionedGraph, 'layout' | 'positionsKey'> | null>(null)
+  const { layout, positionsKey = '' } = graph ?? {}
+  const isReady = reactFlow.viewportInitialized
   useLayoutEffect(() => {
     if (layout === undefined || !isReady || size.height === 0) return
-    const before = last.current
-    last.current = { layout, epoch }
-    let { x, y, zoom } = flow.getViewport()
-    if (before?.epoch !== epoch) {
+    const previous = previousRef.current
+    previousRef.current = { layout, positionsKey }
+    let { x, y, zoom } = reactFlow.getViewport()
+    if (previous?.positionsKey !== positionsKey) {
       zoom = layout.zoom
       x = Math.max(0, Math.round((size.width - layout.width * zoom) / 2))
       y = 0
-    } else if (before.layout !== layout) y -= getVerticalShift(before.layout, layout, -y / zoom) * zoom
+    } else if (previous.layout !== layout) y -= getVerticalShift(previous.layout, layout, -y / zoom) * zoom
     if (trackedBox !== undefined) {
-      x = scrollIntoView(x, trackedBox.x * zoom, trackedBox.width * zoom, size.width)
-      y = scrollIntoView(y, trackedBox.y * zoom, trackedBox.height * zoom, size.height)
+      x = getRevealOffset(x, trackedBox.x * zoom, trackedBox.width * zoom, size.width)
+      y = getRevealOffset(y, trackedBox.y * zoom, trackedBox.height * zoom, size.height)
     }
-    void flow.setViewport({ x, y, zoom })
-  }, [layout, epoch, isReady, size, trackedBox, flow])
+    void reactFlow.setViewport({ x, y, zoom })
+  }, [layout, positionsKey, isReady, size, trackedBox, reactFlow])
 }
 
 /** How far the first visible group moved down, for example because a group above it grew. */
@@ -40,7 +40,7 @@ function getVerticalShift(before: Layout, after: Layout, top: number): number {
 }
 
 /** Returns the nearest offset at which a range is visible. A long range is aligned to its start. */
-function scrollIntoView(offset: number, start: number, length: number, viewLength: number): number {
+function getRevealOffset(offset: number, start: number, length: number, viewLength: number): number {
   if (start + offset < 0) return Math.min(0, 2 * padding - start)
   return start + length + offset > viewLength
     ? Math.max(viewLength - start - length - 2 * padding, Math.min(offset, padding - start))

@@ -12,9 +12,9 @@ import {
   useState,
 } from 'react'
 import { rowKeyTargetProps } from '#renderer/components/table/index.ts'
-import { commandOf } from '#renderer/platform/keys/keymap.ts'
+import { getKeyCommand } from '#renderer/platform/keys/keymap.ts'
 import { getRowForKey } from '#renderer/platform/keys/rowKeys.ts'
-import { visibleText } from '#shared/kube/index.ts'
+import { escapeHidden } from '#shared/kube/index.ts'
 import styles from './Matrix.module.css'
 
 /** Cell size in pixels. Must match Matrix.module.css. */
@@ -47,7 +47,7 @@ export interface MatrixHeader {
 
 interface MatrixProps {
   readonly label: string
-  readonly corner: string
+  readonly cornerLabel: string
   /** Uses a narrower row header column. */
   readonly isNarrow?: boolean
   readonly rows: readonly MatrixHeader[]
@@ -59,7 +59,7 @@ interface MatrixProps {
     readonly detail: string
   }
   readonly active: MatrixCell
-  readonly onActive: (cell: MatrixCell) => void
+  readonly onActiveChange: (cell: MatrixCell) => void
   /** Enter or a double click on a cell. */
   readonly onOpen: (cell: MatrixCell) => void
   readonly onOpenRow?: (row: number) => void
@@ -76,30 +76,31 @@ export function MarkLabel({ mark, label }: { readonly mark: Mark; readonly label
 
 /** A virtualized grid that shows a status symbol in each cell. */
 export function Matrix(props: MatrixProps): ReactNode {
-  const { rows, columns, active, onActive, onOpen } = props
+  const { rows, columns, active, onActiveChange, onOpen } = props
   const id = useId()
   const grid = useRef<HTMLDivElement>(null)
   const { top, bottom, left, right } = useVisibleRange(grid, active)
-  const isRendered =
+  const isActiveRendered =
     active.row >= top && active.row < bottom && active.column >= left && active.column < right
   const onKeyDown = (event: KeyboardEvent): void => {
-    const command = commandOf(event)
+    const command = getKeyCommand(event)
     const target = getCellForKey(command, active, rows.length, columns.length)
-    if (target !== null) onActive(target)
+    if (target !== null) onActiveChange(target)
     else if (command === 'Enter') onOpen(active)
     else return
     event.preventDefault()
     event.stopPropagation()
   }
-  const onClick = ({ target, detail }: MouseEvent): void => {
+  const onClick = ({ target, detail: clickCount }: MouseEvent): void => {
     if (!(target instanceof Element)) return
     // ARIA indexes start at 1 and include the header, so a header cell gets -1.
-    const indexOf = (name: string): number => Number(target.closest(`[${name}]`)?.getAttribute(name) ?? 0) - 2
+    const indexOf = (attribute: string): number =>
+      Number(target.closest(`[${attribute}]`)?.getAttribute(attribute) ?? 0) - 2
     const [row, column] = [indexOf('aria-rowindex'), indexOf('aria-colindex')]
     if (row === -1 && column >= 0) props.onOpenColumn?.(column)
-    else if (row >= 0 && column === -1 && detail > 1) props.onOpenRow?.(row)
-    else if (row >= 0 && column >= 0 && detail > 1) onOpen({ row, column })
-    else if (row >= 0 && column >= -1) onActive({ row, column: column < 0 ? active.column : column })
+    else if (row >= 0 && column === -1 && clickCount > 1) props.onOpenRow?.(row)
+    else if (row >= 0 && column >= 0 && clickCount > 1) onOpen({ row, column })
+    else if (row >= 0 && column >= -1) onActiveChange({ row, column: column < 0 ? active.column : column })
   }
   return (
     <div
@@ -110,7 +111,7 @@ export function Matrix(props: MatrixProps): ReactNode {
       aria-label={props.label}
       aria-rowcount={rows.length + 1}
       aria-colcount={columns.length + 1}
-      aria-activedescendant={isRendered ? id : undefined}
+      aria-activedescendant={isActiveRendered ? id : undefined}
       tabIndex={0}
       {...rowKeyTargetProps}
       onKeyDown={onKeyDown}
@@ -145,7 +146,14 @@ export function Matrix(props: MatrixProps): ReactNode {
 
 type VisibleColumnsProps = MatrixProps & { readonly left: number; readonly right: number }
 
-function MatrixHead({ corner, columns, active, left, right, onOpenColumn }: VisibleColumnsProps): ReactNode {
+function MatrixHead({
+  cornerLabel,
+  columns,
+  active,
+  left,
+  right,
+  onOpenColumn,
+}: VisibleColumnsProps): ReactNode {
   const maxTitleLength = Math.max(...columns.map(({ title }) => title.length))
   return (
     <div
@@ -155,7 +163,7 @@ function MatrixHead({ corner, columns, active, left, right, onOpenColumn }: Visi
       style={{ height: Math.min(150, maxTitleLength * 6.6 + 20) }}
     >
       <div role="columnheader" aria-colindex={1} className={styles.corner}>
-        {visibleText(corner)}
+        {escapeHidden(cornerLabel)}
       </div>
       {columns.slice(left, right).map(({ id, title }, index) => (
         <div
@@ -163,11 +171,11 @@ function MatrixHead({ corner, columns, active, left, right, onOpenColumn }: Visi
           role="columnheader"
           aria-colindex={left + index + 2}
           className={styles.column}
-          title={visibleText(title)}
+          title={escapeHidden(title)}
           data-opens={onOpenColumn && true}
           data-active={left + index === active.column || undefined}
         >
-          {visibleText(title)}
+          {escapeHidden(title)}
         </div>
       ))}
     </div>
@@ -182,7 +190,7 @@ function MatrixRow(
   },
 ): ReactNode {
   const { header, row, columns, left, right, active, activeId, cellAt } = props
-  const name = visibleText(header.title)
+  const name = escapeHidden(header.title)
   return (
     <div
       role="row"
@@ -192,7 +200,7 @@ function MatrixRow(
     >
       <div role="rowheader" aria-colindex={1} className={styles.header} title={name}>
         <span className="truncated grow">{name}</span>
-        <span className="caption-text no-wrap">{visibleText(header.detail ?? '')}</span>
+        <span className="caption-text no-wrap">{escapeHidden(header.detail ?? '')}</span>
       </div>
       {columns.slice(left, right).map(({ id, title }, offset) => {
         const { mark, label, detail } = cellAt({ row, column: left + offset })
@@ -203,9 +211,9 @@ function MatrixRow(
             id={isActive ? activeId : undefined}
             role="gridcell"
             aria-colindex={left + offset + 2}
-            aria-label={visibleText(`${title}: ${label}`)}
+            aria-label={escapeHidden(`${title}: ${label}`)}
             aria-selected={isActive}
-            title={visibleText(`${label}. ${detail}`)}
+            title={escapeHidden(`${label}. ${detail}`)}
             className={styles.cell}
             data-mark={mark}
           />

@@ -2,18 +2,18 @@ import { announceError } from '#renderer/components/ui/index.ts'
 import { currentContexts } from '#renderer/platform/live/index.ts'
 import { type CreatableKind, starterManifest } from '#shared/kinds/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
-import { type PolicyTemplate, templateManifest } from '#shared/policy/authoring/templates.ts'
+import { type PolicyTemplate, renderPolicyTemplate } from '#shared/policy/authoring/templates.ts'
 import { openEditor } from './review.ts'
 
 /** Opens a starter manifest in create mode. Defaults to the context's namespace. */
 export function createObject(context: ContextId, kind: CreatableKind, namespace?: string): void {
   const entry = currentContexts().find(({ id }) => id === context)
-  const target = namespace || entry?.namespace || 'default'
-  const text = starterManifest(kind, target)
+  const targetNamespace = namespace || entry?.namespace || 'default'
+  const text = starterManifest(kind, targetNamespace)
   const choices = {
     name: 'create', // The write method.
     fieldValidation: 'Strict',
-    namespace: kind.namespaced ? target : '',
+    namespace: kind.namespaced ? targetNamespace : '',
   } as const
   openEditor({ context, ref: null, text, choices, title: `New ${kind.kind}` }).catch(announceError)
 }
@@ -24,7 +24,7 @@ export function createPolicy(context: ContextId, template: PolicyTemplate): void
   openEditor({
     context,
     ref: null,
-    text: templateManifest(template),
+    text: renderPolicyTemplate(template),
     choices,
     title: `New policy ${template.name}`,
   }).catch(announceError)

@@ -10,7 +10,7 @@ export interface DockState {
   /** Pixels. */
   readonly height: number
   /** Incremented each time the dock should receive focus. */
-  readonly focusRequests: number
+  readonly focusRequestCount: number
   /** The keys of background tabs with unseen activity. */
   readonly unread: ReadonlySet<string>
 }
@@ -21,7 +21,7 @@ const dock = create<DockState>()(() => ({
   isOpen: false,
   isMaximized: false,
   height: 280,
-  focusRequests: 0,
+  focusRequestCount: 0,
   unread: new Set(),
 }))
 
@@ -31,29 +31,29 @@ export const { getState: currentDock, subscribe: subscribeToDock } = dock
 
 /** Opens the dock, activates the item's tab and focuses it. */
 export function openInDock(item: DockItem): void {
-  dock.setState(({ items, focusRequests }) => ({
+  dock.setState(({ items, focusRequestCount }) => ({
     items: withItem(items, item),
     activeKey: dockKey(item),
     isOpen: true,
-    focusRequests: focusRequests + 1,
+    focusRequestCount: focusRequestCount + 1,
   }))
 }
 
 /** Removes a tab. The caller is responsible for closing its content. */
-export function closeInDock(key: string): void {
+export function closeDockTab(key: string): void {
   dock.setState(({ items, activeKey }) => ({
     items: items.filter(item => dockKey(item) !== key),
     activeKey: getActiveKeyAfterClose(items, key, activeKey),
   }))
 }
 
-export function changeDock(change: Partial<Omit<DockState, 'items' | 'focusRequestCount' | 'unread'>>): void {
+export function updateDock(change: Partial<Omit<DockState, 'items' | 'focusRequestCount' | 'unread'>>): void {
   dock.setState(change)
 }
 
 /** Focuses the active tab. */
 export function focusDock(): void {
-  dock.setState(({ focusRequests }) => ({ isOpen: true, focusRequests: focusRequests + 1 }))
+  dock.setState(({ focusRequestCount }) => ({ isOpen: true, focusRequestCount: focusRequestCount + 1 }))
 }
 
 /** Marks a tab as unread unless it is visible. */
@@ -72,9 +72,9 @@ export function markRead(key: string): void {
 }
 
 /** Adds and removes tabs to match the open terminals. */
-export function syncTerminalTabs(terminals: readonly string[]): void {
+export function syncTerminalTabs(terminalIds: readonly string[]): void {
   dock.setState(({ items, activeKey }) => {
-    const next = withTerminals(items, terminals)
+    const next = withTerminals(items, terminalIds)
     if (next === items) return {}
     const hasActiveTab = next.some(item => dockKey(item) === activeKey)
     return { items: next, activeKey: hasActiveTab ? activeKey : dockKeyOfLast(next) }

@@ -36,11 +36,14 @@ export function withItem(items: readonly DockItem[], item: DockItem): readonly D
 }
 
 /** Syncs the terminal items with the given IDs. Returns the same array if nothing changed. */
-export function withTerminals(items: readonly DockItem[], terminals: readonly string[]): readonly DockItem[] {
-  const openIds = new Set(terminals)
+export function withTerminals(
+  items: readonly DockItem[],
+  terminalIds: readonly string[],
+): readonly DockItem[] {
+  const openIds = new Set(terminalIds)
   const remaining = items.filter(item => item.kind !== 'terminal' || openIds.has(item.terminal))
   const existingKeys = new Set(remaining.map(dockKey))
-  const added = terminals
+  const added = terminalIds
     .map(terminal => ({ kind: 'terminal', terminal }) as const)
     .filter(item => !existingKeys.has(dockKey(item)))
   return remaining.length === items.length && added.length === 0 ? items : [...remaining, ...added]

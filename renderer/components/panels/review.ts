@@ -8,37 +8,37 @@ import type { ContextId, ObjectRef } from '#shared/kube/index.ts'
 import { openInDock } from './dock.ts'
 
 /** The plan under review, and the ID of the run (a plan being applied) that the dock shows. */
-const review = create<{ readonly plan: Plan | null; readonly run: string | null }>()(() => ({
+const useReviewStore = create<{ readonly plan: Plan | null; readonly run: string | null }>()(() => ({
   plan: null,
   run: null,
 }))
 
 /** Opens the review dialog, where the user inspects a plan and applies it. */
 export function openReview(plan: Plan): void {
-  review.setState({ plan })
+  useReviewStore.setState({ plan })
 }
 
-export function useReview(): Plan | null {
-  return review(state => state.plan)
+export function useReviewPlan(): Plan | null {
+  return useReviewStore(state => state.plan)
 }
 
 export function closeReview(): void {
-  review.setState({ plan: null })
+  useReviewStore.setState({ plan: null })
 }
 
 /** Shows a run's progress in the dock. */
-export function showRun(run: string): void {
-  review.setState({ run })
+export function showRun(runId: string): void {
+  useReviewStore.setState({ run: runId })
   openInDock({ kind: 'runs' })
 }
 
 /** The selected run's ID. Null selects the newest run. */
-export function useSelectedRun(): string | null {
-  return review(state => state.run)
+export function useSelectedRunId(): string | null {
+  return useReviewStore(state => state.run)
 }
 
-export function getDraftUrl(context: ContextId, draft: string): string {
-  return addressOf.edit(context, draft)
+export function getDraftUrl(context: ContextId, draftId: string): string {
+  return addressOf.edit(context, draftId)
 }
 
 export interface OpenEditorOptions {

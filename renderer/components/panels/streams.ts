@@ -11,15 +11,15 @@ export interface StreamDialogRequest {
   readonly objectRef: ObjectRef
 }
 
-const store = create<{ readonly request: StreamDialogRequest | null }>()(() => ({ request: null }))
+const useDialogStore = create<{ readonly request: StreamDialogRequest | null }>()(() => ({ request: null }))
 
 /** The request for the open dialog, or null. */
 export function useStreamDialog(): StreamDialogRequest | null {
-  return store(state => state.request)
+  return useDialogStore(state => state.request)
 }
 
 export function closeStreamDialog(): void {
-  store.setState({ request: null })
+  useDialogStore.setState({ request: null })
 }
 
 /** Follows logs in the dock. */
@@ -28,5 +28,5 @@ export function openLogs(context: ContextId, target: LogTarget, title: string): 
 }
 
 export function openStreamDialog(request: StreamDialogRequest): void {
-  store.setState({ request })
+  useDialogStore.setState({ request })
 }

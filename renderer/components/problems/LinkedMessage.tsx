@@ -3,7 +3,7 @@ import { useStream } from '#renderer/platform/live/index.ts'
 import { addressOf } from '#renderer/routing/index.ts'
 import { findDenials } from '#shared/admission/trace/denials.ts'
 import type { CauseTarget } from '#shared/ipc/index.ts'
-import { type ContextId, visibleText } from '#shared/kube/index.ts'
+import { type ContextId, escapeHidden } from '#shared/kube/index.ts'
 import styles from './CauseNotice.module.css'
 
 interface LinkedMessageProps {
@@ -16,12 +16,13 @@ interface LinkedMessageProps {
 }
 
 /** Matches errors from workload controllers, which create objects only in their own namespace. */
-const workloadMessage = /^(Error creating|create (Pod|Claim) |pods |\w+ quota: |violates |\[?m(in|ax)imum )/i
+const workloadErrorPattern =
+  /^(Error creating|create (Pod|Claim) |pods |\w+ quota: |violates |\[?m(in|ax)imum )/i
 
 /** Renders a condition or event message, linking any policy, binding, webhook or quota in it. */
 export function LinkedMessage({ context, namespace, text, onNavigate }: LinkedMessageProps): ReactNode {
   const denials = useMemo(() => findDenials(text), [text])
-  const params = { contexts: [context], text, namespace: workloadMessage.test(text) ? namespace : '' }
+  const params = { contexts: [context], text, namespace: workloadErrorPattern.test(text) ? namespace : '' }
   const causes = useStream('admission.causes', denials.length > 0 ? params : null).value?.[0]?.causes
   const parts: ReactNode[] = []
   let position = 0
@@ -30,25 +31,25 @@ export function LinkedMessage({ context, namespace, text, onNavigate }: LinkedMe
     if (target === undefined || target.type === 'access' || others.length > 0) continue
     for (const [spanIndex, { start, end }] of spans.entries()) {
       parts.push(
-        visibleText(text.slice(position, start)),
+        escapeHidden(text.slice(position, start)),
         <a
           key={start}
           className={styles.link}
-          href={addressOf.cause(context, targetAt(target, spanIndex))}
+          href={addressOf.cause(context, getSpanTarget(target, spanIndex))}
           onClick={onNavigate}
         >
-          {visibleText(text.slice(start, end))}
+          {escapeHidden(text.slice(start, end))}
         </a>,
       )
       position = end
     }
   }
   // Return a fragment, not an array: overly long text is truncated only in JSX children.
-  return <>{[...parts, visibleText(text.slice(position))]}</>
+  return <>{[...parts, escapeHidden(text.slice(position))]}</>
 }
 
 /** A policy denial message mentions the policy first and its binding second. */
-function targetAt(target: CauseTarget, spanIndex: number): CauseTarget {
+function getSpanTarget(target: CauseTarget, spanIndex: number): CauseTarget {
   if (target.type !== 'policy' || spanIndex === 0) return target
   return { ...target, selection: { policy: '', binding: target.selection.binding, rules: [] } }
 }

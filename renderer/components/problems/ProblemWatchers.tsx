@@ -10,7 +10,14 @@ const useForegroundStore = create<{ readonly contexts: readonly ContextId[] }>()
 
 /** Background checks start this long after connecting, so that the first view loads first. */
 const backgroundDelayMs = 2000
-const noResult = { problems: [], total: 0, riskCount: 0, isPaused: false, complete: true, staleSince: null }
+const emptyReport = {
+  problems: [],
+  total: 0,
+  riskCount: 0,
+  isPaused: false,
+  complete: true,
+  staleSince: null,
+}
 
 /** The problems of a context. Null while they are not being checked. */
 export function useProblems(context: ContextId): ClusterProblems | null {
@@ -71,7 +78,7 @@ function Watcher({ context, isReady, isForeground }: WatcherProps): null {
         context,
         value && isForeground && value.isPaused ? { ...value, complete: false, unreadable: [] } : value,
       )
-    else publish(context, { ...noResult, unreadable: [{ kind: 'Cluster', error }] })
+    else publish(context, { ...emptyReport, unreadable: [{ kind: 'Cluster', error }] })
   }, [context, isForeground, value, error])
   useEffect(() => () => publish(context, null), [context])
   return null

@@ -3,7 +3,7 @@ import { Age, Chip, type Tone } from '#renderer/components/ui/index.ts'
 import { useDiscovery } from '#renderer/platform/live/index.ts'
 import { addressOf, formatAddress } from '#renderer/routing/index.ts'
 import type { Discovery, Violation } from '#shared/ipc/index.ts'
-import { type ContextId, type ObjectRef, parseApiVersion, visibleText } from '#shared/kube/index.ts'
+import { type ContextId, escapeHidden, type ObjectRef, parseApiVersion } from '#shared/kube/index.ts'
 import { getSourceRule, ruleLabel } from '#shared/policy/audit/labels.ts'
 import type { AuditEffect } from '#shared/policy/audit/types.ts'
 import { pluralize } from '#shared/text/index.ts'
@@ -50,7 +50,7 @@ export function resolveViolationRef(
 
 /** Returns the URL of the violated policy, or null if it is not shown in the Policies view. */
 function getPolicyUrl(context: ContextId, violation: Violation): string | null {
-  const { engine = 'Kubernetes', kind, policy, binding: name } = getSourceRule(violation)
+  const { engine = 'Kubernetes', kind, policy, binding: bindingName } = getSourceRule(violation)
   if (!['Kubernetes', 'Kyverno', 'Gatekeeper'].includes(engine) || kind.endsWith('WebhookConfiguration'))
     return null
   const namespace = /^(Policy$|Namespaced)/.test(kind) ? violation.object.namespace : ''
@@ -58,7 +58,7 @@ function getPolicyUrl(context: ContextId, violation: Violation): string | null {
     engine === 'Kubernetes'
       ? `${kind.startsWith('Mutating') ? 'mutating' : 'validating'}/${policy}`
       : [kind, namespace, policy].filter(Boolean).join('/')
-  const binding = kind === 'ConstraintTemplate' && name ? `${policy}/${name}` : ''
+  const binding = kind === 'ConstraintTemplate' && bindingName ? `${policy}/${bindingName}` : ''
   return formatAddress({ view: 'policies', context, selection: { policy: id, binding, rules: [] } })
 }
 
@@ -71,14 +71,14 @@ interface ViolationLineProps {
 
 /** Shows a violation with its full message and links to its policy and object. */
 export function ViolationLine({ context, violation, omit }: ViolationLineProps): ReactNode {
-  const { effect, object, objects, message, time, change, members, count = 0 } = violation
+  const { effect, object, objects: objectCount, message, time, change, members, count = 0 } = violation
   const ref = resolveViolationRef(useDiscovery(context), object)
   const policyUrl = change === undefined ? getPolicyUrl(context, violation) : null
-  const label = visibleText(ruleLabel(violation))
-  const name =
-    objects === undefined
-      ? visibleText([object.namespace, object.name].filter(Boolean).join('/'))
-      : pluralize(objects, 'object')
+  const label = escapeHidden(ruleLabel(violation))
+  const objectLabel =
+    objectCount === undefined
+      ? escapeHidden([object.namespace, object.name].filter(Boolean).join('/'))
+      : pluralize(objectCount, 'object')
   return (
     <div className={styles.violation}>
       <div className="text-line">
@@ -88,8 +88,8 @@ export function ViolationLine({ context, violation, omit }: ViolationLineProps):
         {omit !== 'policy' && (policyUrl === null ? <span>{label}</span> : <a href={policyUrl}>{label}</a>)}
         {omit !== 'object' && (
           <span>
-            {visibleText(object.kind)}{' '}
-            {ref === null ? name : <a href={addressOf.object(context, ref)}>{name}</a>}
+            {escapeHidden(object.kind)}{' '}
+            {ref === null ? objectLabel : <a href={addressOf.object(context, ref)}>{objectLabel}</a>}
           </span>
         )}
         <span className="caption-text">
@@ -101,7 +101,7 @@ export function ViolationLine({ context, violation, omit }: ViolationLineProps):
           ) : null}
         </span>
       </div>
-      {visibleText(message)}
+      {escapeHidden(message)}
       {members !== undefined && (
         <details className={styles.members} open={omit === undefined}>
           <summary>{count > 1 ? pluralize(count, 'result') : `1 ${members[0]?.object.kind}`}</summary>

@@ -1,6 +1,6 @@
 import { formatTimestamp, useAge } from '#renderer/components/ui/index.ts'
 import type { Cell } from '#shared/ipc/index.ts'
-import { visibleText } from '#shared/kube/index.ts'
+import { escapeHidden } from '#shared/kube/index.ts'
 import styles from './VirtualTable.module.css'
 
 export interface CellContentProps {
@@ -15,7 +15,7 @@ export function CellContent({ cell, isDate = false }: CellContentProps) {
   if (typeof cell === 'object') return <AgeCell cell={cell} />
   if (isDate && typeof cell === 'number') return <AgeCell cell={{ prefix: '', since: cell, suffix: '' }} />
   const text = String(cell)
-  const displayText = visibleText(text)
+  const displayText = escapeHidden(text)
 
   return <span className={text === '<none>' || text === '<unset>' ? styles.faint : ''}>{displayText}</span>
 }
@@ -24,15 +24,15 @@ function AgeCell({ cell }: { readonly cell: Exclude<Cell, string | number | bool
   const age = useAge(cell.since)
   if (cell.prefix === '' && cell.suffix === '') return <span title={formatTimestamp(cell.since)}>{age}</span>
   const parenIndex = cell.prefix.lastIndexOf('(')
-  const head = parenIndex < 0 ? cell.prefix : cell.prefix.slice(0, parenIndex)
-  const tail = parenIndex < 0 ? '' : cell.prefix.slice(parenIndex)
+  const mainText = parenIndex < 0 ? cell.prefix : cell.prefix.slice(0, parenIndex)
+  const agePrefix = parenIndex < 0 ? '' : cell.prefix.slice(parenIndex)
   return (
     <span title={formatTimestamp(cell.since)}>
-      {visibleText(head)}
+      {escapeHidden(mainText)}
       <span className={parenIndex < 0 ? '' : styles.faint}>
-        {visibleText(tail)}
+        {escapeHidden(agePrefix)}
         {age}
-        {visibleText(cell.suffix)}
+        {escapeHidden(cell.suffix)}
       </span>
     </span>
   )

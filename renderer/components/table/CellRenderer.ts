@@ -7,7 +7,7 @@ import { MetricRenderer } from './MetricRenderer.ts'
 import styles from './VirtualTable.module.css'
 
 /** The DOM structure of a cell. `textWithAge` has a dimmed age in parentheses, like `3 (5m ago)`. */
-type Shape = 'empty' | 'text' | 'chip' | 'deleting' | 'context' | 'textWithAge' | 'metric' | 'custom'
+type CellLayout = 'empty' | 'text' | 'chip' | 'deleting' | 'context' | 'textWithAge' | 'metric' | 'custom'
 
 /**
  * Renders one cell. Nodes are created once per layout and updated in place, and unchanged text is skipped,
@@ -15,10 +15,10 @@ type Shape = 'empty' | 'text' | 'chip' | 'deleting' | 'context' | 'textWithAge' 
  */
 export class CellRenderer {
   readonly element = document.createElement('div')
-  #context = ''
+  #contextId = ''
   readonly #text = document.createTextNode('')
   readonly #baseClass: string
-  #shape: Shape = 'empty'
+  #layout: CellLayout = 'empty'
   #nodes: readonly ChildNode[] = []
   #className = ''
   #inner: HTMLElement | null = null
@@ -44,37 +44,37 @@ export class CellRenderer {
     this.#age = model.type === 'age' ? model : null
     switch (model.type) {
       case 'text':
-        this.#setShape('text')
-        this.#setClass(model.isFaint ? (styles.faint ?? '') : '')
+        this.#setLayout('text')
+        this.#setClass(model.isDimmed ? (styles.faint ?? '') : '')
         this.#setText(this.#text, model.text)
         return
       case 'chip':
-        this.#setShape('chip')
+        this.#setLayout('chip')
         this.#setInnerClass(`${styles.chip} ${styles[model.tone]}`)
         this.#setText(this.#text, model.text)
         return
       case 'name':
-        this.#setShape(model.isDeleting ? 'deleting' : 'text')
+        this.#setLayout(model.isDeleting ? 'deleting' : 'text')
         this.#setClass('')
         this.#setText(this.#text, model.text)
         return
       case 'context':
-        this.#setShape('context')
-        this.#context = model.id
+        this.#setLayout('context')
+        this.#contextId = model.id
         this.#inner?.setAttribute('data-context-color', String(model.color))
         this.#setText(this.#text, model.text)
         return
       case 'age':
-        this.#setShape(model.tail === '' ? 'text' : 'textWithAge')
+        this.#setLayout(model.agePrefix === '' ? 'text' : 'textWithAge')
         this.#setClass('')
         this.tick(now)
         return
       case 'metric':
-        this.#setShape('metric')
+        this.#setLayout('metric')
         this.#metric?.draw(model.metric)
         return
       case 'custom':
-        this.#setShape('custom')
+        this.#setLayout('custom')
         this.#setClass(styles.custom ?? '')
         return
       default:
@@ -85,25 +85,26 @@ export class CellRenderer {
   /** Updates the age text, if the cell has one. */
   tick(now: number): void {
     if (this.#age === null) return
-    const { head, tail, since, suffix } = this.#age
-    const ageText = `${tail}${formatDuration(now - since)}${suffix}`
-    this.#setText(this.#text, this.#dimmedText === null ? head + ageText : head)
+    const { label, agePrefix, since, suffix } = this.#age
+    const ageText = `${agePrefix}${formatDuration(now - since)}${suffix}`
+    this.#setText(this.#text, this.#dimmedText === null ? label + ageText : label)
     if (this.#dimmedText !== null) this.#setText(this.#dimmedText, ageText)
   }
 
   /** Sets the tooltip, such as the timestamp of an age or the full value of truncated text. */
   updateTooltip(): void {
-    if (this.#shape === 'custom') return
+    if (this.#layout === 'custom') return
     const isTruncated = this.element.scrollWidth > this.element.clientWidth
     const text =
-      this.#shape === 'metric' ? (this.#metric?.description ?? '') : this.#getTooltipText(isTruncated)
+      this.#layout === 'metric' ? (this.#metric?.description ?? '') : this.#getTooltipText(isTruncated)
     if (text === '') this.element.removeAttribute('title')
     else this.element.title = text
   }
 
   #getTooltipText(isTruncated: boolean): string {
     if (this.#age !== null) return formatTimestamp(this.#age.since)
-    if (this.#shape === 'context') return currentContexts().find(({ id }) => id === this.#context)?.name ?? ''
+    if (this.#layout === 'context')
+      return currentContexts().find(({ id }) => id === this.#contextId)?.name ?? ''
     return isTruncated ? this.#text.data : ''
   }
 
@@ -124,21 +125,21 @@ export class CellRenderer {
     this.#inner.className = className
   }
 
-  #setShape(shape: Shape): void {
-    if (shape === this.#shape) return
-    this.#shape = shape
+  #setLayout(layout: CellLayout): void {
+    if (layout === this.#layout) return
+    this.#layout = layout
     this.#dimmedText = null
     this.#inner = null
     this.#innerClass = ''
     this.#setClass('')
     // Remove only this class's nodes. React owns any custom content.
     for (const node of this.#nodes) node.remove()
-    this.#nodes = this.#createNodes(shape)
+    this.#nodes = this.#createNodes(layout)
     this.element.append(...this.#nodes)
   }
 
-  #createNodes(shape: Shape): readonly ChildNode[] {
-    switch (shape) {
+  #createNodes(layout: CellLayout): readonly ChildNode[] {
+    switch (layout) {
       case 'empty':
       case 'custom':
         return []
@@ -146,9 +147,9 @@ export class CellRenderer {
         return [this.#text]
       case 'chip': {
         this.#inner = document.createElement('span')
-        const mark = document.createElement('span')
-        mark.className = styles.mark ?? ''
-        this.#inner.append(mark, this.#text)
+        const icon = document.createElement('span')
+        icon.className = styles.mark ?? ''
+        this.#inner.append(icon, this.#text)
         return [this.#inner]
       }
       case 'deleting':
@@ -162,14 +163,14 @@ export class CellRenderer {
         this.#metric ??= new MetricRenderer(this.#hasSparkline)
         return [this.#metric.element]
       case 'textWithAge': {
-        const tail = document.createElement('span')
-        tail.className = styles.faint ?? ''
+        const dimmed = document.createElement('span')
+        dimmed.className = styles.faint ?? ''
         this.#dimmedText = document.createTextNode('')
-        tail.append(this.#dimmedText)
-        return [this.#text, tail]
+        dimmed.append(this.#dimmedText)
+        return [this.#text, dimmed]
       }
       default:
-        return assertNever(shape)
+        return assertNever(layout)
     }
   }
 }
@@ -177,8 +178,8 @@ export class CellRenderer {
 function createTerminatingChip(): HTMLElement {
   const chip = document.createElement('span')
   chip.className = `${styles.chip} ${styles.warning} ${styles.inlineChip}`
-  const mark = document.createElement('span')
-  mark.className = styles.mark ?? ''
-  chip.append(mark, 'Terminating')
+  const icon = document.createElement('span')
+  icon.className = styles.mark ?? ''
+  chip.append(icon, 'Terminating')
   return chip
 }

@@ -4,13 +4,13 @@ import { type ContextId, formatAge } from '#shared/kube/index.ts'
 
 /** Warns that ages are wrong because the local clock and the API server's clock differ. */
 export function ClockSkewNotice({ context }: { readonly context: ContextId }) {
-  const skew = useSession(context)?.clockSkew
-  if (skew === undefined) return null
-  const duration = formatAge(Math.round(Math.abs(skew) / 60_000) * 60_000)
+  const skewMs = useSession(context)?.clockSkew
+  if (skewMs === undefined) return null
+  const duration = formatAge(Math.round(Math.abs(skewMs) / 60_000) * 60_000)
   return (
     <Banner tone="warning">
       <strong>Clock skew.</strong>{' '}
-      {skew > 0
+      {skewMs > 0
         ? `The API server's clock is ${duration} ahead of your computer's clock, so objects appear newer than they are.`
         : `The API server's clock is ${duration} behind your computer's clock, so objects appear older than they are.`}
     </Banner>

@@ -18,18 +18,20 @@ const maxWidthPx = 2000
 
 /** Resizes a column by dragging or with the arrow keys. Double-click or Enter fits it to its content. */
 export function ColumnHandle({ columnName, getWidth, onDrag, onResize }: ColumnHandleProps) {
-  const drag = useRef<{ readonly startX: number; readonly width: number; lastWidth: number } | null>(null)
+  const drag = useRef<{ readonly startX: number; readonly startWidth: number; lastWidth: number } | null>(
+    null,
+  )
   // Key presses can outpace layout, so track the requested width. Null means the measured width.
   const [requestedWidth, setRequestedWidth] = useState<number | null>(null)
   const currentWidth = requestedWidth ?? 0
   const clampWidth = (pixels: number) => Math.round(Math.min(maxWidthPx, Math.max(minColumnWidth, pixels)))
   const onPointerMove = (event: PointerEvent) => {
     if (drag.current === null) return
-    drag.current.lastWidth = clampWidth(drag.current.width + event.clientX - drag.current.startX)
+    drag.current.lastWidth = clampWidth(drag.current.startWidth + event.clientX - drag.current.startX)
     onDrag(drag.current.lastWidth)
   }
   const onPointerUp = () => {
-    if (drag.current !== null && drag.current.lastWidth !== drag.current.width) {
+    if (drag.current !== null && drag.current.lastWidth !== drag.current.startWidth) {
       setRequestedWidth(drag.current.lastWidth)
       onResize(drag.current.lastWidth)
     }
@@ -66,7 +68,7 @@ export function ColumnHandle({ columnName, getWidth, onDrag, onResize }: ColumnH
       onPointerDown={event => {
         if (event.button !== 0) return
         event.currentTarget.setPointerCapture(event.pointerId)
-        drag.current = { startX: event.clientX, width: getWidth(), lastWidth: getWidth() }
+        drag.current = { startX: event.clientX, startWidth: getWidth(), lastWidth: getWidth() }
       }}
       onPointerMove={onPointerMove}
       onPointerUp={onPointerUp}

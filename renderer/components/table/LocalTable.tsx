@@ -33,17 +33,17 @@ export function LocalTable(props: LocalTableProps) {
   const rowHeight = useSettings()?.density === 'comfortable' ? 32 : 26
   const displayColumns = useMemo(
     () => [
-      ...getDisplayColumns(columns, { isWide: true, hidden: [], isMerged: false }),
+      ...getDisplayColumns(columns, { isWide: true, hidden: [], isMultiContext: false }),
       ...metricColumns.map((column): DisplayColumn => ({ type: 'metric', hideSparkline: true, ...column })),
     ],
     [columns, metricColumns],
   )
   const sorted = useMemo(() => sortRows(rows, columns, sort), [rows, columns, sort])
   const byKey = useMemo(() => new Map(rows.map(row => [row.key, row])), [rows])
-  const snapshot = useSnapshot(context, columns, sorted)
+  const snapshot = useTableSnapshot(context, columns, sorted)
   const metrics = useMemo(() => createRowMetrics(byKey), [byKey])
 
-  const onCursor = useCallback(
+  const onCursorChange = useCallback(
     ({ row }: Cursor) => onActiveChange?.((row && byKey.get(row.key)) ?? null),
     [onActiveChange, byKey],
   )
@@ -60,7 +60,7 @@ export function LocalTable(props: LocalTableProps) {
         const local = byKey.get(row.key)
         if (local !== undefined) onOpen(local)
       }}
-      onCursorChange={onCursor}
+      onCursorChange={onCursorChange}
       onKey={noop}
       contextName={noName}
       contextColor={noColor}
@@ -75,7 +75,7 @@ const noName = () => ''
 const noColor = () => 0
 
 /** Memoized so that unchanged rows are not redrawn. */
-function useSnapshot(
+function useTableSnapshot(
   context: ContextId,
   columns: readonly Column[],
   sorted: readonly LocalRow[],
@@ -87,7 +87,7 @@ function useSnapshot(
       rows: sorted.map(({ key, namespace, name, cells }): Row => {
         return { key, context, namespace, name, cells, uid: '', created: 0, deleting: false, changedAt: 0 }
       }),
-      matching: sorted.length,
+      matchCount: sorted.length,
       total: sorted.length,
 
       isLoaded: true,

@@ -1,4 +1,4 @@
-import { sparkHeight, sparkWidth } from '#renderer/components/charts/usageDisplay.ts'
+import { sparklineHeight, sparklineWidth } from '#renderer/components/charts/usageDisplay.ts'
 import type { CellMetric } from './metrics.ts'
 import styles from './VirtualTable.module.css'
 
@@ -15,7 +15,7 @@ export class MetricRenderer {
   constructor(hasSparkline: boolean) {
     const sparkline = document.createElementNS(svgNamespace, 'svg')
     sparkline.setAttribute('class', styles.spark ?? '')
-    sparkline.setAttribute('viewBox', `0 0 ${sparkWidth} ${sparkHeight}`)
+    sparkline.setAttribute('viewBox', `0 0 ${sparklineWidth} ${sparklineHeight}`)
     sparkline.setAttribute('aria-hidden', 'true')
     sparkline.append(this.#line)
     this.#value.append(this.#text)
@@ -34,15 +34,15 @@ export class MetricRenderer {
     this.element.hidden = metric === undefined
     if (metric === undefined) return
     // `share` is the filled fraction of the bar, and `mark` is the position of the resource request.
-    const { text, path, share, mark, level } = metric
+    const { text, path, fraction, requestMarker, level } = metric
     if (this.#text.data !== text) this.#text.data = text
     if (this.#line.getAttribute('d') !== path) this.#line.setAttribute('d', path)
-    this.#value.className = `${styles.metricValue} ${share === null ? '' : styles[`figure-${level}`]}`
-    this.#value.style.setProperty('--share', formatPercent(share))
-    this.#value.style.setProperty('--mark', mark === null ? '-2px' : formatPercent(mark))
+    this.#value.className = `${styles.metricValue} ${fraction === null ? '' : styles[`figure-${level}`]}`
+    this.#value.style.setProperty('--share', formatPercent(fraction))
+    this.#value.style.setProperty('--mark', requestMarker === null ? '-2px' : formatPercent(requestMarker))
   }
 }
 
-function formatPercent(share: number | null): string {
-  return `${Math.round((share ?? 0) * 100)}%`
+function formatPercent(fraction: number | null): string {
+  return `${Math.round((fraction ?? 0) * 100)}%`
 }

@@ -18,7 +18,7 @@ export class RowRenderer {
   #options: RowRenderOptions | null = null
   #top = -1
   #className = ''
-  #fade = 0
+  #highlightLevel = 0
   #customCells: readonly CustomCell[] = []
 
   constructor(options: RowRenderOptions) {
@@ -62,12 +62,12 @@ export class RowRenderer {
     for (const [columnIndex, column] of options.columns.entries()) {
       const cell = this.#cells[columnIndex]
       if (cell === undefined) continue
-      const isSame =
+      const isUnchanged =
         column.type === 'cell' &&
         !column.isHealthColumn &&
         !needsFullRedraw &&
         previous?.cells[column.index] === row?.cells[column.index]
-      if (isSame && options.renderCell === undefined) continue
+      if (isUnchanged && options.renderCell === undefined) continue
       const model = getCellModel(row, column, options)
       cell.draw(model, now)
       if (model.type === 'custom') customCells.push({ container: cell.element, node: model.node })
@@ -105,14 +105,15 @@ export class RowRenderer {
 
   /** Updates the change highlight. Returns true while it is still fading. */
   updateHighlight(now: number, reduceMotion: boolean): boolean {
-    const age = now - (this.#row?.changedAt ?? 0)
-    const fade = reduceMotion || age < 0 || age >= highlightMs ? 0 : fadeSteps - Math.floor(age / fadeStepMs)
-    if (fade !== this.#fade) {
-      this.#fade = fade
-      if (fade === 0) this.element.removeAttribute('data-changed')
-      else this.element.setAttribute('data-changed', String(fade))
+    const ageMs = now - (this.#row?.changedAt ?? 0)
+    const level =
+      reduceMotion || ageMs < 0 || ageMs >= highlightMs ? 0 : fadeSteps - Math.floor(ageMs / fadeStepMs)
+    if (level !== this.#highlightLevel) {
+      this.#highlightLevel = level
+      if (level === 0) this.element.removeAttribute('data-changed')
+      else this.element.setAttribute('data-changed', String(level))
     }
-    return fade > 0
+    return level > 0
   }
 
   tick(now: number): void {

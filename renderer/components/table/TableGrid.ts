@@ -87,7 +87,7 @@ export class TableGrid {
     host.scroller.addEventListener('scroll', this.#onScroll, { passive: true })
     host.body.addEventListener('mouseover', this.#onMouseOver, { passive: true })
     this.#resizeObserver.observe(host.scroller)
-    this.#ageTimer = setInterval(() => this.#tick(), ageRefreshMs)
+    this.#ageTimer = setInterval(() => this.#refreshAges(), ageRefreshMs)
     this.#height = host.scroller.clientHeight
     this.#width = host.scroller.clientWidth
   }
@@ -222,7 +222,7 @@ export class TableGrid {
     const snapshot = this.#snapshot
     const { rowHeight } = this.#props
     this.#layOut(snapshot)
-    const range = getVisibleRange(this.#scrollTop, this.#height, rowHeight, snapshot.matching)
+    const range = getVisibleRange(this.#scrollTop, this.#height, rowHeight, snapshot.matchCount)
     this.#pool.setRange(range, this.#rowOptions)
     const now = Date.now()
     const activeIndex = this.#cursor.getActiveIndex(snapshot)
@@ -234,7 +234,7 @@ export class TableGrid {
       renderer?.setState(index === activeIndex, row !== undefined && selected.has(row.key))
     }
     this.#rowOptions.metrics?.setVisibleRows([...this.#pool.rows].flatMap(({ row }) => row ?? []))
-    this.#fade(now)
+    this.#fadeHighlights(now)
     this.#setActiveDescendant(activeIndex, range.first <= activeIndex && activeIndex < range.last)
     this.#syncCustomCells()
     this.#requestWindow(snapshot, range.first, range.last)
@@ -244,11 +244,11 @@ export class TableGrid {
   #layOut(snapshot: TableSnapshot): void {
     const { columns, widths, contextName, rowHeight } = this.#props
     const { scroller, body } = this.#host
-    const bodyHeight = snapshot.matching * rowHeight
+    const bodyHeight = snapshot.matchCount * rowHeight
     if (bodyHeight !== this.#bodyHeight) {
       this.#bodyHeight = bodyHeight
       body.style.height = `${bodyHeight}px`
-      scroller.setAttribute('aria-rowcount', String(snapshot.matching + 1))
+      scroller.setAttribute('aria-rowcount', String(snapshot.matchCount + 1))
     }
     const newRows = snapshot.rows.filter(
       row => row !== undefined && !this.#measuredRows.has(row),
@@ -268,14 +268,14 @@ export class TableGrid {
   }
 
   /** Fades the highlights of all recently changed rows on one shared timer. */
-  #fade(now: number): void {
+  #fadeHighlights(now: number): void {
     const reduceMotion = this.#reducedMotion.matches
     let isFading = false
     for (const row of this.#pool.rows) isFading = row.updateHighlight(now, reduceMotion) || isFading
     if (!isFading || this.#fadeTimer !== undefined) return
     this.#fadeTimer = setTimeout(() => {
       this.#fadeTimer = undefined
-      this.#fade(Date.now())
+      this.#fadeHighlights(Date.now())
     }, fadeStepMs)
   }
 
@@ -284,7 +284,7 @@ export class TableGrid {
     for (const row of this.#pool.rows) row.updateMetrics(now)
   }
 
-  #tick(): void {
+  #refreshAges(): void {
     const now = Date.now()
     for (const row of this.#pool.rows) row.tick(now)
   }
@@ -307,7 +307,7 @@ export class TableGrid {
 
   #requestWindow(snapshot: TableSnapshot, first: number, last: number): void {
     if (!snapshot.isLoaded || last <= first) return
-    const next = planWindow(this.#requestedWindow, first, last, snapshot.matching)
+    const next = planWindow(this.#requestedWindow, first, last, snapshot.matchCount)
     if (next === this.#requestedWindow) return
     this.#requestedWindow = next
     this.#props.setWindow(next)

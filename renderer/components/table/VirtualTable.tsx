@@ -11,7 +11,7 @@ import {
   useState,
 } from 'react'
 import { createPortal, flushSync } from 'react-dom'
-import { commandOf } from '#renderer/platform/keys/keymap.ts'
+import { getKeyCommand } from '#renderer/platform/keys/keymap.ts'
 import type { Row } from '#shared/ipc/index.ts'
 import type { DisplayColumn } from './columns.ts'
 import type { Cursor } from './cursor.ts'
@@ -79,12 +79,12 @@ export function VirtualTable(props: VirtualTableProps) {
   const [drag, setDrag] = useState<{ readonly column: string; readonly pixels: number } | null>(null)
   const widths = useWidths(props.widths, drag)
   const gridProps = { ...props, renderCell: props.renderCell, widths }
-  const isRendering = useRef(false)
+  const isInLayoutEffect = useRef(false)
   useLayoutEffect(() => {
     if (scroller.current === null || body.current === null) return
     // Render custom cells in the same frame as their rows. React does not allow flushSync in an effect.
     const onCustomCellsChange = (cells: readonly CustomCell[]): void => {
-      if (isRendering.current) setCustomCells(cells)
+      if (isInLayoutEffect.current) setCustomCells(cells)
       else flushSync(() => setCustomCells(cells))
     }
     const instance = new TableGrid({
@@ -97,9 +97,9 @@ export function VirtualTable(props: VirtualTableProps) {
     return () => instance.dispose()
   }, [id])
   useLayoutEffect(() => {
-    isRendering.current = true
+    isInLayoutEffect.current = true
     grid.current?.update(gridProps)
-    isRendering.current = false
+    isInLayoutEffect.current = false
   })
   const openMenu = (event: SyntheticEvent, position: RowMenuRequest['position']) => {
     if (props.onMenu === undefined || grid.current?.activeRow === undefined) return
@@ -157,7 +157,7 @@ export function VirtualTable(props: VirtualTableProps) {
 }
 
 function isMenuKey(event: KeyboardEvent): boolean {
-  const command = commandOf(event)
+  const command = getKeyCommand(event)
   return command === 'menu' || command === 'ContextMenu' || (event.shiftKey && command === 'F10')
 }
 

@@ -36,7 +36,7 @@ it.each<[string, DisplayColumn, Cell, object]>([
     'shows an unknown status as text',
     createColumn('Status'),
     'Unrecognized',
-    { type: 'text', text: 'Unrecognized', isFaint: false },
+    { type: 'text', text: 'Unrecognized', isDimmed: false },
   ],
   [
     'shows a status in another column as text',
@@ -44,7 +44,7 @@ it.each<[string, DisplayColumn, Cell, object]>([
     'Running',
     { type: 'text', text: 'Running' },
   ],
-  ['shows <none> as faint text', createColumn('Node'), '<none>', { type: 'text', isFaint: true }],
+  ['shows <none> as faint text', createColumn('Node'), '<none>', { type: 'text', isDimmed: true }],
   ['leaves a missing cell empty', createColumn('Node'), null, { type: 'text', text: '' }],
   ['shows zero as 0', createColumn('Restarts'), 0, { type: 'text', text: '0' }],
   [
@@ -73,7 +73,7 @@ it.each<[string, DisplayColumn, Cell, object]>([
     null,
     { type: 'context', text: 'prod', color: 3 },
   ],
-])('%s', (_rule, column, cell, expected) => {
+])('%s', (_title, column, cell, expected) => {
   expect(getCellModel(createRow(cell), column, options)).toMatchObject(expected)
 })
 
@@ -81,7 +81,7 @@ it('returns an empty cell for a row that has not loaded', () => {
   expect(getCellModel(undefined, createColumn('Status'), options)).toEqual({
     type: 'text',
     text: '',
-    isFaint: false,
+    isDimmed: false,
   })
 })
 

@@ -2,21 +2,21 @@ import type { ReactNode } from 'react'
 import type { Tone } from '#renderer/components/ui/index.ts'
 import type { Cell, Row } from '#shared/ipc/index.ts'
 import { healthTone, statusTextTone } from '#shared/kinds/index.ts'
-import { visibleText } from '#shared/kube/index.ts'
+import { escapeHidden } from '#shared/kube/index.ts'
 import { type DisplayColumn, getHealthCellText, isStatusColumn } from './columns.ts'
 import type { CellMetric, RowMetrics } from './metrics.ts'
 
 /** The minimal data needed to render one cell. */
 export type CellModel =
-  | { readonly type: 'text'; readonly text: string; readonly isFaint: boolean }
+  | { readonly type: 'text'; readonly text: string; readonly isDimmed: boolean }
   | { readonly type: 'chip'; readonly text: string; readonly tone: Tone }
   | { readonly type: 'name'; readonly text: string; readonly isDeleting: boolean }
   | { readonly type: 'context'; readonly id: string; readonly text: string; readonly color: number }
   /** In `3 (5m ago)`, `label` is `3 `, `agePrefix` is `(` and `suffix` is ` ago)`. The age is dimmed. */
   | {
       readonly type: 'age'
-      readonly head: string
-      readonly tail: string
+      readonly label: string
+      readonly agePrefix: string
       readonly since: number
       readonly suffix: string
     }
@@ -40,10 +40,10 @@ const maxTextLength = 1000
 
 /** Truncates long text and makes invisible characters visible. */
 function toDisplayText(text: string): string {
-  return visibleText(text.length > maxTextLength ? `${text.slice(0, maxTextLength)}…` : text)
+  return escapeHidden(text.length > maxTextLength ? `${text.slice(0, maxTextLength)}…` : text)
 }
 
-const emptyCell: CellModel = { type: 'text', text: '', isFaint: false }
+const emptyCell: CellModel = { type: 'text', text: '', isDimmed: false }
 
 /** Returns an empty cell if the row has not loaded yet. */
 export function getCellModel(
@@ -58,7 +58,7 @@ export function getCellModel(
     case 'name':
       return { type: 'name', text: toDisplayText(row.name), isDeleting: row.deleting }
     case 'namespace':
-      return { type: 'text', text: toDisplayText(row.namespace), isFaint: false }
+      return { type: 'text', text: toDisplayText(row.namespace), isDimmed: false }
     case 'context':
       return {
         type: 'context',
@@ -76,24 +76,24 @@ export function getCellModel(
   }
 }
 
-function getValueModel(cell: Cell | undefined, column: string, isDate: boolean): CellModel {
+function getValueModel(cell: Cell | undefined, columnName: string, isDate: boolean): CellModel {
   if (cell === null || cell === undefined || cell === '') return emptyCell
   if (typeof cell === 'object') return getAgeModel(cell.prefix, cell.since, cell.suffix)
   if (isDate && typeof cell === 'number') return getAgeModel('', cell, '')
   const text = String(cell)
-  const tone = isStatusColumn(column) ? statusTextTone(text) : null
+  const tone = isStatusColumn(columnName) ? statusTextTone(text) : null
   if (tone !== null) return { type: 'chip', text: toDisplayText(text), tone }
-  return { type: 'text', text: toDisplayText(text), isFaint: text === '<none>' || text === '<unset>' }
+  return { type: 'text', text: toDisplayText(text), isDimmed: text === '<none>' || text === '<unset>' }
 }
 
 function getAgeModel(prefix: string, since: number, suffix: string): CellModel {
   const parenIndex = prefix.lastIndexOf('(')
-  const head = parenIndex < 0 ? prefix : prefix.slice(0, parenIndex)
-  const tail = parenIndex < 0 ? '' : prefix.slice(parenIndex)
+  const label = parenIndex < 0 ? prefix : prefix.slice(0, parenIndex)
+  const agePrefix = parenIndex < 0 ? '' : prefix.slice(parenIndex)
   return {
     type: 'age',
-    head: toDisplayText(head),
-    tail: toDisplayText(tail),
+    label: toDisplayText(label),
+    agePrefix: toDisplayText(agePrefix),
     since,
     suffix: toDisplayText(suffix),
   }

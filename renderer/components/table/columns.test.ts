@@ -15,7 +15,7 @@ const columns = [
   column('Restarts', 0, 'string'),
   column('Node', 1),
 ]
-const options = { isWide: false, hidden: [], isMerged: false }
+const options = { isWide: false, hidden: [], isMultiContext: false }
 const row = (name: string, cells: Row['cells']): Row => ({
   key: name,
   context: 'c',
@@ -44,7 +44,7 @@ describe('getDisplayColumns', () => {
       ...options,
       isWide: true,
       hidden: ['Ready'],
-      isMerged: true,
+      isMultiContext: true,
     })
     expect(displayColumns[0]?.type).toBe('context')
     expect(displayColumns.map(({ name }) => name)).toEqual([

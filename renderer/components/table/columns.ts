@@ -66,7 +66,7 @@ export interface ColumnOptions {
   readonly isWide: boolean
   readonly hidden: readonly string[]
   /** The list spans several contexts, and its first column is the context. */
-  readonly isMerged: boolean
+  readonly isMultiContext: boolean
 }
 
 /** Returns the columns that the user can hide. */
@@ -87,11 +87,12 @@ export function getDisplayColumns(
     if (column.priority > 0 && !options.isWide) return []
     if (name === 'Name') return [{ type: 'name', name, description }]
     if (options.hidden.includes(name)) return []
-    if (name === 'Context' && index === 0 && options.isMerged) return [{ type: 'context', name, description }]
+    if (name === 'Context' && index === 0 && options.isMultiContext)
+      return [{ type: 'context', name, description }]
     if (name === 'Namespace' && index < 2) return [{ type: 'namespace', name, description }]
     const isDate = column.type === 'date'
     const isNumber = isDate || column.type === 'integer' || column.type === 'number' || name === 'Restarts'
-    const maxChars = name === 'Message' ? maxTextChars : undefined
+    const maxChars = name === 'Message' ? wideMaxChars : undefined
     const isHealthColumn = name === healthColumn
     return [
       {
@@ -138,9 +139,9 @@ const iconWidth = 16
 const sortArrowWidth = 16
 /** The sparkline, the value and the gap between them. Must match VirtualTable.module.css. */
 const metricWidth = 110
-const plainMetricWidth = 96
+const noSparklineWidth = 96
 const defaultMaxChars = 46
-const maxTextChars = 90
+const wideMaxChars = 90
 
 /**
  * Returns pixel widths that fit the header and all rows seen so far. Widths only grow, so that columns do not
@@ -170,7 +171,7 @@ export function fitWidths(
 function getMinWidth(column: DisplayColumn, charCount: number): number {
   const limit =
     ('maxChars' in column ? column.maxChars : undefined) ??
-    (column.type === 'context' ? maxTextChars : defaultMaxChars)
+    (column.type === 'context' ? wideMaxChars : defaultMaxChars)
   const content = getContentWidth(column, Math.min(charCount, limit))
   return Math.ceil(Math.max(content, column.name.length * sansCharWidth + sortArrowWidth) + padding)
 }
@@ -180,7 +181,7 @@ function getContentWidth(column: DisplayColumn, charCount: number): number {
     case 'name':
       return charCount * monoCharWidth + (column.hasIcon ? iconWidth : 0)
     case 'metric':
-      return column.hideSparkline === true ? plainMetricWidth : metricWidth
+      return column.hideSparkline === true ? noSparklineWidth : metricWidth
     case 'namespace':
     case 'context':
       return charCount * sansCharWidth

@@ -1,6 +1,6 @@
 import { shortcutKey } from '#renderer/platform/keys/keyEvents.ts'
-import { commandOf } from '#renderer/platform/keys/keymap.ts'
-import { getTargetIndex } from '#renderer/platform/keys/rowKeys.ts'
+import { getKeyCommand } from '#renderer/platform/keys/keymap.ts'
+import { getUnclampedRow } from '#renderer/platform/keys/rowKeys.ts'
 import type { Row } from '#shared/ipc/index.ts'
 import { rowAt, type TableSnapshot } from './snapshot.ts'
 
@@ -48,8 +48,8 @@ export class TableCursor {
 
   /** Returns -1 if no row is active. */
   getActiveIndex(snapshot: TableSnapshot): number {
-    if (this.#index < 0 || snapshot.matching === 0) return -1
-    const clamped = Math.min(this.#index, snapshot.matching - 1)
+    if (this.#index < 0 || snapshot.matchCount === 0) return -1
+    const clamped = Math.min(this.#index, snapshot.matchCount - 1)
     if (this.#key === null || rowAt(snapshot, clamped)?.key === this.#key) return clamped
     const offset = snapshot.rows.findIndex(row => row?.key === this.#key)
     return offset < 0 ? clamped : snapshot.start + offset
@@ -67,14 +67,14 @@ export class TableCursor {
     pageSize: number,
   ): CursorResult {
     const isSelectAll = hasCtrlOrMeta(event) && shortcutKey(event) === 'a'
-    const command = commandOf(event)
+    const command = getKeyCommand(event)
     const row = this.getActiveRow(snapshot)
-    if (isSelectAll) this.#selected = keysBetween(snapshot, 0, snapshot.matching - 1)
+    if (isSelectAll) this.#selected = keysBetween(snapshot, 0, snapshot.matchCount - 1)
     else if (command === ' ' && row !== undefined) this.#toggle(row.key)
     else if (command === 'Enter' && row !== undefined) return { type: 'opened', row }
     else if (command === 'Escape' && this.#selected.size > 0) this.#selected = noKeys
     else {
-      const target = getTargetIndex(command, this.getActiveIndex(snapshot), pageSize, snapshot.matching)
+      const target = getUnclampedRow(command, this.getActiveIndex(snapshot), pageSize, snapshot.matchCount)
       if (target === null) return unhandled
       return this.#moveTo(target, event.shiftKey && command === event.key, snapshot)
     }
@@ -97,7 +97,7 @@ export class TableCursor {
 
   /** Activates the first row if none is active, so that focus is visible. */
   focus(snapshot: TableSnapshot): CursorResult {
-    if (this.getActiveIndex(snapshot) >= 0 || snapshot.matching === 0) return unhandled
+    if (this.getActiveIndex(snapshot) >= 0 || snapshot.matchCount === 0) return unhandled
     this.#index = 0
     this.#key = rowAt(snapshot, 0)?.key ?? null
     this.#anchor = 0
@@ -116,8 +116,8 @@ export class TableCursor {
 
   #moveTo(index: number, isExtending: boolean, snapshot: TableSnapshot): CursorResult {
     // Report the key as handled so that it does not scroll the page.
-    if (snapshot.matching === 0) return handled
-    const next = Math.min(snapshot.matching - 1, Math.max(0, index))
+    if (snapshot.matchCount === 0) return handled
+    const next = Math.min(snapshot.matchCount - 1, Math.max(0, index))
     if (isExtending) this.#selected = keysBetween(snapshot, this.#anchor, next)
     else this.#anchor = next
     this.#index = next

@@ -33,12 +33,12 @@ describe('layOutColumns', () => {
       { Namespace: 90, Name: 300, Ready: 60 },
       [90, 300, 60],
     ],
-  ])('%s', (_rule, availableWidth, userWidths, widths) => {
+  ])('%s', (_title, availableWidth, userWidths, widths) => {
     expect(computeWidths(availableWidth, userWidths)).toEqual(widths)
   })
 
   it('shrinks text columns proportionally, but not numbers or statuses', () => {
-    const events: readonly DisplayColumn[] = [
+    const eventColumns: readonly DisplayColumn[] = [
       { type: 'cell', name: 'Last Seen', description: '', index: 0, isNumber: true },
       { type: 'cell', name: 'Status', description: '', index: 1, isNumber: false },
       { type: 'cell', name: 'Object', description: '', index: 2, isNumber: false },
@@ -50,7 +50,7 @@ describe('layOutColumns', () => {
       ['Object', 230],
       ['Message', 630],
     ])
-    const { positions } = layOutColumns(events, widths, new Map(), 960)
+    const { positions } = layOutColumns(eventColumns, widths, new Map(), 960)
     expect(positions.map(({ width }) => width)).toEqual([200, 200, 180, 380])
   })
 
@@ -99,6 +99,6 @@ it.each([
   ['aligns a row above the viewport with the header', 10, 520, 260],
   ['aligns a row below the viewport with the bottom edge', 50, 520, 52 * rowHeight - viewportHeight],
   ['does not scroll for a visible row', 30, 520, 520],
-])('%s', (_rule, index, top, expected) => {
+])('%s', (_title, index, top, expected) => {
   expect(getScrollTopForRow(index, top, viewportHeight, rowHeight)).toBe(expected)
 })

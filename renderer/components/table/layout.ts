@@ -17,11 +17,11 @@ export interface ColumnLayout {
 export const minColumnWidth = 48
 
 /** The name column grows by this fraction of its width before other columns grow. */
-const nameGrowth = 0.5
+const nameGrowthRatio = 0.5
 
 /** Text and name columns do not shrink below this many pixels. */
 const minTextWidth = 130
-const minNameRatio = 0.75
+const minNameWidthRatio = 0.75
 
 /**
  * Lays out columns side by side. Spare space goes to the name column first, then to all columns
@@ -44,7 +44,7 @@ export function layOutColumns(
   let spareWidth = availableWidth - sum(baseWidths)
   const nameIndex = columns.findIndex(column => column.type === 'name' && !userWidths.has(column.name))
   if (nameIndex >= 0 && spareWidth > 0) {
-    const extra = Math.min(spareWidth, (baseWidths[nameIndex] ?? 0) * nameGrowth)
+    const extra = Math.min(spareWidth, (baseWidths[nameIndex] ?? 0) * nameGrowthRatio)
     widths[nameIndex] = (baseWidths[nameIndex] ?? 0) + extra
     spareWidth -= extra
   }
@@ -72,7 +72,7 @@ function shrinkToFit(
 ): readonly number[] {
   const overflow = sum(widths) - availableWidth
   if (overflow <= 0) return widths
-  const nameRatio = columns.some(({ name }) => name === 'Message') ? 0.5 : minNameRatio
+  const nameRatio = columns.some(({ name }) => name === 'Message') ? 0.5 : minNameWidthRatio
   const slack = columns.map((column, index) =>
     userWidths.has(column.name)
       ? 0

@@ -5,10 +5,10 @@ import { emptySnapshot, type TableSnapshot } from './snapshot.ts'
 
 function createFakeClock() {
   let now = 0
-  let dateOffset = 0
+  let clockOffsetMs = 0
   let pending: { at: number; run: () => void } | null = null
   const clock: Clock = {
-    now: () => now + dateOffset,
+    now: () => now + clockOffsetMs,
     elapsed: () => now,
     after: (milliseconds, run) => {
       pending = { at: now + milliseconds, run }
@@ -23,21 +23,28 @@ function createFakeClock() {
       next.run()
     }
   }
-  const shiftDate = (offsetMs: number): void => {
-    dateOffset += offsetMs
+  const shiftSystemClock = (offsetMs: number): void => {
+    clockOffsetMs += offsetMs
   }
-  return { clock, advance, shiftDate }
+  return { clock, advance, shiftDate: shiftSystemClock }
 }
 
 function setup() {
   const emitted: TableSnapshot[] = []
-  const { clock, advance, shiftDate } = createFakeClock()
+  const { clock, advance, shiftDate: shiftSystemClock } = createFakeClock()
   const feed = new RowFeed(emptySnapshot, clock, snapshot => emitted.push(snapshot))
   let renderCount = 0
   feed.subscribe(() => renderCount++)
-  const setRowCount = (matching: number): void =>
-    feed.set({ ...emptySnapshot, isLoaded: true, matching, total: 9 })
-  return { emitted, feed, setRowCount, advance, shiftDate, getRenderCount: () => renderCount }
+  const setRowCount = (matchCount: number): void =>
+    feed.set({ ...emptySnapshot, isLoaded: true, matchCount, total: 9 })
+  return {
+    emitted,
+    feed,
+    setRowCount,
+    advance,
+    shiftDate: shiftSystemClock,
+    getRenderCount: () => renderCount,
+  }
 }
 
 it('notifies subscribers of every change but throttles onChange', () => {
@@ -51,15 +58,15 @@ it('notifies subscribers of every change but throttles onChange', () => {
 })
 
 it('keeps the same rate after the system clock is set back', () => {
-  const { emitted, setRowCount, advance, shiftDate } = setup()
+  const { emitted, setRowCount, advance, shiftDate: shiftSystemClock } = setup()
   setRowCount(1)
-  shiftDate(-3_600_000)
-  const before = emitted.length
+  shiftSystemClock(-3_600_000)
+  const countBefore = emitted.length
   for (let count = 2; count < 12; count++) {
     setRowCount(count)
     advance(250)
   }
-  expect(emitted.length - before).toBe(10)
+  expect(emitted.length - countBefore).toBe(10)
 })
 
 it('emits the final count after the throttle interval', () => {
@@ -68,7 +75,7 @@ it('emits the final count after the throttle interval', () => {
   setRowCount(2)
   setRowCount(3)
   advance(250)
-  expect(emitted.at(-1)?.matching).toBe(3)
+  expect(emitted.at(-1)?.matchCount).toBe(3)
 })
 
 it('emits immediately when the table becomes empty or non-empty, or its columns or error change', () => {
@@ -78,7 +85,7 @@ it('emits immediately when the table becomes empty or non-empty, or its columns 
   setRowCount(5)
   feed.set({ ...feed.current, columns: [] })
   feed.set({ ...feed.current, error: { kind: 'invalid', message: 'invalid selector' } })
-  expect(emitted.map(({ matching, error }) => [matching, error === null])).toEqual([
+  expect(emitted.map(({ matchCount, error }) => [matchCount, error === null])).toEqual([
     [1, true],
     [0, true],
     [5, true],

@@ -58,7 +58,7 @@ function isSignificantChange(previous: TableSnapshot, next: TableSnapshot): bool
     previous.columns !== next.columns ||
     previous.isLoaded !== next.isLoaded ||
     previous.error !== next.error ||
-    (previous.matching === 0) !== (next.matching === 0) ||
+    (previous.matchCount === 0) !== (next.matchCount === 0) ||
     previous.sources.length !== next.sources.length ||
     previous.sources.some((source, index) => source.status.phase !== next.sources[index]?.status.phase)
   )

@@ -9,8 +9,8 @@ export interface LocalRow {
   readonly namespace: string
   readonly name: string
   readonly cells: readonly Cell[]
-  /** Keyed by column name. `order` is the sort value. */
-  readonly metrics: Readonly<Record<string, { readonly cell: CellMetric; readonly order: number | null }>>
+  /** Keyed by column name. */
+  readonly metrics: Readonly<Record<string, { readonly cell: CellMetric; readonly sortValue: number | null }>>
 }
 
 const collator = new Intl.Collator('en', { numeric: true })
@@ -25,7 +25,7 @@ export function sortRows(
   const isDate = columns[columnIndex]?.type === 'date'
   const getSortValue = (row: LocalRow): Cell => {
     if (column === 'Name') return row.name
-    if (columnIndex < 0) return row.metrics[column]?.order ?? null
+    if (columnIndex < 0) return row.metrics[column]?.sortValue ?? null
     const cell = row.cells[columnIndex] ?? null
     return isDate && typeof cell === 'number' ? -cell : cell
   }
@@ -52,7 +52,7 @@ export function filterRows(rows: readonly LocalRow[], filter: string): readonly 
   if (terms.length === 0) return rows
   return rows.filter(({ namespace, name, cells }) => {
     const text = [namespace, name, ...cells.filter(cell => typeof cell === 'string')].join('\n').toLowerCase()
-    return terms.every(word => text.includes(word))
+    return terms.every(term => text.includes(term))
   })
 }
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { SourcePhase, SourceStatus } from '#shared/ipc/index.ts'
-import { formatProgress, getLiveness, getNotices } from './phase.ts'
+import { formatProgress, getNotices, getWatchStatus } from './phase.ts'
 
 const error = { kind: 'denied', message: 'User "dev" may not list pods in the cluster.' } as const
 const source = (status: SourcePhase, namespace = '', context = 'c'): SourceStatus => ({
@@ -19,19 +19,19 @@ describe('getSyncStatus', () => {
     [[{ phase: 'live' }, { phase: 'denied', error, readableNamespaces: [] }], 'partial'],
     [[{ phase: 'denied', error, readableNamespaces: [] }], 'absent'],
   ] as const)('summarizes %j as %s', (phases, state) => {
-    expect(getLiveness(phases.map(phase => source(phase))).state).toBe(state)
+    expect(getWatchStatus(phases.map(phase => source(phase))).state).toBe(state)
   })
 
   it('uses the time of the oldest stale source', () => {
     const stale = (since: number) => source({ phase: 'stale', since, reason: error, retryAt: null })
-    expect(getLiveness([stale(9), stale(3), stale(7)])).toMatchObject({ since: 3 })
+    expect(getWatchStatus([stale(9), stale(3), stale(7)])).toMatchObject({ since: 3 })
   })
 
   it('reports the age of the oldest rows retained from unavailable sources', () => {
     const needsLogin = (since?: number) =>
       source({ phase: 'loginNeeded', error, ...(since === undefined ? {} : { since }) })
-    expect(getLiveness([needsLogin(9), needsLogin(4)])).toEqual({ state: 'absent', since: 4 })
-    expect(getLiveness([needsLogin()])).toEqual({ state: 'absent' })
+    expect(getWatchStatus([needsLogin(9), needsLogin(4)])).toEqual({ state: 'absent', since: 4 })
+    expect(getWatchStatus([needsLogin()])).toEqual({ state: 'absent' })
     expect(getNotices([needsLogin(4)], 'pods')[0]?.detail).toBe(
       `${error.message} These rows may be out of date.`,
     )
@@ -40,8 +40,8 @@ describe('getSyncStatus', () => {
 
   it('sums progress, with a null total if any source has an unknown total', () => {
     const loading = (received: number, total: number | null) => source({ phase: 'loading', received, total })
-    expect(getLiveness([loading(5, 10), loading(1, 2)])).toMatchObject({ received: 6, total: 12 })
-    expect(getLiveness([loading(5, 10), loading(1, null)])).toMatchObject({ received: 6, total: null })
+    expect(getWatchStatus([loading(5, 10), loading(1, 2)])).toMatchObject({ received: 6, total: 12 })
+    expect(getWatchStatus([loading(5, 10), loading(1, null)])).toMatchObject({ received: 6, total: null })
   })
 })
 

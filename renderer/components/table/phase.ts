@@ -8,7 +8,7 @@ interface Progress {
 }
 
 /** The freshness of a list, which is the worst status among the watches that supply its rows. */
-export type Liveness =
+export type SyncStatus =
   | { readonly state: 'live'; readonly fallback?: WatchFallback }
   | { readonly state: 'waiting' }
   | ({ readonly state: 'loading' } & Progress)
@@ -38,36 +38,41 @@ export interface Notice {
   readonly isInvalidRequest: boolean
 }
 
-export function getLiveness(sources: readonly SourceStatus[]): Liveness {
-  const phases = sources.map(source => source.status)
-  const stale = findOldest(phases.filter(phase => phase.phase === 'stale'))
+export function getWatchStatus(sources: readonly SourceStatus[]): SyncStatus {
+  const statuses = sources.map(source => source.status)
+  const stale = findOldest(statuses.filter(status => status.phase === 'stale'))
   if (stale !== undefined)
     return { state: 'stale', since: stale.since, reason: stale.reason, retryAt: stale.retryAt }
-  const relisting = phases.filter(phase => phase.phase === 'relisting')
-  const relist = findOldest(relisting)
-  if (relist !== undefined) return { state: 'relisting', since: relist.since, ...sumProgress(relisting) }
-  const loading = phases.filter(phase => phase.phase === 'loading')
+  const relisting = statuses.filter(status => status.phase === 'relisting')
+  const oldestRelist = findOldest(relisting)
+  if (oldestRelist !== undefined)
+    return { state: 'relisting', since: oldestRelist.since, ...sumProgress(relisting) }
+  const loading = statuses.filter(status => status.phase === 'loading')
   if (loading.length > 0) return { state: 'loading', ...sumProgress(loading) }
-  if (phases.some(phase => phase.phase === 'waiting')) return { state: 'waiting' }
+  if (statuses.some(status => status.phase === 'waiting')) return { state: 'waiting' }
   const fallback = (['polling', 'unconfirmed'] as const).find(candidate =>
-    phases.some(phase => phase.phase === 'live' && phase.fallback === candidate),
+    statuses.some(status => status.phase === 'live' && status.fallback === candidate),
   )
-  if (phases.every(phase => phase.phase === 'live')) return { state: 'live', ...(fallback && { fallback }) }
-  if (phases.some(phase => phase.phase === 'live')) return { state: 'partial', ...(fallback && { fallback }) }
+  if (statuses.every(status => status.phase === 'live'))
+    return { state: 'live', ...(fallback && { fallback }) }
+  if (statuses.some(status => status.phase === 'live'))
+    return { state: 'partial', ...(fallback && { fallback }) }
   const oldestData = findOldest(
-    phases.flatMap(phase => ('since' in phase && phase.since !== undefined ? [{ since: phase.since }] : [])),
+    statuses.flatMap(status =>
+      'since' in status && status.since !== undefined ? [{ since: status.since }] : [],
+    ),
   )
   return { state: 'absent', ...oldestData }
 }
 
-function findOldest<T extends { readonly since: number }>(phases: readonly T[]): T | undefined {
-  return phases.reduce<T | undefined>((a, b) => (a === undefined || b.since < a.since ? b : a), undefined)
+function findOldest<T extends { readonly since: number }>(items: readonly T[]): T | undefined {
+  return items.reduce<T | undefined>((a, b) => (a === undefined || b.since < a.since ? b : a), undefined)
 }
 
-function sumProgress(phases: readonly Progress[]): Progress {
-  const received = phases.reduce((sum, phase) => sum + phase.received, 0)
-  const total = phases.reduce<number | null>(
-    (sum, phase) => (sum === null || phase.total === null ? null : sum + phase.total),
+function sumProgress(items: readonly Progress[]): Progress {
+  const received = items.reduce((sum, item) => sum + item.received, 0)
+  const total = items.reduce<number | null>(
+    (sum, item) => (sum === null || item.total === null ? null : sum + item.total),
     0,
   )
   return { received, total }

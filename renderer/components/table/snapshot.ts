@@ -7,7 +7,7 @@ export interface TableSnapshot {
   readonly start: number
   /** Rows from index `start`. Undefined if the main process has not sent the row yet. */
   readonly rows: readonly (Row | undefined)[]
-  readonly matching: number
+  readonly matchCount: number
   readonly total: number
   readonly sources: readonly SourceStatus[]
   readonly changesPerSecond: number
@@ -30,7 +30,7 @@ export const emptySnapshot: TableSnapshot = {
   columns: [],
   start: 0,
   rows: [],
-  matching: 0,
+  matchCount: 0,
   total: 0,
   sources: [],
   changesPerSecond: 0,
@@ -63,7 +63,7 @@ export class FrameMerger {
       columns: areSameColumns(frame.columns, previous.columns) ? previous.columns : frame.columns,
       start: frame.start,
       rows,
-      matching: frame.matchCount,
+      matchCount: frame.matchCount,
       total: frame.total,
       sources: frame.sources,
       changesPerSecond: frame.changesPerSecond,

@@ -1,6 +1,6 @@
 import { useCallback, useEffect, useRef, useState } from 'react'
 import { engine, type OpenedStream } from '#renderer/platform/bridge/index.ts'
-import { useIsViewActive, useStable } from '#renderer/platform/live/index.ts'
+import { useIsViewActive, useStableValue } from '#renderer/platform/live/index.ts'
 import { systemClock } from '#shared/async/index.ts'
 import type { Contract, ParamsOf, UpdateOf } from '#shared/ipc/index.ts'
 import { RowFeed } from './liveRows.ts'
@@ -24,27 +24,27 @@ const initialWindow: RowWindow = { start: 0, count: 120 }
 export function useTable(params: ViewParams): Table {
   const { filter, sort, ...sourceParams } = params
   const key = JSON.stringify(sourceParams)
-  const source = useStable(key, sourceParams)
+  const stableParams = useStableValue(key, sourceParams)
   const [state, setState] = useState<{ readonly key: string; readonly snapshot: TableSnapshot }>({
     key,
     snapshot: emptySnapshot,
   })
   const streamRef = useRef<OpenedStream<UpdateOf<Contract['tables.view']>> | null>(null)
-  const latest = useRef({ filter, sort, window: initialWindow })
+  const latestParams = useRef({ filter, sort, window: initialWindow })
   const isActive = useIsViewActive()
   useEffect(() => {
     const merger = new FrameMerger()
-    const feed = new RowFeed(emptySnapshot, systemClock, snapshot => setState({ key, snapshot }))
-    latest.current = { ...latest.current, window: initialWindow }
+    const rowFeed = new RowFeed(emptySnapshot, systemClock, snapshot => setState({ key, snapshot }))
+    latestParams.current = { ...latestParams.current, window: initialWindow }
     const stream = engine.openStream(
       'tables.view',
-      { ...source, ...latest.current },
+      { ...stableParams, ...latestParams.current },
       {
         value: (frame, isOutdated) => {
           if (isOutdated) merger.cacheRows(frame)
-          else feed.set(merger.merge(frame, feed.current))
+          else rowFeed.set(merger.merge(frame, rowFeed.current))
         },
-        end: error => feed.set({ ...feed.current, error: error ?? null }),
+        end: error => rowFeed.set({ ...rowFeed.current, error: error ?? null }),
         reopened: () => merger.clear(),
       },
     )
@@ -52,21 +52,26 @@ export function useTable(params: ViewParams): Table {
     return () => {
       streamRef.current = null
       stream.close()
-      feed.close()
+      rowFeed.close()
     }
-  }, [key, source])
+  }, [key, stableParams])
   useEffect(() => streamRef.current?.setBackground(!isActive))
   const { column, descending } = sort
   useEffect(() => {
-    const next = { column, descending }
-    const last = latest.current
-    if (last.filter === filter && last.sort.column === column && last.sort.descending === descending) return
-    latest.current = { ...last, filter, sort: next }
-    streamRef.current?.update({ filter, sort: next })
+    const nextSort = { column, descending }
+    const previous = latestParams.current
+    if (
+      previous.filter === filter &&
+      previous.sort.column === column &&
+      previous.sort.descending === descending
+    )
+      return
+    latestParams.current = { ...previous, filter, sort: nextSort }
+    streamRef.current?.update({ filter, sort: nextSort })
   }, [filter, column, descending])
   const setWindow = useCallback((window: RowWindow) => {
-    if (latest.current.window === window) return
-    latest.current = { ...latest.current, window }
+    if (latestParams.current.window === window) return
+    latestParams.current = { ...latestParams.current, window }
     streamRef.current?.update({ window })
   }, [])
   return { snapshot: state.key === key ? state.snapshot : emptySnapshot, setWindow }

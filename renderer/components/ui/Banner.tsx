@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import styles from './Banner.module.css'
 import { StatusIcon } from './StatusIcon.tsx'
 import type { Tone } from './tone.ts'
-import { visibleNode } from './visibleNode.ts'
+import { escapeHiddenInNode } from './visibleNode.ts'
 
 export interface BannerProps {
   readonly tone: Tone
@@ -15,7 +15,7 @@ export function Banner({ tone, children, actions }: BannerProps) {
   return (
     <div className={styles.banner} data-tone={tone} role="status">
       <StatusIcon tone={tone} />
-      <div className={styles.text}>{visibleNode(children)}</div>
+      <div className={styles.text}>{escapeHiddenInNode(children)}</div>
       {actions ? <div className="wrapping-row">{actions}</div> : null}
     </div>
   )

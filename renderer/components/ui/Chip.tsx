@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import styles from './Chip.module.css'
 import { StatusIcon } from './StatusIcon.tsx'
 import type { Tone } from './tone.ts'
-import { visibleNode } from './visibleNode.ts'
+import { escapeHiddenInNode } from './visibleNode.ts'
 
 export interface ChipProps {
   /** Omit for a neutral chip. */
@@ -17,7 +17,7 @@ export function Chip({ tone, children, title }: ChipProps) {
   return (
     <span className={styles.chip} data-tone={tone} title={title}>
       {tone !== undefined && <StatusIcon tone={tone} />}
-      <span className="clipped">{visibleNode(children)}</span>
+      <span className="clipped">{escapeHiddenInNode(children)}</span>
     </span>
   )
 }

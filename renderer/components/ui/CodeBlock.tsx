@@ -1,12 +1,12 @@
 import styles from './CodeBlock.module.css'
-import { visibleNode } from './visibleNode.ts'
+import { escapeHiddenInNode } from './visibleNode.ts'
 
 /** Preformatted text that can be scrolled with the keyboard. */
 export function CodeBlock({ label, children }: { readonly label: string; readonly children: string }) {
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be focusable
     <section className={styles.block} aria-label={label} tabIndex={0}>
-      <pre>{visibleNode(children)}</pre>
+      <pre>{escapeHiddenInNode(children)}</pre>
     </section>
   )
 }

@@ -24,9 +24,9 @@ interface DataTableProps<Row> extends ComponentProps<'table'> {
 
 /** A table that renders all of its rows. Use `LocalTable` for long or sortable lists. */
 export function DataTable<Row>(props: DataTableProps<Row>) {
-  const { caption, columns, rows, getKey, getTooltip, isHeaderHidden, children, ...table } = props
+  const { caption, columns, rows, getKey, getTooltip, isHeaderHidden, children, ...tableProps } = props
   return (
-    <table {...table}>
+    <table {...tableProps}>
       {caption !== undefined && <caption className="visually-hidden">{caption}</caption>}
       <thead className={isHeaderHidden ? 'visually-hidden' : undefined}>
         <tr>

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import styles from './DefinitionList.module.css'
-import { visibleNode } from './visibleNode.ts'
+import { escapeHiddenInNode } from './visibleNode.ts'
 
 export interface Definition {
   readonly term: string
@@ -13,8 +13,8 @@ export function DefinitionList({ items }: { readonly items: readonly Definition[
     <dl className={styles.list}>
       {items.map(({ term, description }) => (
         <div key={term} className={styles.item}>
-          <dt className="secondary-text break-anywhere">{visibleNode(term)}</dt>
-          <dd className="break-anywhere primary-text">{visibleNode(description)}</dd>
+          <dt className="secondary-text break-anywhere">{escapeHiddenInNode(term)}</dt>
+          <dd className="break-anywhere primary-text">{escapeHiddenInNode(description)}</dd>
         </div>
       ))}
     </dl>
@@ -22,7 +22,7 @@ export function DefinitionList({ items }: { readonly items: readonly Definition[
 }
 
 /** Builds definitions from a map of terms. Terms with a falsy description are left out. */
-export function definitions(descriptions: Readonly<Record<string, ReactNode>>): Definition[] {
+export function buildDefinitions(descriptions: Readonly<Record<string, ReactNode>>): Definition[] {
   return Object.entries(descriptions).flatMap(([term, description]) =>
     description ? { term, description } : [],
   )

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import styles from './EmptyState.module.css'
 import { StatusIcon } from './StatusIcon.tsx'
 import type { Tone } from './tone.ts'
-import { visibleNode } from './visibleNode.ts'
+import { escapeHiddenInNode } from './visibleNode.ts'
 
 export interface EmptyStateProps {
   readonly title: string
@@ -21,13 +21,13 @@ export function EmptyState({ title, detail, causes, actions, tone }: EmptyStateP
       <div className={styles.state} role="status">
         <h2 className={styles.title}>
           {tone !== undefined && <StatusIcon tone={tone} />}
-          {visibleNode(title)}
+          {escapeHiddenInNode(title)}
         </h2>
-        {detail !== undefined && <div className={styles.detail}>{visibleNode(detail)}</div>}
+        {detail !== undefined && <div className={styles.detail}>{escapeHiddenInNode(detail)}</div>}
         {causes !== undefined && causes.length > 0 && (
           <ul className={styles.causes}>
             {causes.map(cause => (
-              <li key={cause}>{visibleNode(cause)}</li>
+              <li key={cause}>{escapeHiddenInNode(cause)}</li>
             ))}
           </ul>
         )}

@@ -36,9 +36,9 @@ export function FilterField({ label, value, onChange, hasShortcut = true, ...res
       value={value}
       onChange={onChange}
       onEscape={onEscape}
-      isFilter={hasShortcut}
-      before={<Icon name="search" />}
-      after={value !== '' ? clearButton : hasShortcut ? <KeyHint keys="/" /> : undefined}
+      hasFocusShortcut={hasShortcut}
+      prefix={<Icon name="search" />}
+      suffix={value !== '' ? clearButton : hasShortcut ? <KeyHint keys="/" /> : undefined}
     />
   )
 }

@@ -14,13 +14,13 @@ export const KeyOverridesContext = createContext<ReadonlyMap<string, string>>(ne
 export interface KeyHintProps {
   readonly keys: string
   /** Ignores the user's key bindings. */
-  readonly isLiteral?: boolean
+  readonly ignoreOverrides?: boolean
 }
 
 /** Renders a shortcut as a keycap. Hidden from screen readers, which use the control's own shortcut. */
-export function KeyHint({ keys, isLiteral = false }: KeyHintProps) {
+export function KeyHint({ keys, ignoreOverrides = false }: KeyHintProps) {
   const override = use(KeyOverridesContext).get(keys)
-  const text = isLiteral ? keys : (override ?? keys)
+  const text = ignoreOverrides ? keys : (override ?? keys)
   if (text === '') return null
   return (
     <span className={styles.key} aria-hidden="true">

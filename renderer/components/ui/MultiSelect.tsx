@@ -6,7 +6,7 @@ import styles from './Overlay.module.css'
 import { getPortalProps } from './portalProps.ts'
 import type { Option } from './Select.tsx'
 import { TextField } from './TextField.tsx'
-import { Tick } from './Tick.tsx'
+import { OptionCheckbox } from './Tick.tsx'
 
 export interface MultiSelectProps {
   readonly label: string
@@ -14,7 +14,7 @@ export interface MultiSelectProps {
   readonly selected: readonly string[]
   readonly onChange: (ids: readonly string[]) => void
   /** Shows only the label on the button, without the selection. */
-  readonly isTextHidden?: boolean
+  readonly isSelectionHidden?: boolean
   /** Text of the button when nothing is selected, e.g. `all`. */
   readonly placeholder: string
   /** Shown below the list, such as why it may be incomplete. */
@@ -30,7 +30,7 @@ export function MultiSelect(props: MultiSelectProps) {
     <DialogTrigger>
       <Button label={`${label}: ${selected.length === 0 ? placeholder : selected.join(', ')}`}>
         {label}
-        {!props.isTextHidden && <span className={styles.value}>{formatSelection(props)}</span>}
+        {!props.isSelectionHidden && <span className={styles.value}>{formatSelection(props)}</span>}
         <Icon name="chevronDown" />
       </Button>
       <Popover {...getPortalProps()} className={styles.popover ?? ''} offset={4} placement="bottom start">
@@ -51,8 +51,8 @@ function OptionList({
   allowsCustomValue = false,
 }: MultiSelectProps) {
   const [text, setText] = useState('')
-  const list = useRef<HTMLDivElement>(null)
-  const field = useRef<HTMLInputElement>(null)
+  const listRef = useRef<HTMLDivElement>(null)
+  const inputRef = useRef<HTMLInputElement>(null)
   const customIds = selected.filter(id => !options.some(option => option.id === id))
   const allOptions = [...options, ...customIds.map(id => ({ id, label: id }))]
   const query = text.trim().toLowerCase()
@@ -68,19 +68,19 @@ function OptionList({
     <>
       <div className="search-bar">
         <TextField
-          ref={field}
+          ref={inputRef}
           label={`Search ${label.toLowerCase()}`}
           isLabelHidden
           placeholder="Search…"
           value={text}
           onChange={setText}
           onSubmit={submit}
-          onArrowDown={() => focusFirstOption(list.current)}
+          onArrowDown={() => focusFirstOption(listRef.current)}
           autoFocus
         />
       </div>
       <ListBox
-        ref={list}
+        ref={listRef}
         aria-label={label}
         className={styles.list ?? ''}
         selectionMode="multiple"
@@ -94,7 +94,7 @@ function OptionList({
       >
         {option => (
           <ListBoxItem id={option.id} textValue={option.label} className={styles.item ?? ''}>
-            <Tick />
+            <OptionCheckbox />
             <span className="truncated grow">{option.label}</span>
           </ListBoxItem>
         )}
@@ -106,7 +106,7 @@ function OptionList({
           onPress={() => {
             onChange([])
             // Move focus, because this button is about to be disabled.
-            field.current?.focus()
+            inputRef.current?.focus()
           }}
         >
           Clear selection

@@ -1,7 +1,7 @@
 import { type ReactNode, useId } from 'react'
 import styles from './Panel.module.css'
 import type { Tone } from './tone.ts'
-import { visibleNode } from './visibleNode.ts'
+import { escapeHiddenInNode } from './visibleNode.ts'
 
 export interface PanelProps {
   readonly title?: ReactNode
@@ -41,7 +41,7 @@ export function Section({ title, aside, actions, children }: SectionProps) {
     <section className="stack gap-2" aria-labelledby={id}>
       <div className="row shrinkable">
         <h2 id={id} className="section-title">
-          {visibleNode(title)}
+          {escapeHiddenInNode(title)}
         </h2>
         {aside !== undefined && <span className="faint-text">{aside}</span>}
         <span className="spacer" />

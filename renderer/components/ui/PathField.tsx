@@ -1,5 +1,5 @@
 import { type KeyboardEvent, type ReactNode, useEffect, useId, useRef, useState } from 'react'
-import { visibleText } from '#shared/kube/index.ts'
+import { escapeHidden } from '#shared/kube/index.ts'
 import { commonPrefix } from './commonPrefix.ts'
 import styles from './PathField.module.css'
 
@@ -24,7 +24,7 @@ export interface PathFieldProps {
 export function PathField(props: PathFieldProps) {
   const { label, value, completions, error, hint, isCompact = false, onChange, onSubmit } = props
   const id = useId()
-  const field = useRef<HTMLInputElement>(null)
+  const inputRef = useRef<HTMLInputElement>(null)
   const [isOpen, setIsOpen] = useState(false)
   const [activeIndex, setActiveIndex] = useState(-1)
   // Completions may be stale, so filter them against the current value.
@@ -33,7 +33,7 @@ export function PathField(props: PathFieldProps) {
     onChange(entry)
     setActiveIndex(-1)
     setIsOpen(/[/\\]$/.test(entry))
-    field.current?.focus()
+    inputRef.current?.focus()
   }
   const onKeyDown = (event: KeyboardEvent) => {
     const selected = suggestions[activeIndex]
@@ -61,7 +61,7 @@ export function PathField(props: PathFieldProps) {
         {label}
       </label>
       <input
-        ref={field}
+        ref={inputRef}
         id={id}
         className={styles.input}
         role="combobox"
@@ -105,7 +105,7 @@ export function PathField(props: PathFieldProps) {
               onClick={() => accept(entry)}
               onKeyDown={onKeyDown}
             >
-              {visibleText(entry)}
+              {escapeHidden(entry)}
             </div>
           ))}
         </div>

@@ -6,7 +6,7 @@ import { TextField } from './TextField.tsx'
 
 export type SaveOutcome = { readonly path: string } | { readonly failure: string }
 
-export interface SaveInFolderProps {
+export interface SaveToFolderDialogProps {
   readonly title: string
   /** The initial value, usually the last folder used. */
   readonly folder: string
@@ -18,14 +18,14 @@ export interface SaveInFolderProps {
 }
 
 /** A dialog that saves a new file on the machine that runs Gatehouse, then shows its path. */
-export function SaveInFolder({
+export function SaveToFolderDialog({
   title,
   folder: initialFolder,
   save,
   pickFolder,
   onCopy,
   onClose,
-}: SaveInFolderProps) {
+}: SaveToFolderDialogProps) {
   const [folder, setFolder] = useState(initialFolder)
   const [outcome, setOutcome] = useState<SaveOutcome | null>(null)
   const isSaved = outcome !== null && 'path' in outcome

@@ -73,9 +73,9 @@ export function SplitPane({
       )}
       {hasBoth && isExpandable && (
         <div className={styles.bar}>
-          {(['list', 'details'] as const).map(part => (
-            <button key={part} type="button" onClick={() => setExpandedPane(expanded === part ? null : part)}>
-              {expanded === part ? 'Show both' : `Expand ${part}`}
+          {(['list', 'details'] as const).map(pane => (
+            <button key={pane} type="button" onClick={() => setExpandedPane(expanded === pane ? null : pane)}>
+              {expanded === pane ? 'Show both' : `Expand ${pane}`}
             </button>
           ))}
         </div>

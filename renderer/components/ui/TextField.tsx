@@ -20,17 +20,17 @@ export interface TextFieldProps {
   /** Hides the typed text. */
   readonly isSecret?: boolean
   readonly autoFocus?: boolean
-  readonly before?: ReactNode
-  readonly after?: ReactNode
+  readonly prefix?: ReactNode
+  readonly suffix?: ReactNode
   /** Marks the field that `/` focuses. */
-  readonly isFilter?: boolean
+  readonly hasFocusShortcut?: boolean
   readonly ref?: Ref<HTMLInputElement>
 }
 
 /** A single-line input with a label, description and error message. */
 export function TextField(props: TextFieldProps) {
   const id = useId()
-  const { label, value, error, description, before, after } = props
+  const { label, value, error, description, prefix, suffix } = props
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.key === 'Enter' && props.onSubmit !== undefined) {
       // If onSubmit focuses a button, the same key press must not activate it.
@@ -53,7 +53,7 @@ export function TextField(props: TextFieldProps) {
         {label}
       </label>
       <div className={`${styles.box} ${error ? styles.invalid : ''}`}>
-        {before}
+        {prefix}
         <input
           ref={props.ref}
           id={id}
@@ -67,12 +67,12 @@ export function TextField(props: TextFieldProps) {
           spellCheck={false}
           aria-invalid={error ? true : undefined}
           aria-describedby={describedBy === '' ? undefined : describedBy}
-          data-filter={props.isFilter ? '' : undefined}
+          data-filter={props.hasFocusShortcut ? '' : undefined}
           onChange={event => props.onChange(event.target.value)}
           onKeyDown={onKeyDown}
           onBlur={() => props.onBlur?.()}
         />
-        {after}
+        {suffix}
       </div>
       {error && (
         <p id={`${id}e`} className="error-text" role="alert">

@@ -2,7 +2,7 @@ import { Icon } from './Icon.tsx'
 import styles from './Tick.module.css'
 
 /** The checkbox of a multi-select option. CSS checks it when the parent option is selected. */
-export function Tick() {
+export function OptionCheckbox() {
   return (
     <span className={styles.tick}>
       <Icon name="check" />

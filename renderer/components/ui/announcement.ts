@@ -3,24 +3,24 @@ import { errorBody } from '#shared/errors/index.ts'
 
 interface Announcement {
   readonly text: string
-  readonly count: number
+  readonly id: number
 }
 
-const announcement = create<Announcement>()(() => ({ text: '', count: 0 }))
+const useAnnouncementStore = create<Announcement>()(() => ({ text: '', id: 0 }))
 
 const displayMs = 4000
 
 /** Briefly shows a message in the status bar and announces it to screen readers. */
 export function announce(text: string): void {
-  const count = announcement.getState().count + 1
-  announcement.setState({ text, count })
+  const id = useAnnouncementStore.getState().id + 1
+  useAnnouncementStore.setState({ text, id })
   setTimeout(() => {
-    if (announcement.getState().count === count) announcement.setState({ text: '' })
+    if (useAnnouncementStore.getState().id === id) useAnnouncementStore.setState({ text: '' })
   }, displayMs)
 }
 
 export function useAnnouncement(): string {
-  return announcement(state => state.text)
+  return useAnnouncementStore(state => state.text)
 }
 
 export function announceError(error: unknown): void {

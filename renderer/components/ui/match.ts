@@ -31,14 +31,14 @@ export function scoreMatch(item: Searchable, text: string): number {
 /** Tracks all candidate positions at once, because backtracking is exponential on hostile names. */
 function isAbbreviation(query: string, title: string): boolean {
   const wordStarts = new Set([...title.matchAll(/^.|\p{Lu}/gu)].map(({ index }) => index))
-  const lower = title.toLowerCase()
+  const lowerTitle = title.toLowerCase()
   let matchEnds: ReadonlySet<number> = new Set([-1])
   for (const character of query) {
     const next = new Set<number>()
-    const first = Math.min(...matchEnds)
-    for (let position = 0; position < lower.length; position++) {
-      const canContinue = matchEnds.has(position - 1) || (wordStarts.has(position) && position > first)
-      if (canContinue && lower[position] === character) next.add(position)
+    const earliestEnd = Math.min(...matchEnds)
+    for (let position = 0; position < lowerTitle.length; position++) {
+      const canContinue = matchEnds.has(position - 1) || (wordStarts.has(position) && position > earliestEnd)
+      if (canContinue && lowerTitle[position] === character) next.add(position)
     }
     matchEnds = next
   }

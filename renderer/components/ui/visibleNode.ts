@@ -1,9 +1,9 @@
 import { Children, type ReactNode } from 'react'
-import { visibleText } from '#shared/kube/index.ts'
+import { escapeHidden } from '#shared/kube/index.ts'
 
 /** Makes invisible characters visible in string children. Element children are unchanged. */
-export function visibleNode(node: ReactNode): ReactNode {
-  if (typeof node === 'string') return visibleText(node)
+export function escapeHiddenInNode(node: ReactNode): ReactNode {
+  if (typeof node === 'string') return escapeHidden(node)
   if (!Array.isArray(node)) return node
-  return Children.map(node, child => (typeof child === 'string' ? visibleText(child) : child))
+  return Children.map(node, child => (typeof child === 'string' ? escapeHidden(child) : child))
 }

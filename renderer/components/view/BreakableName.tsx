@@ -1,9 +1,9 @@
 import { Fragment } from 'react'
-import { visibleText } from '#shared/kube/index.ts'
+import { escapeHidden } from '#shared/kube/index.ts'
 
 /** Lets a long name wrap after any of `-./:_`, and at camelCase boundaries. */
 export function BreakableName({ name }: { readonly name: string }) {
-  const parts = splitName(visibleText(name))
+  const parts = splitName(escapeHidden(name))
   return parts.map((part, index) => (
     // biome-ignore lint/suspicious/noArrayIndexKey: name segments have no stable ID
     <Fragment key={index}>

@@ -1,5 +1,5 @@
 import { addressOf } from '#renderer/routing/index.ts'
-import { type ContextId, type ObjectRef, visibleText } from '#shared/kube/index.ts'
+import { type ContextId, escapeHidden, type ObjectRef } from '#shared/kube/index.ts'
 import styles from './ObjectLink.module.css'
 
 export interface ObjectLinkProps {
@@ -14,7 +14,7 @@ export function ObjectLink({ context, target, children }: ObjectLinkProps) {
   const text = target.namespace === '' ? target.name : `${target.namespace}/${target.name}`
   return (
     <a className={styles.link} href={addressOf.object(context, target)}>
-      {visibleText(children ?? text)}
+      {escapeHidden(children ?? text)}
     </a>
   )
 }

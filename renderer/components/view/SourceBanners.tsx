@@ -3,7 +3,7 @@ import { Age, Banner, EmptyState } from '#renderer/components/ui/index.ts'
 import { useIsDisconnected } from '#renderer/platform/live/index.ts'
 import { formatNameList } from '#shared/admission/model/format.ts'
 import { type AppErrorBody, isNotInSnapshot } from '#shared/errors/index.ts'
-import type { ContextId, SourceNote } from '#shared/kube/index.ts'
+import type { ContextId, SourceLoadState } from '#shared/kube/index.ts'
 
 /** Banners for a lost connection and for kinds that are forbidden, failed to load or are not served. */
 export function SourceBanners({
@@ -12,14 +12,14 @@ export function SourceBanners({
   error,
 }: {
   readonly context: ContextId
-  readonly sources: readonly SourceNote[]
+  readonly sources: readonly SourceLoadState[]
   readonly error: AppErrorBody | null
 }) {
   const isDisconnected = useIsDisconnected(context)
   const stale = sources.filter(source => source.state === 'stale')
-  const since = Math.min(...stale.map(source => source.since ?? Number.POSITIVE_INFINITY))
+  const staleSince = Math.min(...stale.map(source => source.since ?? Number.POSITIVE_INFINITY))
   const unreadable = sources.filter(source => source.state === 'unreadable')
-  const denied = unreadable.filter(source => source.error?.kind === 'denied')
+  const forbidden = unreadable.filter(source => source.error?.kind === 'denied')
   const notInSnapshot = unreadable.filter(source => isNotInSnapshot(source.error))
   const failed = unreadable.filter(
     source => source.error?.kind !== 'denied' && !notInSnapshot.includes(source),
@@ -31,18 +31,18 @@ export function SourceBanners({
       {stale.length > 0 && !isDisconnected && (
         <Banner tone="warning">
           Connection lost. Reconnecting…{' '}
-          {Number.isFinite(since) && (
+          {Number.isFinite(staleSince) && (
             <>
               {' '}
-              Last updated <Age since={since} /> ago.{' '}
+              Last updated <Age since={staleSince} /> ago.{' '}
             </>
           )}
         </Banner>
       )}
-      {denied.length > 0 && (
+      {forbidden.length > 0 && (
         <Banner tone="unknown">
-          No permission to list {formatKinds(denied)} objects at the cluster scope. Related results are shown
-          as unknown.
+          No permission to list {formatKinds(forbidden)} objects at the cluster scope. Related results are
+          shown as unknown.
         </Banner>
       )}
       {notInSnapshot.length > 0 && (
@@ -65,13 +65,13 @@ export function SourceBanners({
   )
 }
 
-function formatKinds(sources: readonly SourceNote[]): string {
+function formatKinds(sources: readonly SourceLoadState[]): string {
   const kinds = sources.map(source => source.kind)
   return formatNameList(kinds, 6)
 }
 
 export interface SourceEmptyStateProps {
-  readonly sources: readonly SourceNote[]
+  readonly sources: readonly SourceLoadState[]
   /** The plural name of the items, e.g. `policies`. */
   readonly plural: string
   /** The text shown if the list is known to be empty. */

@@ -8,7 +8,7 @@ import type { ValidationMode } from './validation.ts'
 import type { SchemaLoader } from './validator.ts'
 import styles from './YamlEditor.module.css'
 
-export type ManifestEditorHandle = Pick<ManifestView, 'merge' | 'goTo' | 'focus'>
+export type ManifestEditorHandle = Pick<ManifestView, 'applyExternalEdits' | 'goTo' | 'focus'>
 
 export interface ManifestEditorProps {
   readonly label: string
@@ -38,38 +38,38 @@ const noProblems: readonly EditorProblem[] = []
 export function ManifestEditor(props: ManifestEditorProps) {
   const { text, problems = noProblems, isReadOnly = false, validationMode = 'whole', cel = null, ref } = props
   const containerRef = useRef<HTMLDivElement>(null)
-  const view = useRef<ManifestView | null>(null)
-  const latest = useRef(props)
-  latest.current = props
+  const viewRef = useRef<ManifestView | null>(null)
+  const propsRef = useRef(props)
+  propsRef.current = props
   const [allProblems, setAllProblems] = useState<readonly EditorProblem[]>(noProblems)
   const settings = useSettings()?.editor ?? defaultSettings.editor
   useEffect(() => {
     if (containerRef.current === null) return
-    const instance = createView(containerRef.current, latest, setAllProblems)
-    view.current = instance
+    const instance = createView(containerRef.current, propsRef, setAllProblems)
+    viewRef.current = instance
     return () => {
-      view.current = null
+      viewRef.current = null
       instance.destroy()
     }
   }, [])
   // Must be synchronous, or stale text would overwrite a keystroke typed in between.
-  useLayoutEffect(() => view.current?.setText(text), [text])
-  useEffect(() => view.current?.applySettings(settings), [settings])
-  useEffect(() => view.current?.setReadOnly(isReadOnly), [isReadOnly])
-  useEffect(() => view.current?.setValidationMode(validationMode), [validationMode])
-  useEffect(() => view.current?.setCel(cel), [cel])
-  useEffect(() => view.current?.setProblems(problems), [problems])
-  useImperativeHandle(ref, () => createHandle(view), [])
+  useLayoutEffect(() => viewRef.current?.setText(text), [text])
+  useEffect(() => viewRef.current?.applySettings(settings), [settings])
+  useEffect(() => viewRef.current?.setReadOnly(isReadOnly), [isReadOnly])
+  useEffect(() => viewRef.current?.setValidationMode(validationMode), [validationMode])
+  useEffect(() => viewRef.current?.setCel(cel), [cel])
+  useEffect(() => viewRef.current?.setExternalProblems(problems), [problems])
+  useImperativeHandle(ref, () => createHandle(viewRef), [])
   const applyFix = ({ fix }: EditorProblem): void => {
-    if (fix !== undefined) view.current?.applyEdits(fix.edits)
-    view.current?.focus()
+    if (fix !== undefined) viewRef.current?.applyEdits(fix.edits)
+    viewRef.current?.focus()
   }
   return (
     <div className="fill-column">
       <div ref={containerRef} className={styles.editor} />
       <ProblemList
         problems={allProblems}
-        onGoTo={({ line, column }) => view.current?.goTo(line, column)}
+        onGoTo={({ line, column }) => viewRef.current?.goTo(line, column)}
         {...(isReadOnly ? {} : { onFix: applyFix })}
       />
     </div>
@@ -78,30 +78,30 @@ export function ManifestEditor(props: ManifestEditorProps) {
 
 function createView(
   container: HTMLElement,
-  latest: { readonly current: ManifestEditorProps },
+  propsRef: { readonly current: ManifestEditorProps },
   setAllProblems: (problems: readonly EditorProblem[]) => void,
 ): ManifestView {
-  const { label, text, placeholder = '', isReadOnly = false, autoFocus = false } = latest.current
+  const { label, text, placeholder = '', isReadOnly = false, autoFocus = false } = propsRef.current
   const instance = new ManifestView(container, {
     label,
     text,
     placeholder,
     isReadOnly,
-    onChange: next => latest.current.onChange(next),
-    loadSchema: async (apiVersion, kind) => (await latest.current.loadSchema?.(apiVersion, kind)) ?? null,
+    onChange: next => propsRef.current.onChange(next),
+    loadSchema: async (apiVersion, kind) => (await propsRef.current.loadSchema?.(apiVersion, kind)) ?? null,
     onProblems: problems => {
       setAllProblems(problems)
-      latest.current.onProblems?.(problems)
+      propsRef.current.onProblems?.(problems)
     },
   })
   if (autoFocus) instance.focus()
   return instance
 }
 
-function createHandle(view: { readonly current: ManifestView | null }): ManifestEditorHandle {
+function createHandle(viewRef: { readonly current: ManifestView | null }): ManifestEditorHandle {
   return {
-    merge: edits => view.current?.merge(edits),
-    goTo: (line, column) => view.current?.goTo(line, column),
-    focus: () => view.current?.focus(),
+    applyExternalEdits: edits => viewRef.current?.applyExternalEdits(edits),
+    goTo: (line, column) => viewRef.current?.goTo(line, column),
+    focus: () => viewRef.current?.focus(),
   }
 }

@@ -19,29 +19,35 @@ export interface YamlEditorProps {
 export function YamlEditor(props: YamlEditorProps) {
   const { text, problem = null } = props
   const containerRef = useRef<HTMLDivElement>(null)
-  const editor = useRef<YamlTextEditor | null>(null)
-  const latest = useRef(props)
-  latest.current = props
+  const editorRef = useRef<YamlTextEditor | null>(null)
+  const latestProps = useRef(props)
+  latestProps.current = props
   const settings = useSettings()?.editor ?? defaultSettings.editor
   useEffect(() => {
     if (containerRef.current === null) return
-    const { label, text: initialText, placeholder, isReadOnly = false, autoFocus = false } = latest.current
+    const {
+      label,
+      text: initialText,
+      placeholder,
+      isReadOnly = false,
+      autoFocus = false,
+    } = latestProps.current
     const instance = new YamlTextEditor(containerRef.current, {
       label,
       text: initialText,
       placeholder,
       isReadOnly,
-      onChange: next => latest.current.onChange(next),
+      onChange: next => latestProps.current.onChange(next),
     })
-    editor.current = instance
+    editorRef.current = instance
     if (autoFocus) instance.focus()
     return () => {
-      editor.current = null
+      editorRef.current = null
       instance.destroy()
     }
   }, [])
-  useEffect(() => editor.current?.setText(text), [text])
-  useEffect(() => editor.current?.applySettings(settings), [settings])
-  useEffect(() => editor.current?.setProblem(problem), [problem])
+  useEffect(() => editorRef.current?.setText(text), [text])
+  useEffect(() => editorRef.current?.applySettings(settings), [settings])
+  useEffect(() => editorRef.current?.setProblem(problem), [problem])
   return <div ref={containerRef} className={styles.editor} />
 }

@@ -4,12 +4,12 @@ import type { EditorSettings } from '#shared/ipc/index.ts'
 import { viewportDecorations } from './viewportDecorations.ts'
 
 /** Returns the extensions for line wrapping, font size and indent guides. */
-export function createAppearance({ wraps, fontSize, indentGuides }: EditorSettings): Extension {
+export function createAppearance({ wraps: wrapLines, fontSize, indentGuides }: EditorSettings): Extension {
   return [
     // Use rem so that the size scales with the browser's zoom and font size.
     EditorView.theme({ '&.cm-editor': { fontSize: `${fontSize / 16}rem` } }),
-    wraps ? EditorView.lineWrapping : [],
-    indentGuides ? [guides, guideTheme] : [],
+    wrapLines ? EditorView.lineWrapping : [],
+    indentGuides ? [guidePlugin, guideTheme] : [],
   ]
 }
 
@@ -22,7 +22,7 @@ export function getIndentLevel(text: string): number {
 }
 
 // The CSP forbids inline styles, so each depth has its own class.
-const marks = Array.from({ length: maxGuideLevels + 1 }, (_, levels) =>
+const guideDecorations = Array.from({ length: maxGuideLevels + 1 }, (_, levels) =>
   Decoration.line({ class: `guides guides${levels}` }),
 )
 
@@ -33,19 +33,20 @@ const guideTheme = EditorView.theme({
     backgroundOrigin: 'content-box',
   },
   ...Object.fromEntries(
-    marks.map((_, levels) => [`.guides${levels}`, { backgroundSize: `${levels * 2}ch 100%` }]),
+    guideDecorations.map((_, levels) => [`.guides${levels}`, { backgroundSize: `${levels * 2}ch 100%` }]),
   ),
 })
 
-const guides = viewportDecorations(buildGuides)
+const guidePlugin = viewportDecorations(buildGuides)
 
 function buildGuides(view: EditorView): DecorationSet {
   const builder = new RangeSetBuilder<Decoration>()
   for (const { from, to } of view.visibleRanges) {
     for (let position = from; position <= to; ) {
       const line = view.state.doc.lineAt(position)
-      const mark = marks[getIndentLevel(line.text)]
-      if (mark !== undefined && getIndentLevel(line.text) > 0) builder.add(line.from, line.from, mark)
+      const decoration = guideDecorations[getIndentLevel(line.text)]
+      if (decoration !== undefined && getIndentLevel(line.text) > 0)
+        builder.add(line.from, line.from, decoration)
       position = line.to + 1
     }
   }

@@ -4,7 +4,7 @@ import { EditorState, type Extension } from '@codemirror/state'
 import { EditorView, highlightSpecialChars } from '@codemirror/view'
 import { tags } from '@lezer/highlight'
 import { pageNonce } from '#renderer/components/ui/index.ts'
-import { hiddenCharacters, hiddenMark } from '#shared/kube/index.ts'
+import { hiddenCharPlaceholder, invisibleCharPattern } from '#shared/kube/index.ts'
 import { theme } from './theme.ts'
 
 /** Matches the search panel's labels to the app's wording and capitalization. */
@@ -19,12 +19,12 @@ const searchPhrases = EditorState.phrases.of({
 })
 
 /** Renders invisible characters with the app's standard markers. Copying preserves the originals. */
-const hiddenMarks = highlightSpecialChars({
-  addSpecialChars: hiddenCharacters,
+const invisibleCharMarkers = highlightSpecialChars({
+  addSpecialChars: invisibleCharPattern,
   render: codePoint => {
     const mark = document.createElement('span')
     mark.className = 'hiddenMark'
-    mark.textContent = hiddenMark(codePoint)
+    mark.textContent = hiddenCharPlaceholder(codePoint)
     return mark
   },
 })
@@ -40,7 +40,7 @@ const highlighting = HighlightStyle.define([
 /** Extensions shared by all YAML editors and viewers. */
 export const baseYamlExtensions: Extension = [
   EditorView.cspNonce.of(pageNonce()),
-  hiddenMarks,
+  invisibleCharMarkers,
   searchPhrases,
   yaml(),
   syntaxHighlighting(highlighting),

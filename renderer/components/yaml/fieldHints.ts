@@ -3,7 +3,7 @@ import type { Extension, Text } from '@codemirror/state'
 import { EditorView, hoverTooltip, type Tooltip } from '@codemirror/view'
 import { completeCel, findExpressionAtCursor } from '#renderer/components/cel/completionSource.ts'
 import { findDocumentExpressions, maxParsedLength } from '#renderer/components/cel/locations.ts'
-import type { CelEditorContext, CelScope, KindName } from '#renderer/components/cel/targets.ts'
+import type { CelEditorContext, CelScope, KindRef } from '#renderer/components/cel/targets.ts'
 import { completionStyles } from './appearance.ts'
 import { getFieldHint, getSuggestions, type SchemaLookup } from './suggest.ts'
 
@@ -28,7 +28,7 @@ export function createFieldHints(getSchema: SchemaLookup, getCelHints: () => Cel
   ]
 }
 
-function toLines(text: Text) {
+function toLineReader(text: Text) {
   return { count: text.lines, line: (lineNumber: number) => text.line(lineNumber).text }
 }
 
@@ -40,10 +40,10 @@ function completeExpression(
 ): CompletionResult | null {
   if (scopes.length === 0 || context.state.doc.length > maxParsedLength) return null
   const text = context.state.doc.toString()
-  const lookUpSchema = (name: KindName | null = null) => name && getSchema(name.apiVersion, name.kind)
-  for (const { document, prefix, kinds, paramKind, variables } of scopes) {
-    const expression = findExpressionAtCursor(context, findDocumentExpressions(text, document))
-    if (expression?.field.startsWith(prefix))
+  const lookUpSchema = (name: KindRef | null = null) => name && getSchema(name.apiVersion, name.kind)
+  for (const { documentIndex, pathPrefix, kinds, paramKind, variables } of scopes) {
+    const expression = findExpressionAtCursor(context, findDocumentExpressions(text, documentIndex))
+    if (expression?.field.startsWith(pathPrefix))
       return completeCel(context, expression, {
         functions,
         variables,
@@ -59,7 +59,7 @@ function completeField(
   getSchema: SchemaLookup,
 ): CompletionResult | null {
   const line = state.doc.lineAt(pos)
-  const suggestions = getSuggestions(toLines(state.doc), line.number, pos - line.from, getSchema)
+  const suggestions = getSuggestions(toLineReader(state.doc), line.number, pos - line.from, getSchema)
   if (suggestions === null || (!explicit && line.from + suggestions.from === pos)) return null
   return {
     from: line.from + suggestions.from,
@@ -85,7 +85,7 @@ function completeField(
 
 function createHoverTooltip(text: Text, position: number, getSchema: SchemaLookup): Tooltip | null {
   const line = text.lineAt(position)
-  const hint = getFieldHint(toLines(text), line.number, position - line.from, getSchema)
+  const hint = getFieldHint(toLineReader(text), line.number, position - line.from, getSchema)
   if (hint === null) return null
   return {
     pos: line.from + hint.from,

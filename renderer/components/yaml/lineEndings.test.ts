@@ -5,9 +5,9 @@ import { normalizeLineEndings, restoreLineEndings, toNormalizedOffset } from './
 it.each(['a\nb\n', 'a\r\nb\r\n', 'a\r\nb\nc\r\n', 'a\nb\r\nc\n', '\r\n\r\n\n', 'a\rb\n', '', 'a'])(
   'round-trips %j',
   original => {
-    const { text, lineEnding, exceptions } = normalizeLineEndings(original)
+    const { text, lineEnding, exceptionOffsets: mixedEndings } = normalizeLineEndings(original)
     expect(text).not.toContain('\r\n')
-    expect(restoreLineEndings(Text.of(text.split('\n')), lineEnding, new Set(exceptions))).toBe(original)
+    expect(restoreLineEndings(Text.of(text.split('\n')), lineEnding, new Set(mixedEndings))).toBe(original)
   },
 )
 

@@ -5,13 +5,13 @@ export interface NormalizedText {
   readonly text: string
   readonly lineEnding: '\n' | '\r\n'
   /** Offsets in `text` of the line endings that differ from `lineEnding`. */
-  readonly exceptions: readonly number[]
+  readonly exceptionOffsets: readonly number[]
 }
 
 /** Uses the most common line ending as the default. */
 export function normalizeLineEndings(original: string): NormalizedText {
   const parts = original.split('\r\n')
-  if (parts.length === 1) return { text: original, lineEnding: '\n', exceptions: [] }
+  if (parts.length === 1) return { text: original, lineEnding: '\n', exceptionOffsets: [] }
   const text = parts.join('\n')
   const crlfOffsets: number[] = []
   let position = -1
@@ -24,21 +24,21 @@ export function normalizeLineEndings(original: string): NormalizedText {
   for (let end = text.indexOf('\n'); end >= 0; end = text.indexOf('\n', end + 1))
     if (!crlfSet.has(end)) lfOffsets.push(end)
   return crlfOffsets.length >= lfOffsets.length
-    ? { text, lineEnding: '\r\n', exceptions: lfOffsets }
-    : { text, lineEnding: '\n', exceptions: crlfOffsets }
+    ? { text, lineEnding: '\r\n', exceptionOffsets: lfOffsets }
+    : { text, lineEnding: '\n', exceptionOffsets: crlfOffsets }
 }
 
 export function restoreLineEndings(
   document: Text,
   lineEnding: '\n' | '\r\n',
-  exceptions: ReadonlySet<number>,
+  exceptionOffsets: ReadonlySet<number>,
 ): string {
-  if (exceptions.size === 0) return document.sliceString(0, document.length, lineEnding)
-  const other = lineEnding === '\n' ? '\r\n' : '\n'
+  if (exceptionOffsets.size === 0) return document.sliceString(0, document.length, lineEnding)
+  const otherEnding = lineEnding === '\n' ? '\r\n' : '\n'
   const pieces: string[] = []
   let position = -1
   for (const line of document.iterLines()) {
-    if (pieces.length > 0) pieces.push(exceptions.has(position) ? other : lineEnding)
+    if (pieces.length > 0) pieces.push(exceptionOffsets.has(position) ? otherEnding : lineEnding)
     pieces.push(line)
     position += line.length + 1
   }
@@ -47,12 +47,12 @@ export function restoreLineEndings(
 
 /** Maps an offset in the original text to the normalized text. */
 export function toNormalizedOffset(original: string, offset: number): number {
-  let count = 0
+  let crlfCount = 0
   for (
     let position = original.indexOf('\r\n');
     position >= 0 && position < offset;
     position = original.indexOf('\r\n', position + 2)
   )
-    count++
-  return offset - count
+    crlfCount++
+  return offset - crlfCount
 }

@@ -58,23 +58,23 @@ const lineEndingExtensions = [
 export class ManifestView extends TextEditor {
   readonly #validator: ManifestValidator
 
-  readonly #editable = new Compartment()
+  readonly #readOnlyCompartment = new Compartment()
   readonly #options: ManifestViewOptions
   #lineEnding: '\n' | '\r\n'
   #validationProblems: readonly EditorProblem[] = []
   #externalProblems: readonly EditorProblem[] = []
-  #scopes: readonly CelScope[] = []
-  #functions: CelEditorContext['functions'] = []
+  #celScopes: readonly CelScope[] = []
+  #celFunctions: CelEditorContext['functions'] = []
   #timer: number | undefined
 
   constructor(parent: HTMLElement, options: ManifestViewOptions) {
-    const { text, lineEnding, exceptions } = normalizeLineEndings(options.text)
+    const { text, lineEnding, exceptionOffsets } = normalizeLineEndings(options.text)
     super(parent, text, [baseYamlExtensions, lineEndingExtensions], options.onChange)
     this.#options = options
     this.#validator = new ManifestValidator(options.loadSchema, result => this.#onValidated(result))
     this.#lineEnding = lineEnding
     this.view.dispatch({
-      effects: [StateEffect.appendConfig.of(this.#createExtensions()), setMixedEndings.of(exceptions)],
+      effects: [StateEffect.appendConfig.of(this.#createExtensions()), setMixedEndings.of(exceptionOffsets)],
     })
     this.#validator.validate(options.text)
   }
@@ -82,15 +82,15 @@ export class ManifestView extends TextEditor {
   #createExtensions(): Extension {
     const { label, placeholder: hint, isReadOnly } = this.#options
     return [
-      this.#editable.of(EditorState.readOnly.of(isReadOnly)),
+      this.#readOnlyCompartment.of(EditorState.readOnly.of(isReadOnly)),
 
       EditorView.contentAttributes.of({ 'aria-label': label, 'aria-multiline': 'true', tabindex: '0' }),
       problemMarks,
       editingExtensions,
       placeholder(hint),
       createFieldHints(this.#validator.getSchema, () => ({
-        scopes: this.#scopes,
-        functions: this.#functions,
+        scopes: this.#celScopes,
+        functions: this.#celFunctions,
       })),
       EditorView.updateListener.of(update => {
         if (update.docChanged) this.#scheduleValidation()
@@ -119,10 +119,10 @@ export class ManifestView extends TextEditor {
 
   override setText(rawText: string): void {
     if (rawText === this.text) return
-    const { text, lineEnding, exceptions } = normalizeLineEndings(rawText)
+    const { text, lineEnding, exceptionOffsets } = normalizeLineEndings(rawText)
     this.#lineEnding = lineEnding
     const change = computeReplacement(this.view.state.sliceDoc(), text)
-    this.dispatchSilently({ changes: change ?? [], effects: setMixedEndings.of(exceptions) })
+    this.dispatchSilently({ changes: change ?? [], effects: setMixedEndings.of(exceptionOffsets) })
   }
 
   /** Applies edits as one undo step and preserves the cursor. Offsets refer to `text`. */
@@ -131,7 +131,7 @@ export class ManifestView extends TextEditor {
   }
 
   /** Like `applyEdits`, but for external changes: skips `onChange` and the undo history. */
-  merge(edits: readonly TextEdit[]): void {
+  applyExternalEdits(edits: readonly TextEdit[]): void {
     this.dispatchSilently({
       changes: this.#toChanges(edits),
       annotations: Transaction.addToHistory.of(false),
@@ -150,7 +150,9 @@ export class ManifestView extends TextEditor {
   }
 
   setReadOnly(isReadOnly: boolean): void {
-    this.view.dispatch({ effects: this.#editable.reconfigure(EditorState.readOnly.of(isReadOnly)) })
+    this.view.dispatch({
+      effects: this.#readOnlyCompartment.reconfigure(EditorState.readOnly.of(isReadOnly)),
+    })
   }
 
   setValidationMode(mode: ValidationMode): void {
@@ -158,12 +160,12 @@ export class ManifestView extends TextEditor {
   }
 
   setCel(celContext: CelEditorContext | null): void {
-    this.#functions = celContext?.functions ?? []
-    this.#validator.setCel(celContext)
+    this.#celFunctions = celContext?.functions ?? []
+    this.#validator.setCelContext(celContext)
   }
 
   /** Sets external problems, such as server errors, to show alongside validation results. */
-  setProblems(problems: readonly EditorProblem[]): void {
+  setExternalProblems(problems: readonly EditorProblem[]): void {
     this.#externalProblems = problems
     this.#renderProblems()
   }
@@ -192,7 +194,7 @@ export class ManifestView extends TextEditor {
   }
 
   #onValidated({ problems, scopes }: ValidationResult): void {
-    this.#scopes = scopes
+    this.#celScopes = scopes
 
     this.#validationProblems = problems.map(({ severity, message, line, column, from, to, fix }) => ({
       severity,

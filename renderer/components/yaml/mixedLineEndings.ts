@@ -8,7 +8,7 @@ class LineEndingMarker extends RangeValue {
   override mapMode = MapMode.TrackDel
 }
 
-const mark = new LineEndingMarker()
+const marker = new LineEndingMarker()
 
 export const setMixedEndings = StateEffect.define<readonly number[]>()
 
@@ -17,7 +17,7 @@ export const mixedEndingsField = StateField.define<RangeSet<LineEndingMarker>>({
   create: () => RangeSet.empty,
   update: (endings, { effects, changes, docChanged }) => {
     for (const effect of effects)
-      if (effect.is(setMixedEndings)) return RangeSet.of(effect.value.map(offset => mark.range(offset)))
+      if (effect.is(setMixedEndings)) return RangeSet.of(effect.value.map(offset => marker.range(offset)))
     return docChanged ? endings.map(changes) : endings
   },
 })

@@ -59,7 +59,7 @@ export function getLineContext(lines: Lines, lineNumber: number, column: number)
   }
   for (let i = lineNumber - 1; i >= 1 && (keyColumnLimit > 0 || dashColumnLimit > 0); i--) {
     const text = lines.line(i)
-    if (isSeparator(text)) break
+    if (isDocumentSeparator(text)) break
     const { dashes, column: start, key, value } = parseLine(text)
     if (key !== null && start < keyColumnLimit && opensBlock(value)) {
       path.unshift(key)
@@ -81,18 +81,18 @@ function opensBlock(value: string): boolean {
   return value === '' || /^[&!]\S*$/.test(value)
 }
 
-function isSeparator(text: string): boolean {
+function isDocumentSeparator(text: string): boolean {
   return /^(?:---|\.\.\.)(?:\s|$)/.test(text)
 }
 
 function findSiblings(lines: Lines, lineNumber: number, column: number): readonly string[] {
   const keys: string[] = []
   const current = parseLine(lines.line(lineNumber))
-  const isFirstOfItem = current.dashes.some(dash => dash < column)
+  const startsListItem = current.dashes.some(dash => dash < column)
   const scan = (step: -1 | 1): void => {
     for (let i = lineNumber + step; i >= 1 && i <= lines.count; i += step) {
       const text = lines.line(i)
-      if (isSeparator(text)) return
+      if (isDocumentSeparator(text)) return
       const { column: start, key, dashes } = parseLine(text)
       if (start < 0 && dashes.length === 0) continue
       const indent = dashes[0] ?? start
@@ -102,7 +102,7 @@ function findSiblings(lines: Lines, lineNumber: number, column: number): readonl
       if (isItemStart || (indent < column && start !== column)) return
     }
   }
-  if (!isFirstOfItem) scan(-1)
+  if (!startsListItem) scan(-1)
   scan(1)
   return keys
 }
@@ -115,9 +115,9 @@ function findKind(lines: Lines, lineNumber: number): { readonly apiVersion: stri
     if (match !== null) result[match[1] as 'apiVersion' | 'kind'] ||= match[2] ?? ''
     return result.apiVersion !== '' && result.kind !== ''
   }
-  for (let i = lineNumber; i >= 1 && !isSeparator(lines.line(i)); i--)
+  for (let i = lineNumber; i >= 1 && !isDocumentSeparator(lines.line(i)); i--)
     if (scanLine(lines.line(i))) return result
-  for (let i = lineNumber + 1; i <= lines.count && !isSeparator(lines.line(i)); i++)
+  for (let i = lineNumber + 1; i <= lines.count && !isDocumentSeparator(lines.line(i)); i++)
     if (scanLine(lines.line(i))) return result
   return result
 }

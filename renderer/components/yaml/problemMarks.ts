@@ -83,10 +83,10 @@ class Marker extends GutterMarker {
   }
 }
 
-function createProblemState(problems: readonly ProblemRange[], text: Text): ProblemState {
+function createProblemState(problems: readonly ProblemRange[], doc: Text): ProblemState {
   const severityByLine = new Map<number, ProblemSeverity>()
   const ranges = problems.flatMap(({ severity, from, to }) => {
-    const start = text.lineAt(from).from
+    const start = doc.lineAt(from).from
     const existing = severityByLine.get(start)
     if (existing === undefined || severityOrder.indexOf(severity) > severityOrder.indexOf(existing))
       severityByLine.set(start, severity)
@@ -102,11 +102,11 @@ function createProblemState(problems: readonly ProblemRange[], text: Text): Prob
 }
 
 /** Moves the cursor to the next or previous problem, wrapping around. */
-export function goToProblem(view: EditorView, step: 1 | -1): ProblemRange | null {
+export function goToProblem(view: EditorView, direction: 1 | -1): ProblemRange | null {
   const problems = getProblems(view.state)
   const { head } = view.state.selection.main
   const next =
-    step === 1
+    direction === 1
       ? (problems.find(problem => problem.from > head) ?? problems[0])
       : (problems.findLast(problem => problem.from < head) ?? problems.at(-1))
   if (next === undefined) return null
@@ -127,14 +127,14 @@ const tooltip = hoverTooltip(
 )
 
 function renderTooltip(problems: readonly ProblemRange[]): HTMLElement {
-  const note = document.createElement('div')
-  note.className = 'note'
+  const container = document.createElement('div')
+  container.className = 'note'
   for (const { message, severity } of problems) {
-    const line = note.appendChild(document.createElement('div'))
+    const line = container.appendChild(document.createElement('div'))
     line.className = `problemNote ${severityClasses[severity]}`
     line.textContent = message
   }
-  return note
+  return container
 }
 
 const problemTheme = EditorView.theme({

@@ -27,16 +27,16 @@ export function getSuggestions(
   column: number,
   getSchema: SchemaLookup,
 ): Suggestions | null {
-  const before = lines.line(lineNumber).slice(0, column)
-  if (/(?:^|\s)#/.test(before) || /[{[]/.test(before)) return null
-  const valueMatch = /^( *(?:- +)*)([^\s:#'"]+):\s+(["']?)([^\s"']*)$/.exec(before)
+  const textBeforeCursor = lines.line(lineNumber).slice(0, column)
+  if (/(?:^|\s)#/.test(textBeforeCursor) || /[{[]/.test(textBeforeCursor)) return null
+  const valueMatch = /^( *(?:- +)*)([^\s:#'"]+):\s+(["']?)([^\s"']*)$/.exec(textBeforeCursor)
   if (valueMatch !== null) {
     const [, prefix = '', key = '', quote = '', word = ''] = valueMatch
     const node = findSchemaNode(getLineContext(lines, lineNumber, prefix.length), getSchema, key)
     const options = node === null ? [] : suggestValues(node, quote !== '')
     return options.length === 0 ? null : { from: column - word.length, options }
   }
-  const keyMatch = /^( *(?:- +)*)([\w./-]*)$/.exec(before)
+  const keyMatch = /^( *(?:- +)*)([\w./-]*)$/.exec(textBeforeCursor)
   if (keyMatch === null) return null
   const [, prefix = '', word = ''] = keyMatch
   const context = getLineContext(lines, lineNumber, prefix.length)
@@ -78,7 +78,7 @@ function toFieldSuggestion(name: string, parent: FieldSchema, column: number): S
 const maxInfoLength = 600
 
 function suggestValues(node: FieldSchema, isQuoted: boolean): readonly Suggestion[] {
-  const choices = node.choices ?? (node.type === 'boolean' ? [true, false] : [])
+  const choices = node.enumValues ?? (node.type === 'boolean' ? [true, false] : [])
   return choices.map(choice => {
     const needsQuotes =
       typeof choice === 'string' && (choice === '' || !/^[A-Za-z][\w./-]*$/.test(choice)) && !isQuoted
@@ -98,7 +98,7 @@ function findSchemaNode(
   ...keys: string[]
 ): FieldSchema | null {
   const schema = getSchema(context.apiVersion, context.kind)
-  const path = [...context.path, ...keys].map(step => (step === '[]' ? 0 : step))
+  const path = [...context.path, ...keys].map(segment => (segment === '[]' ? 0 : segment))
   return schema === null ? null : schemaAt(schema, path)
 }
 
@@ -134,12 +134,12 @@ export function getFieldHint(
   const context = getLineContext(lines, lineNumber, parsed.column)
   const node = findSchemaNode(context, getSchema, parsed.key)
   if (node === null) return null
-  const choices = node.choices === null ? '' : `\nOne of: ${node.choices.map(String).join(', ')}`
+  const enumText = node.enumValues === null ? '' : `\nOne of: ${node.enumValues.map(String).join(', ')}`
   const defaultText = node.defaultValue === undefined ? '' : `\nDefault: ${JSON.stringify(node.defaultValue)}`
   return {
     title: [...context.path, parsed.key].join('.').replaceAll('.[]', '[]'),
     type: formatType(node),
-    text: `${node.description}${choices}${defaultText}`.trim(),
+    text: `${node.description}${enumText}${defaultText}`.trim(),
     from: parsed.column,
     to: parsed.column + parsed.key.length,
   }

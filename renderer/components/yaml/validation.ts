@@ -1,5 +1,5 @@
 import { findCelProblems } from '#renderer/components/cel/problems.ts'
-import type { CelEditorContext, CelScope, KindName } from '#renderer/components/cel/targets.ts'
+import type { CelEditorContext, CelScope, KindRef } from '#renderer/components/cel/targets.ts'
 import type { SchemaSet } from '#shared/diff/index.ts'
 import { parseManifest, parsePatch } from '#shared/manifest/parse.ts'
 import type { ManifestProblem } from '#shared/manifest/problems.ts'
@@ -27,9 +27,9 @@ export function validateManifest(
   const isPartial = mode === 'partial'
   const { documents, problems } = parseManifest(text)
   const allProblems = [...problems]
-  const kinds = new Map<string, KindName>()
+  const kinds = new Map<string, KindRef>()
   const scopes: CelScope[] = []
-  const getSchema = ({ apiVersion, kind }: KindName): SchemaSet | null | undefined => {
+  const getSchema = ({ apiVersion, kind }: KindRef): SchemaSet | null | undefined => {
     const key = schemaKey(apiVersion, kind)
     kinds.set(key, { apiVersion, kind })
     return schemas.get(key)

@@ -47,7 +47,7 @@ export class ManifestValidator {
   validate(text: string): void {
     this.#latestText = text
     if (this.#isBusy) this.#pendingText = text
-    else void this.#send(text)
+    else void this.#runValidation(text)
   }
 
   setValidationMode(mode: ValidationMode): void {
@@ -55,7 +55,7 @@ export class ManifestValidator {
     this.validate(this.#latestText)
   }
 
-  setCel(celContext: CelEditorContext | null): void {
+  setCelContext(celContext: CelEditorContext | null): void {
     void this.#rpc.setCel(celContext)
     this.validate(this.#latestText)
   }
@@ -65,13 +65,13 @@ export class ManifestValidator {
     this.#worker.terminate()
   }
 
-  async #send(text: string): Promise<void> {
+  async #runValidation(text: string): Promise<void> {
     this.#isBusy = true
     this.#pendingText = null
     const result = await this.#rpc.validate(text, this.#mode).finally(() => {
       this.#isBusy = false
     })
-    if (this.#pendingText !== null) void this.#send(this.#pendingText)
+    if (this.#pendingText !== null) void this.#runValidation(this.#pendingText)
     else this.#onResult(result)
     for (const { apiVersion, kind } of result.kinds) this.getSchema(apiVersion, kind)
   }

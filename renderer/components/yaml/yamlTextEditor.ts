@@ -49,7 +49,7 @@ const setProblem = StateEffect.define<LineProblem | null>()
 /** Highlights the problem's line until the problem is replaced or cleared. */
 const problemField = StateField.define<DecorationSet>({
   create: () => Decoration.none,
-  update: (marks, { effects, changes, state }) => {
+  update: (decorations, { effects, changes, state }) => {
     for (const effect of effects) {
       if (!effect.is(setProblem)) continue
       const { value } = effect
@@ -57,7 +57,7 @@ const problemField = StateField.define<DecorationSet>({
       const line = Decoration.line({ class: 'problemLine', attributes: { title: value.message } })
       return Decoration.set([line.range(state.doc.line(value.line).from)])
     }
-    return marks.map(changes)
+    return decorations.map(changes)
   },
   provide: field => EditorView.decorations.from(field),
 })

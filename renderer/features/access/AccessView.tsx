@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { Banner, EmptyState, Tabs } from '#renderer/components/ui/index.ts'
-import { Pending } from '#renderer/components/view/Pending.tsx'
+import { LoadingOrError } from '#renderer/components/view/Pending.tsx'
 import type { ContextProps } from '#renderer/components/view/props.ts'
 import { SourceBanners } from '#renderer/components/view/SourceBanners.tsx'
 import viewStyles from '#renderer/components/view/View.module.css'
@@ -8,7 +8,7 @@ import { useStream } from '#renderer/platform/live/index.ts'
 import { type AccessParams, addressOf, navigate } from '#renderer/routing/index.ts'
 import type { AccessQuery, AccessResult } from '#shared/ipc/index.ts'
 import styles from './Access.module.css'
-import { Check } from './Check.tsx'
+import { RequestCheck } from './Check.tsx'
 import { FlowControl } from './FlowControl.tsx'
 import { Permissions } from './Permissions.tsx'
 import { QueryBar } from './QueryBar.tsx'
@@ -49,15 +49,17 @@ export function AccessView({ context, place: params }: AccessViewProps): ReactNo
   const { value, error } = useStream('access.view', { context, query }, { updateWith: 'query' })
   const isCurrent =
     value !== null &&
-    Object.entries(query).every(([key, field]) => value.query[key as keyof AccessQuery] === field)
+    Object.entries(query).every(([key, expected]) => value.query[key as keyof AccessQuery] === expected)
   const onChange = (changes: Partial<AccessParams>): void =>
     navigate(addressOf.access(context, { ...params, ...changes }), { replace: changes.tab === undefined })
   const sources = value?.sources ?? []
-  const malformed = query.type === 'flow' ? [] : (value?.malformed ?? [])
-  const isIncomplete = error !== null || malformed.length > 0 || sources.some(({ state }) => state !== 'live')
+  const malformedMessages = query.type === 'flow' ? [] : (value?.malformed ?? [])
+  const isIncomplete =
+    error !== null || malformedMessages.length > 0 || sources.some(({ state }) => state !== 'live')
   const result = isCurrent ? value.result : null
   // The user's own permissions come from the API server, so unreadable roles do not matter.
-  const isFromReview = typeof result === 'object' && result?.type === 'permissions' && result.isFromReview
+  const isFromRulesReview =
+    typeof result === 'object' && result?.type === 'permissions' && result.isFromRulesReview
   return (
     <div className={viewStyles.view} aria-busy={result === null}>
       <Tabs
@@ -71,13 +73,13 @@ export function AccessView({ context, place: params }: AccessViewProps): ReactNo
             <QueryBar {...{ context, params, query, onChange }} subjects={value?.subjects ?? noSubjects} />
           )}
           {value !== null && (
-            <SourceBanners context={context} sources={isFromReview ? [] : sources} error={error} />
+            <SourceBanners context={context} sources={isFromRulesReview ? [] : sources} error={error} />
           )}
-          {malformed.length > 0 && (
-            <Banner tone="unknown">Results are incomplete. {malformed.slice(0, 3).join(' ')}</Banner>
+          {malformedMessages.length > 0 && (
+            <Banner tone="unknown">Results are incomplete. {malformedMessages.slice(0, 3).join(' ')}</Banner>
           )}
           {result === null ? (
-            <Pending subject="permissions" loadingTitle="Loading…" error={error} />
+            <LoadingOrError noun="permissions" loadingTitle="Loading…" error={error} />
           ) : typeof result === 'string' ? (
             <EmptyState title={result} />
           ) : (
@@ -100,7 +102,7 @@ function TabContent({
     case 'permissions':
       return <Permissions {...props} result={result} query={query} />
     case 'check':
-      return <Check {...props} result={result} />
+      return <RequestCheck {...props} result={result} />
     case 'risks':
       return <Risks {...props} result={result} />
     case 'flow':

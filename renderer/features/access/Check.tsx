@@ -11,13 +11,13 @@ import {
 } from '#renderer/components/ui/index.ts'
 import { useContextEntry } from '#renderer/platform/live/index.ts'
 import type { AccessCheckResult } from '#shared/ipc/index.ts'
-import type { NearGrant } from '#shared/rbac/permissions.ts'
-import { requestText } from '#shared/rbac/subjects.ts'
+import type { NearMissGrant } from '#shared/rbac/permissions.ts'
+import { formatAccessRequest } from '#shared/rbac/subjects.ts'
 import styles from './Access.module.css'
 import { formatRuleTargets, formatRuleVerbs, GrantLinks } from './grants.tsx'
 import type { TabProps } from './tab.ts'
 
-const differenceLabels: Readonly<Record<NearGrant['differs'], string>> = {
+const differenceLabels: Readonly<Record<NearMissGrant['differs'], string>> = {
   verb: 'Other verbs',
   namespace: 'Another namespace',
   name: 'Other objects',
@@ -60,7 +60,12 @@ function getVerdict(
 }
 
 /** Shows whether a subject can make a request. If not, lists similar grants and suggests a role. */
-export function Check({ context, result, onChange, isIncomplete }: TabProps<AccessCheckResult>): ReactNode {
+export function RequestCheck({
+  context,
+  result,
+  onChange,
+  isIncomplete,
+}: TabProps<AccessCheckResult>): ReactNode {
   const { identity, request, isAllowed, grant, review, nearestGrants, draft } = result
   const { title, tone, note } = getVerdict(result, isIncomplete)
   const isSnapshot = useContextEntry(context)?.origin === 'snapshot'
@@ -74,7 +79,7 @@ export function Check({ context, result, onChange, isIncomplete }: TabProps<Acce
     <ScrollRegion className={styles.page} aria-label="Answer">
       <h2 className={styles.verdict} aria-live="polite">
         <StatusIcon tone={tone} />
-        {`${title}: ${requestText(request)}`}
+        {`${title}: ${formatAccessRequest(request)}`}
       </h2>
       <p className="hint-text">
         {`As ${identity.username || 'any member'}, with groups ${identity.groups.join(', ')}. ${note}`}

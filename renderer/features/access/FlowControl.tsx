@@ -29,9 +29,10 @@ export function FlowControl({
     [schemas],
   )
   // `match` is an error message if the query is incomplete.
-  const matched = typeof match === 'object' ? schemas.find(({ name }) => name === match?.name) : undefined
-  const throttled = schemas.find(({ uid }) => uid !== '' && uid === params.schema)
-  const key = (throttled ?? matched)?.name
+  const matchedSchema =
+    typeof match === 'object' ? schemas.find(({ name }) => name === match?.name) : undefined
+  const throttledSchema = schemas.find(({ uid }) => uid !== '' && uid === params.schema)
+  const key = (throttledSchema ?? matchedSchema)?.name
   const reveal = useMemo(() => (key === undefined ? undefined : { key }), [key])
   if (schemas.length === 0)
     return (
@@ -46,11 +47,11 @@ export function FlowControl({
         <h2 className={styles.verdict} aria-live="polite">
           {typeof match === 'string'
             ? match
-            : matched === undefined
+            : matchedSchema === undefined
               ? 'No FlowSchema matches'
-              : `Matches ${matched.name} (rules[${match?.rule}]), priority level ${matched.priorityLevel}`}
+              : `Matches ${matchedSchema.name} (rules[${match?.rule}]), priority level ${matchedSchema.priorityLevel}`}
         </h2>
-        {throttled && <span>{`The throttled requests matched ${throttled.name}.`}</span>}
+        {throttledSchema && <span>{`The throttled requests matched ${throttledSchema.name}.`}</span>}
       </div>
       <LocalTable
         label="FlowSchemas"

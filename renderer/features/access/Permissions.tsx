@@ -2,10 +2,10 @@ import { type ReactNode, useMemo, useState } from 'react'
 import { type Mark, Matrix, type MatrixCell } from '#renderer/components/matrix/Matrix.tsx'
 import { MatrixFooter } from '#renderer/components/matrix/MatrixFooter.tsx'
 import { Banner, Button, Checkbox, EmptyState } from '#renderer/components/ui/index.ts'
-import { FilterText } from '#renderer/components/view/FilterText.tsx'
+import { TextFilter } from '#renderer/components/view/FilterText.tsx'
 import { useContextEntry, useDiscovery, useStream } from '#renderer/platform/live/index.ts'
 import type { AccessQuery, PermissionsResult } from '#shared/ipc/index.ts'
-import { parseSubject, rbacLabel, requestText, resourceText } from '#shared/rbac/subjects.ts'
+import { formatAccessRequest, formatAccessResource, parseSubject, rbacLabel } from '#shared/rbac/subjects.ts'
 import styles from './Access.module.css'
 import { GrantLinks } from './grants.tsx'
 import { buildPermissionGrid, findAllowingRules, type PermissionRow } from './permissionGrid.ts'
@@ -14,7 +14,7 @@ import type { TabProps } from './tab.ts'
 /** Which of the two compared subjects has the permission. With one subject, `both` means allowed. */
 type CellState = 'both' | 'first' | 'second' | 'neither' | 'unknown'
 
-const marks: Readonly<Record<CellState, Mark>> = {
+const stateMarks: Readonly<Record<CellState, Mark>> = {
   both: 'dot',
   first: 'half',
   second: 'plus',
@@ -81,8 +81,8 @@ function getCellState(
   verb: string,
 ): CellState {
   // A SelfSubjectRulesReview reports the permissions in only one namespace.
-  const coversNamespace = ({ isFromReview, rules }: PermissionsResult): boolean =>
-    !isFromReview || rules.some(({ namespace }) => namespace === row.target.namespace)
+  const coversNamespace = ({ isFromRulesReview, rules }: PermissionsResult): boolean =>
+    !isFromRulesReview || rules.some(({ namespace }) => namespace === row.target.namespace)
   const isAllowed = (permissions: PermissionsResult): boolean | null =>
     findAllowingRules(permissions, row, verb).length > 0 ||
     (permissions.isComplete && coversNamespace(permissions) ? false : null)
@@ -123,15 +123,15 @@ function PermissionMatrix({ context, result, other, labels, onChange }: Permissi
   const cellAt = (cell: MatrixCell) => {
     const row = rows[cell.row]
     const state = row === undefined ? 'unknown' : getCellState(result, other, row, verbs[cell.column] ?? '')
-    return { mark: marks[state], label: labels[state] ?? '', detail: '' }
+    return { mark: stateMarks[state], label: labels[state] ?? '', detail: '' }
   }
-  const open = (cell: MatrixCell): void => {
+  const checkRequest = (cell: MatrixCell): void => {
     const target = rows[cell.row]?.target
     if (target !== undefined)
       onChange({
         tab: 'check',
         verb: verbs[cell.column] ?? '',
-        resource: target.path === '*' ? '/*' : resourceText(target),
+        resource: target.path === '*' ? '/*' : formatAccessResource(target),
         name: target.name,
         namespace: target.namespace || '*',
       })
@@ -143,7 +143,7 @@ function PermissionMatrix({ context, result, other, labels, onChange }: Permissi
     <>
       {result.note !== '' && <Banner tone="unknown">{result.note}</Banner>}
       <div className={styles.summary}>
-        <FilterText label="Filter resources" value={filter} onChange={setFilter} />
+        <TextFilter label="Filter resources" value={filter} onChange={setFilter} />
         {other !== null && (
           <Checkbox isChecked={onlyDifferences} onChange={setOnlyDifferences}>
             Only differences
@@ -167,18 +167,18 @@ function PermissionMatrix({ context, result, other, labels, onChange }: Permissi
         <>
           <Matrix
             label="Permissions"
-            corner="Resource"
+            cornerLabel="Resource"
             {...{ rows, cellAt, active }}
             columns={verbs.map(id => ({ id, title: id }))}
-            onActive={setSelectedCell}
-            onOpen={open}
+            onActiveChange={setSelectedCell}
+            onOpen={checkRequest}
           />
           <MatrixFooter
             legend={Object.entries(labels).map(([state, label]) => ({
-              mark: marks[state as CellState],
+              mark: stateMarks[state as CellState],
               label,
             }))}
-            actions={<Button onPress={() => open(active)}>Check request</Button>}
+            actions={<Button onPress={() => checkRequest(active)}>Check request</Button>}
           >
             <div>
               <span>
@@ -186,7 +186,7 @@ function PermissionMatrix({ context, result, other, labels, onChange }: Permissi
                   state,
                   labels[state] ?? '',
                   other !== null,
-                  requestText({ ...row.target, verb }),
+                  formatAccessRequest({ ...row.target, verb }),
                 )}
               </span>{' '}
               {grant && <GrantLinks context={context} grant={grant} />}

@@ -9,7 +9,7 @@ import {
 } from '#renderer/platform/live/index.ts'
 import type { AccessQuery } from '#shared/ipc/index.ts'
 import { apiVerbs } from '#shared/rbac/scope.ts'
-import { parseSubject, type RbacSubject, resourceText, subjectId } from '#shared/rbac/subjects.ts'
+import { formatAccessResource, parseSubject, type RbacSubject, subjectId } from '#shared/rbac/subjects.ts'
 import styles from './Access.module.css'
 import { readVerbs, type TabProps } from './tab.ts'
 
@@ -25,12 +25,12 @@ const subjectOption = (subject: RbacSubject): SearchOption => ({
   detail: subject.kind,
   aliases: [subject.name],
 })
-const describeSubject = (id: string): SearchOption => subjectOption(parseSubject(id))
-const verbs = [...apiVerbs, 'bind', 'escalate', 'impersonate', 'approve', '*'].map(toOption)
-const whoCanVerbs = [
+const subjectIdToOption = (id: string): SearchOption => subjectOption(parseSubject(id))
+const verbOptions = [...apiVerbs, 'bind', 'escalate', 'impersonate', 'approve', '*'].map(toOption)
+const whoCanVerbOptions = [
   { id: readVerbs, label: 'read', detail: 'get, list or watch' },
   { id: 'create,update,patch,delete,deletecollection', label: 'write', detail: 'create, change or delete' },
-  ...verbs,
+  ...verbOptions,
 ]
 
 export function QueryBar(props: QueryBarProps): ReactNode {
@@ -47,9 +47,9 @@ export function QueryBar(props: QueryBarProps): ReactNode {
         ),
     [subjects],
   )
-  const allowsAny = query.type === 'whoCan' || query.type === 'permissions'
-  const namespaces = [
-    ...(allowsAny ? [{ id: '', label: 'any' }] : []),
+  const allowsAnyNamespace = query.type === 'whoCan' || query.type === 'permissions'
+  const namespaceOptions = [
+    ...(allowsAnyNamespace ? [{ id: '', label: 'any' }] : []),
     { id: '*', label: 'cluster-wide' },
     ...names.map(toOption),
   ]
@@ -62,7 +62,7 @@ export function QueryBar(props: QueryBarProps): ReactNode {
           value={params.subject}
           onChange={subject => onChange({ subject })}
           placeholder="you"
-          describeValue={describeSubject}
+          describeValue={subjectIdToOption}
           note="Or type a user name, or Group:NAME."
           allowsCustomValue
         />
@@ -71,8 +71,8 @@ export function QueryBar(props: QueryBarProps): ReactNode {
       {(query.type === 'permissions' || !query.resource.startsWith('/')) && (
         <SearchSelect
           label="Namespace:"
-          options={namespaces}
-          value={params.namespace || (allowsAny ? '' : '*')}
+          options={namespaceOptions}
+          value={params.namespace || (allowsAnyNamespace ? '' : '*')}
           onChange={namespace => onChange({ namespace })}
           placeholder="any"
           allowsCustomValue
@@ -96,10 +96,15 @@ export function QueryBar(props: QueryBarProps): ReactNode {
 
 function RequestFields({ context, query, onChange }: QueryBarProps): ReactNode {
   const apiResources = useDiscovery(context)?.resources
-  const resources = useMemo(() => {
+  const resourceOptions = useMemo(() => {
     const options = (apiResources ?? []).flatMap(({ group, resource, kind, shortNames, subresources }) => [
-      { ...toOption(resourceText({ group, resource })), aliases: [kind, kind.toLowerCase(), ...shortNames] },
-      ...subresources.map(({ name }) => toOption(resourceText({ group, resource, subresource: name }))),
+      {
+        ...toOption(formatAccessResource({ group, resource })),
+        aliases: [kind, kind.toLowerCase(), ...shortNames],
+      },
+      ...subresources.map(({ name }) =>
+        toOption(formatAccessResource({ group, resource, subresource: name })),
+      ),
     ])
     return [...new Map(options.map(option => [option.id, option])).values()]
   }, [apiResources])
@@ -107,7 +112,7 @@ function RequestFields({ context, query, onChange }: QueryBarProps): ReactNode {
     <>
       <SearchSelect
         label="Verb:"
-        options={query.type === 'whoCan' ? whoCanVerbs : verbs}
+        options={query.type === 'whoCan' ? whoCanVerbOptions : verbOptions}
         value={query.verb}
         onChange={verb => onChange({ verb })}
         placeholder="verb"
@@ -115,7 +120,7 @@ function RequestFields({ context, query, onChange }: QueryBarProps): ReactNode {
       />
       <SearchSelect
         label="Resource:"
-        options={resources}
+        options={resourceOptions}
         value={query.resource}
         onChange={resource => onChange({ resource, name: '' })}
         placeholder="resource or URL"
@@ -133,7 +138,7 @@ function CompareFields({
   options,
 }: QueryBarProps & { readonly options: readonly SearchOption[] }): ReactNode {
   const readyContexts = useReadyContexts()
-  const clusters = (useContextList()?.contexts ?? [])
+  const clusterOptions = (useContextList()?.contexts ?? [])
     .filter(({ id }) => id !== context && readyContexts.includes(id))
     .map(({ id, label, name }) => ({ id, label, aliases: [name.toLowerCase()] }))
   return (
@@ -144,13 +149,13 @@ function CompareFields({
         value={params.other}
         onChange={other => onChange({ other })}
         placeholder="none"
-        describeValue={describeSubject}
+        describeValue={subjectIdToOption}
         allowsCustomValue
       />
-      {(clusters.length > 0 || params.cluster !== '') && (
+      {(clusterOptions.length > 0 || params.cluster !== '') && (
         <SearchSelect
           label="In:"
-          options={[{ id: '', label: 'this cluster' }, ...clusters]}
+          options={[{ id: '', label: 'this cluster' }, ...clusterOptions]}
           value={params.cluster}
           onChange={cluster => onChange({ cluster })}
           placeholder="this cluster"

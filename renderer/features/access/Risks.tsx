@@ -1,11 +1,11 @@
 import { type ReactNode, useState } from 'react'
 import { Checkbox, EmptyState } from '#renderer/components/ui/index.ts'
-import { FilterText } from '#renderer/components/view/FilterText.tsx'
+import { TextFilter } from '#renderer/components/view/FilterText.tsx'
 import type { ContextProps } from '#renderer/components/view/props.ts'
 import { addressOf } from '#renderer/routing/index.ts'
 import type { RisksResult } from '#shared/ipc/index.ts'
 import type { EscalationPath, EscalationStep } from '#shared/rbac/escalation.ts'
-import { rbacLabel, resourceText, subjectId, subjectKey } from '#shared/rbac/subjects.ts'
+import { formatAccessResource, rbacLabel, subjectId, subjectKey } from '#shared/rbac/subjects.ts'
 import { pluralize } from '#shared/text/index.ts'
 import styles from './Access.module.css'
 import { RbacLink } from './grants.tsx'
@@ -29,7 +29,7 @@ export function Risks({ context, result, isIncomplete }: TabProps<RisksResult>):
   return (
     <>
       <div className={styles.summary}>
-        <FilterText label="Filter risks" value={filter} onChange={setFilter} />
+        <TextFilter label="Filter risks" value={filter} onChange={setFilter} />
         <Checkbox
           isChecked={showDefaults}
           onChange={setShowDefaults}
@@ -48,12 +48,12 @@ export function Risks({ context, result, isIncomplete }: TabProps<RisksResult>):
         />
       ) : (
         <div className={styles.page}>
-          <Group
+          <RiskSection
             title="Can become cluster administrator"
             items={paths.filter(({ steps }) => steps.length > 0)}
             render={renderPath}
           />
-          <Group
+          <RiskSection
             title="Binding problems"
             items={problems}
             render={({ ref, message }) => (
@@ -62,7 +62,7 @@ export function Risks({ context, result, isIncomplete }: TabProps<RisksResult>):
               </li>
             )}
           />
-          <Group
+          <RiskSection
             title="Cluster administrators"
             items={paths.filter(({ steps }) => steps.length === 0)}
             render={renderPath}
@@ -74,7 +74,7 @@ export function Risks({ context, result, isIncomplete }: TabProps<RisksResult>):
   )
 }
 
-function Group<Item>({
+function RiskSection<Item>({
   title,
   items,
   render,
@@ -116,7 +116,9 @@ function PathItem({ context, path: { subject, steps } }: PathItemProps): ReactNo
                 ([key, permissions]) => (
                   <div key={key} className="hint-text">
                     {permissions
-                      .map(({ request }) => `${request.verb} ${resourceText({ ...request, group: '' })}`)
+                      .map(
+                        ({ request }) => `${request.verb} ${formatAccessResource({ ...request, group: '' })}`,
+                      )
                       .join(', ')}{' '}
                     through{' '}
                     {permissions[0] && <RbacLink context={context} target={permissions[0].grant.binding} />}

@@ -7,9 +7,9 @@ import { Banner, Button, Checkbox, EmptyState, SplitPane, StatusIcon } from '#re
 import type { ContextProps } from '#renderer/components/view/props.ts'
 import { addressOf, navigate } from '#renderer/routing/index.ts'
 import type { AccessQuery, AccessReview, AllowedSubject, WhoCanResult } from '#shared/ipc/index.ts'
-import { visibleText } from '#shared/kube/index.ts'
+import { escapeHidden } from '#shared/kube/index.ts'
 import type { RbacRef } from '#shared/rbac/model.ts'
-import { rbacLabel, requestText, subjectId, subjectKey } from '#shared/rbac/subjects.ts'
+import { formatAccessRequest, rbacLabel, subjectId, subjectKey } from '#shared/rbac/subjects.ts'
 import { pluralize } from '#shared/text/index.ts'
 import styles from './Access.module.css'
 import { formatRuleTargets, formatRuleVerbs, toRbacObjectRef } from './grants.tsx'
@@ -78,10 +78,10 @@ export function WhoCan({
   }))
   const findSubject = (key: string | null): AllowedSubject | undefined =>
     visibleSubjects.find(candidate => subjectKey(candidate) === key?.replace(/^\d+ /, ''))
-  const active = findSubject(activeKey) ?? findSubject(reveal.key) ?? visibleSubjects[0]
+  const activeSubject = findSubject(activeKey) ?? findSubject(reveal.key) ?? visibleSubjects[0]
   const allowedCount = subjects.filter(({ review }) => review.state !== 'denied').length
   const isUncertain = isIncomplete || disagreements.length > 0
-  const action = requestText({
+  const action = formatAccessRequest({
     ...request,
     verb: query.verb === readVerbs ? 'read' : query.verb.replaceAll(',', ' or '),
   })
@@ -123,13 +123,17 @@ export function WhoCan({
           />
         }
         second={
-          active === undefined ? null : (
-            <GrantGraph context={context} subject={active} onOpenSubject={() => showPermissions(active)} />
+          activeSubject === undefined ? null : (
+            <GrantGraph
+              context={context}
+              subject={activeSubject}
+              onOpenSubject={() => showPermissions(activeSubject)}
+            />
           )
         }
       />
       <p className="footnote-line footer-bar">
-        {notes.map(note => `${visibleText(note)} `)}
+        {notes.map(note => `${escapeHidden(note)} `)}
         {query.verb === readVerbs && 'Read means get, list or watch: each returns the full object. '}
         {request.name === '' &&
           request.path === '' &&
@@ -148,7 +152,7 @@ interface GrantGraphProps extends ContextProps {
 function GrantGraph({ context, subject, onOpenSubject }: GrantGraphProps): ReactNode {
   const [selected, setSelected] = useState<string | null>(null)
   const groups = useMemo(() => [buildGraphGroup(subject)], [subject])
-  const open = (id: string): void => {
+  const openNode = (id: string): void => {
     const ref = subject.grants
       .flatMap(({ binding, role }) => [binding, role])
       .find(candidate => rbacLabel(candidate) === id.split('\n')[0])
@@ -164,7 +168,7 @@ function GrantGraph({ context, subject, onOpenSubject }: GrantGraphProps): React
       fileName="grants"
       placeholder={<EmptyState title="No grants" />}
       onSelect={setSelected}
-      onOpen={open}
+      onOpen={openNode}
     />
   )
 }
@@ -177,8 +181,8 @@ function buildGraphGroup(subject: AllowedSubject): GraphGroup {
     icon: GraphNode['icon'],
     caption: string,
     title: string,
-    text: string,
-  ): GraphNode => ({ id, icon, caption, title, status: { text, tone: null } })
+    statusText: string,
+  ): GraphNode => ({ id, icon, caption, title, status: { text: statusText, tone: null } })
   const createRefNode = (ref: RbacRef, icon: GraphNode['icon']): GraphNode =>
     createNode(rbacLabel(ref), icon, ref.kind, ref.name, ref.namespace)
   const note =

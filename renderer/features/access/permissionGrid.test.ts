@@ -3,7 +3,9 @@ import type { PermissionsResult } from '#shared/ipc/index.ts'
 import type { ResourceInfo } from '#shared/kube/index.ts'
 import { buildPermissionGrid, findAllowingRules } from './permissionGrid.ts'
 
-const createResult = (...grants: readonly (readonly [namespace: string, verb: string, resource: string])[]): PermissionsResult => ({
+const createResult = (
+  ...grants: readonly (readonly [namespace: string, verb: string, resource: string])[]
+): PermissionsResult => ({
   type: 'permissions',
   identity: { username: 'ada', groups: [] },
   rules: grants.map(([namespace, verb, resource]) => ({
@@ -12,7 +14,7 @@ const createResult = (...grants: readonly (readonly [namespace: string, verb: st
     grant: null,
   })),
   isComplete: true,
-  isFromReview: false,
+  isFromRulesReview: false,
   note: '',
 })
 

@@ -3,7 +3,7 @@ import type { PermissionsResult } from '#shared/ipc/index.ts'
 import type { ResourceInfo } from '#shared/kube/index.ts'
 import { expandPermissions, type Permission, type ScopedRule } from '#shared/rbac/permissions.ts'
 import { apiVerbs, scopeOf } from '#shared/rbac/scope.ts'
-import { resourceText } from '#shared/rbac/subjects.ts'
+import { formatAccessResource } from '#shared/rbac/subjects.ts'
 import { ruleCovers } from '#shared/rbac/userRules.ts'
 
 export interface PermissionRow extends MatrixHeader {
@@ -25,9 +25,9 @@ export function buildPermissionGrid(
   results: readonly PermissionsResult[],
   resources: readonly ResourceInfo[],
 ): { readonly rows: readonly PermissionRow[]; readonly verbs: readonly string[] } {
-  const resourcesByName = new Map(resources.map(info => [resourceText(info), info]))
+  const resourcesByName = new Map(resources.map(info => [formatAccessResource(info), info]))
   const findInfo = ({ group, resource }: PermissionRow['target']): ResourceInfo | undefined =>
-    resourcesByName.get(resourceText({ group, resource: resource.split('/')[0] ?? '' }))
+    resourcesByName.get(formatAccessResource({ group, resource: resource.split('/')[0] ?? '' }))
   // A wildcard verb in a RoleBinding still grants `get` on Namespaces and `bind` on ClusterRoles.
   const isEffective = (target: Permission): boolean =>
     target.namespace === '' ||
@@ -37,14 +37,14 @@ export function buildPermissionGrid(
   const rows = new Map<string, PermissionRow>()
   for (const { verb: _verb, grants: _grants, ...target } of permissions) {
     const { namespace, name, path } = target
-    const text = resourceText(target)
+    const resourceName = formatAccessResource(target)
     const wildcardTitle =
       target.group === '*' ? 'All resources' : `All resources in ${target.group || 'core'}`
     const title =
-      (target.resource === '*' ? wildcardTitle : path === '*' ? 'All URLs' : text) +
+      (target.resource === '*' ? wildcardTitle : path === '*' ? 'All URLs' : resourceName) +
       (name === '' ? '' : ` "${name}"`)
     // The ID is also the sort key: namespaced rows first, then cluster-wide rows, then URLs.
-    const id = [path !== '' ? 2 : namespace === '' ? 1 : 0, namespace, text, name].join('\n')
+    const id = [path !== '' ? 2 : namespace === '' ? 1 : 0, namespace, resourceName, name].join('\n')
     rows.set(id, {
       id,
       title,
@@ -66,7 +66,7 @@ export function findAllowingRules(
   verb: string,
 ): readonly ScopedRule[] {
   const { namespace, group, resource, name, path } = row.target
-  const scope = needsClusterBinding(row, verb) ? '' : namespace
+  const effectiveNamespace = needsClusterBinding(row, verb) ? '' : namespace
   const requestedRule = {
     verbs: [verb],
     apiGroups: path === '' ? [group] : [],
@@ -76,6 +76,7 @@ export function findAllowingRules(
   }
   return rules.filter(
     scoped =>
-      (scoped.namespace === '' || scoped.namespace === scope) && ruleCovers(scoped.rule, requestedRule),
+      (scoped.namespace === '' || scoped.namespace === effectiveNamespace) &&
+      ruleCovers(scoped.rule, requestedRule),
   )
 }

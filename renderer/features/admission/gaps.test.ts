@@ -9,7 +9,7 @@ const forbidden = (resource: string, scope = 'at the cluster scope'): AppErrorBo
 })
 
 it('merges Forbidden errors with the same verb, group and scope', () => {
-  const gaps = [
+  const errors = [
     forbidden('mutatingadmissionpolicies'),
     forbidden('mutatingadmissionpolicybindings'),
     forbidden('mutatingadmissionpolicies'),
@@ -20,7 +20,7 @@ it('merges Forbidden errors with the same verb, group and scope', () => {
     },
     { kind: 'unreachable', message: 'The server is shutting down.' },
   ] as const
-  expect(formatGaps(gaps)).toEqual([
+  expect(formatGaps(errors)).toEqual([
     'list mutatingadmissionpolicies and mutatingadmissionpolicybindings in API group admissionregistration.k8s.io, cluster scope',
     'get pods, namespace shop',
     'The server is shutting down.',
@@ -28,13 +28,13 @@ it('merges Forbidden errors with the same verb, group and scope', () => {
 })
 
 it('matches whole resource names only', () => {
-  const gap = forbidden('mutatingadmissionpolicybindings')
-  expect(mentionsResource(gap, ['mutatingadmissionpolicybindings'])).toBe(true)
-  expect(mentionsResource(gap, ['mutatingadmissionpolicies'])).toBe(false)
-  const gapWithResource = {
+  const error = forbidden('mutatingadmissionpolicybindings')
+  expect(mentionsResource(error, ['mutatingadmissionpolicybindings'])).toBe(true)
+  expect(mentionsResource(error, ['mutatingadmissionpolicies'])).toBe(false)
+  const errorWithResource = {
     kind: 'denied',
     message: 'Forbidden.',
     resource: 'list mutatingadmissionpolicies',
   } as const
-  expect(mentionsResource(gapWithResource, ['mutatingadmissionpolicies'])).toBe(true)
+  expect(mentionsResource(errorWithResource, ['mutatingadmissionpolicies'])).toBe(true)
 })

@@ -15,9 +15,9 @@ export function formatGaps(errors: readonly AppErrorBody[]): readonly string[] {
     const scope = namespace === undefined ? 'cluster scope' : `namespace ${namespace}`
     return { prefix: `${verb} `, resource, suffix: `${group && ` in API group ${group}`}, ${scope}` }
   })
-  return [...Map.groupBy(parsed, ({ prefix, suffix }) => prefix + suffix).values()].map(line => {
-    const resources = formatNameList([...new Set(line.map(({ resource }) => resource))], Infinity)
-    return `${line[0]?.prefix}${resources}${line[0]?.suffix}`
+  return [...Map.groupBy(parsed, ({ prefix, suffix }) => prefix + suffix).values()].map(entries => {
+    const resources = formatNameList([...new Set(entries.map(({ resource }) => resource))], Infinity)
+    return `${entries[0]?.prefix}${resources}${entries[0]?.suffix}`
   })
 }
 

@@ -1,7 +1,7 @@
 import type { AppErrorBody } from '#shared/errors/index.ts'
-import type { SourceNote } from '#shared/kube/index.ts'
+import type { SourceLoadState } from '#shared/kube/index.ts'
 
 /** True if the data has stopped updating. Stale data must not be shown as healthy. */
-export function isStale(sources: readonly SourceNote[], error: AppErrorBody | null): boolean {
+export function isStale(sources: readonly SourceLoadState[], error: AppErrorBody | null): boolean {
   return error !== null || sources.some(({ state }) => state === 'stale')
 }

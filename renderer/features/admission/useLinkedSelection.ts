@@ -13,11 +13,11 @@ interface Selection<Filter> {
  */
 export function useLinkedSelection<Filter>(
   linkedKey: string | null | undefined,
-  noFilter: Filter,
+  emptyFilter: Filter,
   baseUrl: string,
 ): readonly [Selection<Filter>, (change: Partial<Selection<Filter>>) => void] {
-  const [local, setLocal] = useState<Selection<Filter>>({ filter: noFilter, selectedKey: null })
-  const current = linkedKey === undefined ? local : { filter: noFilter, selectedKey: linkedKey }
+  const [local, setLocal] = useState<Selection<Filter>>({ filter: emptyFilter, selectedKey: null })
+  const current = linkedKey === undefined ? local : { filter: emptyFilter, selectedKey: linkedKey }
   const change = (patch: Partial<Selection<Filter>>): void => {
     if (linkedKey !== undefined && patch.selectedKey === linkedKey) return
     setLocal(previous => ({ ...(linkedKey === undefined ? previous : current), ...patch }))

@@ -18,7 +18,7 @@ export function ChangeList({ rows }: { readonly rows: readonly (readonly string[
     </div>
   )
   return (
-    <LineTable label="Changes by path" count={rows.length} changes={[...rows.keys()]} header={header}>
+    <LineTable label="Changes by path" count={rows.length} changeStarts={[...rows.keys()]} header={header}>
       {index => (
         <span className={styles.change} role="presentation">
           {columns.map((name, columnIndex) => (

@@ -7,10 +7,10 @@ import { Button, copyText, Menu, Select } from '#renderer/components/ui/index.ts
 import { useSchema } from '#renderer/platform/live/index.ts'
 import {
   compareObjects,
+  createMergeSchema,
   diffLines,
   type IgnoreOptions,
   listChanges,
-  shapeFromSchema,
 } from '#shared/diff/index.ts'
 import { type ContextId, formatPath, type KubeObject, ownValue } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
@@ -52,7 +52,7 @@ export function Comparison({
 }: ComparisonProps) {
   const ignoreOptions = useIgnoreOptions(kind)
   const { rows, changes } = useDiff(context, before, after, ignoreOptions)
-  const paths = ownValue(useIgnoreRules().paths, kind) ?? []
+  const ignoredPaths = ownValue(useIgnoreRules().paths, kind) ?? []
   const { layout } = useLayout()
   const pathRows = useMemo(
     () => (layout === 'paths' ? buildChangeRows(changes, [before, after]) : []),
@@ -92,7 +92,7 @@ export function Comparison({
                 .map(field => ({
                   id: field,
                   label: field,
-                  run: () => setIgnoredPaths(kind, [...paths, field]),
+                  run: () => setIgnoredPaths(kind, [...ignoredPaths, field]),
                 }))}
             />
           </>
@@ -121,8 +121,8 @@ function useDiff(context: ContextId, before: KubeObject, after: KubeObject, igno
   // Without a schema, list items are matched by name.
   const schema = useSchema(context, after)
   return useMemo(() => {
-    const shape = schema === null ? undefined : shapeFromSchema(schema)
-    const node = compareObjects(before, after, ignoreOptions, shape)
-    return { rows: diffLines(node), changes: listChanges(node) }
+    const shape = schema === null ? undefined : createMergeSchema(schema)
+    const diffTree = compareObjects(before, after, ignoreOptions, shape)
+    return { rows: diffLines(diffTree), changes: listChanges(diffTree) }
   }, [before, after, ignoreOptions, schema])
 }

@@ -6,7 +6,7 @@ import {
   DropdownButton,
   Icon,
   Menu,
-  SaveInFolder,
+  SaveToFolderDialog,
 } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
 
@@ -35,7 +35,7 @@ export function DriftSaveMenu({ id }: { readonly id: string }) {
         ]}
       />
       {saveFormat !== null && (
-        <SaveInFolder
+        <SaveToFolderDialog
           title="Save comparison"
           {...createSaveProps(folder => engine.call('compare.saveDrift', { id, format: saveFormat, folder }))}
           onClose={() => setSaveFormat(null)}

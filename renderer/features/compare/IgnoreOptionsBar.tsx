@@ -20,17 +20,17 @@ export function IgnoreOptionsBar({ kind }: { readonly kind: string }) {
       <Button onPress={() => setIsOpen(true)}>
         {paths.length === 0 ? 'Ignored fields…' : `Ignored fields (${paths.length})…`}
       </Button>
-      {isOpen && <PathsDialog kind={kind} onClose={() => setIsOpen(false)} />}
+      {isOpen && <IgnoredPathsDialog kind={kind} onClose={() => setIsOpen(false)} />}
     </div>
   )
 }
 
-interface PathsDialogProps {
+interface IgnoredPathsDialogProps {
   readonly kind: string
   readonly onClose: () => void
 }
 
-function PathsDialog({ kind, onClose }: PathsDialogProps) {
+function IgnoredPathsDialog({ kind, onClose }: IgnoredPathsDialogProps) {
   const { paths } = useIgnoreRules()
   return (
     <Dialog title="Ignored fields" onClose={onClose} primary={{ text: 'Close', onPress: onClose }}>
@@ -39,7 +39,7 @@ function PathsDialog({ kind, onClose }: PathsDialogProps) {
         spec.containers[*].image.
       </p>
       {(kind === '' ? [...new Set(['', ...Object.keys(paths)])] : [kind, '']).map(ruleKind => (
-        <Paths
+        <IgnoredPathList
           key={ruleKind}
           kind={ruleKind}
           title={`Ignore for ${ruleKind || 'all kinds'}`}
@@ -51,14 +51,14 @@ function PathsDialog({ kind, onClose }: PathsDialogProps) {
   )
 }
 
-interface PathsProps {
+interface IgnoredPathListProps {
   readonly kind: string
   readonly title: string
   readonly paths: readonly string[]
   readonly autoFocus: boolean
 }
 
-function Paths({ kind, title, paths, autoFocus }: PathsProps) {
+function IgnoredPathList({ kind, title, paths, autoFocus }: IgnoredPathListProps) {
   const [text, setText] = useState('')
   const isValidPath = parseIgnorePath(text) !== null
   const add = () => {
@@ -81,7 +81,7 @@ function Paths({ kind, title, paths, autoFocus }: PathsProps) {
         }
         isMono
         autoFocus={autoFocus}
-        after={
+        suffix={
           <Button isDisabled={!isValidPath} onPress={add}>
             Add
           </Button>

@@ -26,7 +26,7 @@ export function KindTab({ context, params, onChange }: CompareTabProps) {
   const resource = parseResource(params.kind)
   const [refreshCount, setRefreshCount] = useState(0)
   const [namespaces, setNamespaces] = useState<readonly string[]>([])
-  const { names } = useNamespaces([context, params.other])
+  const { names: namespaceNames } = useNamespaces([context, params.other])
   const isNamespaced = useDiscovery(context)?.resources.some(
     info => info.namespaced && resourceKey(info) === params.kind,
   )
@@ -43,7 +43,7 @@ export function KindTab({ context, params, onChange }: CompareTabProps) {
         {isNamespaced && (
           <MultiSelect
             label="Namespaces"
-            options={names.map(name => ({ id: name, label: name }))}
+            options={namespaceNames.map(name => ({ id: name, label: name }))}
             selected={namespaces}
             onChange={setNamespaces}
             placeholder="all"
@@ -55,7 +55,7 @@ export function KindTab({ context, params, onChange }: CompareTabProps) {
         <IgnoreOptionsBar kind={resource === null ? '' : kindKey(resource)} />
       </div>
       {isReady ? (
-        <Result
+        <ComparisonResult
           key={`${params.kind} ${params.other} ${refreshCount}`}
           before={context}
           after={params.other}
@@ -72,18 +72,18 @@ export function KindTab({ context, params, onChange }: CompareTabProps) {
   )
 }
 
-interface ResultProps {
+interface ComparisonResultProps {
   readonly before: ContextId
   readonly after: ContextId
   readonly resource: Resource
 }
 
-function Result({
+function ComparisonResult({
   before,
   after,
   resource,
   namespaces,
-}: ResultProps & { readonly namespaces: readonly string[] }) {
+}: ComparisonResultProps & { readonly namespaces: readonly string[] }) {
   const ignoreOptions = useIgnoreOptions(kindKey(resource))
   const request = {
     before,
@@ -115,16 +115,16 @@ const columns = [
   column('Fields'),
 ]
 
-interface DifferencesProps extends ResultProps {
+interface DifferencesProps extends ComparisonResultProps {
   readonly comparison: KindComparison
 }
 
 function Differences({ comparison, before, after, resource }: DifferencesProps) {
   const [filter, setFilter] = useState('')
-  const names = [useContextEntry(before)?.label ?? before, useContextEntry(after)?.label ?? after] as const
+  const labels = [useContextEntry(before)?.label ?? before, useContextEntry(after)?.label ?? after] as const
   const rows = useMemo(
-    () => comparison.rows.map(row => toRow(row, names[0], names[1])),
-    [comparison, names[0], names[1]],
+    () => comparison.rows.map(row => toRow(row, labels[0], labels[1])),
+    [comparison, labels[0], labels[1]],
   )
   const { counts } = comparison
   const total = counts.different + counts.onlyBefore + counts.onlyAfter
@@ -142,7 +142,7 @@ function Differences({ comparison, before, after, resource }: DifferencesProps) 
           <FilterField label="Filter differences" value={filter} onChange={setFilter} />
         </div>
         <span className="hint-text">
-          {`${counts.different} different · ${counts.onlyBefore} only in ${names[0]} · ${counts.onlyAfter} only in ${names[1]} · ${counts.same} equal`}
+          {`${counts.different} different · ${counts.onlyBefore} only in ${labels[0]} · ${counts.onlyAfter} only in ${labels[1]} · ${counts.same} equal`}
         </span>
       </div>
       {total > rows.length && (
@@ -176,10 +176,10 @@ function Differences({ comparison, before, after, resource }: DifferencesProps) 
 
 const keyOf = ({ namespace, name }: KindDifference): string => `${namespace}|${name}`
 
-function toRow(row: KindDifference, before: string, after: string): LocalRow {
+function toRow(row: KindDifference, beforeLabel: string, afterLabel: string): LocalRow {
   const { namespace, name, state, changes, fields } = row
   const stateLabel =
-    state === 'different' ? 'different' : `only in ${state === 'onlyBefore' ? before : after}`
+    state === 'different' ? 'different' : `only in ${state === 'onlyBefore' ? beforeLabel : afterLabel}`
   const cells = [namespace, name, stateLabel, state === 'different' ? changes : null, fields.join(', ')]
   return { key: keyOf(row), namespace, name, cells, metrics: {} }
 }

@@ -6,7 +6,7 @@ import type { ContextProps } from '#renderer/components/view/props.ts'
 import { isDesktop } from '#renderer/platform/bridge/index.ts'
 import { useCall, useContextEntry, usePathCompletions, useStream } from '#renderer/platform/live/index.ts'
 import { kindKey } from '#shared/diff/index.ts'
-import type { Drift, DriftRow } from '#shared/ipc/index.ts'
+import type { DriftReport, DriftRow } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import styles from './Compare.module.css'
@@ -55,25 +55,25 @@ export function ManifestsTab({ context, params, onChange }: CompareTabProps) {
           detail="Gatehouse compares YAML and JSON manifests, including those in subfolders, with the cluster. It uses a server-side dry run and changes nothing."
         />
       ) : (
-        <Result key={`${params.path} ${refreshCount}`} context={context} path={params.path} />
+        <DriftResult key={`${params.path} ${refreshCount}`} context={context} path={params.path} />
       )}
     </div>
   )
 }
 
-function Result({ context, path }: { readonly context: ContextId; readonly path: string }) {
+function DriftResult({ context, path }: { readonly context: ContextId; readonly path: string }) {
   const { value, error } = useStream('compare.drift', {
     context,
     path,
     namespace: '',
     rules: useIgnoreRules(),
   })
-  const isSlow = useDelay(200)
+  const showLoading = useDelay(200)
   const failure = error ?? value?.error
   if (failure !== undefined)
     return <EmptyState tone="bad" title="Comparison failed" detail={failure.message} />
   if (value === null || value.phase !== 'done')
-    return isSlow ? (
+    return showLoading ? (
       <EmptyState
         title={value?.phase === 'comparing' ? 'Running dry run…' : 'Loading manifests…'}
         detail={value === null || value.fileCount === 0 ? '' : pluralize(value.fileCount, 'file')}
@@ -81,7 +81,7 @@ function Result({ context, path }: { readonly context: ContextId; readonly path:
     ) : null
   if (value.rows.length === 0)
     return <EmptyState title="No manifests found" detail="Only .yaml, .yml and .json files are compared." />
-  return <Rows context={context} drift={value} />
+  return <DriftTable context={context} drift={value} />
 }
 
 const columns = [
@@ -96,14 +96,14 @@ const stateLabels = {
   unread: 'unreadable',
 } as const
 
-function Rows({ context, drift }: { readonly context: ContextId; readonly drift: Drift }) {
+function DriftTable({ context, drift }: { readonly context: ContextId; readonly drift: DriftReport }) {
   const [filter, setFilter] = useState('')
   const [onlyDrifted, setOnlyDrifted] = useState(true)
   const { counts } = drift
-  const isEqual = counts.same === drift.rows.length
+  const isAllUnchanged = counts.same === drift.rows.length
   const rows = useMemo(
-    () => drift.rows.filter(({ state }) => isEqual || !onlyDrifted || state !== 'same').map(toRow),
-    [drift, onlyDrifted, isEqual],
+    () => drift.rows.filter(({ state }) => isAllUnchanged || !onlyDrifted || state !== 'same').map(toRow),
+    [drift, onlyDrifted, isAllUnchanged],
   )
   return (
     <>
@@ -111,7 +111,7 @@ function Rows({ context, drift }: { readonly context: ContextId; readonly drift:
         <div className={styles.filter}>
           <FilterField label="Filter manifests" value={filter} onChange={setFilter} />
         </div>
-        {!isEqual && counts.same > 0 && (
+        {!isAllUnchanged && counts.same > 0 && (
           <Button isPressed={onlyDrifted} onPress={() => setOnlyDrifted(!onlyDrifted)}>
             Hide unchanged
           </Button>
@@ -139,7 +139,7 @@ function Rows({ context, drift }: { readonly context: ContextId; readonly drift:
               detail="The live object and the dry run result are shown side by side."
             />
           ) : (
-            <Document key={selectedKey} context={context} id={drift.id} row={row} />
+            <ManifestDiff key={selectedKey} context={context} id={drift.id} row={row} />
           )
         }}
       />
@@ -162,15 +162,15 @@ function toRow({ index, kind, ref, title, state, changes, fields, file, line, me
   return { key: String(index), namespace, name, cells, metrics: {} }
 }
 
-interface DocumentProps extends ContextProps {
+interface ManifestDiffProps extends ContextProps {
   readonly id: string
   readonly row: DriftRow
 }
 
-function Document({ context, id, row }: DocumentProps) {
+function ManifestDiff({ context, id, row }: ManifestDiffProps) {
   const { value, error } = useCall('compare.driftRow', { id, index: row.index })
-  const name = useContextEntry(context)?.label ?? context
-  const isSlow = useDelay(300)
+  const contextLabel = useContextEntry(context)?.label ?? context
+  const showLoading = useDelay(300)
   if (error !== null)
     return <EmptyState tone="bad" title="Could not load the comparison" detail={error.message} />
   if (row.state === 'refused' || row.state === 'unread')
@@ -181,7 +181,7 @@ function Document({ context, id, row }: DocumentProps) {
         detail={`${row.file}, line ${row.line}, column ${row.column}: ${row.message}`}
       />
     )
-  if (value === null) return isSlow ? <EmptyState title="Loading…" /> : null
+  if (value === null) return showLoading ? <EmptyState title="Loading…" /> : null
   if (value.live === null || value.result === null)
     return <EmptyState title="Not found in the cluster" detail={`Applying ${row.file} would create it.`} />
   return (
@@ -190,7 +190,7 @@ function Document({ context, id, row }: DocumentProps) {
       kind={row.ref === null ? '' : kindKey(row.ref.resource)}
       before={value.live}
       after={value.result}
-      beforeLabel={`live in ${name}`}
+      beforeLabel={`live in ${contextLabel}`}
       afterLabel={`after applying ${row.file}`}
     />
   )

@@ -7,7 +7,7 @@ import { Comparison } from './Comparison.tsx'
 import { IgnoreOptionsBar } from './IgnoreOptionsBar.tsx'
 import { SidePicker } from './SidePicker.tsx'
 import type { CompareTabProps } from './tab.ts'
-import { type Side, useSide } from './useSide.ts'
+import { type ComparisonSide, useSide } from './useSide.ts'
 
 /** Compares two objects. Each can be a live object, a revision or pasted YAML. */
 export function ObjectsTab({ context, params, onChange }: CompareTabProps) {
@@ -31,17 +31,17 @@ export function ObjectsTab({ context, params, onChange }: CompareTabProps) {
         </Button>
         <SidePicker label="After" {...pickerProps('after', 'before')} side={after} />
       </div>
-      <Sides context={context} before={before} after={after} />
+      <ComparisonBody context={context} before={before} after={after} />
     </div>
   )
 }
 
-interface SidesProps extends ContextProps {
-  readonly before: Side
-  readonly after: Side
+interface ComparisonBodyProps extends ContextProps {
+  readonly before: ComparisonSide
+  readonly after: ComparisonSide
 }
 
-function Sides({ context, before, after }: SidesProps) {
+function ComparisonBody({ context, before, after }: ComparisonBodyProps) {
   const isSlow = useDelay(300)
   for (const side of [before, after]) {
     if (side.problem !== '')
@@ -53,7 +53,7 @@ function Sides({ context, before, after }: SidesProps) {
         />
       )
   }
-  if (before.isMissing || after.isMissing)
+  if (before.isEmpty || after.isEmpty)
     return (
       <EmptyState
         title="Select two objects to compare"

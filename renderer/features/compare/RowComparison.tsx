@@ -16,11 +16,17 @@ export interface RowComparisonProps {
 
 /** A live comparison of one object in two contexts. */
 export function RowComparison({ before, after, objectRef, state }: RowComparisonProps) {
-  const names = [useContextEntry(before)?.label ?? before, useContextEntry(after)?.label ?? after] as const
-  const left = useStream('objects.watch', state === 'onlyAfter' ? null : { context: before, ref: objectRef })
-  const right = useStream('objects.watch', state === 'onlyBefore' ? null : { context: after, ref: objectRef })
+  const labels = [useContextEntry(before)?.label ?? before, useContextEntry(after)?.label ?? after] as const
+  const beforeStream = useStream(
+    'objects.watch',
+    state === 'onlyAfter' ? null : { context: before, ref: objectRef },
+  )
+  const afterStream = useStream(
+    'objects.watch',
+    state === 'onlyBefore' ? null : { context: after, ref: objectRef },
+  )
   if (state !== 'different') {
-    const [presentIn, missingIn] = state === 'onlyBefore' ? names : [names[1], names[0]]
+    const [presentIn, missingIn] = state === 'onlyBefore' ? labels : [labels[1], labels[0]]
     return (
       <EmptyState
         title={`Exists only in ${presentIn}`}
@@ -35,9 +41,9 @@ export function RowComparison({ before, after, objectRef, state }: RowComparison
       />
     )
   }
-  const problem = getWatchError(left) || getWatchError(right)
-  if (problem !== '') return <EmptyState tone="bad" title="Could not load the object" detail={problem} />
-  const [beforeObject, afterObject] = [left.value?.object ?? null, right.value?.object ?? null]
+  const error = getWatchError(beforeStream) || getWatchError(afterStream)
+  if (error !== '') return <EmptyState tone="bad" title="Could not load the object" detail={error} />
+  const [beforeObject, afterObject] = [beforeStream.value?.object ?? null, afterStream.value?.object ?? null]
   if (beforeObject === null || afterObject === null) return null
   return (
     <Comparison
@@ -45,8 +51,8 @@ export function RowComparison({ before, after, objectRef, state }: RowComparison
       kind={kindKey(objectRef.resource)}
       before={beforeObject}
       after={afterObject}
-      beforeLabel={names[0]}
-      afterLabel={names[1]}
+      beforeLabel={labels[0]}
+      afterLabel={labels[1]}
     />
   )
 }

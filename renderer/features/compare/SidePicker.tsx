@@ -2,7 +2,7 @@ import { useState } from 'react'
 import { Button, ContextName, SearchSelect, Select } from '#renderer/components/ui/index.ts'
 import type { ContextProps } from '#renderer/components/view/props.ts'
 import { YamlEditor } from '#renderer/components/yaml/index.ts'
-import { useDiscovery, useOpenEntries, useStream } from '#renderer/platform/live/index.ts'
+import { useDiscovery, useOpenContexts, useStream } from '#renderer/platform/live/index.ts'
 import type { ComparedObject } from '#renderer/routing/index.ts'
 import {
   type ContextId,
@@ -13,19 +13,19 @@ import {
 } from '#shared/kube/index.ts'
 import { decodeText } from '#shared/manifest/encoding.ts'
 import styles from './Compare.module.css'
-import type { Side } from './useSide.ts'
+import type { ComparisonSide } from './useSide.ts'
 
 export interface SidePickerProps {
   readonly label: string
   /** The view's context. */
   readonly context: ContextId
-  readonly side: Side
+  readonly side: ComparisonSide
   /** The other side, which provides the default kind and name. */
   readonly other: ComparedObject
   readonly onChange: (side: ComparedObject) => void
 }
 
-const sources = [
+const sourceOptions = [
   { id: 'object', label: 'Live object' },
   { id: 'text', label: 'YAML or file' },
 ] as const
@@ -33,7 +33,7 @@ const sources = [
 /** Selects one side of a comparison: a live object, one of its revisions, or YAML text. */
 export function SidePicker(props: SidePickerProps) {
   const { label, side } = props
-  const change = (next: ComparedObject) => {
+  const changeObject = (next: ComparedObject) => {
     // Reset the revision, because it belongs to the previous object.
     side.select('')
     props.onChange(next)
@@ -43,11 +43,11 @@ export function SidePicker(props: SidePickerProps) {
       <div className="wrapping-row">
         <Select
           label={label}
-          options={sources}
+          options={sourceOptions}
           value={side.text === null ? 'object' : 'text'}
           onChange={id => side.setText(id === 'text' ? '' : null)}
         />
-        {side.text === null && <ObjectPicker {...props} onChange={change} />}
+        {side.text === null && <ObjectPicker {...props} onChange={changeObject} />}
         {side.text !== null && <FileButton onText={side.setText} />}
         {side.choices.length > 1 && (
           <Select
@@ -73,9 +73,9 @@ export function SidePicker(props: SidePickerProps) {
 }
 
 function ObjectPicker({ context, side, other, onChange }: SidePickerProps) {
-  const resource = side.ref?.resource ?? other.ref?.resource ?? null
-  const [selectedKind, setSelectedKind] = useState<Resource | null>(null)
-  const kind = selectedKind ?? resource
+  const defaultResource = side.ref?.resource ?? other.ref?.resource ?? null
+  const [pendingResource, setPendingResource] = useState<Resource | null>(null)
+  const selectedResource = pendingResource ?? defaultResource
   const contextOverride = side.context === context ? '' : side.context
   const selectContext = (target: ContextId) => {
     // Keep the object selected, because users usually compare the same object across contexts.
@@ -84,15 +84,16 @@ function ObjectPicker({ context, side, other, onChange }: SidePickerProps) {
   return (
     <>
       <ContextPicker value={side.context} onChange={selectContext} />
-      <KindPicker context={side.context} value={kind} onChange={setSelectedKind} />
+      <KindPicker context={side.context} value={selectedResource} onChange={setPendingResource} />
       <NamePicker
-        key={kind === null ? '' : kind.resource}
+        key={selectedResource === null ? '' : selectedResource.resource}
         context={side.context}
-        resource={kind}
+        resource={selectedResource}
         value={side.ref === null ? '' : nameId(side.ref.namespace, side.ref.name)}
         onChange={(namespace, name) => {
-          if (kind !== null) onChange({ context: contextOverride, ref: { resource: kind, namespace, name } })
-          setSelectedKind(null)
+          if (selectedResource !== null)
+            onChange({ context: contextOverride, ref: { resource: selectedResource, namespace, name } })
+          setPendingResource(null)
         }}
       />
     </>
@@ -107,7 +108,7 @@ interface ContextPickerProps {
 
 /** Lists only open contexts, so that selecting one never starts a new connection. */
 export function ContextPicker({ label = 'Context', value, onChange }: ContextPickerProps) {
-  const options = useOpenEntries().map(entry => ({
+  const options = useOpenContexts().map(entry => ({
     id: entry.id,
     label: entry.label,
     content: <ContextName entry={entry} />,
@@ -164,7 +165,7 @@ const maxNames = 100
 
 function NamePicker({ context, resource, value, onChange }: NamePickerProps) {
   const [text, setText] = useState('')
-  const { value: frame } = useStream(
+  const { value: table } = useStream(
     'tables.view',
     resource === null
       ? null
@@ -180,7 +181,7 @@ function NamePicker({ context, resource, value, onChange }: NamePickerProps) {
   return (
     <SearchSelect
       label="Name"
-      options={(frame?.rows ?? []).map(({ namespace, name }) => ({
+      options={(table?.rows ?? []).map(({ namespace, name }) => ({
         id: nameId(namespace, name),
         label: name,
         detail: namespace,

@@ -7,7 +7,7 @@ import { expandLists } from '#shared/manifest/lists.ts'
 import { parseManifest } from '#shared/manifest/parse.ts'
 
 /** The state of one side of a comparison, with its setters. */
-export interface Side {
+export interface ComparisonSide {
   readonly context: ContextId
   readonly ref: ObjectRef | null
   /** The pasted YAML, or null if this side shows a cluster object. */
@@ -22,14 +22,18 @@ export interface Side {
   /** An error message if the object could not be loaded. */
   readonly problem: string
   /** True if nothing has been selected or entered yet. */
-  readonly isMissing: boolean
-  swapWith(other: Side): void
+  readonly isEmpty: boolean
+  swapWith(other: ComparisonSide): void
 }
 
 /** Pasted text may be sensitive, so it is kept in memory and never put in the URL. */
 const pastedTexts = new Map<string, string>()
 
-export function useSide(viewContext: ContextId, source: ComparedObject, name: 'before' | 'after'): Side {
+export function useSide(
+  viewContext: ContextId,
+  source: ComparedObject,
+  name: 'before' | 'after',
+): ComparisonSide {
   const { ref } = source
   const context = source.context || viewContext
   const [text, setTextState] = useState(pastedTexts.get(`${viewContext} ${name}`) ?? null)
@@ -41,11 +45,11 @@ export function useSide(viewContext: ContextId, source: ComparedObject, name: 'b
     else pastedTexts.set(`${viewContext} ${name}`, next)
   }
   const entry = useContextEntry(context)
-  const isObject = text === null && ref !== null
-  const { value, error } = useStream('objects.watch', isObject ? { context, ref } : null)
+  const isClusterObject = text === null && ref !== null
+  const { value, error } = useStream('objects.watch', isClusterObject ? { context, ref } : null)
   const revisionCall = useCall(
     'objects.revision',
-    isObject && selectedId !== '' ? { context, ref, id: selectedId } : null,
+    isClusterObject && selectedId !== '' ? { context, ref, id: selectedId } : null,
   )
   const parsed = useParsedText(useDeferredValue(text ?? ''), selectedId)
   const object = selectedId === '' ? (value?.object ?? null) : revisionCall.value
@@ -67,7 +71,7 @@ export function useSide(viewContext: ContextId, source: ComparedObject, name: 'b
             ...(value?.revisions ?? []).slice(1).map(({ id, label }) => ({ id, label })),
           ],
         }),
-    isMissing: text === null ? ref === null : text.trim() === '',
+    isEmpty: text === null ? ref === null : text.trim() === '',
     swapWith: other => {
       setText(other.text)
       other.setText(text)

@@ -1,5 +1,5 @@
 import { Button, DropdownButton, Menu } from '#renderer/components/ui/index.ts'
-import { useOpenEntries } from '#renderer/platform/live/index.ts'
+import { useOpenContexts } from '#renderer/platform/live/index.ts'
 
 export interface ApplyFilesProps {
   readonly isDisabled: boolean
@@ -8,7 +8,7 @@ export interface ApplyFilesProps {
 
 /** A button that applies files as manifests to an open context. Snapshots are excluded. */
 export function ApplyFiles({ isDisabled, onApply }: ApplyFilesProps) {
-  const contexts = useOpenEntries().filter(({ origin }) => origin !== 'snapshot')
+  const contexts = useOpenContexts().filter(({ origin }) => origin !== 'snapshot')
   const [first, ...others] = contexts
   if (first === undefined) return null
   if (others.length === 0)

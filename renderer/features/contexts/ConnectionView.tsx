@@ -3,10 +3,10 @@ import { engine } from '#renderer/platform/bridge/index.ts'
 import { useSnapshot, useStream } from '#renderer/platform/live/index.ts'
 import { addressOf, navigate } from '#renderer/routing/index.ts'
 import type { ContextEntry, SessionDegradation, SessionState } from '#shared/ipc/index.ts'
-import { EntryBanner } from './EntryBanner.tsx'
+import { KubeconfigChangeBanner } from './EntryBanner.tsx'
 import { SnapshotBanner } from './SnapshotProblems.tsx'
 import { SnapshotView } from './SnapshotView.tsx'
-import { OpenDialog, useOpenContext } from './useOpenContext.tsx'
+import { OpenContextDialog, useOpenContext } from './useOpenContext.tsx'
 
 export interface ConnectionViewProps {
   readonly entry: ContextEntry
@@ -49,7 +49,7 @@ export function ConnectionView({ entry, session }: ConnectionViewProps) {
               </>
             }
           />
-          <OpenDialog opener={opener} />
+          <OpenContextDialog opener={opener} />
         </>
       )
     case 'connecting':
@@ -96,7 +96,7 @@ export function ConnectionBanner(props: ConnectionViewProps) {
   return (
     <>
       <PhaseBanner {...props} />
-      <EntryBanner {...props} />
+      <KubeconfigChangeBanner {...props} />
       {snapshot !== null && <SnapshotBanner snapshot={snapshot} />}
     </>
   )
@@ -107,7 +107,7 @@ function PhaseBanner({ entry, session }: ConnectionViewProps) {
     return <DegradedBanner entry={entry} degradation={session.degradation} />
   }
   if (session === null || session.phase === 'ready') return null
-  const text: Record<Exclude<SessionState['phase'], 'ready'>, string> = {
+  const phaseMessages: Record<Exclude<SessionState['phase'], 'ready'>, string> = {
     closed: `Disconnected from ${entry.label}.`,
     connecting: `Reconnecting to ${entry.label}.`,
     loginNeeded: `Sign in to ${entry.label} again.`,
@@ -120,8 +120,8 @@ function PhaseBanner({ entry, session }: ConnectionViewProps) {
         <Button onPress={() => void engine.call('contexts.retry', { context: entry.id })}>Retry now</Button>
       }
     >
-      <strong>{text[session.phase]}</strong> {ensurePeriod(session.reason?.message ?? '')} Live updates
-      stopped <Age since={session.lostAt ?? session.since} /> ago.
+      <strong>{phaseMessages[session.phase]}</strong> {ensurePeriod(session.reason?.message ?? '')} Live
+      updates stopped <Age since={session.lostAt ?? session.since} /> ago.
     </Banner>
   )
 }
@@ -140,10 +140,13 @@ interface DegradedBannerProps {
 function DegradedBanner({ entry, degradation }: DegradedBannerProps) {
   const isThrottled = degradation.reason.kind === 'throttled'
   const uid = degradation.reason.flowSchema
-  const name = useStream('access.flowSchemaName', uid === undefined ? null : { context: entry.id, uid }).value
-  const showSchema = () => navigate(addressOf.access(entry.id, { tab: 'flow', schema: uid ?? '' }))
+  const flowSchemaName = useStream(
+    'access.flowSchemaName',
+    uid === undefined ? null : { context: entry.id, uid },
+  ).value
+  const showFlowSchema = () => navigate(addressOf.access(entry.id, { tab: 'flow', schema: uid ?? '' }))
   return (
-    <Banner tone="warning" actions={uid && <Button onPress={showSchema}>Show flow control</Button>}>
+    <Banner tone="warning" actions={uid && <Button onPress={showFlowSchema}>Show flow control</Button>}>
       <strong>
         {' '}
         {isThrottled
@@ -152,7 +155,7 @@ function DegradedBanner({ entry, degradation }: DegradedBannerProps) {
       </strong>{' '}
       {ensurePeriod(degradation.reason.message)} Started <Age since={degradation.since} /> ago. Retrying
       automatically.
-      {name && ` The requests match FlowSchema ${name}.`}
+      {flowSchemaName && ` The requests match FlowSchema ${flowSchemaName}.`}
     </Banner>
   )
 }

@@ -2,13 +2,13 @@ import type { ReactNode } from 'react'
 import { requestClose } from '#renderer/components/panels/closeRequest.ts'
 import {
   Button,
+  buildDefinitions,
   Checkbox,
   Chip,
   CopyButton,
   type Definition,
   DefinitionList,
   DropdownButton,
-  definitions,
   Icon,
   Menu,
   Section,
@@ -19,7 +19,7 @@ import type { ContextEntry } from '#shared/ipc/index.ts'
 import styles from './ContextDetails.module.css'
 import { ContextOptions } from './ContextOptions.tsx'
 import { type ContextActionOptions, getContextActions, setAssumeComplete } from './contextActions.ts'
-import { getContextStatus, getSignInLabel } from './rows.ts'
+import { getAuthLabel, getContextStatus } from './rows.ts'
 
 /** Shows a context's details and settings without connecting to it. */
 export function ContextDetails({ selection }: { readonly selection: ContextActionOptions | undefined }) {
@@ -81,12 +81,12 @@ export function ContextDetails({ selection }: { readonly selection: ContextActio
 
 function getDetails(entry: ContextEntry): readonly Definition[] {
   const isKubeconfig = entry.origin === 'kubeconfig'
-  return definitions({
+  return buildDefinitions({
     'Full name': entry.name !== entry.label && <CopyableValue text={entry.name} label="context name" />,
     'API server': entry.server && <CopyableValue text={entry.server} label="API server URL" />,
     Cluster: isKubeconfig && <code>{entry.cluster}</code>,
     User: isKubeconfig && <code>{entry.user}</code>,
-    Authentication: isKubeconfig && getSignInLabel(entry),
+    Authentication: isKubeconfig && getAuthLabel(entry),
     Namespace: entry.namespace && <code>{entry.namespace}</code>,
     File: isKubeconfig && <CopyableValue text={entry.source} label="path" />,
     'Needs confirmation': entry.needsConsent && entry.consentPrompt,

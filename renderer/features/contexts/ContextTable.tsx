@@ -29,7 +29,7 @@ export function ContextTable({
   list,
   filter,
   onFilter,
-  hasDetails,
+  showDetails,
   onToggleDetails,
   onSelectionChange,
   opener,
@@ -39,7 +39,7 @@ export function ContextTable({
   const [sort, setSort] = useState<Sort>({ column: 'Name', descending: false })
   const [selectedId, setSelectedId] = useState<string>()
   const [menu, setMenu] = useState<RowMenuRequest | null>(null)
-  const [settingsId, setSettingsId] = useState<string | null>(null)
+  const [optionsContextId, setOptionsContextId] = useState<string | null>(null)
   const { snapshot, entries } = useRows(list, filter, sort)
   const renderCell = useCallback(
     (row: Row, column: DisplayColumn) => {
@@ -54,15 +54,15 @@ export function ContextTable({
   }
   // Close the menu if its context leaves the kubeconfig, so that it cannot reopen later.
   if (menu !== null && !entries.has(menu.row.key)) setMenu(null)
-  if (snapshot.matching === 0) return <NoContexts hasFilter={filter !== ''} onClear={() => onFilter('')} />
+  if (snapshot.matchCount === 0) return <NoContexts hasFilter={filter !== ''} onClear={() => onFilter('')} />
   const selected = entries.get(selectedId ?? '')
-  const settingsEntry = entries.get(settingsId ?? '')
+  const optionsEntry = entries.get(optionsContextId ?? '')
   const menuEntry = entries.get(menu?.row.key ?? '')
-  const actionOptions = (entry: ContextEntry) => ({
+  const getActionParams = (entry: ContextEntry) => ({
     entry,
     session: sessions?.find(({ context }) => context === entry.id),
     open: opener.open,
-    configure: () => setSettingsId(entry.id),
+    configure: () => setOptionsContextId(entry.id),
   })
   return (
     <>
@@ -97,21 +97,21 @@ export function ContextTable({
             />
           </div>
         }
-        second={hasDetails ? <ContextDetails selection={selected && actionOptions(selected)} /> : null}
+        second={showDetails ? <ContextDetails selection={selected && getActionParams(selected)} /> : null}
       />
       {menu && menuEntry && (
         <PopupMenu
           label={`Actions for ${menuEntry.label}`}
           position={menu.position}
-          entries={getContextActions(actionOptions(menuEntry))}
+          entries={getContextActions(getActionParams(menuEntry))}
           onClose={() => {
             setMenu(null)
             focusRows()
           }}
         />
       )}
-      {settingsEntry !== undefined && (
-        <ContextOptionsDialog entry={settingsEntry} onClose={() => setSettingsId(null)} />
+      {optionsEntry !== undefined && (
+        <ContextOptionsDialog entry={optionsEntry} onClose={() => setOptionsContextId(null)} />
       )}
     </>
   )

@@ -9,10 +9,10 @@ import { ContextTable } from './ContextTable.tsx'
 import { FileDrop } from './FileDrop.tsx'
 import { FileProblems } from './FileProblems.tsx'
 import type { ContextListProps } from './props.ts'
-import { OpenDialog, useOpenContext } from './useOpenContext.tsx'
+import { OpenContextDialog, useOpenContext } from './useOpenContext.tsx'
 
 /** The minimum window width, in pixels, for showing the details beside the table. */
-const minDetailsWidth = 1180
+const minWidthForDetails = 1180
 
 /** The start page, which lists all contexts. No cluster is contacted until its context is opened. */
 export function ContextsView() {
@@ -20,17 +20,17 @@ export function ContextsView() {
   const [filter, setFilter] = useState('')
   const [detailsOverride, setDetailsOverride] = useState<boolean | null>(null)
   const { hasSelection, onSelectionChange } = useDelayedSelection()
-  const isWide = useMinWidth(minDetailsWidth)
+  const isWide = useMinWidth(minWidthForDetails)
   // Unless the user has toggled the details pane, show it only for a selected row in a wide window.
-  const hasDetails = detailsOverride ?? (hasSelection && isWide)
+  const showDetails = detailsOverride ?? (hasSelection && isWide)
   const opener = useOpenContext()
   if (list === null) return null
   const sharedProps = {
     list,
     filter,
     onFilter: setFilter,
-    hasDetails,
-    onToggleDetails: () => setDetailsOverride(!hasDetails),
+    showDetails,
+    onToggleDetails: () => setDetailsOverride(!showDetails),
     opener,
   }
   return (
@@ -46,7 +46,7 @@ export function ContextsView() {
         )}
         <FileProblems files={list.files} />
         <ContextTable {...sharedProps} onSelectionChange={onSelectionChange} />
-        <OpenDialog opener={opener} />
+        <OpenContextDialog opener={opener} />
       </div>
     </FileDrop>
   )
@@ -70,7 +70,7 @@ function useDelayedSelection() {
   return { hasSelection, onSelectionChange }
 }
 
-function Header({ list, filter, onFilter, hasDetails, onToggleDetails, opener }: ContextListProps) {
+function Header({ list, filter, onFilter, showDetails, onToggleDetails, opener }: ContextListProps) {
   const sample = list.contexts.find(({ origin }) => origin === 'sample')
   const contextCount = list.contexts.filter(({ origin }) => origin === 'kubeconfig').length
   const snapshotCount = list.contexts.filter(({ origin }) => origin === 'snapshot').length
@@ -106,7 +106,7 @@ function Header({ list, filter, onFilter, hasDetails, onToggleDetails, opener }:
           <FilterField label="Filter contexts" value={filter} onChange={onFilter} onSubmit={focusRows} />
         </div>
         <span className="spacer" />
-        <Button isPressed={hasDetails} onPress={onToggleDetails} keys="i">
+        <Button isPressed={showDetails} onPress={onToggleDetails} keys="i">
           Details
         </Button>
       </div>

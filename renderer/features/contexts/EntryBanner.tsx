@@ -5,7 +5,7 @@ import { addressOf, navigate } from '#renderer/routing/index.ts'
 import type { ContextEntry, SessionState } from '#shared/ipc/index.ts'
 import { describeEntryChange } from './entryChangeText.ts'
 import { useDismissal } from './useDismissal.tsx'
-import { OpenDialog, useOpenContext } from './useOpenContext.tsx'
+import { OpenContextDialog, useOpenContext } from './useOpenContext.tsx'
 
 export interface EntryBannerProps {
   readonly entry: ContextEntry
@@ -13,7 +13,7 @@ export interface EntryBannerProps {
 }
 
 /** Shown when a context's kubeconfig entry has changed since it connected. */
-export function EntryBanner({ entry, session }: EntryBannerProps) {
+export function KubeconfigChangeBanner({ entry, session }: EntryBannerProps) {
   const change = session?.entryChange
   const { isDismissed, hideButton } = useDismissal(`entry ${entry.id} ${change?.since}`)
   if (change === undefined || isDismissed) return null
@@ -25,8 +25,8 @@ export function EntryBanner({ entry, session }: EntryBannerProps) {
       tone={change.type === 'applied' ? 'good' : 'warning'}
       actions={
         <>
-          {change.type === 'changed' && <Reconnect entry={entry} />}
-          {change.type === 'gone' && change.renamedTo && <OpenRenamed context={change.renamedTo} />}
+          {change.type === 'changed' && <ReconnectButton entry={entry} />}
+          {change.type === 'gone' && change.renamedTo && <OpenRenamedButton context={change.renamedTo} />}
           {hideButton}
         </>
       }
@@ -37,19 +37,19 @@ export function EntryBanner({ entry, session }: EntryBannerProps) {
 }
 
 /** Closes the context and reopens it with the current kubeconfig entry. */
-function Reconnect({ entry }: { readonly entry: ContextEntry }) {
+function ReconnectButton({ entry }: { readonly entry: ContextEntry }) {
   const opener = useOpenContext()
   const reconnect = () =>
     engine.call('contexts.close', { context: entry.id }).then(() => opener.open(entry), announceError)
   return (
     <>
       <Button onPress={() => void reconnect()}>Reconnect</Button>
-      <OpenDialog opener={opener} />
+      <OpenContextDialog opener={opener} />
     </>
   )
 }
 
-function OpenRenamed({ context }: { readonly context: string }) {
+function OpenRenamedButton({ context }: { readonly context: string }) {
   const opener = useOpenContext()
   const entry = useContextEntry(context)
   if (entry === null) return null
@@ -63,7 +63,7 @@ function OpenRenamed({ context }: { readonly context: string }) {
       >
         {`Open ${entry.label}`}
       </Button>
-      <OpenDialog opener={opener} />
+      <OpenContextDialog opener={opener} />
     </>
   )
 }

@@ -28,7 +28,7 @@ export function SnapshotDialog({ paths: initialPaths, onClose }: SnapshotDialogP
   const { run, isBusy, error, fail, clearError } = useAction()
   const completions = usePathCompletions(input)
   const allPaths = withPath(paths, input)
-  const add = () => {
+  const addPath = () => {
     setPaths(allPaths)
     setInput('')
     clearError()
@@ -39,7 +39,7 @@ export function SnapshotDialog({ paths: initialPaths, onClose }: SnapshotDialogP
   }
   const open = () => runAction(openSnapshot)
   // Pressing Enter in the empty field opens the paths added so far.
-  const submit = () => (input.trim() === '' ? void open() : add())
+  const submit = () => (input.trim() === '' ? void open() : addPath())
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.key !== 'Enter' || !(event.ctrlKey || event.metaKey)) return
     event.preventDefault()
@@ -105,7 +105,7 @@ export function SnapshotDialog({ paths: initialPaths, onClose }: SnapshotDialogP
             }}
             onSubmit={submit}
           />
-          <Button isDisabled={input.trim() === ''} onPress={add}>
+          <Button isDisabled={input.trim() === ''} onPress={addPath}>
             <Icon name="plus" />
             Add
           </Button>

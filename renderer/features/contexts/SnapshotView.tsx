@@ -1,6 +1,6 @@
 import { Button, EmptyState, Loading } from '#renderer/components/ui/index.ts'
 import { addressOf, navigate } from '#renderer/routing/index.ts'
-import type { ContextEntry, Snapshot, SnapshotPhase } from '#shared/ipc/index.ts'
+import type { ContextEntry, Snapshot, SnapshotStatus } from '#shared/ipc/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { closeContext, removeSnapshot } from './contextActions.ts'
 import styles from './Snapshot.module.css'
@@ -67,7 +67,7 @@ export function SnapshotView({ entry, snapshot, onOpen }: SnapshotViewProps) {
 
 interface LoadingProgressProps {
   readonly entry: ContextEntry
-  readonly status: Extract<SnapshotPhase, { readonly phase: 'reading' }>
+  readonly status: Extract<SnapshotStatus, { readonly phase: 'reading' }>
 }
 
 function LoadingProgress({ entry, status }: LoadingProgressProps) {

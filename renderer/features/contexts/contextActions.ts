@@ -23,7 +23,7 @@ export function getContextActions(options: ContextActionOptions): readonly MenuE
   const isOpen = session !== undefined && session.phase !== 'closed'
   const hasConsent = settings?.consents.includes(entry.id) ?? false
   const canBeReadOnly = entry.origin === 'kubeconfig'
-  const matchesPattern =
+  const isReadOnlyByPattern =
     settings?.protectedContexts.some(pattern => matchesContextName(pattern, entry.name)) ?? false
   return [
     { id: 'open', label: isOpen ? 'Switch to context' : 'Open', keys: '↵', run: () => open(entry) },
@@ -33,7 +33,7 @@ export function getContextActions(options: ContextActionOptions): readonly MenuE
       id: 'protect',
       label: entry.isReadOnly ? 'Allow writes' : 'Make read-only',
       // A pattern can match other contexts too, so it can only be changed in Settings.
-      isDisabled: matchesPattern || entry.writeBlock !== undefined,
+      isDisabled: isReadOnlyByPattern || entry.writeBlock !== undefined,
       run: () => setContextReadOnly(entry, !entry.isReadOnly),
     },
     hasConsent && { id: 'forget', label: 'Revoke confirmation', run: () => revokeConsent(entry.id) },

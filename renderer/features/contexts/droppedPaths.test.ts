@@ -1,11 +1,11 @@
 import { expect, it, test } from 'vitest'
 import { getDroppedPaths } from './droppedPaths.ts'
 
-const drop = (uris: string, files: readonly string[] = []) => ({
+const createDataTransfer = (uris: string, files: readonly string[] = []) => ({
   files: files.map(name => ({ name }) as File),
   getData: (type: string) => (type === 'text/uri-list' ? uris : ''),
 })
-const noPath = () => ''
+const getEmptyPath = () => ''
 
 it.each([
   ['file:///home/me/a%20b.yaml', ['/home/me/a b.yaml']],
@@ -15,9 +15,13 @@ it.each([
   ['https://example.com/x.yaml', []],
   ['file:///%E0%A4%A', []],
   ['', []],
-])('parses %j as %j', (uris, paths) => expect(getDroppedPaths(drop(uris), noPath)).toEqual(paths))
+])('parses %j as %j', (uris, paths) =>
+  expect(getDroppedPaths(createDataTransfer(uris), getEmptyPath)).toEqual(paths),
+)
 
 test('returns file paths on the desktop but not in a browser', () => {
-  expect(getDroppedPaths(drop('', ['x.yaml']), file => `/snapshots/${file.name}`)).toEqual(['/snapshots/x.yaml'])
-  expect(getDroppedPaths(drop('', ['x.yaml']), noPath)).toEqual([])
+  expect(getDroppedPaths(createDataTransfer('', ['x.yaml']), file => `/snapshots/${file.name}`)).toEqual([
+    '/snapshots/x.yaml',
+  ])
+  expect(getDroppedPaths(createDataTransfer('', ['x.yaml']), getEmptyPath)).toEqual([])
 })

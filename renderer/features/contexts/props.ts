@@ -6,7 +6,7 @@ export interface ContextListProps {
   readonly list: ContextList
   readonly filter: string
   readonly onFilter: (filter: string) => void
-  readonly hasDetails: boolean
+  readonly showDetails: boolean
   readonly onToggleDetails: () => void
   readonly opener: ContextOpener
 }

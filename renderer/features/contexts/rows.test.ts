@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest'
 import type { ContextEntry, SessionState } from '#shared/ipc/index.ts'
 import {
   buildContextRows,
+  getAuthLabel,
   getContextStatus,
-  getSignInLabel,
   truncatePath,
   withRemovedOpenContexts,
 } from './rows.ts'
@@ -87,9 +87,9 @@ it('filters 500 contexts from 20 files', () => {
     entry(`cluster-${index}`, { id: `/file-${index % 20}#cluster-${index}`, source: `/file-${index % 20}` }),
   )
   const sessions = entries.slice(0, 20).map(({ id }) => ({ context: id, phase: 'ready', since: 0 }) as const)
-  const { matching } = buildContextRows(entries, sessions, 'cluster-1 file-1', byName)
+  const { matchCount } = buildContextRows(entries, sessions, 'cluster-1 file-1', byName)
   const expected = entries.filter(({ name, source }) => /-1/.test(name) && /file-1/.test(source))
-  expect(matching).toBe(expected.length)
+  expect(matchCount).toBe(expected.length)
 })
 
 it('reports a changed or removed kubeconfig entry for an open context', () => {
@@ -114,7 +114,7 @@ it('prefers the error of an invalid entry over the connection status', () => {
 })
 
 it('labels an exec plugin with its command', () => {
-  expect(getSignInLabel(entry('x'))).toBe('exec: aws')
+  expect(getAuthLabel(entry('x'))).toBe('exec: aws')
 })
 
 it('truncates a long path from the start', () => {

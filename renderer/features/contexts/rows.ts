@@ -25,12 +25,12 @@ export const contextColumns: readonly DisplayColumn[] = [
     keepWidth: true,
   },
   ...columnWidths.map(
-    ([name, maxWidth], index) =>
-      ({ type: 'cell', name, description: '', index, isNumber: false, maxChars: maxWidth }) as const,
+    ([name, maxChars], index) =>
+      ({ type: 'cell', name, description: '', index, isNumber: false, maxChars }) as const,
   ),
 ]
 
-const signInLabels = {
+const authLabels = {
   clientCertificate: 'client certificate',
   token: 'token',
   tokenFile: 'token file',
@@ -39,8 +39,8 @@ const signInLabels = {
   none: 'none',
 }
 
-export function getSignInLabel({ signIn }: ContextEntry): string {
-  return signIn.type === 'exec' ? `exec: ${signIn.command}` : signInLabels[signIn.type]
+export function getAuthLabel({ signIn }: ContextEntry): string {
+  return signIn.type === 'exec' ? `exec: ${signIn.command}` : authLabels[signIn.type]
 }
 
 /** Truncates a path from the start: `…/teams/shop/config`. */
@@ -139,7 +139,7 @@ export function buildContextRows(
     columns: [],
     start: 0,
     rows,
-    matching: rows.length,
+    matchCount: rows.length,
     total: entries.length,
     sources: [],
     changesPerSecond: 0,
@@ -184,7 +184,7 @@ function toRow(entry: ContextEntry, session: SessionState | undefined): Row {
         .join('\u2003'),
       entry.server,
       entry.user,
-      getSignInLabel(entry),
+      getAuthLabel(entry),
       entry.namespace,
       { kubeconfig: entry.source, sample: 'built in', snapshot: `snapshot: ${entry.source}` }[entry.origin],
       lastOpened === 0 ? '' : { prefix: '', since: lastOpened, suffix: ' ago' },

@@ -2,12 +2,12 @@ import { expect, it, test } from 'vitest'
 import type { Snapshot } from '#shared/ipc/index.ts'
 import { filterProblems, formatFileSize, formatProblemLocation, summarizeProblems } from './snapshotText.ts'
 
-const createSnapshot = (files: readonly string[], problemCount = files.length): Snapshot => ({
+const createSnapshot = (problemFiles: readonly string[], problemCount = problemFiles.length): Snapshot => ({
   context: 'c',
   name: 'must-gather',
   paths: ['/d'],
   status: { phase: 'ready', fileCount: 340, objectCount: 1, kindCount: 1, resources: [], latestTimestamp: 0 },
-  problems: files.map(file => ({ file, line: 3, message: 'invalid YAML' })),
+  problems: problemFiles.map(file => ({ file, line: 3, message: 'invalid YAML' })),
   problemCount,
 })
 

@@ -24,7 +24,7 @@ export function useOpenContext({
   readonly skipNavigation?: boolean
 } = {}): ContextOpener {
   const [pendingEntry, setPendingEntry] = useState<ContextEntry | null>(null)
-  const start = async (entry: ContextEntry, hasConsent: boolean) => {
+  const openContext = async (entry: ContextEntry, hasConsent: boolean) => {
     try {
       if (hasConsent) await engine.call('contexts.consent', { context: entry.id })
       const opened = engine.call('contexts.open', { context: entry.id })
@@ -41,23 +41,23 @@ export function useOpenContext({
     pendingEntry,
     open: entry => {
       if (entry.problem !== undefined || entry.needsConsent) setPendingEntry(entry)
-      else void start(entry, false)
+      else void openContext(entry, false)
     },
     consent: () => {
-      if (pendingEntry !== null) void start(pendingEntry, true)
+      if (pendingEntry !== null) void openContext(pendingEntry, true)
       setPendingEntry(null)
     },
     cancel: () => setPendingEntry(null),
   }
 }
 
-export function OpenDialog({ opener }: { readonly opener: ContextOpener }) {
+export function OpenContextDialog({ opener }: { readonly opener: ContextOpener }) {
   const { pendingEntry } = opener
   if (pendingEntry === null) return null
   return pendingEntry.problem === undefined ? (
     <ConsentDialog {...opener} entry={pendingEntry} />
   ) : (
-    <ProblemDialog {...opener} entry={pendingEntry} />
+    <InvalidContextDialog {...opener} entry={pendingEntry} />
   )
 }
 
@@ -95,7 +95,7 @@ function ConsentDialog({ entry, cancel, consent }: PromptProps) {
   )
 }
 
-function ProblemDialog({ entry, cancel }: PromptProps) {
+function InvalidContextDialog({ entry, cancel }: PromptProps) {
   const { problem } = entry
   return (
     <Dialog

@@ -25,7 +25,7 @@ export function LogTab({ isOpen }: { readonly isOpen: boolean }) {
   const liveLog = useLog(isOpen)
   const [pausedLog, setPausedLog] = useState<LogState | null>(null)
   const [filter, setFilter] = useState<LogFilter>({ text: '', level: 'debug', context: '' })
-  const { lines, missed } = pausedLog ?? liveLog
+  const { lines, missedCount } = pausedLog ?? liveLog
   const matching = filterLogLines(lines, useDeferredValue(filter))
   const visible = matching.slice(-maxVisibleLines)
   const newLineCount =
@@ -35,14 +35,14 @@ export function LogTab({ isOpen }: { readonly isOpen: boolean }) {
       <LogToolbar
         lines={liveLog.lines}
         filter={filter}
-        onFilter={setFilter}
+        onFilterChange={setFilter}
         newLineCount={pausedLog === null ? null : newLineCount}
         onTogglePause={() => setPausedLog(pausedLog === null ? liveLog : null)}
         onCopy={() => void copyText(matching.map(formatLogLine).join('\n'), `${matching.length} lines`)}
       />
       {liveLog.error !== null && <Banner tone="bad">{liveLog.error.message}</Banner>}
-      {missed > 0 && (
-        <Banner tone="unknown">{`${missed} lines arrived too fast to display. They are in the log file.`}</Banner>
+      {missedCount > 0 && (
+        <Banner tone="unknown">{`${missedCount} lines arrived too fast to display. They are in the log file.`}</Banner>
       )}
       {visible.length === 0 ? (
         <NoLines hasLines={lines.length > 0} />
@@ -61,7 +61,7 @@ export function LogTab({ isOpen }: { readonly isOpen: boolean }) {
 interface LogToolbarProps {
   readonly lines: readonly LogLine[]
   readonly filter: LogFilter
-  readonly onFilter: (filter: LogFilter) => void
+  readonly onFilterChange: (filter: LogFilter) => void
   /** The number of lines received since pausing. Null if not paused. */
   readonly newLineCount: number | null
   readonly onTogglePause: () => void
@@ -75,23 +75,23 @@ const levelOptions = [
   { id: 'error', label: 'Errors' },
 ] as const
 
-function LogToolbar({ lines, filter, onFilter, newLineCount, onTogglePause, onCopy }: LogToolbarProps) {
+function LogToolbar({ lines, filter, onFilterChange, newLineCount, onTogglePause, onCopy }: LogToolbarProps) {
   const getContextName = useContextLabels()
-  const field = fieldProps(filter, onFilter)
+  const bindField = fieldProps(filter, onFilterChange)
   const contexts = [...new Set(lines.flatMap(({ context }) => (context === '' ? [] : [context])))]
   return (
     <div className="toolbar">
       <div className={styles.filter}>
-        <FilterField label="Filter the log" {...field('text')} />
+        <FilterField label="Filter the log" {...bindField('text')} />
       </div>
-      <Select label="Level" options={levelOptions} {...field('level')} />
+      <Select label="Level" options={levelOptions} {...bindField('level')} />
       <Select
         label="Context"
         options={[
           { id: '', label: 'All contexts' },
           ...contexts.map(id => ({ id, label: getContextName(id) })),
         ]}
-        {...field('context')}
+        {...bindField('context')}
       />
       <span className="spacer" />
       <Button isPressed={newLineCount !== null} onPress={onTogglePause}>
@@ -143,7 +143,7 @@ function LogList({ lines, isFollowing, omitted }: LogListProps) {
   )
 }
 
-const tones: Readonly<Record<LogLevel, Tone | null>> = {
+const levelTones: Readonly<Record<LogLevel, Tone | null>> = {
   debug: null,
   info: null,
   warn: 'warning',
@@ -163,7 +163,7 @@ interface LineProps {
 }
 
 const Line = memo(function Line({ line, contextName }: LineProps) {
-  const tone = tones[line.level]
+  const tone = levelTones[line.level]
   return (
     <li className={styles.line}>
       <time className="secondary-text tabular" dateTime={new Date(line.time).toISOString()}>

@@ -9,13 +9,13 @@ import {
   TimeAgo,
 } from '#renderer/components/ui/index.ts'
 import type { OperationSummary, RequestTiming } from '#shared/ipc/index.ts'
-import { visibleText } from '#shared/kube/index.ts'
+import { escapeHidden } from '#shared/kube/index.ts'
 import { formatBytes } from '#shared/text/index.ts'
 import styles from './Diagnostics.module.css'
 import { formatCount, formatMs, getRequestOutcome } from './format.ts'
 
 const operationColumns: readonly DataColumn<OperationSummary>[] = [
-  { title: 'Request', isRowHeader: true, cell: row => visibleText(row.operation) },
+  { title: 'Request', isRowHeader: true, cell: row => escapeHidden(row.operation) },
   { title: 'Count', cell: row => formatCount(row.count) },
   {
     title: 'Failed',
@@ -29,7 +29,7 @@ const operationColumns: readonly DataColumn<OperationSummary>[] = [
 const initialOperationCount = 12
 
 /** Shows latency percentiles by request type, slowest first. */
-export function Operations({ operations }: { readonly operations: readonly OperationSummary[] }) {
+export function RequestTypeTable({ operations }: { readonly operations: readonly OperationSummary[] }) {
   const [isExpanded, setIsExpanded] = useState(false)
   const visible = isExpanded ? operations : operations.slice(0, initialOperationCount)
   if (operations.length === 0) return <p className="hint-text">No completed requests yet.</p>
@@ -42,7 +42,7 @@ export function Operations({ operations }: { readonly operations: readonly Opera
         rows={visible}
       />
       {visible.length < operations.length && (
-        <ShowAll count={operations.length} onPress={() => setIsExpanded(true)} />
+        <ShowAllButton count={operations.length} onPress={() => setIsExpanded(true)} />
       )}
     </>
   )
@@ -68,7 +68,7 @@ const streamColumns: readonly DataColumn<RequestTiming>[] = [
   { title: 'Retries', cell: row => formatCount(row.retries) },
 ]
 
-export function Streams({ streams }: { readonly streams: readonly RequestTiming[] }) {
+export function StreamTable({ streams }: { readonly streams: readonly RequestTiming[] }) {
   if (streams.length === 0) return <p className="hint-text">No open streams.</p>
   return <DataTable className={styles.table} caption="Open streams" columns={streamColumns} rows={streams} />
 }
@@ -94,7 +94,7 @@ const requestColumns: readonly DataColumn<RequestTiming>[] = [
 ]
 const initialRequestCount = 40
 
-export function Requests({ requests }: { readonly requests: readonly RequestTiming[] }) {
+export function RequestTable({ requests }: { readonly requests: readonly RequestTiming[] }) {
   const [isFailedOnly, setIsFailedOnly] = useState(false)
   const [isExpanded, setIsExpanded] = useState(false)
   const isFailed = (request: RequestTiming) => getRequestOutcome(request).tone === 'bad'
@@ -114,11 +114,11 @@ export function Requests({ requests }: { readonly requests: readonly RequestTimi
           columns={requestColumns}
           rows={visible}
           getKey={row => row.id}
-          getTooltip={({ path, auditId }) => visibleText(auditId ? `${path}\nAudit ID: ${auditId}` : path)}
+          getTooltip={({ path, auditId }) => escapeHidden(auditId ? `${path}\nAudit ID: ${auditId}` : path)}
         />
       )}
       {visible.length < matching.length && (
-        <ShowAll count={matching.length} onPress={() => setIsExpanded(true)} />
+        <ShowAllButton count={matching.length} onPress={() => setIsExpanded(true)} />
       )}
     </>
   )
@@ -132,7 +132,7 @@ function Status({ tone, text }: ReturnType<typeof getRequestOutcome>) {
   )
 }
 
-function ShowAll({ count, onPress }: { readonly count: number; readonly onPress: () => void }) {
+function ShowAllButton({ count, onPress }: { readonly count: number; readonly onPress: () => void }) {
   return (
     <div>
       <Button variant="quiet" onPress={onPress}>{`Show all ${formatCount(count)}`}</Button>

@@ -12,7 +12,7 @@ import type { ContextTimings, ProcessStats, Timings } from '#shared/ipc/index.ts
 import { formatBytes } from '#shared/text/index.ts'
 import styles from './Diagnostics.module.css'
 import { formatCount, formatMs } from './format.ts'
-import { Operations, Requests, Streams } from './RequestTables.tsx'
+import { RequestTable, RequestTypeTable, StreamTable } from './RequestTables.tsx'
 
 /** Shows process statistics and the request timings of a context. */
 export function RequestsTab({ isOpen }: { readonly isOpen: boolean }) {
@@ -70,11 +70,11 @@ interface ContextRequestsProps {
 }
 
 function ContextRequests({ timings, context, onSelect }: ContextRequestsProps) {
-  const getContextName = useContextLabels()
+  const getContextLabel = useContextLabels()
   const { detail } = timings
   const options = timings.contexts.map(entry => ({
     id: entry.context,
-    label: `${getContextName(entry.context)}${entry.isOpen ? '' : ', closed'}`,
+    label: `${getContextLabel(entry.context)}${entry.isOpen ? '' : ', closed'}`,
   }))
   return (
     <>
@@ -85,13 +85,13 @@ function ContextRequests({ timings, context, onSelect }: ContextRequestsProps) {
       {detail !== null && detail.context === context && (
         <>
           <Section title="By request type" aside={`last ${formatCount(detail.requests.length)} requests`}>
-            <Operations operations={detail.operations} />
+            <RequestTypeTable operations={detail.operations} />
           </Section>
           <Section title="Open streams" aside={formatCount(detail.streams.length)}>
-            <Streams streams={detail.streams} />
+            <StreamTable streams={detail.streams} />
           </Section>
           <Section title="Recent requests">
-            <Requests requests={detail.requests} />
+            <RequestTable requests={detail.requests} />
           </Section>
         </>
       )}

@@ -17,7 +17,7 @@ test('appends frames without duplicates, up to the capacity', () => {
   const first = appendFrame(emptyLog, { lines: [line(1), line(2)], missedCount: 0, capacity: 3 })
   const second = appendFrame(first, { lines: [line(2), line(3), line(4)], missedCount: 2, capacity: 3 })
   expect(second.lines.map(({ id }) => id)).toEqual([2, 3, 4])
-  expect(second.missed).toBe(2)
+  expect(second.missedCount).toBe(2)
   expect(appendFrame(second, { lines: [], missedCount: 0, capacity: 3 })).toBe(second)
 })
 

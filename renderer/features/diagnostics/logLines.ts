@@ -6,17 +6,17 @@ export interface LogState {
   /** Sorted by ascending ID. */
   readonly lines: readonly LogLine[]
   /** The number of lines dropped before they could be delivered. */
-  readonly missed: number
+  readonly missedCount: number
 }
 
-export const emptyLog: LogState = { lines: [], missed: 0 }
+export const emptyLog: LogState = { lines: [], missedCount: 0 }
 
 /** Appends a frame's new lines, skipping duplicates and trimming to the log's capacity. */
 export function appendFrame(log: LogState, { lines, missedCount, capacity }: LogFrame): LogState {
   const lastId = log.lines.at(-1)?.id ?? 0
   const newLines = lines.filter(({ id }) => id > lastId)
   if (newLines.length === 0 && missedCount === 0) return log
-  return { lines: [...log.lines, ...newLines].slice(-capacity), missed: log.missed + missedCount }
+  return { lines: [...log.lines, ...newLines].slice(-capacity), missedCount: log.missedCount + missedCount }
 }
 
 export interface LogFilter {

@@ -17,7 +17,7 @@ export function EventDetail({ context, group }: EventDetailProps) {
     kind,
     namespace,
     name,
-    subject,
+    objectRef,
     message,
     source,
     eventCount,
@@ -39,10 +39,10 @@ export function EventDetail({ context, group }: EventDetailProps) {
           {
             term: kind === '' ? 'Object' : kind,
             description:
-              subject === null ? (
+              objectRef === null ? (
                 <span className="mono-text small">{name}</span>
               ) : (
-                <a className="mono-text small" href={addressOf.object(context, subject, 'events')}>
+                <a className="mono-text small" href={addressOf.object(context, objectRef, 'events')}>
                   {name}
                 </a>
               ),

@@ -1,7 +1,7 @@
 import { Button, FilterField, MultiSelect } from '#renderer/components/ui/index.ts'
 import styles from '#renderer/components/view/SourceView.module.css'
 import type { EventFacet, EventFilter, EventGroups } from '#shared/ipc/index.ts'
-import { visibleText } from '#shared/kube/index.ts'
+import { escapeHidden } from '#shared/kube/index.ts'
 
 export const noFilter: EventFilter = { types: [], reasons: [], kinds: [], namespaces: [], text: '' }
 
@@ -58,6 +58,6 @@ function toOptions(facets: readonly EventFacet[]) {
     .filter(({ value }) => value !== '')
     .map(({ value, groupCount }) => ({
       id: value,
-      label: `${visibleText(value)} · ${groupCount.toLocaleString()}`,
+      label: `${escapeHidden(value)} · ${groupCount.toLocaleString()}`,
     }))
 }

@@ -49,14 +49,14 @@ export function EventsView({ context }: ContextProps) {
   return (
     <>
       {error !== null && <Banner tone="bad">{error.message} This data may be out of date.</Banner>}
-      <Page context={context} events={value} filter={filter} onFilterChange={setFilter} />
+      <EventsContent context={context} events={value} filter={filter} onFilterChange={setFilter} />
     </>
   )
 }
 
 type EventsProps = ContextProps & EventFiltersProps
 
-function Page({ context, events, filter, onFilterChange }: EventsProps) {
+function EventsContent({ context, events, filter, onFilterChange }: EventsProps) {
   const contextName = useContextEntry(context)?.label ?? context
   const [activeId, setActiveId] = useState<string | null>(null)
   const isWide = useMinWidth(wideLayoutWidth)
@@ -106,9 +106,9 @@ interface EventTableProps extends Pick<EventsProps, 'context' | 'events'> {
 function EventTable({ context, events, onActiveChange }: EventTableProps) {
   const rows = useMemo(() => events.groups.map(toRow), [events.groups])
   const fitsAllColumns = useMinWidth(1400)
-  const open = ({ key }: LocalRow) => {
-    const subject = events.groups.find(({ id }) => id === key)?.subject ?? null
-    if (subject !== null) navigate(addressOf.object(context, subject, 'events'))
+  const openObject = ({ key }: LocalRow) => {
+    const objectRef = events.groups.find(({ id }) => id === key)?.objectRef ?? null
+    if (objectRef !== null) navigate(addressOf.object(context, objectRef, 'events'))
   }
   if (rows.length === 0) return <EmptyState {...getEmptyState(events)} />
   return (
@@ -118,7 +118,7 @@ function EventTable({ context, events, onActiveChange }: EventTableProps) {
       columns={fitsAllColumns ? columns : narrowColumns}
       rows={rows}
       initialSort={newestFirst}
-      onOpen={open}
+      onOpen={openObject}
       onActiveChange={row => onActiveChange(row?.key ?? null)}
     />
   )

@@ -23,41 +23,41 @@ export function CallForm({ context, operation, draft }: CallFormProps) {
     <>
       {pathParams.length > 0 && (
         <Section title="Path">
-          <Parameters parameters={pathParams} draft={draft} />
+          <ParameterList parameters={pathParams} draft={draft} />
         </Section>
       )}
-      {operation.body !== null && <Body context={context} operation={operation} draft={draft} />}
+      {operation.body !== null && <BodySection context={context} operation={operation} draft={draft} />}
       {operation.accepts.length > 1 && (
         <div className="wrapping-row">
           <Select
             label="Response format"
             options={operation.accepts.map(id => ({ id, label: getContentTypeLabel(id), detail: id }))}
             value={draft.call.accept || (operation.accepts[0] ?? '')}
-            onChange={accept => draft.change({ accept })}
+            onChange={accept => draft.update({ accept })}
           />
         </div>
       )}
       <RequestText preview={draft.preview} error={draft.error} />
-      {queryParams.length > 0 && <Query parameters={queryParams} draft={draft} />}
+      {queryParams.length > 0 && <QuerySection parameters={queryParams} draft={draft} />}
     </>
   )
 }
 
-interface ParametersProps {
+interface ParameterListProps {
   readonly parameters: readonly ApiParameter[]
   readonly draft: DraftCall
 }
 
-function Parameters({ parameters, draft }: ParametersProps) {
+function ParameterList({ parameters, draft }: ParameterListProps) {
   return (
     <div className="column">
       {parameters.map(parameter => (
         <ParameterField
           key={`${parameter.in} ${parameter.name}`}
           parameter={parameter}
-          values={draft.values(parameter.name)}
-          problem={getFieldError(parameter, draft)}
-          onChange={values => draft.set(parameter.name, values)}
+          values={draft.getValues(parameter.name)}
+          error={getFieldError(parameter, draft)}
+          onChange={values => draft.setValues(parameter.name, values)}
         />
       ))}
     </div>
@@ -66,13 +66,15 @@ function Parameters({ parameters, draft }: ParametersProps) {
 
 /** Only invalid values get a field error. Missing values are reported in the request preview. */
 function getFieldError({ name }: ApiParameter, draft: DraftCall): string | undefined {
-  if (draft.values(name).every(value => value === '')) return undefined
+  if (draft.getValues(name).every(value => value === '')) return undefined
   return draft.preview?.problems.find(({ parameter }) => parameter === name)?.message
 }
 
 /** Expanded by default, so that the available parameters are easy to discover. */
-function Query({ parameters, draft }: ParametersProps) {
-  const filledCount = parameters.filter(({ name }) => draft.values(name).some(value => value !== '')).length
+function QuerySection({ parameters, draft }: ParameterListProps) {
+  const filledCount = parameters.filter(({ name }) =>
+    draft.getValues(name).some(value => value !== ''),
+  ).length
   const [isOpen, setIsOpen] = useState(true)
   return (
     <Section
@@ -88,25 +90,25 @@ function Query({ parameters, draft }: ParametersProps) {
         </Button>
       }
     >
-      {isOpen && <Parameters parameters={parameters} draft={draft} />}
+      {isOpen && <ParameterList parameters={parameters} draft={draft} />}
     </Section>
   )
 }
 
-function Body({ context, operation, draft }: CallFormProps) {
+function BodySection({ context, operation, draft }: CallFormProps) {
   const { body } = operation
   if (body === null) return null
   const insertTemplate = () => {
     engine
       .call('explorer.template', { context, operation: operation.id })
-      .then(text => draft.change({ body: text, contentType: 'application/yaml' }), announceError)
+      .then(text => draft.update({ body: text, contentType: 'application/yaml' }), announceError)
   }
   const hasTemplate = body.kind !== '' && operation.method !== 'DELETE' && operation.method !== 'PATCH'
-  const kind = body.kind !== '' ? body.kind : operation.method === 'PATCH' ? 'patch' : 'any content type'
+  const bodyLabel = body.kind !== '' ? body.kind : operation.method === 'PATCH' ? 'patch' : 'any content type'
   return (
     <Section
       title="Body"
-      aside={body.isRequired ? kind : `${kind}, optional`}
+      aside={body.isRequired ? bodyLabel : `${bodyLabel}, optional`}
       actions={
         hasTemplate && draft.call.body === '' ? (
           <Button onPress={insertTemplate}>Insert template</Button>
@@ -118,14 +120,14 @@ function Body({ context, operation, draft }: CallFormProps) {
           label="Content type"
           options={body.contentTypes.map(id => ({ id, label: getContentTypeLabel(id), detail: id }))}
           value={draft.call.contentType || (body.contentTypes[0] ?? '')}
-          onChange={contentType => draft.change({ contentType })}
+          onChange={contentType => draft.update({ contentType })}
         />
       </div>
       <div className={styles.editor}>
         <LazyYamlEditor
           label="Body"
           text={draft.call.body}
-          onChange={text => draft.change({ body: text })}
+          onChange={text => draft.update({ body: text })}
           placeholder={getPlaceholder(draft.call.contentType || (body.contentTypes[0] ?? ''))}
         />
       </div>

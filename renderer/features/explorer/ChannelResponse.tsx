@@ -13,7 +13,7 @@ interface ChannelResponseProps {
 
 /** Shows the messages of a WebSocket connection to a Pod, labeled by channel. */
 export function ChannelResponse({ frame, messages, onInput }: ChannelResponseProps) {
-  const { phase, protocol, total, skipped, code, error } = frame
+  const { phase, protocol, total, droppedCount, code, error } = frame
   const [text, setText] = useState('')
   const send = () => {
     if (text === '') return
@@ -30,7 +30,7 @@ export function ChannelResponse({ frame, messages, onInput }: ChannelResponsePro
         {[
           protocol === '' ? '' : `protocol ${protocol}`,
           pluralize(total, 'message'),
-          skipped > 0 ? `${skipped} ${skipped === 1 ? 'message' : 'messages'} dropped` : '',
+          droppedCount > 0 ? `${droppedCount} ${droppedCount === 1 ? 'message' : 'messages'} dropped` : '',
           code === undefined ? '' : `closed with code ${code}`,
         ]
           .filter(part => part !== '')

@@ -1,10 +1,10 @@
 import {
+  buildDefinitions,
   Chip,
   CodeBlock,
   CopyButton,
   type Definition,
   DefinitionList,
-  definitions,
   EmptyState,
 } from '#renderer/components/ui/index.ts'
 import { useCall } from '#renderer/platform/live/index.ts'
@@ -49,7 +49,7 @@ export function FieldDetail({ kindRef, fieldKey }: FieldDetailProps) {
 }
 
 function getFieldDetails(field: SchemaField): readonly Definition[] {
-  return definitions({
+  return buildDefinitions({
     Type: field.type,
     Presence: field.isRequired ? 'required' : field.isNullable ? 'optional, nullable' : 'optional',
     Default: field.defaultValue === '' ? '' : <code>{field.defaultValue}</code>,

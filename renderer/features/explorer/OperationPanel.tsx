@@ -24,7 +24,7 @@ export function OperationPanel({ context, operationId }: OperationPanelProps) {
   const sender = useRequestSender(draft.call)
   const [revealSecrets, setRevealSecrets] = useState(false)
   const isWide = useMinWidth(1500)
-  const isSlow = useDelay(300)
+  const shouldShowLoading = useDelay(300)
   if (error !== null)
     return (
       <EmptyState
@@ -34,7 +34,7 @@ export function OperationPanel({ context, operationId }: OperationPanelProps) {
         actions={<Button onPress={refetch}>Retry</Button>}
       />
     )
-  if (operation === null) return isSlow ? <EmptyState title="Loading…" /> : null
+  if (operation === null) return shouldShowLoading ? <EmptyState title="Loading…" /> : null
   const { preview } = draft
   const send =
     preview === null || preview.problems.length > 0 ? null : () => sender.send(preview.route, revealSecrets)
@@ -56,8 +56,8 @@ export function OperationPanel({ context, operationId }: OperationPanelProps) {
           preview={preview}
           sender={sender}
           onSend={send}
-          reveal={revealSecrets}
-          onReveal={setRevealSecrets}
+          showSecrets={revealSecrets}
+          onShowSecretsChange={setRevealSecrets}
         />
         {operation.documentation !== '' && <p className={styles.text}>{operation.documentation}</p>}
         <CallForm context={context} operation={operation} draft={draft} />

@@ -4,7 +4,7 @@ import type { ContextProps } from '#renderer/components/view/props.ts'
 import { useStream } from '#renderer/platform/live/index.ts'
 import type { ApiCatalog, ApiOperationSummary } from '#shared/ipc/index.ts'
 import styles from './Explorer.module.css'
-import { MethodMark } from './MethodMark.tsx'
+import { MethodBadge } from './MethodMark.tsx'
 import { OperationPanel } from './OperationPanel.tsx'
 import {
   buildOperationRows,
@@ -31,7 +31,11 @@ export function OperationsTab({ context, operation, onNavigate }: OperationsTabP
       label="Resize API operation pane"
       initialPercent={68}
       first={
-        <Operations catalog={catalog} selectedId={operation} onSelect={id => onNavigate({ operation: id })} />
+        <OperationTree
+          catalog={catalog}
+          selectedId={operation}
+          onSelect={id => onNavigate({ operation: id })}
+        />
       }
       second={
         operation === '' ? (
@@ -47,7 +51,7 @@ export function OperationsTab({ context, operation, onNavigate }: OperationsTabP
   )
 }
 
-interface OperationsProps {
+interface OperationTreeProps {
   readonly catalog: ApiCatalog | null
   readonly selectedId: string
   readonly onSelect: (id: string) => void
@@ -55,7 +59,7 @@ interface OperationsProps {
 
 const noOperations: readonly ApiOperationSummary[] = []
 
-function Operations({ catalog, selectedId, onSelect }: OperationsProps) {
+function OperationTree({ catalog, selectedId, onSelect }: OperationTreeProps) {
   const operations = catalog?.operations ?? noOperations
   const [filter, setFilter] = useState('')
   const [expandOverrides, setExpandOverrides] = useState<ReadonlyMap<string, boolean>>(new Map())
@@ -69,10 +73,11 @@ function Operations({ catalog, selectedId, onSelect }: OperationsProps) {
     }
     return ids
   }, [operations, selectedId, expandOverrides])
-  const isSearch = filter.trim() !== ''
+  const isFiltering = filter.trim() !== ''
   const rows = useMemo(
-    () => (isSearch ? buildSearchRows(matches, selectedId) : buildTreeRows(operations, expanded, selectedId)),
-    [isSearch, matches, operations, expanded, selectedId],
+    () =>
+      isFiltering ? buildSearchRows(matches, selectedId) : buildTreeRows(operations, expanded, selectedId),
+    [isFiltering, matches, operations, expanded, selectedId],
   )
   const toggle = (id: string) => setExpandOverrides(new Map([...expandOverrides, [id, !expanded.has(id)]]))
   return (
@@ -85,7 +90,7 @@ function Operations({ catalog, selectedId, onSelect }: OperationsProps) {
           onSubmit={() => matches[0] && onSelect(matches[0].id)}
         />
       </div>
-      <Notes catalog={catalog} matchCount={isSearch ? matches.length : null} />
+      <CatalogStatus catalog={catalog} matchCount={isFiltering ? matches.length : null} />
       {rows.length > 0 && (
         <Tree
           label="Operations"
@@ -100,19 +105,19 @@ function Operations({ catalog, selectedId, onSelect }: OperationsProps) {
   )
 }
 
-interface NotesProps {
+interface CatalogStatusProps {
   readonly catalog: ApiCatalog | null
   readonly matchCount: number | null
 }
 
-function Notes({ catalog, matchCount }: NotesProps) {
-  const { operations = noOperations, pending = 1, failures = [] } = catalog ?? {}
+function CatalogStatus({ catalog, matchCount }: CatalogStatusProps) {
+  const { operations = noOperations, pendingCount = 1, failures = [] } = catalog ?? {}
   const total = `${operations.length} operations`
   const limitNote = (matchCount ?? 0) > maxSearchResults ? `, showing the first ${maxSearchResults}` : ''
   const summary = matchCount === null ? total : `${matchCount} of ${total}${limitNote}`
   return (
     <div className={styles.notes}>
-      <span role="status">{pending > 0 ? `${summary}, loading OpenAPI documents…` : summary}</span>
+      <span role="status">{pendingCount > 0 ? `${summary}, loading OpenAPI documents…` : summary}</span>
       {failures.map(({ document, error }) => (
         <span key={document} className="error-text">
           {document}: {error.message}
@@ -151,7 +156,7 @@ function buildSearchRows(matches: readonly ApiOperationSummary[], selectedId: st
     ...toRow(operation, 1, selectedId),
     content: (
       <>
-        <MethodMark method={operation.method} />
+        <MethodBadge method={operation.method} />
         <code className={styles.pathText}>{operation.path}</code>
       </>
     ),
@@ -165,7 +170,7 @@ function toRow(operation: ApiOperationSummary, level: number, selectedId: string
     isSelected: operation.id === selectedId,
     content: (
       <>
-        <MethodMark method={operation.method} />
+        <MethodBadge method={operation.method} />
         <span className={operation.resource === '' ? styles.pathText : 'no-shrink'}>
           {getActionLabel(operation)}
         </span>

@@ -6,7 +6,7 @@ import styles from './Explorer.module.css'
 interface ParameterFieldProps {
   readonly parameter: ApiParameter
   readonly values: readonly string[]
-  readonly problem: string | undefined
+  readonly error: string | undefined
   readonly onChange: (values: readonly string[]) => void
 }
 
@@ -14,14 +14,14 @@ interface ParameterFieldProps {
 const previewLength = 160
 
 /** A parameter's input and its documentation. */
-export function ParameterField({ parameter, values, problem, onChange }: ParameterFieldProps) {
+export function ParameterField({ parameter, values, error, onChange }: ParameterFieldProps) {
   const { documentation } = parameter
   const [isExpanded, setIsExpanded] = useState(false)
   const isLong = documentation.length > previewLength + 40
   return (
     <div className={styles.parameter}>
       <div className="shrinkable">
-        <Field parameter={parameter} values={values} problem={problem} onChange={onChange} />
+        <ParameterInput parameter={parameter} values={values} error={error} onChange={onChange} />
       </div>
       <div className={styles.parameterText}>
         <span className="faint-text block">{describeType(parameter)}</span>
@@ -48,10 +48,10 @@ function describeType({ type, isRequired, isRepeated }: ApiParameter): string {
     .join(', ')
 }
 
-function Field({ parameter, values, problem, onChange }: ParameterFieldProps) {
+function ParameterInput({ parameter, values, error, onChange }: ParameterFieldProps) {
   const { name, choices, isRepeated, isRequired } = parameter
   const [value = ''] = values
-  if (choices.length > 0 && problem === undefined)
+  if (choices.length > 0 && error === undefined)
     return (
       <label className="column gap-1">
         <span className="hint-text">{name}</span>
@@ -87,7 +87,7 @@ function Field({ parameter, values, problem, onChange }: ParameterFieldProps) {
       label={isRequired ? `${name} (required)` : name}
       value={value}
       isMono
-      error={problem}
+      error={error}
       onChange={text => onChange(text === '' ? [] : [text])}
     />
   )

@@ -10,7 +10,7 @@ import {
 import { type AppErrorBody, assertNever } from '#shared/errors/index.ts'
 import type { ApiOperation, RequestPreview } from '#shared/ipc/index.ts'
 import styles from './Explorer.module.css'
-import { MethodMark } from './MethodMark.tsx'
+import { MethodBadge } from './MethodMark.tsx'
 import type { RequestSender } from './useRequestSender.ts'
 
 interface RequestHeaderProps {
@@ -19,19 +19,26 @@ interface RequestHeaderProps {
   readonly sender: RequestSender
   /** Null while the request is incomplete or invalid. */
   readonly onSend: (() => void) | null
-  readonly reveal: boolean
-  readonly onReveal: (reveal: boolean) => void
+  readonly showSecrets: boolean
+  readonly onShowSecretsChange: (reveal: boolean) => void
 }
 
 /** A sticky header with the method, the path and the send button. */
-export function RequestHeader({ operation, preview, sender, onSend, reveal, onReveal }: RequestHeaderProps) {
+export function RequestHeader({
+  operation,
+  preview,
+  sender,
+  onSend,
+  showSecrets,
+  onShowSecretsChange,
+}: RequestHeaderProps) {
   const isSecret = operation.group === '' && operation.resource === 'secrets'
-  const route = preview?.route ?? 'read'
+  const mode = preview?.route ?? 'read'
   return (
     <header className={styles.header}>
       <div className="split-row">
         <h2 className={styles.title}>
-          <MethodMark method={operation.method} />
+          <MethodBadge method={operation.method} />
           <code>{operation.path}</code>
           {operation.isDeprecated && <Chip tone="warning">deprecated</Chip>}
         </h2>
@@ -39,13 +46,13 @@ export function RequestHeader({ operation, preview, sender, onSend, reveal, onRe
           <Button onPress={sender.stop}>Stop</Button>
         ) : (
           <Button variant="primary" isDisabled={onSend === null} onPress={() => onSend?.()}>
-            {sendLabels[route]} <KeyHint keys="Mod ↵" />
+            {sendLabels[mode]} <KeyHint keys="Mod ↵" />
           </Button>
         )}
       </div>
-      <p className="caption-text">{describeRoute(operation, route)}</p>
+      <p className="caption-text">{describeRequestMode(operation, mode)}</p>
       {isSecret && (
-        <Checkbox isChecked={reveal} onChange={onReveal}>
+        <Checkbox isChecked={showSecrets} onChange={onShowSecretsChange}>
           Show Secret values
         </Checkbox>
       )}
@@ -65,8 +72,8 @@ export function RequestText({ preview, error }: RequestTextProps) {
     <Section title="Request">
       {preview !== null && (
         <div className="spaced-column">
-          <Line title="HTTP" text={`${preview.method} ${preview.path}`} />
-          <Line
+          <CopyableLine title="HTTP" text={`${preview.method} ${preview.path}`} />
+          <CopyableLine
             title="kubectl"
             text={preview.kubectl}
             emptyText={
@@ -75,7 +82,7 @@ export function RequestText({ preview, error }: RequestTextProps) {
                 : 'kubectl has no equivalent command.'
             }
           />
-          <Line title="curl" text={preview.curl} />
+          <CopyableLine title="curl" text={preview.curl} />
         </div>
       )}
       {error !== null && <p className="error-text">{error.message}</p>}
@@ -90,8 +97,8 @@ export function RequestText({ preview, error }: RequestTextProps) {
   )
 }
 
-function describeRoute({ method }: ApiOperation, route: RequestPreview['route']): string {
-  switch (route) {
+function describeRequestMode({ method }: ApiOperation, mode: RequestPreview['route']): string {
+  switch (mode) {
     case 'read':
       return method === 'GET' ? 'Read-only request.' : 'This request does not change the cluster.'
     case 'stream':
@@ -103,17 +110,17 @@ function describeRoute({ method }: ApiOperation, route: RequestPreview['route'])
     case 'plan':
       return 'This request can change the cluster. You review it before it is sent.'
     default:
-      return assertNever(route)
+      return assertNever(mode)
   }
 }
 
-interface LineProps {
+interface CopyableLineProps {
   readonly title: string
   readonly text: string
   readonly emptyText?: string
 }
 
-function Line({ title, text, emptyText = '' }: LineProps) {
+function CopyableLine({ title, text, emptyText = '' }: CopyableLineProps) {
   return (
     <div className={styles.line}>
       <span className={styles.lineTitle}>{title}</span>

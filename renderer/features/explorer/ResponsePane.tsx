@@ -2,11 +2,11 @@ import { useMemo, useState } from 'react'
 import {
   Banner,
   Button,
+  buildDefinitions,
   CodeBlock,
   copyText,
   DataTable,
   DefinitionList,
-  definitions,
   EmptyState,
   ScrollRegion,
   Section,
@@ -44,7 +44,7 @@ function Content({ sender }: ResponsePaneProps) {
         <EmptyState title="No response yet" detail="Send the request to see its status, headers and body." />
       )
     case 'waiting':
-      return <EmptyState title={state.route === 'plan' ? 'Preparing review…' : 'Waiting for response…'} />
+      return <EmptyState title={state.mode === 'plan' ? 'Preparing review…' : 'Waiting for response…'} />
     case 'failed':
       return <RequestError error={state.error} />
     case 'planned':
@@ -95,7 +95,7 @@ function ResponseDetails({ response }: { readonly response: ApiCallResponse }) {
         </Banner>
       ))}
       <DefinitionList
-        items={definitions({
+        items={buildDefinitions({
           Time: `${Math.round(totalMs)} ms (headers in ${Math.round(headersMs)} ms)`,
           Size: response.error === undefined && `${formatBytes(bytes)}${contentType && `, ${contentType}`}`,
           'Audit ID': auditId === '' ? 'None' : <code>{auditId}</code>,

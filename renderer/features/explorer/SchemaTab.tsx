@@ -30,10 +30,10 @@ interface SchemaTabProps extends ContextProps {
 
 /** Browses the OpenAPI schema of any kind. */
 export function SchemaTab(props: SchemaTabProps) {
-  const { context, kind, onNavigate } = props
+  const { context, kind: kindId, onNavigate } = props
   const discovery = useDiscovery(context)
   const resources = discovery?.resources ?? noResources
-  const kindRef = useMemo(() => parseKindId(context, kind), [context, kind])
+  const kindRef = useMemo(() => parseKindId(context, kindId), [context, kindId])
   const options = useMemo(() => getKindOptions(resources), [resources])
   const versions = useMemo(
     () =>
@@ -49,7 +49,7 @@ export function SchemaTab(props: SchemaTabProps) {
         <SearchSelect
           label="Kind"
           options={options}
-          value={kindRef === null ? '' : kind}
+          value={kindRef === null ? '' : kindId}
           onChange={selectKind}
           placeholder="select a kind"
         />
@@ -68,7 +68,7 @@ export function SchemaTab(props: SchemaTabProps) {
           detail="Browse the fields of a kind, with descriptions, types, defaults and validation rules."
         />
       ) : (
-        <KindSchemaView key={kind} {...props} kindRef={kindRef} versions={versions} />
+        <KindSchemaView key={kindId} {...props} kindRef={kindRef} versions={versions} />
       )}
     </div>
   )
@@ -161,9 +161,7 @@ function getKindOptions(resources: readonly ResourceInfo[]) {
     .sort((a, b) => (a.label < b.label ? -1 : 1))
 }
 
-function parseKindId(context: ContextId, kind: string): ContextKindRef | null {
-  const slash = kind.lastIndexOf('/')
-  return slash <= 0
-    ? null
-    : { context, ...parseApiVersion(kind.slice(0, slash)), kind: kind.slice(slash + 1) }
+function parseKindId(context: ContextId, id: string): ContextKindRef | null {
+  const slash = id.lastIndexOf('/')
+  return slash <= 0 ? null : { context, ...parseApiVersion(id.slice(0, slash)), kind: id.slice(slash + 1) }
 }

@@ -29,7 +29,7 @@ export function StreamResponse({ frame, entries }: StreamResponseProps) {
   const [expanded, setExpanded] = useState<ApiStreamEntry | null>(null)
   const visible = pausedEntries ?? entries
   const newCount = pausedEntries === null ? 0 : frame.total - (pausedEntries.at(-1)?.seq ?? -1) - 1
-  const { phase, total, skipped, status, error } = frame
+  const { phase, total, droppedCount, status, error } = frame
   return (
     <Section
       title="Stream"
@@ -53,7 +53,7 @@ export function StreamResponse({ frame, entries }: StreamResponseProps) {
         {[
           `${total} received, ${formatBytes(frame.bytes)}`,
           total > maxBufferedEntries ? `showing the latest ${maxBufferedEntries}` : '',
-          skipped > 0 ? `${skipped} ${skipped === 1 ? 'entry' : 'entries'} dropped` : '',
+          droppedCount > 0 ? `${droppedCount} ${droppedCount === 1 ? 'entry' : 'entries'} dropped` : '',
           frame.auditId === '' ? '' : `audit ID ${frame.auditId}`,
           frame.isMasked ? 'Secret values are masked' : '',
         ]
@@ -81,7 +81,7 @@ export function StreamResponse({ frame, entries }: StreamResponseProps) {
   )
 }
 
-const tones: Readonly<Record<string, Tone>> = { ADDED: 'good', DELETED: 'bad', ERROR: 'bad' }
+const eventTones: Readonly<Record<string, Tone>> = { ADDED: 'good', DELETED: 'bad', ERROR: 'bad' }
 
 interface EntryProps {
   readonly entry: ApiStreamEntry
@@ -94,8 +94,8 @@ function Entry({ entry, isExpanded, onToggle }: EntryProps) {
   return (
     <>
       <button type="button" className={styles.entry} aria-expanded={isExpanded} onClick={onToggle}>
-        <time className="caption-text">{new Date(entry.at).toLocaleTimeString()}</time>
-        <Chip tone={tones[entry.type]}>{entry.type}</Chip>
+        <time className="caption-text">{new Date(entry.receivedAt).toLocaleTimeString()}</time>
+        <Chip tone={eventTones[entry.type]}>{entry.type}</Chip>
         <span className="growing-cell">{entry.title}</span>
         <span className="caption-text">{entry.resourceVersion}</span>
       </button>

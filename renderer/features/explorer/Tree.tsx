@@ -42,7 +42,7 @@ export function Tree({ label, rows, onToggle, onSelect }: TreeProps) {
     if (activeRow === undefined || event.ctrlKey || event.metaKey || event.altKey) return
     const parent = rows.slice(0, activeIndex).findLast(row => row.level < activeRow.level)
     const next = rows[activeIndex + 1]
-    const targets = {
+    const focusTargetByKey = {
       ArrowDown: next,
       ArrowUp: rows[activeIndex - 1],
       Home: rows[0],
@@ -53,7 +53,7 @@ export function Tree({ label, rows, onToggle, onSelect }: TreeProps) {
     const toggleKey = activeRow.isExpanded ? 'ArrowLeft' : 'ArrowRight'
     if (event.key === 'Enter' || event.key === ' ') activate(activeRow)
     else if (event.key === toggleKey && activeRow.isExpanded !== undefined) onToggle(activeRow.id)
-    else if (event.key in targets) focus(ownValue(targets, event.key))
+    else if (event.key in focusTargetByKey) focus(ownValue(focusTargetByKey, event.key))
     else return
     event.preventDefault()
   }

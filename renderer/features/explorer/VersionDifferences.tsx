@@ -18,7 +18,11 @@ export function VersionDifferences({ kindRef, versions }: VersionDifferencesProp
   const otherVersions = versions.filter(candidate => candidate !== version)
   const [selected, setSelected] = useState('')
   const baseVersion = otherVersions.includes(selected) ? selected : ''
-  const { value, error, isLoading } = useCall(
+  const {
+    value: differences,
+    error,
+    isLoading,
+  } = useCall(
     'explorer.compareVersions',
     baseVersion === '' ? null : { context, group, kind, from: baseVersion, to: version },
   )
@@ -36,12 +40,12 @@ export function VersionDifferences({ kindRef, versions }: VersionDifferencesProp
     >
       {error !== null && <p className="error-text">{error.message}</p>}
       {isLoading && <p className="caption-text">Comparing…</p>}
-      {value?.length === 0 && (
+      {differences?.length === 0 && (
         <p className="caption-text">{`${version} and ${baseVersion} have the same fields.`}</p>
       )}
-      {value !== null && value.length > 0 && (
+      {differences !== null && differences.length > 0 && (
         <ul className={styles.differences} aria-label={`Differences between ${version} and ${baseVersion}`}>
-          {value.map(({ path, change, detail }) => (
+          {differences.map(({ path, change, detail }) => (
             <li key={`${change} ${path.join('.')}`}>
               <Chip tone={tones[change]}>{change}</Chip>
               <code>{formatSchemaPath(path)}</code>

@@ -15,9 +15,14 @@ const operation = (id: string, overrides: Partial<ApiOperationSummary> = {}): Ap
   return { id, method: method as 'GET', path, ...defaults, ...overrides }
 }
 
-const health = operation('GET /healthz')
-const pods = operation('GET /api/v1/pods', { version: 'v1', resource: 'pods', kind: 'Pod', action: 'list' })
-const log = operation('GET /api/v1/namespaces/{namespace}/pods/{name}/log', {
+const getHealth = operation('GET /healthz')
+const listPods = operation('GET /api/v1/pods', {
+  version: 'v1',
+  resource: 'pods',
+  kind: 'Pod',
+  action: 'list',
+})
+const getPodLog = operation('GET /api/v1/namespaces/{namespace}/pods/{name}/log', {
   version: 'v1',
   resource: 'pods',
   subresource: 'log',
@@ -31,7 +36,7 @@ const patchDeployment = operation('PATCH /apis/apps/v1/x', {
   kind: 'Deployment',
   action: 'patch',
 })
-const operations = [patchDeployment, log, pods, health]
+const operations = [patchDeployment, getPodLog, listPods, getHealth]
 
 it('lists collapsed groups with Server first and the core group second', () => {
   expect(buildOperationRows(operations, new Set()).map(({ id }) => id)).toEqual([
@@ -49,7 +54,7 @@ it('shows an operation when its ancestors are expanded', () => {
 })
 
 it.each([
-  ['pods get', [log, pods]],
+  ['pods get', [getPodLog, listPods]],
   ['patch deployment', [patchDeployment]],
   ['apps/v1', [patchDeployment]],
   ['nonexistent', []],

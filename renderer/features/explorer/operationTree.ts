@@ -27,15 +27,15 @@ export function buildOperationRows(
 ): readonly OperationNode[] {
   const toRows = (items: readonly ApiOperationSummary[], depth: number): readonly OperationNode[] => {
     const level = depth + 1
-    const branches = Map.groupBy(items, operation => getAncestorIds(operation)[depth] ?? '')
-    const rank = (id: string) => (id === '' || id === serverTitle ? 0 : id.startsWith('core/') ? 1 : 2)
-    return [...branches]
+    const groups = Map.groupBy(items, operation => getAncestorIds(operation)[depth] ?? '')
+    const rank = (id: string) => (id === '' || id === serverGroupId ? 0 : id.startsWith('core/') ? 1 : 2)
+    return [...groups]
       .sort(([a], [b]) => rank(a) - rank(b) || (a < b ? -1 : 1))
       .flatMap(([id, members]): readonly OperationNode[] => {
         if (id === '')
           return members.map(operation => ({ type: 'operation', id: operation.id, level, operation }))
         const title = id.slice(id.indexOf(' ') + 1)
-        const detail = id === serverTitle ? 'health, discovery' : ''
+        const detail = id === serverGroupId ? 'health, discovery' : ''
         const isExpanded = expanded.has(id)
         const children = isExpanded ? toRows(members, level) : []
         return [{ type: 'group', id, level, title, detail, count: members.length, isExpanded }, ...children]
@@ -45,13 +45,17 @@ export function buildOperationRows(
 }
 
 /** The ID and title of the group of non-resource endpoints, such as health and discovery. */
-const serverTitle = 'Server'
+const serverGroupId = 'Server'
 
 /** Returns the IDs of the groups that contain an operation, such as `apps/v1` and `apps/v1 deployments`. */
 export function getAncestorIds({ group, version, resource, subresource }: ApiOperationSummary): string[] {
-  if (resource === '') return [serverTitle]
-  const api = version === '' ? serverTitle : `${group || 'core'}/${version}`
-  return [api, `${api} ${resource}`, ...(subresource === '' ? [] : [`${api} ${resource}/${subresource}`])]
+  if (resource === '') return [serverGroupId]
+  const apiVersion = version === '' ? serverGroupId : `${group || 'core'}/${version}`
+  return [
+    apiVersion,
+    `${apiVersion} ${resource}`,
+    ...(subresource === '' ? [] : [`${apiVersion} ${resource}/${subresource}`]),
+  ]
 }
 
 /** Returns the operations whose method, path, kind, action or API version contain every search term. */

@@ -1,18 +1,18 @@
 import { printYaml } from '#shared/diff/index.ts'
-import { isMapping, tryParseExact } from '#shared/kube/index.ts'
+import { isMapping, tryParseJsonExact } from '#shared/kube/index.ts'
 
 /** Longer bodies are truncated for display but can still be copied in full. */
 export const maxDisplayLength = 400_000
 
 /** Converts JSON to YAML. Returns null if the text is not JSON. */
 export function jsonToYaml(text: string): string | null {
-  const value = tryParseExact(text)
+  const value = tryParseJsonExact(text)
   return value === undefined ? null : printYaml(value)
 }
 
 /** Pretty-prints JSON. Other text is returned unchanged. */
 export function prettyPrintJson(text: string): string {
-  const value = tryParseExact(text)
+  const value = tryParseJsonExact(text)
   return value === undefined ? text : JSON.stringify(value, null, 2)
 }
 
@@ -23,7 +23,7 @@ export interface ParsedTable {
 
 /** Parses a Kubernetes Table response. Returns null for any other body. */
 export function parseTable(text: string): ParsedTable | null {
-  const value = tryParseExact(text)
+  const value = tryParseJsonExact(text)
   if (!isMapping(value) || value.kind !== 'Table' || !Array.isArray(value.columnDefinitions)) return null
   const columns = value.columnDefinitions.map(column => (isMapping(column) ? String(column.name) : ''))
   const rows = (Array.isArray(value.rows) ? value.rows : []).map(row =>

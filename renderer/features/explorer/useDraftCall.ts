@@ -12,9 +12,9 @@ export interface DraftCall {
   readonly preview: RequestPreview | null
   readonly error: AppErrorBody | null
   /** Returns all values of a parameter, which may be repeated. */
-  values(name: string): readonly string[]
-  set(name: string, values: readonly string[]): void
-  change(change: Partial<Pick<ApiCall, 'accept' | 'contentType' | 'body'>>): void
+  getValues(name: string): readonly string[]
+  setValues(name: string, values: readonly string[]): void
+  update(patch: Partial<Pick<ApiCall, 'accept' | 'contentType' | 'body'>>): void
 }
 
 export function useDraftCall(context: ContextId, operation: string): DraftCall {
@@ -24,12 +24,12 @@ export function useDraftCall(context: ContextId, operation: string): DraftCall {
     call,
     error,
     preview: useLastLoaded(value),
-    values: name => call.values.filter(([key]) => key === name).map(([, item]) => item),
-    set: (name, values) => {
+    getValues: name => call.values.filter(([key]) => key === name).map(([, item]) => item),
+    setValues: (name, values) => {
       const others = call.values.filter(([key]) => key !== name)
       setCall({ ...call, values: [...others, ...values.map((item): [string, string] => [name, item])] })
     },
-    change: patch => setCall(previous => ({ ...previous, ...patch })),
+    update: patch => setCall(previous => ({ ...previous, ...patch })),
   }
 }
 

@@ -1,13 +1,13 @@
 import { useEffect, useRef, useState } from 'react'
 import { openReview } from '#renderer/components/panels/review.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
-import { type AppErrorBody, errorBody, isCancelled } from '#shared/errors/index.ts'
+import { type AppErrorBody, errorBody, isCanceled } from '#shared/errors/index.ts'
 import type {
   ApiCall,
   ApiCallResponse,
   ApiStreamEntry,
   ApiStreamFrame,
-  CallRoute,
+  CallMode,
   ChannelFrame,
 } from '#shared/ipc/index.ts'
 
@@ -16,7 +16,7 @@ export const maxBufferedEntries = 1000
 
 export type ResponseState =
   | { readonly type: 'idle' }
-  | { readonly type: 'waiting'; readonly route: CallRoute }
+  | { readonly type: 'waiting'; readonly mode: CallMode }
   | { readonly type: 'failed'; readonly error: AppErrorBody }
   | { readonly type: 'response'; readonly response: ApiCallResponse }
   | {
@@ -36,7 +36,7 @@ export interface RequestSender {
   readonly state: ResponseState
   /** True while a request is pending or a stream is open. */
   readonly isBusy: boolean
-  send(route: CallRoute, reveal: boolean): void
+  send(mode: CallMode, revealSecrets: boolean): void
   stop(): void
 }
 
@@ -55,11 +55,11 @@ export function useRequestSender(call: ApiCall): RequestSender {
     onDone()
     setState(toStoppedState)
   }
-  const send = (route: CallRoute, reveal: boolean) => {
+  const send = (mode: CallMode, revealSecrets: boolean) => {
     cancelRef.current?.()
     setIsBusy(true)
-    setState({ type: 'waiting', route })
-    cancelRef.current = startCall(route, call, reveal, setState, onDone)
+    setState({ type: 'waiting', mode })
+    cancelRef.current = startCall(mode, call, revealSecrets, setState, onDone)
   }
   return { state, isBusy, send, stop }
 }
@@ -74,9 +74,9 @@ type StateListener = (state: ResponseState) => void
 
 /** @returns a function that cancels the call */
 function startCall(
-  route: CallRoute,
+  mode: CallMode,
   call: ApiCall,
-  reveal: boolean,
+  revealSecrets: boolean,
   onState: StateListener,
   onDone: () => void,
 ): () => void {
@@ -88,15 +88,19 @@ function startCall(
     onState(state)
     if (state.frame.phase === 'ended' || state.frame.phase === 'failed') onDone()
   }
-  if (route === 'stream') {
+  if (mode === 'stream') {
     let buffer: readonly ApiStreamEntry[] = []
     const onValue = ({ entries, ...frame }: ApiStreamFrame) => {
       buffer = [...buffer, ...entries].slice(-maxBufferedEntries)
       onFrame({ type: 'stream', frame, entries: buffer })
     }
-    return engine.openStream('explorer.stream', { ...call, reveal }, { value: onValue, end: onEnd }).close
+    return engine.openStream(
+      'explorer.stream',
+      { ...call, reveal: revealSecrets },
+      { value: onValue, end: onEnd },
+    ).close
   }
-  if (route === 'channel') {
+  if (mode === 'channel') {
     let buffer: ChannelFrame['messages'] = []
     const onValue = ({ messages, ...frame }: ChannelFrame) => {
       buffer = [...buffer, ...messages].slice(-maxBufferedEntries)
@@ -107,16 +111,16 @@ function startCall(
   }
   const controller = new AbortController()
   const send = async (): Promise<ResponseState> => {
-    if (route === 'read')
+    if (mode === 'read')
       return {
         type: 'response',
-        response: await engine.call('explorer.call', { ...call, reveal }, controller.signal),
+        response: await engine.call('explorer.call', { ...call, reveal: revealSecrets }, controller.signal),
       }
     openReview(await engine.call('explorer.plan', call, controller.signal))
     return { type: 'planned' }
   }
   send()
     .then(onState)
-    .then(onDone, (error: unknown) => isCancelled(error) || onEnd(errorBody(error)))
+    .then(onDone, (error: unknown) => isCanceled(error) || onEnd(errorBody(error)))
   return () => controller.abort()
 }

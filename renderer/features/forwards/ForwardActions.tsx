@@ -12,19 +12,19 @@ export interface ForwardActionsProps {
 export function ForwardActions({ forward }: ForwardActionsProps) {
   const { id, ref, address, ports } = forward
   /** Starting can take minutes and can be stopped, so only stopping or removing disables the buttons. */
-  const [isStopping, setIsStopping] = useState(false)
+  const [isBusy, setIsBusy] = useState(false)
   const run = async (
     method: 'forwards.stop' | 'forwards.restart' | 'forwards.remove',
     successText: string,
   ) => {
-    setIsStopping(method !== 'forwards.restart')
+    setIsBusy(method !== 'forwards.restart')
     try {
       await engine.call(method, { id })
       announce(successText)
     } catch (error) {
       announceError(error)
     } finally {
-      if (method !== 'forwards.restart') setIsStopping(false)
+      if (method !== 'forwards.restart') setIsBusy(false)
     }
   }
   const [verb, toggleMethod, pastVerb] = canStop(forward)
@@ -38,7 +38,7 @@ export function ForwardActions({ forward }: ForwardActionsProps) {
       <Button
         variant="quiet"
         label={`${verb} port forward to ${ref.name}`}
-        isDisabled={isStopping}
+        isDisabled={isBusy}
         onPress={() => void run(toggleMethod, `${pastVerb} port forward to ${ref.name}`)}
       >
         {verb}
@@ -53,7 +53,7 @@ export function ForwardActions({ forward }: ForwardActionsProps) {
       <Button
         variant="quiet"
         label={`Remove port forward to ${ref.name}`}
-        isDisabled={isStopping}
+        isDisabled={isBusy}
         onPress={() => void run('forwards.remove', `Removed port forward to ${ref.name}`)}
       >
         Remove

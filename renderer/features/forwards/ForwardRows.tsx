@@ -51,7 +51,7 @@ export function ForwardRows({ forward }: ForwardRowsProps) {
           <ForwardActions forward={forward} />
         </td>
       </tr>
-      <Notes forward={forward} />
+      <ErrorRow forward={forward} />
     </tbody>
   )
 }
@@ -65,14 +65,14 @@ interface PortMappingProps {
 /** Shows the local address and the remote port. The address is a link for web ports. */
 function PortMapping({ address, port, isOpen }: PortMappingProps) {
   const url = isOpen ? getBrowserUrl(address, port) : null
-  const host = formatHostPort(address, port)
+  const hostPort = formatHostPort(address, port)
   return (
     <div className={styles.portMapping}>
       {url === null ? (
-        <span className={styles.mono}>{host}</span>
+        <span className={styles.mono}>{hostPort}</span>
       ) : (
         <a className={styles.mono} href={url} target="_blank" rel="noreferrer">
-          {host}
+          {hostPort}
           <span className="visually-hidden"> opens in the browser</span>
         </a>
       )}
@@ -81,7 +81,7 @@ function PortMapping({ address, port, isOpen }: PortMappingProps) {
   )
 }
 
-function Notes({ forward }: ForwardRowsProps) {
+function ErrorRow({ forward }: ForwardRowsProps) {
   const { reason, lastFailure, connections, phase } = forward
   if (reason === undefined && lastFailure === undefined) return null
   return (

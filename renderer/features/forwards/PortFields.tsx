@@ -1,15 +1,15 @@
 import { Checkbox, TextField } from '#renderer/components/ui/index.ts'
 import type { ForwardChoices } from '#shared/ipc/index.ts'
-import type { Draft, DraftProblems, PortDraft } from './draft.ts'
+import type { DraftProblems, ForwardDraft, PortDraft } from './draft.ts'
 import styles from './Forwards.module.css'
 
 export interface PortFieldsProps {
   readonly choices: ForwardChoices
-  readonly draft: Draft
+  readonly draft: ForwardDraft
   readonly problems: DraftProblems
   /** False for a Service. Unlike a Service, a container can listen on ports that it does not declare. */
   readonly allowCustomPort: boolean
-  readonly onChange: (draft: Draft) => void
+  readonly onChange: (draft: ForwardDraft) => void
   readonly onSubmit: () => void
 }
 
@@ -27,7 +27,7 @@ export function PortFields({
       ...draft,
       ports: draft.ports.map((port, portIndex) => (portIndex === index ? { ...port, ...patch } : port)),
     })
-  const updateCustomPort = (patch: Partial<Draft['custom']>) =>
+  const updateCustomPort = (patch: Partial<ForwardDraft['custom']>) =>
     onChange({ ...draft, custom: { ...draft.custom, ...patch } })
   const firstSelectedIndex = draft.ports.findIndex(({ isSelected }) => isSelected)
   return (

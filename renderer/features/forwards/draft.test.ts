@@ -36,7 +36,7 @@ it.each([
   ['a local port is too large', { local: '65536', isSelected: true }, { remote: '', local: '' }],
   ['a local port is used twice', { local: '80', isSelected: true }, { remote: '9', local: '80' }],
   ['the custom Pod port is not a number', { local: '80', isSelected: true }, { remote: 'http', local: '' }],
-])('rejects a draft if %s', (_rule, portDraft, custom) => {
+])('rejects a draft if %s', (_name, portDraft, custom) => {
   const problems = validateDraft({ ports: [{ requested: '80', ...portDraft }], custom })
   expect(isDraftValid(problems)).toBe(false)
 })

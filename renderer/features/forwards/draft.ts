@@ -9,14 +9,14 @@ export interface PortDraft {
   readonly local: string
 }
 
-export interface Draft {
+export interface ForwardDraft {
   readonly ports: readonly PortDraft[]
   /** A port that no container declares. `remote` is empty if none was entered. */
   readonly custom: { readonly remote: string; readonly local: string }
 }
 
 /** Preselects the first TCP port, so that the user only has to press Enter. */
-export function createDraft({ ports }: Pick<ForwardChoices, 'ports'>): Draft {
+export function createDraft({ ports }: Pick<ForwardChoices, 'ports'>): ForwardDraft {
   const firstTcpIndex = ports.findIndex(({ protocol }) => protocol === 'TCP')
   return {
     ports: ports.map(({ asked, local }, index) => ({
@@ -37,7 +37,7 @@ export interface DraftProblems {
   readonly isEmpty: boolean
 }
 
-export function validateDraft({ ports, custom }: Draft): DraftProblems {
+export function validateDraft({ ports, custom }: ForwardDraft): DraftProblems {
   const localPorts = new Map<number, string>()
   const seen = new Set<string>()
   const validateLocalPort = (local: string): string | undefined => {
@@ -67,7 +67,7 @@ export function isDraftValid({ localPorts, customRemote, customLocal, isEmpty }:
 }
 
 /** Converts the draft to the request format, in which local port 0 means any free port. */
-export function toPortRequests({ ports, custom }: Draft): { asked: string; local: number }[] {
+export function toPortRequests({ ports, custom }: ForwardDraft): { asked: string; local: number }[] {
   const selected = ports.filter(({ isSelected }) => isSelected)
   const remote = custom.remote.trim()
   return [...selected, ...(remote === '' ? [] : [{ requested: remote, local: custom.local }])].map(

@@ -1,12 +1,12 @@
 import { type ReactNode, useState } from 'react'
 import { Chip, EmptyState } from '#renderer/components/ui/index.ts'
-import { Pending } from '#renderer/components/view/Pending.tsx'
+import { LoadingOrError } from '#renderer/components/view/Pending.tsx'
 import { useCall } from '#renderer/platform/live/index.ts'
 import type { HelmDiff, HelmRevision } from '#shared/ipc/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { DiffList } from './DiffList.tsx'
 import { type RevisionProps, RevisionSelect } from './RevisionSelect.tsx'
-import { formatStatus, InvalidDocuments } from './status.tsx'
+import { formatStatus, InvalidDocumentsBanner } from './status.tsx'
 
 interface ChangesTabProps extends RevisionProps {
   readonly revisions: readonly HelmRevision[]
@@ -43,7 +43,7 @@ export function ChangesTab({ context, revision, reveal, revisions }: ChangesTabP
         )}
       </div>
       {value === null ? (
-        <Pending subject="changes" error={error} />
+        <LoadingOrError noun="changes" error={error} />
       ) : (
         <Changes diff={value} beforeLabel={labelOf(base)} afterLabel={labelOf(revision)} />
       )}
@@ -76,7 +76,7 @@ function Changes({ diff, ...labels }: ChangesProps): ReactNode {
   }))
   return (
     <>
-      <InvalidDocuments count={diff.invalidDocuments} />
+      <InvalidDocumentsBanner count={diff.invalidDocumentCount} />
       {entries.length === 0 ? (
         <EmptyState
           title="No changes"

@@ -1,7 +1,7 @@
 import { type ReactNode, useState } from 'react'
 import { Button, Checkbox, CodeBlock, copyText, EmptyState } from '#renderer/components/ui/index.ts'
 import { LazyYamlEditor } from '#renderer/components/view/LazyYamlEditor.tsx'
-import { Pending } from '#renderer/components/view/Pending.tsx'
+import { LoadingOrError } from '#renderer/components/view/Pending.tsx'
 import { useCall } from '#renderer/platform/live/index.ts'
 import styles from './Helm.module.css'
 import type { RevisionProps } from './RevisionSelect.tsx'
@@ -19,7 +19,7 @@ interface ContentTabProps extends RevisionProps {
 export function ContentTab({ context, revision, reveal, tab, onReveal }: ContentTabProps): ReactNode {
   const { value, error } = useCall('helm.content', { context, storage: revision.storage, reveal })
   const [withDefaults, setWithDefaults] = useState(false)
-  if (value === null) return <Pending subject={`the ${tab}`} error={error} />
+  if (value === null) return <LoadingOrError noun={`the ${tab}`} error={error} />
   const text = value[tab === 'values' && withDefaults ? 'computedValues' : tab]
   if (text === null)
     return (
@@ -47,12 +47,16 @@ export function ContentTab({ context, revision, reveal, tab, onReveal }: Content
           Copy
         </Button>
       </div>
-      {text === '' ? <EmptyState title={`No ${contentName}`} /> : <Text label={labels[tab]} text={text} />}
+      {text === '' ? (
+        <EmptyState title={`No ${contentName}`} />
+      ) : (
+        <ContentViewer label={labels[tab]} text={text} />
+      )}
     </>
   )
 }
 
-function Text({ label, text }: { readonly label: string; readonly text: string }): ReactNode {
+function ContentViewer({ label, text }: { readonly label: string; readonly text: string }): ReactNode {
   if (label === labels.notes)
     return (
       <div className={styles.diffs}>

@@ -1,7 +1,7 @@
 import { type ReactNode, useMemo, useState } from 'react'
 import { column, filterRows, focusRows, type LocalRow, LocalTable } from '#renderer/components/table/index.ts'
 import { Banner, EmptyState, FilterField, NoMatches, useMinWidth } from '#renderer/components/ui/index.ts'
-import { Pending } from '#renderer/components/view/Pending.tsx'
+import { LoadingOrError } from '#renderer/components/view/Pending.tsx'
 import type { ContextProps } from '#renderer/components/view/props.ts'
 import { useStream } from '#renderer/platform/live/index.ts'
 import { addressOf, navigate } from '#renderer/routing/index.ts'
@@ -64,7 +64,7 @@ export function ReleaseList({ context }: ContextProps): ReactNode {
     [allRows, filter, isWide],
   )
   if (value === null || (value.isLoading && allRows.length === 0))
-    return <Pending subject="Helm releases" error={error} />
+    return <LoadingOrError noun="Helm releases" error={error} />
   const total = pluralize(allRows.length, 'release')
   return (
     <div className="pane surface">

@@ -3,7 +3,7 @@ import { CauseNotice } from '#renderer/components/problems/CauseNotice.tsx'
 import { LinkedMessage } from '#renderer/components/problems/LinkedMessage.tsx'
 import { useProblems } from '#renderer/components/problems/ProblemWatchers.tsx'
 import { Age, Banner, Button, Chip, EmptyState, Tabs } from '#renderer/components/ui/index.ts'
-import { Pending } from '#renderer/components/view/Pending.tsx'
+import { LoadingOrError } from '#renderer/components/view/Pending.tsx'
 import type { ContextProps } from '#renderer/components/view/props.ts'
 import { useContextEntry, useIsViewActive, useStream } from '#renderer/platform/live/index.ts'
 import { addressOf, navigate } from '#renderer/routing/index.ts'
@@ -29,7 +29,7 @@ export function ReleasePage(props: ReleasePageProps): ReactNode {
   const { context, namespace, name } = props
   const { value, error } = useStream('helm.history', { context, namespace, name })
   const latest = value?.revisions[0]
-  if (value === null || value.isLoading) return <Pending subject="the release" error={error} />
+  if (value === null || value.isLoading) return <LoadingOrError noun="the release" error={error} />
   if (latest === undefined)
     return (
       <EmptyState
@@ -57,28 +57,28 @@ interface ReleaseProps extends ReleasePageProps {
 }
 
 function Release({ context, namespace, name, tab, latest, revisions }: ReleaseProps): ReactNode {
-  const [reveal, setReveal] = useState(false)
+  const [isRevealed, setIsRevealed] = useState(false)
   // Leaving the page hides the values again.
-  if (!useIsViewActive() && reveal) setReveal(false)
+  if (!useIsViewActive() && isRevealed) setIsRevealed(false)
   /** Null follows the latest revision. */
   const [pinnedRevision, setPinnedRevision] = useState<number | null>(null)
   const revision = revisions.find(candidate => candidate.revision === pinnedRevision) ?? latest
   const selectRevision = (revisionNumber: number): void =>
     setPinnedRevision(revisionNumber === latest.revision ? null : revisionNumber)
-  const resources = useStream('helm.resources', { context, storage: revision.storage, reveal })
-  const items = tabTitles.map(title => ({
+  const resources = useStream('helm.resources', { context, storage: revision.storage, reveal: isRevealed })
+  const tabs = tabTitles.map(title => ({
     id: title.toLowerCase(),
     title,
     badge: renderTabBadge(title, resources.value?.resources ?? []),
   }))
-  const selected = items.some(({ id }) => id === tab) ? tab : revisions.length > 1 ? 'changes' : 'resources'
+  const selectedTab = tabs.some(({ id }) => id === tab) ? tab : revisions.length > 1 ? 'changes' : 'resources'
   const selectTab = (id: string): void =>
     navigate(addressOf.helm(context, namespace, name, id), { replace: true })
   // Skip problems caused by the release itself, because the header already shows them.
   const cause = findProblemsForObject(useProblems(context), { kind: 'HelmRelease', namespace, name }).find(
     ({ responsible }) => responsible.kind !== 'HelmRelease',
   )
-  const tabProps = { context, revision, reveal }
+  const tabProps = { context, revision, reveal: isRevealed }
   const showChanges = (revisionNumber: number): void => {
     selectRevision(revisionNumber)
     selectTab('changes')
@@ -87,7 +87,9 @@ function Release({ context, namespace, name, tab, latest, revisions }: ReleasePr
     <>
       <Header context={context} latest={latest}>
         <RevisionSelect label="Revision" revisions={revisions} value={revision} onChange={selectRevision} />
-        <Button onPress={() => setReveal(!reveal)}>{reveal ? 'Hide values' : 'Reveal values'}</Button>
+        <Button onPress={() => setIsRevealed(!isRevealed)}>
+          {isRevealed ? 'Hide values' : 'Reveal values'}
+        </Button>
       </Header>
       {cause && (
         <div className={styles.cause}>
@@ -102,17 +104,19 @@ function Release({ context, namespace, name, tab, latest, revisions }: ReleasePr
           {`Showing revision ${revision.revision}. The latest revision is ${latest.revision}.`}
         </Banner>
       )}
-      <Tabs label="Release" items={items} selected={selected} onSelect={selectTab}>
-        {selected === 'changes' && <ChangesTab key={revision.revision} {...tabProps} revisions={revisions} />}
-        {selected === 'resources' && (
+      <Tabs label="Release" items={tabs} selected={selectedTab} onSelect={selectTab}>
+        {selectedTab === 'changes' && (
+          <ChangesTab key={revision.revision} {...tabProps} revisions={revisions} />
+        )}
+        {selectedTab === 'resources' && (
           <ResourcesTab {...tabProps} {...resources} onShowDrift={() => selectTab('drift')} />
         )}
-        {selected === 'drift' && <DriftTab {...tabProps} {...resources} />}
-        {selected === 'history' && (
+        {selectedTab === 'drift' && <DriftTab {...tabProps} {...resources} />}
+        {selectedTab === 'history' && (
           <HistoryTab context={context} revisions={revisions} onShowDiff={showChanges} />
         )}
-        {isContentTab(selected) && (
-          <ContentTab {...tabProps} tab={selected} onReveal={() => setReveal(true)} />
+        {isContentTab(selectedTab) && (
+          <ContentTab {...tabProps} tab={selectedTab} onReveal={() => setIsRevealed(true)} />
         )}
       </Tabs>
     </>
@@ -134,13 +138,13 @@ interface HeaderProps extends ContextProps {
 function Header({ context, latest, children }: HeaderProps): ReactNode {
   const { namespace, name, status, chart, appVersion, updatedAt, description } = latest
   const groupId = applicationGroupId({ source: 'Helm release', name, namespace })
-  const namespaces = { group: '', version: 'v1', resource: 'namespaces' }
+  const namespaceResource = { group: '', version: 'v1', resource: 'namespaces' }
   const message = <LinkedMessage context={context} namespace={namespace} text={description} />
   return (
     <header className={styles.header} data-context-color={useContextEntry(context)?.color ?? 0}>
       <p className={styles.facts}>
         <a href={addressOf.helm(context)}>Helm release</a>
-        <a href={addressOf.object(context, { resource: namespaces, namespace: '', name: namespace })}>
+        <a href={addressOf.object(context, { resource: namespaceResource, namespace: '', name: namespace })}>
           {namespace}
         </a>
         {chart !== '' && <span>{`Chart ${chart}`}</span>}

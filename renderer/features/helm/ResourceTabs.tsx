@@ -7,7 +7,7 @@ import {
   EmptyState,
   type Tone,
 } from '#renderer/components/ui/index.ts'
-import { Pending } from '#renderer/components/view/Pending.tsx'
+import { LoadingOrError } from '#renderer/components/view/Pending.tsx'
 import { addressOf } from '#renderer/routing/index.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { HelmDrift, HelmResource, HelmResources } from '#shared/ipc/index.ts'
@@ -17,7 +17,7 @@ import { pluralize } from '#shared/text/index.ts'
 import { type DiffEntry, DiffList } from './DiffList.tsx'
 import styles from './Helm.module.css'
 import type { RevisionProps } from './RevisionSelect.tsx'
-import { formatStatus, InvalidDocuments } from './status.tsx'
+import { formatStatus, InvalidDocumentsBanner } from './status.tsx'
 
 interface ResourcesProps extends RevisionProps {
   readonly value: HelmResources | null
@@ -58,8 +58,8 @@ export function ResourcesTab(props: ResourcesProps & { readonly onShowDrift: () 
   const { context, value, onShowDrift } = props
   const error = props.error ?? value?.error ?? null
   if (value === null || value.isLoading || error !== null)
-    return <Pending subject="resources" error={error} />
-  if (value.resources.length + value.invalidDocuments === 0)
+    return <LoadingOrError noun="resources" error={error} />
+  if (value.resources.length + value.invalidDocumentCount === 0)
     return <EmptyState title="No resources" detail="The manifest of this revision is empty." />
   const columns: DataColumn<HelmResource>[] = [
     { title: 'Kind', cell: row => row.kind },
@@ -82,7 +82,7 @@ export function ResourcesTab(props: ResourcesProps & { readonly onShowDrift: () 
   ]
   return (
     <>
-      <InvalidDocuments count={value.invalidDocuments} />
+      <InvalidDocumentsBanner count={value.invalidDocumentCount} />
       <DataTable className={styles.table} aria-label="Resources" columns={columns} rows={value.resources} />
     </>
   )
@@ -99,15 +99,16 @@ function toDiffEntry(context: ContextId, resource: HelmResource): DiffEntry {
   }
 }
 
-export function DriftTab({ context, revision, value, ...stream }: ResourcesProps): ReactNode {
-  const error = stream.error ?? value?.error ?? null
-  if (value === null || value.isLoading || error !== null) return <Pending subject="drift" error={error} />
-  const { resources, invalidDocuments } = value
+export function DriftTab({ context, revision, value, ...props }: ResourcesProps): ReactNode {
+  const error = props.error ?? value?.error ?? null
+  if (value === null || value.isLoading || error !== null)
+    return <LoadingOrError noun="drift" error={error} />
+  const { resources, invalidDocumentCount } = value
   const outOfSync = resources.filter(({ drift }) => drift.state !== 'inSync')
   const total = pluralize(resources.length, 'object')
   if (outOfSync.length > 0 && outOfSync.every(({ drift }) => drift.state === 'loading'))
-    return <Pending subject="drift" error={null} />
-  if (outOfSync.length + invalidDocuments === 0)
+    return <LoadingOrError noun="drift" error={null} />
+  if (outOfSync.length + invalidDocumentCount === 0)
     return (
       <EmptyState
         tone="good"
@@ -117,7 +118,7 @@ export function DriftTab({ context, revision, value, ...stream }: ResourcesProps
     )
   return (
     <>
-      <InvalidDocuments count={invalidDocuments} />
+      <InvalidDocumentsBanner count={invalidDocumentCount} />
       <div className="toolbar">
         <span className="note-text">
           {`${resources.length - outOfSync.length} of ${total} in sync. Only fields that the manifest sets are compared.`}

@@ -39,7 +39,7 @@ export function StaleBanner({ value, error }: StaleBannerProps): ReactNode {
   )
 }
 
-export function InvalidDocuments({ count }: { readonly count: number }): ReactNode {
+export function InvalidDocumentsBanner({ count }: { readonly count: number }): ReactNode {
   if (count === 0) return null
   const text = `Skipped ${pluralize(count, 'invalid manifest document')}. Reveal values and check the Manifest tab.`
   return <Banner tone="unknown">{text}</Banner>

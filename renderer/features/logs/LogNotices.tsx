@@ -30,8 +30,8 @@ export function LogNotices({ stats }: { readonly stats: LogStats | null }) {
 /** Returns the time (epoch ms) when the last live source started retrying, or null while connected. */
 function useDisconnectedSince(sources: readonly LogSource[]): number | null {
   const [since, setSince] = useState<number | null>(null)
-  const isLost =
+  const isDisconnected =
     sources.some(({ phase }) => phase === 'retrying') && !sources.some(({ phase }) => phase === 'live')
-  useEffect(() => setSince(isLost ? Date.now() : null), [isLost])
-  return isLost ? since : null
+  useEffect(() => setSince(isDisconnected ? Date.now() : null), [isDisconnected])
+  return isDisconnected ? since : null
 }

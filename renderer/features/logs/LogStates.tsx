@@ -6,19 +6,19 @@ import styles from './Logs.module.css'
 import type { LogViewerProps } from './props.ts'
 
 /** The empty state of the log view. */
-export function LogStates({ context, params, targetLabel, logs, actions }: LogViewerProps) {
+export function LogEmptyState({ context, params, targetLabel, logs, actions }: LogViewerProps) {
   const { stats, error } = logs
-  const isSlow = useDelay(200)
+  const hasDelayElapsed = useDelay(200)
   const isSnapshot = useContextEntry(context)?.origin === 'snapshot'
   const state = getEmptyState({ params, targetLabel, stats, error, isSnapshot })
   // Delay transient states by 200 ms to avoid flicker.
-  if (state.isTransient && !isSlow) return null
+  if (state.isLoading && !hasDelayElapsed) return null
   return (
     <div className={styles.state}>
       <EmptyState
         {...state}
         actions={
-          state.canClear ? (
+          state.canClearFilter ? (
             <Button
               onPress={actions.clearFilter}
             >{`Show all ${pluralize(stats?.bufferedCount ?? 0, 'line')}`}</Button>

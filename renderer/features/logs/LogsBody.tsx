@@ -1,13 +1,13 @@
 import { type KeyboardEvent, type RefObject, useEffect, useRef, useState } from 'react'
 import { SplitPane } from '#renderer/components/ui/index.ts'
 import type { ContextProps } from '#renderer/components/view/props.ts'
-import { useDiscovery, useSettings, useStable } from '#renderer/platform/live/index.ts'
+import { useDiscovery, useSettings, useStableValue } from '#renderer/platform/live/index.ts'
 import type { LogParams } from '#renderer/routing/index.ts'
 import type { LogTarget } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import { LineDetail } from './detail/LineDetail.tsx'
 import { LogNotices } from './LogNotices.tsx'
-import { LogStates } from './LogStates.tsx'
+import { LogEmptyState } from './LogStates.tsx'
 import styles from './Logs.module.css'
 import type { FollowMode } from './lines/follow.ts'
 import type { CursorState, LogGrid } from './lines/LogGrid.ts'
@@ -34,7 +34,7 @@ const noHiddenSources: readonly number[] = []
 /** The log viewer with its toolbars, details pane and status bar. */
 export function LogsBody({ context, params, onChange, moveAction }: LogsBodyProps) {
   const targetLabel = useTargetLabel(context, params.target)
-  const [hiddenSources, setHidden] = useState(noHiddenSources)
+  const [hiddenSources, setHiddenSources] = useState(noHiddenSources)
   const [mode, setMode] = useState<FollowMode>('following')
   const [cursor, setCursor] = useState<CursorState>({ entry: undefined, selectedCount: 0 })
   const [isDetailOpen, setIsDetailOpen] = useState(false)
@@ -43,17 +43,24 @@ export function LogsBody({ context, params, onChange, moveAction }: LogsBodyProp
   const grid = useRef<LogGrid>(null)
   const root = useRef<HTMLDivElement>(null)
   const logs = useLogSession(context, params, hiddenSources)
-  const { feed, tags } = logs
+  const { feed, tags: sourceTags } = logs
   // Source IDs are specific to a feed, so reset the hidden sources when the feed changes.
-  useEffect(() => (feed === null ? undefined : setHidden(noHiddenSources)), [feed])
-  const view = { params, hidden: hiddenSources, isDetailOpen, onChange }
-  const actions = useLogActions({ ...view, feed, grid, setHidden, setIsSaving, setIsDetailOpen })
+  useEffect(() => (feed === null ? undefined : setHiddenSources(noHiddenSources)), [feed])
+  const viewState = { params, hiddenSourceIds: hiddenSources, isDetailOpen, onChange }
+  const actions = useLogActions({
+    ...viewState,
+    feed,
+    grid,
+    setHiddenSourceIds: setHiddenSources,
+    setIsSaving,
+    setIsDetailOpen,
+  })
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.defaultPrevented || !actions.handleKey(event, root.current)) return
     event.preventDefault()
     event.stopPropagation()
   }
-  const sharedProps = { ...view, context, targetLabel, logs, cursor, mode, moveAction, actions }
+  const sharedProps = { ...viewState, context, targetLabel, logs, cursor, mode, moveAction, actions }
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: handles shortcuts that bubble up from any child
     <div ref={root} className={styles.logs} onKeyDown={onKeyDown}>
@@ -65,7 +72,13 @@ export function LogsBody({ context, params, onChange, moveAction }: LogsBodyProp
         label="Resize details pane"
         initialPercent={34}
         first={
-          <Lines {...sharedProps} grid={grid} onCursor={setCursor} onModeChange={setMode} onMenu={setMenu} />
+          <LinesPane
+            {...sharedProps}
+            grid={grid}
+            onCursor={setCursor}
+            onModeChange={setMode}
+            onMenu={setMenu}
+          />
         }
         second={isDetailOpen ? <LineDetail {...sharedProps} /> : null}
       />
@@ -75,7 +88,7 @@ export function LogsBody({ context, params, onChange, moveAction }: LogsBodyProp
         <SaveDialog
           session={feed.session}
           isFiltered={logs.isFiltered}
-          hasSources={tags.size > 1}
+          showSources={sourceTags.size > 1}
           onClose={() => setIsSaving(false)}
         />
       )}
@@ -83,7 +96,7 @@ export function LogsBody({ context, params, onChange, moveAction }: LogsBodyProp
   )
 }
 
-interface LinesProps extends LogViewerProps {
+interface LinesPaneProps extends LogViewerProps {
   readonly grid: RefObject<LogGrid | null>
   readonly onCursor: (cursor: CursorState) => void
   readonly onModeChange: (mode: FollowMode) => void
@@ -93,34 +106,34 @@ interface LinesProps extends LogViewerProps {
 /** Line heights in pixels. */
 const lineHeights = { compact: 20, comfortable: 24 } as const
 
-function Lines(props: LinesProps) {
+function LinesPane(props: LinesPaneProps) {
   const { targetLabel, params, logs, mode, actions } = props
   const display = params.looks // `looks` holds the display options.
-  const { stats, feed, tags, findMatches } = logs
-  const columns = useStable(JSON.stringify(display.columns), display.columns)
+  const { stats, feed, tags: sourceTags, findMatches } = logs
+  const columns = useStableValue(JSON.stringify(display.columns), display.columns)
   const [isEmpty, setIsEmpty] = useState(true)
   const density = useSettings()?.density ?? 'compact'
   return (
     <div className={styles.lines} role="log" aria-live="off" aria-label={`Log lines of ${targetLabel}`}>
       <LogLines
-        grid={props.grid}
+        gridRef={props.grid}
         label={`Log of ${targetLabel}`}
         feed={feed}
         lineHeight={lineHeights[density]}
-        time={display.time}
+        timeFormat={display.time}
         isWrapped={display.isWrapped && display.columns.length === 0}
         columns={columns}
-        tags={tags}
-        hasSources={tags.size > 1}
+        sourceTags={sourceTags}
+        showSources={sourceTags.size > 1}
         findMatches={findMatches}
-        onCursor={props.onCursor}
+        onCursorChange={props.onCursor}
         onModeChange={props.onModeChange}
-        onEmpty={setIsEmpty}
+        onEmptyChange={setIsEmpty}
         onOpen={actions.openDetail}
         onMenu={props.onMenu}
         onColumnMenu={(column, position) => props.onMenu({ column, position })}
       />
-      {isEmpty && <LogStates {...props} />}
+      {isEmpty && <LogEmptyState {...props} />}
       <ResumeButton mode={mode} newLineCount={stats?.pausedLines ?? 0} onPress={actions.toEnd} />
     </div>
   )

@@ -15,7 +15,7 @@ import { formatBytes, pluralize } from '#shared/text/index.ts'
 export interface SaveDialogProps {
   readonly session: string // The ID of the log session.
   readonly isFiltered: boolean
-  readonly hasSources: boolean // Whether to include Pod and container names by default.
+  readonly showSources: boolean // Whether to include Pod and container names by default.
   readonly onClose: () => void
 }
 
@@ -30,7 +30,7 @@ export function SaveDialog(props: SaveDialogProps) {
   const { session, onClose } = props
   const [isFiltered, setIsFiltered] = useState(props.isFiltered)
   const [hasTimes, setHasTimes] = useState(true)
-  const [hasSources, setHasSources] = useState(props.hasSources)
+  const [hasSources, setHasSources] = useState(props.showSources)
   const [path, setPath] = useState('')
   const [result, setResult] = useState<SaveResult | null>(null)
   const { run, isBusy, error } = useAction()

@@ -10,7 +10,11 @@ import type { LogActions } from './useLogActions.ts'
 
 type Phase = LogSource['phase']
 
-const phases: readonly { readonly phase: Phase; readonly label: string; readonly tone: Tone | null }[] = [
+const phaseDisplays: readonly {
+  readonly phase: Phase
+  readonly label: string
+  readonly tone: Tone | null
+}[] = [
   { phase: 'live', label: 'live', tone: 'good' },
   { phase: 'connecting', label: 'connecting', tone: null },
   { phase: 'waiting', label: 'waiting to start', tone: 'unknown' },
@@ -25,17 +29,27 @@ export function StatusStrip(props: LogViewerProps) {
   const { selectedCount } = props.cursor
   if (stats === null)
     return <div className={styles.strip}>{error === null ? 'loading…' : 'disconnected'}</div>
-  const { rate, total, bufferedCount, pending, droppedCount, bytes, pausedLines } = stats
+  const {
+    linesPerSecond,
+    total: matchCount,
+    bufferedCount,
+    unscannedCount,
+    droppedCount,
+    bytes,
+    pausedLines,
+  } = stats
   return (
     <fieldset className={styles.strip} aria-label="Log status">
-      {error === null ? <Sources {...props} stats={stats} /> : <Disconnected />}
-      <span>{`${rate.toLocaleString('en')} ${rate === 1 ? 'line' : 'lines'}/s`}</span>
+      {error === null ? <SourceSummary {...props} stats={stats} /> : <Disconnected />}
+      <span>{`${linesPerSecond.toLocaleString('en')} ${linesPerSecond === 1 ? 'line' : 'lines'}/s`}</span>
       <span>
-        {total >= bufferedCount
+        {matchCount >= bufferedCount
           ? pluralize(bufferedCount, 'line')
-          : `${total.toLocaleString('en')} of ${pluralize(bufferedCount, 'line')}`}
+          : `${matchCount.toLocaleString('en')} of ${pluralize(bufferedCount, 'line')}`}
       </span>
-      {pending !== undefined && <span>{`filtering, ${pending.toLocaleString('en')} lines left`}</span>}
+      {unscannedCount !== undefined && (
+        <span>{`filtering, ${unscannedCount.toLocaleString('en')} lines left`}</span>
+      )}
       {droppedCount > 0 && (
         <span className="icon-label">
           <StatusIcon tone="warning" />
@@ -59,9 +73,14 @@ function Disconnected() {
 }
 
 /** Shows source counts by phase, with a popover that lists the sources. */
-function Sources({ stats, logs, hidden, actions }: LogViewerProps & { readonly stats: LogStats }) {
+function SourceSummary({
+  stats,
+  logs,
+  hiddenSourceIds,
+  actions,
+}: LogViewerProps & { readonly stats: LogStats }) {
   const { sources } = stats
-  const counts = phases.flatMap(({ phase, label, tone }) => {
+  const counts = phaseDisplays.flatMap(({ phase, label, tone }) => {
     const count = sources.filter(source => source.phase === phase).length
     return count === 0 ? [] : [{ count, label, tone }]
   })
@@ -83,11 +102,11 @@ function Sources({ stats, logs, hidden, actions }: LogViewerProps & { readonly s
         <Dialog aria-label="Sources" className={styles.sources ?? ''}>
           <ul>
             {sources.map(source => (
-              <SourceLine
+              <SourceRow
                 key={source.id}
                 source={source}
                 tag={logs.tags.get(source.id)}
-                isHidden={hidden.includes(source.id)}
+                isHidden={hiddenSourceIds.includes(source.id)}
                 actions={actions}
               />
             ))}
@@ -98,16 +117,16 @@ function Sources({ stats, logs, hidden, actions }: LogViewerProps & { readonly s
   )
 }
 
-interface SourceLineProps {
+interface SourceRowProps {
   readonly source: LogSource
   readonly tag: SourceTag | undefined
   readonly isHidden: boolean
   readonly actions: LogActions
 }
 
-function SourceLine({ source, tag, isHidden, actions }: SourceLineProps) {
+function SourceRow({ source, tag, isHidden, actions }: SourceRowProps) {
   const { phase, reason, lineCount, id } = source
-  const display = phases.find(entry => entry.phase === phase)
+  const display = phaseDisplays.find(entry => entry.phase === phase)
   return (
     <li className={styles.sourceLine}>
       <span className="mono-text">{tag?.title ?? ''}</span>

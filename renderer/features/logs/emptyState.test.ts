@@ -5,18 +5,18 @@ import type { LogSource } from '#shared/ipc/index.ts'
 import { type EmptyLogsInput, getEmptyState } from './emptyState.ts'
 import type { LogStats } from './feed/LogFeed.ts'
 
-const stats: LogStats = {
+const emptyStats: LogStats = {
   sources: [],
   problems: [],
   total: 0,
   bufferedCount: 0,
   droppedCount: 0,
   bytes: 0,
-  rate: 0,
+  linesPerSecond: 0,
   pausedLines: 0,
-  keys: [],
-  levels: {},
-  hitCount: null,
+  jsonKeys: [],
+  levelCounts: {},
+  matchCount: null,
 }
 const source = (phase: LogSource['phase'], reason?: AppErrorBody): LogSource => ({
   id: 0,
@@ -36,7 +36,7 @@ const createInput = (overrides: Partial<EmptyLogsInput>): EmptyLogsInput => ({
     looks: defaultLogDisplay, // The released name of the display options.
   },
   targetLabel: 'Deployment web',
-  stats,
+  stats: emptyStats,
   error: null,
   isSnapshot: false,
   ...overrides,
@@ -57,13 +57,13 @@ it.each<[string, Partial<EmptyLogsInput>, string, RegExp]>([
   ],
   [
     'access is forbidden',
-    { stats: { ...stats, problems: [forbiddenError] } },
+    { stats: { ...emptyStats, problems: [forbiddenError] } },
     'No permission to read logs',
     /pods\/log/,
   ],
   [
     'access to every container is forbidden',
-    { stats: { ...stats, sources: [source('failed', forbiddenError)] } },
+    { stats: { ...emptyStats, sources: [source('failed', forbiddenError)] } },
     'No permission to read logs',
     /shop/,
   ],
@@ -75,25 +75,25 @@ it.each<[string, Partial<EmptyLogsInput>, string, RegExp]>([
   ],
   [
     'no container has started',
-    { stats: { ...stats, sources: [source('waiting')] } },
+    { stats: { ...emptyStats, sources: [source('waiting')] } },
     'Waiting to start',
     /No container has started/,
   ],
   [
     'the connection is lost',
-    { stats: { ...stats, sources: [source('retrying')] } },
+    { stats: { ...emptyStats, sources: [source('retrying')] } },
     'Connection lost',
     /Reconnecting/,
   ],
   [
     'the containers exited without output',
-    { stats: { ...stats, sources: [source('ended')] } },
+    { stats: { ...emptyStats, sources: [source('ended')] } },
     'No logs',
     /exited/,
   ],
   [
     'running containers have no output yet',
-    { stats: { ...stats, sources: [source('live')] } },
+    { stats: { ...emptyStats, sources: [source('live')] } },
     'No logs yet',
     /appear/,
   ],
@@ -102,7 +102,7 @@ it.each<[string, Partial<EmptyLogsInput>, string, RegExp]>([
     {
       params: previousLogParams,
       stats: {
-        ...stats,
+        ...emptyStats,
         sources: [source('failed', { kind: 'gone', message: 'The container has not restarted.' })],
       },
     },
@@ -111,7 +111,7 @@ it.each<[string, Partial<EmptyLogsInput>, string, RegExp]>([
   ],
   [
     'no line matches the filter',
-    { stats: { ...stats, bufferedCount: 1234 } },
+    { stats: { ...emptyStats, bufferedCount: 1234 } },
     'No matching lines',
     / 1,234 /,
   ],

@@ -18,9 +18,9 @@ export interface EmptyLogsState {
   readonly detail: string
   readonly tone?: Tone | undefined
   readonly causes?: readonly string[] | undefined
-  readonly isTransient: boolean
+  readonly isLoading: boolean
   /** True if there are lines, but the filter hides all of them. */
-  readonly canClear: boolean
+  readonly canClearFilter: boolean
 }
 
 /** Explains why there are no lines to show. */
@@ -30,14 +30,17 @@ export function getEmptyState(input: EmptyLogsInput): EmptyLogsState {
     createErrorState(input, cause, otherErrors)
   if (error !== null) return toErrorState(error)
   if (stats === null) return createLoadingState('Loading logs', `Source: ${targetLabel}.`)
-  if (stats.pending !== undefined)
-    return createLoadingState('Filtering', `${stats.pending.toLocaleString('en')} lines left to check.`)
+  if (stats.unscannedCount !== undefined)
+    return createLoadingState(
+      'Filtering',
+      `${stats.unscannedCount.toLocaleString('en')} lines left to check.`,
+    )
   if (stats.bufferedCount > 0)
     return {
       title: 'No matching lines',
       detail: `None of the ${stats.bufferedCount.toLocaleString('en')} buffered lines match the filter. New matches will appear here.`,
-      isTransient: false,
-      canClear: true,
+      isLoading: false,
+      canClearFilter: true,
     }
   const [problem, ...problems] = stats.problems
   if (stats.sources.length === 0 && problem !== undefined) return toErrorState(problem, problems)
@@ -108,9 +111,9 @@ function describeScope({ target }: LogParams): string {
 }
 
 function createState(title: string, detail: string): EmptyLogsState {
-  return { title, detail, isTransient: false, canClear: false }
+  return { title, detail, isLoading: false, canClearFilter: false }
 }
 
 function createLoadingState(title: string, detail: string): EmptyLogsState {
-  return { title, detail, isTransient: true, canClear: false }
+  return { title, detail, isLoading: true, canClearFilter: false }
 }

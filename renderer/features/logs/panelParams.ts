@@ -1,5 +1,5 @@
 import { create } from 'zustand'
-import { useStable } from '#renderer/platform/live/index.ts'
+import { useStableValue } from '#renderer/platform/live/index.ts'
 import {
   defaultLogDisplay,
   defaultLogFilter,
@@ -21,10 +21,10 @@ const usePanelStore = create<PanelParamsState>()(() => ({ byTarget: new Map(), d
 
 /** Returns the saved panel options for a target, or the defaults. */
 export function usePanelParams(context: ContextId, target: LogTarget): LogParams {
-  const key = keyOf(context, target)
+  const key = panelKey(context, target)
   const saved = usePanelStore(state => state.byTarget.get(key))
   const { time, isWrapped } = usePanelStore(state => state.display)
-  const defaults = useStable(key, {
+  const defaults = useStableValue(key, {
     target,
     options: defaultLogOptions,
     filter: defaultLogFilter,
@@ -35,11 +35,11 @@ export function usePanelParams(context: ContextId, target: LogTarget): LogParams
 
 export function savePanelParams(context: ContextId, params: LogParams): void {
   usePanelStore.setState(({ byTarget }) => ({
-    byTarget: new Map(byTarget).set(keyOf(context, params.target), params),
+    byTarget: new Map(byTarget).set(panelKey(context, params.target), params),
     display: params.looks,
   }))
 }
 
-function keyOf(context: ContextId, target: LogTarget): string {
+function panelKey(context: ContextId, target: LogTarget): string {
   return `${context} ${logTargetKey(target)}`
 }

@@ -11,7 +11,7 @@ export interface LogViewerProps extends ContextProps {
   readonly targetLabel: string
   readonly params: LogParams
   readonly logs: LogSessionState
-  readonly hidden: readonly number[] // The IDs of the hidden log sources.
+  readonly hiddenSourceIds: readonly number[] // The IDs of the hidden log sources.
   readonly cursor: CursorState
   readonly mode: FollowMode
   readonly isDetailOpen: boolean

@@ -2,14 +2,14 @@ import { type KeyboardEvent, type RefObject, useMemo } from 'react'
 import { announce, announceError, copyText, useLatest } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
 import { shortcutKey } from '#renderer/platform/keys/keyEvents.ts'
-import { commandOf } from '#renderer/platform/keys/keymap.ts'
+import { getKeyCommand } from '#renderer/platform/keys/keymap.ts'
 import { type LogFilterParams, type LogParams, logTimeFormats } from '#renderer/routing/index.ts'
 import { ownValue } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import type { LogFeed } from './feed/LogFeed.ts'
 import type { LogGrid } from './lines/LogGrid.ts'
 
-export type FieldTerm = LogFilterParams['fields'][number]
+export type FieldFilter = LogFilterParams['fields'][number]
 
 /** The log viewer's commands, shared by shortcuts, buttons and menus. */
 export interface LogActions {
@@ -28,8 +28,8 @@ export interface LogActions {
   hideSource(id: number): void
   showOnlySource(id: number, allIds: readonly number[]): void
   showAllSources(): void
-  addTerm(term: FieldTerm): void
-  setTerms(terms: readonly FieldTerm[]): void
+  addFieldFilter(fieldFilter: FieldFilter): void
+  setFieldFilters(filters: readonly FieldFilter[]): void
   setColumns(columns: readonly string[]): void
   addColumn(column: string): void
   clearFilter(): void
@@ -43,8 +43,8 @@ export interface LogActionContext {
   readonly grid: RefObject<LogGrid | null>
   readonly onChange: (patch: Partial<Omit<LogParams, 'target'>>) => void
   readonly params: LogParams // `params.looks` holds the display options.
-  readonly hidden: readonly number[]
-  readonly setHidden: (hidden: readonly number[]) => void
+  readonly hiddenSourceIds: readonly number[]
+  readonly setHiddenSourceIds: (hidden: readonly number[]) => void
   readonly setIsSaving: (isSaving: boolean) => void
   readonly isDetailOpen: boolean
   readonly setIsDetailOpen: (isDetailOpen: boolean) => void
@@ -73,10 +73,10 @@ function createActions(getContext: () => LogActionContext): LogActions {
       return run !== null
     },
     find: isBackward => find(getContext(), isBackward).catch(announceError),
-    toStart: () => getContext().grid.current?.toStart(),
-    toEnd: () => getContext().grid.current?.toEnd(),
+    toStart: () => getContext().grid.current?.scrollToStart(),
+    toEnd: () => getContext().grid.current?.scrollToEnd(),
     toggleFollow: isFollowing =>
-      isFollowing ? getContext().grid.current?.stopFollowing() : getContext().grid.current?.toEnd(),
+      isFollowing ? getContext().grid.current?.stopFollowing() : getContext().grid.current?.scrollToEnd(),
     togglePause: () => getContext().grid.current?.togglePause(),
     clear: () => getContext().grid.current?.clear(),
     copySelected: () => copySelected(getContext()).catch(announceError),
@@ -86,21 +86,22 @@ function createActions(getContext: () => LogActionContext): LogActions {
       getContext().setIsDetailOpen(false)
       focusLines()
     },
-    hideSource: id => getContext().setHidden([...new Set([...getContext().hidden, id])]),
-    showOnlySource: (id, allIds) => getContext().setHidden(allIds.filter(other => other !== id)),
-    showAllSources: () => getContext().setHidden([]),
-    addTerm: term => {
+    hideSource: id => getContext().setHiddenSourceIds([...new Set([...getContext().hiddenSourceIds, id])]),
+    showOnlySource: (id, allIds) => getContext().setHiddenSourceIds(allIds.filter(other => other !== id)),
+    showAllSources: () => getContext().setHiddenSourceIds([]),
+    addFieldFilter: fieldFilter => {
       const others = getContext().params.filter.fields.filter(
-        other => other.key !== term.key || other.how !== term.how || other.value !== term.value,
+        other =>
+          other.key !== fieldFilter.key || other.how !== fieldFilter.how || other.value !== fieldFilter.value,
       )
-      setFilter({ fields: [...others, term] })
+      setFilter({ fields: [...others, fieldFilter] })
     },
-    setTerms: fields => setFilter({ fields: [...fields] }),
+    setFieldFilters: fields => setFilter({ fields: [...fields] }),
     setColumns: columns => setDisplay({ columns }),
     addColumn: column => setDisplay({ columns: [...getContext().params.looks.columns, column] }),
     clearFilter: () => {
       setFilter({ text: '', levels: [], fields: [] })
-      getContext().setHidden([])
+      getContext().setHiddenSourceIds([])
     },
     togglePrevious: () => {
       const { params, onChange } = getContext()
@@ -120,7 +121,7 @@ function getKeyAction(
   { params: { looks: display }, isDetailOpen }: LogActionContext,
 ): (() => void) | null {
   const { target } = event
-  const command = commandOf(event)
+  const command = getKeyCommand(event)
   if (!(target instanceof HTMLElement)) return null
   // React bubbles events from portals, so check that the target is inside the root element.
   if (root?.contains(target) !== true || /^(INPUT|TEXTAREA|SELECT)$/.test(target.tagName)) return null
@@ -163,6 +164,6 @@ async function copySelected({ feed, grid }: LogActionContext): Promise<void> {
     return
   }
   const text =
-    grid.current?.detachedText ?? (await engine.call('logs.copy', { session: feed.session, ...selection }))
+    grid.current?.evictedText ?? (await engine.call('logs.copy', { session: feed.session, ...selection }))
   await copyText(text, pluralize(selection.count, 'line'))
 }

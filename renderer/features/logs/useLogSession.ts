@@ -23,11 +23,13 @@ const noSources: readonly LogSource[] = []
 export function useLogSession(
   context: ContextId,
   { target, options, filter, looks: display }: LogParams,
-  hidden: readonly number[],
+  hiddenSourceIds: readonly number[],
 ): LogSessionState {
   const patternErrors = { filter: getPatternError(filter), search: getPatternError(display.search) }
   // The last valid filter stays active while the user is typing an invalid one.
-  const lastValid = useLastLoaded(patternErrors.filter === null ? { ...filter, hidden: [...hidden] } : null)
+  const lastValid = useLastLoaded(
+    patternErrors.filter === null ? { ...filter, hidden: [...hiddenSourceIds] } : null,
+  )
   const validFilter = lastValid ?? { ...filter, text: '', hidden: [] }
   const search = patternErrors.search === null && display.search.text !== '' ? display.search : null
   const feedState = useLogFeed({ context, target, options, filter: validFilter, search }, useIsViewActive())
@@ -41,6 +43,6 @@ export function useLogSession(
   // biome-ignore lint/correctness/useExhaustiveDependencies: the key covers the search options
   const findMatches = useMemo(() => createMatcher(search), [searchKey])
   const { text, levels, fields } = validFilter
-  const isFiltered = text !== '' || levels.length + fields.length + hidden.length > 0
+  const isFiltered = text !== '' || levels.length + fields.length + hiddenSourceIds.length > 0
   return { ...feedState, patternErrors, isFiltered, tags, findMatches }
 }

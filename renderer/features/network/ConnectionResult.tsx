@@ -42,7 +42,7 @@ export function ConnectionResult({ context, result, isIncomplete }: ConnectionRe
         {isIncomplete ? 'Unknown: not all policies could be evaluated' : headline}
       </h2>
       {paths.slice(0, maxPaths).map(path => (
-        <Path
+        <PathDetails
           key={JSON.stringify(path)}
           context={context}
           path={path}
@@ -63,7 +63,7 @@ interface PathProps extends ContextProps {
   readonly isIncomplete: boolean
 }
 
-function Path({ context, path, showVerdict, isIncomplete }: PathProps): ReactNode {
+function PathDetails({ context, path, showVerdict, isIncomplete }: PathProps): ReactNode {
   return (
     <dl className={styles.path}>
       {(['egress', 'ingress'] as const).map(direction => (

@@ -10,18 +10,20 @@ import { MatrixFooter } from '#renderer/components/matrix/MatrixFooter.tsx'
 import { Button, EmptyState } from '#renderer/components/ui/index.ts'
 import viewStyles from '#renderer/components/view/View.module.css'
 import type { NetworkResult } from '#shared/ipc/index.ts'
-import type { Reach } from '#shared/network/connections.ts'
+import type { Reachability } from '#shared/network/connections.ts'
 import { pluralize } from '#shared/text/index.ts'
 import type { NetworkTabProps } from './QueryBar.tsx'
 
 interface NetworkMatrixProps extends NetworkTabProps {
   /** The two namespaces whose workloads are shown, or null for all namespaces. */
-  readonly cell: { readonly from: string; readonly to: string } | null
+  readonly namespacePair: { readonly from: string; readonly to: string } | null
   readonly isIncomplete: boolean
   readonly isLoading: boolean
 }
 
-const marks: Readonly<Record<Reach | 'notApplicable', { readonly mark: Mark; readonly label: string }>> = {
+const marks: Readonly<
+  Record<Reachability | 'notApplicable', { readonly mark: Mark; readonly label: string }>
+> = {
   all: { mark: 'dot', label: 'All allowed' },
   some: { mark: 'half', label: 'Partly allowed' },
   none: { mark: 'ring', label: 'Denied' },
@@ -44,7 +46,7 @@ function buildNamespaceGrid({ namespaces, cells }: NonNullable<NetworkResult['ma
     columns: headers,
     getCell({ row, column }) {
       const counts = Object.entries(cells[row]?.[column] ?? {}).filter(([, count]) => count > 0) as [
-        Reach,
+        Reachability,
         number,
       ][]
       if (counts.length === 0) return { reach: 'notApplicable', detail: '' }
@@ -75,8 +77,8 @@ function buildWorkloadGrid({ from, to, cells, outcomes }: NonNullable<NetworkRes
     rows: from.map(toHeader),
     columns: to.map(toHeader),
     getCell({ row, column }) {
-      const { reach = 'unknown', ports = '' } = outcomes[cells[row]?.[column] ?? -1] ?? {}
-      return { reach, detail: reach === 'some' ? `${ports}.` : '' }
+      const { reachability = 'unknown', ports = '' } = outcomes[cells[row]?.[column] ?? -1] ?? {}
+      return { reach: reachability, detail: reachability === 'some' ? `${ports}.` : '' }
     },
   }
 }
@@ -85,17 +87,17 @@ function buildWorkloadGrid({ from, to, cells, outcomes }: NonNullable<NetworkRes
 export function NetworkMatrix({
   result,
   onChange,
-  cell,
+  namespacePair,
   isIncomplete,
   isLoading,
 }: NetworkMatrixProps): ReactNode {
   const [selectedCell, setSelectedCell] = useState<MatrixCell>({ row: 0, column: 0 })
   const grid =
-    cell === null
+    namespacePair === null
       ? result.matrix && buildNamespaceGrid(result.matrix)
       : result.cell && buildWorkloadGrid(result.cell)
   if (grid === undefined || isLoading) return <EmptyState title="Computing connections…" />
-  const backButton = cell && <Button onPress={() => onChange({ cell: '' })}>All namespaces</Button>
+  const backButton = namespacePair && <Button onPress={() => onChange({ cell: '' })}>All namespaces</Button>
   const active = {
     row: Math.min(selectedCell.row, grid.rows.length - 1),
     column: Math.min(selectedCell.column, grid.columns.length - 1),
@@ -109,9 +111,9 @@ export function NetworkMatrix({
         actions={backButton}
       />
     )
-  const open = ({ row, column }: MatrixCell): void => {
+  const openCell = ({ row, column }: MatrixCell): void => {
     const [from = '', to = ''] = [grid.rows[row]?.id, grid.columns[column]?.id]
-    if (cell !== null) onChange({ from, to, port: '' })
+    if (namespacePair !== null) onChange({ from, to, port: '' })
     else if (from !== '' || to !== '') onChange({ cell: `${from}/${to}` })
   }
   const { reach, detail } = grid.getCell(active)
@@ -124,10 +126,10 @@ export function NetworkMatrix({
       )}
       <Matrix
         label="Connections"
-        corner={
-          cell === null
+        cornerLabel={
+          namespacePair === null
             ? 'From ↓  To →'
-            : `From ${formatNamespace(cell.from)} ↓  To ${formatNamespace(cell.to)} →`
+            : `From ${formatNamespace(namespacePair.from)} ↓  To ${formatNamespace(namespacePair.to)} →`
         }
         isNarrow
         rows={grid.rows}
@@ -137,15 +139,17 @@ export function NetworkMatrix({
           return { ...marks[gridCell.reach], detail: gridCell.detail }
         }}
         active={active}
-        onActive={setSelectedCell}
-        onOpen={open}
+        onActiveChange={setSelectedCell}
+        onOpen={openCell}
       />
       <MatrixFooter
         legend={Object.values(marks)}
         actions={
           <>
             {backButton}
-            <Button onPress={() => open(active)}>{cell === null ? 'Show workloads' : 'Explain'}</Button>
+            <Button onPress={() => openCell(active)}>
+              {namespacePair === null ? 'Show workloads' : 'Explain'}
+            </Button>
           </>
         }
       >

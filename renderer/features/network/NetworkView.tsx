@@ -1,6 +1,6 @@
 import { type ReactNode, useRef } from 'react'
 import { Banner, Chip, Tabs, useLastLoaded } from '#renderer/components/ui/index.ts'
-import { Pending } from '#renderer/components/view/Pending.tsx'
+import { LoadingOrError } from '#renderer/components/view/Pending.tsx'
 import type { ContextProps } from '#renderer/components/view/props.ts'
 import { SourceBanners } from '#renderer/components/view/SourceBanners.tsx'
 import viewStyles from '#renderer/components/view/View.module.css'
@@ -38,14 +38,14 @@ export function NetworkView({ context, place: routeParams }: NetworkViewProps): 
   // Keep showing the previous result while the next one is computed, except for the connection check.
   const result = useLastLoaded(value?.result ?? null)
   // Track which cell the result belongs to, so that a stale grid is not shown for a new cell.
-  const shownCell = useRef('')
+  const loadedCell = useRef('')
   const isCurrent = value?.result != null && JSON.stringify(streamParams?.query) === JSON.stringify(query)
-  if (isCurrent) shownCell.current = routeParams.cell
+  if (isCurrent) loadedCell.current = routeParams.cell
   const updateParams = (changes: Partial<NetworkParams>): void =>
     navigate(formatAddress({ view: 'network', context, place: { ...routeParams, ...changes } }), {
       replace: changes.cell === undefined,
     })
-  if (result === null) return <Pending subject="network policies" error={error} />
+  if (result === null) return <LoadingOrError noun="network policies" error={error} />
   const sources = value?.sources ?? []
   const isIncomplete = error !== null || !result.isComplete || sources.some(({ state }) => state !== 'live')
   const tabs = [
@@ -91,8 +91,8 @@ export function NetworkView({ context, place: routeParams }: NetworkViewProps): 
           <NetworkMatrix
             key={routeParams.cell}
             {...{ result, onChange: updateParams, isIncomplete }}
-            isLoading={shownCell.current !== routeParams.cell}
-            cell={query.cell ?? null}
+            isLoading={loadedCell.current !== routeParams.cell}
+            namespacePair={query.cell ?? null}
           />
         )}
       </Tabs>

@@ -38,12 +38,12 @@ export function PeerGraph({ result, onChange, focus, isLoading }: PeerGraphProps
   const checkConnection = (id: string): void => {
     const [side, index] = id.split(' ')
     if (typeof peers !== 'object' || (side !== 'sources' && side !== 'targets')) return
-    const [peer, subject] = [peers[side][Number(index)]?.example, peers.subjects.map(refId)[0]]
-    if (peer === undefined || subject === undefined) return
+    const [peer, workload] = [peers[side][Number(index)]?.example, peers.workloads.map(refId)[0]]
+    if (peer === undefined || workload === undefined) return
     onChange({
       focus,
       port: '',
-      ...(side === 'sources' ? { from: peer, to: subject } : { from: subject, to: peer }),
+      ...(side === 'sources' ? { from: peer, to: workload } : { from: workload, to: peer }),
     })
   }
   const placeholder =
@@ -77,7 +77,7 @@ export function PeerGraph({ result, onChange, focus, isLoading }: PeerGraphProps
 }
 
 function buildGraphGroup(peers: NetworkPeers): GraphGroup {
-  const { subjects, sources, targets } = peers
+  const { workloads, sources, targets } = peers
   const buildPeerNodes = (side: 'sources' | 'targets'): readonly GraphNode[] => [
     ...peers[side].slice(0, maxPeers).map(
       ({ type, title, kind, ports, isUncertain }, index): GraphNode => ({
@@ -100,18 +100,18 @@ function buildGraphGroup(peers: NetworkPeers): GraphGroup {
         ]
       : []),
   ]
-  const [first] = subjects
-  const subject: GraphNode = {
+  const [first] = workloads
+  const centerNode: GraphNode = {
     id: 'subject',
-    icon: subjects.length > 1 ? Boxes : Box,
-    caption: subjects.length > 1 ? pluralize(subjects.length, 'selected workload') : (first?.kind ?? ''),
+    icon: workloads.length > 1 ? Boxes : Box,
+    caption: workloads.length > 1 ? pluralize(workloads.length, 'selected workload') : (first?.kind ?? ''),
     title:
-      subjects.length > 1
-        ? subjects
+      workloads.length > 1
+        ? workloads
             .slice(0, 5)
             .map(({ name }) => name)
             .join(', ')
-        : subjects.map(refLabel).join(),
+        : workloads.map(refLabel).join(),
     status: {
       text: [sources.length === 0 && 'All ingress denied', targets.length === 0 && 'All egress denied']
         .filter(Boolean)
@@ -121,15 +121,15 @@ function buildGraphGroup(peers: NetworkPeers): GraphGroup {
     isHighlighted: true,
   }
   const edgeStyle = { label: '', isDashed: false, isFailing: false }
-  const [from, to] = [buildPeerNodes('sources'), buildPeerNodes('targets')]
+  const [sourceNodes, targetNodes] = [buildPeerNodes('sources'), buildPeerNodes('targets')]
   return {
     id: 'peers',
     header: null,
     isExpanded: true,
-    nodes: [...from, subject, ...to],
+    nodes: [...sourceNodes, centerNode, ...targetNodes],
     edges: [
-      ...from.map(({ id }) => ({ ...edgeStyle, from: id, to: subject.id })),
-      ...to.map(({ id }) => ({ ...edgeStyle, from: subject.id, to: id })),
+      ...sourceNodes.map(({ id }) => ({ ...edgeStyle, from: id, to: centerNode.id })),
+      ...targetNodes.map(({ id }) => ({ ...edgeStyle, from: centerNode.id, to: id })),
     ],
   }
 }

@@ -11,7 +11,7 @@ interface ProblemsProps extends ContextProps {
   readonly isIncomplete: boolean
 }
 
-const maxWorkloads = 5
+const maxListedWorkloads = 5
 
 export function Problems({ context, problems, isIncomplete }: ProblemsProps): ReactNode {
   if (problems.length === 0)
@@ -33,13 +33,14 @@ export function Problems({ context, problems, isIncomplete }: ProblemsProps): Re
               {policy.kind} <RefLink context={context} target={policy} />: {message}
               {workloads.length > 0 && (
                 <div className={styles.note}>
-                  {workloads.slice(0, maxWorkloads).map((workload, index) => (
+                  {workloads.slice(0, maxListedWorkloads).map((workload, index) => (
                     <Fragment key={refId(workload)}>
                       {index === 0 ? 'Affects ' : ', '}
                       <RefLink context={context} target={workload} />
                     </Fragment>
                   ))}
-                  {workloads.length > maxWorkloads && ` and ${workloads.length - maxWorkloads} more`}
+                  {workloads.length > maxListedWorkloads &&
+                    ` and ${workloads.length - maxListedWorkloads} more`}
                 </div>
               )}
             </div>

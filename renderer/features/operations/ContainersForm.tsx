@@ -2,7 +2,7 @@ import { EmptyState, TextField } from '#renderer/components/ui/index.ts'
 import { omitKeys } from '#renderer/components/view/omitKeys.ts'
 import type { Operation } from '#shared/ipc/index.ts'
 import { podSpecOf } from '#shared/kinds/index.ts'
-import { listAt, textAt, textsAt } from '#shared/kube/index.ts'
+import { listAt, stringMapAt, textAt } from '#shared/kube/index.ts'
 import { EnvironmentFields } from './EnvironmentFields.tsx'
 import type { FormProps } from './form.ts'
 import styles from './Operations.module.css'
@@ -44,13 +44,13 @@ function ContainerFields({
   isInit,
   onChange,
   onSubmit,
-  onProblem,
+  onFieldError,
 }: ContainerFieldsProps) {
   const name = textAt(container, 'name')
   const isPod = object?.kind === 'Pod'
   const getQuantity = (requirement: RequirementType, resource: string) =>
     operation.containers[name]?.[requirement]?.[resource] ??
-    textsAt(container, 'resources', requirement)?.[resource] ??
+    stringMapAt(container, 'resources', requirement)?.[resource] ??
     ''
   const setQuantity = (requirement: RequirementType, resource: string, value: string) => {
     if (operation.type === 'containers') {
@@ -97,7 +97,7 @@ function ContainerFields({
       )}
       {operation.type === 'containers' && !isPod && (
         <EnvironmentFields
-          onProblem={onProblem}
+          onFieldError={onFieldError}
           container={container}
           changes={operation.containers[name]?.env ?? {}}
           onChange={env => onChange(withEnvironment(operation, name, env))}

@@ -4,7 +4,7 @@ import { GracePeriodField, PropagationSelect } from './deletionFields.tsx'
 import { bindFields, type FormProps } from './form.ts'
 import styles from './Operations.module.css'
 
-const preconditions = [
+const preconditionOptions = [
   { id: 'uid', label: 'Same UID', detail: 'Fails if the object was recreated.' },
   { id: 'version', label: 'Same resourceVersion', detail: 'Fails if the object has changed.' },
   { id: 'none', label: 'None', detail: 'Deletes the object even if it was changed or recreated.' },
@@ -20,18 +20,18 @@ export function DeleteForm(props: FormProps<'delete'>) {
         <PropagationSelect {...props} />
         <Select
           label="Precondition"
-          options={preconditions}
+          options={preconditionOptions}
           value={operation.preconditions}
           onChange={id => onChange({ ...operation, preconditions: id })}
         />
         <GracePeriodField {...bind.number('grace')} autoFocus unsetLabel="object default" />
       </div>
-      <Dependents request={request} operation={operation} />
+      <DependentsPreview request={request} operation={operation} />
     </>
   )
 }
 
-function Dependents({ request, operation }: Pick<FormProps<'delete'>, 'request' | 'operation'>) {
+function DependentsPreview({ request, operation }: Pick<FormProps<'delete'>, 'request' | 'operation'>) {
   const { value, error, refetch } = useCall('operations.deletionPreview', {
     context: request.context,
     targets: request.targets.slice(0, 1000),

@@ -1,14 +1,14 @@
 import { Button, TextField } from '#renderer/components/ui/index.ts'
 import { omitKeys } from '#renderer/components/view/omitKeys.ts'
-import { at, isMapping, listAt, textAt, visibleText } from '#shared/kube/index.ts'
+import { at, escapeHidden, isMapping, listAt, textAt } from '#shared/kube/index.ts'
 import type { FormProps } from './form.ts'
 import { normalizeLineEndings, restoreLineEndings } from './lineEndings.ts'
 import styles from './Operations.module.css'
-import { emptyPair, usePair } from './PairFields.tsx'
+import { emptyPair, useDraftPair } from './PairFields.tsx'
 
 type Changes = Readonly<Record<string, string | null>>
 
-export interface EnvironmentFieldsProps extends Pick<FormProps, 'onProblem'> {
+export interface EnvironmentFieldsProps extends Pick<FormProps, 'onFieldError'> {
   readonly container: unknown
   /** A null value removes the variable. */
   readonly changes: Changes
@@ -16,7 +16,7 @@ export interface EnvironmentFieldsProps extends Pick<FormProps, 'onProblem'> {
 }
 
 /** Edits a container's environment variables. `valueFrom` references are shown and preserved. */
-export function EnvironmentFields({ container, changes, onChange, onProblem }: EnvironmentFieldsProps) {
+export function EnvironmentFields({ container, changes, onChange, onFieldError }: EnvironmentFieldsProps) {
   const existing = listAt(container, 'env')
   const existingNames = existing.map(entry => textAt(entry, 'name'))
   const addedNames = Object.keys(changes).filter(name => !existingNames.includes(name))
@@ -33,7 +33,7 @@ export function EnvironmentFields({ container, changes, onChange, onProblem }: E
           <p className="hint-text">{`Also imports all keys from ${envSources.join(', ')}.`}</p>
         )}
         {[...new Set(existingNames), ...addedNames].map(name => (
-          <Variable
+          <VariableRow
             key={name}
             name={name}
             variable={existing.find(entry => textAt(entry, 'name') === name)}
@@ -44,8 +44,8 @@ export function EnvironmentFields({ container, changes, onChange, onProblem }: E
           />
         ))}
         <AddVariable
-          container={textAt(container, 'name')}
-          onProblem={onProblem}
+          containerName={textAt(container, 'name')}
+          onFieldError={onFieldError}
           usedNames={[...existingNames, ...addedNames]}
           onAdd={(name, value) => setChange(name, value)}
         />
@@ -54,7 +54,7 @@ export function EnvironmentFields({ container, changes, onChange, onProblem }: E
   )
 }
 
-interface VariableProps {
+interface VariableRowProps {
   readonly name: string
   /** The existing `env` entry, or undefined for a new variable. */
   readonly variable: unknown
@@ -65,7 +65,7 @@ interface VariableProps {
   readonly onRevert: () => void
 }
 
-function Variable({ name, variable, newValue, onSet, onRemove, onRevert }: VariableProps) {
+function VariableRow({ name, variable, newValue, onSet, onRemove, onRevert }: VariableRowProps) {
   const source = isMapping(at(variable, 'valueFrom')) ? describeValueFrom(at(variable, 'valueFrom')) : null
   const original = variable === undefined || source !== null ? null : textAt(variable, 'value')
   const isReference = source !== null && newValue === undefined
@@ -90,7 +90,7 @@ function Variable({ name, variable, newValue, onSet, onRemove, onRevert }: Varia
         </label>
       ) : (
         <TextField
-          label={visibleText(name)}
+          label={escapeHidden(name)}
           value={newValue ?? original ?? ''}
           isMono
           onChange={value => onSet(value, original)}
@@ -114,14 +114,14 @@ function Variable({ name, variable, newValue, onSet, onRemove, onRevert }: Varia
   )
 }
 
-interface AddVariableProps extends Pick<FormProps, 'onProblem'> {
-  readonly container: string
+interface AddVariableProps extends Pick<FormProps, 'onFieldError'> {
+  readonly containerName: string
   readonly usedNames: readonly string[]
   readonly onAdd: (name: string, value: string) => void
 }
 
-function AddVariable({ container, usedNames, onAdd, onProblem }: AddVariableProps) {
-  const [{ key: name, value }, setPair] = usePair(container, onProblem)
+function AddVariable({ containerName, usedNames, onAdd, onFieldError }: AddVariableProps) {
+  const [{ key: name, value }, setPair] = useDraftPair(containerName, onFieldError)
   const problem = usedNames.includes(name) ? 'This variable already exists.' : validateName(name)
   const add = () => {
     if (problem !== null) return

@@ -1,22 +1,22 @@
 import { type ReactNode, useRef } from 'react'
 import { Button } from '#renderer/components/ui/index.ts'
-import { type KeyBytes, maxDataBytes } from './keyBytes.ts'
+import { maxDataBytes, type ValueBytes } from './keyBytes.ts'
 
 export interface FileButtonProps {
   /** The accessible name of the hidden file input. */
   readonly label: string
   readonly children: ReactNode
-  readonly onFile: (bytes: KeyBytes, name: string) => void
-  readonly onFailure: (message: string | null) => void
+  readonly onFile: (bytes: ValueBytes, name: string) => void
+  readonly setError: (message: string | null) => void
 }
 
 /** A button that opens a file picker and reads the file's raw bytes. */
-export function FileButton({ label, children, onFile, onFailure }: FileButtonProps) {
+export function FileButton({ label, children, onFile, setError }: FileButtonProps) {
   const input = useRef<HTMLInputElement>(null)
   const read = async (file: File) => {
-    onFailure(null)
+    setError(null)
     if (file.size > maxDataBytes) {
-      onFailure(
+      setError(
         `${file.name} is too large (${file.size.toLocaleString()} bytes). The limit is 1,048,576 bytes.`,
       )
       return
@@ -24,7 +24,7 @@ export function FileButton({ label, children, onFile, onFailure }: FileButtonPro
     try {
       onFile(new Uint8Array(await file.arrayBuffer()), file.name)
     } catch {
-      onFailure(`Could not read ${file.name}. Select the file again.`)
+      setError(`Could not read ${file.name}. Select the file again.`)
     }
   }
   return (

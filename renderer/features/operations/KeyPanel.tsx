@@ -5,7 +5,7 @@ import { errorBody } from '#shared/errors/index.ts'
 import { decodeUtf8, formatHex } from '#shared/text/index.ts'
 import { FileButton } from './FileButton.tsx'
 import keyStyles from './Keys.module.css'
-import type { KeyBytes } from './keyBytes.ts'
+import type { ValueBytes } from './keyBytes.ts'
 import type { KeyRow } from './keyEdits.ts'
 import { normalizeLineEndings, restoreLineEndings } from './lineEndings.ts'
 import styles from './Operations.module.css'
@@ -15,13 +15,13 @@ export interface KeyPanelProps {
   readonly keyRef: DataKeyRef
   readonly row: KeyRow
   /** The pending value. Null if the key is unchanged or removed. */
-  readonly pendingValue: KeyBytes | null
+  readonly pendingValue: ValueBytes | null
   readonly validateName: (key: string) => string | null
-  readonly onSet: (bytes: KeyBytes | null) => void
+  readonly onSet: (bytes: ValueBytes | null) => void
   /** Called when the key's current value has been loaded from the server. */
-  readonly onRead: (bytes: KeyBytes) => void
+  readonly onRead: (bytes: ValueBytes) => void
   readonly onRevert: () => void
-  readonly onRename: (to: string, bytes: KeyBytes) => void
+  readonly onRename: (to: string, bytes: ValueBytes) => void
 }
 
 /** The editor and actions for one ConfigMap or Secret key. The value is loaded only on demand. */
@@ -36,21 +36,21 @@ export function KeyPanel({
   onRename,
 }: KeyPanelProps) {
   const { key } = keyRef
-  const [loadedValue, setLoadedValue] = useState<KeyBytes | null>(null)
+  const [loadedValue, setLoadedValue] = useState<ValueBytes | null>(null)
   const [isRevealed, setIsRevealed] = useState(row.state === 'added' && row.bytes === 0)
-  const [isSaving, setIsSaving] = useState(false)
+  const [isSaveFormOpen, setIsSaveFormOpen] = useState(false)
   const [name, setName] = useState(key)
-  const [failure, setFailure] = useState<string | null>(null)
+  const [loadError, setLoadError] = useState<string | null>(null)
   const bytes = pendingValue ?? loadedValue
-  const loadValue = async (): Promise<KeyBytes | null> => {
-    setFailure(null)
+  const loadValue = async (): Promise<ValueBytes | null> => {
+    setLoadError(null)
     try {
       const value = pendingValue ?? new Uint8Array(await engine.call('operations.keyValue', keyRef))
       if (pendingValue === null) onRead(value)
       setLoadedValue(value)
       return value
     } catch (error) {
-      setFailure(errorBody(error).message)
+      setLoadError(errorBody(error).message)
       return null
     }
   }
@@ -82,17 +82,17 @@ export function KeyPanel({
         </div>
       </fieldset>
     )
-  const problem = name === key || name === '' ? null : validateName(name)
+  const nameError = name === key || name === '' ? null : validateName(name)
   return (
     <fieldset className={styles.form}>
       <legend>{key}</legend>
       <div className={styles.row}>
         {!isRevealed && <Button onPress={() => void reveal()}>Reveal and edit</Button>}
-        <FileButton label={`Load file for key ${key}`} onFile={onSet} onFailure={setFailure}>
+        <FileButton label={`Load file for key ${key}`} onFile={onSet} setError={setLoadError}>
           Load file…
         </FileButton>
         <Button onPress={() => void copy()}>Copy</Button>
-        {row.state === 'unchanged' && <Button onPress={() => setIsSaving(true)}>Save as file…</Button>}
+        {row.state === 'unchanged' && <Button onPress={() => setIsSaveFormOpen(true)}>Save as file…</Button>}
         <Button label={`Remove ${key}`} onPress={() => (row.state === 'added' ? revert() : onSet(null))}>
           Remove
         </Button>
@@ -102,13 +102,13 @@ export function KeyPanel({
           </Button>
         )}
       </div>
-      {failure !== null && (
+      {loadError !== null && (
         <p className="error-text break-anywhere" role="alert">
-          {failure}
+          {loadError}
         </p>
       )}
-      {isRevealed && bytes !== null && <KeyText name={key} bytes={bytes} onSet={onSet} />}
-      {isSaving && <SaveKeyForm keyRef={keyRef} onClose={() => setIsSaving(false)} />}
+      {isRevealed && bytes !== null && <ValueEditor name={key} bytes={bytes} onSet={onSet} />}
+      {isSaveFormOpen && <SaveKeyForm keyRef={keyRef} onClose={() => setIsSaveFormOpen(false)} />}
       <div className={styles.row}>
         <TextField
           label="Name"
@@ -116,7 +116,7 @@ export function KeyPanel({
           isMono
           onChange={setName}
           onSubmit={() => void rename()}
-          error={problem ?? undefined}
+          error={nameError ?? undefined}
         />
         <Button isDisabled={name === key || validateName(name) !== null} onPress={() => void rename()}>
           Rename
@@ -128,13 +128,13 @@ export function KeyPanel({
 
 const maxHexBytes = 4096
 
-interface KeyTextProps {
+interface ValueEditorProps {
   readonly name: string
-  readonly bytes: KeyBytes
-  readonly onSet: (bytes: KeyBytes) => void
+  readonly bytes: ValueBytes
+  readonly onSet: (bytes: ValueBytes) => void
 }
 
-function KeyText({ name, bytes, onSet }: KeyTextProps) {
+function ValueEditor({ name, bytes, onSet }: ValueEditorProps) {
   const text = decodeUtf8(bytes)
   if (text === null)
     return (

@@ -8,13 +8,13 @@ import {
   TextField,
 } from '#renderer/components/ui/index.ts'
 import { useCall } from '#renderer/platform/live/index.ts'
-import { ownValue, visibleText } from '#shared/kube/index.ts'
+import { escapeHidden, ownValue } from '#shared/kube/index.ts'
 import { validateDataKey } from './draft.ts'
 import { FileButton } from './FileButton.tsx'
 import type { FormProps } from './form.ts'
 import { KeyPanel } from './KeyPanel.tsx'
 import keyStyles from './Keys.module.css'
-import type { KeyBytes } from './keyBytes.ts'
+import type { ValueBytes } from './keyBytes.ts'
 import {
   buildKeyRows,
   type KeyChanges,
@@ -31,15 +31,16 @@ const filterThreshold = 10
 /** Edits the keys of a ConfigMap or Secret. Each value is loaded only on demand. */
 export function KeysForm({ request, operation, onChange }: FormProps<'keys'>) {
   const [ref] = request.targets
-  const { value, error, refetch } = useCall(
-    'operations.keys',
-    ref === undefined ? null : { context: request.context, ref },
-  )
+  const {
+    value: existingKeys,
+    error,
+    refetch,
+  } = useCall('operations.keys', ref === undefined ? null : { context: request.context, ref })
   const [filter, setFilter] = useState('')
   const [selectedKey, setSelectedKey] = useState<string | null>(null)
-  const [loadedValues] = useState(() => new Map<string, KeyBytes>())
+  const [loadedValues] = useState(() => new Map<string, ValueBytes>())
   if (error !== null) return <ErrorState title="Could not load keys" error={error} onRetry={refetch} />
-  if (value === null || ref === undefined) return <EmptyState title="Loading…" />
+  if (existingKeys === null || ref === undefined) return <EmptyState title="Loading…" />
   const { set: changes } = operation
   const updateChanges = (next: KeyChanges) =>
     onChange({
@@ -47,12 +48,12 @@ export function KeysForm({ request, operation, onChange }: FormProps<'keys'>) {
       set: next,
       expected: { ...operation.expected, ...Object.fromEntries(loadedValues) },
     })
-  const allRows = buildKeyRows(value, changes)
+  const allRows = buildKeyRows(existingKeys, changes)
   const visibleRows = allRows.filter(({ key }) => key.toLowerCase().includes(filter.toLowerCase()))
   const row = allRows.find(({ key }) => key === selectedKey)
   const validateName = (key: string) =>
     allRows.some(item => item.key === key) ? 'This key already exists.' : validateDataKey(key)
-  const add = (key: string, bytes: KeyBytes) => {
+  const add = (key: string, bytes: ValueBytes) => {
     updateChanges(withChange(changes, key, bytes))
     setFilter('')
     setSelectedKey(key)
@@ -107,22 +108,22 @@ export function KeysForm({ request, operation, onChange }: FormProps<'keys'>) {
 
 interface AddKeyProps {
   readonly validate: (key: string) => string | null
-  readonly onAdd: (key: string, bytes: KeyBytes) => void
+  readonly onAdd: (key: string, bytes: ValueBytes) => void
 }
 
 function AddKey({ validate, onAdd }: AddKeyProps) {
   const [key, setKey] = useState('')
-  const [failure, setFailure] = useState<string | null>(null)
-  const problem = validate(key)
+  const [fileError, setFileError] = useState<string | null>(null)
+  const nameError = validate(key)
   const add = () => {
-    if (problem !== null) return
+    if (nameError !== null) return
     onAdd(key, new Uint8Array())
     setKey('')
   }
-  const addFile = (bytes: KeyBytes, fileName: string) => {
+  const addFile = (bytes: ValueBytes, fileName: string) => {
     const name = key === '' ? fileName : key
     const error = validate(name)
-    setFailure(error === null ? null : `${visibleText(name)}: ${error}`)
+    setFileError(error === null ? null : `${escapeHidden(name)}: ${error}`)
     if (error !== null) return
     onAdd(name, bytes)
     setKey('')
@@ -137,18 +138,18 @@ function AddKey({ validate, onAdd }: AddKeyProps) {
           autoFocus
           onChange={setKey}
           onSubmit={add}
-          error={key === '' ? undefined : (problem ?? undefined)}
+          error={key === '' ? undefined : (nameError ?? undefined)}
         />
-        <Button isDisabled={problem !== null} onPress={add}>
+        <Button isDisabled={nameError !== null} onPress={add}>
           Add
         </Button>
-        <FileButton label="Add file as a new key" onFile={addFile} onFailure={setFailure}>
+        <FileButton label="Add file as a new key" onFile={addFile} setError={setFileError}>
           Add file…
         </FileButton>
       </div>
-      {failure !== null && (
+      {fileError !== null && (
         <p className="error-text break-anywhere" role="alert">
-          {failure}
+          {fileError}
         </p>
       )}
     </>

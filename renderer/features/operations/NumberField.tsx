@@ -11,16 +11,24 @@ export interface NumberFieldProps {
   readonly description?: string
   readonly autoFocus?: boolean
   readonly onChange: (value: number) => void
-  readonly onProblem: (field: string, problem: string | null) => void
+  readonly onFieldError: (field: string, error: string | null) => void
   readonly onSubmit?: () => void
 }
 
 /** An integer input with bounds. It keeps the text as typed and calls `onChange` only with valid values. */
-export function NumberField({ value, min, max, unsetLabel, onChange, onProblem, ...rest }: NumberFieldProps) {
+export function NumberField({
+  value,
+  min,
+  max,
+  unsetLabel,
+  onChange,
+  onFieldError,
+  ...rest
+}: NumberFieldProps) {
   const [text, setText] = useState(unsetLabel !== undefined && value === min ? '' : String(value))
-  const field = useRef<HTMLInputElement>(null)
+  const inputRef = useRef<HTMLInputElement>(null)
   // Select the initial value, so that typing replaces it.
-  useEffect(() => field.current?.setSelectionRange(0, field.current.value.length), [])
+  useEffect(() => inputRef.current?.setSelectionRange(0, inputRef.current.value.length), [])
   const normalize = (input: string) => input.trim() || (unsetLabel === undefined ? '' : String(min))
   const validate = (input: string) =>
     /^-?\d+$/.test(input) && Number(input) >= min && Number(input) <= max
@@ -28,14 +36,14 @@ export function NumberField({ value, min, max, unsetLabel, onChange, onProblem, 
       : `Enter an integer from ${Math.max(0, min)} to ${max}.`
   const handleChange = (input: string) => {
     setText(input)
-    const problem = validate(normalize(input))
-    onProblem(rest.label, problem)
-    if (problem === null) onChange(Number(normalize(input)))
+    const error = validate(normalize(input))
+    onFieldError(rest.label, error)
+    if (error === null) onChange(Number(normalize(input)))
   }
   return (
     <TextField
       {...rest}
-      ref={field}
+      ref={inputRef}
       placeholder={unsetLabel ?? ''}
       value={text}
       onChange={handleChange}

@@ -1,6 +1,6 @@
 import { type KeyboardEvent, useCallback, useEffect, useRef, useState } from 'react'
 import type { OperationDialogRequest } from '#renderer/components/panels/operationDialog.ts'
-import { openReview, useReview, useSelectedRun } from '#renderer/components/panels/review.ts'
+import { openReview, useReviewPlan, useSelectedRunId } from '#renderer/components/panels/review.ts'
 import {
   Banner,
   Button,
@@ -15,10 +15,10 @@ import {
 } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
 import { useCall, useContextEntry, useStream } from '#renderer/platform/live/index.ts'
-import { type AppErrorBody, errorBody, isCancelled } from '#shared/errors/index.ts'
+import { type AppErrorBody, errorBody, isCanceled } from '#shared/errors/index.ts'
 import type { Operation } from '#shared/ipc/index.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
-import { createOperation, describeMissingInput, formlessTypes } from './draft.ts'
+import { createOperation, describeMissingInput, operationsWithoutForm } from './draft.ts'
 import { OperationForm } from './OperationForm.tsx'
 import styles from './Operations.module.css'
 import { getOperationTitle } from './operationTitle.ts'
@@ -33,22 +33,24 @@ export function OperationDialog({ request, onClose }: OperationDialogProps) {
   const [first] = request.targets
   const { value, error } = useStream(
     'objects.watch',
-    first === undefined || formlessTypes.has(request.type) ? null : { context: request.context, ref: first },
+    first === undefined || operationsWithoutForm.has(request.type)
+      ? null
+      : { context: request.context, ref: first },
   )
   const title = getOperationTitle(request)
-  if (formlessTypes.has(request.type))
+  if (operationsWithoutForm.has(request.type))
     return <PlanDialog {...{ request, title, onClose }} object={null} isReadable skipForm />
-  const failure =
+  const loadError =
     error ?? (value?.status.phase === 'failed' || value?.status.phase === 'deleted' ? value.status : null)
   const object = value?.object ?? null
-  if (object === null && failure === null)
+  if (object === null && loadError === null)
     return (
       <ConfirmDialog title={title} onClose={onClose}>
         <EmptyState title="Loading…" />
       </ConfirmDialog>
     )
   return (
-    <PlanDialog {...{ request, title, onClose, object }} isReadable={failure === null} skipForm={false} />
+    <PlanDialog {...{ request, title, onClose, object }} isReadable={loadError === null} skipForm={false} />
   )
 }
 
@@ -77,17 +79,17 @@ function PlanDialog({ request, title, object, isReadable, skipForm, onClose }: P
   const [operation, setOperation] = useState<Operation>(
     () => request.initial ?? createOperation(request.type, object),
   )
-  const [problems, setProblems] = useState<Readonly<Record<string, string | null>>>({})
-  const problem = Object.values(problems).find(message => message !== null) ?? null
+  const [fieldErrors, setFieldErrors] = useState<Readonly<Record<string, string | null>>>({})
+  const fieldError = Object.values(fieldErrors).find(message => message !== null) ?? null
   const { plan, isPlanning, isHidden, failure } = usePlanning(request, onClose)
-  const denial = useCall(
+  const permissionError = useCall(
     'operations.denial',
     skipForm ? null : { context: request.context, type: request.type, targets: [...request.targets] },
   ).value
   useEffect(() => {
     if (skipForm) plan(createOperation(request.type, null))
   }, [skipForm, request.type, plan])
-  const validationError = problem ?? describeMissingInput(operation)
+  const validationError = fieldError ?? describeMissingInput(operation)
   const canPlan = validationError === null && !isPlanning
   const submit = () => canPlan && plan(operation)
   const onKeyDown = (event: KeyboardEvent) => {
@@ -123,7 +125,7 @@ function PlanDialog({ request, title, object, isReadable, skipForm, onClose }: P
         onKeyDownCapture={onKeyDown}
       >
         <TargetSummary request={request} />
-        {denial !== null && <Banner tone="bad">{denial}</Banner>}
+        {permissionError !== null && <Banner tone="bad">{permissionError}</Banner>}
         {!isReadable && (
           <Banner tone="unknown">
             Could not load {request.targets[0]?.name ?? ''}. Its current values are not shown.
@@ -133,7 +135,7 @@ function PlanDialog({ request, title, object, isReadable, skipForm, onClose }: P
           <OperationForm
             {...{ request, object, operation }}
             onChange={setOperation}
-            onProblem={(field, message) => setProblems(previous => ({ ...previous, [field]: message }))}
+            onFieldError={(field, message) => setFieldErrors(previous => ({ ...previous, [field]: message }))}
             onSubmit={submit}
           />
         )}
@@ -152,14 +154,14 @@ function PlanDialog({ request, title, object, isReadable, skipForm, onClose }: P
 }
 
 /** Forms whose input would be tedious to enter again. */
-const guardedTypes: ReadonlySet<Operation['type']> = new Set(['keys', 'containers', 'annotations'])
+const discardGuardTypes: ReadonlySet<Operation['type']> = new Set(['keys', 'containers', 'annotations'])
 
 /** Guards against losing edits through an accidental Escape or outside click. */
 function useDiscardGuard(operation: Operation, onClose: () => void) {
   const initial = useRef(operation).current
   const [warnedOperation, setWarnedOperation] = useState<Operation | null>(null)
   const isDirty = () =>
-    guardedTypes.has(operation.type) && JSON.stringify(operation) !== JSON.stringify(initial)
+    discardGuardTypes.has(operation.type) && JSON.stringify(operation) !== JSON.stringify(initial)
   return {
     showDiscardWarning: warnedOperation === operation,
     dismiss: () => (isDirty() ? setWarnedOperation(operation) : onClose()),
@@ -175,12 +177,12 @@ function usePlanning(request: OperationDialogRequest, onClose: () => void) {
   const [failure, setFailure] = useState<AppErrorBody | null>(null)
   const nextSignal = useRequestSignal()
   const onCloseRef = useLatest(onClose)
-  const run = useSelectedRun()
-  const isSent = useRef(run).current !== run // Confirming starts and selects a new run.
-  const isHidden = useReview() !== null || isSent
+  const selectedRun = useSelectedRunId()
+  const isConfirmed = useRef(selectedRun).current !== selectedRun // Confirming starts and selects a new run.
+  const isHidden = useReviewPlan() !== null || isConfirmed
   useEffect(() => {
-    if (isSent) onCloseRef.current()
-  }, [isSent])
+    if (isConfirmed) onCloseRef.current()
+  }, [isConfirmed])
   // The same shortcut opens and submits the review, so ignore key repeats.
   const blockRepeat = (event: globalThis.KeyboardEvent) =>
     event.repeat && event.key === 'Enter' && event.stopPropagation()
@@ -194,12 +196,12 @@ function usePlanning(request: OperationDialogRequest, onClose: () => void) {
       engine.call('operations.plan', { context, targets: [...targets], operation }, signal).then(
         result => {
           if (signal.aborted) return
-          if (formlessTypes.has(request.type)) onCloseRef.current()
+          if (operationsWithoutForm.has(request.type)) onCloseRef.current()
           setIsPlanning(false)
           openReview(result)
         },
         (error: unknown) => {
-          if (isCancelled(error) || signal.aborted) return
+          if (isCanceled(error) || signal.aborted) return
           setFailure(errorBody(error))
           setIsPlanning(false)
         },

@@ -6,16 +6,16 @@ import { DeleteForm } from './DeleteForm.tsx'
 import { DrainForm } from './DrainForm.tsx'
 import type { FormProps } from './form.ts'
 import { KeysForm } from './KeysForm.tsx'
-import { PairsForm } from './PairsForm.tsx'
+import { KeyValueForm } from './PairsForm.tsx'
 import { RevisionsForm } from './RevisionsForm.tsx'
 import {
-  BindForm,
-  DecisionForm,
+  BindPodForm,
+  CsrDecisionForm,
   EvictForm,
   FinalizersForm,
   ScaleForm,
   TokenForm,
-  TriggerForm,
+  TriggerCronJobForm,
 } from './SmallForms.tsx'
 import { TaintsForm } from './TaintsForm.tsx'
 
@@ -31,17 +31,17 @@ const forms: { readonly [Type in Operation['type']]?: Form<Type> } = {
   scale: ScaleForm,
   rollBack: RevisionsForm,
   drain: DrainForm,
-  labels: PairsForm,
-  annotations: PairsForm,
+  labels: KeyValueForm,
+  annotations: KeyValueForm,
   taints: TaintsForm,
   evict: EvictForm,
   resize: ContainersForm,
   containers: ContainersForm,
   token: TokenForm,
-  approve: DecisionForm,
-  deny: DecisionForm,
-  bind: BindForm,
-  trigger: TriggerForm,
+  approve: CsrDecisionForm,
+  deny: CsrDecisionForm,
+  bind: BindPodForm,
+  trigger: TriggerCronJobForm,
   keys: KeysForm,
   delete: DeleteForm,
   deleteCollection: DeleteCollectionForm,

@@ -1,39 +1,39 @@
 import { useRef, useState } from 'react'
 import { TextField } from '#renderer/components/ui/index.ts'
-import { validateLabelValue, validatePairKey } from './draft.ts'
+import { validateLabelValue, validateMetadataKey } from './draft.ts'
 import type { FormProps } from './form.ts'
 
-export interface Pair {
+export interface KeyValuePair {
   readonly key: string
   readonly value: string
 }
 
-export const emptyPair: Pair = { key: '', value: '' }
+export const emptyPair: KeyValuePair = { key: '', value: '' }
 
 /** Tracks a key-value pair being entered. The form is invalid until the pair is added or cleared. */
-export function usePair(field: string, onProblem: FormProps['onProblem']) {
+export function useDraftPair(field: string, onProblem: FormProps['onFieldError']) {
   const [pair, setPair] = useState(emptyPair)
-  const change = (next: Pair) => {
+  const updatePair = (next: KeyValuePair) => {
     setPair(next)
     onProblem(field, next.key + next.value === '' ? null : 'Press Enter to add this entry.')
   }
-  return [pair, change] as const
+  return [pair, updatePair] as const
 }
 
 /** Validates a pair. Set `allowAnyValue` for annotations. */
-export function validatePair({ key, value }: Pair, allowAnyValue = false) {
-  return { key: validatePairKey(key), value: allowAnyValue ? null : validateLabelValue(value) }
+export function validatePair({ key, value }: KeyValuePair, allowAnyValue = false) {
+  return { key: validateMetadataKey(key), value: allowAnyValue ? null : validateLabelValue(value) }
 }
 
 export interface PairFieldsProps {
-  readonly pair: Pair
-  readonly problems: ReturnType<typeof validatePair>
-  readonly onChange: (pair: Pair) => void
+  readonly pair: KeyValuePair
+  readonly errors: ReturnType<typeof validatePair>
+  readonly onChange: (pair: KeyValuePair) => void
   readonly onSubmit: () => void
 }
 
 /** Inputs for the key and value of a label, an annotation or a taint. */
-export function PairFields({ pair, problems, onChange, onSubmit }: PairFieldsProps) {
+export function PairFields({ pair, errors, onChange, onSubmit }: PairFieldsProps) {
   const keyInput = useRef<HTMLInputElement>(null)
   return (
     <>
@@ -45,7 +45,7 @@ export function PairFields({ pair, problems, onChange, onSubmit }: PairFieldsPro
         autoFocus
         onChange={key => onChange({ ...pair, key })}
         onSubmit={onSubmit}
-        error={pair.key === '' ? undefined : (problems.key ?? undefined)}
+        error={pair.key === '' ? undefined : (errors.key ?? undefined)}
       />
       <TextField
         label="Value"
@@ -53,10 +53,10 @@ export function PairFields({ pair, problems, onChange, onSubmit }: PairFieldsPro
         isMono
         onChange={value => onChange({ ...pair, value })}
         onSubmit={() => {
-          if (problems.value === null) keyInput.current?.focus()
+          if (errors.value === null) keyInput.current?.focus()
           onSubmit()
         }}
-        error={problems.value ?? undefined}
+        error={errors.value ?? undefined}
       />
     </>
   )

@@ -1,23 +1,23 @@
 import { Button } from '#renderer/components/ui/index.ts'
 import { omitKeys } from '#renderer/components/view/omitKeys.ts'
-import { textsAt } from '#shared/kube/index.ts'
+import { stringMapAt } from '#shared/kube/index.ts'
 import type { FormProps } from './form.ts'
 import styles from './Operations.module.css'
-import { emptyPair, PairFields, usePair, validatePair } from './PairFields.tsx'
+import { emptyPair, PairFields, useDraftPair, validatePair } from './PairFields.tsx'
 
 /** Edits labels or annotations. For multiple objects, only the pending changes are listed. */
-export function PairsForm({
+export function KeyValueForm({
   object,
   request,
   operation,
   onChange,
-  onProblem,
+  onFieldError,
 }: FormProps<'labels' | 'annotations'>) {
   const { changes } = operation
   const isBulk = request.targets.length > 1
-  const current = isBulk ? {} : (textsAt(object, 'metadata', operation.type) ?? {})
+  const current = isBulk ? {} : (stringMapAt(object, 'metadata', operation.type) ?? {})
   const keys = [...new Set([...Object.keys(current), ...Object.keys(changes)])].sort()
-  const change = (key: string, value: string | null) =>
+  const setValue = (key: string, value: string | null) =>
     onChange({ ...operation, changes: { ...changes, [key]: value } })
   const revert = (key: string) =>
     onChange({
@@ -34,8 +34,8 @@ export function PairsForm({
       <AddPair
         isLabel={operation.type === 'labels'}
         isBulk={isBulk}
-        onChange={change}
-        onProblem={onProblem}
+        onChange={setValue}
+        onFieldError={onFieldError}
       />
       {keys.length > 0 && (
         <ul className={styles.entries} aria-label={operation.type}>
@@ -52,7 +52,7 @@ export function PairsForm({
                     Revert
                   </Button>
                 ) : (
-                  <Button variant="quiet" label={`Remove ${key}`} onPress={() => change(key, null)}>
+                  <Button variant="quiet" label={`Remove ${key}`} onPress={() => setValue(key, null)}>
                     Remove
                   </Button>
                 )}
@@ -65,24 +65,24 @@ export function PairsForm({
   )
 }
 
-interface AddPairProps extends Pick<FormProps, 'onProblem'> {
+interface AddPairProps extends Pick<FormProps, 'onFieldError'> {
   readonly isLabel: boolean
   readonly isBulk: boolean
   readonly onChange: (key: string, value: string | null) => void
 }
 
-function AddPair({ isLabel, isBulk, onChange, onProblem }: AddPairProps) {
-  const [pair, setPair] = usePair('pair', onProblem)
+function AddPair({ isLabel, isBulk, onChange, onFieldError }: AddPairProps) {
+  const [pair, setPair] = useDraftPair('pair', onFieldError)
   const problems = validatePair(pair, !isLabel)
   const isValid = problems.key === null && problems.value === null
-  const commit = (next: string | null) => {
-    onChange(pair.key, next)
+  const commit = (value: string | null) => {
+    onChange(pair.key, value)
     setPair(emptyPair)
   }
   const add = () => isValid && commit(pair.value)
   return (
     <div className={styles.row}>
-      <PairFields pair={pair} problems={problems} onChange={setPair} onSubmit={add} />
+      <PairFields pair={pair} errors={problems} onChange={setPair} onSubmit={add} />
       <Button isDisabled={!isValid} onPress={add}>
         Set
       </Button>

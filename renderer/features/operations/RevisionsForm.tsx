@@ -23,7 +23,7 @@ export function RevisionsForm({ request, object, operation, onChange }: FormProp
     <>
       <fieldset className={styles.entries}>
         <legend className="visually-hidden">Revision</legend>
-        {value.map(({ revision, at, cause, images, isCurrent }) => (
+        {value.map(({ revision, at, changeCause, images, isCurrent }) => (
           <label key={revision} className={styles.entry}>
             <input
               type="radio"
@@ -35,7 +35,7 @@ export function RevisionsForm({ request, object, operation, onChange }: FormProp
             <span>{revision}</span>
             <span className="growing-cell mono">{images.join(', ')}</span>
             <span className="hint-text">
-              {isCurrent ? 'current,' : cause} <Age since={at} />
+              {isCurrent ? 'current,' : changeCause} <Age since={at} />
             </span>
           </label>
         ))}

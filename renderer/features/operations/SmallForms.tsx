@@ -1,4 +1,10 @@
-import { Banner, Checkbox, DefinitionList, definitions, TextField } from '#renderer/components/ui/index.ts'
+import {
+  Banner,
+  buildDefinitions,
+  Checkbox,
+  DefinitionList,
+  TextField,
+} from '#renderer/components/ui/index.ts'
 import { finalizersOf } from '#shared/kinds/index.ts'
 import { listAt, numberAt, textAt } from '#shared/kube/index.ts'
 import { GracePeriodField } from './deletionFields.tsx'
@@ -39,7 +45,7 @@ export function EvictForm(props: FormProps<'evict'>) {
   )
 }
 
-export function BindForm(props: FormProps<'bind'>) {
+export function BindPodForm(props: FormProps<'bind'>) {
   const bind = bindFields(props)
   return (
     <TextField
@@ -52,7 +58,7 @@ export function BindForm(props: FormProps<'bind'>) {
   )
 }
 
-export function TriggerForm(props: FormProps<'trigger'>) {
+export function TriggerCronJobForm(props: FormProps<'trigger'>) {
   const bind = bindFields(props)
   return <TextField label="Job name" {...bind.text('jobName', trim)} isMono autoFocus />
 }
@@ -89,14 +95,14 @@ export function TokenForm(props: FormProps<'token'>) {
   )
 }
 
-export function DecisionForm(props: FormProps<'approve' | 'deny'>) {
+export function CsrDecisionForm(props: FormProps<'approve' | 'deny'>) {
   const { request, object } = props
   const bind = bindFields(props)
   return (
     <>
       {request.targets.length === 1 && (
         <DefinitionList
-          items={definitions({
+          items={buildDefinitions({
             'Requested by': textAt(object, 'spec', 'username') || 'unknown',
             Signer: textAt(object, 'spec', 'signerName') || 'unknown',
             Usages: listAt(object, 'spec', 'usages').join(', ') || 'none',

@@ -3,7 +3,7 @@ import { Button, Select } from '#renderer/components/ui/index.ts'
 import { listAt, textAt } from '#shared/kube/index.ts'
 import type { FormProps } from './form.ts'
 import styles from './Operations.module.css'
-import { emptyPair, PairFields, usePair, validatePair } from './PairFields.tsx'
+import { emptyPair, PairFields, useDraftPair, validatePair } from './PairFields.tsx'
 
 const effects = ['NoSchedule', 'PreferNoSchedule', 'NoExecute'] as const
 type Effect = (typeof effects)[number]
@@ -11,27 +11,27 @@ type TaintId = { readonly key: string; readonly effect: string }
 const parseEffect = (text: string): Effect => effects.find(candidate => candidate === text) ?? 'NoSchedule'
 
 /** Edits node taints. For multiple nodes, only the pending changes are listed. */
-export function TaintsForm({ object, request, operation, onChange, onProblem }: FormProps<'taints'>) {
-  const { set, remove } = operation
+export function TaintsForm({ object, request, operation, onChange, onFieldError }: FormProps<'taints'>) {
+  const { set: toSet, remove: toRemove } = operation
   const isBulk = request.targets.length > 1
-  const visibleTaints = isBulk ? remove : listAt(object, 'spec', 'taints')
+  const visibleTaints = isBulk ? toRemove : listAt(object, 'spec', 'taints')
   const omitTaint = <T extends TaintId>(taints: readonly T[], { key, effect }: TaintId) =>
     taints.filter(other => other.key !== key || other.effect !== effect)
   return (
     <>
       <AddTaint
-        onProblem={onProblem}
+        onFieldError={onFieldError}
         onRemove={
-          isBulk ? taint => onChange({ ...operation, remove: [...omitTaint(remove, taint), taint] }) : null
+          isBulk ? taint => onChange({ ...operation, remove: [...omitTaint(toRemove, taint), taint] }) : null
         }
-        onAdd={taint => onChange({ ...operation, set: [...omitTaint(set, taint), taint] })}
+        onAdd={taint => onChange({ ...operation, set: [...omitTaint(toSet, taint), taint] })}
       />
       <ul className={styles.entries} aria-label="Taints">
         {visibleTaints.map(taint => {
           const key = textAt(taint, 'key')
           const effect = parseEffect(textAt(taint, 'effect'))
-          const others = omitTaint(remove, { key, effect })
-          const isRemoved = others.length < remove.length
+          const otherRemovals = omitTaint(toRemove, { key, effect })
+          const isRemoved = otherRemovals.length < toRemove.length
           return (
             <li key={`${key} ${effect}`} className={styles.entry}>
               <span className={`growing-cell mono ${isRemoved ? styles.removed : ''}`}>
@@ -41,7 +41,10 @@ export function TaintsForm({ object, request, operation, onChange, onProblem }: 
                 variant="quiet"
                 label={`${isRemoved ? 'Keep' : 'Remove'} ${key}`}
                 onPress={() =>
-                  onChange({ ...operation, remove: isRemoved ? others : [...others, { key, effect }] })
+                  onChange({
+                    ...operation,
+                    remove: isRemoved ? otherRemovals : [...otherRemovals, { key, effect }],
+                  })
                 }
               >
                 {isRemoved ? 'Keep' : 'Remove'}
@@ -49,19 +52,19 @@ export function TaintsForm({ object, request, operation, onChange, onProblem }: 
             </li>
           )
         })}
-        {set.map(taint => (
+        {toSet.map(taint => (
           <li key={`set ${taint.key} ${taint.effect}`} className={styles.entry}>
             <span className="growing-cell mono">{`${taint.key}=${taint.value}:${taint.effect}`}</span>
             <Button
               variant="quiet"
               label={`Revert ${taint.key}`}
-              onPress={() => onChange({ ...operation, set: set.filter(candidate => candidate !== taint) })}
+              onPress={() => onChange({ ...operation, set: toSet.filter(candidate => candidate !== taint) })}
             >
               Revert
             </Button>
           </li>
         ))}
-        {visibleTaints.length + set.length === 0 && (
+        {visibleTaints.length + toSet.length === 0 && (
           <li className={styles.entry}>{isBulk ? 'No changes yet.' : 'No taints.'}</li>
         )}
       </ul>
@@ -69,14 +72,14 @@ export function TaintsForm({ object, request, operation, onChange, onProblem }: 
   )
 }
 
-interface AddTaintProps extends Pick<FormProps, 'onProblem'> {
+interface AddTaintProps extends Pick<FormProps, 'onFieldError'> {
   /** Set only for multiple nodes, whose existing taints are not listed. */
   readonly onRemove: ((taint: { key: string; effect: Effect }) => void) | null
   readonly onAdd: (taint: { key: string; value: string; effect: Effect }) => void
 }
 
-function AddTaint({ onAdd, onRemove, onProblem }: AddTaintProps) {
-  const [pair, setPair] = usePair('taint', onProblem)
+function AddTaint({ onAdd, onRemove, onFieldError }: AddTaintProps) {
+  const [pair, setPair] = useDraftPair('taint', onFieldError)
   const [effect, setEffect] = useState<Effect>('NoSchedule')
   const problems = validatePair(pair)
   const isValid = problems.key === null && problems.value === null
@@ -87,7 +90,7 @@ function AddTaint({ onAdd, onRemove, onProblem }: AddTaintProps) {
   }
   return (
     <div className={styles.row}>
-      <PairFields pair={pair} problems={problems} onChange={setPair} onSubmit={add} />
+      <PairFields pair={pair} errors={problems} onChange={setPair} onSubmit={add} />
       <Select
         label="Effect"
         options={effects.map(id => ({ id, label: id }))}

@@ -2,7 +2,7 @@ import { Select } from '#renderer/components/ui/index.ts'
 import type { FormProps } from './form.ts'
 import { NumberField, type NumberFieldProps } from './NumberField.tsx'
 
-const propagations = [
+const propagationPolicies = [
   { id: 'Background', label: 'Background', detail: 'Deletes the owner first, then its dependents.' },
   { id: 'Foreground', label: 'Foreground', detail: 'Deletes the dependents first, then the owner.' },
   { id: 'Orphan', label: 'Orphan', detail: 'Keeps the dependents and removes their owner reference.' },
@@ -12,7 +12,7 @@ export function PropagationSelect({ operation, onChange }: FormProps<'delete' | 
   return (
     <Select
       label="Propagation policy"
-      options={propagations}
+      options={propagationPolicies}
       value={operation.propagation ?? 'Background'}
       onChange={propagation => onChange({ ...operation, propagation })}
     />

@@ -4,14 +4,15 @@ import {
   describeMissingInput,
   validateDataKey,
   validateLabelValue,
-  validatePairKey,
+  validateMetadataKey,
 } from './draft.ts'
 
 describe('form validation', () => {
   it('accepts only qualified names as label and annotation keys', () => {
-    for (const key of ['app', 'app.kubernetes.io/name', 'A_b.c-9']) expect(validatePairKey(key)).toBeNull()
+    for (const key of ['app', 'app.kubernetes.io/name', 'A_b.c-9'])
+      expect(validateMetadataKey(key)).toBeNull()
     for (const key of ['', '-a', 'a/b/c', 'Upper.Case/a', 'a'.repeat(64), '/a'])
-      expect(validatePairKey(key)).not.toBeNull()
+      expect(validateMetadataKey(key)).not.toBeNull()
   })
 
   it('accepts empty label values and rejects malformed or long ones', () => {

@@ -2,7 +2,7 @@ import type { Operation, OperationType } from '#shared/ipc/index.ts'
 import { type KubeObject, numberAt } from '#shared/kube/index.ts'
 
 /** Operations without options, which go straight to the review. */
-export const formlessTypes: ReadonlySet<OperationType> = new Set([
+export const operationsWithoutForm: ReadonlySet<OperationType> = new Set([
   'restart',
   'pause',
   'resume',
@@ -72,7 +72,7 @@ const dnsPrefixPattern = /^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a
 const dataKeyPattern = /^[-._a-zA-Z0-9]{1,253}$/
 
 /** Validates a label, annotation or taint key (IsQualifiedName). Returns an error message or null. */
-export function validatePairKey(key: string): string | null {
+export function validateMetadataKey(key: string): string | null {
   const [name = '', domain, ...extra] = key.split('/').reverse()
   const isValid =
     extra.length === 0 &&

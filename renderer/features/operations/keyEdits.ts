@@ -1,6 +1,6 @@
 import { omitKeys } from '#renderer/components/view/omitKeys.ts'
-import type { KeyValue, Operation } from '#shared/ipc/index.ts'
-import type { KeyBytes } from './keyBytes.ts'
+import type { KeySummary, Operation } from '#shared/ipc/index.ts'
+import type { ValueBytes } from './keyBytes.ts'
 
 export type KeyChanges = Extract<Operation, { readonly type: 'keys' }>['set']
 
@@ -9,11 +9,11 @@ export interface KeyRow {
   readonly key: string
   readonly bytes: number
   readonly state: 'unchanged' | 'changed' | 'added' | 'removed'
-  readonly format: KeyValue['format'] | null
+  readonly format: KeySummary['format'] | null
 }
 
 /** Merges the existing keys with the pending changes, sorted by key. */
-export function buildKeyRows(existing: readonly KeyValue[], changes: KeyChanges): readonly KeyRow[] {
+export function buildKeyRows(existing: readonly KeySummary[], changes: KeyChanges): readonly KeyRow[] {
   const byKey = new Map(existing.map(entry => [entry.key, entry]))
   return [...new Set([...byKey.keys(), ...Object.keys(changes)])].sort().map(key => {
     const before = byKey.get(key)
@@ -36,7 +36,7 @@ export function buildKeyRows(existing: readonly KeyValue[], changes: KeyChanges)
 }
 
 /** Records a new value for a key. Null removes the key. */
-export function withChange(changes: KeyChanges, key: string, bytes: KeyBytes | null): KeyChanges {
+export function withChange(changes: KeyChanges, key: string, bytes: ValueBytes | null): KeyChanges {
   return { ...changes, [key]: bytes }
 }
 
@@ -48,7 +48,12 @@ export function withoutChange(changes: KeyChanges, key: string): KeyChanges {
 /** Moves a value to a new key. If the old key exists on the server, it is marked for removal. */
 export function renameKey(
   changes: KeyChanges,
-  { from, to, bytes, existsOnServer }: { from: string; to: string; bytes: KeyBytes; existsOnServer: boolean },
+  {
+    from,
+    to,
+    bytes,
+    existsOnServer,
+  }: { from: string; to: string; bytes: ValueBytes; existsOnServer: boolean },
 ): KeyChanges {
   const rest = existsOnServer ? withChange(changes, from, null) : withoutChange(changes, from)
   return withChange(rest, to, bytes)

@@ -1,6 +1,6 @@
 import type { OperationDialogRequest } from '#renderer/components/panels/operationDialog.ts'
 import type { OperationType } from '#shared/ipc/index.ts'
-import { visibleText } from '#shared/kube/index.ts'
+import { escapeHidden } from '#shared/kube/index.ts'
 
 const titlePrefixes: Readonly<Record<OperationType, string>> = {
   scale: 'Scale',
@@ -34,10 +34,10 @@ const titlePrefixes: Readonly<Record<OperationType, string>> = {
 export function getOperationTitle({ type, targets }: OperationDialogRequest): string {
   const [first] = targets
   if (type === 'deleteCollection')
-    return `Delete matching ${visibleText(first?.resource.resource ?? 'objects')}`
+    return `Delete matching ${escapeHidden(first?.resource.resource ?? 'objects')}`
   const subject =
     targets.length === 1 && first !== undefined
       ? first.name
       : `${targets.length} ${first?.resource.resource ?? 'objects'}`
-  return `${titlePrefixes[type]} ${visibleText(subject)}`
+  return `${titlePrefixes[type]} ${escapeHidden(subject)}`
 }

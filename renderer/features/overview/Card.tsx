@@ -33,7 +33,7 @@ export function Card({ title, aside, sources = [], status, children }: CardProps
         </h2>
         {aside !== undefined && <span className="hint-text tabular">{aside}</span>}
         <span className="spacer" />
-        <SourceState sources={sources} />
+        <SourceStatusChip sources={sources} />
         {status}
       </div>
       {children}
@@ -41,7 +41,7 @@ export function Card({ title, aside, sources = [], status, children }: CardProps
   )
 }
 
-function SourceState({ sources }: { readonly sources: readonly OverviewSource[] }) {
+function SourceStatusChip({ sources }: { readonly sources: readonly OverviewSource[] }) {
   const staleSource = sources.find(({ state }) => state === 'stale')
   if (staleSource !== undefined) {
     return (

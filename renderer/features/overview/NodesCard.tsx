@@ -1,9 +1,9 @@
 import type { ReactNode } from 'react'
 import type { ContextProps } from '#renderer/components/view/props.ts'
-import type { Overview, Tally } from '#shared/ipc/index.ts'
+import type { Overview, StateCount } from '#shared/ipc/index.ts'
 import { Card, CardLink, CardNote, formatNumber, isUnavailable, UnavailableNotice } from './Card.tsx'
 import styles from './Overview.module.css'
-import { getListUrl, TallyTag } from './TallyTag.tsx'
+import { getListUrl, StateCountTag } from './TallyTag.tsx'
 
 interface NodesCardProps extends ContextProps {
   readonly overview: Overview
@@ -13,9 +13,14 @@ interface NodesCardProps extends ContextProps {
 export function NodesCard({ context, overview }: NodesCardProps) {
   const { source, total, statuses, roles, versions, pressures } = overview.nodes
   const problems = pressures.map(
-    ({ condition, nodes, filter }): Tally => ({ state: condition, count: nodes.length, tone: 'bad', filter }),
+    ({ condition, nodes, filter }): StateCount => ({
+      state: condition,
+      count: nodes.length,
+      tone: 'bad',
+      filter,
+    }),
   )
-  const parts = [
+  const rows = [
     { label: 'Status', tallies: statuses },
     { label: 'Role', tallies: roles },
     { label: 'Version', tallies: versions },
@@ -38,12 +43,12 @@ export function NodesCard({ context, overview }: NodesCardProps) {
         <CardNote>No nodes.</CardNote>
       ) : (
         <dl className={styles.details}>
-          {parts.map(({ label, tallies }) => (
-            <NodeLine key={label} label={label}>
+          {rows.map(({ label, tallies }) => (
+            <DetailRow key={label} label={label}>
               {tallies.map(tally => (
-                <TallyTag key={tally.state} context={context} source={source} tally={tally} />
+                <StateCountTag key={tally.state} context={context} source={source} tally={tally} />
               ))}
-            </NodeLine>
+            </DetailRow>
           ))}
         </dl>
       )}
@@ -51,7 +56,7 @@ export function NodesCard({ context, overview }: NodesCardProps) {
   )
 }
 
-function NodeLine({ label, children }: { readonly label: string; readonly children: ReactNode }) {
+function DetailRow({ label, children }: { readonly label: string; readonly children: ReactNode }) {
   return (
     <>
       <dt>{label}</dt>

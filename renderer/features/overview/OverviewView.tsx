@@ -25,9 +25,9 @@ export function OverviewView({ context }: ContextProps): ReactNode {
   const controlPlane = useVisibleStream('overview.controlPlane', { context }).value
   const usage = useVisibleStream(
     'usage.cluster',
-    overview !== null && hasCapacity(overview) ? { context } : null,
+    overview !== null && canShowCapacity(overview) ? { context } : null,
   ).value
-  const name = useContextEntry(context)?.label ?? context
+  const contextLabel = useContextEntry(context)?.label ?? context
   const namespaces = [...new Set(overview?.workloads.flatMap(({ source }) => source.namespaces))]
   return (
     <div className={styles.view}>
@@ -38,7 +38,7 @@ export function OverviewView({ context }: ContextProps): ReactNode {
         </Banner>
       )}
       <ClockSkewNotice context={context} />
-      <h1 className="visually-hidden">{`Overview of ${name}`}</h1>
+      <h1 className="visually-hidden">{`Overview of ${contextLabel}`}</h1>
       <div className={styles.page}>
         <ProblemsCard context={context} report={report} namespaces={namespaces} />
         {usage !== null && <CapacityTotals usage={usage} />}
@@ -64,7 +64,7 @@ export function OverviewView({ context }: ContextProps): ReactNode {
 }
 
 /** Totals are correct only if all nodes and Pods are readable. */
-function hasCapacity({ nodes, workloads }: Overview): boolean {
+function canShowCapacity({ nodes, workloads }: Overview): boolean {
   const pods = workloads.find(({ source }) => source.kind === 'Pod')
   if (pods === undefined || pods.total > maxPodsForCapacity || nodes.total === 0) return false
   return ['live', 'stale'].includes(pods.source.state) && pods.source.namespaces.length === 0

@@ -30,7 +30,7 @@ const maxCollapsedChain = 3
 export const ProblemRow = memo(function ProblemRow({ context, problem }: ProblemRowProps): ReactNode {
   const [isExpanded, setIsExpanded] = useState(false)
   const { state, title, detail, since, finding } = problem
-  const mapRef = problem.affected.find(({ ref }) => ref !== null)?.ref
+  const firstAffectedRef = problem.affected.find(({ ref }) => ref !== null)?.ref
   return (
     <li className={styles.row}>
       <button
@@ -47,7 +47,9 @@ export const ProblemRow = memo(function ProblemRow({ context, problem }: Problem
       <span className="secondary-text tabular">{since > 0 && <Age since={since} />}</span>
       <span className="action-row">
         {finding !== '' && <CardLink to={addressOf.findings(context, finding)}>Finding</CardLink>}
-        {mapRef && <CardLink to={addressOf.object(context, mapRef, 'tree')}>Map</CardLink>}
+        {firstAffectedRef && (
+          <CardLink to={addressOf.object(context, firstAffectedRef, 'tree')}>Map</CardLink>
+        )}
       </span>
       {!isExpanded && detail !== '' && (
         <p className={styles.preview}>{detail.slice(0, 400).split('\n')[0]}</p>
@@ -105,9 +107,11 @@ function AffectedObjects({
   limit,
 }: ProblemRowProps & { readonly limit: number }): ReactNode {
   const { responsible, chain, affected, affectedCount, podCount } = problem
-  const others = affected.filter(object => !chain.some(link => objectKey(link) === objectKey(object)))
-  const visible = others.slice(0, limit)
-  const hiddenCount = affectedCount - (affected.length - others.length) - visible.length
+  const outsideChain = affected.filter(
+    object => !chain.some(chainObject => objectKey(chainObject) === objectKey(object)),
+  )
+  const visible = outsideChain.slice(0, limit)
+  const hiddenCount = affectedCount - (affected.length - outsideChain.length) - visible.length
   return (
     <>
       {visible.length > 0 && (

@@ -2,12 +2,12 @@ import { type KeyboardEvent, type ReactNode, useState } from 'react'
 import { rowKeyTargetProps } from '#renderer/components/table/index.ts'
 import { Button, Chip, StatusIcon } from '#renderer/components/ui/index.ts'
 import type { ContextProps } from '#renderer/components/view/props.ts'
-import { commandOf } from '#renderer/platform/keys/keymap.ts'
-import { getTargetIndex } from '#renderer/platform/keys/rowKeys.ts'
+import { getKeyCommand } from '#renderer/platform/keys/keymap.ts'
+import { getUnclampedRow } from '#renderer/platform/keys/rowKeys.ts'
 import { addressOf } from '#renderer/routing/index.ts'
 import { formatNameList } from '#shared/admission/model/format.ts'
 import { isNotInSnapshot } from '#shared/errors/index.ts'
-import type { ClusterProblems, Coverage } from '#shared/ipc/index.ts'
+import type { ClusterProblems, LoadStatus } from '#shared/ipc/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { Card, CardLink, formatNumber } from './Card.tsx'
 import { ProblemRow } from './ProblemRow.tsx'
@@ -73,7 +73,7 @@ export function ProblemsCard({ context, report, namespaces }: ProblemsCardProps)
 function moveFocus(event: KeyboardEvent): void {
   const rows = [...event.currentTarget.children]
   const index = rows.findIndex(row => row.contains(document.activeElement))
-  const row = rows[getTargetIndex(commandOf(event), index, initialRowCount, rows.length) ?? -1]
+  const row = rows[getUnclampedRow(getKeyCommand(event), index, initialRowCount, rows.length) ?? -1]
   if (row === undefined) return
   event.preventDefault()
   row.querySelector('button')?.focus()
@@ -93,11 +93,11 @@ function NoProblems({ report }: { readonly report: ClusterProblems | null }): Re
 function UnreadableKinds({
   unreadable,
   namespaces,
-}: Pick<ProblemsCardProps, 'namespaces'> & { readonly unreadable: Coverage['unreadable'] }): ReactNode {
+}: Pick<ProblemsCardProps, 'namespaces'> & { readonly unreadable: LoadStatus['unreadable'] }): ReactNode {
   const groups = Map.groupBy(unreadable, ({ error }) =>
     isNotInSnapshot(error) ? 'Not in the snapshot' : error.kind === 'denied' ? 'Forbidden' : error.message,
   )
-  const namesOf = (group: Coverage['unreadable']): readonly string[] => group.map(({ kind }) => kind)
+  const getKindNames = (group: LoadStatus['unreadable']): readonly string[] => group.map(({ kind }) => kind)
   // With namespace-limited access, Forbidden errors are expected, so list only other errors.
   const listedKinds =
     namespaces.length === 0 ? unreadable : unreadable.filter(({ error }) => error.kind !== 'denied')
@@ -105,12 +105,12 @@ function UnreadableKinds({
     <details className={styles.gaps}>
       <summary>
         {namespaces.length > 0 && `Your access is limited to ${formatNameList(namespaces, 6)}. `}
-        {listedKinds.length > 0 && `Not fully checked: ${formatNameList(namesOf(listedKinds), 4)}`}
+        {listedKinds.length > 0 && `Not fully checked: ${formatNameList(getKindNames(listedKinds), 4)}`}
       </summary>
       <ul>
         {[...groups].map(([reason, group]) => (
           <li key={reason}>
-            <strong>{reason.replace(/\.$/, '')}:</strong> {namesOf(group).join(', ')}
+            <strong>{reason.replace(/\.$/, '')}:</strong> {getKindNames(group).join(', ')}
           </li>
         ))}
       </ul>

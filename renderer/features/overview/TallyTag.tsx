@@ -1,7 +1,7 @@
 import { StatusIcon } from '#renderer/components/ui/index.ts'
 import type { ContextProps } from '#renderer/components/view/props.ts'
 import { addressOf } from '#renderer/routing/index.ts'
-import type { OverviewSource, Tally } from '#shared/ipc/index.ts'
+import type { OverviewSource, StateCount } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import { CardLink, formatNumber } from './Card.tsx'
 import styles from './Overview.module.css'
@@ -17,11 +17,11 @@ export function getListUrl(
 
 interface TallyTagProps extends ContextProps {
   readonly source: OverviewSource
-  readonly tally: Tally
+  readonly tally: StateCount
 }
 
 /** A count with its state label. Links to the matching objects if they have a list. */
-export function TallyTag({ context, source, tally }: TallyTagProps) {
+export function StateCountTag({ context, source, tally }: TallyTagProps) {
   const to = tally.filter === null ? null : getListUrl(context, source, { filter: tally.filter })
   const className = `${styles.tally} ${tally.tone === null ? styles.plain : styles[tally.tone]}`
   const content = (

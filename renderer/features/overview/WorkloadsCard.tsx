@@ -2,11 +2,11 @@ import { memo } from 'react'
 import { DataTable } from '#renderer/components/ui/index.ts'
 import type { ContextProps } from '#renderer/components/view/props.ts'
 import { isNotInSnapshot } from '#shared/errors/index.ts'
-import type { KindTallies, Overview } from '#shared/ipc/index.ts'
+import type { KindCounts, Overview } from '#shared/ipc/index.ts'
 import { isEqual } from '#shared/kube/index.ts'
 import { Card, CardLink, formatNumber, isUnavailable, UnavailableNotice } from './Card.tsx'
 import styles from './Overview.module.css'
-import { getListUrl, TallyTag } from './TallyTag.tsx'
+import { getListUrl, StateCountTag } from './TallyTag.tsx'
 
 const columns = [{ title: 'Kind' }, { title: 'Total' }, { title: 'Health' }]
 
@@ -20,8 +20,8 @@ export function WorkloadsCard({ context, workloads }: WorkloadsCardProps) {
     <Card title="Workloads" sources={workloads.map(({ source }) => source)}>
       <DataTable className={styles.table} caption="Workloads by health" columns={columns} isHeaderHidden>
         <tbody>
-          {workloads.map(kind => (
-            <KindLine key={kind.source.kind} context={context} kind={kind} />
+          {workloads.map(counts => (
+            <KindRow key={counts.source.kind} context={context} counts={counts} />
           ))}
         </tbody>
       </DataTable>
@@ -29,26 +29,26 @@ export function WorkloadsCard({ context, workloads }: WorkloadsCardProps) {
   )
 }
 
-interface KindLineProps extends ContextProps {
-  readonly kind: KindTallies
+interface KindRowProps extends ContextProps {
+  readonly counts: KindCounts
 }
 
-const KindLine = memo(function KindLine({ context, kind }: KindLineProps) {
-  const { source, total, tallies } = kind
+const KindRow = memo(function KindLine({ context, counts }: KindRowProps) {
+  const { source, total, stateCounts } = counts
   const plural = `${source.kind}s`
   const href = getListUrl(context, source)
-  const count =
+  const totalText =
     isUnavailable(source) || (source.state === 'loading' && total === 0) ? '–' : formatNumber(total)
   return (
     <tr>
       <th scope="row">{href === null ? plural : <CardLink to={href}>{plural}</CardLink>}</th>
-      <td className={styles.number}>{count}</td>
+      <td className={styles.number}>{totalText}</td>
       <td>
-        {tallies.length > 0 ? (
+        {stateCounts.length > 0 ? (
           <ul className={styles.tallies} aria-label={`${plural} by health`}>
-            {tallies.map(tally => (
+            {stateCounts.map(tally => (
               <li key={tally.state} className="shrinkable">
-                <TallyTag context={context} source={source} tally={tally} />
+                <StateCountTag context={context} source={source} tally={tally} />
               </li>
             ))}
           </ul>

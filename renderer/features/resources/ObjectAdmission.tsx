@@ -9,11 +9,11 @@ import type { Violation, ViolationsView } from '#shared/ipc/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { FeatureSlots } from './featureSlots.ts'
 
-const query = { start: 0, count: 200 }
+const firstPage = { start: 0, count: 200 }
 const maxVisibleRows = 2
 
 /** Reported results come from a policy engine's own reports. `gaps` describes data that could not be read. */
-function getNotes({ rows, gaps, total }: ViolationsView): readonly string[] {
+function getIncompleteNotes({ rows, gaps, total }: ViolationsView): readonly string[] {
   const hasOnlyReportedResults = total > 0 && rows.every(({ source }) => source !== undefined)
   return [
     ...(hasOnlyReportedResults
@@ -37,7 +37,7 @@ export function ObjectAdmission({ context, objectRef }: ObjectProps): ReactNode 
   )?.kind
   const view = useStream(
     'violations.view',
-    kind ? { context, object: { group, kind, namespace, name }, query } : null,
+    kind ? { context, object: { group, kind, namespace, name }, query: firstPage } : null,
   ).value
   const isWorkload = podTemplatePath(resource, group)?.[0] === 'spec'
   if (!isWorkload && !view?.total) return null
@@ -65,7 +65,7 @@ export function ObjectAdmission({ context, objectRef }: ObjectProps): ReactNode 
       {isWorkload && <PodAdmission context={context} objectRef={objectRef} />}
       {renderCollapsed(`${pluralize(unevaluated.length, 'rule')} not evaluated`, unevaluated)}
       {view &&
-        getNotes(view).map(note => (
+        getIncompleteNotes(view).map(note => (
           <p key={note} className="help-text">
             {note}
           </p>

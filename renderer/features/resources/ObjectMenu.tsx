@@ -4,7 +4,7 @@ import { copyText, type MenuEntry, PopupMenu, useDelay } from '#renderer/compone
 import type { ObjectProps } from '#renderer/components/view/props.ts'
 import { useContextEntry } from '#renderer/platform/live/index.ts'
 import { addressOf, navigate } from '#renderer/routing/index.ts'
-import { resourceInfo } from '#shared/kinds/index.ts'
+import { kindInfoForResource } from '#shared/kinds/index.ts'
 import { toMenuEntries } from './OperationButtons.tsx'
 import type { OperationAction } from './operationActions.ts'
 import { usePermissions } from './permissions.ts'
@@ -31,7 +31,7 @@ export function ObjectMenu(props: ObjectMenuProps): ReactNode {
   const keepOpen = useRef(false)
   const entry = useContextEntry(context)
   const isSingle = selectionLabel === undefined
-  const subject = selectionLabel ?? ref.name
+  const targetLabel = selectionLabel ?? ref.name
   const open = (tab?: string) => navigate(addressOf.object(context, ref, tab))
   const edit = { id: 'edit', label: 'Edit', keys: 'e', run: () => editObject(context, ref) } as const
   const streamActions = filterAvailableActions(getStreamActions(context, ref, entry), entry)
@@ -48,11 +48,11 @@ export function ObjectMenu(props: ObjectMenuProps): ReactNode {
           { id: 'name', label: 'Copy name', run: () => void copyText(ref.name, 'the name') },
           { id: 'access', label: 'Who can access…', run: () => navigate(addressOf.whoCan(context, ref)) },
         ]
-      : [{ id: 'heading', label: subject, isDisabled: true, run: onClose }]),
+      : [{ id: 'heading', label: targetLabel, isDisabled: true, run: onClose }]),
     ...objectActions.filter(allows),
     ...toMenuEntries(operations.filter(allows)),
   ]
-  const isCollapsed = isSingle && !isExpanded && resourceInfo(ref.resource)?.kind === 'Pod'
+  const isCollapsed = isSingle && !isExpanded && kindInfoForResource(ref.resource)?.kind === 'Pod'
   const visibleEntries = isCollapsed ? entries.filter(({ id }) => !rarePodActions.has(id)) : entries
   const expand = () => {
     keepOpen.current = true
@@ -65,7 +65,7 @@ export function ObjectMenu(props: ObjectMenuProps): ReactNode {
   return (
     <PopupMenu
       key={String(isExpanded)}
-      label={`Actions for ${subject}`}
+      label={`Actions for ${targetLabel}`}
       position={position}
       entries={
         visibleEntries.length < entries.length

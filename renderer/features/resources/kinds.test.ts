@@ -2,17 +2,17 @@ import { describe, expect, it } from 'vitest'
 import type { ResourceInfo } from '#shared/kube/index.ts'
 import { getPreferredKinds, groupKinds, kindMatches } from './kinds.ts'
 
-const kind = (
+const createResourceInfo = (
   group: string,
   version: string,
   resource: string,
-  name: string,
+  kindName: string,
   overrides: Partial<ResourceInfo> = {},
 ) => ({
   group,
   version,
   resource,
-  kind: name,
+  kind: kindName,
   singular: '',
   shortNames: [],
   categories: [],
@@ -25,11 +25,11 @@ const kind = (
 
 describe('kind grouping', () => {
   const groups = groupKinds([
-    kind('example.com', 'v1', 'widgets', 'Widget'),
-    kind('apps', 'v1', 'deployments', 'Deployment'),
-    kind('', 'v1', 'pods', 'Pod'),
-    kind('', 'v1', 'bindings', 'Binding', { verbs: ['create'] }),
-    kind('storage.k8s.io', 'v9', 'futurekinds', 'FutureKind'),
+    createResourceInfo('example.com', 'v1', 'widgets', 'Widget'),
+    createResourceInfo('apps', 'v1', 'deployments', 'Deployment'),
+    createResourceInfo('', 'v1', 'pods', 'Pod'),
+    createResourceInfo('', 'v1', 'bindings', 'Binding', { verbs: ['create'] }),
+    createResourceInfo('storage.k8s.io', 'v9', 'futurekinds', 'FutureKind'),
   ])
 
   it('groups built-in kinds by category and custom kinds by API group', () => {
@@ -42,15 +42,18 @@ describe('kind grouping', () => {
 
   it('lists each kind once, in its preferred version', () => {
     const kinds = getPreferredKinds([
-      kind('autoscaling', 'v1', 'horizontalpodautoscalers', 'HPA', { preferred: false }),
-      kind('autoscaling', 'v2', 'horizontalpodautoscalers', 'HPA'),
+      createResourceInfo('autoscaling', 'v1', 'horizontalpodautoscalers', 'HPA', { preferred: false }),
+      createResourceInfo('autoscaling', 'v2', 'horizontalpodautoscalers', 'HPA'),
     ])
     expect(kinds.map(({ version }) => version)).toEqual(['v2'])
   })
 })
 
 it.each(['dep', 'deploy', 'apps', 'DEPLOYMENT'])('matches Deployment for the search text %j', text => {
-  expect(kindMatches(kind('apps', 'v1', 'deployments', 'Deployment', { shortNames: ['deploy'] }), text)).toBe(
-    true,
-  )
+  expect(
+    kindMatches(
+      createResourceInfo('apps', 'v1', 'deployments', 'Deployment', { shortNames: ['deploy'] }),
+      text,
+    ),
+  ).toBe(true)
 })

@@ -1,13 +1,13 @@
 import { create } from 'zustand'
-import type { Liveness } from '#renderer/components/table/index.ts'
+import type { SyncStatus } from '#renderer/components/table/index.ts'
 
 /** The statistics that an open list publishes to the app shell. */
 export interface ListStats {
-  readonly matching: number
+  readonly matchCount: number
   readonly total: number
   readonly changesPerSecond: number
   readonly contextCount: number
-  readonly liveness: Liveness
+  readonly syncStatus: SyncStatus
 }
 
 const store = create<{ readonly lists: Readonly<Record<string, ListStats>> }>()(() => ({ lists: {} }))

@@ -1,7 +1,12 @@
 import { openOperation } from '#renderer/components/panels/operationDialog.ts'
 import { announce } from '#renderer/components/ui/index.ts'
 import type { ContextEntry, OperationType } from '#shared/ipc/index.ts'
-import { type ActionId, getUnavailablePodActions, resourceInfo, summarizePod } from '#shared/kinds/index.ts'
+import {
+  type ActionId,
+  getUnavailablePodActions,
+  kindInfoForResource,
+  summarizePod,
+} from '#shared/kinds/index.ts'
 import {
   at,
   type ContextId,
@@ -116,7 +121,7 @@ export function getWriteDisabledReason(entry: ContextEntry | null): string | nul
 
 function getOperationTypes(kind: ResourceInfo): readonly OperationType[] {
   const hasSubresource = (name: string) => kind.subresources.some(entry => entry.name === name)
-  const kindSpecific = (resourceInfo(kind)?.operations ?? []).filter(id => {
+  const kindSpecific = (kindInfoForResource(kind)?.operations ?? []).filter(id => {
     const subresource = requiredSubresources[id]
     return subresource === undefined ? kind.verbs.includes('patch') : hasSubresource(subresource)
   })

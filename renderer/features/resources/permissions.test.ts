@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { resourceInfo } from '#shared/kinds/index.ts'
+import { kindInfoForResource } from '#shared/kinds/index.ts'
 import type { KubeObject, ObjectRef } from '#shared/kube/index.ts'
 import { getInapplicableActions } from './operationActions.ts'
 import { getAccessChecks } from './permissions.ts'
@@ -61,7 +61,7 @@ it.each([
 
 it.each(['deployments', 'statefulsets', 'replicasets'])('rows of %s scaled to 0 offer no shell', resource => {
   const getUnavailableActions = (ready: string) =>
-    resourceInfo(ref('apps', resource).resource)?.unavailableActions?.(() => '', {
+    kindInfoForResource(ref('apps', resource).resource)?.unavailableActions?.(() => '', {
       state: 'progressing',
       reason: '',
       ready,

@@ -20,21 +20,21 @@ export function getAccessChecks(
   { resource, namespace, name }: ObjectRef,
 ): readonly AccessCheck[] {
   const base = { group: resource.group, resource: resource.resource, subresource: '', namespace, name }
-  const pods = { group: '', resource: 'pods', name: resource.resource === 'pods' ? name : '' }
+  const podTarget = { group: '', resource: 'pods', name: resource.resource === 'pods' ? name : '' }
   const anyOf = (verbs: readonly string[], target: Partial<AccessCheck> = {}) =>
     verbs.map(verb => ({ ...base, verb, ...target }))
   const modifyVerbs = ['patch', 'update']
   const connectVerbs = ['create', 'get']
   switch (id) {
     case 'logs':
-      return anyOf(['get'], { ...pods, subresource: 'log' })
+      return anyOf(['get'], { ...podTarget, subresource: 'log' })
     case 'shell':
     case 'files':
-      return anyOf(connectVerbs, { ...pods, subresource: 'exec' })
+      return anyOf(connectVerbs, { ...podTarget, subresource: 'exec' })
     case 'attach':
-      return anyOf(connectVerbs, { ...pods, subresource: 'attach' })
+      return anyOf(connectVerbs, { ...podTarget, subresource: 'attach' })
     case 'forward':
-      return anyOf(connectVerbs, { ...pods, subresource: 'portforward' })
+      return anyOf(connectVerbs, { ...podTarget, subresource: 'portforward' })
     case 'debug':
       // The namespace of a node's debug Pod is chosen later, in the dialog.
       return namespace === ''
@@ -92,9 +92,15 @@ export function usePermissions(
 }
 
 /** True only if the API server denied `create` in all the namespaces. False for more than 40 namespaces. */
-export function useIsCreateDenied(context: ContextId, kind: Resource, namespaces: readonly string[]) {
-  const create = { verb: 'create', group: kind.group, resource: kind.resource, subresource: '', name: '' }
-  const checks = namespaces.map(namespace => ({ ...create, namespace }))
+export function useIsCreateDenied(context: ContextId, target: Resource, namespaces: readonly string[]) {
+  const baseCheck = {
+    verb: 'create',
+    group: target.group,
+    resource: target.resource,
+    subresource: '',
+    name: '',
+  }
+  const checks = namespaces.map(namespace => ({ ...baseCheck, namespace }))
   const params = checks.length === 0 || checks.length > 40 ? null : { context, checks }
   return useCall('tables.access', params).value?.every(isAllowed => isAllowed === false) ?? false
 }

@@ -4,13 +4,13 @@ import type { ObjectRef } from '#shared/kube/index.ts'
 import { filterAvailableActions, getStreamActions, hasLogs } from './streamActions.ts'
 
 const entry = { label: 'prod', origin: 'kubeconfig', isReadOnly: false } as ContextEntry
-const ref = (group: string, resource: string): ObjectRef => ({
+const createRef = (group: string, resource: string): ObjectRef => ({
   resource: { group, version: 'v1', resource },
   namespace: 'shop',
   name: 'web',
 })
 const getActionIds = (group: string, resource: string, contextEntry: ContextEntry = entry) =>
-  filterAvailableActions(getStreamActions('c', ref(group, resource), contextEntry), contextEntry).map(
+  filterAvailableActions(getStreamActions('c', createRef(group, resource), contextEntry), contextEntry).map(
     ({ id }) => id,
   )
 
@@ -34,7 +34,7 @@ it('offers only logs for snapshots and the sample cluster', () => {
 
 it('keeps actions visible in a read-only context and explains why they are disabled', () => {
   const readOnlyEntry = { ...entry, isReadOnly: true }
-  const actions = getStreamActions('c', ref('', 'pods'), readOnlyEntry)
+  const actions = getStreamActions('c', createRef('', 'pods'), readOnlyEntry)
   expect(filterAvailableActions(actions, readOnlyEntry)).toHaveLength(6)
   expect(actions.filter(({ disabledReason }) => disabledReason === null).map(({ id }) => id)).toEqual([
     'logs',

@@ -3,7 +3,7 @@ import { openLogs, openStreamDialog } from '#renderer/components/panels/streams.
 import { announce } from '#renderer/components/ui/index.ts'
 import type { ActionId } from '#renderer/platform/keys/shortcuts.ts'
 import type { ContextEntry } from '#shared/ipc/index.ts'
-import { resourceInfo, type StreamActionId } from '#shared/kinds/index.ts'
+import { kindInfoForResource, type StreamActionId } from '#shared/kinds/index.ts'
 import type { ContextId, ObjectRef, Resource } from '#shared/kube/index.ts'
 
 /** An action on an object's running containers, such as logs or a shell. */
@@ -32,7 +32,7 @@ export function hasLogs(resource: Resource): boolean {
 export function getStreamActions(
   context: ContextId,
   ref: ObjectRef,
-  entry: ContextEntry | null,
+  contextEntry: ContextEntry | null,
 ): readonly StreamAction[] {
   const isNode = ref.resource.resource === 'nodes'
   return getActionIds(ref.resource).map(id => {
@@ -42,8 +42,8 @@ export function getStreamActions(
         ? openLogs(context, { type: 'object', ref }, ref.name)
         : openStreamDialog({ type: id, context, objectRef: ref })
     // Logs are read-only, and are also available in snapshots and the sample cluster.
-    const disabledReason = id === 'logs' ? null : getStreamDisabledReason(entry)
-    const isOffline = entry !== null && entry.origin !== 'kubeconfig'
+    const disabledReason = id === 'logs' ? null : getStreamDisabledReason(contextEntry)
+    const isOffline = contextEntry !== null && contextEntry.origin !== 'kubeconfig'
     return {
       id,
       label: isNode ? 'Debug shell…' : label,
@@ -61,15 +61,15 @@ export function getStreamActions(
 /** Hides unavailable actions for snapshots and the sample cluster, which run no containers. */
 export function filterAvailableActions(
   actions: readonly StreamAction[],
-  entry: ContextEntry | null,
+  contextEntry: ContextEntry | null,
 ): readonly StreamAction[] {
-  return entry?.origin === 'kubeconfig'
+  return contextEntry?.origin === 'kubeconfig'
     ? actions
     : actions.filter(({ disabledReason }) => disabledReason === null)
 }
 
 function getActionIds(resource: Resource): readonly StreamActionId[] {
-  return resourceInfo(resource)?.streams ?? []
+  return kindInfoForResource(resource)?.streamActions ?? []
 }
 
 interface ActionDefinition extends Pick<StreamAction, 'label' | 'aliases' | 'keys' | 'action'> {

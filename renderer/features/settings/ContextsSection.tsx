@@ -44,16 +44,16 @@ interface PerContextSettingsProps {
 }
 
 function PerContextSettings({ settings, contexts }: PerContextSettingsProps) {
-  const entries = new Map(contexts.map(entry => [entry.id, entry]))
+  const contextsById = new Map(contexts.map(entry => [entry.id, entry]))
   const idsByAlias = new Map(contexts.flatMap(({ id, aliases = [] }) => aliases.map(alias => [alias, id])))
   const ids = new Set([
-    ...settings.protectedIds.map(id => (entries.has(id) ? id : (idsByAlias.get(id) ?? id))),
+    ...settings.protectedIds.map(id => (contextsById.has(id) ? id : (idsByAlias.get(id) ?? id))),
     ...Object.keys(settings.contextAliases),
     ...Object.keys(settings.colours),
     ...Object.keys(settings.defaultNamespaces),
     ...settings.consents, // Contexts allowed to use credentials from another file.
   ])
-  const nameOf = (id: ContextId) => entries.get(id)?.label ?? id
+  const nameOf = (id: ContextId) => contextsById.get(id)?.label ?? id
   const collator = new Intl.Collator(undefined, { numeric: true })
   const sortedIds = [...ids].sort((a, b) => collator.compare(nameOf(a), nameOf(b)))
   return (
@@ -64,7 +64,7 @@ function PerContextSettings({ settings, contexts }: PerContextSettingsProps) {
       </Note>
       <SettingsList label="Per-context settings">
         {sortedIds.map(id => (
-          <ContextRow key={id} id={id} entry={entries.get(id)} settings={settings} />
+          <ContextRow key={id} id={id} entry={contextsById.get(id)} settings={settings} />
         ))}
       </SettingsList>
     </Section>

@@ -77,7 +77,7 @@ function ShortcutRow({ shortcut, overrides, attempt, onRecord }: ShortcutRowProp
         {keys.length === 0 && <span className="secondary-text">Unassigned</span>}
         <span className="visually-hidden">{keys.map(keyLabel).join(' or ')}</span>
         {keys.map(key => (
-          <KeyHint key={key} keys={key} isLiteral />
+          <KeyHint key={key} keys={key} ignoreOverrides />
         ))}
       </span>
       <span className={styles.actions}>

@@ -92,7 +92,7 @@ interface StoredFileRowProps {
 
 function StoredFileRow({ item, counts, onCleared }: StoredFileRowProps) {
   const [isConfirming, setIsConfirming] = useState(false)
-  const problem = useSettingsProblem()
+  const settingsProblem = useSettingsProblem()
   const { category, path, files, bytes } = item
   const { title, buttonText, confirmTitle, consequence } = storageLabels[category]
   const clear = async () => {
@@ -103,7 +103,7 @@ function StoredFileRow({ item, counts, onCleared }: StoredFileRowProps) {
   // An empty or unreadable settings file is invalid, and must be resettable.
   const isEmpty =
     category === 'settings'
-      ? files === 0 && problem === null
+      ? files === 0 && settingsProblem === null
       : bytes === 0 && (category !== 'drafts' || counts.draftsInMemory === 0)
   return (
     <SettingsRow

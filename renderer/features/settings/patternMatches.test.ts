@@ -10,7 +10,9 @@ it.each([
   ['', []],
   ['  ', []],
   ['x', []],
-])('pattern %j matches the contexts %j', (pattern, names) => expect(findMatchingNames(pattern, contexts)).toEqual(names))
+])('pattern %j matches the contexts %j', (pattern, names) =>
+  expect(findMatchingNames(pattern, contexts)).toEqual(names),
+)
 
 test('truncates long lists of names', () => {
   expect(formatMatches(['a', 'b', 'c'], 2)).toBe('3 contexts: a, b and 1 more')

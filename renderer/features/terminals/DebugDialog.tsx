@@ -25,17 +25,17 @@ export interface DebugDialogProps extends ContextProps {
 
 /** Configures, previews and creates a debug container in a Pod or a debug Pod on a node. */
 export function DebugDialog({ context, objectRef, onClose }: DebugDialogProps) {
-  const entry = useContextEntry(context)
-  const blockedReason = getStreamDisabledReason(entry)
+  const contextEntry = useContextEntry(context)
+  const blockedReason = getStreamDisabledReason(contextEntry)
   const isNode = objectRef.resource.resource === 'nodes'
   const savedOptions = useSettings()?.debug ?? defaultSettings.debug
-  const pod = useStream(
+  const podWatch = useStream(
     'objects.watch',
     isNode || blockedReason !== null ? null : { context, ref: objectRef },
   )
-  const object = pod.value?.object ?? null
+  const podObject = podWatch.value?.object ?? null
   const containers =
-    object === null ? [] : getPodContainers(object).filter(({ kind }) => kind === 'container')
+    podObject === null ? [] : getPodContainers(podObject).filter(({ kind }) => kind === 'container')
   const [overrides, setOverrides] = useState<Partial<DebugOptions>>({})
   const options: DebugOptions = {
     ...savedOptions,
@@ -46,18 +46,18 @@ export function DebugDialog({ context, objectRef, onClose }: DebugDialogProps) {
   }
   const [plan, setPlan] = useState<DebugPlan | null>(null)
   const { error, ...action } = useAction()
-  const run = (task: () => Promise<void>) => action.isBusy || action.run(task)
+  const runIfIdle = (task: () => Promise<void>) => action.isBusy || action.run(task)
   const preview = () =>
-    run(async () => {
+    runIfIdle(async () => {
       const { image, profile } = options
       changeSettings({ debug: { image, profile } }).catch(announceError)
       setPlan(
         await engine.call('terminals.planDebug', { context, target: toDebugTarget(objectRef, options) }),
       )
     })
-  const applyPlan = (debugPlan: DebugPlan) => run(() => openDebugTerminal(debugPlan).then(onClose))
-  const name = entry?.label ?? context
-  const canWrite = plan !== null && plan.problem === undefined
+  const applyPlan = (debugPlan: DebugPlan) => runIfIdle(() => openDebugTerminal(debugPlan).then(onClose))
+  const contextName = contextEntry?.label ?? context
+  const canCreate = plan !== null && plan.problem === undefined
   return (
     <ConfirmDialog
       title={`Debug ${isNode ? 'node' : 'Pod'} ${objectRef.name}`}
@@ -73,10 +73,10 @@ export function DebugDialog({ context, objectRef, onClose }: DebugDialogProps) {
       primary={
         plan === null
           ? { text: 'Preview', isDisabled: blockedReason !== null || options.image === '', onPress: preview }
-          : { text: `Create in ${name}`, isDisabled: !canWrite, onPress: () => applyPlan(plan) }
+          : { text: `Create in ${contextName}`, isDisabled: !canCreate, onPress: () => applyPlan(plan) }
       }
     >
-      <div className="stack gap-3" data-context-color={entry?.color ?? 0}>
+      <div className="stack gap-3" data-context-color={contextEntry?.color ?? 0}>
         {blockedReason !== null && <Banner tone="warning">{blockedReason}</Banner>}
         {error !== null && (
           <div role="alert">

@@ -4,7 +4,7 @@ import type { ContextProps } from '#renderer/components/view/props.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
 import { useLeftoverPods } from '#renderer/platform/live/index.ts'
 import type { LeftoverPod } from '#shared/ipc/index.ts'
-import { visibleText } from '#shared/kube/index.ts'
+import { escapeHidden } from '#shared/kube/index.ts'
 
 export interface LeftoverPodsProps extends ContextProps {
   readonly node: string
@@ -19,8 +19,8 @@ export function LeftoverPods({ context, node }: LeftoverPodsProps) {
 function LeftoverPodBanner({ leftover }: { readonly leftover: LeftoverPod }) {
   const { run, isBusy } = useAction(announceError)
   const [isDeleted, setIsDeleted] = useState(false)
-  const podName = visibleText(`${leftover.namespace}/${leftover.pod}`)
-  const remove = async () => {
+  const podName = escapeHidden(`${leftover.namespace}/${leftover.pod}`)
+  const deletePod = async () => {
     await engine.call('terminals.removeLeftoverPod', { id: leftover.id })
     setIsDeleted(true)
     announce(`Deleted Pod ${podName}`)
@@ -29,12 +29,16 @@ function LeftoverPodBanner({ leftover }: { readonly leftover: LeftoverPod }) {
     <Banner
       tone="warning"
       actions={
-        <Button isDisabled={isBusy || isDeleted} label={`Delete Pod ${podName}`} onPress={() => run(remove)}>
+        <Button
+          isDisabled={isBusy || isDeleted}
+          label={`Delete Pod ${podName}`}
+          onPress={() => run(deletePod)}
+        >
           Delete Pod
         </Button>
       }
     >
-      {leftover.isCertain
+      {leftover.isConfirmed
         ? `The debug Pod ${podName} from an earlier terminal session was not deleted.`
         : `The request to create the debug Pod ${podName} got no response. The Pod may have been created. Delete it if you do not need it.`}
     </Banner>

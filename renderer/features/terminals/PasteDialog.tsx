@@ -16,12 +16,12 @@ const maxPreviewLength = 4000
 
 /** Previews a paste before sending it, because a shell may run each pasted line immediately. */
 export function PasteDialog({ warning, terminal, onPaste, onClose }: PasteDialogProps) {
-  const { text, lines, hasNewline, hiddenCount } = warning
-  const entry = useContextEntry(terminal.context)
+  const { text, lineCount, hasNewline, hiddenCount } = warning
+  const contextEntry = useContextEntry(terminal.context)
   const omittedLength = text.length - maxPreviewLength
   return (
     <ConfirmDialog
-      title={lines > 1 ? `Paste ${lines} lines?` : 'Paste this text?'}
+      title={lineCount > 1 ? `Paste ${lineCount} lines?` : 'Paste this text?'}
       isWide
       onClose={onClose}
       actions={hasNewline && <Button onPress={() => onPaste(true)}>Paste as one line</Button>}
@@ -29,7 +29,7 @@ export function PasteDialog({ warning, terminal, onPaste, onClose }: PasteDialog
     >
       <div className="stack gap-3">
         <p>
-          {`The text will be sent to ${terminal.pod}/${terminal.container} in ${entry?.label ?? terminal.context}.`}
+          {`The text will be sent to ${terminal.pod}/${terminal.container} in ${contextEntry?.label ?? terminal.context}.`}
           {hasNewline && ' The shell may run each line immediately.'}
           {hiddenCount > 0 &&
             ` ${pluralize(hiddenCount, 'hidden or control character')} (marked in the preview) will be removed.`}

@@ -17,7 +17,7 @@ import {
   useContextEntry,
   useStream,
 } from '#renderer/platform/live/index.ts'
-import { type ContextId, type ObjectRef, visibleText } from '#shared/kube/index.ts'
+import { type ContextId, escapeHidden, type ObjectRef } from '#shared/kube/index.ts'
 import { openTerminal } from './openTerminal.ts'
 import styles from './Terminal.module.css'
 
@@ -38,17 +38,17 @@ export function ShellDialog(props: ShellDialogProps) {
   const blockedReason = getStreamDisabledReason(entry)
   const isPod = objectRef.resource.group === '' && objectRef.resource.resource === 'pods'
   // Reuses the port forward lookup, which lists a workload's Pods in order of preference.
-  const choices = useCall(
+  const podChoices = useCall(
     'forwards.choices',
     isPod || blockedReason !== null ? null : { context, ref: objectRef },
   )
-  const pods = isPod ? [{ name: objectRef.name, isReady: true }] : (choices.value?.pods ?? [])
+  const pods = isPod ? [{ name: objectRef.name, isReady: true }] : (podChoices.value?.pods ?? [])
   const [selectedName, setSelectedName] = useState('')
   const pod = pods.find(({ name }) => name === selectedName) ?? pods[0]
   const errorText =
     blockedReason ??
-    choices.error?.message ??
-    (choices.value !== null && pods.length === 0 ? `${objectRef.name} has no Pods.` : null)
+    podChoices.error?.message ??
+    (podChoices.value !== null && pods.length === 0 ? `${objectRef.name} has no Pods.` : null)
   const title = `${actionLabels[kind]} in ${objectRef.name}`
   if (errorText !== null) return renderErrorDialog(title, errorText, onClose)
   if (pod === undefined) return <LoadingDialog title={title} onClose={onClose} />
@@ -81,9 +81,9 @@ function ContainerPicker(props: ContainerPickerProps) {
   const { value, error } = useStream('objects.watch', { context, ref })
   const [selectedName, setSelectedName] = useState('')
   const hasOpened = useRef(false)
-  const object = value?.object ?? null
+  const podObject = value?.object ?? null
   const containers =
-    object === null ? null : getPodContainers(object).filter(container => isUsable(container, kind))
+    podObject === null ? null : getPodContainers(podObject).filter(container => isUsable(container, kind))
   const container = containers?.find(({ name }) => name === selectedName) ?? containers?.[0]
   const open = (podContainer: PodContainer) => {
     if (hasOpened.current) return
@@ -126,7 +126,7 @@ function ContainerPicker(props: ContainerPickerProps) {
             label="Pod"
             options={pods.map(({ name, isReady }) => ({
               id: name,
-              label: visibleText(name),
+              label: escapeHidden(name),
               ...(isReady ? {} : { detail: 'not ready' }),
             }))}
             value={pod}
@@ -137,8 +137,8 @@ function ContainerPicker(props: ContainerPickerProps) {
           label="Container"
           options={containers.map(({ name, image, isRunning }) => ({
             id: name,
-            label: visibleText(name),
-            detail: `${visibleText(image)}${isRunning ? '' : ', not running'}`,
+            label: escapeHidden(name),
+            detail: `${escapeHidden(image)}${isRunning ? '' : ', not running'}`,
           }))}
           value={container.name}
           onChange={setSelectedName}

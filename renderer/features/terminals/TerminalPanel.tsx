@@ -49,20 +49,22 @@ export function TerminalPanel({ terminal, onClose }: TerminalPanelProps) {
         />
       )}
       <div className={styles.screen} ref={screenRef} data-terminal="" />
-      {state.progress.total > progressThresholdBytes && <Progress handle={handle} />}
+      {state.progress.total > progressThresholdBytes && <PasteProgress handle={handle} />}
       <ExitBar terminal={terminal} onReopen={reopen} onClose={onClose} />
-      {state.paste !== null && (
+      {state.pasteWarning !== null && (
         <PasteDialog
-          warning={state.paste}
+          warning={state.pasteWarning}
           terminal={terminal}
-          onPaste={isOneLine => {
-            if (state.paste !== null) handle.paste(state.paste.text, { isOneLine })
-            updateAndFocus({ paste: null })
+          onPaste={joinLines => {
+            if (state.pasteWarning !== null) handle.paste(state.pasteWarning.text, { joinLines })
+            updateAndFocus({ pasteWarning: null })
           }}
-          onClose={() => updateAndFocus({ paste: null })}
+          onClose={() => updateAndFocus({ pasteWarning: null })}
         />
       )}
-      {state.link !== null && <LinkDialog url={state.link} onClose={() => updateAndFocus({ link: null })} />}
+      {state.pendingUrl !== null && (
+        <LinkDialog url={state.pendingUrl} onClose={() => updateAndFocus({ pendingUrl: null })} />
+      )}
     </div>
   )
 }
@@ -78,7 +80,7 @@ function useFocusReconnect(panelRef: React.RefObject<HTMLElement | null>, hasEnd
   }, [panelRef, hasEnded])
 }
 
-function Progress({ handle }: { readonly handle: ScreenHandle }) {
+function PasteProgress({ handle }: { readonly handle: ScreenHandle }) {
   const { sent, total } = handle.state.progress
   return (
     <div className={styles.progress} role="status">

@@ -19,14 +19,14 @@ const kindLabels = {
 /** Shows a terminal's context, container and command. */
 export function TerminalTitle({ terminal, handle, onReopen, onClose }: TerminalTitleProps) {
   const { size, hasOutput } = handle.state
-  const entry = useContextEntry(terminal.context)
+  const contextEntry = useContextEntry(terminal.context)
   const { kind, namespace, pod, container, node, command, isTty, phase } = terminal
-  const endInput = () => engine.call('terminals.endInput', { id: terminal.id }).catch(announceError)
+  const closeStdin = () => engine.call('terminals.endInput', { id: terminal.id }).catch(announceError)
   return (
-    <header className={styles.title} data-context-color={entry?.color ?? 0}>
-      <span className={styles.context} title={entry?.name}>
-        {entry?.label ?? terminal.context}
-        {entry?.isReadOnly === true && (
+    <header className={styles.title} data-context-color={contextEntry?.color ?? 0}>
+      <span className={styles.context} title={contextEntry?.name}>
+        {contextEntry?.label ?? terminal.context}
+        {contextEntry?.isReadOnly === true && (
           <span className={styles.lock}>
             <Icon name="lock" /> read-only
           </span>
@@ -55,7 +55,7 @@ export function TerminalTitle({ terminal, handle, onReopen, onClose }: TerminalT
         onPress={() => handle.update({ isSearchOpen: true })}
       />
       {!isTty && phase === 'open' && (
-        <Button variant="quiet" onPress={() => void endInput()}>
+        <Button variant="quiet" onPress={() => void closeStdin()}>
           Close stdin
         </Button>
       )}

@@ -1,9 +1,9 @@
 import { expect, it, onTestFinished } from 'vitest'
-import { TerminalControl } from './control.ts'
+import { TerminalOwnership } from './control.ts'
 
-function createControl(name: string, isOwner: boolean, sizeSenders: string[]): TerminalControl {
-  const control: TerminalControl = new TerminalControl('terminal-1', isOwner, () => {
-    sizeSenders.push(name)
+function createControl(windowName: string, isOwner: boolean, resizedWindows: string[]): TerminalOwnership {
+  const control: TerminalOwnership = new TerminalOwnership('terminal-1', isOwner, () => {
+    resizedWindows.push(windowName)
     control.notifyResized()
   })
   onTestFinished(() => control.close())
@@ -11,14 +11,14 @@ function createControl(name: string, isOwner: boolean, sizeSenders: string[]): T
 }
 
 it('transfers ownership to the window that acquired it last, and resends its size if another window resized', async () => {
-  const sizeSenders: string[] = []
-  const first = createControl('first', true, sizeSenders)
-  const second = createControl('second', false, sizeSenders)
+  const resizedWindows: string[] = []
+  const first = createControl('first', true, resizedWindows)
+  const second = createControl('second', false, resizedWindows)
   second.notifyResized()
   second.acquire()
   await expect.poll(() => [first.isOwner, second.isOwner]).toEqual([false, true])
   first.acquire()
   first.acquire()
   await expect.poll(() => [first.isOwner, second.isOwner]).toEqual([true, false])
-  expect(sizeSenders).toEqual(['first'])
+  expect(resizedWindows).toEqual(['first'])
 })

@@ -2,7 +2,7 @@
  * Coordinates windows that show the same terminal. The window in which the user last typed owns the terminal:
  * it sets the size and replies to escape sequence queries, such as the cursor position.
  */
-export class TerminalControl {
+export class TerminalOwnership {
   readonly #channel: BroadcastChannel
   readonly #sendSize: () => void
   #isOwner: boolean

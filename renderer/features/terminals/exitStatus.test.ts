@@ -52,8 +52,8 @@ it('reports a terminal closed by read-only mode and disallows reconnecting', () 
     reason: 'ProtectedContext',
     message: 'The context is now read-only.',
   } as const
-  const ended = { ...terminal, phase: 'lost', canReopen: true, reason } as const
-  expect(describeExit(ended)?.title).toBe('Gatehouse closed the terminal.')
-  expect(canReconnect(ended)).toBe(false)
-  expect(canReconnect({ ...ended, reason: { kind: 'unreachable', message: 'x' } })).toBe(true)
+  const closedTerminal = { ...terminal, phase: 'lost', canReopen: true, reason } as const
+  expect(describeExit(closedTerminal)?.title).toBe('Gatehouse closed the terminal.')
+  expect(canReconnect(closedTerminal)).toBe(false)
+  expect(canReconnect({ ...closedTerminal, reason: { kind: 'unreachable', message: 'x' } })).toBe(true)
 })

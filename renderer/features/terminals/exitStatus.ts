@@ -17,7 +17,8 @@ export function describeExit(terminal: Terminal): ExitStatus | null {
     case 'ended':
       return { ...describeExitCode(terminal.exitCode), ...(detail === '' ? {} : { detail }) }
     case 'lost':
-      if (isReadOnly(terminal)) return { tone: 'warning', title: 'Gatehouse closed the terminal.', detail }
+      if (isReadOnlyError(terminal))
+        return { tone: 'warning', title: 'Gatehouse closed the terminal.', detail }
       return {
         tone: 'bad',
         title: 'Connection lost.',
@@ -30,10 +31,10 @@ export function describeExit(terminal: Terminal): ExitStatus | null {
 
 /** Reconnecting is not possible if the context has become read-only. */
 export function canReconnect(terminal: Terminal): boolean {
-  return terminal.canReopen && !isReadOnly(terminal)
+  return terminal.canReopen && !isReadOnlyError(terminal)
 }
 
-function isReadOnly({ reason }: Terminal): boolean {
+function isReadOnlyError({ reason }: Terminal): boolean {
   return reason?.reason === 'ProtectedContext'
 }
 

@@ -7,15 +7,15 @@ it.each([
   ['Ctrl+U clears the line', ['ab\u0015c\r'], 'c\n', 'ab\b \b\b \bc\r\n'],
   ['arrow keys are ignored', ['a', '\u001b[D', 'b\r'], 'ab\n', 'ab\r\n'],
   ['Ctrl+D flushes the line', ['ab\u0004'], 'ab', 'ab'],
-])('%s', (_rule, keys, input, echo) => {
-  const line = new LineInput()
-  const steps = keys.map(key => line.type(key))
-  expect(steps.map(step => step.input).join('')).toBe(input)
-  expect(steps.map(step => step.echo).join('')).toBe(echo)
-  expect(steps.some(step => step.isEof)).toBe(false)
+])('%s', (_title, keys, input, echo) => {
+  const lineInput = new LineInput()
+  const results = keys.map(key => lineInput.handleKeys(key))
+  expect(results.map(result => result.input).join('')).toBe(input)
+  expect(results.map(result => result.echo).join('')).toBe(echo)
+  expect(results.some(result => result.isEof)).toBe(false)
 })
 
 it('Ctrl+D on an empty line signals EOF', () => {
-  const line = new LineInput()
-  expect(line.type('a\r\u0004')).toEqual({ echo: 'a\r\n', input: 'a\n', isEof: true })
+  const lineInput = new LineInput()
+  expect(lineInput.handleKeys('a\r\u0004')).toEqual({ echo: 'a\r\n', input: 'a\n', isEof: true })
 })

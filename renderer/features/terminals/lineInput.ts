@@ -11,7 +11,7 @@ export interface LineEditResult {
 export class LineInput {
   #line = ''
 
-  type(keys: string): LineEditResult {
+  handleKeys(keys: string): LineEditResult {
     let echo = ''
     let input = ''
     for (const key of keys) {

@@ -16,10 +16,10 @@ export function rememberSize(newSize: TerminalSize): void {
 }
 
 /** IDs of the terminals that this page opened, whose output it has received live from the start. */
-const localTerminalIds = new Set<string>()
+const openedHereIds = new Set<string>()
 
-export function isLocalTerminal(id: string): boolean {
-  return localTerminalIds.has(id)
+export function wasOpenedHere(id: string): boolean {
+  return openedHereIds.has(id)
 }
 
 /** Opens a terminal and shows it in the dock. */
@@ -28,15 +28,15 @@ export async function openTerminal(
   target: TerminalTarget,
   isTty: boolean,
 ): Promise<void> {
-  show(await engine.call('terminals.open', { context, target, isTty, ...lastSize }))
+  showInDock(await engine.call('terminals.open', { context, target, isTty, ...lastSize }))
 }
 
 /** Applies a debug plan and shows its terminal in the dock. */
 export async function openDebugTerminal(plan: DebugPlan): Promise<void> {
-  show(await engine.call('terminals.openDebug', { plan: plan.id, ...lastSize }))
+  showInDock(await engine.call('terminals.openDebug', { plan: plan.id, ...lastSize }))
 }
 
-function show({ id }: { readonly id: string }): void {
-  localTerminalIds.add(id)
+function showInDock({ id }: { readonly id: string }): void {
+  openedHereIds.add(id)
   openInDock({ kind: 'terminal', terminal: id })
 }

@@ -4,12 +4,12 @@ import { OutputDecoder } from './outputDecoder.ts'
 const encode = (text: string) => new TextEncoder().encode(text)
 
 /** Chunk boundaries may fall inside a character. */
-function decodeInChunks(text: string, size: number): string {
+function decodeInChunks(text: string, chunkSize: number): string {
   const decoder = new OutputDecoder()
   const bytes = encode(text)
   let result = ''
-  for (let offset = 0; offset < bytes.length; offset += size)
-    result += decoder.decode(bytes.subarray(offset, offset + size))
+  for (let offset = 0; offset < bytes.length; offset += chunkSize)
+    result += decoder.decode(bytes.subarray(offset, offset + chunkSize))
   return result
 }
 
@@ -27,8 +27,8 @@ it.each([
   ['strips bidi controls', 'a\u202egnp.exe\u202c\u2066x\u2069\u200f', 'agnp.exex'],
   ['strips zero-width characters', 'pay\u200bload\ufeff\u2060!', 'payload!'],
   ['limits combining marks per cell', `a${'\u0301'.repeat(1000)}b`, `a${'\u0301'.repeat(8)}b`],
-])('%s', (_rule, text, expected) => {
-  for (const size of [1, 2, 3, 7, 100_000]) expect(decodeInChunks(text, size)).toBe(expected)
+])('%s', (_name, text, expected) => {
+  for (const chunkSize of [1, 2, 3, 7, 100_000]) expect(decodeInChunks(text, chunkSize)).toBe(expected)
 })
 
 it('discards a partial character on reset', () => {

@@ -12,8 +12,8 @@ function setup() {
     },
     setThrottled: isThrottled => throttleStates.push(isThrottled),
   })
-  const push = (from: number, text: string) =>
-    output.push({ from, bytes: new TextEncoder().encode(text), skipped: 0, isEnded: false })
+  const push = (offset: number, text: string) =>
+    output.push({ from: offset, bytes: new TextEncoder().encode(text), skipped: 0, isEnded: false })
   return { output, written, writeCallbacks, throttleStates, push }
 }
 

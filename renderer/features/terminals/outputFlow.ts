@@ -5,7 +5,7 @@ import { OutputDecoder } from './outputDecoder.ts'
 /** The stream is throttled while more characters than this are waiting to be rendered. */
 const maxPendingChars = 256 * 1024
 
-export interface FlowOptions {
+export interface OutputFlowOptions {
   readonly write: (text: string, done: () => void) => void
   /** A throttled stream sends once per second. The main process buffers the rest, up to a limit. */
   readonly setThrottled: (isThrottled: boolean) => void
@@ -13,14 +13,14 @@ export interface FlowOptions {
 
 /** Writes terminal output to the screen, with backpressure. */
 export class OutputFlow {
-  readonly #options: FlowOptions
+  readonly #options: OutputFlowOptions
   readonly #decoder = new OutputDecoder()
   /** Offset of the next byte that is not on the screen yet. */
   #offset = 0
   #pendingChars = 0
   #isHidden = false
 
-  constructor(options: FlowOptions) {
+  constructor(options: OutputFlowOptions) {
     this.#options = options
   }
 
@@ -60,6 +60,6 @@ export class OutputFlow {
 }
 
 /** Starts with CAN to cancel any escape sequence that the gap interrupted. */
-function formatGapNotice(bytes: number): string {
-  return `\u0018\u001b[0m\r\n… ${formatBytes(bytes)} of output omitted …\r\n`
+function formatGapNotice(byteCount: number): string {
+  return `\u0018\u001b[0m\r\n… ${formatBytes(byteCount)} of output omitted …\r\n`
 }

@@ -1,9 +1,9 @@
-import { hasHiddenCharacters, hiddenCharacters } from '#shared/kube/index.ts'
+import { hasHiddenCharacters, invisibleCharPattern } from '#shared/kube/index.ts'
 
 /** Describes a paste that requires confirmation. */
 export interface PasteWarning {
   readonly text: string
-  readonly lines: number
+  readonly lineCount: number
   /** True even for a single line with a trailing newline, because a shell would run it. */
   readonly hasNewline: boolean
   /** The number of invisible and control characters. They are removed on paste. */
@@ -14,17 +14,17 @@ export interface PasteWarning {
 export function getPasteWarning(text: string): PasteWarning | null {
   const hasNewline = splitLines(text).length > 1
   if (!hasNewline && !hasHiddenCharacters(text)) return null
-  const lines = splitLines(text.replace(/(?:\r\n|\r|\n)$/, '')).length
-  return { text, lines, hasNewline, hiddenCount: [...text.matchAll(hiddenCharacters)].length }
+  const lineCount = splitLines(text.replace(/(?:\r\n|\r|\n)$/, '')).length
+  return { text, lineCount, hasNewline, hiddenCount: [...text.matchAll(invisibleCharPattern)].length }
 }
 
 /**
  * Converts line breaks to carriage returns, and strips characters that could end a bracketed paste early or
  * act as key presses.
  */
-export function preparePaste(text: string, { isBracketed, isOneLine }: PasteOptions): string {
-  const sanitized = text.replace(hiddenCharacters, '')
-  const joined = isOneLine
+export function preparePaste(text: string, { isBracketed, joinLines }: PasteOptions): string {
+  const sanitized = text.replace(invisibleCharPattern, '')
+  const joined = joinLines
     ? splitLines(sanitized)
         .map(line => line.trim())
         .filter(line => line !== '')
@@ -36,7 +36,7 @@ export function preparePaste(text: string, { isBracketed, isOneLine }: PasteOpti
 export interface PasteOptions {
   /** Whether the process has enabled bracketed paste mode. */
   readonly isBracketed: boolean
-  readonly isOneLine: boolean
+  readonly joinLines: boolean
 }
 
 /** A trailing newline counts as an extra line, because it runs the preceding command. */

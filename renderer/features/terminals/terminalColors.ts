@@ -48,5 +48,5 @@ function resolveColor(container: HTMLElement, token: string): string {
 
 export function resolveHexColor(container: HTMLElement, token: string): string {
   const [red = 0, green = 0, blue = 0] = (resolveColor(container, token).match(/[\d.]+/g) ?? []).map(Number)
-  return `#${[red, green, blue].map(part => Math.round(part).toString(16).padStart(2, '0')).join('')}`
+  return `#${[red, green, blue].map(channel => Math.round(channel).toString(16).padStart(2, '0')).join('')}`
 }

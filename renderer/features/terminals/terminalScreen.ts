@@ -183,22 +183,22 @@ export class TerminalScreen {
   /** Returns false for keys that the app, the browser or this method handles. */
   #shouldForwardKey(event: KeyboardEvent): boolean {
     if (event.type !== 'keydown') return true
-    const isCommand = hasMod(event)
+    const hasModKey = hasMod(event)
     const key = shortcutKey(event).toLowerCase()
-    if (this.#listener.hasEnded() && (key === 'tab' || (key === 'enter' && !isCommand && !event.altKey))) {
+    if (this.#listener.hasEnded() && (key === 'tab' || (key === 'enter' && !hasModKey && !event.altKey))) {
       if (key === 'enter') {
         event.preventDefault()
         this.#listener.onReconnect()
       }
       return false
     }
-    if (isCommand && !event.altKey && key === 'f' && !event.shiftKey) {
+    if (hasModKey && !event.altKey && key === 'f' && !event.shiftKey) {
       event.preventDefault()
       this.#listener.onFind()
       return false
     }
     // Handle ⌘⇧C too, or macOS would trigger the app menu's shortcut. ⌘C copies natively.
-    if ((event.ctrlKey || isCommand) && event.shiftKey && key === 'c') {
+    if ((event.ctrlKey || hasModKey) && event.shiftKey && key === 'c') {
       event.preventDefault()
       if (this.selection !== '') this.#listener.onCopy(this.selection)
       return false

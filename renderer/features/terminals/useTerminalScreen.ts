@@ -5,19 +5,19 @@ import { announceError, copyText, useLatest } from '#renderer/components/ui/inde
 import { engine, isDesktop } from '#renderer/platform/bridge/index.ts'
 import { useIsViewActive, useSettings } from '#renderer/platform/live/index.ts'
 import { defaultSettings, type Terminal } from '#shared/ipc/index.ts'
-import { TerminalControl } from './control.ts'
+import { TerminalOwnership } from './control.ts'
 import { canReconnect } from './exitStatus.ts'
 import { type InputProgress, InputQueue } from './inputQueue.ts'
 import { LineInput } from './lineInput.ts'
-import { isLocalTerminal, rememberSize } from './openTerminal.ts'
+import { rememberSize, wasOpenedHere } from './openTerminal.ts'
 import { OutputFlow } from './outputFlow.ts'
 import { getPasteWarning, type PasteOptions, type PasteWarning, preparePaste } from './paste.ts'
 import { TerminalScreen } from './terminalScreen.ts'
 
 export interface ScreenState {
   readonly size: { readonly columns: number; readonly rows: number }
-  readonly paste: PasteWarning | null
-  readonly link: string | null
+  readonly pasteWarning: PasteWarning | null
+  readonly pendingUrl: string | null
   readonly progress: InputProgress
   readonly isSearchOpen: boolean
   readonly hasOutput: boolean
@@ -36,8 +36,8 @@ export interface ScreenHandle {
 
 const initialState: ScreenState = {
   size: { columns: 80, rows: 24 },
-  paste: null,
-  link: null,
+  pasteWarning: null,
+  pendingUrl: null,
   progress: { sent: 0, total: 0 },
   isSearchOpen: false,
   hasOutput: false,
@@ -52,7 +52,7 @@ export function useTerminalScreen(
   const isActive = useIsViewActive()
   const [state, setState] = useState(initialState)
   const session = useRef<ReturnType<typeof createScreenSession> | null>(null)
-  const latest = useLatest(terminal)
+  const latestTerminal = useLatest(terminal)
   const fontSize = useSettings()?.editor.fontSize ?? defaultSettings.editor.fontSize
   const { id, isTty } = terminal
   const update = useMemo(
@@ -65,7 +65,7 @@ export function useTerminalScreen(
     if (containerRef.current === null) return
     const newSession = createScreenSession(containerRef.current, {
       fontSize,
-      getTerminal: () => latest.current,
+      getTerminal: () => latestTerminal.current,
       update,
     })
     session.current = newSession
@@ -117,19 +117,19 @@ function createScreenSession(
     // A hidden screen has no real size, and another window may be showing the terminal.
     if (isOpen() && container.clientHeight > 0) {
       engine.call('terminals.resize', { id, ...screen.size }).catch(announceError)
-      control.notifyResized()
+      ownership.notifyResized()
     }
   }
-  const control = new TerminalControl(id, isLocalTerminal(id), sendSize)
+  const ownership = new TerminalOwnership(id, wasOpenedHere(id), sendSize)
   let isActive = true
   // The main process buffers input while connecting.
   const isOpen = () => getTerminal().phase === 'open' || getTerminal().phase === 'connecting'
   const send = (input: string | Uint8Array) => {
-    control.acquire()
+    ownership.acquire()
     if (!isOpen()) return
     if (lineInput === null || typeof input !== 'string') queue.push(input)
     else {
-      const { echo, input: text, isEof } = lineInput.type(input)
+      const { echo, input: text, isEof } = lineInput.handleKeys(input)
       if (echo !== '') screen.write(echo)
       queue.push(text)
       if (isEof) engine.call('terminals.endInput', { id }).catch(announceError)
@@ -143,13 +143,13 @@ function createScreenSession(
     {
       onInput: send,
       onReply: text => {
-        if (control.isOwner && isOpen()) queue.push(text)
+        if (ownership.isOwner && isOpen()) queue.push(text)
       },
       onPaste: text => {
         if (!isOpen()) return
         const warning = getPasteWarning(text)
-        if (warning === null) paste(text, { isOneLine: false })
-        else update({ paste: warning })
+        if (warning === null) paste(text, { joinLines: false })
+        else update({ pasteWarning: warning })
       },
       onCopy: text => void copyText(text, 'the selection'),
       onResize: (columns, rows) => {
@@ -158,7 +158,9 @@ function createScreenSession(
         sendSize()
       },
       onLink: url =>
-        isDesktop() ? engine.call('host.openLink', { url }).catch(announceError) : update({ link: url }),
+        isDesktop()
+          ? engine.call('host.openLink', { url }).catch(announceError)
+          : update({ pendingUrl: url }),
       onFind: () => update({ isSearchOpen: true }),
       hasEnded: () => !isOpen(),
       onReconnect: () => {
@@ -168,7 +170,7 @@ function createScreenSession(
       onSearchResults: (index, count) => update({ matches: { index, count } }),
     },
   )
-  const flow = new OutputFlow({
+  const outputFlow = new OutputFlow({
     write: (text, done) => screen.write(text, done),
     setThrottled: isThrottled => stream.setBackground(isThrottled),
   })
@@ -177,7 +179,7 @@ function createScreenSession(
     { id, from: 0 },
     {
       value: output => {
-        if (flow.push(output)) {
+        if (outputFlow.push(output)) {
           update({ hasOutput: true })
           if (!isActive) markUnread(dockKey({ kind: 'terminal', terminal: id }))
         }
@@ -195,7 +197,7 @@ function createScreenSession(
     paste,
     setActive: (active: boolean) => {
       isActive = active
-      flow.setHidden(!active)
+      outputFlow.setHidden(!active)
       if (active) screen.fit()
       // The panel was focused before the screen existed.
       if (active && document.activeElement === container.closest('[data-dock-front]')) screen.focus()
@@ -203,7 +205,7 @@ function createScreenSession(
     onEnd: () => queue.clear(),
     onStart: sendSize,
     close: () => {
-      control.close()
+      ownership.close()
       stream.close()
       screen.dispose()
     },

@@ -10,7 +10,7 @@ export interface CopyFormProps {
   /** The path of the selected entry, or empty. */
   readonly source: string
   readonly localPath: string
-  readonly starter: TransferStarter
+  readonly transfer: TransferStarter
   readonly onLocalPathChange: (path: string) => void
   readonly onStart: (overwrite: boolean) => void
   readonly onDebug: () => void
@@ -18,7 +18,7 @@ export interface CopyFormProps {
 
 /** Shows a transfer's source and destination, and any error from starting it. */
 export function CopyForm(props: CopyFormProps) {
-  const { direction, folder, source, localPath, starter, onLocalPathChange, onStart, onDebug } = props
+  const { direction, folder, source, localPath, transfer, onLocalPathChange, onStart, onDebug } = props
   const completions = usePathCompletions(localPath)
   const isDownload = direction === 'fromContainer'
   const localField = (
@@ -54,20 +54,20 @@ export function CopyForm(props: CopyFormProps) {
     <div className={styles.form}>
       {isDownload ? containerField : localField}
       {isDownload ? localField : containerField}
-      {starter.failure !== null && (
-        <Failure failure={starter.failure} onOverwrite={() => onStart(true)} onDebug={onDebug} />
+      {transfer.failure !== null && (
+        <FailureAlert failure={transfer.failure} onOverwrite={() => onStart(true)} onDebug={onDebug} />
       )}
     </div>
   )
 }
 
-interface FailureProps {
+interface FailureAlertProps {
   readonly failure: NonNullable<TransferStarter['failure']>
   readonly onOverwrite: () => void
   readonly onDebug: () => void
 }
 
-function Failure({ failure, onOverwrite, onDebug }: FailureProps) {
+function FailureAlert({ failure, onOverwrite, onDebug }: FailureAlertProps) {
   const { message, causes = [], reason } = failure
   const alreadyExists = reason === 'AlreadyExists'
   return (

@@ -16,28 +16,29 @@ const pageSize = 8
 
 /** Lists a folder's entries. Enter or a double-click opens the active one. */
 export function FileList({ browser, files }: FileListProps) {
-  const { activeIndex, file, isTruncated, select } = browser
+  const { activeIndex, activeFile, isTruncated, select } = browser
   const id = useId()
-  const list = useRef<HTMLDivElement>(null)
+  const listRef = useRef<HTMLDivElement>(null)
   useEffect(() => {
     document.getElementById(`${id}${activeIndex}`)?.scrollIntoView({ block: 'nearest' })
   }, [activeIndex, id])
-  useEffect(() => list.current?.focus(), [])
+  useEffect(() => listRef.current?.focus(), [])
   const onKeyDown = (event: KeyboardEvent) => {
     const targetIndex = getTargetIndex(event.key, activeIndex, files.length)
     if (targetIndex !== null) select(targetIndex)
-    else if (event.key === 'Enter' && file !== null && !event.ctrlKey && !event.metaKey) browser.open(file)
+    else if (event.key === 'Enter' && activeFile !== null && !event.ctrlKey && !event.metaKey)
+      browser.open(activeFile)
     else return
     event.preventDefault()
   }
   return (
     <>
       <div
-        ref={list}
+        ref={listRef}
         className={styles.list}
         role="listbox"
         aria-label="Folder contents"
-        aria-activedescendant={file === null ? undefined : `${id}${activeIndex}`}
+        aria-activedescendant={activeFile === null ? undefined : `${id}${activeIndex}`}
         tabIndex={0}
         onKeyDown={onKeyDown}
       >
@@ -49,7 +50,7 @@ export function FileList({ browser, files }: FileListProps) {
             isActive={index === activeIndex}
             onPress={() => {
               select(index)
-              list.current?.focus()
+              listRef.current?.focus()
             }}
             onOpen={() => browser.open(entry)}
           />

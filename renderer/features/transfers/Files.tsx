@@ -6,7 +6,7 @@ import { Browser } from './Browser.tsx'
 import { CopyForm } from './CopyForm.tsx'
 import type { ContainerTarget } from './containerTarget.ts'
 import { joinPath } from './paths.ts'
-import { useFolder } from './useFolder.ts'
+import { useFolderBrowser } from './useFolder.ts'
 import { useStartTransfer } from './useStartTransfer.ts'
 
 export interface FilesProps {
@@ -24,25 +24,25 @@ const directions = [
 ] as const
 
 /** A container file browser with a download and upload form. */
-export function Files({ target, initialFolder, objectRef, onClose }: FilesProps) {
-  const browser = useFolder(target, initialFolder)
-  const { folder, file } = browser
+export function FileBrowser({ target, initialFolder, objectRef, onClose }: FilesProps) {
+  const browser = useFolderBrowser(target, initialFolder)
+  const { folder, activeFile } = browser
   const [direction, setDirection] = useState<Direction>('fromContainer')
   const [localPath, setLocalPath] = useState('~/')
-  const starter = useStartTransfer(target, onClose)
+  const transfer = useStartTransfer(target, onClose)
   const openDebugDialog = () => {
     onClose()
     openStreamDialog({ type: 'debug', context: target.context, objectRef })
   }
-  const source = file === null ? '' : joinPath(folder, file.name)
-  const isReady = localPath.trim() !== '' && (direction === 'toContainer' || source !== '')
+  const source = activeFile === null ? '' : joinPath(folder, activeFile.name)
+  const canCopy = localPath.trim() !== '' && (direction === 'toContainer' || source !== '')
   const start = (overwrite = false) => {
-    if (!isReady || starter.isChecking) return
+    if (!canCopy || transfer.isStarting) return
     const paths =
       direction === 'fromContainer'
         ? { source, destination: localPath }
         : { source: localPath, destination: joinPath(folder, '') }
-    void starter.start({ direction, ...paths, overwrite })
+    void transfer.start({ direction, ...paths, overwrite })
   }
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.key !== 'Enter' || !(event.ctrlKey || event.metaKey)) return
@@ -62,7 +62,7 @@ export function Files({ target, initialFolder, objectRef, onClose }: FilesProps)
             isPressed={id === direction}
             onPress={() => {
               setDirection(id)
-              starter.clear()
+              transfer.clearFailure()
             }}
           >
             <Icon name={id === 'fromContainer' ? 'arrowDown' : 'arrowUp'} />
@@ -75,10 +75,10 @@ export function Files({ target, initialFolder, objectRef, onClose }: FilesProps)
         folder={folder}
         source={source}
         localPath={localPath}
-        starter={starter}
+        transfer={transfer}
         onLocalPathChange={value => {
           setLocalPath(value)
-          starter.clear()
+          transfer.clearFailure()
         }}
         onStart={start}
         onDebug={openDebugDialog}
@@ -88,10 +88,10 @@ export function Files({ target, initialFolder, objectRef, onClose }: FilesProps)
         <Button
           variant="primary"
           keys="Mod ↵"
-          isDisabled={!isReady || starter.isChecking}
+          isDisabled={!canCopy || transfer.isStarting}
           onPress={() => start()}
         >
-          {starter.isChecking ? 'Checking paths…' : 'Copy'}
+          {transfer.isStarting ? 'Checking paths…' : 'Copy'}
         </Button>
       </div>
     </div>

@@ -17,8 +17,8 @@ import {
   useContextEntry,
   useStream,
 } from '#renderer/platform/live/index.ts'
-import { type ObjectRef, visibleText } from '#shared/kube/index.ts'
-import { Files } from './Files.tsx'
+import { escapeHidden, type ObjectRef } from '#shared/kube/index.ts'
+import { FileBrowser } from './Files.tsx'
 import styles from './Transfers.module.css'
 
 export interface FilesDialogProps extends ContextProps {
@@ -29,27 +29,30 @@ export interface FilesDialogProps extends ContextProps {
 
 /** Browses the files of a Pod's containers, and copies them to and from the local machine. */
 export function FilesDialog({ context, objectRef, onClose }: FilesDialogProps) {
-  const blockedReason = getStreamDisabledReason(useContextEntry(context))
+  const disabledReason = getStreamDisabledReason(useContextEntry(context))
   const { value, error } = useStream(
     'objects.watch',
-    blockedReason === null ? { context, ref: objectRef } : null,
+    disabledReason === null ? { context, ref: objectRef } : null,
   )
   const failure = getWatchFailure({ value, error })
   const title = `Files in ${objectRef.name}`
   const pod = value?.object ?? null
-  if (pod !== null && blockedReason === null)
+  if (pod !== null && disabledReason === null)
     return (
       <Dialog title={title} isWide onClose={onClose}>
         <PodFiles
           {...{ context, objectRef, onClose }}
-          containers={getPodContainers(pod).filter(hasFiles)}
+          containers={getPodContainers(pod).filter(isSelectable)}
           isDeleted={value?.status.phase === 'deleted'}
         />
       </Dialog>
     )
   return (
     <Dialog title={title} onClose={onClose} actions={<Button onPress={onClose}>Close</Button>}>
-      <Placeholder errorText={blockedReason ?? failure?.message ?? null} isBlocked={blockedReason !== null} />
+      <Placeholder
+        errorText={disabledReason ?? failure?.message ?? null}
+        isBlocked={disabledReason !== null}
+      />
     </Dialog>
   )
 }
@@ -72,7 +75,7 @@ function Placeholder({ errorText, isBlocked }: PlaceholderProps) {
 }
 
 /** Init containers have usually exited, so they are offered only while running. */
-function hasFiles({ kind, isRunning }: PodContainer): boolean {
+function isSelectable({ kind, isRunning }: PodContainer): boolean {
   return isRunning || kind === 'container'
 }
 
@@ -100,7 +103,7 @@ function PodFiles({ context, objectRef, containers, isDeleted, onClose }: PodFil
           label="Container"
           options={containers.map(({ name, isRunning }) => ({
             id: name,
-            label: visibleText(name),
+            label: escapeHidden(name),
             ...(isRunning ? {} : { detail: 'not running' }),
           }))}
           value={selected.name}
@@ -109,7 +112,7 @@ function PodFiles({ context, objectRef, containers, isDeleted, onClose }: PodFil
         {isDeleted && <Chip tone="bad">Pod deleted</Chip>}
       </div>
       {selected.isRunning ? (
-        <Files
+        <FileBrowser
           key={selected.name}
           target={{ context, namespace, pod, container: selected.name }}
           initialFolder={selected.workingDir}

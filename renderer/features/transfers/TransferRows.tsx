@@ -13,7 +13,7 @@ export interface TransferRowsProps {
 
 /** A transfer's row, followed by rows for its error and skipped entries. */
 export function TransferRows({ transfer }: TransferRowsProps) {
-  const [isOpen, setIsOpen] = useState(false)
+  const [showSkipped, setShowSkipped] = useState(false)
   const { direction, source, destination, skippedCount } = transfer
   const { text, tone } = getTransferStatus(transfer)
   const isDownload = direction === 'fromContainer'
@@ -42,8 +42,8 @@ export function TransferRows({ transfer }: TransferRowsProps) {
           <div className={styles.state}>
             <Chip tone={tone}>{text}</Chip>
             {skippedCount > 0 && (
-              <Button variant="quiet" isPressed={isOpen} onPress={() => setIsOpen(!isOpen)}>
-                {isOpen ? 'Hide' : 'Show'} {pluralize(skippedCount, 'skipped entry', 'skipped entries')}
+              <Button variant="quiet" isPressed={showSkipped} onPress={() => setShowSkipped(!showSkipped)}>
+                {showSkipped ? 'Hide' : 'Show'} {pluralize(skippedCount, 'skipped entry', 'skipped entries')}
               </Button>
             )}
           </div>
@@ -54,7 +54,7 @@ export function TransferRows({ transfer }: TransferRowsProps) {
         </td>
       </tr>
       <ErrorRow transfer={transfer} />
-      {isOpen && <SkippedEntries transfer={transfer} />}
+      {showSkipped && <SkippedEntries transfer={transfer} />}
     </tbody>
   )
 }

@@ -7,9 +7,12 @@ it.each([
   ['/', 'etc', '/etc', '/', ''],
   ['/etc', 'hosts', '/etc/hosts', '/', 'etc'],
   ['/a/b/', 'c', '/a/b/c', '/a', 'b'],
-])('joins %s and %s into %s, and splits the folder into %j and %j', (folder, name, path, parent, folderName) => {
-  expect([joinPath(folder, name), dirname(folder), basename(folder)]).toEqual([path, parent, folderName])
-})
+])(
+  'joins %s and %s into %s, and splits the folder into %j and %j',
+  (folder, name, path, parent, folderName) => {
+    expect([joinPath(folder, name), dirname(folder), basename(folder)]).toEqual([path, parent, folderName])
+  },
+)
 
 it('sorts folders and links to folders first, in natural order', () => {
   const file = (name: string, overrides: Partial<ContainerFile> = {}): ContainerFile => ({

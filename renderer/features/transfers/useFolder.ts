@@ -14,7 +14,7 @@ export interface FolderBrowser {
   readonly error: AppErrorBody | null
   /** -1 if there are no entries. */
   readonly activeIndex: number
-  readonly file: ContainerFile | null
+  readonly activeFile: ContainerFile | null
   readonly select: (activeIndex: number) => void
   readonly navigate: (folder: string) => void
   readonly goUp: () => void
@@ -23,19 +23,19 @@ export interface FolderBrowser {
   readonly refresh: () => void
 }
 
-export function useFolder(target: ContainerTarget, initialFolder: string): FolderBrowser {
+export function useFolderBrowser(target: ContainerTarget, initialFolder: string): FolderBrowser {
   const [{ folder, activeName }, setLocation] = useState({ folder: initialFolder, activeName: '' })
   const { value, error, refetch } = useCall('transfers.folder', { ...target, path: folder })
   const files = useMemo(() => (value === null ? null : sortFiles(value.files)), [value])
-  const cursorIndex = files?.findIndex(({ name }) => name === activeName) ?? -1
-  const activeIndex = cursorIndex < 0 && files !== null && files.length > 0 ? 0 : cursorIndex
+  const foundIndex = files?.findIndex(({ name }) => name === activeName) ?? -1
+  const activeIndex = foundIndex < 0 && files !== null && files.length > 0 ? 0 : foundIndex
   return {
     folder,
     files,
     isTruncated: value?.isTruncated ?? false,
     error,
     activeIndex,
-    file: files?.[activeIndex] ?? null,
+    activeFile: files?.[activeIndex] ?? null,
     select: index => setLocation({ folder, activeName: files?.[index]?.name ?? '' }),
     navigate: path => setLocation({ folder: path, activeName: '' }),
     // Select the folder that the user came from.

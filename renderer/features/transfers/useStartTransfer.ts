@@ -16,11 +16,11 @@ export interface TransferRequest {
 
 export interface TransferStarter {
   /** True from the request until the transfer starts or fails. */
-  readonly isChecking: boolean
+  readonly isStarting: boolean
   /** Why the transfer did not start. `AlreadyExists` can be retried with `overwrite`. */
   readonly failure: AppErrorBody | null
   readonly start: (request: TransferRequest) => Promise<void>
-  readonly clear: () => void
+  readonly clearFailure: () => void
 }
 
 /** Starts a transfer and shows it in the dock once it is running. Startup errors are returned instead. */
@@ -56,5 +56,5 @@ export function useStartTransfer(target: ContainerTarget, onStarted: () => void)
     }
     setIsRequesting(false)
   }
-  return { isChecking: isRequesting || id !== '', failure, start, clear: () => setFailure(null) }
+  return { isStarting: isRequesting || id !== '', failure, start, clearFailure: () => setFailure(null) }
 }

@@ -34,39 +34,39 @@ export function UsageView({ context }: ContextProps) {
   return (
     <>
       {error !== null && <Banner tone="bad">{error.message} This data may be out of date.</Banner>}
-      <Page context={context} usage={value} />
+      <UsagePage context={context} usage={value} />
     </>
   )
 }
 
-interface PageProps extends ContextProps {
+interface UsagePageProps extends ContextProps {
   readonly usage: ClusterUsage
 }
 
-function Page({ context, usage }: PageProps) {
+function UsagePage({ context, usage }: UsagePageProps) {
   const [tab, setTab] = useState<Tab>('nodes')
-  const name = useContextEntry(context)?.label ?? context
-  const items = (['nodes', 'namespaces', 'incomplete'] as const).map(id => ({
+  const contextLabel = useContextEntry(context)?.label ?? context
+  const tabItems = (['nodes', 'namespaces', 'incomplete'] as const).map(id => ({
     id,
     title: tables[id].title,
     badge: <Chip>{(usage[id].length + usage.omitted[id]).toLocaleString()}</Chip>,
   }))
   return (
     <div className={styles.view}>
-      <h1 className="visually-hidden">{`Usage of ${name}`}</h1>
+      <h1 className="visually-hidden">{`Usage of ${contextLabel}`}</h1>
       <div className={styles.top}>
         <CapacityTotals usage={usage} />
         <MetricsNote metrics={usage.metrics} />
         <SourceNotes sources={usage.sources} />
       </div>
-      <Tabs label="Usage views" items={items} selected={tab} onSelect={id => setTab(id as Tab)}>
+      <Tabs label="Usage views" items={tabItems} selected={tab} onSelect={id => setTab(id as Tab)}>
         <UsageTable key={tab} context={context} usage={usage} tab={tab} />
       </Tabs>
     </div>
   )
 }
 
-function UsageTable({ context, usage, tab }: PageProps & { readonly tab: Tab }) {
+function UsageTable({ context, usage, tab }: UsagePageProps & { readonly tab: Tab }) {
   const [filter, setFilter] = useState('')
   const rows = useMemo(() => tables[tab].getRows(usage), [usage, tab])
   const visibleRows = useMemo(() => filterRows(rows, filter), [rows, filter])

@@ -1,5 +1,5 @@
-import { formatShare, formatUsage, type Unit } from '#renderer/components/charts/format.ts'
-import { type BoundLabel, toUsageDisplay } from '#renderer/components/charts/usageDisplay.ts'
+import { type ComputeResource, formatShare, formatUsage } from '#renderer/components/charts/format.ts'
+import { type LimitLabel, toUsageDisplay } from '#renderer/components/charts/usageDisplay.ts'
 import { type CellMetric, column, type LocalRow } from '#renderer/components/table/index.ts'
 import type { ComputeUsage, NamespaceUsage, NodeUsage, PodUsage, QuotaEntry } from '#shared/ipc/index.ts'
 
@@ -26,18 +26,18 @@ export const podColumns = [
   column('Missing', 'string', 'Requests and limits that are not set on at least one container'),
 ]
 
-const units: readonly (readonly [Unit, string])[] = [
+const computeResources: readonly (readonly [ComputeResource, string])[] = [
   ['cpu', 'CPU'],
   ['memory', 'Memory'],
 ]
 
 /** Metric columns for nodes and namespaces: usage, requests and limits of each resource. */
-export const allMetricColumns = units.flatMap(([, name]) => [
+export const allMetricColumns = computeResources.flatMap(([, name]) => [
   { name, description: `${name} usage` },
   { name: `${name} requests`, description: `Sum of the Pods' ${name} requests` },
   { name: `${name} limits`, description: `Sum of the Pods' ${name} limits` },
 ])
-export const usageColumns = units.map(([, name]) => ({ name, description: `${name} usage` }))
+export const usageColumns = computeResources.map(([, name]) => ({ name, description: `${name} usage` }))
 
 type MetricCells = LocalRow['metrics']
 
@@ -47,30 +47,33 @@ type MetricCells = LocalRow['metrics']
  */
 function buildMetricCells(
   usage: ComputeUsage,
-  boundLabel: BoundLabel,
+  boundLabel: LimitLabel,
   getBound: (
-    unit: Unit,
+    resourceName: ComputeResource,
     field: 'requests' | 'limits',
   ) => { readonly value: number; readonly name: string } | null,
 ): MetricCells {
   return Object.fromEntries(
-    units.flatMap(([unit, name]) => {
-      const { used, requests, limits } = usage[unit]
-      const bound = getBound(unit, 'requests')
+    computeResources.flatMap(([resourceName, name]) => {
+      const { used, requests, limits } = usage[resourceName]
+      const bound = getBound(resourceName, 'requests')
       return [
         [
           name,
           {
-            order: used,
+            sortValue: used,
             cell: {
-              ...toUsageDisplay(unit, { used, requests, limits: bound?.value ?? null }, boundLabel),
-              text: toMetricCell(unit, used, bound).text,
+              ...toUsageDisplay(resourceName, { used, requests, limits: bound?.value ?? null }, boundLabel),
+              text: toMetricCell(resourceName, used, bound).text,
               path: '',
             },
           },
         ],
-        [`${name} requests`, { order: requests, cell: toMetricCell(unit, requests, bound) }],
-        [`${name} limits`, { order: limits, cell: toMetricCell(unit, limits, getBound(unit, 'limits')) }],
+        [`${name} requests`, { sortValue: requests, cell: toMetricCell(resourceName, requests, bound) }],
+        [
+          `${name} limits`,
+          { sortValue: limits, cell: toMetricCell(resourceName, limits, getBound(resourceName, 'limits')) },
+        ],
       ]
     }),
   ) as MetricCells
@@ -78,7 +81,7 @@ function buildMetricCells(
 
 /** Warns if the value exceeds the bound, since overcommitted Pods may be unschedulable or killed. */
 function toMetricCell(
-  unit: Unit,
+  resourceName: ComputeResource,
   value: number | null,
   bound: { readonly value: number; readonly name: string } | null,
 ): CellMetric {
@@ -86,14 +89,14 @@ function toMetricCell(
   const boundSuffix =
     bound === null || value === null
       ? ''
-      : ` of ${formatUsage(unit, bound.value)} ${bound.name} (${formatShare(value, bound.value)})`
+      : ` of ${formatUsage(resourceName, bound.value)} ${bound.name} (${formatShare(value, bound.value)})`
   const percent = !value || bound === null ? '' : ` · ${formatShare(value, bound.value)}`
   return {
-    text: value === null ? '' : `${formatUsage(unit, value)}${percent}`,
-    share: share === null ? null : Math.min(1, share),
-    mark: null,
+    text: value === null ? '' : `${formatUsage(resourceName, value)}${percent}`,
+    fraction: share === null ? null : Math.min(1, share),
+    requestMarker: null,
     level: share !== null && share > 1 ? 'warning' : 'plain',
-    description: value === null ? 'none' : `${formatUsage(unit, value)}${boundSuffix}`,
+    description: value === null ? 'none' : `${formatUsage(resourceName, value)}${boundSuffix}`,
     path: '',
   }
 }
@@ -104,8 +107,8 @@ export function toNodeRows(nodes: readonly NodeUsage[]): readonly LocalRow[] {
     namespace: '',
     name: node.name,
     cells: [node.name, node.status, node.podCount, node.allocatable.pods],
-    metrics: buildMetricCells(node, 'allocatable', unit => {
-      const value = node.allocatable[unit]
+    metrics: buildMetricCells(node, 'allocatable', resourceName => {
+      const value = node.allocatable[resourceName]
       return value === null ? null : { value, name: 'allocatable' }
     }),
   }))
@@ -122,7 +125,9 @@ export function toNamespaceRows(namespaces: readonly NamespaceUsage[]): readonly
       namespace.incompleteCount,
       formatQuotaUsage(namespace.quotas),
     ],
-    metrics: buildMetricCells(namespace, 'quota', (unit, field) => findQuota(namespace.quotas, unit, field)),
+    metrics: buildMetricCells(namespace, 'quota', (resourceName, field) =>
+      findQuota(namespace.quotas, resourceName, field),
+    ),
   }))
 }
 
@@ -133,23 +138,30 @@ export function toPodRows(pods: readonly PodUsage[]): readonly LocalRow[] {
     name: pod.name,
     cells: [pod.namespace, pod.name, pod.node, pod.missing.join(', ')],
     metrics: Object.fromEntries(
-      units.map(([unit, name]) => [
+      computeResources.map(([resourceName, name]) => [
         name,
-        { order: pod[unit].used, cell: { ...toUsageDisplay(unit, pod[unit]), path: '' } },
+        {
+          sortValue: pod[resourceName].used,
+          cell: { ...toUsageDisplay(resourceName, pod[resourceName]), path: '' },
+        },
       ]),
     ),
   }))
 }
 
 /** Returns the strictest quota for a resource. */
-function findQuota(quotas: readonly QuotaEntry[], unit: Unit, field: 'requests' | 'limits') {
-  const names = field === 'requests' ? [unit, `requests.${unit}`] : [`limits.${unit}`]
+function findQuota(
+  quotas: readonly QuotaEntry[],
+  resourceName: ComputeResource,
+  field: 'requests' | 'limits',
+) {
+  const names = field === 'requests' ? [resourceName, `requests.${resourceName}`] : [`limits.${resourceName}`]
   const matching = quotas.filter(({ resource }) => names.includes(resource))
   const strictest = matching.reduce<QuotaEntry | null>(
     (min, quota) => (min === null || quota.hard < min.hard ? quota : min),
     null,
   )
-  return strictest === null ? null : { value: strictest.hard, name: `in quota ${strictest.quota}` }
+  return strictest === null ? null : { value: strictest.hard, name: `in quota ${strictest.quotaName}` }
 }
 
 function formatQuotaUsage(quotas: readonly QuotaEntry[]): string {

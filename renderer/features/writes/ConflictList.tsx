@@ -2,14 +2,14 @@ import type { Ref } from 'react'
 import { Button, Chip } from '#renderer/components/ui/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { formatConflictValue } from './format.ts'
-import type { Decision, OwnershipConflict } from './ownershipConflicts.ts'
+import type { ConflictDecision, OwnershipConflict } from './ownershipConflicts.ts'
 import styles from './Writes.module.css'
 
 export interface ConflictListProps {
   readonly conflicts: readonly OwnershipConflict[]
   /** Shows each conflict's object, for drafts that contain several. */
   readonly showObjectNames: boolean
-  readonly onResolve: (conflicts: readonly OwnershipConflict[], decision: Decision) => void
+  readonly onResolve: (conflicts: readonly OwnershipConflict[], decision: ConflictDecision) => void
   readonly ref: Ref<HTMLElement>
 }
 

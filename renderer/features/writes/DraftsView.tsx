@@ -8,7 +8,7 @@ import styles from './Writes.module.css'
 /** Lists a context's unapplied drafts. */
 export function DraftsView({ context }: ContextProps) {
   const { value, error } = useStream('writes.drafts', {})
-  const name = useContextEntry(context)?.label ?? context
+  const contextName = useContextEntry(context)?.label ?? context
   if (value === null)
     return error === null ? null : (
       <EmptyState tone="bad" title="Could not load drafts" detail={error.message} />
@@ -21,7 +21,7 @@ export function DraftsView({ context }: ContextProps) {
     <div className={styles.view}>
       <h1 className="visually-hidden">Drafts</h1>
       <div className={styles.bar}>
-        <span className="hint-text">{`Unapplied edits for ${name}`}</span>
+        <span className="hint-text">{`Unapplied edits for ${contextName}`}</span>
         <span className="spacer" />
         <Button onPress={createDraft}>Apply YAML…</Button>
       </div>

@@ -7,7 +7,7 @@ import { parseManifest } from '#shared/manifest/parse.ts'
 import { getStepStatus } from './format.ts'
 import { ImpactSection } from './ImpactSection.tsx'
 import { PatchMenu } from './PatchMenu.tsx'
-import { Steps } from './StepTable.tsx'
+import { PlanSteps } from './StepTable.tsx'
 import { getListedSteps, getMainStep, getSendableSteps } from './sendable.ts'
 import type { DraftState } from './useDraft.ts'
 import styles from './Writes.module.css'
@@ -80,7 +80,7 @@ function DryRunResult({ plan, isReviewing, onRecreate, onUpdateStatus }: DryRunR
       <div className="scroll-page gap-2">
         {!isReviewing && <ImpactSection plan={plan} steps={getSendableSteps(plan.steps)} />}
         {plan.canSend && <Consequences consequences={plan.consequences} />}
-        <Steps steps={plan.steps} links={{ context: plan.context }} selection={null} />
+        <PlanSteps steps={plan.steps} links={{ context: plan.context }} selection={null} />
       </div>
     </>
   )

@@ -1,6 +1,6 @@
 import { useState } from 'react'
 import { createSaveProps } from '#renderer/components/panels/saving.ts'
-import { Button, ContextName, SaveInFolder } from '#renderer/components/ui/index.ts'
+import { Button, ContextName, SaveToFolderDialog } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
 import { useContextEntry } from '#renderer/platform/live/index.ts'
 import { DiscardButton } from './DiscardButton.tsx'
@@ -19,7 +19,7 @@ export function EditFooter({
   onReview,
 }: EditFooterProps) {
   const entry = useContextEntry(context)
-  const [isSaving, setIsSaving] = useState(false)
+  const [isSaveDialogOpen, setSaveDialogOpen] = useState(false)
   if (draft === null) return null
   const { isBusy } = planner
   const isDisabled = draft.isSending || text.trim() === ''
@@ -30,7 +30,7 @@ export function EditFooter({
         Context: <ContextName entry={entry} />
       </span>
       <span className="spacer" />
-      <Button variant="quiet" onPress={() => setIsSaving(true)}>
+      <Button variant="quiet" onPress={() => setSaveDialogOpen(true)}>
         Save as file…
       </Button>
       <DiscardButton draft={draft} isUntouched={draft.ref === null ? text === '' : text === baseText} />
@@ -49,11 +49,11 @@ export function EditFooter({
       >
         Review…
       </Button>
-      {isSaving && (
-        <SaveInFolder
+      {isSaveDialogOpen && (
+        <SaveToFolderDialog
           title={`Save ${draft.file}`}
           {...createSaveProps(folder => engine.call('writes.saveFile', { id: draft.id, text, folder }))}
-          onClose={() => setIsSaving(false)}
+          onClose={() => setSaveDialogOpen(false)}
         />
       )}
     </footer>

@@ -1,6 +1,6 @@
 import { Chip, Select, TextField } from '#renderer/components/ui/index.ts'
-import { getMethodOptions, type MethodName } from './methods.ts'
-import type { EditorProps, Validation } from './usePlanner.ts'
+import { type ApplyMethodName, getMethodOptions } from './methods.ts'
+import type { EditorProps, FieldValidationMode } from './usePlanner.ts'
 import styles from './Writes.module.css'
 
 /** Shows a draft's title, save status and apply options. */
@@ -16,7 +16,7 @@ export function EditHeader({ draftState, planner }: EditorProps) {
         label="Method"
         value={choices.name}
         options={getMethodOptions(draft?.ref !== null)}
-        onChange={name => updateChoices({ name: name as MethodName })}
+        onChange={name => updateChoices({ name: name as ApplyMethodName })}
       />
       <Select
         label="Unknown fields"
@@ -26,14 +26,14 @@ export function EditHeader({ draftState, planner }: EditorProps) {
           { id: 'Warn', label: 'warn' },
           { id: 'Ignore', label: 'ignore' },
         ]}
-        onChange={value => updateChoices({ fieldValidation: value as Validation })}
+        onChange={value => updateChoices({ fieldValidation: value as FieldValidationMode })}
       />
       {draft?.ref === null && (
         <div className={styles.namespace} title="Used for objects without metadata.namespace">
           <TextField
             label="Namespace"
             isLabelHidden
-            before={<span aria-hidden="true">Namespace</span>}
+            prefix={<span aria-hidden="true">Namespace</span>}
             placeholder="from context"
             value={choices.namespace}
             onChange={namespace => updateChoices({ namespace })}

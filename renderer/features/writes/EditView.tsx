@@ -15,13 +15,13 @@ import { shortcutKey } from '#renderer/platform/keys/keyEvents.ts'
 import { useCall, useDiscovery, useIsViewActive, useSession } from '#renderer/platform/live/index.ts'
 import { addressOf, getHistoryAvailability, goBack, navigate } from '#renderer/routing/index.ts'
 import type { Plan } from '#shared/ipc/index.ts'
-import { type ContextId, minorOf, parseApiVersion } from '#shared/kube/index.ts'
+import { type ContextId, getMinorOrNewest, parseApiVersion } from '#shared/kube/index.ts'
 import { ConflictList } from './ConflictList.tsx'
 import { EditDiff } from './EditDiff.tsx'
 import { EditFooter } from './EditFooter.tsx'
 import { EditHeader } from './EditHeader.tsx'
 import { EditNotices } from './EditNotices.tsx'
-import { getValidationMode, type MethodName } from './methods.ts'
+import { type ApplyMethodName, getValidationMode } from './methods.ts'
 import { PlanReview } from './PlanReview.tsx'
 import { RecreateDialog } from './RecreateDialog.tsx'
 import { useDraft } from './useDraft.ts'
@@ -54,17 +54,17 @@ export function EditView({ context, draft: id, onDone }: EditViewProps) {
 }
 
 function DraftEditor({ context, draftState }: Omit<EditorProps, 'planner'>) {
-  const { draft, text, change } = draftState
-  const editor = useRef<ManifestEditorHandle>(null)
+  const { draft, text, editText } = draftState
+  const editorRef = useRef<ManifestEditorHandle>(null)
   const planner = usePlanner(context, draftState)
   const editorProps = { context, draftState, planner }
-  const cel = useCelOptions(context)
+  const celContext = useCelContext(context)
   const { plan } = planner
-  const textFormat = getValidationMode(planner.choices.name, draft?.ref !== null)
+  const validationMode = getValidationMode(planner.choices.name, draft?.ref !== null)
   const [reviewPlan, setReviewPlan] = useState<Plan | null>(null)
   const isMergePaused =
-    planner.isBusy || reviewPlan !== null || draft?.state === 'sent' || textFormat === 'patch'
-  const liveMerge = useLiveMerge(draftState, editor, isMergePaused)
+    planner.isBusy || reviewPlan !== null || draft?.state === 'sent' || validationMode === 'patch'
+  const liveMerge = useLiveMerge(draftState, editorRef, isMergePaused)
   const { review, conflictsRef } = useReviewFlow(planner, setReviewPlan)
   const recreate = useRecreate(plan, () => review('create'))
   const isSending = draft?.isSending === true
@@ -74,7 +74,9 @@ function DraftEditor({ context, draftState }: Omit<EditorProps, 'planner'>) {
     <div
       className={styles.view}
       tabIndex={-1}
-      onKeyDown={event => onKeyDown(event, context, isSending ? {} : { s: review, Enter: planner.dryRun })}
+      onKeyDown={event =>
+        handleKeyDown(event, context, isSending ? {} : { s: review, Enter: planner.dryRun })
+      }
     >
       <EditHeader {...editorProps} />
       <EditNotices {...editorProps} liveMerge={liveMerge} />
@@ -93,17 +95,17 @@ function DraftEditor({ context, draftState }: Omit<EditorProps, 'planner'>) {
         first={
           <div className={styles.editor}>
             <ManifestEditor
-              ref={editor}
+              ref={editorRef}
               label="Manifest"
               text={text}
               autoFocus
               placeholder="Paste or type YAML. Separate documents with ---"
-              validationMode={textFormat}
-              cel={cel}
+              validationMode={validationMode}
+              cel={celContext}
               isReadOnly={isSending}
               problems={planner.problems}
               loadSchema={(apiVersion, kind) => fetchSchema(context, apiVersion, kind)}
-              onChange={change}
+              onChange={editText}
             />
           </div>
         }
@@ -111,7 +113,7 @@ function DraftEditor({ context, draftState }: Omit<EditorProps, 'planner'>) {
           <EditDiff
             draftState={draftState}
             plan={plan}
-            isPatch={textFormat === 'patch'}
+            isPatch={validationMode === 'patch'}
             isReviewing={reviewPlan !== null}
             onRecreate={recreate.start}
             onUpdateStatus={updateStatus}
@@ -136,22 +138,22 @@ function DraftEditor({ context, draftState }: Omit<EditorProps, 'planner'>) {
 function useReviewFlow(planner: Planner, onReview: (plan: Plan) => void) {
   const conflictsRef = useRef<HTMLElement>(null)
   // The list may not be rendered yet when the plan arrives, so an effect moves the focus.
-  const [focusRequests, setFocusRequests] = useState(0)
+  const [focusRequestCount, setFocusRequestCount] = useState(0)
   useEffect(() => {
-    if (focusRequests > 0) conflictsRef.current?.focus()
-  }, [focusRequests])
-  const review = async (method?: MethodName): Promise<void> => {
+    if (focusRequestCount > 0) conflictsRef.current?.focus()
+  }, [focusRequestCount])
+  const review = async (method?: ApplyMethodName): Promise<void> => {
     const result = await planner.dryRun(method)
     if (result === null) return
     const { plan, isResolved } = result
-    if (!isResolved) setFocusRequests(count => count + 1)
+    if (!isResolved) setFocusRequestCount(count => count + 1)
     else if (plan.canSend || plan.isReadOnly) onReview(plan)
-    else announce(describeEmptyPlan(plan))
+    else announce(describeUnsendablePlan(plan))
   }
   return { review, conflictsRef }
 }
 
-function describeEmptyPlan({ steps }: Plan): string {
+function describeUnsendablePlan({ steps }: Plan): string {
   if (!steps.every(step => step.isUnchanged)) return 'Cannot apply: the dry run failed.'
   return steps.some(step => step.isStatusIgnored)
     ? 'Only the status field changed. Select “Update status…” to apply it.'
@@ -161,14 +163,14 @@ function describeEmptyPlan({ steps }: Plan): string {
 /** Captures the plan for a delete-and-recreate, so that it survives later changes to the text. */
 function useRecreate(currentPlan: Plan | null, onCreate: () => void) {
   const [plan, setPlan] = useState<Plan | null>(null)
-  const latest = useLatest(onCreate)
+  const onCreateRef = useLatest(onCreate)
   const close = useCallback(() => setPlan(null), [])
-  const create = useCallback(() => latest.current(), [])
+  const create = useCallback(() => onCreateRef.current(), [])
   return { plan, start: () => setPlan(currentPlan), create, close }
 }
 
 /** @param shortcuts Handlers for keys pressed with Ctrl or Cmd. */
-function onKeyDown(
+function handleKeyDown(
   event: KeyboardEvent<HTMLElement>,
   context: ContextId,
   shortcuts: Readonly<Record<string, () => void>>,
@@ -197,8 +199,8 @@ async function fetchSchema(context: ContextId, apiVersion: string, kind: string)
 }
 
 /** Null until API discovery has finished. */
-export function useCelOptions(context: ContextId): CelEditorContext | null {
-  const minorVersion = minorOf(useSession(context)?.serverVersion)
+export function useCelContext(context: ContextId): CelEditorContext | null {
+  const minorVersion = getMinorOrNewest(useSession(context)?.serverVersion)
   const discovery = useDiscovery(context)
   const resources = discovery !== null && discovery.readAt > 0 ? discovery.resources : null
   const { value: functions } = useCall('admission.functions', { minor: minorVersion })

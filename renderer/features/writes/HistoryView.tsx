@@ -22,9 +22,9 @@ const outcomeTones = { done: 'good', failed: 'bad', unknown: 'unknown' } as cons
 export function HistoryView({ context }: ContextProps) {
   const [search, setSearch] = useState('')
   const [showAllContexts, setShowAllContexts] = useState(false)
-  const [from, setFrom] = useState(0)
+  const [offset, setOffset] = useState(0)
   const version = useStream('writes.historyVersion', {}).value
-  const query = { search, context: showAllContexts ? '' : context, from, count: pageSize }
+  const query = { search, context: showAllContexts ? '' : context, from: offset, count: pageSize }
   const { value, error, refetch } = useCall('writes.history', query)
   // biome-ignore lint/correctness/useExhaustiveDependencies: refetch when the history version changes
   useEffect(refetch, [version, refetch])
@@ -39,7 +39,7 @@ export function HistoryView({ context }: ContextProps) {
             value={search}
             onChange={text => {
               setSearch(text)
-              setFrom(0)
+              setOffset(0)
             }}
           />
         </div>
@@ -47,7 +47,7 @@ export function HistoryView({ context }: ContextProps) {
           All contexts
         </Checkbox>
         <span className="spacer" />
-        <Pagination from={from} total={total} onChange={setFrom} />
+        <Pagination offset={offset} total={total} onChange={setOffset} />
       </div>
       {error !== null && (
         <EmptyState tone="bad" title="Could not load the change history" detail={error.message} />
@@ -70,22 +70,22 @@ export function HistoryView({ context }: ContextProps) {
 }
 
 interface PaginationProps {
-  readonly from: number
+  readonly offset: number
   readonly total: number
-  readonly onChange: (from: number) => void
+  readonly onChange: (offset: number) => void
 }
 
-function Pagination({ from, total, onChange }: PaginationProps) {
+function Pagination({ offset, total, onChange }: PaginationProps) {
   if (total <= pageSize)
     return <span className="hint-text">{`${total} ${total === 1 ? 'entry' : 'entries'}`}</span>
-  const end = Math.min(total, from + pageSize)
+  const end = Math.min(total, offset + pageSize)
   return (
     <>
-      <Button isDisabled={from === 0} onPress={() => onChange(Math.max(0, from - pageSize))}>
+      <Button isDisabled={offset === 0} onPress={() => onChange(Math.max(0, offset - pageSize))}>
         Newer
       </Button>
-      <span className="hint-text">{`${from + 1} to ${end} of ${total}`}</span>
-      <Button isDisabled={end >= total} onPress={() => onChange(from + pageSize)}>
+      <span className="hint-text">{`${offset + 1} to ${end} of ${total}`}</span>
+      <Button isDisabled={end >= total} onPress={() => onChange(offset + pageSize)}>
         Older
       </Button>
     </>
@@ -94,7 +94,7 @@ function Pagination({ from, total, onChange }: PaginationProps) {
 
 function HistoryRow({ entry }: { readonly entry: WriteHistoryEntry }) {
   const { fields, ref } = entry
-  const label = useContextEntry(entry.context)?.label ?? entry.contextName
+  const contextLabel = useContextEntry(entry.context)?.label ?? entry.contextName
   return (
     <tbody>
       <tr>
@@ -104,7 +104,7 @@ function HistoryRow({ entry }: { readonly entry: WriteHistoryEntry }) {
         <td>
           {ref === null ? entry.title : <a href={addressOf.object(entry.context, ref)}>{entry.title}</a>}
         </td>
-        <td title={entry.contextName}>{label}</td>
+        <td title={entry.contextName}>{contextLabel}</td>
         <td>
           <Chip tone={outcomeTones[entry.outcome]}>{entry.outcome}</Chip>
         </td>

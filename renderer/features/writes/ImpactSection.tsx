@@ -20,7 +20,7 @@ interface LinkOptions {
   readonly onNavigate: (() => void) | undefined
 }
 
-const tones = { danger: 'bad', warning: 'warning', unknown: 'unknown', info: null } as const
+const severityTones = { danger: 'bad', warning: 'warning', unknown: 'unknown', info: null } as const
 const maxVisibleCauses = 3
 const maxVisibleLines = 4
 const maxVisibleExamples = 4
@@ -158,7 +158,7 @@ function Effect({
     <Cause key={`${cause.source} ${cause.message}`} cause={cause} links={links} />
   ))
   return (
-    <Row tone={tones[severity]} headline={headline}>
+    <Row tone={severityTones[severity]} headline={headline}>
       <div aria-live="off">
         {rows.slice(0, maxVisibleCauses)}
         <ShowMore count={causes.length + omittedCauses - maxVisibleCauses} noun="cause">

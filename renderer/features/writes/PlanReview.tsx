@@ -13,7 +13,7 @@ import { engine } from '#renderer/platform/bridge/index.ts'
 import { useContextEntry } from '#renderer/platform/live/index.ts'
 import type { Plan } from '#shared/ipc/index.ts'
 import { ImpactSection } from './ImpactSection.tsx'
-import { Steps } from './StepTable.tsx'
+import { PlanSteps } from './StepTable.tsx'
 import { getRunSteps, getSendableSteps } from './sendable.ts'
 import styles from './Writes.module.css'
 
@@ -26,7 +26,7 @@ export interface PlanReviewProps {
 
 /** Shows a plan's dry run results for confirmation. This is the only place that sends a plan. */
 export function PlanReview({ plan, onClose, onSent }: PlanReviewProps) {
-  const entry = useContextEntry(plan.context)
+  const contextEntry = useContextEntry(plan.context)
   const [confirmation, setConfirmation] = useState('')
   const [selected, setSelected] = useState<ReadonlySet<number>>(() => new Set(getSendableSteps(plan.steps)))
   const { error, isBusy, ...action } = useAction()
@@ -42,16 +42,16 @@ export function PlanReview({ plan, onClose, onSent }: PlanReviewProps) {
       onSent?.(run)
       onClose()
     })
-  const name = entry?.label ?? plan.context
+  const contextLabel = contextEntry?.label ?? plan.context
   const isDeletion = plan.steps.every(({ method }) => method === 'DELETE')
   const isConfirmed = plan.confirmation === null || confirmation === plan.confirmation.text
   // The context can become read-only while the review is open.
-  const isReadOnly = plan.isReadOnly || entry?.isReadOnly === true
+  const isReadOnly = plan.isReadOnly || contextEntry?.isReadOnly === true
   const canSend = plan.canSend && !isReadOnly && isConfirmed && selected.size > 0 && !isBusy
-  const content = useRef<HTMLDivElement>(null)
+  const contentRef = useRef<HTMLDivElement>(null)
   // Focus the content rather than a button, so that a stray key press cannot apply the plan.
   useEffect(() => {
-    if (plan.confirmation === null) content.current?.focus()
+    if (plan.confirmation === null) contentRef.current?.focus()
   }, [plan.confirmation])
   // Handle Mod+Enter anywhere in the dialog, but ignore key repeats from the previous dialog.
   useLayoutEffect(() => {
@@ -71,31 +71,35 @@ export function PlanReview({ plan, onClose, onSent }: PlanReviewProps) {
       onClose={onClose}
       actions={
         <>
-          <span className="row small grow" data-context-color={entry?.color ?? 11}>
+          <span className="row small grow" data-context-color={contextEntry?.color ?? 11}>
             <span className={styles.stripe} />
-            Context: <ContextName entry={entry} />
+            Context: <ContextName entry={contextEntry} />
           </span>
           <Button onPress={onClose}>Cancel</Button>
         </>
       }
       primary={{
-        text: <span title={entry?.name}>{isDeletion ? `Delete from ${name}` : `Apply to ${name}`}</span>,
+        text: (
+          <span title={contextEntry?.name}>
+            {isDeletion ? `Delete from ${contextLabel}` : `Apply to ${contextLabel}`}
+          </span>
+        ),
         keys: 'Mod ↵',
         isDisabled: !canSend,
         onPress: () => void send(),
       }}
     >
-      <div ref={content} className={styles.review} tabIndex={-1}>
+      <div ref={contentRef} className={styles.review} tabIndex={-1}>
         {isReadOnly && (
           <Banner tone="bad">
-            {entry?.writeBlock ??
-              `${name} is read-only. To apply changes, turn off read-only mode in the context settings.`}
+            {contextEntry?.writeBlock ??
+              `${contextLabel} is read-only. To apply changes, turn off read-only mode in the context settings.`}
           </Banner>
         )}
         {error !== null && <Banner tone="bad">{error.message}</Banner>}
         <ImpactSection plan={plan} steps={selected} onNavigate={onClose} />
         <Consequences consequences={plan.consequences} />
-        <Steps
+        <PlanSteps
           steps={plan.steps}
           links={{ context: plan.context, onNavigate: onClose }}
           selection={{ selected, onChange: setSelected }}

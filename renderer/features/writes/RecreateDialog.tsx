@@ -24,17 +24,17 @@ export interface RecreateDialogProps extends EditorProps {
  */
 export function RecreateDialog({ context, plan, draftState, onCreate, onClose }: RecreateDialogProps) {
   const [deletionPlan, setDeletionPlan] = useState<Plan | null>(null)
-  const [isSent, setIsSent] = useState(false)
+  const [isDeleting, setIsDeleting] = useState(false)
   const [error, setError] = useState<string | null>(null)
   const { canCreate, warning } = useCreateDryRun(context, draftState)
   const isDeleted = draftState.draft?.liveState === 'gone'
   const step = plan.steps.find(({ immutableChanges }) => immutableChanges.length > 0)
   useEffect(() => {
-    if (!isSent || !isDeleted) return
+    if (!isDeleting || !isDeleted) return
     onCreate()
     onClose()
-  }, [isSent, isDeleted, onCreate, onClose])
-  if (isSent)
+  }, [isDeleting, isDeleted, onCreate, onClose])
+  if (isDeleting)
     return (
       <Banner tone="unknown" actions={<Button onPress={onClose}>Stop waiting</Button>}>
         Waiting for the object to be deleted. You will then review the draft as a new object.
@@ -46,7 +46,7 @@ export function RecreateDialog({ context, plan, draftState, onCreate, onClose }:
         key={deletionPlan.id}
         plan={deletionPlan}
         onClose={() => setDeletionPlan(null)}
-        onSent={() => setIsSent(true)}
+        onSent={() => setIsDeleting(true)}
       />
     )
   const ref = step?.ref ?? null

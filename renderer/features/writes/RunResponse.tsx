@@ -7,7 +7,7 @@ import styles from './Writes.module.css'
 /** Reveals a write's unmasked API response on demand. The main process discards it after one read. */
 export function RunResponse({ run, step }: { readonly run: string; readonly step: RunStep }) {
   const [text, setText] = useState<string | null>(null)
-  const show = () => {
+  const showResponse = () => {
     engine
       .call('writes.response', { run, step: step.index })
       .then(response => setText(extractToken(response) ?? JSON.stringify(response, null, 2)), announceError)
@@ -15,7 +15,7 @@ export function RunResponse({ run, step }: { readonly run: string; readonly step
   if (text === null)
     return step.hasResponse ? (
       <p className={styles.bar}>
-        <Button onPress={show}>Show response</Button>
+        <Button onPress={showResponse}>Show response</Button>
         <span className="hint-text">The response can be viewed only once.</span>
       </p>
     ) : null

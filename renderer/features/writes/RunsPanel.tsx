@@ -1,16 +1,16 @@
-import { showRun, useSelectedRun } from '#renderer/components/panels/review.ts'
+import { showRun, useSelectedRunId } from '#renderer/components/panels/review.ts'
 import { announceError, Button, ContextName, EmptyState, Select } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
 import { useContextEntry, useStream } from '#renderer/platform/live/index.ts'
 import type { Run, RunSummary } from '#shared/ipc/index.ts'
-import { visibleText } from '#shared/kube/index.ts'
-import { RunResult, review, undo } from './RunResult.tsx'
+import { escapeHidden } from '#shared/kube/index.ts'
+import { RunResult, reviewWhenReady, undo } from './RunResult.tsx'
 import styles from './Writes.module.css'
 
 /** Shows the progress of each run (an applied write plan) and the result of each of its requests. */
 export function RunsPanel() {
   const runs = useStream('writes.runs', {}).value
-  const selectedId = useSelectedRun()
+  const selectedId = useSelectedRunId()
   if (runs === null) return null
   const selectedRun = runs.find(({ id }) => id === selectedId) ?? runs.at(-1)
   if (selectedRun === undefined)
@@ -28,7 +28,7 @@ export function RunsPanel() {
 }
 
 /** Steps that need attention are sorted first, so they are the last to be cut off. */
-const maxSteps = 500
+const maxVisibleSteps = 500
 const runPhaseLabels = {
   running: 'running',
   done: 'done',
@@ -45,18 +45,18 @@ interface RunDetailProps {
 
 function RunDetail({ summary, runs }: RunDetailProps) {
   const run = useStream('writes.run', { id: summary.id }).value
-  const entry = useContextEntry(summary.context)
+  const contextEntry = useContextEntry(summary.context)
   if (run === null) return null
   const remainingCount = run.counts.waiting + run.counts.sending + run.counts.held
   const finishedCount = run.steps.length - remainingCount
   const steps = run.steps.toSorted(
-    (a, b) => Number(attentionPhases.has(b.phase)) - Number(attentionPhases.has(a.phase)),
+    (a, b) => Number(attentionPhases.has(b.getPhase)) - Number(attentionPhases.has(a.getPhase)),
   )
   return (
     <>
       <div className={styles.bar}>
         <strong>{run.title}</strong>
-        <ContextName entry={entry} />
+        <ContextName entry={contextEntry} />
         <span role="status" className="hint-text">
           {`${runPhaseLabels[run.phase]}: ${run.counts.done + run.counts.unchanged} of ${run.steps.length}`}
           {run.counts.failed > 0 && `, ${run.counts.failed} failed`}
@@ -78,17 +78,19 @@ function RunDetail({ summary, runs }: RunDetailProps) {
             options={runs.map(({ id, title, phase }, index) => ({
               id,
               label: index === runs.length - 1 ? 'Latest' : `#${index + 1}`,
-              detail: `${visibleText(title)} (${runPhaseLabels[phase]})`,
+              detail: `${escapeHidden(title)} (${runPhaseLabels[phase]})`,
             }))}
             onChange={showRun}
           />
         )}
       </div>
       <ul className="scroll-area" aria-label="Results">
-        {steps.slice(0, maxSteps).map(step => (
+        {steps.slice(0, maxVisibleSteps).map(step => (
           <RunResult key={step.index} run={run} step={step} />
         ))}
-        {steps.length > maxSteps && <li className="hint-text">{`${steps.length - maxSteps} more`}</li>}
+        {steps.length > maxVisibleSteps && (
+          <li className="hint-text">{`${steps.length - maxVisibleSteps} more`}</li>
+        )}
       </ul>
     </>
   )
@@ -97,19 +99,19 @@ function RunDetail({ summary, runs }: RunDetailProps) {
 function RunActions({ run: { id, phase, canResume, counts, steps } }: { readonly run: Run }) {
   if (phase === 'running')
     return <Button onPress={() => callRunMethod('writes.cancelRun', { id })}>Cancel</Button>
-  const entries = steps.flatMap(({ entryId }) => entryId ?? [])
+  const historyIds = steps.flatMap(({ entryId }) => entryId ?? [])
   return (
     <>
       {canResume && counts.waiting + counts.held > 0 && (
         <Button onPress={() => callRunMethod('writes.resumeRun', { id })}>Resume</Button>
       )}
       {counts.failed > 0 && (
-        <Button onPress={() => void review(engine.call('writes.planRetry', { run: id }))}>
+        <Button onPress={() => void reviewWhenReady(engine.call('writes.planRetry', { run: id }))}>
           Retry failed requests…
         </Button>
       )}
-      {entries.length > 1 && (
-        <Button onPress={() => void undo(entries)}>{`Undo all ${entries.length}…`}</Button>
+      {historyIds.length > 1 && (
+        <Button onPress={() => void undo(historyIds)}>{`Undo all ${historyIds.length}…`}</Button>
       )}
       <Button variant="quiet" onPress={() => callRunMethod('writes.removeRun', { id })}>
         Dismiss

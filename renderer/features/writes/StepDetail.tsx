@@ -3,7 +3,7 @@ import { DiffView } from '#renderer/components/diff/DiffView.tsx'
 import { UnifiedDiff } from '#renderer/components/diff/UnifiedDiff.tsx'
 import { LinkedMessage } from '#renderer/components/problems/LinkedMessage.tsx'
 import { Banner, Button, Chip, CodeBlock, Section } from '#renderer/components/ui/index.ts'
-import { podResults } from '#shared/admission/trace/headline.ts'
+import { podOutcomeMessages } from '#shared/admission/trace/headline.ts'
 import {
   compare,
   diffLines,
@@ -15,18 +15,18 @@ import {
 import type { AttributedChange, PlanStep } from '#shared/ipc/index.ts'
 import type { ContextId, KubeObject } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
-import { excerpt, formatCause, formatProblem } from './format.ts'
+import { excerpt, formatChangeAuthor, formatErrorWithCauses } from './format.ts'
 import { PatchMenu } from './PatchMenu.tsx'
 import styles from './Writes.module.css'
 
-export interface StepLinks {
+export interface StepLinkOptions {
   readonly context: ContextId
   /** Called when the user follows a link to the rule that denied a request. */
   readonly onNavigate?: () => void
 }
 
 export interface StepDetailProps {
-  readonly links: StepLinks
+  readonly links: StepLinkOptions
   readonly step: PlanStep
   /** The step plus any ownership-only requests for the same object, in order. Defaults to just the step. */
   readonly requests?: readonly PlanStep[]
@@ -41,16 +41,16 @@ export function StepDetail({ step, links, requests = [step], isSidePane = false 
       <StepNotes step={step} links={links} isSidePane={isSidePane} />
       <ChangeList changes={step.changes} />
       <StepDiff step={step} isSidePane={isSidePane} />
-      {requests.map(request => request.path !== '/' && <Request key={request.index} step={request} />)}
+      {requests.map(request => request.path !== '/' && <RequestDetails key={request.index} step={request} />)}
     </div>
   )
 }
 
 /** Starts collapsed if there is a dry run result, which is more informative. */
-function Request({
-  step: { title, method, path, body, isPreviewed, isOwnershipOnly, problem },
+function RequestDetails({
+  step: { title, method, path, body, hasDryRun, isOwnershipOnly, problem },
 }: Pick<StepDetailProps, 'step'>) {
-  const [isOpen, setIsOpen] = useState(!isPreviewed && !isOwnershipOnly && problem === undefined)
+  const [isOpen, setIsOpen] = useState(!hasDryRun && !isOwnershipOnly && problem === undefined)
   return (
     <details className={styles.request} open={isOpen} onToggle={event => setIsOpen(event.currentTarget.open)}>
       <summary>{`Request: ${title}`}</summary>
@@ -67,13 +67,13 @@ function Request({
 /** Shows errors, immutable fields and server warnings. */
 function StepNotes({ step, links, isSidePane }: StepDetailProps) {
   const namespace = step.ref?.namespace ?? ''
-  const { problem, immutableChanges, conflicts, warnings, isPreviewed, position, pods } = step
+  const { problem, immutableChanges, conflicts, warnings, hasDryRun, position, pods } = step
   return (
     <>
       {problem !== undefined && (
         <Banner tone="bad">
           {position === undefined ? '' : `Line ${position.line}: `}
-          <LinkedMessage {...links} namespace={namespace} text={formatProblem(problem)} />
+          <LinkedMessage {...links} namespace={namespace} text={formatErrorWithCauses(problem)} />
         </Banner>
       )}
       {problem === undefined &&
@@ -85,12 +85,12 @@ function StepNotes({ step, links, isSidePane }: StepDetailProps) {
         ))}
       {pods !== undefined && pods.outcome !== 'allowed' && (
         <Banner tone={pods.outcome === 'denied' ? 'bad' : 'unknown'}>
-          {`${podResults[pods.outcome].sentence} ${pods.cause}`}
+          {`${podOutcomeMessages[pods.outcome].sentence} ${pods.cause}`}
         </Banner>
       )}
       {immutableChanges.map(({ field, before, after }) => (
         <div key={field} className={styles.change}>
-          <Values field={field} before={before} after={after} />
+          <ValueChange field={field} before={before} after={after} />
           <Chip tone="bad">immutable</Chip>
         </div>
       ))}
@@ -106,7 +106,7 @@ function StepNotes({ step, links, isSidePane }: StepDetailProps) {
           {warning}
         </Banner>
       ))}
-      {!isPreviewed && !step.isDryRunRejected && problem === undefined && step.dependsOn.length === 0 && (
+      {!hasDryRun && !step.isDryRunRejected && problem === undefined && step.dependsOn.length === 0 && (
         <Banner tone="unknown">
           This request does not support dry run, so its result cannot be previewed.
         </Banner>
@@ -122,9 +122,9 @@ function ChangeList({ changes }: { readonly changes: readonly AttributedChange[]
       <ul>
         {changes.slice(0, maxChanges).map(change => (
           <li key={`${change.kind} ${change.field}`} className={styles.change}>
-            <Values {...change} />
-            <Chip tone={causeTones[change.cause.by]} title={formatCause(change.cause)}>
-              {formatCause(change.cause)}
+            <ValueChange {...change} />
+            <Chip tone={causeTones[change.cause.by]} title={formatChangeAuthor(change.cause)}>
+              {formatChangeAuthor(change.cause)}
             </Chip>
           </li>
         ))}
@@ -144,7 +144,7 @@ const causeTones = {
   unknown: 'unknown',
 } as const
 
-function Values({ field, before, after }: Pick<AttributedChange, 'field' | 'before' | 'after'>) {
+function ValueChange({ field, before, after }: Pick<AttributedChange, 'field' | 'before' | 'after'>) {
   return (
     <span className={styles.values}>
       <code>{field}</code>

@@ -2,10 +2,10 @@ import { useVirtualizer } from '@tanstack/react-virtual'
 import { useMemo, useRef, useState } from 'react'
 import { Button, Checkbox, Chip, FilterField } from '#renderer/components/ui/index.ts'
 import type { PlanStep } from '#shared/ipc/index.ts'
-import { refKey, visibleText } from '#shared/kube/index.ts'
+import { escapeHidden, refKey } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { getStepStatus } from './format.ts'
-import { StepDetail, type StepLinks } from './StepDetail.tsx'
+import { StepDetail, type StepLinkOptions } from './StepDetail.tsx'
 import { findBlockers, getListedSteps, getMainStep, getSendableSteps } from './sendable.ts'
 import styles from './Writes.module.css'
 
@@ -15,15 +15,15 @@ interface StepSelection {
   readonly onChange: (selected: ReadonlySet<number>) => void
 }
 
-export interface StepsProps {
-  readonly links: StepLinks
+export interface PlanStepsProps {
+  readonly links: StepLinkOptions
   readonly steps: readonly PlanStep[]
   /** Null in the editor's read-only preview. */
   readonly selection: StepSelection | null
 }
 
 /** Previews a plan: in detail for a single object, or as a list for several. */
-export function Steps({ steps, links, selection }: StepsProps) {
+export function PlanSteps({ steps, links, selection }: PlanStepsProps) {
   const mainStep = getMainStep(steps)
   if (steps.length === 0) return <p>No changes to apply.</p>
   if (mainStep === null) return <StepTable steps={steps} links={links} selection={selection} />
@@ -31,7 +31,7 @@ export function Steps({ steps, links, selection }: StepsProps) {
 }
 
 /** A filterable list of steps (one API request each), with selection, dry run results and a detail view. */
-function StepTable({ steps, links, selection }: StepsProps) {
+function StepTable({ steps, links, selection }: PlanStepsProps) {
   const [filter, setFilter] = useState('')
   const [detailIndex, setDetailIndex] = useState<number | null>(null)
   const query = filter.toLowerCase()
@@ -41,20 +41,20 @@ function StepTable({ steps, links, selection }: StepsProps) {
   const rows = listedSteps.filter(step =>
     `${step.title} ${getStepStatus(step, blockers).text}`.toLowerCase().includes(query),
   )
-  const detail = steps.find(step => step.index === detailIndex)
-  if (detail !== undefined)
+  const detailStep = steps.find(step => step.index === detailIndex)
+  if (detailStep !== undefined)
     return (
       <>
         <p className="row small">
           <Button autoFocus onPress={() => setDetailIndex(null)}>
             All requests
           </Button>
-          <strong>{detail.title}</strong>
+          <strong>{detailStep.title}</strong>
         </p>
         <StepDetail
-          step={detail}
+          step={detailStep}
           links={links}
-          requests={steps.filter(step => step === detail || isOwnershipStepFor(step, detail))}
+          requests={steps.filter(step => step === detailStep || isOwnershipStepFor(step, detailStep))}
           isSidePane={selection === null}
         />
       </>
@@ -86,8 +86,8 @@ function StepTable({ steps, links, selection }: StepsProps) {
   )
 }
 
-function isOwnershipStepFor({ isOwnershipOnly, ref }: PlanStep, write: PlanStep): boolean {
-  return isOwnershipOnly === true && ref !== null && write.ref !== null && refKey(ref) === refKey(write.ref)
+function isOwnershipStepFor({ isOwnershipOnly, ref }: PlanStep, step: PlanStep): boolean {
+  return isOwnershipOnly === true && ref !== null && step.ref !== null && refKey(ref) === refKey(step.ref)
 }
 
 interface StepRowsProps {
@@ -99,10 +99,10 @@ interface StepRowsProps {
 }
 
 function StepRows({ rows, selection, onShow, sendable, blockers }: StepRowsProps) {
-  const scroller = useRef<HTMLDivElement>(null)
+  const scrollRef = useRef<HTMLDivElement>(null)
   const virtualizer = useVirtualizer({
     count: rows.length,
-    getScrollElement: () => scroller.current,
+    getScrollElement: () => scrollRef.current,
     estimateSize: () => 30,
     overscan: 20,
   })
@@ -113,7 +113,7 @@ function StepRows({ rows, selection, onShow, sendable, blockers }: StepRowsProps
     selection?.onChange(next)
   }
   return (
-    <div ref={scroller} className={styles.steps}>
+    <div ref={scrollRef} className={styles.steps}>
       <ul
         aria-label={selection === null ? 'Documents' : 'Requests'}
         className="relative"
@@ -161,5 +161,5 @@ function StepRows({ rows, selection, onShow, sendable, blockers }: StepRowsProps
 }
 
 function describeBlocker(blocker: PlanStep | undefined): string | undefined {
-  return blocker === undefined ? undefined : `Depends on a rejected request: ${visibleText(blocker.title)}`
+  return blocker === undefined ? undefined : `Depends on a rejected request: ${escapeHidden(blocker.title)}`
 }

@@ -1,10 +1,10 @@
 import type { Tone } from '#renderer/components/ui/index.ts'
-import { podResults } from '#shared/admission/trace/headline.ts'
+import { podOutcomeMessages } from '#shared/admission/trace/headline.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { ChangeCause, PlanStep, StepPhase } from '#shared/ipc/index.ts'
 
 /** Returns a label for the author of a change. */
-export function formatCause({ by, text }: ChangeCause): string {
+export function formatChangeAuthor({ by, text }: ChangeCause): string {
   if (by === 'mine') return 'you'
   return by === 'other' ? `other field manager: ${text}` : text
 }
@@ -40,7 +40,7 @@ export const stepPhaseLabels: Readonly<
 }
 
 /** Appends any causes that the message does not already contain. */
-export function formatProblem({ message, causes = [] }: AppErrorBody): string {
+export function formatErrorWithCauses({ message, causes = [] }: AppErrorBody): string {
   return [message, ...causes.filter(cause => !message.includes(cause))].join(' ')
 }
 
@@ -53,13 +53,14 @@ export function getStepStatus(
   if (step.problem !== undefined) return { text: 'rejected', tone: 'bad' }
   if (blockers.has(step.index)) return { text: 'blocked', tone: 'warning' }
   const podOutcome = step.pods?.outcome ?? 'allowed'
-  if (podOutcome === 'denied') return { text: podResults.denied.label, tone: 'bad' }
+  if (podOutcome === 'denied') return { text: podOutcomeMessages.denied.label, tone: 'bad' }
   if (step.conflicts.length > 0) return { text: 'takes ownership', tone: 'warning' }
-  if (!step.isPreviewed && step.dependsOn.length > 0) return { text: 'has dependencies', tone: undefined }
-  if (!step.isPreviewed) return { text: 'no dry run', tone: 'unknown' }
+  if (!step.hasDryRun && step.dependsOn.length > 0) return { text: 'has dependencies', tone: undefined }
+  if (!step.hasDryRun) return { text: 'no dry run', tone: 'unknown' }
   if (step.isStatusIgnored) return { text: 'status ignored', tone: 'warning' }
   if (step.isUnchanged) return { text: 'unchanged', tone: undefined }
   if (step.warnings.length > 0) return { text: 'warnings', tone: 'warning' }
-  if (podOutcome !== 'allowed') return { text: `accepted · ${podResults[podOutcome].label}`, tone: 'unknown' }
+  if (podOutcome !== 'allowed')
+    return { text: `accepted · ${podOutcomeMessages[podOutcome].label}`, tone: 'unknown' }
   return { text: 'accepted', tone: 'good' }
 }

@@ -5,7 +5,7 @@ import type { DraftChoices, WriteMethod } from '#shared/ipc/index.ts'
 
 type Option = ComponentProps<typeof Select>['options'][number]
 
-export type MethodName = DraftChoices['name']
+export type ApplyMethodName = DraftChoices['name']
 
 const objectMethods: readonly Option[] = [
   {
@@ -31,22 +31,22 @@ const patchMethods: readonly Option[] = [
 ]
 
 /** Returns whether a write method expects a whole object, a partial object or a patch. */
-export function getValidationMode(name: MethodName, hasObject: boolean): ValidationMode {
+export function getValidationMode(name: ApplyMethodName, objectExists: boolean): ValidationMode {
   // When editing an existing object, fields missing from the text are removed.
-  if (name === 'apply') return hasObject ? 'whole' : 'partial'
+  if (name === 'apply') return objectExists ? 'whole' : 'partial'
   return name === 'create' || name === 'replace' ? 'whole' : 'patch'
 }
 
 /** Patch methods require an existing object. */
-export function getMethodOptions(hasObject: boolean): readonly Option[] {
-  return hasObject ? [...objectMethods, ...patchMethods] : objectMethods
+export function getMethodOptions(objectExists: boolean): readonly Option[] {
+  return objectExists ? [...objectMethods, ...patchMethods] : objectMethods
 }
 
 /**
  * Server-side apply always uses `force`, so that the dry run returns a preview despite ownership conflicts.
  * The editor requires the user to resolve them before the review opens.
  */
-export function toWriteMethod(name: MethodName): WriteMethod {
+export function toWriteMethod(name: ApplyMethodName): WriteMethod {
   if (name === 'apply') return { type: 'apply', manager: 'gatehouse', force: true }
   return name === 'create' || name === 'replace' ? { type: name } : { type: 'patch', patchType: name }
 }

@@ -2,14 +2,14 @@ import type { FieldConflict, Plan } from '#shared/ipc/index.ts'
 import { type ObjectRef, refKey } from '#shared/kube/index.ts'
 
 /** `take` forces ownership. `leave` keeps the live value. `release` keeps it and also gives up ownership. */
-export type Decision = 'take' | 'leave' | 'release'
+export type ConflictDecision = 'take' | 'leave' | 'release'
 
 /** A field owned by another field manager, and the user's decision about it. */
 export interface OwnershipConflict extends FieldConflict {
   readonly key: string
   readonly kind: string
   readonly ref: ObjectRef
-  readonly decision: Decision | null
+  readonly decision: ConflictDecision | null
 }
 
 /** Returns the plan's conflicts plus previously resolved ones, so the user can revise them. */

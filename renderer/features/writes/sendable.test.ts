@@ -18,7 +18,7 @@ const step = (index: number, dependsOn: readonly number[], overrides: Partial<Pl
   conflicts: [],
   immutableChanges: [],
   warnings: [],
-  isPreviewed: true,
+  hasDryRun: true,
   isUnchanged: false,
   ...overrides,
 })

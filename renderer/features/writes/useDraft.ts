@@ -21,7 +21,7 @@ export interface DraftState {
   readonly saveError: string | null
   /** Counts user edits, excluding merges. */
   readonly editCount: number
-  readonly change: (text: string) => void
+  readonly editText: (text: string) => void
   /** Sets the merged text and rebases the draft. `undecided` lists fields with unresolved conflicts. */
   readonly applyMerge: (
     text: string,
@@ -43,13 +43,13 @@ export function useDraft(id: string): DraftState {
   const latestText = useRef<string | null>(null)
   const knownVersion = useRef(0)
   const unsavedText = useRef<string | null>(null)
-  const timer = useRef<ReturnType<typeof setTimeout>>(undefined)
+  const saveTimer = useRef<ReturnType<typeof setTimeout>>(undefined)
   const save = useCallback(async () => {
-    clearTimeout(timer.current)
-    timer.current = undefined
+    clearTimeout(saveTimer.current)
+    saveTimer.current = undefined
     const textToSave = unsavedText.current
     if (textToSave === null) return
-    const timeout = setTimeout(
+    const warningTimer = setTimeout(
       () => setSaveError('Gatehouse is not responding. Copy your YAML before you leave this page.'),
       saveTimeoutMs,
     )
@@ -63,17 +63,17 @@ export function useDraft(id: string): DraftState {
       setSaveError(errorBody(cause).message)
       throw cause
     } finally {
-      clearTimeout(timeout)
+      clearTimeout(warningTimer)
     }
   }, [id])
-  const change = useCallback(
+  const editText = useCallback(
     (next: string) => {
       setText(next)
       setEditCount(count => count + 1)
       latestText.current = next
       unsavedText.current = next
       setIsSaved(false)
-      timer.current ??= setTimeout(() => save().catch(ignoreError), saveDelayMs)
+      saveTimer.current ??= setTimeout(() => save().catch(ignoreError), saveDelayMs)
     },
     [save],
   )
@@ -98,12 +98,12 @@ export function useDraft(id: string): DraftState {
     isSaved,
     saveError,
     editCount,
-    change,
+    editText,
     applyMerge: async (next, rebased) => {
       setText(next)
       latestText.current = next
       unsavedText.current = next
-      timer.current ??= setTimeout(() => save().catch(ignoreError), saveDelayMs)
+      saveTimer.current ??= setTimeout(() => save().catch(ignoreError), saveDelayMs)
       const { version } = await engine.call('writes.rebased', { id, text: next, ...rebased })
       knownVersion.current = Math.max(knownVersion.current, version)
       if (unsavedText.current === next) unsavedText.current = null

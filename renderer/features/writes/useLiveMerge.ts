@@ -37,17 +37,17 @@ export function useLiveMerge(
   const [resolutions, setResolutions] = useState<Resolutions>([])
   const [error, setError] = useState<string | null>(null)
   const id = draftState.draft?.id ?? ''
-  const isChanged = draftState.draft?.liveState === 'changed'
+  const hasLiveChanges = draftState.draft?.liveState === 'changed'
   const merge = async (signal: AbortSignal): Promise<void> => {
-    const before = draftState.getLatestText()
+    const draftText = draftState.getLatestText()
     const theirs = resolutions.flatMap(({ conflict, side }): FieldPath[] =>
       side === 'theirs' ? [conflict.path] : [],
     )
-    const result = await engine.call('writes.rebase', { id, text: before, theirs }, signal)
+    const result = await engine.call('writes.rebase', { id, text: draftText, theirs }, signal)
     // The user typed in the meantime. The next run merges into the new text.
-    if (signal.aborted || draftState.getLatestText() !== before) return
-    const text = applyEdits(before, result.edits)
-    editor.current?.merge(result.edits)
+    if (signal.aborted || draftState.getLatestText() !== draftText) return
+    const mergedText = applyEdits(draftText, result.edits)
+    editor.current?.applyExternalEdits(result.edits)
     // A resolution applies to one live value. A different live value is a new conflict.
     const unresolved = result.conflicts.filter(
       ({ field, liveValue }) =>
@@ -57,14 +57,14 @@ export function useLiveMerge(
       item => !result.conflicts.some(({ field }) => field === item.field),
     )
     const undecided = unresolved.map(({ path }) => path)
-    await draftState.applyMerge(text, { resourceVersion: result.resourceVersion, undecided })
+    await draftState.applyMerge(mergedText, { resourceVersion: result.resourceVersion, undecided })
     setMergedChanges(old => [...new Set([...old, ...incoming.map(item => item.text)])])
     setConflicts(unresolved)
     setResolutions(old => old.filter(item => !resolutions.includes(item)))
     setError(null)
   }
   const key = `${draftState.draft?.liveVersion} ${draftState.editCount} ${resolutions.map(({ conflict }) => conflict.field)}`
-  useSerialTask(isChanged && !isPaused, key, signal =>
+  useSerialTask(hasLiveChanges && !isPaused, key, signal =>
     merge(signal).catch((cause: unknown) => {
       const { reason, message } = errorBody(cause)
       // The YAML is often temporarily invalid while the user is typing.
@@ -73,8 +73,8 @@ export function useLiveMerge(
   )
   return {
     mergedChanges,
-    conflicts: isChanged ? conflicts : [],
-    error: isChanged ? error : null,
+    conflicts: hasLiveChanges ? conflicts : [],
+    error: hasLiveChanges ? error : null,
     resolve: (conflict, side) => {
       setResolutions(old => [...old, { conflict, side }])
       // The focused button is about to be removed.

@@ -7,10 +7,10 @@ import { errorBody } from '#shared/errors/index.ts'
 import type { DraftChoices, Plan } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import { toWriteMethod } from './methods.ts'
-import { collectConflicts, type Decision, type OwnershipConflict } from './ownershipConflicts.ts'
+import { type ConflictDecision, collectConflicts, type OwnershipConflict } from './ownershipConflicts.ts'
 import type { DraftState } from './useDraft.ts'
 
-export type Validation = DraftChoices['fieldValidation']
+export type FieldValidationMode = DraftChoices['fieldValidation']
 export type Planner = ReturnType<typeof usePlanner>
 
 /** `name` is the write method. */
@@ -39,21 +39,23 @@ export function usePlanner(context: ContextId, { draft, getLatestText, editCount
     const controller = new AbortController()
     activeRequest.current = controller
     const { name, ...options } = nextChoices
-    const applicable = name === 'apply' ? knownConflicts : []
-    const getFields = (decision: Decision) =>
-      applicable.filter(conflict => conflict.decision === decision).map(({ ref, path }) => ({ ref, path }))
+    const activeConflicts = name === 'apply' ? knownConflicts : []
+    const getFields = (decision: ConflictDecision) =>
+      activeConflicts
+        .filter(conflict => conflict.decision === decision)
+        .map(({ ref, path }) => ({ ref, path }))
     const text = getLatestText()
     setIsBusy(true)
     setFailure(null)
     setChoices(nextChoices)
-    setConflicts(applicable)
+    setConflicts(activeConflicts)
     try {
       // A failed draft save is shown in the header and must not block the dry run.
       await save().catch(() => null)
       const params = { context, text, draft: draft?.id ?? null, method: toWriteMethod(name), ...options }
       const fields = { leave: getFields('leave'), release: getFields('release') }
       const plan = await engine.call('writes.plan', { ...params, ...fields }, controller.signal)
-      const nextConflicts = collectConflicts(plan, applicable)
+      const nextConflicts = collectConflicts(plan, activeConflicts)
       setResult({ plan, editCount, choices: nextChoices })
       setConflicts(nextConflicts)
       return getLatestText() === text
@@ -80,7 +82,7 @@ export function usePlanner(context: ContextId, { draft, getLatestText, editCount
     },
     /** Resolves to null if the request failed or the text changed in the meantime. */
     dryRun: (name = choices.name) => runDryRun({ ...choices, name }, conflicts),
-    resolveConflicts: (targets: readonly OwnershipConflict[], decision: Decision) =>
+    resolveConflicts: (targets: readonly OwnershipConflict[], decision: ConflictDecision) =>
       void runDryRun(
         choices,
         conflicts.map(conflict => (targets.includes(conflict) ? { ...conflict, decision } : conflict)),

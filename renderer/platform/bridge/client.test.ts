@@ -42,9 +42,9 @@ function setUp() {
     client,
     requests,
     events: () => events as TransportEvents,
-    ready: () => events?.ready(),
+    ready: () => events?.onReady(),
     reply: (reply: Reply) => {
-      for (const frame of encode(reply)) events?.frame(frame)
+      for (const frame of encode(reply)) events?.onFrame(frame)
     },
     runBeforePaint: () => drain(beforePaintQueue),
     runAfterPaint: () => drain(afterPaintQueue),
@@ -65,50 +65,50 @@ const createRecorder = () => {
 
 describe('calls', () => {
   it('waits for the connection and resolves with the result', async () => {
-    const engine = setUp()
-    const call = engine.client.call('contexts.open', { context: 'c' })
-    expect(engine.requests).toEqual([])
-    engine.ready()
-    engine.reply({ type: 'result', id: engine.requests[0]!.id, value: null })
+    const harness = setUp()
+    const call = harness.client.call('contexts.open', { context: 'c' })
+    expect(harness.requests).toEqual([])
+    harness.ready()
+    harness.reply({ type: 'result', id: harness.requests[0]!.id, value: null })
     await expect(call).resolves.toBeNull()
-    expect(engine.client.activeCount).toBe(0)
+    expect(harness.client.activeCount).toBe(0)
   })
 
   it('rejects with the error from the main process', async () => {
-    const engine = setUp()
-    engine.ready()
-    const call = engine.client.call('contexts.open', { context: 'c' })
-    engine.reply({
+    const harness = setUp()
+    harness.ready()
+    const call = harness.client.call('contexts.open', { context: 'c' })
+    harness.reply({
       type: 'error',
-      id: engine.requests[0]!.id,
+      id: harness.requests[0]!.id,
       error: { kind: 'denied', message: 'forbidden' },
     })
     await expect(call).rejects.toMatchObject({ body: { kind: 'denied' } })
   })
 
   it('sends a cancel message when the caller aborts', async () => {
-    const engine = setUp()
-    engine.ready()
+    const harness = setUp()
+    harness.ready()
     const controller = new AbortController()
-    const call = engine.client.call('contexts.open', { context: 'c' }, controller.signal)
+    const call = harness.client.call('contexts.open', { context: 'c' }, controller.signal)
     controller.abort()
     await expect(call).rejects.toMatchObject({ body: { kind: 'cancelled' } })
-    expect(engine.drainRequestTypes()).toEqual(['call', 'cancel'])
+    expect(harness.drainRequestTypes()).toEqual(['call', 'cancel'])
   })
 
   it('fails an in-flight call when the connection is lost', async () => {
-    const engine = setUp()
-    engine.ready()
-    const call = engine.client.call('contexts.open', { context: 'c' })
-    engine.events().lost()
+    const harness = setUp()
+    harness.ready()
+    const call = harness.client.call('contexts.open', { context: 'c' })
+    harness.events().onDisconnect()
     await expect(call).rejects.toMatchObject({ body: { kind: 'unreachable' } })
-    expect(engine.client.connection.get()).toEqual({ status: 'lost', since: 5000 })
+    expect(harness.client.connection.get()).toEqual({ status: 'lost', since: 5000 })
   })
 
   it('fails immediately if the connection was rejected', async () => {
-    const engine = setUp()
-    engine.events().rejected()
-    await expect(engine.client.call('contexts.open', { context: 'c' })).rejects.toMatchObject({
+    const harness = setUp()
+    harness.events().onRejected()
+    await expect(harness.client.call('contexts.open', { context: 'c' })).rejects.toMatchObject({
       body: { kind: 'unreachable' },
     })
   })
@@ -116,36 +116,36 @@ describe('calls', () => {
 
 describe('streams', () => {
   it('applies a value before paint and acknowledges it afterward', () => {
-    const engine = setUp()
-    engine.ready()
+    const harness = setUp()
+    harness.ready()
     const recorder = createRecorder()
-    engine.client.openStream('settings.get', {}, recorder)
-    const id = engine.requests[0]!.id
-    engine.reply({ type: 'next', id, seq: 0, revision: 1, value: 'a' })
+    harness.client.openStream('settings.get', {}, recorder)
+    const id = harness.requests[0]!.id
+    harness.reply({ type: 'next', id, seq: 0, revision: 1, value: 'a' })
     expect(recorder.received).toEqual([])
-    engine.runBeforePaint()
+    harness.runBeforePaint()
     expect(recorder.received).toEqual(['a'])
-    expect(engine.drainRequestTypes()).toEqual(['open'])
-    engine.runAfterPaint()
-    expect(engine.requests).toEqual([{ type: 'ack', id, revision: 1 }])
+    expect(harness.drainRequestTypes()).toEqual(['open'])
+    harness.runAfterPaint()
+    expect(harness.requests).toEqual([{ type: 'ack', id, revision: 1 }])
   })
 
   it('marks values that predate the latest update as outdated', () => {
-    const engine = setUp()
-    engine.ready()
+    const harness = setUp()
+    harness.ready()
     const recorder = createRecorder()
-    const stream = engine.client.openStream('settings.get', {}, recorder)
-    const id = engine.requests[0]!.id
+    const stream = harness.client.openStream('settings.get', {}, recorder)
+    const id = harness.requests[0]!.id
     stream.update({})
-    engine.reply({ type: 'next', id, seq: 0, revision: 1, value: 'a' })
-    engine.reply({ type: 'next', id, seq: 1, revision: 2, value: 'b' })
-    engine.runBeforePaint()
+    harness.reply({ type: 'next', id, seq: 0, revision: 1, value: 'a' })
+    harness.reply({ type: 'next', id, seq: 1, revision: 2, value: 'b' })
+    harness.runBeforePaint()
     expect(recorder.received).toEqual([['outdated', 'a'], 'b'])
   })
 
   it('reopens with the updated params after a reconnect', () => {
-    const engine = setUp()
-    engine.ready()
+    const harness = setUp()
+    harness.ready()
     const recorder = createRecorder()
     const params = {
       sources: [],
@@ -155,20 +155,20 @@ describe('streams', () => {
       sort: { column: 'Name', descending: false },
       window: { start: 0, count: 50 },
     }
-    const stream = engine.client.openStream('tables.view', params, recorder)
+    const stream = harness.client.openStream('tables.view', params, recorder)
     stream.update({ filter: 'web' })
-    engine.requests.length = 0
-    engine.events().lost()
-    engine.ready()
-    expect(engine.requests).toEqual([
+    harness.requests.length = 0
+    harness.events().onDisconnect()
+    harness.ready()
+    expect(harness.requests).toEqual([
       { type: 'open', id: expect.any(Number), stream: 'tables.view', params: { ...params, filter: 'web' } },
     ])
     expect(recorder.received).toEqual(['reopened'])
   })
 
   it('reopens with changedParams if an update provides them', () => {
-    const engine = setUp()
-    engine.ready()
+    const harness = setUp()
+    harness.ready()
     const options = {
       groupBy: 'application' as const,
       expanded: [],
@@ -179,49 +179,49 @@ describe('streams', () => {
     }
     const params = { context: 'c', scope: { type: 'namespace' as const, namespace: '' }, options }
     const changed = { ...options, find: 'web' }
-    engine.client.openStream('graph.map', params, createRecorder()).update(changed, { options: changed })
-    expect(engine.requests.at(-1)).toMatchObject({ type: 'update', params: changed })
-    engine.requests.length = 0
-    engine.events().lost()
-    engine.ready()
-    expect(engine.requests).toEqual([
+    harness.client.openStream('graph.map', params, createRecorder()).update(changed, { options: changed })
+    expect(harness.requests.at(-1)).toMatchObject({ type: 'update', params: changed })
+    harness.requests.length = 0
+    harness.events().onDisconnect()
+    harness.ready()
+    expect(harness.requests).toEqual([
       { type: 'open', id: expect.any(Number), stream: 'graph.map', params: { ...params, options: changed } },
     ])
   })
 
   it('delays acknowledgments in the background and flushes them in the foreground', () => {
-    const engine = setUp()
-    engine.ready()
-    const stream = engine.client.openStream('settings.get', {}, createRecorder())
+    const harness = setUp()
+    harness.ready()
+    const stream = harness.client.openStream('settings.get', {}, createRecorder())
     stream.setBackground(true)
-    const id = engine.requests[0]!.id
-    engine.reply({ type: 'next', id, seq: 0, revision: 1, value: 'a' })
-    engine.runBeforePaint()
-    engine.runAfterPaint()
-    expect(engine.drainRequestTypes()).toEqual(['open'])
-    expect(engine.timers.size).toBe(1)
+    const id = harness.requests[0]!.id
+    harness.reply({ type: 'next', id, seq: 0, revision: 1, value: 'a' })
+    harness.runBeforePaint()
+    harness.runAfterPaint()
+    expect(harness.drainRequestTypes()).toEqual(['open'])
+    expect(harness.timers.size).toBe(1)
     stream.setBackground(false)
-    expect(engine.drainRequestTypes()).toEqual(['ack'])
-    expect(engine.timers.size).toBe(0)
+    expect(harness.drainRequestTypes()).toEqual(['ack'])
+    expect(harness.timers.size).toBe(0)
   })
 
   it('delivers queued values before ending', () => {
-    const engine = setUp()
-    engine.ready()
+    const harness = setUp()
+    harness.ready()
     const recorder = createRecorder()
-    engine.client.openStream('settings.get', {}, recorder)
-    const id = engine.requests[0]!.id
-    engine.reply({ type: 'next', id, seq: 0, revision: 1, value: 'a' })
-    engine.reply({ type: 'end', id, error: { kind: 'gone', message: 'gone' } })
+    harness.client.openStream('settings.get', {}, recorder)
+    const id = harness.requests[0]!.id
+    harness.reply({ type: 'next', id, seq: 0, revision: 1, value: 'a' })
+    harness.reply({ type: 'end', id, error: { kind: 'gone', message: 'gone' } })
     expect(recorder.received).toEqual(['a', ['end', { kind: 'gone', message: 'gone' }]])
-    expect(engine.client.activeCount).toBe(0)
+    expect(harness.client.activeCount).toBe(0)
   })
 
   it('releases a stream when it is closed', () => {
-    const engine = setUp()
-    engine.ready()
-    engine.client.openStream('settings.get', {}, createRecorder()).close()
-    expect(engine.drainRequestTypes()).toEqual(['open', 'close'])
-    expect(engine.client.activeCount).toBe(0)
+    const harness = setUp()
+    harness.ready()
+    harness.client.openStream('settings.get', {}, createRecorder()).close()
+    expect(harness.drainRequestTypes()).toEqual(['open', 'close'])
+    expect(harness.client.activeCount).toBe(0)
   })
 })

@@ -51,18 +51,18 @@ interface StreamRecord {
   readonly id: number
   readonly name: string
   params: object
-  seq: number
+  updateSeq: number
   isBackground: boolean
   /** The revision whose acknowledgment is delayed because the stream is in the background. */
   pendingAck: number | null
-  timer: Timer | null
+  ackTimer: Timer | null
   readonly listener: StreamListener<unknown>
 }
 
 interface CallRecord {
   readonly id: number
   readonly request: Request
-  sent: boolean
+  isSent: boolean
   resolve(value: unknown): void
   reject(error: unknown): void
 }
@@ -95,10 +95,10 @@ export class EngineClient {
   start(): void {
     this.#transport = this.#createTransport()
     this.#transport.start({
-      ready: () => this.#onReady(),
-      frame: text => this.#onFrame(text),
-      lost: () => this.#onLost(),
-      rejected: () => {
+      onReady: () => this.#onReady(),
+      onFrame: text => this.#onFrame(text),
+      onDisconnect: () => this.#onLost(),
+      onRejected: () => {
         this.#connection.set({ status: 'refused' })
         this.#failCalls(true)
       },
@@ -130,7 +130,7 @@ export class EngineClient {
       const record: CallRecord = {
         id,
         request: { type: 'call', id, method, params },
-        sent: false,
+        isSent: false,
         resolve: value => {
           cleanUp()
           resolve(value as ResultOf<Contract[M]>)
@@ -156,10 +156,10 @@ export class EngineClient {
       id: this.#nextId++,
       name,
       params: params as object,
-      seq: 0,
+      updateSeq: 0,
       isBackground: false,
       pendingAck: null,
-      timer: null,
+      ackTimer: null,
       listener: listener as StreamListener<unknown>,
     }
     this.#streams.set(record.id, record)
@@ -171,7 +171,7 @@ export class EngineClient {
         if (!isBackground) this.#flushAck(record)
       },
       close: () => {
-        record.timer?.cancel()
+        record.ackTimer?.cancel()
         if (this.#streams.delete(record.id)) this.#send({ type: 'close', id: record.id })
       },
     }
@@ -184,16 +184,16 @@ export class EngineClient {
   #update(record: StreamRecord, update: object, changedParams = update): void {
     if (!this.#streams.has(record.id)) return
     record.params = { ...record.params, ...changedParams }
-    record.seq += 1
-    this.#send({ type: 'update', id: record.id, seq: record.seq, params: update })
+    record.updateSeq += 1
+    this.#send({ type: 'update', id: record.id, seq: record.updateSeq, params: update })
   }
 
   #onReady(): void {
     const isReconnect = this.#connection.get().status === 'lost'
     this.#connection.set({ status: 'ready' })
-    for (const call of this.#calls.values()) if (!call.sent) this.#sendCall(call)
+    for (const call of this.#calls.values()) if (!call.isSent) this.#sendCall(call)
     for (const stream of this.#streams.values()) {
-      stream.seq = 0
+      stream.updateSeq = 0
       stream.pendingAck = null
       if (isReconnect) stream.listener.reopened?.()
       this.#send({ type: 'open', id: stream.id, stream: stream.name, params: stream.params })
@@ -204,15 +204,15 @@ export class EngineClient {
     this.#decoder = new FrameDecoder()
     this.#queuedValues = []
     if (this.#connection.get().status === 'lost') return
-    const isFirst = this.#connection.get().status === 'connecting'
-    if (!isFirst) this.#failCalls(false)
+    const isInitialAttempt = this.#connection.get().status === 'connecting'
+    if (!isInitialAttempt) this.#failCalls(false)
     this.#connection.set({ status: 'lost', since: this.#clock.now() })
   }
 
   /** @param includeUnsent also fails calls that are still waiting for a connection */
   #failCalls(includeUnsent: boolean): void {
     for (const call of [...this.#calls.values()]) {
-      if (!includeUnsent && !call.sent) continue
+      if (!includeUnsent && !call.isSent) continue
       this.#calls.delete(call.id)
       call.reject(
         new AppError({
@@ -225,7 +225,7 @@ export class EngineClient {
   }
 
   #sendCall(call: CallRecord): void {
-    call.sent = true
+    call.isSent = true
     this.#send(call.request)
   }
 
@@ -264,7 +264,7 @@ export class EngineClient {
     if (this.#queuedValues.some(reply => reply.id === id)) this.#flushValues()
     const stream = this.#streams.get(id)
     this.#streams.delete(id)
-    stream?.timer?.cancel()
+    stream?.ackTimer?.cancel()
     stream?.listener.end?.(error)
   }
 
@@ -274,7 +274,7 @@ export class EngineClient {
     this.#queuedValues = []
     for (const { id, seq, value } of queued) {
       const stream = this.#streams.get(id)
-      stream?.listener.value(value, seq < stream.seq)
+      stream?.listener.value(value, seq < stream.updateSeq)
     }
     this.#scheduler.afterPaint(() => {
       for (const { id, revision } of queued) this.#acknowledge(id, revision)
@@ -289,13 +289,13 @@ export class EngineClient {
       return
     }
     stream.pendingAck = revision
-    stream.timer?.cancel()
-    stream.timer = this.#clock.after(backgroundIntervalMs, () => this.#flushAck(stream))
+    stream.ackTimer?.cancel()
+    stream.ackTimer = this.#clock.after(backgroundIntervalMs, () => this.#flushAck(stream))
   }
 
   #flushAck(stream: StreamRecord): void {
-    stream.timer?.cancel()
-    stream.timer = null
+    stream.ackTimer?.cancel()
+    stream.ackTimer = null
     if (stream.pendingAck === null) return
     const revision = stream.pendingAck
     stream.pendingAck = null

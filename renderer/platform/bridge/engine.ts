@@ -34,7 +34,7 @@ function createTransport(): Transport {
   return createSocketTransport({
     connect: () => new WebSocket(`${location.origin.replace(/^http/, 'ws')}/ws`) as SocketLike,
     token,
-    session: sessionKeyStore,
+    keyStore: sessionKeyStore,
     clock: systemClock,
     random: Math.random,
   })

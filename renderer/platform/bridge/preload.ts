@@ -12,8 +12,8 @@ export interface PreloadBridge {
 export function createPreloadTransport(bridge: PreloadBridge): Transport {
   return {
     start: events => {
-      bridge.receive(frame => events.frame(frame))
-      events.ready()
+      bridge.receive(frame => events.onFrame(frame))
+      events.onReady()
     },
     send: frame => bridge.send(frame),
   }

@@ -22,7 +22,7 @@ function setUp(token: string | null, storedKey: string | null) {
       return socket
     },
     token,
-    session: {
+    keyStore: {
       read: () => key,
       write: value => {
         key = value
@@ -40,64 +40,64 @@ function setUp(token: string | null, storedKey: string | null) {
     random: () => 1,
   })
   transport.start({
-    ready: () => events.push('ready'),
-    frame: text => events.push(`frame ${text}`),
-    lost: () => events.push('lost'),
-    rejected: () => events.push('rejected'),
+    onReady: () => events.push('ready'),
+    onFrame: text => events.push(`frame ${text}`),
+    onDisconnect: () => events.push('lost'),
+    onRejected: () => events.push('rejected'),
   })
   return { transport, sockets, events, delays, runNextTimer: () => timers.shift()?.(), key: () => key }
 }
 
 describe('createSocketTransport', () => {
   it('sends the token once and reconnects with the session key', () => {
-    const page = setUp('t0k', null)
-    page.sockets[0]!.onopen?.()
-    expect(page.sockets[0]!.sent).toEqual(['{"token":"t0k"}'])
-    page.sockets[0]!.onmessage?.({ data: '{"session":"key"}' })
-    page.sockets[0]!.onmessage?.({ data: 'x' })
-    expect(page.events).toEqual(['ready', 'frame x'])
-    page.sockets[0]!.onclose?.({ code: 1006 })
-    page.runNextTimer()
-    page.sockets[1]!.onopen?.()
-    expect(page.sockets[1]!.sent).toEqual(['{"session":"key"}'])
+    const fixture = setUp('t0k', null)
+    fixture.sockets[0]!.onopen?.()
+    expect(fixture.sockets[0]!.sent).toEqual(['{"token":"t0k"}'])
+    fixture.sockets[0]!.onmessage?.({ data: '{"session":"key"}' })
+    fixture.sockets[0]!.onmessage?.({ data: 'x' })
+    expect(fixture.events).toEqual(['ready', 'frame x'])
+    fixture.sockets[0]!.onclose?.({ code: 1006 })
+    fixture.runNextTimer()
+    fixture.sockets[1]!.onopen?.()
+    expect(fixture.sockets[1]!.sent).toEqual(['{"session":"key"}'])
   })
 
   it('sends nothing before it is authenticated', () => {
-    const page = setUp('t', null)
-    page.transport.send('early')
-    expect(page.sockets[0]!.sent).toEqual([])
+    const fixture = setUp('t', null)
+    fixture.transport.send('early')
+    expect(fixture.sockets[0]!.sent).toEqual([])
   })
 
   it('increases the delay after each failure and resets it after a success', () => {
-    const page = setUp(null, 'key')
+    const fixture = setUp(null, 'key')
     for (const _ of [1, 2, 3]) {
-      page.sockets.at(-1)?.onclose?.({ code: 1006 })
-      page.runNextTimer()
+      fixture.sockets.at(-1)?.onclose?.({ code: 1006 })
+      fixture.runNextTimer()
     }
-    expect(page.delays[0]).toBe(250)
-    expect(page.delays[2]).toBeGreaterThan(page.delays[1]!)
-    page.sockets.at(-1)?.onmessage?.({ data: '{"session":"key"}' })
-    page.sockets.at(-1)?.onclose?.({ code: 1006 })
-    expect(page.delays.at(-1)).toBe(250)
+    expect(fixture.delays[0]).toBe(250)
+    expect(fixture.delays[2]).toBeGreaterThan(fixture.delays[1]!)
+    fixture.sockets.at(-1)?.onmessage?.({ data: '{"session":"key"}' })
+    fixture.sockets.at(-1)?.onclose?.({ code: 1006 })
+    expect(fixture.delays.at(-1)).toBe(250)
   })
 
   it('does not retry after an authentication failure', () => {
-    const page = setUp('used', null)
-    page.sockets[0]!.onclose?.({ code: 4401 })
-    expect(page.events).toEqual(['rejected'])
-    expect(page.delays).toEqual([])
+    const fixture = setUp('used', null)
+    fixture.sockets[0]!.onclose?.({ code: 4401 })
+    expect(fixture.events).toEqual(['rejected'])
+    expect(fixture.delays).toEqual([])
   })
 
   it('falls back to the stored session key if the token was already used', () => {
-    const page = setUp('used', 'key')
-    page.sockets[0]!.onclose?.({ code: 4401 })
-    page.sockets[1]!.onopen?.()
-    expect(page.sockets[1]!.sent).toEqual(['{"session":"key"}'])
+    const fixture = setUp('used', 'key')
+    fixture.sockets[0]!.onclose?.({ code: 4401 })
+    fixture.sockets[1]!.onopen?.()
+    expect(fixture.sockets[1]!.sent).toEqual(['{"session":"key"}'])
   })
 
   it('does not connect without a token or session key', () => {
-    const page = setUp(null, null)
-    expect(page.events).toEqual(['rejected'])
-    expect(page.sockets).toEqual([])
+    const fixture = setUp(null, null)
+    expect(fixture.events).toEqual(['rejected'])
+    expect(fixture.sockets).toEqual([])
   })
 })

@@ -1,12 +1,12 @@
 /** Transport callbacks. `onFrame` is called only between `onReady` and `onDisconnect`. */
 export interface TransportEvents {
   /** Frames can now be sent. Called again after each reconnect. */
-  ready(): void
-  frame(text: string): void
+  onReady(): void
+  onFrame(text: string): void
   /** The connection was lost. The transport reconnects automatically. */
-  lost(): void
+  onDisconnect(): void
   /** The backend rejected the page's credentials. The transport does not retry. */
-  rejected(): void
+  onRejected(): void
 }
 
 /** Carries text frames between this page and the backend. */

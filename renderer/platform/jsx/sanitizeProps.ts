@@ -1,4 +1,4 @@
-import { hasHiddenCharacters, visibleText } from '#shared/kube/index.ts'
+import { escapeHidden, hasHiddenCharacters } from '#shared/kube/index.ts'
 
 /** Props that are displayed or read by screen readers. `value` is excluded to preserve user input. */
 const textProps = [
@@ -21,12 +21,12 @@ const maxTextLength = 50_000
 const maxAttributeLength = 2000
 
 function sanitizeText(text: string, maxLength: number): string {
-  const head = text.slice(0, maxLength)
-  const visible = hasHiddenCharacters(head) ? visibleText(head) : head
+  const truncated = text.slice(0, maxLength)
+  const visible = hasHiddenCharacters(truncated) ? escapeHidden(truncated) : truncated
   // Markers are longer than the characters that they replace, so the limit applies again.
   if (visible.length > maxLength) return `${visible.slice(0, maxLength)}⟨truncated⟩`
-  const omitted = text.length - head.length
-  return omitted === 0 ? visible : `${visible}⟨${omitted.toLocaleString('en')} more characters⟩`
+  const omittedCount = text.length - truncated.length
+  return omittedCount === 0 ? visible : `${visible}⟨${omittedCount.toLocaleString('en')} more characters⟩`
 }
 
 /**
@@ -35,34 +35,34 @@ function sanitizeText(text: string, maxLength: number): string {
 export function sanitizeProps(props: unknown): unknown {
   if (typeof props !== 'object' || props === null) return props
   const original = props as Readonly<Record<string, unknown>>
-  let changed: Record<string, unknown> | null = null
+  let copy: Record<string, unknown> | null = null
   for (const name of textProps) {
     const value = original[name]
     if (typeof value !== 'string') continue
     const text = sanitizeText(value, maxAttributeLength)
     if (text === value) continue
-    changed ??= { ...original }
-    changed[name] = text
+    copy ??= { ...original }
+    copy[name] = text
   }
   const children = sanitizeChildren(original.children)
   if (children !== original.children) {
-    changed ??= { ...original }
-    changed.children = children
+    copy ??= { ...original }
+    copy.children = children
   }
-  return changed ?? props
+  return copy ?? props
 }
 
 /** Sanitizes string children. Child elements were already sanitized when they were created. */
 function sanitizeChildren(children: unknown): unknown {
   if (typeof children === 'string') return sanitizeText(children, maxTextLength)
   if (!Array.isArray(children)) return children
-  let changed: unknown[] | null = null
+  let copy: unknown[] | null = null
   for (const [index, child] of children.entries()) {
     if (typeof child !== 'string' && !Array.isArray(child)) continue
     const sanitized = sanitizeChildren(child)
     if (sanitized === child) continue
-    changed ??= [...children]
-    changed[index] = sanitized
+    copy ??= [...children]
+    copy[index] = sanitized
   }
-  return changed ?? children
+  return copy ?? children
 }

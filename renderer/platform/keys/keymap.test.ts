@@ -44,7 +44,9 @@ test.each([
   // Dvorak
   [{ key: 'k', code: 'KeyV', ctrlKey: true }, 'palette'],
   [{ key: 't', code: 'KeyK', ctrlKey: true }, null],
-])('maps the key event %j to the default action %s', (event, action) => expect(getBoundAction(event, {})).toBe(action))
+])('maps the key event %j to the default action %s', (event, action) =>
+  expect(getBoundAction(event, {})).toBe(action),
+)
 
 test('a rebound action responds to its new keys only', () => {
   const overrides = { yaml: ['v', 'Mod Y'], palette: [':'] }

@@ -37,7 +37,7 @@ export function getBoundAction(
  * Returns the key's action ID if it is bound, otherwise its name, such as `ArrowDown`. Returns an empty
  * string for an unbound key pressed with Ctrl, Alt or Command.
  */
-export function commandOf(event: Partial<KeyPress>): string {
+export function getKeyCommand(event: Partial<KeyPress>): string {
   return getBoundAction(event) ?? (event.ctrlKey || event.metaKey || event.altKey ? '' : (event.key ?? ''))
 }
 
@@ -96,11 +96,11 @@ export function chordOf(event: Partial<KeyPress>): Chord | null {
   const isPrintable = key.length === 1 && key !== ' '
   // On macOS, Alt changes the typed character, so use the physical key.
   const letter = /^Key([A-Z])$/.exec(code)?.[1]
-  const text = isPrintable
+  const keyLabel = isPrintable
     ? isMod || event.altKey
       ? (letter ?? key.toUpperCase())
       : key
     : (keyLabels[key] ?? key)
   const hasShift = event.shiftKey && (!isPrintable || isMod || event.altKey)
-  return [isMod && 'Mod', event.altKey && 'Alt', hasShift && 'Shift', text].filter(Boolean).join(' ')
+  return [isMod && 'Mod', event.altKey && 'Alt', hasShift && 'Shift', keyLabel].filter(Boolean).join(' ')
 }

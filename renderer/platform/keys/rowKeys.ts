@@ -1,16 +1,16 @@
 /** Returns the row index that a navigation key or command (such as `nextRow`) moves to, or null. */
 export function getRowForKey(key: string, index: number, count: number): number | null {
-  const target = getTargetIndex(key, index, 10, count)
+  const target = getUnclampedRow(key, index, 10, count)
   return target === null || count === 0 ? null : Math.max(0, Math.min(count - 1, target))
 }
 
 /** Like `getRowForKey`, but leaves Page Up and Page Down to the browser. */
-export function stepIndex(key: string, index: number, count: number): number | null {
+export function getRowForStepKey(key: string, index: number, count: number): number | null {
   return key.startsWith('Page') ? null : getRowForKey(key, index, count)
 }
 
 /** Like `getRowForKey`, but with a custom page size. The result may be out of range. */
-export function getTargetIndex(
+export function getUnclampedRow(
   key: string,
   index: number,
   pageSize: number,

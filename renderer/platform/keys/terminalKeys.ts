@@ -3,7 +3,7 @@ import { chordOf, getBoundAction } from './keymap.ts'
 import type { Chord } from './shortcuts.ts'
 
 /** Fixed shortcuts that also work in a terminal. */
-export const keysInTerminals: ReadonlySet<Chord> = new Set([
+export const terminalBypassKeys: ReadonlySet<Chord> = new Set([
   'Mod Shift K',
   'Mod Shift ↑',
   'Mod Shift ↓',
@@ -23,7 +23,7 @@ export function shouldBypassTerminal(event: KeyboardEvent): boolean {
   if (action === 'dock' || action === 'maximiseDock') return true
   const key = shortcutKey(event)
   const chord = hasMod(event) && !event.altKey && /^\d$/.test(key) ? `Mod ${key}` : chordOf(event)
-  return chord !== null && keysInTerminals.has(chord)
+  return chord !== null && terminalBypassKeys.has(chord)
 }
 
 export function isInTerminal(target: EventTarget | null): boolean {

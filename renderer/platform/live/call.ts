@@ -1,9 +1,9 @@
 import { useCallback, useEffect, useState } from 'react'
 import { engine } from '#renderer/platform/bridge/index.ts'
-import { type AppErrorBody, errorBody, isCancelled } from '#shared/errors/index.ts'
+import { type AppErrorBody, errorBody, isCanceled } from '#shared/errors/index.ts'
 import type { Contract, MethodName, ParamsOf, ResultOf } from '#shared/ipc/index.ts'
 import { type ContextId, type KubeObject, parseApiVersion, type ResourceInfo } from '#shared/kube/index.ts'
-import { useStable } from './stream.ts'
+import { useStableValue } from './stream.ts'
 
 export interface CallState<Value> {
   readonly value: Value | null
@@ -22,7 +22,7 @@ export function useCall<M extends MethodName>(
   params: ParamsOf<Contract[M]> | null,
 ): CallState<ResultOf<Contract[M]>> {
   const key = params === null ? null : `${method} ${JSON.stringify(params)}`
-  const stableParams = useStable(key, params)
+  const stableParams = useStableValue(key, params)
   const [attempt, setAttempt] = useState(0)
   const [state, setState] = useState<{
     readonly key: string | null
@@ -36,7 +36,7 @@ export function useCall<M extends MethodName>(
     engine.call(method, stableParams, controller.signal).then(
       value => setState({ key, attempt, value, error: null }),
       (error: unknown) => {
-        if (!isCancelled(error)) setState({ key, attempt, value: null, error: errorBody(error) })
+        if (!isCanceled(error)) setState({ key, attempt, value: null, error: errorBody(error) })
       },
     )
     return () => controller.abort()
@@ -52,8 +52,8 @@ export function useCall<M extends MethodName>(
 }
 
 /** The OpenAPI schema of a kind or of an object's kind. Null until it has loaded. */
-export function useSchema(context: ContextId, type: KubeObject | ResourceInfo | null | undefined) {
+export function useSchema(context: ContextId, source: KubeObject | ResourceInfo | null | undefined) {
   const { group = '', version = '' } =
-    type && 'apiVersion' in type ? parseApiVersion(String(type.apiVersion)) : (type ?? {})
-  return useCall('resources.schema', type ? { context, group, version, kind: type.kind } : null).value
+    source && 'apiVersion' in source ? parseApiVersion(String(source.apiVersion)) : (source ?? {})
+  return useCall('resources.schema', source ? { context, group, version, kind: source.kind } : null).value
 }

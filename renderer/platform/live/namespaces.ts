@@ -1,13 +1,13 @@
 import { useMemo } from 'react'
 import type { ContextId } from '#shared/kube/index.ts'
 import { useSessions } from './stores.ts'
-import { useStable, useStreams } from './stream.ts'
+import { useStableValue, useStreams } from './stream.ts'
 
 export interface KnownNamespaces {
   /** The sorted union of all contexts' namespaces. */
   readonly names: readonly string[]
   /** The contexts whose namespaces could not be listed, so `names` may be incomplete. */
-  readonly incomplete: readonly ContextId[]
+  readonly incompleteContexts: readonly ContextId[]
 }
 
 /** Watches the namespaces of the given contexts. Closed contexts are skipped. */
@@ -16,11 +16,14 @@ export function useNamespaces(contexts: readonly ContextId[]): KnownNamespaces {
   const openContexts = contexts.filter(context =>
     sessions?.some(session => session.context === context && session.phase !== 'closed'),
   )
-  const watched = useStable(JSON.stringify(openContexts), openContexts)
+  const watched = useStableValue(JSON.stringify(openContexts), openContexts)
   const params = watched.map(context => ({ context }))
   const lists = useStreams('resources.namespaces', params)
   return useMemo(() => {
     const names = [...new Set(lists.flatMap(({ value }) => value?.names ?? []))].sort()
-    return { names, incomplete: watched.filter((_, index) => lists[index]?.value?.complete === false) }
+    return {
+      names,
+      incompleteContexts: watched.filter((_, index) => lists[index]?.value?.complete === false),
+    }
   }, [watched, lists])
 }

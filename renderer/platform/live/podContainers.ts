@@ -12,11 +12,11 @@ export interface PodContainer {
   readonly workingDir: string
 }
 
-const defaultAnnotation = 'kubectl.kubernetes.io/default-container'
+const defaultContainerAnnotation = 'kubectl.kubernetes.io/default-container'
 
 /** Returns a Pod's containers: kubectl's default container first, then running ones, then the rest. */
 export function getPodContainers(pod: KubeObject): readonly PodContainer[] {
-  const running = new Set(
+  const runningNames = new Set(
     ['containerStatuses', 'initContainerStatuses', 'ephemeralContainerStatuses'].flatMap(field =>
       objectsAt(pod.status, field)
         .filter(({ state }) => isMapping(state) && isMapping(state.running))
@@ -29,7 +29,7 @@ export function getPodContainers(pod: KubeObject): readonly PodContainer[] {
         name: String(name),
         kind,
         image: typeof image === 'string' ? image : '',
-        isRunning: running.has(String(name)),
+        isRunning: runningNames.has(String(name)),
         isTty: tty === true,
         hasInput: stdin === true,
         workingDir: typeof workingDir === 'string' && workingDir.startsWith('/') ? workingDir : '/',
@@ -40,7 +40,7 @@ export function getPodContainers(pod: KubeObject): readonly PodContainer[] {
     ...readContainers('ephemeralContainers', 'ephemeral'),
     ...readContainers('initContainers', 'init'),
   ]
-  const defaultName = pod.metadata.annotations?.[defaultAnnotation]
+  const defaultName = pod.metadata.annotations?.[defaultContainerAnnotation]
   const defaultContainer =
     containers.find(({ name, kind }) => kind === 'container' && name === defaultName) ?? containers[0]
   const rank = (container: PodContainer) => (container === defaultContainer ? 0 : container.isRunning ? 1 : 2)

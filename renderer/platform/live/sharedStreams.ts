@@ -21,7 +21,7 @@ interface SharedStream {
 const sharedStreams = new Map<string, SharedStream>()
 const initialState = { value: null, error: null }
 /** Delays closing an unused stream so that the next view can reuse it. */
-const lingerMs = 2000
+const closeDelayMs = 2000
 
 /** The API resources of an open context. Null until they are known. */
 export function useDiscovery(context: ContextId | null): Discovery | null {
@@ -87,6 +87,6 @@ function subscribe(name: SharedStreamName, context: ContextId, listener: () => v
     setTimeout(() => {
       if (shared.listeners.size === 0 && sharedStreams.get(key) === shared && sharedStreams.delete(key))
         shared.stream?.close()
-    }, lingerMs)
+    }, closeDelayMs)
   }
 }

@@ -31,48 +31,50 @@ function createStreamStore<S extends StreamName>(name: S) {
   return store
 }
 
-const contextList = createStreamStore('contexts.list')
-const sessions = createStreamStore('contexts.sessions')
-const signIns = createStreamStore('signIns.running')
-const settings = createStreamStore('settings.get')
-const settingsProblem = createStreamStore('settings.problem')
-const connectionStats = createStreamStore('diagnostics.connectionStats')
-const snapshots = createStreamStore('snapshots.list')
-const terminals = createStreamStore('terminals.list')
-const forwards = createStreamStore('forwards.list')
-const transfers = createStreamStore('transfers.list')
-const runs = createStreamStore('writes.runs')
-const connection = create<{ readonly value: EngineConnection }>()(() => ({ value: { status: 'connecting' } }))
+const contextStore = createStreamStore('contexts.list')
+const sessionStore = createStreamStore('contexts.sessions')
+const signInStore = createStreamStore('signIns.running')
+const settingsStore = createStreamStore('settings.get')
+const settingsProblemStore = createStreamStore('settings.problem')
+const statsStore = createStreamStore('diagnostics.connectionStats')
+const snapshotStore = createStreamStore('snapshots.list')
+const terminalStore = createStreamStore('terminals.list')
+const forwardStore = createStreamStore('forwards.list')
+const transferStore = createStreamStore('transfers.list')
+const runStore = createStreamStore('writes.runs')
+const connectionStore = create<{ readonly value: EngineConnection }>()(() => ({
+  value: { status: 'connecting' },
+}))
 
 /** Opens the streams that stay open for the lifetime of the page. Call once at startup. */
 export function startStores(): void {
-  engine.connection.subscribe(value => connection.setState({ value }))
+  engine.connection.subscribe(value => connectionStore.setState({ value }))
   engine.start()
-  connection.setState({ value: engine.connection.get() })
+  connectionStore.setState({ value: engine.connection.get() })
   for (const open of streamOpeners) open()
 }
 
 /** The error from reading or writing the settings file, or null. */
 export function useSettingsProblem(): AppErrorBody | null {
-  return settingsProblem(state => state.value)
+  return settingsProblemStore(state => state.value)
 }
 
 export function useSignIns(): readonly RunningSignIn[] | null {
-  return signIns(state => state.value)
+  return signInStore(state => state.value)
 }
 
 export function useEngineConnection(): EngineConnection {
-  return connection(state => state.value)
+  return connectionStore(state => state.value)
 }
 
 /** The contexts of all kubeconfig files. Null until loaded. */
 export function useContextList(): ContextList | null {
-  return contextList(state => state.value)
+  return contextStore(state => state.value)
 }
 
 /** Returns a context's entry. An open context that was removed from its kubeconfig keeps its last entry. */
 export function useContextEntry(context: ContextId): ContextEntry | null {
-  const currentEntry = contextList(state => state.value?.contexts.find(({ id }) => id === context) ?? null)
+  const currentEntry = contextStore(state => state.value?.contexts.find(({ id }) => id === context) ?? null)
   const change = useSession(context)?.entryChange
   return currentEntry ?? (change?.type === 'gone' ? change.entry : null)
 }
@@ -81,10 +83,10 @@ export function useContextEntry(context: ContextId): ContextEntry | null {
 export function waitForContext(context: ContextId): Promise<ContextEntry | null> {
   const { promise, resolve } = Promise.withResolvers<ContextEntry | null>()
   const check = (): void => {
-    const found = contextList.getState().value?.contexts.find(({ id }) => id === context)
+    const found = contextStore.getState().value?.contexts.find(({ id }) => id === context)
     if (found !== undefined) resolve(found)
   }
-  const unsubscribe = contextList.subscribe(check)
+  const unsubscribe = contextStore.subscribe(check)
   const timer = setTimeout(() => resolve(null), contextWaitTimeoutMs)
   check()
   return promise.finally(() => {
@@ -97,46 +99,46 @@ const contextWaitTimeoutMs = 3000
 
 /** All registered snapshots. Null until loaded. */
 export function useSnapshots(): readonly Snapshot[] | null {
-  return snapshots(state => state.value)
+  return snapshotStore(state => state.value)
 }
 
 /** The terminals of all contexts, in the order they were opened. Null until loaded. */
 export function useTerminals(): TerminalList['terminals'] | null {
-  return terminals(state => state.value?.terminals ?? null)
+  return terminalStore(state => state.value?.terminals ?? null)
 }
 
 /** Node debug Pods that still exist after their terminals were closed. */
 export function useLeftoverPods(): readonly LeftoverPod[] {
-  return terminals(state => state.value?.leftoverPods) ?? noPods
+  return terminalStore(state => state.value?.leftoverPods) ?? noPods
 }
 const noPods: readonly LeftoverPod[] = []
 
 /** The port forwards of all contexts, including stopped ones. Null until loaded. */
 export function useForwards(): ForwardList['forwards'] | null {
-  return forwards(state => state.value?.forwards ?? null)
+  return forwardStore(state => state.value?.forwards ?? null)
 }
 
 /** File transfers, including finished ones. Null until loaded. */
 export function useTransfers(): readonly Transfer[] | null {
-  return transfers(state => state.value?.transfers ?? null)
+  return transferStore(state => state.value?.transfers ?? null)
 }
 
 /** Executions of write plans, including finished ones. Null until loaded. */
-export function useRuns(): readonly RunSummary[] | null {
-  return runs(state => state.value)
+export function useWriteRuns(): readonly RunSummary[] | null {
+  return runStore(state => state.value)
 }
 
 export function useSnapshot(context: ContextId): Snapshot | null {
-  return snapshots(state => state.value?.find(entry => entry.context === context) ?? null)
+  return snapshotStore(state => state.value?.find(entry => entry.context === context) ?? null)
 }
 
 /** The sessions that are not closed, in the order they were opened. Null until loaded. */
 export function useSessions(): readonly SessionState[] | null {
-  return sessions(state => state.value)
+  return sessionStore(state => state.value)
 }
 
 export function useSession(context: ContextId): SessionState | null {
-  return sessions(state => state.value?.find(session => session.context === context) ?? null)
+  return sessionStore(state => state.value?.find(session => session.context === context) ?? null)
 }
 
 /** Returns true while an open context is disconnected, which the connection banner reports. */
@@ -147,17 +149,17 @@ export function useIsDisconnected(context: ContextId): boolean {
 
 /** Null until loaded. */
 export function useSettings(): Settings | null {
-  return settings(state => state.value)
+  return settingsStore(state => state.value)
 }
 
 /** Returns the current contexts for use outside React. Empty until loaded. */
 export function currentContexts(): readonly ContextEntry[] {
-  return contextList.getState().value?.contexts ?? []
+  return contextStore.getState().value?.contexts ?? []
 }
 
 /** Returns the current settings for use outside React. */
 export function currentSettings(): Settings | null {
-  return settings.getState().value
+  return settingsStore.getState().value
 }
 
 /**
@@ -165,18 +167,18 @@ export function currentSettings(): Settings | null {
  * the main process reports an error.
  */
 export async function changeSettings(change: Partial<Settings>): Promise<null> {
-  const before = settings.getState().value
-  if (before !== null) settings.setState({ value: { ...before, ...change } })
+  const before = settingsStore.getState().value
+  if (before !== null) settingsStore.setState({ value: { ...before, ...change } })
   try {
     return await engine.call('settings.change', change)
   } catch (error) {
-    settings.setState({ value: before })
+    settingsStore.setState({ value: before })
     throw error
   }
 }
 
 export function useConnectionStats(context: ContextId): ConnectionStats | null {
-  return connectionStats(state => state.value?.find(entry => entry.context === context) ?? null)
+  return statsStore(state => state.value?.find(entry => entry.context === context) ?? null)
 }
 
 export function findContextEntry(context: ContextId): ContextEntry | null {
@@ -189,7 +191,7 @@ export function useReadyContexts(): ContextId[] {
 }
 
 /** The entries of the contexts that are open, in the order of the context list. */
-export function useOpenEntries(): ContextEntry[] {
+export function useOpenContexts(): ContextEntry[] {
   const open = (useSessions() ?? []).filter(({ phase }) => phase !== 'closed').map(({ context }) => context)
   return useContextList()?.contexts.filter(({ id }) => open.includes(id)) ?? []
 }

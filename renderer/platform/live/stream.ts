@@ -33,10 +33,10 @@ export function useStream<S extends StreamName>(
   { updateWith }: { readonly updateWith?: keyof ParamsOf<Contract[S]> & string } = {},
 ): StreamState<ValueOf<Contract[S]>> & { readonly params: ParamsOf<Contract[S]> | null } {
   const json = JSON.stringify(params)
-  const fixedJson =
+  const keyJson =
     updateWith === undefined ? json : JSON.stringify({ ...(params as object), [updateWith]: null })
-  const key = params === null ? null : `${name} ${fixedJson}`
-  const stableParams = useStable(json, params)
+  const key = params === null ? null : `${name} ${keyJson}`
+  const stableParams = useStableValue(json, params)
   const isActive = useIsViewActive()
   const streamRef = useRef<OpenedStream<UpdateOf<Contract[S]>> | null>(null)
   const sentParams = useRef(stableParams)
@@ -73,7 +73,7 @@ export function useStream<S extends StreamName>(
 }
 
 /** Returns the same reference while the key is unchanged, for use in dependency arrays. */
-export function useStable<T>(key: string | null, value: T): T {
+export function useStableValue<T>(key: string | null, value: T): T {
   // biome-ignore lint/correctness/useExhaustiveDependencies: the key identifies the value
   return useMemo(() => value, [key])
 }
@@ -85,11 +85,11 @@ export function useStreams<S extends StreamName>(
   isEnabled = true,
 ): readonly StreamState<ValueOf<Contract[S]>>[] {
   type State = StreamState<ValueOf<Contract[S]>>
-  const list = useStable(JSON.stringify(paramsList), paramsList)
+  const stableParamsList = useStableValue(JSON.stringify(paramsList), paramsList)
   const [states, setStates] = useState<Readonly<Record<string, State>>>({})
   useEffect(() => {
     if (!isEnabled) return
-    const streams = list.map(params => {
+    const streams = stableParamsList.map(params => {
       const key = JSON.stringify(params)
       const update = (patch: Partial<State>) =>
         setStates(previous => ({ ...previous, [key]: { ...initialState, ...previous[key], ...patch } }))
@@ -101,8 +101,11 @@ export function useStreams<S extends StreamName>(
     return () => {
       for (const stream of streams) stream.close()
     }
-  }, [name, list, isEnabled])
-  return useMemo(() => list.map(params => states[JSON.stringify(params)] ?? initialState), [list, states])
+  }, [name, stableParamsList, isEnabled])
+  return useMemo(
+    () => stableParamsList.map(params => states[JSON.stringify(params)] ?? initialState),
+    [stableParamsList, states],
+  )
 }
 
 /** Why a watched object could not be loaded, or null. */

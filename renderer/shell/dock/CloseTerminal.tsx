@@ -1,5 +1,5 @@
 import { useEffect, useRef } from 'react'
-import { closeInDock } from '#renderer/components/panels/dock.ts'
+import { closeDockTab } from '#renderer/components/panels/dock.ts'
 import { dockKey } from '#renderer/components/panels/dockItems.ts'
 import { announceError, Banner, Button, ConfirmDialog, useAction } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
@@ -14,24 +14,24 @@ export interface CloseTerminalProps {
 /** Closes a terminal. Asks for confirmation if it is still running or has a debug Pod to clean up. */
 export function CloseTerminal({ terminal, onDone }: CloseTerminalProps) {
   const contextName = useContextEntry(terminal.context)?.label ?? terminal.context
-  const { id, leftover } = terminal
+  const { id, leftover: debugPod } = terminal
   const isRunning = terminal.phase === 'open' || terminal.phase === 'connecting'
-  const isFinished = !isRunning && leftover === undefined
+  const canCloseSilently = !isRunning && debugPod === undefined
   const isClosed = useRef(false)
   const { run, isBusy, error } = useAction()
   const close = () => {
     if (isClosed.current) return
     isClosed.current = true
     onDone()
-    closeInDock(dockKey({ kind: 'terminal', terminal: id }))
+    closeDockTab(dockKey({ kind: 'terminal', terminal: id }))
     engine.call('terminals.close', { id }).catch(announceError)
   }
   const closeAndDelete = () => run(() => engine.call('terminals.removeLeftoverPod', { id }).then(close))
   // biome-ignore lint/correctness/useExhaustiveDependencies: close as soon as the terminal finishes, even during the prompt
   useEffect(() => {
-    if (isFinished) close()
-  }, [isFinished])
-  if (isFinished) return null
+    if (canCloseSilently) close()
+  }, [canCloseSilently])
+  if (canCloseSilently) return null
   return (
     <ConfirmDialog
       title={isRunning ? 'Close this running terminal?' : 'Close this terminal?'}
@@ -39,10 +39,10 @@ export function CloseTerminal({ terminal, onDone }: CloseTerminalProps) {
       focusCancel
       actions={
         <>
-          <Button variant={leftover === undefined ? 'primary' : 'plain'} isDisabled={isBusy} onPress={close}>
-            {leftover === undefined ? 'Close terminal' : 'Keep Pod'}
+          <Button variant={debugPod === undefined ? 'primary' : 'plain'} isDisabled={isBusy} onPress={close}>
+            {debugPod === undefined ? 'Close terminal' : 'Keep Pod'}
           </Button>
-          {leftover !== undefined && (
+          {debugPod !== undefined && (
             <Button variant="primary" isDisabled={isBusy} onPress={closeAndDelete}>
               Delete Pod
             </Button>
@@ -60,12 +60,12 @@ export function CloseTerminal({ terminal, onDone }: CloseTerminalProps) {
           {`${terminal.command[0] ?? 'A process'} is running in ${terminal.pod}/${terminal.container} in ${contextName}. Closing the terminal disconnects it and may stop the process.`}
         </p>
       )}
-      {leftover !== undefined && <p>{formatDebugPodWarning(leftover, terminal.node, contextName)}</p>}
+      {debugPod !== undefined && <p>{formatDebugPodWarning(debugPod, terminal.node, contextName)}</p>}
     </ConfirmDialog>
   )
 }
 
 /** @param podDescription For example `Pod debug/node-debugger-x`. */
-function formatDebugPodWarning(pod: string, node: string, context: string): string {
-  return `${pod} was created for this terminal in ${context}. Until it is deleted, the Pod has access to node ${node}. To delete the Pod later, open “Debug shell…” on that node before you quit Gatehouse. You can also find the Pod by its label app.kubernetes.io/managed-by=gatehouse.`
+function formatDebugPodWarning(podDescription: string, node: string, contextName: string): string {
+  return `${podDescription} was created for this terminal in ${contextName}. Until it is deleted, the Pod has access to node ${node}. To delete the Pod later, open “Debug shell…” on that node before you quit Gatehouse. You can also find the Pod by its label app.kubernetes.io/managed-by=gatehouse.`
 }

@@ -1,5 +1,5 @@
 import { type KeyboardEvent, type PointerEvent, useEffect, useRef, useState } from 'react'
-import { changeDock, closeInDock, markRead, useDock } from '#renderer/components/panels/dock.ts'
+import { closeDockTab, markRead, updateDock, useDock } from '#renderer/components/panels/dock.ts'
 import { dockKey } from '#renderer/components/panels/dockItems.ts'
 import { EmptyState, IconButton } from '#renderer/components/ui/index.ts'
 import { useForwards, useTerminals, useTransfers } from '#renderer/platform/live/index.ts'
@@ -17,16 +17,16 @@ const keyStepPx = 24
 
 /** Logs, terminals, forwards and transfers below the views. */
 export function Dock() {
-  const { items, activeKey, isOpen, isMaximized, height, focusRequests } = useDock(state => state)
+  const { items, activeKey, isOpen, isMaximized, height, focusRequestCount } = useDock(state => state)
   const dockRef = useRef<HTMLElement>(null)
   const [closingId, setClosingId] = useState<string | null>(null)
   const tabs = useDockTabs()
   const visitedKeys = useVisitedKeys(activeKey)
   useEffect(() => {
-    if (focusRequests === 0 || dockRef.current === null) return
+    if (focusRequestCount === 0 || dockRef.current === null) return
     saveViewFocus()
     return focusActivePanel(dockRef.current)
-  }, [focusRequests])
+  }, [focusRequestCount])
   useEffect(() => {
     if (isOpen) markRead(activeKey)
   }, [activeKey, isOpen])
@@ -34,7 +34,7 @@ export function Dock() {
   const close = (key: string) => {
     const item = items.find(candidate => dockKey(candidate) === key)
     if (item?.kind === 'terminal') setClosingId(item.terminal)
-    else closeInDock(key)
+    else closeDockTab(key)
   }
   const closingTerminal = terminals?.find(({ id }) => id === closingId)
   return (
@@ -44,10 +44,10 @@ export function Dock() {
         <DockTabs
           tabs={tabs}
           activeKey={activeKey}
-          onSelect={key => changeDock({ activeKey: key })}
+          onSelect={key => updateDock({ activeKey: key })}
           onClose={close}
         />
-        <Buttons isMaximized={isMaximized} />
+        <DockButtons isMaximized={isMaximized} />
       </div>
       {items.length === 0 && (
         <EmptyState
@@ -97,7 +97,7 @@ function useDockTabs(): readonly DockTab[] {
   })
 }
 
-function Buttons({ isMaximized }: { readonly isMaximized: boolean }) {
+function DockButtons({ isMaximized }: { readonly isMaximized: boolean }) {
   return (
     <div className={styles.buttons}>
       <IconButton
@@ -116,7 +116,7 @@ function ResizeHandle({ height }: { readonly height: number }) {
   const getMaxHeight = () =>
     Math.max(Math.round(window.innerHeight / 2), window.innerHeight - reservedHeightPx)
   const setHeight = (requestedHeight: number) =>
-    changeDock({ height: Math.round(Math.min(getMaxHeight(), Math.max(minHeightPx, requestedHeight))) })
+    updateDock({ height: Math.round(Math.min(getMaxHeight(), Math.max(minHeightPx, requestedHeight))) })
   const onPointerMove = (event: PointerEvent) => {
     if (!event.currentTarget.hasPointerCapture(event.pointerId)) return
     const bottom = event.currentTarget.parentElement?.getBoundingClientRect().bottom

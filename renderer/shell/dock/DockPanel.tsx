@@ -96,7 +96,7 @@ interface WhenConnectedProps extends ContextProps {
 function WhenConnected({ context, children }: WhenConnectedProps) {
   const entry = useContextEntry(context)
   const session = useSession(context)
-  const open = useContextOpener()
+  const openContext = useContextOpener()
   const wasReady = useRef(false)
   if (session?.phase === 'ready') wasReady.current = true
   if (session === null || session.phase === 'closed') wasReady.current = false
@@ -115,7 +115,7 @@ function WhenConnected({ context, children }: WhenConnectedProps) {
     <EmptyState
       title={`${entry.label} is not open`}
       detail="Open the context to load these logs."
-      actions={<Button onPress={() => open(entry)}>{`Open ${entry.label}`}</Button>}
+      actions={<Button onPress={() => openContext(entry)}>{`Open ${entry.label}`}</Button>}
     />
   )
 }

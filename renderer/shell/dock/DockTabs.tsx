@@ -61,16 +61,22 @@ interface TabProps extends Pick<DockTabsProps, 'onSelect' | 'onClose'> {
 }
 
 function Tab({ tab, isSelected, onSelect, onClose }: TabProps) {
-  const entry = useContextEntry(tab.context ?? '')
-  const name = tab.context === null ? '' : (entry?.label ?? tab.context)
-  const label = [tab.title, tab.detail, name, tab.status?.label ?? '', tab.hasUnread ? 'new activity' : '']
+  const contextEntry = useContextEntry(tab.context ?? '')
+  const contextLabel = tab.context === null ? '' : (contextEntry?.label ?? tab.context)
+  const label = [
+    tab.title,
+    tab.detail,
+    contextLabel,
+    tab.status?.label ?? '',
+    tab.hasUnread ? 'new activity' : '',
+  ]
     .filter(part => part !== '')
     .join(', ')
   return (
     <div
       className={`${styles.tab} ${isSelected ? styles.active : ''}`}
       role="presentation"
-      data-context-color={tab.context === null ? undefined : (entry?.color ?? 0)}
+      data-context-color={tab.context === null ? undefined : (contextEntry?.color ?? 0)}
     >
       <button
         type="button"
@@ -91,9 +97,9 @@ function Tab({ tab, isSelected, onSelect, onClose }: TabProps) {
         <Icon name={tab.icon} />
         <span className="clipped shrinkable">{tab.title}</span>
         {tab.detail !== '' && <span className={styles.tabDetail}>{tab.detail}</span>}
-        {name !== '' && (
-          <span className={styles.tabContext} title={entry?.name}>
-            {name}
+        {contextLabel !== '' && (
+          <span className={styles.tabContext} title={contextEntry?.name}>
+            {contextLabel}
           </span>
         )}
         {tab.status !== undefined && <StatusIcon tone={tab.status.tone} />}

@@ -1,4 +1,4 @@
-import { changeDock, currentDock, focusDock } from '#renderer/components/panels/dock.ts'
+import { currentDock, focusDock, updateDock } from '#renderer/components/panels/dock.ts'
 import { dockKey } from '#renderer/components/panels/dockItems.ts'
 import { findActiveRowContainer } from '#renderer/components/table/index.ts'
 
@@ -17,7 +17,7 @@ export function saveViewFocus(): void {
 
 /** Restores focus to the view's previously focused element, or to the view itself. */
 export function focusView(): void {
-  changeDock({ isMaximized: false })
+  updateDock({ isMaximized: false })
   // Wait a frame, because a maximized dock hides the view.
   requestAnimationFrame(() => {
     const view = document.querySelector<HTMLElement>('[data-view-active]')
@@ -40,13 +40,13 @@ export function toggleDock(): void {
 
 export function hideDock(): void {
   const hadFocus = isInDock(document.activeElement)
-  changeDock({ isOpen: false, isMaximized: false })
+  updateDock({ isOpen: false, isMaximized: false })
   if (hadFocus) focusView()
 }
 
 export function toggleDockMaximized(): void {
   const { isOpen, isMaximized } = currentDock()
-  changeDock({ isOpen: true, isMaximized: !(isOpen && isMaximized) })
+  updateDock({ isOpen: true, isMaximized: !(isOpen && isMaximized) })
   focusDock()
 }
 
@@ -56,7 +56,7 @@ export function cycleDockTab(step: 1 | -1): void {
   if (!isOpen || items.length === 0) return
   const index = items.findIndex(item => dockKey(item) === activeKey)
   const next = items[(index + step + items.length) % items.length]
-  if (next !== undefined) changeDock({ activeKey: dockKey(next) })
+  if (next !== undefined) updateDock({ activeKey: dockKey(next) })
   focusDock()
 }
 
@@ -68,10 +68,10 @@ const maxFrames = 60
  * `maxFrames` frames or until a key is pressed. Returns a function that cancels the retries.
  */
 export function focusActivePanel(dock: HTMLElement): () => void {
-  let frame = 0
+  let frameId = 0
   let remainingFrames = maxFrames
   const cancel = () => {
-    cancelAnimationFrame(frame)
+    cancelAnimationFrame(frameId)
     document.removeEventListener('keydown', cancel, true)
   }
   const tryFocus = () => {
@@ -84,7 +84,7 @@ export function focusActivePanel(dock: HTMLElement): () => void {
       target?.focus({ preventScroll: true })
     }
     remainingFrames--
-    if (remainingFrames > 0) frame = requestAnimationFrame(tryFocus)
+    if (remainingFrames > 0) frameId = requestAnimationFrame(tryFocus)
     else cancel()
   }
   document.addEventListener('keydown', cancel, true)

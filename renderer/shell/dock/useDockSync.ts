@@ -1,6 +1,5 @@
 import { useEffect, useRef } from 'react'
 import {
-  changeDock,
   currentDock,
   type DockState,
   markUnread,
@@ -8,6 +7,7 @@ import {
   restoreDock,
   subscribeToDock,
   syncTerminalTabs,
+  updateDock,
 } from '#renderer/components/panels/dock.ts'
 import { type DockItem, dockKey } from '#renderer/components/panels/dockItems.ts'
 import { useForwards, useTerminals, useTransfers } from '#renderer/platform/live/index.ts'
@@ -40,29 +40,29 @@ function usePersistDock(): void {
   useEffect(() => {
     if (saved === undefined || isRestored.current) return
     isRestored.current = true
-    addSavedDock(saved, false)
+    restoreSavedDock(saved, false)
   }, [saved])
   const hasTerminals = (useTerminals()?.length ?? 0) > 0
-  const wasOpen = useRef<boolean | null>(null)
-  if (saved !== undefined) wasOpen.current ??= saved.isOpen
+  const shouldReopen = useRef<boolean | null>(null)
+  if (saved !== undefined) shouldReopen.current ??= saved.isOpen
   useEffect(() => {
     // Reopen the dock after a page reload if its terminals are still running.
-    if (isLoaded && hasTerminals && wasOpen.current === true) changeDock({ isOpen: true })
-    if (isLoaded && hasTerminals) wasOpen.current = false
+    if (isLoaded && hasTerminals && shouldReopen.current === true) updateDock({ isOpen: true })
+    if (isLoaded && hasTerminals) shouldReopen.current = false
   }, [isLoaded, hasTerminals])
   useEffect(() => {
     if (!isLoaded) return
     let lastSaved = JSON.stringify(toSavedDock(currentDock()))
     const unsubscribeDock = saveOnChange(subscribeToDock, () => {
       const dock = toSavedDock(currentDock())
-      const text = JSON.stringify(dock)
-      if (text === lastSaved) return
-      lastSaved = text
+      const json = JSON.stringify(dock)
+      if (json === lastSaved) return
+      lastSaved = json
       saveLayout({ dock })
     })
     const unsubscribeRepair = onLayoutRepaired(({ dock }) => {
       lastSaved = JSON.stringify(dock)
-      addSavedDock(dock, currentDock().isOpen)
+      restoreSavedDock(dock, currentDock().isOpen)
     })
     return () => {
       unsubscribeDock()
@@ -71,7 +71,7 @@ function usePersistDock(): void {
   }, [isLoaded])
 }
 
-function addSavedDock(saved: WindowLayout['dock'], keepOpen: boolean): void {
+function restoreSavedDock(saved: WindowLayout['dock'], keepOpen: boolean): void {
   const items = saved.logs.flatMap(({ address, title }) => parseLogItem(address, title))
   restoreDock({ items, isOpen: keepOpen || (saved.isOpen && items.length > 0), height: saved.height })
 }
@@ -83,8 +83,8 @@ function toSavedDock({ items, isOpen, height }: DockState) {
   return { isOpen, height: Math.round(height), logs }
 }
 
-function parseLogItem(text: string, title: string): readonly DockItem[] {
-  const address = parseAddress(text)
+function parseLogItem(url: string, title: string): readonly DockItem[] {
+  const address = parseAddress(url)
   return address?.view === 'logs'
     ? [{ kind: 'logs', context: address.context, target: address.place.target, title }]
     : []

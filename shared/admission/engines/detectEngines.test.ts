@@ -1,73 +1,77 @@
 import { expect, it } from 'vitest'
 import { runSteps } from '#shared/async/index.ts'
 import type { KubeObject, ObjectListState, ResourceInfo } from '#shared/kube/index.ts'
-import { resourceOfKind } from '#shared/kube/index.ts'
-import { deniedList, knownList, servedApis, webhooks } from '#test/support/admission/cluster.ts'
+import { guessResourceName } from '#shared/kube/index.ts'
+import { forbiddenList, loadedList, servedApis, webhooks } from '#test/support/admission/cluster.ts'
 import { detectEngines } from './detectEngines.ts'
-import { signatures } from './signatures.ts'
+import { productSignatures } from './signatures.ts'
 
-function kind(group: string, name: string): ResourceInfo {
+function createResourceInfo(group: string, name: string): ResourceInfo {
   const [first] = servedApis.resources
   if (first === undefined) throw new Error('The discovery fixture has no resources')
-  return { ...first, group, kind: name, resource: resourceOfKind(name), subresources: [] }
+  return { ...first, group, kind: name, resource: guessResourceName(name), subresources: [] }
 }
 
-const kyverno = kind('kyverno.io', 'ClusterPolicy')
-const constraint = kind('constraints.gatekeeper.sh', 'K8sRequiredLabels')
+const clusterPolicyResource = createResourceInfo('kyverno.io', 'ClusterPolicy')
+const constraintResource = createResourceInfo('constraints.gatekeeper.sh', 'K8sRequiredLabels')
 
-function configuration(name: string, metadata: object = {}, webhook: object = {}): KubeObject {
+function webhookConfiguration(name: string, metadata: object = {}, webhook: object = {}): KubeObject {
   const object = webhooks('Validating', name, { name: 'x.y.z', ...webhook })
   return { ...object, metadata: { name, ...metadata } } as KubeObject
 }
 
 function detect(
   objects: readonly KubeObject[],
-  read: (info: ResourceInfo) => ObjectListState = () => knownList(),
+  listObjects: (info: ResourceInfo) => ObjectListState = () => loadedList(),
 ) {
   return runSteps(
-    detectEngines({ objects, served: { resources: [kyverno, constraint], failedGroups: new Set() }, read }),
+    detectEngines({
+      objects,
+      served: { resources: [clusterPolicyResource, constraintResource], failedGroups: new Set() },
+      listObjects,
+    }),
   )
 }
 
 it.each([
   [
-    configuration('kyverno-resource-validating-webhook-cfg'),
+    webhookConfiguration('kyverno-resource-validating-webhook-cfg'),
     'kyverno',
     'name kyverno-resource-validating-webhook-cfg',
   ],
   [
-    configuration('x', {}, { name: 'validate.kyverno.svc-fail' }),
+    webhookConfiguration('x', {}, { name: 'validate.kyverno.svc-fail' }),
     'kyverno',
     'webhook validate.kyverno.svc-fail',
   ],
   [
-    configuration('x', { labels: { 'gatekeeper.sh/system': 'yes' } }),
+    webhookConfiguration('x', { labels: { 'gatekeeper.sh/system': 'yes' } }),
     'gatekeeper',
     'label gatekeeper.sh/system: yes',
   ],
   [
-    configuration('x', {}, { clientConfig: { service: { namespace: 'i', name: 'istiod-canary' } } }),
+    webhookConfiguration('x', {}, { clientConfig: { service: { namespace: 'i', name: 'istiod-canary' } } }),
     'istio',
     'Service istiod-canary',
   ],
   [
-    configuration('x', {}, { name: 'webhook.cert-manager.io' }),
+    webhookConfiguration('x', {}, { name: 'webhook.cert-manager.io' }),
     'cert-manager',
     'webhook webhook.cert-manager.io',
   ],
   [
-    configuration('x', {}, { name: 'linkerd-proxy-injector.linkerd.io' }),
+    webhookConfiguration('x', {}, { name: 'linkerd-proxy-injector.linkerd.io' }),
     'linkerd',
     'webhook linkerd-proxy-injector.linkerd.io',
   ],
-  [configuration('x', {}, { name: 'vault.hashicorp.com' }), 'vault', 'webhook vault.hashicorp.com'],
+  [webhookConfiguration('x', {}, { name: 'vault.hashicorp.com' }), 'vault', 'webhook vault.hashicorp.com'],
   [
-    configuration('clusterwide-privileged', { labels: { kubewarden: 'true' } }),
+    webhookConfiguration('clusterwide-privileged', { labels: { kubewarden: 'true' } }),
     'kubewarden',
     'label kubewarden: true',
   ],
   [
-    configuration('x', {
+    webhookConfiguration('x', {
       ownerReferences: [{ apiVersion: 'kyverno.io/v1', kind: 'ClusterPolicy', name: 'p' }],
     }),
     'kyverno',
@@ -80,18 +84,20 @@ it.each([
 it('ignores unrecognized configurations', () => {
   expect(
     detect([
-      configuration('custom-webhook', { labels: { 'gatekeeper.sh/system': 'no' } }),
+      webhookConfiguration('custom-webhook', { labels: { 'gatekeeper.sh/system': 'no' } }),
       { kind: 'X' } as never,
     ]),
   ).toEqual([])
 })
 
 it('links a configuration to its owner and lists the source kinds', () => {
-  const object = configuration('x', {
+  const object = webhookConfiguration('x', {
     ownerReferences: [{ apiVersion: 'kyverno.io/v1', kind: 'ClusterPolicy', name: 'p' }],
   })
   const policy = { apiVersion: 'kyverno.io/v1', kind: 'ClusterPolicy', metadata: { name: 'p' } }
-  const [engine] = detect([object], info => (info === kyverno ? knownList(policy as never) : knownList()))
+  const [engine] = detect([object], info =>
+    info === clusterPolicyResource ? loadedList(policy as never) : loadedList(),
+  )
   expect(engine?.objects[0]?.generatedFrom).toMatchObject({
     kind: 'ClusterPolicy',
     ref: { name: 'p', resource: { resource: 'clusterpolicies' } },
@@ -102,13 +108,16 @@ it('links a configuration to its owner and lists the source kinds', () => {
 })
 
 it('reports a null count for an unreadable kind', () => {
-  const [engine] = detect([configuration('gatekeeper-validating-webhook-configuration')], () => deniedList)
+  const [engine] = detect(
+    [webhookConfiguration('gatekeeper-validating-webhook-configuration')],
+    () => forbiddenList,
+  )
   expect(engine?.sources).toMatchObject([{ kind: 'K8sRequiredLabels', count: null, objects: [] }])
 })
 
 it("does not mention another engine in an engine's description", () => {
-  const crossMentions = signatures.flatMap(({ name, purpose }) =>
-    signatures
+  const crossMentions = productSignatures.flatMap(({ name, purpose }) =>
+    productSignatures
       .filter(other => other.name !== name && purpose.includes(other.name))
       .map(other => `${name}: ${other.name}`),
   )

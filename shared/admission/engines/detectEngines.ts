@@ -4,6 +4,7 @@ import type { Steps } from '#shared/async/index.ts'
 import {
   fieldsOf,
   getListError,
+  guessResourceName,
   identityOf,
   itemsOf,
   type KubeObject,
@@ -11,10 +12,9 @@ import {
   type ObjectListState,
   parseApiVersion,
   type ResourceInfo,
-  resourceOfKind,
   stringOf,
 } from '#shared/kube/index.ts'
-import { type Signature, signatures } from './signatures.ts'
+import { type ProductSignature, productSignatures } from './signatures.ts'
 import type { Engine, EngineObject, EngineSource } from './types.ts'
 
 const maxObjectsPerKind = 100
@@ -25,19 +25,19 @@ export interface EngineInput {
   readonly objects: readonly KubeObject[]
   readonly served: ServedResources
   /** Lists the objects of a kind. Metadata is sufficient. */
-  readonly read: (info: ResourceInfo) => ObjectListState
+  readonly listObjects: (info: ResourceInfo) => ObjectListState
 }
 
 const matchCache = new WeakMap<KubeObject, SignatureMatch | null>()
 
 /** Detects the engines (such as Kyverno) that own admission objects, sorted by name. Yields to pause. */
-export function* detectEngines({ objects, served, read }: EngineInput): Steps<readonly Engine[]> {
-  const bySignature = new Map<Signature, { recognizedBy: string; objects: EngineObject[] }>()
+export function* detectEngines({ objects, served, listObjects }: EngineInput): Steps<readonly Engine[]> {
+  const bySignature = new Map<ProductSignature, { recognizedBy: string; objects: EngineObject[] }>()
   for (const object of objects) {
     if (!matchCache.has(object)) yield void matchCache.set(object, matchSignature(object))
     const match = matchCache.get(object)
     if (!match) continue
-    const entry = bySignature.get(match.signature) ?? { recognizedBy: match.evidence, objects: [] }
+    const entry = bySignature.get(match.signature) ?? { recognizedBy: match.recognizedBy, objects: [] }
     entry.objects.push(toEngineObject(object, served))
     bySignature.set(match.signature, entry)
   }
@@ -48,14 +48,14 @@ export function* detectEngines({ objects, served, read }: EngineInput): Steps<re
       purpose: signature.purpose,
       recognizedBy,
       objects: engineObjects,
-      sources: listSources(signature, served, read),
+      sources: listPolicySources(signature, served, listObjects),
     }))
     .sort((a, b) => (a.name < b.name ? -1 : 1))
 }
 
 interface SignatureMatch {
-  readonly signature: Signature
-  readonly evidence: string
+  readonly signature: ProductSignature
+  readonly recognizedBy: string
 }
 
 /** Matches an object against the known engine signatures. Returns null if none matches. */
@@ -63,15 +63,15 @@ function matchSignature(object: KubeObject): SignatureMatch | null {
   const { name, labels } = identityOf(object)
   const webhooks = listOf(object.webhooks).map(fieldsOf)
   const ownerApiVersion = stringOf(fieldsOf(listOf(fieldsOf(object.metadata).ownerReferences)[0]).apiVersion)
-  const matchers: readonly ((signature: Signature) => string)[] = [
+  const matchers: readonly ((signature: ProductSignature) => string)[] = [
     ({ sources = [] }) => {
       const { group } = parseApiVersion(ownerApiVersion)
       return ownerApiVersion !== '' && sources.some(item => item.group === group)
         ? `owner in API group ${group}`
         : ''
     },
-    ({ webhook }) => {
-      const hit = webhooks.map(item => stringOf(item.name)).find(item => webhook?.test(item))
+    ({ webhookName }) => {
+      const hit = webhooks.map(item => stringOf(item.name)).find(item => webhookName?.test(item))
       return hit === undefined ? '' : `webhook ${hit}`
     },
     ({ labels: labelPatterns = {} }) => {
@@ -80,17 +80,17 @@ function matchSignature(object: KubeObject): SignatureMatch | null {
       )
       return hit === undefined ? '' : `label ${hit[0]}: ${labels[hit[0]]}`
     },
-    ({ service }) => {
+    ({ serviceName }) => {
       const names = webhooks.map(item => stringOf(fieldsOf(fieldsOf(item.clientConfig).service).name))
-      const hit = names.find(item => item !== '' && service?.test(item))
+      const hit = names.find(item => item !== '' && serviceName?.test(item))
       return hit === undefined ? '' : `Service ${hit}`
     },
-    ({ object: namePattern }) => (namePattern?.test(name) ? `name ${name}` : ''),
+    ({ objectName: namePattern }) => (namePattern?.test(name) ? `name ${name}` : ''),
   ]
   for (const matcher of matchers) {
-    for (const signature of signatures) {
-      const evidence = matcher(signature)
-      if (evidence !== '') return { signature, evidence }
+    for (const signature of productSignatures) {
+      const recognizedBy = matcher(signature)
+      if (recognizedBy !== '') return { signature, recognizedBy }
     }
   }
   return null
@@ -98,7 +98,7 @@ function matchSignature(object: KubeObject): SignatureMatch | null {
 
 function toEngineObject(object: KubeObject, served: ServedResources): EngineObject {
   const { group, version } = parseApiVersion(stringOf(object.apiVersion))
-  const resource = { group, version, resource: resourceOfKind(object.kind) }
+  const resource = { group, version, resource: guessResourceName(object.kind) }
   const reference = { kind: object.kind, ref: { resource, namespace: '', name: identityOf(object).name } }
   const owner = fieldsOf(listOf(fieldsOf(object.metadata).ownerReferences)[0])
   if (stringOf(owner.kind) === '') return reference
@@ -112,17 +112,17 @@ function toOwnerObject(owner: Readonly<Record<string, unknown>>, served: ServedR
   return {
     kind,
     ref: {
-      resource: { group, version, resource: info?.resource ?? resourceOfKind(kind) },
+      resource: { group, version, resource: info?.resource ?? guessResourceName(kind) },
       namespace: '',
       name: stringOf(owner.name),
     },
   }
 }
 
-function listSources(
-  { sources = [] }: Signature,
+function listPolicySources(
+  { sources = [] }: ProductSignature,
   served: ServedResources,
-  read: EngineInput['read'],
+  listObjects: EngineInput['listObjects'],
 ): readonly EngineSource[] {
   const kinds = new Map<string, ResourceInfo>()
   for (const { group, kind } of sources) {
@@ -132,10 +132,10 @@ function listSources(
       if (!kinds.has(key) || info.preferred) kinds.set(key, info)
     }
   }
-  return [...kinds.values()].slice(0, maxKindsPerEngine).map(info => toSource(info, read(info)))
+  return [...kinds.values()].slice(0, maxKindsPerEngine).map(info => toPolicySource(info, listObjects(info)))
 }
 
-function toSource(info: ResourceInfo, result: ObjectListState): EngineSource {
+function toPolicySource(info: ResourceInfo, result: ObjectListState): EngineSource {
   const { group, version, resource, kind } = info
   const objects = itemsOf(result)
     .map(object => {

@@ -9,8 +9,9 @@ import { compareNames, getListError, identityOf, itemsOf, type ResourceInfo } fr
 import { gatekeeper } from './gatekeeper/engine.ts'
 import { kyverno } from './kyverno/engine.ts'
 import { findUserRoles } from './kyverno/roles.ts'
-import { createSubject } from './matcher.ts'
+import { createMatchInput } from './matcher.ts'
 import type {
+  CheckOutcome,
   EngineCheck,
   EngineContext,
   EngineId,
@@ -21,7 +22,6 @@ import type {
   EngineResponse,
   EngineResult,
   EngineState,
-  Outcome,
   PolicyEngine,
   RegoQuery,
 } from './model.ts'
@@ -32,7 +32,7 @@ export const policyEngines: Readonly<Record<EngineId, PolicyEngine>> = { kyverno
 /** Returns the served policy, constraint and exception resources, one version each. */
 export function getEngineResources({ resources }: ServedResources): readonly ResourceInfo[] {
   const engines = Object.values(policyEngines)
-  const engineResources = resources.filter(info => engines.some(engine => engine.owns(info)))
+  const engineResources = resources.filter(info => engines.some(engine => engine.ownsResource(info)))
   return [...Map.groupBy(engineResources, ({ group, kind }) => `${group}/${kind}`).values()].flatMap(
     versions => versions.find(({ preferred }) => preferred) ?? versions.slice(0, 1),
   )
@@ -47,7 +47,7 @@ export function readEngines(source: EngineObjects, isOffline = false): EngineSta
   const resources = getEngineResources(source.served)
   const gaps: EngineState['gaps'][number][] = []
   const installations = Object.values(policyEngines).flatMap(engine => {
-    const engineResources = resources.filter(engine.owns)
+    const engineResources = resources.filter(engine.ownsResource)
     for (const group of source.served.failedGroups)
       if (group.includes(`${engine.id}.`))
         gaps.push({ engine: engine.id, kind: group, reason: `API discovery failed for ${group}.` })
@@ -114,7 +114,7 @@ export function getNamespaceConditions(
   check: EngineCheck,
 ): { readonly conditions: readonly NamespaceCondition[]; readonly isComplete: boolean } {
   const exemptions =
-    state.installations.find(({ engine }) => engine === policy.engine)?.exemptions(check) ?? null
+    state.installations.find(({ engine }) => engine === policy.engine)?.getExemptions(check) ?? null
   return { conditions: [...check.namespaces, ...(exemptions ?? [])], isComplete: exemptions !== null }
 }
 
@@ -131,46 +131,46 @@ export function evaluateEngines(
   state: EngineState,
   originalRequest: TraceRequest,
   cluster: ClusterState,
-  { select = () => true, point = 'admission', ...options }: EvaluateOptions = {},
+  { select = () => true, enforcementPoint = 'admission', ...options }: EvaluateOptions = {},
 ): readonly EngineResult[] {
   const roles = once(() => options.roles ?? findUserRoles(originalRequest.user, cluster))
   const results: EngineResult[] = []
   let request = originalRequest
-  let subject = createSubject(request, cluster, roles)
+  let matchInput = createMatchInput(request, cluster, roles)
   for (const installation of state.installations)
     for (const policy of [
       ...installation.policies,
-      ...((point === 'admission' && installation.placeholders) || []),
+      ...((enforcementPoint === 'admission' && installation.placeholderPolicies) || []),
     ])
       for (const check of policy.checks) {
         if (!select(policy, check)) continue
-        const context = { ...options, point, request, cluster, policy, installation, subject }
+        const context = { ...options, enforcementPoint, request, cluster, policy, installation, matchInput }
         for (const outcome of evaluateCheck(check, context)) {
           results.push({ actions: check.actions, ...outcome, policy, check })
-          if (outcome.object === undefined || point === 'audit') continue
+          if (outcome.object === undefined || enforcementPoint === 'audit') continue
           request = { ...request, object: outcome.object }
-          subject = createSubject(request, cluster, roles)
+          matchInput = createMatchInput(request, cluster, roles)
         }
       }
   return results
 }
 
-function evaluateCheck(check: EngineCheck, context: EngineContext): readonly Outcome[] {
-  const { point, policy, installation, subject } = context
-  if (point === 'admission' && check.webhook === null)
+function evaluateCheck(check: EngineCheck, context: EngineContext): readonly CheckOutcome[] {
+  const { enforcementPoint, policy, installation, matchInput } = context
+  if (enforcementPoint === 'admission' && check.webhook === null)
     return [
       { outcome: 'notMatched', field: check.rule.field, reason: 'The rule does not run during admission.' },
     ]
   const outcomes = check.evaluate(context)
   if (outcomes.every(({ outcome }) => outcome === 'notMatched')) return outcomes
-  if (point !== 'test' && policy.generated?.replacesWebhook && check.rule.language === 'cel') {
+  if (enforcementPoint !== 'test' && policy.generated?.replacesWebhook && check.rule.language === 'cel') {
     const { kind, name } = policy.generated
     return [{ outcome: 'skip', field: 'status', reason: `The generated ${kind} ${name} applies instead.` }]
   }
-  const exclusion = installation.filter(check, point)(subject)
+  const exclusion = installation.filter(check, enforcementPoint)(matchInput)
   if (exclusion?.type === 'no') return [mismatchToOutcome(exclusion)]
   const isNotReady =
-    point === 'admission' &&
+    enforcementPoint === 'admission' &&
     [policy, check.binding].some(resource => resource?.readiness.state === 'notReady')
   const uncertainty =
     exclusion?.reason ?? (isNotReady ? 'The policy is not ready, so the engine may not enforce it.' : null)
@@ -184,11 +184,11 @@ export function predictEngineResponse(
   results: readonly EngineResult[],
   request: TraceRequest,
 ): EngineResponse {
-  const { respond } = policyEngines[engine]
-  const response = respond(results, request)
+  const { buildResponse } = policyEngines[engine]
+  const response = buildResponse(results, request)
   const gaps = state.gaps.filter(gap => gap.engine === engine)
   if (response.denial !== null) {
-    const certainResponse = respond(
+    const certainResponse = buildResponse(
       results.filter(({ uncertainty }) => uncertainty === undefined),
       request,
     )

@@ -12,7 +12,7 @@ import {
 } from '#shared/admission/model/selectors.ts'
 import type { ClusterState, TraceRequest } from '#shared/apiserver/request/types.ts'
 import { once } from '#shared/async/index.ts'
-import { type JsonObject, type Labels, type ObjectRef, textsAt } from '#shared/kube/index.ts'
+import { type JsonObject, type Labels, type ObjectRef, stringMapAt } from '#shared/kube/index.ts'
 
 export interface UserRoles {
   /** As `namespace:name`. */
@@ -20,7 +20,7 @@ export interface UserRoles {
   readonly clusterRoles: readonly string[]
 }
 
-export interface MatchSubject {
+export interface MatchInput {
   readonly request: TraceRequest
   /** The new object, or the old one for a deletion. Null if unknown. */
   readonly object: JsonObject | null
@@ -41,23 +41,23 @@ export interface Mismatch {
 }
 
 /** Returns null for a match. */
-export type Matcher = (subject: MatchSubject) => Mismatch | null
+export type Matcher = (matchInput: MatchInput) => Mismatch | null
 
 export const matchAll: Matcher = () => null
 
 export const noMatch = (field: string, reason: string): Mismatch => ({ type: 'no', field, reason })
 
-export const unknownMatch = (field: string, input: string): Mismatch => ({
+export const unknownMatch = (field: string, missingInput: string): Mismatch => ({
   type: 'unknown',
   field,
-  reason: `The result of ${field} depends on ${input}.`,
+  reason: `The result of ${field} depends on ${missingInput}.`,
 })
 
 export function allOf(matchers: readonly Matcher[]): Matcher {
-  return subject => {
+  return matchInput => {
     let firstUnknown: Mismatch | null = null
     for (const matcher of matchers) {
-      const mismatch = matcher(subject)
+      const mismatch = matcher(matchInput)
       if (mismatch?.type === 'no') return mismatch
       firstUnknown ??= mismatch
     }
@@ -70,10 +70,10 @@ export function allOf(matchers: readonly Matcher[]): Matcher {
  * on a field other than `kinds`.
  */
 export function anyOf(matchers: readonly Matcher[]): Matcher {
-  return subject => {
+  return matchInput => {
     const mismatches: Mismatch[] = []
     for (const matcher of matchers) {
-      const mismatch = matcher(subject)
+      const mismatch = matcher(matchInput)
       if (mismatch === null) return null
       mismatches.push(mismatch)
     }
@@ -87,8 +87,8 @@ export function anyOf(matchers: readonly Matcher[]): Matcher {
 }
 
 export function negate(field: string, matcher: Matcher): Matcher {
-  return subject => {
-    const mismatch = matcher(subject)
+  return matchInput => {
+    const mismatch = matcher(matchInput)
     if (mismatch !== null) return mismatch.type === 'no' ? null : mismatch
     return noMatch(field, `${field} excludes the request.`)
   }
@@ -102,27 +102,29 @@ export const matchObject =
 export const notListed = (field: string, values: readonly string[], value: string): Mismatch =>
   noMatch(field, `${field} (${values.join(', ')}) does not include ${value}.`)
 
-export const labelsOf = (object: unknown): Labels => textsAt(object, 'metadata', 'labels') ?? {}
+export const labelsOf = (object: unknown): Labels => stringMapAt(object, 'metadata', 'labels') ?? {}
 
 export function testSelector(
   field: string,
   selector: LabelSelector,
   labels: Labels | null,
-  owner: string,
+  targetDescription: string,
 ): Mismatch | null {
   if (selector.requirements.length === 0) return null
-  if (labels === null) return unknownMatch(field, `the labels of ${owner}`)
+  if (labels === null) return unknownMatch(field, `the labels of ${targetDescription}`)
   const matches = selectorMatches(selector, labels)
   if (matches === null) return { type: 'unknown', field, reason: `${field} is invalid.` }
   const unmet = matches ? null : findUnmetRequirement(selector, labels)
-  return unmet && noMatch(field, `${field} (${describeRequirement(unmet)}) does not match ${owner}.`)
+  return (
+    unmet && noMatch(field, `${field} (${describeRequirement(unmet)}) does not match ${targetDescription}.`)
+  )
 }
 
-export function createSubject(
+export function createMatchInput(
   request: TraceRequest,
   cluster: ClusterState,
-  roles: MatchSubject['roles'],
-): MatchSubject {
+  roles: MatchInput['roles'],
+): MatchInput {
   const object = request.isObjectKnown ? (request.object ?? request.oldObject) : null
   const isNamespace = request.kind.group === '' && request.kind.kind === 'Namespace'
   const namespace = isNamespace ? request.name : request.namespace

@@ -11,7 +11,7 @@ import type {
   TraceStatus,
 } from '#shared/apiserver/request/types.ts'
 import type { JsonObject, KubeObject, ObjectRef, ResourceInfo } from '#shared/kube/index.ts'
-import type { Matcher, MatchSubject, UserRoles } from './matcher.ts'
+import type { Matcher, MatchInput, UserRoles } from './matcher.ts'
 
 export type EngineId = 'kyverno' | 'gatekeeper'
 
@@ -117,7 +117,7 @@ export interface EngineCheck {
   /** Null if the rule does not run during admission. */
   readonly webhook: { readonly phase: WebhookPhase; readonly path: string } | null
   /** One outcome, or several if generated rules also match. */
-  evaluate(context: EngineContext): readonly Outcome[]
+  evaluate(context: EngineContext): readonly CheckOutcome[]
 }
 
 /** The Kyverno and Gatekeeper resources of one cluster. */
@@ -139,11 +139,11 @@ export interface Installation {
   readonly policies: readonly EnginePolicy[]
   readonly exceptions: readonly EngineException[]
   /** Placeholder policies for constraints whose template is missing. Matched but never evaluated. */
-  readonly placeholders?: readonly EnginePolicy[]
+  readonly placeholderPolicies?: readonly EnginePolicy[]
   /** The engine-wide exclusions: Kyverno's ConfigMap or Gatekeeper's Config. */
   filter(check: EngineCheck, point: EnforcementPoint): Matcher
   /** The namespaces that `filter` excludes entirely from admission. Null if the configuration is unknown. */
-  exemptions(check: EngineCheck): readonly NamespaceCondition[] | null
+  getExemptions(check: EngineCheck): readonly NamespaceCondition[] | null
   /** Gatekeeper's ExpansionTemplates. */
   readonly expansions: readonly KubeObject[]
   /** Gatekeeper's `data.inventory` as JSON, or why it is unknown. */
@@ -154,12 +154,12 @@ export interface PolicyEngine {
   readonly id: EngineId
   readonly name: string
   /** Whether the resource is one of the engine's policy, constraint or exception kinds. */
-  owns(resource: ResourceInfo): boolean
+  ownsResource(resource: ResourceInfo): boolean
   read(objects: readonly EngineResource[], source: EngineObjects, isOffline: boolean): Installation
   /** Whether the webhook is one of the engine's policy webhooks. */
   ownsWebhook(webhook: Webhook): boolean
   /** The denial and warnings that the engine's webhook returns for these results. */
-  respond(
+  buildResponse(
     results: readonly EngineResult[],
     request: TraceRequest,
   ): Pick<EngineResponse, 'denial' | 'warnings'>
@@ -170,12 +170,12 @@ export type EnforcementPoint = 'admission' | 'audit' | 'test'
 
 export interface EngineOptions {
   /** The default is `admission`. */
-  readonly point?: EnforcementPoint
+  readonly enforcementPoint?: EnforcementPoint
   /** Looks up a Rego result. If the query has not run yet, returns undefined and `Outcome.query` is set. */
   readonly rego?: (query: RegoQuery) => RegoResult | undefined
   /** Omits sub-expression values from traces, which speeds up evaluating many objects. */
   readonly omitValues?: boolean
-  readonly isCancelled?: () => boolean
+  readonly isCanceled?: () => boolean
   /** Passes only the object to Gatekeeper, without an admission operation. Always true in an audit. */
   readonly isBareObject?: boolean
   /** Test data: registry metadata by image. */
@@ -185,15 +185,15 @@ export interface EngineOptions {
 }
 
 export interface EngineContext extends EngineOptions {
-  readonly point: EnforcementPoint
+  readonly enforcementPoint: EnforcementPoint
   readonly request: TraceRequest
   readonly cluster: ClusterState
   readonly policy: EnginePolicy
   readonly installation: Installation
-  readonly subject: MatchSubject
+  readonly matchInput: MatchInput
 }
 
-export interface Outcome {
+export interface CheckOutcome {
   /** `skip` means that the rule matched, but a condition or an exception applies. */
   readonly outcome: 'notMatched' | 'skip' | 'pass' | 'fail' | 'error' | 'notEvaluated'
   /** One or two sentences. For `notEvaluated`, they include how to get a result. */
@@ -221,7 +221,7 @@ export interface Outcome {
   readonly uncertainty?: string
 }
 
-export interface EngineResult extends Outcome {
+export interface EngineResult extends CheckOutcome {
   readonly policy: EnginePolicy
   readonly check: EngineCheck
   readonly actions: readonly EngineAction[]

@@ -1,7 +1,7 @@
 /** Helpers shared by the Kyverno and Gatekeeper engines for reading policies and reporting outcomes. */
 
 import { LRUCache } from 'lru-cache'
-import { CompiledPolicies, type CompiledPolicy } from '#shared/admission/evaluation/compiled.ts'
+import { type CompiledPolicy, PolicyCache } from '#shared/admission/evaluation/compiled.ts'
 import { evaluateValidatingPolicy, type PolicyDecision } from '#shared/admission/evaluation/decisions.ts'
 import type { EvaluationContext } from '#shared/admission/evaluation/evaluate.ts'
 import {
@@ -10,15 +10,15 @@ import {
   withNamespace,
 } from '#shared/admission/evaluation/evaluationContext.ts'
 import type { LabelSelector, NamespaceCondition } from '#shared/admission/model/selectors.ts'
-import { goJson } from '#shared/apiserver/go/index.ts'
+import { toGoJson } from '#shared/apiserver/go/index.ts'
 import { type Fields, type JsonObject, type KubeObject, listOf, textAt } from '#shared/kube/index.ts'
 import type { Mismatch } from './matcher.ts'
-import type { EngineContext, EngineExpression, Outcome } from './model.ts'
+import type { CheckOutcome, EngineContext, EngineExpression } from './model.ts'
 
 /** The Kubernetes minor version used for CEL. Fixed, because engines bundle their own libraries. */
 export const engineMinorVersion = 36
 
-export function notEvaluated(reason: string, field: string): Outcome {
+export function notEvaluated(reason: string, field: string): CheckOutcome {
   return {
     outcome: 'notEvaluated',
     field,
@@ -27,7 +27,7 @@ export function notEvaluated(reason: string, field: string): Outcome {
   }
 }
 
-export const objectRequired = (field: string): Outcome => ({
+export const objectRequiredOutcome = (field: string): CheckOutcome => ({
   outcome: 'notEvaluated',
   field,
   remedy: 'provideObject',
@@ -38,10 +38,14 @@ export const objectRequired = (field: string): Outcome => ({
  * Returns the outcome for an expression whose input is unknown. `reason` is the CEL evaluator's explanation,
  * without a final period.
  */
-export const unknownInput = (reason: string, field: string, { request }: EngineContext): Outcome =>
-  request.isObjectKnown ? notEvaluated(`Result unknown: ${reason}.`, field) : objectRequired(field)
+export const unknownInputOutcome = (
+  reason: string,
+  field: string,
+  { request }: EngineContext,
+): CheckOutcome =>
+  request.isObjectKnown ? notEvaluated(`Result unknown: ${reason}.`, field) : objectRequiredOutcome(field)
 
-export function mismatchToOutcome({ type, ...mismatch }: Mismatch): Outcome {
+export function mismatchToOutcome({ type, ...mismatch }: Mismatch): CheckOutcome {
   if (type === 'no') return { outcome: 'notMatched', ...mismatch }
   return { ...mismatch, ...notEvaluated(mismatch.reason, mismatch.field), isMatchUnknown: true }
 }
@@ -61,11 +65,11 @@ export function readExpressions(
 
 /** Memoizes a function by Kubernetes object, using a WeakMap. */
 export function memoizeByObject<Source extends { readonly object: KubeObject }, Value extends object>(
-  read: (source: Source) => Value,
+  compute: (source: Source) => Value,
 ): (source: Source) => Value {
   const cache = new WeakMap<KubeObject, Value>()
   return source => {
-    const value = cache.get(source.object) ?? read(source)
+    const value = cache.get(source.object) ?? compute(source)
     cache.set(source.object, value)
     return value
   }
@@ -76,9 +80,9 @@ const nativePrograms = new LRUCache<string, CompiledPolicy>({ max: 4000 })
 
 /** Compiles `spec` as a native ValidatingAdmissionPolicy, as Kyverno's `validate.cel` and Gatekeeper do. */
 export function compileAsNative(spec: Fields): CompiledPolicy {
-  const key = goJson(spec)
+  const key = toGoJson(spec)
   const object = { apiVersion: '', kind: 'ValidatingAdmissionPolicy', metadata: { name: '' }, spec }
-  const program = nativePrograms.get(key) ?? new CompiledPolicies().policy(object, engineMinorVersion)
+  const program = nativePrograms.get(key) ?? new PolicyCache().policy(object, engineMinorVersion)
   nativePrograms.set(key, program)
   return program
 }
@@ -88,8 +92,8 @@ export function createCelContext(
   variables: EvaluationContext['variables'],
   params: JsonObject | null = null,
 ): EvaluationContext {
-  const { request, cluster, isCancelled, omitValues = false } = context
-  const base = createEvaluationContext({ request, cluster, isCancelled }, request, variables, params)
+  const { request, cluster, isCanceled, omitValues = false } = context
+  const base = createEvaluationContext({ request, cluster, isCanceled }, request, variables, params)
   const lookup = findRequestNamespace(request, cluster)
   const namespace =
     lookup.type === 'missing' ? ({ type: 'unknown', reason: lookup.status.message } as const) : lookup
@@ -102,7 +106,7 @@ export function evaluateAsNative(
   params: JsonObject | null,
   mapField: (field: string) => string,
   context: EngineContext,
-): Outcome {
+): CheckOutcome {
   const result = evaluateValidatingPolicy(
     program,
     createCelContext(context, program.expressions().variables, params),
@@ -116,10 +120,10 @@ export function evaluateAsNative(
 function toOutcome(
   { conditions, failures, ignoredErrors, unknownReason }: PolicyDecision,
   context: EngineContext,
-): Outcome {
+): CheckOutcome {
   if (conditions.type === 'false' || conditions.type === 'unknown') {
     const field = `spec.matchConditions[${conditions.index}].expression`
-    if (conditions.type === 'unknown') return unknownInput(conditions.reason, field, context)
+    if (conditions.type === 'unknown') return unknownInputOutcome(conditions.reason, field, context)
     return { outcome: 'skip', field, reason: `Match condition ${conditions.name} is false.` }
   }
   const [first] = failures
@@ -130,7 +134,7 @@ function toOutcome(
       reason: first.message,
       messages: failures.map(item => item.message),
     }
-  if (unknownReason !== null) return unknownInput(unknownReason, 'spec.validations', context)
+  if (unknownReason !== null) return unknownInputOutcome(unknownReason, 'spec.validations', context)
   const [error] = ignoredErrors
   if (error !== undefined)
     return {

@@ -3,18 +3,18 @@ import { type Binding, type Policy, readBinding, readPolicy } from '#shared/admi
 import { readWebhooks, type Webhook } from '#shared/admission/model/webhooks.ts'
 import { compareUtf8 } from '#shared/apiserver/go/index.ts'
 import { once } from '#shared/async/index.ts'
-import type { Compiled } from '#shared/cel/index.ts'
+import type { CompiledExpression } from '#shared/cel/index.ts'
 import { type DeclaredVariables, PolicyCompiler } from '#shared/cel/kubernetes/index.ts'
 import { fieldsOf, type KubeObject, stringOf } from '#shared/kube/index.ts'
 
 export interface PolicyExpressions {
   readonly variables: DeclaredVariables
-  readonly matchConditions: readonly Compiled[]
-  readonly validations: readonly Compiled[]
+  readonly matchConditions: readonly CompiledExpression[]
+  readonly validations: readonly CompiledExpression[]
   /** Null for a validation without a `messageExpression`. */
-  readonly messages: readonly (Compiled | null)[]
-  readonly auditAnnotations: readonly Compiled[]
-  readonly mutations: readonly Compiled[]
+  readonly messageExpressions: readonly (CompiledExpression | null)[]
+  readonly auditAnnotations: readonly CompiledExpression[]
+  readonly mutations: readonly CompiledExpression[]
 }
 
 export interface CompiledPolicy {
@@ -25,7 +25,7 @@ export interface CompiledPolicy {
 
 export interface CompiledWebhook {
   readonly webhook: Webhook
-  readonly matchConditions: () => readonly Compiled[]
+  readonly matchConditions: () => readonly CompiledExpression[]
 }
 
 const maxCacheEntries = 12_000
@@ -34,7 +34,7 @@ const maxCacheEntries = 12_000
  * Caches parsed and compiled policies, bindings and webhooks across traces. Entries are keyed by UID and
  * resource version, or by object identity if those are missing.
  */
-export class CompiledPolicies {
+export class PolicyCache {
   readonly #policies = new ObjectCache<CompiledPolicy>()
   readonly #sortedPolicies = new WeakMap<
     readonly KubeObject[],
@@ -44,7 +44,7 @@ export class CompiledPolicies {
   readonly #bindings = new ObjectCache<Binding>()
   readonly #webhooks = new ObjectCache<readonly CompiledWebhook[]>()
   /** Keyed by Kubernetes minor version and expression, because many webhooks share match conditions. */
-  readonly #conditions = new LRUCache<string, Compiled>({ max: maxCacheEntries })
+  readonly #conditions = new LRUCache<string, CompiledExpression>({ max: maxCacheEntries })
   readonly #compilers = new Map<number, PolicyCompiler>()
 
   policy(object: KubeObject, minor: number): CompiledPolicy {
@@ -88,7 +88,7 @@ export class CompiledPolicies {
     )
   }
 
-  #compileCondition(expression: string, minor: number): Compiled {
+  #compileCondition(expression: string, minor: number): CompiledExpression {
     return getOrCreate(this.#conditions, `${minor} ${expression}`, () =>
       getOrCreate(this.#compilers, minor, () => new PolicyCompiler({ minor, hasParams: false })).compile(
         'webhookMatchCondition',
@@ -99,15 +99,15 @@ export class CompiledPolicies {
 }
 
 class ObjectCache<Value extends object> {
-  readonly #byVersion = new LRUCache<string, Value>({ max: maxCacheEntries })
+  readonly #byResourceVersion = new LRUCache<string, Value>({ max: maxCacheEntries })
   /** Fast path for audits, which look up every policy once per audited object. */
   readonly #byObject = new WeakMap<KubeObject, { readonly minor: number; readonly value: Value }>()
 
   get(object: KubeObject, minor: number, create: () => Value): Value {
     const cached = this.#byObject.get(object)
     if (cached !== undefined && cached.minor === minor) return cached.value
-    const key = versionKey(object)
-    const value = key === null ? create() : getOrCreate(this.#byVersion, `${minor} ${key}`, create)
+    const key = resourceVersionKey(object)
+    const value = key === null ? create() : getOrCreate(this.#byResourceVersion, `${minor} ${key}`, create)
     this.#byObject.set(object, { minor, value })
     return value
   }
@@ -125,7 +125,7 @@ function getOrCreate<Key extends string | number, Value extends object>(
   return value
 }
 
-function versionKey(object: KubeObject): string | null {
+function resourceVersionKey(object: KubeObject): string | null {
   const metadata = fieldsOf(object.metadata)
   const [uid, version] = [stringOf(metadata.uid), stringOf(metadata.resourceVersion)]
   return uid === '' || version === '' ? null : `${stringOf(object.kind)} ${uid} ${version}`
@@ -140,7 +140,7 @@ function compilePolicy(policy: Policy, minor: number): PolicyExpressions {
       compiler.compile('policyMatchCondition', item.expression),
     ),
     validations: policy.validations.map(item => compiler.compile('validation', item.expression)),
-    messages: policy.validations.map(({ messageExpression }) =>
+    messageExpressions: policy.validations.map(({ messageExpression }) =>
       messageExpression === '' ? null : compiler.compile('messageExpression', messageExpression),
     ),
     auditAnnotations: policy.auditAnnotations.map(item =>

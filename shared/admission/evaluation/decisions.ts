@@ -1,13 +1,13 @@
 import type { Policy } from '#shared/admission/model/policies.ts'
 import type { Evidence, ExpressionTrace } from '#shared/apiserver/request/types.ts'
-import { budgets } from '#shared/cel/kubernetes/index.ts'
+import { costBudgets } from '#shared/cel/kubernetes/index.ts'
 import type { CompiledPolicy, PolicyExpressions } from './compiled.ts'
 import {
   type ConditionsOutcome,
   type EvaluationContext,
   type ExpressionResult,
   evaluateConditions,
-  TracedGroup,
+  TracingEvaluator,
 } from './evaluate.ts'
 import { toConditionContext } from './evaluationContext.ts'
 import { hiddenText } from './redaction.ts'
@@ -71,13 +71,15 @@ export function evaluateValidatingPolicy(
     return { ...base, ...applyFailurePolicy(policy, [evaluationError(0, conditions.message, field)]) }
   }
   if (conditions.type !== 'true') return { ...base, failures: [], ignoredErrors: [] }
-  const validationResult = validate(policy, expressions, context)
-  const annotationResult = annotate(policy, expressions, context)
-  if (annotationResult.failure !== null) {
+  const validationResult = evaluateValidations(policy, expressions, context)
+  const annotationResult = evaluateAnnotations(policy, expressions, context)
+  if (annotationResult.budgetError !== null) {
     const traces = [...conditions.expressions, ...validationResult.traces, ...annotationResult.traces]
     return {
       ...base,
-      ...applyFailurePolicy(policy, [evaluationError(0, annotationResult.failure, 'spec.auditAnnotations')]),
+      ...applyFailurePolicy(policy, [
+        evaluationError(0, annotationResult.budgetError, 'spec.auditAnnotations'),
+      ]),
       expressions: traces,
     }
   }
@@ -118,23 +120,23 @@ interface ValidationResults {
   readonly traces: readonly ExpressionTrace[]
 }
 
-function validate(
+function evaluateValidations(
   policy: Policy,
   expressions: PolicyExpressions,
   context: EvaluationContext,
 ): ValidationResults {
-  const group = new TracedGroup(context, budgets.validations)
+  const evaluator = new TracingEvaluator(context, costBudgets.validations)
   const traces: ExpressionTrace[] = []
   const results: ExpressionResult[] = []
   for (const [index, compiled] of expressions.validations.entries()) {
     const field = `spec.validations[${index}].expression`
-    const result = group.evaluate(compiled, field)
+    const result = evaluator.evaluate(compiled, field)
     traces.push(result.trace)
     if (result.type === 'outOfBudget')
       return { failures: [evaluationError(0, result.message, field)], unknownReason: null, traces }
     results.push(result)
   }
-  const messages = evaluateMessages(expressions, context, group.remainingBudget)
+  const messages = evaluateMessages(expressions, context, evaluator.remainingBudget)
   traces.push(...messages.traces)
   const failures = results
     .map((result, index) => toFailure(policy, { result, index, messages }))
@@ -149,10 +151,10 @@ function validate(
   }
 }
 
-interface Messages {
+interface MessageResults {
   readonly results: readonly (ExpressionResult | null)[]
   /** Empty unless the cost budget ran out, which invalidates all messages. */
-  readonly failure: string
+  readonly budgetError: string
   readonly traces: readonly ExpressionTrace[]
 }
 
@@ -161,34 +163,35 @@ function evaluateMessages(
   expressions: PolicyExpressions,
   context: EvaluationContext,
   budget: number,
-): Messages {
-  if (expressions.messages.every(message => message === null)) return { results: [], failure: '', traces: [] }
+): MessageResults {
+  if (expressions.messageExpressions.every(message => message === null))
+    return { results: [], budgetError: '', traces: [] }
   const input = { ...context.input, authorize: null }
-  const group = new TracedGroup({ ...context, input }, budget)
+  const evaluator = new TracingEvaluator({ ...context, input }, budget)
   const results: (ExpressionResult | null)[] = []
   const traces: ExpressionTrace[] = []
-  for (const [index, compiled] of expressions.messages.entries()) {
+  for (const [index, compiled] of expressions.messageExpressions.entries()) {
     const field = `spec.validations[${index}].messageExpression`
-    const result = compiled === null ? null : group.evaluate(compiled, field)
+    const result = compiled === null ? null : evaluator.evaluate(compiled, field)
     results.push(result)
     if (result === null) continue
     traces.push(result.trace)
-    if (result.type === 'outOfBudget') return { results: [], failure: result.message, traces }
+    if (result.type === 'outOfBudget') return { results: [], budgetError: result.message, traces }
   }
-  return { results, failure: '', traces }
+  return { results, budgetError: '', traces }
 }
 
 interface FailureInput {
   readonly result: ExpressionResult
   readonly index: number
-  readonly messages: Messages
+  readonly messages: MessageResults
 }
 
 function toFailure(policy: Policy, { result, index, messages }: FailureInput): ValidationFailure | null {
   const field = `spec.validations[${index}].expression`
   if (result.type === 'error') return evaluationError(index, result.message, field)
-  if (messages.failure !== '')
-    return evaluationError(index, `failed messageExpression: ${messages.failure}`, field)
+  if (messages.budgetError !== '')
+    return evaluationError(index, `failed messageExpression: ${messages.budgetError}`, field)
   if (result.type !== 'value' || result.value === true) return null
   const validation = policy.validations[index]
   const message =
@@ -209,29 +212,29 @@ function toMessage(result: ExpressionResult | null): string {
 interface AnnotationResults {
   readonly annotations: readonly AnnotationOutcome[]
   /** Set if the cost budget ran out, which fails the whole policy. */
-  readonly failure: string | null
+  readonly budgetError: string | null
   readonly unknownReason: string | null
   readonly traces: readonly ExpressionTrace[]
 }
 
-function annotate(
+function evaluateAnnotations(
   policy: Policy,
   expressions: PolicyExpressions,
   context: EvaluationContext,
 ): AnnotationResults {
   if (expressions.auditAnnotations.length === 0)
-    return { annotations: [], failure: null, unknownReason: null, traces: [] }
+    return { annotations: [], budgetError: null, unknownReason: null, traces: [] }
   const input = { ...context.input, authorize: null }
-  const group = new TracedGroup({ ...context, input }, budgets.auditAnnotations)
+  const evaluator = new TracingEvaluator({ ...context, input }, costBudgets.auditAnnotations)
   const annotations: AnnotationOutcome[] = []
   const traces: ExpressionTrace[] = []
   let unknownReason: string | null = null
   for (const [index, compiled] of expressions.auditAnnotations.entries()) {
     const field = `spec.auditAnnotations[${index}].valueExpression`
-    const result = group.evaluate(compiled, field)
+    const result = evaluator.evaluate(compiled, field)
     traces.push(result.trace)
     if (result.type === 'outOfBudget')
-      return { annotations: [], failure: result.message, unknownReason, traces }
+      return { annotations: [], budgetError: result.message, unknownReason, traces }
     if (result.type === 'unknown') unknownReason ??= result.reason
     else if (result.type === 'error') annotations.push({ type: 'failed', message: result.message, field })
     else if (typeof result.value === 'string' && result.value.trim() !== '') {
@@ -240,7 +243,7 @@ function annotate(
       annotations.push({ type: 'published', key, value })
     }
   }
-  return { annotations, failure: null, unknownReason, traces }
+  return { annotations, budgetError: null, unknownReason, traces }
 }
 
 function truncateAnnotation(value: string): string {

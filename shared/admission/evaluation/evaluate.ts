@@ -2,7 +2,7 @@ import type { MatchCondition } from '#shared/admission/model/conditions.ts'
 import { joinErrors } from '#shared/apiserver/go/index.ts'
 import type { Evidence, ExpressionTrace } from '#shared/apiserver/request/types.ts'
 import {
-  type Compiled,
+  type CompiledExpression,
   childrenOf,
   type Expr,
   explain,
@@ -11,7 +11,7 @@ import {
 } from '#shared/cel/index.ts'
 import {
   type AdmissionInput,
-  budgets,
+  costBudgets,
   DeclaredVariables,
   EvaluationGroup,
   type Outcome,
@@ -22,9 +22,9 @@ import { createValueFormatter, type ValueFormatter } from './redaction.ts'
 export interface EvaluationContext {
   readonly input: AdmissionInput
   /** Maps each unavailable variable, such as `object`, to the reason. */
-  readonly unknowns: ReadonlyMap<string, string>
+  readonly unknownVariables: ReadonlyMap<string, string>
   readonly variables: DeclaredVariables
-  readonly isCancelled?: () => boolean
+  readonly isCanceled?: () => boolean
   /** Computes only the outcome, without formatted values or subexpression traces. */
   readonly omitValues?: boolean
 }
@@ -45,7 +45,7 @@ export type ExpressionResult = { readonly evidence?: Evidence } & (
 export const noVariables = new DeclaredVariables()
 
 /** Evaluates and traces expressions that share a cost budget. */
-export class TracedGroup {
+export class TracingEvaluator {
   readonly #context: EvaluationContext
   readonly #budget: number
   /** Created lazily, because many policies have no conditions or annotations. */
@@ -57,23 +57,23 @@ export class TracedGroup {
   }
 
   get remainingBudget(): number {
-    return this.#cachedGroup?.remaining ?? this.#budget
+    return this.#cachedGroup?.remainingBudget ?? this.#budget
   }
 
   get #evaluationGroup(): EvaluationGroup {
-    const { input, variables, isCancelled, omitValues = false } = this.#context
+    const { input, variables, isCanceled, omitValues = false } = this.#context
     this.#cachedGroup ??= new EvaluationGroup({
       input,
       variables,
       budget: this.#budget,
       trace: !omitValues,
-      ...(isCancelled === undefined ? {} : { isCancelled }),
+      ...(isCanceled === undefined ? {} : { isCanceled }),
     })
     return this.#cachedGroup
   }
 
   /** @param field The expression's path, such as `spec.validations[0].expression`. */
-  evaluate(compiled: Compiled, field: string): ExpressionResult {
+  evaluate(compiled: CompiledExpression, field: string): ExpressionResult {
     const { source } = compiled
     const reason = findUnknownReason(compiled, this.#context)
     if (reason !== null) return unknownResult(reason, field, source)
@@ -110,7 +110,7 @@ function unknownResult(reason: string, field: string, source: string): Expressio
 
 function toExpressionResult(
   outcome: Outcome,
-  compiled: Compiled,
+  compiled: CompiledExpression,
   formatter: ValueFormatter,
   field: string,
 ): ExpressionResult {
@@ -149,7 +149,7 @@ function toExpressionResult(
 }
 
 function buildExplanation(
-  compiled: Compiled,
+  compiled: CompiledExpression,
   trace: ReadonlyMap<number, NodeObservation>,
   formatter: ValueFormatter,
 ): Pick<ExpressionTrace, 'explanation' | 'comparison'> {
@@ -158,7 +158,7 @@ function buildExplanation(
   const { text, parts } = explain(source, expr, trace, formatter.value)
   if (text === source) return {}
   const operator = expr.kind === 'call' ? comparisonOperators.get(expr.name) : undefined
-  if (operator === undefined || trace.get(expr.id)?.lastValue !== false) return { explanation: text }
+  if (operator === undefined || trace.get(expr.nextId)?.lastValue !== false) return { explanation: text }
   const [left, right] = childrenOf(expr).map((operand, index) => {
     const part = parts.find(candidate => candidate.expr === operand)
     if (part !== undefined && isFieldPath(operand)) return formatter.value(part.value, operand)
@@ -173,13 +173,13 @@ const comparisonOperators = new Map(['<', '<=', '>', '>=', '==', '!='].map(symbo
 const isFieldPath = (expr: Expr): boolean =>
   expr.kind === 'ident' || (expr.kind === 'select' && !expr.testOnly && isFieldPath(expr.operand))
 
-const identifierCache = new WeakMap<Compiled, ReadonlySet<string>>()
+const identifierCache = new WeakMap<CompiledExpression, ReadonlySet<string>>()
 
 /**
  * Returns every identifier in the source. It also matches words in string literals, which at worst
  * overestimates the variables used.
  */
-function findIdentifiers(compiled: Compiled): ReadonlySet<string> {
+function findIdentifiers(compiled: CompiledExpression): ReadonlySet<string> {
   const cached = identifierCache.get(compiled)
   if (cached !== undefined) return cached
   const names = new Set(compiled.source.match(/[A-Za-z_][A-Za-z0-9_]*/g) ?? [])
@@ -188,13 +188,13 @@ function findIdentifiers(compiled: Compiled): ReadonlySet<string> {
 }
 
 /** Whether an expression uses any of the names, directly or through policy variables. */
-export function usesAny(
-  compiled: Compiled,
+export function usesAnyIdentifier(
+  compiled: CompiledExpression,
   targets: readonly string[],
   variables: DeclaredVariables,
 ): boolean {
   const seen = new Set<string>()
-  const visit = (expression: Compiled): boolean => {
+  const visit = (expression: CompiledExpression): boolean => {
     const names = findIdentifiers(expression)
     if (targets.some(name => names.has(name))) return true
     if (!names.has('variables')) return false
@@ -208,8 +208,12 @@ export function usesAny(
   return visit(compiled)
 }
 
-function findUnknownReason(compiled: Compiled, { unknowns, variables }: EvaluationContext): string | null {
-  for (const [name, reason] of unknowns) if (usesAny(compiled, [name], variables)) return reason
+function findUnknownReason(
+  compiled: CompiledExpression,
+  { unknownVariables, variables }: EvaluationContext,
+): string | null {
+  for (const [name, reason] of unknownVariables)
+    if (usesAnyIdentifier(compiled, [name], variables)) return reason
   return null
 }
 
@@ -226,18 +230,18 @@ export type ConditionsOutcome = (
  */
 export function evaluateConditions(
   conditions: readonly MatchCondition[],
-  compiled: readonly Compiled[],
+  compiled: readonly CompiledExpression[],
   context: EvaluationContext,
   field: string,
 ): ConditionsOutcome {
   if (compiled.length === 0) return { type: 'true', expressions: [] }
-  const group = new TracedGroup(context, budgets.matchConditions)
+  const evaluator = new TracingEvaluator(context, costBudgets.matchConditions)
   const expressions: ExpressionTrace[] = []
   const errors: { readonly message: string; readonly index: number }[] = []
   let falseIndex: number | null = null
   let firstUnknown: { readonly reason: string; readonly index: number } | null = null
   for (const [index, item] of compiled.entries()) {
-    const outcome = group.evaluate(item, `${field}[${index}].expression`)
+    const outcome = evaluator.evaluate(item, `${field}[${index}].expression`)
     expressions.push(outcome.trace)
     if (outcome.type === 'outOfBudget') return { type: 'error', message: outcome.message, index, expressions }
     if (outcome.type === 'error') errors.push({ message: outcome.message, index })

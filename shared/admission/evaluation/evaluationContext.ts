@@ -24,7 +24,7 @@ export function createEvaluationContext(
   run: {
     readonly request: TraceRequest
     readonly cluster: ClusterState
-    readonly isCancelled: (() => boolean) | undefined
+    readonly isCanceled: (() => boolean) | undefined
   },
   target: MatchedTarget,
   variables: DeclaredVariables,
@@ -32,16 +32,16 @@ export function createEvaluationContext(
   converted?: JsonObject,
 ): EvaluationContext {
   const { request, cluster } = run
-  const unknowns = new Map<string, string>()
+  const unknownVariables = new Map<string, string>()
   const convert = (name: 'object' | 'oldObject'): JsonObject | null => {
     const result = convertObject(request[name], target.kind, request, cluster)
     if (result.type === 'converted') return result.object
-    unknowns.set(name, result.reason)
+    unknownVariables.set(name, result.reason)
     return null
   }
   if (!request.isObjectKnown) {
     const reason = 'no object was provided'
-    unknowns.set('object', reason).set('oldObject', reason)
+    unknownVariables.set('object', reason).set('oldObject', reason)
   }
   const input: AdmissionInput = {
     object: converted ?? convert('object'),
@@ -52,8 +52,8 @@ export function createEvaluationContext(
     // A snapshot cannot run access reviews, but a complete one has all roles and bindings.
     authorize: cluster.served.isComplete ? query => decideByRbac(cluster, query).result : cluster.authorize,
   }
-  const { isCancelled } = run
-  return { input, unknowns, variables, ...(isCancelled === undefined ? {} : { isCancelled }) }
+  const { isCanceled } = run
+  return { input, unknownVariables, variables, ...(isCanceled === undefined ? {} : { isCanceled }) }
 }
 
 /** Match conditions see the originally requested resource and no `namespaceObject`. */
@@ -79,8 +79,8 @@ export function withNamespace(context: EvaluationContext, lookup: RequestNamespa
   if (lookup.type === 'found')
     return { ...context, input: { ...context.input, namespaceObject: lookup.namespace } }
   if (lookup.type !== 'unknown') return context
-  const unknowns = new Map(context.unknowns).set('namespaceObject', lookup.reason)
-  return { ...context, unknowns }
+  const unknownVariables = new Map(context.unknownVariables).set('namespaceObject', lookup.reason)
+  return { ...context, unknownVariables }
 }
 
 /** Builds the CEL `request` variable for the matched kind and resource. */

@@ -4,10 +4,10 @@ import {
   binding,
   createClusterState,
   createRequest,
-  json,
   namespaceNamed,
   policy,
   rule,
+  toJsonObject,
 } from '#test/support/admission/traceCluster.ts'
 
 const pod = {
@@ -42,7 +42,7 @@ function traceEvidence(expression: string, object: { readonly kind: string } = p
     createRequest({
       resource: { group: '', version: 'v1', resource },
       kind: { group: '', version: 'v1', kind },
-      object: json(object),
+      object: toJsonObject(object),
     }),
     createClusterState({ objects: [namespaceNamed('shop'), serviceAccount, testPolicy, binding('p')] }),
   )

@@ -11,7 +11,7 @@ type Scope = ReadonlyMap<string, readonly Path[]>
 const maxPaths = 8
 /** Variables can refer to each other, so the work is bounded. */
 const maxVisits = 5000
-const topScope: Scope = new Map([['object', [[]]]])
+const rootScope: Scope = new Map([['object', [[]]]])
 
 interface Evaluation {
   readonly object: unknown
@@ -26,7 +26,7 @@ export function findAccessedFields(
   evaluation: Evaluation,
 ): readonly ObjectPath[] {
   const paths = new FieldFinder(evaluation)
-    .find(root, new Set(operands), topScope)
+    .find(root, new Set(operands), rootScope)
     .map(path => (path.includes(null) ? path.slice(0, path.indexOf(null)) : path) as ObjectPath)
   const unique = [...new Map(paths.map(path => [JSON.stringify(path), path])).values()].slice(0, maxPaths)
   const isAncestor = (path: ObjectPath): boolean =>
@@ -46,10 +46,10 @@ class FieldFinder {
     if (operands.has(expr)) return this.#findAccesses(expr, scope)
     if (expr.kind !== 'comprehension')
       return childrenOf(expr).flatMap(child => this.find(child, operands, scope))
-    const inner = new Map(scope)
+    const loopScope = new Map(scope)
       .set(expr.variable, [])
-      .set(expr.second ?? expr.variable, this.#getElementPaths(expr, scope))
-    return [...this.find(expr.range, operands, scope), ...this.find(expr.step, operands, inner)]
+      .set(expr.secondVariable ?? expr.variable, this.#getElementPaths(expr, scope))
+    return [...this.find(expr.range, operands, scope), ...this.find(expr.step, operands, loopScope)]
   }
 
   /** Every field that an expression reads. */
@@ -57,7 +57,7 @@ class FieldFinder {
     const directPaths = this.#resolvePaths(expr, scope)
     if (directPaths.length > 0 || this.#visits > maxVisits) return directPaths
     const variable = this.#findVariable(expr)
-    if (variable !== undefined) return this.#findAccesses(variable, topScope)
+    if (variable !== undefined) return this.#findAccesses(variable, rootScope)
     const children = expr.kind === 'comprehension' ? [expr.range] : childrenOf(expr)
     return children.flatMap(child => this.#findAccesses(child, scope))
   }
@@ -66,7 +66,7 @@ class FieldFinder {
   #resolvePaths(expr: Expr, scope: Scope): readonly Path[] {
     if (++this.#visits > maxVisits) return []
     const variable = this.#findVariable(expr)
-    if (variable !== undefined) return this.#resolvePaths(variable, topScope)
+    if (variable !== undefined) return this.#resolvePaths(variable, rootScope)
     const collectPaths = (...operands: readonly (Expr | null | undefined)[]): readonly Path[] =>
       operands.flatMap(operand => (operand ? this.#resolvePaths(operand, scope) : [])).slice(0, maxPaths)
     if (expr.kind === 'ident') return scope.get(expr.name) ?? []
@@ -106,14 +106,14 @@ class FieldFinder {
    */
   #getElementPaths(macro: Expr & { kind: 'comprehension' }, scope: Scope): readonly Path[] {
     const { object, trace } = this.#evaluation
-    const element = trace.get(macro.id)?.element
+    const element = trace.get(macro.nextId)?.element
     if (element === undefined) return []
-    const ranges = this.#resolvePaths(macro.range, scope)
+    const rangePaths = this.#resolvePaths(macro.range, scope)
     const { key, value } = element
-    if (typeof key === 'string') return ranges.map(range => [...range, key])
+    if (typeof key === 'string') return rangePaths.map(range => [...range, key])
     const name = value instanceof MapValue ? value.get('name') : undefined
     const isDirect = macro.range.kind === 'select' && this.#findVariable(macro.range) === undefined
-    return ranges.flatMap((range): readonly Path[] => {
+    return rangePaths.flatMap((range): readonly Path[] => {
       if (isDirect) return [[...range, Number(key)]]
       const list = valueAtPath(object, range)
       if (!Array.isArray(list)) return []
@@ -132,8 +132,9 @@ function getLiteralKey(expr: Expr | undefined): string | number | null {
 }
 
 /** The key in `map[key]`, where `key` is the variable of a macro over the same map. */
-function getLoopKey(map: Path, [element = []]: readonly Path[]): string | number | null {
-  const isEntry = element.length === map.length + 1 && map.every((key, index) => element[index] === key)
+function getLoopKey(mapPath: Path, [element = []]: readonly Path[]): string | number | null {
+  const isEntry =
+    element.length === mapPath.length + 1 && mapPath.every((key, index) => element[index] === key)
   return isEntry ? (element.at(-1) ?? null) : null
 }
 

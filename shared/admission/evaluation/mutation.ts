@@ -4,9 +4,9 @@ import { applyJsonPatch } from '#shared/apiserver/patch/jsonPatch.ts'
 import { isCustomGroup } from '#shared/apiserver/request/served.ts'
 import type { ExpressionTrace, SchemaLookup, TraceStatus } from '#shared/apiserver/request/types.ts'
 import { validateBuiltInSchema } from '#shared/apiserver/schema/builtIn.ts'
-import { CelError, type Compiled, ListValue, ServerPanic, type Value } from '#shared/cel/index.ts'
+import { CelError, type CompiledExpression, ListValue, ServerPanic, type Value } from '#shared/cel/index.ts'
 import {
-  budgets,
+  costBudgets,
   findTypeNameErrors,
   JsonPatchValue,
   ObjectValue,
@@ -15,7 +15,7 @@ import {
   toPatchJson,
 } from '#shared/cel/kubernetes/index.ts'
 import { isJsonObject, type Json, type JsonObject } from '#shared/kube/index.ts'
-import { type EvaluationContext, TracedGroup } from './evaluate.ts'
+import { type EvaluationContext, TracingEvaluator } from './evaluate.ts'
 import { hiddenText } from './redaction.ts'
 
 type ApplyResult =
@@ -29,7 +29,7 @@ type ApplyResult =
 export type MutationOutcome = ApplyResult & { readonly expression: ExpressionTrace | null }
 
 export interface MutationInput {
-  readonly compiled: Compiled
+  readonly compiled: CompiledExpression
   readonly patchType: string
   /** The expression's path in the policy. */
   readonly field: string
@@ -45,7 +45,7 @@ export function mutate(input: MutationInput, context: EvaluationContext): Mutati
     const message = `Resource kind ${formatGvk(kind)} not found. There can be a delay between when CustomResourceDefinitions are created and when they are available.`
     return { type: 'ended', status: { code: 503, reason: 'ServiceUnavailable', message }, expression: null }
   }
-  const result = new TracedGroup(context, budgets.mutation).evaluate(compiled, field)
+  const result = new TracingEvaluator(context, costBudgets.mutation).evaluate(compiled, field)
   const expression = result.trace
   if (result.type === 'unknown') return { type: 'unknown', reason: result.reason, expression }
   if (result.type !== 'value') {
@@ -71,7 +71,7 @@ function applyPatch(
   const operations: Record<string, Json>[] = []
   for (const item of value instanceof ListValue ? [...value] : []) {
     const operation = toPatchOperation(item)
-    if (operation instanceof ServerPanic) return { type: 'ended', status: connectionDropped(panicText) }
+    if (operation instanceof ServerPanic) return { type: 'ended', status: connectionDropped(panicMessage) }
     if (typeof operation === 'string') return failed(operation)
     operations.push(operation)
   }
@@ -87,7 +87,7 @@ function applyPatch(
   return { type: 'mutated', object: result.document }
 }
 
-const panicText =
+const panicMessage =
   'The API server panics and drops the connection. A JSONPatch value is a list or map of Object values that is not wrapped in another Object (kubernetes/kubernetes#142181).'
 
 function findNewUnknownField(

@@ -3,7 +3,7 @@ import { traceRequest } from '#shared/admission/trace/traceRequest.ts'
 import type { TraceRequest } from '#shared/apiserver/request/types.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
 import { evaluateExpression } from '#shared/policy/playground/index.ts'
-import { createClusterState, resourceInfo, served } from '#test/support/admission/traceCluster.ts'
+import { createClusterState, resourceInfo, servedResources } from '#test/support/admission/traceCluster.ts'
 
 const secretValues = {
   short: 'Pl4nted-sh0rt',
@@ -62,7 +62,7 @@ function findLeaks(value: unknown, source: string): readonly string[] {
   return leaks
 }
 
-const sources = [
+const secretExpressions = [
   'object.data.long',
   "object.data.long == 'x'",
   'object.data.short.substring(0, 8)',
@@ -85,7 +85,7 @@ const sources = [
   'has(object.data.missing) ? object.data.short : object.data.long',
 ]
 
-it.each(sources)('does not leak Secret data through %s', source => {
+it.each(secretExpressions)('does not leak Secret data through %s', source => {
   const { expressions } = evaluateExpression(source, secretRequest, createClusterState())
   expect(expressions[0]?.issues).toEqual([])
   expect(findLeaks(expressions, source)).toEqual([])
@@ -107,32 +107,32 @@ it('shows Secret metadata, booleans, sizes and safe errors', () => {
   })
 })
 
-const policy = (name: string, kind: string, spec: object) =>
+const admissionObject = (name: string, kind: string, spec: object) =>
   ({
     apiVersion: 'admissionregistration.k8s.io/v1',
     kind,
     metadata: { name },
     spec,
   }) as unknown as KubeObject
-const policies = (root: string): readonly KubeObject[] => [
-  policy('p', 'ValidatingAdmissionPolicy', {
-    ...(root === 'params' ? { paramKind: { apiVersion: 'v1', kind: 'Secret' } } : {}),
+const createPolicyAndBinding = (secretVariable: string): readonly KubeObject[] => [
+  admissionObject('p', 'ValidatingAdmissionPolicy', {
+    ...(secretVariable === 'params' ? { paramKind: { apiVersion: 'v1', kind: 'Secret' } } : {}),
     matchConstraints: {
       resourceRules: [
         { apiGroups: [''], apiVersions: ['v1'], operations: ['*'], resources: ['secrets', 'configmaps'] },
       ],
     },
-    variables: [{ name: 'v', expression: `${root}.data.long.lowerAscii()` }],
+    variables: [{ name: 'v', expression: `${secretVariable}.data.long.lowerAscii()` }],
     validations: [
       { expression: "variables.v == 'x'", messageExpression: "'is ' + variables.v.substring(3, 20)" },
-      { expression: `quantity(${root}.data.short).isInteger()` },
+      { expression: `quantity(${secretVariable}.data.short).isInteger()` },
     ],
-    auditAnnotations: [{ key: 'k', valueExpression: `${root}.data.short.lowerAscii()` }],
+    auditAnnotations: [{ key: 'k', valueExpression: `${secretVariable}.data.short.lowerAscii()` }],
   }),
-  policy('b', 'ValidatingAdmissionPolicyBinding', {
+  admissionObject('b', 'ValidatingAdmissionPolicyBinding', {
     policyName: 'p',
     validationActions: ['Deny', 'Audit'],
-    ...(root === 'params'
+    ...(secretVariable === 'params'
       ? { paramRef: { name: 's', namespace: 'shop', parameterNotFoundAction: 'Deny' } }
       : {}),
   }),
@@ -143,16 +143,16 @@ it.each([
   ['the parameter', 'params', configMapRequest],
 ] as const)(
   'redacts policy messages, annotations and errors if the Secret is %s',
-  (_name, root, traceInput) => {
+  (_name, secretVariable, request) => {
     const cluster = createClusterState({
       objects: [
-        ...policies(root),
+        ...createPolicyAndBinding(secretVariable),
         secret,
         { apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'shop' } },
       ],
-      served: [...served, resourceInfo('v1', 'secrets', 'Secret')],
+      served: [...servedResources, resourceInfo('v1', 'secrets', 'Secret')],
     })
-    const { objects, ...trace } = traceRequest(traceInput, cluster)
+    const { objects, ...trace } = traceRequest(request, cluster)
     expect(objects.length).toBeGreaterThan(0)
     const step = trace.steps.find(({ name }) => name === 'p')
     expect([step?.outcome, trace.status]).toEqual(['denied', expect.objectContaining({ code: 422 })])

@@ -1,5 +1,5 @@
 import {
-  type Compiled,
+  type CompiledExpression,
   childrenOf,
   describeValue,
   type Expr,
@@ -30,9 +30,9 @@ export const hiddenText = '(hidden: may contain a Secret value)'
 /** Numbers this short are shown, which covers every possible Secret size. */
 const maxVisibleDigits = 7
 
-const contentRoots = ['object', 'oldObject', 'params'] as const
+const objectVariables = ['object', 'oldObject', 'params'] as const
 /** Variables that cannot contain Secret data. */
-const publicRoots = ['request', 'authorizer', 'namespaceObject']
+const publicVariables = ['request', 'authorizer', 'namespaceObject']
 /** Secret fields that are safe to show. */
 const publicFields = new Set(['apiVersion', 'immutable', 'kind', 'type'])
 const publicMetadata = new Set([
@@ -53,17 +53,20 @@ const publicMetadata = new Set([
  * If an expression reads a Secret's sensitive fields, the formatter hides every value that could leak them,
  * even in transformed form. Booleans and small numbers stay visible.
  */
-export function createValueFormatter(input: AdmissionInput, compiled: Compiled): ValueFormatter {
+export function createValueFormatter(input: AdmissionInput, compiled: CompiledExpression): ValueFormatter {
   const { expr, source } = compiled
-  const secretRoots = contentRoots.filter(root => isSecretRoot(root, input))
-  if (secretRoots.length === 0 || expr === undefined) return plainFormatter
-  const publicNames = new Set([...publicRoots, ...contentRoots.filter(root => !secretRoots.includes(root))])
+  const secretVariables = objectVariables.filter(name => isSecretVariable(name, input))
+  if (secretVariables.length === 0 || expr === undefined) return plainFormatter
+  const publicNames = new Set([
+    ...publicVariables,
+    ...objectVariables.filter(name => !secretVariables.includes(name)),
+  ])
   for (const name of findBoundNames(expr)) publicNames.delete(name)
-  const isHidden = readsSensitiveData(expr, publicNames, new Set(secretRoots))
+  const isHidden = readsSensitiveData(expr, publicNames, new Set(secretVariables))
   return {
     isHidden,
     value: (value, part) => {
-      if (!readsSensitiveData(part, publicNames, new Set(secretRoots)))
+      if (!readsSensitiveData(part, publicNames, new Set(secretVariables)))
         return plainFormatter.value(value, part)
       return isError(value) ? redactMessage(value.message, source) : (formatSafeValue(value) ?? hiddenLabel)
     },
@@ -79,13 +82,13 @@ const plainFormatter: ValueFormatter = {
   message: message => message,
 }
 
-function isSecretRoot(root: (typeof contentRoots)[number], input: AdmissionInput): boolean {
-  const object = input[root]
+function isSecretVariable(name: (typeof objectVariables)[number], input: AdmissionInput): boolean {
+  const object = input[name]
   if (object === null) return false
   const { kind, apiVersion } = fieldsOf(object)
   if (kind === 'Secret' && (apiVersion === 'v1' || apiVersion === undefined)) return true
   const requestKind = input.request.kind
-  return root !== 'params' && requestKind.group === '' && requestKind.kind === 'Secret'
+  return name !== 'params' && requestKind.group === '' && requestKind.kind === 'Secret'
 }
 
 /** Macro variables can shadow a public variable of the same name. */
@@ -93,7 +96,7 @@ function findBoundNames(expr: Expr): readonly string[] {
   const names: string[] = []
   const stack = [expr]
   for (let next = stack.pop(); next !== undefined; next = stack.pop()) {
-    if (next.kind === 'comprehension') names.push(next.variable, next.second ?? '', next.accumulator)
+    if (next.kind === 'comprehension') names.push(next.variable, next.secondVariable ?? '', next.accumulator)
     stack.push(...childrenOf(next))
   }
   return names
@@ -102,23 +105,23 @@ function findBoundNames(expr: Expr): readonly string[] {
 function readsSensitiveData(
   root: Expr,
   publicNames: ReadonlySet<string>,
-  secretRoots: ReadonlySet<string>,
+  secretVariables: ReadonlySet<string>,
 ): boolean {
   const stack = [root]
   for (let next = stack.pop(); next !== undefined; next = stack.pop()) {
     if (next.kind === 'ident') {
       if (!publicNames.has(next.name)) return true
-    } else if (!isPublicPath(next, secretRoots)) stack.push(...childrenOf(next))
+    } else if (!isPublicPath(next, secretVariables)) stack.push(...childrenOf(next))
   }
   return false
 }
 
 /** Whether the expression selects a safe Secret field, such as `object.metadata.name`. */
-function isPublicPath(expr: Expr, secretRoots: ReadonlySet<string>): boolean {
+function isPublicPath(expr: Expr, secretVariables: ReadonlySet<string>): boolean {
   const fields: string[] = []
   let node = expr
   for (; node.kind === 'select'; node = node.operand) fields.unshift(node.field)
-  if (node.kind !== 'ident' || !secretRoots.has(node.name)) return false
+  if (node.kind !== 'ident' || !secretVariables.has(node.name)) return false
   const [first = '', second = ''] = fields
   return first === 'metadata' ? publicMetadata.has(second) : fields.length === 1 && publicFields.has(first)
 }
@@ -150,8 +153,8 @@ function redactMessage(message: string, source: string): string {
 }
 
 function findSafePrefix(message: string, source: string): string {
-  const expression = `expression '${source}' resulted in error: `
-  if (message.startsWith(expression)) return expression
+  const expressionPrefix = `expression '${source}' resulted in error: `
+  if (message.startsWith(expressionPrefix)) return expressionPrefix
   return (
     /^composited variable "[A-Za-z_][A-Za-z0-9_]*" fails to (?:evaluate|compile): /.exec(message)?.[0] ?? ''
   )

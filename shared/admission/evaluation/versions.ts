@@ -42,15 +42,15 @@ export function convertObject(
   cluster: ClusterState,
 ): ConversionResult {
   if (object === null || isSameKind(request.kind, to)) return { type: 'converted', object }
-  const kindInfo = resolveRequestKind(request, cluster)
+  const lookup = resolveRequestKind(request, cluster)
   const converted =
-    kindInfo.type === 'builtIn'
+    lookup.type === 'builtIn'
       ? convertBuiltIn(object, to)
-      : kindInfo.type === 'custom'
-        ? convertCustomResource(kindInfo.custom, object, to.version)
+      : lookup.type === 'custom'
+        ? convertCustomResource(lookup.custom, object, to.version)
         : null
   if (converted !== null) return { type: 'converted', object: converted }
-  const reason = kindInfo.type === 'unknown' ? kindInfo.reason : 'the result of the conversion is unknown'
+  const reason = lookup.type === 'unknown' ? lookup.reason : 'the result of the conversion is unknown'
   return { type: 'unknown', reason: `the object is converted to ${to.group}/${to.version}, and ${reason}` }
 }
 
@@ -67,14 +67,14 @@ export function decodeMutated(
   request: TraceRequest,
   cluster: ClusterState,
 ): DecodeResult {
-  const kindInfo = resolveRequestKind(request, cluster)
-  if (kindInfo.type === 'unknown') return { type: 'decoded', object }
-  const typeError = checkTypeMeta(object, request.kind, kindInfo.type === 'custom')
+  const lookup = resolveRequestKind(request, cluster)
+  if (lookup.type === 'unknown') return { type: 'decoded', object }
+  const typeError = checkTypeMeta(object, request.kind, lookup.type === 'custom')
   if (typeError !== null) return { type: 'failed', message: typeError }
-  if (kindInfo.type === 'custom') {
+  if (lookup.type === 'custom') {
     const isMetadataValid = object.metadata === undefined || isMapping(object.metadata)
     return isMetadataValid
-      ? { type: 'decoded', object: kindInfo.custom.withDefaults(object) }
+      ? { type: 'decoded', object: lookup.custom.withDefaults(object) }
       : { type: 'failed', message: 'system metadata was not initialized' }
   }
   const { object: defaulted, problem } = withDefaults(request.kind, object)

@@ -2,10 +2,10 @@ import type { WebhookEntry } from '#shared/admission/inventory/webhookInventory.
 import type { KubeObject } from '#shared/kube/index.ts'
 import {
   fieldsOf,
+  guessResourceName,
   identityOf,
   numberOf,
   parseApiVersion,
-  resourceOfKind,
   stringOf,
 } from '#shared/kube/index.ts'
 import type { HealthEvent } from './types.ts'
@@ -54,7 +54,7 @@ function readEvent(event: KubeObject): HealthEvent {
     involvedObject: {
       kind,
       ref: {
-        resource: { group, version, resource: resourceOfKind(kind) },
+        resource: { group, version, resource: guessResourceName(kind) },
         namespace: stringOf(involvedObject.namespace) || identityOf(event).namespace,
         name: stringOf(involvedObject.name),
       },

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { buildWebhookInventory } from '#shared/admission/inventory/webhookInventory.ts'
 import {
   endpointSlice,
-  knownList,
+  loadedList,
   namespace,
   servedApis,
   service,
@@ -10,9 +10,9 @@ import {
 } from '#test/support/admission/cluster.ts'
 import { findWebhookEvents, indexEvents } from './events.ts'
 import { getWebhookHealth } from './health.ts'
-import { AdmissionMetrics, formatLatency, quantile } from './metrics.ts'
+import { AdmissionMetrics, findQuantileBucket, formatLatency } from './metrics.ts'
 import { checkServingCertificate, matchesHostname } from './serving.ts'
-import type { CallEvidence, Observation, ServingCertificate } from './types.ts'
+import type { CallHistory, Observation, ServingCertificate } from './types.ts'
 
 const metricsText = `
 # HELP apiserver_admission_webhook_admission_duration_seconds [STABLE] Admission webhook latency histogram
@@ -39,9 +39,9 @@ apiserver_crd_conversion_webhook_duration_seconds_count{crd_name="a.b.c",from_ve
 apiserver_request_total{code="200"} 99
 `
 
-function parseMetrics(lines: string): AdmissionMetrics {
+function parseMetrics(text: string): AdmissionMetrics {
   const metrics = new AdmissionMetrics()
-  for (const line of lines.split('\n')) metrics.addLine(line)
+  for (const line of text.split('\n')) metrics.addLine(line)
   return metrics
 }
 
@@ -60,7 +60,7 @@ describe('AdmissionMetrics', () => {
     ['validating/slow.acme.io', 0.5, '> 1 s'],
     ['policy/validating/p', 0.5, '0.0005–1 ms'],
   ])('reports the latency of %s at quantile %d as %s', (key, fraction, expected) => {
-    const range = quantile(series.get(key) ?? {}, fraction)
+    const range = findQuantileBucket(series.get(key) ?? {}, fraction)
     expect(range && formatLatency(range)).toBe(expected)
   })
 
@@ -122,14 +122,14 @@ describe('serving certificates', () => {
 function entryWithEndpoints(ready: readonly boolean[]) {
   const inventory = buildWebhookInventory({
     configurations: {
-      mutating: knownList(),
-      validating: knownList(webhooks('Validating', 'c', { name: 'a.acme.io' })),
+      mutating: loadedList(),
+      validating: loadedList(webhooks('Validating', 'c', { name: 'a.acme.io' })),
     },
-    namespaces: knownList(namespace('acme')),
+    namespaces: loadedList(namespace('acme')),
     served: servedApis,
-    services: () => knownList(service('acme', 'hook')),
-    slices: () => knownList(endpointSlice('acme', 'hook', ready)),
-    decode: () => ({
+    services: () => loadedList(service('acme', 'hook')),
+    slices: () => loadedList(endpointSlice('acme', 'hook', ready)),
+    decodeCaBundle: () => ({
       certificates: [{ ...certificate, isCertificateAuthority: true }],
       invalidCount: 0,
       failure: '',
@@ -145,10 +145,15 @@ describe('webhook status', () => {
   const now = 1e12
   const secondsAgo = (seconds: number): number => now - seconds * 1000
   const entry = entryWithEndpoints([true])
-  const interval = (start: number, calls: number, failed: number, buckets = {}): Observation => ({
+  const metricsInterval = (
+    startSecondsAgo: number,
+    calls: number,
+    failed: number,
+    buckets = {},
+  ): Observation => ({
     source: 'metrics',
-    from: secondsAgo(start),
-    at: secondsAgo(start - 45),
+    from: secondsAgo(startSecondsAgo),
+    at: secondsAgo(startSecondsAgo - 45),
     counts: { calls, failed, ...buckets },
   })
   const totals = (calls: number, failed: number): Observation => ({
@@ -165,16 +170,16 @@ describe('webhook status', () => {
     error: `Internal error occurred: failed calling webhook "a.acme.io": failed to call webhook: Post "${entry.path.address}?timeout=10s": tls: failed to verify certificate: x509: certificate signed by unknown authority`,
   })
   const getStatusText = (
-    evidence: Partial<CallEvidence>,
-    subject = entry,
-    allEntries = [subject],
+    evidence: Partial<CallHistory>,
+    webhook = entry,
+    allEntries = [webhook],
     serving: object = { state: 'notChecked' },
   ): string => {
-    const health = getWebhookHealth(subject, allEntries, {
+    const health = getWebhookHealth(webhook, allEntries, {
       now,
-      services: () => knownList(),
-      slices: () => knownList(),
-      serving: () => serving as ServingCertificate,
+      services: () => loadedList(),
+      slices: () => loadedList(),
+      getServingCertificate: () => serving as ServingCertificate,
       calls: {
         events: new Map(),
         getEvidence: () => ({ observations: [], changedAt: 0, isChangeObserved: false, ...evidence }),
@@ -188,14 +193,14 @@ describe('webhook status', () => {
     ['failing: 6 of 7 calls failed since the API server started', [totals(7, 6)]],
     ['notVerified: 6 of 70 calls failed since the API server started', [totals(70, 6)]],
     ['working: 7 calls succeeded since the API server started', [totals(7, 0)]],
-    ['working: 1 latest call succeeded', [totals(7, 6), failedCall(200), interval(90, 1, 0)]],
-    ['failing: 6 of 7 recent calls failed', [interval(9000, 7, 6)]],
-    ['notVerified: no calls observed in the last hour', [interval(9000, 7, 0)]],
+    ['working: 1 latest call succeeded', [totals(7, 6), failedCall(200), metricsInterval(90, 1, 0)]],
+    ['failing: 6 of 7 recent calls failed', [metricsInterval(9000, 7, 6)]],
+    ['notVerified: no calls observed in the last hour', [metricsInterval(9000, 7, 0)]],
     ['failing: certificate signed by unknown authority', [totals(70, 1), failedCall(200)]],
-    ['failing: certificate signed by unknown authority', [failedCall(200), interval(90, 2, 2)]],
+    ['failing: certificate signed by unknown authority', [failedCall(200), metricsInterval(90, 2, 2)]],
     [
       'slow: median latency is 2.5–10 s, and the timeout is 10 s',
-      [interval(90, 2, 0, { 'le2.5': 0, le10: 2, 'le+Inf': 2 })],
+      [metricsInterval(90, 2, 0, { 'le2.5': 0, le10: 2, 'le+Inf': 2 })],
     ],
   ])('reports "%s"', (expected, observations) => {
     expect(getStatusText({ observations })).toBe(expected)
@@ -203,9 +208,9 @@ describe('webhook status', () => {
 
   it('ignores calls that may predate a configuration change', () => {
     const change = { changedAt: secondsAgo(70), isChangeObserved: true }
-    const observations = [totals(7, 6), failedCall(80), interval(90, 3, 3)]
+    const observations = [totals(7, 6), failedCall(80), metricsInterval(90, 3, 3)]
     expect(getStatusText({ ...change, observations })).toMatch(/^notVerified/)
-    expect(getStatusText({ ...change, observations: [...observations, interval(45, 1, 1)] })).toMatch(
+    expect(getStatusText({ ...change, observations: [...observations, metricsInterval(45, 1, 1)] })).toMatch(
       /^failing/,
     )
   })
@@ -222,13 +227,13 @@ describe('webhook status', () => {
 
   it('attributes errors by address and ignores metrics if webhooks share a name', () => {
     const duplicate = { ...entry, path: { ...entry.path, address: 'https://other.acme.svc:443' } }
-    const observations = [interval(90, 3, 3), failedCall(80)]
+    const observations = [metricsInterval(90, 3, 3), failedCall(80)]
     expect(getStatusText({ observations }, entry, [entry, duplicate])).toMatch(/^failing/)
     expect(getStatusText({ observations }, duplicate, [entry, duplicate])).toMatch(/^notVerified.*same name/)
   })
 
   it('is failing if no endpoint is ready or the certificate has the wrong DNS name', () => {
-    expect(getStatusText({ observations: [interval(90, 3, 0)] }, entryWithEndpoints([false]))).toBe(
+    expect(getStatusText({ observations: [metricsInterval(90, 3, 0)] }, entryWithEndpoints([false]))).toBe(
       'failing: Service has no ready endpoints',
     )
     expect(getStatusText({}, entry, [], { state: 'known', certificate, errors: [{ type: 'name' }] })).toMatch(

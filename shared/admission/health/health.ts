@@ -2,20 +2,20 @@ import type { CallPath, ServiceSources } from '#shared/admission/inventory/callP
 import type { WebhookEntry } from '#shared/admission/inventory/webhookInventory.ts'
 import type { Webhook } from '#shared/admission/model/webhooks.ts'
 import { findServiceSlices, getSliceEndpoints } from '#shared/kinds/index.ts'
-import { getWriters, itemsOf, type Writer } from '#shared/kube/index.ts'
+import { type FieldManager, getFieldManagers, itemsOf } from '#shared/kube/index.ts'
 import { type EventIndex, findWebhookEvents } from './events.ts'
 import { addCounts } from './metrics.ts'
-import type { CallEvidence, CallTarget, CallVerdict, ServingCertificate, WebhookHealth } from './types.ts'
+import type { CallHistory, CallTarget, CallVerdict, ServingCertificate, WebhookHealth } from './types.ts'
 import { describeCalls, getCallVerdict, notVerified, recentWindowMs } from './verdict.ts'
 
 export interface HealthSources extends ServiceSources {
   readonly now: number
-  readonly serving: (entry: WebhookEntry) => ServingCertificate
+  readonly getServingCertificate: (entry: WebhookEntry) => ServingCertificate
   /** Absent if only the configuration is checked. */
-  readonly calls?: { readonly events: EventIndex; getEvidence(target: CallTarget): CallEvidence } | undefined
+  readonly calls?: { readonly events: EventIndex; getEvidence(target: CallTarget): CallHistory } | undefined
 }
 
-const noEvidence: CallEvidence = { observations: [], changedAt: 0, isChangeObserved: false }
+const noEvidence: CallHistory = { observations: [], changedAt: 0, isChangeObserved: false }
 
 /** Computes a webhook's status from its configuration, its serving certificate and the observed calls. */
 export function getWebhookHealth(
@@ -25,26 +25,31 @@ export function getWebhookHealth(
 ): WebhookHealth {
   const { webhook, path } = entry
   const { calls, now } = sources
-  const revision = computeRevision([webhook.caBundle, webhook.timeoutSeconds], webhook.writers, path, sources)
-  const evidence = calls?.getEvidence({ ...getCallIdentifiers(webhook), ...revision }) ?? noEvidence
-  const serving = sources.serving(entry)
-  const failure = getFailureReason(entry) ?? getCertificateFailure(serving, now)
-  const intervals = evidence.observations.filter(({ source }) => source === 'metrics')
+  const fingerprint = computeFingerprint(
+    [webhook.caBundle, webhook.timeoutSeconds],
+    webhook.managers,
+    path,
+    sources,
+  )
+  const evidence = calls?.getEvidence({ ...getCallIdentifiers(webhook), ...fingerprint }) ?? noEvidence
+  const servingCert = sources.getServingCertificate(entry)
+  const failure = getFailureReason(entry) ?? getCertificateFailure(servingCert, now)
+  const metricIntervals = evidence.observations.filter(({ source }) => source === 'metrics')
   const totals =
-    intervals.length > 0
+    metricIntervals.length > 0
       ? undefined
       : evidence.observations.find(observation => observation.source === 'totals')
-  const recentIntervals = intervals.filter(
+  const recentIntervals = metricIntervals.filter(
     ({ at }) => at > Math.max(now - recentWindowMs, evidence.changedAt),
   )
   return {
     id: entry.id,
     ...(failure === undefined
-      ? getAttributedVerdict(entry, findSameNamedWebhooks(entry, allEntries), evidence, now)
+      ? getVerdictFromOwnCalls(entry, findSameNamedWebhooks(entry, allEntries), evidence, now)
       : { status: 'failing', reason: failure, observedAt: 0 }),
-    serving,
+    serving: servingCert,
     counts: totals?.counts ?? recentIntervals.reduce((sum, { counts }) => addCounts(sum, counts), {}),
-    isTotal: totals !== undefined,
+    isCumulative: totals !== undefined,
     events: calls === undefined ? [] : findWebhookEvents(entry, calls.events),
   }
 }
@@ -74,10 +79,10 @@ function findSameNamedWebhooks(
   )
 }
 
-function getAttributedVerdict(
+function getVerdictFromOwnCalls(
   { webhook, path }: WebhookEntry,
   sameNamed: readonly WebhookEntry[],
-  evidence: CallEvidence,
+  evidence: CallHistory,
   now: number,
 ): CallVerdict {
   const duplicate = sameNamed.find(other => other.webhook.phase === webhook.phase)
@@ -104,9 +109,9 @@ function getAttributedVerdict(
  * Fingerprints the configuration and ready endpoints, so that calls made before a change can be ignored.
  * @param settings other fields that affect whether a call succeeds, such as the CA bundle
  */
-export function computeRevision(
+export function computeFingerprint(
   settings: unknown,
-  writers: readonly Writer[],
+  writers: readonly FieldManager[],
   { address, service }: CallPath,
   sources: ServiceSources,
 ): Pick<CallTarget, 'fingerprint' | 'modifiedAt'> {
@@ -123,15 +128,15 @@ export function computeRevision(
     fingerprint: [service?.state, service?.slicesState].includes('loading') ? null : JSON.stringify(parts),
     modifiedAt: Math.max(
       0,
-      ...[...writers, ...endpointSlices.flatMap(getWriters)].map(({ writtenAt }) => writtenAt),
+      ...[...writers, ...endpointSlices.flatMap(getFieldManagers)].map(({ writtenAt }) => writtenAt),
     ),
   }
 }
 
-function getCertificateFailure(serving: ServingCertificate, now: number): string | undefined {
-  if (serving.state !== 'known') return undefined
-  const type = serving.errors[0]?.type
+function getCertificateFailure(servingCert: ServingCertificate, now: number): string | undefined {
+  if (servingCert.state !== 'known') return undefined
+  const type = servingCert.errors[0]?.type
   if (type === 'name') return 'the serving certificate has the wrong DNS name'
   if (type === 'untrusted') return 'certificate signed by unknown authority'
-  return serving.certificate.notAfter <= now ? 'the serving certificate has expired' : undefined
+  return servingCert.certificate.notAfter <= now ? 'the serving certificate has expired' : undefined
 }

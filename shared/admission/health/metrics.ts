@@ -50,7 +50,7 @@ export function addCounts(left: Counts, right: Counts, sign: 1 | -1 = 1): Counts
 }
 
 /** The bounds, in seconds, of the histogram bucket that contains a quantile. Null if there were no calls. */
-export function quantile(counts: Counts, fraction: number): LatencyRange | null {
+export function findQuantileBucket(counts: Counts, fraction: number): LatencyRange | null {
   const total = counts['le+Inf'] ?? 0
   if (total === 0) return null
   let min = 0
@@ -82,12 +82,12 @@ function parseSample(line: string): Sample | null {
   const open = line.indexOf('{')
   const close = line.lastIndexOf('}')
   if (open < 0 || close < open) return null
-  const [text = ''] = line
+  const [valueText = ''] = line
     .slice(close + 1)
     .trim()
     .split(' ')
-  const value = Number(text)
-  if (text === '' || Number.isNaN(value) || value < 0) return null
+  const value = Number(valueText)
+  if (valueText === '' || Number.isNaN(value) || value < 0) return null
   const labels = new Map<string, string>()
   for (const [, key = '', quoted = ''] of line.slice(open + 1, close).matchAll(labelPattern))
     labels.set(

@@ -22,8 +22,8 @@ export function checkServingCertificate(
 }
 
 /** TLS hostname matching: case-insensitive, and a leading `*` matches exactly one label. */
-export function matchesHostname(pattern: string, name: string): boolean {
-  const [glob, host] = [pattern.toLowerCase(), name.toLowerCase()]
+export function matchesHostname(pattern: string, hostname: string): boolean {
+  const [glob, host] = [pattern.toLowerCase(), hostname.toLowerCase()]
   if (glob === host) return true
   return glob.startsWith('*.') && host.includes('.') && glob.slice(1) === host.slice(host.indexOf('.'))
 }

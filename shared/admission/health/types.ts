@@ -60,7 +60,7 @@ export interface CallTarget {
   readonly modifiedAt: number
 }
 
-export interface CallEvidence {
+export interface CallHistory {
   readonly observations: readonly Observation[]
   readonly changedAt: number // When the webhook's configuration or endpoints last changed.
   /** False if `changedAt` comes from managedFields, which do not say what changed. */
@@ -92,7 +92,7 @@ export interface WebhookHealth extends CallVerdict {
   /** Call counts for the last 10 minutes. */
   readonly counts: Counts
   /** True if `counts` covers the API server's whole uptime, because no interval data exists. */
-  readonly isTotal: boolean
+  readonly isCumulative: boolean
   /** Newest first. */
   readonly events: readonly HealthEvent[]
 }

@@ -1,6 +1,6 @@
 import { pluralize } from '#shared/text/index.ts'
-import { formatLatency, quantile } from './metrics.ts'
-import type { CallEvidence, CallVerdict, Observation } from './types.ts'
+import { findQuantileBucket, formatLatency } from './metrics.ts'
+import type { CallHistory, CallVerdict, Observation } from './types.ts'
 
 export const recentWindowMs = 600_000
 /** Successes expire after this long. Failures persist until the webhook is fixed. */
@@ -13,7 +13,7 @@ export function notVerified(reason: string): CallVerdict {
 }
 
 /** Derives a status from the calls since the webhook last changed. A low failure rate is inconclusive. */
-export function getCallVerdict(evidence: CallEvidence, timeoutSeconds: number, now: number): CallVerdict {
+export function getCallVerdict(evidence: CallHistory, timeoutSeconds: number, now: number): CallVerdict {
   const observations = getObservationsSinceChange(evidence).toSorted((a, b) => a.from - b.from)
   const newest = observations.at(-1)
   if (newest === undefined)
@@ -23,9 +23,9 @@ export function getCallVerdict(evidence: CallEvidence, timeoutSeconds: number, n
   const { source, at: observedAt } = newest
   const { calls = 0, failed = 0 } = newest.counts
   if (failed > 0) {
-    const lastSuccess = observations.findLastIndex(({ counts }) => !counts.failed)
+    const lastSuccessIndex = observations.findLastIndex(({ counts }) => !counts.failed)
     const error = observations
-      .slice(lastSuccess + 1)
+      .slice(lastSuccessIndex + 1)
       .findLast(observation => observation.error !== undefined)?.error
     if (source === 'totals' ? failed <= calls / 2 : failed < calls / 10)
       return notVerified(describeCalls(newest))
@@ -35,7 +35,7 @@ export function getCallVerdict(evidence: CallEvidence, timeoutSeconds: number, n
   // Latency comes only from metrics, because a test call's duration includes the whole request.
   const counts = observations.findLast(observation => observation.source !== 'test')?.counts ?? {}
   const hasP99 = (counts.calls ?? 0) >= minCallsForP99
-  const latency = counts.failed ? null : quantile(counts, hasP99 ? 0.99 : 0.5)
+  const latency = counts.failed ? null : findQuantileBucket(counts, hasP99 ? 0.99 : 0.5)
   if (latency === null || latency.min < Math.min(timeoutSeconds / 4, 2.5))
     return { status: 'working', reason: describeCalls(newest), observedAt }
   const reason = `${hasP99 ? 'p99' : 'median'} latency is ${formatLatency(latency)}, and the timeout is ${timeoutSeconds} s`
@@ -46,7 +46,7 @@ function getObservationsSinceChange({
   observations,
   changedAt,
   isChangeObserved,
-}: CallEvidence): readonly Observation[] {
+}: CallHistory): readonly Observation[] {
   if (isChangeObserved) return observations.filter(({ from }) => from >= changedAt)
   const hasEarlierError = observations.some(({ source, at }) => source === 'error' && at < changedAt)
   return observations.filter(({ source, at, counts }) => {

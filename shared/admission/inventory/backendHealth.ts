@@ -1,21 +1,21 @@
 import type { EntryFinding } from '#shared/admission/findings/types.ts'
 import type { Certificate } from '#shared/admission/model/certificates.ts'
-import { readClient } from '#shared/admission/model/webhooks.ts'
+import { readClientConfig } from '#shared/admission/model/webhooks.ts'
 import {
   type Fields,
   fieldsOf,
   type KubeObject,
   type ObjectRef,
-  type SourceNote,
+  type SourceLoadState,
   stringOf,
 } from '#shared/kube/index.ts'
 import { resolveCallPath } from './callPath.ts'
 import { checkCaBundle, checkCallPath, type WebhookTarget } from './webhookFindings.ts'
 import {
-  getCertificateVerdict,
-  getEndpointVerdict,
-  type Verdict,
-  type WebhookSnapshot,
+  getCertificateBadge,
+  getEndpointBadge,
+  type StatusBadge,
+  type WebhookInputs,
 } from './webhookInventory.ts'
 
 /** A conversion webhook or an aggregated API. The API server calls both like an admission webhook. */
@@ -24,15 +24,15 @@ export interface Backend {
   readonly clientConfig: Fields
   readonly skipTlsVerify: boolean
   /** The object has a cert-manager CA injection annotation. */
-  readonly isInjected: boolean
+  readonly hasCaInjection: boolean
   /** The object was never stored in a cluster, so its CA bundle may be added later. */
-  readonly isManifest: boolean
+  readonly isFromManifest: boolean
 }
 
 export interface BackendHealth {
   readonly address: string
-  readonly endpoint: Verdict
-  readonly certificate: Verdict
+  readonly endpoint: StatusBadge
+  readonly certificate: StatusBadge
   readonly certificates: readonly Certificate[]
   readonly problems: readonly EntryFinding[]
 }
@@ -40,24 +40,24 @@ export interface BackendHealth {
 /** Checks the configuration and the endpoints. It does not call the backend. */
 export function checkBackendHealth(
   backend: Backend,
-  sources: Omit<WebhookSnapshot, 'configurations' | 'namespaces'>,
+  sources: Omit<WebhookInputs, 'configurations' | 'namespaces'>,
   consequence = 'Requests that need it fail.',
 ): BackendHealth {
-  const { clientConfig, skipTlsVerify, isManifest } = backend
+  const { clientConfig, skipTlsVerify, isFromManifest } = backend
   const target = toWebhookTarget(backend, consequence)
   const caBundle = stringOf(clientConfig.caBundle).trim()
-  const bundle = caBundle === '' ? null : sources.decode(caBundle)
-  const canBeInjectedLater = sources.served.isPartial === true && isManifest
-  const path = resolveCallPath(target, sources)
+  const bundle = caBundle === '' ? null : sources.decodeCaBundle(caBundle)
+  const canBeInjectedLater = sources.served.isPartial === true && isFromManifest
+  const callPath = resolveCallPath(target, sources)
   return {
-    address: path.address,
-    endpoint: getEndpointVerdict(path),
+    address: callPath.address,
+    endpoint: getEndpointBadge(callPath),
     certificate: skipTlsVerify
       ? { tone: 'warning', label: 'not verified' }
-      : getCertificateVerdict(target, bundle, sources.now, canBeInjectedLater),
+      : getCertificateBadge(target, bundle, sources.now, canBeInjectedLater),
     certificates: bundle?.certificates ?? [],
     problems: [
-      ...checkCallPath(target, path),
+      ...checkCallPath(target, callPath),
       ...(skipTlsVerify ? [] : checkCaBundle(target, bundle, sources.now, canBeInjectedLater)),
     ],
   }
@@ -69,10 +69,10 @@ export function toBackend({ metadata }: KubeObject, client: Fields): Backend {
   return {
     clientConfig: { service, url, caBundle },
     skipTlsVerify: client.insecureSkipTLSVerify === true,
-    isInjected: Object.keys(fieldsOf(metadata.annotations)).some(key =>
+    hasCaInjection: Object.keys(fieldsOf(metadata.annotations)).some(key =>
       key.startsWith('cert-manager.io/inject-'),
     ),
-    isManifest: metadata.creationTimestamp === undefined,
+    isFromManifest: metadata.creationTimestamp === undefined,
   }
 }
 
@@ -85,13 +85,13 @@ export interface BackendEntry extends BackendHealth {
 }
 
 export interface BackendInventory {
-  readonly sources: readonly SourceNote[]
+  readonly sources: readonly SourceLoadState[]
   readonly backends: readonly BackendEntry[]
 }
 
 export const toWebhookTarget = (backend: Backend, consequence: string): WebhookTarget => ({
-  client: readClient(backend.clientConfig),
-  caInjector: backend.isInjected ? 'cert-manager' : '',
+  client: readClientConfig(backend.clientConfig),
+  caInjector: backend.hasCaInjection ? 'cert-manager' : '',
   failurePolicy: { value: 'Fail', isExplicit: true },
   reviewVersions: { value: ['v1'], isExplicit: true },
   consequence,

@@ -87,10 +87,10 @@ function parseHost(address: string): string {
 
 function resolveServicePath(target: ServiceTarget, sources: ServiceSources): ServicePath {
   const serviceKey = { group: '', kind: 'Service', namespace: target.namespace, name: target.name }
-  const result = sources.services(target.namespace)
-  const service = itemsOf(result).find(object => matchesName(object, serviceKey)) ?? null
-  const slicesResult = sources.slices(target.namespace)
-  const slices = findServiceSlices(serviceKey, itemsOf(slicesResult))
+  const serviceList = sources.services(target.namespace)
+  const service = itemsOf(serviceList).find(object => matchesName(object, serviceKey)) ?? null
+  const sliceList = sources.slices(target.namespace)
+  const slices = findServiceSlices(serviceKey, itemsOf(sliceList))
   const port =
     service === null ? undefined : getServicePorts(service).find(item => item.port === target.port.value)
   // If the Pods lack the named targetPort, their slice omits the port.
@@ -102,20 +102,20 @@ function resolveServicePath(target: ServiceTarget, sources: ServiceSources): Ser
   const spec = fieldsOf(service?.spec)
   return {
     ref: createRef('', 'v1', 'services', target.namespace, target.name),
-    state: service === null ? getMissingState(result) : 'exists',
-    error: getListError(result),
+    state: service === null ? getMissingState(serviceList) : 'exists',
+    error: getListError(serviceList),
     port: target.port.value,
     isPortExplicit: target.port.isExplicit,
     servicePort: port === undefined ? null : { name: port.name, target: port.targetPort },
     externalName: spec.type === 'ExternalName' ? stringOf(spec.externalName) : '',
     // Without the EndpointSlice API, nothing is known about the endpoints.
     slicesState:
-      slicesResult.state === 'notServed'
+      sliceList.state === 'notServed'
         ? 'unreadable'
         : slices.length === 0
-          ? getMissingState(slicesResult)
+          ? getMissingState(sliceList)
           : 'exists',
-    slicesError: getListError(slicesResult),
+    slicesError: getListError(sliceList),
     slices: slices.map(summarizeSlice),
     pods: collectPods(slices),
     ready: endpoints.filter(item => item.isReady).length,
@@ -124,10 +124,10 @@ function resolveServicePath(target: ServiceTarget, sources: ServiceSources): Ser
   }
 }
 
-function getMissingState(result: ObjectListState): HopState {
-  if (getListError(result) !== null) return 'unreadable'
-  if (result.state === 'known' || result.state === 'notServed') return 'missing'
-  return result.state
+function getMissingState(list: ObjectListState): HopState {
+  if (getListError(list) !== null) return 'unreadable'
+  if (list.state === 'known' || list.state === 'notServed') return 'missing'
+  return list.state
 }
 
 function summarizeSlice(slice: KubeObject): SliceSummary {

@@ -1,10 +1,10 @@
-import { type RequestShape, ruleMatches } from '#shared/admission/model/rules.ts'
+import { type RuleAttributes, ruleMatches } from '#shared/admission/model/rules.ts'
 import { isEmptySelector, type LabelSelector, selectorMatches } from '#shared/admission/model/selectors.ts'
 import type { Webhook } from '#shared/admission/model/webhooks.ts'
 import type { Labels } from '#shared/kube/index.ts'
 
 /** The API server's deadline for a mutating request. */
-export const requestLimitSeconds = 34
+export const requestDeadlineSeconds = 34
 
 /** Webhooks that are called in series for one request. */
 export interface SlowChain {
@@ -16,9 +16,9 @@ export interface SlowChain {
 }
 
 /** Whether a webhook's rules match a request. Versions are ignored with matchPolicy `Equivalent`. */
-export function webhookMatches(webhook: Webhook, request: RequestShape): boolean {
-  const shape = webhook.matchPolicy.value === 'Exact' ? request : { ...request, version: '' }
-  return webhook.rules.some(rule => ruleMatches(rule, shape))
+export function webhookMatches(webhook: Webhook, request: RuleAttributes): boolean {
+  const effectiveRequest = webhook.matchPolicy.value === 'Exact' ? request : { ...request, version: '' }
+  return webhook.rules.some(rule => ruleMatches(rule, effectiveRequest))
 }
 
 /**
@@ -36,11 +36,11 @@ export function findSlowChains(
   for (const request of enumerateRequests(mutating)) {
     const matching = mutating.filter(item => webhookMatches(item, request))
     const key = matching.map(item => mutating.indexOf(item)).join()
-    if (sumTimeouts(matching) <= requestLimitSeconds || seen.has(key)) continue
+    if (sumTimeouts(matching) <= requestDeadlineSeconds || seen.has(key)) continue
     seen.add(key)
     const chain = findSlowestChain(matching, request.namespaced ? namespaces : [])
     const seconds = sumTimeouts(chain)
-    if (seconds <= requestLimitSeconds) continue
+    if (seconds <= requestDeadlineSeconds) continue
     const slowChain = { webhooks: chain, seconds, request: formatRequest(request) }
     for (const webhook of chain) {
       if ((slowest.get(webhook)?.seconds ?? 0) < seconds) slowest.set(webhook, slowChain)
@@ -53,22 +53,22 @@ export function sumTimeouts(webhooks: readonly Webhook[]): number {
   return webhooks.reduce((sum, item) => sum + item.timeoutSeconds.value, 0)
 }
 
-function formatRequest(request: RequestShape): string {
-  const sub = request.subresource === '' ? '' : `/${request.subresource}`
-  return `${request.operation.toLowerCase()} ${request.resource === '*' ? 'any resource' : request.resource}${sub}`
+function formatRequest(request: RuleAttributes): string {
+  const suffix = request.subresource === '' ? '' : `/${request.subresource}`
+  return `${request.operation.toLowerCase()} ${request.resource === '*' ? 'any resource' : request.resource}${suffix}`
 }
 
 // Returns one request per operation and resource that the rules name. Other requests cannot match a different
 // set of webhooks.
-function enumerateRequests(webhooks: readonly Webhook[]): readonly RequestShape[] {
-  const requests = new Map<string, RequestShape>()
+function enumerateRequests(webhooks: readonly Webhook[]): readonly RuleAttributes[] {
+  const requests = new Map<string, RuleAttributes>()
   for (const rule of webhooks.flatMap(item => item.rules)) {
-    const verbs = rule.operations.includes('*') ? ['CREATE', 'UPDATE', 'DELETE'] : rule.operations
+    const operations = rule.operations.includes('*') ? ['CREATE', 'UPDATE', 'DELETE'] : rule.operations
     for (const group of rule.apiGroups) {
       for (const pattern of rule.resources) {
-        const [resource = '', sub = ''] = pattern.split('/')
-        for (const operation of verbs) {
-          const subresource = sub === '*' ? '' : sub
+        const [resource = '', subresourcePattern = ''] = pattern.split('/')
+        for (const operation of operations) {
+          const subresource = subresourcePattern === '*' ? '' : subresourcePattern
           requests.set([operation, group, resource, subresource].join('|'), {
             operation,
             group,
@@ -98,7 +98,7 @@ function findSlowestChain(webhooks: readonly Webhook[], namespaces: readonly Lab
     const inNamespace = webhooks.filter(
       item => selectorMatches(item.namespaceSelector, namespaceLabels) !== false,
     )
-    if (sumTimeouts(inNamespace) <= Math.max(sumTimeouts(slowest), requestLimitSeconds)) continue
+    if (sumTimeouts(inNamespace) <= Math.max(sumTimeouts(slowest), requestDeadlineSeconds)) continue
     for (const labels of objectLabelSets) {
       const chain = inNamespace.filter(item => selectorMatches(item.objectSelector, labels) !== false)
       if (sumTimeouts(chain) > sumTimeouts(slowest)) slowest = chain
@@ -121,19 +121,19 @@ function distinctNamespaces(namespaces: readonly Labels[], webhooks: readonly We
 
 /** Combines, for each key, every value that a selector mentions, one other value, and no value. */
 function labelCombinations(selectors: readonly LabelSelector[]): readonly Labels[] {
-  const values = new Map<string, Set<string | null>>()
+  const valuesByKey = new Map<string, Set<string | null>>()
   for (const { requirements } of selectors.filter(item => !isEmptySelector(item))) {
     for (const { key, values: selectorValues } of requirements) {
-      const candidates = values.get(key) ?? new Set<string | null>([null, ''])
+      const candidates = valuesByKey.get(key) ?? new Set<string | null>([null, ''])
       for (const value of selectorValues) candidates.add(value)
-      values.set(key, candidates)
+      valuesByKey.set(key, candidates)
     }
   }
   let combinations: Labels[] = [{}]
-  for (const [key, options] of values) {
-    if (combinations.length * options.size > maxCombinations) continue
+  for (const [key, candidates] of valuesByKey) {
+    if (combinations.length * candidates.size > maxCombinations) continue
     combinations = combinations.flatMap(labels =>
-      [...options].map(value => (value === null ? labels : { ...labels, [key]: value })),
+      [...candidates].map(value => (value === null ? labels : { ...labels, [key]: value })),
     )
   }
   return combinations

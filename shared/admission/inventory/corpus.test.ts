@@ -5,7 +5,7 @@ import { parseAllDocuments } from 'yaml'
 import { describeRules } from '#shared/admission/model/format.ts'
 import { readWebhooks } from '#shared/admission/model/webhooks.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
-import { knownList, servedApis } from '#test/support/admission/cluster.ts'
+import { loadedList, servedApis } from '#test/support/admission/cluster.ts'
 import { buildPolicyInventory } from './policyInventory.ts'
 import { buildWebhookInventory } from './webhookInventory.ts'
 
@@ -15,13 +15,15 @@ const corpusDir = join(sharedDir, 'corpus')
 const hasCorpus = existsSync(corpusDir)
 if (!hasCorpus) console.warn(`skipped: no corpus of manifests at ${corpusDir} (set GATEHOUSE_SHARED)`)
 
-const group = 'admissionregistration.k8s.io/'
+const apiVersionPrefix = 'admissionregistration.k8s.io/'
 
 function loadObjects(file: string): readonly KubeObject[] {
   return parseAllDocuments(readFileSync(join(corpusDir, file), 'utf8'), { uniqueKeys: false })
     .map(document => ('toJS' in document ? (document.toJS() as KubeObject | null) : null))
     .flatMap(object => (object?.kind === 'List' ? (object.items as KubeObject[]) : [object]))
-    .filter(object => object !== null && String(object.apiVersion).startsWith(group)) as readonly KubeObject[]
+    .filter(
+      object => object !== null && String(object.apiVersion).startsWith(apiVersionPrefix),
+    ) as readonly KubeObject[]
 }
 
 function listFiles(): readonly string[] {
@@ -29,10 +31,10 @@ function listFiles(): readonly string[] {
 }
 
 function filterByKind(objects: readonly KubeObject[], kind: string) {
-  return knownList(...objects.filter(object => object.kind === kind))
+  return loadedList(...objects.filter(object => object.kind === kind))
 }
 
-const noBundle = { certificates: [], invalidCount: 0, failure: 'notPem' } as const
+const invalidCaBundle = { certificates: [], invalidCount: 0, failure: 'notPem' } as const
 
 function inspectWebhooks(objects: readonly KubeObject[]) {
   return buildWebhookInventory({
@@ -40,11 +42,11 @@ function inspectWebhooks(objects: readonly KubeObject[]) {
       mutating: filterByKind(objects, 'MutatingWebhookConfiguration'),
       validating: filterByKind(objects, 'ValidatingWebhookConfiguration'),
     },
-    namespaces: knownList(),
+    namespaces: loadedList(),
     served: servedApis,
-    services: () => knownList(),
-    slices: () => knownList(),
-    decode: () => noBundle,
+    services: () => loadedList(),
+    slices: () => loadedList(),
+    decodeCaBundle: () => invalidCaBundle,
     now: 0,
   })
 }
@@ -59,9 +61,9 @@ function inspectPolicies(objects: readonly KubeObject[]) {
       validating: filterByKind(objects, 'ValidatingAdmissionPolicyBinding'),
       mutating: filterByKind(objects, 'MutatingAdmissionPolicyBinding'),
     },
-    namespaces: knownList(),
+    namespaces: loadedList(),
     served: servedApis,
-    parameters: () => knownList(),
+    parameters: () => loadedList(),
   })
 }
 
@@ -164,9 +166,9 @@ describe.skipIf(!hasCorpus)('manifests from public projects', () => {
     expect(alphaEntry?.policy.paramKind).toMatchObject({
       apiVersion: expect.stringContaining('rules.example.com'),
     })
-    const [draft] = inspectPolicies(
+    const [kepEntry] = inspectPolicies(
       loadObjects('kubernetes-enhancements/kep3962-sidecar-policy-jsonpatch.yaml'),
     ).policies
-    expect(draft?.policy.mutations[0]?.expression).not.toBe('')
+    expect(kepEntry?.policy.mutations[0]?.expression).not.toBe('')
   })
 })

@@ -52,7 +52,7 @@ export function checkRulesServed(
 }
 
 function isGroupServed(group: string, served: ServedResources): boolean {
-  return served.resources.some(kind => kind.group === group)
+  return served.resources.some(info => info.group === group)
 }
 
 function findUnservedVersions(
@@ -63,22 +63,26 @@ function findUnservedVersions(
   served: ServedResources,
 ): readonly string[] {
   if (group === '*' || served.failedGroups.has(group)) return []
-  const [baseResource = '', sub = ''] = resource.split('/')
-  const kinds = served.resources.filter(
-    kind =>
-      kind.group === group && resourceMatches(baseResource, kind.resource, '') && hasSubresource(kind, sub),
+  const [baseResource = '', subresourceName = ''] = resource.split('/')
+  const servedVersions = served.resources.filter(
+    info =>
+      info.group === group &&
+      resourceMatches(baseResource, info.resource, '') &&
+      hasSubresource(info, subresourceName),
   )
-  if (kinds.length === 0) return rule.apiVersions
+  if (servedVersions.length === 0) return rule.apiVersions
   if (matchPolicy !== 'Exact' && isCustomGroup(group)) return []
-  return rule.apiVersions.filter(version => version !== '*' && !kinds.some(kind => kind.version === version))
+  return rule.apiVersions.filter(
+    version => version !== '*' && !servedVersions.some(info => info.version === version),
+  )
 }
 
 // Discovery may omit the subresources of aggregated and custom kinds, so an empty list matches any.
-function hasSubresource(kind: ResourceInfo, sub: string): boolean {
+function hasSubresource(info: ResourceInfo, subresourceName: string): boolean {
   return (
-    sub === '' ||
-    sub === '*' ||
-    kind.subresources.length === 0 ||
-    kind.subresources.some(subresource => subresource.name === sub)
+    subresourceName === '' ||
+    subresourceName === '*' ||
+    info.subresources.length === 0 ||
+    info.subresources.some(subresource => subresource.name === subresourceName)
   )
 }

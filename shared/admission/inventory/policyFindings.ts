@@ -11,9 +11,9 @@ import { pluralize } from '#shared/text/index.ts'
 
 /** Returns the findings that do not depend on a policy's bindings. */
 export function checkPolicy(policy: Policy): readonly EntryFinding[] {
-  const problems: EntryFinding[] = []
+  const findings: EntryFinding[] = []
   if (policy.match.rules.length === 0) {
-    problems.push(
+    findings.push(
       createEntryFinding(
         'no-rules',
         'no rules',
@@ -23,7 +23,7 @@ export function checkPolicy(policy: Policy): readonly EntryFinding[] {
   }
   if (policy.typeChecking.state === 'warnings') {
     const count = policy.typeChecking.warnings.length
-    problems.push(
+    findings.push(
       createEntryFinding(
         'type-warnings',
         pluralize(count, 'type-check warning'),
@@ -32,8 +32,8 @@ export function checkPolicy(policy: Policy): readonly EntryFinding[] {
       ),
     )
   }
-  const deleteProblem = checkObjectOnDelete(policy)
-  return deleteProblem === null ? problems : [...problems, deleteProblem]
+  const deleteFinding = checkObjectOnDelete(policy)
+  return deleteFinding === null ? findings : [...findings, deleteFinding]
 }
 
 function checkObjectOnDelete(policy: Policy): EntryFinding | null {
@@ -108,9 +108,9 @@ export function checkParams(
   binding: Binding,
   params: ParamResolution,
 ): readonly EntryFinding[] {
-  const actionProblem = checkNotFoundAction(binding, params)
-  const problem = checkParamResolution(policy, binding, params)
-  return [problem, actionProblem].filter(item => item !== null)
+  const actionFinding = checkNotFoundAction(binding, params)
+  const resolutionFinding = checkParamResolution(policy, binding, params)
+  return [resolutionFinding, actionFinding].filter(item => item !== null)
 }
 
 function checkParamResolution(
@@ -135,14 +135,14 @@ function checkParamResolution(
         `The policy expects a ${policy.paramKind?.kind ?? 'parameter'}, but the binding has no paramRef, so params is null. Expressions that read params fail.`,
       )
     case 'kindNotServed':
-      return configurationError(
+      return misconfigFinding(
         policy,
         'parameter-kind-not-served',
         'kind not served',
         `The API server does not serve ${params.kind.kind} in ${params.kind.apiVersion || '(no apiVersion)'}.`,
       )
     case 'invalid':
-      return configurationError(policy, 'parameter-invalid', 'invalid paramRef', params.reason)
+      return misconfigFinding(policy, 'parameter-invalid', 'invalid paramRef', params.reason)
     case 'unreadable':
       return createUncheckedFinding(
         'parameter unknown',
@@ -169,10 +169,10 @@ function checkParamsExist(
     : params.lookup.namespace === ''
       ? ''
       : ` in namespace ${params.lookup.namespace}`
-  const subject = `${params.lookup.resource.kind} ${params.lookup.name || describeSelector(params.lookup.selector)}`
-  const text = `${subject} was not found${location}.`
+  const paramLabel = `${params.lookup.resource.kind} ${params.lookup.name || describeSelector(params.lookup.selector)}`
+  const text = `${paramLabel} was not found${location}.`
   if (binding.paramRef?.notFoundAction === 'Deny') {
-    return configurationError(
+    return misconfigFinding(
       policy,
       'parameter-missing',
       'parameter missing',
@@ -197,19 +197,19 @@ function describeSelector(selector: Parameters<typeof formatSelectorQuery>[0] | 
 }
 
 // Only failurePolicy applies to a configuration error. validationActions have no effect.
-function configurationError(
+function misconfigFinding(
   policy: Policy,
   id: FindingId,
   label: string,
   message: string,
-  reason = '',
+  note = '',
 ): EntryFinding {
   const isIgnored = policy.failurePolicy.value === 'Ignore'
   const actionsNote = policy.flavor === 'validating' ? ', regardless of validationActions' : ''
   const effect = isIgnored
     ? 'With failurePolicy Ignore, the policy is skipped and nothing is checked.'
     : `With failurePolicy Fail, every matching request is denied${actionsNote}.`
-  return createEntryFinding(id, label, `${message} ${reason}${effect}`, {
+  return createEntryFinding(id, label, `${message} ${note}${effect}`, {
     severity: isIgnored ? 'medium' : 'high',
   })
 }

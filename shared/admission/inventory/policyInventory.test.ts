@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest'
 import type { KubeObject } from '#shared/kube/index.ts'
 import {
   binding,
-  deniedList,
-  knownList,
+  forbiddenList,
+  loadedList,
   namespace,
   policy,
   servedApis,
@@ -16,20 +16,20 @@ const configMap = (ns: string, name: string): KubeObject => ({
   metadata: { name, namespace: ns },
 })
 
-function inventory(
+function buildInventory(
   overrides: Partial<PolicySnapshot> & { policyObjects?: KubeObject[]; bindingObjects?: KubeObject[] },
 ) {
   const { policyObjects = [], bindingObjects = [], ...rest } = overrides
   return buildPolicyInventory({
-    policies: { validating: knownList(...policyObjects), mutating: knownList() },
-    bindings: { validating: knownList(...bindingObjects), mutating: knownList() },
-    namespaces: knownList(
+    policies: { validating: loadedList(...policyObjects), mutating: loadedList() },
+    bindings: { validating: loadedList(...bindingObjects), mutating: loadedList() },
+    namespaces: loadedList(
       namespace('shop', { team: 'shop' }),
       namespace('pay', { team: 'pay' }),
       namespace('kube-system'),
     ),
     served: servedApis,
-    parameters: () => knownList(),
+    parameters: () => loadedList(),
     ...rest,
   })
 }
@@ -41,7 +41,7 @@ const paramKind = { apiVersion: 'v1', kind: 'ConfigMap' }
 
 describe('policy bindings', () => {
   it('links bindings to policies by exact name', () => {
-    const { policies, bindings } = inventory({
+    const { policies, bindings } = buildInventory({
       policyObjects: [policy('p'), policy('p2')],
       bindingObjects: [binding('a', 'p'), binding('b', 'p')],
     })
@@ -51,7 +51,7 @@ describe('policy bindings', () => {
   })
 
   it("ignores the binding's selector if the parameter kind is not served", () => {
-    const { bindings } = inventory({
+    const { bindings } = buildInventory({
       policyObjects: [policy('p', { paramKind: { apiVersion: 'missing.example.com/v1', kind: 'Missing' } })],
       bindingObjects: [
         binding('a', 'p', {
@@ -60,13 +60,13 @@ describe('policy bindings', () => {
         }),
       ],
     })
-    expect(bindings[0]?.reach?.isAllNamespaces).toBe(true)
+    expect(bindings[0]?.matchScope?.isAllNamespaces).toBe(true)
   })
 
   it('does not report a policy as unbound if bindings are unreadable', () => {
-    const { policies, sources } = inventory({
+    const { policies, sources } = buildInventory({
       policyObjects: [policy('p')],
-      bindings: { validating: deniedList, mutating: knownList() },
+      bindings: { validating: forbiddenList, mutating: loadedList() },
     })
     expect(problemIds(policies[0]?.problems)).toEqual(['unchecked'])
     expect(sources.find(item => item.kind === 'ValidatingAdmissionPolicyBinding')).toMatchObject({
@@ -75,29 +75,29 @@ describe('policy bindings', () => {
   })
 
   it('reports no problems while bindings are loading', () => {
-    const { policies } = inventory({
+    const { policies } = buildInventory({
       policyObjects: [policy('p')],
-      bindings: { validating: { state: 'loading' }, mutating: knownList() },
+      bindings: { validating: { state: 'loading' }, mutating: loadedList() },
     })
     expect(policies[0]?.problems).toEqual([])
   })
 
   it('reports a missing policy, unless policies are unreadable', () => {
     expect(
-      problemIds(inventory({ bindingObjects: [binding('a', 'missing')] }).bindings[0]?.problems),
+      problemIds(buildInventory({ bindingObjects: [binding('a', 'missing')] }).bindings[0]?.problems),
     ).toEqual(['binding-without-policy'])
-    const unreadable = inventory({
+    const unreadable = buildInventory({
       bindingObjects: [binding('a', 'missing')],
-      policies: { validating: deniedList, mutating: knownList() },
+      policies: { validating: forbiddenList, mutating: loadedList() },
     })
     expect(problemIds(unreadable.bindings[0]?.problems)).toEqual(['unchecked'])
   })
 
   it('does not link a validating binding to a mutating policy', () => {
     const mutating = { ...policy('p'), kind: 'MutatingAdmissionPolicy' }
-    const { bindings } = inventory({
+    const { bindings } = buildInventory({
       bindingObjects: [binding('a', 'p')],
-      policies: { validating: knownList(), mutating: knownList(mutating) },
+      policies: { validating: loadedList(), mutating: loadedList(mutating) },
     })
     expect(bindings[0]?.policy).toBeNull()
   })
@@ -111,26 +111,26 @@ describe("a binding's reach (the namespaces and resources it applies to)", () =>
         resourceRules: [{ operations: ['*'], apiGroups: [''], apiVersions: ['v1'], resources: ['pods'] }],
       },
     })
-    const { bindings } = inventory({
+    const { bindings } = buildInventory({
       policyObjects: [constrained],
       bindingObjects: [
         binding('a', 'p', { matchResources: { namespaceSelector: teamSelector('pay', 'x') } }),
         binding('b', 'p'),
       ],
     })
-    expect(bindings[0]?.reach).toMatchObject({
+    expect(bindings[0]?.matchScope).toMatchObject({
       namespaces: ['pay'],
       isAllNamespaces: false,
       scopeSummary: 'namespaces with team in (shop, pay), limited to namespaces with team in (pay, x)',
       currentSummary: '1 namespace',
     })
-    expect(bindings[1]?.reach?.namespaces).toEqual(['pay', 'shop'])
+    expect(bindings[1]?.matchScope?.namespaces).toEqual(['pay', 'shop'])
     expect(bindings[0]?.scopeSummary).toBe('namespaces with team in (pay, x)')
     expect(bindings[1]?.scopeSummary).toBe('everything the policy matches')
   })
 
   it('is reported as a problem if no namespace matches', () => {
-    const { bindings } = inventory({
+    const { bindings } = buildInventory({
       policyObjects: [policy('p')],
       bindingObjects: [binding('a', 'p', { matchResources: { namespaceSelector: teamSelector('unused') } })],
     })
@@ -150,45 +150,66 @@ describe("a binding's reach (the namespaces and resources it applies to)", () =>
         ],
       },
     })
-    const { bindings } = inventory({
+    const { bindings } = buildInventory({
       policyObjects: [clusterRolePolicy],
       bindingObjects: [binding('a', 'p', { matchResources: { namespaceSelector: teamSelector('shop') } })],
     })
-    expect(bindings[0]?.reach).toMatchObject({ namespaces: null, currentSummary: 'cluster-scoped objects' })
+    expect(bindings[0]?.matchScope).toMatchObject({
+      namespaces: null,
+      currentSummary: 'cluster-scoped objects',
+    })
     expect(bindings[0]?.problems).toEqual([])
   })
 
   it('is unknown if namespaces are unreadable', () => {
-    const { bindings, namespaces } = inventory({
+    const { bindings, namespaces } = buildInventory({
       policyObjects: [policy('p')],
       bindingObjects: [binding('a', 'p')],
-      namespaces: deniedList,
+      namespaces: forbiddenList,
     })
-    expect(bindings[0]?.reach?.currentSummary).toBe('namespaces unknown')
+    expect(bindings[0]?.matchScope?.currentSummary).toBe('namespaces unknown')
     expect(namespaces).toBeNull()
   })
 })
 
 describe('parameters', () => {
-  const resolve = (
+  const resolveParams = (
     spec: object,
-    ref: object,
-    parameters: PolicySnapshot['parameters'] = () => knownList(),
+    paramRef: object,
+    parameters: PolicySnapshot['parameters'] = () => loadedList(),
   ) => {
-    const result = inventory({
+    const result = buildInventory({
       policyObjects: [policy('p', { paramKind, ...spec })],
-      bindingObjects: [binding('a', 'p', { paramRef: { parameterNotFoundAction: 'Deny', ...ref } })],
+      bindingObjects: [binding('a', 'p', { paramRef: { parameterNotFoundAction: 'Deny', ...paramRef } })],
       parameters,
     })
     return { entry: result.bindings[0], params: result.bindings[0]?.params }
   }
 
   it.each([
-    ['parameterNotFoundAction Deny and failurePolicy Fail', {}, {}, 'high', 'denied, regardless of validationActions'],
-    ['parameterNotFoundAction Deny and failurePolicy Ignore', { failurePolicy: 'Ignore' }, {}, 'medium', 'skipped'],
-    ['parameterNotFoundAction Allow and failurePolicy Fail', {}, { parameterNotFoundAction: 'Allow' }, 'medium', 'allowed unchecked'],
-  ])('are reported as missing with %s', (_name, spec, ref, severity, detail) => {
-    const { entry, params } = resolve(spec, { name: 'limits', namespace: 'shop', ...ref })
+    [
+      'parameterNotFoundAction Deny and failurePolicy Fail',
+      {},
+      {},
+      'high',
+      'denied, regardless of validationActions',
+    ],
+    [
+      'parameterNotFoundAction Deny and failurePolicy Ignore',
+      { failurePolicy: 'Ignore' },
+      {},
+      'medium',
+      'skipped',
+    ],
+    [
+      'parameterNotFoundAction Allow and failurePolicy Fail',
+      {},
+      { parameterNotFoundAction: 'Allow' },
+      'medium',
+      'allowed unchecked',
+    ],
+  ])('are reported as missing with %s', (_name, spec, paramRef, severity, detail) => {
+    const { entry, params } = resolveParams(spec, { name: 'limits', namespace: 'shop', ...paramRef })
     expect(entry?.problems[0]).toMatchObject({ id: 'parameter-missing', severity })
     expect(entry?.problems[0]?.detail).toContain('ConfigMap limits was not found in namespace shop.')
     expect(entry?.problems[0]?.detail).toContain(detail)
@@ -196,34 +217,34 @@ describe('parameters', () => {
   })
 
   it('do not match an object with the same name in another namespace', () => {
-    const { entry } = resolve({}, { name: 'limits', namespace: 'shop' }, () =>
-      knownList(configMap('pay', 'limits')),
+    const { entry } = resolveParams({}, { name: 'limits', namespace: 'shop' }, () =>
+      loadedList(configMap('pay', 'limits')),
     )
     expect(problemIds(entry?.problems)).toEqual(['parameter-missing'])
   })
 
   it('are unknown rather than missing if unreadable', () => {
-    const { entry, params } = resolve({}, { name: 'limits', namespace: 'shop' }, () => deniedList)
+    const { entry, params } = resolveParams({}, { name: 'limits', namespace: 'shop' }, () => forbiddenList)
     expect(entry?.problems).toMatchObject([{ id: 'unchecked', severity: 'info' }])
     expect(params?.type).toBe('unreadable')
   })
 
   it('are found by name', () => {
-    const { entry, params } = resolve({}, { name: 'limits', namespace: 'shop' }, () =>
-      knownList(configMap('shop', 'limits')),
+    const { entry, params } = resolveParams({}, { name: 'limits', namespace: 'shop' }, () =>
+      loadedList(configMap('shop', 'limits')),
     )
     expect(entry?.problems).toEqual([])
     expect(params).toMatchObject({ found: [{ namespace: 'shop', name: 'limits' }] })
   })
 
   it('include every object that matches the selector', () => {
-    const configMaps = knownList(configMap('shop', 'x'), configMap('shop', 'y'))
-    const { params } = resolve({}, { selector: {}, namespace: 'shop' }, () => configMaps)
+    const configMaps = loadedList(configMap('shop', 'x'), configMap('shop', 'y'))
+    const { params } = resolveParams({}, { selector: {}, namespace: 'shop' }, () => configMaps)
     expect(params).toMatchObject({ found: [{ name: 'x' }, { name: 'y' }] })
   })
 
   it('are looked up per request namespace if paramRef has no namespace', () => {
-    const { entry } = resolve({}, { name: 'limits' }, () => knownList(configMap('shop', 'limits')))
+    const { entry } = resolveParams({}, { name: 'limits' }, () => loadedList(configMap('shop', 'limits')))
     expect(entry?.params).toMatchObject({ type: 'resolved', missingIn: ['kube-system', 'pay'] })
     expect(entry?.problems[0]?.detail).toContain('not found in namespaces kube-system and pay')
   })
@@ -250,12 +271,12 @@ describe('parameters', () => {
       'parameter-kind-not-served',
     ],
     ['a paramRef but no paramKind', { paramKind: undefined }, { name: 'a' }, 'parameter-ignored'],
-  ])('are reported as a problem given %s', (_name, spec, ref, findingId) => {
-    expect(problemIds(resolve(spec, ref).entry?.problems)).toEqual([findingId])
+  ])('are reported as a problem given %s', (_name, spec, paramRef, findingId) => {
+    expect(problemIds(resolveParams(spec, paramRef).entry?.problems)).toEqual([findingId])
   })
 
   it('are reported as null if the binding has no paramRef', () => {
-    const { bindings } = inventory({
+    const { bindings } = buildInventory({
       policyObjects: [policy('p', { paramKind })],
       bindingObjects: [binding('a', 'p')],
     })
@@ -263,10 +284,10 @@ describe('parameters', () => {
   })
 
   it('are reported as a problem if parameterNotFoundAction is unset', () => {
-    const { bindings } = inventory({
+    const { bindings } = buildInventory({
       policyObjects: [policy('p', { paramKind })],
       bindingObjects: [binding('a', 'p', { paramRef: { name: 'limits', namespace: 'shop' } })],
-      parameters: () => knownList(configMap('shop', 'limits')),
+      parameters: () => loadedList(configMap('shop', 'limits')),
     })
     expect(problemIds(bindings[0]?.problems)).toEqual(['parameter-action-unset'])
   })
@@ -285,13 +306,16 @@ describe('expressions', () => {
     })
     expect(
       problemIds(
-        inventory({ policyObjects: [testPolicy], bindingObjects: [binding('a', 'p')] }).policies[0]?.problems,
+        buildInventory({ policyObjects: [testPolicy], bindingObjects: [binding('a', 'p')] }).policies[0]
+          ?.problems,
       ),
     ).toEqual(expected)
   })
 })
 
 it('reports unserved kinds without failing', () => {
-  const { sources } = inventory({ policies: { validating: knownList(), mutating: { state: 'notServed' } } })
+  const { sources } = buildInventory({
+    policies: { validating: loadedList(), mutating: { state: 'notServed' } },
+  })
   expect(sources.map(item => item.state)).toEqual(['live', 'live', 'notServed', 'live', 'live'])
 })

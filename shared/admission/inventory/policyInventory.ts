@@ -27,8 +27,8 @@ import {
   itemsOf,
   type ObjectListState,
   type ObjectRef,
-  type SourceNote,
-  toSourceNote,
+  type SourceLoadState,
+  toSourceLoadState,
 } from '#shared/kube/index.ts'
 import { checkRulesServed } from './notServed.ts'
 import {
@@ -40,7 +40,7 @@ import {
   unreadableBindingsFinding,
   unreadablePolicyFinding,
 } from './policyFindings.ts'
-import { computeReach, createReachContext, type Reach, type ReachContext } from './reach.ts'
+import { computeScope, createScopeContext, type MatchScope, type ScopeContext } from './reach.ts'
 
 export interface PolicyEntry {
   readonly id: string
@@ -64,12 +64,12 @@ export interface BindingEntry {
   readonly scopeSummary: string
   readonly params: ParamResolution
   /** The namespaces and resources that the binding applies to. Null if the policy is missing. */
-  readonly reach: Reach | null
+  readonly matchScope: MatchScope | null
   readonly problems: readonly EntryFinding[]
 }
 
 export interface PolicyInventory {
-  readonly sources: readonly SourceNote[]
+  readonly sources: readonly SourceLoadState[]
   readonly policies: readonly PolicyEntry[]
   readonly bindings: readonly BindingEntry[]
   /** Existing namespaces, sorted. Null if they cannot be read. */
@@ -99,10 +99,10 @@ export function* buildPolicyInventorySteps(snapshot: PolicySnapshot): Steps<Poli
   const policies = new Map<string, Policy>()
   const bindings = new Map<string, Binding>()
   for (const flavor of flavors) {
-    for (const object of itemsOf(snapshot.policies[flavor])) policies.set(...withId(readPolicy(object)))
-    for (const object of itemsOf(snapshot.bindings[flavor])) bindings.set(...withId(readBinding(object)))
+    for (const object of itemsOf(snapshot.policies[flavor])) policies.set(...toMapEntry(readPolicy(object)))
+    for (const object of itemsOf(snapshot.bindings[flavor])) bindings.set(...toMapEntry(readBinding(object)))
   }
-  const cluster = createReachContext(snapshot.namespaces, snapshot.served)
+  const cluster = createScopeContext(snapshot.namespaces, snapshot.served)
   const bindingEntries = yield* mapSteps(bindings, ([id, binding]) =>
     createBindingEntry(
       id,
@@ -116,10 +116,10 @@ export function* buildPolicyInventorySteps(snapshot: PolicySnapshot): Steps<Poli
   return {
     sources: flavors
       .flatMap(flavor => [
-        toSourceNote(getKindName(flavor, ''), snapshot.policies[flavor]),
-        toSourceNote(getKindName(flavor, 'Binding'), snapshot.bindings[flavor]),
+        toSourceLoadState(getKindName(flavor, ''), snapshot.policies[flavor]),
+        toSourceLoadState(getKindName(flavor, 'Binding'), snapshot.bindings[flavor]),
       ])
-      .concat(toSourceNote('Namespace', snapshot.namespaces)),
+      .concat(toSourceLoadState('Namespace', snapshot.namespaces)),
     policies: yield* mapSteps(policies, ([id, policy]) =>
       createPolicyEntry(id, policy, bindingsByPolicy.get(id) ?? [], snapshot),
     ),
@@ -128,7 +128,7 @@ export function* buildPolicyInventorySteps(snapshot: PolicySnapshot): Steps<Poli
   }
 }
 
-function withId<T extends Policy | Binding>(entry: T): [string, T] {
+function toMapEntry<T extends Policy | Binding>(entry: T): [string, T] {
   return [`${entry.flavor}/${entry.name}`, entry]
 }
 
@@ -152,15 +152,19 @@ function createPolicyEntry(
   bindings: readonly BindingEntry[],
   snapshot: PolicySnapshot,
 ): PolicyEntry {
-  const result = snapshot.bindings[policy.flavor]
+  const bindingList = snapshot.bindings[policy.flavor]
   const bindingProblem =
-    bindings.length > 0 || result.state === 'loading'
+    bindings.length > 0 || bindingList.state === 'loading'
       ? null
-      : result.state === 'known' && result.partial === undefined
+      : bindingList.state === 'known' && bindingList.partial === undefined
         ? notBoundFinding()
-        : unreadableBindingsFinding(getListError(result))
-  const unserved = checkRulesServed(policy.match.rules, policy.match.matchPolicy.value, snapshot.served)
-  const problems = [bindingProblem, unserved].filter(item => item !== null)
+        : unreadableBindingsFinding(getListError(bindingList))
+  const unservedProblem = checkRulesServed(
+    policy.match.rules,
+    policy.match.matchPolicy.value,
+    snapshot.served,
+  )
+  const problems = [bindingProblem, unservedProblem].filter(item => item !== null)
   return {
     id,
     ref: toRef(policy, 'policy'),
@@ -185,7 +189,7 @@ function createBindingEntry(
   binding: Binding,
   policy: Policy | null,
   snapshot: PolicySnapshot,
-  cluster: ReachContext,
+  cluster: ScopeContext,
 ): BindingEntry {
   const entry = {
     id,
@@ -194,13 +198,16 @@ function createBindingEntry(
     scopeSummary: describeMatchResources(binding.match),
   }
   if (policy === null) {
-    const result = snapshot.policies[binding.flavor]
-    const readError = getListError(result)
+    const policyList = snapshot.policies[binding.flavor]
+    const readError = getListError(policyList)
     const problem = readError === null ? missingPolicyFinding(binding) : unreadablePolicyFinding(readError)
-    const problems = result.state === 'loading' ? [] : [problem]
-    return { ...entry, policy: null, params: { type: 'none' }, reach: null, problems }
+    const problems = policyList.state === 'loading' ? [] : [problem]
+    return { ...entry, policy: null, params: { type: 'none' }, matchScope: null, problems }
   }
-  const reach = computeReach(binding.match === null ? [policy.match] : [policy.match, binding.match], cluster)
+  const matchScope = computeScope(
+    binding.match === null ? [policy.match] : [policy.match, binding.match],
+    cluster,
+  )
   const query = buildParamQuery(policy, binding, snapshot.served.resources)
   // Do not report an unserved kind if discovery is pending or failed, or the snapshot is partial.
   const { resources, isPartial, failedGroups } = snapshot.served
@@ -209,23 +216,23 @@ function createBindingEntry(
     (query.type === 'kindNotServed' &&
       (isPartial || failedGroups.has(query.kind.apiVersion.split('/')[0] ?? '')))
       ? { type: 'none' }
-      : resolveParams(query, snapshot.parameters, reach.namespaces)
+      : resolveParams(query, snapshot.parameters, matchScope.namespaces)
   const paramProblems = checkParams(policy, binding, params)
-  const unserved =
+  const unservedProblem =
     binding.match === null
       ? null
       : checkRulesServed(binding.match.rules, binding.match.matchPolicy.value, snapshot.served)
   const noMatchProblems =
-    reach.namespaces?.length === 0 && !reach.hasClusterKinds ? [noNamespaceFinding()] : []
+    matchScope.namespaces?.length === 0 && !matchScope.hasClusterKinds ? [noNamespaceFinding()] : []
   return {
     ...entry,
     policy: `${policy.flavor}/${policy.name}`,
     params,
     // The API server resolves paramKind before it matches any binding.
-    reach: params.type === 'kindNotServed' ? computeReach([policy.match], cluster) : reach,
+    matchScope: params.type === 'kindNotServed' ? computeScope([policy.match], cluster) : matchScope,
     problems: sortBySeverity([
       ...paramProblems,
-      ...(unserved === null ? [] : [unserved]),
+      ...(unservedProblem === null ? [] : [unservedProblem]),
       ...noMatchProblems,
     ]),
   }

@@ -21,7 +21,7 @@ import {
 import { pluralize } from '#shared/text/index.ts'
 
 /** The requests that a bound policy or a webhook applies to. */
-export interface Reach {
+export interface MatchScope {
   /** For example `namespaces with team=shop; objects with app=web`. */
   readonly scopeSummary: string
   readonly resourceSummary: string
@@ -38,7 +38,7 @@ export interface Reach {
 }
 
 /** Cluster data shared by all calls to `computeScope`. */
-export interface ReachContext {
+export interface ScopeContext {
   /** Null if unknown. */
   readonly namespaces: readonly ObjectIdentity[] | null
   /** Shown when `namespaces` is null. */
@@ -48,7 +48,7 @@ export interface ReachContext {
   readonly selectNamespaces: (selector: LabelSelector) => ReadonlySet<string>
 }
 
-export function createReachContext(namespaces: ObjectListState, served: ServedResources): ReachContext {
+export function createScopeContext(namespaces: ObjectListState, served: ServedResources): ScopeContext {
   const identities = namespaces.state === 'known' ? itemsOf(namespaces).map(identityOf) : null
   const cache = new Map<string, ReadonlySet<string>>()
   return {
@@ -83,20 +83,20 @@ export interface Matcher {
 }
 
 /** Returns the intersection of the matchers. A matcher without rules does not restrict resources. */
-export function computeReach(matchers: readonly Matcher[], cluster: ReachContext): Reach {
-  const scopes = matchers.map(item => getKindScopes(item.rules, cluster.served.resources))
-  const hasNamespacedKinds = scopes.every(item => item.namespaced)
-  const hasClusterKinds = scopes.every(item => item.cluster)
+export function computeScope(matchers: readonly Matcher[], cluster: ScopeContext): MatchScope {
+  const kindScopes = matchers.map(item => getKindScopes(item.rules, cluster.served.resources))
+  const hasNamespacedKinds = kindScopes.every(item => item.namespaced)
+  const hasClusterKinds = kindScopes.every(item => item.cluster)
   const identities = cluster.namespaces ?? []
   // The API server fails a request on an invalid selector. It does not skip the webhook or policy.
   const isValid = matchers.every(item => isValidSelector(item.namespaceSelector))
   const isKnown = cluster.namespaces !== null && hasNamespacedKinds && isValid
-  const selected = matchers.map(item => cluster.selectNamespaces(item.namespaceSelector))
-  const matching = identities.filter(item => selected.every(names => names.has(item.name)))
+  const namesPerMatcher = matchers.map(item => cluster.selectNamespaces(item.namespaceSelector))
+  const matching = identities.filter(item => namesPerMatcher.every(names => names.has(item.name)))
   const namespaces = isKnown ? matching.map(item => item.name).sort() : null
   const isAllNamespaces = isKnown && matching.length === identities.length
   const rules = matchers.map(item => item.rules).filter(item => item.length > 0)
-  const reach = {
+  const scope = {
     scopeSummary: describeSelectors(matchers, hasNamespacedKinds),
     resourceSummary: rules.length === 0 ? 'nothing' : rules.map(describeResources).join(', limited to '),
     namespaces,
@@ -110,10 +110,10 @@ export function computeReach(matchers: readonly Matcher[], cluster: ReachContext
     cluster.served.isPartial === true ||
     matchers.every(item => matchesServedKind(item.rules, cluster.served.resources))
   return {
-    ...reach,
+    ...scope,
     currentSummary: isServed
-      ? describeCurrentReach(
-          reach,
+      ? describeCurrentScope(
+          scope,
           isValid ? cluster.unknownNamespacesLabel : 'unknown namespaces (invalid namespaceSelector)',
         )
       : 'no served resources',
@@ -129,17 +129,20 @@ function describeSelectors(matchers: readonly Matcher[], hasNamespacedKinds: boo
     : selectors.length === 0
       ? 'all namespaces'
       : selectors.join(', limited to ')
-  const objects = matchers.map(item => item.objectSelector).filter(item => !isEmptySelector(item))
-  return [namespaces, ...new Set(objects.map(describeObjectSelector))].join('; ')
+  const objectSelectors = matchers.map(item => item.objectSelector).filter(item => !isEmptySelector(item))
+  return [namespaces, ...new Set(objectSelectors.map(describeObjectSelector))].join('; ')
 }
 
-function describeCurrentReach(reach: Omit<Reach, 'currentSummary'>, unknownNamespacesLabel: string): string {
-  if (!reach.hasNamespacedKinds) return 'cluster-scoped objects'
-  const suffix = reach.hasClusterKinds ? ' and cluster-scoped objects' : ''
-  if (reach.namespaces === null) return `${unknownNamespacesLabel}${suffix}`
-  const count = reach.namespaces.length
-  if (count === 0) return reach.hasClusterKinds ? 'cluster-scoped objects only' : 'no matching namespace'
-  return `${reach.isAllNamespaces ? 'all ' : ''}${pluralize(count, 'namespace')}${suffix}`
+function describeCurrentScope(
+  scope: Omit<MatchScope, 'currentSummary'>,
+  unknownNamespacesLabel: string,
+): string {
+  if (!scope.hasNamespacedKinds) return 'cluster-scoped objects'
+  const suffix = scope.hasClusterKinds ? ' and cluster-scoped objects' : ''
+  if (scope.namespaces === null) return `${unknownNamespacesLabel}${suffix}`
+  const count = scope.namespaces.length
+  if (count === 0) return scope.hasClusterKinds ? 'cluster-scoped objects only' : 'no matching namespace'
+  return `${scope.isAllNamespaces ? 'all ' : ''}${pluralize(count, 'namespace')}${suffix}`
 }
 
 function matchesServedKind(rules: readonly Rule[], served: readonly ResourceInfo[]): boolean {

@@ -14,7 +14,7 @@ import { serviceOf, type Webhook } from '#shared/admission/model/webhooks.ts'
 import { isNotInSnapshot } from '#shared/errors/index.ts'
 import type { Labels } from '#shared/kube/index.ts'
 import type { CallPath, ServicePath } from './callPath.ts'
-import { requestLimitSeconds, type SlowChain, webhookMatches } from './chains.ts'
+import { requestDeadlineSeconds, type SlowChain, webhookMatches } from './chains.ts'
 
 /** An admission webhook, or another backend that the API server calls the same way. */
 export interface WebhookTarget
@@ -145,12 +145,12 @@ function createExpiryFinding(
   expiry: number,
   now: number,
 ): EntryFinding {
-  const isSoon = expiry - now < 7 * 86_400_000
+  const expiresWithinWeek = expiry - now < 7 * 86_400_000
   return createEntryFinding(
     'ca-bundle-expires',
     `expires in ${formatTimeUntil(expiry, now)}`,
     `${subject} expires in ${formatTimeUntil(expiry, now)}. After that, calls to the webhook will fail. ${describeFailureEffect(webhook)}`,
-    { severity: isSoon && webhook.failurePolicy.value !== 'Ignore' ? 'high' : 'medium' },
+    { severity: expiresWithinWeek && webhook.failurePolicy.value !== 'Ignore' ? 'high' : 'medium' },
   )
 }
 
@@ -170,9 +170,9 @@ function checkMissingBundle(webhook: WebhookTarget, canBeInjectedLater: boolean)
 
 /** Checks the webhook's rules, side effects and review versions. */
 export function checkWebhookSpec(webhook: Webhook): readonly EntryFinding[] {
-  const problems: EntryFinding[] = []
+  const findings: EntryFinding[] = []
   if (webhook.rules.length === 0) {
-    problems.push(
+    findings.push(
       createEntryFinding(
         'no-rules',
         'no rules',
@@ -182,7 +182,7 @@ export function checkWebhookSpec(webhook: Webhook): readonly EntryFinding[] {
   }
   if (webhook.sideEffects.value !== 'None' && webhook.sideEffects.value !== 'NoneOnDryRun') {
     const sideEffects = webhook.sideEffects.value === '' ? 'not set' : webhook.sideEffects.value
-    problems.push(
+    findings.push(
       createEntryFinding(
         'blocks-dry-run',
         'blocks dry runs',
@@ -190,7 +190,7 @@ export function checkWebhookSpec(webhook: Webhook): readonly EntryFinding[] {
       ),
     )
   }
-  return [...problems, ...checkReviewVersions(webhook)]
+  return [...findings, ...checkReviewVersions(webhook)]
 }
 
 /** @param reviewKind The kind that the API server sends. */
@@ -216,7 +216,7 @@ export function checkDeadlock(
 ): EntryFinding | null {
   const service = serviceOf(webhook)
   if (service === null || path.service === null || webhook.failurePolicy.value === 'Ignore') return null
-  const createPodRequest = {
+  const podCreateRequest = {
     operation: 'CREATE',
     group: '',
     version: 'v1',
@@ -224,7 +224,7 @@ export function checkDeadlock(
     subresource: '',
     namespaced: true,
   }
-  if (!webhookMatches(webhook, createPodRequest)) return null
+  if (!webhookMatches(webhook, podCreateRequest)) return null
   const labels = getLabels(service.namespace)
   if (labels === null || selectorMatches(webhook.namespaceSelector, labels) !== true) return null
   if (selectorMatches(webhook.objectSelector, path.service.podLabels) !== true) return null
@@ -251,11 +251,11 @@ const maxListedTimeouts = 20
 
 export function createSlowChainFinding(chain: SlowChain): EntryFinding {
   const timeouts = chain.webhooks.slice(0, maxListedTimeouts).map(item => item.timeoutSeconds.value)
-  const sum = [...timeouts, ...(chain.webhooks.length > maxListedTimeouts ? ['…'] : [])].join(' + ')
+  const timeoutList = [...timeouts, ...(chain.webhooks.length > maxListedTimeouts ? ['…'] : [])].join(' + ')
   return createEntryFinding(
     'slow-chain',
     `up to ${chain.seconds} s`,
-    `The API server calls ${chain.webhooks.length} webhooks in sequence to ${chain.request}. Their timeouts add up to ${chain.seconds} s (${sum}), but the request times out after ${requestLimitSeconds} s regardless of failurePolicy. Call order: ${formatNameList(
+    `The API server calls ${chain.webhooks.length} webhooks in sequence to ${chain.request}. Their timeouts add up to ${chain.seconds} s (${timeoutList}), but the request times out after ${requestDeadlineSeconds} s regardless of failurePolicy. Call order: ${formatNameList(
       chain.webhooks.map(item => item.name),
       6,
     )}.`,

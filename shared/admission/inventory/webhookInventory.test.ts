@@ -2,25 +2,25 @@ import { describe, expect, it } from 'vitest'
 import type { CertificateBundle } from '#shared/admission/model/certificates.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
 import {
-  deniedList,
   endpointSlice,
-  knownList,
+  forbiddenList,
+  loadedList,
   namespace,
   servedApis,
   service,
   webhooks,
 } from '#test/support/admission/cluster.ts'
-import { buildWebhookInventory, type WebhookSnapshot } from './webhookInventory.ts'
+import { buildWebhookInventory, type WebhookInputs } from './webhookInventory.ts'
 
-const day = 86_400_000
+const dayMs = 86_400_000
 const now = 1_800_000_000_000
 
-function bundle(days: number, overrides: object = {}, startDay = -30): CertificateBundle {
+function bundle(expiresInDays: number, overrides: object = {}, validInDays = -30): CertificateBundle {
   const certificate = {
     subject: 'CN=acme-ca, O=Acme',
     issuer: 'CN=root',
-    notBefore: now + startDay * day,
-    notAfter: now + days * day,
+    notBefore: now + validInDays * dayMs,
+    notAfter: now + expiresInDays * dayMs,
     isCertificateAuthority: true,
     names: [],
     serial: '1',
@@ -30,22 +30,22 @@ function bundle(days: number, overrides: object = {}, startDay = -30): Certifica
   return { certificates: [certificate], invalidCount: 0, failure: '' }
 }
 
-function inventory(configurations: KubeObject[], overrides: Partial<WebhookSnapshot> = {}) {
-  const byKind = (kind: string) => knownList(...configurations.filter(item => item.kind.startsWith(kind)))
+function buildInventory(configurations: KubeObject[], overrides: Partial<WebhookInputs> = {}) {
+  const byKind = (kind: string) => loadedList(...configurations.filter(item => item.kind.startsWith(kind)))
   return buildWebhookInventory({
     configurations: { mutating: byKind('Mutating'), validating: byKind('Validating') },
-    namespaces: knownList(namespace('acme'), namespace('shop', { team: 'shop' })),
+    namespaces: loadedList(namespace('acme'), namespace('shop', { team: 'shop' })),
     served: servedApis,
-    services: ns => knownList(service(ns, 'hook')),
-    slices: ns => knownList(endpointSlice(ns, 'hook', [true, true])),
-    decode: () => bundle(300),
+    services: ns => loadedList(service(ns, 'hook')),
+    slices: ns => loadedList(endpointSlice(ns, 'hook', [true, true])),
+    decodeCaBundle: () => bundle(300),
     now,
     ...overrides,
   })
 }
 const shopOnly = { namespaceSelector: { matchLabels: { team: 'shop' } } }
-const inspectWebhook = (entry: object, overrides: Partial<WebhookSnapshot> = {}) =>
-  inventory([webhooks('Validating', 'v', { name: 'w', ...shopOnly, ...entry })], overrides).webhooks[0]
+const inspectWebhook = (entry: object, overrides: Partial<WebhookInputs> = {}) =>
+  buildInventory([webhooks('Validating', 'v', { name: 'w', ...shopOnly, ...entry })], overrides).webhooks[0]
 const problemIds = (entry: ReturnType<typeof inspectWebhook>) => entry?.problems.map(item => item.id)
 
 it('reports the endpoints of a healthy webhook and no problems', () => {
@@ -72,8 +72,8 @@ describe('Service', () => {
     const entry = inspectWebhook(
       {},
       {
-        services: () => knownList(...unrelatedServices),
-        slices: () => knownList(endpointSlice('shop', 'hook', [true])),
+        services: () => loadedList(...unrelatedServices),
+        slices: () => loadedList(endpointSlice('shop', 'hook', [true])),
       },
     )
     expect(entry?.path.service).toMatchObject({ state: 'missing', total: 0 })
@@ -83,32 +83,32 @@ describe('Service', () => {
   it.each([
     [
       'reports a port that is not exposed',
-      { services: () => knownList(service('acme', 'hook', { ports: [{ port: 80 }] })) },
+      { services: () => loadedList(service('acme', 'hook', { ports: [{ port: 80 }] })) },
       ['service-port-missing'],
     ],
-    ['reports a missing EndpointSlice', { slices: () => knownList() }, ['service-no-endpoints']],
+    ['reports a missing EndpointSlice', { slices: () => loadedList() }, ['service-no-endpoints']],
     [
       'ignores the EndpointSlice of another Service',
-      { slices: () => knownList(endpointSlice('acme', 'hook2', [true])) },
+      { slices: () => loadedList(endpointSlice('acme', 'hook2', [true])) },
       ['service-no-endpoints'],
     ],
     [
       'reports an empty EndpointSlice',
-      { slices: () => knownList(endpointSlice('acme', 'hook', [])) },
+      { slices: () => loadedList(endpointSlice('acme', 'hook', [])) },
       ['service-not-ready'],
     ],
     [
       'reports that no endpoint is ready',
-      { slices: () => knownList(endpointSlice('acme', 'hook', [false, false])) },
+      { slices: () => loadedList(endpointSlice('acme', 'hook', [false, false])) },
       ['service-not-ready'],
     ],
     [
       'accepts one ready endpoint out of two',
-      { slices: () => knownList(endpointSlice('acme', 'hook', [false, true])) },
+      { slices: () => loadedList(endpointSlice('acme', 'hook', [false, true])) },
       [],
     ],
-    ['reports a forbidden Service as unchecked', { services: () => deniedList }, ['unchecked']],
-    ['reports nothing if EndpointSlices are forbidden', { slices: () => deniedList }, []],
+    ['reports a forbidden Service as unchecked', { services: () => forbiddenList }, ['unchecked']],
+    ['reports nothing if EndpointSlices are forbidden', { slices: () => forbiddenList }, []],
     [
       'reports nothing while loading',
       { services: () => ({ state: 'loading' }) as const, slices: () => ({ state: 'loading' }) as const },
@@ -117,8 +117,8 @@ describe('Service', () => {
     [
       'accepts an ExternalName Service without endpoints',
       {
-        services: () => knownList(service('acme', 'hook', { type: 'ExternalName', externalName: 'x.test' })),
-        slices: () => knownList(),
+        services: () => loadedList(service('acme', 'hook', { type: 'ExternalName', externalName: 'x.test' })),
+        slices: () => loadedList(),
       },
       [],
     ],
@@ -127,7 +127,7 @@ describe('Service', () => {
   })
 
   it('reports a missing Service as high severity with Fail and medium with Ignore', () => {
-    const noServices = { services: () => knownList() }
+    const noServices = { services: () => loadedList() }
     expect(inspectWebhook({}, noServices)?.problems[0]).toMatchObject({ severity: 'high' })
     expect(inspectWebhook({ failurePolicy: 'Ignore' }, noServices)?.problems[0]).toMatchObject({
       severity: 'medium',
@@ -171,7 +171,7 @@ describe('CA bundle', () => {
       '90 d',
     ],
   ])('reports the status of a bundle that %s', (_name, decoded, expected, tone, label) => {
-    const entry = inspectWebhook({}, { decode: () => decoded })
+    const entry = inspectWebhook({}, { decodeCaBundle: () => decoded })
     expect(problemIds(entry)).toEqual(expected)
     expect(entry?.certificate).toEqual({ tone, label })
   })
@@ -184,7 +184,7 @@ describe('CA bundle', () => {
 })
 
 describe('webhook-deadlock', () => {
-  const noReadyEndpoints = { slices: () => knownList(endpointSlice('acme', 'hook', [false])) }
+  const noReadyEndpoints = { slices: () => loadedList(endpointSlice('acme', 'hook', [false])) }
   it.each([
     [
       'is reported if the webhook matches its own Pods and none is ready',
@@ -226,11 +226,14 @@ describe('webhook-deadlock', () => {
     [
       'is not reported if namespaces are unreadable',
       {},
-      { ...noReadyEndpoints, namespaces: deniedList },
+      { ...noReadyEndpoints, namespaces: forbiddenList },
       ['service-not-ready'],
     ],
   ])('%s', (_name, entry, overrides, expected) => {
-    const [result] = inventory([webhooks('Validating', 'v', { name: 'w', ...entry })], overrides).webhooks
+    const [result] = buildInventory(
+      [webhooks('Validating', 'v', { name: 'w', ...entry })],
+      overrides,
+    ).webhooks
     expect(problemIds(result)).toEqual(expected)
   })
 })
@@ -305,34 +308,38 @@ describe('webhook spec', () => {
 })
 
 describe('chained timeouts', () => {
-  const hook = (name: string, overrides: object = {}) =>
+  const slowWebhook = (name: string, overrides: object = {}) =>
     webhooks('Mutating', name, { name, timeoutSeconds: 15, ...shopOnly, ...overrides })
   const getChainLabels = (...list: KubeObject[]) =>
-    inventory(list).webhooks.map(
+    buildInventory(list).webhooks.map(
       item => item.problems.find(problem => problem.id === 'slow-chain')?.label ?? '',
     )
 
   it('are summed for webhooks that match the same request', () => {
-    expect(getChainLabels(hook('a'), hook('b'), hook('c'))).toEqual([
+    expect(getChainLabels(slowWebhook('a'), slowWebhook('b'), slowWebhook('c'))).toEqual([
       'up to 45 s',
       'up to 45 s',
       'up to 45 s',
     ])
-    expect(getChainLabels(hook('a'), hook('b'))).toEqual(['', ''])
+    expect(getChainLabels(slowWebhook('a'), slowWebhook('b'))).toEqual(['', ''])
   })
 
   it('are not summed over different resources', () => {
     const configMapRules = {
       rules: [{ operations: ['CREATE'], apiGroups: [''], apiVersions: ['v1'], resources: ['configmaps'] }],
     }
-    expect(getChainLabels(hook('a'), hook('b'), hook('c', configMapRules))).toEqual(['', '', ''])
+    expect(getChainLabels(slowWebhook('a'), slowWebhook('b'), slowWebhook('c', configMapRules))).toEqual([
+      '',
+      '',
+      '',
+    ])
   })
 
   it('include a wildcard webhook in every chain', () => {
     const wildcardRules = {
       rules: [{ operations: ['*'], apiGroups: ['*'], apiVersions: ['*'], resources: ['*'] }],
     }
-    expect(getChainLabels(hook('a'), hook('b'), hook('c', wildcardRules))).toEqual([
+    expect(getChainLabels(slowWebhook('a'), slowWebhook('b'), slowWebhook('c', wildcardRules))).toEqual([
       'up to 45 s',
       'up to 45 s',
       'up to 45 s',
@@ -340,19 +347,25 @@ describe('chained timeouts', () => {
   })
 
   it('are not summed over selectors that exclude each other', () => {
-    const inject = (value: string) => ({ objectSelector: { matchLabels: { inject: value } } })
-    expect(getChainLabels(hook('a', inject('x')), hook('b', inject('y')), hook('c', inject('z')))).toEqual([
+    const injectSelector = (value: string) => ({ objectSelector: { matchLabels: { inject: value } } })
+    expect(
+      getChainLabels(
+        slowWebhook('a', injectSelector('x')),
+        slowWebhook('b', injectSelector('y')),
+        slowWebhook('c', injectSelector('z')),
+      ),
+    ).toEqual(['', '', ''])
+    const otherNamespace = { namespaceSelector: { matchLabels: { team: 'other' } } }
+    expect(getChainLabels(slowWebhook('a'), slowWebhook('b'), slowWebhook('c', otherNamespace))).toEqual([
       '',
       '',
       '',
     ])
-    const otherNamespace = { namespaceSelector: { matchLabels: { team: 'other' } } }
-    expect(getChainLabels(hook('a'), hook('b'), hook('c', otherNamespace))).toEqual(['', '', ''])
   })
 })
 
 it('lists webhooks in call order and numbers them within each phase', () => {
-  const entries = inventory([
+  const entries = buildInventory([
     webhooks('Validating', 'a', { name: 'v1' }),
     webhooks('Mutating', 'b', { name: 'm2' }),
     webhooks('Mutating', 'a', { name: 'm1' }),
@@ -365,8 +378,8 @@ it('lists webhooks in call order and numbers them within each phase', () => {
 })
 
 it('distinguishes unreadable configurations from an empty list', () => {
-  const { sources, webhooks: list } = inventory([], {
-    configurations: { mutating: deniedList, validating: knownList() },
+  const { sources, webhooks: list } = buildInventory([], {
+    configurations: { mutating: forbiddenList, validating: loadedList() },
   })
   expect(list).toEqual([])
   expect(sources[0]).toMatchObject({ state: 'unreadable', error: { status: 403 } })

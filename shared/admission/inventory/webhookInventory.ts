@@ -23,14 +23,14 @@ import {
   type ObjectListState,
   type ObjectRef,
   parseApiVersion,
-  type SourceNote,
-  toSourceNote,
+  type SourceLoadState,
+  toSourceLoadState,
 } from '#shared/kube/index.ts'
 import { type CallPath, resolveCallPath, type ServiceSources } from './callPath.ts'
 import { findSlowChains } from './chains.ts'
 import { checkRulesServed } from './notServed.ts'
 import { expandWildcards } from './policyInventory.ts'
-import { computeReach, createReachContext, type Reach, type ReachContext } from './reach.ts'
+import { computeScope, createScopeContext, type MatchScope, type ScopeContext } from './reach.ts'
 import {
   checkCaBundle,
   checkCallPath,
@@ -40,7 +40,7 @@ import {
 } from './webhookFindings.ts'
 
 /** A status label for display in a chip. */
-export interface Verdict {
+export interface StatusBadge {
   readonly tone: 'good' | 'warning' | 'bad' | 'unknown'
   readonly label: string
 }
@@ -56,17 +56,17 @@ export interface WebhookEntry {
   readonly scopeSummary: string
   /** The served resources that the rules' wildcards expand to. */
   readonly wildcardResources: readonly string[]
-  readonly reach: Reach
+  readonly matchScope: MatchScope
   readonly bundle: CertificateBundle | null
   readonly bundleState: BundleState
-  readonly certificate: Verdict
+  readonly certificate: StatusBadge
   readonly path: CallPath
-  readonly endpoint: Verdict
+  readonly endpoint: StatusBadge
   readonly problems: readonly EntryFinding[]
 }
 
 export interface WebhookInventory {
-  readonly sources: readonly SourceNote[]
+  readonly sources: readonly SourceLoadState[]
   /** In calling order, mutating first. */
   readonly webhooks: readonly WebhookEntry[]
   readonly configurationCount: number
@@ -74,29 +74,29 @@ export interface WebhookInventory {
   readonly namespaces: readonly string[] | null
 }
 
-export interface WebhookSnapshot extends ServiceSources {
+export interface WebhookInputs extends ServiceSources {
   readonly configurations: Readonly<Record<WebhookPhase, ObjectListState>>
   readonly namespaces: ObjectListState
   readonly served: ServedResources
   /** `caBundle` is base64. */
-  readonly decode: (caBundle: string) => CertificateBundle
+  readonly decodeCaBundle: (caBundle: string) => CertificateBundle
   /** Milliseconds since the epoch. */
   readonly now: number
 }
 
 /** Lists all webhooks in call order, with their endpoints and problems. Never throws. */
-export function buildWebhookInventory(snapshot: WebhookSnapshot): WebhookInventory {
-  return runSteps(buildWebhookInventorySteps(snapshot))
+export function buildWebhookInventory(inputs: WebhookInputs): WebhookInventory {
+  return runSteps(buildWebhookInventorySteps(inputs))
 }
 
-export function* buildWebhookInventorySteps(snapshot: WebhookSnapshot): Steps<WebhookInventory> {
-  const { mutating, validating } = snapshot.configurations
+export function* buildWebhookInventorySteps(inputs: WebhookInputs): Steps<WebhookInventory> {
+  const { mutating, validating } = inputs.configurations
   const configurations = [...itemsOf(mutating), ...itemsOf(validating)]
   const ordered = sortByCallOrder(configurations.flatMap(readWebhooks))
-  const cluster = createReachContext(snapshot.namespaces, snapshot.served)
-  const labels = new Map<string, Labels>(cluster.namespaces?.map(item => [item.name, item.labels]))
+  const cluster = createScopeContext(inputs.namespaces, inputs.served)
+  const namespaceLabels = new Map<string, Labels>(cluster.namespaces?.map(item => [item.name, item.labels]))
   yield
-  const chains = findSlowChains(ordered, [...labels.values()])
+  const chains = findSlowChains(ordered, [...namespaceLabels.values()])
   yield
   const mutatingCount = ordered.filter(item => item.phase === 'mutating').length
   // Webhooks in the same chain share one finding.
@@ -109,17 +109,17 @@ export function* buildWebhookInventorySteps(snapshot: WebhookSnapshot): Steps<We
     return createWebhookEntry(
       webhook,
       position,
-      snapshot,
+      inputs,
       cluster,
-      labels,
+      namespaceLabels,
       chain === undefined ? null : (chainFindings.get(chain) ?? null),
     )
   })
   return {
     sources: [
-      toSourceNote('MutatingWebhookConfiguration', mutating),
-      toSourceNote('ValidatingWebhookConfiguration', validating),
-      toSourceNote('Namespace', snapshot.namespaces),
+      toSourceLoadState('MutatingWebhookConfiguration', mutating),
+      toSourceLoadState('ValidatingWebhookConfiguration', validating),
+      toSourceLoadState('Namespace', inputs.namespaces),
     ],
     webhooks,
     configurationCount: configurations.length,
@@ -130,21 +130,21 @@ export function* buildWebhookInventorySteps(snapshot: WebhookSnapshot): Steps<We
 function createWebhookEntry(
   webhook: Webhook,
   position: number,
-  snapshot: WebhookSnapshot,
-  cluster: ReachContext,
-  labels: ReadonlyMap<string, Labels>,
+  inputs: WebhookInputs,
+  cluster: ScopeContext,
+  namespaceLabels: ReadonlyMap<string, Labels>,
   chainFinding: EntryFinding | null,
 ): WebhookEntry {
-  const reach = computeReach([webhook], cluster)
-  const canBeInjectedLater = snapshot.served.isPartial === true && webhook.isManifest
-  const bundle = webhook.caBundle === '' ? null : snapshot.decode(webhook.caBundle)
-  const path = resolveCallPath(webhook, snapshot)
-  const deadlock = checkDeadlock(webhook, path, namespace => labels.get(namespace) ?? null)
-  const unserved = checkRulesServed(webhook.rules, webhook.matchPolicy.value, snapshot.served)
+  const matchScope = computeScope([webhook], cluster)
+  const canBeInjectedLater = inputs.served.isPartial === true && webhook.isManifest
+  const bundle = webhook.caBundle === '' ? null : inputs.decodeCaBundle(webhook.caBundle)
+  const path = resolveCallPath(webhook, inputs)
+  const deadlock = checkDeadlock(webhook, path, namespace => namespaceLabels.get(namespace) ?? null)
+  const unserved = checkRulesServed(webhook.rules, webhook.matchPolicy.value, inputs.served)
   const problems = [
     ...(deadlock === null ? [] : [deadlock]),
     ...checkCallPath(webhook, path),
-    ...checkCaBundle(webhook, bundle, snapshot.now, canBeInjectedLater),
+    ...checkCaBundle(webhook, bundle, inputs.now, canBeInjectedLater),
     ...checkWebhookSpec(webhook),
     ...(unserved === null ? [] : [unserved]),
     ...(chainFinding === null ? [] : [chainFinding]),
@@ -157,25 +157,25 @@ function createWebhookEntry(
     webhook,
     position,
     ruleSummary: describeRules(webhook.rules) || 'nothing (no rules)',
-    scopeSummary: describeScope(webhook, reach, deadlock),
-    wildcardResources: expandWildcards(webhook.rules, snapshot.served),
-    reach,
+    scopeSummary: describeScope(webhook, matchScope, deadlock),
+    wildcardResources: expandWildcards(webhook.rules, inputs.served),
+    matchScope,
     bundle,
-    bundleState: getBundleState(bundle, snapshot.now),
-    certificate: capVerdict(
-      getCertificateVerdict(webhook, bundle, snapshot.now, canBeInjectedLater),
+    bundleState: getBundleState(bundle, inputs.now),
+    certificate: downgradeBadge(
+      getCertificateBadge(webhook, bundle, inputs.now, canBeInjectedLater),
       findings,
     ),
     path,
-    endpoint: capVerdict(getEndpointVerdict(path), findings),
+    endpoint: downgradeBadge(getEndpointBadge(path), findings),
     problems: sortBySeverity(findings),
   }
 }
 
 // Downgrades an error to a warning if no problem has high severity, as with failurePolicy Ignore.
-function capVerdict(verdict: Verdict, problems: readonly EntryFinding[]): Verdict {
-  const shouldKeep = verdict.tone !== 'bad' || problems.some(({ severity }) => severity === 'high')
-  return shouldKeep ? verdict : { ...verdict, tone: 'warning' }
+function downgradeBadge(badge: StatusBadge, problems: readonly EntryFinding[]): StatusBadge {
+  const shouldKeep = badge.tone !== 'bad' || problems.some(({ severity }) => severity === 'high')
+  return shouldKeep ? badge : { ...badge, tone: 'warning' }
 }
 
 // A webhook that matches no requests cannot cause a high-severity problem.
@@ -189,21 +189,22 @@ function refOf(webhook: Webhook): ObjectRef {
   return { resource: { group, version, resource }, namespace: '', name: webhook.configuration }
 }
 
-function describeScope(webhook: Webhook, reach: Reach, deadlock: EntryFinding | null): string {
+function describeScope(webhook: Webhook, matchScope: MatchScope, deadlock: EntryFinding | null): string {
   const { rules, namespaceSelector, objectSelector } = webhook
-  const isEverywhere = reach.hasNamespacedKinds && [namespaceSelector, objectSelector].every(isEmptySelector)
+  const isEverywhere =
+    matchScope.hasNamespacedKinds && [namespaceSelector, objectSelector].every(isEmptySelector)
   const scopeText =
-    deadlock !== null && isEverywhere ? 'all namespaces, including its own' : reach.scopeSummary
+    deadlock !== null && isEverywhere ? 'all namespaces, including its own' : matchScope.scopeSummary
   const isNamespacedOnly = rules.length > 0 && rules.every(({ scope }) => scope === 'Namespaced')
   return isNamespacedOnly ? `${scopeText}; namespaced only` : scopeText
 }
 
-export function getCertificateVerdict(
+export function getCertificateBadge(
   webhook: Pick<Webhook, 'client' | 'caInjector'>,
   bundle: CertificateBundle | null,
   now: number,
   canBeInjectedLater: boolean,
-): Verdict {
+): StatusBadge {
   const expiry = getBundleExpiry(bundle)
   switch (getBundleState(bundle, now)) {
     case 'missing':
@@ -229,7 +230,7 @@ export function getCertificateVerdict(
   }
 }
 
-export function getEndpointVerdict(path: CallPath): Verdict {
+export function getEndpointBadge(path: CallPath): StatusBadge {
   const { service } = path
   if (service === null) {
     return path.address === ''

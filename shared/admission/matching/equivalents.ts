@@ -26,7 +26,7 @@ export interface Equivalents {
 }
 
 /** Resources in different groups that share storage. */
-const sharedStorageGroups: readonly (readonly string[])[] = [['/events', 'events.k8s.io/events']]
+const sharedStorageResources: readonly (readonly string[])[] = [['/events', 'events.k8s.io/events']]
 
 /** Returns the subresource's kind, or the resource's if `subresource` is empty. Null if it does not exist. */
 export function findSubresourceKind(info: ResourceInfo, subresource: string): GroupVersionKind | null {
@@ -59,7 +59,7 @@ function findServedEquivalents(
   cluster: ClusterState,
 ): readonly Equivalent[] {
   const key = `${resource.group}/${resource.resource}`
-  const equivalentKeys = sharedStorageGroups.find(keys => keys.includes(key)) ?? [key]
+  const equivalentKeys = sharedStorageResources.find(keys => keys.includes(key)) ?? [key]
   const equivalents: Equivalent[] = []
   for (const info of cluster.served.resources) {
     if (!equivalentKeys.includes(`${info.group}/${info.resource}`)) continue

@@ -1,6 +1,6 @@
 import type { TraceRequest } from '#shared/apiserver/request/types.ts'
 
-const group = 'admissionregistration.k8s.io'
+const admissionGroup = 'admissionregistration.k8s.io'
 const configurationKinds = new Set([
   ...['ValidatingWebhookConfiguration', 'MutatingWebhookConfiguration'],
   ...['ValidatingAdmissionPolicy', 'ValidatingAdmissionPolicyBinding'],
@@ -8,17 +8,16 @@ const configurationKinds = new Set([
 const mutatingPolicyKinds = new Set(['MutatingAdmissionPolicy', 'MutatingAdmissionPolicyBinding'])
 
 /** The minor version that added mutating policies and exempted them from webhooks. */
-const mutatingPoliciesSince = 32
+const mutatingPolicyMinor = 32
 
 /**
  * Returns why the request is exempt from webhooks, or null. Source: apiserver,
  * admission/plugin/webhook/predicates/rules.
  */
 export function getWebhookExemption({ kind }: TraceRequest, minor: number): string | null {
-  if (kind.group !== group) return null
+  if (kind.group !== admissionGroup) return null
   const isExempt =
-    configurationKinds.has(kind.kind) ||
-    (minor >= mutatingPoliciesSince && mutatingPolicyKinds.has(kind.kind))
+    configurationKinds.has(kind.kind) || (minor >= mutatingPolicyMinor && mutatingPolicyKinds.has(kind.kind))
   return isExempt ? `Webhooks are never called for a ${kind.kind}.` : null
 }
 
@@ -30,10 +29,10 @@ const accessReviews = ['localsubjectaccessreviews', 'selfsubjectaccessreviews', 
 
 /** Exempt resources, keyed by API group. */
 export const exemptFromWebhooks: ReadonlyMap<string, readonly string[]> = new Map([
-  [group, ['validatingwebhookconfigurations', 'mutatingwebhookconfigurations', ...policyResources]],
+  [admissionGroup, ['validatingwebhookconfigurations', 'mutatingwebhookconfigurations', ...policyResources]],
 ])
 export const exemptFromPolicies: ReadonlyMap<string, readonly string[]> = new Map([
-  [group, policyResources],
+  [admissionGroup, policyResources],
   ['authentication.k8s.io', ['selfsubjectreviews', 'tokenreviews']],
   ['authorization.k8s.io', [...accessReviews, 'selfsubjectrulesreviews']],
 ])

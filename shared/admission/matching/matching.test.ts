@@ -8,11 +8,11 @@ import {
   type ClusterOptions,
   createClusterState,
   createRequest,
-  json,
   namespaceNamed,
   policy,
   resourceInfo,
   rule,
+  toJsonObject,
   webhooks,
 } from '#test/support/admission/traceCluster.ts'
 import { matchBinding, matchPolicy } from './policy.ts'
@@ -39,16 +39,16 @@ const describeMatch = (
   return `${result.type} ${result.reason}`
 }
 
-const deployment = {
+const deploymentRequest = {
   resource: { group: 'apps', version: 'v1', resource: 'deployments' },
   kind: { group: 'apps', version: 'v1', kind: 'Deployment' },
 }
 const scaleRequest = {
-  ...deployment,
+  ...deploymentRequest,
   subresource: 'scale',
   kind: { group: 'autoscaling', version: 'v1', kind: 'Scale' },
 }
-const statusRequest = { ...deployment, subresource: 'status' }
+const statusRequest = { ...deploymentRequest, subresource: 'status' }
 const namespaceRequest = {
   resource: { group: '', version: 'v1', resource: 'namespaces' },
   kind: { group: '', version: 'v1', kind: 'Namespace' },
@@ -61,9 +61,9 @@ const appsRules = (...resources: readonly string[]): object => ({
 
 describe('rules', () => {
   it.each([
-    ['* matches a main resource', appsRules('*'), deployment, 'matched'],
+    ['* matches a main resource', appsRules('*'), deploymentRequest, 'matched'],
     ['* does not match subresources', appsRules('*'), scaleRequest, 'notMatched'],
-    ['x/* matches the main resource', appsRules('deployments/*'), deployment, 'matched'],
+    ['x/* matches the main resource', appsRules('deployments/*'), deploymentRequest, 'matched'],
     ['x/* matches subresources', appsRules('deployments/*'), scaleRequest, 'matched'],
     ['*/x matches that subresource of any resource', appsRules('*/scale'), scaleRequest, 'matched'],
     ['*/x does not match other subresources', appsRules('*/scale'), statusRequest, 'notMatched'],
@@ -96,10 +96,10 @@ describe('rules', () => {
     [
       'globs are not supported',
       { rules: [rule({ apiGroups: ['app*'], resources: ['*'] })] },
-      deployment,
+      deploymentRequest,
       'notMatched',
     ],
-  ] as const)('%s', (_rule, hook, request, expected) => {
+  ] as const)('%s', (_title, hook, request, expected) => {
     expect(match(hook, request).type).toBe(expected)
   })
 
@@ -136,7 +136,7 @@ describe('rules', () => {
   })
 })
 
-const hpa = {
+const hpaRequest = {
   resource: { group: 'autoscaling', version: 'v2', resource: 'horizontalpodautoscalers' },
   kind: { group: 'autoscaling', version: 'v2', kind: 'HorizontalPodAutoscaler' },
 }
@@ -149,16 +149,16 @@ const createCrd = (versions: readonly object[]): KubeObject => ({
   metadata: { name: 'things.example.com' },
   spec: { group: 'example.com', names: { plural: 'things', kind: 'Thing' }, versions },
 })
-const thing = {
+const thingRequest = {
   resource: { group: 'example.com', version: 'v2', resource: 'things' },
   kind: { group: 'example.com', version: 'v2', kind: 'Thing' },
 }
-const thingRule = { rules: [rule({ apiGroups: ['example.com'], resources: ['things'] })] }
+const thingWebhook = { rules: [rule({ apiGroups: ['example.com'], resources: ['things'] })] }
 
 describe('equivalent versions', () => {
   it('match under Equivalent, and not under Exact', () => {
-    expect(match({ rules: [hpaRule('v1')], matchPolicy: 'Exact' }, hpa).type).toBe('notMatched')
-    expect(match({ rules: [hpaRule('v1')] }, hpa)).toMatchObject({
+    expect(match({ rules: [hpaRule('v1')], matchPolicy: 'Exact' }, hpaRequest).type).toBe('notMatched')
+    expect(match({ rules: [hpaRule('v1')] }, hpaRequest)).toMatchObject({
       type: 'matched',
       isEquivalent: true,
       resource: { version: 'v1' },
@@ -167,7 +167,7 @@ describe('equivalent versions', () => {
   })
 
   it('have lower priority than an exact match in a later rule', () => {
-    expect(match({ rules: [hpaRule('v1'), hpaRule('v2')] }, hpa)).toMatchObject({
+    expect(match({ rules: [hpaRule('v1'), hpaRule('v2')] }, hpaRequest)).toMatchObject({
       isEquivalent: false,
       resource: { version: 'v2' },
       field: 'rules[1]',
@@ -175,11 +175,11 @@ describe('equivalent versions', () => {
   })
 
   it('span both API groups for events', () => {
-    const events = {
+    const eventRequest = {
       resource: { group: 'events.k8s.io', version: 'v1', resource: 'events' },
       kind: { group: 'events.k8s.io', version: 'v1', kind: 'Event' },
     }
-    expect(match({ rules: [rule({ resources: ['events'] })] }, events)).toMatchObject({
+    expect(match({ rules: [rule({ resources: ['events'] })] }, eventRequest)).toMatchObject({
       isEquivalent: true,
       resource: { group: '' },
     })
@@ -190,15 +190,17 @@ describe('equivalent versions', () => {
       { name: 'v1', served: false },
       { name: 'v2', served: true },
     ])
-    expect(match(thingRule, thing, { objects: [...shopObjects, unserved] }).type).toBe('matched')
+    expect(match(thingWebhook, thingRequest, { objects: [...shopObjects, unserved] }).type).toBe('matched')
     expect(
-      match(thingRule, thing, { objects: [...shopObjects, createCrd([{ name: 'v2', served: true }])] }).type,
+      match(thingWebhook, thingRequest, {
+        objects: [...shopObjects, createCrd([{ name: 'v2', served: true }])],
+      }).type,
     ).toBe('notMatched')
   })
 
   it('are unknown while the CRD is loading', () => {
     const lists = { CustomResourceDefinition: { state: 'loading' } } as const
-    expect(describeMatch(thingRule, thing, { lists })).toBe(
+    expect(describeMatch(thingWebhook, thingRequest, { lists })).toBe(
       'unknown Cannot evaluate rules: CRD things.example.com is still loading, so its equivalent versions are unknown.',
     )
   })
@@ -237,7 +239,7 @@ describe('namespace selectors', () => {
     ],
     [
       'use the new labels for a Namespace write',
-      { ...namespaceRequest, object: json({ metadata: { labels: { team: 'db' } } }) },
+      { ...namespaceRequest, object: toJsonObject({ metadata: { labels: { team: 'db' } } }) },
       'matched',
     ],
     [
@@ -247,7 +249,7 @@ describe('namespace selectors', () => {
         operation: 'DELETE',
         namespace: 'shop',
         object: null,
-        oldObject: json({ metadata: { labels: { team: 'db' } } }),
+        oldObject: toJsonObject({ metadata: { labels: { team: 'db' } } }),
       },
       'notMatched',
     ],
@@ -256,7 +258,7 @@ describe('namespace selectors', () => {
       { ...namespaceRequest, operation: 'UPDATE', subresource: 'finalize', namespace: 'shop' },
       'notMatched',
     ],
-  ] as const)('%s', (_rule, request, expected) => {
+  ] as const)('%s', (_title, request, expected) => {
     const rules = [rule({ apiGroups: ['*'], resources: ['*', '*/*'] })]
     expect(match({ rules, ...teamSelector('db') }, request as Partial<TraceRequest>).type).toBe(expected)
   })
@@ -298,24 +300,24 @@ describe('namespace selectors', () => {
 })
 
 const appSelector = { objectSelector: { matchLabels: { app: 'x' } } }
-const labeled = (labels: object) => json({ metadata: { labels } })
+const objectWithLabels = (labels: object) => toJsonObject({ metadata: { labels } })
 
 describe('object selectors', () => {
   it.each([
-    ['match the new object', { object: labeled({ app: 'x' }) }, 'matched'],
+    ['match the new object', { object: objectWithLabels({ app: 'x' }) }, 'matched'],
     [
       'match the old object',
-      { operation: 'UPDATE', object: labeled({}), oldObject: labeled({ app: 'x' }) },
+      { operation: 'UPDATE', object: objectWithLabels({}), oldObject: objectWithLabels({ app: 'x' }) },
       'matched',
     ],
     [
       'do not match if neither object has the label',
-      { operation: 'UPDATE', object: labeled({}), oldObject: labeled({}) },
+      { operation: 'UPDATE', object: objectWithLabels({}), oldObject: objectWithLabels({}) },
       'notMatched',
     ],
     [
       'match the old object of a delete',
-      { operation: 'DELETE', object: null, oldObject: labeled({ app: 'x' }) },
+      { operation: 'DELETE', object: null, oldObject: objectWithLabels({ app: 'x' }) },
       'matched',
     ],
   ] as const)('%s', (_title, request, expected) => {
@@ -324,9 +326,10 @@ describe('object selectors', () => {
 
   it('never match CONNECT, even with NotIn', () => {
     const objectSelector = { matchExpressions: [{ key: 'run', operator: 'NotIn', values: ['1'] }] }
-    expect(match({ objectSelector }, { object: labeled({}) }).type).toBe('matched')
+    expect(match({ objectSelector }, { object: objectWithLabels({}) }).type).toBe('matched')
     expect(
-      match({ objectSelector }, { operation: 'CONNECT', object: json({ kind: 'PodExecOptions' }) }).type,
+      match({ objectSelector }, { operation: 'CONNECT', object: toJsonObject({ kind: 'PodExecOptions' }) })
+        .type,
     ).toBe('notMatched')
   })
 
@@ -344,7 +347,7 @@ describe('object selectors', () => {
 })
 
 describe('exemptions', () => {
-  const writeRequest = (kind: string, resource: string): Partial<TraceRequest> => ({
+  const admissionConfigRequest = (kind: string, resource: string): Partial<TraceRequest> => ({
     resource: { group: 'admissionregistration.k8s.io', version: 'v1', resource },
     kind: { group: 'admissionregistration.k8s.io', version: 'v1', kind },
     namespace: '',
@@ -360,7 +363,7 @@ describe('exemptions', () => {
     'MutatingAdmissionPolicy',
     'MutatingAdmissionPolicyBinding',
   ])('skips webhooks for a %s', kind => {
-    expect(describeMatch({ rules: wildcardRules }, writeRequest(kind, 'x'))).toBe(
+    expect(describeMatch({ rules: wildcardRules }, admissionConfigRequest(kind, 'x'))).toBe(
       `notMatched Webhooks are never called for a ${kind}.`,
     )
   })
@@ -372,21 +375,21 @@ describe('exemptions', () => {
     expect(
       matchPolicy(
         readPolicy(wildcardPolicy),
-        createRequest(writeRequest('X', resource)),
+        createRequest(admissionConfigRequest('X', resource)),
         createClusterState(),
       ).type,
     ).toBe(expected)
   })
 
   it('exempts SelfSubjectAccessReviews from policies but not webhooks', () => {
-    const review = {
+    const reviewRequest = {
       resource: { group: 'authorization.k8s.io', version: 'v1', resource: 'selfsubjectaccessreviews' },
       namespace: '',
     }
-    expect(match({ rules: wildcardRules }, review).type).toBe('matched')
-    expect(matchPolicy(readPolicy(wildcardPolicy), createRequest(review), createClusterState()).type).toBe(
-      'notMatched',
-    )
+    expect(match({ rules: wildcardRules }, reviewRequest).type).toBe('matched')
+    expect(
+      matchPolicy(readPolicy(wildcardPolicy), createRequest(reviewRequest), createClusterState()).type,
+    ).toBe('notMatched')
   })
 
   it('skips mutating policies for deletes', () => {
@@ -408,17 +411,17 @@ describe('policies', () => {
 
   it('apply exclusions to equivalent versions', () => {
     const resourceRules = [rule({ apiGroups: ['*'], apiVersions: ['*'], resources: ['*'] })]
-    expect(matchWithConstraints({ resourceRules, excludeResourceRules: [hpaRule('v1')] }, hpa)).toMatchObject(
-      {
-        type: 'notMatched',
-        field: 'excludeResourceRules[0]',
-        reason: 'excludeResourceRules[0] excludes horizontalpodautoscalers.',
-      },
-    )
+    expect(
+      matchWithConstraints({ resourceRules, excludeResourceRules: [hpaRule('v1')] }, hpaRequest),
+    ).toMatchObject({
+      type: 'notMatched',
+      field: 'excludeResourceRules[0]',
+      reason: 'excludeResourceRules[0] excludes horizontalpodautoscalers.',
+    })
     expect(
       matchWithConstraints(
         { resourceRules, excludeResourceRules: [hpaRule('v1')], matchPolicy: 'Exact' },
-        hpa,
+        hpaRequest,
       ).type,
     ).toBe('matched')
   })

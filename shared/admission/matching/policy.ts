@@ -11,8 +11,8 @@ const mutatingOperations: readonly string[] = ['CREATE', 'UPDATE', 'CONNECT']
 
 /** Matches a request against a policy's constraints. Does not evaluate match conditions. */
 export function matchPolicy(policy: Policy, request: TraceRequest, cluster: ClusterState): Match {
-  const exemption = getPolicyExemption(request)
-  if (exemption !== null) return { type: 'notMatched', field: '', reason: exemption }
+  const exemptionReason = getPolicyExemption(request)
+  if (exemptionReason !== null) return { type: 'notMatched', field: '', reason: exemptionReason }
   if (policy.flavor === 'mutating' && !mutatingOperations.includes(request.operation))
     return {
       type: 'notMatched',
@@ -34,25 +34,26 @@ function matchAll({ resource, kind }: TraceRequest): Match {
 }
 
 /** Source: apiserver, admission/plugin/policy/matching. */
-function matchResources(match: MatchResources, request: TraceRequest, cluster: ClusterState): Match {
-  const matchPolicy = match.matchPolicy.value
-  const excluded = matchRules(
-    { rules: match.excludeRules, field: 'excludeResourceRules', matchPolicy },
+function matchResources(criteria: MatchResources, request: TraceRequest, cluster: ClusterState): Match {
+  const matchPolicy = criteria.matchPolicy.value
+  const exclusionMatch = matchRules(
+    { rules: criteria.excludeRules, field: 'excludeResourceRules', matchPolicy },
     request,
     cluster,
   )
-  if (excluded.type === 'matched') {
-    const field = `excludeResourceRules[${excluded.index}]`
+  if (exclusionMatch.type === 'matched') {
+    const field = `excludeResourceRules[${exclusionMatch.index}]`
     const reason = `${field} excludes ${request.resource.resource}.`
     return { type: 'notMatched', field, reason }
   }
   const ruleMatch =
-    match.rules.length === 0
+    criteria.rules.length === 0
       ? matchAll(request)
       : toMatch(
-          matchRules({ rules: match.rules, field: 'resourceRules', matchPolicy }, request, cluster),
+          matchRules({ rules: criteria.rules, field: 'resourceRules', matchPolicy }, request, cluster),
           'resourceRules',
         )
-  const combinedMatch = excluded.type === 'unknown' && ruleMatch.type === 'matched' ? excluded : ruleMatch
-  return applySelectors(combinedMatch, match, request, cluster)
+  const combinedMatch =
+    exclusionMatch.type === 'unknown' && ruleMatch.type === 'matched' ? exclusionMatch : ruleMatch
+  return applySelectors(combinedMatch, criteria, request, cluster)
 }

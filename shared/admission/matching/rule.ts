@@ -1,7 +1,7 @@
 import {
   exactOrWildcard,
-  type RequestShape,
   type Rule,
+  type RuleAttributes,
   resourceMatches,
   ruleMatches,
 } from '#shared/admission/model/rules.ts'
@@ -38,16 +38,16 @@ export function matchRules(
   request: TraceRequest,
   cluster: ClusterState,
 ): RuleMatch {
-  const shape = toRequestShape(request)
-  const exactIndex = rules.findIndex(rule => ruleMatches(rule, shape) && matchesName(rule, request))
+  const attributes = toAttributes(request)
+  const exactIndex = rules.findIndex(rule => ruleMatches(rule, attributes) && matchesName(rule, request))
   const { resource, kind } = request
   if (exactIndex >= 0) return { type: 'matched', index: exactIndex, resource, kind, isEquivalent: false }
-  if (matchPolicy !== 'Equivalent' || !rules.some(rule => couldBeEquivalent(rule, shape, request)))
+  if (matchPolicy !== 'Equivalent' || !rules.some(rule => couldBeEquivalent(rule, attributes, request)))
     return explainMismatch(rules, field, request)
   const { resources, incompleteReason } = findEquivalents(request, cluster)
   for (const [index, rule] of rules.entries()) {
     const equivalent = resources.find(
-      candidate => ruleMatches(rule, { ...shape, ...candidate.resource }) && matchesName(rule, request),
+      candidate => ruleMatches(rule, { ...attributes, ...candidate.resource }) && matchesName(rule, request),
     )
     if (equivalent !== undefined) return { type: 'matched', index, ...equivalent, isEquivalent: true }
   }
@@ -57,14 +57,15 @@ export function matchRules(
 }
 
 // Events are the only resource with an equivalent in another group.
-function couldBeEquivalent(rule: Rule, shape: RequestShape, request: TraceRequest): boolean {
-  const groups = request.resource.resource === 'events' ? ['', 'events.k8s.io'] : [shape.group]
+function couldBeEquivalent(rule: Rule, attributes: RuleAttributes, request: TraceRequest): boolean {
+  const groups = request.resource.resource === 'events' ? ['', 'events.k8s.io'] : [attributes.group]
   return (
-    groups.some(group => ruleMatches(rule, { ...shape, group, version: '' })) && matchesName(rule, request)
+    groups.some(group => ruleMatches(rule, { ...attributes, group, version: '' })) &&
+    matchesName(rule, request)
   )
 }
 
-function toRequestShape({ operation, resource, subresource, namespace }: TraceRequest): RequestShape {
+function toAttributes({ operation, resource, subresource, namespace }: TraceRequest): RuleAttributes {
   return { operation, ...resource, subresource, namespaced: namespace !== '' }
 }
 
@@ -74,13 +75,14 @@ function matchesName(rule: Rule, { name }: TraceRequest): boolean {
 
 /** Reports the first mismatched field of the rule that is closest to matching. */
 function explainMismatch(rules: readonly Rule[], field: string, request: TraceRequest): NotMatched {
-  let nearest: { readonly depth: number; readonly index: number } | null = null
+  let nearest: { readonly checkIndex: number; readonly index: number } | null = null
   for (const [index, rule] of rules.entries()) {
-    const depth = fieldChecks.findIndex(check => !check.matches(rule, request))
-    if (depth >= 0 && (nearest === null || nearest.depth < depth)) nearest = { depth, index }
+    const checkIndex = fieldChecks.findIndex(check => !check.matches(rule, request))
+    if (checkIndex >= 0 && (nearest === null || nearest.checkIndex < checkIndex))
+      nearest = { checkIndex, index }
   }
   const rule = nearest === null ? undefined : rules[nearest.index]
-  const check = nearest === null ? undefined : fieldChecks[nearest.depth]
+  const check = nearest === null ? undefined : fieldChecks[nearest.checkIndex]
   if (nearest === null || rule === undefined || check === undefined)
     return { type: 'notMatched', field, reason: `No ${field} are defined.` }
   const path = `${field}[${nearest.index}].${check.name}`
@@ -127,7 +129,7 @@ const fieldChecks: readonly RuleFieldCheck[] = [
   },
   {
     name: 'scope',
-    matches: (rule, request) => ruleMatches(rule, toRequestShape(request)),
+    matches: (rule, request) => ruleMatches(rule, toAttributes(request)),
     describe: request =>
       `${formatResource(request)}${request.namespace === '' ? '' : ` in namespace ${request.namespace}`}`,
   },

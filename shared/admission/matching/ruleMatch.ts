@@ -28,13 +28,13 @@ export function matchRules(object: KubeObject, message: string): readonly Policy
   const text = compact(message)
   if (text.startsWith('failedtoconfigure')) return []
   const rules = scoreRules(readPolicy(object), text)
-  const best = rules.reduce((max, { score }) => Math.max(max, score), fallbackScore)
-  return rules.filter(({ score }) => score === best).map(({ path, title }) => ({ path, title }))
+  const bestScore = rules.reduce((max, { score }) => Math.max(max, score), fallbackScore)
+  return rules.filter(({ score }) => score === bestScore).map(({ path, title }) => ({ path, title }))
 }
 
 function scoreRules(policy: Policy, text: string): readonly ScoredRule[] {
   const { matchConditions, validations, mutations, auditAnnotations, variables } = policy
-  const scoreError = (expression: string): number => {
+  const scoreEvalError = (expression: string): number => {
     const error = compact(`'${expression}' resulted in`)
     return text.includes(error) ? text.length + 1 : scorePrefix(`expression${error}`, text)
   }
@@ -47,13 +47,13 @@ function scoreRules(policy: Policy, text: string): readonly ScoredRule[] {
     ...matchConditions.map(({ name, expression }, index) => ({
       path: `matchConditions[${index}]`,
       title: `Match condition ${name}`,
-      score: scoreError(expression),
+      score: scoreEvalError(expression),
     })),
     ...validations.map(({ expression, message, messageExpression }, index) => ({
       path: `validations[${index}]`,
       title: `Validation ${index + 1} of ${validations.length}`,
       score: Math.max(
-        scoreError(expression),
+        scoreEvalError(expression),
         scorePrefix(compact(message || `failed expression: ${expression}`), text),
         messageExpression === '' ? 0 : scoreTemplate(inlineVariable(messageExpression), text),
       ),
@@ -62,12 +62,12 @@ function scoreRules(policy: Policy, text: string): readonly ScoredRule[] {
       path: `mutations[${index}]`,
       title: `Mutation ${index + 1} of ${mutations.length}`,
       score:
-        scoreError(mutation.expression) || (mutation.patchType.startsWith(patchType) ? fallbackScore : 0),
+        scoreEvalError(mutation.expression) || (mutation.patchType.startsWith(patchType) ? fallbackScore : 0),
     })),
     ...auditAnnotations.map(({ key, valueExpression }, index) => ({
       path: `auditAnnotations[${index}]`,
       title: `Audit annotation ${key}`,
-      score: scoreError(valueExpression),
+      score: scoreEvalError(valueExpression),
     })),
   ]
 }

@@ -62,7 +62,7 @@ export function matchNamespaceSelector(
     default:
       return evaluateSelector(selector, identityOf(lookup.namespace).labels, {
         field,
-        subject: `namespace ${namespace}`,
+        target: `namespace ${namespace}`,
         dependsOnContent: false,
       })
   }
@@ -81,27 +81,27 @@ function matchNewNamespace(selector: LabelSelector, request: TraceRequest): Sele
       field,
       reason: `The result of ${field} depends on the labels of the submitted Namespace.`,
     }
-  const subject = 'the submitted Namespace'
-  return evaluateSelector(selector, labelsOf(request.object), { field, subject, dependsOnContent: true })
+  const target = 'the submitted Namespace'
+  return evaluateSelector(selector, labelsOf(request.object), { field, target, dependsOnContent: true })
 }
 
 interface SelectorContext {
   readonly field: string
-  readonly subject: string
+  readonly target: string
   readonly dependsOnContent: boolean
 }
 
 function evaluateSelector(
   selector: LabelSelector,
   labels: Labels,
-  { field, subject, dependsOnContent }: SelectorContext,
+  { field, target, dependsOnContent }: SelectorContext,
 ): SelectorResult {
   if (selectorMatches(selector, labels) === true) return dependsOnContent ? matchedByContent : matched
   const unmet = findUnmetRequirement(selector, labels)
   return {
     type: 'notMatched',
     field,
-    reason: `${field}${unmet === null ? '' : ` (${describeRequirement(unmet)})`} does not match ${subject}.`,
+    reason: `${field}${unmet === null ? '' : ` (${describeRequirement(unmet)})`} does not match ${target}.`,
     ...(dependsOnContent ? { dependsOnContent } : {}),
   }
 }
@@ -129,11 +129,11 @@ export function matchObjectSelector(selector: LabelSelector, request: TraceReque
   if (first === undefined)
     return { type: 'notMatched', field, reason: `${field} does not match because the request has no object.` }
   const unmet = findUnmetRequirement(selector, labelsOf(first))
-  const subject = objects.length > 1 ? 'the new or the old object' : 'the object'
+  const target = objects.length > 1 ? 'the new or the old object' : 'the object'
   return {
     type: 'notMatched',
     field,
-    reason: `${field}${unmet === null ? '' : ` (${describeRequirement(unmet)})`} does not match ${subject}.`,
+    reason: `${field}${unmet === null ? '' : ` (${describeRequirement(unmet)})`} does not match ${target}.`,
     // A delete has only the old object, which admission cannot mutate.
     ...(request.object === null ? {} : { dependsOnContent: true }),
   }

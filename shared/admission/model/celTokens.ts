@@ -17,7 +17,7 @@ export interface Token {
   readonly text: string
 }
 
-const roots = new Set([
+const rootVariables = new Set([
   'object',
   'oldObject',
   'request',
@@ -80,7 +80,7 @@ function classifyName(text: string, isMember: boolean, isCall: boolean): TokenTy
   if (isCall) return macros.has(text) ? 'macro' : 'call'
   if (isMember) return 'member'
   if (keywords.has(text)) return 'keyword'
-  return roots.has(text) ? 'root' : 'name'
+  return rootVariables.has(text) ? 'root' : 'name'
 }
 
 /**

@@ -43,11 +43,11 @@ export function getBundleState(bundle: CertificateBundle | null, now: number): B
   if (bundle === null) return 'missing'
   const { certificates } = bundle
   if (certificates.length === 0) return 'undecodable'
-  const started = certificates.filter(cert => cert.notBefore <= now)
-  const current = started.filter(cert => cert.notAfter > now)
-  if (current.length === 0) return started.length < certificates.length ? 'notYetValid' : 'expired'
+  const pastNotBefore = certificates.filter(cert => cert.notBefore <= now)
+  const validNow = pastNotBefore.filter(cert => cert.notAfter > now)
+  if (validNow.length === 0) return pastNotBefore.length < certificates.length ? 'notYetValid' : 'expired'
   // Only a CA or a self-signed certificate can be a trust anchor.
-  const anchors = current.filter(cert => cert.isCertificateAuthority || cert.subject === cert.issuer)
+  const anchors = validNow.filter(cert => cert.isCertificateAuthority || cert.subject === cert.issuer)
   if (anchors.length === 0) return 'notAuthority'
   const remainingMs = Math.max(...anchors.map(cert => cert.notAfter)) - now
   if (remainingMs < 7 * dayMs) return 'expiresWithinWeek'

@@ -42,7 +42,7 @@ export function compactText(original: string): CompactText {
 }
 
 /** The text without escapes, on one line. */
-export function readableText(original: string): string {
+export function toUnescapedLine(original: string): string {
   return original.replace(tokenPattern, decode).replace(/\s+/g, ' ').trim()
 }
 

@@ -1,4 +1,4 @@
-import { operations, type Rule } from './rules.ts'
+import { allOperations, type Rule } from './rules.ts'
 
 const maxListedResources = 3
 const anyOperation = 'any operation'
@@ -10,12 +10,12 @@ const everything = 'everything'
 export function describeRules(rules: readonly Rule[]): string {
   const byOperations = new Map<string, Set<string>>()
   for (const rule of rules) {
-    const verbs = describeOperations(rule.operations)
-    const resources = byOperations.get(verbs) ?? new Set<string>()
+    const opsText = describeOperations(rule.operations)
+    const resources = byOperations.get(opsText) ?? new Set<string>()
     for (const resource of getResourceLabels(rule)) resources.add(resource)
-    byOperations.set(verbs, resources)
+    byOperations.set(opsText, resources)
   }
-  return [...byOperations].map(([verbs, resources]) => formatClause(verbs, [...resources])).join('; ')
+  return [...byOperations].map(([opsText, resources]) => formatClause(opsText, [...resources])).join('; ')
 }
 
 /** The resources of rules without their operations: `pods, deployments`. */
@@ -23,12 +23,12 @@ export function describeResources(rules: readonly Rule[]): string {
   return truncateList([...new Set(rules.flatMap(getResourceLabels))])
 }
 
-function formatClause(verbs: string, resources: readonly string[]): string {
+function formatClause(opsText: string, resources: readonly string[]): string {
   const resourceText = truncateList(resources)
-  if (verbs === '') return resourceText
-  if (verbs === anyOperation)
+  if (opsText === '') return resourceText
+  if (opsText === anyOperation)
     return resourceText === everything ? resourceText : `any operation on ${resourceText}`
-  return `${verbs} ${resourceText}`
+  return `${opsText} ${resourceText}`
 }
 
 function truncateList(resources: readonly string[]): string {
@@ -38,8 +38,8 @@ function truncateList(resources: readonly string[]): string {
 }
 
 function describeOperations(list: readonly string[]): string {
-  if (list.includes('*') || operations.every(operation => list.includes(operation))) return anyOperation
-  const standardOps = operations.filter(operation => list.includes(operation)) as readonly string[]
+  if (list.includes('*') || allOperations.every(operation => list.includes(operation))) return anyOperation
+  const standardOps = allOperations.filter(operation => list.includes(operation)) as readonly string[]
   const otherOps = list.filter(operation => !standardOps.includes(operation))
   return [...standardOps.map(operation => operation.toLowerCase()), ...otherOps].join(', ')
 }
@@ -49,15 +49,15 @@ function getResourceLabels(rule: Rule): readonly string[] {
   const [first = '', ...others] = rule.apiGroups
   const groups = `${first || 'the core group'}${others.length > 0 ? ` +${others.length}` : ''}`
   return rule.resources.map(resource => {
-    const names = rule.resourceNames.length > 0 ? ` named ${rule.resourceNames.join(', ')}` : ''
-    if (resource === '*/*') return isAnyGroup ? `${everything}${names}` : `everything in ${groups}${names}`
+    const suffix = rule.resourceNames.length > 0 ? ` named ${rule.resourceNames.join(', ')}` : ''
+    if (resource === '*/*') return isAnyGroup ? `${everything}${suffix}` : `everything in ${groups}${suffix}`
     if (resource === '*') {
-      return isAnyGroup ? `all resources (no subresources)${names}` : `all resources in ${groups}${names}`
+      return isAnyGroup ? `all resources (no subresources)${suffix}` : `all resources in ${groups}${suffix}`
     }
     if (resource.startsWith('*/'))
-      return `${resource.slice(2)} of ${isAnyGroup ? 'everything' : groups}${names}`
-    if (resource.endsWith('/*')) return `${resource.slice(0, -2)} with subresources${names}`
-    return `${resource}${names}`
+      return `${resource.slice(2)} of ${isAnyGroup ? 'everything' : groups}${suffix}`
+    if (resource.endsWith('/*')) return `${resource.slice(0, -2)} with subresources${suffix}`
+    return `${resource}${suffix}`
   })
 }
 
@@ -83,7 +83,7 @@ export function buildRuleMatrix(
 ): readonly MatrixRow[] {
   const rows = new Map<string, MatrixRow>()
   for (const rule of rules) {
-    const matches = operations.map(
+    const matches = allOperations.map(
       operation =>
         !excluded.includes(operation) &&
         (rule.operations.includes('*') || rule.operations.includes(operation)),

@@ -1,19 +1,19 @@
 import {
+  type FieldManager,
   type Fields,
   fieldsOf,
-  getWriters,
+  getFieldManagers,
   identityOf,
   isMapping,
   type KubeObject,
   listOf,
   stringOf,
   stringsOf,
-  type Writer,
 } from '#shared/kube/index.ts'
 import { type MatchCondition, readMatchConditions } from './conditions.ts'
 import { type Rule, readRules } from './rules.ts'
 import { type LabelSelector, readSelector } from './selectors.ts'
-import { type Setting, textSetting } from './setting.ts'
+import { readStringSetting, type Setting } from './setting.ts'
 import { readTypeChecking, type TypeChecking } from './typeChecking.ts'
 
 export type PolicyFlavor = 'validating' | 'mutating'
@@ -72,7 +72,7 @@ export interface Policy {
   /** Mutating only. */
   readonly reinvocationPolicy: Setting<string> | null
   readonly typeChecking: TypeChecking
-  readonly writers: readonly Writer[]
+  readonly managers: readonly FieldManager[]
 }
 
 interface ParamRef {
@@ -95,7 +95,7 @@ export interface Binding {
   readonly match: MatchResources | null
   /** Validating only: `Deny`, `Warn`, `Audit`. */
   readonly validationActions: readonly string[]
-  readonly writers: readonly Writer[]
+  readonly managers: readonly FieldManager[]
 }
 
 export function readPolicy(object: KubeObject): Policy {
@@ -106,7 +106,7 @@ export function readPolicy(object: KubeObject): Policy {
     flavor,
     name: identityOf(object).name,
     apiVersion: stringOf(object.apiVersion),
-    failurePolicy: textSetting(spec.failurePolicy, 'Fail'),
+    failurePolicy: readStringSetting(spec.failurePolicy, 'Fail'),
     paramKind: readParamKind(spec.paramKind),
     match,
     matchConditions: readMatchConditions(spec.matchConditions),
@@ -114,9 +114,9 @@ export function readPolicy(object: KubeObject): Policy {
     validations: listOf(spec.validations).map(readValidation),
     auditAnnotations: listOf(spec.auditAnnotations).map(readAuditAnnotation),
     mutations: listOf(spec.mutations).map(readMutation),
-    reinvocationPolicy: flavor === 'mutating' ? textSetting(spec.reinvocationPolicy, 'Never') : null,
+    reinvocationPolicy: flavor === 'mutating' ? readStringSetting(spec.reinvocationPolicy, 'Never') : null,
     typeChecking: readTypeChecking(object, flavor === 'validating', match.rules),
-    writers: getWriters(object),
+    managers: getFieldManagers(object),
   }
 }
 
@@ -130,7 +130,7 @@ export function readBinding(object: KubeObject): Binding {
     paramRef: isMapping(spec.paramRef) ? readParamRef(spec.paramRef) : null,
     match: isMapping(spec.matchResources) ? readMatch(spec.matchResources) : null,
     validationActions: stringsOf(spec.validationActions),
-    writers: getWriters(object),
+    managers: getFieldManagers(object),
   }
 }
 
@@ -141,7 +141,7 @@ function getFlavor(object: KubeObject): PolicyFlavor {
 function readMatch(value: unknown): MatchResources {
   const fields = fieldsOf(value)
   return {
-    matchPolicy: textSetting(fields.matchPolicy, 'Equivalent'),
+    matchPolicy: readStringSetting(fields.matchPolicy, 'Equivalent'),
     namespaceSelector: readSelector(fields.namespaceSelector),
     objectSelector: readSelector(fields.objectSelector),
     rules: readRules(fields.resourceRules),
@@ -178,7 +178,7 @@ function readValidation(value: unknown): Validation {
     expression: stringOf(fields.expression),
     message: stringOf(fields.message),
     messageExpression: stringOf(fields.messageExpression),
-    reason: textSetting(fields.reason, 'Invalid'),
+    reason: readStringSetting(fields.reason, 'Invalid'),
   }
 }
 

@@ -1,6 +1,6 @@
 import type { Operation } from '#shared/apiserver/request/types.ts'
 import { fieldsOf, listOf, type ResourceInfo, stringsOf } from '#shared/kube/index.ts'
-import { textSetting } from './setting.ts'
+import { readStringSetting } from './setting.ts'
 
 /** One rule of a webhook or of matchConstraints. */
 export interface Rule {
@@ -14,10 +14,10 @@ export interface Rule {
   /** `*`, `Namespaced`, `Cluster`. */
   readonly scope: string
 }
-export const operations: readonly Operation[] = ['CREATE', 'UPDATE', 'DELETE', 'CONNECT']
+export const allOperations: readonly Operation[] = ['CREATE', 'UPDATE', 'DELETE', 'CONNECT']
 
 /** The request attributes that rules match against. */
-export interface RequestShape {
+export interface RuleAttributes {
   readonly operation: string
   readonly group: string
   /** Empty matches any version, as with matchPolicy `Equivalent`. */
@@ -37,13 +37,13 @@ export function readRules(value: unknown): readonly Rule[] {
       apiVersions: stringsOf(fields.apiVersions),
       resources: stringsOf(fields.resources),
       resourceNames: stringsOf(fields.resourceNames),
-      scope: textSetting(fields.scope, '*').value,
+      scope: readStringSetting(fields.scope, '*').value,
     }
   })
 }
 
 /** Ignores resourceNames. Upstream: apiserver, admission/plugin/webhook/predicates/rules. */
-export function ruleMatches(rule: Rule, request: RequestShape): boolean {
+export function ruleMatches(rule: Rule, request: RuleAttributes): boolean {
   return (
     exactOrWildcard(rule.operations, request.operation) &&
     exactOrWildcard(rule.apiGroups, request.group) &&
@@ -58,7 +58,7 @@ export function exactOrWildcard(list: readonly string[], value: string): boolean
 }
 
 // Namespaces count as cluster-scoped, although a request for one carries its name as namespace.
-function scopeMatches(scope: string, request: RequestShape): boolean {
+function scopeMatches(scope: string, request: RuleAttributes): boolean {
   if (scope === '*') return true
   const isNamespace = request.group === '' && request.resource === 'namespaces'
   const namespaced = request.namespaced && !isNamespace
@@ -68,9 +68,12 @@ function scopeMatches(scope: string, request: RequestShape): boolean {
 /** Matches a resource pattern. `pods/*` also matches `pods`, and `*` matches no subresources. */
 export function resourceMatches(pattern: string, resource: string, subresource: string): boolean {
   const slash = pattern.indexOf('/')
-  const main = slash < 0 ? pattern : pattern.slice(0, slash)
-  const sub = slash < 0 ? '' : pattern.slice(slash + 1)
-  return (main === '*' || main === resource) && (sub === subresource || (slash >= 0 && sub === '*'))
+  const resourcePart = slash < 0 ? pattern : pattern.slice(0, slash)
+  const subresourcePart = slash < 0 ? '' : pattern.slice(slash + 1)
+  return (
+    (resourcePart === '*' || resourcePart === resource) &&
+    (subresourcePart === subresource || (slash >= 0 && subresourcePart === '*'))
+  )
 }
 
 /** Describes a wildcard pattern. Returns an empty string for a plain name. */
@@ -79,10 +82,10 @@ export function describePattern(pattern: string): string {
   if (pattern === '*') return 'all resources, no subresources'
   const slash = pattern.indexOf('/')
   if (slash < 0) return ''
-  const main = pattern.slice(0, slash)
-  const sub = pattern.slice(slash + 1)
-  if (sub === '*') return `${main} and all its subresources`
-  return main === '*' ? `${sub} subresource of all resources` : ''
+  const resourcePart = pattern.slice(0, slash)
+  const subresourcePart = pattern.slice(slash + 1)
+  if (subresourcePart === '*') return `${resourcePart} and all its subresources`
+  return resourcePart === '*' ? `${subresourcePart} subresource of all resources` : ''
 }
 
 /** Returns the served resources and subresources that a rule matches, sorted and deduplicated. */
@@ -91,7 +94,7 @@ export function expandRule(rule: Rule, served: readonly ResourceInfo[]): readonl
   for (const info of served) {
     if (!exactOrWildcard(rule.apiGroups, info.group)) continue
     for (const subresource of ['', ...info.subresources.map(item => item.name)]) {
-      const shape = {
+      const request = {
         operation: rule.operations[0] ?? '',
         group: info.group,
         version: '',
@@ -99,7 +102,7 @@ export function expandRule(rule: Rule, served: readonly ResourceInfo[]): readonl
         subresource,
         namespaced: info.namespaced,
       }
-      if (ruleMatches(rule, shape)) {
+      if (ruleMatches(rule, request)) {
         names.add(subresource === '' ? info.resource : `${info.resource}/${subresource}`)
       }
     }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { computeReach, createReachContext } from '#shared/admission/inventory/reach.ts'
+import { computeScope, createScopeContext } from '#shared/admission/inventory/reach.ts'
 import { getSelectorError } from '#shared/admission/matching/selectorError.ts'
 import { toLabelSelector } from '#shared/kube/index.ts'
 import {
@@ -67,8 +67,8 @@ describe('selector matching', () => {
     [expression('a', 'Exists'), { a: '' }, true],
     [expression('constructor', 'Exists'), {}, false],
     [expression('__proto__', 'Exists'), {}, null],
-  ])('matching selector %j against labels %j returns %s', (selector, labels, result) => {
-    expect(selectorMatches(readSelector(selector), labels)).toBe(result)
+  ])('matching selector %j against labels %j returns %s', (selector, labels, expected) => {
+    expect(selectorMatches(readSelector(selector), labels)).toBe(expected)
   })
 })
 
@@ -95,15 +95,15 @@ it.each([
   expression('not a key', 'DoesNotExist'),
   expression('a', 'NotIn', 'not a value'),
   { matchLabels: { a: '-' } },
-])('treats the selector %j as invalid when parsing, matching and formatting', object => {
-  const selector = readSelector(object)
-  expect(toLabelSelector(object).ok).toBe(false)
+])('treats the selector %j as invalid when parsing, matching and formatting', rawSelector => {
+  const selector = readSelector(rawSelector)
+  expect(toLabelSelector(rawSelector).ok).toBe(false)
   expect(selectorMatches(selector, { a: '1' })).toBeNull()
   expect(formatSelectorQuery(selector)).toBeNull()
   expect(getSelectorError(selector)).toMatch(/Invalid value|not a valid label selector operator/)
-  const cluster = { ...createReachContext({ state: 'loading' }, { resources: [] }), namespaces: [] }
+  const cluster = { ...createScopeContext({ state: 'loading' }, { resources: [] }), namespaces: [] }
   expect(
-    computeReach([{ namespaceSelector: selector, objectSelector: readSelector({}), rules: [] }], cluster),
+    computeScope([{ namespaceSelector: selector, objectSelector: readSelector({}), rules: [] }], cluster),
   ).toMatchObject({
     namespaces: null,
     isAllNamespaces: false,

@@ -1,11 +1,11 @@
 import {
+  type LabelSelector as CompiledSelector,
   type Fields,
   fieldsOf,
   isMapping,
   type Labels,
   listOf,
   matchesLabels,
-  type LabelSelector as Requirements,
   stringOf,
   stringsOf,
   toLabelSelector,
@@ -44,36 +44,36 @@ export function isEmptySelector(selector: LabelSelector): boolean {
   return selector.requirements.length === 0
 }
 
-const requirementsCache = new WeakMap<LabelSelector, Requirements | null>()
+const compiledSelectors = new WeakMap<LabelSelector, CompiledSelector | null>()
 
 /** Converts a selector for `matchesLabels`, keeping the order of its requirements. Null if it is invalid. */
-function toRequirements(selector: LabelSelector): Requirements | null {
-  const cached = requirementsCache.get(selector)
+function compileSelector(selector: LabelSelector): CompiledSelector | null {
+  const cached = compiledSelectors.get(selector)
   if (cached !== undefined) return cached
   const parsed = toLabelSelector({
     matchExpressions: selector.requirements.map(requirement =>
       requirement.operator === '=' ? { ...requirement, operator: 'In' } : requirement,
     ),
   })
-  const requirements = parsed.ok ? parsed.selector : null
-  requirementsCache.set(selector, requirements)
-  return requirements
+  const compiled = parsed.ok ? parsed.selector : null
+  compiledSelectors.set(selector, compiled)
+  return compiled
 }
 
 export function isValidSelector(selector: LabelSelector): boolean {
-  return toRequirements(selector) !== null
+  return compileSelector(selector) !== null
 }
 
 /** Whether the labels match. Null if the selector is invalid, which makes the API server fail the request. */
 export function selectorMatches(selector: LabelSelector, labels: Labels): boolean | null {
-  const requirements = toRequirements(selector)
-  return requirements && matchesLabels(requirements, labels)
+  const compiled = compileSelector(selector)
+  return compiled && matchesLabels(compiled, labels)
 }
 
 /** The first requirement that the labels do not meet. Null if they meet all, or if the selector is invalid. */
 export function findUnmetRequirement(selector: LabelSelector, labels: Labels): LabelRequirement | null {
   const index =
-    toRequirements(selector)?.findIndex(requirement => !matchesLabels([requirement], labels)) ?? -1
+    compileSelector(selector)?.findIndex(requirement => !matchesLabels([requirement], labels)) ?? -1
   return selector.requirements[index] ?? null
 }
 

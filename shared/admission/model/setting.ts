@@ -9,13 +9,13 @@ export interface Setting<T> {
   readonly isExplicit: boolean
 }
 
-export function textSetting(value: unknown, defaultValue: string): Setting<string> {
+export function readStringSetting(value: unknown, defaultValue: string): Setting<string> {
   return typeof value === 'string' && value !== ''
     ? { value, isExplicit: true }
     : { value: defaultValue, isExplicit: false }
 }
 
-export function numberSetting(value: unknown, defaultValue: number): Setting<number> {
+export function readNumberSetting(value: unknown, defaultValue: number): Setting<number> {
   const number = numberOf(value)
   return number === null ? { value: defaultValue, isExplicit: false } : { value: number, isExplicit: true }
 }

@@ -15,7 +15,7 @@ export const connectionDropped = (detail: string): TraceStatus => ({ code: 0, re
 export const badRequest = (message: string): TraceStatus => ({ code: 400, reason: 'BadRequest', message })
 
 /** A 403 that uses the request's name, or no name if it is empty. */
-export function forbiddenNamed({ resource, name }: TraceRequest, detail: string): TraceStatus {
+export function forbiddenWithName({ resource, name }: TraceRequest, detail: string): TraceStatus {
   return forbidden(resource, name, detail)
 }
 

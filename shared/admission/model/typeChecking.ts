@@ -13,7 +13,7 @@ export type TypeChecking =
   | { readonly state: 'checked'; readonly gaps: string }
   | { readonly state: 'warnings'; readonly warnings: readonly TypeWarning[]; readonly gaps: string }
   /** The result belongs to an earlier generation; it is not shown. */
-  | { readonly state: 'stale'; readonly observed: number; readonly generation: number }
+  | { readonly state: 'stale'; readonly observedGeneration: number; readonly generation: number }
   | { readonly state: 'notChecked'; readonly reason: string }
 
 /** The checker stops once a rule yields this many kinds. */
@@ -29,9 +29,9 @@ export function readTypeChecking(
     return { state: 'notChecked', reason: 'The API server type-checks only validating policies.' }
   }
   const status = fieldsOf(object.status)
-  const observed = numberOf(status.observedGeneration)
+  const observedGeneration = numberOf(status.observedGeneration)
   const generation = numberOf(fieldsOf(object.metadata).generation) ?? 0
-  if (observed === null) {
+  if (observedGeneration === null) {
     const isFromServer = stringOf(fieldsOf(object.metadata).creationTimestamp) !== ''
     return {
       state: 'notChecked',
@@ -40,7 +40,7 @@ export function readTypeChecking(
         : 'This policy comes from a manifest. The API server type-checks it after it is applied.',
     }
   }
-  if (observed !== generation) return { state: 'stale', observed, generation }
+  if (observedGeneration !== generation) return { state: 'stale', observedGeneration, generation }
   const warnings = isMapping(status.typeChecking) ? readWarnings(status.typeChecking.expressionWarnings) : []
   const gaps = findSkippedChecks(rules)
   if (warnings.length > 0) return { state: 'warnings', warnings, gaps: gaps.text }

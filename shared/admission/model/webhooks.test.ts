@@ -92,10 +92,10 @@ describe('clientConfig', () => {
     [{ url: 'https://e.test', service }, 'both', 'https://e.test'],
     [undefined, 'neither', ''],
     ['not an object', 'neither', ''],
-  ])('parses %j as type %s', (clientConfig, type, address) => {
+  ])('parses %j as type %s', (clientConfig, type, url) => {
     const [webhook] = readWebhooks(mutating('m', { clientConfig }))
     expect(webhook?.client.type).toBe(type)
-    expect(webhook === undefined ? '' : getWebhookUrl(webhook)).toBe(address)
+    expect(webhook === undefined ? '' : getWebhookUrl(webhook)).toBe(url)
   })
 })
 

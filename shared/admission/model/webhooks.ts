@@ -1,8 +1,9 @@
 import { compareUtf8 } from '#shared/apiserver/go/index.ts'
 import {
+  type FieldManager,
   type Fields,
   fieldsOf,
-  getWriters,
+  getFieldManagers,
   identityOf,
   isMapping,
   type KubeObject,
@@ -10,12 +11,11 @@ import {
   numberOf,
   stringOf,
   stringsOf,
-  type Writer,
 } from '#shared/kube/index.ts'
 import { type MatchCondition, readMatchConditions } from './conditions.ts'
 import { type Rule, readRules } from './rules.ts'
 import { type LabelSelector, readSelector } from './selectors.ts'
-import { numberSetting, type Setting, textSetting } from './setting.ts'
+import { readNumberSetting, readStringSetting, type Setting } from './setting.ts'
 
 export interface ServiceTarget {
   readonly namespace: string
@@ -59,7 +59,7 @@ export interface Webhook {
   readonly caBundle: string
   /** The CA injector that the annotations request, or empty. */
   readonly caInjector: string
-  readonly writers: readonly Writer[]
+  readonly managers: readonly FieldManager[]
 }
 
 interface Defaults {
@@ -93,11 +93,11 @@ const defaultsByVersion: Readonly<Record<'v1' | 'v1beta1', Defaults>> = {
 export function readWebhooks(object: KubeObject): readonly Webhook[] {
   const phase = object.kind === 'MutatingWebhookConfiguration' ? 'mutating' : 'validating'
   const defaults = defaultsByVersion[stringOf(object.apiVersion).endsWith('/v1beta1') ? 'v1beta1' : 'v1']
-  const writers = getWriters(object)
+  const managers = getFieldManagers(object)
   const caInjector = findCaInjector(object)
   return listOf(object.webhooks).map((entry, index) => {
     const fields = fieldsOf(entry)
-    const client = fieldsOf(fields.clientConfig)
+    const clientConfig = fieldsOf(fields.clientConfig)
     return {
       phase,
       configuration: identityOf(object).name,
@@ -106,19 +106,19 @@ export function readWebhooks(object: KubeObject): readonly Webhook[] {
       index,
       name: stringOf(fields.name),
       rules: readRules(fields.rules),
-      failurePolicy: textSetting(fields.failurePolicy, defaults.failurePolicy),
-      matchPolicy: textSetting(fields.matchPolicy, defaults.matchPolicy),
-      sideEffects: textSetting(fields.sideEffects, defaults.sideEffects),
-      timeoutSeconds: numberSetting(fields.timeoutSeconds, defaults.timeoutSeconds),
-      reinvocationPolicy: phase === 'mutating' ? textSetting(fields.reinvocationPolicy, 'Never') : null,
+      failurePolicy: readStringSetting(fields.failurePolicy, defaults.failurePolicy),
+      matchPolicy: readStringSetting(fields.matchPolicy, defaults.matchPolicy),
+      sideEffects: readStringSetting(fields.sideEffects, defaults.sideEffects),
+      timeoutSeconds: readNumberSetting(fields.timeoutSeconds, defaults.timeoutSeconds),
+      reinvocationPolicy: phase === 'mutating' ? readStringSetting(fields.reinvocationPolicy, 'Never') : null,
       reviewVersions: readReviewVersions(fields.admissionReviewVersions, defaults),
       namespaceSelector: readSelector(fields.namespaceSelector),
       objectSelector: readSelector(fields.objectSelector),
       matchConditions: readMatchConditions(fields.matchConditions),
-      client: readClient(client),
-      caBundle: stringOf(client.caBundle).trim(),
+      client: readClientConfig(clientConfig),
+      caBundle: stringOf(clientConfig.caBundle).trim(),
       caInjector,
-      writers,
+      managers,
     }
   })
 }
@@ -131,14 +131,14 @@ function readReviewVersions(value: unknown, defaults: Defaults): Setting<readonl
 }
 
 /** Parses the clientConfig of an admission or conversion webhook. */
-export function readClient(client: Fields): ClientConfig {
-  const url = stringOf(client.url)
-  if (!isMapping(client.service)) return url === '' ? { type: 'neither' } : { type: 'url', url }
+export function readClientConfig(config: Fields): ClientConfig {
+  const url = stringOf(config.url)
+  if (!isMapping(config.service)) return url === '' ? { type: 'neither' } : { type: 'url', url }
   const service = {
-    namespace: stringOf(client.service.namespace),
-    name: stringOf(client.service.name),
-    port: numberSetting(numberOf(client.service.port), 443),
-    path: stringOf(client.service.path),
+    namespace: stringOf(config.service.namespace),
+    name: stringOf(config.service.name),
+    port: readNumberSetting(numberOf(config.service.port), 443),
+    path: stringOf(config.service.path),
   }
   return url === '' ? { type: 'service', service } : { type: 'both', url, service }
 }

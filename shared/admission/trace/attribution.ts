@@ -8,10 +8,10 @@ export interface Attribution {
   readonly webhook?: string
   readonly binding?: string
   /** Set by `findDenials` for an error that is not an admission denial. */
-  readonly failure?: Failure
+  readonly failure?: NonAdmissionFailure
 }
 
-export type Failure =
+export type NonAdmissionFailure =
   | { readonly type: 'conversion'; readonly group: string; readonly kind: string }
   /** `version` is empty if the error names only the group. */
   | { readonly type: 'discovery'; readonly group: string; readonly version: string }
@@ -90,7 +90,7 @@ const denialPatterns: readonly MessagePattern[] = [
 ]
 
 /** Patterns for errors that the user pastes: all denials, plus a mutating policy's configuration error. */
-export const pastedPatterns: readonly MessagePattern[] = [
+export const pastedErrorPatterns: readonly MessagePattern[] = [
   ...denialPatterns,
   [/policy "([^"]+)" denied request/, ([policy = '']) => byMutatingPolicy(policy)],
 ]

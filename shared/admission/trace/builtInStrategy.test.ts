@@ -4,31 +4,34 @@ import type { JsonObject } from '#shared/kube/index.ts'
 import {
   createClusterState,
   createRequest,
-  json,
   resourceInfo,
+  toJsonObject,
 } from '#test/support/admission/traceCluster.ts'
 import { prepareBuiltIn } from './builtInStrategy.ts'
 
-const withStatus = { subresources: [['status', '']] as const }
+const statusSubresource = { subresources: [['status', '']] as const }
 const cluster = createClusterState({
   served: [
-    resourceInfo('v1', 'pods', 'Pod', withStatus),
-    resourceInfo('v1', 'nodes', 'Node', { namespaced: false, ...withStatus }),
-    resourceInfo('v1', 'persistentvolumeclaims', 'PersistentVolumeClaim', withStatus),
-    resourceInfo('v1', 'namespaces', 'Namespace', { namespaced: false, ...withStatus }),
+    resourceInfo('v1', 'pods', 'Pod', statusSubresource),
+    resourceInfo('v1', 'nodes', 'Node', { namespaced: false, ...statusSubresource }),
+    resourceInfo('v1', 'persistentvolumeclaims', 'PersistentVolumeClaim', statusSubresource),
+    resourceInfo('v1', 'namespaces', 'Namespace', { namespaced: false, ...statusSubresource }),
     resourceInfo('v1', 'configmaps', 'ConfigMap'),
-    resourceInfo('apps/v1', 'deployments', 'Deployment', withStatus),
-    resourceInfo('apps/v1', 'daemonsets', 'DaemonSet', withStatus),
-    resourceInfo('networking.k8s.io/v1', 'servicecidrs', 'ServiceCIDR', { namespaced: false, ...withStatus }),
+    resourceInfo('apps/v1', 'deployments', 'Deployment', statusSubresource),
+    resourceInfo('apps/v1', 'daemonsets', 'DaemonSet', statusSubresource),
+    resourceInfo('networking.k8s.io/v1', 'servicecidrs', 'ServiceCIDR', {
+      namespaced: false,
+      ...statusSubresource,
+    }),
     resourceInfo('apiregistration.k8s.io/v1', 'apiservices', 'APIService', {
       namespaced: false,
-      ...withStatus,
+      ...statusSubresource,
     }),
-    resourceInfo('autoscaling/v1', 'horizontalpodautoscalers', 'HorizontalPodAutoscaler', withStatus),
+    resourceInfo('autoscaling/v1', 'horizontalpodautoscalers', 'HorizontalPodAutoscaler', statusSubresource),
   ],
 })
 
-function prepare(
+function prepareForStorage(
   apiVersion: string,
   resource: string,
   object: object,
@@ -36,7 +39,7 @@ function prepare(
 ): JsonObject {
   const [group = '', version = ''] = apiVersion.includes('/') ? apiVersion.split('/') : ['', apiVersion]
   const kind = cluster.served.resources.find(candidate => candidate.resource === resource)?.kind ?? ''
-  const withTypeMeta = (body: object): JsonObject => json({ apiVersion, kind, ...body })
+  const withTypeMeta = (body: object): JsonObject => toJsonObject({ apiVersion, kind, ...body })
   const request = createRequest({
     resource: { group, version, resource },
     kind: { group, version, kind },
@@ -54,15 +57,18 @@ const submitted = {
   spec: { replicas: 2 },
   status: { replicas: 9 },
 }
-const old = { metadata: { name: 'a', labels: { b: '1' } }, spec: { replicas: 1 }, status: { replicas: 1 } }
-const oldObject = json(old)
+const stored = { metadata: { name: 'a', labels: { b: '1' } }, spec: { replicas: 1 }, status: { replicas: 1 } }
+const oldObject = toJsonObject(stored)
 
 describe('create', () => {
   it('resets the status', () => {
-    expect(prepare('apps/v1', 'deployments', submitted)).toMatchObject({ spec: { replicas: 2 }, status: {} })
-    expect(prepare('apps/v1', 'deployments', submitted).status).not.toHaveProperty('replicas')
-    expect(prepare('v1', 'persistentvolumeclaims', submitted).status).toEqual({ phase: 'Pending' })
-    expect(prepare('v1', 'namespaces', submitted).status).toEqual({ phase: 'Active' })
+    expect(prepareForStorage('apps/v1', 'deployments', submitted)).toMatchObject({
+      spec: { replicas: 2 },
+      status: {},
+    })
+    expect(prepareForStorage('apps/v1', 'deployments', submitted).status).not.toHaveProperty('replicas')
+    expect(prepareForStorage('v1', 'persistentvolumeclaims', submitted).status).toEqual({ phase: 'Pending' })
+    expect(prepareForStorage('v1', 'namespaces', submitted).status).toEqual({ phase: 'Active' })
   })
 
   it('keeps the status for kinds that have no status subresource or accept it from the client', () => {
@@ -71,7 +77,7 @@ describe('create', () => {
       ['v1', 'nodes'],
       ['networking.k8s.io/v1', 'servicecidrs'],
     ] as const)
-      expect(prepare(apiVersion, resource, submitted).status).toEqual(submitted.status)
+      expect(prepareForStorage(apiVersion, resource, submitted).status).toEqual(submitted.status)
   })
 
   it.each([
@@ -82,7 +88,7 @@ describe('create', () => {
     ['Guaranteed', [{ limits: { cpu: '1', memory: '1Gi' }, requests: { cpu: '1', memory: '1Gi' } }]],
   ])('derives QoS class %s from container resources', (qosClass, containerResources) => {
     const spec = { containers: containerResources.map(resources => ({ resources })) }
-    expect(prepare('v1', 'pods', { spec, status: { phase: 'Failed' } }).status).toEqual({
+    expect(prepareForStorage('v1', 'pods', { spec, status: { phase: 'Failed' } }).status).toEqual({
       phase: 'Pending',
       qosClass,
     })
@@ -91,40 +97,52 @@ describe('create', () => {
   it('uses pod-level resources for the QoS class and tolerates malformed specs', () => {
     const quantities = { cpu: '1', memory: '1Gi' }
     const podLevelSpec = { containers: [{}], resources: { limits: quantities, requests: quantities } }
-    expect(prepare('v1', 'pods', { spec: podLevelSpec }).status).toMatchObject({ qosClass: 'Guaranteed' })
+    expect(prepareForStorage('v1', 'pods', { spec: podLevelSpec }).status).toMatchObject({
+      qosClass: 'Guaranteed',
+    })
     for (const spec of [null, { containers: 'x' }, { containers: [null, 1, { resources: [] }] }])
-      expect(prepare('v1', 'pods', { spec }).status).toMatchObject({ qosClass: 'BestEffort' })
+      expect(prepareForStorage('v1', 'pods', { spec }).status).toMatchObject({ qosClass: 'BestEffort' })
   })
 })
 
 describe('update', () => {
   it('keeps the stored status, even if it is absent', () => {
-    expect(prepare('apps/v1', 'deployments', submitted, { oldObject })).toMatchObject({
+    expect(prepareForStorage('apps/v1', 'deployments', submitted, { oldObject })).toMatchObject({
       spec: submitted.spec,
-      status: old.status,
+      status: stored.status,
       metadata: submitted.metadata,
     })
-    const withoutStatus = json({ spec: {} })
-    expect(prepare('apps/v1', 'daemonsets', submitted, { oldObject: withoutStatus })).not.toHaveProperty(
-      'status',
-    )
+    const withoutStatus = toJsonObject({ spec: {} })
+    expect(
+      prepareForStorage('apps/v1', 'daemonsets', submitted, { oldObject: withoutStatus }),
+    ).not.toHaveProperty('status')
   })
 
   it('keeps the spec and kind-specific metadata on a status write', () => {
-    const write = (apiVersion: string, resource: string, object: object = submitted): JsonObject =>
-      prepare(apiVersion, resource, object, { oldObject, subresource: 'status' })
-    const expected = { spec: old.spec, status: submitted.status }
-    expect(write('apps/v1', 'daemonsets')).toMatchObject({ ...expected, metadata: { labels: { b: '2' } } })
-    expect(write('apps/v1', 'deployments')).toMatchObject({ ...expected, metadata: { labels: { b: '1' } } })
+    const writeStatus = (apiVersion: string, resource: string, object: object = submitted): JsonObject =>
+      prepareForStorage(apiVersion, resource, object, { oldObject, subresource: 'status' })
+    const expected = { spec: stored.spec, status: submitted.status }
+    expect(writeStatus('apps/v1', 'daemonsets')).toMatchObject({
+      ...expected,
+      metadata: { labels: { b: '2' } },
+    })
+    expect(writeStatus('apps/v1', 'deployments')).toMatchObject({
+      ...expected,
+      metadata: { labels: { b: '1' } },
+    })
     const annotated = { ...submitted, metadata: { annotations: { a: 'b' }, finalizers: ['x'] } }
-    expect(write('apiregistration.k8s.io/v1', 'apiservices', annotated).metadata).toEqual({
+    expect(writeStatus('apiregistration.k8s.io/v1', 'apiservices', annotated).metadata).toEqual({
       labels: { b: '1' },
     })
-    expect(write('v1', 'pods', { ...submitted, metadata: { ownerReferences: [{}] } }).metadata).toEqual({})
+    expect(writeStatus('v1', 'pods', { ...submitted, metadata: { ownerReferences: [{}] } }).metadata).toEqual(
+      {},
+    )
   })
 
   it('leaves writes to other subresources unchanged', () => {
-    expect(prepare('v1', 'pods', submitted, { oldObject, subresource: 'eviction' })).toMatchObject(submitted)
+    expect(prepareForStorage('v1', 'pods', submitted, { oldObject, subresource: 'eviction' })).toMatchObject(
+      submitted,
+    )
   })
 
   it('treats the status annotations of a v1 HPA as status', () => {
@@ -136,15 +154,19 @@ describe('update', () => {
       status,
     })
     const updated = createHpa({ team: 'shop' }, { currentReplicas: 5, desiredReplicas: 5 })
-    const before = json(createHpa({ [annotation]: conditions }, { currentReplicas: 1, desiredReplicas: 1 }))
-    const result = prepare('autoscaling/v1', 'horizontalpodautoscalers', updated, { oldObject: before })
+    const before = toJsonObject(
+      createHpa({ [annotation]: conditions }, { currentReplicas: 1, desiredReplicas: 1 }),
+    )
+    const result = prepareForStorage('autoscaling/v1', 'horizontalpodautoscalers', updated, {
+      oldObject: before,
+    })
     expect(result).toMatchObject({
       apiVersion: 'autoscaling/v1',
       metadata: { annotations: { team: 'shop', [annotation]: expect.stringContaining('AbleToScale') } },
       status: { currentReplicas: 1 },
     })
     const newHpa = createHpa({ [annotation]: conditions }, { currentReplicas: 5, desiredReplicas: 5 })
-    const created = prepare('autoscaling/v1', 'horizontalpodautoscalers', newHpa)
+    const created = prepareForStorage('autoscaling/v1', 'horizontalpodautoscalers', newHpa)
     expect(created.metadata).not.toHaveProperty(`annotations.${annotation}`)
     expect(created).toMatchObject({ status: { currentReplicas: 0, desiredReplicas: 0 } })
   })

@@ -16,8 +16,8 @@ export function prepareBuiltIn(object: JsonObject, request: TraceRequest, cluste
   const prepared = isNamespace && subresource === '' ? prepareNamespace(object, oldObject) : object
   const keepsSubmittedStatus =
     subresource === '' && clientStatusResources.has(`${resource.group}/${resource.resource}`)
-  if (keepsSubmittedStatus || !hasStatus(request, cluster)) return prepared
-  if (operation === 'CREATE') return withNewStatus(prepared, request)
+  if (keepsSubmittedStatus || !hasStatusSubresource(request, cluster)) return prepared
+  if (operation === 'CREATE') return withInitialStatus(prepared, request)
   if (oldObject === null) return prepared
   return restoreField(subresource === '' ? 'status' : 'spec', prepared, oldObject, request)
 }
@@ -25,7 +25,7 @@ export function prepareBuiltIn(object: JsonObject, request: TraceRequest, cluste
 /** Resources that keep the submitted status. For example, the kubelet sets it when it registers. */
 const clientStatusResources: ReadonlySet<string> = new Set(['/nodes', 'networking.k8s.io/servicecidrs'])
 
-function hasStatus({ resource }: TraceRequest, { served }: ClusterState): boolean {
+function hasStatusSubresource({ resource }: TraceRequest, { served }: ClusterState): boolean {
   const info = served.resources.find(
     candidate =>
       candidate.group === resource.group &&
@@ -42,7 +42,7 @@ const initialPhases: Readonly<Record<string, string>> = {
   namespaces: 'Active',
 }
 
-function withNewStatus(object: JsonObject, { resource, kind }: TraceRequest): JsonObject {
+function withInitialStatus(object: JsonObject, { resource, kind }: TraceRequest): JsonObject {
   const isCore = resource.group === ''
   const phase =
     isCore && Object.hasOwn(initialPhases, resource.resource) ? initialPhases[resource.resource] : ''
@@ -131,10 +131,10 @@ function restoreMetadata(
   return { ...object, metadata }
 }
 
-function copyField(field: 'spec' | 'status', object: JsonObject, old: JsonObject): JsonObject {
+function copyField(field: 'spec' | 'status', object: JsonObject, source: JsonObject): JsonObject {
   const { [field]: _, ...rest } = object
-  const oldValue = old[field]
-  return oldValue === undefined ? rest : { ...object, [field]: oldValue }
+  const value = source[field]
+  return value === undefined ? rest : { ...object, [field]: value }
 }
 
 /** Adds the name label and the `kubernetes` finalizer. An update keeps the stored finalizers. */

@@ -35,7 +35,7 @@ const outcomesBySeverity: readonly StepOutcome[] = ['denied', 'warned', 'audited
 /** Returns the child step with the most severe outcome, preferring observed results. */
 export function findDecidingStep(children: readonly TraceStep[]): TraceStep | undefined {
   const steps = outcomesBySeverity
-    .map(effect => children.filter(({ outcome }) => outcome === effect))
+    .map(candidate => children.filter(({ outcome }) => outcome === candidate))
     .find(group => group.length > 0)
   return steps?.find(({ certainty }) => certainty === 'observed') ?? steps?.[0]
 }
@@ -47,6 +47,6 @@ export function getStepCause(step: TraceStep): TraceStep {
 }
 
 /** The steps, each followed by its children. */
-export function withChildren(steps: readonly TraceStep[]): readonly TraceStep[] {
+export function flattenSteps(steps: readonly TraceStep[]): readonly TraceStep[] {
   return steps.flatMap(step => [step, ...(step.children ?? [])])
 }

@@ -2,27 +2,29 @@ import { expect, it } from 'vitest'
 import { createClusterState } from '#test/support/admission/traceCluster.ts'
 import { createClusterRecorder } from './clusterRecorder.ts'
 
-const pods = { group: '', version: 'v1', kind: 'Pod', namespace: 'shop', name: '' }
-const error = { kind: 'denied', message: 'No permission to list pods.' } as const
+const podQuery = { group: '', version: 'v1', kind: 'Pod', namespace: 'shop', name: '' }
+const forbiddenError = { kind: 'denied', message: 'No permission to list pods.' } as const
 
 it('records each loading dependency once', () => {
-  const { cluster, dependencies, gaps } = createClusterRecorder(
+  const { cluster, pendingDependencies, gaps } = createClusterRecorder(
     createClusterState({ lists: { Pod: { state: 'loading' } }, schema: () => ({ state: 'loading' }) }),
   )
   const kind = { group: '', version: 'v1', kind: 'Pod' }
   for (const _ of [1, 2]) {
-    cluster.objects(pods)
+    cluster.objects(podQuery)
     cluster.schema(kind)
   }
-  expect(dependencies()).toEqual([
-    { type: 'objects', query: pods },
+  expect(pendingDependencies()).toEqual([
+    { type: 'objects', query: podQuery },
     { type: 'schema', kind },
   ])
   expect(gaps()).toEqual([])
 })
 
 it('records pending authorization checks separately for different user extras', () => {
-  const { cluster, dependencies } = createClusterRecorder(createClusterState({ authorize: () => undefined }))
+  const { cluster, pendingDependencies } = createClusterRecorder(
+    createClusterState({ authorize: () => undefined }),
+  )
   for (const extra of [new Map([['a', ['1']]]), new Map([['a', ['2']]]), new Map([['a', ['2']]])])
     cluster.authorize({
       kind: 'path',
@@ -30,25 +32,27 @@ it('records pending authorization checks separately for different user extras', 
       verb: 'get',
       subject: { username: 'ada', groups: [], extra },
     })
-  expect(dependencies()).toHaveLength(2)
+  expect(pendingDependencies()).toHaveLength(2)
 })
 
 it('records unreadable objects as a gap', () => {
-  const { cluster, gaps, dependencies } = createClusterRecorder(
-    createClusterState({ lists: { Pod: { state: 'unreadable', error } } }),
+  const { cluster, gaps, pendingDependencies } = createClusterRecorder(
+    createClusterState({ lists: { Pod: { state: 'unreadable', error: forbiddenError } } }),
   )
-  cluster.objects(pods)
-  cluster.objects(pods)
-  expect([gaps(), dependencies()]).toEqual([[error], []])
+  cluster.objects(podQuery)
+  cluster.objects(podQuery)
+  expect([gaps(), pendingDependencies()]).toEqual([[forbiddenError], []])
 })
 
 it('records a gap for a partial list only if the named object is missing', () => {
   const items = [{ apiVersion: 'v1', kind: 'Pod', metadata: { name: 'a' } }]
   const { cluster, gaps } = createClusterRecorder(
-    createClusterState({ lists: { Pod: { state: 'known', items, staleSince: null, partial: error } } }),
+    createClusterState({
+      lists: { Pod: { state: 'known', items, staleSince: null, partial: forbiddenError } },
+    }),
   )
-  cluster.objects({ ...pods, name: 'a' })
+  cluster.objects({ ...podQuery, name: 'a' })
   expect(gaps()).toEqual([])
-  cluster.objects({ ...pods, name: 'b' })
-  expect(gaps()).toEqual([error])
+  cluster.objects({ ...podQuery, name: 'b' })
+  expect(gaps()).toEqual([forbiddenError])
 })

@@ -12,7 +12,7 @@ import {
 export interface ClusterRecorder {
   readonly cluster: ClusterState
   /** Requested data that is still loading, without duplicates. */
-  readonly dependencies: () => readonly Dependency[]
+  readonly pendingDependencies: () => readonly Dependency[]
   /** Read errors, without duplicates. */
   readonly gaps: () => readonly AppErrorBody[]
   /** Maps each stale kind to the time it became stale, in milliseconds since the epoch. */
@@ -65,7 +65,7 @@ export function createClusterRecorder(source: ClusterState): ClusterRecorder {
   }
   return {
     cluster,
-    dependencies: () => [...dependencies.values()],
+    pendingDependencies: () => [...dependencies.values()],
     gaps: () => [...readErrors.values()],
     staleKinds: () => staleKinds,
   }

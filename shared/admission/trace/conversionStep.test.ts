@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { createClusterState, createRequest, namespaceNamed } from '#test/support/admission/traceCluster.ts'
 import { traceRequest } from './traceRequest.ts'
 
-const backend = [
+const readyServiceObjects = [
   {
     apiVersion: 'v1',
     kind: 'Service',
@@ -16,7 +16,7 @@ const backend = [
     endpoints: [{ addresses: ['10.0.0.1'], conditions: { ready: true } }],
   },
 ]
-const service = { service: { namespace: 'ops', name: 'convert' } }
+const serviceClientConfig = { service: { namespace: 'ops', name: 'convert' } }
 
 function traceV2Create(storageVersion: string, clientConfig: object) {
   const schema = { openAPIV3Schema: { type: 'object' } }
@@ -39,13 +39,13 @@ function traceV2Create(storageVersion: string, clientConfig: object) {
   })
   const { verdict, steps } = traceRequest(
     request,
-    createClusterState({ objects: [namespaceNamed('shop'), crd, ...backend] }),
+    createClusterState({ objects: [namespaceNamed('shop'), crd, ...readyServiceObjects] }),
   )
   return { verdict, steps: steps.filter(({ kind }) => kind === 'ConversionWebhook') }
 }
 
 it.each([
-  ['a ready Service', service],
+  ['a ready Service', serviceClientConfig],
   ['a URL', { url: 'https://convert.example.com/' }],
 ])('returns an unknown verdict if the request needs a conversion webhook at %s', (_name, clientConfig) => {
   expect(traceV2Create('v1', clientConfig)).toMatchObject({
@@ -55,5 +55,5 @@ it.each([
 })
 
 it('skips conversion for a request in the storage version', () => {
-  expect(traceV2Create('v2', service)).toEqual({ verdict: 'allowed', steps: [] })
+  expect(traceV2Create('v2', serviceClientConfig)).toEqual({ verdict: 'allowed', steps: [] })
 })

@@ -1,17 +1,17 @@
 import { formatGvk } from '#shared/admission/model/statuses.ts'
-import { readClient } from '#shared/admission/model/webhooks.ts'
+import { readClientConfig } from '#shared/admission/model/webhooks.ts'
 import { findCrd } from '#shared/apiserver/request/findCrd.ts'
 import { isCustomGroup } from '#shared/apiserver/request/served.ts'
 import { at, fieldsOf, listAt, stringsOf, textAt } from '#shared/kube/index.ts'
-import type { Run } from './run.ts'
+import type { TraceRun } from './run.ts'
 import { findServiceError } from './serviceError.ts'
 
 /** Adds a trace step for the CRD's conversion webhook if the request does not use the storage version. */
-export function runConversion(run: Run): void {
+export function runConversion(run: TraceRun): void {
   const { resource, kind, operation, object, oldObject } = run.request
-  if (run.ended !== null || !isCustomGroup(resource.group)) return
+  if (run.denial !== null || !isCustomGroup(resource.group)) return
   // Policy tests (offline) and the sample cluster (`hasRealResponses`) have no conversion webhooks.
-  if (run.engines.offline !== undefined || run.engines.hasRealResponses) return
+  if (run.engines.offlineState !== undefined || run.engines.hasRealResponses) return
   const { name, crd } = findCrd(resource, run.untrackedCluster)
   const conversion = at(crd, 'spec', 'conversion')
   if (textAt(conversion, 'strategy') !== 'Webhook') return
@@ -20,11 +20,11 @@ export function runConversion(run: Run): void {
     'name',
   )
   const storedVersions = stringsOf(at(crd, 'status', 'storedVersions'))
-  const isStoredDelete = operation === 'DELETE' && storedVersions.includes(resource.version)
-  if (storageVersion === resource.version || isStoredDelete) return
-  const client = readClient(fieldsOf(at(conversion, 'webhook', 'clientConfig')))
+  const deletesStoredVersion = operation === 'DELETE' && storedVersions.includes(resource.version)
+  if (storageVersion === resource.version || deletesStoredVersion) return
+  const clientConfig = readClientConfig(fieldsOf(at(conversion, 'webhook', 'clientConfig')))
   const failure = findServiceError(
-    { name, client, timeoutSeconds: { value: 30, isExplicit: true } },
+    { name, client: clientConfig, timeoutSeconds: { value: 30, isExplicit: true } },
     run.untrackedCluster,
   )
   const step = {
@@ -41,12 +41,13 @@ export function runConversion(run: Run): void {
       reason: '',
       message: `conversion webhook for ${formatGvk(kind)} failed: ${failure.message}`,
     }
-    run.add({ ...step, outcome: 'denied', reason: `${explanation} ${failure.assumption}`, status })
-    run.end(status, 'the conversion webhook')
+    run.addStep({ ...step, outcome: 'denied', reason: `${explanation} ${failure.assumption}`, status })
+    run.deny(status, 'the conversion webhook')
     return
   }
   const call = { configuration: name, webhook: name, index: 0, round: 0, kind, resource, object, oldObject }
-  const isAssumed = run.cluster.webhookResponse({ ...call, phase: 'validating' })?.type === 'answered'
-  if (isAssumed) run.add({ ...step, outcome: 'passed', reason: `${explanation} It is assumed to succeed.` })
-  else run.add({ ...step, outcome: 'called', certainty: 'unknown', reason: explanation })
+  const assumesSuccess = run.cluster.webhookResponse({ ...call, phase: 'validating' })?.type === 'answered'
+  if (assumesSuccess)
+    run.addStep({ ...step, outcome: 'passed', reason: `${explanation} It is assumed to succeed.` })
+  else run.addStep({ ...step, outcome: 'called', certainty: 'unknown', reason: explanation })
 }

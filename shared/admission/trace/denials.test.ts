@@ -20,17 +20,17 @@ const messages = [
   'pods is forbidden: User "system:serviceaccount:a:b" cannot list resource "pods" in API group "" in the namespace "a"',
 ]
 
-const wrap = (text: string, width: number): string => text.replace(new RegExp(`.{${width}}`, 'g'), '$&\n')
-const goJson = (text: string): string => JSON.stringify({ message: text }).replaceAll('<', '\\u003c')
+const hardWrap = (text: string, width: number): string => text.replace(new RegExp(`.{${width}}`, 'g'), '$&\n')
+const asGoJson = (text: string): string => JSON.stringify({ message: text }).replaceAll('<', '\\u003c')
 const asFluxError = (text: string): string => `Deployment/shop/web dry-run failed (Invalid): ${text}\n`
 
 /** The Argo CD and Flux formats are approximations, not recorded output. */
-const wrappers: Readonly<Record<string, (text: string) => string>> = {
-  'hard-wrapped terminal output': text => wrap(text, 17),
+const formatters: Readonly<Record<string, (text: string) => string>> = {
+  'hard-wrapped terminal output': text => hardWrap(text, 17),
   'colored output with a border': text => `\x1b[31m│\x1b[0m ${text.replaceAll(' ', '\r\n│ ')}`,
-  'prefixed log lines': text => wrap(text, 40).replace(/^/gm, 'deploy-1  | '),
-  JSON: goJson,
-  'double-encoded JSON': text => goJson(goJson(text)),
+  'prefixed log lines': text => hardWrap(text, 40).replace(/^/gm, 'deploy-1  | '),
+  JSON: asGoJson,
+  'double-encoded JSON': text => asGoJson(asGoJson(text)),
   'folded YAML': text => `message: '${text.replaceAll("'", "''").replaceAll(': ', ':\n    ')}'`,
   'an Argo CD-style error': text => `one or more objects failed to apply, reason: ${text} (retried 5 times).`,
   'a Flux-style error': asFluxError,
@@ -65,12 +65,12 @@ const matchedPaths = (message: string): readonly string[] =>
   matchRules(policy, message).map(({ path }) => path)
 
 describe('findDenials', () => {
-  it.each(Object.entries(wrappers))('attributes a denial embedded in %s', (_, wrapper) => {
+  it.each(Object.entries(formatters))('attributes a denial embedded in %s', (_, format) => {
     for (const message of messages)
-      expect(findDenials(wrapper(message)).map(({ attribution }) => attribution)).toEqual([
+      expect(findDenials(format(message)).map(({ attribution }) => attribution)).toEqual([
         attributeDenial(message, 403),
       ])
-    expect(matchedPaths(findDenials(wrapper(policyDenial))[0]?.message ?? '')).toEqual(['validations[1]'])
+    expect(matchedPaths(findDenials(format(policyDenial))[0]?.message ?? '')).toEqual(['validations[1]'])
   })
 
   it('finds several errors and warnings in order', () => {
@@ -93,7 +93,7 @@ describe('findDenials', () => {
   })
 
   it('locates the names in the original text', () => {
-    const text = goJson(policyDenial)
+    const text = asGoJson(policyDenial)
     expect(findDenials(text)[0]?.spans.map(({ start, end }) => text.slice(start, end))).toEqual([
       'limits',
       'limits-prod',
@@ -103,7 +103,11 @@ describe('findDenials', () => {
   it.each([
     ['reads the namespace from a Flux error', asFluxError(quotaDenial), 'shop'],
     ['reads the namespace from a kubectl command', `$ kubectl -n blog run a\n${quotaDenial}`, 'blog'],
-    ['reads the namespace from a kubectl apply error', `Name: "a", Namespace: "data"\nfor: "a.yaml": ${quotaDenial}`, 'data'],
+    [
+      'reads the namespace from a kubectl apply error',
+      `Name: "a", Namespace: "data"\nfor: "a.yaml": ${quotaDenial}`,
+      'data',
+    ],
     ['returns an empty namespace if the text has none', quotaDenial, ''],
   ])('%s', (_, text, namespace) => {
     expect(findDenials(text)[0]?.namespace).toBe(namespace)

@@ -4,13 +4,13 @@ import {
   type CompactText,
   compactText,
   maxErrorLength,
-  readableText,
+  toUnescapedLine,
 } from '#shared/admission/model/errorText.ts'
 import {
   type Attribution,
   engineWarningPatterns,
   type MessagePattern,
-  pastedPatterns,
+  pastedErrorPatterns,
   warningPatterns,
 } from './attribution.ts'
 import { failurePatterns, helmPattern } from './failurePatterns.ts'
@@ -27,7 +27,7 @@ export interface Denial {
   /** The request was allowed with a warning. */
   readonly isWarning: boolean
   /** The words that identify the denial, without whitespace. */
-  readonly phrase: string
+  readonly compactPhrase: string
   /** The text after the phrase, up to the next denial. It can end with unrelated output. */
   readonly message: string
   /** The namespace of the request. Empty if the text does not name it. */
@@ -68,17 +68,17 @@ export function findDenials(original: string): readonly Denial[] {
 }
 
 /** Whether a failing webhook, policy or API caused the denial, rather than a rule working as intended. */
-export function isMalfunction({ attribution: { failure, kind }, phrase, message }: Denial): boolean {
+export function isMalfunction({ attribution: { failure, kind }, compactPhrase, message }: Denial): boolean {
   return failure
     ? !['storedVersions', 'helmRemovedApi'].includes(failure.type)
-    : phrase.startsWith('failedcalling') ||
+    : compactPhrase.startsWith('failedcalling') ||
         (kind.endsWith('AdmissionPolicy') &&
           /failed to configure|resulted in error|compilation|error applying/.test(message))
 }
 
 function parse(original: string): readonly Denial[] {
   const compact = compactText(original) // Removes whitespace, so that line-wrapped phrases still match.
-  const errors = findMatches(compact.text, [...pastedPatterns, ...failurePatterns], false)
+  const errors = findMatches(compact.text, [...pastedErrorPatterns, ...failurePatterns], false)
   const matches = dropNestedMatches(compact.text, [
     ...findMatches(compact.text, [...warningPatterns, ...engineWarningPatterns], true),
     ...(errors.length > 0 ? errors : findMatches(compact.text, [helmPattern], false)),
@@ -87,14 +87,16 @@ function parse(original: string): readonly Denial[] {
   return matches.slice(0, maxDenials).map((match, index) => {
     const { start, end } = toOriginalSpan(compact, match)
     const [previous, next] = [matches[index - 1], matches[index + 1]]
-    const before = readableText(original.slice(previous ? toOriginalSpan(compact, previous).end : 0, start))
+    const before = toUnescapedLine(
+      original.slice(previous ? toOriginalSpan(compact, previous).end : 0, start),
+    )
     const after = original.slice(end, next && toOriginalSpan(compact, next).start).slice(0, maxMessageLength)
     commandNamespace = lastCapture(before, namespaceFlagPattern) || commandNamespace
     return {
       attribution: match.attribution,
       isWarning: match.isWarning,
-      phrase: compact.text.slice(match.start, match.end),
-      message: readableText(after).replace(/^: ?/, ''),
+      compactPhrase: compact.text.slice(match.start, match.end),
+      message: toUnescapedLine(after).replace(/^: ?/, ''),
       namespace: lastCapture(before.replaceAll(' ', ''), objectNamespacePattern) || commandNamespace,
       name:
         objectNamePattern.exec(
@@ -155,7 +157,7 @@ function toOriginalSpan({ offsets }: CompactText, { start, end }: Span): Span {
 function parseUser(phrase: string): string {
   return /\n|\\n|"system:/.test(phrase)
     ? ''
-    : (/^User "([^"]*)" cannot /.exec(readableText(phrase))?.[1] ?? '')
+    : (/^User "([^"]*)" cannot /.exec(toUnescapedLine(phrase))?.[1] ?? '')
 }
 
 /** The start of a Forbidden error, such as `secrets "db" is forbidden:`, without whitespace. */

@@ -14,7 +14,7 @@ const validatingPolicy = (name: string, expression: string, spec: object = {}): 
     },
   })
 
-const webhook = (
+const kyvernoWebhook = (
   path: string,
   clientConfig: object = { url: `https://kyverno.example.com${path}` },
 ): KubeObject => webhooks('Validating', 'kyverno-resource-validating-webhook-cfg', { clientConfig })
@@ -28,7 +28,7 @@ const webhookStep = ({ steps }: Trace) => steps.find(step => step.webhook !== un
 
 test('reports the policy and field that caused a denial', () => {
   const result = trace([
-    webhook('/vpol/a/b'),
+    kyvernoWebhook('/vpol/a/b'),
     validatingPolicy('a', "object.data.a == '2'"),
     validatingPolicy('b', 'true'),
   ])
@@ -46,24 +46,31 @@ test('reports the policy and field that caused a denial', () => {
 
 test('keeps the response unknown unless every policy is loaded and evaluated', () => {
   const passingPolicy = validatingPolicy('a', 'true')
-  expect(trace([webhook('/vpol/a'), passingPolicy]).verdict).toBe('allowed')
-  expect(trace([webhook('/vpol/a/missing'), passingPolicy]).verdict).toBe('unknown')
-  expect(trace([webhook('/validate/fail'), passingPolicy]).verdict).toBe('unknown')
-  expect(trace([webhook('/vpol/a'), passingPolicy], { ValidatingPolicy: forbidden }).verdict).toBe('unknown')
-  const httpTrace = trace([webhook('/vpol/a'), validatingPolicy('a', "http.Get('https://example.com').ok")])
+  expect(trace([kyvernoWebhook('/vpol/a'), passingPolicy]).verdict).toBe('allowed')
+  expect(trace([kyvernoWebhook('/vpol/a/missing'), passingPolicy]).verdict).toBe('unknown')
+  expect(trace([kyvernoWebhook('/validate/fail'), passingPolicy]).verdict).toBe('unknown')
+  expect(trace([kyvernoWebhook('/vpol/a'), passingPolicy], { ValidatingPolicy: forbidden }).verdict).toBe(
+    'unknown',
+  )
+  const httpTrace = trace([
+    kyvernoWebhook('/vpol/a'),
+    validatingPolicy('a', "http.Get('https://example.com').ok"),
+  ])
   expect(httpTrace.verdict).toBe('unknown')
   expect(webhookStep(httpTrace)?.children?.[0]?.reason).toContain('dry run')
 })
 
 test('does not count an unevaluated warning rule as checked', () => {
-  const remote = validatingPolicy('a', "http.Get('https://example.com').ok", { validationActions: ['Warn'] })
-  const result = trace([webhook('/vpol/a'), remote])
+  const httpPolicy = validatingPolicy('a', "http.Get('https://example.com').ok", {
+    validationActions: ['Warn'],
+  })
+  const result = trace([kyvernoWebhook('/vpol/a'), httpPolicy])
   expect(result.verdict).toBe('allowed')
   expect(webhookStep(result)?.reason).toContain('did not evaluate 1 rule')
 })
 
 test('prefers a prediction to an assumed response', () => {
-  const cluster = createEngineTestCluster([webhook('/vpol/a'), validatingPolicy('a', 'false')])
+  const cluster = createEngineTestCluster([kyvernoWebhook('/vpol/a'), validatingPolicy('a', 'false')])
   const withAssumedResponse: ClusterState = {
     ...cluster,
     webhookResponse: () => ({ type: 'answered', allowed: true }),
@@ -73,7 +80,7 @@ test('prefers a prediction to an assumed response', () => {
 
 test('fails the call if the webhook Service does not exist', () => {
   const service = { namespace: 'kyverno', name: 'kyverno-svc', path: '/vpol/a' }
-  const result = trace([webhook('', { service }), validatingPolicy('a', 'true')])
+  const result = trace([kyvernoWebhook('', { service }), validatingPolicy('a', 'true')])
   expect(result.status).toMatchObject({ code: 500, message: expect.stringContaining('not found') })
   expect(webhookStep(result)?.children).toBeUndefined()
 })
@@ -103,11 +110,11 @@ test('reads no engine objects unless an engine is involved in the request', () =
 })
 
 test('lists matching rules for a snapshot without webhook paths or templates', () => {
-  const hook = (configuration: string, name: string): KubeObject =>
+  const webhookWithoutPath = (configuration: string, name: string): KubeObject =>
     webhooks('Validating', configuration, { name, clientConfig: { url: 'https://engine.example.com' } })
   const result = trace([
-    hook('gatekeeper', 'validation.gatekeeper.sh'),
-    hook('kyverno-resource-validating-webhook-cfg', 'validate.kyverno.svc-fail'),
+    webhookWithoutPath('gatekeeper', 'validation.gatekeeper.sh'),
+    webhookWithoutPath('kyverno-resource-validating-webhook-cfg', 'validate.kyverno.svc-fail'),
     createObject('constraints.gatekeeper.sh/v1beta1', 'NeedsTeam', 'needs-team-too'),
     createObject('kyverno.io/v1', 'ClusterPolicy', 'needs-team', {
       spec: {

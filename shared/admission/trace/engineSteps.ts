@@ -22,7 +22,7 @@ import type { StepOutcome, Trace, TraceStep, WebhookResponse } from '#shared/api
 import { at, formatPointer, isEqual, type JsonObject } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { findDecidingStep, formatOriginTitle } from './children.ts'
-import type { Run } from './run.ts'
+import type { TraceRun } from './run.ts'
 
 export interface Prediction {
   /** Null if the policies do not determine the response. */
@@ -34,38 +34,38 @@ export interface Prediction {
   readonly children: readonly TraceStep[] // One step per policy rule.
 }
 
-const engineStateCache = new WeakMap<Run, EngineState>()
+const engineStateCache = new WeakMap<TraceRun, EngineState>()
 
 /** Loads engine policies lazily, so that traces that involve no engine make no extra requests. */
-function getEngineState(run: Run): EngineState {
-  const state = engineStateCache.get(run) ?? run.engines.offline ?? readEngines(run.untrackedCluster)
+function getEngineState(run: TraceRun): EngineState {
+  const state = engineStateCache.get(run) ?? run.engines.offlineState ?? readEngines(run.untrackedCluster)
   engineStateCache.set(run, state)
   return state
 }
 
 /** Returns null if real responses are used, or the webhook is not from an installed Kyverno or Gatekeeper. */
-export function predictWebhook(webhook: Webhook, run: Run): Prediction | null {
+export function predictWebhook(webhook: Webhook, run: TraceRun): Prediction | null {
   if (run.engines.hasRealResponses) return null
   if (webhook.name === 'check-ignore-label.gatekeeper.sh') return predictLabelCheck(run)
   const engine = findWebhookEngine(webhook)
   if (engine === null) return null
   const state = getEngineState(run)
   if (!state.installations.some(item => item.engine === engine)) return null
-  const { request, untrackedCluster, isCancelled } = run
-  const { offline, rego } = run.engines
+  const { request, untrackedCluster, isCanceled } = run
+  const { offlineState, rego } = run.engines
   const select = (policy: EnginePolicy, check: EngineCheck): boolean =>
     policy.engine === engine &&
-    (offline ? check.webhook?.phase === webhook.phase : isServedBy(policy, check, webhook))
+    (offlineState ? check.webhook?.phase === webhook.phase : isServedBy(policy, check, webhook))
   const results = evaluateEngines(state, request, untrackedCluster, {
     select,
     ...(rego && { rego }),
-    ...(isCancelled && { isCancelled }),
+    ...(isCanceled && { isCanceled }),
   })
   const children = results.map(result => createChildStep(result, webhook, run))
   const { verdict, denial, warnings } = predictEngineResponse(state, engine, results, request)
-  const incompleteReason = offline ? null : explainIncomplete(webhook, engine, results, run)
+  const incompleteReason = offlineState ? null : explainIncomplete(webhook, engine, results, run)
   // Without a path, the rules are guessed from the webhook's name, so the response is unknown.
-  if (!offline && getWebhookPath(webhook) === '')
+  if (!offlineState && getWebhookPath(webhook) === '')
     return {
       response: null,
       children,
@@ -74,7 +74,7 @@ export function predictWebhook(webhook: Webhook, run: Run): Prediction | null {
   if (verdict === 'unknown' || (incompleteReason !== null && denial === null))
     return { response: null, children, reason: explainUnknown(state, engine, children, incompleteReason) }
   const { name } = policyEngines[engine]
-  run.assume(
+  run.addAssumption(
     `${name}’s responses are predicted from its policies. Its webhooks are assumed to respond in time.`,
   )
   const object = results.findLast(item => item.object !== undefined)?.object
@@ -94,7 +94,7 @@ const ignoreLabel = 'admission.gatekeeper.sh/ignore'
  * Predicts Gatekeeper's webhook that rejects the ignore label on non-exempt namespaces. Returns null if the
  * label is set, because the exemptions are unknown. Source: gatekeeper, pkg/webhook/namespacelabel.go.
  */
-function predictLabelCheck(run: Run): Prediction | null {
+function predictLabelCheck(run: TraceRun): Prediction | null {
   const { isObjectKnown, object } = run.request
   if (!isObjectKnown || at(object, 'metadata', 'labels', ignoreLabel) !== undefined) return null
   if (!getEngineState(run).installations.some(({ engine }) => engine === 'gatekeeper')) return null
@@ -107,7 +107,7 @@ function explainIncomplete(
   webhook: Webhook,
   engine: EngineId,
   results: readonly EngineResult[],
-  { request, cluster: { served } }: Run,
+  { request, cluster: { served } }: TraceRun,
 ): string | null {
   const { name } = policyEngines[engine]
   const engineGroupPattern = engine === 'kyverno' ? /(^|\.)kyverno\.io(\/|$)/ : /\.gatekeeper\.sh(\/|$)/
@@ -145,20 +145,20 @@ function explainUnknown(
   return `${cause ?? 'A mutation failed.'} Run a dry run to see the webhook’s response.`
 }
 
-function summarize(engine: string, children: readonly TraceStep[]): string {
+function summarize(engineName: string, children: readonly TraceStep[]): string {
   const denials = children.filter(({ outcome }) => outcome === 'denied')
   const names = denials.slice(0, 3).flatMap(({ origin }) => (origin ? formatOriginTitle(origin) : []))
   const rest = denials.length > 3 ? ` and ${denials.length - 3} more` : ''
-  if (names.length > 0) return `${engine} denies the request: ${names.join(', ')}${rest}.`
+  if (names.length > 0) return `${engineName} denies the request: ${names.join(', ')}${rest}.`
   const matchCount = children.filter(
     ({ outcome }) => outcome !== 'notMatched' && outcome !== 'skipped',
   ).length
   const unknownCount = children.filter(({ outcome }) => outcome === 'unknown').length
   if (unknownCount > 0)
-    return `${engine} allows the request. Gatehouse did not evaluate ${pluralize(unknownCount, 'rule')} that cannot deny it.`
+    return `${engineName} allows the request. Gatehouse did not evaluate ${pluralize(unknownCount, 'rule')} that cannot deny it.`
   return matchCount === 0
-    ? `${engine} allows the request, because no rule applies.`
-    : `${engine} allows the request after checking ${pluralize(matchCount, 'rule')}.`
+    ? `${engineName} allows the request, because no rule applies.`
+    : `${engineName} allows the request after checking ${pluralize(matchCount, 'rule')}.`
 }
 
 /** Replaces whole top-level fields. The engine's own patch is more granular, but has the same result. */
@@ -174,7 +174,7 @@ function createPatch(before: JsonObject, after: JsonObject): readonly unknown[] 
 
 function toStepOutcome(
   { outcome, actions, object, policy, check }: EngineResult,
-  { object: submitted }: Run,
+  { object: submitted }: TraceRun,
 ): StepOutcome {
   if (outcome === 'notMatched') return outcome
   if (outcome === 'skip') return 'skipped'
@@ -187,7 +187,7 @@ function toStepOutcome(
   return actions.includes('Warn') ? 'warned' : 'audited'
 }
 
-function createChildStep(result: EngineResult, { phase }: Webhook, run: Run): TraceStep {
+function createChildStep(result: EngineResult, { phase }: Webhook, run: TraceRun): TraceStep {
   const { policy, check, field, actions, uncertainty, messages = [], expressions = [], evidence } = result
   const outcome = toStepOutcome(result, run)
   const isCertain =
@@ -219,15 +219,15 @@ export function getAllowedOutcome(children: readonly TraceStep[]): StepOutcome {
 }
 
 /** Finishes a run, and links each generated native policy to the engine's policy. */
-export function finishWithOrigins(run: Run): Trace {
-  const isCandidate = ({ kind, name }: TraceStep): boolean =>
+export function finishWithOrigins(run: TraceRun): Trace {
+  const mayBeGenerated = ({ kind, name }: TraceStep): boolean =>
     kind.endsWith('AdmissionPolicy') && hasGeneratedPrefix(name)
   // The policies are read first, so that the trace lists them as dependencies.
-  const state = !run.engines.hasRealResponses && run.hasStep(isCandidate) ? getEngineState(run) : null
+  const state = !run.engines.hasRealResponses && run.hasStep(mayBeGenerated) ? getEngineState(run) : null
   const trace = run.finish()
   if (state === null) return trace
   const steps = trace.steps.map(step => {
-    const origin = isCandidate(step) ? findGeneratedOrigin(state, step) : null
+    const origin = mayBeGenerated(step) ? findGeneratedOrigin(state, step) : null
     return origin === null ? step : { ...step, origin }
   })
   return { ...trace, steps }

@@ -6,19 +6,19 @@ import {
   type ClusterOptions,
   createClusterState,
   createRequest,
-  json,
   mutatingBinding,
   mutatingPolicy,
   namespaceNamed,
   permissiveSchema,
   policy,
   rule,
+  toJsonObject,
   webhooks,
 } from '#test/support/admission/traceCluster.ts'
 import { reportBudget } from '#test/support/budget.ts'
 import { traceRequest } from './traceRequest.ts'
 
-const shop = namespaceNamed('shop', { team: 'a' })
+const shopNamespace = namespaceNamed('shop', { team: 'a' })
 
 function timedTrace(
   name: string,
@@ -28,7 +28,7 @@ function timedTrace(
 ) {
   const cluster = createClusterState({
     ...clusterOptions,
-    objects: [shop, ...(objects as readonly KubeObject[])],
+    objects: [shopNamespace, ...(objects as readonly KubeObject[])],
   })
   const start = performance.now()
   const trace = traceRequest(createRequest(overrides), cluster)
@@ -47,7 +47,7 @@ const nested = (levels: number, wrap: (inner: unknown) => unknown): unknown => {
 }
 
 const withData = (data: unknown, metadata: object = {}): Partial<TraceRequest> => ({
-  object: json({
+  object: toJsonObject({
     apiVersion: 'v1',
     kind: 'ConfigMap',
     metadata: { name: 'a', namespace: 'shop', ...metadata },
@@ -284,7 +284,7 @@ describe('circular references', () => {
 })
 
 describe('special names and characters', () => {
-  const names = ['__proto__', 'constructor', 'prototype', 'toString', 'hasOwnProperty', 'valueOf']
+  const prototypeKeys = ['__proto__', 'constructor', 'prototype', 'toString', 'hasOwnProperty', 'valueOf']
   const specialStrings = [
     'a\u0000b',
     '\ud800',
@@ -297,11 +297,13 @@ describe('special names and characters', () => {
     '{{a}}',
     '\u001b[31m',
   ]
-  const withSpecialKeys = (value: unknown): object =>
-    JSON.parse(`{${names.map(name => `${JSON.stringify(name)}:${JSON.stringify(value)}`).join()}}`) as object
+  const withPrototypeKeys = (value: unknown): object =>
+    JSON.parse(
+      `{${prototypeKeys.map(name => `${JSON.stringify(name)}:${JSON.stringify(value)}`).join()}}`,
+    ) as object
 
-  it.each(names)('handles %s as a label, field, parameter, variable and key', name => {
-    const labels = withSpecialKeys('x')
+  it.each(prototypeKeys)('handles %s as a label, field, parameter, variable and key', name => {
+    const labels = withPrototypeKeys('x')
     // `__proto__` is not a valid label key, so a selector with it makes the request fail.
     const matchLabels = Object.fromEntries(Object.entries(labels).filter(([key]) => key !== '__proto__'))
     const objects = [
@@ -322,7 +324,7 @@ describe('special names and characters', () => {
     const result = timedTrace(
       name,
       objects,
-      withData(withSpecialKeys('y'), { labels, annotations: withSpecialKeys('z') }),
+      withData(withPrototypeKeys('y'), { labels, annotations: withPrototypeKeys('z') }),
     )
     expect(result.steps.find(({ webhook }) => webhook === name)?.outcome).toBe('called')
     // Inherited properties must not count as labels.

@@ -12,15 +12,15 @@ export function findUnmodeledKind({ steps }: Pick<Trace, 'steps'>): string | nul
 export type PodOutcome = 'allowed' | 'denied' | 'mayBeDenied' | 'unknown'
 
 /** `mayBeDenied`: a step denies the Pod unless an earlier webhook changes it. */
-export function getPodOutcome(pods: Trace): PodOutcome {
-  if (pods.verdict === 'allowed' || pods.verdict === 'denied') return pods.verdict
-  return findPossibleDenial(pods) === null && pods.status === null ? 'unknown' : 'mayBeDenied'
+export function getPodOutcome(podTrace: Trace): PodOutcome {
+  if (podTrace.verdict === 'allowed' || podTrace.verdict === 'denied') return podTrace.verdict
+  return findPossibleDenial(podTrace) === null && podTrace.status === null ? 'unknown' : 'mayBeDenied'
 }
 
 /** The result for a workload and its Pods in one sentence. */
-export function formatPodHeadline(kind: string, workload: Verdict, pods: Trace): string {
-  const isAllowed = workload === 'allowed'
-  switch (getPodOutcome(pods)) {
+export function formatPodHeadline(kind: string, workloadVerdict: Verdict, podTrace: Trace): string {
+  const isAllowed = workloadVerdict === 'allowed'
+  switch (getPodOutcome(podTrace)) {
     case 'allowed':
       return isAllowed
         ? `The ${kind} and its Pods are allowed`
@@ -41,33 +41,34 @@ export function formatPodHeadline(kind: string, workload: Verdict, pods: Trace):
 }
 
 /** The API server's message for a denied Pod, or what its result depends on. Empty if the Pod is allowed. */
-export function describePodCause(pods: Trace): string {
-  if (pods.verdict === 'allowed') return ''
-  if (pods.status !== null) return pods.status.message
-  const reached = pods.steps.filter(step => step.isNotReached !== true)
-  const denials = reached.filter(step => step.outcome === 'denied')
+export function explainPodOutcome(podTrace: Trace): string {
+  if (podTrace.verdict === 'allowed') return ''
+  if (podTrace.status !== null) return podTrace.status.message
+  const reachedSteps = podTrace.steps.filter(step => step.isNotReached !== true)
+  const denials = reachedSteps.filter(step => step.outcome === 'denied')
   const denial = denials.find(step => step.certainty !== 'unknown') ?? denials[0]
   const message = denial?.status?.message ?? denial?.reason
-  const possibleDenial = findPossibleDenial(pods)
+  const possibleDenial = findPossibleDenial(podTrace)
   if (possibleDenial !== null)
     return `Unless ${possibleDenial.mutators.join(' or ')} changes the Pod: ${message}`
   if (message !== undefined) return message
-  const unresolved = reached.filter(({ outcome }) => outcome === 'called' || outcome === 'unknown')
+  const unresolvedSteps = reachedSteps.filter(({ outcome }) => outcome === 'called' || outcome === 'unknown')
   const names = [
     ...new Set(
-      unresolved.flatMap(
+      unresolvedSteps.flatMap(
         step => step.webhook ?? (step.phase === 'schema' && step.name !== '' ? step.name : []),
       ),
     ),
   ]
   if (names.length > 0) return `Depends on ${names.join(', ')}.`
-  return pods.gaps[0]?.message ?? unresolved[0]?.reason ?? ''
+  return podTrace.gaps[0]?.message ?? unresolvedSteps[0]?.reason ?? ''
 }
 
-export const podResults: Readonly<Record<PodOutcome, { readonly label: string; readonly sentence: string }>> =
-  {
-    allowed: { label: 'Pods allowed', sentence: 'New Pods will be allowed.' },
-    denied: { label: 'Pods denied', sentence: 'New Pods will be denied.' },
-    mayBeDenied: { label: 'Pods may be denied', sentence: 'New Pods may be denied.' },
-    unknown: { label: 'Pods unknown', sentence: 'The admission result for new Pods is unknown.' },
-  }
+export const podOutcomeMessages: Readonly<
+  Record<PodOutcome, { readonly label: string; readonly sentence: string }>
+> = {
+  allowed: { label: 'Pods allowed', sentence: 'New Pods will be allowed.' },
+  denied: { label: 'Pods denied', sentence: 'New Pods will be denied.' },
+  mayBeDenied: { label: 'Pods may be denied', sentence: 'New Pods may be denied.' },
+  unknown: { label: 'Pods unknown', sentence: 'The admission result for new Pods is unknown.' },
+}

@@ -1,5 +1,5 @@
 import type { CompiledPolicy } from '#shared/admission/evaluation/compiled.ts'
-import { type ConditionsOutcome, usesAny } from '#shared/admission/evaluation/evaluate.ts'
+import { type ConditionsOutcome, usesAnyIdentifier } from '#shared/admission/evaluation/evaluate.ts'
 import { matchBinding, matchPolicy } from '#shared/admission/matching/policy.ts'
 import type { Match } from '#shared/admission/matching/result.ts'
 import type { Binding, Policy, PolicyFlavor } from '#shared/admission/model/policies.ts'
@@ -7,7 +7,7 @@ import type { Phase, TraceStep } from '#shared/apiserver/request/types.ts'
 import type { GroupVersionResource } from '#shared/cel/kubernetes/index.ts'
 import { type GroupVersionKind, getListError, itemsOf, type ObjectListState } from '#shared/kube/index.ts'
 import { collectParams, getParamAssumption, type Param, resolveParamKind } from './params.ts'
-import { describeMismatch, type Run, type StepDetails } from './run.ts'
+import { describeMismatch, type StepDetails, type TraceRun } from './run.ts'
 
 /** A policy to be evaluated for one binding and parameter. */
 export interface Invocation {
@@ -64,13 +64,13 @@ export function createPolicyStep(policy: Policy, binding: Binding | null, detail
  * Matches all policies before evaluating any, so one policy's mutation cannot make another match. The API
  * server's order is unspecified, so this sorts by name.
  */
-export function matchPolicies(flavor: PolicyFlavor, run: Run): readonly PolicyMatchItem[] {
+export function matchPolicies(flavor: PolicyFlavor, run: TraceRun): readonly PolicyMatchItem[] {
   const { kind } = policyStepLabels[flavor]
-  const listObjects = (name: string): ObjectListState =>
+  const listObjects = (listedKind: string): ObjectListState =>
     run.cluster.objects({
       group: 'admissionregistration.k8s.io',
       version: '',
-      kind: name,
+      kind: listedKind,
       namespace: '',
       name: '',
     })
@@ -93,43 +93,49 @@ function matchOnePolicy(
   compiled: CompiledPolicy,
   bindings: readonly Binding[],
   incompleteReason: string | null,
-  run: Run,
+  run: TraceRun,
 ): readonly PolicyMatchItem[] {
   const { policy } = compiled
   const { cluster, request } = run
-  const step = (binding: Binding | null, details: StepDetails): PolicyMatchItem[] => [
+  const stepItems = (binding: Binding | null, details: StepDetails): PolicyMatchItem[] => [
     { type: 'step', step: createPolicyStep(policy, binding, details) },
   ]
-  const error = (binding: Binding | null, message: string, dependsOnContent: boolean): PolicyMatchItem[] => [
-    { type: 'error', error: { policy, binding, message, dependsOnContent } },
-  ]
+  const errorItems = (
+    binding: Binding | null,
+    message: string,
+    dependsOnContent: boolean,
+  ): PolicyMatchItem[] => [{ type: 'error', error: { policy, binding, message, dependsOnContent } }]
   const handleMismatch = (binding: Binding | null, result: Exclude<Match, { type: 'matched' }>) => {
-    if (result.type === 'error') return error(binding, result.status.message, true)
+    if (result.type === 'error') return errorItems(binding, result.status.message, true)
     const field = `spec.${binding === null ? 'matchConstraints' : 'matchResources'}.${result.field}`
-    return step(binding, { ...describeMismatch(result, run), ...(result.field && { field }) })
+    return stepItems(binding, { ...describeMismatch(result, run), ...(result.field && { field }) })
   }
   if (bindings.length === 0 && incompleteReason === null)
-    return step(null, { outcome: 'notMatched', reason: 'The policy has no binding, so it has no effect.' })
+    return stepItems(null, {
+      outcome: 'notMatched',
+      reason: 'The policy has no binding, so it has no effect.',
+    })
   const match = matchPolicy(policy, request, cluster)
   if (match.type !== 'matched') return handleMismatch(null, match)
   if (bindings.length === 0) {
     const reason = `Cannot determine whether the policy has a binding: ${incompleteReason}.`
-    return step(null, { outcome: 'unknown', reason })
+    return stepItems(null, { outcome: 'unknown', reason })
   }
   const paramKind = resolveParamKind(policy, cluster)
-  if (paramKind.type === 'error') return error(null, paramKind.message, match.dependsOnContent)
+  if (paramKind.type === 'error') return errorItems(null, paramKind.message, match.dependsOnContent)
   return bindings.flatMap(binding => {
     const bindingMatch = matchBinding(binding, request, cluster)
     if (bindingMatch.type !== 'matched') return handleMismatch(binding, bindingMatch)
     const dependsOnContent = match.dependsOnContent || bindingMatch.dependsOnContent
     const lookup = collectParams(paramKind, binding, request, cluster)
     const assumption = binding.paramRef && getParamAssumption(paramKind)
-    if (assumption !== null) run.assume(assumption)
-    if (lookup.type === 'error') return error(binding, lookup.message, dependsOnContent)
+    if (assumption !== null) run.addAssumption(assumption)
+    if (lookup.type === 'error') return errorItems(binding, lookup.message, dependsOnContent)
     const field = 'spec.paramRef'
     if (lookup.type === 'unknown')
-      return step(binding, { outcome: 'unknown', reason: `Result unknown: ${lookup.reason}.`, field })
-    if (lookup.params.length === 0) return step(binding, { outcome: 'passed', reason: noParamsReason, field })
+      return stepItems(binding, { outcome: 'unknown', reason: `Result unknown: ${lookup.reason}.`, field })
+    if (lookup.params.length === 0)
+      return stepItems(binding, { outcome: 'passed', reason: noParamsReason, field })
     const { resource, kind, isEquivalent } = match
     return lookup.params.map(param => ({
       type: 'invocation',
@@ -166,9 +172,11 @@ export function describeUnmetCondition(
 }
 
 /** Whether the result depends on content that an earlier step may have changed. */
-export function isResultUncertain({ policy, dependsOnContent }: Invocation, run: Run): boolean {
+export function isResultUncertain({ policy, dependsOnContent }: Invocation, run: TraceRun): boolean {
   if (run.contentUncertainty === null) return false
   const { variables, matchConditions, validations, mutations } = policy.expressions()
   const expressions = [...matchConditions, ...validations, ...mutations]
-  return dependsOnContent || expressions.some(expression => usesAny(expression, ['object'], variables))
+  return (
+    dependsOnContent || expressions.some(expression => usesAnyIdentifier(expression, ['object'], variables))
+  )
 }

@@ -1,12 +1,12 @@
 /** Strips the per-line prefix added by CI logs, quoted replies or `docker compose`. */
 
 /** One word of a prefix and its delimiter. A quote, "Error from", "Warning:" or "The " starts the error. */
-const prefixParts = /\s*(?!Error from|Warning:|The )[^\s"'>|\]:#]{0,200}[\s>|\]:#]/gy
-const splitPrefix = (line = ''): readonly string[] => line.slice(0, 400).match(prefixParts) ?? []
+const prefixPartPattern = /\s*(?!Error from|Warning:|The )[^\s"'>|\]:#]{0,200}[\s>|\]:#]/gy
+const splitPrefix = (line = ''): readonly string[] => line.slice(0, 400).match(prefixPartPattern) ?? []
 /** Ignores numbers, because timestamps and line numbers differ between lines. */
 const normalizePart = (part = ''): string => part.trim().replace(/\d+/g, '0')
 
-function sharedParts(line: string | undefined, other: readonly string[]): readonly string[] {
+function getCommonPrefix(line: string | undefined, other: readonly string[]): readonly string[] {
   const parts = splitPrefix(line)
   const end = parts.findIndex(
     (part, index) => index >= other.length || normalizePart(part) !== normalizePart(other[index]),
@@ -24,11 +24,11 @@ export function withoutLinePrefix(text: string): string {
   const [first, second = '', third] = nonEmptyLines.slice(
     Math.max(0, Math.min(errorIndex, nonEmptyLines.length - 2)),
   )
-  let prefix = sharedParts(first, splitPrefix(second))
+  let prefix = getCommonPrefix(first, splitPrefix(second))
   // Copied text often omits the first line's prefix, so compare the next two lines instead.
   if (prefix.length === 0 && /^(\[?\d|>|\S+ +\|)/.test(second))
-    prefix = sharedParts(third, splitPrefix(second))
+    prefix = getCommonPrefix(third, splitPrefix(second))
   return lines
-    .map(line => line.slice(sharedParts(line, prefix).join('').length).padStart(line.length))
+    .map(line => line.slice(getCommonPrefix(line, prefix).join('').length).padStart(line.length))
     .join('\n')
 }

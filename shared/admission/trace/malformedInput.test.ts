@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest'
-import { CompiledPolicies } from '#shared/admission/evaluation/compiled.ts'
+import { PolicyCache } from '#shared/admission/evaluation/compiled.ts'
 import type { TraceRequest } from '#shared/apiserver/request/types.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
 import {
   binding,
   createClusterState,
   createRequest,
-  json,
   namespaceNamed,
   permissiveSchema,
   policy,
+  toJsonObject,
   webhooks,
 } from '#test/support/admission/traceCluster.ts'
 import { traceRequest } from './traceRequest.ts'
@@ -83,13 +83,13 @@ describe('malformed input', () => {
       webhooks('Mutating', 'w', { objectSelector: { matchLabels: { a: 'b' } } }),
     ]
     for (const value of malformedValues) {
-      const object = json({ metadata: value, data: value })
+      const object = toJsonObject({ metadata: value, data: value })
       for (const operation of ['CREATE', 'UPDATE', 'DELETE', 'CONNECT'] as const) {
         const request: Partial<TraceRequest> = {
           operation,
           object,
           oldObject: operation === 'CREATE' ? null : object,
-          options: json(value),
+          options: toJsonObject(value),
         }
         expect(traceRequest(createRequest(request), createClusterState({ objects })).verdict).toMatch(
           /allowed|denied|unknown/,
@@ -129,30 +129,30 @@ describe('malformed input', () => {
 })
 
 describe('CompiledPolicies', () => {
-  const versioned = (resourceVersion: string, expression: string): KubeObject => ({
+  const policyAtVersion = (resourceVersion: string, expression: string): KubeObject => ({
     ...policy('p', { validations: [{ expression }] }),
     metadata: { name: 'p', uid: 'u', resourceVersion },
   })
 
   it('caches by UID, resource version and server version', () => {
-    const compiled = new CompiledPolicies()
-    const first = compiled.policy(versioned('1', 'true'), 36)
-    expect(compiled.policy(versioned('1', 'true'), 36)).toBe(first)
-    expect(compiled.policy(versioned('2', 'true'), 36)).not.toBe(first)
-    expect(compiled.policy(versioned('1', 'true'), 30)).not.toBe(first)
+    const compiled = new PolicyCache()
+    const first = compiled.policy(policyAtVersion('1', 'true'), 36)
+    expect(compiled.policy(policyAtVersion('1', 'true'), 36)).toBe(first)
+    expect(compiled.policy(policyAtVersion('2', 'true'), 36)).not.toBe(first)
+    expect(compiled.policy(policyAtVersion('1', 'true'), 30)).not.toBe(first)
   })
 
   it('caches by identity if the object has no UID', () => {
-    const compiled = new CompiledPolicies()
+    const compiled = new PolicyCache()
     const object = policy('p')
     expect(compiled.policy(object, 36)).toBe(compiled.policy(object, 36))
     expect(compiled.policy({ ...object }, 36)).not.toBe(compiled.policy(object, 36))
   })
 
   it('gives the same trace with a warm cache', () => {
-    const compiled = new CompiledPolicies()
+    const compiled = new PolicyCache()
     const cluster = createClusterState({
-      objects: [versioned('1', 'object.data.a == "2"'), binding('p'), namespaceNamed('shop')],
+      objects: [policyAtVersion('1', 'object.data.a == "2"'), binding('p'), namespaceNamed('shop')],
       schema: () => permissiveSchema,
     })
     const [first, second] = [

@@ -2,7 +2,7 @@
  * Finds known rules in the denials and warnings of Kyverno and Gatekeeper. The search ignores whitespace,
  * because a pasted message has lost the line breaks and indentation of Kyverno's YAML.
  */
-import { type CompactText, compactText, readableText } from '#shared/admission/model/errorText.ts'
+import { type CompactText, compactText, toUnescapedLine } from '#shared/admission/model/errorText.ts'
 import type { PolicyOrigin } from '#shared/apiserver/request/types.ts'
 
 export interface Mention<Rule> {
@@ -36,13 +36,13 @@ function findOffsets(text: string, phrase: string): readonly number[] {
   return offsets
 }
 
-const ruleNames = (rule: string): readonly string[] =>
+const getRuleKeys = (rule: string): readonly string[] =>
   ['', 'autogen-', 'autogen-cronjob-'].map(prefix => `${stripWhitespace(`${prefix}${rule}`.slice(0, 63))}:`)
 
 function getSearchPhrases({ engine, name, rule, constraint }: PolicyOrigin): readonly string[] {
   if (engine === 'gatekeeper') return constraint === undefined ? [] : [`[${constraint.name}]`]
   if (rule === undefined) return [`Policy${name}failed:`, `Policy${name}error:`]
-  return ruleNames(rule).map(ruleName => `policy${name}.${ruleName}`)
+  return getRuleKeys(rule).map(ruleName => `policy${name}.${ruleName}`)
 }
 
 /** Finds rule names in a Kyverno denial formatted as YAML: `policy: { rule: message }`. */
@@ -55,7 +55,7 @@ function findYamlMatches<Rule extends HasOrigin>(
     findOffsets(text, key).filter(offset => (offsets[offset] ?? 0) - (offsets[offset - 1] ?? 0) > 1)
   const namedRules = rules.flatMap(rule => {
     const { name = '', rule: ruleName } = rule.origin ?? {}
-    return ruleName === undefined ? [] : [{ rule, policy: `${name}:`, names: ruleNames(ruleName) }]
+    return ruleName === undefined ? [] : [{ rule, policy: `${name}:`, names: getRuleKeys(ruleName) }]
   })
   // A rule often has the name of its policy, so a policy's key must be followed by one of its rules.
   const headers = namedRules
@@ -83,7 +83,7 @@ export function findMentions<Rule extends HasOrigin>(
   message: string,
   rules: readonly Rule[],
 ): readonly Mention<Rule>[] {
-  const readable = readableText(message)
+  const readable = toUnescapedLine(message)
   const compact = compactText(readable)
   const phraseMatches = rules.flatMap(rule =>
     (rule.origin === undefined ? [] : getSearchPhrases(rule.origin)).flatMap(phrase =>

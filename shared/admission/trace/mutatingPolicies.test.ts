@@ -5,17 +5,17 @@ import {
   type ClusterOptions,
   createClusterState,
   createRequest,
-  json,
   mutatingBinding,
   mutatingPolicy,
   namespaceNamed,
   outcomes,
   rule,
+  toJsonObject,
   webhooks,
 } from '#test/support/admission/traceCluster.ts'
 import { traceRequest } from './traceRequest.ts'
 
-const shop = namespaceNamed('shop')
+const shopNamespace = namespaceNamed('shop')
 
 function trace(
   objects: readonly KubeObject[],
@@ -27,7 +27,7 @@ function trace(
     .map(item => mutatingBinding(item.metadata.name))
   return traceRequest(
     createRequest(request),
-    createClusterState({ objects: [shop, ...objects, ...bindings], ...clusterOptions }),
+    createClusterState({ objects: [shopNamespace, ...objects, ...bindings], ...clusterOptions }),
   )
 }
 
@@ -121,12 +121,12 @@ describe('mutations', () => {
     ['loading', 'unknown', undefined, undefined],
   ] as const)('with schema state "%s", returns the verdict %s', (state, verdict, code, message) => {
     const schema = (): SchemaLookup => ({ state })
-    const apply = {
+    const applyMutation = {
       patchType: 'ApplyConfiguration',
       applyConfiguration: { expression: "Object{data: {'b': '1'}}" },
     }
     const result = trace(
-      [mutatingPolicy('p', '', { mutations: [apply], failurePolicy: 'Ignore' })],
+      [mutatingPolicy('p', '', { mutations: [applyMutation], failurePolicy: 'Ignore' })],
       {},
       { schema },
     )
@@ -135,7 +135,10 @@ describe('mutations', () => {
   })
 
   it('is unknown if no object is provided', () => {
-    const result = trace([mutatingPolicy('p', addLabel('x'))], { isObjectKnown: false, object: json({}) })
+    const result = trace([mutatingPolicy('p', addLabel('x'))], {
+      isObjectKnown: false,
+      object: toJsonObject({}),
+    })
     expect([result.verdict, outcomes(result.steps, 'mutatingPolicy')]).toEqual(['unknown', ['p unknown']])
   })
 
@@ -206,14 +209,19 @@ describe('configuration errors', () => {
 })
 
 describe('reinvocation', () => {
-  const append = patch('replace', '/metadata/labels/app', "object.metadata.labels.app + 'x'")
+  const appendToAppLabel = patch('replace', '/metadata/labels/app', "object.metadata.labels.app + 'x'")
 
   it.each([
     ['IfNeeded', 'xxx'],
     ['Never', 'xx'],
-  ])('with reinvocationPolicy %s, a policy that appends "x" sets the label to %j', (reinvocationPolicy, app) => {
-    expect(labelsOf(trace([mutatingPolicy('p', append, { reinvocationPolicy })]))).toEqual({ app })
-  })
+  ])(
+    'with reinvocationPolicy %s, a policy that appends "x" sets the label to %j',
+    (reinvocationPolicy, app) => {
+      expect(labelsOf(trace([mutatingPolicy('p', appendToAppLabel, { reinvocationPolicy })]))).toEqual({
+        app,
+      })
+    },
+  )
 
   it('reinvokes after a no-op mutation', () => {
     const result = trace([mutatingPolicy('p', addLabel('app', "'x'"), { reinvocationPolicy: 'IfNeeded' })])
@@ -223,11 +231,11 @@ describe('reinvocation', () => {
   })
 
   it('reinvokes both policies and webhooks after a change', () => {
-    const policy = mutatingPolicy('p', append, { reinvocationPolicy: 'IfNeeded' })
-    const hook = webhooks('Mutating', 'w', { name: 'h', reinvocationPolicy: 'IfNeeded' })
+    const policy = mutatingPolicy('p', appendToAppLabel, { reinvocationPolicy: 'IfNeeded' })
+    const webhook = webhooks('Mutating', 'w', { name: 'h', reinvocationPolicy: 'IfNeeded' })
     const calls: { readonly round: number }[] = []
     const result = trace(
-      [policy, hook],
+      [policy, webhook],
       {},
       { calls: calls as never, responses: { h: { type: 'answered', allowed: true } } },
     )
@@ -238,16 +246,16 @@ describe('reinvocation', () => {
 
 describe('an equivalent version', () => {
   it('fails to convert a built-in kind', () => {
-    const hpa = { group: 'autoscaling', version: 'v2' }
-    const object = json({
+    const groupVersion = { group: 'autoscaling', version: 'v2' }
+    const object = toJsonObject({
       apiVersion: 'autoscaling/v2',
       kind: 'HorizontalPodAutoscaler',
       metadata: { name: 'a', namespace: 'shop', labels: { a: '1' } },
       spec: { maxReplicas: 1, scaleTargetRef: { kind: 'Deployment', name: 'x' } },
     })
     const request = {
-      resource: { ...hpa, resource: 'horizontalpodautoscalers' },
-      kind: { ...hpa, kind: 'HorizontalPodAutoscaler' },
+      resource: { ...groupVersion, resource: 'horizontalpodautoscalers' },
+      kind: { ...groupVersion, kind: 'HorizontalPodAutoscaler' },
       object,
     }
     const matchConstraints = {
@@ -281,7 +289,7 @@ describe('versions of a custom resource', () => {
   const request = {
     resource: { group: 'example.com', version: 'v2', resource: 'things' },
     kind: { group: 'example.com', version: 'v2', kind: 'Thing' },
-    object: json({
+    object: toJsonObject({
       apiVersion: 'example.com/v2',
       kind: 'Thing',
       metadata: { name: 'a', namespace: 'shop', labels: { z: '1' } },

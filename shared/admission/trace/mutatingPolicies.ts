@@ -26,17 +26,19 @@ import {
   policyLabel,
 } from './invocations.ts'
 import type { ReinvocationState } from './reinvocation.ts'
-import type { Rejection, Run, StepDetails } from './run.ts'
+import type { Rejection, StepDetails, TraceRun } from './run.ts'
 
 /** Runs the mutating policies; round 1 reinvokes them. Source: apiserver, policy/mutating/dispatcher.go. */
-export function runMutatingPolicies(run: Run, reinvocation: ReinvocationState, round: 0 | 1): void {
+export function runMutatingPolicies(run: TraceRun, reinvocation: ReinvocationState, round: 0 | 1): void {
   const items = matchPolicies('mutating', run)
   const pass = new MutationPass(run, reinvocation, round)
   for (const item of items) if (item.type === 'error') pass.reportConfigurationError(item.error)
   const invocations = items.flatMap(item => (item.type === 'invocation' ? [item.invocation] : []))
   if (round === 0) for (const item of items) if (item.type === 'step') pass.addStep(item.step)
   if (invocations.length > 1)
-    run.assume('Mutating policies are shown in name order. The API server does not guarantee an order.')
+    run.addAssumption(
+      'Mutating policies are shown in name order. The API server does not guarantee an order.',
+    )
   pass.invoke(invocations)
   pass.end()
 }
@@ -47,7 +49,7 @@ interface Failure {
 }
 
 /** Why a mutated object was rejected. `failed` follows failurePolicy; `ended` always fails the request. */
-type AcceptError =
+type DecodeError =
   | { readonly type: 'failed'; readonly message: string }
   | { readonly type: 'ended'; readonly status: TraceStatus }
 
@@ -65,7 +67,7 @@ interface VersionedObject {
 }
 
 class MutationPass {
-  readonly #run: Run
+  readonly #run: TraceRun
   /** The object at the start of the pass. Every version is converted from it. */
   readonly #initialObject: JsonObject | null
   readonly #versions = new Map<string, VersionedObject>()
@@ -73,9 +75,9 @@ class MutationPass {
   #lastVersion: VersionedObject | null = null
   readonly #reinvocation: ReinvocationState
   readonly #round: 0 | 1
-  readonly #errors: Rejection[] = []
+  readonly #rejections: Rejection[] = []
 
-  constructor(run: Run, reinvocation: ReinvocationState, round: 0 | 1) {
+  constructor(run: TraceRun, reinvocation: ReinvocationState, round: 0 | 1) {
     this.#run = run
     this.#initialObject = run.object
     this.#reinvocation = reinvocation
@@ -83,7 +85,7 @@ class MutationPass {
   }
 
   addStep(step: TraceStep): void {
-    this.#run.add({ ...step, round: this.#round })
+    this.#run.addStep({ ...step, round: this.#round })
     if (step.outcome === 'unknown') this.#markUncertain(step.name)
   }
 
@@ -95,18 +97,18 @@ class MutationPass {
     const { policy, binding } = error
     const text = formatConfigurationError(error)
     const isCertain = this.#run.contentUncertainty === null || !error.dependsOnContent
-    const outcome = this.#fail(policy, binding?.name ?? null, {
+    const outcome = this.#applyFailurePolicy(policy, binding?.name ?? null, {
       message: text,
       reason: 'Forbidden',
       isCertain,
     })
-    if (this.#run.ended !== null) return
+    if (this.#run.denial !== null) return
     const field = binding === null ? 'spec.paramKind' : 'spec.paramRef'
     const reason = `The policy is misconfigured: ${text}.`
     this.addStep(createPolicyStep(policy, binding, { ...outcome, reason, field }))
   }
 
-  #fail(
+  #applyFailurePolicy(
     policy: Policy,
     binding: string | null,
     {
@@ -122,7 +124,7 @@ class MutationPass {
       reason,
       message: `policy '${policy.name}'${bindingSuffix} denied request: ${message}`,
     }
-    this.#errors.push({ status, source: policyLabel(policy), isCertain })
+    this.#rejections.push({ status, source: policyLabel(policy), isCertain })
     return { outcome: 'denied', status }
   }
 
@@ -133,7 +135,7 @@ class MutationPass {
     if (this.#round === 1 && policies.isChanged(run.object)) policies.markAllPending()
     const namespace = findRequestNamespace(run.request, run.cluster)
     for (const invocation of invocations) this.#invokeOne(invocation, namespace)
-    if (run.ended === null) this.#commit()
+    if (run.denial === null) this.#commit()
     policies.setLastOutput(run.object)
   }
 
@@ -146,9 +148,9 @@ class MutationPass {
     const last = this.#lastVersion
     if (last === null) return
     const result = last.isChanged ? this.#toRequestVersion(last.object) : this.#initialObject
-    if (result !== null && !isEqual(run.object, result)) run.change(result)
+    if (result !== null && !isEqual(run.object, result)) run.recordChange(result)
     if ([...this.#versions.values()].some(versioned => versioned !== last && versioned.isChanged))
-      run.assume(
+      run.addAssumption(
         'Mutating policies match different API versions of this kind. The API server keeps only the mutations made in the API version that was evaluated last.',
       )
     if (!last.isChanged) return
@@ -185,7 +187,7 @@ class MutationPass {
         ...getMatchedAsField(invocation),
         ...details,
       })
-    if (run.ended !== null) {
+    if (run.denial !== null) {
       if (this.#round === 0) this.addStep(createStep({ outcome: 'skipped', reason: run.notReachedReason() }))
       return
     }
@@ -193,7 +195,7 @@ class MutationPass {
       const reason =
         'The request’s namespace does not exist, so the request fails regardless of failurePolicy.'
       this.addStep(createStep({ outcome: 'denied', reason, status: namespace.status }))
-      run.end(namespace.status, policyLabel(policy.policy))
+      run.deny(namespace.status, policyLabel(policy.policy))
       return
     }
     const details = this.#evaluate(invocation, namespace)
@@ -221,7 +223,11 @@ class MutationPass {
     }
     if (conditions.type === 'error') {
       const { message, index } = conditions
-      const outcome = this.#fail(policy, binding.name, { message, reason: 'Invalid', isCertain })
+      const outcome = this.#applyFailurePolicy(policy, binding.name, {
+        message,
+        reason: 'Invalid',
+        isCertain,
+      })
       const reason = `Failed to evaluate a match condition: ${message}`
       return { ...outcome, reason, field: `spec.matchConditions[${index}].expression`, ...common }
     }
@@ -261,10 +267,12 @@ class MutationPass {
       if (outcome.expression !== null) expressions.push(outcome.expression)
       if (outcome.type === 'unknown') return { ...unknownChange(outcome.reason), field, expressions }
       const error =
-        outcome.type === 'mutated' ? this.#accept(outcome.object, invocation, versioned, patchType) : outcome
+        outcome.type === 'mutated'
+          ? this.#decodeAndStore(outcome.object, invocation, versioned, patchType)
+          : outcome
       if (error?.type === 'failed') failures.push({ message: error.message, field })
       if (error?.type !== 'ended') continue
-      run.end(error.status, policyLabel(policy), isCertain)
+      run.deny(error.status, policyLabel(policy), isCertain)
       const reason = `The request fails regardless of failurePolicy: ${error.status.message}`
       return { outcome: 'denied', reason, field, status: error.status, expressions }
     }
@@ -275,12 +283,12 @@ class MutationPass {
   }
 
   /** Decodes and stores a mutation's result. Returns null on success. */
-  #accept(
+  #decodeAndStore(
     object: JsonObject,
     { kind, isEquivalent }: Invocation,
     versioned: VersionedObject,
     patchType: string,
-  ): AcceptError | null {
+  ): DecodeError | null {
     const run = this.#run
     const { request } = run
     if (isEquivalent && !isCustomGroup(request.resource.group)) {
@@ -305,7 +313,7 @@ class MutationPass {
   ): StepDetails {
     const run = this.#run
     const isChanged = !isEqual(before, versioned.object)
-    const change = isChanged ? { change: run.change(this.#toRequestVersion(versioned.object)) } : {}
+    const change = isChanged ? { change: run.recordChange(this.#toRequestVersion(versioned.object)) } : {}
     if (isChanged) {
       this.#reinvocation.policies.markAllPending()
       this.#reinvocation.needsSecondPass = true
@@ -315,10 +323,10 @@ class MutationPass {
       return isChanged
         ? { outcome: 'mutated', reason: describeMutation(before, versioned.object), ...change }
         : { outcome: 'passed', reason: 'The policy makes no changes.' }
-    const statuses = failures.map(({ message }) =>
-      this.#fail(policy, binding, { message, reason: 'Invalid', isCertain }),
+    const outcomes = failures.map(({ message }) =>
+      this.#applyFailurePolicy(policy, binding, { message, reason: 'Invalid', isCertain }),
     )
-    const { outcome, status } = statuses[0] ?? { outcome: 'error' as const }
+    const { outcome, status } = outcomes[0] ?? { outcome: 'error' as const }
     const keptNote = isChanged ? ' Changes from the policy’s other mutations are kept.' : ''
     const ignoredNote = outcome === 'error' ? ' (ignored by failurePolicy)' : ''
     return {
@@ -332,10 +340,10 @@ class MutationPass {
 
   /** Rejects the request if there were errors. If all of them are certain, also lists them as causes. */
   end(): void {
-    const errors = this.#errors
+    const errors = this.#rejections
     const causes = errors.map(({ status: { message } }) => ({ message }))
     const withCauses = (error: Rejection): Rejection => ({ ...error, status: { ...error.status, causes } })
-    this.#run.reject(errors.every(error => error.isCertain) ? errors.map(withCauses) : errors)
+    this.#run.denyWithFirst(errors.every(error => error.isCertain) ? errors.map(withCauses) : errors)
   }
 }
 

@@ -2,27 +2,27 @@ import type { CompiledWebhook } from '#shared/admission/evaluation/compiled.ts'
 import { decodeMutated, resolveRequestKind } from '#shared/admission/evaluation/versions.ts'
 import { internalError } from '#shared/admission/model/statuses.ts'
 import { convertBuiltIn } from '#shared/apiserver/defaults/convert.ts'
-import { structJson } from '#shared/apiserver/go/index.ts'
+import { goStructJson } from '#shared/apiserver/go/index.ts'
 import { applyJsonPatch, decodePatch } from '#shared/apiserver/patch/jsonPatch.ts'
 import { type Fields, isEqual, isJsonObject, type JsonObject } from '#shared/kube/index.ts'
 import { describeMutation } from './describeMutation.ts'
 import type { ReinvocationState } from './reinvocation.ts'
-import type { Run } from './run.ts'
+import type { TraceRun } from './run.ts'
 import { type CallSelection, WebhookInvocation } from './webhookInvocation.ts'
-import { createWebhookStep, listWebhooks, selectWebhook, webhookLabel } from './webhookSteps.ts'
+import { createWebhookStep, decideWebhookCall, listWebhooks, webhookLabel } from './webhookSteps.ts'
 
 /** Calls the mutating webhooks in order. Source: apiserver, webhook/mutating/dispatcher.go. */
-export function runMutatingWebhooks(run: Run, reinvocation: ReinvocationState, round: 0 | 1): void {
+export function runMutatingWebhooks(run: TraceRun, reinvocation: ReinvocationState, round: 0 | 1): void {
   const { webhooks } = reinvocation
-  if (round === 1 && run.ended === null && webhooks.isChanged(run.object)) webhooks.markAllPending()
+  if (round === 1 && run.denial === null && webhooks.isChanged(run.object)) webhooks.markAllPending()
   for (const [position, hook] of listWebhooks('mutating', run).entries()) {
-    if (run.ended !== null && round === 1) break
-    const selection = select(hook, run, round)
+    if (run.denial !== null && round === 1) break
+    const selection = selectOrSkip(hook, run, round)
     const { configuration, index, name, reinvocationPolicy } = hook.webhook
     const key = JSON.stringify([configuration, index, name])
     if (selection === null || (round === 1 && !webhooks.shouldReinvoke(key))) continue
     const before = run.object
-    invoke(new WebhookInvocation(hook, selection, { run, round, position }), run)
+    invoke(new WebhookInvocation(hook, selection, { run, round, index: position }), run)
     if (run.object !== before) {
       webhooks.markAllPending()
       reinvocation.needsSecondPass = true
@@ -33,7 +33,7 @@ export function runMutatingWebhooks(run: Run, reinvocation: ReinvocationState, r
 }
 
 /** Converts an object to the request's API version. Returns null if the conversion is unknown. */
-function toRequestVersion(document: JsonObject, { request, cluster }: Run): JsonObject | null {
+function toRequestVersion(document: JsonObject, { request, cluster }: TraceRun): JsonObject | null {
   const { kind } = request
   const kindInfo = resolveRequestKind(request, cluster)
   if (kindInfo.type === 'custom') return { ...document, apiVersion: `${kind.group}/${kind.version}` }
@@ -41,65 +41,70 @@ function toRequestVersion(document: JsonObject, { request, cluster }: Run): Json
 }
 
 /** Returns null if the webhook is not called. Skips are recorded in round 0, but not on reinvocation. */
-function select(hook: CompiledWebhook, run: Run, round: 0 | 1): CallSelection | null {
-  const selection = selectWebhook(hook, run)
+function selectOrSkip(hook: CompiledWebhook, run: TraceRun, round: 0 | 1): CallSelection | null {
+  const selection = decideWebhookCall(hook, run)
   if (selection.type === 'step') {
     if (round === 1) return null
-    run.add(selection.step)
+    run.addStep(selection.step)
     if (selection.step.outcome === 'unknown') markUncertain(hook, run)
-  } else if (run.ended !== null)
-    run.add(createWebhookStep(hook, { outcome: 'skipped', reason: run.notReachedReason() }))
+  } else if (run.denial !== null)
+    run.addStep(createWebhookStep(hook, { outcome: 'skipped', reason: run.notReachedReason() }))
   else if (selection.type === 'ended') {
-    run.add({ ...selection.step, round })
-    run.end(selection.status, webhookLabel(hook), selection.isCertain)
+    run.addStep({ ...selection.step, round })
+    run.deny(selection.status, webhookLabel(hook), selection.isCertain)
   } else return selection
   return null
 }
 
-function markUncertain(hook: CompiledWebhook, run: Run): void {
+function markUncertain(hook: CompiledWebhook, run: TraceRun): void {
   if (run.object !== null && run.request.operation !== 'DELETE')
     run.markContentUncertain(`${webhookLabel(hook)} may have changed the object`)
 }
 
-function invoke(call: WebhookInvocation, run: Run): void {
-  const { hook } = call
-  const reply = call.call()
+function invoke(invocation: WebhookInvocation, run: TraceRun): void {
+  const { hook } = invocation
+  const reply = invocation.call()
   if (reply !== null) {
     const patch = decodePatch(reply.response.patch ?? [])
-    if (typeof patch === 'string') call.fail(decodeErrorPrefix + patch)
-    else if (patch.length === 0) recordResult(call, null, run)
+    if (typeof patch === 'string') invocation.fail(decodeErrorPrefix + patch)
+    else if (patch.length === 0) recordResult(invocation, null, run)
     else {
-      const patched = applyPatch(call, reply.object, patch, run)
+      const patched = applyPatch(invocation, reply.object, patch, run)
       // A predicted patch may differ from the webhook's real operations, so it is not annotated.
-      if (patched && !reply.predicted) annotate(call, 'patch', { patch, patchType: 'JSONPatch' })
-      if (patched) recordResult(call, patched, run)
+      if (patched && !reply.predicted) annotate(invocation, 'patch', { patch, patchType: 'JSONPatch' })
+      if (patched) recordResult(invocation, patched, run)
     }
-  } else if (call.result?.type === 'unknown') {
+  } else if (invocation.result?.type === 'unknown') {
     run.addWait(hook.webhook.timeoutSeconds.value)
     markUncertain(hook, run)
-    run.assume(
+    run.addAssumption(
       `Later steps assume that ${webhookLabel(hook)} allows the request without changing the object.`,
     )
   }
-  run.reject(call.rejections)
+  run.denyWithFirst(invocation.rejections)
 }
 
 const decodeErrorPrefix = 'received undecodable patch in webhook response: '
 
 /** Returns the patched object. If patching fails, reports the reason and returns null. */
-function applyPatch(call: WebhookInvocation, object: JsonObject | null, patch: readonly unknown[], run: Run) {
-  const { kind, isEquivalent } = call.selection.match
+function applyPatch(
+  invocation: WebhookInvocation,
+  object: JsonObject | null,
+  patch: readonly unknown[],
+  run: TraceRun,
+) {
+  const { kind, isEquivalent } = invocation.selection.match
   const deny = (message: string, prefix = ''): null => {
-    call.deny(internalError(message), prefix + message)
+    invocation.deny(internalError(message), prefix + message)
     return null
   }
   if (object === null)
     return deny(
-      `admission webhook ${JSON.stringify(call.hook.webhook.name)} attempted to modify the object, which is not supported for this operation`,
+      `admission webhook ${JSON.stringify(invocation.hook.webhook.name)} attempted to modify the object, which is not supported for this operation`,
     )
   const result = applyJsonPatch(object, patch)
   if (result.type === 'undecodable') {
-    call.fail(decodeErrorPrefix + result.message)
+    invocation.fail(decodeErrorPrefix + result.message)
     return null
   }
   if (result.type === 'failed')
@@ -114,21 +119,21 @@ function applyPatch(call: WebhookInvocation, object: JsonObject | null, patch: r
   if (converted !== null) return converted
   const reason =
     'The webhook’s changes are unknown because the webhook received the object in a different API version than the request uses.'
-  call.report({ outcome: 'unknown', reason })
-  markUncertain(call.hook, run)
+  invocation.recordStep({ outcome: 'unknown', reason })
+  markUncertain(invocation.hook, run)
   return null
 }
 
-function recordResult(call: WebhookInvocation, patched: JsonObject | null, run: Run): void {
+function recordResult(invocation: WebhookInvocation, patched: JsonObject | null, run: TraceRun): void {
   const mutated = patched !== null && !isEqual(run.object, patched)
-  annotate(call, 'mutation', { mutated })
+  annotate(invocation, 'mutation', { mutated })
   if (mutated) {
     const reason = describeMutation(run.object ?? {}, patched)
-    call.report({ outcome: 'mutated', reason, change: run.change(patched) })
-  } else call.pass()
+    invocation.recordStep({ outcome: 'mutated', reason, change: run.recordChange(patched) })
+  } else invocation.pass()
 }
 
-function annotate(call: WebhookInvocation, prefix: string, value: Fields): void {
-  const { configuration, name } = call.hook.webhook
-  call.annotate(prefix, structJson({ configuration, webhook: name, ...value }))
+function annotate(invocation: WebhookInvocation, prefix: string, value: Fields): void {
+  const { configuration, name } = invocation.hook.webhook
+  invocation.annotate(prefix, goStructJson({ configuration, webhook: name, ...value }))
 }

@@ -5,22 +5,25 @@ import {
   type ClusterOptions,
   createClusterState,
   createRequest,
-  json,
   mutatingBinding,
   mutatingPolicy,
   namespaceNamed,
   resourceInfo,
   rule,
-  served,
+  servedResources,
+  toJsonObject,
   webhooks,
 } from '#test/support/admission/traceCluster.ts'
 import { traceRequest } from './traceRequest.ts'
 
 const integerSchema = { type: 'integer' }
-const createSchema = (depth: object): object => ({
+const createSchema = (depthOverrides: object): object => ({
   type: 'object',
   properties: {
-    spec: { type: 'object', properties: { size: integerSchema, depth: { ...integerSchema, ...depth } } },
+    spec: {
+      type: 'object',
+      properties: { size: integerSchema, depth: { ...integerSchema, ...depthOverrides } },
+    },
     status: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true },
   },
 })
@@ -35,32 +38,32 @@ const crd: KubeObject = {
     versions: [
       ['v1', {}],
       ['v2', { default: 4 }],
-    ].map(([name, depth]) => ({
+    ].map(([name, depthOverrides]) => ({
       name,
       served: true,
       storage: name === 'v1',
       subresources: { status: {} },
-      schema: { openAPIV3Schema: createSchema(depth as object) },
+      schema: { openAPIV3Schema: createSchema(depthOverrides as object) },
     })),
   },
 }
 
 const thing = (fields: object = {}): NonNullable<TraceRequest['object']> =>
-  json({
+  toJsonObject({
     apiVersion: 'example.com/v1',
     kind: 'Thing',
     metadata: { name: 'a', namespace: 'shop' },
     spec: { size: 1 },
     ...fields,
   })
-const request: Partial<TraceRequest> = {
+const baseRequest: Partial<TraceRequest> = {
   resource: { group: 'example.com', version: 'v1', resource: 'things' },
   kind: { group: 'example.com', version: 'v1', kind: 'Thing' },
   object: thing(),
 }
 const baseOptions: ClusterOptions = {
   served: [
-    ...served,
+    ...servedResources,
     resourceInfo('example.com/v1', 'things', 'Thing', { subresources: [['status', 'Thing']] }),
   ],
 }
@@ -74,7 +77,7 @@ function trace(
 ): Trace {
   const allObjects = [namespaceNamed('shop'), crd, ...objects]
   return traceRequest(
-    createRequest({ ...request, ...overrides }),
+    createRequest({ ...baseRequest, ...overrides }),
     createClusterState({ ...baseOptions, ...clusterOptions, objects: allObjects }),
   )
 }
@@ -89,12 +92,17 @@ it('applies only the defaults of the webhook’s matched version after a patch',
       },
     },
   })
-  const hook = (version: string): KubeObject =>
+  const webhookForVersion = (version: string): KubeObject =>
     webhooks('Mutating', 'm', { rules: [ruleFor('example.com', version, 'things')] })
   const specOf = ({ objects }: Trace): unknown => objects.at(-1)?.spec
-  expect(specOf(trace([hook('v2')], {}, respondWithPatch('/metadata/labels')))).toEqual({ size: 1, depth: 4 })
-  expect(specOf(trace([hook('v1')], {}, respondWithPatch('/metadata/labels')))).toEqual({ size: 1 })
-  const result = trace([hook('v2')], {}, respondWithPatch('/unknown'))
+  expect(specOf(trace([webhookForVersion('v2')], {}, respondWithPatch('/metadata/labels')))).toEqual({
+    size: 1,
+    depth: 4,
+  })
+  expect(specOf(trace([webhookForVersion('v1')], {}, respondWithPatch('/metadata/labels')))).toEqual({
+    size: 1,
+  })
+  const result = trace([webhookForVersion('v2')], {}, respondWithPatch('/unknown'))
   expect(result.objects.at(-1)).toMatchObject({ apiVersion: 'example.com/v1' })
   expect(result.objects.at(-1)).not.toHaveProperty('unknown')
 })
@@ -126,14 +134,14 @@ it('lets a status mutation read the submitted labels, but does not store them', 
 })
 
 it('accepts a JSON patch but not an apply configuration for a Scale', () => {
-  const scale: Partial<TraceRequest> = {
+  const scaleRequest: Partial<TraceRequest> = {
     operation: 'UPDATE',
     verb: 'update',
     subresource: 'scale',
     resource: { group: 'apps', version: 'v1', resource: 'deployments' },
     kind: { group: 'autoscaling', version: 'v1', kind: 'Scale' },
-    object: json({ apiVersion: 'autoscaling/v1', kind: 'Scale', spec: { replicas: 5 } }),
-    oldObject: json({ apiVersion: 'autoscaling/v1', kind: 'Scale', spec: { replicas: 1 } }),
+    object: toJsonObject({ apiVersion: 'autoscaling/v1', kind: 'Scale', spec: { replicas: 5 } }),
+    oldObject: toJsonObject({ apiVersion: 'autoscaling/v1', kind: 'Scale', spec: { replicas: 1 } }),
   }
   const matchConstraints = { resourceRules: [ruleFor('apps', 'v1', 'deployments/scale')] }
   const applyPolicy = mutatingPolicy('p', '', {
@@ -145,7 +153,7 @@ it('accepts a JSON patch but not an apply configuration for a Scale', () => {
       },
     ],
   })
-  expect(trace([applyPolicy, mutatingBinding('p')], scale).status).toMatchObject({
+  expect(trace([applyPolicy, mutatingBinding('p')], scaleRequest).status).toMatchObject({
     code: 403,
     reason: 'Invalid',
     message:
@@ -153,16 +161,16 @@ it('accepts a JSON patch but not an apply configuration for a Scale', () => {
   })
   const expression = "[JSONPatch{op: 'replace', path: '/spec/replicas', value: 2}]"
   const patchPolicy = mutatingPolicy('p', expression, { matchConstraints })
-  expect(trace([patchPolicy, mutatingBinding('p')], scale).objects.at(-1)).toMatchObject({
+  expect(trace([patchPolicy, mutatingBinding('p')], scaleRequest).objects.at(-1)).toMatchObject({
     spec: { replicas: 2 },
   })
 })
 
 it('reports invalid base64 from a policy with the decoder’s message', () => {
-  const secret: Partial<TraceRequest> = {
+  const secretRequest: Partial<TraceRequest> = {
     resource: { group: '', version: 'v1', resource: 'secrets' },
     kind: { group: '', version: 'v1', kind: 'Secret' },
-    object: json({ apiVersion: 'v1', kind: 'Secret', metadata: { name: 'a', namespace: 'shop' } }),
+    object: toJsonObject({ apiVersion: 'v1', kind: 'Secret', metadata: { name: 'a', namespace: 'shop' } }),
   }
   const invalidDataPolicy = mutatingPolicy('p', '', {
     matchConstraints: { resourceRules: [ruleFor('', 'v1', 'secrets')] },
@@ -173,10 +181,13 @@ it('reports invalid base64 from a policy with the decoder’s message', () => {
       },
     ],
   })
-  expect(trace([invalidDataPolicy, mutatingBinding('p')], secret).status?.message).toContain(
+  expect(trace([invalidDataPolicy, mutatingBinding('p')], secretRequest).status?.message).toContain(
     'unable to convert unstructured object to /v1, Kind=Secret: error decoding from json: illegal base64 data at input byte 0',
   )
-  expect(trace([], { ...secret, object: json({ ...secret.object, data: { a: '!' } }) }).status).toEqual({
+  expect(
+    trace([], { ...secretRequest, object: toJsonObject({ ...secretRequest.object, data: { a: '!' } }) })
+      .status,
+  ).toEqual({
     code: 400,
     reason: 'BadRequest',
     message: 'Secret in version "v1" cannot be handled as a Secret: illegal base64 data at input byte 0',

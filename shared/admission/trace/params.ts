@@ -59,15 +59,15 @@ const nullParams: ParamsLookup = { type: 'params', params: [{ object: null, name
 
 /** The policy is evaluated once per parameter. Source: apiserver, policy/generic CollectParams. */
 export function collectParams(
-  kind: Exclude<ParamKindLookup, { type: 'error' }>,
+  paramKind: Exclude<ParamKindLookup, { type: 'error' }>,
   { paramRef }: Binding,
   request: TraceRequest,
   cluster: ClusterState,
 ): ParamsLookup {
-  if (kind.type === 'none') return nullParams
+  if (paramKind.type === 'none') return nullParams
   if (paramRef === null) return nullParams
-  if (kind.type === 'unknown') return kind
-  const { resource } = kind
+  if (paramKind.type === 'unknown') return paramKind
+  const { resource } = paramKind
   const namespace = resource.namespaced ? paramRef.namespace || request.namespace : ''
   if (resource.namespaced && namespace === '') {
     const message = 'cannot use namespaced paramRef in policy binding that matches cluster-scoped resources'
@@ -85,20 +85,20 @@ export function collectParams(
   return findParams(resource, { paramRef, namespace }, cluster)
 }
 
-interface Lookup {
+interface ParamQuery {
   readonly paramRef: NonNullable<Binding['paramRef']>
   readonly namespace: string
 }
 
 function findParams(
   resource: ResourceInfo,
-  { paramRef, namespace }: Lookup,
+  { paramRef, namespace }: ParamQuery,
   cluster: ClusterState,
 ): ParamsLookup {
   const { group, version, kind } = resource
   const { name, selector } = paramRef
-  const message = selector === null ? null : getSelectorError(selector)
-  if (message !== null) return { type: 'error', message }
+  const selectorError = selector === null ? null : getSelectorError(selector)
+  if (selectorError !== null) return { type: 'error', message: selectorError }
   const list = cluster.objects({ group, version, kind, namespace, name })
   if (list.state === 'loading') return { type: 'unknown', reason: `the ${kind} parameters are still loading` }
   const matches = itemsOf(list).filter(item => {
@@ -127,7 +127,7 @@ function toParam(item: KubeObject, resource: ResourceInfo): Param {
 const byName = (a: Param, b: Param): number => (a.name < b.name ? -1 : a.name > b.name ? 1 : 0)
 
 /** Returns the cache assumption for a built-in parameter kind, or null for other kinds. */
-export function getParamAssumption(kind: ParamKindLookup): string | null {
-  if (kind.type !== 'served' || isCustomGroup(kind.resource.group)) return null
-  return `The trace assumes that the API server’s cache of ${kind.resource.kind} parameters is up to date. If the last binding that uses a built-in parameter kind is removed, the cache stops updating until the API server restarts.`
+export function getParamAssumption(lookup: ParamKindLookup): string | null {
+  if (lookup.type !== 'served' || isCustomGroup(lookup.resource.group)) return null
+  return `The trace assumes that the API server’s cache of ${lookup.resource.kind} parameters is up to date. If the last binding that uses a built-in parameter kind is removed, the cache stops updating until the API server restarts.`
 }

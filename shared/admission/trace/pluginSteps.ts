@@ -1,21 +1,21 @@
 import type { AdmissionPlugin, PluginResult } from '#shared/apiserver/plugins/admissionPlugin.ts'
 import { authorize } from '#shared/apiserver/plugins/authorization.ts'
 import { isEqual } from '#shared/kube/index.ts'
-import type { Run } from './run.ts'
+import type { TraceRun } from './run.ts'
 
-export function runAuthorization(run: Run): void {
+export function runAuthorization(run: TraceRun): void {
   recordResult(authorize(run.request, run.untrackedCluster), 'authorization', run, 0)
 }
 
 /** Runs built-in plugins in order until one denies the request. */
 export function runPlugins(
   plugins: readonly AdmissionPlugin[],
-  run: Run,
+  run: TraceRun,
   round: 0 | 1,
   isMutating = false,
 ): void {
   for (const plugin of plugins) {
-    if (run.ended !== null) return
+    if (run.denial !== null) return
     const result = plugin.run(run.request, run.object, run.untrackedCluster)
     recordResult(result, plugin.name, run, round)
     if (isMutating && result.steps.some(step => step.outcome === 'unknown'))
@@ -23,23 +23,23 @@ export function runPlugins(
   }
 }
 
-function recordResult(result: PluginResult, source: string, run: Run, round: 0 | 1): void {
+function recordResult(result: PluginResult, pluginName: string, run: TraceRun, round: 0 | 1): void {
   const { object, denied } = result
   const isUncertain = run.contentUncertainty !== null
-  const change =
-    object !== null && source !== 'authorization' && !isEqual(run.object, object)
-      ? { change: run.change(object) }
+  const changeField =
+    object !== null && pluginName !== 'authorization' && !isEqual(run.object, object)
+      ? { change: run.recordChange(object) }
       : {}
   for (const step of result.steps) {
     const shouldRecord = round === 0 || step.outcome === 'mutated' || step.outcome === 'denied'
     if (!shouldRecord) continue
     const certaintyOverride =
       isUncertain && step.outcome !== 'unknown' ? ({ certainty: 'unknown' } as const) : {}
-    run.add({ ...step, round, ...certaintyOverride, ...(step.outcome === 'mutated' ? change : {}) })
+    run.addStep({ ...step, round, ...certaintyOverride, ...(step.outcome === 'mutated' ? changeField : {}) })
   }
   for (const warning of result.warnings ?? []) run.warn(warning)
   for (const [key, value] of Object.entries(result.auditAnnotations ?? {})) run.annotate(key, value)
-  for (const assumption of result.assumptions ?? []) run.assume(assumption)
+  for (const assumption of result.assumptions ?? []) run.addAssumption(assumption)
   for (const gap of result.gaps ?? []) run.addGap(gap)
-  if (denied !== undefined) run.end(denied, source, !isUncertain)
+  if (denied !== undefined) run.deny(denied, pluginName, !isUncertain)
 }

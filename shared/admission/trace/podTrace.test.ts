@@ -5,19 +5,19 @@ import {
   binding,
   createClusterState,
   createRequest,
-  json,
   mutatingBinding,
   mutatingPolicy,
   namespaceNamed,
   policy,
   rule,
+  toJsonObject,
   webhooks,
 } from '#test/support/admission/traceCluster.ts'
 import { createDefaultServiceAccount } from './controlPlaneDefaults.ts'
-import { describePodCause, findUnmodeledKind, formatPodHeadline } from './headline.ts'
+import { explainPodOutcome, findUnmodeledKind, formatPodHeadline } from './headline.ts'
 import { traceWithPods } from './podTrace.ts'
 
-const deployment = json({
+const deployment = toJsonObject({
   apiVersion: 'apps/v1',
   kind: 'Deployment',
   metadata: { name: 'a', namespace: 'shop' },
@@ -36,7 +36,7 @@ const podPolicy = (expression: string): readonly KubeObject[] => [
 ]
 const requireTeamPolicy = podPolicy("'team' in object.metadata.labels")
 
-function trace(objects: readonly KubeObject[], overrides: Partial<TraceRequest> = {}): Trace {
+function traceDeployment(objects: readonly KubeObject[], overrides: Partial<TraceRequest> = {}): Trace {
   const request = createRequest({
     resource: { group: 'apps', version: 'v1', resource: 'deployments' },
     kind: { group: 'apps', version: 'v1', kind: 'Deployment' },
@@ -52,10 +52,13 @@ function trace(objects: readonly KubeObject[], overrides: Partial<TraceRequest> 
 }
 
 it('traces the Pod as a separate request by the ReplicaSet controller', () => {
-  const isController =
+  const controllerExpression =
     "request.userInfo.username == 'system:serviceaccount:kube-system:replicaset-controller'"
-  expect(trace(podPolicy(isController)).pods?.verdict).toBe('allowed')
-  expect(trace(requireTeamPolicy)).toMatchObject({ verdict: 'allowed', pods: { verdict: 'denied' } })
+  expect(traceDeployment(podPolicy(controllerExpression)).pods?.verdict).toBe('allowed')
+  expect(traceDeployment(requireTeamPolicy)).toMatchObject({
+    verdict: 'allowed',
+    pods: { verdict: 'denied' },
+  })
 })
 
 it('builds the Pod from the mutated template', () => {
@@ -63,19 +66,21 @@ it('builds the Pod from the mutated template', () => {
   const addTeamPolicy = mutatingPolicy('team', patch, {
     matchConstraints: { resourceRules: deploymentRules },
   })
-  expect(trace([...requireTeamPolicy, addTeamPolicy, mutatingBinding('team')]).pods?.verdict).toBe('allowed')
+  expect(traceDeployment([...requireTeamPolicy, addTeamPolicy, mutatingBinding('team')]).pods?.verdict).toBe(
+    'allowed',
+  )
 })
 
 it('reports an unknown Pod verdict if a webhook may mutate the template, unless the template is unchanged', () => {
   const webhook = webhooks('Mutating', 'm', { rules: deploymentRules })
-  expect(trace([webhook]).pods?.verdict).toBe('unknown')
-  const { verdict, pods } = trace([...requireTeamPolicy, webhook])
-  expect(pods && [formatPodHeadline('Deployment', verdict, pods), describePodCause(pods)]).toEqual([
+  expect(traceDeployment([webhook]).pods?.verdict).toBe('unknown')
+  const { verdict, pods } = traceDeployment([...requireTeamPolicy, webhook])
+  expect(pods && [formatPodHeadline('Deployment', verdict, pods), explainPodOutcome(pods)]).toEqual([
     'The result for the Deployment is unknown, and its Pods may be denied',
     expect.stringMatching(/^Unless h0\.m\.example\.com changes the Pod: .*'pods'/),
   ])
-  const stored = trace([]).objects.at(-1) ?? null
-  const update = trace([...requireTeamPolicy, webhook], {
+  const stored = traceDeployment([]).objects.at(-1) ?? null
+  const update = traceDeployment([...requireTeamPolicy, webhook], {
     operation: 'UPDATE',
     object: stored,
     oldObject: stored,
@@ -88,10 +93,12 @@ it('does not trace a Pod for a denied workload, a deletion or a subresource', ()
     matchConstraints: { resourceRules: deploymentRules },
     validations: [{ expression: 'false' }],
   })
-  expect(trace([denyingPolicy, binding('deny-all')]).pods).toBeUndefined()
-  expect(trace([], { operation: 'DELETE', object: null, oldObject: deployment }).pods).toBeUndefined()
+  expect(traceDeployment([denyingPolicy, binding('deny-all')]).pods).toBeUndefined()
   expect(
-    trace([], { operation: 'UPDATE', subresource: 'status', oldObject: deployment }).pods,
+    traceDeployment([], { operation: 'DELETE', object: null, oldObject: deployment }).pods,
+  ).toBeUndefined()
+  expect(
+    traceDeployment([], { operation: 'UPDATE', subresource: 'status', oldObject: deployment }).pods,
   ).toBeUndefined()
 })
 

@@ -21,15 +21,15 @@ export function traceWithPods(
   if (!isWrite || trace.verdict === 'denied' || trace.status !== null) return trace
   const workload = trace.objects.at(-1) ?? null
   // An unchanged template has already been through the workload's mutating webhooks.
-  const isStored = isEqual(getWorkloadTemplate(workload), getWorkloadTemplate(oldObject))
-  const pods = tracePod(
+  const isTemplateUnchanged = isEqual(getWorkloadTemplate(workload), getWorkloadTemplate(oldObject))
+  const podTrace = tracePod(
     workload,
     namespace,
     cluster,
     options,
-    isStored ? [] : findUnknownMutators(trace.steps),
+    isTemplateUnchanged ? [] : findUnknownMutators(trace.steps),
   )
-  return pods === null ? trace : { ...trace, pods }
+  return podTrace === null ? trace : { ...trace, pods: podTrace }
 }
 
 /**
@@ -46,7 +46,7 @@ export function tracePod(
   const request = createPodRequest(workload, namespace)
   if (request === null) return null
   const user = request.user.username
-  const authorization: TraceStep = {
+  const authorizationStep: TraceStep = {
     phase: 'authorization',
     kind: 'RBAC',
     name: '',
@@ -56,11 +56,11 @@ export function tracePod(
     access: { user },
     reason: `${user} can create pods with the default RBAC roles.`,
   }
-  const name = mutators.join(' or ')
-  const template: TraceStep = {
+  const mutatorNames = mutators.join(' or ')
+  const templateStep: TraceStep = {
     phase: 'schema',
     kind: templateStepKind,
-    name,
+    name: mutatorNames,
     round: 0,
     outcome: 'unknown',
     certainty: 'unknown',
@@ -69,10 +69,10 @@ export function tracePod(
   const trace = traceRequest(request, cluster, {
     ...options,
     authorize: run => {
-      run.add(authorization)
+      run.addStep(authorizationStep)
       if (mutators.length === 0) return
-      run.add(template)
-      run.markContentUncertain(`${name} may have changed the Pod template`)
+      run.addStep(templateStep)
+      run.markContentUncertain(`${mutatorNames} may have changed the Pod template`)
     },
   })
   return { ...trace, assumptions: [...podAssumptions, ...trace.assumptions] }

@@ -32,8 +32,8 @@ describe('findPossibleDenial', () => {
     [{ left: '"a"', operator: '==', right: '"b"' }, '"a" ≠ "b"'],
     [{ left: '1'.repeat(25), operator: '<', right: '2' }, null],
     [undefined, null],
-  ])('formats the failed comparison %j as %j', (comparison, values) => {
-    expect(findDenial(webhook, denial(comparison))).toMatchObject({ values, mutators: ['w.x'] })
+  ])('formats the failed comparison %j as %j', (comparison, failedComparison) => {
+    expect(findDenial(webhook, denial(comparison))).toMatchObject({ failedComparison, mutators: ['w.x'] })
   })
 
   it('lists each possible mutator once', () => {

@@ -4,7 +4,7 @@ import type { Trace, TraceStep } from '#shared/apiserver/request/types.ts'
 export interface PossibleDenial {
   readonly step: TraceStep
   /** The failed comparison, such as `70 > 12`. Null unless it is a simple comparison. */
-  readonly values: string | null
+  readonly failedComparison: string | null
   /** The webhooks and policies that may change the object first, in order. */
   readonly mutators: readonly string[]
 }
@@ -19,7 +19,7 @@ export function findPossibleDenial({
   const step = steps[index]
   if (step === undefined) return null
   const mutators = findUnknownMutators(steps.slice(0, index))
-  return mutators.length === 0 ? null : { step, values: formatFailedComparison(step), mutators }
+  return mutators.length === 0 ? null : { step, failedComparison: formatFailedComparison(step), mutators }
 }
 
 /** The `kind` of a placeholder step that represents unknown mutations of the workload's Pod template. */

@@ -4,7 +4,7 @@ import { isEqual, type JsonObject } from '#shared/kube/index.ts'
  * Tracks which webhooks or policies must be reinvoked in the second pass. Source: apiserver,
  * webhook/mutating/reinvocationcontext.go and policy/mutating/reinvocationcontext.go.
  */
-export class Reinvocation {
+export class ReinvocationTracker {
   readonly #invoked = new Set<string>()
   readonly #pending = new Set<string>()
   #lastOutput: JsonObject | null = null
@@ -36,13 +36,13 @@ export class Reinvocation {
 
 /** State that the mutating chain carries from the first pass to the second. */
 export interface ReinvocationState {
-  readonly policies: Reinvocation
-  readonly webhooks: Reinvocation
+  readonly policies: ReinvocationTracker
+  readonly webhooks: ReinvocationTracker
   needsSecondPass: boolean
 }
 
 export const createReinvocationState = (): ReinvocationState => ({
-  policies: new Reinvocation(),
-  webhooks: new Reinvocation(),
+  policies: new ReinvocationTracker(),
+  webhooks: new ReinvocationTracker(),
   needsSecondPass: false,
 })

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest'
-import { createRequest, json } from '#test/support/admission/traceCluster.ts'
+import { createRequest, toJsonObject } from '#test/support/admission/traceCluster.ts'
 import { normalizeRequestObject } from './requestObject.ts'
 
 const normalizeMetadata = (metadata: object, namespace = 'shop') =>
-  normalizeRequestObject(json({ kind: 'Thing', metadata }), createRequest({ namespace })).metadata
+  normalizeRequestObject(toJsonObject({ kind: 'Thing', metadata }), createRequest({ namespace })).metadata
 
 it('drops the namespace of a cluster-scoped object', () => {
   expect(normalizeMetadata({ name: 'a', namespace: 'shop' }, '')).toEqual({ name: 'a' })

@@ -1,5 +1,5 @@
 import type { EngineOptions, EngineState } from '#shared/admission/engines/model.ts'
-import type { CompiledPolicies } from '#shared/admission/evaluation/compiled.ts'
+import type { PolicyCache } from '#shared/admission/evaluation/compiled.ts'
 import type { Match } from '#shared/admission/matching/result.ts'
 import type {
   Branch,
@@ -16,7 +16,7 @@ import { type ClusterRecorder, createClusterRecorder } from './clusterRecorder.t
 import { formatStaleWarning } from './stale.ts'
 import { Warnings } from './warnings.ts'
 
-interface Termination {
+interface Denial {
   readonly status: TraceStatus
   /** The step that denied the request, such as `ValidatingAdmissionPolicy limits`. */
   readonly source: string
@@ -30,21 +30,21 @@ export interface EngineTraceOptions {
   /** The caller runs the Rego queries that have no result yet, then traces again. */
   readonly rego?: EngineOptions['rego']
   /** Policies loaded from test files. If set, rules are selected by phase instead of webhook path. */
-  readonly offline?: EngineState
+  readonly offlineState?: EngineState
 }
 
 export type StepDetails = Pick<TraceStep, 'outcome' | 'reason'> & Partial<TraceStep>
 
-export interface RunOptions {
+export interface TraceRunOptions {
   readonly engines?: EngineTraceOptions
-  readonly compiled: CompiledPolicies
-  readonly isCancelled?: () => boolean
+  readonly compiled: PolicyCache
+  readonly isCanceled?: () => boolean
 }
 
 /** The mutable state of one request as it passes through the admission chain. */
-export class Run {
-  readonly compiled: CompiledPolicies
-  readonly isCancelled: (() => boolean) | undefined
+export class TraceRun {
+  readonly compiled: PolicyCache
+  readonly isCanceled: (() => boolean) | undefined
   readonly engines: EngineTraceOptions
   readonly cluster: ClusterState
   /**
@@ -60,21 +60,21 @@ export class Run {
   readonly #auditAnnotations: Record<string, string> = Object.create(null)
   readonly #assumptions = new Set<string>()
   readonly #gaps: AppErrorBody[] = []
-  readonly #objects: (JsonObject | null)[]
+  readonly #objectVersions: (JsonObject | null)[]
   #object: JsonObject | null
   #name: string
   /** Cached value of `request`. Reset when the object or name changes. */
   #cachedRequest: TraceRequest | null = null
-  #ended: Termination | null = null
+  #denial: Denial | null = null
   #isUncertain = false
   /** Set if an uncertain step may have denied the request. */
   #hasPossibleDenial = false
   #contentUncertainty: string | null = null
   #maxWaitSeconds = 0
 
-  constructor(request: TraceRequest, cluster: ClusterState, options: RunOptions) {
+  constructor(request: TraceRequest, cluster: ClusterState, options: TraceRunOptions) {
     this.compiled = options.compiled
-    this.isCancelled = options.isCancelled
+    this.isCanceled = options.isCanceled
     this.engines = options.engines ?? {}
     this.#request = request
     this.#recorder = createClusterRecorder(cluster)
@@ -82,7 +82,7 @@ export class Run {
     this.cluster = this.#recorder.cluster
     this.untrackedCluster = this.#untrackedRecorder.cluster
     this.#object = request.object
-    this.#objects = [request.object]
+    this.#objectVersions = [request.object]
     this.#name = request.name
   }
 
@@ -96,8 +96,8 @@ export class Run {
     return this.#object
   }
 
-  get ended(): Termination | null {
-    return this.#ended
+  get denial(): Denial | null {
+    return this.#denial
   }
 
   /** Why the real object may differ from the traced one, or null. */
@@ -118,46 +118,53 @@ export class Run {
     this.#maxWaitSeconds += seconds
   }
 
-  add(step: TraceStep): void {
-    this.#steps.push(this.#ended === null ? step : { ...step, isNotReached: true })
-    if (this.#ended !== null) return
+  addStep(step: TraceStep): void {
+    this.#steps.push(this.#denial === null ? step : { ...step, isNotReached: true })
+    if (this.#denial !== null) return
     if (step.outcome === 'unknown' || (step.outcome === 'called' && step.certainty === 'unknown'))
       this.#isUncertain = true
   }
 
-  hasStep(test: (step: TraceStep) => boolean): boolean {
-    return this.#steps.some(test)
+  hasStep(predicate: (step: TraceStep) => boolean): boolean {
+    return this.#steps.some(predicate)
   }
 
   /** Records a changed object. Returns the indexes of the old and new versions in the trace's `objects`. */
-  change(object: JsonObject): { readonly before: number; readonly after: number } {
+  recordChange(object: JsonObject): { readonly before: number; readonly after: number } {
     this.#object = object
     this.#cachedRequest = null
-    this.#objects.push(object)
-    return { before: this.#objects.length - 2, after: this.#objects.length - 1 }
+    this.#objectVersions.push(object)
+    return { before: this.#objectVersions.length - 2, after: this.#objectVersions.length - 1 }
   }
 
   /**
    * Denies the request. If `isCertain` is false, the denial depends on unknown data, so tracing continues.
    * The first certain denial ends the request.
    */
-  end(status: TraceStatus, source: string, isCertain = true): void {
-    if (this.#ended !== null) return
-    if (isCertain) this.#ended = { status, source, isComplete: this.#isComplete() }
+  deny(status: TraceStatus, source: string, isCertain = true): void {
+    if (this.#denial !== null) return
+    if (isCertain) this.#denial = { status, source, isComplete: this.#isComplete() }
     else this.#hasPossibleDenial = true
   }
 
   /** Denies the request with the first certain rejection, or else the first one. */
-  reject(rejections: readonly Rejection[]): void {
+  denyWithFirst(rejections: readonly Rejection[]): void {
     const first = rejections.find(({ isCertain }) => isCertain) ?? rejections[0]
-    if (first !== undefined) this.end(first.status, first.source, first.isCertain)
+    if (first !== undefined) this.deny(first.status, first.source, first.isCertain)
   }
 
   /** Adds a schema step. If it has a status, the request is denied and attributed to `source`. */
   addSchemaStep(details: StepDetails, source = ''): void {
     const certainty = details.outcome === 'unknown' ? 'unknown' : 'predicted'
-    this.add({ phase: 'schema', kind: this.#request.kind.kind, name: '', round: 0, certainty, ...details })
-    if (details.status) this.end(details.status, source, details.certainty !== 'unknown')
+    this.addStep({
+      phase: 'schema',
+      kind: this.#request.kind.kind,
+      name: '',
+      round: 0,
+      certainty,
+      ...details,
+    })
+    if (details.status) this.deny(details.status, source, details.certainty !== 'unknown')
   }
 
   warn(text: string): void {
@@ -169,7 +176,7 @@ export class Run {
     if (!Object.hasOwn(this.#auditAnnotations, key)) this.#auditAnnotations[key] = value
   }
 
-  assume(text: string): void {
+  addAssumption(text: string): void {
     this.#assumptions.add(text)
   }
 
@@ -178,46 +185,46 @@ export class Run {
   }
 
   /** Sets the name that was generated from `generateName`. */
-  rename(name: string): void {
+  setGeneratedName(name: string): void {
     this.#name = name
     this.#cachedRequest = null
   }
 
   /** The reason shown for steps after a denial. */
   notReachedReason(): string {
-    return `Not reached: the request was stopped by ${this.#ended?.source ?? 'an earlier step'}.`
+    return `Not reached: the request was stopped by ${this.#denial?.source ?? 'an earlier step'}.`
   }
 
   finish(): Trace {
     const stale = new Map([...this.#untrackedRecorder.staleKinds(), ...this.#recorder.staleKinds()])
-    if (stale.size > 0) this.assume(formatStaleWarning(stale))
+    if (stale.size > 0) this.addAssumption(formatStaleWarning(stale))
     return {
       verdict: this.#verdict(),
       // An earlier, uncertain denial could have returned a different status.
-      status: this.#hasPossibleDenial ? null : (this.#ended?.status ?? null),
+      status: this.#hasPossibleDenial ? null : (this.#denial?.status ?? null),
       steps: this.#steps,
       warnings: this.#warnings.sent,
       auditAnnotations: { ...this.#auditAnnotations },
-      objects: this.#objects,
+      objects: this.#objectVersions,
       assumptions: [...this.#assumptions],
       gaps: this.#allGaps(),
       ...(stale.size === 0 ? {} : { staleSince: Math.min(...stale.values()) }),
       dependencies: deduplicate([
-        ...this.#recorder.dependencies(),
-        ...this.#untrackedRecorder.dependencies(),
+        ...this.#recorder.pendingDependencies(),
+        ...this.#untrackedRecorder.pendingDependencies(),
       ]),
     }
   }
 
   #verdict(): Verdict {
-    const ended = this.#ended
-    if (ended !== null) return ended.isComplete ? 'denied' : 'incomplete'
+    const denial = this.#denial
+    if (denial !== null) return denial.isComplete ? 'denied' : 'incomplete'
     if (this.#isUncertain || this.#hasPossibleDenial) return 'unknown'
     return this.#isComplete() ? 'allowed' : 'incomplete'
   }
 
   #isComplete(): boolean {
-    return this.#allGaps().length === 0 && this.#recorder.dependencies().length === 0
+    return this.#allGaps().length === 0 && this.#recorder.pendingDependencies().length === 0
   }
 
   #allGaps(): readonly AppErrorBody[] {
@@ -234,7 +241,7 @@ function deduplicate<T>(values: readonly T[]): readonly T[] {
 export function qualifyMismatch(
   reason: string,
   dependsOnContent: boolean,
-  { contentUncertainty }: Pick<Run, 'contentUncertainty'>,
+  { contentUncertainty }: Pick<TraceRun, 'contentUncertainty'>,
 ): Pick<TraceStep, 'reason'> & Partial<Pick<TraceStep, 'certainty'>> {
   if (!dependsOnContent || contentUncertainty === null) return { reason }
   const sentence = reason.endsWith('.') ? reason : `${reason}.`
@@ -254,7 +261,7 @@ export interface Rejection {
   readonly isCertain: boolean
 }
 
-export function describeMismatch(match: Exclude<Match, { type: 'matched' }>, run: Run): StepDetails {
+export function describeMismatch(match: Exclude<Match, { type: 'matched' }>, run: TraceRun): StepDetails {
   if (match.type === 'unknown') return { outcome: 'unknown', reason: match.reason }
   if (match.type === 'notMatched')
     return { outcome: 'notMatched', ...qualifyMismatch(match.reason, match.dependsOnContent === true, run) }

@@ -18,51 +18,51 @@ import { validateKind } from '#shared/apiserver/validation/kinds.ts'
 import { podWarnings } from '#shared/apiserver/warnings/kinds.ts'
 import { fieldsOf, isEqual, type JsonObject, stringOf } from '#shared/kube/index.ts'
 import { normalizeRequestObject } from './requestObject.ts'
-import type { Run } from './run.ts'
+import type { TraceRun } from './run.ts'
 
-function isObjectWrite(run: Run): boolean {
+function isObjectWrite(run: TraceRun): boolean {
   const { operation, object } = run.request
   return object !== null && (operation === 'CREATE' || operation === 'UPDATE')
 }
 
 /** Defaults to Warn, as the API server does. */
-function fieldValidationOf(run: Run): FieldValidation {
+function fieldValidationOf(run: TraceRun): FieldValidation {
   const requested = stringOf(fieldsOf(run.request.options).fieldValidation)
   return requested === 'Strict' || requested === 'Ignore' ? requested : 'Warn'
 }
 
 /** Every request for a deprecated CRD version gets a warning. */
-export function warnIfDeprecated(run: Run): void {
-  if (run.ended !== null) return
+export function warnIfDeprecated(run: TraceRun): void {
+  if (run.denial !== null) return
   const kindInfo = resolveRequestKind(run.request, run.cluster)
-  if (kindInfo.type === 'custom' && kindInfo.custom.deprecation !== null)
-    run.warn(kindInfo.custom.deprecation)
+  if (kindInfo.type === 'custom' && kindInfo.custom.deprecationWarning !== null)
+    run.warn(kindInfo.custom.deprecationWarning)
 }
 
 /** Applies defaults and handles unknown fields, before admission. */
-export function decodeObject(run: Run): void {
+export function decodeObject(run: TraceRun): void {
   const { request, object: submitted } = run
-  if (run.ended !== null || submitted === null || !isObjectWrite(run) || !request.isObjectKnown) return
+  if (run.denial !== null || submitted === null || !isObjectWrite(run) || !request.isObjectKnown) return
   const object = normalizeRequestObject(submitted, request)
   const kindInfo = resolveRequestKind(request, run.cluster)
   if (kindInfo.type === 'custom') decodeCustom(kindInfo.custom, object, run)
   else if (kindInfo.type === 'builtIn') decodeBuiltIn(object, run)
   else {
-    run.assume(`Defaults for ${request.kind.kind} are not applied: ${kindInfo.reason}.`)
+    run.addAssumption(`Defaults for ${request.kind.kind} are not applied: ${kindInfo.reason}.`)
     if (kindInfo.isAggregated)
-      run.assume(
+      run.addAssumption(
         `${request.kind.kind} is served by an aggregated API server, which is assumed to use the same admission configuration.`,
       )
   }
 }
 
-function decodeCustom(custom: CustomKind, object: JsonObject, run: Run): void {
+function decodeCustom(custom: CustomKind, object: JsonObject, run: TraceRun): void {
   const { object: pruned, problems } = custom.pruneAndDefault(object)
   if (reportProblems(problems, run)) return
   recordDecoded(pruned, run)
 }
 
-function decodeBuiltIn(object: JsonObject, run: Run): void {
+function decodeBuiltIn(object: JsonObject, run: TraceRun): void {
   const { request, cluster } = run
   const schema = cluster.schema(request.kind)
   if (schema.state === 'known') {
@@ -71,7 +71,7 @@ function decodeBuiltIn(object: JsonObject, run: Run): void {
     if (reportProblems(decodeErrors, run)) return
   }
   const { object: defaulted, assumptions, problem } = withDefaults(request.kind, object)
-  for (const assumption of assumptions) run.assume(assumption)
+  for (const assumption of assumptions) run.addAssumption(assumption)
   if (problem !== undefined) {
     const { kind, version } = request.kind
     const status = badRequest(
@@ -84,14 +84,14 @@ function decodeBuiltIn(object: JsonObject, run: Run): void {
   recordDecoded(defaulted, run)
 }
 
-function getValidateOptions({ request, cluster }: Run): ValidateOptions {
+function getValidateOptions({ request, cluster }: TraceRun): ValidateOptions {
   const { operation, oldObject, subresource } = request
   return { isUpdate: operation === 'UPDATE', old: oldObject, subresource, minor: cluster.minor }
 }
 
-function recordDecoded(object: JsonObject, run: Run): void {
+function recordDecoded(object: JsonObject, run: TraceRun): void {
   if (isEqual(run.object, object)) return
-  const change = run.change(object)
+  const change = run.recordChange(object)
   run.addSchemaStep({
     outcome: 'mutated',
     reason: 'Defaults are applied and unknown fields are dropped.',
@@ -100,11 +100,11 @@ function recordDecoded(object: JsonObject, run: Run): void {
 }
 
 /** Records the problems as a denial or as warnings. Returns true if the request is denied. */
-function reportProblems(problems: readonly FieldProblem[], run: Run): boolean {
+function reportProblems(problems: readonly FieldProblem[], run: TraceRun): boolean {
   const { kind, name } = run.request
   const fieldValidation = fieldValidationOf(run)
-  const unknownFields = getUnknownFieldWarnings(problems, fieldValidation)
-  for (const warning of unknownFields) run.warn(warning)
+  const fieldWarnings = getUnknownFieldWarnings(problems, fieldValidation)
+  for (const warning of fieldWarnings) run.warn(warning)
   const isNew = run.request.operation === 'CREATE' && run.request.subresource === ''
   const subject = {
     ...kind,
@@ -113,8 +113,8 @@ function reportProblems(problems: readonly FieldProblem[], run: Run): boolean {
   }
   const status = toErrorStatus(problems, subject, fieldValidation)
   if (status === null) {
-    if (unknownFields.length > 0)
-      run.addSchemaStep({ outcome: 'warned', reason: formatStrictWarning(unknownFields) })
+    if (fieldWarnings.length > 0)
+      run.addSchemaStep({ outcome: 'warned', reason: formatStrictWarning(fieldWarnings) })
     return false
   }
   const [first] = problems
@@ -125,14 +125,14 @@ function reportProblems(problems: readonly FieldProblem[], run: Run): boolean {
   return true
 }
 
-const formatStrictWarning = (unknownFields: readonly string[]): string =>
-  `kubectl apply would fail with 400 because it requests strict validation: ${unknownFields.join(', ')}. Other clients get a warning.`
+const formatStrictWarning = (fieldWarnings: readonly string[]): string =>
+  `kubectl apply would fail with 400 because it requests strict validation: ${fieldWarnings.join(', ')}. Other clients get a warning.`
 
-const nameOf = (run: Run): string => stringOf(fieldsOf(fieldsOf(run.object).metadata).name)
+const nameOf = (run: TraceRun): string => stringOf(fieldsOf(fieldsOf(run.object).metadata).name)
 
 /** Validates the mutated object, before validating admission. */
-export function validateObject(run: Run): void {
-  if (run.ended !== null || !isObjectWrite(run)) return
+export function validateObject(run: TraceRun): void {
+  if (run.denial !== null || !isObjectWrite(run)) return
   const { request, object } = run
   if (!request.isObjectKnown) {
     run.addSchemaStep({ outcome: 'unknown', reason: 'Provide an object to validate it against the schema.' })
@@ -145,7 +145,7 @@ export function validateObject(run: Run): void {
   else run.addSchemaStep({ outcome: 'unknown', reason: `Cannot validate the object: ${kindInfo.reason}.` })
 }
 
-function validateCustom(custom: CustomKind, object: JsonObject, run: Run): void {
+function validateCustom(custom: CustomKind, object: JsonObject, run: TraceRun): void {
   const { oldObject, subresource } = run.request
   const { errors, warnings } = custom.validateAll(object, oldObject, subresource)
   for (const warning of warnings) run.warn(warning)
@@ -154,9 +154,9 @@ function validateCustom(custom: CustomKind, object: JsonObject, run: Run): void 
   run.addSchemaStep({ outcome: 'passed', reason })
 }
 
-function validateBuiltIn(object: JsonObject, run: Run): void {
+function validateBuiltIn(object: JsonObject, run: TraceRun): void {
   const { request, cluster } = run
-  if (request.subresource === '' && reportProblems(validateSpecialKinds(object, run), run)) return
+  if (request.subresource === '' && reportProblems(validateConfigOrCrd(object, run), run)) return
   const schema = cluster.schema(request.kind)
   switch (schema.state) {
     case 'known':
@@ -164,7 +164,7 @@ function validateBuiltIn(object: JsonObject, run: Run): void {
       return
     case 'none': {
       const reason = `The API server publishes no schema for ${request.kind.kind}, so the object is assumed to be valid.`
-      run.assume(reason)
+      run.addAssumption(reason)
       run.addSchemaStep({ outcome: 'passed', reason, isUnmodeled: true })
       return
     }
@@ -186,12 +186,12 @@ const crdAssumption =
 function validateWithSchema(
   schema: Extract<SchemaLookup, { state: 'known' }>,
   object: JsonObject,
-  run: Run,
+  run: TraceRun,
 ): void {
   const { kind, operation, oldObject, subresource, dryRun, verb } = run.request
   const old = operation === 'UPDATE' ? oldObject : null
   const { minor } = run.cluster
-  const rules = validateKind({
+  const kindResult = validateKind({
     kind,
     schemaName: schema.root,
     object,
@@ -203,16 +203,17 @@ function validateWithSchema(
   })
   // If Gatehouse implements the kind's validation, skip the schema's required fields and enums, which are
   // less exact.
-  const schemaErrors = rules.isModeled
+  const schemaErrors = kindResult.isModeled
     ? validateBuiltInMetadata(object, old)
     : validateBuiltInSchema(schema, object, getValidateOptions(run)).filter(
         error => error.stage === 'validation',
       )
   const isCrd = kind.kind === 'CustomResourceDefinition'
-  const isModeled = rules.isModeled || (subresource === '' && (isCrd || kind.group === admissionConfigGroup))
-  if (isModeled) run.assume(isCrd ? crdAssumption : builtInAssumption)
-  for (const assumption of rules.assumptions) run.assume(assumption)
-  if (reportProblems([...schemaErrors, ...rules.problems], run)) return
+  const isModeled =
+    kindResult.isModeled || (subresource === '' && (isCrd || kind.group === admissionConfigGroup))
+  if (isModeled) run.addAssumption(isCrd ? crdAssumption : builtInAssumption)
+  for (const assumption of kindResult.assumptions) run.addAssumption(assumption)
+  if (reportProblems([...schemaErrors, ...kindResult.problems], run)) return
   warnIfReservedName(object, run)
   addPodWarnings(object, run)
   if (isModeled) {
@@ -230,7 +231,7 @@ function validateWithSchema(
 const admissionConfigGroup = 'admissionregistration.k8s.io'
 
 /** Validates admission configurations and CRDs, which have dedicated validators. */
-function validateSpecialKinds(object: JsonObject, { request, cluster }: Run): readonly FieldProblem[] {
+function validateConfigOrCrd(object: JsonObject, { request, cluster }: TraceRun): readonly FieldProblem[] {
   const { group, kind } = request.kind
   const { minor } = cluster
   const old = request.oldObject
@@ -242,7 +243,7 @@ function validateSpecialKinds(object: JsonObject, { request, cluster }: Run): re
 }
 
 /** Subresource writes have different warning rules, so they are skipped. */
-function addPodWarnings(object: JsonObject, run: Run): void {
+function addPodWarnings(object: JsonObject, run: TraceRun): void {
   const { kind, oldObject, operation, subresource } = run.request
   if (subresource !== '') return
   const old = operation === 'UPDATE' ? oldObject : null
@@ -253,7 +254,7 @@ function addPodWarnings(object: JsonObject, run: Run): void {
 /** The minor version that added manifest-based configurations and reserved their name suffix. */
 const staticManifestsSince = 36
 
-function warnIfReservedName(object: JsonObject, run: Run): void {
+function warnIfReservedName(object: JsonObject, run: TraceRun): void {
   const { request, cluster } = run
   if (request.kind.group !== admissionConfigGroup || request.operation !== 'CREATE') return
   const name = stringOf(fieldsOf(object.metadata).name)

@@ -22,13 +22,13 @@ export function findServiceError(
   const target = webhook.client.type === 'service' ? serviceOf(webhook) : null
   if (target === null) return null
   // Treat an unserved kind as unknown, not as empty.
-  const read = (group: string, kind: string, namespace: string): ObjectListState => {
+  const listObjects = (group: string, kind: string, namespace: string): ObjectListState => {
     const list = cluster.objects({ group, version: '', kind, namespace, name: '' })
     return list.state === 'notServed' ? { state: 'loading' } : list
   }
   const { service } = resolveCallPath(webhook, {
-    services: namespace => read('', 'Service', namespace),
-    slices: namespace => read('discovery.k8s.io', 'EndpointSlice', namespace),
+    services: namespace => listObjects('', 'Service', namespace),
+    slices: namespace => listObjects('discovery.k8s.io', 'EndpointSlice', namespace),
   })
   if (service === null) return null
   const { namespace, name, port, path } = target

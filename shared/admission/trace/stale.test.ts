@@ -3,7 +3,7 @@ import { createClusterState } from '#test/support/admission/traceCluster.ts'
 import { formatStaleWarning } from './stale.ts'
 import { traceRequest } from './traceRequest.ts'
 
-const since = Date.UTC(2026, 2, 1, 17, 3, 22)
+const staleSince = Date.UTC(2026, 2, 1, 17, 3, 22)
 const request = {
   operation: 'CREATE',
   verb: 'create',
@@ -21,9 +21,9 @@ const request = {
 } as const
 
 it('reports which kinds are stale and since when', () => {
-  const stale = { state: 'known', items: [], staleSince: since } as const
-  const trace = traceRequest(request, createClusterState({ lists: { ValidatingAdmissionPolicy: stale } }))
-  expect(trace.staleSince).toBe(since)
+  const staleList = { state: 'known', items: [], staleSince } as const
+  const trace = traceRequest(request, createClusterState({ lists: { ValidatingAdmissionPolicy: staleList } }))
+  expect(trace.staleSince).toBe(staleSince)
   expect(trace.assumptions).toContain(
     'Connection lost. Data for ValidatingAdmissionPolicy is from 2026-03-01 17:03:22 UTC and may be out of date.',
   )
@@ -36,8 +36,10 @@ it('omits the warning for current data', () => {
 })
 
 it('lists the first few kinds and the earliest time', () => {
-  const kinds = new Map(['A', 'B', 'C', 'D', 'E', 'F'].map((kind, index) => [kind, since + index * 1000]))
-  expect(formatStaleWarning(kinds)).toBe(
+  const staleSinceByKind = new Map(
+    ['A', 'B', 'C', 'D', 'E', 'F'].map((kind, index) => [kind, staleSince + index * 1000]),
+  )
+  expect(formatStaleWarning(staleSinceByKind)).toBe(
     'Connection lost. Data for A, B, C, D and 2 more kinds is from 2026-03-01 17:03:22 UTC and may be out of date.',
   )
 })

@@ -7,23 +7,26 @@ import {
   type ClusterOptions,
   createClusterState,
   createRequest,
-  json,
   namespaceNamed,
   policy,
   resourceInfo,
   rule,
-  served,
+  servedResources,
+  toJsonObject,
   webhooks,
 } from '#test/support/admission/traceCluster.ts'
 import { traceRequest } from './traceRequest.ts'
 
-const shop = namespaceNamed('shop')
+const shopNamespace = namespaceNamed('shop')
 const trace = (
   objects: readonly KubeObject[],
   request: Partial<TraceRequest> = {},
   clusterOptions: ClusterOptions = {},
 ) =>
-  traceRequest(createRequest(request), createClusterState({ objects: [shop, ...objects], ...clusterOptions }))
+  traceRequest(
+    createRequest(request),
+    createClusterState({ objects: [shopNamespace, ...objects], ...clusterOptions }),
+  )
 
 const error: AppErrorBody = { kind: 'denied', message: 'No permission to list webhook configurations.' }
 
@@ -87,7 +90,7 @@ const namespaceRequest = {
 
 describe('between the mutating and the validating chain', () => {
   it('adds the finalizer and name label to a new Namespace', () => {
-    const object = json({ apiVersion: 'v1', kind: 'Namespace', metadata: { generateName: 'gen-' } })
+    const object = toJsonObject({ apiVersion: 'v1', kind: 'Namespace', metadata: { generateName: 'gen-' } })
     const result = trace([], { ...namespaceRequest, name: '', namespace: '', object })
     expect(result.objects.at(-1)).toMatchObject({
       metadata: { name: 'gen-xxxxx', labels: { 'kubernetes.io/metadata.name': 'gen-xxxxx' } },
@@ -98,13 +101,13 @@ describe('between the mutating and the validating chain', () => {
 
   it('keeps the finalizers of an updated Namespace', () => {
     const metadata = { name: 'shop', labels: { 'kubernetes.io/metadata.name': 'shop' } }
-    const oldObject = json({
+    const oldObject = toJsonObject({
       apiVersion: 'v1',
       kind: 'Namespace',
       metadata,
       spec: { finalizers: ['kubernetes', 'x/y'] },
     })
-    const object = json({ apiVersion: 'v1', kind: 'Namespace', metadata })
+    const object = toJsonObject({ apiVersion: 'v1', kind: 'Namespace', metadata })
     const result = trace([], { ...namespaceRequest, operation: 'UPDATE', name: 'shop', object, oldObject })
     expect(result.objects.at(-1)).toMatchObject({ spec: { finalizers: ['kubernetes', 'x/y'] } })
   })
@@ -130,19 +133,21 @@ describe('between the mutating and the validating chain', () => {
       verdict: 'denied',
       warnings: [expect.stringContaining('child pods are preserved by default')],
     })
-    expect(trace([], { ...request, options: json({ propagationPolicy: 'Background' }) }).warnings).toEqual([])
+    expect(
+      trace([], { ...request, options: toJsonObject({ propagationPolicy: 'Background' }) }).warnings,
+    ).toEqual([])
   })
 })
 
 describe('kind-specific validation', () => {
-  const metrics = {
+  const aggregatedRequest = {
     resource: { group: 'metrics.example.com', version: 'v1', resource: 'samples' },
     kind: { group: 'metrics.example.com', version: 'v1', kind: 'Sample' },
   }
 
   it('reports that aggregated kinds are not validated', () => {
-    const result = trace([], metrics, {
-      served: [...served, resourceInfo('metrics.example.com/v1', 'samples', 'Sample')],
+    const result = trace([], aggregatedRequest, {
+      served: [...servedResources, resourceInfo('metrics.example.com/v1', 'samples', 'Sample')],
     })
     expect(result.verdict).toBe('unknown')
     expect(result.assumptions.join()).toContain('Sample is served by an aggregated API server')
@@ -150,13 +155,13 @@ describe('kind-specific validation', () => {
 
   it('validates webhook configurations', () => {
     const configuration = webhooks('Validating', 'w', { name: 'foo' })
-    const group = { group: 'admissionregistration.k8s.io', version: 'v1' }
+    const groupVersion = { group: 'admissionregistration.k8s.io', version: 'v1' }
     const result = trace([], {
-      resource: { ...group, resource: 'validatingwebhookconfigurations' },
-      kind: { ...group, kind: configuration.kind },
+      resource: { ...groupVersion, resource: 'validatingwebhookconfigurations' },
+      kind: { ...groupVersion, kind: configuration.kind },
       namespace: '',
       name: 'w',
-      object: json(configuration),
+      object: toJsonObject(configuration),
     })
     expect(result.status).toMatchObject({
       code: 422,
@@ -173,19 +178,19 @@ describe('kind-specific validation', () => {
       subresource: 'scale',
       operation: 'UPDATE',
       verb: 'update',
-      object: json({
+      object: toJsonObject({
         apiVersion: 'autoscaling/v1',
         kind: 'Scale',
         metadata: { name: 'a', namespace: 'shop' },
         spec: { replicas: 1 },
       }),
     } as const
-    const hook = webhooks('Validating', 'w', {
+    const webhook = webhooks('Validating', 'w', {
       name: 'h',
       rules: [rule({ apiGroups: ['example.com'], apiVersions: ['v2'], resources: ['*/scale'] })],
     })
     const result = trace(
-      [hook],
+      [webhook],
       { ...scale, oldObject: scale.object },
       { responses: { h: { type: 'answered', allowed: true } } },
     )
@@ -205,7 +210,7 @@ describe('writing a webhook configuration', () => {
       kind: { group: 'admissionregistration.k8s.io', version: 'v1', kind: 'ValidatingWebhookConfiguration' },
       namespace: '',
       name,
-      object: json({ ...object, metadata: { name, namespace: 'ignored' } }),
+      object: toJsonObject({ ...object, metadata: { name, namespace: 'ignored' } }),
     })
   }
 
@@ -242,7 +247,11 @@ it('warns about a deprecated version', () => {
   const result = trace([crd], {
     resource: { group: 'example.com', version: 'v2', resource: 'things' },
     kind: { group: 'example.com', version: 'v2', kind: 'Thing' },
-    object: json({ apiVersion: 'example.com/v2', kind: 'Thing', metadata: { name: 'a', namespace: 'shop' } }),
+    object: toJsonObject({
+      apiVersion: 'example.com/v2',
+      kind: 'Thing',
+      metadata: { name: 'a', namespace: 'shop' },
+    }),
   })
   expect(result.warnings).toEqual(['example.com/v2 Thing is deprecated'])
 })

@@ -1,4 +1,4 @@
-import { CompiledPolicies } from '#shared/admission/evaluation/compiled.ts'
+import { PolicyCache } from '#shared/admission/evaluation/compiled.ts'
 import { finalPlugins, mutatingPlugins, validatingPlugins } from '#shared/apiserver/plugins/chain.ts'
 import { getPluginAssumptions } from '#shared/apiserver/plugins/unsimulatedPlugins.ts'
 import type { ClusterState, Trace, TraceRequest } from '#shared/apiserver/request/types.ts'
@@ -7,21 +7,21 @@ import { finishWithOrigins } from './engineSteps.ts'
 import { runMutatingPolicies } from './mutatingPolicies.ts'
 import { runMutatingWebhooks } from './mutatingWebhooks.ts'
 import { runAuthorization, runPlugins } from './pluginSteps.ts'
-import { checkMutatedMetadata, prepareObject, storeObject, warnOnJobDelete } from './prepare.ts'
+import { checkMutatedMetadata, prepareObject, pruneForStorage, warnOnJobDelete } from './prepare.ts'
 import { createReinvocationState } from './reinvocation.ts'
-import { type EngineTraceOptions, Run } from './run.ts'
+import { type EngineTraceOptions, TraceRun } from './run.ts'
 import { decodeObject, validateObject, warnIfDeprecated } from './schemaSteps.ts'
 import { runValidatingPolicies } from './validatingPolicies.ts'
 import { runValidatingWebhooks } from './validatingWebhooks.ts'
 
 export interface TraceOptions {
   /** A compilation cache to share between traces. */
-  readonly compiled?: CompiledPolicies
+  readonly compiled?: PolicyCache
   /** Polled during evaluation. Returning true aborts the expression with an error. */
-  readonly isCancelled?: () => boolean
+  readonly isCanceled?: () => boolean
   readonly engines?: EngineTraceOptions
   /** Replaces the authorization step. */
-  readonly authorize?: (run: Run) => void
+  readonly authorize?: (run: TraceRun) => void
 }
 
 /**
@@ -34,8 +34,8 @@ export function traceRequest(
   cluster: ClusterState,
   options: TraceOptions = {},
 ): Trace {
-  const { compiled = new CompiledPolicies(), authorize = runAuthorization } = options
-  const run = new Run(request, cluster, { ...options, compiled })
+  const { compiled = new PolicyCache(), authorize = runAuthorization } = options
+  const run = new TraceRun(request, cluster, { ...options, compiled })
   authorize(run)
   warnIfDeprecated(run)
   if (rejectDryRunConnect(run)) return run.finish()
@@ -51,21 +51,21 @@ export function traceRequest(
   runValidatingWebhooks(run)
   runPlugins(finalPlugins, run, 0)
   runConversion(run)
-  storeObject(run)
-  for (const assumption of getPluginAssumptions(request)) run.assume(assumption)
-  run.assume(
+  pruneForStorage(run)
+  for (const assumption of getPluginAssumptions(request)) run.addAssumption(assumption)
+  run.addAssumption(
     'The trace assumes that the API server has loaded the latest admission configuration. Policy changes take about a second to take effect. Webhook changes take less time.',
   )
   return finishWithOrigins(run)
 }
 
 // The API server rejects a dry-run CONNECT before admission.
-function rejectDryRunConnect(run: Run): boolean {
+function rejectDryRunConnect(run: TraceRun): boolean {
   const { operation, dryRun } = run.request
-  if (operation !== 'CONNECT' || !dryRun || run.ended !== null) return false
+  if (operation !== 'CONNECT' || !dryRun || run.denial !== null) return false
   const status = { code: 400, reason: 'BadRequest', message: 'dryRun is not supported' }
   const reason = 'CONNECT requests do not support dry run.'
-  run.add({
+  run.addStep({
     phase: 'builtIn',
     kind: 'dryRun',
     name: '',
@@ -75,18 +75,18 @@ function rejectDryRunConnect(run: Run): boolean {
     reason,
     status,
   })
-  run.end(status, 'the dry-run check')
+  run.deny(status, 'the dry-run check')
   return true
 }
 
 /** If a webhook or policy changes the object, the whole chain runs once more. The rounds are 0 and 1. */
-function runMutatingChain(run: Run): void {
+function runMutatingChain(run: TraceRun): void {
   const reinvocation = createReinvocationState()
   runPlugins(mutatingPlugins, run, 0, true)
   runMutatingPolicies(run, reinvocation, 0)
   runMutatingWebhooks(run, reinvocation, 0)
-  if (!reinvocation.needsSecondPass || run.ended !== null) return
+  if (!reinvocation.needsSecondPass || run.denial !== null) return
   runPlugins(mutatingPlugins, run, 1, true)
-  if (run.ended === null) runMutatingPolicies(run, reinvocation, 1)
-  if (run.ended === null) runMutatingWebhooks(run, reinvocation, 1)
+  if (run.denial === null) runMutatingPolicies(run, reinvocation, 1)
+  if (run.denial === null) runMutatingWebhooks(run, reinvocation, 1)
 }

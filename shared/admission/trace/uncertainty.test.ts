@@ -12,7 +12,7 @@ import {
 } from '#test/support/admission/traceCluster.ts'
 import { traceRequest } from './traceRequest.ts'
 
-const shop = namespaceNamed('shop')
+const shopNamespace = namespaceNamed('shop')
 const unknownMutator = webhooks('Mutating', 'injector', {})
 const denyingPolicy = policy('limits', {
   validations: [{ expression: 'object.data.a == "2"', message: 'data.a must be 2' }],
@@ -23,7 +23,7 @@ const findStep = ({ steps }: Trace, name: string): TraceStep | undefined =>
 const trace = (
   objects: readonly KubeObject[],
   lists: Readonly<Record<string, ObjectListState>> = {},
-): Trace => traceRequest(createRequest(), createClusterState({ objects: [shop, ...objects], lists }))
+): Trace => traceRequest(createRequest(), createClusterState({ objects: [shopNamespace, ...objects], lists }))
 
 describe('uncertain denials', () => {
   const laterWebhook = webhooks('Validating', 'later', {})
@@ -41,7 +41,7 @@ describe('uncertain denials', () => {
     const result = traceRequest(
       createRequest({ dryRun: true }),
       createClusterState({
-        objects: [shop, unknownMutator, denyingPolicy, binding('limits'), withSideEffects],
+        objects: [shopNamespace, unknownMutator, denyingPolicy, binding('limits'), withSideEffects],
       }),
     )
     expect(findStep(result, 'later')).toMatchObject({ outcome: 'denied', certainty: 'predicted' })
@@ -91,8 +91,8 @@ describe('a non-matching step after an unknown mutation', () => {
   })
 
   it('is certain if it does not depend on the object', () => {
-    const otherNamespaceHook = webhooks('Validating', 'later', { namespaceSelector: selector })
-    expect(findStep(trace([unknownMutator, otherNamespaceHook]), 'later')).toMatchObject({
+    const otherNamespaceWebhook = webhooks('Validating', 'later', { namespaceSelector: selector })
+    expect(findStep(trace([unknownMutator, otherNamespaceWebhook]), 'later')).toMatchObject({
       outcome: 'notMatched',
       certainty: 'predicted',
     })

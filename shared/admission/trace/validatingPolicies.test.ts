@@ -6,15 +6,15 @@ import {
   type ClusterOptions,
   createClusterState,
   createRequest,
-  json,
   namespaceNamed,
   outcomes,
   policy,
   rule,
+  toJsonObject,
 } from '#test/support/admission/traceCluster.ts'
 import { traceRequest } from './traceRequest.ts'
 
-const shop = namespaceNamed('shop')
+const shopNamespace = namespaceNamed('shop')
 
 function trace(
   objects: readonly KubeObject[],
@@ -23,7 +23,7 @@ function trace(
 ) {
   return traceRequest(
     createRequest(request),
-    createClusterState({ objects: [shop, ...objects], ...clusterOptions }),
+    createClusterState({ objects: [shopNamespace, ...objects], ...clusterOptions }),
   )
 }
 
@@ -38,11 +38,11 @@ const denialMessage = (message: string): string =>
 /** Traces one policy and binding. Returns the verdict, status code, and message or warnings. */
 function tracePolicy(
   spec: object,
-  bindingConfig: object = {},
+  bindingSpec: object = {},
   request: Partial<TraceRequest> = {},
   extraObjects: readonly KubeObject[] = [],
 ) {
-  const result = trace([policy('p', spec), binding('p', bindingConfig), ...extraObjects], request)
+  const result = trace([policy('p', spec), binding('p', bindingSpec), ...extraObjects], request)
   return [result.verdict, result.status?.code ?? 0, result.status?.message ?? result.warnings.join('|')]
 }
 
@@ -92,9 +92,9 @@ describe('validation results', () => {
     [`'${'x'.repeat(5121)}'`, 'fallback'],
     ["string(authorizer.path('/x').check('get').allowed())", 'fallback'],
   ])('uses messageExpression only if it yields a valid message (case %#)', (messageExpression, message) => {
-    expect(tracePolicy(validationSpec({ expression: 'false', message: ' fallback ', messageExpression }))[2]).toBe(
-      denialMessage(message),
-    )
+    expect(
+      tracePolicy(validationSpec({ expression: 'false', message: ' fallback ', messageExpression }))[2],
+    ).toBe(denialMessage(message))
   })
 
   it('falls back to the static message if a message variable uses the authorizer', () => {
@@ -119,7 +119,11 @@ describe('failurePolicy and actions', () => {
     [
       'Fail',
       ['Warn'],
-      ['allowed', 0, `Validation failed for ValidatingAdmissionPolicy 'p' with binding 'p-b': ${missingKeyMessage}`],
+      [
+        'allowed',
+        0,
+        `Validation failed for ValidatingAdmissionPolicy 'p' with binding 'p-b': ${missingKeyMessage}`,
+      ],
     ],
     ['Ignore', ['Deny'], ['allowed', 0, '']],
   ])(
@@ -145,14 +149,14 @@ describe('failurePolicy and actions', () => {
   })
 
   it('distinguishes passed, audited and ignored results', () => {
-    const steps = (spec: object, actions: readonly string[]) =>
+    const getOutcomes = (spec: object, actions: readonly string[]) =>
       outcomes(
         trace([policy('p', spec), binding('p', { validationActions: actions })]).steps,
         'validatingPolicy',
       )
-    expect(steps(validationSpec('true'), ['Deny'])).toEqual(['p passed'])
-    expect(steps(validationSpec('false'), ['Audit'])).toEqual(['p audited'])
-    expect(steps(validationSpec(failingExpression, { failurePolicy: 'Ignore' }), ['Deny'])).toEqual([
+    expect(getOutcomes(validationSpec('true'), ['Deny'])).toEqual(['p passed'])
+    expect(getOutcomes(validationSpec('false'), ['Audit'])).toEqual(['p audited'])
+    expect(getOutcomes(validationSpec(failingExpression, { failurePolicy: 'Ignore' }), ['Deny'])).toEqual([
       'p error',
     ])
   })
@@ -213,7 +217,7 @@ const configMap = (name: string, namespace: string, labels: object = {}, data: o
   metadata: { name, namespace, labels: labels as Record<string, string> },
   data,
 })
-const withParamKind = { paramKind: { apiVersion: 'v1', kind: 'ConfigMap' } }
+const configMapParamKind = { paramKind: { apiVersion: 'v1', kind: 'ConfigMap' } }
 const paramRef = (ref: object): object => ({ paramRef: { parameterNotFoundAction: 'Deny', ...ref } })
 const paramsNotFoundMessage = denialMessage(
   'failed to configure binding: no params found for policy binding with `Deny` parameterNotFoundAction',
@@ -223,64 +227,72 @@ const clusterRoleRequest = {
   kind: { group: 'rbac.authorization.k8s.io', version: 'v1', kind: 'ClusterRole' },
   namespace: '',
 }
-const anyRule = {
+const matchAllResources = {
   matchConstraints: { resourceRules: [rule({ apiGroups: ['*'], apiVersions: ['*'], resources: ['*'] })] },
 }
 
 describe('parameters', () => {
   it.each([
     ['ignores paramRef without paramKind', validationSpec('true'), paramRef({ name: 'x' }), 'allowed'],
-    ['params is null without a paramRef', validationSpec('params == null', withParamKind), {}, 'allowed'],
+    [
+      'params is null without a paramRef',
+      validationSpec('params == null', configMapParamKind),
+      {},
+      'allowed',
+    ],
     [
       'defaults to the request namespace',
-      validationSpec("params.data.x == '1'", withParamKind),
+      validationSpec("params.data.x == '1'", configMapParamKind),
       paramRef({ name: 'one' }),
       'allowed',
     ],
     [
       'uses an explicit namespace',
-      validationSpec("params.data.x == '2'", withParamKind),
+      validationSpec("params.data.x == '2'", configMapParamKind),
       paramRef({ name: 'one', namespace: 'other' }),
       'allowed',
     ],
     [
       'requires every selected parameter to pass',
-      validationSpec("params.data.x == '1'", withParamKind),
+      validationSpec("params.data.x == '1'", configMapParamKind),
       paramRef({ selector: {} }),
       'denied',
     ],
     [
       'filters by selector',
-      validationSpec("params.data.x == '1'", withParamKind),
+      validationSpec("params.data.x == '1'", configMapParamKind),
       paramRef({ selector: { matchLabels: { only: 'one' } } }),
       'allowed',
     ],
     [
       'allows missing parameters if parameterNotFoundAction is Allow',
-      validationSpec('false', withParamKind),
+      validationSpec('false', configMapParamKind),
       { paramRef: { name: 'none', parameterNotFoundAction: 'Allow' } },
       'allowed',
     ],
-  ])('%s', (_rule, spec, bindingConfig, verdict) => {
+  ])('%s', (_title, spec, bindingSpec, verdict) => {
     const params = [
       configMap('one', 'shop', { only: 'one' }, { x: '1' }),
       configMap('two', 'shop', {}, { x: '2' }),
       configMap('one', 'other', {}, { x: '2' }),
     ]
-    expect(tracePolicy(spec, bindingConfig, {}, params)[0]).toBe(verdict)
+    expect(tracePolicy(spec, bindingSpec, {}, params)[0]).toBe(verdict)
   })
 
   it.each([
     ['Fail', ['denied', 422, paramsNotFoundMessage]],
     ['Ignore', ['allowed', 0, '']],
-  ])('handles missing parameters with failurePolicy %s regardless of validationActions', (failurePolicy, expected) => {
-    expect(
-      tracePolicy(validationSpec('true', { ...withParamKind, failurePolicy }), {
-        ...paramRef({ name: 'none' }),
-        validationActions: ['Warn'],
-      }),
-    ).toEqual(expected)
-  })
+  ])(
+    'handles missing parameters with failurePolicy %s regardless of validationActions',
+    (failurePolicy, expected) => {
+      expect(
+        tracePolicy(validationSpec('true', { ...configMapParamKind, failurePolicy }), {
+          ...paramRef({ name: 'none' }),
+          validationActions: ['Warn'],
+        }),
+      ).toEqual(expected)
+    },
+  )
 
   it.each([
     [
@@ -297,20 +309,20 @@ describe('parameters', () => {
     ],
     [
       'a name and a selector',
-      withParamKind,
+      configMapParamKind,
       paramRef({ name: 'x', selector: {} }),
       'paramRef.name and paramRef.selector are mutually exclusive',
     ],
-    ['an empty paramRef', withParamKind, paramRef({}), 'one of name or selector must be provided'],
-  ])('reports %s as a configuration error', (_rule, specOverrides, bindingConfig, message) => {
-    const [verdict, code, text] = tracePolicy(validationSpec('true', specOverrides), bindingConfig)
+    ['an empty paramRef', configMapParamKind, paramRef({}), 'one of name or selector must be provided'],
+  ])('reports %s as a configuration error', (_title, specOverrides, bindingSpec, message) => {
+    const [verdict, code, text] = tracePolicy(validationSpec('true', specOverrides), bindingSpec)
     expect([verdict, code]).toEqual(['denied', 422])
     expect(text).toContain(message)
   })
 
   it('requires a namespace for a namespaced kind', () => {
     const [, , message] = tracePolicy(
-      validationSpec('true', { ...withParamKind, ...anyRule }),
+      validationSpec('true', { ...configMapParamKind, ...matchAllResources }),
       paramRef({ name: 'x' }),
       clusterRoleRequest,
     )
@@ -354,7 +366,7 @@ describe('audit annotations', () => {
   })
 
   it('joins the distinct values from several parameters', () => {
-    const spec = annotationSpec('string(params.data.x)', withParamKind)
+    const spec = annotationSpec('string(params.data.x)', configMapParamKind)
     const policyBinding = binding('p', paramRef({ selector: {} }))
     const params = [
       configMap('one', 'shop', {}, { x: '1' }),
@@ -402,9 +414,11 @@ describe('evaluation context', () => {
       kind: { group: '', version: 'v1', kind: 'Namespace' },
       namespace: 'new',
       name: 'new',
-      object: json({ apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'new' } }),
+      object: toJsonObject({ apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'new' } }),
     }
-    expect(tracePolicy(validationSpec('namespaceObject == null', anyRule), {}, request)[0]).toBe('allowed')
+    expect(tracePolicy(validationSpec('namespaceObject == null', matchAllResources), {}, request)[0]).toBe(
+      'allowed',
+    )
   })
 
   it('provides namespaceObject to validations', () => {
@@ -454,7 +468,7 @@ describe('evaluation context', () => {
   })
 
   it('provides the generated name to validating policies', () => {
-    const object = json({
+    const object = toJsonObject({
       apiVersion: 'v1',
       kind: 'ConfigMap',
       metadata: { generateName: 'gen-', namespace: 'shop' },
@@ -469,14 +483,14 @@ describe('evaluation context', () => {
   })
 
   it('marks only object-dependent validations unknown without an object', () => {
-    const requestWithoutObject = { isObjectKnown: false, object: json({}) }
-    const steps = (expression: string) =>
+    const requestWithoutObject = { isObjectKnown: false, object: toJsonObject({}) }
+    const getOutcomes = (expression: string) =>
       outcomes(
         trace([policy('p', validationSpec(expression)), binding('p')], requestWithoutObject).steps,
         'validatingPolicy',
       )
-    expect(steps('object.data.x == "1"')).toEqual(['p unknown'])
-    expect(steps("request.operation == 'DELETE'")).toEqual(['p denied'])
+    expect(getOutcomes('object.data.x == "1"')).toEqual(['p unknown'])
+    expect(getOutcomes("request.operation == 'DELETE'")).toEqual(['p denied'])
   })
 
   it('is incomplete if policies are unreadable', () => {

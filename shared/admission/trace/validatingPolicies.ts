@@ -9,7 +9,7 @@ import {
   withNamespace,
 } from '#shared/admission/evaluation/evaluationContext.ts'
 import type { Binding, Policy } from '#shared/admission/model/policies.ts'
-import { structJson } from '#shared/apiserver/go/index.ts'
+import { goStructJson } from '#shared/apiserver/go/index.ts'
 import { admissionForbidden } from '#shared/apiserver/plugins/statuses.ts'
 import type { TraceStatus } from '#shared/apiserver/request/types.ts'
 import {
@@ -23,7 +23,7 @@ import {
   matchPolicies,
   policyLabel,
 } from './invocations.ts'
-import type { Rejection, Run, StepDetails } from './run.ts'
+import type { Rejection, StepDetails, TraceRun } from './run.ts'
 
 const statusCodes: ReadonlyMap<string, number> = new Map([
   ['Forbidden', 403],
@@ -36,17 +36,17 @@ const statusCodes: ReadonlyMap<string, number> = new Map([
  * Evaluates every validating policy, even after one denies the request. Source: apiserver,
  * policy/validating/dispatcher.go.
  */
-export function runValidatingPolicies(run: Run): void {
+export function runValidatingPolicies(run: TraceRun): void {
   const denials: Rejection[] = []
   const annotations = new Map<string, Map<string, Set<string>>>()
   for (const item of matchPolicies('validating', run)) {
-    if (item.type === 'step') run.add(item.step)
-    else if (run.ended !== null) {
+    if (item.type === 'step') run.addStep(item.step)
+    else if (run.denial !== null) {
       const [policy, binding] =
         item.type === 'error'
           ? [item.error.policy, item.error.binding]
           : [item.invocation.policy.policy, item.invocation.binding]
-      run.add(createPolicyStep(policy, binding, { outcome: 'skipped', reason: run.notReachedReason() }))
+      run.addStep(createPolicyStep(policy, binding, { outcome: 'skipped', reason: run.notReachedReason() }))
     } else if (item.type === 'error') {
       const denial = handleConfigurationError(item.error, run)
       if (denial !== null) denials.push(denial)
@@ -54,37 +54,37 @@ export function runValidatingPolicies(run: Run): void {
   }
   for (const [policy, valuesByKey] of annotations)
     for (const [key, values] of valuesByKey) run.annotate(`${policy}/${key}`, [...values].join(', '))
-  if (run.ended === null && new Set(denials.map(denial => denial.status.message)).size > 1)
-    run.assume(
+  if (run.denial === null && new Set(denials.map(denial => denial.status.message)).size > 1)
+    run.addAssumption(
       'Several policies deny the request. The trace shows the denial from the first policy in alphabetical order, but the API server may report any of the denials.',
     )
-  run.reject(denials)
+  run.denyWithFirst(denials)
 }
 
-function handleConfigurationError(error: ConfigurationError, run: Run): Rejection | null {
+function handleConfigurationError(error: ConfigurationError, run: TraceRun): Rejection | null {
   const { policy, binding } = error
   const text = formatConfigurationError(error)
   const field = binding === null ? 'spec.paramKind' : 'spec.paramRef'
   if (policy.failurePolicy.value === 'Ignore') {
     const reason = `The policy is misconfigured (${text}), but failurePolicy is Ignore.`
-    run.add(createPolicyStep(policy, binding, { outcome: 'error', reason, field }))
+    run.addStep(createPolicyStep(policy, binding, { outcome: 'error', reason, field }))
     return null
   }
   const status = createDenialStatus(policy, binding?.name ?? null, { message: text, reason: 'Invalid' }, run)
   const isCertain = run.contentUncertainty === null || !error.dependsOnContent
   const reason = `The policy is misconfigured, so the request is denied regardless of validationActions: ${text}.`
   const certainty = isCertain ? 'predicted' : 'unknown'
-  run.add(createPolicyStep(policy, binding, { outcome: 'denied', reason, field, status, certainty }))
+  run.addStep(createPolicyStep(policy, binding, { outcome: 'denied', reason, field, status, certainty }))
   return { status, source: policyLabel(policy), isCertain }
 }
 
 function createDenialStatus(
   policy: Policy,
-  binding: string | null,
+  bindingName: string | null,
   { message, reason }: Pick<ValidationFailure, 'message' | 'reason'>,
-  run: Run,
+  run: TraceRun,
 ): TraceStatus {
-  const bindingSuffix = binding === null ? '' : ` with binding '${binding}'`
+  const bindingSuffix = bindingName === null ? '' : ` with binding '${bindingName}'`
   const detail = `ValidatingAdmissionPolicy '${policy.name}'${bindingSuffix} denied request: ${message}`
   const status = admissionForbidden(run.request, run.object, detail)
   return { ...status, reason, code: statusCodes.get(reason) ?? 422, causes: [{ message: detail }] }
@@ -92,7 +92,7 @@ function createDenialStatus(
 
 function evaluateInvocation(
   invocation: Invocation,
-  run: Run,
+  run: TraceRun,
   annotations: Map<string, Map<string, Set<string>>>,
 ): readonly Rejection[] {
   const { policy: compiled, binding, param } = invocation
@@ -101,7 +101,7 @@ function evaluateInvocation(
   const paramField = param.name === '' ? {} : { param: param.name }
   if (namespace.type === 'missing') {
     const reason = 'The request’s namespace does not exist, so the request fails regardless of failurePolicy.'
-    run.add(
+    run.addStep(
       createPolicyStep(policy, binding, {
         outcome: 'denied',
         reason,
@@ -109,7 +109,7 @@ function evaluateInvocation(
         ...paramField,
       }),
     )
-    run.end(namespace.status, policyLabel(policy))
+    run.deny(namespace.status, policyLabel(policy))
     return []
   }
   const { variables } = compiled.expressions()
@@ -119,7 +119,7 @@ function evaluateInvocation(
   const isCertain = !isResultUncertain(invocation, run)
   const denials = applyActions(policy, binding, decision, run)
   const { expressions, evidence = [] } = decision
-  run.add(
+  run.addStep(
     createPolicyStep(policy, binding, {
       expressions,
       ...(evidence.length > 0 && { evidence }),
@@ -169,7 +169,12 @@ function describeDecision(policy: Policy, binding: Binding, decision: PolicyDeci
 }
 
 /** Applies the binding's `validationActions` and returns the denials. */
-function applyActions(policy: Policy, binding: Binding, { failures, annotations }: PolicyDecision, run: Run) {
+function applyActions(
+  policy: Policy,
+  binding: Binding,
+  { failures, annotations }: PolicyDecision,
+  run: TraceRun,
+) {
   const { name, validationActions } = binding
   const denials: (StepDetails & { readonly status: TraceStatus })[] = []
   const deny = (message: string, reason: string, field: string): void => {
@@ -184,7 +189,7 @@ function applyActions(policy: Policy, binding: Binding, { failures, annotations 
       )
     if (!validationActions.includes('Audit')) continue
     const entry = { message, policy: policy.name, binding: name, expressionIndex: index, validationActions }
-    run.annotate('validation.policy.admission.k8s.io/validation_failure', structJson([entry]))
+    run.annotate('validation.policy.admission.k8s.io/validation_failure', goStructJson([entry]))
   }
   // An audit annotation error denies the request regardless of `validationActions`.
   for (const annotation of policy.failurePolicy.value === 'Ignore' ? [] : annotations)

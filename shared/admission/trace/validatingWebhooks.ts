@@ -1,40 +1,40 @@
 import type { CompiledWebhook } from '#shared/admission/evaluation/compiled.ts'
-import type { Rejection, Run } from './run.ts'
+import type { Rejection, TraceRun } from './run.ts'
 import { type CallSelection, WebhookInvocation } from './webhookInvocation.ts'
-import { createWebhookStep, listWebhooks, selectWebhook, webhookLabel } from './webhookSteps.ts'
+import { createWebhookStep, decideWebhookCall, listWebhooks, webhookLabel } from './webhookSteps.ts'
 
 /**
  * The API server selects all validating webhooks first, then calls them in parallel. Which of several
  * failures it reports is unspecified. Source: apiserver, webhook/validating/dispatcher.go.
  */
-export function runValidatingWebhooks(run: Run): void {
+export function runValidatingWebhooks(run: TraceRun): void {
   const hooks = listWebhooks('validating', run)
   const selected: { readonly hook: CompiledWebhook; readonly selection: CallSelection }[] = []
   for (const hook of hooks) {
     // `step`: the webhook is not called. `ended`: the request is denied before the call.
-    const selection = selectWebhook(hook, run)
-    if (selection.type === 'step') run.add(selection.step)
-    else if (run.ended !== null)
-      run.add(createWebhookStep(hook, { outcome: 'skipped', reason: run.notReachedReason() }))
+    const selection = decideWebhookCall(hook, run)
+    if (selection.type === 'step') run.addStep(selection.step)
+    else if (run.denial !== null)
+      run.addStep(createWebhookStep(hook, { outcome: 'skipped', reason: run.notReachedReason() }))
     else if (selection.type === 'ended') {
-      run.add(selection.step)
-      run.end(selection.status, webhookLabel(hook), selection.isCertain)
+      run.addStep(selection.step)
+      run.deny(selection.status, webhookLabel(hook), selection.isCertain)
     } else selected.push({ hook, selection })
   }
-  const isStopped = run.ended !== null
+  const isDenied = run.denial !== null
   const rejections: Rejection[] = []
-  for (const [position, { hook, selection }] of selected.entries()) {
-    if (isStopped) run.add(createWebhookStep(hook, { outcome: 'skipped', reason: run.notReachedReason() }))
+  for (const [index, { hook, selection }] of selected.entries()) {
+    if (isDenied) run.addStep(createWebhookStep(hook, { outcome: 'skipped', reason: run.notReachedReason() }))
     else {
-      const invocation = new WebhookInvocation(hook, selection, { run, round: 0, position })
+      const invocation = new WebhookInvocation(hook, selection, { run, round: 0, index })
       if (invocation.call() !== null) invocation.pass()
       rejections.push(...invocation.rejections)
     }
   }
 
   if (rejections.length > 1)
-    run.assume(
+    run.addAssumption(
       'Several validating webhooks deny the request. The trace shows the denial from the first webhook listed, but the API server reports the denial that arrives first.',
     )
-  run.reject(rejections)
+  run.denyWithFirst(rejections)
 }

@@ -11,7 +11,7 @@ import type {
 } from '#shared/apiserver/request/types.ts'
 import type { JsonObject } from '#shared/kube/index.ts'
 import { getAllowedOutcome, predictWebhook } from './engineSteps.ts'
-import { branch, type Run } from './run.ts'
+import { branch, type TraceRun } from './run.ts'
 import { findServiceError } from './serviceError.ts'
 
 /**
@@ -45,7 +45,7 @@ export function callWebhook(
   webhook: Webhook,
   match: Extract<Match, { type: 'matched' }>,
   round: 0 | 1, // 1 for a reinvocation.
-  run: Run,
+  run: TraceRun,
 ): CallResult {
   const { request, cluster } = run
   const { name } = webhook
@@ -86,7 +86,7 @@ function resolveResponse(
   match: Extract<Match, { type: 'matched' }>,
   assumed: WebhookResponse | null,
   object: JsonObject | null,
-  run: Run,
+  run: TraceRun,
 ): CallResult {
   const fallback = assumed === null ? handleUnknownResponse(webhook, run, dryRunHint) : null
   if (fallback?.type === 'failed') return fallback
@@ -108,7 +108,7 @@ function handleResponse(
   webhook: Webhook,
   response: WebhookResponse,
   object: JsonObject | null,
-  run: Run,
+  run: TraceRun,
 ): CallResult {
   if (response.type === 'failed')
     return { type: 'failed', message: formatCallError(response.message), hasResponse: true }
@@ -128,10 +128,10 @@ function handleResponse(
 }
 
 /** Without a known response, the call still fails if the webhook's Service is unavailable. */
-function handleUnknownResponse(webhook: Webhook, run: Run, explanation: string): CallResult {
+function handleUnknownResponse(webhook: Webhook, run: TraceRun, explanation: string): CallResult {
   const serviceError = findServiceError(webhook, run.untrackedCluster)
   if (serviceError === null) return { type: 'unknown', reason: explanation }
-  run.assume(serviceError.assumption)
+  run.addAssumption(serviceError.assumption)
   return { type: 'failed', message: formatCallError(serviceError.message), hasResponse: false }
 }
 
@@ -170,7 +170,7 @@ const timeoutBranch = branch(
 /** Lists the outcome of each possible webhook response. */
 export function getWebhookBranches(
   { phase, name, failurePolicy, reinvocationPolicy, timeoutSeconds }: Webhook,
-  run: Run,
+  run: TraceRun,
 ): readonly Branch[] {
   const canMutate = phase === 'mutating' && run.request.operation !== 'DELETE'
   const reinvocationNote =

@@ -1,17 +1,17 @@
 import type { CompiledWebhook } from '#shared/admission/evaluation/compiled.ts'
 import { internalError } from '#shared/admission/model/statuses.ts'
 import type { TraceStatus, TraceStep } from '#shared/apiserver/request/types.ts'
-import type { Rejection, Run, StepDetails } from './run.ts'
+import type { Rejection, StepDetails, TraceRun } from './run.ts'
 import { type CallResult, callWebhook, getWebhookBranches } from './webhookCall.ts'
-import { createWebhookStep, type Selection, toMatchedAsField, webhookLabel } from './webhookSteps.ts'
+import { type CallDecision, createWebhookStep, toMatchedAsField, webhookLabel } from './webhookSteps.ts'
 
-export type CallSelection = Extract<Selection, { type: 'call' }>
+export type CallSelection = Extract<CallDecision, { type: 'call' }>
 
 interface CallContext {
-  readonly run: Run
+  readonly run: TraceRun
   readonly round: 0 | 1 // 1 for a reinvocation.
   /** The webhook's index in the names of audit annotations. */
-  readonly position: number
+  readonly index: number
 }
 
 /** One call to a mutating or validating webhook, and the trace step that records it. */
@@ -42,7 +42,7 @@ export class WebhookInvocation {
         ? match.reason
         : `${match.reason} An earlier mutation could change whether the webhook matches.`
       const branches = getWebhookBranches(webhook, this.context.run)
-      this.report({ outcome: 'called', reason: `${matchReason} ${result.reason}`, matchReason, branches })
+      this.recordStep({ outcome: 'called', reason: `${matchReason} ${result.reason}`, matchReason, branches })
     }
     return null
   }
@@ -52,23 +52,25 @@ export class WebhookInvocation {
     return this.selection.isCertain && !(hasResponse && this.context.run.contentUncertainty !== null)
   }
 
-  report(details: StepDetails): void {
+  recordStep(details: StepDetails): void {
     const { match, expressions } = this.selection
-    const common: Partial<TraceStep> = {
+    const commonFields: Partial<TraceStep> = {
       round: this.context.round,
       ...toMatchedAsField(match),
       ...(expressions.length > 0 && { expressions }),
       ...(!this.#isCertain && { certainty: 'unknown' }),
     }
-    this.context.run.add(createWebhookStep(this.hook, { ...common, ...details, ...this.result?.predicted }))
+    this.context.run.addStep(
+      createWebhookStep(this.hook, { ...commonFields, ...details, ...this.result?.predicted }),
+    )
   }
 
   pass(): void {
-    this.report({ outcome: 'passed', reason: 'The webhook allows the request.' })
+    this.recordStep({ outcome: 'passed', reason: 'The webhook allows the request.' })
   }
 
   deny(status: TraceStatus, reason: string): void {
-    this.report({ outcome: 'denied', reason, status })
+    this.recordStep({ outcome: 'denied', reason, status })
     this.rejections.push({ status, source: webhookLabel(this.hook), isCertain: this.#isCertain })
   }
 
@@ -78,12 +80,12 @@ export class WebhookInvocation {
     const text = `failed calling webhook ${JSON.stringify(name)}: ${message}`
     if (failurePolicy.value === 'Ignore') {
       this.annotate(`failed-open.${phase === 'mutating' ? 'mutation' : phase}`, name)
-      this.report({ outcome: 'error', reason: `The call fails, but failurePolicy is Ignore: ${text}` })
+      this.recordStep({ outcome: 'error', reason: `The call fails, but failurePolicy is Ignore: ${text}` })
     } else this.deny(internalError(text), text)
   }
 
   annotate(prefix: string, value: string): void {
-    const { run, round, position } = this.context
-    run.annotate(`${prefix}.webhook.admission.k8s.io/round_${round}_index_${position}`, value)
+    const { run, round, index } = this.context
+    run.annotate(`${prefix}.webhook.admission.k8s.io/round_${round}_index_${index}`, value)
   }
 }

@@ -1,29 +1,29 @@
 import type { CompiledWebhook } from '#shared/admission/evaluation/compiled.ts'
-import { evaluateConditions, noVariables, usesAny } from '#shared/admission/evaluation/evaluate.ts'
+import { evaluateConditions, noVariables, usesAnyIdentifier } from '#shared/admission/evaluation/evaluate.ts'
 import {
   createEvaluationContext,
   toConditionContext,
 } from '#shared/admission/evaluation/evaluationContext.ts'
 import type { Match } from '#shared/admission/matching/result.ts'
 import { matchWebhook } from '#shared/admission/matching/webhook.ts'
-import { forbiddenNamed } from '#shared/admission/model/statuses.ts'
+import { forbiddenWithName } from '#shared/admission/model/statuses.ts'
 import type { WebhookPhase } from '#shared/admission/model/webhooks.ts'
 import { compareUtf8 } from '#shared/apiserver/go/index.ts'
 import type { ExpressionTrace, TraceStatus, TraceStep } from '#shared/apiserver/request/types.ts'
 import { itemsOf } from '#shared/kube/index.ts'
-import { describeMismatch, qualifyMismatch, type Run, type StepDetails } from './run.ts'
+import { describeMismatch, qualifyMismatch, type StepDetails, type TraceRun } from './run.ts'
 
-const kinds: Readonly<Record<WebhookPhase, string>> = {
+const configurationKinds: Readonly<Record<WebhookPhase, string>> = {
   mutating: 'MutatingWebhookConfiguration',
   validating: 'ValidatingWebhookConfiguration',
 }
 
 /** All webhooks of a phase in calling order: by name of the configuration, then by position. */
-export function listWebhooks(phase: WebhookPhase, run: Run): readonly CompiledWebhook[] {
+export function listWebhooks(phase: WebhookPhase, run: TraceRun): readonly CompiledWebhook[] {
   const list = run.cluster.objects({
     group: 'admissionregistration.k8s.io',
     version: '',
-    kind: kinds[phase],
+    kind: configurationKinds[phase],
     namespace: '',
     name: '',
   })
@@ -40,7 +40,7 @@ export function createWebhookStep({ webhook }: CompiledWebhook, details: StepDet
   const isUnknown = details.outcome === 'unknown' || details.outcome === 'called'
   return {
     phase: phase === 'mutating' ? 'mutatingWebhook' : 'validatingWebhook',
-    kind: kinds[phase],
+    kind: configurationKinds[phase],
     name: configuration,
     webhook: name,
     round: 0,
@@ -57,7 +57,7 @@ export const webhookLabel = ({ webhook }: CompiledWebhook): string =>
 type Matched = Extract<Match, { type: 'matched' }>
 
 /** Whether to call a webhook. `step` means that it is not called, and only a trace step is recorded. */
-export type Selection =
+export type CallDecision =
   | {
       readonly type: 'call'
       readonly match: Matched
@@ -75,10 +75,10 @@ export type Selection =
     }
 
 /** Evaluates a webhook's rules, selectors and match conditions against the current request. */
-export function selectWebhook(hook: CompiledWebhook, run: Run): Selection {
-  const { webhook } = hook
-  const notCalled = (details: StepDetails): Selection => {
-    const step = createWebhookStep(hook, details)
+export function decideWebhookCall(compiled: CompiledWebhook, run: TraceRun): CallDecision {
+  const { webhook } = compiled
+  const notCalled = (details: StepDetails): CallDecision => {
+    const step = createWebhookStep(compiled, details)
     const { status, certainty } = step
     return status
       ? { type: 'ended', step, status, isCertain: certainty !== 'unknown' }
@@ -91,11 +91,11 @@ export function selectWebhook(hook: CompiledWebhook, run: Run): Selection {
       ...describeMismatch(match, run),
       ...(match.field && { field: `${path}.${match.field}` }),
     })
-  const isCertain = run.contentUncertainty === null || !(match.dependsOnContent || usesObject(hook))
+  const isCertain = run.contentUncertainty === null || !(match.dependsOnContent || usesObject(compiled))
   if (webhook.matchConditions.length === 0) return { type: 'call', match, expressions: [], isCertain }
   const conditions = evaluateConditions(
     webhook.matchConditions,
-    hook.matchConditions(),
+    compiled.matchConditions(),
     toConditionContext(createEvaluationContext(run, match, noVariables)),
     `${path}.matchConditions`,
   )
@@ -119,13 +119,13 @@ export function selectWebhook(hook: CompiledWebhook, run: Run): Selection {
     const reason = `Skipped because a match condition failed to evaluate and failurePolicy is Ignore: ${conditions.message}`
     return notCalled({ outcome: 'skipped', reason, ...details })
   }
-  const status = forbiddenNamed(run.request, conditions.message)
+  const status = forbiddenWithName(run.request, conditions.message)
   const reason = `Failed to evaluate a match condition: ${conditions.message}`
   return notCalled({ outcome: 'denied', reason, status, ...details })
 }
 
-const usesObject = (hook: CompiledWebhook): boolean =>
-  hook.matchConditions().some(condition => usesAny(condition, ['object'], noVariables))
+const usesObject = (compiled: CompiledWebhook): boolean =>
+  compiled.matchConditions().some(condition => usesAnyIdentifier(condition, ['object'], noVariables))
 
 /** Sets `matchedAs` if the webhook matched an equivalent version. */
 export function toMatchedAsField({ isEquivalent, resource }: Matched): { readonly matchedAs?: string } {

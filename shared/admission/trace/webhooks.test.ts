@@ -5,9 +5,9 @@ import {
   type ClusterOptions,
   createClusterState,
   createRequest,
-  json,
   namespaceNamed,
   outcomes,
+  toJsonObject,
   webhooks,
 } from '#test/support/admission/traceCluster.ts'
 import { traceRequest } from './traceRequest.ts'
@@ -70,16 +70,19 @@ describe('webhook responses', () => {
 })
 
 describe('call failures', () => {
-  const text =
+  const expectedMessage =
     'Internal error occurred: failed calling webhook "a": failed to call webhook: Post "https://x": connection refused'
 
-  it.each(['Mutating', 'Validating'] as const)('denies the request if a %s webhook with failurePolicy Fail is unreachable', kind => {
-    const result = trace([webhooks(kind, 'w', hookNamed('a'))], { a: unreachable })
-    expect([result.verdict, result.status]).toMatchObject([
-      'denied',
-      { code: 500, reason: 'InternalError', message: text },
-    ])
-  })
+  it.each(['Mutating', 'Validating'] as const)(
+    'denies the request if a %s webhook with failurePolicy Fail is unreachable',
+    kind => {
+      const result = trace([webhooks(kind, 'w', hookNamed('a'))], { a: unreachable })
+      expect([result.verdict, result.status]).toMatchObject([
+        'denied',
+        { code: 500, reason: 'InternalError', message: expectedMessage },
+      ])
+    },
+  )
 
   it('counts unmatched webhooks in the failed-open annotation index only for mutating webhooks', () => {
     const unmatched = hookNamed('b', { rules: [] })
@@ -115,25 +118,19 @@ describe('match conditions', () => {
     [['true', 'true'], 'Fail', ['a 0'], 'allowed'],
     [['true', failingExpression], 'Fail', [], 'denied'],
     [['true', failingExpression], 'Ignore', [], 'allowed'],
-  ])(
-    'evaluates conditions %j with failurePolicy %s',
-    (expressions, failurePolicy, calls, verdict) => {
-      const matchConditions = expressions.map((expression, index) => ({ name: `c${index}`, expression }))
-      const result = trace(
-        [webhooks('Validating', 'w', hookNamed('a', { matchConditions, failurePolicy }))],
-        {
-          a: allow,
-        },
-      )
-      expect([result.calls, result.verdict]).toEqual([calls, verdict])
-      if (verdict === 'denied')
-        expect(result.status).toEqual({
-          code: 403,
-          reason: 'Forbidden',
-          message: `configmaps "a" is forbidden: expression '${failingExpression}' resulted in error: no such key: missing`,
-        })
-    },
-  )
+  ])('evaluates conditions %j with failurePolicy %s', (expressions, failurePolicy, calls, verdict) => {
+    const matchConditions = expressions.map((expression, index) => ({ name: `c${index}`, expression }))
+    const result = trace([webhooks('Validating', 'w', hookNamed('a', { matchConditions, failurePolicy }))], {
+      a: allow,
+    })
+    expect([result.calls, result.verdict]).toEqual([calls, verdict])
+    if (verdict === 'denied')
+      expect(result.status).toEqual({
+        code: 403,
+        reason: 'Forbidden',
+        message: `configmaps "a" is forbidden: expression '${failingExpression}' resulted in error: no such key: missing`,
+      })
+  })
 
   it('rejects the request before calling any validating webhook if a condition has an error', () => {
     const matchConditions = [{ name: 'c', expression: failingExpression }]
@@ -267,7 +264,7 @@ describe('reinvocation', () => {
       { a: patchResponse({ op: 'replace', path: '/data/a', value: '2' }), b: patchResponse(addLabel('x')) },
       ['a 0', 'b 0', 'a 1'],
     ],
-  ])('%s', (_rule, hooks, responses, calls) => {
+  ])('%s', (_name, hooks, responses, calls) => {
     expect(trace([webhooks('Mutating', 'w', ...hooks)], responses).calls).toEqual(calls)
   })
 
@@ -346,10 +343,10 @@ describe('denied requests', () => {
       { a, b: allow, d: allow },
     )
     expect(result.calls).toEqual(['a 0'])
-    const matchingSteps = result.steps
+    const unreachedSteps = result.steps
       .filter(item => item.isNotReached === true)
       .map(item => `${item.webhook ?? item.kind} ${item.outcome}`)
-    expect(matchingSteps).toEqual(['b skipped', 'c notMatched', 'd skipped'])
+    expect(unreachedSteps).toEqual(['b skipped', 'c notMatched', 'd skipped'])
     expect(result.steps.find(item => item.webhook === 'd')?.reason).toBe(
       'Not reached: the request was stopped by webhook a in w.',
     )
@@ -371,7 +368,12 @@ describe('denied requests', () => {
     const result = trace(
       [],
       {},
-      { operation: 'CONNECT', subresource: 'exec', dryRun: true, object: json({ kind: 'PodExecOptions' }) },
+      {
+        operation: 'CONNECT',
+        subresource: 'exec',
+        dryRun: true,
+        object: toJsonObject({ kind: 'PodExecOptions' }),
+      },
     )
     expect(result.status?.code).toBe(400)
   })

@@ -170,21 +170,21 @@ function getStatefulSetAdditions(owner: Owner, spec: JsonObject): PodAdditions {
 }
 
 function getDaemonSetAdditions(owner: Owner, spec: JsonObject, object: JsonObject): PodAdditions {
-  const pod = objectOf(at(spec, 'template', 'spec'))
-  const tolerate = (effect: string, taints: readonly string[]): readonly JsonObject[] =>
+  const podSpec = objectOf(at(spec, 'template', 'spec'))
+  const toTolerations = (effect: string, taints: readonly string[]): readonly JsonObject[] =>
     taints.map(taint => ({ key: `node.kubernetes.io/${taint}`, operator: 'Exists', effect }))
   const added = [
-    ...tolerate('NoExecute', ['not-ready', 'unreachable']),
-    ...tolerate('NoSchedule', ['disk-pressure', 'memory-pressure', 'pid-pressure', 'unschedulable']),
-    ...tolerate('NoSchedule', pod.hostNetwork === true ? ['network-unavailable'] : []),
+    ...toTolerations('NoExecute', ['not-ready', 'unreachable']),
+    ...toTolerations('NoSchedule', ['disk-pressure', 'memory-pressure', 'pid-pressure', 'unschedulable']),
+    ...toTolerations('NoSchedule', podSpec.hostNetwork === true ? ['network-unavailable'] : []),
   ]
-  const userTolerations = objectsAt(pod, 'tolerations').filter(
+  const userTolerations = objectsAt(podSpec, 'tolerations').filter(
     existing =>
       !added.some(toleration =>
         ['key', 'operator', 'effect'].every(field => existing[field] === toleration[field]),
       ),
   )
-  const affinity = objectOf(pod.affinity)
+  const affinity = objectOf(podSpec.affinity)
   const nodeAffinity = {
     ...objectOf(affinity.nodeAffinity),
     requiredDuringSchedulingIgnoredDuringExecution: {
@@ -199,7 +199,7 @@ function getDaemonSetAdditions(owner: Owner, spec: JsonObject, object: JsonObjec
   }
 }
 
-const completionIndex = 'batch.kubernetes.io/job-completion-index'
+const completionIndexKey = 'batch.kubernetes.io/job-completion-index'
 
 function getJobAdditions(owner: Owner, spec: JsonObject): PodAdditions {
   const { name, uid } = owner
@@ -223,21 +223,21 @@ function getJobAdditions(owner: Owner, spec: JsonObject): PodAdditions {
   if (spec.completionMode !== 'Indexed') return { owner, labels, metadata: { finalizers } }
   const containerLists = ['initContainers', 'containers'].flatMap(list => {
     const containers = objectsAt(template, 'spec', list)
-    return containers.length === 0 ? [] : [[list, containers.map(withIndexVariable)] as const]
+    return containers.length === 0 ? [] : [[list, containers.map(withCompletionIndexEnv)] as const]
   })
   return {
     owner,
     metadata: { finalizers, generateName: `${name}-0-` },
-    labels: { ...labels, [completionIndex]: '0' },
-    annotations: { [completionIndex]: '0' },
+    labels: { ...labels, [completionIndexKey]: '0' },
+    annotations: { [completionIndexKey]: '0' },
     spec: { hostname: `${name}-0`, ...Object.fromEntries(containerLists) },
   }
 }
 
-function withIndexVariable(container: JsonObject): JsonObject {
+function withCompletionIndexEnv(container: JsonObject): JsonObject {
   const name = 'JOB_COMPLETION_INDEX'
   const env = objectsAt(container, 'env')
   if (env.some(variable => variable.name === name)) return container
-  const valueFrom = { fieldRef: { fieldPath: `metadata.labels['${completionIndex}']` } }
+  const valueFrom = { fieldRef: { fieldPath: `metadata.labels['${completionIndexKey}']` } }
   return { ...container, env: [...env, { name, valueFrom }] }
 }

@@ -2,19 +2,19 @@ import { describe, expect, it } from 'vitest'
 import { validateAdmissionConfig } from './validateAdmissionConfig.ts'
 
 const rule = { apiGroups: [''], apiVersions: ['v1'], operations: ['CREATE'], resources: ['pods'] }
-const hook = {
+const webhook = {
   name: 'a.example.com',
   admissionReviewVersions: ['v1'],
   sideEffects: 'None',
   clientConfig: { url: 'https://hooks.example.com/a' },
   rules: [rule],
 }
-const createConfiguration = (overrides: object) => ({ webhooks: [{ ...hook, ...overrides }] })
+const createConfiguration = (overrides: object) => ({ webhooks: [{ ...webhook, ...overrides }] })
 const validate = (kind: string, object: object, old: object | null = null) =>
   validateAdmissionConfig(kind, { object: object as never, old: old as never, minor: 36 }).map(
     error => error.message,
   )
-const validateHook = (overrides: object, old: object | null = null) =>
+const validateWebhook = (overrides: object, old: object | null = null) =>
   validate(
     'ValidatingWebhookConfiguration',
     createConfiguration(overrides),
@@ -34,8 +34,8 @@ describe('webhook validation', () => {
       { url: 'https:///y' },
       'url: Invalid value: "": host must be specified; desired format: https://host[/path]',
     ],
-  ])('rejects clientConfig %j with the API server’s message', (clientConfig, text) => {
-    expect(validateHook({ clientConfig })).toEqual([`webhooks[0].clientConfig.${text}`])
+  ])('rejects clientConfig %j with the API server’s message', (clientConfig, message) => {
+    expect(validateWebhook({ clientConfig })).toEqual([`webhooks[0].clientConfig.${message}`])
   })
 
   it.each([
@@ -51,18 +51,18 @@ describe('webhook validation', () => {
       { matchExpressions: [{ key: 'a', operator: 'Near' }] },
       'matchExpressions[0].operator: Invalid value: "Near": not a valid selector operator',
     ],
-  ])('rejects the selector %j', (objectSelector, text) => {
-    expect(validateHook({ objectSelector })).toEqual([`webhooks[0].objectSelector.${text}`])
+  ])('rejects the selector %j', (objectSelector, message) => {
+    expect(validateWebhook({ objectSelector })).toEqual([`webhooks[0].objectSelector.${message}`])
   })
 
   it('allows invalid side effects, review versions and names that are already stored', () => {
     const sideEffects = { sideEffects: 'Some' }
-    expect(validateHook(sideEffects)).toHaveLength(1)
-    expect(validateHook(sideEffects, sideEffects)).toEqual([])
-    const reviews = { admissionReviewVersions: ['v9'] }
-    expect(validateHook(reviews)).toHaveLength(1)
-    expect(validateHook(reviews, reviews)).toEqual([])
-    const duplicates = { webhooks: [hook, hook] }
+    expect(validateWebhook(sideEffects)).toHaveLength(1)
+    expect(validateWebhook(sideEffects, sideEffects)).toEqual([])
+    const reviewVersions = { admissionReviewVersions: ['v9'] }
+    expect(validateWebhook(reviewVersions)).toHaveLength(1)
+    expect(validateWebhook(reviewVersions, reviewVersions)).toEqual([])
+    const duplicates = { webhooks: [webhook, webhook] }
     expect(validate('MutatingWebhookConfiguration', duplicates)).toEqual([
       'webhooks[1].name: Duplicate value: "a.example.com"',
     ])
@@ -71,8 +71,8 @@ describe('webhook validation', () => {
 
   it('skips unchanged match conditions', () => {
     const conditions = { matchConditions: [{ name: 'a', expression: 'nope' }] }
-    expect(validateHook(conditions)).toHaveLength(1)
-    expect(validateHook(conditions, conditions)).toEqual([])
+    expect(validateWebhook(conditions)).toHaveLength(1)
+    expect(validateWebhook(conditions, conditions)).toEqual([])
   })
 })
 
@@ -100,10 +100,10 @@ describe('policy validation', () => {
       { validations: [{ expression: ' ' }] },
       'spec.validations[0].expression: Required value: expression is not specified',
     ],
-  ])('rejects the policy spec %j', (spec, text) => {
+  ])('rejects the policy spec %j', (spec, message) => {
     expect(
       validate('ValidatingAdmissionPolicy', { metadata: { name: 'p' }, spec: { ...constraints, ...spec } }),
-    ).toEqual([text])
+    ).toEqual([message])
   })
 
   it('rejects duplicate resourceNames', () => {
@@ -124,7 +124,7 @@ it.each(['ValidatingWebhookConfiguration', 'MutatingAdmissionPolicy', 'Validatin
 
 it('reports a program instantiation failure as an internal error', () => {
   const matchConditions = [{ name: 'a', expression: "'abc'.find('\\\\1') == ''" }]
-  expect(validateHook({ matchConditions })).toEqual([
+  expect(validateWebhook({ matchConditions })).toEqual([
     'webhooks[0].matchConditions[0].expression: Internal error: program instantiation failed: error parsing regexp: invalid escape sequence: `\\1`',
   ])
 })

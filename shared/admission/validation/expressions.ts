@@ -1,16 +1,16 @@
-import { internal, tooMany } from '#shared/apiserver/schema/problem.ts'
+import { internalFieldError, tooMany } from '#shared/apiserver/schema/problem.ts'
 import { qualifiedName } from '#shared/apiserver/validation/formats.ts'
 import {
   type Check,
-  duplicated,
   eachDistinct,
   evenIfAbsent,
   optional,
   type Rule,
+  reportDuplicate,
   required,
   validate,
 } from '#shared/apiserver/validation/rules.ts'
-import { PolicyCompiler, usableMinor } from '#shared/cel/kubernetes/index.ts'
+import { getCompatibilityMinor, PolicyCompiler } from '#shared/cel/kubernetes/index.ts'
 
 export interface ExpressionContext {
   readonly hasParams: boolean
@@ -19,14 +19,17 @@ export interface ExpressionContext {
   /** The variables declared so far, as name and expression. */
   readonly variables: (readonly [string, string])[]
   /** Stored expressions may use every CEL feature of the server; new ones only those of the previous release. */
-  readonly stored: ReadonlySet<string>
+  readonly storedExpressions: ReadonlySet<string>
 }
 
 export const compilesAs =
   (role: Parameters<PolicyCompiler['compile']>[0], context: ExpressionContext): Check =>
   field => {
-    const { hasParams, hasVariables, variables, stored } = context
-    const minor = usableMinor(field.context.minor, stored.has(field.text) ? 'stored' : 'new')
+    const { hasParams, hasVariables, variables, storedExpressions } = context
+    const minor = getCompatibilityMinor(
+      field.context.minor,
+      storedExpressions.has(field.text) ? 'stored' : 'new',
+    )
     const compiler = new PolicyCompiler({ minor, hasParams, hasVariables })
     for (const [name, source] of variables) compiler.addVariable(name, source)
     const { issues, message } = compiler.compile(
@@ -35,23 +38,23 @@ export const compilesAs =
     )
     if (issues.length === 0) return false
     return message.startsWith('program instantiation failed')
-      ? internal(field.path, message)
+      ? internalFieldError(field.path, message)
       : field.invalid(message)
   }
 
-export const trimmed = (rule: Rule): Check =>
+export const withTrimmedValue = (rule: Rule): Check =>
   evenIfAbsent(field => validate(rule, field.withValue(field.text.trim())))
 
 const maxConditions = 64
 
-export const matchConditions = (context: ExpressionContext): Rule => [
+export const matchConditionsRule = (context: ExpressionContext): Rule => [
   ({ path, items }) => items.length > maxConditions && tooMany(path, items.length, maxConditions),
   eachDistinct(
     {
-      expression: trimmed(required(compilesAs('newPolicyMatchCondition', context))),
+      expression: withTrimmedValue(required(compilesAs('newPolicyMatchCondition', context))),
       name: required(qualifiedName),
     },
-    { name: optional(duplicated) },
+    { name: optional(reportDuplicate) },
     'name',
   ),
 ]

@@ -1,17 +1,15 @@
 import type { Field } from '#shared/apiserver/validation/field.ts'
 import {
-  format,
   labelSelector,
   pathSegment,
   qualifiedName,
   singleLine,
+  stringFormat,
 } from '#shared/apiserver/validation/formats.ts'
 import {
   type Check,
-  duplicated,
   each,
   eachDistinct,
-  fields,
   forbidden,
   invalidIf,
   nonBlank,
@@ -19,8 +17,10 @@ import {
   optional,
   type Result,
   type Rule,
+  reportDuplicate,
   reportedAt,
   required,
+  sameRuleFor,
   validate,
   when,
   withDefault,
@@ -36,7 +36,7 @@ import {
   parseApiVersion,
   stringOf,
 } from '#shared/kube/index.ts'
-import { compilesAs, type ExpressionContext, matchConditions, trimmed } from './expressions.ts'
+import { compilesAs, type ExpressionContext, matchConditionsRule, withTrimmedValue } from './expressions.ts'
 import { resourceRule } from './rules.ts'
 
 const maxAuditAnnotations = 20
@@ -44,8 +44,8 @@ const maxValueExpressionBytes = 5 * 1024
 
 function collectExpressions(spec: Fields): ReadonlySet<string> {
   const expressions = new Set<string>()
-  for (const part of ['matchConditions', 'validations', 'auditAnnotations', 'mutations'])
-    for (const item of listOf(spec[part])) {
+  for (const listName of ['matchConditions', 'validations', 'auditAnnotations', 'mutations'])
+    for (const item of listOf(spec[listName])) {
       const { expression, messageExpression, valueExpression, applyConfiguration, jsonPatch } = fieldsOf(item)
       const patchExpressions = [fieldsOf(applyConfiguration).expression, fieldsOf(jsonPatch).expression]
       for (const text of [expression, messageExpression, valueExpression, ...patchExpressions])
@@ -73,12 +73,12 @@ function validateParamKind(field: Field): Result {
   return invalidName(field, errors, field.text, 'may have mixed case, but should otherwise match: ')
 }
 
-const namedRules = each([{ resourceNames: eachDistinct(pathSegment) }, resourceRule])
+const namedResourceRules = each([{ resourceNames: eachDistinct(pathSegment) }, resourceRule])
 
 const matchResources: Rule = {
   matchPolicy: oneOf('Equivalent', 'Exact'),
-  ...fields('namespaceSelector objectSelector', labelSelector),
-  ...fields('resourceRules excludeResourceRules', namedRules),
+  ...sameRuleFor('namespaceSelector objectSelector', labelSelector),
+  ...sameRuleFor('resourceRules excludeResourceRules', namedResourceRules),
 }
 
 /** Mutating policies do not support DELETE. The API server reports this without indexes. */
@@ -100,7 +100,7 @@ const celIdentifier = invalidIf(
   'must be a valid CEL identifier',
 )
 
-const variable = (context: ExpressionContext): Rule => [
+const variableRule = (context: ExpressionContext): Rule => [
   nonBlank('name', celIdentifier),
   nonBlank('expression', field => {
     const result = compilesAs('variable', context)(field)
@@ -114,7 +114,7 @@ const nonBlankIfSet = (check: Check): Check =>
     field.text.trim() === '' ? field.invalid('must be non-empty if specified') : check(field),
   )
 
-const validation = (context: ExpressionContext): Rule => [
+const validationRule = (context: ExpressionContext): Rule => [
   nonBlank('expression', compilesAs('validation', context)),
   {
     messageExpression: nonBlankIfSet(compilesAs('messageExpression', context)),
@@ -130,7 +130,7 @@ function validateAnnotationKey(key: Field): Result {
     : qualifiedName(key.withValue(`${name}/${key.text}`))
 }
 
-const auditAnnotation = (context: ExpressionContext): Rule => [
+const auditAnnotationRule = (context: ExpressionContext): Rule => [
   { key: withDefault('', validateAnnotationKey) },
   nonBlank('valueExpression', field =>
     byteLength(field.text.trim()) > maxValueExpressionBytes
@@ -139,27 +139,27 @@ const auditAnnotation = (context: ExpressionContext): Rule => [
   ),
 ]
 
-function mutation(context: ExpressionContext): Rule {
-  const patch = (type: string, name: 'jsonPatch' | 'applyConfiguration', other: string): Rule =>
+function mutationRule(context: ExpressionContext): Rule {
+  const patchRule = (type: string, name: 'jsonPatch' | 'applyConfiguration', otherField: string): Rule =>
     when(field => field.get('patchType').is(type), {
       [name]: required(
-        { expression: trimmed(required(compilesAs(name, context))) },
+        { expression: withTrimmedValue(required(compilesAs(name, context))) },
         `must be specified when patchType is ${type}`,
       ),
-      [other]: (field: Field) =>
-        field.invalid(`must not be specified when patchType is ${type}`, `{${other}}`),
+      [otherField]: (field: Field) =>
+        field.invalid(`must not be specified when patchType is ${type}`, `{${otherField}}`),
     })
   return [
     { patchType: required(oneOf('ApplyConfiguration', 'JSONPatch')) },
-    patch('JSONPatch', 'jsonPatch', 'applyConfiguration'),
-    patch('ApplyConfiguration', 'applyConfiguration', 'jsonPatch'),
+    patchRule('JSONPatch', 'jsonPatch', 'applyConfiguration'),
+    patchRule('ApplyConfiguration', 'applyConfiguration', 'jsonPatch'),
   ]
 }
 
 function createPolicyRule(
   object: Field,
   isMutating: boolean,
-  body: (context: ExpressionContext) => Rule,
+  createSpecRule: (context: ExpressionContext) => Rule,
 ): Rule {
   const spec = object.get('spec')
   const [paramKind, conditions] = [spec.get('paramKind'), spec.get('matchConditions')]
@@ -169,9 +169,9 @@ function createPolicyRule(
     // Mutating policies can refer to `variables` even if they declare none.
     hasVariables: isMutating || !spec.get('variables').isEmpty,
     variables: [],
-    stored: collectExpressions(fieldsOf(spec.old)),
+    storedExpressions: collectExpressions(fieldsOf(spec.old)),
   }
-  const common: Rule = {
+  const commonRule: Rule = {
     failurePolicy: oneOf('Fail', 'Ignore'),
     paramKind: { apiVersion: required(validateParamApiVersion), kind: required(validateParamKind) },
     matchConstraints: required([
@@ -179,28 +179,28 @@ function createPolicyRule(
       { resourceRules: required() },
       isMutating ? mutatingOperations : [],
     ]),
-    matchConditions: isUnchanged ? [] : matchConditions(context),
-    variables: each(variable(context)),
+    matchConditions: isUnchanged ? [] : matchConditionsRule(context),
+    variables: each(variableRule(context)),
   }
-  return { spec: withDefault({}, [common, body(context)]) }
+  return { spec: withDefault({}, [commonRule, createSpecRule(context)]) }
 }
 
 export const validatingPolicy = (object: Field): Rule =>
   createPolicyRule(object, false, context =>
     when(
       spec => spec.get('validations').isEmpty && spec.get('auditAnnotations').isEmpty,
-      fields(
+      sameRuleFor(
         'validations auditAnnotations',
         required([], 'validations or auditAnnotations must contain at least one item'),
       ),
       {
-        validations: each(validation(context)),
+        validations: each(validationRule(context)),
         auditAnnotations: [
           invalidIf(
             list => list.items.length > maxAuditAnnotations,
             `must not have more than ${maxAuditAnnotations} auditAnnotations`,
           ),
-          eachDistinct(auditAnnotation(context), { key: withDefault('', duplicated) }, 'key'),
+          eachDistinct(auditAnnotationRule(context), { key: withDefault('', reportDuplicate) }, 'key'),
         ],
       },
     ),
@@ -208,7 +208,7 @@ export const validatingPolicy = (object: Field): Rule =>
 
 export const mutatingPolicy = (object: Field): Rule =>
   createPolicyRule(object, true, context => ({
-    mutations: required(each(mutation(context)), 'mutations must contain at least one item'),
+    mutations: required(each(mutationRule(context)), 'mutations must contain at least one item'),
     reinvocationPolicy: required(oneOf('IfNeeded', 'Never')),
   }))
 
@@ -219,8 +219,8 @@ function validateNameOrSelector(ref: Field): Result {
   return validate({ name: optional(exclusive), selector: [labelSelector, hasName ? exclusive : []] }, ref)
 }
 
-const binding: Rule = {
-  policyName: required(format(dnsSubdomainErrors)),
+const bindingRule: Rule = {
+  policyName: required(stringFormat(dnsSubdomainErrors)),
   paramRef: [validateNameOrSelector, { parameterNotFoundAction: required(oneOf('Deny', 'Allow')) }],
   matchResources,
 }
@@ -233,8 +233,8 @@ const validationActions: Rule = [
   ),
 ]
 
-export const validatingBinding: Rule = { spec: withDefault({}, [binding, { validationActions }]) }
+export const validatingBinding: Rule = { spec: withDefault({}, [bindingRule, { validationActions }]) }
 
 export const mutatingBinding: Rule = {
-  spec: withDefault({}, [binding, { matchResources: mutatingOperations }]),
+  spec: withDefault({}, [bindingRule, { matchResources: mutatingOperations }]),
 }

@@ -10,7 +10,7 @@ import {
 } from '#shared/apiserver/validation/rules.ts'
 import { stringsOf } from '#shared/kube/index.ts'
 
-const loneWildcard = (wildcard: string, label: string): Check =>
+const exclusiveWildcard = (wildcard: string, label: string): Check =>
   invalidIf(
     ({ items }) => items.length > 1 && items.some(item => item.is(wildcard)),
     `if '${wildcard}' is present, must not specify other ${label}`,
@@ -19,10 +19,10 @@ const loneWildcard = (wildcard: string, label: string): Check =>
 function validateNoOverlap(list: Field): Result {
   const seen = new Set<string>()
   return list.items.map(item => {
-    const slash = item.text.indexOf('/')
-    if (slash < 0) return item.isEmpty && item.required()
-    const conflicts = [`${item.text.slice(0, slash)}/*`, `*${item.text.slice(slash)}`].filter(wildcard =>
-      seen.has(wildcard),
+    const slashIndex = item.text.indexOf('/')
+    if (slashIndex < 0) return item.isEmpty && item.required()
+    const conflicts = [`${item.text.slice(0, slashIndex)}/*`, `*${item.text.slice(slashIndex)}`].filter(
+      wildcard => seen.has(wildcard),
     )
     seen.add(item.text)
     return conflicts.map(wildcard =>
@@ -39,14 +39,14 @@ function hasResourceAfterWildcard({ value }: Field): boolean {
 
 export const resourceRule: Rule = {
   operations: required([
-    loneWildcard('*', 'operations'),
+    exclusiveWildcard('*', 'operations'),
     each(oneOf('*', 'CONNECT', 'CREATE', 'DELETE', 'UPDATE')),
   ]),
-  apiGroups: required(loneWildcard('*', 'API groups')),
-  apiVersions: required([loneWildcard('*', 'API versions'), each(required())]),
+  apiGroups: required(exclusiveWildcard('*', 'API groups')),
+  apiVersions: required([exclusiveWildcard('*', 'API versions'), each(required())]),
   resources: required([
     validateNoOverlap,
-    loneWildcard('*/*', 'resources'),
+    exclusiveWildcard('*/*', 'resources'),
     invalidIf(
       hasResourceAfterWildcard,
       "if '*' is present, must not specify other resources without subresources",

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
-import { json, mutatingPolicy, policy, rule } from '#test/support/admission/traceCluster.ts'
+import { mutatingPolicy, policy, rule, toJsonObject } from '#test/support/admission/traceCluster.ts'
 import { validateAdmissionConfig } from './validateAdmissionConfig.ts'
 
-const hook = (overrides: object = {}): object => ({
+const webhook = (overrides: object = {}): object => ({
   name: 'h.example.com',
   rules: [rule()],
   sideEffects: 'None',
@@ -13,20 +13,20 @@ const hook = (overrides: object = {}): object => ({
 
 const validate = (kind: string, object: unknown, old: unknown = null): readonly string[] =>
   validateAdmissionConfig(kind, {
-    object: json(object),
-    old: old === null ? null : json(old),
+    object: toJsonObject(object),
+    old: old === null ? null : toJsonObject(old),
     minor: 36,
   }).map(error => error.message)
 
-const validateHooks = (...webhooks: readonly object[]): readonly string[] =>
+const validateWebhooks = (...webhooks: readonly object[]): readonly string[] =>
   validate('ValidatingWebhookConfiguration', { webhooks })
 
-const resources = (...names: readonly string[]): object => ({ rules: [rule({ resources: names })] })
+const withResources = (...names: readonly string[]): object => ({ rules: [rule({ resources: names })] })
 
 describe('webhooks', () => {
   it('accepts a valid webhook', () => {
-    expect(validateHooks(hook())).toEqual([])
-    expect(validateHooks(hook(resources('*', 'pods/status')))).toEqual([])
+    expect(validateWebhooks(webhook())).toEqual([])
+    expect(validateWebhooks(webhook(withResources('*', 'pods/status')))).toEqual([])
   })
 
   it.each([
@@ -67,19 +67,19 @@ describe('webhooks', () => {
       'webhooks[0].sideEffects: Unsupported value: "Some": supported values: "None", "NoneOnDryRun"',
     ],
     [
-      resources('pods/*', 'pods/status'),
+      withResources('pods/*', 'pods/status'),
       `webhooks[0].rules[0].resources[1]: Invalid value: "pods/status": if 'pods/*' is present, must not specify pods/status`,
     ],
     [
-      resources('*/scale', 'pods/scale'),
+      withResources('*/scale', 'pods/scale'),
       `webhooks[0].rules[0].resources[1]: Invalid value: "pods/scale": if '*/scale' is present, must not specify pods/scale`,
     ],
     [
-      resources('*', 'pods'),
+      withResources('*', 'pods'),
       `webhooks[0].rules[0].resources: Invalid value: ["*","pods"]: if '*' is present, must not specify other resources without subresources`,
     ],
     [
-      resources('*/*', 'pods'),
+      withResources('*/*', 'pods'),
       `webhooks[0].rules[0].resources: Invalid value: ["*/*","pods"]: if '*/*' is present, must not specify other resources`,
     ],
     [
@@ -91,16 +91,18 @@ describe('webhooks', () => {
       `webhooks[0].matchConditions[0].expression: Invalid value: "variables.x": compilation failed: ERROR: <input>:1:1: undeclared reference to 'variables' (in container '')\n | variables.x\n | ^`,
     ],
   ])('rejects %j', (overrides, message) => {
-    expect(validateHooks(hook(overrides))).toEqual([message])
+    expect(validateWebhooks(webhook(overrides))).toEqual([message])
   })
 
   it('rejects duplicate names and more than 64 conditions', () => {
-    expect(validateHooks(hook(), hook())).toEqual(['webhooks[1].name: Duplicate value: "h.example.com"'])
+    expect(validateWebhooks(webhook(), webhook())).toEqual([
+      'webhooks[1].name: Duplicate value: "h.example.com"',
+    ])
     const matchConditions = Array.from({ length: 65 }, (_, index) => ({
       name: `c${index}`,
       expression: 'true',
     }))
-    expect(validateHooks(hook({ matchConditions }))).toEqual([
+    expect(validateWebhooks(webhook({ matchConditions }))).toEqual([
       'webhooks[0].matchConditions: Too many: 65: must have at most 64 items',
     ])
   })

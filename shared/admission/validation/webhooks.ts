@@ -1,18 +1,18 @@
 import { type Field, isEmpty } from '#shared/apiserver/validation/field.ts'
-import { format, labelSelector } from '#shared/apiserver/validation/formats.ts'
+import { labelSelector, stringFormat } from '#shared/apiserver/validation/formats.ts'
 import {
   between,
   type Check,
-  duplicated,
   each,
   eachDistinct,
   evenIfAbsent,
-  fields,
   oneOf,
   optional,
   type Result,
   type Rule,
+  reportDuplicate,
   required,
+  sameRuleFor,
   validate,
 } from '#shared/apiserver/validation/rules.ts'
 import {
@@ -25,7 +25,7 @@ import {
   stringOf,
   textAt,
 } from '#shared/kube/index.ts'
-import { matchConditions } from './expressions.ts'
+import { matchConditionsRule } from './expressions.ts'
 import { resourceRule } from './rules.ts'
 
 const noSideEffectClasses: readonly string[] = ['None', 'NoneOnDryRun']
@@ -50,7 +50,7 @@ function validateUrl(field: Field): Result {
   ]
 }
 
-const servicePath = format(path => {
+const servicePath = stringFormat(path => {
   if (path === '' || path === '/') return []
   const segments = path.slice(1).replace(/\/$/, '').split('/')
   return [
@@ -79,7 +79,7 @@ const clientConfig = evenIfAbsent(field =>
     : validate({ url: validateUrl, service }, field),
 )
 
-const webhookName = format(name => [
+const webhookName = stringFormat(name => [
   dnsSubdomainErrors(name).join(',') ||
     (name.split('.').length < 3 && 'should be a domain with at least three segments separated by dots'),
 ])
@@ -98,7 +98,7 @@ const reviewVersions =
     list.items.map((item, index) =>
       listOf(list.value).indexOf(item.value) < index
         ? item.invalid('duplicate version')
-        : format(dns1035LabelErrors)(item),
+        : stringFormat(dns1035LabelErrors)(item),
     ),
     !allowUnknown &&
       hasOnlyUnknownVersions(list.value) &&
@@ -115,7 +115,7 @@ export function webhookConfiguration({ value, old }: Field): Rule {
   const hadUnknownVersions = oldHooks.some(hook => hasOnlyUnknownVersions(hook.admissionReviewVersions))
   const hadDuplicates = new Set(oldHooks.map(hook => stringOf(hook.name))).size < oldHooks.length
   const oldConditions = conditionsOf(old)
-  const stored = new Set(oldConditions.flat().map(condition => textAt(condition, 'expression')))
+  const storedExpressions = new Set(oldConditions.flat().map(condition => textAt(condition, 'expression')))
   const webhook: Rule = {
     name: required(webhookName),
     rules: each(resourceRule),
@@ -123,16 +123,16 @@ export function webhookConfiguration({ value, old }: Field): Rule {
     matchPolicy: oneOf('Equivalent', 'Exact'),
     sideEffects: sideEffects(hadSideEffects ? sideEffectClasses : noSideEffectClasses),
     timeoutSeconds: between(1, 30, 'the timeout value must be between 1 and 30 seconds'),
-    ...fields('namespaceSelector objectSelector', labelSelector),
+    ...sameRuleFor('namespaceSelector objectSelector', labelSelector),
     reinvocationPolicy: oneOf('IfNeeded', 'Never'),
     clientConfig,
     matchConditions: isEqual(conditionsOf(value), oldConditions)
       ? []
-      : matchConditions({ hasParams: false, hasVariables: true, variables: [], stored }),
+      : matchConditionsRule({ hasParams: false, hasVariables: true, variables: [], storedExpressions }),
     admissionReviewVersions: required(
       reviewVersions(hadUnknownVersions),
       `must specify one of ${knownReviewVersions.join(', ')}`,
     ),
   }
-  return { webhooks: eachDistinct(webhook, hadDuplicates ? [] : { name: optional(duplicated) }, 'name') }
+  return { webhooks: eachDistinct(webhook, hadDuplicates ? [] : { name: optional(reportDuplicate) }, 'name') }
 }

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { type Shape, shapeFromSchema } from '#shared/diff/index.ts'
+import { createMergeSchema, type MergeSchema } from '#shared/diff/index.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
 import { buildApplyConfiguration, findUpdateConflicts } from './configuration.ts'
 import { migrateToServerSide } from './kubectl.ts'
@@ -7,7 +7,7 @@ import { createManagerLookup, releaseFields } from './owners.ts'
 import { predictApply, predictUpdate } from './predict.ts'
 
 /** The merge schema for server-side apply. */
-const shape: Shape = shapeFromSchema({
+const shape: MergeSchema = createMergeSchema({
   root: 'root',
   schemas: {
     root: {
@@ -26,7 +26,14 @@ const configMap = (data: Readonly<Record<string, string>>): KubeObject =>
   ({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'x' }, data }) as KubeObject
 
 const apply = (live: KubeObject | null, data: Record<string, string>, manager = 'deployer', force = false) =>
-  predictApply({ live, applied: configMap(data), manager, force, shape, now: live === null ? now : later })
+  predictApply({
+    live,
+    applied: configMap(data),
+    manager,
+    force,
+    schema: shape,
+    now: live === null ? now : later,
+  })
 
 it('owns the applied fields on create, except the name', () => {
   expect(apply(null, { a: '1' }).object.metadata.managedFields).toEqual([
@@ -69,7 +76,7 @@ it('takes ownership of the fields that an update changes', () => {
     live,
     updated: { ...live, data: { a: '3', b: '2' } } as KubeObject,
     manager: 'deployer',
-    shape,
+    schema: shape,
     now: later,
   })
   expect(['a', 'b'].flatMap(key => createManagerLookup(updated)(['data', key]))).toEqual([
@@ -81,13 +88,13 @@ it('takes ownership of the fields that an update changes', () => {
 it('removes an omitted field after migration from client-side apply', () => {
   const live = predictUpdate({
     live: null,
-    shape,
+    schema: shape,
     now,
     manager: 'kubectl-client-side-apply',
     updated: configMap({ a: '1', b: '2' }),
   })
   expect(apply(live, { a: '1' }).object).toMatchObject({ data: { a: '1', b: '2' } })
-  const migration = { manager: 'deployer', ownManager: 'gatehouse', shape }
+  const migration = { manager: 'deployer', ownManager: 'gatehouse', schema: shape }
   const migrated = migrateToServerSide(live, migration)
   expect(apply(migrated, { a: '1' }).object).toMatchObject({ data: { a: '1' } })
   expect((apply(migrated, { a: '1' }).object as { data?: object }).data).toEqual({ a: '1' })
@@ -106,7 +113,7 @@ it('builds a minimal apply configuration unless another manager’s field is rem
     live,
     desired: configMap(data),
     manager: 'deployer',
-    shape,
+    schema: shape,
   })
   expect(buildApplyConfiguration(editRequest({ a: '9', b: '2', c: '3' }))).toEqual(
     configMap({ a: '9', c: '3' }),

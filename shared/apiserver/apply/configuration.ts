@@ -1,6 +1,6 @@
-import type { Shape } from '#shared/diff/index.ts'
+import type { MergeSchema } from '#shared/diff/index.ts'
 import { isEqual, type KubeObject, withoutManagedFields } from '#shared/kube/index.ts'
-import { type FieldSet, readFieldSet } from './fieldSet.ts'
+import { type FieldSet, parseFieldSet } from './fieldSet.ts'
 import { createManagerLookup, isAppliedBy } from './owners.ts'
 import { type ApplyConflict, predictApply } from './predict.ts'
 import { diffFields, indexListItems, isGranularMap } from './walk.ts'
@@ -10,7 +10,7 @@ interface EditRequest {
   /** The complete desired object. */
   readonly desired: KubeObject
   readonly manager: string
-  readonly shape: Shape
+  readonly schema: MergeSchema
 }
 
 /**
@@ -18,15 +18,15 @@ interface EditRequest {
  * manager already owns. Returns null if apply cannot express the edit, because it cannot remove co-owned
  * fields or insert between items that it omits.
  */
-export function buildApplyConfiguration({ live, desired, manager, shape }: EditRequest): KubeObject | null {
-  const { added, modified } = diffFields(withoutManagedFields(live), withoutManagedFields(desired), shape)
-  const ownedFields = readFieldSet(
+export function buildApplyConfiguration({ live, desired, manager, schema }: EditRequest): KubeObject | null {
+  const { added, modified } = diffFields(withoutManagedFields(live), withoutManagedFields(desired), schema)
+  const ownedFields = parseFieldSet(
     live.metadata.managedFields?.find(entry => isAppliedBy(entry, manager))?.fieldsV1,
   )
   const { metadata, ...fields } = extractFields(
     desired,
     ownedFields.union(added).union(modified),
-    shape,
+    schema,
   ) as Partial<KubeObject>
   const { name, namespace } = live.metadata
   const applied = {
@@ -35,7 +35,7 @@ export function buildApplyConfiguration({ live, desired, manager, shape }: EditR
     metadata: { name, ...(namespace === undefined ? {} : { namespace }), ...metadata },
     ...fields,
   }
-  const { object } = predictApply({ live, applied, manager, shape, force: true, now: '' })
+  const { object } = predictApply({ live, applied, manager, schema, force: true, now: '' })
   return isEqual(withoutManagedFields(object), withoutManagedFields(desired)) ? applied : null
 }
 
@@ -44,9 +44,9 @@ export function findUpdateConflicts({
   live,
   desired,
   manager,
-  shape,
+  schema,
 }: EditRequest): readonly ApplyConflict[] {
-  const { modified, removed } = diffFields(withoutManagedFields(live), withoutManagedFields(desired), shape)
+  const { modified, removed } = diffFields(withoutManagedFields(live), withoutManagedFields(desired), schema)
   const changedFields = modified.union(removed)
   const managersAt = createManagerLookup(live)
   return changedFields
@@ -57,20 +57,27 @@ export function findUpdateConflicts({
 }
 
 /** Extracts the fields in `set`. List items keep their order and key fields. */
-function extractFields(value: unknown, set: FieldSet, shape: Shape, keys: readonly string[] = []): unknown {
-  const items = Array.isArray(value) ? indexListItems(value, shape) : null
+function extractFields(
+  value: unknown,
+  set: FieldSet,
+  schema: MergeSchema,
+  keys: readonly string[] = [],
+): unknown {
+  const items = Array.isArray(value) ? indexListItems(value, schema) : null
   if (items !== null) {
-    const pairing = shape.appliedPairing()
+    const listType = schema.applyListType()
     return [...items.values()].flatMap(item => {
       const children = set.child(item.element)?.children
       if (children === undefined) return []
-      return [extractFields(item.value, children, shape.item(), pairing.type === 'map' ? pairing.keys : [])]
+      return [
+        extractFields(item.value, children, schema.item(), listType.type === 'map' ? listType.keys : []),
+      ]
     })
   }
-  if (!isGranularMap(value, shape)) return value
+  if (!isGranularMap(value, schema)) return value
   const fields = Object.entries(value).flatMap(([name, field]) => {
     const children = set.child(name)?.children
-    if (children !== undefined) return [[name, extractFields(field, children, shape.field(name))]]
+    if (children !== undefined) return [[name, extractFields(field, children, schema.field(name))]]
     return keys.includes(name) ? [[name, field]] : []
   })
   return Object.fromEntries(fields)

@@ -93,7 +93,7 @@ export class FieldSet {
   #combine(
     other: FieldSet,
     isMember: (left: boolean, right: boolean) => boolean,
-    join: (left: FieldSet, right: FieldSet) => FieldSet,
+    combineChildren: (left: FieldSet, right: FieldSet) => FieldSet,
   ): FieldSet {
     const nodes = new Map<string, Node>()
     for (const [key, node] of this.nodes) {
@@ -101,7 +101,7 @@ export class FieldSet {
       addIfNotEmpty(nodes, key, {
         element: node.element,
         isMember: isMember(node.isMember, right?.isMember ?? false),
-        children: join(node.children, right?.children ?? emptySet),
+        children: combineChildren(node.children, right?.children ?? emptySet),
       })
     }
     return new FieldSet(nodes)
@@ -157,7 +157,7 @@ export function fieldSetFromPaths(paths: readonly FieldPath[]): FieldSet {
 }
 
 /** Parses `fieldsV1`, ignoring malformed keys. */
-export function readFieldSet(fields: unknown): FieldSet {
+export function parseFieldSet(fields: unknown): FieldSet {
   const nodes = new Map<string, Node>()
   if (!isMapping(fields)) return emptySet
   for (const [name, childFields] of Object.entries(fields)) {
@@ -167,19 +167,19 @@ export function readFieldSet(fields: unknown): FieldSet {
     addIfNotEmpty(nodes, elementKey(element), {
       element,
       isMember: names.length === 0 || names.includes('.'),
-      children: readFieldSet(childFields),
+      children: parseFieldSet(childFields),
     })
   }
   return new FieldSet(nodes)
 }
 
 /** Serializes to `fieldsV1`, with keys in the API server's order. */
-export function printFieldSet(set: FieldSet): Readonly<Record<string, unknown>> {
+export function serializeFieldSet(set: FieldSet): Readonly<Record<string, unknown>> {
   const fields = [...set.nodes.values()].map(
     ({ element, isMember, children }): readonly [string, unknown] => {
-      const childFields = printFieldSet(children)
+      const childFields = serializeFieldSet(children)
       return [
-        printElement(element),
+        serializeElement(element),
         isMember && !children.isEmpty ? { '.': {}, ...childFields } : childFields,
       ]
     },
@@ -187,7 +187,7 @@ export function printFieldSet(set: FieldSet): Readonly<Record<string, unknown>> 
   return Object.fromEntries(fields.sort(([a], [b]) => (a < b ? -1 : 1)))
 }
 
-function printElement(element: PathElement): string {
+function serializeElement(element: PathElement): string {
   if (typeof element === 'string') return `f:${element}`
   if (typeof element === 'number') return `i:${element}`
   if ('value' in element) return `v:${JSON.stringify(element.value)}`

@@ -1,6 +1,6 @@
-import type { Shape } from '#shared/diff/index.ts'
-import { isMapping, type KubeObject, type ManagedFieldsEntry, parseExact } from '#shared/kube/index.ts'
-import { FieldSet, fieldSetFromPaths, readFieldSet } from './fieldSet.ts'
+import type { MergeSchema } from '#shared/diff/index.ts'
+import { isMapping, type KubeObject, type ManagedFieldsEntry, parseJsonExact } from '#shared/kube/index.ts'
+import { FieldSet, fieldSetFromPaths, parseFieldSet } from './fieldSet.ts'
 import { isAppliedBy, unionFields, withFields, withManagedFields } from './owners.ts'
 import { diffFields, toFieldSet } from './walk.ts'
 
@@ -17,7 +17,7 @@ const annotationField = fieldSetFromPaths([lastAppliedPath])
 /** The manifest in the last-applied annotation, or null if it is missing or malformed. */
 export function parseLastApplied({ metadata }: KubeObject): Readonly<Record<string, unknown>> | null {
   try {
-    const manifest = parseExact(metadata.annotations?.[lastAppliedKey] ?? 'null')
+    const manifest = parseJsonExact(metadata.annotations?.[lastAppliedKey] ?? 'null')
     return isMapping(manifest) ? manifest : null
   } catch {
     return null
@@ -39,7 +39,7 @@ interface MigrationOptions {
   readonly manager: string
   /** Gatehouse's manager name. Its fields are also transferred if `manager` is kubectl. */
   readonly ownManager: string
-  readonly shape: Shape
+  readonly schema: MergeSchema
 }
 
 /**
@@ -48,7 +48,7 @@ interface MigrationOptions {
  */
 export function migrateToServerSide(
   object: KubeObject,
-  { manager, ownManager, shape }: MigrationOptions,
+  { manager, ownManager, schema }: MigrationOptions,
 ): KubeObject {
   const entries = object.metadata.managedFields ?? []
   const isKubectl = manager === kubectlManager
@@ -58,8 +58,10 @@ export function migrateToServerSide(
   if (sources.length === 0) return object
   const targets = entries.filter(entry => isAppliedBy(entry, manager))
   const others = entries.filter(entry => !sources.includes(entry) && !targets.includes(entry))
-  const lastApplied = getLastAppliedFields(object, shape).intersection(unionFields(others.filter(isUpdate)))
-  const fields = unionFields([...sources, ...targets]).union(lastApplied)
+  const lastAppliedFields = getLastAppliedFields(object, schema).intersection(
+    unionFields(others.filter(isUpdate)),
+  )
+  const fields = unionFields([...sources, ...targets]).union(lastAppliedFields)
   const applier: ManagedFieldsEntry = { ...(targets[0] ?? sources[0]), manager, operation: 'Apply' }
   const needsAnnotationOwner =
     isKubectl &&
@@ -69,7 +71,9 @@ export function migrateToServerSide(
     ...withFields(applier, isKubectl ? fields.difference(annotationField) : fields),
     ...(needsAnnotationOwner ? withFields({ ...applier, manager: annotationManager }, annotationField) : []),
     ...others.flatMap(entry =>
-      isUpdate(entry) ? withFields(entry, readFieldSet(entry.fieldsV1).difference(lastApplied)) : entry,
+      isUpdate(entry)
+        ? withFields(entry, parseFieldSet(entry.fieldsV1).difference(lastAppliedFields))
+        : entry,
     ),
   ])
 }
@@ -82,13 +86,13 @@ function isUpdate({ operation, subresource }: ManagedFieldsEntry): boolean {
 export function isClientSide(entry: ManagedFieldsEntry): boolean {
   return (
     isUpdate(entry) &&
-    (entry.manager === clientSideManager || readFieldSet(entry.fieldsV1).has(lastAppliedPath))
+    (entry.manager === clientSideManager || parseFieldSet(entry.fieldsV1).has(lastAppliedPath))
   )
 }
 
 /** Fields whose live value matches the last-applied manifest, including those that `kubectl create` owns. */
-function getLastAppliedFields(object: KubeObject, shape: Shape): FieldSet {
+function getLastAppliedFields(object: KubeObject, schema: MergeSchema): FieldSet {
   const manifest = parseLastApplied(object)
   if (manifest?.apiVersion !== object.apiVersion) return new FieldSet()
-  return toFieldSet(manifest, shape).difference(diffFields(manifest, object, shape).modified)
+  return toFieldSet(manifest, schema).difference(diffFields(manifest, object, schema).modified)
 }

@@ -1,6 +1,6 @@
-import type { Shape } from '#shared/diff/index.ts'
+import type { MergeSchema } from '#shared/diff/index.ts'
 import type { FieldPath, KubeObject, ManagedFieldsEntry } from '#shared/kube/index.ts'
-import { FieldSet, fieldSetFromPaths, printFieldSet, readFieldSet } from './fieldSet.ts'
+import { FieldSet, fieldSetFromPaths, parseFieldSet, serializeFieldSet } from './fieldSet.ts'
 import type { ApplyConflict } from './predict.ts'
 import { toFieldSet } from './walk.ts'
 
@@ -8,7 +8,7 @@ import { toFieldSet } from './walk.ts'
 export function createManagerLookup({ metadata }: KubeObject): (path: FieldPath) => readonly string[] {
   const entries = (metadata.managedFields ?? []).map(({ manager = '', fieldsV1 }) => ({
     manager,
-    set: readFieldSet(fieldsV1),
+    set: parseFieldSet(fieldsV1),
   }))
   const hasPath = (set: FieldSet | undefined, path: FieldPath): boolean =>
     path.reduce((inner, element) => inner?.child(element)?.children, set) !== undefined
@@ -22,12 +22,12 @@ export function isAppliedBy(entry: ManagedFieldsEntry, manager: string): boolean
 
 /** Returns the union of the entries' fields. */
 export function unionFields(entries: readonly ManagedFieldsEntry[]): FieldSet {
-  return entries.reduce((union, { fieldsV1 }) => union.union(readFieldSet(fieldsV1)), new FieldSet())
+  return entries.reduce((union, { fieldsV1 }) => union.union(parseFieldSet(fieldsV1)), new FieldSet())
 }
 
 /** For `flatMap`: replaces the entry's fields, or drops the entry if `fields` is empty. */
 export function withFields(entry: ManagedFieldsEntry, fields: FieldSet): readonly ManagedFieldsEntry[] {
-  return fields.isEmpty ? [] : [{ ...entry, fieldsV1: printFieldSet(fields) }]
+  return fields.isEmpty ? [] : [{ ...entry, fieldsV1: serializeFieldSet(fields) }]
 }
 
 export function withManagedFields(
@@ -57,10 +57,10 @@ export function getAppliedFields({ metadata }: KubeObject, manager: string): rea
     true
   return unionFields(entries.filter(entry => isAppliedBy(entry, manager)))
     .paths()
-    .filter(path => isLeaf(path) && !isItemKey(path))
+    .filter(path => isLeaf(path) && !isListKeyField(path))
 }
 
-function isItemKey(path: FieldPath): boolean {
+function isListKeyField(path: FieldPath): boolean {
   const item = path.at(-2)
   return typeof item === 'object' && 'key' in item && item.key.some(([name]) => name === path.at(-1))
 }
@@ -70,13 +70,13 @@ export function findRetainedFields(
   live: KubeObject,
   manifest: KubeObject,
   manager: string,
-  shape: Shape,
+  schema: MergeSchema,
 ): readonly ApplyConflict[] {
   const managersAt = createManagerLookup(live)
   const sharedFields = getAppliedFields(live, manager)
     .map(path => ({ path, managers: managersAt(path).filter(other => other !== manager) }))
     .filter(({ managers }) => managers.length > 0)
   if (sharedFields.length === 0) return []
-  const manifestFields = toFieldSet(manifest, shape)
+  const manifestFields = toFieldSet(manifest, schema)
   return sharedFields.filter(({ path }) => !manifestFields.has(path))
 }

@@ -1,4 +1,4 @@
-import type { Shape } from '#shared/diff/index.ts'
+import type { MergeSchema } from '#shared/diff/index.ts'
 import {
   compareNames,
   type FieldPath,
@@ -7,7 +7,7 @@ import {
   type ManagedFieldsEntry,
   withoutManagedFields,
 } from '#shared/kube/index.ts'
-import { FieldSet, fieldSetFromPaths, printFieldSet, readFieldSet } from './fieldSet.ts'
+import { FieldSet, fieldSetFromPaths, parseFieldSet, serializeFieldSet } from './fieldSet.ts'
 import { pruneUnowned } from './prune.ts'
 import { diffFields, mergeApplied, toFieldSet } from './walk.ts'
 
@@ -16,7 +16,7 @@ interface WriteRequest {
   readonly live: KubeObject | null
   readonly manager: string
   /** The kind's merge schema, including metadata. */
-  readonly shape: Shape
+  readonly schema: MergeSchema
   /** RFC 3339, with second precision. */
   readonly now: string
   /** Empty for the main resource. */
@@ -47,7 +47,7 @@ export function predictApply(request: ApplyRequest): {
   readonly object: KubeObject
   readonly conflicts: readonly ApplyConflict[]
 } {
-  const { live, applied, manager, shape, now, force } = request
+  const { live, applied, manager, schema, now, force } = request
   const before = withoutManagedFields(live ?? createEmptyObject(applied))
   const config = withoutManagedFields(applied)
   const owners = readOwners(live)
@@ -59,22 +59,22 @@ export function predictApply(request: ApplyRequest): {
   } as const
   const previous = owners.find(owner => isSameOwner(owner, identity))
   const others = owners.filter(owner => !isSameOwner(owner, identity))
-  const appliedFields = omitResetFields(toFieldSet(config, shape), request)
-  const set = appliedFields.difference(unmanagedFields)
-  const merged = mergeApplied(before, config, shape)
-  const ownedSets = [...others.map(owner => owner.set), appliedFields]
-  const content = previous === undefined ? merged : pruneUnowned(merged, previous.set, ownedSets, shape)
-  const difference = diffFields(before, content, shape)
+  const appliedFields = omitResetFields(toFieldSet(config, schema), request)
+  const fields = appliedFields.difference(unmanagedFields)
+  const merged = mergeApplied(before, config, schema)
+  const ownedSets = [...others.map(owner => owner.fields), appliedFields]
+  const content = previous === undefined ? merged : pruneUnowned(merged, previous.fields, ownedSets, schema)
+  const difference = diffFields(before, content, schema)
   const changed = omitResetFields(difference.modified.union(difference.added), request)
   const conflicts = findConflicts(others, changed)
   if (conflicts.length > 0 && !force) return { object: live ?? applied, conflicts }
   const remainingOwners = others.map(owner => ({
     ...owner,
-    set: owner.set.difference(changed).difference(omitResetFields(difference.removed, request)),
+    fields: owner.fields.difference(changed).difference(omitResetFields(difference.removed, request)),
   }))
   // If only ownership changes, the timestamp is not updated, and a new manager has no timestamp.
   const isUnchanged = live !== null && isEqual(before, content)
-  const currentOwner = { ...identity, set, time: isUnchanged ? (previous?.time ?? '') : now }
+  const currentOwner = { ...identity, fields, time: isUnchanged ? (previous?.time ?? '') : now }
   const allOwners = [...remainingOwners, currentOwner]
   return { object: withOwners(content as KubeObject, allOwners), conflicts: [] }
 }
@@ -84,10 +84,10 @@ export function predictApply(request: ApplyRequest): {
  * merge/update.go, Update.
  */
 export function predictUpdate(request: UpdateRequest): KubeObject {
-  const { live, updated, manager, shape, now } = request
+  const { live, updated, manager, schema, now } = request
   const before = withoutManagedFields(live ?? createEmptyObject(updated))
   const content = withoutManagedFields(updated)
-  const { added, modified, removed } = diffFields(before, content, shape)
+  const { added, modified, removed } = diffFields(before, content, schema)
   const changed = omitResetFields(modified.union(added), request)
   const removedFields = omitResetFields(removed, request)
   const owners = readOwners(live)
@@ -98,15 +98,15 @@ export function predictUpdate(request: UpdateRequest): KubeObject {
     subresource: request.subresource ?? '',
   } as const
   const previous = owners.find(owner => isSameOwner(owner, identity))
-  const set = filterOwnable(
-    (previous?.set ?? new FieldSet()).difference(removedFields).union(changed),
+  const fields = filterOwnable(
+    (previous?.fields ?? new FieldSet()).difference(removedFields).union(changed),
     request,
   )
   const others = owners
     .filter(owner => owner !== previous)
-    .map(owner => ({ ...owner, set: owner.set.difference(changed).difference(removedFields) }))
+    .map(owner => ({ ...owner, fields: owner.fields.difference(changed).difference(removedFields) }))
   const isUntouched = previous !== undefined && filterOwnable(changed, request).isEmpty
-  const currentOwner = { ...identity, set, time: isUntouched ? previous.time : now }
+  const currentOwner = { ...identity, fields, time: isUntouched ? previous.time : now }
   return withOwners(content as unknown as KubeObject, [...others, currentOwner])
 }
 
@@ -117,10 +117,10 @@ interface Owner {
   readonly apiVersion: string
   readonly subresource: string
   readonly time: string
-  readonly set: FieldSet
+  readonly fields: FieldSet
 }
 
-type OwnerIdentity = Omit<Owner, 'time' | 'set'>
+type OwnerIdentity = Omit<Owner, 'time' | 'fields'>
 
 function isSameOwner(owner: Owner, identity: OwnerIdentity): boolean {
   return (
@@ -138,7 +138,7 @@ function readOwners(object: KubeObject | null): readonly Owner[] {
       manager: manager ?? '',
       operation: operation === 'Apply' ? ('Apply' as const) : ('Update' as const),
       ...{ apiVersion: apiVersion ?? '', subresource: subresource ?? '', time: time ?? '' },
-      set: readFieldSet(fieldsV1),
+      fields: parseFieldSet(fieldsV1),
     }),
   )
 }
@@ -150,7 +150,7 @@ function createEmptyObject({ apiVersion, kind }: KubeObject): KubeObject {
 /** Sorts entries as the API server does: Apply first, then by time and manager. */
 function withOwners(content: KubeObject, owners: readonly Owner[]): KubeObject {
   const entries = owners
-    .filter(({ set }) => !set.isEmpty)
+    .filter(({ fields }) => !fields.isEmpty)
     .sort(
       (a, b) =>
         compareNames(a.operation, b.operation) ||
@@ -160,11 +160,11 @@ function withOwners(content: KubeObject, owners: readonly Owner[]): KubeObject {
         compareNames(a.subresource, b.subresource),
     )
     .map(
-      ({ set, subresource, time, ...rest }): ManagedFieldsEntry => ({
+      ({ fields, subresource, time, ...rest }): ManagedFieldsEntry => ({
         ...rest,
         ...(time === '' ? {} : { time }),
         fieldsType: 'FieldsV1',
-        fieldsV1: printFieldSet(set),
+        fieldsV1: serializeFieldSet(fields),
         ...(subresource === '' ? {} : { subresource }),
       }),
     )
@@ -173,8 +173,8 @@ function withOwners(content: KubeObject, owners: readonly Owner[]): KubeObject {
 
 function findConflicts(others: readonly Owner[], changed: FieldSet): readonly ApplyConflict[] {
   const conflicts = new Map<string, { path: FieldPath; managers: string[] }>()
-  for (const { manager, set } of others)
-    for (const path of set.intersection(changed).paths()) {
+  for (const { manager, fields } of others)
+    for (const path of fields.intersection(changed).paths()) {
       const key = JSON.stringify(path)
       const existing = conflicts.get(key)
       if (existing === undefined) conflicts.set(key, { path, managers: [manager] })
@@ -201,11 +201,11 @@ const unmanagedFields = fieldSetFromPaths([
   ].map(name => ['metadata', name]),
 ])
 
-function filterOwnable(set: FieldSet, request: WriteRequest): FieldSet {
-  return omitResetFields(set, request).difference(unmanagedFields)
+function filterOwnable(fields: FieldSet, request: WriteRequest): FieldSet {
+  return omitResetFields(fields, request).difference(unmanagedFields)
 }
 
 /** A write to the main resource cannot change the status. */
-function omitResetFields(set: FieldSet, { subresource }: WriteRequest): FieldSet {
-  return subresource ? set : set.recursiveDifference(fieldSetFromPaths([['status']]))
+function omitResetFields(fields: FieldSet, { subresource }: WriteRequest): FieldSet {
+  return subresource ? fields : fields.recursiveDifference(fieldSetFromPaths([['status']]))
 }

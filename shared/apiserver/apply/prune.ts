@@ -1,4 +1,4 @@
-import type { Shape } from '#shared/diff/index.ts'
+import type { MergeSchema } from '#shared/diff/index.ts'
 import { FieldSet } from './fieldSet.ts'
 import { toFieldSet, withoutFields } from './walk.ts'
 
@@ -12,32 +12,40 @@ export function pruneUnowned(
   merged: unknown,
   previous: FieldSet,
   ownedSets: readonly FieldSet[],
-  shape: Shape,
+  shape: MergeSchema,
 ): unknown {
   if (previous.isEmpty) return merged
-  const expand = (set: FieldSet): FieldSet => withNamedFields(set, shape)
-  const allFields = expand(toFieldSet(merged, shape))
+  const withAncestors = (set: FieldSet): FieldSet => withDeclaredAncestors(set, shape)
+  const allFields = withAncestors(toFieldSet(merged, shape))
   const stillOwned = ownedSets.reduce((union, set) => union.union(set), new FieldSet())
-  let pruned = withoutFields(merged, expand(previous), shape)
+  let pruned = withoutFields(merged, withAncestors(previous), shape)
   // Add back fields that are still owned.
-  const removed = allFields.difference(expand(toFieldSet(pruned, shape))).difference(expand(stillOwned))
+  const removed = allFields
+    .difference(withAncestors(toFieldSet(pruned, shape)))
+    .difference(withAncestors(stillOwned))
   pruned = withoutFields(merged, removed, shape)
   // Add back unowned fields too. The applier can remove only fields that it owned.
-  const toRemove = allFields.difference(expand(toFieldSet(pruned, shape))).intersection(expand(previous))
+  const toRemove = allFields
+    .difference(withAncestors(toFieldSet(pruned, shape)))
+    .intersection(withAncestors(previous))
   return withoutFields(merged, toRemove, shape)
 }
 
 /** Adds each member's schema-declared ancestors to the set. Source: fieldpath/set.go. */
-function withNamedFields(set: FieldSet, shape: Shape): FieldSet {
+function withDeclaredAncestors(set: FieldSet, shape: MergeSchema): FieldSet {
   const nodes = new Map(
     [...set.nodes].map(([key, node]) => {
       const { element, children } = node
       const isField = typeof element === 'string'
       const childShape = isField ? shape.field(element) : shape.item()
-      const isNamed = isField && shape.hasField(element)
+      const isDeclared = isField && shape.hasField(element)
       return [
         key,
-        { ...node, isMember: node.isMember || isNamed, children: withNamedFields(children, childShape) },
+        {
+          ...node,
+          isMember: node.isMember || isDeclared,
+          children: withDeclaredAncestors(children, childShape),
+        },
       ] as const
     }),
   )

@@ -1,5 +1,5 @@
 import { pairListItems } from '#shared/apiserver/patch/merge.ts'
-import type { Shape } from '#shared/diff/index.ts'
+import type { MergeSchema } from '#shared/diff/index.ts'
 import {
   elementKey,
   type FieldPath,
@@ -13,22 +13,25 @@ import {
 import { type FieldSet, FieldSetBuilder } from './fieldSet.ts'
 
 /** Whether the value is a map whose fields are owned individually. */
-export function isGranularMap(value: unknown, shape: Shape): value is Fields {
-  return isMapping(value) && !shape.isAtomicMap
+export function isGranularMap(value: unknown, schema: MergeSchema): value is Fields {
+  return isMapping(value) && !schema.isAtomicMap
 }
 
 /** Indexes list items by key, keeping the first duplicate. Returns null for an atomic list. */
-export function indexListItems(list: readonly unknown[], shape: Shape): ReadonlyMap<string, Item> | null {
-  const pairing = shape.appliedPairing()
-  if (pairing.type === 'atomic') return null
+export function indexListItems(
+  list: readonly unknown[],
+  schema: MergeSchema,
+): ReadonlyMap<string, Item> | null {
+  const listType = schema.applyListType()
+  if (listType.type === 'atomic') return null
   const items = new Map<string, Item>()
   for (const value of list) {
     const element =
-      pairing.type === 'set'
+      listType.type === 'set'
         ? isScalar(value)
           ? { value }
           : null
-        : getItemKey(value, [...pairing.keys].sort(), pairing.defaults)
+        : getItemKey(value, [...listType.keys].sort(), listType.defaults)
     if (element === null) return null
     const key = elementKey(element)
     if (!items.has(key)) items.set(key, { element, value })
@@ -42,31 +45,31 @@ export interface Item {
 }
 
 /** Returns the fields that a value sets. Source: structured-merge-diff, typed/tofieldset.go. */
-export function toFieldSet(value: unknown, shape: Shape): FieldSet {
+export function toFieldSet(value: unknown, schema: MergeSchema): FieldSet {
   const builder = new FieldSetBuilder()
-  collectFields(value, shape, builder)
+  collectFields(value, schema, builder)
   return builder.build()
 }
 
 /** Returns true if the value is a leaf or atomic. */
-function collectFields(value: unknown, shape: Shape, builder: FieldSetBuilder): boolean {
+function collectFields(value: unknown, schema: MergeSchema, builder: FieldSetBuilder): boolean {
   if (Array.isArray(value)) {
-    const items = indexListItems(value, shape)
+    const items = indexListItems(value, schema)
     if (items === null) return true
     for (const item of items.values()) {
       const node = builder.child(item.element)
       node.isMember = true
-      collectFields(item.value, shape.item(), node.children)
+      collectFields(item.value, schema.item(), node.children)
     }
     return false
   }
-  if (!isGranularMap(value, shape)) return true
+  if (!isGranularMap(value, schema)) return true
   for (const [name, field] of Object.entries(value)) {
     if (field === undefined) continue
     const node = builder.child(name)
-    const isLeaf = collectFields(field, shape.field(name), node.children)
+    const isLeaf = collectFields(field, schema.field(name), node.children)
     const isEmpty = isMapping(field) && Object.keys(field).length === 0
-    if (isLeaf || isEmpty || field === null || !shape.hasField(name)) node.isMember = true
+    if (isLeaf || isEmpty || field === null || !schema.hasField(name)) node.isMember = true
   }
   return false
 }
@@ -84,13 +87,13 @@ interface Builders {
 }
 
 /** Source: structured-merge-diff, typed/compare.go. */
-export function diffFields(before: unknown, after: unknown, shape: Shape): Difference {
+export function diffFields(before: unknown, after: unknown, schema: MergeSchema): Difference {
   const builders = {
     added: new FieldSetBuilder(),
     modified: new FieldSetBuilder(),
     removed: new FieldSetBuilder(),
   }
-  compareAt(before, after, shape, [], builders)
+  compareAt(before, after, schema, [], builders)
   return {
     added: builders.added.build(),
     modified: builders.modified.build(),
@@ -98,9 +101,15 @@ export function diffFields(before: unknown, after: unknown, shape: Shape): Diffe
   }
 }
 
-function compareAt(before: unknown, after: unknown, shape: Shape, path: FieldPath, builders: Builders): void {
+function compareAt(
+  before: unknown,
+  after: unknown,
+  schema: MergeSchema,
+  path: FieldPath,
+  builders: Builders,
+): void {
   if (before === undefined && after === undefined) return
-  const isAtomic = compareChildren(before, after, shape, path, builders)
+  const isAtomic = compareChildren(before, after, schema, path, builders)
   if (before === undefined) builders.added.add(path)
   else if (after === undefined) builders.removed.add(path)
   else if (isAtomic && !isEqual(before, after)) builders.modified.add(path)
@@ -110,66 +119,72 @@ function compareAt(before: unknown, after: unknown, shape: Shape, path: FieldPat
 function compareChildren(
   before: unknown,
   after: unknown,
-  shape: Shape,
+  schema: MergeSchema,
   path: FieldPath,
   builders: Builders,
 ): boolean {
   const [left, right] = [before ?? undefined, after ?? undefined]
-  const sample = right ?? left
-  if (Array.isArray(sample) && (left === undefined || Array.isArray(left))) {
-    const items = [left ?? [], right ?? []].map(list => indexListItems(list as readonly unknown[], shape))
+  const presentValue = right ?? left
+  if (Array.isArray(presentValue) && (left === undefined || Array.isArray(left))) {
+    const items = [left ?? [], right ?? []].map(list => indexListItems(list as readonly unknown[], schema))
     const [old, current] = items
     if (old == null || current == null) return true
     for (const key of new Set([...old.keys(), ...current.keys()])) {
       const item = current.get(key) ?? old.get(key)
       if (item === undefined) continue
-      compareAt(old.get(key)?.value, current.get(key)?.value, shape.item(), [...path, item.element], builders)
+      compareAt(
+        old.get(key)?.value,
+        current.get(key)?.value,
+        schema.item(),
+        [...path, item.element],
+        builders,
+      )
     }
     return false
   }
-  if (!isGranularMap(sample, shape) || (left !== undefined && !isMapping(left))) return true
+  if (!isGranularMap(presentValue, schema) || (left !== undefined && !isMapping(left))) return true
   const [old, current] = [(left ?? {}) as Fields, (right ?? {}) as Fields]
   for (const name of new Set([...Object.keys(old), ...Object.keys(current)])) {
     const getField = (fields: Fields): unknown => (Object.hasOwn(fields, name) ? fields[name] : undefined)
-    compareAt(getField(old), getField(current), shape.field(name), [...path, name], builders)
+    compareAt(getField(old), getField(current), schema.field(name), [...path, name], builders)
   }
   return false
 }
 
 /** Merges the applied value over the live one. Source: structured-merge-diff, typed/merge.go. */
-export function mergeApplied(live: unknown, applied: unknown, shape: Shape): unknown {
+export function mergeApplied(live: unknown, applied: unknown, schema: MergeSchema): unknown {
   if (Array.isArray(live) && Array.isArray(applied)) {
-    const [old, current] = [indexListItems(live, shape), indexListItems(applied, shape)]
-    if (old === null || current === null) return applied
-    return pairListItems([...old], [...current]).map(([left, right]) =>
-      left && right ? mergeApplied(left.value, right.value, shape.item()) : (right ?? left)?.value,
+    const [liveItems, appliedItems] = [indexListItems(live, schema), indexListItems(applied, schema)]
+    if (liveItems === null || appliedItems === null) return applied
+    return pairListItems([...liveItems], [...appliedItems]).map(([left, right]) =>
+      left && right ? mergeApplied(left.value, right.value, schema.item()) : (right ?? left)?.value,
     )
   }
-  if (!isGranularMap(live, shape) || !isGranularMap(applied, shape)) return applied
+  if (!isGranularMap(live, schema) || !isGranularMap(applied, schema)) return applied
   const fields = new Map(Object.entries(live))
   for (const [name, value] of Object.entries(applied))
-    fields.set(name, Object.hasOwn(live, name) ? mergeApplied(live[name], value, shape.field(name)) : value)
+    fields.set(name, Object.hasOwn(live, name) ? mergeApplied(live[name], value, schema.field(name)) : value)
   return Object.fromEntries(fields)
 }
 
 /** Removes the set's fields and items. Source: structured-merge-diff, typed/remove.go. */
-export function withoutFields(value: unknown, set: FieldSet, shape: Shape): unknown {
+export function withoutFields(value: unknown, set: FieldSet, schema: MergeSchema): unknown {
   if (set.isEmpty) return value
   if (Array.isArray(value)) {
-    const items = indexListItems(value, shape)
+    const items = indexListItems(value, schema)
     if (items === null) return value
     const remaining = [...items.values()].flatMap(({ element, value: item }) => {
       const node = set.child(element)
       if (node?.isMember === true) return []
-      return [node === undefined ? item : withoutFields(item, node.children, shape.item())]
+      return [node === undefined ? item : withoutFields(item, node.children, schema.item())]
     })
     return remaining.length === 0 ? null : remaining
   }
-  if (!isGranularMap(value, shape)) return value
+  if (!isGranularMap(value, schema)) return value
   const remaining = Object.entries(value).flatMap(([name, field]): [string, unknown][] => {
     const node = set.child(name)
     if (node?.isMember === true) return []
-    return [[name, node === undefined ? field : withoutFields(field, node.children, shape.field(name))]]
+    return [[name, node === undefined ? field : withoutFields(field, node.children, schema.field(name))]]
   })
   return remaining.length === 0 ? null : Object.fromEntries(remaining)
 }

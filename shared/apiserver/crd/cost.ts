@@ -1,4 +1,4 @@
-import { type Compiled, childrenOf, type Expr } from '#shared/cel/index.ts'
+import { type CompiledExpression, childrenOf, type Expr } from '#shared/cel/index.ts'
 import { unescapeName } from '#shared/cel/kubernetes/index.ts'
 import { at, type Fields, fieldsOf, isMapping, numberAt, numberOf, stringsOf } from '#shared/kube/index.ts'
 
@@ -58,7 +58,8 @@ type Scope = ReadonlyMap<string, unknown>
 const toEstimate = (cost: number, schema: unknown): Estimate =>
   isMapping(schema) ? { cost, size: maxSize(schema), schema } : { cost, size: 0 }
 
-const totalCost = (parts: readonly Estimate[]): number => parts.reduce((sum, { cost }) => sum + cost, 0)
+const totalCost = (estimates: readonly Estimate[]): number =>
+  estimates.reduce((sum, { cost }) => sum + cost, 0)
 const scanCost = (size: number): number => Math.ceil(size * 0.1)
 
 /** The cost of a call without its operands, and the size of its result. Cost factors are the API server's. */
@@ -84,36 +85,39 @@ function callCost(
   return [/^[_!@-]|^\.?size$/.test(name) ? 1 : 0]
 }
 
-export function estimateCost({ checked }: Compiled, schema: Fields): number {
+export function estimateCost({ checked }: CompiledExpression, schema: Fields): number {
   if (checked === undefined) return 0
-  const kindOf = (expr: Expr): string => checked.types.get(expr.id)?.kind ?? 'dyn'
+  const kindOf = (expr: Expr): string => checked.types.get(expr.nextId)?.kind ?? 'dyn'
 
   function estimateCall(expr: Extract<Expr, { kind: 'call' }>, scope: Scope): Estimate {
     const operands = childrenOf(expr)
-    const parts = operands.map(operand => estimate(operand, scope))
-    const [first, second, third] = parts
+    const estimates = operands.map(operand => estimate(operand, scope))
+    const [first, second, third] = estimates
     if (expr.name === '_?_:_' && first && second && third)
       return { cost: first.cost + Math.max(second.cost, third.cost), size: Math.max(second.size, third.size) }
     if (expr.name === '_[_]')
-      return toEstimate(totalCost(parts) + 1, first?.schema?.items ?? first?.schema?.additionalProperties)
+      return toEstimate(totalCost(estimates) + 1, first?.schema?.items ?? first?.schema?.additionalProperties)
     const name = expr.target === null ? expr.name : `.${expr.name}`
     const [cost, size] = callCost(
       name,
-      parts.map(part => part.size),
+      estimates.map(part => part.size),
       operands.map(kindOf),
     )
-    return { cost: totalCost(parts) + cost, size: size ?? Number(['bool', 'int'].includes(kindOf(expr))) }
+    return { cost: totalCost(estimates) + cost, size: size ?? Number(['bool', 'int'].includes(kindOf(expr))) }
   }
 
   function estimateLoop(expr: Extract<Expr, { kind: 'comprehension' }>, scope: Scope): Estimate {
     const range = estimate(expr.range, scope)
     const outer = new Map(scope).set(expr.accumulator, null)
-    const inner = new Map(outer).set(expr.variable, expr.second === null ? range.schema?.items : null)
-    if (expr.second !== null)
-      inner.set(expr.second, range.schema?.items ?? range.schema?.additionalProperties)
+    const inner = new Map(outer).set(expr.variable, expr.secondVariable === null ? range.schema?.items : null)
+    if (expr.secondVariable !== null)
+      inner.set(expr.secondVariable, range.schema?.items ?? range.schema?.additionalProperties)
     const fixedCost = totalCost([range, estimate(expr.initial, scope), estimate(expr.result, outer)])
-    const step = totalCost([estimate(expr.condition, inner), estimate(expr.step, inner)])
-    return { cost: fixedCost + range.size * step, size: expr.initial.kind === 'list' ? range.size : 0 }
+    const iterationCost = totalCost([estimate(expr.condition, inner), estimate(expr.step, inner)])
+    return {
+      cost: fixedCost + range.size * iterationCost,
+      size: expr.initial.kind === 'list' ? range.size : 0,
+    }
   }
 
   function estimate(expr: Expr, scope: Scope): Estimate {

@@ -4,13 +4,13 @@ import { validateCrd } from './problems.ts'
 /** Kubernetes 1.36. */
 const minorVersion = 36
 
-const schemaWith = (rule: object, type: object = { type: 'integer' }) => ({
+const schemaWithRule = (rule: object, fieldSchema: object = { type: 'integer' }) => ({
   type: 'object',
   properties: {
-    spec: { type: 'object', properties: { x: { ...type, 'x-kubernetes-validations': [rule] } } },
+    spec: { type: 'object', properties: { x: { ...fieldSchema, 'x-kubernetes-validations': [rule] } } },
   },
 })
-const crd = (...schemas: readonly object[]) => ({
+const createCrd = (...schemas: readonly object[]) => ({
   spec: {
     versions: schemas.map((schema, index) => ({ name: `v${index}`, schema: { openAPIV3Schema: schema } })),
   },
@@ -20,25 +20,25 @@ const invalidFields = (object: Readonly<Record<string, unknown>>) =>
 
 describe('CRD validation rules', () => {
   it('accepts rules that compile', () => {
-    expect(validateCrd(crd(schemaWith({ rule: 'self > 1' })), minorVersion)).toEqual([])
+    expect(validateCrd(createCrd(schemaWithRule({ rule: 'self > 1' })), minorVersion)).toEqual([])
   })
 
   it("reports the API server's message for a rule that does not compile", () => {
-    const [problem] = validateCrd(crd(schemaWith({ rule: 'self == null' })), minorVersion)
+    const [problem] = validateCrd(createCrd(schemaWithRule({ rule: 'self == null' })), minorVersion)
     expect(problem?.message).toBe(
       'spec.validation.openAPIV3Schema.properties[spec].properties[x].x-kubernetes-validations[0].rule: Invalid value: {"Rule":"self == null","Message":"","MessageExpression":"","Reason":null,"FieldPath":"","OptionalOldSelf":null}: compilation failed: ERROR: <input>:1:6: found no matching overload for \'_==_\' applied to \'(int, null)\'\n | self == null\n | .....^',
     )
   })
 
   it('includes the version in the field path if schemas differ', () => {
-    const twoVersions = crd(schemaWith({ rule: 'self > 1' }), schemaWith({ rule: 'self.y' }))
+    const twoVersions = createCrd(schemaWithRule({ rule: 'self > 1' }), schemaWithRule({ rule: 'self.y' }))
     expect(invalidFields(twoVersions)).toEqual([
       'spec.versions[1].schema.openAPIV3Schema.properties[spec].properties[x].x-kubernetes-validations[0].rule',
     ])
   })
 
   it('rejects a non-string messageExpression', () => {
-    const [field] = invalidFields(crd(schemaWith({ rule: 'self > 1', messageExpression: 'self' })))
+    const [field] = invalidFields(createCrd(schemaWithRule({ rule: 'self > 1', messageExpression: 'self' })))
     expect(field).toMatch(/messageExpression$/)
   })
 
@@ -51,7 +51,7 @@ describe('CRD validation rules', () => {
         map: { type: 'object', additionalProperties: { type: 'string', ...rules } },
       },
     }
-    expect(invalidFields(crd(schema))).toHaveLength(2)
+    expect(invalidFields(createCrd(schema))).toHaveLength(2)
   })
 
   it.each([{}, { spec: null }, { spec: { versions: [null, 1, { schema: [] }] } }])(
@@ -71,7 +71,7 @@ it('requires the CRD name to be plural.group', () => {
 })
 
 it('rejects an unsupported reason', () => {
-  const invalid = crd(schemaWith({ rule: 'self > 1', reason: 'Because' }))
+  const invalid = createCrd(schemaWithRule({ rule: 'self > 1', reason: 'Because' }))
   expect(validateCrd(invalid, minorVersion).map(({ message }) => message)).toEqual([
     'spec.validation.openAPIV3Schema.properties[spec].properties[x].x-kubernetes-validations[0].reason: Unsupported value: "Because": supported values: "FieldValueDuplicate", "FieldValueForbidden", "FieldValueInvalid", "FieldValueRequired"',
   ])

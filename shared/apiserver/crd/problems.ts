@@ -1,4 +1,4 @@
-import { structJson } from '#shared/apiserver/go/index.ts'
+import { goStructJson } from '#shared/apiserver/go/index.ts'
 import { type FieldProblem, forbidden, invalid } from '#shared/apiserver/schema/problem.ts'
 import { rootField } from '#shared/apiserver/validation/field.ts'
 import { singleLine } from '#shared/apiserver/validation/formats.ts'
@@ -27,11 +27,11 @@ export function validateCrd(
 ): readonly FieldProblem[] {
   const root = rootField(object, old, minor)
   const expectedName = `${root.get('spec.names.plural').text}.${root.get('spec.group').text}`
-  const name = optional(
+  const validateName = optional(
     invalidIf(field => !field.is(expectedName), 'must be spec.names.plural+"."+spec.group'),
   )
   return [
-    ...validate({ metadata: { generateName: name, name } }, root),
+    ...validate({ metadata: { generateName: validateName, name: validateName } }, root),
     ...validateSchemas(object, minor, old),
   ]
 }
@@ -47,7 +47,7 @@ interface SchemaNode {
   /** How often the node can occur in one object. Null below a list or map without a size limit. */
   readonly occurrences: number | null
   /** The outermost list above the node whose items cannot be matched with their old values. */
-  readonly uncorrelatedList: string | null
+  readonly uncorrelatedPath: string | null
 }
 
 interface Cost {
@@ -63,10 +63,10 @@ function validateSchemas(object: Fields, minor: number, old: Fields | null): rea
   return (isShared ? schemas.slice(0, 1) : schemas).flatMap((schema, index) => {
     const path = `${isShared ? 'spec.validation' : `spec.versions[${index}].schema`}.openAPIV3Schema`
     const costs: Cost[] = []
-    const root = { schema, path, depth: 0, occurrences: 1, uncorrelatedList: null }
+    const root = { schema, path, depth: 0, occurrences: 1, uncorrelatedPath: null }
     const problems = [...validateNode(root, minor, costs)]
-    const isStored = schemasOf(old).some(stored => isEqual(stored, schema))
-    return isStored ? problems : [...problems, ...validateCosts(costs, path)]
+    const isUnchanged = schemasOf(old).some(stored => isEqual(stored, schema))
+    return isUnchanged ? problems : [...problems, ...validateCosts(costs, path)]
   })
 }
 
@@ -78,12 +78,18 @@ function* validateNode(node: SchemaNode, minor: number, costs: Cost[]): Generato
   const child = { ...node, depth: node.depth + 1 }
   for (const [name, property] of Object.entries(fieldsOf(schema.properties)))
     yield* validateNode({ ...child, schema: property, path: `${path}.properties[${name}]` }, minor, costs)
-  for (const part of ['items', 'additionalProperties']) {
-    const limit = numberOf(part === 'items' ? schema.maxItems : schema.maxProperties)
+  for (const keyword of ['items', 'additionalProperties']) {
+    const limit = numberOf(keyword === 'items' ? schema.maxItems : schema.maxProperties)
     const occurrences = limit === null || node.occurrences === null ? null : limit * node.occurrences
-    const isUncorrelated = part === 'items' && schema['x-kubernetes-list-type'] !== 'map'
-    const uncorrelatedList = node.uncorrelatedList ?? (isUncorrelated ? path : null)
-    const element = { ...child, schema: schema[part], path: `${path}.${part}`, occurrences, uncorrelatedList }
+    const isUncorrelated = keyword === 'items' && schema['x-kubernetes-list-type'] !== 'map'
+    const uncorrelatedPath = node.uncorrelatedPath ?? (isUncorrelated ? path : null)
+    const element = {
+      ...child,
+      schema: schema[keyword],
+      path: `${path}.${keyword}`,
+      occurrences,
+      uncorrelatedPath,
+    }
     yield* validateNode(element, minor, costs)
   }
 }
@@ -117,23 +123,23 @@ function* validateRule(
     const runCount = name === 'rule' ? (node.occurrences ?? maxOccurrences(schema)) : 1
     costs.push({ field, name, cost: estimateCost(compiled.compiled, schema) * runCount })
     if (name !== 'rule') continue
-    if (compiled.usesOldSelf && node.uncorrelatedList !== null)
+    if (compiled.usesOldSelf && node.uncorrelatedPath !== null)
       yield invalid(
         field,
         source,
-        `oldSelf cannot be used on the uncorrelatable portion of the schema within ${node.uncorrelatedList}`,
+        `oldSelf cannot be used on the uncorrelatable portion of the schema within ${node.uncorrelatedPath}`,
       )
     if (!compiled.usesOldSelf && rule.optionalOldSelf === true)
       yield invalid(`${path}.optionalOldSelf`, true, 'may not be set if oldSelf is not used in rule')
   }
-  yield* validate({ reason: oneOf(...reasons) }, ruleField)
+  yield* validate({ reason: oneOf(...validReasons) }, ruleField)
 }
 
-function createBudgetError(field: string, subject: string, factor: number): FieldProblem {
+function createBudgetError(field: string, label: string, factor: number): FieldProblem {
   const factorText = factor > 100 ? 'more than 100' : factor.toFixed(factor < 1.5 ? 6 : 1)
   return forbidden(
     field,
-    `${subject} exceeds budget by factor of ${factorText}x (try simplifying the rule, or adding maxItems, maxProperties, and maxLength where arrays, maps, and strings are declared)`,
+    `${label} exceeds budget by factor of ${factorText}x (try simplifying the rule, or adding maxItems, maxProperties, and maxLength where arrays, maps, and strings are declared)`,
   )
 }
 
@@ -150,11 +156,11 @@ function* validateCosts(costs: readonly Cost[], path: string): Generator<FieldPr
       field,
       'contributed to estimated rule cost total exceeding cost limit for entire OpenAPIv3 schema',
     )
-  const subject = 'x-kubernetes-validations estimated rule cost total for entire OpenAPIv3 schema'
-  yield createBudgetError(path, subject, total / schemaCostLimit)
+  const label = 'x-kubernetes-validations estimated rule cost total for entire OpenAPIv3 schema'
+  yield createBudgetError(path, label, total / schemaCostLimit)
 }
 
-const reasons = ['FieldValueDuplicate', 'FieldValueForbidden', 'FieldValueInvalid', 'FieldValueRequired']
+const validReasons = ['FieldValueDuplicate', 'FieldValueForbidden', 'FieldValueInvalid', 'FieldValueRequired']
 
 const createCompileError = (field: string, value: string, error: string): FieldProblem => ({
   stage: 'validation',
@@ -165,7 +171,7 @@ const createCompileError = (field: string, value: string, error: string): FieldP
 
 /** Formats a rule as the API server prints it, with Go field names. */
 function formatRule(rule: Fields): string {
-  return structJson({
+  return goStructJson({
     Rule: stringOf(rule.rule),
     Message: stringOf(rule.message),
     MessageExpression: stringOf(rule.messageExpression),

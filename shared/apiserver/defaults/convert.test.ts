@@ -14,7 +14,7 @@ const hpaV1 = {
   spec: { scaleTargetRef, minReplicas: 1, maxReplicas: 5, targetCPUUtilizationPercentage: 70 },
   status: { currentReplicas: 2, desiredReplicas: 2 },
 }
-const cpu = {
+const cpuMetric = {
   type: 'Resource',
   resource: { name: 'cpu', target: { type: 'Utilization', averageUtilization: 70 } },
 }
@@ -24,13 +24,13 @@ it("converts a v1 HPA's CPU target to a v2 metric", () => {
     kind: 'HorizontalPodAutoscaler',
     apiVersion: 'autoscaling/v2',
     metadata: { name: 'web' },
-    spec: { scaleTargetRef, minReplicas: 1, maxReplicas: 5, metrics: [cpu] },
+    spec: { scaleTargetRef, minReplicas: 1, maxReplicas: 5, metrics: [cpuMetric] },
     status: { currentReplicas: 2, desiredReplicas: 2, currentMetrics: null },
   })
 })
 
 it('round-trips v2-only HPA fields through v1 annotations', () => {
-  const memory = {
+  const memoryMetric = {
     type: 'Resource',
     resource: { name: 'memory', target: { type: 'AverageValue', averageValue: '1Gi' } },
   }
@@ -41,7 +41,7 @@ it('round-trips v2-only HPA fields through v1 annotations', () => {
     spec: {
       scaleTargetRef,
       maxReplicas: 5,
-      metrics: [memory, cpu],
+      metrics: [memoryMetric, cpuMetric],
       behavior: { scaleDown: { stabilizationWindowSeconds: 5 } },
     },
     status: { desiredReplicas: 2, currentMetrics: null },

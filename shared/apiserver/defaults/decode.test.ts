@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest'
 import type { JsonObject } from '#shared/kube/index.ts'
 import { isBuiltIn, withDefaults } from './decode.ts'
-import { rules } from './rules/index.ts'
+import { defaultingRules } from './rules/index.ts'
 import { defaultsVersion, getStruct, parentDependentFields } from './table.ts'
 
-const kind = (group: string, version: string, name: string) => ({ group, version, kind: name })
-const pod = kind('', 'v1', 'Pod')
-const deployment = kind('apps', 'v1', 'Deployment')
+const createGvk = (group: string, version: string, name: string) => ({ group, version, kind: name })
+const pod = createGvk('', 'v1', 'Pod')
+const deployment = createGvk('apps', 'v1', 'Deployment')
 // Round-trips through JSON because decoded objects have a null prototype.
-const decode = (gvk: ReturnType<typeof kind>, object: object) =>
+const decode = (gvk: ReturnType<typeof createGvk>, object: object) =>
   JSON.parse(JSON.stringify(withDefaults(gvk, object as JsonObject).object))
 
 describe('withDefaults', () => {
@@ -68,7 +68,7 @@ describe('withDefaults', () => {
       limits: { cpu: '1', memory: '1536Mi' },
       requests: { cpu: '500m', memory: '1536Mi' },
     })
-    const secret = decode(kind('', 'v1', 'Secret'), {
+    const secret = decode(createGvk('', 'v1', 'Secret'), {
       metadata: { deletionTimestamp: '2026-01-02T03:04:05+01:00' },
       data: { a: 'YR==' },
       stringData: { b: 'ä' },
@@ -82,7 +82,7 @@ describe('withDefaults', () => {
   })
 
   it('is idempotent', () => {
-    const decoded = decode(kind('', 'v1', 'Service'), {
+    const decoded = decode(createGvk('', 'v1', 'Service'), {
       spec: { type: 'LoadBalancer', ports: [{ port: 80 }, { port: 443, targetPort: 'https' }] },
     })
     expect(decoded.spec).toEqual({
@@ -96,7 +96,7 @@ describe('withDefaults', () => {
       allocateLoadBalancerNodePorts: true,
       internalTrafficPolicy: 'Cluster',
     })
-    expect(decode(kind('', 'v1', 'Service'), decoded)).toEqual(decoded)
+    expect(decode(createGvk('', 'v1', 'Service'), decoded)).toEqual(decoded)
   })
 
   it('does not mutate its input', () => {
@@ -105,7 +105,7 @@ describe('withDefaults', () => {
       spec: { template: { spec: { containers: [{}] } } },
     }
     const before = JSON.stringify(object)
-    withDefaults(kind('apps', 'v1', 'DaemonSet'), object)
+    withDefaults(createGvk('apps', 'v1', 'DaemonSet'), object)
     expect(JSON.stringify(object)).toBe(before)
   })
 })
@@ -134,7 +134,7 @@ describe('invalid or unusual input', () => {
     for (let depth = 0; depth < 50_000; depth++) schema = { not: schema }
     const versions = [{ name: 'v1', schema: { openAPIV3Schema: schema } }]
     const crd = { spec: { names: {}, versions } } as unknown as JsonObject
-    const { problem } = withDefaults(kind('apiextensions.k8s.io', 'v1', 'CustomResourceDefinition'), crd)
+    const { problem } = withDefaults(createGvk('apiextensions.k8s.io', 'v1', 'CustomResourceDefinition'), crd)
     expect(problem).toMatch(/exceeded max depth$/)
   })
 
@@ -160,16 +160,16 @@ describe('invalid or unusual input', () => {
 
 it('returns a custom resource unchanged', () => {
   const object = { spec: { any: '1000m' } }
-  expect(withDefaults(kind('example.com', 'v1', 'Widget'), object)).toEqual({ object, assumptions: [] })
-  expect(isBuiltIn(kind('example.com', 'v1', 'Widget'))).toBe(false)
+  expect(withDefaults(createGvk('example.com', 'v1', 'Widget'), object)).toEqual({ object, assumptions: [] })
+  expect(isBuiltIn(createGvk('example.com', 'v1', 'Widget'))).toBe(false)
   // API versions removed before this release are not built in.
   expect(defaultsVersion).toMatch(/^v1\.36\.\d+$/)
-  expect(isBuiltIn(kind('extensions', 'v1beta1', 'Deployment'))).toBe(false)
+  expect(isBuiltIn(createGvk('extensions', 'v1beta1', 'Deployment'))).toBe(false)
 })
 
 it('reports assumptions for unset fields whose defaults depend on the clock or a feature gate', () => {
   const getAssumptions = (rollingUpdate: object) =>
-    withDefaults(kind('apps', 'v1', 'StatefulSet'), {
+    withDefaults(createGvk('apps', 'v1', 'StatefulSet'), {
       spec: { updateStrategy: { rollingUpdate } },
     } as JsonObject).assumptions
   expect(getAssumptions({})).toEqual([
@@ -177,14 +177,14 @@ it('reports assumptions for unset fields whose defaults depend on the clock or a
   ])
   expect(getAssumptions({ maxUnavailable: 1 })).toEqual([])
   const taint = { spec: { taint: { key: 'a', effect: 'NoExecute' } } }
-  expect(withDefaults(kind('resource.k8s.io', 'v1alpha3', 'DeviceTaintRule'), taint).assumptions).toEqual([
-    expect.stringMatching(/timeAdded .* time of the request/),
-  ])
+  expect(
+    withDefaults(createGvk('resource.k8s.io', 'v1alpha3', 'DeviceTaintRule'), taint).assumptions,
+  ).toEqual([expect.stringMatching(/timeAdded .* time of the request/)])
 })
 
 describe('defaulting rules', () => {
   it('refer only to existing structs and fields', () => {
-    for (const [name, { overrides = [] }] of rules) {
+    for (const [name, { overrides = [] }] of defaultingRules) {
       const fields = getStruct(name).fields.map(field => field.name)
       expect(fields).toEqual(expect.arrayContaining([...overrides]))
     }

@@ -56,9 +56,9 @@ it('adds and compares quantities with different suffixes', () => {
 })
 
 it('rejects a million digits, and keeps a large exponent', () => {
-  const digits = [`1${'0'.repeat(1_000_000)}`, '9'.repeat(1_000_000), `0.${'1'.repeat(1_000_000)}`]
+  const longNumbers = [`1${'0'.repeat(1_000_000)}`, '9'.repeat(1_000_000), `0.${'1'.repeat(1_000_000)}`]
   const startTime = performance.now()
-  const results = [...digits, '1e999', '1e9999'].map(canonicalize)
+  const results = [...longNumbers, '1e999', '1e9999'].map(canonicalize)
   reportBudget('defaults.long-quantity', performance.now() - startTime, 'ms', 100)
   expect(results).toEqual([null, null, null, '1e999', '1e9999'])
 })

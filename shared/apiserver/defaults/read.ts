@@ -32,40 +32,40 @@ interface FieldLocation {
 
 const rootLocation: FieldLocation = { struct: '', path: '' }
 
-const goNames: Readonly<Record<string, string>> = {
+const goTypeNames: Readonly<Record<string, string>> = {
   float: 'float64',
   bytes: '[]uint8',
 }
 
-function goName(type: GoType): string {
+function goTypeName(type: GoType): string {
   if ('element' in type) {
-    const inner = goName(type.element)
+    const inner = goTypeName(type.element)
     return type.kind === 'pointer' ? inner : type.kind === 'list' ? `[]${inner}` : `map[string]${inner}`
   }
   if (type.kind === 'resources') return 'v1.ResourceList'
-  if (type.kind === 'struct') return `${versionOf(type.name)}.${goNameOfStruct(type.name)}`
-  if (type.kind === 'string' && type.named !== undefined) {
-    return type.named.includes('.') ? type.named : `v1.${type.named}`
+  if (type.kind === 'struct') return `${goPackageOf(type.name)}.${goStructName(type.name)}`
+  if (type.kind === 'string' && type.typeName !== undefined) {
+    return type.typeName.includes('.') ? type.typeName : `v1.${type.typeName}`
   }
-  return goNames[type.kind] ?? type.kind
+  return goTypeNames[type.kind] ?? type.kind
 }
 
 /** Struct names are `Name` or `Name@group/version`. The Go package is the version, by default v1. */
-const versionOf = (name: string): string => name.split('/')[1] ?? 'v1'
-const goNameOfStruct = (name: string): string => name.split('@')[0] ?? name
+const goPackageOf = (name: string): string => name.split('/')[1] ?? 'v1'
+const goStructName = (name: string): string => name.split('@')[0] ?? name
 
 function throwTypeError(value: Json, type: GoType, { struct, path }: FieldLocation): never {
-  throw new DecodeError(unmarshalError(value, goName(type), struct && `${goNameOfStruct(struct)}.${path}`))
+  throw new DecodeError(unmarshalError(value, goTypeName(type), struct && `${goStructName(struct)}.${path}`))
 }
 
-const bounds: Readonly<Record<string, readonly [bigint, bigint]>> = {
+const integerBounds: Readonly<Record<string, readonly [bigint, bigint]>> = {
   int32: [-(2n ** 31n), 2n ** 31n - 1n],
   int64: [-(2n ** 63n), 2n ** 63n - 1n],
   uint8: [0n, 255n],
 }
 
 function readInteger(value: Json, type: GoType, location: FieldLocation): number | bigint {
-  const [min = 0n, max = 0n] = bounds[type.kind] ?? []
+  const [min = 0n, max = 0n] = integerBounds[type.kind] ?? []
   const isInteger = typeof value === 'bigint' || (typeof value === 'number' && Number.isInteger(value))
   if (!isInteger || value < min || value > max) return throwTypeError(value, type, location)
   return typeof value === 'bigint' && Number.isSafeInteger(Number(value)) ? Number(value) : value
@@ -77,7 +77,7 @@ function readTime(value: Json, isMicroTime: boolean, type: GoType, location: Fie
   const time = canonicalTime(value, isMicroTime)
   if (time === undefined)
     throw new DecodeError(
-      `parsing time ${JSON.stringify(value)}: it is no ${goName(type)} (${location.path})`,
+      `parsing time ${JSON.stringify(value)}: it is no ${goTypeName(type)} (${location.path})`,
     )
   return time
 }
@@ -100,13 +100,13 @@ function readMap(value: JsonObject, element: GoType, location: FieldLocation): F
   return map
 }
 
-function readResources(value: JsonObject): Fields {
+function readResourceList(value: JsonObject): Fields {
   const map = emptyFields()
   for (const key of Object.keys(value)) map[key] = readQuantity(value[key] ?? null, true)
   return map
 }
 
-const zeros: Readonly<Record<string, Value>> = {
+const zeroValues: Readonly<Record<string, Value>> = {
   string: '',
   bool: false,
   int32: 0,
@@ -119,7 +119,7 @@ const zeros: Readonly<Record<string, Value>> = {
 
 /** Returns Go's zero value for a type. */
 export const zeroValue = (type: GoType): Value =>
-  type.kind === 'struct' ? emptyFields() : (zeros[type.kind] ?? null)
+  type.kind === 'struct' ? emptyFields() : (zeroValues[type.kind] ?? null)
 
 /** Decodes one value. Unlike `readStruct`, it preserves zero values. */
 export function readValue(value: Json, type: GoType, location: FieldLocation): Value {
@@ -161,7 +161,7 @@ export function readValue(value: Json, type: GoType, location: FieldLocation): V
         ? readMap(value as JsonObject, type.element, location)
         : throwTypeError(value, type, location)
     case 'resources':
-      return isObject(value) ? readResources(value as JsonObject) : throwTypeError(value, type, location)
+      return isObject(value) ? readResourceList(value as JsonObject) : throwTypeError(value, type, location)
     case 'struct':
       return readStruct(value, getStruct(type.name), location)
   }

@@ -11,7 +11,7 @@ import tableJson from './builtIn.gen.json' with { type: 'json' }
 /** The parts of a Go type that affect its JSON form. */
 export type GoType =
   /** `typeName` is set for named string types. */
-  | { readonly kind: 'string'; readonly named?: string }
+  | { readonly kind: 'string'; readonly typeName?: string }
   | { readonly kind: 'bool' | 'int32' | 'int64' | 'uint8' | 'float' | 'bytes' }
   | { readonly kind: 'time' | 'microTime' | 'quantity' | 'intOrString' | 'raw' }
   /** A ResourceList. Quantities are rounded up to milli units. */
@@ -86,11 +86,11 @@ const containerCodes: Readonly<Record<string, 'pointer' | 'list' | 'map'>> = {
 const omitCodes: Readonly<Record<string, Field['omitWhen']>> = { '?': 'empty', '~': 'zero', '=': 'never' }
 
 function readType(text: string): GoType {
-  const head = text.charAt(0)
-  const kind = containerCodes[head]
+  const prefix = text.charAt(0)
+  const kind = containerCodes[prefix]
   if (kind !== undefined) return { kind, element: readType(text.slice(1)) }
-  if (head === '(') return { kind: 'struct', name: text.slice(1, -1) }
-  if (text.startsWith('s:')) return { kind: 'string', named: text.slice(2) }
+  if (prefix === '(') return { kind: 'struct', name: text.slice(1, -1) }
+  if (text.startsWith('s:')) return { kind: 'string', typeName: text.slice(2) }
   const scalar = typeCodes[text]
   if (scalar === undefined) throw new Error(`invalid type ${text}`)
   return scalar

@@ -1,7 +1,7 @@
-import { structJson } from '#shared/apiserver/go/index.ts'
+import { goStructJson } from '#shared/apiserver/go/index.ts'
 import type { Json, JsonObject } from '#shared/kube/index.ts'
 import { emptyFields, type Fields, isObject, readValue, type Value, zeroValue } from './read.ts'
-import { rules } from './rules/index.ts'
+import { defaultingRules } from './rules/index.ts'
 import { type Field, type GoType, getStruct, type Struct } from './table.ts'
 
 export interface WriteOptions {
@@ -30,7 +30,7 @@ const staticDefaults = new Map<Struct, Struct['defaults']>()
 function getStaticDefaults(struct: Struct): Struct['defaults'] {
   const cached = staticDefaults.get(struct)
   if (cached !== undefined) return cached
-  const ruleFields = rules.get(struct.name)?.overrides ?? []
+  const ruleFields = defaultingRules.get(struct.name)?.overrides ?? []
   const defaults = struct.defaults.filter(([field]) => !ruleFields.includes(field.name))
   staticDefaults.set(struct, defaults)
   return defaults
@@ -38,7 +38,9 @@ function getStaticDefaults(struct: Struct): Struct['defaults'] {
 
 /** Serializes a value like Go's encoding/json, without applying defaults. */
 export function writeJson(value: Value, type: GoType): string {
-  return structJson(writeValue(value, type, { withDefaults: false, assumptions: new Set(), sortKeys: true }))
+  return goStructJson(
+    writeValue(value, type, { withDefaults: false, assumptions: new Set(), sortKeys: true }),
+  )
 }
 
 function applyDefaults(fields: Fields, struct: Struct, options: WriteOptions): void {
@@ -48,7 +50,7 @@ function applyDefaults(fields: Fields, struct: Struct, options: WriteOptions): v
   for (const [{ name, type }, value] of getStaticDefaults(struct)) {
     if (isAbsent(fields[name], type)) fields[name] = readValue(value, type, rootLocation)
   }
-  rules.get(struct.name)?.apply(fields, writeJson)
+  defaultingRules.get(struct.name)?.apply(fields, writeJson)
 }
 
 /**
@@ -75,13 +77,13 @@ function writeField(
     return omitWhen === 'empty' && isAbsent(value, type) ? undefined : writeValue(value, type, options)
   }
   if (omitWhen === 'zero') return undefined
-  if (omitWhen === 'empty' && !isStructInGo(type)) return undefined
+  if (omitWhen === 'empty' && !isGoStruct(type)) return undefined
   return writeValue(zeroValue(type), type, options)
 }
 
-const structsInGo = new Set(['struct', 'time', 'microTime', 'quantity', 'intOrString', 'raw'])
+const goStructKinds = new Set(['struct', 'time', 'microTime', 'quantity', 'intOrString', 'raw'])
 /** encoding/json never treats a struct as empty. */
-const isStructInGo = (type: GoType): boolean => structsInGo.has(type.kind)
+const isGoStruct = (type: GoType): boolean => goStructKinds.has(type.kind)
 
 function writeValue(value: Value, type: GoType, options: WriteOptions): Json {
   if (value === null) return null

@@ -1,4 +1,4 @@
-import { ForeignValue } from '#shared/cel/kubernetes/index.ts'
+import { NonJsonValue } from '#shared/cel/kubernetes/index.ts'
 import { byteLength, isMapping, isNumeric, type Json, maxJsonDepth, ownValue } from '#shared/kube/index.ts'
 import { quoteGo } from '#shared/text/index.ts'
 
@@ -8,12 +8,12 @@ import { quoteGo } from '#shared/text/index.ts'
 export function formatGoNumber(value: number | bigint): string {
   if (typeof value === 'bigint' || isInt64(value)) return String(value)
   if (!Number.isFinite(value)) return Number.isNaN(value) ? 'NaN' : value > 0 ? '+Inf' : '-Inf'
-  const [, sign = '', first = '', rest = '', exponent = '0'] =
+  const [, sign = '', firstDigit = '', fraction = '', exponent = '0'] =
     /^(-?)(\d)(?:\.(\d+))?e([+-]\d+)$/.exec(value.toExponential()) ?? []
   const power = Number(exponent)
   if (power >= -4 && power < 21) return String(value)
-  const digits = String(Math.abs(power)).padStart(2, '0')
-  return `${sign}${first}${rest === '' ? '' : `.${rest}`}e${power < 0 ? '-' : '+'}${digits}`
+  const exponentDigits = String(Math.abs(power)).padStart(2, '0')
+  return `${sign}${firstDigit}${fraction === '' ? '' : `.${fraction}`}e${power < 0 ? '-' : '+'}${exponentDigits}`
 }
 
 /** Whether the API server decodes the number as an int64. */
@@ -25,9 +25,9 @@ export function formatGoValue(value: unknown, depth = 0): string {
   if (value === null || value === undefined) return '<nil>'
   if (typeof value === 'number' || typeof value === 'bigint') return formatGoNumber(value)
   if (Array.isArray(value)) return `[${value.map(item => formatGoValue(item, depth + 1)).join(' ')}]`
-  if (!isMapping(value) || value instanceof ForeignValue) return String(value)
-  const fields = Object.keys(value).sort(compareUtf8)
-  return `map[${fields.map(name => `${name}:${formatGoValue(ownValue(value, name), depth + 1)}`).join(' ')}]`
+  if (!isMapping(value) || value instanceof NonJsonValue) return String(value)
+  const keys = Object.keys(value).sort(compareUtf8)
+  return `map[${keys.map(name => `${name}:${formatGoValue(ownValue(value, name), depth + 1)}`).join(' ')}]`
 }
 
 /** Formats like Go's `%#v`. */
@@ -37,17 +37,17 @@ export function formatGoLiteral(value: unknown, depth = 0): string {
   if (typeof value === 'string') return quoteGo(value)
   if (Array.isArray(value))
     return `[]interface {}{${value.map(item => formatGoLiteral(item, depth + 1)).join(', ')}}`
-  if (value instanceof ForeignValue) return value.literal
+  if (value instanceof NonJsonValue) return value.literal
   if (!isMapping(value)) return formatGoValue(value)
-  const fields = Object.keys(value).sort(compareUtf8)
-  return `map[string]interface {}{${fields.map(name => `${quoteGo(name)}:${formatGoLiteral(ownValue(value, name), depth + 1)}`).join(', ')}}`
+  const keys = Object.keys(value).sort(compareUtf8)
+  return `map[string]interface {}{${keys.map(name => `${quoteGo(name)}:${formatGoLiteral(ownValue(value, name), depth + 1)}`).join(', ')}}`
 }
 
 /** Formats like Go's `%T`. */
 export function formatGoType(value: unknown): string {
   if (value === null || value === undefined) return '<nil>'
   if (typeof value === 'string') return 'string'
-  if (value instanceof ForeignValue) return value.type
+  if (value instanceof NonJsonValue) return value.type
   if (typeof value === 'boolean') return 'bool'
   if (Array.isArray(value)) return '[]interface {}'
   if (typeof value === 'bigint') return 'int64'
@@ -66,26 +66,26 @@ export function compareUtf8(a: string, b: string): number {
 }
 
 /** Serializes like `encoding/json`, with sorted keys and escaped HTML characters. */
-export function goJson(value: unknown, depth = 0): string {
+export function toGoJson(value: unknown, depth = 0): string {
   if (depth > maxJsonDepth) return 'null'
   if (value === undefined || value === null) return 'null'
-  if (typeof value === 'string') return structJson(value)
+  if (typeof value === 'string') return goStructJson(value)
 
-  if (Array.isArray(value)) return `[${value.map(item => goJson(item, depth + 1)).join(',')}]`
+  if (Array.isArray(value)) return `[${value.map(item => toGoJson(item, depth + 1)).join(',')}]`
   if (!isMapping(value)) return String(value)
-  const fields = Object.keys(value).sort(compareUtf8)
-  return `{${fields.map(name => `${structJson(name)}:${goJson(ownValue(value, name), depth + 1)}`).join(',')}}`
+  const keys = Object.keys(value).sort(compareUtf8)
+  return `{${keys.map(name => `${goStructJson(name)}:${toGoJson(ownValue(value, name), depth + 1)}`).join(',')}}`
 }
 
 /** Serializes like a Go struct: fields keep their order and HTML characters are escaped. */
-export const structJson = (value: unknown): string =>
+export const goStructJson = (value: unknown): string =>
   (JSON.stringify(value) ?? 'null').replace(
     /[<>&\u2028\u2029]/g,
     character => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`,
   )
 
 /** The size of the value as compact JSON, encoded as Go does. */
-export const jsonByteSize = (value: Json): number => byteLength(structJson(value))
+export const jsonByteSize = (value: Json): number => byteLength(goStructJson(value))
 
 /** The error of Go's JSON decoder for a value of the wrong type. `field` is `Struct.path`, if there is one. */
 export function unmarshalError(value: unknown, type: string, field = ''): string {

@@ -4,7 +4,7 @@ import { mergeApplyConfiguration } from './apply.ts'
 import { applyJsonPatch } from './jsonPatch.ts'
 
 const ref = (name: string) => ({ allOf: [{ $ref: `#/components/schemas/${name}` }] })
-const byName = { 'x-kubernetes-list-type': 'map', 'x-kubernetes-list-map-keys': ['name'] }
+const listKeyedByName = { 'x-kubernetes-list-type': 'map', 'x-kubernetes-list-map-keys': ['name'] }
 
 const schemas = {
   Deployment: {
@@ -25,7 +25,7 @@ const schemas = {
     properties: {
       replicas: { type: 'integer' },
       selector: ref('Selector'),
-      volumes: { type: 'array', items: ref('Volume'), ...byName },
+      volumes: { type: 'array', items: ref('Volume'), ...listKeyedByName },
       ports: {
         type: 'array',
         items: ref('Port'),
@@ -199,7 +199,7 @@ describe('JSON equality', () => {
     [{ a: undefined }, {}, false],
     [{ toString: 1 }, {}, false],
     [null, {}, false],
-  ])('isEqual(%j, %j) is %s', (a, b, isSame) => {
-    expect(isEqual(a, b)).toBe(isSame)
+  ])('isEqual(%j, %j) is %s', (a, b, expected) => {
+    expect(isEqual(a, b)).toBe(expected)
   })
 })

@@ -1,8 +1,8 @@
-import { compareUtf8, formatGoNumber, goJson } from '#shared/apiserver/go/index.ts'
-import { ForeignValue } from '#shared/cel/kubernetes/index.ts'
+import { compareUtf8, formatGoNumber, toGoJson } from '#shared/apiserver/go/index.ts'
+import { NonJsonValue } from '#shared/cel/kubernetes/index.ts'
 import { isMapping, maxJsonDepth, ownValue } from '#shared/kube/index.ts'
 import { quoteGo } from '#shared/text/index.ts'
-import type { ListShape } from './shapes.ts'
+import type { ListSchema } from './shapes.ts'
 
 /** Identifies an element of an associative list. */
 export interface ElementKey {
@@ -13,32 +13,33 @@ export interface ElementKey {
 }
 
 /** Returns the element's key, or the API server's error message if it has none. */
-export function getElementKey(list: ListShape, element: unknown): ElementKey | string {
-  return list.keys.length > 0 ? getMapListKey(list, element) : getSetKey(element)
+export function getElementKey(listSchema: ListSchema, element: unknown): ElementKey | string {
+  return listSchema.keys.length > 0 ? getMapListKey(listSchema, element) : getSetKey(element)
 }
 
-function getMapListKey(list: ListShape, element: unknown): ElementKey | string {
+function getMapListKey(listSchema: ListSchema, element: unknown): ElementKey | string {
   if (element === null || element === undefined)
     return 'associative list with keys may not have a null element'
-  if (!isMapping(element) || element instanceof ForeignValue)
+  if (!isMapping(element) || element instanceof NonJsonValue)
     return 'associative list with keys may not have non-map elements'
   const values: [name: string, value: unknown][] = []
-  for (const key of list.keys) {
-    const shape = list.element()
+  for (const key of listSchema.keys) {
+    const elementSchema = listSchema.element()
     if (Object.hasOwn(element, key)) values.push([key, ownValue(element, key)])
-    else if (shape === null) return `couldn't find default value for ${key}: invalid elementType for list`
-    else if (shape.map === null)
+    else if (elementSchema === null)
+      return `couldn't find default value for ${key}: invalid elementType for list`
+    else if (elementSchema.map === null)
       return `couldn't find default value for ${key}: associative list may not have non-map types`
     else {
-      const fallback = shape.map.field(key)?.default
-      if (fallback !== undefined && fallback !== null) values.push([key, fallback])
+      const defaultValue = elementSchema.map.field(key)?.default
+      if (defaultValue !== undefined && defaultValue !== null) values.push([key, defaultValue])
     }
   }
   if (values.length === 0)
-    return `associative list with keys has an element that omits all key fields [${list.keys.map(quoteGo).join(' ')}] (and doesn't have default values for any key fields)`
+    return `associative list with keys has an element that omits all key fields [${listSchema.keys.map(quoteGo).join(' ')}] (and doesn't have default values for any key fields)`
   values.sort(([a], [b]) => compareUtf8(a, b))
   return {
-    identity: JSON.stringify(values.map(([name, value]) => [name, goJson(value)])),
+    identity: JSON.stringify(values.map(([name, value]) => [name, toGoJson(value)])),
     text: `[${values.map(([name, value]) => `${name}=${formatValue(value)}`).join(',')}]`,
   }
 }
@@ -49,10 +50,10 @@ const undefinedText = '{{undefined}}'
 function getSetKey(element: unknown): ElementKey | string {
   if (element === null || element === undefined)
     return "associative list without keys has an element that's an explicit null"
-  if (element instanceof ForeignValue) return { identity: undefinedText, text: `[=${undefinedText}]` }
+  if (element instanceof NonJsonValue) return { identity: undefinedText, text: `[=${undefinedText}]` }
   if (Array.isArray(element)) return 'not supported: associative list with lists as elements'
   if (isMapping(element)) return "associative list without keys has an element that's a map type"
-  return { identity: goJson(element), text: `[=${formatValue(element)}]` }
+  return { identity: toGoJson(element), text: `[=${formatValue(element)}]` }
 }
 
 function formatValue(value: unknown, depth = 0): string {

@@ -34,7 +34,7 @@ export function applyJsonPatch(
     for (const operation of operations) patcher.apply(operation)
   } catch (error) {
     if (!isPatchError(error)) throw error
-    if (error.isTest && ignoreTestFailure) return { type: 'patched', document }
+    if (error.isTestFailure && ignoreTestFailure) return { type: 'patched', document }
     return { type: 'failed', message: error.message }
   }
   return { type: 'patched', document: patcher.document }
@@ -63,7 +63,7 @@ function readOperation(element: unknown): Operation | string {
   return new Map(Object.entries(element))
 }
 
-const missingValue = 'missing value'
+const missingValueMessage = 'missing value'
 
 class Patcher {
   /** True for mutating policies, which set `ignoreTestFailure`. Webhook patches treat null as absent. */
@@ -92,13 +92,17 @@ class Patcher {
   }
 
   #add(operation: Operation): void {
-    const path = readPointer(operation, 'path', `add operation failed to decode path: ${missingValue}`)
+    const path = readPointer(operation, 'path', `add operation failed to decode path: ${missingValueMessage}`)
     const location = this.#resolve('add', path, `doc is missing path: "${path}"`)
     withErrorPrefix(`error in add for path: '${path}'`, () => location.add(readValue(operation)))
   }
 
   #remove(operation: Operation): void {
-    const path = readPointer(operation, 'path', `remove operation failed to decode path: ${missingValue}`)
+    const path = readPointer(
+      operation,
+      'path',
+      `remove operation failed to decode path: ${missingValueMessage}`,
+    )
     const location = this.#resolve('remove', path, `doc is missing path: "${path}"`)
     withErrorPrefix(`error in remove for path: '${path}'`, () => location.remove())
   }
@@ -111,7 +115,9 @@ class Patcher {
     }
     const location = this.#resolve('replace', path, `doc is missing path: ${path}`)
     if (location.getIndexError() !== null)
-      throw new PatchError(`replace operation does not apply: doc is missing key: ${path}: ${missingValue}`)
+      throw new PatchError(
+        `replace operation does not apply: doc is missing key: ${path}: ${missingValueMessage}`,
+      )
     location.set(readValue(operation))
   }
 
@@ -141,7 +147,11 @@ class Patcher {
     const from = readPointer(operation, 'from', 'copy operation failed to decode from: ')
     const source = this.#resolve('copy', from, `doc is missing from path: ${from}`)
     const value = withErrorPrefix(`error in copy for from: '${from}'`, () => source.get()) ?? null
-    const path = readPointer(operation, 'path', `copy operation failed to decode path: ${missingValue}`)
+    const path = readPointer(
+      operation,
+      'path',
+      `copy operation failed to decode path: ${missingValueMessage}`,
+    )
     const location = this.#resolve('copy', path, `doc is missing destination path: ${path}`)
     if (value !== null) this.#copiedBytes += jsonByteSize(value)
     if (this.#copiedBytes > maxCopyBytes)
@@ -172,7 +182,7 @@ class Patcher {
   #resolve(kind: string, path: string, detail: string): PatchLocation {
     const location = resolvePointer(this.#document, path)
     if (location === null)
-      throw new PatchError(`${kind} operation does not apply: ${detail}: ${missingValue}`)
+      throw new PatchError(`${kind} operation does not apply: ${detail}: ${missingValueMessage}`)
     return location
   }
 }
@@ -184,7 +194,7 @@ function readPointer(operation: Operation, name: 'path' | 'from', errorMessage: 
   const comma = name === 'from' ? ',' : ''
   const reason =
     value === undefined || value === null
-      ? `operation${comma} missing ${name} field: ${missingValue}`
+      ? `operation${comma} missing ${name} field: ${missingValueMessage}`
       : unmarshalError(value, 'string')
   throw new PatchError(errorMessage.endsWith(' ') ? errorMessage + reason : errorMessage)
 }

@@ -1,7 +1,7 @@
 import { isMapping, type Json, maxJsonDepth, ownValue } from '#shared/kube/index.ts'
 import { getElementKey } from './elements.ts'
-import type { ListShape, MapShape, Shape } from './shapes.ts'
-import { narrowShape } from './validateShape.ts'
+import type { ListSchema, MapSchema, MergeSchema } from './shapes.ts'
+import { narrowSchema } from './validateShape.ts'
 
 /** `undefined` means absent, which is distinct from null. */
 type MergeValue = Json | undefined
@@ -10,9 +10,14 @@ type MergeValue = Json | undefined
  * Merges two values that conform to `schema`, preferring `rhs`. Returns undefined if the result is empty.
  * Source: structured-merge-diff, `merge.go`.
  */
-export function mergeValues(shape: Shape | null, lhs: MergeValue, rhs: MergeValue, depth = 0): MergeValue {
-  if (shape === null || depth > maxJsonDepth) return rhs ?? lhs
-  const { map, list, scalar } = narrowShape(shape, rhs === undefined ? lhs : rhs)
+export function mergeValues(
+  schema: MergeSchema | null,
+  lhs: MergeValue,
+  rhs: MergeValue,
+  depth = 0,
+): MergeValue {
+  if (schema === null || depth > maxJsonDepth) return rhs ?? lhs
+  const { map, list, scalar } = narrowSchema(schema, rhs === undefined ? lhs : rhs)
   if (map !== null) return mergeMaps(map, lhs, rhs, depth + 1)
   if (scalar !== null || list === null) return preferRight(lhs, rhs)
   return mergeLists(list, lhs, rhs, depth + 1)
@@ -20,14 +25,14 @@ export function mergeValues(shape: Shape | null, lhs: MergeValue, rhs: MergeValu
 
 const preferRight = (lhs: MergeValue, rhs: MergeValue): MergeValue => (rhs === undefined ? lhs : rhs)
 
-function mergeMaps(map: MapShape, lhs: MergeValue, rhs: MergeValue, depth: number): MergeValue {
+function mergeMaps(map: MapSchema, lhs: MergeValue, rhs: MergeValue, depth: number): MergeValue {
   const [left, right] = [isMapping(lhs) ? lhs : {}, isMapping(rhs) ? rhs : {}]
   const names = [...new Set([...Object.keys(left), ...Object.keys(right)])]
   if (map.isAtomic || names.length === 0) return preferRight(lhs, rhs)
   const result: Record<string, Json> = Object.create(null)
   for (const name of names) {
-    const shape = map.field(name)?.shape ?? map.rest
-    const value = mergeValues(shape?.() ?? null, getField(left, name), getField(right, name), depth)
+    const getFieldSchema = map.field(name)?.shape ?? map.additional
+    const value = mergeValues(getFieldSchema?.() ?? null, getField(left, name), getField(right, name), depth)
     if (value !== undefined) result[name] = value
   }
   return Object.keys(result).length === 0 ? undefined : result
@@ -36,7 +41,7 @@ function mergeMaps(map: MapShape, lhs: MergeValue, rhs: MergeValue, depth: numbe
 const getField = (fields: Readonly<Record<string, unknown>>, name: string): MergeValue =>
   ownValue(fields, name) as Json | undefined
 
-function mergeLists(list: ListShape, lhs: MergeValue, rhs: MergeValue, depth: number): MergeValue {
+function mergeLists(list: ListSchema, lhs: MergeValue, rhs: MergeValue, depth: number): MergeValue {
   const [left, right] = [Array.isArray(lhs) ? lhs : [], Array.isArray(rhs) ? rhs : []]
   if (list.isAtomic || (left.length === 0 && right.length === 0)) return preferRight(lhs, rhs)
   const result = pairListItems(withKeys(list, left), withKeys(list, right))
@@ -47,10 +52,10 @@ function mergeLists(list: ListShape, lhs: MergeValue, rhs: MergeValue, depth: nu
 
 type KeyedItems<Item> = readonly (readonly [key: string, item: Item])[]
 
-function withKeys(list: ListShape, elements: readonly Json[]): KeyedItems<Json> {
+function withKeys(list: ListSchema, elements: readonly Json[]): KeyedItems<Json> {
   return elements.flatMap(value => {
-    const key = getElementKey(list, value)
-    return typeof key === 'string' ? [] : [[key.identity, value] as const]
+    const keyOrError = getElementKey(list, value)
+    return typeof keyOrError === 'string' ? [] : [[keyOrError.identity, value] as const]
   })
 }
 

@@ -2,11 +2,11 @@ import { isMapping, isScalar, maxJsonDepth } from '#shared/kube/index.ts'
 
 export class PatchError extends Error {
   /** Whether the error is a failed `test` operation. */
-  readonly isTest: boolean
+  readonly isTestFailure: boolean
 
-  constructor(message: string, isTest = false) {
+  constructor(message: string, isTestFailure = false) {
     super(message)
-    this.isTest = isTest
+    this.isTestFailure = isTestFailure
   }
 }
 
@@ -50,12 +50,12 @@ export class PatchLocation {
   get(): JsonNode | undefined {
     const container = this.#container
     if (!Array.isArray(container)) return Object.hasOwn(container, this.key) ? container[this.key] : undefined
-    return container[this.#index(container)]
+    return container[this.#requireIndex(container)]
   }
 
   /** Overwrites an array element or sets an object key. */
   set(value: JsonNode): void {
-    if (Array.isArray(this.#container)) this.#container[this.#index(this.#container)] = value
+    if (Array.isArray(this.#container)) this.#container[this.#requireIndex(this.#container)] = value
     else this.#container[this.key] = value
   }
 
@@ -81,7 +81,7 @@ export class PatchLocation {
   remove(): void {
     const container = this.#container
     if (Array.isArray(container)) {
-      container.splice(this.#index(container), 1)
+      container.splice(this.#requireIndex(container), 1)
       return
     }
     if (!Object.hasOwn(container, this.key))
@@ -89,7 +89,7 @@ export class PatchLocation {
     delete container[this.key]
   }
 
-  #index(list: readonly JsonNode[]): number {
+  #requireIndex(list: readonly JsonNode[]): number {
     const { index, error } = resolveIndex(this.key, list.length)
     if (error !== null) throw new PatchError(error)
     return index

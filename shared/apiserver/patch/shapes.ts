@@ -2,50 +2,50 @@ import { once } from '#shared/async/index.ts'
 import { type Fields, isMapping, ownValue, referenceOf } from '#shared/kube/index.ts'
 
 /** The merge schema of a type: how it merges as a scalar, list or map. `Atom` in structured-merge-diff. */
-export interface Shape {
+export interface MergeSchema {
   readonly scalar: Scalar | null
-  readonly list: ListShape | null
-  readonly map: MapShape | null
+  readonly list: ListSchema | null
+  readonly map: MapSchema | null
 }
 
 export type Scalar = 'numeric' | 'string' | 'boolean' | 'untyped'
 
-export interface ListShape {
+export interface ListSchema {
   readonly isAtomic: boolean
   /** Fields that identify an element. Empty for a set of scalars, and unused for atomic lists. */
   readonly keys: readonly string[]
-  readonly element: () => Shape | null
+  readonly element: () => MergeSchema | null
 }
 
-export interface MapShape {
+export interface MapSchema {
   readonly isAtomic: boolean
   /** Undefined for a field that is not declared. */
   readonly field: (name: string) => FieldShape | undefined
   /** The shape of undeclared fields, or undefined if they are not allowed. */
-  readonly rest: (() => Shape | null) | undefined
+  readonly additional: (() => MergeSchema | null) | undefined
 }
 
 export interface FieldShape {
   /** Returns null for an unresolved reference. */
-  readonly shape: () => Shape | null
+  readonly shape: () => MergeSchema | null
   readonly default: unknown
 }
 
 /** A schemaless value that is merged atomically. */
-const untypedShape: Shape = {
+const untypedShape: MergeSchema = {
   scalar: 'untyped',
   list: { isAtomic: true, keys: [], element: () => untypedShape },
-  map: { isAtomic: true, field: () => undefined, rest: () => untypedShape },
+  map: { isAtomic: true, field: () => undefined, additional: () => untypedShape },
 }
 
 /** A schemaless value whose lists are atomic and whose objects are merged by field. */
-const deducedShape: Shape = {
+const deducedShape: MergeSchema = {
   scalar: 'untyped',
   list: { isAtomic: true, keys: [], element: () => untypedShape },
-  map: { isAtomic: false, field: () => undefined, rest: () => deducedShape },
+  map: { isAtomic: false, field: () => undefined, additional: () => deducedShape },
 }
 
-const specialShapes: ReadonlyMap<string, Shape> = new Map([
+const specialShapes: ReadonlyMap<string, MergeSchema> = new Map([
   ['io.k8s.apimachinery.pkg.api.resource.Quantity', { scalar: 'untyped', list: null, map: null }],
   ['io.k8s.apimachinery.pkg.runtime.RawExtension', untypedShape],
 ])
@@ -54,16 +54,16 @@ const specialShapes: ReadonlyMap<string, Shape> = new Map([
  * Converts OpenAPI v3 schemas to shapes, lazily because references can be circular. Source: kube-openapi,
  * `schemaconv`.
  */
-export class Shapes {
+export class ShapeResolver {
   readonly #schemas: Fields
-  readonly #cache = new Map<string, Shape | null>()
+  readonly #cache = new Map<string, MergeSchema | null>()
 
   constructor(schemas: Fields) {
     this.#schemas = schemas
   }
 
   /** Returns null if the schema does not exist or is only a `$ref`. */
-  get(name: string): Shape | null {
+  get(name: string): MergeSchema | null {
     const special = specialShapes.get(name)
     if (special !== undefined) return special
     const cached = this.#cache.get(name)
@@ -75,7 +75,7 @@ export class Shapes {
     return shape
   }
 
-  #read(schema: Fields, parentPreservesUnknown: boolean): Shape {
+  #read(schema: Fields, parentPreservesUnknown: boolean): MergeSchema {
     const preserveUnknown =
       parentPreservesUnknown || ownValue(schema, 'x-kubernetes-preserve-unknown-fields') === true
     const rawType = ownValue(schema, 'type')
@@ -99,15 +99,15 @@ export class Shapes {
         return { scalar: 'boolean', list: null, map: null }
       case 'string': {
         const format = ownValue(schema, 'format')
-        const isPlain = format === undefined || format === '' || format === 'byte'
-        return { scalar: isPlain ? 'string' : 'untyped', list: null, map: null }
+        const isStringOnly = format === undefined || format === '' || format === 'byte'
+        return { scalar: isStringOnly ? 'string' : 'untyped', list: null, map: null }
       }
       default:
         return { scalar: 'untyped', list: null, map: null }
     }
   }
 
-  #readList(schema: Fields, preserveUnknown: boolean): ListShape {
+  #readList(schema: Fields, preserveUnknown: boolean): ListSchema {
     const items = ownValue(schema, 'items')
     return {
       ...readListType(schema),
@@ -115,23 +115,26 @@ export class Shapes {
     }
   }
 
-  #readMap(schema: Fields, preserveUnknown: boolean): MapShape {
+  #readMap(schema: Fields, preserveUnknown: boolean): MapSchema {
     const properties = ownValue(schema, 'properties')
     const fieldSchemas = isMapping(properties) ? properties : {}
     const fieldCache = new Map<string, FieldShape | undefined>()
-    const read = (name: string): FieldShape | undefined => {
-      const member = ownValue(fieldSchemas, name)
-      return isMapping(member)
-        ? { shape: once(() => this.#resolve(member, preserveUnknown)), default: ownValue(member, 'default') }
+    const readField = (name: string): FieldShape | undefined => {
+      const fieldSchema = ownValue(fieldSchemas, name)
+      return isMapping(fieldSchema)
+        ? {
+            shape: once(() => this.#resolve(fieldSchema, preserveUnknown)),
+            default: ownValue(fieldSchema, 'default'),
+          }
         : undefined
     }
     return {
       isAtomic: ownValue(schema, 'x-kubernetes-map-type') === 'atomic',
       field: name => {
-        if (!fieldCache.has(name)) fieldCache.set(name, read(name))
+        if (!fieldCache.has(name)) fieldCache.set(name, readField(name))
         return fieldCache.get(name)
       },
-      rest: this.#readAdditional(schema, preserveUnknown, Object.keys(fieldSchemas).length === 0),
+      additional: this.#readAdditional(schema, preserveUnknown, Object.keys(fieldSchemas).length === 0),
     }
   }
 
@@ -139,7 +142,7 @@ export class Shapes {
     schema: Fields,
     preserveUnknown: boolean,
     hasNoProperties: boolean,
-  ): (() => Shape | null) | undefined {
+  ): (() => MergeSchema | null) | undefined {
     const additional = ownValue(schema, 'additionalProperties')
     if (isMapping(additional)) return once(() => this.#resolve(additional, preserveUnknown))
     if (additional === true) return () => deducedShape
@@ -148,7 +151,7 @@ export class Shapes {
   }
 
   /** Resolves a reference, applying the referring schema's `x-kubernetes-map-type` override. */
-  #resolve(schema: Fields, preserveUnknown: boolean): Shape | null {
+  #resolve(schema: Fields, preserveUnknown: boolean): MergeSchema | null {
     const name = referenceOf(schema)?.split('/').at(-1)
     if (!name) return this.#read(schema, preserveUnknown)
     const shape = this.get(name)
@@ -160,7 +163,7 @@ export class Shapes {
   }
 }
 
-function readListType(schema: Fields): Pick<ListShape, 'isAtomic' | 'keys'> {
+function readListType(schema: Fields): Pick<ListSchema, 'isAtomic' | 'keys'> {
   const type = ownValue(schema, 'x-kubernetes-list-type')
   if (type === 'set') return { isAtomic: false, keys: [] }
   if (type === 'map') {

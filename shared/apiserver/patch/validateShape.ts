@@ -1,8 +1,8 @@
 import { formatGoLiteral, formatGoType, formatGoValue } from '#shared/apiserver/go/index.ts'
-import { ForeignValue } from '#shared/cel/kubernetes/index.ts'
+import { NonJsonValue } from '#shared/cel/kubernetes/index.ts'
 import { isMapping, maxJsonDepth } from '#shared/kube/index.ts'
 import { getElementKey } from './elements.ts'
-import type { ListShape, MapShape, Scalar, Shape } from './shapes.ts'
+import type { ListSchema, MapSchema, MergeSchema, Scalar } from './shapes.ts'
 
 export interface ShapeError {
   /** In API server format, such as `.spec.containers[name="a"].image`. Empty at the root. */
@@ -17,25 +17,26 @@ export function formatShapeErrors(errors: readonly ShapeError[]): string {
 }
 
 /** Narrows a union schema to the variant that matches the value. */
-export function narrowShape(shape: Shape, value: unknown): Shape {
-  if (Array.isArray(value)) return shape.list === null ? shape : { scalar: null, list: shape.list, map: null }
-  if (value instanceof ForeignValue) return shape
-  if (isMapping(value)) return shape.map === null ? shape : { scalar: null, list: null, map: shape.map }
-  if (value === null || value === undefined || shape.scalar === null) return shape
-  return { scalar: shape.scalar, list: null, map: null }
+export function narrowSchema(schema: MergeSchema, value: unknown): MergeSchema {
+  if (Array.isArray(value))
+    return schema.list === null ? schema : { scalar: null, list: schema.list, map: null }
+  if (value instanceof NonJsonValue) return schema
+  if (isMapping(value)) return schema.map === null ? schema : { scalar: null, list: null, map: schema.map }
+  if (value === null || value === undefined || schema.scalar === null) return schema
+  return { scalar: schema.scalar, list: null, map: null }
 }
 
 /** Type-checks a value. Source: structured-merge-diff, `validate.go`. */
 export function validateShape(
-  shape: Shape | null,
+  schema: MergeSchema | null,
   value: unknown,
   options: { readonly allowDuplicates: boolean },
   path = '',
   depth = 0,
 ): readonly ShapeError[] {
-  if (shape === null) return [{ path, message: 'schema error: no type found matching: inlined type' }]
+  if (schema === null) return [{ path, message: 'schema error: no type found matching: inlined type' }]
   if (depth > maxJsonDepth) return []
-  const { map, scalar, list } = narrowShape(shape, value)
+  const { map, scalar, list } = narrowSchema(schema, value)
   const context = { options, path, depth: depth + 1 }
   if (map !== null) return validateMap(map, value, context)
   if (scalar !== null) return validateScalar(scalar, value).map(message => ({ path, message }))
@@ -49,28 +50,28 @@ interface ValidationContext {
 }
 
 function validateMap(
-  map: MapShape,
+  map: MapSchema,
   value: unknown,
   { options, path, depth }: ValidationContext,
 ): readonly ShapeError[] {
   if (value === null || value === undefined) return []
-  if (!isMapping(value) || value instanceof ForeignValue)
+  if (!isMapping(value) || value instanceof NonJsonValue)
     return [{ path, message: `expected map, got &{${formatGoValue(value)}}` }]
   const errors: ShapeError[] = []
-  for (const [name, field] of Object.entries(value)) {
-    const shape = map.field(name)?.shape ?? map.rest
+  for (const [name, fieldValue] of Object.entries(value)) {
+    const getFieldSchema = map.field(name)?.shape ?? map.additional
     const childPath = `${path}.${name}`
-    if (shape === undefined) {
+    if (getFieldSchema === undefined) {
       errors.push({ path: childPath, message: 'field not declared in schema' })
       break
     }
-    errors.push(...validateShape(shape(), field, options, childPath, depth))
+    errors.push(...validateShape(getFieldSchema(), fieldValue, options, childPath, depth))
   }
   return errors
 }
 
 function validateList(
-  list: ListShape,
+  list: ListSchema,
   value: unknown,
   { options, path, depth }: ValidationContext,
 ): readonly ShapeError[] {

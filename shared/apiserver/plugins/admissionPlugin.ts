@@ -96,25 +96,27 @@ export class PluginRun {
     return this.request.operation === 'UPDATE' && isRequestFor(this.request, resource)
   }
 
-  set(fields: Partial<PluginResult>): PluginResult {
+  updateResult(fields: Partial<PluginResult>): PluginResult {
     this.result = { ...this.result, ...fields }
     return this.result
   }
 
   /** Sets fields of the spec or the metadata, on a copy of the object. */
   patch(section: 'spec' | 'metadata', fields: JsonObject): void {
-    this.set({ object: { ...this.object, [section]: { ...objectOf(this.object[section]), ...fields } } })
+    this.updateResult({
+      object: { ...this.object, [section]: { ...objectOf(this.object[section]), ...fields } },
+    })
   }
 
-  step(outcome: StepOutcome, reason: string, details: StepDetails = {}): PluginResult {
+  addStep(outcome: StepOutcome, reason: string, details: StepDetails = {}): PluginResult {
     const certainty = outcome === 'unknown' ? 'unknown' : 'predicted'
     const step = { phase: 'builtIn', kind: this.#plugin, name: '', round: 0, outcome, certainty } as const
-    return this.set({ steps: [...this.result.steps, { ...step, reason, ...details }] })
+    return this.updateResult({ steps: [...this.result.steps, { ...step, reason, ...details }] })
   }
 
   deny(status: TraceStatus, reason: string, details?: StepDetails): PluginResult {
-    this.step('denied', reason, { ...details, status })
-    return this.set({ denied: status })
+    this.addStep('denied', reason, { ...details, status })
+    return this.updateResult({ denied: status })
   }
 
   /** Denies the request with the API server's standard 403 response. */
@@ -125,13 +127,13 @@ export class PluginRun {
 
   /** Records an unknown step because required objects are loading or unreadable. */
   markUnknown({ reason, error }: UnknownLookup, details?: StepDetails): PluginResult {
-    if (error !== undefined) this.set({ gaps: [error] })
-    return this.step('unknown', reason, details)
+    if (error !== undefined) this.updateResult({ gaps: [error] })
+    return this.addStep('unknown', reason, details)
   }
 
   /** Records an unknown step because the plugin needs the object, and none was provided. */
-  requireObject(content: string, prefix = 'The result depends on'): PluginResult {
-    return this.step('unknown', `${prefix} ${content}. Provide an object to evaluate this step.`)
+  markNeedsObject(dependency: string, prefix = 'The result depends on'): PluginResult {
+    return this.addStep('unknown', `${prefix} ${dependency}. Provide an object to evaluate this step.`)
   }
 
   /** Records an unknown step and returns null if the list may be incomplete. */

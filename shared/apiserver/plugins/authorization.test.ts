@@ -4,7 +4,7 @@ import { createClusterState, createRequest, unreadable } from '#test/support/adm
 import { authorize, getAuthorizationChecks, getAuthorizationStep } from './authorization.ts'
 
 /** Defaults to creating the Deployment shop/x as the user ada. */
-const deploymentRequest = (overrides: Partial<TraceRequest> = {}): TraceRequest =>
+const buildRequest = (overrides: Partial<TraceRequest> = {}): TraceRequest =>
   createRequest(
     { metadata: { name: 'x' } },
     {
@@ -14,32 +14,32 @@ const deploymentRequest = (overrides: Partial<TraceRequest> = {}): TraceRequest 
       ...overrides,
     },
   )
-const namespace: Partial<TraceRequest> = {
+const namespaceTarget: Partial<TraceRequest> = {
   resource: { group: '', version: 'v1', resource: 'namespaces' },
   kind: { group: '', version: 'v1', kind: 'Namespace' },
 }
 
 describe('authorization checks for a request', () => {
   it.each([
-    ['a POST has no name', deploymentRequest(), [['create', '', 'shop']]],
+    ['a POST has no name', buildRequest(), [['create', '', 'shop']]],
     [
       'a POST to a subresource includes the name',
-      deploymentRequest({ subresource: 'x' }),
+      buildRequest({ subresource: 'x' }),
       [['create', 'x', 'shop']],
     ],
     [
       'a PUT includes the name',
-      deploymentRequest({ operation: 'UPDATE', verb: 'update' }),
+      buildRequest({ operation: 'UPDATE', verb: 'update' }),
       [['update', 'x', 'shop']],
     ],
     [
       'deletecollection has no name',
-      deploymentRequest({ operation: 'DELETE', verb: 'deletecollection' }),
+      buildRequest({ operation: 'DELETE', verb: 'deletecollection' }),
       [['deletecollection', '', 'shop']],
     ],
     [
       'an apply that creates needs patch and create',
-      deploymentRequest({ verb: 'patch' }),
+      buildRequest({ verb: 'patch' }),
       [
         ['patch', 'x', 'shop'],
         ['create', 'x', 'shop'],
@@ -47,12 +47,12 @@ describe('authorization checks for a request', () => {
     ],
     [
       'creating a Namespace is cluster-scoped',
-      deploymentRequest({ ...namespace, namespace: 'x' }),
+      buildRequest({ ...namespaceTarget, namespace: 'x' }),
       [['create', '', '']],
     ],
     [
       'deleting a Namespace is checked in that namespace',
-      deploymentRequest({ ...namespace, namespace: 'x', operation: 'DELETE', verb: 'delete' }),
+      buildRequest({ ...namespaceTarget, namespace: 'x', operation: 'DELETE', verb: 'delete' }),
       [['delete', 'x', 'x']],
     ],
   ])('%s', (_, request, expected) => {
@@ -72,27 +72,27 @@ describe('authorize', () => {
   it.each([
     [
       'a namespaced resource',
-      deploymentRequest(),
+      buildRequest(),
       'deployments.apps is forbidden: User "ada" cannot create resource "deployments" in API group "apps" in the namespace "shop"',
     ],
     [
       'a named object',
-      deploymentRequest({ operation: 'UPDATE', verb: 'update' }),
+      buildRequest({ operation: 'UPDATE', verb: 'update' }),
       'deployments.apps "x" is forbidden: User "ada" cannot update resource "deployments" in API group "apps" in the namespace "shop"',
     ],
     [
       'a subresource',
-      deploymentRequest({ operation: 'UPDATE', verb: 'patch', subresource: 'scale' }),
+      buildRequest({ operation: 'UPDATE', verb: 'patch', subresource: 'scale' }),
       'deployments.apps "x" is forbidden: User "ada" cannot patch resource "deployments/scale" in API group "apps" in the namespace "shop"',
     ],
     [
       'a cluster-scoped resource',
-      deploymentRequest({ ...namespace, namespace: 'x' }),
+      buildRequest({ ...namespaceTarget, namespace: 'x' }),
       'namespaces is forbidden: User "ada" cannot create resource "namespaces" in API group "" at the cluster scope',
     ],
     [
       'a username with HTML characters',
-      deploymentRequest({ user: { username: 'a<b>&', groups: [] } }),
+      buildRequest({ user: { username: 'a<b>&', groups: [] } }),
       'deployments.apps is forbidden: User "a&lt;b&gt;&amp;" cannot create resource "deployments" in API group "apps" in the namespace "shop"',
     ],
   ])('returns the API server’s denial message for %s', (_, request, message) => {
@@ -103,20 +103,20 @@ describe('authorize', () => {
 
   it('prefers an access review over RBAC and reports the source', () => {
     expect(
-      getAuthorizationStep(deploymentRequest(), clusterWithReview('allow', 'RBAC: allowed by …')),
+      getAuthorizationStep(buildRequest(), clusterWithReview('allow', 'RBAC: allowed by …')),
     ).toMatchObject({
       kind: 'SubjectAccessReview',
       outcome: 'passed',
       certainty: 'observed',
     })
-    const result = authorize(deploymentRequest(), clusterWithReview('noOpinion', 'RBAC: role "r" not found'))
+    const result = authorize(buildRequest(), clusterWithReview('noOpinion', 'RBAC: role "r" not found'))
     expect(result.denied?.message).toMatch(/in the namespace "shop": RBAC: role "r" not found$/)
     expect(result.assumptions).toEqual([])
   })
 
   it('describes what the user can or cannot do', () => {
     const action = 'create deployments.apps in namespace shop'
-    const reasonFor = (cluster: ClusterState) => getAuthorizationStep(deploymentRequest(), cluster).reason
+    const reasonFor = (cluster: ClusterState) => getAuthorizationStep(buildRequest(), cluster).reason
     expect(reasonFor(clusterWithReview('allow', ''))).toContain(
       ` can ${action}. Allowed by an access review.`,
     )
@@ -126,7 +126,7 @@ describe('authorize', () => {
   })
 
   it('is unknown for an unidentified user without an access review', () => {
-    const request = deploymentRequest({ user: { username: '', groups: ['system:authenticated'] } })
+    const request = buildRequest({ user: { username: '', groups: ['system:authenticated'] } })
     const step = getAuthorizationStep(request, createClusterState())
     expect(step).toMatchObject({ outcome: 'unknown', certainty: 'unknown', access: { user: 'current user' } })
     expect(step.reason).toMatch(/did not identify the user/)
@@ -135,7 +135,7 @@ describe('authorize', () => {
 
   it('is unknown if roles are unreadable', () => {
     const cluster = createClusterState(['ClusterRoleBinding', unreadable('clusterrolebindings')])
-    const result = authorize(deploymentRequest(), cluster)
+    const result = authorize(buildRequest(), cluster)
     expect(result.denied).toBeUndefined()
     expect(result.steps).toMatchObject([{ outcome: 'unknown', certainty: 'unknown' }])
     expect(result.gaps).toMatchObject([{ resource: 'clusterrolebindings' }])
@@ -143,7 +143,7 @@ describe('authorize', () => {
 
   it('does not deny a kubelet based on RBAC alone', () => {
     const kubelet = { username: 'system:node:n1', groups: ['system:nodes'] }
-    expect(getAuthorizationStep(deploymentRequest({ user: kubelet }), createClusterState()).outcome).toBe(
+    expect(getAuthorizationStep(buildRequest({ user: kubelet }), createClusterState()).outcome).toBe(
       'unknown',
     )
   })
@@ -153,7 +153,7 @@ describe('authorize', () => {
       ...createClusterState(),
       authorize: ({ verb }) => ({ decision: verb === 'patch' ? 'allow' : 'noOpinion', reason: '' }),
     }
-    const { steps, denied } = authorize(deploymentRequest({ verb: 'patch' }), cluster)
+    const { steps, denied } = authorize(buildRequest({ verb: 'patch' }), cluster)
     expect(steps.map(step => step.outcome)).toEqual(['passed', 'denied'])
     expect(denied?.message).toMatch(/^deployments.apps "x" is forbidden: User "ada" cannot create/)
   })

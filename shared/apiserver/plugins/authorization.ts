@@ -33,18 +33,18 @@ function isStream({ operation, resource, subresource }: TraceRequest): boolean {
  */
 function describeStreamAssumption(request: TraceRequest, cluster: ClusterState): string {
   const otherVerb = request.verb === 'get' ? 'create' : 'get'
-  const { result } = checkAccess(toAttributes(request, otherVerb, request.name), cluster)
+  const { result } = checkAccess(toQuery(request, otherVerb, request.name), cluster)
   const permissionNote =
     result === undefined
       ? `Cannot determine whether the user has the "${otherVerb}" permission.`
       : `The user ${result.decision === 'allow' ? 'has' : 'does not have'} the "${otherVerb}" permission.`
   if (otherVerb === 'get')
     return `The trace assumes that the client connects with HTTP POST, like kubectl before 1.31. Clients that connect with HTTP GET need the "get" permission. ${permissionNote}`
-  const verbs =
+  const requiredPermissions =
     cluster.minor >= streamsRequireCreateSince
       ? 'both the "get" and "create" permissions (Kubernetes 1.35 and later)'
       : 'the "get" permission'
-  return `The trace assumes that the client connects with HTTP GET, like kubectl 1.31 and later. HTTP GET requires ${verbs}. HTTP POST, which kubectl uses when GET fails, requires only the "create" permission. ${permissionNote}`
+  return `The trace assumes that the client connects with HTTP GET, like kubectl 1.31 and later. HTTP GET requires ${requiredPermissions}. HTTP POST, which kubectl uses when GET fails, requires only the "create" permission. ${permissionNote}`
 }
 
 /** Returns the authorization checks that the API server runs for a request, in order. */
@@ -52,12 +52,10 @@ export function getAuthorizationChecks(
   request: TraceRequest,
   minor: number = streamsRequireCreateSince,
 ): readonly AuthorizationQuery[] {
-  const checks = [toAttributes(request, request.verb, nameInUrl(request))]
-  const isCreatedByWrite = request.operation === 'CREATE' && request.verb !== 'create'
-  const isStreamByGet = isStream(request) && request.verb === 'get' && minor >= streamsRequireCreateSince
-  return isCreatedByWrite || isStreamByGet
-    ? [...checks, toAttributes(request, 'create', request.name)]
-    : checks
+  const checks = [toQuery(request, request.verb, nameInUrl(request))]
+  const isCreateOnUpdate = request.operation === 'CREATE' && request.verb !== 'create'
+  const isGetStream = isStream(request) && request.verb === 'get' && minor >= streamsRequireCreateSince
+  return isCreateOnUpdate || isGetStream ? [...checks, toQuery(request, 'create', request.name)] : checks
 }
 
 // A POST has no name in its URL, except for subresources such as pods/x/eviction.
@@ -66,7 +64,7 @@ function nameInUrl(request: TraceRequest): string {
   return isPost || request.verb === 'deletecollection' ? '' : request.name
 }
 
-function toAttributes(request: TraceRequest, verb: string, name: string): AuthorizationQuery {
+function toQuery(request: TraceRequest, verb: string, name: string): AuthorizationQuery {
   const { group, resource } = request.resource
   // Creating a Namespace is cluster-scoped. Other Namespace requests use its name as the namespace.
   const isNewNamespace = group === '' && resource === 'namespaces' && name === ''
@@ -95,12 +93,12 @@ export function authorize(request: TraceRequest, cluster: ClusterState): PluginR
   const gaps: AppErrorBody[] = []
   const assumptions = new Set<string>()
   if (isStream(request)) assumptions.add(describeStreamAssumption(request, cluster))
-  for (const attributes of getAuthorizationChecks(request, cluster.minor)) {
-    const decision = checkAccess(attributes, cluster)
-    const step = toStep(attributes, decision)
+  for (const query of getAuthorizationChecks(request, cluster.minor)) {
+    const decision = checkAccess(query, cluster)
+    const step = toStep(query, decision)
     steps.push(step)
     for (const gap of decision.gaps) if (step.outcome === 'unknown') gaps.push(gap)
-    if (decision.isLocal && step.outcome !== 'unknown')
+    if (decision.isPredicted && step.outcome !== 'unknown')
       assumptions.add('Authorization is predicted from RBAC only. Other authorizers may decide differently.')
     if (step.status !== undefined)
       return { steps, object: request.object, denied: step.status, assumptions: [...assumptions], gaps }
@@ -118,43 +116,43 @@ export function getAuthorizationStep(request: TraceRequest, cluster: ClusterStat
 
 interface AccessDecision {
   readonly result: AuthorizationResult | undefined
-  readonly isLocal: boolean
+  readonly isPredicted: boolean
   readonly decidedBy?: RbacDecision['decidedBy']
   readonly gaps: readonly AppErrorBody[]
   readonly unknownReason: string
 }
 
-function checkAccess(attributes: AuthorizationQuery, cluster: ClusterState): AccessDecision {
-  const review = cluster.authorize(attributes)
-  if (review !== undefined) return { result: review, isLocal: false, gaps: [], unknownReason: '' }
-  const rbacDecision = decideByRbac(cluster, attributes)
-  const { username, groups } = attributes.subject
+function checkAccess(query: AuthorizationQuery, cluster: ClusterState): AccessDecision {
+  const review = cluster.authorize(query)
+  if (review !== undefined) return { result: review, isPredicted: false, gaps: [], unknownReason: '' }
+  const rbacDecision = decideByRbac(cluster, query)
+  const { username, groups } = query.subject
   if (username === '') {
     const reason = 'The API server did not identify the user, and the access review returned no result.'
-    return { result: undefined, isLocal: true, gaps: [], unknownReason: reason }
+    return { result: undefined, isPredicted: true, gaps: [], unknownReason: reason }
   }
   const isNode = username.startsWith('system:node:') && groups.includes('system:nodes')
   if (isNode && rbacDecision.result?.decision === 'noOpinion') {
     const reason = 'No RBAC role allows this action, and the Node authorizer’s decision cannot be predicted.'
-    return { result: undefined, isLocal: true, gaps: [], unknownReason: reason }
+    return { result: undefined, isPredicted: true, gaps: [], unknownReason: reason }
   }
-  return { ...rbacDecision, isLocal: true }
+  return { ...rbacDecision, isPredicted: true }
 }
 
-function toStep(attributes: AuthorizationQuery, decision: AccessDecision): TraceStep {
-  const { result, isLocal } = decision
-  const kind = isLocal ? (decision.decidedBy?.kind ?? 'RBAC') : 'SubjectAccessReview'
+function toStep(query: AuthorizationQuery, decision: AccessDecision): TraceStep {
+  const { result, isPredicted } = decision
+  const kind = isPredicted ? (decision.decidedBy?.kind ?? 'RBAC') : 'SubjectAccessReview'
   const base = {
     phase: 'authorization' as const,
     kind,
     name: decision.decidedBy?.name ?? '',
     round: 0,
-    certainty: certaintyOf(result, isLocal),
-    access: { user: formatUser(attributes) },
+    certainty: certaintyOf(result, isPredicted),
+    access: { user: formatUser(query) },
     ...(decision.decidedBy?.field ? { field: decision.decidedBy.field } : {}),
   }
-  const user = formatUser(attributes)
-  const action = `${attributes.verb} ${formatTarget(attributes)}`
+  const user = formatUser(query)
+  const action = `${query.verb} ${formatTarget(query)}`
   if (result === undefined)
     return {
       ...base,
@@ -165,10 +163,10 @@ function toStep(attributes: AuthorizationQuery, decision: AccessDecision): Trace
     return {
       ...base,
       outcome: 'passed',
-      reason: `${user} can ${action}. ${describeAllowed(result, isLocal)}`,
+      reason: `${user} can ${action}. ${describeAllowed(result, isPredicted)}`,
     }
-  const reason = isLocal ? 'No role bound to the user allows this action.' : 'Denied by an access review.'
-  const status = createForbiddenStatus(attributes, result)
+  const reason = isPredicted ? 'No role bound to the user allows this action.' : 'Denied by an access review.'
+  const status = createForbiddenStatus(query, result)
   return { ...base, outcome: 'denied', reason: `${user} cannot ${action}. ${reason}`, status }
 }
 
@@ -176,17 +174,17 @@ function formatUser({ subject }: AuthorizationQuery): string {
   return subject.username === '' ? 'current user' : subject.username
 }
 
-const certaintyOf = (result: AuthorizationResult | undefined, isLocal: boolean): Certainty =>
-  result === undefined ? 'unknown' : isLocal ? 'predicted' : 'observed'
+const certaintyOf = (result: AuthorizationResult | undefined, isPredicted: boolean): Certainty =>
+  result === undefined ? 'unknown' : isPredicted ? 'predicted' : 'observed'
 
-function describeAllowed(result: AuthorizationResult, isLocal: boolean): string {
+function describeAllowed(result: AuthorizationResult, isPredicted: boolean): string {
   if (result.reason !== '') return result.reason
-  return isLocal ? 'Members of system:masters have full access.' : 'Allowed by an access review.'
+  return isPredicted ? 'Members of system:masters have full access.' : 'Allowed by an access review.'
 }
 
-function formatTarget(attributes: AuthorizationQuery): string {
-  if (attributes.kind === 'path') return attributes.path
-  const { group, resource, subresource, namespace, name } = attributes.resource
+function formatTarget(query: AuthorizationQuery): string {
+  if (query.kind === 'path') return query.path
+  const { group, resource, subresource, namespace, name } = query.resource
   const resourcePath = subresource === '' ? resource : `${resource}/${subresource}`
   const qualified = group === '' ? resourcePath : `${resourcePath}.${group}`
   const nameSuffix = name === '' ? '' : ` "${name}"`
@@ -197,17 +195,17 @@ function formatTarget(attributes: AuthorizationQuery): string {
  * Builds the API server's 403 response. Upstream: apiserver,
  * pkg/endpoints/handlers/responsewriters/errors.go.
  */
-function createForbiddenStatus(attributes: AuthorizationQuery, result: AuthorizationResult): TraceStatus {
-  const user = JSON.stringify(attributes.subject.username)
+function createForbiddenStatus(query: AuthorizationQuery, result: AuthorizationResult): TraceStatus {
+  const user = JSON.stringify(query.subject.username)
   const reasonSuffix = result.reason === '' ? '' : `: ${result.reason}`
-  if (attributes.kind === 'path') {
-    const text = `User ${user} cannot ${attributes.verb} path ${JSON.stringify(attributes.path)}`
+  if (query.kind === 'path') {
+    const text = `User ${user} cannot ${query.verb} path ${JSON.stringify(query.path)}`
     return { code: 403, reason: 'Forbidden', message: `forbidden: ${escapeHtml(text)}${reasonSuffix}` }
   }
-  const { group, resource, subresource, namespace, name } = attributes.resource
+  const { group, resource, subresource, namespace, name } = query.resource
   const resourcePath = JSON.stringify(subresource === '' ? resource : `${resource}/${subresource}`)
   const scope = namespace === '' ? 'at the cluster scope' : `in the namespace ${JSON.stringify(namespace)}`
-  const text = `User ${user} cannot ${attributes.verb} resource ${resourcePath} in API group ${JSON.stringify(group)} ${scope}`
+  const text = `User ${user} cannot ${query.verb} resource ${resourcePath} in API group ${JSON.stringify(group)} ${scope}`
   return forbidden({ group, resource }, name, `${escapeHtml(text)}${reasonSuffix}`)
 }
 

@@ -1,11 +1,11 @@
 import type { AdmissionPlugin } from './admissionPlugin.ts'
-import { escalation } from './escalation.ts'
+import { rbacEscalation } from './escalation.ts'
 import { defaultIngressClass, defaultStorageClass } from './plugins/defaultClasses.ts'
-import { limitBounds, limitDefaults } from './plugins/limitRanger.ts'
+import { limitRangerMutation, limitRangerValidation } from './plugins/limitRanger.ts'
 import { namespaceLifecycle } from './plugins/namespaceLifecycle.ts'
 import { priority, priorityClassDefault } from './plugins/priority.ts'
 import { runtimeClass, runtimeClassOverhead } from './plugins/runtimeClass.ts'
-import { serviceAccount, serviceAccountSecrets } from './plugins/serviceAccount.ts'
+import { serviceAccount, serviceAccountValidation } from './plugins/serviceAccount.ts'
 import { defaultTolerationSeconds, taintNodes } from './plugins/tolerations.ts'
 import { storageObjectInUse, volumeClaimResize } from './plugins/volumes.ts'
 import { podSecurity } from './podSecurity/podSecurity.ts'
@@ -17,7 +17,7 @@ import { resourceQuota } from './quota/resourceQuota.ts'
  */
 export const mutatingPlugins: readonly AdmissionPlugin[] = [
   namespaceLifecycle,
-  limitDefaults,
+  limitRangerMutation,
   serviceAccount,
   taintNodes,
   priority,
@@ -33,9 +33,9 @@ export const mutatingPlugins: readonly AdmissionPlugin[] = [
  * check is part of storage rather than a plugin, and runs first.
  */
 export const validatingPlugins: readonly AdmissionPlugin[] = [
-  escalation,
-  limitBounds,
-  serviceAccountSecrets,
+  rbacEscalation,
+  limitRangerValidation,
+  serviceAccountValidation,
   podSecurity,
   priorityClassDefault,
   volumeClaimResize,

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { TraceRequest } from '#shared/apiserver/request/types.ts'
 import type { JsonObject } from '#shared/kube/index.ts'
 import { createClusterState, createRequest, unreadable } from '#test/support/admission/pluginCluster.ts'
-import { escalation } from './escalation.ts'
+import { rbacEscalation } from './escalation.ts'
 
 const group = 'rbac.authorization.k8s.io'
 const writeRequest = (resource: string, object: JsonObject, overrides: Partial<TraceRequest> = {}) =>
@@ -44,7 +44,7 @@ const clusterGranting = (...rules: readonly JsonObject[]) =>
     ],
   )
 const run = (request: TraceRequest, cluster = clusterGranting(rule(['get'], ['pods']))) =>
-  escalation.run(request, request.object, cluster)
+  rbacEscalation.run(request, request.object, cluster)
 const escalationMessage = (text: string) =>
   `roles.rbac.authorization.k8s.io "new" is forbidden: user "ada" (groups=["devs" "system:authenticated"]) is attempting to grant RBAC permissions not currently held:\n${text}`
 

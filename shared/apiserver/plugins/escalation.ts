@@ -3,7 +3,7 @@ import { type RoleRule, readRoleRules } from '#shared/rbac/roleRule.ts'
 import {
   authorizeRequest,
   findUncoveredRules,
-  quotedList,
+  formatQuotedList,
   resolveRoleRef,
   resolveUserRules,
   type UserRules,
@@ -11,7 +11,7 @@ import {
 import { defineWritePlugin, type PluginResult, type PluginRun } from './admissionPlugin.ts'
 import { formatGroupResource } from './statuses.ts'
 
-const group = 'rbac.authorization.k8s.io'
+const rbacGroup = 'rbac.authorization.k8s.io'
 const fullAccessRules: readonly RoleRule[] = readRoleRules([
   { verbs: ['*'], apiGroups: ['*'], resources: ['*'] },
   { verbs: ['*'], nonResourceURLs: ['*'] },
@@ -21,22 +21,25 @@ const fullAccessRules: readonly RoleRule[] = readRoleRules([
  * Prevents users from granting permissions they do not have, unless they can `escalate` or `bind` the role.
  * The RBAC storage layer runs this check before validation. Source: kubernetes, pkg/registry/rbac.
  */
-export const escalation = defineWritePlugin('RBAC', run => {
+export const rbacEscalation = defineWritePlugin('RBAC', run => {
   const { operation, resource, subresource, user, oldObject, isObjectKnown } = run.request
   const isRole = resource.resource === 'roles' || resource.resource === 'clusterroles'
   const isBinding = resource.resource === 'rolebindings' || resource.resource === 'clusterrolebindings'
-  if (resource.group !== group || subresource !== '' || !(isRole || isBinding)) return run.result
+  if (resource.group !== rbacGroup || subresource !== '' || !(isRole || isBinding)) return run.result
   if (user.groups.includes('system:masters')) return run.result
   if (operation === 'UPDATE' && isOnlyMutatingGcFields(run.object, objectOf(oldObject))) return run.result
-  if (!isObjectKnown) return run.requireObject('the permissions that the role or binding grants')
+  if (!isObjectKnown) return run.markNeedsObject('the permissions that the role or binding grants')
   return isRole ? checkRole(run) : checkBinding(run)
 })
 
 /** Updates that change only garbage collection metadata are exempt. */
-function isOnlyMutatingGcFields(object: JsonObject, old: JsonObject): boolean {
+function isOnlyMutatingGcFields(object: JsonObject, oldObject: JsonObject): boolean {
   const gcFields = { ownerReferences: null, finalizers: null, managedFields: null }
-  const clear = (value: JsonObject) => ({ ...value, metadata: { ...objectOf(value.metadata), ...gcFields } })
-  return isEqual(clear(object), clear(old))
+  const clearGcFields = (value: JsonObject) => ({
+    ...value,
+    metadata: { ...objectOf(value.metadata), ...gcFields },
+  })
+  return isEqual(clearGcFields(object), clearGcFields(oldObject))
 }
 
 const userRulesOf = ({ cluster, request }: PluginRun): UserRules =>
@@ -57,9 +60,9 @@ function checkRole(run: PluginRun): PluginResult {
   const { request, object } = run
   const { resource } = request.resource
   const name = request.operation === 'CREATE' && request.verb === 'create' ? '' : request.name
-  const decision = checkAccess(run, 'escalate', { group, resource, name })
+  const decision = checkAccess(run, 'escalate', { group: rbacGroup, resource, name })
   if (decision === 'allow')
-    return run.step('passed', `${request.user.username} has the "escalate" permission for this role.`)
+    return run.addStep('passed', `${request.user.username} has the "escalate" permission for this role.`)
   const userRules = userRulesOf(run)
   const denial = confirmNoEscalation(run, userRules, readRoleRules(object.rules), decision === undefined)
   if (denial !== null) return denial
@@ -70,18 +73,18 @@ function checkRole(run: PluginRun): PluginResult {
     const message = 'must have cluster-admin privileges to use the aggregationRule'
     return run.forbid(message, { field: 'aggregationRule' })
   }
-  return run.step('passed', `${request.user.username} already has all permissions that the role grants.`)
+  return run.addStep('passed', `${request.user.username} already has all permissions that the role grants.`)
 }
 
 function checkBinding(run: PluginRun): PluginResult {
   const { user, namespace } = run.request
-  const reference = fieldsOf(run.object.roleRef)
-  const name = stringOf(reference.name)
-  const resource = reference.kind === 'ClusterRole' ? 'clusterroles' : 'roles'
-  const decision = checkAccess(run, 'bind', { group: stringOf(reference.apiGroup), resource, name })
+  const roleRef = fieldsOf(run.object.roleRef)
+  const name = stringOf(roleRef.name)
+  const resource = roleRef.kind === 'ClusterRole' ? 'clusterroles' : 'roles'
+  const decision = checkAccess(run, 'bind', { group: stringOf(roleRef.apiGroup), resource, name })
   if (decision === 'allow')
-    return run.step('passed', `${user.username} has the "bind" permission for role ${name}.`, { name })
-  const role = resolveRoleRef(run.cluster, reference, namespace, formatGroupResource(run.request.resource))
+    return run.addStep('passed', `${user.username} has the "bind" permission for role ${name}.`, { name })
+  const role = resolveRoleRef(run.cluster, roleRef, namespace, formatGroupResource(run.request.resource))
   if (role.state === 'unknown') return run.markUnknown(role, { name })
   if (role.state === 'absent') {
     const status = { code: 404, reason: 'NotFound', message: role.message }
@@ -89,7 +92,7 @@ function checkBinding(run: PluginRun): PluginResult {
   }
   return (
     confirmNoEscalation(run, userRulesOf(run), role.rules, decision === undefined) ??
-    run.step('passed', `${user.username} already has all permissions that ${name} grants.`, { name })
+    run.addStep('passed', `${user.username} already has all permissions that ${name} grants.`, { name })
   )
 }
 
@@ -98,17 +101,17 @@ function confirmNoEscalation(
   run: PluginRun,
   userRules: UserRules,
   grantedRules: readonly RoleRule[],
-  isUncertain: boolean,
+  isAccessUnknown: boolean,
 ): PluginResult | null {
   const uncoveredRules = findUncoveredRules(userRules.rules, grantedRules)
   if (uncoveredRules.length === 0) return null
   if (userRules.failedLookup !== null) return run.markUnknown(userRules.failedLookup)
-  if (isUncertain)
-    return run.step('unknown', 'Cannot determine whether the user may grant these permissions.')
+  if (isAccessUnknown)
+    return run.addStep('unknown', 'Cannot determine whether the user may grant these permissions.')
   const { username, groups } = run.request.user
-  const errors = userRules.errors.length > 1 ? `[${userRules.errors.join(', ')}]` : userRules.errors[0]
-  const errorSuffix = errors === undefined ? '' : `; resolution errors: [${errors}]`
-  const userLabel = `user ${JSON.stringify(username)} (groups=${quotedList(groups)})`
+  const errorText = userRules.errors.length > 1 ? `[${userRules.errors.join(', ')}]` : userRules.errors[0]
+  const errorSuffix = errorText === undefined ? '' : `; resolution errors: [${errorText}]`
+  const userLabel = `user ${JSON.stringify(username)} (groups=${formatQuotedList(groups)})`
   const message = `${userLabel} is attempting to grant RBAC permissions not currently held:\n${uncoveredRules.join('\n')}${errorSuffix}`
   // For this error, the API server reads the name from the object instead of the request.
   return run.forbid(

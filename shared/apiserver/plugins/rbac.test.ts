@@ -106,7 +106,7 @@ const binding = (name: string, kind: string, roleName: string, subject: object, 
   roleRef: { kind, name: roleName },
   subjects: [{ kind: 'Group', name: 'others' }, subject],
 })
-const user = { kind: 'User', name: 'ada' }
+const adaSubject = { kind: 'User', name: 'ada' }
 
 describe('roles and bindings', () => {
   it('reports the first allowing binding, checking ClusterRoleBindings first', () => {
@@ -114,7 +114,7 @@ describe('roles and bindings', () => {
       ['ClusterRole', [role('view', getPodsRule)]],
       ['Role', [role('r', getPodsRule, 'shop')]],
       ['ClusterRoleBinding', [binding('devs-view', 'ClusterRole', 'view', { kind: 'Group', name: 'devs' })]],
-      ['RoleBinding', [binding('x', 'Role', 'r', user, 'shop')]],
+      ['RoleBinding', [binding('x', 'Role', 'r', adaSubject, 'shop')]],
     )
     expect(decideByRbac(cluster, resourceQuery('get'))).toMatchObject({
       result: {
@@ -125,7 +125,7 @@ describe('roles and bindings', () => {
     })
     const roleOnlyCluster = createClusterState(
       ['Role', [role('r', getPodsRule, 'shop')]],
-      ['RoleBinding', [binding('x', 'Role', 'r', user, 'shop')]],
+      ['RoleBinding', [binding('x', 'Role', 'r', adaSubject, 'shop')]],
     )
     expect(authorizerFromRbac(roleOnlyCluster)(resourceQuery('get'))).toEqual({
       decision: 'allow',
@@ -151,8 +151,8 @@ describe('roles and bindings', () => {
       ['Role', [role('r', getPodsRule, 'shop')]],
       ['RoleBinding', [binding('x', 'Role', 'r', subject, 'shop')]],
     )
-    const account = { username: `system:serviceaccount:${namespace}:web`, groups: [] }
-    expect(authorizerFromRbac(cluster)({ ...resourceQuery('get'), subject: account })?.reason).toBe(
+    const serviceAccount = { username: `system:serviceaccount:${namespace}:web`, groups: [] }
+    expect(authorizerFromRbac(cluster)({ ...resourceQuery('get'), subject: serviceAccount })?.reason).toBe(
       `RBAC: allowed by RoleBinding "x/shop" of Role "r" to ServiceAccount "${expectedName}"`,
     )
   })
@@ -162,8 +162,8 @@ describe('roles and bindings', () => {
       ['ClusterRole', [role('view', getPodsRule)]],
       ['ClusterRoleBinding', [binding('c', 'ClusterRole', 'view', { kind: 'ServiceAccount', name: 'web' })]],
     )
-    const account = { username: 'system:serviceaccount::web', groups: [] }
-    expect(authorizerFromRbac(cluster)({ ...resourceQuery('get'), subject: account })?.decision).toBe(
+    const serviceAccount = { username: 'system:serviceaccount::web', groups: [] }
+    expect(authorizerFromRbac(cluster)({ ...resourceQuery('get'), subject: serviceAccount })?.decision).toBe(
       'noOpinion',
     )
   })
@@ -185,15 +185,15 @@ describe('roles and bindings', () => {
     const aggregated = { metadata: { name: 'view' }, aggregationRule: { clusterRoleSelectors: [{}] } }
     const cluster = createClusterState(
       ['ClusterRole', [aggregated, role('aggregate-to-view', wildcardRule)]],
-      ['ClusterRoleBinding', [binding('c', 'ClusterRole', 'view', user)]],
+      ['ClusterRoleBinding', [binding('c', 'ClusterRole', 'view', adaSubject)]],
     )
     expect(authorizerFromRbac(cluster)(resourceQuery('get'))?.decision).toBe('noOpinion')
   })
 
   it('reports missing roles in the reason', () => {
     const cluster = createClusterState(
-      ['ClusterRoleBinding', [binding('c', 'ClusterRole', 'missing-cluster-role', user)]],
-      ['RoleBinding', [binding('x', 'Role', 'missing-role', user, 'shop')]],
+      ['ClusterRoleBinding', [binding('c', 'ClusterRole', 'missing-cluster-role', adaSubject)]],
+      ['RoleBinding', [binding('x', 'Role', 'missing-role', adaSubject, 'shop')]],
     )
     expect(authorizerFromRbac(cluster)(resourceQuery('get'))).toEqual({
       decision: 'noOpinion',
@@ -219,7 +219,7 @@ describe('roles and bindings', () => {
     const cluster = createClusterState(
       ['ClusterRoleBinding', unreadable('clusterrolebindings')],
       ['Role', [role('r', getPodsRule, 'shop')]],
-      ['RoleBinding', [binding('x', 'Role', 'r', user, 'shop')]],
+      ['RoleBinding', [binding('x', 'Role', 'r', adaSubject, 'shop')]],
     )
     expect(authorizerFromRbac(cluster)(resourceQuery('get'))?.decision).toBe('allow')
   })

@@ -3,7 +3,7 @@ import type { ClusterState } from '#shared/apiserver/request/types.ts'
 import { createClusterState, createRequest } from '#test/support/admission/pluginCluster.ts'
 import { authorize } from './authorization.ts'
 
-const exec = (verb: string) =>
+const createExecRequest = (verb: string) =>
   createRequest(
     {},
     {
@@ -45,7 +45,10 @@ it.each([
 ])(
   'checks an exec request with verb "%s" on Kubernetes 1.%i when the user may %j (missing verb: %s)',
   (verb, minor, allowedVerbs, missingVerb, ...expectedAssumptions) => {
-    const { denied, assumptions = [] } = authorize(exec(verb), createCluster(minor, allowedVerbs))
+    const { denied, assumptions = [] } = authorize(
+      createExecRequest(verb),
+      createCluster(minor, allowedVerbs),
+    )
     if (missingVerb === null) expect(denied).toBeUndefined()
     else expect(denied?.message).toContain(`cannot ${missingVerb} resource "pods/exec"`)
     for (const text of expectedAssumptions) expect(assumptions.join(' ')).toContain(text)

@@ -1,4 +1,4 @@
-import { resourceInfo } from '#shared/kinds/index.ts'
+import { kindInfoForResource } from '#shared/kinds/index.ts'
 
 /** The API server validates and warns about Pod templates only in these groups. */
 const workloadGroups = ['', 'apps', 'batch']
@@ -10,6 +10,6 @@ const workloadGroups = ['', 'apps', 'batch']
 export function podTemplatePath(resource: string, group?: string): readonly string[] | undefined {
   return workloadGroups
     .filter(candidate => group === undefined || candidate === group)
-    .map(candidate => resourceInfo({ group: candidate, resource })?.podTemplate)
+    .map(candidate => kindInfoForResource({ group: candidate, resource })?.podTemplate)
     .find(path => path !== undefined)
 }

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { createsOnUpdate, subresourceKind, toScale } from './subresources.ts'
+import { allowsCreateOnUpdate, subresourceKind, toScale } from './subresources.ts'
 
 const deployment = { group: 'apps', version: 'v1', kind: 'Deployment' }
 
@@ -19,7 +19,7 @@ it.each([
   ['', 'pods', false],
   ['apps', 'services', false],
 ])('createsOnUpdate for group %j and resource %j is %s', (group, resource, expected) => {
-  expect(createsOnUpdate({ group, resource })).toBe(expected)
+  expect(allowsCreateOnUpdate({ group, resource })).toBe(expected)
 })
 
 it.each([

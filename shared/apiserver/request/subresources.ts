@@ -42,7 +42,7 @@ const createOnUpdateResources = new Set([
   'rbac.authorization.k8s.io/roles',
 ])
 
-export function createsOnUpdate(target: { readonly group: string; readonly resource: string }): boolean {
+export function allowsCreateOnUpdate(target: { readonly group: string; readonly resource: string }): boolean {
   return createOnUpdateResources.has(`${target.group}/${target.resource}`)
 }
 

@@ -1,6 +1,5 @@
 import { parseAddress } from '#shared/ip/address.ts'
 
-
 const maxAddressLength = 45
 
 /** Validates an address like Go's `net` package, whose older versions allowed leading zeros. */
@@ -17,9 +16,11 @@ export function isIpAddress(text: string, allowLeadingZeros: boolean): boolean {
 export function isCidr(text: string): boolean {
   const slash = text.indexOf('/')
   if (slash < 0) return false
-  const [address, bits] = [text.slice(0, slash), text.slice(slash + 1)]
+  const [address, prefixLength] = [text.slice(0, slash), text.slice(slash + 1)]
   return (
-    isIpAddress(address, true) && /^\d+$/.test(bits) && Number(bits) <= (address.includes(':') ? 128 : 32)
+    isIpAddress(address, true) &&
+    /^\d+$/.test(prefixLength) &&
+    Number(prefixLength) <= (address.includes(':') ? 128 : 32)
   )
 }
 

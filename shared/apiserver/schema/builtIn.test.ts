@@ -79,13 +79,13 @@ const schemas = {
   },
 }
 
-const deployment = (spec: unknown, pod: unknown = { containers: [{ name: 'a', image: 'i' }] }) => ({
+const deployment = (spec: unknown, podSpec: unknown = { containers: [{ name: 'a', image: 'i' }] }) => ({
   apiVersion: 'apps/v1',
   kind: 'Deployment',
   metadata: { name: 'd', namespace: 'n' },
   spec: {
     selector: { matchLabels: { a: 'b' } },
-    template: { metadata: { labels: { a: 'b' } }, spec: pod },
+    template: { metadata: { labels: { a: 'b' } }, spec: podSpec },
     ...(spec as object),
   },
 })
@@ -150,8 +150,8 @@ describe('validateBuiltInSchema', () => {
       { containers: [{ name: 'a', image: 'i', imagePullPolicy: 'Later' }] },
       'spec.template.spec.containers[0].imagePullPolicy: Unsupported value: "Later": supported values: "Always", "Never"',
     ],
-  ])('rejects pod spec %j', (pod, message) => {
-    expect(getMessages(deployment({}, pod))).toEqual([message])
+  ])('rejects pod spec %j', (podSpec, message) => {
+    expect(getMessages(deployment({}, podSpec))).toEqual([message])
   })
 
   it('reports missing required fields', () => {

@@ -13,7 +13,7 @@ import { validateBuiltInMetadata } from './metadata.ts'
 import { type FieldProblem, notSupported, required } from './problem.ts'
 import { evaluateRules } from './rules.ts'
 import { hasRules, RuleTree } from './ruleTree.ts'
-import { childPath, createResolver, readStructural, type Structural } from './structural.ts'
+import { childPath, createResolver, readStructural, type StructuralSchema } from './structural.ts'
 
 export interface ValidateOptions {
   readonly isUpdate: boolean
@@ -47,7 +47,7 @@ export function validateBuiltInSchema(
 
 /** @param ignoredField The top-level field that this write cannot change. */
 function validateFields(
-  schema: Structural,
+  schema: StructuralSchema,
   object: JsonObject,
   ignoredField: string,
 ): readonly FieldProblem[] {
@@ -58,7 +58,7 @@ function validateFields(
 }
 
 function* validateValue(
-  schema: Structural,
+  schema: StructuralSchema,
   value: unknown,
   path: string,
   depth: number,
@@ -110,7 +110,7 @@ function* validateRequired(schema: Fields, value: Fields, path: string): Generat
 }
 
 interface CompiledSchema {
-  readonly schema: Structural
+  readonly schema: StructuralSchema
   /** Null if the schema has no validation rules. */
   readonly rules: RuleTree | null
 }
@@ -119,16 +119,16 @@ interface CompiledSchema {
 const schemaCache = new WeakMap<object, Map<string, CompiledSchema>>()
 
 function compileSchema({ root, schemas }: SchemaSet, minor: number): CompiledSchema {
-  const roots = schemaCache.get(schemas) ?? new Map<string, CompiledSchema>()
-  schemaCache.set(schemas, roots)
+  const byRoot = schemaCache.get(schemas) ?? new Map<string, CompiledSchema>()
+  schemaCache.set(schemas, byRoot)
   const key = `${minor}/${root}`
-  const cached = roots.get(key)
+  const cached = byRoot.get(key)
   if (cached !== undefined) return cached
   const resolve = createResolver(schemas)
   // Load through a `$ref` so that the schema keeps its name.
   const schema = readStructural({ $ref: `#/components/schemas/${root}` }, resolve)
   const rules = hasRules(schema) ? new RuleTree(schema, schema, true, { minor, resolve }) : null
   const compiled = { schema, rules }
-  roots.set(key, compiled)
+  byRoot.set(key, compiled)
   return compiled
 }

@@ -18,7 +18,7 @@ import { getEffectiveFormat, matchesFormat } from './formats.ts'
 import { checkNumber, isNearInteger } from './numbers.ts'
 
 /** The minor version that added range checks for numeric formats. */
-const rangeChecksMinor = 36
+const rangeChecksSinceMinor = 36
 
 export interface CheckOptions {
   /** The API server's minor version, which determines the supported formats. */
@@ -38,7 +38,7 @@ export function checkSchema(
   depth = 0,
 ): SchemaResult {
   const result = new SchemaValidator(schema, value, path, options, correlation, depth).run()
-  return !result.isValid && correlation?.isSame === true ? result.withoutFailures() : result
+  return !result.isValid && correlation?.isUnchanged === true ? result.withoutFailures() : result
 }
 
 class SchemaValidator {
@@ -66,7 +66,7 @@ class SchemaValidator {
     this.#options = options
     this.#correlation = correlation
     this.#depth = depth
-    this.#types = typesOf(schema)
+    this.#types = getSchemaTypes(schema)
     this.#format = getEffectiveFormat(this.#types, ownValue(schema, 'format'), options.minor)
   }
 
@@ -93,7 +93,7 @@ class SchemaValidator {
         )
     }
     if (typeof value === 'number' || typeof value === 'bigint') {
-      const types = this.#options.minor >= rangeChecksMinor ? this.#types : []
+      const types = this.#options.minor >= rangeChecksSinceMinor ? this.#types : []
       result.merge(checkNumber(this.#schema, value, this.#path, types, this.#format))
       result.matchCount += 1
     }
@@ -121,7 +121,7 @@ class SchemaValidator {
 
   #checkType(): Failure | null {
     const value = this.#value
-    const [type, format] = typeOf(value)
+    const [type, format] = inferTypeAndFormat(value)
     const allowsType = (name: string): boolean => this.#types.includes(name)
     const isNumber = typeof value === 'number' || typeof value === 'bigint'
     const matchesType =
@@ -155,7 +155,7 @@ class SchemaValidator {
   #checkEnum(): Failure | null {
     const values = ownValue(this.#schema, 'enum')
     if (!Array.isArray(values) || values.length === 0) return null
-    return values.some(option => isEnumValue(this.#value, option))
+    return values.some(option => matchesEnumOption(this.#value, option))
       ? null
       : enumFailure(this.#path, this.#value, values)
   }
@@ -227,13 +227,13 @@ class SchemaValidator {
   }
 }
 
-function typesOf(schema: Fields): readonly string[] {
+function getSchemaTypes(schema: Fields): readonly string[] {
   if (ownValue(schema, 'x-kubernetes-int-or-string') === true) return ['integer', 'string']
   const type = ownValue(schema, 'type')
   return typeof type === 'string' && type !== '' ? [type] : []
 }
 
-function typeOf(value: unknown): readonly [type: string, format: string] {
+function inferTypeAndFormat(value: unknown): readonly [type: string, format: string] {
   if (typeof value === 'boolean') return ['boolean', '']
   if (typeof value === 'string') return ['string', '']
   if (Array.isArray(value)) return ['array', '']
@@ -243,7 +243,7 @@ function typeOf(value: unknown): readonly [type: string, format: string] {
 }
 
 /** Mimics Go's conversions: floats truncate to integers, and integers convert to characters. */
-function isEnumValue(value: unknown, option: unknown): boolean {
+function matchesEnumOption(value: unknown, option: unknown): boolean {
   if (option === null || value === null || value === undefined) return false
   if (typeof value === 'number' && typeof option === 'number')
     return isInt64(option) ? Math.trunc(value) === option : value === option

@@ -1,7 +1,7 @@
 import { isMapping, type Json, maxJsonDepth, ownValue } from '#shared/kube/index.ts'
 import { decodeMetadata, normalizeMetadata } from './objectMeta.ts'
 import { type FieldProblem, invalid, undecodable, unknownField } from './problem.ts'
-import { childPath, type Structural } from './structural.ts'
+import { childPath, type StructuralSchema } from './structural.ts'
 
 export interface CoerceResult {
   readonly value: Json
@@ -9,7 +9,7 @@ export interface CoerceResult {
 }
 
 /** Coerces the metadata of embedded resources. Source: `schema/objectmeta/algorithm.go`. */
-export function coerceEmbedded(object: Json, schema: Structural): CoerceResult {
+export function coerceEmbedded(object: Json, schema: StructuralSchema): CoerceResult {
   const problems: FieldProblem[] = []
   const value = coerceValue(object, schema, '', problems, 0)
   return { value, problems }
@@ -17,7 +17,7 @@ export function coerceEmbedded(object: Json, schema: Structural): CoerceResult {
 
 function coerceValue(
   value: Json,
-  schema: Structural | null | undefined,
+  schema: StructuralSchema | null | undefined,
   path: string,
   problems: FieldProblem[],
   depth: number,

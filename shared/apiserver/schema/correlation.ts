@@ -1,18 +1,18 @@
 import { isInt64 } from '#shared/apiserver/go/index.ts'
 import { isEqual, isMapping, maxJsonDepth, ownValue } from '#shared/kube/index.ts'
-import type { Structural } from './structural.ts'
+import type { StructuralSchema } from './structural.ts'
 
 /** Pairs a value with its old value for CRD validation ratcheting. Source: `pkg/cel/common/equality.go`. */
 export class Correlation {
   readonly value: unknown
   readonly old: unknown
-  readonly #schema: Structural
+  readonly #schema: StructuralSchema
   readonly #depth: number
   readonly #children = new Map<string | number, Correlation | null>()
-  #isSame: boolean | undefined
+  #isUnchanged: boolean | undefined
   #oldByKey: ReadonlyMap<string, unknown> | undefined
 
-  constructor(value: unknown, old: unknown, schema: Structural, depth = 0) {
+  constructor(value: unknown, old: unknown, schema: StructuralSchema, depth = 0) {
     this.value = value
     this.old = old
     this.#schema = schema
@@ -20,9 +20,9 @@ export class Correlation {
   }
 
   /** Whether the value is unchanged. Element order is ignored in lists of type `map`. */
-  get isSame(): boolean {
-    this.#isSame ??= this.#compare()
-    return this.#isSame
+  get isUnchanged(): boolean {
+    this.#isUnchanged ??= this.#compare()
+    return this.#isUnchanged
   }
 
   #compare(): boolean {
@@ -33,11 +33,13 @@ export class Correlation {
     if (Array.isArray(value) && Array.isArray(old)) {
       if (value.length !== old.length) return false
       if (this.#schema.listType !== 'map') return isEqual(value, old)
-      return value.every((_, index) => this.index(index)?.isSame === true)
+      return value.every((_, index) => this.index(index)?.isUnchanged === true)
     }
     if (isMapping(value) && isMapping(old)) {
       const names = Object.keys(value)
-      return names.length === Object.keys(old).length && names.every(name => this.key(name)?.isSame === true)
+      return (
+        names.length === Object.keys(old).length && names.every(name => this.key(name)?.isUnchanged === true)
+      )
     }
     return isEqual(value, old)
   }
@@ -78,20 +80,23 @@ export class Correlation {
 }
 
 /** The first element wins if keys are duplicated. */
-export function indexByKey(list: readonly unknown[], keys: readonly string[]): ReadonlyMap<string, unknown> {
+export function indexByKey(
+  list: readonly unknown[],
+  keyFields: readonly string[],
+): ReadonlyMap<string, unknown> {
   const elements = new Map<string, unknown>()
   for (const element of list) {
-    const key = keyOf(element, keys)
+    const key = keyOf(element, keyFields)
     if (key !== null && !elements.has(key)) elements.set(key, element)
   }
   return elements
 }
 
 /** Returns null unless the element is an object with a scalar in every key field. */
-export function keyOf(element: unknown, keys: readonly string[]): string | null {
-  if (!isMapping(element) || keys.length === 0) return null
+export function keyOf(element: unknown, keyFields: readonly string[]): string | null {
+  if (!isMapping(element) || keyFields.length === 0) return null
   const parts: string[] = []
-  for (const key of keys) {
+  for (const key of keyFields) {
     const value = ownValue(element, key)
     if (typeof value === 'string' || typeof value === 'boolean') parts.push(JSON.stringify(value))
     else if (typeof value === 'bigint') parts.push(`${value}`)

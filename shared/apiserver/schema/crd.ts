@@ -15,16 +15,16 @@ export function readCustomKind(
   version: string,
   options: CrdOptions = { minor: 36 },
 ): CustomKind | null {
-  const versions = cache.get(crd) ?? new Map<string, CustomKind | null>()
-  cache.set(crd, versions)
+  const kindsByVersion = cache.get(crd) ?? new Map<string, CustomKind | null>()
+  cache.set(crd, kindsByVersion)
   const key = `${options.minor}/${version}`
-  const cached = versions.get(key)
+  const cached = kindsByVersion.get(key)
   if (cached !== undefined) return cached
   const spec = objectAt(crd, 'spec')
   const versionSpec = objectsAt(spec, 'versions').find(({ name }) => name === version)
-  const isNamed = typeof spec.group === 'string' && typeof at(spec, 'names', 'kind') === 'string'
-  const customKind = versionSpec && isNamed ? new CustomKind(spec, versionSpec, options.minor) : null
-  versions.set(key, customKind)
+  const hasGroupAndKind = typeof spec.group === 'string' && typeof at(spec, 'names', 'kind') === 'string'
+  const customKind = versionSpec && hasGroupAndKind ? new CustomKind(spec, versionSpec, options.minor) : null
+  kindsByVersion.set(key, customKind)
   return customKind
 }
 

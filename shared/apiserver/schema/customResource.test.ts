@@ -358,14 +358,14 @@ describe('CEL validation rules', () => {
       rule('self.x < 5'),
     )
     const old = createThing({ x: 9, o: 'a' })
-    const other = createThing({ x: 9, o: 'b' })
+    const siblingChanged = createThing({ x: 9, o: 'b' })
     const labeled = createThing({ x: 9, o: 'a' }, { labels: { a: 'b' } })
-    expect(fieldRuleKind.validateRules(other, old)).toEqual({
+    expect(fieldRuleKind.validateRules(siblingChanged, old)).toEqual({
       errors: [],
       warnings: ['spec.x: Invalid value: 9: failed rule: self < 5'],
     })
     expect(messagesOf(fieldRuleKind.validateRules(createThing({ x: 8, o: 'b' }), old))).toHaveLength(1)
-    expect(messagesOf(specRuleKind.validateRules(other, old))).toHaveLength(1)
+    expect(messagesOf(specRuleKind.validateRules(siblingChanged, old))).toHaveLength(1)
     expect(specRuleKind.validateRules(labeled, old)).toEqual({
       errors: [],
       warnings: ['spec: Invalid value: failed rule: self.x < 5'],
@@ -401,9 +401,9 @@ describe('CEL validation rules', () => {
   })
 
   it('stops when the cost budget is exhausted', () => {
-    const text = { type: 'string', maxLength: 8000 }
+    const longStringSchema = { type: 'string', maxLength: 8000 }
     const rules = Array.from({ length: 30 }, () => ({ rule: 'self.s.contains(self.s + "y")' }))
-    const customKind = createThingKind({ s: text }, { 'x-kubernetes-validations': rules })
+    const customKind = createThingKind({ s: longStringSchema }, { 'x-kubernetes-validations': rules })
     const errors = messagesOf(customKind.validateRules(createThing({ s: 'x'.repeat(8000) }), null))
     expect(errors.at(-1)).toBe(
       'spec: Invalid value: "object": validation failed due to running out of cost budget, no further validation rules will be run',

@@ -27,7 +27,7 @@ import { evaluateRules, type RuleOutcome } from './rules.ts'
 import { hasRules, RuleTree } from './ruleTree.ts'
 import { validateScalePaths } from './scale.ts'
 import { prepareWrite } from './strategy.ts'
-import { readStructural, type Structural } from './structural.ts'
+import { readStructural, type StructuralSchema } from './structural.ts'
 
 /** Error types that make the API server skip CEL rules. */
 const blockingReasons: ReadonlySet<FieldProblem['reason']> = new Set([
@@ -41,7 +41,8 @@ const blockingReasons: ReadonlySet<FieldProblem['reason']> = new Set([
 const rulesSkippedMessage =
   'some validation rules were not checked because the object was invalid; correct the existing errors to complete validation'
 
-const readSchema = (version: Fields): Structural => readStructural(at(version, 'schema', 'openAPIV3Schema'))
+const readSchema = (version: Fields): StructuralSchema =>
+  readStructural(at(version, 'schema', 'openAPIV3Schema'))
 
 /** Decodes, prepares and validates the objects of one CRD version. Source: `registry/customresource`. */
 export class CustomKind {
@@ -52,10 +53,10 @@ export class CustomKind {
   /** Names of all versions, served or not. */
   readonly versions: readonly string[]
   /** The deprecation warning for this version, or null. */
-  readonly deprecation: string | null
-  readonly #schema: Structural
+  readonly deprecationWarning: string | null
+  readonly #schema: StructuralSchema
   /** The storage version's schema. Null if this is the storage version or a webhook converts it. */
-  readonly #storage: Structural | null
+  readonly #storageSchema: StructuralSchema | null
   /** Set for legacy CRDs that were created without pruning. */
   readonly #preservesUnknown: boolean
   readonly #scale: unknown
@@ -75,9 +76,9 @@ export class CustomKind {
     this.hasStatus = isMapping(at(version.subresources, 'status'))
     this.conversion = at(spec.conversion, 'strategy') === 'Webhook' ? 'Webhook' : 'None'
     this.versions = stringsOf(versions.map(({ name }) => name))
-    this.deprecation = getDeprecationWarning(this.kind, version, versions)
+    this.deprecationWarning = getDeprecationWarning(this.kind, version, versions)
     this.#schema = schema
-    this.#storage = storage === version || this.conversion === 'Webhook' ? null : readSchema(storage)
+    this.#storageSchema = storage === version || this.conversion === 'Webhook' ? null : readSchema(storage)
     this.#preservesUnknown = spec.preserveUnknownFields === true
     this.#scale = at(version.subresources, 'scale')
     this.#minor = minor
@@ -98,7 +99,7 @@ export class CustomKind {
     }
   }
 
-  #prune(object: Json, schema: Structural): CoerceResult {
+  #prune(object: Json, schema: StructuralSchema): CoerceResult {
     if (this.#preservesUnknown) return coerceEmbedded(object, schema)
     const pruned = prune(object, schema)
     const coerced = coerceEmbedded(withoutNulls(pruned.value, schema), schema)
@@ -118,10 +119,12 @@ export class CustomKind {
     const { metadata } = object
     const problem = decodeMetadata(metadata).find(({ stage }) => stage === 'decode')
     // Without conversion, malformed metadata is stored and then dropped on read.
-    if (problem !== undefined && this.#storage !== null) return { object, problem }
-    const storage = this.#storage ?? this.#schema
-    const persisted = withSchemaDefaults(this.#prune(object, storage).value, storage)
-    const restored = objectOf(this.#storage === null ? persisted : this.#prune(persisted, this.#schema).value)
+    if (problem !== undefined && this.#storageSchema !== null) return { object, problem }
+    const storageSchema = this.#storageSchema ?? this.#schema
+    const persisted = withSchemaDefaults(this.#prune(object, storageSchema).value, storageSchema)
+    const restored = objectOf(
+      this.#storageSchema === null ? persisted : this.#prune(persisted, this.#schema).value,
+    )
     if (metadata === undefined) return { object: restored }
     return { object: { ...restored, metadata: normalizeMetadata(dropMalformedMetadata(metadata)) } }
   }
@@ -132,15 +135,15 @@ export class CustomKind {
 
   /** Validates metadata, schema and list types, but not CEL rules. */
   validate(object: JsonObject, old: JsonObject | null, subresource = ''): RuleOutcome {
-    const typeErrors = Object.entries({ kind: this.kind.kind, apiVersion: apiVersionOf(this.kind) })
+    const typeMetaErrors = Object.entries({ kind: this.kind.kind, apiVersion: apiVersionOf(this.kind) })
       .filter(([name, expected]) => object[name] !== expected)
       .map(([name, expected]) => invalid(name, object[name] ?? '', `must be ${expected}`))
-    if (typeErrors.length > 0) return { errors: typeErrors, warnings: [] }
+    if (typeMetaErrors.length > 0) return { errors: typeMetaErrors, warnings: [] }
     const schema = this.#schema
     const isStatus = subresource === 'status' && old !== null
-    const rules = { isNamespaced: this.isNamespaced, nameFormat: 'subdomain' } as const
+    const metadataOptions = { isNamespaced: this.isNamespaced, nameFormat: 'subdomain' } as const
     const errors = [
-      ...(old === null ? validateMetadata(object, rules) : validateMetadataUpdate(object, old)),
+      ...(old === null ? validateMetadata(object, metadataOptions) : validateMetadataUpdate(object, old)),
       ...this.#validateSchema(object, old, isStatus ? 'status' : ''),
       ...validateScalePaths(this.#scale, object, !isStatus),
       ...(isStatus ? [] : validateEmbeddedResources(object, schema)),

@@ -1,7 +1,7 @@
 import { fieldsOf, isMapping, listOf, maxJsonDepth } from '#shared/kube/index.ts'
 import { findCustomDecoder, getTypeError } from './goTypes.ts'
 import { type FieldProblem, undecodable, unknownField } from './problem.ts'
-import { childPath, type Structural } from './structural.ts'
+import { childPath, type StructuralSchema } from './structural.ts'
 
 interface Position {
   /** Includes list indexes and map keys. */
@@ -16,10 +16,15 @@ interface Position {
  * Simulates decoding a built-in kind, reporting the first type error and all unknown fields. Go type names
  * are derived from schema names, so named string and map types appear as their underlying type.
  */
-export function findDecodeErrors(root: Structural, object: unknown): readonly FieldProblem[] {
-  const failures: FieldProblem[] = []
+export function findDecodeErrors(root: StructuralSchema, object: unknown): readonly FieldProblem[] {
+  const typeErrors: FieldProblem[] = []
   const unknownFields: FieldProblem[] = []
-  function decode(schema: Structural | null | undefined, value: unknown, position: Position, depth: number) {
+  function decode(
+    schema: StructuralSchema | null | undefined,
+    value: unknown,
+    position: Position,
+    depth: number,
+  ) {
     // Null is valid for every type.
     if (!schema || value === null || value === undefined || depth > maxJsonDepth) return
     const { path, struct, goPath } = position
@@ -27,7 +32,7 @@ export function findDecodeErrors(root: Structural, object: unknown): readonly Fi
     const error = customDecoder
       ? customDecoder(value)
       : getTypeError(schema, value, struct && `${struct}.${goPath}`)
-    if (error !== null) failures.push(undecodable(path, error))
+    if (error !== null) typeErrors.push(undecodable(path, error))
     if (customDecoder || error !== null) return
     if (schema.type === 'array')
       for (const [index, item] of listOf(value).entries())
@@ -44,5 +49,5 @@ export function findDecodeErrors(root: Structural, object: unknown): readonly Fi
     }
   }
   decode(root, object, { path: '', struct: '', goPath: '' }, 0)
-  return [...failures.slice(0, 1), ...unknownFields]
+  return [...typeErrors.slice(0, 1), ...unknownFields]
 }

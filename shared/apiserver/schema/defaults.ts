@@ -1,8 +1,8 @@
 import { isMapping, type Json, maxJsonDepth } from '#shared/kube/index.ts'
-import type { Structural } from './structural.ts'
+import type { StructuralSchema } from './structural.ts'
 
 /** Recursively defaults absent fields and disallowed nulls. Source: `schema/defaulting/algorithm.go`. */
-export function withSchemaDefaults(value: Json, schema: Structural | null, depth = 0): Json {
+export function withSchemaDefaults(value: Json, schema: StructuralSchema | null, depth = 0): Json {
   if (schema === null || depth > maxJsonDepth) return value
   if (Array.isArray(value)) {
     const { items } = schema
@@ -16,10 +16,10 @@ export function withSchemaDefaults(value: Json, schema: Structural | null, depth
   const result: Record<string, Json> = Object.assign(Object.create(null), value)
   for (const name of schema.properties.names) {
     const property = schema.properties.get(name)
-    const fallback = property?.default
-    if (property === undefined || fallback === undefined) continue
+    const defaultValue = property?.default
+    if (property === undefined || defaultValue === undefined) continue
     if (!Object.hasOwn(result, name) || (result[name] === null && !property.isNullable))
-      result[name] = fallback
+      result[name] = defaultValue
   }
   for (const name of Object.keys(result)) {
     const property = schema.properties.get(name)
@@ -35,7 +35,7 @@ export function withSchemaDefaults(value: Json, schema: Structural | null, depth
 }
 
 /** Drops disallowed nulls that have no default. Source: `schema/defaulting/prunenulls.go`. */
-export function withoutNulls(value: Json, schema: Structural | null, depth = 0): Json {
+export function withoutNulls(value: Json, schema: StructuralSchema | null, depth = 0): Json {
   if (depth > maxJsonDepth) return value
   if (Array.isArray(value))
     return value.map((element: Json) => withoutNulls(element, schema?.items ?? null, depth + 1))

@@ -7,12 +7,20 @@ const createCrd = (...versions: readonly object[]) => ({
 const version = (name: string, overrides: object = {}) => ({ name, served: true, ...overrides })
 const deprecatedVersion = (overrides: object = {}) => version('v1beta1', { deprecated: true, ...overrides })
 const getWarning = (...versions: readonly object[]) =>
-  readCustomKind(createCrd(...versions), 'v1beta1')?.deprecation
+  readCustomKind(createCrd(...versions), 'v1beta1')?.deprecationWarning
 
 it.each([
   ['returns no warning for a version that is not deprecated', [version('v1beta1')], null],
-  ['uses a custom deprecationWarning', [deprecatedVersion({ deprecationWarning: 'migrate to v1' })], 'migrate to v1'],
-  ['suggests no replacement if there is no other version', [deprecatedVersion()], 'g.example.com/v1beta1 Thing is deprecated'],
+  [
+    'uses a custom deprecationWarning',
+    [deprecatedVersion({ deprecationWarning: 'migrate to v1' })],
+    'migrate to v1',
+  ],
+  [
+    'suggests no replacement if there is no other version',
+    [deprecatedVersion()],
+    'g.example.com/v1beta1 Thing is deprecated',
+  ],
   [
     'suggests the served version with the highest priority',
     [

@@ -2,10 +2,10 @@ import { dns1035Message, type Fields, isMapping, ownValue } from '#shared/kube/i
 import { validateMetadata } from './metadata.ts'
 import { decodeMetadata, metadataOf } from './objectMeta.ts'
 import { type FieldProblem, invalid, required } from './problem.ts'
-import { checkCollections, type Structural } from './structural.ts'
+import { checkCollections, type StructuralSchema } from './structural.ts'
 
 /** Validates embedded resources. Source: `schema/objectmeta/validation.go`. */
-export const validateEmbeddedResources = (object: unknown, root: Structural): readonly FieldProblem[] =>
+export const validateEmbeddedResources = (object: unknown, root: StructuralSchema): readonly FieldProblem[] =>
   checkCollections(object, root, (value, schema, path) =>
     schema.isEmbeddedResource && isMapping(value) ? validateResource(value, path) : [],
   )

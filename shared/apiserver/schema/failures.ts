@@ -1,4 +1,4 @@
-import { goJson } from '#shared/apiserver/go/index.ts'
+import { toGoJson } from '#shared/apiserver/go/index.ts'
 import { quoteGo } from '#shared/text/index.ts'
 import { type FieldProblem, invalid, notSupported, problem, required, tooLong, tooMany } from './problem.ts'
 
@@ -57,12 +57,12 @@ export const requiredFailure = (path: string): Failure => ({
 })
 
 export const enumFailure = (path: string, value: unknown, values: readonly unknown[]): Failure => ({
-  message: `${path} in body should be one of ${goJson(values)}`,
+  message: `${path} in body should be one of ${toGoJson(values)}`,
   toProblem: root =>
     notSupported(
       joinPath(root, path),
       value,
-      values.map(option => (typeof option === 'string' ? option : goJson(option))),
+      values.map(option => (typeof option === 'string' ? option : toGoJson(option))),
     ),
 })
 

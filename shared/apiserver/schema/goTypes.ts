@@ -1,7 +1,7 @@
 import { getBase64Error, isInt64, unmarshalError } from '#shared/apiserver/go/index.ts'
 import { isDate, isMapping, isNumeric, ownValue } from '#shared/kube/index.ts'
 import { parseQuantity } from '#shared/quantity/parse.ts'
-import type { Structural } from './structural.ts'
+import type { StructuralSchema } from './structural.ts'
 
 /** Go types with their own `UnmarshalJSON`. Each decoder returns its error message, or null if valid. */
 const customDecoders: ReadonlyMap<string, (value: unknown) => string | null> = new Map([
@@ -19,12 +19,12 @@ const customDecoders: ReadonlyMap<string, (value: unknown) => string | null> = n
 ])
 
 /** Shortens `io.k8s.api.core.v1.Container` to `v1.Container`. */
-const goName = ({ name }: Structural): string => name.split('.').slice(-2).join('.')
+const goName = ({ name }: StructuralSchema): string => name.split('.').slice(-2).join('.')
 
-export const findCustomDecoder = (schema: Structural) =>
+export const findCustomDecoder = (schema: StructuralSchema) =>
   customDecoders.get(schema.json.format === 'date-time' ? 'v1.Time' : goName(schema))
 
-function goTypeOf(schema: Structural | null | undefined): string {
+function goTypeOf(schema: StructuralSchema | null | undefined): string {
   if (schema && findCustomDecoder(schema)) return goName(schema)
   switch (schema?.type) {
     case 'object':
@@ -61,7 +61,7 @@ const typeChecks: Readonly<Record<string, (value: unknown, format: unknown) => b
 }
 
 /** Null if the value has the schema's type. Does not check children. */
-export function getTypeError(schema: Structural, value: unknown, field: string): string | null {
+export function getTypeError(schema: StructuralSchema, value: unknown, field: string): string | null {
   const { type, json } = schema
   if (ownValue(typeChecks, type)?.(value, json.format) === false)
     return unmarshalError(value, goTypeOf(schema), field)

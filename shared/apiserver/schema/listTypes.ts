@@ -1,15 +1,19 @@
-import { goJson } from '#shared/apiserver/go/index.ts'
+import { toGoJson } from '#shared/apiserver/go/index.ts'
 import { isMapping, ownValue } from '#shared/kube/index.ts'
 import { duplicate, type FieldProblem, invalid } from './problem.ts'
-import { checkCollections, type Structural } from './structural.ts'
+import { checkCollections, type StructuralSchema } from './structural.ts'
 
 /** Finds duplicates in lists of type `set` or `map`. Source: `schema/listtype/validation.go`. */
-export const validateListTypes = (object: unknown, root: Structural): readonly FieldProblem[] =>
+export const validateListTypes = (object: unknown, root: StructuralSchema): readonly FieldProblem[] =>
   checkCollections(object, root, (value, schema, path) =>
     Array.isArray(value) ? validateList(value, schema, path) : [],
   )
 
-function validateList(list: readonly unknown[], schema: Structural, path: string): readonly FieldProblem[] {
+function validateList(
+  list: readonly unknown[],
+  schema: StructuralSchema,
+  path: string,
+): readonly FieldProblem[] {
   if (schema.listType === 'set')
     return findDuplicateIndexes(list).map(index => duplicate(`${path}[${index}]`, list[index]))
   if (schema.listType !== 'map') return []
@@ -35,7 +39,7 @@ function validateList(list: readonly unknown[], schema: Structural, path: string
 function findDuplicateIndexes(list: readonly unknown[]): readonly number[] {
   const counts = new Map<string, number>()
   return list.flatMap((element, index) => {
-    const text = goJson(element)
+    const text = toGoJson(element)
     const count = counts.get(text) ?? 0
     counts.set(text, count + 1)
     return count === 1 ? [index] : []

@@ -72,9 +72,9 @@ const immutableFields = [
   'deletionGracePeriodSeconds',
 ]
 
-function* validateUpdate(metadata: Fields, old: Fields): Generator<FieldProblem> {
-  if (textAt(old, 'deletionTimestamp') !== '') {
-    const previous = new Set(getStrings(old, 'finalizers'))
+function* validateUpdate(metadata: Fields, oldMetadata: Fields): Generator<FieldProblem> {
+  if (textAt(oldMetadata, 'deletionTimestamp') !== '') {
+    const previous = new Set(getStrings(oldMetadata, 'finalizers'))
     const added = [...new Set(getStrings(metadata, 'finalizers'))]
       .filter(item => !previous.has(item))
       .sort(compareUtf8)
@@ -85,7 +85,7 @@ function* validateUpdate(metadata: Fields, old: Fields): Generator<FieldProblem>
       )
   }
   for (const name of immutableFields) {
-    const [value, previous] = [ownValue(metadata, name) ?? null, ownValue(old, name) ?? null]
+    const [value, previous] = [ownValue(metadata, name) ?? null, ownValue(oldMetadata, name) ?? null]
     if (!isEqual(value, previous)) yield invalid(`metadata.${name}`, value ?? '', 'field is immutable')
   }
   yield* validateCommonFields(metadata, 'metadata')
@@ -117,7 +117,7 @@ const maxAnnotationBytes = 256 * 1024
 
 function* validateOwnerReferences(metadata: Fields, path: string): Generator<FieldProblem> {
   const entries = ownValue(metadata, 'ownerReferences')
-  let controller = ''
+  let firstController = ''
   for (const owner of Array.isArray(entries) ? entries : []) {
     if (!isMapping(owner)) continue
     const [apiVersion, kind, name, uid] = ['apiVersion', 'kind', 'name', 'uid'].map(item =>
@@ -131,13 +131,13 @@ function* validateOwnerReferences(metadata: Fields, path: string): Generator<Fie
     if (apiVersion === 'v1' && kind === 'Event')
       yield invalid(path, owner, '/v1, Kind=Event is disallowed from being an owner')
     if (ownValue(owner, 'controller') !== true) continue
-    const current = `${kind}/${name}`
-    if (controller === '') controller = current
+    const ownerName = `${kind}/${name}`
+    if (firstController === '') firstController = ownerName
     else
       yield invalid(
         path,
         entries,
-        `Only one reference can have Controller set to true. Found "true" in references for ${controller} and ${current}`,
+        `Only one reference can have Controller set to true. Found "true" in references for ${firstController} and ${ownerName}`,
       )
   }
 }
@@ -257,10 +257,10 @@ function validateFinalizerNames(object: unknown): readonly FieldProblem[] {
 
 /** Fills in the server-managed fields that a client may omit. */
 function withStoredMetadata(object: unknown, old: unknown): unknown {
-  const [metadata, previous] = [metadataOf(object), metadataOf(old)]
+  const [metadata, oldMetadata] = [metadataOf(object), metadataOf(old)]
   const stored = Object.fromEntries(
     ['uid', 'creationTimestamp', 'deletionTimestamp', 'deletionGracePeriodSeconds'].flatMap(name => {
-      const value = ownValue(previous, name)
+      const value = ownValue(oldMetadata, name)
       return value === undefined ? [] : [[name, name === 'uid' ? (ownValue(metadata, name) ?? value) : value]]
     }),
   )

@@ -14,17 +14,17 @@ export function checkNumber(
   const [soleType] = types.length === 1 ? types : []
   const type = soleType === 'integer' || soleType === 'number' ? soleType : ''
   const format = type === '' ? '' : schemaFormat
-  const range = { type, format, path }
-  const valueFailure = checkRange(value, 'Checked', range)
+  const formatContext = { type, format, path }
+  const valueFailure = checkFitsFormat(value, 'Checked', formatContext)
   if (valueFailure !== null) result.add(valueFailure)
   const checkBound = (
-    name: string,
-    prefix: string,
+    keyword: string,
+    label: string,
     compare: (limit: number, isInteger: boolean) => Failure | null,
   ): void => {
-    const limit = ownValue(schema, name)
+    const limit = ownValue(schema, keyword)
     if (typeof limit !== 'number') return
-    const limitFailure = checkRange(limit, prefix, range)
+    const limitFailure = checkFitsFormat(limit, label, formatContext)
     if (limitFailure !== null) result.add(limitFailure)
     const isInteger = limitFailure === null && isWholeNumber(value)
     const failure = compare(isInteger ? Math.trunc(limit) : limit, isInteger)
@@ -71,27 +71,27 @@ function checkMultipleOf(
   return isMultiple ? null : invalidFailure(path, value, `should be a multiple of ${formatGoNumber(factor)}`)
 }
 
-interface RangeContext {
+interface FormatContext {
   readonly type: string
   readonly format: string
   readonly path: string
 }
 
-function checkRange(
+function checkFitsFormat(
   value: number | bigint,
-  prefix: string,
-  { type, format, path }: RangeContext,
+  label: string,
+  { type, format, path }: FormatContext,
 ): Failure | null {
   if (type !== 'integer') {
     const isValid = format !== 'float' || Number.isFinite(Math.fround(Number(value)))
     return isValid
       ? null
-      : rootFailure(`${prefix} value must be of type ${type} with format ${format} in ${path}`)
+      : rootFailure(`${label} value must be of type ${type} with format ${format} in ${path}`)
   }
   const isValid = isWholeNumber(value) && (format !== 'int32' || (value >= -(2 ** 31) && value < 2 ** 31))
   if (isValid) return null
-  const kind = format === '' ? '(default format)' : `with format ${format}`
-  return rootFailure(`${prefix} value must be of type integer ${kind} in ${path}`)
+  const formatText = format === '' ? '(default format)' : `with format ${format}`
+  return rootFailure(`${label} value must be of type integer ${formatText} in ${path}`)
 }
 
 /** Whether a number is an integer within floating-point error. */

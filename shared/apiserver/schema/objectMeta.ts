@@ -6,9 +6,9 @@ import { createResolver, readStructural } from './structural.ts'
 const prefix = 'io.k8s.apimachinery.pkg.apis.meta.v1'
 const stringSchema = { type: 'string' }
 const booleanSchema = { type: 'boolean' }
-const time = { $ref: `#/components/schemas/${prefix}.Time` }
+const timeSchema = { $ref: `#/components/schemas/${prefix}.Time` }
 const stringMapSchema = { type: 'object', additionalProperties: stringSchema }
-const uid = { $ref: '#/components/schemas/io.k8s.apimachinery.pkg.types.UID' }
+const uidSchema = { $ref: '#/components/schemas/io.k8s.apimachinery.pkg.types.UID' }
 const int64Schema = { type: 'integer', format: 'int64' }
 const listSchema = (name: string) => ({
   type: 'array',
@@ -27,7 +27,7 @@ const schemas: Fields = {
       apiVersion: stringSchema,
       kind: stringSchema,
       name: stringSchema,
-      uid,
+      uid: uidSchema,
       controller: booleanSchema,
       blockOwnerDeletion: booleanSchema,
     },
@@ -38,7 +38,7 @@ const schemas: Fields = {
       manager: stringSchema,
       operation: { $ref: `#/components/schemas/${prefix}.ManagedFieldsOperationType` },
       apiVersion: stringSchema,
-      time,
+      time: timeSchema,
       fieldsType: stringSchema,
       fieldsV1: { $ref: `#/components/schemas/${prefix}.FieldsV1` },
       subresource: stringSchema,
@@ -51,11 +51,11 @@ const schemas: Fields = {
       generateName: stringSchema,
       namespace: stringSchema,
       selfLink: stringSchema,
-      uid,
+      uid: uidSchema,
       resourceVersion: stringSchema,
       generation: int64Schema,
-      creationTimestamp: time,
-      deletionTimestamp: time,
+      creationTimestamp: timeSchema,
+      deletionTimestamp: timeSchema,
       deletionGracePeriodSeconds: int64Schema,
       labels: stringMapSchema,
       annotations: stringMapSchema,
@@ -66,12 +66,12 @@ const schemas: Fields = {
   },
 }
 
-const objectMeta = readStructural({ $ref: `${prefix}.ObjectMeta` }, createResolver(schemas))
+const objectMetaSchema = readStructural({ $ref: `${prefix}.ObjectMeta` }, createResolver(schemas))
 
 /** Returns the decoding errors in an object's metadata. */
 export function decodeMetadata(metadata: unknown): readonly FieldProblem[] {
   // The decoder sees only the metadata, so its paths lack the `metadata.` prefix.
-  const errors = findDecodeErrors(objectMeta, metadata)
+  const errors = findDecodeErrors(objectMetaSchema, metadata)
   return errors.map(error => (error.stage === 'strict' ? unknownField(`metadata.${error.field}`) : error))
 }
 
@@ -87,7 +87,7 @@ export function normalizeMetadata(metadata: Json): Json {
   if (!isMapping(metadata)) return metadata
   const result: Record<string, Json> = Object.create(null)
   for (const [name, value] of Object.entries(metadata) as [string, Json][])
-    if (objectMeta.properties.get(name) && !isEmpty(value)) result[name] = value
+    if (objectMetaSchema.properties.get(name) && !isEmpty(value)) result[name] = value
   return result
 }
 

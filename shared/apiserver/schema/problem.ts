@@ -1,4 +1,4 @@
-import { formatGoNumber, goJson, joinErrors } from '#shared/apiserver/go/index.ts'
+import { formatGoNumber, joinErrors, toGoJson } from '#shared/apiserver/go/index.ts'
 import type { StatusCause, TraceStatus } from '#shared/apiserver/request/types.ts'
 import { quoteGo } from '#shared/text/index.ts'
 
@@ -23,7 +23,7 @@ export interface FieldProblem {
 }
 
 /** Pass as the value to leave it out of the message. */
-export const omitted: unique symbol = Symbol('omitted')
+export const omitValue: unique symbol = Symbol('omitted')
 
 const reasonLabels = {
   FieldValueRequired: 'Required value',
@@ -40,7 +40,7 @@ const reasonLabels = {
 
 /** @param field Empty for the root, which the API server prints as `<nil>`. */
 export function problem(reason: ProblemReason, field: string, value: unknown, detail: string): FieldProblem {
-  const hasValue = value !== omitted
+  const hasValue = value !== omitValue
   const body =
     reasonLabels[reason] + (hasValue ? `: ${formatValue(value)}` : '') + (detail === '' ? '' : `: ${detail}`)
   const path = field === '' ? '<nil>' : field
@@ -50,20 +50,20 @@ export function problem(reason: ProblemReason, field: string, value: unknown, de
 function formatValue(value: unknown): string {
   if (typeof value === 'string') return quoteGo(value)
   if (typeof value === 'number' || typeof value === 'bigint') return formatGoNumber(value)
-  return goJson(value)
+  return toGoJson(value)
 }
 
 export const required = (field: string, detail = ''): FieldProblem =>
-  problem('FieldValueRequired', field, omitted, detail)
+  problem('FieldValueRequired', field, omitValue, detail)
 
 export const invalid = (field: string, value: unknown, detail: string): FieldProblem =>
   problem('FieldValueInvalid', field, value, detail)
 
 export const forbidden = (field: string, detail: string): FieldProblem =>
-  problem('FieldValueForbidden', field, omitted, detail)
+  problem('FieldValueForbidden', field, omitValue, detail)
 
-export const internal = (field: string, detail: string): FieldProblem =>
-  problem('InternalError', field, omitted, detail)
+export const internalFieldError = (field: string, detail: string): FieldProblem =>
+  problem('InternalError', field, omitValue, detail)
 
 export const duplicate = (field: string, value: unknown): FieldProblem =>
   problem('FieldValueDuplicate', field, value, '')
@@ -80,7 +80,7 @@ export function tooLong(field: string, maxBytes: number): FieldProblem {
   return problem(
     'FieldValueTooLong',
     field,
-    omitted,
+    omitValue,
     `may not be more than ${maxBytes} ${maxBytes === 1 ? 'byte' : 'bytes'}`,
   )
 }
@@ -109,7 +109,7 @@ export const undecodable = (field: string, message: string): FieldProblem => ({
 })
 
 /** The object that a status refers to. */
-export interface Subject {
+export interface StatusTarget {
   readonly group: string
   readonly version: string
   readonly kind: string
@@ -119,7 +119,7 @@ export interface Subject {
 /** Builds the API server's error status. Returns null if the object is accepted. */
 export function toErrorStatus(
   problems: readonly FieldProblem[],
-  { group, version, kind, name }: Subject,
+  { group, version, kind, name }: StatusTarget,
   fieldValidation: FieldValidation = 'Warn',
 ): TraceStatus | null {
   const badRequest = (text: string): TraceStatus => ({

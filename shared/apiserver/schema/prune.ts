@@ -1,5 +1,5 @@
 import { isJsonObject, type Json, maxJsonDepth } from '#shared/kube/index.ts'
-import { childPath, type Structural } from './structural.ts'
+import { childPath, type StructuralSchema } from './structural.ts'
 
 const metaFields: ReadonlySet<string> = new Set(['apiVersion', 'kind', 'metadata'])
 
@@ -13,30 +13,31 @@ export interface PruneResult {
  * Removes fields that the schema does not declare, except in the metadata of the root and of embedded
  * resources. Source: `schema/pruning/algorithm.go`.
  */
-export function prune(object: Json, root: Structural): PruneResult {
+export function prune(object: Json, root: StructuralSchema): PruneResult {
   const prunedPaths: string[] = []
   /** Items inherit `x-kubernetes-preserve-unknown-fields` from their list, but fields do not. */
   function visit(
     value: Json,
-    schema: Structural | null,
+    schema: StructuralSchema | null,
     path: string,
     depth: number,
-    listKeepsUnknown = false,
+    listPreservesUnknown = false,
   ): Json {
     if (depth > maxJsonDepth) return value
-    const keepsUnknown = listKeepsUnknown || schema?.preservesUnknown === true
+    const preservesUnknown = listPreservesUnknown || schema?.preservesUnknown === true
     if (Array.isArray(value))
       return value.map((item, index) =>
-        visit(item, schema?.items ?? null, `${path}[${index}]`, depth + 1, keepsUnknown),
+        visit(item, schema?.items ?? null, `${path}[${index}]`, depth + 1, preservesUnknown),
       )
     if (!isJsonObject(value)) return value
     const result: Record<string, Json> = Object.create(null)
     const isResource = depth === 0 || schema?.isEmbeddedResource === true
     for (const [name, field] of Object.entries(value)) {
-      const child = schema?.properties.get(name) ?? schema?.additional
+      const childSchema = schema?.properties.get(name) ?? schema?.additional
       if (isResource && metaFields.has(name)) result[name] = field
-      else if (child !== undefined) result[name] = visit(field, child, childPath(path, name), depth + 1)
-      else if (keepsUnknown) result[name] = field
+      else if (childSchema !== undefined)
+        result[name] = visit(field, childSchema, childPath(path, name), depth + 1)
+      else if (preservesUnknown) result[name] = field
       else prunedPaths.push(childPath(path, name))
     }
     return result

@@ -1,5 +1,5 @@
 import { type Rule, RuleCompiler } from '#shared/cel/kubernetes/index.ts'
-import type { Resolve, Structural, ValidationRule } from './structural.ts'
+import type { RefResolver, StructuralSchema, ValidationRule } from './structural.ts'
 
 export interface CompiledRule {
   readonly ruleSpec: ValidationRule
@@ -13,13 +13,13 @@ export interface CompiledRule {
 
 export interface TreeOptions {
   readonly minor: number
-  readonly resolve: Resolve
+  readonly resolve: RefResolver
 }
 
 /** The CEL rules of a schema and its children, compiled on first use. */
 export class RuleTree {
-  readonly schema: Structural
-  readonly #validation: Structural
+  readonly schema: StructuralSchema
+  readonly #ruleSource: StructuralSchema
   readonly #isResource: boolean
   readonly #options: TreeOptions
   readonly #properties = new Map<string, RuleTree | null>()
@@ -33,8 +33,13 @@ export class RuleTree {
    * @param schema Determines the type of `self`.
    * @param isResource Whether the schema describes a whole resource.
    */
-  constructor(validation: Structural, schema: Structural, isResource: boolean, options: TreeOptions) {
-    this.#validation = validation
+  constructor(
+    ruleSource: StructuralSchema,
+    schema: StructuralSchema,
+    isResource: boolean,
+    options: TreeOptions,
+  ) {
+    this.#ruleSource = ruleSource
     this.schema = schema
     this.#isResource = isResource
     this.#options = options
@@ -55,36 +60,36 @@ export class RuleTree {
   }
 
   get items(): RuleTree | null {
-    this.#items ??= { value: this.#createChild(this.#validation.items, this.schema.items) }
+    this.#items ??= { value: this.#createChild(this.#ruleSource.items, this.schema.items) }
     return this.#items.value
   }
 
   get additional(): RuleTree | null {
-    this.#additional ??= { value: this.#createChild(this.#validation.additional, this.schema.additional) }
+    this.#additional ??= { value: this.#createChild(this.#ruleSource.additional, this.schema.additional) }
     return this.#additional.value
   }
 
   property(name: string): RuleTree | null {
     const cached = this.#properties.get(name)
     if (cached !== undefined) return cached
-    const child = this.#createChild(this.#validation.properties.get(name), this.schema.properties.get(name))
+    const child = this.#createChild(this.#ruleSource.properties.get(name), this.schema.properties.get(name))
     this.#properties.set(name, child)
     return child
   }
 
   get allOf(): readonly RuleTree[] {
-    this.#allOf ??= this.#validation.allOf.map(
+    this.#allOf ??= this.#ruleSource.allOf.map(
       branch => new RuleTree(branch, this.schema, this.#isResource, this.#options),
     )
     return this.#allOf
   }
 
   #createChild(
-    validation: Structural | null | undefined,
-    schema: Structural | null | undefined,
+    ruleSource: StructuralSchema | null | undefined,
+    schema: StructuralSchema | null | undefined,
   ): RuleTree | null {
-    if (!validation || !schema) return null
-    return new RuleTree(validation, schema, schema.isEmbeddedResource, this.#options)
+    if (!ruleSource || !schema) return null
+    return new RuleTree(ruleSource, schema, schema.isEmbeddedResource, this.#options)
   }
 
   #compile(): readonly CompiledRule[] {
@@ -103,7 +108,7 @@ export class RuleTree {
       compilers.set(hasOptionalOldSelf, compiler)
       return compiler
     }
-    return this.#validation.rules.flatMap(ruleSpec => {
+    return this.#ruleSource.rules.flatMap(ruleSpec => {
       if (ruleSpec.rule.trim() === '') return []
       const compiler = getCompiler(ruleSpec.hasOptionalOldSelf)
       const rule = compiler.compileRule(ruleSpec.rule)
@@ -117,7 +122,7 @@ export class RuleTree {
 }
 
 /** Ignores `allOf` branches. The API server skips CEL validation if all rules are inside `allOf`. */
-export function hasRules(schema: Structural, seen = new Set<unknown>()): boolean {
+export function hasRules(schema: StructuralSchema, seen = new Set<unknown>()): boolean {
   if (seen.has(schema.json)) return false
   seen.add(schema.json)
   if (schema.rules.length > 0) return true

@@ -1,11 +1,11 @@
 import { CelError } from '#shared/cel/index.ts'
-import { rulesBudget } from '#shared/cel/kubernetes/index.ts'
+import { rulesCostBudget } from '#shared/cel/kubernetes/index.ts'
 import { byteLength, isMapping, type JsonObject, maxJsonDepth, ownValue } from '#shared/kube/index.ts'
 import { quoteGo } from '#shared/text/index.ts'
 import { Correlation, indexByKey, keyOf } from './correlation.ts'
-import { duplicate, type FieldProblem, forbidden, invalid, omitted, required } from './problem.ts'
+import { duplicate, type FieldProblem, forbidden, invalid, omitValue, required } from './problem.ts'
 import type { CompiledRule, RuleTree } from './ruleTree.ts'
-import { childPath, type Structural, type ValidationRule } from './structural.ts'
+import { childPath, type StructuralSchema, type ValidationRule } from './structural.ts'
 
 export interface RuleOutcome {
   readonly errors: readonly FieldProblem[]
@@ -31,7 +31,7 @@ interface Ratchet {
   readonly parent: Correlation | null
 }
 
-interface Node {
+interface ValueNode {
   readonly value: unknown
   /** Undefined if the value cannot be correlated with an old one. */
   readonly old: unknown
@@ -43,7 +43,7 @@ interface Node {
 const outOfBudgetMessage =
   'validation failed due to running out of cost budget, no further validation rules will be run'
 /** Since this version, messages show a scalar's value instead of its type (kubernetes#132798). */
-const scalarValuesMinor = 35
+const scalarValuesSinceMinor = 35
 /** Size limit for the result of a `messageExpression`. */
 const maxMessageBytes = 5120
 
@@ -51,9 +51,9 @@ class RuleEvaluator {
   readonly errors: FieldProblem[] = []
   readonly warnings: string[] = []
   /** Remaining CEL cost budget. Negative once evaluation has stopped. */
-  #budget = rulesBudget
+  #budget = rulesCostBudget
 
-  visit(tree: RuleTree, node: Node): void {
+  visit(tree: RuleTree, node: ValueNode): void {
     const { value, path, ratchet, depth } = node
     if (value === null || value === undefined || depth > maxJsonDepth) return
     this.#runRules(tree, node)
@@ -64,7 +64,7 @@ class RuleEvaluator {
     if (Array.isArray(value)) this.#visitList(tree, node, value)
     else if (isMapping(value)) {
       const old = isMapping(node.old) && isCorrelatable(tree.schema) ? node.old : {}
-      const createChildNode = (name: string, fieldPath: string): Node => ({
+      const createChildNode = (name: string, fieldPath: string): ValueNode => ({
         value: ownValue(value, name),
         old: ownValue(old, name),
         path: fieldPath,
@@ -80,7 +80,7 @@ class RuleEvaluator {
     }
   }
 
-  #visitList(tree: RuleTree, { old, path, ratchet, depth }: Node, list: readonly unknown[]): void {
+  #visitList(tree: RuleTree, { old, path, ratchet, depth }: ValueNode, list: readonly unknown[]): void {
     const { items } = tree
     if (items === null) return
     const { listType, listKeys } = tree.schema
@@ -100,7 +100,7 @@ class RuleEvaluator {
     }
   }
 
-  #runRules(tree: RuleTree, node: Node): void {
+  #runRules(tree: RuleTree, node: ValueNode): void {
     if (tree.rules.length === 0) return
     const { type } = tree.schema
     if (this.#budget <= 0) {
@@ -116,7 +116,7 @@ class RuleEvaluator {
     }
   }
 
-  #evaluate(tree: RuleTree, compiled: CompiledRule, node: Node): void {
+  #evaluate(tree: RuleTree, compiled: CompiledRule, node: ValueNode): void {
     const { type } = tree.schema
     const { compiler, rule, ruleSpec } = compiled
     const oldSelf = isNil(node.old) ? {} : { oldSelf: node.old }
@@ -130,7 +130,7 @@ class RuleEvaluator {
     else if (result !== true) this.#reportFailure(tree, compiled, node)
   }
 
-  #reportError(message: string, ruleSpec: ValidationRule, type: string, node: Node): void {
+  #reportError(message: string, ruleSpec: ValidationRule, type: string, node: ValueNode): void {
     const name = getRuleName(ruleSpec)
     if (message.startsWith('no such overload'))
       this.errors.push(
@@ -151,19 +151,20 @@ class RuleEvaluator {
     else this.errors.push(invalid(node.path, type, `${message} evaluating rule: ${name}`))
   }
 
-  #reportFailure(tree: RuleTree, compiled: CompiledRule, node: Node): void {
+  #reportFailure(tree: RuleTree, compiled: CompiledRule, node: ValueNode): void {
     const { type } = tree.schema
     const { ruleSpec, rule } = compiled
     const relativePath = resolveFieldPath(ruleSpec.fieldPath, tree.schema)
     const path = relativePath === '' ? node.path : childPath(node.path, relativePath)
-    const isRatcheted = !rule.usesOldSelf && (node.ratchet.current ?? node.ratchet.parent)?.isSame === true
-    const add = (problem: FieldProblem): void => {
+    const isRatcheted =
+      !rule.usesOldSelf && (node.ratchet.current ?? node.ratchet.parent)?.isUnchanged === true
+    const report = (problem: FieldProblem): void => {
       if (isRatcheted) this.warnings.push(problem.message)
       else this.errors.push(problem)
     }
     const messageResult = this.#evaluateMessage(tree, compiled, node)
     if (messageResult.type === 'outOfBudget') {
-      add(invalid(path, type, messageResult.message))
+      report(invalid(path, type, messageResult.message))
       this.#budget = -1
       return
     }
@@ -174,16 +175,16 @@ class RuleEvaluator {
         : staticMessage === ''
           ? `failed rule: ${getRuleName(ruleSpec)}`
           : staticMessage
-    const displayValue = type === 'object' || type === 'array' ? omitted : node.value
-    const value = tree.minor >= scalarValuesMinor ? displayValue : type
-    add(createRuleError(ruleSpec.reason, path, value, detail))
+    const displayValue = type === 'object' || type === 'array' ? omitValue : node.value
+    const value = tree.minor >= scalarValuesSinceMinor ? displayValue : type
+    report(createRuleError(ruleSpec.reason, path, value, detail))
   }
 
   #evaluateMessage(
     tree: RuleTree,
     { message, messageCompiler, ruleSpec }: CompiledRule,
-    node: Node,
-  ): Message {
+    node: ValueNode,
+  ): MessageResult {
     if (message === null) return { type: 'none' }
     const oldSelf = isNil(node.old) || !tree.usesOldSelf ? {} : { oldSelf: node.old }
     const { result, cost } = messageCompiler.evaluate(message, { self: node.value, ...oldSelf })
@@ -213,13 +214,13 @@ class RuleEvaluator {
   }
 }
 
-type Message =
+type MessageResult =
   | { readonly type: 'none' }
   | { readonly type: 'message' | 'outOfBudget'; readonly message: string }
 
 const isNil = (value: unknown): boolean => value === null || value === undefined
 
-const isCorrelatable = ({ mapType }: Structural): boolean =>
+const isCorrelatable = ({ mapType }: StructuralSchema): boolean =>
   mapType === '' || mapType === 'granular' || mapType === 'atomic'
 
 function getChildRatchet(ratchet: Ratchet, name: string): Ratchet {
@@ -246,8 +247,8 @@ function createRuleError(reason: string, path: string, value: unknown, detail: s
 }
 
 /** Converts a rule's `fieldPath` to an error path. Returns "" if it is not in the schema. */
-function resolveFieldPath(fieldPath: string, schema: Structural): string {
-  let current: Structural | null | undefined = schema
+function resolveFieldPath(fieldPath: string, schema: StructuralSchema): string {
+  let current: StructuralSchema | null | undefined = schema
   let path = ''
   for (const [, name, key] of fieldPath.matchAll(/\.([^.[\]]+)|\['((?:[^'\\]|\\.)*)'\]/g)) {
     const segment = name ?? (key ?? '').replace(/\\(.)/g, '$1')

@@ -5,11 +5,11 @@ import { type FieldProblem, invalid } from './problem.ts'
 /** Validates the fields that a CRD's scale subresource maps to. Source: `customresource/validator.go`. */
 export function validateScalePaths(scale: unknown, object: unknown, includeSpec: boolean): FieldProblem[] {
   if (!isMapping(scale)) return []
-  const selector = stringOf(scale.labelSelectorPath)
+  const selectorPath = stringOf(scale.labelSelectorPath)
   return [
     ...(includeSpec ? validateReplicas(stringOf(scale.specReplicasPath), object) : []),
     ...validateReplicas(stringOf(scale.statusReplicasPath), object),
-    ...(selector === '' ? [] : validateSelector(selector, object)),
+    ...(selectorPath === '' ? [] : validateSelector(selectorPath, object)),
   ]
 }
 

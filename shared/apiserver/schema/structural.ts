@@ -21,10 +21,10 @@ export interface ValidationRule {
   readonly fieldPath: string
   readonly hasOptionalOldSelf: boolean
 }
-export type Resolve = (reference: string) => unknown
+export type RefResolver = (reference: string) => unknown
 
 /** Parses a CRD schema, or an OpenAPI schema if `resolve` is given. Tolerates malformed input. */
-export function readStructural(json: unknown, resolve: Resolve = () => undefined): Structural {
+export function readStructural(json: unknown, resolve: RefResolver = () => undefined): StructuralSchema {
   let fields = fieldsOf(json)
   let name = ''
   for (let refDepth = 0; refDepth < 10; refDepth += 1) {
@@ -34,18 +34,18 @@ export function readStructural(json: unknown, resolve: Resolve = () => undefined
     fields = fieldsOf(target)
     name = isMapping(target) ? lastSegment(reference) : ''
   }
-  return new Structural(fields, name, resolve)
+  return new StructuralSchema(fields, name, resolve)
 }
 
 const lastSegment = (reference: string): string => reference.slice(reference.lastIndexOf('/') + 1)
 
 export const createResolver =
-  (schemas: Fields): Resolve =>
+  (schemas: Fields): RefResolver =>
   reference =>
     ownValue(schemas, lastSegment(reference))
 
 /** A structural schema node for decoding, pruning, defaulting and validation. Children are parsed lazily. */
-export class Structural {
+export class StructuralSchema {
   readonly json: Fields
   /** The referenced schema's name, or empty for an inline schema. */
   readonly name: string
@@ -58,11 +58,11 @@ export class Structural {
   readonly mapType: string
   /** A null default counts as no default. */
   readonly default: Json | undefined
-  readonly properties: { readonly names: readonly string[]; get(name: string): Structural | undefined }
-  readonly #resolve: Resolve
-  readonly #children = new Map<Fields, Structural>()
+  readonly properties: { readonly names: readonly string[]; get(name: string): StructuralSchema | undefined }
+  readonly #resolve: RefResolver
+  readonly #children = new Map<Fields, StructuralSchema>()
 
-  constructor(json: Fields, name: string, resolve: Resolve) {
+  constructor(json: Fields, name: string, resolve: RefResolver) {
     this.json = json
     this.name = name
     this.#resolve = resolve
@@ -82,16 +82,16 @@ export class Structural {
   }
 
   /** Undefined if `additionalProperties` is unset, and null if it is a boolean. */
-  get additional(): Structural | null | undefined {
+  get additional(): StructuralSchema | null | undefined {
     const json = this.json.additionalProperties
     return typeof json === 'boolean' ? null : this.#child(json)
   }
 
-  get items(): Structural | null {
+  get items(): StructuralSchema | null {
     return this.#child(this.json.items) ?? null
   }
 
-  get allOf(): readonly Structural[] {
+  get allOf(): readonly StructuralSchema[] {
     return listOf(this.json.allOf).flatMap(json => this.#child(json) ?? [])
   }
 
@@ -99,7 +99,7 @@ export class Structural {
     return listOf(this.json['x-kubernetes-validations']).filter(isMapping).map(readRule)
   }
 
-  #child(json: unknown): Structural | undefined {
+  #child(json: unknown): StructuralSchema | undefined {
     if (!isMapping(json)) return undefined
     if (!this.#children.has(json)) this.#children.set(json, readStructural(json, this.#resolve))
     return this.#children.get(json)
@@ -121,11 +121,16 @@ export const childPath = (path: string, name: string): string => (path === '' ? 
 /** Runs a check on every list and object that has a schema, parents first. */
 export function checkCollections(
   root: unknown,
-  rootSchema: Structural,
-  check: (value: object, schema: Structural, path: string) => Iterable<FieldProblem>,
+  rootSchema: StructuralSchema,
+  check: (value: object, schema: StructuralSchema, path: string) => Iterable<FieldProblem>,
 ): readonly FieldProblem[] {
   const problems: FieldProblem[] = []
-  const visit = (value: unknown, schema: Structural | null | undefined, path: string, depth: number) => {
+  const visit = (
+    value: unknown,
+    schema: StructuralSchema | null | undefined,
+    path: string,
+    depth: number,
+  ) => {
     if (!schema || depth > maxJsonDepth || typeof value !== 'object' || value === null) return
     for (const problem of check(value, schema, path)) problems.push(problem)
     const isList = Array.isArray(value)

@@ -2,14 +2,14 @@ import { tooLong } from '#shared/apiserver/schema/problem.ts'
 import { byteLength, isEqual, isMapping } from '#shared/kube/index.ts'
 import type { Field } from './field.ts'
 import { configKey } from './formats.ts'
-import { type Check, entries, immutable, type Result, type Rule, required, validate } from './rules.ts'
+import { type Check, eachEntry, immutable, type Result, type Rule, required, validate } from './rules.ts'
 
 const maxBytes = 1024 * 1024
 
-const validKeys: Check = entries(key => field => configKey(field.withValue(key)))
+const validKeys: Check = eachEntry(key => field => configKey(field.withValue(key)))
 
 const totalSize = (map: Field, sizeOf: (text: string) => number): number =>
-  map.keys.reduce((sum, key) => sum + sizeOf(map.key(key).text), 0)
+  map.keys.reduce((sum, key) => sum + sizeOf(map.entry(key).text), 0)
 
 const decodedSize = (base64: string): number =>
   Math.floor((base64.length * 3) / 4) - (base64.endsWith('==') ? 2 : base64.endsWith('=') ? 1 : 0)
@@ -30,7 +30,7 @@ export const configMap: Rule = [
   {
     data: [
       validKeys,
-      entries(
+      eachEntry(
         key => field =>
           field.root.get('binaryData').has(key) &&
           field.invalid('duplicate of key present in binaryData', key),
@@ -58,24 +58,24 @@ function validateDockerConfig(entry: Field): Result {
 function checkRequiredKeys(secret: Field): Result {
   const data = secret.get('data')
   const requireKeys = (...names: readonly string[]): Result =>
-    names.map(name => !data.keys.includes(name) && data.key(name).required())
+    names.map(name => !data.keys.includes(name) && data.entry(name).required())
   switch (secret.get('type').text) {
     case 'kubernetes.io/service-account-token':
       return validate(
         required(),
-        secret.get('metadata.annotations').key('kubernetes.io/service-account.name'),
+        secret.get('metadata.annotations').entry('kubernetes.io/service-account.name'),
       )
     case 'kubernetes.io/dockercfg':
-      return validateDockerConfig(data.key('.dockercfg'))
+      return validateDockerConfig(data.entry('.dockercfg'))
     case 'kubernetes.io/dockerconfigjson':
-      return validateDockerConfig(data.key('.dockerconfigjson'))
+      return validateDockerConfig(data.entry('.dockerconfigjson'))
     case 'kubernetes.io/basic-auth':
       return (
         !data.keys.some(key => key === 'username' || key === 'password') &&
         requireKeys('username', 'password')
       )
     case 'kubernetes.io/ssh-auth':
-      return validate(required(), data.key('ssh-privatekey'))
+      return validate(required(), data.entry('ssh-privatekey'))
     case 'kubernetes.io/tls':
       return requireKeys('tls.crt', 'tls.key')
     default:

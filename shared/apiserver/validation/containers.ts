@@ -6,20 +6,19 @@ import {
   configKey,
   dnsLabel,
   dnsSubdomain,
-  format,
   matching,
   portName,
   portNumber,
   portNumberOrName,
   protocol,
   relativePath,
+  stringFormat,
 } from './formats.ts'
 import { resourceRequirements } from './resources.ts'
 import {
   atLeast,
   type Check,
   each,
-  fields,
   findDuplicates,
   forbidden,
   invalidIf,
@@ -29,6 +28,7 @@ import {
   type Rule,
   reportedAt,
   required,
+  sameRuleFor,
   unique,
   validate,
   when,
@@ -61,7 +61,7 @@ const env = each({
     {
       fieldRef: envFieldRef,
       resourceFieldRef,
-      ...fields('configMapKeyRef secretKeyRef', {
+      ...sameRuleFor('configMapKeyRef secretKeyRef', {
         name: withDefault('', dnsSubdomain),
         key: required(configKey),
       }),
@@ -73,8 +73,8 @@ const env = each({
 const envFrom = each([
   {
     prefix: envName,
-    ...fields('configMapRef secretRef', {
-      name: required(format(name => dnsSubdomainErrors(maskTrailingDash(name)))),
+    ...sameRuleFor('configMapRef secretRef', {
+      name: required(stringFormat(name => dnsSubdomainErrors(maskTrailingDash(name)))),
     }),
   },
   source =>
@@ -85,19 +85,19 @@ const envFrom = each([
     ),
 ])
 
-const volumeNames = new WeakMap<Field, ReadonlySet<string>>()
+const volumeNameCache = new WeakMap<Field, ReadonlySet<string>>()
 
 /** The API server treats an invalid volume as missing. */
 function hasVolume(podSpec: Field, name: string): boolean {
   const names =
-    volumeNames.get(podSpec) ??
+    volumeNameCache.get(podSpec) ??
     new Set(
       podSpec
         .get('volumes')
         .items.filter(item => validate(volume, item).length === 0)
         .map(item => item.get('name').text),
     )
-  volumeNames.set(podSpec, names)
+  volumeNameCache.set(podSpec, names)
   return names.has(name)
 }
 
@@ -115,7 +115,7 @@ function validateVolumeMount(mount: Field): Result {
     mount.has('subPath') &&
       subPathExpr.isSet &&
       subPathExpr.invalid('subPathExpr and subPath are mutually exclusive'),
-    validate(fields('subPath subPathExpr', relativePath), unindexed),
+    validate(sameRuleFor('subPath subPathExpr', relativePath), unindexed),
     validate(oneOf('Bidirectional', 'HostToContainer', 'None'), propagation),
     propagation.is('Bidirectional') &&
       !container.get('securityContext.privileged').is(true) &&
@@ -155,14 +155,17 @@ const validateHandler: Check = field => {
 
 const probe: Rule = [
   validateHandler,
-  fields('initialDelaySeconds timeoutSeconds periodSeconds successThreshold failureThreshold', nonNegative),
+  sameRuleFor(
+    'initialDelaySeconds timeoutSeconds periodSeconds successThreshold failureThreshold',
+    nonNegative,
+  ),
   { terminationGracePeriodSeconds: atLeast(1, 'must be greater than 0') },
 ]
 
 const singleSuccessProbe: Rule = [probe, { successThreshold: invalidIf(count => !count.is(1), 'must be 1') }]
 
 const probesAndHooks: Rule = {
-  lifecycle: fields('postStart preStop', validateHandler),
+  lifecycle: sameRuleFor('postStart preStop', validateHandler),
   livenessProbe: singleSuccessProbe,
   readinessProbe: [
     probe,
@@ -210,7 +213,7 @@ export const initContainer: Rule = [
   when(
     field => field.get('restartPolicy').is('Always'),
     probesAndHooks,
-    fields(
+    sameRuleFor(
       'lifecycle livenessProbe readinessProbe startupProbe',
       forbidden('may not be set for init containers without restartPolicy=Always'),
     ),

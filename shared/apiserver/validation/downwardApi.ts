@@ -9,8 +9,8 @@ const envPaths = [
 ]
 const knownPaths = [...volumePaths, ...envPaths, 'spec.restartPolicy', 'spec.schedulerName', 'status.phase']
 
-const fieldRef =
-  (supported: readonly string[]): Check =>
+const createFieldRefCheck =
+  (supportedPaths: readonly string[]): Check =>
   ref => {
     const [version, path] = [ref.get('apiVersion'), ref.get('fieldPath')]
     const conversionError = (detail: string): ReturnType<Check> =>
@@ -23,20 +23,20 @@ const fieldRef =
     // spec.host is the former name of spec.nodeName.
     const canonicalPath = path.is('spec.host') ? path.withValue('spec.nodeName') : path
     if (!canonicalPath.is(...knownPaths)) return conversionError(`field label not supported: ${path.text}`)
-    return validate(oneOf(...supported), canonicalPath)
+    return validate(oneOf(...supportedPaths), canonicalPath)
   }
 
-export const envFieldRef: Rule = fieldRef(envPaths)
-export const volumeFieldRef: Rule = fieldRef(volumePaths)
+export const envFieldRef: Rule = createFieldRefCheck(envPaths)
+export const volumeFieldRef: Rule = createFieldRefCheck(volumePaths)
 
-const resources = ['limits', 'requests'].flatMap(part =>
+const supportedResources = ['limits', 'requests'].flatMap(part =>
   ['cpu', 'ephemeral-storage', 'memory'].map(name => `${part}.${name}`),
 )
 
 const binaryUnits = ['Ki', 'Mi', 'Gi', 'Ti', 'Pi', 'Ei']
 const sizeDivisors = ['', 'k', 'M', 'G', 'T', 'P', 'E', ...binaryUnits].map(unit => `1${unit}`)
 
-const divisor: Check = field => {
+const validateDivisor: Check = field => {
   const [, name] = /^(?:limits|requests)\.(cpu|memory)$/.exec(field.parent.get('resource').text) ?? []
   if (name === undefined || field.is('0', ...(name === 'cpu' ? ['1m', '1'] : sizeDivisors))) return false
   const allowed = name === 'cpu' ? '1m and 1' : sizeDivisors.join(', ')
@@ -47,6 +47,8 @@ const divisor: Check = field => {
 }
 
 export const resourceFieldRef: Rule = {
-  resource: required(when(({ text }) => !/^(limits|requests)\.hugepages-/.test(text), oneOf(...resources))),
-  divisor,
+  resource: required(
+    when(({ text }) => !/^(limits|requests)\.hugepages-/.test(text), oneOf(...supportedResources)),
+  ),
+  divisor: validateDivisor,
 }

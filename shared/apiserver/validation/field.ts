@@ -10,7 +10,7 @@ import type { Quantity } from '#shared/quantity/quantity.ts'
 import { toQuantity } from '#shared/quantity/resourceList.ts'
 
 /** Request details that are available to validation rules. */
-export interface Context {
+export interface ValidationContext {
   readonly minor: number
   readonly isUpdate: boolean
   readonly isDryRun: boolean
@@ -28,10 +28,10 @@ export class Field {
   /** The value at the same path in the stored object. */
   readonly old: unknown
   readonly path: string
-  readonly context: Context
+  readonly context: ValidationContext
   readonly parent: Field
 
-  constructor(value: unknown, old: unknown, path: string, context: Context, parent?: Field) {
+  constructor(value: unknown, old: unknown, path: string, context: ValidationContext, parent?: Field) {
     this.value = value ?? undefined
     this.old = old ?? undefined
     this.path = path
@@ -81,7 +81,7 @@ export class Field {
   }
 
   /** An entry of a map. */
-  key(key: string): Field {
+  entry(key: string): Field {
     return this.#child(at(this.value, key), at(this.old, key), `${this.path}[${key}]`)
   }
 

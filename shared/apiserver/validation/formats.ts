@@ -13,7 +13,6 @@ import {
 } from '#shared/kube/index.ts'
 import type { Field } from './field.ts'
 import {
-  assuming,
   between,
   type Check,
   compareAsQuantity,
@@ -23,13 +22,14 @@ import {
   oneOf,
   type Result,
   type Rule,
-  since,
+  sinceVersion,
   when,
+  withAssumption,
   withDefault,
 } from './rules.ts'
 
 /** Creates a check from a function that returns a string's error messages. */
-export const format =
+export const stringFormat =
   (getErrors: (text: string) => readonly (string | false)[]): Check =>
   field =>
     getErrors(field.text).map(message => message !== false && field.invalid(message))
@@ -37,12 +37,12 @@ export const format =
 export const matching = (pattern: RegExp, detail: string): Check =>
   invalidIf(field => !pattern.test(field.text), detail)
 
-export const dnsLabel: Check = format(text => withCharacterUnit(dnsLabelErrors(text)))
-export const dnsSubdomain: Check = format(text => withCharacterUnit(dnsSubdomainErrors(text)))
-export const qualifiedName: Check = format(qualifiedNameErrors)
-export const labelValue: Check = format(labelValueErrors)
-export const pathSegment: Check = format(pathSegmentErrors)
-export const configKey: Check = format(configKeyErrors)
+export const dnsLabel: Check = stringFormat(text => withCharacterUnit(dnsLabelErrors(text)))
+export const dnsSubdomain: Check = stringFormat(text => withCharacterUnit(dnsSubdomainErrors(text)))
+export const qualifiedName: Check = stringFormat(qualifiedNameErrors)
+export const labelValue: Check = stringFormat(labelValueErrors)
+export const pathSegment: Check = stringFormat(pathSegmentErrors)
+export const configKey: Check = stringFormat(configKeyErrors)
 
 export const labels: Check = field => [...validateLabels(field.value, field.path)]
 export const annotations: Check = field => [...validateAnnotations(field.value, field.path)]
@@ -62,15 +62,15 @@ export function selectorOperator(requirement: Field): Result {
 
 export const labelSelector: Rule = {
   matchLabels: map =>
-    map.keys.map(key => [qualifiedName(map.withValue(key)), labelValue(map.withValue(map.key(key).value))]),
+    map.keys.map(key => [qualifiedName(map.withValue(key)), labelValue(map.withValue(map.entry(key).value))]),
   matchExpressions: each([
     selectorOperator,
     { key: withDefault('', qualifiedName), values: each(labelValue) },
   ]),
 }
 
-export const serviceName: Check = since(36, dnsLabel, [
-  assuming(
+export const serviceName: Check = sinceVersion(36, dnsLabel, [
+  withAssumption(
     'Service names must start with a letter, unless feature gate RelaxedServiceNameValidation is enabled.',
     invalidIf(field => /^\d/.test(field.text), dns1035Message),
   ),
@@ -80,7 +80,7 @@ export const serviceName: Check = since(36, dnsLabel, [
 export const protocol: Check = oneOf('SCTP', 'TCP', 'UDP')
 export const portNumber: Check = between(1, 65535)
 
-export const portName: Check = format(name => [
+export const portName: Check = stringFormat(name => [
   name.length > 15 && 'must be no more than 15 characters',
   !/^[-a-z0-9]+$/.test(name) && 'must contain only alpha-numeric characters (a-z, 0-9), and hyphens (-)',
   !/[a-z]/.test(name) && 'must contain at least one letter (a-z)',
@@ -147,9 +147,9 @@ function hasHostBits({ text }: Field): boolean {
 
 export const cidr: Rule = [
   invalidIf(({ text }) => !isCidr(text), 'must be a valid CIDR value, (e.g. 10.9.8.0/24 or 2001:db8::/64)'),
-  since(
+  sinceVersion(
     36,
-    assuming(
+    withAssumption(
       'Feature gate StrictIPCIDRValidation is assumed to be enabled, which is the default.',
       invalidIf(hasHostBits, 'must not have bits set beyond the prefix length'),
     ),

@@ -1,12 +1,11 @@
-import { omitted } from '#shared/apiserver/schema/problem.ts'
+import { omitValue } from '#shared/apiserver/schema/problem.ts'
 import { stringOf } from '#shared/kube/index.ts'
 import type { Field } from './field.ts'
-import { format, labelSelector, labelValue, qualifiedName } from './formats.ts'
+import { labelSelector, labelValue, qualifiedName, stringFormat } from './formats.ts'
 import { podTemplate } from './pods.ts'
 import {
   type Check,
   each,
-  fields,
   findDuplicates,
   ifChanged,
   immutable,
@@ -18,6 +17,7 @@ import {
   type Result,
   type Rule,
   required,
+  sameRuleFor,
   validate,
   when,
 } from './rules.ts'
@@ -32,8 +32,8 @@ const oneOfRequired = (...values: readonly string[]): Check =>
 function validateExitCodes(requirement: Field): Result {
   const [name, values] = [requirement.get('containerName'), requirement.get('values')]
   // `requirement` is at `podFailurePolicy.rules[i].onExitCodes`, four levels below the Job's spec.
-  const pod = requirement.parent.parent.parent.parent.get('template.spec')
-  const containers = [...pod.get('containers').items, ...pod.get('initContainers').items]
+  const podSpec = requirement.parent.parent.parent.parent.get('template.spec')
+  const containers = [...podSpec.get('containers').items, ...podSpec.get('initContainers').items]
   const codes = values.items
   return [
     name.isSet &&
@@ -60,7 +60,7 @@ const failureRule: Rule = [
       rule.has('onExitCodes')
         ? 'specifying both OnExitCodes and OnPodConditions is not supported'
         : 'specifying one of OnExitCodes and OnPodConditions is required',
-      omitted,
+      omitValue,
     ),
 ]
 
@@ -73,7 +73,7 @@ function validateRestartPolicy(spec: Field): Result {
 }
 
 const jobSpec: Rule = [
-  fields(
+  sameRuleFor(
     'parallelism completions activeDeadlineSeconds backoffLimit ttlSecondsAfterFinished backoffLimitPerIndex maxFailedIndexes',
     nonNegative,
   ),
@@ -94,7 +94,7 @@ const jobSpec: Rule = [
   }),
   when(
     spec => spec.get('completionMode').is('NonIndexed', undefined),
-    fields('backoffLimitPerIndex maxFailedIndexes successPolicy', field =>
+    sameRuleFor('backoffLimitPerIndex maxFailedIndexes successPolicy', field =>
       field.invalid('requires indexed completion mode'),
     ),
   ),
@@ -142,9 +142,9 @@ const jobUpdate: Rule = [
   { selector: immutable },
   // Which parts of a suspended Job's template may change depends on feature gates.
   when(spec => spec.get('suspend').old !== true, {
-    template: ifChanged(template => template.invalid('field is immutable', omitted)),
+    template: ifChanged(template => template.invalid('field is immutable', omitValue)),
   }),
-  fields('completionMode podFailurePolicy backoffLimitPerIndex successPolicy', immutable),
+  sameRuleFor('completionMode podFailurePolicy backoffLimitPerIndex successPolicy', immutable),
 ]
 
 export const job: Rule = {
@@ -174,17 +174,17 @@ function getTimeZoneError(name: string): string | false {
 export const cronJob: Rule = {
   spec: {
     schedule: required([
-      format(text => [getScheduleError(text) ?? false]),
+      stringFormat(text => [getScheduleError(text) ?? false]),
       invalidIf(
         ({ text, old }) => text.includes('TZ') && !stringOf(old).includes('TZ'),
         'cannot use TZ or CRON_TZ in schedule, use timeZone field instead',
       ),
     ]),
     startingDeadlineSeconds: nonNegative,
-    timeZone: format(name => [getTimeZoneError(name)]),
+    timeZone: stringFormat(name => [getTimeZoneError(name)]),
     concurrencyPolicy: oneOf('Allow', 'Forbid', 'Replace'),
     'jobTemplate.spec': [jobSpec, { selector: field => field.invalid('`selector` will be auto-generated') }],
-    ...fields('successfulJobsHistoryLimit failedJobsHistoryLimit', nonNegative),
+    ...sameRuleFor('successfulJobsHistoryLimit failedJobsHistoryLimit', nonNegative),
   },
   'metadata.name': onCreate(invalidIf(({ text }) => text.length > 52, 'must be no more than 52 characters')),
 }

@@ -3,15 +3,15 @@ import { withDefaults } from '#shared/apiserver/defaults/decode.ts'
 import { objectOf } from '#shared/kube/index.ts'
 import { validateKind } from './kinds.ts'
 
-const groups: Readonly<Record<string, string>> = { Deployment: 'apps', Job: 'batch', CronJob: 'batch' }
+const groupsByKind: Readonly<Record<string, string>> = { Deployment: 'apps', Job: 'batch', CronJob: 'batch' }
 
-function run(name: string, fields: object, old?: object, options: object = {}) {
-  const kind = { group: groups[name] ?? '', version: 'v1', kind: name }
-  const createObject = (part: object) =>
-    withDefaults(kind, objectOf({ metadata: { name: 'a' }, ...part })).object
+function validate(kindName: string, fields: object, old?: object, options: object = {}) {
+  const kind = { group: groupsByKind[kindName] ?? '', version: 'v1', kind: kindName }
+  const createObject = (overrides: object) =>
+    withDefaults(kind, objectOf({ metadata: { name: 'a' }, ...overrides })).object
   return validateKind({
     kind,
-    schemaName: `io.k8s.api.${kind.group || 'core'}.v1.${name}`,
+    schemaName: `io.k8s.api.${kind.group || 'core'}.v1.${kindName}`,
     subresource: '',
     minor: 36,
     object: createObject(fields),
@@ -22,10 +22,10 @@ function run(name: string, fields: object, old?: object, options: object = {}) {
   })
 }
 
-const errorMessages = (...args: Parameters<typeof run>): readonly string[] =>
-  run(...args).problems.map(({ message }) => message)
-const errorPaths = (...args: Parameters<typeof run>): readonly string[] =>
-  run(...args).problems.map(({ field }) => field)
+const errorMessages = (...args: Parameters<typeof validate>): readonly string[] =>
+  validate(...args).problems.map(({ message }) => message)
+const errorPaths = (...args: Parameters<typeof validate>): readonly string[] =>
+  validate(...args).problems.map(({ field }) => field)
 
 const keyFormatMessage =
   "a valid config key must consist of alphanumeric characters, '-', '_' or '.' (e.g. 'key.name',  or 'KEY_NAME',  or 'key-name', regex used for validation is '[-._a-zA-Z0-9]+')"
@@ -122,7 +122,9 @@ it.each([
 
 it('checks the node port range only outside dry runs, and states the assumption', () => {
   const service = { spec: { type: 'NodePort', ports: [{ port: 80, nodePort: 8080 }] } }
-  expect(run('Service', service).assumptions).toEqual([expect.stringContaining('--service-node-port-range')])
+  expect(validate('Service', service).assumptions).toEqual([
+    expect.stringContaining('--service-node-port-range'),
+  ])
   expect(errorMessages('Service', service, undefined, { isDryRun: true })).toEqual([])
   expect(errorMessages('Service', service, service)).toEqual([])
 })
@@ -209,7 +211,10 @@ describe('updates', () => {
 it("validates only a subresource's writable fields and marks the result as not modeled", () => {
   const pod = { spec: { containers: [{ name: 'a' }], ephemeralContainers: [{ name: 'debug' }] } }
   const old = { spec: podSpec }
-  expect(run('Pod', pod, old, { subresource: 'status' })).toMatchObject({ isModeled: false, problems: [] })
+  expect(validate('Pod', pod, old, { subresource: 'status' })).toMatchObject({
+    isModeled: false,
+    problems: [],
+  })
   expect(errorPaths('Pod', pod, old, { subresource: 'ephemeralcontainers' })).toEqual([
     'spec.ephemeralContainers[0].image',
   ])

@@ -50,7 +50,7 @@ const rulesBySchema: Readonly<Record<string, Rule>> = {
 }
 
 /** The fields that a Pod subresource writes. The API server ignores the rest of the request. */
-const podSubresources: Readonly<Record<string, RegExp>> = {
+const podSubresourceFields: Readonly<Record<string, RegExp>> = {
   ephemeralcontainers: /^spec\.ephemeralContainers\[/,
   resize: /\.resources\./,
 }
@@ -70,7 +70,7 @@ export interface ValidationRequest {
   readonly isPatch: boolean
 }
 
-export interface Validation {
+export interface ValidationResult {
   /** False if the rules do not cover the kind or the subresource. */
   readonly isModeled: boolean
   readonly problems: readonly FieldProblem[]
@@ -78,12 +78,12 @@ export interface Validation {
   readonly assumptions: readonly string[]
 }
 
-export function validateKind(request: ValidationRequest): Validation {
+export function validateKind(request: ValidationRequest): ValidationResult {
   const { schemaName, subresource, kind } = request
   const rule = ownValue(rulesBySchema, schemaName.replace('io.k8s.api.', ''))
   if (rule !== undefined && (subresource === '' || kind.kind === 'Scale'))
     return { isModeled: true, ...runRule(rule, request) }
-  const writableFields = rule === pod ? ownValue(podSubresources, subresource) : undefined
+  const writableFields = rule === pod ? ownValue(podSubresourceFields, subresource) : undefined
   const problems = writableFields
     ? runRule(commonPodRules, request).problems.filter(({ field }) => writableFields.test(field))
     : []
@@ -96,7 +96,7 @@ const serverPopulatedKinds: readonly Rule[] = [pod, job, persistentVolumeClaim, 
 const messagesOf = (problems: readonly FieldProblem[]): ReadonlySet<string> =>
   new Set(problems.map(({ message }) => message))
 
-function runRule(rule: Rule, request: ValidationRequest): Omit<Validation, 'isModeled'> {
+function runRule(rule: Rule, request: ValidationRequest): Omit<ValidationResult, 'isModeled'> {
   const { kind, minor, isDryRun } = request
   const convert = (object: JsonObject): JsonObject =>
     rule === horizontalPodAutoscaler ? (convertBuiltIn(object, { ...kind, version: 'v2' }) ?? object) : object
@@ -123,8 +123,8 @@ function runRule(rule: Rule, request: ValidationRequest): Omit<Validation, 'isMo
       ]
     }
     // Ratcheting: the API server accepted the stored object, so its problems do not block an update.
-    const existing = messagesOf(check(old, old))
-    problems = problems.filter(({ message }) => !existing.has(message))
+    const existingMessages = messagesOf(check(old, old))
+    problems = problems.filter(({ message }) => !existingMessages.has(message))
   }
   return { problems, assumptions: problems.length > 0 ? [...assumptions] : [] }
 }

@@ -4,7 +4,6 @@ import type { Field } from './field.ts'
 import {
   cidr,
   dnsSubdomain,
-  format,
   isString,
   labelSelector,
   parseCidr,
@@ -13,21 +12,22 @@ import {
   portNumber,
   portNumberOrName,
   serviceName,
+  stringFormat,
 } from './formats.ts'
 import {
   each,
-  fields,
   invalidIf,
   onCreate,
   oneOf,
   type Result,
   type Rule,
   required,
+  sameRuleFor,
   validate,
   when,
 } from './rules.ts'
 
-const host = when(
+const validateHost = when(
   ({ text }) => text.includes('*'),
   invalidIf(
     ({ text }) => !text.startsWith('*.') || dnsSubdomainErrors(text.slice(2)).length > 0,
@@ -41,7 +41,7 @@ function validateBackend(field: Field): Result {
     return field.has('service')
       ? field.invalid('cannot set both resource and service backends', '')
       : validate(
-          { apiGroup: dnsSubdomain, ...fields('kind name', required(pathSegment)) },
+          { apiGroup: dnsSubdomain, ...sameRuleFor('kind name', required(pathSegment)) },
           field.get('resource'),
         )
   if (!field.has('service')) return field.invalid('resource or service backend is required', '')
@@ -55,7 +55,7 @@ function validateBackend(field: Field): Result {
   ]
 }
 
-const literalPath = format(path => [
+const validateLiteralPath = stringFormat(path => [
   !path.startsWith('/') && 'must be an absolute path',
   ...['//', '/./', '/../', '%2f', '%2F'].map(part => path.includes(part) && `must not contain '${part}'`),
   ...['/..', '/.'].map(suffix => path.endsWith(suffix) && `cannot end with '${suffix}'`),
@@ -65,7 +65,7 @@ function validateIngressPath(field: Field): Result {
   const [type, path] = [field.get('pathType'), field.get('path')]
   if (!type.isSet) return type.required('pathType must be specified')
   return [
-    type.is('Exact', 'Prefix') && literalPath(path.withValue(path.text)),
+    type.is('Exact', 'Prefix') && validateLiteralPath(path.withValue(path.text)),
     type.is('ImplementationSpecific') &&
       path.isSet &&
       !path.text.startsWith('/') &&
@@ -76,7 +76,7 @@ function validateIngressPath(field: Field): Result {
 }
 
 function validateClassAnnotation(className: Field): Result {
-  const annotation = className.root.get('metadata.annotations').key('kubernetes.io/ingress.class')
+  const annotation = className.root.get('metadata.annotations').entry('kubernetes.io/ingress.class')
   return (
     annotation.isSet &&
     !annotation.is(className.value) &&
@@ -97,11 +97,11 @@ export const ingress: Rule = {
       rules: each({
         host: [
           invalidIf(({ text }) => isIpAddress(text, true), 'must be a DNS name, not an IP address'),
-          host,
+          validateHost,
         ],
         http: { paths: required(each(validateIngressPath)) },
       }),
-      tls: each({ hosts: each(host), secretName: dnsSubdomain }),
+      tls: each({ hosts: each(validateHost), secretName: dnsSubdomain }),
       ingressClassName: [dnsSubdomain, onCreate(validateClassAnnotation)],
     },
   ],
@@ -117,8 +117,8 @@ function validateEndPort(endPort: Field): Result {
   ]
 }
 
-function isOutsideBlock(exception: Field): boolean {
-  const [outer, inner] = [parseCidr(exception.parent.parent.get('cidr').text), parseCidr(exception.text)]
+function isOutsideBlock(exceptEntry: Field): boolean {
+  const [outer, inner] = [parseCidr(exceptEntry.parent.parent.get('cidr').text), parseCidr(exceptEntry.text)]
   if (outer === null || inner === null) return false
   return (
     inner.prefixLength <= outer.prefixLength ||
@@ -126,9 +126,9 @@ function isOutsideBlock(exception: Field): boolean {
   )
 }
 
-const peers = each([
+const peersRule = each([
   {
-    ...fields('podSelector namespaceSelector', labelSelector),
+    ...sameRuleFor('podSelector namespaceSelector', labelSelector),
     ipBlock: {
       cidr: required(cidr),
       except: each([cidr, invalidIf(isOutsideBlock, 'must be a strict subset of `cidr`')]),
@@ -141,7 +141,7 @@ const peers = each([
     peer.forbidden('may not specify both ipBlock and another peer'),
 ])
 
-const ports = each({
+const portsRule = each({
   protocol: oneOf('TCP', 'UDP', 'SCTP'),
   port: portNumberOrName,
   endPort: validateEndPort,
@@ -150,8 +150,8 @@ const ports = each({
 export const networkPolicy: Rule = {
   spec: {
     podSelector: labelSelector,
-    ingress: each({ ports, from: peers }),
-    egress: each({ ports, to: peers }),
+    ingress: each({ ports: portsRule, from: peersRule }),
+    egress: each({ ports: portsRule, to: peersRule }),
     policyTypes: when(
       list => list.items.length > 2,
       list => list.invalid('may not specify more than two policyTypes'),

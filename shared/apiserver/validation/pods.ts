@@ -1,4 +1,4 @@
-import { goJson } from '#shared/apiserver/go/index.ts'
+import { toGoJson } from '#shared/apiserver/go/index.ts'
 import { fieldsOf, listOf } from '#shared/kube/index.ts'
 import { commonContainer, container, initContainer } from './containers.ts'
 import type { Field } from './field.ts'
@@ -7,7 +7,6 @@ import {
   between,
   type Check,
   each,
-  fields,
   findDuplicates,
   forbidden,
   invalidIf,
@@ -19,6 +18,7 @@ import {
   type Rule,
   reportedAt,
   required,
+  sameRuleFor,
   unique,
   validate,
   when,
@@ -108,9 +108,9 @@ const podSpec: Rule = [
         ),
     ],
     topologySpreadConstraints,
-    ...fields('serviceAccountName nodeName priorityClassName runtimeClassName', dnsSubdomain),
+    ...sameRuleFor('serviceAccountName nodeName priorityClassName runtimeClassName', dnsSubdomain),
     activeDeadlineSeconds: between(1, 2 ** 31 - 1),
-    ...fields('hostname subdomain', dnsLabel),
+    ...sameRuleFor('hostname subdomain', dnsLabel),
     tolerations,
     hostAliases: each({ ip: withDefault('', ipAddress), hostnames: each(dnsSubdomain) }),
     preemptionPolicy: oneOf('PreemptLowerPriority', 'Never'),
@@ -138,7 +138,7 @@ export const podTemplate: Rule = [
 ]
 
 const tolerationKey = (toleration: unknown): string =>
-  goJson({ ...fieldsOf(toleration), tolerationSeconds: null })
+  toGoJson({ ...fieldsOf(toleration), tolerationSeconds: null })
 
 function validateDeadlineUpdate(deadline: Field): Result {
   if (deadline.old === undefined) return false
@@ -188,7 +188,7 @@ const trimmedImage = invalidIf(
 
 /** The rules that also apply to the `ephemeralcontainers` and `resize` subresources. */
 export const commonPodRules: Rule = {
-  spec: [podSpec, fields('containers initContainers', each({ image: trimmedImage }))],
+  spec: [podSpec, sameRuleFor('containers initContainers', each({ image: trimmedImage }))],
 }
 
 export const pod: Rule = [commonPodRules, { spec: onUpdate(validatePodUpdate) }]

@@ -12,8 +12,7 @@ import {
 import {
   compareAsQuantity,
   each,
-  entries,
-  fields,
+  eachEntry,
   forbidden,
   invalidIf,
   isSame,
@@ -21,6 +20,7 @@ import {
   optional,
   type Result,
   type Rule,
+  sameRuleFor,
   unique,
   validate,
   when,
@@ -76,11 +76,11 @@ function validateScopeExpression(expression: Field): Result {
   ]
 }
 
-const sortedSet = (list: unknown): readonly string[] => [...new Set(stringsOf(list))].sort()
+const sortedUnique = (list: unknown): readonly string[] => [...new Set(stringsOf(list))].sort()
 
 export const resourceQuota: Rule = {
   spec: {
-    hard: entries(name => [
+    hard: eachEntry(name => [
       resourceName(name),
       field =>
         !name.includes('/') &&
@@ -94,7 +94,10 @@ export const resourceQuota: Rule = {
       withDefault(
         [],
         onUpdate(
-          invalidIf(({ value, old }) => !isSame(sortedSet(value), sortedSet(old)), 'field is immutable'),
+          invalidIf(
+            ({ value, old }) => !isSame(sortedUnique(value), sortedUnique(old)),
+            'field is immutable',
+          ),
         ),
       ),
     ],
@@ -112,7 +115,7 @@ export const resourceQuota: Rule = {
 /**
  * Each row is [lower field, higher field, field that gets the error, field whose value is shown, message].
  */
-const limitOrder = [
+const limitOrderRules = [
   ['min', 'max', 'min', 'min', 'min value %s is greater than max value %s'],
   [
     'min',
@@ -142,7 +145,7 @@ const limitOrder = [
 const limitFields = 'max min default defaultRequest maxLimitRequestRatio'
 
 function validateLimitValues(limit: Field, name: string): Result {
-  const entry = (field: string): Field => limit.get(field).key(name)
+  const entry = (field: string): Field => limit.get(field).entry(name)
   const [ratio, request, defaultLimit] = [
     entry('maxLimitRequestRatio'),
     entry('defaultRequest'),
@@ -152,11 +155,11 @@ function validateLimitValues(limit: Field, name: string): Result {
     quantity === null ? Number.NaN : Number(quantity.unscaled) * 10 ** quantity.exponent
   const maxMinRatio = asNumber(entry('max')) / asNumber(entry('min'))
   return [
-    limitOrder.map(
-      ([low, high, errorField, valueField, text]) =>
+    limitOrderRules.map(
+      ([low, high, errorField, valueField, template]) =>
         compareAsQuantity(entry(low).value, entry(high).value) > 0 &&
         entry(errorField).invalid(
-          text.replace('%s', entry(low).text).replace('%s', entry(high).text),
+          template.replace('%s', entry(low).text).replace('%s', entry(high).text),
           entry(valueField).value,
         ),
     ),
@@ -177,10 +180,13 @@ function validateLimitRangeItem(limit: Field): Result {
   const names = new Set(limitFields.split(' ').flatMap(field => limit.get(field).keys))
   const nameRule = type.is('Pod', 'Container') ? containerResourceName : resourceName
   return [
-    validate(fields(limitFields, entries(nameRule)), limit),
+    validate(sameRuleFor(limitFields, eachEntry(nameRule)), limit),
     type.is('Pod') &&
       validate(
-        fields('default defaultRequest', optional(forbidden("may not be specified when `type` is 'Pod'"))),
+        sameRuleFor(
+          'default defaultRequest',
+          optional(forbidden("may not be specified when `type` is 'Pod'")),
+        ),
         limit,
       ),
     type.is('PersistentVolumeClaim') &&
@@ -193,7 +199,7 @@ function validateLimitRangeItem(limit: Field): Result {
   ]
 }
 
-const limitType = when(
+const limitTypeRule = when(
   type => validate(qualifiedName, type).length > 0 || type.text.includes('/'),
   qualifiedName,
   invalidIf(
@@ -203,5 +209,5 @@ const limitType = when(
 )
 
 export const limitRange: Rule = {
-  'spec.limits': [each([{ type: limitType }, validateLimitRangeItem]), unique('type')],
+  'spec.limits': [each([{ type: limitTypeRule }, validateLimitRangeItem]), unique('type')],
 }

@@ -4,7 +4,7 @@ import { each, ifChanged, invalidIf, oneOf, type Rule, required, when, withDefau
 
 const apiGroup = withDefault('', oneOf('rbac.authorization.k8s.io'))
 
-const rules = (isNamespaced: boolean): Rule =>
+const policyRules = (isNamespaced: boolean): Rule =>
   each([
     { verbs: required([], 'verbs must contain at least one value') },
     when(
@@ -25,11 +25,11 @@ const rules = (isNamespaced: boolean): Rule =>
     ),
   ])
 
-export const role: Rule = { 'metadata.name': pathSegment, rules: rules(true) }
+export const role: Rule = { 'metadata.name': pathSegment, rules: policyRules(true) }
 
 export const clusterRole: Rule = {
   'metadata.name': pathSegment,
-  rules: rules(false),
+  rules: policyRules(false),
   aggregationRule: {
     clusterRoleSelectors: required(
       each(labelSelector),
@@ -43,14 +43,14 @@ const isKind =
   (subject: Field): boolean =>
     subject.get('kind').is(...kinds)
 
-const binding = (roleKinds: readonly string[], namespace: Rule): Rule => [
+const binding = (roleKinds: readonly string[], namespaceRule: Rule): Rule => [
   {
     'metadata.name': pathSegment,
     roleRef: { apiGroup, kind: oneOf(...roleKinds), name: required(pathSegment) },
     subjects: each([
       when(
         isKind('ServiceAccount'),
-        { name: required(dnsSubdomain), apiGroup: oneOf(''), namespace },
+        { name: required(dnsSubdomain), apiGroup: oneOf(''), namespace: namespaceRule },
         { name: required(), kind: oneOf('ServiceAccount', 'User', 'Group') },
       ),
       when(isKind('User', 'Group'), { apiGroup }),

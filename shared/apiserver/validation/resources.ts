@@ -1,22 +1,23 @@
 import { qualifiedNameErrors } from '#shared/kube/index.ts'
 import { milliValue } from '#shared/quantity/resourceList.ts'
 import type { Field } from './field.ts'
-import { type Check, compareAsQuantity, entries, fields, invalidIf, type Rule } from './rules.ts'
+import { type Check, compareAsQuantity, eachEntry, invalidIf, type Rule, sameRuleFor } from './rules.ts'
 
 export const computeResources = /^((requests|limits)\.)?(cpu|memory)$/
 const containerResources = /^(cpu|memory|ephemeral-storage|hugepages-.*)$/
-const objectCounts =
+const objectCountResources =
   /^(pods|services(\.nodeports|\.loadbalancers)?|replicationcontrollers|resourcequotas|secrets|configmaps|persistentvolumeclaims)$/
 const otherQuotaResources =
   /^(((requests|limits)\.)?ephemeral-storage|requests\.storage|(requests\.)?hugepages-.*)$/
 
 export const isQuotaResource = (name: string): boolean =>
-  [computeResources, objectCounts, otherQuotaResources].some(pattern => pattern.test(name))
+  [computeResources, objectCountResources, otherQuotaResources].some(pattern => pattern.test(name))
 
-const isExtended = (name: string): boolean => name.includes('/') && !name.includes('kubernetes.io/')
+const isExtendedResource = (name: string): boolean => name.includes('/') && !name.includes('kubernetes.io/')
 
 /** Whether the request may be lower than the limit. */
-export const allowsOvercommit = (name: string): boolean => !isExtended(name) && !name.startsWith('hugepages-')
+export const allowsOvercommit = (name: string): boolean =>
+  !isExtendedResource(name) && !name.startsWith('hugepages-')
 
 export const resourceName =
   (name: string): Check =>
@@ -39,7 +40,7 @@ export const resourceQuantity = (name: string): Rule => [
   invalidIf(field => compareAsQuantity(field.value, 0) < 0, 'must be greater than or equal to 0'),
   invalidIf(
     ({ quantity }) =>
-      (objectCounts.test(name) || (isExtended(name) && !name.startsWith('requests.'))) &&
+      (objectCountResources.test(name) || (isExtendedResource(name) && !name.startsWith('requests.'))) &&
       quantity !== null &&
       Number.isSafeInteger(milliValue(quantity)) &&
       milliValue(quantity) % 1000 !== 0,
@@ -50,7 +51,7 @@ export const resourceQuantity = (name: string): Rule => [
 function validateRequests(resources: Field): ReturnType<Check> {
   const [requests, limits] = [resources.get('requests'), resources.get('limits')]
   return requests.keys.map(name => {
-    const [request, limit] = [requests.key(name).value, limits.key(name).value]
+    const [request, limit] = [requests.entry(name).value, limits.entry(name).value]
     if (limit === undefined)
       return !allowsOvercommit(name) && limits.required('Limit must be set for non overcommitable resources')
     const order = compareAsQuantity(request, limit)
@@ -61,9 +62,9 @@ function validateRequests(resources: Field): ReturnType<Check> {
 }
 
 export const resourceRequirements: Rule = [
-  fields(
+  sameRuleFor(
     'limits requests',
-    entries(name => [containerResourceName(name), resourceQuantity(name)]),
+    eachEntry(name => [containerResourceName(name), resourceQuantity(name)]),
   ),
   validateRequests,
 ]

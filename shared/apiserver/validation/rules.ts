@@ -25,10 +25,12 @@ export function validate(rule: Rule, field: Field): FieldProblem[] {
     if ('message' in result) problems.push(result)
     else result.forEach(add)
   }
-  const visit = (part: Rule, current: Field): void => {
-    if (typeof part === 'function') add((current.isSet || part.runsIfAbsent === true) && part(current))
-    else if (Array.isArray(part)) for (const inner of part) visit(inner, current)
-    else if (current.isSet) for (const [path, inner] of Object.entries(part)) visit(inner, current.get(path))
+  const visit = (subrule: Rule, current: Field): void => {
+    if (typeof subrule === 'function')
+      add((current.isSet || subrule.runsIfAbsent === true) && subrule(current))
+    else if (Array.isArray(subrule)) for (const child of subrule) visit(child, current)
+    else if (current.isSet)
+      for (const [path, child] of Object.entries(subrule)) visit(child, current.get(path))
   }
   visit(rule, field)
   return problems
@@ -43,8 +45,8 @@ export const required = (rule: Rule = [], detail = ''): Check =>
   )
 
 /** For fields that the API server validates as their Go zero value when they are absent. */
-export const withDefault = (zero: unknown, rule: Rule): Check =>
-  evenIfAbsent(field => validate(rule, field.isSet ? field : field.withValue(zero)))
+export const withDefault = (zeroValue: unknown, rule: Rule): Check =>
+  evenIfAbsent(field => validate(rule, field.isSet ? field : field.withValue(zeroValue)))
 
 export const when =
   (condition: (field: Field) => boolean, rule: Rule, otherwise: Rule = []): Check =>
@@ -56,11 +58,11 @@ export const onCreate = (rule: Rule): Check => when(field => !field.context.isUp
 export const onUpdate = (rule: Rule): Check => when(field => field.context.isUpdate, rule)
 
 /** Applies `rule` from the given minor version on, and `before` on older versions. */
-export const since = (minor: number, rule: Rule, before: Rule = []): Check =>
+export const sinceVersion = (minor: number, rule: Rule, before: Rule = []): Check =>
   when(field => field.context.minor >= minor, rule, before)
 
 /** For rules that a server flag or a feature gate can turn off. Records the assumption on failure. */
-export const assuming =
+export const withAssumption =
   (assumption: string, rule: Rule): Check =>
   field => {
     const problems = validate(rule, field)
@@ -74,13 +76,13 @@ export const each =
     field.items.map(item => validate(rule, item))
 
 /** Applies a rule to each entry of a map. */
-export const entries =
+export const eachEntry =
   (rule: (key: string) => Rule): Check =>
   field =>
-    field.keys.map(key => validate(rule(key), field.key(key)))
+    field.keys.map(key => validate(rule(key), field.entry(key)))
 
 /** Applies one rule to each of the space-separated field names. */
-export const fields = (names: string, rule: Rule): Record<string, Rule> =>
+export const sameRuleFor = (names: string, rule: Rule): Record<string, Rule> =>
   Object.fromEntries(names.split(' ').map(name => [name, rule]))
 
 export const reportedAt =
@@ -173,13 +175,13 @@ export const nonBlank =
     return field.text.trim() === '' ? field.required(`${name} is not specified`) : validate(rule, field)
   }
 
-export const duplicated: Check = field => field.duplicate()
+export const reportDuplicate: Check = field => field.duplicate()
 
 /** Like `each`, but also applies `ifDuplicate` to duplicates, compared by value or by `key`. */
 export const eachDistinct =
-  (rule: Rule, ifRepeated: Rule = duplicated, key?: string): Check =>
+  (rule: Rule, ifDuplicate: Rule = reportDuplicate, key?: string): Check =>
   list => {
     const seen = new Set<string>()
-    const isRepeated = (item: Field) => seen.size === seen.add((key ? item.get(key) : item).text).size
-    return each([rule, when(isRepeated, ifRepeated)])(list)
+    const isDuplicate = (item: Field) => seen.size === seen.add((key ? item.get(key) : item).text).size
+    return each([rule, when(isDuplicate, ifDuplicate)])(list)
   }

@@ -9,23 +9,23 @@ import {
 } from './formats.ts'
 import { containerResourceName } from './resources.ts'
 import {
-  assuming,
   atLeast,
   between,
   type Check,
   each,
-  fields,
   invalidIf,
   oneOf,
   type Result,
   type Rule,
   required,
-  since,
+  sameRuleFor,
+  sinceVersion,
   validate,
   when,
+  withAssumption,
 } from './rules.ts'
 
-const reference = fields('kind name', required(pathSegment))
+const objectReference = sameRuleFor('kind name', required(pathSegment))
 
 function validateTargetApiVersion(target: Field): Result {
   const [version, kind] = [target.get('apiVersion'), target.get('kind')]
@@ -44,7 +44,7 @@ const metricTarget: Rule = {
       'must be either Utilization, Value, or AverageValue',
     ),
   ],
-  ...fields('value averageValue', positiveQuantity('must be positive')),
+  ...sameRuleFor('value averageValue', positiveQuantity('must be positive')),
   averageUtilization: atLeast(1, 'must be greater than 0'),
 }
 
@@ -60,7 +60,9 @@ const forbidBoth =
 
 const metric: Rule = { name: required(pathSegment, 'must specify a metric name') }
 
-const resourceTarget: Rule = [metricTarget, requireEither(
+const resourceTarget: Rule = [
+  metricTarget,
+  requireEither(
     'averageUtilization',
     'averageValue',
     'must set either a target raw value or a target utilization',
@@ -74,14 +76,18 @@ const resourceTarget: Rule = [metricTarget, requireEither(
 
 const metricSources: Readonly<Record<string, Rule>> = {
   object: {
-    describedObject: reference,
+    describedObject: objectReference,
     metric,
-    target: [metricTarget, requireEither('averageValue', 'value', 'must set either a target value or averageValue'),
+    target: [
+      metricTarget,
+      requireEither('averageValue', 'value', 'must set either a target value or averageValue'),
     ],
   },
   external: {
     metric,
-    target: [metricTarget, requireEither('averageValue', 'value', 'must set either a target value for metric or a per-pod target'),
+    target: [
+      metricTarget,
+      requireEither('averageValue', 'value', 'must set either a target value for metric or a per-pod target'),
       forbidBoth('value', 'averageValue', 'may not set both a target value for metric and a per-pod target'),
     ],
   },
@@ -135,7 +141,10 @@ export const horizontalPodAutoscaler: Rule = {
   spec: {
     minReplicas: when(
       field => field.is(0),
-      assuming('Feature gate HPAScaleToZero is assumed to be disabled, which is the default.', atLeast(1)),
+      withAssumption(
+        'Feature gate HPAScaleToZero is assumed to be disabled, which is the default.',
+        atLeast(1),
+      ),
       atLeast(1),
     ),
     maxReplicas: [
@@ -149,9 +158,9 @@ export const horizontalPodAutoscaler: Rule = {
         'must be greater than or equal to `minReplicas`',
       ),
     ],
-    scaleTargetRef: [reference, since(36, validateTargetApiVersion)],
+    scaleTargetRef: [objectReference, sinceVersion(36, validateTargetApiVersion)],
     metrics: each(validateMetricSpec),
-    behavior: fields('scaleUp scaleDown', scalingRules),
+    behavior: sameRuleFor('scaleUp scaleDown', scalingRules),
   },
 }
 
@@ -163,7 +172,7 @@ export const podDisruptionBudget: Rule = {
       'minAvailable and maxUnavailable cannot be both set',
     ),
     {
-      ...fields('minAvailable maxUnavailable', [countOrPercent, max100Percent]),
+      ...sameRuleFor('minAvailable maxUnavailable', [countOrPercent, max100Percent]),
       selector: labelSelector,
       unhealthyPodEvictionPolicy: oneOf('AlwaysAllow', 'IfHealthyBudget'),
     },

@@ -6,14 +6,14 @@ import {
   between,
   type Check,
   each,
-  fields,
   findDuplicates,
   oneOf,
   type Result,
   type Rule,
   reportedAt,
   required,
-  since,
+  sameRuleFor,
+  sinceVersion,
   validate,
   withDefault,
 } from './rules.ts'
@@ -27,14 +27,14 @@ function validateNodeRequirement(requirement: Field): Result {
   )
 }
 
-const nodeTerm = (values: Rule): Rule => ({
+const nodeSelectorTerm = (values: Rule): Rule => ({
   matchExpressions: each([validateNodeRequirement, { key: qualifiedName, values }]),
 })
 
 const weight = between(1, 100, 'must be in the range 1-100')
 
-const podTerm: Rule = {
-  ...fields('labelSelector namespaceSelector', labelSelector),
+const podAffinityTerm: Rule = {
+  ...sameRuleFor('labelSelector namespaceSelector', labelSelector),
   namespaces: each(reportedAt(name => `${name.parent.parent.path}.namespace`, dnsLabel)),
   topologyKey: [required([], 'can not be empty'), qualifiedName],
 }
@@ -43,15 +43,15 @@ export const affinity: Rule = {
   nodeAffinity: {
     requiredDuringSchedulingIgnoredDuringExecution: {
       nodeSelectorTerms: required(
-        each(nodeTerm(since(36, each(labelValue)))),
+        each(nodeSelectorTerm(sinceVersion(36, each(labelValue)))),
         'must have at least one node selector term',
       ),
     },
-    preferredDuringSchedulingIgnoredDuringExecution: each({ weight, preference: nodeTerm([]) }),
+    preferredDuringSchedulingIgnoredDuringExecution: each({ weight, preference: nodeSelectorTerm([]) }),
   },
-  ...fields('podAffinity podAntiAffinity', {
-    requiredDuringSchedulingIgnoredDuringExecution: each(podTerm),
-    preferredDuringSchedulingIgnoredDuringExecution: each({ weight, podAffinityTerm: podTerm }),
+  ...sameRuleFor('podAffinity podAntiAffinity', {
+    requiredDuringSchedulingIgnoredDuringExecution: each(podAffinityTerm),
+    preferredDuringSchedulingIgnoredDuringExecution: each({ weight, podAffinityTerm }),
   }),
 }
 
@@ -100,7 +100,7 @@ export const topologySpreadConstraints: Rule = [
         )
       },
     ],
-    ...fields('nodeAffinityPolicy nodeTaintsPolicy', oneOf('Honor', 'Ignore')),
+    ...sameRuleFor('nodeAffinityPolicy nodeTaintsPolicy', oneOf('Honor', 'Ignore')),
     labelSelector,
   }),
   // The API server reports the earlier of two equal constraints.

@@ -1,6 +1,6 @@
 import type { Field } from './field.ts'
 import { matching, relativePath } from './formats.ts'
-import { between, type Check, each, fields, oneOf, type Rule, required, unique, when } from './rules.ts'
+import { between, type Check, each, oneOf, type Rule, required, sameRuleFor, unique, when } from './rules.ts'
 
 const unixId = between(0, 2 ** 31 - 1)
 const isLocalhost = (profile: Field): boolean => profile.get('type').is('Localhost')
@@ -23,7 +23,7 @@ const profileRule = (name: string, field: string, localhostProfile: Rule): Rule 
 ]
 
 const commonRules: Rule = {
-  ...fields('runAsUser runAsGroup', unixId),
+  ...sameRuleFor('runAsUser runAsGroup', unixId),
   seccompProfile: profileRule('seccomp', 'seccompProfile', relativePath),
   appArmorProfile: profileRule('AppArmor', 'appArmorProfile', []),
 }

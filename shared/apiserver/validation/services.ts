@@ -13,11 +13,9 @@ import {
   serviceName,
 } from './formats.ts'
 import {
-  assuming,
   between,
   type Check,
   each,
-  fields,
   findDuplicates,
   forbidden,
   ifChanged,
@@ -29,18 +27,20 @@ import {
   type Rule,
   reportedAt,
   required,
+  sameRuleFor,
   unique,
   validate,
   when,
+  withAssumption,
 } from './rules.ts'
 
-const isType =
+const isServiceType =
   (...types: readonly string[]) =>
   (field: Field): boolean =>
     field.root.get('spec.type').is(...types)
 
 /** When the type changes, the API server clears the unchanged fields that the new type does not use. */
-const ifNew = (rule: Rule): Check => when(field => !isSame(field.value, field.old), rule)
+const unlessUnchanged = (rule: Rule): Check => when(field => !isSame(field.value, field.old), rule)
 
 const getOldNodePorts = (field: Field): readonly unknown[] =>
   listOf(field.root.get('spec.ports').old).map(port => fieldsOf(port).nodePort)
@@ -48,7 +48,7 @@ const getOldNodePorts = (field: Field): readonly unknown[] =>
 /** The API server checks the range when it allocates the port, which it does not do in a dry run. */
 const nodePortRange = when(
   field => !field.context.isDryRun,
-  assuming(
+  withAssumption(
     'The node port range is assumed to be the default, 30000-32767. The API server flag --service-node-port-range changes it.',
     between(30000, 32767, 'provided port is not in the valid range. The range of valid ports is 30000-32767'),
   ),
@@ -61,8 +61,8 @@ const nodePort = when(
       ? !getOldNodePorts(field).includes(field.value)
       : !field.root.get('metadata').has('uid'),
   [
-    when(isType('NodePort', 'LoadBalancer'), nodePortRange),
-    when(isType('ClusterIP'), forbidden("may not be used when `type` is 'ClusterIP'")),
+    when(isServiceType('NodePort', 'LoadBalancer'), nodePortRange),
+    when(isServiceType('ClusterIP'), forbidden("may not be used when `type` is 'ClusterIP'")),
   ],
 )
 
@@ -117,8 +117,8 @@ function validateClusterIp(spec: Field): Result {
 }
 
 const isExternal = (field: Field): boolean =>
-  isType('NodePort', 'LoadBalancer')(field) ||
-  (isType('ClusterIP')(field) && !field.parent.get('externalIPs').isEmpty)
+  isServiceType('NodePort', 'LoadBalancer')(field) ||
+  (isServiceType('ClusterIP')(field) && !field.parent.get('externalIPs').isEmpty)
 
 const loadBalancerOnly = forbidden("may only be used when `type` is 'LoadBalancer'")
 
@@ -127,9 +127,12 @@ export const service: Rule = {
   spec: [
     validateClusterIp,
     when(
-      isType('ExternalName'),
+      isServiceType('ExternalName'),
       [
-        fields('ipFamilies ipFamilyPolicy', ifNew(forbidden('may not be set for ExternalName services'))),
+        sameRuleFor(
+          'ipFamilies ipFamilyPolicy',
+          unlessUnchanged(forbidden('may not be set for ExternalName services')),
+        ),
         { externalName: required(name => dnsSubdomain(name.withValue(name.text.replace(/\.$/, '')))) },
       ],
       {
@@ -154,13 +157,13 @@ export const service: Rule = {
       loadBalancerSourceRanges: reportedAt(
         () => 'spec.LoadBalancerSourceRanges',
         [
-          when(isType('LoadBalancer'), [], loadBalancerOnly),
+          when(isServiceType('LoadBalancer'), [], loadBalancerOnly),
           each(range => validate(cidr, range.withValue(range.text.trim()))),
         ],
       ),
     },
     when(
-      isType('LoadBalancer'),
+      isServiceType('LoadBalancer'),
       {
         loadBalancerClass: [
           ifChanged(
@@ -169,19 +172,19 @@ export const service: Rule = {
           qualifiedName,
         ],
       },
-      fields('allocateLoadBalancerNodePorts loadBalancerClass', ifNew(loadBalancerOnly)),
+      sameRuleFor('allocateLoadBalancerNodePorts loadBalancerClass', unlessUnchanged(loadBalancerOnly)),
     ),
     {
       externalTrafficPolicy: when(
         isExternal,
         oneOf('Cluster', 'Local'),
-        ifNew(field => field.invalid('may only be set for externally-accessible services')),
+        unlessUnchanged(field => field.invalid('may only be set for externally-accessible services')),
       ),
       healthCheckNodePort: port =>
         port.old !== undefined &&
         !port.is(port.old) &&
         port.parent.get('externalTrafficPolicy').is('Local') &&
-        isType('LoadBalancer')(port) &&
+        isServiceType('LoadBalancer')(port) &&
         port.forbidden('field is immutable'),
       internalTrafficPolicy: oneOf('Cluster', 'Local'),
     },

@@ -16,13 +16,13 @@ import {
   validate,
 } from './rules.ts'
 
-const accessMode = oneOf('ReadOnlyMany', 'ReadWriteMany', 'ReadWriteOnce', 'ReadWriteOncePod')
+const accessModeRule = oneOf('ReadOnlyMany', 'ReadWriteMany', 'ReadWriteOnce', 'ReadWriteOncePod')
 
-export const pvcSpec: Rule = [
+export const pvcSpecRule: Rule = [
   {
     accessModes: required(
       [
-        each(reportedAt(mode => mode.parent.path, accessMode)),
+        each(reportedAt(mode => mode.parent.path, accessModeRule)),
         modes =>
           modes.items.some(mode => mode.is('ReadWriteOncePod')) &&
           modes.items.some(mode => mode.is('ReadOnlyMany', 'ReadWriteMany', 'ReadWriteOnce')) &&
@@ -50,12 +50,12 @@ function validatePvcUpdate(pvc: Field): Result {
     ...(isBound ? ['volumeAttributesClassName'] : []),
     ...['volumeName', 'storageClassName'].filter(name => spec.get(name).old === undefined),
   ]
-  const isChanged =
+  const hasImmutableChange =
     !isSame(spec.value, spec.old, mutableFields) ||
     !isSame(spec.get('resources').value, spec.get('resources').old, isBound ? ['requests'] : [])
   const capacity = at(pvc.old, 'status', 'capacity', 'storage') ?? 0
   return [
-    isChanged &&
+    hasImmutableChange &&
       spec.forbidden(
         'spec is immutable after creation except resources.requests and volumeAttributesClassName for bound claims',
       ),
@@ -66,4 +66,4 @@ function validatePvcUpdate(pvc: Field): Result {
   ]
 }
 
-export const persistentVolumeClaim: Rule = [{ spec: pvcSpec }, onUpdate(validatePvcUpdate)]
+export const persistentVolumeClaim: Rule = [{ spec: pvcSpecRule }, onUpdate(validatePvcUpdate)]

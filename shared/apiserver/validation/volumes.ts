@@ -6,7 +6,6 @@ import {
   between,
   compareAsQuantity,
   each,
-  fields,
   findDuplicates,
   invalidIf,
   oneOf,
@@ -14,10 +13,11 @@ import {
   type Rule,
   reportedAt,
   required,
+  sameRuleFor,
   validate,
   withDefault,
 } from './rules.ts'
-import { pvcSpec } from './storage.ts'
+import { pvcSpecRule } from './storage.ts'
 
 const fileMode = between(0, 0o777, 'must be a number between 0 and 0777 (octal), both inclusive')
 
@@ -26,10 +26,10 @@ const filePath = required([
   invalidIf(({ text }) => text.startsWith('..') && !text.startsWith('../'), "must not start with '..'"),
 ])
 
-const items = each({ key: required(), path: filePath, mode: fileMode })
+const keyToPathItems = each({ key: required(), path: filePath, mode: fileMode })
 
 /** The API server reports these items under the path of the volume source. */
-const downwardItems = each(
+const downwardApiItems = each(
   reportedAt(
     item => item.parent.parent.path,
     [
@@ -51,8 +51,8 @@ const downwardItems = each(
 
 const projection: Rule = [
   {
-    ...fields('secret configMap', { name: required(), items }),
-    downwardAPI: { items: downwardItems },
+    ...sameRuleFor('secret configMap', { name: required(), items: keyToPathItems }),
+    downwardAPI: { items: downwardApiItems },
     serviceAccountToken: [
       { expirationSeconds: atLeast(600, 'may not specify a duration less than 10 minutes') },
       token => token.get('path').isEmpty && token.parent.parent.parent.get('path').required(),
@@ -75,10 +75,10 @@ function validateProjectedPaths(projected: Field): Result {
   )
 }
 
-const requireFields = (names: string): Rule => fields(names, required())
+const requireFields = (spaceSeparatedNames: string): Rule => sameRuleFor(spaceSeparatedNames, required())
 
 /** Rules by volume source, in the order in which the API server checks them. `[]` checks nothing. */
-const sources: Readonly<Record<string, Rule>> = {
+const sourceRules: Readonly<Record<string, Rule>> = {
   emptyDir: {
     sizeLimit: size =>
       compareAsQuantity(size.value, 0) < 0 &&
@@ -100,7 +100,7 @@ const sources: Readonly<Record<string, Rule>> = {
   gitRepo: requireFields('repository'),
   gcePersistentDisk: [],
   awsElasticBlockStore: requireFields('volumeID'),
-  secret: { secretName: required(), defaultMode: fileMode, items },
+  secret: { secretName: required(), defaultMode: fileMode, items: keyToPathItems },
   nfs: {
     server: required(),
     path: required(invalidIf(({ text }) => !text.startsWith('/'), 'must be an absolute path')),
@@ -113,10 +113,10 @@ const sources: Readonly<Record<string, Rule>> = {
   cinder: requireFields('volumeID'),
   cephfs: requireFields('monitors'),
   quobyte: requireFields('registry volume'),
-  downwardAPI: { defaultMode: fileMode, items: downwardItems },
+  downwardAPI: { defaultMode: fileMode, items: downwardApiItems },
   fc: [],
   flexVolume: requireFields('driver'),
-  configMap: { name: required(), defaultMode: fileMode, items },
+  configMap: { name: required(), defaultMode: fileMode, items: keyToPathItems },
   azureFile: requireFields('secretName shareName'),
   vsphereVolume: requireFields('volumePath'),
   photonPersistentDisk: requireFields('pdID'),
@@ -127,13 +127,13 @@ const sources: Readonly<Record<string, Rule>> = {
   scaleIO: requireFields('gateway system'),
   csi: requireFields('driver'),
   ephemeral: {
-    volumeClaimTemplate: required({ metadata: { annotations, labels }, spec: withDefault({}, pvcSpec) }),
+    volumeClaimTemplate: required({ metadata: { annotations, labels }, spec: withDefault({}, pvcSpecRule) }),
   },
   image: [],
 }
 
 function validateVolumeSource(volume: Field): Result {
-  return Object.entries(sources)
+  return Object.entries(sourceRules)
     .filter(([name]) => volume.has(name))
     .map(([name, rule], index) =>
       index === 0

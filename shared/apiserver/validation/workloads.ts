@@ -3,7 +3,7 @@ import {
   fieldsOf,
   type LabelSelectorObject,
   matchesLabels,
-  textsAt,
+  stringMapAt,
   toLabelSelector,
 } from '#shared/kube/index.ts'
 import type { Field } from './field.ts'
@@ -12,7 +12,6 @@ import { podTemplate, templateMetadata } from './pods.ts'
 import {
   type Check,
   each,
-  fields,
   forbidden,
   ifChanged,
   immutable,
@@ -24,11 +23,12 @@ import {
   type Result,
   type Rule,
   required,
-  since,
+  sameRuleFor,
+  sinceVersion,
   validate,
   when,
 } from './rules.ts'
-import { pvcSpec } from './storage.ts'
+import { pvcSpecRule } from './storage.ts'
 
 const labelMismatch = (spec: Field): Result =>
   spec.get('template.metadata.labels').invalid('`selector` does not match template `labels`')
@@ -39,7 +39,7 @@ const hasValidSelector = (spec: Field): boolean => validate(labelSelector, spec.
 export const selectsTemplate: Check = when(hasValidSelector, spec => {
   if (!spec.has('selector')) return labelMismatch(spec)
   const parsed = toLabelSelector(spec.get('selector').value as LabelSelectorObject)
-  const labels = textsAt(spec.value, 'template', 'metadata', 'labels') ?? {}
+  const labels = stringMapAt(spec.value, 'template', 'metadata', 'labels') ?? {}
   return parsed.ok && !matchesLabels(parsed.selector, labels) && labelMismatch(spec)
 })
 
@@ -58,7 +58,7 @@ const longRunningPod = (kind: string): Rule => ({
   },
 })
 
-const countRules = fields('replicas minReadySeconds', nonNegative)
+const countRules = sameRuleFor('replicas minReadySeconds', nonNegative)
 
 const replicatedSpec = (kind: string): Rule => [
   countRules,
@@ -128,7 +128,7 @@ export const replicationController: Rule = {
       const [selector, labels] = [spec.get('selector'), spec.get('template.metadata.labels')]
       return (
         spec.has('template') &&
-        selector.keys.some(key => !labels.key(key).is(selector.key(key).value)) &&
+        selector.keys.some(key => !labels.entry(key).is(selector.entry(key).value)) &&
         labelMismatch(spec)
       )
     },
@@ -137,8 +137,8 @@ export const replicationController: Rule = {
   ],
 }
 
-function validateDaemonSetSurge(update: Field): Result {
-  const [unavailable, surge] = [update.get('maxUnavailable'), update.get('maxSurge')]
+function validateDaemonSetSurge(rollingUpdate: Field): Result {
+  const [unavailable, surge] = [rollingUpdate.get('maxUnavailable'), rollingUpdate.get('maxSurge')]
   if (isZero(unavailable)) return isZero(surge) && unavailable.required('cannot be 0 when maxSurge is 0')
   return (
     !isZero(surge) &&
@@ -153,13 +153,13 @@ export const daemonSet: Rule = {
     selectsTemplate,
     { template: podTemplate },
     longRunningPod('DaemonSet'),
-    fields('minReadySeconds revisionHistoryLimit', nonNegative),
+    sameRuleFor('minReadySeconds revisionHistoryLimit', nonNegative),
     {
       updateStrategy: [
         strategyType('RollingUpdate', 'OnDelete'),
         when(isType('RollingUpdate'), {
           rollingUpdate: [
-            fields('maxUnavailable maxSurge', [countOrPercent, max100Percent]),
+            sameRuleFor('maxUnavailable maxSurge', [countOrPercent, max100Percent]),
             validateDaemonSetSurge,
           ],
         }),
@@ -210,16 +210,16 @@ export const statefulSet: Rule = {
         "must be 'OrderedReady' or 'Parallel'",
       ),
       updateStrategy: statefulSetStrategy,
-      persistentVolumeClaimRetentionPolicy: fields('whenDeleted whenScaled', oneOf('Retain', 'Delete')),
-      volumeClaimTemplates: since(36, onCreate(each({ spec: pvcSpec }))),
+      persistentVolumeClaimRetentionPolicy: sameRuleFor('whenDeleted whenScaled', oneOf('Retain', 'Delete')),
+      volumeClaimTemplates: sinceVersion(36, onCreate(each({ spec: pvcSpecRule }))),
       ...countRules,
       'ordinals.start': nonNegative,
-      serviceName: since(36, onCreate(optional(dnsLabel))),
+      serviceName: sinceVersion(36, onCreate(optional(dnsLabel))),
       selector: required(nonEmptySelector('statefulset')),
     },
     when(hasValidSelector, [
       selectsTemplate,
-      spec => validate(since(36, podTemplate, templateMetadata), getStatefulSetTemplate(spec)),
+      spec => validate(sinceVersion(36, podTemplate, templateMetadata), getStatefulSetTemplate(spec)),
     ]),
     longRunningPod('StatefulSet'),
     ifChanged(

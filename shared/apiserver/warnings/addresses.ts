@@ -1,4 +1,4 @@
-import { isIpv4Mapped, parseAddress, printAddress } from '#shared/ip/address.ts'
+import { formatIp, isIpv4Mapped, parseAddress } from '#shared/ip/address.ts'
 
 /**
  * Warns about non-canonical IP addresses. IPv4 octets with leading zeros are read as decimal. Source:
@@ -14,7 +14,7 @@ export function addressWarnings(text: string, path: string): readonly string[] {
       `${path}: non-standard IP address ${JSON.stringify(text)} is invalid: use ${JSON.stringify(suggestion)}`,
     ]
   }
-  const canonical = printAddress(address)
+  const canonical = formatIp(address)
   return text.includes(':') && canonical !== text
     ? [
         `${path}: IPv6 address ${JSON.stringify(text)} should be in RFC 5952 canonical format (${JSON.stringify(canonical)})`,

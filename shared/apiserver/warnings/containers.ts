@@ -2,33 +2,36 @@ import type { Field } from '#shared/apiserver/validation/field.ts'
 import { findDuplicates } from '#shared/apiserver/validation/rules.ts'
 import { type Fields, isEqual, stringOf } from '#shared/kube/index.ts'
 import { portWarnings } from './ports.ts'
-import { fractionWarnings } from './quantities.ts'
+import { fractionalByteWarnings } from './quantities.ts'
 
 /** Returns warnings in API server order. Source: kubernetes, pkg/api/pod/warnings.go. */
 export function* containerWarnings(spec: Field, annotations: Field): Generator<string> {
-  const lists = ['initContainers', 'containers', 'ephemeralContainers']
-  const containers = lists.flatMap(name => spec.get(name).items)
+  const containerFields = ['initContainers', 'containers', 'ephemeralContainers']
+  const containers = containerFields.flatMap(name => spec.get(name).items)
   for (const container of containers) {
     yield* profileWarnings(container, spec, annotations)
     for (const resource of ['memory', 'ephemeral-storage']) {
-      yield* fractionWarnings(container.get('resources.limits').key(resource))
-      yield* fractionWarnings(container.get('resources.requests').key(resource))
+      yield* fractionalByteWarnings(container.get('resources.limits').entry(resource))
+      yield* fractionalByteWarnings(container.get('resources.requests').entry(resource))
     }
     yield* shadowedEnvWarnings(container)
   }
   yield* portWarnings(containers)
 }
 
-export function* seccompWarnings(owner: Field, annotation: Field): Generator<string> {
-  if (annotation.isSet && !owner.get('securityContext').has('seccompProfile'))
+export function* seccompWarnings(podOrContainer: Field, annotation: Field): Generator<string> {
+  if (annotation.isSet && !podOrContainer.get('securityContext').has('seccompProfile'))
     yield `${annotation.path}: non-functional in v1.27+; use the "seccompProfile" field instead`
 }
 
 /** Warns about legacy seccomp and AppArmor annotations. */
 function* profileWarnings(container: Field, spec: Field, annotations: Field): Generator<string> {
   const name = container.get('name').text
-  yield* seccompWarnings(container, annotations.key(`container.seccomp.security.alpha.kubernetes.io/${name}`))
-  const { isSet, path, text } = annotations.key(`container.apparmor.security.beta.kubernetes.io/${name}`)
+  yield* seccompWarnings(
+    container,
+    annotations.entry(`container.seccomp.security.alpha.kubernetes.io/${name}`),
+  )
+  const { isSet, path, text } = annotations.entry(`container.apparmor.security.beta.kubernetes.io/${name}`)
   if (!isSet || container.get('securityContext').has('appArmorProfile') || spec.get('os.name').is('windows'))
     return
   if (!isEqual(spec.get('securityContext.appArmorProfile').value ?? null, parseAppArmorAnnotation(text)))

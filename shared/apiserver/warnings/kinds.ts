@@ -19,7 +19,7 @@ export interface PodWarningInput {
  * The kinds whose Pod template the API server warns about, and whether it also checks the object name.
  * Source: kubernetes, WarningsOnCreate and WarningsOnUpdate of each kind in pkg/registry.
  */
-const prefixesPodNames: Readonly<Record<string, boolean>> = {
+const warnsAboutName: Readonly<Record<string, boolean>> = {
   'apps/Deployment': true,
   'apps/ReplicaSet': true,
   'apps/StatefulSet': false,
@@ -40,9 +40,9 @@ export function podWarnings(input: PodWarningInput): readonly string[] {
     ]
   const [group = '', kindName = ''] = kind.split('/')
   const path = kindInfo({ group, kind: kindName }).podTemplate
-  if (path === undefined || !Object.hasOwn(prefixesPodNames, kind)) return []
+  if (path === undefined || !Object.hasOwn(warnsAboutName, kind)) return []
   return [
-    ...(old === null && prefixesPodNames[kind]
+    ...(old === null && warnsAboutName[kind]
       ? nameWarnings(object, 'this is used in Pod names and hostnames')
       : []),
     ...(old === null || isNewGeneration(input) ? templateWarnings(input, path) : []),
@@ -79,12 +79,13 @@ function isNewGeneration({ kind, object, old }: PodWarningInput): boolean {
   return kind === 'apps/Deployment' && !isEqual(annotationsOf(object), annotationsOf(old))
 }
 
-const maxCompletions = 100_000
-const maxParallelism = 10_000
+const completionsSoftLimit = 100_000
+const parallelismSoftLimit = 10_000
 
 function* jobWarnings(spec: Field): Generator<string> {
   const isLarge =
-    spec.get('completions').number > maxCompletions && spec.get('parallelism').number > maxParallelism
+    spec.get('completions').number > completionsSoftLimit &&
+    spec.get('parallelism').number > parallelismSoftLimit
   if (isLarge && spec.get('completionMode').is('Indexed'))
     yield `${spec.path}: In Indexed Jobs with a number of completions higher than 10^5 and a parallelism higher than 10^4, Kubernetes might not be able to track completedIndexes when a big number of indexes fail`
 }

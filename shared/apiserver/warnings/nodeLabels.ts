@@ -23,7 +23,7 @@ const getDeprecationMessage = (label: string): string => stringOf(ownValue(depre
 export function* nodeWarnings(spec: Field): Generator<string> {
   const [selector, affinity] = [spec.get('nodeSelector'), spec.get('affinity.nodeAffinity')]
   for (const label of selector.keys.filter(getDeprecationMessage))
-    yield `${selector.key(label).path}: ${getDeprecationMessage(label)}`
+    yield `${selector.entry(label).path}: ${getDeprecationMessage(label)}`
   for (const term of affinity.get('requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms').items)
     yield* termWarnings(term, false)
   for (const term of affinity.get('preferredDuringSchedulingIgnoredDuringExecution').items)

@@ -2,7 +2,7 @@ import type { Field } from '#shared/apiserver/validation/field.ts'
 import { printQuantity, roundQuantityUp } from '#shared/quantity/quantity.ts'
 
 /** Warns about a quantity that is not a whole number of bytes. */
-export function* fractionWarnings({ path, quantity }: Field): Generator<string> {
+export function* fractionalByteWarnings({ path, quantity }: Field): Generator<string> {
   if (quantity === null) return
   const { unscaled, exponent } = roundQuantityUp(quantity, -3)
   if (exponent < 0 && unscaled % 1000n !== 0n)
@@ -11,6 +11,6 @@ export function* fractionWarnings({ path, quantity }: Field): Generator<string> 
 
 /** Checks a PVC spec. Source: kubernetes, pkg/api/persistentvolumeclaim/util.go. */
 export function* storageWarnings(spec: Field): Generator<string> {
-  yield* fractionWarnings(spec.get('resources.requests').key('storage'))
-  yield* fractionWarnings(spec.get('resources.limits').key('storage'))
+  yield* fractionalByteWarnings(spec.get('resources.requests').entry('storage'))
+  yield* fractionalByteWarnings(spec.get('resources.limits').entry('storage'))
 }

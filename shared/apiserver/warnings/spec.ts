@@ -3,7 +3,7 @@ import { findDuplicates } from '#shared/apiserver/validation/rules.ts'
 import { addressWarnings } from './addresses.ts'
 import { containerWarnings, seccompWarnings } from './containers.ts'
 import { labelKeyWarnings, nodeWarnings } from './nodeLabels.ts'
-import { fractionWarnings } from './quantities.ts'
+import { fractionalByteWarnings } from './quantities.ts'
 import { volumeWarnings } from './volumes.ts'
 
 /** Checks a Pod or a Pod template. Source: kubernetes, pkg/api/pod/warnings.go. */
@@ -15,22 +15,23 @@ export function* specWarnings(template: Field): Generator<string> {
     yield* nullSelectorWarnings(constraint)
   }
   for (const [key, message] of Object.entries(deprecatedAnnotations))
-    if (annotations.has(key)) yield `${annotations.key(key).path}: ${message}`
+    if (annotations.has(key)) yield `${annotations.entry(key).path}: ${message}`
   yield* volumeWarnings(spec)
-  const aliases = spec.get('hostAliases').items.map(alias => alias.get('ip'))
-  const secrets = spec.get('imagePullSecrets').items.map(secret => secret.get('name'))
-  yield* duplicateWarnings(aliases, 'ip')
-  yield* duplicateWarnings(secrets, 'name')
-  for (const { path, isEmpty } of secrets) if (isEmpty) yield `${path}: invalid empty name ""`
-  for (const name of ['memory', 'ephemeral-storage']) yield* fractionWarnings(spec.get('overhead').key(name))
-  yield* seccompWarnings(spec, annotations.key('seccomp.security.alpha.kubernetes.io/pod'))
+  const hostAliasIps = spec.get('hostAliases').items.map(alias => alias.get('ip'))
+  const pullSecretNames = spec.get('imagePullSecrets').items.map(secret => secret.get('name'))
+  yield* duplicateWarnings(hostAliasIps, 'ip')
+  yield* duplicateWarnings(pullSecretNames, 'name')
+  for (const { path, isEmpty } of pullSecretNames) if (isEmpty) yield `${path}: invalid empty name ""`
+  for (const name of ['memory', 'ephemeral-storage'])
+    yield* fractionalByteWarnings(spec.get('overhead').entry(name))
+  yield* seccompWarnings(spec, annotations.entry('seccomp.security.alpha.kubernetes.io/pod'))
   yield* containerWarnings(spec, annotations)
   const gracePeriod = spec.get('terminationGracePeriodSeconds')
   if (gracePeriod.number < 0)
     yield `${gracePeriod.path}: must be >= 0; negative values are invalid and will be treated as 1`
   yield* podAffinityWarnings(spec.get('affinity.podAffinity'))
   yield* podAffinityWarnings(spec.get('affinity.podAntiAffinity'))
-  for (const { text, path } of [...spec.get('dnsConfig.nameservers').items, ...aliases])
+  for (const { text, path } of [...spec.get('dnsConfig.nameservers').items, ...hostAliasIps])
     yield* addressWarnings(text, path)
 }
 

@@ -24,8 +24,8 @@ export function* volumeWarnings(spec: Field): Generator<string> {
   const volumes = spec.get('volumes').items
   const gitRepo = `deprecated in v1.11${spec.context.minor >= gitRepoDisabledSince ? ', and disabled by default in v1.33+' : ''}`
   for (const volume of volumes) {
-    for (const [kind, message] of Object.entries({ gitRepo, ...deprecatedVolumeTypes }))
-      if (volume.has(kind)) yield `${volume.path}.${displayNames[kind] ?? kind}: ${message}`
+    for (const [type, message] of Object.entries({ gitRepo, ...deprecatedVolumeTypes }))
+      if (volume.has(type)) yield `${volume.path}.${displayNames[type] ?? type}: ${message}`
     yield* storageWarnings(volume.get('ephemeral.volumeClaimTemplate.spec'))
   }
   for (const { value } of volumes) yield* overlapWarnings(fieldsOf(value))
@@ -37,28 +37,30 @@ interface VolumeFile {
 }
 
 function overlapWarnings(volume: Fields): readonly string[] {
-  const name = quote(volume.name)
+  const quotedName = quote(volume.name)
   const checkSource = (label: string, items: unknown): readonly string[] =>
-    findOverlaps([toFiles(items, '')]).map(item => `volume ${name} (${label}): overlapping paths: ${item}`)
+    findOverlaps([toFiles(items, '')]).map(
+      item => `volume ${quotedName} (${label}): overlapping paths: ${item}`,
+    )
   const { configMap, secret, downwardAPI, projected } = volume
   return [
     ...checkSource(`ConfigMap ${quote(fieldsOf(configMap).name)}`, fieldsOf(configMap).items),
     ...checkSource(`Secret ${quote(fieldsOf(secret).secretName)}`, fieldsOf(secret).items),
     ...checkSource('DownwardAPI', fieldsOf(downwardAPI).items),
-    ...(isMapping(projected) ? projectedWarnings(projected, name) : []),
+    ...(isMapping(projected) ? projectedWarnings(projected, quotedName) : []),
   ]
 }
 
 const quote = (value: unknown): string => JSON.stringify(stringOf(value))
 
-function projectedWarnings(projected: Fields, name: string): readonly string[] {
+function projectedWarnings(projected: Fields, quotedName: string): readonly string[] {
   const sources = listOf(projected.sources).map(fieldsOf)
   return [
     ...sources
       .filter(source => Object.values(source).every(item => item === undefined || item === null))
-      .map(() => `volume ${name} (Projected) has no sources provided`),
+      .map(() => `volume ${quotedName} (Projected) has no sources provided`),
     ...findOverlaps(sources.map(getProjectedFiles)).map(
-      item => `volume ${name} (Projected): overlapping paths: ${item}`,
+      item => `volume ${quotedName} (Projected): overlapping paths: ${item}`,
     ),
   ]
 }

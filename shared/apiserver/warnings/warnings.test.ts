@@ -3,18 +3,26 @@ import type { JsonObject } from '#shared/kube/index.ts'
 import { addressWarnings } from './addresses.ts'
 import { podWarnings } from './kinds.ts'
 
-const json = (value: object): JsonObject => value as unknown as JsonObject
-const spec = { topologySpreadConstraints: [{ topologyKey: 'zone' }] }
+const asJsonObject = (value: object): JsonObject => value as unknown as JsonObject
+const podSpec = { topologySpreadConstraints: [{ topologyKey: 'zone' }] }
 const deployment = (overrides: object = {}): JsonObject =>
-  json({ metadata: { name: 'd' }, spec: { template: { spec }, ...overrides } })
+  asJsonObject({ metadata: { name: 'd' }, spec: { template: { spec: podSpec }, ...overrides } })
 const nullSelectorWarning =
   '.topologySpreadConstraints[0].labelSelector: a null labelSelector results in matching no pod'
 
 // test/cases/admission/own/O16.yaml verifies these messages against a real API server.
 describe('podWarnings', () => {
   it.each([
-    ['a pod', { kind: '/Pod', object: json({ spec }), old: null }, [`spec${nullSelectorWarning}`]],
-    ['an update of a pod', { kind: '/Pod', object: json({ spec }), old: json({}) }, []],
+    [
+      'a pod',
+      { kind: '/Pod', object: asJsonObject({ spec: podSpec }), old: null },
+      [`spec${nullSelectorWarning}`],
+    ],
+    [
+      'an update of a pod',
+      { kind: '/Pod', object: asJsonObject({ spec: podSpec }), old: asJsonObject({}) },
+      [],
+    ],
     [
       'a deployment',
       { kind: 'apps/Deployment', object: deployment(), old: null },
@@ -27,10 +35,10 @@ describe('podWarnings', () => {
       [`spec.template.spec${nullSelectorWarning}`],
     ],
     ['a kind without pods', { kind: '/ConfigMap', object: deployment(), old: null }, []],
-    ['a malformed pod', { kind: '/Pod', object: json({ spec: [1], metadata: 'x' }), old: null }, []],
+    ['a malformed pod', { kind: '/Pod', object: asJsonObject({ spec: [1], metadata: 'x' }), old: null }, []],
     [
       'a kind named after an Object.prototype member',
-      { kind: 'constructor', object: json({}), old: null },
+      { kind: 'constructor', object: asJsonObject({}), old: null },
       [],
     ],
   ])('returns the API server’s warnings for %s', (_name, input, expected) => {

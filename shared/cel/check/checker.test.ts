@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
-import { plainEnvironment } from '#test/support/cel.ts'
+import { createTestEnvironment } from '#test/support/cel.ts'
 import { formatRuntimeType } from './types.ts'
 
-const typeOf = (source: string): string => {
-  const { issues, type } = plainEnvironment().compile(source)
+const typeOrErrorOf = (source: string): string => {
+  const { issues, type } = createTestEnvironment().compile(source)
   return issues.length === 0 ? formatRuntimeType(type) : issues.map(({ message }) => message).join('; ')
 }
 
@@ -30,6 +30,6 @@ describe('types of expressions', () => {
     ],
     ['[[1], []].exists(x, x)', "expected type 'bool' but found 'list(int)'"],
   ])('type-checking %s yields %s', (source, expected) => {
-    expect(typeOf(source)).toBe(expected)
+    expect(typeOrErrorOf(source)).toBe(expected)
   })
 })

@@ -2,8 +2,6 @@ import { type Comprehension, type Expr, operators } from '../syntax/ast.ts'
 import type { Issue } from '../syntax/issue.ts'
 import type { Declarations, Reference, Signature } from './declarations.ts'
 import {
-  assign,
-  assignAll,
   formatType,
   isDynamic,
   isSameType,
@@ -12,6 +10,8 @@ import {
   Substitutions,
   type Type,
   types,
+  unify,
+  unifyAll,
   unwrapOptionalType,
 } from './types.ts'
 
@@ -64,13 +64,13 @@ class Checker {
       types: resolved,
       references: this.#references,
       issues: this.#issues,
-      type: resolved.get(expr.id) ?? types.error,
+      type: resolved.get(expr.nextId) ?? types.error,
     }
   }
 
   #check(expr: Expr): Type {
     const type = this.#inferType(expr)
-    this.#types.set(expr.id, type)
+    this.#types.set(expr.nextId, type)
     return type
   }
 
@@ -79,7 +79,7 @@ class Checker {
       case 'literal':
         return types[expr.literal.type]
       case 'ident':
-        return this.#resolveName(expr, expr.name) ?? this.#reportUndeclared(expr.at, expr.name)
+        return this.#resolveName(expr, expr.name) ?? this.#reportUndeclared(expr.offset, expr.name)
       case 'select':
         return this.#checkSelect(expr)
       case 'call':
@@ -98,14 +98,14 @@ class Checker {
   /** Resolves a variable or type name. Returns null if it is undeclared. */
   #resolveName(expr: Expr, rawName: string): Type | null {
     const name = rawName.startsWith('.') ? rawName.slice(1) : rawName
-    const variable = this.#findVariable(name)
-    if (variable !== undefined) {
-      this.#references.set(expr.id, { type: 'variable', name })
-      return variable
+    const variableType = this.#findVariable(name)
+    if (variableType !== undefined) {
+      this.#references.set(expr.nextId, { type: 'variable', name })
+      return variableType
     }
     const namedType = this.#declarations.provider.findStruct(name) ?? this.#declarations.findType(name)
     if (namedType === undefined) return null
-    this.#references.set(expr.id, { type: 'typeName', of: namedType })
+    this.#references.set(expr.nextId, { type: 'typeName', of: namedType })
     return types.type(namedType)
   }
 
@@ -121,36 +121,36 @@ class Checker {
     const qualified = expr.testOnly ? null : qualifiedName(expr)
     const namedType = qualified === null ? null : this.#resolveName(expr, qualified)
     if (namedType !== null) return namedType
-    const field = this.#checkField(expr, expr.operand, expr.field, false)
-    return expr.testOnly ? types.bool : this.#substitutions.apply(field)
+    const fieldType = this.#checkField(expr, expr.operand, expr.field, false)
+    return expr.testOnly ? types.bool : this.#substitutions.apply(fieldType)
   }
 
   #checkField(expr: Expr, operand: Expr, field: string, optional: boolean): Type {
-    const checked = this.#check(operand)
-    const operandType = this.#substitutions.apply(checked)
+    const rawOperandType = this.#check(operand)
+    const operandType = this.#substitutions.apply(rawOperandType)
     const inner = unwrapOptionalType(operandType)
-    const fieldType = this.#getFieldType(expr.at, inner ?? operandType, field)
+    const fieldType = this.#getFieldType(expr.offset, inner ?? operandType, field)
     return inner !== null || optional ? types.optional(fieldType) : fieldType
   }
 
-  #getFieldType(at: number, type: Type, field: string): Type {
+  #getFieldType(offset: number, type: Type, field: string): Type {
     switch (type.kind) {
       case 'map':
         return type.value
       case 'struct': {
         const fieldType = this.#declarations.provider.findField(type.name, field)
         if (fieldType === undefined && this.#declarations.provider.findStruct(type.name) === undefined)
-          return this.#reportError(at, `unexpected failed resolution of '${type.name}'`)
-        return fieldType ?? this.#reportError(at, `undefined field '${field}'`)
+          return this.#reportError(offset, `unexpected failed resolution of '${type.name}'`)
+        return fieldType ?? this.#reportError(offset, `undefined field '${field}'`)
       }
       case 'param':
         // Bind the unresolved type parameter to `dyn`.
-        this.#isAssignable(types.dyn, type)
+        this.#tryAssign(types.dyn, type)
         return types.dyn
       default:
         if (!isDynamic(type))
           this.#reportError(
-            at,
+            offset,
             `type '${formatType(this.#substitutions.apply(type))}' does not support field selection`,
           )
         return types.dyn
@@ -175,19 +175,19 @@ class Checker {
 
   #checkFunction(expr: Expr & { kind: 'call' }, name: string, target: Expr | null): Type {
     const signatures = this.#declarations.signatures(name)
-    if (signatures === undefined) return this.#reportUndeclared(expr.at, name)
+    if (signatures === undefined) return this.#reportUndeclared(expr.offset, name)
     const operands = target === null ? expr.args : [target, ...expr.args]
-    const argTypes = operands.map(operand => this.#types.get(operand.id) ?? types.error)
+    const argTypes = operands.map(operand => this.#types.get(operand.nextId) ?? types.error)
     const isLogical = name === operators.and || name === operators.or
     const resolution = isLogical
       ? this.#checkLogical(operands, argTypes, signatures)
       : this.#resolveOverload(signatures, argTypes, target !== null)
     if (resolution === null) {
-      if (!isLogical) this.#reportNoOverload(expr.at, name, argTypes, target !== null)
+      if (!isLogical) this.#reportNoOverload(expr.offset, name, argTypes, target !== null)
       return types.error
     }
     const { overloads, result } = resolution
-    this.#references.set(expr.id, { type: 'function', name, overloads, member: target !== null })
+    this.#references.set(expr.nextId, { type: 'function', name, overloads, member: target !== null })
     return result
   }
 
@@ -198,8 +198,8 @@ class Checker {
   ): Resolution | null {
     let isValid = true
     for (const [index, type] of argTypes.entries()) {
-      if (this.#isAssignable(types.bool, type)) continue
-      this.#reportMismatch(operands[index]?.at ?? -1, types.bool, type)
+      if (this.#tryAssign(types.bool, type)) continue
+      this.#reportMismatch(operands[index]?.offset ?? -1, types.bool, type)
       isValid = false
     }
     return isValid ? { overloads: signature === undefined ? [] : [signature.id], result: types.bool } : null
@@ -215,7 +215,7 @@ class Checker {
     for (const signature of signatures) {
       if (signature.member !== isMember) continue
       const instance = this.#instantiate(signature)
-      const substitutions = assignAll(this.#substitutions, argTypes, instance.args)
+      const substitutions = unifyAll(this.#substitutions, argTypes, instance.args)
       if (substitutions === null) continue
       this.#substitutions = substitutions
       overloads.push(signature.id)
@@ -246,10 +246,10 @@ class Checker {
   #checkOptionalSelect(expr: Expr & { kind: 'call' }): Type {
     const [operand, name] = expr.args
     if (operand === undefined || name?.kind !== 'literal' || name.literal.type !== 'string')
-      return this.#reportError(expr.at, 'unsupported optional field selection')
+      return this.#reportError(expr.offset, 'unsupported optional field selection')
     const result = this.#checkField(expr, operand, name.literal.value, true)
-    this.#types.set(name.id, types.string)
-    this.#references.set(expr.id, {
+    this.#types.set(name.nextId, types.string)
+    this.#references.set(expr.nextId, {
       type: 'function',
       name: operators.optSelect,
       overloads: ['select_optional_field'],
@@ -283,15 +283,15 @@ class Checker {
   /** Returns the element type of an optional entry. */
   #unwrapOptional(expr: Expr, type: Type): Type {
     const inner = unwrapOptionalType(type)
-    if (inner === null && type.kind !== 'dyn') this.#reportMismatch(expr.at, types.optional(type), type)
+    if (inner === null && type.kind !== 'dyn') this.#reportMismatch(expr.offset, types.optional(type), type)
     return inner ?? type
   }
 
   #joinTypes(expr: Expr, previous: Type | null, current: Type): Type {
     if (previous === null) return current
-    if (this.#isAssignable(previous, current)) return moreGeneral(previous, current)
+    if (this.#tryAssign(previous, current)) return moreGeneral(previous, current)
     if (!this.#options.homogeneousLiterals) return types.dyn
-    this.#reportMismatch(expr.at, previous, current)
+    this.#reportMismatch(expr.offset, previous, current)
     return types.error
   }
 
@@ -299,23 +299,23 @@ class Checker {
     const name = expr.typeName.startsWith('.') ? expr.typeName.slice(1) : expr.typeName
     const type = this.#declarations.provider.findStruct(name)
     if (type === undefined) {
-      const other = this.#resolveName(expr, name)
-      if (other === null) return this.#reportUndeclared(expr.at, expr.typeName)
+      const nonStructType = this.#resolveName(expr, name)
+      if (nonStructType === null) return this.#reportUndeclared(expr.offset, expr.typeName)
       return this.#reportError(
-        expr.at,
-        `'${formatType(other.kind === 'type' ? (other.of ?? other) : other)}' is not a message type`,
+        expr.offset,
+        `'${formatType(nonStructType.kind === 'type' ? (nonStructType.of ?? nonStructType) : nonStructType)}' is not a message type`,
       )
     }
-    this.#references.set(expr.id, { type: 'typeName', of: type })
+    this.#references.set(expr.nextId, { type: 'typeName', of: type })
     for (const field of expr.fields) {
       const actual = this.#check(field.value)
       const value = field.optional ? this.#unwrapOptional(field.value, actual) : actual
       const expected =
         this.#declarations.provider.findField(name, field.field) ??
-        this.#reportError(field.at, `undefined field '${field.field}'`)
-      if (!this.#isAssignable(expected, value))
+        this.#reportError(field.offset, `undefined field '${field.field}'`)
+      if (!this.#tryAssign(expected, value))
         this.#reportError(
-          field.at,
+          field.offset,
           `expected type of field '${field.field}' is '${formatType(expected)}' but provided type is '${formatType(value)}'`,
         )
     }
@@ -327,12 +327,12 @@ class Checker {
     const range = this.#substitutions.apply(rawRangeType)
     const accumulatorType = this.#check(expr.initial)
     this.#scope = { parent: this.#scope, variables: new Map([[expr.accumulator, accumulatorType]]) }
-    const [first, second] = this.#elementTypes(expr, range)
+    const [first, second] = this.#getIterationTypes(expr, range)
     const variables = new Map([[expr.variable, first]])
-    if (expr.second !== null) variables.set(expr.second, second)
+    if (expr.secondVariable !== null) variables.set(expr.secondVariable, second)
     this.#scope = { parent: this.#scope, variables }
-    this.#expect(expr.condition, types.bool)
-    this.#expect(expr.step, accumulatorType)
+    this.#expectType(expr.condition, types.bool)
+    this.#expectType(expr.step, accumulatorType)
     this.#leaveScope()
     const result = this.#check(expr.result)
     this.#leaveScope()
@@ -344,34 +344,34 @@ class Checker {
   }
 
   /** Returns the types of a comprehension's first and second iteration variables. */
-  #elementTypes({ range, second }: Comprehension, type: Type): readonly [Type, Type] {
+  #getIterationTypes({ range, secondVariable }: Comprehension, type: Type): readonly [Type, Type] {
     switch (type.kind) {
       case 'list':
-        return second === null ? [type.element, types.error] : [types.int, type.element]
+        return secondVariable === null ? [type.element, types.error] : [types.int, type.element]
       case 'map':
         return [type.key, type.value]
       case 'dyn':
       case 'error':
       case 'param':
-        this.#isAssignable(types.dyn, type)
+        this.#tryAssign(types.dyn, type)
         return [types.dyn, types.dyn]
       default:
         this.#reportError(
-          range.at,
+          range.offset,
           `expression of type '${formatType(this.#substitutions.apply(type))}' cannot be range of a comprehension (must be list, map, or dynamic)`,
         )
         return [types.error, types.error]
     }
   }
 
-  #expect(expr: Expr, expected: Type): void {
+  #expectType(expr: Expr, expected: Type): void {
     const type = this.#check(expr)
-    if (!this.#isAssignable(expected, type)) this.#reportMismatch(expr.at, expected, type)
+    if (!this.#tryAssign(expected, type)) this.#reportMismatch(expr.offset, expected, type)
   }
 
   /** Returns whether the types are compatible, and if so records the new type variable bindings. */
-  #isAssignable(expected: Type, actual: Type): boolean {
-    const substitutions = assign(this.#substitutions, expected, actual)
+  #tryAssign(expected: Type, actual: Type): boolean {
+    const substitutions = unify(this.#substitutions, expected, actual)
     if (substitutions === null) return false
     this.#substitutions = substitutions
     return true
@@ -381,24 +381,24 @@ class Checker {
     return types.param(`_var${this.#nextTypeVariable++}`)
   }
 
-  #reportNoOverload(at: number, name: string, argTypes: readonly Type[], isMember: boolean): void {
+  #reportNoOverload(offset: number, name: string, argTypes: readonly Type[], isMember: boolean): void {
     const typeNames = argTypes.map(type => formatType(this.#substitutions.apply(type, true)))
     const signature = isMember
       ? `${typeNames[0]}.(${typeNames.slice(1).join(', ')})`
       : `(${typeNames.join(', ')})`
-    this.#reportError(at, `found no matching overload for '${name}' applied to '${signature}'`)
+    this.#reportError(offset, `found no matching overload for '${name}' applied to '${signature}'`)
   }
 
-  #reportMismatch(at: number, expected: Type, actual: Type): void {
-    this.#reportError(at, `expected type '${formatType(expected)}' but found '${formatType(actual)}'`)
+  #reportMismatch(offset: number, expected: Type, actual: Type): void {
+    this.#reportError(offset, `expected type '${formatType(expected)}' but found '${formatType(actual)}'`)
   }
 
-  #reportUndeclared(at: number, name: string): Type {
-    return this.#reportError(at, `undeclared reference to '${name}' (in container '')`)
+  #reportUndeclared(offset: number, name: string): Type {
+    return this.#reportError(offset, `undeclared reference to '${name}' (in container '')`)
   }
 
-  #reportError(at: number, message: string): Type {
-    this.#issues.push({ message, at })
+  #reportError(offset: number, message: string): Type {
+    this.#issues.push({ message, offset })
     return types.error
   }
 }

@@ -153,21 +153,21 @@ export class Substitutions {
   }
 
   /** Substitutes bound parameters. Unbound ones are kept, or become `dyn` with `unboundToDyn`. */
-  apply(type: Type, unknownToDyn = false): Type {
+  apply(type: Type, unboundToDyn = false): Type {
     const bound = this.find(type)
-    if (bound !== undefined) return this.apply(bound, unknownToDyn)
-    if (type.kind === 'param') return unknownToDyn ? types.dyn : type
+    if (bound !== undefined) return this.apply(bound, unboundToDyn)
+    if (type.kind === 'param') return unboundToDyn ? types.dyn : type
     const parameters = parametersOf(type)
     if (parameters.length === 0) return type
     return withParameters(
       type,
-      parameters.map(parameter => this.apply(parameter, unknownToDyn)),
+      parameters.map(parameter => this.apply(parameter, unboundToDyn)),
     )
   }
 }
 
 /** Returns the substitutions that make `source` assignable to `target`, or null. */
-export function assign(substitutions: Substitutions, target: Type, source: Type): Substitutions | null {
+export function unify(substitutions: Substitutions, target: Type, source: Type): Substitutions | null {
   if (source.kind === 'param') {
     const result = bind(substitutions, target, source.name)
     if (result !== null) return result
@@ -180,10 +180,10 @@ export function assign(substitutions: Substitutions, target: Type, source: Type)
   if (target.kind !== source.kind) return null
   if (target.kind === 'type') return substitutions
   if ('name' in target && 'name' in source && target.name !== source.name) return null
-  return assignAll(substitutions, parametersOf(target), parametersOf(source))
+  return unifyAll(substitutions, parametersOf(target), parametersOf(source))
 }
 
-export function assignAll(
+export function unifyAll(
   substitutions: Substitutions,
   target: readonly Type[],
   source: readonly Type[],
@@ -193,7 +193,7 @@ export function assignAll(
   for (const [index, type] of target.entries()) {
     const sourceType = source[index]
     if (current === null || sourceType === undefined) return null
-    current = assign(current, type, sourceType)
+    current = unify(current, type, sourceType)
   }
   return current
 }
@@ -207,10 +207,10 @@ function bind(substitutions: Substitutions, type: Type, name: string): Substitut
   const bound = substitutions.find(types.param(name))
   if (bound === undefined) return occurs(substitutions, name, type) ? null : substitutions.with(name, type)
   if (isSameType(type, bound)) return substitutions
-  const assigned = assign(substitutions, type, bound)
-  if (assigned === null) return null
+  const unified = unify(substitutions, type, bound)
+  if (unified === null) return null
   const general = moreGeneral(type, bound)
-  return occurs(assigned, name, general) ? assigned : assigned.with(name, general)
+  return occurs(unified, name, general) ? unified : unified.with(name, general)
 }
 
 /** The occurs check: a parameter cannot be bound to a type that contains it. */

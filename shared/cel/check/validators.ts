@@ -20,12 +20,12 @@ export function validate(
   { checkLiterals }: ValidateOptions,
 ): readonly Issue[] {
   const nodes: CollectedNodes = { calls: [], lists: [], maps: [] }
-  collect(expr, false, nodes)
-  const getType = (node: Expr): Type => nodeTypes.get(node.id) ?? types.error
+  collectNodes(expr, false, nodes)
+  const getType = (node: Expr): Type => nodeTypes.get(node.nextId) ?? types.error
   const literalIssues = [
     ...checkLiteralArguments(nodes.calls, 'duration', isDuration),
     ...checkLiteralArguments(nodes.calls, 'timestamp', isTimestamp),
-    ...checkLiteralArguments(nodes.calls, 'matches', isPattern),
+    ...checkLiteralArguments(nodes.calls, 'matches', isValidRegex),
   ]
   return [
     ...(checkLiterals ? literalIssues : []),
@@ -35,21 +35,21 @@ export function validate(
 }
 
 type Call = Expr & { readonly kind: 'call' }
-type List = Expr & { readonly kind: 'list' }
+type ListLiteral = Expr & { readonly kind: 'list' }
 type MapLiteral = Expr & { readonly kind: 'map' }
 
 interface CollectedNodes {
   readonly calls: Call[]
-  readonly lists: List[]
+  readonly lists: ListLiteral[]
   readonly maps: MapLiteral[]
 }
 
-function collect(expr: Expr, isExempt: boolean, nodes: CollectedNodes): void {
+function collectNodes(expr: Expr, isInFormatCall: boolean, nodes: CollectedNodes): void {
   if (expr.kind === 'call') nodes.calls.push(expr)
-  if (expr.kind === 'list' && !isExempt) nodes.lists.push(expr)
-  if (expr.kind === 'map' && !isExempt) nodes.maps.push(expr)
-  const areChildrenExempt = isExempt || (expr.kind === 'call' && expr.name === 'format')
-  for (const child of childrenOf(expr)) collect(child, areChildrenExempt, nodes)
+  if (expr.kind === 'list' && !isInFormatCall) nodes.lists.push(expr)
+  if (expr.kind === 'map' && !isInFormatCall) nodes.maps.push(expr)
+  const allowsMixedTypes = isInFormatCall || (expr.kind === 'call' && expr.name === 'format')
+  for (const child of childrenOf(expr)) collectNodes(child, allowsMixedTypes, nodes)
 }
 
 function checkLiteralArguments(
@@ -59,7 +59,7 @@ function checkLiteralArguments(
 ): readonly Issue[] {
   return calls.flatMap(({ name: callee, args: [argument] }) =>
     callee === name && argument?.kind === 'literal' && !isValid(argument)
-      ? [{ message: `invalid ${name} argument`, at: argument.at }]
+      ? [{ message: `invalid ${name} argument`, offset: argument.offset }]
       : [],
   )
 }
@@ -78,16 +78,16 @@ function isTimestamp({ literal }: Literal): boolean {
 }
 
 /** Like cel-go, checks the first argument even in `matches(text, pattern)`, where it is not the pattern. */
-const isPattern = ({ literal }: Literal): boolean =>
+const isValidRegex = ({ literal }: Literal): boolean =>
   literal.type !== 'string' || !(compilePattern(literal.value) instanceof CelError)
 
-function validateList({ elements, optional }: List, getType: (node: Expr) => Type): readonly Issue[] {
+function validateList({ elements, optional }: ListLiteral, getType: (node: Expr) => Type): readonly Issue[] {
   let expected: Type | null = null
   for (const [index, element] of elements.entries()) {
     const type = getType(element)
     const actual: Type = optional.includes(index) ? unwrapOptional(type) : type
     if (expected === null) expected = actual
-    else if (!isSameType(expected, actual)) return [mismatch(element.at, expected, actual)]
+    else if (!isSameType(expected, actual)) return [typeMismatch(element.offset, expected, actual)]
   }
   return []
 }
@@ -102,8 +102,8 @@ function validateMap({ entries }: MapLiteral, getType: (node: Expr) => Type): re
       expected = actual
       continue
     }
-    if (!isSameType(expected[0], actual[0])) issues.push(mismatch(key.at, expected[0], actual[0]))
-    if (!isSameType(expected[1], actual[1])) issues.push(mismatch(value.at, expected[1], actual[1]))
+    if (!isSameType(expected[0], actual[0])) issues.push(typeMismatch(key.offset, expected[0], actual[0]))
+    if (!isSameType(expected[1], actual[1])) issues.push(typeMismatch(value.offset, expected[1], actual[1]))
   }
   return issues
 }
@@ -115,7 +115,7 @@ function unwrapOptional(type: Type): Type {
   return inner
 }
 
-const mismatch = (at: number, expected: Type, actual: Type): Issue => ({
+const typeMismatch = (offset: number, expected: Type, actual: Type): Issue => ({
   message: `expected type '${formatType(expected)}' but found '${formatType(actual)}'`,
-  at,
+  offset,
 })

@@ -74,7 +74,7 @@ export function toRequestJson(request: RequestAttributes): JsonFields {
   )
 }
 
-const namespaceMetadata = [
+const visibleMetadataKeys = [
   ...['name', 'generateName', 'namespace', 'uid', 'resourceVersion', 'generation', 'deletionTimestamp'],
   ...['deletionGracePeriodSeconds', 'labels', 'annotations', 'finalizers'],
 ]
@@ -84,7 +84,7 @@ export function toNamespaceJson(namespace: unknown): JsonFields {
   const { metadata, spec, status } = fieldsOf(namespace)
   const allMetadata = fieldsOf(metadata)
   const visibleMetadata = omitEmpty(
-    toRecord(namespaceMetadata.map(name => [name, allMetadata[name]] as const)),
+    toRecord(visibleMetadataKeys.map(name => [name, allMetadata[name]] as const)),
   )
   // The API server serializes this field even if it is unset.
   const timestampEntry = ['creationTimestamp', allMetadata.creationTimestamp ?? null] as const
@@ -115,11 +115,11 @@ export interface AdmissionInput {
 }
 
 /** Resolves variables lazily and caches them, except for `variables` itself. */
-export function createActivation(input: AdmissionInput, variables: () => Value): Activation {
+export function createActivation(input: AdmissionInput, getVariables: () => Value): Activation {
   const cache = new Map<string, Result | undefined>()
   return {
     resolve: name => {
-      if (name === 'variables') return variables()
+      if (name === 'variables') return getVariables()
       const cached = cache.get(name)
       if (cached !== undefined) return cached
       const value = resolveVariable(name, input)

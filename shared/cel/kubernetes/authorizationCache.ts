@@ -50,11 +50,11 @@ function toResourceAttributes(
   verb: string,
   { fieldSelector, labelSelector, ...resource }: ResourceAttributes,
 ): Readonly<Record<string, unknown>> {
-  const setFields = Object.entries(resource).filter(([, value]) => value !== '')
+  const nonEmptyFields = Object.entries(resource).filter(([, value]) => value !== '')
   return {
     verb,
     version: '*',
-    ...Object.fromEntries(setFields),
+    ...Object.fromEntries(nonEmptyFields),
     // Like the CEL library, the API server applies a raw selector only if it can parse it.
     ...(fieldSelector === '' ? {} : { fieldSelector: { rawSelector: fieldSelector } }),
     ...(labelSelector === '' ? {} : { labelSelector: { rawSelector: labelSelector } }),

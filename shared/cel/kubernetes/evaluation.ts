@@ -1,5 +1,5 @@
 import type { AuthorizationQuery } from '#shared/rbac/request.ts'
-import { type Compiled, perExpressionLimit } from '../environment.ts'
+import { type CompiledExpression, expressionCostLimit } from '../environment.ts'
 import { PendingAuthorizationError } from '../libraries/authorizer.ts'
 import type { NodeObservation } from '../run/frame.ts'
 import { CelError, type Value } from '../values/value.ts'
@@ -7,7 +7,7 @@ import { type AdmissionInput, createActivation } from './activation.ts'
 import { type DeclaredVariables, LazyVariables } from './variables.ts'
 
 /** Total CEL cost allowed for each group of expressions. Source: `apis/cel/config.go`. */
-export const budgets = {
+export const costBudgets = {
   /** Applies per binding and parameter. Message expressions share this budget. */
   validations: 10_000_000,
   auditAnnotations: 10_000_000,
@@ -45,7 +45,7 @@ export interface GroupOptions {
   /** A value from `costBudgets`, or the remaining budget of another group. */
   readonly budget: number
   readonly trace?: boolean
-  readonly isCancelled?: () => boolean
+  readonly isCanceled?: () => boolean
 }
 
 /**
@@ -56,23 +56,23 @@ export class EvaluationGroup {
   readonly #options: GroupOptions
   readonly #variables: LazyVariables
   readonly #activation: ReturnType<typeof createActivation>
-  #remaining: number
+  #remainingBudget: number
 
   constructor(options: GroupOptions) {
     this.#options = options
-    this.#remaining = options.budget
+    this.#remainingBudget = options.budget
     this.#activation = createActivation(options.input, () => this.#variables)
     this.#variables = new LazyVariables(options.variables, compiled =>
-      compiled.evaluate({ activation: this.#activation, ...this.#limits() }),
+      compiled.evaluate({ activation: this.#activation, ...this.#getLimits() }),
     )
   }
 
-  get remaining(): number {
-    return this.#remaining
+  get remainingBudget(): number {
+    return this.#remainingBudget
   }
 
-  evaluate(compiled: Compiled): Outcome {
-    if (this.#remaining < 0) return { kind: 'outOfBudget', message: outOfBudgetMessage }
+  evaluate(compiled: CompiledExpression): Outcome {
+    if (this.#remainingBudget < 0) return { kind: 'outOfBudget', message: outOfBudgetMessage }
     const emptyTrace: ReadonlyMap<number, NodeObservation> = new Map()
     if (compiled.issues.length > 0)
       return { kind: 'error', message: `compilation error: ${compiled.message}`, cost: 0, trace: emptyTrace }
@@ -84,20 +84,20 @@ export class EvaluationGroup {
     }
   }
 
-  #run(compiled: Compiled): Outcome {
+  #run(compiled: CompiledExpression): Outcome {
     const trace = this.#options.trace === true
-    const evaluation = compiled.evaluate({ activation: this.#activation, trace, ...this.#limits() })
+    const evaluation = compiled.evaluate({ activation: this.#activation, trace, ...this.#getLimits() })
     const cost = evaluation.cost + this.#variables.takeCost()
-    this.#remaining = cost > this.#remaining ? -1 : this.#remaining - cost
-    if (this.#remaining < 0) return { kind: 'outOfBudget', message: outOfBudgetMessage }
+    this.#remainingBudget = cost > this.#remainingBudget ? -1 : this.#remainingBudget - cost
+    if (this.#remainingBudget < 0) return { kind: 'outOfBudget', message: outOfBudgetMessage }
     const { result } = evaluation
     if (!(result instanceof CelError)) return { kind: 'value', value: result, cost, trace: evaluation.trace }
     const message = `expression '${compiled.source}' resulted in error: ${result.message}`
     return { kind: 'error', message, cost, trace: evaluation.trace }
   }
 
-  #limits(): { readonly costLimit: number; readonly isCancelled?: () => boolean } {
-    const { isCancelled } = this.#options
-    return { costLimit: perExpressionLimit, ...(isCancelled === undefined ? {} : { isCancelled }) }
+  #getLimits(): { readonly costLimit: number; readonly isCanceled?: () => boolean } {
+    const { isCanceled } = this.#options
+    return { costLimit: expressionCostLimit, ...(isCanceled === undefined ? {} : { isCanceled }) }
   }
 }

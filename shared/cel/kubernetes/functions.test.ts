@@ -13,7 +13,7 @@ describe('listFunctions', () => {
     ['includes', 'isSorted', 26],
     ['includes', 'has', 26],
     ['omits', 'transformList', 31],
-    ])('%s %s for Kubernetes 1.%i', (expected, name, minor) =>
+  ])('%s %s for Kubernetes 1.%i', (expected, name, minor) =>
     expect(findFunction(minor, name) !== undefined).toBe(expected === 'includes'),
   )
 

@@ -21,7 +21,7 @@ import { ObjectValue } from './patchTypes.ts'
  * The Go value of a CEL value (cel-go's `Value()`), as stored in the fields of an `Object{…}`. Non-JSON
  * values are wrapped in `NonJsonValue`, and unsafe integers are bigints.
  */
-export type GoValue = null | boolean | number | bigint | string | ForeignValue | readonly GoValue[] | GoFields
+export type GoValue = null | boolean | number | bigint | string | NonJsonValue | readonly GoValue[] | GoFields
 
 /** Has no prototype, because the keys are untrusted. */
 export interface GoFields {
@@ -29,7 +29,7 @@ export interface GoFields {
 }
 
 /** A Go value that is not JSON, such as a duration or a nested list literal. */
-export class ForeignValue {
+export class NonJsonValue {
   /** Go's `%T`, such as `time.Duration`. */
   readonly type: string
   /** An error if the value could not be converted. */
@@ -62,28 +62,28 @@ const opaqueTypes: ReadonlyMap<string, string> = new Map([
   ['JSONPatch', '*mutation.JSONPatchVal'],
 ])
 
-const errorValue = (error: CelError): ForeignValue => new ForeignValue('*types.Err', error)
+const errorValue = (error: CelError): NonJsonValue => new NonJsonValue('*types.Err', error)
 
 export function toGoValue(value: Value): GoValue {
   if (typeof value === 'string' || typeof value === 'boolean' || typeof value === 'number') return value
   if (typeof value === 'bigint') return narrowInteger(value)
-  if (value === null) return new ForeignValue('structpb.NullValue', null)
-  if (value instanceof UintValue) return new ForeignValue('uint64', value)
-  if (value instanceof Uint8Array) return new ForeignValue('[]uint8', value)
-  if (value instanceof TimestampValue) return new ForeignValue('time.Time', value)
-  if (value instanceof DurationValue) return new ForeignValue('time.Duration', value)
+  if (value === null) return new NonJsonValue('structpb.NullValue', null)
+  if (value instanceof UintValue) return new NonJsonValue('uint64', value)
+  if (value instanceof Uint8Array) return new NonJsonValue('[]uint8', value)
+  if (value instanceof TimestampValue) return new NonJsonValue('time.Time', value)
+  if (value instanceof DurationValue) return new NonJsonValue('time.Duration', value)
   if (value instanceof TypeValue) return value.name
   if (value instanceof OptionalValue) return value.value === undefined ? null : toGoValue(value.value)
   if (value instanceof ListValue) return convertList(value)
   if (value instanceof MapValue)
-    return value.isNative ? convertNative(value) : new ForeignValue('map[ref.Val]ref.Val', value)
+    return value.isNative ? convertNative(value) : new NonJsonValue('map[ref.Val]ref.Val', value)
   if (value instanceof ObjectValue) {
     const fields = toGoFields(value)
     return fields instanceof CelError ? errorValue(fields) : fields
   }
   const type = opaqueTypes.get(typeNameOf(value))
   // Authorizer values and the `variables` map have no Go representation.
-  return type === undefined ? errorValue(new CelError('no such overload')) : new ForeignValue(type, value)
+  return type === undefined ? errorValue(new CelError('no such overload')) : new NonJsonValue(type, value)
 }
 
 const narrowInteger = (value: bigint): number | bigint =>
@@ -92,7 +92,7 @@ const narrowInteger = (value: bigint): number | bigint =>
 function convertList(list: ListValue): GoValue {
   if (list instanceof ConcatList) return Array.from(list, toGoValue)
   if (list.isNative) return convertNative(list)
-  return new ForeignValue(list instanceof StringList ? '[]string' : '[]ref.Val', list)
+  return new NonJsonValue(list instanceof StringList ? '[]string' : '[]ref.Val', list)
 }
 
 /** Recursion limit, far beyond any real object. Deeper values become null. */

@@ -1,6 +1,6 @@
 /** The parts of Kyverno's CEL libraries that Gatehouse implements. Source: kyverno/sdk, extensions/cel/libs. */
 import { type Type, types } from '../check/types.ts'
-import { global, type Library, member } from '../libraries/define.ts'
+import { globalFunction, type Library, memberFunction } from '../libraries/define.ts'
 import { kubernetesLibraries, patchLibrary } from '../libraries/index.ts'
 import { fromJson } from '../values/json.ts'
 import { createTimestamp } from '../values/time.ts'
@@ -107,17 +107,19 @@ const library: Library = {
   since: 0,
   macros: ['kyverno'],
   functions: [
-    global('@orValue', 'kyverno_or_value', [dyn, dyn], dyn, orValue),
-    ...['image', 'parseImageReference'].map(name => global(name, name, [string], imageType, parseImage)),
-    global('isImage', 'is_image', [string], bool, (text: string) => imagePattern.test(text)),
-    member(
+    globalFunction('@orValue', 'kyverno_or_value', [dyn, dyn], dyn, orValue),
+    ...['image', 'parseImageReference'].map(name =>
+      globalFunction(name, name, [string], imageType, parseImage),
+    ),
+    globalFunction('isImage', 'is_image', [string], bool, (text: string) => imagePattern.test(text)),
+    memberFunction(
       'containsDigest',
       'image_has_digest',
       [imageType],
       bool,
       (image: ImageValue) => image.digest !== '',
     ),
-    member(
+    memberFunction(
       'identifier',
       'image_identifier',
       [imageType],
@@ -125,21 +127,21 @@ const library: Library = {
       (image: ImageValue) => image.digest || image.tag,
     ),
     ...(['registry', 'repository', 'tag', 'digest'] as const).map(part =>
-      member(part, `image_${part}`, [imageType], string, (image: ImageValue) => image[part]),
+      memberFunction(part, `image_${part}`, [imageType], string, (image: ImageValue) => image[part]),
     ),
     ...['parseServiceAccount', 'user.parseServiceAccount'].map(name =>
-      global(name, name, [string], types.map(string, string), parseServiceAccount),
+      globalFunction(name, name, [string], types.map(string, string), parseServiceAccount),
     ),
-    member('Get', 'resource_get', [resourceType, string, string, string, string], dyn, getResource),
-    member('List', 'resource_list', [resourceType, string, string, string], dyn, listResources),
-    member(
+    memberFunction('Get', 'resource_get', [resourceType, string, string, string, string], dyn, getResource),
+    memberFunction('List', 'resource_list', [resourceType, string, string, string], dyn, listResources),
+    memberFunction(
       'GetMetadata',
       'image_metadata',
       [imageDataType, string],
       dyn,
       ({ host }: HostValue, image: string) => fromJson(host.imageMetadata(image)),
     ),
-    member('now', 'time_now', [timeType], types.timestamp, ({ host }: HostValue) =>
+    memberFunction('now', 'time_now', [timeType], types.timestamp, ({ host }: HostValue) =>
       createTimestamp(BigInt(Math.trunc(host.now)) * 1_000_000n),
     ),
   ],

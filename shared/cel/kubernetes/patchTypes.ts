@@ -11,7 +11,7 @@ import { CelError, MapValue, OpaqueValue, type Result, unwrapOptional, type Valu
 export const objectType = types.struct('Object')
 export const jsonPatchType = types.struct('JSONPatch')
 
-const isObjectName = (name: string): boolean => name === 'Object' || name.startsWith('Object.')
+const isObjectTypeName = (name: string): boolean => name === 'Object' || name.startsWith('Object.')
 
 const patchFields: ReadonlyMap<string, Type> = new Map<string, Type>([
   ['op', types.string],
@@ -21,9 +21,9 @@ const patchFields: ReadonlyMap<string, Type> = new Map<string, Type>([
 ])
 
 export const patchTypes: TypeProvider = {
-  findStruct: name => (isObjectName(name) || name === 'JSONPatch' ? types.struct(name) : undefined),
+  findStruct: name => (isObjectTypeName(name) || name === 'JSONPatch' ? types.struct(name) : undefined),
   findField: (struct, field) =>
-    isObjectName(struct) ? types.dyn : struct === 'JSONPatch' ? patchFields.get(field) : undefined,
+    isObjectTypeName(struct) ? types.dyn : struct === 'JSONPatch' ? patchFields.get(field) : undefined,
 }
 
 /** A value of `Object` or a nested type such as `Object.spec`. */
@@ -86,9 +86,9 @@ export class JsonPatchValue extends OpaqueValue {
 
   equals(other: OpaqueValue): boolean {
     if (!(other instanceof JsonPatchValue)) return false
-    const isSame = other.op === this.op && other.path === this.path && other.from === this.from
-    if (!isSame || this.value === undefined || other.value === undefined)
-      return isSame && this.value === other.value
+    const hasSameOpAndPaths = other.op === this.op && other.path === this.path && other.from === this.from
+    if (!hasSameOpAndPaths || this.value === undefined || other.value === undefined)
+      return hasSameOpAndPaths && this.value === other.value
     return equal(this.value, other.value)
   }
 
@@ -126,19 +126,19 @@ function hasSameFields(a: ReadonlyMap<string, Value>, b: ReadonlyMap<string, Val
 
 export function constructPatch(type: Type, fields: ReadonlyMap<string, Value>): Result {
   const name = type.kind === 'struct' ? type.name : ''
-  if (isObjectName(name)) return new ObjectValue(name, fields)
-  const texts: string[] = []
+  if (isObjectTypeName(name)) return new ObjectValue(name, fields)
+  const stringFields: string[] = []
   for (const field of ['op', 'path', 'from']) {
     const value = fields.get(field) ?? ''
     if (typeof value !== 'string')
-      return new CelError(`unexpected type ${goType(value)} for JSONPatchType '${field}' field`)
-    texts.push(value)
+      return new CelError(`unexpected type ${goTypeName(value)} for JSONPatchType '${field}' field`)
+    stringFields.push(value)
   }
-  const [op = '', path = '', from = ''] = texts
+  const [op = '', path = '', from = ''] = stringFields
   return new JsonPatchValue(op, path, from, fields.get('value'))
 }
 
-function goType(value: Value): string {
+function goTypeName(value: Value): string {
   if (typeof value === 'bigint') return 'int64'
   if (typeof value === 'number') return 'float64'
   return typeof value === 'boolean' ? 'bool' : value === null ? 'structpb.NullValue' : 'ref.Val'

@@ -1,19 +1,19 @@
 import { describe, expect, it } from 'vitest'
 import { types } from '../check/types.ts'
-import { showValue } from '../values/show.ts'
+import { formatValue } from '../values/show.ts'
 import { ListValue } from '../values/value.ts'
 import {
   type AdmissionInput,
-  budgets,
+  costBudgets,
   createTypeProvider,
   EvaluationGroup,
   findTypeNameErrors,
+  getCompatibilityMinor,
   JsonPatchValue,
   ObjectValue,
   PolicyCompiler,
   toGoFields,
   toPatchJson,
-  usableMinor,
 } from './index.ts'
 
 const kind = { group: 'apps', version: 'v1', kind: 'Deployment' }
@@ -89,7 +89,7 @@ describe('PolicyCompiler', () => {
   })
 
   it('limits new expressions to the previous minor version', () => {
-    expect([usableMinor(36, 'stored'), usableMinor(36, 'new')]).toEqual([36, 35])
+    expect([getCompatibilityMinor(36, 'stored'), getCompatibilityMinor(36, 'new')]).toEqual([36, 35])
   })
 
   it('type-checks against a schema if one is provided', () => {
@@ -117,7 +117,7 @@ describe('variables', () => {
     if (first.kind !== 'value' || second.kind !== 'value') return expect.unreachable()
     expect([first.value, second.value]).toEqual([true, true])
     expect(first.cost).toBeGreaterThan(second.cost)
-    expect(sharedGroup.remaining).toBe(10_000_000 - first.cost - second.cost)
+    expect(sharedGroup.remainingBudget).toBe(10_000_000 - first.cost - second.cost)
   })
 
   it('fail only the expressions that depend on them', () => {
@@ -154,10 +154,10 @@ describe('EvaluationGroup', () => {
       message: 'validation failed due to running out of cost budget, no further validation rules will be run',
     })
     expect(limitedGroup.evaluate(compiler.compile('validation', 'true')).kind).toBe('outOfBudget')
-    })
-    
-    it('has a cost budget of 2,500,000 for match conditions', () => {
-    expect(budgets.matchConditions).toBe(2_500_000)
+  })
+
+  it('has a cost budget of 2,500,000 for match conditions', () => {
+    expect(costBudgets.matchConditions).toBe(2_500_000)
   })
 
   it('reports the authorization check that it needs', () => {
@@ -234,6 +234,6 @@ describe('patches', () => {
     const [operation] = value instanceof ListValue ? [...value] : []
     if (!(operation instanceof JsonPatchValue)) return expect.unreachable()
     expect([operation.op, operation.path, operation.value]).toEqual(['add', '/spec/a~1b', 1n])
-    expect(showValue(operation)).toContain('JSONPatch')
+    expect(formatValue(operation)).toContain('JSONPatch')
   })
 })

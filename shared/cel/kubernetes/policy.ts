@@ -1,6 +1,6 @@
 import type { TypeProvider } from '../check/declarations.ts'
 import { type Type, types } from '../check/types.ts'
-import { type Compiled, Environment } from '../environment.ts'
+import { type CompiledExpression, Environment } from '../environment.ts'
 import { authorizerType, resourceCheckType } from '../libraries/authorizer.ts'
 import type { Library } from '../libraries/define.ts'
 import { kubernetesLibraries, patchLibrary } from '../libraries/index.ts'
@@ -37,18 +37,23 @@ interface RoleRules {
   readonly hasPatchTypes: boolean
 }
 
-const common = { hasAuthorizer: true, hasVariables: true, hasParams: true, hasPatchTypes: false } as const
+const defaultRules = {
+  hasAuthorizer: true,
+  hasVariables: true,
+  hasParams: true,
+  hasPatchTypes: false,
+} as const
 
 const rulesByRole: Readonly<Record<ExpressionRole, RoleRules>> = {
-  webhookMatchCondition: { ...common, returns: [types.bool], hasVariables: false, hasParams: false },
-  policyMatchCondition: { ...common, returns: [types.bool] },
-  newPolicyMatchCondition: { ...common, returns: [types.bool], hasVariables: false },
-  validation: { ...common, returns: [types.bool] },
-  messageExpression: { ...common, returns: [types.string], hasAuthorizer: false },
-  auditAnnotation: { ...common, returns: [types.string, types.null] },
-  variable: { ...common, returns: [] },
-  applyConfiguration: { ...common, returns: [objectType], hasPatchTypes: true },
-  jsonPatch: { ...common, returns: [types.list(jsonPatchType)], hasPatchTypes: true },
+  webhookMatchCondition: { ...defaultRules, returns: [types.bool], hasVariables: false, hasParams: false },
+  policyMatchCondition: { ...defaultRules, returns: [types.bool] },
+  newPolicyMatchCondition: { ...defaultRules, returns: [types.bool], hasVariables: false },
+  validation: { ...defaultRules, returns: [types.bool] },
+  messageExpression: { ...defaultRules, returns: [types.string], hasAuthorizer: false },
+  auditAnnotation: { ...defaultRules, returns: [types.string, types.null] },
+  variable: { ...defaultRules, returns: [] },
+  applyConfiguration: { ...defaultRules, returns: [objectType], hasPatchTypes: true },
+  jsonPatch: { ...defaultRules, returns: [types.list(jsonPatchType)], hasPatchTypes: true },
 }
 
 export interface PolicyOptions {
@@ -83,7 +88,7 @@ export interface SchemaTypes {
  * New expressions are limited to the server's minimum compatibility version, which defaults to the previous
  * minor. Stored expressions can use all of the server's features.
  */
-export const usableMinor = (serverMinor: number, mode: 'stored' | 'new'): number =>
+export const getCompatibilityMinor = (serverMinor: number, mode: 'stored' | 'new'): number =>
   mode === 'stored' ? serverMinor : serverMinor - 1
 
 /** Compiles the expressions of one policy or webhook. Add variables in declaration order. */
@@ -97,13 +102,13 @@ export class PolicyCompiler {
   }
 
   /** Compiles a variable and makes it available to later expressions. */
-  addVariable(name: string, expression: string): Compiled {
+  addVariable(name: string, expression: string): CompiledExpression {
     const compiled = this.compile('variable', expression)
     this.#variables.add(name, compiled)
     return compiled
   }
 
-  compile(role: ExpressionRole, expression: string): Compiled {
+  compile(role: ExpressionRole, expression: string): CompiledExpression {
     const { returns, ...rules } = rulesByRole[role]
     return this.#getEnvironment(rules).compile(expression, { returns })
   }

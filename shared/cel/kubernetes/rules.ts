@@ -1,6 +1,6 @@
 import { once } from '#shared/async/index.ts'
 import { type Type, types } from '../check/types.ts'
-import { type Compiled, Environment, type Evaluation, perExpressionLimit } from '../environment.ts'
+import { type CompiledExpression, Environment, type Evaluation, expressionCostLimit } from '../environment.ts'
 import { kubernetesLibraries } from '../libraries/index.ts'
 import { CelError, OptionalValue, type Result } from '../values/value.ts'
 import { type ResolveReference, readSchema, type Schema, withResourceFields } from './schema.ts'
@@ -9,7 +9,7 @@ import { toTypedValue } from './schemaValues.ts'
 import { createTypeProvider } from './structs.ts'
 
 /** The total CEL cost allowed for all rules of one custom resource. */
-export const rulesBudget = 10_000_000
+export const rulesCostBudget = 10_000_000
 
 export interface RuleOptions {
   /** The Kubernetes minor version whose CEL features are available. */
@@ -25,7 +25,7 @@ export interface RuleOptions {
 
 /** A compiled `rule` or `messageExpression`. */
 export interface Rule {
-  readonly compiled: Compiled
+  readonly compiled: CompiledExpression
   /** The API server's compile error, or null. */
   readonly error: string | null
   /** A rule that uses `oldSelf` needs an old value, unless `optionalOldSelf` is set. */
@@ -39,7 +39,7 @@ export interface RuleInput {
   readonly oldSelf?: unknown
   readonly costLimit?: number
   readonly trace?: boolean
-  readonly isCancelled?: () => boolean
+  readonly isCanceled?: () => boolean
 }
 
 /** Compiles and evaluates the validation rules at one node of a schema. */
@@ -85,9 +85,9 @@ export class RuleCompiler {
       activation: {
         resolve: name => (name === 'self' ? self() : name === 'oldSelf' ? oldSelf() : undefined),
       },
-      costLimit: input.costLimit ?? perExpressionLimit,
+      costLimit: input.costLimit ?? expressionCostLimit,
       trace: input.trace === true,
-      ...(input.isCancelled === undefined ? {} : { isCancelled: input.isCancelled }),
+      ...(input.isCanceled === undefined ? {} : { isCanceled: input.isCanceled }),
     })
   }
 

@@ -38,7 +38,7 @@ export function readSchema(root: unknown, resolve: ResolveReference = () => unde
     const reference = referenceOf(fieldsOf(json))
     const isTruncated = ancestors.length >= maxDepth || (reference !== null && ancestors.includes(reference))
     const fields = fieldsOf(isTruncated ? { type: 'object' } : reference === null ? json : resolve(reference))
-    const child = (value: unknown): Schema => read(value, [...ancestors, reference])
+    const readChild = (value: unknown): Schema => read(value, [...ancestors, reference])
     const properties = Object.entries(fieldsOf(fields.properties))
     return {
       type: typeOf(fields),
@@ -46,9 +46,9 @@ export function readSchema(root: unknown, resolve: ResolveReference = () => unde
       properties:
         fields.properties === undefined
           ? null
-          : new Map(properties.map(([name, value]) => [name, child(value)])),
-      additional: isMapping(fields.additionalProperties) ? child(fields.additionalProperties) : null,
-      items: isMapping(fields.items) ? child(fields.items) : null,
+          : new Map(properties.map(([name, value]) => [name, readChild(value)])),
+      additional: isMapping(fields.additionalProperties) ? readChild(fields.additionalProperties) : null,
+      items: isMapping(fields.items) ? readChild(fields.items) : null,
       isNullable: fields.nullable === true,
       isIntOrString: fields['x-kubernetes-int-or-string'] === true || fields.format === 'int-or-string',
       isEmbeddedResource: fields['x-kubernetes-embedded-resource'] === true,

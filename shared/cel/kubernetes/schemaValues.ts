@@ -1,6 +1,6 @@
 import { once } from '#shared/async/index.ts'
 import { isJsonObject } from '#shared/kube/index.ts'
-import { mapKey } from '../values/containers.ts'
+import { valueHashKey } from '../values/containers.ts'
 import { parseDuration, parseTimestamp } from '../values/time.ts'
 import {
   CelError,
@@ -24,13 +24,13 @@ export function toTypedValue(json: unknown, schema: Schema): Result {
     return schema.isNullable ? null : new CelError('invalid data, got null for schema with nullable=false')
   if (schema.isIntOrString) {
     if (typeof json === 'string') return json
-    return toInteger(json) ?? invalid('expected XIntOrString value to be either a string or integer')
+    return toInteger(json) ?? invalidDataError('expected XIntOrString value to be either a string or integer')
   }
   switch (schema.type) {
     case 'object':
       return isJsonObject(json)
         ? new SchemaMap(json, schema.isEmbeddedResource ? withResourceFields(schema) : schema)
-        : invalid('expected a map for the provided schema with type=object')
+        : invalidDataError('expected a map for the provided schema with type=object')
     case 'array':
       return toTypedList(json, schema)
     case 'string':
@@ -48,10 +48,10 @@ export function toTypedValue(json: unknown, schema: Schema): Result {
   }
 }
 
-const invalid = (detail: string): CelError => new CelError(`invalid data, ${detail}`)
+const invalidDataError = (detail: string): CelError => new CelError(`invalid data, ${detail}`)
 
 const typeMismatch = (typeName: string, json: unknown): CelError =>
-  invalid(`expected ${typeName}, got ${goType(json)}`)
+  invalidDataError(`expected ${typeName}, got ${goType(json)}`)
 
 function goType(json: unknown): string {
   if (typeof json === 'string') return 'string'
@@ -78,9 +78,9 @@ function toTypedString(text: string, format: string): Result {
     }
     case 'date-time': {
       if (text === '') return new TimestampValue(0n)
-      const isLocal = /^\d{4}-\d{2}-\d{2}T\d{2}:\d{2}:\d{2}$/.test(text)
+      const lacksTimeZone = /^\d{4}-\d{2}-\d{2}T\d{2}:\d{2}:\d{2}$/.test(text)
       return (
-        parseTimestamp(isLocal ? `${text}Z` : text) ??
+        parseTimestamp(lacksTimeZone ? `${text}Z` : text) ??
         new CelError(`Invalid date-time formatted string ${text}`)
       )
     }
@@ -187,7 +187,8 @@ export class SchemaMap extends MapValue {
 }
 
 function toTypedList(json: unknown, { items, listType, listKeys }: Schema): Result {
-  if (!Array.isArray(json)) return invalid('expected an array for the provided schema with type=array')
+  if (!Array.isArray(json))
+    return invalidDataError('expected an array for the provided schema with type=array')
   if (items === null) return new CelError('invalid array type, expected Items with a non-empty Schema')
   const elements = json.map((element: unknown) => once(() => toTypedValue(element, items)))
   switch (listType) {
@@ -211,12 +212,12 @@ type LazyElement = () => Result
 type KeyFunction = ((value: Value) => string) | null
 
 const byPosition: KeyFunction = null
-const byValue: KeyFunction = value => mapKey(value) ?? JSON.stringify(String(value))
+const byValue: KeyFunction = value => valueHashKey(value) ?? JSON.stringify(String(value))
 const byKeys =
   (names: readonly string[]): KeyFunction =>
   value =>
     JSON.stringify(
-      names.map(name => (value instanceof MapValue ? (mapKey(value.get(name) ?? null) ?? '') : '')),
+      names.map(name => (value instanceof MapValue ? (valueHashKey(value.get(name) ?? null) ?? '') : '')),
     )
 
 /** A list whose equality and `+` depend on `x-kubernetes-list-type`. */
@@ -256,7 +257,7 @@ class SchemaList extends ListValue {
     return true
   }
 
-  plus(other: ListValue): ListValue {
+  concat(other: ListValue): ListValue {
     const added = [...other].map(value => () => value)
     const getKey = this.#getKey
     if (getKey === null) return new SchemaList([...this.#elements, ...added], getKey)

@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest'
 import { CelError, ListValue, ServerPanic, type Value } from '../values/value.ts'
 import {
   EvaluationGroup,
-  ForeignValue,
   JsonPatchValue,
+  NonJsonValue,
   ObjectValue,
   PolicyCompiler,
   toGoFields,
@@ -197,11 +197,11 @@ describe('a field of an apply configuration', () => {
     ["'a,b'.split(',')", '[]string', '[a b]', '[]string{"a", "b"}'],
     ["[{'l': 'm'}]", 'map[ref.Val]ref.Val', 'map[l:m]', 'map[ref.Val]ref.Val{"l":"m"}'],
     ["url('http://a/')", '*url.URL', 'http://a/', '(*url.URL)(0xc000000000)'],
-  ])('wraps %s as the Go type %s', (expression, type, plain, literal) => {
+  ])('wraps %s as the Go type %s', (expression, type, printed, literal) => {
     const value = fieldValue(expression)
     const foreign = Array.isArray(value) ? value[0] : value
-    if (!(foreign instanceof ForeignValue)) return expect.unreachable()
-    expect([foreign.type, String(foreign), foreign.literal]).toEqual([type, plain, literal])
+    if (!(foreign instanceof NonJsonValue)) return expect.unreachable()
+    expect([foreign.type, String(foreign), foreign.literal]).toEqual([type, printed, literal])
   })
 
   it('converts JSON-compatible values to plain JSON', () => {

@@ -1,7 +1,7 @@
 import type { Json, JsonObject } from '#shared/kube/index.ts'
 import { ConcatList } from '../values/containers.ts'
-import { showValue } from '../values/show.ts'
-import { printDuration, printTimestamp } from '../values/time.ts'
+import { formatValue } from '../values/show.ts'
+import { formatCelDuration, formatTimestamp } from '../values/time.ts'
 import {
   CelError,
   DurationValue,
@@ -16,7 +16,7 @@ import {
   unwrapOptional,
   type Value,
 } from '../values/value.ts'
-import { ForeignValue, type GoFields, type GoValue, toGoFields, toGoValue } from './goValue.ts'
+import { type GoFields, type GoValue, NonJsonValue, toGoFields, toGoValue } from './goValue.ts'
 import { JsonPatchValue, ObjectValue } from './patchTypes.ts'
 
 /**
@@ -60,8 +60,8 @@ function convertValue(value: Value): Json | ConversionError {
   if (typeof value === 'bigint') return convertInteger(value)
   if (value instanceof UintValue) return convertInteger(value.value)
   if (value instanceof Uint8Array) return toBase64(value)
-  if (value instanceof TimestampValue) return printTimestamp(value)
-  if (value instanceof DurationValue) return printDuration(value)
+  if (value instanceof TimestampValue) return formatTimestamp(value)
+  if (value instanceof DurationValue) return formatCelDuration(value)
   if (value instanceof ListValue)
     return value.isNative || value instanceof ConcatList
       ? convertGoValue(toGoValue(value))
@@ -134,7 +134,7 @@ function convertMap(map: MapValue): Json | ConversionError {
 function convertObjectField(goValue: GoValue): Json | ConversionError {
   if (typeof goValue === 'bigint') return Number(goValue)
   if (typeof goValue !== 'object' || goValue === null) return goValue
-  if (goValue instanceof ForeignValue) {
+  if (goValue instanceof NonJsonValue) {
     const { value: inner } = goValue
     if (inner instanceof Uint8Array) return toBase64(inner)
     return inner instanceof UintValue
@@ -152,19 +152,19 @@ const isList = (value: GoFields | readonly GoValue[]): value is readonly GoValue
 function convertGoValue(value: GoValue): Json | ConversionError {
   if (typeof value === 'bigint') return convertInteger(value)
   if (typeof value !== 'object' || value === null) return value
-  if (value instanceof ForeignValue) return convertForeign(value)
+  if (value instanceof NonJsonValue) return convertForeign(value)
   return isList(value) ? convertList(value, convertGoValue) : convertFields(value, convertGoValue)
 }
 
-function convertForeign({ type, value }: ForeignValue): Json | ConversionError {
+function convertForeign({ type, value }: NonJsonValue): Json | ConversionError {
   if (value instanceof CelError) return value
-  return shortNames.has(typeNameOf(value)) && type !== 'cel.Format'
-    ? new CelError(`unsupported conversion to ref.Val: (${type})${showValue(value)}`)
+  return libraryTypeNames.has(typeNameOf(value)) && type !== 'cel.Format'
+    ? new CelError(`unsupported conversion to ref.Val: (${type})${formatValue(value)}`)
     : convertValue(value)
 }
 
 /** The type names that library values use in conversion errors. */
-const shortNames: ReadonlyMap<string, string> = new Map([
+const libraryTypeNames: ReadonlyMap<string, string> = new Map([
   ['kubernetes.URL', 'URL'],
   ['kubernetes.Quantity', 'Quantity'],
   ['kubernetes.Semver', 'Semver'],
@@ -174,15 +174,15 @@ const shortNames: ReadonlyMap<string, string> = new Map([
 ])
 
 /** Returns the error message for a failed conversion to a Go type. */
-function formatConversionError(value: Value, to: string): string {
+function formatConversionError(value: Value, goType: string): string {
   if (value instanceof TypeValue) return "type conversion not supported for 'type'"
   if (value instanceof OptionalValue) return 'optional.none() dereference'
-  if (value instanceof JsonPatchValue) return `cannot convert to native type: ${to}`
-  if (value instanceof ObjectValue) return `unable to convert to ${to}`
+  if (value instanceof JsonPatchValue) return `cannot convert to native type: ${goType}`
+  if (value instanceof ObjectValue) return `unable to convert to ${goType}`
   const type = typeNameOf(value)
-  if (type === 'int' || type === 'uint') return `unsupported type conversion from '${type}' to ${to}`
+  if (type === 'int' || type === 'uint') return `unsupported type conversion from '${type}' to ${goType}`
   if (type === 'kubernetes.variables') return `disallowed conversion from "${type}" to ""`
-  return `type conversion error from ${formatSourceType(value, type)} to '${to}'`
+  return `type conversion error from ${formatSourceType(value, type)} to '${goType}'`
 }
 
 function formatSourceType(value: Value, type: string): string {
@@ -191,5 +191,5 @@ function formatSourceType(value: Value, type: string): string {
   if (value instanceof Uint8Array) return 'Bytes'
   if (typeof value === 'number') return 'Double'
   const isUnquoted = typeof value === 'boolean' || value instanceof ListValue || value instanceof MapValue
-  return isUnquoted ? type : `'${shortNames.get(type) ?? type}'`
+  return isUnquoted ? type : `'${libraryTypeNames.get(type) ?? type}'`
 }

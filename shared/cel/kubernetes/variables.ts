@@ -1,28 +1,28 @@
 import type { TypeProvider } from '../check/declarations.ts'
 import { type Type, types } from '../check/types.ts'
-import type { Compiled, Evaluation } from '../environment.ts'
+import type { CompiledExpression, Evaluation } from '../environment.ts'
 import { CelError, OpaqueValue, type Result } from '../values/value.ts'
 
 export const variablesType = types.struct('kubernetes.variables')
 
 /** The policy variables declared so far, with their types. */
 export class DeclaredVariables implements TypeProvider {
-  readonly #compiled: Map<string, Compiled>
+  readonly #expressions: Map<string, CompiledExpression>
 
-  constructor(compiled: ReadonlyMap<string, Compiled> = new Map()) {
-    this.#compiled = new Map(compiled)
+  constructor(compiled: ReadonlyMap<string, CompiledExpression> = new Map()) {
+    this.#expressions = new Map(compiled)
   }
 
   get names(): readonly string[] {
-    return [...this.#compiled.keys()]
+    return [...this.#expressions.keys()]
   }
 
-  add(name: string, compiled: Compiled): void {
-    this.#compiled.set(name, compiled)
+  add(name: string, compiled: CompiledExpression): void {
+    this.#expressions.set(name, compiled)
   }
 
-  find(name: string): Compiled | undefined {
-    return this.#compiled.get(name)
+  find(name: string): CompiledExpression | undefined {
+    return this.#expressions.get(name)
   }
 
   findStruct(name: string): Type | undefined {
@@ -30,7 +30,7 @@ export class DeclaredVariables implements TypeProvider {
   }
 
   findField(struct: string, field: string): Type | undefined {
-    const compiled = struct === 'kubernetes.variables' ? this.#compiled.get(field) : undefined
+    const compiled = struct === 'kubernetes.variables' ? this.#expressions.get(field) : undefined
     return compiled === undefined ? undefined : declaredType(compiled)
   }
 }
@@ -41,7 +41,7 @@ const primitiveKinds = new Set<Type['kind']>([
 ])
 
 /** Primitive types, and lists and maps of them, are preserved. Other types become `dyn`. */
-function declaredType({ issues, type }: Compiled): Type {
+function declaredType({ issues, type }: CompiledExpression): Type {
   return issues.length > 0 ? types.dyn : widenType(type)
 }
 
@@ -56,11 +56,11 @@ function widenType(type: Type): Type {
 export class LazyVariables extends OpaqueValue {
   readonly type = variablesType
   readonly #declared: DeclaredVariables
-  readonly #evaluate: (compiled: Compiled) => Evaluation
+  readonly #evaluate: (compiled: CompiledExpression) => Evaluation
   readonly #cache = new Map<string, Result>()
   #cost = 0
 
-  constructor(declared: DeclaredVariables, evaluate: (compiled: Compiled) => Evaluation) {
+  constructor(declared: DeclaredVariables, evaluate: (compiled: CompiledExpression) => Evaluation) {
     super()
     this.#declared = declared
     this.#evaluate = evaluate
@@ -88,7 +88,7 @@ export class LazyVariables extends OpaqueValue {
     return value
   }
 
-  #evaluateVariable(name: string, compiled: Compiled): Result {
+  #evaluateVariable(name: string, compiled: CompiledExpression): Result {
     const prefix = `composited variable "${name}" fails` // The API server's wording.
     if (compiled.issues.length > 0) return new CelError(`${prefix} to compile: ${compiled.message}`)
     const { result, cost } = this.#evaluate(compiled)

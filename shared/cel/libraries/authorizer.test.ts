@@ -12,7 +12,7 @@ const environment = new Environment({
   provider: { findStruct: () => undefined, findField: () => undefined },
 })
 
-const ada = { username: 'ada', groups: ['devs'] }
+const testUser = { username: 'ada', groups: ['devs'] }
 
 function evaluate(
   expression: string,
@@ -21,7 +21,7 @@ function evaluate(
   const compiled = environment.compile(expression)
   expect(compiled.message).toBe('')
   return compiled.evaluate({
-    activation: { resolve: name => (name === 'authorizer' ? createAuthorizer(ada, lookUp) : undefined) },
+    activation: { resolve: name => (name === 'authorizer' ? createAuthorizer(testUser, lookUp) : undefined) },
   })
 }
 
@@ -41,7 +41,7 @@ describe('the authorizer', () => {
     expect(queries).toEqual([
       {
         kind: 'resource',
-        subject: ada,
+        subject: testUser,
         verb: 'get',
         resource: { ...resource, name: 'web', fieldSelector: 'a=b', labelSelector: 'c' },
       },

@@ -15,8 +15,8 @@ import { types } from '../check/types.ts'
 import type { FunctionDefinition } from '../run/functions.ts'
 import { traversalFactor } from '../run/sizes.ts'
 import { CelError, OpaqueValue, type Result, type Value } from '../values/value.ts'
-import { plainSize, unitCost } from './costs.ts'
-import { member } from './define.ts'
+import { shallowSize, unitCost } from './costs.ts'
+import { memberFunction } from './define.ts'
 import { methodsOf } from './methods.ts'
 
 /** Aborts an evaluation that needs a missing decision. Resolve the query and evaluate again. */
@@ -88,8 +88,8 @@ class GroupCheck extends Check<string> {
 class ResourceCheck extends Check<ResourceAttributes> {
   readonly type = resourceCheckType
 
-  with(change: Partial<ResourceAttributes>): ResourceCheck {
-    return new ResourceCheck(this.authorizer, { ...this.target, ...change })
+  with(overrides: Partial<ResourceAttributes>): ResourceCheck {
+    return new ResourceCheck(this.authorizer, { ...this.target, ...overrides })
   }
 }
 
@@ -140,7 +140,7 @@ function withResource({ authorizer, target: group }: GroupCheck, name: string): 
 
 /** Declares a builder method that sets one resource attribute. */
 const attributeSetter = (name: 'subresource' | 'namespace' | 'name'): FunctionDefinition =>
-  member(
+  memberFunction(
     name,
     `resourcecheck_${name}`,
     [resourceCheckType, types.string],
@@ -151,20 +151,20 @@ const attributeSetter = (name: 'subresource' | 'namespace' | 'name'): FunctionDe
 
 const decisionGetter = (
   name: string,
-  result: typeof types.bool | typeof types.string,
+  resultType: typeof types.bool | typeof types.string,
   read: (authorization: AuthorizationResult) => Value,
 ) =>
-  member(
+  memberFunction(
     name,
     `decision_${name}`,
     [decisionType],
-    result,
+    resultType,
     ({ authorization }: Decision) => read(authorization),
     unitCost,
   )
 
 /** An expression's cost limit allows only two checks. */
-const checkCost = { cost: () => 350_000, costByName: true } as const
+const checkCost = { cost: () => 350_000, hasDynamicCost: true } as const
 
 const method = methodsOf<AuthorizerValue>(authorizerType)
 
@@ -186,16 +186,18 @@ export const authorizerFunctions: readonly FunctionDefinition[] = [
     authorizerType,
     asServiceAccount,
   ),
-  member(
+  memberFunction(
     'resource',
     'groupcheck_resource',
     [groupCheckType, types.string],
-    resourceCheckType, withResource, unitCost,
+    resourceCheckType,
+    withResource,
+    unitCost,
   ),
   attributeSetter('subresource'),
   attributeSetter('namespace'),
   attributeSetter('name'),
-  member(
+  memberFunction(
     'check',
     'pathcheck_check',
     [pathCheckType, types.string],
@@ -204,7 +206,7 @@ export const authorizerFunctions: readonly FunctionDefinition[] = [
       runCheck(authorizer, { kind: 'path', subject: authorizer.subject, verb, path }),
     checkCost,
   ),
-  member(
+  memberFunction(
     'check',
     'resourcecheck_check',
     [resourceCheckType, types.string],
@@ -222,14 +224,14 @@ export const authorizerFunctions: readonly FunctionDefinition[] = [
 /** Selector parsing costs one traversal, plus one requirement per two characters. */
 const selectorCost = {
   cost: ([, selector]: readonly Result[]): number => {
-    const size = plainSize(selector)
+    const size = shallowSize(selector)
     return 10 + Math.ceil(size * traversalFactor) + Math.ceil(size / 2) * 50
   },
-  costByName: true,
+  hasDynamicCost: true,
 } as const
 
 const selectorSetter = (name: 'fieldSelector' | 'labelSelector'): FunctionDefinition =>
-  member(
+  memberFunction(
     name,
     `authorizer_${name.toLowerCase()}`,
     [resourceCheckType, types.string],

@@ -1,9 +1,9 @@
 import { types } from '../check/types.ts'
-import type { Cost, FunctionDefinition } from '../run/functions.ts'
+import type { CostFunction, FunctionDefinition } from '../run/functions.ts'
 import { ArrayList, concatLists, equalInOrder } from '../values/containers.ts'
 import { CelError, ListValue, type Result, typeNameOf, type Value } from '../values/value.ts'
-import { plainSize } from './costs.ts'
-import { global, member } from './define.ts'
+import { shallowSize } from './costs.ts'
+import { globalFunction, memberFunction } from './define.ts'
 import { comparableTypes, compareValues, isComparable } from './order.ts'
 import { missingTraitError } from './traits.ts'
 import { ValueSet } from './valueSet.ts'
@@ -12,7 +12,7 @@ import { ValueSet } from './valueSet.ts'
 export const sortByAssociatedKeys = '@sortByAssociatedKeys'
 
 const listType = types.list(types.param('T'))
-const anyList = types.list(types.dyn)
+const dynListType = types.list(types.dyn)
 
 /** A lazy range, so a huge size reaches the cost limit without allocating. */
 class RangeList extends ListValue {
@@ -31,7 +31,7 @@ class RangeList extends ListValue {
     return equalInOrder(this, other, isEqual)
   }
 
-  plus(other: ListValue): ListValue | CelError {
+  concat(other: ListValue): ListValue | CelError {
     return concatLists(this, other)
   }
 }
@@ -52,7 +52,7 @@ function flatten(values: ListValue, depth = 1n): Result {
 }
 
 /** Handles dynamic arguments. Elements that are not lists are kept unchanged. */
-function flattenAny(args: readonly Value[]): Result {
+function flattenDynamic(args: readonly Value[]): Result {
   const [values = null, depth] = args
   if (values instanceof ListValue && (depth === undefined || typeof depth === 'bigint'))
     return flatten(values, depth)
@@ -99,7 +99,7 @@ function sortBy(values: ListValue, keys: ListValue): Result {
 const sort = (values: ListValue): Result => sortBy(values, values)
 
 /** Handles dynamic arguments, whose element types are checked at run time. */
-const sortAny =
+const sortDynamic =
   (name: string) =>
   (args: readonly Value[]): Result => {
     const [values = null, keys = values] = args
@@ -111,15 +111,15 @@ const sortAny =
 const allocationCost = (factor: number, size: number): number =>
   Number(BigInt.asUintN(64, BigInt(Math.trunc(size * factor)) + 11n))
 
-const resultSizeCost: Cost = (_, result) => allocationCost(1, plainSize(result))
+const resultSizeCost: CostFunction = (_, result) => allocationCost(1, shallowSize(result))
 
-const flattenCost: Cost = ([values, depth]) =>
-  allocationCost(typeof depth === 'bigint' ? Number(depth) : 1, plainSize(values))
+const flattenCost: CostFunction = ([values, depth]) =>
+  allocationCost(typeof depth === 'bigint' ? Number(depth) : 1, shallowSize(values))
 
-const flattenOptions = { cost: flattenCost, singleton: flattenAny }
+const flattenOptions = { cost: flattenCost, singletonBinding: flattenDynamic }
 
 function pairwiseCost(values: Result | undefined): number {
-  const size = plainSize(values)
+  const size = shallowSize(values)
   const first = values instanceof ListValue && values.size > 0 ? values.at(0) : null
   const isVariableLength = typeof first === 'string' || first instanceof Uint8Array
   return allocationCost(isVariableLength ? 2.1 : 2, size * size)
@@ -127,7 +127,7 @@ function pairwiseCost(values: Result | undefined): number {
 
 /** cel-go's lists extension, version 3. Costs are per overload. */
 export const celListFunctions: readonly FunctionDefinition[] = [
-  global(
+  globalFunction(
     'lists.range',
     'lists_range',
     [types.int],
@@ -135,13 +135,22 @@ export const celListFunctions: readonly FunctionDefinition[] = [
     (size: bigint) => new RangeList(Math.max(0, Number(size))),
     { cost: resultSizeCost },
   ),
-  member('slice', 'list_slice', [listType, types.int, types.int], listType, slice, { cost: resultSizeCost }),
-  member('flatten', 'list_flatten', [types.list(listType)], listType, flatten, flattenOptions),
-  member('flatten', 'list_flatten_int', [anyList, types.int], anyList, flatten, flattenOptions),
-  member('distinct', 'list_distinct', [listType], listType, distinct, {
+  memberFunction('slice', 'list_slice', [listType, types.int, types.int], listType, slice, {
+    cost: resultSizeCost,
+  }),
+  memberFunction('flatten', 'list_flatten', [types.list(listType)], listType, flatten, flattenOptions),
+  memberFunction(
+    'flatten',
+    'list_flatten_int',
+    [dynListType, types.int],
+    dynListType,
+    flatten,
+    flattenOptions,
+  ),
+  memberFunction('distinct', 'list_distinct', [listType], listType, distinct, {
     cost: ([values]) => pairwiseCost(values),
   }),
-  member(
+  memberFunction(
     'reverse',
     'list_reverse',
     [listType],
@@ -150,13 +159,13 @@ export const celListFunctions: readonly FunctionDefinition[] = [
     { cost: resultSizeCost },
   ),
   ...comparableTypes.map(([id, type]) =>
-    member('sort', `list_${id}_sort`, [types.list(type)], types.list(type), sort, {
+    memberFunction('sort', `list_${id}_sort`, [types.list(type)], types.list(type), sort, {
       cost: ([values]) => pairwiseCost(values),
-      singleton: sortAny('sort'),
+      singletonBinding: sortDynamic('sort'),
     }),
   ),
   ...comparableTypes.map(([id, type]) =>
-    member(
+    memberFunction(
       sortByAssociatedKeys,
       `list_${id}_sortByAssociatedKeys`,
       [listType, types.list(type)],
@@ -164,7 +173,7 @@ export const celListFunctions: readonly FunctionDefinition[] = [
       sortBy,
       {
         cost: ([, keys]) => pairwiseCost(keys),
-        singleton: sortAny(sortByAssociatedKeys),
+        singletonBinding: sortDynamic(sortByAssociatedKeys),
       },
     ),
   ),

@@ -1,18 +1,18 @@
 import {
+  formatIp,
   isIpv4Mapped,
   isSameAddress,
   maskAddress,
   type Network,
   parseNetwork,
-  printAddress,
 } from '#shared/ip/address.ts'
 import { quoteGo } from '#shared/text/index.ts'
 import { types } from '../check/types.ts'
-import type { Cost, FunctionDefinition } from '../run/functions.ts'
+import type { CostFunction, FunctionDefinition } from '../run/functions.ts'
 import { traversalFactor } from '../run/sizes.ts'
 import { CelError, OpaqueValue, type Result } from '../values/value.ts'
-import { oneTraversal, plainSize } from './costs.ts'
-import { global, member } from './define.ts'
+import { oneTraversalCost, shallowSize } from './costs.ts'
+import { globalFunction, memberFunction } from './define.ts'
 import { IpValue, ipType, parseIp } from './ip.ts'
 import { methodsOf } from './methods.ts'
 
@@ -42,7 +42,7 @@ class CidrValue extends OpaqueValue {
   }
 
   override toString(): string {
-    return `${printAddress(this.network.address)}/${this.network.bits}`
+    return `${formatIp(this.network.address)}/${this.network.bits}`
   }
 }
 
@@ -78,57 +78,57 @@ function containsCidrString(cidr: CidrValue, text: string): Result {
 
 /** The cost of comparing both addresses, plus parsing if the argument is a string. */
 const containsIpCost =
-  (isStringArgument: boolean): Cost =>
+  (isStringArgument: boolean): CostFunction =>
   ([cidr, other]) =>
-    comparisonCost(plainSize(cidr)) + (isStringArgument ? traversalCost(plainSize(other)) : 0)
+    comparisonCost(shallowSize(cidr)) + (isStringArgument ? traversalCost(shallowSize(other)) : 0)
 
 /** Like `containsIpCost`, plus masking the other network. */
 const containsCidrCost =
-  (isStringArgument: boolean): Cost =>
+  (isStringArgument: boolean): CostFunction =>
   ([cidr, other]) =>
-    comparisonCost(plainSize(cidr)) +
-    traversalCost(plainSize(cidr)) +
+    comparisonCost(shallowSize(cidr)) +
+    traversalCost(shallowSize(cidr)) +
     1 +
-    (isStringArgument ? traversalCost(plainSize(other)) : 0)
+    (isStringArgument ? traversalCost(shallowSize(other)) : 0)
 
 const traversalCost = (size: number): number => Math.ceil(size * traversalFactor)
 const comparisonCost = (size: number): number => traversalCost(2 * size)
 
-const method = methodsOf<CidrValue>(cidrType)
+const cidrMethod = methodsOf<CidrValue>(cidrType)
 
 export const cidrFunctions: readonly FunctionDefinition[] = [
-  global('cidr', 'string_to_cidr', [string], cidrType, parseCidr, oneTraversal),
-  global(
+  globalFunction('cidr', 'string_to_cidr', [string], cidrType, parseCidr, oneTraversalCost),
+  globalFunction(
     'isCIDR',
     'is_cidr',
     [string],
     bool,
     (text: string) => parseCidr(text) instanceof CidrValue,
-    oneTraversal,
+    oneTraversalCost,
   ),
   // `costByName`: as upstream, a dynamically dispatched call costs the same as the non-string overload.
-  member('containsIP', 'cidr_contains_ip_string', [cidrType, string], bool, containsIpString, {
+  memberFunction('containsIP', 'cidr_contains_ip_string', [cidrType, string], bool, containsIpString, {
     cost: containsIpCost(true),
   }),
-  member('containsIP', 'cidr_contains_ip_ip', [cidrType, ipType], bool, containsIp, {
+  memberFunction('containsIP', 'cidr_contains_ip_ip', [cidrType, ipType], bool, containsIp, {
     cost: containsIpCost(false),
-    costByName: true,
+    hasDynamicCost: true,
   }),
-  member('containsCIDR', 'cidr_contains_cidr_string', [cidrType, string], bool, containsCidrString, {
+  memberFunction('containsCIDR', 'cidr_contains_cidr_string', [cidrType, string], bool, containsCidrString, {
     cost: containsCidrCost(true),
   }),
-  member('containsCIDR', 'cidr_contains_cidr', [cidrType, cidrType], bool, containsCidr, {
+  memberFunction('containsCIDR', 'cidr_contains_cidr', [cidrType, cidrType], bool, containsCidr, {
     cost: containsCidrCost(false),
-    costByName: true,
+    hasDynamicCost: true,
   }),
-  method('ip', 'cidr_ip', [], ipType, ({ network }) => new IpValue(network.address)),
-  method('prefixLength', 'cidr_prefix_length', [], int, ({ network }) => BigInt(network.bits)),
-  method(
+  cidrMethod('ip', 'cidr_ip', [], ipType, ({ network }) => new IpValue(network.address)),
+  cidrMethod('prefixLength', 'cidr_prefix_length', [], int, ({ network }) => BigInt(network.bits)),
+  cidrMethod(
     'masked',
     'cidr_masked',
     [],
     cidrType,
     ({ network: { address, bits } }) => new CidrValue({ address: maskAddress(address, bits), bits }),
   ),
-  global('string', 'cidr_to_string', [cidrType], string, (cidr: CidrValue) => cidr.toString()),
+  globalFunction('string', 'cidr_to_string', [cidrType], string, (cidr: CidrValue) => cidr.toString()),
 ]

@@ -2,7 +2,7 @@ import { types } from '../check/types.ts'
 import { operators } from '../syntax/ast.ts'
 import { insertEntry } from '../values/containers.ts'
 import { isError, type MapValue, type Result, type Value } from '../values/value.ts'
-import { global, type Library } from './define.ts'
+import { globalFunction, type Library } from './define.ts'
 
 const [K, V] = [types.param('K'), types.param('V')]
 const mapKV = types.map(K, V)
@@ -21,13 +21,13 @@ function insertAll(map: MapValue, entries: MapValue): Result {
 export const comprehensionLibrary: Library = {
   since: 32, // Kubernetes 1.32.
   functions: [
-    global(
+    globalFunction(
       operators.mapInsert,
       '@mapInsert_map_key_value',
       [mapKV, K, V],
       mapKV,
       (map: MapValue, key: Value, value: Value) => insertEntry(map, key, value),
     ),
-    global(operators.mapInsert, '@mapInsert_map_map', [mapKV, mapKV], mapKV, insertAll),
+    globalFunction(operators.mapInsert, '@mapInsert_map_map', [mapKV, mapKV], mapKV, insertAll),
   ],
 }

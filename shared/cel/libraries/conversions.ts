@@ -1,14 +1,14 @@
 import { decodeUtf8 } from '#shared/text/index.ts'
 import { types } from '../check/types.ts'
-import type { Cost, FunctionDefinition } from '../run/functions.ts'
+import type { CostFunction, FunctionDefinition } from '../run/functions.ts'
 import { countCodePoints, sizeOf, traversalFactor } from '../run/sizes.ts'
 import { printDouble } from '../values/numbers.ts'
 import {
   createTimestamp,
+  formatCelDuration,
+  formatTimestamp,
   parseDuration,
   parseTimestamp,
-  printDuration,
-  printTimestamp,
 } from '../values/time.ts'
 import {
   CelError,
@@ -22,27 +22,27 @@ import {
   UintValue,
   type Value,
 } from '../values/value.ts'
-import { A, B, global, member } from './define.ts'
+import { A, B, globalFunction, memberFunction } from './define.ts'
 import { missingTraitError } from './traits.ts'
 
 const { bool, bytes, double, duration, dyn, int, string, timestamp, uint } = types
 
-const traversalCost: Cost = ([text]) => Math.ceil(sizeOf(text) * traversalFactor)
+const traversalCost: CostFunction = ([text]) => Math.ceil(sizeOf(text) * traversalFactor)
 
 const conversionError = (from: string, to: string): CelError =>
   new CelError(`type conversion error from '${from}' to '${to}'`)
 
-const isInt = (value: bigint): boolean => BigInt.asIntN(64, value) === value
-const isUint = (value: bigint): boolean => BigInt.asUintN(64, value) === value
+const fitsInt64 = (value: bigint): boolean => BigInt.asIntN(64, value) === value
+const fitsUint64 = (value: bigint): boolean => BigInt.asUintN(64, value) === value
 
 function stringToInt(text: string): Result {
   const value = /^[+-]?\d+$/.test(text) ? BigInt(text) : null
-  return value !== null && isInt(value) ? value : conversionError('string', 'int')
+  return value !== null && fitsInt64(value) ? value : conversionError('string', 'int')
 }
 
 function stringToUint(text: string): Result {
   const value = /^\d+$/.test(text) ? BigInt(text) : null
-  return value !== null && isUint(value) ? new UintValue(value) : conversionError('string', 'uint')
+  return value !== null && fitsUint64(value) ? new UintValue(value) : conversionError('string', 'uint')
 }
 
 function doubleToInt(value: number): Result {
@@ -69,15 +69,15 @@ function stringToDouble(text: string): Result {
     return nonFinite[1] === '-' ? Number.NEGATIVE_INFINITY : Number.POSITIVE_INFINITY
   }
   const normalized = text.replaceAll(digitSeparator, '')
-  const value = decimalPattern.test(normalized) ? Number(normalized) : fromHexadecimal(normalized)
+  const value = decimalPattern.test(normalized) ? Number(normalized) : parseHexFloat(normalized)
   return Number.isFinite(value) ? value : conversionError('string', 'double')
 }
 
-function fromHexadecimal(text: string): number {
-  const [, sign = '', integer = '', fraction = '', power = ''] = hexPattern.exec(text) ?? []
+function parseHexFloat(text: string): number {
+  const [, sign = '', integer = '', fraction = '', exponent = ''] = hexPattern.exec(text) ?? []
   if (integer + fraction === '') return Number.NaN
-  const digits = Number(BigInt(`0x${integer}${fraction}`))
-  return (sign === '-' ? -digits : digits) * 2 ** (Number(power) - 4 * fraction.length)
+  const mantissa = Number(BigInt(`0x${integer}${fraction}`))
+  return (sign === '-' ? -mantissa : mantissa) * 2 ** (Number(exponent) - 4 * fraction.length)
 }
 
 const booleanStrings = new Map([
@@ -92,71 +92,84 @@ function bytesToString(value: Uint8Array): Result {
 const identity = (value: Value): Value => value
 
 export const conversionLibrary: readonly FunctionDefinition[] = [
-  global('type', 'type', [A], types.type(A), (value: Value) => new TypeValue(typeNameOf(value))),
-  global('dyn', 'to_dyn', [A], dyn, identity),
-  global('bool', 'bool_to_bool', [bool], bool, identity),
-  global(
+  globalFunction('type', 'type', [A], types.type(A), (value: Value) => new TypeValue(typeNameOf(value))),
+  globalFunction('dyn', 'to_dyn', [A], dyn, identity),
+  globalFunction('bool', 'bool_to_bool', [bool], bool, identity),
+  globalFunction(
     'bool',
     'string_to_bool',
     [string],
     bool,
     (text: string) => booleanStrings.get(text) ?? conversionError('string', 'bool'),
   ),
-  global('bytes', 'bytes_to_bytes', [bytes], bytes, identity),
-  global('bytes', 'string_to_bytes', [string], bytes, (text: string) => new TextEncoder().encode(text), {
-    cost: traversalCost,
-  }),
-  global('double', 'double_to_double', [double], double, identity),
-  global('double', 'int64_to_double', [int], double, (value: bigint) => Number(value)),
-  global('double', 'string_to_double', [string], double, stringToDouble),
-  global('double', 'uint64_to_double', [uint], double, ({ value }: UintValue) => Number(value)),
-  global('duration', 'duration_to_duration', [duration], duration, identity),
+  globalFunction('bytes', 'bytes_to_bytes', [bytes], bytes, identity),
+  globalFunction(
+    'bytes',
+    'string_to_bytes',
+    [string],
+    bytes,
+    (text: string) => new TextEncoder().encode(text),
+    {
+      cost: traversalCost,
+    },
+  ),
+  globalFunction('double', 'double_to_double', [double], double, identity),
+  globalFunction('double', 'int64_to_double', [int], double, (value: bigint) => Number(value)),
+  globalFunction('double', 'string_to_double', [string], double, stringToDouble),
+  globalFunction('double', 'uint64_to_double', [uint], double, ({ value }: UintValue) => Number(value)),
+  globalFunction('duration', 'duration_to_duration', [duration], duration, identity),
   // This overload is declared but always fails at run time.
-  global('duration', 'int64_to_duration', [int], duration, () =>
+  globalFunction('duration', 'int64_to_duration', [int], duration, () =>
     conversionError('int', 'google.protobuf.Duration'),
   ),
-  global(
+  globalFunction(
     'duration',
     'string_to_duration',
     [string],
     duration,
     (text: string) => parseDuration(text) ?? conversionError('string', 'google.protobuf.Duration'),
   ),
-  global('int', 'int64_to_int64', [int], int, identity),
-  global('int', 'double_to_int64', [double], int, doubleToInt),
-  global('int', 'duration_to_int64', [duration], int, ({ nanoseconds }: DurationValue) => nanoseconds),
-  global('int', 'string_to_int64', [string], int, stringToInt),
-  global('int', 'timestamp_to_int64', [timestamp], int, ({ nanoseconds }: TimestampValue) =>
+  globalFunction('int', 'int64_to_int64', [int], int, identity),
+  globalFunction('int', 'double_to_int64', [double], int, doubleToInt),
+  globalFunction(
+    'int',
+    'duration_to_int64',
+    [duration],
+    int,
+    ({ nanoseconds }: DurationValue) => nanoseconds,
+  ),
+  globalFunction('int', 'string_to_int64', [string], int, stringToInt),
+  globalFunction('int', 'timestamp_to_int64', [timestamp], int, ({ nanoseconds }: TimestampValue) =>
     floorSeconds(nanoseconds),
   ),
-  global('int', 'uint64_to_int64', [uint], int, ({ value }: UintValue) =>
-    isInt(value) ? value : new CelError('integer overflow'),
+  globalFunction('int', 'uint64_to_int64', [uint], int, ({ value }: UintValue) =>
+    fitsInt64(value) ? value : new CelError('integer overflow'),
   ),
-  global('string', 'string_to_string', [string], string, identity),
-  global('string', 'bool_to_string', [bool], string, (value: boolean) => String(value)),
-  global('string', 'bytes_to_string', [bytes], string, bytesToString, { cost: traversalCost }),
-  global('string', 'double_to_string', [double], string, printDouble),
-  global('string', 'duration_to_string', [duration], string, printDuration),
-  global('string', 'int64_to_string', [int], string, (value: bigint) => String(value)),
-  global('string', 'timestamp_to_string', [timestamp], string, printTimestamp),
-  global('string', 'uint64_to_string', [uint], string, ({ value }: UintValue) => String(value)),
-  global('timestamp', 'timestamp_to_timestamp', [timestamp], timestamp, identity),
-  global('timestamp', 'int64_to_timestamp', [int], timestamp, (value: bigint) =>
+  globalFunction('string', 'string_to_string', [string], string, identity),
+  globalFunction('string', 'bool_to_string', [bool], string, (value: boolean) => String(value)),
+  globalFunction('string', 'bytes_to_string', [bytes], string, bytesToString, { cost: traversalCost }),
+  globalFunction('string', 'double_to_string', [double], string, printDouble),
+  globalFunction('string', 'duration_to_string', [duration], string, formatCelDuration),
+  globalFunction('string', 'int64_to_string', [int], string, (value: bigint) => String(value)),
+  globalFunction('string', 'timestamp_to_string', [timestamp], string, formatTimestamp),
+  globalFunction('string', 'uint64_to_string', [uint], string, ({ value }: UintValue) => String(value)),
+  globalFunction('timestamp', 'timestamp_to_timestamp', [timestamp], timestamp, identity),
+  globalFunction('timestamp', 'int64_to_timestamp', [int], timestamp, (value: bigint) =>
     createTimestamp(value * 1_000_000_000n),
   ),
-  global(
+  globalFunction(
     'timestamp',
     'string_to_timestamp',
     [string],
     timestamp,
     (text: string) => parseTimestamp(text) ?? conversionError('string', 'google.protobuf.Timestamp'),
   ),
-  global('uint', 'uint64_to_uint64', [uint], uint, identity),
-  global('uint', 'double_to_uint64', [double], uint, doubleToUint),
-  global('uint', 'int64_to_uint64', [int], uint, (value: bigint) =>
-    isUint(value) ? new UintValue(value) : new CelError('unsigned integer overflow'),
+  globalFunction('uint', 'uint64_to_uint64', [uint], uint, identity),
+  globalFunction('uint', 'double_to_uint64', [double], uint, doubleToUint),
+  globalFunction('uint', 'int64_to_uint64', [int], uint, (value: bigint) =>
+    fitsUint64(value) ? new UintValue(value) : new CelError('unsigned integer overflow'),
   ),
-  global('uint', 'string_to_uint64', [string], uint, stringToUint),
+  globalFunction('uint', 'string_to_uint64', [string], uint, stringToUint),
   ...sizeOverloads(),
 ]
 
@@ -174,15 +187,15 @@ function sizeOfValue(value: Value): Result {
 }
 
 function sizeOverloads(): readonly FunctionDefinition[] {
-  const options = { singleton: ([value = null]: readonly Value[]) => sizeOfValue(value) }
-  const kinds = [
+  const options = { singletonBinding: ([value = null]: readonly Value[]) => sizeOfValue(value) }
+  const sizedTypes = [
     ['bytes', bytes],
     ['list', types.list(A)],
     ['map', types.map(A, B)],
     ['string', string],
   ] as const
-  return kinds.flatMap(([name, type]) => [
-    global('size', `size_${name}`, [type], int, sizeOfValue, options),
-    member('size', `${name}_size`, [type], int, sizeOfValue, options),
+  return sizedTypes.flatMap(([name, type]) => [
+    globalFunction('size', `size_${name}`, [type], int, sizeOfValue, options),
+    memberFunction('size', `${name}_size`, [type], int, sizeOfValue, options),
   ])
 }

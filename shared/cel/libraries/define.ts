@@ -29,11 +29,11 @@ export const B = types.param('B')
 
 type OverloadOptions = Pick<
   FunctionDefinition,
-  'cost' | 'costByName' | 'singleton' | 'isUnguarded' | 'patternIndex'
+  'cost' | 'hasDynamicCost' | 'singletonBinding' | 'omitTypesInError' | 'patternIndex'
 >
 
 /** Defines a global function. The evaluator checks argument types before invoking `call`. */
-export function global<Arguments extends readonly (Value | undefined)[]>(
+export function globalFunction<Arguments extends readonly (Value | undefined)[]>(
   name: string,
   id: string,
   args: readonly Type[],
@@ -53,7 +53,7 @@ export function global<Arguments extends readonly (Value | undefined)[]>(
 }
 
 /** Defines a function called `receiver.name(…)`; the receiver is the first of `args`. */
-export function member<Arguments extends readonly (Value | undefined)[]>(
+export function memberFunction<Arguments extends readonly (Value | undefined)[]>(
   name: string,
   id: string,
   args: readonly Type[],
@@ -61,5 +61,5 @@ export function member<Arguments extends readonly (Value | undefined)[]>(
   call: (...args: Arguments) => Result,
   options: OverloadOptions = {},
 ): FunctionDefinition {
-  return { ...global(name, id, args, result, call, options), member: true }
+  return { ...globalFunction(name, id, args, result, call, options), member: true }
 }

@@ -1,9 +1,9 @@
 import { types } from '../check/types.ts'
-import type { Cost, FunctionDefinition } from '../run/functions.ts'
+import type { CostFunction, FunctionDefinition } from '../run/functions.ts'
 import { StringList } from '../values/containers.ts'
 import { OpaqueValue, OptionalValue, type Result } from '../values/value.ts'
-import { patternCost, plainSize, unitCost } from './costs.ts'
-import { global, member } from './define.ts'
+import { patternCost, shallowSize, unitCost } from './costs.ts'
+import { globalFunction, memberFunction } from './define.ts'
 import { type Format, formats } from './formats.ts'
 
 const formatType = types.struct('kubernetes.NamedFormat')
@@ -34,15 +34,15 @@ function validate({ format }: FormatValue, text: string): Result {
 }
 
 /** Every format is charged as a regex match of its nominal pattern size. */
-const validateCost: Cost = ([value, text]) =>
-  value instanceof FormatValue ? patternCost(plainSize(text), value.format.patternSize) : 1
+const validateCost: CostFunction = ([value, text]) =>
+  value instanceof FormatValue ? patternCost(shallowSize(text), value.format.patternSize) : 1
 
 export const formatFunctions: readonly FunctionDefinition[] = [
   ...[...formats].map(([name, format]) => {
     const value = new FormatValue(format)
-    return global(`format.${name}`, `format.${name}`, [], formatType, () => value)
+    return globalFunction(`format.${name}`, `format.${name}`, [], formatType, () => value)
   }),
-  global(
+  globalFunction(
     'format.named',
     'format-named',
     [string],
@@ -53,8 +53,15 @@ export const formatFunctions: readonly FunctionDefinition[] = [
     },
     unitCost,
   ),
-  member('validate', 'format-validate', [formatType, string], types.optional(types.list(string)), validate, {
-    cost: validateCost,
-    costByName: true,
-  }),
+  memberFunction(
+    'validate',
+    'format-validate',
+    [formatType, string],
+    types.optional(types.list(string)),
+    validate,
+    {
+      cost: validateCost,
+      hasDynamicCost: true,
+    },
+  ),
 ]

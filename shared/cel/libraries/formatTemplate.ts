@@ -31,35 +31,35 @@ export const clauseTypeErrors: Readonly<Record<Clause['verb'], string>> = {
  * Tokenizes a format string, ending with an error if it is malformed or has too few arguments. Which error
  * takes precedence differs between compile time and run time.
  */
-export function* readTemplate(
+export function* tokenizeFormat(
   template: string,
   argumentCount: number,
   phase: 'compile' | 'runtime',
 ): Generator<string | IndexedClause | CelError> {
   let [offset, index] = [0, 0]
   while (offset < template.length) {
-    const percent = template.indexOf('%', offset)
-    if (percent < 0) return yield template.slice(offset)
-    yield template.slice(offset, percent)
-    if (template.charAt(percent + 1) === '%') {
+    const percentIndex = template.indexOf('%', offset)
+    if (percentIndex < 0) return yield template.slice(offset)
+    yield template.slice(offset, percentIndex)
+    if (template.charAt(percentIndex + 1) === '%') {
       yield '%'
-      offset = percent + 2
+      offset = percentIndex + 2
       continue
     }
-    const endError = percent + 1 >= template.length ? new CelError('unexpected end of string') : null
+    const endError = percentIndex + 1 >= template.length ? new CelError('unexpected end of string') : null
     const argumentError = index >= argumentCount ? new CelError(`index ${index} out of range`) : null
     const error = phase === 'runtime' ? (argumentError ?? endError) : (endError ?? argumentError)
     if (error !== null) return yield error
-    const parsed = readClause(template.slice(percent + 1))
+    const parsed = parseClause(template.slice(percentIndex + 1))
     if (typeof parsed === 'string') return yield new CelError(`could not parse formatting clause: ${parsed}`)
     yield { clause: parsed.clause, index }
     index += 1
-    offset = percent + 1 + parsed.length
+    offset = percentIndex + 1 + parsed.length
   }
 }
 
 /** Returns an error message if the clause is invalid. */
-function readClause(text: string): { readonly clause: Clause; readonly length: number } | string {
+function parseClause(text: string): { readonly clause: Clause; readonly length: number } | string {
   const digits = /^\.([0-9]*)/.exec(text)?.[1]
   const verbOffset = digits === undefined ? 0 : digits.length + 1
   const precisionError = (detail: string): string => `error while parsing precision: ${detail}`

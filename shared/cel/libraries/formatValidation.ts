@@ -2,7 +2,7 @@ import { runtimeTypeName, type Type, types } from '../check/types.ts'
 import { childrenOf, type Expr } from '../syntax/ast.ts'
 import type { Issue } from '../syntax/issue.ts'
 import { CelError } from '../values/value.ts'
-import { type Clause, clauseTypeErrors, readTemplate } from './formatTemplate.ts'
+import { type Clause, clauseTypeErrors, tokenizeFormat } from './formatTemplate.ts'
 
 type NodeTypes = ReadonlyMap<number, Type>
 
@@ -14,34 +14,34 @@ export function validateFormatCalls(expr: Expr, nodeTypes: NodeTypes): readonly 
   const template = expr.target
   if (template?.kind !== 'literal' || template.literal.type !== 'string' || list?.kind !== 'list')
     return childIssues
-  const issue = validateCall(template.literal.value, list.elements, expr.at, nodeTypes)
+  const issue = validateCall(template.literal.value, list.elements, expr.offset, nodeTypes)
   return issue === null ? childIssues : [issue, ...childIssues]
 }
 
 function validateCall(
   template: string,
   elements: readonly Expr[],
-  at: number,
+  offset: number,
   nodeTypes: NodeTypes,
 ): Issue | null {
   let clauseCount = 0
-  for (const part of readTemplate(template, elements.length, 'compile')) {
-    if (part instanceof CelError) return { message: part.message, at }
+  for (const part of tokenizeFormat(template, elements.length, 'compile')) {
+    if (part instanceof CelError) return { message: part.message, offset }
     if (typeof part === 'string') continue
     clauseCount += 1
     const element = elements[part.index]
     const mismatch = element === undefined ? null : findMismatch(part.clause, element, nodeTypes)
     if (mismatch === null) continue
-    const actual = runtimeTypeName(nodeTypes.get(mismatch.id) ?? types.error)
+    const actual = runtimeTypeName(nodeTypes.get(mismatch.nextId) ?? types.error)
     return {
       message: `error during formatting: ${clauseTypeErrors[part.clause.verb]}, was given ${actual}`,
-      at: mismatch.at,
+      offset: mismatch.offset,
     }
   }
   if (elements.length <= clauseCount) return null
   return {
     message: `too many arguments supplied to string.format (expected ${clauseCount}, got ${elements.length})`,
-    at,
+    offset,
   }
 }
 
@@ -64,11 +64,11 @@ const acceptedKinds: Readonly<Record<Clause['verb'], ReadonlySet<Type['kind']>>>
 
 /** Returns the first subexpression whose type the clause does not accept, or null. */
 function findMismatch({ verb }: Clause, expr: Expr, nodeTypes: NodeTypes): Expr | null {
-  const type = nodeTypes.get(expr.id) ?? types.error
+  const type = nodeTypes.get(expr.nextId) ?? types.error
   if (type.kind !== 'dyn' && !acceptedKinds[verb].has(type.kind)) return expr
   if (verb !== 's') return null
-  for (const part of literalElements(expr)) {
-    const mismatch = findMismatch({ verb, precision: null }, part, nodeTypes)
+  for (const element of literalElements(expr)) {
+    const mismatch = findMismatch({ verb, precision: null }, element, nodeTypes)
     if (mismatch !== null) return mismatch
   }
   return null

@@ -17,7 +17,7 @@ import { regexFunctions } from './regex.ts'
 import { semverFunctions } from './semver.ts'
 import { setFunctions } from './sets.ts'
 import { formatFunction } from './stringFormat.ts'
-import { joinFunctions, oldJoinFunctions, quoteFunction, stringFunctions } from './strings.ts'
+import { joinFunctions, legacyJoinFunctions, quoteFunction, stringFunctions } from './strings.ts'
 import { urlFunctions } from './urls.ts'
 
 /** In the API server's registration order, which determines overload resolution. */
@@ -28,7 +28,7 @@ export const kubernetesLibraries: readonly Library[] = [
   { since: 27, functions: authorizerFunctions },
   { since: 28, functions: quantityFunctions },
   { since: 0, functions: stringFunctions },
-  { since: 0, until: 29, functions: oldJoinFunctions },
+  { since: 0, until: 29, functions: legacyJoinFunctions },
   { since: 29, functions: [...joinFunctions, formatFunction, quoteFunction], validate: validateFormatCalls },
   { since: 29, functions: setFunctions },
   { since: 30, functions: ipFunctions, types: new Map([['net.IP', ipType]]) },

@@ -1,10 +1,10 @@
-import { type Address, isIpv4Mapped, isSameAddress, parseAddress, printAddress } from '#shared/ip/address.ts'
+import { type Address, formatIp, isIpv4Mapped, isSameAddress, parseAddress } from '#shared/ip/address.ts'
 import { quoteGo } from '#shared/text/index.ts'
 import { types } from '../check/types.ts'
 import type { FunctionDefinition } from '../run/functions.ts'
 import { CelError, OpaqueValue, type Result } from '../values/value.ts'
-import { oneTraversal, twoTraversals, unitCost } from './costs.ts'
-import { global, member } from './define.ts'
+import { oneTraversalCost, twoTraversalsCost, unitCost } from './costs.ts'
+import { globalFunction, memberFunction } from './define.ts'
 import { methodsOf } from './methods.ts'
 
 export const ipType = types.opaque('net.IP')
@@ -28,7 +28,7 @@ export class IpValue extends OpaqueValue {
   }
 
   override toString(): string {
-    return printAddress(this.address)
+    return formatIp(this.address)
   }
 }
 
@@ -47,7 +47,7 @@ function isCanonical(text: string): Result {
   return ip instanceof CelError ? ip : ip.toString() === text
 }
 
-const isZero = ({ bytes }: Address): boolean => bytes.every(byte => byte === 0)
+const isUnspecified = ({ bytes }: Address): boolean => bytes.every(byte => byte === 0)
 
 function isLoopback({ bytes }: Address): boolean {
   if (bytes.length === 4) return bytes[0] === 127
@@ -70,7 +70,7 @@ function isLinkLocalUnicast({ bytes }: Address): boolean {
 function isGlobalUnicast(address: Address): boolean {
   const isBroadcast = address.bytes.length === 4 && address.bytes.every(byte => byte === 255)
   return !(
-    isZero(address) ||
+    isUnspecified(address) ||
     isBroadcast ||
     isLoopback(address) ||
     isMulticast(address) ||
@@ -83,19 +83,26 @@ const definePredicate = (
   id: string,
   predicate: (address: Address) => boolean,
 ): FunctionDefinition =>
-  member(name, id, [ipType], bool, ({ address }: IpValue) => predicate(address), unitCost)
+  memberFunction(name, id, [ipType], bool, ({ address }: IpValue) => predicate(address), unitCost)
 
 const method = methodsOf<IpValue>(ipType)
 
 export const ipFunctions: readonly FunctionDefinition[] = [
-  global('ip', 'string_to_ip', [string], ipType, parseIp, oneTraversal),
-  global('isIP', 'is_ip', [string], bool, (text: string) => parseIp(text) instanceof IpValue, oneTraversal),
-  global('ip.isCanonical', 'ip_is_canonical', [string], bool, isCanonical, twoTraversals),
+  globalFunction('ip', 'string_to_ip', [string], ipType, parseIp, oneTraversalCost),
+  globalFunction(
+    'isIP',
+    'is_ip',
+    [string],
+    bool,
+    (text: string) => parseIp(text) instanceof IpValue,
+    oneTraversalCost,
+  ),
+  globalFunction('ip.isCanonical', 'ip_is_canonical', [string], bool, isCanonical, twoTraversalsCost),
   method('family', 'ip_family', [], int, ({ address }) => (address.bytes.length === 4 ? 4n : 6n)),
-  definePredicate('isUnspecified', 'ip_is_unspecified', isZero),
+  definePredicate('isUnspecified', 'ip_is_unspecified', isUnspecified),
   definePredicate('isLoopback', 'ip_is_loopback', isLoopback),
   definePredicate('isLinkLocalMulticast', 'ip_is_link_local_multicast', isLinkLocalMulticast),
   definePredicate('isLinkLocalUnicast', 'ip_is_link_local_unicast', isLinkLocalUnicast),
   definePredicate('isGlobalUnicast', 'ip_is_global_unicast', isGlobalUnicast),
-  global('string', 'ip_to_string', [ipType], string, (ip: IpValue) => ip.toString()),
+  globalFunction('string', 'ip_to_string', [ipType], string, (ip: IpValue) => ip.toString()),
 ]

@@ -1,16 +1,16 @@
 import { types } from '../check/types.ts'
 import type { FunctionDefinition } from '../run/functions.ts'
-import { oneTraversal } from './costs.ts'
-import { global } from './define.ts'
+import { oneTraversalCost } from './costs.ts'
+import { globalFunction } from './define.ts'
 
 /** Available only to mutating policies. */
 export const jsonPatchFunctions: readonly FunctionDefinition[] = [
-  global(
+  globalFunction(
     'jsonpatch.escapeKey',
     'string_jsonpatch_escapeKey_string',
     [types.string],
     types.string,
     (key: string) => key.replaceAll('~', '~0').replaceAll('/', '~1'),
-    oneTraversal,
+    oneTraversalCost,
   ),
 ]

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { reportBudget } from '#test/support/budget.ts'
 import { Environment } from '../environment.ts'
-import { showValue } from '../values/show.ts'
+import { formatValue } from '../values/show.ts'
 import { CelError } from '../values/value.ts'
 import { kubernetesLibraries } from './index.ts'
 
@@ -20,7 +20,7 @@ function evaluateToString(expression: string): string {
   const compiled = latestEnvironment.compile(expression)
   if (compiled.issues.length > 0) return compiled.message
   const { result } = compiled.evaluate({ activation: { resolve: () => undefined } })
-  return result instanceof CelError ? `error: ${result.message}` : showValue(result)
+  return result instanceof CelError ? `error: ${result.message}` : formatValue(result)
 }
 
 /** test/cases/cel has more cases, which are compared with the API server's own environment. */

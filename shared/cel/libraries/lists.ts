@@ -10,8 +10,8 @@ import {
   UintValue,
   type Value,
 } from '../values/value.ts'
-import { deepTraversal } from './costs.ts'
-import { A, member } from './define.ts'
+import { deepTraversalCost } from './costs.ts'
+import { A, memberFunction } from './define.ts'
 import { comparableTypes, compareValues, isComparable } from './order.ts'
 
 const summableTypes: readonly (readonly [name: string, type: Type, zero: Value])[] = [
@@ -21,14 +21,14 @@ const summableTypes: readonly (readonly [name: string, type: Type, zero: Value])
   ['duration', types.duration, new DurationValue(0n)],
 ]
 
-const noOverload = (): CelError => new CelError('no such overload')
+const noOverloadError = (): CelError => new CelError('no such overload')
 
 function isSorted(list: ListValue): Result {
   let previous: Value | undefined
-  for (const next of list) {
-    if (!isComparable(next)) return noOverload()
-    if (previous !== undefined && compareValues(previous, next) === 1) return false
-    previous = next
+  for (const element of list) {
+    if (!isComparable(element)) return noOverloadError()
+    if (previous !== undefined && compareValues(previous, element) === 1) return false
+    previous = element
   }
   return true
 }
@@ -37,9 +37,9 @@ function isSorted(list: ListValue): Result {
 function extremum(name: string, order: 1 | -1): (list: ListValue) => Result {
   return list => {
     let best: Value | undefined
-    for (const next of list) {
-      if (!isComparable(next)) return noOverload()
-      if (best === undefined || compareValues(best, next) === order) best = next
+    for (const element of list) {
+      if (!isComparable(element)) return noOverloadError()
+      if (best === undefined || compareValues(best, element) === order) best = element
     }
     return best === undefined ? new CelError(`${name} called on empty list`) : best
   }
@@ -57,7 +57,7 @@ function add(a: Value, b: Value): Result {
   }
   if (a instanceof DurationValue && b instanceof DurationValue)
     return createDuration(a.nanoseconds + b.nanoseconds)
-  return noOverload()
+  return noOverloadError()
 }
 
 function sum(zero: Value): (list: ListValue) => Result {
@@ -84,26 +84,47 @@ function lastIndexOf(list: ListValue, value: Value): Result {
 
 const extremumOverloads = (name: string, order: 1 | -1): readonly FunctionDefinition[] =>
   comparableTypes.map(([id, type]) =>
-    member(name, `list_${id}_${name}_${id}`, [types.list(type)], type, extremum(name, order), deepTraversal),
+    memberFunction(
+      name,
+      `list_${id}_${name}_${id}`,
+      [types.list(type)],
+      type,
+      extremum(name, order),
+      deepTraversalCost,
+    ),
   )
 
 /** The Kubernetes list library. Source: `library/lists.go`. */
 export const listFunctions: readonly FunctionDefinition[] = [
   ...comparableTypes.map(([id, type]) =>
-    member('isSorted', `list_${id}_is_sorted_bool`, [types.list(type)], types.bool, isSorted, deepTraversal),
+    memberFunction(
+      'isSorted',
+      `list_${id}_is_sorted_bool`,
+      [types.list(type)],
+      types.bool,
+      isSorted,
+      deepTraversalCost,
+    ),
   ),
   ...summableTypes.map(([typeName, type, zero]) =>
-    member('sum', `list_${typeName}_sum_${typeName}`, [types.list(type)], type, sum(zero), deepTraversal),
+    memberFunction(
+      'sum',
+      `list_${typeName}_sum_${typeName}`,
+      [types.list(type)],
+      type,
+      sum(zero),
+      deepTraversalCost,
+    ),
   ),
   ...extremumOverloads('max', -1),
   ...extremumOverloads('min', 1),
-  member('indexOf', 'list_a_index_of_int', [types.list(A), A], types.int, indexOf, deepTraversal),
-  member(
+  memberFunction('indexOf', 'list_a_index_of_int', [types.list(A), A], types.int, indexOf, deepTraversalCost),
+  memberFunction(
     'lastIndexOf',
     'list_a_last_index_of_int',
     [types.list(A), A],
     types.int,
     lastIndexOf,
-    deepTraversal,
+    deepTraversalCost,
   ),
 ]

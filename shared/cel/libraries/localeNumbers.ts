@@ -56,11 +56,11 @@ function formatNonFinite(value: number): string | null {
 /** Rounds `value` × 10^`digits` to an integer with exact arithmetic. */
 function scaleAndRound(value: number, digits: number): bigint {
   const { mantissa, power } = decompose(value)
-  const shift = 10n ** BigInt(Math.abs(digits))
-  const up = power > 0 ? 2n ** BigInt(power) : 1n
-  const down = power < 0 ? 2n ** BigInt(-power) : 1n
-  const numerator = mantissa * up * (digits > 0 ? shift : 1n)
-  const divisor = down * (digits < 0 ? shift : 1n)
+  const decimalScale = 10n ** BigInt(Math.abs(digits))
+  const binaryFactor = power > 0 ? 2n ** BigInt(power) : 1n
+  const binaryDivisor = power < 0 ? 2n ** BigInt(-power) : 1n
+  const numerator = mantissa * binaryFactor * (digits > 0 ? decimalScale : 1n)
+  const divisor = binaryDivisor * (digits < 0 ? decimalScale : 1n)
   const quotient = numerator / divisor
   const doubledRemainder = (numerator % divisor) * 2n
   const shouldRoundUp = doubledRemainder > divisor || (doubledRemainder === divisor && quotient % 2n === 1n)

@@ -2,17 +2,17 @@ import { type Type, types } from '../check/types.ts'
 import type { FunctionDefinition } from '../run/functions.ts'
 import type { Result, Value } from '../values/value.ts'
 import { unitCost } from './costs.ts'
-import { member } from './define.ts'
+import { memberFunction } from './define.ts'
 
 /** Returns a function that defines methods of one type with a cost of 1. `args` omits the receiver. */
 export function methodsOf<Receiver extends Value>(type: Type) {
   return <Arguments extends readonly Value[]>(
     name: string,
-    id: string,
+    overloadId: string,
     args: readonly Type[],
     result: Type,
     call: (receiver: Receiver, ...args: Arguments) => Result,
-  ): FunctionDefinition => member(name, id, [type, ...args], result, call, unitCost)
+  ): FunctionDefinition => memberFunction(name, overloadId, [type, ...args], result, call, unitCost)
 }
 
 /** Defines `isGreaterThan`, `isLessThan` and `compareTo`. */
@@ -21,8 +21,8 @@ export function orderingMethods<Receiver extends Value>(
   type: Type,
   compare: (a: Receiver, b: Receiver) => number,
 ): readonly FunctionDefinition[] {
-  const define = (name: string, id: string, result: Type, convert: (order: number) => Value) =>
-    methodsOf<Receiver>(type)(name, `${prefix}_${id}`, [type], result, (a, b: Receiver) =>
+  const define = (name: string, overloadId: string, result: Type, convert: (order: number) => Value) =>
+    methodsOf<Receiver>(type)(name, `${prefix}_${overloadId}`, [type], result, (a, b: Receiver) =>
       convert(compare(a, b)),
     )
   return [

@@ -1,7 +1,7 @@
 import { type Type, types } from '../check/types.ts'
 import { contains } from '../run/access.ts'
-import type { Cost, FunctionDefinition } from '../run/functions.ts'
-import { minimumCost, sizeOf, traversalFactor } from '../run/sizes.ts'
+import type { CostFunction, FunctionDefinition } from '../run/functions.ts'
+import { shorterOperandCost, sizeOf, traversalFactor } from '../run/sizes.ts'
 import { operators } from '../syntax/ast.ts'
 import { compareBytes, compareNumbers, compareStrings, equal, numberOf } from '../values/equality.ts'
 import { addTime, createDuration, subtractTimes } from '../values/time.ts'
@@ -15,7 +15,7 @@ import {
   UintValue,
   type Value,
 } from '../values/value.ts'
-import { A, B, global } from './define.ts'
+import { A, B, globalFunction } from './define.ts'
 import { missingTraitError, noSuchOverload } from './traits.ts'
 
 const { bool, bytes, double, duration, int, string, timestamp, uint } = types
@@ -31,10 +31,16 @@ function checkedUint(value: bigint): Result {
 }
 
 /** The cost of concatenating two strings or byte arrays. */
-const joinCost: Cost = ([lhs, rhs]) => Math.ceil((sizeOf(lhs) + sizeOf(rhs)) * traversalFactor)
+const concatCost: CostFunction = ([lhs, rhs]) => Math.ceil((sizeOf(lhs) + sizeOf(rhs)) * traversalFactor)
 
 type BinaryOperation = (left: Value, right: Value) => Result
-type OperatorSignature = readonly [id: string, left: Type, right: Type, result: Type, cost?: Cost | undefined]
+type OperatorSignature = readonly [
+  id: string,
+  left: Type,
+  right: Type,
+  result: Type,
+  cost?: CostFunction | undefined,
+]
 
 /** Declares an operator's overloads. As in cel-go, `singleton` is one implementation for all of them. */
 const operator = (
@@ -43,25 +49,25 @@ const operator = (
   signatures: readonly OperatorSignature[],
 ): readonly FunctionDefinition[] =>
   signatures.map(([id, left, right, result, cost]) =>
-    global(name, id, [left, right], result, apply, {
-      singleton: ([lhs = null, rhs = null]) => apply(lhs, rhs),
+    globalFunction(name, id, [left, right], result, apply, {
+      singletonBinding: ([lhs = null, rhs = null]) => apply(lhs, rhs),
       ...(cost === undefined ? {} : { cost }),
     }),
   )
 
-const addOverloads = operator(operators.add, plus, [
-  ['add_bytes', bytes, bytes, bytes, joinCost],
+const addOverloads = operator(operators.add, add, [
+  ['add_bytes', bytes, bytes, bytes, concatCost],
   ['add_double', double, double, double],
   ['add_duration_duration', duration, duration, duration],
   ['add_duration_timestamp', duration, timestamp, timestamp],
   ['add_timestamp_duration', timestamp, duration, timestamp],
   ['add_int64', int, int, int],
   ['add_list', types.list(A), types.list(A), types.list(A)],
-  ['add_string', string, string, string, joinCost],
+  ['add_string', string, string, string, concatCost],
   ['add_uint64', uint, uint, uint],
 ])
 
-function plus(lhs: Value, rhs: Value): Result {
+function add(lhs: Value, rhs: Value): Result {
   switch (typeof lhs) {
     case 'bigint':
       return typeof rhs === 'bigint' ? checkedInt(lhs + rhs) : noSuchOverload()
@@ -74,8 +80,8 @@ function plus(lhs: Value, rhs: Value): Result {
   }
   if (lhs instanceof UintValue)
     return rhs instanceof UintValue ? checkedUint(lhs.value + rhs.value) : noSuchOverload()
-  if (lhs instanceof ListValue) return rhs instanceof ListValue ? lhs.plus(rhs) : noSuchOverload()
-  if (lhs instanceof Uint8Array) return rhs instanceof Uint8Array ? joinBytes(lhs, rhs) : noSuchOverload()
+  if (lhs instanceof ListValue) return rhs instanceof ListValue ? lhs.concat(rhs) : noSuchOverload()
+  if (lhs instanceof Uint8Array) return rhs instanceof Uint8Array ? concatBytes(lhs, rhs) : noSuchOverload()
   if (lhs instanceof TimestampValue)
     return rhs instanceof DurationValue ? addTime(lhs, rhs.nanoseconds) : noSuchOverload()
   if (!(lhs instanceof DurationValue)) return missingTraitError(operators.add, lhs)
@@ -83,14 +89,14 @@ function plus(lhs: Value, rhs: Value): Result {
   return rhs instanceof TimestampValue ? addTime(rhs, lhs.nanoseconds) : noSuchOverload()
 }
 
-function joinBytes(lhs: Uint8Array, rhs: Uint8Array): Uint8Array {
+function concatBytes(lhs: Uint8Array, rhs: Uint8Array): Uint8Array {
   const joined = new Uint8Array(lhs.length + rhs.length)
   joined.set(lhs)
   joined.set(rhs, lhs.length)
   return joined
 }
 
-const subtractOverloads = operator(operators.subtract, minus, [
+const subtractOverloads = operator(operators.subtract, subtract, [
   ['subtract_double', double, double, double],
   ['subtract_duration_duration', duration, duration, duration],
   ['subtract_int64', int, int, int],
@@ -99,7 +105,7 @@ const subtractOverloads = operator(operators.subtract, minus, [
   ['subtract_uint64', uint, uint, uint],
 ])
 
-function minus(lhs: Value, rhs: Value): Result {
+function subtract(lhs: Value, rhs: Value): Result {
   if (typeof lhs === 'bigint') return typeof rhs === 'bigint' ? checkedInt(lhs - rhs) : noSuchOverload()
   if (typeof lhs === 'number') return typeof rhs === 'number' ? lhs - rhs : noSuchOverload()
   if (lhs instanceof UintValue)
@@ -184,7 +190,7 @@ function negate(value: Value): Result {
 const not = (value: Value): Result => (typeof value === 'boolean' ? !value : noSuchOverload())
 
 const unary = (name: string, id: string, type: Type, apply: (value: Value) => Result): FunctionDefinition =>
-  global(name, id, [type], type, apply, { singleton: ([value = null]) => apply(value) })
+  globalFunction(name, id, [type], type, apply, { singletonBinding: ([value = null]) => apply(value) })
 
 const unaryOperators: readonly FunctionDefinition[] = [
   unary(operators.negate, 'negate_double', double, negate),
@@ -241,7 +247,7 @@ const comparisonOverloads: readonly FunctionDefinition[] = comparisons.flatMap(
       apply,
       comparablePairs.map(([suffix, left, right]): OperatorSignature => {
         const isVariableLength = left.kind === 'string' || left.kind === 'bytes'
-        return [`${prefix}_${suffix}`, left, right, bool, isVariableLength ? minimumCost : undefined]
+        return [`${prefix}_${suffix}`, left, right, bool, isVariableLength ? shorterOperandCost : undefined]
       }),
     )
   },
@@ -266,31 +272,33 @@ function compareNumeric(number: bigint | number, rhs: Value): number | CelError 
   return Number.isNaN(order) ? new CelError('NaN values cannot be ordered') : order
 }
 
-const inSingleton: FunctionDefinition['singleton'] = ([value = null, container = null]) =>
+const inSingleton: FunctionDefinition['singletonBinding'] = ([value = null, container = null]) =>
   contains(value, container)
 
 const inOverloads: readonly FunctionDefinition[] = [
-  global(operators.in, 'in_list', [A, types.list(A)], bool, contains, {
+  globalFunction(operators.in, 'in_list', [A, types.list(A)], bool, contains, {
     cost: ([, list]) => sizeOf(list),
-    singleton: inSingleton,
+    singletonBinding: inSingleton,
   }),
-  global(operators.in, 'in_map', [A, types.map(A, B)], bool, contains, { singleton: inSingleton }),
+  globalFunction(operators.in, 'in_map', [A, types.map(A, B)], bool, contains, {
+    singletonBinding: inSingleton,
+  }),
 ]
 
 /** The planner implements these operators. The signatures are for type checking only. */
 const plannerOperators: readonly FunctionDefinition[] = [
-  global(operators.conditional, 'conditional', [bool, A, A], A, (a: boolean, b: Value, c: Value) =>
+  globalFunction(operators.conditional, 'conditional', [bool, A, A], A, (a: boolean, b: Value, c: Value) =>
     a ? b : c,
   ),
-  global(operators.and, 'logical_and', [bool, bool], bool, (a: boolean, b: boolean) => a && b),
-  global(operators.or, 'logical_or', [bool, bool], bool, (a: boolean, b: boolean) => a || b),
-  global(operators.notStrictlyFalse, 'not_strictly_false', [bool], bool, (a: boolean) => a),
-  global(operators.equals, 'equals', [A, A], bool, (a: Value, b: Value) => equal(a, b)),
-  global(operators.notEquals, 'not_equals', [A, A], bool, (a: Value, b: Value) => !equal(a, b)),
-  global(operators.index, 'index_list', [types.list(A), int], A, (list: ListValue, index: bigint) =>
+  globalFunction(operators.and, 'logical_and', [bool, bool], bool, (a: boolean, b: boolean) => a && b),
+  globalFunction(operators.or, 'logical_or', [bool, bool], bool, (a: boolean, b: boolean) => a || b),
+  globalFunction(operators.notStrictlyFalse, 'not_strictly_false', [bool], bool, (a: boolean) => a),
+  globalFunction(operators.equals, 'equals', [A, A], bool, (a: Value, b: Value) => equal(a, b)),
+  globalFunction(operators.notEquals, 'not_equals', [A, A], bool, (a: Value, b: Value) => !equal(a, b)),
+  globalFunction(operators.index, 'index_list', [types.list(A), int], A, (list: ListValue, index: bigint) =>
     list.at(Number(index)),
   ),
-  global(
+  globalFunction(
     operators.index,
     'index_map',
     [types.map(A, B), A],

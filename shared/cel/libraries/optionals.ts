@@ -1,7 +1,7 @@
 import { type Type, types } from '../check/types.ts'
 import { operators } from '../syntax/ast.ts'
 import { ArrayList } from '../values/containers.ts'
-import { showValue } from '../values/show.ts'
+import { formatValue } from '../values/show.ts'
 import {
   CelError,
   DurationValue,
@@ -13,7 +13,7 @@ import {
   UintValue,
   type Value,
 } from '../values/value.ts'
-import { global, type Library, member } from './define.ts'
+import { globalFunction, type Library, memberFunction } from './define.ts'
 
 const { bool, dyn, int, string } = types
 const [K, V] = [types.param('K'), types.param('V')]
@@ -25,7 +25,7 @@ const mapKV = types.map(K, V)
 const handledByPlanner = (): Result => new CelError('no such overload')
 
 const accessOperator = (name: string, id: string, args: readonly Type[]) =>
-  global(name, id, args, optionalV, handledByPlanner)
+  globalFunction(name, id, args, optionalV, handledByPlanner)
 
 /** Go's zero `time.Time`, in nanoseconds since the epoch. */
 const zeroTime = -62_135_596_800_000_000_000n
@@ -46,7 +46,7 @@ function unwrap(list: ListValue): Result {
   const values: Value[] = []
   for (const element of list) {
     if (!(element instanceof OptionalValue))
-      return new CelError(`value ${showValue(element)} is not optional`)
+      return new CelError(`value ${formatValue(element)} is not optional`)
     if (element.value !== undefined) values.push(element.value)
   }
   return new ArrayList(values)
@@ -57,23 +57,23 @@ export const optionalLibrary: Library = {
   since: 28, // Kubernetes 1.28
   types: new Map([['optional_type', types.optional(V)]]),
   functions: [
-    global('optional.of', 'optional_of', [V], optionalV, (value: Value) => OptionalValue.of(value)),
-    global('optional.ofNonZeroValue', 'optional_ofNonZeroValue', [V], optionalV, (value: Value) =>
+    globalFunction('optional.of', 'optional_of', [V], optionalV, (value: Value) => OptionalValue.of(value)),
+    globalFunction('optional.ofNonZeroValue', 'optional_ofNonZeroValue', [V], optionalV, (value: Value) =>
       isZero(value) ? OptionalValue.none : OptionalValue.of(value),
     ),
-    global('optional.none', 'optional_none', [], optionalV, () => OptionalValue.none),
-    member('value', 'optional_value', [optionalV], V, ({ value }: OptionalValue) =>
+    globalFunction('optional.none', 'optional_none', [], optionalV, () => OptionalValue.none),
+    memberFunction('value', 'optional_value', [optionalV], V, ({ value }: OptionalValue) =>
       value === undefined ? new CelError('optional.none() dereference') : value,
     ),
-    member(
+    memberFunction(
       'hasValue',
       'optional_hasValue',
       [optionalV],
       bool,
       ({ value }: OptionalValue) => value !== undefined,
     ),
-    member('or', 'optional_or_optional', [optionalV, optionalV], optionalV, handledByPlanner),
-    member('orValue', 'optional_orValue_value', [optionalV, V], V, handledByPlanner),
+    memberFunction('or', 'optional_or_optional', [optionalV, optionalV], optionalV, handledByPlanner),
+    memberFunction('orValue', 'optional_orValue_value', [optionalV, V], V, handledByPlanner),
     accessOperator(operators.optSelect, 'select_optional_field', [dyn, string]),
     accessOperator(operators.optIndex, 'list_optindex_optional_int', [listV, int]),
     accessOperator(operators.optIndex, 'optional_list_optindex_optional_int', [types.optional(listV), int]),
@@ -81,9 +81,11 @@ export const optionalLibrary: Library = {
     accessOperator(operators.optIndex, 'optional_map_optindex_optional_value', [types.optional(mapKV), K]),
     accessOperator(operators.index, 'optional_list_index_int', [types.optional(listV), int]),
     accessOperator(operators.index, 'optional_map_index_value', [types.optional(mapKV), K]),
-    member('last', 'list_last', [listV], optionalV, (list: ListValue) => optionalAt(list, list.size - 1)),
-    member('first', 'list_first', [listV], optionalV, (list: ListValue) => optionalAt(list, 0)),
-    global('optional.unwrap', 'optional_unwrap', [types.list(optionalV)], listV, unwrap),
-    member('unwrapOpt', 'optional_unwrapOpt', [types.list(optionalV)], listV, unwrap),
+    memberFunction('last', 'list_last', [listV], optionalV, (list: ListValue) =>
+      optionalAt(list, list.size - 1),
+    ),
+    memberFunction('first', 'list_first', [listV], optionalV, (list: ListValue) => optionalAt(list, 0)),
+    globalFunction('optional.unwrap', 'optional_unwrap', [types.list(optionalV)], listV, unwrap),
+    memberFunction('unwrapOpt', 'optional_unwrapOpt', [types.list(optionalV)], listV, unwrap),
   ],
 }

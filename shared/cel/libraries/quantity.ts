@@ -12,8 +12,8 @@ import {
 import { types } from '../check/types.ts'
 import type { FunctionDefinition } from '../run/functions.ts'
 import { CelError, OpaqueValue, type Result } from '../values/value.ts'
-import { oneTraversal, unitCost } from './costs.ts'
-import { global } from './define.ts'
+import { oneTraversalCost, unitCost } from './costs.ts'
+import { globalFunction } from './define.ts'
 import { methodsOf, orderingMethods } from './methods.ts'
 
 const quantityType = types.struct('kubernetes.Quantity')
@@ -37,8 +37,8 @@ class QuantityValue extends OpaqueValue {
   }
 }
 
-const toQuantityValue = (quantity: Quantity | string): Result =>
-  typeof quantity === 'string' ? new CelError(quantity) : new QuantityValue(quantity)
+const toQuantityValue = (quantityOrError: Quantity | string): Result =>
+  typeof quantityOrError === 'string' ? new CelError(quantityOrError) : new QuantityValue(quantityOrError)
 
 const add = ({ quantity }: QuantityValue, other: Quantity): Result =>
   toQuantityValue(addQuantities(quantity, other))
@@ -46,23 +46,23 @@ const add = ({ quantity }: QuantityValue, other: Quantity): Result =>
 const method = methodsOf<QuantityValue>(quantityType)
 
 export const quantityFunctions: readonly FunctionDefinition[] = [
-  global(
+  globalFunction(
     'quantity',
     'string_to_quantity',
     [string],
     quantityType,
     (text: string) => toQuantityValue(parseExactQuantity(text)),
-    oneTraversal,
+    oneTraversalCost,
   ),
-  global(
+  globalFunction(
     'isQuantity',
     'is_quantity_string',
     [string],
     bool,
     (text: string) => typeof parseExactQuantity(text) !== 'string',
-    oneTraversal,
+    oneTraversalCost,
   ),
-  global(
+  globalFunction(
     'sign',
     'quantity_sign',
     [quantityType],

@@ -3,26 +3,26 @@ import type { FunctionDefinition } from '../run/functions.ts'
 import { StringList } from '../values/containers.ts'
 import { compilePattern } from '../values/patterns.ts'
 import { CelError, type Result } from '../values/value.ts'
-import { patternSearch } from './costs.ts'
-import { member } from './define.ts'
+import { regexCost } from './costs.ts'
+import { memberFunction } from './define.ts'
 
 const { int, string } = types
 
 const illegalRegexError = ({ message }: CelError): CelError => new CelError(`Illegal regex: ${message}`)
 
 function find(text: string, pattern: string): Result {
-  const expression = compilePattern(pattern)
-  if (expression instanceof CelError) return illegalRegexError(expression)
-  const matcher = expression.matcher(text)
+  const regex = compilePattern(pattern)
+  if (regex instanceof CelError) return illegalRegexError(regex)
+  const matcher = regex.matcher(text)
   return matcher.find() ? (matcher.group() ?? '') : ''
 }
 
 /** Returns up to `limit` non-overlapping matches, or all of them if `limit` is negative. */
 function findAll(text: string, pattern: string, limit = -1n): Result {
-  const expression = compilePattern(pattern)
-  if (expression instanceof CelError) return illegalRegexError(expression)
+  const regex = compilePattern(pattern)
+  if (regex instanceof CelError) return illegalRegexError(regex)
   const matches: string[] = []
-  const matcher = expression.matcher(text)
+  const matcher = regex.matcher(text)
   let previousEnd = -1
   while ((limit < 0n || matches.length < limit) && matcher.find()) {
     // Like Go, skip an empty match that directly follows another match.
@@ -34,12 +34,19 @@ function findAll(text: string, pattern: string, limit = -1n): Result {
 }
 
 /** `patternIndex` identifies the regex argument, which is compiled before evaluation if it is constant. */
-const searchOptions = { ...patternSearch, patternIndex: 1 } as const
+const searchOptions = { ...regexCost, patternIndex: 1 } as const
 
 export const regexFunctions: readonly FunctionDefinition[] = [
-  member('find', 'string_find_string', [string, string], string, find, searchOptions),
-  member('findAll', 'string_find_all_string', [string, string], types.list(string), findAll, searchOptions),
-  member(
+  memberFunction('find', 'string_find_string', [string, string], string, find, searchOptions),
+  memberFunction(
+    'findAll',
+    'string_find_all_string',
+    [string, string],
+    types.list(string),
+    findAll,
+    searchOptions,
+  ),
+  memberFunction(
     'findAll',
     'string_find_all_string_int',
     [string, string, int],

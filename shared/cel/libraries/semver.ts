@@ -3,8 +3,8 @@ import { types } from '../check/types.ts'
 import type { FunctionDefinition } from '../run/functions.ts'
 import { compareStrings } from '../values/equality.ts'
 import { CelError, OpaqueValue, type Result } from '../values/value.ts'
-import { oneTraversal } from './costs.ts'
-import { global } from './define.ts'
+import { oneTraversalCost } from './costs.ts'
+import { globalFunction } from './define.ts'
 import { methodsOf, orderingMethods } from './methods.ts'
 
 const semverType = types.struct('kubernetes.Semver')
@@ -109,7 +109,7 @@ function splitVersion(text: string): readonly string[] {
   return rest.length === 0 ? [first, second] : [first, second, rest.join('.')]
 }
 
-function parse(text: string): Version | CelError {
+function parseStrictly(text: string): Version | CelError {
   if (text === '') return new CelError('Version string empty')
   const [majorText = '', minorText = '', rest] = splitVersion(text)
   if (rest === undefined) return new CelError('No Major.Minor.Patch elements found')
@@ -137,7 +137,7 @@ function parseLoosely(text: string): Version | CelError {
   })
   if (parts.length < 3 && /[+-]/.test(parts.at(-1) ?? ''))
     return new CelError('short version cannot contain PreRelease/Build meta data')
-  return parse([...parts, '0', '0'].slice(0, 3).join('.'))
+  return parseStrictly([...parts, '0', '0'].slice(0, 3).join('.'))
 }
 
 const compareBigInts = (a: bigint, b: bigint): number => (a > b ? 1 : a < b ? -1 : 0)
@@ -164,7 +164,7 @@ function compareVersions(a: Version, b: Version): number {
 }
 
 const parseVersion = (text: string, isLoose = false): Version | CelError =>
-  isLoose ? parseLoosely(text) : parse(text)
+  isLoose ? parseLoosely(text) : parseStrictly(text)
 
 function toSemver(text: string, isLoose?: boolean): Result {
   const version = parseVersion(text, isLoose)
@@ -177,10 +177,10 @@ const isSemver = (text: string, isLoose?: boolean): boolean =>
 const method = methodsOf<SemverValue>(semverType)
 
 export const semverFunctions: readonly FunctionDefinition[] = [
-  global('semver', 'string_to_semver', [string], semverType, toSemver, oneTraversal),
-  global('semver', 'string_bool_to_semver', [string, bool], semverType, toSemver, oneTraversal),
-  global('isSemver', 'is_semver_string', [string], bool, isSemver, oneTraversal),
-  global('isSemver', 'is_semver_string_bool', [string, bool], bool, isSemver, oneTraversal),
+  globalFunction('semver', 'string_to_semver', [string], semverType, toSemver, oneTraversalCost),
+  globalFunction('semver', 'string_bool_to_semver', [string, bool], semverType, toSemver, oneTraversalCost),
+  globalFunction('isSemver', 'is_semver_string', [string], bool, isSemver, oneTraversalCost),
+  globalFunction('isSemver', 'is_semver_string_bool', [string, bool], bool, isSemver, oneTraversalCost),
   ...orderingMethods<SemverValue>('semver', semverType, (a, b) => compareVersions(a.version, b.version)),
   // As upstream, uint64 components silently wrap to int64.
   ...componentNames.map(([name], index) =>

@@ -1,11 +1,11 @@
 import { types } from '../check/types.ts'
-import type { Cost, FunctionDefinition } from '../run/functions.ts'
+import type { CostFunction, FunctionDefinition } from '../run/functions.ts'
 import type { CelError, ListValue } from '../values/value.ts'
-import { plainSize } from './costs.ts'
-import { global } from './define.ts'
+import { shallowSize } from './costs.ts'
+import { globalFunction } from './define.ts'
 import { ValueSet } from './valueSet.ts'
 
-const list = types.list(types.param('T'))
+const listType = types.list(types.param('T'))
 
 function contains(values: ListValue, subset: ListValue): boolean | CelError {
   const set = new ValueSet(values)
@@ -32,18 +32,32 @@ function equivalent(a: ListValue, b: ListValue): boolean | CelError {
 
 /** As upstream, the cost applies only if the overload is known at compile time. Other calls cost 1. */
 const pairwiseCost =
-  (factor: number): Cost =>
+  (factor: number): CostFunction =>
   ([a, b]) =>
-    1 + plainSize(a) * plainSize(b) * factor
+    1 + shallowSize(a) * shallowSize(b) * factor
 
 export const setFunctions: readonly FunctionDefinition[] = [
-  global('sets.contains', 'list_sets_contains_list', [list, list], types.bool, contains, {
+  globalFunction('sets.contains', 'list_sets_contains_list', [listType, listType], types.bool, contains, {
     cost: pairwiseCost(1),
   }),
-  global('sets.equivalent', 'list_sets_equivalent_list', [list, list], types.bool, equivalent, {
-    cost: pairwiseCost(2),
-  }),
-  global('sets.intersects', 'list_sets_intersects_list', [list, list], types.bool, intersects, {
-    cost: pairwiseCost(1),
-  }),
+  globalFunction(
+    'sets.equivalent',
+    'list_sets_equivalent_list',
+    [listType, listType],
+    types.bool,
+    equivalent,
+    {
+      cost: pairwiseCost(2),
+    },
+  ),
+  globalFunction(
+    'sets.intersects',
+    'list_sets_intersects_list',
+    [listType, listType],
+    types.bool,
+    intersects,
+    {
+      cost: pairwiseCost(1),
+    },
+  ),
 ]

@@ -1,27 +1,27 @@
 import { types } from '../check/types.ts'
-import type { Cost, FunctionDefinition } from '../run/functions.ts'
+import type { CostFunction, FunctionDefinition } from '../run/functions.ts'
 import { patternFactor, sizeOf, traversalFactor } from '../run/sizes.ts'
 import { compilePattern } from '../values/patterns.ts'
 import { CelError, type Result, type Value } from '../values/value.ts'
-import { global, member } from './define.ts'
+import { globalFunction, memberFunction } from './define.ts'
 import { missingTraitError, noSuchOverload } from './traits.ts'
 
 export { compilePattern }
 
 const { bool, string } = types
 
-const traversalCost: Cost = ([text]) => Math.ceil(sizeOf(text) * traversalFactor)
+const traversalCost: CostFunction = ([text]) => Math.ceil(sizeOf(text) * traversalFactor)
 
-const containsCost: Cost = ([text, part]) =>
+const containsCost: CostFunction = ([text, part]) =>
   Math.ceil(sizeOf(text) * traversalFactor) * Math.ceil(sizeOf(part) * traversalFactor)
 
 /** The added 1 keeps the cost nonzero for an empty string. */
-const matchCost: Cost = ([text, pattern]) =>
+const matchCost: CostFunction = ([text, pattern]) =>
   Math.ceil((1 + sizeOf(text)) * traversalFactor) * Math.ceil(sizeOf(pattern) * patternFactor)
 
 function matches(text: string, pattern: string): Result {
-  const expression = compilePattern(pattern)
-  return expression instanceof CelError ? expression : expression.matcher(text).find()
+  const regex = compilePattern(pattern)
+  return regex instanceof CelError ? regex : regex.matcher(text).find()
 }
 
 /** Upstream uses one implementation for both overloads, which accepts only strings. */
@@ -30,19 +30,24 @@ function matchesDynamic([text = null, pattern = null]: readonly Value[]): Result
   return typeof pattern === 'string' ? matches(text, pattern) : noSuchOverload()
 }
 
-const matchOptions = { patternIndex: 1, singleton: matchesDynamic } as const
+const matchOptions = { patternIndex: 1, singletonBinding: matchesDynamic } as const
 
 const definePredicate = (
   name: string,
   id: string,
-  cost: Cost,
+  cost: CostFunction,
   test: (text: string, part: string) => boolean,
-) => member(name, id, [string, string], bool, test, { cost, isUnguarded: true })
+) => memberFunction(name, id, [string, string], bool, test, { cost, omitTypesInError: true })
 
 export const standardStringLibrary: readonly FunctionDefinition[] = [
   definePredicate('contains', 'contains_string', containsCost, (text, part) => text.includes(part)),
-  definePredicate('endsWith', 'ends_with_string', traversalCost, (text, end) => text.endsWith(end)),
-  definePredicate('startsWith', 'starts_with_string', traversalCost, (text, start) => text.startsWith(start)),
-  global('matches', 'matches', [string, string], bool, matches, matchOptions),
-  member('matches', 'matches_string', [string, string], bool, matches, { cost: matchCost, ...matchOptions }),
+  definePredicate('endsWith', 'ends_with_string', traversalCost, (text, suffix) => text.endsWith(suffix)),
+  definePredicate('startsWith', 'starts_with_string', traversalCost, (text, prefix) =>
+    text.startsWith(prefix),
+  ),
+  globalFunction('matches', 'matches', [string, string], bool, matches, matchOptions),
+  memberFunction('matches', 'matches_string', [string, string], bool, matches, {
+    cost: matchCost,
+    ...matchOptions,
+  }),
 ]

@@ -3,7 +3,7 @@ import { types } from '../check/types.ts'
 import type { FunctionDefinition } from '../run/functions.ts'
 import { compareStrings } from '../values/equality.ts'
 import { printDouble } from '../values/numbers.ts'
-import { printDuration, printTimestamp } from '../values/time.ts'
+import { formatCelDuration, formatTimestamp } from '../values/time.ts'
 import {
   CelError,
   DurationValue,
@@ -17,15 +17,15 @@ import {
   UintValue,
   type Value,
 } from '../values/value.ts'
-import { oneTraversal } from './costs.ts'
-import { member } from './define.ts'
-import { type Clause, clauseTypeErrors, readTemplate } from './formatTemplate.ts'
+import { oneTraversalCost } from './costs.ts'
+import { memberFunction } from './define.ts'
+import { type Clause, clauseTypeErrors, tokenizeFormat } from './formatTemplate.ts'
 import { formatFixed, formatGroupedFixed, formatScientific } from './localeNumbers.ts'
 
 /** `string.format` from cel-go's strings library, version 2. In en_US, `%f` groups thousands. */
 function format(template: string, list: ListValue): Result {
   let text = ''
-  for (const part of readTemplate(template, list.size, 'runtime')) {
+  for (const part of tokenizeFormat(template, list.size, 'runtime')) {
     if (part instanceof CelError) return part
     if (typeof part === 'string') {
       text += part
@@ -103,8 +103,8 @@ function formatString(value: Value): FormatResult {
   if (value instanceof ListValue) return formatList(value)
   if (value instanceof MapValue) return formatMap(value)
   if (value instanceof UintValue) return String(value.value)
-  if (value instanceof TimestampValue) return printTimestamp(value)
-  if (value instanceof DurationValue) return printDuration(value)
+  if (value instanceof TimestampValue) return formatTimestamp(value)
+  if (value instanceof DurationValue) return formatCelDuration(value)
   if (value instanceof TypeValue) return value.name
   return value instanceof Uint8Array ? decode(value) : typeError('s', value)
 }
@@ -121,8 +121,8 @@ function formatElement(value: Value): FormatResult {
   if (typeof value === 'number')
     return Number.isFinite(value) ? formatFixed(value, defaultPrecision) : quoteGo(printDouble(value))
   if (typeof value === 'string') return quoteGo(value)
-  if (value instanceof TimestampValue) return `timestamp(${quoteGo(printTimestamp(value))})`
-  if (value instanceof DurationValue) return `duration(${quoteGo(printDuration(value))})`
+  if (value instanceof TimestampValue) return `timestamp(${quoteGo(formatTimestamp(value))})`
+  if (value instanceof DurationValue) return `duration(${quoteGo(formatCelDuration(value))})`
   const text = formatString(value)
   if (isError(text))
     return hasFormatter(value) ? text : new CelError(`no formatting function for ${typeNameOf(value)}`)
@@ -161,11 +161,11 @@ function formatKey(key: Value): FormatResult {
   return formatElement(key)
 }
 
-export const formatFunction: FunctionDefinition = member(
+export const formatFunction: FunctionDefinition = memberFunction(
   'format',
   'string_format',
   [types.string, types.list(types.dyn)],
   types.string,
   format,
-  { cost: oneTraversal.cost },
+  { cost: oneTraversalCost.cost },
 )

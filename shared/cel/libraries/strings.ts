@@ -2,13 +2,13 @@ import { shortEscapes } from '#shared/text/index.ts'
 import { types } from '../check/types.ts'
 import type { FunctionDefinition } from '../run/functions.ts'
 import { StringList } from '../values/containers.ts'
-import { showValue } from '../values/show.ts'
+import { formatValue } from '../values/show.ts'
 import { CelError, type ListValue, type Result, typeNameOf, type Value } from '../values/value.ts'
-import { deepTraversal, oneTraversal, resultTraversal, twoTraversals } from './costs.ts'
-import { global, member } from './define.ts'
+import { deepTraversalCost, oneTraversalCost, resultSizeCost, twoTraversalsCost } from './costs.ts'
+import { globalFunction, memberFunction } from './define.ts'
 
 const { int, string } = types
-const strings = types.list(string)
+const stringList = types.list(string)
 
 const outOfRange = (index: bigint): CelError => new CelError(`index out of range: ${index}`)
 
@@ -63,8 +63,8 @@ function splitN(text: string, separator: string, limit: bigint): readonly string
   if (limit === 0n) return []
   const parts = separator === '' ? [...text] : text.split(separator)
   if (limit < 0n || BigInt(parts.length) <= limit) return parts
-  const head = parts.slice(0, Number(limit) - 1)
-  return [...head, parts.slice(Number(limit) - 1).join(separator)]
+  const leadingParts = parts.slice(0, Number(limit) - 1)
+  return [...leadingParts, parts.slice(Number(limit) - 1).join(separator)]
 }
 
 function split(text: string, separator: string, limit = -1n): Result {
@@ -83,9 +83,9 @@ function replace(text: string, old: string, replacement: string, limit = -1n): R
   // An empty pattern matches between all characters and at both ends.
   const characters = [...text]
   const count = limit < 0n ? characters.length + 1 : Math.min(Number(limit), characters.length + 1)
-  const head = characters.slice(0, Math.max(count - 1, 0))
-  const prefix = count === 0 ? '' : replacement + head.map(character => character + replacement).join('')
-  return prefix + characters.slice(head.length).join('')
+  const leading = characters.slice(0, Math.max(count - 1, 0))
+  const prefix = count === 0 ? '' : replacement + leading.map(character => character + replacement).join('')
+  return prefix + characters.slice(leading.length).join('')
 }
 
 /** Go's whitespace. Unlike JavaScript's, it includes U+0085 and excludes the byte order mark. */
@@ -93,7 +93,7 @@ const space = '[\\t\\n\\v\\f\\r \\u0085\\u00a0\\u1680\\u2000-\\u200a\\u2028\\u20
 const trimPattern = new RegExp(`^${space}+|${space}+$`, 'g')
 
 /** The API server prints null as its protobuf enum value, 0. */
-const formatElement = (value: Value): string => (value === null ? '0' : showValue(value))
+const formatElement = (value: Value): string => (value === null ? '0' : formatValue(value))
 
 const createJoin =
   (formatError: (element: Value) => string) =>
@@ -112,12 +112,12 @@ const createJoin =
 const joinOverloads = (
   join: (list: ListValue, separator?: string) => Result,
 ): readonly FunctionDefinition[] => [
-  member('join', 'list_join', [strings], string, join, resultTraversal),
-  member('join', 'list_join_string', [strings, string], string, join, resultTraversal),
+  memberFunction('join', 'list_join', [stringList], string, join, resultSizeCost),
+  memberFunction('join', 'list_join_string', [stringList, string], string, join, resultSizeCost),
 ]
 
 /** `join` from library version 0, used before Kubernetes 1.29. */
-export const oldJoinFunctions = joinOverloads(
+export const legacyJoinFunctions = joinOverloads(
   createJoin(element => `unsupported type conversion from '${typeNameOf(element)}' to string`),
 )
 
@@ -128,65 +128,100 @@ export const joinFunctions = joinOverloads(
 
 /** cel-go's strings library, version 0, which is available in every Kubernetes version. */
 export const stringFunctions: readonly FunctionDefinition[] = [
-  member('charAt', 'string_char_at_int', [string, int], string, charAt),
-  member('indexOf', 'string_index_of_string', [string, string], int, indexOf, deepTraversal),
-  member('indexOf', 'string_index_of_string_int', [string, string, int], int, indexOf, deepTraversal),
-  member('lastIndexOf', 'string_last_index_of_string', [string, string], int, lastIndexOf, deepTraversal),
-  member(
+  memberFunction('charAt', 'string_char_at_int', [string, int], string, charAt),
+  memberFunction('indexOf', 'string_index_of_string', [string, string], int, indexOf, deepTraversalCost),
+  memberFunction(
+    'indexOf',
+    'string_index_of_string_int',
+    [string, string, int],
+    int,
+    indexOf,
+    deepTraversalCost,
+  ),
+  memberFunction(
+    'lastIndexOf',
+    'string_last_index_of_string',
+    [string, string],
+    int,
+    lastIndexOf,
+    deepTraversalCost,
+  ),
+  memberFunction(
     'lastIndexOf',
     'string_last_index_of_string_int',
     [string, string, int],
     int,
     lastIndexFrom,
-    deepTraversal,
+    deepTraversalCost,
   ),
-  member(
+  memberFunction(
     'lowerAscii',
     'string_lower_ascii',
     [string],
     string,
     (text: string) => text.replace(/[A-Z]/g, letter => letter.toLowerCase()),
-    oneTraversal,
+    oneTraversalCost,
   ),
-  member(
+  memberFunction(
     'upperAscii',
     'string_upper_ascii',
     [string],
     string,
     (text: string) => text.replace(/[a-z]/g, letter => letter.toUpperCase()),
-    oneTraversal,
+    oneTraversalCost,
   ),
-  member('replace', 'string_replace_string_string', [string, string, string], string, replace, twoTraversals),
-  member(
+  memberFunction(
+    'replace',
+    'string_replace_string_string',
+    [string, string, string],
+    string,
+    replace,
+    twoTraversalsCost,
+  ),
+  memberFunction(
     'replace',
     'string_replace_string_string_int',
     [string, string, string, int],
     string,
     replace,
-    twoTraversals,
+    twoTraversalsCost,
   ),
-  member('split', 'string_split_string', [string, string], strings, split, twoTraversals),
-  member('split', 'string_split_string_int', [string, string, int], strings, split, twoTraversals),
-  member('substring', 'string_substring_int', [string, int], string, substring, oneTraversal),
-  member('substring', 'string_substring_int_int', [string, int, int], string, substringRange, oneTraversal),
-  member(
+  memberFunction('split', 'string_split_string', [string, string], stringList, split, twoTraversalsCost),
+  memberFunction(
+    'split',
+    'string_split_string_int',
+    [string, string, int],
+    stringList,
+    split,
+    twoTraversalsCost,
+  ),
+  memberFunction('substring', 'string_substring_int', [string, int], string, substring, oneTraversalCost),
+  memberFunction(
+    'substring',
+    'string_substring_int_int',
+    [string, int, int],
+    string,
+    substringRange,
+    oneTraversalCost,
+  ),
+  memberFunction(
     'trim',
     'string_trim',
     [string],
     string,
     (text: string) => text.replace(trimPattern, ''),
-    oneTraversal,
+    oneTraversalCost,
   ),
 ]
 
 /** Added in library version 2. */
-export const quoteFunction: FunctionDefinition = global(
+export const quoteFunction: FunctionDefinition = globalFunction(
   'strings.quote',
   'strings_quote',
   [string],
   string,
   quoteCel,
-  { cost: oneTraversal.cost },
+  { cost: oneTraversalCost.cost },
 )
 
 /** Quotes a CEL string literal. Only characters that have a short escape are escaped. */

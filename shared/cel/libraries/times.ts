@@ -2,7 +2,7 @@ import { types } from '../check/types.ts'
 import type { FunctionDefinition } from '../run/functions.ts'
 import { type CalendarTime, toCalendarTime } from '../values/time.ts'
 import { CelError, type DurationValue, type Result, type TimestampValue } from '../values/value.ts'
-import { member } from './define.ts'
+import { memberFunction } from './define.ts'
 
 const { duration, int, string, timestamp } = types
 
@@ -23,16 +23,17 @@ const timestampGetters: readonly (readonly [
   ['getMilliseconds', 'timestamp_to_milliseconds', time => time.milliseconds],
 ]
 
-const toZonedId = (id: string): string => (id === 'timestamp_to_seconds' ? `${id}_tz` : `${id}_with_tz`)
+const toTimeZoneOverloadId = (id: string): string =>
+  id === 'timestamp_to_seconds' ? `${id}_tz` : `${id}_with_tz`
 
 const timestampFunctions: readonly FunctionDefinition[] = timestampGetters.flatMap(([name, id, read]) => {
-  const call = (time: TimestampValue, zone: string): Result => {
+  const readInZone = (time: TimestampValue, zone: string): Result => {
     const localTime = toCalendarTime(time, zone)
     return localTime instanceof CelError ? localTime : BigInt(read(localTime))
   }
   return [
-    member(name, id, [timestamp], int, (time: TimestampValue) => call(time, 'UTC')),
-    member(name, toZonedId(id), [timestamp, string], int, call),
+    memberFunction(name, id, [timestamp], int, (time: TimestampValue) => readInZone(time, 'UTC')),
+    memberFunction(name, toTimeZoneOverloadId(id), [timestamp, string], int, readInZone),
   ]
 })
 
@@ -47,6 +48,6 @@ const durationGetters: readonly (readonly [name: string, id: string, nanoseconds
 export const timeLibrary: readonly FunctionDefinition[] = [
   ...timestampFunctions,
   ...durationGetters.map(([name, id, unit]) =>
-    member(name, id, [duration], int, ({ nanoseconds }: DurationValue) => nanoseconds / unit),
+    memberFunction(name, id, [duration], int, ({ nanoseconds }: DurationValue) => nanoseconds / unit),
   ),
 ]

@@ -19,18 +19,18 @@ export interface UrlParts {
 /** The message matches Go's. */
 export class UrlParseError extends Error {}
 
-export function toBytes(text: string): string {
+export function toByteString(text: string): string {
   return Array.from(new TextEncoder().encode(text), byte => String.fromCharCode(byte)).join('')
 }
 
-export function fromBytes(bytes: string): string {
+export function fromByteString(bytes: string): string {
   return new TextDecoder().decode(Uint8Array.from(bytes, byte => byte.charCodeAt(0)))
 }
 
-type Mode = 'path' | 'host' | 'zone' | 'user' | 'query' | 'fragment'
+type UrlComponent = 'path' | 'host' | 'zone' | 'user' | 'query' | 'fragment'
 
 /** Characters that need no escaping, besides letters, digits and `-_.~`. */
-const unescapedCharacters: Readonly<Record<Mode, string>> = {
+const unescapedCharacters: Readonly<Record<UrlComponent, string>> = {
   path: '$&+,/:;=@',
   host: '!"$&\'()*+,:;<=>[]',
   zone: '!"$&\'()*+,:;<=>[]',
@@ -39,20 +39,20 @@ const unescapedCharacters: Readonly<Record<Mode, string>> = {
   fragment: '!$&()*+,/:;=?@',
 }
 
-const isSafeByte = (byte: string, mode: Mode): boolean =>
-  /[A-Za-z0-9\-_.~]/.test(byte) || unescapedCharacters[mode].includes(byte)
+const isSafeByte = (byte: string, component: UrlComponent): boolean =>
+  /[A-Za-z0-9\-_.~]/.test(byte) || unescapedCharacters[component].includes(byte)
 
-export function escapeUrl(text: string, mode: Mode): string {
+export function escapeUrl(text: string, component: UrlComponent): string {
   return text.replace(/[\s\S]/g, byte =>
-    isSafeByte(byte, mode) ? byte : `%${byte.charCodeAt(0).toString(16).toUpperCase().padStart(2, '0')}`,
+    isSafeByte(byte, component) ? byte : `%${byte.charCodeAt(0).toString(16).toUpperCase().padStart(2, '0')}`,
   )
 }
 
 const badEscape = (text: string): UrlParseError =>
-  new UrlParseError(`invalid URL escape ${quoteGo(fromBytes(text))}`)
+  new UrlParseError(`invalid URL escape ${quoteGo(fromByteString(text))}`)
 
 /** @throws UrlParseError for invalid escapes and disallowed characters. */
-export function unescapeUrl(text: string, mode: Mode): string {
+export function unescapeUrl(text: string, component: UrlComponent): string {
   let result = ''
   for (let index = 0; index < text.length; index++) {
     const byte = text.charAt(index)
@@ -61,15 +61,19 @@ export function unescapeUrl(text: string, mode: Mode): string {
       if (!/^%[0-9a-fA-F]{2}$/.test(raw)) throw badEscape(raw)
       const code = Number.parseInt(raw.slice(1), 16)
       // A host may escape only non-ASCII bytes and `%25`. A zone may escape more.
-      if (mode === 'host' && code < 0x80 && raw !== '%25') throw badEscape(raw)
+      if (component === 'host' && code < 0x80 && raw !== '%25') throw badEscape(raw)
       const decoded = String.fromCharCode(code)
-      if (mode === 'zone' && raw !== '%25' && decoded !== ' ' && !isSafeByte(decoded, 'host'))
+      if (component === 'zone' && raw !== '%25' && decoded !== ' ' && !isSafeByte(decoded, 'host'))
         throw badEscape(raw)
       result += decoded
       index += 2
-    } else if ((mode === 'host' || mode === 'zone') && byte.charCodeAt(0) < 0x80 && !isSafeByte(byte, mode))
+    } else if (
+      (component === 'host' || component === 'zone') &&
+      byte.charCodeAt(0) < 0x80 &&
+      !isSafeByte(byte, component)
+    )
       throw new UrlParseError(`invalid character ${quoteGo(byte)} in host name`)
-    else result += byte === '+' && mode === 'query' ? ' ' : byte
+    else result += byte === '+' && component === 'query' ? ' ' : byte
   }
   return result
 }
@@ -138,10 +142,10 @@ function parseUser(raw: string): string {
   return colon < 0 ? normalize(raw) : `${normalize(raw.slice(0, colon))}:${normalize(raw.slice(colon + 1))}`
 }
 
-const isPort = (text: string): boolean => /^(?::[0-9]*)?$/.test(text)
+const isOptionalPort = (text: string): boolean => /^(?::[0-9]*)?$/.test(text)
 
 const badPort = (port: string): UrlParseError =>
-  new UrlParseError(`invalid port ${quoteGo(fromBytes(port))} after host`)
+  new UrlParseError(`invalid port ${quoteGo(fromByteString(port))} after host`)
 
 function parseHost(scheme: string, host: string): string {
   const bracket = host.lastIndexOf('[')
@@ -152,7 +156,7 @@ function parseHost(scheme: string, host: string): string {
     // A second colon is an error only for http and https.
     const isHttp = scheme === 'http' || scheme === 'https'
     const port = host.slice(isHttp ? colon : host.lastIndexOf(':'))
-    if (!isPort(port)) throw badPort(port)
+    if (!isOptionalPort(port)) throw badPort(port)
   }
   return unescapeUrl(host, 'host')
 }
@@ -162,7 +166,7 @@ function parseIpv6Host(host: string): string {
   const end = host.lastIndexOf(']')
   if (end < 0) throw new UrlParseError("missing ']' in host")
   const port = host.slice(end + 1)
-  if (!isPort(port)) throw badPort(port)
+  if (!isOptionalPort(port)) throw badPort(port)
   const raw = host.slice(1, end)
   const zoneStart = raw.indexOf('%25')
   const name =
@@ -182,7 +186,7 @@ export function escapedPath({ path, rawPath }: UrlParts): string {
   return path === '*' ? '*' : escapeUrl(path, 'path')
 }
 
-export function printUrl(url: UrlParts): string {
+export function formatUrl(url: UrlParts): string {
   const scheme = url.scheme === '' ? '' : `${url.scheme}:`
   const query = url.forceQuery || url.rawQuery !== '' ? `?${url.rawQuery}` : ''
   if (url.opaque !== '') return scheme + url.opaque + query

@@ -3,14 +3,14 @@ import { types } from '../check/types.ts'
 import type { FunctionDefinition } from '../run/functions.ts'
 import { EntriesMap, StringList } from '../values/containers.ts'
 import { CelError, OpaqueValue, type Result } from '../values/value.ts'
-import { oneTraversal, unitCost } from './costs.ts'
-import { global, member } from './define.ts'
+import { oneTraversalCost, unitCost } from './costs.ts'
+import { globalFunction, memberFunction } from './define.ts'
 import {
   escapedPath,
-  fromBytes,
+  formatUrl,
+  fromByteString,
   parseUrl,
-  printUrl,
-  toBytes,
+  toByteString,
   UrlParseError,
   type UrlParts,
   unescapeUrl,
@@ -37,7 +37,7 @@ class UrlValue extends OpaqueValue {
 
   override toString(): string {
     const fragment = this.fragment === '' ? '' : `#${this.fragment}`
-    return fromBytes(printUrl(this.parts) + fragment)
+    return fromByteString(formatUrl(this.parts) + fragment)
   }
 }
 
@@ -54,13 +54,13 @@ function catchParseError(parse: () => unknown, input: string): string | null {
 
 /** The API server parses the text first as a request URI, where `#` is not special, then as a URL. */
 function toUrl(text: string): Result {
-  const bytes = toBytes(text)
-  const hash = bytes.indexOf('#')
-  const withoutFragment = hash < 0 ? bytes : bytes.slice(0, hash)
-  const fragment = hash < 0 ? '' : bytes.slice(hash + 1)
+  const bytes = toByteString(text)
+  const hashIndex = bytes.indexOf('#')
+  const withoutFragment = hashIndex < 0 ? bytes : bytes.slice(0, hashIndex)
+  const fragment = hashIndex < 0 ? '' : bytes.slice(hashIndex + 1)
   const error =
     catchParseError(() => parseUrl(bytes, true), text) ??
-    catchParseError(() => parseUrl(withoutFragment, false), fromBytes(withoutFragment)) ??
+    catchParseError(() => parseUrl(withoutFragment, false), fromByteString(withoutFragment)) ??
     catchParseError(() => unescapeUrl(fragment, 'fragment'), text)
   return error === null
     ? new UrlValue(parseUrl(withoutFragment, false), fragment)
@@ -98,7 +98,7 @@ function getQuery({ parts: { rawQuery } }: UrlValue): Result {
 /** Returns null for an invalid escape, as Go skips such pairs. */
 function decodePair(pair: readonly [string, string]): readonly [string, string] | null {
   try {
-    return [fromBytes(unescapeUrl(pair[0], 'query')), fromBytes(unescapeUrl(pair[1], 'query'))]
+    return [fromByteString(unescapeUrl(pair[0], 'query')), fromByteString(unescapeUrl(pair[1], 'query'))]
   } catch (error) {
     if (error instanceof UrlParseError) return null
     throw error
@@ -106,25 +106,32 @@ function decodePair(pair: readonly [string, string]): readonly [string, string] 
 }
 
 const defineGetter = (name: string, id: string, read: (url: UrlValue) => string): FunctionDefinition =>
-  member(name, id, [urlType], string, (url: UrlValue) => fromBytes(read(url)), unitCost)
+  memberFunction(name, id, [urlType], string, (url: UrlValue) => fromByteString(read(url)), unitCost)
 
 export const urlFunctions: readonly FunctionDefinition[] = [
-  global('url', 'string_to_url', [string], urlType, toUrl, oneTraversal),
-  global(
+  globalFunction('url', 'string_to_url', [string], urlType, toUrl, oneTraversalCost),
+  globalFunction(
     'isURL',
     'is_url_string',
     [string],
     types.bool,
-    (text: string) => catchParseError(() => parseUrl(toBytes(text), true), text) === null,
+    (text: string) => catchParseError(() => parseUrl(toByteString(text), true), text) === null,
   ),
   defineGetter('getScheme', 'url_get_scheme', ({ parts }) => parts.scheme),
   defineGetter('getHost', 'url_get_host', ({ parts }) => parts.host),
   defineGetter('getHostname', 'url_get_hostname', ({ parts }) => splitHost(parts.host).name),
   defineGetter('getPort', 'url_get_port', ({ parts }) => splitHost(parts.host).port),
   defineGetter('getEscapedPath', 'url_get_escaped_path', ({ parts }) => escapedPath(parts)),
-  member('getQuery', 'url_get_query', [urlType], types.map(string, types.list(string)), getQuery, unitCost),
+  memberFunction(
+    'getQuery',
+    'url_get_query',
+    [urlType],
+    types.map(string, types.list(string)),
+    getQuery,
+    unitCost,
+  ),
 ]
 
 /** Validates text for `format.uri`. Returns null if it is valid. */
 export const getRequestUriError = (text: string): string | null =>
-  catchParseError(() => parseUrl(toBytes(text), true), text)
+  catchParseError(() => parseUrl(toByteString(text), true), text)

@@ -1,4 +1,4 @@
-import { mapKey } from '../values/containers.ts'
+import { valueHashKey } from '../values/containers.ts'
 import { equal } from '../values/equality.ts'
 import { CelError, type Value } from '../values/value.ts'
 
@@ -16,13 +16,13 @@ export class ValueSet {
   }
 
   add(value: Value): void {
-    const key = mapKey(value)
+    const key = valueHashKey(value)
     if (key === null) this.#unhashable.push(value)
     else this.#keys.add(key)
   }
 
   has(value: Value): boolean | CelError {
-    const key = mapKey(value)
+    const key = valueHashKey(value)
     if (key !== null) return this.#keys.has(key)
     this.#comparisons += this.#unhashable.length
     if (this.#comparisons > maxComparisons) return new CelError('too many values to compare')

@@ -1,14 +1,14 @@
 import { equal, numberOf } from '../values/equality.ts'
-import { showValue } from '../values/show.ts'
+import { formatValue } from '../values/show.ts'
 import { CelError, ListValue, MapValue, OpaqueValue, typeNameOf, type Value } from '../values/value.ts'
 
 /** Sentinel for a key or index that does not exist. */
 export const missing: unique symbol = Symbol('missing')
 
-export type Lookup = Value | CelError | typeof missing
+export type LookupResult = Value | CelError | typeof missing
 
 /** Looks up a map key, object field or list index. */
-export function lookUp(value: Value, key: Value): Lookup {
+export function lookUp(value: Value, key: Value): LookupResult {
   if (value instanceof MapValue) {
     const found = value.find(key)
     return found === undefined ? missing : found
@@ -22,19 +22,19 @@ export function lookUp(value: Value, key: Value): Lookup {
   return missing
 }
 
-export function missingError(value: Value, key: Value, id: number): CelError {
+export function missingError(value: Value, key: Value, nodeId: number): CelError {
   const message = value instanceof ListValue ? 'index out of bounds' : 'no such key'
-  return new CelError(`${message}: ${showValue(key)}`, id)
+  return new CelError(`${message}: ${formatValue(key)}`, nodeId)
 }
 
 /** Indexes must fit in an int64. */
 const indexLimit = 2n ** 63n
 
-function lookUpIndex(list: ListValue, key: Value): Lookup {
+function lookUpIndex(list: ListValue, key: Value): LookupResult {
   const number = numberOf(key)
   if (number === null) return new CelError(`unsupported index type '${typeNameOf(key)}' in list`)
   const isIndex = typeof number === 'bigint' ? number < indexLimit : Number.isInteger(number)
-  if (!isIndex) return new CelError(`unsupported index value ${showValue(key)} in list`)
+  if (!isIndex) return new CelError(`unsupported index value ${formatValue(key)} in list`)
   return number >= 0 && number < list.size ? list.find(Number(number)) : missing
 }
 

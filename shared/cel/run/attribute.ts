@@ -1,5 +1,5 @@
 import type { Result, Value } from '../values/value.ts'
-import type { Frame, Step } from './frame.ts'
+import type { Frame, NodeEvaluator } from './frame.ts'
 
 /** A `.name` or `[key]` access, or its optional form. Each lookup adds to the cost. */
 export interface Qualifier {
@@ -10,7 +10,7 @@ export interface Qualifier {
   /** Set if the key is a constant. */
   readonly key: Value | undefined
   /** Set if the key must be evaluated. */
-  readonly compute: Step | null
+  readonly evaluateKey: NodeEvaluator | null
   /** Whether the key is itself an attribute. */
   readonly isAttributeKey: boolean
 }

@@ -11,14 +11,14 @@ import {
 } from '../values/value.ts'
 import { lookUp, missing, missingError } from './access.ts'
 import type { Attribute, Qualifier } from './attribute.ts'
-import { type Frame, observe, type Step } from './frame.ts'
+import { type Frame, type NodeEvaluator, recordValue } from './frame.ts'
 
 /** An attribute rooted at a variable or an expression's result. */
 export class PathAttribute implements Attribute {
-  readonly #root: Step
+  readonly #root: NodeEvaluator
   readonly #qualifiers: Qualifier[] = []
 
-  constructor(root: Step) {
+  constructor(root: NodeEvaluator) {
     this.#root = root
   }
 
@@ -54,7 +54,7 @@ function unwrapOptional(value: Value): Value {
   return value instanceof TypeValue ? value.name : value
 }
 
-function evaluateKey(frame: Frame, { key, compute, isAttributeKey }: Qualifier): Result {
+function evaluateKey(frame: Frame, { key, evaluateKey: compute, isAttributeKey }: Qualifier): Result {
   if (key !== undefined) return key
   const computed = compute === null ? null : compute(frame)
   if (isError(computed) || isKey(computed)) return computed
@@ -69,7 +69,7 @@ export const isKey = (value: Value): boolean =>
 /** Applies a required qualifier. The cost is charged even if it fails. */
 function qualify(frame: Frame, value: Value, qualifier: Qualifier): Result {
   const result = lookUpQualifier(frame, value, qualifier)
-  if (frame.trace !== null) observe(frame.trace, qualifier.id, result)
+  if (frame.trace !== null) recordValue(frame.trace, qualifier.id, result)
   frame.cost.charge(1)
   return result
 }
@@ -88,7 +88,8 @@ function qualifyIfPresent(frame: Frame, value: Value, qualifier: Qualifier): Res
   const key = evaluateKey(frame, qualifier)
   if (key instanceof CelError) return withNodeId(key, qualifier.id)
   const child = isUnset(value, key) ? missing : lookUp(value, key)
-  if (frame.trace !== null) observe(frame.trace, qualifier.id, child === missing ? OptionalValue.none : child)
+  if (frame.trace !== null)
+    recordValue(frame.trace, qualifier.id, child === missing ? OptionalValue.none : child)
   if (child === missing) return missing
   if (child instanceof CelError) return withNodeId(child, qualifier.id)
   frame.cost.charge(1)
@@ -99,16 +100,16 @@ const isUnset = (value: Value, key: Value): boolean =>
   value instanceof OpaqueValue && typeof key === 'string' && !value.isSet(key)
 
 export const withNodeId = (error: CelError, id: number): CelError =>
-  error.node === null ? new CelError(error.message, id) : error
+  error.nodeId === null ? new CelError(error.message, id) : error
 
 /** `condition ? a : b`. Qualifiers apply to the selected branch. */
 export class ConditionalAttribute implements Attribute {
   readonly #id: number
-  readonly #condition: Step
+  readonly #condition: NodeEvaluator
   readonly #whenTrue: Attribute
   readonly #whenFalse: Attribute
 
-  constructor(id: number, condition: Step, whenTrue: Attribute, whenFalse: Attribute) {
+  constructor(id: number, condition: NodeEvaluator, whenTrue: Attribute, whenFalse: Attribute) {
     this.#id = id
     this.#condition = condition
     this.#whenTrue = whenTrue

@@ -13,11 +13,11 @@ import {
   type Value,
 } from '../values/value.ts'
 import { withNodeId } from './attributes.ts'
-import { CostMeter, type Frame, type Step } from './frame.ts'
-import type { Cost, FunctionDefinition } from './functions.ts'
+import { CostMeter, type Frame, type NodeEvaluator } from './frame.ts'
+import type { CostFunction, FunctionDefinition } from './functions.ts'
 import { planSetMembership } from './membership.ts'
 import { constant, type NodePlanner, PlanError, type PlannedNode } from './planned.ts'
-import { minimumCost } from './sizes.ts'
+import { shorterOperandCost } from './sizes.ts'
 
 /** Conversions of a constant argument are folded at plan time. */
 const conversions = new Set([
@@ -26,13 +26,13 @@ const conversions = new Set([
 
 /** Compiles a call to a `Step`, the closure that evaluates it. "Plan" is cel-go's term for this phase. */
 export function planCall(planner: NodePlanner, expr: Expr & { kind: 'call' }): PlannedNode {
-  const reference = planner.context.references.get(expr.id)
+  const reference = planner.context.references.get(expr.nextId)
   const name = reference?.type === 'function' ? reference.name : expr.name
   const isMember = reference?.type === 'function' ? reference.member : expr.target !== null
   const operands = isMember && expr.target !== null ? [expr.target, ...expr.args] : expr.args
   const args = operands.map(operand => planner.plan(operand))
   const steps = args.map(({ run }) => run)
-  const specialStep = planSpecialCall(name, steps, expr.id)
+  const specialStep = planSpecialCall(name, steps, expr.nextId)
   if (specialStep !== null) return { kind: 'step', run: specialStep }
   const overloads = planner.context.functions.find(name) ?? []
   const matchingIds = reference?.type === 'function' ? new Set(reference.overloads) : null
@@ -44,27 +44,31 @@ export function planCall(planner: NodePlanner, expr: Expr & { kind: 'call' }): P
       second.value instanceof ListValue ? planSetMembership(first.run, second.value) : null
     if (membershipPlan !== null) return membershipPlan
   }
-  const call = { name, id: expr.id, args, steps, isMember, overloads, resolved }
+  const call = { name, id: expr.nextId, args, steps, isMember, overloads, resolved }
   const run = planFunction(call)
   if (conversions.has(name) && args.length === 1 && first?.kind === 'constant') return foldConstant(run)
   return { kind: 'step', run }
 }
 
 /** Evaluates a call with constant arguments at plan time. */
-function foldConstant(run: Step): PlannedNode {
+function foldConstant(run: NodeEvaluator): PlannedNode {
   const value = run({
     activation: { resolve: () => undefined },
     cost: new CostMeter(Number.POSITIVE_INFINITY),
     locals: [],
     trace: null,
-    isCancelled: () => false,
+    isCanceled: () => false,
     iterations: 0,
   })
   if (isError(value)) throw new PlanError(value.message)
   return constant(value)
 }
 
-function planSpecialCall(name: string, [first, second]: readonly Step[], id: number): Step | null {
+function planSpecialCall(
+  name: string,
+  [first, second]: readonly NodeEvaluator[],
+  id: number,
+): NodeEvaluator | null {
   if (first === undefined) return null
   if (name === operators.notStrictlyFalse) return planNotStrictlyFalse(first)
   if (second === undefined) return null
@@ -87,7 +91,12 @@ function planSpecialCall(name: string, [first, second]: readonly Step[], id: num
 }
 
 /** Returns `shortCircuit` if either side has that value, even if the other side is an error. */
-function planLogical(left: Step, right: Step, shortCircuit: boolean, id: number): Step {
+function planLogical(
+  left: NodeEvaluator,
+  right: NodeEvaluator,
+  shortCircuit: boolean,
+  id: number,
+): NodeEvaluator {
   return frame => {
     const lhs = left(frame)
     if (lhs === shortCircuit) return shortCircuit
@@ -101,12 +110,12 @@ function planLogical(left: Step, right: Step, shortCircuit: boolean, id: number)
 const nonBooleanError = (value: Result, id: number): CelError =>
   isError(value) ? withNodeId(value, id) : new CelError('no such overload', id)
 
-function planEquality(left: Step, right: Step, expectEqual: boolean): Step {
+function planEquality(left: NodeEvaluator, right: NodeEvaluator, expectEqual: boolean): NodeEvaluator {
   return frame => {
     const lhs = left(frame)
     const rhs = right(frame)
     const customCost = expectEqual && lhs instanceof OpaqueValue ? lhs.equalityCost : null
-    frame.cost.charge(customCost ?? minimumCost([lhs, rhs]))
+    frame.cost.charge(customCost ?? shorterOperandCost([lhs, rhs]))
     if (isError(lhs)) return lhs
     if (isError(rhs)) return rhs
     if (expectEqual && lhs instanceof OpaqueValue && rhs !== null && !lhs.isComparableWith(rhs))
@@ -116,7 +125,7 @@ function planEquality(left: Step, right: Step, expectEqual: boolean): Step {
 }
 
 /** True for anything but `false`, so that a macro continues past errors. */
-function planNotStrictlyFalse(operand: Step): Step {
+function planNotStrictlyFalse(operand: NodeEvaluator): NodeEvaluator {
   return frame => {
     const value = operand(frame)
     frame.cost.charge(1)
@@ -125,7 +134,7 @@ function planNotStrictlyFalse(operand: Step): Step {
 }
 
 /** Implements `or` and `orValue`, which evaluate their argument lazily. */
-function planOptionalOr(left: Step, right: Step, shouldUnwrap: boolean): Step {
+function planOptionalOr(left: NodeEvaluator, right: NodeEvaluator, shouldUnwrap: boolean): NodeEvaluator {
   return frame => {
     const optional = left(frame)
     if (!(optional instanceof OptionalValue)) return optional
@@ -138,7 +147,7 @@ interface Call {
   readonly name: string
   readonly id: number
   readonly args: readonly PlannedNode[]
-  readonly steps: readonly Step[]
+  readonly steps: readonly NodeEvaluator[]
   readonly isMember: boolean
   /** All overloads of the function. */
   readonly overloads: readonly FunctionDefinition[]
@@ -148,16 +157,18 @@ interface Call {
 
 type Apply = (args: readonly Value[]) => Result
 
-function planFunction(call: Call): Step {
+function planFunction(call: Call): NodeEvaluator {
   const { name, id, overloads, resolved, args, steps } = call
   const cost =
-    resolved === undefined ? overloads.find(({ costByName }) => costByName === true)?.cost : resolved.cost
+    resolved === undefined
+      ? overloads.find(({ hasDynamicCost }) => hasDynamicCost === true)?.cost
+      : resolved.cost
   // In cel-go, a singleton is one implementation shared by all overloads of a function.
-  const singleton = overloads.find(definition => definition.singleton !== undefined)?.singleton
-  const apply = withErrorNodeId(singleton ?? dispatch(call), id)
-  const pattern = planConstantRegex(call)
-  if (pattern !== null) return planVariadic(steps, withErrorNodeId(pattern, id), cost)
-  const isDispatched = singleton === undefined && resolved === undefined && countOverloads(overloads) > 1
+  const sharedImpl = overloads.find(definition => definition.singletonBinding !== undefined)?.singletonBinding
+  const apply = withErrorNodeId(sharedImpl ?? dispatch(call), id)
+  const applyRegex = planConstantRegex(call)
+  if (applyRegex !== null) return planVariadic(steps, withErrorNodeId(applyRegex, id), cost)
+  const isDispatched = sharedImpl === undefined && resolved === undefined && countOverloads(overloads) > 1
   const [first, second] = steps
   if (isDispatched || args.length > 2 || first === undefined) return planVariadic(steps, apply, cost)
   if (name === '' || second === undefined) return planUnary(first, apply, cost)
@@ -170,7 +181,7 @@ const countOverloads = (definitions: readonly FunctionDefinition[]): number =>
 /** Calls the resolved overload, or else the first one that accepts the runtime values. */
 function dispatch({ name, overloads, resolved }: Call): Apply {
   const candidates = resolved === undefined ? overloads : [resolved]
-  const isUnguarded = candidates.some(definition => definition.isUnguarded === true)
+  const isUnguarded = candidates.some(definition => definition.omitTypesInError === true)
   return args => {
     for (const definition of candidates) if (accepts(definition, args)) return definition.call(args)
     return isUnguarded ? new CelError('no such overload') : noSuchOverload(name, args)
@@ -202,7 +213,7 @@ function withErrorNodeId(apply: Apply, id: number): Apply {
   }
 }
 
-function planUnary(operand: Step, apply: Apply, cost: Cost | undefined): Step {
+function planUnary(operand: NodeEvaluator, apply: Apply, cost: CostFunction | undefined): NodeEvaluator {
   return frame => {
     const value = operand(frame)
     const result = isError(value) ? value : apply([value])
@@ -212,7 +223,12 @@ function planUnary(operand: Step, apply: Apply, cost: Cost | undefined): Step {
 }
 
 /** Evaluates both operands before returning an error. */
-function planBinary(left: Step, right: Step, apply: Apply, cost: Cost | undefined): Step {
+function planBinary(
+  left: NodeEvaluator,
+  right: NodeEvaluator,
+  apply: Apply,
+  cost: CostFunction | undefined,
+): NodeEvaluator {
   return frame => {
     const lhs = left(frame)
     const rhs = right(frame)
@@ -223,7 +239,11 @@ function planBinary(left: Step, right: Step, apply: Apply, cost: Cost | undefine
 }
 
 /** Stops at the first argument error. The call is charged only if that was the last argument. */
-function planVariadic(steps: readonly Step[], apply: Apply, cost: Cost | undefined): Step {
+function planVariadic(
+  steps: readonly NodeEvaluator[],
+  apply: Apply,
+  cost: CostFunction | undefined,
+): NodeEvaluator {
   return (frame: Frame) => {
     const values: Value[] = []
     for (const step of steps) {

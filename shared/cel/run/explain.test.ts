@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { evaluateOn, plainEnvironment } from '#test/support/cel.ts'
+import { createTestEnvironment, evaluateOn } from '#test/support/cel.ts'
 import { explain } from './explain.ts'
 
 const object = {
@@ -12,7 +12,7 @@ const object = {
 }
 
 const explainSource = (source: string) => {
-  const compiled = plainEnvironment().compile(source)
+  const compiled = createTestEnvironment().compile(source)
   if (compiled.expr === undefined) throw new Error(compiled.message)
   return explain(source, compiled.expr, evaluateOn(compiled, object, { trace: true }).trace)
 }

@@ -2,19 +2,19 @@ import type { Comprehension } from '../syntax/ast.ts'
 import { MutableList, MutableMap } from '../values/containers.ts'
 import { goTypeName } from '../values/goTypes.ts'
 import { CelError, isError, ListValue, MapValue, type Result, type Value } from '../values/value.ts'
-import { CancellationError, type Frame, type Step } from './frame.ts'
+import { CancellationError, type Frame, type NodeEvaluator } from './frame.ts'
 import type { NodePlanner, PlannedNode } from './planned.ts'
 
 /** A planned comprehension (cel-go's `evalFold`). Slots are indexes into `frame.locals`. */
 interface Fold {
   readonly id: number
-  readonly range: Step
-  readonly condition: Step
-  readonly step: Step
-  readonly result: Step
+  readonly range: NodeEvaluator
+  readonly condition: NodeEvaluator
+  readonly step: NodeEvaluator
+  readonly result: NodeEvaluator
   readonly accumulatorSlot: number
-  readonly firstSlot: number
-  readonly secondSlot: number | null
+  readonly firstVarSlot: number
+  readonly secondVarSlot: number | null
 }
 
 /** The number of iterations between cancellation checks. */
@@ -23,16 +23,21 @@ const cancelCheckInterval = 128
 export function planComprehension(planner: NodePlanner, expr: Comprehension): PlannedNode {
   const initial = planner.plan(expr.initial)
   const range = planner.plan(expr.range).run
-  const [accumulatorSlot, firstSlot, secondSlot] = [planner.newSlot(), planner.newSlot(), planner.newSlot()]
+  const [accumulatorSlot, firstVarSlot, secondVarSlot] = [
+    planner.newSlot(),
+    planner.newSlot(),
+    planner.newSlot(),
+  ]
   const accumulatorLocal = {
     name: expr.accumulator,
     slot: accumulatorSlot,
     initial: planInitialValue(initial),
   }
-  const variables = [{ name: expr.variable, slot: firstSlot, initial: null }]
-  if (expr.second !== null) variables.push({ name: expr.second, slot: secondSlot, initial: null })
+  const variables = [{ name: expr.variable, slot: firstVarSlot, initial: null }]
+  if (expr.secondVariable !== null)
+    variables.push({ name: expr.secondVariable, slot: secondVarSlot, initial: null })
   const fold: Fold = planner.withLocals([accumulatorLocal], () => ({
-    id: expr.id,
+    id: expr.nextId,
     range,
     ...planner.withLocals(variables, () => ({
       condition: planner.plan(expr.condition).run,
@@ -40,14 +45,14 @@ export function planComprehension(planner: NodePlanner, expr: Comprehension): Pl
     })),
     result: planner.plan(expr.result).run,
     accumulatorSlot,
-    firstSlot,
-    secondSlot: expr.second === null ? null : secondSlot,
+    firstVarSlot,
+    secondVarSlot: expr.secondVariable === null ? null : secondVarSlot,
   }))
   return { kind: 'step', run: frame => runFold(frame, fold) }
 }
 
 /** Replaces an empty list or map with a mutable one, so that accumulation takes linear time. */
-function planInitialValue({ run }: PlannedNode): Step {
+function planInitialValue({ run }: PlannedNode): NodeEvaluator {
   return frame => {
     const value = run(frame)
     if (value instanceof ListValue && value.size === 0) return new MutableList()
@@ -64,10 +69,10 @@ function runFold(frame: Frame, fold: Fold): Result {
   else if (range instanceof MapValue) foldMap(frame, fold, range)
   else {
     const message =
-      fold.secondSlot === null
+      fold.secondVarSlot === null
         ? `got '${goTypeName(range)}', expected iterable type`
         : `unsupported comprehension range type: ${goTypeName(range)}`
-    return new CelError(message, fold.secondSlot === null ? null : fold.id)
+    return new CelError(message, fold.secondVarSlot === null ? null : fold.id)
   }
   const result = fold.result(frame)
   return result instanceof MutableList || result instanceof MutableMap ? result.build() : result
@@ -77,10 +82,10 @@ function foldList(frame: Frame, fold: Fold, list: ListValue): void {
   const { locals } = frame
   for (let index = 0; index < list.size; index++) {
     const element = list.find(index)
-    if (fold.secondSlot === null) locals[fold.firstSlot] = element
+    if (fold.secondVarSlot === null) locals[fold.firstVarSlot] = element
     else {
-      locals[fold.firstSlot] = BigInt(index)
-      locals[fold.secondSlot] = element
+      locals[fold.firstVarSlot] = BigInt(index)
+      locals[fold.secondVarSlot] = element
     }
     if (!shouldContinue(frame, fold)) return
     runIteration(frame, fold, BigInt(index), element)
@@ -90,9 +95,9 @@ function foldList(frame: Frame, fold: Fold, list: ListValue): void {
 function foldMap(frame: Frame, fold: Fold, map: MapValue): void {
   const { locals } = frame
   for (const key of map.keys()) {
-    locals[fold.firstSlot] = key
-    const value = fold.secondSlot === null && frame.trace === null ? null : (map.find(key) ?? null)
-    if (fold.secondSlot !== null) locals[fold.secondSlot] = value
+    locals[fold.firstVarSlot] = key
+    const value = fold.secondVarSlot === null && frame.trace === null ? null : (map.find(key) ?? null)
+    if (fold.secondVarSlot !== null) locals[fold.secondVarSlot] = value
     if (!shouldContinue(frame, fold)) return
     runIteration(frame, fold, key, value)
   }
@@ -103,10 +108,10 @@ const shouldContinue = (frame: Frame, { condition }: Fold): boolean => condition
 function runIteration(frame: Frame, fold: Fold, key: Value, value: Result): void {
   frame.locals[fold.accumulatorSlot] = fold.step(frame)
   if (frame.trace !== null) {
-    const observed = frame.trace.get(fold.id)
-    frame.trace.set(fold.id, { lastValue: null, count: observed?.count ?? 0, element: { key, value } })
+    const previous = frame.trace.get(fold.id)
+    frame.trace.set(fold.id, { lastValue: null, count: previous?.count ?? 0, element: { key, value } })
   }
   frame.iterations += 1
-  if (frame.iterations % cancelCheckInterval === 0 && frame.isCancelled())
+  if (frame.iterations % cancelCheckInterval === 0 && frame.isCanceled())
     throw new CancellationError('operation interrupted')
 }

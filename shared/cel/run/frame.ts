@@ -56,15 +56,15 @@ export interface Frame {
   /** Node values by ID, or null if tracing is disabled. */
   readonly trace: Map<number, NodeObservation> | null
   /** Polled during evaluation. Returning true aborts it. */
-  readonly isCancelled: () => boolean
+  readonly isCanceled: () => boolean
   /** The total number of iterations across all macros. */
   iterations: number
 }
 
-export type Step = (frame: Frame) => Result
+export type NodeEvaluator = (frame: Frame) => Result
 
 /** Records a node's value in the trace. */
-export function observe(trace: Map<number, NodeObservation>, id: number, lastValue: Result): void {
+export function recordValue(trace: Map<number, NodeObservation>, id: number, lastValue: Result): void {
   const previous = trace.get(id)
   trace.set(id, { ...previous, lastValue, count: (previous?.count ?? 0) + 1 })
 }

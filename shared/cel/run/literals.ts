@@ -1,8 +1,8 @@
 import type { Expr } from '../syntax/ast.ts'
 import { ArrayList, EntriesMap } from '../values/containers.ts'
-import { showValue } from '../values/show.ts'
+import { formatValue } from '../values/show.ts'
 import { CelError, isError, OptionalValue, type Result, type Value } from '../values/value.ts'
-import type { Frame, Step } from './frame.ts'
+import type { Frame, NodeEvaluator } from './frame.ts'
 import { baseCost, constant, type NodePlanner, type PlannedNode, structType } from './planned.ts'
 
 const absent = Symbol('absent')
@@ -26,19 +26,19 @@ function constantValues(planned: readonly PlannedNode[]): readonly Value[] | nul
 /** A list of constants is folded at plan time and costs nothing. */
 export function planList(
   planner: NodePlanner,
-  { elements, optional, id }: Expr & { kind: 'list' },
+  { elements, optional, nextId }: Expr & { kind: 'list' },
 ): PlannedNode {
   const planned = elements.map(element => planner.plan(element))
   const values = optional.length === 0 ? constantValues(planned) : null
   if (values !== null) return constant(new ArrayList(values))
   const steps = planned.map(({ run }) => run)
   const optionalIndexes = new Set(optional)
-  return withCost(baseCost.list, frame => buildList(frame, steps, optionalIndexes, id))
+  return withCost(baseCost.list, frame => buildList(frame, steps, optionalIndexes, nextId))
 }
 
 function buildList(
   frame: Frame,
-  steps: readonly Step[],
+  steps: readonly NodeEvaluator[],
   optionalIndexes: ReadonlySet<number>,
   id: number,
 ): Result {
@@ -54,7 +54,7 @@ function buildList(
       value,
       () =>
         new CelError(
-          `cannot initialize optional list element from non-optional value ${showValue(value)}`,
+          `cannot initialize optional list element from non-optional value ${formatValue(value)}`,
           id,
         ),
     )
@@ -66,27 +66,27 @@ function buildList(
 }
 
 /** A map of constants is folded at plan time and costs nothing. */
-export function planMap(planner: NodePlanner, { entries, id }: Expr & { kind: 'map' }): PlannedNode {
-  const steps = entries.map(({ key, value, optional }) => ({
+export function planMap(planner: NodePlanner, { entries, nextId }: Expr & { kind: 'map' }): PlannedNode {
+  const plannedEntries = entries.map(({ key, value, optional }) => ({
     key: planner.plan(key),
     value: planner.plan(value),
     optional,
   }))
-  const keys = constantValues(steps.map(({ key }) => key))
-  const values = steps.some(({ optional }) => optional)
+  const keys = constantValues(plannedEntries.map(({ key }) => key))
+  const values = plannedEntries.some(({ optional }) => optional)
     ? null
-    : constantValues(steps.map(({ value }) => value))
+    : constantValues(plannedEntries.map(({ value }) => value))
   if (keys !== null && values !== null)
     return constant(EntriesMap.of(keys.map((key, index) => [key, values[index] ?? null])))
   return withCost(baseCost.map, frame => {
     const builder = EntriesMap.builder()
-    for (const step of steps) {
-      const key = step.key.run(frame)
+    for (const entry of plannedEntries) {
+      const key = entry.key.run(frame)
       if (isError(key)) return key
-      const value = step.value.run(frame)
+      const value = entry.value.run(frame)
       if (isError(value)) return value
-      const unwrapped = step.optional
-        ? unwrapOptional(value, () => notOptionalError(showValue(key), value, id))
+      const unwrapped = entry.optional
+        ? unwrapOptional(value, () => notOptionalError(formatValue(key), value, nextId))
         : value
       if (unwrapped === absent) builder.remove(key)
       else if (isError(unwrapped)) return unwrapped
@@ -99,18 +99,18 @@ export function planMap(planner: NodePlanner, { entries, id }: Expr & { kind: 'm
 export function planStruct(planner: NodePlanner, expr: Expr & { kind: 'struct' }): PlannedNode {
   const { construct } = planner.context
   const type = structType(planner.context, expr)
-  const steps = expr.fields.map(({ field, value, optional }) => ({
+  const plannedFields = expr.fields.map(({ field, value, optional }) => ({
     field,
     run: planner.plan(value).run,
     optional,
   }))
   return withCost(baseCost.struct, frame => {
     const fields = new Map<string, Value>()
-    for (const { field, run, optional } of steps) {
+    for (const { field, run, optional } of plannedFields) {
       const value = run(frame)
       if (isError(value)) return value
       const unwrapped = optional
-        ? unwrapOptional(value, () => notOptionalError(field, value, expr.id))
+        ? unwrapOptional(value, () => notOptionalError(field, value, expr.nextId))
         : value
       if (unwrapped === absent) fields.delete(field)
       else if (isError(unwrapped)) return unwrapped
@@ -121,11 +121,14 @@ export function planStruct(planner: NodePlanner, expr: Expr & { kind: 'struct' }
 }
 
 const notOptionalError = (field: string, value: Value, id: number): CelError =>
-  new CelError(`cannot initialize optional entry '${field}' from non-optional value ${showValue(value)}`, id)
+  new CelError(
+    `cannot initialize optional entry '${field}' from non-optional value ${formatValue(value)}`,
+    id,
+  )
 
 /** The cost is charged even if construction fails. */
-function withCost(cost: number, step: Step): PlannedNode {
-  const run: Step = frame => {
+function withCost(cost: number, step: NodeEvaluator): PlannedNode {
+  const run: NodeEvaluator = frame => {
     const result = step(frame)
     frame.cost.charge(cost)
     return result

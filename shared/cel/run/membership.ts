@@ -1,12 +1,12 @@
 import { isError, type ListValue, UintValue, unhashablePanic, type Value } from '../values/value.ts'
-import type { Step } from './frame.ts'
+import type { NodeEvaluator } from './frame.ts'
 import { constant, type PlannedNode } from './planned.ts'
 
 /**
  * Optimizes `value in [constants]` into a set lookup with no CEL cost, as cel-go does. Returns null if an
  * element is not hashable.
  */
-export function planSetMembership(operand: Step, list: ListValue): PlannedNode | null {
+export function planSetMembership(operand: NodeEvaluator, list: ListValue): PlannedNode | null {
   if (list.size === 0) return constant(false)
   const members = new Set<string>()
   for (const element of list) {
@@ -14,7 +14,7 @@ export function planSetMembership(operand: Step, list: ListValue): PlannedNode |
     if (keys === null) return null
     for (const key of keys) members.add(key)
   }
-  const run: Step = frame => {
+  const run: NodeEvaluator = frame => {
     const value = operand(frame)
     if (isError(value)) return value
     if (value instanceof Uint8Array) throw unhashablePanic()

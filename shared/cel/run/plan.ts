@@ -6,12 +6,12 @@ import type { Attribute } from './attribute.ts'
 import { ConditionalAttribute, isKey, PathAttribute, withNodeId } from './attributes.ts'
 import { planCall } from './calls.ts'
 import { planComprehension } from './fold.ts'
-import { observe, type Step } from './frame.ts'
+import { type NodeEvaluator, recordValue } from './frame.ts'
 import { planList, planMap, planStruct } from './literals.ts'
 import {
   baseCost,
   constant,
-  type Local,
+  type LocalVariable,
   type NodePlanner,
   type PlanContext,
   PlanError,
@@ -22,14 +22,14 @@ import {
  * Compiles a checked expression into a reusable function.
  * @throws PlanError if a constant subexpression fails to evaluate.
  */
-export function plan(expr: Expr, context: PlanContext): Step {
+export function plan(expr: Expr, context: PlanContext): NodeEvaluator {
   return new Planner(context).plan(expr).run
 }
 
 class Planner implements NodePlanner {
   readonly context: PlanContext
   /** Variables of macros in scope, innermost last. */
-  readonly #scopes: Local[] = []
+  readonly #locals: LocalVariable[] = []
   #nextSlot = 0
 
   constructor(context: PlanContext) {
@@ -41,10 +41,10 @@ class Planner implements NodePlanner {
     // Attribute paths record their own trace entries.
     const isPath = planned.kind === 'attribute' && planned.attribute instanceof PathAttribute
     if (!this.context.traced || (isPath && expr.kind !== 'call')) return planned
-    const { id } = expr
-    const run: Step = frame => {
+    const { nextId } = expr
+    const run: NodeEvaluator = frame => {
       const result = planned.run(frame)
-      if (frame.trace !== null) observe(frame.trace, id, result)
+      if (frame.trace !== null) recordValue(frame.trace, nextId, result)
       return result
     }
     return { ...planned, run }
@@ -54,20 +54,20 @@ class Planner implements NodePlanner {
     return this.#nextSlot++
   }
 
-  withLocals<T>(locals: readonly Local[], callback: () => T): T {
-    this.#scopes.push(...locals)
+  withLocals<T>(locals: readonly LocalVariable[], callback: () => T): T {
+    this.#locals.push(...locals)
     const result = callback()
-    this.#scopes.length -= locals.length
+    this.#locals.length -= locals.length
     return result
   }
 
   #planUntraced(expr: Expr): PlannedNode {
-    const reference = this.context.references.get(expr.id)
+    const reference = this.context.references.get(expr.nextId)
     if (reference?.type === 'variable') {
       // cel-go treats any identifier of type `type` as a type name, even if it is a variable.
-      if (this.context.types.get(expr.id)?.kind === 'type')
+      if (this.context.types.get(expr.nextId)?.kind === 'type')
         throw new PlanError(`reference to undefined type: ${reference.name}`)
-      return this.#planVariable(reference.name, expr.id)
+      return this.#planVariable(reference.name, expr.nextId)
     }
     if (reference?.type === 'typeName' && expr.kind !== 'struct')
       return constant(new TypeValue(runtimeTypeName(reference.of)))
@@ -75,7 +75,7 @@ class Planner implements NodePlanner {
       case 'literal':
         return constant(literalValue(expr))
       case 'ident':
-        return this.#planVariable(expr.name, expr.id)
+        return this.#planVariable(expr.name, expr.nextId)
       case 'select':
         return this.#planSelect(expr)
       case 'call':
@@ -97,24 +97,24 @@ class Planner implements NodePlanner {
     return toPlannedNode(
       new PathAttribute(frame => {
         const result = read(frame)
-        if (frame.trace !== null) observe(frame.trace, id, result)
+        if (frame.trace !== null) recordValue(frame.trace, id, result)
         return result
       }),
     )
   }
 
-  #createReader(name: string, id: number): Step {
-    const local = this.#scopes.findLast(candidate => candidate.name === name)
+  #createReader(name: string, id: number): NodeEvaluator {
+    const local = this.#locals.findLast(candidate => candidate.name === name)
     if (local === undefined)
       return frame => {
         const value = frame.activation.resolve(name)
         return value === undefined ? new CelError(`no such attribute(s): ${name}`, id) : value
       }
-    const { slot, initial } = local
+    const { slot, initial: initialize } = local
     return frame => {
       const cached = frame.locals[slot]
       if (cached !== undefined) return cached
-      const initialValue = initial === null ? null : initial(frame)
+      const initialValue = initialize === null ? null : initialize(frame)
       frame.locals[slot] = initialValue
       return initialValue
     }
@@ -122,20 +122,20 @@ class Planner implements NodePlanner {
 
   #planSelect(expr: Expr & { kind: 'select' }): PlannedNode {
     const attribute = this.#planAttribute(expr.operand)
-    const { id, field, testOnly } = expr
+    const { nextId, field, testOnly } = expr
     attribute.addQualifier({
-      id,
+      id: nextId,
       isOptional: false,
       isPresenceTest: testOnly,
       key: field,
-      compute: null,
+      evaluateKey: null,
       isAttributeKey: false,
     })
     if (!testOnly) return toPlannedNode(attribute)
     // A presence test is free. cel-go refunds the access cost even for a conditional, which was never charged
     // for it.
     const isConditional = attribute instanceof ConditionalAttribute
-    const run: Step = frame => {
+    const run: NodeEvaluator = frame => {
       const present = attribute.resolve(frame)
       if (isConditional) frame.cost.charge(-baseCost.access)
       return present instanceof OptionalValue ? present.value !== undefined : present
@@ -152,11 +152,11 @@ class Planner implements NodePlanner {
   #planCall(expr: Expr & { kind: 'call' }): PlannedNode {
     const [first, second, third] = expr.args
     if (first !== undefined && second !== undefined) {
-      if (expr.name === operators.index) return this.#planIndex(expr.id, first, second, false)
+      if (expr.name === operators.index) return this.#planIndex(expr.nextId, first, second, false)
       if (expr.name === operators.optIndex || expr.name === operators.optSelect)
-        return this.#planIndex(expr.id, first, second, true)
+        return this.#planIndex(expr.nextId, first, second, true)
       if (expr.name === operators.conditional && third !== undefined)
-        return this.#planConditional(expr.id, first, second, third)
+        return this.#planConditional(expr.nextId, first, second, third)
     }
     return planCall(this, expr)
   }
@@ -173,14 +173,14 @@ class Planner implements NodePlanner {
       isOptional,
       isPresenceTest: false,
       key: key.kind === 'constant' ? key.value : undefined,
-      compute: key.kind === 'constant' ? null : compute,
+      evaluateKey: key.kind === 'constant' ? null : compute,
       isAttributeKey: key.kind === 'attribute' && !this.#isLocal(keyExpr),
     })
     return toPlannedNode(attribute)
   }
 
   #isLocal(expr: Expr): boolean {
-    return expr.kind === 'ident' && this.#scopes.some(({ name }) => name === expr.name)
+    return expr.kind === 'ident' && this.#locals.some(({ name }) => name === expr.name)
   }
 
   #planConditional(id: number, condition: Expr, whenTrue: Expr, whenFalse: Expr): PlannedNode {
@@ -193,14 +193,14 @@ class Planner implements NodePlanner {
 }
 
 const toStep =
-  (attribute: Attribute): Step =>
+  (attribute: Attribute): NodeEvaluator =>
   frame =>
     attribute.resolve(frame)
 
 /** A standalone path costs 1, and a conditional costs nothing. */
 function toPlannedNode(attribute: Attribute, id: number | null = null): PlannedNode {
   const cost = attribute instanceof ConditionalAttribute ? 0 : baseCost.access
-  const run: Step = frame => {
+  const run: NodeEvaluator = frame => {
     const result = attribute.resolve(frame)
     frame.cost.charge(cost)
     return result instanceof CelError && id !== null ? withNodeId(result, id) : result

@@ -3,7 +3,7 @@ import { type Type, types } from '../check/types.ts'
 import type { Expr } from '../syntax/ast.ts'
 import type { Result, Value } from '../values/value.ts'
 import type { Attribute } from './attribute.ts'
-import type { Frame, Step } from './frame.ts'
+import type { Frame, NodeEvaluator } from './frame.ts'
 import type { FunctionTable } from './functions.ts'
 
 export interface PlanContext {
@@ -25,16 +25,16 @@ export class PlanError extends Error {
 
 /** A node compiled for evaluation. Constants can be folded, and attributes can take more qualifiers. */
 export type PlannedNode =
-  | { readonly kind: 'constant'; readonly value: Value; readonly run: Step }
-  | { readonly kind: 'attribute'; readonly attribute: Attribute; readonly run: Step }
-  | { readonly kind: 'step'; readonly run: Step }
+  | { readonly kind: 'constant'; readonly value: Value; readonly run: NodeEvaluator }
+  | { readonly kind: 'attribute'; readonly attribute: Attribute; readonly run: NodeEvaluator }
+  | { readonly kind: 'step'; readonly run: NodeEvaluator }
 
 /** In CEL cost units. */
 export const baseCost = { access: 1, list: 10, map: 30, struct: 40 } as const
 
 export const constant = (value: Value): PlannedNode => ({ kind: 'constant', value, run: () => value })
 
-export interface Local {
+export interface LocalVariable {
   readonly name: string
   readonly slot: number
   /** Lazily initializes an accumulator. */
@@ -46,10 +46,10 @@ export interface NodePlanner {
   plan(expr: Expr): PlannedNode
   newSlot(): number
   /** Runs `callback` with `locals` in scope. */
-  withLocals<T>(locals: readonly Local[], callback: () => T): T
+  withLocals<T>(locals: readonly LocalVariable[], callback: () => T): T
 }
 
 export function structType(context: PlanContext, expr: Expr & { kind: 'struct' }): Type {
-  const reference = context.references.get(expr.id)
+  const reference = context.references.get(expr.nextId)
   return reference?.type === 'typeName' ? reference.of : types.struct(expr.typeName)
 }

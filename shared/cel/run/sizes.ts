@@ -17,7 +17,7 @@ export function sizeOf(value: Result | undefined): number {
 }
 
 /** The cost of traversing the smaller of two values. */
-export const minimumCost = ([a, b]: readonly Result[]): number =>
+export const shorterOperandCost = ([a, b]: readonly Result[]): number =>
   Math.ceil(Math.min(sizeOf(a), sizeOf(b)) * traversalFactor)
 
 export function countCodePoints(text: string): number {

@@ -10,7 +10,7 @@ import { CelSyntaxError } from './issue.ts'
 
 /** A node's source range. `at` is the offset where its errors are reported. */
 export interface Span {
-  readonly at: number
+  readonly offset: number
   readonly start: number
   readonly end: number
 }
@@ -25,52 +25,54 @@ export const maxDepth = 250
 const maxNodes = 500_000
 
 /** Creates nodes with unique IDs and enforces the depth limit. */
-export class Builder {
+export class AstBuilder {
   #nextId = 1
   readonly #depths = new WeakMap<Expr, number>()
 
-  id(): number {
+  nextId(): number {
     if (this.#nextId > maxNodes) {
       const message = `expression exceeds the Gatehouse limit of ${maxNodes} nodes`
-      throw new CelSyntaxError([{ message, at: -1 }])
+      throw new CelSyntaxError([{ message, offset: -1 }])
     }
     return this.#nextId++
   }
 
   literal(span: Span, literal: LiteralValue): Expr {
-    return { kind: 'literal', id: this.id(), ...span, literal }
+    return { kind: 'literal', nextId: this.nextId(), ...span, literal }
   }
 
   ident(span: Span, name: string): Expr {
-    return { kind: 'ident', id: this.id(), ...span, name }
+    return { kind: 'ident', nextId: this.nextId(), ...span, name }
   }
 
   select(span: Span, operand: Expr, field: string, testOnly = false): Expr {
-    return this.#trackDepth({ kind: 'select', id: this.id(), ...span, operand, field, testOnly }, [operand])
+    return this.#trackDepth({ kind: 'select', nextId: this.nextId(), ...span, operand, field, testOnly }, [
+      operand,
+    ])
   }
 
   call(span: Span, name: string, args: readonly Expr[], target: Expr | null = null): Expr {
     const children = target === null ? args : [target, ...args]
-    return this.#trackDepth({ kind: 'call', id: this.id(), ...span, name, target, args }, children)
+    return this.#trackDepth({ kind: 'call', nextId: this.nextId(), ...span, name, target, args }, children)
   }
 
   list(span: Span, elements: readonly Expr[], optional: readonly number[] = []): Expr {
-    return this.#trackDepth({ kind: 'list', id: this.id(), ...span, elements, optional }, elements, 0)
+    return this.#trackDepth({ kind: 'list', nextId: this.nextId(), ...span, elements, optional }, elements, 0)
   }
 
   map(span: Span, entries: readonly MapEntry[]): Expr {
     const children = entries.flatMap(({ key, value }) => [key, value])
-    return this.#trackDepth({ kind: 'map', id: this.id(), ...span, entries }, children, 0)
+    return this.#trackDepth({ kind: 'map', nextId: this.nextId(), ...span, entries }, children, 0)
   }
 
   struct(span: Span, typeName: string, fields: readonly (Entry & { readonly field: string })[]): Expr {
     const children = fields.map(({ value }) => value)
-    return this.#trackDepth({ kind: 'struct', id: this.id(), ...span, typeName, fields }, children, 0)
+    return this.#trackDepth({ kind: 'struct', nextId: this.nextId(), ...span, typeName, fields }, children, 0)
   }
 
-  comprehension(span: Span, parts: Omit<Comprehension, 'kind' | 'id' | keyof Span>): Expr {
+  comprehension(span: Span, parts: Omit<Comprehension, 'kind' | 'nextId' | keyof Span>): Expr {
     const children = [parts.range, parts.initial, parts.condition, parts.step, parts.result]
-    return this.#trackDepth({ kind: 'comprehension', id: this.id(), ...span, ...parts }, children)
+    return this.#trackDepth({ kind: 'comprehension', nextId: this.nextId(), ...span, ...parts }, children)
   }
 
   accumulator(span: Span): Expr {
@@ -83,32 +85,36 @@ export class Builder {
     switch (expr.kind) {
       case 'literal':
       case 'ident':
-        return { ...expr, id: this.id() }
+        return { ...expr, nextId: this.nextId() }
       case 'select':
-        return { ...expr, id: this.id(), operand: this.copy(expr.operand) }
+        return { ...expr, nextId: this.nextId(), operand: this.copy(expr.operand) }
       case 'call': {
         const target = expr.target === null ? null : this.copy(expr.target)
-        return { ...expr, id: this.id(), target, args: copyAll(expr.args) }
+        return { ...expr, nextId: this.nextId(), target, args: copyAll(expr.args) }
       }
       case 'list':
-        return { ...expr, id: this.id(), elements: copyAll(expr.elements) }
+        return { ...expr, nextId: this.nextId(), elements: copyAll(expr.elements) }
       case 'map': {
         const entries = expr.entries.map(entry => ({
           ...entry,
-          id: this.id(),
+          nextId: this.nextId(),
           key: this.copy(entry.key),
           value: this.copy(entry.value),
         }))
-        return { ...expr, id: this.id(), entries }
+        return { ...expr, nextId: this.nextId(), entries }
       }
       case 'struct': {
-        const fields = expr.fields.map(field => ({ ...field, id: this.id(), value: this.copy(field.value) }))
-        return { ...expr, id: this.id(), fields }
+        const fields = expr.fields.map(field => ({
+          ...field,
+          nextId: this.nextId(),
+          value: this.copy(field.value),
+        }))
+        return { ...expr, nextId: this.nextId(), fields }
       }
       case 'comprehension':
         return {
           ...expr,
-          id: this.id(),
+          nextId: this.nextId(),
           range: this.copy(expr.range),
           initial: this.copy(expr.initial),
           condition: this.copy(expr.condition),
@@ -122,13 +128,12 @@ export class Builder {
     // Nodes generated by macros (`start` < 0) do not add depth.
     const depth =
       (expr.start < 0 ? 0 : ownDepth) + Math.max(0, ...children.map(child => this.#depths.get(child) ?? 0))
-    if (depth > maxDepth) throw new CelSyntaxError([{ message: 'max recursion depth exceeded', at: -1 }])
+    if (depth > maxDepth) throw new CelSyntaxError([{ message: 'max recursion depth exceeded', offset: -1 }])
     this.#depths.set(expr, depth)
     return expr
   }
 }
 
 export function recursionLimitError(): CelSyntaxError {
-  return new CelSyntaxError([{ message: `expression recursion limit exceeded: ${maxDepth}`, at: -1 }])
+  return new CelSyntaxError([{ message: `expression recursion limit exceeded: ${maxDepth}`, offset: -1 }])
 }
-

@@ -14,9 +14,9 @@ export const reservedWords = new Set(
 )
 
 /** The expected-token lists in the API server's syntax errors. */
-export const operandStart = formatExpectedTokens('')
-export const argumentStart = formatExpectedTokens(" ')',")
-export const indexStart = formatExpectedTokens('', " '?',")
+export const expectedOperand = formatExpectedTokens('')
+export const expectedArgument = formatExpectedTokens(" ')',")
+export const expectedIndex = formatExpectedTokens('', " '?',")
 
 function formatExpectedTokens(closing: string, optional = ''): string {
   return `{'[', '{', '(',${closing} '.', '-', '!',${optional} 'true', 'false', 'null', NUM_FLOAT, NUM_INT, NUM_UINT, STRING, BYTES, IDENTIFIER}`
@@ -61,21 +61,21 @@ export const startsOperand = ({ kind, text }: Token): boolean =>
 
 /** The error for the missing operand after a trailing operator. The operator gets a separate error. */
 export const unexpectedEnd = ({ start }: Token): CelSyntaxError =>
-  syntaxError(`Syntax error: mismatched input '<EOF>' expecting ${operandStart}`, start)
+  syntaxError(`Syntax error: mismatched input '<EOF>' expecting ${expectedOperand}`, start)
 
 export const mergeSyntaxErrors = (first: CelSyntaxError, second: CelSyntaxError): CelSyntaxError =>
   new CelSyntaxError([...first.issues, ...second.issues])
 
-export const isNumber = (kind: TokenKind): boolean => kind === 'int' || kind === 'double'
+export const isSignedNumber = (kind: TokenKind): boolean => kind === 'int' || kind === 'double'
 
-export const spanOf = ({ start, end }: Token): Span => ({ at: start, start, end })
+export const spanOf = ({ start, end }: Token): Span => ({ offset: start, start, end })
 
-export const spanBetween = (left: Expr, right: Expr, at: number): Span => ({
-  at,
+export const spanBetween = (left: Expr, right: Expr, offset: number): Span => ({
+  offset,
   start: left.start,
   end: right.end,
 })
 
-export function syntaxError(message: string, at: number): CelSyntaxError {
-  return new CelSyntaxError([{ message, at }])
+export function syntaxError(message: string, offset: number): CelSyntaxError {
+  return new CelSyntaxError([{ message, offset }])
 }

@@ -2,7 +2,7 @@
 export interface Issue {
   readonly message: string
   /** The offset in UTF-16 code units, or -1 if there is no position. */
-  readonly at: number
+  readonly offset: number
 }
 
 export class CelSyntaxError extends Error {
@@ -39,7 +39,7 @@ export function formatIssues(source: string, issues: readonly Issue[]): string {
   const lines = source.split('\n')
   const formatted: string[] = []
   let size = 0
-  for (const issue of issues.slice(0, maxIssues).sort((a, b) => a.at - b.at)) {
+  for (const issue of issues.slice(0, maxIssues).sort((a, b) => a.offset - b.offset)) {
     if (size > maxOutputLength) break
     const text = formatIssue(source, lines, issue)
     size += text.length
@@ -56,11 +56,11 @@ const maxOutputLength = 1_000_000
 /** The API server keeps only the first 100 issues. */
 const maxIssues = 100
 
-function formatIssue(source: string, lines: readonly string[], { message, at }: Issue): string {
-  if (at < 0) return `ERROR: <input>:-1:0: ${message}`
+function formatIssue(source: string, lines: readonly string[], { message, offset }: Issue): string {
+  if (offset < 0) return `ERROR: <input>:-1:0: ${message}`
   // An empty source has no line to show.
   if (source === '') return `ERROR: <input>:1:0: ${message}`
-  const { line, column } = getSourcePosition(source, at)
+  const { line, column } = getSourcePosition(source, offset)
   const text = (lines[line - 1] ?? '').replaceAll('\t', ' ')
   const characters = [...text]
   const padding = characters

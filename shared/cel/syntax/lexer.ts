@@ -34,11 +34,11 @@ const symbols = [
 ]
 
 const whitespace = /(?:[\t \r\n\f]|\/\/[^\n]*)+/y
-const double = /(?:\d+\.\d+(?:[eE][+-]?\d+)?|\d+[eE][+-]?\d+|\.\d+(?:[eE][+-]?\d+)?)/y
-const uint = /(?:0x[0-9a-fA-F]+|\d+)[uU]/y
-const int = /(?:0x[0-9a-fA-F]+|\d+)/y
-const word = /[A-Za-z_][A-Za-z0-9_]*/y
-const escaped = /`[A-Za-z0-9_./ -]+`/y
+const doublePattern = /(?:\d+\.\d+(?:[eE][+-]?\d+)?|\d+[eE][+-]?\d+|\.\d+(?:[eE][+-]?\d+)?)/y
+const uintPattern = /(?:0x[0-9a-fA-F]+|\d+)[uU]/y
+const intPattern = /(?:0x[0-9a-fA-F]+|\d+)/y
+const identPattern = /[A-Za-z_][A-Za-z0-9_]*/y
+const escapedIdentPattern = /`[A-Za-z0-9_./ -]+`/y
 const quoteStart = /[bB]?[rR]?(?:"""|'''|"|')/y
 
 export interface TokenizeResult {
@@ -66,7 +66,7 @@ export function tokenize(source: string): TokenizeResult {
     const token = scanToken(source, offset)
     if (typeof token === 'number') {
       if (issues.length === maxIssues)
-        throw new CelSyntaxError([...issues, { message: `More than ${maxIssues} syntax errors`, at: offset }])
+        throw new CelSyntaxError([...issues, { message: `More than ${maxIssues} syntax errors`, offset }])
       issues.push(createTokenError(source, offset, token))
       offset = token
     } else {
@@ -82,11 +82,11 @@ function scanToken(source: string, start: number): Token | number {
   if (quote !== null) return scanString(source, start, quote.text)
   const token =
     // The longest match wins: `1.5` and `1u` are tried before `1`.
-    matchToken('double', double, source, start) ??
-    matchToken('uint', uint, source, start) ??
-    matchToken('int', int, source, start) ??
-    matchToken('ident', word, source, start) ??
-    matchToken('escaped', escaped, source, start)
+    matchToken('double', doublePattern, source, start) ??
+    matchToken('uint', uintPattern, source, start) ??
+    matchToken('int', intPattern, source, start) ??
+    matchToken('ident', identPattern, source, start) ??
+    matchToken('escaped', escapedIdentPattern, source, start)
   if (token !== null) return keywords.has(token.text) ? { ...token, kind: 'keyword' } : token
   const symbol = symbols.find(text => source.startsWith(text, start))
   if (symbol !== undefined) return { kind: 'symbol', text: symbol, start, end: start + symbol.length }
@@ -160,5 +160,5 @@ const partialToken = /[&|=]|`[A-Za-z0-9_./ -]*/y
 
 function createTokenError(source: string, start: number, end: number): Issue {
   const text = source.slice(start, end)
-  return { message: `Syntax error: token recognition error at: '${text}'`, at: start }
+  return { message: `Syntax error: token recognition error at: '${text}'`, offset: start }
 }

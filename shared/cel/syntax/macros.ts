@@ -1,5 +1,5 @@
 import { accumulatorName, type Expr, operators } from './ast.ts'
-import type { Builder, Span } from './builder.ts'
+import type { AstBuilder, Span } from './builder.ts'
 import { CelSyntaxError } from './issue.ts'
 
 /** A call of the form `target.name(args…)` or `name(args…)`. */
@@ -15,7 +15,7 @@ export interface MacroCall {
 export type MacroFamily = 'standard' | 'optional' | 'twoVariables' | 'lists' | 'kyverno'
 
 type ReceiverCall = MacroCall & { readonly target: Expr }
-type Expand = (call: ReceiverCall, build: Builder) => Expr
+type Expand = (call: ReceiverCall, builder: AstBuilder) => Expr
 
 interface Macro {
   readonly family: MacroFamily
@@ -48,7 +48,7 @@ const receiverMacros: ReadonlyMap<string, Macro> = new Map<string, Macro>([
     key('orValue', 1),
     {
       family: 'kyverno',
-      expand: ({ span, target, args }, build) => build.call(span, '@orValue', [target, ...args]),
+      expand: ({ span, target, args }, builder) => builder.call(span, '@orValue', [target, ...args]),
     },
   ],
 ])
@@ -56,18 +56,18 @@ const receiverMacros: ReadonlyMap<string, Macro> = new Map<string, Macro>([
 /** Returns null if the call is not a macro. @throws CelSyntaxError for invalid arguments */
 export function expandMacro(
   call: MacroCall,
-  build: Builder,
+  builder: AstBuilder,
   families: ReadonlySet<MacroFamily>,
 ): Expr | null {
-  if (call.target === null) return call.name === 'has' && call.args.length === 1 ? has(call, build) : null
+  if (call.target === null) return call.name === 'has' && call.args.length === 1 ? has(call, builder) : null
   const macro = receiverMacros.get(key(call.name, call.args.length))
   if (macro === undefined || !families.has(macro.family)) return null
-  return macro.expand({ ...call, target: call.target }, build)
+  return macro.expand({ ...call, target: call.target }, builder)
 }
 
-function has({ args: [argument], span }: MacroCall, build: Builder): Expr {
+function has({ args: [argument], span }: MacroCall, builder: AstBuilder): Expr {
   if (argument?.kind !== 'select') throw macroError(argument, 'invalid argument to has() macro')
-  return build.select(span, argument.operand, argument.field, true)
+  return builder.select(span, argument.operand, argument.field, true)
 }
 
 /** The parts of a comprehension that differ between macros. */
@@ -88,20 +88,20 @@ interface MacroArguments {
 
 function fold(
   call: ReceiverCall,
-  build: Builder,
+  builder: AstBuilder,
   variableCount: number,
   createFold: FoldFactory,
   invalidNameMessage: string,
 ): Expr {
   const variableArgs = call.args.slice(0, variableCount)
   const variables = variableArgs.map(argument => variableName(argument, invalidNameMessage))
-  const [first = '', second = null] = variables
-  if (first === second) throw macroError(variableArgs[1], `duplicate variable name: ${first}`)
+  const [first = '', secondVariable = null] = variables
+  if (first === secondVariable) throw macroError(variableArgs[1], `duplicate variable name: ${first}`)
   const parts = { variables, rest: call.args.slice(variableCount) }
-  return build.comprehension(call.span, {
+  return builder.comprehension(call.span, {
     range: call.target,
     variable: first,
-    second,
+    secondVariable,
     accumulator: accumulatorName,
     ...createFold(parts, generatedSpan(call.span)),
     macro: call.name,
@@ -116,7 +116,7 @@ function variableName(argument: Expr, invalidNameMessage: string): string {
 }
 
 /** Generated nodes have no source range, and their errors point at the macro. */
-const generatedSpan = ({ at }: Span): Span => ({ at, start: -1, end: -1 })
+const generatedSpan = ({ offset }: Span): Span => ({ offset, start: -1, end: -1 })
 
 const simpleNameMessage = 'argument must be a simple name'
 const notIdentifierMessage = 'argument is not an identifier'
@@ -124,59 +124,62 @@ const notIdentifierMessage = 'argument is not an identifier'
 /** Every argument of a quantifier except the predicate is a variable. */
 const countVariables = ({ args }: MacroCall): number => args.length - 1
 
-function all(call: ReceiverCall, build: Builder): Expr {
+function all(call: ReceiverCall, builder: AstBuilder): Expr {
   const createFold: FoldFactory = ({ rest: [predicate] }, span) => ({
-    initial: build.literal(span, { type: 'bool', value: true }),
-    condition: build.call(span, operators.notStrictlyFalse, [build.accumulator(span)]),
-    step: build.call(span, operators.and, [build.accumulator(span), requireArgument(predicate)]),
-    result: build.accumulator(span),
+    initial: builder.literal(span, { type: 'bool', value: true }),
+    condition: builder.call(span, operators.notStrictlyFalse, [builder.accumulator(span)]),
+    step: builder.call(span, operators.and, [builder.accumulator(span), requireArgument(predicate)]),
+    result: builder.accumulator(span),
   })
-  return fold(call, build, countVariables(call), createFold, simpleNameMessage)
+  return fold(call, builder, countVariables(call), createFold, simpleNameMessage)
 }
 
-function exists(call: ReceiverCall, build: Builder): Expr {
+function exists(call: ReceiverCall, builder: AstBuilder): Expr {
   const createFold: FoldFactory = ({ rest: [predicate] }, span) => ({
-    initial: build.literal(span, { type: 'bool', value: false }),
-    condition: build.call(span, operators.notStrictlyFalse, [
-      build.call(span, operators.not, [build.accumulator(span)]),
+    initial: builder.literal(span, { type: 'bool', value: false }),
+    condition: builder.call(span, operators.notStrictlyFalse, [
+      builder.call(span, operators.not, [builder.accumulator(span)]),
     ]),
-    step: build.call(span, operators.or, [build.accumulator(span), requireArgument(predicate)]),
-    result: build.accumulator(span),
+    step: builder.call(span, operators.or, [builder.accumulator(span), requireArgument(predicate)]),
+    result: builder.accumulator(span),
   })
-  return fold(call, build, countVariables(call), createFold, simpleNameMessage)
+  return fold(call, builder, countVariables(call), createFold, simpleNameMessage)
 }
 
-function existsOne(call: ReceiverCall, build: Builder): Expr {
+function existsOne(call: ReceiverCall, builder: AstBuilder): Expr {
   const createFold: FoldFactory = ({ rest: [predicate] }, span) => {
-    const literalOne = (): Expr => build.literal(span, { type: 'int', value: 1n })
+    const literalOne = (): Expr => builder.literal(span, { type: 'int', value: 1n })
     return {
-      initial: build.literal(span, { type: 'int', value: 0n }),
-      condition: build.literal(span, { type: 'bool', value: true }),
-      step: build.call(span, operators.conditional, [
+      initial: builder.literal(span, { type: 'int', value: 0n }),
+      condition: builder.literal(span, { type: 'bool', value: true }),
+      step: builder.call(span, operators.conditional, [
         requireArgument(predicate),
-        build.call(span, operators.add, [build.accumulator(span), literalOne()]),
-        build.accumulator(span),
+        builder.call(span, operators.add, [builder.accumulator(span), literalOne()]),
+        builder.accumulator(span),
       ]),
-      result: build.call(span, operators.equals, [build.accumulator(span), literalOne()]),
+      result: builder.call(span, operators.equals, [builder.accumulator(span), literalOne()]),
     }
   }
-  return fold(call, build, countVariables(call), createFold, simpleNameMessage)
+  return fold(call, builder, countVariables(call), createFold, simpleNameMessage)
 }
 
 /** Builds a list of `transform` results for the elements that satisfy `predicate`. */
-function createListFold(build: Builder, span: Span, predicate: Expr | null, transform: Expr): Fold {
-  const appended = build.call(span, operators.add, [build.accumulator(span), build.list(span, [transform])])
+function createListFold(builder: AstBuilder, span: Span, predicate: Expr | null, transform: Expr): Fold {
+  const appended = builder.call(span, operators.add, [
+    builder.accumulator(span),
+    builder.list(span, [transform]),
+  ])
   return {
-    initial: build.list(span, []),
-    condition: build.literal(span, { type: 'bool', value: true }),
-    step: onlyIf(build, span, predicate, appended),
-    result: build.accumulator(span),
+    initial: builder.list(span, []),
+    condition: builder.literal(span, { type: 'bool', value: true }),
+    step: onlyIf(builder, span, predicate, appended),
+    result: builder.accumulator(span),
   }
 }
 
-function onlyIf(build: Builder, span: Span, predicate: Expr | null, step: Expr): Expr {
+function onlyIf(builder: AstBuilder, span: Span, predicate: Expr | null, step: Expr): Expr {
   if (predicate === null) return step
-  return build.call(span, operators.conditional, [predicate, step, build.accumulator(span)])
+  return builder.call(span, operators.conditional, [predicate, step, builder.accumulator(span)])
 }
 
 function splitFilterArgs(rest: readonly Expr[]): {
@@ -188,67 +191,67 @@ function splitFilterArgs(rest: readonly Expr[]): {
   return { filter: requireArgument(first), transform: second }
 }
 
-function map(call: ReceiverCall, build: Builder): Expr {
+function map(call: ReceiverCall, builder: AstBuilder): Expr {
   const createFold: FoldFactory = ({ rest }, span) => {
     const { filter, transform } = splitFilterArgs(rest)
-    return createListFold(build, span, filter, transform)
+    return createListFold(builder, span, filter, transform)
   }
-  return fold(call, build, 1, createFold, notIdentifierMessage)
+  return fold(call, builder, 1, createFold, notIdentifierMessage)
 }
 
-function filter(call: ReceiverCall, build: Builder): Expr {
+function filter(call: ReceiverCall, builder: AstBuilder): Expr {
   const createFold: FoldFactory = ({ rest: [predicate] }, span) =>
-    createListFold(build, span, requireArgument(predicate), requireArgument(call.args[0]))
-  return fold(call, build, 1, createFold, notIdentifierMessage)
+    createListFold(builder, span, requireArgument(predicate), requireArgument(call.args[0]))
+  return fold(call, builder, 1, createFold, notIdentifierMessage)
 }
 
-function transformList(call: ReceiverCall, build: Builder): Expr {
+function transformList(call: ReceiverCall, builder: AstBuilder): Expr {
   const createFold: FoldFactory = ({ rest }, span) => {
     const { filter, transform } = splitFilterArgs(rest)
-    return createListFold(build, span, filter, transform)
+    return createListFold(builder, span, filter, transform)
   }
-  return fold(call, build, 2, createFold, simpleNameMessage)
+  return fold(call, builder, 2, createFold, simpleNameMessage)
 }
 
-function transformMap(call: ReceiverCall, build: Builder): Expr {
+function transformMap(call: ReceiverCall, builder: AstBuilder): Expr {
   const createFold: FoldFactory = ({ variables: [key = ''], rest }, span) => {
     const { filter, transform } = splitFilterArgs(rest)
-    const insertArgs = [build.accumulator(span), build.ident(span, key), transform]
-    return createMapFold(build, span, filter, insertArgs)
+    const insertArgs = [builder.accumulator(span), builder.ident(span, key), transform]
+    return createMapFold(builder, span, filter, insertArgs)
   }
-  return fold(call, build, 2, createFold, simpleNameMessage)
+  return fold(call, builder, 2, createFold, simpleNameMessage)
 }
 
-function transformMapEntry(call: ReceiverCall, build: Builder): Expr {
+function transformMapEntry(call: ReceiverCall, builder: AstBuilder): Expr {
   const createFold: FoldFactory = ({ rest }, span) => {
     const { filter, transform } = splitFilterArgs(rest)
-    return createMapFold(build, span, filter, [build.accumulator(span), transform])
+    return createMapFold(builder, span, filter, [builder.accumulator(span), transform])
   }
-  return fold(call, build, 2, createFold, simpleNameMessage)
+  return fold(call, builder, 2, createFold, simpleNameMessage)
 }
 
 function createMapFold(
-  build: Builder,
+  builder: AstBuilder,
   span: Span,
   predicate: Expr | null,
   insertArgs: readonly Expr[],
 ): Fold {
   return {
-    initial: build.map(span, []),
-    condition: build.literal(span, { type: 'bool', value: true }),
-    step: onlyIf(build, span, predicate, build.call(span, operators.mapInsert, insertArgs)),
-    result: build.accumulator(span),
+    initial: builder.map(span, []),
+    condition: builder.literal(span, { type: 'bool', value: true }),
+    step: onlyIf(builder, span, predicate, builder.call(span, operators.mapInsert, insertArgs)),
+    result: builder.accumulator(span),
   }
 }
 
-function optMap(call: ReceiverCall, build: Builder): Expr {
-  return expandOptional(call, build, 'optMap', value =>
-    build.call(generatedSpan(call.span), 'optional.of', [value]),
+function optMap(call: ReceiverCall, builder: AstBuilder): Expr {
+  return expandOptional(call, builder, 'optMap', value =>
+    builder.call(generatedSpan(call.span), 'optional.of', [value]),
   )
 }
 
-function optFlatMap(call: ReceiverCall, build: Builder): Expr {
-  return expandOptional(call, build, 'optFlatMap', value => value)
+function optFlatMap(call: ReceiverCall, builder: AstBuilder): Expr {
+  return expandOptional(call, builder, 'optFlatMap', value => value)
 }
 
 /**
@@ -257,7 +260,7 @@ function optFlatMap(call: ReceiverCall, build: Builder): Expr {
  */
 function expandOptional(
   call: ReceiverCall,
-  build: Builder,
+  builder: AstBuilder,
   name: string,
   wrap: (value: Expr) => Expr,
 ): Expr {
@@ -265,55 +268,55 @@ function expandOptional(
   if (variable?.kind !== 'ident')
     throw macroError(variable, `${name}() variable name must be a simple identifier`)
   const span = generatedSpan(call.span)
-  const binding = build.comprehension(call.span, {
-    range: build.list(span, []),
+  const binding = builder.comprehension(call.span, {
+    range: builder.list(span, []),
     variable: '#unused',
-    second: null,
+    secondVariable: null,
     accumulator: variable.name,
-    initial: build.call(span, 'value', [], build.copy(call.target)),
-    condition: build.literal(span, { type: 'bool', value: false }),
-    step: build.ident(span, variable.name),
+    initial: builder.call(span, 'value', [], builder.copy(call.target)),
+    condition: builder.literal(span, { type: 'bool', value: false }),
+    step: builder.ident(span, variable.name),
     result: requireArgument(transform),
     macro: name,
   })
-  return build.call(call.span, operators.conditional, [
-    build.call(span, 'hasValue', [], call.target),
+  return builder.call(call.span, operators.conditional, [
+    builder.call(span, 'hasValue', [], call.target),
     wrap(binding),
-    build.call(span, 'optional.none', []),
+    builder.call(span, 'optional.none', []),
   ])
 }
 
 const sortInputName = '@__sortBy_input__'
 
 /** Sorts by mapped keys. An empty comprehension binds the list so that it is evaluated once. */
-function sortBy(call: ReceiverCall, build: Builder): Expr {
+function sortBy(call: ReceiverCall, builder: AstBuilder): Expr {
   if (call.target.kind === 'literal' || call.target.kind === 'map' || call.target.kind === 'struct')
     throw macroError(
       call.target,
       'sortBy can only be applied to a list, identifier, comprehension, call or select expression',
     )
   const span = generatedSpan(call.span)
-  const list = (): Expr => build.ident(span, sortInputName)
-  const keys = map({ ...call, target: list() }, build)
-  return build.comprehension(call.span, {
-    range: build.list(span, []),
+  const list = (): Expr => builder.ident(span, sortInputName)
+  const keys = map({ ...call, target: list() }, builder)
+  return builder.comprehension(call.span, {
+    range: builder.list(span, []),
     variable: '#unused',
-    second: null,
+    secondVariable: null,
     accumulator: sortInputName,
     initial: call.target,
-    condition: build.literal(span, { type: 'bool', value: false }),
+    condition: builder.literal(span, { type: 'bool', value: false }),
     step: list(),
-    result: build.call(call.span, '@sortByAssociatedKeys', [keys], list()),
+    result: builder.call(call.span, '@sortByAssociatedKeys', [keys], list()),
     macro: 'sortBy',
   })
 }
 
 /** The argument count was already checked when the macro was looked up. */
 function requireArgument(argument: Expr | undefined): Expr {
-  if (argument === undefined) throw new CelSyntaxError([{ message: 'an argument is missing', at: -1 }])
+  if (argument === undefined) throw new CelSyntaxError([{ message: 'an argument is missing', offset: -1 }])
   return argument
 }
 
 function macroError(argument: Expr | undefined, message: string): CelSyntaxError {
-  return new CelSyntaxError([{ message, at: argument?.at ?? -1 }])
+  return new CelSyntaxError([{ message, offset: argument?.offset ?? -1 }])
 }

@@ -28,7 +28,7 @@ function formatExpr(expr: Expr): string {
         ? `has(${formatExpr(expr.operand)}.${expr.field})`
         : `${formatExpr(expr.operand)}.${expr.field}`
     case 'call':
-      return `(${[expr.name, ...(expr.target === null ? [] : [expr.target]), ...expr.args].map(expectedError => (typeof expectedError === 'string' ? expectedError : formatExpr(expectedError))).join(' ')})`
+      return `(${[expr.name, ...(expr.target === null ? [] : [expr.target]), ...expr.args].map(part => (typeof part === 'string' ? part : formatExpr(part))).join(' ')})`
     case 'list':
       return `[${expr.elements.map(formatExpr).join(' ')}]`
     case 'comprehension':

@@ -1,14 +1,14 @@
 import { type Entry, type Expr, type LiteralValue, type MapEntry, operators } from './ast.ts'
-import { Builder, maxDepth, recursionLimitError, type Span } from './builder.ts'
+import { AstBuilder, maxDepth, recursionLimitError, type Span } from './builder.ts'
 import {
   additiveOperators,
-  argumentStart,
-  indexStart,
-  isNumber,
+  expectedArgument,
+  expectedIndex,
+  expectedOperand,
+  isSignedNumber,
   maxExpressionLength,
   mergeSyntaxErrors,
   multiplicativeOperators,
-  operandStart,
   relationalOperators,
   reservedWords,
   spanBetween,
@@ -37,7 +37,7 @@ export function parse(source: string, options: SyntaxOptions): Expr {
   const size = [...source].length
   if (size > maxExpressionLength) {
     const message = `expression code point size exceeds limit: size: ${size}, limit ${maxExpressionLength}`
-    throw new CelSyntaxError([{ message, at: -1 }])
+    throw new CelSyntaxError([{ message, offset: -1 }])
   }
   const { tokens, issues } = tokenize(source)
   return new Parser(tokens, issues, options).parse()
@@ -46,7 +46,7 @@ export function parse(source: string, options: SyntaxOptions): Expr {
 /** Error messages mirror cel-go's ANTLR parser. `at` is the source offset where an error is reported. */
 class Parser extends TokenReader {
   readonly #options: SyntaxOptions
-  readonly #builder = new Builder()
+  readonly #builder = new AstBuilder()
   #depth = 0
   #hasTrailingComma = false
 
@@ -59,7 +59,7 @@ class Parser extends TokenReader {
     try {
       const expr = this.#parseExpression()
       if (this.token.kind !== 'end')
-        throw this.unexpected('<EOF>', this.peek(1).kind === 'end' ? 'extraneous' : 'mismatched')
+        throw this.unexpectedToken('<EOF>', this.peek(1).kind === 'end' ? 'extraneous' : 'mismatched')
       if (this.issues.length === 0) return expr
     } catch (error) {
       if (!(error instanceof CelSyntaxError)) throw error
@@ -69,7 +69,7 @@ class Parser extends TokenReader {
   }
 
   /** @param expected the tokens the grammar allows here, for error messages */
-  #parseExpression(expected = operandStart): Expr {
+  #parseExpression(expected = expectedOperand): Expr {
     this.#depth += 1
     if (this.#depth > maxDepth) throw recursionLimitError()
     this.expectOperand(expected)
@@ -111,7 +111,7 @@ class Parser extends TokenReader {
     const at = offsets[middle]
     const [firstTerm] = terms
     if (at === undefined) {
-      if (firstTerm === undefined) throw this.unexpected(operandStart)
+      if (firstTerm === undefined) throw this.unexpectedToken(expectedOperand)
       return firstTerm
     }
     const left = this.#buildBalancedTree(operator, terms.slice(0, middle + 1), offsets.slice(0, middle))
@@ -138,7 +138,7 @@ class Parser extends TokenReader {
   }
 
   #parseUnary(): Expr {
-    this.expectOperand(operandStart)
+    this.expectOperand(expectedOperand)
     const { text, start } = this.token
     if ((!this.isNext('!') && !this.isNext('-')) || this.#isNegativeNumber())
       return this.#parseMember(this.#parsePrimary())
@@ -151,12 +151,12 @@ class Parser extends TokenReader {
     const operand = this.#parseMember(this.#parsePrimary())
     if (count % 2 === 0) return operand
     const operator = text === '!' ? operators.not : operators.negate
-    return this.#builder.call({ at: start, start, end: operand.end }, operator, [operand])
+    return this.#builder.call({ offset: start, start, end: operand.end }, operator, [operand])
   }
 
   /** A minus sign directly before a number is part of the literal. */
   #isNegativeNumber(): boolean {
-    return this.isNext('-') && isNumber(this.peek(1).kind)
+    return this.isNext('-') && isSignedNumber(this.peek(1).kind)
   }
 
   /** Throws if the next token cannot follow the unary operator. */
@@ -164,10 +164,10 @@ class Parser extends TokenReader {
     const token = this.token
     if (startsOperand(token) && token.text !== '-' && token.text !== '!') return
     if (sign === '-') {
-      const error = this.unexpected('', 'no viable alternative', '-')
-      throw token.kind === 'end' ? mergeSyntaxErrors(error, this.unexpected(operandStart)) : error
+      const error = this.unexpectedToken('', 'no viable alternative', '-')
+      throw token.kind === 'end' ? mergeSyntaxErrors(error, this.unexpectedToken(expectedOperand)) : error
     }
-    throw this.unexpected(operandStart, token.kind === 'end' ? 'extraneous' : 'mismatched')
+    throw this.unexpectedToken(expectedOperand, token.kind === 'end' ? 'extraneous' : 'mismatched')
   }
 
   #parseMember(first: Expr): Expr {
@@ -180,34 +180,34 @@ class Parser extends TokenReader {
   }
 
   #parseSelectOrCall(operand: Expr): Expr {
-    const at = this.consume().start
+    const offset = this.consume().start
     if (this.isNext('?')) {
-      const question = this.consume()
-      if (!this.#options.optionalSyntax) throw syntaxError("unsupported syntax '.?'", at)
+      const questionMark = this.consume()
+      if (!this.#options.optionalSyntax) throw syntaxError("unsupported syntax '.?'", offset)
       if (this.token.kind !== 'ident' && this.peek(1).kind === 'ident') {
-        this.issues.push(...this.unexpected('{IDENTIFIER, ESC_IDENTIFIER}', 'extraneous').issues)
+        this.issues.push(...this.unexpectedToken('{IDENTIFIER, ESC_IDENTIFIER}', 'extraneous').issues)
         this.consume()
       }
-      const field = this.#parseFieldName(question)
+      const field = this.#parseFieldName(questionMark)
       const name = this.#builder.literal(spanOf(field), { type: 'string', value: field.text })
-      return this.#builder.call({ at, start: operand.start, end: field.end }, operators.optSelect, [
+      return this.#builder.call({ offset, start: operand.start, end: field.end }, operators.optSelect, [
         operand,
         name,
       ])
     }
     const field = this.#parseFieldName(this.token)
     if (!this.isNext('('))
-      return this.#builder.select({ at, start: operand.start, end: field.end }, operand, field.text)
+      return this.#builder.select({ offset, start: operand.start, end: field.end }, operand, field.text)
     const { open, args, end } = this.#parseArguments()
-    return this.#buildCall({ at: open, start: operand.start, end }, field.text, args, operand)
+    return this.#buildCall({ offset: open, start: operand.start, end }, field.text, args, operand)
   }
 
-  #parseFieldName(before: Token): Token {
+  #parseFieldName(errorToken: Token): Token {
     const token = this.token
-    if (token.kind === 'escaped') throw syntaxError("unsupported syntax: '`'", before.start)
+    if (token.kind === 'escaped') throw syntaxError("unsupported syntax: '`'", errorToken.start)
     if (token.kind === 'ident') return this.consume()
     const isLiteral = token.kind === 'keyword' && token.text !== 'in'
-    const error = this.unexpected('IDENTIFIER', isLiteral ? 'mismatched' : 'no viable alternative')
+    const error = this.unexpectedToken('IDENTIFIER', isLiteral ? 'mismatched' : 'no viable alternative')
     const next = this.peek(1)
     throw token.text === 'in' && next.kind === 'end' ? mergeSyntaxErrors(error, unexpectedEnd(next)) : error
   }
@@ -215,20 +215,20 @@ class Parser extends TokenReader {
   #parseArguments(): { readonly open: number; readonly args: readonly Expr[]; readonly end: number } {
     const open = this.openBracket(')').start
     const args = this.#parseItems(')', index =>
-      this.#parseExpression(index === 0 ? argumentStart : operandStart),
+      this.#parseExpression(index === 0 ? expectedArgument : expectedOperand),
     )
     return { open, args, end: this.expect(')').end }
   }
 
   #parseIndex(operand: Expr): Expr {
-    const at = this.openBracket(']').start
+    const offset = this.openBracket(']').start
     const isOptional = this.isNext('?')
     if (isOptional) this.consume()
-    if (isOptional && !this.#options.optionalSyntax) throw syntaxError("unsupported syntax '[?'", at)
-    const index = this.#parseExpression(isOptional ? operandStart : indexStart)
+    if (isOptional && !this.#options.optionalSyntax) throw syntaxError("unsupported syntax '[?'", offset)
+    const index = this.#parseExpression(isOptional ? expectedOperand : expectedIndex)
     const end = this.expect(']').end
     const operator = isOptional ? operators.optIndex : operators.index
-    return this.#builder.call({ at, start: operand.start, end }, operator, [operand, index])
+    return this.#builder.call({ offset, start: operand.start, end }, operator, [operand, index])
   }
 
   #buildCall(span: Span, name: string, args: readonly Expr[], target: Expr | null): Expr {
@@ -251,31 +251,31 @@ class Parser extends TokenReader {
       case 'ident':
         return this.#parseIdentifier('')
       case 'symbol':
-        return this.#parseBracketed()
+        return this.#parseSymbolPrimary()
       default:
-        throw this.unexpected(operandStart)
+        throw this.unexpectedToken(expectedOperand)
     }
   }
 
   #parseKeyword(): Expr {
     const { text } = this.token
-    if (text === 'in') throw this.unexpected(operandStart)
+    if (text === 'in') throw this.unexpectedToken(expectedOperand)
     const token = this.consume()
     const literal: LiteralValue =
       text === 'null' ? { type: 'null' } : { type: 'bool', value: text === 'true' }
     return this.#builder.literal(spanOf(token), literal)
   }
 
-  #parseBracketed(): Expr {
+  #parseSymbolPrimary(): Expr {
     if (this.isNext('.')) {
       this.consume()
-      if (this.token.kind !== 'ident') throw this.unexpected('IDENTIFIER', 'no viable alternative')
+      if (this.token.kind !== 'ident') throw this.unexpectedToken('IDENTIFIER', 'no viable alternative')
       return this.#parseIdentifier('.')
     }
     if (this.#isNegativeNumber()) return this.#parseNumber()
     if (this.isNext('[')) return this.#parseListLiteral()
     if (this.isNext('{')) return this.#parseMapLiteral()
-    if (!this.isNext('(')) throw this.unexpected(operandStart)
+    if (!this.isNext('(')) throw this.unexpectedToken(expectedOperand)
     this.openBracket(')')
     const inner = this.#parseExpression()
     this.expect(')')
@@ -290,7 +290,7 @@ class Parser extends TokenReader {
       return this.#parseExpression()
     })
     const end = this.#closeLiteral(']').end
-    return this.#builder.list({ at: open, start: open, end }, elements, optional)
+    return this.#builder.list({ offset: open, start: open, end }, elements, optional)
   }
 
   #parseMapLiteral(): Expr {
@@ -298,29 +298,29 @@ class Parser extends TokenReader {
     const entries = this.#parseItems('}', (): MapEntry => {
       const optional = this.#consumeOptional()
       const key = this.#parseExpression()
-      const at = this.expect(':').start
-      return { id: this.#builder.id(), at, key, value: this.#parseExpression(), optional }
+      const offset = this.expect(':').start
+      return { nextId: this.#builder.nextId(), offset, key, value: this.#parseExpression(), optional }
     })
     const end = this.#closeLiteral('}').end
-    return this.#builder.map({ at: open, start: open, end }, entries)
+    return this.#builder.map({ offset: open, start: open, end }, entries)
   }
 
   /** An identifier, a global call, or a message literal `a.b.C{…}`. */
   #parseIdentifier(leadingDot: string): Expr {
     const first = this.token
-    if (first.kind !== 'ident') throw this.unexpected('IDENTIFIER')
+    if (first.kind !== 'ident') throw this.unexpectedToken('IDENTIFIER')
     const typeName = this.#parseMessageName()
     if (typeName !== null) return this.#parseMessageLiteral(leadingDot + typeName, first)
     this.consume()
     const name = leadingDot + first.text
     const isCall = this.isNext('(')
     if (reservedWords.has(first.text) && !isCall)
-      this.issues.push({ message: `reserved identifier: ${first.text}`, at: first.start })
+      this.issues.push({ message: `reserved identifier: ${first.text}`, offset: first.start })
     if (!isCall) return this.#builder.ident(spanOf(first), name)
     const { open, args, end } = this.#parseArguments()
     if (reservedWords.has(first.text))
-      this.issues.push({ message: `reserved identifier: ${first.text}`, at: first.start })
-    return this.#buildCall({ at: open, start: first.start, end }, name, args, null)
+      this.issues.push({ message: `reserved identifier: ${first.text}`, offset: first.start })
+    return this.#buildCall({ offset: open, start: first.start, end }, name, args, null)
   }
 
   /** Consumes a dotted name if `{` follows it; otherwise returns null. */
@@ -339,18 +339,24 @@ class Parser extends TokenReader {
   }
 
   #parseMessageLiteral(typeName: string, first: Token): Expr {
-    const at = this.openBracket('}').start
+    const offset = this.openBracket('}').start
     const fields = this.#parseItems('}', (index): Entry & { readonly field: string } => {
       const optional = this.#consumeOptional()
       const { kind } = this.token
       if (index === 0 && kind !== 'ident' && kind !== 'escaped')
-        throw this.unexpected("{'}', ',', '?', IDENTIFIER, ESC_IDENTIFIER}")
+        throw this.unexpectedToken("{'}', ',', '?', IDENTIFIER, ESC_IDENTIFIER}")
       const field = this.#parseFieldName(this.token).text
       const colon = this.expect(':').start
-      return { id: this.#builder.id(), at: colon, field, value: this.#parseExpression(), optional }
+      return {
+        nextId: this.#builder.nextId(),
+        offset: colon,
+        field,
+        value: this.#parseExpression(),
+        optional,
+      }
     })
     const end = this.expect('}').end
-    return this.#builder.struct({ at, start: first.start, end }, typeName, fields)
+    return this.#builder.struct({ offset, start: first.start, end }, typeName, fields)
   }
 
   #consumeOptional(): boolean {
@@ -388,8 +394,8 @@ class Parser extends TokenReader {
     if (this.isNext(closing) || hasTrailingComma) return this.expect(closing)
     const expected = `{'${closing}', ','}`
     const { text } = this.peek(1)
-    if (text !== closing && text !== ',') throw this.unexpected(expected)
-    this.issues.push(...this.unexpected(expected, 'extraneous').issues)
+    if (text !== closing && text !== ',') throw this.unexpectedToken(expected)
+    this.issues.push(...this.unexpectedToken(expected, 'extraneous').issues)
     this.consume()
     return this.expect(closing)
   }
@@ -399,7 +405,7 @@ class Parser extends TokenReader {
     const isNegative = this.isNext('-')
     if (isNegative) this.consume()
     const token = this.consume()
-    const span = { at: start, start, end: token.end }
+    const span = { offset: start, start, end: token.end }
     const sign = isNegative ? '-' : ''
     if (token.kind === 'double') {
       const value = Number(sign + token.text)

@@ -1,6 +1,6 @@
 import {
-  argumentStart,
   binaryOperators,
+  expectedArgument,
   mergeSyntaxErrors,
   startsOperand,
   syntaxError,
@@ -30,13 +30,13 @@ export class TokenReader {
   expectOperand(expected: string): void {
     if (startsOperand(this.token)) return
     const next = this.peek(1)
-    if (expected === argumentStart && next.text === ')') throw this.unexpected(expected, 'extraneous')
+    if (expected === expectedArgument && next.text === ')') throw this.unexpectedToken(expected, 'extraneous')
     if (!startsOperand(next)) {
-      const error = this.unexpected(expected)
+      const error = this.unexpectedToken(expected)
       const isOperator = binaryOperators.has(this.token.text)
       throw isOperator && next.kind === 'end' ? mergeSyntaxErrors(error, unexpectedEnd(next)) : error
     }
-    this.issues.push(...this.unexpected(expected, 'extraneous').issues)
+    this.issues.push(...this.unexpectedToken(expected, 'extraneous').issues)
     this.position += 1
   }
 
@@ -73,14 +73,14 @@ export class TokenReader {
     const isBracket = this.openBrackets.at(-1) === symbol
     if (!this.isNext(symbol)) {
       if (this.peek(1).kind === 'symbol' && this.peek(1).text === symbol) {
-        this.issues.push(...this.unexpected(`'${symbol}'`, 'extraneous').issues)
+        this.issues.push(...this.unexpectedToken(`'${symbol}'`, 'extraneous').issues)
         this.consume()
       } else if (this.canFollow(symbol)) {
         const { text, start } = this.token
-        this.issues.push({ message: `Syntax error: missing '${symbol}' at '${text}'`, at: start })
+        this.issues.push({ message: `Syntax error: missing '${symbol}' at '${text}'`, offset: start })
         if (isBracket) this.openBrackets.pop()
         return this.token
-      } else throw this.unexpected(`'${symbol}'`)
+      } else throw this.unexpectedToken(`'${symbol}'`)
     }
     if (isBracket) this.openBrackets.pop()
     return this.consume()
@@ -97,7 +97,7 @@ export class TokenReader {
       : token.kind === 'symbol' && token.text === enclosing
   }
 
-  unexpected(
+  unexpectedToken(
     expected: string,
     reason: 'mismatched' | 'extraneous' | 'no viable alternative' = 'mismatched',
     precedingText = '.',

@@ -14,7 +14,7 @@ const simpleEscapes: ReadonlyMap<string, number> = new Map([
 ])
 
 /** A decoded element of a quoted literal: a code point, or a byte if `isByte` is set. */
-interface Unit {
+interface DecodedChar {
   readonly value: number
   readonly isByte: boolean
 }
@@ -27,7 +27,7 @@ export function unquoteString(literal: string): string | null {
   const { content, isRaw } = stripQuotes(literal)
   if (isRaw) return content
   let text = ''
-  for (const { value } of decodeUnits(content, false)) {
+  for (const { value } of decodeChars(content, false)) {
     if (value > 0x10ffff || (value >= 0xd800 && value <= 0xdfff)) return null
     text += String.fromCodePoint(value)
   }
@@ -44,7 +44,7 @@ export function unquoteBytes(literal: string): Uint8Array | null {
   if (isRaw) return encoder.encode(content)
   if (/(?:^|[^\\])(?:\\\\)*\\[uU]/.test(content)) return null
   const bytes: number[] = []
-  for (const { value, isByte } of decodeUnits(content, true)) {
+  for (const { value, isByte } of decodeChars(content, true)) {
     if (isByte) bytes.push(value)
     else bytes.push(...encoder.encode(String.fromCodePoint(value)))
   }
@@ -55,12 +55,12 @@ function stripQuotes(literal: string): { readonly content: string; readonly isRa
   const text = literal.replaceAll(/\r\n?/g, '\n')
   const isRaw = /^r/i.test(text)
   const quoted = isRaw ? text.slice(1) : text
-  const length = /^(?:"""|''')/.test(quoted) && quoted.length >= 6 ? 3 : 1
-  return { content: quoted.slice(length, -length), isRaw }
+  const quoteLength = /^(?:"""|''')/.test(quoted) && quoted.length >= 6 ? 3 : 1
+  return { content: quoted.slice(quoteLength, -quoteLength), isRaw }
 }
 
 /** Assumes well-formed escapes, which the lexer guarantees. */
-function* decodeUnits(content: string, isBytes: boolean): Generator<Unit> {
+function* decodeChars(content: string, isBytesLiteral: boolean): Generator<DecodedChar> {
   for (let index = 0; index < content.length; ) {
     const codePoint = content.codePointAt(index) ?? 0
     if (content[index] !== '\\') {
@@ -68,17 +68,20 @@ function* decodeUnits(content: string, isBytes: boolean): Generator<Unit> {
       index += codePoint > 0xffff ? 2 : 1
       continue
     }
-    const kind = content[index + 1] ?? ''
-    const escaped = simpleEscapes.get(kind)
+    const escapeChar = content[index + 1] ?? ''
+    const escaped = simpleEscapes.get(escapeChar)
     if (escaped !== undefined) {
-      yield { value: escaped, isByte: isBytes }
+      yield { value: escaped, isByte: isBytesLiteral }
       index += 2
-    } else if (/[0-3]/.test(kind)) {
-      yield { value: Number.parseInt(content.slice(index + 1, index + 4), 8), isByte: isBytes }
+    } else if (/[0-3]/.test(escapeChar)) {
+      yield { value: Number.parseInt(content.slice(index + 1, index + 4), 8), isByte: isBytesLiteral }
       index += 4
     } else {
-      const digits = kind === 'u' ? 4 : kind === 'U' ? 8 : 2
-      yield { value: Number.parseInt(content.slice(index + 2, index + 2 + digits), 16), isByte: isBytes }
+      const digits = escapeChar === 'u' ? 4 : escapeChar === 'U' ? 8 : 2
+      yield {
+        value: Number.parseInt(content.slice(index + 2, index + 2 + digits), 16),
+        isByte: isBytesLiteral,
+      }
       index += 2 + digits
     }
   }

@@ -1,4 +1,4 @@
-import { showValue } from './show.ts'
+import { formatValue } from './show.ts'
 import { CelError, ListValue, MapValue, UintValue, unhashablePanic, type Value } from './value.ts'
 
 /**
@@ -27,7 +27,7 @@ export class ArrayList extends ListValue {
     return equalInOrder(this, other, equalElements)
   }
 
-  plus(other: ListValue): ListValue | CelError {
+  concat(other: ListValue): ListValue | CelError {
     return concatLists(this, other)
   }
 }
@@ -84,7 +84,7 @@ export class ConcatList extends ListValue {
     return equalInOrder(this, other, equalElements)
   }
 
-  plus(other: ListValue): ListValue | CelError {
+  concat(other: ListValue): ListValue | CelError {
     return concatLists(this, other)
   }
 }
@@ -116,7 +116,7 @@ export class MutableList extends ListValue {
     return equalInOrder(this, other, equalElements)
   }
 
-  plus(other: ListValue): ListValue | CelError {
+  concat(other: ListValue): ListValue | CelError {
     const size = other.size
     if (this.#elements.length + size > maxListSize)
       return new CelError(`list exceeds the Gatehouse limit of ${maxListSize} elements`)
@@ -130,7 +130,7 @@ export class MutableList extends ListValue {
 }
 
 /** Returns a hash key that is the same for equal numbers of any type, or null if unhashable. */
-export function mapKey(value: Value): string | null {
+export function valueHashKey(value: Value): string | null {
   if (typeof value === 'string') return `s${value}`
   if (typeof value === 'bigint') return `n${value}`
   if (value instanceof UintValue) return `n${value.value}`
@@ -139,7 +139,7 @@ export function mapKey(value: Value): string | null {
 }
 
 /** Returns a type-specific hash key, since a map can contain `1`, `1u` and `1.0` together. */
-function entryKey(value: Value): string | null {
+function typedHashKey(value: Value): string | null {
   if (typeof value === 'string') return `s${value}`
   if (typeof value === 'bigint') return `i${value}`
   if (value instanceof UintValue) return `u${value.value}`
@@ -162,8 +162,8 @@ function numericFallbackKeys(value: Value): readonly string[] {
 
 type Entries = Map<string, readonly [key: Value, value: Value]>
 
-function find(entries: Entries, key: Value): Value | undefined {
-  const hashKey = entryKey(key)
+function findValue(entries: Entries, key: Value): Value | undefined {
+  const hashKey = typedHashKey(key)
   if (hashKey === null) return findByIdentity(entries, key)
   const found = entries.get(hashKey)
   if (found !== undefined || typeof key === 'string') return found?.[1]
@@ -205,7 +205,7 @@ export class EntriesMap extends MapValue {
   }
 
   get(key: Value): Value | undefined {
-    return find(this.#entries, key)
+    return findValue(this.#entries, key)
   }
 
   *keys(): Generator<Value> {
@@ -220,12 +220,12 @@ class MapBuilder {
   set(key: Value, value: Value): void {
     if (key instanceof Uint8Array) throw unhashablePanic()
     // Each unhashable key gets its own entry, like a Go pointer.
-    this.#entries.set(entryKey(key) ?? `?${this.#entries.size}`, [key, value])
+    this.#entries.set(typedHashKey(key) ?? `?${this.#entries.size}`, [key, value])
   }
 
   remove(key: Value): void {
     if (key instanceof Uint8Array) throw unhashablePanic()
-    const hashKey = entryKey(key)
+    const hashKey = typedHashKey(key)
     if (hashKey !== null) this.#entries.delete(hashKey)
   }
 
@@ -243,7 +243,7 @@ export class MutableMap extends MapValue {
   }
 
   get(key: Value): Value | undefined {
-    return find(this.#entries, key)
+    return findValue(this.#entries, key)
   }
 
   *keys(): Generator<Value> {
@@ -252,7 +252,7 @@ export class MutableMap extends MapValue {
 
   insert(key: Value, value: Value): void {
     if (key instanceof Uint8Array) throw unhashablePanic()
-    this.#entries.set(entryKey(key) ?? `?${this.#entries.size}`, [key, value])
+    this.#entries.set(typedHashKey(key) ?? `?${this.#entries.size}`, [key, value])
   }
 
   build(): MapValue {
@@ -262,7 +262,7 @@ export class MutableMap extends MapValue {
 
 /** Returns the map with the entry added, or an error if the key already exists. */
 export function insertEntry(map: MapValue, key: Value, value: Value): MapValue | CelError {
-  if (map.has(key)) return new CelError(`insert failed: key ${showValue(key)} already exists`)
+  if (map.has(key)) return new CelError(`insert failed: key ${formatValue(key)} already exists`)
   if (map instanceof MutableMap) {
     map.insert(key, value)
     return map

@@ -1,7 +1,7 @@
 import { quoteGo } from '#shared/text/index.ts'
 import { isLiteralList, StringList } from './containers.ts'
 import { goTypeName } from './goTypes.ts'
-import { showValue } from './show.ts'
+import { formatValue } from './show.ts'
 import { DurationValue, ListValue, MapValue, TimestampValue, UintValue, type Value } from './value.ts'
 
 /** Formats values like Go's `fmt` package, to reproduce API server messages. */
@@ -14,12 +14,12 @@ export function formatGoValue(value: Value): string {
   if (value === null) return 'NULL_VALUE'
   if (value instanceof StringList || isLiteralList(value))
     return `[${Array.from(value, formatElement).join(' ')}]`
-  if (!(value instanceof MapValue)) return showValue(value)
+  if (!(value instanceof MapValue)) return formatValue(value)
   return `map[${formatEntries(value, formatElement).join(' ')}]`
 }
 
 // cel-go's null is a numeric type, so it prints as 0 inside a collection.
-const formatElement = (value: Value): string => (value === null ? '0' : showValue(value))
+const formatElement = (value: Value): string => (value === null ? '0' : formatValue(value))
 
 const formatEntries = (map: MapValue, format: (value: Value) => string): readonly string[] =>
   Array.from(map.keys(), key => `${format(key)}:${format(map.get(key) ?? null)}`).sort()
@@ -66,8 +66,8 @@ export function formatGoQuoted(value: Value): string {
   if (typeof value === 'bigint') return quoteCharacter(value)
   if (value instanceof UintValue) return quoteCharacter(value.value)
   if (typeof value === 'boolean' || typeof value === 'number')
-    return `%!q(${goTypeName(value)}=${showValue(value)})`
-  return quoteGo(value instanceof Uint8Array ? new TextDecoder().decode(value) : showValue(value))
+    return `%!q(${goTypeName(value)}=${formatValue(value)})`
+  return quoteGo(value instanceof Uint8Array ? new TextDecoder().decode(value) : formatValue(value))
 }
 
 function quoteCharacter(code: bigint): string {

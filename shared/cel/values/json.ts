@@ -46,7 +46,7 @@ class JsonList extends ListValue {
     return equalInOrder(this, other, equal)
   }
 
-  plus(other: ListValue): ListValue | CelError {
+  concat(other: ListValue): ListValue | CelError {
     return concatLists(this, other)
   }
 }

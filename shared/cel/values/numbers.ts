@@ -6,7 +6,7 @@ export function printDouble(value: number): string {
   const exponent = value === 0 ? 0 : Number(value.toExponential().split('e')[1])
   // At shortest precision, Go uses an exponent for magnitudes >= 1e6 or < 1e-4.
   if (exponent < 6 && exponent >= -4) return value.toString()
-  const [digits = '', power = ''] = value.toExponential().split('e')
-  const paddedExponent = power.replace(/^[+-]/, '').padStart(2, '0')
-  return `${digits}e${power.startsWith('-') ? '-' : '+'}${paddedExponent}`
+  const [mantissa = '', exponentText = ''] = value.toExponential().split('e')
+  const paddedExponent = exponentText.replace(/^[+-]/, '').padStart(2, '0')
+  return `${mantissa}e${exponentText.startsWith('-') ? '-' : '+'}${paddedExponent}`
 }

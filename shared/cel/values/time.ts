@@ -28,16 +28,16 @@ export const subtractTimes = (a: TimestampValue, b: TimestampValue): DurationVal
   createDuration(a.nanoseconds - b.nanoseconds)
 
 function floorSeconds(nanoseconds: bigint): bigint {
-  return (nanoseconds - fractionOf(nanoseconds)) / nanosPerSecond
+  return (nanoseconds - subsecondNanos(nanoseconds)) / nanosPerSecond
 }
 
-const fractionOf = (nanoseconds: bigint): bigint =>
+const subsecondNanos = (nanoseconds: bigint): bigint =>
   ((nanoseconds % nanosPerSecond) + nanosPerSecond) % nanosPerSecond
 
 /** Formats as RFC 3339 with the original offset and no trailing zeros: `2026-01-02T03:04:05.678Z`. */
-export function printTimestamp({ nanoseconds, offsetMinutes }: TimestampValue): string {
+export function formatTimestamp({ nanoseconds, offsetMinutes }: TimestampValue): string {
   const { date, time } = formatLocalTime(nanoseconds, offsetMinutes)
-  const zone = offsetMinutes === 0 ? 'Z' : printOffset(offsetMinutes, ':')
+  const zone = offsetMinutes === 0 ? 'Z' : formatOffset(offsetMinutes, ':')
   return `${date}T${time}${zone}`
 }
 
@@ -51,43 +51,43 @@ function formatLocalTime(
   // An offset can push the year past 9999, where `toISOString` adds a sign.
   const date = text.startsWith('+') ? `${year}${text.slice(7, 13)}` : text.slice(0, 10)
   const time = text.slice(-13, -5)
-  return { date, time: `${time}${printFraction(fractionOf(nanoseconds))}` }
+  return { date, time: `${time}${formatFraction(subsecondNanos(nanoseconds))}` }
 }
 
-function printOffset(minutes: number, separator: ':' | ''): string {
+function formatOffset(minutes: number, separator: ':' | ''): string {
   const magnitude = Math.abs(minutes)
   const pad = (value: number): string => String(value).padStart(2, '0')
   return `${minutes < 0 ? '-' : '+'}${pad(Math.floor(magnitude / 60))}${separator}${pad(magnitude % 60)}`
 }
 
 /** Formats as in API server messages: `2026-01-02 03:04:05 +0000 UTC`. */
-export function showTimestamp({ nanoseconds, offsetMinutes }: TimestampValue): string {
+export function formatGoTimestamp({ nanoseconds, offsetMinutes }: TimestampValue): string {
   const { date, time } = formatLocalTime(nanoseconds, offsetMinutes)
-  const zone = printOffset(offsetMinutes, '')
+  const zone = formatOffset(offsetMinutes, '')
   return `${date} ${time} ${zone} ${offsetMinutes === 0 ? 'UTC' : zone}`
 }
 
 /** Formats as in API server messages: `1h30m0s`. */
-export function showDuration({ nanoseconds }: DurationValue): string {
+export function formatGoDuration({ nanoseconds }: DurationValue): string {
   if (nanoseconds === 0n) return '0s'
   const sign = nanoseconds < 0n ? '-' : ''
   const magnitude = nanoseconds < 0n ? -nanoseconds : nanoseconds
   if (magnitude < nanosPerSecond) {
-    const [unit, digits, name] =
+    const [unit, digits, suffix] =
       magnitude < 1000n ? [1n, 0, 'ns'] : magnitude < 1_000_000n ? [1000n, 3, 'µs'] : [1_000_000n, 6, 'ms']
     const fraction = String(magnitude % (unit as bigint))
       .padStart(digits as number, '0')
       .replace(/0+$/, '')
-    return `${sign}${magnitude / (unit as bigint)}${digits !== 0 && fraction !== '' ? `.${fraction}` : ''}${name}`
+    return `${sign}${magnitude / (unit as bigint)}${digits !== 0 && fraction !== '' ? `.${fraction}` : ''}${suffix}`
   }
   const seconds = magnitude / nanosPerSecond
   const [h, m, s] = [seconds / 3600n, (seconds / 60n) % 60n, seconds % 60n]
-  const tail = `${s}${printFraction(magnitude % nanosPerSecond)}s`
-  return `${sign}${h > 0n ? `${h}h${m}m` : m > 0n ? `${m}m` : ''}${tail}`
+  const secondsText = `${s}${formatFraction(magnitude % nanosPerSecond)}s`
+  return `${sign}${h > 0n ? `${h}h${m}m` : m > 0n ? `${m}m` : ''}${secondsText}`
 }
 
 /** Formats in seconds, like CEL's `string(duration)`: `90s`, `1.5s`. */
-export function printDuration({ nanoseconds }: DurationValue): string {
+export function formatCelDuration({ nanoseconds }: DurationValue): string {
   // As in cel-go, the sum is a double, so long durations lose precision.
   const seconds = Number(nanoseconds / nanosPerSecond) + Number(nanoseconds % nanosPerSecond) / 1e9
   return `${formatDecimal(seconds)}s`
@@ -96,14 +96,14 @@ export function printDuration({ nanoseconds }: DurationValue): string {
 /** Returns the shortest round-trip representation without an exponent. */
 function formatDecimal(value: number): string {
   const text = String(value)
-  const [digits = '', power] = text.split('e')
-  if (power === undefined) return text
-  const decimals = -Number(power)
+  const [digits = '', exponent] = text.split('e')
+  if (exponent === undefined) return text
+  const decimals = -Number(exponent)
   const sign = digits.startsWith('-') ? '-' : ''
   return `${sign}0.${'0'.repeat(decimals - 1)}${digits.replace(/[-.]/g, '')}`
 }
 
-function printFraction(nanoseconds: bigint): string {
+function formatFraction(nanoseconds: bigint): string {
   if (nanoseconds === 0n) return ''
   return `.${nanoseconds.toString().padStart(9, '0').replace(/0+$/, '')}`
 }
@@ -135,7 +135,7 @@ function parseRfc3339Offset(zone: string): number | null {
   return (zone.startsWith('-') ? -1 : 1) * (hours * 60 + minutes)
 }
 
-const units: ReadonlyMap<string, bigint> = new Map([
+const nanosPerUnit: ReadonlyMap<string, bigint> = new Map([
   ['ns', 1n],
   ['us', 1000n],
   ['µs', 1000n],
@@ -154,8 +154,8 @@ export function parseDuration(text: string): DurationValue | null {
   if (text === '0' || text === '+0' || text === '-0') return new DurationValue(0n)
   if (!durationPattern.test(text)) return null
   let total = 0n
-  for (const [, integer = '', fraction = '', name = ''] of text.matchAll(durationPartPattern)) {
-    const unit = units.get(name) ?? 0n
+  for (const [, integer = '', fraction = '', suffix = ''] of text.matchAll(durationPartPattern)) {
+    const unit = nanosPerUnit.get(suffix) ?? 0n
     total += BigInt(integer || '0') * unit
     // Digits below a nanosecond are dropped.
     if (fraction !== '') total += (BigInt(fraction) * unit) / 10n ** BigInt(fraction.length)
@@ -193,7 +193,7 @@ export function toCalendarTime(time: TimestampValue, zone: string): CalendarTime
     hours: local.getUTCHours(),
     minutes: local.getUTCMinutes(),
     seconds: local.getUTCSeconds(),
-    milliseconds: Number(fractionOf(time.nanoseconds) / 1_000_000n),
+    milliseconds: Number(subsecondNanos(time.nanoseconds) / 1_000_000n),
   }
 }
 

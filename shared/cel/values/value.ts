@@ -27,11 +27,11 @@ export type Result = Value | CelError
 export class CelError {
   readonly message: string
   /** ID of the AST node that failed; null until assigned. */
-  readonly node: number | null
+  readonly nodeId: number | null
 
-  constructor(message: string, node: number | null = null) {
+  constructor(message: string, nodeId: number | null = null) {
     this.message = message
-    this.node = node
+    this.nodeId = nodeId
   }
 }
 
@@ -142,7 +142,7 @@ export abstract class ListValue implements Iterable<Value> {
   }
 
   /** `this + other`. */
-  abstract plus(other: ListValue): ListValue | CelError
+  abstract concat(other: ListValue): ListValue | CelError
 }
 
 export abstract class MapValue {

@@ -4,8 +4,8 @@ import { describeValue } from './describe.ts'
 import { compareStrings, equal } from './equality.ts'
 import { fromJson } from './json.ts'
 import { printDouble } from './numbers.ts'
-import { showValue } from './show.ts'
-import { parseDuration, parseTimestamp, printDuration, printTimestamp } from './time.ts'
+import { formatValue } from './show.ts'
+import { formatCelDuration, formatTimestamp, parseDuration, parseTimestamp } from './time.ts'
 import { CelError, ListValue, MapValue, TimestampValue, UintValue } from './value.ts'
 
 describe('equality', () => {
@@ -51,7 +51,7 @@ describe('number and time formatting', () => {
     ['2562047h47m16.854775808s', 'invalid'],
   ])('parses the duration %s as %j', (text, expected) => {
     const parsed = parseDuration(text)
-    expect(parsed === null ? 'invalid' : printDuration(parsed)).toBe(expected)
+    expect(parsed === null ? 'invalid' : formatCelDuration(parsed)).toBe(expected)
   })
 
   it.each([
@@ -63,14 +63,14 @@ describe('number and time formatting', () => {
   ])('parses the timestamp %s as %j', (text, expected) => {
     const parsed = parseTimestamp(text)
     const actual =
-      parsed === null ? 'invalid' : parsed instanceof CelError ? parsed.message : printTimestamp(parsed)
+      parsed === null ? 'invalid' : parsed instanceof CelError ? parsed.message : formatTimestamp(parsed)
     expect(actual).toBe(expected)
   })
 
   it('formats values like API server messages', () => {
     const timestamp = new TimestampValue(1_767_323_045_000_000_000n)
-    expect(showValue(timestamp)).toBe('2026-01-02 03:04:05 +0000 UTC')
-    expect(showValue(new Uint8Array([97, 98]))).toBe('[97 98]')
+    expect(formatValue(timestamp)).toBe('2026-01-02 03:04:05 +0000 UTC')
+    expect(formatValue(new Uint8Array([97, 98]))).toBe('[97 98]')
   })
 })
 
@@ -88,13 +88,13 @@ describe('lists and maps', () => {
 
   it('rejects lists over the size limit', () => {
     let doubled: ListValue | CelError = list([1, 2, 3, 4])
-    for (let count = 0; count < 40 && doubled instanceof ListValue; count++) doubled = doubled.plus(doubled)
+    for (let count = 0; count < 40 && doubled instanceof ListValue; count++) doubled = doubled.concat(doubled)
     expect(doubled).toBeInstanceOf(CelError)
   })
 
   it('appends to a mutable list in place', () => {
     const mutable = new MutableList()
-    expect(mutable.plus(list([1]))).toBe(mutable)
+    expect(mutable.concat(list([1]))).toBe(mutable)
     expect(mutable.size).toBe(1)
   })
 

@@ -66,7 +66,7 @@ export class Cursor {
   }
 
   /** Moves past whitespace and comments to the next token. */
-  skip(): void {
+  skipToToken(): void {
     if (this.offset === this.#skippedTo) return
     this.isFirstOnLine = this.column === 0
     this.#tabOffset = -1

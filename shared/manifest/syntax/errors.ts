@@ -83,8 +83,8 @@ function findLikelyCause(
   documentStart: number,
   lines: LineIndex,
 ): Pick<YamlSyntaxError, 'code' | 'offset'> | null {
-  const current = lines.lineStart(offset)
-  for (const start of current > documentStart ? [current, lines.lineStart(current - 1)] : [current]) {
+  const lineStart = lines.lineStart(offset)
+  for (const start of lineStart > documentStart ? [lineStart, lines.lineStart(lineStart - 1)] : [lineStart]) {
     const line = lines.lineText(start)
     if (templatePattern.test(line)) return { code: 'template', offset: start + line.indexOf('{{') }
     if (line.startsWith('```')) return { code: 'fence', offset: start }
@@ -101,12 +101,12 @@ function findLikelyCause(
  */
 function createTabFix(text: string, from: number, errorOffset: number): ManifestProblem['fix'] {
   const edits: TextEdit[] = []
-  const tabs = /\t[ \t]*/g
-  tabs.lastIndex = from
-  for (const { 0: run, index } of text.matchAll(tabs)) {
+  const tabPattern = /\t[ \t]*/g
+  tabPattern.lastIndex = from
+  for (const { 0: whitespace, index } of text.matchAll(tabPattern)) {
     if (index !== errorOffset && text[index - 1] !== '\n') continue
-    const insert = text[index - 1] === '-' ? ' ' : run.replaceAll('\t', '  ')
-    if (edits.push({ from: index, to: index + run.length, insert }) >= maxTabEdits) break
+    const insert = text[index - 1] === '-' ? ' ' : whitespace.replaceAll('\t', '  ')
+    if (edits.push({ from: index, to: index + whitespace.length, insert }) >= maxTabEdits) break
   }
   return { title: 'Replace tabs with spaces', edits: edits.reverse() }
 }

@@ -1,4 +1,4 @@
-import { type Budget, manifestLimits } from '../limits.ts'
+import { type LimitTracker, manifestLimits } from '../limits.ts'
 import { countLineFeeds } from '../lines.ts'
 import type { ProblemList } from '../problems.ts'
 import { keyName, resolvePlainScalar } from '../scalars.ts'
@@ -15,7 +15,7 @@ interface Anchor {
 export type Anchors = Map<string, Anchor>
 
 /** The anchor and tag written before a node. */
-export interface Properties {
+export interface NodeProperties {
   readonly from: number
   to: number
   anchor: Anchor | null
@@ -29,11 +29,11 @@ const tagPattern = /!(?:<[^\s>]+>|[\w;/?:@&=+$,.!~*'()[\]%-]*)(?=[ \t\r\n\u0085\
 export class NodeFactory {
   readonly #cursor: Cursor
   readonly #problems: ProblemList
-  readonly #budget: Budget
+  readonly #budget: LimitTracker
   readonly #anchors: Anchors
   #depth = 0
 
-  constructor(cursor: Cursor, problems: ProblemList, budget: Budget, anchors: Anchors = new Map()) {
+  constructor(cursor: Cursor, problems: ProblemList, budget: LimitTracker, anchors: Anchors = new Map()) {
     this.#cursor = cursor
     this.#problems = problems
     this.#budget = budget
@@ -41,9 +41,9 @@ export class NodeFactory {
   }
 
   /** Reads an anchor and a tag, and moves to the next token. In block style, stops at the end of the line. */
-  readProperties(isFlow: boolean): Properties | null {
+  readProperties(isFlow: boolean): NodeProperties | null {
     const cursor = this.#cursor
-    let properties: Properties | null = null
+    let properties: NodeProperties | null = null
     while (cursor.char === '&' || cursor.char === '!') {
       const { offset: from, char } = cursor
       properties ??= { from, to: from, anchor: null, tag: null }
@@ -57,14 +57,14 @@ export class NodeFactory {
         this.#anchors.set(properties.anchor.name, properties.anchor)
       } else properties.tag = source.replace(/^!<(.*)>$/, '$1').replace(/^!!/, standardTagPrefix)
       properties.to = cursor.offset
-      cursor.skip()
+      cursor.skipToToken()
       if (cursor.isFirstOnLine && !isFlow) break
     }
     return properties
   }
 
   /** Applies properties to a node. Without a node, they belong to an empty scalar. */
-  attach({ from, to, anchor, tag }: Properties, content: TreeNode | null): TreeNode {
+  applyProperties({ from, to, anchor, tag }: NodeProperties, content: TreeNode | null): TreeNode {
     const node = content ?? this.scalar('plain', '', to, to)
     if (
       node.type === 'alias' ||
@@ -88,16 +88,25 @@ export class NodeFactory {
     const name = cursor.text.slice(from + 1, cursor.offset)
     const target = this.#anchors.get(name)?.node
     if (!target) throw cursor.error(target === null ? 'recursiveAlias' : 'unknownAlias', from)
-    return { type: 'alias', name, target, from, start: from, to: cursor.offset, anchor: null, tag: null }
+    return {
+      type: 'alias',
+      name,
+      target,
+      from,
+      contentFrom: from,
+      to: cursor.offset,
+      anchor: null,
+      tag: null,
+    }
   }
 
   scalar(style: ScalarStyle, text: string, from: number, to: number = this.#cursor.offset): TreeNode {
     this.#budget.addLines(countLineFeeds(text))
     const value = style === 'plain' ? resolvePlainScalar(text) : text
-    return { type: 'scalar', style, text, value, from, start: from, to, anchor: null, tag: null }
+    return { type: 'scalar', style, text, value, from, contentFrom: from, to, anchor: null, tag: null }
   }
 
-  entry(from: number, key: TreeNode, colon: number, value: TreeNode | null): MapEntry {
+  entry(from: number, key: TreeNode, afterColon: number, value: TreeNode | null): MapEntry {
     this.#budget.addNode()
     this.#budget.addNode()
     const resolved = key.type === 'alias' ? key.target : key
@@ -106,7 +115,7 @@ export class NodeFactory {
       name === '<<' &&
       key.type === 'scalar' &&
       (key.tag === null ? key.style === 'plain' : key.tag === '!' || key.tag === `${standardTagPrefix}merge`)
-    return { key, name, isMerge, value, from, colon, to: value?.to ?? Math.max(key.to, colon) }
+    return { key, name, isMerge, value, from, afterColon, to: value?.to ?? Math.max(key.to, afterColon) }
   }
 
   item(from: number, value: TreeNode | null): ListItem {
@@ -115,7 +124,7 @@ export class NodeFactory {
   }
 
   /** Starts a collection, which `map` or `list` completes. */
-  open(): void {
+  startCollection(): void {
     if (++this.#depth > manifestLimits.depth) throw this.#cursor.error('tooDeep')
   }
 
@@ -127,12 +136,30 @@ export class NodeFactory {
     to = entries.at(-1)?.to ?? from,
   ): TreeNode {
     this.#depth--
-    return { type: 'map', isFlow, entries: entries.slice(), from, start: from, to, anchor: null, tag: null }
+    return {
+      type: 'map',
+      isFlow,
+      entries: entries.slice(),
+      from,
+      contentFrom: from,
+      to,
+      anchor: null,
+      tag: null,
+    }
   }
 
   list(items: readonly ListItem[], isFlow: boolean, from: number, to = items.at(-1)?.to ?? from): TreeNode {
     this.#depth--
-    return { type: 'list', isFlow, items: items.slice(), from, start: from, to, anchor: null, tag: null }
+    return {
+      type: 'list',
+      isFlow,
+      items: items.slice(),
+      from,
+      contentFrom: from,
+      to,
+      anchor: null,
+      tag: null,
+    }
   }
 }
 

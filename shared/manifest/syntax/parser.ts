@@ -1,13 +1,13 @@
 import type { ListItem, MapEntry, TreeNode } from '../tree.ts'
 import type { Cursor } from './cursor.ts'
-import type { NodeFactory, Properties } from './nodes.ts'
+import type { NodeFactory, NodeProperties } from './nodes.ts'
 import { scanBlock, scanPlain, scanQuoted } from './scanScalar.ts'
 
 /**
  * What precedes a block node. After `key:`, a collection must start on a new line. After anything
  * but a dash, a list may have the same indentation as its parent.
  */
-type Position = 'afterKey' | 'afterDash' | 'explicit'
+type BlockContext = 'afterKey' | 'afterDash' | 'explicit'
 
 const reservedChars: ReadonlySet<string> = new Set(',]}%@`')
 
@@ -29,20 +29,20 @@ export class Parser {
   }
 
   /** @param propertyLines the number of preceding lines that had only this node's anchor or tag */
-  #parseBlockNode(indent: number, position: Position, propertyLines = 0): TreeNode | null {
+  #parseBlockNode(indent: number, context: BlockContext, propertyLines = 0): TreeNode | null {
     const cursor = this.#cursor
-    cursor.skip()
+    cursor.skipToToken()
     if (cursor.isAtDocumentEnd) return null
-    const allowsBlock = cursor.isFirstOnLine || position !== 'afterKey'
+    const allowsBlock = cursor.isFirstOnLine || context !== 'afterKey'
     if (allowsBlock) cursor.rejectTab()
-    if (!this.#isInside(indent, position)) return null
+    if (!this.#isChildOf(indent, context)) return null
     const { column, lineStart } = cursor
     if (allowsBlock && cursor.isAtIndicator('-')) return this.#parseBlockList(column)
     if (allowsBlock && cursor.isAtIndicator('?')) return this.#parseBlockMap(column, null)
     const properties = this.#nodes.readProperties(false)
     if (properties !== null && (cursor.isFirstOnLine || cursor.isAtEnd)) {
       if (propertyLines === 2) throw cursor.error('property', properties.from)
-      return this.#nodes.attach(properties, this.#parseBlockNode(indent, position, propertyLines + 1))
+      return this.#nodes.applyProperties(properties, this.#parseBlockNode(indent, context, propertyLines + 1))
     }
     const node = this.#parseInlineNode(properties, indent, false)
     if (!this.#isAtColon()) return node
@@ -52,23 +52,23 @@ export class Parser {
   }
 
   /** Whether the next token is indented enough to be a child of the collection at `indent`. */
-  #isInside(indent: number, position: Position): boolean {
+  #isChildOf(indent: number, context: BlockContext): boolean {
     const cursor = this.#cursor
     if (cursor.column !== indent) return cursor.column > indent
     return (
-      cursor.char === '|' || cursor.char === '>' || (position !== 'afterDash' && cursor.isAtIndicator('-'))
+      cursor.char === '|' || cursor.char === '>' || (context !== 'afterDash' && cursor.isAtIndicator('-'))
     )
   }
 
   #isAtColon(): boolean {
-    this.#cursor.skip()
+    this.#cursor.skipToToken()
     return !this.#cursor.isFirstOnLine && this.#cursor.isAtIndicator(':')
   }
 
   /** Moves to the next token and returns whether it continues the block collection at `column`. */
   #continuesAt(column: number): boolean {
     const cursor = this.#cursor
-    cursor.skip()
+    cursor.skipToToken()
     if (cursor.isAtDocumentEnd) return false
     if (!cursor.isFirstOnLine) throw cursor.error('trailing')
     cursor.rejectTab()
@@ -80,14 +80,14 @@ export class Parser {
     const cursor = this.#cursor
     const from = cursor.offset
     const items: ListItem[] = []
-    this.#nodes.open()
+    this.#nodes.startCollection()
     do items.push(this.#nodes.item(cursor.offset++, this.#parseBlockNode(column, 'afterDash')))
     while (this.#continuesAt(column) && cursor.isAtIndicator('-'))
     return this.#nodes.list(items, false, from)
   }
 
   #parseBlockMap(column: number, firstKey: TreeNode | null): TreeNode {
-    this.#nodes.open()
+    this.#nodes.startCollection()
     const first = firstKey === null ? this.#parseBlockEntry(column) : this.#parseEntryValue(firstKey, column)
     const entries = [first]
     while (this.#continuesAt(column)) entries.push(this.#parseBlockEntry(column))
@@ -114,9 +114,9 @@ export class Parser {
   }
 
   /** Any node except a block collection. */
-  #parseInlineNode(properties: Properties | null, indent: number, isFlow: boolean): TreeNode {
+  #parseInlineNode(properties: NodeProperties | null, indent: number, isFlow: boolean): TreeNode {
     const content = this.#parseContent(indent, isFlow)
-    if (properties !== null) return this.#nodes.attach(properties, content)
+    if (properties !== null) return this.#nodes.applyProperties(properties, content)
     if (content === null) throw this.#cursor.error(this.#cursor.isAtIndicator('-') ? 'dash' : 'character')
     return content
   }
@@ -163,22 +163,22 @@ export class Parser {
     this.#parseFlowItems(']', (from, node) => {
       // `[a: b]` and `[? a]` contain a mapping without braces.
       const isPair = from < node.from || this.#cursor.char === ':'
-      if (isPair) nodes.open()
+      if (isPair) nodes.startCollection()
       items.push(nodes.item(from, isPair ? nodes.map([this.#parseFlowEntry(from, node)], true, from) : node))
     })
     return nodes.list(items, true, start, this.#cursor.offset)
   }
 
   /** Reads up to the closing bracket. Calls `finishItem` after the first node of each item. */
-  #parseFlowItems(closing: string, finishPart: (from: number, first: TreeNode) => void): void {
+  #parseFlowItems(closing: string, finishItem: (from: number, first: TreeNode) => void): void {
     const cursor = this.#cursor
-    this.#nodes.open()
+    this.#nodes.startCollection()
     const opening = cursor.offset++
-    for (cursor.skip(); cursor.char !== closing; cursor.skip()) {
+    for (cursor.skipToToken(); cursor.char !== closing; cursor.skipToToken()) {
       if (cursor.isAtDocumentEnd) throw cursor.error('openBracket', opening)
       const from = cursor.offset
       if (cursor.char === '?') cursor.offset++
-      finishPart(from, this.#parseFlowNode())
+      finishItem(from, this.#parseFlowNode())
       if (cursor.char === ',') cursor.offset++
       else if (cursor.char !== closing && !cursor.isAtDocumentEnd) throw cursor.error('comma')
     }
@@ -191,14 +191,14 @@ export class Parser {
     // Only JSON allows a line break between a key and its colon. In YAML, a comma or bracket is missing.
     if (from === key.from && from < cursor.lineStart && !this.#isJson) throw cursor.error('comma')
     const colon = ++cursor.offset
-    cursor.skip()
+    cursor.skipToToken()
     return this.#nodes.entry(from, key, colon, ',]}'.includes(cursor.char) ? null : this.#parseFlowNode())
   }
 
   #parseFlowNode(): TreeNode {
-    this.#cursor.skip()
+    this.#cursor.skipToToken()
     const node = this.#parseInlineNode(this.#nodes.readProperties(true), -1, true)
-    this.#cursor.skip()
+    this.#cursor.skipToToken()
     return node
   }
 }

@@ -58,42 +58,42 @@ function scanPlainLine(cursor: Cursor, isFlow: boolean): string {
 
 /** @param indent column of the enclosing block collection, ignored in flow context */
 export function scanPlain(cursor: Cursor, indent: number, isFlow: boolean): string {
-  const first = scanPlainLine(cursor, isFlow)
+  const firstLine = scanPlainLine(cursor, isFlow)
   let rest: TextBuffer | undefined
   for (;;) {
     const { offset, lineStart } = cursor
     skipEmptyLines(cursor)
-    const next = cursor.offset
+    const nextLineOffset = cursor.offset
     const continues =
       cursor.lineStart > lineStart && (isFlow || cursor.column > indent) && !cursor.isAtEndMarker
     const line = continues ? scanPlainLine(cursor, isFlow) : ''
     if (line === '') {
       cursor.offset = offset
       cursor.lineStart = lineStart
-      return rest === undefined ? first : first + rest.toString()
+      return rest === undefined ? firstLine : firstLine + rest.toString()
     }
-    const tab = cursor.text.slice(cursor.lineStart, next).indexOf('\t')
-    if (tab >= 0 && tab <= indent) throw cursor.error('tab', cursor.lineStart + tab)
+    const tabColumn = cursor.text.slice(cursor.lineStart, nextLineOffset).indexOf('\t')
+    if (tabColumn >= 0 && tabColumn <= indent) throw cursor.error('tab', cursor.lineStart + tabColumn)
     rest ??= new TextBuffer()
-    rest.add(fold(extractBreaks(cursor.text.slice(offset, next))) + line)
+    rest.add(fold(extractBreaks(cursor.text.slice(offset, nextLineOffset))) + line)
   }
 }
 
-const quotedRuns = {
+const literalTextPatterns = {
   single: /[^'\n\r\u0085\u2028\u2029]*/y,
   double: /[^"\\\n\r\u0085\u2028\u2029]*/y,
   json: /[^"\\\n\r]*/y,
 } as const
 
 /** Continuation lines may have any indentation. The YAML specification forbids that, but kubectl allows it. */
-export function scanQuoted(cursor: Cursor, style: keyof typeof quotedRuns): string {
+export function scanQuoted(cursor: Cursor, style: keyof typeof literalTextPatterns): string {
   const { text, char: quote } = cursor
-  const opening = cursor.offset++
+  const openQuoteOffset = cursor.offset++
   const value = new TextBuffer()
   for (;;) {
     const start = cursor.offset
-    cursor.advance(quotedRuns[style])
-    if (cursor.isAtEnd) throw cursor.error('openQuote', opening)
+    cursor.advance(literalTextPatterns[style])
+    if (cursor.isAtEnd) throw cursor.error('openQuote', openQuoteOffset)
     let end = cursor.offset
     if (cursor.char === quote) {
       cursor.offset++
@@ -131,29 +131,29 @@ const blockHeader = /^[|>]([-+][1-9]?|[1-9][-+]?|)[ \t]*(?:#|$)/
 /** Reads a `|` or `>` scalar, and stops at the end of the last line that belongs to its value. */
 export function scanBlock(cursor: Cursor, parentIndent: number): string {
   const { offset: start, char: indicator } = cursor
-  const options = blockHeader.exec(cursor.readRestOfLine())?.[1]
-  if (options === undefined) throw cursor.error('blockHeader', start)
-  const explicitIndent = Number(options.replace(/[-+]/, ''))
+  const modifiers = blockHeader.exec(cursor.readRestOfLine())?.[1]
+  if (modifiers === undefined) throw cursor.error('blockHeader', start)
+  const explicitIndent = Number(modifiers.replace(/[-+]/, ''))
   const indent =
     explicitIndent > 0 ? Math.max(parentIndent, 0) + explicitIndent : detectIndent(cursor, parentIndent)
   const value = new TextBuffer()
-  let previous: string | null = null
+  let previousLine: string | null = null
   for (;;) {
     const { offset, lineStart } = cursor
-    const gap = scanBlockGap(cursor, indent)
+    const skipped = scanBlockBreaks(cursor, indent)
     // The line break after the header is not content.
-    const breaks = previous === null ? gap.breaks.slice(1) : gap.breaks
+    const breaks = previousLine === null ? skipped.breaks.slice(1) : skipped.breaks
     if (cursor.isAtEnd || cursor.column < indent) {
-      const keepsBreaks = options.includes('+')
-      cursor.offset = keepsBreaks ? gap.lastBreak : offset
+      const keepsBreaks = modifiers.includes('+')
+      cursor.offset = keepsBreaks ? skipped.lastBreak : offset
       cursor.lineStart = lineStart
-      const clipped = previous === null || options.includes('-') ? '' : breaks.charAt(0)
-      return value.toString() + (keepsBreaks ? breaks : clipped)
+      const trailingBreak = previousLine === null || modifiers.includes('-') ? '' : breaks.charAt(0)
+      return value.toString() + (keepsBreaks ? breaks : trailingBreak)
     }
     const line = cursor.readRestOfLine()
-    value.add(indicator === '>' && isFoldable(previous) && isFoldable(line) ? fold(breaks) : breaks)
+    value.add(indicator === '>' && isFoldable(previousLine) && isFoldable(line) ? fold(breaks) : breaks)
     value.add(line)
-    previous = line
+    previousLine = line
   }
 }
 
@@ -175,15 +175,15 @@ function detectIndent(cursor: Cursor, parentIndent: number): number {
 }
 
 /** Moves from the end of a line past empty lines and the next line's indentation. */
-function scanBlockGap(
+function scanBlockBreaks(
   cursor: Cursor,
   indent: number,
 ): { readonly breaks: string; readonly lastBreak: number } {
   let lastBreak = cursor.offset
-  const first = cursor.readBreak()
+  const firstBreak = cursor.readBreak()
   let rest: TextBuffer | undefined
-  const finalBreak = cursor.text.length - (cursor.text.endsWith('\n') ? 1 : 0)
-  while (lastBreak < finalBreak && cursor.offset <= finalBreak) {
+  const contentEnd = cursor.text.length - (cursor.text.endsWith('\n') ? 1 : 0)
+  while (lastBreak < contentEnd && cursor.offset <= contentEnd) {
     while (cursor.column < indent && cursor.codeAt(cursor.offset) === 0x20) cursor.offset++
     if (cursor.column < indent && cursor.char === '\t') throw cursor.error('tab')
     if (!isBreak(cursor.codeAt(cursor.offset))) break
@@ -191,5 +191,5 @@ function scanBlockGap(
     rest ??= new TextBuffer()
     rest.add(cursor.readBreak())
   }
-  return { breaks: first + (rest?.toString() ?? ''), lastBreak }
+  return { breaks: firstBreak + (rest?.toString() ?? ''), lastBreak }
 }

@@ -1,4 +1,4 @@
-import { Budget, LimitError, manifestLimits } from '../limits.ts'
+import { LimitError, LimitTracker, manifestLimits } from '../limits.ts'
 import { LineIndex } from '../lines.ts'
 import { ProblemList } from '../problems.ts'
 import type { TreeDocument, TreeNode } from '../tree.ts'
@@ -25,30 +25,30 @@ export function* parseStream(
   anchors?: Anchors,
 ): Generator<TreeDocument> {
   if (text.length > manifestLimits.characters) throw new LimitError('characters')
-  const budget = new Budget()
+  const budget = new LimitTracker()
   let index = 0
   let from = 0
   for (const { cursor, isPreamble } of splitSections(text)) {
     do {
       if (index >= manifestLimits.documents) throw new LimitError('documents')
-      problems.document = index
+      problems.documentIndex = index
       const result = parseDocument(cursor, new NodeFactory(cursor, problems, budget, anchors))
-      const isBroken = result instanceof YamlSyntaxError
-      if (isBroken) {
+      const hasParseError = result instanceof YamlSyntaxError
+      if (hasParseError) {
         reportSyntaxError(result, { text: cursor.text, from }, lines, problems)
         cursor.offset = cursor.text.length
       } else if (result === null && isPreamble) break
-      yield { index: index++, from, to: cursor.offset, root: isBroken ? null : result, isBroken }
+      yield { index: index++, from, to: cursor.offset, root: hasParseError ? null : result, hasParseError }
       from = cursor.offset
     } while (!cursor.isAtEnd)
   }
 }
 
 /** Finds the file at which the combined input first exceeds a limit. Builds no trees, to save memory. */
-export function findOversized<File extends { readonly text: string }>(
+export function findOversizedFile<File extends { readonly text: string }>(
   files: readonly File[],
 ): { readonly source: File; readonly message: string } | undefined {
-  const budget = new Budget()
+  const budget = new LimitTracker()
   for (const source of files) {
     try {
       countNodes(source.text, budget)
@@ -61,7 +61,7 @@ export function findOversized<File extends { readonly text: string }>(
 }
 
 /** Stops at a syntax error, which the full parse reports later. */
-function countNodes(text: string, budget: Budget): void {
+function countNodes(text: string, budget: LimitTracker): void {
   const ignoredProblems = new ProblemList(new LineIndex(text))
   for (const { cursor } of splitSections(text))
     while (!cursor.isAtEnd) {
@@ -91,13 +91,13 @@ function* splitSections(text: string): Generator<{ readonly cursor: Cursor; read
 }
 
 /** Stops at the end of the section, or at the next value of a JSON stream. */
-function parseDocument(cursor: Cursor, nodes: NodeFactory): TreeNode | null | YamlSyntaxError {
+function parseDocument(cursor: Cursor, factory: NodeFactory): TreeNode | null | YamlSyntaxError {
   const start = cursor.offset
   try {
     skipMarkers(cursor)
     const isJson = cursor.advance(jsonStart)
     if (!isJson) checkCharacters(cursor, start, cursor.text.length, invalidInYaml)
-    const root = new Parser(cursor, nodes, isJson).parse()
+    const root = new Parser(cursor, factory, isJson).parse()
     skipMarkers(cursor)
     if (isJson) checkCharacters(cursor, start, cursor.offset, invalidInJson)
     else if (!cursor.isAtEnd) throw cursor.error('afterEnd')
@@ -110,7 +110,7 @@ function parseDocument(cursor: Cursor, nodes: NodeFactory): TreeNode | null | Ya
 
 /** Moves past comments, directives and `...` lines. */
 function skipMarkers(cursor: Cursor): void {
-  for (cursor.skip(); cursor.isAtDocumentEnd && !cursor.isAtEnd; cursor.skip()) {
+  for (cursor.skipToToken(); cursor.isAtDocumentEnd && !cursor.isAtEnd; cursor.skipToToken()) {
     const start = cursor.offset
     if (cursor.isAtEndMarker) cursor.offset += 3
     else if (!/^%(?:YAML\s+1\.1\b|TAG\s)/.test(cursor.readRestOfLine()))

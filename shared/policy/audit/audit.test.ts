@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { CompiledPolicies } from '#shared/admission/evaluation/compiled.ts'
+import { PolicyCache } from '#shared/admission/evaluation/compiled.ts'
 import type { ClusterState } from '#shared/apiserver/request/types.ts'
 import type { KubeObject, ObjectListState, ResourceInfo } from '#shared/kube/index.ts'
 import { Auditor } from './auditor.ts'
@@ -7,10 +7,10 @@ import { compareFindings } from './compare.ts'
 import { type AuditReport, formatAuditCsv, formatAuditJson, formatAuditSarif } from './export.ts'
 import { withDraft } from './overlay.ts'
 import { getAuditResources } from './scope.ts'
-import { AuditTally } from './tally.ts'
+import { AuditCounter } from './tally.ts'
 import type { AuditFinding } from './types.ts'
 
-const group = 'admissionregistration.k8s.io'
+const admissionGroup = 'admissionregistration.k8s.io'
 const resourceInfo = (
   resource: string,
   kind: string,
@@ -37,7 +37,7 @@ const deployment = (name: string, replicas: number): KubeObject => ({
   spec: { replicas },
 })
 const policy = (name: string, expression: string, operations = ['CREATE']): KubeObject => ({
-  apiVersion: `${group}/v1`,
+  apiVersion: `${admissionGroup}/v1`,
   kind: 'ValidatingAdmissionPolicy',
   metadata: { name },
   spec: {
@@ -48,7 +48,7 @@ const policy = (name: string, expression: string, operations = ['CREATE']): Kube
   },
 })
 const binding = (name: string, actions: readonly string[]): KubeObject => ({
-  apiVersion: `${group}/v1`,
+  apiVersion: `${admissionGroup}/v1`,
   kind: 'ValidatingAdmissionPolicyBinding',
   metadata: { name },
   spec: { policyName: name, validationActions: actions },
@@ -81,7 +81,7 @@ function createCluster(
 }
 
 const options = {
-  compiled: new CompiledPolicies(),
+  compiled: new PolicyCache(),
   user: { username: 'u', groups: [] },
   webhooks: new Set<string>(),
 }
@@ -164,7 +164,7 @@ it('replaces existing objects with draft objects of the same name and adds new o
 
 it("reports the objects for which a draft's webhooks would be called", () => {
   const webhookConfiguration = (name: string): KubeObject => ({
-    apiVersion: `${group}/v1`,
+    apiVersion: `${admissionGroup}/v1`,
     kind: 'ValidatingWebhookConfiguration',
     metadata: { name },
     webhooks: [
@@ -220,7 +220,7 @@ const finding = (overrides: Partial<AuditFinding> = {}): AuditFinding => ({
 })
 
 it('groups similar findings with their namespaces and examples', () => {
-  const tally = new AuditTally()
+  const tally = new AuditCounter()
   const object = (namespace: string) => ({ apiVersion: 'v1', kind: 'Pod', namespace, name: 'x' })
   tally.add([finding(), finding({ object: object('b') }), finding({ object: object('b') })], 3, 6)
   tally.add([finding({ message: 'other', effect: 'warned' })], 1, 2)
@@ -235,7 +235,7 @@ it('groups similar findings with their namespaces and examples', () => {
     newByEffect: {},
   })
   expect(tally.groups(1)).toMatchObject({
-    others: 1,
+    omittedGroupCount: 1,
     groups: [
       {
         count: 3,
@@ -251,7 +251,7 @@ it('groups similar findings with their namespaces and examples', () => {
 
 const createReport = (...findings: readonly AuditFinding[]): AuditReport => ({
   findings,
-  totals: new AuditTally().totals,
+  totals: new AuditCounter().totals,
   gaps: [],
   assumptions: [],
 })
@@ -285,11 +285,11 @@ it.each(['=1', '+1', '-1', '@a', '＝1', '＋1', '－1', '＠a', '\t=1', '\r=1',
 )
 
 it('counts findings beyond the limits and reports the truncation in JSON and SARIF', () => {
-  const tally = new AuditTally({ findings: 2, groups: 1 })
+  const tally = new AuditCounter({ findings: 2, groups: 1 })
   const findings = ['a', 'b', 'b', 'a'].map(message => finding({ message }))
   tally.add(findings, 4, 4)
   expect(tally.totals).toMatchObject({ findings: 4, omitted: 2, ungrouped: 2 })
-  expect(tally.groups(9)).toMatchObject({ others: 0, groups: [{ count: 2 }] })
+  expect(tally.groups(9)).toMatchObject({ omittedGroupCount: 0, groups: [{ count: 2 }] })
   const report = {
     findings: tally.findings,
     totals: tally.totals,
@@ -315,7 +315,7 @@ it('counts findings beyond the limits and reports the truncation in JSON and SAR
 
 it('includes a version in JSON, and rules and levels in SARIF', () => {
   const findings = [finding(), finding({ policy: 'q', effect: 'warned', change: 'new' }), finding()]
-  const tally = new AuditTally()
+  const tally = new AuditCounter()
   tally.add(findings, 1, 1)
   const report = { findings, totals: tally.totals, gaps: [], assumptions: [] }
   expect(JSON.parse(formatAuditJson(report))).toMatchObject({ version: 1, totals: { findings: 3 } })

@@ -1,4 +1,4 @@
-import type { CompiledPolicies } from '#shared/admission/evaluation/compiled.ts'
+import type { PolicyCache } from '#shared/admission/evaluation/compiled.ts'
 import { evaluateValidatingPolicy } from '#shared/admission/evaluation/decisions.ts'
 import {
   createEvaluationContext,
@@ -16,7 +16,7 @@ import {
 } from '#shared/admission/trace/invocations.ts'
 import { runMutatingPolicies } from '#shared/admission/trace/mutatingPolicies.ts'
 import { createReinvocationState } from '#shared/admission/trace/reinvocation.ts'
-import { Run } from '#shared/admission/trace/run.ts'
+import { TraceRun } from '#shared/admission/trace/run.ts'
 import type { ClusterState, TraceRequest, TraceStep } from '#shared/apiserver/request/types.ts'
 import { compare, listChanges } from '#shared/diff/index.ts'
 import {
@@ -33,7 +33,7 @@ import type { AuditEffect, AuditFinding, Coverage } from './types.ts'
 import { auditWebhook } from './webhookResult.ts'
 
 export interface AuditorOptions {
-  readonly compiled: CompiledPolicies
+  readonly compiled: PolicyCache
   /** The user for the simulated requests. */
   readonly user: Subject
   /** Names of the webhook configurations to check for matches. */
@@ -41,7 +41,7 @@ export interface AuditorOptions {
   /** Evaluate both CREATE and UPDATE for every policy and webhook. */
   readonly isExhaustive?: boolean
   /** Return true to abort expression evaluation early. */
-  readonly isCancelled?: () => boolean
+  readonly isCanceled?: () => boolean
 }
 
 export interface ObjectAuditResult {
@@ -52,7 +52,7 @@ export interface ObjectAuditResult {
   readonly evaluations: number
 }
 
-interface Results {
+interface MutableAuditResult {
   readonly findings: AuditFinding[]
   readonly coverage: Coverage[]
   evaluations: number
@@ -84,7 +84,7 @@ export class Auditor {
 
   audit(object: KubeObject, info: ResourceInfo): ObjectAuditResult {
     const { user, webhooks, isExhaustive = false } = this.#options
-    const results: Results = { findings: [], coverage: [], evaluations: 0 }
+    const results: MutableAuditResult = { findings: [], coverage: [], evaluations: 0 }
     const requests = this.#clusterByOperation.map(([operation, cluster]) => ({
       request: createAuditRequest(object, info, operation, user),
       cluster,
@@ -99,8 +99,13 @@ export class Auditor {
     return results
   }
 
-  #validate(request: TraceRequest, cluster: ClusterState, object: KubeObject, results: Results): void {
-    const run = new Run(request, cluster, this.#options)
+  #validate(
+    request: TraceRequest,
+    cluster: ClusterState,
+    object: KubeObject,
+    results: MutableAuditResult,
+  ): void {
+    const run = new TraceRun(request, cluster, this.#options)
     for (const item of matchPolicies('validating', run)) {
       if (item.type === 'invocation') {
         results.evaluations++
@@ -109,18 +114,23 @@ export class Auditor {
     }
   }
 
-  #mutate(request: TraceRequest, cluster: ClusterState, object: KubeObject, results: Results): void {
+  #mutate(
+    request: TraceRequest,
+    cluster: ClusterState,
+    object: KubeObject,
+    results: MutableAuditResult,
+  ): void {
     if (itemsOf(cluster.objects(admissionKindQuery('MutatingAdmissionPolicy'))).length === 0) return
     // Apply current defaults first, so that they are not attributed to a policy. Objects stored by an older
     // server may be missing them.
     const decoded = request.object === null ? null : decodeMutated(request.object, request, cluster)
     const defaultedRequest = decoded?.type === 'decoded' ? { ...request, object: decoded.object } : request
-    const run = new Run(defaultedRequest, cluster, this.#options)
+    const run = new TraceRun(defaultedRequest, cluster, this.#options)
     runMutatingPolicies(run, createReinvocationState(), /* round */ 0)
-    const { steps, objects } = run.finish()
+    const { steps, objects: objectVersions } = run.finish()
     for (const step of steps.filter(({ outcome }) => outcome !== 'notMatched')) {
       results.evaluations++
-      results.findings.push(...getMutationFindings(step, objects, object))
+      results.findings.push(...getMutationFindings(step, objectVersions, object))
       results.coverage.push({
         kind: step.kind,
         policy: step.name,
@@ -130,8 +140,13 @@ export class Auditor {
     }
   }
 
-  #matchWebhooks(request: TraceRequest, cluster: ClusterState, object: KubeObject, results: Results): void {
-    const run = new Run(request, cluster, this.#options)
+  #matchWebhooks(
+    request: TraceRequest,
+    cluster: ClusterState,
+    object: KubeObject,
+    results: MutableAuditResult,
+  ): void {
+    const run = new TraceRun(request, cluster, this.#options)
     for (const kind of ['MutatingWebhookConfiguration', 'ValidatingWebhookConfiguration']) {
       for (const configuration of itemsOf(cluster.objects(admissionKindQuery(kind)))) {
         if (!this.#options.webhooks.has(configuration.metadata.name)) continue
@@ -229,7 +244,7 @@ function getMatchFindings(
 
 function getValidationFindings(
   invocation: Invocation,
-  run: Run,
+  run: TraceRun,
   object: KubeObject,
   coverage: Coverage[],
 ): readonly AuditFinding[] {
@@ -253,7 +268,7 @@ function getValidationFindings(
   const {
     failures,
     ignoredErrors,
-    unknownReason: unknown,
+    unknownReason: validationUnknown,
     conditions,
   } = evaluateValidatingPolicy(compiled, evalContext)
   const effect = toEffect(binding.validationActions)
@@ -264,7 +279,7 @@ function getValidationFindings(
       operation: run.request.operation,
       isEnforced: effect === 'denied',
     })
-  const unknownReason = conditions.type === 'unknown' ? conditions.reason : unknown
+  const unknownReason = conditions.type === 'unknown' ? conditions.reason : validationUnknown
   return [
     ...failures.map(({ message, field }) => ({ ...base, effect, message, field })),
     ...ignoredErrors.map(({ message, field }) => ({ ...base, effect: 'error' as const, message, field })),
@@ -281,7 +296,7 @@ function toEffect(actions: readonly string[]): AuditEffect {
 
 function getMutationFindings(
   step: TraceStep,
-  objects: readonly (JsonObject | null)[],
+  objectVersions: readonly (JsonObject | null)[],
   object: KubeObject,
 ): readonly AuditFinding[] {
   const { outcome, name, binding, param, reason, field, status, change } = step
@@ -296,7 +311,7 @@ function getMutationFindings(
       const fields =
         change === undefined
           ? []
-          : getChangedFields(objects[change.before] ?? null, objects[change.after] ?? null)
+          : getChangedFields(objectVersions[change.before] ?? null, objectVersions[change.after] ?? null)
       return fields.length === 0
         ? []
         : [{ ...base, effect: 'mutated', message: `Changes ${formatFields(fields)}.` }]

@@ -6,7 +6,7 @@ import type { ObjectAuditResult } from './auditor.ts'
 import { type EngineAuditOptions, EngineAuditor } from './engines.ts'
 import { formatAuditJson, formatAuditSarif } from './export.ts'
 import { compareResults } from './impact.ts'
-import { AuditTally } from './tally.ts'
+import { AuditCounter } from './tally.ts'
 import type { AuditFinding } from './types.ts'
 
 const user = { username: 'admin', groups: ['system:masters'] } as EngineAuditOptions['user']
@@ -76,7 +76,7 @@ it('defers to a generated native policy only if that policy is bound', () => {
     policy: 'vpol-deny-all',
     binding: 'vpol-deny-all-binding',
   } as AuditFinding
-  expect(createAuditor([source, native, binding]).withSource(finding).generatedFrom).toMatchObject({
+  expect(createAuditor([source, native, binding]).withGeneratedFrom(finding).generatedFrom).toMatchObject({
     policy: 'deny-all',
   })
 })
@@ -90,7 +90,7 @@ it.each([
 })
 
 it('exports engine results in a separate JSON field and as SARIF notes by default', () => {
-  const { totals } = new AuditTally()
+  const { totals } = new AuditCounter()
   const engines = {
     policies: 1,
     totals,

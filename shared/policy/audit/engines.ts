@@ -11,19 +11,19 @@ import type {
 import type { Rule } from '#shared/admission/model/rules.ts'
 import type { ClusterState, TraceRequest } from '#shared/apiserver/request/types.ts'
 import {
+  guessResourceName,
   itemsOf,
   type KubeObject,
   listAt,
   parseApiVersion,
   type ResourceInfo,
-  resourceOfKind,
   textAt,
 } from '#shared/kube/index.ts'
 import type { Subject } from '#shared/rbac/request.ts'
 import { admissionKindQuery, createAuditRequest, type ObjectAuditResult, toAuditedObject } from './auditor.ts'
 import type { AuditFinding, Coverage, EngineRuleId } from './types.ts'
 
-export interface EngineAuditOptions extends Pick<EngineOptions, 'rego' | 'isCancelled'> {
+export interface EngineAuditOptions extends Pick<EngineOptions, 'rego' | 'isCanceled'> {
   readonly user: Subject
   /** Filters policies and constraints by name. */
   readonly isSelected: (name: string) => boolean
@@ -35,12 +35,12 @@ export interface EngineAuditOptions extends Pick<EngineOptions, 'rego' | 'isCanc
 }
 
 /** The fields that turn a rule off for one enforcement point, such as the background scan. */
-const toggleFields = ['spec.background', 'spec.evaluation.background', 'spec.scopedEnforcementActions']
+const enablementFields = ['spec.background', 'spec.evaluation.background', 'spec.scopedEnforcementActions']
 
 function inferResourceInfo({ apiVersion, kind, metadata }: KubeObject): ResourceInfo {
   return {
     ...parseApiVersion(apiVersion),
-    ...{ kind, resource: resourceOfKind(kind), namespaced: Boolean(metadata.namespace), preferred: true },
+    ...{ kind, resource: guessResourceName(kind), namespaced: Boolean(metadata.namespace), preferred: true },
     ...{ singular: '', shortNames: [], categories: [], verbs: [], subresources: [] },
   }
 }
@@ -48,7 +48,7 @@ function inferResourceInfo({ apiVersion, kind, metadata }: KubeObject): Resource
 /** Whether the object is an engine's policy, constraint or exception. */
 export function isEngineObject(object: KubeObject): boolean {
   const info = inferResourceInfo(object)
-  return Object.values(policyEngines).some(engine => engine.owns(info))
+  return Object.values(policyEngines).some(engine => engine.ownsResource(info))
 }
 
 /** Returns the object's own name or, for a PolicyException, the names of the policies that it refers to. */
@@ -94,7 +94,7 @@ const matchesOperation = ({ resources }: EngineCheck, operation: string): boolea
 
 function findDisabledChecks(results: readonly EngineResult[]): ReadonlySet<EngineCheck> {
   const disabled = results.filter(
-    ({ outcome, field }) => outcome === 'notMatched' && toggleFields.includes(field),
+    ({ outcome, field }) => outcome === 'notMatched' && enablementFields.includes(field),
   )
   return new Set(disabled.map(({ check }) => check))
 }
@@ -120,7 +120,7 @@ export class EngineAuditor {
     for (const policy of state.policies)
       for (const check of policy.checks) {
         const names = [policy.ref.name, check.binding?.ref.name ?? policy.ref.name]
-        if (this.#recordGeneratedPolicy(policy, check) || !names.some(options.isSelected)) continue
+        if (this.#recordIfGenerated(policy, check) || !names.some(options.isSelected)) continue
         if (ruleTypes.includes(check.rule.type)) this.#checks.add(check)
         else if (options.isComparison)
           this.#uncertainties.add(
@@ -143,13 +143,13 @@ export class EngineAuditor {
   }
 
   /** The names of all policies and constraints, including unselected ones. */
-  get names(): readonly string[] {
+  get policyNames(): readonly string[] {
     return this.#state.policies
       .flatMap(policy => [policy, ...(policy.bindings ?? [])])
       .map(({ ref }) => ref.name)
   }
 
-  get rules(): readonly Rule[] {
+  get resourceRules(): readonly Rule[] {
     return [...this.#checks].flatMap(({ resources }) => resources)
   }
 
@@ -159,7 +159,7 @@ export class EngineAuditor {
   }
 
   /** If the finding comes from a generated admission policy, adds the rule that generated the policy. */
-  withSource(finding: AuditFinding): AuditFinding {
+  withGeneratedFrom(finding: AuditFinding): AuditFinding {
     const generatedFrom = this.#rulesByBinding.get(`${finding.kind}/${finding.policy}/${finding.binding}`)
     return generatedFrom === undefined ? finding : { ...finding, generatedFrom }
   }
@@ -197,12 +197,12 @@ export class EngineAuditor {
   #evaluate(request: TraceRequest): readonly EngineResult[] {
     const { isComparison, isSelected: _isSelected, user: _user, ...options } = this.#options
     const evaluate = (
-      point: 'admission' | 'audit',
+      enforcementPoint: 'admission' | 'audit',
       select: (check: EngineCheck) => boolean,
     ): readonly EngineResult[] =>
       evaluateEngines(this.#state, request, this.#cluster, {
         ...options,
-        point,
+        enforcementPoint,
         omitValues: true,
         select: (_, check) => this.#checks.has(check) && select(check),
       })
@@ -223,7 +223,7 @@ export class EngineAuditor {
     return isComparison ? results : [...results, ...admissionResults]
   }
 
-  #recordGeneratedPolicy(policy: EnginePolicy, check: EngineCheck): boolean {
+  #recordIfGenerated(policy: EnginePolicy, check: EngineCheck): boolean {
     if (policy.generated === null || check.rule.language !== 'cel') return false
     const { kind, name } = policy.generated
     const exists = (objectKind: string, objectName: string): boolean =>
@@ -249,7 +249,7 @@ function getEffects(
     const isChanged = object !== undefined && JSON.stringify(object) !== JSON.stringify(request.object)
     return isChanged ? [{ effect: 'mutated', message: 'The policy changes the object.' }] : []
   }
-  const isDenied = policyEngines[policy.engine].respond([result], request).denial !== null
+  const isDenied = policyEngines[policy.engine].buildResponse([result], request).denial !== null
   const fallbackEffect = outcome === 'error' ? 'error' : actions.includes('Warn') ? 'warned' : 'audited'
   return messages.map(message => ({ effect: isDenied ? 'denied' : fallbackEffect, message }))
 }

@@ -8,7 +8,7 @@ import type {
   AuditFinding,
   AuditTotals,
   EngineAudit,
-  NotEvaluated,
+  UnevaluatedRule,
 } from './types.ts'
 
 /** The version of the JSON export format. See docs/audit.md. */
@@ -75,7 +75,7 @@ function allFindings({ findings, engines }: AuditReport): readonly AuditFinding[
 const formatTime = ({ time }: Pick<AuditFinding, 'time'>): string | undefined =>
   time ? new Date(time).toISOString() : undefined
 
-function formatNotEvaluated({ kind, policy, binding, rule, objects, reason }: NotEvaluated): string {
+function formatNotEvaluated({ kind, policy, binding, rule, objects, reason }: UnevaluatedRule): string {
   const name = [policy, binding, rule].filter(Boolean).join('/')
   return `${kind} ${name} was not evaluated for ${pluralize(objects, 'object')}. ${reason}`
 }
@@ -108,9 +108,9 @@ export function formatAuditJson(report: AuditReport): string {
   return `${JSON.stringify(file, null, 2)}\n`
 }
 
-type Level = 'error' | 'warning' | 'note'
+type SarifLevel = 'error' | 'warning' | 'note'
 
-const levels: Readonly<Record<AuditEffect, Level>> = {
+const sarifLevels: Readonly<Record<AuditEffect, SarifLevel>> = {
   denied: 'error',
   warned: 'warning',
   audited: 'note',
@@ -121,18 +121,18 @@ const levels: Readonly<Record<AuditEffect, Level>> = {
   reported: 'error',
 }
 
-export function toSarifLevel(effect: AuditEffect): Level {
-  return levels[effect]
+export function toSarifLevel(effect: AuditEffect): SarifLevel {
+  return sarifLevels[effect]
 }
 
 /** Formats findings as SARIF 2.1.0. Kyverno and Gatekeeper findings are notes without `countEngines`. */
 export function formatAuditSarif(report: AuditReport, toolVersion: string): string {
   const { assumptions, engines, countEngines = false } = report
-  const rules = new Map<string, number>()
+  const ruleIndexes = new Map<string, number>()
   const results = allFindings(report).map(finding => {
     const ruleId = `${finding.kind}/${finding.policy}`
-    const ruleIndex = rules.get(ruleId) ?? rules.size
-    rules.set(ruleId, ruleIndex)
+    const ruleIndex = ruleIndexes.get(ruleId) ?? ruleIndexes.size
+    ruleIndexes.set(ruleId, ruleIndex)
     const { object, message, effect, change, binding, engine, rule, source } = finding
     const name = [object.apiVersion, object.kind, object.namespace, object.name]
       .filter(part => part !== '')
@@ -149,7 +149,7 @@ export function formatAuditSarif(report: AuditReport, toolVersion: string): stri
   })
   return formatSarif({
     toolVersion,
-    rules: [...rules.keys()].map(id => ({ id, name: id })),
+    rules: [...ruleIndexes.keys()].map(id => ({ id, name: id })),
     results,
     gaps: [...collectGaps(report), ...(countEngines ? getEngineGaps(engines) : [])],
     notes: [...assumptions, ...(countEngines ? [] : getEngineGaps(engines))],

@@ -34,7 +34,7 @@ export interface ImpactGroup {
   /** The number of affected top-level owners by kind. An owner with several causes counts once. */
   readonly kinds: readonly { readonly kind: string; readonly resource: string; readonly count: number }[]
   /** The kinds of the directly affected objects, such as Pod when the owner is a Deployment. */
-  readonly memberKinds: readonly string[]
+  readonly affectedKinds: readonly string[]
   /** True if some owners are affected only through the objects that they own. */
   readonly isIndirect: boolean
   readonly causes: readonly Readonly<Cause>[]
@@ -48,7 +48,7 @@ function formatSource({ engine, kind, policy, binding, rule, webhook }: AuditFin
   return `${kind.startsWith('Mutating') ? 'Mutating policy' : 'Policy'} ${policy}`
 }
 
-const keyOf = (result: AuditFinding | Coverage): string => `${result.kind} ${formatSource(result)}`
+const sourceKey = (result: AuditFinding | Coverage): string => `${result.kind} ${formatSource(result)}`
 
 /** Compares an object's results before and after a change, ignoring message and binding renames. */
 export function compareResults(before: ObjectAuditResult, after: ObjectAuditResult): readonly ImpactItem[] {
@@ -56,14 +56,16 @@ export function compareResults(before: ObjectAuditResult, after: ObjectAuditResu
     ...after.findings.filter(({ effect }) => effect === 'unknown'),
     ...findUnknownMatches(before),
   ]
-  const unknownKeys = new Set(unknownFindings.map(keyOf))
-  const unknownMatchKeys = new Set([...findUnknownMatches(before), ...findUnknownMatches(after)].map(keyOf))
-  const isMatchKnown = (coverage: Coverage): boolean => !unknownMatchKeys.has(keyOf(coverage))
-  const isKnown = (result: AuditFinding | Coverage): boolean => !unknownKeys.has(keyOf(result))
+  const unknownKeys = new Set(unknownFindings.map(sourceKey))
+  const unknownMatchKeys = new Set(
+    [...findUnknownMatches(before), ...findUnknownMatches(after)].map(sourceKey),
+  )
+  const isMatchKnown = (coverage: Coverage): boolean => !unknownMatchKeys.has(sourceKey(coverage))
+  const isKnown = (result: AuditFinding | Coverage): boolean => !unknownKeys.has(sourceKey(result))
   const newFindings = differenceBy(after.findings, before.findings, findingKey).filter(
     ({ effect }) => effect !== 'unknown' && effect !== 'called',
   )
-  const liftedDenials = differenceBy(before.findings, after.findings, findingKey).filter(
+  const removedDenials = differenceBy(before.findings, after.findings, findingKey).filter(
     finding => finding.effect === 'denied' && isKnown(finding),
   )
   const [oldCoverage, newCoverage] = [
@@ -77,16 +79,16 @@ export function compareResults(before: ObjectAuditResult, after: ObjectAuditResu
     lostCoverage,
     coverageKey,
   )
-  const addedKeys = new Set(newFindings.map(keyOf))
+  const addedKeys = new Set(newFindings.map(sourceKey))
   const gainedCoverage = differenceBy(newCoverage, oldCoverage, coverageKey).filter(
-    entry => isKnown(entry) && !addedKeys.has(keyOf(entry)),
+    entry => isKnown(entry) && !addedKeys.has(sourceKey(entry)),
   )
   const isWebhook = ({ webhook }: Coverage): boolean => webhook !== undefined
   return [
     ...[...newFindings, ...unknownFindings].flatMap(finding =>
       finding.effect === 'reported' ? [] : toImpactItem(finding.effect, finding),
     ),
-    ...liftedDenials.map(finding => toImpactItem('allowed', finding)),
+    ...removedDenials.map(finding => toImpactItem('allowed', finding)),
     ...toCoverageItems(lostCoverage, entry => (isWebhook(entry) ? 'uncalled' : 'uncovered')),
     ...toCoverageItems(unenforcedCoverage, () => 'unenforced'),
     ...toCoverageItems(gainedCoverage, entry => (isWebhook(entry) ? 'called' : 'covered')),
@@ -100,13 +102,13 @@ export function compareResults(before: ObjectAuditResult, after: ObjectAuditResu
 function findUnknownMatches({ findings, coverage }: ObjectAuditResult): readonly AuditFinding[] {
   const engineCoverage = coverage.filter(({ engine }) => engine !== undefined)
   const unknownFindings = findings.filter(({ effect }) => effect === 'unknown')
-  return differenceBy<AuditFinding | Coverage, AuditFinding>(unknownFindings, engineCoverage, keyOf)
+  return differenceBy<AuditFinding | Coverage, AuditFinding>(unknownFindings, engineCoverage, sourceKey)
 }
 
 const findingKey = (finding: AuditFinding): string =>
-  `${keyOf(finding)} ${finding.effect} ${finding.effect === 'mutated' ? finding.message : ''}`
+  `${sourceKey(finding)} ${finding.effect} ${finding.effect === 'mutated' ? finding.message : ''}`
 
-const coverageKey = (coverage: Coverage): string => `${keyOf(coverage)} ${coverage.operation}`
+const coverageKey = (coverage: Coverage): string => `${sourceKey(coverage)} ${coverage.operation}`
 
 function differenceBy<Key, T extends Key>(
   items: readonly T[],
@@ -125,7 +127,7 @@ function toCoverageItems(
   entries: readonly Coverage[],
   typeOf: (entry: Coverage) => ImpactType,
 ): readonly ImpactItem[] {
-  return [...Map.groupBy(entries, keyOf).values()].flatMap(group => {
+  return [...Map.groupBy(entries, sourceKey).values()].flatMap(group => {
     const message = `${[...new Set(group.map(({ operation }) => operation))].join(' and ')} requests`
     return group.slice(0, 1).map(first => ({ type: typeOf(first), source: formatSource(first), message }))
   })
@@ -136,12 +138,12 @@ const maxListedCauses = 20
 /** Bounds memory use, because each object can produce a distinct message. */
 const maxCauses = 20_000
 
-interface Tally {
+interface GroupTotals {
   readonly kinds: Map<string, ImpactGroup['kinds'][number]>
   readonly causes: Map<string, Cause>
   /** Maps each owner to the policies and webhooks for which it has already been counted. */
   readonly owners: Map<string, readonly string[]>
-  readonly memberKinds: Set<string>
+  readonly affectedKinds: Set<string>
   isIndirect: boolean
 }
 
@@ -149,11 +151,11 @@ interface Tally {
  * Counts differences by top-level owner. Add owners before their dependents, because only the first message
  * for each owner and source is kept.
  */
-export class ImpactTally {
-  readonly #byType = new Map<ImpactType, Tally>()
+export class ImpactAggregator {
+  readonly #byType = new Map<ImpactType, GroupTotals>()
 
   add(
-    memberKind: string,
+    affectedKind: string,
     owner: AuditedObject,
     { group, version, resource }: ResourceInfo,
     items: readonly ImpactItem[],
@@ -161,25 +163,25 @@ export class ImpactTally {
     const { kind, namespace, name } = owner
     const ref = { resource: { group, version, resource }, namespace, name }
     for (const [type, entries] of Map.groupBy(items, item => item.type)) {
-      const tally: Tally = this.#byType.get(type) ?? {
+      const totals: GroupTotals = this.#byType.get(type) ?? {
         kinds: new Map(),
         causes: new Map(),
         owners: new Map(),
-        memberKinds: new Set(),
+        affectedKinds: new Set(),
         isIndirect: false,
       }
-      this.#byType.set(type, tally)
-      const sources = tally.owners.get(objectKey(owner)) ?? []
+      this.#byType.set(type, totals)
+      const sources = totals.owners.get(objectKey(owner)) ?? []
       const newItems = entries.filter(({ source }) => !sources.includes(source))
-      tally.owners.set(objectKey(owner), [...sources, ...newItems.map(({ source }) => source)])
-      tally.memberKinds.add(memberKind)
+      totals.owners.set(objectKey(owner), [...sources, ...newItems.map(({ source }) => source)])
+      totals.affectedKinds.add(affectedKind)
       if (sources.length === 0) {
-        tally.kinds.set(kind, { kind, resource, count: (tally.kinds.get(kind)?.count ?? 0) + 1 })
-        tally.isIndirect ||= memberKind !== kind
+        totals.kinds.set(kind, { kind, resource, count: (totals.kinds.get(kind)?.count ?? 0) + 1 })
+        totals.isIndirect ||= affectedKind !== kind
       }
       for (const [key, { source, message }] of new Map(newItems.map(item => [JSON.stringify(item), item]))) {
-        const cause = tally.causes.get(key) ?? { source, message, count: 0, examples: [] }
-        if (tally.causes.size < maxCauses) tally.causes.set(key, cause)
+        const cause = totals.causes.get(key) ?? { source, message, count: 0, examples: [] }
+        if (totals.causes.size < maxCauses) totals.causes.set(key, cause)
         cause.count++
         if (cause.examples.length < maxExamples) cause.examples.push({ kind, ref })
       }
@@ -188,10 +190,10 @@ export class ImpactTally {
 
   groups(): readonly ImpactGroup[] {
     const byCount = (a: { count: number }, b: { count: number }): number => b.count - a.count
-    return [...this.#byType].map(([type, { kinds, causes, memberKinds, isIndirect }]) => ({
+    return [...this.#byType].map(([type, { kinds, causes, affectedKinds, isIndirect }]) => ({
       type,
       isIndirect,
-      memberKinds: [...memberKinds],
+      affectedKinds: [...affectedKinds],
       kinds: [...kinds.values()].sort(byCount),
       causes: [...causes.values()].sort(byCount).slice(0, maxListedCauses),
       omittedCauses: Math.max(0, causes.size - maxListedCauses),

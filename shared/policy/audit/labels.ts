@@ -21,9 +21,9 @@ export function ruleLabel(finding: AuditFinding): string {
   return rule === undefined ? policy : `${policy}/${rule}`
 }
 
-export function formatViolationCap(
-  cap: Readonly<{ binding: string; listed: number; total: number }>,
+export function formatTruncationNotice(
+  counts: Readonly<{ binding: string; listed: number; total: number }>,
 ): string {
-  const { binding, listed, total } = cap
+  const { binding, listed, total } = counts
   return `Gatekeeper found ${pluralize(total, 'violation')} of ${binding}, but lists only ${listed.toLocaleString('en-US')}.`
 }

@@ -26,18 +26,21 @@ function mapClusterObjects(
   cluster: ClusterState,
   transform: (query: ObjectQuery, result: ObjectListState) => ObjectListState,
 ): ClusterState {
-  const cache = new Map<string, { readonly from: ObjectListState; readonly to: ObjectListState }>()
+  const cache = new Map<
+    string,
+    { readonly original: ObjectListState; readonly transformed: ObjectListState }
+  >()
   return {
     ...cluster,
     objects: query => {
-      const from = cluster.objects(query)
+      const original = cluster.objects(query)
       const { group, version, kind, namespace, name } = query
       const key = `${group}/${version}/${kind}/${namespace}/${name}`
       const cached = cache.get(key)
-      if (cached?.from === from) return cached.to
-      const to = transform(query, from)
-      cache.set(key, { from, to })
-      return to
+      if (cached?.original === original) return cached.transformed
+      const transformed = transform(query, original)
+      cache.set(key, { original, transformed })
+      return transformed
     },
   }
 }

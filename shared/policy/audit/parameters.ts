@@ -9,13 +9,13 @@ import {
 } from '#shared/kube/index.ts'
 import type { ObjectChange } from './types.ts'
 
-export const versionsOf = ({ before, after }: ObjectChange): readonly KubeObject[] =>
+export const beforeAndAfter = ({ before, after }: ObjectChange): readonly KubeObject[] =>
   [before ?? [], after ?? []].flat()
 
 export function hasParamKind(policy: KubeObject, change: ObjectChange): boolean {
   const paramKind = at(policy, 'spec', 'paramKind')
   const paramGroup = parseApiVersion(textAt(paramKind, 'apiVersion')).group
-  return versionsOf(change).some(
+  return beforeAndAfter(change).some(
     ({ apiVersion, kind }) =>
       kind === textAt(paramKind, 'kind') && parseApiVersion(apiVersion).group === paramGroup,
   )
@@ -25,15 +25,17 @@ export function hasParamKind(policy: KubeObject, change: ObjectChange): boolean 
 export function usesParameter(
   policy: KubeObject,
   change: ObjectChange,
-  bindings: ObjectListState[],
+  bindingLists: ObjectListState[],
 ): boolean {
   if (!hasParamKind(policy, change)) return false
-  if (bindings.some(result => getListError(result) !== null)) return true
-  return bindings.flatMap(itemsOf).some(binding => {
-    const ref = at(binding, 'spec', 'paramRef')
-    if (ref == null || textAt(binding, 'spec', 'policyName') !== policy.metadata.name) return false
-    return versionsOf(change).some(({ metadata }) =>
-      (['name', 'namespace'] as const).every(field => ['', metadata[field]].includes(textAt(ref, field))),
+  if (bindingLists.some(result => getListError(result) !== null)) return true
+  return bindingLists.flatMap(itemsOf).some(binding => {
+    const paramRef = at(binding, 'spec', 'paramRef')
+    if (paramRef == null || textAt(binding, 'spec', 'policyName') !== policy.metadata.name) return false
+    return beforeAndAfter(change).some(({ metadata }) =>
+      (['name', 'namespace'] as const).every(field =>
+        ['', metadata[field]].includes(textAt(paramRef, field)),
+      ),
     )
   })
 }

@@ -4,7 +4,7 @@ import {
   compareLevels,
   formatLevel,
   type LevelVersion,
-  type PodSecurityPolicy,
+  type NamespacePolicy,
   readPolicy,
 } from '#shared/apiserver/plugins/podSecurity/levels.ts'
 import { toCheckedPod } from '#shared/apiserver/plugins/podSecurity/pod.ts'
@@ -15,10 +15,10 @@ import type { ObjectChange } from './types.ts'
 
 export interface LevelChange {
   readonly namespace: string
-  readonly before: PodSecurityPolicy
-  readonly after: PodSecurityPolicy
+  readonly before: NamespacePolicy
+  readonly after: NamespacePolicy
   /** One description for each changed mode, such as `enforce from baseline:latest to restricted:latest`. */
-  readonly modes: readonly string[]
+  readonly modeChanges: readonly string[]
   readonly isRelaxed: boolean
 }
 
@@ -27,16 +27,16 @@ export function getLevelChange(change: ObjectChange): LevelChange | null {
   if (change.before?.kind !== 'Namespace' || change.after?.apiVersion !== 'v1') return null
   const before = readPolicy(objectOf(change.before.metadata.labels))
   const after = readPolicy(objectOf(change.after.metadata.labels))
-  const modes = (['enforce', 'warn', 'audit'] as const)
+  const modeChanges = (['enforce', 'warn', 'audit'] as const)
     .filter(mode => !isEqual(before[mode], after[mode]))
     .map(mode => `${mode} from ${formatLevel(before[mode])} to ${formatLevel(after[mode])}`)
   const isRelaxed = compareLevels(after.enforce.level, before.enforce.level) < 0
-  return modes.length === 0
+  return modeChanges.length === 0
     ? null
-    : { namespace: change.after.metadata.name, before, after, modes, isRelaxed }
+    : { namespace: change.after.metadata.name, before, after, modeChanges, isRelaxed }
 }
 
-const resources = new Set([
+const checkedResources = new Set([
   ...['/pods', '/replicationcontrollers', 'batch/jobs', 'batch/cronjobs'],
   ...['apps/deployments', 'apps/statefulsets', 'apps/daemonsets'],
 ])
@@ -44,7 +44,7 @@ const resources = new Set([
 /** Pods and the workloads that create them. ReplicaSets would duplicate their Deployments' results. */
 export function podSecurityResources({ served }: ClusterState): readonly ResourceInfo[] {
   return served.resources.filter(
-    info => info.version === 'v1' && resources.has(`${info.group}/${info.resource}`),
+    info => info.version === 'v1' && checkedResources.has(`${info.group}/${info.resource}`),
   )
 }
 
@@ -52,7 +52,7 @@ export function podSecurityResources({ served }: ClusterState): readonly Resourc
 export function getPodSecurityImpact(
   object: KubeObject,
   changes: readonly LevelChange[],
-  minor: number,
+  serverMinor: number,
 ): readonly ImpactItem[] {
   const change = changes.find(({ namespace }) => namespace === object.metadata.namespace)
   if (change === undefined || object.kind === 'ReplicaSet') return []
@@ -61,7 +61,7 @@ export function getPodSecurityImpact(
   if (template === undefined) return []
   const pod = toCheckedPod(objectOf(template.metadata), objectOf(template.spec))
   const formatViolations = (level: LevelVersion): string =>
-    findViolations(level, pod, minor)
+    findViolations(level, pod, serverMinor)
       .map(({ reason }) => reason)
       .join(', ')
   const createItem = (
@@ -77,13 +77,13 @@ export function getPodSecurityImpact(
   const violates = (level: LevelVersion): boolean => formatViolations(level) !== ''
   if (violates(after.enforce))
     return violates(before.enforce) ? [] : [createItem(isPod ? 'denied' : 'podsDenied', after.enforce)]
-  const isNew = (mode: 'warn' | 'audit'): boolean => violates(after[mode]) && !violates(before[mode])
+  const isNewViolation = (mode: 'warn' | 'audit'): boolean => violates(after[mode]) && !violates(before[mode])
   return [
     ...(isPod && violates(before.enforce) ? [createItem('allowed', before.enforce)] : []),
     ...(isPod && isRelaxed
       ? [createItem('uncovered', before.enforce, 'This level is no longer enforced.')]
       : []),
-    ...(isNew('warn') ? [createItem('warned', after.warn)] : []),
-    ...(isNew('audit') ? [createItem('audited', after.audit)] : []),
+    ...(isNewViolation('warn') ? [createItem('warned', after.warn)] : []),
+    ...(isNewViolation('audit') ? [createItem('audited', after.audit)] : []),
   ]
 }

@@ -6,24 +6,24 @@ import type { AuditEffect, AuditedObject, AuditFinding, EngineRuleId } from './t
 export interface ReportedFindings {
   readonly findings: readonly AuditFinding[]
   /** Set if Gatekeeper found more violations than the constraint's status lists. */
-  readonly cap?: EngineRuleId & { readonly total: number }
+  readonly truncation?: EngineRuleId & { readonly total: number }
 }
 
 const maxMessageLength = 2000
-const maxSharedStrings = 5000
-const sharedStrings = new Map<string, string>()
+const maxInternedStrings = 5000
+const internedStrings = new Map<string, string>()
 
 /** Returns one copy of equal strings. Policy names and messages repeat in thousands of results. */
 function intern(text: string): string {
-  const cached = sharedStrings.get(text)
+  const cached = internedStrings.get(text)
   if (cached !== undefined) return cached
-  if (sharedStrings.size >= maxSharedStrings) sharedStrings.clear()
-  sharedStrings.set(text, text)
+  if (internedStrings.size >= maxInternedStrings) internedStrings.clear()
+  internedStrings.set(text, text)
   return text
 }
 
 /** Reduces a finding's memory use by interning its strings and truncating its message. */
-export function compact(finding: AuditFinding): AuditFinding {
+export function compactFinding(finding: AuditFinding): AuditFinding {
   const { kind, policy, message, object } = finding
   return {
     ...finding,
@@ -78,13 +78,20 @@ export function readReport(report: KubeObject): ReportedFindings | null {
     const effect = reportEffects.get(textAt(result, 'result'))
     if (effect === undefined) return []
     const source = textAt(result, 'source') || textAt(report, 'source')
-    const id = parseReportedRule(source, textAt(result, 'policy'), textAt(result, 'rule'))
+    const ruleId = parseReportedRule(source, textAt(result, 'policy'), textAt(result, 'rule'))
     const seconds = Number(at(result, 'timestamp', 'seconds'))
     const time = seconds > 0 && seconds < 1e11 ? seconds * 1000 : timeAt(metadata.creationTimestamp)
     const resources = listAt(result, 'resources')
     const message = textAt(result, 'message')
     return (resources.length > 0 ? resources : [scope]).map(resource =>
-      compact({ ...id, effect, message, object: parseObjectRef(resource), source: 'report', time }),
+      compactFinding({
+        ...ruleId,
+        effect,
+        message,
+        object: parseObjectRef(resource),
+        source: 'report',
+        time,
+      }),
     )
   })
   return findings.length === 0 ? null : { findings }
@@ -99,15 +106,20 @@ const constraintEffects = new Map<unknown, AuditEffect>([
 export function readConstraint(constraint: KubeObject): ReportedFindings | null {
   // Gatekeeper requires a template's name to be its constraint kind in lower case.
   const policy = constraint.kind.toLowerCase()
-  const id = { engine: 'Gatekeeper', kind: 'ConstraintTemplate', policy, binding: constraint.metadata.name }
+  const ruleId = {
+    engine: 'Gatekeeper',
+    kind: 'ConstraintTemplate',
+    policy,
+    binding: constraint.metadata.name,
+  }
   const time = timeAt(at(constraint, 'status', 'auditTimestamp'))
   const findings = listAt(constraint, 'status', 'violations').map(entry => {
     const actions = [at(entry, 'enforcementAction'), ...listAt(entry, 'enforcementActions')]
     const effect = [...constraintEffects].find(([action]) => actions.includes(action))?.[1] ?? 'audited'
     const apiVersion = [textAt(entry, 'group'), textAt(entry, 'version')].filter(Boolean).join('/')
     const message = textAt(entry, 'message')
-    return compact({
-      ...id,
+    return compactFinding({
+      ...ruleId,
       effect,
       message,
       object: parseObjectRef(entry, apiVersion),
@@ -116,7 +128,7 @@ export function readConstraint(constraint: KubeObject): ReportedFindings | null 
     })
   })
   const total = Number(at(constraint, 'status', 'totalViolations'))
-  if (total > findings.length) return { findings, cap: { ...id, total } }
+  if (total > findings.length) return { findings, truncation: { ...ruleId, total } }
   return findings.length === 0 ? null : { findings }
 }
 

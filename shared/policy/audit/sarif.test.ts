@@ -8,10 +8,11 @@ it.each([
 ])('escapes only link syntax: %j', (text, expected) => expect(escapeSarifText(text)).toBe(expected))
 
 it('marks a run with gaps as unsuccessful and lists them', () => {
-  const setup = { toolVersion: '1', rules: [], results: [], notes: ['n'] }
-  const run = (gaps: readonly string[]) => JSON.parse(formatSarif({ ...setup, gaps })).runs[0].invocations[0]
-  expect(run([]).executionSuccessful).toBe(true)
-  expect(run(['[x](y)'])).toEqual({
+  const baseRun = { toolVersion: '1', rules: [], results: [], notes: ['n'] }
+  const getInvocation = (gaps: readonly string[]) =>
+    JSON.parse(formatSarif({ ...baseRun, gaps })).runs[0].invocations[0]
+  expect(getInvocation([]).executionSuccessful).toBe(true)
+  expect(getInvocation(['[x](y)'])).toEqual({
     executionSuccessful: false,
     toolExecutionNotifications: [
       { level: 'warning', message: { text: '[x\\](y)' } },

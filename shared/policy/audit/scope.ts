@@ -1,7 +1,7 @@
 import { type Rule, resourceMatches } from '#shared/admission/model/rules.ts'
 import { readWebhooks } from '#shared/admission/model/webhooks.ts'
 import type { ClusterState } from '#shared/apiserver/request/types.ts'
-import { itemsOf, type ResourceInfo, resourceOfKind } from '#shared/kube/index.ts'
+import { guessResourceName, itemsOf, type ResourceInfo } from '#shared/kube/index.ts'
 import { admissionKindQuery, getParsedPolicy } from './auditor.ts'
 
 /** High-churn, machine-written resources that audits skip. */
@@ -24,7 +24,8 @@ export function getEngineResources(cluster: ClusterState, rules: readonly Rule[]
     cluster,
     rules,
     (rule, info) =>
-      matchesResource(rule, info) || matchesResource(rule, { ...info, resource: resourceOfKind(info.kind) }),
+      matchesResource(rule, info) ||
+      matchesResource(rule, { ...info, resource: guessResourceName(info.kind) }),
   )
 }
 

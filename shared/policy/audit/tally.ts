@@ -1,18 +1,18 @@
 import { omitUndefined } from '#shared/kube/index.ts'
 import type { AuditFinding, AuditGroup, AuditTotals } from './types.ts'
 
-export interface TallyLimits {
+export interface AuditCounterLimits {
   /** The maximum number of findings retained for export. */
   readonly findings: number
   /** The maximum number of groups. Messages can differ for every object. */
   readonly groups: number
 }
 
-const defaultLimits: TallyLimits = { findings: 200_000, groups: 20_000 }
+const defaultLimits: AuditCounterLimits = { findings: 200_000, groups: 20_000 }
 const maxNamespaces = 12
 const maxExamples = 10
 
-interface GroupTally {
+interface GroupCounts {
   readonly first: AuditFinding
   count: number
   readonly namespaces: Map<string, number>
@@ -20,9 +20,9 @@ interface GroupTally {
 }
 
 /** Counts and groups findings incrementally. Totals include findings beyond the limits. */
-export class AuditTally {
-  readonly #limits: TallyLimits
-  readonly #groups = new Map<string, GroupTally>()
+export class AuditCounter {
+  readonly #limits: AuditCounterLimits
+  readonly #groups = new Map<string, GroupCounts>()
   readonly #findings: AuditFinding[] = []
   readonly #byEffect: Partial<Record<AuditFinding['effect'], number>> = {}
   readonly #newByEffect: Partial<Record<AuditFinding['effect'], number>> = {}
@@ -32,7 +32,7 @@ export class AuditTally {
   #findingCount = 0
   #ungroupedCount = 0
 
-  constructor(limits: TallyLimits = defaultLimits) {
+  constructor(limits: AuditCounterLimits = defaultLimits) {
     this.#limits = limits
   }
 
@@ -70,36 +70,39 @@ export class AuditTally {
   }
 
   /** Returns the largest groups, with those changed by a draft policy first. */
-  groups(limit: number): { readonly groups: readonly AuditGroup[]; readonly others: number } {
+  groups(limit: number): { readonly groups: readonly AuditGroup[]; readonly omittedGroupCount: number } {
     const sorted = [...this.#groups.values()].sort(
-      (left, right) => rankOf(left.first) - rankOf(right.first) || right.count - left.count,
+      (left, right) => getChangeRank(left.first) - getChangeRank(right.first) || right.count - left.count,
     )
-    return { groups: sorted.slice(0, limit).map(toGroup), others: Math.max(0, sorted.length - limit) }
+    return {
+      groups: sorted.slice(0, limit).map(toGroup),
+      omittedGroupCount: Math.max(0, sorted.length - limit),
+    }
   }
 
   #addToGroup(finding: AuditFinding): void {
     const { kind, policy, binding, rule, source, webhook, effect, message, change, object } = finding
     const key = JSON.stringify([kind, policy, binding, rule, source, webhook, effect, change, message])
-    let tally = this.#groups.get(key)
-    if (tally === undefined) {
+    let group = this.#groups.get(key)
+    if (group === undefined) {
       if (this.#groups.size >= this.#limits.groups) {
         this.#ungroupedCount++
         return
       }
-      tally = { first: finding, count: 0, namespaces: new Map(), examples: [] }
-      this.#groups.set(key, tally)
+      group = { first: finding, count: 0, namespaces: new Map(), examples: [] }
+      this.#groups.set(key, group)
     }
-    tally.count++
-    tally.namespaces.set(object.namespace, (tally.namespaces.get(object.namespace) ?? 0) + 1)
-    if (tally.examples.length < maxExamples) tally.examples.push(object)
+    group.count++
+    group.namespaces.set(object.namespace, (group.namespaces.get(object.namespace) ?? 0) + 1)
+    if (group.examples.length < maxExamples) group.examples.push(object)
   }
 }
 
-function rankOf({ change }: AuditFinding): number {
+function getChangeRank({ change }: AuditFinding): number {
   return change === 'new' ? 0 : change === 'gone' ? 1 : 2
 }
 
-function toGroup({ first, count, namespaces, examples }: GroupTally): AuditGroup {
+function toGroup({ first, count, namespaces, examples }: GroupCounts): AuditGroup {
   const { kind, policy, binding, rule, source, webhook, effect, message, change } = first
   const byCount = [...namespaces].sort(([, left], [, right]) => right - left)
   return {
@@ -117,7 +120,7 @@ function toGroup({ first, count, namespaces, examples }: GroupTally): AuditGroup
 }
 
 /** Both sides cover the same objects, so the object counts are not added. */
-export function sumTotals(left: AuditTotals, right: AuditTotals): AuditTotals {
+export function mergeTotals(left: AuditTotals, right: AuditTotals): AuditTotals {
   const sum = <Key extends string>(
     a: Partial<Record<Key, number>>,
     b: Partial<Record<Key, number>>,

@@ -33,7 +33,7 @@ export interface EngineRuleId {
 }
 
 /** An engine rule that matches objects but could not be evaluated for them. */
-export interface NotEvaluated extends EngineRuleId {
+export interface UnevaluatedRule extends EngineRuleId {
   /** Why the rule was not evaluated, and what the user can do about it. */
   readonly reason: string
   readonly objects: number
@@ -43,7 +43,7 @@ export interface NotEvaluated extends EngineRuleId {
 export interface EngineAudit {
   readonly policies: number
   readonly totals: AuditTotals
-  readonly notEvaluated: readonly NotEvaluated[]
+  readonly notEvaluated: readonly UnevaluatedRule[]
   readonly gaps: readonly string[]
 }
 
@@ -94,7 +94,7 @@ export interface PlannedChanges {
   readonly context: ContextId
   readonly changes: readonly ObjectChange[]
   /** Steps whose result is not known, such as a deletion by selector. */
-  readonly unknown: readonly { readonly kind: string; readonly title: string }[]
+  readonly unpreviewed: readonly { readonly kind: string; readonly title: string }[]
 }
 
 export type AuditChange = 'new' | 'gone' | 'same'

@@ -5,7 +5,7 @@ import {
   toConditionContext,
 } from '#shared/admission/evaluation/evaluationContext.ts'
 import { matchWebhook } from '#shared/admission/matching/webhook.ts'
-import type { Run } from '#shared/admission/trace/run.ts'
+import type { TraceRun } from '#shared/admission/trace/run.ts'
 import { DeclaredVariables } from '#shared/cel/kubernetes/index.ts'
 import type { AuditFinding } from './types.ts'
 
@@ -14,7 +14,7 @@ const noVariables = new DeclaredVariables()
 /** Predicts a webhook's effect on a request without calling it. Null if the webhook does not match. */
 export function auditWebhook(
   { webhook, matchConditions }: CompiledWebhook,
-  run: Run,
+  run: TraceRun,
 ): Pick<AuditFinding, 'effect' | 'message' | 'field'> | null {
   const match = matchWebhook(webhook, run.request, run.cluster)
   if (match.type === 'notMatched') return null

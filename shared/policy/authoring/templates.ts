@@ -13,7 +13,7 @@ export interface PolicyTemplate {
 const workloads = { group: 'apps', resources: ['deployments', 'statefulsets', 'daemonsets'] }
 const pods = { group: '', resources: ['pods'] }
 /** `kubectl debug` adds containers through a subresource. */
-const podsAndDebug = { group: '', resources: ['pods', 'pods/ephemeralcontainers'] }
+const podsAndEphemeralContainers = { group: '', resources: ['pods', 'pods/ephemeralcontainers'] }
 
 export const policyTemplates: readonly PolicyTemplate[] = [
   {
@@ -60,7 +60,7 @@ export const policyTemplates: readonly PolicyTemplate[] = [
   {
     name: 'allowed-registries',
     title: 'Restrict image registries',
-    ...podsAndDebug,
+    ...podsAndEphemeralContainers,
     parameters: `
   # Separate prefixes with commas, and end each with a slash.
   prefixes: registry.example.com/,registry.k8s.io/`,
@@ -115,7 +115,7 @@ export const policyTemplates: readonly PolicyTemplate[] = [
   {
     name: 'disallow-privileged',
     title: 'Disallow privileged containers',
-    ...podsAndDebug,
+    ...podsAndEphemeralContainers,
     spec: `
   validations:
     - expression: >-
@@ -169,7 +169,7 @@ export const policyTemplates: readonly PolicyTemplate[] = [
 ]
 
 /** Returns the YAML of the policy, its parameter ConfigMap if any, and a binding that only warns. */
-export function templateManifest({ name, group, resources, spec, parameters }: PolicyTemplate): string {
+export function renderPolicyTemplate({ name, group, resources, spec, parameters }: PolicyTemplate): string {
   const policy = `apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:

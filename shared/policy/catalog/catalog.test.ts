@@ -4,9 +4,9 @@ import type { NamespaceCondition } from '#shared/admission/model/selectors.ts'
 import type { KubeObject, ObjectListState } from '#shared/kube/index.ts'
 import {
   binding,
-  deniedList,
   endpointSlice,
-  knownList,
+  forbiddenList,
+  loadedList,
   namespace,
   policy,
   servedApis,
@@ -32,27 +32,27 @@ const matchTier = (value: string) => ({
   matchResources: { namespaceSelector: { matchLabels: { tier: value } } },
 })
 
-function catalog(
+function buildCatalog(
   policies: ObjectListState,
   bindings: ObjectListState,
-  parameters: ObjectListState = knownList(),
+  parameters: ObjectListState = loadedList(),
 ) {
   const snapshot = {
-    policies: { validating: policies, mutating: knownList() },
-    bindings: { validating: bindings, mutating: knownList() },
-    namespaces: knownList(...namespaceObjects),
+    policies: { validating: policies, mutating: loadedList() },
+    bindings: { validating: bindings, mutating: loadedList() },
+    namespaces: loadedList(...namespaceObjects),
     served: servedApis,
     parameters: () => parameters,
   }
   return buildPolicyCatalog(snapshot.namespaces, [buildNativeCatalog(snapshot)])
 }
 
-function firstPolicy(
+function buildPolicyRow(
   spec: object,
   bindings: readonly KubeObject[],
   parameters?: ObjectListState,
 ): CatalogPolicy {
-  return catalog(knownList(policy('p', spec)), knownList(...bindings), parameters)
+  return buildCatalog(loadedList(policy('p', spec)), loadedList(...bindings), parameters)
     .policies[0] as CatalogPolicy
 }
 
@@ -63,7 +63,7 @@ const coverageReasons = (row: CatalogPolicy) =>
 
 describe('native policies', () => {
   it('reports the strongest action in each namespace, with the selector', () => {
-    const row = firstPolicy({}, [
+    const row = buildPolicyRow({}, [
       binding('a', 'p', matchTier('prod')),
       binding('b', 'p', { ...matchTier('dev'), validationActions: ['Audit', 'Warn'] }),
     ])
@@ -79,21 +79,21 @@ describe('native policies', () => {
   })
 
   it('distinguishes a policy without bindings from unreadable bindings', () => {
-    expect(coverageStates(firstPolicy({}, []))).toEqual(['inactive', 'inactive', 'inactive'])
-    const [row] = catalog(knownList(policy('p')), deniedList).policies
+    expect(coverageStates(buildPolicyRow({}, []))).toEqual(['inactive', 'inactive', 'inactive'])
+    const [row] = buildCatalog(loadedList(policy('p')), forbiddenList).policies
     expect(row && [getPolicyStatus(row).tone, ...coverageStates(row)]).toEqual(Array(4).fill('unknown'))
   })
 
   it.each([
-    ['missing', knownList(), 'bad', 'inactive'],
-    ['unreadable', deniedList, 'unknown', 'unknown'],
+    ['missing', loadedList(), 'bad', 'inactive'],
+    ['unreadable', forbiddenList, 'unknown', 'unknown'],
   ])('lists a binding whose policy is %s', (_, policies, tone, state) => {
-    const row = catalog(policies, knownList(binding('a', 'missing'))).policies[0] as CatalogPolicy
+    const row = buildCatalog(policies, loadedList(binding('a', 'missing'))).policies[0] as CatalogPolicy
     expect(row).toMatchObject({ name: 'missing', ref: null, bindings: [{ id: 'validating/a' }] })
     expect([getPolicyStatus(row).tone, coverageStates(row)[0]]).toEqual([tone, state])
   })
 
-  const limitsParameter = knownList({
+  const limitsParameter = loadedList({
     apiVersion: 'v1',
     kind: 'ConfigMap',
     metadata: { namespace: 'shop', name: 'limits' },
@@ -102,7 +102,7 @@ describe('native policies', () => {
     ['Allow', 'Fail', limitsParameter, ['exempt', 'exempt', 'warned']],
     ['Deny', 'Ignore', limitsParameter, ['exempt', 'exempt', 'warned']],
     ['Deny', 'Fail', limitsParameter, ['failing', 'failing', 'warned']],
-    ['Deny', 'Fail', deniedList, ['unknown', 'unknown', 'unknown']],
+    ['Deny', 'Fail', forbiddenList, ['unknown', 'unknown', 'unknown']],
   ])(
     'applies parameterNotFoundAction %s with failurePolicy %s',
     (action, failurePolicy, parameters, expected) => {
@@ -110,7 +110,7 @@ describe('native policies', () => {
       const spec = { failurePolicy, paramKind: { apiVersion: 'v1', kind: 'ConfigMap' } }
       expect(
         coverageStates(
-          firstPolicy(spec, [binding('a', 'p', { paramRef, validationActions: ['Warn'] })], parameters),
+          buildPolicyRow(spec, [binding('a', 'p', { paramRef, validationActions: ['Warn'] })], parameters),
         ),
       ).toEqual(expected)
     },
@@ -118,26 +118,26 @@ describe('native policies', () => {
 
   it('does not report an invalid selector as exempt', () => {
     const namespaceSelector = { matchExpressions: [{ key: 'tier', operator: 'In', values: [] }] }
-    const row = firstPolicy({}, [binding('a', 'p', { matchResources: { namespaceSelector } })])
+    const row = buildPolicyRow({}, [binding('a', 'p', { matchResources: { namespaceSelector } })])
     expect(coverageStates(row)).toEqual(['unknown', 'unknown', 'unknown'])
   })
 
   it('does not report a policy whose type errors are ignored as enforced', () => {
     const expressionWarnings = [{ fieldRef: 'spec.validations[0].expression', warning: 'undefined field' }]
     const status = { observedGeneration: 1, typeChecking: { expressionWarnings } }
-    const policies = knownList(policy('p', { failurePolicy: 'Ignore' }, { status }))
-    const row = catalog(policies, knownList(binding('a', 'p'))).policies[0] as CatalogPolicy
+    const policies = loadedList(policy('p', { failurePolicy: 'Ignore' }, { status }))
+    const row = buildCatalog(policies, loadedList(binding('a', 'p'))).policies[0] as CatalogPolicy
     expect(coverageStates(row)[0]).toBe('unknown')
     expect(row.rules).toMatchObject([{ code: { warnings: [{ text: 'undefined field' }] } }])
   })
 })
 
 it('evaluates name patterns, exclusions and alternatives', () => {
-  const row = firstPolicy({}, [binding('a', 'p')])
+  const row = buildPolicyRow({}, [binding('a', 'p')])
   const statesWithConditions = (...conditions: NamespaceCondition[]) =>
     coverageStates({ ...row, bindings: row.bindings.map(item => ({ ...item, namespaces: conditions })) })
-  const names = (...list: string[]) => ({ type: 'names', field: 'namespaces', names: list }) as const
-  expect(statesWithConditions({ ...names('k*-*m'), excludes: true })).toEqual([
+  const namesCondition = (...list: string[]) => ({ type: 'names', field: 'namespaces', names: list }) as const
+  expect(statesWithConditions({ ...namesCondition('k*-*m'), excludes: true })).toEqual([
     'enforced',
     'exempt',
     'enforced',
@@ -146,14 +146,18 @@ it('evaluates name patterns, exclusions and alternatives', () => {
     statesWithConditions({
       type: 'any',
       field: 'match',
-      alternatives: [[names('c?')], [names('sho', 'kube-*')]],
+      alternatives: [[namesCondition('c?')], [namesCondition('sho', 'kube-*')]],
     }),
   ).toEqual(['enforced', 'enforced', 'exempt'])
 })
 
 it('lists the Pod Security levels in use, and treats an unlabeled namespace as unknown', () => {
   expect(
-    catalog(knownList(), knownList()).policies.map(row => [row.name, actionsOf(row), coverageStates(row)]),
+    buildCatalog(loadedList(), loadedList()).policies.map(row => [
+      row.name,
+      actionsOf(row),
+      coverageStates(row),
+    ]),
   ).toEqual([
     ['baseline:latest', ['Warn'], ['warned', 'exempt', 'exempt']],
     ['restricted:latest', ['Deny', 'Warn'], ['exempt', 'exempt', 'enforced']],
@@ -175,12 +179,12 @@ it.each([
   const clientConfig = { service: { namespace: 'acme', name: 'hook', port: 443 }, caBundle: 'good' }
   const hook = { name: 'a.example.com', failurePolicy, clientConfig, ...matchTier('prod').matchResources }
   const inventory = buildWebhookInventory({
-    configurations: { mutating: knownList(), validating: knownList(webhooks('Validating', 'acme', hook)) },
-    namespaces: knownList(...namespaceObjects),
+    configurations: { mutating: loadedList(), validating: loadedList(webhooks('Validating', 'acme', hook)) },
+    namespaces: loadedList(...namespaceObjects),
     served: servedApis,
-    services: () => knownList(service('acme', 'hook')),
-    slices: () => knownList(endpointSlice('acme', 'hook', [isReady])),
-    decode: createSources('').decode,
+    services: () => loadedList(service('acme', 'hook')),
+    slices: () => loadedList(endpointSlice('acme', 'hook', [isReady])),
+    decodeCaBundle: createSources('').decodeCaBundle,
     now: createSources('').now,
   })
   expect(inventory.webhooks.map(item => coverageStates(webhookAsPolicy(item)))).toEqual([

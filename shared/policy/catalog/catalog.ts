@@ -1,6 +1,6 @@
 import { type EntryFinding, sortBySeverity, toneOfFinding } from '#shared/admission/findings/types.ts'
-import { identityOf, type KubeObject, type ObjectListState, toSourceNote } from '#shared/kube/index.ts'
-import { getPodSecurityPolicies } from './podSecurity.ts'
+import { identityOf, type KubeObject, type ObjectListState, toSourceLoadState } from '#shared/kube/index.ts'
+import { getPodSecurityEntries } from './podSecurity.ts'
 import type {
   CatalogBinding,
   CatalogNamespace,
@@ -20,10 +20,13 @@ export function buildPolicyCatalog(
     namespaceResult.state === 'known'
       ? namespaceResult.items.map(toCatalogNamespace).sort((a, b) => (a.name < b.name ? -1 : 1))
       : null
-  const notes = [...engines.flatMap(({ sources }) => sources), toSourceNote('Namespace', namespaceResult)]
+  const loadStates = [
+    ...engines.flatMap(({ sources }) => sources),
+    toSourceLoadState('Namespace', namespaceResult),
+  ]
   return {
-    sources: [...new Map(notes.map(note => [note.kind, note])).values()],
-    policies: [...engines.flatMap(({ policies }) => policies), ...getPodSecurityPolicies(namespaces ?? [])],
+    sources: [...new Map(loadStates.map(loadState => [loadState.kind, loadState])).values()],
+    policies: [...engines.flatMap(({ policies }) => policies), ...getPodSecurityEntries(namespaces ?? [])],
     namespaces,
   }
 }
@@ -43,8 +46,8 @@ interface PolicyListing {
 }
 
 /** Lists a Gatekeeper template once for each constraint, because errors and violations name the constraint. */
-export function toListings(policy: CatalogPolicy): readonly PolicyListing[] {
-  if (policy.bindings[0]?.role !== 'Constraint') return [{ key: policy.id, name: policy.name, policy }]
+export function toListEntries(policy: CatalogPolicy): readonly PolicyListing[] {
+  if (policy.bindings[0]?.caption !== 'Constraint') return [{ key: policy.id, name: policy.name, policy }]
   return policy.bindings.map(constraint => {
     const { resourceRules } = constraint.resourceRules.length > 0 ? constraint : policy
     const name = `${constraint.name} (${policy.name})`
@@ -76,6 +79,7 @@ export function getPolicyStatus(policy: CatalogPolicy): PolicyStatus {
       label: worst.label.charAt(0).toUpperCase() + worst.label.slice(1),
     }
   const isUnknown =
-    policy.bindings.length === 0 || policy.bindings.some(({ override }) => override?.state === 'unknown')
+    policy.bindings.length === 0 ||
+    policy.bindings.some(({ outcomeOverride }) => outcomeOverride?.state === 'unknown')
   return isUnknown ? { tone: 'unknown', label: 'Unknown' } : { tone: 'good', label: 'Active' }
 }

@@ -13,12 +13,12 @@ import type {
   CatalogBinding,
   CatalogNamespace,
   CatalogPolicy,
+  CoverageOutcome,
   CoverageState,
-  Outcome,
   PolicyAction,
 } from './types.ts'
 
-export interface BindingCoverage extends Outcome {
+export interface BindingCoverage extends CoverageOutcome {
   /** Null if the result is for the whole policy. */
   readonly binding: CatalogBinding | null
 }
@@ -62,21 +62,21 @@ export function computeCoverage(policy: CatalogPolicy, namespace: CatalogNamespa
     ...getBindingOutcome(binding, namespace),
     binding,
   }))
-  if (policy.fallback !== undefined && !results.some(({ state }) => canApply(state)))
-    results.unshift({ ...policy.fallback, binding: null })
+  if (policy.fallbackOutcome !== undefined && !results.some(({ state }) => canApply(state)))
+    results.unshift({ ...policy.fallbackOutcome, binding: null })
   results.sort((a, b) => coverageStates.indexOf(a.state) - coverageStates.indexOf(b.state))
   return { state: results[0]?.state ?? 'inactive', results }
 }
 
-function getBindingOutcome(binding: CatalogBinding, namespace: CatalogNamespace): Outcome {
-  const { namespaces, override, actions } = binding
+function getBindingOutcome(binding: CatalogBinding, namespace: CatalogNamespace): CoverageOutcome {
+  const { namespaces, outcomeOverride, actions } = binding
   if (namespaces === null) return { state: 'inactive', reason: 'Matches only cluster-scoped resources.' }
-  if (override?.state === 'inactive') return override
-  const { matches, reason } = testAll(namespaces, namespace)
+  if (outcomeOverride?.state === 'inactive') return outcomeOverride
+  const { matches, reason } = matchAll(namespaces, namespace)
   if (matches === false) return { state: 'exempt', reason }
   if (matches === null) return { state: 'unknown', reason }
-  if (override !== undefined && (override.namespaces?.includes(namespace.name) ?? true))
-    return { state: override.state, reason: override.reason }
+  if (outcomeOverride !== undefined && (outcomeOverride.namespaces?.includes(namespace.name) ?? true))
+    return { state: outcomeOverride.state, reason: outcomeOverride.reason }
   const state = coverageStates.find(candidate => actions.some(action => actionStates[action] === candidate))
   return state === undefined ? { state: 'inactive', reason: 'The binding has no action.' } : { state, reason }
 }
@@ -91,7 +91,7 @@ export function createNamespaceResolver(
     if (namespaces === null) return null
     const key = JSON.stringify(conditions)
     if (!cache.has(key)) {
-      const results = namespaces.map(namespace => testAll(conditions, namespace).matches)
+      const results = namespaces.map(namespace => matchAll(conditions, namespace).matches)
       const names = namespaces.filter((_, index) => results[index]).map(({ name }) => name)
       cache.set(key, results.includes(null) ? null : names)
     }
@@ -116,16 +116,16 @@ export function describeSelector({ requirements }: LabelSelector): string {
   return requirements.map(describeRequirement).join(', ')
 }
 
-interface TestResult {
+interface MatchResult {
   /** Null if unknown. */
   readonly matches: boolean | null
   readonly reason: string
 }
 
-function testAll(conditions: readonly NamespaceCondition[], namespace: CatalogNamespace): TestResult {
+function matchAll(conditions: readonly NamespaceCondition[], namespace: CatalogNamespace): MatchResult {
   if (conditions.length === 0) return { matches: true, reason: 'Applies to all namespaces.' }
-  const results = conditions.map((condition): TestResult => {
-    const { matches, reason } = testCondition(condition, namespace)
+  const results = conditions.map((condition): MatchResult => {
+    const { matches, reason } = matchCondition(condition, namespace)
     if (!condition.excludes || matches === null) return { matches, reason }
     // Report the reason only if the exclusion matches.
     return { matches: !matches, reason: matches ? reason : '' }
@@ -139,9 +139,9 @@ function testAll(conditions: readonly NamespaceCondition[], namespace: CatalogNa
   )
 }
 
-function testCondition(condition: NamespaceCondition, namespace: CatalogNamespace): TestResult {
+function matchCondition(condition: NamespaceCondition, namespace: CatalogNamespace): MatchResult {
   const { field } = condition
-  if (condition.type === 'selector') return testSelector(field, condition.selector, namespace)
+  if (condition.type === 'selector') return matchSelector(field, condition.selector, namespace)
   if (condition.type === 'names') {
     const match = condition.names.find(pattern => matchesName(pattern, namespace.name))
     return match === undefined
@@ -151,7 +151,7 @@ function testCondition(condition: NamespaceCondition, namespace: CatalogNamespac
           reason: condition.excludes ? `Excluded by ${match} in ${field}.` : `${field} lists ${match}.`,
         }
   }
-  const results = condition.alternatives.map(conditions => testAll(conditions, namespace))
+  const results = condition.alternatives.map(conditions => matchAll(conditions, namespace))
   return (
     results.find(({ matches }) => matches === true) ??
     results.find(({ matches }) => matches === null) ?? {
@@ -161,7 +161,7 @@ function testCondition(condition: NamespaceCondition, namespace: CatalogNamespac
   )
 }
 
-function testSelector(field: string, selector: LabelSelector, { labels }: CatalogNamespace): TestResult {
+function matchSelector(field: string, selector: LabelSelector, { labels }: CatalogNamespace): MatchResult {
   const error = getSelectorError(selector)
   if (error !== null) return { matches: null, reason: `${field} is invalid: ${error}.` }
   if (labels === null)

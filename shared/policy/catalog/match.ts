@@ -8,9 +8,9 @@ import {
   type NamespaceCondition,
 } from '#shared/admission/model/selectors.ts'
 import type { Setting } from '#shared/admission/model/setting.ts'
-import type { Writer } from '#shared/kube/index.ts'
+import type { FieldManager } from '#shared/kube/index.ts'
 import { describeSelector } from './coverage.ts'
-import type { Field } from './types.ts'
+import type { CatalogField } from './types.ts'
 
 export function toSelectorConditions(
   field: string,
@@ -19,33 +19,36 @@ export function toSelectorConditions(
   return selector === undefined || isEmptySelector(selector) ? [] : [{ type: 'selector', field, selector }]
 }
 
-export function describeMatchLimits(
+export function describeRestrictions(
   objectSelectors: readonly (LabelSelector | undefined)[],
   conditions: readonly MatchCondition[],
   failurePolicy: Setting<string>,
 ): string[] {
-  const limits = objectSelectors.flatMap(selector =>
+  const restrictions = objectSelectors.flatMap(selector =>
     selector === undefined || isEmptySelector(selector)
       ? []
       : `Only objects with ${describeSelector(selector)}.`,
   )
   if (conditions.length > 0)
-    limits.push(
+    restrictions.push(
       `Only requests that meet matchConditions ${formatNameList(conditions.map(({ name }) => name))}.`,
     )
-  if (failurePolicy.value === 'Ignore') limits.push('Errors are ignored (failurePolicy: Ignore).')
-  return limits
+  if (failurePolicy.value === 'Ignore') restrictions.push('Errors are ignored (failurePolicy: Ignore).')
+  return restrictions
 }
 
 /** Creates a labeled value to display. Returns an empty list if the text is empty. */
-export function createField(term: string, text: string | undefined): Field[] {
-  return text ? [{ term, text }] : []
+export function createField(label: string, text: string | undefined): CatalogField[] {
+  return text ? [{ label, text }] : []
 }
 
-export function createSettingField(term: string, setting: Setting<string> | null | undefined): Field[] {
-  return createField(term, setting ? `${setting.value}${setting.isExplicit ? '' : ' (default)'}` : '')
+export function createSettingField(
+  label: string,
+  setting: Setting<string> | null | undefined,
+): CatalogField[] {
+  return createField(label, setting ? `${setting.value}${setting.isExplicit ? '' : ' (default)'}` : '')
 }
 
-export function createManagersField(writers: readonly Writer[]): Field[] {
-  return createField('Field managers', formatNameList(writers.map(({ manager }) => manager)))
+export function createManagersField(managers: readonly FieldManager[]): CatalogField[] {
+  return createField('Field managers', formatNameList(managers.map(({ manager }) => manager)))
 }

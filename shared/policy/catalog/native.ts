@@ -14,34 +14,42 @@ import {
   createField,
   createManagersField,
   createSettingField,
-  describeMatchLimits,
+  describeRestrictions,
   toSelectorConditions,
 } from './match.ts'
 import { getTypeCheckStatus, toCatalogRules } from './nativeRules.ts'
-import type { CatalogBinding, CatalogParameter, CatalogPolicy, CatalogSource, Outcome } from './types.ts'
+import type {
+  CatalogBinding,
+  CatalogParameter,
+  CatalogPolicy,
+  CatalogSource,
+  CoverageOutcome,
+} from './types.ts'
 
 const engine = 'Kubernetes'
-const kinds = { validating: 'ValidatingAdmissionPolicy', mutating: 'MutatingAdmissionPolicy' }
+const policyKinds = { validating: 'ValidatingAdmissionPolicy', mutating: 'MutatingAdmissionPolicy' }
 const validationActions = ['Deny', 'Warn', 'Audit'] as const
 
 export function buildNativeCatalog(snapshot: PolicySnapshot): CatalogSource {
   const { sources, policies, bindings } = buildPolicyInventory(snapshot)
-  const byPolicy = Map.groupBy(bindings, ({ binding }) => `${binding.flavor}/${binding.policyName}`)
-  const rows = policies.map(entry => {
-    const result = snapshot.bindings[entry.policy.flavor]
+  const bindingsByPolicy = Map.groupBy(bindings, ({ binding }) => `${binding.flavor}/${binding.policyName}`)
+  const catalogPolicies = policies.map(entry => {
+    const bindingList = snapshot.bindings[entry.policy.flavor]
     return toCatalogPolicy(
       entry,
-      byPolicy.get(entry.id) ?? [],
-      result.state !== 'loading' && getListError(result) === null,
+      bindingsByPolicy.get(entry.id) ?? [],
+      bindingList.state !== 'loading' && getListError(bindingList) === null,
     )
   })
-  for (const { id } of policies) byPolicy.delete(id)
+  for (const { id } of policies) bindingsByPolicy.delete(id)
   const isLoading = bindings.some(({ params }) => params.type === 'loading')
   return {
     sources: isLoading ? [...sources, { kind: 'Parameter', state: 'loading' }] : sources,
     policies: [
-      ...rows,
-      ...[...byPolicy].flatMap(([id, orphanedBindings]) => toMissingPolicy(id, orphanedBindings)),
+      ...catalogPolicies,
+      ...[...bindingsByPolicy].flatMap(([id, orphanedBindings]) =>
+        createPlaceholderPolicy(id, orphanedBindings),
+      ),
     ],
   }
 }
@@ -53,8 +61,8 @@ function toCatalogPolicy(
 ): CatalogPolicy {
   const { id, ref, policy, problems, wildcardResources } = entry
   const { match, paramKind } = policy
-  const writers = [...policy.writers, ...bindings.flatMap(({ binding }) => binding.writers)]
-  const fallback: Outcome | null = hasAllBindings
+  const managers = [...policy.managers, ...bindings.flatMap(({ binding }) => binding.managers)]
+  const fallbackOutcome: CoverageOutcome | null = hasAllBindings
     ? bindings.length === 0
       ? { state: 'inactive', reason: 'The policy has no binding.' }
       : null
@@ -62,14 +70,14 @@ function toCatalogPolicy(
   return {
     id,
     engine,
-    kind: kinds[policy.flavor],
+    kind: policyKinds[policy.flavor],
     name: policy.name,
     ref,
     resourceRules: match.rules,
     excludedRules: match.excludeRules,
     rules: toCatalogRules(policy),
     bindings: bindings.map(binding => toCatalogBinding(binding, entry)),
-    ...(fallback && { fallback }),
+    ...(fallbackOutcome && { fallbackOutcome }),
     ...(policy.flavor === 'validating' && { check: getTypeCheckStatus(policy) }),
     fields: [
       ...createSettingField('Failure policy', policy.failurePolicy),
@@ -80,19 +88,19 @@ function toCatalogPolicy(
       ...createField('Parameter', paramKind ? `${paramKind.kind} (${paramKind.apiVersion})` : ''),
       ...createSettingField('Reinvocation', policy.reinvocationPolicy),
       ...createField('API version', policy.apiVersion),
-      ...createManagersField(policy.writers),
+      ...createManagersField(policy.managers),
     ],
     problems,
-    changedAt: Math.max(0, ...writers.map(({ writtenAt }) => writtenAt)),
-    tools: ['audit', 'playground'],
+    changedAt: Math.max(0, ...managers.map(({ writtenAt }) => writtenAt)),
+    supportedTools: ['audit', 'playground'],
   }
 }
 
-function toMissingPolicy(id: string, bindings: readonly BindingEntry[]): CatalogPolicy[] {
+function createPlaceholderPolicy(id: string, bindings: readonly BindingEntry[]): CatalogPolicy[] {
   return bindings.slice(0, 1).map(({ binding }) => ({
     id,
     engine,
-    kind: kinds[binding.flavor],
+    kind: policyKinds[binding.flavor],
     name: binding.policyName || '(no policyName)',
     ref: null,
     resourceRules: [],
@@ -101,14 +109,14 @@ function toMissingPolicy(id: string, bindings: readonly BindingEntry[]): Catalog
     bindings: bindings.map(entry => toCatalogBinding(entry, null)),
     fields: [],
     problems: [],
-    tools: [],
+    supportedTools: [],
   }))
 }
 
 function toCatalogBinding(entry: BindingEntry, policyEntry: PolicyEntry | null): CatalogBinding {
-  const { id, ref, binding, reach, params, problems } = entry
+  const { id, ref, binding, matchScope, params, problems } = entry
   const { match, paramRef } = binding
-  const override = getOverride(entry, policyEntry)
+  const outcomeOverride = getOutcomeOverride(entry, policyEntry)
   const namespaces = [
     ...toSelectorConditions('The policy’s namespaceSelector', policyEntry?.policy.match.namespaceSelector),
     // The API server reports an unknown paramKind before it matches the binding.
@@ -119,15 +127,15 @@ function toCatalogBinding(entry: BindingEntry, policyEntry: PolicyEntry | null):
   return {
     id,
     name: binding.name,
-    role: 'Binding',
+    caption: 'Binding',
     ref,
     actions:
       binding.flavor === 'mutating'
         ? ['Mutate']
         : validationActions.filter(action => binding.validationActions.includes(action)),
-    namespaces: reach?.hasNamespacedKinds === false ? null : namespaces,
-    limits: policyEntry === null ? [] : describeLimits(entry, policyEntry.policy),
-    ...(override && { override }),
+    namespaces: matchScope?.hasNamespacedKinds === false ? null : namespaces,
+    restrictions: policyEntry === null ? [] : describeLimits(entry, policyEntry.policy),
+    ...(outcomeOverride && { outcomeOverride }),
     parameter: toParameter(entry),
     resourceRules: match?.rules ?? [],
     excludedRules: match?.excludeRules ?? [],
@@ -135,7 +143,7 @@ function toCatalogBinding(entry: BindingEntry, policyEntry: PolicyEntry | null):
       ...createSettingField('Match policy', match?.matchPolicy),
       ...createField('Parameter namespace', paramRef?.namespace),
       ...createField('If parameter not found', paramRef?.notFoundAction),
-      ...createManagersField(binding.writers),
+      ...createManagersField(binding.managers),
     ],
     problems,
   }
@@ -147,7 +155,7 @@ function describeLimits({ binding: { match } }: BindingEntry, policy: Policy): r
   return [
     ...(match?.rules.length ? [`Only ${describeResources(match.rules)}.`] : []),
     ...(excluded.length > 0 ? [`Except ${describeResources(excluded)}.`] : []),
-    ...describeMatchLimits(selectors, policy.matchConditions, policy.failurePolicy),
+    ...describeRestrictions(selectors, policy.matchConditions, policy.failurePolicy),
   ]
 }
 
@@ -162,16 +170,19 @@ function toParameter({ binding: { paramRef }, params }: BindingEntry): CatalogPa
 }
 
 /** Returns the outcome to show if the binding's actions do not apply, e.g. for a missing policy. */
-function getOverride(entry: BindingEntry, policyEntry: PolicyEntry | null): CatalogBinding['override'] {
+function getOutcomeOverride(
+  entry: BindingEntry,
+  policyEntry: PolicyEntry | null,
+): CatalogBinding['outcomeOverride'] {
   if (policyEntry === null)
     return entry.problems.some(({ id }) => id === 'binding-without-policy')
       ? { state: 'inactive', reason: 'The binding references a policy that does not exist.' }
       : { state: 'unknown', reason: 'The policy could not be read.' }
   const { policy } = policyEntry
-  const unmatched = [...policyEntry.problems, ...entry.problems].find(
+  const noMatchProblem = [...policyEntry.problems, ...entry.problems].find(
     ({ id, matchesNothing }) => id === 'no-rules' || matchesNothing,
   )
-  if (unmatched !== undefined) return { state: 'inactive', reason: unmatched.detail }
+  if (noMatchProblem !== undefined) return { state: 'inactive', reason: noMatchProblem.detail }
   if (policy.failurePolicy.value === 'Ignore') {
     if (policy.typeChecking.state === 'warnings')
       return {
@@ -185,13 +196,13 @@ function getOverride(entry: BindingEntry, policyEntry: PolicyEntry | null): Cata
           'The binding has no paramRef and failurePolicy is Ignore, so the policy may allow every request.',
       }
   }
-  return getParameterOverride(entry, policy)
+  return getParameterOutcome(entry, policy)
 }
 
-function getParameterOverride(
+function getParameterOutcome(
   { params, problems }: BindingEntry,
   policy: Policy,
-): CatalogBinding['override'] {
+): CatalogBinding['outcomeOverride'] {
   const problem = problems.find(({ id }) =>
     ['parameter-missing', 'parameter-invalid', 'parameter-kind-not-served'].includes(id),
   )

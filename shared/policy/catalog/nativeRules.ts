@@ -68,7 +68,7 @@ export function getTypeCheckStatus({ typeChecking }: Policy): NonNullable<Catalo
       return {
         tone: 'unknown',
         label: 'type check outdated',
-        detail: `The results are for generation ${typeChecking.observed}. The current generation is ${typeChecking.generation}.`,
+        detail: `The results are for generation ${typeChecking.observedGeneration}. The current generation is ${typeChecking.generation}.`,
       }
     case 'notChecked':
       return { tone: 'unknown', label: 'not type-checked', detail: typeChecking.reason }

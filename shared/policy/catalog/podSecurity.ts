@@ -8,7 +8,13 @@ import {
   readPolicy,
 } from '#shared/apiserver/plugins/podSecurity/levels.ts'
 import type { Labels } from '#shared/kube/index.ts'
-import type { CatalogBinding, CatalogNamespace, CatalogPolicy, Outcome, PolicyAction } from './types.ts'
+import type {
+  CatalogBinding,
+  CatalogNamespace,
+  CatalogPolicy,
+  CoverageOutcome,
+  PolicyAction,
+} from './types.ts'
 
 const actionByMode = { enforce: 'Deny', warn: 'Warn', audit: 'Audit' } as const satisfies Record<
   string,
@@ -26,7 +32,7 @@ const podRule: Rule = {
   scope: '*',
 }
 
-const summaries = {
+const levelSummaries = {
   baseline:
     'Forbids privileged containers, host namespaces, host ports, hostPath volumes, unsafe capabilities and sysctls, and unconfined security profiles.',
   restricted:
@@ -44,11 +50,11 @@ const emptyPolicy = {
   rules: [],
   fields: [],
   problems: [],
-  tools: [],
+  supportedTools: [],
 } satisfies Partial<CatalogPolicy>
 
 /** One policy for each level and version in use, with one binding for each mode. */
-export function getPodSecurityPolicies(namespaces: readonly CatalogNamespace[]): readonly CatalogPolicy[] {
+export function getPodSecurityEntries(namespaces: readonly CatalogNamespace[]): readonly CatalogPolicy[] {
   const activeModes = namespaces.flatMap(({ name, labels }) =>
     getActiveModes(labels ?? {}).map(entry => ({ ...entry, name })),
   )
@@ -58,8 +64,10 @@ export function getPodSecurityPolicies(namespaces: readonly CatalogNamespace[]):
       ...emptyPolicy,
       id: `pod-security/${name}`,
       name,
-      rules: [{ path: 'level', title: `Level ${level}`, code: null, message: '', note: summaries[level] }],
-      fields: [{ term: 'Exemptions', text: exemptionsNote }],
+      rules: [
+        { path: 'level', title: `Level ${level}`, code: null, message: '', note: levelSummaries[level] },
+      ],
+      fields: [{ label: 'Exemptions', text: exemptionsNote }],
       bindings: modeNames.flatMap(mode => {
         const names = group.filter(entry => entry.mode === mode).map(entry => entry.name)
         const namespaces = [{ type: 'names', field: `${labelPrefix}${mode}`, names }] as const
@@ -74,21 +82,21 @@ export function getNamespacePodSecurity({ labels }: CatalogNamespace): CatalogPo
   const bindings = getActiveModes(labels ?? {}).map(({ mode, level }): CatalogBinding => {
     const state = ({ enforce: 'enforced', warn: 'warned', audit: 'audited' } as const)[mode]
     // Without its own label, the warn mode inherits the enforce level.
-    const source = labels?.[`${labelPrefix}${mode}`] === undefined ? 'enforce' : mode
-    const label = `${labelPrefix}${source}`
+    const labelMode = labels?.[`${labelPrefix}${mode}`] === undefined ? 'enforce' : mode
+    const label = `${labelPrefix}${labelMode}`
     const reason = `The namespace has the label ${label}=${labels?.[label]}.`
-    return { ...createModeBinding(mode, formatLevel(level)), override: { state, reason } }
+    return { ...createModeBinding(mode, formatLevel(level)), outcomeOverride: { state, reason } }
   })
   return {
     ...emptyPolicy,
     id: 'pod-security',
     name: 'Pod Security',
     bindings,
-    fallback: getFallback(labels),
+    fallbackOutcome: getFallback(labels),
   }
 }
 
-function getFallback(labels: Labels | null): Outcome {
+function getFallback(labels: Labels | null): CoverageOutcome {
   if (labels === null) return { state: 'unknown', reason: 'The namespace’s labels are unknown.' }
   return labels[`${labelPrefix}enforce`] === 'privileged'
     ? { state: 'exempt', reason: `The namespace has the label ${labelPrefix}enforce=privileged.` }
@@ -109,11 +117,11 @@ function createModeBinding(mode: Mode, level: string): CatalogBinding {
   return {
     id: `pod-security/${level}/${mode}`,
     name: `${mode}=${level}`,
-    role: 'Mode',
+    caption: 'Mode',
     ref: null,
     actions: [actionByMode[mode]],
     namespaces: [],
-    limits: [],
+    restrictions: [],
     parameter: null,
     resourceRules: [],
     excludedRules: [],

@@ -2,7 +2,7 @@ import type { EntryFinding } from '#shared/admission/findings/types.ts'
 import type { Rule } from '#shared/admission/model/rules.ts'
 import type { NamespaceCondition } from '#shared/admission/model/selectors.ts'
 import type { TypeWarning } from '#shared/admission/model/typeChecking.ts'
-import type { Labels, ObjectRef, SourceNote } from '#shared/kube/index.ts'
+import type { Labels, ObjectRef, SourceLoadState } from '#shared/kube/index.ts'
 
 /** `Call` is for webhooks, whose response is not known in advance. */
 export type PolicyAction = 'Deny' | 'Warn' | 'Audit' | 'Mutate' | 'Generate' | 'Delete' | 'Call'
@@ -22,7 +22,7 @@ export type CoverageState =
   | 'exempt'
   | 'inactive'
 
-export interface Outcome {
+export interface CoverageOutcome {
   readonly state: CoverageState
   /** A full sentence. */
   readonly reason: string
@@ -34,8 +34,8 @@ export interface CatalogNamespace {
   readonly labels: Labels | null
 }
 
-export interface Field {
-  readonly term: string
+export interface CatalogField {
+  readonly label: string
   readonly text: string
 }
 
@@ -53,23 +53,23 @@ export interface CatalogBinding {
   readonly id: string
   readonly name: string
   /** Shown in the graph, such as `Binding` or `Constraint`. */
-  readonly role: string
+  readonly caption: string
   readonly ref: ObjectRef | null
   readonly actions: readonly PolicyAction[]
   /** All conditions must match. Null if the binding matches only cluster-scoped resources. */
   readonly namespaces: readonly NamespaceCondition[] | null
   /** Descriptions of further restrictions within a namespace, such as an object selector. */
-  readonly limits: readonly string[]
+  readonly restrictions: readonly string[]
   /**
    * The outcome to show instead of the one that `actions` implies, for example if a parameter is missing.
    * Applies to the given namespaces, or to all matching ones by default.
    */
-  readonly override?: Outcome & { readonly namespaces?: readonly string[] }
+  readonly outcomeOverride?: CoverageOutcome & { readonly namespaces?: readonly string[] }
   readonly parameter: CatalogParameter | null
   /** Empty if the binding does not narrow the policy's rules. */
   readonly resourceRules: readonly Rule[]
   readonly excludedRules: readonly Rule[]
-  readonly fields: readonly Field[]
+  readonly fields: readonly CatalogField[]
   readonly problems: readonly EntryFinding[]
 }
 
@@ -110,10 +110,10 @@ export interface CatalogPolicy {
   readonly rules: readonly CatalogRule[]
   readonly bindings: readonly CatalogBinding[]
   /** Replaces the result for namespaces that no listed binding covers, for example if bindings are unreadable. */
-  readonly fallback?: Outcome
+  readonly fallbackOutcome?: CoverageOutcome
   /** The result of checking the rules, such as the API server's type check. */
   readonly check?: PolicyStatus & { readonly detail: string }
-  readonly fields: readonly Field[]
+  readonly fields: readonly CatalogField[]
   /** The policy's own problems, excluding those of its bindings. */
   readonly problems: readonly EntryFinding[]
   /** When the policy or a binding last changed, in milliseconds since the epoch. Older audit results do not apply. */
@@ -127,12 +127,12 @@ export interface CatalogPolicy {
   /** Hashes for comparing an engine's policy between clusters. A hash is empty if objects could not be read. */
   readonly digests?: Readonly<Record<'spec' | 'constraints' | 'exceptions', string>>
   /** The Gatehouse tools that can evaluate this policy. */
-  readonly tools: readonly ('audit' | 'playground')[]
+  readonly supportedTools: readonly ('audit' | 'playground')[]
 }
 
 /** The policies of one engine and their load status. Both lists are empty if the engine is not installed. */
 export interface CatalogSource {
-  readonly sources: readonly SourceNote[]
+  readonly sources: readonly SourceLoadState[]
   readonly policies: readonly CatalogPolicy[]
 }
 

@@ -1,14 +1,14 @@
 import { getFailureReason } from '#shared/admission/health/health.ts'
 import type { WebhookHealth } from '#shared/admission/health/types.ts'
 import type { WebhookEntry } from '#shared/admission/inventory/webhookInventory.ts'
-import { describeMatchLimits, toSelectorConditions } from './match.ts'
-import type { CatalogPolicy, Outcome } from './types.ts'
+import { describeRestrictions, toSelectorConditions } from './match.ts'
+import type { CatalogPolicy, CoverageOutcome } from './types.ts'
 
 /** Converts a webhook to a catalog policy so that the Coverage view can list it. */
 export function webhookAsPolicy(entry: WebhookEntry, health?: WebhookHealth): CatalogPolicy {
-  const { id, ref, webhook, reach, problems } = entry
+  const { id, ref, webhook, matchScope, problems } = entry
   const kind = webhook.phase === 'mutating' ? 'Mutating webhook' : 'Validating webhook'
-  const override = getOverride(entry, getFailureReason(entry, health))
+  const outcomeOverride = getOutcomeOverride(entry, getFailureReason(entry, health))
   return {
     id: `webhook/${id}`,
     engine: kind,
@@ -22,14 +22,18 @@ export function webhookAsPolicy(entry: WebhookEntry, health?: WebhookHealth): Ca
       {
         id,
         name: webhook.configuration,
-        role: 'Configuration',
+        caption: 'Configuration',
         ref,
         actions: ['Call'],
-        namespaces: reach.hasNamespacedKinds
+        namespaces: matchScope.hasNamespacedKinds
           ? toSelectorConditions('namespaceSelector', webhook.namespaceSelector)
           : null,
-        limits: describeMatchLimits([webhook.objectSelector], webhook.matchConditions, webhook.failurePolicy),
-        ...(override && { override }),
+        restrictions: describeRestrictions(
+          [webhook.objectSelector],
+          webhook.matchConditions,
+          webhook.failurePolicy,
+        ),
+        ...(outcomeOverride && { outcomeOverride }),
         parameter: null,
         resourceRules: [],
         excludedRules: [],
@@ -39,17 +43,20 @@ export function webhookAsPolicy(entry: WebhookEntry, health?: WebhookHealth): Ca
     ],
     fields: [],
     problems,
-    tools: [],
+    supportedTools: [],
   }
 }
 
-function getOverride({ webhook, problems }: WebhookEntry, failure: string | undefined): Outcome | null {
+function getOutcomeOverride(
+  { webhook, problems }: WebhookEntry,
+  failureReason: string | undefined,
+): CoverageOutcome | null {
   if (webhook.rules.length === 0 || problems.some(({ matchesNothing }) => matchesNothing))
     return { state: 'inactive', reason: 'The webhook’s rules match no served resource.' }
-  if (failure === undefined) return null
+  if (failureReason === undefined) return null
   const reason =
     webhook.failurePolicy.value === 'Ignore'
-      ? `The webhook is failing: ${failure}. With failurePolicy Ignore, requests are allowed unchecked.`
-      : `The webhook is failing: ${failure}. With failurePolicy Fail, matching requests are denied.`
+      ? `The webhook is failing: ${failureReason}. With failurePolicy Ignore, requests are allowed unchecked.`
+      : `The webhook is failing: ${failureReason}. With failurePolicy Fail, matching requests are denied.`
   return { state: 'failing', reason }
 }

@@ -4,7 +4,7 @@ import { type Fields, fieldsOf, isMapping, listOf, ownValue, stringOf } from '#s
 import { atomicPathsByResource, atomicPodSpecPaths } from './atomicPaths.ts'
 
 /** Returns the fields that server-side apply replaces whole instead of merging. Paths omit list indices. */
-function builtInPaths(resource: string): readonly string[] {
+function getBuiltInAtomicPaths(resource: string): readonly string[] {
   const template = podTemplatePath(resource)
   return [
     ...(template === undefined
@@ -21,10 +21,10 @@ export function findAtomicField(
   crd: KubeObject | null,
 ): string | null {
   if (crd !== null) return findAtomicFieldInCrd(crd, path)
-  const paths = new Set(builtInPaths(resource))
+  const paths = new Set(getBuiltInAtomicPaths(resource))
   for (let length = 1; length <= path.length; length += 1) {
-    const text = path.slice(0, length).join('.')
-    if (paths.has(text)) return text
+    const prefix = path.slice(0, length).join('.')
+    if (paths.has(prefix)) return prefix
   }
   return null
 }
@@ -34,15 +34,15 @@ function findAtomicFieldInCrd(crd: KubeObject, path: readonly string[]): string 
   const versions = listOf(fieldsOf(crd.spec).versions).map(fieldsOf)
   const version = versions.find(candidate => candidate.storage === true) ?? versions[0]
   let schema: Fields = fieldsOf(fieldsOf(version?.schema).openAPIV3Schema)
-  for (const [index, step] of path.entries()) {
-    const next = ownValue(fieldsOf(schema.properties), step)
-    if (!isMapping(next)) return null
-    const isList = next.type === 'array'
+  for (const [index, segment] of path.entries()) {
+    const property = ownValue(fieldsOf(schema.properties), segment)
+    if (!isMapping(property)) return null
+    const isList = property.type === 'array'
     const isAtomic = isList
-      ? !['map', 'set'].includes(stringOf(next['x-kubernetes-list-type']))
-      : next['x-kubernetes-map-type'] === 'atomic'
+      ? !['map', 'set'].includes(stringOf(property['x-kubernetes-list-type']))
+      : property['x-kubernetes-map-type'] === 'atomic'
     if (isAtomic) return path.slice(0, index + 1).join('.')
-    schema = isList ? fieldsOf(next.items) : next
+    schema = isList ? fieldsOf(property.items) : property
   }
   return null
 }

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { knownList } from '#test/support/admission/cluster.ts'
+import { loadedList } from '#test/support/admission/cluster.ts'
 import { reportBudget } from '#test/support/budget.ts'
 import { createSources, parseObjects } from '#test/support/findings/builders.ts'
 import { runChecks } from './runChecks.ts'
@@ -9,7 +9,7 @@ function createWebhooks(count: number) {
   const [object] = parseObjects('mutatingHook: {sideEffects: Some, reinvocationPolicy: IfNeeded}')
   const [webhook] = (object as unknown as { webhooks: object[] }).webhooks
   const webhooks = Array.from({ length: count }, (_, index) => ({ ...webhook, name: `h${index}.x.io` }))
-  return knownList({ ...object, webhooks } as never)
+  return loadedList({ ...object, webhooks } as never)
 }
 
 it('caps the work and output for 10,000 webhooks and notes the limit', () => {
@@ -36,7 +36,7 @@ it.each([
   const startTime = performance.now()
   const result = runChecks({
     ...sources,
-    policies: { ...sources.policies, validating: knownList(policy as never) },
+    policies: { ...sources.policies, validating: loadedList(policy as never) },
   })
   reportBudget('findings.large', performance.now() - startTime, 'ms', 2000)
   expect(result.notes).toEqual(['spec.validations[0].expression of policy p is too long to analyze.'])

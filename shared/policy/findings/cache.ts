@@ -11,7 +11,7 @@ import {
   getWebhookExpressions,
 } from './expressions.ts'
 import { matchesConditions } from './probeConditions.ts'
-import type { Probe } from './probedRequest.ts'
+import type { ProbeRequest } from './probedRequest.ts'
 
 const maxEntries = 20_000
 
@@ -22,14 +22,14 @@ export class ExpressionCache implements ExpressionProvider {
   readonly #conditionResults = new LRUCache<string, boolean>({ max: maxEntries })
 
   compilePolicy(policy: Policy, minor: number): CompiledExpressions {
-    return this.compileTexts(getPolicyExpressions(policy), minor)
+    return this.compileExpressions(getPolicyExpressions(policy), minor)
   }
 
   compileWebhook(webhook: Webhook, minor: number): CompiledExpressions {
-    return this.compileTexts(getWebhookExpressions(webhook), minor)
+    return this.compileExpressions(getWebhookExpressions(webhook), minor)
   }
 
-  compileTexts({ texts, hasParams }: ExpressionTexts, minor: number): CompiledExpressions {
+  compileExpressions({ texts, hasParams }: ExpressionTexts, minor: number): CompiledExpressions {
     const key = JSON.stringify([minor, hasParams, texts])
     const cached = this.#compiled.get(key)
     if (cached !== undefined) return cached
@@ -38,12 +38,12 @@ export class ExpressionCache implements ExpressionProvider {
     return compiled
   }
 
-  matchesProbe(webhook: Webhook, probe: Probe, minor: number): boolean {
-    const texts = getWebhookExpressions(webhook)
-    const key = JSON.stringify([probe, texts, minor])
+  matchesRequest(webhook: Webhook, request: ProbeRequest, minor: number): boolean {
+    const expressions = getWebhookExpressions(webhook)
+    const key = JSON.stringify([request, expressions, minor])
     const cached = this.#conditionResults.get(key)
     if (cached !== undefined) return cached
-    const matches = matchesConditions(this.compileTexts(texts, minor), probe)
+    const matches = matchesConditions(this.compileExpressions(expressions, minor), request)
     this.#conditionResults.set(key, matches)
     return matches
   }

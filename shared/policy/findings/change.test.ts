@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest'
 import type { KubeObject } from '#shared/kube/index.ts'
 import { getFindings } from '#test/support/findings/builders.ts'
-import { createFixDiff, pointer, setFieldOperation } from './change.ts'
+import { createFixDiff, jsonPointer, setFieldOperation } from './change.ts'
 import { addNamespaceExclusions } from './fixes.ts'
 
-const object = {
+const target = {
   kind: 'ValidatingWebhookConfiguration',
   ref: { resource: { group: 'g', version: 'v1', resource: 'r' }, namespace: '', name: 'c' },
 }
@@ -21,7 +21,7 @@ const configuration = {
 
 it('shows the changed entry and omits server fields, other entries and long values', () => {
   const operation = setFieldOperation(configuration, ['webhooks', 0, 'sideEffects'], 'None')
-  const { before, after } = createFixDiff(object, configuration, [operation])
+  const { before, after } = createFixDiff(target, configuration, [operation])
   expect(operation.op).toBe('replace')
   expect(after).toBe(before.replace('Some', 'None'))
   expect(before).not.toContain('name: b')
@@ -37,15 +37,15 @@ it.each([
 ] as const)('uses the %s operation to set %j', (op, path, value) => {
   const operation = setFieldOperation(configuration, path, value)
   expect(operation.op).toBe(op)
-  expect(() => createFixDiff(object, configuration, [operation])).not.toThrow()
+  expect(() => createFixDiff(target, configuration, [operation])).not.toThrow()
 })
 
 it('escapes ~ and / in JSON pointers', () => {
-  expect(pointer('a~b/c', 0)).toBe('/a~0b~1c/0')
+  expect(jsonPointer('a~b/c', 0)).toBe('/a~0b~1c/0')
 })
 
 it('shows a removed entry only in `before`', () => {
-  const { before, after } = createFixDiff(object, configuration, [{ op: 'remove', path: '/webhooks/1' }])
+  const { before, after } = createFixDiff(target, configuration, [{ op: 'remove', path: '/webhooks/1' }])
   expect(before).toContain('name: b')
   expect(after).not.toContain('name: b')
   expect(after).toContain('name: a')

@@ -2,12 +2,12 @@ import type { FindingObject, FixDiff, FixOperation } from '#shared/admission/fin
 import { printYaml, withoutServerFields } from '#shared/diff/index.ts'
 import {
   formatPointer,
+  guessResourceName,
   isMapping,
   type KubeObject,
   ownValue,
   parseApiVersion,
   parsePointer,
-  resourceOfKind,
 } from '#shared/kube/index.ts'
 
 /** Unchanged strings longer than this are truncated. */
@@ -18,18 +18,18 @@ const maxUnchangedLength = 240
  * webhook configuration can have hundreds.
  */
 export function createFixDiff(
-  object: FindingObject,
-  content: KubeObject,
+  target: FindingObject,
+  resource: KubeObject,
   operations: readonly FixOperation[],
 ): FixDiff {
   const paths = operations.map(({ path }) => parsePointer(path))
-  const before = withoutServerFields(content)
+  const before = withoutServerFields(resource)
   const after = operations.reduce<unknown>(
     (value, operation) => applyOperation(value, parsePointer(operation.path), operation),
     before,
   )
   return {
-    object,
+    object: target,
     before: printYaml(toExcerpt(before, paths)),
     after: printYaml(toExcerpt(after, paths)),
     operations,
@@ -39,7 +39,7 @@ export function createFixDiff(
 /** Returns the diff for creating an object. */
 export function createObjectDiff(object: KubeObject): FixDiff {
   const { group, version } = parseApiVersion(object.apiVersion)
-  const resource = { group, version, resource: resourceOfKind(object.kind) }
+  const resource = { group, version, resource: guessResourceName(object.kind) }
   const { name, namespace = '' } = object.metadata
   return {
     object: { kind: object.kind, ref: { resource, namespace, name } },
@@ -49,7 +49,7 @@ export function createObjectDiff(object: KubeObject): FixDiff {
   }
 }
 
-export const pointer = (...path: readonly (string | number)[]): string => formatPointer(path)
+export const jsonPointer = (...path: readonly (string | number)[]): string => formatPointer(path)
 
 function applyOperation(value: unknown, path: readonly string[], operation: FixOperation): unknown {
   const [segment = '', ...rest] = path
@@ -70,7 +70,7 @@ function applyOperation(value: unknown, path: readonly string[], operation: FixO
 
 /** Trims a value to the parts that are relevant to the changes at `paths`. */
 function toExcerpt(value: unknown, paths: readonly (readonly string[])[]): unknown {
-  if (typeof value === 'string') return truncate(value, paths.length > 0)
+  if (typeof value === 'string') return truncateIfUnchanged(value, paths.length > 0)
   if (Array.isArray(value)) {
     const changedIndexes = new Set(paths.filter(path => path.length > 1).map(path => Number(path[0])))
     // Omit unchanged items only if every path points inside a different item.
@@ -90,18 +90,18 @@ function childPaths(paths: readonly (readonly string[])[], segment: string): rea
   return paths.filter(([first]) => first === segment).map(path => path.slice(1))
 }
 
-function truncate(text: string, isChanged: boolean): string {
+function truncateIfUnchanged(text: string, isChanged: boolean): string {
   if (isChanged || text.length <= maxUnchangedLength) return text
   return `${text.slice(0, 40)}… (${text.length.toLocaleString('en')} characters)`
 }
 
 /** Returns an `add` or `replace` operation, depending on whether the field exists. */
 export function setFieldOperation(
-  content: unknown,
+  resource: unknown,
   path: readonly (string | number)[],
   value: unknown,
 ): FixOperation {
-  let current = content
+  let current = resource
   for (const segment of path) {
     current = Array.isArray(current)
       ? current[Number(segment)]
@@ -109,5 +109,5 @@ export function setFieldOperation(
         ? ownValue(current, String(segment))
         : undefined
   }
-  return { op: current === undefined ? 'add' : 'replace', path: pointer(...path), value }
+  return { op: current === undefined ? 'add' : 'replace', path: jsonPointer(...path), value }
 }

@@ -19,8 +19,8 @@ import {
 import {
   buildWebhookInventorySteps,
   type WebhookEntry,
+  type WebhookInputs,
   type WebhookInventory,
-  type WebhookSnapshot,
 } from '#shared/admission/inventory/webhookInventory.ts'
 import type { PolicyFlavor } from '#shared/admission/model/policies.ts'
 import type { WebhookPhase } from '#shared/admission/model/webhooks.ts'
@@ -37,7 +37,7 @@ import type { ExpressionProvider } from './expressions.ts'
 import type { SampleRun } from './sampleEvaluator.ts'
 
 /** The cluster data for checks. Unreadable data produces no findings and is never reported as missing. */
-export interface FindingSources extends WebhookSnapshot, PolicySnapshot, HealthSources {
+export interface FindingSources extends WebhookInputs, PolicySnapshot, HealthSources {
   /** The server's minor version. */
   readonly minor: number
   /** Must include each CRD's conversion settings. */
@@ -179,7 +179,7 @@ export function getWebhookConfiguration(input: CheckInput, { webhook }: WebhookE
   return input.getObject(webhookKind(webhook.phase), webhook.configuration)
 }
 
-export function serviceObject(ref: ObjectRef): FindingObject {
+export function serviceRef(ref: ObjectRef): FindingObject {
   return { kind: 'Service', ref }
 }
 

@@ -27,7 +27,11 @@ const files = hasCorpus
   : []
 
 /** A manifest is only part of a cluster, so missing objects may exist elsewhere. */
-const notInSnapshotError = { kind: 'gone', reason: 'NotInDump', message: 'Not included in the snapshot.' } as const
+const notInSnapshotError = {
+  kind: 'gone',
+  reason: 'NotInDump',
+  message: 'Not included in the snapshot.',
+} as const
 const unreadableList: ObjectListState = { state: 'unreadable', error: notInSnapshotError }
 const expressions = new ExpressionCache()
 
@@ -57,14 +61,14 @@ function checkFile(file: string) {
     services: () => unreadableList,
     slices: () => unreadableList,
     parameters: () => unreadableList,
-    decode: () => ({ certificates: [], invalidCount: 0, failure: 'notPem' }),
+    decodeCaBundle: () => ({ certificates: [], invalidCount: 0, failure: 'notPem' }),
     now: Date.UTC(2026, 5, 1),
     minor: 36,
     crds: listByKind('CustomResourceDefinition'),
     apiServices: listByKind('APIService'),
     expressions,
     sampleRuns: [],
-    serving: () => ({ state: 'unknown', reason: '' }),
+    getServingCertificate: () => ({ state: 'unknown', reason: '' }),
   }).findings
 }
 
@@ -119,7 +123,7 @@ describe.skipIf(!hasCorpus)('findings for manifests from public projects', () =>
     )
     const served = { resources: [], failedGroups: new Set<string>() }
     expect(
-      runSteps(detectEngines({ objects, served, read: () => unreadableList })).map(({ id }) => id),
+      runSteps(detectEngines({ objects, served, listObjects: () => unreadableList })).map(({ id }) => id),
     ).toEqual(expected)
   })
 })

@@ -2,10 +2,10 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { connectivityTexts } from '#shared/admission/findings/texts/connectivity.ts'
-import { engineTexts } from '#shared/admission/findings/texts/engines.ts'
-import { optionalTexts } from '#shared/admission/findings/texts/optional.ts'
+import { policyEngineTexts } from '#shared/admission/findings/texts/engines.ts'
+import { optionalCheckTexts } from '#shared/admission/findings/texts/optional.ts'
 import { policyTexts } from '#shared/admission/findings/texts/policies.ts'
-import { reachTexts } from '#shared/admission/findings/texts/reach.ts'
+import { matchingCheckTexts } from '#shared/admission/findings/texts/reach.ts'
 import type { CheckText } from '#shared/admission/findings/texts/text.ts'
 
 const docsPath = join(import.meta.dirname, '../../../docs/findings.md')
@@ -14,10 +14,10 @@ const marker =
 
 const textsByHeading: Readonly<Record<string, Readonly<Record<string, CheckText>>>> = {
   'Connectivity and certificates': connectivityTexts,
-  'Availability, rules and selectors': reachTexts,
+  'Availability, rules and selectors': matchingCheckTexts,
   'Policies, expressions and configuration': policyTexts,
-  'Kyverno and Gatekeeper': engineTexts,
-  'Access and network (only with `--include`)': optionalTexts,
+  'Kyverno and Gatekeeper': policyEngineTexts,
+  'Access and network (only with `--include`)': optionalCheckTexts,
 }
 
 function formatSection([id, { title, severity, description, impact, fix }]: [string, CheckText]): string {

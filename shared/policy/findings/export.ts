@@ -33,11 +33,11 @@ export function getFindingsGaps({ sources, pendingCount, sampleRuns }: FindingsV
 
 export function formatFindingsJson(view: FindingsView): string {
   const { findings, omitted, notes } = view
-  const file = { version: findingsJsonVersion, findings, omitted, gaps: getFindingsGaps(view), notes }
-  return `${JSON.stringify(file, null, 2)}\n`
+  const report = { version: findingsJsonVersion, findings, omitted, gaps: getFindingsGaps(view), notes }
+  return `${JSON.stringify(report, null, 2)}\n`
 }
 
-const levels: Readonly<Record<FindingSeverity, 'error' | 'warning' | 'note'>> = {
+const sarifLevels: Readonly<Record<FindingSeverity, 'error' | 'warning' | 'note'>> = {
   high: 'error',
   medium: 'warning',
   low: 'note',
@@ -56,13 +56,13 @@ export function formatFindingsSarif(view: FindingsView, toolVersion: string): st
       shortDescription: { text: title },
       fullDescription: { text: `${description} ${impact}` },
       help: { text: fix },
-      defaultConfiguration: { level: levels[severity] },
+      defaultConfiguration: { level: sarifLevels[severity] },
     }
   })
   const results = findings.map(finding => ({
     ruleId: finding.id,
     ruleIndex: ids.indexOf(finding.id),
-    level: levels[finding.severity],
+    level: sarifLevels[finding.severity],
     message: { text: escapeSarifText(`${finding.title}. ${finding.evidence.join(' ')}`) },
     locations: finding.objects.map(object => ({
       logicalLocations: [

@@ -1,11 +1,11 @@
 import type { Policy } from '#shared/admission/model/policies.ts'
 import type { Webhook } from '#shared/admission/model/webhooks.ts'
-import { type Compiled, childrenOf, type Expr, perExpressionLimit } from '#shared/cel/index.ts'
+import { type CompiledExpression, childrenOf, type Expr, expressionCostLimit } from '#shared/cel/index.ts'
 import type { DeclaredVariables, ExpressionRole, PolicyCompiler } from '#shared/cel/kubernetes/index.ts'
-import type { Probe } from './probedRequest.ts'
+import type { ProbeRequest } from './probedRequest.ts'
 
 /** The serializable part of a compiled expression, which can be sent between threads. */
-export type ExpressionSummary = Pick<Compiled, 'source' | 'issues' | 'message' | 'expr'>
+export type ExpressionSummary = Pick<CompiledExpression, 'source' | 'issues' | 'message' | 'expr'>
 
 /** One compiled expression of a policy or webhook. */
 export interface FieldExpression {
@@ -24,7 +24,7 @@ export interface ExpressionSet {
 }
 
 export interface RunnableExpression extends FieldExpression {
-  readonly compiled: Compiled
+  readonly compiled: CompiledExpression
 }
 
 export interface CompiledExpressions extends ExpressionSet {
@@ -37,7 +37,7 @@ export interface ExpressionProvider {
   compilePolicy(policy: Policy, minor: number): ExpressionSet
   compileWebhook(webhook: Webhook, minor: number): ExpressionSet
   /** Whether a webhook's match conditions are true for a request. */
-  matchesProbe(webhook: Webhook, probe: Probe, minor: number): boolean
+  matchesRequest(webhook: Webhook, request: ProbeRequest, minor: number): boolean
 }
 
 /** In characters. Handwritten expressions rarely exceed a few hundred. */
@@ -87,11 +87,11 @@ export function isCondition(role: ExpressionRole): boolean {
   return role === 'webhookMatchCondition' || role === 'policyMatchCondition'
 }
 
-function evaluateConstant(role: ExpressionRole, compiled: Compiled): boolean | undefined {
+function evaluateConstant(role: ExpressionRole, compiled: CompiledExpression): boolean | undefined {
   if (compiled.issues.length > 0 || (!isCondition(role) && role !== 'validation')) return undefined
-  if (findRootVariables(compiled.expr).size > 0) return undefined
+  if (findBuiltInVariables(compiled.expr).size > 0) return undefined
   const activation = { resolve: () => undefined }
-  const { result } = compiled.evaluate({ activation, costLimit: perExpressionLimit })
+  const { result } = compiled.evaluate({ activation, costLimit: expressionCostLimit })
   return typeof result === 'boolean' ? result : undefined
 }
 
@@ -136,7 +136,7 @@ export function* walkExpr(expr: Expr | undefined): Generator<Expr> {
   }
 }
 
-const rootVariables: ReadonlySet<string> = new Set([
+const builtInVariables: ReadonlySet<string> = new Set([
   'object',
   'oldObject',
   'request',
@@ -148,10 +148,10 @@ const rootVariables: ReadonlySet<string> = new Set([
 ])
 
 /** Returns the built-in variables that an expression references. */
-export function findRootVariables(expr: Expr | undefined): ReadonlySet<string> {
+export function findBuiltInVariables(expr: Expr | undefined): ReadonlySet<string> {
   const names = new Set<string>()
   for (const node of walkExpr(expr))
-    if (node.kind === 'ident' && rootVariables.has(node.name)) names.add(node.name)
+    if (node.kind === 'ident' && builtInVariables.has(node.name)) names.add(node.name)
   return names
 }
 

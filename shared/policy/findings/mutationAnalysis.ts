@@ -6,7 +6,7 @@ export interface MutatedField {
   /** Field names only, without list indices. */
   readonly path: readonly string[]
   /** The list item's name or the map key if it is a literal, such as `proxy`. Otherwise empty. */
-  readonly item: string
+  readonly itemKey: string
   /** The literal's type and value, such as `int 3`. Null if the value is computed. */
   readonly value: string | null
 }
@@ -18,14 +18,14 @@ export function getAppliedFields(compiled: ExpressionSummary): readonly MutatedF
     if (node.kind !== 'struct' || !/^Object(\.|$)/.test(node.typeName)) continue
     const base = node.typeName.split('.').slice(1)
     const name = node.fields.find(({ field }) => field === 'name')
-    const item = literalText(name?.value) ?? ''
+    const itemKey = literalText(name?.value) ?? ''
     for (const { field, value } of node.fields) {
       if (containsStruct(value)) continue
       const path = [...base, field]
       if (value.kind === 'map') {
         for (const { key, value: entry } of value.entries)
-          results.push({ path, item: literalText(key) ?? '', value: formatLiteral(entry) })
-      } else results.push({ path, item, value: formatLiteral(value) })
+          results.push({ path, itemKey: literalText(key) ?? '', value: formatLiteral(entry) })
+      } else results.push({ path, itemKey, value: formatLiteral(value) })
     }
   }
   return results
@@ -58,11 +58,11 @@ export function getPatchOperations(compiled: ExpressionSummary): readonly Static
   const results: StaticPatchOperation[] = []
   for (const node of walkExpr(compiled.expr)) {
     if (node.kind !== 'struct' || node.typeName !== 'JSONPatch') continue
-    const field = (name: string): Expr | undefined => node.fields.find(item => item.field === name)?.value
-    const value = field('value')
+    const getField = (name: string): Expr | undefined => node.fields.find(item => item.field === name)?.value
+    const value = getField('value')
     results.push({
-      op: literalText(field('op')) ?? '',
-      path: literalText(field('path')),
+      op: literalText(getField('op')) ?? '',
+      path: literalText(getField('path')),
       value: value === undefined ? null : formatLiteral(value),
     })
   }
@@ -73,7 +73,7 @@ export function getPatchOperations(compiled: ExpressionSummary): readonly Static
  * Whether a JSON Patch value has `Object` structs in a list or map with no enclosing struct. The API server
  * panics when it converts these. See `toPatchJson`.
  */
-export function hasBareObjects(compiled: ExpressionSummary): boolean {
+export function hasNestedObjectLiterals(compiled: ExpressionSummary): boolean {
   for (const node of walkExpr(compiled.expr)) {
     if (node.kind !== 'struct' || node.typeName !== 'JSONPatch') continue
     const value = node.fields.find(({ field }) => field === 'value')?.value
@@ -121,7 +121,7 @@ function valueArguments(call: Extract<Expr, { kind: 'call' }>): readonly Expr[] 
 }
 
 /** Whether a mutation is conditional: it uses a ternary, a list predicate or a `test` operation. */
-export function isGuarded(compiled: ExpressionSummary): boolean {
+export function isConditional(compiled: ExpressionSummary): boolean {
   for (const node of walkExpr(compiled.expr)) {
     if (node.kind === 'call' && node.name === '_?_:_') return true
     if (node.kind === 'comprehension' && ['exists', 'all', 'exists_one', 'filter'].includes(node.macro))

@@ -3,7 +3,7 @@ import { isEmptySelector, selectorMatches } from '#shared/admission/model/select
 import type { Webhook } from '#shared/admission/model/webhooks.ts'
 import { identityOf, itemsOf, type Labels } from '#shared/kube/index.ts'
 import type { FindingSources } from './checkInput.ts'
-import type { Probe } from './probedRequest.ts'
+import type { ProbeRequest } from './probedRequest.ts'
 
 /** Always includes `kubernetes.io/metadata.name`, even if the namespace is unknown. */
 export function getNamespaceLabels(sources: FindingSources, name: string): Labels {
@@ -18,7 +18,7 @@ export function getNamespaceLabels(sources: FindingSources, name: string): Label
  * Whether a webhook is definitely called for `probe`, a synthetic request for an object without labels.
  * Returns false if the result is unknown, such as when it depends on the authorizer.
  */
-export function isCalled(sources: FindingSources, webhook: Webhook, probe: Probe): boolean {
+export function isWebhookCalled(sources: FindingSources, webhook: Webhook, probe: ProbeRequest): boolean {
   const { group, version, resource } = probe.resource
   const namespaced = probe.namespace !== ''
   const request = { operation: probe.operation, group, version, resource, subresource: '', namespaced }
@@ -30,5 +30,5 @@ export function isCalled(sources: FindingSources, webhook: Webhook, probe: Probe
     if (selectorMatches(webhook.namespaceSelector, labels) !== true) return false
   }
   if (webhook.matchConditions.length === 0) return true
-  return sources.expressions.matchesProbe(webhook, probe, sources.minor)
+  return sources.expressions.matchesRequest(webhook, probe, sources.minor)
 }

@@ -1,10 +1,10 @@
-import { budgets, EvaluationGroup } from '#shared/cel/kubernetes/index.ts'
+import { costBudgets, EvaluationGroup } from '#shared/cel/kubernetes/index.ts'
 import { fieldsOf } from '#shared/kube/index.ts'
 import type { CompiledExpressions } from './expressions.ts'
-import type { Probe } from './probedRequest.ts'
+import type { ProbeRequest } from './probedRequest.ts'
 
 /** Whether a probe (a synthetic request) meets all match conditions. Errors and authorizer checks fail. */
-export function matchesConditions(compiled: CompiledExpressions, probe: Probe): boolean {
+export function matchesConditions(compiled: CompiledExpressions, probe: ProbeRequest): boolean {
   if (compiled.skippedFields.length > 0) return false
   const { group, version, kind } = probe.kind
   const object = {
@@ -37,13 +37,13 @@ export function matchesConditions(compiled: CompiledExpressions, probe: Probe): 
     namespaceObject: null,
     authorize: () => undefined,
   }
-  const evaluation = new EvaluationGroup({
+  const evaluator = new EvaluationGroup({
     input,
     variables: compiled.variables,
-    budget: budgets.matchConditions,
+    budget: costBudgets.matchConditions,
   })
   return compiled.expressions.every(expression => {
-    const outcome = evaluation.evaluate(expression.compiled)
+    const outcome = evaluator.evaluate(expression.compiled)
     return outcome.kind === 'value' && outcome.value === true
   })
 }

@@ -3,7 +3,7 @@ import type { GroupVersionKind } from '#shared/kube/index.ts'
 import type { Subject } from '#shared/rbac/request.ts'
 
 /** A synthetic request, used to test whether a webhook would be called. */
-export interface Probe {
+export interface ProbeRequest {
   readonly operation: 'CREATE' | 'UPDATE'
   readonly resource: GroupVersionResource
   readonly kind: GroupVersionKind

@@ -14,7 +14,7 @@ import { checkBackends } from './checks/backends.ts'
 import { checkBlastRadius } from './checks/blastRadius.ts'
 import { checkBypasses } from './checks/bypasses.ts'
 import { checkConnectivity } from './checks/connectivity.ts'
-import { checkDeclarations } from './checks/declarations.ts'
+import { checkSpecs } from './checks/declarations.ts'
 import { checkEngines, getEngineNotes } from './checks/engines.ts'
 import { checkPolicyEntries, checkWebhookEntries, getUncheckedNotes } from './checks/entries.ts'
 import { checkExpressionsStatically, getSkippedExpressionNotes } from './checks/expressions.ts'
@@ -39,7 +39,7 @@ const checks: readonly Check[] = [
   checkExpressionsStatically,
   checkSampleRuns,
   checkMutations,
-  checkDeclarations,
+  checkSpecs,
 ]
 
 /** Beyond this limit, the least severe findings are omitted. */
@@ -59,15 +59,15 @@ export interface CheckResults {
 
 /** Runs all checks on a configuration. Does not throw on malformed objects. */
 export function runChecks(sources: FindingSources): CheckResults {
-  return runSteps(checkSteps(sources))
+  return runSteps(runChecksInSteps(sources))
 }
 
-export function* checkSteps(sources: FindingSources): Steps<CheckResults> {
+export function* runChecksInSteps(sources: FindingSources): Steps<CheckResults> {
   const fullInput = yield* buildCheckInput(sources)
   const { input, notes } = limitInput(fullInput)
   const drafts = deduplicate((yield* mapSteps(checks, check => check(input))).flat())
   const sortBySeverity = (list: readonly FindingDraft[]): readonly FindingDraft[] =>
-    list.toSorted((a, b) => rankOf(a) - rankOf(b))
+    list.toSorted((a, b) => severityRankOf(a) - severityRankOf(b))
   // Sort Kyverno and Gatekeeper findings last, so that the size limit drops them before any finding that
   // affects the CLI's exit code.
   const sorted = [...sortBySeverity(drafts), ...sortBySeverity(deduplicate(checkEngines(input)))]
@@ -109,7 +109,7 @@ function limitInput(input: CheckInput): { readonly input: CheckInput; readonly n
   return { input: truncated, notes: [note] }
 }
 
-function rankOf(draft: FindingDraft): number {
+function severityRankOf(draft: FindingDraft): number {
   return severities.indexOf(draft.severity ?? checkTexts[draft.id].severity)
 }
 

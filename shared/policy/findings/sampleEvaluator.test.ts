@@ -21,7 +21,7 @@ function evaluateSamples(spec: string, objects: readonly object[], isCanceled = 
     field,
   })
   const compiled = new ExpressionCache().compilePolicy(policy, kubernetesMinor)
-  const sampleRun = new SampleEvaluator({ getFieldRef, compiled, matchers: [policy.match], params: null })
+  const evaluator = new SampleEvaluator({ getFieldRef, compiled, matchers: [policy.match], params: null })
   for (const overrides of objects) {
     const configMap = {
       apiVersion: 'v1',
@@ -29,12 +29,12 @@ function evaluateSamples(spec: string, objects: readonly object[], isCanceled = 
       metadata: { name: 'x', namespace: 'shop', labels: {} },
       ...overrides,
     }
-    sampleRun.add(
+    evaluator.add(
       { object: configMap as never, info: configMapResource as never, namespace: null },
       () => isCanceled,
     )
   }
-  return sampleRun.results.map(({ expression, evaluatedCount, failedCount, example, operation }) => [
+  return evaluator.results.map(({ expression, evaluatedCount, failedCount, example, operation }) => [
     expression.field,
     evaluatedCount,
     failedCount,

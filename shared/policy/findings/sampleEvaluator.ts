@@ -1,12 +1,12 @@
 import type { FindingObject } from '#shared/admission/findings/types.ts'
 import { type Rule, ruleMatches } from '#shared/admission/model/rules.ts'
 import { isEmptySelector, type LabelSelector, selectorMatches } from '#shared/admission/model/selectors.ts'
-import { perExpressionLimit } from '#shared/cel/index.ts'
-import { budgets, EvaluationGroup, type RequestAttributes } from '#shared/cel/kubernetes/index.ts'
+import { expressionCostLimit } from '#shared/cel/index.ts'
+import { costBudgets, EvaluationGroup, type RequestAttributes } from '#shared/cel/kubernetes/index.ts'
 import { identityOf, type KubeObject, type ResourceInfo } from '#shared/kube/index.ts'
 import {
   type CompiledExpressions,
-  findRootVariables,
+  findBuiltInVariables,
   isCondition,
   type RunnableExpression,
 } from './expressions.ts'
@@ -46,7 +46,7 @@ export interface SampleObject {
   readonly namespace: KubeObject | null
 }
 
-interface Tally {
+interface ExpressionStats {
   evaluatedCount: number
   failedCount: number
   example: SampleRun['example']
@@ -62,16 +62,16 @@ const operationOrder = ['UPDATE', 'CREATE', 'DELETE'] as const
  * Expressions that need the authorizer are skipped.
  */
 export class SampleEvaluator {
-  readonly #subject: ExpressionOwner
-  readonly #tallies = new Map<RunnableExpression, Tally>()
+  readonly #owner: ExpressionOwner
+  readonly #stats = new Map<RunnableExpression, ExpressionStats>()
   readonly #readsNamespace: boolean
   #operation = ''
   #skippedCount = 0
 
-  constructor(subject: ExpressionOwner) {
-    this.#subject = subject
-    this.#readsNamespace = subject.compiled.expressions.some(({ compiled }) =>
-      findRootVariables(compiled.expr).has('namespaceObject'),
+  constructor(owner: ExpressionOwner) {
+    this.#owner = owner
+    this.#readsNamespace = owner.compiled.expressions.some(({ compiled }) =>
+      findBuiltInVariables(compiled.expr).has('namespaceObject'),
     )
   }
 
@@ -81,46 +81,46 @@ export class SampleEvaluator {
   }
 
   /** Ignores objects that do not match. */
-  add(target: SampleObject, isCancelled: () => boolean = () => false): void {
-    const operation = this.#selectOperation(target)
+  add(sample: SampleObject, isCanceled: () => boolean = () => false): void {
+    const operation = this.#selectOperation(sample)
     if (operation === null) return
-    if (this.#readsNamespace && target.info.namespaced && target.namespace === null) {
+    if (this.#readsNamespace && sample.info.namespaced && sample.namespace === null) {
       this.#skippedCount += 1
       return
     }
     this.#operation = operation
-    const { compiled, params } = this.#subject
+    const { compiled, params } = this.#owner
     const input = {
-      object: operation === 'DELETE' ? null : target.object,
-      oldObject: operation === 'CREATE' ? null : target.object,
+      object: operation === 'DELETE' ? null : sample.object,
+      oldObject: operation === 'CREATE' ? null : sample.object,
       params,
-      request: createRequest(target, operation),
+      request: createRequest(sample, operation),
       namespaceObject: null,
       authorize: () => undefined,
     }
     const createGroup = (isMatchCondition: boolean): EvaluationGroup =>
       new EvaluationGroup({
         // Match conditions never see the namespace.
-        input: isMatchCondition ? input : { ...input, namespaceObject: target.namespace },
+        input: isMatchCondition ? input : { ...input, namespaceObject: sample.namespace },
         variables: compiled.variables,
-        budget: isMatchCondition ? budgets.matchConditions : budgets.validations,
-        isCancelled,
+        budget: isMatchCondition ? costBudgets.matchConditions : costBudgets.validations,
+        isCanceled,
       })
     const conditions = compiled.expressions.filter(({ role }) => isCondition(role))
     const conditionGroup = createGroup(true)
     const conditionResults = conditions.map(expression =>
-      this.#evaluate(expression, conditionGroup, target, isCancelled),
+      this.#evaluate(expression, conditionGroup, sample, isCanceled),
     )
     if (conditionResults.some(result => result !== true)) return
     const validationGroup = createGroup(false)
     for (const expression of compiled.expressions)
-      if (expression.role === 'validation') this.#evaluate(expression, validationGroup, target, isCancelled)
+      if (expression.role === 'validation') this.#evaluate(expression, validationGroup, sample, isCanceled)
   }
 
   get results(): readonly SampleRun[] {
-    return [...this.#tallies].map(([{ field }, tally]) => ({
-      expression: this.#subject.getFieldRef(field),
-      ...tally,
+    return [...this.#stats].map(([{ field }, stats]) => ({
+      expression: this.#owner.getFieldRef(field),
+      ...stats,
       operation: this.#operation,
     }))
   }
@@ -129,7 +129,7 @@ export class SampleEvaluator {
     const { labels } = identityOf(object)
     const namespaceLabels = namespace === null ? null : identityOf(namespace).labels
     const matchedOperation = operationOrder.find(operation =>
-      this.#subject.matchers.every(({ rules, excludeRules = [] }) => {
+      this.#owner.matchers.every(({ rules, excludeRules = [] }) => {
         const { group, version, resource, namespaced } = info
         const request = { operation, group, version, resource, subresource: '', namespaced }
         const anyVersion = { ...request, version: '' }
@@ -138,7 +138,7 @@ export class SampleEvaluator {
       }),
     )
     if (matchedOperation === undefined) return null
-    const isSelected = this.#subject.matchers.every(({ namespaceSelector, objectSelector }) => {
+    const isSelected = this.#owner.matchers.every(({ namespaceSelector, objectSelector }) => {
       if (!isEmptySelector(objectSelector) && selectorMatches(objectSelector, labels) !== true) return false
       if (isEmptySelector(namespaceSelector) || !info.namespaced) return true
       return namespaceLabels !== null && selectorMatches(namespaceSelector, namespaceLabels) === true
@@ -150,32 +150,32 @@ export class SampleEvaluator {
     expression: RunnableExpression,
     group: EvaluationGroup,
     { object, info }: SampleObject,
-    isCancelled: () => boolean,
+    isCanceled: () => boolean,
   ): unknown {
     const outcome = group.evaluate(expression.compiled)
     // `unanswered` means that the expression needs the authorizer. A separate check reports compile errors.
     if (outcome.kind === 'unanswered' || expression.compiled.issues.length > 0) return null
     // A canceled evaluation is inconclusive.
-    if (isCancelled()) return null
-    const existing = this.#tallies.get(expression)
-    const tally = existing ?? {
+    if (isCanceled()) return null
+    const existing = this.#stats.get(expression)
+    const stats = existing ?? {
       evaluatedCount: 0,
       failedCount: 0,
       example: null,
       highestCost: 0,
       costliestObject: null,
     }
-    if (existing === undefined) this.#tallies.set(expression, tally)
-    tally.evaluatedCount += 1
-    const cost = outcome.kind === 'outOfBudget' ? perExpressionLimit : outcome.cost
+    if (existing === undefined) this.#stats.set(expression, stats)
+    stats.evaluatedCount += 1
+    const cost = outcome.kind === 'outOfBudget' ? expressionCostLimit : outcome.cost
     const objectRef = toFindingObject(object, info)
-    if (cost > tally.highestCost) {
-      tally.highestCost = cost
-      tally.costliestObject = objectRef
+    if (cost > stats.highestCost) {
+      stats.highestCost = cost
+      stats.costliestObject = objectRef
     }
     if (outcome.kind === 'value') return outcome.value
-    tally.failedCount += 1
-    tally.example ??= { object: objectRef, message: outcome.message.slice(0, 600) }
+    stats.failedCount += 1
+    stats.example ??= { object: objectRef, message: outcome.message.slice(0, 600) }
     return null
   }
 }

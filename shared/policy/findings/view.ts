@@ -1,7 +1,7 @@
 import type { Engine } from '#shared/admission/engines/types.ts'
 import type { Finding } from '#shared/admission/findings/types.ts'
 import type { MetricsStatus, PolicyHealth, WebhookHealth } from '#shared/admission/health/types.ts'
-import type { SourceNote } from '#shared/kube/index.ts'
+import type { SourceLoadState } from '#shared/kube/index.ts'
 
 /** A context's findings, with the status of the data that they are based on. */
 export interface FindingsView {
@@ -14,7 +14,7 @@ export interface FindingsView {
   /** The number of least severe findings dropped by the size limit. Usually 0. */
   readonly omitted: number
   /** The load status of each kind. Unreadable kinds produce no findings. */
-  readonly sources: readonly SourceNote[]
+  readonly sources: readonly SourceLoadState[]
   /** Describes checks that were skipped or incomplete. */
   readonly notes: readonly string[]
   /** The notes about Kyverno and Gatekeeper objects that could not be read. */

@@ -1,15 +1,15 @@
 /** Evaluates playground expressions against a request, with subexpression values, costs and errors. */
 
-import { CompiledPolicies } from '#shared/admission/evaluation/compiled.ts'
+import { PolicyCache } from '#shared/admission/evaluation/compiled.ts'
 import { toRequestAttributes } from '#shared/admission/evaluation/evaluationContext.ts'
 import { createValueFormatter, type ValueFormatter } from '#shared/admission/evaluation/redaction.ts'
 import { findNamespace } from '#shared/admission/matching/namespace.ts'
 import { type Policy, readPolicy } from '#shared/admission/model/policies.ts'
 import { matchPolicies } from '#shared/admission/trace/invocations.ts'
-import { Run } from '#shared/admission/trace/run.ts'
+import { TraceRun } from '#shared/admission/trace/run.ts'
 import type { ClusterState, TraceRequest } from '#shared/apiserver/request/types.ts'
 import {
-  type Compiled,
+  type CompiledExpression,
   childrenOf,
   type Expr,
   explain,
@@ -19,7 +19,7 @@ import {
 } from '#shared/cel/index.ts'
 import {
   type AdmissionInput,
-  budgets,
+  costBudgets,
   EvaluationGroup,
   type ExpressionRole,
   type Outcome,
@@ -35,7 +35,7 @@ export {
 } from './typeCheck.ts'
 
 /** A subexpression and its value. Offsets are in UTF-16 code units. */
-export interface EvaluatedPart {
+export interface Subexpression {
   readonly start: number
   readonly end: number
   readonly text: string
@@ -55,7 +55,7 @@ export interface EvaluatedExpression {
   /** The source, annotated with the values that determined the result. */
   readonly explanation: string
   /** Subexpressions in pre-order. */
-  readonly parts: readonly EvaluatedPart[]
+  readonly parts: readonly Subexpression[]
   /** Compile errors. Line and column are 1-based, and offset is -1 if there is no position. */
   readonly issues: readonly {
     readonly message: string
@@ -72,7 +72,7 @@ export interface Evaluations {
 
 export interface EvaluateOptions {
   /** Polled during evaluation. Returning true aborts it with an error. */
-  readonly isCancelled?: () => boolean
+  readonly isCanceled?: () => boolean
 }
 
 /** Evaluates an expression of any type in the environment of a validation. */
@@ -83,7 +83,12 @@ export function evaluateExpression(
   options: EvaluateOptions = {},
 ): Evaluations {
   const compiler = new PolicyCompiler({ minor: cluster.minor, hasParams: false })
-  const group = createGroup(compiler, createInput(request, cluster, null), budgets.validations, options)
+  const group = createBudgetGroup(
+    compiler,
+    createInput(request, cluster, null),
+    costBudgets.validations,
+    options,
+  )
   const compiled = compiler.compile('variable', source)
   return { expressions: [evaluateCompiled('expression', compiled, group)], assumptions: [] }
 }
@@ -108,38 +113,38 @@ export function evaluatePolicy(
     budget: number,
     sources: readonly { readonly field: string; readonly source: string }[],
   ): readonly EvaluatedExpression[] => {
-    const group = createGroup(compiler, input, budget, options)
+    const group = createBudgetGroup(compiler, input, budget, options)
     return sources
       .filter(({ source }) => source !== '')
       .map(({ field, source }) => evaluateCompiled(field, compiler.compile(role, source), group))
   }
-  const group = createGroup(compiler, input, budgets.validations, options)
+  const group = createBudgetGroup(compiler, input, costBudgets.validations, options)
   const { matchConditions, validations, auditAnnotations, mutations } = policy
   return {
     expressions: [
       ...variables.map(({ field, compiled }) => evaluateCompiled(field, compiled, group)),
       ...evaluateAll(
         'policyMatchCondition',
-        budgets.matchConditions,
+        costBudgets.matchConditions,
         collectSources(matchConditions, 'matchConditions', 'expression'),
       ),
       ...evaluateAll(
         'validation',
-        budgets.validations,
+        costBudgets.validations,
         collectSources(validations, 'validations', 'expression'),
       ),
       ...evaluateAll(
         'messageExpression',
-        budgets.validations,
+        costBudgets.validations,
         collectSources(validations, 'validations', 'messageExpression'),
       ),
       ...evaluateAll(
         'auditAnnotation',
-        budgets.auditAnnotations,
+        costBudgets.auditAnnotations,
         collectSources(auditAnnotations, 'auditAnnotations', 'valueExpression'),
       ),
       ...mutations.flatMap(({ patchType, expression }, index) =>
-        evaluateAll(patchType === 'JSONPatch' ? 'jsonPatch' : 'applyConfiguration', budgets.mutation, [
+        evaluateAll(patchType === 'JSONPatch' ? 'jsonPatch' : 'applyConfiguration', costBudgets.mutation, [
           {
             field: `spec.mutations[${index}].${patchType === 'JSONPatch' ? 'jsonPatch' : 'applyConfiguration'}.expression`,
             source: expression,
@@ -160,20 +165,20 @@ function collectSources<Field extends string>(
 }
 
 /** Expressions that share a cost budget. */
-interface Group {
-  readonly evaluations: EvaluationGroup
-  readonly getFormatter: (compiled: Compiled) => ValueFormatter
+interface BudgetGroup {
+  readonly evaluator: EvaluationGroup
+  readonly getFormatter: (compiled: CompiledExpression) => ValueFormatter
 }
 
-function createGroup(
+function createBudgetGroup(
   compiler: PolicyCompiler,
   input: AdmissionInput,
   budget: number,
-  { isCancelled }: EvaluateOptions,
-): Group {
-  const cancelOptions = isCancelled === undefined ? {} : { isCancelled }
+  { isCanceled }: EvaluateOptions,
+): BudgetGroup {
+  const cancelOptions = isCanceled === undefined ? {} : { isCanceled }
   return {
-    evaluations: new EvaluationGroup({
+    evaluator: new EvaluationGroup({
       input,
       variables: compiler.variables,
       budget,
@@ -207,7 +212,7 @@ function resolveParams(
   cluster: ClusterState,
 ): { readonly object: AdmissionInput['params']; readonly assumptions: readonly string[] } {
   if (policy.paramKind === null) return { object: null, assumptions: [] }
-  const run = new Run(request, cluster, { compiled: new CompiledPolicies() })
+  const run = new TraceRun(request, cluster, { compiled: new PolicyCache() })
   const invocations = matchPolicies(policy.flavor, run).flatMap(item =>
     item.type === 'invocation' && item.invocation.policy.policy.name === policy.name ? [item.invocation] : [],
   )
@@ -223,7 +228,11 @@ function resolveParams(
   }
 }
 
-function evaluateCompiled(field: string, compiled: Compiled, group: Group): EvaluatedExpression {
+function evaluateCompiled(
+  field: string,
+  compiled: CompiledExpression,
+  group: BudgetGroup,
+): EvaluatedExpression {
   const { source, issues } = compiled
   if (issues.length > 0)
     return {
@@ -236,11 +245,11 @@ function evaluateCompiled(field: string, compiled: Compiled, group: Group): Eval
       parts: [],
       issues: issues.map(issue => ({
         message: issue.message,
-        ...(issue.at < 0 ? { line: 1, column: 1 } : getSourcePosition(source, issue.at)),
-        offset: issue.at,
+        ...(issue.offset < 0 ? { line: 1, column: 1 } : getSourcePosition(source, issue.offset)),
+        offset: issue.offset,
       })),
     }
-  const outcome = group.evaluations.evaluate(compiled)
+  const outcome = group.evaluator.evaluate(compiled)
   const formatter = group.getFormatter(compiled)
   const trace = outcome.kind === 'value' || outcome.kind === 'error' ? outcome.trace : noTrace
   return {
@@ -253,7 +262,7 @@ function evaluateCompiled(field: string, compiled: Compiled, group: Group): Eval
       compiled.expr === undefined || trace.size === 0
         ? source
         : explain(source, compiled.expr, trace, formatter.value).text,
-    parts: compiled.expr === undefined ? [] : collectParts(compiled.expr, trace, formatter),
+    parts: compiled.expr === undefined ? [] : collectSubexpressions(compiled.expr, trace, formatter),
     issues: [],
   }
 }
@@ -284,18 +293,18 @@ function toResult(outcome: Outcome, formatter: ValueFormatter): EvaluatedExpress
   }
 }
 
-const maxParts = 500
+const maxSubexpressions = 500
 
-function collectParts(
+function collectSubexpressions(
   root: Expr,
   trace: ReadonlyMap<number, NodeObservation>,
   formatter: ValueFormatter,
-): readonly EvaluatedPart[] {
-  const parts = new Map<string, EvaluatedPart>()
+): readonly Subexpression[] {
+  const parts = new Map<string, Subexpression>()
   const stack: Expr[] = [root]
-  for (let expr = stack.pop(); expr !== undefined && parts.size < maxParts; expr = stack.pop()) {
+  for (let expr = stack.pop(); expr !== undefined && parts.size < maxSubexpressions; expr = stack.pop()) {
     const { start, end } = expr
-    const observed = trace.get(expr.id)
+    const observed = trace.get(expr.nextId)
     const key = `${start} ${end}`
     if (observed !== undefined && end > start && expr.kind !== 'literal' && !parts.has(key)) {
       const { lastValue } = observed

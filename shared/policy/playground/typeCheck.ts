@@ -1,13 +1,13 @@
 import { readPolicy } from '#shared/admission/model/policies.ts'
 import type { Rule } from '#shared/admission/model/rules.ts'
 import { readWebhooks } from '#shared/admission/model/webhooks.ts'
-import type { Compiled } from '#shared/cel/index.ts'
+import type { CompiledExpression } from '#shared/cel/index.ts'
 import {
   createTypeProvider,
   declareSchema,
+  getCompatibilityMinor,
   PolicyCompiler,
   readSchema,
-  usableMinor,
 } from '#shared/cel/kubernetes/index.ts'
 import type { SchemaSet } from '#shared/diff/index.ts'
 import { type KubeObject, ownValue } from '#shared/kube/index.ts'
@@ -68,7 +68,7 @@ export function checkExpressions(
   { texts, hasParams }: ExpressionTexts,
   { minor, kinds, params }: TypeCheckOptions,
 ): readonly ExpressionIssue[] {
-  const options = { minor: usableMinor(minor, 'new'), hasParams }
+  const options = { minor: getCompatibilityMinor(minor, 'new'), hasParams }
   const errors = findIssues(texts, new PolicyCompiler(options))
   const failedFields = new Set(errors.map(({ field }) => field))
   const paramTypes = params === null ? null : getSchemaTypes(params)
@@ -96,12 +96,12 @@ export function checkExpressions(
 }
 
 function findIssues(texts: readonly ExpressionText[], compiler: PolicyCompiler): readonly ExpressionIssue[] {
-  const compile = ({ role, source, name }: ExpressionText): Compiled =>
+  const compile = ({ role, source, name }: ExpressionText): CompiledExpression =>
     name === undefined
       ? compiler.compile(role === 'policyMatchCondition' ? 'newPolicyMatchCondition' : role, source)
       : compiler.addVariable(name, source)
   return texts.flatMap(text =>
-    compile(text).issues.map(({ message, at }) => ({ field: text.field, message, offset: at, kinds: null })),
+    compile(text).issues.map(({ message, offset }) => ({ field: text.field, message, offset, kinds: null })),
   )
 }
 
@@ -109,11 +109,11 @@ const typeCache = new WeakMap<SchemaSet, ReturnType<typeof declareSchema>>()
 
 function getSchemaTypes(schemaSet: SchemaSet): ReturnType<typeof declareSchema> {
   if (!typeCache.has(schemaSet)) {
-    const resolve = (reference: string): unknown =>
+    const resolveRef = (reference: string): unknown =>
       ownValue(schemaSet.schemas, reference.slice(reference.lastIndexOf('/') + 1))
     typeCache.set(
       schemaSet,
-      declareSchema(readSchema(resolve(schemaSet.root), resolve), schemaSet.root, true),
+      declareSchema(readSchema(resolveRef(schemaSet.root), resolveRef), schemaSet.root, true),
     )
   }
   return typeCache.get(schemaSet) ?? null

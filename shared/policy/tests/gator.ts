@@ -12,17 +12,17 @@ import {
   failed,
   getEngineValidations,
   getFailedValidations,
-  type Node,
+  getRegoQueries,
   passed,
-  queriesOf,
   type Suite,
+  type SuiteNode,
   type SuiteSource,
   type TestCase,
   undetermined,
 } from './suite.ts'
 import { createTestCluster, createTestRequest, type TestCluster } from './testCluster.ts'
 
-export function readGatorSuite(root: Node, source: SuiteSource): Suite {
+export function readGatorSuite(root: SuiteNode, source: SuiteSource): Suite {
   const tests = root.rejectTypos('tests', 'skip').get('tests').requiredItems()
   const suites =
     root.get('skip').value === true
@@ -34,14 +34,14 @@ export function readGatorSuite(root: Node, source: SuiteSource): Suite {
   }
 }
 
-function loadOne(file: Node, source: SuiteSource): KubeObject {
+function loadSingleObject(file: SuiteNode, source: SuiteSource): KubeObject {
   const [object, extra] = file.load(source)
   if (object === undefined || extra !== undefined)
     throw file.error('must name a file with exactly one object')
   return object
 }
 
-function readTest(test: Node, source: SuiteSource): Suite {
+function readTest(test: SuiteNode, source: SuiteSource): Suite {
   test.rejectTypos('template', 'constraint', 'expansion', 'cases', 'invalid', 'skip')
   const name = test.get('name').text()
   if (test.get('invalid').value === true) {
@@ -51,13 +51,13 @@ function readTest(test: Node, source: SuiteSource): Suite {
   }
   const expansion = test.get('expansion')
   const policies = [
-    loadOne(test.get('template'), source),
-    loadOne(test.get('constraint'), source),
+    loadSingleObject(test.get('template'), source),
+    loadSingleObject(test.get('constraint'), source),
     ...(expansion.text() ? expansion.load(source) : []),
   ]
-  const state = readEngines(createTestCluster(source, policies, []), true)
-  if (state.policies.length === 0) throw test.get('template').error('must name a ConstraintTemplate')
-  if (state.policies.every(({ checks }) => checks.length === 0))
+  const engineState = readEngines(createTestCluster(source, policies, []), true)
+  if (engineState.policies.length === 0) throw test.get('template').error('must name a ConstraintTemplate')
+  if (engineState.policies.every(({ checks }) => checks.length === 0))
     throw test.get('constraint').error('must name a constraint of the template’s kind')
   const caseNodes = test
     .get('cases')
@@ -70,7 +70,7 @@ function readTest(test: Node, source: SuiteSource): Suite {
     ),
   )
   return {
-    validations: getEngineValidations(state),
+    validations: getEngineValidations(engineState),
     cases: parsedCases.map(({ node, assertions, evaluate }) => ({
       name: `${name}/${node.get('name').text()}`,
       path: node.path,
@@ -79,15 +79,15 @@ function readTest(test: Node, source: SuiteSource): Suite {
         return {
           ...checkAssertions(assertions, results, matchesAnyCase),
           failedValidations: getFailedValidations(results),
-          queries: queriesOf(results),
+          queries: getRegoQueries(results),
         }
       },
     })),
   }
 }
 
-interface Case {
-  readonly node: Node
+interface GatorCase {
+  readonly node: SuiteNode
   readonly assertions: readonly Assertion[]
   evaluate(rego: Parameters<TestCase['run']>[0]): readonly EngineResult[]
 }
@@ -106,7 +106,7 @@ const violationAliases = new Map<unknown, Assertion['count']>([
   ['no', 0],
 ])
 
-function readAssertion(node: Node): Assertion {
+function readAssertion(node: SuiteNode): Assertion {
   const violations = node.allowKeys('violations', 'message').get('violations')
   const { value } = violations
   const count =
@@ -120,9 +120,9 @@ function readAssertion(node: Node): Assertion {
   return { count, pattern, matches: message => compiled.matcher(message).find() }
 }
 
-function readCase(node: Node, policies: readonly KubeObject[], source: SuiteSource): Case {
+function readCase(node: SuiteNode, policies: readonly KubeObject[], source: SuiteSource): GatorCase {
   node.rejectTypos('object', 'inventory', 'assertions', 'skip')
-  const object = loadOne(node.get('object'), source)
+  const object = loadSingleObject(node.get('object'), source)
   const inventory = node.itemsAt('inventory').flatMap(file => file.load(source))
   const assertions = node.get('assertions').requiredItems().map(readAssertion)
   const review =
@@ -145,7 +145,7 @@ function readCase(node: Node, policies: readonly KubeObject[], source: SuiteSour
           ? createTestRequest(cluster, requestObject, {})
           : createReviewRequest(review, requestObject, cluster)
       return evaluateEngines(readEngines(cluster, true), request, cluster, {
-        point: 'test',
+        enforcementPoint: 'test',
         rego,
         isBareObject: review === null,
       })

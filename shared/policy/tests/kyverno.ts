@@ -2,7 +2,7 @@
 
 import { evaluateEngines, readEngines } from '#shared/admission/engines/engine.ts'
 import type { EnginePolicy, EngineResult, EngineState } from '#shared/admission/engines/model.ts'
-import { operations } from '#shared/admission/model/rules.ts'
+import { allOperations } from '#shared/admission/model/rules.ts'
 import type { Operation } from '#shared/apiserver/request/types.ts'
 import {
   at,
@@ -21,9 +21,9 @@ import {
   findFirstDifference,
   getEngineValidations,
   getFailedValidations,
-  type Node,
   passed,
   type Suite,
+  type SuiteNode,
   type SuiteSource,
   type TestCase,
   undetermined,
@@ -66,7 +66,7 @@ interface SuiteContext {
   evaluate(resource: KubeObject, operation: Operation): readonly EngineResult[]
 }
 
-function readSuiteContext(root: Node, source: SuiteSource): SuiteContext {
+function readSuiteContext(root: SuiteNode, source: SuiteSource): SuiteContext {
   const loadAll = (key: string): readonly KubeObject[] => root.itemsAt(key).flatMap(file => file.load(source))
   const loadOne = (key: string): Fields => {
     const file = root.get(key)
@@ -103,7 +103,7 @@ function readSuiteContext(root: Node, source: SuiteSource): SuiteContext {
     groups: stringsOf(at(userInfo, 'userInfo', 'groups')),
   }
   const options = {
-    point: 'test',
+    enforcementPoint: 'test',
     images: new Map(
       listAt(context, 'spec', 'images').map(item => [textAt(item, 'image'), withImageDefaults(item)]),
     ),
@@ -134,11 +134,11 @@ function readSuiteContext(root: Node, source: SuiteSource): SuiteContext {
 
 const withImageDefaults = (image: unknown): Fields => ({ manifest: {}, config: {}, ...fieldsOf(image) })
 
-export function readKyvernoTest(root: Node, source: SuiteSource): Suite {
+export function readKyvernoTest(root: SuiteNode, source: SuiteSource): Suite {
   const suite = readSuiteContext(root.rejectTypos(...testKeys), source)
   const results = root.get('results')
   const entries = root.itemsAt('checks').length > 0 ? results.items() : results.requiredItems()
-  const cases = entries.flatMap(entry => readResult(entry.rejectTypos(...resultKeys), suite))
+  const cases = entries.flatMap(entry => readTestCases(entry.rejectTypos(...resultKeys), suite))
   const checks = root.itemsAt('checks').map(({ path }, index) => ({
     name: `checks[${index}]`,
     path,
@@ -152,10 +152,10 @@ interface Expectation {
   readonly rule: string
   readonly result: 'pass' | 'fail' | 'warn' | 'skip' | 'error'
   readonly operation: Operation | undefined
-  readonly patched: readonly KubeObject[] | null
+  readonly patchedResources: readonly KubeObject[] | null
 }
 
-function readResult(entry: Node, suite: SuiteContext): readonly TestCase[] {
+function readTestCases(entry: SuiteNode, suite: SuiteContext): readonly TestCase[] {
   const patchedFile = [entry.get('patchedResources'), entry.get('patchedResource')].find(
     file => file.text() !== '',
   )
@@ -164,9 +164,9 @@ function readResult(entry: Node, suite: SuiteContext): readonly TestCase[] {
     rule: entry.get('rule').text(),
     result: entry
       .get(entry.get('status').isSet ? 'status' : 'result')
-      .choice(['pass', 'fail', 'warn', 'skip', 'error']),
-    operation: entry.get('operation').isSet ? entry.get('operation').choice(operations) : undefined,
-    patched: patchedFile?.load(suite.source) ?? null,
+      .oneOf(['pass', 'fail', 'warn', 'skip', 'error']),
+    operation: entry.get('operation').isSet ? entry.get('operation').oneOf(allOperations) : undefined,
+    patchedResources: patchedFile?.load(suite.source) ?? null,
   }
   const kind = entry.get('kind').text().split('/').at(-1) ?? ''
   const candidates = suite.resources.filter(item => kind === '' || item.kind === kind)
@@ -206,7 +206,7 @@ function resolveOperation({ values }: SuiteContext, policy: EnginePolicy, resour
   const configured =
     at(findByName(resources, identityOf(resource).name), 'values', 'request.operation') ??
     at(values, 'globalValues', 'request.operation')
-  return operations.find(item => item === configured) ?? 'CREATE'
+  return allOperations.find(item => item === configured) ?? 'CREATE'
 }
 
 function checkExpectation(expected: Expectation, resource: KubeObject, suite: SuiteContext): CaseResult {
@@ -238,12 +238,12 @@ function checkExpectation(expected: Expectation, resource: KubeObject, suite: Su
     return expected.result === 'skip'
       ? passed
       : failed(`Expected ${expected.result}, but the rule does not match: ${first.reason}`)
-  const verdicts = matched.map(result => compareResult(expected, result, resource))
-  const verdict =
-    verdicts.find(({ outcome }) => outcome === 'failed') ??
-    verdicts.find(({ outcome }) => outcome !== 'passed') ??
+  const caseResults = matched.map(result => compareResult(expected, result, resource))
+  const worst =
+    caseResults.find(({ outcome }) => outcome === 'failed') ??
+    caseResults.find(({ outcome }) => outcome !== 'passed') ??
     passed
-  return { ...verdict, failedValidations: getFailedValidations(matched) }
+  return { ...worst, failedValidations: getFailedValidations(matched) }
 }
 
 function compareResult(expected: Expectation, result: EngineResult, resource: KubeObject): CaseResult {
@@ -254,9 +254,9 @@ function compareResult(expected: Expectation, result: EngineResult, resource: Ku
     result.outcome === expected.result ||
     (isUnscored && result.outcome === 'fail' && expected.result === 'warn')
   if (!isExpected) return failed(`Expected ${expected.result}, but got ${result.outcome}: ${result.reason}`)
-  if (expected.patched === null || result.check.rule.type !== 'mutate') return passed
+  if (expected.patchedResources === null || result.check.rule.type !== 'mutate') return passed
   const { name } = identityOf(resource)
-  const candidates = expected.patched.filter(
+  const candidates = expected.patchedResources.filter(
     item => item.kind === resource.kind && identityOf(item).name === name,
   )
   const actual = withoutEmpty(withDefaultNamespace((result.object ?? resource) as KubeObject))

@@ -2,9 +2,9 @@
 
 import { collectPendingQueries, readEngines } from '#shared/admission/engines/engine.ts'
 import type { EngineState, RegoQuery } from '#shared/admission/engines/model.ts'
-import { CompiledPolicies } from '#shared/admission/evaluation/compiled.ts'
+import { PolicyCache } from '#shared/admission/evaluation/compiled.ts'
 import { readPolicy } from '#shared/admission/model/policies.ts'
-import { withChildren } from '#shared/admission/trace/children.ts'
+import { flattenSteps } from '#shared/admission/trace/children.ts'
 import { traceRequest } from '#shared/admission/trace/traceRequest.ts'
 import type { ClusterState, Trace, TraceRequest } from '#shared/apiserver/request/types.ts'
 import { identityOf, isMapping, type KubeObject } from '#shared/kube/index.ts'
@@ -15,9 +15,9 @@ import {
   findFirstDifference,
   getEngineValidations,
   isFalse,
-  type Node,
   passed,
   type Suite,
+  type SuiteNode,
   type SuiteSource,
   type TestCase,
   undetermined,
@@ -26,12 +26,12 @@ import {
 import { createTestCluster, createTestRequest, withDefaultNamespace } from './testCluster.ts'
 
 export const nativeApiVersion = 'gatehouse/v1'
-const nativeKind = 'ValidatingAdmissionPolicy'
+const vapKind = 'ValidatingAdmissionPolicy'
 
-const loadObjects = (node: Node, source: SuiteSource): readonly KubeObject[] =>
+const loadObjects = (node: SuiteNode, source: SuiteSource): readonly KubeObject[] =>
   isMapping(node.value) ? [node.asObject(node.value)] : node.load(source)
 
-function loadObject(node: Node, source: SuiteSource): KubeObject {
+function loadObject(node: SuiteNode, source: SuiteSource): KubeObject {
   const [object, extra] = loadObjects(node, source)
   if (object === undefined || extra !== undefined) throw node.error('must be exactly one object')
   return object
@@ -40,40 +40,40 @@ function loadObject(node: Node, source: SuiteSource): KubeObject {
 interface SuiteContext {
   readonly source: SuiteSource
   readonly objects: readonly KubeObject[]
-  readonly state: EngineState
+  readonly engineState: EngineState
   readonly validations: readonly Validation[]
-  readonly compiled: CompiledPolicies
+  readonly compiled: PolicyCache
   readonly hasPolicies: boolean
 }
 
-export function readNativeSuite(root: Node, source: SuiteSource): Suite {
+export function readNativeSuite(root: SuiteNode, source: SuiteSource): Suite {
   root
     .allowKeys('apiVersion', 'kind', 'metadata', 'objects', 'tests')
     .get('apiVersion')
-    .choice([nativeApiVersion])
+    .oneOf([nativeApiVersion])
   const suiteObjects = root.itemsAt('objects').flatMap(node => loadObjects(node, source))
-  const state = readEngines(createTestCluster(source, suiteObjects, []), true)
-  const nativeValidations = suiteObjects
-    .filter(({ kind }) => kind === nativeKind)
+  const engineState = readEngines(createTestCluster(source, suiteObjects, []), true)
+  const vapValidations = suiteObjects
+    .filter(({ kind }) => kind === vapKind)
     .map(readPolicy)
     .flatMap(({ name, validations }) =>
       validations.map(({ expression }, index) => ({
-        kind: nativeKind,
+        kind: vapKind,
         policy: name,
         field: `spec.validations[${index}].expression`,
         expression,
       })),
     )
-  const validations = [...nativeValidations, ...getEngineValidations(state)]
+  const validations = [...vapValidations, ...getEngineValidations(engineState)]
   const hasPolicies =
-    state.policies.length > 0 || suiteObjects.some(({ kind }) => kind.endsWith('AdmissionPolicy'))
+    engineState.policies.length > 0 || suiteObjects.some(({ kind }) => kind.endsWith('AdmissionPolicy'))
   const suite = {
     source,
-    state,
+    engineState,
     validations,
     hasPolicies,
-    objects: withStubWebhooks(suiteObjects, state),
-    compiled: new CompiledPolicies(),
+    objects: withStubWebhooks(suiteObjects, engineState),
+    compiled: new PolicyCache(),
   }
   return {
     cases: root
@@ -93,14 +93,14 @@ interface Expectation {
   readonly object: unknown
 }
 
-function readExpectation(node: Node): Expectation {
+function readExpectation(node: SuiteNode): Expectation {
   node.required().allowKeys('verdict', 'policy', 'matched', 'message', 'warnings', 'object')
   const [matched, warnings, object] = [node.get('matched'), node.get('warnings'), node.get('object')]
   if (matched.isSet && typeof matched.value !== 'boolean' && matched.value !== 'any')
     throw matched.error('must be true, false or any')
   if (object.isSet && !isMapping(object.value)) throw object.error('must be a mapping')
   return {
-    verdict: node.get('verdict').choice(['allowed', 'denied']),
+    verdict: node.get('verdict').oneOf(['allowed', 'denied']),
     policy: node.get('policy').text(),
     matched: matched.value as Expectation['matched'],
     message: node.get('message').text(),
@@ -109,14 +109,14 @@ function readExpectation(node: Node): Expectation {
   }
 }
 
-function readCase(test: Node, suite: SuiteContext): TestCase {
+function readCase(test: SuiteNode, suite: SuiteContext): TestCase {
   test.allowKeys('name', 'operation', 'object', 'oldObject', 'user', 'assumeWebhooks', 'expect')
-  const { source, state, compiled } = suite
+  const { source, engineState, compiled } = suite
   const object = loadObject(test.get('object'), source)
   const oldObject = test.get('oldObject').isSet ? loadObject(test.get('oldObject'), source) : undefined
   const operation = test
     .get('operation')
-    .choice(['CREATE', 'UPDATE', 'DELETE'], oldObject === undefined ? 'CREATE' : 'UPDATE')
+    .oneOf(['CREATE', 'UPDATE', 'DELETE'], oldObject === undefined ? 'CREATE' : 'UPDATE')
   if ((operation === 'UPDATE') !== (oldObject !== undefined))
     throw test.get('oldObject').error('must be set for UPDATE, and only then')
   const userNode = test.get('user').allowKeys('username', 'groups')
@@ -126,7 +126,7 @@ function readCase(test: Node, suite: SuiteContext): TestCase {
         groups: userNode.itemsAt('groups').map(item => item.text()),
       }
     : { username: 'admin', groups: ['system:masters', 'system:authenticated'] }
-  const assumeWebhooksAllow = test.get('assumeWebhooks').choice(['allow', 'unknown'], 'unknown') === 'allow'
+  const assumeWebhooksAllow = test.get('assumeWebhooks').oneOf(['allow', 'unknown'], 'unknown') === 'allow'
   const expectation = readExpectation(test.get('expect'))
   return {
     name: test.get('name').required().text(),
@@ -149,9 +149,9 @@ function readCase(test: Node, suite: SuiteContext): TestCase {
           assumeWebhooksAllow && !isStubWebhook(configuration) ? { type: 'answered', allowed: true } : null,
       }
       const queries: RegoQuery[] = []
-      const engines = { offline: state, rego: collectPendingQueries(rego, queries) }
+      const engines = { offlineState: engineState, rego: collectPendingQueries(rego, queries) }
       const trace = traceRequest(request, cluster, { compiled, engines, authorize: () => undefined })
-      const steps = withChildren(trace.steps)
+      const steps = flattenSteps(trace.steps)
       const failedValidations = suite.validations.filter(({ kind, policy, field }) =>
         steps.some(
           step =>
@@ -166,7 +166,7 @@ function readCase(test: Node, suite: SuiteContext): TestCase {
 }
 
 /** A policy, webhook or plugin that appears in the trace. */
-interface Participant {
+interface StepSummary {
   /** The policy, binding and plugin names that an expectation can refer to. */
   readonly names: readonly (string | undefined)[]
   readonly isPolicy: boolean
@@ -175,8 +175,8 @@ interface Participant {
   readonly reason: string
 }
 
-function getParticipants({ steps }: Trace): readonly Participant[] {
-  return withChildren(steps)
+function summarizeSteps({ steps }: Trace): readonly StepSummary[] {
+  return flattenSteps(steps)
     .filter(({ webhook, name }) => webhook === undefined || !isStubWebhook(name))
     .map(({ phase, kind, name, binding, outcome, reason }) => ({
       names: [name, binding, phase === 'builtIn' ? kind : undefined],
@@ -200,8 +200,8 @@ function checkExpectation(expected: Expectation, trace: Trace, hasPolicies: bool
       unknownReason ?? webhookReason ?? step?.reason ?? trace.gaps[0]?.message ?? 'The verdict is unknown.',
     )
   }
-  const participants = getParticipants(trace)
-  const targets = participants.filter(({ names, isPolicy }) =>
+  const summaries = summarizeSteps(trace)
+  const targets = summaries.filter(({ names, isPolicy }) =>
     expected.policy === '' ? isPolicy : names.includes(expected.policy),
   )
   const isMatched = targets.some(item => item.isMatched)

@@ -18,7 +18,7 @@ export interface SavedTest {
 }
 
 const serverFields = ['uid', 'resourceVersion', 'generation', 'creationTimestamp', 'managedFields']
-const lastApplied = 'kubectl.kubernetes.io/last-applied-configuration'
+const lastAppliedKey = 'kubectl.kubernetes.io/last-applied-configuration'
 
 const omit = (fields: unknown, keys: readonly string[]): Fields =>
   Object.fromEntries(Object.entries(fieldsOf(fields)).filter(([key]) => !keys.includes(key)))
@@ -27,10 +27,10 @@ const omit = (fields: unknown, keys: readonly string[]): Fields =>
 function sanitize(object: Fields): Fields {
   const metadata = omit(object.metadata, serverFields)
   const annotations =
-    metadata.annotations === undefined ? undefined : omit(metadata.annotations, [lastApplied])
-  const secretKeys =
+    metadata.annotations === undefined ? undefined : omit(metadata.annotations, [lastAppliedKey])
+  const secretFields =
     object.kind === 'Secret' ? ['data', 'stringData'].filter(key => object[key] !== undefined) : []
-  const redactedEntries = secretKeys.map(key => [
+  const redactedEntries = secretFields.map(key => [
     key,
     Object.fromEntries(Object.keys(fieldsOf(object[key])).map(name => [name, ''])),
   ])
@@ -38,7 +38,7 @@ function sanitize(object: Fields): Fields {
 }
 
 /** The text of a self-contained PolicyTest. Null for a request that the format cannot express. */
-export function writePolicyTest({ request, objects, verdict, policy, message }: SavedTest): string | null {
+export function formatPolicyTest({ request, objects, verdict, policy, message }: SavedTest): string | null {
   const { operation, kind, name, user, oldObject } = request
   const object = request.object ?? oldObject
   if (object === null || !request.isObjectKnown || request.subresource !== '' || operation === 'CONNECT')

@@ -64,12 +64,12 @@ export const undetermined = (message: string): CaseResult => ({ outcome: 'undete
 
 const formatPath = (path: Path): string =>
   path
-    .map(step => (typeof step === 'number' ? `[${step}]` : `.${step}`))
+    .map(segment => (typeof segment === 'number' ? `[${segment}]` : `.${segment}`))
     .join('')
     .slice(1)
 
 /** A value of the suite document with its path. Accessors throw SuiteError for a value of the wrong type. */
-export class Node {
+export class SuiteNode {
   readonly value: unknown
   readonly path: Path
 
@@ -86,18 +86,18 @@ export class Node {
     return new SuiteError(this.path, `${formatPath(this.path) || 'The suite'} ${problem}.`)
   }
 
-  get(key: string): Node {
+  get(key: string): SuiteNode {
     if (this.isSet && !isMapping(this.value)) throw this.error('must be a mapping')
-    return new Node(at(this.value, key), [...this.path, key])
+    return new SuiteNode(at(this.value, key), [...this.path, key])
   }
 
-  required(): Node {
+  required(): SuiteNode {
     if (!this.isSet || this.value === '') throw this.error('is required')
     return this
   }
 
   /** Rejects other keys, so that a misspelled expectation is not ignored. */
-  allowKeys(...keys: readonly string[]): Node {
+  allowKeys(...keys: readonly string[]): SuiteNode {
     const unknownKey = Object.keys(isMapping(this.value) ? this.value : {}).find(key => !keys.includes(key))
     if (unknownKey !== undefined)
       throw this.get(unknownKey).error(`is not a known field. Use one of: ${keys.join(', ')}`)
@@ -105,7 +105,7 @@ export class Node {
   }
 
   /** Rejects only near misses of `keys`, because third-party formats gain fields over time. */
-  rejectTypos(...keys: readonly string[]): Node {
+  rejectTypos(...keys: readonly string[]): SuiteNode {
     for (const key of Object.keys(isMapping(this.value) ? this.value : {})) {
       const suggestion = keys.includes(key) ? null : nearestName(key, keys)
       if (suggestion !== null) throw this.get(key).error(`is not a known field. Change it to ${suggestion}`)
@@ -113,21 +113,21 @@ export class Node {
     return this
   }
 
-  itemsAt(key: string): readonly Node[] {
+  itemsAt(key: string): readonly SuiteNode[] {
     return this.get(key).items()
   }
 
   /** Rejects an empty list, which would pass without checking anything. */
-  requiredItems(): readonly Node[] {
+  requiredItems(): readonly SuiteNode[] {
     const items = this.items()
     if (items.length === 0) throw this.error('must have at least one entry')
     return items
   }
 
-  items(): readonly Node[] {
+  items(): readonly SuiteNode[] {
     if (!this.isSet) return []
     if (!Array.isArray(this.value)) throw this.error('must be a list')
-    return this.value.map((item, index) => new Node(item, [...this.path, index]))
+    return this.value.map((item, index) => new SuiteNode(item, [...this.path, index]))
   }
 
   text(): string {
@@ -137,7 +137,7 @@ export class Node {
   }
 
   /** Without a fallback, the value is required. */
-  choice<Choice extends string>(choices: readonly Choice[], fallback?: Choice): Choice {
+  oneOf<Choice extends string>(choices: readonly Choice[], fallback?: Choice): Choice {
     const choice = this.isSet ? choices.find(item => item === this.value) : fallback
     if (choice === undefined) throw this.error(`must be one of: ${choices.join(', ')}`)
     return choice
@@ -151,9 +151,9 @@ export class Node {
       .map(object => this.asObject(object, `names ${file}, which has an object that`))
   }
 
-  asObject(object: unknown, subject = 'is an object that'): KubeObject {
+  asObject(object: unknown, errorPrefix = 'is an object that'): KubeObject {
     const missingKey = ['apiVersion', 'kind'].find(key => textAt(object, key) === '')
-    if (missingKey !== undefined) throw this.error(`${subject} has no ${missingKey}`)
+    if (missingKey !== undefined) throw this.error(`${errorPrefix} has no ${missingKey}`)
     const metadata = at(object, 'metadata')
     return (isMapping(metadata) ? object : { ...(object as Fields), metadata: {} }) as KubeObject
   }
@@ -185,19 +185,20 @@ export function getFailedValidations(results: readonly EngineResult[]): readonly
 export const isFalse = ({ result }: ExpressionTrace): boolean =>
   result.type === 'value' && result.text === 'false'
 
-export const queriesOf = (results: readonly EngineResult[]): readonly RegoQuery[] =>
+export const getRegoQueries = (results: readonly EngineResult[]): readonly RegoQuery[] =>
   results.flatMap(({ query }) => query ?? [])
 
 /** The first path at which `actual` lacks a value of `expected`, or null. Lists must have the same length. */
 export function findFirstDifference(expected: unknown, actual: unknown, path: Path = []): string | null {
-  const isList = Array.isArray(expected) && Array.isArray(actual) && expected.length === actual.length
-  if (!isList && !(isMapping(expected) && isMapping(actual)))
+  const isSameLengthList =
+    Array.isArray(expected) && Array.isArray(actual) && expected.length === actual.length
+  if (!isSameLengthList && !(isMapping(expected) && isMapping(actual)))
     return (expected ?? null) === (actual ?? null) ? null : formatPath(path)
   for (const [key, value] of Object.entries(expected)) {
-    const step = isList ? Number(key) : key
-    const difference = findFirstDifference(value, isList ? actual[Number(key)] : at(actual, key), [
+    const segment = isSameLengthList ? Number(key) : key
+    const difference = findFirstDifference(value, isSameLengthList ? actual[Number(key)] : at(actual, key), [
       ...path,
-      step,
+      segment,
     ])
     if (difference !== null) return difference
   }

@@ -8,13 +8,13 @@ import {
 import type { ClusterState, Operation, TraceRequest } from '#shared/apiserver/request/types.ts'
 import {
   at,
+  guessResourceName,
   identityOf,
   type KubeObject,
   listAt,
   objectOf,
   parseApiVersion,
   type ResourceInfo,
-  resourceOfKind,
   textAt,
 } from '#shared/kube/index.ts'
 import { decideByRbac } from '#shared/rbac/authorize.ts'
@@ -24,12 +24,12 @@ export interface TestCluster extends ClusterState {
   resourceOf(object: KubeObject): ResourceInfo
 }
 
-const typeOf = ({ apiVersion, kind }: KubeObject): TraceRequest['kind'] => ({
+const gvkOf = ({ apiVersion, kind }: KubeObject): TraceRequest['kind'] => ({
   ...parseApiVersion(apiVersion),
   kind,
 })
 
-const keyOf = ({ group, kind }: Pick<ResourceInfo, 'group' | 'kind'>): string => `${group}/${kind}`
+const groupKindKey = ({ group, kind }: Pick<ResourceInfo, 'group' | 'kind'>): string => `${group}/${kind}`
 
 function findCrd(crds: readonly KubeObject[], { group, version, kind }: TraceRequest['kind']) {
   const crd = crds.find(
@@ -41,22 +41,22 @@ function findCrd(crds: readonly KubeObject[], { group, version, kind }: TraceReq
 function inferResource(
   object: KubeObject,
   crds: readonly KubeObject[],
-  builtIn: ResourceInfo | undefined,
+  otherVersion: ResourceInfo | undefined,
 ): ResourceInfo {
-  const type = typeOf(object)
-  if (builtIn !== undefined) return { ...builtIn, ...type, preferred: false }
-  const { crd, version } = findCrd(crds, type)
+  const gvk = gvkOf(object)
+  if (otherVersion !== undefined) return { ...otherVersion, ...gvk, preferred: false }
+  const { crd, version } = findCrd(crds, gvk)
   return {
-    ...type,
-    resource: textAt(crd, 'spec', 'names', 'plural') || resourceOfKind(type.kind),
+    ...gvk,
+    resource: textAt(crd, 'spec', 'names', 'plural') || guessResourceName(gvk.kind),
     namespaced: crd ? textAt(crd, 'spec', 'scope') === 'Namespaced' : identityOf(object).namespace !== '',
-    singular: type.kind.toLowerCase(),
+    singular: gvk.kind.toLowerCase(),
     shortNames: [],
     categories: [],
     verbs: [],
     preferred: true,
     subresources: at(version, 'subresources', 'status')
-      ? [{ name: 'status', kind: type.kind, verbs: [] }]
+      ? [{ name: 'status', kind: gvk.kind, verbs: [] }]
       : [],
   }
 }
@@ -70,9 +70,9 @@ export function createTestCluster(
   const resources = [...builtIns.resources]
   const crds = storedObjects.filter(({ kind }) => kind === 'CustomResourceDefinition')
   const resourceOf = (object: KubeObject): ResourceInfo => {
-    const type = typeOf(object)
-    const versions = resources.filter(({ group, kind }) => kind === type.kind && group === type.group)
-    const existing = versions.find(({ version }) => version === type.version)
+    const gvk = gvkOf(object)
+    const versions = resources.filter(({ group, kind }) => kind === gvk.kind && group === gvk.group)
+    const existing = versions.find(({ version }) => version === gvk.version)
     if (existing !== undefined) return existing
     const info = inferResource(object, crds, versions[0])
     resources.push(info)
@@ -82,7 +82,7 @@ export function createTestCluster(
   const normalized = storedObjects.map(object =>
     withControlPlaneFields(resourceOf(object).namespaced ? withDefaultNamespace(object) : object),
   )
-  const byKind = Map.groupBy(normalized, object => keyOf(typeOf(object)))
+  const byKind = Map.groupBy(normalized, object => groupKindKey(gvkOf(object)))
   const cluster: TestCluster = {
     minor: 36, // Kubernetes 1.36
     now,
@@ -90,7 +90,7 @@ export function createTestCluster(
     resourceOf,
     objects: query => {
       const { kind, namespace, name } = query
-      const items = (byKind.get(keyOf(query)) ?? []).filter(item => {
+      const items = (byKind.get(groupKindKey(query)) ?? []).filter(item => {
         const identity = identityOf(item)
         return (
           (namespace === '' || identity.namespace === namespace) && (name === '' || identity.name === name)

@@ -1,7 +1,7 @@
 import type { KubeObject } from '#shared/kube/index.ts'
 import type { Cluster } from '../../cluster/harness/index.ts'
 import { customResources, locateObject, toApiPath } from '../apiPath.ts'
-import { readBase, readDocuments } from '../base.ts'
+import { readBaseState, readDocuments } from '../base.ts'
 import { keepAlivePolicies, waitForAdmissionSync } from '../canary.ts'
 import { type CaseRequest, withHook } from '../case.ts'
 import type { Observed, ObservedCall } from '../expectation.ts'
@@ -9,7 +9,7 @@ import { fieldsOf } from '../json.ts'
 import type { BaseState, RecordedRequest, Recording } from '../recording.ts'
 import { send, statusOf } from '../send.ts'
 import type { ApiServer } from '../server.ts'
-import { inParallel, until, Writer } from '../writer.ts'
+import { inParallel, ObjectWriter, until } from '../writer.ts'
 import { type Cell, type CellRequest, generateCell } from './cell.ts'
 import { customVersions, fuzzCrds } from './kinds.ts'
 
@@ -27,12 +27,12 @@ export interface FuzzOptions {
 export class Fuzzer {
   readonly #cluster: Cluster
   readonly #server: ApiServer
-  readonly #writer: Writer
+  readonly #writer: ObjectWriter
   readonly #base: BaseState
   /** The number of webhook calls already seen, by cell. */
   readonly #callCounts = new Map<string, number>()
 
-  private constructor(cluster: Cluster, server: ApiServer, writer: Writer, base: BaseState) {
+  private constructor(cluster: Cluster, server: ApiServer, writer: ObjectWriter, base: BaseState) {
     this.#cluster = cluster
     this.#server = server
     this.#writer = writer
@@ -41,7 +41,7 @@ export class Fuzzer {
 
   /** Prepares a fresh control plane. */
   static async create(cluster: Cluster, server: ApiServer): Promise<Fuzzer> {
-    const writer = new Writer(server, await server.resources())
+    const writer = new ObjectWriter(server, await server.resources())
     for (const object of fuzzCrds) await writer.put(object)
     // The first policy with a paramKind makes the API server cache its discovery data for up to 30 seconds.
     await until(
@@ -58,7 +58,7 @@ export class Fuzzer {
       () => readDocuments(server, customVersions),
       documents => Object.keys(documents).length === customVersions.length,
     )
-    const base = await readBase(server, Number(/^v1\.(\d+)/.exec(cluster.version)?.[1]))
+    const base = await readBaseState(server, Number(/^v1\.(\d+)/.exec(cluster.version)?.[1]))
     return new Fuzzer(cluster, server, writer, base)
   }
 

@@ -17,7 +17,7 @@ afterAll(async () => {
   expect(existsSync(cluster.dir)).toBe(false)
 })
 
-const lines = (text: string): readonly string[] => text.trim().split('\n')
+const splitLines = (text: string): readonly string[] => text.trim().split('\n')
 
 /** Reads a response through the proxy to its end. Returns the body, status and any error. */
 function readThroughProxy(path: string): Promise<{ text: string; status: number; error?: string }> {
@@ -43,7 +43,7 @@ function readThroughProxy(path: string): Promise<{ text: string; status: number;
 }
 
 it('runs kubectl as a given user and returns failures without throwing', async () => {
-  expect(lines((await cluster.kubectl(['get', 'nodes', '-o', 'name'])).stdout)).toEqual(['node/node-1'])
+  expect(splitLines((await cluster.kubectl(['get', 'nodes', '-o', 'name'])).stdout)).toEqual(['node/node-1'])
   const denied = await cluster.kubectl(['get', 'pods'], { user: 'viewer' })
   expect(denied.code).toBe(1)
   expect(denied.stderr).toContain('User "viewer" cannot list resource "pods"')
@@ -114,7 +114,9 @@ it('seeds, loads and churns objects', async () => {
   await cluster.seed({ count: 200, namespaces: ['a', 'b'], prefix: 'p-' })
   await cluster.load({ kind: 'configmaps', count: 10, namespace: 'loaded' })
   await expect
-    .poll(async () => lines((await cluster.kubectl(['get', 'pods', '-A', '--no-headers'])).stdout).length)
+    .poll(
+      async () => splitLines((await cluster.kubectl(['get', 'pods', '-A', '--no-headers'])).stdout).length,
+    )
     .toBe(200)
   const counts = await cluster.churn({ kind: 'configmaps', rate: 50, seconds: 1 })
   expect(counts.failed).toBe(0)
@@ -125,8 +127,8 @@ it('injects faults into watches and other requests', async () => {
   const watchPath = '/api/v1/namespaces?watch=true'
   await proxy.addFault({ action: 'gone-event', afterEvents: 2, count: 1, match: { watch: true } })
   const goneResponse = await readThroughProxy(watchPath)
-  expect(lines(goneResponse.text)).toHaveLength(3)
-  expect(JSON.parse(lines(goneResponse.text)[2] ?? '')).toMatchObject({
+  expect(splitLines(goneResponse.text)).toHaveLength(3)
+  expect(JSON.parse(splitLines(goneResponse.text)[2] ?? '')).toMatchObject({
     type: 'ERROR',
     object: { code: 410 },
   })

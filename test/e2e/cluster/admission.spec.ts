@@ -8,7 +8,7 @@ test.beforeAll(async () => {
 })
 test.afterAll(() => cluster?.stop())
 
-const policy = `
+const policyYaml = `
 apiVersion: v1
 kind: ConfigMap
 metadata: {name: limits, namespace: default}
@@ -33,7 +33,7 @@ kind: ValidatingAdmissionPolicyBinding
 metadata: {name: replica-limit-warn}
 spec: {policyName: replica-limit, validationActions: [Warn], paramRef: {name: absent, namespace: default, parameterNotFoundAction: Allow}}
 `
-const webhook = `
+const webhookYaml = `
 apiVersion: admissionregistration.k8s.io/v1
 kind: MutatingWebhookConfiguration
 metadata: {name: defaults}
@@ -46,7 +46,7 @@ webhooks:
   rules: [{apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [configmaps]}]
   namespaceSelector: {matchLabels: {defaults: "yes"}}
 `
-const crd = `
+const crdYaml = `
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata: {name: widgets.example.com}
@@ -75,7 +75,7 @@ test('shows externally created policies, webhooks and CRDs without a refresh', a
     .waitFor()
   await page.keyboard.press('Enter')
   await expect(page.getByRole('main')).toContainText(/no polic/i)
-  await cluster.apply(policy)
+  await cluster.apply(policyYaml)
   await expect(
     page.getByRole('grid', { name: 'Policies' }).getByRole('row', { name: /replica-limit/ }),
   ).toBeVisible()
@@ -87,14 +87,14 @@ test('shows externally created policies, webhooks and CRDs without a refresh', a
 
   await page.getByRole('link', { name: 'Webhooks' }).focus()
   await page.keyboard.press('Enter')
-  await cluster.apply(webhook)
+  await cluster.apply(webhookYaml)
   const row = page
     .getByRole('grid', { name: 'Webhooks in call order' })
     .getByRole('row', { name: /defaults\.example\.com/ })
   await expect(row).toContainText('no Service')
   await expectAccessible(page)
 
-  await cluster.apply(crd)
+  await cluster.apply(crdYaml)
   const nav = page.getByRole('navigation', { name: 'Cluster' })
   await nav.getByRole('button', { name: 'Custom resources' }).click()
   await expect(nav.getByRole('button', { name: 'example.com' })).toBeVisible()

@@ -57,7 +57,7 @@ test('shows what a drafted policy would deny, and marks a misspelled field', asy
 })
 
 test("applies a finding's fix from the review dialog", async ({ page, cluster, openOverview }) => {
-  const kind = 'validatingadmissionpolicybinding'
+  const bindingKind = 'validatingadmissionpolicybinding'
   await cluster.apply(`
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
@@ -77,12 +77,14 @@ spec:
     await expect(impact).toContainText('Would resolve 1 finding')
     await expect(impact).toContainText('Would warn about 2 existing StatefulSets')
     await page.getByRole('button', { name: /^Apply to/ }).click()
-    await expect.poll(async () => (await cluster.kubectl(['get', kind, 'forgotten-binding'])).code).toBe(0)
+    await expect
+      .poll(async () => (await cluster.kubectl(['get', bindingKind, 'forgotten-binding'])).code)
+      .toBe(0)
   } finally {
     await cluster.kubectl([
       'delete',
       '--ignore-not-found',
-      `${kind}/forgotten-binding`,
+      `${bindingKind}/forgotten-binding`,
       'validatingadmissionpolicy/forgotten',
     ])
   }

@@ -7,7 +7,7 @@ import { expect, expectAccessible, test } from '../fixtures.ts'
 let cluster: Cluster
 let proxy: FaultProxy
 
-const configuration = `
+const admissionManifests = `
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingWebhookConfiguration
 metadata: {name: no-backend}
@@ -37,7 +37,7 @@ spec: {policyName: reserved-names, validationActions: [Deny]}
 test.beforeAll(async () => {
   cluster = await startCluster()
   proxy = await startProxy(cluster)
-  await cluster.apply(configuration)
+  await cluster.apply(admissionManifests)
   // The policy and webhook take effect shortly after they are created.
   await expect(async () => {
     await cluster.kubectl(['create', 'configmap', `allowed-${Date.now()}`])
@@ -109,7 +109,10 @@ test('reports an incomplete check to a user who cannot read admission objects', 
   await expectAccessible(page)
 })
 
-test('reports a wrong CA when testing a webhook, then the latency once the CA is fixed', async ({ page, open }) => {
+test('reports a wrong CA when testing a webhook, then the latency once the CA is fixed', async ({
+  page,
+  open,
+}) => {
   const { caBundle } = await cluster.webhook.createService('default', 'hook', '/')
   await cluster.webhook.setResponse('/slow', { allowed: true, delayMs: 1100 })
   const manifest = readFileSync('test/cases/window/webhook-wrong-ca.yaml', 'utf8')

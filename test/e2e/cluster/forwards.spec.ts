@@ -26,7 +26,7 @@ test.beforeAll(async () => {
 test.afterAll(async () => cluster?.stop())
 
 /** Opens the cluster and selects the Deployment using only the keyboard. */
-async function openDeployment(page: Page): Promise<void> {
+async function selectDeployment(page: Page): Promise<void> {
   await expect(
     page.getByRole('grid', { name: 'Contexts' }).getByRole('row', { name: /127\.0\.0\.1/ }),
   ).toBeVisible()
@@ -48,7 +48,7 @@ async function openDeployment(page: Page): Promise<void> {
 
 test('starts, uses and stops a Deployment port forward with the keyboard', async ({ page, open }) => {
   await open({ kubeconfig: cluster.kubeconfig })
-  await openDeployment(page)
+  await selectDeployment(page)
   await page.keyboard.press('Shift+F')
   const dialog = page.getByRole('dialog', { name: 'Port forward to web' })
   await expect(dialog.getByRole('checkbox', { name: /8080 http/ })).toBeChecked()
@@ -96,7 +96,7 @@ test('starts, uses and stops a Deployment port forward with the keyboard', async
 
 test('warns about a port in use and a non-loopback address', async ({ page, open }) => {
   await open({ kubeconfig: cluster.kubeconfig })
-  await openDeployment(page)
+  await selectDeployment(page)
   await page.keyboard.press('Shift+F')
   const dialog = page.getByRole('dialog', { name: 'Port forward to web' })
   const busyPort = new URL(page.url()).port

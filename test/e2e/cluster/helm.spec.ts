@@ -1,7 +1,7 @@
 import { sidebar } from '../navigation.ts'
-import { expect, expectAccessible, realistic, test } from '../realistic.ts'
+import { expect, expectAccessible, realisticFixture, test } from '../realistic.ts'
 
-const { before, after } = realistic.lastUpgrade
+const { before, after } = realisticFixture.lastUpgrade
 
 for (const user of ['admin', 'team'] as const)
   test(`shows the diff of the last Helm upgrade to the ${user} user`, async ({ page, openOverview }) => {
@@ -13,15 +13,15 @@ for (const user of ['admin', 'team'] as const)
       .getByRole('row', { name: /checkout/ })
       .dblclick()
 
-    const change = (title: string) =>
+    const diffCard = (title: string) =>
       page.getByRole('article').filter({ has: page.getByRole('heading', { name: title, exact: true }) })
-    await expect(change('Deployment checkout')).toContainText(new RegExp(`:${before.tag}.*:${after.tag}`))
-    await expect(change('ConfigMap checkout')).toContainText(`LOG_LEVEL: ${after.logLevel}`)
-    await expect(change('Secret checkout')).toContainText('API_KEY: (hidden, changed)')
-    await expect(change('User-supplied values')).toContainText('apiKey: (hidden, changed)')
+    await expect(diffCard('Deployment checkout')).toContainText(new RegExp(`:${before.tag}.*:${after.tag}`))
+    await expect(diffCard('ConfigMap checkout')).toContainText(`LOG_LEVEL: ${after.logLevel}`)
+    await expect(diffCard('Secret checkout')).toContainText('API_KEY: (hidden, changed)')
+    await expect(diffCard('User-supplied values')).toContainText('apiKey: (hidden, changed)')
 
     await page.getByRole('button', { name: 'Reveal values' }).click()
-    await expect(change('User-supplied values')).toContainText(
+    await expect(diffCard('User-supplied values')).toContainText(
       new RegExp(`${before.apiKey}.*${after.apiKey}`),
     )
     await expectAccessible(page)

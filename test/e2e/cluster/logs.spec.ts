@@ -10,7 +10,9 @@ let proxy: FaultProxy
 test.beforeAll(async () => {
   cluster = await startCluster()
   proxy = await startProxy(cluster)
-  await cluster.apply(workload('web', 1, 'i=0; while true; do i=$((i+1)); echo "line $i"; sleep 0.2; done'))
+  await cluster.apply(
+    deploymentYaml('web', 1, 'i=0; while true; do i=$((i+1)); echo "line $i"; sleep 0.2; done'),
+  )
   await cluster.apply(hostilePod)
   await cluster.kubectl(['wait', '--for=condition=Ready', 'pod', '--all', '--timeout=60s'])
 })
@@ -20,7 +22,7 @@ test.afterAll(async () => {
 })
 test.afterEach(() => proxy.clearFaults())
 
-const workload = (name: string, replicas: number, script: string): string => `
+const deploymentYaml = (name: string, replicas: number, script: string): string => `
 apiVersion: apps/v1
 kind: Deployment
 metadata: {name: ${name}, namespace: default}
@@ -63,8 +65,8 @@ const hostilePod = JSON.stringify({
   spec: { containers: [{ name: 'app', image: 'app', command: [process.execPath, '-e', program] }] },
 })
 
-const log = (page: Page): Locator => page.getByRole('grid', { name: /^Log of/ })
-const lines = (page: Page): Locator => log(page).getByRole('row')
+const logGrid = (page: Page): Locator => page.getByRole('grid', { name: /^Log of/ })
+const lines = (page: Page): Locator => logGrid(page).getByRole('row')
 
 /** Opens the context and navigates to the logs view. */
 async function openLogs(page: Page, query: string): Promise<void> {
@@ -81,7 +83,7 @@ test("follows a Deployment's logs across a new pod and a lost connection", async
   await openLogs(page, 'kind=apps/v1/deployments&ns=default&name=web')
   await expect(lines(page).nth(3)).toContainText(/line \d+$/)
   await cluster.kubectl(['scale', 'deployment/web', '--replicas=2'])
-  await expect(log(page).getByText(/^Now following Pod web-\S+\.$/)).toBeVisible()
+  await expect(logGrid(page).getByText(/^Now following Pod web-\S+\.$/)).toBeVisible()
   await expect(page.getByRole('button', { name: /^Sources: 2 live/ })).toBeVisible()
 
   const faultId = await proxy.addFault({ action: 'status', status: 503, match: { path: '/log' } })
@@ -99,20 +101,20 @@ test('renders hostile lines as text, marks hidden characters and handles a 10 MB
 }) => {
   await open({ kubeconfig: proxy.kubeconfig })
   await openLogs(page, 'kind=/v1/pods&ns=default&name=hostile')
-  await expect(log(page).getByText('final line')).toBeVisible()
+  await expect(logGrid(page).getByText('final line')).toBeVisible()
   const title = await page.title()
-  await expect(log(page).getByText('reversed ⟨U+202E⟩gnp.exe⟨U+202C⟩ end')).toBeVisible()
-  await expect(log(page).getByText('width pay⟨U+200B⟩pal⟨U+FEFF⟩ end')).toBeVisible()
-  await expect(log(page).getByText('<img src=x onerror=alert(1)>')).toBeVisible()
-  await expect(log(page).getByText(/^link text +end$/)).toBeVisible()
-  expect(await log(page).locator('a, img, script').count()).toBe(0)
+  await expect(logGrid(page).getByText('reversed ⟨U+202E⟩gnp.exe⟨U+202C⟩ end')).toBeVisible()
+  await expect(logGrid(page).getByText('width pay⟨U+200B⟩pal⟨U+FEFF⟩ end')).toBeVisible()
+  await expect(logGrid(page).getByText('<img src=x onerror=alert(1)>')).toBeVisible()
+  await expect(logGrid(page).getByText(/^link text +end$/)).toBeVisible()
+  expect(await logGrid(page).locator('a, img, script').count()).toBe(0)
   expect(await findInvisibleCharacters(page)).toEqual([])
-  await log(page)
+  await logGrid(page)
     .getByText(/^show all \(10 MB\)$/)
     .click()
   await page.getByRole('button', { name: /^Show all \(/ }).click()
   await expect(page.getByRole('region', { name: 'Full line' })).toContainText(/^huge x+/)
-  await log(page).focus()
+  await logGrid(page).focus()
   const startedAt = Date.now()
   await page.keyboard.press('k')
   await expect(lines(page).and(page.locator('[aria-selected=true]'))).toHaveCount(1)

@@ -1,24 +1,24 @@
-import { details, expectMapPainted, graph, item, screenBoxes } from '../map.ts'
+import { detailsPane, expectMapPainted, graph, graphItem, screenBoxes } from '../map.ts'
 import { goTo, openInSidebar } from '../navigation.ts'
-import { expect, expectAccessible, realistic, test } from '../realistic.ts'
+import { expect, expectAccessible, realisticFixture, test } from '../realistic.ts'
 
 test('finds a release, shows its resources and links to it', async ({ page, openOverview }) => {
-  const { name, namespace } = realistic.releases.checkout
+  const { name, namespace } = realisticFixture.releases.checkout
   await openOverview()
   await openInSidebar(page, 'Map')
   await expectMapPainted(page)
   await page.keyboard.press('/')
   await page.keyboard.type(name)
   await page.keyboard.press('Enter')
-  await expect(item(page, /^checkout, .*Helm release/)).toHaveAttribute('aria-expanded', 'true')
-  await item(page, /^Deployment checkout,/).click()
-  await details(page).getByRole('button', { name: 'Expand' }).click()
+  await expect(graphItem(page, /^checkout, .*Helm release/)).toHaveAttribute('aria-expanded', 'true')
+  await graphItem(page, /^Deployment checkout,/).click()
+  await detailsPane(page).getByRole('button', { name: 'Expand' }).click()
   for (const kind of [/^Deployment/, /^Service\b/, /^Ingress/, /^ReplicaSet/, /ConfigMap/, /Secret/])
-    await expect(item(page, kind).first()).toBeInViewport()
+    await expect(graphItem(page, kind).first()).toBeInViewport()
   await expectAccessible(page)
 
-  await item(page, /^checkout, .*Helm release/).click()
-  await details(page).getByRole('button', { name: 'Open release' }).click()
+  await graphItem(page, /^checkout, .*Helm release/).click()
+  await detailsPane(page).getByRole('button', { name: 'Open release' }).click()
   await expect(page).toHaveURL(new RegExp(`helm\\?namespace=${namespace}&name=${name}`))
 })
 
@@ -26,12 +26,14 @@ test('shows the map to a user limited to one namespace', async ({ page, openOver
   await openOverview('team')
   await openInSidebar(page, 'Map')
   await expectMapPainted(page)
-  await expect(page.getByRole('button', { name: `Namespace ${realistic.teamNamespace}` })).toBeVisible()
-  await expect(item(page, /^checkout, .*Helm release/)).toBeAttached()
+  await expect(
+    page.getByRole('button', { name: `Namespace ${realisticFixture.teamNamespace}` }),
+  ).toBeVisible()
+  await expect(graphItem(page, /^checkout, .*Helm release/)).toBeAttached()
   await expectAccessible(page)
 })
 
-const service = (name: string, app: string) => `
+const serviceYaml = (name: string, app: string) => `
 apiVersion: v1
 kind: Service
 metadata: {name: ${name}, namespace: default, labels: {app.kubernetes.io/instance: ${app}}}
@@ -41,15 +43,15 @@ spec: {ports: [{port: 80}]}
 test('keeps the viewport and node positions when objects change', async ({ page, openOverview, cluster }) => {
   const kubectl = (...args: readonly string[]) => cluster.kubectl(['-n', 'default', ...args])
   await cluster.apply(
-    [service('front', 'steady'), service('back', 'steady'), service('other', 'zzz')].join('---'),
+    [serviceYaml('front', 'steady'), serviceYaml('back', 'steady'), serviceYaml('other', 'zzz')].join('---'),
   )
   try {
     await openOverview()
     await goTo(page, 'map?namespace=default')
     await expectMapPainted(page)
-    const group = item(page, /^steady,/)
+    const group = graphItem(page, /^steady,/)
     if ((await group.getAttribute('aria-expanded')) === 'false') await group.click()
-    const frontService = item(page, /^Service\b.* front/)
+    const frontService = graphItem(page, /^Service\b.* front/)
     await expect(frontService).toBeVisible()
     const initialBoxes = await screenBoxes(page)
     for (let step = 0; step < 2; step++) await page.getByRole('button', { name: 'Zoom in' }).click()
@@ -65,15 +67,15 @@ test('keeps the viewport and node positions when objects change', async ({ page,
     await expect(frontService).not.toHaveAttribute('aria-label', label ?? '')
     expect(await screenBoxes(page)).toEqual(before)
 
-    await cluster.apply([service('added', 'steady'), service('first', 'aaa')].join('---'))
-    await expect(item(page, /^Service\b.* added/)).toBeAttached()
-    await expect(item(page, /^aaa,/)).toBeAttached()
+    await cluster.apply([serviceYaml('added', 'steady'), serviceYaml('first', 'aaa')].join('---'))
+    await expect(graphItem(page, /^Service\b.* added/)).toBeAttached()
+    await expect(graphItem(page, /^aaa,/)).toBeAttached()
     const after = await screenBoxes(page)
     expect(after).toMatchObject(before)
     expect(new Set(Object.values(after).map(String)).size).toBe(Object.keys(after).length)
 
     await kubectl('delete', 'service', 'back')
-    await expect(item(page, /^Service\b.* back/)).toHaveCount(0)
+    await expect(graphItem(page, /^Service\b.* back/)).toHaveCount(0)
     expect(after).toMatchObject(await screenBoxes(page))
   } finally {
     await kubectl('delete', 'service', '-l', 'app.kubernetes.io/instance in (steady,aaa,zzz)')

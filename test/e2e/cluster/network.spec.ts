@@ -10,10 +10,10 @@ spec:
   ingress: [{from: [{podSelector: {matchLabels: {app.kubernetes.io/instance: checkout}}}], ports: [{port: 6379}]}]
 `
 
-async function choose(page: Page, label: string, text: string, kind: string): Promise<void> {
+async function selectObject(page: Page, label: string, name: string, kind: string): Promise<void> {
   await page.getByRole('button', { name: new RegExp(`^${label}`) }).click()
-  await page.getByRole('textbox', { name: `Search: ${label}` }).fill(text)
-  await page.getByRole('option', { name: `${text} ${kind}`, exact: true }).click()
+  await page.getByRole('textbox', { name: `Search: ${label}` }).fill(name)
+  await page.getByRole('option', { name: `${name} ${kind}`, exact: true }).click()
 }
 
 test('explains a connection, updates for a new policy, and previews its deletion', async ({
@@ -24,8 +24,8 @@ test('explains a connection, updates for a new policy, and previews its deletion
   await openOverview()
   await sidebar(page).getByRole('link', { name: 'Network', exact: true }).click()
   await expect(page.getByRole('grid', { name: 'Connections' })).toBeVisible()
-  await choose(page, 'From:', 'shop/storefront', 'Deployment')
-  await choose(page, 'To:', 'shop/redis', 'Service')
+  await selectObject(page, 'From:', 'shop/storefront', 'Deployment')
+  await selectObject(page, 'To:', 'shop/redis', 'Service')
   await expect(page.getByRole('button', { name: 'To: Service shop/redis' })).toBeVisible()
   const result = page.getByRole('region', { name: 'Answer' })
   await expect(result.getByRole('heading')).toHaveText('Allowed')
@@ -37,7 +37,7 @@ test('explains a connection, updates for a new policy, and previews its deletion
     )
     await expectAccessible(page)
 
-    await choose(page, 'From:', 'shop/checkout', 'Deployment')
+    await selectObject(page, 'From:', 'shop/checkout', 'Deployment')
     await expect(result).toContainText('allowed by NetworkPolicy shop/redis-clients spec.ingress[0]')
     const port = page.getByRole('textbox', { name: 'Port' })
     await port.pressSequentially('80')
@@ -51,7 +51,7 @@ test('explains a connection, updates for a new policy, and previews its deletion
     await expect(result.getByRole('heading')).toHaveText('Allowed only on TCP 6379')
 
     await page.getByRole('tab', { name: 'Peers' }).click()
-    await choose(page, 'Peers of:', 'shop/redis-clients', 'NetworkPolicy')
+    await selectObject(page, 'Peers of:', 'shop/redis-clients', 'NetworkPolicy')
     await expect(page.getByLabel('Deployment shop/checkout, TCP 6379')).toBeVisible()
     await expectAccessible(page)
 

@@ -1,13 +1,15 @@
 import type { Cluster } from '../../cluster/harness/index.ts'
-import { markedRule, paletteStatus, pasteError } from '../pasteError.ts'
-import { expect, realistic, test } from '../realistic.ts'
+import { highlightedRule, paletteStatus, pasteError } from '../pasteError.ts'
+import { expect, realisticFixture, test } from '../realistic.ts'
 
 // This policy matches Deployments in the namespaces of one tenant, and its binding denies.
 const policyIndex = 297
-const policy = realistic.policies[policyIndex] ?? ''
+const policyName = realisticFixture.policies[policyIndex] ?? ''
 
 async function getDenialError(cluster: Cluster): Promise<string> {
-  const namespace = realistic.namespaces.find(name => name.startsWith(`tenant-${policy.split('-')[0]}-`))
+  const namespace = realisticFixture.namespaces.find(name =>
+    name.startsWith(`tenant-${policyName.split('-')[0]}-`),
+  )
   const labels = { [`reserved-${policyIndex}`]: 'yes' }
   const template = { metadata: { labels }, spec: { containers: [{ name: 'app', image: 'app:1' }] } }
   const input = JSON.stringify({
@@ -31,10 +33,10 @@ test('opens the rule that caused a pasted kubectl error, including from another 
   await openOverview()
   await pasteError(page, error)
   await page.keyboard.press('Enter')
-  await expect(markedRule(page)).toContainText(`The label reserved-${policyIndex} is reserved`)
-  await expect(markedRule(page)).toBeInViewport()
-  await expect(page.getByRole('heading', { name: policy })).toBeVisible()
-  await expect(page.getByRole('row', { name: policy })).toBeInViewport()
+  await expect(highlightedRule(page)).toContainText(`The label reserved-${policyIndex} is reserved`)
+  await expect(highlightedRule(page)).toBeInViewport()
+  await expect(page.getByRole('heading', { name: policyName })).toBeVisible()
+  await expect(page.getByRole('row', { name: policyName })).toBeInViewport()
 
   await page.keyboard.press('ControlOrMeta+k')
   await page.getByRole('combobox').fill('Sample cluster')
@@ -44,15 +46,15 @@ test('opens the rule that caused a pasted kubectl error, including from another 
     .click()
   await expect(page).toHaveURL(/#\/c\/sample\/overview$/)
   await pasteError(page, error)
-  await expect(paletteStatus(page)).toContainText(`${policy} was not found in this context.`)
-  await expect(page.getByRole('option').first()).toContainText(`Policy ${policy} in context`)
+  await expect(paletteStatus(page)).toContainText(`${policyName} was not found in this context.`)
+  await expect(page.getByRole('option').first()).toContainText(`Policy ${policyName} in context`)
   await page.keyboard.press('Enter')
-  await expect(markedRule(page)).toBeInViewport()
+  await expect(highlightedRule(page)).toBeInViewport()
 })
 
 test('shows the policy name to a user who cannot list policies', async ({ page, cluster, openOverview }) => {
   const error = await getDenialError(cluster)
   await openOverview('team')
   await pasteError(page, error)
-  await expect(paletteStatus(page)).toContainText(`Could not look up ValidatingAdmissionPolicy ${policy}`)
+  await expect(paletteStatus(page)).toContainText(`Could not look up ValidatingAdmissionPolicy ${policyName}`)
 })

@@ -1,9 +1,9 @@
 import { goTo } from '../navigation.ts'
-import { expect, expectAccessible, realistic, test } from '../realistic.ts'
+import { expect, expectAccessible, realisticFixture, test } from '../realistic.ts'
 
 const namespace = 'tenant-support-192'
-const warnOnlyPolicy = realistic.policies[15] ?? ''
-const matchingPolicies = realistic.policies.filter(name => name.startsWith('support-'))
+const warnOnlyPolicy = realisticFixture.policies[15] ?? ''
+const matchingPolicies = realisticFixture.policies.filter(name => name.startsWith('support-'))
 
 test('shows the policies of a namespace, the coverage matrix and a conversion webhook', async ({
   page,
@@ -34,7 +34,7 @@ test('shows the policies of a namespace, the coverage matrix and a conversion we
   )
   await expect(matrix.getByRole('gridcell', { selected: true })).toHaveAccessibleName(`${namespace}: Exempt`)
   await expect(matrix.getByRole('gridcell', { selected: true })).toBeInViewport()
-  await expect(matrix.getByRole('rowheader', { name: realistic.policies[0] ?? '' })).toBeInViewport()
+  await expect(matrix.getByRole('rowheader', { name: realisticFixture.policies[0] ?? '' })).toBeInViewport()
   expect(await matrix.getByRole('gridcell').count()).toBeLessThan(2000)
   await expectAccessible(page)
   await matrix.press('Enter')
@@ -42,7 +42,7 @@ test('shows the policies of a namespace, the coverage matrix and a conversion we
 
   await goTo(page, 'webhooks')
   await page.getByRole('tab', { name: 'Conversion webhooks and APIServices' }).click()
-  await page.getByRole('row', { name: realistic.databaseCrd }).click()
+  await page.getByRole('row', { name: realisticFixture.databaseCrd }).click()
   await expect(page.getByRole('region', { name: 'Conversion webhook', exact: true })).toContainText('Address')
   await expectAccessible(page)
 })

@@ -2,10 +2,10 @@ import { writeFile } from 'node:fs/promises'
 import type { Locator, Page } from '@playwright/test'
 import { type Cluster, startProxy } from '../../cluster/harness/index.ts'
 import { sidebar } from '../navigation.ts'
-import { expect, expectAccessible, realistic, test } from '../realistic.ts'
+import { expect, expectAccessible, realisticFixture, test } from '../realistic.ts'
 
-const problems = (page: Page): Locator => page.getByRole('region', { name: 'Problems' })
-const status = (page: Page): Locator => page.getByRole('dialog').getByRole('status')
+const problemsRegion = (page: Page): Locator => page.getByRole('region', { name: 'Problems' })
+const paletteStatus = (page: Page): Locator => page.getByRole('dialog').getByRole('status')
 const contextButton = (page: Page, name: string): Locator =>
   page.getByRole('navigation', { name: 'Contexts' }).getByRole('button', { name, exact: true })
 
@@ -52,14 +52,14 @@ test.afterEach(async ({ cluster }) => {
 
 test('the palette opens objects and Helm releases by name', async ({ page, openOverview }) => {
   await openOverview()
-  await openObject(page, 'Certificate', realistic.certificate.name)
+  await openObject(page, 'Certificate', realisticFixture.certificate.name)
   await expect(page).toHaveURL(/\/certificates\/gateways\/public-tls/)
   await openObject(page, 'Deployment', 'checkout')
   await expect(page).toHaveURL(/\/deployments\/shop\/checkout/)
   await typeInPalette(page, 'helm checkout', 'Enter')
   await expect(page).toHaveURL(/\/helm.*checkout/)
   await typeInPalette(page, 'workloads-must-not')
-  await expect(status(page)).toContainText('Showing the first 50 of 600 objects')
+  await expect(paletteStatus(page)).toContainText('Showing the first 50 of 600 objects')
   await expectAccessible(page)
 })
 
@@ -73,11 +73,11 @@ test('late results never move the selection, and Enter waits for a match', async
     await open({ kubeconfig: proxy.kubeconfig })
     await page.getByRole('row', { name: /127\.0\.0\.1/ }).dblclick()
     await expect(page).toHaveURL(/\/overview$/)
-    const stall = () =>
+    const stallListRequests = () =>
       proxy.addFault({ action: 'stall', match: { path: '/(deployments|gateways)\\?', watch: false } })
-    await stall()
+    await stallListRequests()
     await typeInPalette(page, 'checkout')
-    await expect(status(page)).toHaveText('Searching… 2 kinds left')
+    await expect(paletteStatus(page)).toHaveText('Searching… 2 kinds left')
     await page.keyboard.press('ArrowDown')
     const selectedText = (await page.getByRole('option').nth(1).textContent()) ?? ''
     await proxy.clearFaults()
@@ -86,10 +86,10 @@ test('late results never move the selection, and Enter waits for a match', async
     await expect(page.getByRole('option').nth(1)).toHaveAttribute('aria-selected', 'true')
     await page.keyboard.press('Escape')
 
-    await stall()
+    await stallListRequests()
     await createBrokenDeployment(cluster, 'shop', 'brand-new')
     await typeInPalette(page, 'brand-new deploy', 'Enter')
-    await expect(status(page)).toContainText('The best match will open')
+    await expect(paletteStatus(page)).toContainText('The best match will open')
     await proxy.clearFaults()
     await expect(page).toHaveURL(/\/deployments\/shop\/brand-new/)
   } finally {
@@ -103,9 +103,9 @@ test('Overview reports no problems when healthy, and groups failures by their ca
   cluster,
 }) => {
   await openOverview()
-  await expect(problems(page)).toContainText('No problems found')
+  await expect(problemsRegion(page)).toContainText('No problems found')
   for (const name of ['mailer', 'reports']) await createBrokenDeployment(cluster, 'shop', name)
-  const rows = problems(page).getByRole('list', { name: 'Problems' }).getByRole('listitem')
+  const rows = problemsRegion(page).getByRole('list', { name: 'Problems' }).getByRole('listitem')
   await expect(rows).toHaveText([/PersistentVolumeClaim lost-data not found.*4 Pods/])
   await expect(rows.getByRole('link', { name: /^Deployment (mailer|reports)$/ })).toHaveCount(2)
   await expect(sidebar(page).getByRole('link', { name: 'Overview 1 problem' })).toBeVisible()
@@ -119,12 +119,12 @@ test('shows results and unchecked kinds to a user limited to one namespace', asy
   openOverview,
 }) => {
   await openOverview('team')
-  await expect(problems(page)).toContainText('No problems in the objects that could be checked')
-  await expect(problems(page)).toContainText('Your access is limited to shop.')
+  await expect(problemsRegion(page)).toContainText('No problems in the objects that could be checked')
+  await expect(problemsRegion(page)).toContainText('Your access is limited to shop.')
   await typeInPalette(page, 'storefront')
   await expect(page.getByRole('option').first()).toContainText('storefrontDeployment · shop')
-  await page.getByRole('combobox').fill(realistic.database.name)
-  await expect(status(page)).toHaveText('No objects match “orders” in the kinds that were searched.')
+  await page.getByRole('combobox').fill(realisticFixture.database.name)
+  await expect(paletteStatus(page)).toHaveText('No objects match “orders” in the kinds that were searched.')
   await page.getByText('Not fully searched').click()
   await expect(
     page.getByRole('dialog').getByRole('listitem').filter({ hasText: ': Forbidden.' }),
@@ -153,7 +153,7 @@ test('each open context shows its own problem count, and search covers both', as
   await writeFile(kubeconfig, JSON.stringify(config))
   await open({ kubeconfig })
   await expect(page.getByRole('grid', { name: 'Contexts' }).getByRole('row', { name: /^team/ })).toBeVisible()
-  const rows = problems(page).getByRole('list', { name: 'Problems' }).getByRole('listitem')
+  const rows = problemsRegion(page).getByRole('list', { name: 'Problems' }).getByRole('listitem')
   for (const [name, count] of [
     ['admin', 2],
     ['team', 1],

@@ -5,7 +5,7 @@ import { type Cluster, startCluster } from '../../cluster/harness/index.ts'
 import { installTarball } from '../../support/install.ts'
 import { startNginx } from '../../support/nginx.ts'
 import { TestCa } from '../../support/session/certificates.ts'
-import { execUser, singleContext } from '../../support/session/kubeconfig.ts'
+import { execUser, singleContextConfig } from '../../support/session/kubeconfig.ts'
 import { findTool } from '../../support/tools.ts'
 import { expect, expectAccessible, test } from '../fixtures.ts'
 import { runCommand } from '../navigation.ts'
@@ -70,20 +70,20 @@ async function writeKubeconfig(server: string, ca: string): Promise<string> {
     args: ['-e', pluginScript],
     interactiveMode: 'Always',
   })
-  await writeFile(file, singleContext({ server, 'certificate-authority-data': btoa(ca) }, user))
+  await writeFile(file, singleContextConfig({ server, 'certificate-authority-data': btoa(ca) }, user))
   return file
 }
 
-const prompt = (page: Page) => page.getByRole('dialog', { name: 'Sign in to corp' })
+const signInDialog = (page: Page) => page.getByRole('dialog', { name: 'Sign in to corp' })
 const navigation = (page: Page) => page.getByRole('navigation', { name: 'Cluster' })
 
-async function respond(page: Page, code: string): Promise<void> {
-  await prompt(page).getByLabel('Response').click()
+async function submitMfaCode(page: Page, code: string): Promise<void> {
+  await signInDialog(page).getByLabel('Response').click()
   await page.keyboard.type(code)
   await page.keyboard.press('Enter')
 }
 
-async function draftManifest(page: Page, text: string): Promise<void> {
+async function enterManifest(page: Page, text: string): Promise<void> {
   await runCommand(page, 'apply yaml')
   await page.getByRole('textbox', { name: 'Manifest' }).fill(text)
 }
@@ -94,26 +94,26 @@ test('an exec plugin prompts in the window, can be canceled, and prompts again o
 }) => {
   await open({ kubeconfig: await writeKubeconfig(cluster.server, cluster.caPem) })
   await page.getByRole('row', { name: /^corp/ }).dblclick()
-  await expect(prompt(page).getByRole('link')).toHaveAttribute('href', loginUrl)
-  await expect(prompt(page)).toContainText('<this device>')
-  await expect(prompt(page).getByLabel('Response')).toBeFocused()
+  await expect(signInDialog(page).getByRole('link')).toHaveAttribute('href', loginUrl)
+  await expect(signInDialog(page)).toContainText('<this device>')
+  await expect(signInDialog(page).getByLabel('Response')).toBeFocused()
   await expectAccessible(page)
-  await prompt(page).getByRole('button', { name: 'Cancel' }).click()
+  await signInDialog(page).getByRole('button', { name: 'Cancel' }).click()
   await expect(page.getByRole('main')).toContainText('Sign-in was canceled.')
 
   await page.getByRole('button', { name: 'Retry' }).click()
-  await respond(page, 'hunter2')
-  await expect(prompt(page)).toContainText('Wrong code')
-  await expect(prompt(page)).not.toContainText('hunter2')
-  await respond(page, 'short')
+  await submitMfaCode(page, 'hunter2')
+  await expect(signInDialog(page)).toContainText('Wrong code')
+  await expect(signInDialog(page)).not.toContainText('hunter2')
+  await submitMfaCode(page, 'short')
   await expect(page.getByText(/connected · v1\.36/)).toBeVisible()
   await expect(navigation(page)).toBeVisible()
 
-  await draftManifest(page, 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: after-expiry}\n')
+  await enterManifest(page, 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: after-expiry}\n')
   await page.keyboard.press('ControlOrMeta+s')
-  await expect(prompt(page)).toContainText('MFA code')
-  await respond(page, '123456')
-  await expect(prompt(page)).toHaveCount(0)
+  await expect(signInDialog(page)).toContainText('MFA code')
+  await submitMfaCode(page, '123456')
+  await expect(signInDialog(page)).toHaveCount(0)
   // The review dialog stayed open underneath and is still usable.
   await page
     .getByRole('dialog')
@@ -136,8 +136,8 @@ test('the installed tarball works through nginx with an intermediate CA and an i
 
   await open({ cli, kubeconfig: await writeKubeconfig(nginx.url, intermediate.pair.cert) })
   await page.getByRole('row', { name: /^corp/ }).dblclick()
-  await expect(prompt(page)).toContainText('MFA code')
-  await respond(page, '123456')
+  await expect(signInDialog(page)).toContainText('MFA code')
+  await submitMfaCode(page, '123456')
 
   await navigation(page)
     .getByRole('link', { name: /^Policies/ })
@@ -154,7 +154,7 @@ test('the installed tarball works through nginx with an intermediate CA and an i
   for (const kind of ['Deployment', 'ReplicaSet', 'Pod'])
     await expect(page.getByRole('application', { name: 'Resource map' })).toContainText(kind)
 
-  await draftManifest(page, deployment('example.com/web:2'))
+  await enterManifest(page, deployment('example.com/web:2'))
   await page.getByRole('button', { name: /^Dry run/ }).click()
   for (const tag of [1, 2])
     await expect(page.getByRole('main')).toContainText(`image: example.com/web:${tag}`)

@@ -90,7 +90,10 @@ test('shows one outage banner in Webhooks', async ({ page, open }) => {
   await expect(page.getByTitle('Median API response time')).toBeHidden()
 })
 
-test('explains missing permissions in lists, the Overview and the admission views', async ({ page, open }) => {
+test('explains missing permissions in lists, the Overview and the admission views', async ({
+  page,
+  open,
+}) => {
   await open({ kubeconfig: cluster.userKubeconfig('viewer') })
   await testClusterRow(page).dblclick()
   await expect(page.getByText(/connected · v1\.36/)).toBeVisible()
@@ -131,7 +134,7 @@ test('renders hostile cluster content as plain text', async ({ page, open }) => 
   await testClusterRow(page).dblclick()
   await expect(page.getByText(/connected · v1\.36/)).toBeVisible()
   const context = await page.evaluate(() => location.hash.split('/')[2] ?? '')
-  const loadedContent = {
+  const readySelectorByTab = {
     summary: ':text("onerror")',
     yaml: '.cm-line:has-text("onerror")',
     tree: '[data-map-complete=true]',
@@ -139,12 +142,12 @@ test('renders hostile cluster content as plain text', async ({ page, open }) => 
     fields: ':text("markup")',
     events: ':text("No events")',
   }
-  for (const [tab, content] of Object.entries(loadedContent)) {
+  for (const [tab, readySelector] of Object.entries(readySelectorByTab)) {
     await page.evaluate(hash => {
       location.hash = hash
     }, `#/c/${context}/o/core/v1/configmaps/default/hostile/${tab}`)
     await expect(page.getByRole('heading', { name: 'hostile', level: 1 })).toBeVisible()
-    await expect(page.getByRole('tabpanel').locator(content).first()).toBeAttached()
+    await expect(page.getByRole('tabpanel').locator(readySelector).first()).toBeAttached()
     // CodeMirror adds its own empty images next to hidden-character widgets.
     expect(await page.locator('main img:not(.cm-widgetBuffer), main script, [onerror]').count()).toBe(0)
     expect(await page.locator('main b', { hasText: 'bold' }).count()).toBe(0)

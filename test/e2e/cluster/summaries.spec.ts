@@ -1,16 +1,16 @@
 import type { Page } from '@playwright/test'
 import { goTo } from '../navigation.ts'
-import { expect, expectAccessible, realistic, test } from '../realistic.ts'
+import { expect, expectAccessible, realisticFixture, test } from '../realistic.ts'
 
 const section = (page: Page, name: string) => page.getByRole('region', { name, exact: true })
 
-test("opens a CRD from the palette and shows its versions, schema and conversion webhook", async ({
+test('opens a CRD from the palette and shows its versions, schema and conversion webhook', async ({
   page,
   openOverview,
 }) => {
   await openOverview()
   await page.keyboard.press('ControlOrMeta+k')
-  await page.keyboard.type(realistic.databaseCrd)
+  await page.keyboard.type(realisticFixture.databaseCrd)
   await expect(page.getByRole('option').first()).toContainText('CustomResourceDefinition')
   await page.keyboard.press('Enter')
 
@@ -59,7 +59,9 @@ test("shows a failing Pod's root cause once, at the top of Summary", async ({
 }) => {
   const env = [{ name: 'A', valueFrom: { secretKeyRef: { name: 'absent-password', key: 'a' } } }]
   const pod = {
-    apiVersion: 'v1', kind: 'Pod', metadata: { name: 'needs-secret', namespace: 'shop' },
+    apiVersion: 'v1',
+    kind: 'Pod',
+    metadata: { name: 'needs-secret', namespace: 'shop' },
     spec: { containers: [{ name: 'app', image: 'example.com/app:1', env }] },
   }
   await cluster.apply(JSON.stringify(pod))

@@ -2,10 +2,10 @@ import type { BrowserContext, Page } from '@playwright/test'
 import { type Cluster, startCluster } from '../../cluster/harness/index.ts'
 import { type App, startApp } from '../app.ts'
 import { expect, expectAccessible, test } from '../fixtures.ts'
-import { goToView, openPods } from '../navigation.ts'
+import { focusMainView, openPods } from '../navigation.ts'
 import { collectPageErrors } from '../pageErrors.ts'
 
-const pods = `
+const podManifests = `
 apiVersion: v1
 kind: Pod
 metadata: {name: shop-0, namespace: default}
@@ -26,12 +26,12 @@ let cluster: Cluster
 
 test.beforeAll(async () => {
   cluster = await startCluster()
-  await cluster.apply(pods)
+  await cluster.apply(podManifests)
   await cluster.kubectl(['wait', '--for=condition=Ready', 'pod', '--all', '--timeout=60s'])
 })
 test.afterAll(() => cluster?.stop())
 
-const screen = (page: Page) => page.getByRole('tabpanel').locator('.xterm-rows')
+const terminalScreen = (page: Page) => page.getByRole('tabpanel').locator('.xterm-rows')
 const dock = (page: Page) => page.getByRole('region', { name: 'Dock' })
 const dockTabs = (page: Page) => dock(page).getByRole('tab')
 
@@ -64,18 +64,18 @@ test('resizes, exits, reopens and switches between shells with the keyboard', as
   await openCluster(page)
   await goToPod(page, 'solo')
   await page.keyboard.press('s')
-  await expect(screen(page)).toContainText('#')
+  await expect(terminalScreen(page)).toContainText('#')
   const sizeLabel = dock(page).getByText(/^\d+ × \d+$/)
   const [columns, rows] = ((await sizeLabel.textContent()) ?? '').split(' × ')
   await typeLine(page, 'stty size')
-  await expect(screen(page)).toContainText(`${rows} ${columns}`)
+  await expect(terminalScreen(page)).toContainText(`${rows} ${columns}`)
   await expectAccessible(page)
 
   await page.keyboard.press('ControlOrMeta+Shift+M')
   await expect(sizeLabel).not.toHaveText(`${columns} × ${rows}`)
   const maximizedRows = ((await sizeLabel.textContent()) ?? '').split(' × ')[1]
   await typeLine(page, 'clear; stty size')
-  await expect(screen(page)).toContainText(`${maximizedRows} ${columns}`)
+  await expect(terminalScreen(page)).toContainText(`${maximizedRows} ${columns}`)
   await page.keyboard.press('ControlOrMeta+Shift+M')
 
   await typeLine(page, 'exit 3')
@@ -83,20 +83,20 @@ test('resizes, exits, reopens and switches between shells with the keyboard', as
   await page.keyboard.press('Enter')
   await expect(dock(page).getByText('Exited with code 3.')).toBeHidden()
   await typeLine(page, 'clear; echo $((6*7)) again')
-  await expect(screen(page)).toContainText('42 again')
+  await expect(terminalScreen(page)).toContainText('42 again')
 
-  await goToView(page)
+  await focusMainView(page)
   await goToPod(page, 'shop-0')
   await page.keyboard.press('s')
   const containerDialog = page.getByRole('dialog', { name: 'Open a shell in shop-0' })
   await expect(containerDialog).toContainText('Container')
   await page.keyboard.press('Enter')
   await expect(dockTabs(page)).toHaveCount(2)
-  await expect(screen(page)).toContainText('#')
+  await expect(terminalScreen(page)).toContainText('#')
   await typeLine(page, 'echo second $((40+2))')
-  await expect(screen(page)).toContainText('second 42')
+  await expect(terminalScreen(page)).toContainText('second 42')
   await page.keyboard.press('ControlOrMeta+Shift+ArrowLeft')
-  await expect(screen(page)).toContainText('42 again')
+  await expect(terminalScreen(page)).toContainText('42 again')
   await expect(page.getByRole('contentinfo')).toContainText('2 terminals')
 
   // Terminals run in the main process, so they survive a page reload.
@@ -104,9 +104,9 @@ test('resizes, exits, reopens and switches between shells with the keyboard', as
   await expect(dockTabs(page)).toHaveCount(2)
   await page.keyboard.press('ControlOrMeta+Shift+ArrowDown')
   await page.keyboard.press('ControlOrMeta+Shift+ArrowLeft')
-  await expect(screen(page)).toContainText('42 again')
+  await expect(terminalScreen(page)).toContainText('42 again')
   await typeLine(page, 'clear; echo still $((40+2))')
-  await expect(screen(page)).toContainText('still 42')
+  await expect(terminalScreen(page)).toContainText('still 42')
 
   await dockTabs(page).first().focus()
   await page.keyboard.press('Delete')
@@ -133,14 +133,14 @@ test.describe('terminal output', () => {
     await openCluster(page)
     await goToPod(page, 'solo')
     await page.keyboard.press('s')
-    await expect(screen(page)).toContainText('#')
+    await expect(terminalScreen(page)).toContainText('#')
     await typeLine(page, "exec bash --norc; PS1='# '")
   })
   test.beforeEach(async () => {
     await page.keyboard.type("PS1='# '; clear")
     await page.keyboard.press('Enter')
     // Otherwise a test can match the output of the previous one.
-    await expect(screen(page)).toHaveText(/^\s*[#$]\s*$/)
+    await expect(terminalScreen(page)).toHaveText(/^\s*[#$]\s*$/)
     await page.evaluate(() => navigator.clipboard.writeText('original clipboard'))
   })
   test.afterAll(async () => {
@@ -162,15 +162,15 @@ test.describe('terminal output', () => {
   for (const [label, text] of queries)
     test(`ignores ${label}`, async () => {
       await typeLine(page, `printf '${text}\\e[6n'; read -s -d R a; echo "reply \${a}." | cat -v`)
-      await expect(screen(page)).toContainText(/reply \^\[\[\d+;\d+\./)
+      await expect(terminalScreen(page)).toContainText(/reply \^\[\[\d+;\d+\./)
       await expect(page).toHaveTitle(/Gatehouse/)
       await expect(dockTabs(page).first()).toContainText('solo')
       expect(await page.evaluate(() => navigator.clipboard.readText())).toBe('original clipboard')
     })
 
   // xterm overlays the text and detects links on mouse move, so hover first and force the click.
-  async function clickOn(text: string, modifiers: readonly 'Control'[]): Promise<void> {
-    const span = screen(page).locator('span', { hasText: new RegExp(`^${text}$`) })
+  async function clickLink(text: string, modifiers: readonly 'Control'[]): Promise<void> {
+    const span = terminalScreen(page).locator('span', { hasText: new RegExp(`^${text}$`) })
     await span.hover({ force: true })
     await span.click({ force: true, modifiers: [...modifiers] })
   }
@@ -180,14 +180,14 @@ test.describe('terminal output', () => {
       page,
       `printf '\\e]8;;https://evil.example/x\\e\\\\bank\\e]8;;\\e\\\\ \\e]8;;javascript:alert(1)\\e\\\\script\\e]8;;\\e\\\\\\n'`,
     )
-    await clickOn('bank', [])
+    await clickLink('bank', [])
     await expect(page.getByRole('dialog')).toHaveCount(0)
-    await clickOn('bank', ['Control'])
+    await clickLink('bank', ['Control'])
     await expect(page.getByRole('dialog')).toContainText('https://evil.example/x')
     await page.keyboard.press('Escape')
-    await clickOn('script', ['Control'])
+    await clickLink('script', ['Control'])
     await typeLine(page, 'echo done')
-    await expect(screen(page)).toContainText(/done\s*#/)
+    await expect(terminalScreen(page)).toContainText(/done\s*#/)
     await expect(page.getByRole('dialog')).toHaveCount(0)
   })
 
@@ -196,10 +196,10 @@ test.describe('terminal output', () => {
       page,
       `clear; printf 'x\\342\\200\\256gnp.exe pay\\342\\200\\213load a\\0b \\e[38;2;255;90;0morange\\e[0m\\n'`,
     )
-    await expect(screen(page)).toContainText('xgnp.exe payload ab orange')
-    const text = await screen(page).textContent()
+    await expect(terminalScreen(page)).toContainText('xgnp.exe payload ab orange')
+    const text = await terminalScreen(page).textContent()
     expect(text).not.toMatch(/[\u200b\u202a-\u202e]/)
-    const coloredSpan = screen(page).locator('span', { hasText: /^orange$/ })
+    const coloredSpan = terminalScreen(page).locator('span', { hasText: /^orange$/ })
     expect(await coloredSpan.evaluate(element => getComputedStyle(element).color)).toMatch(
       /^rgb\(\d+, \d+, 0\)$/,
     )
@@ -207,12 +207,12 @@ test.describe('terminal output', () => {
 
   test('stays responsive after a 10 MB line and an output flood', { tag: '@soak' }, async () => {
     await typeLine(page, `clear; head -c 10000000 /dev/zero | tr '\\0' x; echo; echo "long $((40+2))"`)
-    await expect(screen(page)).toContainText('long 42')
+    await expect(terminalScreen(page)).toContainText('long 42')
     await typeLine(page, 'yes')
-    await expect(screen(page)).toContainText('y')
+    await expect(terminalScreen(page)).toContainText('y')
     await page.keyboard.press('Control+c')
     await typeLine(page, 'clear; echo "recovered $((40+2))"')
-    await expect(screen(page)).toContainText('recovered 42')
+    await expect(terminalScreen(page)).toContainText('recovered 42')
   })
 
   test('confirms a multiline paste and reveals its hidden characters', async () => {
@@ -226,13 +226,13 @@ test.describe('terminal output', () => {
     await page.keyboard.press('Escape')
     await expect(page.getByRole('textbox', { name: 'Terminal in solo' })).toBeFocused()
     await typeLine(page, 'echo none')
-    await expect(screen(page)).toContainText(/none\s*#/)
-    await expect(screen(page)).not.toContainText('pasted')
+    await expect(terminalScreen(page)).toContainText(/none\s*#/)
+    await expect(terminalScreen(page)).not.toContainText('pasted')
     await page.keyboard.press('Control+Shift+V')
     await confirmation.getByRole('button', { name: 'Paste', exact: true }).press('Enter')
     await expect(page.getByRole('textbox', { name: 'Terminal in solo' })).toBeFocused()
     await page.keyboard.press('Enter')
-    await expect(screen(page)).toContainText('pasted-2')
+    await expect(terminalScreen(page)).toContainText('pasted-2')
   })
 
   test('searches the output', async () => {
@@ -242,7 +242,7 @@ test.describe('terminal output', () => {
     await expect(dock(page).getByText(/^\d of \d$|matches/)).toBeVisible()
     await page.keyboard.press('Escape')
     await typeLine(page, 'echo back')
-    await expect(screen(page)).toContainText(/back\s*#/)
+    await expect(terminalScreen(page)).toContainText(/back\s*#/)
   })
 })
 
@@ -267,7 +267,7 @@ test('previews and creates a debug container, and blocks shells in a read-only c
   await expect(dockTabs(page)).toHaveCount(1)
   await expect(page.getByRole('textbox', { name: 'Terminal in shop-0' })).toBeFocused()
   await typeLine(page, 'echo debugged $((40+2))')
-  await expect(screen(page)).toContainText('debugged 42')
+  await expect(terminalScreen(page)).toContainText('debugged 42')
 
   await page.keyboard.press('ControlOrMeta+Shift+ArrowUp')
   await page.goto(page.url().replace(/#.*/, '#/'))

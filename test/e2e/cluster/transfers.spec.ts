@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import type { Page } from '@playwright/test'
 import { type Cluster, startCluster } from '../../cluster/harness/index.ts'
 import { expect, expectAccessible, test } from '../fixtures.ts'
-import { goToView } from '../navigation.ts'
+import { focusMainView } from '../navigation.ts'
 
 let cluster: Cluster
 /** A temporary folder that serves as the fake container's working directory. */
@@ -39,7 +39,7 @@ test.afterAll(async () => {
 })
 
 /** Opens the cluster and selects the pod using only the keyboard. `g` moves to the first row. */
-async function openPod(page: Page): Promise<void> {
+async function selectPod(page: Page): Promise<void> {
   await expect(
     page.getByRole('grid', { name: 'Contexts' }).getByRole('row', { name: /127\.0\.0\.1/ }),
   ).toBeVisible()
@@ -62,7 +62,7 @@ test('browses a container, downloads a folder and uploads a file with the keyboa
   open,
 }) => {
   const app = await open({ kubeconfig: cluster.kubeconfig })
-  await openPod(page)
+  await selectPod(page)
   await page.keyboard.press('Shift+C')
   const dialog = page.getByRole('dialog', { name: 'Files in storage' })
   const list = dialog.getByRole('listbox', { name: 'Folder contents' })
@@ -94,7 +94,7 @@ test('browses a container, downloads a folder and uploads a file with the keyboa
 
   // Overwriting an existing file requires confirmation.
   await writeFile(join(app.dataFolder, 'app.conf'), 'color = red')
-  await goToView(page)
+  await focusMainView(page)
   await page.keyboard.press('Shift+C')
   await expect(list).toBeFocused()
   await expect(selectedEntry).toContainText('etc/')

@@ -72,7 +72,7 @@ async function connect(page: Page): Promise<void> {
 }
 
 /** Pastes YAML into a new draft. */
-async function applyYaml(page: Page, text: string): Promise<void> {
+async function pasteIntoDraft(page: Page, text: string): Promise<void> {
   await runCommand(page, 'apply yaml')
   await page.getByRole('textbox', { name: 'Manifest' }).evaluate((editor, pasted) => {
     const clipboardData = new DataTransfer()
@@ -87,7 +87,7 @@ const configMap = (name: string, data: string, namespace = 'default'): string =>
 test('applies documents in dependency order and retries one that a policy denied', async ({ page, open }) => {
   await open({ kubeconfig: cluster.kubeconfig })
   await connect(page)
-  await applyYaml(page, manifests)
+  await pasteIntoDraft(page, manifests)
   await page.keyboard.press('Control+s')
   const requests = page.getByRole('list', { name: 'Requests' }).getByRole('listitem')
   await expect(requests).toHaveCount(4)
@@ -107,9 +107,9 @@ test('applies documents in dependency order and retries one that a policy denied
   await expect(async () => {
     await page.getByRole('button', { name: 'Retry failed' }).press('Enter')
     const submitButton = page.getByRole('dialog').getByRole('button', { name: /^Apply to/ })
-    const isAccepted = await submitButton.isEnabled()
-    if (!isAccepted) await page.keyboard.press('Escape')
-    expect(isAccepted).toBe(true)
+    const isEnabled = await submitButton.isEnabled()
+    if (!isEnabled) await page.keyboard.press('Escape')
+    expect(isEnabled).toBe(true)
   }).toPass()
   await expect(page.getByRole('dialog')).toContainText('replicas')
   await page.keyboard.press('Control+Enter')
@@ -216,12 +216,14 @@ test('edits, resolves conflicts, applies and undoes on an object that changes ev
     namespace: 'default',
     name: 'busy',
   }
-  const ticker = { method: { type: 'apply', manager: 'ticker', force: false } } as const
+  const tickerApplyOptions = { method: { type: 'apply', manager: 'ticker', force: false } } as const
   let isStopped = false
   const updateLoop = (async () => {
     for (let tick = 0; !isStopped; tick++) {
       // This apply would conflict if the edit ever reverted or took ownership of its field.
-      expect((await otherClient.write(configMap('busy', `tick: t${tick}`), ticker)).phase).toBe('done')
+      expect((await otherClient.write(configMap('busy', `tick: t${tick}`), tickerApplyOptions)).phase).toBe(
+        'done',
+      )
       await new Promise(resolve => setTimeout(resolve, 100))
     }
   })()
@@ -271,7 +273,7 @@ test('cancels and resumes applying 500 documents, and requires typed confirmatio
   await open({ kubeconfig: cluster.kubeconfig })
   await connect(page)
   const configMaps = Array.from({ length: 499 }, (_, index) => configMap(`many-${index}`, 'a: b', 'many'))
-  await applyYaml(
+  await pasteIntoDraft(
     page,
     [...configMaps, 'apiVersion: v1\nkind: Namespace\nmetadata: {name: many}\n'].join('---\n'),
   )
@@ -279,12 +281,12 @@ test('cancels and resumes applying 500 documents, and requires typed confirmatio
   const review = page.getByRole('dialog')
   await expect(review).toContainText('500 of 500 requests selected')
   await review.getByRole('button', { name: /^Apply to/ }).press('Enter')
-  const writes = page.getByRole('region', { name: 'Change results' })
-  await writes.getByRole('button', { name: 'Cancel' }).press('Enter')
-  await expect(writes.getByRole('status')).toContainText('canceled')
+  const resultsPanel = page.getByRole('region', { name: 'Change results' })
+  await resultsPanel.getByRole('button', { name: 'Cancel' }).press('Enter')
+  await expect(resultsPanel.getByRole('status')).toContainText('canceled')
   await expect(page.getByText(/The draft is kept until it is fully applied/)).toBeVisible()
-  await writes.getByRole('button', { name: 'Resume' }).press('Enter')
-  await writes.getByRole('button', { name: 'Undo all 500…' }).press('Enter')
+  await resultsPanel.getByRole('button', { name: 'Resume' }).press('Enter')
+  await resultsPanel.getByRole('button', { name: 'Undo all 500…' }).press('Enter')
   const submitButton = review.getByRole('button', { name: /^Delete from/ })
   await review.getByRole('textbox', { name: 'Type many to confirm' }).fill('man')
   await expect(submitButton).toBeDisabled()

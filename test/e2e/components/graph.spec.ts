@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test'
 import { expect } from '../fixtures.ts'
-import { item, outline, screenBoxes } from '../map.ts'
+import { graphItem, outline, screenBoxes } from '../map.ts'
 import { test } from './harness.ts'
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true })
@@ -25,13 +25,14 @@ test.beforeEach(async ({ page, render }) => {
 })
 
 test('Zoom in enlarges the nodes, and Fit shows all of them again', async ({ page }) => {
-  const height = async () => Object.values(await screenBoxes(page))[0]?.[2] ?? 0
-  const before = await height()
+  const getNodeHeight = async () => Object.values(await screenBoxes(page))[0]?.[2] ?? 0
+  const initialHeight = await getNodeHeight()
   for (let step = 0; step < 3; step++) await button(page, 'Zoom in').click()
-  await expect.poll(height).toBeGreaterThan(before * 1.5)
-  await expect(item(page, /^Secret/)).not.toBeInViewport({ ratio: 0.99 })
+  await expect.poll(getNodeHeight).toBeGreaterThan(initialHeight * 1.5)
+  await expect(graphItem(page, /^Secret/)).not.toBeInViewport({ ratio: 0.99 })
   await button(page, 'Fit').click()
-  for (const { id } of nodes) await expect(item(page, new RegExp(`^${id}`))).toBeInViewport({ ratio: 0.99 })
+  for (const { id } of nodes)
+    await expect(graphItem(page, new RegExp(`^${id}`))).toBeInViewport({ ratio: 0.99 })
 })
 
 test('arrow keys collapse and expand the outline, and Enter opens the selected row', async ({ page }) => {

@@ -20,7 +20,7 @@ import { StepDetail } from '#renderer/features/admission/trace/StepDetail.tsx'
 import { StepList } from '#renderer/features/admission/trace/StepList.tsx'
 import { groupSteps } from '#renderer/features/admission/trace/stepGroups.ts'
 import { useScrollPosition } from '#renderer/features/resources/list/useScrollPosition.ts'
-import { type Subject, SubjectProvider } from '#renderer/features/resources/object/subject.ts'
+import { type CurrentObject, CurrentObjectProvider } from '#renderer/features/resources/object/subject.ts'
 import { SummaryTab } from '#renderer/features/resources/object/summary/SummaryTab.tsx'
 import { CheatSheet } from '#renderer/shell/CheatSheet.tsx'
 import type { TraceStep } from '#shared/apiserver/request/types.ts'
@@ -32,11 +32,11 @@ function Shortcuts(): ReactNode {
   return isOpen && <CheatSheet onClose={() => setIsOpen(false)} />
 }
 
-function Summary(subject: Subject): ReactNode {
+function Summary(subject: CurrentObject): ReactNode {
   return (
-    <SubjectProvider value={subject}>
+    <CurrentObjectProvider value={subject}>
       <SummaryTab />
-    </SubjectProvider>
+    </CurrentObjectProvider>
   )
 }
 
@@ -88,8 +88,8 @@ function LoadingList({
 }): ReactNode {
   const containerRef = useRef<HTMLDivElement>(null)
   const [step, setStep] = useState(0)
-  const matching = counts[step] ?? 0
-  useScrollPosition(containerRef, { row, matching, isLoaded: step === counts.length - 1, rowHeight: 10 })
+  const rowCount = counts[step] ?? 0
+  useScrollPosition(containerRef, { row, rowCount, isLoaded: step === counts.length - 1, rowHeight: 10 })
   return (
     <div ref={containerRef}>
       <button type="button" onClick={() => setStep(step + 1)}>
@@ -97,7 +97,7 @@ function LoadingList({
       </button>
       {/* biome-ignore lint/a11y/useSemanticElements: the real list is a scrolling div with this role */}
       <div role="grid" style={{ height: 100, overflow: 'auto' }}>
-        <div style={{ height: matching * 10 }} />
+        <div style={{ height: rowCount * 10 }} />
       </div>
     </div>
   )

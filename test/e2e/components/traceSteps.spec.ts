@@ -9,16 +9,16 @@ import {
   webhooks,
 } from '../../support/admission/traceCluster.ts'
 import { expect } from '../fixtures.ts'
-import { openFolds } from '../trace.ts'
+import { expandGroups } from '../trace.ts'
 import { test } from './harness.ts'
 
 /** Every tenth webhook and policy matches the request. */
 const rulesAt = (index: number) => [rule({ resources: [index % 10 === 0 ? 'configmaps' : 'pods'] })]
-const hooks = Array.from({ length: 100 }, (_, index) => ({ rules: rulesAt(index) }))
+const webhookSpecs = Array.from({ length: 100 }, (_, index) => ({ rules: rulesAt(index) }))
 const objects = [
   namespaceNamed('shop'),
-  webhooks('Mutating', 'mutating', ...hooks),
-  webhooks('Validating', 'validating', ...hooks),
+  webhooks('Mutating', 'mutating', ...webhookSpecs),
+  webhooks('Validating', 'validating', ...webhookSpecs),
   ...Array.from({ length: 50 }, (_, index) => [
     policy(`policy-${index}`, {
       matchConstraints: { resourceRules: rulesAt(index) },
@@ -28,7 +28,10 @@ const objects = [
   ]).flat(),
 ]
 
-test('collapses unmatched steps among 200 webhooks and 50 policies, and supports keyboard navigation', async ({ page, render }) => {
+test('collapses unmatched steps among 200 webhooks and 50 policies, and supports keyboard navigation', async ({
+  page,
+  render,
+}) => {
   const { steps } = traceRequest(createRequest(), {
     ...createClusterState({ objects }),
     webhookResponse: () => ({ type: 'answered', allowed: true }),
@@ -38,7 +41,7 @@ test('collapses unmatched steps among 200 webhooks and 50 policies, and supports
   await expect(list.getByRole('button', { name: /^\d{3} did not match/ })).toBeVisible()
   const rows = list.getByRole('listitem')
   expect(await rows.count()).toBeLessThan(20)
-  await openFolds(page)
+  await expandGroups(page)
   expect(await rows.count()).toBeGreaterThan(250)
   await list.press('Home')
   for (let step = 0; step < 50; step++) await page.keyboard.press('j')

@@ -7,7 +7,7 @@ import { settingsFolder } from '#main/platform/settings/folder.ts'
 import type { Desktop, DesktopOptions, StartDesktop } from '../../electron/desktop.ts'
 import { isolatedEnv } from '../../support/cli.ts'
 import { readSavedSettings } from '../app.ts'
-import { keepTab, openPods } from '../navigation.ts'
+import { openPods, pinTab } from '../navigation.ts'
 
 const screenshotDir = join(import.meta.dirname, '../../../test-results/electron')
 
@@ -139,7 +139,7 @@ async function testMenuCommands(start: StartDesktop): Promise<void> {
   await page.keyboard.type('deploy')
   await page.keyboard.press('Enter')
   await expect(page.getByRole('grid', { name: 'Deployments' }).getByRole('row').nth(3)).toBeVisible()
-  await keepTab(page)
+  await pinTab(page)
   await page.getByRole('row', { name: /web/ }).first().click()
   await page.keyboard.press('Enter')
   await expect(page.getByRole('tab', { name: 'YAML' })).toBeVisible()

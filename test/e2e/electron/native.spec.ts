@@ -3,7 +3,7 @@
 import { mkdir, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { expect, test } from '@playwright/test'
-import { getNativeRecord, mockArgs, mockEnv, startOnMock } from '../../electron/mock.ts'
+import { getNativeCalls, mockArgs, mockEnv, startOnMock } from '../../electron/mock.ts'
 import { smokeTest } from '../../electron/smoke.ts'
 import { openPods } from '../navigation.ts'
 import {
@@ -28,27 +28,27 @@ test('quits when no context is open', async () => {
 test('configures the native menus and dialogs', async () => {
   const desktop = await startOnMock()
   const { page, home } = desktop
-  const poll = expect.configure({ soft: true }).poll
+  const softPoll = expect.configure({ soft: true }).poll
 
   await test.step('the Theme menu marks the current theme', async () => {
     await clickMenuItem(desktop, 'themeLight')
     await expect(page.locator('html')).toHaveAttribute('data-theme', 'light')
     const isChecked = () =>
       desktop.evaluate(({ Menu }) => Menu.getApplicationMenu()?.getMenuItemById('themeLight')?.checked, null)
-    await poll(isChecked).toBe(true)
+    await softPoll(isChecked).toBe(true)
   })
 
   await test.step('About shows the version', async () => {
     const applicationVersion = await desktop.evaluate(({ app }) => app.getVersion(), null)
     expect
-      .soft((await getNativeRecord(desktop)).about)
+      .soft((await getNativeCalls(desktop)).about)
       .toMatchObject({ applicationName: 'Gatehouse', applicationVersion })
   })
 
   await test.step('text fields have a context menu', async () => {
     await openPods(page)
     await page.getByRole('textbox', { name: 'Filter Pods' }).click({ button: 'right' })
-    await poll(async () => (await getNativeRecord(desktop)).popups).toEqual([['paste', 'selectAll']])
+    await softPoll(async () => (await getNativeCalls(desktop)).popups).toEqual([['paste', 'selectAll']])
   })
 
   await test.step('copied links use the gatehouse:// scheme', async () => {
@@ -63,7 +63,7 @@ test('configures the native menus and dialogs', async () => {
     await clickMenuItem(desktop, 'contexts')
     await page.getByRole('row', { name: /Sample cluster/ }).click({ button: 'right' })
     await page.getByRole('menuitem', { name: 'Copy link' }).click()
-    await poll(() => copiedTexts.jsonValue()).toEqual([
+    await softPoll(() => copiedTexts.jsonValue()).toEqual([
       expect.stringMatching(/^gatehouse:\/\/c\/.*pods/),
       expect.stringMatching(/^gatehouse:\/\/c\//),
     ])
@@ -75,9 +75,9 @@ test('configures the native menus and dialogs', async () => {
       app.emit('open-url', { preventDefault: () => undefined }, 'gatehouse://invalid/<link>')
       void Promise.reject(new Error('test error'))
     }, null)
-    await poll(() => getMessageBoxes(desktop)).toHaveLength(2)
+    await softPoll(() => getMessageBoxes(desktop)).toHaveLength(2)
     // The mock records a message box without a parent window as blocking.
-    expect.soft((await getNativeRecord(desktop)).blockingDialogs).toEqual([])
+    expect.soft((await getNativeCalls(desktop)).blockingDialogs).toEqual([])
   })
 
   await test.step('the file dialog starts in .kube, then in the last folder', async () => {
@@ -89,7 +89,7 @@ test('configures the native menus and dialogs', async () => {
     }, file)
     for (const folder of [join(home, '.kube'), home]) {
       await clickMenuItem(desktop, 'openKubeconfig')
-      await poll(async () => (await getNativeRecord(desktop)).openDialogFolder).toBe(folder)
+      await softPoll(async () => (await getNativeCalls(desktop)).openDialogFolder).toBe(folder)
     }
   })
   await quitCleanly(desktop)

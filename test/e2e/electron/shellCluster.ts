@@ -3,7 +3,7 @@ import { request } from 'node:http'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { startSample } from '#main/offline/snapshot/start.ts'
-import { singleContext } from '../../support/session/kubeconfig.ts'
+import { singleContextConfig } from '../../support/session/kubeconfig.ts'
 import { TestServer } from '../../support/session/server.ts'
 
 export interface ShellCluster {
@@ -45,7 +45,7 @@ export async function startShellCluster(): Promise<ShellCluster> {
   }
   const home = await mkdtemp(join(tmpdir(), 'gatehouse-desktop-'))
   const env = { KUBECONFIG: join(home, 'corp.yaml') }
-  await writeFile(env.KUBECONFIG, singleContext({ server: address }, {}))
+  await writeFile(env.KUBECONFIG, singleContextConfig({ server: address }, {}))
   const close = async (): Promise<void> => {
     await server.close()
     await sample.stop()

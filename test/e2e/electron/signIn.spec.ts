@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, test } from '@playwright/test'
 import { startOnMock } from '../../electron/mock.ts'
-import { execUser, singleContext } from '../../support/session/kubeconfig.ts'
+import { execUser, singleContextConfig } from '../../support/session/kubeconfig.ts'
 import { TestServer } from '../../support/session/server.ts'
 import { clickMenuItem } from './desktopTests.ts'
 
@@ -15,7 +15,7 @@ test("uses the login shell's variables and opens only links printed by the crede
   const user = execUser(`echo "Open ${loginUrl}/$AWS_PROFILE" >&2; read code`)
   await writeFile(
     join(home, 'corp.yaml'),
-    singleContext({ server: `https://127.0.0.1:${server.port}` }, user),
+    singleContextConfig({ server: `https://127.0.0.1:${server.port}` }, user),
   )
   await writeFile(join(home, '.profile'), 'export KUBECONFIG="$HOME/corp.yaml" AWS_PROFILE=staging')
   const desktop = await startOnMock({ home, env: { SHELL: '/bin/sh' } })

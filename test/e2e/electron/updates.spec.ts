@@ -4,8 +4,8 @@ import { mkdir, readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { expect, test } from '@playwright/test'
 import type { Desktop } from '../../electron/desktop.ts'
-import { getNativeRecord, startOnMock } from '../../electron/mock.ts'
-import { json, TestServer } from '../../support/session/server.ts'
+import { getNativeCalls, startOnMock } from '../../electron/mock.ts'
+import { sendJson, TestServer } from '../../support/session/server.ts'
 import {
   clickMenuItem,
   getMessageBoxes,
@@ -16,7 +16,7 @@ import {
 
 test.skip(process.platform !== 'linux', 'AppImages exist only on Linux')
 
-const release = '#!/bin/sh\n# version 99\n'
+const releaseContent = '#!/bin/sh\n# version 99\n'
 
 async function installApp(): Promise<{ home: string; appImage: string; start(): Promise<Desktop> }> {
   const { home = '', env } = await withKubeconfig('idle', 'https://127.0.0.1:1')
@@ -37,7 +37,7 @@ test('a build without an update feed offers CLI setup but no update check', asyn
   const desktop = await start()
   await stubMessageBoxes(desktop, 0)
   await clickMenuItem(desktop, 'setUpCli')
-  await expect.poll(async () => (await getNativeRecord(desktop)).clipboard).toContain(`ln -s '${appImage}'`)
+  await expect.poll(async () => (await getNativeCalls(desktop)).clipboard).toContain(`ln -s '${appImage}'`)
   const item = desktop.evaluate(
     ({ Menu }) => Menu.getApplicationMenu()?.getMenuItemById('checkForUpdates'),
     null,
@@ -49,9 +49,11 @@ test('a build without an update feed offers CLI setup but no update check', asyn
 test('checks, downloads and installs only with consent', async () => {
   const feed = await new TestServer().listen()
   const publish = (version: string, content: string): void => {
-    const files = [{ url: 'new.AppImage', sha512: createHash('sha512').update(release).digest('base64') }]
+    const files = [
+      { url: 'new.AppImage', sha512: createHash('sha512').update(releaseContent).digest('base64') },
+    ]
     feed.handler = ({ url }, response) =>
-      url.startsWith('/latest') ? json(response, 200, { version, files }) : Boolean(response.end(content))
+      url.startsWith('/latest') ? sendJson(response, 200, { version, files }) : Boolean(response.end(content))
   }
   const { home, appImage, start } = await installApp()
   const config = { provider: 'generic', url: `http://127.0.0.1:${feed.port}`, updaterCacheDirName: 'updates' }
@@ -67,20 +69,20 @@ test('checks, downloads and installs only with consent', async () => {
   expect(feed.connections).toBe(0)
 
   await checkForUpdates(0, /Update failed/)
-  publish('0.0.1', release)
+  publish('0.0.1', releaseContent)
   await checkForUpdates(0, /is up to date/)
   publish('99.0.0', 'corrupted')
   await checkForUpdates(0, /99.0.0 is available/)
   expect(feed.requests.map(request => request.headers['x-user-staging-id'])).toEqual(['none', 'none', 'none'])
   await checkForUpdates(1, /Update failed/)
   expect((await getMessageBoxes(desktop)).at(-1)?.detail).toContain('checksum mismatch')
-  publish('99.0.0', release)
+  publish('99.0.0', releaseContent)
   await checkForUpdates(1, /will be installed when you quit/)
   await clickMenuItem(desktop, 'checkAtStartup')
   await quitCleanly(desktop)
-  expect(await readFile(appImage, 'utf8')).toBe(release)
+  expect(await readFile(appImage, 'utf8')).toBe(releaseContent)
 
-  publish('0.0.1', release)
+  publish('0.0.1', releaseContent)
   feed.requests.length = 0
   const restarted = await start()
   await expect.poll(() => feed.requests).toHaveLength(1)

@@ -5,9 +5,9 @@ import { join } from 'node:path'
 import { test as base, expect, type Page } from '@playwright/test'
 import { settingsFolder } from '#main/platform/settings/folder.ts'
 import type { Desktop } from '../../electron/desktop.ts'
-import { getNativeRecord, startOnMock } from '../../electron/mock.ts'
+import { getNativeCalls, startOnMock } from '../../electron/mock.ts'
 import { isolatedEnv } from '../../support/cli.ts'
-import { goTo, goToView, openPods, openTabs } from '../navigation.ts'
+import { focusMainView, goTo, openPods, tabBar } from '../navigation.ts'
 import { clickMenuItem, getMessageBoxes, quitCleanly, stubMessageBoxes } from './desktopTests.ts'
 import { type ShellCluster, startShellCluster } from './shellCluster.ts'
 
@@ -28,7 +28,7 @@ const quitButton = 1
 const openLinkButton = 2
 
 const terminal = (page: Page) => page.locator('[data-terminal]')
-const tabTitles = (page: Page) => openTabs(page).getByRole('link')
+const tabTitles = (page: Page) => tabBar(page).getByRole('link')
 const openCorpContext = (page: Page) => page.getByRole('row', { name: /^corp/ }).dblclick()
 
 const getWindows = (desktop: Desktop) =>
@@ -58,7 +58,7 @@ async function expectQuitConfirmation(desktop: Desktop): Promise<void> {
     .toEqual([
       { message: 'Quit Gatehouse?', detail: expect.stringMatching(/Terminal in shop\/cart-\S+ \(corp\)$/) },
     ])
-  expect((await getNativeRecord(desktop)).blockingDialogs).toEqual([])
+  expect((await getNativeCalls(desktop)).blockingDialogs).toEqual([])
 }
 
 test('Linux: opens, uses and restores two windows on a small Wayland screen', async ({ cluster }) => {
@@ -70,15 +70,15 @@ test('Linux: opens, uses and restores two windows on a small Wayland screen', as
     MOCK_ELECTRON_DISPLAYS: screen,
   }
   const desktop = await startOnMock({ home: cluster.home, env })
-  const first = desktop.page
+  const firstWindow = desktop.page
   await expect.poll(() => getWindows(desktop)).toMatchObject([{ isVisible: true, width: 1280, height: 672 }])
-  await openCorpContext(first)
+  await openCorpContext(firstWindow)
   await testZoomShortcuts(desktop)
-  await openShell(first)
+  await openShell(firstWindow)
   await testTerminalLink(desktop, cluster.link)
-  const second = await desktop.nextWindow(() => first.keyboard.press('Control+Shift+N'))
-  await testCommandRouting(desktop, second)
-  await testSharedTerminal(first, second, cluster)
+  const secondWindow = await desktop.nextWindow(() => firstWindow.keyboard.press('Control+Shift+N'))
+  await testCommandRouting(desktop, secondWindow)
+  await testSharedTerminal(firstWindow, secondWindow, cluster)
 
   await test.step('each window saves its own tabs for the same context', async () => {
     const file = join(settingsFolder(isolatedEnv(cluster.home), 'linux'), 'settings.json')
@@ -90,8 +90,8 @@ test('Linux: opens, uses and restores two windows on a small Wayland screen', as
       .poll(readSavedTabs)
       .toEqual([expect.stringContaining('/webhooks'), expect.stringContaining('/policies')])
     await stubMessageBoxes(desktop, cancelButton)
-    await goToView(first, 'Control')
-    await first.keyboard.press('Control+q')
+    await focusMainView(firstWindow, 'Control')
+    await firstWindow.keyboard.press('Control+q')
     await expectQuitConfirmation(desktop)
     await stubMessageBoxes(desktop, quitButton)
     await quitCleanly(desktop)
@@ -136,32 +136,36 @@ async function testTerminalLink(desktop: Desktop, link: string): Promise<void> {
   }
 }
 
-async function testCommandRouting(desktop: Desktop, second: Page): Promise<void> {
-  const first = desktop.page
-  await expect(second.getByRole('grid', { name: 'Contexts' })).toBeVisible()
+async function testCommandRouting(desktop: Desktop, secondWindow: Page): Promise<void> {
+  const firstWindow = desktop.page
+  await expect(secondWindow.getByRole('grid', { name: 'Contexts' })).toBeVisible()
   await expect
     .poll(() => getWindows(desktop))
     .toMatchObject([{ x: 0 }, { isVisible: true, x: 32, height: 640 }])
   await clickMenuItem(desktop, 'settings')
-  await expect(second).toHaveURL(/#\/settings/)
-  await expect(first).toHaveURL(/v1\/pods/)
+  await expect(secondWindow).toHaveURL(/#\/settings/)
+  await expect(firstWindow).toHaveURL(/v1\/pods/)
   await openUrl(desktop, 'gatehouse://c/corp/webhooks')
-  await expect(first).toHaveURL(/webhooks/)
-  await expect(second).toHaveURL(/#\/settings/)
-  await second.keyboard.press('Control+1')
-  await goTo(second, 'policies')
-  await expect(tabTitles(second)).toHaveText(['Policies'])
-  await expect(tabTitles(first)).toHaveText(['Webhooks'])
+  await expect(firstWindow).toHaveURL(/webhooks/)
+  await expect(secondWindow).toHaveURL(/#\/settings/)
+  await secondWindow.keyboard.press('Control+1')
+  await goTo(secondWindow, 'policies')
+  await expect(tabTitles(secondWindow)).toHaveText(['Policies'])
+  await expect(tabTitles(firstWindow)).toHaveText(['Webhooks'])
 }
 
-async function testSharedTerminal(first: Page, second: Page, { widths }: ShellCluster): Promise<void> {
-  const firstWidth = widths.at(-1) ?? 0
-  await second.keyboard.press('Control+j')
-  await expect(terminal(second)).toContainText('$')
-  await expect.poll(() => widths.at(-1)).toBeLessThan(firstWidth)
-  await terminal(first).click()
-  await first.keyboard.type('x')
-  await expect.poll(() => widths.at(-1)).toBe(firstWidth)
+async function testSharedTerminal(
+  firstWindow: Page,
+  secondWindow: Page,
+  { widths: terminalWidths }: ShellCluster,
+): Promise<void> {
+  const firstWidth = terminalWidths.at(-1) ?? 0
+  await secondWindow.keyboard.press('Control+j')
+  await expect(terminal(secondWindow)).toContainText('$')
+  await expect.poll(() => terminalWidths.at(-1)).toBeLessThan(firstWidth)
+  await terminal(firstWindow).click()
+  await firstWindow.keyboard.type('x')
+  await expect.poll(() => terminalWidths.at(-1)).toBe(firstWidth)
 }
 
 async function testWindowRestore(desktop: Desktop): Promise<void> {
@@ -210,10 +214,10 @@ test('macOS: handles terminal shortcuts and keeps running without a window', asy
     await page.keyboard.press('Meta+Equal')
     await expect.poll(() => getWindows(desktop)).toMatchObject([{ zoomLevel: 0.5 }])
     await clickMenuItem(desktop, 'shortcuts')
-    const sheet = page.getByRole('dialog', { name: 'Keyboard shortcuts' })
-    await expect(sheet).toContainText('Mod C or Mod V')
+    const dialog = page.getByRole('dialog', { name: 'Keyboard shortcuts' })
+    await expect(dialog).toContainText('Mod C or Mod V')
     await expect(page).toHaveURL(/v1\/pods/)
-    await sheet.getByRole('button', { name: 'Close' }).last().click()
+    await dialog.getByRole('button', { name: 'Close' }).last().click()
   })
 
   await test.step('activating the app opens a window', async () => {

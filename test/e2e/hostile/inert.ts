@@ -72,7 +72,7 @@ export function findInjectedElements(page: Page): Promise<readonly string[]> {
 }
 
 /** Asserts that cluster content is rendered as visible plain text and has had no side effects. */
-export async function expectInert(page: Page, label: string): Promise<void> {
+export async function expectSafeRendering(page: Page, label: string): Promise<void> {
   expect.soft(await page.evaluate(() => 'attacked' in window), `${label}: code ran`).toBe(false)
   expect.soft(await findInjectedElements(page), `${label}: markup`).toEqual([])
   expect.soft(await findInvisibleCharacters(page), `${label}: hidden characters`).toEqual([])

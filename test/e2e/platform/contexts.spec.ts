@@ -4,7 +4,7 @@ import { cloudContexts } from '../../support/platform/contexts.ts'
 import { goTo, runCommand } from '../navigation.ts'
 import { expect, test } from '../platform.ts'
 
-const labels = [
+const displayNames = [
   'platform-prod-us-east-1',
   'platform-prod-us-east-2',
   'platform · acme-staging',
@@ -37,17 +37,18 @@ test('distinguishes contexts with similar cloud provider names', async ({ page, 
   const tiles = page.getByRole('navigation', { name: 'Contexts' }).locator('[data-context-color]')
 
   await test.step('shows distinct names, and keeps initials and colors stable as more contexts open', async () => {
-    await page.getByRole('grid').getByText(labels[0], { exact: true }).click()
+    await page.getByRole('grid').getByText(displayNames[0], { exact: true }).click()
     await expect(page.getByRole('textbox', { name: 'Alias' })).toBeVisible()
-    for (const label of labels)
-      await expectUnclipped(page.getByRole('grid').getByText(label, { exact: true }))
+    for (const displayName of displayNames)
+      await expectUnclipped(page.getByRole('grid').getByText(displayName, { exact: true }))
     let colors: readonly unknown[] = []
     for (const [index, name] of cloudContexts.entries()) {
       await openOverview(name)
-      const label = labels[index] ?? ''
-      await expect(page).toHaveTitle(`${label} — Gatehouse`)
-      for (const line of label.split(' · ')) await expectUnclipped(topBar.getByTitle(name).getByText(line))
-      await expectUnclipped(page.getByRole('contentinfo').getByText(label, { exact: true }))
+      const displayName = displayNames[index] ?? ''
+      await expect(page).toHaveTitle(`${displayName} — Gatehouse`)
+      for (const line of displayName.split(' · '))
+        await expectUnclipped(topBar.getByTitle(name).getByText(line))
+      await expectUnclipped(page.getByRole('contentinfo').getByText(displayName, { exact: true }))
       await expect(tiles).toContainText(['P1', 'P2', 'PS', 'PT'].slice(0, index + 1))
       const currentColors = await tiles.evaluateAll(elements =>
         elements.map(tile => tile.dataset.contextColor),
@@ -61,12 +62,12 @@ test('distinguishes contexts with similar cloud provider names', async ({ page, 
   await test.step('finds an object by name across contexts in the palette', async () => {
     await page.keyboard.press('ControlOrMeta+k')
     await dialog.getByRole('combobox').fill('frontend-external')
-    const searchResult = (label: string): Locator =>
-      dialog.getByRole('option', { name: /^frontend-external Service/ }).getByText(label)
-    for (const label of labels) await expectUnclipped(searchResult(label))
-    await searchResult(labels[1]).click()
+    const searchResult = (displayName: string): Locator =>
+      dialog.getByRole('option', { name: /^frontend-external Service/ }).getByText(displayName)
+    for (const displayName of displayNames) await expectUnclipped(searchResult(displayName))
+    await searchResult(displayNames[1]).click()
     await expect(view.getByRole('heading', { name: 'frontend-external' })).toBeVisible()
-    await expect(page).toHaveTitle(`${labels[1]} — Gatehouse`)
+    await expect(page).toHaveTitle(`${displayNames[1]} — Gatehouse`)
   })
 
   await test.step('shows the context name in the review dialog', async () => {
@@ -78,7 +79,10 @@ test('distinguishes contexts with similar cloud provider names', async ({ page, 
         .getByRole('textbox', { name: 'Manifest' })
         .fill('{apiVersion: v1, kind: ConfigMap, metadata: {name: a}}')
       await page.keyboard.press('ControlOrMeta+s')
-      await expect(dialog.getByTitle(name)).toHaveText([`${labels[index]}`, `Apply to ${labels[index]}`])
+      await expect(dialog.getByTitle(name)).toHaveText([
+        `${displayNames[index]}`,
+        `Apply to ${displayNames[index]}`,
+      ])
       for (const title of await dialog.getByTitle(name).all()) await expectUnclipped(title)
       await expect(dialog).not.toContainText(name)
       await dialog.getByRole('button', { name: 'Cancel' }).click()
@@ -100,14 +104,14 @@ test('distinguishes contexts with similar cloud provider names', async ({ page, 
     }
     await page.keyboard.press('Escape')
     await goTo(page, `l/core/v1/namespaces?with=${encodeURIComponent(`${path}#${cloudContexts[0]}`)}`)
-    for (const [text, label] of [
+    for (const [text, displayName] of [
       ['sandbox', 'Sandbox'],
-      [cloudContexts[0], labels[0]],
+      [cloudContexts[0], displayNames[0]],
     ] as const) {
       await view.locator('[data-filter]').fill(`kube-public context=${text}`)
-      await expect(view.getByRole('row', { name: /kube-public/ })).toHaveText([new RegExp(label)])
+      await expect(view.getByRole('row', { name: /kube-public/ })).toHaveText([new RegExp(displayName)])
     }
-    const cell = view.getByRole('gridcell', { name: labels[0] })
+    const cell = view.getByRole('gridcell', { name: displayNames[0] })
     await cell.hover()
     await expect(cell).toHaveAttribute('title', cloudContexts[0])
     expect(await readFile(path, 'utf8')).toBe(kubeconfig)

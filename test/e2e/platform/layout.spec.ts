@@ -7,7 +7,7 @@ import { findLayoutProblems } from '../layoutProblems.ts'
 import { goTo, runCommand, sidebar } from '../navigation.ts'
 import { expect, test } from '../platform.ts'
 
-const sizes = [
+const viewportSizes = [
   { width: 1440, height: 900 },
   { width: 1280, height: 620 },
   { width: 1024, height: 700 },
@@ -68,11 +68,11 @@ async function waitForLoad(page: Page): Promise<string> {
   await expect(async () => {
     const previousState = state
     state = await activeView(page).evaluate((view: HTMLElement) => {
-      const parts = [view, ...view.querySelectorAll<HTMLElement>('[role=tabpanel]')]
+      const panels = [view, ...view.querySelectorAll<HTMLElement>('[role=tabpanel]')]
       // The map shows its Graph and Outline buttons before it draws any nodes.
       const isDrawing = view.textContent.includes('GraphOutline') && !view.querySelector('.react-flow__node')
       const isBusy =
-        isDrawing || view.querySelector('[aria-busy=true]') || parts.some(part => part.textContent === '')
+        isDrawing || view.querySelector('[aria-busy=true]') || panels.some(part => part.textContent === '')
       const progress = /(Load|Check|Comput|Compar|Audit|Evaluat|Prepar)ing\b.{0,60}…/i.exec(view.textContent)
       return isBusy ? 'busy' : (progress?.[0] ?? `${view.querySelectorAll('*').length} elements`)
     })
@@ -86,7 +86,7 @@ async function checkScreen(page: Page, name: string, retries = 2): Promise<reado
   const loadedState = await waitForLoad(page)
   await expect(activeView(page).getByRole('heading', { name: /not found$/ })).toHaveCount(0)
   const problems: string[] = []
-  for (const size of sizes) {
+  for (const size of viewportSizes) {
     await page.setViewportSize(size)
     await nextFrame(page)
     const label = `${name} at ${size.width}`
@@ -164,7 +164,7 @@ test.describe('on a cluster with problems', () => {
     }
     expect.soft(problems).toEqual([])
 
-    await page.setViewportSize(sizes[2])
+    await page.setViewportSize(viewportSizes[2])
     await test.step('Events shows the object and the message', async () => {
       await goTo(page, 'events')
       for (const name of [/^Name\b/, /^Message/])

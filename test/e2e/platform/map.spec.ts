@@ -2,13 +2,13 @@ import { existsSync } from 'node:fs'
 import type { Locator } from '@playwright/test'
 import { pathOf } from '../../support/platform/api.ts'
 import { admissionApiVersion, object, rule } from '../../support/platform/objects.ts'
-import { archive } from '../../support/platform/upstream.ts'
+import { platformArchive } from '../../support/platform/upstream.ts'
 import { expectAccessible } from '../fixtures.ts'
-import { details, expectMapPainted, graph, item } from '../map.ts'
+import { detailsPane, expectMapPainted, graph, graphItem } from '../map.ts'
 import { goTo, openInSidebar } from '../navigation.ts'
 import { expect, test } from '../platform.ts'
 
-test.skip(!existsSync(archive), 'the shared folder has no platform.tar.gz')
+test.skip(!existsSync(platformArchive), 'the shared folder has no platform.tar.gz')
 
 /** Finds text that renders smaller than 11 px, and names (the bold spans) that are truncated. */
 function findIllegibleText(nodes: Locator): Promise<readonly string[]> {
@@ -18,8 +18,8 @@ function findIllegibleText(nodes: Locator): Promise<readonly string[]> {
         const button = span.closest('button') as HTMLElement
         const zoom = button.getBoundingClientRect().width / button.offsetWidth
         const { fontSize, fontWeight } = getComputedStyle(span)
-        const isTruncated = fontWeight === '600' && span.scrollWidth > span.clientWidth
-        return span.textContent !== '' && (isTruncated || Number.parseFloat(fontSize) * zoom < 11)
+        const isTruncatedName = fontWeight === '600' && span.scrollWidth > span.clientWidth
+        return span.textContent !== '' && (isTruncatedName || Number.parseFloat(fontSize) * zoom < 11)
       })
       .map(span => span.textContent),
   )
@@ -29,7 +29,7 @@ test('shows all Online Boutique resources within three actions from Overview', a
   page,
   openOverview,
 }) => {
-  const cards = item(page, /^Deployment /)
+  const cards = graphItem(page, /^Deployment /)
   const expectOnOneScreen = async () => {
     await expect(cards).toHaveCount(12)
     await expectMapPainted(page)
@@ -41,7 +41,7 @@ test('shows all Online Boutique resources within three actions from Overview', a
   await test.step('action 1: Map shows groups with distinct names', async () => {
     await openInSidebar(page, 'Map')
     await expectMapPainted(page)
-    const groups = item(page, /\d+ objects?$/)
+    const groups = graphItem(page, /\d+ objects?$/)
     const titles = await groups.locator('[class*=title]').allTextContents()
     expect(titles).toEqual([...new Set(titles)])
     expect(titles).toEqual(expect.arrayContaining(['boutique', 'argocd', 'kube-prometheus (monitoring)']))
@@ -50,31 +50,31 @@ test('shows all Online Boutique resources within three actions from Overview', a
   })
 
   await test.step('action 2: the group shows its twelve services', async () => {
-    await item(page, /^boutique,/).click()
+    await graphItem(page, /^boutique,/).click()
     await expectOnOneScreen()
-    await expect(item(page, /^Deployment cartservice, 1\/1, 1 Pod · Service cartservice$/)).toBeVisible()
+    await expect(graphItem(page, /^Deployment cartservice, 1\/1, 1 Pod · Service cartservice$/)).toBeVisible()
     await expectAccessible(page)
   })
 
   await test.step('action 3: expanding the workloads shows their related resources', async () => {
-    await details(page).getByRole('button', { name: 'Expand workloads' }).click()
+    await detailsPane(page).getByRole('button', { name: 'Expand workloads' }).click()
     for (const kind of ['Service', 'ServiceAccount', 'NetworkPolicy', 'ReplicaSet', 'Pod'])
-      await expect(item(page, new RegExp(`^${kind}\\b.* adservice`))).toBeInViewport()
+      await expect(graphItem(page, new RegExp(`^${kind}\\b.* adservice`))).toBeInViewport()
   })
 
   await test.step('Fit keeps the text legible', async () => {
     await page.getByRole('button', { name: 'Fit', exact: true }).click()
     await expect(graph(page).locator('.react-flow__viewport')).not.toHaveAttribute('style', /scale\(1\)/)
     expect(await findIllegibleText(cards)).toEqual([])
-    await details(page).getByRole('button', { name: 'Open map' }).click()
-    await expect(item(page, /^ReplicaSet/)).toHaveCount(0)
+    await detailsPane(page).getByRole('button', { name: 'Open map' }).click()
+    await expect(graphItem(page, /^ReplicaSet/)).toHaveCount(0)
     await page.getByRole('button', { name: 'Fit', exact: true }).click()
     await expectOnOneScreen()
   })
 
   await test.step('a card shows the webhooks that act on its Pods', async () => {
-    await item(page, /^Deployment frontend,/).click()
-    await expect(details(page).getByRole('link', { name: 'validation.gatekeeper.sh' })).toBeInViewport()
+    await graphItem(page, /^Deployment frontend,/).click()
+    await expect(detailsPane(page).getByRole('link', { name: 'validation.gatekeeper.sh' })).toBeInViewport()
   })
 })
 
@@ -101,11 +101,11 @@ test('reports denied Pods in the workload details and the restart dialog', async
     await openOverview()
     await goTo(page, 'map?namespace=tenant')
     await expectMapPainted(page)
-    await item(page, /^Deployment api,/).click()
-    await expect(details(page)).toContainText(
+    await graphItem(page, /^Deployment api,/).click()
+    await expect(detailsPane(page)).toContainText(
       /Workload policies.*replica-limit.*Pod policies.*no-new-pods.*A denial comes first/,
     )
-    await details(page).getByRole('button', { name: 'Actions' }).click()
+    await detailsPane(page).getByRole('button', { name: 'Actions' }).click()
     await page.getByRole('menuitem', { name: /^Restart/ }).click()
     await expect(page.getByRole('dialog', { name: /^Restart/ })).toContainText(name)
   } finally {

@@ -7,7 +7,10 @@ import { goTo, openInSidebar } from '../navigation.ts'
 import { expect, test } from '../platform.ts'
 
 /** Starts on Overview. An action is a click, a shortcut, or text followed by Enter. */
-async function runTask(page: Page, ...actions: readonly (() => Promise<void>)[]): Promise<void> {
+async function runWithinThreeActions(
+  page: Page,
+  ...actions: readonly (() => Promise<void>)[]
+): Promise<void> {
   expect(actions.length).toBeLessThanOrEqual(3)
   await expect(page).toHaveURL(/\/overview$/)
   for (const action of actions) await action()
@@ -27,7 +30,7 @@ const findClippedText = (elements: Locator): Promise<unknown[]> =>
       .map(element => element.textContent),
   )
 
-const draft = object(admissionApiVersion, 'ValidatingAdmissionPolicy', 'no-frontend', {
+const draftPolicy = object(admissionApiVersion, 'ValidatingAdmissionPolicy', 'no-frontend', {
   spec: {
     matchConstraints: { resourceRules: [rule('apps', 'deployments')] },
     validations: [{ expression: "object.metadata.name != 'frontend'" }],
@@ -41,7 +44,7 @@ test('supports common policy tasks', async ({ page, openOverview }) => {
   const details = page.getByRole('region', { name: 'Policy details' })
 
   await test.step('shows every policy of a namespace within three actions', async () => {
-    await runTask(
+    await runWithinThreeActions(
       page,
       () => page.keyboard.press('ControlOrMeta+k'),
       () => selectCommand(page, 'tenant', /Namespace/i),
@@ -53,13 +56,13 @@ test('supports common policy tasks', async ({ page, openOverview }) => {
 
   await test.step('shows what a draft would deny within three actions', async () => {
     await goTo(page, 'overview')
-    await runTask(
+    await runWithinThreeActions(
       page,
       () => page.keyboard.press('ControlOrMeta+k'),
       () => selectCommand(page, 'draft', /Test a draft policy/),
       async () => {
         await expect(page.getByRole('textbox', { name: 'Draft YAML' })).toBeFocused()
-        await page.keyboard.insertText(stringify(draft))
+        await page.keyboard.insertText(stringify(draftPolicy))
       },
     )
     await expect(page.getByRole('row', { name: /denied.*no-frontend/ })).toContainText('boutique')

@@ -1,5 +1,5 @@
 import { writeFile } from 'node:fs/promises'
-import { createMinimalGrant } from '#shared/rbac/permissions.ts'
+import { createMinimalRbac } from '#shared/rbac/permissions.ts'
 import { accessRequest, userSubject } from '#shared/rbac/subjects.ts'
 import { expect, test } from '../fixtures.ts'
 import { goTo } from '../navigation.ts'
@@ -16,18 +16,18 @@ test('shows a subject’s cluster-wide and namespaced verbs in separate rows', a
 test('evaluates access in a snapshot and compares a subject with the sample cluster', async ({
   page,
   open,
-}, info) => {
+}, testInfo) => {
   const user = 'ines@lanternfish.example'
-  const file = info.outputPath('rbac.json')
-  const items = createMinimalGrant(userSubject(user), accessRequest('delete', 'secrets', 'vault'))
+  const file = testInfo.outputPath('rbac.json')
+  const items = createMinimalRbac(userSubject(user), accessRequest('delete', 'secrets', 'vault'))
   await writeFile(file, JSON.stringify({ apiVersion: 'v1', kind: 'List', items }))
   await open({ args: ['--snapshot', file, '--assume-complete'] })
   await expect(page.getByRole('heading', { name: 'Overview of rbac.json' })).toBeVisible()
   await goTo(page, 'access?verb=delete&resource=secrets&namespace=vault')
   await expect(page.getByRole('grid', { name: 'Subjects' })).toContainText(user)
 
-  const snapshot = decodeURIComponent(/#\/c\/([^/]+)/.exec(page.url())?.[1] ?? '')
-  const query = new URLSearchParams({ tab: 'permissions', subject: `User:${user}`, cluster: snapshot })
+  const snapshotContext = decodeURIComponent(/#\/c\/([^/]+)/.exec(page.url())?.[1] ?? '')
+  const query = new URLSearchParams({ tab: 'permissions', subject: `User:${user}`, cluster: snapshotContext })
   await page.goto(page.url().replace(/#.*/, `#/c/sample/access?${query}`))
   await page.getByRole('button', { name: 'Open', exact: true }).click()
   const grid = page.getByRole('grid', { name: 'Permissions' })

@@ -50,8 +50,8 @@ test('navigates with lists, the palette and shortcuts', async ({ page, open }) =
     await expect(pods.getByRole('row', { name: /CrashLoopBackOff/ })).toHaveCount(1)
     await page.keyboard.press('Enter')
     await page.keyboard.press('g')
-    const selectedRow = pods.getByRole('row').nth(1)
-    await expect(selectedRow).toBeVisible()
+    const firstRow = pods.getByRole('row').nth(1)
+    await expect(firstRow).toBeVisible()
     await page.keyboard.press('Enter')
     await expect(page.getByRole('tablist', { name: /^Tabs for Pod/ })).toBeVisible()
     await page.keyboard.press('[')
@@ -158,7 +158,7 @@ test("loads a selection of the sample cluster's resource lists", async ({ page, 
   expect(listLinks.length).toBeGreaterThan(30)
   for (const href of new Set([
     ...sampled(listLinks, 4),
-    ...listLinks.filter(list => list.includes('componentstatuses')),
+    ...listLinks.filter(href => href.includes('componentstatuses')),
   ])) {
     await page.evaluate(hash => {
       location.hash = hash

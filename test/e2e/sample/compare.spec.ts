@@ -6,7 +6,7 @@ import { expect, expectAccessible, test } from '../fixtures.ts'
 import { goTo, runCommand } from '../navigation.ts'
 
 const activeView = (page: Page) => page.locator('[data-view-active]')
-const differences = (page: Page) => activeView(page).getByRole('table', { name: 'Differences' })
+const diffTable = (page: Page) => activeView(page).getByRole('table', { name: 'Differences' })
 
 async function setEditorText(page: Page, text: string): Promise<void> {
   await activeView(page).getByRole('group', { name: 'After' }).getByRole('textbox').focus()
@@ -32,7 +32,7 @@ test('compares two objects by keyboard and remembers an ignored field', async ({
   await expect(activeView(page).getByRole('group', { name: 'Before' })).toContainText('web')
   await expectAccessible(page)
   await selectOption(page, 'After', /^Name/, 'fraud-check')
-  await expect(differences(page)).toContainText('fraud-check')
+  await expect(diffTable(page)).toContainText('fraud-check')
   await expect(activeView(page).getByText(/^\d+ differences$/)).toBeVisible()
   await expectAccessible(page)
 
@@ -70,7 +70,7 @@ test('compares manifests with the cluster', async ({ page, open }) => {
       page,
       'apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: web, namespace: shop}\n',
     )
-    await expect(differences(page)).toContainText('replicas')
+    await expect(diffTable(page)).toContainText('replicas')
     await setEditorText(
       page,
       '{apiVersion: v1, kind: Pod}\n---\n{apiVersion: apps/v1, kind: Deployment, spec: {replicas: 9007199254740993}}',

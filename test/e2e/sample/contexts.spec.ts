@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { readSavedSettings, startApp } from '../app.ts'
 import { expect, expectAccessible, test } from '../fixtures.ts'
-import { goTo, keepTab, openInSidebar, openPods, openTabs } from '../navigation.ts'
+import { goTo, openInSidebar, openPods, pinTab, tabBar } from '../navigation.ts'
 
 const kubeconfig = (contexts: readonly { name: string; server: string; namespace?: string }[]): string =>
   JSON.stringify({
@@ -22,13 +22,13 @@ const kubeconfig = (contexts: readonly { name: string; server: string; namespace
 
 /** Starts a server that counts connections and never responds. */
 async function startSilentServer({
-  hangsUp = false,
+  hangsUp: closesConnections = false,
 } = {}): Promise<{ server: string; connections: () => number; close: () => void }> {
   let connections = 0
   const listener = createServer(socket => {
     connections += 1
     socket.on('error', () => socket.destroy())
-    if (hangsUp) socket.destroy()
+    if (closesConnections) socket.destroy()
   })
   await new Promise<void>(resolve => listener.listen(0, '127.0.0.1', () => resolve()))
   const address = listener.address()
@@ -43,12 +43,12 @@ async function startSilentServer({
 test('handles unreachable contexts', async ({ page, open }) => {
   const file = join(await mkdtemp(join(tmpdir(), 'contexts-')), 'config')
   const silentServer = await startSilentServer()
-  const brokenServer = await startSilentServer({ hangsUp: true })
+  const closingServer = await startSilentServer({ hangsUp: true })
   const contexts = Array.from({ length: 60 }, (_, index) => ({
     name: `cluster-${index}`,
     server: silentServer.server,
   }))
-  await writeFile(file, kubeconfig([...contexts, { name: 'offline', server: brokenServer.server }]))
+  await writeFile(file, kubeconfig([...contexts, { name: 'offline', server: closingServer.server }]))
   await open({ kubeconfig: file })
   const grid = page.getByRole('grid', { name: 'Contexts' })
   const filter = page.getByRole('textbox', { name: 'Filter contexts' })
@@ -73,7 +73,7 @@ test('handles unreachable contexts', async ({ page, open }) => {
     await page.getByRole('button', { name: 'Sample cluster' }).first().click()
     await openPods(page)
     await expect(page.getByRole('grid', { name: 'Pods' }).getByRole('row').nth(3)).toBeVisible()
-    brokenServer.close()
+    closingServer.close()
   })
 })
 
@@ -217,15 +217,15 @@ test('rejects a reused one-time link and restores tabs after a restart', async (
   })
 
   await test.step('restores the tabs after a restart', async () => {
-    await keepTab(page)
+    await pinTab(page)
     await openInSidebar(page, 'Webhooks')
     await expect(page.getByRole('grid', { name: 'Webhooks in call order' })).toBeVisible()
     await expect.poll(() => readSavedSettings(app)).toContain('/webhooks')
     await page.goto('about:blank')
     await app.stop()
     await open({ dataFolder })
-    await expect(openTabs(page).getByRole('link', { name: 'Pods' })).not.toHaveAttribute('data-preview')
-    await expect(openTabs(page).getByRole('link', { name: 'Webhooks' })).toHaveAttribute('data-preview')
+    await expect(tabBar(page).getByRole('link', { name: 'Pods' })).not.toHaveAttribute('data-preview')
+    await expect(tabBar(page).getByRole('link', { name: 'Webhooks' })).toHaveAttribute('data-preview')
   })
 })
 
@@ -251,7 +251,10 @@ test('accepts a new token in an open tab', async ({ page }) => {
   }
 })
 
-test('distinguishes contexts with the same name in the navigation rail, the header and lists', async ({ page, open }) => {
+test('distinguishes contexts with the same name in the navigation rail, the header and lists', async ({
+  page,
+  open,
+}) => {
   const folder = await mkdtemp(join(tmpdir(), 'contexts-'))
   const [serverA, serverB] = [await startMinimalServer(), await startMinimalServer()]
   const files = [join(folder, 'one'), join(folder, 'other')]

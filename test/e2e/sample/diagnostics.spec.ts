@@ -40,10 +40,10 @@ test('shows requests and the log, and saves a support bundle', async ({ page, op
     await page.getByRole('button', { name: 'Pause' }).click()
     // Renderer errors are logged, so this adds a line while the log is paused.
     await page.evaluate(() => {
-        void Promise.reject(new Error('test error')).catch(error =>
-          window.dispatchEvent(new ErrorEvent('error', { error, message: error.message })),
-        )
-      })
+      void Promise.reject(new Error('test error')).catch(error =>
+        window.dispatchEvent(new ErrorEvent('error', { error, message: error.message })),
+      )
+    })
     await page.getByRole('textbox', { name: 'Filter the log' }).fill('context ready')
     await expect(log.getByRole('listitem')).toHaveCount(1)
     await page.getByRole('textbox', { name: 'Filter the log' }).fill('no such line')

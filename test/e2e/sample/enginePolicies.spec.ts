@@ -1,5 +1,5 @@
 import { expect, expectAccessible, test } from '../fixtures.ts'
-import { item } from '../map.ts'
+import { graphItem } from '../map.ts'
 import { goTo } from '../navigation.ts'
 
 test('shows Kyverno and Gatekeeper in Policies, Webhooks and the map', async ({ page, open }) => {
@@ -20,5 +20,5 @@ test('shows Kyverno and Gatekeeper in Policies, Webhooks and the map', async ({ 
   await expectAccessible(page)
 
   await goTo(page, 'o/templates.gatekeeper.sh/v1/constrainttemplates/_/allowedregistry/tree')
-  await expect(item(page, /labs-registry/)).toBeVisible()
+  await expect(graphItem(page, /labs-registry/)).toBeVisible()
 })

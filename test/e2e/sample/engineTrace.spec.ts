@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { runCli } from '../../support/cli.ts'
 import { expect, expectAccessible, test } from '../fixtures.ts'
 import { goTo } from '../navigation.ts'
-import { markedRule, pasteError } from '../pasteError.ts'
+import { highlightedRule, pasteError } from '../pasteError.ts'
 
 const yaml = `apiVersion: apps/v1
 kind: Deployment
@@ -54,7 +54,7 @@ test('traces a Gatekeeper denial, saves it as a test, and opens rules from paste
   })
 
   await verdict.getByRole('link', { name: 'labs-expiry' }).click()
-  await expect(markedRule(page)).toContainText('variables.params.key')
+  await expect(highlightedRule(page)).toContainText('variables.params.key')
   for (const [webhook, message, title, rule] of [
     ['vpol.validate.kyverno.svc-fail', 'Policy require-owner failed: No.', 'require-owner', "'owner' in"],
     [
@@ -67,6 +67,6 @@ test('traces a Gatekeeper denial, saves it as a test, and opens rules from paste
     await pasteError(page, `Error from server: admission webhook "${webhook}" denied the request: ${message}`)
     await expect(page.getByRole('option').first()).toContainText(title)
     await page.keyboard.press('Enter')
-    await expect(markedRule(page)).toContainText(rule)
+    await expect(highlightedRule(page)).toContainText(rule)
   }
 })

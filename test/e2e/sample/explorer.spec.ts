@@ -60,16 +60,16 @@ test('the API explorer sends read requests', async ({ page, open }) => {
     await page.getByRole('option', { name: /^Table/ }).click()
     await panel.getByRole('button', { name: 'Send' }).click()
     await expect(panel.getByRole('table')).toContainText('Name')
-    const getOperation = 'GET /api/v1/namespaces/{namespace}/configmaps/{name}'
-    await openOperation(page, getOperation)
-    const getPanel = page.getByRole('article', { name: getOperation })
-    await getPanel.getByRole('textbox', { name: 'namespace (required)' }).fill('shop')
-    await getPanel.getByRole('textbox', { name: 'name (required)' }).fill('missing')
-    await getPanel.getByRole('button', { name: 'Send' }).click()
-    await expect(getPanel.getByRole('region', { name: 'Response', exact: true })).toContainText(
+    const readOperation = 'GET /api/v1/namespaces/{namespace}/configmaps/{name}'
+    await openOperation(page, readOperation)
+    const readPanel = page.getByRole('article', { name: readOperation })
+    await readPanel.getByRole('textbox', { name: 'namespace (required)' }).fill('shop')
+    await readPanel.getByRole('textbox', { name: 'name (required)' }).fill('missing')
+    await readPanel.getByRole('button', { name: 'Send' }).click()
+    await expect(readPanel.getByRole('region', { name: 'Response', exact: true })).toContainText(
       '404 NotFound',
     )
-    await expect(getPanel).toContainText('"missing" not found')
+    await expect(readPanel).toContainText('"missing" not found')
   })
 })
 

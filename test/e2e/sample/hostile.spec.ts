@@ -2,17 +2,17 @@ import type { Page } from '@playwright/test'
 import { reportBudget } from '../../support/budget.ts'
 import { expect, test } from '../fixtures.ts'
 import { type HostileCluster, startHostileCluster } from '../hostile/cluster.ts'
-import { expectInert } from '../hostile/inert.ts'
+import { expectSafeRendering } from '../hostile/inert.ts'
 import { allAttacks, attacks } from '../hostile/strings.ts'
 import { goTo } from '../navigation.ts'
 import { paletteStatus } from '../pasteError.ts'
-import { openFolds, steps, tracePath, view } from '../trace.ts'
+import { expandGroups, steps, tracePath, view } from '../trace.ts'
 
 /** Budget for the longest main-thread task on an idle machine. */
 const maxTaskMs = 2000
 
 /** Selectors that match once each tab has loaded. */
-const tabContent: Readonly<Record<string, string>> = {
+const loadedSelectors: Readonly<Record<string, string>> = {
   Summary: 'section:has(> * > h2:text-is("Events")) :is(table, p, [role=status])',
   YAML: '.cm-line',
   Map: '[data-map-complete=true]',
@@ -31,7 +31,7 @@ async function openHostileContext(page: Page, open: (options: object) => Promise
   await open({ kubeconfig: cluster.kubeconfig })
   const contexts = page.getByRole('grid', { name: 'Contexts' })
   await expect(contexts.getByRole('row', { name: /hostile/ })).toBeVisible()
-  await expectInert(page, 'contexts')
+  await expectSafeRendering(page, 'contexts')
   await contexts.getByRole('row', { name: /hostile/ }).click()
   await page.keyboard.press('Enter')
   await expect(page.getByText(/connected · v1/).first()).toBeVisible()
@@ -79,7 +79,7 @@ async function openTab(page: Page, name: string): Promise<void> {
   await page.getByRole('tab', { name, exact: true }).click()
   const panel = page.getByRole('tabpanel', { name })
   await expect(panel).toBeVisible()
-  await expect(panel.locator(tabContent[name] ?? '*').first()).toBeAttached()
+  await expect(panel.locator(loadedSelectors[name] ?? '*').first()).toBeAttached()
   await expect(panel.locator('p', { hasText: /^Loading/ })).toHaveCount(0)
 }
 
@@ -102,9 +102,9 @@ test('renders hostile names in lists and navigation as plain text', async ({ pag
       await navigate(page, `${routePrefix}/l/${path}`)
       await expect(grid.getByRole('row').nth(1)).toBeVisible()
       await page.keyboard.press('g')
-      await expectInert(page, title)
+      await expectSafeRendering(page, title)
       await page.keyboard.press('G')
-      await expectInert(page, `${title}, end`)
+      await expectSafeRendering(page, `${title}, end`)
     }
     await reportLongestTask(page, 'lists')
   })
@@ -114,17 +114,17 @@ test('renders hostile names in lists and navigation as plain text', async ({ pag
       await navigate(page, `${routePrefix}/o/core/v1/configmaps/hostile/${encodeName(name)}/summary`)
     await navigate(page, `${routePrefix}/l/core/v1/configmaps`)
     await expect(page.getByRole('grid', { name: 'ConfigMaps' }).getByRole('row').nth(1)).toBeVisible()
-    await expectInert(page, 'tabs')
+    await expectSafeRendering(page, 'tabs')
     await page.getByRole('button', { name: /^Namespaces/ }).click()
     await expect(page.getByRole('dialog')).toBeVisible()
-    await expectInert(page, 'namespaces')
+    await expectSafeRendering(page, 'namespaces')
     await page.keyboard.press('Escape')
     await page.keyboard.press('ControlOrMeta+k')
     for (const text of ['invoice', '<img', 'pay', 'hostile', '__proto__']) {
       await page.getByRole('combobox').fill(text)
       await expect(page.getByRole('listbox', { name: 'Results' }).getByRole('option').first()).toBeVisible()
       await expect(paletteStatus(page)).toHaveText(/^(?!Searching)./)
-      await expectInert(page, `palette ${text}`)
+      await expectSafeRendering(page, `palette ${text}`)
     }
     await page.keyboard.press('Escape')
     await expect(page.getByRole('dialog')).toHaveCount(0)
@@ -148,33 +148,33 @@ test('renders hostile names in lists and navigation as plain text', async ({ pag
 
 test('renders every tab of a hostile object as plain text', async ({ page, open }) => {
   const routePrefix = await openHostileContext(page, open)
-  const pod = (name: string): string =>
+  const podPath = (name: string): string =>
     `core/v1/pods/hostile/${encodeName(`${name}-${allAttacks.indexOf(name)}`)}`
-  const configMap = (name: string): string => `core/v1/configmaps/hostile/${encodeName(name)}`
+  const configMapPath = (name: string): string => `core/v1/configmaps/hostile/${encodeName(name)}`
   const allTabs = ['Summary', 'YAML', 'Map', 'History', 'Fields', 'Events']
   const objects: readonly (readonly [string, readonly string[]])[] = [
     [`apps/v1/deployments/hostile/${encodeName(attacks.bidiOverride)}`, allTabs],
-    [pod(attacks.terminal), allTabs],
-    [configMap(attacks.nul), ['Summary', 'YAML']],
-    [configMap(attacks.prototype), ['Summary', 'Fields']],
+    [podPath(attacks.terminal), allTabs],
+    [configMapPath(attacks.nul), ['Summary', 'YAML']],
+    [configMapPath(attacks.prototype), ['Summary', 'Fields']],
     [`core/v1/secrets/hostile/${encodeName(attacks.image)}`, ['Summary']],
     [`core/v1/namespaces/_/${encodeName(attacks.bidiOverride)}`, ['Summary', 'Map']],
-    [configMap('labels-as-text'), ['Summary', 'Fields']],
-    [configMap('null-parts'), ['Summary', 'History']],
-    [configMap('list-data'), ['Summary', 'YAML']],
-    [configMap('many-labels'), ['Summary']],
+    [configMapPath('labels-as-text'), ['Summary', 'Fields']],
+    [configMapPath('null-parts'), ['Summary', 'History']],
+    [configMapPath('list-data'), ['Summary', 'YAML']],
+    [configMapPath('many-labels'), ['Summary']],
   ]
-  for (const [object, tabs] of objects) {
-    await navigate(page, `${routePrefix}/o/${object}/summary`)
+  for (const [objectPath, tabs] of objects) {
+    await navigate(page, `${routePrefix}/o/${objectPath}/summary`)
     for (const tab of tabs) {
       await openTab(page, tab)
-      await expectInert(page, `${decodeURIComponent(object).slice(0, 60)}, ${tab}`)
+      await expectSafeRendering(page, `${decodeURIComponent(objectPath).slice(0, 60)}, ${tab}`)
     }
   }
   // An invalid name is never requested, because it could cause path traversal.
-  await navigate(page, `${routePrefix}/o/${configMap(attacks.path)}/summary`)
+  await navigate(page, `${routePrefix}/o/${configMapPath(attacks.path)}/summary`)
   await expect(page.getByText(/is not a valid name/)).toBeVisible()
-  await expectInert(page, 'path traversal in a name')
+  await expectSafeRendering(page, 'path traversal in a name')
   await reportLongestTask(page, 'objects')
 })
 
@@ -183,27 +183,27 @@ test('stays responsive with 1 MB values, 5,500 keys and 2,000 nesting levels', {
   open,
 }) => {
   const routePrefix = await openHostileContext(page, open)
-  for (const object of [
+  for (const objectPath of [
     'configmaps/hostile/crowded',
     'configmaps/hostile/mega',
     'configmaps/hostile/nested',
     'pods/hostile/mega',
   ]) {
-    await navigate(page, `${routePrefix}/o/core/v1/${object}/summary`)
-    const name = object.replace(/.*\//, '')
+    await navigate(page, `${routePrefix}/o/core/v1/${objectPath}/summary`)
+    const name = objectPath.replace(/.*\//, '')
     await expect(page.getByRole('heading', { level: 1, name })).toBeVisible()
     for (const tab of ['Summary', 'YAML', 'Fields']) {
       await openTab(page, tab)
-      await expectInert(page, `${object}, ${tab}`)
+      await expectSafeRendering(page, `${objectPath}, ${tab}`)
     }
   }
-  for (const [kind, title] of [
+  for (const [resource, title] of [
     ['pods', 'Pods'],
     ['events', 'Events'],
   ] as const) {
-    await navigate(page, `${routePrefix}/l/core/v1/${kind}?q=mega`)
+    await navigate(page, `${routePrefix}/l/core/v1/${resource}?q=mega`)
     await expect(page.getByRole('grid', { name: title }).getByRole('row').nth(1)).toBeVisible()
-    await expectInert(page, `${kind}, mega`)
+    await expectSafeRendering(page, `${resource}, mega`)
   }
   await reportLongestTask(page, 'large')
 })
@@ -220,37 +220,37 @@ test('renders hostile content in the admission views as plain text', async ({ pa
     await expect(rows).toHaveCount(webhookCount)
     for (let index = 0; index < webhookCount; index++) {
       await rows.nth(index).click()
-      await expectInert(page, `webhook ${index}`)
+      await expectSafeRendering(page, `webhook ${index}`)
     }
     await navigate(page, `${routePrefix}/policies`)
     for (const text of ['gnp', 'svg']) {
       await page.getByLabel('Filter policies').fill(text)
       await expect(page.getByRole('region', { name: 'Policy details' })).toContainText(text)
-      await expectInert(page, `policy ${text}`)
+      await expectSafeRendering(page, `policy ${text}`)
     }
     await navigate(page, `${routePrefix}/coverage`)
     await expect(page.getByRole('region', { name: 'Selected cell' })).toBeVisible()
-    await expectInert(page, 'coverage')
+    await expectSafeRendering(page, 'coverage')
     await navigate(page, `${routePrefix}/findings`)
     await expect(page.getByRole('listbox', { name: 'Findings' }).getByRole('option').first()).toBeVisible()
-    await expectInert(page, 'findings')
+    await expectSafeRendering(page, 'findings')
     // `/fleet` is the route of the cluster comparison.
     await navigate(page, `${routePrefix}/fleet`)
     const cells = page.getByRole('grid', { name: 'Policies and webhooks by context' }).getByRole('gridcell')
     await cells.first().click()
-    await expectInert(page, 'cluster comparison')
+    await expectSafeRendering(page, 'cluster comparison')
     await navigate(page, `${routePrefix}/audit`)
     await page.getByRole('button', { name: 'Run audit' }).click()
     await expect(page.getByRole('region', { name: 'Result' }).getByText('Done')).toBeVisible()
-    await expectInert(page, 'audit')
+    await expectSafeRendering(page, 'audit')
     await reportLongestTask(page, 'admission')
   })
 
   await test.step('Trace shows hostile names, reasons and YAML as text', async () => {
     await goTo(page, 'pipeline?kind=%2Fv1%2Fpods&ns=shop')
     await expect(steps(page)).toBeVisible()
-    await openFolds(page)
-    await expectInert(page, 'trace of a kind')
+    await expandGroups(page)
+    await expectSafeRendering(page, 'trace of a kind')
     for (const attack of [attacks.image, attacks.bidiOverride, attacks.combiningMarks, attacks.template]) {
       const yaml = `apiVersion: v1\nkind: Pod\nmetadata:\n  name: ${JSON.stringify(attack)}\n  annotations: {a: ${JSON.stringify(attack)}}\nspec: {containers: [{name: a, image: ${JSON.stringify(attack)}}]}\n`
       await goTo(page, tracePath(yaml, { as: attack, ns: attack }))
@@ -259,7 +259,7 @@ test('renders hostile content in the admission views as plain text', async ({ pa
         await expect(view(page)).toContainText('Could not trace the request')
       else await expect(view(page).getByRole('table', { name: 'Object changes' })).toBeVisible()
       await expect(view(page).locator('[aria-busy=true]')).toHaveCount(0)
-      await expectInert(page, 'trace of an object')
+      await expectSafeRendering(page, 'trace of an object')
     }
   })
 })

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { settingsFolder } from '#main/platform/settings/folder.ts'
 import { isolatedEnv } from '../../support/cli.ts'
 import { expect, test } from '../fixtures.ts'
-import { openPods, openTabs, runCommand } from '../navigation.ts'
+import { openPods, runCommand, tabBar } from '../navigation.ts'
 
 test('is read-only until invalid settings are repaired or reset', async ({ page, open }) => {
   const dataFolder = test.info().outputPath('home')
@@ -23,7 +23,7 @@ test('is read-only until invalid settings are repaired or reset', async ({ page,
 
   await writeFile(file, invalidJson.replace('],', ']'))
   await expect(banner).toBeHidden()
-  await expect(openTabs(page).getByRole('link')).toContainText(['Webhooks', 'Pods'])
+  await expect(tabBar(page).getByRole('link')).toContainText(['Webhooks', 'Pods'])
   await expect.poll(() => readFile(file, 'utf8')).toMatch(/webhooks.*pods/s)
 
   await runCommand(page, 'apply yaml')

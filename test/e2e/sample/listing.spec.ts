@@ -43,8 +43,8 @@ test('customizes a list with columns, filters and selectors', async ({ page, ope
   await test.step('autocompletes label and field selectors', async () => {
     await expect(page.getByRole('grid', { name: 'Pods' }).getByRole('row').nth(5)).toBeVisible()
     await page.getByRole('button', { name: 'Selectors' }).press('Enter')
-    const label = page.getByRole('combobox', { name: 'Label selector' })
-    await expect(label).toBeFocused()
+    const labelInput = page.getByRole('combobox', { name: 'Label selector' })
+    await expect(labelInput).toBeFocused()
     await page.keyboard.type('app')
     const options = page.getByRole('listbox', { name: /^Label selector/ }).getByRole('option')
     await expect(options.first()).toBeVisible()
@@ -54,11 +54,11 @@ test('customizes a list with columns, filters and selectors', async ({ page, ope
     await expect(options.first()).toBeVisible()
     const value = await options.first().locator('span').first().textContent()
     await page.keyboard.press('Tab')
-    await expect(label).toHaveValue(new RegExp(`=${value}$`))
+    await expect(labelInput).toHaveValue(new RegExp(`=${value}$`))
     await page.keyboard.press('Enter')
     await expect(page).toHaveURL(/label=/)
-    const field = page.getByRole('combobox', { name: 'Field selector' })
-    await field.focus()
+    const fieldInput = page.getByRole('combobox', { name: 'Field selector' })
+    await fieldInput.focus()
     await page.keyboard.type('status.phase=')
     await expect(page.getByRole('option', { name: 'Running' })).toBeVisible()
   })
@@ -74,8 +74,8 @@ test('offers actions on rows', async ({ page, open }) => {
     await expect(row).toBeVisible()
     await expect(details).toHaveCount(0)
     await row.click({ button: 'right' })
-    const entries = page.getByRole('menuitem')
-    await expect(entries).toHaveText([
+    const menuItems = page.getByRole('menuitem')
+    await expect(menuItems).toHaveText([
       /^Open/,
       /^YAML/,
       'Copy name',
@@ -86,7 +86,7 @@ test('offers actions on rows', async ({ page, open }) => {
       /^Delete/,
       'More…',
     ])
-    await entries.last().click()
+    await menuItems.last().click()
     await expect(page.getByRole('menuitem', { name: 'Labels…' })).toBeVisible()
     await expect(page.getByRole('menuitem', { name: /Bind/ })).toHaveCount(0)
     await page.getByRole('menuitem', { name: 'Copy name' }).click()
@@ -101,9 +101,9 @@ test('offers actions on rows', async ({ page, open }) => {
     await page.getByRole('grid', { name: 'Secrets' }).getByRole('row').nth(1).click()
     await page.getByRole('button', { name: 'Copy' }).press('Enter')
     // The item is disabled until the toolbar has rendered the active row, and `press` does not wait for that.
-    const yaml = page.getByRole('menuitem', { name: /^YAML/ })
-    await expect(yaml).toBeEnabled()
-    await yaml.press('Enter')
+    const yamlItem = page.getByRole('menuitem', { name: /^YAML/ })
+    await expect(yamlItem).toBeEnabled()
+    await yamlItem.press('Enter')
     await expect(page.getByRole('contentinfo')).toContainText('as YAML')
     const text = await page.evaluate(() => navigator.clipboard.readText())
     expect(text).toContain('kind: Secret')

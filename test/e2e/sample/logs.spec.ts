@@ -7,8 +7,8 @@ import { findInvisibleCharacters } from '../hostile/inert.ts'
 import { goTo, openPods } from '../navigation.ts'
 import { expectAccessibleInBothThemes } from '../themes.ts'
 
-const log = (page: Page): Locator => page.getByRole('grid', { name: /^Log of/ })
-const lines = (page: Page): Locator => log(page).getByRole('row')
+const logGrid = (page: Page): Locator => page.getByRole('grid', { name: /^Log of/ })
+const lines = (page: Page): Locator => logGrid(page).getByRole('row')
 const statusBar = (page: Page): Locator => page.getByRole('group', { name: 'Log status' })
 const field = (page: Page, name: string): Locator => page.getByRole('textbox', { name })
 
@@ -40,7 +40,7 @@ test('opens logs from a list by keyboard, then follows, searches, filters, pause
   await page.keyboard.press('g')
   await page.keyboard.press('l')
   await expect(lines(page).nth(2)).toBeVisible()
-  await expect(log(page)).toBeFocused()
+  await expect(logGrid(page)).toBeFocused()
   const initialCount = await getLineCount(page)
   await expect.poll(() => getLineCount(page)).toBeGreaterThan(initialCount)
 
@@ -51,11 +51,11 @@ test('opens logs from a list by keyboard, then follows, searches, filters, pause
   const activeRow = page.locator('[role=row][aria-selected=true]')
   await expect(activeRow).toHaveCount(1)
   await expect(activeRow.locator('mark')).toHaveText('"GET /')
-  const matchId = await log(page).getAttribute('aria-activedescendant')
+  const matchId = await logGrid(page).getAttribute('aria-activedescendant')
   await page.keyboard.press('N')
-  await expect(log(page)).not.toHaveAttribute('aria-activedescendant', matchId ?? '')
+  await expect(logGrid(page)).not.toHaveAttribute('aria-activedescendant', matchId ?? '')
   await page.keyboard.press('n')
-  await expect(log(page)).toHaveAttribute('aria-activedescendant', matchId ?? '')
+  await expect(logGrid(page)).toHaveAttribute('aria-activedescendant', matchId ?? '')
   await expect(page.getByText('Not following')).toBeVisible()
 
   await page.keyboard.press('&')
@@ -66,7 +66,7 @@ test('opens logs from a list by keyboard, then follows, searches, filters, pause
     .toEqual([])
   await expect(statusBar(page)).toContainText(/\d+ of [\d,]+ lines/)
 
-  await log(page).focus()
+  await logGrid(page).focus()
   await page.keyboard.press('G')
   await expect(page.getByText('Not following')).toBeHidden()
   await page.keyboard.press('Space')
@@ -116,7 +116,7 @@ test('applies log filters and display options', async ({ page, open }) => {
     await expectAccessibleInBothThemes(page)
     // Leave the logs view, so that the next step starts with a new one. `journal` is the History route.
     await goTo(page, 'journal')
-    await expect(log(page)).toHaveCount(0)
+    await expect(logGrid(page)).toHaveCount(0)
   })
 
   await test.step('levels, columns, line details and timestamps work by mouse and keyboard at 1024 × 700', async () => {
@@ -136,21 +136,27 @@ test('applies log filters and display options', async ({ page, open }) => {
     await page.getByRole('checkbox', { name: 'msg', exact: true }).check()
     await expectAccessible(page)
     await page.keyboard.press('Escape')
-    await expect(log(page).getByRole('columnheader')).toHaveText(['time', 'source', 'level', 'level', 'msg'])
-    const cell = log(page).getByRole('gridcell', { name: 'request completed' }).first()
+    await expect(logGrid(page).getByRole('columnheader')).toHaveText([
+      'time',
+      'source',
+      'level',
+      'level',
+      'msg',
+    ])
+    const cell = logGrid(page).getByRole('gridcell', { name: 'request completed' }).first()
     // A new line can move the log under the pointer, which opens the menu of another line.
     await expect(async () => {
       if (await page.getByRole('menu').isVisible()) await page.keyboard.press('Escape')
       await cell.click({ button: 'right', timeout: 3000 })
       await page.getByRole('menuitem', { name: 'Exclude msg = request completed' }).click({ timeout: 3000 })
     }).toPass()
-    await expect(log(page).getByRole('gridcell', { name: 'request completed' })).toHaveCount(0)
+    await expect(logGrid(page).getByRole('gridcell', { name: 'request completed' })).toHaveCount(0)
     await page.getByRole('button', { name: 'Remove condition msg is not request completed' }).click()
     await cell.click()
     await page.keyboard.press('Enter')
     await expect(page.getByRole('region', { name: 'Line details' })).toContainText('responseTime')
     await page.keyboard.press('Escape')
-    await expect(log(page)).toBeFocused()
+    await expect(logGrid(page)).toBeFocused()
     await page.keyboard.press('T')
     await page.keyboard.press('T')
     await expect(page).toHaveURL(/time=full/)
@@ -181,10 +187,12 @@ test('renders snapshot logs as plain text and reports missing logs', async ({ pa
       location.hash = `#/c/${context}/logs?kind=/v1/pods&ns=shop&name=${pod}`
     }, name)
   await openPodLogs('with-logs')
-  await expect(log(page).getByText('title clipboard end')).toBeVisible()
-  await expect(log(page).getByText('reversed ⟨U+202E⟩gnp.exe⟨U+202C⟩ width pay⟨U+200B⟩pal end')).toBeVisible()
-  await expect(log(page).getByText('<img src=x onerror=alert(1)> javascript:alert(1) end')).toBeVisible()
-  expect(await log(page).locator('a, img, script').count()).toBe(0)
+  await expect(logGrid(page).getByText('title clipboard end')).toBeVisible()
+  await expect(
+    logGrid(page).getByText('reversed ⟨U+202E⟩gnp.exe⟨U+202C⟩ width pay⟨U+200B⟩pal end'),
+  ).toBeVisible()
+  await expect(logGrid(page).getByText('<img src=x onerror=alert(1)> javascript:alert(1) end')).toBeVisible()
+  expect(await logGrid(page).locator('a, img, script').count()).toBe(0)
   expect(await findInvisibleCharacters(page)).toEqual([])
   await openPodLogs('without-logs')
   await expect(page.getByRole('heading', { name: 'No logs in this snapshot' })).toBeVisible()

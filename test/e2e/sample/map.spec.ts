@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { Page } from '@playwright/test'
 import { expect, expectAccessible, test } from '../fixtures.ts'
-import { details, expectMapPainted, graph, item, outline, selectedItem } from '../map.ts'
+import { detailsPane, expectMapPainted, graph, graphItem, outline, selectedItem } from '../map.ts'
 import { closeDialogs, goTo, openInSidebar } from '../navigation.ts'
 
 let folder: string
@@ -28,9 +28,9 @@ test('navigates the map of an object', async ({ page, open }) => {
     await graph(page).focus()
     await page.keyboard.press('ArrowRight')
     await expect(selectedItem(page)).not.toHaveAccessibleName(/^Deployment/)
-    await item(page, /2 Pods/).click({ position: { x: 20, y: 20 } })
+    await graphItem(page, /2 Pods/).click({ position: { x: 20, y: 20 } })
     await page.keyboard.press('Space')
-    await expect(item(page, /^Pod.* cart-/)).toHaveCount(2)
+    await expect(graphItem(page, /^Pod.* cart-/)).toHaveCount(2)
     await expect(selectedItem(page)).toHaveAccessibleName(/^Pod.* cart-/)
     await page.keyboard.press('Space')
     await expect(selectedItem(page)).toHaveAccessibleName(/2 Pods/)
@@ -46,15 +46,15 @@ test('navigates the map of an object', async ({ page, open }) => {
 
   await test.step('object shortcuts act on the selected node, not on the page’s object', async () => {
     await openMap(page, 'o/apps/v1/deployments/shop/cart/tree')
-    await item(page, /^Service\b.* cart/).click()
+    await graphItem(page, /^Service\b.* cart/).click()
     await page.keyboard.press('y')
     await expect(page).toHaveURL(/services\/shop\/cart\/yaml$/)
   })
 
   await test.step('the outline shows the same objects as a tree', async () => {
     await openMap(page, 'o/apps/v1/deployments/shop/cart/tree')
-    await item(page, /^Deployment.* cart/).click()
-    const count = await item(page, /./).count()
+    await graphItem(page, /^Deployment.* cart/).click()
+    const count = await graphItem(page, /./).count()
     await button(page, 'Outline').click()
     const rows = outline(page).getByRole('treeitem')
     await expect(rows).toHaveCount(count)
@@ -74,7 +74,7 @@ test('navigates the map of an object', async ({ page, open }) => {
     await goTo(page, 'o/core/v1/namespaces/_/payments')
     await expect(cause.filter({ hasText: 'keeps crashing' })).toContainText('Affects Deployment fraud-check')
     await openMap(page, 'o/core/v1/namespaces/_/payments/tree')
-    await expect(item(page, /^Deployment.* fraud-check,/)).toBeAttached()
+    await expect(graphItem(page, /^Deployment.* fraud-check,/)).toBeAttached()
   })
 })
 
@@ -89,7 +89,7 @@ test('filters and navigates the cluster map', async ({ page, open }) => {
     await expect(healthyGroups.first()).toBeAttached()
     await button(page, 'Problems only').click()
     await expect(healthyGroups).toHaveCount(0)
-    await expect(item(page, /Degraded, \d+ objects/).first()).toBeVisible()
+    await expect(graphItem(page, /Degraded, \d+ objects/).first()).toBeVisible()
     await button(page, 'Problems only').click()
     await page.keyboard.press('/')
     await page.keyboard.type('thumbnails')
@@ -107,12 +107,12 @@ test('filters and navigates the cluster map', async ({ page, open }) => {
 
   await test.step('links a blocked rollout to the policy that blocks it', async () => {
     await openMap(page, 'map?namespace=shop')
-    await item(page, /^Deployment.* catalog,/).click()
-    await expect(details(page)).toContainText('Worst downstream')
-    await expect(item(page, /no-latest-tag/).first()).toBeAttached()
+    await graphItem(page, /^Deployment.* catalog,/).click()
+    await expect(detailsPane(page)).toContainText('Worst downstream')
+    await expect(graphItem(page, /no-latest-tag/).first()).toBeAttached()
     await page.emulateMedia({ colorScheme: 'dark' })
     await expectAccessible(page)
-    await details(page)
+    await detailsPane(page)
       .getByRole('link', { name: /no-latest-tag/ })
       .first()
       .click()
@@ -133,28 +133,31 @@ test('filters and navigates the cluster map', async ({ page, open }) => {
     await page.getByRole('link', { name: /^Show .* in map$/ }).click()
     await expect(button(page, 'All applications')).toBeVisible()
     await button(page, 'Graph').click()
-    await expect(item(page, /^Deployment.* cart/)).toBeAttached()
-    await expect(item(page, /\d+ objects/)).toHaveCount(1)
+    await expect(graphItem(page, /^Deployment.* cart/)).toBeAttached()
+    await expect(graphItem(page, /\d+ objects/)).toHaveCount(1)
   })
 })
 
-const markup = '<script>alert(1)</script>&'
+const unsafeMarkup = '<script>alert(1)</script>&'
 const ownedConfigMap = (name: string, owner: string) => ({
   apiVersion: 'v1',
   kind: 'ConfigMap',
   metadata: {
-    name, uid: name, namespace: 'demo', labels: { 'app.kubernetes.io/instance': markup },
+    name,
+    uid: name,
+    namespace: 'demo',
+    labels: { 'app.kubernetes.io/instance': unsafeMarkup },
     ownerReferences: [{ apiVersion: 'v1', kind: 'ConfigMap', name: owner, uid: owner }],
   },
 })
-const snapshot = [
+const snapshotObjects = [
   ownedConfigMap('cycle-b', 'cycle-a'),
   ownedConfigMap('cycle-a', 'cycle-b'),
   { apiVersion: 'v1', kind: 'Secret', metadata: { name: 'other', namespace: 'demo' } },
   {
     apiVersion: 'v1',
     kind: 'Pod',
-    metadata: { name: 'api', namespace: 'demo', labels: { 'app.kubernetes.io/instance': markup } },
+    metadata: { name: 'api', namespace: 'demo', labels: { 'app.kubernetes.io/instance': unsafeMarkup } },
     spec: {
       containers: [{ name: 'api', image: 'api:1', envFrom: [{ secretRef: { name: 'db-password' } }] }],
     },
@@ -174,7 +177,7 @@ const snapshot = [
 
 async function openSnapshot(page: Page, open: (options: object) => Promise<unknown>): Promise<void> {
   const file = join(folder, 'demo.json')
-  await writeFile(file, JSON.stringify({ apiVersion: 'v1', kind: 'List', items: snapshot }))
+  await writeFile(file, JSON.stringify({ apiVersion: 'v1', kind: 'List', items: snapshotObjects }))
   await open({ args: ['--snapshot', file] })
   await openMap(page, 'map?namespace=demo')
 }
@@ -207,11 +210,11 @@ test('shows and exports the map of a snapshot', async ({ page, open }) => {
   })
 
   await test.step('shows a missing Secret and an ownership cycle', async () => {
-    const missingSecret = item(page, /^Secret db-password, (Not found|Missing)/i)
+    const missingSecret = graphItem(page, /^Secret db-password, (Not found|Missing)/i)
     await expect(missingSecret).toHaveCSS('border-style', 'dashed')
     await missingSecret.click()
-    await expect(details(page)).toContainText('Pod api')
-    await expect(details(page).getByRole('button', { name: 'Open', exact: true })).toHaveCount(0)
+    await expect(detailsPane(page)).toContainText('Pod api')
+    await expect(detailsPane(page).getByRole('button', { name: 'Open', exact: true })).toHaveCount(0)
     await expect(page.getByRole('status').filter({ hasText: /cycle/ })).toBeVisible()
     await expectAccessible(page)
     await openMap(page, 'o/core/v1/configmaps/demo/cycle-b/tree')

@@ -41,7 +41,7 @@ async function openContexts(page: Page, open: OpenApp, ...names: readonly string
 }
 
 const contextStatus = (page: Page) => page.getByRole('region', { name: 'Context status' })
-const pods = (page: Page) => page.getByRole('grid', { name: 'Pods' })
+const podsGrid = (page: Page) => page.getByRole('grid', { name: 'Pods' })
 
 /** Removes the other contexts and the filter from the list. */
 async function showCurrentContextOnly(page: Page): Promise<void> {
@@ -54,7 +54,7 @@ test('a multi-context list tolerates failing contexts', async ({ page, open }) =
 
   await test.step('shows the status of each context while the others stay live', async () => {
     await page.keyboard.press('ControlOrMeta+1')
-    await expect(pods(page).getByRole('row').nth(3)).toBeVisible()
+    await expect(podsGrid(page).getByRole('row').nth(3)).toBeVisible()
     await page.getByRole('button', { name: /^Contexts: east/ }).focus()
     await page.keyboard.press('Enter')
     await expect(page.getByRole('dialog', { name: 'Contexts in this list' })).toBeVisible()
@@ -112,7 +112,7 @@ test('adds and removes the contexts of a multi-context list', async ({ page, ope
       [eastHash.split('?')[0], parseContextId(westHash)],
     )
     await expect(page.getByRole('contentinfo')).toContainText('70 rows')
-    await expect(pods(page).getByRole('columnheader', { name: 'Context' })).toBeVisible()
+    await expect(podsGrid(page).getByRole('columnheader', { name: 'Context' })).toBeVisible()
     await page.keyboard.press('/')
     await page.keyboard.type('context=west')
     await expect(page.getByRole('contentinfo')).toContainText('30 match')
@@ -128,7 +128,7 @@ test('adds and removes the contexts of a multi-context list', async ({ page, ope
   })
 
   await test.step('Enter and the arrow keys select contexts from the search field, which keeps the focus', async () => {
-    await expect(pods(page).getByRole('row').nth(3)).toBeVisible()
+    await expect(podsGrid(page).getByRole('row').nth(3)).toBeVisible()
     const button = page.getByRole('button', { name: /^Contexts: east/ })
     await button.press('Enter')
     await page.keyboard.type('west')
@@ -162,7 +162,7 @@ test('adds and removes the contexts of a multi-context list', async ({ page, ope
       location.hash = hash
     }, mergedListHash)
     await expect(contextStatus(page)).toContainText('Live updates from 1 of 2 contexts')
-    await expect(pods(page).getByRole('row').nth(3)).toBeVisible()
+    await expect(podsGrid(page).getByRole('row').nth(3)).toBeVisible()
     await expect(contextStatus(page)).toContainText('not open')
     await contextStatus(page).getByRole('button', { name: 'Open west' }).press('Enter')
     await expect(contextStatus(page)).toContainText('Live updates from all 2 contexts')
@@ -172,14 +172,14 @@ test('adds and removes the contexts of a multi-context list', async ({ page, ope
   })
 
   await test.step('opens and adds a closed context only on request', async () => {
-    await expect(pods(page).getByRole('row').nth(3)).toBeVisible()
-    const rail = page.getByRole('navigation', { name: 'Contexts' })
+    await expect(podsGrid(page).getByRole('row').nth(3)).toBeVisible()
+    const contextNav = page.getByRole('navigation', { name: 'Contexts' })
     await page.getByRole('button', { name: /^Contexts: east/ }).press('Enter')
     await page.keyboard.type('unopen')
-    await expect(rail.getByRole('button', { name: /unopened/ })).toHaveCount(0)
+    await expect(contextNav.getByRole('button', { name: /unopened/ })).toHaveCount(0)
     await page.getByRole('button', { name: 'Open unopened and add it to this list' }).press('Enter')
     await page.keyboard.press('Escape')
-    await expect(rail.getByRole('button', { name: /unopened/ })).toBeVisible()
+    await expect(contextNav.getByRole('button', { name: /unopened/ })).toBeVisible()
     await expect(page.getByRole('contentinfo')).toContainText('50 rows')
     await expect(contextStatus(page)).toContainText('Live updates from all 2 contexts')
   })

@@ -7,16 +7,16 @@ import { startClusterSet } from '../clusterSet.ts'
 import { expect, expectAccessible, test } from '../fixtures.ts'
 import {
   goTo,
-  keepTab,
   openInSidebar,
   openPods,
   openSection,
-  openTabs,
+  pinTab,
   sectionTabs,
   sidebar,
+  tabBar,
 } from '../navigation.ts'
 
-const tabs = (page: Page) => openTabs(page).getByRole('link')
+const tabs = (page: Page) => tabBar(page).getByRole('link')
 
 async function runInPalette(page: Page, text: string): Promise<void> {
   await page.keyboard.press('ControlOrMeta+k')
@@ -90,13 +90,13 @@ test('navigates with the sidebar and preview tabs', async ({ page, open }) => {
     await openInSidebar(page, 'Pods')
     await expect(page.getByRole('textbox', { name: 'Filter Pods' })).toHaveValue('ledger')
 
-    await keepTab(page)
+    await pinTab(page)
     await sidebar(page).getByRole('link', { name: 'Webhooks' }).dblclick()
     await openInSidebar(page, 'Findings')
     await runInPalette(page, 'pin tab')
     await openInSidebar(page, 'Overview')
     await expect(tabs(page)).toHaveText(['Pods', 'Webhooks', 'Findings', 'Overview'])
-    await expect(openTabs(page).locator('[data-preview]')).toHaveText(['Overview'])
+    await expect(tabBar(page).locator('[data-preview]')).toHaveText(['Overview'])
   })
 })
 
@@ -111,7 +111,7 @@ test('pins edited tabs and fits the dock in a small window', async ({ page, open
     await expect(page.getByRole('heading', { name: 'web', level: 1 })).toBeVisible()
     await page.keyboard.press('e')
     await expect(tabs(page)).toHaveText(['Playground', /^web.*Deployment$/, /edit$/])
-    await expect(openTabs(page).locator('[data-preview]')).toHaveCount(0)
+    await expect(tabBar(page).locator('[data-preview]')).toHaveCount(0)
   })
 
   await test.step('the view and the dock both show log lines at 1024×700', async () => {
@@ -178,7 +178,7 @@ test('kinds with the same name show their API group', async ({ page, open }) => 
     await openInSidebar(page, 'Custom resources', group, `Clusters · ${group}`)
     await expect(tabs(page).last()).toHaveText(`Clusters${group}`)
     await expect(page.getByRole('row', { name: /main/ })).toBeVisible()
-    await keepTab(page)
+    await pinTab(page)
   }
   await page.keyboard.press('ControlOrMeta+k')
   await page.keyboard.type('main')

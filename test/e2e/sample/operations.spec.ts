@@ -241,11 +241,11 @@ const desiredReplicas = (page: Page) =>
 
 /** Runs an action in the active view, from its button or the Actions menu. */
 async function runAction(page: Page, label: string): Promise<void> {
-  const menu = activeView(page).getByRole('button', { name: /^(More actions|Actions)$/ })
-  await expect(menu).toBeVisible()
+  const menuButton = activeView(page).getByRole('button', { name: /^(More actions|Actions)$/ })
+  await expect(menuButton).toBeVisible()
   const button = activeView(page).getByRole('button', { name: label, exact: true })
   if ((await button.count()) > 0) return button.press('Enter')
-  await menu.press('Enter')
+  await menuButton.press('Enter')
   await page.getByRole('menuitem', { name: label }).press('Enter')
 }
 

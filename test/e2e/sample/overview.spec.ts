@@ -31,10 +31,10 @@ test('the counts on Overview link to filtered lists', async ({ page, open }) => 
     const kinds = ['Pods', 'Deployments', 'StatefulSets', 'DaemonSets', 'Jobs', 'CronJobs'] as const
     let checkedCount = 0
     for (const kind of kinds) {
-      const states = page.getByRole('list', { name: `${kind} by health` }).getByRole('link')
-      const count = await states.count()
+      const healthLinks = page.getByRole('list', { name: `${kind} by health` }).getByRole('link')
+      const count = await healthLinks.count()
       for (let index = 0; index < count; index++) {
-        await expectLinkedRowCount(page, kind, states.nth(index))
+        await expectLinkedRowCount(page, kind, healthLinks.nth(index))
         checkedCount++
       }
     }
@@ -105,17 +105,17 @@ test('Overview shows problems and certificates', async ({ page, open }) => {
     await expect(rows.filter({ hasText: 'CA bundle expires soon' })).toHaveCount(1)
     const count = `${await rows.count()} problems`
     await expect(sidebar(page).getByRole('link', { name: `Overview ${count}` })).toBeVisible()
-    const tile = page
+    const contextButton = page
       .getByRole('navigation', { name: 'Contexts' })
       .getByRole('button', { name: 'Sample cluster' })
-    await expect(tile).toHaveAttribute('aria-description', count)
+    await expect(contextButton).toHaveAttribute('aria-description', count)
 
     await rows.first().getByRole('link', { name: 'Finding', exact: true }).click()
     await expect(page).toHaveURL(/findings/)
     await page.goBack()
-    await expect(tile).toHaveAttribute('aria-description', count)
+    await expect(contextButton).toHaveAttribute('aria-description', count)
     await page.reload()
-    await expect(tile).toHaveAttribute('aria-description', count)
+    await expect(contextButton).toHaveAttribute('aria-description', count)
 
     await deniedRow.getByRole('button').press('Enter')
     await expect(deniedRow).toContainText('images must have a tag other than latest')

@@ -42,11 +42,11 @@ test('electron-builder sets the configured fuses on a dummy executable', async (
   expect((await validateFuses(originalBinary)).join()).toMatch(
     /RunAsNode.*NodeOptions.*NodeCliInspect.*OnlyLoadAppFromAsar/,
   )
-  const programs = await findExecutables(folder)
-  expect(programs).toHaveLength(1)
-  for (const program of programs) {
-    expect(await validateFuses(program)).toEqual([])
-    expect(await isDummyExecutable(program)).toBe(true)
+  const executables = await findExecutables(folder)
+  expect(executables).toHaveLength(1)
+  for (const executable of executables) {
+    expect(await validateFuses(executable)).toEqual([])
+    expect(await isDummyExecutable(executable)).toBe(true)
   }
 })
 

@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test'
 import { expect, expectAccessible, test } from '../fixtures.ts'
 import { goTo } from '../navigation.ts'
-import { markedRule, paletteStatus, pasteError } from '../pasteError.ts'
+import { highlightedRule, paletteStatus, pasteError } from '../pasteError.ts'
 
 const denial = `The pods "web" is invalid: : ValidatingAdmissionPolicy 'no-latest-tag' with binding\n'no-latest-tag' denied request: images must have a tag other than latest`
 const firstResult = (page: Page) => page.getByRole('option').first()
@@ -15,16 +15,16 @@ test('finds the cause of a pasted error', async ({ page, open }) => {
     await expect(firstResult(page)).toContainText(/Policy no-latest-tag.*Validation 1 of 1/)
     await expectAccessible(page)
     await page.keyboard.press('Enter')
-    await expect(markedRule(page)).toContainText('images must have a tag other than latest')
-    await expect(markedRule(page)).toBeInViewport()
+    await expect(highlightedRule(page)).toContainText('images must have a tag other than latest')
+    await expect(highlightedRule(page)).toBeInViewport()
     await expectAccessible(page)
 
     await page.getByLabel('Filter policies').fill('must come from the company registry')
     await expect(page.getByRole('heading', { name: 'images-from-our-registry' })).toBeVisible()
-    await expect(markedRule(page)).toHaveCount(0)
+    await expect(highlightedRule(page)).toHaveCount(0)
     await pasteError(page, denial)
     await page.keyboard.press('Enter')
-    await expect(markedRule(page)).toBeInViewport()
+    await expect(highlightedRule(page)).toBeInViewport()
   })
 
   await test.step('opens a webhook, a quota and a Pod Security level', async () => {
@@ -84,6 +84,6 @@ test('finds the cause of a pasted error', async ({ page, open }) => {
     await expect(condition.getByRole('link')).toHaveCount(2)
     await expectAccessible(page)
     await condition.getByRole('link').first().click()
-    await expect(markedRule(page)).toBeInViewport()
+    await expect(highlightedRule(page)).toBeInViewport()
   })
 })

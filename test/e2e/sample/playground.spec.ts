@@ -13,8 +13,8 @@ spec:
 /** `scratchpad` is the route of the Playground. */
 async function openPlayground(page: Page, query = ''): Promise<void> {
   await expect(sidebar(page)).toBeVisible()
-  await page.evaluate(text => {
-    location.hash = `#/c/sample/scratchpad${text}`
+  await page.evaluate(queryString => {
+    location.hash = `#/c/sample/scratchpad${queryString}`
   }, query)
 }
 

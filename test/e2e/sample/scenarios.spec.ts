@@ -1,7 +1,7 @@
 import type { Locator, Page } from '@playwright/test'
 import { expect, expectAccessible, test } from '../fixtures.ts'
 import { openPods } from '../navigation.ts'
-import { catalogPod, linkChecker } from '../traceExamples.ts'
+import { catalogPodManifest, linkCheckerManifest } from '../traceExamples.ts'
 
 // Three admission failures on the sample cluster, investigated by keyboard.
 
@@ -13,7 +13,7 @@ const selectedStep = (page: Page): Locator => view(page).getByRole('region', { n
 /** Waits for the element, then presses Tab until it has the focus. */
 async function tabTo(page: Page, target: Locator): Promise<void> {
   await expect(target).toBeVisible()
-  for (let step = 0; step < 80; step++) {
+  for (let presses = 0; presses < 80; presses++) {
     if (await target.evaluate(element => element === document.activeElement)) return
     await page.keyboard.press('Tab')
   }
@@ -84,7 +84,7 @@ test('diagnoses Pods blocked by an unavailable webhook with failurePolicy Fail',
 })
 
 test('diagnoses a Deny policy that has no effect because its errors are ignored', async ({ page }) => {
-  await traceManifest(page, linkChecker)
+  await traceManifest(page, linkCheckerManifest)
   await view(page).getByRole('tab', { name: 'Deployment' }).press('Enter')
   const policy = /^images-from-our-registry: error ignored/
   await selectStep(page, policy)
@@ -99,12 +99,12 @@ test('diagnoses a Deny policy that has no effect because its errors are ignored'
 })
 
 test('diagnoses a rollout in which one policy denies the mutation made by another', async ({ page }) => {
-  await traceManifest(page, catalogPod)
+  await traceManifest(page, catalogPodManifest)
   await expect(verdict(page)).toContainText(/The Pod is denied.*no-latest-tag/)
   await selectStep(page, /ship-logs/)
-  const object = view(page).getByRole('region', { name: 'Object' })
-  await expect(object).toContainText('Changes by ship-logs')
-  await expect(object.getByRole('table', { name: 'Object changes' })).toContainText('log-shipper:latest')
+  const objectPane = view(page).getByRole('region', { name: 'Object' })
+  await expect(objectPane).toContainText('Changes by ship-logs')
+  await expect(objectPane.getByRole('table', { name: 'Object changes' })).toContainText('log-shipper:latest')
   await dryRun(page)
   await expect(verdict(page)).toContainText('Dry run: denied (422')
   await expect(verdict(page)).not.toContainText('from the prediction')

@@ -5,7 +5,7 @@ import type { Page } from '@playwright/test'
 import { expect, expectAccessible, test } from '../fixtures.ts'
 import { closeDialogs, runCommand } from '../navigation.ts'
 
-const pod = (name: string) =>
+const podYaml = (name: string) =>
   `apiVersion: v1\nkind: Pod\nmetadata: {name: ${name}, namespace: shop}\nspec: {containers: [{name: c, image: x}]}\nstatus: {phase: Running}\n`
 
 /** Writes a kubeconfig with one context, so that the app stays on the start page. */
@@ -33,8 +33,8 @@ async function openSnapshotDialog(page: Page): Promise<void> {
 test('shows loading progress and can be canceled', async ({ page, open }) => {
   const folder = await mkdtemp(join(tmpdir(), 'snapshots-'))
   await mkdir(join(folder, 'large'))
-  const podsYaml = Array.from({ length: 20_000 }, (_, index) => pod(`pod-${index}`)).join('---\n')
-  for (let index = 0; index < 12; index++) await writeFile(join(folder, 'large', `${index}.yaml`), podsYaml)
+  const largeYaml = Array.from({ length: 20_000 }, (_, index) => podYaml(`pod-${index}`)).join('---\n')
+  for (let index = 0; index < 12; index++) await writeFile(join(folder, 'large', `${index}.yaml`), largeYaml)
   await open({ kubeconfig: await writeKubeconfig(folder) })
   await page.getByRole('button', { name: 'Open snapshot…' }).click()
   await page.getByRole('dialog').getByRole('combobox').fill(join(folder, 'large'))
@@ -100,9 +100,9 @@ test('opens snapshots from the dialog and reports errors', async ({ page, open }
 
   await test.step('opens a file and a folder together by keyboard, and lists the read errors', async () => {
     await mkdir(join(folder, 'export'))
-    await writeFile(join(folder, 'export', 'pods.yaml'), ['a', 'b'].map(pod).join('---\n'))
+    await writeFile(join(folder, 'export', 'pods.yaml'), ['a', 'b'].map(podYaml).join('---\n'))
     await writeFile(join(folder, 'export', 'broken.yaml'), 'kind: Pod\n  x: 1\n')
-    await writeFile(join(folder, 'single.yaml'), pod('standalone'))
+    await writeFile(join(folder, 'single.yaml'), podYaml('standalone'))
     await page.getByRole('grid', { name: 'Contexts' }).waitFor()
     await openSnapshotDialog(page)
     const dialog = page.getByRole('dialog', { name: 'Open snapshot or YAML' })
@@ -162,7 +162,7 @@ test('opens the snapshot passed with --snapshot and marks the kinds that it does
 }) => {
   const folder = await mkdtemp(join(tmpdir(), 'snapshots-'))
   await mkdir(join(folder, 'old'))
-  await writeFile(join(folder, 'old', 'all.yaml'), [pod('a'), webhookYaml, eventYaml].join('---\n'))
+  await writeFile(join(folder, 'old', 'all.yaml'), [podYaml('a'), webhookYaml, eventYaml].join('---\n'))
   await open({
     kubeconfig: await writeKubeconfig(folder),
     args: ['--snapshot', join(folder, 'old')],

@@ -5,7 +5,7 @@ import type { Locator, Page } from '@playwright/test'
 import { readSavedSettings, startApp } from '../app.ts'
 import { type ClusterSet, startClusterSet } from '../clusterSet.ts'
 import { expect, expectAccessible, test } from '../fixtures.ts'
-import { keepTab, openPods } from '../navigation.ts'
+import { openPods, pinTab } from '../navigation.ts'
 
 let clusters: ClusterSet
 
@@ -19,12 +19,12 @@ test.beforeAll(async () => {
 test.afterEach(() => clusters.retainContexts(['east', 'west', 'north']))
 test.afterAll(() => clusters.stop())
 
-async function openByName(page: Page, name: string): Promise<void> {
+async function openContextPods(page: Page, name: string): Promise<void> {
   await page.keyboard.press('ControlOrMeta+k')
   await page.keyboard.type(name)
   await expect(page.getByRole('option', { name: new RegExp(`^${name}`) }).first()).toBeVisible()
   await page.keyboard.press('Enter')
-  await expect(rail(page).getByRole('button', { name: new RegExp(`^${name}`) })).toBeVisible()
+  await expect(contextRail(page).getByRole('button', { name: new RegExp(`^${name}`) })).toBeVisible()
   await expect(page.getByRole('heading', { name, level: 1, exact: true })).toBeVisible()
   await openPods(page)
 }
@@ -37,10 +37,10 @@ async function runInPalette(page: Page, query: string): Promise<void> {
 }
 
 const contextRow = (page: Page) => page.getByRole('grid', { name: 'Contexts' }).getByRole('row').nth(2)
-const rail = (page: Page) => page.getByRole('navigation', { name: 'Contexts' })
+const contextRail = (page: Page) => page.getByRole('navigation', { name: 'Contexts' })
 const tabs = (page: Page) => page.getByRole('navigation', { name: 'Tabs' })
-const pods = (page: Page) => page.getByRole('grid', { name: 'Pods' })
-const titles = (page: Page) => tabs(page).getByRole('link').allInnerTexts()
+const podGrid = (page: Page) => page.getByRole('grid', { name: 'Pods' })
+const tabTitles = (page: Page) => tabs(page).getByRole('link').allInnerTexts()
 
 /** Returns a table's scroll offset and the name in its active row. */
 function getScrollState(grid: Locator): Promise<{ readonly top: number; readonly activeRowName: string }> {
@@ -58,7 +58,7 @@ test('lists keep their state', async ({ page, open }) => {
   await expect(contextRow(page)).toBeVisible()
 
   await test.step('restores the filter, scroll position, selection and focus of a context', async () => {
-    await openByName(page, 'east')
+    await openContextPods(page, 'east')
     await expect(page.getByRole('contentinfo')).toContainText('400 rows')
     await page.keyboard.press('/')
     await page.keyboard.type('running')
@@ -66,31 +66,31 @@ test('lists keep their state', async ({ page, open }) => {
     for (let press = 0; press < 6; press++) await page.keyboard.press('PageDown')
     await expect(page).toHaveURL(/row=\d+/)
     // The active row is beyond the first window of rows, and Space cannot select it until it has loaded.
-    await expect.poll(async () => (await getScrollState(pods(page))).activeRowName).not.toBe('')
+    await expect.poll(async () => (await getScrollState(podGrid(page))).activeRowName).not.toBe('')
     await page.keyboard.press('Space')
-    await expect(pods(page).getByRole('row', { selected: true })).toHaveCount(1)
-    const before = await getScrollState(pods(page))
+    await expect(podGrid(page).getByRole('row', { selected: true })).toHaveCount(1)
+    const before = await getScrollState(podGrid(page))
     expect(before.top).toBeGreaterThan(500)
-    await openByName(page, 'west')
+    await openContextPods(page, 'west')
     await expect(page.getByRole('contentinfo')).toContainText('300 rows')
     await page.keyboard.press('ControlOrMeta+1')
     await expect(page.getByRole('textbox', { name: 'Filter Pods' })).toHaveValue('running')
-    const after = await getScrollState(pods(page))
+    const after = await getScrollState(podGrid(page))
     expect(after.top).toBe(before.top)
     expect(after.activeRowName).toBe(before.activeRowName)
     expect(after.activeRowName).not.toBe('')
-    await expect(pods(page)).toBeFocused()
-    await expect(pods(page).getByRole('row', { selected: true })).toHaveCount(1)
+    await expect(podGrid(page)).toBeFocused()
+    await expect(podGrid(page).getByRole('row', { selected: true })).toHaveCount(1)
   })
 
   await test.step('the j key moves to the first row, and returning to a kind restores its list', async () => {
     await page.keyboard.press('ControlOrMeta+2')
     await expect(page.getByRole('heading', { name: 'west', level: 1, exact: true })).toBeVisible()
     // Wait for all rows, because later ones can be sorted above the first.
-    await expect(pods(page)).toHaveAttribute('aria-rowcount', '301')
+    await expect(podGrid(page)).toHaveAttribute('aria-rowcount', '301')
     await page.keyboard.press('j')
-    await expect(pods(page)).toBeFocused()
-    const active = await pods(page).getAttribute('aria-activedescendant')
+    await expect(podGrid(page)).toBeFocused()
+    const active = await podGrid(page).getAttribute('aria-activedescendant')
     await expect(page.locator(`[id="${active}"]`)).toHaveAttribute('aria-rowindex', '2')
     await page.getByRole('button', { name: /^Contexts: west/ }).press('Enter')
     await page.getByRole('button', { name: 'Select open contexts' }).press('Enter')
@@ -110,23 +110,23 @@ test('lists keep their state', async ({ page, open }) => {
 test('moves, closes and reopens tabs by keyboard', async ({ page, open }) => {
   await open()
   await openPods(page)
-  await expect(pods(page).getByRole('row').nth(3)).toBeVisible()
-  await keepTab(page)
+  await expect(podGrid(page).getByRole('row').nth(3)).toBeVisible()
+  await pinTab(page)
   await runInPalette(page, 'svc')
   await runInPalette(page, 'keep tab open')
   await runInPalette(page, 'cm')
   await expect(page.getByRole('grid', { name: 'ConfigMaps' })).toBeVisible()
-  expect(await titles(page)).toEqual(['Pods', 'Services', 'ConfigMaps'])
+  expect(await tabTitles(page)).toEqual(['Pods', 'Services', 'ConfigMaps'])
   await tabs(page).getByRole('link', { name: 'ConfigMaps' }).focus()
   await page.keyboard.press('Alt+Shift+ArrowLeft')
-  expect(await titles(page)).toEqual(['Pods', 'ConfigMaps', 'Services'])
+  expect(await tabTitles(page)).toEqual(['Pods', 'ConfigMaps', 'Services'])
   await expect(tabs(page).getByRole('link', { name: 'ConfigMaps' })).toBeFocused()
   await page.keyboard.press('Alt+w')
-  await expect.poll(() => titles(page)).toEqual(['Pods', 'Services'])
+  await expect.poll(() => tabTitles(page)).toEqual(['Pods', 'Services'])
   await page.keyboard.press('Alt+Shift+T')
   await expect(page.getByRole('grid', { name: 'ConfigMaps' })).toBeVisible()
   await runInPalette(page, 'close other tabs')
-  await expect.poll(() => titles(page)).toEqual(['ConfigMaps'])
+  await expect.poll(() => tabTitles(page)).toEqual(['ConfigMaps'])
   await page.getByRole('button', { name: /^All tabs/ }).press('Enter')
   await expect(page.getByRole('menu', { name: 'All tabs' })).toBeVisible()
   await expectAccessible(page)
@@ -141,24 +141,24 @@ test('restores tabs, their order and scroll position after a restart without con
   try {
     await page.goto(first.url)
     await expect(contextRow(page)).toBeVisible()
-    await openByName(page, 'east')
-    await openByName(page, 'west')
+    await openContextPods(page, 'east')
+    await openContextPods(page, 'west')
     await expect(page.getByRole('contentinfo')).toContainText('300 rows')
     await page.getByRole('button', { name: /^Contexts: west/ }).press('Enter')
     await page.getByRole('button', { name: 'Select open contexts' }).press('Enter')
     await page.keyboard.press('Escape')
     await expect(page.getByRole('contentinfo')).toContainText('700 rows')
-    await pods(page).focus()
+    await podGrid(page).focus()
     for (let press = 0; press < 8; press++) await page.keyboard.press('PageDown')
-    const top = await pods(page).evaluate(grid => grid.scrollTop)
+    const top = await podGrid(page).evaluate(grid => grid.scrollTop)
     expect(top).toBeGreaterThan(0)
     // Wait for the URL to contain the final row, not an intermediate one. Rows are 26 pixels high.
     await expect(page).toHaveURL(new RegExp(`row=${Math.round(top / 26)}\\b`))
-    await keepTab(page)
+    await pinTab(page)
     await runInPalette(page, 'svc')
     // `{` switches to the previous tab.
     await page.keyboard.press('{')
-    await expect(pods(page)).toBeVisible()
+    await expect(podGrid(page)).toBeVisible()
     await expect
       .poll(() => readSavedSettings(first))
       .toMatch(/row=\d+",\s+"[^"]+\/services[^"]*"\s+\],\s+"active": 0/)
@@ -167,18 +167,20 @@ test('restores tabs, their order and scroll position after a restart without con
     try {
       await page.goto(second.url)
       await expect(contextRow(page)).toBeVisible()
-      await expect(rail(page).getByRole('button', { name: 'east, not open' })).toBeVisible()
+      await expect(contextRail(page).getByRole('button', { name: 'east, not open' })).toBeVisible()
       await page.keyboard.press('ControlOrMeta+1')
       await expect(page.getByRole('heading', { name: 'east is not open' })).toBeVisible()
       await expectAccessible(page)
       await page.keyboard.press('ControlOrMeta+2')
-      expect(await titles(page)).toEqual(['Pods\n2 contexts', 'Services'])
+      expect(await tabTitles(page)).toEqual(['Pods\n2 contexts', 'Services'])
       const contextStatus = page.getByRole('region', { name: 'Context status' })
       await expect(contextStatus).toContainText('Live updates from 0 of 2 contexts')
       await contextStatus.getByRole('button', { name: 'Open west' }).press('Enter')
       await contextStatus.getByRole('button', { name: 'Open east' }).press('Enter')
       await expect(page.getByRole('contentinfo')).toContainText('700 rows')
-      await expect.poll(() => pods(page).evaluate(grid => Math.abs(grid.scrollTop))).toBeGreaterThan(top - 40)
+      await expect
+        .poll(() => podGrid(page).evaluate(grid => Math.abs(grid.scrollTop)))
+        .toBeGreaterThan(top - 40)
     } finally {
       await second.stop()
     }
@@ -199,34 +201,34 @@ test('opens, reorders and closes contexts', async ({ page, open }) => {
     await expect(view).toBeFocused()
     await runInPalette(page, 'All contexts')
     // A closed context focuses its Open button.
-    await openByName(page, 'north')
-    await expect(pods(page).getByRole('row').nth(3)).toBeVisible()
+    await openContextPods(page, 'north')
+    await expect(podGrid(page).getByRole('row').nth(3)).toBeVisible()
     const route = new URL(page.url()).hash
-    await rail(page).getByRole('button', { name: 'north' }).press('Delete')
+    await contextRail(page).getByRole('button', { name: 'north' }).press('Delete')
     await page.evaluate(hash => {
       location.hash = hash
     }, route)
     await expect(page.getByRole('button', { name: 'Open', exact: true })).toBeFocused()
     await page.keyboard.press('Enter')
-    await expect(pods(page).getByRole('row').nth(3)).toBeVisible()
+    await expect(podGrid(page).getByRole('row').nth(3)).toBeVisible()
   })
 
   await test.step('reorders contexts and updates their Ctrl+number shortcuts', async () => {
-    for (const name of ['east', 'west']) await openByName(page, name)
+    for (const name of ['east', 'west']) await openContextPods(page, name)
     const getContextOrder = () =>
-      rail(page)
+      contextRail(page)
         .getByRole('listitem')
         .getByRole('button')
         .evaluateAll(tiles => tiles.map(tile => tile.getAttribute('aria-label')))
     await expect.poll(getContextOrder).toEqual(['north', 'east', 'west'])
-    await rail(page).getByRole('button', { name: 'west' }).focus()
+    await contextRail(page).getByRole('button', { name: 'west' }).focus()
     await page.keyboard.press('Alt+ArrowUp')
     await expect.poll(getContextOrder).toEqual(['north', 'west', 'east'])
     await page.keyboard.press('Alt+ArrowUp')
     await expect.poll(getContextOrder).toEqual(['west', 'north', 'east'])
     await page.keyboard.press('ControlOrMeta+3')
     await expect(page.getByRole('heading', { name: 'east', level: 1, exact: true })).toBeVisible()
-    await rail(page).getByRole('button', { name: 'west' }).press('Delete')
+    await contextRail(page).getByRole('button', { name: 'west' }).press('Delete')
     await expect.poll(getContextOrder).toEqual(['north', 'east'])
     await expectAccessible(page)
   })
@@ -234,9 +236,9 @@ test('opens, reorders and closes contexts', async ({ page, open }) => {
   await test.step('a tab reports that its context was removed from the kubeconfig', async () => {
     await page.keyboard.press('ControlOrMeta+1')
     await expect(page.getByRole('heading', { name: 'north', level: 1, exact: true })).toBeVisible()
-    await expect(pods(page).getByRole('row').nth(2)).toBeVisible()
+    await expect(podGrid(page).getByRole('row').nth(2)).toBeVisible()
     const route = new URL(page.url()).hash
-    await rail(page).getByRole('button', { name: 'north' }).press('Delete')
+    await contextRail(page).getByRole('button', { name: 'north' }).press('Delete')
     await clusters.retainContexts(['east', 'west'])
     await page.evaluate(hash => {
       location.hash = hash

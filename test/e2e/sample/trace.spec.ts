@@ -3,9 +3,9 @@ import { reportBudget } from '../../support/budget.ts'
 import { generateAdmissionObjects } from '../admissionObjects.ts'
 import { expect, expectAccessible, test } from '../fixtures.ts'
 import { startHostileCluster } from '../hostile/cluster.ts'
-import { goTo, openTabs, sectionTabs, sidebar } from '../navigation.ts'
+import { goTo, sectionTabs, sidebar, tabBar } from '../navigation.ts'
 import { expectAccessibleInBothThemes } from '../themes.ts'
-import { openFolds, steps, tracePath, view } from '../trace.ts'
+import { expandGroups, steps, tracePath, view } from '../trace.ts'
 
 const checkoutYaml = `apiVersion: apps/v1
 kind: Deployment
@@ -30,7 +30,7 @@ spec:
 `
 
 const verdict = (page: Page): Locator => view(page).getByRole('status', { name: 'Verdict' })
-const detail = (page: Page): Locator => view(page).getByRole('region', { name: 'Selected step' })
+const stepDetail = (page: Page): Locator => view(page).getByRole('region', { name: 'Selected step' })
 
 async function selectOption(page: Page, menu: RegExp, text: string): Promise<void> {
   await view(page).getByRole('button', { name: menu }).press('Enter')
@@ -51,7 +51,7 @@ test('traces a kind and a stored object', async ({ page, open }) => {
     await selectOption(page, /^Kind /, 'deploy')
     await selectOption(page, /^Namespace /, 'shop')
     await expect(page).toHaveURL(/whatif\?kind=apps%2Fv1%2Fdeployments&ns=shop/)
-    await expect(openTabs(page).getByText('Trace')).toHaveCount(1)
+    await expect(tabBar(page).getByText('Trace')).toHaveCount(1)
     await expect(verdict(page)).toContainText('can match this Deployment request')
     await expect(view(page).getByRole('button', { name: 'Dry run' })).toHaveCount(0)
     const matchingSteps = steps(page).getByRole('list', { name: /^(Mutating|Validating) / })
@@ -60,11 +60,11 @@ test('traces a kind and a stored object', async ({ page, open }) => {
     await page.evaluate(() => document.activeElement instanceof HTMLElement && document.activeElement.blur())
     await page.keyboard.press('j')
     await expect(matchingSteps.getByRole('button').first()).toBeFocused()
-    await expect(detail(page)).toBeVisible()
+    await expect(stepDetail(page)).toBeVisible()
     await page.keyboard.press('Escape')
-    await expect(detail(page)).toHaveCount(0)
+    await expect(stepDetail(page)).toHaveCount(0)
     await matchingSteps.getByRole('button', { name: /^defaults\.sidecar/ }).press('Space')
-    await expect(detail(page)).toContainText(/Ignore.*10 s.*Not verified/)
+    await expect(stepDetail(page)).toContainText(/Ignore.*10 s.*Not verified/)
     await steps(page)
       .getByRole('button', { name: /did not match/ })
       .press('Enter')
@@ -94,7 +94,7 @@ test('traces a kind and a stored object', async ({ page, open }) => {
     await page.keyboard.press('a')
     await expect(verdict(page)).toContainText('its Pods are denied')
     await expect(verdict(page).getByRole('link', { name: 'no-latest-tag' })).toBeInViewport()
-    await expect(detail(page).locator('mark').first()).toBeInViewport()
+    await expect(stepDetail(page).locator('mark').first()).toBeInViewport()
     await expect(view(page).getByRole('row', { name: /denied.*log-shipper:latest/ })).toBeInViewport()
     for (const stage of await view(page).getByRole('list', { name: 'Stages' }).getByRole('button').all())
       await expect(stage).toBeInViewport({ ratio: 1 })
@@ -122,7 +122,7 @@ test('traces a pasted manifest, marks the offending field and updates on edits',
   await expect(verdict(page)).toContainText('The Deployment may be denied')
   await expect(verdict(page).getByRole('link', { name: 'replica-limits' })).toBeVisible()
   await expect(verdict(page).getByRole('link', { name: /^defaults\.sidecar/ })).toBeVisible()
-  await expect(detail(page)).toContainText(/variables\.replicas = 70\s+params\.spec\.maxReplicas = 12/)
+  await expect(stepDetail(page)).toContainText(/variables\.replicas = 70\s+params\.spec\.maxReplicas = 12/)
   await expect(editor.locator('.problemLine')).toHaveText('replicas: 70')
 
   await view(page).getByRole('button', { name: 'Show result' }).click()
@@ -134,7 +134,7 @@ test('traces a pasted manifest, marks the offending field and updates on edits',
     objectChanges.getByRole('row', { name: /progressDeadlineSeconds: 600 .*default/ }),
   ).toBeVisible()
   await expectAccessible(page)
-  await detail(page).getByRole('button', { name: 'Edit field' }).click()
+  await stepDetail(page).getByRole('button', { name: 'Edit field' }).click()
   await expect(editor).toBeFocused()
   await page.keyboard.press('Backspace')
   await expect(editor).toContainText(/replicas: 7\s/)
@@ -261,15 +261,15 @@ test('reports the time to move through 200 webhooks and 50 policies', { tag: '@s
     })
     await goTo(page, tracePath(checkoutYaml, { webhooks: 'allow' }))
     await expect(steps(page).getByRole('button', { name: /^\d{3} did not match/ })).toBeVisible()
-    await openFolds(page)
+    await expandGroups(page)
     await steps(page).press('Home')
     const start = Date.now()
     for (let step = 0; step < 50; step++) await page.keyboard.press('j')
     await expect(steps(page).locator('[data-row]').nth(50)).toBeFocused()
-    const longest = await page.evaluate(() => (window as { longest?: number }).longest ?? 0)
+    const longestTaskMs = await page.evaluate(() => (window as { longest?: number }).longest ?? 0)
     // Benchmark output format: `figure NAME VALUE UNIT must LIMIT`.
     console.log(`figure trace.step-of-many ${((Date.now() - start) / 50).toFixed(0)} ms must 100`)
-    console.log(`figure trace.longest-turn-of-many ${longest.toFixed(0)} ms must 1000`)
+    console.log(`figure trace.longest-turn-of-many ${longestTaskMs.toFixed(0)} ms must 1000`)
   } finally {
     await page.goto('about:blank')
     await cluster.stop()

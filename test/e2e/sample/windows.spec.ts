@@ -1,6 +1,6 @@
 import { test as base, expect } from '@playwright/test'
 import { type App, startApp } from '../app.ts'
-import { goTo, openPods, openTabs, runCommand } from '../navigation.ts'
+import { goTo, openPods, runCommand, tabBar } from '../navigation.ts'
 import { collectPageErrors } from '../pageErrors.ts'
 
 // The default fixture treats every pop-up as an error.
@@ -14,20 +14,23 @@ const test = base.extend<{ app: App }>({
   },
 })
 
-test('the New window command opens a second page, and each page keeps its own tabs after a reload', async ({ page, app }) => {
+test('the New window command opens a second page, and each page keeps its own tabs after a reload', async ({
+  page,
+  app,
+}) => {
   await page.goto(app.url)
   await openPods(page)
   const [secondPage] = await Promise.all([page.waitForEvent('popup'), runCommand(page, 'new window')])
   await goTo(secondPage, 'policies')
-  await expect(openTabs(secondPage).getByRole('link')).toHaveText(['Policies'])
-  await openTabs(secondPage).getByRole('link').dblclick()
+  await expect(tabBar(secondPage).getByRole('link')).toHaveText(['Policies'])
+  await tabBar(secondPage).getByRole('link').dblclick()
   await goTo(secondPage, 'webhooks')
-  await expect(openTabs(secondPage).getByRole('link')).toHaveText(['Policies', 'Webhooks'])
+  await expect(tabBar(secondPage).getByRole('link')).toHaveText(['Policies', 'Webhooks'])
   await page.reload()
-  await expect(openTabs(page).getByRole('link')).toHaveText(['Pods'])
+  await expect(tabBar(page).getByRole('link')).toHaveText(['Pods'])
   // Tabs are saved by window index. Closing the first page frees its index, which the second must not reuse.
   await page.close()
   await secondPage.reload()
-  await expect(openTabs(secondPage).getByRole('link')).toHaveText(['Policies', 'Webhooks'])
+  await expect(tabBar(secondPage).getByRole('link')).toHaveText(['Policies', 'Webhooks'])
   await secondPage.close()
 })

@@ -6,10 +6,10 @@ import { expect, expectAccessible, test } from '../fixtures.ts'
 import { goTo, runCommand } from '../navigation.ts'
 
 const activeView = (page: Page) => page.locator('[data-view-active]')
-const manifest = (page: Page) => activeView(page).getByRole('textbox', { name: 'Manifest' })
+const manifestEditor = (page: Page) => activeView(page).getByRole('textbox', { name: 'Manifest' })
 
 async function setManifest(page: Page, text: string): Promise<void> {
-  await manifest(page).focus()
+  await manifestEditor(page).focus()
   await page.keyboard.press('ControlOrMeta+a')
   await page.keyboard.press('Delete')
   await page.keyboard.insertText(text)
@@ -125,8 +125,8 @@ test('opens the editor with the E key and keeps the draft across a reload', asyn
   await goTo(page, 'o/apps/v1/deployments/shop/web/yaml')
   await expect(activeView(page).getByRole('button', { name: /^Edit/ })).toBeVisible()
   await page.keyboard.press('e')
-  await expect(manifest(page)).toContainText('kind: Deployment')
-  await manifest(page).focus()
+  await expect(manifestEditor(page)).toContainText('kind: Deployment')
+  await manifestEditor(page).focus()
   await page.keyboard.press('ControlOrMeta+Home')
   await page.keyboard.insertText('# draft comment\n')
   await expect(activeView(page).getByText('Draft saved')).toBeVisible()
@@ -134,7 +134,7 @@ test('opens the editor with the E key and keeps the draft across a reload', asyn
   await method.press('Enter')
   await page.getByRole('option', { name: /^merge patch/ }).press('Enter')
   await page.reload()
-  await expect(manifest(page)).toContainText('# draft comment')
+  await expect(manifestEditor(page)).toContainText('# draft comment')
   await expect(method).toContainText('merge patch')
 })
 
@@ -155,7 +155,7 @@ test('reports a field manager conflict and takes ownership of only the selected 
   await expect(page.getByRole('dialog')).toHaveCount(0)
   await expectAccessible(page)
   await conflicts.getByRole('button', { name: 'Take ownership spec.replicas' }).press('Enter')
-  await manifest(page).focus()
+  await manifestEditor(page).focus()
   await page.keyboard.press('ControlOrMeta+s')
   await expect(page.getByRole('dialog')).toContainText('Takes ownership of spec.replicas from')
   await page.keyboard.press('ControlOrMeta+Enter')
@@ -176,9 +176,9 @@ test('opens a file to apply, and preserves its encoding and formatting on save',
   const dialog = page.getByRole('dialog', { name: 'Open snapshot or YAML' })
   await dialog.getByRole('combobox').or(dialog.getByRole('textbox')).first().fill(file)
   await dialog.getByRole('button', { name: 'Apply to Sample cluster…' }).press('Enter')
-  await expect(manifest(page)).toContainText('from-file')
+  await expect(manifestEditor(page)).toContainText('from-file')
   await expect(activeView(page).getByRole('heading', { name: 'Apply settings.yaml' })).toBeVisible()
-  await manifest(page).press('ControlOrMeta+End')
+  await manifestEditor(page).press('ControlOrMeta+End')
   await page.keyboard.press('ArrowLeft')
   await page.keyboard.type('-edited')
   await activeView(page).getByRole('button', { name: 'Save as file…' }).press('Enter')
@@ -209,5 +209,5 @@ test('warns that the draft is unsaved after the backend stops, and prompts befor
     page.close({ runBeforeUnload: true }),
   ])
   await unloadDialog.dismiss()
-  await expect(manifest(page)).toContainText('# unsaved edit')
+  await expect(manifestEditor(page)).toContainText('# unsaved edit')
 })

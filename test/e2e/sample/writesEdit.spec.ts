@@ -3,21 +3,21 @@ import { expect, expectAccessible, test } from '../fixtures.ts'
 import { goTo, runCommand } from '../navigation.ts'
 
 const activeView = (page: Page) => page.locator('[data-view-active]')
-const manifest = (page: Page) => activeView(page).getByRole('textbox', { name: 'Manifest' })
+const manifestEditor = (page: Page) => activeView(page).getByRole('textbox', { name: 'Manifest' })
 const savedIndicator = (page: Page) => activeView(page).getByText('Draft saved')
 /** Uses `cart` because the sample cluster rolls out `web` in the background. */
 const deploymentPath = 'o/apps/v1/deployments/shop/cart/yaml'
 const sharedConfigMapUrl = '#/c/sample/o/core/v1/configmaps/shop/shared/yaml'
 
 async function setManifest(page: Page, text: string): Promise<void> {
-  await manifest(page).focus()
+  await manifestEditor(page).focus()
   await page.keyboard.press('ControlOrMeta+a')
   await page.keyboard.press('Delete')
   await page.keyboard.insertText(text)
 }
 
 /** Opens a second window on the same backend to make concurrent changes. */
-async function openSecondWriter(
+async function openSecondWindow(
   page: Page,
 ): Promise<{ otherPage: Page; apply(text: string): Promise<void>; remove(): Promise<void> }> {
   const session = await page.evaluate(() => Object.entries(sessionStorage))
@@ -40,7 +40,7 @@ async function openSecondWriter(
     otherPage,
     apply: async text => {
       await runCommand(otherPage, 'apply yaml')
-      await expect(manifest(otherPage)).toBeVisible()
+      await expect(manifestEditor(otherPage)).toBeVisible()
       await setManifest(otherPage, text)
       await otherPage.keyboard.press('Control+s')
       await submitReview()
@@ -69,7 +69,7 @@ async function editSharedConfigMap(page: Page): Promise<void> {
   }, sharedConfigMapUrl)
   await expect(activeView(page).getByRole('button', { name: 'Edit', exact: true })).toBeVisible()
   await page.keyboard.press('e')
-  await expect(manifest(page)).toContainText('color: green')
+  await expect(manifestEditor(page)).toContainText('color: green')
   await setManifest(page, `# draft comment\n${configMapYaml('  color: yellow\n  size: small\n')}`)
   await expect(savedIndicator(page)).toBeVisible()
 }
@@ -77,7 +77,7 @@ async function editSharedConfigMap(page: Page): Promise<void> {
 test('merges concurrent edits to the same object', async ({ page, open }) => {
   await open()
   await goTo(page, 'journal')
-  const { otherPage, apply, remove } = await openSecondWriter(page)
+  const { otherPage, apply, remove } = await openSecondWindow(page)
 
   await test.step('prompts to resolve conflicts and preserves the draft across a reload', async () => {
     await apply(configMapYaml('  color: green\n  size: small\n'))
@@ -85,36 +85,36 @@ test('merges concurrent edits to the same object', async ({ page, open }) => {
     await apply(configMapYaml('  color: blue\n  size: large\n'))
     const conflicts = activeView(page).getByRole('region', { name: 'Merge conflicts' })
     await expect(conflicts).toContainText('data.color')
-    await expect(manifest(page)).toContainText('size: large')
-    await expect(manifest(page)).toContainText('color: yellow')
+    await expect(manifestEditor(page)).toContainText('size: large')
+    await expect(manifestEditor(page)).toContainText('color: yellow')
     await expectAccessible(page)
-    await manifest(page).focus()
+    await manifestEditor(page).focus()
     await page.keyboard.press('Control+s')
     await expect(activeView(page).getByRole('region', { name: 'Preview' })).toContainText('Dry run result')
     await expect(page.getByRole('dialog')).toHaveCount(0)
     await page.reload()
-    await expect(manifest(page)).toContainText('# draft comment')
+    await expect(manifestEditor(page)).toContainText('# draft comment')
     await conflicts.getByRole('button', { name: 'Keep draft value: data.color' }).press('Enter')
     await expect(conflicts).toHaveCount(0)
-    await expect(manifest(page)).toBeFocused()
-    await expect(manifest(page)).toContainText('color: yellow')
+    await expect(manifestEditor(page)).toBeFocused()
+    await expect(manifestEditor(page)).toContainText('color: yellow')
     await apply(configMapYaml('  color: red\n  size: large\n'))
     await conflicts.getByRole('button', { name: 'Use live value: data.color' }).press('Enter')
     await expect(conflicts).toHaveCount(0)
-    await expect(manifest(page)).toContainText('color: red')
-    await expect(manifest(page)).toContainText('# draft comment')
+    await expect(manifestEditor(page)).toContainText('color: red')
+    await expect(manifestEditor(page)).toContainText('# draft comment')
     await expect(savedIndicator(page)).toBeVisible()
   })
 
   await test.step('two windows share a draft, which is kept when the other window deletes the object', async () => {
     await otherPage.goto(page.url())
-    await expect(manifest(otherPage)).toContainText('# draft comment')
-    await manifest(otherPage).press('ControlOrMeta+End')
+    await expect(manifestEditor(otherPage)).toContainText('# draft comment')
+    await manifestEditor(otherPage).press('ControlOrMeta+End')
     await otherPage.keyboard.insertText('# from the other window')
-    await expect(manifest(page)).toContainText('# from the other window')
+    await expect(manifestEditor(page)).toContainText('# from the other window')
     await remove()
     await expect(activeView(page).getByText('The object was deleted from the cluster')).toBeVisible()
-    await expect(manifest(page)).toContainText('# draft comment')
+    await expect(manifestEditor(page)).toContainText('# draft comment')
   })
 })
 
@@ -126,33 +126,33 @@ test('edits a Deployment', async ({ page, open, context }) => {
     await goTo(page, deploymentPath)
     await expect(activeView(page).getByRole('button', { name: 'Edit', exact: true })).toBeVisible()
     await page.keyboard.press('e')
-    await expect(manifest(page)).toContainText('kind: Deployment')
-    await manifest(page).focus()
+    await expect(manifestEditor(page)).toContainText('kind: Deployment')
+    await manifestEditor(page).focus()
     await page.keyboard.press('ControlOrMeta+Home')
     await page.keyboard.insertText('# draft comment\n')
     // Wait for autocompletion to settle, or it would consume the first Escape.
     await expect(savedIndicator(page)).toBeVisible()
     await page.keyboard.press('Escape')
-    await expect(manifest(page)).not.toBeFocused()
-    await expect(manifest(page)).toBeVisible()
+    await expect(manifestEditor(page)).not.toBeFocused()
+    await expect(manifestEditor(page)).toBeVisible()
     await page.keyboard.press('Escape')
     await expect(activeView(page).getByRole('button', { name: 'Edit', exact: true })).toBeVisible()
     await page.keyboard.press('e')
-    await expect(manifest(page)).toContainText('# draft comment')
+    await expect(manifestEditor(page)).toContainText('# draft comment')
     await activeView(page)
       .getByRole('button', { name: /^Discard/ })
       .press('Enter')
     await expect(page.getByRole('button', { name: 'Cancel' })).toBeFocused()
     await page.getByRole('button', { name: 'Discard draft' }).press('Enter')
-    await expect(manifest(page)).toHaveCount(0)
+    await expect(manifestEditor(page)).toHaveCount(0)
   })
 
   await test.step('highlights changes in the preview and copies them as a patch', async () => {
     await goTo(page, deploymentPath)
     await expect(activeView(page).getByRole('button', { name: 'Edit', exact: true })).toBeVisible()
     await page.keyboard.press('e')
-    await expect(manifest(page)).toContainText('replicas: 2')
-    await manifest(page).locator('.cm-line', { hasText: 'replicas: 2' }).click()
+    await expect(manifestEditor(page)).toContainText('replicas: 2')
+    await manifestEditor(page).locator('.cm-line', { hasText: 'replicas: 2' }).click()
     await expect(activeView(page).locator('.cm-activeLine')).toContainText('replicas: 2')
     await page.keyboard.press('End')
     await page.keyboard.press('Backspace')
@@ -191,7 +191,7 @@ test('edits a Deployment', async ({ page, open, context }) => {
     await expect(dialog).toContainText('Fix the draft before deleting')
     await expect(dialog.getByRole('button', { name: 'Review deletion' })).toBeDisabled()
     await page.keyboard.press('Escape')
-    await expect(manifest(page)).toContainText('app: other')
+    await expect(manifestEditor(page)).toContainText('app: other')
   })
 })
 
@@ -252,7 +252,7 @@ spec:
   await test.step('explains and uses the status subresource when status is edited', async () => {
     await goTo(page, 'o/core/v1/namespaces/_/shop/yaml')
     await activeView(page).getByRole('button', { name: 'Edit', exact: true }).click()
-    await manifest(page).press('ControlOrMeta+End')
+    await manifestEditor(page).press('ControlOrMeta+End')
     await page.keyboard.insertText('status: {conditions: [{type: Checked, status: "True"}]}')
     await page.keyboard.press('Control+s')
     const preview = activeView(page).getByRole('region', { name: 'Preview' })
@@ -266,6 +266,6 @@ spec:
     await expect(page.getByRole('list', { name: 'Results' })).toContainText(
       /done.*patch status of Namespace shop/,
     )
-    await expect(manifest(page)).toContainText('Checked')
+    await expect(manifestEditor(page)).toContainText('Checked')
   })
 })

@@ -10,10 +10,10 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import { type Cluster, startCluster } from '../../cluster/harness/index.ts'
 import {
   execUser,
-  json,
   type PemPair,
   printCredential,
-  singleContext,
+  sendJson,
+  singleContextConfig,
   TestCa,
   TestIssuer,
 } from '../../support/session/index.ts'
@@ -27,8 +27,8 @@ const folder = fs.mkdtempSync(join(tmpdir(), 'gatehouse-connect-'))
 const rootCa = new TestCa('root')
 const intermediateCa = new TestCa('intermediate', rootCa)
 const serverCert = intermediateCa.issue('IP:127.0.0.1')
-const admin = { token: 'admin-token' }
-const signInScript = printCredential(admin)
+const adminUser = { token: 'admin-token' }
+const signInScript = printCredential(adminUser)
 const cleanups: (() => unknown)[] = []
 let cluster: Cluster
 
@@ -54,17 +54,23 @@ function writeTempFile(content: string, name = 'kubeconfig'): string {
 }
 
 const directConfig = (user: object): string =>
-  writeTempFile(singleContext({ server: cluster.server, 'certificate-authority': cluster.caFile }, user))
+  writeTempFile(
+    singleContextConfig({ server: cluster.server, 'certificate-authority': cluster.caFile }, user),
+  )
 const passThrough: Route = (_request, _response, forward) => forward()
 
 async function gatewayConfig(
   route: Route,
-  { user = admin, tls = serverCert, fields }: { user?: object; tls?: PemPair | null; fields?: object } = {},
+  {
+    user = adminUser,
+    tls = serverCert,
+    fields,
+  }: { user?: object; tls?: PemPair | null; fields?: object } = {},
 ): Promise<string> {
   const { url, stop } = await startGateway(cluster, tls, route)
   cleanups.push(stop)
   return writeTempFile(
-    singleContext(
+    singleContextConfig(
       { server: url, 'certificate-authority-data': btoa(intermediateCa.pair.cert), ...fields },
       user,
     ),
@@ -84,7 +90,7 @@ const getNamespaces = (client: Client, config: string, options?: RunOptions) =>
   run(client, ['get', 'namespaces'], config, options)
 const expectedResult = (code: number, output: RegExp) => ({ code, output: expect.stringMatching(output) })
 
-async function expectRows(client: Client, config: string, options?: RunOptions): Promise<void> {
+async function expectNamespacesListed(client: Client, config: string, options?: RunOptions): Promise<void> {
   expect(await getNamespaces(client, config, options)).toEqual(expectedResult(0, /kube-system/))
 }
 
@@ -107,14 +113,19 @@ function failOnceWithRetryAfter(status: number, matches: (request: IncomingMessa
   return (request, response, forward) => {
     if (!matches(request) || failedUrls.has(request.url)) return forward()
     failedUrls.add(request.url)
-    return json(response, status, { kind: 'Status', apiVersion: 'v1', code: status }, { 'retry-after': '1' })
+    return sendJson(
+      response,
+      status,
+      { kind: 'Status', apiVersion: 'v1', code: status },
+      { 'retry-after': '1' },
+    )
   }
 }
 
 const isList = ({ url = '' }: IncomingMessage): boolean => url.startsWith('/api/v1/namespaces')
 
 test.concurrent.each(['kubectl', 'gatehouse'] as const)('waits 35 s for a list: %s', async client =>
-  expectRows(
+  expectNamespacesListed(
     client,
     await gatewayConfig(async (request, _response, forward) => {
       if (isList(request)) await setTimeout(35_000)
@@ -131,11 +142,11 @@ async function startOidc(): Promise<{ issuer: TestIssuer; config: string }> {
 
 testBothClients('shares rotating OIDC tokens with the other client', async client => {
   const { issuer, config } = await startOidc()
-  await expectRows(client, config)
+  await expectNamespacesListed(client, config)
   const expiredToken = `e30.${Buffer.from('{"exp":1}').toString('base64url')}.eA`
   fs.writeFileSync(config, fs.readFileSync(config, 'utf8').replace(issuer.idToken, expiredToken))
-  await expectRows(client === 'kubectl' ? 'gatehouse' : 'kubectl', config)
-  await expectRows(client, config)
+  await expectNamespacesListed(client === 'kubectl' ? 'gatehouse' : 'kubectl', config)
+  await expectNamespacesListed(client, config)
   expect(issuer.refreshes).toBe(2)
 })
 
@@ -159,24 +170,24 @@ test('an interrupted OIDC refresh locks kubectl out until the tokens are saved',
 })
 
 /** A shell loop that runs until the file is deleted. */
-const whileExists = (path: string): string => `while [ -e ${path} ]; do sleep 0.2; done`
+const waitUntilDeleted = (path: string): string => `while [ -e ${path} ]; do sleep 0.2; done`
 
 testBothClients('shows a device code while the plugin waits', client => {
   const waitFile = writeTempFile('')
   const config = directConfig(
-    execUser(`echo 'Enter WXYZ-1234' >&2; ${whileExists(waitFile)}; ${signInScript}`),
+    execUser(`echo 'Enter WXYZ-1234' >&2; ${waitUntilDeleted(waitFile)}; ${signInScript}`),
   )
-  return expectRows(client, config, { onOutput: ['WXYZ-1234', () => fs.rmSync(waitFile)] })
+  return expectNamespacesListed(client, config, { onOutput: ['WXYZ-1234', () => fs.rmSync(waitFile)] })
 })
 
 testBothClients('continues when a background process of the plugin keeps standard error open', client => {
   const waitFile = writeTempFile('')
-  const config = directConfig(execUser(`(${whileExists(waitFile)}) >/dev/null & ${signInScript}`))
-  return expectRows(client, config, { onOutput: ['kube-system', () => fs.rmSync(waitFile)] })
+  const config = directConfig(execUser(`(${waitUntilDeleted(waitFile)}) >/dev/null & ${signInScript}`))
+  return expectNamespacesListed(client, config, { onOutput: ['kube-system', () => fs.rmSync(waitFile)] })
 })
 
 // The terminal is emulated with the Linux `script` command.
-const isScriptMissing = process.platform !== 'linux'
+const cannotEmulateTerminal = process.platform !== 'linux'
 for (const [interactiveMode, interactive, readCommand] of [
   ['IfAvailable', true, '[ -t 0 ] && [ -t 2 ] && read code'],
   ['Always', true, 'stty -echo && read code && stty echo'],
@@ -186,12 +197,12 @@ for (const [interactiveMode, interactive, readCommand] of [
     `prompts in a terminal with interactiveMode ${interactiveMode}`,
     client => {
       const script = `printf 'MFA code: ' >&2; ${readCommand} && [ "$code" = 123456 ] && echo "$KUBERNETES_EXEC_INFO" | grep -q '"interactive":${interactive}' && ${signInScript}`
-      return expectRows(client, directConfig(execUser(script, { interactiveMode })), {
+      return expectNamespacesListed(client, directConfig(execUser(script, { interactiveMode })), {
         terminal: true,
         onOutput: ['MFA code', child => child.stdin.write('123456\n')],
       })
     },
-    isScriptMissing,
+    cannotEmulateTerminal,
   )
 }
 
@@ -208,7 +219,7 @@ testBothClients(
       ).code,
     ).toBe(130)
   },
-  isScriptMissing,
+  cannotEmulateTerminal,
 )
 
 testBothClients('interactiveMode Always fails without a terminal', async client =>
@@ -222,13 +233,13 @@ testBothClients("prefers the terminal's PATH to the login shell's", client => {
     dirname(writeTempFile(`#!/bin/sh\n${script}\n`, 'helper')),
   )
   const HOME = dirname(writeTempFile(`export PATH=${failingHelperDir}:$PATH\n`, '.profile'))
-  return expectRows(client, directConfig(execUser('', { command: 'helper' })), {
+  return expectNamespacesListed(client, directConfig(execUser('', { command: 'helper' })), {
     env: { HOME, SHELL: '/bin/sh', PATH: `${workingHelperDir}:${process.env.PATH}` },
   })
 })
 
 testBothClients('accepts a YAML credential without a kind', client =>
-  expectRows(
+  expectNamespacesListed(
     client,
     directConfig(
       execUser(`printf 'apiVersion: client.authentication.k8s.io/v1\\nstatus: {token: admin-token}'`),
@@ -242,27 +253,30 @@ testBothClients('skips the plugin of a user with a client certificate', async cl
     'client-certificate-data': btoa(serverCert.cert),
     'client-key-data': btoa(serverCert.key),
   }
-  await expectRows(client, await gatewayConfig(passThrough, { user }))
+  await expectNamespacesListed(client, await gatewayConfig(passThrough, { user }))
 })
 
 testBothClients('reads a duplicate key, a stray client key and a trailing document marker', client => {
-  const text = fs.readFileSync(directConfig({ ...admin, 'client-key-data': btoa(serverCert.key) }), 'utf8')
-  return expectRows(client, writeTempFile(`current-context: old\n${text}---\n`))
+  const text = fs.readFileSync(
+    directConfig({ ...adminUser, 'client-key-data': btoa(serverCert.key) }),
+    'utf8',
+  )
+  return expectNamespacesListed(client, writeTempFile(`current-context: old\n${text}---\n`))
 })
 
-for (const [name, user] of Object.entries({ token: admin, plugin: execUser('exit 1') })) {
+for (const [name, user] of Object.entries({ token: adminUser, plugin: execUser('exit 1') })) {
   testBothClients(`sends no ${name} credentials over plain HTTP`, async client => {
     const authHeaders = new Set<string | undefined>()
-    const record: Route = (request, _response, forward) =>
+    const recordAuthHeader: Route = (request, _response, forward) =>
       authHeaders.add(request.headers.authorization) && forward()
-    await expectRows(client, await gatewayConfig(record, { user, tls: null }))
+    await expectNamespacesListed(client, await gatewayConfig(recordAuthHeader, { user, tls: null }))
     expect([...authHeaders]).toEqual([undefined])
   })
 }
 
 for (const key of ['P-521', 'Ed25519'] as const) {
   testBothClients(`trusts an intermediate CA and a server with a ${key} key`, async client =>
-    expectRows(
+    expectNamespacesListed(
       client,
       await gatewayConfig(passThrough, { tls: intermediateCa.issue('IP:127.0.0.1', { key }) }),
     ),
@@ -275,9 +289,9 @@ testBothClients("does not trust the intermediate CA's parent", async client =>
   ).toEqual(expectedResult(1, /unknown authority|not signed by the CA/)),
 )
 
-for (const names of ['', 'IP:127.0.0.1']) {
-  testBothClients(`ignores the common name when the SANs are "${names}"`, async client => {
-    const tls = intermediateCa.issue(names, { subject: '/CN=localhost' })
+for (const altNames of ['', 'IP:127.0.0.1']) {
+  testBothClients(`ignores the common name when the SANs are "${altNames}"`, async client => {
+    const tls = intermediateCa.issue(altNames, { subject: '/CN=localhost' })
     const config = await gatewayConfig(passThrough, { tls, fields: { 'tls-server-name': 'localhost' } })
     expect(await getNamespaces(client, config)).toEqual(
       expectedResult(
@@ -289,11 +303,11 @@ for (const names of ['', 'IP:127.0.0.1']) {
 }
 
 testBothClients('retries throttled reads, including the first', async client =>
-  expectRows(client, await gatewayConfig(failOnceWithRetryAfter(429, () => true))),
+  expectNamespacesListed(client, await gatewayConfig(failOnceWithRetryAfter(429, () => true))),
 )
 
 testBothClients('retries a 503 with Retry-After', async client =>
-  expectRows(client, await gatewayConfig(failOnceWithRetryAfter(503, isList))),
+  expectNamespacesListed(client, await gatewayConfig(failOnceWithRetryAfter(503, isList))),
 )
 
 testBothClients('retries a throttled write', async client =>
@@ -333,12 +347,12 @@ testBothClients('follows redirects on the same origin', async client => {
     request.url = request.url.slice('/moved'.length)
     return forward()
   })
-  await expectRows(client, config)
+  await expectNamespacesListed(client, config)
   await expectApplied(client, config)
 })
 
 testBothClients('works when /version is a web page', async client =>
-  expectRows(
+  expectNamespacesListed(
     client,
     await gatewayConfig((request, response, forward) =>
       request.url?.startsWith('/api')

@@ -11,7 +11,7 @@ import { findTool } from '../../support/tools.ts'
 import { warmCli } from '../../support/warmCli.ts'
 import { reportFigure } from '../figures.ts'
 import { assertAgreement, commandSources, problemStatements, viewSources } from './agreement.ts'
-import { assertDiagnosis, bystander, formatProblem } from './expectations.ts'
+import { assertDiagnosis, formatProblem, unrelatedFailingWorkload } from './expectations.ts'
 import { parseRuns, randomRuns, shuffled } from './runs.ts'
 import { controlPolling, openSession, type Session, type Stream } from './session.ts'
 
@@ -36,7 +36,7 @@ const timings: { readonly id: string; readonly goal: number; readonly seconds: n
 let platform: Platform
 let session: Session
 let stream: Stream<ClusterProblems>
-let skipMinute: () => void
+let advanceMetricsPoll: () => void
 /** After a failed repair, the remaining runs fail at once instead of timing out one by one. */
 let isRepaired = true
 
@@ -49,13 +49,13 @@ async function waitForDiagnosis(run: Run, phase: 'detect' | 'clear'): Promise<vo
   const start = performance.now()
   let seconds = 0
   // State faults must be detected without metrics, so send no traffic until the target time is over.
-  let trafficAt = start + (source === 'state' ? goalSeconds.state * 1000 : 0)
+  let nextTrafficAt = start + (source === 'state' ? goalSeconds.state * 1000 : 0)
   await retry(
     async () => {
-      if (performance.now() >= trafficAt) {
+      if (performance.now() >= nextTrafficAt) {
         await waitUntilBlocked(platform.api, blockedRequests)
-        if (!realTimeRuns.includes(run)) skipMinute()
-        trafficAt = performance.now() + 1000
+        if (!realTimeRuns.includes(run)) advanceMetricsPoll()
+        nextTrafficAt = performance.now() + 1000
       }
       const { problems, unreadable } = await stream.loaded()
       assertDiagnosis(
@@ -77,20 +77,20 @@ async function waitForDiagnosis(run: Run, phase: 'detect' | 'clear'): Promise<vo
 }
 
 /** Waits until all views, and the CLI in some runs, report the same status for the affected objects. */
-async function waitForAgreement(run: Run): Promise<void> {
+async function waitForConsistentStatus(run: Run): Promise<void> {
   const { dir: home, kubeconfig } = platform.cluster
   const random = seededRandom(seed + runs.indexOf(run))
-  const subjects = run
+  const affectedRefs = run
     .flatMap(({ broken, affectedObject }) => [broken, affectedObject ?? []].flat())
     .filter(({ apiVersion }) => apiVersion !== '')
-  const sources = Object.entries(viewSources(session, subjects))
+  const sources = Object.entries(viewSources(session, affectedRefs))
   await using freshSession = newProcessRuns.includes(run) ? await openSession(platform.cluster) : undefined
   if (freshSession) {
     session.wake()
     const cli = async (args: string[]) =>
       (await runCli(args, { home, env: { KUBECONFIG: kubeconfig } })).stdout
-    sources.push(...Object.entries(commandSources(cli, subjects)))
-    for (const [name, read] of Object.entries(viewSources(freshSession, subjects)))
+    sources.push(...Object.entries(commandSources(cli, affectedRefs)))
+    for (const [name, read] of Object.entries(viewSources(freshSession, affectedRefs)))
       sources.push([`${name} in a new session`, read])
   }
   const openStreamSource = [
@@ -111,16 +111,20 @@ async function waitForAgreement(run: Run): Promise<void> {
 
 describe.skipIf(findTool('helm') === undefined)(`diagnosis with seed ${seed}`, () => {
   beforeAll(async () => {
-    skipMinute = controlPolling()
+    advanceMetricsPoll = controlPolling()
     platform = await startPlatform()
     session = await openSession(platform.cluster)
     stream = session.open('graph.problems', { context: session.context, isBackground: false })
   })
   afterAll(async () => {
-    for (const [id, group] of Map.groupBy(timings, time => time.id)) {
+    for (const [id, group] of Map.groupBy(timings, timing => timing.id)) {
       const sorted = group.toSorted((a, b) => a.seconds - b.seconds)
-      for (const [name, time] of Object.entries({ p50: sorted[Math.floor(sorted.length / 2)], max: sorted.at(-1) }))
-        if (time) reportFigure(`diagnosis.${id}.${name}`, time.seconds.toFixed(1), 's', String(time.goal))
+      for (const [name, timing] of Object.entries({
+        p50: sorted[Math.floor(sorted.length / 2)],
+        max: sorted.at(-1),
+      }))
+        if (timing)
+          reportFigure(`diagnosis.${id}.${name}`, timing.seconds.toFixed(1), 's', String(timing.goal))
     }
     stream?.[Symbol.dispose]()
     await session?.[Symbol.asyncDispose]()
@@ -136,7 +140,7 @@ describe.skipIf(findTool('helm') === undefined)(`diagnosis with seed ${seed}`, (
 
   describe('with faults', () => {
     beforeAll(async () => {
-      await platform.api.create(bystander)
+      await platform.api.create(unrelatedFailingWorkload)
     })
 
     describe.each(runs.map(run => [nameOf(run), run] as const))('%s', (_, run) => {
@@ -156,7 +160,7 @@ describe.skipIf(findTool('helm') === undefined)(`diagnosis with seed ${seed}`, (
 
       it('is reported as one problem that identifies the broken object', () =>
         waitForDiagnosis(run, 'detect'))
-      it('has the same status in every view', () => waitForAgreement(run))
+      it('has the same status in every view', () => waitForConsistentStatus(run))
       it('clears after the repair', () => repair().then(() => waitForDiagnosis(run, 'clear')))
     })
   })

@@ -5,7 +5,7 @@ import type { Fault } from '../../support/platform/faults.ts'
 import { deployment } from '../../support/platform/objects.ts'
 
 /** A workload that fails in every run, so that blocking problems always have something to outrank. */
-export const bystander: KubeObject = deployment('default/bystander', {
+export const unrelatedFailingWorkload: KubeObject = deployment('default/bystander', {
   image: 'registry.invalid/bystander:1',
 })
 
@@ -50,7 +50,7 @@ function* findDiagnosisErrors(
 export function assertDiagnosis(problems: readonly ClusterProblem[], activeFaults: readonly Fault[]): void {
   const expectedFaults = [
     ...activeFaults,
-    { name: 'bystander', components: [], broken: bystander, steps: [] },
+    { name: 'bystander', components: [], broken: unrelatedFailingWorkload, steps: [] },
   ]
   const errors = [
     ...expectedFaults.flatMap(fault => [...findDiagnosisErrors(problems, fault)]),

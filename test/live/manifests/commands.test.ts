@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { createYamlDocument } from '#renderer/features/resources/object/yaml/document.ts'
-import { type KubeObject, parseExact } from '#shared/kube/index.ts'
+import { type KubeObject, parseJsonExact } from '#shared/kube/index.ts'
 import { manifestLimits } from '#shared/manifest/limits.ts'
 import { expandLists } from '#shared/manifest/lists.ts'
 import { parseManifest } from '#shared/manifest/parse.ts'
@@ -26,7 +26,7 @@ let folder: string
 const pathTo = (name: string): string => join(folder, name)
 const configMap = (name: string): string => `apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: ${name}\n`
 
-async function write(name: string, content: string | Uint8Array, mode = 0o644): Promise<void> {
+async function writeFixture(name: string, content: string | Uint8Array, mode = 0o644): Promise<void> {
   await mkdir(dirname(pathTo(name)), { recursive: true })
   await writeFile(pathTo(name), content, { mode })
 }
@@ -74,7 +74,7 @@ beforeAll(async () => {
   )
   await cluster.apply('apiVersion: v1\nkind: ServiceAccount\nmetadata: {name: default, namespace: shop}')
   await cluster.apply(await readFile(pathTo('web.yaml'), 'utf8'))
-  await write('shop.config', (await cluster.kubectl(['config', 'view', '--flatten'])).stdout)
+  await writeFixture('shop.config', (await cluster.kubectl(['config', 'view', '--flatten'])).stdout)
   await cluster.kubectl([
     '--kubeconfig',
     pathTo('shop.config'),
@@ -107,13 +107,13 @@ describe('manifest input', () => {
     // The cases reuse object names, so each gets a suffix.
     for (const file of files) {
       const text = await readFile(pathTo(file), 'utf8')
-      await write(`all/${file}`, text.replace(/\bname"?: ?"?\w+/g, `$&-${file}`))
+      await writeFixture(`all/${file}`, text.replace(/\bname"?: ?"?\w+/g, `$&-${file}`))
     }
     const windowsManifest = (name: string): string =>
       `\ufeff${configMap(name)}data:\n  a: |\n    Grüße\n`.replaceAll('\n', '\r\n')
-    await write('all/utf16.yaml', Buffer.from(windowsManifest('utf16'), 'utf16le'))
-    await write('all/bom.yml', windowsManifest('bom'))
-    await write(
+    await writeFixture('all/utf16.yaml', Buffer.from(windowsManifest('utf16'), 'utf16le'))
+    await writeFixture('all/bom.yml', windowsManifest('bom'))
+    await writeFixture(
       'all/merge-first.yaml',
       `---\n---\n${configMap('first')}immutable: yes\ndata: {<<: {a: b}, a: c, on: !!binary aGk=}\n---\n`,
     )
@@ -141,14 +141,14 @@ describe('manifest input', () => {
 
   it('reads folders, -R, globs, path lists and standard input in the same order as kubectl', async () => {
     for (const [index, name] of ['tree/a.yaml', 'tree/a/b.yaml', 'tree/z.yml'].entries())
-      await write(name, configMap(`tree-${index}`))
+      await writeFixture(name, configMap(`tree-${index}`))
     const input = configMap('piped')
     for (const args of [
       ['-f', pathTo('tree'), '-f', `${pathTo('folder')},${pathTo('tree/a/*.yaml')}`],
       ['-R', '-f', pathTo('tree'), '-f', '-'],
     ])
       expect(await traceObjects(args.join(' '), { input })).toEqual(await readWithKubectl(args, input))
-    await write('tree/.hidden/a.yaml', input)
+    await writeFixture('tree/.hidden/a.yaml', input)
     expect((await gatehouse('diff -R -f tree -f b.yaml')).stderr).toContain('Skipped the hidden folder')
   })
 
@@ -156,7 +156,7 @@ describe('manifest input', () => {
     expect(
       (await kubectlDryRun(['--kubeconfig', pathTo('shop.config'), '-f', pathTo('pod.yaml')])).stderr,
     ).toContain('PodSecurity')
-    await write(
+    await writeFixture(
       'utf16.config',
       Buffer.from(`\ufeff${await readFile(pathTo('shop.config'), 'utf8')}`, 'utf16le'),
     )
@@ -190,7 +190,7 @@ describe('manifest input', () => {
   })
 
   it('builds -k with kubectl, and reports a failed build or a missing tool', async () => {
-    await write('bin/kubectl', `#!/bin/sh\nexec '${await ensureBinary()}' kubectl "$@"\n`, 0o755)
+    await writeFixture('bin/kubectl', `#!/bin/sh\nexec '${await ensureBinary()}' kubectl "$@"\n`, 0o755)
     const env = { PATH: pathTo('bin') }
     expect(await traceObjects('-k overlay', { env })).toEqual(
       await readWithKubectl(['-k', pathTo('overlay')]),
@@ -216,9 +216,9 @@ describe('manifest input', () => {
   })
 
   it('reports the same parse error in trace, diff and snapshots', async () => {
-    await write('fence.yaml', `\`\`\`yaml\n${configMap('a')}\`\`\`\n`)
-    await write('space.yaml', configMap('a').replace(' ', '\u00a0'))
-    const causes = {
+    await writeFixture('fence.yaml', `\`\`\`yaml\n${configMap('a')}\`\`\`\n`)
+    await writeFixture('space.yaml', configMap('a').replace(' ', '\u00a0'))
+    const expectedErrors = {
       'cp1252.yaml': 'not valid UTF-8',
       'chart/templates/a.yaml': 'template that has not been rendered',
       'cr.yaml': 'carriage return',
@@ -226,12 +226,12 @@ describe('manifest input', () => {
       'fence.yaml': 'Markdown code fence',
       'space.yaml': 'no-break space',
     }
-    const files = Object.keys(causes)
+    const files = Object.keys(expectedErrors)
     const diff = await gatehouse(`diff -f ${files.join(' -f ')}`)
     const snapshot = await gatehouse(`get cm --snapshot ${files.join(' --snapshot ')}`)
     expect(snapshot.code).not.toBe(0)
-    for (const [file, cause] of Object.entries(causes)) {
-      const stderr = expect.stringMatching(`${file}:\\d+.*${cause}`)
+    for (const [file, expectedError] of Object.entries(expectedErrors)) {
+      const stderr = expect.stringMatching(`${file}:\\d+.*${expectedError}`)
       expect([await gatehouse(`trace -f ${file}`), diff, snapshot]).toMatchObject([
         { code: 2, stderr },
         { code: 2, stderr },
@@ -262,8 +262,8 @@ describe('manifest input', () => {
   it.each(['yaml', 'json'])('preserves 64-bit integers in a .%s file', async extension => {
     const file = `large-integer.${extension}`
     const spec = { terminationGracePeriodSeconds: 2n ** 53n + 1n, containers: [{ name: 'a', image: 'a' }] }
-    await write(file, JSON.stringify({ apiVersion: 'v1', kind: 'Pod', metadata: { name: 'a' }, spec }))
-    expect(parseExact((await gatehouse(`trace -f ${file} -o json`)).stdout)).toMatchObject({
+    await writeFixture(file, JSON.stringify({ apiVersion: 'v1', kind: 'Pod', metadata: { name: 'a' }, spec }))
+    expect(parseJsonExact((await gatehouse(`trace -f ${file} -o json`)).stdout)).toMatchObject({
       object: { spec },
     })
     expect(parseObjects((await gatehouse(`get pods -o yaml --snapshot ${file}`)).stdout)).toMatchObject([
@@ -298,7 +298,7 @@ spec:
   await expect
     .poll(async () => (await cluster.kubectl(['api-resources', '-o', 'name'])).stdout)
     .toContain('notes.example.com')
-  await write('note.json', JSON.stringify(object))
+  await writeFixture('note.json', JSON.stringify(object))
   const { client } = app
   const context = (await app.openContext()).id
   const diff = await gatehouse('diff -f note.json')
@@ -311,7 +311,7 @@ spec:
   expect((await cluster.kubectl(['create', '-f', pathTo('note.json')])).code).toBe(0)
   const ref = { resource, namespace: 'default', name: 'a' }
   const draft = await client.call('writes.openDraft', { context, ref })
-  const exports = {
+  const yamlBySource = {
     diff: addedYaml(diff.stdout),
     drift: addedYaml(drift.text),
     get: (await gatehouse('get notes a -o yaml')).stdout,
@@ -323,7 +323,7 @@ spec:
     yamlTab: createYamlDocument(object, true).text,
     suggestedFix: createObjectDiff(object).after,
   }
-  for (const [name, input] of Object.entries(exports)) {
+  for (const [name, input] of Object.entries(yamlBySource)) {
     expect.soft(parseObjects(input), name).toMatchObject([object])
     const { stdout } = await cluster.kubectl(
       ['create', '--dry-run=client', '--validate=false', '-o', 'json', '-f', '-'],

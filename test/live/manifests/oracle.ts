@@ -1,13 +1,13 @@
 import { execFileSync } from 'node:child_process'
 import { readFileSync, statSync } from 'node:fs'
 import { isDeepStrictEqual } from 'node:util'
-import { FileReader } from '#main/offline/snapshot/reading/fileReader.ts'
+import { SnapshotFileReader } from '#main/offline/snapshot/reading/fileReader.ts'
 import { BuiltInKinds } from '#main/offline/snapshot/reading/kinds.ts'
 import { defaultLimits } from '#main/offline/snapshot/reading/limits.ts'
 import { LogFiles } from '#main/offline/snapshot/reading/logFiles.ts'
 import { ObjectCollector } from '#main/offline/snapshot/reading/objectCollector.ts'
 import { Problems } from '#main/offline/snapshot/reading/problems.ts'
-import { parseExact } from '#shared/kube/index.ts'
+import { parseJsonExact } from '#shared/kube/index.ts'
 import { fillEmptyLabels } from '#shared/manifest/emptyLabels.ts'
 import { decodeText } from '#shared/manifest/encoding.ts'
 import { listItems } from '#shared/manifest/lists.ts'
@@ -29,12 +29,12 @@ export function readWithKubectl(paths: readonly string[]): readonly ReadResult[]
   return output
     .trimEnd()
     .split('\n')
-    .map(line => parseExact(line) as ReadResult)
+    .map(line => parseJsonExact(line) as ReadResult)
 }
 
 /** kubectl sends null labels unchanged and the API server stores them as "". See commands.test.ts. */
 export function matchesKubectl(ours: ReadResult, kubectl: ReadResult): boolean {
-  return isDeepStrictEqual(parseExact(JSON.stringify(ours.objects)), fillEmptyLabels(kubectl.objects))
+  return isDeepStrictEqual(parseJsonExact(JSON.stringify(ours.objects)), fillEmptyLabels(kubectl.objects))
 }
 
 const readText = (path: string): string => decodeText(readFileSync(path)).text
@@ -71,7 +71,7 @@ export async function readAsSnapshot(path: string, limits = defaultLimits): Prom
   const problems = new Problems()
   const collector = new RecordingCollector(problems, builtInKinds, limits.totalObjectBytes)
   const stats = { files: 0, bytes: 0, skippedLogs: 0, skippedFiles: 0, archiveEntries: 0 }
-  const reader = new FileReader({
+  const reader = new SnapshotFileReader({
     collector,
     problems,
     limits,

@@ -43,7 +43,7 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
 const readers = { readAsManifest, readAsTrace, readAsSnapshot }
 
-function writeAll(prefix: string, texts: readonly string[]): string[] {
+function writeFiles(prefix: string, texts: readonly string[]): string[] {
   return texts.map((text, index) => {
     const path = join(folder, `${prefix}-${index}.yaml`)
     writeFileSync(path, text)
@@ -52,7 +52,7 @@ function writeAll(prefix: string, texts: readonly string[]): string[] {
 }
 
 /** Compares each reader with kubectl on the files in which kubectl finds objects. */
-async function compare(paths: readonly string[], readersByName: Readonly<Record<string, Reader>>) {
+async function compareWithKubectl(paths: readonly string[], readersByName: Readonly<Record<string, Reader>>) {
   const accepted = readWithKubectl(paths)
     .map((kubectl, index) => ({ kubectl, path: paths[index] ?? '' }))
     .filter(({ kubectl }) => kubectl.objects.length > 0)
@@ -96,7 +96,7 @@ describe.each(['corpus', 'suites'])('published manifests in %s', name => {
           .filter(entry => entry.isFile() && /\.(?:k?ya?ml|json)\b/.test(entry.name))
           .map(entry => join(entry.parentPath, entry.name)),
       )
-    const { accepted, different, rejected } = await compare(sampled(paths, 5), {
+    const { accepted, different, rejected } = await compareWithKubectl(sampled(paths, 5), {
       ...readers,
       readAsLargeSnapshot,
     })
@@ -114,8 +114,8 @@ describe.each(['corpus', 'suites'])('published manifests in %s', name => {
 })
 
 it('reads variations in quoting, indentation, anchors and scalars as kubectl does', async () => {
-  const { accepted, different, rejected } = await compare(
-    writeAll('variation', createVariations(new SeededRandom(seed), fileCount + 50)),
+  const { accepted, different, rejected } = await compareWithKubectl(
+    writeFiles('variation', createVariations(new SeededRandom(seed), fileCount + 50)),
     readers,
   )
   expect({ different, rejected }).toEqual({ different: [], rejected: [] })
@@ -130,7 +130,9 @@ it('reads variations in quoting, indentation, anchors and scalars as kubectl doe
 it('reads files with typos as kubectl does, or rejects them for a documented reason', async () => {
   const random = new SeededRandom(seed)
   const texts = createVariations(random, fileCount).map(text => withTypos(random, text))
-  const { accepted, different, rejected } = await compare(writeAll('typo', texts), { readAsTrace })
+  const { accepted, different, rejected } = await compareWithKubectl(writeFiles('typo', texts), {
+    readAsTrace,
+  })
   const intendedErrors =
     /Duplicate key|carriage return|kubectl would ignore|no-break space|not UTF-8 text|directive|byte order mark|template/
   expect(different).toEqual([])
@@ -158,7 +160,7 @@ it('splits streams and expands Lists as kubectl does', async () => {
     `{apiVersion: v1, kind: list, items: [${json}]}`,
     `${yaml}a: |\n  one\u2028  two\nb: 'one\u0085two'\nc:\n|\n text`,
   ]
-  const { accepted, ...failures } = await compare(writeAll('stream', texts), readers)
+  const { accepted, ...failures } = await compareWithKubectl(writeFiles('stream', texts), readers)
   expect(failures).toEqual({ different: [], rejected: [] })
   expect(accepted.map(({ path }) => readFileSync(path, 'utf8'))).toEqual(texts)
 })
@@ -180,8 +182,8 @@ it('prints and edits YAML that reads back unchanged in Gatehouse and kubectl', a
     return applyEdits(original, computeEdits(original, 0, object))
   })
   for (const result of edited) expect(result).toContain(`${yaml}# untouched\n`)
-  const { accepted, ...failures } = await compare(
-    writeAll('export', [...objects.map(printYaml), ...edited]),
+  const { accepted, ...failures } = await compareWithKubectl(
+    writeFiles('export', [...objects.map(printYaml), ...edited]),
     readers,
   )
   expect(failures).toEqual({ different: [], rejected: [] })

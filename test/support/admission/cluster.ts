@@ -1,11 +1,11 @@
 import type { KubeObject, ObjectListState, ResourceInfo } from '#shared/kube/index.ts'
 
 /** Builders for the cluster objects and lookup results used in admission tests. */
-export function knownList(...items: readonly KubeObject[]): ObjectListState {
+export function loadedList(...items: readonly KubeObject[]): ObjectListState {
   return { state: 'known', items, staleSince: null }
 }
 
-export const deniedList: ObjectListState = {
+export const forbiddenList: ObjectListState = {
   state: 'unreadable',
   error: { kind: 'denied', message: 'No permission to list services in namespace shop.', status: 403 },
 }

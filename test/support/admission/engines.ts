@@ -2,18 +2,18 @@ import { type EvaluateOptions, evaluateEngines, readEngines } from '#shared/admi
 import type { EngineResult } from '#shared/admission/engines/model.ts'
 import type { ClusterState, TraceRequest } from '#shared/apiserver/request/types.ts'
 import {
+  guessResourceName,
   type KubeObject,
   type ObjectListState,
   objectOf,
   parseApiVersion,
-  resourceOfKind,
 } from '#shared/kube/index.ts'
 import {
   createRequest as createBaseRequest,
   createClusterState,
   namespaceNamed,
   resourceInfo,
-  served,
+  servedResources,
 } from './traceCluster.ts'
 
 export const createObject = (
@@ -51,7 +51,7 @@ export function createRequest(object: KubeObject, overrides: Partial<TraceReques
   const groupVersion = parseApiVersion(object.apiVersion)
   return createBaseRequest({
     kind: { ...groupVersion, kind: object.kind },
-    resource: { ...groupVersion, resource: resourceOfKind(object.kind) },
+    resource: { ...groupVersion, resource: guessResourceName(object.kind) },
     namespace: object.metadata.namespace ?? '',
     name: object.metadata.name,
     object: objectOf(object),
@@ -66,8 +66,8 @@ export function createEngineTestCluster(
   return createClusterState({
     objects: [namespaceNamed('shop', { env: 'prod' }), namespaceNamed('lab'), ...objects],
     served: [
-      ...served,
-      ...objects.map(({ apiVersion, kind }) => resourceInfo(apiVersion, resourceOfKind(kind), kind)),
+      ...servedResources,
+      ...objects.map(({ apiVersion, kind }) => resourceInfo(apiVersion, guessResourceName(kind), kind)),
     ],
     lists,
   })

@@ -29,7 +29,9 @@ export function resourceInfo(
   kind: string,
   { namespaced = true, subresources = [] as readonly (readonly [string, string])[] } = {},
 ): ResourceInfo {
-  const [group = '', version = ''] = String(apiVersion).includes('/') ? apiVersion.split('/') : ['', apiVersion]
+  const [group = '', version = ''] = String(apiVersion).includes('/')
+    ? apiVersion.split('/')
+    : ['', apiVersion]
   return {
     group,
     version,
@@ -49,7 +51,7 @@ export function resourceInfo(
   }
 }
 
-export const served: readonly ResourceInfo[] = [
+export const servedResources: readonly ResourceInfo[] = [
   resourceInfo('v1', 'configmaps', 'ConfigMap'),
   resourceInfo('v1', 'namespaces', 'Namespace', {
     namespaced: false,
@@ -84,7 +86,7 @@ export function createClusterState(options: ClusterOptions = {}): ClusterState {
     minor: 36,
     now: 0,
     served: {
-      resources: options.served ?? served,
+      resources: options.served ?? servedResources,
       failedGroups: new Set(['broken.example.com']),
       ...(options.isPartial === undefined ? {} : { isPartial: options.isPartial }),
     },
@@ -114,7 +116,7 @@ export const permissiveSchema: SchemaLookup = {
   schemas: { any: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true } },
 }
 
-export const json = (value: unknown): JsonObject => value as JsonObject
+export const toJsonObject = (value: unknown): JsonObject => value as JsonObject
 
 export const namespaceNamed = (name: string, labels: Record<string, string> = {}): KubeObject => ({
   apiVersion: 'v1',
@@ -132,7 +134,7 @@ export function createRequest(overrides: Partial<TraceRequest> = {}): TraceReque
     subresource: '',
     namespace: 'shop',
     name: 'a',
-    object: json({
+    object: toJsonObject({
       apiVersion: 'v1',
       kind: 'ConfigMap',
       metadata: { name: 'a', namespace: 'shop', labels: { app: 'x' } },

@@ -8,7 +8,7 @@ import { ExpressionCache } from '#shared/policy/findings/cache.ts'
 import type { FindingSources } from '#shared/policy/findings/checkInput.ts'
 import { runChecks } from '#shared/policy/findings/runChecks.ts'
 import type { SampleRun } from '#shared/policy/findings/sampleEvaluator.ts'
-import { endpointSlice, knownList, namespace, servedApis, service } from '../admission/cluster.ts'
+import { endpointSlice, loadedList, namespace, servedApis, service } from '../admission/cluster.ts'
 import { createEngineTestCluster } from '../admission/engines.ts'
 
 type Fields = Record<string, unknown>
@@ -200,11 +200,11 @@ export interface ClusterOverrides {
 
 export function createSources(yaml: string, overrides: ClusterOverrides = {}): FindingSources {
   const objects = parseObjects(yaml)
-  const byKind = (kind: string) => knownList(...objects.filter(object => object.kind === kind))
+  const byKind = (kind: string) => loadedList(...objects.filter(object => object.kind === kind))
   const { endpoints = [true, true] } = overrides
   const services = [service('acme', 'hook'), ...objects.filter(object => object.kind === 'Service')]
   const inNamespace = (list: readonly KubeObject[], name: string) =>
-    knownList(...list.filter(object => object.metadata.namespace === name))
+    loadedList(...list.filter(object => object.metadata.namespace === name))
   const namespaces = [
     namespace('acme', { webhook: 'yes' }),
     namespace('kube-system'),
@@ -224,13 +224,13 @@ export function createSources(yaml: string, overrides: ClusterOverrides = {}): F
       validating: byKind('ValidatingAdmissionPolicyBinding'),
       mutating: byKind('MutatingAdmissionPolicyBinding'),
     },
-    namespaces: knownList(...namespaces),
+    namespaces: loadedList(...namespaces),
     served: { resources, failedGroups: new Set() },
     services: name => inNamespace(services, name),
     slices: name =>
       inNamespace(endpoints.length === 0 ? [] : [endpointSlice('acme', 'hook', endpoints)], name),
     parameters: ({ resource }) => byKind(resource.kind),
-    decode: text => bundles[text] ?? { certificates: [], invalidCount: 0, failure: 'notPem' },
+    decodeCaBundle: text => bundles[text] ?? { certificates: [], invalidCount: 0, failure: 'notPem' },
     now,
     minor: 36,
     crds: byKind('CustomResourceDefinition'),
@@ -238,7 +238,7 @@ export function createSources(yaml: string, overrides: ClusterOverrides = {}): F
     engines: readEngines(createEngineTestCluster(objects)),
     expressions: new ExpressionCache(),
     sampleRuns: overrides.sampleRuns ?? [],
-    serving: () => overrides.serving ?? { state: 'unknown', reason: 'not checked' },
+    getServingCertificate: () => overrides.serving ?? { state: 'unknown', reason: 'not checked' },
     calls: overrides.metrics && {
       events: new Map(),
       getEvidence: () => ({

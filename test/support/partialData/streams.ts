@@ -145,8 +145,8 @@ export const streamProbes: readonly Probe[] = [
       backend: {
         clientConfig: { service: { namespace: 'platform', name: 'image-verifier' } },
         skipTlsVerify: true,
-        isInjected: false,
-        isManifest: false,
+        hasCaInjection: false,
+        isFromManifest: false,
       },
     }),
     ({ endpoint }) => ({ claims: { endpoint: endpoint.tone }, gaps: [] }),

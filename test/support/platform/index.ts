@@ -11,7 +11,7 @@ import { Api, pathOf, retry } from './api.ts'
 import { type Backends, startBackends } from './backends.ts'
 import { commonObjects, upstreamSubstitutes } from './objects.ts'
 import { waitUntilBlocked } from './oracle.ts'
-import { archive, upstreamObjects } from './upstream.ts'
+import { platformArchive, upstreamObjects } from './upstream.ts'
 
 export interface Platform {
   readonly cluster: Cluster
@@ -77,7 +77,7 @@ export async function startPlatform(options: ClusterOptions = {}): Promise<Platf
     await rm(folder, { recursive: true, force: true })
   }
   try {
-    const objects = existsSync(archive) ? upstreamObjects(folder, backends.tls) : upstreamSubstitutes
+    const objects = existsSync(platformArchive) ? upstreamObjects(folder, backends.tls) : upstreamSubstitutes
     cluster = await startCluster({ ...options, apiServerFlags: [backends.apiServerFlag] })
     const platform = { cluster, api: new Api(cluster), backends, stop }
     await install(platform, [...commonObjects, ...objects])

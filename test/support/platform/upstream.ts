@@ -8,7 +8,7 @@ import type { KeyPair } from '../realistic/conversion.ts'
 import { sharedFolder } from '../sharedFolder.ts'
 import { deployment, object } from './objects.ts'
 
-export const archive: string = join(sharedFolder, 'data/platform.tar.gz')
+export const platformArchive: string = join(sharedFolder, 'data/platform.tar.gz')
 
 /** Replaces container commands, because the test cluster would run them on this machine. */
 function replaceCommands(workload: KubeObject): void {
@@ -34,7 +34,7 @@ function read(file: string): readonly KubeObject[] {
 
 /** Includes what the projects' Jobs and operators would create, and the dashboards that the archive omits. */
 export function upstreamObjects(folder: string, tls: KeyPair): readonly KubeObject[] {
-  execFileSync('tar', ['-xzf', archive, '-C', folder])
+  execFileSync('tar', ['-xzf', platformArchive, '-C', folder])
   const objects = globSync(join(folder, 'platform/**/*.yaml')).sort().flatMap(read)
   const specOf = (kind: string, name: string): unknown =>
     objects.find(manifest => manifest.kind === kind && manifest.metadata.name === name)?.spec

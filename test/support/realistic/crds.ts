@@ -1,5 +1,5 @@
 /** Minimal CRDs modeled on well-known projects, plus one for a fictional database operator. */
-import { realistic } from './names.ts'
+import { realisticFixture } from './names.ts'
 
 const anyObject = { type: 'object', 'x-kubernetes-preserve-unknown-fields': true }
 const readyColumn = {
@@ -86,7 +86,7 @@ export function buildCrds(clientConfig: object): readonly object[] {
     crd(`httproutes.${gateway}`, 'HTTPRoute', oneVersion('v1')),
     crd('issuers.cert-manager.io', 'Issuer', oneVersion('v1', readyColumn)),
     crd('certificates.cert-manager.io', 'Certificate', oneVersion('v1', readyColumn)),
-    crd(realistic.databaseCrd, 'Database', {
+    crd(realisticFixture.databaseCrd, 'Database', {
       versions: [
         version('v1', databaseV1, true, [readyColumn]),
         version('v1beta1', databaseV1beta1, false, [readyColumn]),

@@ -1,12 +1,12 @@
 /** Custom resources with the statuses that their controllers would write, and the objects they manage. */
 import type { KeyPair } from './conversion.ts'
-import { realistic } from './names.ts'
+import { realisticFixture } from './names.ts'
 
 const gatewayApi = 'gateway.networking.k8s.io/v1'
 const controllerName = 'example.com/gateway'
 const commit = '4f1c9e2b7a6d3c8e5f0a1b2c3d4e5f6a7b8c9d0e'
 const repository = 'https://git.example.com/platform/apps.git'
-const parentRef = { group: 'gateway.networking.k8s.io', kind: 'Gateway', ...realistic.gateway }
+const parentRef = { group: 'gateway.networking.k8s.io', kind: 'Gateway', ...realisticFixture.gateway }
 
 function conditions(...types: readonly string[]): readonly object[] {
   const lastTransitionTime = new Date().toISOString().replace(/\.\d+/, '')
@@ -26,7 +26,7 @@ const gitOps = [
   {
     apiVersion: 'argoproj.io/v1alpha1',
     kind: 'Application',
-    metadata: realistic.application,
+    metadata: realisticFixture.application,
     spec: {
       project: 'default',
       source: { repoURL: repository, path: 'search', targetRevision: 'main' },
@@ -60,7 +60,7 @@ const gitOps = [
   {
     apiVersion: 'kustomize.toolkit.fluxcd.io/v1',
     kind: 'Kustomization',
-    metadata: realistic.kustomization,
+    metadata: realisticFixture.kustomization,
     spec: {
       interval: '10m',
       path: './blog',
@@ -91,7 +91,7 @@ const routing = [
   {
     apiVersion: gatewayApi,
     kind: 'Gateway',
-    metadata: realistic.gateway,
+    metadata: realisticFixture.gateway,
     spec: {
       gatewayClassName: 'public',
       listeners: [
@@ -100,7 +100,7 @@ const routing = [
           protocol: 'HTTPS',
           port: 443,
           hostname: 'shop.example.com',
-          tls: { certificateRefs: [{ kind: 'Secret', name: realistic.certificate.name }] },
+          tls: { certificateRefs: [{ kind: 'Secret', name: realisticFixture.certificate.name }] },
           allowedRoutes: { namespaces: { from: 'All' } },
         },
       ],
@@ -120,7 +120,7 @@ const routing = [
   {
     apiVersion: gatewayApi,
     kind: 'HTTPRoute',
-    metadata: realistic.route,
+    metadata: realisticFixture.route,
     spec: {
       parentRefs: [parentRef],
       hostnames: ['shop.example.com'],
@@ -136,7 +136,7 @@ const routing = [
   {
     apiVersion: 'cert-manager.io/v1',
     kind: 'Issuer',
-    metadata: { namespace: realistic.certificate.namespace, name: 'self-signed' },
+    metadata: { namespace: realisticFixture.certificate.namespace, name: 'self-signed' },
     spec: { selfSigned: {} },
     status: ready,
   },
@@ -145,9 +145,9 @@ const routing = [
 const certificate = {
   apiVersion: 'cert-manager.io/v1',
   kind: 'Certificate',
-  metadata: realistic.certificate,
+  metadata: realisticFixture.certificate,
   spec: {
-    secretName: realistic.certificate.name,
+    secretName: realisticFixture.certificate.name,
     dnsNames: ['shop.example.com'],
     issuerRef: { kind: 'Issuer', name: 'self-signed' },
   },
@@ -160,7 +160,7 @@ const certificate = {
 const database = {
   apiVersion: 'db.example.com/v1',
   kind: 'Database',
-  metadata: realistic.database,
+  metadata: realisticFixture.database,
   spec: { engine: 'postgres', replicas: 2, highAvailability: true },
   status: { ...ready, phase: 'Running', replicas: 2, readyReplicas: 2 },
 }
@@ -213,12 +213,12 @@ export function managedObjects(uidOf: (kind: string) => string, tls: KeyPair): r
     })),
     ...workload('Deployment', { namespace: 'blog', name: 'blog' }, () => ({
       labels: {
-        'kustomize.toolkit.fluxcd.io/name': realistic.kustomization.name,
-        'kustomize.toolkit.fluxcd.io/namespace': realistic.kustomization.namespace,
+        'kustomize.toolkit.fluxcd.io/name': realisticFixture.kustomization.name,
+        'kustomize.toolkit.fluxcd.io/namespace': realisticFixture.kustomization.namespace,
       },
     })),
-    ...workload('StatefulSet', realistic.database, () => ownedBy(database), {
-      serviceName: realistic.database.name,
+    ...workload('StatefulSet', realisticFixture.database, () => ownedBy(database), {
+      serviceName: realisticFixture.database.name,
       podManagementPolicy: 'Parallel',
       volumeClaimTemplates: [{ metadata: { name: 'data' }, spec: claim }],
     }),
@@ -226,7 +226,7 @@ export function managedObjects(uidOf: (kind: string) => string, tls: KeyPair): r
       apiVersion: 'v1',
       kind: 'Secret',
       type: 'kubernetes.io/tls',
-      metadata: { ...realistic.certificate, ...ownedBy(certificate) },
+      metadata: { ...realisticFixture.certificate, ...ownedBy(certificate) },
       stringData: { 'tls.crt': tls.cert, 'tls.key': tls.key },
     },
   ]

@@ -13,13 +13,13 @@ import { findTool } from '../tools.ts'
 import { createKeyPair, type KeyPair, startConversionWebhook } from './conversion.ts'
 import { buildCrds } from './crds.ts'
 import { customResources, managedObjects } from './customResources.ts'
-import { realistic } from './names.ts'
+import { realisticFixture } from './names.ts'
 import { infrastructure, namespaces, policies } from './platform.ts'
 
-export { realistic }
+export { realisticFixture }
 
 /** False if helm is not installed. Skip the test in that case. */
-export const canInstallRealistic: boolean = findTool('helm') !== undefined
+export const hasHelm: boolean = findTool('helm') !== undefined
 
 interface ReleaseName {
   readonly namespace: string
@@ -69,10 +69,12 @@ export async function installRealistic(cluster: Cluster, size: 'full' | 'small' 
   await Promise.all([
     installCheckout(cluster),
     installStorefront(cluster),
-    upgradeRelease(cluster, realistic.releases.redis, 'cache', {}),
-    upgradeRelease(cluster, realistic.releases.dashboards, 'webapp', { replicas: 1 }, 'configmap'),
+    upgradeRelease(cluster, realisticFixture.releases.redis, 'cache', {}),
+    upgradeRelease(cluster, realisticFixture.releases.dashboards, 'webapp', { replicas: 1 }, 'configmap'),
     installCustomResources(cluster, tls),
-    kubectl(cluster, `config set-context --current --namespace=${realistic.teamNamespace}`, { user: 'team' }),
+    kubectl(cluster, `config set-context --current --namespace=${realisticFixture.teamNamespace}`, {
+      user: 'team',
+    }),
   ])
   if (size === 'small') await create(cluster, policies.slice(0, limit))
   else await Promise.all([create(cluster, policies.slice(0, 300)), create(cluster, policies.slice(300))])
@@ -95,14 +97,14 @@ async function create(cluster: Cluster, objects: readonly object[]): Promise<voi
 }
 
 async function installCheckout(cluster: Cluster): Promise<void> {
-  const { before, after } = realistic.lastUpgrade
+  const { before, after } = realisticFixture.lastUpgrade
   const revisions = [
     { ...before, tag: '2.2.1' },
     { ...before, replicas: 3 },
     { ...after, replicas: 3 },
   ]
   for (const [index, { tag, ...values }] of revisions.entries())
-    await upgradeRelease(cluster, realistic.releases.checkout, 'webapp', {
+    await upgradeRelease(cluster, realisticFixture.releases.checkout, 'webapp', {
       ...values,
       image: { repository: 'registry.example.com/shop/checkout', tag },
       ingress: { host: 'checkout.example.com' },
@@ -115,7 +117,7 @@ async function installCheckout(cluster: Cluster): Promise<void> {
 
 /** The autoscaler is added after its Pod has metrics, so that it never reports a failure. */
 async function installStorefront(cluster: Cluster): Promise<void> {
-  const { storefront } = realistic.releases
+  const { storefront } = realisticFixture.releases
   const image = { repository: 'registry.example.com/shop/storefront', tag: '5.1.0' }
   await upgradeRelease(cluster, storefront, 'webapp', { image, replicas: 1 })
   await kubectl(cluster, `rollout status deployment/storefront -n shop ${timeoutFlag}`)

@@ -23,7 +23,7 @@ const formatIndex = (index: number): string => String(index + 1).padStart(3, '0'
 const tenantAt = (index: number): string => tenants[index % tenants.length] ?? ''
 
 /** Names and values of the objects in the realistic fixture. */
-export const realistic = {
+export const realisticFixture = {
   /** The default namespace of the user `team`, and the only one in which it has permissions. */
   teamNamespace: 'shop',
   /** 200 namespaces, in addition to the four built-in ones. */

@@ -1,17 +1,17 @@
 /** Namespaces, policies, storage and RBAC objects for the realistic fixture. */
-import { realistic } from './names.ts'
+import { realisticFixture } from './names.ts'
 
 const tenantLabel = 'example.com/tenant'
 const admission = 'admissionregistration.k8s.io/v1'
 const rbac = 'rbac.authorization.k8s.io'
 
-export const namespaces: readonly object[] = realistic.namespaces.map(name => ({
+export const namespaces: readonly object[] = realisticFixture.namespaces.map(name => ({
   apiVersion: 'v1',
   kind: 'Namespace',
   metadata: { name, labels: name.startsWith('tenant-') ? { [tenantLabel]: name.split('-')[1] } : {} },
 }))
 
-export const policies: readonly object[] = realistic.policies.flatMap((name, index) => [
+export const policies: readonly object[] = realisticFixture.policies.flatMap((name, index) => [
   {
     apiVersion: admission,
     kind: 'ValidatingAdmissionPolicy',
@@ -80,13 +80,13 @@ export const infrastructure: readonly object[] = [
   {
     apiVersion: `${rbac}/v1`,
     kind: 'Role',
-    metadata: { namespace: realistic.teamNamespace, name: 'team' },
+    metadata: { namespace: realisticFixture.teamNamespace, name: 'team' },
     rules: [{ apiGroups: ['*'], resources: ['*'], verbs: ['*'] }],
   },
   {
     apiVersion: `${rbac}/v1`,
     kind: 'RoleBinding',
-    metadata: { namespace: realistic.teamNamespace, name: 'team' },
+    metadata: { namespace: realisticFixture.teamNamespace, name: 'team' },
     roleRef: { apiGroup: rbac, kind: 'Role', name: 'team' },
     subjects: [{ apiGroup: rbac, kind: 'User', name: 'team' }],
   },

@@ -1,8 +1,8 @@
 import type { Authentication, ResolvedContext } from '#main/cluster/kubeconfig/index.ts'
 import { openSession, type SignIns } from '#main/cluster/session/index.ts'
-import type { ApiRequest, ClusterSession, OpenedSession, SessionTarget } from '#main/cluster/session/types.ts'
+import type { ApiRequest, ClusterSession, OwnedSession, SessionTarget } from '#main/cluster/session/types.ts'
 import { type Log, silentLog } from '#main/platform/diagnostics/log.ts'
-import type { Recorder } from '#main/platform/diagnostics/recorder.ts'
+import type { RequestRecorder } from '#main/platform/diagnostics/recorder.ts'
 import type { SettingsStore } from '#main/platform/settings/store.ts'
 import { type Clock, systemClock } from '#shared/async/index.ts'
 import type { ContextEntry, SessionState } from '#shared/ipc/index.ts'
@@ -42,7 +42,7 @@ export function createTestContext(server: string, overrides: Partial<ResolvedCon
   }
 }
 
-export const token = (text: string): Authentication => ({ type: 'token', token: text })
+export const tokenAuth = (text: string): Authentication => ({ type: 'token', token: text })
 
 interface OpenOptions {
   readonly settings: SettingsStore
@@ -50,13 +50,10 @@ interface OpenOptions {
   readonly signIns?: SignIns
   readonly pluginPath?: string
   readonly log?: Log
-  readonly recorder?: Recorder
+  readonly recorder?: RequestRecorder
 }
 
-export function openTestSession(
-  target: ResolvedContext | SessionTarget,
-  options: OpenOptions,
-): OpenedSession {
+export function openTestSession(target: ResolvedContext | SessionTarget, options: OpenOptions): OwnedSession {
   const {
     settings,
     clock = systemClock,

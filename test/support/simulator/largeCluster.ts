@@ -1,8 +1,8 @@
 import { seededRandom } from '#main/offline/sample/activity.ts'
 import { registry } from '#main/offline/sample/builder.ts'
-import { mergeFields, touchManager } from '#main/offline/sample/heartbeats.ts'
+import { mergeFields, touchManagedFields } from '#main/offline/sample/heartbeats.ts'
 import { kinds } from '#main/offline/sample/kinds.ts'
-import { withManagers } from '#main/offline/sample/managedFields.ts'
+import { withManagerEntries } from '#main/offline/sample/managedFields.ts'
 import { makeObject, stableSuffix, stableUid, toTimestamp } from '#main/offline/sample/objects.ts'
 import { makeContainerStatus, makePodConditions, makePodSpec } from '#main/offline/sample/pods.ts'
 import { SnapshotStore } from '#main/offline/simulator/store/index.ts'
@@ -62,7 +62,7 @@ function createTemplate(now: number): Template {
     containerStatuses: [makeContainerStatus(base, container, { type: 'running' }, now)],
     qosClass: 'Burstable',
   }
-  const managedPod = withManagers(base, [
+  const managedPod = withManagerEntries(base, [
     { manager: 'kube-controller-manager', time: now, fields: { spec } },
     { manager: 'kubelet', subresource: 'status', time: now, fields: { status } },
   ])
@@ -143,8 +143,17 @@ export class Churn {
       readonly containerStatuses: readonly { readonly restartCount: number }[]
     }
     const restarts = (containerStatuses[0]?.restartCount ?? 0) + 1
-    const status = makeContainerStatus(pod, container, { type: 'running', restarts, lastRestartAge: 0 }, now)
-    const changed = touchManager(mergeFields(pod, 'status', { containerStatuses: [status] }), 'kubelet', now)
+    const status = makeContainerStatus(
+      pod,
+      container,
+      { type: 'running', restarts, lastRestartAgeMs: 0 },
+      now,
+    )
+    const changed = touchManagedFields(
+      mergeFields(pod, 'status', { containerStatuses: [status] }),
+      'kubelet',
+      now,
+    )
     this.#pods[index] = this.#store.put(kinds.Pod, changed)
     this.#changes++
   }

@@ -69,7 +69,7 @@ export function setUpTestServer(): ServerFixture {
     ] as const)
       fixture.store.load(pods, pod(name, namespace))
     fixture.server = createSnapshotServer(fixture.store, {
-      bookmarkInterval: 40,
+      bookmarkIntervalMs: 40,
       log: message => errors.push(message),
     })
     await fixture.server.listen(fixture.socket)

@@ -25,7 +25,7 @@ export class TestSession implements ClusterSession {
   readonly context: string
   readonly state: Observable<SessionState>
   readonly lastError = new Observable(null)
-  readonly wakeups = new Observable(0)
+  readonly resumeCount = new Observable(0)
   readonly isReadOnly = false
   readonly connect = (): never => {
     throw new Error('TestSession does not support connect')
@@ -64,7 +64,7 @@ export class TestSession implements ClusterSession {
   }
 
   wake(): void {
-    this.wakeups.set(this.wakeups.get() + 1)
+    this.resumeCount.set(this.resumeCount.get() + 1)
   }
 
   reportUnresponsive(): void {
@@ -89,7 +89,7 @@ export class TestSession implements ClusterSession {
       ...(request.body === undefined ? {} : { body: request.body }),
       ...(request.signal === undefined ? {} : { signal: request.signal }),
       headersTimeout: 30_000,
-      bodyTimeout: request.idleTimeout === null ? 0 : (request.idleTimeout ?? 30_000),
+      bodyTimeout: request.idleTimeoutMs === null ? 0 : (request.idleTimeoutMs ?? 30_000),
     }).catch(cause => {
       const isAborted = request.signal?.aborted === true
       throw new AppError({ kind: isAborted ? 'cancelled' : 'unreachable', message: String(cause) }, { cause })

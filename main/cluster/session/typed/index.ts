@@ -23,26 +23,26 @@ const authenticationV1 = 'authentication.k8s.io/v1'
 const authorizationV1 = 'authorization.k8s.io/v1'
 
 export async function selfReviewRequest(): Promise<TypedRequest> {
-  const { authentication } = await import('./reviewApis.ts')
+  const { authenticationApi: authentication } = await import('./reviewApis.ts')
   return toRequest(
     await authentication.createSelfSubjectReview({ apiVersion: authenticationV1, kind: 'SelfSubjectReview' }),
   )
 }
 
 export async function selfAccessReviewRequest(spec: V1SelfSubjectAccessReviewSpec): Promise<TypedRequest> {
-  const { authorization } = await import('./reviewApis.ts')
+  const { authorizationApi: authorization } = await import('./reviewApis.ts')
   const review = { apiVersion: authorizationV1, kind: 'SelfSubjectAccessReview', spec }
   return toRequest(await authorization.createSelfSubjectAccessReview(review))
 }
 
 export async function accessReviewRequest(spec: V1SubjectAccessReviewSpec): Promise<TypedRequest> {
-  const { authorization } = await import('./reviewApis.ts')
+  const { authorizationApi: authorization } = await import('./reviewApis.ts')
   const review = { apiVersion: authorizationV1, kind: 'SubjectAccessReview', spec }
   return toRequest(await authorization.createSubjectAccessReview(review))
 }
 
 export async function selfRulesReviewRequest(namespace: string): Promise<TypedRequest> {
-  const { authorization } = await import('./reviewApis.ts')
+  const { authorizationApi: authorization } = await import('./reviewApis.ts')
   const review = { apiVersion: authorizationV1, kind: 'SelfSubjectRulesReview', spec: { namespace } }
   return toRequest(await authorization.createSelfSubjectRulesReview(review))
 }
@@ -52,8 +52,8 @@ export async function tokenRequest(
   spec: NonNullable<AuthenticationV1TokenRequest['spec']>,
 ): Promise<TypedRequest> {
   const { core } = await import('./coreApi.ts')
-  const token = { apiVersion: authenticationV1, kind: 'TokenRequest', spec }
-  return toRequest(await core.createNamespacedServiceAccountToken(name, namespace, token))
+  const body = { apiVersion: authenticationV1, kind: 'TokenRequest', spec }
+  return toRequest(await core.createNamespacedServiceAccountToken(name, namespace, body))
 }
 
 function toRequest(context: RequestContext): TypedRequest {

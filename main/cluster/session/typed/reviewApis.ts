@@ -9,5 +9,5 @@ export const configuration: Configuration = createConfiguration({
   baseServer: new ServerConfiguration('https://cluster.invalid', {}),
 })
 
-export const authentication = new AuthenticationV1ApiRequestFactory(configuration)
-export const authorization = new AuthorizationV1ApiRequestFactory(configuration)
+export const authenticationApi = new AuthenticationV1ApiRequestFactory(configuration)
+export const authorizationApi = new AuthorizationV1ApiRequestFactory(configuration)

@@ -7,11 +7,11 @@ import { reportBudget } from '#test/support/budget.ts'
 import { AuditSession } from './auditSession.ts'
 
 const group = 'admissionregistration.k8s.io'
-const kinds = ['Validating', 'Mutating'].flatMap(prefix =>
+const policyKinds = ['Validating', 'Mutating'].flatMap(prefix =>
   ['AdmissionPolicy', 'AdmissionPolicyBinding'].map(kind => `${prefix}${kind}`),
 )
 
-function info(kind: string, overrides: Partial<ResourceInfo>): ResourceInfo {
+function makeResourceInfo(kind: string, overrides: Partial<ResourceInfo>): ResourceInfo {
   return {
     group,
     version: 'v1',
@@ -29,9 +29,9 @@ function info(kind: string, overrides: Partial<ResourceInfo>): ResourceInfo {
 }
 
 const servedResources = [
-  ...kinds.map(kind => info(kind, {})),
-  info('ConfigMap', { group: '', namespaced: true }),
-  info('Namespace', { group: '' }),
+  ...policyKinds.map(kind => makeResourceInfo(kind, {})),
+  makeResourceInfo('ConfigMap', { group: '', namespaced: true }),
+  makeResourceInfo('Namespace', { group: '' }),
 ]
 
 const policy: KubeObject = {
@@ -133,9 +133,9 @@ async function runAudit(objects: readonly KubeObject[], overrides: RunOptions = 
 const signal = new AbortController().signal
 
 it('reports policy lists that time out as gaps, in the view and in exports', async () => {
-  const session = await runAudit([policy, binding, configMap, namespace], { stalledKinds: kinds })
+  const session = await runAudit([policy, binding, configMap, namespace], { stalledKinds: policyKinds })
   const { state, gaps } = session.view()
-  const timeoutMessages = kinds.map(kind => `Timed out loading ${kind}.`)
+  const timeoutMessages = policyKinds.map(kind => `Timed out loading ${kind}.`)
   expect([state, gaps.map(({ message }) => message).sort()]).toEqual(['done', timeoutMessages.sort()])
   const { text } = await session.exportFile('json', signal)
   expect(JSON.parse(text)).toMatchObject({

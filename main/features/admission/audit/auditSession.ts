@@ -3,24 +3,24 @@ import type { Watches } from '#main/cluster/watch/index.ts'
 import type { Opa } from '#main/platform/opa/opa.ts'
 import { formatStaleWarning } from '#shared/admission/trace/stale.ts'
 import { type Clock, mapConcurrent, Observable, pause } from '#shared/async/index.ts'
-import { AppError, type AppErrorBody, ignoreErrors, isAppError, isCancelled } from '#shared/errors/index.ts'
+import { AppError, type AppErrorBody, ignoreErrors, isAppError, isCanceled } from '#shared/errors/index.ts'
 import type { AuditFile, AuditRequest, AuditView } from '#shared/ipc/index.ts'
-import { itemsOf, type KubeObject, minorOf, type ResourceInfo, textAt } from '#shared/kube/index.ts'
+import { getMinorOrNewest, itemsOf, type KubeObject, type ResourceInfo, textAt } from '#shared/kube/index.ts'
 import { admissionKindQuery } from '#shared/policy/audit/auditor.ts'
-import { compact } from '#shared/policy/audit/reported.ts'
-import { AuditTally } from '#shared/policy/audit/tally.ts'
-import type { AuditCaveats, AuditFinding, EngineAudit, NotEvaluated } from '#shared/policy/audit/types.ts'
+import { compactFinding } from '#shared/policy/audit/reported.ts'
+import { AuditCounter } from '#shared/policy/audit/tally.ts'
+import type { AuditCaveats, AuditFinding, EngineAudit, UnevaluatedRule } from '#shared/policy/audit/types.ts'
 import type { OwnerIndex } from '../owners.ts'
 import { bindingKinds, policyKinds } from '../policies.ts'
 import type { SnapshotChecks } from '../snapshotChecks.ts'
 import { AdmissionWorker } from '../trace/admissionWorker.ts'
 import { dependencyKey, newStateKey } from '../trace/keys.ts'
-import { maskTexts } from '../trace/mask.ts'
+import { maskSecretsIn } from '../trace/mask.ts'
 import type { AuditJob, Job, JobResults } from '../trace/messages.ts'
 import { ClusterStateLoader } from '../trace/stateLoader.ts'
 import { assumedAdmin, getVersionAssumption } from '../trace/user.ts'
 import { createMissingBindings, toDraft } from './draft.ts'
-import type { AuditProgress, ObjectId, Review } from './messages.ts'
+import type { AuditProgress, ObjectId, WriteReview } from './messages.ts'
 import { withRego } from './rego.ts'
 import { findMissingNamespaces, throwIfNamespacesMissing, validateSelection } from './validateRequest.ts'
 import {
@@ -39,7 +39,7 @@ export interface AuditSessionOptions {
   readonly isSnapshot: boolean
   readonly sourcesFor: SnapshotChecks['sourcesFor']
   readonly onChange: () => void
-  readonly review?: Review // The planned writes, if the audit previews their impact.
+  readonly review?: WriteReview // The planned writes, if the audit previews their impact.
   readonly owners?: OwnerIndex
 }
 
@@ -61,16 +61,16 @@ let lastAuditId = 0
  * called. Data that could not be loaded is recorded in `gaps`.
  */
 export class AuditSession {
-  readonly run = `audit-${++lastAuditId}`
+  readonly runId = `audit-${++lastAuditId}`
   readonly #stateKey: string
   readonly #options: AuditSessionOptions
   readonly #request: AuditRequest
   /** The worker stores the findings, so it must not exit when idle. */
   readonly #worker = new AdmissionWorker({ idleMs: null })
   /** Aborts cluster reads. */
-  readonly #readAbort = new AbortController()
+  readonly #readController = new AbortController()
   /** Aborts the current batch. Earlier findings remain in the worker. */
-  readonly #jobAbort = new AbortController()
+  readonly #jobController = new AbortController()
   /** Generation of the worker that has the findings. They are lost if the worker restarts. */
   #resultsGeneration: number | null = null
   #batchSize = pageSize
@@ -109,7 +109,7 @@ export class AuditSession {
       now: () => clock.now(),
       wrapSources: sources => options.sourcesFor(api.context, sources),
       isSnapshot,
-      self: null,
+      currentUser: null,
       onChange: () => this.#handleChange(),
     })
     this.ended = this.#execute()
@@ -123,14 +123,14 @@ export class AuditSession {
     if (this.#unexpectedError !== null) throw this.#unexpectedError
     const { clock } = this.#options
     const {
-      totals = new AuditTally().totals,
+      totals = new AuditCounter().totals,
       groups = [],
-      otherGroups = 0,
+      otherGroups: omittedGroupCount = 0,
       policyCount = 0,
     } = this.#progress ?? {}
     const engines = this.#getEngineAudit()
     return {
-      run: this.run,
+      runId: this.runId,
       state: this.#state,
       ...this.#errorDetails,
       done: this.#doneCount,
@@ -139,8 +139,8 @@ export class AuditSession {
       policies: policyCount,
       totals,
       ...(engines === undefined ? {} : { engines }),
-      groups: maskTexts(groups, this.#loader.loadedSecrets()),
-      otherGroups,
+      groups: maskSecretsIn(groups, this.#loader.loadedSecrets()),
+      omittedGroupCount,
       gaps: this.#gaps,
       assumptions: this.#assumptions,
     }
@@ -149,9 +149,9 @@ export class AuditSession {
   /** Returns the impact computed so far for the planned writes in `options.review`. */
   impact(): Pick<AuditProgress, 'impact' | 'skipsSecrets' | 'resources'> {
     const { impact = [], skipsSecrets = false, resources = [] } = this.#progress ?? {}
-    const written = this.#options.review?.changes.flatMap(({ after }) => after ?? []) ?? []
+    const plannedObjects = this.#options.review?.changes.flatMap(({ after }) => after ?? []) ?? []
     return {
-      impact: maskTexts(impact, [...this.#loader.loadedSecrets(), ...written]),
+      impact: maskSecretsIn(impact, [...this.#loader.loadedSecrets(), ...plannedObjects]),
       skipsSecrets,
       resources,
     }
@@ -159,9 +159,9 @@ export class AuditSession {
 
   /** Stops the audit and keeps the findings so far. */
   cancel(): void {
-    this.#readAbort.abort()
+    this.#readController.abort()
     this.#options.clock.after(cancelGraceMs, () => {
-      if (this.#state === 'reading' || this.#state === 'running') this.#jobAbort.abort()
+      if (this.#state === 'reading' || this.#state === 'running') this.#jobController.abort()
     })
   }
 
@@ -181,7 +181,7 @@ export class AuditSession {
       engines ?? (engineAudit && { engines: { ...engineAudit, findings }, countEngines: true })
     const job = { type: 'exportAudit', format, caveats: { ...this.getCaveats(), ...engineResults } } as const
     const file = await this.#readResults(job, signal)
-    return { ...file, text: maskTexts(file.text, this.#loader.loadedSecrets()) }
+    return { ...file, text: maskSecretsIn(file.text, this.#loader.loadedSecrets()) }
   }
 
   /**
@@ -195,7 +195,7 @@ export class AuditSession {
         if (page.length === 0) break
         const time = this.#startedAt
         this.#findings.push(
-          ...maskTexts(page, this.#loader.loadedSecrets()).map(item => compact({ ...item, time })),
+          ...maskSecretsIn(page, this.#loader.loadedSecrets()).map(item => compactFinding({ ...item, time })),
         )
       }
       return this.#findings.slice()
@@ -205,10 +205,10 @@ export class AuditSession {
   }
 
   /** The Kyverno and Gatekeeper rules that match one object but have no result for it. @throws AppError */
-  async notEvaluatedFor(object: ObjectId): Promise<readonly NotEvaluated[]> {
+  async notEvaluatedFor(object: ObjectId): Promise<readonly UnevaluatedRule[]> {
     if (!this.#progress?.engines?.notEvaluated.length) return []
     const rules = await this.#readResults({ type: 'auditNotEvaluated', object })
-    return maskTexts(rules, this.#loader.loadedSecrets())
+    return maskSecretsIn(rules, this.#loader.loadedSecrets())
   }
 
   #readResults<J extends Job>(job: J, signal?: AbortSignal): Promise<JobResults[J['type']]> {
@@ -224,7 +224,7 @@ export class AuditSession {
   #getEngineAudit(): EngineAudit | undefined {
     const engines = this.#progress?.engines
     if (engines == null) return undefined
-    const notEvaluated = maskTexts(engines.notEvaluated, this.#loader.loadedSecrets())
+    const notEvaluated = maskSecretsIn(engines.notEvaluated, this.#loader.loadedSecrets())
     return { ...engines, notEvaluated, gaps: [...new Set([...engines.gaps, ...this.#engineGaps])] }
   }
 
@@ -239,21 +239,21 @@ export class AuditSession {
 
   close(): void {
     this.#isClosed = true
-    this.#readAbort.abort()
-    this.#jobAbort.abort()
+    this.#readController.abort()
+    this.#jobController.abort()
     this.#loader.close()
     this.#worker.close()
   }
 
   async #execute(): Promise<void> {
     try {
-      await this.#begin()
-      await this.#countAll()
-      this.#publish('running')
-      for (const info of this.#progress?.resources ?? []) await this.#readAll(info)
+      await this.#prepare()
+      await this.#estimateTotal()
+      this.#setState('running')
+      for (const info of this.#progress?.resources ?? []) await this.#auditResource(info)
       this.#finish('done')
     } catch (error) {
-      if (this.#readAbort.signal.aborted || isCancelled(error)) this.#finish('cancelled')
+      if (this.#readController.signal.aborted || isCanceled(error)) this.#finish('cancelled')
       else if (isAppError(error)) {
         this.#errorDetails = { ...this.#errorDetails, error: error.body }
         this.#finish(this.#state === 'invalid' ? 'invalid' : 'failed')
@@ -272,10 +272,10 @@ export class AuditSession {
         message: formatStaleWarning(new Map([['policy inputs', staleSince]])),
       })
     this.#durationMs = this.#options.clock.elapsed() - this.#startElapsedMs
-    this.#publish(state)
+    this.#setState(state)
   }
 
-  #publish(state: AuditView['state']): void {
+  #setState(state: AuditView['state']): void {
     this.#state = state
     this.#options.onChange()
   }
@@ -285,10 +285,10 @@ export class AuditSession {
     this.#loaderVersion.set(this.#loaderVersion.get() + 1)
   }
 
-  async #begin(): Promise<void> {
+  async #prepare(): Promise<void> {
     await this.#readDraft()
-    await waitForDiscovery(this.#options.api, this.#options.clock, this.#readAbort.signal)
-    await this.#beginRun()
+    await waitForDiscovery(this.#options.api, this.#options.clock, this.#readController.signal)
+    await this.#loadPolicies()
     if (this.#options.review === undefined) await this.#validateRequest()
     if (this.#draft === null) return
     const lists = bindingKinds.map(kind => this.#loader.getObjects(admissionKindQuery(kind)))
@@ -300,7 +300,7 @@ export class AuditSession {
       this.#assumptions.push(
         `Policy ${textAt(binding, 'spec', 'policyName')} has no binding, so the audit assumes a binding with no restrictions.`,
       )
-    await this.#beginRun()
+    await this.#loadPolicies()
   }
 
   /** Marks the audit invalid and throws if a policy or namespace is missing, or the draft is unusable. */
@@ -311,13 +311,17 @@ export class AuditSession {
       policies,
       draft: this.#draft,
       policyLists: lists,
-      engineNames: this.#progress?.engineNames ?? [],
+      enginePolicyNames: this.#progress?.engineNames ?? [],
     })
-    const missing = await findMissingNamespaces(this.#options.api, namespaces ?? [], this.#readAbort.signal)
-    if (error === null && missing.length === 0) return
+    const missingNamespaces = await findMissingNamespaces(
+      this.#options.api,
+      namespaces ?? [],
+      this.#readController.signal,
+    )
+    if (error === null && missingNamespaces.length === 0) return
     this.#state = 'invalid'
     if (error !== null) throw new AppError(error)
-    throwIfNamespacesMissing(missing)
+    throwIfNamespacesMissing(missingNamespaces)
   }
 
   /** @throws AppError if the draft is malformed, after recording the error position */
@@ -327,7 +331,7 @@ export class AuditSession {
     const job = { type: 'parse', text: draft } as const
     const manifest = await this.#worker.run(
       { job, stateKey: this.#stateKey },
-      { signal: this.#jobAbort.signal },
+      { signal: this.#jobController.signal },
     )
     const parsed = toDraft(manifest)
     if (parsed.type === 'draft') {
@@ -340,11 +344,11 @@ export class AuditSession {
     throw new AppError(error)
   }
 
-  async #beginRun(): Promise<void> {
+  async #loadPolicies(): Promise<void> {
     const { api, clock, review } = this.#options
     const { policies = null } = this.#request
-    const options = {
-      minor: minorOf(api.session.state.get().serverVersion),
+    const config = {
+      minor: getMinorOrNewest(api.session.state.get().serverVersion),
       now: clock.now(),
       user: assumedAdmin,
       policies,
@@ -353,7 +357,7 @@ export class AuditSession {
     }
     const versionNote = getVersionAssumption(api.session.state.get().serverVersion)
     if (versionNote !== null && !this.#assumptions.includes(versionNote)) this.#assumptions.push(versionNote)
-    await this.#runUntilSettled(() => this.#compute({ type: 'beginAudit', setup: options }))
+    await this.#runUntilSettled(() => this.#runJob({ type: 'beginAudit', config }))
     for (const kind of [...policyKinds, ...bindingKinds]) {
       const gap = getLoadError(kind, this.#loader.getObjects(admissionKindQuery(kind)))
       if (gap !== null) this.#addGap(gap)
@@ -388,19 +392,21 @@ export class AuditSession {
     while (this.#loader.progress.done < this.#loader.progress.total) {
       const remainingMs = deadline - clock.elapsed()
       if (remainingMs <= 0) return false
-      await pause(clock, remainingMs, this.#readAbort.signal, wake => this.#loaderVersion.subscribe(wake))
-      this.#readAbort.signal.throwIfAborted()
+      await pause(clock, remainingMs, this.#readController.signal, wake =>
+        this.#loaderVersion.subscribe(wake),
+      )
+      this.#readController.signal.throwIfAborted()
     }
     return true
   }
 
-  async #compute(job: AuditJob): Promise<AuditProgress> {
+  async #runJob(job: AuditJob): Promise<AuditProgress> {
     const getUpdates = (generation: number) => {
       if (job.type === 'beginAudit') this.#resultsGeneration = generation
-      return this.#loader.updates(generation)
+      return this.#loader.takeUpdates(generation)
     }
     const work = { job, stateKey: this.#stateKey, getUpdates }
-    return await this.#worker.run(work, { signal: this.#jobAbort.signal, timeoutMs: jobTimeoutMs })
+    return await this.#worker.run(work, { signal: this.#jobController.signal, timeoutMs: jobTimeoutMs })
   }
 
   #getNamespaces({ namespaced }: ResourceInfo): readonly string[] {
@@ -411,11 +417,11 @@ export class AuditSession {
   }
 
   /** Estimates the total number of objects from the lists' remaining item counts. */
-  async #countAll(): Promise<void> {
+  async #estimateTotal(): Promise<void> {
     const queue = (this.#progress?.resources ?? []).flatMap(info =>
       this.#getNamespaces(info).map(namespace => ({ info, namespace })),
     )
-    const { signal } = this.#readAbort
+    const { signal } = this.#readController
     await mapConcurrent(queue, countConcurrency, async ({ info, namespace }) => {
       // Ignore errors here. They are reported when the objects are listed.
       const list = await this.#options.api.list(info, { namespace, limit: 1, signal }).catch(ignoreErrors())
@@ -423,7 +429,7 @@ export class AuditSession {
     })
   }
 
-  async #readAll(info: ResourceInfo): Promise<void> {
+  async #auditResource(info: ResourceInfo): Promise<void> {
     for (const namespace of this.#getNamespaces(info)) {
       let pendingPage: Promise<Page | null> | null = this.#readPage(info, namespace, '')
       while (pendingPage !== null) {
@@ -443,10 +449,10 @@ export class AuditSession {
       const batch = objects.slice(offset, offset + this.#batchSize)
       const owners = (await this.#options.owners?.ownersOf(batch)) ?? []
       let durationMs = 0
-      await withRego(opa, this.#jobAbort.signal, async rego => {
+      await withRego(opa, this.#jobController.signal, async rego => {
         const start = clock.elapsed()
         await this.#runUntilSettled(isFinal =>
-          this.#compute({ type: 'audit', objects: batch, isFinal, rego, owners }),
+          this.#runJob({ type: 'audit', objects: batch, isFinal, rego, owners }),
         )
         durationMs = clock.elapsed() - start
         return this.#progress?.queries ?? []
@@ -455,7 +461,7 @@ export class AuditSession {
       offset += batch.length
       this.#doneCount += batch.length
       onChange()
-      this.#readAbort.signal.throwIfAborted()
+      this.#readController.signal.throwIfAborted()
     }
   }
 
@@ -466,11 +472,11 @@ export class AuditSession {
 
   /** Returns null if the page cannot be read, and records the error to mark the audit as incomplete. */
   #readPage(info: ResourceInfo, namespace: string, token: string): Promise<Page | null> {
-    const { signal } = this.#readAbort
+    const { signal } = this.#readController
     const pendingPage = this.#options.api
       .list(info, { namespace, limit: pageSize, continue: token, signal })
       .catch((error: unknown) => {
-        if (!isAppError(error) || isCancelled(error)) throw error
+        if (!isAppError(error) || isCanceled(error)) throw error
         const isEngineOnly = this.#progress?.engineResources.includes(`${info.group}/${info.resource}`)
         if (isEngineOnly) this.#engineGaps.push(error.body.message)
         else this.#addGap(error.body)

@@ -1,12 +1,12 @@
 import { isMapping, type KubeObject } from '#shared/kube/index.ts'
-import { invalidManifest, type Manifest } from '../trace/manifest.ts'
+import { invalidManifest, type ManifestResult } from '../trace/manifest.ts'
 
 export type Draft =
   | { readonly type: 'draft'; readonly objects: readonly KubeObject[] }
-  | Extract<Manifest, { type: 'invalid' }>
+  | Extract<ManifestResult, { type: 'invalid' }>
 
 /** Converts a manifest to a draft. Every object must have an apiVersion, kind and name. */
-export function toDraft(manifest: Manifest): Draft {
+export function toDraft(manifest: ManifestResult): Draft {
   if (manifest.type === 'invalid') return manifest
   const objects: KubeObject[] = []
   for (const { object, line } of manifest.objects) {

@@ -1,7 +1,7 @@
 import { parseApiVersion } from '#shared/kube/index.ts'
 import type { EngineAuditor } from '#shared/policy/audit/engines.ts'
-import { AuditTally } from '#shared/policy/audit/tally.ts'
-import type { AuditFinding, EngineAudit, NotEvaluated } from '#shared/policy/audit/types.ts'
+import { AuditCounter } from '#shared/policy/audit/tally.ts'
+import type { AuditFinding, EngineAudit, UnevaluatedRule } from '#shared/policy/audit/types.ts'
 import type { ObjectId } from './messages.ts'
 
 /** Limit on distinct reasons. Beyond it, unevaluated objects are grouped by rule only. */
@@ -14,10 +14,10 @@ const keyOf = ({ group, kind, namespace, name }: ObjectId): string => [group, ki
  * one for every object.
  */
 export class EngineTally {
-  readonly #tally = new AuditTally()
-  readonly #notEvaluated = new Map<string, Omit<NotEvaluated, 'objects'> & { objects: number }>()
+  readonly #tally = new AuditCounter()
+  readonly #notEvaluated = new Map<string, Omit<UnevaluatedRule, 'objects'> & { objects: number }>()
   /** Shares its entries with `#notEvaluated`. */
-  readonly #byObject = new Map<string, NotEvaluated[]>()
+  readonly #notEvaluatedByObject = new Map<string, UnevaluatedRule[]>()
   readonly #gaps = new Set<string>()
   #policyCount: number | null = null
 
@@ -51,14 +51,14 @@ export class EngineTally {
       entry.objects++
       this.#notEvaluated.set(key, entry)
       const objectKey = keyOf({ ...object, group: parseApiVersion(object.apiVersion).group })
-      const rules = this.#byObject.get(objectKey) ?? []
-      rules.push(entry)
-      this.#byObject.set(objectKey, rules)
+      const entries = this.#notEvaluatedByObject.get(objectKey) ?? []
+      entries.push(entry)
+      this.#notEvaluatedByObject.set(objectKey, entries)
     }
   }
 
-  notEvaluatedFor(object: ObjectId): readonly NotEvaluated[] {
-    return this.#byObject.get(keyOf(object)) ?? []
+  notEvaluatedFor(object: ObjectId): readonly UnevaluatedRule[] {
+    return this.#notEvaluatedByObject.get(keyOf(object)) ?? []
   }
 
   /** Null if the cluster has no policy engine. */

@@ -12,9 +12,9 @@ export interface AuditDependencies extends ViewDependencies, SnapshotChecks {
 }
 
 export function auditHandlers(deps: AuditDependencies, audits: OpenAudits) {
-  const { contexts, fromSnapshot } = deps
-  const getAudit = (run: string): AuditSession => {
-    const audit = audits.get(run)
+  const { contexts, isSnapshot } = deps
+  const getAudit = (runId: string): AuditSession => {
+    const audit = audits.get(runId)
     if (audit === undefined)
       throw appError('gone', 'The audit results are no longer available. Run the audit again.')
     return audit
@@ -28,7 +28,7 @@ export function auditHandlers(deps: AuditDependencies, audits: OpenAudits) {
         }
         const api = contexts.get(request.context)
         const audit = new AuditSession(
-          { ...deps, api, isSnapshot: fromSnapshot(api.context), onChange },
+          { ...deps, api, isSnapshot: isSnapshot(api.context), onChange },
           request,
         )
         audits.add(audit, request)

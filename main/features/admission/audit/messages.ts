@@ -17,12 +17,12 @@ export interface AuditConfig {
   /** Null if the audit has no draft. */
   readonly draft: readonly KubeObject[] | null
   /** Set to compare the cluster before and after planned writes. */
-  readonly review?: Review
+  readonly review?: WriteReview
 }
 
 export type ObjectId = NonNullable<ViolationScope['object']>
 
-export interface Review {
+export interface WriteReview {
   readonly changes: readonly ObjectChange[]
   /** Names of the webhook configurations to match. */
   readonly webhooks: readonly string[]

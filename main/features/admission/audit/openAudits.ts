@@ -23,8 +23,8 @@ export class OpenAudits {
     this.revision.set(this.revision.get() + 1)
   }
 
-  get(run: string): AuditSession | undefined {
-    return [...this.#requests.keys()].find(audit => audit.run === run)
+  get(runId: string): AuditSession | undefined {
+    return [...this.#requests.keys()].find(audit => audit.runId === runId)
   }
 
   /** Returns the context's most recent audit, ignoring audits of draft policies. */

@@ -1,5 +1,5 @@
 import type { RegoQuery, RegoResult } from '#shared/admission/engines/model.ts'
-import { CompiledPolicies } from '#shared/admission/evaluation/compiled.ts'
+import { PolicyCache } from '#shared/admission/evaluation/compiled.ts'
 import type { ClusterState, Dependency } from '#shared/apiserver/request/types.ts'
 import type { AuditFile } from '#shared/ipc/index.ts'
 import { apiVersionOf, type KubeObject, type ResourceInfo, textAt } from '#shared/kube/index.ts'
@@ -18,7 +18,7 @@ import {
   withEngineKinds,
 } from '#shared/policy/audit/engines.ts'
 import { formatAuditCsv, formatAuditJson, formatAuditSarif } from '#shared/policy/audit/export.ts'
-import { compareResults, ImpactTally } from '#shared/policy/audit/impact.ts'
+import { compareResults, ImpactAggregator } from '#shared/policy/audit/impact.ts'
 import { withChanges, withDraft, withPolicies } from '#shared/policy/audit/overlay.ts'
 import { ownerDepth } from '#shared/policy/audit/owners.ts'
 import {
@@ -27,17 +27,22 @@ import {
   podSecurityResources,
 } from '#shared/policy/audit/podSecurity.ts'
 import { getAuditResources, getEngineResources } from '#shared/policy/audit/scope.ts'
-import { AuditTally } from '#shared/policy/audit/tally.ts'
-import type { AuditCaveats, AuditedObject, AuditFinding, NotEvaluated } from '#shared/policy/audit/types.ts'
+import { AuditCounter } from '#shared/policy/audit/tally.ts'
+import type {
+  AuditCaveats,
+  AuditedObject,
+  AuditFinding,
+  UnevaluatedRule,
+} from '#shared/policy/audit/types.ts'
 import { bindingKinds, isAdmissionKind, policyKinds } from '../policies.ts'
-import { maskTexts } from '../trace/mask.ts'
+import { maskSecretsIn } from '../trace/mask.ts'
 import type { ClusterStateStore } from '../trace/stateStore.ts'
 import { EngineTally } from './engineTally.ts'
 import type { AuditConfig, AuditProgress, ObjectId, RegoBatch, RegoResults } from './messages.ts'
 
 const maxGroups = 100
 const mediaTypes = { csv: 'text/csv', json: 'application/json', sarif: 'application/sarif+json' }
-const version = process.env.GATEHOUSE_VERSION ?? 'development'
+const appVersion = process.env.GATEHOUSE_VERSION ?? 'development'
 
 /** The number of findings that the worker sends per message. */
 const pageSize = 2000
@@ -49,31 +54,31 @@ interface Scenario {
   readonly engines: EngineAuditor
 }
 
-const resourceName = ({ group, resource }: ResourceInfo): string => `${group}/${resource}`
+const resourceKey = ({ group, resource }: ResourceInfo): string => `${group}/${resource}`
 
 /** Audits batches of objects in a worker, optionally for a policy `draft` or planned writes (`review`). */
 export class AuditRun {
   readonly #config: AuditConfig
   readonly #store: ClusterStateStore
-  readonly #isCancelled: () => boolean
-  readonly #compiledPolicies = new CompiledPolicies()
-  readonly #tally = new AuditTally()
+  readonly #isCanceled: () => boolean
+  readonly #compiledPolicies = new PolicyCache()
+  readonly #tally = new AuditCounter()
   readonly #engineTally = new EngineTally()
   /** Findings from native policies and from Kyverno and Gatekeeper, in the order they were found. */
   readonly #findings: AuditFinding[] = []
-  readonly #impact = new ImpactTally()
+  readonly #impact = new ImpactAggregator()
   readonly #byKind = new Map<string, ResourceInfo>()
   #resources: readonly ResourceInfo[] = []
   #engineResources: readonly string[] = []
-  #engineNames: readonly string[] = []
+  #enginePolicyNames: readonly string[] = []
   #policyCount = 0
   #skipsSecrets = false
 
   /** @param isCancelled returns true if the current batch was canceled, in which case it is not counted */
-  constructor(config: AuditConfig, store: ClusterStateStore, isCancelled: () => boolean = () => false) {
+  constructor(config: AuditConfig, store: ClusterStateStore, isCanceled: () => boolean = () => false) {
     this.#config = config
     this.#store = store
-    this.#isCancelled = isCancelled
+    this.#isCanceled = isCanceled
   }
 
   /** Reads the policies and determines which resources they match. */
@@ -87,22 +92,22 @@ export class AuditRun {
       .reduce((count, list) => count + (list.state === 'known' ? list.items.length : 0), 0)
     for (const kind of bindingKinds) finalScenario.cluster.objects(admissionKindQuery(kind))
     this.#engineTally.begin(finalScenario.engines)
-    this.#engineNames = finalScenario.engines.names
-    const hasLevelChange = review?.changes.some(change => getLevelChange(change) !== null)
+    this.#enginePolicyNames = finalScenario.engines.policyNames
+    const changesPodSecurity = review?.changes.some(change => getLevelChange(change) !== null)
     const nativeResources = [
-      ...(hasLevelChange ? podSecurityResources(cluster) : []),
+      ...(changesPodSecurity ? podSecurityResources(cluster) : []),
       ...(review === undefined ? [finalScenario] : scenarios).flatMap(scenario =>
         getAuditResources(scenario.cluster, this.#webhookNames),
       ),
     ]
-    const byName = new Map(nativeResources.map(info => [resourceName(info), info]))
-    const rules = scenarios.flatMap(({ engines }) => engines.rules)
-    const engineOnly = getEngineResources(cluster, rules).filter(info => !byName.has(resourceName(info)))
-    for (const info of engineOnly) byName.set(resourceName(info), info)
+    const byKey = new Map(nativeResources.map(info => [resourceKey(info), info]))
+    const rules = scenarios.flatMap(({ engines }) => engines.resourceRules)
+    const engineOnly = getEngineResources(cluster, rules).filter(info => !byKey.has(resourceKey(info)))
+    for (const info of engineOnly) byKey.set(resourceKey(info), info)
     // Listing Secrets raises alerts in many clusters, so skip them when previewing planned writes.
-    if (review !== undefined) this.#skipsSecrets = byName.delete('/secrets')
-    this.#resources = [...byName.values()].sort((a, b) => (review ? ownerDepth(a) - ownerDepth(b) : 0))
-    this.#engineResources = engineOnly.map(resourceName)
+    if (review !== undefined) this.#skipsSecrets = byKey.delete('/secrets')
+    this.#resources = [...byKey.values()].sort((a, b) => (review ? ownerDepth(a) - ownerDepth(b) : 0))
+    this.#engineResources = engineOnly.map(resourceKey)
     this.#byKind.clear()
     for (const info of this.#resources) this.#byKind.set(`${apiVersionOf(info)} ${info.kind}`, info)
     return this.#getProgress(getDependencies())
@@ -119,24 +124,25 @@ export class AuditRun {
     owners: readonly AuditedObject[] = [],
   ): AuditProgress {
     const { cluster, getDependencies } = this.#getClusterState()
-    const queries = new Map<string, RegoBatch>()
+    const regoBatches = new Map<string, RegoBatch>()
     const scenarios = this.#createScenarios(cluster, ({ key, input, ...shared }) => {
       const result = rego.results.get(key)
       if (result !== undefined || rego.isFinal) return result
-      const batch = queries.get(shared.batchKey) ?? { ...shared, inputs: new Map() }
-      queries.set(shared.batchKey, batch)
+      const batch = regoBatches.get(shared.batchKey) ?? { ...shared, inputs: new Map() }
+      regoBatches.set(shared.batchKey, batch)
       batch.inputs.set(key, input)
       return undefined
     })
     const results = objects.flatMap(object => {
       const info = this.#byKind.get(`${object.apiVersion} ${object.kind}`)
-      if (info === undefined || this.#isCancelled()) return []
+      if (info === undefined || this.#isCanceled()) return []
       const native = scenarios.map(({ auditor }) => auditor.audit(object, info))
       return [{ object, info, native, engines: scenarios.map(({ engines }) => engines.audit(object, info)) }]
     })
-    if (this.#isCancelled() || (!isFinal && this.#isWaiting(getDependencies())))
+    if (this.#isCanceled() || (!isFinal && this.#isWaiting(getDependencies())))
       return this.#getProgress(getDependencies())
-    if (queries.size > 0) return { ...this.#getProgress(getDependencies()), queries: [...queries.values()] }
+    if (regoBatches.size > 0)
+      return { ...this.#getProgress(getDependencies()), queries: [...regoBatches.values()] }
     for (const { engines } of scenarios) this.#engineTally.addGaps(engines.gaps)
     const podSecurityChanges = this.#config.review?.changes.flatMap(change => getLevelChange(change) ?? [])
     for (const { object, info, native, engines } of results) {
@@ -164,7 +170,7 @@ export class AuditRun {
     return this.#findings.slice(start, start + pageSize)
   }
 
-  notEvaluatedFor(object: ObjectId): readonly NotEvaluated[] {
+  notEvaluatedFor(object: ObjectId): readonly UnevaluatedRule[] {
     return this.#engineTally.notEvaluatedFor(object)
   }
 
@@ -176,23 +182,23 @@ export class AuditRun {
     engineAuditor: EngineAuditor,
   ): void {
     const add = (
-      tally: Pick<AuditTally, 'add' | 'findings'>,
+      tally: Pick<AuditCounter, 'add' | 'findings'>,
       results: readonly ObjectAuditResult[],
       objectCount: number,
     ): void => {
       const [before = [], after] = results.map(({ findings }) => findings)
       const newFindings = (after === undefined ? before : compareFindings(before, after)).map(item =>
-        engineAuditor.withSource(item),
+        engineAuditor.withGeneratedFrom(item),
       )
       const previousCount = tally.findings.length
       tally.add(
-        maskTexts(newFindings, [object]),
+        maskSecretsIn(newFindings, [object]),
         objectCount,
         results.reduce((sum, { evaluations }) => sum + evaluations, 0),
       )
       this.#findings.push(...tally.findings.slice(previousCount))
     }
-    add(this.#tally, native, this.#engineResources.includes(resourceName(info)) ? 0 : 1)
+    add(this.#tally, native, this.#engineResources.includes(resourceKey(info)) ? 0 : 1)
     add(this.#engineTally, engines, engines.some(({ coverage }) => coverage.length > 0) ? 1 : 0)
   }
 
@@ -200,13 +206,13 @@ export class AuditRun {
     const { findings, totals } = this.#tally
     const report = { ...caveats, findings, totals }
     const formatter = { csv: formatAuditCsv, json: formatAuditJson }
-    const text = format === 'sarif' ? formatAuditSarif(report, version) : formatter[format](report)
+    const text = format === 'sarif' ? formatAuditSarif(report, appVersion) : formatter[format](report)
     return { name: `audit.${format}`, mediaType: mediaTypes[format], text }
   }
 
-  #getClusterState(): ReturnType<ClusterStateStore['createRecordedState']> {
+  #getClusterState(): ReturnType<ClusterStateStore['createTrackedState']> {
     const { minor, now, user } = this.#config
-    const { cluster, getDependencies } = this.#store.createRecordedState({
+    const { cluster, getDependencies } = this.#store.createTrackedState({
       minor,
       now,
       assumeWebhooks: 'unknown',
@@ -224,7 +230,7 @@ export class AuditRun {
   ): readonly [Scenario] | readonly [Scenario, Scenario] {
     const { draft, user, review } = this.#config
     const isComparison = draft !== null || review !== undefined
-    const common = { user, isCancelled: this.#isCancelled }
+    const common = { user, isCanceled: this.#isCanceled }
     const options = {
       ...common,
       compiled: this.#compiledPolicies,
@@ -282,11 +288,11 @@ export class AuditRun {
   }
 
   #isWaiting(dependencies: readonly Dependency[]): boolean {
-    return dependencies.some(dependency => !this.#store.has(dependency))
+    return dependencies.some(dependency => !this.#store.isLoaded(dependency))
   }
 
   #getProgress(dependencies: readonly Dependency[]): AuditProgress {
-    const { groups, others } = this.#tally.groups(maxGroups)
+    const { groups, omittedGroupCount } = this.#tally.groups(maxGroups)
     return {
       dependencies,
       isWaiting: this.#isWaiting(dependencies),
@@ -294,11 +300,11 @@ export class AuditRun {
       engineResources: this.#engineResources,
       policyCount: this.#policyCount,
       engines: this.#engineTally.result(),
-      engineNames: this.#engineNames,
+      engineNames: this.#enginePolicyNames,
       queries: [],
       totals: this.#tally.totals,
       groups,
-      otherGroups: others,
+      otherGroups: omittedGroupCount,
       impact: this.#impact.groups(),
       skipsSecrets: this.#skipsSecrets,
     }

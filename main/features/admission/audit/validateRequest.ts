@@ -21,7 +21,7 @@ export interface AuditSelection {
   readonly draft: readonly KubeObject[] | null
   readonly policyLists: readonly ObjectListState[]
   /** The names of Kyverno policies and Gatekeeper constraints. */
-  readonly engineNames?: readonly string[]
+  readonly enginePolicyNames?: readonly string[]
 }
 
 /**
@@ -32,13 +32,13 @@ export function validateSelection({
   policies,
   draft,
   policyLists,
-  engineNames = [],
+  enginePolicyNames = [],
 }: AuditSelection): AppErrorBody | null {
   if (policyLists.some(list => list.state === 'loading' || getListError(list) !== null)) return null
   const objects = [...policyLists.flatMap(itemsOf), ...(draft ?? [])]
   const names = new Set([
     ...objects.filter(({ kind }) => policyKinds.includes(kind)).map(({ metadata }) => metadata.name),
-    ...engineNames,
+    ...enginePolicyNames,
   ])
   const missing = (policies ?? []).filter(name => !names.has(name))
   if (missing.length > 0)

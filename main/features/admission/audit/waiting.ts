@@ -27,8 +27,10 @@ export function getLoadError(kind: string, list: ObjectListState): AppErrorBody 
   return getListError(list)
 }
 
-export function formatIncompleteMessage(done: number, expected: number): string {
-  const [count, total] = [done, Math.max(expected, done)].map(value => value.toLocaleString('en-US'))
+export function formatIncompleteMessage(doneCount: number, expectedCount: number): string {
+  const [count, total] = [doneCount, Math.max(expectedCount, doneCount)].map(value =>
+    value.toLocaleString('en-US'),
+  )
   return `The audit is incomplete: it stopped after ${count} of ${total} objects.`
 }
 

@@ -9,39 +9,41 @@ import {
   type KubeObject,
   listAt,
   type ObjectRef,
-  quantityNumber,
+  quantityToNumber,
   textAt,
   toRef,
 } from '#shared/kube/index.ts'
 import { getShortMessage, joinDetails, toLookupResult, toObjectTarget } from './lookup.ts'
 
 /** The denial without spaces, because line wrapping can split any word. Patterns for it omit spaces too. */
-const compactText = ({ phrase, message }: Denial): string => phrase + message.replaceAll(' ', '')
+const compactText = ({ compactPhrase, message }: Denial): string =>
+  compactPhrase + message.replaceAll(' ', '')
 
-const inNamespace = (subject: string, { namespace }: Denial): string =>
-  namespace === '' ? subject : `${subject} in namespace ${namespace}`
+const inNamespace = (description: string, { namespace }: Denial): string =>
+  namespace === '' ? description : `${description} in namespace ${namespace}`
 
 function coreRef(resource: string, { metadata }: KubeObject): ObjectRef {
   return toRef({ group: '', version: 'v1', resource }, metadata.namespace ?? '', metadata.name)
 }
 
 function isSameQuantity(stored: unknown, reported: string): boolean {
-  return stored !== undefined && quantityNumber(String(stored)) === quantityNumber(reported)
+  return stored !== undefined && quantityToNumber(String(stored)) === quantityToNumber(reported)
 }
 
 export function findQuotaCause(denial: Denial, sources: Sources): DenialCause {
   const { name } = denial.attribution
   const quotas = sources.readKind('', 'ResourceQuota', { namespace: denial.namespace, allowPartial: true })
   const candidates = itemsOf(quotas).filter(({ metadata }) => metadata.name === name)
-  const matchesReported = (quota: KubeObject, label: string, field: string): boolean => {
+  const matchesReported = (quota: KubeObject, messageKey: string, field: string): boolean => {
     const [, resource = '', value = ''] =
-      new RegExp(`${label}:([\\w./-]+)=([\\d.]*\\d(?:[KMGTPE]i|[mkMGT])?)`).exec(compactText(denial)) ?? []
+      new RegExp(`${messageKey}:([\\w./-]+)=([\\d.]*\\d(?:[KMGTPE]i|[mkMGT])?)`).exec(compactText(denial)) ??
+      []
     return isSameQuantity(at(quota, 'status', field, resource), value)
   }
   // If several namespaces have a quota of this name, keep those whose limit matches the message. Usage
   // changes often, so it is used only for sorting.
-  const sameLimit = candidates.filter(quota => matchesReported(quota, 'limited', 'hard'))
-  const targets = (sameLimit.length > 0 ? sameLimit : candidates)
+  const quotasWithLimit = candidates.filter(quota => matchesReported(quota, 'limited', 'hard'))
+  const targets = (quotasWithLimit.length > 0 ? quotasWithLimit : candidates)
     .toSorted(
       (a, b) => Number(matchesReported(b, 'used', 'used')) - Number(matchesReported(a, 'used', 'used')),
     )
@@ -60,7 +62,7 @@ const limitPattern =
 
 /** The message does not name the LimitRange, so it is found by the limit that the message reports. */
 export function findLimitRangeCause(denial: Denial, sources: Sources): DenialCause {
-  const ranges = sources.readKind('', 'LimitRange', { namespace: denial.namespace, allowPartial: true })
+  const limitRanges = sources.readKind('', 'LimitRange', { namespace: denial.namespace, allowPartial: true })
   const [, field = 'maxLimitRequestRatio', resource, type = '', value = ''] =
     limitPattern.exec(compactText(denial)) ?? []
   const hasLimit = (limit: unknown): boolean =>
@@ -69,19 +71,19 @@ export function findLimitRangeCause(denial: Denial, sources: Sources): DenialCau
       isSameQuantity(at(limit, field, name), value),
     )
   const limitText = [field, resource, value, 'per', type].filter(Boolean).join(' ')
-  const targets = itemsOf(ranges)
+  const targets = itemsOf(limitRanges)
     .filter(range => listAt(range, 'spec', 'limits').some(hasLimit))
     .map(range => toObjectTarget('LimitRange', coreRef('limitranges', range), limitText))
-  const subject = type === '' ? 'LimitRange' : `LimitRange with ${limitText}`
-  return toLookupResult(inNamespace(subject, denial), [ranges], targets)
+  const description = type === '' ? 'LimitRange' : `LimitRange with ${limitText}`
+  return toLookupResult(inNamespace(description, denial), [limitRanges], targets)
 }
 
 export function findPodSecurityCause(denial: Denial, sources: Sources): DenialCause {
-  const [, quoted = '', rest = ''] = /^([^"]{0,64})" ?:? ?(.*)$/.exec(denial.message) ?? []
-  const level = quoted.replaceAll(' ', '')
+  const [, quotedLevel = '', rest = ''] = /^([^"]{0,64})" ?:? ?(.*)$/.exec(denial.message) ?? []
+  const level = quotedLevel.replaceAll(' ', '')
   const checks = [...rest.matchAll(/(?:^|, ?)([^(),]{1,64}\([^()]*\))/gy)].map(([, check = '']) => check)
-  const names = checks.map(check => check.slice(0, check.indexOf('(')).trim())
-  const detail = joinDetails(denial.isWarning ? 'Warning' : '', names.join(', '))
+  const checkNames = checks.map(check => check.slice(0, check.indexOf('(')).trim())
+  const detail = joinDetails(denial.isWarning ? 'Warning' : '', checkNames.join(', '))
   const resource = { group: '', version: 'v1', resource: 'namespaces' }
   const toTarget = (name: string): CauseTarget => ({
     ...toObjectTarget('Namespace', { resource, namespace: '', name }, detail),
@@ -95,16 +97,18 @@ export function findPodSecurityCause(denial: Denial, sources: Sources): DenialCa
       return `${textAt(labels, key)}:${textAt(labels, `${key}-version`) || 'latest'}` === level
     })
   const namespaces = sources.readKind('', 'Namespace', { format: 'metadata' })
-  const subject = denial.namespace ? `Namespace ${denial.namespace}` : `Namespace with Pod Security ${level}`
+  const description = denial.namespace
+    ? `Namespace ${denial.namespace}`
+    : `Namespace with Pod Security ${level}`
   // A user who cannot list namespaces can often still read their own.
   if (namespaces.state === 'unreadable' && denial.namespace !== '')
-    return toLookupResult(subject, [], [toTarget(denial.namespace)])
+    return toLookupResult(description, [], [toTarget(denial.namespace)])
   const targets = itemsOf(namespaces)
     .filter(namespace =>
       denial.namespace === '' ? hasLevel(namespace) : namespace.metadata.name === denial.namespace,
     )
     .map(({ metadata }) => toTarget(metadata.name))
-  return toLookupResult(subject, [namespaces], targets)
+  return toLookupResult(description, [namespaces], targets)
 }
 
 const forbiddenPattern =

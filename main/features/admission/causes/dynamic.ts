@@ -13,9 +13,9 @@ export function findPolicyCause(denial: Denial, sources: Sources): DenialCause {
   const { kind, name, phase, binding = '' } = denial.attribution
   const policies = sources.readKind(group, kind)
   const policy = itemsOf(policies).find(({ metadata }) => metadata.name === name)
-  const subject = `${kind} ${name}`
-  if (policy === undefined) return toLookupResult(subject, [policies], [])
-  const idOf = (objectName: string): string =>
+  const label = `${kind} ${name}`
+  if (policy === undefined) return toLookupResult(label, [policies], [])
+  const toSelectionId = (objectName: string): string =>
     objectName === '' ? '' : `${phase === 'mutatingPolicy' ? 'mutating' : 'validating'}/${objectName}`
   const misconfiguredPart = /^failedtoconfigure(binding|policy)/.exec(denial.message.replaceAll(' ', ''))?.[1]
   const rules = matchRules(policy, denial.message)
@@ -33,12 +33,12 @@ export function findPolicyCause(denial: Denial, sources: Sources): DenialCause {
       getShortMessage(denial),
     ),
     selection: {
-      policy: isBindingError ? '' : idOf(name),
-      binding: idOf(binding),
+      policy: isBindingError ? '' : toSelectionId(name),
+      binding: toSelectionId(binding),
       rules: rules.map(({ path }) => path),
     },
   }
-  return toLookupResult(subject, [policies], [target])
+  return toLookupResult(label, [policies], [target])
 }
 
 function readWebhooks(sources: Sources) {
@@ -50,7 +50,7 @@ function readWebhooks(sources: Sources) {
         phase: phases[index] ?? '',
         name: object.metadata.name,
         webhook: textAt(entry, 'name'),
-        timeout: Number(at(entry, 'timeoutSeconds') ?? 10),
+        timeoutSeconds: Number(at(entry, 'timeoutSeconds') ?? 10),
       })),
     ),
   )
@@ -70,7 +70,7 @@ function toWebhookTarget(
   }
 }
 
-const callAdvice: readonly (readonly [RegExp, string])[] = [
+const callErrorHints: readonly (readonly [RegExp, string])[] = [
   [/unknown authority/, 'caBundle lacks the CA that signed the webhook’s certificate'],
   [/x509/, 'The webhook’s certificate is expired or has the wrong DNS name'],
   [/deadline exceeded|Client\.Timeout/, 'The webhook did not respond within timeoutSeconds'],
@@ -80,9 +80,9 @@ const callAdvice: readonly (readonly [RegExp, string])[] = [
 export function findWebhookCause(denial: Denial, sources: Sources): DenialCause {
   const { lists, webhooks } = readWebhooks(sources)
   const matches = webhooks.filter(({ webhook }) => webhook === denial.attribution.webhook)
-  const [, advice = ''] =
-    callAdvice.find(([pattern]) => isMalfunction(denial) && pattern.test(denial.message)) ?? []
-  const targets = matches.map(entry => toWebhookTarget(entry, joinDetails(advice, getShortMessage(denial))))
+  const [, hint = ''] =
+    callErrorHints.find(([pattern]) => isMalfunction(denial) && pattern.test(denial.message)) ?? []
+  const targets = matches.map(entry => toWebhookTarget(entry, joinDetails(hint, getShortMessage(denial))))
   return toLookupResult(`Webhook ${denial.attribution.webhook}`, lists, targets)
 }
 
@@ -92,11 +92,11 @@ export function findWebhookCause(denial: Denial, sources: Sources): DenialCause 
  */
 export function findTimeoutCause(sources: Sources): DenialCause {
   const { lists, webhooks } = readWebhooks(sources)
-  const slowWebhooks = webhooks.filter(({ timeout }) => timeout > 10)
+  const slowWebhooks = webhooks.filter(({ timeoutSeconds }) => timeoutSeconds > 10)
   const mutating = webhooks.filter(({ phase }) => phase === 'Mutating')
   const targets = (slowWebhooks.length > 0 || mutating.length < 4 ? slowWebhooks : mutating)
-    .sort((a, b) => b.timeout - a.timeout)
-    .map(entry => toWebhookTarget(entry, `Can delay a request by ${entry.timeout} s`))
+    .sort((a, b) => b.timeoutSeconds - a.timeoutSeconds)
+    .map(entry => toWebhookTarget(entry, `Can delay a request by ${entry.timeoutSeconds} s`))
   const cause = toLookupResult('Webhook with a long timeout', lists, targets)
   const note = 'A timeout does not name its cause. Trace the request to see which webhooks it calls.'
   return cause.state === 'found' ? { ...cause, note } : cause

@@ -23,7 +23,7 @@ const sources = {
 } as unknown as Sources
 
 /** Formats each cause as "policy binding rules", or as its type if it is not a policy. */
-const findSelections = (text: string): readonly string[] =>
+const describeCauses = (text: string): readonly string[] =>
   createCauseReader(text, '')(sources, {
     read: () => ({ lists: [], revisions: [] }),
   }).flatMap(({ targets }) =>
@@ -102,5 +102,5 @@ test.each([
   ['an unknown constraint', webhookDenial('validation.gatekeeper.sh', '[deleted] No.'), ['webhook']],
   ['a failed call', 'failed calling webhook "validation.gatekeeper.sh": [prod-labels] timeout', ['webhook']],
 ])('finds the cause for %s', (_, text, expected) => {
-  expect(findSelections(text)).toEqual(expected)
+  expect(describeCauses(text)).toEqual(expected)
 })

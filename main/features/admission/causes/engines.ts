@@ -14,7 +14,7 @@ import type { ObjectListState } from '#shared/kube/index.ts'
 import { getShortMessage, joinDetails, toLookupResult } from './lookup.ts'
 
 /** Returns the Kyverno and Gatekeeper policies, and the object lists that they were read from. */
-function readState(sources: Sources): {
+function readEngineState(sources: Sources): {
   readonly state: EngineState
   readonly lists: readonly ObjectListState[]
 } {
@@ -49,7 +49,7 @@ function toTarget(origin: PolicyOrigin, denial: Denial, note = ''): CauseTarget 
 }
 
 function findMentionedRules(denial: Denial, text: string, sources: Sources): DenialCause {
-  const { state, lists } = readState(sources)
+  const { state, lists } = readEngineState(sources)
   const rules = state.policies.flatMap(policy =>
     policy.checks.map(check => ({ policy, check, origin: toPolicyOrigin(policy, check) })),
   )
@@ -73,15 +73,16 @@ function findMentionedRules(denial: Denial, text: string, sources: Sources): Den
 /** Returns null unless a Kyverno or Gatekeeper webhook denied the request with a known rule. */
 export function findEngineDenialCause(denial: Denial, sources: Sources): DenialCause | null {
   const { webhook = '' } = denial.attribution
-  if (!/kyverno|\.gatekeeper\.sh$/.test(webhook) || !denial.phrase.endsWith('deniedtherequest')) return null
+  if (!/kyverno|\.gatekeeper\.sh$/.test(webhook) || !denial.compactPhrase.endsWith('deniedtherequest'))
+    return null
   const namespace = /^resource \w+\/([a-z\d-]+)\//.exec(denial.message)?.[1] ?? denial.namespace
-  const source = { ...denial.attribution, name: `behind ${webhook}` }
-  const cause = findMentionedRules({ ...denial, attribution: source, namespace }, denial.message, sources)
+  const attribution = { ...denial.attribution, name: `behind ${webhook}` }
+  const cause = findMentionedRules({ ...denial, attribution, namespace }, denial.message, sources)
   return cause.state === 'found' || cause.state === 'loading' ? cause : null
 }
 
 export function findEngineWarningCause(denial: Denial, sources: Sources): DenialCause {
-  return findMentionedRules(denial, `${denial.phrase} ${denial.message}`, sources)
+  return findMentionedRules(denial, `${denial.compactPhrase} ${denial.message}`, sources)
 }
 
 /**
@@ -91,7 +92,7 @@ export function findEngineWarningCause(denial: Denial, sources: Sources): Denial
 export function findGeneratedPolicyCause(denial: Denial, sources: Sources): DenialCause | null {
   const { kind, name } = denial.attribution
   if (!hasGeneratedPrefix(name)) return null
-  const { state, lists } = readState(sources)
+  const { state, lists } = readEngineState(sources)
   if (lists.some(list => list.state === 'loading')) return toLookupResult(name, lists, [])
   const origin = findGeneratedOrigin(state, denial.attribution)
   const policy = state.policies.find(({ generated }) => generated?.name === name)

@@ -8,8 +8,8 @@ import { findTimeoutCause } from './dynamic.ts'
 import { getShortMessage, joinDetails, toLookupResult, toObjectTarget } from './lookup.ts'
 
 /** Reads the latest revision of each Helm release. Must be called while a `LiveView` computes its value. */
-export interface RevisionReader {
-  read(sources: Sources, query: { namespace: string; hasStatus: (status: string) => boolean }): Revisions
+export interface HelmRevisionReader {
+  read(sources: Sources, query: { namespace: string; statusFilter: (status: string) => boolean }): Revisions
 }
 type Revisions = { readonly lists: readonly ObjectListState[]; readonly revisions: readonly HelmRevision[] }
 
@@ -20,7 +20,7 @@ const apiServiceKind = { group: 'apiregistration.k8s.io', kind: 'APIService' }
 export function findFailureCause(
   denial: Denial,
   sources: Sources,
-  releases: RevisionReader,
+  revisionReader: HelmRevisionReader,
 ): DenialCause | null {
   const { failure } = denial.attribution
   const findByName = ({ group, kind }: typeof crdKind, namePattern: string, detail: string): DenialCause => {
@@ -56,7 +56,7 @@ export function findFailureCause(
     case 'timeout':
       return findTimeoutCause(sources)
     default:
-      return findReleaseCause(denial, sources, releases)
+      return findReleaseCause(denial, sources, revisionReader)
   }
 }
 
@@ -64,18 +64,18 @@ export function findFailureCause(
 function findReleaseCause(
   { attribution: { failure }, namespace, message }: Denial,
   sources: Sources,
-  releases: RevisionReader,
+  revisionReader: HelmRevisionReader,
 ): DenialCause {
-  const api = failure?.type === 'helmRemovedApi' ? failure.api : ''
+  const removedApi = failure?.type === 'helmRemovedApi' ? failure.api : ''
   const statusPattern = failure?.type === 'helmPending' ? /^pending/ : /^(failed|uninstalling)/
-  const hasStatus = (status: string): boolean => api !== '' || statusPattern.test(status)
-  const { lists, revisions } = releases.read(sources, { namespace, hasStatus })
+  const statusFilter = (status: string): boolean => removedApi !== '' || statusPattern.test(status)
+  const { lists, revisions } = revisionReader.read(sources, { namespace, statusFilter })
   // Ignore whitespace and backslashes, which change when a message is wrapped or quoted.
-  const text = message.replace(/[\s\\]/g, '')
+  const compactMessage = message.replace(/[\s\\]/g, '')
   const matchesFailure = ({ name, description, apis }: HelmRevision): boolean => {
-    if (failure?.type !== 'helmFailed') return api === '' || apis.includes(api)
+    if (failure?.type !== 'helmFailed') return removedApi === '' || apis.includes(removedApi)
     const error = description.replace(/^\w+ "[^"]*" failed: |[\s\\]/g, '').slice(0, 200)
-    return text.startsWith(`"${name}"`) || (error !== '' && text.includes(error))
+    return compactMessage.startsWith(`"${name}"`) || (error !== '' && compactMessage.includes(error))
   }
   const targets = revisions.filter(matchesFailure).map(
     ({ namespace, name, status, upgradeBlocker, description }): CauseTarget => ({

@@ -13,18 +13,18 @@ import {
 } from './builtIn.ts'
 import { findPolicyCause, findWebhookCause } from './dynamic.ts'
 import { findEngineDenialCause, findEngineWarningCause, findGeneratedPolicyCause } from './engines.ts'
-import { findFailureCause, type RevisionReader } from './failures.ts'
+import { findFailureCause, type HelmRevisionReader } from './failures.ts'
 
-export type { RevisionReader }
+export type { HelmRevisionReader }
 
 /** Parses the text once, and returns the function that looks up its causes in a context. */
 export function createCauseReader(
   text: string,
   namespace: string,
-): (sources: Sources, releases: RevisionReader) => readonly DenialCause[] {
+): (sources: Sources, helmReleases: HelmRevisionReader) => readonly DenialCause[] {
   const denials = findDenials(text).map(denial => ({ ...denial, namespace: denial.namespace || namespace }))
-  return (sources, releases) =>
-    denials.map(denial => findFailureCause(denial, sources, releases) ?? findCause(denial, sources))
+  return (sources, helmReleases) =>
+    denials.map(denial => findFailureCause(denial, sources, helmReleases) ?? findCause(denial, sources))
 }
 
 function findCause(denial: Denial, sources: Sources): DenialCause {

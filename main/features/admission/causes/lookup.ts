@@ -10,7 +10,7 @@ const maxTargets = 20
  * @param description what was searched for, such as `ResourceQuota compute`
  */
 export function toLookupResult(
-  subject: string,
+  description: string,
   lists: readonly ObjectListState[],
   targets: readonly CauseTarget[],
 ): DenialCause {
@@ -18,7 +18,7 @@ export function toLookupResult(
   const listError = lists.map(getListError).find(error => error !== null)
   if (targets.length > 0) {
     const note =
-      targets.length === 1 ? '' : `Ambiguous: the error fits ${targets.length} objects (${subject}).`
+      targets.length === 1 ? '' : `Ambiguous: the error fits ${targets.length} objects (${description}).`
     return {
       state: 'found',
       targets: targets.slice(0, maxTargets),
@@ -27,10 +27,10 @@ export function toLookupResult(
     }
   }
   if (listError)
-    return { state: 'unknown', targets, note: `Could not look up ${subject}: ${listError.message}` }
+    return { state: 'unknown', targets, note: `Could not look up ${description}: ${listError.message}` }
   if (lists.some(list => list.state === 'known' && list.staleSince !== null))
-    return { state: 'unknown', targets, note: `Could not look up ${subject}: the connection was lost.` }
-  return { state: 'missing', targets, note: `${subject} was not found in this context.` }
+    return { state: 'unknown', targets, note: `Could not look up ${description}: the connection was lost.` }
+  return { state: 'missing', targets, note: `${description} was not found in this context.` }
 }
 
 export function toObjectTarget(

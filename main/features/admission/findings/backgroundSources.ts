@@ -4,7 +4,7 @@ import type { WebhookEntry } from '#shared/admission/inventory/webhookInventory.
 import type { Clock } from '#shared/async/index.ts'
 import type { CheckInput } from '#shared/policy/findings/checkInput.ts'
 import { ObservedCalls } from '../health/calls.ts'
-import { CertificateProber, type OpenPort } from '../health/certificateProber.ts'
+import { CertificateProber, type OpenPortForward } from '../health/certificateProber.ts'
 import { ServingCertificates } from '../health/servingCertificates.ts'
 import type { AdmissionWorker } from '../trace/admissionWorker.ts'
 import { SampleRunner } from './sampleRunner.ts'
@@ -20,22 +20,22 @@ const notCheckedNote =
  */
 export class BackgroundSources {
   readonly calls: ObservedCalls
-  readonly sampleRuns: SampleRunner
+  readonly sampleRunner: SampleRunner
   readonly #api: ApiClient
   readonly #clock: Clock
   readonly #onChange: () => void
-  readonly #release: () => void
+  readonly #releaseCalls: () => void
   #secretCerts: ServingCertificates | null = null
   #prober: CertificateProber | null = null
 
   constructor(api: ApiClient, worker: AdmissionWorker, clock: Clock, onChange: () => void) {
     const { calls, release } = ObservedCalls.acquire(api, clock, onChange)
     this.calls = calls
-    this.sampleRuns = new SampleRunner(api, worker, clock, onChange)
+    this.sampleRunner = new SampleRunner(api, worker, clock, onChange)
     this.#api = api
     this.#clock = clock
     this.#onChange = onChange
-    this.#release = release
+    this.#releaseCalls = release
   }
 
   readSecrets(): void {
@@ -43,7 +43,7 @@ export class BackgroundSources {
   }
 
   /** Starts or restarts the TLS handshakes. */
-  probeServers(openPort: OpenPort): void {
+  probeServers(openPort: OpenPortForward): void {
     this.#prober?.close()
     this.#prober = new CertificateProber(this.#api, openPort, this.#clock, this.#onChange)
   }
@@ -58,7 +58,7 @@ export class BackgroundSources {
       ),
     )
     this.#prober?.update(webhooks)
-    this.sampleRuns.update(input)
+    this.sampleRunner.update(input)
   }
 
   getServingCertificate(entry: WebhookEntry): ServingCertificate {
@@ -70,18 +70,18 @@ export class BackgroundSources {
   }
 
   get pendingCount(): number {
-    const { metricsPoller, warnings } = this.calls
+    const { metricsPoller, eventPoller } = this.calls
     const pendingCerts = (this.#secretCerts?.pendingCount ?? 0) + (this.#prober?.pendingCount ?? 0)
-    return Number(metricsPoller.status.state === 'notRead') + Number(!warnings.isLoaded) + pendingCerts
+    return Number(metricsPoller.status.state === 'notRead') + Number(!eventPoller.isLoaded) + pendingCerts
   }
 
   get notes(): readonly string[] {
     const certNotes = this.#prober?.notes ?? [this.#secretCerts === null ? notCheckedNote : notProbedNote]
-    return [...certNotes, this.calls.warnings.gap, ...this.sampleRuns.notes].filter(note => note !== '')
+    return [...certNotes, this.calls.eventPoller.gap, ...this.sampleRunner.notes].filter(note => note !== '')
   }
 
   close(): void {
-    this.#release()
-    for (const source of [this.sampleRuns, this.#secretCerts, this.#prober]) source?.close()
+    this.#releaseCalls()
+    for (const source of [this.sampleRunner, this.#secretCerts, this.#prober]) source?.close()
   }
 }

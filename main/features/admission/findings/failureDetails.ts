@@ -1,5 +1,5 @@
 import type { Finding, FindingObject } from '#shared/admission/findings/types.ts'
-import type { Reach } from '#shared/admission/inventory/reach.ts'
+import type { MatchScope } from '#shared/admission/inventory/reach.ts'
 import { formatNameList } from '#shared/admission/model/format.ts'
 import type { Rule } from '#shared/admission/model/rules.ts'
 import type { Failure, LinkedObject } from '#shared/kinds/index.ts'
@@ -34,7 +34,7 @@ export function findFailingService(findings: readonly Finding[]): LinkedObject |
   return service && { ...toLinkedObject(service), ...(finding?.id === 'service-missing' && { ref: null }) }
 }
 
-export function matchesAnything({ namespaces, hasClusterKinds }: Reach): boolean {
+export function matchesAnything({ namespaces, hasClusterKinds }: MatchScope): boolean {
   return namespaces?.length !== 0 || hasClusterKinds
 }
 
@@ -43,14 +43,14 @@ export function getAffectedNamespaces({
   hasNamespacedKinds,
   isAllNamespaces,
   namespaces,
-}: Reach): readonly string[] | null {
+}: MatchScope): readonly string[] | null {
   return hasNamespacedKinds ? (isAllNamespaces ? null : namespaces) : []
 }
 
 /** For example `Ingress changes are blocked in all namespaces`. */
 export function formatBlockedTitle(
   rules: readonly Rule[],
-  reach: Reach,
+  matchScope: MatchScope,
   namespaces: readonly string[] | null,
   { sources }: CheckInput,
 ): string {
@@ -64,11 +64,11 @@ export function formatBlockedTitle(
     ),
   )
   const isDeletion = rules.every(({ operations }) => operations.join() === 'DELETE')
-  const subject = kinds.some(kind => kind === '*' || kind === '')
+  const kindLabel = kinds.some(kind => kind === '*' || kind === '')
     ? 'Resource'
     : formatNameList([...new Set(kinds)], 3)
-  const title = `${reach.isNarrowed ? 'Some ' : ''}${subject} ${isDeletion ? 'deletions' : 'changes'} are blocked`
-  if (subject === 'Namespace' || namespaces?.length === 0) return title
-  if (namespaces === null) return reach.isAllNamespaces ? `${title} in all namespaces` : title
+  const title = `${matchScope.isNarrowed ? 'Some ' : ''}${kindLabel} ${isDeletion ? 'deletions' : 'changes'} are blocked`
+  if (kindLabel === 'Namespace' || namespaces?.length === 0) return title
+  if (namespaces === null) return matchScope.isAllNamespaces ? `${title} in all namespaces` : title
   return `${title} in ${namespaces.length > 2 ? pluralize(namespaces.length, 'namespace') : formatNameList(namespaces)}`
 }

@@ -23,14 +23,14 @@ const inactivePolicyPattern = /^(binding-without-policy|template-errors|engine-p
 const expiryPattern = /-(expires|expired)$/
 
 export function getAdmissionFailures(view: FindingsView, input: CheckInput): FailureReport {
-  const webhooks = findWebhookFailures(view, input)
-  const failures = [...webhooks.failures]
+  const webhookReport = findWebhookFailures(view, input)
+  const failures = [...webhookReport.failures]
   const keyOf = ({ objects: [first] }: Finding): string => `${first?.kind}|${first?.ref.name}`
   const byObject = Map.groupBy(view.findings, keyOf)
   let riskCount = 0
   for (const finding of view.findings) {
     const [object] = finding.objects
-    if (object === undefined || webhooks.covered.has(finding)) continue
+    if (object === undefined || webhookReport.relatedFindings.has(finding)) continue
     const findingFailures = toFailures(finding, object, byObject.get(keyOf(finding)) ?? [], input)
     failures.push(...findingFailures)
     if (findingFailures.length === 0 && finding.severity !== 'info') riskCount++
@@ -76,9 +76,9 @@ function toFailures(
   const { id, severity, evidence } = finding
   const { kind, ref } = object
   const base = createFailure(object, finding)
-  const isBackend = kind === 'APIService' || kind === 'CustomResourceDefinition'
-  if (isBackend && severity === 'high' && id !== 'ca-bundle-expires')
-    return [toBackendFailure(base, related, input)]
+  const isApiExtension = kind === 'APIService' || kind === 'CustomResourceDefinition'
+  if (isApiExtension && severity === 'high' && id !== 'ca-bundle-expires')
+    return [toApiExtensionFailure(base, related, input)]
   // The first evidence line identifies the certificate, so configurations that share a CA yield one failure.
   if (expiryPattern.test(id))
     return [{ ...base, id: `${id}|${evidence[0]}`, state: 'progressing', effect: 'stuck' }]
@@ -92,7 +92,11 @@ function toFailures(
   return bindings.flatMap(entry => toPolicyFailure(base, finding, entry, input) ?? [])
 }
 
-function toBackendFailure(base: Failure, findings: readonly Finding[], { sources }: CheckInput): Failure {
+function toApiExtensionFailure(
+  base: Failure,
+  findings: readonly Finding[],
+  { sources }: CheckInput,
+): Failure {
   const { kind, name } = base.responsible
   const crd = itemsOf(sources.crds).find(({ metadata }) => metadata.name === name)
   const customKind = textAt(crd, 'spec', 'names', 'kind')
@@ -115,20 +119,20 @@ function toPolicyFailure(
   entry: BindingEntry,
   input: CheckInput,
 ): Failure | null {
-  const { binding, params, reach } = entry
+  const { binding, params, matchScope } = entry
   const policyEntry = input.policyOf(entry)
-  if (policyEntry === null || reach === null || !matchesAnything(reach)) return null
+  if (policyEntry === null || matchScope === null || !matchesAnything(matchScope)) return null
   const { policy } = policyEntry
   const isEnforcing = binding.flavor === 'mutating' || binding.validationActions.includes('Deny')
-  const isParameter = id.startsWith('parameter-')
+  const isParameterFinding = id.startsWith('parameter-')
   const isBlocking =
-    severity === 'high' && policy.failurePolicy.value !== 'Ignore' && (isEnforcing || isParameter)
+    severity === 'high' && policy.failurePolicy.value !== 'Ignore' && (isEnforcing || isParameterFinding)
   const missingParam = id === 'parameter-missing' && params.type === 'resolved' ? params : undefined
   const lookup =
     missingParam?.lookup.name && !missingParam.lookup.perNamespace ? missingParam.lookup : undefined
   // A missing optional per-namespace parameter only means that the namespace has not opted in.
-  if (!isBlocking && (!isEnforcing || !isParameter || missingParam?.lookup.perNamespace)) return null
-  const namespaces = missingParam?.missingIn ?? getAffectedNamespaces(reach)
+  if (!isBlocking && (!isEnforcing || !isParameterFinding || missingParam?.lookup.perNamespace)) return null
+  const namespaces = missingParam?.missingIn ?? getAffectedNamespaces(matchScope)
   const rules =
     params.type !== 'kindNotServed' && binding.match?.rules.length ? binding.match.rules : policy.match.rules
   return {
@@ -136,7 +140,7 @@ function toPolicyFailure(
     affected: [toLinkedObject(policyRef(policyEntry))],
     effect: isBlocking ? 'blocked' : 'bypassed',
     title: isBlocking
-      ? formatBlockedTitle(rules, reach, namespaces, input)
+      ? formatBlockedTitle(rules, matchScope, namespaces, input)
       : `Policy ${policy.name} is bypassed`,
     detail: `Policy ${policy.name} cannot be evaluated: ${base.detail}`,
     errorKey: `policy|${policy.name}`,

@@ -18,7 +18,7 @@ const objectTimeoutMs = 250
 const totalTimeoutMs = 3000
 
 const namespaceQuery: ObjectQuery = { group: '', version: 'v1', kind: 'Namespace', namespace: '', name: '' }
-const expressions = new ExpressionCache()
+const expressionCache = new ExpressionCache()
 
 /** Runs a findings job. Called in the worker. */
 export function runFindingJob(
@@ -27,9 +27,9 @@ export function runFindingJob(
 ): FindingJobResults[FindingJob['type']] {
   switch (job.type) {
     case 'compile':
-      return toSerializable(expressions.compileTexts(job.texts, job.minor))
+      return toSerializable(expressionCache.compileExpressions(job.texts, job.minor))
     case 'matchConditions':
-      return matchesConditions(expressions.compileTexts(job.texts, job.minor), job.probe)
+      return matchesConditions(expressionCache.compileExpressions(job.texts, job.minor), job.request)
     case 'evaluateSamples':
       return evaluateSamples(job, getStore())
     default:
@@ -42,26 +42,29 @@ function evaluateSamples(
   store: ClusterStateStore,
 ): SampleRunResults {
   const { owner, matchers, params, samples } = job
-  const compiled = expressions.compileTexts(job.texts, job.minor)
+  const compiled = expressionCache.compileExpressions(job.texts, job.minor)
   const getFieldRef = (field: string) => ({ ...owner, field: `${owner.field ?? ''}${field}` })
-  const sampleRun = new SampleEvaluator({ getFieldRef, compiled, matchers, params })
+  const evaluator = new SampleEvaluator({ getFieldRef, compiled, matchers, params })
   const namespaces = new Map(itemsOf(store.objects(namespaceQuery)).map(item => [item.metadata.name, item]))
   const deadline = performance.now() + totalTimeoutMs
   for (const { info, namespace } of samples) {
     for (const object of itemsOf(store.objects(sampleQuery(info, namespace))).slice(0, maxSamplesPerKind)) {
       const start = performance.now()
-      if (start > deadline) return { sampleRuns: sampleRun.results, skipped: sampleRun.skippedCount }
+      if (start > deadline) return { sampleRuns: evaluator.results, skippedCount: evaluator.skippedCount }
       const objectDeadline = start + objectTimeoutMs
-      sampleRun.add(
-        { object, info, namespace: namespaceOf(object, namespaces) },
+      evaluator.add(
+        { object, info, namespace: getNamespaceObject(object, namespaces) },
         () => performance.now() > objectDeadline,
       )
     }
   }
-  return { sampleRuns: sampleRun.results, skipped: sampleRun.skippedCount }
+  return { sampleRuns: evaluator.results, skippedCount: evaluator.skippedCount }
 }
 
-function namespaceOf(object: KubeObject, namespaces: ReadonlyMap<string, KubeObject>): KubeObject | null {
+function getNamespaceObject(
+  object: KubeObject,
+  namespaces: ReadonlyMap<string, KubeObject>,
+): KubeObject | null {
   // For a Namespace, the API server passes the object itself as its namespace.
   if (object.kind === 'Namespace' && object.apiVersion === 'v1') return object
   return namespaces.get(object.metadata.namespace ?? '') ?? null

@@ -6,11 +6,11 @@
 
 import type { ApiClient } from '#main/cluster/api/index.ts'
 import { CrdSummaryWatch, LiveView, type LiveViewOptions, type Sources } from '#main/cluster/live/index.ts'
-import { diagnosisSlicer } from '#main/cluster/watch/index.ts'
+import { checksTimeSlicer } from '#main/cluster/watch/index.ts'
 import type { CertificateBundle } from '#shared/admission/model/certificates.ts'
 import type { FailureReport, FindingsView, StreamSource } from '#shared/ipc/index.ts'
-import { minorOf } from '#shared/kube/index.ts'
-import type { OpenPort } from '../health/certificateProber.ts'
+import { getMinorOrNewest } from '#shared/kube/index.ts'
+import type { OpenPortForward } from '../health/certificateProber.ts'
 import type { AdmissionWorker } from '../trace/admissionWorker.ts'
 import { BackgroundSources } from './backgroundSources.ts'
 import { getAdmissionFailures } from './failures.ts'
@@ -22,14 +22,14 @@ export { computeFindings, type FindingsResult, WorkerExpressions }
 export interface FindingsOptions extends LiveViewOptions {
   /** Compiles and evaluates the cluster's CEL expressions. */
   readonly worker: AdmissionWorker
-  readonly decode: (caBundle: string) => CertificateBundle
+  readonly decodeCaBundle: (caBundle: string) => CertificateBundle
   /** Flags sources that may be incomplete, such as those of a snapshot. */
   readonly wrapSources: (sources: Sources) => Sources
   /** Open contexts in which the user has allowed reading Secrets. */
   readonly secretReadOptIns: WeakSet<ApiClient>
   /** Open contexts in which the user has allowed probing webhook certificates. */
   readonly serverProbeOptIns: WeakSet<ApiClient>
-  readonly openPort: OpenPort
+  readonly openPort: OpenPortForward
 }
 
 export interface FindingsOptIns {
@@ -43,7 +43,7 @@ const debounceMs = 300
 export function openFindings(
   options: FindingsOptions,
 ): StreamSource<FindingsOptIns, { readonly view: FindingsView; readonly report: FailureReport }> {
-  const { api, clock, worker, decode, wrapSources, secretReadOptIns, serverProbeOptIns } = options
+  const { api, clock, worker, decodeCaBundle, wrapSources, secretReadOptIns, serverProbeOptIns } = options
   const liveView = new LiveView({ ...options, debounceMs })
   const expressions = liveView.register(new WorkerExpressions(worker, liveView.onChange))
   const background = liveView.register(new BackgroundSources(api, worker, clock, liveView.onChange))
@@ -56,24 +56,30 @@ export function openFindings(
   }
   applyOptIns({ readSecrets: secretReadOptIns.has(api), probeServers: serverProbeOptIns.has(api) })
   return liveView.start(async sources => {
-    await diagnosisSlicer.pause()
-    const minor = minorOf(api.session.state.get().serverVersion)
-    const before = {
+    await checksTimeSlicer.pause()
+    const minor = getMinorOrNewest(api.session.state.get().serverVersion)
+    const countsAtStart = {
       pendingCount: background.pendingCount,
-      done: background.sampleRuns.progress.done,
-      completedJobs: expressions.completedJobs,
+      done: background.sampleRunner.progress.done,
+      completedJobs: expressions.completedCount,
     }
-    const { checkInput, ...result } = await diagnosisSlicer.run(
-      computeFindings(wrapSources(crds.wrapSources(sources)), { decode, expressions, minor }, background),
+    const { checkInput, ...result } = await checksTimeSlicer.run(
+      computeFindings(
+        wrapSources(crds.wrapSources(sources)),
+        { decodeCaBundle, expressions, minor },
+        background,
+      ),
     )
-    const { done, total } = background.sampleRuns.progress
+    const { done, total } = background.sampleRunner.progress
     const { metrics, status } = background.calls.metricsPoller
     const view: FindingsView = {
       ...result,
       // Stay in the loading state if data arrived while the checks were running.
       pendingCount:
-        result.pendingCount || before.pendingCount || expressions.completedJobs - before.completedJobs,
-      sampleRuns: { total, done: Math.min(done, before.done) },
+        result.pendingCount ||
+        countsAtStart.pendingCount ||
+        expressions.completedCount - countsAtStart.completedJobs,
+      sampleRuns: { total, done: Math.min(done, countsAtStart.done) },
       readSecrets: secretReadOptIns.has(api),
       probeServers: serverProbeOptIns.has(api),
       webhooks: checkInput.health,
@@ -83,7 +89,7 @@ export function openFindings(
       })),
       metrics: status,
     }
-    await diagnosisSlicer.pause()
+    await checksTimeSlicer.pause()
     return { view, report: getAdmissionFailures(view, checkInput) }
   }, applyOptIns)
 }

@@ -1,7 +1,7 @@
 import type { FindingObject } from '#shared/admission/findings/types.ts'
 import type { ObjectQuery, ResourceInfo } from '#shared/kube/index.ts'
 import type { ExpressionSet, ExpressionTexts } from '#shared/policy/findings/expressions.ts'
-import type { Probe } from '#shared/policy/findings/probedRequest.ts'
+import type { ProbeRequest } from '#shared/policy/findings/probedRequest.ts'
 import type { ExpressionOwner, SampleRun } from '#shared/policy/findings/sampleEvaluator.ts'
 
 /** Worker jobs that compile or evaluate CEL for findings. `minor` is the Kubernetes minor version. */
@@ -11,7 +11,7 @@ export type FindingJob =
       readonly type: 'matchConditions'
       readonly texts: ExpressionTexts
       readonly minor: number
-      readonly probe: Probe
+      readonly request: ProbeRequest
     }
   | {
       readonly type: 'evaluateSamples'
@@ -22,11 +22,11 @@ export type FindingJob =
       readonly matchers: ExpressionOwner['matchers']
       readonly params: unknown
       /** Kinds whose sample objects were sent to the worker, along with their namespaces. */
-      readonly samples: readonly Sample[]
+      readonly samples: readonly SampleSource[]
     }
 
 /** A kind in one namespace, or in all if `namespace` is empty. */
-export interface Sample {
+export interface SampleSource {
   readonly info: ResourceInfo
   readonly namespace: string
 }
@@ -42,7 +42,7 @@ export function sampleQuery({ group, version, kind }: ResourceInfo, namespace = 
 export interface SampleRunResults {
   readonly sampleRuns: readonly SampleRun[]
   /** Number of objects skipped because their namespace is unknown. */
-  readonly skipped: number
+  readonly skippedCount: number
 }
 
 export interface FindingJobResults {

@@ -5,19 +5,19 @@ import type { Engine } from '#shared/admission/engines/types.ts'
 import type { CertificateBundle } from '#shared/admission/model/certificates.ts'
 import type { Steps } from '#shared/async/index.ts'
 import { isNotInSnapshot } from '#shared/errors/index.ts'
-import { itemsOf, type ObjectListState, type SourceNote, toSourceNote } from '#shared/kube/index.ts'
+import { itemsOf, type ObjectListState, type SourceLoadState, toSourceLoadState } from '#shared/kube/index.ts'
 import type { CheckInput, FindingSources } from '#shared/policy/findings/checkInput.ts'
 import type { ExpressionProvider } from '#shared/policy/findings/expressions.ts'
-import { checkSteps } from '#shared/policy/findings/runChecks.ts'
+import { runChecksInSteps } from '#shared/policy/findings/runChecks.ts'
 import type { FindingsView } from '#shared/policy/findings/view.ts'
 import { readEngineSnapshot } from '../engines.ts'
-import { policySnapshot } from '../policies.ts'
-import { readWebhookSnapshot } from '../webhooks.ts'
+import { readPolicySnapshot } from '../policies.ts'
+import { readWebhookInputs } from '../webhooks.ts'
 import type { BackgroundSources } from './backgroundSources.ts'
 
 export interface CheckOptions {
-  readonly decode: (caBundle: string) => CertificateBundle
-  readonly expressions: ExpressionProvider & { readonly pending: number }
+  readonly decodeCaBundle: (caBundle: string) => CertificateBundle
+  readonly expressions: ExpressionProvider & { readonly pendingCount: number }
   readonly minor: number
 }
 
@@ -41,12 +41,12 @@ export function* computeFindings(
     ? sources.readKind('apiextensions.k8s.io', 'CustomResourceDefinition')
     : notRequested
   const apiServices = isFullCheck ? sources.readKind('apiregistration.k8s.io', 'APIService') : notRequested
-  const policies = policySnapshot(sources)
-  const webhooks = readWebhookSnapshot(sources, options.decode)
-  const unreadableNotes: SourceNote[] = []
+  const policies = readPolicySnapshot(sources)
+  const webhooks = readWebhookInputs(sources, options.decodeCaBundle)
+  const unreadableStates: SourceLoadState[] = []
   const trackUnreadable = (kind: string, list: ObjectListState): ObjectListState => {
     if (list.state === 'unreadable' && !isNotInSnapshot(list.error))
-      unreadableNotes.push(toSourceNote(kind, list))
+      unreadableStates.push(toSourceLoadState(kind, list))
     return list
   }
   const input: FindingSources = {
@@ -64,30 +64,30 @@ export function* computeFindings(
     apiServices,
     ...(isFullCheck && { engines: readEngineSnapshot(sources).state }),
     expressions: options.expressions,
-    sampleRuns: background?.sampleRuns.results ?? [],
-    serving: entry => background?.getServingCertificate(entry) ?? { state: 'notChecked' },
+    sampleRuns: background?.sampleRunner.results ?? [],
+    getServingCertificate: entry => background?.getServingCertificate(entry) ?? { state: 'notChecked' },
     calls: background?.calls,
   }
   yield
-  const result = yield* checkSteps(input)
+  const result = yield* runChecksInSteps(input)
   const { checkInput } = result
   yield
   yield background?.update(checkInput)
-  const backendNotes = isFullCheck
-    ? [toSourceNote('CustomResourceDefinition', crds), toSourceNote('APIService', apiServices)]
+  const backendStates = isFullCheck
+    ? [toSourceLoadState('CustomResourceDefinition', crds), toSourceLoadState('APIService', apiServices)]
     : []
-  const notes = [
+  const loadStates = [
     ...checkInput.webhooks.sources,
     ...checkInput.policies.sources,
-    ...unreadableNotes,
-    ...backendNotes,
+    ...unreadableStates,
+    ...backendStates,
   ]
   return {
     ...result,
     engines: isFullCheck ? yield* findEngines(sources, input) : [],
-    sources: [...new Map(notes.map(note => [note.kind, note])).values()],
+    sources: [...new Map(loadStates.map(state => [state.kind, state])).values()],
     notes: [...(background?.notes ?? []), ...result.notes].slice(0, maxNotes),
-    pendingCount: countLoading() + (background?.pendingCount ?? 0) + options.expressions.pending,
+    pendingCount: countLoading() + (background?.pendingCount ?? 0) + options.expressions.pendingCount,
   }
 }
 
@@ -120,6 +120,6 @@ function findEngines(sources: Sources, input: FindingSources): Steps<readonly En
   return detectEngines({
     objects: lists.flatMap(itemsOf),
     served: sources.served,
-    read: info => sources.read({ info, format: 'metadata' }),
+    listObjects: info => sources.read({ info, format: 'metadata' }),
   })
 }

@@ -4,7 +4,7 @@ import type { FindingObject } from '#shared/admission/findings/types.ts'
 import type { BindingEntry, PolicyEntry } from '#shared/admission/inventory/policyInventory.ts'
 import { resourceMatches } from '#shared/admission/model/rules.ts'
 import { type Clock, mapConcurrent, type Timer } from '#shared/async/index.ts'
-import { isAppError, isCancelled } from '#shared/errors/index.ts'
+import { isAppError, isCanceled } from '#shared/errors/index.ts'
 import { itemsOf, type KubeObject, type ObjectRef, type ResourceInfo } from '#shared/kube/index.ts'
 import { type CheckInput, policyRef, webhookRef } from '#shared/policy/findings/checkInput.ts'
 import {
@@ -18,27 +18,27 @@ import type { AdmissionWorker } from '../trace/admissionWorker.ts'
 import { newStateKey, objectKey, objectQueryKey } from '../trace/keys.ts'
 import type { StateUpdate } from '../trace/messages.ts'
 import { batchSize, createBatchRunner, type RunBatched } from './batches.ts'
-import { maxSamplesPerKind, type Sample, type SampleRunResults, sampleQuery } from './messages.ts'
+import { maxSamplesPerKind, type SampleRunResults, type SampleSource, sampleQuery } from './messages.ts'
 
 /** Expressions that read `namespaceObject` are skipped for objects in namespaces beyond this limit. */
 const maxNamespaces = 1000
 /** Maximum number of kinds sampled for each policy or webhook. */
 const maxSampledKinds = 4
 const maxSampledNamespaces = 3
-const maxLists = 100
+const maxCachedLists = 100
 /** Each sampled binding is evaluated with one parameter object. */
 const maxSampledBindings = 3
 /** Hard limit after which the worker is terminated. Its own time limits normally apply first. */
 const jobTimeoutMs = 10_000
 /** One sample list is refreshed per interval, subject to the request budget. */
-const refreshMs = 120_000
+const refreshIntervalMs = 120_000
 
-interface Outcome extends SampleRunResults {
+interface TaskResult extends SampleRunResults {
   isCurrent: boolean
   readonly isTimedOut: boolean
 }
 
-const emptyResults: SampleRunResults = { sampleRuns: [], skipped: 0 }
+const emptyResults: SampleRunResults = { sampleRuns: [], skippedCount: 0 }
 
 interface SampleRunTask {
   readonly key: string
@@ -48,7 +48,7 @@ interface SampleRunTask {
   readonly matchers: ExpressionOwner['matchers']
   readonly param: ObjectRef | null
   readonly paramKey: string
-  readonly samples: readonly Sample[]
+  readonly samples: readonly SampleSource[]
 }
 
 /**
@@ -58,12 +58,12 @@ interface SampleRunTask {
 export class SampleRunner {
   readonly #api: ApiClient
   readonly #worker: AdmissionWorker
-  readonly #send: RunBatched
+  readonly #runJob: RunBatched
   readonly #stateKey: string
   readonly #clock: Clock
   readonly #onChange: () => void
   readonly #abortController = new AbortController()
-  readonly #results = new Map<string, Outcome>()
+  readonly #results = new Map<string, TaskResult>()
   readonly #lists = new Map<string, Promise<readonly KubeObject[]>>()
   /** Keyed by object reference and resourceVersion. */
   readonly #params = new LRUCache<string, Promise<KubeObject>>({ max: 1000 })
@@ -76,7 +76,10 @@ export class SampleRunner {
   constructor(api: ApiClient, worker: AdmissionWorker, clock: Clock, onChange: () => void) {
     this.#api = api
     this.#worker = worker
-    this.#send = createBatchRunner(worker, { signal: this.#abortController.signal, timeoutMs: jobTimeoutMs })
+    this.#runJob = createBatchRunner(worker, {
+      signal: this.#abortController.signal,
+      timeoutMs: jobTimeoutMs,
+    })
     this.#stateKey = newStateKey(api.context)
     this.#clock = clock
     this.#onChange = onChange
@@ -104,9 +107,9 @@ export class SampleRunner {
 
   /** User-facing notes about skipped evaluations. */
   get notes(): readonly string[] {
-    const outcomes = [...this.#results.values()]
-    const skippedCount = outcomes.reduce((sum, item) => sum + item.skipped, 0)
-    const timedOutCount = outcomes.filter(item => item.isTimedOut).length
+    const results = [...this.#results.values()]
+    const skippedCount = results.reduce((sum, item) => sum + item.skippedCount, 0)
+    const timedOutCount = results.filter(item => item.isTimedOut).length
     return [
       ...(skippedCount > 0
         ? [
@@ -133,12 +136,12 @@ export class SampleRunner {
 
   /** Drops the oldest list, and repeats the runs that use it. */
   #scheduleRefresh(): Timer {
-    return getRequestBudget(this.#api.session, this.#clock).after(refreshMs, 1, () => {
+    return getRequestBudget(this.#api.session, this.#clock).after(refreshIntervalMs, 1, () => {
       const [oldestKey = ''] = this.#lists.keys()
       this.#lists.delete(oldestKey)
       for (const { key, samples } of this.#tasks) {
         const result = this.#results.get(key)
-        if (result !== undefined && samples.some(sample => keyOf(sample) === oldestKey))
+        if (result !== undefined && samples.some(sample => getListKey(sample) === oldestKey))
           result.isCurrent = false
       }
       this.#timer = this.#scheduleRefresh()
@@ -154,11 +157,11 @@ export class SampleRunner {
       batch = this.#nextBatch()
     ) {
       await mapConcurrent(batch, batchSize, async task => {
-        const outcome = await this.#evaluate(task)
+        const result = await this.#evaluate(task)
         this.#results.set(task.key, {
           isCurrent: true,
-          isTimedOut: outcome === null,
-          ...(outcome ?? emptyResults),
+          isTimedOut: result === null,
+          ...(result ?? emptyResults),
         })
       })
       this.#onChange()
@@ -170,25 +173,25 @@ export class SampleRunner {
   async #evaluate(task: SampleRunTask): Promise<SampleRunResults | null> {
     const params = await this.#loadParameter(task)
     if (params === undefined) return emptyResults
-    const namespaces = this.#api.findKind('', 'Namespace')
+    const namespaceInfo = this.#api.findKind('', 'Namespace')
     const lists = new Map<string, readonly KubeObject[]>()
-    if (namespaces !== null)
+    if (namespaceInfo !== null)
       lists.set(
-        objectQueryKey(sampleQuery(namespaces)),
-        await this.#list({ info: namespaces, namespace: '' }, maxNamespaces),
+        objectQueryKey(sampleQuery(namespaceInfo)),
+        await this.#list({ info: namespaceInfo, namespace: '' }, maxNamespaces),
       )
-    for (const sample of task.samples) lists.set(keyOf(sample), await this.#list(sample))
+    for (const sample of task.samples) lists.set(getListKey(sample), await this.#list(sample))
     const { texts, minor, owner, matchers, samples } = task
     const job = { type: 'evaluateSamples', texts, minor, owner, matchers, params, samples } as const
     try {
-      return await this.#send({
+      return await this.#runJob({
         job,
         stateKey: this.#stateKey,
         getUpdates: generation => this.#getUpdates(lists, generation),
       })
     } catch (error) {
       if (!isAppError(error)) throw error
-      return isCancelled(error) ? emptyResults : null
+      return isCanceled(error) ? emptyResults : null
     }
   }
 
@@ -208,11 +211,11 @@ export class SampleRunner {
   }
 
   /** Returns the cached sample objects, or an empty list if they cannot be listed. */
-  #list(sample: Sample, limit = maxSamplesPerKind): Promise<readonly KubeObject[]> {
-    const key = keyOf(sample)
+  #list(sample: SampleSource, limit = maxSamplesPerKind): Promise<readonly KubeObject[]> {
+    const key = getListKey(sample)
     const cached = this.#lists.get(key)
     if (cached !== undefined) return cached
-    if (this.#lists.size >= maxLists) return Promise.resolve([])
+    if (this.#lists.size >= maxCachedLists) return Promise.resolve([])
     const options = { namespace: sample.namespace, limit, signal: this.#abortController.signal }
     const request = this.#api.list(sample.info, options).then(
       ({ items }) => items,
@@ -245,7 +248,7 @@ export class SampleRunner {
   }
 }
 
-function keyOf({ info, namespace }: Sample): string {
+function getListKey({ info, namespace }: SampleSource): string {
   return objectQueryKey(sampleQuery(info, namespace))
 }
 
@@ -253,8 +256,11 @@ function keyOf({ info, namespace }: Sample): string {
  * If a policy selects only a few namespaces, lists each separately, because one cluster-wide page might
  * contain none of their objects.
  */
-function selectSamples(infos: readonly ResourceInfo[], reach: BindingEntry['reach']): readonly Sample[] {
-  const selected = reach?.isAllNamespaces === false ? reach.namespaces : null
+function selectSamples(
+  infos: readonly ResourceInfo[],
+  scope: BindingEntry['matchScope'],
+): readonly SampleSource[] {
+  const selected = scope?.isAllNamespaces === false ? scope.namespaces : null
   const isNarrow = selected !== null && selected.length <= maxSampledNamespaces
   return infos.flatMap(info =>
     (info.namespaced && isNarrow ? selected : ['']).map(namespace => ({ info, namespace })),
@@ -263,7 +269,7 @@ function selectSamples(infos: readonly ResourceInfo[], reach: BindingEntry['reac
 
 function createTasks(input: CheckInput): readonly SampleRunTask[] {
   const { minor, served } = input.sources
-  const policies = input.policies.policies.flatMap(entry => {
+  const policyTasks = input.policies.policies.flatMap(entry => {
     if (entry.policy.flavor === 'mutating' && entry.policy.matchConditions.length === 0) return []
     const texts = getPolicyExpressions(entry.policy)
     return input
@@ -286,17 +292,17 @@ function createTasks(input: CheckInput): readonly SampleRunTask[] {
           entry.policy,
           binding.binding,
           paramKey,
-          binding.reach?.namespaces?.slice(0, maxSampledNamespaces),
+          binding.matchScope?.namespaces?.slice(0, maxSampledNamespaces),
         ])
         const owner = policyRef(entry)
         const samples = selectSamples(
           findMatchingKinds(entry.policy.match.rules, served.resources),
-          binding.reach,
+          binding.matchScope,
         )
         return [{ key, texts, minor, owner, matchers, param, paramKey, samples }]
       })
   })
-  const webhooks = input.webhooks.webhooks.flatMap(entry => {
+  const webhookTasks = input.webhooks.webhooks.flatMap(entry => {
     const { webhook } = entry
     if (webhook.matchConditions.length === 0) return []
     const webhookObject = webhookRef(entry)
@@ -305,10 +311,10 @@ function createTasks(input: CheckInput): readonly SampleRunTask[] {
     const matchers = [{ namespaceSelector, objectSelector, rules }]
     const texts = getWebhookExpressions(webhook)
     const key = JSON.stringify(['webhook', entry.id, webhook.matchConditions, webhook.rules])
-    const samples = selectSamples(findMatchingKinds(rules, served.resources), entry.reach)
+    const samples = selectSamples(findMatchingKinds(rules, served.resources), entry.matchScope)
     return [{ key, texts, minor, owner, matchers, param: null, paramKey: '', samples }]
   })
-  return [...policies, ...webhooks]
+  return [...policyTasks, ...webhookTasks]
 }
 
 /** Returns the binding's first parameter: null if the policy takes none, undefined if it is missing. */

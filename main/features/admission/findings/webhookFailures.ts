@@ -1,7 +1,7 @@
 import type { Finding } from '#shared/admission/findings/types.ts'
 import type { WebhookHealth } from '#shared/admission/health/types.ts'
 import type { WebhookEntry } from '#shared/admission/inventory/webhookInventory.ts'
-import type { Coverage } from '#shared/ipc/index.ts'
+import type { LoadStatus } from '#shared/ipc/index.ts'
 import type { Failure, LinkedObject } from '#shared/kinds/index.ts'
 import { type CheckInput, webhookRef } from '#shared/policy/findings/checkInput.ts'
 import type { FindingsView } from '#shared/policy/findings/view.ts'
@@ -23,25 +23,29 @@ const callErrorPattern =
 export function findWebhookFailures(
   view: FindingsView,
   input: CheckInput,
-): { readonly failures: readonly Failure[]; readonly covered: ReadonlySet<Finding> } {
+): { readonly failures: readonly Failure[]; readonly relatedFindings: ReadonlySet<Finding> } {
   const failingById = new Map(
     view.webhooks.filter(({ status }) => status === 'failing').map(item => [item.id, item]),
   )
-  const covered = new Set<Finding>()
-  const errors = view.findings.filter(({ id }) => callErrorPattern.test(id))
-  const bypasses = view.findings.filter(({ id }) => id === 'engine-fails-open')
+  const relatedFindings = new Set<Finding>()
+  const callErrorFindings = view.findings.filter(({ id }) => callErrorPattern.test(id))
+  const failOpenFindings = view.findings.filter(({ id }) => id === 'engine-fails-open')
   const failures = input.webhooks.webhooks.flatMap(entry => {
     const health = failingById.get(entry.id)
-    if (health === undefined || entry.webhook.rules.length === 0 || !matchesAnything(entry.reach)) return []
+    if (health === undefined || entry.webhook.rules.length === 0 || !matchesAnything(entry.matchScope))
+      return []
     const { kind, ref, field = '' } = webhookRef(entry)
     const isAboutWebhook = ({ objects }: Finding): boolean =>
       objects.some(item => item.kind === kind && item.ref.name === ref.name && item.field?.startsWith(field))
-    const [callErrors, bypassed] = [errors.filter(isAboutWebhook), bypasses.filter(isAboutWebhook)]
-    for (const finding of [...callErrors, ...bypassed]) covered.add(finding)
-    const policies = bypassed.flatMap(({ objects }) => objects.slice(0, 1).map(toLinkedObject))
+    const [callErrors, failOpens] = [
+      callErrorFindings.filter(isAboutWebhook),
+      failOpenFindings.filter(isAboutWebhook),
+    ]
+    for (const finding of [...callErrors, ...failOpens]) relatedFindings.add(finding)
+    const policies = failOpens.flatMap(({ objects }) => objects.slice(0, 1).map(toLinkedObject))
     return [toWebhookFailure(entry, health, callErrors, policies, input)]
   })
-  return { failures, covered }
+  return { failures, relatedFindings }
 }
 
 function toWebhookFailure(
@@ -51,11 +55,11 @@ function toWebhookFailure(
   bypassedPolicies: readonly LinkedObject[],
   input: CheckInput,
 ): Failure {
-  const { webhook, reach, path, bundle } = entry
+  const { webhook, matchScope, path, bundle } = entry
   const base = createFailure(webhookRef(entry), findings[0])
   const isBlocking = webhook.failurePolicy.value !== 'Ignore'
-  const namespaces = getAffectedNamespaces(reach)
-  const subject =
+  const namespaces = getAffectedNamespaces(matchScope)
+  const titlePrefix =
     bypassedPolicies.length === 0
       ? `Webhook ${webhook.name} is`
       : pluralize(bypassedPolicies.length, 'enforcing policy is', 'enforcing policies are')
@@ -68,7 +72,9 @@ function toWebhookFailure(
         : `webhook|${path.serverName}:${path.service.port}|${bundle?.certificates[0]?.fingerprint}`,
     code: 'webhook',
     effect: isBlocking ? 'blocked' : 'bypassed',
-    title: isBlocking ? formatBlockedTitle(webhook.rules, reach, namespaces, input) : `${subject} bypassed`,
+    title: isBlocking
+      ? formatBlockedTitle(webhook.rules, matchScope, namespaces, input)
+      : `${titlePrefix} bypassed`,
     detail: `Webhook ${webhook.name} is failing: ${reason}.`,
     evidence: findings.flatMap(({ evidence }) => evidence).map(text => ({ text, observedAt })),
     errorKey: `webhook|${webhook.name}`,
@@ -86,11 +92,11 @@ function toWebhookFailure(
 export function findUnverifiedWebhooks({
   webhooks: { webhooks },
   health,
-}: CheckInput): Coverage['unreadable'] {
+}: CheckInput): LoadStatus['unreadable'] {
   return webhooks.flatMap(({ webhook: { name, configuration } }, index) => {
-    const { status, counts, isTotal, reason } = health[index] ?? {}
+    const { status, counts, isCumulative, reason } = health[index] ?? {}
     if (status !== 'notVerified' || !counts?.failed) return []
-    if (!isTotal && webhooks.filter(({ webhook }) => webhook.name === name).length === 1) return []
+    if (!isCumulative && webhooks.filter(({ webhook }) => webhook.name === name).length === 1) return []
     const message = `Not verified: ${reason}. Test ${name} in Webhooks, or run gatehouse problems --test-webhooks.`
     return [{ kind: `Webhook ${name}`, object: configuration, error: { kind: 'gone', message } }]
   })

@@ -12,7 +12,7 @@ afterEach(() => {
 })
 
 type Webhook = Parameters<WorkerExpressions['compileWebhook']>[0]
-type Probe = Parameters<WorkerExpressions['matchesProbe']>[1]
+type SyntheticRequest = Parameters<WorkerExpressions['matchesRequest']>[1]
 
 const webhook = (...expressions: readonly string[]): Webhook =>
   ({ matchConditions: expressions.map(expression => ({ name: 'c', expression })) }) as unknown as Webhook
@@ -21,13 +21,13 @@ const webhook = (...expressions: readonly string[]): Webhook =>
 function setUp(): { readonly expressions: WorkerExpressions; readonly idle: Promise<void> } {
   const idle = Promise.withResolvers<void>()
   const expressions = new WorkerExpressions(worker, () => {
-    if (expressions.pending === 0) idle.resolve()
+    if (expressions.pendingCount === 0) idle.resolve()
   })
   instances.push(expressions)
   return { expressions, idle: idle.promise }
 }
 
-const probe: Probe = {
+const request: SyntheticRequest = {
   operation: 'CREATE',
   resource: { group: '', version: 'v1', resource: 'pods' },
   kind: { group: '', version: 'v1', kind: 'Pod' },
@@ -41,11 +41,13 @@ it('returns empty results while jobs are pending, and deduplicates jobs', async 
   const hook = webhook('true', 'object.metadata.name == "x"', 'nonsense +')
   for (const _ of [1, 2, 3]) {
     expect(expressions.compileWebhook(hook, minorVersion).expressions).toEqual([])
-    expect(expressions.matchesProbe(webhook('object.metadata.name == "x"'), probe, minorVersion)).toBe(false)
+    expect(expressions.matchesRequest(webhook('object.metadata.name == "x"'), request, minorVersion)).toBe(
+      false,
+    )
   }
-  expect(expressions.pending).toBe(2)
+  expect(expressions.pendingCount).toBe(2)
   await idle
-  expect(expressions.matchesProbe(webhook('object.metadata.name == "x"'), probe, minorVersion)).toBe(true)
+  expect(expressions.matchesRequest(webhook('object.metadata.name == "x"'), request, minorVersion)).toBe(true)
   const [constant, comparison, invalid] = expressions.compileWebhook(hook, minorVersion).expressions
   expect(constant).toMatchObject({ field: 'matchConditions[0].expression', constant: true })
   expect(comparison?.compiled).toMatchObject({ issues: [], expr: { kind: 'call' } })
@@ -64,6 +66,9 @@ it('does not block the main thread on expensive expressions, and compiles or ski
   expressions.compileWebhook(expensiveWebhook, minorVersion)
   reportBudget('findings.expressions', performance.now() - start, 'ms', 200)
   await idle
-  const { skippedFields, expressions: list } = expressions.compileWebhook(expensiveWebhook, minorVersion)
-  expect(skippedFields.length + list.length).toBe(3)
+  const { skippedFields, expressions: compiledExpressions } = expressions.compileWebhook(
+    expensiveWebhook,
+    minorVersion,
+  )
+  expect(skippedFields.length + compiledExpressions.length).toBe(3)
 }, 120_000)

@@ -1,5 +1,5 @@
 import { LRUCache } from 'lru-cache'
-import { isAppError, isCancelled } from '#shared/errors/index.ts'
+import { isAppError, isCanceled } from '#shared/errors/index.ts'
 import {
   type ExpressionProvider,
   type ExpressionSet,
@@ -7,7 +7,7 @@ import {
   getPolicyExpressions,
   getWebhookExpressions,
 } from '#shared/policy/findings/expressions.ts'
-import type { Probe } from '#shared/policy/findings/probedRequest.ts'
+import type { ProbeRequest } from '#shared/policy/findings/probedRequest.ts'
 import type { AdmissionWorker } from '../trace/admissionWorker.ts'
 import { createBatchRunner, type RunBatched } from './batches.ts'
 import type { FindingJob, FindingJobResults } from './messages.ts'
@@ -32,7 +32,7 @@ export class WorkerExpressions implements ExpressionProvider {
   readonly #compileCache = new LRUCache<string, ExpressionSet>({ max: maxCacheEntries })
   readonly #matchCache = new LRUCache<string, boolean>({ max: maxCacheEntries })
   readonly #inFlight = new Set<string>()
-  completedJobs = 0
+  completedCount = 0
   #unexpectedError: unknown = null
   #notifiedAt = performance.now()
 
@@ -42,7 +42,7 @@ export class WorkerExpressions implements ExpressionProvider {
   }
 
   /** The number of jobs in flight. */
-  get pending(): number {
+  get pendingCount(): number {
     return this.#inFlight.size
   }
 
@@ -54,12 +54,15 @@ export class WorkerExpressions implements ExpressionProvider {
     return this.#compile(getWebhookExpressions(webhook), minor)
   }
 
-  matchesProbe(webhook: Webhook, probe: Probe, minor: number): boolean {
-    const texts = getWebhookExpressions(webhook)
+  matchesRequest(webhook: Webhook, request: ProbeRequest, minor: number): boolean {
+    const input = getWebhookExpressions(webhook)
     // Treat an unknown result as no match.
     return (
-      this.#getOrStart(this.#matchCache, { type: 'matchConditions', texts, minor, probe }, () => false) ??
-      false
+      this.#getOrStart(
+        this.#matchCache,
+        { type: 'matchConditions', texts: input, minor, request },
+        () => false,
+      ) ?? false
     )
   }
 
@@ -67,13 +70,16 @@ export class WorkerExpressions implements ExpressionProvider {
     this.#abortController.abort()
   }
 
-  #compile(texts: ExpressionTexts, minor: number): ExpressionSet {
-    if (texts.texts.length === 0) return noExpressions
+  #compile(input: ExpressionTexts, minor: number): ExpressionSet {
+    if (input.texts.length === 0) return noExpressions
     const fallback = (): ExpressionSet => ({
       expressions: [],
-      skippedFields: texts.texts.map(({ field }) => field),
+      skippedFields: input.texts.map(({ field }) => field),
     })
-    return this.#getOrStart(this.#compileCache, { type: 'compile', texts, minor }, fallback) ?? noExpressions
+    return (
+      this.#getOrStart(this.#compileCache, { type: 'compile', texts: input, minor }, fallback) ??
+      noExpressions
+    )
   }
 
   /** Returns the cached result. On a miss, starts the job unless it is already running. */
@@ -100,13 +106,13 @@ export class WorkerExpressions implements ExpressionProvider {
       const result = await this.#send({ job, stateKey })
       cache.set(key, result as FindingJobResults[J['type']])
     } catch (error) {
-      if (isCancelled(error)) return
+      if (isCanceled(error)) return
       // Cache a fallback so that jobs that exceed the time or memory limit are not retried.
       if (isAppError(error)) cache.set(key, fallback())
       else this.#unexpectedError = error
     }
     this.#inFlight.delete(key)
-    this.completedJobs++
+    this.completedCount++
     const now = performance.now()
     if (this.#inFlight.size > 0 && now - this.#notifiedAt < notifyIntervalMs) return
     this.#notifiedAt = now

@@ -1,7 +1,7 @@
 import { LRUCache } from 'lru-cache'
 import type { ApiClient } from '#main/cluster/api/index.ts'
 import type { EventIndex } from '#shared/admission/health/events.ts'
-import type { CallEvidence, CallTarget, Observation } from '#shared/admission/health/types.ts'
+import type { CallHistory, CallTarget, Observation } from '#shared/admission/health/types.ts'
 import { parseFailedWebhookName } from '#shared/admission/health/verdict.ts'
 import { type Clock, Observable, type Unsubscribe } from '#shared/async/index.ts'
 import { MetricsPoller } from './metricsPoller.ts'
@@ -11,7 +11,7 @@ import { WarningEventPoller } from './warningEventPoller.ts'
 const maxEventAgeMs = 1_200_000
 const maxEntries = 5000
 
-type Revision = Pick<CallTarget, 'fingerprint'> & Omit<CallEvidence, 'observations'>
+type ConfigRevision = Pick<CallTarget, 'fingerprint'> & Omit<CallHistory, 'observations'>
 
 const instances = new WeakMap<ApiClient, ObservedCalls>()
 
@@ -21,13 +21,13 @@ const instances = new WeakMap<ApiClient, ObservedCalls>()
  */
 export class ObservedCalls {
   readonly metricsPoller: MetricsPoller
-  readonly warnings: WarningEventPoller
+  readonly eventPoller: WarningEventPoller
   readonly #api: ApiClient
   readonly #clock: Clock
   readonly #version = new Observable(0)
   /** The last error by webhook name, and the last test by `CallTarget.id`. */
   readonly #results = new LRUCache<string, Observation>({ max: maxEntries })
-  readonly #revisions = new LRUCache<string, Revision>({ max: maxEntries })
+  readonly #revisions = new LRUCache<string, ConfigRevision>({ max: maxEntries })
   readonly #unsubscribe: Unsubscribe
   readonly #notifyChanged = (): void => this.#version.set(this.#version.get() + 1)
   #refCount = 0
@@ -46,7 +46,7 @@ export class ObservedCalls {
       if (--calls.#refCount > 0) return
       instances.delete(api)
       calls.metricsPoller.close()
-      calls.warnings.close()
+      calls.eventPoller.close()
       calls.#unsubscribe()
     }
     return { calls, release }
@@ -61,7 +61,7 @@ export class ObservedCalls {
     this.#api = api
     this.#clock = clock
     this.metricsPoller = new MetricsPoller(api.session, clock, this.#notifyChanged)
-    this.warnings = new WarningEventPoller(api, clock, this.#notifyChanged)
+    this.eventPoller = new WarningEventPoller(api, clock, this.#notifyChanged)
     this.#unsubscribe = api.session.lastError.subscribe(() => {
       const message = api.session.lastError.get()?.message ?? ''
       const name = parseFailedWebhookName(message)
@@ -70,7 +70,7 @@ export class ObservedCalls {
   }
 
   get events(): EventIndex {
-    return this.warnings.events
+    return this.eventPoller.events
   }
 
   record(key: string, observation: Observation): void {
@@ -79,10 +79,10 @@ export class ObservedCalls {
   }
 
   /** Returns the observed calls for a webhook, and records when its configuration last changed. */
-  getEvidence({ id, series, name, fingerprint, modifiedAt }: CallTarget): CallEvidence {
+  getEvidence({ id, series, name, fingerprint, modifiedAt }: CallTarget): CallHistory {
     const now = this.#clock.now()
-    const { clockSkew = 0 } = this.#api.session.state.get()
-    const changedAt = Math.min(modifiedAt - clockSkew, now)
+    const { clockSkew: clockSkewMs = 0 } = this.#api.session.state.get()
+    const changedAt = Math.min(modifiedAt - clockSkewMs, now)
     let revision = this.#revisions.get(id) ?? { fingerprint, changedAt, isChangeObserved: false }
     if (fingerprint !== null && fingerprint !== revision.fingerprint) {
       revision = { fingerprint, changedAt: now, isChangeObserved: true }
@@ -91,7 +91,7 @@ export class ObservedCalls {
     if (fingerprint !== null) this.#revisions.set(id, revision)
     const events = (this.events.get(name) ?? [])
       .filter(({ message }) => parseFailedWebhookName(message) === name)
-      .map(({ at, message }) => createObservation('error', at - clockSkew, message))
+      .map(({ at, message }) => createObservation('error', at - clockSkewMs, message))
       .filter(({ at }) => now - at < maxEventAgeMs || at < revision.changedAt)
     const results = [name, id].flatMap(key => this.#results.get(key) ?? [])
     return {

@@ -6,7 +6,7 @@ import { checkServingCertificate } from '#shared/admission/health/serving.ts'
 import type { ServingCertificate } from '#shared/admission/health/types.ts'
 import type { WebhookEntry } from '#shared/admission/inventory/webhookInventory.ts'
 import type { Clock } from '#shared/async/index.ts'
-import { appError, isAppError, isCancelled } from '#shared/errors/index.ts'
+import { appError, isAppError, isCanceled } from '#shared/errors/index.ts'
 import { findServicePort, resolveTargetPort } from '#shared/kinds/index.ts'
 import type { ObjectRef } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
@@ -17,7 +17,7 @@ import { fetchCertificateChain } from './handshake.ts'
  * Opens a TCP connection to a Pod's port.
  * @throws AppError if the connection fails or is not permitted
  */
-export type OpenPort = (
+export type OpenPortForward = (
   session: ClusterSession,
   target: { readonly namespace: string; readonly pod: string; readonly port: number },
   signal: AbortSignal,
@@ -37,7 +37,7 @@ type ProbeResult =
  */
 export class CertificateProber {
   readonly #api: ApiClient
-  readonly #openPort: OpenPort
+  readonly #openPortForward: OpenPortForward
   readonly #clock: Clock
   readonly #onChange: () => void
   readonly #cache = new Map<string, { readonly fetchedAt: number; readonly result: ProbeResult }>()
@@ -45,9 +45,9 @@ export class CertificateProber {
   readonly #abortController = new AbortController()
   readonly #running = new Set<string>()
 
-  constructor(api: ApiClient, openPort: OpenPort, clock: Clock, onChange: () => void) {
+  constructor(api: ApiClient, openPortForward: OpenPortForward, clock: Clock, onChange: () => void) {
     this.#api = api
-    this.#openPort = openPort
+    this.#openPortForward = openPortForward
     this.#clock = clock
     this.#onChange = onChange
   }
@@ -55,7 +55,7 @@ export class CertificateProber {
   /** Starts probing the Services whose result is missing or expired. */
   update(entries: readonly WebhookEntry[]): void {
     for (const entry of entries) {
-      const key = keyOf(entry)
+      const key = getServiceKey(entry)
       if (key === '' || this.#queue.has(key)) continue
       const cached = this.#cache.get(key)
       if (cached !== undefined && this.#clock.now() - cached.fetchedAt < cacheTtlMs) continue
@@ -70,7 +70,7 @@ export class CertificateProber {
   }
 
   get(entry: WebhookEntry): ServingCertificate {
-    const key = keyOf(entry)
+    const key = getServiceKey(entry)
     if (key === '') return { state: 'unknown', reason: getSkipReason(entry) }
     const result = this.#cache.get(key)?.result
     if (result === undefined)
@@ -85,10 +85,11 @@ export class CertificateProber {
 
   /** User-facing notes about failed probes, grouped by reason. */
   get notes(): readonly string[] {
-    const services = new Map<string, string[]>()
+    const servicesByReason = new Map<string, string[]>()
     for (const [service, { result }] of this.#cache)
-      if ('reason' in result) services.set(result.reason, [...(services.get(result.reason) ?? []), service])
-    return [...services].map(
+      if ('reason' in result)
+        servicesByReason.set(result.reason, [...(servicesByReason.get(result.reason) ?? []), service])
+    return [...servicesByReason].map(
       ([reason, [first, ...others]]) =>
         `Could not get the certificate of Service ${first}${others.length === 0 ? '' : ` and ${pluralize(others.length, 'other')}`}: ${reason}`,
     )
@@ -122,10 +123,10 @@ export class CertificateProber {
     try {
       const { pod, port } = await this.#resolveTarget(entry)
       const target = { namespace: pod.namespace, pod: pod.name, port }
-      const stream = await this.#openPort(this.#api.session, target, signal)
+      const stream = await this.#openPortForward(this.#api.session, target, signal)
       return { chain: await fetchCertificateChain(stream, serverName, signal), pod, serverName }
     } catch (error) {
-      if (isCancelled(error)) return { reason: 'The certificate check was canceled.' }
+      if (isCanceled(error)) return { reason: 'The certificate check was canceled.' }
       if (!isAppError(error)) throw error
       return { reason: [error.body.message, ...(error.body.causes ?? []).slice(0, 1)].join(' ') }
     }
@@ -137,12 +138,12 @@ export class CertificateProber {
     const readyPod = service?.pods.find(({ isReady, isTerminating }) => isReady && !isTerminating)
     if (service === null || readyPod === undefined) throw appError('gone', 'The Service has no ready Pod.')
     const { signal } = this.#abortController
-    const [object, pod] = await Promise.all([
+    const [serviceObject, pod] = await Promise.all([
       this.#api.get(service.ref, signal),
       this.#api.get(readyPod.ref, signal),
     ])
-    const servicePort = findServicePort(object, String(service.port))
-    const port = servicePort === null ? null : resolveTargetPort(object, servicePort, pod.spec)
+    const servicePort = findServicePort(serviceObject, String(service.port))
+    const port = servicePort === null ? null : resolveTargetPort(serviceObject, servicePort, pod.spec)
     if (port === null)
       throw appError(
         'gone',
@@ -152,7 +153,7 @@ export class CertificateProber {
   }
 }
 
-function keyOf({ path: { service } }: WebhookEntry): string {
+function getServiceKey({ path: { service } }: WebhookEntry): string {
   if (service === null || service.state !== 'exists' || service.pods.length === 0) return ''
   return `${service.ref.namespace}/${service.ref.name}:${service.port}`
 }

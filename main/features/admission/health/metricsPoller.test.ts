@@ -5,7 +5,7 @@ import { afterAll, afterEach, beforeAll, expect, it } from 'vitest'
 import type { ClusterSession } from '#main/cluster/session/index.ts'
 import { createSettings } from '#main/platform/settings/store.ts'
 import { systemClock } from '#shared/async/index.ts'
-import { createTestContext, json, openTestSession, TestServer } from '#test/support/session/index.ts'
+import { createTestContext, openTestSession, sendJson, TestServer } from '#test/support/session/index.ts'
 import { fetchAdmissionMetrics, MetricsPoller } from './metricsPoller.ts'
 
 let folder: string
@@ -56,7 +56,7 @@ it('continues parsing after an overlong line', async () => {
 it('reports forbidden metrics without retrying', async () => {
   server.handler = ({ url }, response) =>
     url === '/metrics' &&
-    json(response, 403, { kind: 'Status', code: 403, reason: 'Forbidden', message: 'Forbidden' })
+    sendJson(response, 403, { kind: 'Status', code: 403, reason: 'Forbidden', message: 'Forbidden' })
   const requestsBefore = server.requestsTo('/metrics').length
   const changed = Promise.withResolvers<void>()
   const poller = new MetricsPoller(session, systemClock, changed.resolve)
@@ -69,12 +69,12 @@ it('reports forbidden metrics without retrying', async () => {
 })
 
 it('diffs only scrapes of the same process, and omits intervals without calls', async () => {
-  const serve = (processStartTime: number, calls: number): void =>
+  const serveCallCount = (processStartTime: number, calls: number): void =>
     respondWith(
       `apiserver_admission_webhook_admission_duration_seconds_count{name="a",type="admit"} ${calls}\n`,
       `process_start_time_seconds ${processStartTime}\n`,
     )
-  serve(1, 10)
+  serveCallCount(1, 10)
   const poller = new MetricsPoller(session, systemClock, () => undefined)
   for (const [processStartTime, calls] of [
     [1, 10],
@@ -83,8 +83,8 @@ it('diffs only scrapes of the same process, and omits intervals without calls', 
     [1, 13],
     [2, 501],
   ] as const) {
-    serve(processStartTime, calls)
-    await poller.read()
+    serveCallCount(processStartTime, calls)
+    await poller.scrape()
   }
   poller.close()
   // `totals` is the first scrape of a process, and `metrics` is the increase since its previous scrape.

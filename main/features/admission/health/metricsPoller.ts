@@ -4,17 +4,17 @@ import type { ClusterSession } from '#main/cluster/session/index.ts'
 import { AdmissionMetrics, addCounts } from '#shared/admission/health/metrics.ts'
 import type { MetricsStatus, Observation } from '#shared/admission/health/types.ts'
 import { type Clock, pause } from '#shared/async/index.ts'
-import { type AppErrorKind, isAppError, isCancelled } from '#shared/errors/index.ts'
-import { Poll } from './poll.ts'
+import { type AppErrorKind, isAppError, isCanceled } from '#shared/errors/index.ts'
+import { Poller } from './poll.ts'
 
 /** Short enough to detect a failure within 70 s, including rate limiting and a follow-up scrape. */
 const intervalMs = 35_000
 /** Delay before a second scrape if the initial totals contain failures. CLI commands wait for it. */
 const confirmDelayMs = 1000
-const maxBaselinesPerInterval = 4
+const maxResetsPerInterval = 4
 const maxObservations = 30
-const maxProcesses = 8
-const maxBytes = 128 * 1024 * 1024
+const maxServerProcesses = 8
+const maxResponseBytes = 128 * 1024 * 1024
 const maxLineLength = 65_536
 
 const transientErrorKinds: ReadonlySet<AppErrorKind> = new Set<AppErrorKind>([
@@ -35,45 +35,42 @@ export class MetricsPoller {
   readonly #session: ClusterSession
   readonly #clock: Clock
   readonly #onChange: () => void
-  readonly #poll: Poll
+  readonly #poll: Poller
   #queue: Promise<unknown> = Promise.resolve()
-  #baselineCount = 0
-  #isBaselineDue = false
+  #resetCount = 0
+  #isResetPending = false
 
   constructor(session: ClusterSession, clock: Clock, onChange: () => void) {
     this.#session = session
     this.#clock = clock
     this.#onChange = onChange
     let isFollowUp = false
-    this.#poll = new Poll(session, clock, intervalMs, async () => {
-      this.#baselineCount = 0
-      const added = [...(await this.read()).values()]
+    this.#poll = new Poller(session, clock, intervalMs, async () => {
+      this.#resetCount = 0
+      const added = [...(await this.scrape()).values()]
       // If an interval has both successes and failures, scrape again soon to learn the current state.
       isFollowUp =
         !isFollowUp && added.some(({ counts: { calls = 0, failed = 0 } }) => failed > 0 && failed < calls)
-      const isRetry = this.status.state === 'unreadable' && transientErrorKinds.has(this.status.error.kind)
-      return isFollowUp || isRetry ? 'soon' : 'later'
+      const shouldRetry =
+        this.status.state === 'unreadable' && transientErrorKinds.has(this.status.error.kind)
+      return isFollowUp || shouldRetry ? 'soon' : 'later'
     })
   }
 
   /** Scrapes the metrics now and returns the new observations by series. */
-  read(): Promise<ReadonlyMap<string, Observation>> {
-    const scrape = this.#queue.then(() => this.#read())
-    this.#queue = scrape
-    return scrape
+  scrape(): Promise<ReadonlyMap<string, Observation>> {
+    const result = this.#queue.then(() => this.#scrape())
+    this.#queue = result
+    return result
   }
 
   /** Starts a new interval, to separate the calls before a configuration change from those after it. */
   resetBaseline(): void {
-    if (
-      this.#isBaselineDue ||
-      this.status.state !== 'read' ||
-      this.#baselineCount++ >= maxBaselinesPerInterval
-    )
+    if (this.#isResetPending || this.status.state !== 'read' || this.#resetCount++ >= maxResetsPerInterval)
       return
-    this.#isBaselineDue = true
+    this.#isResetPending = true
     getRequestBudget(this.#session, this.#clock).spend(1)
-    void this.read()
+    void this.scrape()
   }
 
   close(): void {
@@ -81,10 +78,10 @@ export class MetricsPoller {
     this.#abortController.abort()
   }
 
-  async #read(): Promise<ReadonlyMap<string, Observation>> {
+  async #scrape(): Promise<ReadonlyMap<string, Observation>> {
     const { signal } = this.#abortController
     let added = new Map<string, Observation>()
-    this.#isBaselineDue = false
+    this.#isResetPending = false
     try {
       added = this.#record(this.#clock.now(), await fetchAdmissionMetrics(this.#session, signal))
       if (this.status.state === 'notRead' && [...added.values()].some(({ counts }) => counts.failed)) {
@@ -93,7 +90,7 @@ export class MetricsPoller {
       }
       this.status = { state: 'read', sampledAt: this.#clock.now() }
     } catch (error) {
-      if (signal.aborted || isCancelled(error)) return added
+      if (signal.aborted || isCanceled(error)) return added
       if (!isAppError(error)) throw error
       this.status = { state: 'unreadable', error: error.body }
     }
@@ -103,7 +100,7 @@ export class MetricsPoller {
 
   #record(at: number, metrics: AdmissionMetrics): Map<string, Observation> {
     const previous = this.#lastScrapes.get(metrics.startedAt)
-    if (previous === undefined && this.#lastScrapes.size >= maxProcesses) this.#lastScrapes.clear()
+    if (previous === undefined && this.#lastScrapes.size >= maxServerProcesses) this.#lastScrapes.clear()
     this.#lastScrapes.set(metrics.startedAt, { at, metrics })
     this.metrics = metrics
     const added = new Map<string, Observation>()
@@ -111,14 +108,17 @@ export class MetricsPoller {
       if (series.startsWith('policy/')) continue
       const counts = addCounts(totals, previous?.metrics.series.get(series) ?? {}, -1)
       if (!(counts.calls || counts.failed) || Object.values(counts).some(count => count < 0)) continue
-      const next: Observation = {
+      const observation: Observation = {
         source: previous ? 'metrics' : 'totals',
         from: previous?.at ?? 0,
         at,
         counts,
       }
-      added.set(series, next)
-      this.observations.set(series, [...(this.observations.get(series) ?? []), next].slice(-maxObservations))
+      added.set(series, observation)
+      this.observations.set(
+        series,
+        [...(this.observations.get(series) ?? []), observation].slice(-maxObservations),
+      )
     }
     return added
   }
@@ -145,7 +145,7 @@ export async function fetchAdmissionMetrics(
   let size = 0
   for await (const chunk of response.body) {
     size += chunk.byteLength
-    if (size > maxBytes) break
+    if (size > maxResponseBytes) break
     const lines = (partialLine + decoder.decode(chunk, { stream: true })).split('\n')
     partialLine = (lines.pop() ?? '').slice(0, maxLineLength)
     for (const line of lines) metrics.addLine(line)

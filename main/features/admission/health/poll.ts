@@ -7,7 +7,7 @@ export type NextPoll = 'soon' | 'later'
 const shortIntervalMs = 5000
 
 /** Runs a task repeatedly until closed. Runs never overlap. */
-export class Poll {
+export class Poller {
   readonly #abortController = new AbortController()
   readonly #session: ClusterSession
   readonly #clock: Clock
@@ -41,14 +41,14 @@ export class Poll {
     for (const timer of this.#timers) timer.cancel()
     const next = await this.#task(this.#abortController.signal)
     if (this.#abortController.signal.aborted) return
-    const budget = getRequestBudget(this.#session, this.#clock)
+    const requestBudget = getRequestBudget(this.#session, this.#clock)
     const delayMs = next === 'soon' ? shortIntervalMs : this.#intervalMs
     // Once 60% overdue, run even if the request budget is exhausted, so that outages are not hidden. The run
     // is still charged to the budget.
     const overdueTimer = this.#clock.after(delayMs * 1.6, () => {
       void this.#run()
-      budget.spend(1)
+      requestBudget.spend(1)
     })
-    this.#timers = [overdueTimer, budget.after(delayMs, 1, () => void this.#run())]
+    this.#timers = [overdueTimer, requestBudget.after(delayMs, 1, () => void this.#run())]
   }
 }

@@ -11,7 +11,7 @@ import { describeCertificate, isTrusted, readPem } from '../bundle.ts'
 const cacheTtlMs = 600_000
 /** Clusters rarely have more webhook Services than this. */
 const maxServices = 100
-const maxSecretsPerPod = 6
+const maxSecretsPerService = 6
 
 const coreV1 = { group: '', version: 'v1' }
 const unknownResult = (reason: string): ServingCertificate => ({ state: 'unknown', reason })
@@ -55,7 +55,7 @@ export class ServingCertificates {
     getConfiguration: (entry: WebhookEntry) => KubeObject | null,
   ): void {
     for (const entry of entries) {
-      const key = keyOf(entry)
+      const key = getServiceKey(entry)
       if (key === '' || this.#inFlight.has(key)) continue
       const cached = this.#cache.get(key)
       if (cached !== undefined && this.#clock.now() - cached.fetchedAt < cacheTtlMs) continue
@@ -70,7 +70,7 @@ export class ServingCertificates {
   }
 
   get(entry: WebhookEntry): ServingCertificate {
-    const key = keyOf(entry)
+    const key = getServiceKey(entry)
     if (key === '') return unknownResult(getSkipReason(entry))
     const cached = this.#cache.get(key)
     if (cached === undefined)
@@ -87,18 +87,18 @@ export class ServingCertificates {
   }
 
   async #loadCandidates(key: string, entry: WebhookEntry, configuration: KubeObject | null): Promise<void> {
-    const reasons: string[] = []
+    const errorMessages: string[] = []
     const candidates: Candidate[] = []
-    for (const { ref, foundBy } of await this.#findSecrets(entry, configuration, reasons)) {
-      const secret = await this.#get(ref, reasons)
-      const text = secret === null ? '' : textAt(secret, 'data', 'tls.crt')
-      const chain = readPem(Buffer.from(text, 'base64').toString('latin1'))
+    for (const { ref, foundBy } of await this.#findSecrets(entry, configuration, errorMessages)) {
+      const secret = await this.#tryGetObject(ref, errorMessages)
+      const encodedPem = secret === null ? '' : textAt(secret, 'data', 'tls.crt')
+      const chain = readPem(Buffer.from(encodedPem, 'base64').toString('latin1'))
       if (chain.length > 0) candidates.push({ ref, foundBy, chain })
     }
     this.#inFlight.delete(key)
     if (this.#abortController.signal.aborted) return
     const reason =
-      reasons[0] ??
+      errorMessages[0] ??
       'The webhook’s Pods do not mount a Secret that contains a certificate. The webhook may generate its certificate or load it from another source.'
     this.#cache.set(key, {
       fetchedAt: this.#clock.now(),
@@ -111,17 +111,17 @@ export class ServingCertificates {
   async #findSecrets(
     entry: WebhookEntry,
     configuration: KubeObject | null,
-    reasons: string[],
+    errorMessages: string[],
   ): Promise<readonly { readonly ref: ObjectRef; readonly foundBy: string }[]> {
     const secrets = new Map<string, { ref: ObjectRef; foundBy: string }>()
     const add = (namespace: string, name: string, foundBy: string): void => {
-      if (name === '' || secrets.size >= maxSecretsPerPod) return
+      if (name === '' || secrets.size >= maxSecretsPerService) return
       const ref = { resource: { ...coreV1, resource: 'secrets' }, namespace, name }
       if (!secrets.has(`${namespace}/${name}`)) secrets.set(`${namespace}/${name}`, { ref, foundBy })
     }
     const [pod] = entry.path.service?.pods ?? []
-    const object = pod === undefined ? null : await this.#get(pod.ref, reasons)
-    for (const volume of listAt(object, 'spec', 'volumes')) {
+    const podObject = pod === undefined ? null : await this.#tryGetObject(pod.ref, errorMessages)
+    for (const volume of listAt(podObject, 'spec', 'volumes')) {
       const names = [textAt(volume, 'secret', 'secretName')]
       for (const source of listAt(volume, 'projected', 'sources'))
         names.push(textAt(source, 'secret', 'name'))
@@ -130,24 +130,24 @@ export class ServingCertificates {
     const source = textAt(configuration, 'metadata', 'annotations', 'cert-manager.io/inject-ca-from')
     const [namespace = '', name = ''] = source.split('/')
     const resource = name === '' ? null : this.#api.findKind('cert-manager.io', 'Certificate')
-    const certificate = resource && (await this.#get({ resource, namespace, name }, reasons))
+    const certificate = resource && (await this.#tryGetObject({ resource, namespace, name }, errorMessages))
     add(namespace, textAt(certificate, 'spec', 'secretName'), `Managed by cert-manager Certificate ${name}.`)
     return [...secrets.values()]
   }
 
-  async #get(ref: ObjectRef, reasons: string[]): Promise<KubeObject | null> {
+  async #tryGetObject(ref: ObjectRef, errorMessages: string[]): Promise<KubeObject | null> {
     try {
       return await this.#api.get(ref, this.#abortController.signal)
     } catch (error) {
       if (!isAppError(error)) throw error
-      reasons.push(error.body.message)
+      errorMessages.push(error.body.message)
       return null
     }
   }
 }
 
 /** Empty if the webhook has no Service with Pods. */
-function keyOf(entry: WebhookEntry): string {
+function getServiceKey(entry: WebhookEntry): string {
   const service = entry.path.service
   if (service === null || service.state !== 'exists' || service.pods.length === 0) return ''
   return `${service.ref.namespace}/${service.ref.name}`
@@ -178,9 +178,9 @@ function selectCertificate({ candidates, reason }: CacheEntry, entry: WebhookEnt
   const best =
     evaluated.find(({ errors }) => errors.length === 0) ?? evaluated.find(({ errors }) => errors.length === 1)
   if (best !== undefined) return { state: 'known', ...best }
-  const [other] = evaluated
-  if (other === undefined) return unknownResult(reason)
+  const [mismatched] = evaluated
+  if (mismatched === undefined) return unknownResult(reason)
   return unknownResult(
-    `Secret ${other.source.ref.name} contains a certificate for ${other.certificate.names.slice(0, 3).join(', ') || 'no DNS names'}, but the webhook may not be using it.`,
+    `Secret ${mismatched.source.ref.name} contains a certificate for ${mismatched.certificate.names.slice(0, 3).join(', ') || 'no DNS names'}, but the webhook may not be using it.`,
   )
 }

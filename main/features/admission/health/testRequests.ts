@@ -7,7 +7,7 @@ import { ignoreErrors } from '#shared/errors/index.ts'
 import type { TraceQuery } from '#shared/ipc/index.ts'
 import { starterManifest } from '#shared/kinds/index.ts'
 import { apiVersionOf, type KubeObject, type ResourceInfo, toRef } from '#shared/kube/index.ts'
-import { createQuery } from '../trace/request.ts'
+import { buildCreateQuery } from '../trace/request.ts'
 
 const maxKinds = 4
 const maxObjects = 3
@@ -47,14 +47,14 @@ export async function* generateTestRequests(
     .resources.filter(info => getMatchingOperations(info).length > 0)
     .toSorted((a, b) => preferredResources.indexOf(b.resource) - preferredResources.indexOf(a.resource))
   for (const info of kinds.slice(0, maxKinds)) {
-    const starter = parse(starterManifest(info, namespace)) as KubeObject
+    const template = parse(starterManifest(info, namespace)) as KubeObject
     if (getMatchingOperations(info).includes('CREATE'))
-      yield buildRequest(webhook, info, 'CREATE', starter, namespace)
-    const rank = ({ metadata }: KubeObject): number =>
+      yield buildRequest(webhook, info, 'CREATE', template, namespace)
+    const selectorScore = ({ metadata }: KubeObject): number =>
       Number(selectorMatches(webhook.objectSelector, metadata.labels ?? {}))
     const objects = (await list(info))
       .filter(({ metadata }) => !info.namespaced || namespaces.includes(metadata.namespace ?? ''))
-      .toSorted((a, b) => rank(b) - rank(a))
+      .toSorted((a, b) => selectorScore(b) - selectorScore(a))
     for (const object of objects.slice(0, maxObjects))
       for (const operation of getMatchingOperations(info))
         yield buildRequest(webhook, info, operation, object, object.metadata.namespace ?? '')
@@ -79,6 +79,6 @@ function buildRequest(
     labels,
   }
   const ref = toRef(info, info.namespaced ? namespace : '', metadata.name)
-  const query = createQuery(ref, { ...object, apiVersion: apiVersionOf(info), kind, metadata })
+  const query = buildCreateQuery(ref, { ...object, apiVersion: apiVersionOf(info), kind, metadata })
   return { ...query, operation, ...(operation === 'DELETE' && { object: { type: 'stored' } }) }
 }

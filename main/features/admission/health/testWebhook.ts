@@ -19,10 +19,10 @@ const unknownResult = (message: string): Result => ({ outcome: 'unknown', messag
 
 /** Sends dry runs until one reaches the webhook, and adds the result to the webhook's status. */
 export async function testWebhook(
-  call: TraceCall,
+  traceCall: TraceCall,
   { ref, name }: { readonly ref: ObjectRef; readonly name: string },
 ): Promise<WebhookTest> {
-  const { deps, api, signal } = call
+  const { deps, api, signal } = traceCall
   const webhook = readWebhooks(await api.get(ref, signal)).find(candidate => candidate.name === name)
   if (webhook === undefined) throw appError('gone', `Webhook ${name} was not found.`)
   const { id, series } = getCallIdentifiers(webhook)
@@ -33,7 +33,7 @@ export async function testWebhook(
   let dryRunCount = 0
   try {
     for await (const query of generateTestRequests(api, webhook, signal)) {
-      const { state } = await runOnce(call, query, { dryRun: true })
+      const { state } = await runOnce(traceCall, query, { dryRun: true })
       if (state.state === 'invalid') continue
       const { trace, request } = requireTrace(state)
       const steps = trace.steps.filter(
@@ -43,10 +43,10 @@ export async function testWebhook(
           (step.outcome !== 'skipped' || step.isNotReached),
       )
       if (!steps.some(step => step.name === ref.name && step.phase.startsWith(webhook.phase))) continue
-      if (dryRunCount === 0) await calls.metricsPoller.read()
+      if (dryRunCount === 0) await calls.metricsPoller.scrape()
       const response = await dryRun(api, request, null, signal)
-      const at = deps.clock.now()
-      const observation = (await calls.metricsPoller.read()).get(series)
+      const testedAt = deps.clock.now()
+      const observation = (await calls.metricsPoller.scrape()).get(series)
       const counts = observation?.source === 'metrics' ? observation.counts : {}
       result = {
         ...classifyResult(webhook, steps, response, counts, trace.steps),
@@ -56,7 +56,7 @@ export async function testWebhook(
       if (result.outcome !== 'unknown')
         calls.record(
           id,
-          createObservation('test', at, result.outcome === 'failed' ? result.message : undefined),
+          createObservation('test', testedAt, result.outcome === 'failed' ? result.message : undefined),
         )
       if (result.outcome !== 'unknown' || response.allowed || ++dryRunCount === maxDryRuns) break
     }
@@ -73,7 +73,7 @@ function classifyResult(
   { calls = 0, failed = 0 }: Counts,
   allSteps: readonly TraceStep[],
 ): Result {
-  const isIgnored = failurePolicy.value === 'Ignore'
+  const ignoresFailures = failurePolicy.value === 'Ignore'
   const isNameAmbiguous = new Set(steps.map(step => `${step.phase}/${step.name}`)).size > 1
   if (isNameAmbiguous && (!allowed || failed > 0))
     return unknownResult(`Another webhook with the same name also matches the request. ${message}`)
@@ -85,15 +85,15 @@ function classifyResult(
   if (!allowed) return unknownResult(`Another step rejected the request: ${message}`)
   // An earlier mutation can change the fields that selectors and match conditions read.
   const readsObject = matchConditions.length + objectSelector.requirements.length > 0
-  const isCertain = steps.some(
+  const wasCertainlyCalled = steps.some(
     step =>
       step.outcome === 'called' &&
       !(readsObject && allSteps.slice(0, allSteps.indexOf(step)).some(hasUnknownMutation)),
   )
-  if ((calls > 0 && failed === 0) || (isCertain && !isIgnored))
+  if ((calls > 0 && failed === 0) || (wasCertainlyCalled && !ignoresFailures))
     return { outcome: 'passed', message: 'The webhook allowed the request.' }
   return unknownResult(
-    isIgnored
+    ignoresFailures
       ? 'The request was allowed, but failurePolicy Ignore hides failed calls, and no metrics confirm the call.'
       : 'The request was allowed, but the webhook may not have been called.',
   )

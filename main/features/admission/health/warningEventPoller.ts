@@ -1,8 +1,8 @@
 import type { ApiClient } from '#main/cluster/api/index.ts'
 import { type EventIndex, indexEvents } from '#shared/admission/health/events.ts'
 import type { Clock } from '#shared/async/index.ts'
-import { isAppError, isCancelled } from '#shared/errors/index.ts'
-import { Poll } from './poll.ts'
+import { isAppError, isCanceled } from '#shared/errors/index.ts'
+import { Poller } from './poll.ts'
 
 const pollIntervalMs = 60_000
 /** Maximum number of Warning events read across all namespaces. */
@@ -10,7 +10,7 @@ const maxEvents = 1000
 
 /** Polls the cluster's recent Warning events until closed. */
 export class WarningEventPoller {
-  readonly #poll: Poll
+  readonly #poll: Poller
   events: EventIndex = new Map()
   /** Explains why events may be missing. Empty if all were loaded. */
   gap = ''
@@ -18,18 +18,22 @@ export class WarningEventPoller {
   isLoaded = false
 
   constructor(api: ApiClient, clock: Clock, onChange: () => void) {
-    this.#poll = new Poll(api.session, clock, pollIntervalMs, async signal => {
-      const kind = api.findKind('', 'Event')
-      if (kind === null) {
+    this.#poll = new Poller(api.session, clock, pollIntervalMs, async signal => {
+      const eventResource = api.findKind('', 'Event')
+      if (eventResource === null) {
         this.#markLoaded('The Events API is not served or has not been discovered yet.')
         return 'soon' // Retry before the regular interval, which 'later' waits for.
       }
       try {
-        const page = await api.list(kind, { fieldSelector: 'type=Warning', limit: maxEvents, signal })
+        const page = await api.list(eventResource, {
+          fieldSelector: 'type=Warning',
+          limit: maxEvents,
+          signal,
+        })
         this.events = indexEvents(page.items)
         this.#markLoaded(page.continue === '' ? '' : `Only ${maxEvents} Warning events were checked.`)
       } catch (error) {
-        if (isCancelled(error)) return 'later'
+        if (isCanceled(error)) return 'later'
         if (!isAppError(error)) throw error
         this.#markLoaded(`Could not load events: ${error.body.message}`)
       }

@@ -39,21 +39,21 @@ export function getObjectEffects(groups: readonly ImpactGroup[]): readonly Impac
   return Object.entries(headlines).flatMap(([id, [severity, headline]]) =>
     groups
       .filter(({ type }) => type === id)
-      .map(({ kinds, memberKinds, isIndirect, causes, omittedCauses }) => {
+      .map(({ kinds, affectedKinds, isIndirect, causes, omittedCauses }) => {
         const count = kinds.reduce((sum, item) => sum + item.count, 0)
         const [singleKind] = kinds.length === 1 ? kinds : []
         const owners =
           singleKind === undefined
-            ? pluralize(count, memberKinds.every(isWorkloadKind) ? 'existing workload' : 'existing object')
+            ? pluralize(count, affectedKinds.every(isWorkloadKind) ? 'existing workload' : 'existing object')
             : pluralize(count, `existing ${singleKind.kind}`, `existing ${pluralOf(singleKind)}`)
-        const members = memberKinds.length === 1 ? `${memberKinds[0]}s of` : 'objects in'
+        const members = affectedKinds.length === 1 ? `${affectedKinds[0]}s of` : 'objects in'
         const objects = isIndirect ? `${members} ${owners}` : owners
         return { id, severity, headline: headline(objects), count, causes, omittedCauses }
       }),
   )
 }
 
-function createEffect(
+function effectIfAny(
   id: string,
   severity: Severity,
   headline: string,
@@ -69,7 +69,7 @@ export function getFindingEffects(
   added: readonly Finding[],
   resolved: readonly Finding[],
 ): readonly ImpactEffect[] {
-  const toEffect = (id: string, level: Severity, verb: string, findings: readonly Finding[]) => {
+  const toEffects = (id: string, level: Severity, verb: string, findings: readonly Finding[]) => {
     const causes = groupFindings(findings).map(({ title, severity, members }) => {
       const names = [...new Set(members.map(({ objects }) => objects[0]?.ref.name))]
       const evidence = [...new Set(members.flatMap(item => item.evidence))]
@@ -78,7 +78,7 @@ export function getFindingEffects(
         evidence.slice(0, maxCauses).join(' '),
       )
     })
-    return createEffect(
+    return effectIfAny(
       id,
       level,
       `Would ${verb} ${pluralize(findings.length, 'finding')}`,
@@ -90,43 +90,43 @@ export function getFindingEffects(
     added.some(item => item.severity === severity)
   const severity = hasSeverity('high') ? 'danger' : hasSeverity('medium') ? 'warning' : 'info'
   return [
-    ...toEffect('findings', severity, 'add', added),
-    ...toEffect('resolved', 'info', 'resolve', resolved),
+    ...toEffects('findings', severity, 'add', added),
+    ...toEffects('resolved', 'info', 'resolve', resolved),
   ]
 }
 
 /** Effects that apply even if no existing object matches: Pod Security levels and webhook rules. */
 export function getConfigurationEffects(changes: readonly ObjectChange[]): readonly ImpactEffect[] {
-  const levels = changes.flatMap(change => getLevelChange(change) ?? [])
+  const levelChanges = changes.flatMap(change => getLevelChange(change) ?? [])
   const added = changes.flatMap(({ before, after }) => findAddedRules(before, after))
   const reconfigured = changes.flatMap(change => findCallSettingChanges(change))
   const removed = changes.flatMap(({ before, after }) => findAddedRules(after, before))
   return [
-    ...createEffect(
+    ...effectIfAny(
       'reconfigured',
       'unknown',
       `Would change the call settings of ${pluralize(reconfigured.length, 'webhook')}`,
       reconfigured,
     ),
-    ...createEffect(
+    ...effectIfAny(
       'podSecurity',
-      levels.some(({ isRelaxed }) => isRelaxed) ? 'warning' : 'info',
-      `Would change the Pod Security level of ${pluralize(levels.length, 'namespace')}`,
-      levels.map(({ namespace, modes }) =>
-        createCause(namespace, `${modes.join(', ')}. Running Pods are not evicted.`),
+      levelChanges.some(({ isRelaxed }) => isRelaxed) ? 'warning' : 'info',
+      `Would change the Pod Security level of ${pluralize(levelChanges.length, 'namespace')}`,
+      levelChanges.map(({ namespace, modeChanges }) =>
+        createCause(namespace, `${modeChanges.join(', ')}. Running Pods are not evicted.`),
       ),
     ),
-    ...createEffect(
+    ...effectIfAny(
       'rulesRemoved',
       'warning',
       `Would remove rules from ${pluralize(removed.length, 'webhook')}`,
       removed,
     ),
-    ...createEffect('rulesAdded', 'info', `Would add rules to ${pluralize(added.length, 'webhook')}`, added),
+    ...effectIfAny('rulesAdded', 'info', `Would add rules to ${pluralize(added.length, 'webhook')}`, added),
   ]
 }
 
-const callFields = [
+const callSettingFields = [
   'clientConfig',
   'failurePolicy',
   'timeoutSeconds',
@@ -141,7 +141,7 @@ function findCallSettingChanges({ before, after }: ObjectChange): readonly Impac
   return listOf(after.webhooks).flatMap(webhook => {
     const name = textAt(webhook, 'name')
     const oldWebhook = listOf(before?.webhooks).find(item => textAt(item, 'name') === name)
-    const fields = callFields.filter(
+    const fields = callSettingFields.filter(
       field => oldWebhook !== undefined && !isDeepStrictEqual(at(oldWebhook, field), at(webhook, field)),
     )
     const message = `Changing ${fields.join(', ')} can affect every matching request.`
@@ -154,10 +154,10 @@ function findAddedRules(from: KubeObject | null, to: KubeObject | null): readonl
   if (to === null || !to.kind.endsWith('WebhookConfiguration')) return []
   return listOf(to.webhooks).flatMap(webhook => {
     const name = textAt(webhook, 'name')
-    const oldRequests = new Set(
-      listRequests(listOf(from?.webhooks).find(item => textAt(item, 'name') === name)),
+    const oldEntries = new Set(
+      expandRules(listOf(from?.webhooks).find(item => textAt(item, 'name') === name)),
     )
-    const added = [...new Set(listRequests(webhook))].filter(request => !oldRequests.has(request))
+    const added = [...new Set(expandRules(webhook))].filter(entry => !oldEntries.has(entry))
     const suffix = added.length > maxCauses ? ` and ${added.length - maxCauses} more` : ''
     return added.length === 0
       ? []
@@ -165,7 +165,7 @@ function findAddedRules(from: KubeObject | null, to: KubeObject | null): readonl
   })
 }
 
-function listRequests(webhook: unknown): readonly string[] {
+function expandRules(webhook: unknown): readonly string[] {
   return listAt(webhook, 'rules').flatMap(rule => {
     const values = (field: string): readonly string[] => stringsOf(at(rule, field))
     const resources = values('apiGroups').flatMap(group =>

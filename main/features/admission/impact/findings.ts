@@ -5,7 +5,7 @@ import { applyChanges } from '#shared/policy/audit/overlay.ts'
 import type { ObjectChange } from '#shared/policy/audit/types.ts'
 import type { ExpressionProvider } from '#shared/policy/findings/expressions.ts'
 import type { FindingsResult, WorkerExpressions } from '../findings/index.ts'
-import type { Scope } from './scope.ts'
+import type { ImpactScope } from './scope.ts'
 
 export interface FindingChanges {
   readonly isLoading: boolean
@@ -19,20 +19,20 @@ export interface FindingChanges {
 export function diffFindings(
   sources: Sources,
   changes: readonly ObjectChange[],
-  check: (sources: Sources) => FindingsResult,
+  runChecks: (sources: Sources) => FindingsResult,
 ): FindingChanges {
-  const before = check(sources)
-  const after = check(withPlannedChanges(sources, changes))
+  const before = runChecks(sources)
+  const after = runChecks(withPlannedChanges(sources, changes))
   if (before.pendingCount + after.pendingCount > 0)
     return { isLoading: true, added: [], resolved: [], gaps: [] }
   const readErrors = after.sources.flatMap(({ error }) => error?.message ?? [])
   const remainingKeys = new Set(after.findings.map(({ key }) => key))
-  const ranks = new Map(before.findings.map(({ key, severity }) => [key, severities.indexOf(severity)]))
+  const oldRanks = new Map(before.findings.map(({ key, severity }) => [key, severities.indexOf(severity)]))
   const isTruncated = before.omitted + after.omitted > 0
   return {
     isLoading: false,
     added: after.findings.filter(
-      ({ key, severity }) => severities.indexOf(severity) < (ranks.get(key) ?? Infinity),
+      ({ key, severity }) => severities.indexOf(severity) < (oldRanks.get(key) ?? Infinity),
     ),
     // Type warnings appear only after a policy is stored, so never report them as resolved.
     resolved: before.findings.filter(({ id, key }) => id !== 'type-warnings' && !remainingKeys.has(key)),
@@ -46,9 +46,9 @@ export function diffFindings(
 
 /** Compiles only the affected policies, plus all mutating ones, which are checked against each other. */
 export function createScopedProvider(
-  { policies, namespaces }: Scope,
+  { policies, namespaces }: ImpactScope,
   delegate: WorkerExpressions,
-): ExpressionProvider & { readonly pending: number } {
+): ExpressionProvider & { readonly pendingCount: number } {
   const isAffected = (name: string): boolean => policies?.includes(name) ?? namespaces.length === 0
   return {
     compilePolicy: (policy, minor) =>
@@ -56,9 +56,9 @@ export function createScopedProvider(
         ? delegate.compilePolicy(policy, minor)
         : { expressions: [], skippedFields: [] },
     compileWebhook: (webhook, minor) => delegate.compileWebhook(webhook, minor),
-    matchesProbe: (webhook, probe, minor) => delegate.matchesProbe(webhook, probe, minor),
-    get pending() {
-      return delegate.pending
+    matchesRequest: (webhook, probe, minor) => delegate.matchesRequest(webhook, probe, minor),
+    get pendingCount() {
+      return delegate.pendingCount
     },
   }
 }
@@ -72,12 +72,12 @@ function withPlannedChanges(sources: Sources, changes: readonly ObjectChange[]):
   ): ObjectListState => {
     const { namespace = '', fieldSelector = '', labelSelector = '' } = query
     const name = /^metadata\.name=(.+)$/.exec(fieldSelector)?.[1] ?? ''
-    const labels = parseLabelSelector(labelSelector)
+    const parsed = parseLabelSelector(labelSelector)
     return applyChanges(
       list,
       changes,
       { group, version: '', kind, namespace, name },
-      ({ metadata }) => labels.ok && matchesLabels(labels.selector, metadata.labels),
+      ({ metadata }) => parsed.ok && matchesLabels(parsed.selector, metadata.labels),
     )
   }
   return {

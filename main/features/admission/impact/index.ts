@@ -6,7 +6,7 @@
 import { LiveView } from '#main/cluster/live/index.ts'
 import { runSteps } from '#shared/async/index.ts'
 import type { Impact, StreamSource } from '#shared/ipc/index.ts'
-import { minorOf } from '#shared/kube/index.ts'
+import { getMinorOrNewest } from '#shared/kube/index.ts'
 import { isEngineObject } from '#shared/policy/audit/engines.ts'
 import type { PlannedChanges } from '#shared/policy/audit/types.ts'
 import { AuditSession } from '../audit/auditSession.ts'
@@ -19,7 +19,7 @@ import { isAdmissionKind } from '../policies.ts'
 import { AdmissionWorker } from '../trace/admissionWorker.ts'
 import { getConfigurationEffects, getFindingEffects, getObjectEffects } from './effects.ts'
 import { createScopedProvider, diffFindings, type FindingChanges } from './findings.ts'
-import { computeScope, getEngineKinds, type Scope } from './scope.ts'
+import { computeImpactScope, getEngineKinds, type ImpactScope } from './scope.ts'
 
 export function createAdmissionImpact(
   deps: AuditDependencies,
@@ -40,13 +40,13 @@ function openImpact(
   const { watches, clock } = deps
   const { context } = planned
   const api = deps.contexts.get(context)
-  const isSnapshot = deps.fromSnapshot(context)
+  const isSnapshot = deps.isSnapshot(context)
   const changes = planned.changes.map(({ before, after }) => ({
     before,
     after: after && stripServerMetadata(after),
   }))
   const engineKinds = getEngineKinds(changes, api.discovery.get().resources)
-  const dryRunGaps = planned.unknown
+  const dryRunGaps = planned.unpreviewed
     .filter(({ kind }) => isAdmissionKind(kind) || kind === 'Namespace' || engineKinds.has(kind))
     .map(({ title }) => `The request “${title}” has no dry run result, so its impact is unknown.`)
   const isAdmissionChange = changes
@@ -56,15 +56,15 @@ function openImpact(
   const { onChange } = view
   const expressions = view.register(new WorkerExpressions(worker, onChange))
   const owners = view.register(new OwnerIndex({ api, watches, clock }))
-  const decode = createBundleDecoder()
-  const minor = minorOf(api.session.state.get().serverVersion)
-  let scope: Scope | null = null
+  const decodeCaBundle = createBundleDecoder()
+  const minor = getMinorOrNewest(api.session.state.get().serverVersion)
+  let scope: ImpactScope | null = null
   let audit: AuditSession | null = null
   let findings: FindingChanges | null = null
   view.register({ close: () => audit?.close() })
   return view.start((liveSources): Impact => {
     const sources = deps.sourcesFor(context, liveSources)
-    scope ??= computeScope(changes, sources)
+    scope ??= computeImpactScope(changes, sources)
     if (scope === null) return { ...noImpact, state: isAdmissionChange ? 'running' : 'pending' }
     const gaps = [...dryRunGaps, ...scope.gaps]
     if (scope.changes.length === 0) return gaps.length === 0 ? noImpact : { ...noImpact, state: 'done', gaps }
@@ -77,7 +77,7 @@ function openImpact(
         ...(scope.policies === null ? {} : { policies: [...scope.policies] }),
       },
     )
-    const checkOptions = { decode, minor, expressions: createScopedProvider(scope, expressions) }
+    const checkOptions = { decodeCaBundle, minor, expressions: createScopedProvider(scope, expressions) }
     if (findings === null || findings.isLoading)
       findings = diffFindings(sources, changes, candidate =>
         runSteps(computeFindings(candidate, checkOptions)),
@@ -86,7 +86,7 @@ function openImpact(
   })
 }
 
-function buildImpact(scope: Scope, audit: AuditSession, findings: FindingChanges): Impact {
+function buildImpact(scope: ImpactScope, audit: AuditSession, findings: FindingChanges): Impact {
   const { state, done, total, gaps, error, assumptions, engines } = audit.view()
   const { impact, skipsSecrets, resources } = audit.impact()
   const matchesPods = resources.some(({ group, resource }) => group === '' && resource === 'pods')

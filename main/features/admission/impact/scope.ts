@@ -17,12 +17,12 @@ import {
 import { admissionKindQuery } from '#shared/policy/audit/auditor.ts'
 import { getAffectedPolicyNames, isEngineObject } from '#shared/policy/audit/engines.ts'
 import { applyChanges } from '#shared/policy/audit/overlay.ts'
-import { hasParamKind, usesParameter, versionsOf } from '#shared/policy/audit/parameters.ts'
+import { beforeAndAfter, hasParamKind, usesParameter } from '#shared/policy/audit/parameters.ts'
 import type { ObjectChange } from '#shared/policy/audit/types.ts'
 import { bindingKinds, policyKinds, webhookKinds } from '../policies.ts'
 
 /** The part of the admission configuration that a set of changes affects. */
-export interface Scope {
+export interface ImpactScope {
   /** Only the changes that affect admission. */
   readonly changes: readonly ObjectChange[]
   /** Null for all policies. */
@@ -38,7 +38,7 @@ const { group } = admissionKindQuery('')
 const hasKind =
   (kinds: readonly string[]) =>
   (change: ObjectChange): boolean =>
-    versionsOf(change).some(
+    beforeAndAfter(change).some(
       ({ apiVersion, kind }) => kinds.includes(kind) && parseApiVersion(apiVersion).group === group,
     )
 
@@ -47,7 +47,7 @@ const differsAt =
   ({ before, after }: ObjectChange): boolean =>
     !isDeepStrictEqual(at(before, ...path), at(after, ...path))
 
-const isRelabeling = (change: ObjectChange): boolean =>
+const isNamespaceLabelChange = (change: ObjectChange): boolean =>
   change.before?.kind === 'Namespace' &&
   change.after?.apiVersion === 'v1' &&
   differsAt('metadata', 'labels')(change)
@@ -57,7 +57,7 @@ const namesOf = (objects: readonly KubeObject[]): readonly string[] => [
 ]
 
 const isEngineChange = (change: ObjectChange): boolean =>
-  versionsOf(change).some(isEngineObject) &&
+  beforeAndAfter(change).some(isEngineObject) &&
   (differsAt('spec')(change) ||
     change.before === null ||
     change.after === null ||
@@ -68,7 +68,7 @@ export function getEngineKinds(
   changes: readonly ObjectChange[],
   resources: readonly ResourceInfo[],
 ): ReadonlySet<string> {
-  const templates = changes.flatMap(versionsOf).filter(({ kind }) => kind === 'ConstraintTemplate')
+  const templates = changes.flatMap(beforeAndAfter).filter(({ kind }) => kind === 'ConstraintTemplate')
   return new Set([
     ...getEngineResources({ resources, failedGroups: new Set() }).map(({ kind }) => kind),
     ...templates.map(template => textAt(template, 'spec', 'crd', 'spec', 'names', 'kind')),
@@ -76,50 +76,55 @@ export function getEngineKinds(
 }
 
 /** Null while the configuration is loading. */
-export function computeScope(changes: readonly ObjectChange[], sources: Sources): Scope | null {
+export function computeImpactScope(changes: readonly ObjectChange[], sources: Sources): ImpactScope | null {
   const read = (kind: string): ObjectListState =>
     applyChanges(sources.readKind(group, kind), changes, admissionKindQuery(kind))
   const policies = policyKinds.map(read)
-  const relabeled = changes.filter(isRelabeling)
-  const webhooks = relabeled.length > 0 ? webhookKinds.map(read) : []
+  const namespaceChanges = changes.filter(isNamespaceLabelChange)
+  const webhooks = namespaceChanges.length > 0 ? webhookKinds.map(read) : []
   const changed = {
     policies: changes.filter(hasKind(policyKinds)).filter(differsAt('spec')),
     bindings: changes.filter(hasKind(bindingKinds)).filter(differsAt('spec')),
     webhooks: changes.filter(hasKind(webhookKinds)).filter(differsAt('webhooks')),
     engines: changes.filter(isEngineChange),
   }
-  const engineObjects = changed.engines.flatMap(versionsOf)
+  const engineObjects = changed.engines.flatMap(beforeAndAfter)
   const allPolicies = policies.flatMap(itemsOf)
   const parameterized = allPolicies.filter(policy => at(policy, 'spec', 'paramKind') != null)
-  const candidates = changes.filter(change => parameterized.some(policy => hasParamKind(policy, change)))
-  const bindings = candidates.length > 0 ? bindingKinds.map(read) : []
+  const parameterCandidates = changes.filter(change =>
+    parameterized.some(policy => hasParamKind(policy, change)),
+  )
+  const bindings = parameterCandidates.length > 0 ? bindingKinds.map(read) : []
   if ([...policies, ...bindings, ...webhooks].some(({ state }) => state === 'loading')) return null
-  const parameters = candidates
+  const parameterChanges = parameterCandidates
     .map(change => ({
       change,
       usedBy: parameterized.filter(policy => usesParameter(policy, change, bindings)),
     }))
     .filter(({ usedBy }) => usedBy.length > 0)
-  const directChanges = [...Object.values(changed).flat(), ...parameters.map(({ change }) => change)]
+  const directChanges = [...Object.values(changed).flat(), ...parameterChanges.map(({ change }) => change)]
   const policyNames = [
-    ...namesOf([...changed.policies.flatMap(versionsOf), ...parameters.flatMap(({ usedBy }) => usedBy)]),
-    ...changed.bindings.flatMap(versionsOf).map(binding => textAt(binding, 'spec', 'policyName')),
+    ...namesOf([
+      ...changed.policies.flatMap(beforeAndAfter),
+      ...parameterChanges.flatMap(({ usedBy }) => usedBy),
+    ]),
+    ...changed.bindings.flatMap(beforeAndAfter).map(binding => textAt(binding, 'spec', 'policyName')),
     ...engineObjects.flatMap(getAffectedPolicyNames),
   ]
   const rules = [
-    ...[...allPolicies, ...changed.policies.flatMap(versionsOf), ...engineObjects]
-      .filter(({ metadata }) => relabeled.length > 0 || policyNames.includes(metadata.name))
+    ...[...allPolicies, ...changed.policies.flatMap(beforeAndAfter), ...engineObjects]
+      .filter(({ metadata }) => namespaceChanges.length > 0 || policyNames.includes(metadata.name))
       .flatMap(policy => listAt(policy, 'spec', 'matchConstraints', 'resourceRules')),
-    ...[...webhooks.flatMap(itemsOf), ...changed.webhooks.flatMap(versionsOf)]
+    ...[...webhooks.flatMap(itemsOf), ...changed.webhooks.flatMap(beforeAndAfter)]
       .flatMap(configuration => listOf(configuration.webhooks))
       .flatMap(webhook => listAt(webhook, 'rules')),
   ]
   const [listError] = policies.flatMap(list => getListError(list) ?? [])
   return {
-    changes: [...new Set([...directChanges, ...relabeled])],
-    policies: relabeled.length > 0 ? null : policyNames,
-    webhooks: namesOf([...webhooks.flatMap(itemsOf), ...changed.webhooks.flatMap(versionsOf)]),
-    namespaces: directChanges.length > 0 ? [] : namesOf(relabeled.flatMap(versionsOf)),
+    changes: [...new Set([...directChanges, ...namespaceChanges])],
+    policies: namespaceChanges.length > 0 ? null : policyNames,
+    webhooks: namesOf([...webhooks.flatMap(itemsOf), ...changed.webhooks.flatMap(beforeAndAfter)]),
+    namespaces: directChanges.length > 0 ? [] : namesOf(namespaceChanges.flatMap(beforeAndAfter)),
     gaps: [
       ...(listError !== undefined && changes.some(isLikelyParameter)
         ? [
@@ -137,7 +142,7 @@ export function computeScope(changes: readonly ObjectChange[], sources: Sources)
 
 /** Parameters are almost always ConfigMaps or custom resources. */
 function isLikelyParameter(change: ObjectChange): boolean {
-  return versionsOf(change).some(({ apiVersion, kind }) => {
+  return beforeAndAfter(change).some(({ apiVersion, kind }) => {
     const { group: apiGroup } = parseApiVersion(apiVersion)
     return kind === 'ConfigMap' || (apiGroup.includes('.') && !apiGroup.endsWith('.k8s.io'))
   })

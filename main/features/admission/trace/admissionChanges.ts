@@ -3,9 +3,9 @@ import { formatOriginTitle } from '#shared/admission/trace/children.ts'
 import type { Trace, TraceStep } from '#shared/apiserver/request/types.ts'
 import { compare, listChanges } from '#shared/diff/index.ts'
 import { formatPath, type JsonObject, type KubeObject, type ObjectRef } from '#shared/kube/index.ts'
-import type { Traces } from './handlers.ts'
+import type { TraceService } from './handlers.ts'
 import { findDifferingFields, hasUnknownMutation } from './observe.ts'
-import { createQuery } from './request.ts'
+import { buildCreateQuery } from './request.ts'
 
 /** A field that admission changes. `changedBy` is null if the responsible step is unknown. */
 interface FieldChange {
@@ -13,7 +13,7 @@ interface FieldChange {
   readonly changedBy: string | null
 }
 
-interface Write {
+interface DryRunWrite {
   readonly ref: ObjectRef
   /** The submitted object. `old` is the existing one, and `stored` is the result of the dry run. */
   readonly object: KubeObject
@@ -26,13 +26,13 @@ const allocatedFieldPattern = /^spec\.(?:clusterIPs?|ipFamilies|ipFamilyPolicy)$
 
 /** Returns the fields that admission mutates in a write. Throws an AppError if the trace fails. */
 export async function findAdmissionChanges(
-  traces: Traces,
+  traces: TraceService,
   api: ApiClient,
-  { object, old, stored, ref }: Write,
+  { object, old, stored, ref }: DryRunWrite,
   signal: AbortSignal,
 ): Promise<readonly FieldChange[]> {
-  const update = old && ({ operation: 'UPDATE', old: JSON.stringify(old) } as const)
-  const { trace } = await traces.trace(api, { ...createQuery(ref, object), ...update }, signal)
+  const updateOptions = old && ({ operation: 'UPDATE', old: JSON.stringify(old) } as const)
+  const { trace } = await traces.trace(api, { ...buildCreateQuery(ref, object), ...updateOptions }, signal)
   return [...getPredictedChanges(trace), ...getUnexplainedChanges(trace, stored)]
 }
 
@@ -57,10 +57,10 @@ function getUnexplainedChanges({ steps, objects }: Trace, stored: KubeObject): r
 }
 
 function describeStep({ phase, kind, name, webhook, children = [] }: TraceStep): string {
-  const rules = children.flatMap(({ outcome, origin }) =>
+  const ruleTitles = children.flatMap(({ outcome, origin }) =>
     origin !== undefined && (outcome === 'mutated' || outcome === 'unknown') ? formatOriginTitle(origin) : [],
   )
-  if (rules.length > 0) return `policy ${rules.join(' or ')}`
+  if (ruleTitles.length > 0) return `policy ${ruleTitles.join(' or ')}`
   if (webhook !== undefined) return `webhook ${webhook}`
   return `${phase === 'mutatingPolicy' ? 'policy' : kind} ${name}`.trim()
 }

@@ -61,15 +61,15 @@ export class TraceBatch {
     if (!isFirst) session.setQuery(query)
     const result = requireTrace(await waitForResult(session, this.#deps.clock, signal))
     this.#latest = result
-    const sizedTrace = applySizeLimits(result.trace, result.request)
+    const sizeCheckedTrace = applySizeLimits(result.trace, result.request)
     const trace = this.#hasPriorObjects
-      ? { ...sizedTrace, assumptions: [...sizedTrace.assumptions, priorDocumentsNote] }
-      : sizedTrace
+      ? { ...sizeCheckedTrace, assumptions: [...sizeCheckedTrace.assumptions, priorDocumentsNote] }
+      : sizeCheckedTrace
     return { ...result, trace: maskTrace(trace, session.loadedSecrets(), this.#deps.maskSecret) }
   }
 
   /** Commits the latest request, so that later requests see its object and quota usage. */
-  accept(): void {
+  commit(): void {
     if (this.#latest === null || !storesObject(this.#latest.request)) return
     const { objects, steps } = this.#latest.trace
     for (const object of [objects.at(-1), ...steps.map(step => step.chargedQuota)])

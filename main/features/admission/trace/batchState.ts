@@ -21,7 +21,7 @@ export class BatchState {
     return this.#resources
   }
 
-  find(resource: Resource): ResourceInfo | null {
+  findResource(resource: Resource): ResourceInfo | null {
     return this.#resources.findLast(info => resourceKey(info) === resourceKey(resource)) ?? null
   }
 
@@ -38,9 +38,9 @@ export class BatchState {
    * Returns the objects that the worker has not received yet. A new generation means that it restarted and
    * needs them all.
    */
-  updates(generation: number): readonly StateUpdate[] {
-    const from = this.#lastSync.generation === generation ? this.#lastSync.count : 0
-    this.#lastSync = { generation, count: this.#objects.length }
+  takeUpdates(workerGeneration: number): readonly StateUpdate[] {
+    const from = this.#lastSync.generation === workerGeneration ? this.#lastSync.count : 0
+    this.#lastSync = { generation: workerGeneration, count: this.#objects.length }
     return this.#objects.slice(from).map(object => ({ type: 'earlier', object }))
   }
 

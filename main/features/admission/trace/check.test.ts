@@ -4,9 +4,9 @@ import type { ApiRequest } from '#main/cluster/session/index.ts'
 import { Observable, systemClock } from '#shared/async/index.ts'
 import { AppError } from '#shared/errors/index.ts'
 import type { TraceQuery } from '#shared/ipc/index.ts'
-import { createTraces, type Traces } from './handlers.ts'
+import { createTraceService, type TraceService } from './handlers.ts'
 
-const info = {
+const configMapResource = {
   group: '',
   version: 'v1',
   resource: 'configmaps',
@@ -30,7 +30,7 @@ const query: TraceQuery = {
   assumeWebhooks: 'unknown',
 }
 const signal = new AbortController().signal
-const instances: Traces[] = []
+const instances: TraceService[] = []
 afterEach(() => {
   for (const traces of instances.splice(0)) traces.close()
 })
@@ -50,8 +50,8 @@ function harness({ isReadOnly = false, errorMessage = '' } = {}) {
   }
   const api = {
     context: 'c',
-    discovery: new Observable({ resources: [info], failures: [], readAt: 1 }),
-    find: () => info,
+    discovery: new Observable({ resources: [configMapResource], failures: [], readAt: 1 }),
+    find: () => configMapResource,
     findKind: () => null,
     schema: () => Promise.reject(new AppError({ kind: 'gone', message: 'schema not found' })),
     session: { isReadOnly, request, state: new Observable({ serverVersion: 'v1.36.3' }) },
@@ -61,11 +61,11 @@ function harness({ isReadOnly = false, errorMessage = '' } = {}) {
       throw new Error('unexpected watch')
     },
   }
-  const traces = createTraces({
+  const traces = createTraceService({
     contexts: { get: () => api },
     watches,
     clock: systemClock,
-    fromSnapshot: () => false,
+    isSnapshot: () => false,
     sourcesFor: (_context, sources) => sources,
     maskSecret: secret => secret,
   })

@@ -5,7 +5,7 @@ import type { TraceRequest } from '#shared/apiserver/request/types.ts'
 import { AppError } from '#shared/errors/index.ts'
 import { dryRun } from './dryRun.ts'
 
-const request = (overrides: Partial<TraceRequest> = {}): TraceRequest => ({
+const createRequest = (overrides: Partial<TraceRequest> = {}): TraceRequest => ({
   operation: 'CREATE',
   verb: 'create',
   resource: { group: '', version: 'v1', resource: 'pods' },
@@ -40,7 +40,7 @@ const signal = new AbortController().signal
 
 it('rejects a patch without sending a request', async () => {
   const { api, requests } = fakeClient(() => ({}))
-  const patch = request({ operation: 'UPDATE', verb: 'patch' })
+  const patch = createRequest({ operation: 'UPDATE', verb: 'patch' })
   await expect(dryRun(api, patch, null, signal)).rejects.toThrow(/Cannot dry-run a patch/)
   expect(requests).toEqual([])
 })
@@ -62,7 +62,7 @@ it.each([
   ],
 ] as const)('sends a request with overrides %j as a dry-run %s %s', async (overrides, method, path) => {
   const { api, requests } = fakeClient(() => ({}))
-  const response = await dryRun(api, request(overrides as Partial<TraceRequest>), null, signal)
+  const response = await dryRun(api, createRequest(overrides as Partial<TraceRequest>), null, signal)
   expect(response).toMatchObject({ allowed: true, code: 201, object: { kind: 'Pod' } })
   expect(requests).toHaveLength(1)
   expect(requests[0]).toMatchObject({ method, path, query: { dryRun: 'All' } })
@@ -71,14 +71,14 @@ it.each([
 
 it('sets dryRun in a DELETE body, which overrides the query string', async () => {
   const { api, requests } = fakeClient(() => ({}))
-  await dryRun(api, request({ operation: 'DELETE', verb: 'delete', object: null }), null, signal)
+  await dryRun(api, createRequest({ operation: 'DELETE', verb: 'delete', object: null }), null, signal)
   expect(requests[0]).toMatchObject({ body: dryRunDeleteBody, contentType: 'application/json' })
   expect(JSON.parse(dryRunDeleteBody)).toMatchObject({ kind: 'DeleteOptions', dryRun: ['All'] })
 })
 
 it('impersonates the user and groups', async () => {
   const { api, requests } = fakeClient(() => ({}))
-  await dryRun(api, request(), { username: 'jürgen', groups: ['a', 'b'] }, signal)
+  await dryRun(api, createRequest(), { username: 'jürgen', groups: ['a', 'b'] }, signal)
   expect(requests[0]?.headers).toEqual({
     'impersonate-user': Buffer.from('jürgen').toString('latin1'),
     'impersonate-group': ['a', 'b'],
@@ -95,7 +95,7 @@ it('returns a denial with its warnings', async () => {
       warnings: ['w'],
     })
   })
-  expect(await dryRun(api, request(), null, signal)).toMatchObject({
+  expect(await dryRun(api, createRequest(), null, signal)).toMatchObject({
     allowed: false,
     code: 403,
     message: 'denied by policy',
@@ -128,7 +128,7 @@ it.each([
   const { api } = fakeClient(() => {
     throw new AppError(body)
   })
-  await expect(dryRun(api, request(), { username: 'v', groups: [] }, signal)).rejects.toThrow(expected)
+  await expect(dryRun(api, createRequest(), { username: 'v', groups: [] }, signal)).rejects.toThrow(expected)
 })
 
 it('treats a 500 from a failing webhook as a denial', async () => {
@@ -136,7 +136,11 @@ it('treats a 500 from a failing webhook as a denial', async () => {
   const { api } = fakeClient(() => {
     throw new AppError({ kind: 'serverFault', status: 500, reason: 'InternalError', message })
   })
-  expect(await dryRun(api, request(), null, signal)).toMatchObject({ allowed: false, code: 500, message })
+  expect(await dryRun(api, createRequest(), null, signal)).toMatchObject({
+    allowed: false,
+    code: 500,
+    message,
+  })
 })
 
 const serviceAccounts = { group: '', version: 'v1', resource: 'serviceaccounts' }
@@ -149,7 +153,7 @@ it.each([
   ['an aggregated API subresource', { resource: virtualMachines, subresource: 'start', verb: 'update' }],
 ] as const)('does not send a dry run for %s', async (_name, overrides) => {
   const { api, requests } = fakeClient(() => ({}))
-  await expect(dryRun(api, request(overrides), null, signal)).rejects.toMatchObject({
+  await expect(dryRun(api, createRequest(overrides), null, signal)).rejects.toMatchObject({
     body: { reason: 'NoDryRun' },
   })
   expect(requests).toEqual([])

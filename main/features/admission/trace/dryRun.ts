@@ -6,7 +6,7 @@ import type { TraceRequest } from '#shared/apiserver/request/types.ts'
 import { AppError, type AppErrorBody, isAppError } from '#shared/errors/index.ts'
 import type { TraceQuery } from '#shared/ipc/index.ts'
 import { isJsonObject, isMapping, type JsonObject } from '#shared/kube/index.ts'
-import { assertDryRunSupported, unsupportedDryRun } from './dryRunSupport.ts'
+import { assertDryRunSupported, noDryRunError } from './dryRunSupport.ts'
 
 /** The API server's response to a dry run. */
 export interface DryRunResponse {
@@ -83,13 +83,12 @@ function toDenial(error: AppError, durationMs: number): DryRunResponse {
 
 function toApiRequest(request: TraceRequest, user: TraceQuery['user'], signal: AbortSignal): ApiRequest {
   const { resource, subresource, namespace, name, operation, object } = request
-  if (operation === 'CONNECT') throw unsupportedDryRun('CONNECT requests do not support dry run.')
+  if (operation === 'CONNECT') throw noDryRunError('CONNECT requests do not support dry run.')
   if (request.verb === 'patch')
-    throw unsupportedDryRun(
+    throw noDryRunError(
       'Cannot dry-run a patch because the input is the patched object, not the patch itself. Use the update operation instead.',
     )
-  if (!request.isObjectKnown)
-    throw unsupportedDryRun('A dry run needs an object, but only a kind is selected.')
+  if (!request.isObjectKnown) throw noDryRunError('A dry run needs an object, but only a kind is selected.')
   const isPost = request.verb === 'create'
   const isNamespace = resource.group === '' && resource.resource === 'namespaces'
   const pathParams = {

@@ -19,17 +19,17 @@ export async function assertDryRunSupported(
   target: Target,
   signal: AbortSignal,
 ): Promise<void> {
-  if (!supportsDryRun(method, target)) throw unsupportedDryRun(explainNoDryRun(target))
+  if (!supportsDryRun(method, target)) throw noDryRunError(explainNoDryRun(target))
   // All built-in groups honor `dryRun`. `extensions` was removed, so it could be an aggregated API.
   if (isBuiltInGroup(target.group) && target.group !== 'extensions') return
   if (await declaresDryRun(api, method, target, signal)) return
   if (await isCustomResource(api, target, signal)) return
-  throw unsupportedDryRun(
+  throw noDryRunError(
     `The dry run was not sent. ${target.group}/${target.version} does not declare dry-run support for ${target.resource}, so the request could make a real change.`,
   )
 }
 
-export function unsupportedDryRun(message: string): AppError {
+export function noDryRunError(message: string): AppError {
   return appError('invalid', message, 'NoDryRun')
 }
 
@@ -52,8 +52,8 @@ async function declaresDryRun(
     .filter(isMapping)
   return (
     pathItems.length > 0 &&
-    pathItems.every(path =>
-      [path.parameters, fieldsOf(at(path, method.toLowerCase())).parameters].some(parameters =>
+    pathItems.every(pathItem =>
+      [pathItem.parameters, fieldsOf(at(pathItem, method.toLowerCase())).parameters].some(parameters =>
         hasDryRun(parameters, document),
       ),
     )

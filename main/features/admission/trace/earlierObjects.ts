@@ -31,12 +31,12 @@ const inheritedUsageUid = 'usage-taken-over'
 /** A quota from the input inherits the usage of the quota that it replaces. */
 function withClusterUsage(object: KubeObject, liveQuotas: readonly KubeObject[]): KubeObject {
   if (object.kind !== 'ResourceQuota') return object
-  const stored = liveQuotas.find(item => objectKey(item) === objectKey(object))
-  if (stored === undefined || object.metadata.uid === inheritedUsageUid) return object
+  const liveQuota = liveQuotas.find(item => objectKey(item) === objectKey(object))
+  if (liveQuota === undefined || object.metadata.uid === inheritedUsageUid) return object
   return withControlPlaneFields({
     ...object,
     metadata: { ...object.metadata, uid: inheritedUsageUid },
-    status: stored.status,
+    status: liveQuota.status,
   })
 }
 

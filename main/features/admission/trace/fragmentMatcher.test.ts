@@ -3,17 +3,17 @@ import { FragmentMatcher } from './fragmentMatcher.ts'
 
 /** The private-use character that replaces masked text. */
 const placeholder = '\u{F0000}'
-const value = 'postgres://admin:C0rrect-h0rse-8attery@db.shop/orders'
+const secretValue = 'postgres://admin:C0rrect-h0rse-8attery@db.shop/orders'
 
 it.each([
-  ['masks a truncated value', `got ${value.slice(0, 30)}…`, `got ${placeholder}…`],
-  ['masks an eight-character fragment', `x ${value.slice(17, 25)} y`, `x ${placeholder} y`],
-  ['masks the whole value', `"${value}"`, `"${placeholder}"`],
-  ['ignores a seven-character fragment', value.slice(17, 24), value.slice(17, 24)],
+  ['masks a truncated value', `got ${secretValue.slice(0, 30)}…`, `got ${placeholder}…`],
+  ['masks an eight-character fragment', `x ${secretValue.slice(17, 25)} y`, `x ${placeholder} y`],
+  ['masks the whole value', `"${secretValue}"`, `"${placeholder}"`],
+  ['ignores a seven-character fragment', secretValue.slice(17, 24), secretValue.slice(17, 24)],
   ['ignores ordinary words in the value', 'orders in shop/orders', 'orders in shop/orders'],
   ['ignores unrelated text', 'some unrelated log message', 'some unrelated log message'],
 ])('%s', (_name, text, expected) => {
-  expect(new FragmentMatcher([value]).replace(text)).toBe(expected)
+  expect(new FragmentMatcher([secretValue]).replace(text)).toBe(expected)
 })
 
 it('does not mask ordinary words from a file stored in a Secret', () => {

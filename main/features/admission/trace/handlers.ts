@@ -8,7 +8,7 @@ import type { ContextId } from '#shared/kube/index.ts'
 import { testWebhook } from '../health/testWebhook.ts'
 import { AdmissionWorker } from './admissionWorker.ts'
 import { type BatchOptions, TraceBatch, traceSeries } from './batch.ts'
-import { type MaskSecret, maskTexts, maskTrace } from './mask.ts'
+import { type MaskSecret, maskSecretsIn, maskTrace } from './mask.ts'
 import {
   dryRunOnce,
   openSession,
@@ -29,18 +29,18 @@ interface StreamOptions {
 }
 
 /** Runs admission traces. The UI uses `handlers`, and the CLI calls the methods directly. */
-export interface Traces {
+export interface TraceService {
   readonly handlers: Handlers
   /** @throws AppError */
   trace(api: ApiClient, query: TraceQuery, signal: AbortSignal): Promise<TraceResult>
   /** @throws AppError */
-  check(api: ApiClient, query: TraceQuery, signal: AbortSignal): Promise<DryRunCheckResult>
+  dryRun(api: ApiClient, query: TraceQuery, signal: AbortSignal): Promise<DryRunCheckResult>
   /** Opens a trace that updates as the cluster changes. The caller must close it. */
   watch(api: ApiClient, query: TraceQuery, options: StreamOptions): ReturnType<Handlers['admission.trace']>
   /** Opens a batch of traces that share state. The caller must close it. */
-  batch(api: ApiClient, options: Omit<BatchOptions, 'worker'>): TraceBatch
+  openBatch(api: ApiClient, options: Omit<BatchOptions, 'worker'>): TraceBatch
   /** Evaluates a batch's Rego queries together. `traceAll` may run twice, so it must not send requests. */
-  series<Result>(
+  runBatch<Result>(
     api: ApiClient,
     signal: AbortSignal,
     traceAll: (batch: TraceBatch) => Promise<Result>,
@@ -48,16 +48,16 @@ export interface Traces {
   close(): void
 }
 
-export function createTraces(deps: TraceDependencies): Traces {
+export function createTraceService(deps: TraceDependencies): TraceService {
   const worker = new AdmissionWorker()
   // The Playground has its own worker, so that a slow expression does not delay traces.
   const playgroundWorker = new AdmissionWorker()
   return {
     trace: (api, query, signal) => traceOnce({ deps, api, worker, signal }, query),
-    check: (api, query, signal) => dryRunOnce({ deps, api, worker, signal }, query),
+    dryRun: (api, query, signal) => dryRunOnce({ deps, api, worker, signal }, query),
     watch: (api, query, options) => openStream(deps, api, query, { ...options, worker }),
-    batch: (api, options) => new TraceBatch(deps, api, { ...options, worker }),
-    series: (api, signal, traceAll) => traceSeries(deps, api, { signal, worker }, traceAll),
+    openBatch: (api, options) => new TraceBatch(deps, api, { ...options, worker }),
+    runBatch: (api, signal, traceAll) => traceSeries(deps, api, { signal, worker }, traceAll),
     handlers: {
       'admission.trace': ({ context, query, isPodOnly = false }, notify) =>
         openStream(deps, deps.contexts.get(context), query, { worker, notify, isPodOnly }),
@@ -68,7 +68,7 @@ export function createTraces(deps: TraceDependencies): Traces {
       },
       'admission.testWebhook': async ({ context, consented, ...webhook }, signal) => {
         const api = deps.contexts.get(context)
-        if (deps.fromSnapshot(context)) throw snapshotDryRunError(context)
+        if (deps.isSnapshot(context)) throw snapshotDryRunError(context)
         if (api.session.isReadOnly && !consented) throw consentRequiredError(context)
         return testWebhook({ deps, api, worker, signal }, webhook)
       },
@@ -80,10 +80,10 @@ export function createTraces(deps: TraceDependencies): Traces {
       'admission.functions': async ({ minor }) => listFunctions(minor),
       'admission.evaluate': async ({ context, input, query }, signal) => {
         const api = deps.contexts.get(context)
-        const call = { deps, api, worker: playgroundWorker, signal }
+        const callContext = { deps, api, worker: playgroundWorker, signal }
         const options = { dryRun: false, playgroundInput: input, isForRenderer: true }
-        const { state, secrets } = await runOnce(call, query, options)
-        if (state.state === 'evaluated') return maskTexts(state.result, secrets)
+        const { state, secrets } = await runOnce(callContext, query, options)
+        if (state.state === 'evaluated') return maskSecretsIn(state.result, secrets)
         if (state.state !== 'invalid')
           throw new Error(
             'Internal error: the Playground received an unexpected result. Evaluate the expression again.',
@@ -137,10 +137,10 @@ function toTraceView(session: TraceSession, maskSecret: MaskSecret): TraceView {
       throw new Error('A trace returned a Playground result.')
     case 'traced': {
       const trace = maskTrace(state.trace, session.loadedSecrets(), maskSecret)
-      const { durationMs, objectsText } = state
-      const text =
-        objectsText === undefined ? {} : { objectsText: maskTexts(objectsText, session.loadedSecrets()) }
-      return { state: 'traced', trace, ...text, durationMs, matched: countMatches(state.trace.steps) }
+      const { durationMs, objectsJson } = state
+      const textField =
+        objectsJson === undefined ? {} : { objectsJson: maskSecretsIn(objectsJson, session.loadedSecrets()) }
+      return { state: 'traced', trace, ...textField, durationMs, matched: countMatches(state.trace.steps) }
     }
     default:
       return assertNever(state)

@@ -95,8 +95,8 @@ function objectsUpdate(kind: string, items: readonly KubeObject[]): StateUpdate 
   }
 }
 
-const webhooks = (count: number): readonly KubeObject[] =>
-  Array.from({ length: count / 100 }, (_, i) => ({
+const createWebhookConfigs = (webhookCount: number): readonly KubeObject[] =>
+  Array.from({ length: webhookCount / 100 }, (_, i) => ({
     apiVersion: 'admissionregistration.k8s.io/v1',
     kind: 'ValidatingWebhookConfiguration',
     metadata: { name: `w${i}` },
@@ -136,10 +136,10 @@ describe('pathological input does not block the main thread', () => {
       isForRenderer: true,
     })
     if (typeof outcome === 'string') return expect(outcome).toMatch(/Timed out/)
-    const { trace, objectsText = '' } = outcome
+    const { trace, objectsJson = '' } = outcome
     expect(trace.objects).toEqual([])
     const start = performance.now()
-    const value = { state: 'traced', trace, objectsText }
+    const value = { state: 'traced', trace, objectsJson }
     const frames = encode({ type: 'next', id: 1, seq: 0, revision: 1, value })
     console.log(
       `figure hostile.large-yaml-frames ${(performance.now() - start).toFixed(0)} ms must <= ${mainThreadBudgetMs}`,
@@ -148,11 +148,11 @@ describe('pathological input does not block the main thread', () => {
     const { user, system } = process.threadCpuUsage(startUsage)
     const cpuMs = (user + system) / 1000
     reportBudget('hostile.large-yaml-page-main', cpuMs, 'ms', mainThreadBudgetMs * 4)
-    expect(JSON.parse(objectsText).at(-1).data).toMatchObject({ 'key-59999': 'v'.repeat(36) })
+    expect(JSON.parse(objectsJson).at(-1).data).toMatchObject({ 'key-59999': 'v'.repeat(36) })
   })
 
   it('traces 10,000 webhooks', async () => {
-    const updates = [objectsUpdate('ValidatingWebhookConfiguration', webhooks(10_000))]
+    const updates = [objectsUpdate('ValidatingWebhookConfiguration', createWebhookConfigs(10_000))]
     const outcome = await measureJob('webhooks', traceJob(), updates)
     expect(typeof outcome === 'string' ? outcome : outcome.trace.steps.length).toBeGreaterThan(0)
   })
@@ -167,7 +167,7 @@ describe('pathological input does not block the main thread', () => {
 
   it('cancels a long job immediately and runs the next one', async () => {
     const text = `${'[1,2,3,4,5,6,7,8,9].all(a,'.repeat(12)}true${')'.repeat(12)}`
-    const abort = new AbortController()
+    const controller = new AbortController()
     const evaluation = {
       type: 'evaluate',
       playgroundInput: { type: 'expression', text },
@@ -177,11 +177,11 @@ describe('pathological input does not block the main thread', () => {
     } as const
     const running = worker.run(
       { job: parseJob('- a: 1\n'.repeat(300_000)), stateKey: 'test' },
-      { signal: abort.signal },
+      { signal: controller.signal },
     )
     const next = worker.run({ job: evaluation, stateKey: 'test' })
     const start = performance.now()
-    setTimeout(() => abort.abort(), 10)
+    setTimeout(() => controller.abort(), 10)
     await expect(running).rejects.toMatchObject({ body: { kind: 'cancelled' } })
     const durationMs = performance.now() - start - 10
     reportBudget('hostile.cancel', durationMs, 'ms', mainThreadBudgetMs)

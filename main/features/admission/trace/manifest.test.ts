@@ -3,7 +3,7 @@ import { getSingleObject, readManifest } from './manifest.ts'
 
 const readOneObject = (text: string) => getSingleObject(readManifest(text))
 
-const invalid = (message: unknown, line?: number, column?: number) => ({
+const invalidResult = (message: unknown, line?: number, column?: number) => ({
   type: 'invalid',
   problem: {
     error: { kind: 'invalid', message },
@@ -32,19 +32,19 @@ it('parses scalars like kubectl', () => {
 })
 
 it.each([
-  ['a: 1\nb: 2\na: 3\n', invalid(expect.stringContaining('Duplicate key'), 3, 1)],
+  ['a: 1\nb: 2\na: 3\n', invalidResult(expect.stringContaining('Duplicate key'), 3, 1)],
   [
     'a:\n  b: [\n',
     { type: 'invalid', problem: { line: 2, error: { message: expect.stringContaining('never closed') } } },
   ],
-  ['- a\n', invalid(expect.stringContaining('found a list'), 1, 1)],
-  ['', invalid('The input contains no object.')],
-  ['a: 1\n---\nb: 1\n', invalid(expect.stringContaining('2 objects'), 3, 1)],
+  ['- a\n', invalidResult(expect.stringContaining('found a list'), 1, 1)],
+  ['', invalidResult('The input contains no object.')],
+  ['a: 1\n---\nb: 1\n', invalidResult(expect.stringContaining('2 objects'), 3, 1)],
   [`a: ${'['.repeat(100_000)}`, { type: 'invalid' }],
   [`a: ${'['.repeat(5000)}${']'.repeat(5000)}`, { type: 'invalid' }],
   ['a: &a [*a]\n', { type: 'invalid' }],
-  ['a: 1\nb: "x\0y"\n', invalid(expect.stringContaining('control character'), 2, 6)],
-  ['a: "\u007f"', invalid(expect.stringContaining('control character'), 1, 5)],
+  ['a: 1\nb: "x\0y"\n', invalidResult(expect.stringContaining('control character'), 2, 6)],
+  ['a: "\u007f"', invalidResult(expect.stringContaining('control character'), 1, 5)],
 ])('rejects input that is not a single valid object (case %#)', (text, expected) => {
   expect(readOneObject(text)).toMatchObject(expected)
 })
@@ -57,7 +57,7 @@ it('rejects exponential alias expansion', () => {
         .fill(`*a${level - 1}`)
         .join(', ')}]`,
     )
-  expect(readManifest(lines.join('\n'))).toMatchObject(invalid(expect.stringContaining('aliases')))
+  expect(readManifest(lines.join('\n'))).toMatchObject(invalidResult(expect.stringContaining('aliases')))
 })
 
 it('supports merge keys and detects nested duplicate keys', () => {
@@ -65,6 +65,6 @@ it('supports merge keys and detects nested duplicate keys', () => {
     object: { b: { x: 1, z: 2 } },
   })
   expect(readOneObject('a:\n- b:\n    c: 1\n    d: 2\n    c: 3\n')).toMatchObject(
-    invalid(expect.stringContaining('Duplicate key'), 5, 5),
+    invalidResult(expect.stringContaining('Duplicate key'), 5, 5),
   )
 })

@@ -17,12 +17,12 @@ export interface ManifestError {
   readonly field?: string
 }
 
-export type Manifest =
+export type ManifestResult =
   | { readonly type: 'objects'; readonly objects: readonly ManifestObject[] }
   | { readonly type: 'invalid'; readonly problem: ManifestError }
 
 /** Parses a manifest into its objects, or an error with its position. */
-export function readManifest(text: string): Manifest {
+export function readManifest(text: string): ManifestResult {
   const result = readObjects(text)
   if (result.ok)
     return { type: 'objects', objects: result.objects.map(({ object, line }) => ({ object, line })) }
@@ -32,8 +32,8 @@ export function readManifest(text: string): Manifest {
 
 /** The only object of a manifest. Zero or several objects are an error. */
 export function getSingleObject(
-  manifest: Manifest,
-): ({ readonly type: 'object' } & ManifestObject) | Extract<Manifest, { type: 'invalid' }> {
+  manifest: ManifestResult,
+): ({ readonly type: 'object' } & ManifestObject) | Extract<ManifestResult, { type: 'invalid' }> {
   if (manifest.type === 'invalid') return manifest
   const [first, second] = manifest.objects
   if (first === undefined) return invalidManifest('The input contains no object.')
@@ -45,7 +45,10 @@ export function getSingleObject(
   return { type: 'object', ...first }
 }
 
-export function invalidManifest(message: string, line?: number): Extract<Manifest, { type: 'invalid' }> {
+export function invalidManifest(
+  message: string,
+  line?: number,
+): Extract<ManifestResult, { type: 'invalid' }> {
   const position = line === undefined ? {} : { line, column: 1 }
   return { type: 'invalid', problem: { error: { kind: 'invalid', message }, ...position } }
 }

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import type { Trace } from '#shared/apiserver/request/types.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
-import { maskTexts, maskTrace } from './mask.ts'
+import { maskSecretsIn, maskTrace } from './mask.ts'
 
 const base64 = (text: string): string => Buffer.from(text).toString('base64')
 const secret = (value: string): KubeObject => ({
@@ -49,10 +49,9 @@ it('masks the values of parameter Secrets and preserves other text', () => {
 })
 
 it('masks longer values first and ignores very short ones', () => {
-  expect(maskTexts(['long-value-1', 'a b'], [secret('value'), secret('long-value-1'), secret('a')])).toEqual([
-    '(hidden: Secret value)',
-    'a b',
-  ])
+  expect(
+    maskSecretsIn(['long-value-1', 'a b'], [secret('value'), secret('long-value-1'), secret('a')]),
+  ).toEqual(['(hidden: Secret value)', 'a b'])
 })
 
 it('masks tokens in objects and in messages', () => {
@@ -82,7 +81,7 @@ it('masks last-applied values and CSV-escaped values', () => {
     metadata: { name: 's', annotations: { 'kubectl.kubernetes.io/last-applied-configuration': applied } },
   }
   const texts = ['was former-value', '"open ""Sesame"""']
-  expect(maskTexts(texts, [annotatedSecret]).join()).not.toMatch(/former-value|Sesame/)
+  expect(maskSecretsIn(texts, [annotatedSecret]).join()).not.toMatch(/former-value|Sesame/)
 })
 
 it('returns the same trace if there are no Secrets', () => {

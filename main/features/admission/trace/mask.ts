@@ -17,8 +17,8 @@ export type MaskSecret = (object: KubeObject) => KubeObject
  */
 export function maskTrace(trace: Trace, inputs: Iterable<KubeObject>, maskSecret: MaskSecret): Trace {
   const values = new Set<string>()
-  for (const object of trace.objects) collectValues(object, values)
-  for (const object of inputs) collectValues(object, values)
+  for (const object of trace.objects) collectSecretValues(object, values)
+  for (const object of inputs) collectSecretValues(object, values)
   if (values.size === 0) return trace
   const maskText = createTextMasker(values)
   // Expression results are already masked. This covers messages from the API server and webhooks.
@@ -41,9 +41,7 @@ function maskObjects(
 ): Trace['objects'] {
   const submittedTexts = new Set<string>()
   return objects.map((object, index) => {
-    const redacted = isSecretObject(object)
-      ? maskSecret(object as unknown as KubeObject)
-      : withoutToken(object)
+    const redacted = isSecretObject(object) ? maskSecret(object as unknown as KubeObject) : maskToken(object)
     if (index === 0)
       mapStrings(redacted, text => {
         submittedTexts.add(text)
@@ -58,9 +56,9 @@ function maskObjects(
 }
 
 /** Masks Secret values in every string of a value. */
-export function maskTexts<Value>(value: Value, inputs: Iterable<KubeObject>): Value {
+export function maskSecretsIn<Value>(value: Value, inputs: Iterable<KubeObject>): Value {
   const values = new Set<string>()
-  for (const object of inputs) collectValues(object, values)
+  for (const object of inputs) collectSecretValues(object, values)
   return values.size === 0 ? value : (mapStrings(value, createTextMasker(values)) as Value)
 }
 
@@ -79,34 +77,34 @@ const tokenParentFields = new Map([
   ['TokenReview', 'spec'],
 ])
 
-function findToken(object: unknown): { readonly part: string; readonly token: string } | null {
+function findToken(object: unknown): { readonly parentField: string; readonly token: string } | null {
   if (!isMapping(object) || !String(object.apiVersion).startsWith('authentication.k8s.io/')) return null
-  const part = tokenParentFields.get(String(object.kind))
-  const section = part === undefined ? undefined : object[part]
-  if (part === undefined || !isMapping(section) || typeof section.token !== 'string') return null
-  return section.token === '' ? null : { part, token: section.token }
+  const parentField = tokenParentFields.get(String(object.kind))
+  const parent = parentField === undefined ? undefined : object[parentField]
+  if (parentField === undefined || !isMapping(parent) || typeof parent.token !== 'string') return null
+  return parent.token === '' ? null : { parentField, token: parent.token }
 }
 
-function withoutToken(object: unknown): unknown {
+function maskToken(object: unknown): unknown {
   const tokenField = findToken(object)
   if (tokenField === null || !isMapping(object)) return object
-  const part = object[tokenField.part]
-  return { ...object, [tokenField.part]: { ...(isMapping(part) ? part : {}), token: maskedText } }
+  const parent = object[tokenField.parentField]
+  return { ...object, [tokenField.parentField]: { ...(isMapping(parent) ? parent : {}), token: maskedText } }
 }
 
 const lastAppliedAnnotation = 'kubectl.kubernetes.io/last-applied-configuration'
 
-function collectValues(object: unknown, values: Set<string>): void {
+function collectSecretValues(object: unknown, values: Set<string>): void {
   const tokenField = findToken(object)
   if (tokenField !== null) values.add(tokenField.token)
   if (!isMapping(object) || !isSecretObject(object)) return
   // The last applied configuration contains earlier values.
   const applied = tryParseJson(textAt(object, 'metadata', 'annotations', lastAppliedAnnotation) || 'null')
-  if (isMapping(applied)) collectFields({ ...applied, apiVersion: 'v1', kind: 'Secret' }, values)
-  collectFields(object, values)
+  if (isMapping(applied)) collectDataValues({ ...applied, apiVersion: 'v1', kind: 'Secret' }, values)
+  collectDataValues(object, values)
 }
 
-function collectFields(object: Readonly<Record<string, unknown>>, values: Set<string>): void {
+function collectDataValues(object: Readonly<Record<string, unknown>>, values: Set<string>): void {
   for (const value of stringsOf(Object.values(fieldsOf(object.data))))
     values.add(value).add(Buffer.from(value, 'base64').toString('utf8'))
   for (const value of stringsOf(Object.values(fieldsOf(object.stringData))))
@@ -129,11 +127,11 @@ function createTextMasker(values: ReadonlySet<string>): (text: string) => string
   }
 }
 
-function mapStrings(value: unknown, maskText: (text: string) => string): unknown {
-  if (typeof value === 'string') return maskText(value)
-  if (Array.isArray(value)) return value.map(item => mapStrings(item, maskText))
+function mapStrings(value: unknown, transform: (text: string) => string): unknown {
+  if (typeof value === 'string') return transform(value)
+  if (Array.isArray(value)) return value.map(item => mapStrings(item, transform))
   if (typeof value !== 'object' || value === null) return value
   return Object.fromEntries(
-    Object.entries(value).map(([name, item]) => [maskText(name), mapStrings(item, maskText)]),
+    Object.entries(value).map(([name, item]) => [transform(name), mapStrings(item, transform)]),
   )
 }

@@ -9,12 +9,17 @@ import type {
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { AuditFile, PlaygroundInput, PlaygroundResult } from '#shared/ipc/index.ts'
 import type { KubeObject, ResourceInfo } from '#shared/kube/index.ts'
-import type { AuditCaveats, AuditedObject, AuditFinding, NotEvaluated } from '#shared/policy/audit/types.ts'
+import type {
+  AuditCaveats,
+  AuditedObject,
+  AuditFinding,
+  UnevaluatedRule,
+} from '#shared/policy/audit/types.ts'
 import type { AuthorizationQuery, AuthorizationResult } from '#shared/rbac/request.ts'
 import type { AuditConfig, AuditProgress, ObjectId, RegoResults } from '../audit/messages.ts'
 import type { FindingJob, FindingJobResults } from '../findings/messages.ts'
-import type { Manifest } from './manifest.ts'
-import type { OutlinedTexts } from './outline.ts'
+import type { ManifestResult } from './manifest.ts'
+import type { FullManifests } from './outline.ts'
 
 /** An incremental update of a cluster state in the worker. */
 export type StateUpdate =
@@ -64,7 +69,7 @@ export type Job =
       readonly type: 'trace'
       readonly request: TraceRequest
       /** Manifests that were parsed as outlines. The worker restores the request's objects from them. */
-      readonly texts?: OutlinedTexts
+      readonly texts?: FullManifests
       /** Returns large objects as JSON text. */
       readonly isForRenderer?: boolean
       /** The request's object is an admitted workload, and only its Pod is traced. */
@@ -80,13 +85,13 @@ export type Job =
       readonly type: 'evaluate'
       readonly playgroundInput: PlaygroundInput
       readonly request: TraceRequest
-      readonly texts?: OutlinedTexts
+      readonly texts?: FullManifests
       readonly minor: number
       readonly now: number
     }
   | { readonly type: 'auditFindings'; readonly start: number }
   | { readonly type: 'auditNotEvaluated'; readonly object: ObjectId }
-  | { readonly type: 'beginAudit'; readonly setup: AuditConfig }
+  | { readonly type: 'beginAudit'; readonly config: AuditConfig }
   | {
       readonly type: 'audit'
       readonly rego: RegoResults
@@ -107,26 +112,26 @@ export type Job =
 export type AuditJob = Extract<Job, { type: 'beginAudit' | 'audit' }>
 
 /** The data that a computation read, and the part of it that was not loaded. */
-export interface Dependencies {
+export interface DependencyReport {
   readonly dependencies: readonly Dependency[]
   readonly missing: readonly Dependency[]
 }
 
 export interface JobResults extends FindingJobResults {
   readonly findings: readonly FindingJobResults[FindingJob['type']][]
-  readonly parse: Manifest
-  readonly trace: Dependencies & {
+  readonly parse: ManifestResult
+  readonly trace: DependencyReport & {
     readonly trace: Trace
     /** `trace.objects` as JSON. If set, `trace.objects` is empty. */
-    readonly objectsText?: string
+    readonly objectsJson?: string
     readonly durationMs: number
     /** Rego that must run before the trace is complete. */
     readonly queries: readonly RegoQuery[]
   }
-  readonly evaluate: Dependencies & { readonly result: PlaygroundResult }
+  readonly evaluate: DependencyReport & { readonly result: PlaygroundResult }
   readonly beginAudit: AuditProgress
   readonly audit: AuditProgress
   readonly auditFindings: readonly AuditFinding[]
-  readonly auditNotEvaluated: readonly NotEvaluated[]
+  readonly auditNotEvaluated: readonly UnevaluatedRule[]
   readonly exportAudit: AuditFile
 }

@@ -253,15 +253,15 @@ it('marks an ignored evaluation error as observed', () => {
 })
 
 describe('a denial by a binding with several parameters', () => {
-  const text = `ValidatingAdmissionPolicy 'p' with binding 'b' denied request: missing label`
-  const status = { code: 422, reason: 'Invalid', message: text }
+  const denialMessage = `ValidatingAdmissionPolicy 'p' with binding 'b' denied request: missing label`
+  const status = { code: 422, reason: 'Invalid', message: denialMessage }
   const paramStep = (param: string, overrides: Partial<TraceStep> = {}) =>
     step({ binding: 'b', param, ...overrides })
-  const observeSteps = (steps: readonly TraceStep[]) =>
-    mergeDryRun(trace(steps, { verdict: 'unknown' }), denial(text, 422)).trace.steps
+  const mergeDenial = (steps: readonly TraceStep[]) =>
+    mergeDryRun(trace(steps, { verdict: 'unknown' }), denial(denialMessage, 422)).trace.steps
 
   it('prefers the step that predicted the same message', () => {
-    const steps = observeSteps([
+    const steps = mergeDenial([
       paramStep('a'),
       paramStep('b', { outcome: 'denied', status: { ...status, message: 'other' } }),
       paramStep('c', { outcome: 'denied', status }),
@@ -274,7 +274,7 @@ describe('a denial by a binding with several parameters', () => {
   })
 
   it('falls back to the step with an unknown outcome', () => {
-    const steps = observeSteps([paramStep('a'), paramStep('b', { outcome: 'unknown', certainty: 'unknown' })])
+    const steps = mergeDenial([paramStep('a'), paramStep('b', { outcome: 'unknown', certainty: 'unknown' })])
     expect(steps.map(({ outcome, certainty }) => `${outcome} ${certainty}`)).toEqual([
       'passed predicted',
       'denied observed',
@@ -282,7 +282,7 @@ describe('a denial by a binding with several parameters', () => {
   })
 
   it('adds a separate step if the parameter is ambiguous', () => {
-    const steps = observeSteps([
+    const steps = mergeDenial([
       paramStep('a'),
       paramStep('b'),
       step({ name: 'q', phase: 'validatingWebhook', webhook: 'w', outcome: 'called' }),
@@ -293,13 +293,13 @@ describe('a denial by a binding with several parameters', () => {
       name: 'p',
       binding: 'b',
       certainty: 'observed',
-      status: { message: text },
+      status: { message: denialMessage },
     })
   })
 })
 
 describe('denial messages', () => {
-  const text = `ValidatingAdmissionPolicy 'p' with binding 'b' denied request: missing label`
+  const denialMessage = `ValidatingAdmissionPolicy 'p' with binding 'b' denied request: missing label`
   const deniedStep = (message: string) =>
     step({
       binding: 'b',
@@ -310,29 +310,32 @@ describe('denial messages', () => {
 
   it('reports no difference if the message matches, even with an unknown verdict', () => {
     expect(
-      mergeDryRun(trace([deniedStep(text)], { verdict: 'unknown' }), denial(text, 422)).differences,
+      mergeDryRun(trace([deniedStep(denialMessage)], { verdict: 'unknown' }), denial(denialMessage, 422))
+        .differences,
     ).toEqual([])
   })
 
   it('reports both messages if they differ', () => {
     const { differences } = mergeDryRun(
       trace([deniedStep('other message')], { verdict: 'unknown' }),
-      denial(text, 422),
+      denial(denialMessage, 422),
     )
-    expect(differences).toEqual([`The denial message differs. API server: ${text} Predicted: other message`])
+    expect(differences).toEqual([
+      `The denial message differs. API server: ${denialMessage} Predicted: other message`,
+    ])
   })
 
   it('ignores the network error at the end of a failed call', () => {
     const callError = (cause: string) =>
       `failed calling webhook "w": failed to call webhook: Post "https://w.a.svc:443/?timeout=1s": ${cause}`
-    const call = {
+    const failedCallStep = {
       ...webhookStep('w'),
       outcome: 'denied' as const,
       certainty: 'predicted' as const,
       status: { code: 500, reason: '', message: callError('no endpoints') },
     }
     const { differences } = mergeDryRun(
-      trace([call], { verdict: 'denied', status: call.status }),
+      trace([failedCallStep], { verdict: 'denied', status: failedCallStep.status }),
       denial(callError('connection refused'), 500),
     )
     expect(differences).toEqual([])
@@ -348,18 +351,18 @@ it('clears isNotReached on steps that the dry run reached', () => {
     ['passed', false],
     ['passed', false],
   ])
-  const text = `ValidatingAdmissionPolicy 'p' with binding 'b' denied request: missing label`
-  const denied = mergeDryRun(trace(steps, { verdict: 'denied' }), denial(text, 422))
+  const denialMessage = `ValidatingAdmissionPolicy 'p' with binding 'b' denied request: missing label`
+  const denied = mergeDryRun(trace(steps, { verdict: 'denied' }), denial(denialMessage, 422))
   expect(denied.trace.steps).toMatchObject([
     { outcome: 'passed', certainty: 'observed' },
-    { outcome: 'denied', certainty: 'observed', status: { message: text } },
+    { outcome: 'denied', certainty: 'observed', status: { message: denialMessage } },
   ])
 })
 
 describe('policy warnings', () => {
   const warning = `Validation failed for ValidatingAdmissionPolicy 'p' with binding 'b': too many replicas`
   const limitsDenial = `ValidatingAdmissionPolicy 'limits' with binding 'l' denied request: missing label`
-  const limits = step({ name: 'limits', binding: 'l', outcome: 'denied', certainty: 'unknown' })
+  const limitsStep = step({ name: 'limits', binding: 'l', outcome: 'denied', certainty: 'unknown' })
 
   it.each<[string, Partial<TraceStep>]>([
     ['predicted', { outcome: 'warned' }],
@@ -367,7 +370,7 @@ describe('policy warnings', () => {
     ['predicted to be skipped', { outcome: 'skipped', isNotReached: true }],
   ])('marks the step as warned if it was %s', (_name, overrides) => {
     const { trace: result } = mergeDryRun(
-      trace([limits, step({ binding: 'b', ...overrides })], { verdict: 'unknown' }),
+      trace([limitsStep, step({ binding: 'b', ...overrides })], { verdict: 'unknown' }),
       {
         ...denial(limitsDenial, 422),
         warnings: [warning],

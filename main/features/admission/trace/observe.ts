@@ -12,7 +12,7 @@ export interface DryRunComparison {
   readonly differences: readonly string[]
 }
 
-const maxFields = 6
+const maxListedFields = 6
 
 /** Merges the result of a dry run into the predicted trace. */
 export function mergeDryRun(trace: Trace, response: DryRunResponse): DryRunComparison {
@@ -25,16 +25,16 @@ export function mergeDryRun(trace: Trace, response: DryRunResponse): DryRunCompa
     : applyDeniedResult(trace, response, differences)
   const attributedSteps = withObservedRules(steps, response, differences)
   const stepsWithWarnings = withWarnings(trace, attributedSteps, response.warnings, differences)
-  const stored = allowed ? applyReturnedObject(trace, stepsWithWarnings, response.object, differences) : null
-  const { pods: _predicted, ...workloadTrace } = trace
+  const merged = allowed ? applyReturnedObject(trace, stepsWithWarnings, response.object, differences) : null
+  const { pods: _pods, ...traceWithoutPods } = trace
   return {
     differences,
     trace: {
-      ...workloadTrace,
+      ...traceWithoutPods,
       verdict: allowed ? 'allowed' : 'denied',
       status: allowed ? null : { code, reason, message },
-      steps: stored?.steps ?? stepsWithWarnings,
-      objects: stored?.objects ?? trace.objects,
+      steps: merged?.steps ?? stepsWithWarnings,
+      objects: merged?.objects ?? trace.objects,
       warnings: response.warnings,
     },
   }
@@ -88,10 +88,10 @@ export function hasUnknownMutation({ phase, outcome }: TraceStep): boolean {
 }
 
 /** The paths at which two objects differ, except server-set fields. */
-export function findDifferingFields(predicted: JsonObject, stored: JsonObject): readonly string[] {
+export function findDifferingFields(predicted: JsonObject, actual: JsonObject): readonly string[] {
   const normalize = (object: JsonObject): KubeObject => withoutServerFields(object as unknown as KubeObject)
   const before = normalize(predicted)
-  const after = withPlaceholderSuffix(normalize(stored), collectGeneratedPrefixes(before, new Set()))
+  const after = withPlaceholderSuffix(normalize(actual), collectGeneratedPrefixes(before, new Set()))
   return listChanges(compare(before, after)).map(({ path }) => formatPath(path))
 }
 
@@ -121,8 +121,8 @@ function withPlaceholderSuffix(value: unknown, prefixes: ReadonlySet<string>): u
 }
 
 function formatFields(fields: readonly string[]): string {
-  const fieldList = fields.slice(0, maxFields).join(', ')
-  const omittedCount = fields.length - maxFields
+  const fieldList = fields.slice(0, maxListedFields).join(', ')
+  const omittedCount = fields.length - maxListedFields
   return omittedCount > 0 ? `${fieldList} and ${omittedCount} more fields` : fieldList
 }
 

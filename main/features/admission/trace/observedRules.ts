@@ -29,7 +29,7 @@ function groupMessagesByRule(
 }
 
 /** Whether a warning names a rule that one of the trace's webhooks evaluates. */
-export function isRuleWarning(warning: string, { steps }: Trace): boolean {
+export function mentionsEngineRule(warning: string, { steps }: Trace): boolean {
   return steps.some(({ children = [] }) => findMentions(warning, children).length > 0)
 }
 
@@ -45,12 +45,12 @@ function markReported(
   rule: TraceStep,
   effect: Effect,
   messages: readonly string[],
-  differences: string[],
+  mispredictions: string[],
 ): TraceStep {
   if (rule.outcome === effect) return markObserved(rule, effect, rule.reason)
   const message = messages.join('\n')
   if (rule.certainty !== 'unknown' && rule.origin !== undefined)
-    differences.push(
+    mispredictions.push(
       `Gatehouse did not predict that ${formatOriginTitle(rule.origin)} would fail: ${message}`,
     )
   return withPatternPath(markObserved(rule, effect, message), message)
@@ -86,7 +86,7 @@ function markUnreported(rule: TraceStep, webhook: TraceStep): TraceStep {
 export function withObservedRules(
   steps: readonly TraceStep[],
   { warnings }: DryRunResponse,
-  differences: string[],
+  mispredictions: string[],
 ): readonly TraceStep[] {
   const warningsByRule = groupMessagesByRule(
     warnings,
@@ -104,7 +104,7 @@ export function withObservedRules(
     const children = step.children.map(rule => {
       const messages = denialsByRule.get(rule) ?? warningsByRule.get(rule)
       if (messages === undefined) return markUnreported(rule, step)
-      return markReported(rule, denialsByRule.has(rule) ? 'denied' : 'warned', messages, differences)
+      return markReported(rule, denialsByRule.has(rule) ? 'denied' : 'warned', messages, mispredictions)
     })
     const names = [...denialsByRule.keys()].flatMap(({ origin }) => (origin ? formatOriginTitle(origin) : []))
     if (names.length > 0)

@@ -50,14 +50,14 @@ export function applyDeniedResult(
   const deniedIndex = findDenyingStep(trace.steps, source, response)
   recordDifference(trace, { source, denyingStep: trace.steps[deniedIndex] ?? null, message }, differences)
   // If the denying step is ambiguous, the steps before the candidates still passed.
-  const anchorIndex =
+  const candidateIndex =
     deniedIndex >= 0
       ? deniedIndex
       : trace.steps.findIndex(step => matchesAttribution(step, source) && canDeny(step))
-  const anchor = trace.steps[anchorIndex]
-  if (anchor === undefined) return [...trace.steps, createDenialStep(source, status)]
-  const wasValid = code === 422 && anchor.phase === 'schema' && anchor.outcome === 'passed'
-  const possibleMutators = wasValid ? findUnknownMutators(trace.steps.slice(0, anchorIndex)) : []
+  const candidate = trace.steps[candidateIndex]
+  if (candidate === undefined) return [...trace.steps, createDenialStep(source, status)]
+  const wasPredictedValid = code === 422 && candidate.phase === 'schema' && candidate.outcome === 'passed'
+  const possibleMutators = wasPredictedValid ? findUnknownMutators(trace.steps.slice(0, candidateIndex)) : []
   const hint =
     possibleMutators.length === 0
       ? ''
@@ -66,8 +66,8 @@ export function applyDeniedResult(
   const steps = trace.steps.map((step, index) => {
     if (index === deniedIndex)
       return { ...markObserved(step, 'denied', `${hint} ${getDenialReason(step, message)}`), status }
-    if (isConcurrent(step, anchor)) return markConcurrent(step)
-    if (index < anchorIndex) return markPassed(step, 'A later step denied the request.')
+    if (isConcurrent(step, candidate)) return markConcurrent(step)
+    if (index < candidateIndex) return markPassed(step, 'A later step denied the request.')
     return step.outcome === 'notMatched'
       ? step
       : { ...step, reason: step.matchReason ?? step.reason, isNotReached: true }
@@ -178,8 +178,10 @@ const unorderedPhases: ReadonlySet<TraceStep['phase']> = new Set([
   'validatingWebhook',
 ])
 
-function isConcurrent(step: TraceStep, anchor: TraceStep): boolean {
-  return unorderedPhases.has(anchor.phase) && step.phase === anchor.phase && step.round === anchor.round
+function isConcurrent(step: TraceStep, candidate: TraceStep): boolean {
+  return (
+    unorderedPhases.has(candidate.phase) && step.phase === candidate.phase && step.round === candidate.round
+  )
 }
 
 /** A step that is concurrent with the denying step was reached, and keeps its prediction. */

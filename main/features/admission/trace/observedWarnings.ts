@@ -4,7 +4,7 @@ import {
   matchesAttribution,
 } from '#shared/admission/trace/attribution.ts'
 import type { Trace, TraceStep } from '#shared/apiserver/request/types.ts'
-import { isRuleWarning } from './observedRules.ts'
+import { mentionsEngineRule } from './observedRules.ts'
 import { markObserved } from './observedSteps.ts'
 
 /**
@@ -51,7 +51,7 @@ function withWarning(
   }
   const source = attributeWarning(warning)
   if (source === null) {
-    if (isRuleWarning(warning, trace)) return steps
+    if (mentionsEngineRule(warning, trace)) return steps
     // The warning may come from a webhook, which cannot be predicted.
     if (!trace.steps.some(({ outcome, webhook }) => webhook !== undefined && outcome === 'called'))
       reportUnexpected()

@@ -3,7 +3,7 @@ import { configMapRequest } from '#test/support/admission/request.ts'
 import { readManifest } from './manifest.ts'
 import { largeTextThreshold, outlineManifest, restoreRequest, serializeIfLarge } from './outline.ts'
 
-const text = `apiVersion: v1
+const manifest = `apiVersion: v1
 kind: ConfigMap
 metadata:
   name: settings
@@ -13,7 +13,7 @@ data: {content: text}
 const request = configMapRequest('shop', 'settings')
 
 it('keeps only the fields needed to build a request', () => {
-  expect(outlineManifest(readManifest(text))).toEqual({
+  expect(outlineManifest(readManifest(manifest))).toEqual({
     type: 'objects',
     objects: [{ object: { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'settings' } }, line: 1 }],
   })
@@ -29,7 +29,7 @@ it.each([
 })
 
 it("restores the full object and keeps the request's namespace", () => {
-  const restored = restoreRequest(request, { object: text }, readManifest)
+  const restored = restoreRequest(request, { object: manifest }, readManifest)
   expect(restored).toEqual({
     ...request,
     object: {
@@ -43,14 +43,14 @@ it("restores the full object and keeps the request's namespace", () => {
 })
 
 it('restores the old object from its own manifest', () => {
-  const oldText = text.replace('text}', 'before}')
+  const oldManifest = manifest.replace('text}', 'before}')
   const updateRequest = {
     ...request,
     oldObject: { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'settings' } },
   }
   const { object, oldObject } = restoreRequest(
     updateRequest,
-    { object: text, oldObject: oldText },
+    { object: manifest, oldObject: oldManifest },
     readManifest,
   )
   expect(object).toMatchObject({ data: { content: 'text' } })

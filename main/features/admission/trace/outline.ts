@@ -1,6 +1,6 @@
 import type { TraceRequest } from '#shared/apiserver/request/types.ts'
 import { type Fields, isMapping, type JsonObject } from '#shared/kube/index.ts'
-import { getSingleObject, type Manifest } from './manifest.ts'
+import { getSingleObject, type ManifestResult } from './manifest.ts'
 import { containsCredential } from './mask.ts'
 
 /** Above this many characters, parsed objects stay in the worker. Copying a large object blocks both threads. */
@@ -9,13 +9,13 @@ export const largeTextThreshold = 100_000
 /**
  * The full manifest text of objects that were reduced to an outline (apiVersion, kind, name and namespace).
  */
-export interface OutlinedTexts {
+export interface FullManifests {
   readonly object?: string
   readonly oldObject?: string
 }
 
 /** Reduces a manifest's objects to the fields that are needed to build a request. */
-export function outlineManifest(manifest: Manifest): Manifest {
+export function outlineManifest(manifest: ManifestResult): ManifestResult {
   if (manifest.type === 'invalid') return manifest
   return {
     ...manifest,
@@ -40,24 +40,24 @@ function pickScalars(object: Fields, ...names: readonly string[]): Fields {
 /** Restores a request's outlined objects from their manifests, keeping the request's name and namespace. */
 export function restoreRequest(
   request: TraceRequest,
-  texts: OutlinedTexts | undefined,
-  read: (text: string) => Manifest,
+  manifests: FullManifests | undefined,
+  parse: (text: string) => ManifestResult,
 ): TraceRequest {
-  if (texts === undefined) return request
+  if (manifests === undefined) return request
   return {
     ...request,
-    object: restoreObject(request.object, texts.object, read),
-    oldObject: restoreObject(request.oldObject, texts.oldObject, read),
+    object: restoreObject(request.object, manifests.object, parse),
+    oldObject: restoreObject(request.oldObject, manifests.oldObject, parse),
   }
 }
 
 function restoreObject(
   outlined: JsonObject | null,
   text: string | undefined,
-  read: (text: string) => Manifest,
+  parse: (text: string) => ManifestResult,
 ): JsonObject | null {
   if (text === undefined || outlined === null) return outlined
-  const parsed = getSingleObject(read(text))
+  const parsed = getSingleObject(parse(text))
   if (parsed.type === 'invalid') throw new Error('The parsed input unexpectedly contains no object.')
   const { object } = parsed
   const fullMetadata = isMapping(object.metadata) ? object.metadata : {}

@@ -12,14 +12,14 @@ export interface PackedSteps {
 
 export function packSteps(steps: readonly TraceStep[]): PackedSteps {
   const indexes = new Map<string, number>()
-  const indexOf = (value: unknown): number => {
+  const intern = (value: unknown): number => {
     const text = JSON.stringify(value)
     if (!indexes.has(text)) indexes.set(text, indexes.size)
     return indexes.get(text) ?? 0
   }
   const rows = steps.map(step =>
     Object.fromEntries(
-      Object.entries(step).flatMap(([key, value]) => (value === undefined ? [] : [[key, indexOf(value)]])),
+      Object.entries(step).flatMap(([key, value]) => (value === undefined ? [] : [[key, intern(value)]])),
     ),
   )
   return { values: `[${[...indexes.keys()].join()}]`, rows: JSON.stringify(rows) }

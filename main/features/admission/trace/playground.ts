@@ -9,11 +9,11 @@ export function evaluatePlayground(
   input: PlaygroundInput,
   request: TraceRequest,
   cluster: ClusterState,
-  isCancelled: () => boolean = () => false,
+  isCanceled: () => boolean = () => false,
 ): PlaygroundResult {
   const start = performance.now()
   if (input.type === 'expression') {
-    const evaluations = evaluateExpression(input.text, request, cluster, { isCancelled })
+    const evaluations = evaluateExpression(input.text, request, cluster, { isCanceled })
     return { state: 'evaluated', ...evaluations, durationMs: performance.now() - start }
   }
   const parsed = getSingleObject(readManifest(input.text))
@@ -25,6 +25,6 @@ export function evaluatePlayground(
   }
   const metadata = isMapping(object.metadata) ? object.metadata : {}
   const policy = { ...object, metadata: { name: '', ...metadata } } as unknown as KubeObject
-  const evaluations = evaluatePolicy(policy, request, cluster, { isCancelled })
+  const evaluations = evaluatePolicy(policy, request, cluster, { isCanceled })
   return { state: 'evaluated', ...evaluations, durationMs: performance.now() - start }
 }

@@ -1,4 +1,4 @@
-import { createsOnUpdate, subresourceKind, toScale } from '#shared/apiserver/request/subresources.ts'
+import { allowsCreateOnUpdate, subresourceKind, toScale } from '#shared/apiserver/request/subresources.ts'
 import type { TraceRequest } from '#shared/apiserver/request/types.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { TraceQuery } from '#shared/ipc/index.ts'
@@ -24,11 +24,11 @@ export interface RequestInputs {
   readonly query: TraceQuery
   readonly info: ResourceInfo
   /** The object in the manifest, if any. */
-  readonly object: ManifestObject | null
+  readonly manifest: ManifestObject | null
   /** The existing object, if the user provided it. */
-  readonly old: ManifestObject | null
+  readonly oldManifest: ManifestObject | null
   /** The list from the cluster in which to look up the existing object. */
-  readonly stored: ObjectListState
+  readonly storedList: ObjectListState
   readonly user: Subject
   readonly dryRun: boolean
   /** The API server's minor version. */
@@ -46,9 +46,9 @@ export type RequestResult =
 export function resolveTarget({
   query,
   info,
-  object,
-}: Pick<RequestInputs, 'query' | 'info' | 'object'>): Target {
-  const metadata = fieldsOf(object?.object.metadata)
+  manifest,
+}: Pick<RequestInputs, 'query' | 'info' | 'manifest'>): Target {
+  const metadata = fieldsOf(manifest?.object.metadata)
   const isCreate = query.operation === 'CREATE' && query.subresource === ''
   const objectName = stringOf(metadata.name)
   const name = isCreate ? objectName || query.name : query.name || objectName
@@ -80,7 +80,7 @@ export function buildTraceRequest(inputs: RequestInputs): RequestResult {
     return invalidRequest('invalid', 'Specify the name of the object.')
   const old = needsStoredObject(query)
     ? findStoredObject(inputs, target.name)
-    : { object: (inputs.old?.object ?? null) as KubeObject | null }
+    : { object: (inputs.oldManifest?.object ?? null) as KubeObject | null }
   if ('type' in old) return old
   return assembleRequest(inputs, kind, target, old.object)
 }
@@ -89,24 +89,24 @@ function assembleRequest(
   inputs: RequestInputs,
   kind: GroupVersionKind,
   target: Target,
-  stored: KubeObject | null,
+  existing: KubeObject | null,
 ): RequestResult {
-  const { query, info, object, user, dryRun, minor } = inputs
+  const { query, info, manifest, user, dryRun, minor } = inputs
   const { operation, subresource } = query
   const skeleton = { apiVersion: apiVersionOf(kind), kind: kind.kind, metadata: targetMetadata(target, info) }
   const body =
-    object !== null
-      ? withTarget(object.object, target, info)
-      : query.object.type === 'stored' && stored !== null
-        ? asSubresource(withoutManagedFields(stored), subresource)
+    manifest !== null
+      ? withTarget(manifest.object, target, info)
+      : query.object.type === 'stored' && existing !== null
+        ? asSubresource(withoutManagedFields(existing), subresource)
         : skeleton
-  const old = stored === null ? null : asSubresource(stored, subresource)
+  const old = existing === null ? null : asSubresource(existing, subresource)
   const isNew =
-    operation === 'CREATE' || (operation === 'UPDATE' && stored === null && needsStoredObject(query))
-  const canCreate = subresource === '' && (query.isPatch === true || createsOnUpdate(info))
+    operation === 'CREATE' || (operation === 'UPDATE' && existing === null && needsStoredObject(query))
+  const canCreate = subresource === '' && (query.isPatch === true || allowsCreateOnUpdate(info))
   if (operation === 'UPDATE' && isNew && !canCreate)
     return invalidRequest('gone', `${info.resource} "${target.name}" not found`)
-  if (operation === 'DELETE' && stored === null && query.object.type === 'stored')
+  if (operation === 'DELETE' && existing === null && query.object.type === 'stored')
     return invalidRequest('gone', `${info.resource} "${target.name}" not found`)
   const { group, version, resource } = info
   const effectiveOperation = isNew ? 'CREATE' : operation
@@ -144,16 +144,16 @@ export function getRequestKind(info: ResourceInfo, subresource: string): GroupVe
 
 /** Checks that the object matches the request URL. Uses the API server's error message where one exists. */
 function findMismatch(
-  { query, info, object }: RequestInputs,
+  { query, info, manifest }: RequestInputs,
   kind: GroupVersionKind,
   target: Target,
 ): RequestResult | null {
-  if (object === null) return null
+  if (manifest === null) return null
   const mismatch = (field: string, message: string): RequestResult => ({
     type: 'invalid',
-    problem: { ...invalidManifest(message, object.line).problem, field },
+    problem: { ...invalidManifest(message, manifest.line).problem, field },
   })
-  const { apiVersion, kind: objectKind } = object.object
+  const { apiVersion, kind: objectKind } = manifest.object
   const expected = `${apiVersionOf(kind)} ${kind.kind}`
   if (typeof apiVersion !== 'string' || typeof objectKind !== 'string' || objectKind === '')
     return mismatch(
@@ -165,7 +165,7 @@ function findMismatch(
       objectKind === kind.kind ? 'apiVersion' : 'kind',
       `The object is ${apiVersion} ${objectKind}, but the request is for ${expected}.`,
     )
-  const { metadata } = object.object
+  const { metadata } = manifest.object
   if (metadata !== undefined && metadata !== null && !isMapping(metadata))
     return mismatch('metadata', 'The object’s metadata must be a mapping.')
   const objectMetadata = fieldsOf(metadata)
@@ -186,21 +186,24 @@ function findMismatch(
 
 type OldObjectResult = { readonly object: KubeObject | null } | Exclude<RequestResult, { type: 'request' }>
 
-function findStoredObject({ stored, info, object, query }: RequestInputs, name: string): OldObjectResult {
-  switch (stored.state) {
+function findStoredObject(
+  { storedList, info, manifest, query }: RequestInputs,
+  name: string,
+): OldObjectResult {
+  switch (storedList.state) {
     case 'loading':
       return { type: 'reading' }
     case 'unreadable':
-      return { type: 'invalid', problem: { error: stored.error } }
+      return { type: 'invalid', problem: { error: storedList.error } }
     case 'notServed':
       return invalidRequest('gone', `The API server does not serve ${info.resource}.`)
     case 'known': {
-      const match = stored.items.find(item => item.metadata.name === name)
+      const match = storedList.items.find(item => item.metadata.name === name)
       if (match !== undefined) return { object: match }
       // The list is partial, so assume that the object exists and matches the manifest.
-      if (query.operation === 'DELETE' && object !== null && stored.partial !== undefined)
-        return { object: object.object as unknown as KubeObject }
-      if (stored.partial !== undefined) return { type: 'invalid', problem: { error: stored.partial } }
+      if (query.operation === 'DELETE' && manifest !== null && storedList.partial !== undefined)
+        return { object: manifest.object as unknown as KubeObject }
+      if (storedList.partial !== undefined) return { type: 'invalid', problem: { error: storedList.partial } }
       return query.operation === 'UPDATE' && query.object.type === 'text'
         ? { object: null }
         : invalidRequest('gone', `${info.resource} "${name}" not found`)
@@ -261,8 +264,8 @@ export function findResourceForObject(
   const kind = stringOf(object.kind)
   const isKind = (info: GroupVersionKind): boolean =>
     info.group === group && info.version === version && info.kind === kind
-  const main = resources.find(isKind)
-  if (main !== undefined || subresource === '') return main ?? null
+  const mainResource = resources.find(isKind)
+  if (mainResource !== undefined || subresource === '') return mainResource ?? null
   const candidates = resources.filter(info =>
     info.subresources.some(entry => entry.name === subresource && isKind(subresourceKind(info, entry.kind))),
   )
@@ -282,7 +285,7 @@ function invalidRequest(kind: AppErrorBody['kind'], message: string) {
 }
 
 /** A request from the current user to create `object`, with unknown webhook responses. */
-export function createQuery(ref: ObjectRef, object: object): TraceQuery {
+export function buildCreateQuery(ref: ObjectRef, object: object): TraceQuery {
   const input = { type: 'text', text: JSON.stringify(object) } as const
   return {
     ...ref,

@@ -5,21 +5,21 @@ import type { Opa } from '#main/platform/opa/opa.ts'
 import { createPodRequest, getWorkloadTemplate } from '#shared/admission/trace/workloadPod.ts'
 import type { Trace } from '#shared/apiserver/request/types.ts'
 import { type Clock, pause } from '#shared/async/index.ts'
-import { AppError, appError, isAppError, isCancelled } from '#shared/errors/index.ts'
+import { AppError, appError, isAppError, isCanceled } from '#shared/errors/index.ts'
 import type { DryRunCheckResult, TraceQuery } from '#shared/ipc/index.ts'
 import type { ContextId, JsonObject, KubeObject } from '#shared/kube/index.ts'
 import type { SnapshotChecks } from '../snapshotChecks.ts'
 import type { AdmissionWorker } from './admissionWorker.ts'
 import { type DryRunResponse, dryRun } from './dryRun.ts'
 import type { ManifestError } from './manifest.ts'
-import { type MaskSecret, maskTexts, maskTrace } from './mask.ts'
+import { type MaskSecret, maskSecretsIn, maskTrace } from './mask.ts'
 import { mergeDryRun } from './observe.ts'
 import { applySizeLimits } from './size.ts'
 import {
-  type SessionState,
   type TraceResult,
   TraceSession,
   type TraceSessionOptions,
+  type TraceSessionState,
 } from './traceSession.ts'
 
 export interface TraceDependencies extends SnapshotChecks {
@@ -54,7 +54,7 @@ export function openSession(
   query: TraceQuery,
   options: RunOptions & Pick<TraceCall, 'worker'>,
 ): TraceSession {
-  const isSnapshot = deps.fromSnapshot(api.context)
+  const isSnapshot = deps.isSnapshot(api.context)
   const wrapSources = (sources: Sources): Sources => deps.sourcesFor(api.context, sources)
   const { watches, clock, opa } = deps
   return new TraceSession({ api, watches, clock, opa, wrapSources, isSnapshot, ...options }, query)
@@ -86,7 +86,7 @@ export async function traceOnce(call: TraceCall, query: TraceQuery): Promise<Tra
 /** Traces a request, sends it as a dry run, and compares the results. @throws AppError */
 export async function dryRunOnce(call: TraceCall, query: TraceQuery): Promise<DryRunCheckResult> {
   const { deps, api, signal } = call
-  if (deps.fromSnapshot(api.context)) throw snapshotDryRunError(api.context)
+  if (deps.isSnapshot(api.context)) throw snapshotDryRunError(api.context)
   const { state, secrets } = await runOnce(call, query, { dryRun: true })
   const prediction = requireTrace(state)
   const response = await dryRun(api, prediction.request, query.user, signal)
@@ -101,10 +101,10 @@ export async function dryRunOnce(call: TraceCall, query: TraceQuery): Promise<Dr
   }
   const { trace, differences } = mergeDryRun(applySizeLimits(prediction.trace, prediction.request), response)
   const objects = trace.objects as unknown as readonly KubeObject[]
-  const messages = maskTexts({ message, warnings, differences }, [...secrets, ...objects])
+  const messages = maskSecretsIn({ message, warnings, differences }, [...secrets, ...objects])
   const masked = maskTrace(trace, secrets, deps.maskSecret)
   // The workload's own mutations may have copied Secret values into the template.
-  const pods = maskTexts(await checkPod(call, query, prediction, response), secrets)
+  const pods = maskSecretsIn(await traceWorkloadPod(call, query, prediction, response), secrets)
   return {
     allowed,
     code,
@@ -116,7 +116,7 @@ export async function dryRunOnce(call: TraceCall, query: TraceQuery): Promise<Dr
 }
 
 /** Traces and dry-runs the Pod of the workload that a dry run returned. Returns null for other objects. */
-async function checkPod(
+async function traceWorkloadPod(
   call: TraceCall,
   query: TraceQuery,
   { request }: TraceResult,
@@ -169,7 +169,7 @@ export function requireTrace(state: SettledState): TraceResult {
   throw new InvalidRequestError(problem)
 }
 
-export type SettledState = Extract<SessionState, { state: 'traced' | 'evaluated' | 'invalid' }>
+export type SettledState = Extract<TraceSessionState, { state: 'traced' | 'evaluated' | 'invalid' }>
 
 /** Waits for a session's first result. @throws AppError on timeout */
 export async function waitForResult(
@@ -217,7 +217,7 @@ async function dryRunPod(
       ? markUnconfirmed(response.message)
       : mergeDryRun(predicted, response).trace
   } catch (error) {
-    if (!isAppError(error) || isCancelled(error)) throw error
+    if (!isAppError(error) || isCanceled(error)) throw error
     return markUnconfirmed(error.body.message)
   }
 }

@@ -1,11 +1,11 @@
 import type { ApiClient } from '#main/cluster/api/index.ts'
 import { readEngines } from '#shared/admission/engines/engine.ts'
-import { getStepCause, withChildren } from '#shared/admission/trace/children.ts'
+import { flattenSteps, getStepCause } from '#shared/admission/trace/children.ts'
 import type { Trace, TraceStep } from '#shared/apiserver/request/types.ts'
 import { AppError, appError } from '#shared/errors/index.ts'
 import type { TraceQuery } from '#shared/ipc/index.ts'
 import { identityOf, itemsOf, type KubeObject } from '#shared/kube/index.ts'
-import { writePolicyTest } from '#shared/policy/tests/save.ts'
+import { formatPolicyTest } from '#shared/policy/tests/save.ts'
 import { objectQueryKey } from './keys.ts'
 import { containsCredential } from './mask.ts'
 import { requireTrace, runOnce, type TraceCall } from './runTrace.ts'
@@ -20,11 +20,11 @@ const isKyverno = (deployment: KubeObject): boolean => identityOf(deployment).na
 
 /** The step that denies the request. @throws AppError if a test could not reproduce the verdict */
 function findDenial({ verdict, steps, gaps }: Trace): TraceStep | undefined {
-  const reachedSteps = withChildren(steps).filter(isInvolved)
-  const denial = reachedSteps.find(
+  const involvedSteps = flattenSteps(steps).filter(isInvolved)
+  const denial = involvedSteps.find(
     ({ outcome, certainty }) => outcome === 'denied' && certainty !== 'unknown',
   )
-  const unknownStep = reachedSteps.find(
+  const unknownStep = involvedSteps.find(
     ({ outcome, phase }) => outcome === 'unknown' && (denial === undefined || phase === 'mutatingPolicy'),
   )
   if (unknownStep !== undefined)
@@ -51,7 +51,7 @@ function collectObjects(
     objects: query => byKey.get(objectQueryKey(query)) ?? { state: 'loading' },
   })
   const involvedKeys = new Set<string>()
-  for (const { kind, name, binding, origin } of withChildren(trace.steps).filter(isInvolved)) {
+  for (const { kind, name, binding, origin } of flattenSteps(trace.steps).filter(isInvolved)) {
     if (kind.endsWith('WebhookConfiguration')) continue
     // A generated native policy is replaced by its source.
     if (origin === undefined) involvedKeys.add(`${kind}//${name}`).add(`${kind}Binding//${binding}`)
@@ -114,11 +114,11 @@ export async function buildPolicyTest(call: TraceCall, query: TraceQuery) {
   const denial = findDenial(trace)
   const isPolicy = (step: TraceStep): boolean => step.phase.endsWith('Policy')
   const primaryStep =
-    denial ?? withChildren(trace.steps).find(step => isPolicy(step) && step.outcome === 'passed')
+    denial ?? flattenSteps(trace.steps).find(step => isPolicy(step) && step.outcome === 'passed')
   const name = primaryStep?.origin?.constraint?.name ?? primaryStep?.origin?.name ?? primaryStep?.name
   const [message = ''] = denial !== undefined && isPolicy(denial) ? denial.reason.split('\n') : []
   const hasSecrets = secrets.length > 0 || request.kind.kind === 'Secret'
-  const text = writePolicyTest({
+  const text = formatPolicyTest({
     request,
     objects: [...(await fetchCrd(result, api, signal)), ...collectObjects(result, loaded, api)],
     verdict: denial === undefined ? 'allowed' : 'denied',

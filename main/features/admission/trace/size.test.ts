@@ -11,7 +11,7 @@ const step = (phase: TraceStep['phase'], outcome: TraceStep['outcome'] = 'passed
   certainty: 'predicted',
   reason: '',
 })
-const trace = (authorization: TraceStep['outcome'] = 'passed'): Trace => ({
+const createTrace = (authorization: TraceStep['outcome'] = 'passed'): Trace => ({
   verdict: 'allowed',
   status: null,
   steps: [step('authorization', authorization), step('mutatingWebhook'), step('validatingPolicy')],
@@ -22,14 +22,14 @@ const trace = (authorization: TraceStep['outcome'] = 'passed'): Trace => ({
   gaps: [],
   dependencies: [],
 })
-const configMap = (bytes: number, operation: TraceRequest['operation'] = 'CREATE') =>
+const configMapRequest = (bytes: number, operation: TraceRequest['operation'] = 'CREATE') =>
   ({
     operation,
     object: { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'a' }, data: { a: 'x'.repeat(bytes) } },
   }) as unknown as TraceRequest
 
 it('denies an oversized request right after authorization', () => {
-  const result = applySizeLimits(trace(), configMap(3_200_000))
+  const result = applySizeLimits(createTrace(), configMapRequest(3_200_000))
   expect(result).toMatchObject({
     verdict: 'denied',
     status: {
@@ -51,7 +51,7 @@ it('denies an oversized request right after authorization', () => {
 it.each(['denied', 'unknown'] as const)(
   'reports the size as an assumption when authorization is %s',
   outcome => {
-    const result = applySizeLimits(trace(outcome), configMap(3_200_000))
+    const result = applySizeLimits(createTrace(outcome), configMapRequest(3_200_000))
     expect([result.verdict, result.steps.length]).toEqual(['allowed', 3])
     expect(result.assumptions[0]).toContain('3,145,728')
   },
@@ -62,10 +62,10 @@ it.each([
   ['over the ConfigMap limit', 1_100_000, 1],
   ['over the etcd limit', 1_600_000, 2],
 ])('adds an assumption for each exceeded limit: %s', (_name, bytes, assumptionCount) => {
-  const result = applySizeLimits(trace(), configMap(bytes))
+  const result = applySizeLimits(createTrace(), configMapRequest(bytes))
   expect([result.verdict, result.assumptions.length]).toEqual(['allowed', assumptionCount])
 })
 
 it('ignores the object size for DELETE', () => {
-  expect(applySizeLimits(trace(), configMap(4_000_000, 'DELETE'))).toEqual(trace())
+  expect(applySizeLimits(createTrace(), configMapRequest(4_000_000, 'DELETE'))).toEqual(createTrace())
 })

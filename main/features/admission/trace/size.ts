@@ -25,8 +25,8 @@ export function applySizeLimits(trace: Trace, { operation, object }: TraceReques
 
 /** Only authorization runs before the body is read. */
 function rejectOversized(trace: Trace, bytes: number): Trace {
-  const authorization = trace.steps.filter(({ phase }) => phase === 'authorization')
-  const isAuthorizationUnconfirmed = authorization.some(({ outcome }) => outcome !== 'passed')
+  const authorizationSteps = trace.steps.filter(({ phase }) => phase === 'authorization')
+  const isAuthorizationUnconfirmed = authorizationSteps.some(({ outcome }) => outcome !== 'passed')
   const status = {
     code: 413,
     reason: 'RequestEntityTooLarge',
@@ -47,19 +47,19 @@ function rejectOversized(trace: Trace, bytes: number): Trace {
     reason: `${formatSizeError(bytes)}.`,
     status,
   }
-  const rest = trace.steps.slice(authorization.length).map(step => ({ ...step, isNotReached: true }))
+  const rest = trace.steps.slice(authorizationSteps.length).map(step => ({ ...step, isNotReached: true }))
   return {
     ...trace,
     verdict: 'denied',
     status,
-    steps: [...authorization, denial, ...rest],
+    steps: [...authorizationSteps, denial, ...rest],
     warnings: [],
     auditAnnotations: {},
   }
 }
 
 function formatSizeError(bytes: number): string {
-  return `The request is ${formatBytes(bytes)} bytes, above the API server’s limit of ${formatBytes(maxRequestBytes)} bytes`
+  return `The request is ${formatNumber(bytes)} bytes, above the API server’s limit of ${formatNumber(maxRequestBytes)} bytes`
 }
 
 function getSizeAssumptions(object: NonNullable<TraceRequest['object']>, bytes: number): readonly string[] {
@@ -68,12 +68,12 @@ function getSizeAssumptions(object: NonNullable<TraceRequest['object']>, bytes: 
   return [
     ...(dataBytes > maxDataBytes
       ? [
-          `The ${String(object.kind)} data is about ${formatBytes(dataBytes)} bytes, above the limit of ${formatBytes(maxDataBytes)} bytes. The API server will reject the object unless a mutation makes it smaller.`,
+          `The ${String(object.kind)} data is about ${formatNumber(dataBytes)} bytes, above the limit of ${formatNumber(maxDataBytes)} bytes. The API server will reject the object unless a mutation makes it smaller.`,
         ]
       : []),
     ...(bytes > maxEtcdBytes
       ? [
-          `The object is ${formatBytes(bytes)} bytes. By default, etcd rejects objects larger than ${formatBytes(maxEtcdBytes)} bytes.`,
+          `The object is ${formatNumber(bytes)} bytes. By default, etcd rejects objects larger than ${formatNumber(maxEtcdBytes)} bytes.`,
         ]
       : []),
   ]
@@ -84,4 +84,4 @@ function totalBytes(values: unknown): number {
   return Buffer.byteLength(stringsOf(Object.values(values)).join(''))
 }
 
-const formatBytes = (bytes: number): string => bytes.toLocaleString('en')
+const formatNumber = (bytes: number): string => bytes.toLocaleString('en')

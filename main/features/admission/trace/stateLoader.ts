@@ -1,4 +1,4 @@
-import { type ApiClient, Reviews } from '#main/cluster/api/index.ts'
+import { type ApiClient, ReviewCache } from '#main/cluster/api/index.ts'
 import {
   createSources,
   getListSource,
@@ -33,7 +33,7 @@ export interface LoaderOptions {
   /** Adapts the sources for a snapshot, which may be incomplete. */
   readonly wrapSources: (sources: Sources) => Sources
   readonly isSnapshot: boolean
-  readonly self: Subject | null
+  readonly currentUser: Subject | null
   /** Called when loaded data changes. */
   readonly onChange: () => void
 }
@@ -41,7 +41,7 @@ export interface LoaderOptions {
 /** The objects under one key that were sent to the worker. */
 interface SentObjects {
   readonly list: ObjectListState
-  readonly state: string
+  readonly serializedState: string
   readonly items: Map<string, KubeObject>
   /** The list that the objects came from. `version` is its version when they were sent. */
   readonly source: ListedObjects | null
@@ -55,7 +55,7 @@ interface SentObjects {
 export class ClusterStateLoader {
   readonly #options: LoaderOptions
   readonly #watchSet: WatchSet
-  readonly #reviews: Reviews
+  readonly #reviews: ReviewCache
   readonly #schemas = new Map<string, SchemaLookup>()
   #dependencies: readonly Dependency[] = []
   #lists = new Map<string, ObjectListState>()
@@ -70,7 +70,7 @@ export class ClusterStateLoader {
   constructor(options: LoaderOptions) {
     this.#options = options
     this.#watchSet = new WatchSet(options.api, options.watches, options.onChange)
-    this.#reviews = new Reviews(options.api.session, {
+    this.#reviews = new ReviewCache(options.api.session, {
       isEnabled: !options.isSnapshot,
       onChange: options.onChange,
       ...(options.clock === undefined ? {} : { clock: options.clock }),
@@ -126,14 +126,14 @@ export class ClusterStateLoader {
     if (this.#isClosed) return
     const { api, now, wrapSources } = this.#options
     const sources = wrapSources(createSources(api, this.#watchSet, now()))
-    this.#renewSchemas()
+    this.#reloadSchemas()
     for (const dependency of this.#dependencies)
-      if (dependency.type === 'schema') this.#readSchema(dependency.kind)
+      if (dependency.type === 'schema') this.#ensureSchema(dependency.kind)
     this.#reviews.request(
       this.#dependencies.flatMap(dependency =>
         dependency.type === 'authorization' ? [dependency.query] : [],
       ),
-      this.#options.self,
+      this.#options.currentUser,
     )
     const lists = new Map<string, ObjectListState>()
     const hasPendingReview = this.#hasPendingReview()
@@ -151,7 +151,7 @@ export class ClusterStateLoader {
    * Returns the updates that the worker has not received. A new `generation` means that it restarted and
    * needs the full state.
    */
-  updates(generation: number): readonly StateUpdate[] {
+  takeUpdates(generation: number): readonly StateUpdate[] {
     if (generation !== this.#sentGeneration) this.#resetSent(generation)
     return [
       ...this.#discoveryUpdates(),
@@ -193,7 +193,7 @@ export class ClusterStateLoader {
   }
 
   /** Reloads schemas when discovery changes. The old schemas stay until the new ones arrive. */
-  #renewSchemas(): void {
+  #reloadSchemas(): void {
     const discovery = this.#options.api.discovery.get()
     if (discovery === this.#schemaDiscovery) return
     const isFirst = this.#schemaDiscovery === null
@@ -203,7 +203,7 @@ export class ClusterStateLoader {
       if (dependency.type === 'schema') void this.#fetchSchema(dependency.kind)
   }
 
-  #readSchema(kind: GroupVersionKind): void {
+  #ensureSchema(kind: GroupVersionKind): void {
     const key = kindKey(kind)
     if (this.#schemas.has(key)) return
     this.#schemas.set(key, { state: 'loading' })
@@ -252,12 +252,12 @@ export class ClusterStateLoader {
   #objectUpdates(): readonly StateUpdate[] {
     const updates: StateUpdate[] = []
     for (const [key, list] of this.#lists) {
-      const before = this.#sentObjects.get(key)
-      if (before?.list === list) continue
-      const { sent, upserted, removed } = diffObjects(list, before)
+      const previous = this.#sentObjects.get(key)
+      if (previous?.list === list) continue
+      const { sent, upserted, removed } = diffObjects(list, previous)
       this.#sentObjects.set(key, sent)
-      if (upserted.length > 0 || removed.length > 0 || before?.state !== sent.state)
-        updates.push({ type: 'objects', key, state: stateOf(list), upserted, removed })
+      if (upserted.length > 0 || removed.length > 0 || previous?.serializedState !== sent.serializedState)
+        updates.push({ type: 'objects', key, state: withoutItems(list), upserted, removed })
     }
     // A released key may be needed again, and the worker must not reuse its old objects.
     for (const [key, { items }] of this.#sentObjects) {
@@ -319,35 +319,40 @@ interface ObjectChanges {
 }
 
 /** The changes since the last update. Uses the source's change log if it is available. */
-function diffObjects(list: ObjectListState, before: SentObjects | undefined): ObjectChanges {
+function diffObjects(list: ObjectListState, previous: SentObjects | undefined): ObjectChanges {
   const source = getListSource(list)
-  const base = { list, state: JSON.stringify(stateOf(list)), source, version: source?.version ?? 0 }
+  const base = {
+    list,
+    serializedState: JSON.stringify(withoutItems(list)),
+    source,
+    version: source?.version ?? 0,
+  }
   const changedKeys =
-    source === null || before === undefined || before.source !== source
+    source === null || previous === undefined || previous.source !== source
       ? null
-      : source.changedSince(before.version)
-  if (source === null || before === undefined || changedKeys === null) {
+      : source.changedSince(previous.version)
+  if (source === null || previous === undefined || changedKeys === null) {
     const items = new Map(itemsOf(list).map(item => [objectKey(item), item]))
-    const upserted = [...items].filter(([name, object]) => before?.items.get(name) !== object)
-    const removed = [...(before?.items.keys() ?? [])].filter(name => !items.has(name))
+    const upserted = [...items].filter(([key, object]) => previous?.items.get(key) !== object)
+    const removed = [...(previous?.items.keys() ?? [])].filter(key => !items.has(key))
     return { sent: { ...base, items }, upserted, removed }
   }
-  const { items } = before
+  const { items } = previous
   const upserted: (readonly [string, KubeObject])[] = []
   const removed: string[] = []
-  for (const name of changedKeys) {
-    const object = source.get(name)
+  for (const key of changedKeys) {
+    const object = source.get(key)
     if (object === undefined) {
-      if (items.delete(name)) removed.push(name)
-    } else if (items.get(name) !== object) {
-      items.set(name, object)
-      upserted.push([name, object])
+      if (items.delete(key)) removed.push(key)
+    } else if (items.get(key) !== object) {
+      items.set(key, object)
+      upserted.push([key, object])
     }
   }
   return { sent: { ...base, items }, upserted, removed }
 }
 
-function stateOf(list: ObjectListState): ObjectsState {
+function withoutItems(list: ObjectListState): ObjectsState {
   if (list.state !== 'known') return list
   // Avoid reading `items`, which is computed lazily.
   const { state, staleSince, partial } = list

@@ -21,13 +21,13 @@ interface StoredObjects {
 }
 
 /** A cluster state that records what a trace reads. */
-export interface RecordedState {
+export interface TrackedState {
   readonly cluster: ClusterState
   /** Everything that was read, loaded or not. */
   readonly getDependencies: () => readonly Dependency[]
 }
 
-const loading: ObjectListState = { state: 'loading' }
+const listLoading: ObjectListState = { state: 'loading' }
 const schemaLoading: SchemaLookup = { state: 'loading' }
 
 /** The worker's copy of the cluster state, built from updates. */
@@ -35,7 +35,7 @@ export class ClusterStateStore {
   #served: ServedResources = { resources: [], failedGroups: new Set() }
   readonly #objects = new Map<string, StoredObjects>()
   readonly #schemas = new Map<string, SchemaLookup>()
-  readonly #reviews = new AuthorizationCache()
+  readonly #authorizations = new AuthorizationCache()
   /** Objects from earlier documents of the traced manifest. */
   readonly #earlierObjects = new EarlierObjects()
   /** Resource types defined by CRDs in earlier documents of the traced manifest. */
@@ -61,21 +61,21 @@ export class ClusterStateStore {
         this.#applyObjects(update)
         return
       case 'earlier':
-        this.#applyEarlier(update.object)
+        this.#addEarlierObject(update.object)
         return
       case 'schema':
         this.#schemas.set(update.key, update.schema)
         return
       case 'authorization':
-        if (update.result === null) this.#reviews.remove(update.request)
-        else this.#reviews.add(update.request, update.result)
+        if (update.result === null) this.#authorizations.remove(update.request)
+        else this.#authorizations.add(update.request, update.result)
         return
       default:
         assertNever(update)
     }
   }
 
-  #applyEarlier(object: KubeObject): void {
+  #addEarlierObject(object: KubeObject): void {
     this.#earlierObjects.add(object)
     const { resources } = this.#served
     const added = getCrdResources(object).filter(
@@ -91,37 +91,37 @@ export class ClusterStateStore {
     this.#objects.set(key, stored)
     stored.state = state
     stored.cachedList = null
-    for (const name of removed) stored.items.delete(name)
-    for (const [name, object] of upserted) stored.items.set(name, object)
+    for (const objectKey of removed) stored.items.delete(objectKey)
+    for (const [objectKey, object] of upserted) stored.items.set(objectKey, object)
   }
 
   /** The loaded objects for a query. The list may be partial. */
   objects(query: ObjectQuery): ObjectListState {
     const stored = this.#objects.get(objectQueryKey(query))
-    if (stored === undefined) return loading
+    if (stored === undefined) return listLoading
     stored.cachedList ??= toSortedList(stored)
     return stored.cachedList
   }
 
-  has(dependency: Dependency): boolean {
+  isLoaded(dependency: Dependency): boolean {
     switch (dependency.type) {
       case 'objects':
         return this.objects(dependency.query).state !== 'loading'
       case 'schema':
         return (this.#schemas.get(kindKey(dependency.kind)) ?? schemaLoading).state !== 'loading'
       case 'authorization':
-        return this.#reviews.lookUp(dependency.query) !== undefined
+        return this.#authorizations.lookUp(dependency.query) !== undefined
       default:
         return assertNever(dependency)
     }
   }
 
   /** Creates the cluster state for one trace. */
-  createRecordedState(options: {
+  createTrackedState(options: {
     readonly minor: number
     readonly now: number
     readonly assumeWebhooks: AssumeWebhooks
-  }): RecordedState {
+  }): TrackedState {
     const dependencies = new Map<string, Dependency>()
     const record = (dependency: Dependency): void =>
       void dependencies.set(dependencyKey(dependency), dependency)
@@ -145,7 +145,7 @@ export class ClusterStateStore {
         },
         authorize: request => {
           record({ type: 'authorization', query: request })
-          return this.#reviews.lookUp(request)
+          return this.#authorizations.lookUp(request)
         },
         webhookResponse: () => webhookResponse,
       },

@@ -1,5 +1,5 @@
 import { LRUCache } from 'lru-cache'
-import { type ApiClient, readSelf } from '#main/cluster/api/index.ts'
+import { type ApiClient, readCurrentUser } from '#main/cluster/api/index.ts'
 import type { Sources } from '#main/cluster/live/index.ts'
 import type { Watches } from '#main/cluster/watch/index.ts'
 import type { Opa } from '#main/platform/opa/opa.ts'
@@ -10,8 +10,8 @@ import { ignoreErrors, isAppError } from '#shared/errors/index.ts'
 import type { PlaygroundInput, PlaygroundResult, TraceQuery, TraceView } from '#shared/ipc/index.ts'
 import {
   type Fields,
+  getMinorOrNewest,
   type KubeObject,
-  minorOf,
   type ObjectListState,
   type ObjectQuery,
   type ResourceInfo,
@@ -21,9 +21,9 @@ import type { Subject } from '#shared/rbac/request.ts'
 import type { AdmissionWorker } from './admissionWorker.ts'
 import type { BatchState } from './batchState.ts'
 import { newStateKey } from './keys.ts'
-import { getSingleObject, type Manifest, type ManifestError } from './manifest.ts'
+import { getSingleObject, type ManifestError, type ManifestResult } from './manifest.ts'
 import type { JobResults } from './messages.ts'
-import { largeTextThreshold, type OutlinedTexts } from './outline.ts'
+import { type FullManifests, largeTextThreshold } from './outline.ts'
 import { buildTraceRequest, needsStoredObject, type RequestResult, resolveTarget } from './request.ts'
 import { ClusterStateLoader } from './stateLoader.ts'
 import { assumedAdmin, getVersionAssumption, unidentifiedUser } from './user.ts'
@@ -58,7 +58,7 @@ export interface TraceResult {
   readonly state: 'traced'
   readonly trace: Trace
   /** The trace's objects as JSON. If set, `trace.objects` is empty. */
-  readonly objectsText?: string
+  readonly objectsJson?: string
   readonly request: TraceRequest
   readonly info: ResourceInfo
   readonly durationMs: number
@@ -69,7 +69,7 @@ export interface LoadedObjects {
   readonly list: ObjectListState
 }
 
-export type SessionState =
+export type TraceSessionState =
   | Extract<TraceView, { state: 'reading' }>
   | ({ readonly state: 'invalid' } & ManifestError)
   | TraceResult
@@ -80,7 +80,7 @@ export type SessionState =
 const debounceMs = 30
 const largeDebounceMs = 300
 /** At or above this object count, the longer debounce is used. */
-const largeStateSize = 5000
+const largeObjectCount = 5000
 /** Shorter, because the user is waiting for the first result. */
 const loadingDebounceMs = 5
 /** Loaded data can lead to further dependencies, so the rounds are limited. */
@@ -93,15 +93,15 @@ export class TraceSession {
   readonly #options: TraceSessionOptions
   readonly #abortController = new AbortController()
   readonly #unsubscribe: () => void
-  readonly #parseCache = new LRUCache<string, Manifest>({ max: 4 })
+  readonly #parseCache = new LRUCache<string, ManifestResult>({ max: 4 })
   #query: TraceQuery
-  readonly state = new Observable<SessionState>({ state: 'reading', done: 0, total: 0 })
+  readonly state = new Observable<TraceSessionState>({ state: 'reading', done: 0, total: 0 })
   #loader: ClusterStateLoader | null = null
-  #self: Subject | null = null
+  #identifiedUser: Subject | null = null
   #dependencies: readonly Dependency[] = []
   #timer: Timer | null = null
   #isComputing = false
-  #isStale = true
+  #needsRecompute = true
   /** A watch, schema or access review changed after the loader was last read. */
   #isLoaderStale = true
 
@@ -143,7 +143,7 @@ export class TraceSession {
     this.#query = query
     this.#dependencies = []
     this.state.set({ state: 'reading', done: 0, total: 0 })
-    this.#isStale = true
+    this.#needsRecompute = true
     void this.#compute()
   }
 
@@ -163,21 +163,21 @@ export class TraceSession {
     this.#timer = this.#options.clock.after(delayMs, () => {
       this.#timer = null
       if (this.#options.batch !== undefined && this.state.get().state !== 'reading') return
-      this.#isStale = true
+      this.#needsRecompute = true
       void this.#compute()
     })
   }
 
   #getDebounceMs(): number {
-    if ((this.#loader?.size ?? 0) >= largeStateSize) return largeDebounceMs
+    if ((this.#loader?.size ?? 0) >= largeObjectCount) return largeDebounceMs
     return this.state.get().state === 'reading' ? loadingDebounceMs : debounceMs
   }
 
   async #compute(): Promise<void> {
     if (this.#isComputing) return
     this.#isComputing = true
-    for (let round = 0; this.#isStale && round < maxRounds; round++) {
-      this.#isStale = false
+    for (let round = 0; this.#needsRecompute && round < maxRounds; round++) {
+      this.#needsRecompute = false
       const query = this.#query
       try {
         await this.#runRound(query)
@@ -192,7 +192,7 @@ export class TraceSession {
       if (this.#abortController.signal.aborted) return
     }
     this.#isComputing = false
-    if (this.#isStale) this.#scheduleRecompute()
+    if (this.#needsRecompute) this.#scheduleRecompute()
   }
 
   async #runRound(query: TraceQuery): Promise<void> {
@@ -211,7 +211,7 @@ export class TraceSession {
     if (loader.progress.done < loader.progress.total) return this.#publishProgress(loader)
     if (result.missing.some(dependency => loader.isLoaded(dependency))) {
       // The data arrived during this round.
-      this.#isStale = true
+      this.#needsRecompute = true
       return
     }
     this.#options.batch?.retain(result.dependencies)
@@ -219,9 +219,9 @@ export class TraceSession {
     const assumptions = [...result.trace.assumptions, ...this.#getAssumptions(query)]
     const pods = result.trace.pods === undefined ? {} : { pods: { ...result.trace.pods, dependencies: [] } }
     const trace = { ...result.trace, ...pods, assumptions: [...new Set(assumptions)], dependencies: [] }
-    const { durationMs, objectsText } = result
-    const text = objectsText === undefined ? {} : { objectsText }
-    this.state.set({ state: 'traced', trace, ...text, request, info, durationMs })
+    const { durationMs, objectsJson } = result
+    const textField = objectsJson === undefined ? {} : { objectsJson }
+    this.state.set({ state: 'traced', trace, ...textField, request, info, durationMs })
   }
 
   #load(loader: ClusterStateLoader, dependencies: readonly Dependency[]): void {
@@ -235,36 +235,39 @@ export class TraceSession {
       this.state.set({ state: 'evaluated', result })
       return
     }
-    const since = this.#loader?.staleSince ?? null
-    const staleWarnings = since === null ? [] : [formatStaleWarning(new Map([['the loaded objects', since]]))]
+    const staleSince = this.#loader?.staleSince ?? null
+    const staleWarnings =
+      staleSince === null ? [] : [formatStaleWarning(new Map([['the loaded objects', staleSince]]))]
     const assumptions = [...result.assumptions, ...this.#getAssumptions(query), ...staleWarnings]
     this.state.set({ state: 'evaluated', result: { ...result, assumptions } })
   }
 
   async #runJob(
     request: TraceRequest,
-    texts: OutlinedTexts,
+    texts: FullManifests,
     query: TraceQuery,
   ): Promise<JobResults['trace' | 'evaluate']> {
     const { clock, worker, api, opa, playgroundInput, batch } = this.#options
     const { isForRenderer = false, isPodOnly = false } = this.#options
-    const minor = minorOf(api.session.state.get().serverVersion)
+    const minor = getMinorOrNewest(api.session.state.get().serverVersion)
     const jobInput = { request, texts, minor, now: this.#options.now ?? clock.now() }
     const getUpdates = (generation: number) => [
-      ...(this.#loader?.updates(generation) ?? []),
-      ...(batch?.updates(generation) ?? []),
+      ...(this.#loader?.takeUpdates(generation) ?? []),
+      ...(batch?.takeUpdates(generation) ?? []),
     ]
-    const work = { stateKey: this.stateKey, getUpdates }
+    const workerState = { stateKey: this.stateKey, getUpdates }
     const options = { signal: this.#abortController.signal }
     const { assumeWebhooks } = query
     if (playgroundInput !== undefined)
-      return worker.run({ ...work, job: { type: 'evaluate', ...jobInput, playgroundInput } }, options)
+      return worker.run({ ...workerState, job: { type: 'evaluate', ...jobInput, playgroundInput } }, options)
     const job = { type: 'trace', ...jobInput, isForRenderer, isPodOnly, assumeWebhooks } as const
-    const result = await worker.run({ ...work, job }, options)
+    const result = await worker.run({ ...workerState, job }, options)
     if (opa === undefined || result.queries.length === 0 || result.missing.length > 0) return result
     // Rerunning with the same timestamp produces the same objects, and therefore the same queries.
-    const rego = await opa.evaluate(result.queries, options.signal)
-    return rego.size === 0 ? result : worker.run({ ...work, job: { ...job, rego } }, options)
+    const regoResults = await opa.evaluate(result.queries, options.signal)
+    return regoResults.size === 0
+      ? result
+      : worker.run({ ...workerState, job: { ...job, rego: regoResults } }, options)
   }
 
   /** Reports progress only if there is no previous trace to keep showing. */
@@ -276,7 +279,7 @@ export class TraceSession {
   #getAssumptions(query: TraceQuery): readonly string[] {
     const versionNote = getVersionAssumption(this.#options.api.session.state.get().serverVersion)
     const assumptions = versionNote === null ? [] : [versionNote]
-    if (query.user !== null || this.#self !== null) return assumptions
+    if (query.user !== null || this.#identifiedUser !== null) return assumptions
     return [
       ...assumptions,
       this.#options.isSnapshot
@@ -287,7 +290,7 @@ export class TraceSession {
 
   /** A self access review needs no username, so permissions are known even for an unidentified user. */
   #currentUser(): Subject {
-    return this.#self ?? (this.#options.isSnapshot ? assumedAdmin : unidentifiedUser)
+    return this.#identifiedUser ?? (this.#options.isSnapshot ? assumedAdmin : unidentifiedUser)
   }
 
   async #getLoader(): Promise<ClusterStateLoader> {
@@ -299,18 +302,18 @@ export class TraceSession {
     }
     const { api, clock, isSnapshot } = this.#options
     const signal = this.#abortController.signal
-    if (!isSnapshot) this.#self = await readSelf(api.session, signal).catch(ignoreErrors())
+    if (!isSnapshot) this.#identifiedUser = await readCurrentUser(api.session, signal).catch(ignoreErrors())
     signal.throwIfAborted()
     const onChange = (): void => this.#scheduleRecompute()
-    const self = isSnapshot ? null : this.#currentUser()
-    this.#loader = new ClusterStateLoader({ ...this.#options, now: () => clock.now(), self, onChange })
+    const currentUser = isSnapshot ? null : this.#currentUser()
+    this.#loader = new ClusterStateLoader({ ...this.#options, now: () => clock.now(), currentUser, onChange })
     return this.#loader
   }
 
   async #buildRequest(query: TraceQuery, loader: ClusterStateLoader, user: Subject): Promise<BuiltRequest> {
     const { api, dryRun } = this.#options
     const servedInfo = api.find(query.resource)
-    const info = servedInfo ?? this.#options.batch?.find(query.resource) ?? null
+    const info = servedInfo ?? this.#options.batch?.findResource(query.resource) ?? null
     if (info === null) {
       if (api.discovery.get().readAt === 0) return { type: 'reading' }
       const { group, version, resource } = query.resource
@@ -318,43 +321,47 @@ export class TraceSession {
       const message = `${this.#options.isSnapshot ? 'The snapshot does not include' : 'The API server does not serve'} ${name}.`
       return { type: 'invalid', problem: { error: { kind: 'gone', message } } }
     }
-    const object = query.object.type === 'text' ? await this.#parseObject(query.object.text, query) : null
-    if (object?.type === 'invalid') return object
-    const old = query.old === undefined ? null : await this.#parseObject(query.old, query)
-    if (old?.type === 'invalid') return old
-    const { namespace, name } = resolveTarget({ query, info, object })
+    const manifest = query.object.type === 'text' ? await this.#parseObject(query.object.text, query) : null
+    if (manifest?.type === 'invalid') return manifest
+    const oldManifest = query.old === undefined ? null : await this.#parseObject(query.old, query)
+    if (oldManifest?.type === 'invalid') return oldManifest
+    const { namespace, name } = resolveTarget({ query, info, manifest })
     const { group, version, kind } = info
     const objectQuery = { group, version, kind, namespace, name }
     const dependencies: readonly Dependency[] =
       needsStoredObject(query) && name !== '' ? [{ type: 'objects', query: objectQuery }] : []
-    let stored: ObjectListState = { state: 'loading' }
+    let storedList: ObjectListState = { state: 'loading' }
     // If the kind's CRD is only in an earlier input document, the cluster has no objects of that kind.
-    if (servedInfo === null) stored = { state: 'known', staleSince: null, items: [] }
+    if (servedInfo === null) storedList = { state: 'known', staleSince: null, items: [] }
     else if (dependencies.length > 0) {
       this.#load(loader, [...dependencies, ...this.#dependencies])
-      stored = loader.getObjects(objectQuery)
+      storedList = loader.getObjects(objectQuery)
     }
-    const minor = minorOf(api.session.state.get().serverVersion)
-    const built = buildTraceRequest({ query, info, object, old, stored, user, dryRun, minor })
+    const minor = getMinorOrNewest(api.session.state.get().serverVersion)
+    const built = buildTraceRequest({ query, info, manifest, oldManifest, storedList, user, dryRun, minor })
     if (built.type !== 'request') return built
     return {
       ...built,
       info,
       dependencies,
-      texts: this.#getOutlinedTexts(query, built.request, object?.object ?? null),
+      texts: this.#getOutlinedTexts(query, built.request, manifest?.object ?? null),
     }
   }
 
   /** The manifests from which the worker restores the request's outlined objects. */
-  #getOutlinedTexts(query: TraceQuery, request: TraceRequest, object: Fields | null): OutlinedTexts {
+  #getOutlinedTexts(query: TraceQuery, request: TraceRequest, object: Fields | null): FullManifests {
     const text = query.object.type === 'text' ? query.object.text : ''
     const { old = '' } = query
     // If the object does not exist, a delete uses the manifest as the old object.
-    const isOld = object !== null && (request.oldObject as Fields | null) === object
+    const isManifestOldObject = object !== null && (request.oldObject as Fields | null) === object
     const isOutlined = (manifest: string): boolean => manifest !== '' && this.#isOutlined(manifest, query)
     return {
       ...(isOutlined(text) && request.operation !== 'DELETE' ? { object: text } : {}),
-      ...(isOutlined(old) ? { oldObject: old } : isOld && isOutlined(text) ? { oldObject: text } : {}),
+      ...(isOutlined(old)
+        ? { oldObject: old }
+        : isManifestOldObject && isOutlined(text)
+          ? { oldObject: text }
+          : {}),
     }
   }
 
@@ -384,6 +391,6 @@ type BuiltRequest =
   | (Extract<RequestResult, { type: 'request' }> & {
       readonly info: ResourceInfo
       readonly dependencies: readonly Dependency[]
-      readonly texts: OutlinedTexts
+      readonly texts: FullManifests
     })
   | Exclude<RequestResult, { type: 'request' }>

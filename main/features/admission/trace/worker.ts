@@ -2,7 +2,7 @@ import { LRUCache } from 'lru-cache'
 import { serveJobs } from '#main/platform/workers/serveJobs.ts'
 import { collectPendingQueries } from '#shared/admission/engines/engine.ts'
 import type { RegoQuery } from '#shared/admission/engines/model.ts'
-import { CompiledPolicies } from '#shared/admission/evaluation/compiled.ts'
+import { PolicyCache } from '#shared/admission/evaluation/compiled.ts'
 import { tracePod, traceWithPods } from '#shared/admission/trace/podTrace.ts'
 import type { Dependency } from '#shared/apiserver/request/types.ts'
 import { assertNever } from '#shared/errors/index.ts'
@@ -10,8 +10,8 @@ import { AuditRun } from '../audit/run.ts'
 import { runFindingJob } from '../findings/findingJobs.ts'
 import type { WorkerReply, WorkerRequest } from './admissionWorker.ts'
 import { contextOf } from './keys.ts'
-import { type Manifest, readManifest } from './manifest.ts'
-import type { Dependencies, Job, JobResults } from './messages.ts'
+import { type ManifestResult, readManifest } from './manifest.ts'
+import type { DependencyReport, Job, JobResults } from './messages.ts'
 import { outlineManifest, restoreRequest, serializeIfLarge } from './outline.ts'
 import { packSteps } from './packedSteps.ts'
 import { evaluatePlayground } from './playground.ts'
@@ -19,16 +19,16 @@ import { ClusterStateStore } from './stateStore.ts'
 
 const stores = new Map<string, ClusterStateStore>()
 /** Compiled policies and webhooks, by context. */
-const compiledByContext = new Map<string, CompiledPolicies>()
+const compiledByContext = new Map<string, PolicyCache>()
 /** Large manifests are traced repeatedly while the user types. */
-const manifests = new LRUCache<string, Manifest>({ max: 4, memoMethod: text => readManifest(text) })
-const readManifestCached = (text: string): Manifest => manifests.memo(text)
+const manifestCache = new LRUCache<string, ManifestResult>({ max: 4, memoMethod: text => readManifest(text) })
+const readManifestCached = (text: string): ManifestResult => manifestCache.memo(text)
 let audit: AuditRun | null = null
 
-serveJobs(({ job, stateKey, updates, releasedKeys }: WorkerRequest, isCancelled) => {
+serveJobs(({ job, stateKey, updates, releasedKeys }: WorkerRequest, isCanceled) => {
   for (const key of releasedKeys) stores.delete(key)
   for (const update of updates) getStore(stateKey).apply(update)
-  const result = runJob(job, stateKey, isCancelled)
+  const result = runJob(job, stateKey, isCanceled)
   if (job.type !== 'trace') return { result } satisfies WorkerReply
   // Steps are sent separately in packed form, which is cheaper to copy between threads.
   const { trace, ...rest } = result as JobResults['trace']
@@ -46,21 +46,21 @@ function getStore(key: string): ClusterStateStore {
   return store
 }
 
-function runJob(job: Job, stateKey: string, isCancelled: () => boolean): JobResults[Job['type']] {
+function runJob(job: Job, stateKey: string, isCanceled: () => boolean): JobResults[Job['type']] {
   switch (job.type) {
     case 'parse':
       return job.isOutline === true ? outlineManifest(readManifestCached(job.text)) : readManifest(job.text)
     case 'trace':
-      return runTrace(job, stateKey, isCancelled)
+      return runTrace(job, stateKey, isCanceled)
     case 'evaluate': {
       const store = getStore(stateKey)
-      const { cluster, getDependencies } = store.createRecordedState({ ...job, assumeWebhooks: 'unknown' })
+      const { cluster, getDependencies } = store.createTrackedState({ ...job, assumeWebhooks: 'unknown' })
       const request = restoreRequest(job.request, job.texts, readManifestCached)
-      const evaluations = evaluatePlayground(job.playgroundInput, request, cluster, isCancelled)
+      const evaluations = evaluatePlayground(job.playgroundInput, request, cluster, isCanceled)
       return { result: evaluations, ...dependenciesOf(store, getDependencies()) }
     }
     case 'beginAudit':
-      audit = new AuditRun(job.setup, getStore(stateKey), isCancelled)
+      audit = new AuditRun(job.config, getStore(stateKey), isCanceled)
       return audit.begin()
     case 'audit':
       return requireAudit(audit).evaluateBatch(job.objects, job.isFinal, job.rego, job.owners)
@@ -84,36 +84,37 @@ function runJob(job: Job, stateKey: string, isCancelled: () => boolean): JobResu
 function runTrace(
   job: Extract<Job, { type: 'trace' }>,
   stateKey: string,
-  isCancelled: () => boolean,
+  isCanceled: () => boolean,
 ): JobResults['trace'] {
   const start = performance.now()
   const store = getStore(stateKey)
-  const { cluster, getDependencies } = store.createRecordedState(job)
+  const { cluster, getDependencies } = store.createTrackedState(job)
   const request = restoreRequest(job.request, job.texts, readManifestCached)
-  const queries: RegoQuery[] = []
-  const engines = { rego: collectPendingQueries(({ key }) => job.rego?.get(key), queries) }
-  const options = { compiled: getCompiledPolicies(contextOf(stateKey)), isCancelled, engines }
-  const pod = job.isPodOnly === true ? tracePod(request.object, request.namespace, cluster, options) : null
-  const trace = pod ?? traceWithPods(request, cluster, options)
+  const regoQueries: RegoQuery[] = []
+  const engines = { rego: collectPendingQueries(({ key }) => job.rego?.get(key), regoQueries) }
+  const options = { compiled: getCompiledPolicies(contextOf(stateKey)), isCanceled, engines }
+  const podTrace =
+    job.isPodOnly === true ? tracePod(request.object, request.namespace, cluster, options) : null
+  const trace = podTrace ?? traceWithPods(request, cluster, options)
   const details = {
     durationMs: performance.now() - start,
-    queries,
+    queries: regoQueries,
     ...dependenciesOf(store, getDependencies()),
   }
-  const objectsText = job.isForRenderer === true ? serializeIfLarge(trace.objects) : undefined
-  return objectsText === undefined
+  const objectsJson = job.isForRenderer === true ? serializeIfLarge(trace.objects) : undefined
+  return objectsJson === undefined
     ? { trace, ...details }
-    : { trace: { ...trace, objects: [] }, objectsText, ...details }
+    : { trace: { ...trace, objects: [] }, objectsJson, ...details }
 }
 
-function getCompiledPolicies(context: string): CompiledPolicies {
-  const policies = compiledByContext.get(context) ?? new CompiledPolicies()
+function getCompiledPolicies(context: string): PolicyCache {
+  const policies = compiledByContext.get(context) ?? new PolicyCache()
   compiledByContext.set(context, policies)
   return policies
 }
 
-function dependenciesOf(store: ClusterStateStore, requested: readonly Dependency[]): Dependencies {
-  return { dependencies: requested, missing: requested.filter(dependency => !store.has(dependency)) }
+function dependenciesOf(store: ClusterStateStore, requested: readonly Dependency[]): DependencyReport {
+  return { dependencies: requested, missing: requested.filter(dependency => !store.isLoaded(dependency)) }
 }
 
 function requireAudit(run: AuditRun | null): AuditRun {

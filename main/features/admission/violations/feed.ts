@@ -4,11 +4,11 @@ import { type Clock, once, type Timer, type Unsubscribe } from '#shared/async/in
 import { errorBody } from '#shared/errors/index.ts'
 import type { ViolationScope, ViolationSources } from '#shared/ipc/index.ts'
 import type { OwnerResolver } from '#shared/policy/audit/owners.ts'
-import type { AuditFinding, NotEvaluated } from '#shared/policy/audit/types.ts'
+import type { AuditFinding, UnevaluatedRule } from '#shared/policy/audit/types.ts'
 import type { AuditSession } from '../audit/auditSession.ts'
 import type { OpenAudits } from '../audit/openAudits.ts'
 import { OwnerIndex } from '../owners.ts'
-import { Reports, type ReportsState } from './reports.ts'
+import { type ReportsState, ReportWatcher } from './reports.ts'
 import { mergeResults, type Results } from './results.ts'
 
 export interface FeedDependencies {
@@ -18,16 +18,16 @@ export interface FeedDependencies {
 }
 
 /** The results at one point in time. The methods are evaluated lazily. */
-export interface Snapshot extends Omit<ViolationSources, 'caps'> {
+export interface FeedState extends Omit<ViolationSources, 'caps'> {
   readonly audit: AuditSession | undefined
   readonly ownerOf: OwnerResolver
-  all(): Results
-  reportedOnly(): Results
+  getAll(): Results
+  getReported(): Results
 }
 
 interface AuditResults {
   readonly findings: readonly AuditFinding[]
-  readonly notEvaluated: readonly NotEvaluated[]
+  readonly notEvaluated: readonly UnevaluatedRule[]
   readonly gaps: readonly string[]
   readonly run: string | null
 }
@@ -42,32 +42,32 @@ const resultsPerMs = 20
 export class ViolationFeed {
   readonly #deps: FeedDependencies
   readonly #scope: ViolationScope
-  readonly #publish: (snapshot: Snapshot) => void
-  readonly #reports: Reports
+  readonly #publish: (state: FeedState) => void
+  readonly #reports: ReportWatcher
   readonly #owners: OwnerIndex
   readonly #unsubscribe: Unsubscribe
   #timer: Timer | null = null
-  #state: 'idle' | 'refreshing' | 'outdated' | 'closed' = 'idle'
+  #phase: 'idle' | 'refreshing' | 'outdated' | 'closed' = 'idle'
   #resultCount = 0
 
   constructor(
     deps: FeedDependencies,
     api: ApiClient,
     scope: ViolationScope,
-    publish: (snapshot: Snapshot) => void,
+    publish: (state: FeedState) => void,
   ) {
     this.#deps = deps
     this.#scope = scope
     this.#publish = publish
     const onChange = (): void => this.#schedule(minDebounceMs + this.#resultCount / resultsPerMs)
-    this.#reports = new Reports({ api, watches: deps.watches, onChange }, scope.object?.namespace)
+    this.#reports = new ReportWatcher({ api, watches: deps.watches, onChange }, scope.object?.namespace)
     this.#owners = new OwnerIndex({ ...deps, api, onChange })
     this.#unsubscribe = deps.audits.revision.subscribe(onChange)
     this.#schedule(0)
   }
 
   close(): void {
-    this.#state = 'closed'
+    this.#phase = 'closed'
     this.#timer?.cancel()
     this.#unsubscribe()
     this.#reports.close()
@@ -75,13 +75,13 @@ export class ViolationFeed {
   }
 
   #schedule(delayMs: number): void {
-    if (this.#state === 'refreshing') this.#state = 'outdated'
-    if (this.#state === 'idle') this.#timer ??= this.#deps.clock.after(delayMs, () => void this.#refresh())
+    if (this.#phase === 'refreshing') this.#phase = 'outdated'
+    if (this.#phase === 'idle') this.#timer ??= this.#deps.clock.after(delayMs, () => void this.#refresh())
   }
 
   async #refresh(): Promise<void> {
     this.#timer = null
-    this.#state = 'refreshing'
+    this.#phase = 'refreshing'
     const { audits } = this.#deps
     const { context, run, object } = this.#scope
     const audit = run === undefined ? audits.latest(context) : audits.get(run)
@@ -92,29 +92,29 @@ export class ViolationFeed {
       findings.map(item => item.object),
     )
     await this.#owners.load(objects, object?.namespace)
-    this.#finish(audit, auditResults, state)
+    this.#finishRefresh(audit, auditResults, state)
   }
 
-  #finish(
+  #finishRefresh(
     audit: AuditSession | undefined,
     { findings, notEvaluated, gaps, run }: AuditResults,
     state: ReportsState,
   ): void {
-    if (this.#state === 'closed') return
-    const isOutdated = this.#state === 'outdated'
-    this.#state = 'idle'
+    if (this.#phase === 'closed') return
+    const isOutdated = this.#phase === 'outdated'
+    this.#phase = 'idle'
     const { reported } = state
     this.#resultCount = reported.reduce((sum, item) => sum + item.findings.length, findings.length)
-    const all = once(() => mergeResults(findings, notEvaluated, reported))
+    const getAll = once(() => mergeResults(findings, notEvaluated, reported))
     this.#publish({
       isLoading: state.isLoading,
       hasReports: state.hasReports,
       gaps: [...state.gaps, ...gaps],
       run,
       audit,
-      all,
+      getAll,
       ownerOf: this.#owners.ownerOf,
-      reportedOnly: audit === undefined ? all : once(() => mergeResults([], [], reported)),
+      getReported: audit === undefined ? getAll : once(() => mergeResults([], [], reported)),
     })
     if (isOutdated) this.#schedule(minDebounceMs + this.#resultCount / resultsPerMs)
   }
@@ -125,7 +125,7 @@ async function readAudit(audit: AuditSession, object: ViolationScope['object']):
     // The state is read first, so that a finished audit is never published without its last findings.
     const { state, engines } = audit.view()
     const findings = await audit.findings()
-    const run = state === 'reading' || state === 'running' ? null : audit.run
+    const run = state === 'reading' || state === 'running' ? null : audit.runId
     if (object === undefined) return { findings, notEvaluated: engines?.notEvaluated ?? [], gaps: [], run }
     const { group: _group, ...identity } = object
     const unknownFindings = (await audit.notEvaluatedFor(object)).map(

@@ -17,10 +17,10 @@ import type {
   ViolationsView,
 } from '#shared/ipc/index.ts'
 import { formatAuditCsv, getEngineGaps } from '#shared/policy/audit/export.ts'
-import { formatViolationCap } from '#shared/policy/audit/labels.ts'
+import { formatTruncationNotice } from '#shared/policy/audit/labels.ts'
 import { groupByOwner } from '#shared/policy/audit/owners.ts'
-import { AuditTally } from '#shared/policy/audit/tally.ts'
-import { type FeedDependencies, type Snapshot, ViolationFeed } from './feed.ts'
+import { AuditCounter } from '#shared/policy/audit/tally.ts'
+import { type FeedDependencies, type FeedState, ViolationFeed } from './feed.ts'
 import {
   countBy,
   countResults,
@@ -31,10 +31,10 @@ import {
   sortRows,
 } from './results.ts'
 
-export { Reports, type ReportsState } from './reports.ts'
+export { type ReportsState, ReportWatcher } from './reports.ts'
 export { filterByScope, mergeResults } from './results.ts'
 
-type OpenView = StreamSource<ViolationQuery, ViolationsView> & { csv(): string }
+type OpenView = StreamSource<ViolationQuery, ViolationsView> & { toCsv(): string }
 
 export function violationHandlers(
   deps: FeedDependencies & { readonly contexts: OpenContexts },
@@ -44,7 +44,7 @@ export function violationHandlers(
   const exportCsv = (id: string): string => {
     const view = views.get(id)
     if (view === undefined) throw appError('gone', 'The Violations view was closed. Open it again.')
-    return view.csv()
+    return view.toCsv()
   }
   return {
     'violations.view': ({ query, ...scope }, notify) => {
@@ -60,16 +60,16 @@ export function violationHandlers(
       }
     },
     'violations.summary': (scope, notify) => {
-      let pendingSnapshot: Snapshot | null = null
-      const feed = new ViolationFeed(deps, deps.contexts.get(scope.context), scope, snapshot => {
-        pendingSnapshot = snapshot
+      let pendingState: FeedState | null = null
+      const feed = new ViolationFeed(deps, deps.contexts.get(scope.context), scope, feedState => {
+        pendingState = feedState
         notify()
       })
       const take = (): ViolationSummary | undefined => {
-        if (pendingSnapshot === null) return undefined
-        const { all, reportedOnly, ownerOf, audit: _audit, ...sources } = pendingSnapshot
-        pendingSnapshot = null
-        return { ...sources, caps: all().caps, counts: countResults(all(), reportedOnly(), ownerOf) }
+        if (pendingState === null) return undefined
+        const { getAll, getReported, ownerOf, audit: _audit, ...status } = pendingState
+        pendingState = null
+        return { ...status, caps: getAll().caps, counts: countResults(getAll(), getReported(), ownerOf) }
       }
       return { take, update: () => undefined, close: () => feed.close() }
     },
@@ -98,22 +98,22 @@ function openView(
   { id, scope, query: initialQuery, notify }: ViewRequest,
 ): OpenView {
   let query = initialQuery
-  let snapshot: Snapshot | null = null
+  let feedState: FeedState | null = null
   let isChanged = false
   // Cached, since scrolling changes only the window.
   let getTable: (() => Table) | null = null
-  const invalidate = (isReordered: boolean): void => {
-    const current = snapshot
+  const invalidate = (needsRebuild: boolean): void => {
+    const current = feedState
     if (current === null) return
-    if (isReordered) getTable = once(() => buildTable(current, scope, query))
+    if (needsRebuild) getTable = once(() => buildTable(current, scope, query))
     isChanged = true
     notify()
   }
   const feed = new ViolationFeed(deps, api, scope, next => {
-    snapshot = next
+    feedState = next
     invalidate(true)
   })
-  const orderKey = ({ start: _start, count: _count, ...rest }: ViolationQuery): string => JSON.stringify(rest)
+  const tableKey = ({ start: _start, count: _count, ...rest }: ViolationQuery): string => JSON.stringify(rest)
   return {
     take() {
       if (!isChanged || getTable === null) return undefined
@@ -127,19 +127,19 @@ function openView(
       return { ...rest, ...window, id, start, matchCount: (groups ?? rows).length }
     },
     update(next) {
-      const isReordered = orderKey(next) !== orderKey(query)
+      const needsRebuild = tableKey(next) !== tableKey(query)
       query = next
-      invalidate(isReordered)
+      invalidate(needsRebuild)
     },
     close: () => feed.close(),
-    csv() {
+    toCsv() {
       const { rows = [], gaps = [], caps = [], isLoading = true } = getTable?.() ?? {}
-      const audit = snapshot?.audit
-      const { totals = new AuditTally().totals, engines } = audit?.view() ?? {}
+      const audit = feedState?.audit
+      const { totals = new AuditCounter().totals, engines } = audit?.view() ?? {}
       const allGaps = [
         ...(isLoading ? ['The reports were still loading.'] : []),
         ...gaps,
-        ...caps.map(formatViolationCap),
+        ...caps.map(formatTruncationNotice),
         ...(audit?.getCaveats().gaps ?? []),
         ...getEngineGaps(engines),
       ]
@@ -159,11 +159,11 @@ type Table = Omit<ViolationsView, 'id' | 'start' | 'matchCount' | 'groups'> & {
 }
 
 function buildTable(
-  { all, ownerOf, isLoading, hasReports, gaps, run }: Snapshot,
+  { getAll, ownerOf, isLoading, hasReports, gaps, run }: FeedState,
   scope: ViolationScope,
   query: ViolationQuery,
 ): Table {
-  const { rows: scopedRows, caps } = filterByScope(all(), scope, ownerOf)
+  const { rows: scopedRows, caps } = filterByScope(getAll(), scope, ownerOf)
   const items = scope.object === undefined ? scopedRows : dropResolvedUnknowns(scopedRows)
   // On a Pod's own page, its results are not grouped under its owner.
   const rows = query.isUnfolded

@@ -21,7 +21,7 @@ export interface ReportsState {
 }
 
 /** Watches the report and constraint kinds that the cluster serves. */
-export class Reports {
+export class ReportWatcher {
   readonly #options: KindWatchOptions
   readonly #namespace: string | undefined
   readonly #kindWatches = new Map<string, KindWatch<ReportedFindings>>()
@@ -40,8 +40,8 @@ export class Reports {
 
   state(): ReportsState {
     const watches = [...this.#kindWatches.values()]
-    const sources = watches.map(watch => watch.source())
-    const gaps = sources.flatMap(({ kind, state, error, namespaces }) => {
+    const statuses = watches.map(watch => watch.getStatus())
+    const gaps = statuses.flatMap(({ kind, state, error, namespaces }) => {
       if (error === null) return []
       if (state === 'stale') return `${kind} results may be outdated. ${error.message}`
       if (namespaces.length > 0)
@@ -54,8 +54,8 @@ export class Reports {
       if (groupVersion.startsWith(constraintGroup)) gaps.push(`Cannot list constraints. ${error.message}`)
     return {
       isLoading:
-        sources.some(({ state }) => state === 'loading') || watches.some(watch => watch.isFallbackLoading),
-      hasReports: sources.some(({ resource }) => resource !== null),
+        statuses.some(({ state }) => state === 'loading') || watches.some(watch => watch.isFallbackLoading),
+      hasReports: statuses.some(({ resource }) => resource !== null),
       gaps,
       reported: watches.flatMap(({ summaries }) => summaries),
     }
@@ -68,7 +68,7 @@ export class Reports {
 
   #syncWatches(): void {
     const namespace = this.#namespace
-    const reports = reportKinds
+    const reportQueries = reportKinds
       .filter(({ namespaced }) => namespace === undefined || namespaced === (namespace !== ''))
       .map(({ group, kind }) => ({
         group,
@@ -76,11 +76,11 @@ export class Reports {
         storeFactory: reportStoreFactory,
         ...(namespace ? { namespace } : {}),
       }))
-    const constraints = this.#options.api.discovery
+    const constraintQueries = this.#options.api.discovery
       .get()
       .resources.filter(({ group }) => group === constraintGroup)
       .map(({ group, kind }) => ({ group, kind, storeFactory: constraintStoreFactory }))
-    for (const query of [...reports, ...constraints]) {
+    for (const query of [...reportQueries, ...constraintQueries]) {
       const key = `${query.group}/${query.kind}`
       if (!this.#kindWatches.has(key)) this.#kindWatches.set(key, new KindWatch(this.#options, query))
     }

@@ -12,8 +12,10 @@ const createObject = (kind: string, rest: object): KubeObject => ({
   metadata: { name: 'require-owner' },
   ...rest,
 })
-const report = (results: unknown, scope: object | undefined = pod('web')): readonly ReportedFindings[] =>
-  [readReport(createObject('PolicyReport', { scope, results })) ?? []].flat()
+const reportFindings = (
+  results: unknown,
+  scope: object | undefined = pod('web'),
+): readonly ReportedFindings[] => [readReport(createObject('PolicyReport', { scope, results })) ?? []].flat()
 const failure = (rest: object = {}) => ({
   source: 'kyverno',
   policy: 'labels',
@@ -22,7 +24,10 @@ const failure = (rest: object = {}) => ({
   message: 'missing label',
   ...rest,
 })
-const constraint = (names: readonly string[], totalViolations: number): readonly ReportedFindings[] => {
+const constraintFindings = (
+  names: readonly string[],
+  totalViolations: number,
+): readonly ReportedFindings[] => {
   const violations = names.map(name => ({
     ...pod(name),
     group: '',
@@ -33,16 +38,28 @@ const constraint = (names: readonly string[], totalViolations: number): readonly
   return [readConstraint(createObject('Owner', { status: { violations, totalViolations } })) ?? []].flat()
 }
 const auditFinding = (name: string, rest: Partial<AuditFinding> = {}): AuditFinding => ({
-  engine: 'Gatekeeper', kind: 'ConstraintTemplate', policy: 'owner', binding: 'require-owner',
-  effect: 'denied', message: 'full message', object: pod(name), ...rest,
+  engine: 'Gatekeeper',
+  kind: 'ConstraintTemplate',
+  policy: 'owner',
+  binding: 'require-owner',
+  effect: 'denied',
+  message: 'full message',
+  object: pod(name),
+  ...rest,
 })
-const window = { start: 0, count: 10 }
+const firstPage = { start: 0, count: 10 }
 
 it('drops passed, skipped and malformed results', () => {
   expect(
-    report([failure({ result: 'pass' }), failure({ result: 'skip' }), null, 'x', { result: 'constructor' }]),
+    reportFindings([
+      failure({ result: 'pass' }),
+      failure({ result: 'skip' }),
+      null,
+      'x',
+      { result: 'constructor' },
+    ]),
   ).toEqual([])
-  expect(report({ results: 1 })).toEqual([])
+  expect(reportFindings({ results: 1 })).toEqual([])
 })
 
 it.each([
@@ -52,28 +69,28 @@ it.each([
   [{ source: 'KyvernoValidatingPolicy', policy: 'shop/labels' }, 'NamespacedValidatingPolicy', 'labels'],
   [{ source: 'Trivy', policy: 'a/b' }, 'Trivy', 'a/b'],
 ])('attributes a result with the fields %j to %s %s', (result, kind, policy) => {
-  expect(report([failure(result)])[0]?.findings).toMatchObject([{ kind, policy, effect: 'reported' }])
+  expect(reportFindings([failure(result)])[0]?.findings).toMatchObject([{ kind, policy, effect: 'reported' }])
 })
 
 it('deduplicates a result across reports and keeps the latest time', () => {
-  const reports = [5, 9, 7].flatMap(seconds => report([failure({ timestamp: { seconds } })]))
+  const reports = [5, 9, 7].flatMap(seconds => reportFindings([failure({ timestamp: { seconds } })]))
   expect(mergeResults([], [], reports).rows).toMatchObject([{ time: 9000 }])
 })
 
 it('reports that a constraint status is capped until an audit finds the remaining violations', () => {
-  const reported = constraint(['a'], 3)
+  const reported = constraintFindings(['a'], 3)
   const reportedOnly = mergeResults([], [], reported)
   expect(reportedOnly.caps).toEqual([{ policy: 'owner', binding: 'require-owner', listed: 1, total: 3 }])
-  const all = mergeResults(
+  const withAudit = mergeResults(
     ['a', 'b', 'c'].map(name => auditFinding(name)),
     [],
     reported,
   )
-  expect([all.rows.map(({ message }) => message), all.caps]).toEqual([
+  expect([withAudit.rows.map(({ message }) => message), withAudit.caps]).toEqual([
     ['full message', 'full message', 'full message'],
     [],
   ])
-  expect(countResults(all, reportedOnly, item => item)).toMatchObject([
+  expect(countResults(withAudit, reportedOnly, item => item)).toMatchObject([
     { policy: 'owner', count: 3, reported: 1, isCapped: true, isPartial: false },
   ])
 })
@@ -81,7 +98,7 @@ it('reports that a constraint status is capped until an audit finds the remainin
 it('counts the violation of a generated native policy once, under its source', () => {
   const { effect, message, object, ...source } = auditFinding('a')
   const generatedFrom = { ...source, engine: 'Gatekeeper' }
-  const native = {
+  const nativeFinding = {
     kind: 'ValidatingAdmissionPolicy',
     policy: 'gatekeeper-owner',
     effect,
@@ -90,10 +107,10 @@ it('counts the violation of a generated native policy once, under its source', (
     generatedFrom,
   }
   const reported = [
-    ...constraint(['a'], 1),
-    ...report([failure({ source: native.kind, policy: native.policy })], pod('a')),
+    ...constraintFindings(['a'], 1),
+    ...reportFindings([failure({ source: nativeFinding.kind, policy: nativeFinding.policy })], pod('a')),
   ]
-  const { rows } = mergeResults([native], [], reported)
+  const { rows } = mergeResults([nativeFinding], [], reported)
   expect(groupRows(rows, 'policy')).toMatchObject([
     { name: 'owner', engine: 'Gatekeeper', violationCount: 1 },
   ])
@@ -110,14 +127,14 @@ it('sorts and groups rows, and filters them by namespace, object or text', () =>
   const results = mergeResults(
     [auditFinding('b'), auditFinding('a', { object: pod('a', 'lab') })],
     [notEvaluated],
-    report([failure()]),
+    reportFindings([failure()]),
   )
   const names = (rows: readonly AuditFinding[]) => rows.map(({ object }) => object.name)
   expect(names(sortRows(results.rows))).toEqual(['a', 'b', 'web', ''])
   expect(names(filterByScope(results, { namespaces: ['lab'] }).rows)).toEqual(['a', ''])
   expect(names(filterByScope(results, { object: { ...pod('web'), group: '' } }).rows)).toEqual(['web'])
-  expect(names(filterRows(results.rows, { ...window, text: 'REPORT shop/' }))).toEqual(['web'])
-  expect(names(filterRows(results.rows, { ...window, groupBy: 'namespace', group: 'shop' }))).toEqual([
+  expect(names(filterRows(results.rows, { ...firstPage, text: 'REPORT shop/' }))).toEqual(['web'])
+  expect(names(filterRows(results.rows, { ...firstPage, groupBy: 'namespace', group: 'shop' }))).toEqual([
     'b',
     'web',
   ])
@@ -134,10 +151,10 @@ it("groups a workload's results into one row per rule and result", () => {
     [],
     [],
     [
-      ...report([failure(), failure({ rule: 'cost' })], pod('web-1')),
-      ...report([failure(), failure({ rule: 'cost', result: 'error' })], pod('web-2')),
-      ...report([failure({ rule: 'autogen-team', message: 'template' })], web),
-      ...report([failure()], pod('web')),
+      ...reportFindings([failure(), failure({ rule: 'cost' })], pod('web-1')),
+      ...reportFindings([failure(), failure({ rule: 'cost', result: 'error' })], pod('web-2')),
+      ...reportFindings([failure({ rule: 'autogen-team', message: 'template' })], web),
+      ...reportFindings([failure()], pod('web')),
     ],
   )
   const rows = groupByOwner(results.rows, ownerOf)
@@ -151,5 +168,5 @@ it("groups a workload's results into one row per rule and result", () => {
   ])
   expect(countResults(results, results, ownerOf)).toMatchObject([{ count: 3, reported: 3 }])
   expect(groupRows(rows, 'policy')).toMatchObject([{ violationCount: 3 }])
-  expect(filterRows(rows, { ...window, text: 'web-1' })).toHaveLength(2)
+  expect(filterRows(rows, { ...firstPage, text: 'web-1' })).toHaveLength(2)
 })

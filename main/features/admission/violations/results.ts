@@ -12,7 +12,7 @@ import { compareNames, parseApiVersion } from '#shared/kube/index.ts'
 import { getSourceRule, isViolation, ruleLabel } from '#shared/policy/audit/labels.ts'
 import { groupByOwner, type OwnerResolver } from '#shared/policy/audit/owners.ts'
 import { excludeAudited, type ReportedFindings } from '#shared/policy/audit/reported.ts'
-import type { AuditFinding, NotEvaluated } from '#shared/policy/audit/types.ts'
+import type { AuditFinding, UnevaluatedRule } from '#shared/policy/audit/types.ts'
 import { splitFilterTerms } from '#shared/text/index.ts'
 
 export interface Results {
@@ -25,7 +25,7 @@ const noObject = { apiVersion: '', kind: '', namespace: '', name: '' }
 
 export function mergeResults(
   audited: readonly AuditFinding[],
-  notEvaluated: readonly NotEvaluated[],
+  notEvaluated: readonly UnevaluatedRule[],
   reported: readonly ReportedFindings[],
 ): Results {
   const rows: readonly Violation[] = [
@@ -41,7 +41,7 @@ export function mergeResults(
       reported.flatMap(({ findings }) => findings),
     ),
   ]
-  const reportedCaps = reported.flatMap(({ cap }) => cap ?? [])
+  const reportedCaps = reported.flatMap(({ truncation }) => truncation ?? [])
   const listedCounts = countBy(reportedCaps.length === 0 ? [] : rows.filter(isViolation), row => {
     const { kind, policy, binding } = getSourceRule(row)
     return kind === 'ConstraintTemplate' ? `${policy}/${binding}` : undefined
@@ -128,16 +128,16 @@ export function filterRows(
   rows: readonly Violation[],
   { text = '', effect, change, groupBy, group }: ViolationQuery,
 ): readonly Violation[] {
-  const words = splitFilterTerms(text)
+  const terms = splitFilterTerms(text)
   const matches = (row: Violation): boolean => {
     if ((effect ?? row.effect) !== row.effect || (change ?? row.change) !== row.change) return false
     if (groupBy !== undefined && group !== undefined && groupOf(row, groupBy).key !== group) return false
-    if (words.length === 0) return true
+    if (terms.length === 0) return true
     const { kind, namespace, name } = row.object
     const { engine, policy } = getSourceRule(row)
     const rule = `${engine ?? ''} ${policy} ${ruleLabel(row)} ${row.source ?? 'audit'}`
     const searchText = `${rule} ${kind} ${namespace}/${name} ${row.message}`.toLowerCase()
-    return words.every(word => searchText.includes(word)) || (row.members?.some(matches) ?? false)
+    return terms.every(word => searchText.includes(word)) || (row.members?.some(matches) ?? false)
   }
   return rows.filter(matches)
 }
@@ -147,7 +147,7 @@ const changeOrder = ['new', 'gone', 'same', undefined]
 
 type SortKeys<Row> = ReadonlyMap<string, (row: Row) => string | number>
 
-const rowKeys: SortKeys<Violation> = new Map<string, (row: Violation) => string | number>([
+const rowSortKeys: SortKeys<Violation> = new Map<string, (row: Violation) => string | number>([
   ['Result', ({ effect }) => effectOrder.indexOf(effect)],
   ['Draft', ({ change }) => changeOrder.indexOf(change)],
   ['Policy', ruleLabel],
@@ -159,7 +159,7 @@ const rowKeys: SortKeys<Violation> = new Map<string, (row: Violation) => string 
   ['Message', ({ message }) => message],
 ])
 
-const groupKeys: SortKeys<ViolationGroup> = new Map<string, (group: ViolationGroup) => string | number>([
+const groupSortKeys: SortKeys<ViolationGroup> = new Map<string, (group: ViolationGroup) => string | number>([
   ['Engine', ({ engine }) => engine],
   ['Violations', ({ violationCount }) => violationCount],
   ['Other results', ({ otherCount }) => otherCount],
@@ -185,7 +185,7 @@ export function sortRows(
 ): readonly Violation[] {
   return sortBy(
     rows,
-    rowKeys.get(column) ?? (() => 0),
+    rowSortKeys.get(column) ?? (() => 0),
     descending,
     (a, b) =>
       compareNames(ruleLabel(a), ruleLabel(b)) ||
@@ -202,16 +202,16 @@ export function groupRows(
 ): readonly ViolationGroup[] {
   const groups = new Map<string, { -readonly [Key in keyof ViolationGroup]: ViolationGroup[Key] }>()
   for (const row of rows) {
-    const id = groupOf(row, groupBy)
-    const group = groups.get(id.key) ?? { ...id, violationCount: 0, otherCount: 0, time: 0 }
-    groups.set(id.key, group)
+    const identity = groupOf(row, groupBy)
+    const group = groups.get(identity.key) ?? { ...identity, violationCount: 0, otherCount: 0, time: 0 }
+    groups.set(identity.key, group)
     if (isViolation(row)) group.violationCount++
     else group.otherCount += row.objects ?? 1
     group.time = Math.max(group.time, row.time ?? 0)
   }
   return sortBy<ViolationGroup>(
     [...groups.values()],
-    groupKeys.get(column) ?? (({ name }) => name),
+    groupSortKeys.get(column) ?? (({ name }) => name),
     descending,
     (a, b) => compareNames(a.name, b.name),
   )

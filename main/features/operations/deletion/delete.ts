@@ -37,15 +37,15 @@ export const planDelete: Planner<'delete'> = async (ctx, targets, operation) => 
       dryRun: 'query',
     }
   })
-  const { consequences, dependents } = await previewDeletion(ctx, targets.found, operation)
+  const { consequences, dependents } = await previewDeletion(ctx, targets.items, operation)
   return {
     ...plan,
     consequences,
     confirmation: getTypedConfirmation(
       ctx,
-      targets.found,
+      targets.items,
       graceSeconds,
-      [...targets.found, ...dependents].some(isHighImpactKind),
+      [...targets.items, ...dependents].some(isHighImpactKind),
     ),
   }
 }

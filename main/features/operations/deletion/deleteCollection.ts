@@ -12,7 +12,7 @@ import { previewDeletion } from './preview.ts'
 type DeleteCollection = Extract<Operation, { readonly type: 'deleteCollection' }>
 
 /** Dependents are checked for at most this many objects. */
-const maxPreviewed = 1000
+const maxPreviewedObjects = 1000
 
 /** Plans a single request that deletes all objects matching the selectors at execution time. */
 export async function planDeleteCollection(
@@ -22,17 +22,17 @@ export async function planDeleteCollection(
   const { info } = ctx
   const { namespace, labelSelector, fieldSelector } = operation
   validate(ctx, operation)
-  const { found, total, isComplete, listError } = await listKind(ctx, info, {
+  const { items, total, isComplete, listError } = await listKind(ctx, info, {
     namespace,
     labelSelector,
     fieldSelector,
-    limit: maxPreviewed,
+    limit: maxPreviewedObjects,
   })
   if (listError !== null)
     throw operationError('Unreadable', `Cannot list the objects to delete. ${listError}`)
   if (total === 0) throw operationError('NothingToDo', `No ${pluralOf(info)} match the selectors.`)
   const description = `${pluralize(total, info.kind, pluralOf(info))}${namespace === '' ? '' : ` in namespace ${namespace}`}`
-  const { consequences } = await previewDeletion(ctx, found, operation)
+  const { consequences } = await previewDeletion(ctx, items, operation)
   return {
     title: `Delete ${description}`,
     requests: [createRequest(ctx, operation, `all matching objects (${description} at review time)`)],
@@ -40,11 +40,11 @@ export async function planDeleteCollection(
       createConsequence(
         'danger',
         `${description} currently ${total === 1 ? 'matches' : 'match'} the delete request. Matching objects created between this review and the deletion will also be deleted. This cannot be undone.`,
-        found,
+        items,
         total,
       ),
       ...consequences,
-      ...warningIf(!isComplete, `Dependents were checked for only the first ${found.length} objects.`),
+      ...warningIf(!isComplete, `Dependents were checked for only the first ${items.length} objects.`),
     ],
     confirmation: {
       text: String(total),

@@ -52,7 +52,7 @@ export async function findDependents(ctx: OperationContext, targets: readonly Ta
     info,
     ...(await listKind(ctx, info, { namespace, metadataOnly: true, limit: maxObjectsPerKind })),
   }))
-  const objects = lists.flatMap(({ found }) => found)
+  const objects = lists.flatMap(({ items }) => items)
   const { deleted, retained } = await simulateGc(ctx, targets, objects)
   const resourceNames = (subset: typeof lists): readonly string[] => [
     ...new Set(subset.map(({ info }) => info.resource)),
@@ -75,54 +75,54 @@ async function simulateGc(
   )
   const byOwner = Map.groupBy(ownerships, ({ uid }) => uid)
   const existingUids = new Set(objects.map(({ object }) => object.metadata.uid))
-  const depths = new Map<string, number>(targets.map(({ object }) => [object.metadata.uid ?? '', 0]))
-  const owners = new OwnerLookup(ctx, existingUids)
+  const deletedDepths = new Map<string, number>(targets.map(({ object }) => [object.metadata.uid ?? '', 0]))
+  const ownerLookup = new OwnerLookup(ctx, existingUids)
   const deleted: Dependent[] = []
-  const survivors = new Map<string, Target>()
+  const retained = new Map<string, Target>()
   let frontier: readonly Target[] = targets
   for (let depth = 1; depth <= maxDepth && frontier.length > 0; depth++) {
     const next: Dependent[] = []
     // Recheck earlier survivors, whose other owner may now be deleted too.
-    const candidates = new Map(survivors)
+    const candidates = new Map(retained)
     for (const { object } of frontier)
       for (const { dependent } of byOwner.get(object.metadata.uid ?? '') ?? [])
         candidates.set(dependent.object.metadata.uid ?? '', dependent)
     for (const [uid, candidate] of candidates) {
-      if (depths.has(uid)) continue
-      if (await owners.hasSurvivingOwner(candidate, depths)) {
-        survivors.set(uid, candidate)
+      if (deletedDepths.has(uid)) continue
+      if (await ownerLookup.hasSurvivingOwner(candidate, deletedDepths)) {
+        retained.set(uid, candidate)
         continue
       }
-      survivors.delete(uid)
-      depths.set(uid, depth)
-      next.push({ ...candidate, depth, isBlocking: isBlocking(candidate, depths) })
+      retained.delete(uid)
+      deletedDepths.set(uid, depth)
+      next.push({ ...candidate, depth, isBlocking: isBlocking(candidate, deletedDepths) })
     }
     deleted.push(...next)
     frontier = next
   }
-  return { deleted, retained: [...survivors.values()] }
+  return { deleted, retained: [...retained.values()] }
 }
 
-interface Owner {
+interface OwnerReference {
   readonly uid: string
   readonly name: string
   readonly group: string
   readonly kind: string
-  readonly blocks: boolean
+  readonly blocksDeletion: boolean
 }
 
-function ownersOf(object: KubeObject): readonly Owner[] {
+function ownersOf(object: KubeObject): readonly OwnerReference[] {
   return listAt(object, 'metadata', 'ownerReferences').map(reference => ({
     uid: textAt(reference, 'uid'),
     name: textAt(reference, 'name'),
     group: parseApiVersion(textAt(reference, 'apiVersion')).group,
     kind: textAt(reference, 'kind'),
-    blocks: at(reference, 'blockOwnerDeletion') === true,
+    blocksDeletion: at(reference, 'blockOwnerDeletion') === true,
   }))
 }
 
 function isBlocking({ object }: Target, deleted: ReadonlyMap<string, number>): boolean {
-  return ownersOf(object).some(({ uid, blocks }) => blocks && deleted.has(uid))
+  return ownersOf(object).some(({ uid, blocksDeletion }) => blocksDeletion && deleted.has(uid))
 }
 
 /** Checks whether a dependent's other owners exist. */
@@ -145,7 +145,7 @@ class OwnerLookup {
     return false
   }
 
-  #exists(owner: Owner, namespace: string): Promise<boolean> {
+  #exists(owner: OwnerReference, namespace: string): Promise<boolean> {
     const cached = this.#cache.get(owner.uid)
     if (cached !== undefined) return cached
     // Past the lookup limit, assume that the owner exists.
@@ -155,7 +155,7 @@ class OwnerLookup {
     return lookup
   }
 
-  async #fetchExists({ group, kind, name, uid }: Owner, namespace: string): Promise<boolean> {
+  async #fetchExists({ group, kind, name, uid }: OwnerReference, namespace: string): Promise<boolean> {
     const { api, signal } = this.#ctx
     const info = api.findKind(group, kind)
     if (info === null) return true

@@ -6,9 +6,9 @@ import { evaluateEviction, loadPdbs } from '../drain/pdb.ts'
 import { findConsumerPods } from '../keys.ts'
 import {
   getDeletableKinds,
-  type Listing,
+  type ListResult,
+  listByGroupKind,
   listConsumers,
-  listIfReadable,
   listKind,
   listNodePods,
   usesPvc,
@@ -59,18 +59,18 @@ export async function getDependentEffects(
   dependents: readonly Target[],
 ): Promise<readonly Consequence[]> {
   const byKind = [...Map.groupBy(dependents.filter(isHighImpactKind), ({ kind }) => kind)]
-  const consequences = await mapConcurrent(byKind, 1, async ([kind, group]) => {
-    const info = group[0] && ctx.api.find(group[0].ref.resource)
+  const consequences = await mapConcurrent(byKind, 1, async ([kind, targets]) => {
+    const info = targets[0] && ctx.api.find(targets[0].ref.resource)
     if (!info) return []
     // Fetch the full objects, because the dependent scan reads only metadata.
-    const [namespace = '', ...others] = new Set(group.map(({ ref }) => ref.namespace))
-    const { found } = await listKind(ctx, info, others.length === 0 ? { namespace } : {})
-    const uids = new Set(group.map(({ object }) => object.metadata.uid))
-    const fullObjects = found.filter(({ object }) => uids.has(object.metadata.uid))
+    const [namespace = '', ...others] = new Set(targets.map(({ ref }) => ref.namespace))
+    const { items } = await listKind(ctx, info, others.length === 0 ? { namespace } : {})
+    const uids = new Set(targets.map(({ object }) => object.metadata.uid))
+    const fullObjects = items.filter(({ object }) => uids.has(object.metadata.uid))
     return [
       ...(await getDeletionEffects({ ...ctx, info }, fullObjects)).consequences,
       ...consequenceIfAny(
-        fullObjects.length < group.length ? group : [],
+        fullObjects.length < targets.length ? targets : [],
         'danger',
         'Could not read these objects, so the effect of deleting them is unknown.',
       ),
@@ -80,7 +80,7 @@ export async function getDependentEffects(
 }
 
 /** Warns if a list failed, so that the failure is not mistaken for an empty result. */
-function warnIfUnreadable({ listError: error }: Listing, text: string): readonly Consequence[] {
+function warnIfUnreadable({ listError: error }: ListResult, text: string): readonly Consequence[] {
   return error ? [createConsequence('danger', `${text} Could not list the affected objects: ${error}`)] : []
 }
 
@@ -94,15 +94,15 @@ const maxNamespaces = 20
 
 /** Counts the objects in each namespace by kind. */
 const namespaceEffects: EffectFn = async (ctx, targets) => {
-  const infos = getDeletableKinds(ctx).filter(({ namespaced }) => namespaced)
+  const resources = getDeletableKinds(ctx).filter(({ namespaced }) => namespaced)
   const results = await mapConcurrent(targets.slice(0, maxNamespaces), 1, async ({ ref: { name } }) => {
-    const listings = await mapConcurrent(infos, 6, async info => ({
+    const listings = await mapConcurrent(resources, 6, async info => ({
       info,
       ...(await listKind(ctx, info, { namespace: name, metadataOnly: true, limit: maxObjectsPerKind })),
     }))
     return {
       consequences: [describeContents(name, listings), ...(await getNamespacePvcEffects(ctx, name))],
-      contents: listings.flatMap(({ found }) => found),
+      contents: listings.flatMap(({ items }) => items),
     }
   })
   const uncounted = consequenceIfAny(
@@ -118,7 +118,7 @@ const namespaceEffects: EffectFn = async (ctx, targets) => {
 
 function describeContents(
   namespace: string,
-  listings: readonly (Listing & { readonly info: ResourceInfo })[],
+  listings: readonly (ListResult & { readonly info: ResourceInfo })[],
 ): Consequence {
   const nonEmpty = listings.filter(({ total }) => total > 0).sort((a, b) => b.total - a.total)
   const unlisted = listings.filter(({ listError }) => listError !== null).map(({ info }) => info.resource)
@@ -131,7 +131,7 @@ function describeContents(
     unlisted.length === 0
       ? ''
       : ` These resources could not be listed but will also be deleted: ${unlisted.join(', ')}.`
-  const objects = nonEmpty.flatMap(({ found }) => found)
+  const objects = nonEmpty.flatMap(({ items }) => items)
   const total = nonEmpty.reduce((sum, item) => sum + item.total, 0)
   return createConsequence(summary === '' && caveat === '' ? 'info' : 'danger', text + caveat, objects, total)
 }
@@ -140,9 +140,9 @@ async function getNamespacePvcEffects(
   ctx: OperationContext,
   namespace: string,
 ): Promise<readonly Consequence[]> {
-  const pvcs = await listIfReadable(ctx, { group: '', kind: 'PersistentVolumeClaim' }, { namespace })
+  const pvcs = await listByGroupKind(ctx, { group: '', kind: 'PersistentVolumeClaim' }, { namespace })
   return [
-    ...(await describeDataLoss(ctx, pvcs.found)),
+    ...(await describeDataLoss(ctx, pvcs.items)),
     ...warnIfUnreadable(pvcs, "Data in the namespace's PVCs may be lost."),
   ]
 }
@@ -155,10 +155,10 @@ async function describeDataLoss(
   const info = ctx.api.findKind('', 'PersistentVolume')
   const bound = pvcs.filter(({ object }) => textAt(object, 'spec', 'volumeName') !== '')
   if (info === null || bound.length === 0) return []
-  const { found, listError } = await listKind(ctx, info)
+  const { items, listError } = await listKind(ctx, info)
   const policyOf = ({ object }: Target): string => {
     const name = textAt(object, 'spec', 'volumeName')
-    const volume = found.find(({ ref }) => ref.name === name)
+    const volume = items.find(({ ref }) => ref.name === name)
     return textAt(volume?.object, 'spec', 'persistentVolumeReclaimPolicy')
   }
   const atRisk = bound.filter(pvc => policyOf(pvc) === 'Delete')
@@ -213,7 +213,7 @@ const volumeEffects: EffectFn = async (_ctx, targets) => {
 
 const nodeEffects: EffectFn = async (ctx, targets) => {
   const listing = await listNodePods(ctx, targets, true)
-  const pods = listing.found
+  const pods = listing.items
   return [
     createConsequence(
       'warning',
@@ -280,14 +280,14 @@ const crdEffects: EffectFn = async (ctx, targets) => {
     const kind = textAt(target.object, 'spec', 'names', 'kind')
     const groupKind = { group: textAt(target.object, 'spec', 'group'), kind }
     if (ctx.api.findKind(groupKind.group, kind) === null)
-      return { target, kind, found: [], total: 0, listError: 'the CRD has no served version.' }
+      return { target, kind, items: [], total: 0, listError: 'the CRD has no served version.' }
     return {
       target,
       kind,
-      ...(await listIfReadable(ctx, groupKind, { metadataOnly: true, limit: maxObjectsPerKind })),
+      ...(await listByGroupKind(ctx, groupKind, { metadataOnly: true, limit: maxObjectsPerKind })),
     }
   })
-  const consequences = results.map(({ target, kind, found, total, listError }) => {
+  const consequences = results.map(({ target, kind, items, total, listError }) => {
     if (listError !== null)
       return createConsequence(
         'danger',
@@ -298,12 +298,12 @@ const crdEffects: EffectFn = async (ctx, targets) => {
       ? createConsequence('info', `No ${kind} objects exist.`, [target])
       : createConsequence(
           'danger',
-          `${pluralize(total, kind, pluralOf({ kind }))} will be deleted across all namespaces.${total > found.length ? ` Dependents were checked for only the first ${found.length}.` : ''}`,
-          found,
+          `${pluralize(total, kind, pluralOf({ kind }))} will be deleted across all namespaces.${total > items.length ? ` Dependents were checked for only the first ${items.length}.` : ''}`,
+          items,
           total,
         )
   })
-  return { consequences, contents: results.flatMap(({ found }) => found) }
+  return { consequences, contents: results.flatMap(({ items }) => items) }
 }
 
 /** Unlike eviction, deletion ignores PodDisruptionBudgets. */
@@ -318,8 +318,8 @@ const podEffects: EffectFn = async (ctx, targets) => {
 }
 
 const configEffects: EffectFn = async (ctx, targets) => {
-  const { atStart, mounted } = await findConsumerPods(ctx, targets)
-  const pods = [...atStart, ...mounted]
+  const { readAtStart, mounted } = await findConsumerPods(ctx, targets)
+  const pods = [...readAtStart, ...mounted]
   return consequenceIfAny(
     pods,
     'danger',

@@ -2,17 +2,17 @@ import { formatObjectName } from '#main/features/writes/plan/request.ts'
 import { isAppError } from '#shared/errors/index.ts'
 import { longRunningWorkloads } from '#shared/kinds/index.ts'
 import { at, formatAge, numberAt, ownersAt, readOwnership, textAt } from '#shared/kube/index.ts'
-import { type Listing, listIfReadable } from '../listing.ts'
+import { type ListResult, listByGroupKind } from '../listing.ts'
 import type { OperationContext, Target } from '../targets.ts'
-import { findKnownFinalizer, type LivenessSource } from './knownFinalizers.ts'
+import { type ControllerHealthCheck, findKnownFinalizer } from './knownFinalizers.ts'
 
 /** A finalizer, the controller that removes it, and that controller's status. */
 export interface FinalizerStatus {
   readonly name: string
-  readonly owner: string // Describes the controller.
+  readonly controller: string // Describes the controller.
   readonly state: string
   /** Whether the controller appears to be running, or null if unknown. */
-  readonly isAlive: boolean | null
+  readonly isOwnerRunning: boolean | null
   readonly waitsFor: string
   readonly removalRisk: string
 }
@@ -21,7 +21,7 @@ export interface FinalizerStatus {
 const staleLeaseMs = 60_000
 
 /** Identifies the controllers responsible for finalizers. Caches Lease and workload lookups. */
-export class FinalizerOwners {
+export class FinalizerInspector {
   readonly #ctx: OperationContext
   readonly #leases = new Map<string, Promise<Liveness>>()
   #workloads: Promise<readonly Target[]> | null = null
@@ -30,14 +30,14 @@ export class FinalizerOwners {
     this.#ctx = ctx
   }
 
-  async read(name: string, target: Target): Promise<FinalizerStatus> {
+  async getStatus(name: string, target: Target): Promise<FinalizerStatus> {
     const known = findKnownFinalizer(name)
-    if (known !== null) return { name, ...known, ...(await this.#checkLiveness(known.liveness)) }
+    if (known !== null) return { name, ...known, ...(await this.#checkLiveness(known.healthCheck)) }
     const fieldManagers = this.#getFieldManagers(name, target)
     const managerNote = fieldManagers.length === 0 ? '' : `; field manager: ${fieldManagers.join(', ')}`
     return {
       name,
-      owner: `an unknown controller${managerNote}`,
+      controller: `an unknown controller${managerNote}`,
       waitsFor: 'Gatehouse has no information about this finalizer.',
       removalRisk:
         'Resources that the controller would clean up may be left behind, inside or outside the cluster.',
@@ -53,10 +53,10 @@ export class FinalizerOwners {
     return [...new Set(managers.map(({ manager }) => manager))]
   }
 
-  #checkLiveness(source: LivenessSource): Promise<Liveness> {
+  #checkLiveness(source: ControllerHealthCheck): Promise<Liveness> {
     switch (source.type) {
       case 'server':
-        return Promise.resolve({ state: 'responding', isAlive: true })
+        return Promise.resolve({ state: 'responding', isOwnerRunning: true })
       case 'lease': {
         const lookup = this.#leases.get(source.name) ?? this.#readLease(source.name)
         this.#leases.set(source.name, lookup)
@@ -76,8 +76,8 @@ export class FinalizerOwners {
       const ageMs = clock.now() - Date.parse(textAt(lease, 'spec', 'renewTime'))
       if (Number.isNaN(ageMs)) return unknownLiveness
       return ageMs < staleLeaseMs
-        ? { state: `running, Lease renewed ${formatAge(ageMs)} ago`, isAlive: true }
-        : { state: `probably not running, Lease last renewed ${formatAge(ageMs)} ago`, isAlive: false }
+        ? { state: `running, Lease renewed ${formatAge(ageMs)} ago`, isOwnerRunning: true }
+        : { state: `probably not running, Lease last renewed ${formatAge(ageMs)} ago`, isOwnerRunning: false }
     } catch (error) {
       if (!isAppError(error) || signal.aborted) throw error
       return unknownLiveness
@@ -89,32 +89,32 @@ export class FinalizerOwners {
     this.#workloads ??= this.#readWorkloads()
     const workloads = await this.#workloads
     const matches = workloads.filter(({ ref }) => keywords.some(keyword => ref.name.includes(keyword)))
-    if (matches.length === 0) return { state: 'controller not found', isAlive: null }
-    const isReady = matches.some(isRunning)
+    if (matches.length === 0) return { state: 'controller not found', isOwnerRunning: null }
+    const isReady = matches.some(hasReadyReplicas)
     const descriptions = matches
       .slice(0, 3)
       .map(workload => `${formatObjectName(workload.kind, workload.ref)} (${formatReadiness(workload)})`)
     const suffix = matches.length > 3 ? ` and ${matches.length - 3} more` : ''
-    return { state: `possible controller: ${descriptions.join(', ')}${suffix}`, isAlive: isReady }
+    return { state: `possible controller: ${descriptions.join(', ')}${suffix}`, isOwnerRunning: isReady }
   }
 
   async #readWorkloads(): Promise<readonly Target[]> {
-    const lists: readonly Listing[] = await Promise.all(
-      longRunningWorkloads.map(kind => listIfReadable(this.#ctx, kind, { limit: 2000 })),
+    const lists: readonly ListResult[] = await Promise.all(
+      longRunningWorkloads.map(kind => listByGroupKind(this.#ctx, kind, { limit: 2000 })),
     )
-    return lists.flatMap(({ found }) => found)
+    return lists.flatMap(({ items }) => items)
   }
 }
 
-type Liveness = Pick<FinalizerStatus, 'state' | 'isAlive'>
-const unknownLiveness: Liveness = { state: 'controller status unknown', isAlive: null }
+type Liveness = Pick<FinalizerStatus, 'state' | 'isOwnerRunning'>
+const unknownLiveness: Liveness = { state: 'controller status unknown', isOwnerRunning: null }
 
 const desiredReplicas = ({ object }: Target): number =>
   numberAt(object, 'status', 'desiredNumberScheduled') ?? numberAt(object, 'spec', 'replicas') ?? 1
 const readyReplicas = ({ object }: Target): number =>
   numberAt(object, 'status', 'numberReady') ?? numberAt(object, 'status', 'readyReplicas') ?? 0
 
-const isRunning = (target: Target): boolean => readyReplicas(target) > 0
+const hasReadyReplicas = (target: Target): boolean => readyReplicas(target) > 0
 const formatReadiness = (target: Target): string =>
   at(target.object, 'status') === undefined
     ? 'state unknown'

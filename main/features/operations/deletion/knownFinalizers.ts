@@ -2,161 +2,161 @@ import { ownValue } from '#shared/kube/index.ts'
 
 export interface KnownFinalizer {
   /** The responsible controller, e.g. "the garbage collector in kube-controller-manager". */
-  readonly owner: string
+  readonly controller: string
   /** A sentence that describes what must happen before the finalizer is removed. */
   readonly waitsFor: string
   readonly removalRisk: string
-  readonly liveness: LivenessSource
+  readonly healthCheck: ControllerHealthCheck
 }
 
 /** Where to check that a controller is running: the API server, a Lease, or a workload (partial name). */
-export type LivenessSource =
+export type ControllerHealthCheck =
   | { readonly type: 'server' }
   | { readonly type: 'lease'; readonly name: string }
   | { readonly type: 'workload'; readonly name: string }
 
-const controllerManager: LivenessSource = { type: 'lease', name: 'kube-controller-manager' }
-const cloudControllerManager: LivenessSource = { type: 'lease', name: 'cloud-controller-manager' }
-const workload = (name: string): LivenessSource => ({ type: 'workload', name })
+const controllerManager: ControllerHealthCheck = { type: 'lease', name: 'kube-controller-manager' }
+const cloudControllerManager: ControllerHealthCheck = { type: 'lease', name: 'cloud-controller-manager' }
+const workload = (name: string): ControllerHealthCheck => ({ type: 'workload', name })
 
 const externalResourcesWarning = 'External resources are not deleted and may continue to incur costs.'
 
 const awsLoadBalancer: KnownFinalizer = {
-  owner: 'the AWS Load Balancer Controller',
+  controller: 'the AWS Load Balancer Controller',
   waitsFor: 'The controller first deletes the load balancer.',
   removalRisk: `The load balancer remains. ${externalResourcesWarning}`,
-  liveness: workload('aws-load-balancer-controller'),
+  healthCheck: workload('aws-load-balancer-controller'),
 }
 
 /** Sources: the Kubernetes 1.36 code for built-in finalizers, and project documentation for the rest. */
 const finalizersByName: Readonly<Record<string, KnownFinalizer>> = {
   foregroundDeletion: {
-    owner: 'the garbage collector in kube-controller-manager',
+    controller: 'the garbage collector in kube-controller-manager',
     waitsFor: 'The finalizer waits for blocking dependents to be deleted.',
     removalRisk: 'Dependents will be deleted in the background.',
-    liveness: controllerManager,
+    healthCheck: controllerManager,
   },
   orphan: {
-    owner: 'the garbage collector in kube-controller-manager',
+    controller: 'the garbage collector in kube-controller-manager',
     waitsFor: 'The finalizer waits for owner references to be removed from dependents.',
     removalRisk: 'Dependents that still have the owner reference will also be deleted.',
-    liveness: controllerManager,
+    healthCheck: controllerManager,
   },
   kubernetes: {
-    owner: 'the namespace controller in kube-controller-manager',
+    controller: 'the namespace controller in kube-controller-manager',
     waitsFor: 'The finalizer waits for all objects in the namespace to be deleted.',
     removalRisk: 'Remaining objects stay in etcd and reappear if the namespace is recreated.',
-    liveness: controllerManager,
+    healthCheck: controllerManager,
   },
   'kubernetes.io/pvc-protection': {
-    owner: 'the PVC protection controller in kube-controller-manager',
+    controller: 'the PVC protection controller in kube-controller-manager',
     waitsFor: 'The finalizer waits until no Pod uses the PersistentVolumeClaim.',
     removalRisk: 'Running Pods that use the PVC can lose their volume.',
-    liveness: controllerManager,
+    healthCheck: controllerManager,
   },
   'kubernetes.io/pv-protection': {
-    owner: 'the PV protection controller in kube-controller-manager',
+    controller: 'the PV protection controller in kube-controller-manager',
     waitsFor: 'The finalizer waits until no PVC is bound to the volume.',
     removalRisk: 'A bound PVC enters the Lost phase.',
-    liveness: controllerManager,
+    healthCheck: controllerManager,
   },
   'external-provisioner.volume.kubernetes.io/finalizer': {
-    owner: 'the CSI external provisioner',
+    controller: 'the CSI external provisioner',
     waitsFor: 'The finalizer waits for the CSI driver to delete the volume.',
     removalRisk: `The volume remains in the storage backend. ${externalResourcesWarning}`,
-    liveness: workload('csi'),
+    healthCheck: workload('csi'),
   },
   'batch.kubernetes.io/job-tracking': {
-    owner: 'the Job controller in kube-controller-manager',
+    controller: 'the Job controller in kube-controller-manager',
     waitsFor: "The finalizer waits until the Pod is counted in the Job's status.",
     removalRisk: 'The Job may count this Pod twice, or not at all, in status.succeeded or status.failed.',
-    liveness: controllerManager,
+    healthCheck: controllerManager,
   },
   'service.kubernetes.io/load-balancer-cleanup': {
-    owner: 'the service controller in cloud-controller-manager',
+    controller: 'the service controller in cloud-controller-manager',
     waitsFor: 'The finalizer waits for the load balancer to be deleted.',
     removalRisk: `The load balancer remains. ${externalResourcesWarning}`,
-    liveness: cloudControllerManager,
+    healthCheck: cloudControllerManager,
   },
   'customresourcecleanup.apiextensions.k8s.io': {
-    owner: 'the API server',
+    controller: 'the API server',
     waitsFor: 'The finalizer waits for all custom resources of the CRD to be deleted.',
     removalRisk: 'Remaining custom resources stay in etcd and reappear if the CRD is recreated.',
-    liveness: { type: 'server' },
+    healthCheck: { type: 'server' },
   },
   'resource.kubernetes.io/delete-protection': {
-    owner: 'the ResourceClaim controller in kube-controller-manager',
+    controller: 'the ResourceClaim controller in kube-controller-manager',
     waitsFor: 'The finalizer waits until no Pod uses the ResourceClaim.',
     removalRisk: 'The device may stay allocated or be reallocated while in use.',
-    liveness: controllerManager,
+    healthCheck: controllerManager,
   },
   'snapshot.storage.kubernetes.io/volumesnapshot-bound-protection': {
-    owner: 'the snapshot controller',
+    controller: 'the snapshot controller',
     waitsFor: 'The finalizer waits for the VolumeSnapshotContent to be deleted.',
     removalRisk: externalResourcesWarning,
-    liveness: workload('snapshot-controller'),
+    healthCheck: workload('snapshot-controller'),
   },
   'snapshot.storage.kubernetes.io/volumesnapshotcontent-bound-protection': {
-    owner: 'the snapshot controller',
+    controller: 'the snapshot controller',
     waitsFor: 'The finalizer waits for the snapshot to be deleted from the storage backend.',
     removalRisk: externalResourcesWarning,
-    liveness: workload('snapshot-controller'),
+    healthCheck: workload('snapshot-controller'),
   },
   'resources-finalizer.argocd.argoproj.io': {
-    owner: 'the Argo CD application controller',
+    controller: 'the Argo CD application controller',
     waitsFor: 'The controller first deletes all resources of the Application.',
     removalRisk: "The Application's resources are not deleted.",
-    liveness: workload('argocd-application-controller'),
+    healthCheck: workload('argocd-application-controller'),
   },
   'finalizers.fluxcd.io': {
-    owner: 'the Flux controllers',
+    controller: 'the Flux controllers',
     waitsFor: 'Flux first deletes the resources that this object manages.',
     removalRisk: 'The resources that this object manages are not deleted.',
-    liveness: workload('-controller'),
+    healthCheck: workload('-controller'),
   },
   'finalizer.acme.cert-manager.io': {
-    owner: 'cert-manager',
+    controller: 'cert-manager',
     waitsFor: 'cert-manager first cleans up the ACME challenge.',
     removalRisk: 'DNS records for the ACME challenge may remain.',
-    liveness: workload('cert-manager'),
+    healthCheck: workload('cert-manager'),
   },
   'karpenter.sh/termination': {
-    owner: 'Karpenter',
+    controller: 'Karpenter',
     waitsFor: 'Karpenter first drains the node and terminates its instance.',
     removalRisk: `The machine keeps running. ${externalResourcesWarning}`,
-    liveness: workload('karpenter'),
+    healthCheck: workload('karpenter'),
   },
   'machine.cluster.x-k8s.io': {
-    owner: 'Cluster API',
+    controller: 'Cluster API',
     waitsFor: 'Cluster API first deletes the machine.',
     removalRisk: `The machine keeps running. ${externalResourcesWarning}`,
-    liveness: workload('capi-controller-manager'),
+    healthCheck: workload('capi-controller-manager'),
   },
   'service.k8s.aws/resources': awsLoadBalancer,
   'ingress.k8s.aws/resources': awsLoadBalancer,
   'networking.gke.io/ingress-finalizer-V2': {
-    owner: 'the GKE Ingress controller',
+    controller: 'the GKE Ingress controller',
     waitsFor: 'The controller first deletes the load balancer.',
     removalRisk: `The load balancer remains. ${externalResourcesWarning}`,
-    liveness: workload('l7-'),
+    healthCheck: workload('l7-'),
   },
   'finalizer.managedresource.crossplane.io': {
-    owner: 'the Crossplane provider',
+    controller: 'the Crossplane provider',
     waitsFor: 'The provider first deletes the external resource.',
     removalRisk: externalResourcesWarning,
-    liveness: workload('provider-'),
+    healthCheck: workload('provider-'),
   },
   'cephcluster.ceph.rook.io': {
-    owner: 'the Rook operator',
+    controller: 'the Rook operator',
     waitsFor: 'The finalizer waits until the storage is no longer in use.',
     removalRisk: 'Data from the Ceph cluster remains on the disks.',
-    liveness: workload('rook-ceph-operator'),
+    healthCheck: workload('rook-ceph-operator'),
   },
   'controller.cattle.io/namespace-auth': {
-    owner: 'Rancher',
+    controller: 'Rancher',
     waitsFor: 'Rancher first removes its RBAC configuration for the namespace.',
     removalRisk: 'Roles and RoleBindings created by Rancher may remain.',
-    liveness: workload('rancher'),
+    healthCheck: workload('rancher'),
   },
 }
 
@@ -167,10 +167,10 @@ export function findKnownFinalizer(name: string): KnownFinalizer | null {
   const [, driver] = attacherPattern.exec(name) ?? []
   if (driver !== undefined)
     return {
-      owner: `the external attacher of CSI driver ${driver.replaceAll('-', '.')}`,
+      controller: `the external attacher of CSI driver ${driver.replaceAll('-', '.')}`,
       waitsFor: 'The finalizer waits until the volume is detached from all nodes.',
       removalRisk: 'The volume may stay attached to a node, which prevents attaching it to another.',
-      liveness: workload('csi'),
+      healthCheck: workload('csi'),
     }
   return ownValue(finalizersByName, name) ?? null
 }

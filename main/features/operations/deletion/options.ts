@@ -1,17 +1,17 @@
 import { apiVersionOf } from '#shared/kube/index.ts'
 import type { Target } from '../targets.ts'
 
-export type Propagation = 'Background' | 'Foreground' | 'Orphan'
+export type PropagationPolicy = 'Background' | 'Foreground' | 'Orphan'
 
 export interface DeletionOptions {
   /** Null uses the API server's default for the kind. */
-  readonly propagation: Propagation | null
+  readonly propagation: PropagationPolicy | null
   /** The grace period in seconds, or -1 for each object's default. */
   readonly grace: number
 }
 
 /** `version` checks both the UID and the resourceVersion. */
-export type Preconditions = 'none' | 'uid' | 'version'
+export type PreconditionMode = 'none' | 'uid' | 'version'
 
 /** Kinds that orphan Pods by default. Source: DefaultGarbageCollectionPolicy in kubernetes/pkg/registry. */
 const orphanByDefault: ReadonlySet<string> = new Set(['batch/v1 Job', 'v1 ReplicationController'])
@@ -22,8 +22,8 @@ const orphanByDefault: ReadonlySet<string> = new Set(['batch/v1 Job', 'v1 Replic
  */
 export function effectivePropagation(
   { ref, kind, object }: Target,
-  requested: Propagation | null,
-): Propagation {
+  requested: PropagationPolicy | null,
+): PropagationPolicy {
   if (requested !== null) return requested
   const finalizers = object.metadata.finalizers ?? []
   if (finalizers.includes('orphan')) return 'Orphan'
@@ -34,7 +34,7 @@ export function effectivePropagation(
 /** Builds the DeleteOptions request body. */
 export function buildDeleteBody(
   { propagation, grace }: DeletionOptions,
-  preconditions: Preconditions = 'none',
+  preconditions: PreconditionMode = 'none',
   target?: Target,
 ): string {
   return JSON.stringify({
@@ -46,7 +46,7 @@ export function buildDeleteBody(
   })
 }
 
-function buildPreconditions({ object }: Target, preconditions: Preconditions) {
+function buildPreconditions({ object }: Target, preconditions: PreconditionMode) {
   const { uid, resourceVersion } = object.metadata
   if (preconditions === 'none') return {}
   return { preconditions: preconditions === 'uid' ? { uid } : { uid, resourceVersion } }

@@ -7,7 +7,7 @@ import { consequenceIfAny, createConsequence, warningIf } from '../requests.ts'
 import type { OperationContext, Target } from '../targets.ts'
 import { type Dependent, type Dependents, findDependents } from './dependents.ts'
 import { getDeletionEffects, getDependentEffects } from './effects.ts'
-import { FinalizerOwners, type FinalizerStatus } from './finalizers.ts'
+import { FinalizerInspector, type FinalizerStatus } from './finalizers.ts'
 import { type DeletionOptions, effectivePropagation } from './options.ts'
 
 /** Previews a deletion's dependents, blocking finalizers and side effects. */
@@ -16,28 +16,33 @@ export async function previewDeletion(
   targets: readonly Target[],
   options: DeletionOptions,
 ): Promise<DeletionPreview> {
-  const owners = targets.filter(target => effectivePropagation(target, options.propagation) !== 'Orphan')
-  const orphanOwners = targets.filter(target => !owners.includes(target))
+  const cascadingTargets = targets.filter(
+    target => effectivePropagation(target, options.propagation) !== 'Orphan',
+  )
+  const orphaningTargets = targets.filter(target => !cascadingTargets.includes(target))
   const effects = await getDeletionEffects(ctx, targets)
   // Skip a Namespace's contents, whose dependents are in the same namespace and already counted.
   // A CRD's custom resources can own objects of other kinds, so they are scanned.
   const contents = ctx.info.kind === 'Namespace' ? [] : effects.contents
-  const { deleted, retained, unreadable, truncated } = await findDependents(ctx, [...owners, ...contents])
-  const orphans = await findDependents(ctx, orphanOwners)
+  const { deleted, retained, unreadable, truncated } = await findDependents(ctx, [
+    ...cascadingTargets,
+    ...contents,
+  ])
+  const orphans = await findDependents(ctx, orphaningTargets)
   const consequences = [
     ...(options.grace === 0 && ctx.info.kind === 'Pod' ? [zeroGracePeriodWarning()] : []),
     ...describeDeleted(deleted, options),
     ...describeRetained(retained),
-    ...describeOrphans(orphans, orphanOwners, options),
+    ...describeOrphans(orphans, orphaningTargets, options),
     ...effects.consequences,
     ...(await getDependentEffects(ctx, deleted)),
     ...describeReplacements(targets),
     ...(await describeFinalizers(ctx, targets, [...deleted, ...effects.contents])),
-    ...warnAboutScan(
+    ...incompleteScanWarning(
       [...unreadable, ...orphans.unreadable],
       'More dependents may be deleted than shown, because these resources could not be listed',
     ),
-    ...warnAboutScan(
+    ...incompleteScanWarning(
       [...truncated, ...orphans.truncated],
       'More dependents may be deleted than shown, because these resources have too many objects to check',
     ),
@@ -97,8 +102,8 @@ function describeReplacements(targets: readonly Target[]): readonly Consequence[
   const owned = targets.filter(({ object }) => mainOwner(object)?.isController === true)
   if (owned.length === 0) return []
   const owner = owned[0] && mainOwner(owned[0].object)
-  const subject = owned.length === 1 && owner ? `${owner.kind.kind} ${owner.name}` : 'Controllers'
-  const text = `${subject} may immediately create ${owned.length === 1 ? 'a replacement' : `replacements for ${owned.length} objects`}.`
+  const controller = owned.length === 1 && owner ? `${owner.kind.kind} ${owner.name}` : 'Controllers'
+  const text = `${controller} may immediately create ${owned.length === 1 ? 'a replacement' : `replacements for ${owned.length} objects`}.`
   return [createConsequence('info', text, owned)]
 }
 
@@ -110,29 +115,30 @@ async function describeFinalizers(
   targets: readonly Target[],
   deleted: readonly Target[],
 ): Promise<readonly Consequence[]> {
-  const byName = new Map<string, Target[]>()
+  const targetsByFinalizer = new Map<string, Target[]>()
   for (const target of [...targets, ...deleted].slice(0, maxFinalizerChecks))
-    for (const name of finalizersOf(target.object)) byName.set(name, [...(byName.get(name) ?? []), target])
-  const owners = new FinalizerOwners(ctx)
+    for (const name of finalizersOf(target.object))
+      targetsByFinalizer.set(name, [...(targetsByFinalizer.get(name) ?? []), target])
+  const owners = new FinalizerInspector(ctx)
   const consequences: Consequence[] = []
-  for (const [name, objects] of byName) {
+  for (const [name, objects] of targetsByFinalizer) {
     const [first] = objects
     if (first === undefined) continue
-    const finalizer = await owners.read(name, first)
+    const finalizer = await owners.getStatus(name, first)
     // Every namespace has this finalizer, so report it only if its controller is down.
-    if (name === 'kubernetes' && finalizer.isAlive !== false) continue
+    if (name === 'kubernetes' && finalizer.isOwnerRunning !== false) continue
     consequences.push(describeFinalizer(finalizer, objects))
   }
   return consequences
 }
 
 function describeFinalizer(finalizer: FinalizerStatus, objects: readonly Target[]): Consequence {
-  const { name, owner, state, waitsFor, isAlive } = finalizer
-  const severity = isAlive === true ? 'info' : isAlive === null ? 'warning' : 'danger'
-  const text = `Finalizer ${name} blocks deletion of ${formatKindCounts(objects)} until it is removed by ${owner} (${state}). ${waitsFor}`
+  const { name, controller, state, waitsFor, isOwnerRunning } = finalizer
+  const severity = isOwnerRunning === true ? 'info' : isOwnerRunning === null ? 'warning' : 'danger'
+  const text = `Finalizer ${name} blocks deletion of ${formatKindCounts(objects)} until it is removed by ${controller} (${state}). ${waitsFor}`
   return createConsequence(severity, text, objects)
 }
 
-function warnAboutScan(resources: readonly string[], message: string): readonly Consequence[] {
+function incompleteScanWarning(resources: readonly string[], message: string): readonly Consequence[] {
   return warningIf(resources.length > 0, `${message}: ${[...new Set(resources)].join(', ')}.`)
 }

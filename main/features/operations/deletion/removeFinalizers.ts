@@ -14,7 +14,7 @@ import {
   planForTargets,
 } from '../requests.ts'
 import { type OperationContext, operationError, refsOf, type Target, type Targets } from '../targets.ts'
-import { FinalizerOwners } from './finalizers.ts'
+import { FinalizerInspector } from './finalizers.ts'
 
 const irreversibleMessage = 'Removing a finalizer cannot be undone.'
 
@@ -33,7 +33,7 @@ export const planRemoveFinalizers: Planner<'removeFinalizers'> = async (
   })
   return {
     ...plan,
-    consequences: await describeRisks(ctx, targets.found, names),
+    consequences: await describeRisks(ctx, targets.items, names),
     confirmation: getTypedConfirmation(targets),
   }
 }
@@ -75,17 +75,17 @@ async function describeRisks(
   targets: readonly Target[],
   names: readonly string[],
 ): Promise<readonly Consequence[]> {
-  const owners = new FinalizerOwners(ctx)
+  const inspector = new FinalizerInspector(ctx)
   const consequences: Consequence[] = []
   for (const name of names) {
     const affected = targets.filter(target => finalizersOf(target.object).includes(name))
     const [first] = affected
     if (first === undefined) continue
-    const { owner, state, removalRisk, waitsFor } = await owners.read(name, first)
+    const { controller, state, removalRisk, waitsFor } = await inspector.getStatus(name, first)
     consequences.push(
       createConsequence(
         'danger',
-        `Finalizer ${name} is normally removed by ${owner} (${state}). ${waitsFor} If you remove the finalizer manually: ${removalRisk}`,
+        `Finalizer ${name} is normally removed by ${controller} (${state}). ${waitsFor} If you remove the finalizer manually: ${removalRisk}`,
         affected,
       ),
     )

@@ -13,26 +13,29 @@ import {
   toRef,
 } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
-import { getDeletableKinds, listConsumers, listIfReadable, listKind, usesPvc } from '../listing.ts'
+import { getDeletableKinds, listByGroupKind, listConsumers, listKind, usesPvc } from '../listing.ts'
 import { consequenceIfAny, createConsequence } from '../requests.ts'
 import { kindKey, type OperationContext, type Target } from '../targets.ts'
 import { findDependents } from './dependents.ts'
-import { FinalizerOwners } from './finalizers.ts'
+import { FinalizerInspector } from './finalizers.ts'
 import { formatKindCounts } from './preview.ts'
 
 /** Explains why a terminating object still exists. Returns null if it is not terminating. */
-export async function explainStuck(ctx: OperationContext, target: Target): Promise<StuckDeletion | null> {
+export async function explainStuckDeletion(
+  ctx: OperationContext,
+  target: Target,
+): Promise<StuckDeletion | null> {
   const { deletionTimestamp } = target.object.metadata
   if (deletionTimestamp === undefined) return null
-  const owners = new FinalizerOwners(ctx)
-  const names = finalizersOf(target.object)
-  const finalizers = await mapConcurrent(names, 2, async name => {
-    const { owner, state, waitsFor } = await owners.read(name, target)
-    return { name, owner, state: `${state}. ${waitsFor}` }
+  const inspector = new FinalizerInspector(ctx)
+  const finalizerNames = finalizersOf(target.object)
+  const finalizers = await mapConcurrent(finalizerNames, 2, async name => {
+    const { controller, state, waitsFor } = await inspector.getStatus(name, target)
+    return { name, controller, state: `${state}. ${waitsFor}` }
   })
   const causes = [
     ...((await blockerFinders[kindKey(ctx.info)]?.(ctx, target)) ?? []),
-    ...(names.includes('foregroundDeletion') ? await findDependentBlockers(ctx, target) : []),
+    ...(finalizerNames.includes('foregroundDeletion') ? await findDependentBlockers(ctx, target) : []),
   ]
   return { since: timeAt(deletionTimestamp), finalizers, causes }
 }
@@ -90,8 +93,8 @@ async function findNamespaceBlockers(ctx: OperationContext, target: Target): Pro
 }
 
 async function listUnavailableApiServices(ctx: OperationContext): Promise<readonly Target[]> {
-  const { found } = await listIfReadable(ctx, { group: 'apiregistration.k8s.io', kind: 'APIService' })
-  return found.filter(({ object }) =>
+  const { items } = await listByGroupKind(ctx, { group: 'apiregistration.k8s.io', kind: 'APIService' })
+  return items.filter(({ object }) =>
     listAt(object, 'status', 'conditions').some(
       condition => textAt(condition, 'type') === 'Available' && textAt(condition, 'status') !== 'True',
     ),
@@ -100,18 +103,18 @@ async function listUnavailableApiServices(ctx: OperationContext): Promise<readon
 
 /** Lists a sample of each kind of object that remains in a namespace. */
 async function listRemainingObjects(ctx: OperationContext, namespace: string): Promise<readonly Target[]> {
-  const infos = getDeletableKinds(ctx).filter(({ namespaced }) => namespaced)
-  const lists = await mapConcurrent(infos, 6, info =>
+  const resources = getDeletableKinds(ctx).filter(({ namespaced }) => namespaced)
+  const lists = await mapConcurrent(resources, 6, info =>
     listKind(ctx, info, { namespace, metadataOnly: true, limit: 50 }),
   )
-  return lists.flatMap(({ found }) => found)
+  return lists.flatMap(({ items }) => items)
 }
 
 async function findPodBlockers(
   ctx: OperationContext,
   { object, ref }: Target,
 ): Promise<readonly Consequence[]> {
-  const node = textAt(object, 'spec', 'nodeName')
+  const nodeName = textAt(object, 'spec', 'nodeName')
   const deadline = Date.parse(object.metadata.deletionTimestamp ?? '')
   const remainingMs = deadline - ctx.clock.now()
   if (remainingMs > 0) {
@@ -124,18 +127,18 @@ async function findPodBlockers(
     ]
   }
   const info = ctx.api.findKind('', 'Node')
-  if (node === '' || info === null) return []
-  const nodeTarget = { kind: 'Node', ref: toRef(info, '', node) }
+  if (nodeName === '' || info === null) return []
+  const nodeTarget = { kind: 'Node', ref: toRef(info, '', nodeName) }
   try {
     const readyCondition = findCondition(await ctx.api.get(nodeTarget.ref, ctx.signal), 'Ready')
     if (textAt(readyCondition, 'status') === 'True') {
-      const text = `The grace period expired ${formatAge(-remainingMs)} ago. Node ${node} is Ready, but its kubelet has not terminated the Pod. Check the kubelet log.`
+      const text = `The grace period expired ${formatAge(-remainingMs)} ago. Node ${nodeName} is Ready, but its kubelet has not terminated the Pod. Check the kubelet log.`
       return finalizersOf(object).length > 0 ? [] : [createConsequence('warning', text, [nodeTarget])]
     }
     return [
       createConsequence(
         'danger',
-        `Node ${node} is not ready (${textAt(readyCondition, 'reason') || 'reason unknown'}), so its kubelet cannot confirm that the Pod terminated. Recover the node. If the machine is permanently down, delete the Node or add the taint node.kubernetes.io/out-of-service.`,
+        `Node ${nodeName} is not ready (${textAt(readyCondition, 'reason') || 'reason unknown'}), so its kubelet cannot confirm that the Pod terminated. Recover the node. If the machine is permanently down, delete the Node or add the taint node.kubernetes.io/out-of-service.`,
         [nodeTarget],
       ),
     ]
@@ -145,7 +148,7 @@ async function findPodBlockers(
     return [
       createConsequence(
         'warning',
-        `Node ${node} no longer exists. The Pod garbage collector will delete ${ref.name} within a minute.`,
+        `Node ${nodeName} no longer exists. The Pod garbage collector will delete ${ref.name} within a minute.`,
       ),
     ]
   }
@@ -168,19 +171,19 @@ async function findVolumeBlockers({ object }: Target): Promise<readonly Conseque
 
 async function findCrdBlockers(ctx: OperationContext, { object }: Target): Promise<readonly Consequence[]> {
   const kind = textAt(object, 'spec', 'names', 'kind')
-  const { found, total } = await listIfReadable(
+  const { items, total } = await listByGroupKind(
     ctx,
     { group: textAt(object, 'spec', 'group'), kind },
     { metadataOnly: true, limit: 50 },
   )
   if (total === 0) return []
-  const withFinalizers = found.filter(item => finalizersOf(item.object).length > 0)
+  const withFinalizers = items.filter(item => finalizersOf(item.object).length > 0)
   const note = withFinalizers.length === 0 ? '' : ' The listed objects still have finalizers.'
   return [
     createConsequence(
       'warning',
       `The CRD still has ${pluralize(total, `${kind} object`)}.${note}`,
-      withFinalizers.length === 0 ? found : withFinalizers,
+      withFinalizers.length === 0 ? items : withFinalizers,
       total,
     ),
   ]

@@ -2,10 +2,10 @@ import { setMaxListeners } from 'node:events'
 import { formatObjectName } from '#main/features/writes/plan/request.ts'
 import type { Executor, RunHandle } from '#main/features/writes/types.ts'
 import { backoffDelays } from '#shared/async/index.ts'
-import { type AppErrorBody, isAppError, isCancelled } from '#shared/errors/index.ts'
+import { type AppErrorBody, isAppError, isCanceled } from '#shared/errors/index.ts'
 import { numberAt } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
-import { explainStuck } from '../deletion/stuck.ts'
+import { explainStuckDeletion } from '../deletion/stuck.ts'
 import { isCordoned } from '../nodes.ts'
 import { type OperationContext, operationError, readTarget, type Target } from '../targets.ts'
 import { nodeOf } from './filters.ts'
@@ -13,7 +13,7 @@ import { PdbGuard } from './pdbGuard.ts'
 import { PodTracker } from './podTracker.ts'
 import { Semaphore } from './semaphore.ts'
 
-interface DrainSteps {
+interface DrainPlan {
   readonly nodes: readonly Target[]
   /** Lists the node's current Pods that need eviction. Throws an AppError if the list fails. */
   readonly listPodsToEvict: (node: Target, signal: AbortSignal) => Promise<readonly Target[]>
@@ -29,7 +29,7 @@ interface DrainSteps {
 /** Evictions that are waiting for a PDB do not count toward this limit. */
 const maxConcurrentEvictions = 5
 /** Backoff for rechecking PDBs, in milliseconds. kubectl retries every 5 s. */
-const pdbBackoff = { initial: 1000, factor: 1.5, maximum: 10_000, jitter: 0.3 }
+const pdbBackoff = { initialMs: 1000, factor: 1.5, maxMs: 10_000, jitter: 0.3 }
 
 /** How long to wait after the grace period before diagnosing a Pod as stuck. */
 const terminationSlackMs = 3000
@@ -43,31 +43,31 @@ type EvictionResult =
  * Cordons the nodes, then evicts their Pods. Completed steps are never rolled back, and a resumed run
  * continues with the rest.
  */
-export function createDrainExecutor(ctx: OperationContext, drain: DrainSteps): Executor {
+export function createDrainExecutor(ctx: OperationContext, plan: DrainPlan): Executor {
   return async (run, steps, signal, indices) => {
     const runCtx = { ...ctx, signal }
     // Every Pod adds a listener to this signal.
     setMaxListeners(0, signal)
     const nodeErrors = new Map<string, AppErrorBody | null>()
-    for (const node of drain.nodes) {
+    for (const node of plan.nodes) {
       const cordonIndex = indices.find(
-        index => index < drain.cordonCount && steps[index]?.ref?.name === node.ref.name,
+        index => index < plan.cordonCount && steps[index]?.ref?.name === node.ref.name,
       )
-      nodeErrors.set(node.ref.name, await cordonNode(runCtx, drain, run, node, cordonIndex))
+      nodeErrors.set(node.ref.name, await cordonNode(runCtx, plan, run, node, cordonIndex))
     }
-    const pending: number[] = []
+    const pendingIndices: number[] = []
     for (const index of indices) {
-      const pod = drain.pods[index - drain.cordonCount]
+      const pod = plan.pods[index - plan.cordonCount]
       if (pod === undefined) continue
-      const error = steps[index]?.problem ?? nodeErrors.get(nodeOf(pod))
-      if (error) run.set(index, { phase: 'failed', error })
-      else pending.push(index)
+      const error = steps[index]?.knownError ?? nodeErrors.get(nodeOf(pod))
+      if (error) run.setState(index, { getPhase: 'failed', error })
+      else pendingIndices.push(index)
     }
-    const pods = pending.flatMap(index => drain.pods[index - drain.cordonCount] ?? [])
+    const pods = pendingIndices.flatMap(index => plan.pods[index - plan.cordonCount] ?? [])
     const tracker = new PodTracker(runCtx, pods)
     try {
-      const drainRun = new DrainRun(runCtx, drain, run, tracker)
-      await Promise.all(pending.map(index => drainRun.evict(index)))
+      const evictor = new PodEvictor(runCtx, plan, run, tracker)
+      await Promise.all(pendingIndices.map(index => evictor.evict(index)))
     } finally {
       tracker.close()
     }
@@ -80,7 +80,7 @@ export function createDrainExecutor(ctx: OperationContext, drain: DrainSteps): E
  */
 async function cordonNode(
   ctx: OperationContext,
-  drain: DrainSteps,
+  plan: DrainPlan,
   run: RunHandle,
   node: Target,
   cordonIndex: number | undefined,
@@ -91,8 +91,8 @@ async function cordonNode(
       const text = `The Pod was not evicted because node ${node.ref.name} is not cordoned.`
       return operationError('NotCordoned', text).body
     }
-    const plannedUids = new Set(drain.pods.map(({ object }) => object.metadata.uid))
-    const newPods = (await drain.listPodsToEvict(node, ctx.signal)).filter(
+    const plannedUids = new Set(plan.pods.map(({ object }) => object.metadata.uid))
+    const newPods = (await plan.listPodsToEvict(node, ctx.signal)).filter(
       ({ object }) => !plannedUids.has(object.metadata.uid),
     )
     if (newPods.length === 0) return null
@@ -100,7 +100,7 @@ async function cordonNode(
     // `CameLater`: Pods were scheduled on the node after the drain was planned.
     const error = operationError('CameLater', text).body
     if (cordonIndex === undefined) return error
-    run.set(cordonIndex, { phase: 'failed', error })
+    run.setState(cordonIndex, { getPhase: 'failed', error })
     return null
   } catch (error) {
     if (!isAppError(error) || ctx.signal.aborted) throw error
@@ -108,35 +108,33 @@ async function cordonNode(
   }
 }
 
-class DrainRun {
+class PodEvictor {
   readonly #ctx: OperationContext
-  readonly #drain: DrainSteps
+  readonly #plan: DrainPlan
   readonly #run: RunHandle
   readonly #tracker: PodTracker
   readonly #semaphore = new Semaphore(maxConcurrentEvictions)
   readonly #pdbGuard: PdbGuard
   readonly #deadline: number
 
-  constructor(ctx: OperationContext, drain: DrainSteps, run: RunHandle, tracker: PodTracker) {
+  constructor(ctx: OperationContext, plan: DrainPlan, run: RunHandle, tracker: PodTracker) {
     this.#ctx = ctx
     this.#pdbGuard = new PdbGuard(ctx)
-    this.#drain = drain
+    this.#plan = plan
     this.#run = run
     this.#tracker = tracker
     this.#deadline =
-      drain.timeoutSeconds === 0
-        ? Number.POSITIVE_INFINITY
-        : ctx.clock.elapsed() + drain.timeoutSeconds * 1000
+      plan.timeoutSeconds === 0 ? Number.POSITIVE_INFINITY : ctx.clock.elapsed() + plan.timeoutSeconds * 1000
   }
 
   async evict(index: number): Promise<void> {
-    const pod = this.#drain.pods[index - this.#drain.cordonCount]
+    const pod = this.#plan.pods[index - this.#plan.cordonCount]
     if (pod === undefined) return
     try {
       if (await this.#evictWithRetry(index, pod)) await this.#waitForTermination(index, pod)
     } catch (error) {
       // The step already records the error. Let the other evictions continue.
-      if (!isAppError(error) && !isCancelled(error)) throw error
+      if (!isAppError(error) && !isCanceled(error)) throw error
     }
   }
 
@@ -146,19 +144,19 @@ class DrainRun {
     for (;;) {
       if (this.#ctx.signal.aborted) return false
       if (this.#tracker.isDeleted(pod)) {
-        this.#run.set(index, { phase: 'done', note: 'The Pod was already deleted.' })
+        this.#run.setState(index, { getPhase: 'done', note: 'The Pod was already deleted.' })
         return false
       }
-      const result = await this.#tryEvict(index, this.#tracker.latest(pod))
+      const result = await this.#tryEvict(index, this.#tracker.getLatest(pod))
       if (result.type === 'evicted') return true
       if (result.type === 'blocked') {
         // `NeverMet`: the PDB can never allow this eviction, so do not retry.
         const error = { kind: 'throttled', reason: 'NeverMet', message: result.text } as const
-        this.#run.set(index, { phase: 'failed', error })
+        this.#run.setState(index, { getPhase: 'failed', error })
         return false
       }
       if (result.type === 'rejected') return this.#handleRejection(index, pod, result.error)
-      this.#run.set(index, { phase: 'held', note: result.text }) // `held` marks the step as waiting.
+      this.#run.setState(index, { getPhase: 'held', note: result.text }) // `held` marks the step as waiting.
       if (await this.#waitToRetry(delays.next().value, pod)) continue
       this.#failWithTimeout(index, result.text)
       return false
@@ -168,7 +166,7 @@ class DrainRun {
   /** Checks the PDBs and makes one eviction attempt. */
   async #tryEvict(index: number, pod: Target): Promise<EvictionResult> {
     try {
-      const verdict = await this.#pdbGuard.evictIfAllowed(pod, () => this.#send(index))
+      const verdict = await this.#pdbGuard.evictIfAllowed(pod, () => this.#sendEviction(index))
       return verdict.type === 'allowed' ? { type: 'evicted' } : { type: verdict.type, text: verdict.text }
     } catch (error) {
       if (!isAppError(error) || this.#ctx.signal.aborted) throw error
@@ -178,7 +176,7 @@ class DrainRun {
     }
   }
 
-  async #send(index: number): Promise<void> {
+  async #sendEviction(index: number): Promise<void> {
     const release = await this.#semaphore.acquire(this.#ctx.signal)
     try {
       await this.#run.send(index)
@@ -190,34 +188,34 @@ class DrainRun {
   /** A deleted or replaced Pod counts as done. Other errors are already recorded on the step. */
   #handleRejection(index: number, pod: Target, { kind }: AppErrorBody): false {
     const isGone = kind === 'gone' || (kind === 'conflict' && this.#tracker.isDeleted(pod))
-    if (isGone) this.#run.set(index, { phase: 'done', note: 'The Pod was already deleted.' })
+    if (isGone) this.#run.setState(index, { getPhase: 'done', note: 'The Pod was already deleted.' })
     return false
   }
 
   /** Waits for the Pod with this UID to be deleted. */
   async #waitForTermination(index: number, pod: Target): Promise<void> {
     const graceSeconds =
-      this.#drain.graceSeconds < 0 ? getGracePeriod(this.#tracker.latest(pod)) : this.#drain.graceSeconds
-    this.#run.set(index, {
-      phase: 'sending',
+      this.#plan.graceSeconds < 0 ? getGraceSeconds(this.#tracker.getLatest(pod)) : this.#plan.graceSeconds
+    this.#run.setState(index, {
+      getPhase: 'sending',
       note: `Evicted. Waiting up to ${pluralize(graceSeconds, 'second')} for the Pod to terminate.`,
     })
     const overdueAt = this.#ctx.clock.elapsed() + graceSeconds * 1000 + terminationSlackMs
     const wasDeleted = await this.#tracker.waitForDeletion(pod, Math.min(overdueAt, this.#deadline))
     const note = `The Pod was evicted but is still terminating.${wasDeleted ? '' : await this.#explainDelay(pod)}`
-    if (!wasDeleted) this.#run.set(index, { phase: 'held', note })
+    if (!wasDeleted) this.#run.setState(index, { getPhase: 'held', note })
     const isGone = await this.#tracker.waitForDeletion(pod, this.#deadline)
-    if (isGone) this.#run.set(index, { phase: 'done', note: 'Evicted and terminated.' })
+    if (isGone) this.#run.setState(index, { getPhase: 'done', note: 'Evicted and terminated.' })
     else if (!this.#ctx.signal.aborted) this.#failWithTimeout(index, note)
   }
 
   async #explainDelay(pod: Target): Promise<string> {
     const info = this.#ctx.api.find(pod.ref.resource)
     if (info === null || this.#ctx.signal.aborted) return ''
-    const stuck = await explainStuck({ ...this.#ctx, info }, this.#tracker.latest(pod))
+    const stuck = await explainStuckDeletion({ ...this.#ctx, info }, this.#tracker.getLatest(pod))
     return [
       ...(stuck?.finalizers ?? []).map(
-        ({ name, owner }) => ` Waiting for finalizer ${name} to be removed by ${owner}.`,
+        ({ name, controller }) => ` Waiting for finalizer ${name} to be removed by ${controller}.`,
       ),
       ...(stuck?.causes ?? []).map(({ text }) => ` ${text}`),
     ].join('')
@@ -232,18 +230,18 @@ class DrainRun {
   }
 
   #failWithTimeout(index: number, text: string): void {
-    const message = `Timed out after ${pluralize(this.#drain.timeoutSeconds, 'second')}. ${text}`
-    const pod = this.#drain.pods[index - this.#drain.cordonCount]
+    const message = `Timed out after ${pluralize(this.#plan.timeoutSeconds, 'second')}. ${text}`
+    const pod = this.#plan.pods[index - this.#plan.cordonCount]
     const resource = pod === undefined ? 'drain' : `evict ${formatObjectName('Pod', pod.ref)}`
-    this.#run.set(index, {
-      phase: 'failed',
+    this.#run.setState(index, {
+      getPhase: 'failed',
       error: { kind: 'throttled', reason: 'Timeout', resource, message },
     })
   }
 }
 
 /** Prefers the grace period set by the eviction, once it is visible on the Pod. */
-function getGracePeriod({ object }: Target): number {
+function getGraceSeconds({ object }: Target): number {
   const deletionGrace = numberAt(object, 'metadata', 'deletionGracePeriodSeconds')
   return deletionGrace ?? numberAt(object, 'spec', 'terminationGracePeriodSeconds') ?? 30
 }

@@ -3,18 +3,28 @@ import { targetFixture } from '#test/support/operations.ts'
 import { getSkipReason } from './filters.ts'
 
 const defaults = { deleteEmptyDir: false, deleteUnmanaged: false }
-const owner = (kind: string) => ({
+const ownedBy = (kind: string) => ({
   ownerReferences: [{ apiVersion: 'apps/v1', kind, name: 'o', uid: 'o', controller: true }],
 })
 const running = { status: { phase: 'Running' } }
 const withEmptyDir = { ...running, spec: { volumes: [{ name: 'v', emptyDir: {} }] } }
 
 it.each([
-  ['drains a Pod owned by a ReplicaSet', targetFixture('Pod', running, owner('ReplicaSet')), defaults, null],
-  ['skips a Pod owned by a DaemonSet', targetFixture('Pod', running, owner('DaemonSet')), defaults, 'daemonSet'],
+  [
+    'drains a Pod owned by a ReplicaSet',
+    targetFixture('Pod', running, ownedBy('ReplicaSet')),
+    defaults,
+    null,
+  ],
+  [
+    'skips a Pod owned by a DaemonSet',
+    targetFixture('Pod', running, ownedBy('DaemonSet')),
+    defaults,
+    'daemonSet',
+  ],
   [
     'drains a finished Pod owned by a DaemonSet',
-    targetFixture('Pod', { status: { phase: 'Failed' } }, owner('DaemonSet')),
+    targetFixture('Pod', { status: { phase: 'Failed' } }, ownedBy('DaemonSet')),
     defaults,
     null,
   ],
@@ -24,7 +34,12 @@ it.each([
     defaults,
     'mirror',
   ],
-  ['does not skip a terminating Pod', targetFixture('Pod', running, { deletionTimestamp: 'now' }), defaults, null],
+  [
+    'does not skip a terminating Pod',
+    targetFixture('Pod', running, { deletionTimestamp: 'now' }),
+    defaults,
+    null,
+  ],
   ['skips a Pod without a controller', targetFixture('Pod', running), defaults, 'unmanaged'],
   [
     'drains a Pod without a controller if deleteUnmanaged is set',
@@ -38,10 +53,15 @@ it.each([
     defaults,
     null,
   ],
-  ['skips a Pod with an emptyDir', targetFixture('Pod', withEmptyDir, owner('ReplicaSet')), defaults, 'emptyDir'],
+  [
+    'skips a Pod with an emptyDir',
+    targetFixture('Pod', withEmptyDir, ownedBy('ReplicaSet')),
+    defaults,
+    'emptyDir',
+  ],
   [
     'drains a Pod with an emptyDir if deleteEmptyDir is set',
-    targetFixture('Pod', withEmptyDir, owner('ReplicaSet')),
+    targetFixture('Pod', withEmptyDir, ownedBy('ReplicaSet')),
     { ...defaults, deleteEmptyDir: true },
     null,
   ],

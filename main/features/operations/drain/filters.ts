@@ -28,7 +28,7 @@ export function getSkipReason({ object }: Target, options: DrainFilterOptions): 
 }
 
 /** DaemonSet and static Pods belong to the node. A drain that leaves only these is complete. */
-export const isNodeBound = (reason: SkipReason | null): boolean =>
+export const isDaemonSetOrMirror = (reason: SkipReason | null): boolean =>
   reason === 'daemonSet' || reason === 'mirror'
 
 export const nodeOf = ({ object }: Target): string => textAt(object, 'spec', 'nodeName')

@@ -33,7 +33,7 @@ const pdb = ({ name = 'b', spec = {}, status = {}, generation = 1 }: PdbOverride
 const evaluate = (
   target: ReturnType<typeof pod>,
   ...pdbs: readonly ReturnType<typeof pdb>[]
-): EvictionVerdict => evaluateEviction(target, { all: pdbs, pending: [], listError: null })
+): EvictionVerdict => evaluateEviction(target, { all: pdbs, pendingPods: [], listError: null })
 const textOf = (verdict: EvictionVerdict): string => (verdict.type === 'allowed' ? '' : verdict.text)
 
 describe('evaluateEviction', () => {
@@ -104,8 +104,8 @@ describe('evaluateEviction', () => {
       pod(),
       [pdb({ spec: { unhealthyPodEvictionPolicy: 'AlwaysAllow' } })],
     ],
-  ])('%s', (_rule, type, target, pdbs) => {
-    expect(evaluate(target, ...pdbs).type).toBe(type)
+  ])('%s', (_name, expected, target, pdbs) => {
+    expect(evaluate(target, ...pdbs).type).toBe(expected)
   })
 
   it('reports the message of a PDB that failed to sync', () => {
@@ -133,15 +133,14 @@ describe('evaluateEviction', () => {
       /Pod web-2 has not started \(ErrImagePull\)/,
     ],
     ['omits a pending Pod that the PDB does not select', 'other', '', {}, /Currently healthy: 2 of 3\.$/],
-  ])(
-    '%s',
-    (_name, app, nodeName, status, text) => {
-      const pending = [
-        targetFixture('Pod', { spec: { nodeName }, status }, { name: 'web-2', labels: { app } }),
-      ]
-      expect(textOf(evaluateEviction(pod(), { all: [pdb()], pending, listError: null }))).toMatch(text)
-    },
-  )
+  ])('%s', (_name, app, nodeName, status, expectedText) => {
+    const pendingPods = [
+      targetFixture('Pod', { spec: { nodeName }, status }, { name: 'web-2', labels: { app } }),
+    ]
+    expect(textOf(evaluateEviction(pod(), { all: [pdb()], pendingPods, listError: null }))).toMatch(
+      expectedText,
+    )
+  })
 
   it("includes the PDB's name and counts in the message", () => {
     expect(textOf(evaluate(pod(), pdb()))).toBe(

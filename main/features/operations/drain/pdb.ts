@@ -17,7 +17,7 @@ import type { OperationContext, Target } from '../targets.ts'
 export interface PdbState {
   readonly all: readonly Target[]
   /** Pending Pods in namespaces where a PDB has too few healthy Pods. */
-  readonly pending: readonly Target[]
+  readonly pendingPods: readonly Target[]
   /** The error if the PDBs could not be listed. The API server still enforces them. */
   readonly listError: string | null
 }
@@ -33,13 +33,13 @@ export type EvictionVerdict =
 /** Loads the PDBs in the Pods' namespaces. */
 export async function loadPdbs(ctx: OperationContext, pods: readonly Target[]): Promise<PdbState> {
   const kind = { group: 'policy', kind: 'PodDisruptionBudget' }
-  const { found: all, listError } = await listInNamespaces(ctx, kind, pods)
+  const { items: all, listError } = await listInNamespaces(ctx, kind, pods)
   const degraded = all.filter(pdb => {
     const { allowed, healthy, expected } = getPdbStatus(pdb)
     return allowed === 0 && healthy < expected
   })
   const options = { fieldSelector: 'status.phase=Pending', limit: 500 }
-  return { all, pending: (await listInNamespaces(ctx, kinds.pod, degraded, options)).found, listError }
+  return { all, pendingPods: (await listInNamespaces(ctx, kinds.pod, degraded, options)).items, listError }
 }
 
 /** In policy/v1, an empty selector matches all Pods and a null selector matches none. */
@@ -71,7 +71,7 @@ export function evaluateEviction(pod: Target, pdbs: PdbState): EvictionVerdict {
     const { healthy, desired } = getPdbStatus(pdb)
     if (policy === 'AlwaysAllow' || (healthy >= desired && desired > 0)) return { type: 'allowed', pdb: null }
   }
-  return evaluatePdb(pdb, isPodReady(object), pdbs.pending)
+  return evaluatePdb(pdb, isPodReady(object), pdbs.pendingPods)
 }
 
 function getPdbStatus({ object }: Target) {
@@ -88,7 +88,7 @@ export function getDisruptionsAllowed(pdb: Target): number {
   return getPdbStatus(pdb).allowed
 }
 
-function evaluatePdb(pdb: Target, isReady: boolean, pending: readonly Target[]): EvictionVerdict {
+function evaluatePdb(pdb: Target, isReady: boolean, pendingPods: readonly Target[]): EvictionVerdict {
   const { object, ref } = pdb
   const { allowed, healthy, desired, expected } = getPdbStatus(pdb)
   const pdbs = [pdb]
@@ -116,13 +116,13 @@ function evaluatePdb(pdb: Target, isReady: boolean, pending: readonly Target[]):
   const unreadyHint = isReady
     ? ''
     : ' This Pod is not ready. To allow its eviction, set the PodDisruptionBudget’s unhealthyPodEvictionPolicy to AlwaysAllow.'
-  const text = `PodDisruptionBudget ${ref.name} (${formatPdbRule(pdb)}) requires ${pluralize(desired, 'healthy Pod')}. Currently healthy: ${healthy} of ${expected}.${unreadyHint}${describePendingPods(pdb, pending)}`
+  const text = `PodDisruptionBudget ${ref.name} (${formatPdbRule(pdb)}) requires ${pluralize(desired, 'healthy Pod')}. Currently healthy: ${healthy} of ${expected}.${unreadyHint}${describePendingPods(pdb, pendingPods)}`
   return { type: 'delayed', text, pdbs }
 }
 
 /** Explains why the PDB's Pods are pending. They only delay eviction, since an autoscaler may add a node. */
-function describePendingPods(pdb: Target, pending: readonly Target[]): string {
-  const matchingPods = pending.filter(pod => findMatchingPdbs(pod, [pdb]).length > 0)
+function describePendingPods(pdb: Target, pendingPods: readonly Target[]): string {
+  const matchingPods = pendingPods.filter(pod => findMatchingPdbs(pod, [pdb]).length > 0)
   const unscheduled = matchingPods.find(({ object }) => textAt(object, 'spec', 'nodeName') === '')
   if (unscheduled !== undefined) {
     const condition = findCondition(unscheduled.object, 'PodScheduled')

@@ -5,13 +5,19 @@ import type { Consequence, Operation } from '#shared/ipc/index.ts'
 import { kinds } from '#shared/kinds/index.ts'
 import { at, listAt, parseLabelSelector, textAt } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
-import { listIfReadable } from '../listing.ts'
+import { listByGroupKind } from '../listing.ts'
 import { cordonRequest, isCordoned } from '../nodes.ts'
 import { createEvictionRequest, unmanagedPodWarnings } from '../pods.ts'
 import { consequenceIfAny, createConsequence, formatTitle, type Planner, warningIf } from '../requests.ts'
-import { type OperationContext, operationError, refsOf, requireOperation, type Target } from '../targets.ts'
+import {
+  assertOperationSupported,
+  type OperationContext,
+  operationError,
+  refsOf,
+  type Target,
+} from '../targets.ts'
 import { createDrainExecutor } from './execute.ts'
-import { getSkipReason, isNodeBound, nodeOf, type SkipReason } from './filters.ts'
+import { getSkipReason, isDaemonSetOrMirror, nodeOf, type SkipReason } from './filters.ts'
 import {
   type EvictionVerdict,
   evaluateEviction,
@@ -31,7 +37,7 @@ interface ClassifiedPod {
 
 /** Plans a drain: cordons the nodes, then evicts their Pods subject to PDBs. */
 export const planDrain: Planner<'drain'> = async (ctx, targets, drain) => {
-  requireOperation(ctx, 'drain', 'Only Nodes can be drained.')
+  assertOperationSupported(ctx, 'drain', 'Only Nodes can be drained.')
   if (drain.grace === 0)
     throw operationError(
       'NoGrace',
@@ -39,9 +45,9 @@ export const planDrain: Planner<'drain'> = async (ctx, targets, drain) => {
     )
   const selector = parseLabelSelector(drain.podSelector)
   if (!selector.ok) throw operationError('Invalid', `Invalid Pod selector: ${selector.problem.message}.`)
-  if (targets.missing[0] !== undefined && targets.found.length === 0)
+  if (targets.missing[0] !== undefined && targets.items.length === 0)
     throw operationError('NoNode', targets.missing[0].error.message)
-  const classified = await classifyPods(ctx, targets.found, drain)
+  const classified = await classifyPods(ctx, targets.items, drain)
   const pdbs = await loadPdbs(
     ctx,
     classified.map(({ pod }) => pod),
@@ -50,18 +56,18 @@ export const planDrain: Planner<'drain'> = async (ctx, targets, drain) => {
   const evictable = evaluated.filter(
     ({ skipReason, verdict }) => skipReason === null && verdict.type !== 'blocked',
   )
-  const toCordon = targets.found.filter(node => !isCordoned(node))
+  const toCordon = targets.items.filter(node => !isCordoned(node))
   if (evictable.length + toCordon.length === 0) throw nothingToDrainError(evaluated)
   // Pods that cannot be evicted also get a request, so that the drain does not succeed while they remain.
   const toEvict = [
     ...evictable,
-    ...evaluated.filter(entry => !isNodeBound(entry.skipReason) && !evictable.includes(entry)),
+    ...evaluated.filter(entry => !isDaemonSetOrMirror(entry.skipReason) && !evictable.includes(entry)),
   ]
   const requests: readonly PlannedRequest[] = [
     ...toCordon.map(node => cordonRequest(node, true)),
     ...toEvict.map(entry => ({
       ...createEvictionRequest(entry.pod, drain.grace),
-      after: toCordon.flatMap((node, index) => (node.ref.name === nodeOf(entry.pod) ? [index] : [])),
+      dependsOn: toCordon.flatMap((node, index) => (node.ref.name === nodeOf(entry.pod) ? [index] : [])),
       // Skip the dry run if a PDB may reject it now. The plan already warns about the wait.
       dryRun:
         entry.verdict.type === 'delayed' || pdbs.listError !== null ? ('none' as const) : ('query' as const),
@@ -82,12 +88,12 @@ export const planDrain: Planner<'drain'> = async (ctx, targets, drain) => {
       ),
     ],
     execute: createDrainExecutor(ctx, {
-      nodes: targets.found,
+      nodes: targets.items,
       cordonCount: toCordon.length,
       pods: toEvict.map(({ pod }) => pod),
       listPodsToEvict: async (node, signal) =>
         (await classifyPods({ ...ctx, signal }, [node], drain))
-          .filter(({ skipReason }) => !isNodeBound(skipReason))
+          .filter(({ skipReason }) => !isDaemonSetOrMirror(skipReason))
           .map(({ pod }) => pod),
       graceSeconds: drain.grace,
       timeoutSeconds: drain.timeout,
@@ -95,13 +101,13 @@ export const planDrain: Planner<'drain'> = async (ctx, targets, drain) => {
   }
 }
 
-function getBlocker({ skipReason, verdict }: ClassifiedPod): Pick<PlannedRequest, 'problem'> {
+function getBlocker({ skipReason, verdict }: ClassifiedPod): Pick<PlannedRequest, 'knownError'> {
   if (skipReason !== null)
     return {
-      problem: operationError('Stays', `The Pod will not be evicted. ${skipReasons[skipReason][1]}`).body,
+      knownError: operationError('Stays', `The Pod will not be evicted. ${skipNotices[skipReason][1]}`).body,
     }
   return verdict.type === 'blocked'
-    ? { problem: operationError('NeverMet', `${verdict.text} Then drain the node again.`).body }
+    ? { knownError: operationError('NeverMet', `${verdict.text} Then drain the node again.`).body }
     : {}
 }
 
@@ -112,20 +118,20 @@ async function classifyPods(
 ): Promise<readonly Omit<ClassifiedPod, 'verdict'>[]> {
   const lists = await mapConcurrent(nodes, 4, async ({ ref }) => {
     const options = { fieldSelector: `spec.nodeName=${ref.name}`, labelSelector: drain.podSelector }
-    const list = await listIfReadable(ctx, kinds.pod, options)
+    const list = await listByGroupKind(ctx, kinds.pod, options)
     if (list.listError !== null)
       throw operationError(
         'Unreadable',
         `Cannot drain node ${ref.name} because its Pods cannot be listed. ${list.listError}`,
       )
-    return list.found
+    return list.items
   })
   return lists.flat().map(pod => ({ pod, skipReason: getSkipReason(pod, drain) }))
 }
 
 function nothingToDrainError(evaluated: readonly ClassifiedPod[]) {
-  const stuck = evaluated.find(({ skipReason }) => !isNodeBound(skipReason))
-  const problem = stuck && getBlocker(stuck).problem
+  const stuck = evaluated.find(({ skipReason }) => !isDaemonSetOrMirror(skipReason))
+  const problem = stuck && getBlocker(stuck).knownError
   if (stuck === undefined || problem === undefined)
     return operationError(
       'NothingToDo',
@@ -162,7 +168,7 @@ function describeEvictions(
   ]
 }
 
-const skipReasons: Readonly<Record<SkipReason, readonly [Consequence['severity'], string]>> = {
+const skipNotices: Readonly<Record<SkipReason, readonly [Consequence['severity'], string]>> = {
   daemonSet: ['info', 'DaemonSet Pods are skipped because they would be recreated on the same node.'],
   mirror: ['info', 'Static Pods are skipped because the kubelet manages them directly.'],
   unmanaged: [
@@ -176,7 +182,7 @@ const skipReasons: Readonly<Record<SkipReason, readonly [Consequence['severity']
 }
 
 function describeSkipped(evaluated: readonly ClassifiedPod[]): readonly Consequence[] {
-  return Object.entries(skipReasons).flatMap(([reason, [severity, explanation]]) => {
+  return Object.entries(skipNotices).flatMap(([reason, [severity, explanation]]) => {
     const pods = evaluated.filter(({ skipReason }) => skipReason === reason).map(({ pod }) => pod)
     const text = `${pluralize(pods.length, 'Pod')} will not be evicted. ${explanation}`
     return pods.length === 0 ? [] : [createConsequence(severity, text, pods)]
@@ -189,11 +195,11 @@ function describePdbBlocks(
   { listError }: PdbState,
 ): readonly Consequence[] {
   const candidates = evaluated.filter(({ skipReason }) => skipReason === null)
-  const blocked = candidates.flatMap(({ pod, verdict }) =>
+  const affected = candidates.flatMap(({ pod, verdict }) =>
     verdict.type === 'allowed' ? [] : { pod, ...verdict },
   )
   return [
-    ...[...Map.groupBy(blocked, ({ text }) => text)].map(([text, group]) => {
+    ...[...Map.groupBy(affected, ({ text }) => text)].map(([text, group]) => {
       const pods = group.map(({ pod }) => pod)
       const isBlocked = group[0]?.type === 'blocked'
       const summary = `${pluralize(pods.length, 'Pod')} ${isBlocked ? 'cannot be evicted' : 'must wait for eviction'}.`

@@ -19,8 +19,8 @@ export class PodTracker {
     const resource = pods[0]?.ref.resource
     if (resource === undefined) return
     for (const node of new Set(pods.map(nodeOf))) {
-      const target = { resource, namespace: '', labelSelector: '', fieldSelector: `spec.nodeName=${node}` }
-      const watch = ctx.watches.objects(ctx.api, target, 'objects')
+      const query = { resource, namespace: '', labelSelector: '', fieldSelector: `spec.nodeName=${node}` }
+      const watch = ctx.watches.objects(ctx.api, query, 'objects')
       watch.subscribe(() => {
         for (const listener of this.#listeners) listener()
       })
@@ -37,7 +37,7 @@ export class PodTracker {
   }
 
   /** Returns the last observed state of the Pod. */
-  latest(pod: Target): Target {
+  getLatest(pod: Target): Target {
     const object = this.#getWatchedPod(pod)
     const isSame = object !== undefined && object.metadata.uid === pod.object.metadata.uid
     return isSame ? { ...pod, object } : pod
@@ -51,7 +51,7 @@ export class PodTracker {
       if (this.isDeleted(pod) || signal.aborted) resolve()
     }
     const remainingMs = deadline - clock.elapsed()
-    const timer = Number.isFinite(remainingMs) ? clock.after(Math.max(0, remainingMs), resolve) : null
+    const deadlineTimer = Number.isFinite(remainingMs) ? clock.after(Math.max(0, remainingMs), resolve) : null
     let pollTimer = clock.after(pollIntervalMs, () => void poll())
     const poll = async (): Promise<void> => {
       await this.#pollIfUnwatched(pod)
@@ -65,7 +65,7 @@ export class PodTracker {
     await promise
     this.#listeners.delete(check)
     signal.removeEventListener('abort', check)
-    timer?.cancel()
+    deadlineTimer?.cancel()
     pollTimer.cancel()
     return this.isDeleted(pod)
   }

@@ -1,4 +1,4 @@
-import { orAborted } from '#main/cluster/session/index.ts'
+import { raceWithAbort } from '#main/cluster/session/index.ts'
 
 /** A first-in, first-out counting semaphore. */
 export class Semaphore {
@@ -28,7 +28,7 @@ export class Semaphore {
     const { promise, resolve } = Promise.withResolvers<void>()
     this.#waiters.push(resolve)
     try {
-      await orAborted(promise, signal)
+      await raceWithAbort(promise, signal)
     } catch (error) {
       const index = this.#waiters.indexOf(resolve)
       if (index >= 0) this.#waiters.splice(index, 1)

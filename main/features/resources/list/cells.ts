@@ -1,6 +1,6 @@
 import type { ReceivedColumn, ReceivedItem } from '#main/cluster/watch/index.ts'
 import type { Cell, Column } from '#shared/ipc/index.ts'
-import { type KindInfo, resourceInfo } from '#shared/kinds/index.ts'
+import { type KindInfo, kindInfoForResource } from '#shared/kinds/index.ts'
 import { formatAge, parseAge, parseAgo, type Resource } from '#shared/kube/index.ts'
 
 /** Limit per column. A column with more distinct values is unlikely to benefit from interning. */
@@ -14,7 +14,7 @@ export class CellReader {
   readonly columns: readonly Column[]
   readonly names: readonly string[] // Lowercase column names.
   /** A duration column that counts up while another column has a given value, as for a running Job. */
-  readonly #tickingWhile: KindInfo['tickingWhile']
+  readonly #liveAgeWhile: KindInfo['liveAgeWhile']
   readonly #isAgeColumn: readonly boolean[]
   readonly #creationColumn: number
   readonly #durationColumn: number
@@ -23,8 +23,8 @@ export class CellReader {
   readonly #sharedPool = new Map<string, string>()
 
   constructor(resource: Resource, columns: readonly ReceivedColumn[]) {
-    const { ageColumns = [], tickingWhile } = resourceInfo(resource) ?? {}
-    this.#tickingWhile = tickingWhile
+    const { ageColumns = [], liveAgeWhile } = kindInfoForResource(resource) ?? {}
+    this.#liveAgeWhile = liveAgeWhile
     const names = columns.map(({ name }) => name.toLowerCase())
     this.names = names
     const ageNames = ['age', 'last seen', 'first seen', ...ageColumns]
@@ -33,8 +33,8 @@ export class CellReader {
       (name, index) => ageNames.includes(name) || (columns[index]?.type === 'date' && name !== 'created at'),
     )
     this.#creationColumn = names.indexOf('age')
-    this.#durationColumn = tickingWhile ? names.indexOf(tickingWhile.age) : -1
-    this.#statusColumn = tickingWhile ? names.indexOf(tickingWhile.column) : -1
+    this.#durationColumn = liveAgeWhile ? names.indexOf(liveAgeWhile.age) : -1
+    this.#statusColumn = liveAgeWhile ? names.indexOf(liveAgeWhile.column) : -1
     this.#columnPools = columns.map(() => new Map())
     this.columns = columns.map(({ name, type, description, priority }, index) => ({
       name,
@@ -75,12 +75,12 @@ export class CellReader {
     if (typeof value !== 'string') return intern(pool, JSON.stringify(value))
     if (value === item.name) return item.name
     if (this.#isAgeColumn[index]) return ageToTimestamp(value, item.created, now) ?? intern(pool, value)
-    if (index === this.#durationColumn && item.cells[this.#statusColumn] === this.#tickingWhile?.value) {
-      const age = parseAge(value)
-      if (age !== null) return { prefix: '', since: now - age, suffix: '' }
+    if (index === this.#durationColumn && item.cells[this.#statusColumn] === this.#liveAgeWhile?.value) {
+      const ageMs = parseAge(value)
+      if (ageMs !== null) return { prefix: '', since: now - ageMs, suffix: '' }
     }
     const ago = parseAgo(value)
-    if (ago !== null) return { prefix: intern(pool, ago.prefix), since: now - ago.age, suffix: ago.suffix }
+    if (ago !== null) return { prefix: intern(pool, ago.prefix), since: now - ago.ageMs, suffix: ago.suffix }
     return intern(pool, value)
   }
 }
@@ -93,11 +93,11 @@ function intern(pool: Map<string, string>, text: string): string {
 }
 
 /** Returns null if the text is not an age. */
-function ageToTimestamp(text: string, created: number, now: number): number | null {
-  const age = parseAge(text)
-  if (age === null) return null
+function ageToTimestamp(text: string, createdAt: number, now: number): number | null {
+  const ageMs = parseAge(text)
+  if (ageMs === null) return null
   // Printed ages are rounded, so prefer the exact creation time if it matches.
-  return created > 0 && formatAge(now - created) === text ? created : now - age
+  return createdAt > 0 && formatAge(now - createdAt) === text ? createdAt : now - ageMs
 }
 
 /** Compares ages by their displayed text, to keep the earlier and more precise timestamp. */

@@ -19,7 +19,7 @@ export class ViewColumns {
   readonly #showContext: boolean
   readonly #showNamespace: boolean
   readonly #showHealth: boolean
-  readonly #contextName: (context: string) => string
+  readonly #getContextName: (context: string) => string
   /** For each store, the cell index of each column, or -1 if the store does not have it. */
   readonly #cellIndexes = new Map<RowStore, readonly number[]>()
 
@@ -28,12 +28,12 @@ export class ViewColumns {
     options: {
       readonly showContext: boolean
       readonly showNamespace: boolean
-      readonly contextName: (context: string) => string
+      readonly getContextName: (context: string) => string
     },
   ) {
     this.#showContext = options.showContext
     this.#showNamespace = options.showNamespace
-    this.#contextName = options.contextName
+    this.#getContextName = options.getContextName
     const byName = new Map<string, Column>()
     for (const store of stores)
       for (const column of store.columns) if (!byName.has(column.name)) byName.set(column.name, column)
@@ -54,10 +54,10 @@ export class ViewColumns {
   }
 
   toRow(row: StoredRow): Row {
-    const { store, namespace, name, uid, created, deleting, changed: changedAt } = row
+    const { store, namespace, name, uid, created, deleting, changedAt } = row
     const indexes = this.#cellIndexes.get(store) ?? []
     const cells: Cell[] = []
-    if (this.#showContext) cells.push(this.#contextName(store.context))
+    if (this.#showContext) cells.push(this.#getContextName(store.context))
     if (this.#showNamespace) cells.push(namespace)
     for (const index of indexes) cells.push(row.cells[index] ?? null)
     const health = store.healthOf(row)

@@ -1,9 +1,9 @@
-import type { Slicer } from '#main/cluster/watch/index.ts'
+import type { TimeSlicer } from '#main/cluster/watch/index.ts'
 import { appError } from '#shared/errors/index.ts'
 import type { Cell, Column, Contract, ParamsOf, Row } from '#shared/ipc/index.ts'
 import { csvLine } from '#shared/printing/csv.ts'
 import { rowKey } from './rowStore.ts'
-import { View, type ViewOptions } from './view.ts'
+import { RowView, type ViewOptions } from './view.ts'
 
 export type CopyParams = ParamsOf<Contract['tables.copy']>
 
@@ -20,18 +20,18 @@ export async function copyRows(
   signal: AbortSignal,
 ): Promise<string> {
   const { promise, resolve, reject } = Promise.withResolvers<void>()
-  const check = () => {
-    if (view?.hasAvailableRows === true) resolve()
+  const resolveIfLoaded = () => {
+    if (view?.isPartlySettled === true) resolve()
   }
   const onAbort = () => reject(appError('cancelled', 'Copying was canceled.'))
   const timer = options.environment.clock.after(loadTimeoutMs, () =>
     reject(appError('unreachable', 'Timed out loading the rows to copy.')),
   )
   signal.addEventListener('abort', onAbort, { once: true })
-  let view: View | null = null
+  let view: RowView | null = null
   try {
-    view = new View(params, { ...options, onChange: check })
-    check()
+    view = new RowView(params, { ...options, onChange: resolveIfLoaded })
+    resolveIfLoaded()
     await promise
     return await formatRows(view, params, options.slicer, signal)
   } finally {
@@ -43,9 +43,9 @@ export async function copyRows(
 
 /** Yields to the event loop, because formatting 100,000 rows takes about half a second. */
 async function formatRows(
-  view: View,
+  view: RowView,
   { keys, format }: CopyParams,
-  slicer: Slicer,
+  slicer: TimeSlicer,
   signal: AbortSignal,
 ): Promise<string> {
   const selectedKeys = keys.length === 0 ? null : new Set(keys)
@@ -86,7 +86,7 @@ function formatCell(cell: Cell, type: Column['type']): string | number {
   return String(cell)
 }
 
-function formatIso(time: number): string {
-  const date = new Date(time)
+function formatIso(epochMs: number): string {
+  const date = new Date(epochMs)
   return Number.isNaN(date.getTime()) ? '' : date.toISOString()
 }

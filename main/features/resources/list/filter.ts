@@ -19,17 +19,17 @@ const matchAll: RowFilter = () => true
  */
 export function parseFilter(
   text: string,
-  contextName: (context: string) => string,
-  contextLabel = contextName,
+  getContextName: (context: string) => string,
+  getContextLabel = getContextName,
 ): RowFilter {
   const terms = [...text.toLowerCase().matchAll(/(?:[^\s"]|"[^"]*"?)+/g)].map(([term]) =>
     term.replaceAll('"', ''),
   )
   const matchers = terms.filter(term => term !== '').map(term => compileTerm(term))
   if (matchers.length === 0) return matchAll
-  const contextNames = (context: string): string[] => [contextName(context), contextLabel(context)]
+  const getContextNames = (context: string): string[] => [getContextName(context), getContextLabel(context)]
   return row => {
-    const rowText = new RowText(row, contextNames)
+    const rowText = new RowText(row, getContextNames)
     return matchers.every(matches => matches(rowText))
   }
 }
@@ -66,16 +66,16 @@ function compileTerm(term: string): TermMatcher {
 /** Lazily computes a row's lowercase text. */
 class RowText {
   readonly #row: StoredRow
-  readonly #contextNames: (context: string) => string[]
+  readonly #getContextNames: (context: string) => string[]
   #text: string | null = null
 
-  constructor(row: StoredRow, contextNames: (context: string) => string[]) {
+  constructor(row: StoredRow, getContextNames: (context: string) => string[]) {
     this.#row = row
-    this.#contextNames = contextNames
+    this.#getContextNames = getContextNames
   }
 
   get contextNames(): string[] {
-    return this.#contextNames(this.#row.store.context)
+    return this.#getContextNames(this.#row.store.context)
   }
 
   get text(): string {

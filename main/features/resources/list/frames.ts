@@ -9,7 +9,7 @@ import type {
   UpdateOf,
 } from '#shared/ipc/index.ts'
 import { rowKey, type StoredRow } from './rowStore.ts'
-import { View, type ViewOptions } from './view.ts'
+import { RowView, type ViewOptions } from './view.ts'
 
 export type ViewParams = ParamsOf<Contract['tables.view']>
 export type ViewUpdate = UpdateOf<Contract['tables.view']>
@@ -27,7 +27,7 @@ interface FrameState {
   readonly rows: ReadonlyMap<string, StoredRow>
   readonly keys: readonly string[]
   readonly columns: readonly Column[]
-  readonly matching: number
+  readonly matchCount: number
   readonly total: number
   readonly statuses: readonly SourceStatus[]
   readonly changesPerSecond: number
@@ -35,8 +35,8 @@ interface FrameState {
 }
 
 /** Streams the visible rows (the window) of a table as incremental updates (frames). */
-export class ViewFrames implements StreamSource<ViewUpdate, TableFrame> {
-  readonly #view: View
+export class TableViewStream implements StreamSource<ViewUpdate, TableFrame> {
+  readonly #view: RowView
   readonly #clock: Clock
   readonly #notify: () => void
   #window: { readonly start: number; readonly count: number }
@@ -50,7 +50,7 @@ export class ViewFrames implements StreamSource<ViewUpdate, TableFrame> {
     this.#clock = options.environment.clock
     this.#notify = notify
     this.#window = params.window
-    this.#view = new View(params, {
+    this.#view = new RowView(params, {
       ...options,
       onChange: () => this.#scheduleNotify(),
       onStatusChange: () => this.#handleStatusChange(),
@@ -66,7 +66,7 @@ export class ViewFrames implements StreamSource<ViewUpdate, TableFrame> {
     const changedKeys = next.keys.filter(
       key => previous?.rows.get(key) !== next.rows.get(key) || previous?.columns !== next.columns,
     )
-    if (previous !== null && changedKeys.length === 0 && isSame(previous, next)) return undefined
+    if (previous !== null && changedKeys.length === 0 && isSameState(previous, next)) return undefined
     return {
       columns: next.columns,
       start: next.start,
@@ -75,7 +75,7 @@ export class ViewFrames implements StreamSource<ViewUpdate, TableFrame> {
         const row = next.rows.get(key)
         return row === undefined ? [] : [this.#view.toRow(row)]
       }),
-      matchCount: next.matching,
+      matchCount: next.matchCount,
       total: next.total,
       sources: next.statuses,
       changesPerSecond: next.changesPerSecond,
@@ -104,7 +104,7 @@ export class ViewFrames implements StreamSource<ViewUpdate, TableFrame> {
       rows,
       keys: [...rows.keys()],
       columns: view.columns,
-      matching: view.matchCount,
+      matchCount: view.matchCount,
       total: view.total,
       statuses: view.statuses,
       changesPerSecond: view.changesPerSecond,
@@ -146,11 +146,11 @@ export class ViewFrames implements StreamSource<ViewUpdate, TableFrame> {
   }
 }
 
-function isSame(a: FrameState, b: FrameState): boolean {
+function isSameState(a: FrameState, b: FrameState): boolean {
   return (
     a.columns === b.columns &&
     a.start === b.start &&
-    a.matching === b.matching &&
+    a.matchCount === b.matchCount &&
     a.total === b.total &&
     a.changesPerSecond === b.changesPerSecond &&
     a.keys.length === b.keys.length &&

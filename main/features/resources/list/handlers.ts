@@ -1,11 +1,11 @@
 import { isAllowed, type OpenContexts } from '#main/cluster/api/index.ts'
-import { Slicer, type Watches } from '#main/cluster/watch/index.ts'
+import { TimeSlicer, type Watches } from '#main/cluster/watch/index.ts'
 import type { Clock } from '#shared/async/index.ts'
 import type { HandlersOf } from '#shared/ipc/index.ts'
 import type { ContextId, KubeObject, ObjectRef } from '#shared/kube/index.ts'
 import { copyRows } from './copy.ts'
-import { ViewFrames } from './frames.ts'
-import { fetchLabelTerms } from './labels.ts'
+import { TableViewStream } from './frames.ts'
+import { fetchLabelSuggestions } from './labels.ts'
 import { createRowStoreFactory } from './rowStore.ts'
 import type { WatchMetric } from './viewMetrics.ts'
 import { YamlCopyStream } from './yaml.ts'
@@ -25,14 +25,14 @@ export function createTableHandlers(options: {
   readonly watchMetric?: WatchMetric
 }): HandlersOf<'tables'> {
   const { contexts, watches, clock } = options
-  const environment = { contexts, watches, clock, stores: createRowStoreFactory(clock) }
+  const watchDeps = { contexts, watches, clock, storeFactory: createRowStoreFactory(clock) }
   const { contextName = (context: ContextId) => context } = options
-  const viewOptions = { ...options, environment, contextName, slicer: new Slicer() }
+  const viewOptions = { ...options, environment: watchDeps, contextName, slicer: new TimeSlicer() }
   return {
-    'tables.view': (params, notify) => new ViewFrames(params, viewOptions, notify),
+    'tables.view': (params, notify) => new TableViewStream(params, viewOptions, notify),
     'tables.copy': (params, signal) => copyRows(params, viewOptions, signal),
     'tables.yaml': (params, notify) => new YamlCopyStream(params, viewOptions, notify),
-    'tables.labels': (params, signal) => fetchLabelTerms(contexts, params, signal),
+    'tables.labels': (params, signal) => fetchLabelSuggestions(contexts, params, signal),
     'tables.access': ({ context, checks }, signal) =>
       Promise.all(
         checks.map(check => isAllowed(contexts.get(context).session, check, signal).catch(() => null)),

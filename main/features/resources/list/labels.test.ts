@@ -27,7 +27,7 @@ test('limits the number of keys and values', () => {
   const items = Array.from({ length: 500 }, (_, index) =>
     withLabels({ [`key-${index}`]: 'x', id: `${index}` }),
   )
-  const terms = rankLabels(items)
-  expect(terms).toHaveLength(100)
-  expect(terms[0]?.values).toHaveLength(60)
+  const rankedLabels = rankLabels(items)
+  expect(rankedLabels).toHaveLength(100)
+  expect(rankedLabels[0]?.values).toHaveLength(60)
 })

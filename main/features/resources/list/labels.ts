@@ -1,5 +1,5 @@
 import { listObjects, type OpenContexts } from '#main/cluster/api/index.ts'
-import type { Contract, LabelTerms, ParamsOf } from '#shared/ipc/index.ts'
+import type { Contract, LabelSuggestions, ParamsOf } from '#shared/ipc/index.ts'
 import { isMapping } from '#shared/kube/index.ts'
 
 const sampleSize = 500
@@ -11,11 +11,11 @@ const maxValuesPerKey = 60
  * are large and only autocomplete needs them.
  * @throws AppError
  */
-export async function fetchLabelTerms(
+export async function fetchLabelSuggestions(
   contexts: OpenContexts,
   { context, resource }: ParamsOf<Contract['tables.labels']>,
   signal: AbortSignal,
-): Promise<LabelTerms> {
+): Promise<LabelSuggestions> {
   const purpose = `list the labels of ${resource.resource}`
   const options = { limit: sampleSize, metadataOnly: true, purpose, signal }
   const page = await listObjects(contexts.get(context).session, resource, options)
@@ -28,27 +28,28 @@ export async function fetchLabelTerms(
 }
 
 /** Returns the most frequent keys and values. Uses Maps because the keys are untrusted. */
-export function rankLabels(items: readonly unknown[]): LabelTerms['labels'] {
+export function rankLabels(items: readonly unknown[]): LabelSuggestions['labels'] {
   const countsByKey = new Map<string, Map<string, number>>()
   for (const item of items) {
     const labels = isMapping(item) && isMapping(item.metadata) ? item.metadata.labels : undefined
     if (!isMapping(labels)) continue
     for (const [key, value] of Object.entries(labels)) {
       if (typeof value !== 'string') continue
-      const values = countsByKey.get(key) ?? new Map<string, number>()
-      countsByKey.set(key, values)
-      values.set(value, (values.get(value) ?? 0) + 1)
+      const valueCounts = countsByKey.get(key) ?? new Map<string, number>()
+      countsByKey.set(key, valueCounts)
+      valueCounts.set(value, (valueCounts.get(value) ?? 0) + 1)
     }
   }
-  const sum = (values: ReadonlyMap<string, number>) => [...values.values()].reduce((a, b) => a + b, 0)
+  const sum = (valueCounts: ReadonlyMap<string, number>) =>
+    [...valueCounts.values()].reduce((a, b) => a + b, 0)
   return [...countsByKey]
     .sort(([a, left], [b, right]) => sum(right) - sum(left) || (a < b ? -1 : 1))
     .slice(0, maxKeys)
-    .map(([key, values]) => ({ key, values: topValues(values) }))
+    .map(([key, valueCounts]) => ({ key, values: topValues(valueCounts) }))
 }
 
-function topValues(values: ReadonlyMap<string, number>): readonly string[] {
-  return [...values]
+function topValues(valueCounts: ReadonlyMap<string, number>): readonly string[] {
+  return [...valueCounts]
     .sort(([a, left], [b, right]) => right - left || (a < b ? -1 : 1))
     .slice(0, maxValuesPerKey)
     .map(([value]) => value)

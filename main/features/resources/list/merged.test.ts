@@ -166,8 +166,8 @@ test('puts rows that lack the sort column last, in both directions', () => {
       ],
     ),
   ]
-  const names = (descending: boolean) =>
+  const sortedNames = (descending: boolean) =>
     [...rows].sort(createRowComparator({ column: 'Phase', descending })).map(({ name }) => name)
-  expect(names(false)).toEqual(['n', 'm', 'a', 'z'])
-  expect(names(true)).toEqual(['m', 'n', 'z', 'a'])
+  expect(sortedNames(false)).toEqual(['n', 'm', 'a', 'z'])
+  expect(sortedNames(true)).toEqual(['m', 'n', 'z', 'a'])
 })

@@ -10,9 +10,9 @@ export function compareNatural(a: string, b: string): number {
   let i = 0
   let j = 0
   while (i < a.length && j < b.length) {
-    const x = a.charCodeAt(i)
-    const y = b.charCodeAt(j)
-    if (isDigit(x) && isDigit(y)) {
+    const codeA = a.charCodeAt(i)
+    const codeB = b.charCodeAt(j)
+    if (isDigit(codeA) && isDigit(codeB)) {
       const endA = endOfDigits(a, i)
       const endB = endOfDigits(b, j)
       const order = compareDigits(a, i, endA, b, j, endB)
@@ -20,7 +20,7 @@ export function compareNatural(a: string, b: string): number {
       i = endA
       j = endB
     } else {
-      const order = toLower(x) - toLower(y)
+      const order = toLower(codeA) - toLower(codeB)
       if (order !== 0) return order
       i++
       j++

@@ -1,4 +1,4 @@
-import type { Slicer } from '#main/cluster/watch/index.ts'
+import type { TimeSlicer } from '#main/cluster/watch/index.ts'
 import type { RowFilter } from './filter.ts'
 import type { StoredRow } from './rowStore.ts'
 import { SortedList } from './sortedList.ts'
@@ -7,10 +7,10 @@ import { SortedList } from './sortedList.ts'
 const maxSyncRows = 2000
 
 /** The rows that match a filter, in sorted order. Accepts changes while it is still being filled. */
-export class Ordering {
+export class SortedRows {
   readonly #filter: RowFilter
   readonly rows: SortedList<StoredRow>
-  #isCancelled = false
+  #isCanceled = false
   /** True once all existing rows have been added. */
   isFilled = false
 
@@ -37,7 +37,7 @@ export class Ordering {
    * Adds all rows from the sources.
    * @returns true for small tables, which are filled synchronously; otherwise a promise
    */
-  fill(sources: readonly Iterable<StoredRow>[], total: number, slicer: Slicer): true | Promise<boolean> {
+  fill(sources: readonly Iterable<StoredRow>[], total: number, slicer: TimeSlicer): true | Promise<boolean> {
     if (total > maxSyncRows) return this.#fillInSlices(sources, slicer)
     for (const rows of sources) for (const row of rows) this.put(row, undefined)
     this.isFilled = true
@@ -45,17 +45,17 @@ export class Ordering {
   }
 
   cancel(): void {
-    this.#isCancelled = true
+    this.#isCanceled = true
   }
 
   /** Resolves to false if canceled. */
-  async #fillInSlices(sources: readonly Iterable<StoredRow>[], slicer: Slicer): Promise<boolean> {
+  async #fillInSlices(sources: readonly Iterable<StoredRow>[], slicer: TimeSlicer): Promise<boolean> {
     for (const rows of sources)
       for (const row of rows) {
         this.put(row, undefined)
         if (!slicer.shouldYield()) continue
         await slicer.pause()
-        if (this.#isCancelled) return false
+        if (this.#isCanceled) return false
       }
     this.isFilled = true
     return true

@@ -1,14 +1,14 @@
 const bucketCount = 5
 
 /** Measures events per second over a five-second window. */
-export class Rate {
+export class RateMeter {
   readonly #counts = new Array<number>(bucketCount).fill(0)
-  #second = 0
+  #currentSecond = 0
 
   /** @param now monotonic time in milliseconds, from `Clock.elapsed` */
   record(now: number): void {
     this.#advance(now)
-    const index = this.#second % bucketCount
+    const index = this.#currentSecond % bucketCount
     this.#counts[index] = (this.#counts[index] ?? 0) + 1
   }
 
@@ -22,8 +22,9 @@ export class Rate {
 
   #advance(now: number): void {
     const second = Math.floor(now / 1000)
-    const elapsed = Math.min(Math.max(second - this.#second, 0), bucketCount)
-    for (let step = 1; step <= elapsed; step++) this.#counts[(second - elapsed + step) % bucketCount] = 0
-    this.#second = Math.max(second, this.#second)
+    const expiredCount = Math.min(Math.max(second - this.#currentSecond, 0), bucketCount)
+    for (let step = 1; step <= expiredCount; step++)
+      this.#counts[(second - expiredCount + step) % bucketCount] = 0
+    this.#currentSecond = Math.max(second, this.#currentSecond)
   }
 }

@@ -2,13 +2,13 @@ import type { ReceivedColumn, ReceivedItem, StoreFactory, WatchStore } from '#ma
 import type { Clock, Unsubscribe } from '#shared/async/index.ts'
 import type { Cell, Column } from '#shared/ipc/index.ts'
 import {
-  type CellText,
+  type CellGetter,
   type Health,
   isBuiltInGroup,
   type KindInfo,
   kindInfo,
+  kindInfoForResource,
   needsObjectForHealth,
-  resourceInfo,
   rowHealthOf,
 } from '#shared/kinds/index.ts'
 import type { ContextId, Resource } from '#shared/kube/index.ts'
@@ -27,7 +27,7 @@ export interface StoredRow {
   /** In the order of the store's columns. */
   readonly cells: readonly Cell[]
   /** Time of the last change after the initial list, in milliseconds since the epoch, or 0. */
-  readonly changed: number
+  readonly changedAt: number
   /** Set only if health cannot be derived from the cells. Read it with `RowStore.healthOf`. */
   readonly health: Health | undefined
 }
@@ -48,14 +48,14 @@ export class RowStore implements WatchStore {
   /** From discovery, or inferred from the rows if the kind is not in discovery. */
   isNamespaced: boolean
   readonly #clock: Clock
-  readonly #info: KindInfo
+  readonly #kindInfo: KindInfo
   readonly #healthPool = new Map<string, Health>()
   readonly #rows = new Map<string, StoredRow>()
   readonly #listeners = new Set<RowListener>()
   #cellReader: CellReader
   /** Keys seen during a relist, used to delete stale rows. */
   #relistedKeys: Set<string> | null = null
-  #isComplete = false
+  #hasInitialList = false
   #hasStoredHealth = false
 
   constructor(context: ContextId, resource: Resource, isNamespaced: boolean, clock: Clock) {
@@ -63,7 +63,7 @@ export class RowStore implements WatchStore {
     this.isNamespaced = isNamespaced
     this.resource = resource
     this.#clock = clock
-    this.#info = infoOf(resource)
+    this.#kindInfo = resolveKindInfo(resource)
     this.#cellReader = new CellReader(resource, [])
   }
 
@@ -87,8 +87,9 @@ export class RowStore implements WatchStore {
 
   /** Derives health from the cells on demand if possible, to save memory in large lists. */
   healthOf(row: StoredRow): Health | undefined {
-    const cell: CellText = column => getCellText(row.cells[this.#cellReader.names.indexOf(column)] ?? null)
-    return row.health ?? rowHealthOf(this.#info, row, cell)
+    const getCell: CellGetter = column =>
+      getCellText(row.cells[this.#cellReader.names.indexOf(column)] ?? null)
+    return row.health ?? rowHealthOf(this.#kindInfo, row, getCell)
   }
 
   subscribe(listener: RowListener): Unsubscribe {
@@ -123,7 +124,7 @@ export class RowStore implements WatchStore {
   }
 
   commit(): void {
-    this.#isComplete = true
+    this.#hasInitialList = true
     const relistedKeys = this.#relistedKeys
     this.#relistedKeys = null
     if (relistedKeys === null) return
@@ -131,7 +132,7 @@ export class RowStore implements WatchStore {
   }
 
   clear(): void {
-    this.#isComplete = false
+    this.#hasInitialList = false
     this.#relistedKeys = null
     for (const key of this.#rows.keys()) this.#delete(key)
   }
@@ -148,8 +149,8 @@ export class RowStore implements WatchStore {
 
   /** Drops the message and shares equal Health objects between rows, to save memory. */
   #internHealth(item: ReceivedItem): Health | undefined {
-    if (!item.finalPhase && !needsObjectForHealth(this.#info)) return undefined
-    const fullHealth = rowHealthOf(this.#info, item, name =>
+    if (!item.finalPhase && !needsObjectForHealth(this.#kindInfo)) return undefined
+    const fullHealth = rowHealthOf(this.#kindInfo, item, name =>
       String(item.cells[this.#cellReader.names.indexOf(name)]),
     )
     if (fullHealth === undefined) return undefined
@@ -183,7 +184,7 @@ export class RowStore implements WatchStore {
     )
       return previous
     // Printed ages differ from one poll to the next, although the object has not changed.
-    const isRelisted =
+    const isUnchangedOnRelist =
       this.#relistedKeys !== null && item.version !== '' && item.version === previous?.version
     return {
       store: this,
@@ -195,7 +196,7 @@ export class RowStore implements WatchStore {
       deleting: item.deleting,
       cells,
       health,
-      changed: this.#isComplete && !isRelisted ? now : 0,
+      changedAt: this.#hasInitialList && !isUnchangedOnRelist ? now : 0,
     }
   }
 }
@@ -204,7 +205,7 @@ export class RowStore implements WatchStore {
 export function createRowStoreFactory(clock: Clock): StoreFactory<RowStore> {
   return {
     format: 'table',
-    needsRowObjects: resource => needsObjectForHealth(infoOf(resource)),
+    needsRowObjects: resource => needsObjectForHealth(resolveKindInfo(resource)),
     create: (api, { resource, namespace }) => {
       const isNamespaced = namespace !== '' || api.find(resource)?.namespaced === true
       return new RowStore(api.context, resource, isNamespaced, clock)
@@ -218,8 +219,8 @@ export function rowKey({ store, namespace, name }: StoredRow): string {
   return `${store.context}|${group}/${resource}|${namespace}|${name}`
 }
 
-function infoOf(resource: Resource): KindInfo {
-  return resourceInfo(resource) ?? kindInfo({ group: resource.group, kind: '' })
+function resolveKindInfo(resource: Resource): KindInfo {
+  return kindInfoForResource(resource) ?? kindInfo({ group: resource.group, kind: '' })
 }
 
 function keyOf(namespace: string, name: string): string {

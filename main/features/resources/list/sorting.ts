@@ -1,5 +1,5 @@
 import type { Cell } from '#shared/ipc/index.ts'
-import { parseAge, quantityNumber } from '#shared/kube/index.ts'
+import { parseAge, quantityToNumber } from '#shared/kube/index.ts'
 import { getCellText } from './cells.ts'
 import { compareNatural } from './natural.ts'
 import type { RowStore, StoredRow } from './rowStore.ts'
@@ -9,7 +9,7 @@ export interface Sort {
   readonly descending: boolean
 }
 
-type Compare = (a: StoredRow, b: StoredRow) => number
+type RowComparator = (a: StoredRow, b: StoredRow) => number
 
 /**
  * Returns a total order: by the sort column, then namespace, name and context. An unknown column sorts by
@@ -19,9 +19,9 @@ type Compare = (a: StoredRow, b: StoredRow) => number
 export function createRowComparator(
   sort: Sort,
   getMetric: ((row: StoredRow) => number | null) | null = null,
-): Compare {
+): RowComparator {
   const sign = sort.descending ? -1 : 1
-  const primary: Compare =
+  const primary: RowComparator =
     getMetric === null
       ? createPrimaryComparator(sort)
       : (a, b) => compareValues(getMetric(a), getMetric(b), sign)
@@ -38,10 +38,10 @@ function compareKeys(a: StoredRow, b: StoredRow): number {
   )
 }
 
-function createPrimaryComparator({ column, descending }: Sort): Compare {
+function createPrimaryComparator({ column, descending }: Sort): RowComparator {
   const sign = descending ? -1 : 1
-  const key = column.toLowerCase()
-  switch (key) {
+  const columnName = column.toLowerCase()
+  switch (columnName) {
     case 'name':
       return (a, b) => sign * compareNatural(a.name, b.name)
     case 'namespace':
@@ -49,52 +49,53 @@ function createPrimaryComparator({ column, descending }: Sort): Compare {
     case 'context':
       return (a, b) => sign * compareNatural(a.store.context, b.store.context)
     case 'age':
-      return (a, b) => compareValues(ageOf(a.created), ageOf(b.created), sign)
+      return (a, b) => compareValues(ageSortValue(a.created), ageSortValue(b.created), sign)
     case 'health': {
-      const byCell = createColumnComparator(key, sign)
-      return (a, b) => compareValues(severityOf(a), severityOf(b), sign) || byCell(a, b)
+      const byCell = createColumnComparator(columnName, sign)
+      return (a, b) => compareValues(healthRankOf(a), healthRankOf(b), sign) || byCell(a, b)
     }
     default:
-      return createColumnComparator(key, sign)
+      return createColumnComparator(columnName, sign)
   }
 }
 
-const worstFirst = { degraded: 0, unknown: 1, progressing: 2, suspended: 3, healthy: 4 } as const
-const severityOf = ({ health }: StoredRow): number | null => (health?.state ? worstFirst[health.state] : null)
+const healthRanks = { degraded: 0, unknown: 1, progressing: 2, suspended: 3, healthy: 4 } as const
+const healthRankOf = ({ health }: StoredRow): number | null =>
+  health?.state ? healthRanks[health.state] : null
 
-function createColumnComparator(key: string, sign: number): Compare {
+function createColumnComparator(columnName: string, sign: number): RowComparator {
   const indexCache = new Map<RowStore, { readonly columns: unknown; readonly index: number }>()
-  const indexOf = (store: RowStore): number => {
+  const columnIndexOf = (store: RowStore): number => {
     const cached = indexCache.get(store)
     if (cached !== undefined && cached.columns === store.columns) return cached.index
-    const index = store.columns.findIndex(({ name }) => name.toLowerCase() === key)
+    const index = store.columns.findIndex(({ name }) => name.toLowerCase() === columnName)
     indexCache.set(store, { columns: store.columns, index })
     return index
   }
-  const isQuantity = /capacity|memory|cpu|size|storage|request|limit/.test(key)
+  const isQuantity = /capacity|memory|cpu|size|storage|request|limit/.test(columnName)
   const getValue = (row: StoredRow): number | string | null => {
-    const index = indexOf(row.store)
+    const index = columnIndexOf(row.store)
     if (index < 0) return null
     const cell = row.cells[index] ?? null
-    return row.store.columns[index]?.type === 'date' ? dateValue(cell) : cellValue(cell, isQuantity)
+    return row.store.columns[index]?.type === 'date' ? dateSortValue(cell) : cellSortValue(cell, isQuantity)
   }
   return (a, b) =>
     // Rows from stores without the column sort last, and by name among themselves.
-    indexOf(a.store) < 0 && indexOf(b.store) < 0
+    columnIndexOf(a.store) < 0 && columnIndexOf(b.store) < 0
       ? sign * compareNatural(a.name, b.name)
       : compareValues(getValue(a), getValue(b), sign)
 }
 
 /** Negated, because a later timestamp means a smaller age. */
-const ageOf = (created: number): number | null => (created === 0 ? null : -created)
-const dateValue = (cell: Cell): number | null => (typeof cell === 'number' ? ageOf(cell) : null)
+const ageSortValue = (created: number): number | null => (created === 0 ? null : -created)
+const dateSortValue = (cell: Cell): number | null => (typeof cell === 'number' ? ageSortValue(cell) : null)
 
-function cellValue(cell: Cell, isQuantity: boolean): number | string | null {
+function cellSortValue(cell: Cell, isQuantity: boolean): number | string | null {
   if (cell === null || typeof cell === 'number') return cell
   const text = getCellText(cell)
   if (typeof cell === 'object' && text === '') return -cell.since
   if (text === '' || text === '<none>' || text === '<unknown>') return null
-  return (isQuantity ? quantityNumber(text) : null) ?? parseAge(text) ?? text
+  return (isQuantity ? quantityToNumber(text) : null) ?? parseAge(text) ?? text
 }
 
 /** Numbers sort before strings when ascending. Null always sorts last. */

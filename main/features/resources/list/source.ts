@@ -8,8 +8,8 @@ import { type ContextId, type Resource, resourceKey } from '#shared/kube/index.t
 import type { RowListener, RowStore } from './rowStore.ts'
 
 /** Dependencies shared by all views. */
-export interface TableEnvironment extends ViewDependencies {
-  readonly stores: StoreFactory<RowStore>
+export interface TableDependencies extends ViewDependencies {
+  readonly storeFactory: StoreFactory<RowStore>
 }
 
 export interface SourceListener extends RowListener {
@@ -19,7 +19,7 @@ export interface SourceListener extends RowListener {
 }
 
 interface WatchHandle {
-  readonly shared: SharedWatch<RowStore>
+  readonly watch: SharedWatch<RowStore>
   readonly namespace: string
   release(): void
 }
@@ -33,7 +33,7 @@ const openRetryMs = 500
  * version if the requested one is not served.
  */
 export class ViewSource {
-  readonly #environment: TableEnvironment
+  readonly #deps: TableDependencies
   readonly #context: ContextId
   readonly #target: WatchTarget
   readonly #listener: SourceListener
@@ -44,13 +44,8 @@ export class ViewSource {
   #fallback: NamespaceFallback<WatchHandle> | null = null
   #timer: Timer | null = null
 
-  constructor(
-    environment: TableEnvironment,
-    context: ContextId,
-    target: WatchTarget,
-    listener: SourceListener,
-  ) {
-    this.#environment = environment
+  constructor(deps: TableDependencies, context: ContextId, target: WatchTarget, listener: SourceListener) {
+    this.#deps = deps
     this.#context = context
     this.#target = target
     this.#servedTarget = target
@@ -60,7 +55,7 @@ export class ViewSource {
   /** May call the listener synchronously. */
   open(): void {
     try {
-      const api = this.#environment.contexts.get(this.#context)
+      const api = this.#deps.contexts.get(this.#context)
       // A closed client is never reused, so wait for its replacement.
       if (api.session.state.get().phase !== 'closed') {
         this.#connect(api)
@@ -69,16 +64,16 @@ export class ViewSource {
     } catch (error) {
       if (!isAppError(error)) throw error
     }
-    this.#timer = this.#environment.clock.after(openRetryMs, () => this.open())
+    this.#timer = this.#deps.clock.after(openRetryMs, () => this.open())
   }
 
   get stores(): readonly RowStore[] {
-    return this.#handles.map(({ shared }) => shared.store)
+    return this.#handles.map(({ watch }) => watch.store)
   }
 
   get statuses(): readonly SourceStatus[] {
     if (this.#handle === null) return [this.#toStatus(this.#target.namespace, { phase: 'waiting' })]
-    return this.#handles.map(({ shared, namespace }) => this.#toStatus(namespace, shared.phase.get()))
+    return this.#handles.map(({ watch, namespace }) => this.#toStatus(namespace, watch.phase.get()))
   }
 
   close(): void {
@@ -114,7 +109,7 @@ export class ViewSource {
       Number.POSITIVE_INFINITY,
     )
     this.#handle = this.#acquireWatch(api, this.#servedTarget)
-    this.#fallback.update(this.#handle.shared.phase.get())
+    this.#fallback.update(this.#handle.watch.phase.get())
   }
 
   #reconnect(): void {
@@ -132,14 +127,14 @@ export class ViewSource {
   }
 
   #acquireWatch(api: ApiClient, target: WatchTarget): WatchHandle {
-    const { watches, stores } = this.#environment
-    const shared = watches.share(api, target, stores)
-    const { store } = shared
-    const isMain = target === this.#servedTarget
+    const { watches, storeFactory } = this.#deps
+    const watch = watches.share(api, target, storeFactory)
+    const { store } = watch
+    const isPrimaryWatch = target === this.#servedTarget
     const subscriptions = [
       store.subscribe(this.#listener),
-      shared.phase.subscribe(phase => {
-        if (isMain) this.#fallback?.update(phase)
+      watch.phase.subscribe(phase => {
+        if (isPrimaryWatch) this.#fallback?.update(phase)
         this.#listener.onStatusChange()
       }),
     ]
@@ -147,9 +142,9 @@ export class ViewSource {
     const release = (): void => {
       for (const unsubscribe of subscriptions) unsubscribe()
       this.#listener.onStoreClose(store)
-      shared.release()
+      watch.release()
     }
-    return { shared, namespace: target.namespace, release }
+    return { watch, namespace: target.namespace, release }
   }
 }
 

@@ -41,7 +41,7 @@ afterEach(async () => {
   stream?.close()
   expect(watches.openCount).toBe(0)
   for (const api of apis.values()) {
-    expect(api.session.state.listenerCount + api.session.wakeups.listenerCount).toBe(0)
+    expect(api.session.state.listenerCount + api.session.resumeCount.listenerCount).toBe(0)
     api.close()
   }
   await server.stop()
@@ -89,7 +89,7 @@ describe('tables.view', () => {
 
   test('reports the expected total while loading', async () => {
     // Keep the streaming list open without sending events. Returning false uses the default response.
-    server.script = ({ query }, response) => {
+    server.intercept = ({ query }, response) => {
       if (query.get('sendInitialEvents') !== 'true') return false
       response.writeHead(200).flushHeaders()
       return true

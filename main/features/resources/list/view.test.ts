@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest'
 import type { ApiClient } from '#main/cluster/api/index.ts'
-import { type ReceivedItem, Slicer, type Watches, type WatchStore } from '#main/cluster/watch/index.ts'
+import { type ReceivedItem, TimeSlicer, type Watches, type WatchStore } from '#main/cluster/watch/index.ts'
 import { type Clock, Observable } from '#shared/async/index.ts'
 import type { Row, SourcePhase, TableFrame } from '#shared/ipc/index.ts'
 import { seededRandom } from '#test/support/random.ts'
 import { pods, TestApi, TestSession } from '#test/support/watch/index.ts'
 import { getCellText } from './cells.ts'
 import { parseFilter } from './filter.ts'
-import { ViewFrames, type ViewParams } from './frames.ts'
+import { TableViewStream, type ViewParams } from './frames.ts'
 import { createRowStoreFactory, RowStore, rowKey, type StoredRow } from './rowStore.ts'
 import { SortedList } from './sortedList.ts'
 import { createRowComparator } from './sorting.ts'
@@ -67,7 +67,7 @@ function setUp(contexts: readonly string[]) {
     contexts: { get: (context: string) => apis.get(context)! },
     watches,
     clock,
-    stores: createRowStoreFactory(clock),
+    storeFactory: createRowStoreFactory(clock),
   }
   const params = (overrides: Partial<ViewParams> = {}): ViewParams => ({
     sources: contexts.map(context => ({ context, resource: pods, namespaces: [] })),
@@ -79,9 +79,9 @@ function setUp(contexts: readonly string[]) {
     ...overrides,
   })
   const open = (overrides: Partial<ViewParams> = {}) =>
-    new ViewFrames(
+    new TableViewStream(
       params(overrides),
-      { environment, slicer: new Slicer(), contextName: context => context },
+      { environment, slicer: new TimeSlicer(), contextName: context => context },
       () => undefined,
     )
   return { clock, watches, apis, environment, open }
@@ -103,7 +103,7 @@ function item(name: string, overrides: Partial<ReceivedItem> = {}): ReceivedItem
 }
 
 /** Applies incremental frames like the renderer. */
-class Receiver {
+class FrameReceiver {
   rows: readonly Row[] = []
   frame: TableFrame | null = null
 
@@ -122,84 +122,87 @@ class Receiver {
 }
 
 describe('incremental sorting and filtering', () => {
-  test.each([1, 2, 3, 4, 5])('matches a full sort and filter after every batch of changes (seed %i)', seed => {
-    const random = seededRandom(seed)
-    const pick = <T>(values: readonly T[]): T => values[Math.floor(random() * values.length)]!
-    const { watches, open } = setUp(['blue', 'green'])
-    const frames = open()
-    const receiver = new Receiver()
-    for (const store of watches.stores.values()) {
-      store.begin()
-      store.setColumns(columns)
-      store.commit()
-    }
-    let filter = ''
-    let sort = { column: 'Name', descending: false }
-    let window = { start: 0, count: 50 }
-    const applyRandomChange = (store: WatchStore) => {
-      const name = `pod-${Math.floor(random() * 120)}`
-      const namespace = pick(['shop', 'staging'])
-      if (random() < 0.25) {
-        store.remove(namespace, name)
-        return
+  test.each([1, 2, 3, 4, 5])(
+    'matches a full sort and filter after every batch of changes (seed %i)',
+    seed => {
+      const random = seededRandom(seed)
+      const pick = <T>(values: readonly T[]): T => values[Math.floor(random() * values.length)]!
+      const { watches, open } = setUp(['blue', 'green'])
+      const stream = open()
+      const receiver = new FrameReceiver()
+      for (const store of watches.stores.values()) {
+        store.begin()
+        store.setColumns(columns)
+        store.commit()
       }
-      const cells = [
-        name,
-        pick(['Running', 'Pending', 'Failed']),
-        pick(['0', '3 (5m ago)', '12', '<none>']),
-        '1m',
-      ]
-      const created = random() < 0.1 ? 0 : 1_700_000_000_000 + Math.floor(random() * 50) * 1000
-      store.put(item(name, { namespace, cells, created, uid: pick(['a', 'b']) + name }))
-    }
-    for (let round = 0; round < 400; round++) {
-      for (let count = 0; count < 1 + random() * 8; count++)
-        applyRandomChange(pick([...watches.stores.values()]))
-      if (random() < 0.1) {
-        filter = pick([
-          '',
-          'pod-1',
-          'running|failed',
-          'status=pending',
-          'status!=running shop',
-          'context=blue 7',
-        ])
-        sort = {
-          column: pick(['Name', 'Namespace', 'Context', 'Age', 'Status', 'Restarts', 'None']),
-          descending: random() < 0.5,
+      let filter = ''
+      let sort = { column: 'Name', descending: false }
+      let window = { start: 0, count: 50 }
+      const applyRandomChange = (store: WatchStore) => {
+        const name = `pod-${Math.floor(random() * 120)}`
+        const namespace = pick(['shop', 'staging'])
+        if (random() < 0.25) {
+          store.remove(namespace, name)
+          return
         }
-        window = { start: Math.floor(random() * 150), count: pick([0, 1, 20, 50]) }
-        frames.update({ filter, sort, window })
+        const cells = [
+          name,
+          pick(['Running', 'Pending', 'Failed']),
+          pick(['0', '3 (5m ago)', '12', '<none>']),
+          '1m',
+        ]
+        const created = random() < 0.1 ? 0 : 1_700_000_000_000 + Math.floor(random() * 50) * 1000
+        store.put(item(name, { namespace, cells, created, uid: pick(['a', 'b']) + name }))
       }
-      receiver.apply(frames.take())
-      const matchesFilter = parseFilter(filter, context => context)
-      const allRows = [...watches.stores.values()].flatMap(store => [...store.rows()])
-      const expected = allRows.filter(matchesFilter).sort(createRowComparator(sort))
-      const start = Math.max(0, Math.min(window.start, expected.length - window.count))
-      expect(receiver.rows.map(({ key }) => key)).toEqual(
-        expected.slice(start, start + window.count).map(rowKey),
-      )
-      expect(receiver.frame).toMatchObject({ matchCount: expected.length, total: allRows.length, start })
-      expect(receiver.rows.map(({ uid, cells }) => [uid, ...cells.slice(2)])).toEqual(
-        expected.slice(start, start + window.count).map(({ uid, cells }) => [uid, ...cells]),
-      )
-      expect(frames.take()).toBeUndefined()
-    }
-    frames.close()
-  })
+      for (let round = 0; round < 400; round++) {
+        for (let count = 0; count < 1 + random() * 8; count++)
+          applyRandomChange(pick([...watches.stores.values()]))
+        if (random() < 0.1) {
+          filter = pick([
+            '',
+            'pod-1',
+            'running|failed',
+            'status=pending',
+            'status!=running shop',
+            'context=blue 7',
+          ])
+          sort = {
+            column: pick(['Name', 'Namespace', 'Context', 'Age', 'Status', 'Restarts', 'None']),
+            descending: random() < 0.5,
+          }
+          window = { start: Math.floor(random() * 150), count: pick([0, 1, 20, 50]) }
+          stream.update({ filter, sort, window })
+        }
+        receiver.apply(stream.take())
+        const matchesFilter = parseFilter(filter, context => context)
+        const allRows = [...watches.stores.values()].flatMap(store => [...store.rows()])
+        const expected = allRows.filter(matchesFilter).sort(createRowComparator(sort))
+        const start = Math.max(0, Math.min(window.start, expected.length - window.count))
+        expect(receiver.rows.map(({ key }) => key)).toEqual(
+          expected.slice(start, start + window.count).map(rowKey),
+        )
+        expect(receiver.frame).toMatchObject({ matchCount: expected.length, total: allRows.length, start })
+        expect(receiver.rows.map(({ uid, cells }) => [uid, ...cells.slice(2)])).toEqual(
+          expected.slice(start, start + window.count).map(({ uid, cells }) => [uid, ...cells]),
+        )
+        expect(stream.take()).toBeUndefined()
+      }
+      stream.close()
+    },
+  )
 
   test('re-sorts a large table in time slices while it changes', async () => {
     const random = seededRandom(9)
     const { watches, open } = setUp(['blue'])
-    const frames = open({ window: { start: 0, count: 100 } })
+    const stream = open({ window: { start: 0, count: 100 } })
     const store = watches.stores.get('blue/')!
     store.setColumns(columns)
     for (let index = 0; index < 30_000; index++) store.put(item(`pod-${index}`))
-    const receiver = new Receiver()
-    receiver.apply(frames.take())
+    const receiver = new FrameReceiver()
+    receiver.apply(stream.take())
     expect(receiver.names.slice(0, 3)).toEqual(['pod-0', 'pod-1', 'pod-2'])
-    frames.update({ sort: { column: 'Name', descending: true }, filter: 'pod-1|pod-2' })
-    expect(frames.take()).toBeUndefined()
+    stream.update({ sort: { column: 'Name', descending: true }, filter: 'pod-1|pod-2' })
+    expect(stream.take()).toBeUndefined()
     for (let round = 0; round < 200; round++) {
       const index = Math.floor(random() * 31_000)
       if (random() < 0.5) store.remove('shop', `pod-${index}`)
@@ -207,57 +210,57 @@ describe('incremental sorting and filtering', () => {
       await new Promise(resolve => setImmediate(resolve))
     }
     let hasFrame = false
-    for (let turn = 0; turn < 2000 && !hasFrame; turn++) {
+    for (let attempt = 0; attempt < 2000 && !hasFrame; attempt++) {
       await new Promise(resolve => setImmediate(resolve))
-      hasFrame = receiver.apply(frames.take())
+      hasFrame = receiver.apply(stream.take())
     }
     const expected = [...store.rows()]
       .filter(parseFilter('pod-1|pod-2', context => context))
       .sort(createRowComparator({ column: 'Name', descending: true }))
     expect(receiver.names).toEqual(expected.slice(0, 100).map(({ name }) => name))
     expect(receiver.frame?.matchCount).toBe(expected.length)
-    frames.close()
+    stream.close()
   })
 })
 
 describe('frames', () => {
   test('contain only changed rows', () => {
     const { watches, open } = setUp(['blue'])
-    const frames = open({ window: { start: 0, count: 2 } })
+    const stream = open({ window: { start: 0, count: 2 } })
     const store = watches.stores.get('blue/')!
     store.setColumns(columns)
     for (const name of ['a', 'b', 'c']) store.put(item(name))
     store.begin()
     for (const name of ['a', 'b', 'c']) store.put(item(name))
     store.commit()
-    expect(frames.take()?.rows).toHaveLength(2)
+    expect(stream.take()?.rows).toHaveLength(2)
     store.put(item('b', { cells: ['b', 'Failed', '0', '1m'] }))
-    expect(frames.take()?.rows.map(({ name, changedAt }) => [name, changedAt > 0])).toEqual([['b', true]])
+    expect(stream.take()?.rows.map(({ name, changedAt }) => [name, changedAt > 0])).toEqual([['b', true]])
     store.put(item('b', { cells: ['b', 'Failed', '0', '1m'] }))
-    expect(frames.take()).toBeUndefined()
-    frames.close()
+    expect(stream.take()).toBeUndefined()
+    stream.close()
   })
 
   test('contain the whole window after an update', () => {
     const { watches, open } = setUp(['blue'])
-    const frames = open()
+    const stream = open()
     const store = watches.stores.get('blue/')!
     store.setColumns(columns)
     for (const name of ['a', 'b']) store.put(item(name))
-    frames.take()
-    frames.update({ window: { start: 0, count: 50 } })
-    expect(frames.take()?.rows).toHaveLength(2)
-    frames.close()
+    stream.take()
+    stream.update({ window: { start: 0, count: 50 } })
+    expect(stream.take()?.rows).toHaveLength(2)
+    stream.close()
   })
 
   test('include Context and Namespace columns for multiple contexts and all namespaces', () => {
     const { watches, open } = setUp(['blue', 'green'])
-    const frames = open()
+    const stream = open()
     for (const store of watches.stores.values()) {
       store.setColumns(columns)
       store.put(item('a'))
     }
-    const frame = frames.take()!
+    const frame = stream.take()!
     expect(frame.columns.map(({ name }) => name)).toEqual([
       'Context',
       'Namespace',
@@ -268,28 +271,28 @@ describe('frames', () => {
       ['green', 'shop', 'a'],
     ])
     expect(new Set(frame.keys).size).toBe(2)
-    frames.close()
+    stream.close()
   })
 
   test('keep the key of a recreated object and mark it as changed', () => {
     const { watches, open } = setUp(['blue'])
-    const frames = open()
+    const stream = open()
     const store = watches.stores.get('blue/')!
     store.setColumns(columns)
     store.begin()
     store.put(item('a'))
     store.commit()
-    const before = frames.take()!.rows[0]!
+    const before = stream.take()!.rows[0]!
     store.put(item('a', { uid: 'other' }))
-    const after = frames.take()!.rows[0]!
+    const after = stream.take()!.rows[0]!
     expect(after).toMatchObject({ key: before.key, uid: 'other' })
     expect(after.changedAt).toBeGreaterThan(0)
-    frames.close()
+    stream.close()
   })
 
   test('fall back to readable namespaces when the cluster-wide list is forbidden', () => {
     const { watches, open } = setUp(['blue'])
-    const frames = open()
+    const stream = open()
     const error = { kind: 'denied', message: 'pods is forbidden' } as const
     watches.phases.get('blue/')!.set({ phase: 'denied', error, readableNamespaces: ['shop', 'staging'] })
     for (const namespace of ['shop', 'staging']) {
@@ -297,7 +300,7 @@ describe('frames', () => {
       store.setColumns(columns)
       store.put(item('a', { namespace }))
     }
-    const frame = frames.take()!
+    const frame = stream.take()!
     expect(frame.rows.map(({ namespace }) => namespace)).toEqual(['shop', 'staging'])
     expect(frame.sources.map(({ namespace, status }) => [namespace, status.phase])).toEqual([
       ['', 'denied'],
@@ -305,23 +308,23 @@ describe('frames', () => {
       ['staging', 'live'],
     ])
     watches.phases.get('blue/')!.set({ phase: 'live' })
-    expect(frames.take()?.sources).toHaveLength(1)
-    frames.close()
+    expect(stream.take()?.sources).toHaveLength(1)
+    stream.close()
   })
 
   test('report the change rate, which decays when idle', () => {
     const { clock, watches, open } = setUp(['blue'])
-    const frames = open()
+    const stream = open()
     const store = watches.stores.get('blue/')!
     store.setColumns(columns)
     store.commit()
     for (let index = 0; index < 50; index++) store.put(item(`p${index}`))
     // The clock is at the start of a second, so the rate interval is four seconds long.
-    expect(frames.take()?.changesPerSecond).toBe(Math.ceil(50 / 4))
+    expect(stream.take()?.changesPerSecond).toBe(Math.ceil(50 / 4))
     clock.time += 6000
     for (const run of clock.pending.splice(0)) run()
-    expect(frames.take()?.changesPerSecond).toBe(0)
-    frames.close()
+    expect(stream.take()?.changesPerSecond).toBe(0)
+    stream.close()
     expect(clock.pending).toHaveLength(0)
   })
 })

@@ -1,14 +1,14 @@
-import type { Slicer } from '#main/cluster/watch/index.ts'
+import type { TimeSlicer } from '#main/cluster/watch/index.ts'
 import type { Timer } from '#shared/async/index.ts'
 import type { Column, Row, SourceStatus } from '#shared/ipc/index.ts'
 import { type ContextId, type Resource, resourceKey } from '#shared/kube/index.ts'
 import { ViewColumns } from './columns.ts'
 import { parseFilter } from './filter.ts'
-import { Ordering } from './ordering.ts'
-import { Rate } from './rate.ts'
+import { SortedRows } from './ordering.ts'
+import { RateMeter } from './rate.ts'
 import type { RowStore, StoredRow } from './rowStore.ts'
 import { createRowComparator, type Sort } from './sorting.ts'
-import { type SourceListener, type TableEnvironment, ViewSource } from './source.ts'
+import { type SourceListener, type TableDependencies, ViewSource } from './source.ts'
 import { ViewMetrics, type WatchMetric } from './viewMetrics.ts'
 
 export interface ViewSpec {
@@ -24,8 +24,8 @@ export interface ViewSpec {
 }
 
 export interface ViewOptions {
-  readonly environment: TableEnvironment
-  readonly slicer: Slicer
+  readonly environment: TableDependencies
+  readonly slicer: TimeSlicer
   /** Returns a context's display name. */
   readonly contextName: (context: ContextId) => string
   readonly contextLabel?: ((context: ContextId) => string) | undefined
@@ -38,18 +38,18 @@ export interface ViewOptions {
 }
 
 /** The filtered and sorted rows of one or more sources, updated incrementally. */
-export class View implements SourceListener {
+export class RowView implements SourceListener {
   readonly #spec: ViewSpec
   readonly #options: ViewOptions
   readonly #sources: readonly ViewSource[]
   readonly #stores = new Set<RowStore>()
-  readonly #rate = new Rate()
+  readonly #changeRate = new RateMeter()
   readonly #metrics: ViewMetrics
   #filter: string
   #sort: Sort
-  #ordering: Ordering
+  #ordering: SortedRows
   /** Replaces `#ordering` once it is filled. */
-  #nextOrdering: Ordering | null = null
+  #nextOrdering: SortedRows | null = null
   #columns: ViewColumns | null = null
   #rateTimer: Timer | null = null
 
@@ -81,7 +81,7 @@ export class View implements SourceListener {
   }
 
   /** Like `isSettled`, but ignores sources that are waiting for a connection, unless all are. */
-  get hasAvailableRows(): boolean {
+  get isPartlySettled(): boolean {
     const phases = this.statuses.map(({ status }) => status.phase).filter(phase => phase !== 'waiting')
     const isComplete = phases.length > 0 && phases.every(phase => phase !== 'loading')
     return isComplete && !this.isSorting && this.#ordering.isFilled
@@ -102,7 +102,7 @@ export class View implements SourceListener {
   }
 
   get changesPerSecond(): number {
-    return this.#rate.perSecond(this.#options.environment.clock.elapsed())
+    return this.#changeRate.perSecond(this.#options.environment.clock.elapsed())
   }
 
   get columns(): readonly Column[] {
@@ -118,13 +118,13 @@ export class View implements SourceListener {
   }
 
   update(filter: string | undefined, sort: Sort | undefined): void {
-    const isSame =
+    const isUnchanged =
       (filter ?? this.#filter) === this.#filter &&
       (sort === undefined || (sort.column === this.#sort.column && sort.descending === this.#sort.descending))
     this.#filter = filter ?? this.#filter
     this.#sort = sort ?? this.#sort
     this.#metrics.watchColumn(this.#sort.column)
-    if (!isSame) this.#reorder()
+    if (!isUnchanged) this.#reorder()
   }
 
   close(): void {
@@ -137,7 +137,7 @@ export class View implements SourceListener {
   onPut(row: StoredRow, previous: StoredRow | undefined): void {
     this.#ordering.put(row, previous)
     this.#nextOrdering?.put(row, previous)
-    if (row.changed > 0) this.#recordChange()
+    if (row.changedAt > 0) this.#recordChange()
     this.#options.onChange()
   }
 
@@ -181,7 +181,7 @@ export class View implements SourceListener {
     this.#columns ??= new ViewColumns([...this.#stores], {
       showContext: contexts.size > 1,
       showNamespace: this.#isNamespaced(),
-      contextName: this.#options.contextName,
+      getContextName: this.#options.contextName,
     })
     return this.#columns
   }
@@ -196,14 +196,14 @@ export class View implements SourceListener {
     })
   }
 
-  #createOrdering(): Ordering {
-    return new Ordering(
+  #createOrdering(): SortedRows {
+    return new SortedRows(
       parseFilter(this.#filter, this.#options.contextName, this.#options.contextLabel),
       createRowComparator(this.#sort, this.#metrics.createLookup()),
     )
   }
 
-  #fill(ordering: Ordering): true | Promise<boolean> {
+  #fill(ordering: SortedRows): true | Promise<boolean> {
     return ordering.fill(
       [...this.#stores].map(store => ({ [Symbol.iterator]: () => store.rows() })),
       this.total,
@@ -221,7 +221,7 @@ export class View implements SourceListener {
     else void fillResult.then(isDone => isDone && this.#swapOrdering(next))
   }
 
-  #swapOrdering(next: Ordering): void {
+  #swapOrdering(next: SortedRows): void {
     if (this.#nextOrdering !== next) return
     this.#ordering.cancel()
     this.#ordering = next
@@ -231,16 +231,16 @@ export class View implements SourceListener {
 
   #recordChange(): void {
     const { clock } = this.#options.environment
-    this.#rate.record(clock.elapsed())
-    if (this.#rateTimer === null) this.#watchRate()
+    this.#changeRate.record(clock.elapsed())
+    if (this.#rateTimer === null) this.#scheduleRateUpdate()
   }
 
   /** Keeps notifying while the rate decays to zero. */
-  #watchRate(): void {
+  #scheduleRateUpdate(): void {
     this.#rateTimer = this.#options.environment.clock.after(1000, () => {
       this.#rateTimer = null
       this.#options.onChange()
-      if (this.changesPerSecond > 0) this.#watchRate()
+      if (this.changesPerSecond > 0) this.#scheduleRateUpdate()
     })
   }
 }

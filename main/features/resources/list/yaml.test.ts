@@ -12,9 +12,14 @@ function createOptions(
   getObject: (context: string, name: string) => Promise<KubeObject>,
   overrides: Partial<YamlOptions> = {},
 ): YamlOptions {
-  const get = (context: string) =>
+  const getClient = (context: string) =>
     ({ get: ({ name }: ObjectRef) => getObject(context, name) }) as unknown as ApiClient
-  return { contexts: { get }, contextName: name => name, redact: (_ref, object) => object, ...overrides }
+  return {
+    contexts: { get: getClient },
+    contextName: name => name,
+    redact: (_ref, object) => object,
+    ...overrides,
+  }
 }
 
 const createPod = (name: string, overrides: object = {}): KubeObject =>
@@ -26,17 +31,17 @@ const createPod = (name: string, overrides: object = {}): KubeObject =>
   }) as never
 
 async function collectUpdates(objects: readonly (readonly [string, string])[], options: YamlOptions) {
-  const values: YamlCopyProgress[] = []
+  const updates: YamlCopyProgress[] = []
   const params = { objects: objects.map(([context, name]) => ({ context, ref: podRef(name) })) }
   await new Promise<void>(resolve => {
     const stream = new YamlCopyStream(params, options, () => {
-      const value = stream.take()
-      if (value === undefined) return
-      values.push(value)
-      if (value.text !== null) resolve()
+      const update = stream.take()
+      if (update === undefined) return
+      updates.push(update)
+      if (update.text !== null) resolve()
     })
   })
-  return values
+  return updates
 }
 
 test('keeps the requested order and omits managedFields', async () => {
@@ -44,7 +49,7 @@ test('keeps the requested order and omits managedFields', async () => {
     if (name === 'a') await new Promise(resolve => setTimeout(resolve, 20))
     return createPod(name)
   })
-  const last = (
+  const lastUpdate = (
     await collectUpdates(
       [
         ['dev', 'a'],
@@ -53,7 +58,7 @@ test('keeps the requested order and omits managedFields', async () => {
       options,
     )
   ).at(-1)
-  expect(last?.text).toBe(
+  expect(lastUpdate?.text).toBe(
     'apiVersion: v1\nkind: Pod\nmetadata:\n  name: a\n---\napiVersion: v1\nkind: Pod\nmetadata:\n  name: b\n',
   )
 })
@@ -64,23 +69,23 @@ test('reports a missing object and copies the others', async () => {
       ? Promise.reject(new AppError({ kind: 'gone', message: 'pods "gone" not found' }))
       : Promise.resolve(createPod(name)),
   )
-  const values = await collectUpdates(
+  const updates = await collectUpdates(
     [
       ['dev', 'gone'],
       ['dev', 'b'],
     ],
     options,
   )
-  expect(values.at(-1)).toMatchObject({
+  expect(updates.at(-1)).toMatchObject({
     done: 2,
     total: 2,
     failures: [{ ref: { name: 'gone' }, error: { kind: 'gone' } }],
   })
-  expect(values.at(-1)?.text).toContain('name: b')
+  expect(updates.at(-1)?.text).toContain('name: b')
 })
 
 test('reports progress after each object', async () => {
-  const values = await collectUpdates(
+  const updates = await collectUpdates(
     [
       ['dev', 'a'],
       ['dev', 'b'],
@@ -88,14 +93,14 @@ test('reports progress after each object', async () => {
     ],
     createOptions((_context, name) => Promise.resolve(createPod(name))),
   )
-  expect(values.map(({ done }) => done)).toEqual([1, 2, 3])
+  expect(updates.map(({ done }) => done)).toEqual([1, 2, 3])
 })
 
 test('labels each document with its context on a single line', async () => {
   const options = createOptions((_context, name) => Promise.resolve(createPod(name)), {
     contextName: name => `${name}\nkind: Evil`,
   })
-  const last = (
+  const lastUpdate = (
     await collectUpdates(
       [
         ['dev', 'a'],
@@ -104,16 +109,16 @@ test('labels each document with its context on a single line', async () => {
       options,
     )
   ).at(-1)
-  expect(last?.text?.match(/^# context: .*$/gm)).toEqual([
+  expect(lastUpdate?.text?.match(/^# context: .*$/gm)).toEqual([
     '# context: dev kind: Evil',
     '# context: prod kind: Evil',
   ])
-  expect(last?.text).not.toMatch(/^kind: Evil/m)
+  expect(lastUpdate?.text).not.toMatch(/^kind: Evil/m)
 })
 
 test('reports objects that exceed the length limit', async () => {
   const options = createOptions((_context, name) => Promise.resolve(createPod(name)), { maxLength: 60 })
-  const last = (
+  const lastUpdate = (
     await collectUpdates(
       [
         ['dev', 'a'],
@@ -122,8 +127,8 @@ test('reports objects that exceed the length limit', async () => {
       options,
     )
   ).at(-1)
-  expect(last?.failures).toHaveLength(1)
-  expect(last?.text).toContain('name: a')
+  expect(lastUpdate?.failures).toHaveLength(1)
+  expect(lastUpdate?.text).toContain('name: a')
 })
 
 test('redacts objects before copying', async () => {
@@ -133,8 +138,8 @@ test('redacts objects before copying', async () => {
       redact: (_ref, object) => ({ ...object, data: { key: '(6 bytes)' } }) as never,
     },
   )
-  const last = (await collectUpdates([['dev', 'a']], options)).at(-1)
-  expect(last?.text).not.toContain('c2VjcmV0')
+  const lastUpdate = (await collectUpdates([['dev', 'a']], options)).at(-1)
+  expect(lastUpdate?.text).not.toContain('c2VjcmV0')
 })
 
 test('stops fetching on close', async () => {

@@ -31,7 +31,7 @@ export class YamlCopyStream implements StreamSource<UpdateOf<Contract['tables.ya
   readonly #options: YamlOptions
   readonly #notify: () => void
   readonly #results: (FetchResult | undefined)[]
-  readonly #abort = new AbortController()
+  readonly #controller = new AbortController()
   #nextIndex = 0
   #doneCount = 0
   #totalLength = 0
@@ -42,7 +42,7 @@ export class YamlCopyStream implements StreamSource<UpdateOf<Contract['tables.ya
     this.#options = options
     this.#notify = notify
     this.#results = objects.map(() => undefined)
-    for (let worker = 0; worker < concurrency; worker++) void this.#run()
+    for (let worker = 0; worker < concurrency; worker++) void this.#runWorker()
   }
 
   take(): YamlCopyProgress | undefined {
@@ -65,16 +65,16 @@ export class YamlCopyStream implements StreamSource<UpdateOf<Contract['tables.ya
   }
 
   close(): void {
-    this.#abort.abort()
+    this.#controller.abort()
   }
 
-  async #run(): Promise<void> {
-    while (this.#nextIndex < this.#objects.length && !this.#abort.signal.aborted) {
+  async #runWorker(): Promise<void> {
+    while (this.#nextIndex < this.#objects.length && !this.#controller.signal.aborted) {
       const index = this.#nextIndex++
       const target = this.#objects[index]
       if (target === undefined) return
       this.#results[index] = await this.#fetch(target)
-      if (this.#abort.signal.aborted) return
+      if (this.#controller.signal.aborted) return
       this.#doneCount++
       this.#hasUpdate = true
       this.#notify()
@@ -84,7 +84,7 @@ export class YamlCopyStream implements StreamSource<UpdateOf<Contract['tables.ya
   async #fetch({ context, ref }: YamlParams['objects'][number]): Promise<FetchResult> {
     try {
       const { contexts, redact } = this.#options
-      const object = await contexts.get(context).get(ref, this.#abort.signal)
+      const object = await contexts.get(context).get(ref, this.#controller.signal)
       const text = printYaml(withoutManagedFields(redact(ref, object)))
       if (this.#totalLength + text.length > (this.#options.maxLength ?? defaultMaxLength))
         throw tooLargeError(context)
@@ -113,8 +113,8 @@ export class YamlCopyStream implements StreamSource<UpdateOf<Contract['tables.ya
 }
 
 /** Replaces line breaks so that a context name cannot escape the comment. */
-function formatContextComment(context: string): string {
-  return `# context: ${context.replace(/[\p{Cc}\u2028\u2029]/gu, ' ')}\n`
+function formatContextComment(contextName: string): string {
+  return `# context: ${contextName.replace(/[\p{Cc}\u2028\u2029]/gu, ' ')}\n`
 }
 
 function withoutManagedFields(object: KubeObject): KubeObject {

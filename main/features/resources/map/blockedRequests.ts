@@ -1,6 +1,6 @@
 /** A request that a controller sent and the API server rejected. */
 import { type Denial, findDenials, isMalfunction } from '#shared/admission/trace/denials.ts'
-import { type KindName, kinds, type LinkedObject, webhookKinds } from '#shared/kinds/index.ts'
+import { type GroupKind, kinds, type LinkedObject, webhookKinds } from '#shared/kinds/index.ts'
 import { listAt, textAt } from '#shared/kube/index.ts'
 import {
   createExplanation,
@@ -16,14 +16,14 @@ interface FailedRequest {
   /** The object that reports the error. */
   readonly object: LinkedObject
   /** A noun phrase for titles, such as "new Pods" in "Policy X denies new Pods". */
-  readonly action: string
+  readonly description: string
   readonly message: string
   readonly since: number
 }
 
 interface Blocker {
   readonly code: string
-  readonly kind: KindName
+  readonly kind: GroupKind
   readonly name: string
   readonly title: string
   readonly errorKey?: string
@@ -40,19 +40,19 @@ export function explainBlockedRequest(request: FailedRequest, context: RuleConte
   )
   if (blockers[0] === undefined) return null
   const { code, kind, name, title } = blockers[0]
-  const responsible = findObject(kind, object.namespace, name, context)
-  if (object.ref !== null && context.reader.isMissing(toLink(context.reader, responsible)))
+  const blockingObject = findObject(kind, object.namespace, name, context)
+  if (object.ref !== null && context.reader.isMissing(toLink(context.reader, blockingObject)))
     return createExplanation('retry', object, {
       title: `${object.kind} ${object.name} is waiting for its controller to retry`,
       detail: `${kind.kind} ${name} rejected the last request, and has since been deleted.`,
       since,
     })
   return {
-    ...createExplanation(code, responsible, {
+    ...createExplanation(code, blockingObject, {
       title,
       detail: stripErrorPrefix(message),
       since,
-      key: `${responsible.namespace}|${title}`,
+      key: `${blockingObject.namespace}|${title}`,
     }),
     blockedId: idOfObject(object),
     errorKeys: blockers.flatMap(({ errorKey }) => errorKey ?? []),
@@ -68,19 +68,19 @@ export function stripErrorPrefix(message: string): string {
 }
 
 export function findObject(
-  kind: KindName,
+  kind: GroupKind,
   namespace: string,
   name: string,
   { reader }: RuleContext,
 ): LinkedObject {
   const link = linkByName(reader.api, kind, namespace, name)
-  const [resource] = reader.find(link).summaries
+  const [resource] = reader.find(link).resources
   return resource === undefined ? toUnlinkedObject(link) : toLinkedObject(resource)
 }
 
 function findBlocker(
   denial: Denial,
-  { object, action }: FailedRequest,
+  { object, description }: FailedRequest,
   context: RuleContext,
 ): Blocker | null {
   const { webhook, failure, kind, name } = denial.attribution
@@ -94,7 +94,7 @@ function findBlocker(
       code: 'webhook',
       kind: configuration?.kind ?? { group: admissionGroup, kind: 'Webhook' },
       name: configuration?.name ?? webhook,
-      title: `Webhook ${webhook} ${isFailing ? 'failed and blocked' : 'denies'} ${action}`,
+      title: `Webhook ${webhook} ${isFailing ? 'failed and blocked' : 'denies'} ${description}`,
       ...(isFailing && { errorKey: `webhook|${webhook}` }),
     }
   }
@@ -106,7 +106,7 @@ function findBlocker(
         'conversion',
         { group: 'apiextensions.k8s.io', kind: 'CustomResourceDefinition' },
         `${info.resource}.${info.group}`,
-        `The conversion webhook of ${info.kind} blocks ${action}`,
+        `The conversion webhook of ${info.kind} blocks ${description}`,
       )
     )
   }
@@ -125,44 +125,44 @@ function findBlocker(
           'apiService',
           apiService.kind,
           apiService.name,
-          `APIService ${apiService.name} blocks ${action}`,
+          `APIService ${apiService.name} blocks ${description}`,
         )
       : null
   }
   if (kind.endsWith('AdmissionPolicy'))
     return {
       ...{ code: 'policy', kind: { group: admissionGroup, kind }, name },
-      title: `Policy ${name} denies ${action}`,
+      title: `Policy ${name} denies ${description}`,
       ...(isFailing && { errorKey: `policy|${name}` }),
     }
   if (kind === 'ResourceQuota')
-    return { code: 'quota', kind: { group: '', kind }, name, title: `${kind} ${name} blocks ${action}` }
+    return { code: 'quota', kind: { group: '', kind }, name, title: `${kind} ${name} blocks ${description}` }
   if (kind === 'PodSecurity')
     return {
       code: 'podSecurity',
       kind: kinds.namespace,
       name: namespace,
-      title: `The Pod Security level of namespace ${namespace} denies ${action}`,
+      title: `The Pod Security level of namespace ${namespace} denies ${description}`,
     }
   // The message omits the LimitRange's name, so blame one only if the namespace has no other.
-  const [limitRange, other] =
+  const [limitRange, secondLimitRange] =
     kind === 'LimitRanger' ? listObjects([{ group: '', kind: 'LimitRange' }], namespace, context) : []
-  return limitRange && !other
+  return limitRange && !secondLimitRange
     ? {
         code: 'limitRange',
         kind: limitRange.kind,
         name: limitRange.name,
-        title: `LimitRange ${limitRange.name} denies ${action}`,
+        title: `LimitRange ${limitRange.name} denies ${description}`,
       }
     : null
 }
 
-function createBackendBlocker(code: string, kind: KindName, name: string, title: string): Blocker {
+function createBackendBlocker(code: string, kind: GroupKind, name: string, title: string): Blocker {
   return { code, kind, name, title, errorKey: `${kind.kind}|${name}` }
 }
 
 function listObjects(
-  kindNames: readonly KindName[],
+  kindNames: readonly GroupKind[],
   namespace: string,
   { reader }: RuleContext,
 ): readonly GraphResource[] {

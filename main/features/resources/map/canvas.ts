@@ -1,6 +1,6 @@
 import type { MapEdge, MapNode, MapOptions } from '#shared/ipc/index.ts'
 import { edgeTypes, type HealthState, type Relation } from '#shared/kinds/index.ts'
-import { foldIntoCards, type MapGraph } from './cards.ts'
+import { collapseIntoCards, type MapGraph } from './cards.ts'
 import { worstOf } from './causes.ts'
 import { isProblem } from './graphResource.ts'
 
@@ -41,7 +41,7 @@ export class Canvas {
       descendantHealth: null,
       cause: null,
       stack: null,
-      isSubject: false, // True for the object that the map was opened for.
+      isFocused: false, // True for the object that the map was opened for.
       isMatch: false,
     }
     this.#nodes.set(fields.id, { ...defaults, ...fields })
@@ -68,12 +68,12 @@ export class Canvas {
       edges.filter(edge => this.#isDependency(edge)),
       edge => edge.to,
     )
-    const worstBelow = new Map<string, HealthState | null>()
+    const descendantStates = new Map<string, HealthState | null>()
     const propagate = (id: string, state: HealthState | null, origin: string): void => {
       for (const { from } of incoming.get(id) ?? []) {
-        const before = worstBelow.get(from) ?? null
-        if (from === origin || worstOf(before, state) === before) continue
-        worstBelow.set(from, state)
+        const previous = descendantStates.get(from) ?? null
+        if (from === origin || worstOf(previous, state) === previous) continue
+        descendantStates.set(from, state)
         propagate(from, state, origin)
       }
     }
@@ -81,12 +81,12 @@ export class Canvas {
       if (!this.superseded.has(id)) propagate(id, health.state, id)
     const nodes = [...this.#nodes.values()].map(node => ({
       ...node,
-      descendantHealth: worstBelow.get(node.id) ?? null,
+      descendantHealth: descendantStates.get(node.id) ?? null,
     }))
     const { workloads, superseded } = this
-    const graph = foldIntoCards({ nodes, edges }, { workloads, superseded, expanded: new Set(expanded) })
+    const graph = collapseIntoCards({ nodes, edges }, { workloads, superseded, expanded: new Set(expanded) })
     const leadsToProblem = (node: MapNode): boolean =>
-      node.isSubject ||
+      node.isFocused ||
       isProblem(node.health.state) ||
       isProblem(node.descendantHealth) ||
       node.cause !== null

@@ -7,7 +7,7 @@ import { isProblem } from './graphResource.ts'
 export type MapGraph = Pick<MapGroup, 'nodes' | 'edges'>
 
 /** All sets contain node IDs. */
-interface FoldOptions {
+interface CollapseOptions {
   readonly workloads: ReadonlySet<string>
   readonly expanded: ReadonlySet<string>
   /** Nodes with outdated failures, such as a failed Pod that has been replaced. */
@@ -15,7 +15,7 @@ interface FoldOptions {
 }
 
 /** The related objects ("parts") of each workload, by workload ID. Workloads can share a part. */
-type Parts = ReadonlyMap<string, ReadonlySet<MapNode>>
+type PartsByWorkload = ReadonlyMap<string, ReadonlySet<MapNode>>
 
 /** Returns the ID of the extra node that is drawn for an object that blocks a request. */
 export const blockerId = (objectId: string): string => `${objectId}!`
@@ -24,29 +24,29 @@ export const blockerId = (objectId: string): string => `${objectId}!`
  * Hides each workload's parts, unless its card is expanded or the part explains a problem or matches the
  * search.
  */
-export function foldIntoCards(graph: MapGraph, options: FoldOptions): MapGraph {
+export function collapseIntoCards(graph: MapGraph, options: CollapseOptions): MapGraph {
   const byId = new Map(graph.nodes.map(node => [node.id, node]))
   const parts = findParts(graph.edges, byId, options.workloads)
   const cardsByPart = new Map<string, string[]>()
   for (const [card, members] of parts)
     for (const { id } of members) cardsByPart.set(id, [...(cardsByPart.get(id) ?? []), card])
-  const responsibleIds = new Set(graph.nodes.map(({ cause }) => cause && idOfObject(cause.responsible)))
+  const rootCauseIds = new Set(graph.nodes.map(({ cause }) => cause && idOfObject(cause.responsible)))
   const usedElsewhere = findExternallyUsedParts(graph.edges, cardsByPart, options.workloads)
-  const isFolded = (node: MapNode): boolean =>
-    (!responsibleIds.has(node.id) || byId.has(blockerId(node.id))) &&
+  const isCollapsed = (node: MapNode): boolean =>
+    (!rootCauseIds.has(node.id) || byId.has(blockerId(node.id))) &&
     !usedElsewhere.has(node.id) &&
     (options.superseded.has(node.id) || !showsProblem(node)) &&
     cardsByPart
       .get(node.id)
       ?.every(card => !options.expanded.has(card) && (!node.isMatch || byId.get(card)?.isMatch)) === true
-  const folded = new Set(graph.nodes.filter(isFolded).map(({ id }) => id))
+  const collapsedIds = new Set(graph.nodes.filter(isCollapsed).map(({ id }) => id))
   const cards = graph.nodes
     .filter(({ id }) => parts.has(id))
-    .map(node => withCard(node, [...(parts.get(node.id) ?? [])], folded, options))
+    .map(node => withCard(node, [...(parts.get(node.id) ?? [])], collapsedIds, options))
     .sort((a, b) => (a.title < b.title ? -1 : 1))
   return {
-    nodes: [...cards, ...graph.nodes.filter(({ id }) => !parts.has(id) && !folded.has(id))],
-    edges: reroute(graph.edges, cardsByPart, folded),
+    nodes: [...cards, ...graph.nodes.filter(({ id }) => !parts.has(id) && !collapsedIds.has(id))],
+    edges: rerouteEdges(graph.edges, cardsByPart, collapsedIds),
   }
 }
 
@@ -65,10 +65,10 @@ function findParts(
   edges: readonly MapEdge[],
   byId: ReadonlyMap<string, MapNode>,
   workloads: ReadonlySet<string>,
-): Parts {
-  const isAttachment = ({ type, label }: MapEdge): boolean =>
+): PartsByWorkload {
+  const pointsAtWorkload = ({ type, label }: MapEdge): boolean =>
     type === 'selects' || type === 'scales' || label === 'grants to'
-  const edgesByNode = Map.groupBy(edges, edge => (isAttachment(edge) ? edge.to : edge.from))
+  const edgesByNode = Map.groupBy(edges, edge => (pointsAtWorkload(edge) ? edge.to : edge.from))
   const partsOf = (workload: string): ReadonlySet<MapNode> => {
     const ids = new Set([workload])
     for (const id of ids)
@@ -95,16 +95,18 @@ function findExternallyUsedParts(
 }
 
 /** Reattaches the edges of hidden parts to their workload's card. */
-function reroute(
+function rerouteEdges(
   edges: readonly MapEdge[],
   cardsByPart: ReadonlyMap<string, readonly string[]>,
-  folded: ReadonlySet<string>,
+  collapsedIds: ReadonlySet<string>,
 ): readonly MapEdge[] {
   const rerouted = edges.flatMap(edge => {
     const targets = cardsByPart.get(edge.to) ?? []
-    if (folded.has(edge.to))
-      return edge.type === 'routes' && !folded.has(edge.from) ? targets.map(to => ({ ...edge, to })) : []
-    if (!folded.has(edge.from)) return [edge]
+    if (collapsedIds.has(edge.to))
+      return edge.type === 'routes' && !collapsedIds.has(edge.from)
+        ? targets.map(to => ({ ...edge, to }))
+        : []
+    if (!collapsedIds.has(edge.from)) return [edge]
     return targets.filter(card => cardsByPart.get(edge.from)?.includes(card)).map(from => ({ ...edge, from }))
   })
   return [...new Map(rerouted.map(edge => [`${edge.from}\n${edge.to}`, edge])).values()]
@@ -113,11 +115,11 @@ function reroute(
 function withCard(
   node: MapNode,
   parts: readonly MapNode[],
-  folded: ReadonlySet<string>,
-  { expanded, superseded }: FoldOptions,
+  collapsedIds: ReadonlySet<string>,
+  { expanded, superseded }: CollapseOptions,
 ): MapNode {
   const sumCounts = (nodes: readonly MapNode[]): number => nodes.reduce((sum, { count }) => sum + count, 0)
-  const hidden = parts.filter(({ id }) => folded.has(id))
+  const hidden = parts.filter(({ id }) => collapsedIds.has(id))
   const card: WorkloadCard = {
     isExpanded: expanded.has(node.id),
     podCount: sumCounts(parts.filter(({ kind, id }) => kind === 'Pod' && !superseded.has(id))),

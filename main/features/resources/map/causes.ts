@@ -1,5 +1,5 @@
 /** The result of a diagnosis rule: why an object is unhealthy. */
-import type { Cause, Effect, HealthState, LinkedObject } from '#shared/kinds/index.ts'
+import type { Cause, FailureEffect, HealthState, LinkedObject } from '#shared/kinds/index.ts'
 import { printLabelSelector } from '#shared/kube/index.ts'
 import { type GraphResource, type Link, linkByName, toLinkedObject } from './graphResource.ts'
 import type { ClusterReader } from './reader.ts'
@@ -7,7 +7,7 @@ import type { ClusterReader } from './reader.ts'
 export interface Explanation {
   readonly cause: Cause
   /** Defaults to `failing` for a degraded cause, and to `stuck` otherwise. */
-  readonly effect?: Effect
+  readonly effect?: FailureEffect
   /** The objects between the symptom and the responsible object. */
   readonly chain?: readonly LinkedObject[]
   /** Keys that link this cause to a reported failure with the same `errorKey`, such as `webhook|NAME`. */
@@ -76,11 +76,11 @@ export function toLink(
   return linkByName(api, { group: ref?.resource.group ?? group, kind }, namespace, name)
 }
 
-export function explainMissing(from: GraphResource | null, link: Link, since = 0): Explanation {
-  if (from !== null && link.selector !== null)
-    return createExplanation('selector', from, {
-      title: `${from.kind.kind} ${from.name} selects no Pods`,
-      detail: `No Pod or workload in namespace ${from.namespace} has the labels ${printLabelSelector(link.selector)}. Correct the selector or the labels.`,
+export function explainMissing(referrer: GraphResource | null, link: Link, since = 0): Explanation {
+  if (referrer !== null && link.selector !== null)
+    return createExplanation('selector', referrer, {
+      title: `${referrer.kind.kind} ${referrer.name} selects no Pods`,
+      detail: `No Pod or workload in namespace ${referrer.namespace} has the labels ${printLabelSelector(link.selector)}. Correct the selector or the labels.`,
     })
   const scope = link.namespace === '' ? '' : ` in namespace ${link.namespace}`
   return createExplanation('missing', toUnlinkedObject(link), {

@@ -2,7 +2,7 @@
 
 import { formatNameList } from '#shared/admission/model/format.ts'
 import { findDenials } from '#shared/admission/trace/denials.ts'
-import { type KindName, kinds } from '#shared/kinds/index.ts'
+import { type GroupKind, kinds } from '#shared/kinds/index.ts'
 import { admissionGroup, explainBlockedRequest, findObject, stripErrorPrefix } from './blockedRequests.ts'
 import { createExplanation, type Explanation, explainMissing, type RuleContext } from './causes.ts'
 import { type GraphResource, linkByName, refOf, toLinkedObject } from './graphResource.ts'
@@ -10,7 +10,7 @@ import { workloadOf } from './podCauses.ts'
 import type { Symptom } from './symptoms.ts'
 
 /** Admission error patterns that capture the name of a missing object. */
-const notFoundPatterns: readonly (readonly [RegExp, KindName])[] = [
+const notFoundPatterns: readonly (readonly [RegExp, GroupKind])[] = [
   [/serviceaccount "([^"]+)" not found/, kinds.serviceAccount],
   [/no PriorityClass with name (\S+) was found/, { group: 'scheduling.k8s.io', kind: 'PriorityClass' }],
   [/RuntimeClass "([^"]+)" not found/, { group: 'node.k8s.io', kind: 'RuntimeClass' }],
@@ -22,11 +22,11 @@ export function explainCreateFailure(
   context: RuleContext,
 ): Explanation {
   const { message, since } = symptom
-  const blocker = explainBlockedRequest(
-    { object: toLinkedObject(owner), action: 'new Pods', message, since },
+  const blockedExplanation = explainBlockedRequest(
+    { object: toLinkedObject(owner), description: 'new Pods', message, since },
     context,
   )
-  if (blocker !== null) return blocker
+  if (blockedExplanation !== null) return blockedExplanation
   for (const [pattern, kind] of notFoundPatterns) {
     const name = pattern.exec(message)?.[1]
     if (name !== undefined)
@@ -53,18 +53,18 @@ function explainByTrace(
     ref: refOf(owner),
   })
   // If the Pod is invalid without any webhook, only a policy or the template can be the cause.
-  const suspects = (trace?.matches ?? []).filter(({ kind, webhook }) =>
+  const candidates = (trace?.matches ?? []).filter(({ kind, webhook }) =>
     isTimeout
       ? webhook !== ''
       : trace?.denial.includes(' is invalid: ')
         ? webhook === ''
         : kind.startsWith('Mutating'),
   )
-  const chain = [...new Map(suspects.map(suspect => [suspect.kind + suspect.name, suspect])).values()].map(
-    ({ kind, name }) => findObject({ group: admissionGroup, kind }, '', name, context),
-  )
+  const chain = [
+    ...new Map(candidates.map(candidate => [candidate.kind + candidate.name, candidate])).values(),
+  ].map(({ kind, name }) => findObject({ group: admissionGroup, kind }, '', name, context))
   if (chain[0] === undefined) return null
-  const names = formatNameList([...new Set(suspects.map(({ name, webhook }) => webhook || name))])
+  const names = formatNameList([...new Set(candidates.map(({ name, webhook }) => webhook || name))])
   const title = isTimeout
     ? `New Pods time out in admission by ${names}`
     : `New Pods are invalid after mutation by ${names}`
@@ -73,6 +73,6 @@ function explainByTrace(
     effect: 'blocked',
     chain,
     blockedId: owner.id,
-    errorKeys: isTimeout ? suspects.map(({ webhook }) => `webhook|${webhook}`) : [],
+    errorKeys: isTimeout ? candidates.map(({ webhook }) => `webhook|${webhook}`) : [],
   }
 }

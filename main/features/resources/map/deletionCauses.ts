@@ -14,11 +14,16 @@ export function explainStuckDeletion(
   symptom: Symptom,
   context: RuleContext,
 ): Explanation | null {
-  const { subject: finalizers, message, since } = symptom
-  const name = `${resource.kind.kind} ${resource.name}`
+  const { detail: finalizers, message, since } = symptom
+  const label = `${resource.kind.kind} ${resource.name}`
   const waitedMs = context.now - since
   const isNamespace = resource.kind.key === '/Namespace'
-  const request = { object: toLinkedObject(resource), action: `the deletion of ${name}`, message, since }
+  const request = {
+    object: toLinkedObject(resource),
+    description: `the deletion of ${label}`,
+    message,
+    since,
+  }
   const blocker = explainBlockedRequest(request, context)
   if (blocker !== null || waitedMs < slowDeletionMs) return blocker
   const rootCause =
@@ -32,22 +37,22 @@ export function explainStuckDeletion(
   if ((isNamespace ? message : finalizers) === '' && waitedMs < stuckDeletionMs) return null
   const waitsForFinalizer = finalizers !== '' && !isNamespace
   // Key the cache by owner, so that replicas share one admission trace.
-  const key = JSON.stringify([
+  const cacheKey = JSON.stringify([
     resource.kind.key,
     resource.owners[0]?.uid || resource.id,
     resource.labels,
     finalizers,
   ])
   const trace = waitsForFinalizer
-    ? context.reader.evidence.trace(key, { type: 'finalizer', ref: refOf(resource) })
+    ? context.reader.evidence.trace(cacheKey, { type: 'finalizer', ref: refOf(resource) })
     : undefined
-  const action = `the removal of finalizer ${finalizers}`
+  const description = `the removal of finalizer ${finalizers}`
   return (
-    explainBlockedRequest({ ...request, action, message: trace?.denial ?? '' }, context) ?? {
+    explainBlockedRequest({ ...request, description, message: trace?.denial ?? '' }, context) ?? {
       ...createExplanation('finalizer', resource, {
         title: waitsForFinalizer
-          ? `Deletion of ${name} waits for finalizer ${finalizers}`
-          : `${name} is stuck terminating`,
+          ? `Deletion of ${label} waits for finalizer ${finalizers}`
+          : `${label} is stuck terminating`,
         detail:
           message || (waitsForFinalizer ? 'Check the controller that is responsible for the finalizer.' : ''),
         state: waitedMs < stuckDeletionMs ? 'progressing' : 'degraded',
@@ -62,15 +67,15 @@ export function explainStuckDeletion(
 /** Explains why the first remaining object in the namespace is still terminating. */
 function explainRemainingContent(
   namespace: GraphResource,
-  { remaining }: Symptom,
+  { remainingMessage }: Symptom,
   { reader, explain }: RuleContext,
 ): Explanation | null {
   const { resources } = reader.api.discovery.get()
   const kinds = resources
-    .filter(({ resource, group }) => remaining?.includes(` ${resource}.${group} has `))
+    .filter(({ resource, group }) => remainingMessage?.includes(` ${resource}.${group} has `))
     .map(internKind)
   for (const kind of kinds) reader.loader.require(kind, namespace.name)
-  const [first] = [...reader.graph.suspects]
+  const [first] = [...reader.graph.needsDiagnosis]
     .filter(
       resource =>
         resource.namespace === namespace.name &&

@@ -40,14 +40,14 @@ export class Diagnosis implements RuleContext {
   readonly now: number
   readonly rootCauses: RootCauses
   readonly #explanations = new Map<GraphResource, Explanation | null>()
-  readonly #routes: RouteCauses
-  readonly #isLoaded: boolean
+  readonly #routeCauses: RouteCauses
+  readonly #isComplete: boolean
 
   constructor(reader: ClusterReader, now: number) {
     this.reader = reader
     this.now = now
-    this.#routes = new RouteCauses(reader)
-    this.#isLoaded = reader.isComplete
+    this.#routeCauses = new RouteCauses(reader)
+    this.#isComplete = reader.isComplete
     this.rootCauses = new RootCauses(
       reader.evidence.reports.flatMap(({ failures }) => failures),
       this,
@@ -61,7 +61,7 @@ export class Diagnosis implements RuleContext {
 
   /** Returns the cause of the object's own symptoms. Null if it is healthy or still within a grace period. */
   readonly explain = (resource: GraphResource): Explanation | null => {
-    if (!this.reader.graph.suspects.has(resource)) return null // Known to have no problem.
+    if (!this.reader.graph.needsDiagnosis.has(resource)) return null // Known to have no problem.
     const cached = this.#explanations.get(resource)
     if (cached !== undefined) return cached
     // Cache null first, so that an ownership cycle cannot recurse forever.
@@ -106,7 +106,7 @@ export class Diagnosis implements RuleContext {
       this.#explainRejectedPods(resource, children) ??
       (isSyncError ? null : this.#explainChildren(resource, children)) ??
       explainBlockedRequest(
-        { object: toLinkedObject(resource), action: `${kind.kind} ${resource.name}`, message, since },
+        { object: toLinkedObject(resource), description: `${kind.kind} ${resource.name}`, message, since },
         this,
       ) ??
       this.#explainBrokenLink(resource) ??
@@ -122,12 +122,12 @@ export class Diagnosis implements RuleContext {
     const warning = reader.findWarning(pvc, 'ProvisioningFailed')
     if (warning !== null)
       return createExplanation('volume', pvc, { title, detail: warning.message, since: pvc.created })
-    const storageClass = link && reader.find(link).summaries[0]
-    const isImmediate =
+    const storageClass = link && reader.find(link).resources[0]
+    const bindsImmediately =
       link === undefined ||
       (storageClass !== undefined &&
         textAt(storageClass.object, 'volumeBindingMode') !== 'WaitForFirstConsumer')
-    if (!isImmediate || this.now - pvc.created < minuteMs) return null
+    if (!bindsImmediately || this.now - pvc.created < minuteMs) return null
     return createExplanation('volume', pvc, {
       title,
       detail: 'No PersistentVolume matches the claim, and none has been provisioned.',
@@ -151,11 +151,11 @@ export class Diagnosis implements RuleContext {
 
   /** The worst cause among the objects that this one owns or manages, or that a PDB selects. */
   #explainChildren(resource: GraphResource, children: readonly GraphResource[]): Explanation | null {
-    const managed = resource.links
+    const linked = resource.links
       .filter(({ relation }) => relation === 'manages' || resource.kind.key === 'policy/PodDisruptionBudget')
       .flatMap(link => this.#findTargets(resource, link))
     let worst: Explanation | null = null
-    for (const child of [...children, ...managed].filter(isUnhealthy).sort(byId).slice(0, maxChildren)) {
+    for (const child of [...children, ...linked].filter(isUnhealthy).sort(byId).slice(0, maxChildren)) {
       const result = this.explain(child)
       if (severityOf(result?.cause.state ?? null) > severityOf(worst?.cause.state ?? null)) worst = result
     }
@@ -164,7 +164,7 @@ export class Diagnosis implements RuleContext {
 
   #findTargets(resource: GraphResource, link: Link): readonly GraphResource[] {
     return !this.reader.isInScope(resource) || this.reader.loader.isLoaded(link.kind, link.namespace)
-      ? this.reader.find(link).summaries
+      ? this.reader.find(link).resources
       : []
   }
 
@@ -172,16 +172,16 @@ export class Diagnosis implements RuleContext {
     const links = getRequiredLinks(resource)
     const brokenLink = links.find(link => this.reader.isMissing(link))
     if (brokenLink !== undefined) return explainMissing(resource, brokenLink)
-    if (isRoute(resource.kind)) return this.#routes.explain(resource)
+    if (isRoute(resource.kind)) return this.#routeCauses.explain(resource)
     // Mark the object as checked, so that later updates do not resolve its references again.
     const targetIds = links.map(link => this.reader.targetInScope(link)?.id ?? '')
     if (
       this.reader.isInScope(resource) &&
       !isUnhealthy(resource) &&
       !targetIds.includes('') &&
-      this.#isLoaded
+      this.#isComplete
     )
-      this.reader.graph.clearSuspect(resource, targetIds)
+      this.reader.graph.markHealthy(resource, targetIds)
     return null
   }
 

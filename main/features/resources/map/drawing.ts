@@ -3,7 +3,7 @@
  * are combined into one node, called a stack.
  */
 import type { MapNode, MapOptions } from '#shared/ipc/index.ts'
-import type { Cause, Effect, Failure, Health, LinkedObject, Relation } from '#shared/kinds/index.ts'
+import type { Cause, Failure, FailureEffect, Health, LinkedObject, Relation } from '#shared/kinds/index.ts'
 import { printLabelSelector } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { Canvas } from './canvas.ts'
@@ -26,24 +26,24 @@ import { getStackFields, groupIntoStacks, shouldUseCards, sortForDisplay } from 
 export interface DrawingOptions {
   readonly id: string
   readonly diagnosis: Diagnosis
-  readonly options: MapOptions
+  readonly mapOptions: MapOptions
   readonly maxNodes: number
   /** Draws every object individually, without stacks. */
   readonly isFlat?: boolean
   readonly skipKindScan?: boolean
   /** The focused object of a single-object map, or null. Its related objects load on demand. */
-  readonly subject: GraphResource | null
+  readonly focused: GraphResource | null
   /** Whether to draw an object's descendants. False for objects in other groups. */
   readonly isInGroup: (resource: GraphResource) => boolean
   /** Objects with a problem or a search match below them. They are not stacked with healthy ones. */
-  readonly prominent: ReadonlySet<GraphResource>
+  readonly keepVisible: ReadonlySet<GraphResource>
 }
 
-interface Visit {
+interface PendingNode {
   readonly id: string
   readonly resources: readonly GraphResource[]
   /** IDs of the objects that an ancestor already references. */
-  readonly inherited: ReadonlySet<string>
+  readonly ancestorRefs: ReadonlySet<string>
 }
 
 /** Larger stacks of healthy objects are drawn without their descendants. */
@@ -51,7 +51,7 @@ const maxTraversedStackSize = 50
 const maxExpandedStackSize = 100
 const noIds: ReadonlySet<string> = new Set()
 
-const effectLabels: Readonly<Record<Effect, string>> = {
+const effectLabels: Readonly<Record<FailureEffect, string>> = {
   blocked: 'Blocks requests',
   bypassed: 'Bypassed',
   failing: 'Failed',
@@ -62,30 +62,31 @@ function healthOfFailure({ state, effect }: Failure): Health {
   return { state, reason: effectLabels[effect], ready: '' }
 }
 
-export class Drawing {
+export class MapBuilder {
   readonly canvas: Canvas
   readonly #options: DrawingOptions
   readonly #searchText: string
   readonly #expanded: ReadonlySet<string>
   /** Maps each drawn object to its node ID. */
   readonly #nodeIds = new Map<GraphResource, string>()
-  readonly #queue: Visit[] = []
+  readonly #queue: PendingNode[] = []
 
   constructor(options: DrawingOptions) {
     this.#options = options
-    this.#searchText = options.options.find.trim().toLowerCase()
-    this.#expanded = new Set(options.options.expanded)
+    this.#searchText = options.mapOptions.find.trim().toLowerCase()
+    this.#expanded = new Set(options.mapOptions.expanded)
     this.canvas = new Canvas(options.maxNodes)
   }
 
-  nodeOf(resource: GraphResource): string | undefined {
+  nodeIdOf(resource: GraphResource): string | undefined {
     return this.#nodeIds.get(resource)
   }
 
   /** Draws objects without a parent, and everything below them. */
   addRoots(resources: readonly GraphResource[]): void {
     this.#addObjects(undefined, resources, 'owns', noIds)
-    for (let visit = this.#queue.shift(); visit !== undefined; visit = this.#queue.shift()) this.#visit(visit)
+    for (let pending = this.#queue.shift(); pending !== undefined; pending = this.#queue.shift())
+      this.#visit(pending)
   }
 
   /** Draws the objects that reference a node, without their other descendants. */
@@ -95,7 +96,7 @@ export class Drawing {
 
   /** Draws the targets of a drawn object's links. */
   addLinks(resource: GraphResource): void {
-    this.#drawLinks({ id: this.#nodeIds.get(resource) ?? '', resources: [resource], inherited: noIds })
+    this.#drawLinks({ id: this.#nodeIds.get(resource) ?? '', resources: [resource], ancestorRefs: noIds })
     this.addRoots([]) // Drains the queue.
   }
 
@@ -136,7 +137,7 @@ export class Drawing {
         isFailure && from !== null && link.relation !== 'owns'
           ? this.#options.diagnosis.rootCauses.causeOf(link.id, explainMissing(from, link))
           : null,
-      isSubject: from === null,
+      isFocused: from === null,
       isMatch: this.#isMatch(title),
     })
     return id
@@ -147,28 +148,28 @@ export class Drawing {
     parent: string | undefined,
     resources: readonly GraphResource[],
     relation: Relation,
-    inherited: ReadonlySet<string> | null,
+    ancestorRefs: ReadonlySet<string> | null,
     direction: 'from parent' | 'to parent' = 'from parent',
   ): void {
-    const { subject, prominent, diagnosis, isFlat } = this.#options
+    const { focused, keepVisible, diagnosis, isFlat } = this.#options
     const targets = new Set<string | undefined>()
     const undrawn = resources.filter(resource => {
       const id = this.#nodeIds.get(resource)
       if (id !== undefined) targets.add(id)
       return id === undefined
     })
-    const position = parent === undefined ? 'root' : parent === subject?.id ? 'beside subject' : 'below'
-    const isProminent = (resource: GraphResource): boolean => prominent.has(resource)
-    for (const { key, members, isLarge } of groupIntoStacks(
+    const position = parent === undefined ? 'root' : parent === focused?.id ? 'beside subject' : 'below'
+    const isProminent = (resource: GraphResource): boolean => keepVisible.has(resource)
+    for (const { key, members, isStacked } of groupIntoStacks(
       undrawn,
       position,
       diagnosis.reader.graph,
       isProminent,
     )) {
       const id = `${parent ?? this.#options.id}${direction === 'to parent' ? '<' : '>'}${key}`
-      const isStack = isLarge && (subject !== null || !shouldUseCards(members))
+      const isStack = isStacked && (focused !== null || !shouldUseCards(members))
       if (isStack && !isFlat && !this.#expanded.has(id))
-        targets.add(this.#addNode(id, members, null, inherited))
+        targets.add(this.#addNode(id, members, null, ancestorRefs))
       else {
         const visible = sortForDisplay(
           members,
@@ -178,7 +179,7 @@ export class Drawing {
           ),
         )
         for (const resource of visible)
-          targets.add(this.#addNode(resource.id, [resource], isStack ? id : null, inherited))
+          targets.add(this.#addNode(resource.id, [resource], isStack ? id : null, ancestorRefs))
         this.canvas.omittedCount += members.length - visible.length
         for (const resource of members) if (!this.#nodeIds.has(resource)) this.#nodeIds.set(resource, '')
       }
@@ -192,9 +193,9 @@ export class Drawing {
     id: string,
     resources: readonly GraphResource[],
     stack: string | null,
-    inherited: ReadonlySet<string> | null,
+    ancestorRefs: ReadonlySet<string> | null,
   ): string {
-    const { diagnosis, subject, isInGroup, prominent } = this.#options
+    const { diagnosis, focused, isInGroup, keepVisible } = this.#options
     const [first] = resources
     for (const resource of resources) this.#nodeIds.set(resource, id)
     if (first === undefined) return id
@@ -203,22 +204,22 @@ export class Drawing {
       ...(id === first.id ? this.#getNodeFields(first) : getStackFields(resources)),
       cause: diagnosis.causeOf(first),
       stack,
-      isSubject: first === subject,
+      isFocused: first === focused,
       isMatch: this.#searchText !== '' && resources.some(({ name }) => this.#isMatch(name)),
     })
     if (isUnhealthy(first) && resources.every(resource => diagnosis.isSuperseded(resource)))
       this.canvas.superseded.add(id)
     const isWorkload =
       first.podLabels !== null && first.kind !== podKind && !diagnosis.reader.graph.ownerOf(first)?.podLabels
-    if (isDrawn && subject === null && id === first.id && isWorkload && isInGroup(first))
+    if (isDrawn && focused === null && id === first.id && isWorkload && isInGroup(first))
       this.canvas.workloads.add(id)
     const shouldTraverse =
       resources.length <= maxTraversedStackSize ||
       first.kind === podKind ||
       isUnhealthy(first) ||
-      prominent.has(first)
-    if (isDrawn && shouldTraverse && inherited !== null && isInGroup(first))
-      this.#queue.push({ id, resources, inherited })
+      keepVisible.has(first)
+    if (isDrawn && shouldTraverse && ancestorRefs !== null && isInGroup(first))
+      this.#queue.push({ id, resources, ancestorRefs })
     return id
   }
 
@@ -245,39 +246,39 @@ export class Drawing {
     return this.#searchText !== '' && name.toLowerCase().includes(this.#searchText)
   }
 
-  #visit(visit: Visit): void {
-    const { diagnosis, subject } = this.#options
+  #visit(pending: PendingNode): void {
+    const { diagnosis, focused } = this.#options
     const { reader } = diagnosis
-    const { id, resources } = visit
-    const inherited = this.#drawLinks(visit)
+    const { id, resources } = pending
+    const ancestorRefs = this.#drawLinks(pending)
     // Skip the children of Pods. A Pod can own only PVCs, which are already drawn as links.
-    const owners = resources[0]?.kind === podKind && resources[0] !== subject ? [] : resources
-    if (subject !== null)
+    const owners = resources[0]?.kind === podKind && resources[0] !== focused ? [] : resources
+    if (focused !== null)
       for (const resource of owners)
         reader.requireChildren(
           resource,
-          !this.#options.skipKindScan && resource.namespace === subject.namespace,
+          !this.#options.skipKindScan && resource.namespace === focused.namespace,
         )
     const children = owners.flatMap(resource => {
       const owned = reader.graph.childrenOf(resource)
-      return resource === subject
+      return resource === focused
         ? owned
         : owned.filter(({ kind }) => kind !== endpointSliceKind && kind.key !== 'apps/ControllerRevision')
     })
-    this.#addObjects(id, children, 'owns', inherited)
+    this.#addObjects(id, children, 'owns', ancestorRefs)
     for (const resource of owners.slice(0, maxTraversedStackSize)) this.#addBlocker(id, resource)
   }
 
   /** Returns the IDs that this node and its owners reference. */
-  #drawLinks({ id, resources, inherited }: Visit): ReadonlySet<string> {
+  #drawLinks({ id, resources, ancestorRefs }: PendingNode): ReadonlySet<string> {
     const { reader } = this.#options.diagnosis
-    const seen = new Set(inherited)
+    const seen = new Set(ancestorRefs)
     const targetsByRelation = new Map<Relation, Set<GraphResource>>()
     for (const resource of resources)
       for (const link of resource.object === null ? resource.links : reader.linksOf(resource)) {
         if (!this.#shouldDraw(resource, link) || (link.selector === null && seen.has(link.id))) continue
         seen.add(link.id)
-        const { summaries: targets, availability } = reader.find(link)
+        const { resources: targets, availability } = reader.find(link)
         if (targets.length === 0)
           this.canvas.connect(id, this.addPlaceholder(link, availability, resource), link.relation)
         const linked = targetsByRelation.get(link.relation) ?? new Set()
@@ -287,7 +288,7 @@ export class Drawing {
       }
     // ConfigMaps, Secrets and ServiceAccounts share one stack, regardless of how they are referenced.
     const isConfiguration = (relation: Relation, resource: GraphResource): boolean =>
-      resources[0] !== this.#options.subject &&
+      resources[0] !== this.#options.focused &&
       resource.kind !== pvcKind &&
       /^(mounts|reads|runs as|pulls images with)$/.test(relation)
     const configuration = [...targetsByRelation].flatMap(([relation, linked]) =>
@@ -299,7 +300,7 @@ export class Drawing {
         id,
         [...linked],
         relation,
-        relation === 'runs on' || (relation === 'attached to' && this.#options.subject !== null)
+        relation === 'runs on' || (relation === 'attached to' && this.#options.focused !== null)
           ? null
           : noIds,
       )
@@ -307,7 +308,7 @@ export class Drawing {
   }
 
   #shouldDraw(resource: GraphResource, link: Link): boolean {
-    if (resource === this.#options.subject) return true
+    if (resource === this.#options.focused) return true
     const { relation, name, selector } = link
     if (relation === 'runs on' || relation === 'manages' || selector?.length === 0) return false
     // An old ReplicaSet or a finished Job can reference objects that were deleted on purpose.

@@ -12,7 +12,7 @@ export interface EvidenceSources {
 }
 
 interface Subscription<Value> {
-  readonly state: StreamSource<never, Value>
+  readonly stream: StreamSource<never, Value>
   value?: Value | undefined
 }
 
@@ -35,15 +35,15 @@ export class LiveEvidence {
 
   /** Opens the next report stream, one per call to avoid blocking. Returns false if none is left. */
   openNext(): boolean {
-    const state = this.#reportOpeners.shift()?.()
-    if (state !== undefined) this.#reports.push({ state })
-    return state !== undefined
+    const stream = this.#reportOpeners.shift()?.()
+    if (stream !== undefined) this.#reports.push({ stream })
+    return stream !== undefined
   }
 
   /** Reads the latest value of each stream. Call before each diagnosis. */
   update(): void {
     for (const subscription of [...this.#reports, ...this.#traces.values()])
-      subscription.value = subscription.state.take() ?? subscription.value
+      subscription.value = subscription.stream.take() ?? subscription.value
   }
 
   get reports(): readonly FailureReport[] {
@@ -54,14 +54,14 @@ export class LiveEvidence {
   trace(key: string, request: StalledRequest): StalledTrace | undefined {
     if (this.#usedKeys.size >= maxTraces && !this.#usedKeys.has(key)) return undefined
     this.#usedKeys.add(key)
-    if (!this.#traces.has(key)) this.#traces.set(key, { state: this.#openTrace(request) })
+    if (!this.#traces.has(key)) this.#traces.set(key, { stream: this.#openTrace(request) })
     return this.#traces.get(key)?.value
   }
 
   /** Closes traces not requested since the last call. Returns whether everything has loaded. */
   releaseUnused(): boolean {
-    for (const [key, { state }] of this.#traces)
-      if (!this.#usedKeys.has(key) && this.#traces.delete(key)) state.close()
+    for (const [key, { stream }] of this.#traces)
+      if (!this.#usedKeys.has(key) && this.#traces.delete(key)) stream.close()
     this.#usedKeys.clear()
     return (
       this.reports.every(({ complete }) => complete) && [...this.#traces.values()].every(({ value }) => value)
@@ -69,7 +69,7 @@ export class LiveEvidence {
   }
 
   close(): void {
-    for (const { state } of [...this.#reports, ...this.#traces.values()]) state.close()
+    for (const { stream } of [...this.#reports, ...this.#traces.values()]) stream.close()
     this.#traces.clear()
   }
 }

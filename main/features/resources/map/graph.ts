@@ -7,7 +7,7 @@ const maxOwnerDepth = 32
 export const extensionGroupPattern = /^(admissionregistration|apiextensions|apiregistration)\.k8s\.io$/
 
 /** A multimap from a key to resources. */
-class SummaryIndex {
+class ResourceIndex {
   readonly #sets = new Map<string, Set<GraphResource>>()
 
   get(key: string): ReadonlySet<GraphResource> {
@@ -26,16 +26,16 @@ class SummaryIndex {
 /** The loaded objects, indexed by their relations. Updates reindex only the changed object. */
 export class ResourceGraph {
   readonly #resources = new Map<string, GraphResource>()
-  readonly #byKind = new SummaryIndex()
-  readonly #byOwner = new SummaryIndex()
-  readonly #byTarget = new SummaryIndex()
-  readonly #byPodLabel = new SummaryIndex()
-  readonly #events = new SummaryIndex()
+  readonly #byKind = new ResourceIndex()
+  readonly #byOwner = new ResourceIndex()
+  readonly #byTarget = new ResourceIndex()
+  readonly #byPodLabel = new ResourceIndex()
+  readonly #eventsByObject = new ResourceIndex()
   /** Objects marked as healthy, indexed by the ID of each object that they reference. */
-  readonly #clearedByTarget = new SummaryIndex()
+  readonly #healthyByTarget = new ResourceIndex()
   readonly #targetIds = new Map<GraphResource, readonly string[]>()
   /** Objects that need to be diagnosed, because they are unhealthy or their references may be broken. */
-  readonly suspects = new Set<GraphResource>()
+  readonly needsDiagnosis = new Set<GraphResource>()
   onChange: (id: string) => void = () => undefined
 
   get(id: string): GraphResource | undefined {
@@ -52,18 +52,18 @@ export class ResourceGraph {
       this.#index(resource, true)
     }
     if (resource === undefined || resource.isFinished || !isEqual(before?.podLabels, resource.podLabels))
-      for (const dependent of this.#clearedByTarget.get(id)) {
+      for (const dependent of this.#healthyByTarget.get(id)) {
         this.#forgetTargets(dependent)
-        this.suspects.add(dependent)
+        this.needsDiagnosis.add(dependent)
       }
     this.onChange(resource?.id ?? id)
   }
 
   /** Skips diagnosis of an object until it changes, or one of these targets is deleted or relabeled. */
-  clearSuspect(resource: GraphResource, targetIds: readonly string[]): void {
-    this.suspects.delete(resource)
+  markHealthy(resource: GraphResource, targetIds: readonly string[]): void {
+    this.needsDiagnosis.delete(resource)
     this.#targetIds.set(resource, targetIds)
-    for (const id of targetIds) this.#clearedByTarget.update(id, resource, true)
+    for (const id of targetIds) this.#healthyByTarget.update(id, resource, true)
   }
 
   /** Returns the link's target, unless the link specifies a different UID. */
@@ -109,7 +109,7 @@ export class ResourceGraph {
   }
 
   warningsOf(resource: GraphResource): readonly GraphResource[] {
-    return [...this.#events.get(resource.id)].filter(event => this.ownerOf(event) === resource)
+    return [...this.#eventsByObject.get(resource.id)].filter(event => this.ownerOf(event) === resource)
   }
 
   ofKind(kind: Kind): ReadonlySet<GraphResource> {
@@ -128,14 +128,14 @@ export class ResourceGraph {
   }
 
   #forgetTargets(resource: GraphResource): void {
-    for (const id of this.#targetIds.get(resource) ?? []) this.#clearedByTarget.update(id, resource, false)
+    for (const id of this.#targetIds.get(resource) ?? []) this.#healthyByTarget.update(id, resource, false)
     this.#targetIds.delete(resource)
   }
 
   #index(resource: GraphResource, isPresent: boolean): void {
     const { kind, owners, links, namespace, podLabels } = resource
     for (const { id } of owners)
-      (kind === eventKind ? this.#events : this.#byOwner).update(id, resource, isPresent)
+      (kind === eventKind ? this.#eventsByObject : this.#byOwner).update(id, resource, isPresent)
     if (kind === eventKind) return
     this.#byKind.update(kind.key, resource, isPresent)
     for (const { id, selector, relation } of links)
@@ -151,9 +151,10 @@ export class ResourceGraph {
         this.#byPodLabel.update(`${namespace}|${key}=${podLabels[key]}`, resource, isPresent)
     }
     if (!isPresent) {
-      this.suspects.delete(resource)
+      this.needsDiagnosis.delete(resource)
       this.#forgetTargets(resource)
-    } else if (isUnhealthy(resource) || getRequiredLinks(resource).length > 0) this.suspects.add(resource)
+    } else if (isUnhealthy(resource) || getRequiredLinks(resource).length > 0)
+      this.needsDiagnosis.add(resource)
   }
 }
 

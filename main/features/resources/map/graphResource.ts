@@ -4,12 +4,12 @@ import type { ReceivedItem, StoreFactory } from '#main/cluster/watch/index.ts'
 import {
   type Application,
   detectApplication,
+  type GroupKind,
   getSliceEndpoints,
   type Health,
   type HealthState,
   healthOf,
   isBuiltInGroup,
-  type KindName,
   kinds,
   type LinkedObject,
   ownersOf,
@@ -29,8 +29,8 @@ import {
   parseApiVersion,
   printLabelSelector,
   type ResourceInfo,
+  stringMapAt,
   textAt,
-  textsAt,
 } from '#shared/kube/index.ts'
 import { truncate } from '#shared/text/index.ts'
 import { extractNetworkSpec } from './networkSpec.ts'
@@ -39,7 +39,7 @@ import { detectSymptom, type Symptom } from './symptoms.ts'
 export type Labels = Readonly<Record<string, string>>
 
 /** A kind with its `group/Kind` key. There is one instance for each kind. */
-export interface Kind extends KindName {
+export interface Kind extends GroupKind {
   readonly key: string
 }
 
@@ -85,9 +85,9 @@ export interface GraphResource {
 const knownKinds = new Map<string, Kind>()
 const emptyList: readonly never[] = []
 const noLabels: Labels = {}
-const fullObjectKinds = /^(admissionregistration\.k8s\.io\/|storage\.k8s\.io\/StorageClass$)/
+const fullObjectKindPattern = /^(admissionregistration\.k8s\.io\/|storage\.k8s\.io\/StorageClass$)/
 
-export function internKind({ group, kind }: KindName): Kind {
+export function internKind({ group, kind }: GroupKind): Kind {
   const key = `${group}/${kind}`
   const interned = knownKinds.get(key) ?? { group, kind, key }
   // Owner references can name any kind, so the cache needs a limit.
@@ -113,7 +113,7 @@ export function createLink(api: ApiClient, reference: Reference, uid = ''): Link
 }
 
 /** A link to an object that is known by name only. */
-export function linkByName(api: ApiClient, kind: KindName, namespace: string, name: string, uid = ''): Link {
+export function linkByName(api: ApiClient, kind: GroupKind, namespace: string, name: string, uid = ''): Link {
   return createLink(api, { relation: 'owns', kind, namespace, name, selector: null, isOptional: false }, uid)
 }
 
@@ -154,10 +154,10 @@ export function toGraphResource(
   const object = { ...item.object, apiVersion: apiVersionOf(info), kind: info.kind }
   const { namespace, name, uid, created } = item
   const kind = internKind(info)
-  const health = reuse(healthOf(object), previous?.health)
+  const health = reuseIfEqual(healthOf(object), previous?.health)
   const symptom = detectSymptom(kind, object, health)
   if (kind === eventKind && symptom === null) return null
-  const labels = reuse(textsAt(object, 'metadata', 'labels') ?? noLabels, previous?.labels)
+  const labels = reuseIfEqual(stringMapAt(object, 'metadata', 'labels') ?? noLabels, previous?.labels)
   const podLabels = kind === podKind ? labels : getTemplateLabels(kind, object)
   return {
     id: idOf(kind, namespace, name),
@@ -173,9 +173,9 @@ export function toGraphResource(
       podLabels === null || kind === podKind || !isBuiltInGroup(kind.group)
         ? ''
         : printLabelSelector(selectorAt(object, 'spec', 'selector') ?? []),
-    owners: reuse(getOwnerLinks(api, kind, object), previous?.owners),
+    owners: reuseIfEqual(getOwnerLinks(api, kind, object), previous?.owners),
     links: getReferenceLinks(api, object, previous?.links ?? emptyList),
-    application: reuse(
+    application: reuseIfEqual(
       detectApplication(object) ??
         (podLabels && detectApplication({ ...object, metadata: { name, namespace, labels: podLabels } })),
       previous?.application,
@@ -192,14 +192,14 @@ export function toGraphResource(
             .filter(({ isReady }) => isReady)
             .map(({ pod, addresses }) => pod?.name ?? addresses.join())
         : emptyList,
-    networkSpec: reuse(extractNetworkSpec(kind, object), previous?.networkSpec),
-    object: fullObjectKinds.test(kind.key) ? object : null,
+    networkSpec: reuseIfEqual(extractNetworkSpec(kind, object), previous?.networkSpec),
+    object: fullObjectKindPattern.test(kind.key) ? object : null,
   }
 }
 
 function getTemplateLabels(kind: Kind, object: KubeObject): Labels | null {
   if (at(podSpecOf(object), 'containers') === undefined) return null
-  return textsAt(object, ...podTemplatePath(kind), 'metadata', 'labels')
+  return stringMapAt(object, ...podTemplatePath(kind), 'metadata', 'labels')
 }
 
 function getOwnerLinks(api: ApiClient, kind: Kind, object: KubeObject): readonly Link[] {
@@ -226,13 +226,13 @@ function getOwnerLinks(api: ApiClient, kind: Kind, object: KubeObject): readonly
 function getReferenceLinks(api: ApiClient, object: KubeObject, reusable: readonly Link[]): readonly Link[] {
   const links = new Map<string, Link>()
   for (const reference of referencesOf(object)) {
-    const link = reuse(createLink(api, reference), reusable[links.size])
+    const link = reuseIfEqual(createLink(api, reference), reusable[links.size])
     if (links.get(link.id)?.isOptional !== false) links.set(link.id, link)
   }
   return links.size === 0 ? emptyList : [...links.values()]
 }
 
-function reuse<Value>(value: Value, existing: Value | undefined): Value {
+function reuseIfEqual<Value>(value: Value, existing: Value | undefined): Value {
   return existing !== undefined && isEqual(value, existing) ? existing : value
 }
 
@@ -263,11 +263,11 @@ const objectStoreFactory = createStoreFactory('objects')
 const metadataStoreFactory = createStoreFactory('metadata')
 
 /** Kinds watched as metadata only, because their content is large or sensitive and not needed. */
-const metadataKinds =
+const metadataKindPattern =
   /^(\/(ConfigMap|Secret|ServiceAccount)|apps\/ControllerRevision|rbac\.[^/]+\/(Cluster)?Role|coordination\.k8s\.io\/Lease)$/
 
 export function getStoreFactory(kind: Kind): StoreFactory<SummaryStore<GraphResource>> {
-  return metadataKinds.test(kind.key) ? metadataStoreFactory : objectStoreFactory
+  return metadataKindPattern.test(kind.key) ? metadataStoreFactory : objectStoreFactory
 }
 
 export function byId(a: GraphResource, b: GraphResource): number {

@@ -1,19 +1,19 @@
 import { type Application, applicationGroupId } from '#shared/kinds/index.ts'
 import type { GraphResource } from './graphResource.ts'
 
-export interface GroupName {
+export interface GroupIdentity {
   readonly id: string
   readonly title: string
   readonly application: Application | null
   readonly namespace: string
 }
 
-export interface Group extends GroupName {
+export interface Group extends GroupIdentity {
   readonly members: Map<string, GraphResource>
 }
 
 /** Identifies an application's group on the resource map or, for null, a namespace's ungrouped objects. */
-export function createGroupName(application: Application | null, namespace: string): GroupName {
+export function createGroupIdentity(application: Application | null, namespace: string): GroupIdentity {
   return application === null
     ? { id: `ungrouped|${namespace}`, title: namespace || 'Cluster resources', application, namespace }
     : {

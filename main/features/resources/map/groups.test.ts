@@ -9,7 +9,7 @@ const apiGroups: Record<string, string> = {
   Ingress: 'networking.k8s.io',
 }
 
-function createSummary(id: string, owner: string | null, metadata: object, spec: object) {
+function createResource(id: string, owner: string | null, metadata: object, spec: object) {
   const [kind = '', name = ''] = id.split('/')
   const [ownerKind, ownerName] = owner?.split('/') ?? []
   const ownerReferences = owner
@@ -24,22 +24,22 @@ function createSummary(id: string, owner: string | null, metadata: object, spec:
   )!
 }
 
-const summaries = ['web', 'db'].flatMap(name => {
+const resources = ['web', 'db'].flatMap(name => {
   const labels = { role: name }
   const spec = { containers: [], volumes: [{ name: 'data', persistentVolumeClaim: { claimName: name } }] }
   const template = { metadata: { labels }, spec }
   return [
-    createSummary(
+    createResource(
       `Deployment/${name}`,
       null,
       { annotations: { 'meta.helm.sh/release-name': name } },
       { template },
     ),
-    createSummary(`ReplicaSet/${name}`, `Deployment/${name}`, {}, { template }),
-    createSummary(`Pod/${name}`, `ReplicaSet/${name}`, { labels }, spec),
-    createSummary(`PersistentVolumeClaim/${name}`, null, {}, {}),
-    createSummary(`Service/${name}`, null, {}, { selector: labels }),
-    createSummary(`Ingress/${name}`, null, {}, { defaultBackend: { service: { name } } }),
+    createResource(`ReplicaSet/${name}`, `Deployment/${name}`, {}, { template }),
+    createResource(`Pod/${name}`, `ReplicaSet/${name}`, { labels }, spec),
+    createResource(`PersistentVolumeClaim/${name}`, null, {}, {}),
+    createResource(`Service/${name}`, null, {}, { selector: labels }),
+    createResource(`Ingress/${name}`, null, {}, { defaultBackend: { service: { name } } }),
   ]
 })
 
@@ -51,9 +51,9 @@ it('matches freshly computed groups after each random addition or deletion', () 
   let seed = 7
   for (let step = 0; step < 2000; step++) {
     seed = (seed * 48_271) % 2_147_483_647
-    const changed = summaries[seed % summaries.length]!
-    graph.set(changed.id, graph.get(changed.id) ? undefined : changed)
-    const loadedResources = summaries.filter(({ id }) => graph.get(id))
+    const toggled = resources[seed % resources.length]!
+    graph.set(toggled.id, graph.get(toggled.id) ? undefined : toggled)
+    const loadedResources = resources.filter(({ id }) => graph.get(id))
     expect(loadedResources.map(item => grouping.groupOf(item)?.id)).toEqual(
       loadedResources.map(item => getApplicationGroup(item, graph).id),
     )
@@ -61,7 +61,7 @@ it('matches freshly computed groups after each random addition or deletion', () 
       loadedResources.length,
     )
   }
-  for (const item of summaries) graph.set(item.id, item)
+  for (const item of resources) graph.set(item.id, item)
   expect([...grouping.sorted.keys()].map(({ title, members }) => [title, members.size])).toEqual([
     ['db', 6],
     ['web', 6],

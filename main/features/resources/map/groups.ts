@@ -1,31 +1,31 @@
 import { isEqual, matchesLabels } from '#shared/kube/index.ts'
 import type { ResourceGraph } from './graph.ts'
 import { type GraphResource, type Link, podKind, pvcKind } from './graphResource.ts'
-import { createGroupName, type Group, type GroupName } from './groupNames.ts'
+import { createGroupIdentity, type Group, type GroupIdentity } from './groupNames.ts'
 import { mergeGroups } from './mergedGroups.ts'
 
 /** Assigns objects to groups as they change. */
 export class Grouping {
   readonly #graph: ResourceGraph
-  readonly #nameOf: (resource: GraphResource, graph: ResourceGraph) => GroupName
+  readonly #getGroup: (resource: GraphResource, graph: ResourceGraph) => GroupIdentity
   readonly #isMember: (resource: GraphResource) => boolean
   readonly #groups = new Map<string, Group>()
   readonly #groupByMember = new Map<string, Group>()
   /** IDs of the objects that are grouped with the workload they select, by namespace. */
-  readonly #selectorIds = new Map<string, Set<string>>()
+  readonly #selectingIds = new Map<string, Set<string>>()
   #sorted: ReadonlyMap<Group, readonly Group[]> | null = null
 
   constructor(
     graph: ResourceGraph,
-    nameOf: (resource: GraphResource, graph: ResourceGraph) => GroupName,
+    getGroup: (resource: GraphResource, graph: ResourceGraph) => GroupIdentity,
     isMember: (resource: GraphResource) => boolean,
   ) {
     this.#graph = graph
-    this.#nameOf = nameOf
+    this.#getGroup = getGroup
     this.#isMember = isMember
   }
 
-  get size(): number {
+  get memberCount(): number {
     return this.#groupByMember.size
   }
 
@@ -44,9 +44,9 @@ export class Grouping {
     for (const next of queue) {
       const resource = this.#graph.get(next)
       if (resource !== undefined && findGroupingLink(resource)?.selector)
-        this.#selectorIds.set(
+        this.#selectingIds.set(
           resource.namespace,
-          (this.#selectorIds.get(resource.namespace) ?? new Set<string>()).add(next),
+          (this.#selectingIds.get(resource.namespace) ?? new Set<string>()).add(next),
         )
       const previous = this.#groupByMember.get(next)?.members.get(next)
       if (!this.#assign(next, resource)) continue
@@ -62,7 +62,7 @@ export class Grouping {
     if (!resource?.podLabels) return []
     const { namespace, podLabels, links, kind } = resource
     const pvcIds = kind === podKind ? links.filter(link => link.kind === pvcKind).map(({ id }) => id) : []
-    const ids = this.#selectorIds.get(namespace) ?? new Set<string>()
+    const ids = this.#selectingIds.get(namespace) ?? new Set<string>()
     const matchingIds = [...ids].filter(id => {
       const other = this.#graph.get(id)
       const selector = other && findGroupingLink(other)?.selector
@@ -75,23 +75,23 @@ export class Grouping {
   /** Returns whether the object moved. */
   #assign(id: string, resource: GraphResource | undefined): boolean {
     const oldGroup = this.#groupByMember.get(id)
-    const name =
-      resource !== undefined && this.#isMember(resource) ? this.#nameOf(resource, this.#graph) : undefined
+    const newGroup =
+      resource !== undefined && this.#isMember(resource) ? this.#getGroup(resource, this.#graph) : undefined
     // The labels of top-level objects decide which groups are merged.
     const previous = oldGroup?.members.get(id)
     if (
       (resource ?? previous)?.owners.length === 0 &&
-      (oldGroup?.id !== name?.id || !hasSameLabels(previous, resource)) &&
-      (oldGroup ?? name)
+      (oldGroup?.id !== newGroup?.id || !hasSameLabels(previous, resource)) &&
+      (oldGroup ?? newGroup)
     )
       this.#sorted = null
-    if (oldGroup !== undefined && oldGroup.id !== name?.id) {
+    if (oldGroup !== undefined && oldGroup.id !== newGroup?.id) {
       this.#groupByMember.delete(id)
       oldGroup.members.delete(id)
       if (oldGroup.members.size === 0 && this.#groups.delete(oldGroup.id)) this.#sorted = null
     }
-    if (resource === undefined || name === undefined) return oldGroup !== undefined
-    const group = this.#groups.get(name.id) ?? { ...name, members: new Map() }
+    if (resource === undefined || newGroup === undefined) return oldGroup !== undefined
+    const group = this.#groups.get(newGroup.id) ?? { ...newGroup, members: new Map() }
     if (group.members.size === 0) {
       this.#groups.set(group.id, group)
       this.#sorted = null
@@ -106,8 +106,8 @@ function hasSameLabels(a: GraphResource | undefined, b: GraphResource | undefine
   return isEqual(a?.labels, b?.labels) && isEqual(a?.podLabels, b?.podLabels)
 }
 
-export function getNamespaceGroup({ namespace }: GraphResource): GroupName {
-  return { ...createGroupName(null, namespace), id: `namespace|${namespace}` }
+export function getNamespaceGroup({ namespace }: GraphResource): GroupIdentity {
+  return { ...createGroupIdentity(null, namespace), id: `namespace|${namespace}` }
 }
 
 /** Returns the link that determines the group of an unlabeled Service, route or autoscaler. */
@@ -134,12 +134,12 @@ function findGroupSource(resource: GraphResource, graph: ResourceGraph): GraphRe
 }
 
 /** Groups an object with its topmost owner. */
-export function getApplicationGroup(resource: GraphResource, graph: ResourceGraph): GroupName {
+export function getApplicationGroup(resource: GraphResource, graph: ResourceGraph): GroupIdentity {
   // Resolve twice, to get from a route through its Service to the workload.
   const source = findGroupSource(resource, graph) ?? resource
   const finalSource = findGroupSource(source, graph) ?? source
   const { application, namespace } = graph.rootOf(finalSource, isGitOpsObject) ?? resource
-  return createGroupName(application, namespace)
+  return createGroupIdentity(application, namespace)
 }
 
 /** GitOps objects start their own group, even if an ApplicationSet or another object owns them. */

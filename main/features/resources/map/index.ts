@@ -17,19 +17,19 @@ import { type MapContent, ScopeMap } from './scopeMap.ts'
 interface GraphDependencies extends ViewDependencies {
   readonly evidence: EvidenceSources
   /** The time of a snapshot in milliseconds since the epoch. Null for a live cluster. */
-  readonly takenAt: (context: ContextId) => number | null
+  readonly getSnapshotTime: (context: ContextId) => number | null
 }
 
 const mapIntervalMs = 100
 const problemsIntervalMs = 500
 
 export function createGraphHandlers(deps: GraphDependencies): HandlersOf<'graph'> {
-  const { contexts, clock, takenAt } = deps
+  const { contexts, clock, getSnapshotTime } = deps
   const createOptions = (context: ContextId, notify: () => void): LiveGraphOptions => ({
     ...deps,
     api: contexts.get(context),
     notify,
-    now: () => takenAt(context) ?? clock.now(),
+    now: () => getSnapshotTime(context) ?? clock.now(),
   })
   const watchBackgroundProblems = shareStream(
     ({ context }, notify) =>

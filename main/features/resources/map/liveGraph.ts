@@ -1,7 +1,7 @@
 import type { LiveViewOptions } from '#main/cluster/live/index.ts'
-import { diagnosisSlicer, type Slicer } from '#main/cluster/watch/index.ts'
+import { checksTimeSlicer, type TimeSlicer } from '#main/cluster/watch/index.ts'
 import type { Timer, Unsubscribe } from '#shared/async/index.ts'
-import type { Coverage } from '#shared/ipc/index.ts'
+import type { LoadStatus } from '#shared/ipc/index.ts'
 import type { EvidenceSources } from './evidence.ts'
 import { ClusterReader } from './reader.ts'
 
@@ -12,26 +12,26 @@ export interface LiveGraphOptions extends LiveViewOptions {
 }
 
 /** Computes a value from the graph. Must use `slicer` to yield to the event loop regularly. */
-export type GraphQuery<Value> = (reader: ClusterReader, now: number, slicer: Slicer) => Promise<Value>
+export type GraphQuery<Value> = (reader: ClusterReader, now: number, slicer: TimeSlicer) => Promise<Value>
 
 const loadingIntervalMs = 20
 /** Recompute periodically, because a grace period can expire without a watch event. */
-const refreshMs = 10_000
+const refreshIntervalMs = 10_000
 
 /** A stream that recomputes its value after changes, at most once per interval, and sends it if it differs. */
-export class LiveGraph<Value extends Partial<Coverage>> {
+export class LiveGraph<Value extends Partial<LoadStatus>> {
   readonly #options: LiveGraphOptions
   readonly #intervalMs: number
   readonly #compute: GraphQuery<Value>
   readonly #reader: ClusterReader
   readonly #unsubscribe: Unsubscribe
   #timer: Timer | null = null
-  #isChanged = true
+  #isDirty = true
   #isBusy = false
   #isClosed = false
   #lastSentJson = ''
   #generation = 0
-  #pendingValue: (Value & Coverage) | undefined
+  #pendingValue: (Value & LoadStatus) | undefined
   #failure: unknown
 
   constructor(options: LiveGraphOptions, intervalMs: number, compute: GraphQuery<Value>) {
@@ -49,7 +49,7 @@ export class LiveGraph<Value extends Partial<Coverage>> {
   }
 
   invalidate(): void {
-    this.#isChanged = true
+    this.#isDirty = true
     if (this.#isBusy || this.#isClosed) return
     this.#isBusy = true
     this.#timer?.cancel()
@@ -64,7 +64,7 @@ export class LiveGraph<Value extends Partial<Coverage>> {
     this.invalidate()
   }
 
-  take(): (Value & Coverage) | undefined {
+  take(): (Value & LoadStatus) | undefined {
     if (this.#failure !== undefined) throw this.#failure
     const value = this.#pendingValue
     this.#pendingValue = undefined
@@ -87,8 +87,8 @@ export class LiveGraph<Value extends Partial<Coverage>> {
       if (this.#pendingValue !== undefined) notify()
       this.#timer = clock.after(pauseMs, () => {
         this.#isBusy = false
-        if (this.#isChanged) this.invalidate()
-        else this.#timer = clock.after(refreshMs, () => this.invalidate())
+        if (this.#isDirty) this.invalidate()
+        else this.#timer = clock.after(refreshIntervalMs, () => this.invalidate())
       })
     } catch (error) {
       // Rethrown by take(), where the router reports it.
@@ -101,14 +101,14 @@ export class LiveGraph<Value extends Partial<Coverage>> {
   /** Returns how long to wait before the next computation. Slow computations run less often. */
   async #recompute(): Promise<number> {
     const { clock, now } = this.#options
-    while (this.#reader.evidence.openNext()) await diagnosisSlicer.pause()
-    await this.#reader.loader.update(diagnosisSlicer)
-    this.#isChanged = false
+    while (this.#reader.evidence.openNext()) await checksTimeSlicer.pause()
+    await this.#reader.loader.update(checksTimeSlicer)
+    this.#isDirty = false
     this.#reader.evidence.update()
     const start = clock.elapsed()
     const generation = this.#generation
-    const computed = await this.#compute(this.#reader, now(), diagnosisSlicer)
-    const value = { ...computed, ...combineCoverage([this.#reader.releaseUnused(), computed]) }
+    const computed = await this.#compute(this.#reader, now(), checksTimeSlicer)
+    const value = { ...computed, ...combineLoadStatus([this.#reader.releaseUnused(), computed]) }
     if (generation !== this.#generation) return 0
     const json = JSON.stringify(value)
     if (json !== this.#lastSentJson) this.#pendingValue = value
@@ -120,7 +120,7 @@ export class LiveGraph<Value extends Partial<Coverage>> {
   }
 }
 
-export function combineCoverage(parts: readonly Partial<Coverage>[]): Coverage {
+export function combineLoadStatus(parts: readonly Partial<LoadStatus>[]): LoadStatus {
   const gaps = parts.flatMap(({ unreadable = [] }) => unreadable)
   return {
     complete: parts.every(({ complete }) => complete !== false),

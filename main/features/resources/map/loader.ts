@@ -1,8 +1,8 @@
 import { KindWatch, type KindWatchOptions, type SummaryStore } from '#main/cluster/live/index.ts'
-import type { Slicer } from '#main/cluster/watch/index.ts'
+import type { TimeSlicer } from '#main/cluster/watch/index.ts'
 import type { Unsubscribe } from '#shared/async/index.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
-import type { Coverage, OverviewSource } from '#shared/ipc/index.ts'
+import type { LoadStatus, OverviewSource } from '#shared/ipc/index.ts'
 import type { ResourceGraph } from './graph.ts'
 import { eventKind, type GraphResource, getStoreFactory, type Kind } from './graphResource.ts'
 
@@ -10,7 +10,7 @@ import { eventKind, type GraphResource, getStoreFactory, type Kind } from './gra
 export type Availability = 'known' | 'loading' | 'unreadable' | 'notServed'
 
 /** Selectors that narrow a watch on the API server. */
-export interface Filter {
+export interface WatchFilter {
   readonly labelSelector?: string
   readonly fieldSelector?: string
 }
@@ -19,19 +19,19 @@ interface Watch {
   readonly kind: Kind
   readonly watcher: KindWatch<GraphResource>
   /** The state when the graph was last brought up to date. Null before that. */
-  source: OverviewSource | null
+  status: OverviewSource | null
   isUsed: boolean
 }
 
-interface Attachment {
+interface Subscription {
   readonly kind: Kind
   readonly unsubscribe: Unsubscribe
 }
 
 /** After this many filtered watches of one kind and namespace, one unfiltered watch is cheaper. */
-const maxFiltered = 4
+const maxFilteredWatches = 4
 /** A higher limit for Pods and Secrets, because a namespace can contain thousands. */
-const maxFilteredLarge = 20
+const maxPodOrSecretWatches = 20
 const maxWatches = 250
 const watchLimitError: AppErrorBody = {
   kind: 'invalid',
@@ -44,9 +44,9 @@ export class GraphLoader {
   readonly #options: KindWatchOptions
   readonly #graph: ResourceGraph
   /** Watches keyed by kind, then namespace, then filter. */
-  readonly #scopes = new Map<string, Map<string, Map<string, Watch>>>()
+  readonly #watchIndex = new Map<string, Map<string, Map<string, Watch>>>()
   readonly #watches = new Map<Watch, Unsubscribe>()
-  readonly #attached = new Map<SummaryStore<GraphResource>, Attachment>()
+  readonly #subscriptions = new Map<SummaryStore<GraphResource>, Subscription>()
   readonly #pending = new Map<
     SummaryStore<GraphResource>,
     { readonly kind: Kind; readonly keys: Set<string> }
@@ -59,8 +59,9 @@ export class GraphLoader {
   }
 
   /** Watches the objects, unless a wider watch already includes them. An empty namespace means all. */
-  require(kind: Kind, namespace: string, filter?: () => Filter): Availability {
-    const watch = this.#findUnfiltered(kind, namespace) ?? this.#watch(kind, namespace, filter?.() ?? {})
+  require(kind: Kind, namespace: string, filter?: () => WatchFilter): Availability {
+    const watch =
+      this.#findUnfiltered(kind, namespace) ?? this.#ensureWatch(kind, namespace, filter?.() ?? {})
     if (watch === null) return 'unreadable'
     watch.isUsed = true
     return availabilityOf(watch, namespace)
@@ -74,17 +75,17 @@ export class GraphLoader {
 
   /** Whether the cluster-wide watch of this kind has delivered objects or an error. */
   hasResponded(kind: Kind): boolean {
-    const source = this.#findUnfiltered(kind, '')?.source
-    return !!source && (source.state !== 'loading' || source.received > 0)
+    const status = this.#findUnfiltered(kind, '')?.status
+    return !!status && (status.state !== 'loading' || status.received > 0)
   }
 
   /** The namespaces watched individually because a cluster-wide list of this kind is forbidden. */
   fallbackNamespaces(kind: Kind): readonly string[] {
-    return this.#findUnfiltered(kind, '')?.source?.namespaces ?? []
+    return this.#findUnfiltered(kind, '')?.status?.namespaces ?? []
   }
 
   /** Applies all changes to the graph, pausing to keep the main thread responsive. */
-  async update(slicer: Slicer): Promise<void> {
+  async update(slicer: TimeSlicer): Promise<void> {
     for (this.#syncStores(); this.#pending.size > 0; this.#syncStores())
       for (const [store, { kind, keys }] of this.#pending) {
         for (const key of keys) {
@@ -95,7 +96,7 @@ export class GraphLoader {
         this.#pending.delete(store)
       }
     for (const watch of this.#watches.keys())
-      watch.source = watch.watcher.isFallbackLoading ? null : watch.watcher.source()
+      watch.status = watch.watcher.isFallbackLoading ? null : watch.watcher.getStatus()
   }
 
   get isComplete(): boolean {
@@ -103,15 +104,15 @@ export class GraphLoader {
   }
 
   /** Closes the watches that the last computation did not require, and returns the others' errors. */
-  releaseUnused(): Omit<Coverage, 'complete'> {
+  releaseUnused(): Omit<LoadStatus, 'complete'> {
     const unreadable = new Map([...this.#kindsOverLimit].map(kind => [kind, watchLimitError]))
     let staleSince: number | null = null
     for (const [watch, close] of this.#watches) {
-      const { isUsed, source, kind } = watch
+      const { isUsed, status, kind } = watch
       watch.isUsed = false
       if (!isUsed) close()
-      else if (source?.state === 'stale') staleSince = Math.max(staleSince ?? 0, source.since)
-      else if (source?.error) unreadable.set(kind.kind, source.error)
+      else if (status?.state === 'stale') staleSince = Math.max(staleSince ?? 0, status.since)
+      else if (status?.error) unreadable.set(kind.kind, status.error)
     }
     this.#kindsOverLimit.clear()
     return { staleSince, unreadable: [...unreadable].map(([kind, error]) => ({ kind, error })) }
@@ -119,24 +120,27 @@ export class GraphLoader {
 
   close(): void {
     for (const close of this.#watches.values()) close()
-    for (const { unsubscribe } of this.#attached.values()) unsubscribe()
-    this.#attached.clear()
+    for (const { unsubscribe } of this.#subscriptions.values()) unsubscribe()
+    this.#subscriptions.clear()
     this.#pending.clear()
   }
 
   #findUnfiltered(kind: Kind, namespace: string): Watch | undefined {
-    const namespaces = this.#scopes.get(kind.key)
+    const namespaces = this.#watchIndex.get(kind.key)
     return namespaces?.get('')?.get('') ?? namespaces?.get(namespace)?.get('')
   }
 
-  #watch(kind: Kind, namespace: string, filter: Filter): Watch | null {
-    const namespaces = this.#scopes.get(kind.key) ?? new Map<string, Map<string, Watch>>()
+  #ensureWatch(kind: Kind, namespace: string, filter: WatchFilter): Watch | null {
+    const namespaces = this.#watchIndex.get(kind.key) ?? new Map<string, Map<string, Watch>>()
     const filters = namespaces.get(namespace) ?? new Map<string, Watch>()
     const key = filter.fieldSelector ?? filter.labelSelector ?? ''
     const existing = filters.get(key)
     if (existing !== undefined) return existing
-    if (key !== '' && filters.size >= (/^\/(Pod|Secret)$/.test(kind.key) ? maxFilteredLarge : maxFiltered))
-      return this.#watch(kind, namespace, {})
+    if (
+      key !== '' &&
+      filters.size >= (/^\/(Pod|Secret)$/.test(kind.key) ? maxPodOrSecretWatches : maxFilteredWatches)
+    )
+      return this.#ensureWatch(kind, namespace, {})
     if (this.#watches.size >= maxWatches) {
       this.#kindsOverLimit.add(kind.kind)
       return null
@@ -147,8 +151,8 @@ export class GraphLoader {
       ...(namespace === '' ? {} : { namespace }),
       storeFactory: getStoreFactory(kind),
     })
-    const watch: Watch = { kind, watcher, source: null, isUsed: true }
-    this.#scopes.set(kind.key, namespaces.set(namespace, filters.set(key, watch)))
+    const watch: Watch = { kind, watcher, status: null, isUsed: true }
+    this.#watchIndex.set(kind.key, namespaces.set(namespace, filters.set(key, watch)))
     this.#watches.set(watch, () => {
       watcher.close()
       this.#watches.delete(watch)
@@ -165,15 +169,15 @@ export class GraphLoader {
         watcher.stores.map(store => [store, kind] as const),
       ),
     )
-    for (const [store, { kind, unsubscribe }] of this.#attached) {
+    for (const [store, { kind, unsubscribe }] of this.#subscriptions) {
       if (activeStores.has(store)) continue
       unsubscribe()
-      this.#attached.delete(store)
+      this.#subscriptions.delete(store)
       for (const key of store.summaries.keys()) this.#enqueue(store, kind, key)
     }
     for (const [store, kind] of activeStores) {
-      if (this.#attached.has(store)) continue
-      this.#attached.set(store, {
+      if (this.#subscriptions.has(store)) continue
+      this.#subscriptions.set(store, {
         kind,
         unsubscribe: store.subscribe(key => this.#enqueue(store, kind, key)),
       })
@@ -194,18 +198,18 @@ export class GraphLoader {
     kind: Kind,
     key: string,
   ): GraphResource | undefined {
-    let resource = this.#attached.has(changedStore) ? changedStore.summaries.get(key) : undefined
+    let resource = this.#subscriptions.has(changedStore) ? changedStore.summaries.get(key) : undefined
     if (resource === undefined)
-      for (const [store, other] of this.#attached)
+      for (const [store, other] of this.#subscriptions)
         if (other.kind.key === kind.key) resource ??= store.summaries.get(key)
     return resource
   }
 }
 
-function availabilityOf({ source }: Watch, namespace: string): Availability {
-  if (source === null) return 'loading'
-  if (source.state !== 'live' && source.state !== 'stale') return source.state
-  return source.state === 'stale' || source.error === null || source.namespaces.includes(namespace)
+function availabilityOf({ status }: Watch, namespace: string): Availability {
+  if (status === null) return 'loading'
+  if (status.state !== 'live' && status.state !== 'stale') return status.state
+  return status.state === 'stale' || status.error === null || status.namespaces.includes(namespace)
     ? 'known'
     : 'unreadable'
 }

@@ -1,9 +1,9 @@
 /** Combines groups that belong to the same application, and gives each result a unique title. */
 import { applicationGroupId } from '#shared/kinds/index.ts'
-import { createGroupName, type Group } from './groupNames.ts'
+import { createGroupIdentity, type Group } from './groupNames.ts'
 
 /** If more groups than this would merge into a namespace's default group, they stay separate. */
-const maxComponents = 60
+const maxDefaultGroupParts = 60
 
 /** Returns the merged groups, sorted by title, each mapped to its source groups. */
 export function mergeGroups(groups: ReadonlyMap<string, Group>): ReadonlyMap<Group, readonly Group[]> {
@@ -15,7 +15,7 @@ export function mergeGroups(groups: ReadonlyMap<string, Group>): ReadonlyMap<Gro
     merged.set(group.id, entry)
   }
   for (const [id, { group, parts }] of [...merged]) {
-    if (group.application !== null || parts.length <= maxComponents) continue
+    if (group.application !== null || parts.length <= maxDefaultGroupParts) continue
     merged.delete(id)
     for (const part of parts)
       merged.set(part.id, { group: part, parts: [...(merged.get(part.id)?.parts ?? []), part] })
@@ -52,13 +52,13 @@ function findParent(group: Group): Group | undefined {
   const { application, namespace, members } = group
   if (application?.source !== 'Labels') return undefined
   const roots = [...members.values()].filter(({ owners }) => owners.length === 0)
-  const valuesOf = (key: string): ReadonlySet<string> =>
+  const getLabelValues = (key: string): ReadonlySet<string> =>
     new Set(roots.flatMap(({ labels, podLabels }) => labels[key] || podLabels?.[key] || []))
-  const [name, secondName] = valuesOf('app.kubernetes.io/part-of')
+  const [name, secondName] = getLabelValues('app.kubernetes.io/part-of')
   if (name !== undefined && secondName === undefined)
-    return { ...group, ...createGroupName({ ...application, name }, namespace) }
-  const isComponent = name === undefined && valuesOf('app.kubernetes.io/instance').size === 0
-  return isComponent ? { ...group, ...createGroupName(null, namespace) } : undefined
+    return { ...group, ...createGroupIdentity({ ...application, name }, namespace) }
+  const usesDefaultGroup = name === undefined && getLabelValues('app.kubernetes.io/instance').size === 0
+  return usesDefaultGroup ? { ...group, ...createGroupIdentity(null, namespace) } : undefined
 }
 
 function withUniqueTitles(groups: readonly Group[]): readonly Group[] {

@@ -1,20 +1,20 @@
-import { getRouteBackends, type KindName, routeKinds } from '#shared/kinds/index.ts'
+import { type GroupKind, getRouteBackends, routeKinds } from '#shared/kinds/index.ts'
 import { at, fieldsOf, type KubeObject, listAt, textAt } from '#shared/kube/index.ts'
-import { parseBlock, privateAddresses } from '#shared/network/addresses.ts'
+import { parseCidrBlock, privateAddresses } from '#shared/network/addresses.ts'
 import { isNetworkPolicy } from '#shared/network/model.ts'
 import { overlaps } from '#shared/network/ranges.ts'
 
-export function isRoute({ group, kind }: KindName): boolean {
+export function isRoute({ group, kind }: GroupKind): boolean {
   return routeKinds.some(item => item.kind === kind && item.group === group)
 }
 
 /** Extracts the fields needed to check routes against network policies. Null for unrelated kinds. */
-export function extractNetworkSpec(kind: KindName, object: KubeObject): unknown {
+export function extractNetworkSpec(kind: GroupKind, object: KubeObject): unknown {
   const { hostNetwork, type, selector, ports, ingressClassName } = fieldsOf(object.spec)
   if (kind.kind === 'Pod') {
     const containers = [...listAt(object.spec, 'containers'), ...listAt(object.spec, 'initContainers')]
     // Keep only whether the Pod IP is private, so that all replicas produce the same result.
-    const isPrivate = overlaps(parseBlock(textAt(object, 'status', 'podIP')) ?? [], privateAddresses)
+    const isPrivate = overlaps(parseCidrBlock(textAt(object, 'status', 'podIP')) ?? [], privateAddresses)
     return {
       hostNetwork,
       isPrivate,

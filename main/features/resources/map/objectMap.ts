@@ -1,13 +1,13 @@
 import { appError } from '#shared/errors/index.ts'
 import type { MapOptions, MapScope } from '#shared/ipc/index.ts'
-import { type KindName, kindInfo, podSelectorKinds, type Relation, routeKinds } from '#shared/kinds/index.ts'
+import { type GroupKind, kindInfo, podSelectorKinds, type Relation, routeKinds } from '#shared/kinds/index.ts'
 import { matchesLabels } from '#shared/kube/index.ts'
 import { worstOf } from './causes.ts'
 import { Diagnosis } from './diagnosis.ts'
-import { Drawing } from './drawing.ts'
+import { MapBuilder } from './drawing.ts'
 import { extensionGroupPattern } from './graph.ts'
 import { type GraphResource, internKind, linkByName } from './graphResource.ts'
-import { combineCoverage, type GraphQuery } from './liveGraph.ts'
+import { combineLoadStatus, type GraphQuery } from './liveGraph.ts'
 import type { ClusterReader } from './reader.ts'
 import { formatCycleNotice, type MapContent, maxNodes } from './scopeMap.ts'
 
@@ -28,39 +28,39 @@ export function createObjectMapQuery(
         'gone',
         `The API server does not serve ${ref.resource.resource} in version ${ref.resource.version}.`,
       )
-    const options = getOptions()
+    const mapOptions = getOptions()
     const link = linkByName(api, info, ref.namespace, ref.name)
     const {
-      summaries: [subject = null],
+      resources: [focused = null],
       availability,
     } = reader.find(link)
     const diagnosis = new Diagnosis(reader, now)
-    const drawing = new Drawing({
+    const builder = new MapBuilder({
       id: groupId,
       diagnosis,
-      options,
+      mapOptions,
       maxNodes: isFlat ? maxFlatNodes : maxNodes,
       isFlat,
       skipKindScan: commonKindsOnly,
-      subject,
+      focused,
       isInGroup: () => true,
-      prominent: new Set(),
+      keepVisible: new Set(),
     })
-    if (subject === null) drawing.addPlaceholder(link, availability, null)
+    if (focused === null) builder.addPlaceholder(link, availability, null)
     else {
-      drawing.addRoots([subject])
-      addOwners(drawing, reader, subject)
-      addConsumers(drawing, reader, subject)
+      builder.addRoots([focused])
+      addOwners(builder, reader, focused)
+      addConsumers(builder, reader, focused)
     }
-    const { nodes, edges } = drawing.canvas.finish(options)
+    const { nodes, edges } = builder.canvas.finish(mapOptions)
     const count = nodes.reduce(
       (sum, node) => sum + (node.type === 'object' || node.type === 'stack' ? node.count : 0),
-      drawing.canvas.omittedCount,
+      builder.canvas.omittedCount,
     )
-    const subjectNode = nodes.find(node => node.isSubject)
-    const state = worstOf(subjectNode?.health.state ?? null, subjectNode?.descendantHealth ?? null)
+    const focusedNode = nodes.find(node => node.isFocused)
+    const state = worstOf(focusedNode?.health.state ?? null, focusedNode?.descendantHealth ?? null)
     // The health of webhooks, CRDs and APIServices comes from the admission reports.
-    const coverage = combineCoverage(extensionGroupPattern.test(info.group) ? reader.evidence.reports : [])
+    const coverage = combineLoadStatus(extensionGroupPattern.test(info.group) ? reader.evidence.reports : [])
     return {
       ...coverage,
       unreadable: coverage.unreadable.filter(({ object = ref.name }) => object === ref.name),
@@ -75,34 +75,34 @@ export function createObjectMapQuery(
           isExpanded: true,
           nodes,
           edges,
-          omitted: drawing.canvas.omittedCount,
+          omitted: builder.canvas.omittedCount,
         },
       ],
       omittedGroups: 0,
       objectCount: count,
-      notices: subject !== null && reader.graph.rootOf(subject) === null ? [formatCycleNotice(subject)] : [],
+      notices: focused !== null && reader.graph.rootOf(focused) === null ? [formatCycleNotice(focused)] : [],
     }
   }
 }
 
-function addOwners(drawing: Drawing, reader: ClusterReader, subject: GraphResource): void {
-  const visited = new Set([subject])
+function addOwners(builder: MapBuilder, reader: ClusterReader, focused: GraphResource): void {
+  const visited = new Set([focused])
   for (const resource of visited)
     for (const link of resource.owners) {
-      const { summaries: resources, availability } = reader.find(link)
+      const { resources, availability } = reader.find(link)
       if (resources.length === 0)
-        drawing.canvas.connect(
-          drawing.addPlaceholder(link, availability, resource),
-          drawing.nodeOf(resource),
+        builder.canvas.connect(
+          builder.addPlaceholder(link, availability, resource),
+          builder.nodeIdOf(resource),
           'owns',
         )
-      drawing.addReferrers(resources, drawing.nodeOf(resource), 'owns')
+      builder.addReferrers(resources, builder.nodeIdOf(resource), 'owns')
       if (resources[0] !== undefined && visited.size < maxNodes) visited.add(resources[0])
     }
 }
 
 /** The constraint kind that a Gatekeeper template defines. */
-function getConstraintKinds({ api }: ClusterReader, { kind, name }: GraphResource): readonly KindName[] {
+function getConstraintKinds({ api }: ClusterReader, { kind, name }: GraphResource): readonly GroupKind[] {
   if (kind.key !== 'templates.gatekeeper.sh/ConstraintTemplate') return []
   const { resources } = api.discovery.get()
   return resources.filter(
@@ -110,36 +110,36 @@ function getConstraintKinds({ api }: ClusterReader, { kind, name }: GraphResourc
   )
 }
 
-function addConsumers(drawing: Drawing, reader: ClusterReader, subject: GraphResource): void {
+function addConsumers(builder: MapBuilder, reader: ClusterReader, focused: GraphResource): void {
   const { api, graph, loader } = reader
-  const selectorKinds = subject.podLabels === null ? [] : podSelectorKinds.map(internKind)
-  const consumerKinds = [...(kindInfo(subject.kind).usedBy ?? []), ...getConstraintKinds(reader, subject)]
+  const selectorKinds = focused.podLabels === null ? [] : podSelectorKinds.map(internKind)
+  const consumerKinds = [...(kindInfo(focused.kind).usedBy ?? []), ...getConstraintKinds(reader, focused)]
   for (const kind of new Set([...consumerKinds.map(internKind), ...selectorKinds])) {
     // Any namespace can grant a role to a ServiceAccount or attach a route to a Gateway.
     const isClusterWide =
-      subject.kind.kind === 'Gateway' ||
-      (kind.kind === 'RoleBinding' && subject.kind.key === '/ServiceAccount')
+      focused.kind.kind === 'Gateway' ||
+      (kind.kind === 'RoleBinding' && focused.kind.key === '/ServiceAccount')
     loader.require(
       kind,
-      isClusterWide || api.findKind(kind.group, kind.kind)?.namespaced === false ? '' : subject.namespace,
+      isClusterWide || api.findKind(kind.group, kind.kind)?.namespaced === false ? '' : focused.namespace,
     )
   }
-  addReferrers(drawing, reader, subject)
+  addReferrers(builder, reader, focused)
   const selectedBy = selectorKinds
     .flatMap(kind => [...graph.ofKind(kind)])
     .filter(
       ({ namespace, links }) =>
-        namespace === subject.namespace &&
-        links.some(({ selector }) => selector !== null && matchesLabels(selector, subject.podLabels ?? {})),
+        namespace === focused.namespace &&
+        links.some(({ selector }) => selector !== null && matchesLabels(selector, focused.podLabels ?? {})),
     )
-  drawing.addReferrers(selectedBy, subject.id, 'selects')
+  builder.addReferrers(selectedBy, focused.id, 'selects')
   for (const service of selectedBy.filter(({ kind }) => kind.key === '/Service')) {
     for (const kind of routeKinds) loader.require(internKind(kind), service.namespace)
-    addReferrers(drawing, reader, service)
+    addReferrers(builder, reader, service)
   }
 }
 
-function addReferrers(drawing: Drawing, { graph }: ClusterReader, target: GraphResource): void {
+function addReferrers(builder: MapBuilder, { graph }: ClusterReader, target: GraphResource): void {
   const referrers = graph.referrersOf(target)
   // Replicas are represented by their workload, and old ReplicaSets are omitted.
   const isReplica = (resource: GraphResource): boolean => {
@@ -153,8 +153,8 @@ function addReferrers(drawing: Drawing, { graph }: ClusterReader, target: GraphR
     links.find(({ id }) => id === target.id)?.relation ?? 'reads'
   const consumers = [...referrers].filter(resource => !isReplica(resource))
   for (const [relation, resources] of Map.groupBy(consumers, relationOf))
-    drawing.addReferrers(resources, drawing.nodeOf(target), relation)
+    builder.addReferrers(resources, builder.nodeIdOf(target), relation)
   // Also draw each binding's role, subjects or parameters.
   for (const consumer of consumers.slice(0, maxNodes))
-    if (consumer.kind.kind.endsWith('Binding')) drawing.addLinks(consumer)
+    if (consumer.kind.kind.endsWith('Binding')) builder.addLinks(consumer)
 }

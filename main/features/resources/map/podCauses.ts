@@ -8,9 +8,9 @@ import type { Symptom } from './symptoms.ts'
 const startGraceMs = 2 * minuteMs
 
 export function explainPod(pod: GraphResource, symptom: Symptom, context: RuleContext): Explanation | null {
-  const { type, subject, message: detail, since } = symptom
+  const { type, detail: subject, message: detail, since } = symptom
   const workload = workloadOf(pod, context)
-  const owner = `${workload.kind.kind} ${workload.name}`
+  const workloadLabel = `${workload.kind.kind} ${workload.name}`
   const explainAs = (code: 'start' | 'pod', title: string) =>
     createExplanation(code, workload, { title, detail, since })
   switch (type) {
@@ -25,7 +25,7 @@ export function explainPod(pod: GraphResource, symptom: Symptom, context: RuleCo
       })
     case 'outOfMemory':
       return createExplanation('memory', workload, {
-        title: `Container ${subject} of ${owner} runs out of memory`,
+        title: `Container ${subject} of ${workloadLabel} runs out of memory`,
         detail:
           'The container was OOMKilled. Compare its memory use with its limit and with the free memory of its node.',
         since,
@@ -36,10 +36,10 @@ export function explainPod(pod: GraphResource, symptom: Symptom, context: RuleCo
     case 'cannotStart':
       return (
         explainMissingConfig(pod, symptom, context) ??
-        explainAs('start', `Container ${subject} of ${owner} cannot start`)
+        explainAs('start', `Container ${subject} of ${workloadLabel} cannot start`)
       )
     case 'rejected':
-      return explainAs('pod', `Pods of ${owner} failed: ${subject}`)
+      return explainAs('pod', `Pods of ${workloadLabel} failed: ${subject}`)
     case 'starting':
       return explainNodeFailure(pod, context) ?? explainSlowStart(pod, workload, symptom, context)
     default:
@@ -58,7 +58,7 @@ export function workloadOf(resource: GraphResource, { reader }: RuleContext): Gr
 
 export function explainNodeFailure(pod: GraphResource, { reader, explain }: RuleContext): Explanation | null {
   const link = pod.links.find(({ relation }) => relation === 'runs on')
-  const node = link && reader.find(link).summaries[0]
+  const node = link && reader.find(link).resources[0]
   return node?.health.reason.startsWith('NotReady') ? explain(node) : null
 }
 
@@ -70,7 +70,7 @@ function explainPvcFailure(
   for (const link of pod.links) {
     if (link.kind !== pvcKind) continue
     if (reader.isMissing(link)) return explainMissing(pod, link, since)
-    const [pvc] = reader.find(link).summaries
+    const [pvc] = reader.find(link).resources
     if (pvc === undefined || pvc.health.state === 'healthy') continue
     const cause = explain(pvc)
     if (cause !== null) return cause
@@ -99,15 +99,15 @@ function explainUnscheduled(workload: GraphResource, { message, since }: Symptom
       since,
       key: insufficient,
     })
-  const owner = `${workload.kind.kind} ${workload.name}`
+  const workloadLabel = `${workload.kind.kind} ${workload.name}`
   const titles: readonly (readonly [RegExp, string])[] = [
     [/Too many pods/, 'No node has room for more Pods'],
-    [/node affinity\/selector/, `No node matches the node selector or affinity of ${owner}`],
-    [/pod (anti-)?affinity|topology spread/, `No node satisfies the Pod placement rules of ${owner}`],
-    [/untolerated taint/, `${owner} does not tolerate the taints of any node`],
+    [/node affinity\/selector/, `No node matches the node selector or affinity of ${workloadLabel}`],
+    [/pod (anti-)?affinity|topology spread/, `No node satisfies the Pod placement rules of ${workloadLabel}`],
+    [/untolerated taint/, `${workloadLabel} does not tolerate the taints of any node`],
   ]
   const title =
-    titles.find(([pattern]) => pattern.test(detail))?.[1] ?? `Pods of ${owner} cannot be scheduled`
+    titles.find(([pattern]) => pattern.test(detail))?.[1] ?? `Pods of ${workloadLabel} cannot be scheduled`
   return createExplanation('scheduling', workload, { title, detail, since })
 }
 
@@ -117,13 +117,17 @@ function explainCrash(
   symptom: Symptom,
   { reader, now }: RuleContext,
 ): Explanation {
-  const { subject, message, since, exitCode, isFinished } = symptom
-  const container = `Container ${subject} of ${workload.kind.kind} ${workload.name}`
-  const probe = reader.findWarning(pod, 'Unhealthy')
-  if (probe !== null && /^(Liveness|Startup) probe/.test(probe.message) && now - probe.since < 10 * minuteMs)
+  const { detail, message, since, exitCode, isFinished } = symptom
+  const container = `Container ${detail} of ${workload.kind.kind} ${workload.name}`
+  const probeWarning = reader.findWarning(pod, 'Unhealthy')
+  if (
+    probeWarning !== null &&
+    /^(Liveness|Startup) probe/.test(probeWarning.message) &&
+    now - probeWarning.since < 10 * minuteMs
+  )
     return createExplanation('probe', workload, {
       title: `${container} is restarted by a failing probe`,
-      detail: probe.message,
+      detail: probeWarning.message,
       since,
     })
   const advice =
@@ -146,15 +150,15 @@ function explainMissingConfig(
       name,
     )
   const [, kind, name = ''] = /\b(secret|configmap)s? "([^"]+)" not found/.exec(message) ?? []
-  if (kind !== undefined && reader.find(linkFor(kind, name)).summaries.length === 0)
+  if (kind !== undefined && reader.find(linkFor(kind, name)).resources.length === 0)
     return explainMissing(pod, linkFor(kind, name), since)
-  const [, key, keyKind, keyName = ''] =
+  const [, key, objectKind, objectName = ''] =
     /couldn't find key (\S+) in (Secret|ConfigMap) \S+\/(\S+)/.exec(message) ?? []
-  if (keyKind !== undefined) {
-    const link = linkFor(keyKind, keyName)
-    const responsible = reader.find(link).summaries[0] ?? explainMissing(pod, link).cause.responsible
+  if (objectKind !== undefined) {
+    const link = linkFor(objectKind, objectName)
+    const responsible = reader.find(link).resources[0] ?? explainMissing(pod, link).cause.responsible
     return createExplanation('key', responsible, {
-      title: `${keyKind} ${keyName} has no key ${key}`,
+      title: `${objectKind} ${objectName} has no key ${key}`,
       detail: message,
       since,
       key: `${link.id}|${key}`,
@@ -182,31 +186,33 @@ function explainSlowStart(
   if (warning === null && waitedMs < 10_000) return null
   const cause = explainMissingConfig(pod, { ...symptom, message: warning?.message ?? '' }, context)
   if (cause !== null || waitedMs < (warning === null ? 5 * minuteMs : startGraceMs)) return cause
-  const owner = `${workload.kind.kind} ${workload.name}`
+  const workloadLabel = `${workload.kind.kind} ${workload.name}`
   if (warning === null)
     return createExplanation('start', workload, {
-      title: `Pods of ${owner} have not started`,
+      title: `Pods of ${workloadLabel} have not started`,
       detail: symptom.message,
       since,
       state: 'progressing',
     })
   const title =
-    warning.subject === 'FailedCreatePodSandBox'
-      ? `Cannot create the Pod sandbox for ${owner}`
-      : `Cannot mount a volume of ${owner}`
+    warning.detail === 'FailedCreatePodSandBox'
+      ? `Cannot create the Pod sandbox for ${workloadLabel}`
+      : `Cannot mount a volume of ${workloadLabel}`
   return createExplanation('start', workload, { title, detail: warning.message, since })
 }
 
 function explainNotReady(
   pod: GraphResource,
   workload: GraphResource,
-  { subject, message, since }: Symptom,
+  { detail, message, since }: Symptom,
   { reader, now }: RuleContext,
 ): Explanation | null {
   if (now - since < startGraceMs) return null
-  const owner = `${workload.kind.kind} ${workload.name}`
+  const workloadLabel = `${workload.kind.kind} ${workload.name}`
   const title =
-    subject === '' ? `Pods of ${owner} are not ready` : `Container ${subject} of ${owner} is not ready`
+    detail === ''
+      ? `Pods of ${workloadLabel} are not ready`
+      : `Container ${detail} of ${workloadLabel} is not ready`
   return createExplanation('probe', workload, {
     title,
     detail: reader.findWarning(pod, 'Unhealthy')?.message ?? message,

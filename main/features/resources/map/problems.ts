@@ -1,14 +1,14 @@
 import { type ApiClient, listObjects } from '#main/cluster/api/index.ts'
-import type { Slicer } from '#main/cluster/watch/index.ts'
+import type { TimeSlicer } from '#main/cluster/watch/index.ts'
 import { isAppError } from '#shared/errors/index.ts'
-import type { ClusterProblem, ClusterProblems, Coverage } from '#shared/ipc/index.ts'
+import type { ClusterProblem, ClusterProblems, LoadStatus } from '#shared/ipc/index.ts'
 import type { Cause, Evidence, LinkedObject } from '#shared/kinds/index.ts'
 import { idOfObject, severityOf } from './causes.ts'
 import { Diagnosis } from './diagnosis.ts'
 import { podKind, toLinkedObject } from './graphResource.ts'
-import { combineCoverage, type GraphQuery } from './liveGraph.ts'
+import { combineLoadStatus, type GraphQuery } from './liveGraph.ts'
 import { effectOrder, type Outage } from './rootCauses.ts'
-import { problemKinds, requireScope } from './scope.ts'
+import { problemKinds, watchScope } from './scope.ts'
 
 interface CauseGroup extends Outage {
   cause: Cause
@@ -29,7 +29,7 @@ const maxAffected = 8
 const maxEvidence = 10
 /** Above this Pod count, workloads are checked only while a view shows the result. */
 const maxBackgroundPods = 5000
-const pausedNotice: Coverage['unreadable'] = [
+const pausedNotice: LoadStatus['unreadable'] = [
   {
     kind: 'Workloads',
     error: {
@@ -46,11 +46,11 @@ export function createProblemsQuery({ isBackground, listAll }: ProblemOptions): 
   return async (reader, now, slicer) => {
     podCount ??= isBackground ? countPods(reader.api) : Promise.resolve(0)
     const isPaused = (await podCount) > maxBackgroundPods
-    if (!isPaused) requireScope(reader, problemKinds, '')
+    if (!isPaused) watchScope(reader, problemKinds, '')
     const groups = await groupByCause(new Diagnosis(reader, now), isPaused, slicer)
     const { reports } = reader.evidence
     return {
-      ...combineCoverage([...reports, { unreadable: isPaused ? pausedNotice : [] }]),
+      ...combineLoadStatus([...reports, { unreadable: isPaused ? pausedNotice : [] }]),
       problems: groups
         .slice(0, listAll ? undefined : maxProblems)
         .map(group => toProblem(group, listAll ? undefined : maxAffected)),
@@ -64,7 +64,7 @@ export function createProblemsQuery({ isBackground, listAll }: ProblemOptions): 
 async function groupByCause(
   diagnosis: Diagnosis,
   isPaused: boolean,
-  slicer: Slicer,
+  slicer: TimeSlicer,
 ): Promise<readonly CauseGroup[]> {
   const { graph } = diagnosis.reader
   const groups = new Map<string, CauseGroup>()
@@ -72,7 +72,7 @@ async function groupByCause(
     const affected = outage.failures.flatMap(({ responsible, affected = [] }) => [responsible, ...affected])
     groups.set(id, createGroup(outage, affected))
   }
-  for (const resource of isPaused ? [] : graph.suspects) {
+  for (const resource of isPaused ? [] : graph.needsDiagnosis) {
     if (slicer.shouldYield()) await slicer.pause()
     const cause = diagnosis.causeOf(resource)
     if (cause === null) continue

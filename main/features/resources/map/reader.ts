@@ -3,8 +3,8 @@ import type { KindWatchOptions } from '#main/cluster/live/index.ts'
 import { nameSelector } from '#main/cluster/watch/index.ts'
 import type { Clock } from '#shared/async/index.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
-import type { Coverage } from '#shared/ipc/index.ts'
-import { bindingParameters, kindInfo, longRunningWorkloads } from '#shared/kinds/index.ts'
+import type { LoadStatus } from '#shared/ipc/index.ts'
+import { bindingParamReferences, kindInfo, longRunningWorkloads } from '#shared/kinds/index.ts'
 import { matchesLabels, printLabelSelector } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { type EvidenceSources, LiveEvidence } from './evidence.ts'
@@ -18,11 +18,11 @@ import {
   type Link,
   podKind,
 } from './graphResource.ts'
-import { type Availability, type Filter, GraphLoader } from './loader.ts'
+import { type Availability, GraphLoader, type WatchFilter } from './loader.ts'
 import { getScannedKinds, KindScan, type ScanPurpose } from './scan.ts'
 
 export interface LookupResult {
-  readonly summaries: readonly GraphResource[]
+  readonly resources: readonly GraphResource[]
   readonly availability: Availability
 }
 
@@ -66,24 +66,24 @@ export class ClusterReader {
   /** The objects that a link refers to. For a Pod selector, these are the selected Pods and workloads. */
   find(link: Link): LookupResult {
     const { kind, namespace, name, selector } = link
-    const filter = (): Filter =>
+    const filter = (): WatchFilter =>
       selector === null
         ? { fieldSelector: nameSelector(name) }
         : { labelSelector: printLabelSelector(selector) }
     const availability = this.loader.require(kind, namespace, filter)
     if (selector !== null && kind === podKind)
       return {
-        summaries: [...this.graph.select(namespace, selector)],
+        resources: [...this.graph.select(namespace, selector)],
         availability: this.#requireWorkloads(availability, namespace),
       }
     const resource = selector === null ? this.graph.target(link) : undefined
-    if (resource !== undefined) return { summaries: [resource], availability }
-    if (selector === null && namespace !== '') return { summaries: [], availability }
+    if (resource !== undefined) return { resources: [resource], availability }
+    if (selector === null && namespace !== '') return { resources: [], availability }
     const matches = (item: GraphResource): boolean =>
       selector === null
         ? item.name === name && item.namespace !== ''
         : matchesLabels(selector, item.labels) && (namespace === '' || item.namespace === namespace)
-    return { summaries: [...this.graph.ofKind(kind)].filter(matches), availability }
+    return { resources: [...this.graph.ofKind(kind)].filter(matches), availability }
   }
 
   /** True only if the target is known not to exist. */
@@ -92,8 +92,8 @@ export class ClusterReader {
       if (!this.loader.isLoaded(podKind, link.namespace)) this.find(link)
       return false
     }
-    const { summaries, availability } = this.find(link)
-    return summaries.length === 0 && availability === 'known'
+    const { resources, availability } = this.find(link)
+    return resources.length === 0 && availability === 'known'
   }
 
   /** Whether the object is within `scope`. If not, its related objects are loaded on demand. */
@@ -114,11 +114,11 @@ export class ClusterReader {
   /** The links of an object, including a policy binding's parameters. */
   linksOf(resource: GraphResource): readonly Link[] {
     const policyLink = resource.links.find(link => link.relation === 'binds')
-    const policy = policyLink && this.find(policyLink).summaries[0]?.object
+    const policy = policyLink && this.find(policyLink).resources[0]?.object
     if (!policy || resource.object === null) return resource.links
     return [
       ...resource.links,
-      ...bindingParameters(resource.object, policy).map(item => createLink(this.api, item)),
+      ...bindingParamReferences(resource.object, policy).map(item => createLink(this.api, item)),
     ]
   }
 
@@ -126,7 +126,7 @@ export class ClusterReader {
   rootOf(resource: GraphResource): GraphResource {
     if (this.graph.rootOf(resource) === null) return resource
     const [link] = resource.owners
-    const owner = link && this.find(link).summaries[0]
+    const owner = link && this.find(link).resources[0]
     return owner === undefined ? resource : this.rootOf(owner)
   }
 
@@ -141,9 +141,9 @@ export class ClusterReader {
     for (const info of scanAllKinds || owns === undefined
       ? getScannedKinds(this.api, namespace, 'owners')
       : []) {
-      const sample = this.#getScan(namespace, 'owners').sampleOf(info)
-      if (sample?.ownerUids.has(uid)) kinds.add(internKind(info))
-      if (sample?.error && scanAllKinds) this.#skippedKinds.set(info.kind, sample.error)
+      const scanResult = this.#getScan(namespace, 'owners').resultOf(info)
+      if (scanResult?.ownerUids.has(uid)) kinds.add(internKind(info))
+      if (scanResult?.error && scanAllKinds) this.#skippedKinds.set(info.kind, scanResult.error)
     }
     for (const kind of kinds) this.loader.require(kind, namespace, () => this.#childFilter(resource, kind))
   }
@@ -153,7 +153,7 @@ export class ClusterReader {
     this.loader.require(eventKind, resource.namespace)
     const warnings = this.graph
       .warningsOf(resource)
-      .flatMap(({ symptom }) => (symptom && reasons.includes(symptom.subject) ? [symptom] : []))
+      .flatMap(({ symptom }) => (symptom && reasons.includes(symptom.detail) ? [symptom] : []))
     return warnings.sort((a, b) => b.since - a.since)[0] ?? null
   }
 
@@ -166,13 +166,17 @@ export class ClusterReader {
       if (!groupVersion.includes('metrics.')) this.#skippedKinds.set(groupVersion, error)
     let count = 0
     for (const info of kinds) {
-      const sample = scan?.sampleOf(info)
+      const scanResult = scan?.resultOf(info)
       // Skip kinds that are empty or still being scanned, but watch kinds added after the scan.
-      if (sample === undefined ? scan?.isComplete === false : sample.count === 0 && sample.error === null)
+      if (
+        scanResult === undefined
+          ? scan?.isComplete === false
+          : scanResult.count === 0 && scanResult.error === null
+      )
         continue
       const error =
-        sample?.error ??
-        (++count > maxCustomKinds || (sample?.count ?? 0) > maxCustomObjects ? tooManyKindsError : null)
+        scanResult?.error ??
+        (++count > maxCustomKinds || (scanResult?.count ?? 0) > maxCustomObjects ? tooManyKindsError : null)
       if (error === null) this.loader.require(internKind(info), info.namespaced ? namespace : '')
       else this.#skippedKinds.set(info.kind, error)
     }
@@ -184,7 +188,7 @@ export class ClusterReader {
   }
 
   /** Stops the watches and scans unused since the last call, and reports what could not be loaded. */
-  releaseUnused(): Coverage {
+  releaseUnused(): LoadStatus {
     const complete = this.evidence.releaseUnused() && this.isComplete
     const { unreadable, staleSince } = this.loader.releaseUnused()
     for (const [key, scan] of this.#scans)
@@ -206,13 +210,13 @@ export class ClusterReader {
     this.evidence.close()
   }
 
-  #requireWorkloads(podState: Availability, namespace: string): Availability {
+  #requireWorkloads(podAvailability: Availability, namespace: string): Availability {
     const workloadStates = templateKinds.map(kind => this.loader.require(kind, namespace))
-    return podState === 'known' && workloadStates.includes('loading') ? 'loading' : podState
+    return podAvailability === 'known' && workloadStates.includes('loading') ? 'loading' : podAvailability
   }
 
   /** Pods and ReplicaSets are numerous, so they are requested by the selector of their topmost workload. */
-  #childFilter(owner: GraphResource, { key }: Kind): Filter {
+  #childFilter(owner: GraphResource, { key }: Kind): WatchFilter {
     if (key === 'discovery.k8s.io/EndpointSlice' && owner.kind.key === '/Service')
       return { labelSelector: `kubernetes.io/service-name=${owner.name}` }
     if (key !== '/Pod' && key !== 'apps/ReplicaSet') return {}

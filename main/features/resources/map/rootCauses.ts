@@ -1,5 +1,5 @@
 /** Joins reported failures with the causes in the graph: blocked request → webhook → Service → workload. */
-import type { Cause, Effect, Failure, LinkedObject } from '#shared/kinds/index.ts'
+import type { Cause, Failure, FailureEffect, LinkedObject } from '#shared/kinds/index.ts'
 import { explainBlockedRequest } from './blockedRequests.ts'
 import {
   createExplanation,
@@ -15,7 +15,7 @@ import { workloadOf } from './podCauses.ts'
 /** A root cause and the failures it explains, most severe first. */
 export interface Outage {
   readonly cause: Cause
-  readonly effect: Effect
+  readonly effect: FailureEffect
   readonly chain: readonly LinkedObject[]
   readonly failures: readonly Failure[]
   readonly remedy: string
@@ -28,26 +28,26 @@ interface CausePath {
   readonly chain: readonly LinkedObject[]
 }
 
-export const effectOrder: readonly Effect[] = ['blocked', 'bypassed', 'failing', 'stuck']
+export const effectOrder: readonly FailureEffect[] = ['blocked', 'bypassed', 'failing', 'stuck']
 
 export class RootCauses {
   /** Keyed by root cause ID. */
   readonly outages = new Map<string, Outage>()
   readonly #context: RuleContext
-  readonly #blockers: ReadonlyMap<string | undefined, Failure>
+  readonly #blockersByErrorKey: ReadonlyMap<string | undefined, Failure>
   readonly #paths = new Map<Failure, CausePath | null>()
   /**
    * Causes such as a webhook's Deployment being scaled to zero, which are problems only because the API
    * server calls that backend. Keyed by object ID.
    */
   readonly #backendCauses = new Map<string, Cause>()
-  readonly #failuresById = new Map<string, Failure>()
+  readonly #failuresByObjectId = new Map<string, Failure>()
 
   constructor(failures: readonly Failure[], context: RuleContext) {
     const rank = ({ effect }: Failure): number => effectOrder.indexOf(effect)
     const sorted = failures.toSorted((a, b) => rank(a) - rank(b))
     this.#context = context
-    this.#blockers = new Map(
+    this.#blockersByErrorKey = new Map(
       sorted
         .toReversed()
         .filter(({ effect }) => effect === 'blocked')
@@ -55,7 +55,7 @@ export class RootCauses {
     )
     for (const failure of sorted.toReversed())
       for (const object of [failure.responsible, ...(failure.affected ?? [])])
-        this.#failuresById.set(idOfObject(object), failure)
+        this.#failuresByObjectId.set(idOfObject(object), failure)
     const paths = sorted.flatMap(failure => this.#resolvePath(failure) ?? [])
     for (const { root } of paths)
       if (/^(scaledToZero|endpoints)$/.test(root.code))
@@ -65,14 +65,14 @@ export class RootCauses {
   }
 
   get failingResources(): readonly GraphResource[] {
-    return [...this.#failuresById.keys(), ...this.#backendCauses.keys()].flatMap(
+    return [...this.#failuresByObjectId.keys(), ...this.#backendCauses.keys()].flatMap(
       id => this.#context.reader.graph.get(id) ?? [],
     )
   }
 
   /** Returns the object's most severe failure. */
   failureOf(id: string): Failure | undefined {
-    return this.#failuresById.get(id)
+    return this.#failuresByObjectId.get(id)
   }
 
   /** Returns the object's root cause. `explanation` is derived from the object's own symptoms. */
@@ -84,7 +84,7 @@ export class RootCauses {
   }
 
   #findBlocker(explanation: Explanation | null): Failure | undefined {
-    return explanation?.errorKeys?.map(key => this.#blockers.get(key)).find(Boolean)
+    return explanation?.errorKeys?.map(key => this.#blockersByErrorKey.get(key)).find(Boolean)
   }
 
   /** Returns null on a cycle, such as a webhook that blocks its own Pods. */
@@ -92,21 +92,21 @@ export class RootCauses {
     const cachedPath = this.#paths.get(failure)
     if (cachedPath !== undefined) return cachedPath
     this.#paths.set(failure, null)
-    const result = this.#explain(failure)
-    const blocker = this.#findBlocker(result)
+    const explanation = this.#explain(failure)
+    const blocker = this.#findBlocker(explanation)
     // The error of a failed release can outlast the outage that caused it.
-    const mayBeOutdated = failure.code === 'releaseFailed' && !!result?.errorKeys?.length
-    const next =
+    const mayBeOutdated = failure.code === 'releaseFailed' && !!explanation?.errorKeys?.length
+    const upstream =
       blocker === undefined
-        ? result && { root: mayBeOutdated ? failure : result.cause, chain: [] }
+        ? explanation && { root: mayBeOutdated ? failure : explanation.cause, chain: [] }
         : this.#resolvePath(blocker)
     const chain = [
       failure.responsible,
       failure.dependency ?? failure.service,
-      result?.chain,
-      next?.chain,
+      explanation?.chain,
+      upstream?.chain,
     ].flatMap(item => item ?? [])
-    const path = { failure, root: next?.root ?? failure, chain }
+    const path = { failure, root: upstream?.root ?? failure, chain }
     this.#paths.set(failure, path)
     return path
   }
@@ -115,13 +115,13 @@ export class RootCauses {
     const { reader } = this.#context
     if (code === 'releaseFailed')
       return explainBlockedRequest(
-        { object: responsible, action: `release ${responsible.name}`, message: detail, since },
+        { object: responsible, description: `release ${responsible.name}`, message: detail, since },
         this.#context,
       )
     if (dependency === undefined) return null
     const link = toLink(reader, dependency)
     if (dependency.ref === null) return explainMissing(null, link)
-    const [service] = reader.find(link).summaries
+    const [service] = reader.find(link).resources
     return service === undefined ? null : explainService(service, this.#context)
   }
 }
@@ -132,10 +132,11 @@ function explainService(service: GraphResource, context: RuleContext): Explanati
   const link = service.links.find(({ selector }) => selector !== null)
   if (link === undefined) return null
   if (reader.isMissing(link)) return explainMissing(service, link)
-  const selected = reader.find(link).summaries.toSorted(byId)
+  const selected = reader.find(link).resources.toSorted(byId)
   for (const resource of selected) {
-    const result = explain(resource)
-    if (result !== null) return { ...result, chain: [toLinkedObject(workloadOf(resource, context))] }
+    const explanation = explain(resource)
+    if (explanation !== null)
+      return { ...explanation, chain: [toLinkedObject(workloadOf(resource, context))] }
   }
   const workload = selected.find(({ kind }) => kind !== podKind)
   if (workload === undefined) return null
@@ -154,10 +155,10 @@ function createOutage({ failure, root, chain }: CausePath, others: readonly Caus
   const { state, title, effect, remedy = '' } = failure
   const { id, responsible } = root
   const failures = [failure, ...others.map(item => item.failure)]
-  const callers = failures
+  const impactedObjects = failures
     .filter(item => item.errorKey !== undefined && item.effect === effect)
     .flatMap(item => [...(item.effect === 'blocked' ? (item.affected ?? []) : []), item.responsible])
-  const objects = new Map([...callers, ...chain, responsible].map(item => [idOfObject(item), item]))
+  const objects = new Map([...impactedObjects, ...chain, responsible].map(item => [idOfObject(item), item]))
   // The failure's own text already names a missing dependency, or the policy that denied a release.
   const isSelfExplanatory =
     root === failure || failure.dependency?.ref === null || failure.code === 'releaseFailed'

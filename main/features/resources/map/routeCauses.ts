@@ -1,5 +1,5 @@
 /** Finds Ingresses and Gateway API routes whose backend is blocked by network policies. */
-import { isBuiltInGroup, kinds, mapSelector } from '#shared/kinds/index.ts'
+import { isBuiltInGroup, kinds, labelMapSelectorAt } from '#shared/kinds/index.ts'
 import {
   apiVersionOf,
   at,
@@ -60,28 +60,28 @@ export class RouteCauses {
       if (servedKinds.every(kind => reader.graph.ofKind(kind).size === 0)) return null
     }
     const services = route.links.flatMap(link =>
-      link.relation === 'routes to' && link.kind.key === '/Service' ? reader.find(link).summaries : [],
+      link.relation === 'routes to' && link.kind.key === '/Service' ? reader.find(link).resources : [],
     )
     const proxies = this.#findProxyPods(route)
-    const names = [...new Set([...services, ...proxies].map(({ namespace }) => namespace))]
-    const policies = this.#list(servedKinds, names)
+    const namespaceNames = [...new Set([...services, ...proxies].map(({ namespace }) => namespace))]
+    const policies = this.#list(servedKinds, namespaceNames)
     if (!policies?.length) return null
     const backends = services.flatMap(({ links }) => links.map(link => reader.find(link)))
     const needsLabels = proxies.length > 0 || policies.some(({ namespace }) => namespace === '')
     const namespaces = needsLabels
-      ? names.map(name => reader.find(linkByName(reader.api, namespaceKind, '', name)))
+      ? namespaceNames.map(name => reader.find(linkByName(reader.api, namespaceKind, '', name)))
       : []
     if ([...backends, ...namespaces].some(({ availability }) => availability !== 'known')) return null
-    if (namespaces.some(({ summaries: resources }) => resources.length === 0)) return null
-    const objects = [...services, ...policies, ...namespaces.flatMap(({ summaries: resources }) => resources)]
-    const pods = distinctPods(backends.flatMap(({ summaries: resources }) => resources))
+    if (namespaces.some(({ resources }) => resources.length === 0)) return null
+    const objects = [...services, ...policies, ...namespaces.flatMap(({ resources }) => resources)]
+    const pods = distinctPods(backends.flatMap(({ resources }) => resources))
     const inputs = [...proxies, ...objects, ...pods]
     const cached = resultCache.get(route)
-    const isSame =
+    const isCacheValid =
       cached?.inputs.length === inputs.length && inputs.every((item, index) => item === cached.inputs[index])
-    const result = isSame ? cached.result : findBlockedBackend(route, objects, pods, proxies)
+    const result = isCacheValid ? cached.result : findBlockedBackend(route, objects, pods, proxies)
     resultCache.set(route, { inputs, result })
-    return result === null || this.#hasPossibleCniPolicies(names) ? null : result
+    return result === null || this.#hasPossibleCniPolicies(namespaceNames) ? null : result
   }
 
   /** A Cilium or Calico policy can allow traffic that no NetworkPolicy allows. */
@@ -114,7 +114,7 @@ export class RouteCauses {
     const className = textAt(networkSpec, 'className')
     if (className !== '') {
       const kind = { group: 'networking.k8s.io', kind: 'IngressClass' }
-      const [ingressClass] = this.#reader.find(linkByName(this.#reader.api, kind, '', className)).summaries
+      const [ingressClass] = this.#reader.find(linkByName(this.#reader.api, kind, '', className)).resources
       const name = ingressControllers.get(textAt(ingressClass?.networkSpec, 'controller'))
       return name === undefined
         ? []
@@ -136,12 +136,14 @@ export class RouteCauses {
   /** An empty namespace means all namespaces. */
   #findPodsByLabels(namespace: string, labels: Labels): readonly GraphResource[] {
     const { graph, loader } = this.#reader
-    const selector = mapSelector(labels) ?? []
+    const selector = labelMapSelectorAt(labels) ?? []
     const labelSelector = printLabelSelector(selector)
     return getOrCreate(this.#pods, `${namespace}|${labelSelector}`, () => {
-      const names = namespace === '' ? this.#list([namespaceKind], [])?.map(({ name }) => name) : [namespace]
-      if (!names || loader.require(podKind, namespace, () => ({ labelSelector })) !== 'known') return []
-      return distinctPods(names.flatMap(name => [...graph.select(name, selector)]))
+      const namespaceNames =
+        namespace === '' ? this.#list([namespaceKind], [])?.map(({ name }) => name) : [namespace]
+      if (!namespaceNames || loader.require(podKind, namespace, () => ({ labelSelector })) !== 'known')
+        return []
+      return distinctPods(namespaceNames.flatMap(name => [...graph.select(name, selector)]))
     })
   }
 }

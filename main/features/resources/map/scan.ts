@@ -1,6 +1,6 @@
 import { type ApiClient, getRequestBudget, listObjects } from '#main/cluster/api/index.ts'
 import { type Clock, mapConcurrent, type Timer } from '#shared/async/index.ts'
-import { type AppErrorBody, isAppError, isCancelled } from '#shared/errors/index.ts'
+import { type AppErrorBody, isAppError, isCanceled } from '#shared/errors/index.ts'
 import { isBuiltInGroup } from '#shared/kinds/index.ts'
 import { listAt, type ResourceInfo, resourceKey, textAt } from '#shared/kube/index.ts'
 
@@ -8,7 +8,7 @@ import { listAt, type ResourceInfo, resourceKey, textAt } from '#shared/kube/ind
 export type ScanPurpose = 'instances' | 'owners'
 
 /** The result of listing one kind. */
-export interface Sample {
+export interface ScanResult {
   readonly count: number
   readonly ownerUids: ReadonlySet<string>
   readonly error: AppErrorBody | null
@@ -51,8 +51,8 @@ export class KindScan {
   readonly #purpose: ScanPurpose
   readonly #clock: Clock
   readonly #listeners = new Set<() => void>()
-  readonly #abort = new AbortController()
-  readonly #samples = new Map<string, Sample>()
+  readonly #abortController = new AbortController()
+  readonly #results = new Map<string, ScanResult>()
   #timer: Timer | null = null
   #completedAt: number | null = null
 
@@ -85,7 +85,7 @@ export class KindScan {
   release(listener: () => void): void {
     if (!this.#listeners.delete(listener) || this.#listeners.size > 0) return
     scans.get(this.#api)?.delete(`${this.#purpose}|${this.#namespace}`)
-    this.#abort.abort()
+    this.#abortController.abort()
     this.#timer?.cancel()
   }
 
@@ -94,8 +94,8 @@ export class KindScan {
   }
 
   /** Undefined for a kind that has not been read yet. */
-  sampleOf(info: ResourceInfo): Sample | undefined {
-    return this.#samples.get(resourceKey(info))
+  resultOf(info: ResourceInfo): ScanResult | undefined {
+    return this.#results.get(resourceKey(info))
   }
 
   get #kinds(): readonly ResourceInfo[] {
@@ -111,7 +111,7 @@ export class KindScan {
   }
 
   #scheduleNext(index: number): void {
-    if (this.#abort.signal.aborted || !this.isComplete) return
+    if (this.#abortController.signal.aborted || !this.isComplete) return
     for (const listener of this.#listeners) listener()
     this.#timer?.cancel()
     const scanNext = async (): Promise<void> => {
@@ -129,9 +129,9 @@ export class KindScan {
   async #read(
     info: ResourceInfo,
     continueToken = '',
-    ownerUids = new Set<string>(this.sampleOf(info)?.ownerUids),
+    ownerUids = new Set<string>(this.resultOf(info)?.ownerUids),
   ): Promise<void> {
-    if (this.#abort.signal.aborted) return
+    if (this.#abortController.signal.aborted) return
     try {
       const page = await listObjects(this.#api.session, info, {
         namespace: this.#namespace,
@@ -139,7 +139,7 @@ export class KindScan {
         continue: continueToken,
         metadataOnly: true,
         purpose: `list ${info.resource}`,
-        signal: this.#abort.signal,
+        signal: this.#abortController.signal,
       })
       const { items, remaining, continue: token } = page
       const owners = items.flatMap(item => listAt(item, 'metadata', 'ownerReferences'))
@@ -147,13 +147,13 @@ export class KindScan {
       // After the first pass, read only one page, to stay within the rate limit.
       if (this.#purpose === 'owners' && token !== '' && !this.isComplete)
         return await this.#read(info, token, ownerUids)
-      this.#samples.set(resourceKey(info), { count: items.length + (remaining ?? 0), ownerUids, error: null })
+      this.#results.set(resourceKey(info), { count: items.length + (remaining ?? 0), ownerUids, error: null })
     } catch (error) {
-      if (isCancelled(error)) return
+      if (isCanceled(error)) return
       if (!isAppError(error)) throw error
       // Keep an earlier successful result, so that a transient error does not stop this kind's watch.
-      if (this.sampleOf(info)?.error !== null)
-        this.#samples.set(resourceKey(info), { count: 0, ownerUids: new Set(), error: error.body })
+      if (this.resultOf(info)?.error !== null)
+        this.#results.set(resourceKey(info), { count: 0, ownerUids: new Set(), error: error.body })
     }
   }
 }

@@ -31,7 +31,7 @@ export const mapKinds: readonly Kind[] = [
 const maxScannedNamespaces = 5
 
 /** Watches these kinds and the custom resources. An empty namespace means the whole cluster. */
-export function requireScope(reader: ClusterReader, requiredKinds: readonly Kind[], namespace: string): void {
+export function watchScope(reader: ClusterReader, requiredKinds: readonly Kind[], namespace: string): void {
   const { api, loader } = reader
   reader.scope = { kinds: requiredKinds, namespace }
   for (const kind of requiredKinds)
@@ -46,13 +46,13 @@ export function requireScope(reader: ClusterReader, requiredKinds: readonly Kind
     reader.requireCustomKinds(scannedNamespace)
 }
 
-const memberKinds = new Set(mapKinds.filter(({ kind }) => kind !== 'EndpointSlice'))
+const drawnKinds = new Set(mapKinds.filter(({ kind }) => kind !== 'EndpointSlice'))
 
 /** Whether an object belongs on a namespace's map. Other objects are drawn only when referenced. */
 export function isOnMap(resource: GraphResource, namespace: string): boolean {
   const { kind, name, labels } = resource
   if (namespace !== '' && resource.namespace !== namespace) return false
-  if (!memberKinds.has(kind)) return !isBuiltInGroup(kind.group)
+  if (!drawnKinds.has(kind)) return !isBuiltInGroup(kind.group)
   if (kind.key === '/ServiceAccount') return name !== 'default'
   // Hide Helm's release records and the root CA ConfigMap that every namespace has.
   return kind.key === '/ConfigMap' || kind.key === '/Secret'

@@ -1,25 +1,25 @@
 /** The map of a namespace or cluster: a summary of each group, and a diagram of each expanded group. */
 
-import type { Slicer } from '#main/cluster/watch/index.ts'
-import type { Coverage, MapGroup, MapOptions, ResourceMap } from '#shared/ipc/index.ts'
+import type { TimeSlicer } from '#main/cluster/watch/index.ts'
+import type { LoadStatus, MapGroup, MapOptions, ResourceMap } from '#shared/ipc/index.ts'
 import type { Failure, HealthState } from '#shared/kinds/index.ts'
 import { severityOf, worstOf } from './causes.ts'
 import { Diagnosis } from './diagnosis.ts'
-import { Drawing } from './drawing.ts'
+import { MapBuilder } from './drawing.ts'
 import type { ResourceGraph } from './graph.ts'
 import { type GraphResource, isProblem, isUnhealthy, pvcKind, secretKind } from './graphResource.ts'
 import type { Group } from './groupNames.ts'
 import { Grouping, getApplicationGroup, getNamespaceGroup } from './groups.ts'
 import type { ClusterReader } from './reader.ts'
-import { isOnMap, mapKinds, requireScope } from './scope.ts'
+import { isOnMap, mapKinds, watchScope } from './scope.ts'
 
-export type MapContent = Omit<ResourceMap, keyof Coverage> & Partial<Coverage>
+export type MapContent = Omit<ResourceMap, keyof LoadStatus> & Partial<LoadStatus>
 
 /** A group with the groups that were merged into it. */
 interface GroupEntry {
   readonly group: Group
-  readonly parts: readonly Group[]
-  readonly release: Failure | undefined
+  readonly subgroups: readonly Group[]
+  readonly releaseFailure: Failure | undefined
   /** The worst problem, if any. */
   readonly problem: HealthState | null
 }
@@ -50,30 +50,30 @@ export class ScopeMap {
   async compute(
     reader: ClusterReader,
     now: number,
-    slicer: Slicer,
-    options: MapOptions,
+    slicer: TimeSlicer,
+    mapOptions: MapOptions,
   ): Promise<MapContent> {
     this.#groupings ??= this.#createGroupings(reader.graph)
-    const grouping = this.#groupings[options.groupBy]
-    requireScope(reader, mapKinds, this.#namespace)
+    const grouping = this.#groupings[mapOptions.groupBy]
+    watchScope(reader, mapKinds, this.#namespace)
     const diagnosis = new Diagnosis(reader, now)
-    const prominent = new Set<GraphResource>()
-    const problems = await findProblems(grouping, diagnosis, prominent, slicer)
+    const keepVisible = new Set<GraphResource>()
+    const problems = await findProblems(grouping, diagnosis, keepVisible, slicer)
     const entries: GroupEntry[] = []
-    for (const [group, parts] of selectGroups(grouping, options.group)) {
-      if (options.find !== '' && slicer.shouldYield()) await slicer.pause()
+    for (const [group, subgroups] of selectGroups(grouping, mapOptions.group)) {
+      if (mapOptions.find !== '' && slicer.shouldYield()) await slicer.pause()
       const isRelease = group.application?.source === 'Helm release'
-      const release = isRelease
+      const releaseFailure = isRelease
         ? diagnosis.rootCauses.failureOf(`/HelmRelease|${group.namespace}/${group.application?.name}`)
         : undefined
       // Helm keeps the status of a release in Secrets.
       const isUnknown = isRelease && reader.loader.require(secretKind, group.namespace) === 'unreadable'
-      let problem: HealthState | null = release?.state ?? (isUnknown ? 'unknown' : null)
-      for (const part of parts) problem = worstOf(problem, problems.get(part) ?? null)
-      const entry = { group, parts, release, problem }
-      if (isSelected(entry, options, reader.graph, prominent)) entries.push(entry)
+      let problem: HealthState | null = releaseFailure?.state ?? (isUnknown ? 'unknown' : null)
+      for (const subgroup of subgroups) problem = worstOf(problem, problems.get(subgroup) ?? null)
+      const entry = { group, subgroups, releaseFailure, problem }
+      if (matchesFilters(entry, mapOptions, reader.graph, keepVisible)) entries.push(entry)
     }
-    const visible = this.#arrange(entries, options, reader.isComplete)
+    const visible = this.#arrange(entries, mapOptions, reader.isComplete)
     const groups: MapGroup[] = []
     const notices: string[] = []
     let remainingNodes = maxNodes
@@ -81,33 +81,38 @@ export class ScopeMap {
       if (slicer.shouldYield()) await slicer.pause()
       const { id } = entry.group
       const isExpanded =
-        options.group !== '' ||
-        options.expanded.includes(id) ||
-        (this.#layout.expanded.has(id) && !options.collapsed.includes(id))
-      const parts = new Set<Group | undefined>(isExpanded ? entry.parts : [])
-      const isMember = (resource: GraphResource): boolean => parts.has(grouping.groupOf(resource))
+        mapOptions.group !== '' ||
+        mapOptions.expanded.includes(id) ||
+        (this.#layout.expanded.has(id) && !mapOptions.collapsed.includes(id))
+      const subgroups = new Set<Group | undefined>(isExpanded ? entry.subgroups : [])
+      const isMember = (resource: GraphResource): boolean => subgroups.has(grouping.groupOf(resource))
       const isInGroup = (resource: GraphResource): boolean =>
         !isOnMap(resource, this.#namespace) ||
         resource.links.length === 0 ||
         resource.kind === pvcKind ||
         isMember(resource)
-      const drawing = isExpanded
-        ? new Drawing({
+      const diagram = isExpanded
+        ? new MapBuilder({
             id,
             diagnosis,
-            options,
+            mapOptions,
             maxNodes: Math.max(remainingNodes, minNodesPerGroup) * nodeBudgetFactor,
-            subject: null,
+            focused: null,
             isInGroup,
-            prominent,
+            keepVisible,
           })
         : null
-      if (entry.release !== undefined) drawing?.addRelease(entry.release)
-      if (drawing !== null) notices.push(...drawMembers(drawing, entry, reader.graph, isMember))
-      groups.push(toMapGroup(entry, drawing, options, Math.max(remainingNodes, minNodesPerGroup)))
+      if (entry.releaseFailure !== undefined) diagram?.addRelease(entry.releaseFailure)
+      if (diagram !== null) notices.push(...drawMembers(diagram, entry, reader.graph, isMember))
+      groups.push(toMapGroup(entry, diagram, mapOptions, Math.max(remainingNodes, minNodesPerGroup)))
       remainingNodes -= groups.at(-1)?.nodes.length ?? 0
     }
-    return { groups, omittedGroups: entries.length - visible.length, objectCount: grouping.size, notices }
+    return {
+      groups,
+      omittedGroups: entries.length - visible.length,
+      objectCount: grouping.memberCount,
+      notices,
+    }
   }
 
   #createGroupings(graph: ResourceGraph): Readonly<Record<MapOptions['groupBy'], Grouping>> {
@@ -127,24 +132,26 @@ export class ScopeMap {
     { groupBy, find, problemsOnly }: MapOptions,
     isComplete: boolean,
   ): readonly GroupEntry[] {
-    const text = find.trim().toLowerCase()
+    const searchText = find.trim().toLowerCase()
     const score = ({ group, problem }: GroupEntry): number =>
-      (group.title.toLowerCase() === text ? 10 : 0) + severityOf(problem)
+      (group.title.toLowerCase() === searchText ? 10 : 0) + severityOf(problem)
     const ranked = entries.map(entry => ({
       entry,
-      score: text === '' ? severityOf(entry.problem) : score(entry),
+      score: searchText === '' ? severityOf(entry.problem) : score(entry),
     }))
     const visible = ranked
       .sort((a, b) => b.score - a.score)
       .slice(0, maxGroups)
       .map(({ entry }) => entry)
-    const query = JSON.stringify([groupBy, text, problemsOnly])
+    const query = JSON.stringify([groupBy, searchText, problemsOnly])
     if (this.#layout.query !== query) {
       const autoExpanded =
         visible.length <= (this.#namespace === '' ? 1 : expandAllThreshold)
           ? visible
           : visible
-              .filter(({ problem }) => text !== '' || (problem === 'degraded' && groupBy === 'application'))
+              .filter(
+                ({ problem }) => searchText !== '' || (problem === 'degraded' && groupBy === 'application'),
+              )
               .slice(0, maxAutoExpanded)
       const expanded = new Set(isComplete ? autoExpanded.map(({ group }) => group.id) : [])
       this.#layout = { query: isComplete ? query : '', ranks: new Map(), expanded }
@@ -158,10 +165,11 @@ export class ScopeMap {
 /** Returns all groups if `id` is empty, otherwise only the group or subgroup with this ID. */
 function selectGroups({ sorted }: Grouping, id: string): Iterable<readonly [Group, readonly Group[]]> {
   if (id === '') return sorted
-  for (const [group, parts] of sorted) if (group.id === id) return [[group, parts]]
-  for (const [group, parts] of sorted) {
-    const part = parts.find(candidate => candidate.id === id)
-    if (part !== undefined) return [group.application === null ? [part, [part]] : [group, parts]]
+  for (const [group, subgroups] of sorted) if (group.id === id) return [[group, subgroups]]
+  for (const [group, subgroups] of sorted) {
+    const subgroup = subgroups.find(candidate => candidate.id === id)
+    if (subgroup !== undefined)
+      return [group.application === null ? [subgroup, [subgroup]] : [group, subgroups]]
   }
   return []
 }
@@ -170,12 +178,12 @@ function selectGroups({ sorted }: Grouping, id: string): Iterable<readonly [Grou
 async function findProblems(
   grouping: Grouping,
   diagnosis: Diagnosis,
-  prominent: Set<GraphResource>,
-  slicer: Slicer,
+  keepVisible: Set<GraphResource>,
+  slicer: TimeSlicer,
 ): Promise<ReadonlyMap<Group, HealthState | null>> {
   const { graph } = diagnosis.reader
   const problems = new Map<Group, HealthState | null>()
-  for (const resource of new Set([...graph.suspects, ...diagnosis.rootCauses.failingResources])) {
+  for (const resource of new Set([...graph.needsDiagnosis, ...diagnosis.rootCauses.failingResources])) {
     if (slicer.shouldYield()) await slicer.pause()
     const group = grouping.groupOf(resource)
     if (group === undefined || diagnosis.isSuperseded(resource)) continue
@@ -185,7 +193,7 @@ async function findProblems(
     )
     if (state === null) continue
     problems.set(group, worstOf(problems.get(group) ?? null, state))
-    markWithOwners(resource, graph, prominent)
+    markWithOwners(resource, graph, keepVisible)
   }
   return problems
 }
@@ -196,20 +204,20 @@ function markWithOwners(resource: GraphResource, graph: ResourceGraph, marked: S
 }
 
 /** Applies the filters. Also adds the objects that match the search to `keepVisible`. */
-function isSelected(
-  { group, parts, problem }: GroupEntry,
+function matchesFilters(
+  { group, subgroups, problem }: GroupEntry,
   options: MapOptions,
   graph: ResourceGraph,
-  prominent: Set<GraphResource>,
+  keepVisible: Set<GraphResource>,
 ): boolean {
   if (options.group === '' && options.problemsOnly && !isProblem(problem)) return false
-  const text = options.find.trim().toLowerCase()
-  if (text === '' || group.title.toLowerCase().includes(text)) return true
+  const searchText = options.find.trim().toLowerCase()
+  if (searchText === '' || group.title.toLowerCase().includes(searchText)) return true
   let isMatch = options.group !== ''
-  for (const { members } of parts)
+  for (const { members } of subgroups)
     for (const resource of members.values()) {
-      if (!resource.name.toLowerCase().includes(text)) continue
-      markWithOwners(resource, graph, prominent)
+      if (!resource.name.toLowerCase().includes(searchText)) continue
+      markWithOwners(resource, graph, keepVisible)
       isMatch = true
     }
   return isMatch
@@ -217,13 +225,13 @@ function isSelected(
 
 /** Draws a group from the top down. Returns a notice if its owner references form a cycle. */
 function drawMembers(
-  drawing: Drawing,
-  { parts }: GroupEntry,
+  diagram: MapBuilder,
+  { subgroups }: GroupEntry,
   graph: ResourceGraph,
   isMember: (resource: GraphResource) => boolean,
 ): readonly string[] {
   const [roots, referenced, owned]: [GraphResource[], GraphResource[], GraphResource[]] = [[], [], []]
-  for (const { members } of parts)
+  for (const { members } of subgroups)
     for (const resource of members.values()) {
       const owner = graph.ownerOf(resource)
       if (owner !== undefined && isMember(owner)) owned.push(resource)
@@ -236,36 +244,36 @@ function drawMembers(
       else roots.push(resource)
     }
   // Referenced objects come second, so that they are stacked below the workload that uses them.
-  drawing.addRoots(roots)
-  drawing.addRoots(referenced)
+  diagram.addRoots(roots)
+  diagram.addRoots(referenced)
   const cyclic = owned.filter(
-    resource => drawing.nodeOf(resource) === undefined && graph.rootOf(resource) === null,
+    resource => diagram.nodeIdOf(resource) === undefined && graph.rootOf(resource) === null,
   )
-  drawing.addRoots(cyclic)
+  diagram.addRoots(cyclic)
   return cyclic.slice(0, 1).map(formatCycleNotice)
 }
 
 function toMapGroup(
-  { group, parts, problem }: GroupEntry,
-  drawing: Drawing | null,
+  { group, subgroups, problem }: GroupEntry,
+  diagram: MapBuilder | null,
   options: MapOptions,
   maxVisible: number,
 ): MapGroup {
   const { id, title, application, namespace } = group
   return {
     ...{ id, title, application, namespace },
-    count: parts.reduce((sum, { members }) => sum + members.size, 0),
-    state: problem ?? getBaseState(parts),
-    isExpanded: drawing !== null,
-    ...(drawing?.canvas.finish(options, maxVisible) ?? { nodes: [], edges: [] }),
-    omitted: drawing?.canvas.omittedCount ?? 0,
+    count: subgroups.reduce((sum, { members }) => sum + members.size, 0),
+    state: problem ?? getBaseState(subgroups),
+    isExpanded: diagram !== null,
+    ...(diagram?.canvas.finish(options, maxVisible) ?? { nodes: [], edges: [] }),
+    omitted: diagram?.canvas.omittedCount ?? 0,
   }
 }
 
 /** Returns the state of a group without problems, or null if none of its objects reports health. */
-function getBaseState(parts: readonly Group[]): HealthState | null {
+function getBaseState(subgroups: readonly Group[]): HealthState | null {
   let state: HealthState | null = null
-  for (const { members } of parts)
+  for (const { members } of subgroups)
     for (const { health } of members.values()) {
       if (health.state === 'suspended') return health.state
       if (health.state === 'healthy') state = health.state

@@ -11,13 +11,13 @@ interface Bucket {
   readonly key: string // Stable across updates.
   readonly members: GraphResource[]
   /** Whether there are enough members to draw them as one combined node (a stack). */
-  readonly isLarge: boolean
+  readonly isStacked: boolean
 }
 
 const configurationKinds: ReadonlySet<string> = new Set(['/ConfigMap', '/Secret', '/ServiceAccount'])
 const collator = new Intl.Collator('en', { numeric: true })
 /** Above this count, sorting takes too long for one update. */
-const maxSorted = 1000
+const maxSortCount = 1000
 const maxCards = 100
 
 /** Sorts objects into buckets of the same kind and health. */
@@ -60,7 +60,7 @@ export function groupIntoStacks(
     .map(([key, members]) => ({
       key,
       members,
-      isLarge: members.length >= getMinStackSize(members[0], position),
+      isStacked: members.length >= getMinStackSize(members[0], position),
     }))
 }
 
@@ -110,7 +110,7 @@ function getMinStackSize(first: GraphResource | undefined, position: Position): 
 export function sortForDisplay(resources: readonly GraphResource[], limit: number): readonly GraphResource[] {
   const isRevision = /^(ReplicaSet|Job)$/.test(resources[0]?.kind.kind ?? '')
   return resources
-    .slice(0, Math.max(limit, maxSorted))
+    .slice(0, Math.max(limit, maxSortCount))
     .sort((a, b) => (isRevision ? b.created - a.created : 0) || collator.compare(a.name, b.name))
     .slice(0, limit)
 }

@@ -1,6 +1,6 @@
 /** Evidence of a failure that is visible in one object. `Diagnosis` combines it with related objects. */
 
-import { finalizersOf, type Health, type KindName } from '#shared/kinds/index.ts'
+import { finalizersOf, type GroupKind, type Health } from '#shared/kinds/index.ts'
 import { at, findCondition, type KubeObject, listAt, numberAt, textAt, timeAt } from '#shared/kube/index.ts'
 import { truncate } from '#shared/text/index.ts'
 
@@ -19,7 +19,7 @@ export interface Symptom {
     | 'createFailed'
     | 'event'
   /** The container, image, finalizers or reason that the type refers to. */
-  readonly subject: string
+  readonly detail: string
   /** The message from Kubernetes. */
   readonly message: string
   readonly since: number // Epoch milliseconds.
@@ -27,23 +27,27 @@ export interface Symptom {
   readonly firstSeen?: number
   readonly exitCode?: number
   /** For a namespace, the message that lists its remaining resources. */
-  readonly remaining?: string
+  readonly remainingMessage?: string
   /** The Pod has ended and will not run again. */
   readonly isFinished?: boolean
 }
 
 const maxMessageLength = 1000
-const imageReasons =
+const imageReasonPattern =
   /^(ErrImagePull|ImagePullBackOff|InvalidImageName|ErrImageNeverPull|ImageInspectError|RegistryUnavailable)$/
 /** Reasons of Warning events that explain failures not visible in the status. */
-const eventReasons =
+const eventReasonPattern =
   /^(FailedCreate|FailedMount|FailedAttachVolume|FailedCreatePodSandBox|Unhealthy|ProvisioningFailed|SyncLoadBalancerFailed)$/
 
-function createSymptom(type: Symptom['type'], subject: string, message: string, since: number): Symptom {
-  return { type, subject: truncate(subject, 300), message: truncate(message.trim(), maxMessageLength), since }
+function createSymptom(type: Symptom['type'], detail: string, message: string, since: number): Symptom {
+  return { type, detail: truncate(detail, 300), message: truncate(message.trim(), maxMessageLength), since }
 }
 
-export function detectSymptom({ group, kind }: KindName, object: KubeObject, health: Health): Symptom | null {
+export function detectSymptom(
+  { group, kind }: GroupKind,
+  object: KubeObject,
+  health: Health,
+): Symptom | null {
   if (group === '' && kind === 'Event') return detectEventSymptom(object)
   const deletedAt = timeAt(object, 'metadata', 'deletionTimestamp')
   if (deletedAt !== 0) {
@@ -55,8 +59,11 @@ export function detectSymptom({ group, kind }: KindName, object: KubeObject, hea
       .map(type => findCondition(object, type))
       .find(item => textAt(item, 'status') === 'True')
     const message = textAt(blockingCondition, 'message')
-    const remaining = textAt(findCondition(object, 'NamespaceContentRemaining'), 'message')
-    return { ...createSymptom('deleting', finalizersOf(object).join(', '), message, deletedAt), remaining }
+    const remainingMessage = textAt(findCondition(object, 'NamespaceContentRemaining'), 'message')
+    return {
+      ...createSymptom('deleting', finalizersOf(object).join(', '), message, deletedAt),
+      remainingMessage,
+    }
   }
   const isPod = group === '' && kind === 'Pod'
   // When a node stops responding, the containers of its Pods still look ready.
@@ -77,7 +84,7 @@ export function detectSymptom({ group, kind }: KindName, object: KubeObject, hea
 
 function detectEventSymptom(event: KubeObject): Symptom | null {
   const reason = textAt(event, 'reason')
-  if (!eventReasons.test(reason)) return null
+  if (!eventReasonPattern.test(reason)) return null
   const lastSeen =
     Math.max(
       timeAt(event, 'series', 'lastObservedTime'),
@@ -117,7 +124,7 @@ function detectContainerSymptom(pod: KubeObject, status: unknown, since: number)
   const name = textAt(status, 'name')
   const reason = textAt(status, 'state', 'waiting', 'reason')
   const message = textAt(status, 'state', 'waiting', 'message')
-  if (imageReasons.test(reason)) {
+  if (imageReasonPattern.test(reason)) {
     const containers = [...listAt(pod, 'spec', 'containers'), ...listAt(pod, 'spec', 'initContainers')]
     const image = textAt(
       containers.find(item => textAt(item, 'name') === name),
@@ -127,14 +134,15 @@ function detectContainerSymptom(pod: KubeObject, status: unknown, since: number)
   }
   if (reason === 'CreateContainerConfigError') return createSymptom('configuration', name, message, since)
   if (reason.endsWith('Error')) return createSymptom('cannotStart', name, message, since)
-  const exit = at(status, 'state', 'terminated') ?? at(status, 'lastState', 'terminated')
-  const exitCode = numberAt(exit, 'exitCode') ?? 0
+  const terminated = at(status, 'state', 'terminated') ?? at(status, 'lastState', 'terminated')
+  const exitCode = numberAt(terminated, 'exitCode') ?? 0
   // An exit from before the container was last ready does not explain why it is not ready now.
-  const isOld = at(status, 'state', 'running') !== undefined && timeAt(exit, 'finishedAt') < since - 60_000
-  if (reason !== 'CrashLoopBackOff' && (exitCode === 0 || isOld)) return null
-  const exitReason = textAt(exit, 'reason')
+  const isStaleExit =
+    at(status, 'state', 'running') !== undefined && timeAt(terminated, 'finishedAt') < since - 60_000
+  if (reason !== 'CrashLoopBackOff' && (exitCode === 0 || isStaleExit)) return null
+  const exitReason = textAt(terminated, 'reason')
   const type =
     exitReason === 'OOMKilled' ? 'outOfMemory' : exitReason === 'StartError' ? 'cannotStart' : 'crash'
-  const result = createSymptom(type, name, textAt(exit, 'message'), since)
-  return exit === undefined ? result : { ...result, exitCode }
+  const result = createSymptom(type, name, textAt(terminated, 'message'), since)
+  return terminated === undefined ? result : { ...result, exitCode }
 }

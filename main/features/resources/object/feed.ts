@@ -1,7 +1,7 @@
 import type { ApiClient, OpenContexts } from '#main/cluster/api/index.ts'
 import { nameSelector, type Watches } from '#main/cluster/watch/index.ts'
 import { backoffDelays, type Clock, pause } from '#shared/async/index.ts'
-import { AppError, type AppErrorBody, isAppError, isCancelled } from '#shared/errors/index.ts'
+import { AppError, type AppErrorBody, isAppError, isCanceled } from '#shared/errors/index.ts'
 import type { ObjectPhase, ObjectState, SourcePhase } from '#shared/ipc/index.ts'
 import { at, type ContextId, type KubeObject, type ObjectRef, type ResourceInfo } from '#shared/kube/index.ts'
 import { ObservedRevisions } from './revisions.ts'
@@ -14,7 +14,7 @@ const pollIntervalMs = 10_000
 const pollsPerWatchAttempt = 6
 /** How often to check whether the kubeconfig context has been opened. */
 const contextPollMs = 500
-const retryBackoff = { initial: 500, factor: 2, maximum: 30_000, jitter: 0.3 }
+const retryBackoff = { initialMs: 500, factor: 2, maxMs: 30_000, jitter: 0.3 }
 
 export interface FeedOptions {
   readonly contexts: OpenContexts
@@ -39,7 +39,7 @@ export class ObjectFeed {
   #object: KubeObject | null = null
   #maskedObject: KubeObject | null = null
   #rolloutRevisions: readonly RolloutRevision[] = []
-  #rolloutVersion = ''
+  #rolloutCacheKey = ''
   #rolloutError: AppErrorBody | undefined
   #controller: AbortController | null = null
   /** True while a working watch keeps the object current. */
@@ -126,22 +126,22 @@ export class ObjectFeed {
         this.#consecutiveFailures = 0
         delays = backoffDelays(retryBackoff, this.#options.random)
       } catch (error) {
-        if (signal.aborted || isCancelled(error)) return
+        if (signal.aborted || isCanceled(error)) return
         if (!isAppError(error)) throw error
-        this.#fail(error.body)
+        this.#setError(error.body)
         if (api === undefined) {
           await pause(this.#options.clock, contextPollMs, signal)
           continue
         }
         this.#consecutiveFailures++
         const delayMs = isPermanentError(error.body) ? pollIntervalMs : delays.next().value
-        await this.#pause(api, delayMs, signal)
+        await this.#pauseUntilWakeup(api, delayMs, signal)
       }
     }
   }
 
-  #pause({ session }: ApiClient, delayMs: number, signal: AbortSignal): Promise<void> {
-    return pause(this.#options.clock, delayMs, signal, wake => session.wakeups.subscribe(wake))
+  #pauseUntilWakeup({ session }: ApiClient, delayMs: number, signal: AbortSignal): Promise<void> {
+    return pause(this.#options.clock, delayMs, signal, wake => session.resumeCount.subscribe(wake))
   }
 
   /** Reads the object, then watches it. Polls for a while if the watch fails. */
@@ -156,7 +156,7 @@ export class ObjectFeed {
     this.#isPolling = true
     for (let count = 0; count < pollsPerWatchAttempt && !signal.aborted; count++) {
       await this.#read(api, info, signal)
-      await this.#pause(api, pollIntervalMs, signal)
+      await this.#pauseUntilWakeup(api, pollIntervalMs, signal)
     }
   }
 
@@ -177,13 +177,13 @@ export class ObjectFeed {
    */
   async #get(api: ApiClient, signal: AbortSignal): Promise<KubeObject> {
     if (this.#status.phase !== 'stale') return await api.get(this.#ref, signal)
-    const timeout = new AbortController()
+    const timeoutController = new AbortController()
     const timeoutMs = Math.min(30_000, 3000 * 2 ** this.#consecutiveFailures)
-    const timer = this.#options.clock.after(timeoutMs, () => timeout.abort())
+    const timer = this.#options.clock.after(timeoutMs, () => timeoutController.abort())
     try {
-      return await api.get(this.#ref, AbortSignal.any([signal, timeout.signal]))
+      return await api.get(this.#ref, AbortSignal.any([signal, timeoutController.signal]))
     } catch (error) {
-      if (signal.aborted || !timeout.signal.aborted) throw error
+      if (signal.aborted || !timeoutController.signal.aborted) throw error
       throw new AppError({
         kind: 'unreachable',
         message: 'The API server is not responding.',
@@ -210,7 +210,7 @@ export class ObjectFeed {
     const stop = (): void => resolve()
     signal.addEventListener('abort', stop)
     const unsubscribe = watch.phase.subscribe(phase => {
-      this.#applyPhase(phase, watch.store.exists)
+      this.#applyWatchPhase(phase, watch.store.exists)
       if ('error' in phase && isPermanentError(phase.error)) stop()
     })
     await promise
@@ -219,15 +219,15 @@ export class ObjectFeed {
     watch.release()
   }
 
-  #applyPhase(phase: SourcePhase, exists: boolean): void {
+  #applyWatchPhase(phase: SourcePhase, exists: boolean): void {
     this.isWatched = phase.phase === 'live' && (phase.fallback ?? 'listWatch') === 'listWatch'
     if (phase.phase === 'live') {
       this.#isPolling = phase.fallback === 'polling'
       if (exists) this.#setLive()
       else this.#setMissing(phase.partial ?? notFound(this.#context, this.#ref))
-    } else if (phase.phase === 'stale') this.#fail(phase.reason, phase.since)
+    } else if (phase.phase === 'stale') this.#setError(phase.reason, phase.since)
     else if ('error' in phase && (!isPermanentError(phase.error) || this.#status.phase === 'loading'))
-      this.#fail(phase.error)
+      this.#setError(phase.error)
   }
 
   #setLive(): void {
@@ -250,7 +250,7 @@ export class ObjectFeed {
     this.#notify()
   }
 
-  #fail(error: AppErrorBody, since = this.#options.clock.now()): void {
+  #setError(error: AppErrorBody, since = this.#options.clock.now()): void {
     if (this.#object === null || error.kind === 'denied') this.#status = { phase: 'failed', error }
     else if (this.#status.phase !== 'stale') this.#status = { phase: 'stale', since, reason: error }
     this.#notify()
@@ -260,9 +260,9 @@ export class ObjectFeed {
   #loadRolloutRevisions(object: KubeObject, api: ApiClient): void {
     const signal = this.#controller?.signal
     // A Deployment's new ReplicaSet exists only after the controller has observed the generation.
-    const version = `${object.metadata.uid}/${object.metadata.generation}/${at(object, 'status', 'observedGeneration')}`
-    if (signal === undefined || !hasRolloutHistory(object) || version === this.#rolloutVersion) return
-    this.#rolloutVersion = version
+    const cacheKey = `${object.metadata.uid}/${object.metadata.generation}/${at(object, 'status', 'observedGeneration')}`
+    if (signal === undefined || !hasRolloutHistory(object) || cacheKey === this.#rolloutCacheKey) return
+    this.#rolloutCacheKey = cacheKey
     readRolloutRevisions(api, object, signal)
       .then(revisions => {
         this.#rolloutRevisions = revisions
@@ -270,7 +270,7 @@ export class ObjectFeed {
         this.#notify()
       })
       .catch((error: unknown) => {
-        if (signal.aborted || isCancelled(error)) return
+        if (signal.aborted || isCanceled(error)) return
         if (!isAppError(error)) this.#options.onUnexpectedError(error)
         else this.#rolloutError = error.body
         this.#notify()

@@ -6,10 +6,10 @@ import type { FeedOptions } from './feed.ts'
 import { isSecret } from './secrets.ts'
 import { FeedStore } from './store.ts'
 
-export type ObjectsOptions = Omit<FeedOptions, 'random'> & Partial<FeedOptions>
+export type ObjectServiceOptions = Omit<FeedOptions, 'random'> & Partial<FeedOptions>
 
 /** Creates the `objects.*` handlers. A feed is one object's shared watch and revisions. `close` drops all. */
-export function createObjectService(options: ObjectsOptions) {
+export function createObjectService(options: ObjectServiceOptions) {
   const store = new FeedStore({ random: Math.random, ...options })
   return {
     handlers: createHandlers(store, options),
@@ -27,7 +27,7 @@ export function createObjectService(options: ObjectsOptions) {
   }
 }
 
-function createHandlers(store: FeedStore, options: ObjectsOptions): HandlersOf<'objects'> {
+function createHandlers(store: FeedStore, options: ObjectServiceOptions): HandlersOf<'objects'> {
   return {
     'objects.watch': ({ context, ref }, notify) => {
       queueMicrotask(notify)

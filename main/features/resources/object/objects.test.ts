@@ -33,9 +33,9 @@ const createResourceInfo = (
   subresources: [],
 })
 
-function createSignal({ signal, idleTimeout }: ApiRequest): AbortSignal | null {
-  if (typeof idleTimeout !== 'number') return signal ?? null
-  return AbortSignal.any([AbortSignal.timeout(idleTimeout), ...(signal === undefined ? [] : [signal])])
+function createSignal({ signal, idleTimeoutMs }: ApiRequest): AbortSignal | null {
+  if (typeof idleTimeoutMs !== 'number') return signal ?? null
+  return AbortSignal.any([AbortSignal.timeout(idleTimeoutMs), ...(signal === undefined ? [] : [signal])])
 }
 
 function createClient(baseUrl: string, kinds: readonly ResourceInfo[]): ApiClient {
@@ -64,7 +64,7 @@ function createClient(baseUrl: string, kinds: readonly ResourceInfo[]): ApiClien
     }
   }
   const session = {
-    wakeups: new Observable(0),
+    resumeCount: new Observable(0),
     state: new Observable({ phase: 'ready' }),
     lastResponseAt: 0,
     reportUnresponsive: () => undefined,
@@ -110,21 +110,21 @@ function createClient(baseUrl: string, kinds: readonly ResourceInfo[]): ApiClien
   return client as unknown as ApiClient
 }
 
-const configMap = (name: string, data: Record<string, string>, extra = {}): KubeObject => ({
+const configMap = (name: string, data: Record<string, string>, metadata = {}): KubeObject => ({
   apiVersion: 'v1',
   kind: 'ConfigMap',
-  metadata: { name, namespace: 'shop', ...extra },
+  metadata: { name, namespace: 'shop', ...metadata },
   data,
 })
 
-async function open(
+async function watchObject(
   server: FakeServer,
   resource: ResourceInfo,
   name: string,
   extraKinds: readonly ResourceInfo[] = [],
 ) {
   const client = createClient(await server.start(), [resource, ...extraKinds])
-  const objects = createObjectService({
+  const service = createObjectService({
     contexts: { get: () => client },
     clock: systemClock,
     watches: createWatches({ clock: systemClock, random: () => 0.5, log: () => undefined }),
@@ -132,7 +132,7 @@ async function open(
       throw error
     },
   })
-  cleanups.push(() => objects.close())
+  cleanups.push(() => service.close())
   const ref: ObjectRef = {
     resource: { group: resource.group, version: 'v1', resource: resource.resource },
     namespace: 'shop',
@@ -140,7 +140,7 @@ async function open(
   }
   const subscribe = () => {
     let latest: ObjectState | undefined
-    const stream = objects.handlers['objects.watch']({ context: 'c', ref }, () => {
+    const stream = service.handlers['objects.watch']({ context: 'c', ref }, () => {
       latest = stream.take() ?? latest
     })
     let isClosed = false
@@ -151,7 +151,7 @@ async function open(
     cleanups.push(close)
     return { close, state: () => latest }
   }
-  return { objects, ref, subscribe, ...subscribe() }
+  return { service, ref, subscribe, ...subscribe() }
 }
 
 const waitUntil = (condition: () => boolean) => expect.poll(condition, { interval: 5 }).toBe(true)
@@ -160,7 +160,7 @@ describe('objects.watch', () => {
   it('reads once, then watches and records each version, newest first', async () => {
     const server = new FakeServer()
     server.put(configMap('settings', { a: '1' }))
-    const { state, objects, ref } = await open(
+    const { state, service, ref } = await watchObject(
       server,
       createResourceInfo('configmaps', 'ConfigMap'),
       'settings',
@@ -174,7 +174,7 @@ describe('objects.watch', () => {
       'resourceVersion 3',
       'resourceVersion 2',
     ])
-    const middle = await objects.handlers['objects.revision'](
+    const middle = await service.handlers['objects.revision'](
       { context: 'c', ref, id: state()!.revisions[1]!.id },
       new AbortController().signal,
     )
@@ -188,7 +188,7 @@ describe('objects.watch', () => {
   it('keeps a deleted object and detects its re-creation with a new UID', async () => {
     const server = new FakeServer()
     server.put(configMap('x', { a: '1' }))
-    const { state } = await open(server, createResourceInfo('configmaps', 'ConfigMap'), 'x')
+    const { state } = await watchObject(server, createResourceInfo('configmaps', 'ConfigMap'), 'x')
     await waitUntil(() => server.watchers.size === 1)
     server.remove('x')
     await waitUntil(() => state()?.status.phase === 'deleted')
@@ -201,7 +201,7 @@ describe('objects.watch', () => {
   it('keeps integers beyond 2^53 exact in watch events', async () => {
     const server = new FakeServer()
     server.put(configMap('x', {}))
-    const { state } = await open(server, createResourceInfo('configmaps', 'ConfigMap'), 'x')
+    const { state } = await watchObject(server, createResourceInfo('configmaps', 'ConfigMap'), 'x')
     await waitUntil(() => server.watchers.size === 1)
     server.sendText('{"type":"MODIFIED","object":{"metadata":{"name":"x"},"size":9007199254740993}}\n')
     await expect.poll(() => state()?.object?.size).toBe(9007199254740993n)
@@ -209,7 +209,7 @@ describe('objects.watch', () => {
 
   it('waits for a missing object to be created', async () => {
     const server = new FakeServer()
-    const { state } = await open(server, createResourceInfo('configmaps', 'ConfigMap'), 'late')
+    const { state } = await watchObject(server, createResourceInfo('configmaps', 'ConfigMap'), 'late')
     await waitUntil(() => state()?.status.phase === 'failed')
     await waitUntil(() => server.watchers.size === 1)
     server.put(configMap('late', {}))
@@ -219,7 +219,7 @@ describe('objects.watch', () => {
   it('recovers from an expired resourceVersion, a disconnect and a malformed event', async () => {
     const server = new FakeServer()
     server.put(configMap('x', { a: '1' }))
-    const { state } = await open(server, createResourceInfo('configmaps', 'ConfigMap'), 'x')
+    const { state } = await watchObject(server, createResourceInfo('configmaps', 'ConfigMap'), 'x')
     const disruptions: readonly (() => void)[] = [
       () => server.send({ type: 'ERROR', object: { kind: 'Status', code: 410 } }),
       () => server.dropWatches(),
@@ -242,7 +242,7 @@ describe('objects.watch', () => {
   it('reports stale data while the server is unresponsive', async () => {
     const server = new FakeServer()
     server.put(configMap('x', { a: '1' }))
-    const { state } = await open(server, createResourceInfo('configmaps', 'ConfigMap'), 'x')
+    const { state } = await watchObject(server, createResourceInfo('configmaps', 'ConfigMap'), 'x')
     await waitUntil(() => server.watchers.size === 1)
     server.isUnresponsive = true
     await expect.poll(() => state()?.status.phase, { interval: 50 }).toBe('stale')
@@ -254,7 +254,7 @@ describe('objects.watch', () => {
   it('stops the watch on close and keeps the history', async () => {
     const server = new FakeServer()
     server.put(configMap('x', { a: '1' }))
-    const { close, subscribe } = await open(server, createResourceInfo('configmaps', 'ConfigMap'), 'x')
+    const { close, subscribe } = await watchObject(server, createResourceInfo('configmaps', 'ConfigMap'), 'x')
     await waitUntil(() => server.watchers.size === 1)
     close()
     await waitUntil(() => server.watchers.size === 0)
@@ -266,7 +266,7 @@ describe('objects.watch', () => {
   it('reads the object only once for two subscribers', async () => {
     const server = new FakeServer()
     server.put(configMap('x', {}))
-    const { state, subscribe } = await open(server, createResourceInfo('configmaps', 'ConfigMap'), 'x')
+    const { state, subscribe } = await watchObject(server, createResourceInfo('configmaps', 'ConfigMap'), 'x')
     const other = subscribe()
     await waitUntil(() => state()?.status.phase === 'live' && other.state()?.status.phase === 'live')
     expect(server.requests.filter(request => request.startsWith('read'))).toHaveLength(1)
@@ -276,7 +276,11 @@ describe('objects.watch', () => {
 describe('unsupported or forbidden access', () => {
   it('fails for a create-only kind without sending a request', async () => {
     const server = new FakeServer()
-    const { state } = await open(server, createResourceInfo('tokenreviews', 'TokenReview', ['create']), 'x')
+    const { state } = await watchObject(
+      server,
+      createResourceInfo('tokenreviews', 'TokenReview', ['create']),
+      'x',
+    )
     await waitUntil(() => state()?.status.phase === 'failed')
     expect(state()?.status).toMatchObject({
       error: { message: expect.stringContaining('only the create verb') },
@@ -287,7 +291,7 @@ describe('unsupported or forbidden access', () => {
   it('reports a forbidden object without retrying in a tight loop', async () => {
     const server = new FakeServer()
     server.errorStatus = () => 403
-    const { state } = await open(server, createResourceInfo('configmaps', 'ConfigMap'), 'x')
+    const { state } = await watchObject(server, createResourceInfo('configmaps', 'ConfigMap'), 'x')
     await waitUntil(() => state()?.status.phase === 'failed')
     expect(state()?.status).toMatchObject({ error: { kind: 'denied' } })
     await new Promise(resolve => setTimeout(resolve, 700))
@@ -301,9 +305,13 @@ describe('unsupported or forbidden access', () => {
     const server = new FakeServer()
     server.put(configMap('x', { a: '1' }))
     server.errorStatus = errorStatus
-    const { state, objects, ref } = await open(server, createResourceInfo('configmaps', 'ConfigMap'), 'x')
+    const { state, service, ref } = await watchObject(
+      server,
+      createResourceInfo('configmaps', 'ConfigMap'),
+      'x',
+    )
     await expect.poll(() => state()?.status).toEqual({ phase: 'live', isPolling: true })
-    expect(objects.getCached('c', ref)).toBeNull()
+    expect(service.getCached('c', ref)).toBeNull()
   })
 })
 
@@ -326,10 +334,10 @@ describe('Secrets', () => {
   it('masks values in the object and its revisions, and reveals one key on request', async () => {
     const server = new FakeServer()
     server.put(secret)
-    const { state, objects, ref } = await open(server, createResourceInfo('secrets', 'Secret'), 's')
+    const { state, service, ref } = await watchObject(server, createResourceInfo('secrets', 'Secret'), 's')
     await waitUntil(() => state()?.status.phase === 'live')
     const { signal } = new AbortController()
-    const revision = await objects.handlers['objects.revision'](
+    const revision = await service.handlers['objects.revision'](
       { context: 'c', ref, id: state()!.revisions[0]!.id },
       signal,
     )
@@ -343,18 +351,18 @@ describe('Secrets', () => {
         binary: expect.stringMatching(/^\(3 bytes/),
       },
     })
-    expect(await objects.handlers['objects.reveal']({ context: 'c', ref, key: 'binary' }, signal)).toBe(
+    expect(await service.handlers['objects.reveal']({ context: 'c', ref, key: 'binary' }, signal)).toBe(
       '/v8A',
     )
     await expect(
-      objects.handlers['objects.reveal']({ context: 'c', ref, key: '__proto__' }, signal),
+      service.handlers['objects.reveal']({ context: 'c', ref, key: '__proto__' }, signal),
     ).rejects.toThrow('not found in secrets')
   })
 
   it('changes the mask when a value changes but its size does not', async () => {
     const server = new FakeServer()
     server.put(secret)
-    const { state } = await open(server, createResourceInfo('secrets', 'Secret'), 's')
+    const { state } = await watchObject(server, createResourceInfo('secrets', 'Secret'), 's')
     await waitUntil(() => server.watchers.size === 1)
     const before = (state()!.object!.data as Record<string, string>).key
     server.put({ ...secret, data: { key: 'aHVudGVyMw==' } })
@@ -389,7 +397,7 @@ describe('rollout history', () => {
       replicaSet('other', '1', 'z'),
     ])
       server.put(item)
-    const { state, objects, ref } = await open(
+    const { state, service, ref } = await watchObject(
       server,
       createResourceInfo('deployments', 'Deployment', undefined, 'apps'),
       'web',
@@ -402,7 +410,7 @@ describe('rollout history', () => {
       'ReplicaSet web-2, revision 2',
     ])
     expect(
-      await objects.handlers['objects.revision'](
+      await service.handlers['objects.revision'](
         { context: 'c', ref, id: history[0]!.id },
         new AbortController().signal,
       ),

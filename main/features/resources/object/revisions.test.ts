@@ -7,7 +7,7 @@ it.each([
   ['does not flag a single undo and redo', 'abab', 0],
   ['does not flag a series of distinct changes', 'abcdef', 0],
   ['ignores metadata-only generations', 'aaaaba', 0],
-])('%s', (_rule, values, flaggedCount) => {
+])('%s', (_title, values, flaggedCount) => {
   const revisions = new ObservedRevisions()
   for (const [generation, caBundle] of [...values].entries()) {
     const metadata = { name: 'hook', generation, resourceVersion: String(generation) }
@@ -18,11 +18,11 @@ it.each([
 
 it('compares objects without a resourceVersion by content, ignoring field order', () => {
   const revisions = new ObservedRevisions()
-  const type = { apiVersion: 'v1', kind: 'ComponentStatus' }
+  const typeMeta = { apiVersion: 'v1', kind: 'ComponentStatus' }
   const added = [
-    { ...type, metadata: { name: 'scheduler' }, conditions: [] },
-    { metadata: { name: 'scheduler' }, conditions: [], ...type },
-    { ...type, metadata: { name: 'scheduler' }, conditions: [{ type: 'Healthy' }] },
+    { ...typeMeta, metadata: { name: 'scheduler' }, conditions: [] },
+    { metadata: { name: 'scheduler' }, conditions: [], ...typeMeta },
+    { ...typeMeta, metadata: { name: 'scheduler' }, conditions: [{ type: 'Healthy' }] },
   ].map(object => revisions.add(object, 0))
   expect(added).toEqual([true, false, true])
 })

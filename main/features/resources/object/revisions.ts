@@ -4,7 +4,7 @@ import type { Revision } from '#shared/ipc/index.ts'
 import { isMapping, type KubeObject, objectsAt } from '#shared/kube/index.ts'
 
 /** History limits for each object. */
-const maxCount = 200
+const maxRevisions = 200
 const maxBytes = 16 * 1024 * 1024
 
 interface ObservedRevision {
@@ -77,7 +77,7 @@ export class ObservedRevisions {
   }
 
   #evict(): void {
-    while (this.#entries.length > 1 && (this.#entries.length > maxCount || this.#bytes > maxBytes)) {
+    while (this.#entries.length > 1 && (this.#entries.length > maxRevisions || this.#bytes > maxBytes)) {
       this.#bytes -= this.#entries.shift()?.bytes ?? 0
     }
   }
@@ -103,10 +103,10 @@ function isStatusOnly(last: KubeObject, object: KubeObject): boolean {
   const { generation, uid } = object.metadata
   if (generation === undefined || generation !== last.metadata.generation || uid !== last.metadata.uid)
     return false
-  return metadataText(last) === metadataText(object)
+  return serializeUserMetadata(last) === serializeUserMetadata(object)
 }
 
-function metadataText({ metadata }: KubeObject): string {
+function serializeUserMetadata({ metadata }: KubeObject): string {
   const { managedFields: _managedFields, resourceVersion: _version, annotations, ...rest } = metadata
   const { [revisionAnnotation]: _revision, ...userAnnotations } = isMapping(annotations) ? annotations : {}
   return JSON.stringify([rest, userAnnotations])
@@ -116,9 +116,11 @@ const revisionAnnotation = 'deployment.kubernetes.io/revision'
 
 /** Returns the field managers whose managedFields entry is new or changed. */
 function getChangedManagers(last: KubeObject, object: KubeObject): readonly string[] {
-  const previous = new Set(objectsAt(last, 'metadata', 'managedFields').map(entry => JSON.stringify(entry)))
+  const lastEntries = new Set(
+    objectsAt(last, 'metadata', 'managedFields').map(entry => JSON.stringify(entry)),
+  )
   const names = objectsAt(object, 'metadata', 'managedFields')
-    .filter(entry => !previous.has(JSON.stringify(entry)))
+    .filter(entry => !lastEntries.has(JSON.stringify(entry)))
     .map(entry => String(entry.manager ?? ''))
   return [...new Set(names)].filter(name => name !== '')
 }

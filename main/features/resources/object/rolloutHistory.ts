@@ -22,23 +22,23 @@ export function hasRolloutHistory(object: KubeObject): boolean {
  */
 export async function readRolloutRevisions(
   api: ApiClient,
-  owner: KubeObject,
+  workload: KubeObject,
   signal: AbortSignal,
 ): Promise<readonly RolloutRevision[]> {
-  const { revisionKind } = kindInfo(kindOf(owner))
+  const { revisionKind } = kindInfo(kindOf(workload))
   const resource = revisionKind && api.findKind(revisionKind.group, revisionKind.kind)
-  const selector = selectorAt(owner, 'spec', 'selector')
+  const selector = selectorAt(workload, 'spec', 'selector')
   if (!resource || selector === null) return []
   const list = await api.list(resource, {
-    namespace: owner.metadata.namespace ?? '',
+    namespace: workload.metadata.namespace ?? '',
     labelSelector: printLabelSelector(selector),
     signal,
   })
   return list.items
-    .filter(item => item.metadata.ownerReferences?.some(reference => reference.uid === owner.metadata.uid))
+    .filter(item => item.metadata.ownerReferences?.some(reference => reference.uid === workload.metadata.uid))
     .map(item => ({ item, revision: getRevisionNumber(item) }))
     .sort((a, b) => b.revision - a.revision)
-    .map(({ item, revision }) => toRolloutRevision(owner, item, revision))
+    .map(({ item, revision }) => toRolloutRevision(workload, item, revision))
 }
 
 function getRevisionNumber(item: KubeObject): number {
@@ -46,7 +46,7 @@ function getRevisionNumber(item: KubeObject): number {
   return Number.isFinite(revision) ? revision : 0
 }
 
-function toRolloutRevision(owner: KubeObject, item: KubeObject, revision: number): RolloutRevision {
+function toRolloutRevision(workload: KubeObject, item: KubeObject, revision: number): RolloutRevision {
   return {
     revision: {
       id: `kept:${item.metadata.uid ?? item.metadata.name}`, // The prefix marks a stored revision.
@@ -57,20 +57,20 @@ function toRolloutRevision(owner: KubeObject, item: KubeObject, revision: number
       managers: [],
       isStatusOnly: false,
     },
-    object: toTemplateObject(owner, revisionTemplate(item, kindOf(owner))),
+    object: toTemplateObject(workload, revisionTemplate(item, kindOf(workload))),
   }
 }
 
 /** Omits the `pod-template-hash` label, which the controller adds. */
-function toTemplateObject(owner: KubeObject, template: unknown): KubeObject {
+function toTemplateObject(workload: KubeObject, template: unknown): KubeObject {
   return {
-    apiVersion: owner.apiVersion,
-    kind: owner.kind,
+    apiVersion: workload.apiVersion,
+    kind: workload.kind,
     metadata: {
-      name: owner.metadata.name,
-      ...(owner.metadata.namespace === undefined ? {} : { namespace: owner.metadata.namespace }),
+      name: workload.metadata.name,
+      ...(workload.metadata.namespace === undefined ? {} : { namespace: workload.metadata.namespace }),
     },
-    ...nestPodTemplate(kindOf(owner), withoutHash(template)),
+    ...nestPodTemplate(kindOf(workload), withoutHash(template)),
   }
 }
 

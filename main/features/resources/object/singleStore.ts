@@ -1,7 +1,7 @@
 import type { StoreFactory, WatchStore } from '#main/cluster/watch/index.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
 
-interface SingleStore extends WatchStore {
+interface SingleObjectStore extends WatchStore {
   exists: boolean
 }
 
@@ -12,27 +12,27 @@ interface SingleStore extends WatchStore {
 export function createSingleObjectStore(
   name: string,
   onChange: (object: KubeObject | null) => void,
-): StoreFactory<SingleStore> {
-  const set = (object: KubeObject | null): void => {
+): StoreFactory<SingleObjectStore> {
+  const publish = (object: KubeObject | null): void => {
     store.exists = object !== null
     onChange(object)
   }
-  const store: SingleStore = {
+  const store: SingleObjectStore = {
     exists: false,
     setColumns: () => undefined,
     begin: () => {
       store.exists = false
     },
     put: item => {
-      if (item.name === name) set(item.object)
+      if (item.name === name) publish(item.object)
     },
     remove: (_namespace, removedName) => {
-      if (removedName === name) set(null)
+      if (removedName === name) publish(null)
     },
     commit: () => {
-      if (!store.exists) set(null)
+      if (!store.exists) publish(null)
     },
-    clear: () => set(null),
+    clear: () => publish(null),
   }
-  return { format: 'objects', isExact: true, create: () => store }
+  return { format: 'objects', preserveBigInts: true, create: () => store }
 }

@@ -10,7 +10,7 @@ const maxIdleBytes = 48 * 1024 * 1024
 
 interface Entry {
   readonly feed: ObjectFeed
-  timer: Timer | null
+  idleTimer: Timer | null
 }
 
 /** Shares one feed per object, and caches idle feeds for a limited time. */
@@ -29,9 +29,12 @@ export class FeedStore {
     listener: () => void,
   ): { readonly feed: ObjectFeed; close(): void } {
     const key = keyOf(context, ref)
-    const entry = this.#entries.get(key) ?? { feed: new ObjectFeed(context, ref, this.#options), timer: null }
-    entry.timer?.cancel()
-    entry.timer = null
+    const entry = this.#entries.get(key) ?? {
+      feed: new ObjectFeed(context, ref, this.#options),
+      idleTimer: null,
+    }
+    entry.idleTimer?.cancel()
+    entry.idleTimer = null
     // Reinsert to mark the entry as most recently used.
     this.#entries.delete(key)
     this.#entries.set(key, entry)
@@ -50,20 +53,20 @@ export class FeedStore {
   }
 
   close(): void {
-    for (const entry of this.#entries.values()) entry.timer?.cancel()
+    for (const entry of this.#entries.values()) entry.idleTimer?.cancel()
     this.#entries.clear()
   }
 
   #markIdle(key: string, entry: Entry): void {
     // The store has been closed.
     if (this.#entries.get(key) !== entry) return
-    entry.timer = this.#options.clock.after(idleTtlMs, () => this.#entries.delete(key))
+    entry.idleTimer = this.#options.clock.after(idleTtlMs, () => this.#entries.delete(key))
     const idleEntries = [...this.#entries].filter(([, other]) => other.feed.listenerCount === 0)
     let bytes = idleEntries.reduce((sum, [, other]) => sum + other.feed.bytes, 0)
     let count = idleEntries.length
     for (const [idleKey, other] of idleEntries) {
       if (count <= maxIdleFeeds && bytes <= maxIdleBytes) return
-      other.timer?.cancel()
+      other.idleTimer?.cancel()
       this.#entries.delete(idleKey)
       bytes -= other.feed.bytes
       count--

@@ -3,15 +3,15 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { afterEach, beforeEach, expect, it } from 'vitest'
 import { createApi } from '#main/cluster/api/index.ts'
-import type { OpenedSession } from '#main/cluster/session/index.ts'
+import type { OwnedSession } from '#main/cluster/session/index.ts'
 import { createSettings } from '#main/platform/settings/store.ts'
 import { systemClock } from '#shared/async/index.ts'
 import { isAppError } from '#shared/errors/index.ts'
 import type { DebugTarget, TerminalList } from '#shared/ipc/index.ts'
 import {
   createTestContext,
-  json,
   openTestSession,
+  sendJson,
   TestServer,
   waitForState,
 } from '#test/support/session/index.ts'
@@ -19,17 +19,21 @@ import { createTerminals, type Terminals } from '../index.ts'
 
 const size = { columns: 80, rows: 24 }
 const target: DebugTarget = {
-  kind: 'node', namespace: 'a', node: 'node-1', image: 'busybox', profile: 'general',
+  kind: 'node',
+  namespace: 'a',
+  node: 'node-1',
+  image: 'busybox',
+  profile: 'general',
   command: ['sh'],
 }
 const signal = new AbortController().signal
 
 let folder: string
 let server: TestServer
-let session: OpenedSession
+let session: OwnedSession
 let terminals: Terminals
 /** Handles the request that creates the Pod. Not called for the dry run. */
-let onWrite: (respond: (uid: string) => void, disconnect: () => void) => void
+let onCreate: (respond: (uid: string) => void, disconnect: () => void) => void
 /** Whether GET and DELETE requests find the Pod. */
 let podExists: boolean
 
@@ -41,15 +45,15 @@ beforeEach(async () => {
   server.handler = ({ method, url }, response) => {
     const pod = (uid: string) => ({ kind: 'Pod', metadata: { name: 'x', namespace: 'a', uid }, spec: {} })
     if (method === 'POST' && url.startsWith('/api/v1/namespaces/a/pods')) {
-      if (url.includes('dryRun=All')) return json(response, 201, pod('dry-run-uid'))
-      onWrite(
-        uid => json(response, 201, pod(uid)),
+      if (url.includes('dryRun=All')) return sendJson(response, 201, pod('dry-run-uid'))
+      onCreate(
+        uid => sendJson(response, 201, pod(uid)),
         () => response.socket?.destroy(),
       )
       return true
     }
     if (!url.startsWith('/api/v1/namespaces/a/pods/') || !podExists) return false
-    return json(response, 200, pod('existing-uid'))
+    return sendJson(response, 200, pod('existing-uid'))
   }
   session = openTestSession(createTestContext(`http://127.0.0.1:${server.port}`), { settings })
   await waitForState(session, ({ userName }) => userName !== undefined)
@@ -89,14 +93,14 @@ it.each([true, false])(
   'tracks and deletes a Pod whose create response was lost (exists: %s)',
   async exists => {
     podExists = exists
-    onWrite = (_respond, disconnect) => disconnect()
+    onCreate = (_respond, disconnect) => disconnect()
     const error: unknown = await openDebug().catch((reason: unknown) => reason)
     expect(isAppError(error) && error.body.message).toMatch(
       /Pod a\/node-debugger-node-1-\w+ may have been created/,
     )
     const { terminals: openTerminals, leftoverPods } = listTerminals()
     expect(openTerminals).toEqual([])
-    expect(leftoverPods).toMatchObject([{ node: 'node-1', namespace: 'a', isCertain: false }])
+    expect(leftoverPods).toMatchObject([{ node: 'node-1', namespace: 'a', isConfirmed: false }])
     await removeLeftover(leftoverPods[0]?.id ?? '')
     expect(deleteBodies()).toEqual(exists ? ['{"preconditions":{"uid":"existing-uid"}}'] : [])
     expect(listTerminals().leftoverPods).toEqual([])
@@ -104,11 +108,11 @@ it.each([true, false])(
 )
 
 it('tracks nothing if the create is forbidden', async () => {
-  onWrite = () => undefined
+  onCreate = () => undefined
   const { handlers } = terminals
   const { id: plan } = await handlers['terminals.planDebug']({ context: session.context, target }, signal)
   server.handler = (_request, response) =>
-    json(response, 403, { kind: 'Status', message: 'forbidden', code: 403 })
+    sendJson(response, 403, { kind: 'Status', message: 'forbidden', code: 403 })
   await expect(handlers['terminals.openDebug']({ plan, ...size }, signal)).rejects.toMatchObject({
     body: { kind: 'denied' },
   })
@@ -116,24 +120,24 @@ it('tracks nothing if the create is forbidden', async () => {
 })
 
 it('reserves a terminal slot while the Pod is being created', async () => {
-  const writeReceived = Promise.withResolvers<(uid: string) => void>()
-  onWrite = writeReceived.resolve
+  const createReceived = Promise.withResolvers<(uid: string) => void>()
+  onCreate = createReceived.resolve
   const opening = openDebug()
-  const respond = await writeReceived.promise
+  const respond = await createReceived.promise
   const shell = { kind: 'shell', namespace: 'a', pod: 'x', container: '', command: ['sh'] } as const
-  const open = () =>
+  const openShell = () =>
     terminals.handlers['terminals.open'](
       { context: session.context, target: { ...shell, command: ['sh'] }, isTty: true, ...size },
       signal,
     )
   // The pending debug terminal holds one of the 50 slots.
-  for (let count = 0; count < 49; count++) await open()
-  await expect(open()).rejects.toMatchObject({ body: { reason: 'TooManyTerminals' } })
+  for (let count = 0; count < 49; count++) await openShell()
+  await expect(openShell()).rejects.toMatchObject({ body: { reason: 'TooManyTerminals' } })
   respond('created-uid')
   const id = await opening
   expect(listTerminals().terminals.map(terminal => terminal.id)).toContain(id)
   await terminals.handlers['terminals.close']({ id }, signal)
-  expect(listTerminals().leftoverPods).toMatchObject([{ id, isCertain: true }])
+  expect(listTerminals().leftoverPods).toMatchObject([{ id, isConfirmed: true }])
   await removeLeftover(id)
   expect(deleteBodies()).toEqual(['{"preconditions":{"uid":"created-uid"}}'])
 })

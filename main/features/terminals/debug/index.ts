@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto'
 import type { ApiClient } from '#main/cluster/api/index.ts'
-import { type ConsentedRequest, consentTo } from '#main/cluster/session/index.ts'
+import { type ConsentedRequest, createConsent } from '#main/cluster/session/index.ts'
 import type { Clock } from '#shared/async/index.ts'
 import { AppError, type AppErrorBody, appError, isAppError } from '#shared/errors/index.ts'
 import type { HandlersOf, LeftoverPod } from '#shared/ipc/index.ts'
@@ -12,7 +12,7 @@ import type { TerminalSource } from '../terminalSource.ts'
 import { type PreparedDebug, planDebug } from './plan.ts'
 import { waitUntilRunning } from './waitUntilRunning.ts'
 
-interface DebuggingOptions {
+interface DebugHandlerOptions {
   /** @throws AppError if the context is not open or is read-only */
   readonly getWritableApi: (context: ContextId, purpose: string) => ApiClient
   readonly registry: TerminalRegistry
@@ -22,7 +22,7 @@ interface DebuggingOptions {
 type DebugMethod = 'terminals.planDebug' | 'terminals.openDebug' | 'terminals.removeLeftoverPod'
 
 /** A node debug Pod that has not been deleted yet. */
-interface Leftover {
+interface TrackedLeftoverPod {
   readonly pod: LeftoverPod
   /** Empty if the create response was lost. */
   readonly uid: string
@@ -35,10 +35,10 @@ export function createDebugHandlers({
   getWritableApi,
   registry,
   clock,
-}: DebuggingOptions): Pick<HandlersOf<'terminals'>, DebugMethod> {
+}: DebugHandlerOptions): Pick<HandlersOf<'terminals'>, DebugMethod> {
   const plans = new Map<string, PreparedDebug>()
-  const leftovers = new Map<string, Leftover>()
-  const publish = (): void => registry.setLeftoverPods([...leftovers.values()].map(({ pod }) => pod))
+  const leftovers = new Map<string, TrackedLeftoverPod>()
+  const publishLeftovers = (): void => registry.setLeftoverPods([...leftovers.values()].map(({ pod }) => pod))
   const trackLeftover = (
     { context, target, namespace, pod }: PreparedDebug,
     id: string,
@@ -46,17 +46,20 @@ export function createDebugHandlers({
   ): void => {
     if (target.kind !== 'node') return
     const { node } = target
-    leftovers.set(id, { pod: { id, context, node, namespace, pod, isCertain: uid !== '' }, uid })
-    publish()
+    leftovers.set(id, { pod: { id, context, node, namespace, pod, isConfirmed: uid !== '' }, uid })
+    publishLeftovers()
   }
 
-  const open = async (prepared: PreparedDebug, size: { columns: number; rows: number }): Promise<string> => {
-    const { context, target, purpose, write, namespace, pod } = prepared
+  const createAndAttach = async (
+    prepared: PreparedDebug,
+    size: { columns: number; rows: number },
+  ): Promise<string> => {
+    const { context, target, purpose, request, namespace, pod } = prepared
     const api = getWritableApi(context, purpose)
     // Reserve a slot first, so that the write never succeeds without a terminal.
     const release = registry.reserve()
     try {
-      const createdPod = parsePod(await sendConfirmed(api, write, purpose))
+      const createdPod = parsePod(await sendConfirmed(api, request, purpose))
       release()
       const liveTerminal = registry.open(createDebugSource(prepared, getWritableApi, clock), size)
       trackLeftover(prepared, liveTerminal.terminal.id, createdPod?.metadata.uid ?? '')
@@ -85,13 +88,13 @@ export function createDebugHandlers({
       if (prepared === undefined) throw planExpiredError()
       // Plans are single-use, because the cluster may have changed since the preview.
       plans.delete(plan)
-      return { id: await open(prepared, size) }
+      return { id: await createAndAttach(prepared, size) }
     },
     'terminals.removeLeftoverPod': async ({ id }, signal) => {
       const leftover = leftovers.get(id)
       if (leftover !== undefined) await deleteLeftover(getWritableApi, leftover, signal)
       leftovers.delete(id)
-      publish()
+      publishLeftovers()
       registry.find(id)?.setLeftover('')
       return null
     },
@@ -116,7 +119,7 @@ function withUnknownOutcomeHint(
 
 function createDebugSource(
   prepared: PreparedDebug,
-  getWritableApi: DebuggingOptions['getWritableApi'],
+  getWritableApi: DebugHandlerOptions['getWritableApi'],
   clock: Clock,
 ): TerminalSource {
   const { context, target, namespace, pod, container } = prepared
@@ -126,14 +129,14 @@ function createDebugSource(
     ...{ context, namespace, pod, node, container, command, isTty: true },
     kind: target.kind === 'node' ? 'node' : 'debug',
     canReopen: error => error !== null && error.reason !== 'ContainerEnded',
-    connect: async (size, report, signal) => {
+    connect: async (size, onProgress, signal) => {
       const api = getWritableApi(context, `attach to container ${container} of pod ${pod}`)
       const runningPod = await waitUntilRunning({
         api,
         ref: { namespace, pod },
         container,
         clock,
-        onProgress: report,
+        onProgress,
         signal,
       })
       return { ...(await attachTo(api, runningPod, container, size, signal)), command }
@@ -150,14 +153,14 @@ async function sendConfirmed(
   write: ConsentedRequest,
   purpose: string,
 ): Promise<unknown> {
-  const consent = consentTo(write, purpose)
+  const consent = createConsent(write, purpose)
   const response = await session.request({ ...write, purpose, consent, whenThrottled: 'fail' })
   return response.json()
 }
 
 async function deleteLeftover(
-  getWritableApi: DebuggingOptions['getWritableApi'],
-  leftover: Leftover,
+  getWritableApi: DebugHandlerOptions['getWritableApi'],
+  leftover: TrackedLeftoverPod,
   signal: AbortSignal,
 ): Promise<void> {
   const { context, namespace, pod } = leftover.pod

@@ -4,26 +4,35 @@ import { buildContainerPatch, buildNodeDebugPod, generateName, summarizeDebugPla
 
 type Target<Kind extends DebugTarget['kind']> = Extract<DebugTarget, { kind: Kind }>
 const containerTarget: Target<'container'> = {
-  kind: 'container', namespace: 'n', pod: 'p', target: 'main', image: 'busybox', command: [],
+  kind: 'container',
+  namespace: 'n',
+  pod: 'p',
+  target: 'main',
+  image: 'busybox',
+  command: [],
   profile: 'general',
 }
 const nodeTarget: Target<'node'> = {
-  kind: 'node', namespace: 'n', node: 'worker-1', image: 'busybox', command: ['sh'],
+  kind: 'node',
+  namespace: 'n',
+  node: 'worker-1',
+  image: 'busybox',
+  command: ['sh'],
   profile: 'general',
 }
-const restricted = {
+const restrictedContext = {
   runAsNonRoot: true,
   capabilities: { drop: ['ALL'] },
   allowPrivilegeEscalation: false,
   seccompProfile: { type: 'RuntimeDefault' },
 }
-const netadmin = { capabilities: { add: ['NET_ADMIN', 'NET_RAW'] } }
+const netadminContext = { capabilities: { add: ['NET_ADMIN', 'NET_RAW'] } }
 
 it.each([
   ['general', { capabilities: { add: ['SYS_PTRACE'] } }],
   ['baseline', undefined],
-  ['restricted', restricted],
-  ['netadmin', netadmin],
+  ['restricted', restrictedContext],
+  ['netadmin', netadminContext],
   ['sysadmin', { privileged: true }],
 ] as const)("matches kubectl's %s profile for debug containers", (profile, expected) => {
   const patch = buildContainerPatch({ ...containerTarget, profile }, 'debugger-x', 'pod-uid') as {
@@ -35,24 +44,30 @@ it.each([
 it.each([
   ['general', undefined, true, true],
   ['baseline', undefined, false, false],
-  ['restricted', restricted, false, false],
-  ['netadmin', netadmin, true, false],
+  ['restricted', restrictedContext, false, false],
+  ['netadmin', netadminContext, true, false],
   ['sysadmin', { privileged: true }, true, true],
 ] as const)(
   "matches kubectl's %s profile for node debug Pods",
-  (profile, context, sharesHost, mountsRoot) => {
+  (profile, expectedSecurityContext, usesHostNamespaces, mountsHostRoot) => {
     const { spec } = buildNodeDebugPod({ ...nodeTarget, profile }, 'x') as unknown as {
       readonly spec: Readonly<Record<string, unknown>> & {
         readonly containers: readonly Record<string, unknown>[]
       }
     }
-    const host = sharesHost ? true : undefined
-    expect([spec.hostNetwork, spec.hostPID, spec.hostIPC]).toEqual([host, host, host])
-    expect(spec.volumes).toEqual(mountsRoot ? [{ name: 'host-root', hostPath: { path: '/' } }] : undefined)
+    const hostFlag = usesHostNamespaces ? true : undefined
+    expect([spec.hostNetwork, spec.hostPID, spec.hostIPC]).toEqual([hostFlag, hostFlag, hostFlag])
+    expect(spec.volumes).toEqual(
+      mountsHostRoot ? [{ name: 'host-root', hostPath: { path: '/' } }] : undefined,
+    )
     expect(spec.containers[0]).toEqual({
-      name: 'debugger', image: 'busybox', stdin: true, tty: true, command: ['sh'],
-      ...(context === undefined ? {} : { securityContext: context }),
-      ...(mountsRoot ? { volumeMounts: [{ name: 'host-root', mountPath: '/host' }] } : {}),
+      name: 'debugger',
+      image: 'busybox',
+      stdin: true,
+      tty: true,
+      command: ['sh'],
+      ...(expectedSecurityContext === undefined ? {} : { securityContext: expectedSecurityContext }),
+      ...(mountsHostRoot ? { volumeMounts: [{ name: 'host-root', mountPath: '/host' }] } : {}),
     })
   },
 )
@@ -71,9 +86,9 @@ it('includes the Pod UID and the target container in the patch', () => {
       ephemeralContainers: [{ name: 'debugger-x', targetContainerName: 'main', stdin: true, tty: true }],
     },
   })
-  expect(JSON.stringify(buildContainerPatch({ ...containerTarget, target: '' }, 'x', 'pod-uid'))).not.toContain(
-    'targetContainerName',
-  )
+  expect(
+    JSON.stringify(buildContainerPatch({ ...containerTarget, target: '' }, 'x', 'pod-uid')),
+  ).not.toContain('targetContainerName')
 })
 
 it('describes the debug container or Pod and whether it can be removed', () => {

@@ -5,8 +5,8 @@ type Profile = DebugTarget['profile']
 type Target<Kind extends DebugTarget['kind']> = Extract<DebugTarget, { kind: Kind }>
 
 interface ProfileSettings {
-  readonly containerContext: V1SecurityContext | null
-  readonly nodeContext: V1SecurityContext | null
+  readonly containerSecurity: V1SecurityContext | null
+  readonly nodePodSecurity: V1SecurityContext | null
   readonly useHostNamespaces: boolean
   readonly mountHostRoot: boolean
 }
@@ -14,12 +14,17 @@ interface ProfileSettings {
 /** Debug profiles, except the deprecated `legacy`. Source: k8s.io/kubectl 1.36, pkg/cmd/debug/profiles.go. */
 const profiles: Readonly<Record<Profile, ProfileSettings>> = {
   general: {
-    containerContext: { capabilities: { add: ['SYS_PTRACE'] } },
-    nodeContext: null,
+    containerSecurity: { capabilities: { add: ['SYS_PTRACE'] } },
+    nodePodSecurity: null,
     useHostNamespaces: true,
     mountHostRoot: true,
   },
-  baseline: { containerContext: null, nodeContext: null, useHostNamespaces: false, mountHostRoot: false },
+  baseline: {
+    containerSecurity: null,
+    nodePodSecurity: null,
+    useHostNamespaces: false,
+    mountHostRoot: false,
+  },
   restricted: createProfile({
     runAsNonRoot: true,
     capabilities: { drop: ['ALL'] },
@@ -33,8 +38,13 @@ const profiles: Readonly<Record<Profile, ProfileSettings>> = {
   sysadmin: { ...createProfile({ privileged: true }), useHostNamespaces: true, mountHostRoot: true },
 }
 
-function createProfile(context: V1SecurityContext): ProfileSettings {
-  return { containerContext: context, nodeContext: context, useHostNamespaces: false, mountHostRoot: false }
+function createProfile(security: V1SecurityContext): ProfileSettings {
+  return {
+    containerSecurity: security,
+    nodePodSecurity: security,
+    useHostNamespaces: false,
+    mountHostRoot: false,
+  }
 }
 
 /** Builds the strategic merge patch that adds an ephemeral container. */
@@ -43,7 +53,7 @@ export function buildContainerPatch(
   name: string,
   uid: string,
 ): { metadata: V1ObjectMeta; spec: Partial<V1PodSpec> } {
-  const { containerContext } = profiles[target.profile]
+  const { containerSecurity } = profiles[target.profile]
   return {
     // The UID prevents patching a recreated Pod with the same name.
     metadata: { uid },
@@ -52,7 +62,7 @@ export function buildContainerPatch(
         {
           ...buildContainer(target, name),
           ...(target.target === '' ? {} : { targetContainerName: target.target }),
-          ...(containerContext === null ? {} : { securityContext: containerContext }),
+          ...(containerSecurity === null ? {} : { securityContext: containerSecurity }),
         },
       ],
     },
@@ -62,7 +72,7 @@ export function buildContainerPatch(
 export const nodeContainerName = 'debugger'
 
 export function buildNodeDebugPod(target: Target<'node'>, name: string): V1Pod {
-  const { nodeContext, useHostNamespaces, mountHostRoot } = profiles[target.profile]
+  const { nodePodSecurity, useHostNamespaces, mountHostRoot } = profiles[target.profile]
   return {
     apiVersion: 'v1',
     kind: 'Pod',
@@ -79,7 +89,7 @@ export function buildNodeDebugPod(target: Target<'node'>, name: string): V1Pod {
       containers: [
         {
           ...buildContainer(target, nodeContainerName),
-          ...(nodeContext === null ? {} : { securityContext: nodeContext }),
+          ...(nodePodSecurity === null ? {} : { securityContext: nodePodSecurity }),
           ...(mountHostRoot ? { volumeMounts: [{ name: 'host-root', mountPath: '/host' }] } : {}),
         },
       ],
@@ -121,6 +131,6 @@ export function generateName(prefix: string, random: () => number): string {
     { length: 5 },
     () => suffixAlphabet[Math.floor(random() * suffixAlphabet.length)],
   ).join('')
-  const head = prefix.slice(0, maxNameLength - suffix.length - 1).replace(/[-.]+$/, '')
-  return `${head}-${suffix}`
+  const baseName = prefix.slice(0, maxNameLength - suffix.length - 1).replace(/[-.]+$/, '')
+  return `${baseName}-${suffix}`
 }

@@ -22,16 +22,16 @@ export interface PreparedDebug {
   readonly pod: string
   readonly container: string
   /** Sent after the user confirms. */
-  readonly write: Write
+  readonly request: WriteRequest
   readonly purpose: string
 }
 
-type Write = Pick<ApiRequest, 'method' | 'path' | 'query' | 'contentType'> & {
+type WriteRequest = Pick<ApiRequest, 'method' | 'path' | 'query' | 'contentType'> & {
   readonly method: 'POST' | 'PATCH'
   readonly body: string
 }
 
-interface Draft extends Omit<PreparedDebug, 'plan' | 'context'> {
+interface DebugChange extends Omit<PreparedDebug, 'plan' | 'context'> {
   readonly object: object
   readonly name: string
 }
@@ -47,13 +47,13 @@ export async function planDebug(
   random: () => number,
   signal: AbortSignal,
 ): Promise<PreparedDebug> {
-  const draft =
+  const change =
     target.kind === 'container'
-      ? await draftContainerDebug(api, target, random, signal)
-      : draftNodeDebug(target, random)
-  const { object, name, ...rest } = draft
-  const { method, path } = draft.write
-  const preview = await dryRun(api, draft, signal)
+      ? await prepareContainerDebug(api, target, random, signal)
+      : prepareNodeDebug(target, random)
+  const { object, name, ...rest } = change
+  const { method, path } = change.request
+  const preview = await dryRun(api, change, signal)
   const plan: DebugPlan = {
     ...{ id: randomUUID(), summary: summarizeDebugPlan(target, name), method, path, object },
     ...preview,
@@ -61,12 +61,12 @@ export async function planDebug(
   return { ...rest, plan, context: api.context }
 }
 
-async function draftContainerDebug(
+async function prepareContainerDebug(
   api: ApiClient,
   target: Extract<DebugTarget, { kind: 'container' }>,
   random: () => number,
   signal: AbortSignal,
-): Promise<Draft> {
+): Promise<DebugChange> {
   const { namespace, pod } = target
   const name = generateName('debugger', random)
   const { metadata } = await readPod(api, { namespace, pod }, signal)
@@ -74,7 +74,7 @@ async function draftContainerDebug(
   return {
     ...{ target, namespace, pod, name, container: name, object },
     purpose: `add a debug container to pod ${pod} in namespace ${namespace}`,
-    write: {
+    request: {
       method: 'PATCH',
       path: podPath({ namespace, pod }, 'ephemeralcontainers'),
       query: { fieldManager },
@@ -84,14 +84,14 @@ async function draftContainerDebug(
   }
 }
 
-function draftNodeDebug(target: Extract<DebugTarget, { kind: 'node' }>, random: () => number): Draft {
+function prepareNodeDebug(target: Extract<DebugTarget, { kind: 'node' }>, random: () => number): DebugChange {
   const { namespace, node } = target
   const name = generateName(`node-debugger-${node}`, random)
   const object = buildNodeDebugPod(target, name)
   return {
     ...{ target, namespace, pod: name, name, container: nodeContainerName, object },
     purpose: `create a debug pod on node ${node} in namespace ${namespace}`,
-    write: {
+    request: {
       method: 'POST',
       path: resourcePath({ group: '', version: 'v1', resource: 'pods' }, { namespace }),
       query: { fieldManager },
@@ -105,12 +105,12 @@ const fieldManager = 'gatehouse'
 
 async function dryRun(
   { session }: ApiClient,
-  { write, purpose, target, name }: Draft,
+  { request, purpose, target, name }: DebugChange,
   signal: AbortSignal,
 ): Promise<Pick<DebugPlan, 'result' | 'warnings' | 'problem'>> {
-  const query = { ...write.query, dryRun: 'All' }
+  const query = { ...request.query, dryRun: 'All' }
   try {
-    const response = await session.request({ ...write, query, purpose, signal, whenThrottled: 'fail' })
+    const response = await session.request({ ...request, query, purpose, signal, whenThrottled: 'fail' })
     const result = await response.json()
     return { result: toPreview(result, target, name), warnings: response.warnings }
   } catch (error) {

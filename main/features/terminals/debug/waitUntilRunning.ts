@@ -1,7 +1,7 @@
 import type { ApiClient } from '#main/cluster/api/index.ts'
 import { type Clock, pause } from '#shared/async/index.ts'
 import { AppError, type AppErrorBody } from '#shared/errors/index.ts'
-import { describeWaiting, type Pod, type PodRef, readPod, stateOf } from '../pod.ts'
+import { describeWaiting, getContainerState, type Pod, type PodRef, readPod } from '../pod.ts'
 
 /** Long enough to pull an image of several hundred megabytes. */
 const timeoutMs = 120_000
@@ -37,9 +37,9 @@ export async function waitUntilRunning(options: WaitOptions): Promise<Pod> {
   let lastMessage = ''
   for (;;) {
     const pod = await readPod(api, ref, signal)
-    const problem = findFatalError(pod, container)
-    if (problem !== null) throw new AppError(problem)
-    const { running, waiting } = stateOf(pod, container)
+    const fatalError = findFatalError(pod, container)
+    if (fatalError !== null) throw new AppError(fatalError)
+    const { running, waiting } = getContainerState(pod, container)
     if (running !== undefined) return pod
     const { message, causes } = describeWaiting(
       `Container ${container} of Pod ${ref.pod}`,
@@ -54,14 +54,14 @@ export async function waitUntilRunning(options: WaitOptions): Promise<Pod> {
 }
 
 function findFatalError(pod: Pod, container: string): AppErrorBody | null {
-  const subject = `Container ${container} of Pod ${pod.metadata.name}`
-  const { waiting, terminated } = stateOf(pod, container)
+  const description = `Container ${container} of Pod ${pod.metadata.name}`
+  const { waiting, terminated } = getContainerState(pod, container)
   if (terminated !== undefined) {
-    const message = `${subject} exited with code ${terminated.exitCode} before the terminal connected.`
+    const message = `${description} exited with code ${terminated.exitCode} before the terminal connected.`
     return { kind: 'gone', reason: 'ContainerEnded', message, ...causesOf(terminated.message) }
   }
   if (waiting !== undefined && fatalReasons.has(waiting.reason)) {
-    const message = `${subject} cannot start: ${waiting.reason}.`
+    const message = `${description} cannot start: ${waiting.reason}.`
     return { kind: 'invalid', reason: waiting.reason, message, ...causesOf(waiting.message) }
   }
   if (pod.status.phase !== 'Failed') return null

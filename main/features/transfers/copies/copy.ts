@@ -1,20 +1,20 @@
 import { AppError, isAppError } from '#shared/errors/index.ts'
 import type { LocalPaths } from '../local/paths.ts'
-import type { Container } from '../remote/command.ts'
+import type { ContainerTarget } from '../remote/command.ts'
 import { parseTarErrors } from '../remote/tarErrors.ts'
 
 export interface CopyRequest {
-  readonly container: Container
+  readonly container: ContainerTarget
   /** An absolute container or local path. Local paths may start with `~/`. */
   readonly source: string
   readonly destination: string
   readonly overwrite: boolean
   readonly localPaths: LocalPaths
   readonly signal: AbortSignal
-  readonly progress: Progress
+  readonly progress: ProgressCallbacks
 }
 
-export interface Progress {
+export interface ProgressCallbacks {
   /** Reports the resolved paths. */
   readonly onPaths: (paths: { readonly source?: string; readonly destination?: string }) => void
   readonly onTotal: (bytes: number) => void
@@ -54,7 +54,7 @@ const messagesByCode: Readonly<Record<string, string>> = {
 export function commandError(
   { container }: CopyRequest,
   action: string,
-  code: number,
+  exitCode: number,
   stderr: string,
 ): AppError {
   const errors = parseTarErrors(stderr)
@@ -64,7 +64,7 @@ export function commandError(
     ? "The container's disk is full."
     : isDenied
       ? "Permission denied for the container's user."
-      : `The command exited with code ${code}.`
+      : `The command exited with code ${exitCode}.`
   return new AppError({
     kind: isDenied ? 'denied' : 'serverFault',
     context: container.session.context,
@@ -84,14 +84,14 @@ export function invalidPathError({ container }: CopyRequest, path: string, probl
   })
 }
 
-export function remoteExistsError(copy: CopyRequest, path: string): AppError {
-  const { body } = invalidPathError(copy, path, 'already exists. Choose another name, or overwrite it')
+export function remoteExistsError(request: CopyRequest, path: string): AppError {
+  const { body } = invalidPathError(request, path, 'already exists. Choose another name, or overwrite it')
   return new AppError({ ...body, kind: 'conflict', reason: 'AlreadyExists' })
 }
 
-export function remoteTypeMismatchError(copy: CopyRequest, path: string): AppError {
+export function remoteTypeMismatchError(request: CopyRequest, path: string): AppError {
   const { body } = invalidPathError(
-    copy,
+    request,
     path,
     'already exists, and a file and a folder cannot overwrite each other',
   )

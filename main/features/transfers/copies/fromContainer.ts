@@ -4,7 +4,7 @@ import type { RemoteProcess } from '#main/cluster/channels/remoteProcess.ts'
 import { AppError } from '#shared/errors/index.ts'
 import { resolveLocalTarget } from '../local/paths.ts'
 import {
-  type Container,
+  type ContainerTarget,
   isCommandUnavailable,
   noShellError,
   noTarError,
@@ -33,17 +33,17 @@ interface DownloadStrategy {
  * Downloads into a private staging folder next to the destination, then moves the result into place.
  * @throws AppError
  */
-export async function copyFromContainer(copy: CopyRequest): Promise<void> {
-  const { source, destination, overwrite, localPaths, progress, signal } = copy
+export async function copyFromContainer(request: CopyRequest): Promise<void> {
+  const { source, destination, overwrite, localPaths, progress, signal } = request
   const name = posix.basename(source)
   const target = await wrapLocalErrors(() => resolveLocalTarget(destination, name, { overwrite, localPaths }))
   progress.onPaths({ destination: target.file })
-  const strategy = await chooseStrategy(copy)
+  const strategy = await chooseStrategy(request)
   signal.throwIfAborted()
   const stagingDir = await wrapLocalErrors(() => mkdtemp(path.join(target.folder, '.gatehouse-')))
   try {
     const stagingPath = path.join(stagingDir, 'copy')
-    await download(stagingPath, strategy, copy)
+    await download(stagingPath, strategy, request)
     signal.throwIfAborted()
     await wrapLocalErrors(() =>
       moveIntoPlace(stagingPath, target.file, { overwrite, ...target, ...progress }),
@@ -54,10 +54,10 @@ export async function copyFromContainer(copy: CopyRequest): Promise<void> {
 }
 
 /** Resolves tar through the shell, because the runtime may search a different path. */
-const tar = ['sh', '-c', 'exec "$@"', 'sh', 'tar']
+const tarCommand = ['sh', '-c', 'exec "$@"', 'sh', 'tar']
 
-async function chooseStrategy(copy: CopyRequest): Promise<DownloadStrategy> {
-  const { container, source, signal } = copy
+async function chooseStrategy(request: CopyRequest): Promise<DownloadStrategy> {
+  const { container, source, signal } = request
   const [parent, name] = [posix.dirname(source), posix.basename(source)]
   const probe = await probePaths(container, [source], signal)
   // A container without a shell may still have tar, which reports missing paths itself.
@@ -67,53 +67,61 @@ async function chooseStrategy(copy: CopyRequest): Promise<DownloadStrategy> {
   if (kind === 'folder') {
     if (!probe.hasTar) throw noTarError(container)
     const sizeCommand = ['find', `${source}/.`, '-type', 'f', '-exec', 'stat', '-c', '%s', '{}', '+']
-    return { command: [...tar, 'cf', '-', '-C', source, '.'], rootName: '', sizeCommand }
+    return { command: [...tarCommand, 'cf', '-', '-C', source, '.'], rootName: '', sizeCommand }
   }
-  if (kind === 'other') throw invalidPathError(copy, source, 'is a device, a pipe or a broken symlink')
+  if (kind === 'other') throw invalidPathError(request, source, 'is a device, a pipe or a broken symlink')
   if (kind !== 'file')
-    throw invalidPathError(copy, source, 'does not exist, or the container’s user cannot access it')
+    throw invalidPathError(request, source, 'does not exist, or the container’s user cannot access it')
   if (probe.hasTar)
-    return { command: [...tar, 'chf', '-', '-C', parent, '--', name], rootName: name, sizeCommand: null }
+    return {
+      command: [...tarCommand, 'chf', '-', '-C', parent, '--', name],
+      rootName: name,
+      sizeCommand: null,
+    }
   const sizeCommand = ['stat', '-L', '-c', '%s', '--', source]
   return { command: ['sh', '-c', 'exec cat < "$1"', 'sh', source], rootName: null, sizeCommand }
 }
 
-async function download(stagingPath: string, strategy: DownloadStrategy, copy: CopyRequest): Promise<void> {
-  const { container, signal, progress } = copy
+async function download(
+  stagingPath: string,
+  strategy: DownloadStrategy,
+  request: CopyRequest,
+): Promise<void> {
+  const { container, signal, progress } = request
   const sizeController = new AbortController()
-  const process = await startCommand(container, strategy.command, { signal })
+  const remote = await startCommand(container, strategy.command, { signal })
   try {
     const { sizeCommand, rootName } = strategy
     const sizeSignal = AbortSignal.any([signal, sizeController.signal])
     if (sizeCommand !== null) void reportTotalSize(container, sizeCommand, sizeSignal, progress.onTotal)
-    if (rootName === null) await fetchFile(stagingPath, process, copy)
-    else await fetchArchive(stagingPath, rootName, process, { ...copy, isFile: sizeCommand === null })
+    if (rootName === null) await downloadFile(stagingPath, remote, request)
+    else await downloadArchive(stagingPath, rootName, remote, { ...request, isFile: sizeCommand === null })
   } catch (error) {
     throw isCommandUnavailable(error) ? noShellError(container, 'copy its files') : error
   } finally {
     sizeController.abort()
-    process.close()
+    remote.close()
   }
 }
 
-async function fetchFile(stagingPath: string, process: RemoteProcess, copy: CopyRequest): Promise<void> {
-  const file = { mode: 0o644, modified: Date.now(), content: process.output }
-  await wrapLocalErrors(() => writeContent(stagingPath, file, copy.progress.onBytes))
-  copy.progress.onEntry()
-  const { code } = await process.exit
-  if (code !== 0) throw commandError(copy, 'Reading the file', code, await readStderr(process))
+async function downloadFile(stagingPath: string, remote: RemoteProcess, request: CopyRequest): Promise<void> {
+  const file = { mode: 0o644, mtimeMs: Date.now(), content: remote.output }
+  await wrapLocalErrors(() => writeContent(stagingPath, file, request.progress.onBytes))
+  request.progress.onEntry()
+  const { code } = await remote.exit
+  if (code !== 0) throw commandError(request, 'Reading the file', code, await readStderr(remote))
 }
 
-async function fetchArchive(
+async function downloadArchive(
   stagingPath: string,
   rootName: string,
-  process: RemoteProcess,
-  copy: CopyRequest & { readonly isFile: boolean },
+  remote: RemoteProcess,
+  request: CopyRequest & { readonly isFile: boolean },
 ): Promise<void> {
-  const { progress, isFile } = copy
+  const { progress, isFile } = request
   const rules = await wrapLocalErrors(() => detectFileSystemRules(path.dirname(stagingPath)))
   const extractor = new Extractor({ destination: stagingPath, rootName, rules, ...progress })
-  const reader = new TarReader(process.output)
+  const reader = new TarReader(remote.output)
   let entryCount = 0
   try {
     for await (const item of reader.items()) {
@@ -124,13 +132,13 @@ async function fetchArchive(
     // The exit status below explains why the archive was truncated.
     if (!(error instanceof UnexpectedEofError)) throw toLocalError(error)
   }
-  const { code } = await process.exit
-  const stderr = await readStderr(process)
+  const { code } = await remote.exit
+  const stderr = await readStderr(remote)
   if (!reader.hasEndMarker || (entryCount === 0 && code !== 0))
-    throw commandError(copy, 'Reading with tar', code, stderr)
+    throw commandError(request, 'Reading with tar', code, stderr)
   for (const { path: entry, reason } of parseTarErrors(stderr)) progress.onSkipped(entry, reason)
   await wrapLocalErrors(() => extractor.finish())
-  if (!extractor.hasRoot) throw nothingCopiedError(copy)
+  if (!extractor.hasRoot) throw nothingCopiedError(request)
 }
 
 function nothingCopiedError({ container, source }: CopyRequest): AppError {
@@ -143,22 +151,22 @@ function nothingCopiedError({ container, source }: CopyRequest): AppError {
 
 /** Runs a command that prints one size per line, and reports the sum. */
 async function reportTotalSize(
-  container: Container,
+  container: ContainerTarget,
   command: readonly string[],
   signal: AbortSignal,
   onTotal: (bytes: number) => void,
 ): Promise<void> {
   try {
-    const process = await startCommand(container, command, { signal })
+    const remote = await startCommand(container, command, { signal })
     let sum = 0
     let partialLine = ''
-    for await (const chunk of process.output) {
+    for await (const chunk of remote.output) {
       const lines = (partialLine + Buffer.from(chunk).toString('latin1')).slice(-1_000_000).split('\n')
       partialLine = lines.pop() ?? ''
       for (const line of lines) sum += Number(line) || 0
     }
-    await process.exit
-    process.close()
+    await remote.exit
+    remote.close()
     if (!signal.aborted && Number.isSafeInteger(sum)) onTotal(sum)
   } catch {
     // The total is only used for progress. The transfer reports any error that affects it.

@@ -8,7 +8,7 @@ import { resolveLocalPath } from '#main/platform/files/localPath.ts'
 import { AppError, appError, isAppError } from '#shared/errors/index.ts'
 import { measureTree, packTree, streamFile } from '../local/tree.ts'
 import {
-  type Container,
+  type ContainerTarget,
   noShellError,
   noTarError,
   readStderr,
@@ -61,26 +61,26 @@ mv -f -- "$staging/${stagedName}" "$dest" && rm -rf -- "$staging"`
  * Uploads into a staging folder next to the destination, then moves the result into place.
  * @throws AppError
  */
-export async function copyToContainer(copy: CopyRequest): Promise<void> {
-  const { container, localPaths, progress, signal } = copy
-  const source = resolveLocalPath(copy.source, localPaths.home)
+export async function copyToContainer(request: CopyRequest): Promise<void> {
+  const { container, localPaths, progress, signal } = request
+  const source = resolveLocalPath(request.source, localPaths.home)
   const stats = await statSource(source)
-  const { finalPath, hasTar } = await resolveDestination(copy, path.basename(source), stats)
+  const { finalPath, hasTar } = await resolveDestination(request, path.basename(source), stats)
   progress.onPaths({ source, destination: finalPath })
   progress.onTotal(await wrapLocalErrors(() => measureTree(source, signal)))
   const stagingDir = posix.join(posix.dirname(finalPath), `.gatehouse-${randomBytes(6).toString('hex')}`)
   try {
-    await upload(stagingDir, source, copy, hasTar, stats)
+    await upload(stagingDir, source, request, hasTar, stats)
     signal.throwIfAborted()
-    await moveIntoPlace(stagingDir, finalPath, copy)
+    await moveIntoPlace(stagingDir, finalPath, request)
   } catch (error) {
     throw await cleanUpFailedUpload(container, stagingDir, error)
   }
 }
 
 /** Like `cp`, copies into the destination if it is a folder. */
-async function resolveDestination(copy: CopyRequest, name: string, stats: Stats) {
-  const { container, destination, signal, overwrite } = copy
+async function resolveDestination(request: CopyRequest, name: string, stats: Stats) {
+  const { container, destination, signal, overwrite } = request
   const parent = posix.dirname(destination)
   const childPath = posix.join(destination, name)
   const probe = await probePaths(container, [destination, parent, childPath], signal)
@@ -97,19 +97,26 @@ async function resolveDestination(copy: CopyRequest, name: string, stats: Stats)
     ? [childInfo, childPath]
     : [destinationInfo, posix.normalize(destination)]
   if (folder.kind !== 'folder' || (destination.endsWith('/') && !isFolderDestination))
-    throw invalidPathError(copy, folderPath, 'is not a folder. Create it first, or choose another path')
-  if (!folder.isWritable) throw invalidPathError(copy, folderPath, 'is not writable by the container’s user')
-  if (existing.kind !== 'missing' && !overwrite) throw remoteExistsError(copy, finalPath)
+    throw invalidPathError(request, folderPath, 'is not a folder. Create it first, or choose another path')
+  if (!folder.isWritable)
+    throw invalidPathError(request, folderPath, 'is not writable by the container’s user')
+  if (existing.kind !== 'missing' && !overwrite) throw remoteExistsError(request, finalPath)
   if (existing.kind !== 'missing' && (existing.kind === 'folder') !== stats.isDirectory())
-    throw remoteTypeMismatchError(copy, finalPath)
+    throw remoteTypeMismatchError(request, finalPath)
   return { finalPath, hasTar: probe.hasTar }
 }
 
-async function upload(stagingDir: string, source: string, copy: CopyRequest, hasTar: boolean, stats: Stats) {
-  const { container, signal, progress } = copy
+async function upload(
+  stagingDir: string,
+  source: string,
+  request: CopyRequest,
+  hasTar: boolean,
+  stats: Stats,
+) {
+  const { container, signal, progress } = request
   const mode = stats.mode & 0o100 ? '755' : '644'
   const [script, ...args] = hasTar ? [receiveTarScript] : [receiveFileScript, mode]
-  const process = await startCommand(container, ['sh', '-c', script, 'sh', stagingDir, ...args], {
+  const remote = await startCommand(container, ['sh', '-c', script, 'sh', stagingDir, ...args], {
     signal,
     hasInput: true,
   })
@@ -117,33 +124,33 @@ async function upload(stagingDir: string, source: string, copy: CopyRequest, has
     ? packTree(source, { rootName: stagedName, signal, ...progress })
     : streamFile(source, { signal, ...progress })
   try {
-    const [writeResult, exitResult] = await Promise.allSettled([writeToStdin(content, process), process.exit])
+    const [writeResult, exitResult] = await Promise.allSettled([writeToStdin(content, remote), remote.exit])
     signal.throwIfAborted()
     if (writeResult.status === 'rejected') throw writeResult.reason
     if (exitResult.status === 'rejected') throw exitResult.reason
     const { code } = exitResult.value
     if (code !== 0 || !writeResult.value)
-      throw commandError(copy, 'Writing the copy', code, await readStderr(process))
+      throw commandError(request, 'Writing the copy', code, await readStderr(remote))
   } finally {
-    process.close()
+    remote.close()
   }
 }
 
 /** Returns false if the process stopped accepting input. Its exit status has the reason. */
-async function writeToStdin(content: AsyncIterable<Uint8Array>, process: RemoteProcess): Promise<boolean> {
+async function writeToStdin(content: AsyncIterable<Uint8Array>, remote: RemoteProcess): Promise<boolean> {
   try {
     for await (const bytes of content) {
-      const isWritten = await process.write(bytes).then(
+      const isWritten = await remote.write(bytes).then(
         () => true,
         () => false,
       )
       if (!isWritten) return false
     }
-    await process.endInput()
+    await remote.endInput()
     return true
   } catch (error) {
     // Otherwise the remote process would keep waiting for input.
-    process.close()
+    remote.close()
     throw toLocalError(error)
   }
 }
@@ -157,17 +164,17 @@ async function statSource(source: string): Promise<Stats> {
   throw appError('invalid', `“${source}” is neither a file nor a folder.`)
 }
 
-async function moveIntoPlace(stagingDir: string, finalPath: string, copy: CopyRequest): Promise<void> {
-  const overwriteArg = copy.overwrite ? 'yes' : 'no'
-  const { signal, container } = copy
-  const { code, errors } = await runCommand(
+async function moveIntoPlace(stagingDir: string, finalPath: string, request: CopyRequest): Promise<void> {
+  const overwriteArg = request.overwrite ? 'yes' : 'no'
+  const { signal, container } = request
+  const { code, stderr } = await runCommand(
     container,
     ['sh', '-c', moveScript, 'sh', stagingDir, finalPath, overwriteArg],
     { signal },
   )
-  if (code === 17) throw remoteExistsError(copy, finalPath)
-  if (code === 18) throw remoteTypeMismatchError(copy, finalPath)
-  if (code !== 0) throw commandError(copy, 'Renaming the copy', code, errors)
+  if (code === 17) throw remoteExistsError(request, finalPath)
+  if (code === 18) throw remoteTypeMismatchError(request, finalPath)
+  if (code !== 0) throw commandError(request, 'Renaming the copy', code, stderr)
 }
 
 /** A lost connection usually recovers quickly or stays down, so retry only briefly. */
@@ -179,7 +186,7 @@ const cleanupTimeoutMs = 5000
  * @returns the original error, with an added cause if the folder could not be removed
  */
 async function cleanUpFailedUpload(
-  container: Container,
+  container: ContainerTarget,
   stagingDir: string,
   error: unknown,
 ): Promise<unknown> {
@@ -191,8 +198,8 @@ async function cleanUpFailedUpload(
       // This can fail while the aborted process is still writing.
       const { code } = await runCommand(container, ['rm', '-rf', '--', stagingDir], { signal })
       if (code === 0) return error
-    } catch (failure) {
-      if (!isAppError(failure)) throw failure
+    } catch (cleanupError) {
+      if (!isAppError(cleanupError)) throw cleanupError
     }
   }
   const warning = `A partial copy may remain in ${stagingDir}.`

@@ -39,9 +39,12 @@ const resolveTarget = (input: string, name = 'app', overwrite = false) =>
     },
   })
 
-it.each(['copies', './copies', '../copies', '', '~copies/x', 'a\0b'])('rejects the non-absolute path %j', input => {
-  expect(() => resolveLocalPath(input, '/home/me')).toThrow('is not an absolute path')
-})
+it.each(['copies', './copies', '../copies', '', '~copies/x', 'a\0b'])(
+  'rejects the non-absolute path %j',
+  input => {
+    expect(() => resolveLocalPath(input, '/home/me')).toThrow('is not an absolute path')
+  },
+)
 
 it('expands ~ to the home folder', () => {
   expect(resolveLocalPath('~/a', '/home/$&')).toBe(path.normalize('/home/$&/a'))

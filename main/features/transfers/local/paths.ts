@@ -15,8 +15,8 @@ export interface LocalPaths {
 export interface LocalTarget {
   readonly file: string
   readonly folder: string
-  readonly getGuardReason: (file: string) => string // Why the file must not be written, or '' if it may be.
-  readonly containsGuardedPath: (folder: string) => boolean
+  readonly getBlockReason: (file: string) => string // Why the file must not be written, or '' if it may be.
+  readonly containsBlockedPath: (folder: string) => boolean
 }
 
 /**
@@ -38,7 +38,7 @@ export async function resolveLocalTarget(
   const folder = await resolveWritableFolder(parent)
   const file = path.join(folder, isFolderDestination ? name : path.basename(requested))
   const guard = await createGuard(localPaths.getGuardedPaths())
-  const reason = guard.getGuardReason(file)
+  const reason = guard.getBlockReason(file)
   if (reason !== '') throw pathError(`Cannot write to “${file}”. ${reason}`)
   if (!overwrite && (await getPathKind(file)) !== null) throw alreadyExistsError(file)
   return { file, folder, ...guard }
@@ -69,15 +69,15 @@ async function resolveWritableFolder(folder: string): Promise<string> {
 /** Guards each path and its symlink target. */
 async function createGuard(
   guarded: readonly string[],
-): Promise<Pick<LocalTarget, 'getGuardReason' | 'containsGuardedPath'>> {
+): Promise<Pick<LocalTarget, 'getBlockReason' | 'containsBlockedPath'>> {
   const resolved = await Promise.all(guarded.map(file => realpath(file).catch(() => file)))
   const paths = [...new Set([...guarded, ...resolved])]
   return {
-    getGuardReason: file =>
+    getBlockReason: file =>
       paths.some(guardedPath => isWithin(file, guardedPath))
         ? 'This location contains Gatehouse settings or a kubeconfig.'
         : '',
-    containsGuardedPath: folder => paths.some(guardedPath => isWithin(guardedPath, folder)),
+    containsBlockedPath: folder => paths.some(guardedPath => isWithin(guardedPath, folder)),
   }
 }
 

@@ -38,13 +38,13 @@ export async function* packTree(root: string, options: TreeOptions): AsyncGenera
     const { file, relativePath, stats } = entry
     const headerFields = {
       path: relativePath === '' ? rootName : `${rootName}/${relativePath}`,
-      target: '',
+      linkTarget: '',
       mode: stats.mode,
       modified: stats.mtimeMs,
     }
     if (stats.isDirectory()) yield encodeTarHeader({ ...headerFields, type: 'folder', size: 0 })
     else if (stats.isSymbolicLink())
-      yield encodeTarHeader({ ...headerFields, type: 'symlink', target: await readlink(file), size: 0 })
+      yield encodeTarHeader({ ...headerFields, type: 'symlink', linkTarget: await readlink(file), size: 0 })
     else if (stats.isFile()) {
       const handle = await openFile(entry, onSkipped)
       if (handle === null) continue
@@ -104,13 +104,13 @@ export async function* streamFile(
 /** Uses the size at open time, because the header precedes the content. */
 async function* packFile(
   handle: FileHandle,
-  header: (size: number) => Uint8Array,
+  createHeader: (size: number) => Uint8Array,
   relativePath: string,
   options: TreeOptions,
 ): AsyncGenerator<Uint8Array> {
   try {
     const { size } = await handle.stat()
-    yield header(size)
+    yield createHeader(size)
     yield* readChunks(handle, { size, relativePath }, options)
     yield createTarPadding(size)
   } finally {

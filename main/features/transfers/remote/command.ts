@@ -4,7 +4,7 @@ import type { RemoteProcess } from '#main/cluster/channels/remoteProcess.ts'
 import type { ClusterSession } from '#main/cluster/session/index.ts'
 import { AppError, isAppError } from '#shared/errors/index.ts'
 
-export interface Container {
+export interface ContainerTarget {
   readonly session: ClusterSession
   readonly namespace: string
   readonly pod: string
@@ -13,9 +13,9 @@ export interface Container {
 
 export interface CommandResult {
   readonly code: number
-  readonly output: Buffer
+  readonly stdout: Buffer
   /** Only the end is kept if it is long. */
-  readonly errors: string
+  readonly stderr: string
   /** Whether the output exceeded `maxBytes`, which closes the connection. */
   readonly isTruncated: boolean
 }
@@ -31,7 +31,7 @@ export interface RunOptions {
  * @throws AppError
  */
 export function startCommand(
-  { session, namespace, pod, container }: Container,
+  { session, namespace, pod, container }: ContainerTarget,
   command: readonly string[],
   { signal, hasInput = false }: { readonly signal: AbortSignal; readonly hasInput?: boolean },
 ): Promise<RemoteProcess> {
@@ -43,17 +43,17 @@ export function startCommand(
  * @throws AppError if it cannot start or the connection is lost
  */
 export async function runCommand(
-  container: Container,
+  container: ContainerTarget,
   command: readonly string[],
   options: RunOptions,
 ): Promise<CommandResult> {
   const { signal, maxBytes = 64 * 1024 } = options
   const process = await startCommand(container, command, { signal })
   try {
-    const output = await readUpTo(process.output, maxBytes)
-    if (output.length > maxBytes) return { code: 0, output, errors: '', isTruncated: true }
+    const stdout = await readUpTo(process.output, maxBytes)
+    if (stdout.length > maxBytes) return { code: 0, stdout, stderr: '', isTruncated: true }
     const { code } = await process.exit
-    return { code, output, errors: await readStderr(process), isTruncated: false }
+    return { code, stdout, stderr: await readStderr(process), isTruncated: false }
   } finally {
     process.close()
   }
@@ -74,7 +74,7 @@ export function isCommandUnavailable(error: unknown): error is AppError {
   return isAppError(error) && reasons.includes(error.body.reason ?? '')
 }
 
-export function noShellError({ session, pod, container }: Container, action: string): AppError {
+export function noShellError({ session, pod, container }: ContainerTarget, action: string): AppError {
   return new AppError({
     kind: 'invalid',
     reason: 'NoShell',
@@ -83,7 +83,7 @@ export function noShellError({ session, pod, container }: Container, action: str
   })
 }
 
-export function noTarError({ session, pod, container }: Container): AppError {
+export function noTarError({ session, pod, container }: ContainerTarget): AppError {
   return new AppError({
     kind: 'invalid',
     reason: 'NoTar',

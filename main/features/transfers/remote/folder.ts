@@ -2,7 +2,7 @@ import { AppError, type AppErrorBody } from '#shared/errors/index.ts'
 import type { ContainerFolder } from '#shared/ipc/index.ts'
 import {
   type CommandResult,
-  type Container,
+  type ContainerTarget,
   isCommandUnavailable,
   noShellError,
   runCommand,
@@ -64,7 +64,7 @@ exit 0`
  * @throws AppError
  */
 export async function readFolder(
-  container: Container,
+  container: ContainerTarget,
   folder: string,
   signal: AbortSignal,
 ): Promise<ContainerFolder> {
@@ -72,11 +72,11 @@ export async function readFolder(
   const result = await runCommand(container, command, { signal, maxBytes: maxOutputBytes }).catch(error => {
     throw isCommandUnavailable(error) ? noShellError(container, 'list its files') : error
   })
-  if (result.output.length === 0)
+  if (result.stdout.length === 0)
     throw result.code === 127
       ? noShellError(container, 'list its files')
       : listError(container, folder, result)
-  const { files, isComplete } = parseListing(result.output)
+  const { files, isComplete } = parseListing(result.stdout)
   const sorted = files.slice(0, maxListedFiles).sort((a, b) => (a.name < b.name ? -1 : 1))
   return {
     path: folder,
@@ -92,15 +92,15 @@ const errorsByExitCode: Readonly<Record<number, readonly [AppErrorBody['kind'], 
 }
 
 function listError(
-  { session, container }: Container,
+  { session, container }: ContainerTarget,
   folder: string,
-  { code, errors }: CommandResult,
+  { code, stderr }: CommandResult,
 ): AppError {
   const [kind, reason] = errorsByExitCode[code] ?? ['serverFault', `The shell exited with code ${code}.`]
   return new AppError({
     kind,
     context: session.context,
     message: `Cannot list ${folder} in container ${container}. ${reason}`,
-    ...(errors === '' ? {} : { causes: errors.split('\n').slice(0, 5) }),
+    ...(stderr === '' ? {} : { causes: stderr.split('\n').slice(0, 5) }),
   })
 }

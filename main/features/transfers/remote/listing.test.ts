@@ -18,8 +18,8 @@ afterEach(() => {
 })
 
 /** Runs the script with only the given programs on PATH. */
-function runScript(names: readonly string[]) {
-  for (const name of names)
+function runScript(programs: readonly string[]) {
+  for (const name of programs)
     symlinkSync(execFileSync('which', [name]).toString().trim(), path.join(binDir, name))
   const output = execFileSync('/bin/sh', ['-c', listingScript, 'sh', folder], {
     env: { PATH: binDir },

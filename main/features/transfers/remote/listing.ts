@@ -17,12 +17,12 @@ export function parseListing(output: Buffer): Listing {
   const [format, ...fields] = output.toString('latin1').split('\0')
   if (format === 'find') return parseFindOutput(fields)
   const [entries = '', ...links] = fields
-  const targets = new Map(links.map(parseLink))
+  const linkTargets = new Map(links.map(parseLink))
   const files = entries
     .split('/\n')
-    .flatMap(entry => (format === 'stat' ? parseStatEntry(entry) : parseTestEntry(entry)))
+    .flatMap(entry => (format === 'stat' ? parseStatEntry(entry) : parseFallbackEntry(entry)))
   return {
-    files: files.map(file => ({ ...file, ...targets.get(file.name) })),
+    files: files.map(file => ({ ...file, ...linkTargets.get(file.name) })),
     isComplete: fields.length > 1,
   }
 }
@@ -91,7 +91,7 @@ function formatPermissions(mode: number): string {
 }
 
 /** The fallback format has only the type and the name. */
-function parseTestEntry(entry: string): readonly ContainerFile[] {
+function parseFallbackEntry(entry: string): readonly ContainerFile[] {
   const match = /^(.) (.+)$/s.exec(entry)
   if (match === null) return []
   const [, type = '', name = ''] = match

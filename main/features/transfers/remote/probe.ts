@@ -1,4 +1,4 @@
-import { type Container, isCommandUnavailable, runCommand } from './command.ts'
+import { type ContainerTarget, isCommandUnavailable, runCommand } from './command.ts'
 
 /** `other` is a device, a pipe or a broken symlink. */
 export type RemoteKind = 'folder' | 'file' | 'other' | 'missing'
@@ -37,14 +37,14 @@ exit 0`
  * @throws AppError
  */
 export async function probePaths(
-  container: Container,
+  container: ContainerTarget,
   paths: readonly string[],
   signal: AbortSignal,
 ): Promise<ProbeResult | null> {
   try {
-    const { code, output } = await runCommand(container, ['sh', '-c', script, 'sh', ...paths], { signal })
+    const { code, stdout } = await runCommand(container, ['sh', '-c', script, 'sh', ...paths], { signal })
     if (code !== 0) return null
-    const lines = output.toString('latin1').split('\n')
+    const lines = stdout.toString('latin1').split('\n')
     return {
       paths: paths.map((_, index) => {
         const [kind = '', writeFlag] = (lines[index] ?? '').split(' ')

@@ -6,7 +6,7 @@ export function paddingAfter(size: number): number {
 }
 
 /** Offset and length of the fields of a header. Source: POSIX.1-2017, pax, “ustar Interchange Format”. */
-export const fields = {
+export const headerFields = {
   name: [0, 100],
   mode: [100, 8],
   uid: [108, 8],
@@ -19,14 +19,14 @@ export const fields = {
   magic: [257, 8],
   prefix: [345, 155],
 } as const
-export type Field = keyof typeof fields
+export type HeaderField = keyof typeof headerFields
 
 /** The GNU format allows arbitrary bytes in names and base-256 numbers. */
 export const gnuMagic = Buffer.from('ustar  \0', 'latin1')
 
 /** Sums the header's bytes, treating the checksum field as spaces. */
 export function computeChecksum(block: Buffer): number {
-  const [offset, length] = fields.checksum
+  const [offset, length] = headerFields.checksum
   let sum = 0x20 * length
   for (let index = 0; index < blockBytes; index++) {
     if (index < offset || index >= offset + length) sum += block[index] as number

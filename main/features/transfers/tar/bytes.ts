@@ -56,11 +56,11 @@ export class ByteSource {
 
 /** A fixed-length section of a source that tracks how many bytes are unread. */
 export class ByteSection implements AsyncIterable<Uint8Array> {
-  readonly #bytes: ByteSource
+  readonly #source: ByteSource
   #remaining: number
 
-  constructor(bytes: ByteSource, size: number) {
-    this.#bytes = bytes
+  constructor(source: ByteSource, size: number) {
+    this.#source = source
     this.#remaining = size
   }
 
@@ -71,7 +71,7 @@ export class ByteSection implements AsyncIterable<Uint8Array> {
   /** @throws UnexpectedEofError */
   async *[Symbol.asyncIterator](): AsyncGenerator<Buffer> {
     while (this.#remaining > 0) {
-      const chunk = await this.#bytes.readUpTo(this.#remaining)
+      const chunk = await this.#source.readUpTo(this.#remaining)
       if (chunk === null) throw new UnexpectedEofError()
       this.#remaining -= chunk.length
       yield chunk

@@ -1,32 +1,32 @@
-import { blockBytes, computeChecksum, type Field, fields, gnuMagic } from './blocks.ts'
+import { blockBytes, computeChecksum, gnuMagic, type HeaderField, headerFields } from './blocks.ts'
 
-export interface Header {
+export interface TarHeader {
   /** The typeflag. A legacy NUL becomes `0` (file), or `5` (folder) if the name ends with a slash. */
   readonly type: string
   /** Raw bytes, which may not be valid UTF-8. */
   readonly name: Buffer
-  readonly target: Buffer
+  readonly linkTarget: Buffer
   readonly mode: number
   readonly size: number
   /** Milliseconds since the epoch. */
-  readonly modified: number
+  readonly modifiedAt: number
 }
 
 /** Returns null if the block is not a valid header. */
-export function readHeader(block: Buffer): Header | null {
+export function readHeader(block: Buffer): TarHeader | null {
   const size = readNumber(block, 'size')
   const hasValidChecksum = readNumber(block, 'checksum') === computeChecksum(block)
   if (!hasValidChecksum || size === null) return null
-  const [typeOffset] = fields.type
+  const [typeOffset] = headerFields.type
   const type = String.fromCharCode(block[typeOffset] || 0x30)
   const name = readCString(block, 'name')
   return {
     type: type === '0' && name.at(-1) === slash ? '5' : type,
     name: withPrefix(block, name),
-    target: readCString(block, 'target'),
+    linkTarget: readCString(block, 'target'),
     mode: readNumber(block, 'mode') ?? 0,
     size,
-    modified: (readNumber(block, 'modified') ?? 0) * 1000,
+    modifiedAt: (readNumber(block, 'modified') ?? 0) * 1000,
   }
 }
 
@@ -37,12 +37,12 @@ export function isEmptyBlock(block: Buffer): boolean {
 }
 const emptyBlock = Buffer.alloc(blockBytes)
 
-function readField(block: Buffer, field: Field): Buffer {
-  const [offset, length] = fields[field]
+function readField(block: Buffer, field: HeaderField): Buffer {
+  const [offset, length] = headerFields[field]
   return block.subarray(offset, offset + length)
 }
 
-function readCString(block: Buffer, field: Field): Buffer {
+function readCString(block: Buffer, field: HeaderField): Buffer {
   const bytes = readField(block, field)
   const end = bytes.indexOf(0)
   return Buffer.from(end < 0 ? bytes : bytes.subarray(0, end))
@@ -57,7 +57,7 @@ function withPrefix(block: Buffer, name: Buffer): Buffer {
 }
 
 /** Parses an octal or GNU base-256 field. Returns null if it is invalid or not a safe integer. */
-function readNumber(block: Buffer, field: Field): number | null {
+function readNumber(block: Buffer, field: HeaderField): number | null {
   const bytes = readField(block, field)
   if (bytes[0] === 0x80) return parseBase256(bytes.subarray(1))
   const digits = bytes

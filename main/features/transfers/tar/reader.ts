@@ -1,6 +1,6 @@
 import { blockBytes, paddingAfter } from './blocks.ts'
 import { ByteSource } from './bytes.ts'
-import { type Header, isEmptyBlock, readHeader } from './header.ts'
+import { isEmptyBlock, readHeader, type TarHeader } from './header.ts'
 
 export interface TarEntry {
   readonly type: 'file' | 'folder' | 'symlink' | 'hardlink' | 'other'
@@ -11,7 +11,7 @@ export interface TarEntry {
   readonly mode: number
   readonly size: number
   /** Milliseconds since the epoch. */
-  readonly modified: number
+  readonly mtimeMs: number
   /** Why the entry cannot be extracted, or empty. */
   readonly problem: string
   /** Readable only until the next entry is requested. Throws if the archive is truncated. */
@@ -90,7 +90,7 @@ export class TarReader {
 
   /** Reads a GNU long name (`L`), long link (`K`) or PAX (`x`, `g`) header. Returns null for other types. */
   async #readExtendedHeader(
-    { type, size }: Header,
+    { type, size }: TarHeader,
     current: ExtendedHeaders,
   ): Promise<ExtendedHeaders | null> {
     if (!['L', 'K', 'x', 'g'].includes(type)) return null
@@ -107,7 +107,7 @@ export class TarReader {
     return pax === null ? { ...current, problem: 'The tar header is corrupt.' } : { ...current, pax }
   }
 
-  async *#readEntry(header: Header, extended: ExtendedHeaders): AsyncGenerator<TarEntry> {
+  async *#readEntry(header: TarHeader, extended: ExtendedHeaders): AsyncGenerator<TarEntry> {
     const size = hasContent(header.type) ? resolveSize(extended.pax, header.size) : 0
     const content = this.#bytes.section(size ?? 0)
     yield toEntry(header, extended, size, content)
@@ -124,13 +124,13 @@ export class TarReader {
 }
 
 function toEntry(
-  header: Header,
+  header: TarHeader,
   { name, target, pax, problem }: ExtendedHeaders,
   size: number | null,
   content: AsyncIterable<Uint8Array>,
 ): TarEntry {
   const path = decodeUtf8(pax?.get('path') ?? name ?? header.name)
-  const link = decodeUtf8(pax?.get('linkpath') ?? target ?? header.target)
+  const link = decodeUtf8(pax?.get('linkpath') ?? target ?? header.linkTarget)
   const problems = [
     problem,
     size === null && 'The tar header has an invalid size.',
@@ -144,7 +144,7 @@ function toEntry(
     target: link.text,
     mode: header.mode & 0o7777,
     size: size ?? 0,
-    modified: header.modified,
+    mtimeMs: header.modifiedAt,
     problem: problems.find(message => typeof message === 'string') || '',
     content,
   }

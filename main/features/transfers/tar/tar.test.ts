@@ -81,7 +81,7 @@ it.skipIf(process.platform === 'win32').each(['gnu', 'pax', 'ustar'])(
 it('skips unread and partially read entries', async () => {
   const file = (name: string, size: number) =>
     Buffer.concat([
-      encodeTarHeader({ type: 'file', path: name, target: '', mode: 0o644, size, modified: 0 }),
+      encodeTarHeader({ type: 'file', path: name, linkTarget: '', mode: 0o644, size, modified: 0 }),
       Buffer.alloc(size, 'x'),
       createTarPadding(size),
     ])
@@ -104,7 +104,7 @@ it.skipIf(process.platform === 'win32')(
       const defaults = {
         type: 'file',
         path: '',
-        target: '',
+        linkTarget: '',
         mode: 0o640,
         modified: 1_700_000_000_000,
       } as const
@@ -116,11 +116,11 @@ it.skipIf(process.platform === 'win32')(
     }
     add({ type: 'folder', path: 'c', mode: 0o750 })
     for (const name of names) add({ path: `c/${name}` }, content)
-    const target = '../'.repeat(60)
-    add({ type: 'symlink', path: 'c/link', target })
+    const linkTarget = '../'.repeat(60)
+    add({ type: 'symlink', path: 'c/link', linkTarget })
     execFileSync('tar', ['xf', '-', '-C', folder], { env, input: Buffer.concat([...parts, tarEnd]) })
     for (const name of names) expect(readFileSync(path.join(folder, 'c', name))).toEqual(content)
-    expect(readlinkSync(path.join(folder, 'c/link'))).toBe(target)
+    expect(readlinkSync(path.join(folder, 'c/link'))).toBe(linkTarget)
     const { mode, mtimeMs } = statSync(path.join(folder, 'c/plain'))
     expect([mode & 0o777, mtimeMs]).toEqual([0o640, 1_700_000_000_000])
   },
@@ -128,7 +128,7 @@ it.skipIf(process.platform === 'win32')(
 
 it('round-trips sizes that are too large for octal', async () => {
   const size = 12_345_678_901
-  const header = encodeTarHeader({ type: 'file', path: 'big', target: '', mode: 0, size, modified: 0 })
+  const header = encodeTarHeader({ type: 'file', path: 'big', linkTarget: '', mode: 0, size, modified: 0 })
   for await (const item of new TarReader(toChunks(header, 512)).items()) {
     expect(item).toMatchObject({ size })
     break

@@ -1,9 +1,16 @@
-import { blockBytes, computeChecksum, type Field, fields, gnuMagic, paddingAfter } from './blocks.ts'
+import {
+  blockBytes,
+  computeChecksum,
+  gnuMagic,
+  type HeaderField,
+  headerFields,
+  paddingAfter,
+} from './blocks.ts'
 
 export interface TarHeader {
   readonly type: 'file' | 'folder' | 'symlink'
   readonly path: string
-  readonly target: string
+  readonly linkTarget: string
   readonly mode: number
   /** Content length in bytes. */
   readonly size: number
@@ -19,7 +26,7 @@ const octalLimit = 8 ** 11
 /** Encodes an entry's headers, without an owner. The caller appends the content and padding. */
 export function encodeTarHeader(entry: TarHeader): Buffer {
   const path = Buffer.from(entry.type === 'folder' ? `${entry.path}/` : entry.path)
-  const target = Buffer.from(entry.target)
+  const target = Buffer.from(entry.linkTarget)
   const block = Buffer.alloc(blockBytes)
   putBytes(block, 'name', path)
   putBytes(block, 'target', target)
@@ -39,7 +46,7 @@ export function createTarPadding(size: number): Buffer {
 export const tarEnd: Uint8Array = Buffer.alloc(2 * blockBytes)
 
 function encodeLongName(type: string, text: Buffer): readonly Buffer[] {
-  if (text.length <= fields.name[1]) return []
+  if (text.length <= headerFields.name[1]) return []
   const block = Buffer.alloc(blockBytes)
   const size = text.length + 1
   putBytes(block, 'name', Buffer.from(longLink))
@@ -47,8 +54,8 @@ function encodeLongName(type: string, text: Buffer): readonly Buffer[] {
   return [finalizeHeader(block, type), text, Buffer.alloc(1 + paddingAfter(size))]
 }
 
-function putBytes(block: Buffer, field: Field, bytes: Buffer): void {
-  const [offset, length] = fields[field]
+function putBytes(block: Buffer, field: HeaderField, bytes: Buffer): void {
+  const [offset, length] = headerFields[field]
   bytes.copy(block, offset, 0, length)
 }
 
@@ -62,21 +69,21 @@ function putNumbers(
   putOctal(block, 'modified', Math.min(Math.max(Math.floor(modified / 1000), 0), octalLimit - 1))
   if (size < octalLimit) putOctal(block, 'size', size)
   else {
-    const [offset, length] = fields.size
+    const [offset, length] = headerFields.size
     block[offset] = 0x80 // Marks a GNU base-256 number.
     block.writeBigUInt64BE(BigInt(size), offset + length - 8)
   }
 }
 
-function putOctal(block: Buffer, field: Field, value: number): void {
-  const [offset, length] = fields[field]
+function putOctal(block: Buffer, field: HeaderField, value: number): void {
+  const [offset, length] = headerFields[field]
   block.write(value.toString(8).padStart(length - 1, '0'), offset, 'latin1')
 }
 
 function finalizeHeader(block: Buffer, type: string): Buffer {
-  block.write(type, fields.type[0], 'latin1')
-  gnuMagic.copy(block, fields.magic[0])
-  const [offset] = fields.checksum
+  block.write(type, headerFields.type[0], 'latin1')
+  gnuMagic.copy(block, headerFields.magic[0])
+  const [offset] = headerFields.checksum
   block.write(`${computeChecksum(block).toString(8).padStart(6, '0')}\0 `, offset, 'latin1')
   return block
 }

@@ -16,13 +16,13 @@ const noFollow = (constants as { readonly O_NOFOLLOW?: number }).O_NOFOLLOW ?? 0
  */
 export async function writeContent(
   file: string,
-  { mode, modified, content }: Pick<TarEntry, 'mode' | 'modified' | 'content'>,
+  { mode, mtimeMs, content }: Pick<TarEntry, 'mode' | 'mtimeMs' | 'content'>,
   onBytes: (bytes: number) => void,
 ): Promise<void> {
   const handle = await open(file, O_CREAT | O_EXCL | O_WRONLY | noFollow, (mode & 0o777) | 0o400)
   try {
     await writeSparse(handle, content, onBytes)
-    await handle.utimes(modified / 1000, modified / 1000)
+    await handle.utimes(mtimeMs / 1000, mtimeMs / 1000)
     await handle.close()
   } catch (error) {
     await handle.close().catch(() => undefined)

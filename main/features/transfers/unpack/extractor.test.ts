@@ -27,7 +27,18 @@ beforeEach(() => {
 })
 afterEach(() => rmSync(folder, { recursive: true, force: true }))
 
-const typeflag = { file: '0', hardLink: '1', symlink: '2', charDevice: '3', blockDevice: '4', folder: '5', pipe: '6', gnuLongName: 'L', gnuSparse: 'S', pax: 'x' }
+const typeflag = {
+  file: '0',
+  hardLink: '1',
+  symlink: '2',
+  charDevice: '3',
+  blockDevice: '4',
+  folder: '5',
+  pipe: '6',
+  gnuLongName: 'L',
+  gnuSparse: 'S',
+  pax: 'x',
+}
 
 interface EntrySpec {
   readonly path: string
@@ -39,35 +50,42 @@ interface EntrySpec {
   /** The size to declare in the header. Defaults to the content length. */
   readonly size?: number
   /** Raw extended header to put before the entry. */
-  readonly before?: Buffer
+  readonly extraHeader?: Buffer
 }
 
 /** Encodes an entry without validation, so that it can be malformed. */
 function encodeEntry({
   path: name,
   type = typeflag.file,
-  target = '',
+  target: linkTarget = '',
   content = '',
   size,
   mode = 0o644,
-  before,
+  extraHeader,
 }: EntrySpec): Buffer {
   const bytes = typeof content === 'string' ? Buffer.from(content) : content
-  const fields = { type: 'file', path: name, target, mode, size: size ?? bytes.length, modified: 0 } as const
+  const fields = {
+    type: 'file',
+    path: name,
+    linkTarget,
+    mode,
+    size: size ?? bytes.length,
+    modified: 0,
+  } as const
   const header = encodeTarHeader(fields)
   const block = header.subarray(header.length - 512)
   // Overwrite the typeflag at offset 156, then recompute the checksum at offsets 148 to 155.
   block.write(type, 156, 'latin1')
   const sum = block.reduce((total, byte, index) => total + (index >= 148 && index < 156 ? 32 : byte), 0)
   block.write(`${sum.toString(8).padStart(6, '0')}\0 `, 148, 'latin1')
-  return Buffer.concat([before ?? Buffer.alloc(0), header, bytes, createTarPadding(bytes.length)])
+  return Buffer.concat([extraHeader ?? Buffer.alloc(0), header, bytes, createTarPadding(bytes.length)])
 }
 
 function extendedHeader(type: string, content: Buffer): Buffer {
   return encodeEntry({ path: '././@LongLink', type, content })
 }
 
-function pax(key: string, value: string): Buffer {
+function paxHeader(key: string, value: string): Buffer {
   const rest = ` ${key}=${value}\n`
   // A PAX record's length includes the digits of the length itself.
   const length = [2, 3, 4]
@@ -79,7 +97,7 @@ function pax(key: string, value: string): Buffer {
 const linuxRules: FileSystemRules = { isWindows: false, isCaseInsensitive: false, umask: 0o022 }
 
 /** Extracts an archive whose root folder is `c`. Returns the reason for each skipped path. */
-async function unpack(
+async function extract(
   entries: readonly EntrySpec[],
   rules: FileSystemRules = linuxRules,
   chunkSize = 1000,
@@ -116,11 +134,15 @@ const unsafeCases: readonly [string, readonly EntrySpec[], RegExp, Partial<FileS
   ['a path of only ..', [{ path: '..', type: typeflag.folder }], /contains “..”/],
   ['a path outside the requested root', [{ path: 'other', content: 'x' }], /outside the requested path/],
   ['an entry without a name', [{ path: '', content: 'x' }], /no name/],
-  ['a zero byte in a PAX name', [{ path: 'c/x', before: pax('path', 'c/a\0b') }], /null byte/],
-  ['a PAX name that escapes with ..', [{ path: 'c/x', before: pax('path', '../outside') }], /contains “..”/],
+  ['a zero byte in a PAX name', [{ path: 'c/x', extraHeader: paxHeader('path', 'c/a\0b') }], /null byte/],
+  [
+    'a PAX name that escapes with ..',
+    [{ path: 'c/x', extraHeader: paxHeader('path', '../outside') }],
+    /contains “..”/,
+  ],
   [
     'an absolute GNU long name',
-    [{ path: 'c/x', before: extendedHeader(typeflag.gnuLongName, Buffer.from('/outside\0')) }],
+    [{ path: 'c/x', extraHeader: extendedHeader(typeflag.gnuLongName, Buffer.from('/outside\0')) }],
     /absolute/,
   ],
   [
@@ -140,7 +162,7 @@ const unsafeCases: readonly [string, readonly EntrySpec[], RegExp, Partial<FileS
   ],
   [
     'a PAX symlink that escapes with ..',
-    [{ path: 'c/l', type: typeflag.symlink, before: pax('linkpath', '../outside') }],
+    [{ path: 'c/l', type: typeflag.symlink, extraHeader: paxHeader('linkpath', '../outside') }],
     /symlink points outside/,
   ],
   ['a symlink as the root', [{ path: 'c', type: typeflag.symlink, target: 'x' }], /symlink points outside/],
@@ -152,7 +174,11 @@ const unsafeCases: readonly [string, readonly EntrySpec[], RegExp, Partial<FileS
     ],
     /could point outside/,
   ],
-  ['a symlink with an empty target', [{ path: 'c/link', type: typeflag.symlink, target: '' }], /invalid target/],
+  [
+    'a symlink with an empty target',
+    [{ path: 'c/link', type: typeflag.symlink, target: '' }],
+    /invalid target/,
+  ],
   [
     'a file through an earlier link',
     [
@@ -195,7 +221,11 @@ const unsafeCases: readonly [string, readonly EntrySpec[], RegExp, Partial<FileS
     [{ path: 'c/link', type: typeflag.hardLink, target: '/etc/passwd' }],
     /hard link points outside/,
   ],
-  ['a hard link to a missing file', [{ path: 'c/link', type: typeflag.hardLink, target: 'c/missing' }], /not copied/],
+  [
+    'a hard link to a missing file',
+    [{ path: 'c/link', type: typeflag.hardLink, target: 'c/missing' }],
+    /not copied/,
+  ],
   [
     'a hard link through a link',
     [
@@ -231,34 +261,38 @@ const unsafeCases: readonly [string, readonly EntrySpec[], RegExp, Partial<FileS
   ],
   [
     'an entry larger than its PAX size',
-    [{ path: 'c/big', content: 'x'.repeat(3000), before: pax('size', '10') }],
+    [{ path: 'c/big', content: 'x'.repeat(3000), extraHeader: paxHeader('size', '10') }],
     /larger than its tar header/,
   ],
-  ['an invalid size', [{ path: 'c/x', before: pax('size', '-1') }], /invalid size/],
+  ['an invalid size', [{ path: 'c/x', extraHeader: paxHeader('size', '-1') }], /invalid size/],
   [
     'an oversized long name header',
-    [{ path: 'c/x', before: extendedHeader(typeflag.gnuLongName, Buffer.alloc(100_000, 'a')) }],
+    [{ path: 'c/x', extraHeader: extendedHeader(typeflag.gnuLongName, Buffer.alloc(100_000, 'a')) }],
     /too large \(100000 bytes/,
   ],
   [
     'an oversized PAX header',
-    [{ path: 'c/x', before: extendedHeader(typeflag.pax, Buffer.alloc(2_000_000, 'a')) }],
+    [{ path: 'c/x', extraHeader: extendedHeader(typeflag.pax, Buffer.alloc(2_000_000, 'a')) }],
     /too large \(2000000 bytes/,
   ],
   [
     'a malformed PAX header',
-    [{ path: 'c/x', before: extendedHeader(typeflag.pax, Buffer.from('99 path=c/y')) }],
+    [{ path: 'c/x', extraHeader: extendedHeader(typeflag.pax, Buffer.from('99 path=c/y')) }],
     /corrupt/,
   ],
   ['a name longer than NAME_MAX', [{ path: `c/${'n'.repeat(300)}`, content: 'x' }], /too long/],
   ['a path longer than PATH_MAX', [{ path: `c/${'n/'.repeat(3000)}x`, content: 'x' }], /too long/],
   [
     'a name with invalid UTF-8',
-    [{ path: 'c/x', before: extendedHeader(typeflag.gnuLongName, Buffer.from('632fff00', 'hex')) }],
+    [{ path: 'c/x', extraHeader: extendedHeader(typeflag.gnuLongName, Buffer.from('632fff00', 'hex')) }],
     /not valid UTF-8/,
   ],
   ['a GNU sparse file', [{ path: 'c/sparse', type: typeflag.gnuSparse, content: 'x' }], /Sparse/],
-  ['a PAX sparse file', [{ path: 'c/sparse', content: 'x', before: pax('GNU.sparse.major', '1') }], /Sparse/],
+  [
+    'a PAX sparse file',
+    [{ path: 'c/sparse', content: 'x', extraHeader: paxHeader('GNU.sparse.major', '1') }],
+    /Sparse/,
+  ],
   [
     'two names that differ in case',
     [{ path: 'c/LAST', content: 'x' }],
@@ -303,7 +337,7 @@ const unsafeCases: readonly [string, readonly EntrySpec[], RegExp, Partial<FileS
 describe('unsafe entries', () => {
   it.each(unsafeCases)('skips %s and extracts the rest', async (_, entries, reason, rules = {}) => {
     // If the malicious entry uses the same name, the valid one is skipped instead.
-    const skipped = await unpack([rootEntry, ...entries, lastEntry], { ...linuxRules, ...rules })
+    const skipped = await extract([rootEntry, ...entries, lastEntry], { ...linuxRules, ...rules })
     expect([...skipped.values()].join('\n')).toMatch(reason)
     expect(skipped.size).toBeLessThanOrEqual(2)
     expect(readdirSync(folder).sort()).toEqual(['in', 'outside'])
@@ -322,7 +356,7 @@ describe('unsafe entries', () => {
 it.skipIf(process.platform === 'win32')(
   'extracts files, folders and links with their modes, times and content',
   async () => {
-    const skipped = await unpack(
+    const skipped = await extract(
       [
         { path: 'c/', type: typeflag.folder, mode: 0o7777 },
         { path: 'c/tool', content: '#!', mode: 0o6755 },
@@ -376,7 +410,11 @@ it('throws on a truncated archive and removes the partial file', async () => {
 
 it('writes long runs of zeros as sparse files', async () => {
   const size = 8_000_000
-  await unpack([rootEntry, { path: 'c/sparse', content: `start${'\0'.repeat(size)}` }], linuxRules, 64 * 1024)
+  await extract(
+    [rootEntry, { path: 'c/sparse', content: `start${'\0'.repeat(size)}` }],
+    linuxRules,
+    64 * 1024,
+  )
   const stats = statSync(path.join(destination, 'sparse'))
   expect(stats.size).toBe(size + 5)
   // NTFS allocates the zeros, and APFS may.

@@ -24,11 +24,11 @@ const maxTrackedEntries = 500_000
 export class Extractor {
   readonly #options: ExtractorOptions
   /** Created folders, with the mode and time that `finish` applies. */
-  readonly #folders = new Map<string, Pick<TarEntry, 'mode' | 'modified'> | null>()
+  readonly #folders = new Map<string, Pick<TarEntry, 'mode' | 'mtimeMs'> | null>()
   /** Symlink targets by path. Symlinks are created last. */
-  readonly #links = new Map<string, string>()
+  readonly #symlinks = new Map<string, string>()
   /** Maps case-folded paths to their first spelling, on case-insensitive file systems. */
-  readonly #spellings = new Map<string, string>()
+  readonly #pathsByFoldedCase = new Map<string, string>()
   #isRootFile = false
   #lastFile: { readonly path: string; readonly file: string } | null = null
 
@@ -43,20 +43,20 @@ export class Extractor {
 
   /** @throws on errors that affect the whole archive, such as a full disk or truncation */
   async add(item: TarItem): Promise<void> {
-    const last = this.#lastFile
+    const lastFile = this.#lastFile
     this.#lastFile = null
-    if (item.type === 'corrupt') return await this.#discardLastEntry(last)
+    if (item.type === 'corrupt') return await this.#discardLastEntry(lastFile)
     const reason = item.problem || (await this.#extract(item))
     if (reason !== '') this.#options.onSkipped(item.path, reason)
   }
 
   /** Creates symlinks and applies folder permissions. Call once, after the last entry. */
   async finish(): Promise<void> {
-    for (const [relativePath, target] of this.#links) {
+    for (const [relativePath, target] of this.#symlinks) {
       const parts = partsOf(relativePath)
       const reason =
         validateSymlink(target, parts.length - 1, this.#options.rules.isWindows) ||
-        (await this.#catchEntryError(() => this.#makeLink(parts, target)))
+        (await this.#catchEntryError(() => this.#makeSymlink(parts, target)))
       if (reason === '') this.#options.onEntry()
       else this.#options.onSkipped(relativePath, reason)
     }
@@ -65,18 +65,18 @@ export class Extractor {
       if (attributes === null) continue
       const folder = this.#resolve(partsOf(relativePath))
       await chmod(folder, (attributes.mode & 0o777 & ~this.#options.rules.umask) | 0o700)
-      await utimes(folder, attributes.modified / 1000, attributes.modified / 1000)
+      await utimes(folder, attributes.mtimeMs / 1000, attributes.mtimeMs / 1000)
     }
   }
 
   /** The previous entry may have been larger than its header declared, so its content is unreliable. */
-  async #discardLastEntry(last: { readonly path: string; readonly file: string } | null): Promise<void> {
-    if (last !== null) {
-      await rm(last.file, { force: true })
-      if (last.file === this.#resolve([])) this.#isRootFile = false
+  async #discardLastEntry(lastFile: { readonly path: string; readonly file: string } | null): Promise<void> {
+    if (lastFile !== null) {
+      await rm(lastFile.file, { force: true })
+      if (lastFile.file === this.#resolve([])) this.#isRootFile = false
     }
     this.#options.onSkipped(
-      last?.path ?? '(unknown entry)',
+      lastFile?.path ?? '(unknown entry)',
       'The entry is larger than its tar header specifies, or the archive is corrupt.',
     )
   }
@@ -103,7 +103,7 @@ export class Extractor {
       this.#lastFile = { path: entry.path, file }
       if (parts.length === 0) this.#isRootFile = true
     } else if (entry.type === 'hardlink') return await this.#makeHardLink(file, entry.target)
-    else this.#track(this.#links, parts, entry.target)
+    else this.#track(this.#symlinks, parts, entry.target)
     return ''
   }
 
@@ -112,24 +112,24 @@ export class Extractor {
     const { isCaseInsensitive } = this.#options.rules
     for (let length = 0; length <= parts.length; length++) {
       const relativePath = parts.slice(0, length).join('/')
-      if (this.#links.has(relativePath))
+      if (this.#symlinks.has(relativePath))
         return length === parts.length
           ? 'The entry appears twice in the archive.'
           : `The entry would be written through the symlink “${relativePath || '.'}”.`
       if (!isCaseInsensitive) continue
       const folded = relativePath.normalize('NFC').toLowerCase()
-      const firstSpelling = this.#spellings.get(folded) ?? relativePath
-      if (firstSpelling !== relativePath)
-        return `The name conflicts with “${firstSpelling}” on this file system.`
-      this.#spellings.set(folded, relativePath)
-      assertUnderLimit(this.#spellings.size)
+      const existingPath = this.#pathsByFoldedCase.get(folded) ?? relativePath
+      if (existingPath !== relativePath)
+        return `The name conflicts with “${existingPath}” on this file system.`
+      this.#pathsByFoldedCase.set(folded, relativePath)
+      assertUnderLimit(this.#pathsByFoldedCase.size)
     }
     return ''
   }
 
   async #makeFolder(
     parts: readonly string[],
-    entry: Pick<TarEntry, 'mode' | 'modified'> | null,
+    entry: Pick<TarEntry, 'mode' | 'mtimeMs'> | null,
   ): Promise<string> {
     for (let length = 0; length <= parts.length; length++) {
       const ancestor = parts.slice(0, length)
@@ -144,7 +144,7 @@ export class Extractor {
       if (!isCreated) return `“${ancestor.join('/') || '.'}” is a file in this archive, not a folder.`
       this.#track(this.#folders, ancestor, null)
     }
-    if (entry !== null) this.#folders.set(parts.join('/'), { mode: entry.mode, modified: entry.modified })
+    if (entry !== null) this.#folders.set(parts.join('/'), { mode: entry.mode, mtimeMs: entry.mtimeMs })
     return ''
   }
 
@@ -161,7 +161,7 @@ export class Extractor {
     return ''
   }
 
-  async #makeLink(parts: readonly string[], target: string): Promise<string> {
+  async #makeSymlink(parts: readonly string[], target: string): Promise<string> {
     await symlink(target, this.#resolve(parts))
     return ''
   }

@@ -6,8 +6,8 @@ export interface MoveOptions {
   /** Allows replacing existing files. Other files in an existing folder are kept. */
   readonly overwrite: boolean
   /** Returns why a path must not be written, or an empty string. */
-  readonly getGuardReason: (file: string) => string
-  readonly containsGuardedPath: (folder: string) => boolean
+  readonly getBlockReason: (file: string) => string
+  readonly containsBlockedPath: (folder: string) => boolean
   readonly onSkipped: (path: string, reason: string) => void
 }
 
@@ -32,11 +32,11 @@ async function move(from: string, to: string, relativePath: string, options: Mov
   const targetKind = await getPathKind(to)
   if (targetKind !== null && isFolder !== (targetKind === 'folder'))
     return options.onSkipped(relativePath, `A ${targetKind} with this name already exists.`)
-  if (!isFolder || (targetKind === null && !options.containsGuardedPath(to))) return await rename(from, to)
+  if (!isFolder || (targetKind === null && !options.containsBlockedPath(to))) return await rename(from, to)
   if (targetKind === null) await mkdir(to, { mode: (await lstat(from)).mode & 0o777 })
   for (const name of await readdir(from)) {
     const [target, child] = [path.join(to, name), path.posix.join(relativePath, name)]
-    const reason = options.getGuardReason(target)
+    const reason = options.getBlockReason(target)
     if (reason !== '') options.onSkipped(child, reason)
     else await move(path.join(from, name), target, child, options)
   }

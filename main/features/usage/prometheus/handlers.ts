@@ -50,8 +50,8 @@ function toPrometheusState(
   if (state.state !== 'found') return state
   if (state.endpoints.length === 0) return { state: 'none' }
   const services = state.endpoints.map(toService)
-  const exists = services.some(({ id }) => id === approvedId)
-  return { state: 'found', services, approvedId: exists ? approvedId : null, isReadOnly }
+  const hasApprovedService = services.some(({ id }) => id === approvedId)
+  return { state: 'found', services, approvedId: hasApprovedService ? approvedId : null, isReadOnly }
 }
 
 function toService(endpoint: PrometheusEndpoint): PrometheusService {

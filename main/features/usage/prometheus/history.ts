@@ -1,7 +1,7 @@
 import { type ApiClient, readUpTo } from '#main/cluster/api/index.ts'
 import { parseJson } from '#main/cluster/session/index.ts'
 import { appError } from '#shared/errors/index.ts'
-import type { History, HistoryRange, UsageSeries } from '#shared/ipc/index.ts'
+import type { HistoryRange, UsageHistory, UsageSeries } from '#shared/ipc/index.ts'
 import type { ObjectRef } from '#shared/kube/index.ts'
 import { type Matrix, parseMatrix } from './matrix.ts'
 import { endpointId, type PrometheusEndpoint } from './products.ts'
@@ -25,42 +25,42 @@ interface HistoryRequest {
  * Queries an object's usage history through the API server's Service proxy.
  * @throws AppError
  */
-export async function readHistory(request: HistoryRequest): Promise<History> {
+export async function readHistory(request: HistoryRequest): Promise<UsageHistory> {
   const queries = buildQueries(request.ref, request.range)
   if (queries === null)
     throw appError(
       'invalid',
       `Metrics history is unavailable for ${request.ref.resource.resource} because this resource type does not run Pods.`,
     )
-  const span = getTimeRange(request.range, request.now)
+  const timeRange = getTimeRange(request.range, request.now)
   const read = async (query: string) =>
-    parseMatrix(await queryRange(request, { query, ...span }), queries.groupBy)
+    parseMatrix(await queryRange(request, { query, ...timeRange }), queries.groupBy)
   const [cpu, memory] = await Promise.all([read(queries.cpu), read(queries.memory)])
-  const times: number[] = []
-  for (let time = span.start; time <= span.end; time += span.step) times.push(time)
+  const timesSeconds: number[] = []
+  for (let time = timeRange.start; time <= timeRange.end; time += timeRange.step) timesSeconds.push(time)
   return {
-    times: times.map(time => time * 1000),
-    series: toChartLines(cpu, memory, times),
+    times: timesSeconds.map(time => time * 1000),
+    series: toUsageSeries(cpu, memory, timesSeconds),
     omitted: Math.max(cpu.omitted, memory.omitted),
   }
 }
 
 /** Converts CPU from cores to millicores. */
-function toChartLines(cpu: Matrix, memory: Matrix, times: readonly number[]): readonly UsageSeries[] {
-  const names = [...new Set([...cpu.lines.keys(), ...memory.lines.keys()])].sort()
+function toUsageSeries(cpu: Matrix, memory: Matrix, timesSeconds: readonly number[]): readonly UsageSeries[] {
+  const names = [...new Set([...cpu.series.keys(), ...memory.series.keys()])].sort()
   return names.map(name => ({
     name,
-    cpu: times.map(time => {
-      const cores = cpu.lines.get(name)?.get(time)
+    cpu: timesSeconds.map(time => {
+      const cores = cpu.series.get(name)?.get(time)
       return cores === undefined ? null : Math.round(cores * 1e6) / 1e3
     }),
-    memory: times.map(time => memory.lines.get(name)?.get(time) ?? null),
+    memory: timesSeconds.map(time => memory.series.get(name)?.get(time) ?? null),
   }))
 }
 
 async function queryRange(
   { api, service, signal }: HistoryRequest,
-  query: Readonly<Record<string, string | number>>,
+  params: Readonly<Record<string, string | number>>,
 ): Promise<unknown> {
   const { namespace, name, port, scheme, prefix } = service
   const target = encodeURIComponent(`${scheme}:${name}:${port}`)
@@ -69,10 +69,10 @@ async function queryRange(
     method: 'GET',
     path: `/api/v1/namespaces/${encodeURIComponent(namespace)}/services/${target}/${proxyPath}`,
     proxyTarget: 'prometheus',
-    query,
+    query: params,
     accept: 'application/json',
     purpose: `query metrics history from ${endpointId(service)}`,
-    idleTimeout: timeoutMs,
+    idleTimeoutMs: timeoutMs,
     whenThrottled: 'fail',
     signal,
   })

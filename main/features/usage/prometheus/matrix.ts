@@ -6,7 +6,7 @@ const maxPoints = 1000
 
 /** Maps each series name to its values, keyed by epoch seconds. */
 export interface Matrix {
-  readonly lines: ReadonlyMap<string, ReadonlyMap<number, number>>
+  readonly series: ReadonlyMap<string, ReadonlyMap<number, number>>
   readonly omitted: number // The number of series beyond `maxSeries`.
 }
 
@@ -20,12 +20,12 @@ export function parseMatrix(response: unknown, groupLabel: string): Matrix {
       'serverFault',
       `Prometheus did not return a range query result${formatErrorSuffix(response)}.`,
     )
-  const series = listAt(response, 'data', 'result')
-  const lines = new Map<string, Map<number, number>>()
-  for (const item of series.slice(0, maxSeries)) {
+  const results = listAt(response, 'data', 'result')
+  const series = new Map<string, Map<number, number>>()
+  for (const item of results.slice(0, maxSeries)) {
     const name = groupLabel === '' ? '' : textAt(item, 'metric', groupLabel)
-    const points = lines.get(name) ?? new Map<number, number>()
-    lines.set(name, points)
+    const points = series.get(name) ?? new Map<number, number>()
+    series.set(name, points)
     for (const point of listAt(item, 'values').slice(0, maxPoints)) {
       const [time, text] = Array.isArray(point) ? point : []
       const value = Number(text)
@@ -33,7 +33,7 @@ export function parseMatrix(response: unknown, groupLabel: string): Matrix {
         points.set(Math.round(time), value)
     }
   }
-  return { lines, omitted: Math.max(0, series.length - maxSeries) }
+  return { series, omitted: Math.max(0, results.length - maxSeries) }
 }
 
 function formatErrorSuffix(response: unknown): string {

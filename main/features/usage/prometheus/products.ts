@@ -11,11 +11,11 @@ export interface PrometheusEndpoint {
   readonly product: string
 }
 
-interface Product {
+interface DetectionRule {
   readonly product: string
   /** All of these Service labels must match. */
   readonly labels?: Readonly<Record<string, RegExp>>
-  readonly name?: RegExp
+  readonly serviceName?: RegExp
   /** Names or numbers of the query port, in order of preference. */
   readonly ports: readonly (string | number)[]
   readonly prefix?: readonly string[]
@@ -24,37 +24,39 @@ interface Product {
 const vmSelect = { product: 'VictoriaMetrics', ports: ['http', 8481], prefix: ['select', '0', 'prometheus'] }
 const vmSingle = { product: 'VictoriaMetrics', ports: ['http', 8428, 8429] }
 
-const app = (pattern: RegExp): Readonly<Record<string, RegExp>> => ({ 'app.kubernetes.io/name': pattern })
+const appNameLabel = (pattern: RegExp): Readonly<Record<string, RegExp>> => ({
+  'app.kubernetes.io/name': pattern,
+})
 
 /**
  * In order of preference: aggregators come before single servers. Names, labels and ports follow each
  * project's Helm charts and operators.
  */
-const products: readonly Product[] = [
+const detectionRules: readonly DetectionRule[] = [
   {
     product: 'Thanos',
-    labels: { 'app.kubernetes.io/component': /^query(-frontend)?$/, ...app(/^thanos/) },
+    labels: { 'app.kubernetes.io/component': /^query(-frontend)?$/, ...appNameLabel(/^thanos/) },
     ports: ['http', 10902, 9090],
   },
   {
     product: 'Thanos',
-    name: /^thanos-(querier|query(-frontend)?)$/,
+    serviceName: /^thanos-(querier|query(-frontend)?)$/,
     ports: ['http', 'web', 10902, 9090, 9091],
   },
   {
     product: 'Mimir',
     labels: {
       'app.kubernetes.io/component': /^(gateway|nginx|query-frontend)$/,
-      ...app(/^(mimir|enterprise-metrics)$/),
+      ...appNameLabel(/^(mimir|enterprise-metrics)$/),
     },
     ports: ['http-metrics', 'http', 80, 8080],
     prefix: ['prometheus'],
   },
-  { ...vmSelect, labels: app(/^(vmselect|vm-select)$/) },
+  { ...vmSelect, labels: appNameLabel(/^(vmselect|vm-select)$/) },
   { ...vmSelect, labels: { 'app.kubernetes.io/component': /^vmselect$/ } },
-  { ...vmSingle, labels: app(/^(vmsingle|victoria-metrics-single)$/) },
-  { ...vmSelect, name: /^vmselect-/ },
-  { ...vmSingle, name: /^vmsingle-/ },
+  { ...vmSingle, labels: appNameLabel(/^(vmsingle|victoria-metrics-single)$/) },
+  { ...vmSelect, serviceName: /^vmselect-/ },
+  { ...vmSingle, serviceName: /^vmsingle-/ },
   {
     product: 'Prometheus',
     labels: { app: /^kube-prometheus-stack-prometheus$/ },
@@ -63,7 +65,7 @@ const products: readonly Product[] = [
   { product: 'Prometheus', labels: { 'operated-prometheus': /^true$/ }, ports: ['http-web', 'web', 9090] },
   {
     product: 'Prometheus',
-    labels: { ...app(/^prometheus$/), 'app.kubernetes.io/component': /^(server|prometheus)$/ },
+    labels: { ...appNameLabel(/^prometheus$/), 'app.kubernetes.io/component': /^(server|prometheus)$/ },
     ports: ['http', 'web', 'http-web', 9090, 80],
   },
   {
@@ -73,7 +75,7 @@ const products: readonly Product[] = [
   },
   {
     product: 'Prometheus',
-    name: /^(.+-)?prometheus(-server|-operated|-k8s)?$/,
+    serviceName: /^(.+-)?prometheus(-server|-operated|-k8s)?$/,
     ports: ['http-web', 'web', 'http', 9090, 80],
   },
 ]
@@ -83,7 +85,7 @@ export function detectEndpoint(service: unknown): PrometheusEndpoint | null {
   const namespace = textAt(service, 'metadata', 'namespace')
   const name = textAt(service, 'metadata', 'name')
   if (textAt(service, 'spec', 'type') === 'ExternalName') return null
-  for (const { product, ports, prefix = [], ...rule } of products) {
+  for (const { product, ports, prefix = [], ...rule } of detectionRules) {
     if (!matchesRule(service, name, rule)) continue
     const port = findQueryPort(service, ports)
     if (port !== null) return { namespace, name, product, prefix, ...port }
@@ -91,8 +93,12 @@ export function detectEndpoint(service: unknown): PrometheusEndpoint | null {
   return null
 }
 
-function matchesRule(service: unknown, name: string, rule: Pick<Product, 'labels' | 'name'>): boolean {
-  if (rule.name !== undefined && !rule.name.test(name)) return false
+function matchesRule(
+  service: unknown,
+  name: string,
+  rule: Pick<DetectionRule, 'labels' | 'serviceName'>,
+): boolean {
+  if (rule.serviceName !== undefined && !rule.serviceName.test(name)) return false
   return Object.entries(rule.labels ?? {}).every(([label, pattern]) =>
     pattern.test(textAt(service, 'metadata', 'labels', label)),
   )
@@ -122,7 +128,7 @@ export function endpointId({ namespace, name, port, scheme }: PrometheusEndpoint
 
 /** Sorts by product preference, then by ID. */
 export function sortEndpoints(endpoints: readonly PrometheusEndpoint[]): readonly PrometheusEndpoint[] {
-  const rank = new Map(products.map(({ product }, index) => [product, index] as const).reverse())
+  const rank = new Map(detectionRules.map(({ product }, index) => [product, index] as const).reverse())
   return [...endpoints].sort(
     (a, b) =>
       (rank.get(a.product) ?? 0) - (rank.get(b.product) ?? 0) || (endpointId(a) < endpointId(b) ? -1 : 1),

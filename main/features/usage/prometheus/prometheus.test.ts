@@ -133,13 +133,13 @@ describe('responses', () => {
   const matrixResponse = (result: unknown) => ({ status: 'success', data: { resultType: 'matrix', result } })
 
   test('groups series by label and skips invalid points', () => {
-    const { lines } = parseMatrix(
+    const { series } = parseMatrix(
       matrixResponse([
         { metric: { container: 'web' }, values: [[10, '0.5'], [25, 'NaN'], [40.2, '1'], 'x', [1]] },
       ]),
       'container',
     )
-    expect([...(lines.get('web') ?? [])]).toEqual([
+    expect([...(series.get('web') ?? [])]).toEqual([
       [10, 0.5],
       [40, 1],
     ])

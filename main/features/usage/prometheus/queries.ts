@@ -1,5 +1,5 @@
 import type { HistoryRange } from '#shared/ipc/index.ts'
-import { resourceInfo } from '#shared/kinds/index.ts'
+import { kindInfoForResource } from '#shared/kinds/index.ts'
 import type { ObjectRef } from '#shared/kube/index.ts'
 
 /** Duration and step in seconds. Each range has 240 steps, enough for any chart. */
@@ -18,9 +18,9 @@ export interface Queries {
   readonly groupBy: 'container' | ''
 }
 
-export function getTimeRange(range: HistoryRange, now: number) {
+export function getTimeRange(range: HistoryRange, nowMs: number) {
   const { seconds, step } = ranges[range]
-  const end = Math.floor(now / 1000 / step) * step
+  const end = Math.floor(nowMs / 1000 / step) * step
   return { start: end - seconds, end, step }
 }
 
@@ -44,11 +44,11 @@ export function buildQueries(ref: ObjectRef, range: HistoryRange): Queries | nul
 }
 
 function buildContainerQueries(
-  labels: readonly string[],
+  matchers: readonly string[],
   groupBy: Queries['groupBy'],
   range: HistoryRange,
 ): Queries {
-  const selector = `{${[...labels, 'container!=""', 'container!="POD"'].join(',')}}`
+  const selector = `{${[...matchers, 'container!=""', 'container!="POD"'].join(',')}}`
   const sum = groupBy === '' ? 'sum' : `sum by (${groupBy})`
   return {
     cpu: `${sum} (rate(container_cpu_usage_seconds_total${selector}[${getRateWindow(range)}]))`,
@@ -73,7 +73,7 @@ function buildNodeQueries(name: string, range: HistoryRange): Queries {
 
 function buildPodMatcher(resource: ObjectRef['resource'], name: string): string | null {
   if (resource.resource === 'pods') return `pod=${quote(name)}`
-  const suffix = resourceInfo(resource)?.podNameSuffix
+  const suffix = kindInfoForResource(resource)?.podNameSuffix
   return suffix === undefined ? null : `pod=~${quote(`${escapeRegExp(name)}${suffix}`)}`
 }
 

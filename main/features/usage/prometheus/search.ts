@@ -3,7 +3,7 @@ import type { Clock, Unsubscribe } from '#shared/async/index.ts'
 import { type AppErrorBody, isAppError } from '#shared/errors/index.ts'
 import { detectEndpoint, type PrometheusEndpoint, sortEndpoints } from './products.ts'
 
-const services = { group: '', version: 'v1', resource: 'services' }
+const serviceResource = { group: '', version: 'v1', resource: 'services' }
 const pageSize = 500
 const maxPages = 20
 /** Searched if listing Services cluster-wide is forbidden. */
@@ -78,7 +78,7 @@ export class PrometheusSearch {
 
   async #findEndpoints(): Promise<SearchState> {
     try {
-      return { state: 'found', endpoints: sortEndpoints(await this.#list('')) }
+      return { state: 'found', endpoints: sortEndpoints(await this.#listEndpoints('')) }
     } catch (error) {
       if (!isAppError(error)) throw error
       if (error.body.kind !== 'denied') return { state: 'unreadable', error: error.body }
@@ -90,20 +90,28 @@ export class PrometheusSearch {
   }
 
   async #searchCommonNamespaces(): Promise<readonly PrometheusEndpoint[]> {
-    const names = [...new Set([...commonNamespaces, ...this.#api.session.knownNamespaces()])].slice(0, 20)
-    const lists = await Promise.allSettled(names.map(namespace => this.#list(namespace)))
+    const namespaces = [...new Set([...commonNamespaces, ...this.#api.session.knownNamespaces()])].slice(
+      0,
+      20,
+    )
+    const lists = await Promise.allSettled(namespaces.map(namespace => this.#listEndpoints(namespace)))
     return lists.flatMap(list => (list.status === 'fulfilled' ? list.value : []))
   }
 
-  async #list(namespace: string): Promise<readonly PrometheusEndpoint[]> {
+  async #listEndpoints(namespace: string): Promise<readonly PrometheusEndpoint[]> {
     const endpoints: PrometheusEndpoint[] = []
-    let token = ''
+    let continueToken = ''
     for (let page = 0; page < maxPages; page++) {
       const { signal } = this.#abortController
-      const list = await this.#api.list(services, { namespace, limit: pageSize, continue: token, signal })
+      const list = await this.#api.list(serviceResource, {
+        namespace,
+        limit: pageSize,
+        continue: continueToken,
+        signal,
+      })
       endpoints.push(...list.items.map(detectEndpoint).filter(endpoint => endpoint !== null))
-      token = list.continue
-      if (token === '') break
+      continueToken = list.continue
+      if (continueToken === '') break
     }
     return endpoints
   }

@@ -16,7 +16,7 @@ export interface OpenDraft {
   /** Whether the text and metadata files both exist, so that only the changed one needs writing. */
   hasFiles: boolean
   /** The live object, while the draft is being observed. */
-  watched: WatchedObject | null
+  liveWatch: WatchedObject | null
   /** The object that a pending rebase merged with, until the rebase is committed. */
   pendingBase: KubeObject | null
 }
@@ -46,9 +46,9 @@ export function toDraftSummary({ metadata, changedAt, isOnDisk }: OpenDraft): Dr
 }
 
 export function toDraft(draft: OpenDraft, isSending: boolean): Draft {
-  const { text, version, metadata, watched } = draft
+  const { text, version, metadata, liveWatch } = draft
   const { liveState, liveError } = getLiveState(draft)
-  const live = watched === null || watched.phase === 'deleted' ? null : watched.object
+  const live = liveWatch === null || liveWatch.phase === 'deleted' ? null : liveWatch.object
   return {
     ...toDraftSummary(draft),
     text,
@@ -63,14 +63,14 @@ export function toDraft(draft: OpenDraft, isSending: boolean): Draft {
   }
 }
 
-function getLiveState({ metadata, watched }: OpenDraft): {
+function getLiveState({ metadata, liveWatch }: OpenDraft): {
   readonly liveState: Draft['liveState']
   readonly liveError?: AppErrorBody
 } {
   if (metadata.ref === null) return { liveState: 'new' }
-  if (watched === null || watched.phase === 'loading') return { liveState: 'loading' }
-  if (watched.phase === 'deleted') return { liveState: metadata.base === null ? 'new' : 'gone' }
-  const { object, error } = watched
+  if (liveWatch === null || liveWatch.phase === 'loading') return { liveState: 'loading' }
+  if (liveWatch.phase === 'deleted') return { liveState: metadata.base === null ? 'new' : 'gone' }
+  const { object, error } = liveWatch
   if (object === null) {
     if (error?.kind === 'gone') return { liveState: metadata.base === null ? 'new' : 'gone' }
     return { liveState: 'failed', ...(error === undefined ? {} : { liveError: error }) }

@@ -18,7 +18,7 @@ interface OpenDraftParams extends Pick<DraftMetadata, 'source' | 'choices'> {
 }
 
 const maxDrafts = 500
-const initialState = { version: 0, savedVersion: 0, isOnDisk: true, watched: null, pendingBase: null }
+const initialState = { version: 0, savedVersion: 0, isOnDisk: true, liveWatch: null, pendingBase: null }
 
 /** Manages unapplied drafts. They are saved to disk, except those that may contain a Secret. */
 export class Drafts {
@@ -30,7 +30,7 @@ export class Drafts {
   /** Serializes disk writes per draft. */
   readonly #writeQueues = new Map<string, Promise<unknown>>()
   readonly #sendingIds = new Set<string>()
-  readonly #opening = new Map<string, Promise<{ readonly id: string }>>()
+  readonly #pendingOpens = new Map<string, Promise<{ readonly id: string }>>()
   /** Resolves once saved drafts have been restored. */
   readonly ready: Promise<void>
 
@@ -49,8 +49,9 @@ export class Drafts {
     if (existing !== undefined) return { id: existing.metadata.id }
     // Concurrent opens of the same object share one draft.
     const opening =
-      this.#opening.get(key) ?? this.#create(params, signal).finally(() => this.#opening.delete(key))
-    this.#opening.set(key, opening)
+      this.#pendingOpens.get(key) ??
+      this.#create(params, signal).finally(() => this.#pendingOpens.delete(key))
+    this.#pendingOpens.set(key, opening)
     return opening
   }
 
@@ -156,7 +157,7 @@ export class Drafts {
       ref === null
         ? null
         : this.#deps.watchObject(context, ref, () => {
-            draft.watched = watch?.state() ?? null
+            draft.liveWatch = watch?.state() ?? null
             listener()
           })
     return {

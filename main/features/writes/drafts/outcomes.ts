@@ -16,13 +16,13 @@ export function toPendingRequests(steps: readonly PlannedStep[]): readonly Pendi
       const { ref, kind, title, method, path, query = {}, dryRun } = request
       return {
         request: { ref, kind, title, method, path, query, dryRun },
-        before: live === null ? null : pickIdentity(live),
+        before: live === null ? null : pickOutcomeMetadata(live),
         marks: getFieldDigests(planned),
       }
     })
 }
 
-function pickIdentity({ apiVersion, kind, metadata }: KubeObject): KubeObject {
+function pickOutcomeMetadata({ apiVersion, kind, metadata }: KubeObject): KubeObject {
   const { name, namespace, uid, resourceVersion, deletionTimestamp, managedFields } = metadata
   return JSON.parse(
     JSON.stringify({
@@ -34,19 +34,19 @@ function pickIdentity({ apiVersion, kind, metadata }: KubeObject): KubeObject {
 }
 
 /** Discards the draft if the run applied all of it, and reopens it if some steps did not succeed. */
-export async function settleDraft(
+export async function updateDraftAfterRun(
   drafts: Drafts,
   run: LiveRun,
   onInternalError: (error: unknown) => void,
 ): Promise<void> {
-  const { draft, draftText } = run.plan
-  if (draft === null || !drafts.summaries.get().some(({ id }) => id === draft)) return
+  const { draftId, draftText } = run.storedPlan
+  if (draftId === null || !drafts.summaries.get().some(({ id }) => id === draftId)) return
   const { phase, counts } = run.state.get()
   try {
-    if (phase === 'done' && counts.skipped === 0 && drafts.find(draft).text === draftText)
-      await drafts.discard(draft)
-    else if (counts.unknown > 0) drafts.markOutcomeUnknown(draft)
-    else await drafts.updateMetadata(draft, { state: 'open', pending: [], ...describeOutcome(run) })
+    if (phase === 'done' && counts.skipped === 0 && drafts.find(draftId).text === draftText)
+      await drafts.discard(draftId)
+    else if (counts.unknown > 0) drafts.markOutcomeUnknown(draftId)
+    else await drafts.updateMetadata(draftId, { state: 'open', pending: [], ...describeOutcome(run) })
   } catch (error) {
     onInternalError(error)
   }

@@ -1,7 +1,7 @@
 import { createManagerLookup } from '#shared/apiserver/apply/owners.ts'
 import { withoutServerFields } from '#shared/diff/index.ts'
 import { AppError, appError } from '#shared/errors/index.ts'
-import type { Contract, ParamsOf, Rebase } from '#shared/ipc/index.ts'
+import type { Contract, ParamsOf, RebaseResult } from '#shared/ipc/index.ts'
 import { formatPath, type KubeObject, withoutManagedFields } from '#shared/kube/index.ts'
 import { formatConflictValues } from '../plan/conflicts.ts'
 import { readLive } from '../plan/dryRun.ts'
@@ -23,7 +23,7 @@ export async function rebase(
   worker: ManifestWorker,
   { id, text, theirs: acceptedPaths = [] }: ParamsOf<Contract['writes.rebase']>,
   signal: AbortSignal,
-): Promise<Rebase> {
+): Promise<RebaseResult> {
   const draft = drafts.find(id)
   const { ref, context, base } = draft.metadata
   const api = deps.contexts.get(context)
@@ -34,10 +34,10 @@ export async function rebase(
       context,
       message: 'Cannot merge live changes because the object does not exist in the cluster.',
     })
-  const [before, current] = [withoutServerFields(base), withoutServerFields(live)]
+  const [baseObject, liveObject] = [withoutServerFields(base), withoutServerFields(live)]
   const schema = await createSchemaLookup(api)(live)
   const merged = await worker.run(
-    { type: 'merge', text, base: before, theirs: current, acceptedPaths, schema },
+    { type: 'merge', text, base: baseObject, theirs: liveObject, acceptedPaths, schema },
     signal,
   )
   if (merged === null)

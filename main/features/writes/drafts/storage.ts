@@ -2,7 +2,7 @@ import { mkdir, readdir, readFile, rm, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import writeFileAtomic from 'write-file-atomic'
 import type { DraftChoices } from '#shared/ipc/index.ts'
-import { type KubeObject, type ObjectRef, parseExact } from '#shared/kube/index.ts'
+import { type KubeObject, type ObjectRef, parseJsonExact } from '#shared/kube/index.ts'
 import type { FileEncoding } from '#shared/manifest/encoding.ts'
 import type { FieldDigest } from '../runs/outcome.ts'
 import type { PlannedRequest } from '../types.ts'
@@ -93,7 +93,7 @@ export class DraftStorage {
   }
 
   async #read(id: string): Promise<StoredDraft> {
-    const metadata = parseExact(await readFile(join(this.#folder, `${id}.json`), 'utf8')) as DraftMetadata
+    const metadata = parseJsonExact(await readFile(join(this.#folder, `${id}.json`), 'utf8')) as DraftMetadata
     const file = join(this.#folder, `${id}.txt`)
     const text = await readFile(file, 'utf8').catch(() => metadata.opened)
     const { mtimeMs } = await stat(file).catch(() => ({ mtimeMs: 0 }))

@@ -7,7 +7,7 @@ import type { PlannedStep } from '../plan/step.ts'
 import type { PlannedRequest, WritesDependencies } from '../types.ts'
 import { maxUndoBytes, type StoredEntry, type UndoData } from './writeHistory.ts'
 
-type Result =
+type WriteResult =
   | {
       readonly outcome: 'done'
       readonly sent: {
@@ -23,7 +23,7 @@ const maxFields = 200
 /** In the stored format, `before` holds all undo data, and `noUndo` is the reason why undo is unavailable. */
 export function createHistoryEntry(
   { step, request }: PlannedStep,
-  result: Result,
+  result: WriteResult,
   deps: WritesDependencies,
 ): Omit<StoredEntry, 'id'> {
   const { context, kind, title } = step
@@ -75,7 +75,11 @@ function getCreatedRef(request: PlannedRequest, undoData: UndoData | null): Obje
 /** Subresources that can be undone by writing back their previous state. */
 const reversibleSubresources = new Set(['', 'scale', 'status'])
 
-function getNoUndoReason(request: PlannedRequest, result: Result, undoData: UndoData | null): string | null {
+function getNoUndoReason(
+  request: PlannedRequest,
+  result: WriteResult,
+  undoData: UndoData | null,
+): string | null {
   if (result.outcome === 'failed') return 'The change was not applied.'
   if (result.outcome !== 'done' || undoData === null)
     return 'Undo is unavailable because the result of the change is unknown.'

@@ -19,18 +19,18 @@ import { withFieldFrom, withValue } from '../plan/fields.ts'
 import { buildOwnershipPatch } from '../plan/ownership.ts'
 import type { PlanInput } from '../plan/plans.ts'
 import { prepareForRecreate } from '../plan/prepareForRecreate.ts'
-import { formatObjectName, ownManager, parseRequestPath } from '../plan/request.ts'
+import { appFieldManager, formatObjectName, parseRequestPath } from '../plan/request.ts'
 import { createSchemaLookup, type SchemaLookup } from '../plan/schemas.ts'
 import { buildUpdate } from '../plan/update.ts'
 import { getManifestConsequences } from '../text/consequences.ts'
 import type { PlannedRequest, WritesDependencies } from '../types.ts'
-import { getShape } from '../work/jobs.ts'
+import { getMergeSchema } from '../work/jobs.ts'
 import type { StoredEntry, UndoData } from './writeHistory.ts'
 
 type UndoableEntry = StoredEntry & { readonly ref: ObjectRef; readonly before: UndoData }
 
 interface UndoRequest
-  extends Pick<PlannedRequest, 'method' | 'path' | 'query' | 'body' | 'refreshBody' | 'problem'> {
+  extends Pick<PlannedRequest, 'method' | 'path' | 'query' | 'body' | 'refreshBody' | 'knownError'> {
   readonly verb: string
   readonly warning?: string
   /** The object before and after the undo, unless the undo deletes it or cannot run. */
@@ -38,7 +38,7 @@ interface UndoRequest
 }
 
 const concurrency = 8
-const query = { fieldManager: ownManager }
+const query = { fieldManager: appFieldManager }
 
 /**
  * Plans the undo of writes in reverse order, against live state. Unrelated later changes are kept.
@@ -52,7 +52,7 @@ export async function planUndo(
 ): Promise<PlanInput> {
   const getSchema = createSchemaLookup(api)
   const undoable = entries.map(entry => requireUndoable(api, entry)).reverse()
-  const kinds = [...new Set(undoable.map(({ kind }) => kind))]
+  const kindOrder = [...new Set(undoable.map(({ kind }) => kind))]
   const undoSteps = await mapConcurrent(undoable, concurrency, async entry => {
     const { ref, kind } = entry
     const {
@@ -62,19 +62,19 @@ export async function planUndo(
       ...requestFields
     } = await buildUndoRequest(api, entry, getSchema, signal)
     const request: PlannedRequest = {
-      ...{ ref, kind, title: `${verb} ${formatObjectName(kind, ref)}`, stage: kinds.indexOf(kind) },
-      ...{ ...requestFields, contentType: 'application/json', dryRun: 'query', origin: entry.id },
+      ...{ ref, kind, title: `${verb} ${formatObjectName(kind, ref)}`, stage: kindOrder.indexOf(kind) },
+      ...{ ...requestFields, contentType: 'application/json', dryRun: 'query', sourceId: entry.id },
     }
-    const ownership = change && (await buildOwnershipUndo(entry, request, change, getSchema))
-    return { ref, kind, warning, request, ownership }
+    const ownershipRequest = change && (await buildOwnershipUndo(entry, request, change, getSchema))
+    return { ref, kind, warning, request, ownership: ownershipRequest }
   })
   const requests: PlannedRequest[] = []
-  for (const { request, ownership } of undoSteps) {
-    if (ownership === undefined) requests.push(request)
+  for (const { request, ownership: ownershipRequest } of undoSteps) {
+    if (ownershipRequest === undefined) requests.push(request)
     else
       requests.push(
         { ...request, isOwnershipRestored: true, isAlwaysSent: true },
-        { ...ownership, after: [requests.length] },
+        { ...ownershipRequest, dependsOn: [requests.length] },
       )
   }
   const warnings = [...Map.groupBy(undoSteps, ({ warning }) => warning)]
@@ -86,13 +86,15 @@ export async function planUndo(
       }),
     )
   // A created object may have gained dependents, so its deletion needs the usual confirmation.
-  const deleted = undoSteps.filter(({ request }) => request.method === 'DELETE').map(({ ref }) => ref)
-  const byKind = [...Map.groupBy(deleted, ({ resource }) => resourceKey(resource)).values()]
-  const deletions = await mapConcurrent(byKind, 1, refs => deps.predictDeletion(api.context, refs, signal))
+  const deletedRefs = undoSteps.filter(({ request }) => request.method === 'DELETE').map(({ ref }) => ref)
+  const refsByResource = [...Map.groupBy(deletedRefs, ({ resource }) => resourceKey(resource)).values()]
+  const deletionPredictions = await mapConcurrent(refsByResource, 1, refs =>
+    deps.predictDeletion(api.context, refs, signal),
+  )
   return {
     title: entries.length === 1 ? `Undo: ${entries[0]?.title}` : `Undo ${entries.length} changes`,
     requests,
-    consequences: [...warnings, ...deletions.flatMap(({ consequences }) => consequences)],
+    consequences: [...warnings, ...deletionPredictions.flatMap(({ consequences }) => consequences)],
     getConsequences: steps =>
       getManifestConsequences(steps.filter(({ request }) => request.method !== 'DELETE')),
     replan: (ids, replanSignal) =>
@@ -103,7 +105,7 @@ export async function planUndo(
         replanSignal,
       ),
     confirmation:
-      deletions
+      deletionPredictions
         .flatMap(({ confirmation }) => confirmation ?? [])
         .sort((a, b) => b.text.length - a.text.length)[0] ?? null,
   }
@@ -120,13 +122,14 @@ async function buildOwnershipUndo(
   getSchema: SchemaLookup,
 ): Promise<PlannedRequest | undefined> {
   const wasApplied = managedFields.some(
-    entry => entry.manager !== ownManager && (entry.operation === 'Apply' || isClientSide(entry)),
+    entry => entry.manager !== appFieldManager && (entry.operation === 'Apply' || isClientSide(entry)),
   )
   if (object === null || !wasApplied || parseRequestPath(request)?.subresource !== '') return undefined
-  const shape = getShape(await getSchema(object))
+  const mergeSchema = getMergeSchema(await getSchema(object))
   const original = { ...object, metadata: { ...object.metadata, managedFields } }
-  const restore = (current: KubeObject): KubeObject => restoreManagers(current, original, ownManager, shape)
-  const predicted = predictUpdate({ ...change, manager: ownManager, shape, now: '' })
+  const restore = (current: KubeObject): KubeObject =>
+    restoreManagers(current, original, appFieldManager, mergeSchema)
+  const predicted = predictUpdate({ ...change, manager: appFieldManager, schema: mergeSchema, now: '' })
   if (restore(predicted) === predicted) return undefined
   const title = `restore field ownership of ${formatObjectName(kind, ref)}`
   return buildOwnershipPatch(
@@ -154,14 +157,14 @@ async function buildUndoRequest(
   const live = await readLive(api, { ref, path }, signal)
   if (live === null || after === null || live.metadata.uid !== uid) {
     const message = `Cannot undo: the object has been deleted${live === null ? '' : ' and recreated'} since this change.`
-    return { verb: 'restore', method: 'PUT', path, problem: { kind: 'gone', reason: 'NoUndo', message } }
+    return { verb: 'restore', method: 'PUT', path, knownError: { kind: 'gone', reason: 'NoUndo', message } }
   }
   if (object === null) {
     const options = { apiVersion: 'v1', kind: 'DeleteOptions', propagationPolicy: 'Background' }
     const body = JSON.stringify({ ...options, preconditions: { uid } })
     return { verb: 'delete', method: 'DELETE', path: resourcePath(ref.resource, ref), body }
   }
-  const shape = getShape(await getSchema(live))
+  const mergeSchema = getMergeSchema(await getSchema(live))
   const isStatusWrite = parseRequestPath({ path })?.subresource === 'status'
   const pickWritable = ({ status, metadata, ...rest }: KubeObject) => {
     const { resourceVersion: _version, generation: _generation, ...stableMetadata } = metadata
@@ -172,11 +175,11 @@ async function buildUndoRequest(
     mine: pickWritable(object),
     theirs: withoutManagedFields(live),
   }
-  const { merged, conflicts } = revertMerge({ ...mergeInput, shape })
+  const { merged, conflicts } = revertMerge({ ...mergeInput, shape: mergeSchema })
   const fields = conflicts.map(conflict => formatPath(conflict.path)).join(', ')
   return {
     ...{ verb: 'restore', method: 'PUT', path, query },
-    ...buildUpdate(merged as KubeObject, live, shape),
+    ...buildUpdate(merged as KubeObject, live, mergeSchema),
     change: { live, updated: merged as KubeObject },
     warning: fields && `Undo will overwrite later changes to these fields: ${fields}.`,
   }

@@ -19,8 +19,18 @@ beforeEach(() => {
 afterEach(() => rmSync(folder, { recursive: true, force: true }))
 
 const entry = (title: string, context = 'c'): Omit<StoredEntry, 'id'> => ({
-  at: 1, context, contextName: context, ref: null, kind: 'Pod', title, method: 'POST', path: '/p',
-  outcome: 'done', message: '', fields: ['spec.replicas'], canUndo: false,
+  at: 1,
+  context,
+  contextName: context,
+  ref: null,
+  kind: 'Pod',
+  title,
+  method: 'POST',
+  path: '/p',
+  outcome: 'done',
+  message: '',
+  fields: ['spec.replicas'],
+  canUndo: false,
 })
 const rethrow = (error: unknown): void => {
   throw error

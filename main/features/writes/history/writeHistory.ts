@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { Observable } from '#shared/async/index.ts'
 import { appError } from '#shared/errors/index.ts'
 import type { WriteHistoryEntry } from '#shared/ipc/index.ts'
-import { type KubeObject, tryParseExact } from '#shared/kube/index.ts'
+import { type KubeObject, tryParseJsonExact } from '#shared/kube/index.ts'
 import { splitFilterTerms } from '#shared/text/index.ts'
 
 export interface UndoData {
@@ -43,7 +43,7 @@ const batchSize = 200
 export class WriteHistory {
   readonly version = new Observable(0)
   readonly #folder: string
-  readonly #onBug: (error: unknown) => void
+  readonly #onInternalError: (error: unknown) => void
   /** Entries on disk, loaded on first use. */
   #persisted: Promise<readonly StoredEntry[]> | null = null
   readonly #newEntries = new Map<string, StoredEntry>()
@@ -51,7 +51,7 @@ export class WriteHistory {
 
   constructor(folder: string, onInternalError: (error: unknown) => void) {
     this.#folder = folder
-    this.#onBug = onInternalError
+    this.#onInternalError = onInternalError
   }
 
   /** @param id pass an existing entry's ID to replace it */
@@ -63,7 +63,7 @@ export class WriteHistory {
       )
     } catch (error) {
       // The cluster write has already happened, so a logging error must not make it appear to fail.
-      this.#onBug(error)
+      this.#onInternalError(error)
     }
     this.#newEntries.set(id, stored)
     this.version.set(this.version.get() + 1)
@@ -141,7 +141,7 @@ export class WriteHistory {
     // Start with a newline, in case a crash truncated the last line.
     appendFileSync(this.file, this.#hasAppended ? line : `\n${line}`, { mode: 0o600 })
     this.#hasAppended = true
-    void this.#flush().catch(this.#onBug)
+    void this.#flush().catch(this.#onInternalError)
   }
 
   /** Runs in the background, because fsync can be slow. */
@@ -178,6 +178,6 @@ async function* readEntries(file: string): AsyncGenerator<readonly StoredEntry[]
 }
 
 function parseEntry(line: string): readonly StoredEntry[] {
-  const entry = tryParseExact(line) as StoredEntry | undefined
+  const entry = tryParseJsonExact(line) as StoredEntry | undefined
   return typeof entry?.id === 'string' && Array.isArray(entry.fields) ? [entry] : []
 }

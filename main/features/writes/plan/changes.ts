@@ -1,4 +1,10 @@
-import { type Change, compare, listChanges, type Shape, withoutServerMetadata } from '#shared/diff/index.ts'
+import {
+  type Change,
+  compare,
+  listChanges,
+  type MergeSchema,
+  withoutServerMetadata,
+} from '#shared/diff/index.ts'
 import type { AttributedChange, ChangeCause } from '#shared/ipc/index.ts'
 import {
   type FieldPath,
@@ -7,7 +13,7 @@ import {
   isMapping,
   type KubeObject,
   ownersAt,
-  quantityNumber,
+  quantityToNumber,
   readOwnership,
 } from '#shared/kube/index.ts'
 import type { AdmissionChange } from '../types.ts'
@@ -16,14 +22,14 @@ import { valueAt } from './fields.ts'
 
 export interface AttributionOptions {
   /** The requested object, or null if the request specifies no fields. */
-  readonly intent: unknown
+  readonly desired: unknown
   /** Whether `desired` is the full object. If so, the fields that it omits are being removed. */
   readonly isFullObject: boolean
   readonly droppedFields: readonly string[]
   readonly manager: string
   /** Null if admission was not traced, so its changes cannot be distinguished from defaults. */
-  readonly admission: readonly AdmissionChange[] | null
-  readonly shape: Shape
+  readonly admissionChanges: readonly AdmissionChange[] | null
+  readonly schema: MergeSchema
 }
 
 const maxChanges = 2000
@@ -34,9 +40,9 @@ export function attributeChanges(
   result: KubeObject,
   options: AttributionOptions,
 ): readonly AttributedChange[] {
-  const { shape } = options
+  const { schema } = options
   const before = live === null ? pickIdentity(result) : withoutServerMetadata(live)
-  const changes = listChanges(compare(before, withoutServerMetadata(result), { shape }))
+  const changes = listChanges(compare(before, withoutServerMetadata(result), { schema }))
   const ownership = readOwnership(result)
   const getOwners = (path: FieldPath): readonly string[] => {
     const indexPath = toIndexPath(result, path)
@@ -56,9 +62,9 @@ function pickIdentity({ apiVersion, kind, metadata: { name, namespace } }: KubeO
 /** Splits an added subtree, up to depth 12, to attribute requested and server-added parts separately. */
 function splitAddition(change: Change, options: AttributionOptions): readonly Change[] {
   if (change.kind !== 'added' || change.path.length > 12) return [change]
-  const requested = valueAt(options.intent, change.path)
-  if (requested === undefined || isSame(requested, change.after)) return [change]
-  const children = getChildren(change.after, change.path, options.shape)
+  const requested = valueAt(options.desired, change.path)
+  if (requested === undefined || isEquivalent(requested, change.after)) return [change]
+  const children = getChildren(change.after, change.path, options.schema)
   if (children.length === 0) return [change]
   return children.flatMap(([path, after, index]) =>
     splitAddition({ kind: 'added', path, after, index }, options),
@@ -67,9 +73,9 @@ function splitAddition(change: Change, options: AttributionOptions): readonly Ch
 
 type Child = readonly [path: FieldPath, value: unknown, index: number | null]
 
-function getChildren(value: unknown, path: FieldPath, shape: Shape): readonly Child[] {
+function getChildren(value: unknown, path: FieldPath, schema: MergeSchema): readonly Child[] {
   if (isMapping(value)) return Object.entries(value).map(([name, child]) => [[...path, name], child, null])
-  const keys = getListKeys(path, shape)
+  const keys = getListKeys(path, schema)
   if (!Array.isArray(value) || keys === null) return []
   const items = value.map((item: unknown, index): Child | null => {
     const element = getItemKey(item, keys.fields, keys.defaults)
@@ -78,39 +84,39 @@ function getChildren(value: unknown, path: FieldPath, shape: Shape): readonly Ch
   return items.includes(null) ? [] : items.filter(item => item !== null)
 }
 
-function getListKeys(path: FieldPath, shape: Shape) {
-  const pairing = shapeAt(path, shape).pairing()
-  return pairing?.type === 'map' ? { fields: pairing.keys, defaults: pairing.defaults } : null
+function getListKeys(path: FieldPath, schema: MergeSchema) {
+  const listType = schemaAt(path, schema).listType()
+  return listType?.type === 'map' ? { fields: listType.keys, defaults: listType.defaults } : null
 }
 
-function shapeAt(path: FieldPath, shape: Shape): Shape {
-  return path.reduce<Shape>(
+function schemaAt(path: FieldPath, schema: MergeSchema): MergeSchema {
+  return path.reduce<MergeSchema>(
     (parent, element) => (typeof element === 'string' ? parent.field(element) : parent.item()),
-    shape,
+    schema,
   )
 }
 
 function findCause(
   change: Change,
-  { intent, isFullObject, droppedFields, manager, admission }: AttributionOptions,
+  { desired, isFullObject, droppedFields, manager, admissionChanges }: AttributionOptions,
   getOwners: (path: FieldPath) => readonly string[],
 ): ChangeCause {
   const field = formatPath(change.path)
   const userCause = { by: 'mine', text: 'your change' } as const
-  const requested = valueAt(intent, change.path)
+  const requested = valueAt(desired, change.path)
   const isRemovalRequested =
     requested === null ||
     (isFullObject && requested === undefined) ||
     droppedFields.some(item => isWithin(field, item))
-  if (change.kind === 'removed' ? isRemovalRequested : isSame(requested, change.after)) return userCause
+  if (change.kind === 'removed' ? isRemovalRequested : isEquivalent(requested, change.after)) return userCause
   if (change.kind === 'moved' && requested !== undefined) return userCause
-  const mutations = (admission ?? []).filter(
+  const mutations = (admissionChanges ?? []).filter(
     item => isWithin(field, item.field) || isWithin(item.field, field),
   )
-  const names = [...new Set(mutations.flatMap(({ changedBy }) => changedBy ?? []))]
-  const isChangedByUser = requested !== undefined && !isSame(requested, getBeforeAndAfter(change)[0])
+  const mutatorNames = [...new Set(mutations.flatMap(({ changedBy }) => changedBy ?? []))]
+  const isChangedByUser = requested !== undefined && !isEquivalent(requested, getBeforeAndAfter(change)[0])
   const formatActor = (actor: string): string => (isChangedByUser ? `you, then ${actor}` : actor)
-  if (names.length > 0) return { by: 'admission', text: formatActor(names.join(', then ')) }
+  if (mutatorNames.length > 0) return { by: 'admission', text: formatActor(mutatorNames.join(', then ')) }
   // Attribute the change to the user if the result is the requested value plus server defaults.
   if (change.kind === 'removed' ? requested === undefined : containsAll(change.after, requested))
     return userCause
@@ -118,7 +124,8 @@ function findCause(
   const otherManagers = getOwners(change.path).filter(owner => owner !== manager)
   if (otherManagers.length > 0) return { by: 'other', text: [...new Set(otherManagers)].join(', ') }
   if (change.path[0] === 'status') return { by: 'defaulting', text: 'set by API server' }
-  if (admission === null || mutations.length > 0) return { by: 'unknown', text: 'defaulting or admission' }
+  if (admissionChanges === null || mutations.length > 0)
+    return { by: 'unknown', text: 'defaulting or admission' }
   return { by: 'defaulting', text: 'default' }
 }
 
@@ -147,16 +154,16 @@ function getBeforeAndAfter(change: Change): readonly [unknown, unknown] {
 }
 
 /** Semantic equality: compares quantities by value and ignores key order. */
-export function isSame(a: unknown, b: unknown): boolean {
+export function isEquivalent(a: unknown, b: unknown): boolean {
   if (a === b) return true
   if (Array.isArray(a) && Array.isArray(b))
-    return a.length === b.length && a.every((item, index) => isSame(item, b[index]))
+    return a.length === b.length && a.every((item, index) => isEquivalent(item, b[index]))
   if (isMapping(a) && isMapping(b)) {
-    const names = Object.keys(a).filter(name => a[name] !== undefined && a[name] !== null)
-    const others = Object.keys(b).filter(name => b[name] !== undefined && b[name] !== null)
+    const keysA = Object.keys(a).filter(name => a[name] !== undefined && a[name] !== null)
+    const keysB = Object.keys(b).filter(name => b[name] !== undefined && b[name] !== null)
     return (
-      names.length === others.length &&
-      names.every(name => Object.hasOwn(b, name) && isSame(a[name], b[name]))
+      keysA.length === keysB.length &&
+      keysA.every(name => Object.hasOwn(b, name) && isEquivalent(a[name], b[name]))
     )
   }
   return isSameQuantity(a, b)
@@ -172,14 +179,14 @@ export function containsAll(value: unknown, requested: unknown): boolean {
     return (
       value.length === requested.length && requested.every((item, index) => containsAll(value[index], item))
     )
-  return isSame(value, requested)
+  return isEquivalent(value, requested)
 }
 
 function isSameQuantity(a: unknown, b: unknown): boolean {
   if ((typeof a !== 'string' && typeof a !== 'number') || (typeof b !== 'string' && typeof b !== 'number'))
     return false
-  const quantity = quantityNumber(String(a))
-  return quantity !== null && quantity === quantityNumber(String(b)) && /\d/.test(String(a))
+  const quantity = quantityToNumber(String(a))
+  return quantity !== null && quantity === quantityToNumber(String(b)) && /\d/.test(String(a))
 }
 
 /** Converts keyed path elements to indices. Returns null if an item does not exist. */

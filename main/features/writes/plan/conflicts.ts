@@ -6,7 +6,7 @@ import { formatPath, type KubeObject } from '#shared/kube/index.ts'
 import type { PlannedRequest } from '../types.ts'
 import { formatValue } from './display.ts'
 import { parseServerPath, valueAt } from './fields.ts'
-import { ownManager } from './request.ts'
+import { appFieldManager } from './request.ts'
 
 /**
  * Message format from structured-merge-diff, merge/conflict.go, and apiserver,
@@ -36,11 +36,11 @@ export function parseConflicts(
   if (error.status !== 409) return []
   const byField = new Map<string, FieldConflict>()
   for (const cause of error.causes ?? []) {
-    const [, serverPath = '', quoted = '""'] = conflictPattern.exec(cause) ?? []
+    const [, serverPath = '', quotedManager = '""'] = conflictPattern.exec(cause) ?? []
     if (serverPath === '') continue
     const path = parseServerPath(serverPath, [requested, live])
     const field = formatPath(path)
-    const managers = [...(byField.get(field)?.managers ?? []), String(JSON.parse(quoted))]
+    const managers = [...(byField.get(field)?.managers ?? []), String(JSON.parse(quotedManager))]
     byField.set(field, {
       path,
       field,
@@ -53,10 +53,12 @@ export function parseConflicts(
 
 /** Whether a conflict involves only our own field manager or the last-applied annotation. */
 export function isOwnConflict({ query }: PlannedRequest, { path, managers }: ApplyConflict): boolean {
-  const writer = query?.fieldManager
+  const fieldManager = query?.fieldManager
   return (
     formatPath(path) === formatPath(lastAppliedPath) ||
-    managers.every(manager => manager === writer || (writer === kubectlManager && manager === ownManager))
+    managers.every(
+      manager => manager === fieldManager || (fieldManager === kubectlManager && manager === appFieldManager),
+    )
   )
 }
 

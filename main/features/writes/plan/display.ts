@@ -1,5 +1,5 @@
 import { printYaml } from '#shared/diff/index.ts'
-import { isMapping, type KubeObject, tryParseExact } from '#shared/kube/index.ts'
+import { isMapping, type KubeObject, tryParseJsonExact } from '#shared/kube/index.ts'
 import type { PlannedRequest, WritesDependencies } from '../types.ts'
 
 type SecretMasker = Pick<WritesDependencies, 'isSecret' | 'maskSecret'>
@@ -29,7 +29,7 @@ export function formatBody(request: PlannedRequest, masker: SecretMasker): strin
   const { body } = request
   if (body === undefined) return ''
   if (typeof body !== 'string') return `(${body.length} bytes)`
-  const value = tryParseExact(body)
+  const value = tryParseJsonExact(body)
   if (value === undefined) return isSecretRequest(request, masker) ? '(hidden)' : body.slice(0, maxBodyLength)
   const masked = isSecretRequest(request, masker) ? maskBody(value, masker) : value
   return printYaml(masked).slice(0, maxBodyLength)

@@ -1,7 +1,7 @@
 import { type ApiClient, getJson } from '#main/cluster/api/index.ts'
 import { buildDryRunDeleteBody } from '#main/cluster/session/index.ts'
 import { type AppErrorBody, appError, ignoreErrors } from '#shared/errors/index.ts'
-import { isMapping, type KubeObject, parseExact } from '#shared/kube/index.ts'
+import { isMapping, type KubeObject, parseJsonExact } from '#shared/kube/index.ts'
 import type { PlannedRequest, WritesDependencies } from '../types.ts'
 import { parseRequestPath } from './request.ts'
 
@@ -35,7 +35,7 @@ export async function sendDryRun(
     purpose: `${request.title} (dry run)`,
     signal,
   })
-  const value = await response.json(parseExact)
+  const value = await response.json(parseJsonExact)
   return { result: isDeletion || !isKubeObject(value) ? null : value, warnings: response.warnings }
 }
 

@@ -5,28 +5,28 @@ import {
   type KeyElement,
   type PathElement,
   type Scalar,
-  tryParseExact,
+  tryParseJsonExact,
 } from '#shared/kube/index.ts'
 
 /** Returns undefined if the path does not exist. */
 export function valueAt(value: unknown, path: FieldPath): unknown {
   let current = value
   for (const element of path) {
-    current = stepInto(current, element)
+    current = getChild(current, element)
     if (current === undefined) return undefined
   }
   return current
 }
 
-function stepInto(value: unknown, element: PathElement): unknown {
+function getChild(value: unknown, element: PathElement): unknown {
   if (typeof element === 'string')
     return isMapping(value) && Object.hasOwn(value, element) ? value[element] : undefined
   if (!Array.isArray(value)) return undefined
-  const index = indexOf(value, element)
+  const index = findItemIndex(value, element)
   return index < 0 ? undefined : (value as readonly unknown[])[index]
 }
 
-function indexOf(list: readonly unknown[], element: Exclude<PathElement, string>): number {
+function findItemIndex(list: readonly unknown[], element: Exclude<PathElement, string>): number {
   if (typeof element === 'number') return element < list.length ? element : -1
   if ('value' in element) return list.indexOf(element.value)
   return list.findIndex(item => matchesKey(item, element))
@@ -50,7 +50,7 @@ export function withValue(value: unknown, path: FieldPath, newValue: unknown): u
     return { ...fields, [element]: withValue(fields[element], rest, newValue) }
   }
   const list: readonly unknown[] = Array.isArray(value) ? value : []
-  const index = indexOf(list, element)
+  const index = findItemIndex(list, element)
   const item = withValue(index < 0 ? newItem(element) : list[index], rest, newValue)
   return index < 0 ? [...list, item] : list.with(index, item)
 }
@@ -62,12 +62,17 @@ function newItem(element: Exclude<PathElement, string>): unknown {
 
 /** Copies one field from `other`, keeping a list item's position. Removes the field if `other` has none. */
 export function withFieldFrom(value: unknown, other: unknown, path: FieldPath): unknown {
-  const [outer, last] = [path.slice(0, -1), path.slice(-1)]
-  const [parent, siblings, newValue] = [valueAt(value, outer), valueAt(other, outer), valueAt(other, path)]
-  const exists = valueAt(parent, last) !== undefined
-  if (newValue === undefined) return exists ? withValue(value, outer, withoutValue(parent, last)) : value
-  if (exists || !Array.isArray(parent) || !Array.isArray(siblings)) return withValue(value, path, newValue)
-  return withValue(value, outer, parent.toSpliced(siblings.indexOf(newValue), 0, newValue))
+  const [parentPath, childPath] = [path.slice(0, -1), path.slice(-1)]
+  const [parent, otherParent, newValue] = [
+    valueAt(value, parentPath),
+    valueAt(other, parentPath),
+    valueAt(other, path),
+  ]
+  const exists = valueAt(parent, childPath) !== undefined
+  if (newValue === undefined)
+    return exists ? withValue(value, parentPath, withoutValue(parent, childPath)) : value
+  if (exists || !Array.isArray(parent) || !Array.isArray(otherParent)) return withValue(value, path, newValue)
+  return withValue(value, parentPath, parent.toSpliced(otherParent.indexOf(newValue), 0, newValue))
 }
 
 /** Returns a copy without the value, and without any non-root parents that become empty. */
@@ -84,7 +89,7 @@ export function withoutValue(value: unknown, path: FieldPath): unknown {
   }
   if (!Array.isArray(value)) return value
   const list: readonly unknown[] = value
-  const index = indexOf(list, element)
+  const index = findItemIndex(list, element)
   if (index < 0) return value
   const remaining = withoutValue(list[index], rest)
   return remaining === undefined || becameEmpty(remaining, list[index])
@@ -110,7 +115,7 @@ export function parseServerPath(text: string, objects: readonly unknown[]): Fiel
   while (rest !== '') {
     const { element, length } = rest.startsWith('.') ? parseField(rest, nodes) : parseItem(rest)
     path.push(element)
-    nodes = nodes.map(node => stepInto(node, element))
+    nodes = nodes.map(node => getChild(node, element))
     rest = rest.slice(length)
   }
   return path
@@ -144,6 +149,6 @@ function parseItem(text: string): { readonly element: PathElement; readonly leng
 }
 
 function parseScalar(text: string): Scalar {
-  const value = tryParseExact(text)
+  const value = tryParseJsonExact(text)
   return isScalar(value) ? value : text
 }

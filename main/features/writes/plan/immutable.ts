@@ -71,7 +71,7 @@ export function findImmutableChanges(live: KubeObject | null, desired: unknown):
       return before !== undefined && before !== '' && after !== undefined && !containsAll(before, after)
     })
     .flatMap(path => (path.at(-1) === 'template' ? findChangedPaths(path, live, desired) : [path]))
-    .map(path => toEntry(path, live, desired))
+    .map(path => toImmutableChange(path, live, desired))
 }
 
 /** A template is too long to display, so list the changed fields inside it. */
@@ -90,14 +90,14 @@ export function parseImmutableErrors(
   desired: unknown,
 ): ImmutableChanges {
   if (error.status !== 422) return []
-  const lines = error.causes ?? []
-  const fields = lines.flatMap(line => immutablePattern.exec(line)?.[1] ?? [])
+  const causes = error.causes ?? []
+  const fields = causes.flatMap(cause => immutablePattern.exec(cause)?.[1] ?? [])
   return [...new Set(fields)].map(field =>
-    toEntry(parseServerPath(`.${field}`, [desired, live]), live, desired),
+    toImmutableChange(parseServerPath(`.${field}`, [desired, live]), live, desired),
   )
 }
 
-function toEntry(path: FieldPath, live: unknown, desired: unknown): ImmutableChanges[number] {
+function toImmutableChange(path: FieldPath, live: unknown, desired: unknown): ImmutableChanges[number] {
   return {
     field: formatPath(path),
     before: formatValue(valueAt(live, path)) ?? '',

@@ -4,11 +4,11 @@ import {
   formatPointer,
   isMapping,
   type KubeObject,
-  textsAt,
-  tryParseExact,
+  stringMapAt,
+  tryParseJsonExact,
 } from '#shared/kube/index.ts'
 import type { PlannedRequest } from '../types.ts'
-import { isSame } from './changes.ts'
+import { isEquivalent } from './changes.ts'
 import { valueAt, withValue } from './fields.ts'
 import { applyPatchType, jsonPatchType, serializeApplyBody } from './request.ts'
 import { concurrentChangeError } from './update.ts'
@@ -41,10 +41,10 @@ export function withoutOldSecretValues(
   if (manifest === null || typeof body !== 'string' || !isObjectOrArray(body)) return request
   if (replacesLastApplied(request, live)) return request
   if (JSON.stringify(live?.data) === JSON.stringify(result.data)) return request
-  const annotation = JSON.stringify(withCurrentValues(manifest, textsAt(result, 'data') ?? {}))
+  const annotation = JSON.stringify(withCurrentValues(manifest, stringMapAt(result, 'data') ?? {}))
   if (annotation === JSON.stringify(manifest)) return request
   const addAnnotation = (text: string): string => {
-    const value = tryParseExact(text)
+    const value = tryParseJsonExact(text)
     return serializeApplyBody(
       contentType === jsonPatchType && Array.isArray(value)
         ? [...value, { op: 'add', path: formatPointer(lastAppliedPath), value: annotation }]
@@ -54,13 +54,13 @@ export function withoutOldSecretValues(
   return {
     ...request,
     // A simulated preview reports no conflicts, so force ownership of the annotation explicitly.
-    ...(request.preview && {
+    ...(request.buildDryRun && {
       forcedFields: [...(request.forcedFields ?? []), formatPath(lastAppliedPath)],
       query: { ...request.query, force: true },
     }),
     body: addAnnotation(body),
     refreshBody: current => {
-      if (!isSame(valueAt(current, lastAppliedPath), valueAt(live, lastAppliedPath)))
+      if (!isEquivalent(valueAt(current, lastAppliedPath), valueAt(live, lastAppliedPath)))
         throw concurrentChangeError([lastAppliedPath])
       return addAnnotation(refreshBody?.(current) ?? body)
     },
@@ -68,13 +68,13 @@ export function withoutOldSecretValues(
 }
 
 function isObjectOrArray(body: string): boolean {
-  const value = tryParseExact(body)
+  const value = tryParseJsonExact(body)
   return isMapping(value) || Array.isArray(value)
 }
 
 function withCurrentValues(manifest: object, data: Readonly<Record<string, string>>): object {
   const getCurrentValues = (field: string, encoding: 'base64' | 'utf8'): object | undefined => {
-    const oldValues = textsAt(manifest, field)
+    const oldValues = stringMapAt(manifest, field)
     if (oldValues === null) return undefined
     const keys = Object.keys(oldValues).filter(key => Object.hasOwn(data, key))
     return Object.fromEntries(
@@ -92,18 +92,18 @@ function withCurrentValues(manifest: object, data: Readonly<Record<string, strin
 export function predictSecret(
   { method, contentType }: PlannedRequest,
   live: KubeObject,
-  intent: unknown,
+  desired: unknown,
 ): KubeObject {
   const isFullObject = method === 'PUT' || contentType === jsonPatchType
-  const encoded = Object.entries(textsAt(intent, 'stringData') ?? {}).map(([key, value]) => [
+  const encoded = Object.entries(stringMapAt(desired, 'stringData') ?? {}).map(([key, value]) => [
     key,
     Buffer.from(value).toString('base64'),
   ])
   const data = {
-    ...(isFullObject ? {} : textsAt(live, 'data')),
-    ...textsAt(intent, 'data'),
+    ...(isFullObject ? {} : stringMapAt(live, 'data')),
+    ...stringMapAt(desired, 'data'),
     ...Object.fromEntries(encoded),
   }
-  const annotation = valueAt(isFullObject ? intent : live, lastAppliedPath)
+  const annotation = valueAt(isFullObject ? desired : live, lastAppliedPath)
   return withValue({ ...live, data }, lastAppliedPath, annotation) as KubeObject
 }

@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto'
 import type { ApiClient } from '#main/cluster/api/index.ts'
-import { orAborted } from '#main/cluster/session/index.ts'
+import { raceWithAbort } from '#main/cluster/session/index.ts'
 import { mapConcurrent } from '#shared/async/index.ts'
 import { appError } from '#shared/errors/index.ts'
 import type { Consequence, Plan, Run } from '#shared/ipc/index.ts'
@@ -26,9 +26,9 @@ export interface StoredPlan {
   readonly steps: readonly PlannedStep[]
   readonly input: PlanInput
   /** The run that this plan retries, as it was at planning time. */
-  readonly retries?: Run
+  readonly retriedRun?: Run
   /** ID of the draft that the plan was created from. */
-  readonly draft: string | null
+  readonly draftId: string | null
   /** The draft's text when the plan was sent, used to detect later edits. */
   readonly draftText?: string | undefined
 }
@@ -60,7 +60,7 @@ export class Plans {
     context: ContextId,
     input: PlanInput,
     signal: AbortSignal,
-    source: Pick<StoredPlan, 'draft' | 'draftText' | 'retries'> = { draft: null },
+    source: Pick<StoredPlan, 'draftId' | 'draftText' | 'retriedRun'> = { draftId: null },
   ): Promise<Plan> {
     const { title, requests, consequences = [], getConsequences, confirmation } = input
     const api = this.#deps.contexts.get(context)
@@ -75,7 +75,7 @@ export class Plans {
         ...consequences,
         ...(getConsequences?.(steps) ?? []),
         ...groupEffects(steps, step => getToolWarnings(step).map(text => ({ severity: 'warning', text }))),
-        ...(isReadOnly ? [createReadOnlyNotice(this.#deps.settings.writeBlock)] : []),
+        ...(isReadOnly ? [createReadOnlyNotice(this.#deps.settings.readOnlyReason)] : []),
       ],
       confirmation: this.#applyConfirmationSettings(
         context,
@@ -94,9 +94,9 @@ export class Plans {
    * @throws AppError `gone`
    */
   take(id: string): StoredPlan {
-    const plan = this.find(id)
+    const stored = this.find(id)
     this.#cache.delete(id)
-    return plan
+    return stored
   }
 
   /** @throws AppError `gone` */
@@ -123,12 +123,12 @@ export class Plans {
       getSchema: createSchemaLookup(api),
       worker: this.#worker,
       signal,
-      traces: { remaining: maxTraces },
+      traceBudget: { remaining: maxTraces },
     }
     const pending = mapConcurrent([...requests.entries()], dryRunConcurrency, ([index, request]) =>
       planStep(request, index, stepContext),
     )
-    const steps = await orAborted(pending, signal)
+    const steps = await raceWithAbort(pending, signal)
     return steps.map(step => deferDependentError(step, steps))
   }
 
@@ -149,9 +149,9 @@ export class Plans {
     }
   }
 
-  #store(plan: StoredPlan): void {
+  #store(stored: StoredPlan): void {
     this.#evictExpired()
-    this.#cache.set(plan.plan.id, { plan, createdAt: this.#deps.clock.elapsed() })
+    this.#cache.set(stored.plan.id, { plan: stored, createdAt: this.#deps.clock.elapsed() })
     for (const staleId of [...this.#cache.keys()].slice(0, -maxPlans)) this.#cache.delete(staleId)
   }
 
@@ -185,15 +185,15 @@ function deferDependentError(planned: PlannedStep, steps: readonly PlannedStep[]
       return hasEffect && (kind === 'CustomResourceDefinition' || problem?.status === 403)
     })
   if (problem === undefined || prerequisite === undefined) return planned
-  if (request.problem !== undefined || step.conflicts.length + step.immutableChanges.length > 0)
+  if (request.knownError !== undefined || step.conflicts.length + step.immutableChanges.length > 0)
     return planned
   const warning = `This request depends on “${prerequisite.title}”, which will be applied first. The dry run fails until that change is applied: ${problem.message}`
-  return { ...planned, step: { ...step, isPreviewed: false, warnings: [...step.warnings, warning] } }
+  return { ...planned, step: { ...step, hasDryRun: false, warnings: [...step.warnings, warning] } }
 }
 
-function createReadOnlyNotice(writeBlock: string | null): Consequence {
+function createReadOnlyNotice(readOnlyReason: string | null): Consequence {
   const text =
-    writeBlock === null
+    readOnlyReason === null
       ? 'This context is read-only. Allow writes in Settings to apply changes.'
       : 'This context is read-only until the settings file is repaired.'
   return { severity: 'info', text, refs: [], total: 0 }
@@ -248,7 +248,7 @@ export function getPlannedChanges({ plan, steps }: StoredPlan, indexes: readonly
   return {
     context: plan.context,
     changes: results.flatMap(({ change }) => change ?? []),
-    unknown: results.flatMap(({ step: { kind, title }, change }) =>
+    unpreviewed: results.flatMap(({ step: { kind, title }, change }) =>
       change === null ? [{ kind, title }] : [],
     ),
   }
@@ -257,7 +257,7 @@ export function getPlannedChanges({ plan, steps }: StoredPlan, indexes: readonly
 function toObjectChange({ step, request, live, result }: PlannedStep): ObjectChange | null {
   if (step.method === 'DELETE') return live === null ? null : { before: live, after: null }
   const after = result ?? (live === null ? parseRequestBody(request) : null)
-  const isObject =
+  const isKubeObject =
     typeof after?.kind === 'string' && typeof after.apiVersion === 'string' && isMapping(after.metadata)
-  return isObject ? { before: live, after: after as KubeObject } : null
+  return isKubeObject ? { before: live, after: after as KubeObject } : null
 }

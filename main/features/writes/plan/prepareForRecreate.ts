@@ -15,7 +15,7 @@ const generatedJobPaths = [
 /** Strips the fields that would prevent recreating a stored object. */
 export function prepareForRecreate(object: KubeObject): KubeObject {
   const isJob = object.apiVersion === 'batch/v1' && object.kind === 'Job'
-  const isGenerated = isJob && valueAt(object, ['spec', 'manualSelector']) !== true
-  const stalePaths = [...deletionPaths, ...(isGenerated ? generatedJobPaths : [])]
+  const hasGeneratedSelector = isJob && valueAt(object, ['spec', 'manualSelector']) !== true
+  const stalePaths = [...deletionPaths, ...(hasGeneratedSelector ? generatedJobPaths : [])]
   return stalePaths.reduce<unknown>(withoutValue, withoutServerFields(object)) as KubeObject
 }

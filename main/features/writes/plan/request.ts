@@ -1,8 +1,8 @@
-import { isMapping, type ObjectRef, type Resource, tryParseExact } from '#shared/kube/index.ts'
+import { isMapping, type ObjectRef, type Resource, tryParseJsonExact } from '#shared/kube/index.ts'
 import type { PlannedRequest } from '../types.ts'
 
 /** The field manager under which Gatehouse writes. */
-export const ownManager = 'gatehouse'
+export const appFieldManager = 'gatehouse'
 export const applyPatchType = 'application/apply-patch+yaml'
 export const jsonPatchType = 'application/json-patch+json'
 
@@ -57,6 +57,6 @@ export function parseRequestPath({ path }: Pick<PlannedRequest, 'path'>): Reques
 export function parseRequestBody({
   body,
 }: Pick<PlannedRequest, 'body'>): Readonly<Record<string, unknown>> | null {
-  const value = typeof body === 'string' ? tryParseExact(body) : null
+  const value = typeof body === 'string' ? tryParseJsonExact(body) : null
   return isMapping(value) ? value : null
 }

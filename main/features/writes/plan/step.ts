@@ -1,13 +1,13 @@
 import type { ApiClient } from '#main/cluster/api/index.ts'
 import { applyJsonPatch } from '#shared/apiserver/patch/jsonPatch.ts'
-import { applyChanges, type Change, compare, listChanges, type Shape } from '#shared/diff/index.ts'
-import { type AppErrorBody, isAppError, isCancelled } from '#shared/errors/index.ts'
+import { applyChanges, type Change, compare, listChanges, type MergeSchema } from '#shared/diff/index.ts'
+import { type AppErrorBody, isAppError, isCanceled } from '#shared/errors/index.ts'
 import type { FieldConflict, PlanStep } from '#shared/ipc/index.ts'
-import { formatPath, isMapping, type Json, type KubeObject, tryParseExact } from '#shared/kube/index.ts'
+import { formatPath, isMapping, type Json, type KubeObject, tryParseJsonExact } from '#shared/kube/index.ts'
 import type { AdmissionChange, PlannedRequest, WritesDependencies } from '../types.ts'
-import { getShape } from '../work/jobs.ts'
+import { getMergeSchema } from '../work/jobs.ts'
 import { isLargeValue, type ManifestWorker } from '../work/manifestWorker.ts'
-import { isSame } from './changes.ts'
+import { isEquivalent } from './changes.ts'
 import {
   formatConflictValues,
   isOwnConflict,
@@ -31,7 +31,7 @@ export interface PlannedStep {
   readonly live: KubeObject | null
   readonly result: KubeObject | null
   /** The workload, if the request writes its scale subresource. */
-  readonly parent: KubeObject | null
+  readonly scaleTarget: KubeObject | null
 }
 
 export interface StepContext {
@@ -41,7 +41,7 @@ export interface StepContext {
   readonly worker: ManifestWorker
   readonly signal: AbortSignal
   /** Limits the admission traces per plan, because each one evaluates the admission configuration. */
-  readonly traces: { remaining: number }
+  readonly traceBudget: { remaining: number }
 }
 
 /** Maximum attempts to read and dry-run the same version of an object that is being modified concurrently. */
@@ -59,25 +59,25 @@ export async function planStep(
   const { api, deps } = context
   const { request, outcome } = await previewRequest(original, context)
   const isScale = parseRequestPath(request)?.subresource === 'scale'
-  const live = withReplicas(redactObject(outcome.live, request, deps))
-  const result = withReplicas(redactObject(outcome.result, request, deps))
-  const intent = getRedactedIntent(request, outcome.live, deps)
+  const live = withDefaultReplicas(redactObject(outcome.live, request, deps))
+  const result = withDefaultReplicas(redactObject(outcome.result, request, deps))
+  const desired = getRedactedDesired(request, outcome.live, deps)
   const changes =
-    result === null ? [] : await computeChanges(request, { live, result, intent, outcome }, context)
+    result === null ? [] : await computeChanges(request, { live, result, desired, outcome }, context)
   const { problem } = outcome
   const conflicts = [
-    ...(problem === undefined ? [] : parseConflicts(problem, intent, live)),
+    ...(problem === undefined ? [] : parseConflicts(problem, desired, live)),
     ...(outcome.conflicts ?? []),
     ...(request.conflicts ?? []).map(item => ({
       ...item,
       field: formatPath(item.path),
-      ...formatConflictValues(intent, live, item.path),
+      ...formatConflictValues(desired, live, item.path),
     })),
   ]
-  const reportedImmutable = problem === undefined ? [] : parseImmutableErrors(problem, live, intent)
+  const reportedImmutable = problem === undefined ? [] : parseImmutableErrors(problem, live, desired)
   // Trust a successful dry run. Some fields are mutable in certain states, like a suspended Job's template.
   const isUpdate = request.method === 'PUT' || request.method === 'PATCH'
-  const predictedImmutable = isUpdate && result === null ? findImmutableChanges(live, intent) : []
+  const predictedImmutable = isUpdate && result === null ? findImmutableChanges(live, desired) : []
   const immutableChanges = [
     ...predictedImmutable,
     ...reportedImmutable.filter(
@@ -90,29 +90,36 @@ export async function planStep(
     request: finalRequest,
     live: outcome.live,
     result: outcome.result,
-    parent: isScale ? await readIfAllowed(api, { ref: request.ref }, context.signal) : null,
+    scaleTarget: isScale ? await readIfAllowed(api, { ref: request.ref }, context.signal) : null,
     step: {
-      index, context: api.context, ref: request.ref, kind: request.kind, title: request.title,
+      index,
+      context: api.context,
+      ref: request.ref,
+      kind: request.kind,
+      title: request.title,
       method: methodOf(request),
       path: formatPathWithQuery(finalRequest),
       body: formatBody(request, deps),
-      live, result, changes, immutableChanges,
+      live,
+      result,
+      changes,
+      immutableChanges,
       conflicts,
       warnings: [...(request.warnings ?? []), ...outcome.warnings],
       ...(problem === undefined ? {} : { problem: summarizeError(problem, conflicts, immutableChanges) }),
       ...(position === undefined ? {} : { position }),
-      isPreviewed: outcome.isPreviewed,
+      hasDryRun: outcome.hasDryRun,
       isDryRunRejected: outcome.isDryRunRejected === true,
       isStatusIgnored: request.isStatusIgnored === true,
       isOwnershipOnly: request.isOwnershipOnly === true,
       isUnchanged: isUnchanged(request, outcome, changes.length),
-      dependsOn: request.after ?? [],
+      dependsOn: request.dependsOn ?? [],
     },
   }
 }
 
 /** Defaults a Scale's `spec.replicas` to 0, because the API server omits a zero value. */
-function withReplicas(object: KubeObject | null): KubeObject | null {
+function withDefaultReplicas(object: KubeObject | null): KubeObject | null {
   if (object?.kind !== 'Scale' || object.apiVersion !== 'autoscaling/v1') return object
   return { ...object, spec: { replicas: valueAt(object, ['spec', 'replicas']) ?? 0 } }
 }
@@ -128,7 +135,7 @@ async function previewRequest(
   const { live, isDryRunRejected } = outcome
   const result =
     live !== null && isDryRunRejected
-      ? predictSecret(original, live, getIntent(original, live))
+      ? predictSecret(original, live, getDesiredObject(original, live))
       : outcome.result
   const request = result === null ? original : withoutOldSecretValues(original, live, result)
   return { request, outcome: request === original ? outcome : await runDryRun(request, context) }
@@ -137,22 +144,22 @@ async function previewRequest(
 interface PreviewOutcome extends DryRunResult {
   readonly isDryRunRejected?: boolean
   readonly live: KubeObject | null
-  readonly isPreviewed: boolean
+  readonly hasDryRun: boolean
   readonly problem?: AppErrorBody
   /** The conflicts that a forced apply would override. */
   readonly conflicts?: readonly FieldConflict[]
   readonly forcedFields?: readonly string[]
 }
 
-function dependsOnLive({ preview, refreshBody }: PlannedRequest): boolean {
-  return preview !== undefined || refreshBody !== undefined
+function dependsOnLive({ buildDryRun, refreshBody }: PlannedRequest): boolean {
+  return buildDryRun !== undefined || refreshBody !== undefined
 }
 
 /** Builds the request to dry-run against the current live object. */
 function toPreviewRequest(request: PlannedRequest, live: KubeObject | null): PlannedRequest {
   if (live === null) return request
   const body = request.refreshBody?.(live)
-  return { ...request, ...(body === undefined ? {} : { body }), ...request.preview?.(live) }
+  return { ...request, ...(body === undefined ? {} : { body }), ...request.buildDryRun?.(live) }
 }
 
 function withForce(request: PlannedRequest, forcedFields: readonly string[]): PlannedRequest {
@@ -161,9 +168,9 @@ function withForce(request: PlannedRequest, forcedFields: readonly string[]): Pl
 
 async function runDryRun(request: PlannedRequest, context: StepContext): Promise<PreviewOutcome> {
   const { api, deps, signal } = context
-  const notPreviewed = { result: null, warnings: [], isPreviewed: false }
+  const notPreviewed = { result: null, warnings: [], hasDryRun: false }
   let live = await readIfAllowed(api, request, signal)
-  if (request.problem !== undefined) return { ...notPreviewed, live, problem: request.problem }
+  if (request.knownError !== undefined) return { ...notPreviewed, live, problem: request.knownError }
   if (request.dryRun === 'none') return { ...notPreviewed, live }
   const dryRunWithRetries = async (current: KubeObject | null): Promise<DryRunResult> => {
     for (let retriesLeft = maxVersionRetries; ; retriesLeft--) {
@@ -184,13 +191,13 @@ async function runDryRun(request: PlannedRequest, context: StepContext): Promise
       if (!hasNewerVersion(live, dryRun.result)) break
       dryRun = await dryRunWithRetries(live)
     }
-    return { ...dryRun, live, isPreviewed: true }
+    return { ...dryRun, live, hasDryRun: true }
   } catch (error) {
-    if (!isAppError(error) || isCancelled(error)) throw error
+    if (!isAppError(error) || isCanceled(error)) throw error
     const { body } = error
     const conflicts = parseConflicts(
       body,
-      getRedactedIntent(request, live, deps),
+      getRedactedDesired(request, live, deps),
       redactObject(live, request, deps),
     )
     if (request.forcedFields === undefined && canForce(request, conflicts)) {
@@ -208,13 +215,13 @@ async function runDryRun(request: PlannedRequest, context: StepContext): Promise
     }
     if (body.reason === 'NoDryRun') return { ...notPreviewed, live, warnings: [body.message] }
     // An earlier step creates the missing dependency.
-    if (body.kind === 'gone' && (request.after ?? []).length > 0)
+    if (body.kind === 'gone' && (request.dependsOn ?? []).length > 0)
       return {
         ...notPreviewed,
         live,
         warnings: ['No dry run is possible because this request depends on earlier requests.'],
       }
-    return { ...notPreviewed, live, warnings: body.warnings ?? [], isPreviewed: true, problem: body }
+    return { ...notPreviewed, live, warnings: body.warnings ?? [], hasDryRun: true, problem: body }
   }
 }
 
@@ -234,15 +241,15 @@ async function computeChanges(
   {
     live,
     result,
-    intent,
+    desired,
     outcome,
-  }: { live: KubeObject | null; result: KubeObject; intent: unknown; outcome: PreviewOutcome },
+  }: { live: KubeObject | null; result: KubeObject; desired: unknown; outcome: PreviewOutcome },
   context: StepContext,
 ): Promise<PlanStep['changes']> {
   // A subresource can return a different kind than its parent.
   if (live !== null && live.kind !== result.kind) return []
   const attribution = {
-    intent,
+    desired,
     isFullObject: request.method === 'PUT' || request.method === 'POST',
     droppedFields: request.droppedFields ?? [],
     manager: String(request.query?.fieldManager ?? ''),
@@ -250,16 +257,16 @@ async function computeChanges(
   const schema = await context.getSchema(result)
   const runAttribution = (admission: readonly AdmissionChange[] | null) =>
     context.worker.run(
-      { type: 'changes', live, result, attribution: { ...attribution, admission }, schema },
+      { type: 'changes', live, result, attribution: { ...attribution, admissionChanges: admission }, schema },
       context.signal,
     )
   const changes = await runAttribution(null)
   const hasUnexplainedChanges = changes.some(
-    ({ path }) => path[0] !== 'status' && !isSame(valueAt(intent, path), valueAt(result, path)),
+    ({ path }) => path[0] !== 'status' && !isEquivalent(valueAt(desired, path), valueAt(result, path)),
   )
   // Skip the trace for large objects, where speed matters more than attribution.
   if (!hasUnexplainedChanges || isLargeValue(result)) return changes
-  const admission = await traceAdmission(request, outcome, intent, getShape(schema), context)
+  const admission = await traceAdmission(request, outcome, desired, getMergeSchema(schema), context)
   return admission === null ? changes : runAttribution(admission)
 }
 
@@ -267,9 +274,9 @@ async function computeChanges(
 async function traceAdmission(
   request: PlannedRequest,
   { live, result }: PreviewOutcome,
-  intent: unknown,
-  shape: Shape,
-  { api, deps, signal, traces }: StepContext,
+  desired: unknown,
+  schema: MergeSchema,
+  { api, deps, signal, traceBudget }: StepContext,
 ): Promise<readonly AdmissionChange[] | null> {
   const { ref } = request
   const isSubresource = (parseRequestPath(request)?.subresource ?? '') !== ''
@@ -278,12 +285,12 @@ async function traceAdmission(
     result === null ||
     isSubresource ||
     isSecretRequest(request, deps) ||
-    traces.remaining <= 0
+    traceBudget.remaining <= 0
   )
     return null
-  traces.remaining--
+  traceBudget.remaining--
   try {
-    const object = live === null ? intent : toAdmissionInput(live, result, intent, shape)
+    const object = live === null ? desired : toAdmissionInput(live, result, desired, schema)
     if (object === null) return null
     return await deps.getAdmissionChanges(
       api,
@@ -298,37 +305,44 @@ async function traceAdmission(
 }
 
 /** Applies the requested changes to the live object, which gives the input to admission. */
-function toAdmissionInput(live: KubeObject, result: KubeObject, intent: unknown, shape: Shape): unknown {
-  const requested = listChanges(compare(live, result, { shape })).flatMap((change): readonly Change[] => {
-    const after = valueAt(intent, change.path) ?? undefined
-    if (change.kind === 'moved') return [change]
-    if (change.kind === 'removed') return after === undefined ? [change] : []
-    return after === undefined ? [] : [{ ...change, after }]
-  })
-  return applyChanges(live, requested, shape)
+function toAdmissionInput(
+  live: KubeObject,
+  result: KubeObject,
+  desired: unknown,
+  schema: MergeSchema,
+): unknown {
+  const requestedChanges = listChanges(compare(live, result, { schema })).flatMap(
+    (change): readonly Change[] => {
+      const after = valueAt(desired, change.path) ?? undefined
+      if (change.kind === 'moved') return [change]
+      if (change.kind === 'removed') return after === undefined ? [change] : []
+      return after === undefined ? [] : [{ ...change, after }]
+    },
+  )
+  return applyChanges(live, requestedChanges, schema)
 }
 
 /** Returns the requested object. For a JSON patch, that is the patched live object. */
-function getIntent(request: PlannedRequest, live: KubeObject | null): unknown {
-  const { body, contentType, intent } = request
+function getDesiredObject(request: PlannedRequest, live: KubeObject | null): unknown {
+  const { body, contentType, requestedObject: desired } = request
   if (contentType === 'application/json-patch+json' && live !== null && typeof body === 'string') {
-    const operations = tryParseExact(body)
+    const operations = tryParseJsonExact(body)
     const patched = Array.isArray(operations) ? applyJsonPatch(live as unknown as Json, operations) : null
     if (patched?.type === 'patched') return patched.document
   }
-  return intent ?? parseRequestBody(request)
+  return desired ?? parseRequestBody(request)
 }
 
-function getRedactedIntent(
+function getRedactedDesired(
   request: PlannedRequest,
   live: KubeObject | null,
   deps: WritesDependencies,
 ): unknown {
-  const intent = getIntent(request, live)
-  if (!isMapping(intent)) return null
+  const desired = getDesiredObject(request, live)
+  if (!isMapping(desired)) return null
   return isSecretRequest(request, deps)
-    ? mergeStringData(deps.maskSecret(intent as unknown as KubeObject))
-    : intent
+    ? mergeStringData(deps.maskSecret(desired as unknown as KubeObject))
+    : desired
 }
 
 /** The API server merges `stringData` into `data`. */
@@ -376,12 +390,12 @@ function formatPathWithQuery({ path, query = {} }: PlannedRequest): string {
 
 /** The position of the error's field, or of the document. Undefined for API errors without a field. */
 async function locateError(
-  { position, locate, problem: localProblem }: PlannedRequest,
+  { position, locateField, knownError: localProblem }: PlannedRequest,
   problem: AppErrorBody | undefined,
 ): Promise<PlanStep['position']> {
   const [cause = ''] = problem?.causes ?? []
   const [field = ''] = /^[\w.[\]"=/-]+(?=:)/.exec(cause) ?? []
-  if (field !== '') return (await locate?.(field)) ?? position
+  if (field !== '') return (await locateField?.(field)) ?? position
   return problem === localProblem ? position : undefined
 }
 

@@ -11,16 +11,18 @@ const maxListedFields = 3
 
 /** Returns warnings about how a write affects the next kubectl, Helm, Argo CD or Flux run. */
 export function getToolWarnings(planned: PlannedStep): readonly string[] {
-  const { request, live, result, parent } = planned
-  const object = parseRequestPath(request)?.subresource === '' ? live : parent
+  const { request, live, result, scaleTarget } = planned
+  const object = parseRequestPath(request)?.subresource === '' ? live : scaleTarget
   if (object === null || request.method === 'GET' || request.isOwnershipRestored) return []
-  const owner = managedBy(object)
-  const losesAnnotation =
+  const managingTool = managedBy(object)
+  const removesLastApplied =
     live !== null && result !== null && parseLastApplied(live) !== null && parseLastApplied(result) === null
   const conflicts = getConflictWarnings(planned, object)
   return [
-    ...(owner === null ? conflicts : getOwnerWarnings(owner, request.method === 'DELETE', conflicts)),
-    ...(losesAnnotation
+    ...(managingTool === null
+      ? conflicts
+      : getManagedByWarnings(managingTool, request.method === 'DELETE', conflicts)),
+    ...(removesLastApplied
       ? [
           'This change removes the last-applied-configuration annotation. The next kubectl apply will not delete fields that were removed from the manifest.',
         ]
@@ -28,35 +30,35 @@ export function getToolWarnings(planned: PlannedStep): readonly string[] {
   ]
 }
 
-function getOwnerWarnings(
+function getManagedByWarnings(
   { tool, kind, name }: ManagedBy,
   isDeletion: boolean,
   conflicts: readonly string[],
 ): readonly string[] {
-  const owner = name === '' ? tool : `${tool} ${kind} ${name}`
+  const managingTool = name === '' ? tool : `${tool} ${kind} ${name}`
   const nextRun = { Helm: 'helm upgrade', 'Argo CD': 'sync', Flux: 'reconciliation' }[tool]
-  if (isDeletion) return [`Managed by ${owner}. The next ${nextRun} may recreate the object.`]
+  if (isDeletion) return [`Managed by ${managingTool}. The next ${nextRun} may recreate the object.`]
   if (tool === 'Helm' && conflicts.length > 0)
-    return conflicts.map(conflict => `Managed by ${owner}. ${conflict}`)
-  return [`Managed by ${owner}. The next ${nextRun} may revert this change.`, ...conflicts]
+    return conflicts.map(conflict => `Managed by ${managingTool}. ${conflict}`)
+  return [`Managed by ${managingTool}. The next ${nextRun} may revert this change.`, ...conflicts]
 }
 
 function getConflictWarnings(
-  { request, step, result, parent }: PlannedStep,
+  { request, step, result, scaleTarget }: PlannedStep,
   object: KubeObject,
 ): readonly string[] {
-  const writer = String(request.query?.fieldManager)
-  const commands = Object.entries(applyCommands).filter(([manager]) => manager !== writer)
+  const requestManager = String(request.query?.fieldManager)
+  const commands = Object.entries(applyCommands).filter(([manager]) => manager !== requestManager)
   return commands.flatMap(([manager, command]) => {
     const appliedFields = getAppliedFields(object, manager)
     if (appliedFields.length === 0) return []
     const managersAfter = createManagerLookup(result ?? object)
-    const willChangeOwner = (path: FieldPath): boolean => {
-      if (parent !== null) return formatPath(path) === 'spec.replicas'
+    const willChangeManager = (path: FieldPath): boolean => {
+      if (scaleTarget !== null) return formatPath(path) === 'spec.replicas'
       if (result === null) return step.conflicts.some(({ field }) => field === formatPath(path))
-      return managersAfter(path).includes(writer)
+      return managersAfter(path).includes(requestManager)
     }
-    const fields = appliedFields.filter(willChangeOwner).map(formatPath)
+    const fields = appliedFields.filter(willChangeManager).map(formatPath)
     if (fields.length === 0) return []
     const more = fields.length > maxListedFields ? ` and ${fields.length - maxListedFields} more` : ''
     return `The next ${command} will fail with a conflict if it sets a different value for ${fields.slice(0, maxListedFields).join(', ')}${more}. Make the same change in the source chart or manifest, or run that command with --force-conflicts.`

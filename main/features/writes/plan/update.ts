@@ -1,4 +1,4 @@
-import { mergeThreeWay, type Shape } from '#shared/diff/index.ts'
+import { type MergeSchema, mergeThreeWay } from '#shared/diff/index.ts'
 import { type AppError, appError } from '#shared/errors/index.ts'
 import { type FieldPath, formatPath, type KubeObject, withoutManagedFields } from '#shared/kube/index.ts'
 import type { PlannedRequest } from '../types.ts'
@@ -10,13 +10,17 @@ import type { PlannedRequest } from '../types.ts'
 export function buildUpdate(
   desired: KubeObject,
   live: KubeObject,
-  shape: Shape,
+  schema: MergeSchema,
 ): Pick<PlannedRequest, 'body' | 'refreshBody'> {
   const body = JSON.stringify(desired)
   const refreshBody = (current: KubeObject): string => {
     if (current.metadata.resourceVersion === live.metadata.resourceVersion) return body
-    const sides = { base: withoutManagedFields(live), mine: desired, theirs: withoutManagedFields(current) }
-    const { merged, conflicts } = mergeThreeWay({ ...sides, shape })
+    const versions = {
+      base: withoutManagedFields(live),
+      mine: desired,
+      theirs: withoutManagedFields(current),
+    }
+    const { merged, conflicts } = mergeThreeWay({ ...versions, shape: schema })
     if (conflicts.length > 0) throw concurrentChangeError(conflicts.map(({ path }) => path))
     return JSON.stringify(merged)
   }
@@ -31,11 +35,11 @@ const maxListedFields = 5
  */
 export function concurrentChangeError(paths: readonly FieldPath[]): AppError {
   const fields = [...new Set(paths.map(formatPath))]
-  const more = fields.length > maxListedFields ? ` and ${fields.length - maxListedFields} more` : ''
+  const moreSuffix = fields.length > maxListedFields ? ` and ${fields.length - maxListedFields} more` : ''
   const action =
     fields.length === 0
       ? 'deleted the object'
-      : `changed ${fields.slice(0, maxListedFields).join(', ')}${more}`
+      : `changed ${fields.slice(0, maxListedFields).join(', ')}${moreSuffix}`
   return appError(
     'conflict',
     `Not applied: another client ${action} in the meantime. Review the change again.`,

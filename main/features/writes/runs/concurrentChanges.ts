@@ -14,20 +14,22 @@ import { concurrentChangeError } from '../plan/update.ts'
  * @throws AppError `conflict`
  */
 export function assertNoConcurrentChanges(
-  { step, request, live, result }: PlannedStep,
-  before: KubeObject | null,
+  { step, request, live: reviewed, result }: PlannedStep,
+  current: KubeObject | null,
 ): void {
   if (request.method !== 'PATCH' && request.method !== 'PUT') return
   // Fail if the object was deleted or replaced: an apply would recreate it with only the edited fields.
-  if (live !== null && live.metadata.uid !== before?.metadata.uid) throw concurrentChangeError([])
-  if (before === null || before.metadata.resourceVersion === live?.metadata.resourceVersion) return
-  const applied = request.contentType === applyPatchType ? parseRequestBody(request) : null
+  if (reviewed !== null && reviewed.metadata.uid !== current?.metadata.uid) throw concurrentChangeError([])
+  if (current === null || current.metadata.resourceVersion === reviewed?.metadata.resourceVersion) return
+  const applyBody = request.contentType === applyPatchType ? parseRequestBody(request) : null
   const changedPaths = [
     ...step.changes.filter(({ cause }) => cause.by === 'mine').map(({ path }) => path),
-    ...(applied === null || live === null ? [] : findAffectedPaths(applied, request, live, before)),
+    ...(applyBody === null || reviewed === null
+      ? []
+      : findAffectedPaths(applyBody, request, reviewed, current)),
   ].filter(path => {
-    const value = valueAt(before, path)
-    return !isSame(value, valueAt(live, path)) && !isSame(value, valueAt(result ?? applied, path))
+    const value = valueAt(current, path)
+    return !isSame(value, valueAt(reviewed, path)) && !isSame(value, valueAt(result ?? applyBody, path))
   })
   if (changedPaths.length > 0) throw concurrentChangeError(changedPaths)
 }
@@ -37,20 +39,20 @@ export function assertNoConcurrentChanges(
  * body, fields under a forced path, and fields since applied under the same field manager.
  */
 function findAffectedPaths(
-  applied: unknown,
+  applyBody: unknown,
   { forcedFields = [], query }: PlannedStep['request'],
-  live: KubeObject,
+  reviewed: KubeObject,
   current: KubeObject,
 ): readonly FieldPath[] {
   const managedFields = (current.metadata.managedFields ?? []).filter(entry =>
     isAppliedBy(entry, String(query?.fieldManager)),
   )
   const getManagers = createManagerLookup({ ...current, metadata: { ...current.metadata, managedFields } })
-  return listChanges(compare(withoutServerFields(live), withoutServerFields(current)))
+  return listChanges(compare(withoutServerFields(reviewed), withoutServerFields(current)))
     .map(({ path }) => path)
     .filter(
       path =>
-        valueAt(applied, path) !== undefined ||
+        valueAt(applyBody, path) !== undefined ||
         getManagers(path).length > 0 ||
         forcedFields.some(field => isWithin(formatPath(path), field)),
     )
@@ -65,9 +67,9 @@ export function withPrecondition(
   { metadata }: KubeObject,
   field: PreconditionField,
 ): string | null {
-  const applied = parseRequestBody({ body })
-  if (!isMapping(applied?.metadata)) return null
-  return serializeApplyBody({ ...applied, metadata: { [field]: metadata[field], ...applied.metadata } })
+  const applyBody = parseRequestBody({ body })
+  if (!isMapping(applyBody?.metadata)) return null
+  return serializeApplyBody({ ...applyBody, metadata: { [field]: metadata[field], ...applyBody.metadata } })
 }
 
 export type PreconditionField = 'resourceVersion' | 'uid'

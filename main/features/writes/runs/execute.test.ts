@@ -3,8 +3,14 @@ import type { StepPhase } from '#shared/ipc/index.ts'
 import type { PlannedRequest } from '../types.ts'
 import { createOrderedExecutor } from './execute.ts'
 
-const request = (title: string, after: readonly number[]): PlannedRequest => ({
-  ref: null, kind: 'ConfigMap', title, method: 'PATCH', path: '/', dryRun: 'none', after: [...after],
+const request = (title: string, dependsOn: readonly number[]): PlannedRequest => ({
+  ref: null,
+  kind: 'ConfigMap',
+  title,
+  method: 'PATCH',
+  path: '/',
+  dryRun: 'none',
+  dependsOn: [...dependsOn],
 })
 const steps = [
   request('prerequisite', []),
@@ -21,10 +27,10 @@ async function execute(phases: StepPhase[]): Promise<readonly StepPhase[]> {
       phases[index] = 'done'
       return { response: null, warnings: [] }
     },
-    set: (index: number, { phase }: { readonly phase: StepPhase }) => {
-      phases[index] = phase
+    setState: (index: number, { getPhase }: { readonly getPhase: StepPhase }) => {
+      phases[index] = getPhase
     },
-    phase: (index: number) => phases[index] ?? 'skipped',
+    getPhase: (index: number) => phases[index] ?? 'skipped',
   }
   await createOrderedExecutor(async () => undefined)(run, steps, new AbortController().signal, indices)
   return phases
@@ -32,15 +38,19 @@ async function execute(phases: StepPhase[]): Promise<readonly StepPhase[]> {
 
 it('fails only the dependents of a failed step', async () => {
   expect(await execute(['failed', 'waiting', 'waiting', 'waiting'])).toEqual([
-    'failed', 'failed', 'failed', 'done',
+    'failed',
+    'failed',
+    'failed',
+    'done',
   ])
 })
 
 it('runs steps whose prerequisites succeeded or were skipped', async () => {
   expect(await execute(['skipped', 'waiting', 'waiting', 'done'])).toEqual([
-    'skipped', 'done', 'done', 'done',
+    'skipped',
+    'done',
+    'done',
+    'done',
   ])
-  expect(await execute(['waiting', 'waiting', 'waiting', 'done'])).toEqual([
-    'done', 'done', 'done', 'done',
-  ])
+  expect(await execute(['waiting', 'waiting', 'waiting', 'done'])).toEqual(['done', 'done', 'done', 'done'])
 })

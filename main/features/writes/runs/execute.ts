@@ -16,22 +16,25 @@ export type WaitUntilReady = (
 export function createOrderedExecutor(waitUntilReady: WaitUntilReady): Executor {
   return async (run, steps, signal, indices) => {
     const pending = new Set(indices)
-    const results = new Map<number, boolean>()
+    const succeededByIndex = new Map<number, boolean>()
     const running = new Map<number, Promise<void>>()
     // Steps that failed during planning or before a resume still block their dependents.
     for (const index of steps.keys())
-      if (!pending.has(index)) results.set(index, !['failed', 'unknown'].includes(run.phase(index)))
+      if (!pending.has(index))
+        succeededByIndex.set(index, !['failed', 'unknown'].includes(run.getPhase(index)))
     for (;;) {
       for (const index of pending) {
         if (running.size >= concurrency || signal.aborted) break
-        const { after = [], stage } = steps[index] ?? {}
+        const { dependsOn = [], stage } = steps[index] ?? {}
         if ([...running.keys()].some(other => steps[other]?.stage !== stage)) break
-        if (!after.every(dependency => results.has(dependency))) continue
+        if (!dependsOn.every(dependency => succeededByIndex.has(dependency))) continue
         pending.delete(index)
-        const task = sendStep(run, index, steps, results, signal, waitUntilReady).then(isDone => {
-          results.set(index, isDone)
-          running.delete(index)
-        })
+        const task = sendStep(run, index, steps, succeededByIndex, signal, waitUntilReady).then(
+          hasSucceeded => {
+            succeededByIndex.set(index, hasSucceeded)
+            running.delete(index)
+          },
+        )
         running.set(index, task)
       }
       if (running.size === 0) return
@@ -45,29 +48,29 @@ async function sendStep(
   run: RunHandle,
   index: number,
   steps: readonly PlannedRequest[],
-  results: ReadonlyMap<number, boolean>,
+  succeededByIndex: ReadonlyMap<number, boolean>,
   signal: AbortSignal,
   waitUntilReady: WaitUntilReady,
 ): Promise<boolean> {
-  const dependencies = steps[index]?.after ?? []
-  const failedIndex = dependencies.find(dependency => results.get(dependency) === false)
+  const dependencies = steps[index]?.dependsOn ?? []
+  const failedIndex = dependencies.find(dependency => succeededByIndex.get(dependency) === false)
   if (failedIndex !== undefined) {
-    run.set(index, { phase: 'failed', error: prerequisiteError(steps[failedIndex]) })
+    run.setState(index, { getPhase: 'failed', error: prerequisiteError(steps[failedIndex]) })
     return false
   }
   try {
     for (const dependency of dependencies) {
       const prerequisite = steps[dependency]
       if (prerequisite !== undefined)
-        await waitUntilReady(prerequisite, signal, note => run.set(index, { phase: 'held', note }))
+        await waitUntilReady(prerequisite, signal, note => run.setState(index, { getPhase: 'held', note }))
     }
     await run.send(index)
     return true
   } catch (error) {
     if (!isAppError(error)) throw error
     // Leave the step waiting, so that resuming the run sends it.
-    if (signal.aborted && error.body.kind === 'cancelled') run.set(index, { phase: 'waiting' })
-    else if (run.phase(index) !== 'unknown') run.set(index, { phase: 'failed', error: error.body })
+    if (signal.aborted && error.body.kind === 'cancelled') run.setState(index, { getPhase: 'waiting' })
+    else if (run.getPhase(index) !== 'unknown') run.setState(index, { getPhase: 'failed', error: error.body })
     return false
   }
 }

@@ -10,7 +10,10 @@ import { NoResponseError, type SendResult } from './send.ts'
 export interface RunDependencies {
   readonly clock: Clock
   /** Sends a step and records it in the history. Returns the history entry's ID if it can be undone. */
-  readonly send: (step: PlannedStep, signal: AbortSignal) => Promise<SendResult & { readonly entry?: string }>
+  readonly send: (
+    step: PlannedStep,
+    signal: AbortSignal,
+  ) => Promise<SendResult & { readonly entryId?: string }>
   readonly execute: Executor
   readonly onInternalError: (error: unknown) => void
   /** Called each time the run ends, including after a resume. */
@@ -26,7 +29,7 @@ const maxResponseLength = 4_000_000
 /** Executes a plan and tracks the result of each step. */
 export class LiveRun {
   readonly state: Observable<Run>
-  readonly plan: StoredPlan
+  readonly storedPlan: StoredPlan
   readonly #deps: RunDependencies
   readonly #responses = new Map<number, unknown>()
   readonly #steps: RunStep[]
@@ -36,7 +39,7 @@ export class LiveRun {
 
   /** @param selectedSteps indices of the steps to send, or null for all */
   constructor(plan: StoredPlan, selectedSteps: readonly number[] | null, deps: RunDependencies) {
-    this.plan = plan
+    this.storedPlan = plan
     this.#deps = deps
     const selected = selectedSteps === null ? null : new Set(selectedSteps)
     this.#steps = createInitialSteps(plan.steps, selected)
@@ -69,7 +72,7 @@ export class LiveRun {
         'RunWentOn',
       )
     for (const step of getRetryableSteps(expected))
-      this.#updateStep(step.index, { ...step, phase: 'skipped', note: 'Retried in a later change.' })
+      this.#updateStep(step.index, { ...step, getPhase: 'skipped', note: 'Retried in a later change.' })
     this.#publish({ canResume: false })
   }
 
@@ -78,8 +81,8 @@ export class LiveRun {
     if (this.state.get().phase === 'running') return
     this.#abortController = new AbortController()
     for (const step of this.#steps)
-      if (step.phase === 'held') this.#updateStep(step.index, { phase: 'waiting' })
-    const { endedAt: _ended, ...run } = this.state.get()
+      if (step.getPhase === 'held') this.#updateStep(step.index, { getPhase: 'waiting' })
+    const { endedAt: _endedAt, ...run } = this.state.get()
     this.state.set({ ...run, phase: 'running', ...this.#getProgress(), canResume: false })
     this.#start(this.#getWaitingIndices())
   }
@@ -100,7 +103,7 @@ export class LiveRun {
   }
 
   #getWaitingIndices(): readonly number[] {
-    return this.#steps.filter(({ phase }) => phase === 'waiting').map(({ index }) => index)
+    return this.#steps.filter(({ getPhase }) => getPhase === 'waiting').map(({ index }) => index)
   }
 
   #start(indices: readonly number[]): void {
@@ -111,12 +114,12 @@ export class LiveRun {
   async #run(indices: readonly number[], signal: AbortSignal): Promise<void> {
     const handle: RunHandle = {
       send: index => this.#send(index, signal),
-      set: (index, state) => this.#updateStep(index, state),
-      phase: index => this.#steps[index]?.phase ?? 'skipped',
+      setState: (index, state) => this.#updateStep(index, state),
+      getPhase: index => this.#steps[index]?.getPhase ?? 'skipped',
     }
     try {
-      const requests = this.plan.steps.map(({ request }) => request)
-      await (this.plan.input.execute ?? this.#deps.execute)(handle, requests, signal, indices)
+      const requests = this.storedPlan.steps.map(({ request }) => request)
+      await (this.storedPlan.input.execute ?? this.#deps.execute)(handle, requests, signal, indices)
     } catch (error) {
       // Cancellation is expected, and an AppError is already recorded on its step.
       if (!signal.aborted && !isAppError(error)) this.#deps.onInternalError(error)
@@ -124,11 +127,11 @@ export class LiveRun {
     this.#end(signal.aborted)
   }
 
-  #end(isCancelled: boolean): void {
+  #end(isCanceled: boolean): void {
     const counts = countByPhase(this.#steps)
     const hasRemaining = counts.waiting + counts.held + counts.sending > 0
     const hasFailed = counts.failed + counts.unknown > 0
-    const phase = isCancelled && hasRemaining ? 'cancelled' : hasFailed || hasRemaining ? 'failed' : 'done'
+    const phase = isCanceled && hasRemaining ? 'cancelled' : hasFailed || hasRemaining ? 'failed' : 'done'
     const canResume = hasRemaining || counts.failed > 0
     this.#publish({ phase, endedAt: this.#deps.clock.now(), canResume })
     this.#deps.onEnd(this)
@@ -138,17 +141,17 @@ export class LiveRun {
     index: number,
     signal: AbortSignal,
   ): Promise<{ readonly response: unknown; readonly warnings: readonly string[] }> {
-    const planned = this.plan.steps[index]
+    const planned = this.storedPlan.steps[index]
     if (planned === undefined) throw new Error(`step ${index} does not exist`)
     if (signal.aborted) throw appError('cancelled', 'The operation was canceled.')
-    this.#updateStep(index, { phase: 'sending' })
+    this.#updateStep(index, { getPhase: 'sending' })
     try {
       const {
         response,
         warnings,
         outcome,
-        entry: entryId,
-        receipt = '',
+        entryId,
+        responseSummary = '',
       } = await this.#deps.send(planned, signal)
       const shouldKeepResponse =
         planned.request.keepResponse === true && JSON.stringify(response).length <= maxResponseLength
@@ -156,11 +159,11 @@ export class LiveRun {
       const note =
         outcome === undefined
           ? shouldKeepResponse
-            ? receipt
+            ? responseSummary
             : ''
           : `The connection was lost before the response arrived. ${outcome.text}`
       this.#updateStep(index, {
-        phase: 'done',
+        getPhase: 'done',
         ...(note === '' ? {} : { note }),
         warnings,
         hasResponse: shouldKeepResponse,
@@ -171,13 +174,13 @@ export class LiveRun {
       if (!isAppError(error)) throw error
       const isUnknown = error instanceof NoResponseError && error.outcome.state === 'unknown'
       if (error.body.kind === 'cancelled' && !(error instanceof NoResponseError))
-        this.#updateStep(index, { phase: 'waiting' })
-      else this.#updateStep(index, { phase: isUnknown ? 'unknown' : 'failed', error: error.body })
+        this.#updateStep(index, { getPhase: 'waiting' })
+      else this.#updateStep(index, { getPhase: isUnknown ? 'unknown' : 'failed', error: error.body })
       throw error
     }
   }
 
-  #updateStep(index: number, state: Pick<RunStep, 'phase'> & Partial<RunStep>): void {
+  #updateStep(index: number, state: Pick<RunStep, 'getPhase'> & Partial<RunStep>): void {
     const step = this.#steps[index]
     if (step === undefined) return
     const { note: _note, error: _error, ...rest } = step
@@ -204,15 +207,15 @@ export class LiveRun {
 
 /** Creates the run's steps. A step that only changes field ownership is sent only with its related write. */
 function createInitialSteps(steps: readonly PlannedStep[], selected: ReadonlySet<number> | null): RunStep[] {
-  const sentOrigins = new Set(
+  const sentSourceIds = new Set(
     steps
-      .filter(planned => !planned.step.isOwnershipOnly && toRunStep(planned, selected).phase === 'waiting')
-      .map(({ request }) => request.origin),
+      .filter(planned => !planned.step.isOwnershipOnly && toRunStep(planned, selected).getPhase === 'waiting')
+      .map(({ request }) => request.sourceId),
   )
   return steps.map(planned => {
     if (!planned.step.isOwnershipOnly) return toRunStep(planned, selected)
     const step = toRunStep(planned, null)
-    return sentOrigins.has(planned.request.origin) ? step : { ...step, phase: 'unchanged' }
+    return sentSourceIds.has(planned.request.sourceId) ? step : { ...step, getPhase: 'unchanged' }
   })
 }
 
@@ -220,18 +223,18 @@ function createInitialSteps(steps: readonly PlannedStep[], selected: ReadonlySet
 function toRunStep({ step }: PlannedStep, selected: ReadonlySet<number> | null): RunStep {
   const { index, title, ref, problem, isUnchanged } = step
   const base = { index, title, ref, warnings: [], hasResponse: false }
-  if (selected?.has(index) === false) return { ...base, phase: 'skipped' }
-  if (problem !== undefined) return { ...base, phase: 'failed', error: problem }
-  return { ...base, phase: isUnchanged ? 'unchanged' : 'waiting' }
+  if (selected?.has(index) === false) return { ...base, getPhase: 'skipped' }
+  if (problem !== undefined) return { ...base, getPhase: 'failed', error: problem }
+  return { ...base, getPhase: isUnchanged ? 'unchanged' : 'waiting' }
 }
 
 /** Excludes steps with an unknown outcome, which could otherwise be applied twice. */
 export function getRetryableSteps({ steps }: Run): readonly RunStep[] {
-  return steps.filter(({ phase }) => ['waiting', 'held', 'failed'].includes(phase))
+  return steps.filter(({ getPhase }) => ['waiting', 'held', 'failed'].includes(getPhase))
 }
 
 function countByPhase(steps: readonly RunStep[]): Run['counts'] {
   const counts = Object.fromEntries(phases.map(phase => [phase, 0])) as Record<StepPhase, number>
-  for (const { phase } of steps) counts[phase]++
+  for (const { getPhase } of steps) counts[getPhase]++
   return counts
 }

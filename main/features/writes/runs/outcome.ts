@@ -7,7 +7,7 @@ import type { PlannedStep } from '../plan/step.ts'
 import type { PlannedRequest } from '../types.ts'
 
 /** The inferred result of a write whose response was lost. */
-export interface Outcome {
+export interface WriteOutcome {
   readonly state: 'done' | 'notDone' | 'unknown'
   /** A user-facing explanation. */
   readonly text: string
@@ -15,9 +15,9 @@ export interface Outcome {
   readonly object?: KubeObject | null
 }
 
-const done = (text: string): Outcome => ({ state: 'done', text })
-const notDone = (text: string): Outcome => ({ state: 'notDone', text })
-const unknown = (text: string): Outcome => ({ state: 'unknown', text })
+const applied = (text: string): WriteOutcome => ({ state: 'done', text })
+const notApplied = (text: string): WriteOutcome => ({ state: 'notDone', text })
+const unknown = (text: string): WriteOutcome => ({ state: 'unknown', text })
 
 /** A field that a write changes, with digests of its value before and after. */
 export interface FieldDigest {
@@ -44,14 +44,14 @@ export function digestAt(object: unknown, path: FieldPath): string {
 
 /** Whether the write may have succeeded despite the error. */
 export function isOutcomeUnknown(error: AppErrorBody): boolean {
-  if (error.kind === 'unreachable') return !isNeverSent(error)
+  if (error.kind === 'unreachable') return !failedBeforeSending(error)
   if (error.kind === 'cancelled') return true
   // Admission runs before storage, so a failed webhook call means that nothing was stored.
   return error.kind === 'serverFault' && !/failed calling webhook/.test(error.message)
 }
 
 /** Whether the connection failed before the request could be sent. */
-function isNeverSent({ reason = '' }: AppErrorBody): boolean {
+function failedBeforeSending({ reason = '' }: AppErrorBody): boolean {
   return /^(?:ENOTFOUND|EAI_|ECONNREFUSED|EHOSTUNREACH|ENETUNREACH|UND_ERR_CONNECT_TIMEOUT|CERT_|ERR_TLS|DEPTH_ZERO|SELF_SIGNED|UNABLE_TO)/.test(
     reason,
   )
@@ -74,41 +74,41 @@ export function inferOutcome(
   before: KubeObject | null,
   current: KubeObject | null,
   digests: readonly FieldDigest[],
-): Outcome {
+): WriteOutcome {
   const subresource = parseRequestPath(request)?.subresource ?? ''
   if (request.method === 'DELETE' || subresource === 'eviction') return inferDeletion(before, current)
   if (current === null) return inferFromMissingObject(before)
   if (before !== null && before.metadata.uid !== current.metadata.uid)
     return unknown('The result is unknown because the object was recreated in the meantime.')
   if (before !== null && before.metadata.resourceVersion === current.metadata.resourceVersion)
-    return notDone('The change was not applied: the object is unchanged.')
+    return notApplied('The change was not applied: the object is unchanged.')
   if (subresource === 'binding') return inferBinding(request, current)
   return inferFromFields(request, before, current, digests)
 }
 
-function inferDeletion(before: KubeObject | null, current: KubeObject | null): Outcome {
-  if (current === null) return done('The object was deleted.')
+function inferDeletion(before: KubeObject | null, current: KubeObject | null): WriteOutcome {
+  if (current === null) return applied('The object was deleted.')
   if (before !== null && before.metadata.uid !== current.metadata.uid)
-    return done('The object was deleted, and a new object with the same name exists.')
+    return applied('The object was deleted, and a new object with the same name exists.')
   if (current.metadata.deletionTimestamp === undefined)
-    return notDone('The object still exists and is not being deleted.')
+    return notApplied('The object still exists and is not being deleted.')
   return before?.metadata.deletionTimestamp === undefined
-    ? done('The object is being deleted.')
+    ? applied('The object is being deleted.')
     : unknown('The object was already being deleted before the request.')
 }
 
-function inferFromMissingObject(before: KubeObject | null): Outcome {
+function inferFromMissingObject(before: KubeObject | null): WriteOutcome {
   return before === null
-    ? notDone('The change was not applied: the object does not exist.')
+    ? notApplied('The change was not applied: the object does not exist.')
     : unknown('The result is unknown because the object was deleted in the meantime.')
 }
 
-function inferBinding(request: PlannedRequest, current: KubeObject): Outcome {
+function inferBinding(request: PlannedRequest, current: KubeObject): WriteOutcome {
   const target = parseRequestBody(request)?.target
   const node = isMapping(target) ? target.name : undefined
   const boundNode = isMapping(current.spec) ? current.spec.nodeName : undefined
-  if (boundNode === node) return done(`The Pod is bound to node ${String(node)}.`)
-  return notDone('The Pod is not bound to the requested node.')
+  if (boundNode === node) return applied(`The Pod is bound to node ${String(node)}.`)
+  return notApplied('The Pod is not bound to the requested node.')
 }
 
 function inferFromFields(
@@ -116,17 +116,17 @@ function inferFromFields(
   before: KubeObject | null,
   current: KubeObject,
   digests: readonly FieldDigest[],
-): Outcome {
+): WriteOutcome {
   const manager = String(request.query?.fieldManager ?? '')
   const matchesSide = (side: 'before' | 'after'): boolean =>
     digests.length > 0 && digests.every(digest => digestAt(current, digest.path) === digest[side])
   if (!matchesSide('before') && lastWriteTime(current, manager) > lastWriteTime(before, manager))
-    return done(`The change was applied: managedFields shows an update by ${manager}.`)
+    return applied(`The change was applied: managedFields shows an update by ${manager}.`)
   if (before === null && manager !== '' && (current.metadata.managedFields ?? []).length > 0)
-    return notDone('The change was not applied: another client created an object with this name.')
-  if (matchesSide('after')) return done('The change was applied: the object has the requested values.')
+    return notApplied('The change was not applied: another client created an object with this name.')
+  if (matchesSide('after')) return applied('The change was applied: the object has the requested values.')
   if (matchesSide('before'))
-    return notDone('The change was not applied: the fields still have their previous values.')
+    return notApplied('The change was not applied: the fields still have their previous values.')
   return unknown('The result is unknown because another client changed the object in the meantime.')
 }
 

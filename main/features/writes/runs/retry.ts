@@ -16,21 +16,21 @@ export async function planRetry(
 ): Promise<Plan> {
   const previousRun = run.state.get()
   if (!previousRun.canResume) throw appError('invalid', 'There are no requests to retry.')
-  const { input, draft, draftText } = run.plan
-  const isOpen = draft !== null && drafts.summaries.get().some(({ id }) => id === draft)
-  if (isOpen && drafts.find(draft).text !== draftText) {
+  const { input, draftId, draftText } = run.storedPlan
+  const isDraftOpen = draftId !== null && drafts.summaries.get().some(({ id }) => id === draftId)
+  if (isDraftOpen && drafts.find(draftId).text !== draftText) {
     const message = 'Cannot retry because the draft has been edited. Review and apply it from the editor.'
     throw appError('conflict', message, 'DraftChanged')
   }
-  const origins = new Set(
-    getRetryableSteps(previousRun).flatMap(({ index }) => input.requests[index]?.origin ?? []),
+  const sourceIds = new Set(
+    getRetryableSteps(previousRun).flatMap(({ index }) => input.requests[index]?.sourceId ?? []),
   )
-  const replanned = (await input.replan?.(origins, signal)) ?? input
+  const replanned = (await input.replan?.(sourceIds, signal)) ?? input
   const { skipped, unknown } = previousRun.counts
-  const completesDraft = skipped + unknown === 0 && isOpen
+  const completesDraft = skipped + unknown === 0 && isDraftOpen
   return plans.create(previousRun.context, replanned, signal, {
-    retries: previousRun,
-    draft: completesDraft ? draft : null,
+    retriedRun: previousRun,
+    draftId: completesDraft ? draftId : null,
     draftText,
   })
 }

@@ -12,7 +12,7 @@ import type { PlannedStep } from '../plan/step.ts'
 import type { WritesDependencies } from '../types.ts'
 import { createOrderedExecutor } from './execute.ts'
 import { LiveRun } from './liveRun.ts'
-import { NoResponseError, type SendResult, sendOnce } from './send.ts'
+import { NoResponseError, type SendResult, sendWrite } from './send.ts'
 import { waitUntilReady } from './waitUntilReady.ts'
 
 const maxFinishedRuns = 50
@@ -22,18 +22,18 @@ const noResponseResult = {
   error: { kind: 'unreachable', message: 'The request was sent, but no response was received.' },
 } as const
 
-export interface RunsDependencies extends WritesDependencies {
+export interface RunRegistryDependencies extends WritesDependencies {
   readonly history: WriteHistory
   readonly onEnd: (run: LiveRun) => void
 }
 
 /** Tracks active and recently finished runs. A run is one execution of a write plan. */
-export class Runs {
+export class RunRegistry {
   readonly summaries = new Observable<readonly RunSummary[]>([])
-  readonly #deps: RunsDependencies
+  readonly #deps: RunRegistryDependencies
   readonly #runs = new Map<string, LiveRun>()
 
-  constructor(deps: RunsDependencies) {
+  constructor(deps: RunRegistryDependencies) {
     this.#deps = deps
   }
 
@@ -75,8 +75,8 @@ export class Runs {
   }
 
   #pruneFinished(): void {
-    const ended = [...this.#runs.values()].filter(run => run.state.get().phase !== 'running')
-    for (const run of ended.slice(0, -maxFinishedRuns)) this.#runs.delete(run.id)
+    const finished = [...this.#runs.values()].filter(run => run.state.get().phase !== 'running')
+    for (const run of finished.slice(0, -maxFinishedRuns)) this.#runs.delete(run.id)
   }
 
   #publish(): void {
@@ -92,9 +92,10 @@ export class Runs {
    * Sends a step and records it in the history. `entry` is its history ID, if the write can be undone.
    * @throws AppError
    */
-  async #send(step: PlannedStep, signal: AbortSignal): Promise<SendResult & { readonly entry?: string }> {
+  async #send(step: PlannedStep, signal: AbortSignal): Promise<SendResult & { readonly entryId?: string }> {
     const { contexts, clock, history } = this.#deps
-    if (step.request.problem !== undefined) throw new AppError(step.step.problem ?? step.request.problem)
+    if (step.request.knownError !== undefined)
+      throw new AppError(step.step.problem ?? step.request.knownError)
     const api = contexts.get(step.step.context)
     await this.#assertNoNewConflicts(api, step, signal)
     let id: string | undefined
@@ -103,10 +104,10 @@ export class Runs {
       if (!api.session.isReadOnly) id ??= history.add(createHistoryEntry(step, noResponseResult, this.#deps))
     }
     try {
-      const sent = await sendOnce(api, step, onBeforeSend, clock, signal)
-      const entry = createHistoryEntry(step, { outcome: 'done', sent }, this.#deps)
+      const result = await sendWrite(api, step, onBeforeSend, clock, signal)
+      const entry = createHistoryEntry(step, { outcome: 'done', sent: result }, this.#deps)
       id = history.add(entry, id)
-      return entry.canUndo ? { ...sent, entry: id } : sent
+      return entry.canUndo ? { ...result, entryId: id } : result
     } catch (error) {
       if (isAppError(error) && id !== undefined) {
         const outcome =

@@ -1,23 +1,29 @@
 import type { ApiClient } from '#main/cluster/api/index.ts'
-import { type ConsentedRequest, consentTo } from '#main/cluster/session/index.ts'
+import { type ConsentedRequest, createConsent } from '#main/cluster/session/index.ts'
 import { type Clock, pause } from '#shared/async/index.ts'
 import { AppError, type AppErrorBody, isAppError } from '#shared/errors/index.ts'
-import { type KubeObject, tryParseExact } from '#shared/kube/index.ts'
+import { type KubeObject, tryParseJsonExact } from '#shared/kube/index.ts'
 import { isVersionConflict, maxVersionRetries } from '../plan/conflicts.ts'
 import { readLive } from '../plan/dryRun.ts'
 import { replacesLastApplied } from '../plan/lastApplied.ts'
 import { applyPatchType } from '../plan/request.ts'
 import type { PlannedStep } from '../plan/step.ts'
 import { assertNoConcurrentChanges, type PreconditionField, withPrecondition } from './concurrentChanges.ts'
-import { canVerifyOutcome, getFieldDigests, inferOutcome, isOutcomeUnknown, type Outcome } from './outcome.ts'
+import {
+  canVerifyOutcome,
+  getFieldDigests,
+  inferOutcome,
+  isOutcomeUnknown,
+  type WriteOutcome,
+} from './outcome.ts'
 
 export interface SendResult {
   readonly response: unknown
   readonly warnings: readonly string[]
   /** Set only if the response was lost. */
-  readonly outcome?: Outcome
+  readonly outcome?: WriteOutcome
   /** A summary of the response's status, duration and audit ID. */
-  readonly receipt?: string
+  readonly responseSummary?: string
   /** The object just before the write. */
   readonly before: KubeObject | null
   /** Needed because `before` is also null if reading is forbidden. */
@@ -31,9 +37,9 @@ const requiredUnchangedReads = 4
 
 /** The response was lost, and the write could not be confirmed. */
 export class NoResponseError extends AppError {
-  readonly outcome: Outcome
+  readonly outcome: WriteOutcome
 
-  constructor(body: AppErrorBody, outcome: Outcome) {
+  constructor(body: AppErrorBody, outcome: WriteOutcome) {
     super({ ...body, message: `${body.message} ${outcome.text}` })
     this.outcome = outcome
   }
@@ -43,7 +49,7 @@ export class NoResponseError extends AppError {
  * Sends a write, retrying version conflicts. If the response is lost, reads the object instead of resending.
  * @throws NoResponseError if the write cannot be confirmed, or AppError if the server rejects it
  */
-export async function sendOnce(
+export async function sendWrite(
   api: ApiClient,
   step: PlannedStep,
   onBeforeSend: () => void,
@@ -53,8 +59,8 @@ export async function sendOnce(
   const canRetry = step.request.refreshBody !== undefined || isApply(step.request)
   for (let attempt = 0; ; attempt++) {
     try {
-      const precondition = attempt < maxVersionedAttempts ? 'resourceVersion' : 'uid'
-      return await send(api, step, precondition, onBeforeSend, clock, signal)
+      const precondition = attempt < attemptsBeforeUidFallback ? 'resourceVersion' : 'uid'
+      return await sendAttempt(api, step, precondition, onBeforeSend, clock, signal)
     } catch (error) {
       // The next attempt rebuilds the request from the latest object.
       if (!canRetry || attempt >= maxVersionRetries || !isVersionConflict(error) || signal.aborted)
@@ -64,11 +70,11 @@ export async function sendOnce(
 }
 
 /** A busy object may change during every request, so later attempts use only a UID precondition. */
-const maxVersionedAttempts = 3
+const attemptsBeforeUidFallback = 3
 
 const isApply = ({ contentType }: PlannedStep['request']): boolean => contentType === applyPatchType
 
-async function send(
+async function sendAttempt(
   api: ApiClient,
   step: PlannedStep,
   precondition: PreconditionField,
@@ -104,15 +110,15 @@ async function send(
       accept: request.accept ?? 'application/json',
       purpose: title,
       // The session rejects any write that differs from its consent.
-      consent: consentTo(write, title),
+      consent: createConsent(write, title),
       retrySignal: signal,
     })
     const text = await response.text()
     return {
-      response: tryParseExact(text) ?? text,
+      response: tryParseJsonExact(text) ?? text,
       warnings: response.warnings,
       before,
-      receipt: `Status ${response.status} in ${Math.round(clock.elapsed() - startedAt)} ms, audit ID ${response.headers['audit-id'] ?? 'none'}`,
+      responseSummary: `Status ${response.status} in ${Math.round(clock.elapsed() - startedAt)} ms, audit ID ${response.headers['audit-id'] ?? 'none'}`,
       isCreated: response.status === 201,
     }
   } catch (error) {
@@ -145,12 +151,12 @@ async function verifyOutcome(
   before: KubeObject | null,
   clock: Clock,
   signal: AbortSignal,
-): Promise<Outcome> {
+): Promise<WriteOutcome> {
   const { request } = step
   if (!canVerifyOutcome(request))
     return { state: 'unknown', text: 'The result of this request cannot be verified.' }
   let unchangedReads = 0
-  let lastOutcome: Outcome = {
+  let lastOutcome: WriteOutcome = {
     state: 'unknown',
     text: 'The result is unknown because the object could not be read from the API server.',
   }

@@ -20,25 +20,25 @@ import {
 import { isOwnConflict } from '../plan/conflicts.ts'
 import { valueAt, withoutValue } from '../plan/fields.ts'
 import { buildOwnershipPatch } from '../plan/ownership.ts'
-import { applyPatchType, jsonPatchType, ownManager, serializeApplyBody } from '../plan/request.ts'
+import { appFieldManager, applyPatchType, jsonPatchType, serializeApplyBody } from '../plan/request.ts'
 import { buildUpdate } from '../plan/update.ts'
 import type { PlannedRequest } from '../types.ts'
-import type { Document } from './types.ts'
+import type { WriteTarget } from './types.ts'
 
 type ApplyMethod = Extract<WriteMethod, { type: 'apply' }>
 
 /** Builds the server-side apply request for an object, preceded by an ownership patch if needed. */
 export function buildApplyRequests(
-  document: Document,
+  target: WriteTarget,
   method: ApplyMethod,
   base: PlannedRequest,
   name: string,
 ): readonly PlannedRequest[] {
-  const { live, edit, shape, releasedPaths } = document
+  const { live, edit, schema, releasedPaths } = target
   const { force } = method
-  const manager = chooseFieldManager(document, method)
+  const manager = chooseFieldManager(target, method)
   const baseRequest = { ...base, query: { ...base.query, fieldManager: manager } }
-  const applied = edit?.applied ?? buildManifest(document, manager)
+  const applied = edit?.applied ?? buildManifest(target, manager)
   const applyRequest = {
     ...baseRequest,
     method: 'PATCH',
@@ -49,7 +49,9 @@ export function buildApplyRequests(
 
   const transferOwnership = (current: KubeObject): KubeObject =>
     releaseFields(
-      edit === null ? migrateToServerSide(current, { manager, ownManager, shape }) : current,
+      edit === null
+        ? migrateToServerSide(current, { manager, ownManager: appFieldManager, schema })
+        : current,
       manager,
       releasedPaths,
     )
@@ -60,50 +62,61 @@ export function buildApplyRequests(
     liveAfterTransfer === live
       ? []
       : [buildOwnershipPatch({ ...baseRequest, title }, live, transferOwnership)]
-  const after = [...ownershipSteps.keys()]
+  const dependsOn = [...ownershipSteps.keys()]
   if (edit?.applied === null) {
-    const put = { ...baseRequest, ...buildUpdate(edit.desired, live, shape), title: `update ${name}`, after }
+    const updateRequest = {
+      ...baseRequest,
+      ...buildUpdate(edit.desired, live, schema),
+      title: `update ${name}`,
+      dependsOn,
+    }
     return [
       ...ownershipSteps,
-      { ...put, isAlwaysSent: ownershipSteps.length > 0, ...toConflictFields(edit.conflicts, force) },
+      {
+        ...updateRequest,
+        isAlwaysSent: ownershipSteps.length > 0,
+        ...toConflictResult(edit.conflicts, force),
+      },
     ]
   }
-  const warnings = edit === null ? getRetainedFieldWarnings(document, liveAfterTransfer, manager) : []
+  const warnings = edit === null ? getRetainedFieldWarnings(target, liveAfterTransfer, manager) : []
   if (ownershipSteps.length === 0) return [{ ...applyRequest, force, warnings }]
 
-  const prediction = { applied, manager, shape, now: '' }
-  const { conflicts } = predictApply({ ...prediction, live: liveAfterTransfer, force: false })
+  const predictionInput = { applied, manager, schema, now: '' }
+  const { conflicts } = predictApply({ ...predictionInput, live: liveAfterTransfer, force: false })
   const forcedFields = conflicts.map(({ path }) => formatPath(path))
   const applyStep: PlannedRequest = {
     ...applyRequest,
-    ...toConflictFields(
+    ...toConflictResult(
       conflicts.filter(conflict => !isOwnConflict(applyRequest, conflict)),
       force,
     ),
     ...(forcedFields.length === 0 ? {} : { forcedFields, query: { ...applyRequest.query, force: true } }),
-    after,
+    dependsOn,
     warnings,
     // Send even if no values change, to update field ownership and the last-applied annotation.
     isAlwaysSent:
       releasedPaths.length > 0 || manager !== kubectlManager || !matchesLastApplied(applied, live),
     // A dry run would not reflect the ownership patch, so preview the predicted result instead.
-    preview: current => ({
+    buildDryRun: current => ({
       ...applyRequest,
       contentType: jsonPatchType,
       body: buildReplacePatch(
         current,
-        predictApply({ ...prediction, live: transferOwnership(current), force: true }).object,
+        predictApply({ ...predictionInput, live: transferOwnership(current), force: true }).object,
       ),
     }),
   }
-  return applyStep.problem === undefined ? [...ownershipSteps, applyStep] : [{ ...applyStep, after: [] }]
+  return applyStep.knownError === undefined
+    ? [...ownershipSteps, applyStep]
+    : [{ ...applyStep, dependsOn: [] }]
 }
 
 /**
  * Builds the apply body. Omits the fields that keep their live values, and metadata that was copied from
  * `kubectl get -o yaml`.
  */
-function buildManifest({ object, live, preservedPaths }: Document, manager: string): KubeObject {
+function buildManifest({ object, live, preservedPaths }: WriteTarget, manager: string): KubeObject {
   const omitted = [...preservedPaths, ...(manager === kubectlManager ? [lastAppliedPath] : [])]
   // Drop an up-to-date resourceVersion: the ownership patch would invalidate it, and it must not end up in
   // the last-applied annotation. Keep a stale one, so that the server rejects the apply.
@@ -118,11 +131,11 @@ function buildManifest({ object, live, preservedPaths }: Document, manager: stri
 
 /** Warns about fields that were dropped from the manifest but that the apply will not remove. */
 function getRetainedFieldWarnings(
-  { object, shape }: Document,
+  { object, schema }: WriteTarget,
   live: KubeObject,
   manager: string,
 ): readonly string[] {
-  const sharedWarnings = findRetainedFields(live, object, manager, shape).map(
+  const sharedWarnings = findRetainedFields(live, object, manager, schema).map(
     ({ path, managers }) =>
       `${formatPath(path)} is not in the manifest, but will not be removed because it is also managed by ${managers.join(', ')}.`,
   )
@@ -147,8 +160,11 @@ function matchesLastApplied(manifest: KubeObject, live: KubeObject): boolean {
 }
 
 /** Uses kubectl's field manager for objects that kubectl applied, so that both tools can be used. */
-function chooseFieldManager({ live, edit }: Document, { manager, isManagerExplicit }: ApplyMethod): string {
-  const isDefault = manager === ownManager && isManagerExplicit !== true
+function chooseFieldManager(
+  { live, edit }: WriteTarget,
+  { manager, isManagerExplicit }: ApplyMethod,
+): string {
+  const isDefault = manager === appFieldManager && isManagerExplicit !== true
   return isDefault && edit === null && live !== null && isAppliedByKubectl(live) ? kubectlManager : manager
 }
 
@@ -165,11 +181,11 @@ function buildReplacePatch(current: KubeObject, next: KubeObject): string {
   ])
 }
 
-function toConflictFields(
+function toConflictResult(
   conflicts: readonly ApplyConflict[],
   force: boolean,
-): Pick<PlannedRequest, 'conflicts' | 'problem'> {
+): Pick<PlannedRequest, 'conflicts' | 'knownError'> {
   if (force || conflicts.length === 0) return { conflicts }
   const message = 'Some fields belong to other field managers.'
-  return { conflicts, problem: { kind: 'conflict', status: 409, reason: 'Conflict', message } }
+  return { conflicts, knownError: { kind: 'conflict', status: 409, reason: 'Conflict', message } }
 }

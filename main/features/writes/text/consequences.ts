@@ -1,7 +1,7 @@
 import type { Consequence } from '#shared/ipc/index.ts'
 import { kindInfo, kindOf, podTemplatePath } from '#shared/kinds/index.ts'
 import { isMapping, type KubeObject, objectsAt } from '#shared/kube/index.ts'
-import { isSame } from '../plan/changes.ts'
+import { isEquivalent } from '../plan/changes.ts'
 import { type Effect, groupEffects } from '../plan/consequences.ts'
 import { valueAt } from '../plan/fields.ts'
 import { parseRequestBody } from '../plan/request.ts'
@@ -20,9 +20,16 @@ function getEffects(live: KubeObject | null, object: KubeObject): readonly Effec
   const effects: Effect[] = []
   const add = (severity: Effect['severity'], text: string) => effects.push({ severity, text })
   if (live?.metadata.deletionTimestamp !== undefined) add('warning', 'The object is being deleted.')
-  const [before, after] = [live, object].map(item => valueAt(item, podTemplatePath(kindOf(object))))
+  const [oldTemplate, newTemplate] = [live, object].map(item =>
+    valueAt(item, podTemplatePath(kindOf(object))),
+  )
   const supportsRollout = kindInfo(kindOf(object)).operations?.includes('restart') === true
-  if (live !== null && supportsRollout && after !== undefined && !isSame(before, after))
+  if (
+    live !== null &&
+    supportsRollout &&
+    newTemplate !== undefined &&
+    !isEquivalent(oldTemplate, newTemplate)
+  )
     add('warning', 'Changing the Pod template triggers a rollout.')
   const replicas = valueAt(object, ['spec', 'replicas'])
   if (live !== null && replicas === 0 && valueAt(live, ['spec', 'replicas']) !== 0)
@@ -42,7 +49,7 @@ function getEffects(live: KubeObject | null, object: KubeObject): readonly Effec
       'With failurePolicy: Fail, matching requests are rejected whenever the webhook is unavailable.',
     )
   const role = valueAt(object, ['roleRef', 'name'])
-  if (role === 'cluster-admin' && !isSame(valueAt(live, ['subjects']), valueAt(object, ['subjects'])))
+  if (role === 'cluster-admin' && !isEquivalent(valueAt(live, ['subjects']), valueAt(object, ['subjects'])))
     add('danger', 'This binding grants full access (cluster-admin).')
   return effects
 }

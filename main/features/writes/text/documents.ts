@@ -60,15 +60,15 @@ function toParseError({ line, column, message }: ManifestProblem, count: number)
 /** Finds the source position of a server field path such as `spec.template.spec.containers[0].image`. */
 export function locateServerField(
   text: string,
-  document: number,
-  path: readonly (string | number)[],
-  field: string,
+  documentIndex: number,
+  objectPath: readonly (string | number)[],
+  fieldPath: string,
 ): { readonly line: number; readonly column: number } | null {
-  const segments = [...field.matchAll(/\[(\d+)\]|\["?([^\]"]+)"?\]|([^.[\]]+)/g)].map(
+  const segments = [...fieldPath.matchAll(/\[(\d+)\]|\["?([^\]"]+)"?\]|([^.[\]]+)/g)].map(
     ([, index, key, name]) => (index === undefined ? (key ?? name ?? '') : Number(index)),
   )
   for (let length = segments.length; length > 0; length--) {
-    const range = findPathRange(text, document, [...path, ...segments.slice(0, length)])
+    const range = findPathRange(text, documentIndex, [...objectPath, ...segments.slice(0, length)])
     if (range !== null) return { line: range.line, column: range.column }
   }
   return null

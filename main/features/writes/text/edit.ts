@@ -1,6 +1,6 @@
 import { buildApplyConfiguration, findUpdateConflicts } from '#shared/apiserver/apply/configuration.ts'
 import type { ApplyConflict } from '#shared/apiserver/apply/predict.ts'
-import { mergeThreeWay, type Shape, withoutServerFields } from '#shared/diff/index.ts'
+import { type MergeSchema, mergeThreeWay, withoutServerFields } from '#shared/diff/index.ts'
 import { type FieldPath, type KubeObject, withoutManagedFields } from '#shared/kube/index.ts'
 import { withFieldFrom } from '../plan/fields.ts'
 
@@ -14,7 +14,7 @@ export interface EditInput {
   readonly preservedPaths: readonly FieldPath[]
 }
 
-export interface Edit {
+export interface EditResult {
   /** The live object with the edits merged in. Fields hidden from the editor are preserved. */
   readonly desired: KubeObject
   /** The apply configuration, or null if server-side apply cannot express the edit. */
@@ -25,7 +25,10 @@ export interface Edit {
   readonly concurrentChanges: readonly FieldPath[]
 }
 
-export function computeEdit({ base, edited, live, manager, preservedPaths }: EditInput, shape: Shape): Edit {
+export function computeEdit(
+  { base, edited, live, manager, preservedPaths }: EditInput,
+  schema: MergeSchema,
+): EditResult {
   const hasAnnotations = live.metadata.annotations !== undefined
   const toEditable = (object: KubeObject, status: unknown): KubeObject => {
     const { metadata, ...rest } = withoutServerFields(object)
@@ -40,13 +43,13 @@ export function computeEdit({ base, edited, live, manager, preservedPaths }: Edi
     base: toEditable(base, live.status),
     mine: toEditable(edited, edited.status),
     theirs: withoutManagedFields(live),
-    shape,
+    shape: schema,
   })
   const desired = preservedPaths.reduce(
     (object, path) => withFieldFrom(object, live, path),
     merged,
   ) as KubeObject
-  const update = { live, desired, manager, shape }
+  const update = { live, desired, manager, schema }
   return {
     desired,
     applied: buildApplyConfiguration(update),

@@ -16,7 +16,7 @@ export type PlanFilesOptions = Pick<PlanParams, 'context' | 'namespace' | 'metho
 
 export interface FileStep extends PlanStep, FilePosition {
   /** The object's kind and name: `Deployment shop/web`. */
-  readonly subject: string
+  readonly objectName: string
 }
 
 export interface FilesPlan {

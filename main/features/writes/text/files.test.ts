@@ -14,7 +14,7 @@ beforeEach(async () => {
 })
 afterEach(() => rm(folder, { recursive: true, force: true }))
 
-async function openFiles(...contents: readonly (string | Buffer)[]): Promise<string> {
+async function writeAndJoinFiles(...contents: readonly (string | Buffer)[]): Promise<string> {
   for (const [index, content] of contents.entries())
     await writeFile(join(folder, `${100 + index}.yaml`), content)
   // This file is not YAML and must be ignored.
@@ -36,19 +36,21 @@ test('parses each file the same regardless of its neighbors', async () => {
     JSON.stringify(object, null, '\t'),
   ]
   const files = variants.flatMap(first => variants.flatMap(second => [first, second]))
-  const { problems, values } = readDocuments(await openFiles(...files))
+  const { problems, values } = readDocuments(await writeAndJoinFiles(...files))
   expect(problems).toEqual([])
   expect(values).toEqual(files.map(() => object))
 })
 
 test('reports an unclosed quote when joining files, but allows it in a single file', async () => {
   const unclosed = `${manifest}a: "b`
-  expect(await openFiles(unclosed)).toBe(unclosed)
-  await expect(openFiles(manifest, unclosed, `${manifest}c: d"`)).rejects.toThrow(/1\.yaml:5:\d+: .*quote/)
+  expect(await writeAndJoinFiles(unclosed)).toBe(unclosed)
+  await expect(writeAndJoinFiles(manifest, unclosed, `${manifest}c: d"`)).rejects.toThrow(
+    /1\.yaml:5:\d+: .*quote/,
+  )
 })
 
 test('reports the position of invalid UTF-8', async () => {
-  const { problems } = readDocuments(await openFiles(Buffer.from(manifest, 'latin1')))
+  const { problems } = readDocuments(await writeAndJoinFiles(Buffer.from(manifest, 'latin1')))
   expect(problems).toMatchObject([{ severity: 'error', line: 4, column: 3 }])
 })
 

@@ -1,7 +1,7 @@
 import { basename } from 'node:path'
 import { setImmediate } from 'node:timers/promises'
 import { AppError } from '#shared/errors/index.ts'
-import { visibleText } from '#shared/kube/index.ts'
+import { escapeHidden } from '#shared/kube/index.ts'
 import { LimitError, manifestLimits } from '#shared/manifest/limits.ts'
 import { countLineFeeds } from '#shared/manifest/lines.ts'
 import type { StoredPlan } from '../plan/plans.ts'
@@ -26,7 +26,7 @@ export async function planFiles(
     .map(({ step, request }) => ({
       ...step,
       ...toFilePosition(step.position ?? request.position),
-      subject: request.subject ?? step.kind,
+      objectName: request.objectLabel ?? step.kind,
     }))
   return { plan, errors: fileErrors, steps: fileSteps }
 }
@@ -85,16 +85,16 @@ async function parseFiles(files: readonly ManifestFile[], worker: ManifestWorker
 function concatFiles(files: readonly ManifestFile[]) {
   let combined = ''
   let lineCount = 0
-  const starts = files.map(({ file, text }) => {
+  const fileStarts = files.map(({ file, text }) => {
     const separator = combined === '' ? '' : '--- '
-    const part = `${separator}# ${visibleText(file).replace(/\s/g, ' ')}\n${text}${text.endsWith('\n') ? '' : '\n'}`
+    const part = `${separator}# ${escapeHidden(file).replace(/\s/g, ' ')}\n${text}${text.endsWith('\n') ? '' : '\n'}`
     const lineOffset = lineCount + 1
     combined += part
     lineCount += countLineFeeds(part)
     return { file, lineOffset }
   })
   const toFilePosition = ({ line, column } = { line: 1, column: 1 }): FilePosition => {
-    const { file = '', lineOffset = 0 } = starts.findLast(start => start.lineOffset < line) ?? {}
+    const { file = '', lineOffset = 0 } = fileStarts.findLast(start => start.lineOffset < line) ?? {}
     return { file, line: line - lineOffset, column }
   }
   return { text: combined, toFilePosition }

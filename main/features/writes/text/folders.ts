@@ -32,21 +32,21 @@ export async function readManifests(
   options: ReadOptions,
 ): Promise<readonly ManifestFile[]> {
   const files: ManifestFile[] = []
-  const budget = { bytes: manifestLimits.bytes }
+  const remaining = { bytes: manifestLimits.bytes }
   for (const path of paths) {
     if (path === '-' && options.allowPipes) {
-      files.push({ file: 'standard input', ...(await readText('standard input', process.stdin, budget)) })
+      files.push({ file: 'standard input', ...(await readText('standard input', process.stdin, remaining)) })
       continue
     }
-    const names = await listManifestFiles(path, options).catch((error: NodeJS.ErrnoException) => {
+    const filePaths = await listManifestFiles(path, options).catch((error: NodeJS.ErrnoException) => {
       throw inputError(error.code ?? '', `${error.path}: ${fileErrorMessage(error)}`)
     })
-    if (names.length === 0)
+    if (filePaths.length === 0)
       throw inputError('NoManifests', `${path}: The folder has no .yaml, .yml or .json files.`)
-    if (files.length + names.length > manifestLimits.files) throw tooManyFiles()
-    for (const file of names) {
+    if (files.length + filePaths.length > manifestLimits.files) throw tooManyFilesError()
+    for (const file of filePaths) {
       options.signal?.throwIfAborted()
-      files.push(await readManifestFile(file, options.allowPipes === true && file === path, budget))
+      files.push(await readManifestFile(file, options.allowPipes === true && file === path, remaining))
     }
   }
   return files
@@ -69,7 +69,7 @@ async function listManifestFiles(
       } else if (isRecursive && !entry.name.startsWith('.')) folders.push(child)
       else if (isRecursive && entry.name !== '.git') onHiddenFolder?.(child)
     }
-    if (files.length > manifestLimits.files) throw tooManyFiles()
+    if (files.length > manifestLimits.files) throw tooManyFilesError()
   }
   // kubectl's order: by name within each folder, depth first.
   return files.sort((a, b) => (a.replaceAll(sep, '\0') < b.replaceAll(sep, '\0') ? -1 : 1))
@@ -78,11 +78,11 @@ async function listManifestFiles(
 async function readManifestFile(
   file: string,
   allowPipe: boolean,
-  budget: { bytes: number },
+  remaining: { bytes: number },
 ): Promise<ManifestFile> {
   try {
     if (allowPipe || (await stat(file)).isFile())
-      return { file, ...(await readText(file, createReadStream(file), budget)) }
+      return { file, ...(await readText(file, createReadStream(file), remaining)) }
     return {
       file,
       text: '',
@@ -96,24 +96,24 @@ async function readManifestFile(
 async function readText(
   name: string,
   stream: AsyncIterable<Buffer>,
-  budget: { bytes: number },
+  remaining: { bytes: number },
 ): Promise<ReturnType<typeof decodeText>> {
-  const bytes = await readUpTo(stream, budget.bytes)
-  budget.bytes -= bytes.length
-  if (budget.bytes < 0) throw tooLarge(name)
+  const bytes = await readUpTo(stream, remaining.bytes)
+  remaining.bytes -= bytes.length
+  if (remaining.bytes < 0) throw tooLargeError(name)
   return decodeText(bytes)
 }
 
 const inputError = (reason: string, message: string): AppError =>
   new AppError({ kind: 'badConfig', reason, message })
 
-const tooLarge = (name: string): AppError =>
+const tooLargeError = (name: string): AppError =>
   inputError(
     'TooLarge',
     `The input is too large: the limit is ${manifestLimits.bytes / 1e6} MB. It was reached while reading ${name}. Split the input into smaller parts.`,
   )
 
-const tooManyFiles = (): AppError =>
+const tooManyFilesError = (): AppError =>
   inputError(
     'TooLarge',
     `The input has more than ${manifestLimits.files.toLocaleString('en')} files. Select fewer files.`,

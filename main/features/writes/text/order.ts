@@ -22,7 +22,7 @@ const installLastPattern =
   /^(?:(?:Validating|Mutating)(?:WebhookConfiguration|AdmissionPolicyBinding)|APIService)$/
 
 /** Objects with a lower rank are applied first. */
-export function stageOf({ kind }: KubeObject): number {
+export function getInstallRank({ kind }: KubeObject): number {
   if (installOrder.includes(kind)) return installOrder.indexOf(kind)
   return installLastPattern.test(kind) ? installOrder.length + 1 : installOrder.length
 }

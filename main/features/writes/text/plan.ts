@@ -1,7 +1,7 @@
 import { type ApiClient, resourcePath } from '#main/cluster/api/index.ts'
 import { releaseFields } from '#shared/apiserver/apply/owners.ts'
 import { mapConcurrent } from '#shared/async/index.ts'
-import { AppError, type AppErrorBody, appError, isAppError, isCancelled } from '#shared/errors/index.ts'
+import { AppError, type AppErrorBody, appError, isAppError, isCanceled } from '#shared/errors/index.ts'
 import type { Consequence, HandlersOf, Plan } from '#shared/ipc/index.ts'
 import {
   isMapping,
@@ -9,7 +9,7 @@ import {
   type ObjectRef,
   refKey,
   toRef,
-  tryParseExact,
+  tryParseJsonExact,
 } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import type { Drafts } from '../drafts/drafts.ts'
@@ -18,18 +18,18 @@ import { containsAll } from '../plan/changes.ts'
 import { readIfAllowed } from '../plan/dryRun.ts'
 import type { PlanInput, Plans } from '../plan/plans.ts'
 import { prepareForRecreate } from '../plan/prepareForRecreate.ts'
-import { formatObjectName, ownManager } from '../plan/request.ts'
+import { appFieldManager, formatObjectName } from '../plan/request.ts'
 import { createSchemaLookup, type SchemaLookup } from '../plan/schemas.ts'
 import type { PlannedRequest, WritesDependencies } from '../types.ts'
-import { getShape } from '../work/jobs.ts'
+import { getMergeSchema } from '../work/jobs.ts'
 import type { ManifestWorker } from '../work/manifestWorker.ts'
 import { getManifestConsequences } from './consequences.ts'
 import { assertValidDocuments, type LocatedObject } from './documents.ts'
-import { getDependencyKeys, keyOf, type OrderedObject, stageOf } from './order.ts'
+import { getDependencyKeys, getInstallRank, keyOf, type OrderedObject } from './order.ts'
 import { buildRequests, type WriteOptions } from './requests.ts'
 import { type ResolvedKind, resolveKinds } from './resolve.ts'
 import { hasStatusSubresource, isStatusPatch, toStatusRequest } from './status.ts'
-import type { Document } from './types.ts'
+import type { WriteTarget } from './types.ts'
 
 type PlanParams = Parameters<HandlersOf<'writes'>['writes.plan']>[0]
 
@@ -59,11 +59,15 @@ const concurrency = 8
  * `params.release` do too, and their ownership is released.
  * @throws AppError if the manifest cannot be parsed
  */
-export async function planText(services: Services, params: PlanParams, signal: AbortSignal): Promise<Plan> {
+export async function planManifest(
+  services: Services,
+  params: PlanParams,
+  signal: AbortSignal,
+): Promise<Plan> {
   const { context, draft } = params
   const draftMetadata = draft === null ? null : services.drafts.find(draft).metadata
   // Writing only the status leaves the draft open, because it may contain other edits.
-  const source = { draft: params.subresource === undefined ? draft : null }
+  const source = { draftId: params.subresource === undefined ? draft : null }
   return services.plans.create(
     context,
     await buildPlanInput(services, params, draftMetadata, null, signal),
@@ -79,11 +83,11 @@ export async function planPatch(
   signal: AbortSignal,
 ): Promise<Plan> {
   const { metadata } = await deps.contexts.get(context).get(ref, signal)
-  const operations = tryParseExact(patch)
+  const operations = tryParseJsonExact(patch)
   const precondition = { op: 'replace', path: '/metadata/resourceVersion', value: metadata.resourceVersion }
   const values = Array.isArray(operations) ? [[precondition, ...operations]] : []
   const request = buildPatchRequest({ ref, kind }, 'json', values, 'Strict')
-  const title = `Patch ${request.subject} in ${deps.contextLabel(context)}`
+  const title = `Patch ${request.objectLabel} in ${deps.contextLabel(context)}`
   return plans.create(
     context,
     { title, requests: [request], getConsequences: getManifestConsequences },
@@ -113,13 +117,13 @@ async function buildPlanInput(
       patch.ref !== null && isStatusPatch(parsed.values[0]) && hasStatusSubresource(api, patch.ref.resource)
     const request = params.subresource === 'status' ? toStatusRequest(patch) : { ...patch, isStatusIgnored }
     return {
-      title: `Patch ${patch.subject} in ${contextLabel}`,
+      title: `Patch ${patch.objectLabel} in ${contextLabel}`,
       requests: [request],
       getConsequences: getManifestConsequences,
       previewPods: true,
     }
   }
-  const defaultNamespace = params.namespace || deps.namespaceOf(context) || 'default'
+  const defaultNamespace = params.namespace || deps.defaultNamespaceOf(context) || 'default'
   const items = await resolveObjects(
     api,
     parsed.objects.filter(entry => sourceIds?.has(getSourceId(entry)) ?? true),
@@ -140,13 +144,16 @@ async function buildPlanInput(
     (field: string) =>
       worker.run({ type: 'locate', text, document, path, field })
   const requests = orderRequests(planned, locate)
-  const subject = planned.length === 1 ? requests.at(-1)?.subject : undefined
+  const subject = planned.length === 1 ? requests.at(-1)?.objectLabel : undefined
   const title = titleFormatters[params.subresource ?? method.type](
     subject ?? pluralize(planned.length, 'object'),
     contextLabel,
   )
   return {
-    title, requests, getConsequences: getManifestConsequences, previewPods: true,
+    title,
+    requests,
+    getConsequences: getManifestConsequences,
+    previewPods: true,
     // Skip the rename check on a partial retry, which may exclude the opened object.
     consequences: items.length === parsed.objects.length ? getRenameWarnings(draftMetadata, items) : [],
     replan: (retryIds, replanSignal) =>
@@ -236,42 +243,42 @@ async function planDocument(item: ResolvedObject, planContext: PlanContext): Pro
     const document = await loadDocument({ ...item, resolved }, planContext)
     return { item, requests: buildRequests(document, planContext) }
   } catch (error) {
-    if (!isAppError(error) || isCancelled(error) || error.body.kind === 'unreachable') throw error
+    if (!isAppError(error) || isCanceled(error) || error.body.kind === 'unreachable') throw error
     return { item, requests: [buildFailedRequest(object, planContext.method.type, error.body)] }
   }
 }
 
 async function loadDocument(
-  { object, ref, resolved, namespace }: ResolvedObject & { readonly resolved: ResolvedKind },
-  { api, draftMetadata, method, getSchema, worker, signal, ...choices }: PlanContext,
-): Promise<Document> {
+  { object, ref, resolved: resolvedKind, namespace }: ResolvedObject & { readonly resolved: ResolvedKind },
+  { api, draftMetadata, method, getSchema, worker, signal, ...resolutions }: PlanContext,
+): Promise<WriteTarget> {
   const isSameRef = (other: ObjectRef | null = null) =>
     ref !== null && other !== null && refKey(other) === refKey(ref)
   const getPaths = (fields: PlanParams['leave'] = []) =>
     fields.filter(entry => isSameRef(entry.ref)).map(({ path }) => path)
-  const releasedPaths = getPaths(choices.release)
-  const preservedPaths = [...getPaths(choices.leave), ...releasedPaths]
-  const live = resolved.definedBy === null ? await readIfAllowed(api, { ref }, signal) : null
+  const releasedPaths = getPaths(resolutions.release)
+  const preservedPaths = [...getPaths(resolutions.leave), ...releasedPaths]
+  const live = resolvedKind.crdIndex === null ? await readIfAllowed(api, { ref }, signal) : null
   const schema = await getSchema(object)
-  const shouldIgnoreStatus = live !== null && object.status != null && hasStatusSubresource(api, resolved)
+  const shouldIgnoreStatus = live !== null && object.status != null && hasStatusSubresource(api, resolvedKind)
   const isStatusIgnored = shouldIgnoreStatus && !containsAll(live.status ?? {}, object.status)
-  const shape = getShape(schema)
+  const mergeSchema = getMergeSchema(schema)
   const document = {
     object,
     ref,
-    resolved,
+    resolvedKind,
     namespace,
     live,
     preservedPaths,
     releasedPaths,
-    shape,
+    schema: mergeSchema,
     isStatusIgnored,
   }
   const base = isSameRef(draftMetadata?.ref) ? (draftMetadata?.base ?? null) : null
   if (base === null) return { ...document, edit: null }
   if (live === null || method.type === 'create')
     return { ...document, object: prepareForRecreate(object), edit: null }
-  const manager = method.type === 'apply' ? method.manager : ownManager
+  const manager = method.type === 'apply' ? method.manager : appFieldManager
   const edited = shouldIgnoreStatus ? { ...object, status: undefined } : object
   const editInput = {
     base,
@@ -286,13 +293,13 @@ async function loadDocument(
 /** Orders all requests and sets their dependencies. */
 function orderRequests(
   planned: readonly PlannedDocument[],
-  locate: (source: LocatedObject) => NonNullable<PlannedRequest['locate']>,
+  locate: (source: LocatedObject) => NonNullable<PlannedRequest['locateField']>,
 ): readonly PlannedRequest[] {
   const ordered: PlannedRequest[] = []
   const lastStepByKey = new Map<string, number>()
   const getStepIndexes = (keys: readonly string[]) => keys.flatMap(key => lastStepByKey.get(key) ?? [])
   for (const { item, requests } of planned.toSorted(
-    (a, b) => stageOf(a.item.object) - stageOf(b.item.object),
+    (a, b) => getInstallRank(a.item.object) - getInstallRank(b.item.object),
   )) {
     const enabledBy = getStepIndexes(getDependencyKeys(item))
     // If an object appears twice, send its documents in order.
@@ -302,11 +309,11 @@ function orderRequests(
     for (const request of requests)
       ordered.push({
         ...request,
-        origin: getSourceId(item.source),
+        sourceId: getSourceId(item.source),
         position: { line, column },
-        locate: locate(item.source),
-        stage: stageOf(item.object),
-        after: [...dependencies, ...(request.after ?? []).map(index => index + offset)],
+        locateField: locate(item.source),
+        stage: getInstallRank(item.object),
+        dependsOn: [...dependencies, ...(request.dependsOn ?? []).map(index => index + offset)],
         enabledBy,
       })
     if (item.ref !== null) lastStepByKey.set(keyOf(item), ordered.length - 1)
@@ -317,11 +324,11 @@ function orderRequests(
 function buildFailedRequest(
   { kind, metadata }: KubeObject,
   verb: string,
-  problem: AppErrorBody,
+  knownError: AppErrorBody,
 ): PlannedRequest {
-  const subject = `${kind} ${metadata.name ?? ''}`.trim()
-  const title = `${verb} ${subject}`
-  return { ref: null, kind, subject, title, method: 'PATCH', path: '/', dryRun: 'none', problem }
+  const objectLabel = `${kind} ${metadata.name ?? ''}`.trim()
+  const title = `${verb} ${objectLabel}`
+  return { ref: null, kind, objectLabel, title, method: 'PATCH', path: '/', dryRun: 'none', knownError }
 }
 
 const patchTypes = {
@@ -352,11 +359,11 @@ function buildPatchRequest(
   return {
     ref,
     kind,
-    subject: name,
+    objectLabel: name,
     title: `patch ${name}`,
     method: 'PATCH',
     path: resourcePath(ref.resource, ref),
-    query: { fieldManager: ownManager, fieldValidation },
+    query: { fieldManager: appFieldManager, fieldValidation },
     contentType: patchTypes[patchType],
     dryRun: 'query',
     body: JSON.stringify(patch),

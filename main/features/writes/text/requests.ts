@@ -1,11 +1,11 @@
 import { resourcePath } from '#main/cluster/api/index.ts'
 import type { WriteMethod } from '#shared/ipc/index.ts'
-import { formatObjectName, ownManager } from '../plan/request.ts'
+import { appFieldManager, formatObjectName } from '../plan/request.ts'
 import { buildUpdate, concurrentChangeError } from '../plan/update.ts'
 import type { PlannedRequest } from '../types.ts'
 import { buildApplyRequests } from './apply.ts'
 import { toStatusRequest } from './status.ts'
-import type { Document } from './types.ts'
+import type { WriteTarget } from './types.ts'
 
 export interface WriteOptions {
   readonly method: Exclude<WriteMethod, { type: 'patch' }>
@@ -18,16 +18,22 @@ export interface WriteOptions {
  * @throws AppError `invalid` for an invalid name, or `conflict` if an edited field changed concurrently
  */
 export function buildRequests(
-  document: Document,
+  document: WriteTarget,
   { method, fieldValidation, subresource }: WriteOptions,
 ): readonly PlannedRequest[] {
-  const { object, ref, resolved, namespace, live, edit, shape, isStatusIgnored } = document
-  const name = formatObjectName(object.kind, { namespace, name: object.metadata.name ?? '' })
+  const { object, ref, resolvedKind, namespace, live, edit, schema, isStatusIgnored } = document
+  const displayName = formatObjectName(object.kind, { namespace, name: object.metadata.name ?? '' })
   const request: PlannedRequest = {
-    ...{ ref, kind: object.kind, subject: name, title: `${method.type} ${name}`, dryRun: 'query' },
+    ...{
+      ref,
+      kind: object.kind,
+      objectLabel: displayName,
+      title: `${method.type} ${displayName}`,
+      dryRun: 'query',
+    },
     method: method.type === 'create' ? 'POST' : 'PUT',
-    path: resourcePath(resolved, method.type === 'create' || ref === null ? { namespace } : ref),
-    query: { fieldManager: ownManager, fieldValidation },
+    path: resourcePath(resolvedKind, method.type === 'create' || ref === null ? { namespace } : ref),
+    query: { fieldManager: appFieldManager, fieldValidation },
     contentType: 'application/json',
     isStatusIgnored: isStatusIgnored && method.type !== 'create' && subresource === undefined,
   }
@@ -38,8 +44,8 @@ export function buildRequests(
     return isStatusIgnored ? [toStatusRequest({ ...request, method: 'PATCH', contentType, body })] : []
   }
   if (edit !== null && edit.concurrentChanges.length > 0) throw concurrentChangeError(edit.concurrentChanges)
-  if (method.type === 'apply') return buildApplyRequests(document, method, request, name)
-  if (edit !== null && live !== null) return [{ ...request, ...buildUpdate(edit.desired, live, shape) }]
+  if (method.type === 'apply') return buildApplyRequests(document, method, request, displayName)
+  if (edit !== null && live !== null) return [{ ...request, ...buildUpdate(edit.desired, live, schema) }]
   const metadata = { resourceVersion: live?.metadata.resourceVersion, ...object.metadata }
   return [{ ...request, body: JSON.stringify({ ...object, metadata }) }]
 }

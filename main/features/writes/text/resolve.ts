@@ -12,7 +12,7 @@ import type { LocatedObject } from './documents.ts'
 export interface ResolvedKind extends Resource {
   readonly isNamespaced: boolean
   /** Index of the manifest's CRD that defines the kind, or null if the kind is already served. */
-  readonly definedBy: number | null
+  readonly crdIndex: number | null
 }
 
 /**
@@ -30,7 +30,7 @@ export async function resolveKinds(
       .get()
       .resources.find(info => info.group === group && info.version === version && info.kind === kind)
     if (served === undefined) return crdKinds.get(`${apiVersion}/${kind}`) ?? null
-    return { group, version, resource: served.resource, isNamespaced: served.namespaced, definedBy: null }
+    return { group, version, resource: served.resource, isNamespaced: served.namespaced, crdIndex: null }
   }
   // Discovery may not include a recently created CRD yet.
   if (objects.some(({ object }) => find(object) === null)) await api.refreshDiscovery()
@@ -39,7 +39,7 @@ export async function resolveKinds(
 
 function collectCrdKinds(objects: readonly LocatedObject[]): ReadonlyMap<string, ResolvedKind> {
   const kinds = new Map<string, ResolvedKind>()
-  for (const [definedBy, { object }] of objects.entries()) {
+  for (const [crdIndex, { object }] of objects.entries()) {
     const { spec } = object
     if (object.kind !== 'CustomResourceDefinition' || !isMapping(spec) || !isMapping(spec.names)) continue
     const { kind, plural } = spec.names
@@ -52,7 +52,7 @@ function collectCrdKinds(objects: readonly LocatedObject[]): ReadonlyMap<string,
         ...groupVersion,
         resource: String(plural),
         isNamespaced,
-        definedBy,
+        crdIndex,
       })
     }
   }

@@ -10,11 +10,11 @@ export function hasStatusSubresource(api: ApiClient, resource: Resource): boolea
 }
 
 export function isStatusPatch(patch: unknown): boolean {
-  if (Array.isArray(patch)) return patch.some(step => /^\/status(\/|$)/.test(textAt(step, 'path')))
+  if (Array.isArray(patch)) return patch.some(op => /^\/status(\/|$)/.test(textAt(op, 'path')))
   return isMapping(patch) && patch.status !== undefined
 }
 
 /** Redirects a patch to the status subresource. */
 export function toStatusRequest(request: PlannedRequest): PlannedRequest {
-  return { ...request, title: `patch status of ${request.subject}`, path: `${request.path}/status` }
+  return { ...request, title: `patch status of ${request.objectLabel}`, path: `${request.path}/status` }
 }

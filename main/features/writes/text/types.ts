@@ -1,20 +1,20 @@
-import type { Shape } from '#shared/diff/index.ts'
+import type { MergeSchema } from '#shared/diff/index.ts'
 import type { FieldPath, KubeObject, ObjectRef } from '#shared/kube/index.ts'
-import type { Edit } from './edit.ts'
+import type { EditResult } from './edit.ts'
 import type { ResolvedKind } from './resolve.ts'
 
 /** One object of a manifest, with its live state. */
-export interface Document {
+export interface WriteTarget {
   readonly object: KubeObject
   readonly ref: ObjectRef | null
-  readonly resolved: ResolvedKind
+  readonly resolvedKind: ResolvedKind
   readonly namespace: string
   readonly live: KubeObject | null
-  readonly shape: Shape
+  readonly schema: MergeSchema
   /** The manifest changes `status`, and the kind has a status subresource. */
   readonly isStatusIgnored: boolean
   /** Set for an existing object that was opened in the editor. Other objects are sent as written. */
-  readonly edit: Edit | null
+  readonly edit: EditResult | null
   /** Fields to leave unchanged. */
   readonly preservedPaths: readonly FieldPath[]
   /** The subset of `preservedPaths` whose ownership is also released. */

@@ -1,10 +1,10 @@
 import {
   compare,
+  createMergeSchema,
   listChanges,
+  type MergeSchema,
   mergeThreeWay,
-  type Shape,
-  shapeFromSchema,
-  unknownShape,
+  unknownSchema,
 } from '#shared/diff/index.ts'
 import { assertNever } from '#shared/errors/index.ts'
 import type { AttributedChange, KindSchema } from '#shared/ipc/index.ts'
@@ -13,7 +13,7 @@ import { computeEdits } from '#shared/manifest/edits.ts'
 import { type AttributionOptions, attributeChanges } from '../plan/changes.ts'
 import { withFieldFrom } from '../plan/fields.ts'
 import { locateServerField, type ParsedDocuments, readDocuments } from '../text/documents.ts'
-import { computeEdit, type Edit, type EditInput } from '../text/edit.ts'
+import { computeEdit, type EditInput, type EditResult } from '../text/edit.ts'
 
 /** Pure computations on potentially large manifests. */
 export type Job =
@@ -30,7 +30,7 @@ export type Job =
       readonly type: 'changes'
       readonly live: KubeObject | null
       readonly result: KubeObject
-      readonly attribution: Omit<AttributionOptions, 'shape'>
+      readonly attribution: Omit<AttributionOptions, 'schema'>
       readonly schema: KindSchema | null
     }
   | {
@@ -46,22 +46,22 @@ export type Job =
 export interface JobResults {
   readonly read: ParsedDocuments
   readonly locate: { readonly line: number; readonly column: number } | null
-  readonly edit: Edit
+  readonly edit: EditResult
   readonly changes: readonly AttributedChange[]
   /** Null if the text is invalid or does not contain the object. */
   readonly merge: ReturnType<typeof mergeText>
 }
 
-const shapes = new WeakMap<KindSchema, Shape>()
+const mergeSchemas = new WeakMap<KindSchema, MergeSchema>()
 
 /** Derives the list types and merge keys from an OpenAPI schema. The result is cached. */
-export function getShape(schema: KindSchema | null): Shape {
-  if (schema === null) return unknownShape
-  const cached = shapes.get(schema)
+export function getMergeSchema(schema: KindSchema | null): MergeSchema {
+  if (schema === null) return unknownSchema
+  const cached = mergeSchemas.get(schema)
   if (cached !== undefined) return cached
-  const shape = shapeFromSchema(schema)
-  shapes.set(schema, shape)
-  return shape
+  const mergeSchema = createMergeSchema(schema)
+  mergeSchemas.set(schema, mergeSchema)
+  return mergeSchema
 }
 
 export function runJob<J extends Job>(job: J): JobResults[J['type']] {
@@ -75,9 +75,12 @@ function dispatch(job: Job): JobResults[Job['type']] {
     case 'locate':
       return locateServerField(job.text, job.document, job.path, job.field)
     case 'edit':
-      return computeEdit(job, getShape(job.schema))
+      return computeEdit(job, getMergeSchema(job.schema))
     case 'changes':
-      return attributeChanges(job.live, job.result, { ...job.attribution, shape: getShape(job.schema) })
+      return attributeChanges(job.live, job.result, {
+        ...job.attribution,
+        schema: getMergeSchema(job.schema),
+      })
     case 'merge':
       return mergeText(job)
     default:
@@ -88,7 +91,7 @@ function dispatch(job: Job): JobResults[Job['type']] {
 const maxReportedChanges = 200
 
 function mergeText({ text, base, theirs, acceptedPaths, schema }: Extract<Job, { type: 'merge' }>) {
-  const shape = getShape(schema)
+  const mergeSchema = getMergeSchema(schema)
   const { objects, problems } = readDocuments(text)
   const edited = objects.find(
     ({ object }) => object.kind === base.kind && object.metadata.name === base.metadata.name,
@@ -99,12 +102,17 @@ function mergeText({ text, base, theirs, acceptedPaths, schema }: Extract<Job, {
     (object, path) => withFieldFrom(object, theirs, path),
     edited.object,
   )
-  const { merged: mergedObject, conflicts } = mergeThreeWay({ base, mine: resolved, theirs, shape })
+  const { merged: mergedObject, conflicts } = mergeThreeWay({
+    base,
+    mine: resolved,
+    theirs,
+    shape: mergeSchema,
+  })
   return {
     mine: edited.object,
-    edits: computeEdits(text, edited.document, mergedObject, shape),
+    edits: computeEdits(text, edited.document, mergedObject, mergeSchema),
     conflicts: conflicts.map(({ path }) => path),
-    theirChanges: listChanges(compare(base, theirs, { shape }))
+    theirChanges: listChanges(compare(base, theirs, { schema: mergeSchema }))
       .slice(0, maxReportedChanges)
       .map(({ path, kind }) => ({ path, kind })),
   }

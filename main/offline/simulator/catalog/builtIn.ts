@@ -36,18 +36,18 @@ export function getBuiltInResources(): readonly ResourceInfo[] {
   )
 }
 
-const documents = new Map<string, Fields>()
+const schemasByPath = new Map<string, Fields>()
 
 /** Returns the bundled OpenAPI schemas of a kind's API version. `root` names the kind's own schema. */
 export function getBuiltInSchema(
   kind: GroupVersionKind,
 ): { readonly root: string; readonly schemas: Fields } | null {
   const path = `${kind.group === '' ? 'api' : 'apis'}/${apiVersionOf(kind)}`
-  let schemas = documents.get(path)
+  let schemas = schemasByPath.get(path)
   if (schemas === undefined) {
     const bytes = readOpenApiDocument(path)
     schemas = fieldsOf(bytes && at(JSON.parse(gunzipSync(bytes).toString('utf8')), 'components', 'schemas'))
-    documents.set(path, schemas)
+    schemasByPath.set(path, schemas)
   }
   const [root] =
     Object.entries(schemas).find(([, schema]) =>

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto'
 import { at } from '#shared/kube/index.ts'
 import { readSchemaFile } from '../schemas.ts'
 import { type SnapshotStore, type StoredObject, type StoredResource, unpack } from '../store/index.ts'
-import { type ColumnDefinition, createRowPrinter, text } from '../tables/index.ts'
+import { type ColumnDefinition, createRowPrinter, toText } from '../tables/index.ts'
 import { buildCustomGroups, buildCustomResources } from './custom.ts'
 import type { GroupDiscovery, ResourceDiscovery } from './discovery.ts'
 import {
@@ -25,7 +25,7 @@ interface CatalogState {
   readonly resources: ReadonlyMap<string, ServedResource>
   readonly etags: { readonly core: string; readonly named: string }
   readonly crdRevision: string
-  readonly crds: ReadonlyMap<string, readonly StoredObject[]>
+  readonly crdsByGroup: ReadonlyMap<string, readonly StoredObject[]>
 }
 
 /** The built-in API groups, as captured from a real server. */
@@ -37,7 +37,7 @@ export function readBuiltInGroups(): readonly GroupDiscovery[] {
 export class Catalog {
   readonly #store: SnapshotStore
   readonly #extraKinds: ExtraKinds
-  readonly #builtIn: readonly GroupDiscovery[]
+  readonly #builtInGroups: readonly GroupDiscovery[]
   readonly #columns: ReadonlyMap<string, readonly ColumnDefinition[]>
   readonly #unsubscribe: () => void
   #state: CatalogState | null = null
@@ -45,7 +45,7 @@ export class Catalog {
   constructor(store: SnapshotStore, extraKinds: ExtraKinds = noExtraKinds) {
     this.#store = store
     this.#extraKinds = extraKinds
-    this.#builtIn = omitHiddenResources(readBuiltInGroups(), extraKinds)
+    this.#builtInGroups = omitHiddenResources(readBuiltInGroups(), extraKinds)
     this.#columns = new Map(
       Object.entries(readSchemaFile('columns.json.gz') as Record<string, ColumnDefinition[]>),
     )
@@ -69,7 +69,7 @@ export class Catalog {
   }
 
   getCrds(group: string): readonly StoredObject[] {
-    return this.#getState().crds.get(group) ?? []
+    return this.#getState().crdsByGroup.get(group) ?? []
   }
 
   /** Changes whenever a CRD changes. */
@@ -87,15 +87,15 @@ export class Catalog {
   }
 
   #build(): CatalogState {
-    const stored = this.#store.collection(crdResource).listStored()
-    const crds = stored.map(unpack)
+    const storedCrds = this.#store.collection(crdResource).listStored()
+    const crds = storedCrds.map(unpack)
     const groups = mergeGroups([
-      ...this.#builtIn,
+      ...this.#builtInGroups,
       ...buildCustomGroups(crds),
       ...buildInferredGroups(this.#extraKinds.inferred),
     ])
     const resources = new Map<string, ServedResource>()
-    for (const group of this.#builtIn)
+    for (const group of this.#builtInGroups)
       for (const version of group.versions)
         for (const resource of version.resources) {
           const served = this.#toServedResource(group.metadata.name ?? '', version.version, resource)
@@ -120,7 +120,7 @@ export class Catalog {
       groups,
       resources,
       etags,
-      crds: groupCrdsByApiGroup(stored, crds),
+      crdsByGroup: groupCrdsByApiGroup(storedCrds, crds),
       crdRevision: String(++buildCount),
     }
   }
@@ -154,12 +154,12 @@ export class Catalog {
 let buildCount = 0
 
 function groupCrdsByApiGroup(
-  stored: readonly StoredObject[],
+  storedCrds: readonly StoredObject[],
   crds: readonly unknown[],
 ): ReadonlyMap<string, readonly StoredObject[]> {
   const groups = new Map<string, StoredObject[]>()
-  for (const [index, entry] of stored.entries()) {
-    const group = text(at(crds[index], 'spec', 'group'))
+  for (const [index, entry] of storedCrds.entries()) {
+    const group = toText(at(crds[index], 'spec', 'group'))
     groups.set(group, [...(groups.get(group) ?? []), entry])
   }
   return groups

@@ -1,5 +1,5 @@
 import { at, type KubeObject, listAt } from '#shared/kube/index.ts'
-import { buildCustomTable, type ColumnDefinition, text, withName } from '../tables/index.ts'
+import { buildCustomTable, type ColumnDefinition, toText, withNameCell } from '../tables/index.ts'
 import type { GroupDiscovery, ResourceDiscovery } from './discovery.ts'
 import type { ServedResource } from './served.ts'
 
@@ -19,8 +19,8 @@ function getServedVersions(crds: readonly KubeObject[]): readonly CustomVersion[
       .filter(versionSpec => at(versionSpec, 'served') === true)
       .map(versionSpec => ({
         crd,
-        group: text(at(crd, 'spec', 'group')),
-        version: text(at(versionSpec, 'name')),
+        group: toText(at(crd, 'spec', 'group')),
+        version: toText(at(versionSpec, 'name')),
         versionSpec,
       })),
   )
@@ -53,9 +53,9 @@ function getVersionPriority(version: string): number {
 
 function toResourceDiscovery({ crd, group, version, versionSpec }: CustomVersion): ResourceDiscovery {
   const names = at(crd, 'spec', 'names')
-  const kind = text(at(names, 'kind'))
+  const kind = toText(at(names, 'kind'))
   const responseKind = { group, version, kind }
-  const getNames = (field: string): readonly string[] => listAt(names, field).map(name => text(name))
+  const getNames = (field: string): readonly string[] => listAt(names, field).map(name => toText(name))
   const subresources = subresourcesOf(versionSpec).map(subresource => ({
     subresource,
     responseKind:
@@ -65,10 +65,10 @@ function toResourceDiscovery({ crd, group, version, versionSpec }: CustomVersion
   const shortNames = getNames('shortNames')
   const categories = getNames('categories')
   return {
-    resource: text(at(names, 'plural')),
+    resource: toText(at(names, 'plural')),
     responseKind,
     scope: at(crd, 'spec', 'scope') === 'Namespaced' ? 'Namespaced' : 'Cluster',
-    singularResource: text(at(names, 'singular'), kind.toLowerCase()),
+    singularResource: toText(at(names, 'singular'), kind.toLowerCase()),
     verbs,
     ...(shortNames.length === 0 ? {} : { shortNames }),
     ...(categories.length === 0 ? {} : { categories }),
@@ -89,15 +89,15 @@ export function buildCustomResources(
     return {
       group,
       version,
-      resource: text(at(crd, 'spec', 'names', 'plural')),
-      kind: text(at(crd, 'spec', 'names', 'kind')),
+      resource: toText(at(crd, 'spec', 'names', 'plural')),
+      kind: toText(at(crd, 'spec', 'names', 'kind')),
       namespaced: at(crd, 'spec', 'scope') === 'Namespaced',
       verbs,
       subresources: subresourcesOf(versionSpec),
       columns: table.columns,
-      print: withName(table.print),
+      print: withNameCell(table.print),
       selectableFields: listAt(versionSpec, 'selectableFields').map(field =>
-        text(at(field, 'jsonPath')).replace(/^\./, ''),
+        toText(at(field, 'jsonPath')).replace(/^\./, ''),
       ),
       isCustom: true,
     }

@@ -1,5 +1,5 @@
 import type { StoredResource } from '../store/index.ts'
-import { buildCustomTable, type ColumnDefinition, createRowPrinter, withName } from '../tables/index.ts'
+import { buildCustomTable, type ColumnDefinition, createRowPrinter, withNameCell } from '../tables/index.ts'
 import type { GroupDiscovery, ResourceDiscovery, VersionDiscovery } from './discovery.ts'
 import type { ServedResource } from './served.ts'
 
@@ -9,7 +9,7 @@ export interface InferredKind extends StoredResource {
   readonly kind: string
   readonly namespaced: boolean
   /** The storage key. Each version is stored separately, because versions can have different fields. */
-  readonly stored: StoredResource
+  readonly storageResource: StoredResource
 }
 
 /** Adjustments to the catalog, based on the objects in the store. */
@@ -21,7 +21,7 @@ export interface ExtraKinds {
 
 export const noExtraKinds: ExtraKinds = { inferred: [], hidden: new Set() }
 
-const verbs = ['get', 'list', 'watch']
+const readOnlyVerbs = ['get', 'list', 'watch']
 
 export function omitHiddenResources(
   groups: readonly GroupDiscovery[],
@@ -46,7 +46,7 @@ export function buildInferredGroups(kinds: readonly InferredKind[]): readonly Gr
       responseKind: { group, version, kind },
       scope: namespaced ? 'Namespaced' : 'Cluster',
       singularResource: kind.toLowerCase(),
-      verbs,
+      verbs: readOnlyVerbs,
     }
     return {
       metadata: group === '' ? {} : { name: group },
@@ -95,19 +95,19 @@ export function buildInferredResource(
   nameColumn: ColumnDefinition,
   columns: readonly ColumnDefinition[] | null,
 ): ServedResource {
-  const { group, version, resource, namespaced, stored } = kind
+  const { group, version, resource, namespaced, storageResource } = kind
   const table = buildCustomTable({}, nameColumn)
   return {
     group,
     version,
     resource,
-    stored,
+    storageResource,
     kind: kind.kind,
     namespaced,
-    verbs,
+    verbs: readOnlyVerbs,
     subresources: [],
     columns: columns ?? table.columns,
-    print: columns === null ? withName(table.print) : createRowPrinter(group, resource, columns),
+    print: columns === null ? withNameCell(table.print) : createRowPrinter(group, resource, columns),
     selectableFields: [],
     isCustom: true,
   }

@@ -2,22 +2,22 @@ import { createHash } from 'node:crypto'
 import { at, fieldsOf, listAt } from '#shared/kube/index.ts'
 import { readOpenApiDocument } from '../schemas.ts'
 import { unpack } from '../store/index.ts'
-import { text } from '../tables/index.ts'
+import { toText } from '../tables/index.ts'
 import type { Catalog } from './catalog.ts'
 
 /** Bundled documents are gzipped, and generated ones are plain JSON. `hash` identifies the content. */
 export type OpenApiDocument =
-  | { readonly format: 'gzip'; readonly bytes: Buffer; readonly tag: string }
-  | { readonly format: 'json'; readonly text: string; readonly tag: string }
+  | { readonly format: 'gzip'; readonly bytes: Buffer; readonly hash: string }
+  | { readonly format: 'json'; readonly text: string; readonly hash: string }
 
 /** The document of `api/v1` or `apis/GROUP/VERSION`, or null when it is not served. */
 export function getOpenApiDocument(catalog: Catalog, path: string): OpenApiDocument | null {
   if (!listGroupVersionPaths(catalog).includes(path)) return null
   const bytes = readOpenApiDocument(path)
-  if (bytes !== null) return { format: 'gzip', bytes, tag: hash(bytes) }
+  if (bytes !== null) return { format: 'gzip', bytes, hash: computeHash(bytes) }
   const [, group = '', version = ''] = path.split('/')
   const body = JSON.stringify(buildCrdDocument(catalog, group, version))
-  return { format: 'json', text: body, tag: hash(body) }
+  return { format: 'json', text: body, hash: computeHash(body) }
 }
 
 /** Cached because building an index reads every CRD. */
@@ -38,7 +38,7 @@ function buildIndex(catalog: Catalog): object {
     const document = getOpenApiDocument(catalog, path)
     return document === null
       ? []
-      : [[path, { serverRelativeURL: `/openapi/v3/${path}?hash=${document.tag}` }] as const]
+      : [[path, { serverRelativeURL: `/openapi/v3/${path}?hash=${document.hash}` }] as const]
   })
   return { paths: Object.fromEntries(entries) }
 }
@@ -51,7 +51,7 @@ function listGroupVersionPaths(catalog: Catalog): readonly string[] {
   )
 }
 
-function hash(content: Buffer | string): string {
+function computeHash(content: Buffer | string): string {
   return createHash('sha512').update(content).digest('hex').toUpperCase()
 }
 
@@ -63,9 +63,9 @@ function buildCrdDocument(catalog: Catalog, group: string, version: string): obj
     const crd = unpack(stored)
     const versionSpec = listAt(crd, 'spec', 'versions').find(entry => at(entry, 'name') === version)
     if (versionSpec === undefined) continue
-    const kind = text(at(crd, 'spec', 'names', 'kind'))
+    const kind = toText(at(crd, 'spec', 'names', 'kind'))
     const path = `/apis/${group}/${version}${at(crd, 'spec', 'scope') === 'Namespaced' ? '/namespaces/{namespace}' : ''}`
-    paths[`${path}/${text(at(crd, 'spec', 'names', 'plural'))}`] = {
+    paths[`${path}/${toText(at(crd, 'spec', 'names', 'plural'))}`] = {
       get: {
         'x-kubernetes-action': 'list',
         'x-kubernetes-group-version-kind': { group, version, kind },

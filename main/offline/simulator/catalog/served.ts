@@ -5,7 +5,7 @@ import type { ColumnDefinition, RowPrinter } from '../tables/index.ts'
 export interface ServedResource extends StoredResource {
   readonly version: string
   /** Overrides the storage key, which defaults to the group and plural name. */
-  readonly stored?: StoredResource
+  readonly storageResource?: StoredResource
   readonly kind: string
   readonly namespaced: boolean
   readonly verbs: readonly string[]

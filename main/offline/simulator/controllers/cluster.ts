@@ -40,7 +40,7 @@ export const resourceTypes = {
 const nameSuffixAlphabet = 'bcdfghjklmnpqrstvwxz2456789'
 
 /** Reads and writes the store for the simulated controllers. These writes bypass admission. */
-export class Cluster {
+export class ControllerClient {
   readonly store: SnapshotStore
   readonly catalog: Catalog
   readonly #clock: Clock
@@ -119,26 +119,26 @@ export class Cluster {
     resource: StoredResource,
     namespace: string,
     prefix: string,
-    ...parts: readonly string[]
+    ...hashInputs: readonly string[]
   ): string {
     for (let attempt = 0; ; attempt++) {
-      const name = prefix + this.hashSuffix(5, ...parts, String(attempt))
+      const name = prefix + this.hashSuffix(5, ...hashInputs, String(attempt))
       if (this.store.get(resource, namespace, name) === null) return name
     }
   }
 
-  hashSuffix(length: number, ...parts: readonly string[]): string {
+  hashSuffix(length: number, ...hashInputs: readonly string[]): string {
     const hash = createHash('sha256')
-      .update([this.#seed, ...parts].join('|'))
+      .update([this.#seed, ...hashInputs].join('|'))
       .digest()
     return [...hash.subarray(0, length)]
       .map(byte => nameSuffixAlphabet[byte % nameSuffixAlphabet.length])
       .join('')
   }
 
-  #generateUid(...parts: readonly string[]): string {
+  #generateUid(...hashInputs: readonly string[]): string {
     const hex = createHash('sha256')
-      .update([this.#seed, ++this.#createdCount, ...parts].join('|'))
+      .update([this.#seed, ++this.#createdCount, ...hashInputs].join('|'))
       .digest('hex')
     return `${hex.slice(0, 8)}-${hex.slice(8, 12)}-4${hex.slice(13, 16)}-a${hex.slice(17, 20)}-${hex.slice(20, 32)}`
   }
@@ -188,11 +188,11 @@ export function getSpecNumber(object: KubeObject, field: string, fallback: numbe
 }
 
 /** Caps the Pods per workload, because users can request any replica count. */
-export const maxPods = 500
+export const maxPodsPerWorkload = 500
 
 function isSameObject(a: KubeObject, b: KubeObject): boolean {
-  const toJson = (item: KubeObject): never => JSON.parse(JSON.stringify(item)) as never
-  return isEqual(toJson(a), toJson(b))
+  const jsonRoundTrip = (item: KubeObject): never => JSON.parse(JSON.stringify(item)) as never
+  return isEqual(jsonRoundTrip(a), jsonRoundTrip(b))
 }
 
 export interface ResourceObject {

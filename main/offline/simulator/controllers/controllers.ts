@@ -2,7 +2,7 @@ import type { Clock, Timer } from '#shared/async/index.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
 import type { Change, StoredResource } from '../store/index.ts'
 import {
-  Cluster,
+  ControllerClient,
   type ControllerOptions,
   isTerminating,
   type ResourceObject,
@@ -24,7 +24,7 @@ import { reconcileStorage } from './storage.ts'
 /** Delays reconciliation so that users can watch each step. */
 const reconcileDelayMs = 250
 
-type Reconciler = (cluster: Cluster, object: KubeObject) => void
+type Reconciler = (cluster: ControllerClient, object: KubeObject) => void
 
 const keyOf = ({ group, resource }: StoredResource): string => `${group}/${resource}`
 
@@ -43,7 +43,7 @@ const reconcilers: ReadonlyMap<string, Reconciler> = new Map([
  * it or one of its dependents, which makes it "managed". Other workloads keep their initial state.
  */
 export class Controllers {
-  readonly #cluster: Cluster
+  readonly #cluster: ControllerClient
   readonly #clock: Clock
   readonly #garbageCollector: GarbageCollector
   readonly #kubelet: Kubelet
@@ -52,8 +52,8 @@ export class Controllers {
   /** UIDs of managed workloads that need reconciling. */
   readonly #dirty = new Set<string>()
   /** Namespaces and CRDs to reconcile in the next run, keyed by UID. */
-  readonly #namespaces = new Map<string, KubeObject>()
-  readonly #crds = new Map<string, KubeObject>()
+  readonly #namespaceQueue = new Map<string, KubeObject>()
+  readonly #crdQueue = new Map<string, KubeObject>()
   /** Namespaces whose PDBs need recalculating. */
   readonly #pdbNamespaces = new Set<string>()
   /** Namespaces whose Service endpoints may have changed. */
@@ -62,7 +62,7 @@ export class Controllers {
   #dueAt = Number.POSITIVE_INFINITY
 
   constructor(options: ControllerOptions) {
-    this.#cluster = new Cluster(options)
+    this.#cluster = new ControllerClient(options)
     this.#clock = options.clock
     this.#garbageCollector = new GarbageCollector(this.#cluster)
     this.#kubelet = new Kubelet(this.#cluster)
@@ -118,16 +118,16 @@ export class Controllers {
     if (key === keyOf(resourceTypes.nodes)) this.#enqueueDaemonSets()
     if (key === keyOf(resourceTypes.pods) || key === keyOf(resourceTypes.pdbs))
       this.#pdbNamespaces.add(namespace)
-    const isManagedPod =
+    const affectsEndpoints =
       key === keyOf(resourceTypes.pods) && (this.#hasManagedOwner(object) || isTerminating(object))
-    if (isManagedPod) this.#serviceNamespaces.add(namespace)
+    if (affectsEndpoints) this.#serviceNamespaces.add(namespace)
     if (
       key === keyOf(resourceTypes.namespaces) &&
       type !== 'DELETED' &&
       (previous === null || isTerminating(object))
     )
-      this.#namespaces.set(uid, object)
-    if (key === keyOf(resourceTypes.crds) && type !== 'DELETED') this.#crds.set(uid, object)
+      this.#namespaceQueue.set(uid, object)
+    if (key === keyOf(resourceTypes.crds) && type !== 'DELETED') this.#crdQueue.set(uid, object)
     this.#schedule(reconcileDelayMs)
   }
 
@@ -178,21 +178,21 @@ export class Controllers {
   }
 
   #reconcileCrds(): void {
-    for (const queued of drain(this.#crds)) {
+    for (const queued of drain(this.#crdQueue)) {
       const crd = this.#cluster.getLatest(resourceTypes.crds, queued)
       if (crd === null) continue
       reconcileCrd(this.#cluster, crd)
-      if (isTerminating(crd)) this.#requeue(this.#crds, resourceTypes.crds, crd)
+      if (isTerminating(crd)) this.#requeue(this.#crdQueue, resourceTypes.crds, crd)
     }
   }
 
   #reconcileNamespaces(): void {
-    for (const queued of drain(this.#namespaces)) {
+    for (const queued of drain(this.#namespaceQueue)) {
       const namespace = this.#cluster.getLatest(resourceTypes.namespaces, queued)
       if (namespace === null) continue
       if (isTerminating(namespace)) finalizeNamespace(this.#cluster, namespace)
       else initializeNamespace(this.#cluster, namespace)
-      if (isTerminating(namespace)) this.#requeue(this.#namespaces, resourceTypes.namespaces, namespace)
+      if (isTerminating(namespace)) this.#requeue(this.#namespaceQueue, resourceTypes.namespaces, namespace)
     }
   }
 
@@ -214,7 +214,7 @@ export class Controllers {
 }
 
 function drain<Item>(queue: Map<string, Item> | Set<Item>): readonly Item[] {
-  const objects = [...queue.values()]
+  const items = [...queue.values()]
   queue.clear()
-  return objects
+  return items
 }

@@ -1,20 +1,20 @@
 import { at, fieldsOf, type KubeObject, listAt } from '#shared/kube/index.ts'
 import { crdFinalizer } from '../lifecycle/deletion.ts'
-import { text } from '../tables/index.ts'
-import { type Cluster, isTerminating, resourceTypes } from './cluster.ts'
+import { toText } from '../tables/index.ts'
+import { type ControllerClient, isTerminating, resourceTypes } from './cluster.ts'
 import { withoutFinalizer } from './garbageCollector.ts'
 
 /** Marks a CRD as established, or deletes its custom resources if it is terminating. */
-export function reconcileCrd(cluster: Cluster, crd: KubeObject): void {
+export function reconcileCrd(cluster: ControllerClient, crd: KubeObject): void {
   if (isTerminating(crd)) deleteCustomResources(cluster, crd)
   else cluster.setStatus(resourceTypes.crds, crd, buildEstablishedStatus(crd, cluster.timestamp))
 }
 
 function buildEstablishedStatus(crd: KubeObject, now: string): object {
   const { spec, status } = crd
-  const existing = listAt(status, 'conditions')
+  const existingConditions = listAt(status, 'conditions')
   const condition = (type: string, reason: string, message: string): unknown =>
-    existing.find(item => at(item, 'type') === type && at(item, 'status') === 'True') ?? {
+    existingConditions.find(item => at(item, 'type') === type && at(item, 'status') === 'True') ?? {
       type,
       status: 'True',
       lastTransitionTime: now,
@@ -22,25 +22,25 @@ function buildEstablishedStatus(crd: KubeObject, now: string): object {
       message,
     }
   const storageVersion = listAt(spec, 'versions').find(item => at(item, 'storage') === true)
-  const storedVersions = listAt(status, 'storedVersions').map(item => text(item))
+  const storedVersions = listAt(status, 'storedVersions').map(item => toText(item))
   return {
     conditions: [
       condition('NamesAccepted', 'NoConflicts', 'no conflicts found'),
       condition('Established', 'InitialNamesAccepted', 'the initial names have been accepted'),
     ],
     acceptedNames: fieldsOf(at(spec, 'names')),
-    storedVersions: [...new Set([...storedVersions, text(at(storageVersion, 'name'))])].filter(
+    storedVersions: [...new Set([...storedVersions, toText(at(storageVersion, 'name'))])].filter(
       item => item !== '',
     ),
   }
 }
 
-function deleteCustomResources(cluster: Cluster, crd: KubeObject): void {
+function deleteCustomResources(cluster: ControllerClient, crd: KubeObject): void {
   const finalizers = crd.metadata.finalizers ?? []
   if (!finalizers.includes(crdFinalizer)) return
   const resource = {
-    group: text(at(crd, 'spec', 'group')),
-    resource: text(at(crd, 'spec', 'names', 'plural')),
+    group: toText(at(crd, 'spec', 'group')),
+    resource: toText(at(crd, 'spec', 'names', 'plural')),
   }
   const listObjects = () => cluster.store.list(resource)
   for (const object of listObjects()) if (!isTerminating(object)) cluster.delete(resource, object)

@@ -1,37 +1,37 @@
 import { at, type KubeObject } from '#shared/kube/index.ts'
-import { text } from '../tables/index.ts'
-import { type Cluster, isPodFinished, isTerminating, resourceTypes } from './cluster.ts'
-import { adopt, isReady, podFromTemplate } from './replicas.ts'
-import { ensureCurrentRevision, hashOf } from './revisions.ts'
+import { toText } from '../tables/index.ts'
+import { type ControllerClient, isPodFinished, isTerminating, resourceTypes } from './cluster.ts'
+import { adoptOrphans, isReady, podFromTemplate } from './replicas.ts'
+import { ensureCurrentRevision, revisionHashOf } from './revisions.ts'
 import { canRunDaemonPod, daemonTolerations } from './scheduler.ts'
 
-const component = 'daemonset-controller'
-const nodeOf = (pod: KubeObject): string => text(at(pod, 'spec', 'nodeName'))
+const eventSource = 'daemonset-controller'
+const nodeNameOf = (pod: KubeObject): string => toText(at(pod, 'spec', 'nodeName'))
 
 /** Runs one Pod on each eligible node, and replaces outdated Pods one at a time. */
-export function reconcileDaemonSet(cluster: Cluster, daemonSet: KubeObject): void {
+export function reconcileDaemonSet(cluster: ControllerClient, daemonSet: KubeObject): void {
   if (isTerminating(daemonSet)) return
-  adopt(cluster, resourceTypes.pods, daemonSet)
-  const hash = hashOf(ensureCurrentRevision(cluster, daemonSet))
+  adoptOrphans(cluster, resourceTypes.pods, daemonSet)
+  const hash = revisionHashOf(ensureCurrentRevision(cluster, daemonSet))
   const template = at(daemonSet, 'spec', 'template')
   const nodeNames = cluster.store
     .list(resourceTypes.nodes)
     .filter(node => canRunDaemonPod(node, podFromTemplate(daemonSet, template, '')))
     .map(({ metadata }) => metadata.name)
   for (const name of nodeNames) {
-    const hasPod = listPods(cluster, daemonSet).some(pod => nodeOf(pod) === name)
+    const hasPod = listPods(cluster, daemonSet).some(pod => nodeNameOf(pod) === name)
     if (!hasPod) addPod(cluster, daemonSet, name, hash)
   }
   for (const pod of listPods(cluster, daemonSet))
-    if (!nodeNames.includes(nodeOf(pod))) deletePod(cluster, daemonSet, pod)
+    if (!nodeNames.includes(nodeNameOf(pod))) deletePod(cluster, daemonSet, pod)
   replaceOutdated(cluster, daemonSet, hash)
   updateStatus(cluster, daemonSet, nodeNames.length, hash)
 }
 
-const listPods = (cluster: Cluster, daemonSet: KubeObject): readonly KubeObject[] =>
+const listPods = (cluster: ControllerClient, daemonSet: KubeObject): readonly KubeObject[] =>
   cluster.listControlled(resourceTypes.pods, daemonSet).filter(pod => !isPodFinished(pod))
 
-function addPod(cluster: Cluster, daemonSet: KubeObject, node: string, hash: string): void {
+function addPod(cluster: ControllerClient, daemonSet: KubeObject, node: string, hash: string): void {
   const { name, namespace = '', uid = '' } = daemonSet.metadata
   const podName = cluster.generateName(resourceTypes.pods, namespace, `${name}-`, uid, node)
   const labels = { 'controller-revision-hash': hash, 'pod-template-generation': '1' }
@@ -41,19 +41,19 @@ function addPod(cluster: Cluster, daemonSet: KubeObject, node: string, hash: str
   })
   const spec = { ...(pod.spec as object), tolerations: daemonTolerations(pod) }
   cluster.create(resourceTypes.pods, { ...pod, spec })
-  cluster.recordEvent(daemonSet, 'SuccessfulCreate', `Created pod: ${podName}`, component)
+  cluster.recordEvent(daemonSet, 'SuccessfulCreate', `Created pod: ${podName}`, eventSource)
 }
 
-function deletePod(cluster: Cluster, daemonSet: KubeObject, pod: KubeObject): void {
+function deletePod(cluster: ControllerClient, daemonSet: KubeObject, pod: KubeObject): void {
   if (isTerminating(pod)) return
   cluster.delete(resourceTypes.pods, pod)
-  cluster.recordEvent(daemonSet, 'SuccessfulDelete', `Deleted pod: ${pod.metadata.name}`, component)
+  cluster.recordEvent(daemonSet, 'SuccessfulDelete', `Deleted pod: ${pod.metadata.name}`, eventSource)
 }
 
 const hasRevision = (pod: KubeObject, hash: string): boolean =>
   pod.metadata.labels?.['controller-revision-hash'] === hash
 
-function replaceOutdated(cluster: Cluster, daemonSet: KubeObject, hash: string): void {
+function replaceOutdated(cluster: ControllerClient, daemonSet: KubeObject, hash: string): void {
   if (at(daemonSet, 'spec', 'updateStrategy', 'type') === 'OnDelete') return
   const pods = listPods(cluster, daemonSet)
   const outdated = pods.filter(pod => !hasRevision(pod, hash))
@@ -61,7 +61,12 @@ function replaceOutdated(cluster: Cluster, daemonSet: KubeObject, hash: string):
   if (next !== undefined && (pods.every(isReady) || !isReady(next))) deletePod(cluster, daemonSet, next)
 }
 
-function updateStatus(cluster: Cluster, original: KubeObject, desiredCount: number, hash: string): void {
+function updateStatus(
+  cluster: ControllerClient,
+  original: KubeObject,
+  desiredCount: number,
+  hash: string,
+): void {
   const daemonSet = cluster.getLatest(resourceTypes.daemonSets, original)
   if (daemonSet === null) return
   const pods = listPods(cluster, daemonSet).filter(pod => !isTerminating(pod))

@@ -1,44 +1,55 @@
 import { at, fieldsOf, findCondition, type JsonObject, type KubeObject } from '#shared/kube/index.ts'
-import { integer, text } from '../tables/index.ts'
-import { type Cluster, getSpecNumber, isTerminating, newControllerRef, resourceTypes } from './cluster.ts'
-import { adopt } from './replicas.ts'
+import { toInteger, toText } from '../tables/index.ts'
+import {
+  type ControllerClient,
+  getSpecNumber,
+  isTerminating,
+  newControllerRef,
+  resourceTypes,
+} from './cluster.ts'
+import { adoptOrphans } from './replicas.ts'
 import { hasTemplate, normalizePodTemplate } from './templates.ts'
 
-const revisionKey = 'deployment.kubernetes.io/revision'
+const revisionAnnotation = 'deployment.kubernetes.io/revision'
 const component = 'deployment-controller'
 
 /** Advances a Deployment's rollout by one step. Source: kubernetes/pkg/controller/deployment. */
-export function reconcileDeployment(cluster: Cluster, deployment: KubeObject): void {
+export function reconcileDeployment(cluster: ControllerClient, deployment: KubeObject): void {
   if (isTerminating(deployment)) return
-  adopt(cluster, resourceTypes.replicaSets, deployment)
+  adoptOrphans(cluster, resourceTypes.replicaSets, deployment)
   const template = normalizePodTemplate(at(deployment, 'spec', 'template'))
-  const replicaSets = listActiveReplicaSets(cluster, deployment)
+  const replicaSets = listReplicaSets(cluster, deployment)
   const current = replicaSets.find(replicaSet => hasTemplate(replicaSet, template)) ?? null
-  const others = replicaSets.filter(replicaSet => replicaSet !== current)
+  const allOldSets = replicaSets.filter(replicaSet => replicaSet !== current)
   if (at(deployment, 'spec', 'paused') === true) scalePaused(cluster, deployment, replicaSets)
   else if (current === null) createReplicaSet(cluster, deployment, replicaSets)
   else {
-    const latestReplicaSet = syncRevision(cluster, deployment, current, others)
-    rollOut(cluster, deployment, latestReplicaSet, others)
-    prune(cluster, deployment, others)
+    const latestReplicaSet = syncRevision(cluster, deployment, current, allOldSets)
+    rollOut(cluster, deployment, latestReplicaSet, allOldSets)
+    pruneHistory(cluster, deployment, allOldSets)
   }
   updateStatus(cluster, deployment, template)
 }
 
-const listActiveReplicaSets = (cluster: Cluster, deployment: KubeObject): readonly KubeObject[] =>
+const listReplicaSets = (cluster: ControllerClient, deployment: KubeObject): readonly KubeObject[] =>
   cluster
     .listControlled(resourceTypes.replicaSets, deployment)
     .filter(replicaSet => !isTerminating(replicaSet))
 
-const revisionOf = ({ metadata }: KubeObject): number => Number(metadata.annotations?.[revisionKey] ?? 0)
+const revisionOf = ({ metadata }: KubeObject): number =>
+  Number(metadata.annotations?.[revisionAnnotation] ?? 0)
 
 const replicasOf = (replicaSet: KubeObject): number => getSpecNumber(replicaSet, 'replicas', 1)
 const availableReplicasOf = (replicaSet: KubeObject): number =>
-  integer(at(replicaSet, 'status', 'availableReplicas'))
+  toInteger(at(replicaSet, 'status', 'availableReplicas'))
 const sum = (numbers: readonly number[]): number => numbers.reduce((total, item) => total + item, 0)
 
 /** A paused Deployment is scaled but not rolled out. */
-function scalePaused(cluster: Cluster, deployment: KubeObject, replicaSets: readonly KubeObject[]): void {
+function scalePaused(
+  cluster: ControllerClient,
+  deployment: KubeObject,
+  replicaSets: readonly KubeObject[],
+): void {
   const [largest] = [...replicaSets].sort(
     (a, b) => replicasOf(b) - replicasOf(a) || revisionOf(b) - revisionOf(a),
   )
@@ -48,7 +59,7 @@ function scalePaused(cluster: Cluster, deployment: KubeObject, replicaSets: read
 }
 
 function createReplicaSet(
-  cluster: Cluster,
+  cluster: ControllerClient,
   deployment: KubeObject,
   replicaSets: readonly KubeObject[],
 ): void {
@@ -64,7 +75,7 @@ function createReplicaSet(
     metadata: {
       ...{ name: `${name}-${hash}`, namespace, generation: 1 },
       labels: labels as Readonly<Record<string, string>>,
-      annotations: { [revisionKey]: String(revision) },
+      annotations: { [revisionAnnotation]: String(revision) },
       ownerReferences: [newControllerRef(deployment)],
     },
     spec: {
@@ -81,17 +92,17 @@ function createReplicaSet(
 
 /** A reused ReplicaSet gets the newest revision number. */
 function syncRevision(
-  cluster: Cluster,
+  cluster: ControllerClient,
   deployment: KubeObject,
   current: KubeObject,
-  others: readonly KubeObject[],
+  allOldSets: readonly KubeObject[],
 ): KubeObject {
-  const revision = String(Math.max(...others.map(item => revisionOf(item) + 1), revisionOf(current), 1))
+  const revision = String(Math.max(...allOldSets.map(item => revisionOf(item) + 1), revisionOf(current), 1))
   const withRevision = (object: KubeObject): KubeObject => ({
     ...object,
     metadata: {
       ...object.metadata,
-      annotations: { ...object.metadata.annotations, [revisionKey]: revision },
+      annotations: { ...object.metadata.annotations, [revisionAnnotation]: revision },
     },
   })
   cluster.update(resourceTypes.replicaSets, withRevision(current))
@@ -99,53 +110,58 @@ function syncRevision(
   return cluster.getLatest(resourceTypes.replicaSets, current) ?? current
 }
 
-function scale(cluster: Cluster, deployment: KubeObject, replicaSet: KubeObject, replicas: number): void {
-  const before = replicasOf(replicaSet)
-  if (before === replicas) return
+function scale(
+  cluster: ControllerClient,
+  deployment: KubeObject,
+  replicaSet: KubeObject,
+  replicas: number,
+): void {
+  const previous = replicasOf(replicaSet)
+  if (previous === replicas) return
   cluster.setSpec(resourceTypes.replicaSets, replicaSet, { replicas })
-  const direction = replicas > before ? 'up' : 'down'
-  const message = `Scaled ${direction} replica set ${replicaSet.metadata.name} from ${before} to ${replicas}`
+  const direction = replicas > previous ? 'up' : 'down'
+  const message = `Scaled ${direction} replica set ${replicaSet.metadata.name} from ${previous} to ${replicas}`
   cluster.recordEvent(deployment, 'ScalingReplicaSet', message, component)
 }
 
 function rollOut(
-  cluster: Cluster,
+  cluster: ControllerClient,
   deployment: KubeObject,
   current: KubeObject,
-  others: readonly KubeObject[],
+  allOldSets: readonly KubeObject[],
 ): void {
   const replicas = getSpecNumber(deployment, 'replicas', 1)
-  const oldSets = others.filter(replicaSet => replicasOf(replicaSet) > 0)
-  if (text(at(deployment, 'spec', 'strategy', 'type')) === 'Recreate') {
-    for (const replicaSet of oldSets) scale(cluster, deployment, replicaSet, 0)
-    const hasNoOldPods = others.every(
+  const activeOldSets = allOldSets.filter(replicaSet => replicasOf(replicaSet) > 0)
+  if (toText(at(deployment, 'spec', 'strategy', 'type')) === 'Recreate') {
+    for (const replicaSet of activeOldSets) scale(cluster, deployment, replicaSet, 0)
+    const hasNoOldPods = allOldSets.every(
       replicaSet => cluster.listControlled(resourceTypes.pods, replicaSet).length === 0,
     )
     if (hasNoOldPods) scale(cluster, deployment, current, replicas)
     return
   }
-  if (oldSets.length === 0) {
+  if (activeOldSets.length === 0) {
     scale(cluster, deployment, current, replicas)
     return
   }
   const { surge, unavailable } = getRolloutLimits(deployment, replicas)
-  const headroom = replicas + surge - replicasOf(current) - sum(oldSets.map(replicasOf))
+  const headroom = replicas + surge - replicasOf(current) - sum(activeOldSets.map(replicasOf))
   const target = Math.min(replicas, replicasOf(current) + Math.max(0, headroom))
   const maxScaleDown =
-    availableReplicasOf(current) + sum(oldSets.map(availableReplicasOf)) - (replicas - unavailable)
-  if (target === replicasOf(current)) scaleDownOld(cluster, deployment, oldSets, maxScaleDown)
+    availableReplicasOf(current) + sum(activeOldSets.map(availableReplicasOf)) - (replicas - unavailable)
+  if (target === replicasOf(current)) scaleDownOld(cluster, deployment, activeOldSets, maxScaleDown)
   else scale(cluster, deployment, current, target)
 }
 
 /** Removes unavailable replicas first, then up to `maxScaleDown` available ones. */
 function scaleDownOld(
-  cluster: Cluster,
+  cluster: ControllerClient,
   deployment: KubeObject,
-  oldSets: readonly KubeObject[],
+  activeOldSets: readonly KubeObject[],
   maxScaleDown: number,
 ): void {
   let remaining = Math.max(0, maxScaleDown)
-  for (const replicaSet of [...oldSets].sort((a, b) => revisionOf(a) - revisionOf(b))) {
+  for (const replicaSet of [...activeOldSets].sort((a, b) => revisionOf(a) - revisionOf(b))) {
     const unavailable =
       replicasOf(replicaSet) - Math.min(replicasOf(replicaSet), availableReplicasOf(replicaSet))
     const removedCount = Math.min(availableReplicasOf(replicaSet), remaining)
@@ -164,34 +180,38 @@ function getRolloutLimits(deployment: KubeObject, replicas: number) {
 
 export function resolveIntOrPercent(value: unknown, total: number, round: (value: number) => number): number {
   if (typeof value === 'number') return value
-  return round((Number.parseInt(text(value, '25%'), 10) / 100) * total)
+  return round((Number.parseInt(toText(value, '25%'), 10) / 100) * total)
 }
 
-function prune(cluster: Cluster, deployment: KubeObject, others: readonly KubeObject[]): void {
-  const empty = others.filter(
-    replicaSet => replicasOf(replicaSet) === 0 && integer(at(replicaSet, 'status', 'replicas')) === 0,
+function pruneHistory(
+  cluster: ControllerClient,
+  deployment: KubeObject,
+  allOldSets: readonly KubeObject[],
+): void {
+  const emptySets = allOldSets.filter(
+    replicaSet => replicasOf(replicaSet) === 0 && toInteger(at(replicaSet, 'status', 'replicas')) === 0,
   )
   const limit = getSpecNumber(deployment, 'revisionHistoryLimit', 10)
-  const oldest = [...empty].sort((a, b) => revisionOf(a) - revisionOf(b))
-  for (const replicaSet of oldest.slice(0, Math.max(0, empty.length - limit)))
+  const oldestFirst = [...emptySets].sort((a, b) => revisionOf(a) - revisionOf(b))
+  for (const replicaSet of oldestFirst.slice(0, Math.max(0, emptySets.length - limit)))
     cluster.delete(resourceTypes.replicaSets, replicaSet)
 }
 
-function updateStatus(cluster: Cluster, original: KubeObject, template: JsonObject): void {
+function updateStatus(cluster: ControllerClient, original: KubeObject, template: JsonObject): void {
   const deployment = cluster.getLatest(resourceTypes.deployments, original)
   if (deployment === null) return
-  const replicaSets = listActiveReplicaSets(cluster, deployment)
+  const replicaSets = listReplicaSets(cluster, deployment)
   const current = replicaSets.find(replicaSet => hasTemplate(replicaSet, template))
   const sumStatus = (field: string): number =>
-    sum(replicaSets.map(replicaSet => integer(at(replicaSet, 'status', field))))
+    sum(replicaSets.map(replicaSet => toInteger(at(replicaSet, 'status', field))))
   const [replicas, readyCount, availableCount] = ['replicas', 'readyReplicas', 'availableReplicas'].map(
     sumStatus,
   ) as [number, number, number]
-  const target = getSpecNumber(deployment, 'replicas', 1)
-  const updatedCount = integer(at(current, 'status', 'replicas'))
-  const unavailableCount = Math.max(0, Math.max(target, replicas) - availableCount)
-  const isDone = updatedCount === target && replicas === target && availableCount === target
-  const isAvailable = availableCount >= target - getRolloutLimits(deployment, target).unavailable
+  const desired = getSpecNumber(deployment, 'replicas', 1)
+  const updatedCount = toInteger(at(current, 'status', 'replicas'))
+  const unavailableCount = Math.max(0, Math.max(desired, replicas) - availableCount)
+  const isDone = updatedCount === desired && replicas === desired && availableCount === desired
+  const isAvailable = availableCount >= desired - getRolloutLimits(deployment, desired).unavailable
   cluster.setStatus(resourceTypes.deployments, deployment, {
     observedGeneration: deployment.metadata.generation,
     replicas: replicas || undefined,
@@ -204,18 +224,19 @@ function updateStatus(cluster: Cluster, original: KubeObject, template: JsonObje
 }
 
 function buildConditions(
-  { timestamp }: Cluster,
+  { timestamp }: ControllerClient,
   deployment: KubeObject,
   replicaSetName: string,
   isAvailable: boolean,
   isDone: boolean,
 ): readonly unknown[] {
   const condition = (type: string, status: string, reason: string, message: string): unknown => {
-    const before = findCondition(deployment, type)
-    const isSame = at(before, 'status') === status
-    if (isSame && at(before, 'reason') === reason && at(before, 'message') === message) return before
-    const since = isSame ? at(before, 'lastTransitionTime') : timestamp
-    return { type, status, lastUpdateTime: timestamp, lastTransitionTime: since, reason, message }
+    const previous = findCondition(deployment, type)
+    const hasSameStatus = at(previous, 'status') === status
+    if (hasSameStatus && at(previous, 'reason') === reason && at(previous, 'message') === message)
+      return previous
+    const transitionTime = hasSameStatus ? at(previous, 'lastTransitionTime') : timestamp
+    return { type, status, lastUpdateTime: timestamp, lastTransitionTime: transitionTime, reason, message }
   }
   const availability = isAvailable
     ? condition('Available', 'True', 'MinimumReplicasAvailable', 'Deployment has minimum availability.')

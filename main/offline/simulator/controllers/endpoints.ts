@@ -1,19 +1,25 @@
 import { at, fieldsOf, type KubeObject, listAt, listOf } from '#shared/kube/index.ts'
-import { integer, matchesSelector, text } from '../tables/index.ts'
-import { type Cluster, isPodFinished, isTerminating, newControllerRef, resourceTypes } from './cluster.ts'
+import { matchesSelector, toInteger, toText } from '../tables/index.ts'
+import {
+  type ControllerClient,
+  isPodFinished,
+  isTerminating,
+  newControllerRef,
+  resourceTypes,
+} from './cluster.ts'
 import { isReady } from './replicas.ts'
 
 const serviceNameLabel = 'kubernetes.io/service-name'
 
 /** Maintains a single EndpointSlice for a Service's Pods. */
-export function reconcileService(cluster: Cluster, service: KubeObject): void {
+export function reconcileService(cluster: ControllerClient, service: KubeObject): void {
   const selector = fieldsOf(at(service, 'spec', 'selector'))
   if (isTerminating(service) || Object.keys(selector).length === 0) return
   const { name, namespace = '' } = service.metadata
   const pods = cluster.store
     .list(resourceTypes.pods, namespace)
     .filter(pod => matchesSelector({ matchLabels: selector }, pod) && !isPodFinished(pod))
-    .filter(pod => text(at(pod, 'status', 'podIP')) !== '')
+    .filter(pod => toText(at(pod, 'status', 'podIP')) !== '')
   const [slice] = cluster.store
     .list(resourceTypes.endpointSlices, namespace)
     .filter(({ metadata }) => metadata.labels?.[serviceNameLabel] === name)
@@ -37,21 +43,21 @@ function toEndpoint(pod: KubeObject): object {
 /** Whether the Pods or their readiness differ from the slice. */
 function hasChanged(slice: KubeObject, endpoints: readonly object[]): boolean {
   const toKey = (item: unknown): string =>
-    `${text(at(item, 'targetRef', 'uid'))} ${at(item, 'conditions', 'ready') !== false}`
+    `${toText(at(item, 'targetRef', 'uid'))} ${at(item, 'conditions', 'ready') !== false}`
   const before = listOf(slice.endpoints).map(toKey).sort()
   return before.join() !== endpoints.map(toKey).sort().join()
 }
 
 function newSlice(
-  cluster: Cluster,
+  cluster: ControllerClient,
   service: KubeObject,
   pod: KubeObject | undefined,
   endpoints: readonly object[],
 ): KubeObject {
   const { name, namespace = '', labels, uid = '' } = service.metadata
   const ports = listAt(service, 'spec', 'ports').map(port => ({
-    name: text(at(port, 'name')),
-    protocol: text(at(port, 'protocol'), 'TCP'),
+    name: toText(at(port, 'name')),
+    protocol: toText(at(port, 'protocol'), 'TCP'),
     port: resolvePort(at(port, 'targetPort') ?? at(port, 'port'), pod),
   }))
   return {
@@ -78,6 +84,6 @@ function newSlice(
 function resolvePort(port: unknown, pod: KubeObject | undefined): number | null {
   if (typeof port === 'number') return port
   const ports = listAt(pod, 'spec', 'containers').flatMap(item => listAt(item, 'ports'))
-  const named = ports.find(item => at(item, 'name') === port)
-  return integer(at(named, 'containerPort')) || null
+  const namedPort = ports.find(item => at(item, 'name') === port)
+  return toInteger(at(namedPort, 'containerPort')) || null
 }

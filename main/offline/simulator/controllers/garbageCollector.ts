@@ -1,7 +1,7 @@
 import { at, fieldsOf, type KubeObject, type ManagedFieldsEntry } from '#shared/kube/index.ts'
 import { foregroundFinalizer, orphanFinalizer } from '../lifecycle/deletion.ts'
 import type { Change, StoredResource } from '../store/index.ts'
-import { type Cluster, isTerminating } from './cluster.ts'
+import { type ControllerClient, isTerminating } from './cluster.ts'
 
 interface ObjectLocation {
   readonly resource: StoredResource
@@ -15,14 +15,14 @@ interface ObjectLocation {
  * kubernetes/pkg/controller/garbagecollector.
  */
 export class GarbageCollector {
-  readonly #cluster: Cluster
+  readonly #cluster: ControllerClient
   readonly #locations = new Map<string, ObjectLocation>()
   /** Maps an owner's UID to the UIDs of its dependents. */
   readonly #dependents = new Map<string, Set<string>>()
   /** UIDs to process. */
   readonly #queue = new Set<string>()
 
-  constructor(cluster: Cluster) {
+  constructor(cluster: ControllerClient) {
     this.#cluster = cluster
     for (const resource of cluster.store.resources())
       for (const object of cluster.store.list(resource)) this.#add(resource, object)

@@ -1,10 +1,16 @@
 import { at, fieldsOf, type KubeObject, listAt } from '#shared/kube/index.ts'
-import { hasCondition, integer, text } from '../tables/index.ts'
-import { type Cluster, getSpecNumber, isTerminating, maxPods, resourceTypes } from './cluster.ts'
+import { hasCondition, toInteger, toText } from '../tables/index.ts'
+import {
+  type ControllerClient,
+  getSpecNumber,
+  isTerminating,
+  maxPodsPerWorkload,
+  resourceTypes,
+} from './cluster.ts'
 import { isReady, listActivePods, podFromTemplate } from './replicas.ts'
 
 /** Creates Pods until the Job is complete, unless it is suspended. Simulated Pods always succeed. */
-export function reconcileJob(cluster: Cluster, job: KubeObject): void {
+export function reconcileJob(cluster: ControllerClient, job: KubeObject): void {
   if (isTerminating(job) || hasCondition(job, 'Complete') || hasCondition(job, 'Failed')) return
   const succeeded = cluster
     .listControlled(resourceTypes.pods, job)
@@ -14,23 +20,28 @@ export function reconcileJob(cluster: Cluster, job: KubeObject): void {
   const active = listActivePods(cluster, job)
   if (isSuspended) for (const pod of active) cluster.delete(resourceTypes.pods, pod)
   const desired = isSuspended ? 0 : Math.min(getSpecNumber(job, 'parallelism', 1), completions - succeeded)
-  for (let index = active.length; index < Math.min(desired, maxPods); index++) addPod(cluster, job)
+  for (let index = active.length; index < Math.min(desired, maxPodsPerWorkload); index++) addPod(cluster, job)
   updateStatus(cluster, job, succeeded, succeeded >= completions)
 }
 
-function addPod(cluster: Cluster, job: KubeObject): void {
+function addPod(cluster: ControllerClient, job: KubeObject): void {
   const { name, namespace = '', uid = '' } = job.metadata
   const podName = cluster.generateName(resourceTypes.pods, namespace, `${name}-`, uid)
   cluster.create(resourceTypes.pods, podFromTemplate(job, at(job, 'spec', 'template'), podName))
   cluster.recordEvent(job, 'SuccessfulCreate', `Created pod: ${podName}`, 'job-controller')
 }
 
-function updateStatus(cluster: Cluster, original: KubeObject, succeeded: number, isDone: boolean): void {
+function updateStatus(
+  cluster: ControllerClient,
+  original: KubeObject,
+  succeeded: number,
+  isDone: boolean,
+): void {
   const job = cluster.getLatest(resourceTypes.jobs, original)
   if (job === null) return
   const isSuspended = at(job, 'spec', 'suspend') === true
   const active = isSuspended ? [] : listActivePods(cluster, job)
-  const startTime = text(at(job, 'status', 'startTime'))
+  const startTime = toText(at(job, 'status', 'startTime'))
   cluster.setStatus(resourceTypes.jobs, job, {
     startTime: isSuspended ? undefined : startTime === '' ? cluster.timestamp : startTime,
     active: active.length || undefined,
@@ -44,7 +55,12 @@ function updateStatus(cluster: Cluster, original: KubeObject, succeeded: number,
   if (isDone) cluster.recordEvent(job, 'Completed', 'Job completed', 'job-controller')
 }
 
-function buildConditions({ timestamp }: Cluster, job: KubeObject, isSuspended: boolean, isDone: boolean) {
+function buildConditions(
+  { timestamp }: ControllerClient,
+  job: KubeObject,
+  isSuspended: boolean,
+  isDone: boolean,
+) {
   const existing = listAt(job, 'status', 'conditions')
   const condition = (type: string, status: string, reason: string, message: string): unknown => {
     const before = existing.find(item => at(item, 'type') === type)
@@ -68,13 +84,17 @@ function buildConditions({ timestamp }: Cluster, job: KubeObject, isSuspended: b
 }
 
 /** Lists the CronJob's running Jobs in `status.active`. */
-export function reconcileCronJob(cluster: Cluster, cronJob: KubeObject): void {
+export function reconcileCronJob(cluster: ControllerClient, cronJob: KubeObject): void {
   const resource = { group: 'batch', resource: 'cronjobs' }
   const active = cluster
     .listControlled(resourceTypes.jobs, cronJob)
-    .filter(job => integer(at(job, 'status', 'active')) > 0)
+    .filter(job => toInteger(at(job, 'status', 'active')) > 0)
     .map(({ metadata: { name, namespace, uid } }) => ({
-      kind: 'Job', apiVersion: 'batch/v1', namespace, name, uid,
+      kind: 'Job',
+      apiVersion: 'batch/v1',
+      namespace,
+      name,
+      uid,
     }))
   cluster.setStatus(resource, cronJob, { active: active.length === 0 ? undefined : active })
 }

@@ -2,8 +2,14 @@ import { createHash } from 'node:crypto'
 import { at, fieldsOf, findCondition, type KubeObject, listAt } from '#shared/kube/index.ts'
 import { formatTimestamp } from '../lifecycle/deletion.ts'
 import type { Change, StoredResource } from '../store/index.ts'
-import { integer, text } from '../tables/index.ts'
-import { type Cluster, controllerOf, isPodFinished, isTerminating, resourceTypes } from './cluster.ts'
+import { toInteger, toText } from '../tables/index.ts'
+import {
+  type ControllerClient,
+  controllerOf,
+  isPodFinished,
+  isTerminating,
+  resourceTypes,
+} from './cluster.ts'
 import { chooseNode } from './scheduler.ts'
 
 /** Caps the grace period, since simulated Pods have no processes to wait for. */
@@ -19,11 +25,11 @@ const schedulingRetryMs = 2000
  * deletions. Preexisting Pods keep their initial state.
  */
 export class Kubelet {
-  readonly #cluster: Cluster
+  readonly #cluster: ControllerClient
   /** New and terminating Pods, keyed by UID. */
   readonly #pods = new Map<string, KubeObject>()
 
-  constructor(cluster: Cluster) {
+  constructor(cluster: ControllerClient) {
     this.#cluster = cluster
   }
 
@@ -40,7 +46,7 @@ export class Kubelet {
     let nextDelayMs: number | null = null
     for (const [uid, tracked] of this.#pods) {
       const pod = this.#cluster.getLatest(resourceTypes.pods, tracked)
-      const delayMs = pod === null ? null : this.#step(pod)
+      const delayMs = pod === null ? null : this.#advance(pod)
       if (pod === null || (delayMs === null && isSettled(pod))) this.#pods.delete(uid)
       if (delayMs !== null) nextDelayMs = Math.min(nextDelayMs ?? delayMs, delayMs)
     }
@@ -48,13 +54,13 @@ export class Kubelet {
   }
 
   /** Returns the milliseconds until the Pod's next transition, or null if there is none. */
-  #step(pod: KubeObject): number | null {
+  #advance(pod: KubeObject): number | null {
     if (isTerminating(pod)) return this.#terminate(pod)
     if (isPodFinished(pod)) return null
-    if (text(at(pod, 'spec', 'nodeName')) === '')
+    if (toText(at(pod, 'spec', 'nodeName')) === '')
       return usesDefaultScheduler(pod) ? this.#schedule(pod) : null
     const { now } = this.#cluster
-    const startedAt = Date.parse(text(at(pod, 'status', 'startTime')))
+    const startedAt = Date.parse(toText(at(pod, 'status', 'startTime')))
     if (Number.isNaN(startedAt)) {
       this.#cluster.setStatus(resourceTypes.pods, pod, {
         startTime: formatTimestamp(now),
@@ -62,7 +68,7 @@ export class Kubelet {
       })
       return startupMs
     }
-    if (text(at(pod, 'status', 'phase')) === 'Pending') {
+    if (toText(at(pod, 'status', 'phase')) === 'Pending') {
       if (now - startedAt < startupMs) return startupMs - (now - startedAt)
       this.#cluster.setStatus(resourceTypes.pods, pod, buildRunningStatus(pod, now))
     }
@@ -77,7 +83,9 @@ export class Kubelet {
     const result = chooseNode(cluster, pod)
     const isScheduled = 'node' in result
     const condition = {
-      type: 'PodScheduled', status: isScheduled ? 'True' : 'False', lastProbeTime: null,
+      type: 'PodScheduled',
+      status: isScheduled ? 'True' : 'False',
+      lastProbeTime: null,
       lastTransitionTime:
         lastTransitionTimeIfUnchanged(pod, 'PodScheduled', isScheduled) ?? cluster.timestamp,
       ...(isScheduled ? {} : { reason: 'Unschedulable', message: result.reason }),
@@ -101,7 +109,7 @@ export class Kubelet {
 
   #terminate(pod: KubeObject): number | null {
     const cluster = this.#cluster
-    const graceMs = integer(at(pod, 'metadata', 'deletionGracePeriodSeconds')) * 1000
+    const graceMs = toInteger(at(pod, 'metadata', 'deletionGracePeriodSeconds')) * 1000
     const requestedAt = Date.parse(pod.metadata.deletionTimestamp ?? '') - graceMs
     const delayMs = requestedAt + Math.min(graceMs, maxTerminationMs) - cluster.now
     if (delayMs > 0) return delayMs
@@ -114,7 +122,7 @@ export class Kubelet {
 }
 
 const isSettled = (pod: KubeObject): boolean =>
-  !isTerminating(pod) && text(at(pod, 'spec', 'nodeName')) !== ''
+  !isTerminating(pod) && toText(at(pod, 'spec', 'nodeName')) !== ''
 
 const isNew = (pod: KubeObject): boolean =>
   at(pod, 'status', 'phase') === undefined ||
@@ -122,7 +130,7 @@ const isNew = (pod: KubeObject): boolean =>
 
 /** Pods that name another scheduler are left for it to bind. */
 const usesDefaultScheduler = (pod: KubeObject): boolean =>
-  text(at(pod, 'spec', 'schedulerName'), 'default-scheduler') === 'default-scheduler'
+  toText(at(pod, 'spec', 'schedulerName'), 'default-scheduler') === 'default-scheduler'
 
 const getNonSchedulingConditions = (pod: KubeObject): readonly unknown[] =>
   listAt(pod, 'status', 'conditions').filter(item => at(item, 'type') !== 'PodScheduled')
@@ -139,7 +147,7 @@ const hash = (...parts: readonly unknown[]): string =>
 
 function buildContainerStatuses(pod: KubeObject, state: object, isReady: boolean, field = 'containers') {
   return listAt(pod, 'spec', field).map(container => {
-    const [name, image] = [text(at(container, 'name')), text(at(container, 'image'))]
+    const [name, image] = [toText(at(container, 'name')), toText(at(container, 'image'))]
     const status = { name, image, ready: isReady, started: isReady, restartCount: 0, state, lastState: {} }
     if ('waiting' in state) return { ...status, imageID: '' }
     const imageID = `${image.split(':')[0]}@sha256:${hash(image)}`
@@ -158,7 +166,9 @@ function buildConditions(pod: KubeObject, isReady: boolean, now: string): readon
   return types.map(type => {
     const isTrue = isReady || !type.endsWith('Ready')
     return {
-      type, status: isTrue ? 'True' : 'False', lastProbeTime: null,
+      type,
+      status: isTrue ? 'True' : 'False',
+      lastProbeTime: null,
       lastTransitionTime: lastTransitionTimeIfUnchanged(pod, type, isTrue) ?? now,
       ...(isTrue ? {} : { reason: 'PodCompleted' }),
     }
@@ -178,7 +188,7 @@ function buildRunningStatus(pod: KubeObject, now: number): object {
 }
 
 function buildSucceededStatus(pod: KubeObject, now: number): object {
-  const startedAt = text(at(pod, 'status', 'startTime'))
+  const startedAt = toText(at(pod, 'status', 'startTime'))
   const terminated = { exitCode: 0, reason: 'Completed', startedAt, finishedAt: formatTimestamp(now) }
   return {
     phase: 'Succeeded',

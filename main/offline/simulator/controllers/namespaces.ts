@@ -1,9 +1,12 @@
 import { at, fieldsOf, type KubeObject, listAt } from '#shared/kube/index.ts'
 import type { StoredResource } from '../store/index.ts'
-import { type Cluster, isTerminating, type ResourceObject, resourceTypes } from './cluster.ts'
+import { type ControllerClient, isTerminating, type ResourceObject, resourceTypes } from './cluster.ts'
 
 /** Creates the default ServiceAccount and root CA ConfigMap in a new namespace. */
-export function initializeNamespace(cluster: Cluster, { metadata: { name: namespace } }: KubeObject): void {
+export function initializeNamespace(
+  cluster: ControllerClient,
+  { metadata: { name: namespace } }: KubeObject,
+): void {
   if (cluster.store.get(resourceTypes.serviceAccounts, namespace, 'default') === null)
     cluster.create(resourceTypes.serviceAccounts, {
       apiVersion: 'v1',
@@ -23,7 +26,7 @@ export function initializeNamespace(cluster: Cluster, { metadata: { name: namesp
  * Deletes a terminating namespace's contents and reports what remains in its conditions. Removes the
  * finalizer once it is empty. Source: kubernetes/pkg/controller/namespace/deletion.
  */
-export function finalizeNamespace(cluster: Cluster, namespace: KubeObject): void {
+export function finalizeNamespace(cluster: ControllerClient, namespace: KubeObject): void {
   for (const { resource, object } of listContents(cluster, namespace))
     if (!isTerminating(object)) cluster.delete(resource, object, { propagationPolicy: 'Background' })
   const contents = listContents(cluster, namespace)
@@ -35,7 +38,7 @@ export function finalizeNamespace(cluster: Cluster, namespace: KubeObject): void
     return
   }
   const finalizers = listAt(current, 'spec', 'finalizers').filter(item => item !== 'kubernetes')
-  const { finalizers: _before, ...spec } = fieldsOf(current.spec)
+  const { finalizers: _finalizers, ...spec } = fieldsOf(current.spec)
   cluster.update(resourceTypes.namespaces, {
     ...current,
     spec: { ...spec, ...(finalizers.length === 0 ? {} : { finalizers }) },
@@ -45,7 +48,7 @@ export function finalizeNamespace(cluster: Cluster, namespace: KubeObject): void
 /** These groups are derived from other objects and disappear with them. */
 const derivedGroups = new Set(['metrics.k8s.io'])
 
-function listContents({ store }: Cluster, { metadata }: KubeObject): readonly ResourceObject[] {
+function listContents({ store }: ControllerClient, { metadata }: KubeObject): readonly ResourceObject[] {
   return store
     .resources()
     .filter(({ group }) => !derivedGroups.has(group))
@@ -57,13 +60,13 @@ function buildConditions(
   contents: readonly ResourceObject[],
   now: string,
 ): readonly object[] {
-  const before = listAt(namespace, 'status', 'conditions')
+  const oldConditions = listAt(namespace, 'status', 'conditions')
   const condition = (type: string, isTrue: boolean, reason: string, message: string): object => {
     const status = isTrue ? 'True' : 'False'
-    const existing = before.find(item => at(item, 'type') === type && at(item, 'status') === status)
+    const existing = oldConditions.find(item => at(item, 'type') === type && at(item, 'status') === status)
     return { type, status, lastTransitionTime: at(existing, 'lastTransitionTime') ?? now, reason, message }
   }
-  const remaining = countByName(contents.map(({ resource }) => nameOf(resource)))
+  const remaining = countByName(contents.map(({ resource }) => qualifiedName(resource)))
   const finalizers = countByName(contents.flatMap(({ object }) => object.metadata.finalizers ?? []))
   const resourceSummary = remaining
     .map(([name, count]) => `${name} has ${count} resource instances`)
@@ -112,7 +115,7 @@ function buildConditions(
   ]
 }
 
-const nameOf = ({ group, resource }: StoredResource): string => `${resource}.${group}`
+const qualifiedName = ({ group, resource }: StoredResource): string => `${resource}.${group}`
 
 function countByName(names: readonly string[]): readonly (readonly [string, number])[] {
   const counts = new Map<string, number>()

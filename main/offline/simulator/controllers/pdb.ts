@@ -1,8 +1,8 @@
 import { at, fieldsOf, type KubeObject, listAt } from '#shared/kube/index.ts'
 import type { StoredResource } from '../store/index.ts'
-import { integer, matchesSelector, text } from '../tables/index.ts'
+import { matchesSelector, toInteger, toText } from '../tables/index.ts'
 import {
-  type Cluster,
+  type ControllerClient,
   controllerOf,
   getSpecNumber,
   isPodFinished,
@@ -13,25 +13,25 @@ import { resolveIntOrPercent } from './deployments.ts'
 import { isReady } from './replicas.ts'
 
 /** Updates a PodDisruptionBudget's status. Source: kubernetes/pkg/controller/disruption. */
-export function reconcilePdb(cluster: Cluster, pdb: KubeObject): void {
+export function reconcilePdb(cluster: ControllerClient, pdb: KubeObject): void {
   const pods = cluster.store
     .list(resourceTypes.pods, pdb.metadata.namespace)
     .filter(pod => matchesSelector(at(pdb, 'spec', 'selector'), pod) && !isPodFinished(pod))
-  const podCount = countExpectedPods(cluster, pods)
+  const expectedPods = countExpectedPods(cluster, pods)
   const { minAvailable, maxUnavailable } = fieldsOf(pdb.spec)
-  const desiredCount =
+  const desiredHealthy =
     maxUnavailable === undefined
-      ? resolveIntOrPercent(minAvailable ?? 1, podCount, Math.ceil)
-      : Math.max(0, podCount - resolveIntOrPercent(maxUnavailable, podCount, Math.ceil))
+      ? resolveIntOrPercent(minAvailable ?? 1, expectedPods, Math.ceil)
+      : Math.max(0, expectedPods - resolveIntOrPercent(maxUnavailable, expectedPods, Math.ceil))
   const activeNames = new Set(pods.filter(pod => !isTerminating(pod)).map(({ metadata }) => metadata.name))
   const disrupted = Object.entries(fieldsOf(at(pdb, 'status', 'disruptedPods'))).filter(([name]) =>
     activeNames.has(name),
   )
   const disruptedNames = new Set(disrupted.map(([name]) => name))
-  const healthyCount = pods.filter(pod => isReady(pod) && !disruptedNames.has(pod.metadata.name)).length
-  const allowedCount = podCount === 0 ? 0 : Math.max(0, healthyCount - desiredCount)
+  const currentHealthy = pods.filter(pod => isReady(pod) && !disruptedNames.has(pod.metadata.name)).length
+  const allowedCount = expectedPods === 0 ? 0 : Math.max(0, currentHealthy - desiredHealthy)
   cluster.setStatus(resourceTypes.pdbs, pdb, {
-    ...{ currentHealthy: healthyCount, desiredHealthy: desiredCount, expectedPods: podCount },
+    ...{ currentHealthy, desiredHealthy, expectedPods },
     disruptionsAllowed: allowedCount,
     disruptedPods: disrupted.length === 0 ? undefined : Object.fromEntries(disrupted),
     observedGeneration: pdb.metadata.generation,
@@ -45,7 +45,7 @@ const scalableResources: Readonly<Record<string, StoredResource>> = {
 }
 
 /** Sums the controllers' desired replicas, plus one for each unmanaged Pod. */
-function countExpectedPods({ store }: Cluster, pods: readonly KubeObject[]): number {
+function countExpectedPods({ store }: ControllerClient, pods: readonly KubeObject[]): number {
   const ownerReplicas = new Map<string, number>()
   let unmanagedCount = 0
   for (const pod of pods) {
@@ -65,17 +65,21 @@ function countExpectedPods({ store }: Cluster, pods: readonly KubeObject[]): num
   return unmanagedCount + [...ownerReplicas.values()].reduce((sum, item) => sum + item, 0)
 }
 
-function buildConditions({ timestamp }: Cluster, pdb: KubeObject, isSufficient: boolean): readonly unknown[] {
+function buildConditions(
+  { timestamp }: ControllerClient,
+  pdb: KubeObject,
+  isSufficient: boolean,
+): readonly unknown[] {
   const existing = listAt(pdb, 'status', 'conditions')
   const status = isSufficient ? 'True' : 'False'
-  const before = existing.find(item => at(item, 'type') === 'DisruptionAllowed')
-  const isSame =
-    at(before, 'status') === status &&
-    integer(at(before, 'observedGeneration')) === integer(pdb.metadata.generation)
-  if (isSame) return existing
+  const previous = existing.find(item => at(item, 'type') === 'DisruptionAllowed')
+  const isUnchanged =
+    at(previous, 'status') === status &&
+    toInteger(at(previous, 'observedGeneration')) === toInteger(pdb.metadata.generation)
+  if (isUnchanged) return existing
   const condition = {
     ...{ type: 'DisruptionAllowed', status, reason: isSufficient ? 'SufficientPods' : 'InsufficientPods' },
-    message: text(at(before, 'message')),
+    message: toText(at(previous, 'message')),
     lastTransitionTime: timestamp,
     observedGeneration: pdb.metadata.generation,
   }

@@ -1,13 +1,13 @@
 import { at, fieldsOf, type KubeObject } from '#shared/kube/index.ts'
 import type { StoredResource } from '../store/index.ts'
-import { hasCondition, matchesSelector, text } from '../tables/index.ts'
+import { hasCondition, matchesSelector, toText } from '../tables/index.ts'
 import {
-  type Cluster,
+  type ControllerClient,
   controllerOf,
   getSpecNumber,
   isPodFinished,
   isTerminating,
-  maxPods,
+  maxPodsPerWorkload,
   newControllerRef,
   resourceTypes,
 } from './cluster.ts'
@@ -41,7 +41,7 @@ export function podFromTemplate(
 }
 
 /** Adopts objects that match the owner's selector and have no controller. */
-export function adopt(cluster: Cluster, resource: StoredResource, owner: KubeObject): void {
+export function adoptOrphans(cluster: ControllerClient, resource: StoredResource, owner: KubeObject): void {
   if (isTerminating(owner)) return
   for (const object of cluster.store.list(resource, owner.metadata.namespace)) {
     if (isTerminating(object) || controllerOf(object) !== undefined) continue
@@ -52,13 +52,13 @@ export function adopt(cluster: Cluster, resource: StoredResource, owner: KubeObj
 }
 
 /** Scales a ReplicaSet's Pods and updates its status. */
-export function reconcileReplicaSet(cluster: Cluster, replicaSet: KubeObject): void {
+export function reconcileReplicaSet(cluster: ControllerClient, replicaSet: KubeObject): void {
   if (isTerminating(replicaSet)) return
-  adopt(cluster, resourceTypes.pods, replicaSet)
-  const active = listActivePods(cluster, replicaSet)
+  adoptOrphans(cluster, resourceTypes.pods, replicaSet)
+  const activePods = listActivePods(cluster, replicaSet)
   const { name, namespace = '', uid = '' } = replicaSet.metadata
   const replicas = getSpecNumber(replicaSet, 'replicas', 1)
-  for (let index = active.length; index < Math.min(replicas, maxPods); index++) {
+  for (let index = activePods.length; index < Math.min(replicas, maxPodsPerWorkload); index++) {
     const podName = cluster.generateName(resourceTypes.pods, namespace, `${name}-`, uid)
     const pod = cluster.create(
       resourceTypes.pods,
@@ -71,7 +71,9 @@ export function reconcileReplicaSet(cluster: Cluster, replicaSet: KubeObject): v
       'replicaset-controller',
     )
   }
-  for (const pod of [...active].sort(byDeletionOrder).slice(0, Math.max(0, active.length - replicas))) {
+  for (const pod of [...activePods]
+    .sort(byDeletionOrder)
+    .slice(0, Math.max(0, activePods.length - replicas))) {
     cluster.delete(resourceTypes.pods, pod)
     cluster.recordEvent(
       replicaSet,
@@ -91,7 +93,7 @@ export function reconcileReplicaSet(cluster: Cluster, replicaSet: KubeObject): v
   })
 }
 
-export function listActivePods(cluster: Cluster, owner: KubeObject): readonly KubeObject[] {
+export function listActivePods(cluster: ControllerClient, owner: KubeObject): readonly KubeObject[] {
   return cluster
     .listControlled(resourceTypes.pods, owner)
     .filter(pod => !isTerminating(pod) && !isPodFinished(pod))
@@ -100,7 +102,7 @@ export function listActivePods(cluster: Cluster, owner: KubeObject): readonly Ku
 /** Sorts unscheduled Pods first, then unready Pods, then the newest. */
 function byDeletionOrder(a: KubeObject, b: KubeObject): number {
   const rank = (pod: KubeObject): number =>
-    text(at(pod, 'spec', 'nodeName')) === '' ? 0 : isReady(pod) ? 2 : 1
+    toText(at(pod, 'spec', 'nodeName')) === '' ? 0 : isReady(pod) ? 2 : 1
   const createdAt = (pod: KubeObject): number => Date.parse(pod.metadata.creationTimestamp ?? '')
   return rank(a) - rank(b) || createdAt(b) - createdAt(a) || (a.metadata.name < b.metadata.name ? -1 : 1)
 }

@@ -1,19 +1,19 @@
 import { at, fieldsOf, type KubeObject, listAt } from '#shared/kube/index.ts'
-import { hasCondition, text } from '../tables/index.ts'
-import { type Cluster, resourceTypes } from './cluster.ts'
+import { hasCondition, toText } from '../tables/index.ts'
+import { type ControllerClient, resourceTypes } from './cluster.ts'
 
 /**
  * Picks the eligible node with the fewest Pods, breaking ties by name, or returns a scheduler-style reason.
  * Ignores resources and affinity.
  */
 export function chooseNode(
-  cluster: Cluster,
+  cluster: ControllerClient,
   pod: KubeObject,
 ): { readonly node: string } | { readonly reason: string } {
   const nodes = cluster.store.list(resourceTypes.nodes)
   const reasonCounts = new Map<string, number>()
   const podsByNode = Map.groupBy(cluster.store.list(resourceTypes.pods), pod =>
-    text(at(pod, 'spec', 'nodeName')),
+    toText(at(pod, 'spec', 'nodeName')),
   )
   const countPods = (node: string): number => podsByNode.get(node)?.length ?? 0
   let best: string | null = null
@@ -43,20 +43,20 @@ const unschedulableTaint = { key: 'node.kubernetes.io/unschedulable', effect: 'N
 
 function findUntoleratedTaint(node: KubeObject, pod: KubeObject): string | null {
   for (const taint of listAt(node, 'spec', 'taints')) {
-    const key = text(at(taint, 'key'))
-    const isSoft = text(at(taint, 'effect')) === 'PreferNoSchedule'
+    const key = toText(at(taint, 'key'))
+    const isSoft = toText(at(taint, 'effect')) === 'PreferNoSchedule'
     if (isSoft || key === unschedulableTaint.key || tolerates(pod, taint)) continue
-    return `${key}: ${text(at(taint, 'value'))}`
+    return `${key}: ${toText(at(taint, 'value'))}`
   }
   return null
 }
 
 function tolerates(pod: KubeObject, taint: unknown): boolean {
   return listAt(pod, 'spec', 'tolerations').some(toleration => {
-    const [key, effect] = [text(at(toleration, 'key')), text(at(toleration, 'effect'))]
+    const [key, effect] = [toText(at(toleration, 'key')), toText(at(toleration, 'effect'))]
     if (effect !== '' && effect !== at(taint, 'effect')) return false
-    if (text(at(toleration, 'operator')) === 'Exists') return key === '' || key === at(taint, 'key')
-    return key === at(taint, 'key') && text(at(toleration, 'value')) === text(at(taint, 'value'))
+    if (toText(at(toleration, 'operator')) === 'Exists') return key === '' || key === at(taint, 'key')
+    return key === at(taint, 'key') && toText(at(toleration, 'value')) === toText(at(taint, 'value'))
   })
 }
 

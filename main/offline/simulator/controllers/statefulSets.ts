@@ -1,7 +1,13 @@
 import { at, fieldsOf, type KubeObject, listAt } from '#shared/kube/index.ts'
-import { integer, text } from '../tables/index.ts'
-import { type Cluster, getSpecNumber, isTerminating, maxPods, resourceTypes } from './cluster.ts'
-import { adopt, isReady, podFromTemplate } from './replicas.ts'
+import { toInteger, toText } from '../tables/index.ts'
+import {
+  type ControllerClient,
+  getSpecNumber,
+  isTerminating,
+  maxPodsPerWorkload,
+  resourceTypes,
+} from './cluster.ts'
+import { adoptOrphans, isReady, podFromTemplate } from './replicas.ts'
 import { ensureCurrentRevision } from './revisions.ts'
 
 const component = 'statefulset-controller'
@@ -10,9 +16,9 @@ const component = 'statefulset-controller'
  * Manages Pods in ordinal order, one at a time unless the policy is Parallel. Source:
  * kubernetes/pkg/controller/statefulset.
  */
-export function reconcileStatefulSet(cluster: Cluster, statefulSet: KubeObject): void {
+export function reconcileStatefulSet(cluster: ControllerClient, statefulSet: KubeObject): void {
   if (isTerminating(statefulSet)) return
-  adopt(cluster, resourceTypes.pods, statefulSet)
+  adoptOrphans(cluster, resourceTypes.pods, statefulSet)
   const revision = ensureCurrentRevision(cluster, statefulSet)
   const pods = new Map(
     cluster.listControlled(resourceTypes.pods, statefulSet).map(pod => [pod.metadata.name, pod]),
@@ -23,8 +29,8 @@ export function reconcileStatefulSet(cluster: Cluster, statefulSet: KubeObject):
 }
 
 function getDesiredPodNames(statefulSet: KubeObject): readonly string[] {
-  const start = integer(at(statefulSet, 'spec', 'ordinals', 'start'))
-  const count = Math.min(getSpecNumber(statefulSet, 'replicas', 1), maxPods)
+  const start = toInteger(at(statefulSet, 'spec', 'ordinals', 'start'))
+  const count = Math.min(getSpecNumber(statefulSet, 'replicas', 1), maxPodsPerWorkload)
   return Array.from({ length: count }, (_, index) => `${statefulSet.metadata.name}-${start + index}`)
 }
 
@@ -34,7 +40,12 @@ const isParallel = (statefulSet: KubeObject): boolean =>
 type Pods = ReadonlyMap<string, KubeObject>
 
 /** Creates missing Pods. Returns false if the controller must wait for one to become ready. */
-function scaleUp(cluster: Cluster, statefulSet: KubeObject, pods: Pods, revision: KubeObject): boolean {
+function scaleUp(
+  cluster: ControllerClient,
+  statefulSet: KubeObject,
+  pods: Pods,
+  revision: KubeObject,
+): boolean {
   let allReady = true
   for (const name of getDesiredPodNames(statefulSet)) {
     const pod = pods.get(name)
@@ -50,12 +61,17 @@ function scaleUp(cluster: Cluster, statefulSet: KubeObject, pods: Pods, revision
   return allReady || isParallel(statefulSet)
 }
 
-function addPod(cluster: Cluster, statefulSet: KubeObject, name: string, revision: KubeObject): void {
+function addPod(
+  cluster: ControllerClient,
+  statefulSet: KubeObject,
+  name: string,
+  revision: KubeObject,
+): void {
   const claimTemplates = listAt(statefulSet, 'spec', 'volumeClaimTemplates')
   const template = at(statefulSet, 'spec', 'template')
   for (const claimTemplate of claimTemplates) addPvc(cluster, statefulSet, claimTemplate, name)
   const volumes = claimTemplates.map(claimTemplate => {
-    const volume = text(at(claimTemplate, 'metadata', 'name'))
+    const volume = toText(at(claimTemplate, 'metadata', 'name'))
     return { name: volume, persistentVolumeClaim: { claimName: `${volume}-${name}` } }
   })
   const templateVolumes = listAt(template, 'spec', 'volumes').filter(
@@ -77,9 +93,14 @@ function addPod(cluster: Cluster, statefulSet: KubeObject, name: string, revisio
   cluster.recordEvent(statefulSet, 'SuccessfulCreate', message, component)
 }
 
-function addPvc(cluster: Cluster, statefulSet: KubeObject, claimTemplate: unknown, pod: string): void {
+function addPvc(
+  cluster: ControllerClient,
+  statefulSet: KubeObject,
+  claimTemplate: unknown,
+  podName: string,
+): void {
   const namespace = statefulSet.metadata.namespace ?? ''
-  const name = `${text(at(claimTemplate, 'metadata', 'name'))}-${pod}`
+  const name = `${toText(at(claimTemplate, 'metadata', 'name'))}-${podName}`
   if (cluster.store.get(resourceTypes.claims, namespace, name) !== null) return
   const spec = fieldsOf(at(claimTemplate, 'spec'))
   const labels = fieldsOf(at(statefulSet, 'spec', 'selector', 'matchLabels')) as Readonly<
@@ -95,7 +116,7 @@ function addPvc(cluster: Cluster, statefulSet: KubeObject, claimTemplate: unknow
 }
 
 /** Deletes surplus Pods, highest ordinal first. Returns true if there are none. */
-function scaleDown(cluster: Cluster, statefulSet: KubeObject, pods: Pods): boolean {
+function scaleDown(cluster: ControllerClient, statefulSet: KubeObject, pods: Pods): boolean {
   const desiredNames = new Set(getDesiredPodNames(statefulSet))
   const surplus = [...pods.values()]
     .filter(({ metadata }) => !desiredNames.has(metadata.name))
@@ -111,7 +132,7 @@ const ordinalOf = ({ metadata: { name } }: KubeObject): number =>
   Number(name.slice(name.lastIndexOf('-') + 1))
 const byOrdinalDescending = (a: KubeObject, b: KubeObject): number => ordinalOf(b) - ordinalOf(a)
 
-function deletePod(cluster: Cluster, statefulSet: KubeObject, pod: KubeObject): void {
+function deletePod(cluster: ControllerClient, statefulSet: KubeObject, pod: KubeObject): void {
   cluster.delete(resourceTypes.pods, pod)
   const message = `delete Pod ${pod.metadata.name} in StatefulSet ${statefulSet.metadata.name} successful`
   cluster.recordEvent(statefulSet, 'SuccessfulDelete', message, component)
@@ -119,14 +140,14 @@ function deletePod(cluster: Cluster, statefulSet: KubeObject, pod: KubeObject): 
 
 /** Replaces the outdated Pod with the highest ordinal, if it is at or above the partition. */
 function replaceOutdatedPod(
-  cluster: Cluster,
+  cluster: ControllerClient,
   statefulSet: KubeObject,
   pods: Pods,
   revision: KubeObject,
 ): void {
   const strategy = at(statefulSet, 'spec', 'updateStrategy')
   if (at(strategy, 'type') === 'OnDelete') return
-  const partition = integer(at(strategy, 'rollingUpdate', 'partition'))
+  const partition = toInteger(at(strategy, 'rollingUpdate', 'partition'))
   const outdated = [...pods.values()].sort(byOrdinalDescending).find(pod => !hasRevision(pod, revision))
   if (outdated !== undefined && ordinalOf(outdated) >= partition && !isTerminating(outdated))
     deletePod(cluster, statefulSet, outdated)
@@ -135,7 +156,7 @@ function replaceOutdatedPod(
 const hasRevision = ({ metadata }: KubeObject, revision: KubeObject): boolean =>
   metadata.labels?.['controller-revision-hash'] === revision.metadata.name
 
-function updateStatus(cluster: Cluster, original: KubeObject, revision: KubeObject): void {
+function updateStatus(cluster: ControllerClient, original: KubeObject, revision: KubeObject): void {
   const statefulSet = cluster.getLatest(resourceTypes.statefulSets, original)
   if (statefulSet === null) return
   const pods = cluster.listControlled(resourceTypes.pods, statefulSet)
@@ -143,7 +164,7 @@ function updateStatus(cluster: Cluster, original: KubeObject, revision: KubeObje
   const updatedCount = pods.filter(pod => hasRevision(pod, revision)).length
   const isDone = updatedCount === pods.length && pods.length === getSpecNumber(statefulSet, 'replicas', 1)
   const { name } = revision.metadata
-  const previousRevision = text(at(statefulSet, 'status', 'currentRevision'), name)
+  const previousRevision = toText(at(statefulSet, 'status', 'currentRevision'), name)
   cluster.setStatus(resourceTypes.statefulSets, statefulSet, {
     observedGeneration: statefulSet.metadata.generation,
     replicas: pods.length,

@@ -1,21 +1,21 @@
 import { at, type KubeObject, listAt } from '#shared/kube/index.ts'
-import { text } from '../tables/index.ts'
-import { type Cluster, isPodFinished, isTerminating, resourceTypes } from './cluster.ts'
+import { toText } from '../tables/index.ts'
+import { type ControllerClient, isPodFinished, isTerminating, resourceTypes } from './cluster.ts'
 import { withoutFinalizer } from './garbageCollector.ts'
 
 /** Removes protection finalizers from unused PVCs and unbound volumes, and applies reclaim policies. */
-export function reconcileStorage(cluster: Cluster): void {
+export function reconcileStorage(cluster: ControllerClient): void {
   const { store } = cluster
   for (const claim of store.list(resourceTypes.claims).filter(isTerminating))
     if (!store.list(resourceTypes.pods, claim.metadata.namespace).some(pod => usesClaim(pod, claim)))
       cluster.update(resourceTypes.claims, withoutFinalizer(claim, 'kubernetes.io/pvc-protection'))
   for (const volume of [...store.list(resourceTypes.volumes)]) {
-    const claimRef = (field: string): string => text(at(volume, 'spec', 'claimRef', field))
-    const claim = store.get(resourceTypes.claims, claimRef('namespace'), claimRef('name'))
-    if (claim?.metadata.uid === claimRef('uid')) continue
+    const claimRefField = (field: string): string => toText(at(volume, 'spec', 'claimRef', field))
+    const claim = store.get(resourceTypes.claims, claimRefField('namespace'), claimRefField('name'))
+    if (claim?.metadata.uid === claimRefField('uid')) continue
     if (isTerminating(volume))
       cluster.update(resourceTypes.volumes, withoutFinalizer(volume, 'kubernetes.io/pv-protection'))
-    else if (claimRef('uid') === '') continue
+    else if (claimRefField('uid') === '') continue
     else if (at(volume, 'spec', 'persistentVolumeReclaimPolicy') === 'Delete')
       cluster.delete(resourceTypes.volumes, volume)
     else cluster.setStatus(resourceTypes.volumes, volume, { phase: 'Released' })

@@ -1,12 +1,12 @@
 import { at, type Json, type JsonObject, listAt, listOf, objectOf } from '#shared/kube/index.ts'
 import type { StoredResource } from '../store/index.ts'
-import { text } from '../tables/index.ts'
+import { toText } from '../tables/index.ts'
 
 /**
  * The result of a delete. The object is either removed, or keeps a deletionTimestamp until its finalizers
  * are cleared and its grace period ends.
  */
-export interface Deletion {
+export interface DeletionResult {
   readonly object: JsonObject
   readonly isRemoved: boolean
 }
@@ -27,7 +27,7 @@ export function applyDeletion(
   resource: StoredResource,
   options: JsonObject,
   now: number,
-): Deletion {
+): DeletionResult {
   if (isResource(resource, '', 'namespaces')) return deleteNamespace(object, now)
   const metadata = objectOf(object.metadata)
   const isCrd = isResource(resource, 'apiextensions.k8s.io', 'customresourcedefinitions')
@@ -59,11 +59,11 @@ export const formatTimestamp = (epochMs: number): string =>
 
 /** A repeated delete can only shorten the grace period. */
 function markDeleted(metadata: JsonObject, graceSeconds: number, now: number): JsonObject {
-  const deletedAt = text(metadata.deletionTimestamp)
+  const deletedAt = toText(metadata.deletionTimestamp)
   if (deletedAt !== '') {
-    const previousGrace = Number(metadata.deletionGracePeriodSeconds ?? 0)
-    if (graceSeconds >= previousGrace) return metadata
-    const deletionTimestamp = formatTimestamp(Date.parse(deletedAt) - (previousGrace - graceSeconds) * 1000)
+    const previousSeconds = Number(metadata.deletionGracePeriodSeconds ?? 0)
+    if (graceSeconds >= previousSeconds) return metadata
+    const deletionTimestamp = formatTimestamp(Date.parse(deletedAt) - (previousSeconds - graceSeconds) * 1000)
     return { ...metadata, deletionTimestamp, deletionGracePeriodSeconds: graceSeconds }
   }
   const { generation } = metadata
@@ -94,8 +94,8 @@ function computeFinalizers(
   { group, resource }: StoredResource,
   options: JsonObject,
 ): string[] {
-  const existing = listOf(metadata.finalizers).map(item => text(item))
-  const policy = text(options.propagationPolicy)
+  const existing = listOf(metadata.finalizers).map(item => toText(item))
+  const policy = toText(options.propagationPolicy)
   const orphan = options.orphanDependents
   const isExplicit = policy !== '' || typeof orphan === 'boolean'
   const isOrphaning = isExplicit
@@ -111,10 +111,10 @@ function computeFinalizers(
 }
 
 /** A namespace enters the Terminating phase and is removed only after its finalizers are cleared. */
-function deleteNamespace(object: JsonObject, now: number): Deletion {
+function deleteNamespace(object: JsonObject, now: number): DeletionResult {
   const metadata = objectOf(object.metadata)
   const hasFinalizers = [object.metadata, object.spec].some(part => listAt(part, 'finalizers').length > 0)
-  if (text(metadata.deletionTimestamp) !== '') return { object, isRemoved: !hasFinalizers }
+  if (toText(metadata.deletionTimestamp) !== '') return { object, isRemoved: !hasFinalizers }
   const deleted: JsonObject = {
     ...object,
     metadata: { ...metadata, deletionTimestamp: formatTimestamp(now) },
@@ -139,7 +139,7 @@ function withTerminatingCondition(object: JsonObject, now: number): JsonObject {
 /** Whether a terminating object has no finalizers or grace period left. */
 export function isDeletionComplete(object: JsonObject, resource: StoredResource): boolean {
   const { metadata, spec } = object
-  if (text(at(metadata, 'deletionTimestamp')) === '' || listAt(metadata, 'finalizers').length > 0)
+  if (toText(at(metadata, 'deletionTimestamp')) === '' || listAt(metadata, 'finalizers').length > 0)
     return false
   if (isResource(resource, '', 'namespaces')) return listAt(spec, 'finalizers').length === 0
   return Number(at(metadata, 'deletionGracePeriodSeconds') ?? 0) === 0
@@ -153,12 +153,12 @@ const resourcesReturningObject = new Set([
 
 /** Returns the object if it still exists or its kind returns deleted objects, and a Status otherwise. */
 export function buildDeleteResponse(
-  before: JsonObject,
-  { object, isRemoved }: Deletion,
+  original: JsonObject,
+  { object, isRemoved }: DeletionResult,
   { group, resource }: StoredResource,
 ): object {
   if (!isRemoved || (group === '' && resource === 'pods')) return object
-  if (group === '' && resourcesReturningObject.has(resource)) return before
+  if (group === '' && resourcesReturningObject.has(resource)) return original
   const metadata = objectOf(object.metadata)
   const details = {
     name: metadata.name,

@@ -3,10 +3,10 @@ import { maxJsonDepth } from '#shared/kube/index.ts'
 import { badRequest, StatusError } from './status.ts'
 
 /** The real API server's request size limit, in bytes. */
-export const bodyLimit = 3 * 1024 * 1024
+export const maxBodyBytes = 3 * 1024 * 1024
 
 /** @throws StatusError 413 if the body exceeds the limit */
-export function readBody(request: IncomingMessage, limit = bodyLimit): Promise<string> {
+export function readBody(request: IncomingMessage, limit = maxBodyBytes): Promise<string> {
   return new Promise((resolve, reject) => {
     const chunks: Buffer[] = []
     let length = 0

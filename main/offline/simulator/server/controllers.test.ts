@@ -3,10 +3,10 @@ import type { KubeObject } from '#shared/kube/index.ts'
 import { at, listOf } from '#shared/kube/index.ts'
 import { appsPath, configMap, setUpWritableCluster, shopPath } from '#test/support/simulator/writes.ts'
 import type { StoredResource } from '../store/index.ts'
-import { text } from '../tables/index.ts'
+import { toText } from '../tables/index.ts'
 
 const cluster = setUpWritableCluster()
-const mergePatch = 'application/merge-patch+json'
+const mergePatchType = 'application/merge-patch+json'
 const pollOptions = { timeout: 30_000 }
 const coreResource = (resource: string): StoredResource => ({ group: '', resource })
 const appsResource = (resource: string): StoredResource => ({ group: 'apps', resource })
@@ -14,17 +14,17 @@ const crdsPath = '/apis/apiextensions.k8s.io/v1/customresourcedefinitions'
 
 const find = (resource: StoredResource, name: string, namespace = 'shop'): KubeObject | null =>
   cluster.store.get(resource, namespace, name)
-const listPods = (name: string, namespace = 'shop'): readonly KubeObject[] =>
+const listPods = (app: string, namespace = 'shop'): readonly KubeObject[] =>
   cluster.store
     .collection(coreResource('pods'))
     .list(namespace)
-    .filter(({ metadata }) => (metadata.labels?.['app.kubernetes.io/name'] ?? metadata.labels?.app) === name)
+    .filter(({ metadata }) => (metadata.labels?.['app.kubernetes.io/name'] ?? metadata.labels?.app) === app)
 const isReady = (pod: KubeObject): boolean =>
   listOf(at(pod, 'status', 'conditions')).some(
     condition => at(condition, 'type') === 'Ready' && at(condition, 'status') === 'True',
   )
-const countReadyPods = (name: string, namespace = 'shop'): number =>
-  listPods(name, namespace).filter(isReady).length
+const countReadyPods = (app: string, namespace = 'shop'): number =>
+  listPods(app, namespace).filter(isReady).length
 
 async function create(path: string, body: object): Promise<KubeObject> {
   const response = await cluster.send('POST', path, body)
@@ -35,7 +35,7 @@ async function create(path: string, body: object): Promise<KubeObject> {
 const ownedBy = ({ apiVersion, kind, metadata }: KubeObject, overrides: object = {}) => ({
   ownerReferences: [{ apiVersion, kind, name: metadata.name, uid: metadata.uid, ...overrides }],
 })
-const configMapGetter = (name: string) => find(coreResource('configmaps'), name)
+const findConfigMap = (name: string) => find(coreResource('configmaps'), name)
 
 describe('garbage collection', () => {
   const configMapsPath = `${shopPath}/configmaps`
@@ -44,8 +44,8 @@ describe('garbage collection', () => {
     const owner = await create(configMapsPath, configMap('background-owner'))
     await create(configMapsPath, configMap('background-child', ownedBy(owner)))
     await cluster.send('DELETE', `${configMapsPath}/background-owner`)
-    expect(configMapGetter('background-owner')).toBeNull()
-    await expect.poll(() => configMapGetter('background-child'), pollOptions).toBeNull()
+    expect(findConfigMap('background-owner')).toBeNull()
+    await expect.poll(() => findConfigMap('background-child'), pollOptions).toBeNull()
   })
 
   it('deletes dependents before the owner with foreground propagation', async () => {
@@ -56,25 +56,25 @@ describe('garbage collection', () => {
       propagationPolicy: 'Foreground',
     })
     expect(response.body.metadata.finalizers).toEqual(['foregroundDeletion'])
-    const deletionTimestamp = () =>
+    const getDeletionTimestamp = () =>
       find(coreResource('configmaps'), 'foreground-child')?.metadata.deletionTimestamp
-    await expect.poll(deletionTimestamp, pollOptions).toEqual(expect.any(String))
-    expect(configMapGetter('foreground-owner')).not.toBeNull()
+    await expect.poll(getDeletionTimestamp, pollOptions).toEqual(expect.any(String))
+    expect(findConfigMap('foreground-owner')).not.toBeNull()
     await cluster.send(
       'PATCH',
       `${configMapsPath}/foreground-child`,
       { metadata: { finalizers: null } },
-      mergePatch,
+      mergePatchType,
     )
-    await expect.poll(() => configMapGetter('foreground-owner'), pollOptions).toBeNull()
+    await expect.poll(() => findConfigMap('foreground-owner'), pollOptions).toBeNull()
   })
 
   it('keeps orphaned dependents and removes their owner references', async () => {
     const owner = await create(configMapsPath, configMap('orphan-owner'))
     await create(configMapsPath, configMap('orphan-child', ownedBy(owner)))
     await cluster.send('DELETE', `${configMapsPath}/orphan-owner`, { propagationPolicy: 'Orphan' })
-    await expect.poll(() => configMapGetter('orphan-owner'), pollOptions).toBeNull()
-    expect(configMapGetter('orphan-child')?.metadata.ownerReferences).toBeUndefined()
+    await expect.poll(() => findConfigMap('orphan-owner'), pollOptions).toBeNull()
+    expect(findConfigMap('orphan-child')?.metadata.ownerReferences).toBeUndefined()
   })
 })
 
@@ -94,18 +94,18 @@ describe('namespace controller', () => {
     await create(configMapsPath, configMap('stuck', { finalizers: ['example.com/wait'] }))
     const response = await cluster.send('DELETE', '/api/v1/namespaces/temporary')
     expect(response.body.status).toMatchObject({ phase: 'Terminating' })
-    const conditions = () =>
+    const getConditionMessages = () =>
       listOf(at(find(coreResource('namespaces'), 'temporary', ''), 'status', 'conditions'))
         .filter(condition => at(condition, 'status') === 'True')
-        .map(condition => text(at(condition, 'message')))
+        .map(condition => toText(at(condition, 'message')))
     await expect
-      .poll(conditions, pollOptions)
+      .poll(getConditionMessages, pollOptions)
       .toEqual([
         'Some resources are remaining: configmaps. has 1 resource instances',
         'Some content in the namespace has finalizers remaining: example.com/wait in 1 resource instances',
       ])
     expect((await cluster.send('POST', configMapsPath, configMap('late'))).status).toBe(403)
-    await cluster.send('PATCH', `${configMapsPath}/stuck`, { metadata: { finalizers: null } }, mergePatch)
+    await cluster.send('PATCH', `${configMapsPath}/stuck`, { metadata: { finalizers: null } }, mergePatchType)
     await expect.poll(() => find(coreResource('namespaces'), 'temporary', ''), pollOptions).toBeNull()
   })
 })
@@ -163,13 +163,13 @@ describe('CRD controller', () => {
 
 describe('workload controllers', () => {
   it('scales a Deployment onto schedulable nodes', async () => {
-    await cluster.send('PATCH', '/api/v1/nodes/mill-a1', { spec: { unschedulable: true } }, mergePatch)
+    await cluster.send('PATCH', '/api/v1/nodes/mill-a1', { spec: { unschedulable: true } }, mergePatchType)
     const oldPodNames = new Set(listPods('web').map(({ metadata }) => metadata.name))
     const scale = await cluster.send(
       'PATCH',
       `${appsPath}/shop/deployments/web/scale`,
       { spec: { replicas: 6 } },
-      mergePatch,
+      mergePatchType,
     )
     expect(scale.body.spec).toEqual({ replicas: 6 })
     await expect.poll(() => countReadyPods('web'), pollOptions).toBe(6)
@@ -191,35 +191,35 @@ describe('workload controllers', () => {
     expect(listPods('web').filter(({ metadata }) => oldPodNames.has(metadata.name)).length).toBe(
       oldPodNames.size,
     )
-    await cluster.send('PATCH', '/api/v1/nodes/mill-a1', { spec: { unschedulable: null } }, mergePatch)
+    await cluster.send('PATCH', '/api/v1/nodes/mill-a1', { spec: { unschedulable: null } }, mergePatchType)
   })
 
   it('replaces all Pods on restart and reuses the old ReplicaSet on rollback', async () => {
     // Use kube-system, where the sample's sidecar injector does not annotate templates.
     const name = 'coredns'
-    const deployment = () => find(appsResource('deployments'), name, 'kube-system')
-    const revision = (): number =>
-      Number(deployment()?.metadata.annotations?.['deployment.kubernetes.io/revision'])
+    const getDeployment = () => find(appsResource('deployments'), name, 'kube-system')
+    const getRevision = (): number =>
+      Number(getDeployment()?.metadata.annotations?.['deployment.kubernetes.io/revision'])
     const countReplicaSets = () =>
       cluster.store
         .collection(appsResource('replicasets'))
         .list('kube-system')
         .filter(({ metadata }) => metadata.ownerReferences?.some(owner => owner.name === name)).length
     const oldPodNames = new Set(listPods(name, 'kube-system').map(({ metadata }) => metadata.name))
-    const [initialCount, initialRevision] = [countReplicaSets(), revision()]
-    const template = (time: string | null) => ({
+    const [initialCount, initialRevision] = [countReplicaSets(), getRevision()]
+    const restartPatch = (time: string | null) => ({
       spec: { template: { metadata: { annotations: { 'kubectl.kubernetes.io/restartedAt': time } } } },
     })
     const path = `${appsPath}/kube-system/deployments/${name}`
-    const restarted = await cluster.send('PATCH', path, template('2026-01-01T00:00:00Z'), mergePatch)
+    const restarted = await cluster.send('PATCH', path, restartPatch('2026-01-01T00:00:00Z'), mergePatchType)
     expect(restarted.status).toBe(200)
     const countOldPods = () =>
       listPods(name, 'kube-system').filter(({ metadata }) => oldPodNames.has(metadata.name)).length
     await expect.poll(countOldPods, { timeout: 60_000 }).toBe(0)
     await expect.poll(() => countReadyPods(name, 'kube-system'), pollOptions).toBe(2)
-    expect([countReplicaSets(), revision()]).toEqual([initialCount + 1, initialRevision + 1])
-    await cluster.send('PATCH', path, template(null), mergePatch)
-    await expect.poll(revision, pollOptions).toBe(initialRevision + 2)
+    expect([countReplicaSets(), getRevision()]).toEqual([initialCount + 1, initialRevision + 1])
+    await cluster.send('PATCH', path, restartPatch(null), mergePatchType)
+    await expect.poll(getRevision, pollOptions).toBe(initialRevision + 2)
     expect(countReplicaSets()).toBe(initialCount + 1)
   }, 120_000)
 
@@ -237,12 +237,12 @@ describe('workload controllers', () => {
     const name = statefulSet?.metadata.name ?? ''
     const replicas = Number(at(statefulSet, 'spec', 'replicas'))
     const path = `${appsPath}/shop/statefulsets/${name}`
-    await cluster.send('PATCH', path, { spec: { replicas: replicas + 1 } }, mergePatch)
+    await cluster.send('PATCH', path, { spec: { replicas: replicas + 1 } }, mergePatchType)
     const getLastPod = () => find(coreResource('pods'), `${name}-${replicas}`)
     await expect
       .poll(() => getLastPod() !== null && isReady(getLastPod() as KubeObject), pollOptions)
       .toBe(true)
-    await cluster.send('PATCH', path, { spec: { replicas } }, mergePatch)
+    await cluster.send('PATCH', path, { spec: { replicas } }, mergePatchType)
     await expect.poll(getLastPod, pollOptions).toBeNull()
   })
 
@@ -273,7 +273,7 @@ describe('workload controllers', () => {
       .poll(() => getStatus('active'), pollOptions)
       .toMatchObject({ succeeded: 1, completionTime: expect.any(String) })
     expect(getStatus('suspended')).toMatchObject({ conditions: [{ type: 'Suspended', status: 'True' }] })
-    await cluster.send('PATCH', `${jobsPath}/suspended`, { spec: { suspend: false } }, mergePatch)
+    await cluster.send('PATCH', `${jobsPath}/suspended`, { spec: { suspend: false } }, mergePatchType)
     await expect.poll(() => getStatus('suspended'), pollOptions).toMatchObject({ succeeded: 1 })
     // Deleting a Job orphans its Pods by default.
     await cluster.send('DELETE', `${jobsPath}/active`)
@@ -293,13 +293,13 @@ describe('workload controllers', () => {
 })
 
 it('protects a PVC that is in use, then deletes it with its volume', async () => {
-  const claim = () => find(coreResource('persistentvolumeclaims'), 'data-ledger-0', 'payments')
-  const volume = text(at(claim(), 'spec', 'volumeName'))
+  const getPvc = () => find(coreResource('persistentvolumeclaims'), 'data-ledger-0', 'payments')
+  const volumeName = toText(at(getPvc(), 'spec', 'volumeName'))
   await cluster.send('DELETE', '/api/v1/namespaces/payments/persistentvolumeclaims/data-ledger-0')
   await new Promise(resolve => setTimeout(resolve, 400))
-  expect(claim()?.metadata.finalizers).toEqual(['kubernetes.io/pvc-protection'])
+  expect(getPvc()?.metadata.finalizers).toEqual(['kubernetes.io/pvc-protection'])
   await cluster.send('DELETE', `${appsPath}/payments/statefulsets/ledger`)
   await expect
-    .poll(() => [claim(), find(coreResource('persistentvolumes'), volume, '')], pollOptions)
+    .poll(() => [getPvc(), find(coreResource('persistentvolumes'), volumeName, '')], pollOptions)
     .toEqual([null, null])
 })

@@ -3,7 +3,7 @@ import type { KubeObject } from '#shared/kube/index.ts'
 import { getJson, sendRequest, tableMediaType } from '#test/support/simulator/client.ts'
 import { type List, setUpTestServer } from '#test/support/simulator/server.ts'
 
-const crds = { group: 'apiextensions.k8s.io', resource: 'customresourcedefinitions' }
+const crdResource = { group: 'apiextensions.k8s.io', resource: 'customresourcedefinitions' }
 
 const fixture = setUpTestServer()
 
@@ -37,7 +37,7 @@ describe('custom resources', () => {
   it('are served, discovered and printed while their CRD exists', async () => {
     const discoveryMediaType = 'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList'
     const before = await sendRequest(fixture.socket, '/apis', { headers: { accept: discoveryMediaType } })
-    fixture.store.put(crds, crd)
+    fixture.store.put(crdResource, crd)
     fixture.store.put(
       { group: 'example.org', resource: 'things' },
       {
@@ -81,7 +81,7 @@ describe('custom resources', () => {
         },
       },
     })
-    fixture.store.remove(crds, '', 'things.example.org')
+    fixture.store.remove(crdResource, '', 'things.example.org')
     expect((await sendRequest(fixture.socket, '/apis/example.org/v1/things')).status).toBe(404)
   })
 })

@@ -11,16 +11,16 @@ import type { ServedResource } from '../catalog/served.ts'
 import type { SnapshotStore, StoredResource } from '../store/index.ts'
 import { mediaType, readBody } from './body.ts'
 import { formatObject, negotiateFormat, parseAccept } from './format.ts'
-import { atVersion, listPage, serializeList } from './list.ts'
+import { convertToVersion, listPage, serializeList } from './list.ts'
 import { type PodLogs, sendPodLog } from './podLog.ts'
 import { readFlag, readSelectors } from './query.ts'
-import { sendChunks, sendDocument, sendJson, sendText, toWarningHeaders } from './respond.ts'
+import { sendChunks, sendJson, sendOpenApiDocument, sendText, toWarningHeaders } from './respond.ts'
 import { handleReview } from './reviews.ts'
 import { parseRoute, type ResourceRoute } from './route.ts'
 import {
   cannotConnectToPod,
   kindNotInSnapshot,
-  notAllowed,
+  methodNotAllowed,
   objectNotFound,
   unknownResource,
 } from './status.ts'
@@ -32,7 +32,7 @@ export interface HandlerContext {
   readonly store: SnapshotStore
   readonly catalog: Catalog
   readonly clock: Clock
-  readonly bookmarkInterval: number
+  readonly bookmarkIntervalMs: number
   /** The `/version` response. */
   readonly versionInfo: object
   /** The error message for rejected writes. */
@@ -40,13 +40,13 @@ export interface HandlerContext {
   /** The error message for rejected dry runs. */
   readonly noDryRunReason: string
   /** Lazily loads the write handler. Null if neither writes nor dry runs are supported. */
-  readonly writes: (() => Promise<WriteHandler>) | null
+  readonly loadWriteHandler: (() => Promise<WriteHandler>) | null
   /** If false, only dry runs are accepted. */
   readonly acceptsWrites: boolean
   /** The identity of every client. */
   readonly user: Subject
   /** Whether the snapshot includes a kind. Null if the server is not backed by a snapshot. */
-  readonly hasKind: ((kind: StoredResource) => boolean) | null
+  readonly snapshotHasKind: ((kind: StoredResource) => boolean) | null
   /** Null if no logs are available. */
   readonly logs: PodLogs | null
   /** Open watches, tracked so that they can be closed with the server. */
@@ -64,7 +64,7 @@ interface RequestScope {
  * Handles one request.
  * @throws StatusError for errors that are sent as a `Status`
  */
-export async function handle(
+export async function handleRequest(
   context: HandlerContext,
   request: IncomingMessage,
   response: ServerResponse,
@@ -76,12 +76,12 @@ export async function handle(
   const requestScope = { context, request, response, query }
   const route = parseRoute(path)
   if (route.kind !== 'resource' && request.method !== 'GET' && request.method !== 'HEAD')
-    throw notAllowed(context.readOnlyReason)
+    throw methodNotAllowed(context.readOnlyReason)
   switch (route.kind) {
     case 'version':
       return sendJson(response, context.versionInfo)
     case 'health':
-      return context.hasKind === null ? sendText(response, 'ok') : sendNotFound(response)
+      return context.snapshotHasKind === null ? sendText(response, 'ok') : sendNotFound(response)
     case 'discovery':
       return sendDiscovery(requestScope, route.scope)
     case 'group':
@@ -92,7 +92,7 @@ export async function handle(
       return sendJson(response, getOpenApiIndex(context.catalog))
     case 'openApi': {
       const document = getOpenApiDocument(context.catalog, route.path)
-      return document === null ? sendNotFound(response) : sendDocument(request, response, document)
+      return document === null ? sendNotFound(response) : sendOpenApiDocument(request, response, document)
     }
     case 'resource':
       return sendResource(requestScope, route)
@@ -107,7 +107,7 @@ function sendNotFound(response: ServerResponse): void {
   sendText(response, '404 page not found\n', 404)
 }
 
-const aggregatedType = 'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList'
+const aggregatedMediaType = 'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList'
 
 function wantsAggregated(request: IncomingMessage): boolean {
   return parseAccept(request.headers.accept).some(
@@ -121,9 +121,9 @@ function sendDiscovery({ context, request, response }: RequestScope, scope: 'cor
   const { catalog } = context
   const groups = catalog.groups.filter(group => isCore(group) === (scope === 'core'))
   if (wantsAggregated(request)) {
-    const tag = catalog.etags[scope]
-    const headers = { 'content-type': aggregatedType, 'cache-control': 'public', etag: tag, vary: 'Accept' }
-    if (request.headers['if-none-match'] === tag) {
+    const etag = catalog.etags[scope]
+    const headers = { 'content-type': aggregatedMediaType, 'cache-control': 'public', etag, vary: 'Accept' }
+    if (request.headers['if-none-match'] === etag) {
       response.writeHead(304, headers)
       response.end()
       return
@@ -166,10 +166,10 @@ async function sendResource(requestScope: RequestScope, route: ResourceRoute): P
   const resource = context.catalog.find(group, version, route.resource)
   if (resource === null) throw unknownResource()
   if (request.method !== 'GET' && request.method !== 'HEAD') return handleWrite(requestScope, resource, route)
-  if (connectSubresources.has(route.subresource)) throw cannotConnectToPod(context.hasKind !== null)
+  if (connectSubresources.has(route.subresource)) throw cannotConnectToPod(context.snapshotHasKind !== null)
   if (namespace !== '' && !resource.namespaced) throw unknownResource()
   if (!resource.verbs.includes('get'))
-    throw notAllowed('the server does not allow this method on the requested resource')
+    throw methodNotAllowed('the server does not allow this method on the requested resource')
   if (route.name === '') return sendCollection(requestScope, resource, namespace)
   if (resource.namespaced && namespace === '') throw unknownResource()
   return sendObject(requestScope, resource, route)
@@ -184,32 +184,32 @@ async function handleWrite(
   route: ResourceRoute,
 ): Promise<void> {
   const { context, request, response, query } = requestScope
-  const writes = await context.writes?.()
-  const cluster = writes?.getClusterState() ?? null
+  const writeHandler = await context.loadWriteHandler?.()
+  const cluster = writeHandler?.getClusterState() ?? null
   const user =
     cluster === null ? context.user : resolveEffectiveUser(request, context.user, cluster.authorize)
   if (request.method === 'POST') {
     const result = await handleReview({ resource, request, now: context.clock.now(), user, cluster })
     if (result !== null) return sendJson(response, result, 201)
   }
-  if (writes === undefined)
-    throw notAllowed(query.has('dryRun') ? context.noDryRunReason : context.readOnlyReason)
+  if (writeHandler === undefined)
+    throw methodNotAllowed(query.has('dryRun') ? context.noDryRunReason : context.readOnlyReason)
   const body = await readBody(request)
   const { isDryRun, parseWriteOptions, resolveFieldManager } = await import('./writes/index.ts')
   const options = parseWriteOptions(request.method ?? '', query, body)
   if (options === null || !(context.acceptsWrites || isDryRun(options)))
-    throw notAllowed(context.readOnlyReason)
+    throw methodNotAllowed(context.readOnlyReason)
   const writeRequest = {
     ...{ method: request.method ?? '', resource, route, user, body, options },
     mediaType: mediaType(request, 'application/json'),
-    manager: resolveFieldManager(options.fieldManager, request.headers['user-agent'] ?? ''),
+    fieldManager: resolveFieldManager(options.fieldManager, request.headers['user-agent'] ?? ''),
     force: readFlag(query, 'force'),
     matches: readSelectors(query, resource),
   }
   const format = negotiateFormat(request.headers.accept, query.get('includeObject'), false)
-  const result = await writes.handle(writeRequest)
+  const result = await writeHandler.handle(writeRequest)
   const headers = toWarningHeaders(result.warnings)
-  const responseBody = result.isObject
+  const responseBody = result.isResourceObject
     ? formatObject(format, resource, result.body as KubeObject, context.clock.now())
     : result.body
   sendJson(response, responseBody, result.code, headers)
@@ -223,7 +223,7 @@ async function sendObject(
   const { name, namespace, subresource } = route
   const isLog = subresource === 'log' && resource.group === '' && resource.resource === 'pods'
   if (isLog && context.logs !== null) {
-    const pod = context.store.get(resource.stored ?? resource, namespace, name)
+    const pod = context.store.get(resource.storageResource ?? resource, namespace, name)
     if (pod === null) throw objectNotFound(resource, name)
     return sendPodLog(context.logs, pod, query, request, response, context.clock.now())
   }
@@ -233,13 +233,13 @@ async function sendObject(
   )
     throw unknownResource()
   const format = negotiateFormat(request.headers.accept, query.get('includeObject'), false)
-  const object = context.store.get(resource.stored ?? resource, namespace, name)
+  const object = context.store.get(resource.storageResource ?? resource, namespace, name)
   if (object === null) throw objectNotFound(resource, name)
   if (subresource === 'scale') {
     const { serializeScale } = await import('./writes/index.ts')
     return sendJson(response, serializeScale(toScale(object)))
   }
-  sendJson(response, formatObject(format, resource, atVersion(object, resource), context.clock.now()))
+  sendJson(response, formatObject(format, resource, convertToVersion(object, resource), context.clock.now()))
 }
 
 /** All of these except `scale` return the object itself. */
@@ -251,19 +251,20 @@ async function sendCollection(
   namespace: string,
 ): Promise<void> {
   const { context, request, response, query } = requestScope
-  if (context.hasKind !== null && !context.hasKind(resource)) throw kindNotInSnapshot(resource.kind)
+  if (context.snapshotHasKind !== null && !context.snapshotHasKind(resource))
+    throw kindNotInSnapshot(resource.kind)
   const isWatch = readFlag(query, 'watch')
   const format = negotiateFormat(request.headers.accept, query.get('includeObject'), !isWatch)
   const matches = readSelectors(query, resource)
-  const collection = context.store.collection(resource.stored ?? resource)
+  const collection = context.store.collection(resource.storageResource ?? resource)
   const common = { resource, collection, namespace, matches, query }
   if (!isWatch) {
     const page = listPage({ ...common, version: context.store.version })
     return sendChunks(request, response, serializeList(format, resource, page, context.clock.now()))
   }
-  const { clock, bookmarkInterval } = context
+  const { clock, bookmarkIntervalMs } = context
   const stream = new WatchStream(
-    { ...common, format, clock, bookmarkInterval, version: () => context.store.version },
+    { ...common, format, clock, bookmarkIntervalMs, currentVersion: () => context.store.version },
     response,
   )
   stream.start()

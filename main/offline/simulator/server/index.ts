@@ -3,4 +3,4 @@
 export { containerStatusOf, type LogRequest, type PodLogs } from './podLog.ts'
 export { createSnapshotServer, type SnapshotServer } from './server.ts'
 export { StatusError } from './status.ts'
-export type { WebhookScript } from './writes/index.ts'
+export type { WebhookHandler } from './writes/index.ts'

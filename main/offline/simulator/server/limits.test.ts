@@ -11,22 +11,22 @@ it('accepts huge grace periods and token lifetimes', async () => {
     .list('shop')
     .filter(pod => (pod as { readonly status?: { readonly phase?: string } }).status?.phase === 'Running')
   const [pod] = pods
-  const deleted = await cluster.send('DELETE', `${shopPath}/pods/${pod?.metadata.name}`, {
+  const deleteResponse = await cluster.send('DELETE', `${shopPath}/pods/${pod?.metadata.name}`, {
     gracePeriodSeconds: 1e15,
   })
-  expect(deleted.status, JSON.stringify(deleted.body)).toBe(200)
-  const token = await cluster.send('POST', `${shopPath}/serviceaccounts/default/token`, {
+  expect(deleteResponse.status, JSON.stringify(deleteResponse.body)).toBe(200)
+  const tokenResponse = await cluster.send('POST', `${shopPath}/serviceaccounts/default/token`, {
     apiVersion: 'authentication.k8s.io/v1',
     kind: 'TokenRequest',
     spec: { expirationSeconds: 1e18 },
   })
-  expect(token.status, JSON.stringify(token.body)).toBe(201)
+  expect(tokenResponse.status, JSON.stringify(tokenResponse.body)).toBe(201)
 })
 
 it.each(['replicasets', 'statefulsets'])(
   'caps the number of Pods for %s',
   async resource => {
-    const created = await cluster.send('POST', `${appsPath}/shop/${resource}`, {
+    const response = await cluster.send('POST', `${appsPath}/shop/${resource}`, {
       apiVersion: 'apps/v1',
       kind: resource === 'replicasets' ? 'ReplicaSet' : 'StatefulSet',
       metadata: { name: resource, labels: { team: 'load-test' } },
@@ -40,7 +40,7 @@ it.each(['replicasets', 'statefulsets'])(
         },
       },
     })
-    expect(created.status, JSON.stringify(created.body)).toBe(201)
+    expect(response.status, JSON.stringify(response.body)).toBe(201)
     const countPods = () =>
       cluster.store
         .collection({ group: '', resource: 'pods' })

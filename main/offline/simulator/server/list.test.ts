@@ -110,9 +110,9 @@ describe('list endpoint', () => {
   it('keeps serving after a client aborts a large list request', async () => {
     for (let index = 0; index < 5000; index++)
       fixture.store.put(pods, pod(`pod-${index}`, 'many', { filler: 'x'.repeat(500) }))
-    const watch = openWatch(fixture.socket, '/api/v1/pods')
-    watch.abort()
-    await watch.ended
+    const listRequest = openWatch(fixture.socket, '/api/v1/pods')
+    listRequest.abort()
+    await listRequest.ended
     expect((await sendRequest(fixture.socket, '/healthz')).text).toBe('ok')
   })
 })

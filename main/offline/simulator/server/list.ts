@@ -3,7 +3,7 @@ import { fieldsOf, type KubeObject, tryParseJson } from '#shared/kube/index.ts'
 import type { ServedResource } from '../catalog/served.ts'
 import { type Collection, keyOf, type StoredObject, unpack } from '../store/index.ts'
 import { formatListItem, type ResponseFormat } from './format.ts'
-import { type ObjectPredicate, readCount, readVersion } from './query.ts'
+import { type ObjectPredicate, readCount, readResourceVersion } from './query.ts'
 import {
   badRequest,
   continueExpired,
@@ -26,7 +26,7 @@ export interface ListRequest {
 export interface ListPage {
   readonly objects: readonly StoredObject[]
   readonly version: number
-  readonly token: string
+  readonly continueToken: string
   /** The number of objects after this page. Null on the last page or if a selector is used. */
   readonly remaining: number | null
 }
@@ -34,7 +34,7 @@ export interface ListPage {
 /** The content of a continue token: the list's resourceVersion and the last key returned. */
 interface Cursor {
   readonly version: number
-  readonly after: string
+  readonly lastKey: string
 }
 
 /** @throws StatusError 400, 410, 422 and 504 as the real server does */
@@ -42,17 +42,17 @@ export function listPage(request: ListRequest): ListPage {
   const { matches, query } = request
   const cursor = decodeToken(query.get('continue') ?? '')
   const { objects, version } = cursor === null ? startList(request) : resumeList(request, cursor)
-  const after = cursor?.after ?? ''
-  const rest = after === '' ? objects : objects.slice(findIndexAfter(objects, after))
+  const lastKey = cursor?.lastKey ?? ''
+  const rest = lastKey === '' ? objects : objects.slice(findIndexAfter(objects, lastKey))
   const limit = readCount(query, 'limit') ?? 0
   const matching = matches === null ? rest : takeMatching(rest, matches, limit)
   if (limit === 0 || matching.length <= limit)
-    return { objects: matching, version, token: '', remaining: null }
+    return { objects: matching, version, continueToken: '', remaining: null }
   const last = matching[limit - 1]
   return {
     objects: matching.slice(0, limit),
     version,
-    token: last === undefined ? '' : encodeToken({ version, after: keyOf(last) }),
+    continueToken: last === undefined ? '' : encodeToken({ version, lastKey: keyOf(last) }),
     remaining: matches === null ? matching.length - limit : null,
   }
 }
@@ -78,14 +78,19 @@ interface ListState {
 }
 
 function startList({ collection, namespace, query, version }: ListRequest): ListState {
-  const requested = readVersion(query)
-  const match = query.get('resourceVersionMatch') ?? ''
-  if (match !== '' && match !== 'Exact' && match !== 'NotOlderThan')
-    throw unsupportedOption('ListOptions', 'resourceVersionMatch', match, ['Exact', 'NotOlderThan', ''])
-  if (match !== '' && requested === null)
+  const requested = readResourceVersion(query)
+  const versionMatch = query.get('resourceVersionMatch') ?? ''
+  if (versionMatch !== '' && versionMatch !== 'Exact' && versionMatch !== 'NotOlderThan')
+    throw unsupportedOption('ListOptions', 'resourceVersionMatch', versionMatch, [
+      'Exact',
+      'NotOlderThan',
+      '',
+    ])
+  if (versionMatch !== '' && requested === null)
     throw forbiddenVersionMatch('resourceVersionMatch is forbidden unless resourceVersion is provided')
   if (requested !== null && requested > version) throw versionTooLarge(requested, version)
-  if (match !== 'Exact' || requested === null) return { objects: collection.listStored(namespace), version }
+  if (versionMatch !== 'Exact' || requested === null)
+    return { objects: collection.listStored(namespace), version }
   const objects = collection.listStoredAt(requested, namespace)
   if (objects === null) throw versionTooOld(requested, collection.history.minVersion)
   return { objects, version: requested }
@@ -95,7 +100,7 @@ function resumeList({ collection, namespace, version }: ListRequest, cursor: Cur
   // Version -1 comes from an expired-token error, and continues the list at the current version.
   if (cursor.version < 0) return { objects: collection.listStored(namespace), version }
   const objects = collection.listStoredAt(cursor.version, namespace)
-  if (objects === null) throw continueExpired(encodeToken({ version: -1, after: cursor.after }))
+  if (objects === null) throw continueExpired(encodeToken({ version: -1, lastKey: cursor.lastKey }))
   return { objects, version: cursor.version }
 }
 
@@ -103,19 +108,24 @@ function findIndexAfter(objects: readonly StoredObject[], key: string): number {
   return bisect(objects.length, index => objects[index] === undefined || keyOf(objects[index]) > key)
 }
 
-function encodeToken({ version, after }: Cursor): string {
-  return Buffer.from(JSON.stringify({ v: 'meta.k8s.io/v1', rv: version, start: after })).toString('base64url')
+function encodeToken({ version, lastKey }: Cursor): string {
+  return Buffer.from(JSON.stringify({ v: 'meta.k8s.io/v1', rv: version, start: lastKey })).toString(
+    'base64url',
+  )
 }
 
 function decodeToken(token: string): Cursor | null {
   if (token === '') return null
   const { rv, start } = fieldsOf(tryParseJson(Buffer.from(token, 'base64url').toString('utf8')))
-  if (typeof rv === 'number' && typeof start === 'string') return { version: rv, after: start }
+  if (typeof rv === 'number' && typeof start === 'string') return { version: rv, lastKey: start }
   throw badRequest('invalid continue token: continue key is not valid')
 }
 
 /** Converts a custom resource to the requested API version by changing only its apiVersion. */
-export function atVersion(object: KubeObject, { group, version, isCustom }: ServedResource): KubeObject {
+export function convertToVersion(
+  object: KubeObject,
+  { group, version, isCustom }: ServedResource,
+): KubeObject {
   const apiVersion = group === '' ? version : `${group}/${version}`
   return !isCustom || object.apiVersion === apiVersion ? object : { ...object, apiVersion }
 }
@@ -131,20 +141,20 @@ export function* serializeList(
 ): Generator<string> {
   const metadata = {
     resourceVersion: String(page.version),
-    ...(page.token === '' ? {} : { continue: page.token }),
+    ...(page.continueToken === '' ? {} : { continue: page.continueToken }),
     ...(page.remaining === null ? {} : { remainingItemCount: page.remaining }),
   }
   const columnDefinitions = format.kind === 'table' ? resource.columns : undefined
-  const head = { ...getListTypeMeta(format, resource), metadata, columnDefinitions }
+  const envelope = { ...getListTypeMeta(format, resource), metadata, columnDefinitions }
   if (format.kind === 'table' && page.objects.length === 0 && isDefaultTable(resource)) {
-    yield JSON.stringify({ ...head, rows: null })
+    yield JSON.stringify({ ...envelope, rows: null })
     return
   }
-  let chunk = JSON.stringify(head).slice(0, -1)
+  let chunk = JSON.stringify(envelope).slice(0, -1)
   chunk += format.kind === 'table' ? ',"rows":[' : ',"items":['
   let separator = ''
   for (const stored of page.objects) {
-    const object = atVersion(unpack(stored), resource)
+    const object = convertToVersion(unpack(stored), resource)
     chunk += separator + JSON.stringify(formatListItem(format, resource, object, now))
     separator = ','
     if (chunk.length > chunkSize) {

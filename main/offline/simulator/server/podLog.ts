@@ -83,21 +83,22 @@ interface LogLimits {
 function parseLogLimits(query: URLSearchParams, pod: KubeObject, now: number): LogLimits {
   const tailLines = readCount(query, 'tailLines')
   const limitBytes = readCount(query, 'limitBytes')
-  const seconds = readCount(query, 'sinceSeconds')
+  const sinceSeconds = readCount(query, 'sinceSeconds')
   const sinceTime = query.get('sinceTime') ?? ''
   // The API server truncates the time to whole seconds.
-  const time = sinceTime === '' ? null : Math.floor(Date.parse(sinceTime) / 1000) * 1000
-  if (Number.isNaN(time)) throw badRequest(`parsing time ${quoteGo(sinceTime)}: not an RFC 3339 time`)
+  const sinceTimeMs = sinceTime === '' ? null : Math.floor(Date.parse(sinceTime) / 1000) * 1000
+  if (Number.isNaN(sinceTimeMs)) throw badRequest(`parsing time ${quoteGo(sinceTime)}: not an RFC 3339 time`)
   if (limitBytes === 0)
     throw invalidOptionError(pod, 'limitBytes', 'Invalid value: 0: must be greater than 0')
-  if (seconds === 0) throw invalidOptionError(pod, 'sinceSeconds', 'Invalid value: 0: must be greater than 0')
-  if (seconds !== null && time !== null)
+  if (sinceSeconds === 0)
+    throw invalidOptionError(pod, 'sinceSeconds', 'Invalid value: 0: must be greater than 0')
+  if (sinceSeconds !== null && sinceTimeMs !== null)
     throw invalidOptionError(
       pod,
       '',
       'Forbidden: at most one of `sinceTime` or `sinceSeconds` may be specified',
     )
-  return { tailLines, limitBytes, since: seconds === null ? time : now - seconds * 1000 }
+  return { tailLines, limitBytes, since: sinceSeconds === null ? sinceTimeMs : now - sinceSeconds * 1000 }
 }
 
 function invalidOptionError({ metadata }: KubeObject, field: string, message: string): StatusError {
@@ -143,11 +144,13 @@ function assertHasLog(pod: KubeObject, container: string, isPrevious: boolean): 
   const status = containerStatusOf(pod, container)
   const { running, terminated, waiting } = fieldsOf(status.state)
   const hasPreviousRun = isMapping(fieldsOf(status.lastState).terminated)
-  const subject = `container ${quoteGo(container)} in pod ${quoteGo(pod.metadata.name)}`
+  const containerLabel = `container ${quoteGo(container)} in pod ${quoteGo(pod.metadata.name)}`
   if (isPrevious) {
-    if (!hasPreviousRun) throw badRequest(`previous terminated ${subject} not found`)
+    if (!hasPreviousRun) throw badRequest(`previous terminated ${containerLabel} not found`)
   } else if (!isMapping(running) && !isMapping(terminated) && !hasPreviousRun && isMapping(waiting))
-    throw badRequest(`${subject} is waiting to start: ${describeWaitingReason(String(waiting.reason ?? ''))}`)
+    throw badRequest(
+      `${containerLabel} is waiting to start: ${describeWaitingReason(String(waiting.reason ?? ''))}`,
+    )
 }
 
 function describeWaitingReason(reason: string): string {

@@ -18,21 +18,21 @@ export type ObjectPredicate = (object: KubeObject) => boolean
  * @throws StatusError 400
  */
 export function readSelectors(query: URLSearchParams, resource: ServedResource): ObjectPredicate | null {
-  const labels = readLabels(query.get('labelSelector') ?? '')
-  const fields = readFields(query.get('fieldSelector') ?? '', resource)
+  const labels = readLabelSelector(query.get('labelSelector') ?? '')
+  const fields = readFieldSelector(query.get('fieldSelector') ?? '', resource)
   if (labels.length === 0 && fields.length === 0) return null
   return object =>
     matchesLabels(labels, object.metadata.labels) &&
     matchesFields(fields, field => getFieldValue(resource, object, field))
 }
 
-function readLabels(text: string): LabelSelector {
+function readLabelSelector(text: string): LabelSelector {
   const parsed = parseLabelSelector(text)
   if (!parsed.ok) throw badRequest(`unable to parse requirement: ${parsed.problem.message}`)
   return parsed.selector
 }
 
-function readFields(text: string, resource: ServedResource): FieldSelector {
+function readFieldSelector(text: string, resource: ServedResource): FieldSelector {
   const parsed = parseFieldSelector(text)
   if (!parsed.ok) throw badRequest(parsed.problem.message)
   for (const { field } of parsed.selector) {
@@ -71,7 +71,7 @@ export function readCount(query: URLSearchParams, name: string): number | null {
  * Reads the `resourceVersion` parameter, or returns null if it is absent.
  * @throws StatusError 400
  */
-export function readVersion(query: URLSearchParams): number | null {
+export function readResourceVersion(query: URLSearchParams): number | null {
   const value = query.get('resourceVersion')
   if (value === null || value === '') return null
   if (!/^\d+$/.test(value))

@@ -75,25 +75,25 @@ export async function sendChunks(
 
 /** Also returns if the client disconnects. */
 async function waitForDrain(sink: NodeJS.EventEmitter, response: ServerResponse): Promise<void> {
-  const abort = new AbortController()
-  const stop = (): void => abort.abort()
+  const controller = new AbortController()
+  const stop = (): void => controller.abort()
   response.once('close', stop)
   if (response.destroyed) stop()
   try {
-    await once(sink, 'drain', { signal: abort.signal })
+    await once(sink, 'drain', { signal: controller.signal })
   } catch (error) {
-    if (!abort.signal.aborted) throw error
+    if (!controller.signal.aborted) throw error
   } finally {
     response.off('close', stop)
   }
 }
 
-export function sendDocument(
+export function sendOpenApiDocument(
   request: IncomingMessage,
   response: ServerResponse,
   document: OpenApiDocument,
 ): void {
-  const tag = `"${document.tag}"`
+  const tag = `"${document.hash}"`
   if (request.headers['if-none-match'] === tag) {
     response.writeHead(304, { etag: tag })
     response.end()

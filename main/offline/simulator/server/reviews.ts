@@ -2,7 +2,7 @@ import type { IncomingMessage } from 'node:http'
 import type { ClusterState } from '#shared/apiserver/request/types.ts'
 import { at, fieldsOf, listAt } from '#shared/kube/index.ts'
 import type { AuthorizationQuery, Subject } from '#shared/rbac/request.ts'
-import { text } from '../tables/index.ts'
+import { toText } from '../tables/index.ts'
 import { mediaType, parseJson, readBody, unsupportedMediaType } from './body.ts'
 import { badRequest } from './status.ts'
 
@@ -69,17 +69,22 @@ function reviewAccess(review: Review, { cluster }: ReviewContext, subject = pars
 }
 
 function parseSubject({ spec }: Review): Subject {
-  return { username: text(at(spec, 'user')), groups: listAt(spec, 'groups').map(group => text(group)) }
+  return { username: toText(at(spec, 'user')), groups: listAt(spec, 'groups').map(group => toText(group)) }
 }
 
 function parseAttributes({ spec }: Review, subject: Subject): AuthorizationQuery {
-  const path = at(spec, 'nonResourceAttributes')
+  const nonResource = at(spec, 'nonResourceAttributes')
   const attributes = at(spec, 'resourceAttributes')
-  if (path === undefined && attributes === undefined)
+  if (nonResource === undefined && attributes === undefined)
     throw badRequest('exactly one of nonResourceAttributes or resourceAttributes must be specified')
-  if (path !== undefined)
-    return { kind: 'path', subject, verb: text(at(path, 'verb')), path: text(at(path, 'path')) }
-  const field = (name: string): string => text(at(attributes, name))
+  if (nonResource !== undefined)
+    return {
+      kind: 'path',
+      subject,
+      verb: toText(at(nonResource, 'verb')),
+      path: toText(at(nonResource, 'path')),
+    }
+  const field = (name: string): string => toText(at(attributes, name))
   return {
     kind: 'resource',
     subject,
@@ -108,7 +113,7 @@ async function reviewRules({ spec }: Review, { cluster, user }: ReviewContext): 
   const rules = resolveUserRules(
     cluster,
     user,
-    text(at(spec, 'namespace')),
+    toText(at(spec, 'namespace')),
     'roles.rbac.authorization.k8s.io',
   ).rules
   return {

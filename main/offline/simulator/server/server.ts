@@ -7,17 +7,17 @@ import type { ExtraKinds } from '../catalog/inferred.ts'
 import type { Controllers } from '../controllers/index.ts'
 import { readVersionFile } from '../schemas.ts'
 import type { SnapshotStore } from '../store/index.ts'
-import { type HandlerContext, handle } from './handler.ts'
+import { type HandlerContext, handleRequest } from './handler.ts'
 import type { PodLogs } from './podLog.ts'
 import { sendStatus } from './respond.ts'
 import { sampleUser } from './reviews.ts'
 import { StatusError } from './status.ts'
-import type { WebhookScript, WriteHandler, WriteListener } from './writes/index.ts'
+import type { WebhookHandler, WriteHandler, WriteListener } from './writes/index.ts'
 
 export interface SnapshotServerOptions {
   readonly clock?: Clock
   /** Milliseconds between watch bookmarks. Defaults to one minute, like kube-apiserver. */
-  readonly bookmarkInterval?: number
+  readonly bookmarkIntervalMs?: number
   /** Appended to the version string, e.g. `sample` in `v1.36.3-sample`. */
   readonly versionSuffix?: string
   /** Error message for rejected writes. */
@@ -30,7 +30,7 @@ export interface SnapshotServerOptions {
    * Enables dry runs and RBAC authorization. `webhooks` maps webhook names to scripted responses; other
    * webhooks allow the request. If omitted, dry runs are rejected.
    */
-  readonly dryRuns?: { readonly webhooks: ReadonlyMap<string, WebhookScript> }
+  readonly dryRuns?: { readonly webhooks: ReadonlyMap<string, WebhookHandler> }
   /** Stores writes in memory and runs simulated controllers on them. Requires `dryRuns`. */
   readonly isWritable?: boolean
   /** Seed for the names that simulated controllers generate. */
@@ -38,12 +38,12 @@ export interface SnapshotServerOptions {
   /** Error message for rejected dry runs. Defaults to `readOnlyReason`. */
   readonly noDryRunReason?: string
   /** Additional kinds that are neither built in nor defined by a CRD. */
-  readonly kinds?: ExtraKinds
+  readonly extraKinds?: ExtraKinds
   /**
    * Whether the snapshot file contains a kind; listing any other kind fails. Setting this marks the server as
    * an offline snapshot.
    */
-  readonly hasKind?: HandlerContext['hasKind']
+  readonly hasKind?: HandlerContext['snapshotHasKind']
   /** Source of container logs. If omitted, logs are unavailable. */
   readonly logs?: PodLogs
   /** Receives internal server errors. */
@@ -65,7 +65,7 @@ export function createSnapshotServer(
   store: SnapshotStore,
   options: SnapshotServerOptions = {},
 ): SnapshotServer {
-  const catalog = new Catalog(store, options.kinds)
+  const catalog = new Catalog(store, options.extraKinds)
   const log = options.log ?? (() => undefined)
   const clock = options.clock ?? systemClock
   const { dryRuns } = options
@@ -73,14 +73,15 @@ export function createSnapshotServer(
   let controllers: Controllers | undefined
   let isClosed = false
   // Loaded on first use, because this code is large and most sessions never write.
-  const loadWrites = async (webhooks: ReadonlyMap<string, WebhookScript>): Promise<WriteHandler> => {
-    const writes = await import('./writes/index.ts')
+  const loadWrites = async (webhooks: ReadonlyMap<string, WebhookHandler>): Promise<WriteHandler> => {
+    const writeModule = await import('./writes/index.ts')
     if (options.isWritable) {
-      const loaded = await import('../controllers/index.ts')
-      if (!isClosed) controllers = new loaded.Controllers({ store, catalog, clock, seed: options.seed ?? 1 })
+      const controllerModule = await import('../controllers/index.ts')
+      if (!isClosed)
+        controllers = new controllerModule.Controllers({ store, catalog, clock, seed: options.seed ?? 1 })
     }
     const onWrite: WriteListener = (resource, before, after) => controllers?.onWrite(resource, before, after)
-    return new writes.WriteHandler({
+    return new writeModule.WriteHandler({
       store,
       catalog,
       clock,
@@ -93,19 +94,19 @@ export function createSnapshotServer(
     store,
     catalog,
     clock,
-    writes: dryRuns === undefined ? null : once(() => loadWrites(dryRuns.webhooks)),
+    loadWriteHandler: dryRuns === undefined ? null : once(() => loadWrites(dryRuns.webhooks)),
     acceptsWrites: options.isWritable ?? false,
     noDryRunReason: options.noDryRunReason ?? readOnlyReason,
     readOnlyReason,
-    bookmarkInterval: options.bookmarkInterval ?? 60_000,
+    bookmarkIntervalMs: options.bookmarkIntervalMs ?? 60_000,
     versionInfo: options.versionInfo ?? getVersionInfo(options.versionSuffix ?? 'snapshot'),
     user: options.user ?? sampleUser,
     watches: new Set(),
-    hasKind: options.hasKind ?? null,
+    snapshotHasKind: options.hasKind ?? null,
     logs: options.logs ?? null,
   }
   const server = createServer((request, response) => {
-    handle(context, request, response).catch((error: unknown) => {
+    handleRequest(context, request, response).catch((error: unknown) => {
       if (!(error instanceof StatusError))
         log(error instanceof Error ? (error.stack ?? error.message) : String(error))
       if (response.headersSent) response.destroy()

@@ -1,4 +1,4 @@
-import { notInSnapshot } from '#shared/errors/index.ts'
+import { notInSnapshotReason } from '#shared/errors/index.ts'
 import type { StoredResource } from '../store/index.ts'
 
 /** A non-2xx response. Handlers throw it, and the server sends it as a `Status` object. */
@@ -50,7 +50,7 @@ export const unknownResource = (): StatusError =>
 export const kindNotInSnapshot = (kind: string): StatusError =>
   new StatusError(
     404,
-    notInSnapshot,
+    notInSnapshotReason,
     `The snapshot contains no ${kind}. They may still exist in the cluster.`,
   )
 
@@ -77,7 +77,7 @@ export function objectNotFound(resource: StoredResource, name: string): StatusEr
   return new StatusError(404, 'NotFound', `${qualifiedName(resource)} "${name}" not found`, { details })
 }
 
-export const notAllowed = (message: string): StatusError =>
+export const methodNotAllowed = (message: string): StatusError =>
   new StatusError(405, 'MethodNotAllowed', message, { details: {} })
 
 export function invalidOptions(kind: string, reason: string, field: string, message: string): StatusError {

@@ -4,8 +4,8 @@ import type { KubeObject } from '#shared/kube/index.ts'
 import type { ServedResource } from '../catalog/served.ts'
 import { type Change, type Collection, PackedObject, unpack } from '../store/index.ts'
 import { formatObject, type ResponseFormat } from './format.ts'
-import { atVersion } from './list.ts'
-import { type ObjectPredicate, readCount, readFlag, readVersion } from './query.ts'
+import { convertToVersion } from './list.ts'
+import { type ObjectPredicate, readCount, readFlag, readResourceVersion } from './query.ts'
 import { forbiddenVersionMatch, type StatusError, versionTooOld } from './status.ts'
 
 export interface WatchRequest {
@@ -16,19 +16,23 @@ export interface WatchRequest {
   readonly format: ResponseFormat
   readonly query: URLSearchParams
   readonly clock: Clock
-  readonly bookmarkInterval: number
+  readonly bookmarkIntervalMs: number
   /** Returns the store's current resource version. */
-  version(): number
+  currentVersion(): number
 }
 
 /** The watch is closed if more than this many characters are buffered for a slow client. */
-const backlogLimit = 64 * 1024 * 1024
+const maxBufferedChars = 64 * 1024 * 1024
 
 /** Number of initial objects to write between backpressure checks. */
 const batchSize = 500
 
 /** A watch starts with all current objects, from now on, or by replaying the changes since a version. */
-type StartPoint = 'objects' | 'now' | { readonly since: readonly Change[] } | { readonly error: StatusError }
+type StartPoint =
+  | 'objects'
+  | 'now'
+  | { readonly changes: readonly Change[] }
+  | { readonly error: StatusError }
 
 /**
  * Streams the initial objects, then changes and bookmarks. Events from the same event loop iteration are
@@ -54,7 +58,7 @@ export class WatchStream {
   /** @throws StatusError 400 or 422, before anything is sent */
   start(): void {
     const startPoint = this.#resolveStartPoint()
-    const timeout = readCount(this.#request.query, 'timeoutSeconds')
+    const timeoutSeconds = readCount(this.#request.query, 'timeoutSeconds')
     this.#response.writeHead(200, {
       'content-type': 'application/json',
       'cache-control': 'no-cache, private',
@@ -68,12 +72,12 @@ export class WatchStream {
     this.#response.once('close', () => this.#release())
     // A disconnected client causes an `error` event before `close`.
     this.#response.on('error', () => this.#release())
-    if (timeout !== null) this.#schedule(timeout * 1000, () => this.end())
+    if (timeoutSeconds !== null) this.#schedule(timeoutSeconds * 1000, () => this.end())
     this.#unsubscribe = this.#request.collection.subscribe(change => this.#handleChange(change))
-    if (startPoint === 'objects') void this.#sendObjects()
+    if (startPoint === 'objects') void this.#sendInitialObjects()
     else if (startPoint === 'now') this.#startBookmarks()
     else {
-      for (const change of startPoint.since) this.#handleChange(change)
+      for (const change of startPoint.changes) this.#handleChange(change)
       this.#startBookmarks()
     }
   }
@@ -88,27 +92,27 @@ export class WatchStream {
 
   #resolveStartPoint(): StartPoint {
     const { query, collection } = this.#request
-    const version = readVersion(query)
+    const version = readResourceVersion(query)
     const sendInitialEvents = query.get('sendInitialEvents')
-    const match = query.get('resourceVersionMatch') ?? ''
-    if (sendInitialEvents !== null && match !== 'NotOlderThan')
+    const versionMatch = query.get('resourceVersionMatch') ?? ''
+    if (sendInitialEvents !== null && versionMatch !== 'NotOlderThan')
       throw forbiddenVersionMatch('sendInitialEvents requires setting resourceVersionMatch to NotOlderThan')
-    if (sendInitialEvents === null && match !== '')
+    if (sendInitialEvents === null && versionMatch !== '')
       throw forbiddenVersionMatch(
         'resourceVersionMatch is forbidden for watch unless sendInitialEvents is provided',
       )
     if (readFlag(query, 'sendInitialEvents')) return 'objects'
     if (version === null || version === 0) return sendInitialEvents === null ? 'objects' : 'now'
-    const since = collection.history.since(version)
-    return since === null ? { error: versionTooOld(version, collection.history.minVersion) } : { since }
+    const changes = collection.history.since(version)
+    return changes === null ? { error: versionTooOld(version, collection.history.minVersion) } : { changes }
   }
 
-  async #sendObjects(): Promise<void> {
+  async #sendInitialObjects(): Promise<void> {
     const { collection, namespace, matches, query, format, resource } = this.#request
     // Custom objects may be stored in a different version from the requested one.
     const canSendAsStored = matches === null && format.kind === 'object' && !resource.isCustom
     this.#queuedChanges = []
-    const version = this.#request.version()
+    const version = this.#request.currentVersion()
     let unsentCount = 0
     for (const stored of collection.listStored(namespace)) {
       if (canSendAsStored && stored instanceof PackedObject) this.#writeLine('ADDED', stored.json())
@@ -135,8 +139,8 @@ export class WatchStream {
   }
 
   #scheduleBookmark(): void {
-    this.#schedule(this.#request.bookmarkInterval, () => {
-      this.#sendBookmark(this.#request.version(), false)
+    this.#schedule(this.#request.bookmarkIntervalMs, () => {
+      this.#sendBookmark(this.#request.currentVersion(), false)
       this.#scheduleBookmark()
     })
   }
@@ -176,7 +180,7 @@ export class WatchStream {
     const { format, resource, clock } = this.#request
     const columns = this.#isFirstEvent ? resource.columns : null
     this.#isFirstEvent = false
-    const formatted = formatObject(format, resource, atVersion(object, resource), clock.now(), columns)
+    const formatted = formatObject(format, resource, convertToVersion(object, resource), clock.now(), columns)
     this.#writeLine(type, JSON.stringify(formatted))
   }
 
@@ -195,7 +199,7 @@ export class WatchStream {
     const text = this.#buffer
     this.#buffer = ''
     this.#response.write(text)
-    if (this.#response.writableLength > backlogLimit) {
+    if (this.#response.writableLength > maxBufferedChars) {
       this.#release()
       this.#response.destroy()
     }

@@ -20,8 +20,8 @@ describe('create and update', () => {
       uid: expect.stringMatching(/^[0-9a-f-]{36}$/),
       creationTimestamp: expect.stringMatching(/Z$/),
     })
-    const read = await cluster.send('GET', `${shopPath}/configmaps/stored`)
-    expect(read.body).toEqual(created.body)
+    const fetched = await cluster.send('GET', `${shopPath}/configmaps/stored`)
+    expect(fetched.body).toEqual(created.body)
     await cluster.send('PATCH', `${shopPath}/configmaps/stored`, { data: { c: 'd' } }, mergePatch)
     await cluster.send('DELETE', `${shopPath}/configmaps/stored`)
     const events = await watch.waitForLines(3)
@@ -85,13 +85,13 @@ describe('create and update', () => {
     const before = (await cluster.send('GET', path)).body.metadata.generation ?? 0
     const specUpdate = await cluster.send('PATCH', path, { spec: { minReadySeconds: 1 } }, mergePatch)
     expect(specUpdate.body.metadata.generation).toBe(before + 1)
-    const result = await cluster.send(
+    const statusUpdate = await cluster.send(
       'PATCH',
       `${path}/status`,
       { status: { collisionCount: 1 } },
       mergePatch,
     )
-    expect([result.status, result.body.metadata.generation]).toEqual([200, before + 1])
+    expect([statusUpdate.status, statusUpdate.body.metadata.generation]).toEqual([200, before + 1])
   })
 })
 
@@ -258,7 +258,7 @@ describe('pods', () => {
     const resource = 'validatingwebhookconfigurations'
     for (const { metadata } of cluster.store.collection({ group, resource }).list())
       await cluster.send('DELETE', `/apis/${group}/v1/${resource}/${metadata.name}`)
-    const pods = '/api/v1/namespaces/kube-system/pods'
+    const podsPath = '/api/v1/namespaces/kube-system/pods'
     const body = {
       apiVersion: 'v1',
       kind: 'Pod',
@@ -268,7 +268,7 @@ describe('pods', () => {
         containers: [{ name: 'main', image: 'registry.lanternfish.example/shop/web:2.14.1' }],
       },
     }
-    const created = await cluster.send('POST', pods, body)
+    const created = await cluster.send('POST', podsPath, body)
     expect([created.status, created.body.status], JSON.stringify(created.body)).toMatchObject([
       201,
       { phase: 'Pending' },
@@ -279,13 +279,13 @@ describe('pods', () => {
       metadata: { name: 'bound' },
       target: { name: 'mill-b1' },
     }
-    expect((await cluster.send('POST', `${pods}/bound/binding`, binding)).status).toBe(201)
-    const second = await cluster.send('POST', `${pods}/bound/binding`, binding)
+    expect((await cluster.send('POST', `${podsPath}/bound/binding`, binding)).status).toBe(201)
+    const second = await cluster.send('POST', `${podsPath}/bound/binding`, binding)
     expect([second.status, second.body.message]).toEqual([
       409,
       'Operation cannot be fulfilled on pods/binding "bound": pod bound is already assigned to node "mill-b1"',
     ])
-    await cluster.send('DELETE', `${pods}/bound?gracePeriodSeconds=0`)
-    expect((await cluster.send('GET', `${pods}/bound`)).status).toBe(404)
+    await cluster.send('DELETE', `${podsPath}/bound?gracePeriodSeconds=0`)
+    expect((await cluster.send('GET', `${podsPath}/bound`)).status).toBe(404)
   })
 })

@@ -30,7 +30,7 @@ export class Collection {
   readonly #listeners = new Set<ChangeListener>()
   readonly history: History
   /** Sorted as of the last list. The next list merges in later additions and deletions. */
-  #ordered: readonly Entry[] = []
+  #sorted: readonly Entry[] = []
   #added: Entry[] = []
   #hasDeletions = false
 
@@ -58,12 +58,12 @@ export class Collection {
 
   /** Like `list`, but does not unpack, for callers that process one object at a time. */
   listStored(namespace = ''): StoredObject[] {
-    const ordered = this.#getSortedEntries()
+    const sorted = this.#getSortedEntries()
     const prefix = objectKey(namespace, '')
-    const start = namespace === '' ? 0 : lowerBound(ordered, prefix)
+    const start = namespace === '' ? 0 : lowerBound(sorted, prefix)
     const objects: StoredObject[] = []
-    for (let index = start; index < ordered.length; index++) {
-      const entry = ordered[index]
+    for (let index = start; index < sorted.length; index++) {
+      const entry = sorted[index]
       if (entry === undefined || (namespace !== '' && !entry.key.startsWith(prefix))) break
       objects.push(entry.content)
     }
@@ -74,20 +74,20 @@ export class Collection {
   listStoredAt(version: number, namespace = ''): StoredObject[] | null {
     const changes = this.history.since(version)
     if (changes === null) return null
-    const before = new Map<string, KubeObject | null>()
+    const previousByKey = new Map<string, KubeObject | null>()
     for (const { object, previous } of changes) {
       const key = keyOf(object)
-      if (!before.has(key)) before.set(key, previous)
+      if (!previousByKey.has(key)) previousByKey.set(key, previous)
     }
-    if (before.size === 0) return this.listStored(namespace)
-    return this.#undoChanges(before, namespace)
+    if (previousByKey.size === 0) return this.listStored(namespace)
+    return this.#undoChanges(previousByKey, namespace)
   }
 
   /** Restores previous states and reinserts deleted objects in a single pass. */
-  #undoChanges(before: ReadonlyMap<string, KubeObject | null>, namespace: string): StoredObject[] {
+  #undoChanges(previousByKey: ReadonlyMap<string, KubeObject | null>, namespace: string): StoredObject[] {
     const prefix = objectKey(namespace, '')
     const isInNamespace = (key: string): boolean => namespace === '' || key.startsWith(prefix)
-    const deleted = [...before]
+    const deleted = [...previousByKey]
       .filter(([key, object]) => object !== null && !this.#entries.has(key) && isInNamespace(key))
       .sort(([a], [b]) => (a < b ? 1 : -1))
     const objects: StoredObject[] = []
@@ -97,7 +97,7 @@ export class Collection {
         if (next[1] !== null) objects.push(next[1])
         deleted.pop()
       }
-      const previous = before.has(key) ? before.get(key) : content
+      const previous = previousByKey.has(key) ? previousByKey.get(key) : content
       if (previous !== null && previous !== undefined) objects.push(previous)
     }
     for (const [, object] of deleted.reverse()) if (object !== null) objects.push(object)
@@ -141,25 +141,25 @@ export class Collection {
   }
 
   #getSortedEntries(): readonly Entry[] {
-    if (this.#added.length === 0 && !this.#hasDeletions) return this.#ordered
+    if (this.#added.length === 0 && !this.#hasDeletions) return this.#sorted
     const added = this.#added.sort((a, b) => (a.key < b.key ? -1 : 1))
     const merged: Entry[] = []
     let next = 0
     const append = (entry: Entry | undefined): void => {
       if (entry !== undefined && !entry.isDeleted) merged.push(entry)
     }
-    for (const entry of this.#ordered) {
+    for (const entry of this.#sorted) {
       while (next < added.length && (added[next]?.key ?? '') < entry.key) append(added[next++])
       append(entry)
     }
     while (next < added.length) append(added[next++])
-    this.#ordered = merged
+    this.#sorted = merged
     this.#added = []
     this.#hasDeletions = false
     return merged
   }
 }
 
-function lowerBound(ordered: readonly Entry[], key: string): number {
-  return bisect(ordered.length, index => (ordered[index]?.key ?? '') >= key)
+function lowerBound(sorted: readonly Entry[], key: string): number {
+  return bisect(sorted.length, index => (sorted[index]?.key ?? '') >= key)
 }

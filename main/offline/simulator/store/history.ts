@@ -14,7 +14,7 @@ export class History {
   readonly #limit: number
   #changes: Change[] = []
   /** Index of the oldest change in the ring once it is full. */
-  #oldest = 0
+  #oldestIndex = 0
   #minVersion: number
 
   constructor(limit: number, minVersion: number) {
@@ -32,9 +32,9 @@ export class History {
       this.#changes.push(change)
       return
     }
-    this.#minVersion = this.#changes[this.#oldest]?.version ?? this.#minVersion
-    this.#changes[this.#oldest] = change
-    this.#oldest = (this.#oldest + 1) % this.#limit
+    this.#minVersion = this.#changes[this.#oldestIndex]?.version ?? this.#minVersion
+    this.#changes[this.#oldestIndex] = change
+    this.#oldestIndex = (this.#oldestIndex + 1) % this.#limit
   }
 
   /** Returns the changes after `version`, oldest first, or null if any have been discarded. */
@@ -53,11 +53,11 @@ export class History {
   /** Discards all changes up to and including `version`. */
   compact(version: number): void {
     this.#changes = this.since(Math.max(version, this.#minVersion)) ?? []
-    this.#oldest = 0
+    this.#oldestIndex = 0
     this.#minVersion = Math.max(version, this.#minVersion)
   }
 
   #at(index: number): Change | undefined {
-    return this.#changes[(this.#oldest + index) % this.#changes.length]
+    return this.#changes[(this.#oldestIndex + index) % this.#changes.length]
   }
 }

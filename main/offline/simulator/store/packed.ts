@@ -1,4 +1,4 @@
-import { type KubeObject, parseExact } from '#shared/kube/index.ts'
+import { type KubeObject, parseJsonExact } from '#shared/kube/index.ts'
 
 /**
  * An object stored as JSON outside the JS heap, using about a tenth of the memory. It is parsed on every
@@ -25,7 +25,7 @@ export class PackedObject {
   }
 
   read(): KubeObject {
-    return parseExact(this.json()) as KubeObject
+    return parseJsonExact(this.json()) as KubeObject
   }
 
   equals(other: PackedObject): boolean {

@@ -57,11 +57,11 @@ export class SnapshotStore {
   /** Adds an initial object without emitting an event. Watches from earlier versions must relist. */
   load(resource: StoredResource, object: KubeObject): KubeObject {
     const version = ++this.#version
-    const stamped = withVersion(object, version)
+    const versioned = withVersion(object, version)
     const collection = this.collection(resource)
-    collection.load(keyOf(stamped), stamped)
+    collection.load(keyOf(versioned), versioned)
     collection.history.compact(version)
-    return stamped
+    return versioned
   }
 
   /**
@@ -75,13 +75,13 @@ export class SnapshotStore {
   /** Creates or replaces an object with a new resource version and notifies watchers. */
   put(resource: StoredResource, object: KubeObject): KubeObject {
     const version = ++this.#version
-    const stamped = withVersion(object, version)
+    const versioned = withVersion(object, version)
     const collection = this.collection(resource)
-    const key = keyOf(stamped)
-    const previous = collection.get(stamped.metadata.namespace ?? '', stamped.metadata.name)
+    const key = keyOf(versioned)
+    const previous = collection.get(versioned.metadata.namespace ?? '', versioned.metadata.name)
     const type = previous === null ? 'ADDED' : 'MODIFIED'
-    this.#applyChange(resource, key, { type, version, object: stamped, previous })
-    return stamped
+    this.#applyChange(resource, key, { type, version, object: versioned, previous })
+    return versioned
   }
 
   /** Removes an object, notifies watchers and returns the removed object. */

@@ -1,5 +1,5 @@
 import { at, listAt } from '#shared/kube/index.ts'
-import { integer, joinTruncated, text } from './cells.ts'
+import { joinTruncated, toInteger, toText } from './cells.ts'
 import { ageCell } from './duration.ts'
 import type { Printer } from './print.ts'
 
@@ -31,10 +31,10 @@ function formatMetric(spec: unknown, status: unknown): string {
 }
 
 function formatResourceMetric(spec: unknown, status: unknown): string {
-  const name = text(at(spec, 'name'))
+  const name = toText(at(spec, 'name'))
   const average = at(spec, 'target', 'averageValue')
   if (average !== undefined)
-    return `${name}: ${text(at(status, 'current', 'averageValue'), '<unknown>')}/${text(average)}`
+    return `${name}: ${toText(at(status, 'current', 'averageValue'), '<unknown>')}/${toText(average)}`
   const current = at(status, 'current', 'averageUtilization')
   const target = at(spec, 'target', 'averageUtilization')
   const formatPercent = (value: unknown, fallback: string): string =>
@@ -45,16 +45,16 @@ function formatResourceMetric(spec: unknown, status: unknown): string {
 function formatValueMetric(spec: unknown, status: unknown): string {
   const average = at(spec, 'target', 'averageValue')
   if (average !== undefined)
-    return `${text(at(status, 'current', 'averageValue'), '<unknown>')}/${text(average)} (avg)`
-  return `${text(at(status, 'current', 'value'), '<unknown>')}/${text(at(spec, 'target', 'value'))}`
+    return `${toText(at(status, 'current', 'averageValue'), '<unknown>')}/${toText(average)} (avg)`
+  return `${toText(at(status, 'current', 'value'), '<unknown>')}/${toText(at(spec, 'target', 'value'))}`
 }
 
 const printAutoscaler: Printer = (object, now) => [
-  `${text(at(object, 'spec', 'scaleTargetRef', 'kind'))}/${text(at(object, 'spec', 'scaleTargetRef', 'name'))}`,
+  `${toText(at(object, 'spec', 'scaleTargetRef', 'kind'))}/${toText(at(object, 'spec', 'scaleTargetRef', 'name'))}`,
   formatMetrics(listAt(object, 'spec', 'metrics'), listAt(object, 'status', 'currentMetrics')),
-  text(at(object, 'spec', 'minReplicas'), '<unset>'),
-  integer(at(object, 'spec', 'maxReplicas')),
-  integer(at(object, 'status', 'currentReplicas')),
+  toText(at(object, 'spec', 'minReplicas'), '<unset>'),
+  toInteger(at(object, 'spec', 'maxReplicas')),
+  toInteger(at(object, 'status', 'currentReplicas')),
   ageCell(object.metadata.creationTimestamp, now),
 ]
 

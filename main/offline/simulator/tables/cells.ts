@@ -1,11 +1,11 @@
 import { fieldsOf } from '#shared/kube/index.ts'
 
-export function text(value: unknown, fallback = ''): string {
+export function toText(value: unknown, fallback = ''): string {
   if (typeof value === 'string') return value === '' ? fallback : value
   return typeof value === 'number' || typeof value === 'boolean' ? String(value) : fallback
 }
 
-export function integer(value: unknown, fallback = 0): number {
+export function toInteger(value: unknown, fallback = 0): number {
   return typeof value === 'number' ? value : fallback
 }
 

@@ -7,8 +7,8 @@ import {
   listAt,
   objectsAt,
 } from '#shared/kube/index.ts'
-import { countKeys, integer, text } from './cells.ts'
-import { age, ageCell } from './duration.ts'
+import { countKeys, toInteger, toText } from './cells.ts'
+import { ageCell, objectAge } from './duration.ts'
 import { accessModesCell, createdAt, type Printer } from './print.ts'
 
 function formatNodeStatus(node: KubeObject): string {
@@ -25,7 +25,7 @@ function formatNodeRoles(node: KubeObject): string {
   const roles = new Set<string>()
   for (const [key, value] of Object.entries(fieldsOf(node.metadata.labels))) {
     if (key.startsWith(prefix) && key.length > prefix.length) roles.add(key.slice(prefix.length))
-    else if (key === 'kubernetes.io/role' && value !== '') roles.add(text(value))
+    else if (key === 'kubernetes.io/role' && value !== '') roles.add(toText(value))
   }
   return roles.size === 0 ? '<none>' : [...roles].sort().join(',')
 }
@@ -33,14 +33,14 @@ function formatNodeRoles(node: KubeObject): string {
 const printNode: Printer = (node, now) => {
   const addresses = objectsAt(node, 'status', 'addresses')
   const address = (type: string): string =>
-    text(addresses.find(entry => entry.type === type)?.address, '<none>')
-  const architecture = text(at(node, 'status', 'nodeInfo', 'architecture'))
-  const nodeInfo = (name: string): string => text(at(node, 'status', 'nodeInfo', name), '<unknown>')
+    toText(addresses.find(entry => entry.type === type)?.address, '<none>')
+  const architecture = toText(at(node, 'status', 'nodeInfo', 'architecture'))
+  const nodeInfo = (name: string): string => toText(at(node, 'status', 'nodeInfo', name), '<unknown>')
   return [
     formatNodeStatus(node),
     formatNodeRoles(node),
-    age(node, now),
-    text(at(node, 'status', 'nodeInfo', 'kubeletVersion')),
+    objectAge(node, now),
+    toText(at(node, 'status', 'nodeInfo', 'kubeletVersion')),
     address('InternalIP'),
     address('ExternalIP'),
     nodeInfo('osImage'),
@@ -50,54 +50,54 @@ const printNode: Printer = (node, now) => {
 }
 
 const phaseOf = (object: KubeObject): string =>
-  object.metadata.deletionTimestamp === undefined ? text(at(object, 'status', 'phase')) : 'Terminating'
+  object.metadata.deletionTimestamp === undefined ? toText(at(object, 'status', 'phase')) : 'Terminating'
 
 const printPersistentVolume: Printer = (object, now) => {
   const claim = at(object, 'spec', 'claimRef')
   return [
-    text(at(object, 'spec', 'capacity', 'storage'), '0'),
+    toText(at(object, 'spec', 'capacity', 'storage'), '0'),
     accessModesCell(at(object, 'spec', 'accessModes')),
-    text(at(object, 'spec', 'persistentVolumeReclaimPolicy')),
+    toText(at(object, 'spec', 'persistentVolumeReclaimPolicy')),
     phaseOf(object),
-    claim === undefined ? '' : `${text(at(claim, 'namespace'))}/${text(at(claim, 'name'))}`,
-    text(at(object, 'spec', 'storageClassName')),
-    text(at(object, 'spec', 'volumeAttributesClassName'), '<unset>'),
-    text(at(object, 'status', 'reason')),
-    age(object, now),
-    text(at(object, 'spec', 'volumeMode'), '<unset>'),
+    claim === undefined ? '' : `${toText(at(claim, 'namespace'))}/${toText(at(claim, 'name'))}`,
+    toText(at(object, 'spec', 'storageClassName')),
+    toText(at(object, 'spec', 'volumeAttributesClassName'), '<unset>'),
+    toText(at(object, 'status', 'reason')),
+    objectAge(object, now),
+    toText(at(object, 'spec', 'volumeMode'), '<unset>'),
   ]
 }
 
 const printPvc: Printer = (object, now) => {
-  const isBound = text(at(object, 'spec', 'volumeName')) !== ''
+  const isBound = toText(at(object, 'spec', 'volumeName')) !== ''
   return [
     phaseOf(object),
-    text(at(object, 'spec', 'volumeName')),
-    isBound ? text(at(object, 'status', 'capacity', 'storage'), '0') : '',
+    toText(at(object, 'spec', 'volumeName')),
+    isBound ? toText(at(object, 'status', 'capacity', 'storage'), '0') : '',
     isBound ? accessModesCell(at(object, 'status', 'accessModes')) : '',
-    text(at(object, 'spec', 'storageClassName')),
-    text(at(object, 'spec', 'volumeAttributesClassName'), '<unset>'),
-    age(object, now),
-    text(at(object, 'spec', 'volumeMode'), '<unset>'),
+    toText(at(object, 'spec', 'storageClassName')),
+    toText(at(object, 'spec', 'volumeAttributesClassName'), '<unset>'),
+    objectAge(object, now),
+    toText(at(object, 'spec', 'volumeMode'), '<unset>'),
   ]
 }
 
 const printStorageClass: Printer = (object, now) => [
-  text(at(object, 'provisioner')),
-  text(at(object, 'reclaimPolicy'), 'Delete'),
-  text(at(object, 'volumeBindingMode'), 'Immediate'),
+  toText(at(object, 'provisioner')),
+  toText(at(object, 'reclaimPolicy'), 'Delete'),
+  toText(at(object, 'volumeBindingMode'), 'Immediate'),
   at(object, 'allowVolumeExpansion') === true,
-  age(object, now),
+  objectAge(object, now),
 ]
 
-function formatQuota(quota: KubeObject): readonly [string, string] {
+function formatQuotaCells(quota: KubeObject): readonly [string, string] {
   const used = fieldsOf(at(quota, 'status', 'used'))
   const hard = fieldsOf(at(quota, 'status', 'hard'))
   const cell = (isLimit: boolean): string =>
     Object.keys(hard)
       .sort()
       .filter(name => name.startsWith('limits') === isLimit)
-      .map(name => `${name}: ${text(used[name])}/${text(hard[name])}`)
+      .map(name => `${name}: ${toText(used[name])}/${toText(hard[name])}`)
       .join(', ')
   return [cell(false), cell(true)]
 }
@@ -109,36 +109,36 @@ export const printEventRow: Printer = (event, now) => {
   const firstAge = ageCell(at(event, 'firstTimestamp') ?? eventTime, now)
   const lastSeen = at(event, 'lastTimestamp')
   const lastAge = lastSeen === undefined || lastSeen === null ? firstAge : ageCell(lastSeen, now)
-  const component = text(at(event, 'source', 'component'), text(at(event, 'reportingComponent')))
-  const host = text(at(event, 'source', 'host'), text(at(event, 'reportingInstance')))
-  const kind = text(at(event, 'involvedObject', 'kind')).toLowerCase()
-  const name = text(at(event, 'involvedObject', 'name'))
+  const component = toText(at(event, 'source', 'component'), toText(at(event, 'reportingComponent')))
+  const host = toText(at(event, 'source', 'host'), toText(at(event, 'reportingInstance')))
+  const kind = toText(at(event, 'involvedObject', 'kind')).toLowerCase()
+  const name = toText(at(event, 'involvedObject', 'name'))
   return [
     series === undefined ? lastAge : ageCell(at(series, 'lastObservedTime'), now),
-    text(at(event, 'type')),
-    text(at(event, 'reason')),
+    toText(at(event, 'type')),
+    toText(at(event, 'reason')),
     name === '' ? kind : `${kind}/${name}`,
-    text(at(event, 'involvedObject', 'fieldPath')),
+    toText(at(event, 'involvedObject', 'fieldPath')),
     host === '' ? component : `${component}, ${host}`,
-    text(at(event, 'message')).trim(),
+    toText(at(event, 'message')).trim(),
     firstAge,
-    integer(at(series, 'count'), integer(at(event, 'count')) || 1),
+    toInteger(at(series, 'count'), toInteger(at(event, 'count')) || 1),
     event.metadata.name ?? '',
   ]
 }
 
 const printSigningRequest: Printer = (object, now) => {
   const types = listAt(object, 'status', 'conditions').map(condition => at(condition, 'type'))
-  const seconds = integer(at(object, 'spec', 'expirationSeconds'))
+  const seconds = toInteger(at(object, 'spec', 'expirationSeconds'))
   const states = [
     ['Denied', 'Approved'].find(type => types.includes(type)) ?? 'Pending',
     ...(types.includes('Failed') ? ['Failed'] : []),
-    ...(text(at(object, 'status', 'certificate')) === '' ? [] : ['Issued']),
+    ...(toText(at(object, 'status', 'certificate')) === '' ? [] : ['Issued']),
   ]
   return [
-    age(object, now),
-    text(at(object, 'spec', 'signerName'), '<none>'),
-    text(at(object, 'spec', 'username')),
+    objectAge(object, now),
+    toText(at(object, 'spec', 'signerName'), '<none>'),
+    toText(at(object, 'spec', 'username')),
     seconds === 0 ? '<none>' : formatAge(seconds * 1000),
     states.join(','),
   ]
@@ -147,11 +147,11 @@ const printSigningRequest: Printer = (object, now) => {
 const printFlowSchema: Printer = (object, now) => {
   const dangling = findCondition(object, 'Dangling')
   return [
-    text(at(object, 'spec', 'priorityLevelConfiguration', 'name')),
-    integer(at(object, 'spec', 'matchingPrecedence')),
-    text(at(object, 'spec', 'distinguisherMethod', 'type'), '<none>'),
-    age(object, now),
-    text(at(dangling, 'status'), '?'),
+    toText(at(object, 'spec', 'priorityLevelConfiguration', 'name')),
+    toInteger(at(object, 'spec', 'matchingPrecedence')),
+    toText(at(object, 'spec', 'distinguisherMethod', 'type'), '<none>'),
+    objectAge(object, now),
+    toText(at(dangling, 'status'), '?'),
   ]
 }
 
@@ -159,11 +159,11 @@ const printPriorityLevel: Printer = (object, now) => {
   const limited = at(object, 'spec', 'limited')
   const { queues, handSize, queueLengthLimit } = fieldsOf(at(limited, 'limitResponse', 'queuing'))
   return [
-    text(at(object, 'spec', 'type')),
+    toText(at(object, 'spec', 'type')),
     ...[at(limited, 'nominalConcurrencyShares'), queues, handSize, queueLengthLimit].map(value =>
       typeof value === 'number' ? value : '<none>',
     ),
-    age(object, now),
+    objectAge(object, now),
   ]
 }
 
@@ -173,19 +173,23 @@ export const clusterPrinters: Readonly<Record<string, Printer>> = {
   'certificates.k8s.io/certificatesigningrequests': printSigningRequest,
   '/configmaps': (object, now) => [
     countKeys(at(object, 'data')) + countKeys(at(object, 'binaryData')),
-    age(object, now),
+    objectAge(object, now),
   ],
-  '/secrets': (object, now) => [text(at(object, 'type')), countKeys(at(object, 'data')), age(object, now)],
-  '/serviceaccounts': (object, now) => [age(object, now)],
-  '/namespaces': (object, now) => [text(at(object, 'status', 'phase')), age(object, now)],
+  '/secrets': (object, now) => [
+    toText(at(object, 'type')),
+    countKeys(at(object, 'data')),
+    objectAge(object, now),
+  ],
+  '/serviceaccounts': (object, now) => [objectAge(object, now)],
+  '/namespaces': (object, now) => [toText(at(object, 'status', 'phase')), objectAge(object, now)],
   '/nodes': printNode,
   '/persistentvolumes': printPersistentVolume,
   '/persistentvolumeclaims': printPvc,
-  '/resourcequotas': (object, now) => [...formatQuota(object), age(object, now)],
+  '/resourcequotas': (object, now) => [...formatQuotaCells(object), objectAge(object, now)],
   '/limitranges': object => [createdAt(object)],
   'storage.k8s.io/storageclasses': printStorageClass,
   'coordination.k8s.io/leases': (object, now) => [
-    text(at(object, 'spec', 'holderIdentity')),
-    age(object, now),
+    toText(at(object, 'spec', 'holderIdentity')),
+    objectAge(object, now),
   ],
 }

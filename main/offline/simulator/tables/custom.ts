@@ -1,6 +1,6 @@
 import { at, listAt } from '#shared/kube/index.ts'
 import { createPrinter } from '#shared/printing/printer.ts'
-import { text } from './cells.ts'
+import { toText } from './cells.ts'
 import { ageCell } from './duration.ts'
 import type { Cell, Printer } from './print.ts'
 
@@ -26,7 +26,7 @@ export function buildCustomTable(version: unknown, nameColumn: ColumnDefinition)
   const definitions = declared.length === 0 ? [ageColumn] : declared
   const columns = definitions.map(definition => ({
     ...toColumnDefinition(definition),
-    jsonPath: text(at(definition, 'jsonPath')),
+    jsonPath: toText(at(definition, 'jsonPath')),
   }))
   const printer = createPrinter(columns)
   return {
@@ -43,12 +43,12 @@ export function buildCustomTable(version: unknown, nameColumn: ColumnDefinition)
 
 function toColumnDefinition(definition: unknown): ColumnDefinition {
   const priority = at(definition, 'priority')
-  const path = text(at(definition, 'jsonPath')).replace(/^\.+/, '')
+  const path = toText(at(definition, 'jsonPath')).replace(/^\.+/, '')
   return {
-    name: text(at(definition, 'name')),
-    type: text(at(definition, 'type')),
-    format: text(at(definition, 'format')),
-    description: text(
+    name: toText(at(definition, 'name')),
+    type: toText(at(definition, 'type')),
+    format: toText(at(definition, 'format')),
+    description: toText(
       at(definition, 'description'),
       `Custom resource definition column (in JSONPath format): .${path}`,
     ),

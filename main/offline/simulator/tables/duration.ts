@@ -6,5 +6,5 @@ export function ageCell(timestamp: unknown, now: number): string {
   return Number.isNaN(time) ? '<unknown>' : formatAge(now - time)
 }
 
-export const age = (object: KubeObject, now: number): string =>
+export const objectAge = (object: KubeObject, now: number): string =>
   ageCell(object.metadata.creationTimestamp, now)

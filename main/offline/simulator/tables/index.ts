@@ -5,7 +5,7 @@
 import { at, type Fields, hasCondition, type KubeObject } from '#shared/kube/index.ts'
 import { admissionPrinters } from './admission.ts'
 import { autoscalingPrinters } from './autoscaling.ts'
-import { integer, text } from './cells.ts'
+import { toInteger, toText } from './cells.ts'
 import { clusterPrinters, printEventRow } from './cluster.ts'
 import { buildCustomTable, type ColumnDefinition } from './custom.ts'
 import { ageCell } from './duration.ts'
@@ -15,7 +15,7 @@ import { type Cell, createdAt, type Printer } from './print.ts'
 import { workloadPrinters } from './workloads.ts'
 
 export type { Cell }
-export { buildCustomTable, type ColumnDefinition, hasCondition, integer, text }
+export { buildCustomTable, type ColumnDefinition, hasCondition, toInteger, toText }
 
 const printers: ReadonlyMap<string, Printer> = new Map([
   ['/pods', printPod],
@@ -63,12 +63,12 @@ export function createRowPrinter(
 ): RowPrinter {
   if (group === '' && resource === 'events') return printEventRow
   const print = printers.get(`${group}/${resource}`)
-  if (print !== undefined) return withName(print)
+  if (print !== undefined) return withNameCell(print)
   return (object, now) => columns.map(column => genericCell(column.name, object, now))
 }
 
 /** Prepends the name cell. */
-export function withName(print: Printer): RowPrinter {
+export function withNameCell(print: Printer): RowPrinter {
   return (object, now) => [nameCell(object), ...print(object, now)]
 }
 

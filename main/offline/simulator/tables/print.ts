@@ -1,5 +1,5 @@
 import { at, type Fields, fieldsOf, type KubeObject, listAt, listOf, ownValue } from '#shared/kube/index.ts'
-import { text } from './cells.ts'
+import { toText } from './cells.ts'
 
 export type Cell = string | number | boolean | null
 
@@ -8,7 +8,7 @@ export type Printer = (object: KubeObject, now: number) => readonly Cell[]
 
 /** Formats labels as `a=b,c=d`. */
 export function labelsCell(labels: unknown): string {
-  const pairs = Object.entries(fieldsOf(labels)).map(([key, value]) => `${key}=${text(value)}`)
+  const pairs = Object.entries(fieldsOf(labels)).map(([key, value]) => `${key}=${toText(value)}`)
   return pairs.length === 0 ? '<none>' : pairs.sort().join(',')
 }
 
@@ -16,21 +16,21 @@ export function labelsCell(labels: unknown): string {
 export function selectorCell(selector: unknown): string {
   const terms = Object.entries(fieldsOf(at(selector, 'matchLabels'))).map(([key, value]) => ({
     key,
-    term: `${key}=${text(value)}`,
+    term: `${key}=${toText(value)}`,
   }))
   for (const expression of listAt(selector, 'matchExpressions')) {
-    const key = text(at(expression, 'key'))
+    const key = toText(at(expression, 'key'))
     const values = listAt(expression, 'values')
-      .map(value => text(value))
+      .map(value => toText(value))
       .sort()
       .join(',')
-    const forms = {
+    const termsByOperator = {
       In: `${key} in (${values})`,
       NotIn: `${key} notin (${values})`,
       Exists: key,
       DoesNotExist: `!${key}`,
     }
-    const term = ownValue(forms, text(at(expression, 'operator')))
+    const term = ownValue(termsByOperator, toText(at(expression, 'operator')))
     if (term !== undefined) terms.push({ key, term })
   }
   terms.sort((a, b) => (a.key < b.key ? -1 : 1))
@@ -41,16 +41,16 @@ export function selectorCell(selector: unknown): string {
 export function containerCells(template: unknown): readonly [string, string] {
   const containers = listAt(template, 'spec', 'containers')
   return [
-    containers.map(container => text(at(container, 'name'))).join(','),
-    containers.map(container => text(at(container, 'image'))).join(','),
+    containers.map(container => toText(at(container, 'name'))).join(','),
+    containers.map(container => toText(at(container, 'image'))).join(','),
   ]
 }
 
 export function createdAt(object: KubeObject): string {
-  return text(object.metadata.creationTimestamp)
+  return toText(object.metadata.creationTimestamp)
 }
 
-const accessModes: Fields = {
+const accessModeAbbreviations: Fields = {
   ReadWriteOnce: 'RWO',
   ReadOnlyMany: 'ROX',
   ReadWriteMany: 'RWX',
@@ -59,7 +59,7 @@ const accessModes: Fields = {
 
 export function accessModesCell(modes: unknown): string {
   return listOf(modes)
-    .map(mode => text(accessModes[text(mode)]))
+    .map(mode => toText(accessModeAbbreviations[toText(mode)]))
     .filter(mode => mode !== '')
     .join(',')
 }

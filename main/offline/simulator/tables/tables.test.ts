@@ -68,7 +68,7 @@ describe('printer column JSONPath', () => {
     ['.spec.list[5].name', null],
     ['.spec..name', 'a'],
     ['.constructor', null],
-    ])('evaluates %s to %j', (path, expected) => {
+  ])('evaluates %s to %j', (path, expected) => {
     const column = { name: 'Value', type: 'string', format: '', description: '', priority: 0 }
     const { print } = buildCustomTable({ additionalPrinterColumns: [{ ...column, jsonPath: path }] }, column)
     expect(print(object, 0)).toEqual([expected])

@@ -2,7 +2,7 @@ import path from 'node:path'
 
 /** Names each snapshot after its file. Duplicates get the folder name, then a number. */
 export function getSnapshotNames(pathLists: readonly (readonly string[])[]): readonly string[] {
-  const names = pathLists.map(baseName)
+  const names = pathLists.map(getUnqualifiedName)
   const qualifiedNames = pathLists.map((paths, index) => {
     const name = names[index] ?? ''
     if (names.filter(other => other === name).length === 1) return name
@@ -17,7 +17,7 @@ export function getSnapshotNames(pathLists: readonly (readonly string[])[]): rea
   })
 }
 
-function baseName(paths: readonly string[]): string {
+function getUnqualifiedName(paths: readonly string[]): string {
   const [first = ''] = paths
   const name = path.basename(first) || first
   return paths.length > 1 ? `${name} and ${paths.length - 1} more` : name

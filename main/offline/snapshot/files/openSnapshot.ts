@@ -17,9 +17,9 @@ export interface OpenSnapshotOptions {
   readonly log: (text: string) => void
   /** Called when `state` changes. */
   readonly onChange: () => void
-  readonly folder?: string
+  readonly socketFolder?: string
   readonly workerUrl?: URL
-  readonly heapMegabytes?: number
+  readonly heapLimitMb?: number
 }
 
 type LoadState = Pick<Snapshot, 'status' | 'problems' | 'problemCount' | 'notes' | 'warnings'>
@@ -48,7 +48,7 @@ export class OpenSnapshot {
   }
 
   async socketPath(): Promise<string> {
-    this.#address ??= createPrivateAddress(this.#options.folder ?? tmpdir())
+    this.#address ??= createPrivateAddress(this.#options.socketFolder ?? tmpdir())
     return (await this.#address).socketPath
   }
 
@@ -85,21 +85,23 @@ export class OpenSnapshot {
     )
     const ready = new Promise<void>((resolve, reject) => {
       this.#rejectReady = reject
-      this.#run(resolve).catch((error: unknown) => this.#fail(unexpectedError(error, this.#options.name)))
+      this.#startWorker(resolve).catch((error: unknown) =>
+        this.#fail(unexpectedError(error, this.#options.name)),
+      )
     })
     // Avoid an unhandled rejection. The status also reports the error.
     ready.catch(() => undefined)
     return ready
   }
 
-  async #run(resolve: () => void): Promise<void> {
+  async #startWorker(resolve: () => void): Promise<void> {
     const {
       paths,
       name,
       workerUrl,
       log,
       assumeComplete = false,
-      heapMegabytes = getHeapLimitMb(),
+      heapLimitMb = getHeapLimitMb(),
     } = this.#options
     const socketPath = await this.socketPath()
     // A failed worker leaves its socket behind.
@@ -108,7 +110,7 @@ export class OpenSnapshot {
     const workerData: SnapshotWorkerData = { mode: 'snapshot', socketPath, paths, name, assumeComplete }
     const worker = spawnWorker({
       url: workerUrl ?? defaultWorkerUrl,
-      memoryMb: heapMegabytes,
+      memoryMb: heapLimitMb,
       data: workerData,
       onExit: error => {
         if (this.#worker === worker)
@@ -132,15 +134,8 @@ export class OpenSnapshot {
         this.#setState({ phase: 'reading', ...message.progress }, this.#state)
         return
       case 'read': {
-        const {
-          files: fileCount,
-          objects: objectCount,
-          kinds: kindCount,
-          includedKinds,
-          latestTimestamp,
-          report,
-        } = message
-        this.#isDamaged = message.isDamaged
+        const { fileCount, objectCount, kindCount, includedKinds, latestTimestamp, report } = message
+        this.#isDamaged = message.hasDataLoss
         this.#setState(
           { phase: 'ready', fileCount, objectCount, kindCount, resources: includedKinds, latestTimestamp },
           report,

@@ -37,7 +37,7 @@ const getStatus = (registry: SnapshotRegistry, id: string) =>
 
 async function openSnapshot(registry: SnapshotRegistry, paths: readonly string[]) {
   const id = await registry.add(paths, { persist: false })
-  const target = await registry.target(id)
+  const target = await registry.getEndpoint(id)
   return { id, socket: target.socketPath, ready: target.ready() }
 }
 
@@ -184,7 +184,7 @@ it('reports load errors and reloads on retry or reopen', async () => {
   expect(registry.list.get()).toMatchObject([
     { status: { phase: 'failed' }, problemCount: 1, problems: [{ file, message: 'The file is empty.' }] },
   ])
-  const target = await registry.target(id)
+  const target = await registry.getEndpoint(id)
   await expect(target.ready()).rejects.toThrow('No objects found')
   await folder.write('a.yaml', configMapYaml('two'))
   registry.retry(id)
@@ -192,7 +192,7 @@ it('reports load errors and reloads on retry or reopen', async () => {
   expect(getStatus(registry, id)).toMatchObject({ phase: 'ready', objectCount: 1 })
   registry.close(id)
   await rm(file)
-  const reopened = await registry.target(id)
+  const reopened = await registry.getEndpoint(id)
   await expect(reopened.ready()).rejects.toThrow('No objects found')
   expect(registry.list.get()[0]?.problems).toEqual([
     { file, message: 'Cannot read the file: the file no longer exists.' },
@@ -208,7 +208,7 @@ it('reports an error instead of crashing when out of memory', async () => {
     paths: [await folder.write('big.json', text)],
     log: () => undefined,
     onChange: () => undefined,
-    heapMegabytes: 24,
+    heapLimitMb: 24,
   })
   await expect(snapshot.ready()).rejects.toThrow('Not enough memory')
   expect(snapshot.state.status.phase).toBe('failed')

@@ -30,14 +30,14 @@ export interface SnapshotRegistryOptions {
 }
 
 /** The server of an open snapshot. `ready` resolves once the files are loaded. */
-export interface SnapshotTarget {
+export interface SnapshotEndpoint {
   readonly socketPath: string
   /** @throws AppError if the snapshot cannot be read or was closed */
   readonly ready: () => Promise<void>
   readonly getLoadError: () => AppErrorBody | undefined
 }
 
-const corruptionError: AppErrorBody = {
+const damagedSnapshotError: AppErrorBody = {
   kind: 'invalid',
   reason: 'DamagedSnapshot',
   message:
@@ -74,8 +74,8 @@ export class SnapshotRegistry {
    * Registers the paths as one context.
    * @throws AppError `invalid` if a path does not exist
    */
-  async add(inputs: readonly string[], { persist }: { readonly persist: boolean }): Promise<ContextId> {
-    const paths = await Promise.all(inputs.map(input => resolveExistingPath(input, this.#options.home)))
+  async add(inputPaths: readonly string[], { persist }: { readonly persist: boolean }): Promise<ContextId> {
+    const paths = await Promise.all(inputPaths.map(input => resolveExistingPath(input, this.#options.home)))
     const snapshot = { id: computeContextId(paths), paths: [...new Set(paths)] }
     const { saved, save } = this.#options
     if (persist) {
@@ -116,7 +116,7 @@ export class SnapshotRegistry {
   }
 
   /** @throws AppError `gone` if the snapshot is not registered */
-  async target(context: ContextId): Promise<SnapshotTarget> {
+  async getEndpoint(context: ContextId): Promise<SnapshotEndpoint> {
     const snapshot = this.#find(context)
     if (snapshot === undefined)
       throw new AppError({
@@ -125,11 +125,11 @@ export class SnapshotRegistry {
         message: 'This snapshot was removed from the list. Open its files again.',
       })
     const existing = this.#openSnapshots.get(context)
-    const openSnapshot = existing ?? this.#openSnapshot(snapshot)
+    const openSnapshot = existing ?? this.#open(snapshot)
     return {
       socketPath: await openSnapshot.socketPath(),
       ready: () => openSnapshot.ready(),
-      getLoadError: () => (openSnapshot.isDamaged ? corruptionError : undefined),
+      getLoadError: () => (openSnapshot.isDamaged ? damagedSnapshotError : undefined),
     }
   }
 
@@ -142,7 +142,7 @@ export class SnapshotRegistry {
    * The latest timestamp in the snapshot, in milliseconds since the epoch. Null if the context is not a
    * loaded snapshot.
    */
-  takenAt(context: ContextId): number | null {
+  getSnapshotTime(context: ContextId): number | null {
     const status = this.#openSnapshots.get(context)?.state.status
     return status?.phase === 'ready' ? status.latestTimestamp : null
   }
@@ -164,8 +164,8 @@ export class SnapshotRegistry {
     await Promise.all(this.#pendingCloses)
   }
 
-  #openSnapshot(snapshot: SavedSnapshot): OpenSnapshot {
-    const { log, folder, workerUrl } = this.#options
+  #open(snapshot: SavedSnapshot): OpenSnapshot {
+    const { log, folder: socketFolder, workerUrl } = this.#options
     const openSnapshot = new OpenSnapshot({
       context: snapshot.id,
       name: this.list.get().find(({ context }) => context === snapshot.id)?.name ?? '',
@@ -173,7 +173,7 @@ export class SnapshotRegistry {
       assumeComplete: this.isComplete(snapshot.id),
       log,
       onChange: () => this.#publishList(),
-      ...omitUndefined({ folder, workerUrl }),
+      ...omitUndefined({ socketFolder, workerUrl }),
     })
     this.#openSnapshots.set(snapshot.id, openSnapshot)
     return openSnapshot

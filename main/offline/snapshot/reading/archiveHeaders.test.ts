@@ -1,7 +1,7 @@
 import { text } from 'node:stream/consumers'
 import { describe, expect, it } from 'vitest'
 import { createTar, createZip } from '#test/support/snapshotReader.ts'
-import { ForwardReader, readTarHeaders, readZipHeaders } from './archiveHeaders.ts'
+import { readTarHeaders, readZipHeaders, SequentialReader } from './archiveHeaders.ts'
 import { isHiddenEntry } from './classifyFile.ts'
 
 const tarSizeOffset = 124
@@ -24,12 +24,12 @@ function createReader(bytes: Buffer, chunkSize = bytes.length) {
   const chunks = []
   for (let offset = 0; offset < bytes.length; offset += chunkSize)
     chunks.push(bytes.subarray(offset, offset + chunkSize))
-  return new ForwardReader(chunks.values())
+  return new SequentialReader(chunks.values())
 }
 
-const directoryOf = (zip: Buffer) => zip.subarray(zip.indexOf('PK\x01\x02'))
+const centralDirectoryOf = (zip: Buffer) => zip.subarray(zip.indexOf('PK\x01\x02'))
 
-async function collectSizes(batches: ReturnType<typeof readZipHeaders>) {
+async function collectNamesAndSizes(batches: ReturnType<typeof readZipHeaders>) {
   const sizes = []
   for await (const batch of batches) sizes.push(...batch.map(({ name, size }) => [name, size]))
   return sizes
@@ -47,7 +47,9 @@ describe.each([333, 512, 70_001, 10_000_000])('in chunks of %i bytes', chunkSize
 
   it('finds the name and size of each file in a zip', async () => {
     expect(
-      await collectSizes(readZipHeaders(createReader(directoryOf(createZip(files)), chunkSize))),
+      await collectNamesAndSizes(
+        readZipHeaders(createReader(centralDirectoryOf(createZip(files)), chunkSize)),
+      ),
     ).toEqual(Object.entries(files).map(([name, content]) => [name, content.length]))
   })
 })
@@ -61,16 +63,19 @@ it.each([
 ])('reads the tar size field %j', async (field, expected) => {
   const tar = await createTar({ a: '' })
   tar.write(field, tarSizeOffset, 'latin1')
-  expect(await collectSizes(readTarHeaders(createReader(tar)))).toEqual(expected)
+  expect(await collectNamesAndSizes(readTarHeaders(createReader(tar)))).toEqual(expected)
 })
 
 it('finds a zip64 size after another extra field', async () => {
   // An extended timestamp field, followed by a zip64 field that holds the size.
   const extra = Buffer.from('5554010000' + '010008000700000005000000', 'hex')
-  const entry = Buffer.concat([directoryOf(createZip({ a: '' })).subarray(0, -zipEndRecordLength), extra])
+  const entry = Buffer.concat([
+    centralDirectoryOf(createZip({ a: '' })).subarray(0, -zipEndRecordLength),
+    extra,
+  ])
   entry.writeUInt32LE(0xffffffff, zipSizeOffset)
   entry.writeUInt16LE(extra.length, zipExtraLengthOffset)
-  expect(await collectSizes(readZipHeaders(createReader(entry)))).toEqual([['a', 5 * 2 ** 32 + 7]])
+  expect(await collectNamesAndSizes(readZipHeaders(createReader(entry)))).toEqual([['a', 5 * 2 ** 32 + 7]])
 })
 
 it('recognizes hidden entries by any segment of their path', () => {

@@ -17,7 +17,7 @@ interface TarHeader extends Header {
 }
 
 /** Reads a stream at increasing offsets. */
-export class ForwardReader {
+export class SequentialReader {
   buffer: Buffer = Buffer.alloc(0)
   /** The offset of `buffer` in the stream. */
   start = 0
@@ -53,9 +53,9 @@ export class ForwardReader {
 }
 
 /** Yields tar headers until the first invalid block. Read entry content before the next batch. */
-export async function* readTarHeaders(reader: ForwardReader): AsyncGenerator<readonly TarHeader[]> {
+export async function* readTarHeaders(reader: SequentialReader): AsyncGenerator<readonly TarHeader[]> {
   const batch: TarHeader[] = []
-  let extended: { readonly name?: string | undefined; readonly size?: string | undefined } | undefined
+  let extendedHeader: { readonly name?: string | undefined; readonly size?: string | undefined } | undefined
   for (let offset = 512; ; offset += 512) {
     if (!reader.isBuffered(offset - 512, 512)) {
       yield batch.splice(0)
@@ -63,23 +63,26 @@ export async function* readTarHeaders(reader: ForwardReader): AsyncGenerator<rea
     }
     const { buffer } = reader
     const headerOffset = offset - 512 - reader.start
-    const size = Number(extended?.size ?? parseTarSize(buffer, headerOffset + 124))
+    const size = Number(extendedHeader?.size ?? parseTarSize(buffer, headerOffset + 124))
     if (buffer.readUIntBE(headerOffset + 257, 5) !== tarMagic || !(size >= 0)) break
-    const type = String.fromCharCode(buffer[headerOffset + 156] || 0x30)
-    const name = type === '0' ? (extended?.name ?? parseTarName(buffer, headerOffset)) : ''
-    extended = undefined
-    batch.push({ name, size, offset, isFile: type === '0' && !name.endsWith('/') })
+    const typeFlag = String.fromCharCode(buffer[headerOffset + 156] || 0x30)
+    const name = typeFlag === '0' ? (extendedHeader?.name ?? parseTarName(buffer, headerOffset)) : ''
+    extendedHeader = undefined
+    batch.push({ name, size, offset, isFile: typeFlag === '0' && !name.endsWith('/') })
     // A GNU long name (`L`) or a PAX header (`x`) applies to the next entry.
-    if (type === 'L' || type === 'x') {
+    if (typeFlag === 'L' || typeFlag === 'x') {
       if (size > 65_536) break
       if (!reader.isBuffered(offset, size)) {
         yield batch.splice(0)
         if (!(await reader.load(offset, size))) return
       }
       const text = readCString(reader.buffer, offset - reader.start, size)
-      if (type === 'L') extended = { name: text }
+      if (typeFlag === 'L') extendedHeader = { name: text }
       else if (/ (?:path|size)=/.test(text))
-        extended = { name: /^\d+ path=(.*)/m.exec(text)?.[1], size: /^\d+ size=(\d+)$/m.exec(text)?.[1] }
+        extendedHeader = {
+          name: /^\d+ path=(.*)/m.exec(text)?.[1],
+          size: /^\d+ size=(\d+)$/m.exec(text)?.[1],
+        }
     }
     offset += Math.ceil(size / 512) * 512
   }
@@ -110,7 +113,7 @@ function parseTarSize(bytes: Buffer, start: number): number {
 const maxZipHeaderBytes = 46 + 2 * 0xffff
 
 /** Yields the unencrypted files of the central directory at which `reader` starts. */
-export async function* readZipHeaders(reader: ForwardReader): AsyncGenerator<readonly Header[]> {
+export async function* readZipHeaders(reader: SequentialReader): AsyncGenerator<readonly Header[]> {
   const batch: Header[] = []
   let hasMore = true
   for (let offset = 0; ; ) {

@@ -23,19 +23,24 @@ const formats = [
   ['tgz', createTgz],
   ['zip', createZip],
 ] as const
-const read = async (name: string, content: Uint8Array) =>
+const readArchive = async (name: string, content: Uint8Array) =>
   folder.read([await folder.write(name, content)], limits)
-const rejectedFor = (limit: string) => ({
-  objects: 0,
+const limitExceeded = (limit: string) => ({
+  objectCount: 0,
   problems: [expect.stringContaining(`Skipped because the snapshot's archives contain more than ${limit}`)],
 })
 
 it.each(formats)('rejects a %s with too many files before reading any', async (type, createArchive) => {
-  expect(await read(`a.${type}`, await createArchive(manifestFiles(6)))).toMatchObject({ objects: 6, problems: [] })
-  expect(await read(`a.${type}`, await createArchive(manifestFiles(7)))).toMatchObject(rejectedFor('6 files'))
-  expect(await read(`a.${type}`, await createArchive(manifestFiles(7, 'long'.repeat(40))))).toMatchObject(
-    rejectedFor('6 files'),
+  expect(await readArchive(`a.${type}`, await createArchive(manifestFiles(6)))).toMatchObject({
+    objectCount: 6,
+    problems: [],
+  })
+  expect(await readArchive(`a.${type}`, await createArchive(manifestFiles(7)))).toMatchObject(
+    limitExceeded('6 files'),
   )
+  expect(
+    await readArchive(`a.${type}`, await createArchive(manifestFiles(7, 'long'.repeat(40)))),
+  ).toMatchObject(limitExceeded('6 files'))
 })
 
 it.each(formats)('counts the files of archives inside a %s', async (type, createArchive) => {
@@ -45,8 +50,11 @@ it.each(formats)('counts the files of archives inside a %s', async (type, create
         [`${'long'.repeat(40)}.${innerType}`]: await packInner(manifestFiles(count)),
         ...manifestFiles(1),
       })
-    expect(await read(`a.${type}`, await packNested(4))).toMatchObject({ objects: 4, problems: [] })
-    expect(await read(`a.${type}`, await packNested(5))).toMatchObject(rejectedFor('6 files'))
+    expect(await readArchive(`a.${type}`, await packNested(4))).toMatchObject({
+      objectCount: 4,
+      problems: [],
+    })
+    expect(await readArchive(`a.${type}`, await packNested(5))).toMatchObject(limitExceeded('6 files'))
   }
 })
 
@@ -55,34 +63,43 @@ it('applies the file limit across all archives in a folder, and still reads othe
   await folder.write('b.zip', createZip(manifestFiles(4)))
   await folder.write('c.yaml.gz', gzipSync(configMapYaml('c')))
   expect(await folder.read([folder.path], limits)).toMatchObject({
-    objects: 1,
+    objectCount: 1,
     problems: [expect.stringMatching(/^b.zip .*6 files/), expect.stringMatching(/^a.tar .*6 files/)],
   })
 })
 
-it.each(formats)('does not count folders or the files of skipped archives in a %s', async (type, createArchive) => {
-  const inner = await createTar(manifestFiles(7))
-  const files = {
-    'a/': '',
-    '.git/a.tar': inner,
-    'audit_logs/a.tar': inner,
-    'b.tar': await createTar(manifestFiles(3)),
-  }
-  expect(await read(`a.${type}`, await createArchive(files))).toMatchObject({ objects: 3, problems: [] })
-})
+it.each(formats)(
+  'does not count folders or the files of skipped archives in a %s',
+  async (type, createArchive) => {
+    const inner = await createTar(manifestFiles(7))
+    const files = {
+      'a/': '',
+      '.git/a.tar': inner,
+      'audit_logs/a.tar': inner,
+      'b.tar': await createTar(manifestFiles(3)),
+    }
+    expect(await readArchive(`a.${type}`, await createArchive(files))).toMatchObject({
+      objectCount: 3,
+      problems: [],
+    })
+  },
+)
 
-it.each(formats)('counts the files of a large extensionless archive nested in a %s', async (type, createArchive) => {
-  const inner = await createTar({ ...manifestFiles(7), padding: Buffer.alloc(2 ** 20) })
-  const file = await folder.write(`a.${type}`, await createArchive({ inner }))
-  expect(await folder.read([file], { ...defaultLimits, files: 6 })).toMatchObject(rejectedFor('6 files'))
-})
+it.each(formats)(
+  'counts the files of a large extensionless archive nested in a %s',
+  async (type, createArchive) => {
+    const inner = await createTar({ ...manifestFiles(7), padding: Buffer.alloc(2 ** 20) })
+    const file = await folder.write(`a.${type}`, await createArchive({ inner }))
+    expect(await folder.read([file], { ...defaultLimits, files: 6 })).toMatchObject(limitExceeded('6 files'))
+  },
+)
 
 it.each([0, 100_000])('reports a wrong checksum for a zip entry with %i comment lines', async lines => {
   const zip = createZip({ 'a.yaml': configMapYaml('a') + '#\n'.repeat(lines) })
-  expect(await read('a.zip', zip)).toMatchObject({ objects: 1, problems: [] })
+  expect(await readArchive('a.zip', zip)).toMatchObject({ objectCount: 1, problems: [] })
   // Overwrite the CRC-32 in the central directory.
   zip.writeUInt32LE(1, zip.indexOf('PK\x01\x02') + 16)
-  expect((await read('a.zip', zip)).problems).toContainEqual(
+  expect((await readArchive('a.zip', zip)).problems).toContainEqual(
     expect.stringMatching(/a.yaml.*checksum does not match/),
   )
 })
@@ -91,18 +108,18 @@ it('suggests extracting a zip that uses bzip2', async () => {
   const zip = createZip(manifestFiles(2))
   // Set the compression method in the central directory to 12 (bzip2).
   zip.writeUInt16LE(12, zip.indexOf('PK\x01\x02') + 10)
-  expect(await read('a.zip', zip)).toMatchObject({
-    objects: 1,
+  expect(await readArchive('a.zip', zip)).toMatchObject({
+    objectCount: 1,
     problems: [expect.stringMatching(/n0.yaml.*unsupported compression method. Extract/)],
   })
 })
 
 it('enforces the limits on a small nested archive without an extension', async () => {
   expect(
-    (await read('a.tar', await createTar({ inner: await createTar(manifestFiles(7)) }))).problems,
+    (await readArchive('a.tar', await createTar({ inner: await createTar(manifestFiles(7)) }))).problems,
   ).toEqual([expect.stringContaining('more than 6 files. The rest were skipped.')])
   const large = await createTgz({ 'a.bin': Buffer.alloc(2_000_000) })
-  expect((await read('a.tar', await createTar({ inner: large }))).problems).toEqual([
+  expect((await readArchive('a.tar', await createTar({ inner: large }))).problems).toEqual([
     expect.stringContaining('GB. The rest was skipped.'),
   ])
 })
@@ -119,15 +136,23 @@ it.each([
   ['a.yaml', createZip],
   ['a.yaml', createTar],
   ['pod/logs.txt', createZip],
-])('rejects an archive whose %s entries declare sizes above the limit (case %#)', async (name, createArchive) => {
-  expect(await read('a', await createArchive(oversizedFiles(name)))).toMatchObject(rejectedFor('0 GB'))
-})
+])(
+  'rejects an archive whose %s entries declare sizes above the limit (case %#)',
+  async (name, createArchive) => {
+    expect(await readArchive('a', await createArchive(oversizedFiles(name)))).toMatchObject(
+      limitExceeded('0 GB'),
+    )
+  },
+)
 
 it.each([
   ['a.bin', createTar],
   ['a.log', createZip],
 ])('does not count the size of %s, which is never decompressed', async (name, createArchive) => {
-  expect(await read('a', await createArchive(oversizedFiles(name)))).toMatchObject({ objects: 1, problems: [] })
+  expect(await readArchive('a', await createArchive(oversizedFiles(name)))).toMatchObject({
+    objectCount: 1,
+    problems: [],
+  })
 })
 
 it.each([
@@ -135,8 +160,8 @@ it.each([
   ['tgz', gzipSync],
 ])('reports a %s truncated between two files and keeps the earlier files', async (type, compress) => {
   const firstTwo = (await createTar(manifestFiles(3))).subarray(0, 2048)
-  expect(await read(`a.${type}`, compress(firstTwo))).toMatchObject({
-    objects: 2,
+  expect(await readArchive(`a.${type}`, compress(firstTwo))).toMatchObject({
+    objectCount: 2,
     problems: [expect.stringContaining('the archive is truncated')],
   })
 })
@@ -145,7 +170,7 @@ it('reads the size of a file from its pax header', async () => {
   const archive = pack()
   archive.entry({ name: 'a.yaml', pax: { size: String(20 * 2 ** 30) } }, '')
   archive.finalize()
-  expect(await read('a.tar', await buffer(archive as AsyncIterable<Buffer>))).toMatchObject(
-    rejectedFor('0 GB'),
+  expect(await readArchive('a.tar', await buffer(archive as AsyncIterable<Buffer>))).toMatchObject(
+    limitExceeded('0 GB'),
   )
 })

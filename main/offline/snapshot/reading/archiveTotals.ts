@@ -1,11 +1,11 @@
 import { createReadStream } from 'node:fs'
-import { ForwardReader, readTarHeaders, readZipHeaders } from './archiveHeaders.ts'
+import { readTarHeaders, readZipHeaders, SequentialReader } from './archiveHeaders.ts'
 import {
   DecompressionLimiter,
   decompressGzip,
   detectArchiveType,
   openZip,
-  readInnerZip,
+  readNestedZip,
   readZipEntries,
 } from './archives.ts'
 import { peek } from './bytes.ts'
@@ -31,7 +31,7 @@ export async function checkArchiveLimits(
   const totals = new ArchiveTotals(limits)
   for (const { path, bytes, isExplicit } of files)
     if (isExplicit || isPossibleArchive(path, bytes))
-      await totals.add(readFrom(path, 0), { path, size: bytes, depth: 0 })
+      await totals.add(streamFile(path, 0), { path, size: bytes, depth: 0 })
   return totals.error
 }
 
@@ -62,12 +62,12 @@ class ArchiveTotals {
   async add(source: AsyncGenerator<Buffer>, archive: Archive): Promise<void> {
     const { size, depth } = archive
     try {
-      if (this.error !== undefined || depth > this.#limits.nesting) return
+      if (this.error !== undefined || depth > this.#limits.maxNesting) return
       const { head, bytes } = await peek(source, 512)
       const type = detectArchiveType(head, '')
       if (type === 'gzip')
         await this.add(decompressGzip(bytes, this.#limiter), { size, depth: depth + 1, compression: 'gzip' })
-      else if (type === 'tar') await this.#addTar(new ForwardReader(bytes), archive)
+      else if (type === 'tar') await this.#addTar(new SequentialReader(bytes), archive)
       else if (type === 'zip') await this.#addZip(bytes, archive)
     } catch {
       // FileReader reports damaged archives.
@@ -76,13 +76,13 @@ class ArchiveTotals {
     }
   }
 
-  async #addTar(reader: ForwardReader, { size: storedSize, depth, compression }: Archive): Promise<void> {
-    if (compression === 'gzip' && storedSize > this.#limits.expandedBytes) this.#count(0, storedSize)
+  async #addTar(reader: SequentialReader, { size: storedSize, depth, compression }: Archive): Promise<void> {
+    if (compression === 'gzip' && storedSize > this.#limits.expandedBytes) this.#addToTotals(0, storedSize)
     for await (const batch of readTarHeaders(reader))
       for (const { name, size, offset, isFile } of batch) {
         if (isFile) {
           // In an uncompressed tar, count only YAML and JSON bytes, because those are loaded into memory.
-          this.#count(1, compression !== undefined || classifyFile(`/${name}`) === 'objects' ? size : 0)
+          this.#addToTotals(1, compression !== undefined || classifyFile(`/${name}`) === 'objects' ? size : 0)
           this.#scanBytesLeft += scanBytesPerFile
           if (isPossibleArchive(name, size) && !isHiddenEntry(name))
             await this.add(reader.range(offset, size), { size, depth: depth + 1 })
@@ -96,17 +96,17 @@ class ArchiveTotals {
 
   async #addZip(bytes: AsyncIterable<Buffer>, { path, size, depth, compression }: Archive): Promise<void> {
     const declaredSize = compression === 'gzip' ? undefined : size
-    const zipSource = path ?? (await readInnerZip(bytes, declaredSize, this.#limits.innerZipBytes))
+    const zipSource = path ?? (await readNestedZip(bytes, declaredSize, this.#limits.innerZipBytes))
     const zip = await openZip(zipSource)
     const start = Number(zip.readEntryCursor)
-    const directory =
-      typeof zipSource === 'string' ? readFrom(zipSource, start) : [zipSource.subarray(start)].values()
+    const centralDirectory =
+      typeof zipSource === 'string' ? streamFile(zipSource, start) : [zipSource.subarray(start)].values()
     try {
-      if (zip.entryCount > this.#limits.files) return this.#count(zip.entryCount, 0)
+      if (zip.entryCount > this.#limits.files) return this.#addToTotals(zip.entryCount, 0)
       let hasArchives = false
-      for await (const batch of readZipHeaders(new ForwardReader(directory)))
+      for await (const batch of readZipHeaders(new SequentialReader(centralDirectory)))
         for (const { name, size } of batch) {
-          this.#count(1, this.#isExpanded(name) ? size : 0)
+          this.#addToTotals(1, this.#willDecompress(name) ? size : 0)
           if (this.error !== undefined) return
           hasArchives ||= isPossibleArchive(name, size) && !isHiddenEntry(name)
         }
@@ -116,18 +116,18 @@ class ArchiveTotals {
           await this.add(open(), { size, depth: depth + 1, compression: 'zip' })
     } finally {
       zip.close()
-      await directory.return?.(undefined)
+      await centralDirectory.return?.(undefined)
     }
   }
 
   /** Whether a zip entry will be decompressed. Manifests and the first logs are, so this counts logs. */
-  #isExpanded(name: string): boolean {
+  #willDecompress(name: string): boolean {
     const category = classifyFile(`/${name}`)
     if (category === 'other' || isHiddenEntry(name)) return false
     return category === 'objects' || (parseLogPath(name) !== null && this.#logCount++ < minArchivedLogs)
   }
 
-  #count(files: number, bytes: number): void {
+  #addToTotals(files: number, bytes: number): void {
     this.#fileCount += files
     this.#bytes += bytes
     const { files: maxFiles, expandedBytes } = this.#limits
@@ -142,7 +142,7 @@ function isPossibleArchive(name: string, size: number): boolean {
   return isCandidate && classifyFile(`/${name}`) !== 'log'
 }
 
-async function* readFrom(path: string, start: number): AsyncGenerator<Buffer> {
+async function* streamFile(path: string, start: number): AsyncGenerator<Buffer> {
   yield* createReadStream(path, { start, highWaterMark: 256 * 1024 })
 }
 

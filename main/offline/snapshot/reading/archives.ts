@@ -17,7 +17,7 @@ export interface ArchiveEntry {
 /** Enforces decompression limits across all archives in a snapshot. */
 export class DecompressionLimiter {
   readonly #limits: Limits
-  #bytes = 0
+  #totalBytes = 0
   #bytesOverRatio = 0
 
   constructor(limits: Limits) {
@@ -30,20 +30,20 @@ export class DecompressionLimiter {
    */
   async *track(
     source: AsyncIterable<Uint8Array>,
-    getRatio: (expanded: number) => number,
+    getRatio: (outputBytes: number) => number,
   ): AsyncGenerator<Buffer> {
     const { ratio: maxRatio, ratioAllowanceBytes, expandedBytes: maxBytes } = this.#limits
-    let expanded = 0
+    let outputBytes = 0
     for await (const chunk of source) {
-      expanded += chunk.length
-      this.#bytes += chunk.length
-      const isOverRatio = getRatio(expanded) > maxRatio
+      outputBytes += chunk.length
+      this.#totalBytes += chunk.length
+      const isOverRatio = getRatio(outputBytes) > maxRatio
       if (isOverRatio) this.#bytesOverRatio += chunk.length
       if (isOverRatio && this.#bytesOverRatio > ratioAllowanceBytes)
         throw new LimitExceededError(
           `The archive expands to more than ${maxRatio} times its size. The rest was skipped. Extract it first.`,
         )
-      if (this.#bytes > maxBytes)
+      if (this.#totalBytes > maxBytes)
         throw new LimitExceededError(
           `The archives contain more than ${Math.round(maxBytes / 2 ** 30)} GB. The rest was skipped.`,
         )
@@ -69,7 +69,10 @@ export async function* decompressGzip(
   input.on('error', error => gunzip.destroy(error))
   input.pipe(gunzip)
   try {
-    yield* limiter.track(gunzip as AsyncIterable<Uint8Array>, expanded => expanded / gunzip.bytesWritten)
+    yield* limiter.track(
+      gunzip as AsyncIterable<Uint8Array>,
+      outputBytes => outputBytes / gunzip.bytesWritten,
+    )
   } finally {
     input.destroy()
     gunzip.destroy()
@@ -133,22 +136,22 @@ export function openZip(source: string | Buffer): Promise<ZipFile> {
 }
 
 /** Buffers a nested zip. An unknown size halves the limit, since an overrun shows only after buffering. */
-export async function readInnerZip(
+export async function readNestedZip(
   source: AsyncIterable<Buffer>,
   declaredSize: number | undefined,
   maxBytes: number,
 ): Promise<Buffer> {
   const limit = declaredSize === undefined ? maxBytes / 2 : maxBytes
-  const tooLarge = (): LimitExceededError =>
+  const tooLargeError = (): LimitExceededError =>
     new LimitExceededError(
       `A zip file inside another archive is limited to ${Math.round(limit / 2 ** 20)} MB. Extract it first.`,
     )
-  if ((declaredSize ?? 0) > limit) throw tooLarge()
+  if ((declaredSize ?? 0) > limit) throw tooLargeError()
   // Pages that are never written use no memory.
   const zip = Buffer.allocUnsafeSlow(declaredSize ?? Math.floor(limit))
   let size = 0
   for await (const chunk of source) {
-    if (size + chunk.length > zip.length) throw tooLarge()
+    if (size + chunk.length > zip.length) throw tooLargeError()
     size += chunk.copy(zip, size)
   }
   return zip.subarray(0, size)

@@ -72,12 +72,12 @@ export async function* toUtf8(
   encoding: Encoding,
   bomLength: number,
 ): AsyncGenerator<Buffer> {
-  let skip = bomLength
+  let bytesToSkip = bomLength
   const decoder = encoding === 'utf-8' ? null : new TextDecoder('utf-16le')
   let leftover: Buffer = Buffer.alloc(0)
   for await (const chunk of source) {
-    const bytes = chunk.subarray(Math.min(skip, chunk.length))
-    skip -= chunk.length - bytes.length
+    const bytes = chunk.subarray(Math.min(bytesToSkip, chunk.length))
+    bytesToSkip -= chunk.length - bytes.length
     if (decoder === null) {
       yield bytes
       continue

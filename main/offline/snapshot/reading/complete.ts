@@ -5,14 +5,14 @@ import {
   withControlPlaneFields,
 } from '#shared/admission/trace/controlPlaneDefaults.ts'
 import { withDefaults } from '#shared/apiserver/defaults/decode.ts'
-import { notInSnapshot } from '#shared/errors/index.ts'
+import { notInSnapshotReason } from '#shared/errors/index.ts'
 import { type KubeObject, objectOf, textAt } from '#shared/kube/index.ts'
 
 /** The PriorityClasses that every API server creates. */
 const systemPriorities = { 'system-cluster-critical': 2_000_000_000, 'system-node-critical': 2_000_001_000 }
 
 /** Adds the defaults and built-in objects that a control plane would create in a real cluster. */
-export function completeStore(store: SnapshotStore): void {
+export function addControlPlaneDefaults(store: SnapshotStore): void {
   const list = (resource: string): readonly KubeObject[] => store.collection({ group: '', resource }).list()
   const put = (group: string, resource: string, object: KubeObject): void => {
     const { namespace = '', name } = object.metadata
@@ -27,7 +27,7 @@ export function completeStore(store: SnapshotStore): void {
   }
   for (const namespace of list('namespaces')) {
     const { name } = namespace.metadata
-    const isInferred = textAt(namespace, 'status', 'phase') === notInSnapshot
+    const isInferred = textAt(namespace, 'status', 'phase') === notInSnapshotReason
     put(
       '',
       'namespaces',
@@ -38,8 +38,8 @@ export function completeStore(store: SnapshotStore): void {
     putIfAbsent('', 'serviceaccounts', createDefaultServiceAccount(name))
   }
   for (const quota of list('resourcequotas')) put('', 'resourcequotas', withControlPlaneFields(quota))
-  for (const range of list('limitranges')) {
-    const { object } = withDefaults({ group: '', version: 'v1', kind: 'LimitRange' }, objectOf(range))
+  for (const limitRange of list('limitranges')) {
+    const { object } = withDefaults({ group: '', version: 'v1', kind: 'LimitRange' }, objectOf(limitRange))
     put('', 'limitranges', object as unknown as KubeObject)
   }
   for (const [name, value] of Object.entries(systemPriorities))

@@ -4,12 +4,12 @@ import { expect, it } from 'vitest'
 import { setUpTempFolder } from '#test/support/snapshotReader.ts'
 
 /** Manifests from public projects, kept outside this repository. */
-const corpus = path.join(
+const corpusPath = path.join(
   process.env.GATEHOUSE_SHARED ?? path.join(import.meta.dirname, '../../../../../shared'),
   'corpus',
 )
-if (!existsSync(corpus))
-  console.log(`skipped: the corpus is not at ${corpus}; set GATEHOUSE_SHARED to its parent folder`)
+if (!existsSync(corpusPath))
+  console.log(`skipped: the corpus is not at ${corpusPath}; set GATEHOUSE_SHARED to its parent folder`)
 
 const folder = setUpTempFolder()
 
@@ -24,15 +24,15 @@ const expectedProblems: Readonly<Record<string, readonly RegExp[]>> = {
   'kubernetes-website/vwc-match-conditions-authorizer.yaml': [/ValidatingWebhookConfiguration has no name/],
 }
 
-const files = existsSync(corpus)
-  ? readdirSync(corpus, { recursive: true, encoding: 'utf8' }).filter(name => /\.yaml/.test(name))
+const files = existsSync(corpusPath)
+  ? readdirSync(corpusPath, { recursive: true, encoding: 'utf8' }).filter(name => /\.yaml/.test(name))
   : []
 
 it.skipIf(files.length === 0)('reads every corpus file and reports only the expected problems', async () => {
   for (const name of files) {
-    const { objects, problems } = await folder.read([path.join(corpus, name)])
+    const { objectCount, problems } = await folder.read([path.join(corpusPath, name)])
     const expected = expectedProblems[name.replaceAll(path.sep, '/')] ?? []
     expect(problems, name).toEqual(expected.map(pattern => expect.stringMatching(pattern)))
-    if (expected.length === 0) expect(objects, name).toBeGreaterThan(0)
+    if (expected.length === 0) expect(objectCount, name).toBeGreaterThan(0)
   }
 })

@@ -1,11 +1,11 @@
 import { isUtf8 } from 'node:buffer'
-import { fieldsOf, isMapping, parseExact, stringOf } from '#shared/kube/index.ts'
+import { fieldsOf, isMapping, parseJsonExact, stringOf } from '#shared/kube/index.ts'
 import { manifestLimits, tooDeepMessage } from '#shared/manifest/limits.ts'
 import type { LineGap } from '#shared/manifest/lines.ts'
 import { readObjects, readValues } from '#shared/manifest/objects.ts'
 import { syntaxMessages } from '#shared/manifest/syntax/errors.ts'
 import type { Anchors } from '#shared/manifest/syntax/nodes.ts'
-import { findOversized } from '#shared/manifest/syntax/stream.ts'
+import { findOversizedFile } from '#shared/manifest/syntax/stream.ts'
 import { LimitExceededError } from './files.ts'
 import type { Limits } from './limits.ts'
 import type { ObjectCollector } from './objectCollector.ts'
@@ -14,7 +14,7 @@ import type { Problems } from './problems.ts'
 import { SlabAllocator } from './slabs.ts'
 import type { SplitSink } from './splitSink.ts'
 
-interface UntypedItem {
+interface KindlessItem {
   readonly bytes: Buffer
   readonly line: number
 }
@@ -35,7 +35,7 @@ export interface DocumentReaderOptions {
 export class DocumentReader implements SplitSink {
   readonly #options: DocumentReaderOptions
   /** Items without a kind, buffered until the list's kind is known. */
-  #untypedItems: UntypedItem[] = []
+  #kindlessItems: KindlessItem[] = []
   #slabs = new SlabAllocator()
   /** An item of a List may refer to an anchor in an earlier item. */
   readonly #anchors: Anchors = new Map()
@@ -82,7 +82,7 @@ export class DocumentReader implements SplitSink {
   }
 
   onListEnd(text: Buffer, line: number, gap?: LineGap): void {
-    this.#catchStackOverflow(line, () => this.#readListHead(text, line, gap))
+    this.#catchStackOverflow(line, () => this.#finishList(text, line, gap))
     this.#anchors.clear()
   }
 
@@ -110,29 +110,29 @@ export class DocumentReader implements SplitSink {
     if (parsed === undefined) return
     const value = this.#options.format === 'yaml' && Array.isArray(parsed) ? parsed[0] : parsed
     if (isMapping(value) && stringOf(value.kind) === '')
-      this.#untypedItems.push({ bytes: this.#slabs.store(JSON.stringify(value)), line })
+      this.#kindlessItems.push({ bytes: this.#slabs.store(JSON.stringify(value)), line })
     else this.#options.collector.addDocument(value, this.#locationAt(line))
   }
 
-  #readListHead(text: Buffer, line: number, gap: LineGap | undefined): void {
-    const untypedItems = this.#untypedItems
-    this.#untypedItems = []
+  #finishList(text: Buffer, line: number, gap: LineGap | undefined): void {
+    const kindlessItems = this.#kindlessItems
+    this.#kindlessItems = []
     this.#slabs = new SlabAllocator()
     const [parsed] = this.#parse(text, line, gap)
     // `#parse` already reported the error. Drop the items, since their kind is unknown.
     if (parsed === undefined) return
-    const head = fieldsOf(parsed)
-    const kind = stringOf(head.kind)
+    const listFields = fieldsOf(parsed)
+    const kind = stringOf(listFields.kind)
     // kubectl writes `kind` after `items`.
     if (kind === '' && this.#options.format === 'yaml')
       this.onProblem(line, 'The list that starts on this line has no kind field. The file may be truncated.')
-    this.#options.collector.recordListKind(head)
-    if (untypedItems.length === 0) return
-    const parseItem = ({ bytes }: UntypedItem): unknown => parseExact(bytes.toString('utf8'))
+    this.#options.collector.recordListKind(listFields)
+    if (kindlessItems.length === 0) return
+    const parseItem = ({ bytes }: KindlessItem): unknown => parseJsonExact(bytes.toString('utf8'))
     if (kind.endsWith('List'))
-      for (const item of untypedItems) {
+      for (const item of kindlessItems) {
         this.#options.collector.addDocument(
-          { ...head, items: [parseItem(item)] },
+          { ...listFields, items: [parseItem(item)] },
           this.#locationAt(item.line),
         )
         this.#options.onProgress()
@@ -140,10 +140,10 @@ export class DocumentReader implements SplitSink {
     // Not a List, but an object with an `items` field.
     else if (kind !== '')
       this.#options.collector.addDocument(
-        { ...head, items: untypedItems.map(parseItem) },
+        { ...listFields, items: kindlessItems.map(parseItem) },
         this.#locationAt(line),
       )
-    else this.onProblem(untypedItems[0]?.line ?? line, 'Neither the list nor its items have a kind field.')
+    else this.onProblem(kindlessItems[0]?.line ?? line, 'Neither the list nor its items have a kind field.')
   }
 
   #locationAt(line: number) {
@@ -181,14 +181,14 @@ export class DocumentReader implements SplitSink {
     const text = bytes.toString('utf8')
     if (this.#options.format === 'json' && text.length <= maxNativeJsonLength) {
       try {
-        return [parseExact(text)]
+        return [parseJsonExact(text)]
       } catch (error) {
         // Fall through to the YAML parser, which accepts flow-style YAML and reports the error's line.
         if (!(error instanceof SyntaxError)) throw error
       }
     }
     // Count nodes before parsing, because the tree would use 200 MB before reaching the limit.
-    const oversized = text.length > maxNativeJsonLength ? findOversized([{ text }]) : undefined
+    const oversized = text.length > maxNativeJsonLength ? findOversizedFile([{ text }]) : undefined
     if (oversized !== undefined) {
       this.onProblem(line, oversized.message)
       return []

@@ -6,7 +6,7 @@ import {
   decompressGzip,
   detectArchiveType,
   openZip,
-  readInnerZip,
+  readNestedZip,
   readTarEntries,
   readZipEntries,
 } from './archives.ts'
@@ -49,7 +49,7 @@ interface FileReaderOptions {
 }
 
 /** A file on disk or inside an archive. Only files on disk allow random access. */
-interface Source {
+interface InputFile {
   /** Shown in messages. */
   readonly label: string
   /** The label without compression extensions, used to detect the file type. */
@@ -61,11 +61,11 @@ interface Source {
   readonly size?: number
 }
 
-const headBytes = 4096
+const peekBytes = 4096
 const chunkBytes = 1024 * 1024
 
 /** Reads files and archives, passes their objects to the collector and records any problems. */
-export class FileReader {
+export class SnapshotFileReader {
   readonly #options: FileReaderOptions
   readonly #limiter: DecompressionLimiter
 
@@ -75,18 +75,18 @@ export class FileReader {
   }
 
   async read({ path, bytes, isExplicit }: DiskFile): Promise<void> {
-    const source = { label: path, name: path, isExplicit, depth: 0, diskPath: path }
+    const file = { label: path, name: path, isExplicit, depth: 0, diskPath: path }
     // Log files in a folder are indexed without being opened.
     if (!isExplicit && classifyFile(path) === 'log') {
       if (!this.#options.logs.addFromDisk(path)) this.#options.stats.skippedLogs++
       return
     }
-    await this.#recordErrors(path, () => this.#readBytes(this.#streamFile(path, bytes), source))
+    await this.#recordErrors(path, () => this.#readBytes(this.#streamFile(path, bytes), file))
   }
 
-  async *#streamFile(path: string, bytes: number): AsyncGenerator<Buffer> {
+  async *#streamFile(path: string, size: number): AsyncGenerator<Buffer> {
     const { stats, onProgress } = this.#options
-    const highWaterMark = Math.max(headBytes, Math.min(chunkBytes, bytes + 1))
+    const highWaterMark = Math.max(peekBytes, Math.min(chunkBytes, size + 1))
     for await (const chunk of createReadStream(path, { highWaterMark })) {
       stats.bytes += (chunk as Buffer).length
       onProgress()
@@ -105,39 +105,39 @@ export class FileReader {
     }
   }
 
-  async #readBytes(source: AsyncIterable<Uint8Array>, file: Source): Promise<void> {
-    const peeked = await peek(source, headBytes)
+  async #readBytes(stream: AsyncIterable<Uint8Array>, file: InputFile): Promise<void> {
+    const peeked = await peek(stream, peekBytes)
     const type = detectArchiveType(peeked.head, file.name)
     const { archiveError } = this.#options
     if (type === 'gzip') await this.#readGzip(peeked, file)
     else if (type !== null && archiveError !== undefined) {
-      await source[Symbol.asyncIterator]().return?.()
+      await stream[Symbol.asyncIterator]().return?.()
       throw archiveError
     } else if (type === 'zip') await this.#readZip(peeked, file)
     else if (type === 'tar') await this.#readTar(peeked, file)
     else await this.#readText(peeked, file)
   }
 
-  #createNestedSource(file: Source, label: string): Source {
+  #createNestedFile(file: InputFile, label: string): InputFile {
     const depth = file.depth + 1
-    if (depth > this.#options.limits.nesting + 1)
+    if (depth > this.#options.limits.maxNesting + 1)
       throw new LimitExceededError('Archives are nested too deeply. Extract the archive first.')
     return { label, name: label, isExplicit: false, depth, diskPath: null }
   }
 
-  async #readGzip({ bytes }: PeekResult, file: Source): Promise<void> {
+  async #readGzip({ bytes }: PeekResult, file: InputFile): Promise<void> {
     const name = file.name.replace(/\.tgz$/i, '.tar').replace(/\.gz$/i, '')
-    const inner = { ...this.#createNestedSource(file, file.label), name, isExplicit: file.isExplicit }
+    const inner = { ...this.#createNestedFile(file, file.label), name, isExplicit: file.isExplicit }
     await this.#readBytes(decompressGzip(bytes, this.#limiter), inner)
   }
 
-  async #readTar({ bytes }: PeekResult, file: Source): Promise<void> {
+  async #readTar({ bytes }: PeekResult, file: InputFile): Promise<void> {
     for await (const entry of readTarEntries(bytes)) await this.#readEntry(entry, file)
   }
 
-  async #readZip({ bytes }: PeekResult, file: Source): Promise<void> {
+  async #readZip({ bytes }: PeekResult, file: InputFile): Promise<void> {
     const { stats, limits, problems } = this.#options
-    const zip = await openZip(file.diskPath ?? (await readInnerZip(bytes, file.size, limits.innerZipBytes)))
+    const zip = await openZip(file.diskPath ?? (await readNestedZip(bytes, file.size, limits.innerZipBytes)))
     await bytes.return(undefined)
     if (zip.entryCount > limits.files) {
       zip.close()
@@ -153,7 +153,7 @@ export class FileReader {
     }
   }
 
-  async #readEntry({ name, size, bytes }: ArchiveEntry, file: Source): Promise<void> {
+  async #readEntry({ name, size, bytes }: ArchiveEntry, file: InputFile): Promise<void> {
     const { stats, limits } = this.#options
     if (++stats.archiveEntries > limits.files) throw tooManyFiles(limits)
     if (isHiddenEntry(name)) return
@@ -165,11 +165,11 @@ export class FileReader {
     }
     const label = `${file.label} » ${name}`
     await this.#recordErrors(label, () =>
-      this.#readBytes(bytes, { ...this.#createNestedSource(file, label), size }),
+      this.#readBytes(bytes, { ...this.#createNestedFile(file, label), size }),
     )
   }
 
-  async #readText({ head, bytes }: PeekResult, file: Source): Promise<void> {
+  async #readText({ head, bytes }: PeekResult, file: InputFile): Promise<void> {
     const { stats, problems, collector, limits, onProgress } = this.#options
     const { label, name, isExplicit } = file
     const { encoding, bomLength } = detectEncoding(head)
@@ -198,14 +198,14 @@ export class FileReader {
       onLog: () => stats.skippedLogs++,
       onProgress,
     })
-    const start = await peek(bytes, Math.min(getWholeFileLimit(format, name), limits.objectBytes))
-    if (start.isComplete && reader.tryWholeFile(decodeText(start.head).text)) return
+    const peeked = await peek(bytes, Math.min(getWholeFileLimit(format, name), limits.objectBytes))
+    if (peeked.isComplete && reader.tryWholeFile(decodeText(peeked.head).text)) return
     const splitter =
       format === 'json'
         ? new JsonSplitter(reader, limits.objectBytes)
         : new YamlSplitter(reader, limits.objectBytes)
     try {
-      for await (const chunk of toUtf8(start.bytes, encoding, bomLength)) {
+      for await (const chunk of toUtf8(peeked.bytes, encoding, bomLength)) {
         if (!splitter.isInLog) reader.countBytes(chunk.length)
         splitter.push(chunk)
       }
@@ -217,7 +217,7 @@ export class FileReader {
     splitter.end()
   }
 
-  #handleEmptyFile({ label, isExplicit }: Source, isManifest: boolean): void {
+  #handleEmptyFile({ label, isExplicit }: InputFile, isManifest: boolean): void {
     if (isExplicit || (isManifest && !isKustomizationFile(label)))
       this.#options.problems.add(label, 0, 'The file is empty.')
     else this.#options.stats.skippedFiles++

@@ -26,13 +26,13 @@ export async function listFiles(
   const seen = new Set<string>()
   const roots = (await Promise.all(paths.map(tryRealpath))).filter(root => root !== null)
   let fileCount = 0
-  const checkCount = (count: number): void => {
+  const checkFileLimit = (count: number): void => {
     if (count > limits.files)
       throw new LimitExceededError(
         `The folder has more than ${limits.files.toLocaleString('en')} files. Open a subfolder.`,
       )
   }
-  checkCount(countFiles(roots, limits.files))
+  checkFileLimit(countFiles(roots, limits.files))
   const visit = async (file: string, isExplicit: boolean): Promise<void> => {
     const stats = await tryStat(file, isExplicit, problems)
     if (stats === null) return
@@ -53,7 +53,7 @@ export async function listFiles(
       const { name } = entry
       if (entry.isFile()) {
         // Check the limit again, because a symlink can lead to a hidden folder that `countFiles` skipped.
-        checkCount(++fileCount)
+        checkFileLimit(++fileCount)
         candidates.push({ path: folder + name, realPath: realPath + name, isExplicit: false })
       } else if (entry.isDirectory()) await addFolder(folder + name + path.sep, realPath + name + path.sep)
       else await visit(folder + name, false)
@@ -61,7 +61,7 @@ export async function listFiles(
   }
   for (const input of paths) await visit(input, true)
   const unique = candidates.filter(({ realPath }) => !seen.has(realPath) && seen.add(realPath))
-  checkCount(unique.length)
+  checkFileLimit(unique.length)
   const files: DiskFile[] = []
   for (const { path: file, isExplicit } of unique) {
     const stats = await tryStat(file, isExplicit, problems)
@@ -102,13 +102,13 @@ async function tryStat(file: string, isExplicit: boolean, problems: Problems): P
     return await stat(file)
   } catch (error) {
     // Ignore broken symlinks inside a folder, which occur in must-gather output.
-    const isDeadLink =
+    const isBrokenLink =
       !isExplicit &&
       (await lstat(file).then(
         link => link.isSymbolicLink(),
         () => false,
       ))
-    if (!isDeadLink) problems.add(file, 0, `Cannot read the file: ${describeReadError(error)}.`)
+    if (!isBrokenLink) problems.add(file, 0, `Cannot read the file: ${describeReadError(error)}.`)
     return null
   }
 }

@@ -1,26 +1,31 @@
 import type { ExtraKinds } from '#main/offline/simulator/catalog/inferred.ts'
 import { PackedObject, SnapshotStore, type StoredResource } from '#main/offline/simulator/store/index.ts'
-import { type KubeObject, parseExact } from '#shared/kube/index.ts'
+import { type KubeObject, parseJsonExact } from '#shared/kube/index.ts'
 import { convertToV1 } from './conversion.ts'
 import { type CrdKind, parseCrdKind } from './crdKind.ts'
 import { getExtraKinds, type KindMapping, resolveKindMapping } from './kindMapping.ts'
 import type { BuiltInKinds } from './kinds.ts'
-import { type CollectedObject, compareAge, type KindBucket, type ObjectCollector } from './objectCollector.ts'
+import {
+  type CollectedObject,
+  compareRecency,
+  type KindBucket,
+  type ObjectCollector,
+} from './objectCollector.ts'
 
 /** A loaded snapshot, ready to be served. */
 export interface LoadedSnapshot {
   readonly store: SnapshotStore
-  readonly kinds: ExtraKinds
+  readonly extraKinds: ExtraKinds
   /** `group/resource` of each kind that has objects or an empty List in the snapshot. */
   readonly includedKinds: ReadonlySet<string>
   /** Number of kinds with at least one object. */
   readonly kindCount: number
-  readonly objects: number
+  readonly objectCount: number
   /** Number of placeholders added for namespaces that are referenced but not in the snapshot. */
   readonly addedNamespaces: number
 }
 
-const namespaces: StoredResource = { group: '', resource: 'namespaces' }
+const namespaceResource: StoredResource = { group: '', resource: 'namespaces' }
 
 /** Moves the collected objects into a store, leaving the collector empty. */
 export function finalizeSnapshot(collector: ObjectCollector, builtIn: BuiltInKinds): LoadedSnapshot {
@@ -29,33 +34,33 @@ export function finalizeSnapshot(collector: ObjectCollector, builtIn: BuiltInKin
   const mappings = new Map<KindBucket, KindMapping>()
   for (const bucket of collector.kinds.values())
     mappings.set(bucket, resolveKindMapping(bucket, builtIn, crdKinds))
-  const store = new SnapshotStore({ firstVersion: latestVersion(collector) })
+  const store = new SnapshotStore({ firstVersion: maxResourceVersion(collector) })
   const referencedNamespaces = new Set<string>()
   for (const [bucket, mapping] of mappings) {
     normalizeNamespaces(bucket, mapping, collector)
     for (const { namespace } of bucket.objects.values())
       if (namespace !== '') referencedNamespaces.add(namespace)
   }
-  for (const [bucket, { stored }] of mappings) loadObjects(store, stored, bucket, mappings)
-  const addedNamespaces = addNamespaces(store, referencedNamespaces, collector)
-  const nonEmpty = [...collector.kinds.values()].filter(({ objects }) => objects.size > 0)
-  const kindCount = new Set(nonEmpty.map(({ group, kind }) => `${group}/${kind}`)).size
+  for (const [bucket, { storageResource }] of mappings) loadObjects(store, storageResource, bucket, mappings)
+  const addedNamespaces = addMissingNamespaces(store, referencedNamespaces, collector)
+  const nonEmptyBuckets = [...collector.kinds.values()].filter(({ objects }) => objects.size > 0)
+  const kindCount = new Set(nonEmptyBuckets.map(({ group, kind }) => `${group}/${kind}`)).size
   const includedKinds = new Set([...mappings.values()].map(discoveryKey))
   const { objectCount } = collector
   collector.kinds.clear()
   return {
     store,
-    kinds: getExtraKinds(mappings),
+    extraKinds: getExtraKinds(mappings),
     includedKinds,
     kindCount,
-    objects: objectCount,
+    objectCount,
     addedNamespaces,
   }
 }
 
 /** Returns `group/resource` as shown in discovery, which can differ from the storage key. */
-function discoveryKey({ stored, inferred }: KindMapping): string {
-  const { group, resource } = inferred ?? stored
+function discoveryKey({ storageResource, inferred }: KindMapping): string {
+  const { group, resource } = inferred ?? storageResource
   return `${group}/${resource}`
 }
 
@@ -68,7 +73,7 @@ function convertOldVersions(collector: ObjectCollector): void {
     const target = collector.kinds.get(key) ?? { group, version: 'v1', kind, objects: new Map(), plural: '' }
     for (const [name, entry] of objects) {
       const converted = target.objects.has(name) ? null : convertToV1(group, version, parseObject(entry))
-      if (converted !== null) target.objects.set(name, collector.pack(converted, entry))
+      if (converted !== null) target.objects.set(name, collector.serialize(converted, entry))
     }
     if (target.objects.size > 0) collector.kinds.set(key, target)
   }
@@ -85,7 +90,7 @@ function collectCrdKinds(collector: ObjectCollector): ReadonlyMap<string, CrdKin
 }
 
 function parseObject({ bytes }: CollectedObject): KubeObject {
-  return parseExact(bytes.toString('utf8')) as KubeObject
+  return parseJsonExact(bytes.toString('utf8')) as KubeObject
 }
 
 /** Adds or removes namespaces to match the kind's scope, which is known only after all CRDs are read. */
@@ -100,36 +105,37 @@ function normalizeNamespaces(
     const object = parseObject(entry)
     const { namespace: _namespace, ...metadata } = object.metadata
     const normalized = { ...object, metadata: namespaced ? { ...metadata, namespace: 'default' } : metadata }
-    collector.merge(objects, collector.pack(normalized, entry), kind)
+    collector.merge(objects, collector.serialize(normalized, entry), kind)
   }
 }
 
 function loadObjects(
   store: SnapshotStore,
-  stored: StoredResource,
+  resource: StoredResource,
   { objects }: KindBucket,
   mappings: ReadonlyMap<KindBucket, KindMapping>,
 ): void {
   // If an object appears in several versions of the same CRD, keep the newest copy.
   const otherVersions = [...mappings]
     .filter(
-      ([bucket, other]) => bucket.objects !== objects &&
-        other.stored.group === stored.group &&
-        other.stored.resource === stored.resource,
+      ([bucket, other]) =>
+        bucket.objects !== objects &&
+        other.storageResource.group === resource.group &&
+        other.storageResource.resource === resource.resource,
     )
     .map(([bucket]) => bucket)
   for (const entry of objects.values()) {
     const key = `${entry.namespace}/${entry.name}`
     if (otherVersions.every(other => !isOlder(entry, other.objects.get(key))))
-      store.loadPacked(stored, new PackedObject(key, entry.bytes))
+      store.loadPacked(resource, new PackedObject(key, entry.bytes))
   }
 }
 
 function isOlder(entry: CollectedObject, other: CollectedObject | undefined): boolean {
-  return other !== undefined && compareAge(entry, other) < 0
+  return other !== undefined && compareRecency(entry, other) < 0
 }
 
-function latestVersion(collector: ObjectCollector): number {
+function maxResourceVersion(collector: ObjectCollector): number {
   let latest = 1
   for (const { objects } of collector.kinds.values())
     for (const { resourceVersion } of objects.values()) if (resourceVersion > latest) latest = resourceVersion
@@ -137,14 +143,14 @@ function latestVersion(collector: ObjectCollector): number {
 }
 
 /** Adds placeholders for missing namespaces so that they can be selected in the UI. Returns their count. */
-function addNamespaces(
+function addMissingNamespaces(
   store: SnapshotStore,
   referencedNamespaces: ReadonlySet<string>,
   collector: ObjectCollector,
 ): number {
   let addedCount = 0
   for (const name of referencedNamespaces) {
-    if (store.get(namespaces, '', name) !== null) continue
+    if (store.get(namespaceResource, '', name) !== null) continue
     const object: KubeObject = {
       apiVersion: 'v1',
       kind: 'Namespace',
@@ -160,8 +166,8 @@ function addNamespaces(
       status: { phase: 'NotInDump' },
     }
     store.loadPacked(
-      namespaces,
-      new PackedObject(`/${name}`, collector.pack(object, { file: '', line: 0 }).bytes),
+      namespaceResource,
+      new PackedObject(`/${name}`, collector.serialize(object, { file: '', line: 0 }).bytes),
     )
     addedCount++
   }

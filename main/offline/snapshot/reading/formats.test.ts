@@ -38,7 +38,7 @@ const utf16 = (text: string, isBigEndian: boolean): Buffer => {
   return isBigEndian ? bytes.swap16() : bytes
 }
 
-const contents: readonly (readonly [label: string, content: string | Uint8Array])[] = [
+const formatCases: readonly (readonly [label: string, content: string | Uint8Array])[] = [
   ['a List as JSON', JSON.stringify(list, null, 4)],
   ['a List as JSON in one line', JSON.stringify(list)],
   ['a List as YAML', stringify(list)],
@@ -72,7 +72,7 @@ const contents: readonly (readonly [label: string, content: string | Uint8Array]
   ['a typed YAML list with CRLF line endings', stringify(typedList).replaceAll('\n', '\r\n')],
 ]
 
-it.each(contents)('reads %s from plain, compressed and archived files', async (_label, content) => {
+it.each(formatCases)('reads %s from plain, compressed and archived files', async (_label, content) => {
   const zipped = await folder.write('d.zip', createZip({ 'x/a.yaml': content }))
   for (const file of [
     await folder.write('a.yaml', content),
@@ -82,8 +82,8 @@ it.each(contents)('reads %s from plain, compressed and archived files', async (_
     await folder.write('c.tgz', await createTgz({ './x/a.json': content })),
     zipped,
   ]) {
-    const { objectKeys, problems, objects } = await folder.read([file])
-    expect({ problems, objectKeys, objects }, file).toEqual({
+    const { objectKeys, problems, objectCount } = await folder.read([file])
+    expect({ problems, objectKeys, objects: objectCount }, file).toEqual({
       problems: [],
       objectKeys: [...expectedKeys, '/namespaces /a'],
       objects: 2,
@@ -298,9 +298,9 @@ it.each([
     'a.tar.xz xz compression is not supported. Extract the file first.',
   ],
 ])('reports %s', async (_label, name, content, problem) => {
-  const { problems, objects } = await folder.read([await folder.write(name, content)])
+  const { problems, objectCount } = await folder.read([await folder.write(name, content)])
   expect(problems.slice(-1)).toEqual([problem])
-  expect(objects).toBe(0)
+  expect(objectCount).toBe(0)
 })
 
 it('reports the line of an invalid document and reads the others', async () => {
@@ -351,7 +351,7 @@ const smallLimits = {
   expandedBytes: 4_000_000,
   ratio: 50,
   ratioAllowanceBytes: 1_000_000,
-  nesting: 2,
+  maxNesting: 2,
   objectBytes: 10_000,
   innerZipBytes: 1000,
 }

@@ -9,12 +9,14 @@ const folder = setUpTempFolder()
 const objects = sampleObjects(Date.UTC(2026, 0, 1)).slice(0, 40)
 const json = JSON.stringify({ apiVersion: 'v1', kind: 'List', items: objects }, null, 2)
 const yaml = stringify({ apiVersion: 'v1', items: objects, kind: 'List' }, { aliasDuplicateObjects: false })
-const stream = objects.map(object => stringify(object, { aliasDuplicateObjects: false })).join('---\n')
+const multiDocumentYaml = objects
+  .map(object => stringify(object, { aliasDuplicateObjects: false }))
+  .join('---\n')
 
 const files: readonly (readonly [name: string, createContent: () => Promise<Buffer> | Buffer])[] = [
   ['list.json', () => Buffer.from(json)],
   ['list.yaml', () => Buffer.from(yaml)],
-  ['stream.yaml', () => Buffer.from(stream)],
+  ['stream.yaml', () => Buffer.from(multiDocumentYaml)],
   ['list.json.gz', () => gzipSync(json)],
   ['snapshot.tar', () => createTar({ 'a.json': json, 'b.yaml': yaml })],
   ['snapshot.tar.gz', async () => gzipSync(await createTar({ 'a.json': json, 'b.yaml': yaml }))],
@@ -27,10 +29,8 @@ it.each(files)(
   async (name, createContent) => {
     const random = seededRandom(7)
     const original = await createContent()
-    const { objects: total, problems: initialProblems } = await folder.read([
-      await folder.write(name, original),
-    ])
-    expect([total, initialProblems]).toEqual([objects.length, []])
+    const { objectCount, problems: initialProblems } = await folder.read([await folder.write(name, original)])
+    expect([objectCount, initialProblems]).toEqual([objects.length, []])
     for (let round = 0; round < 25; round++) {
       const corrupted = Buffer.from(original)
       const isTruncated = round % 2 === 0
@@ -40,11 +40,11 @@ it.each(files)(
           corrupted[Math.floor(random() * corrupted.length)] = Math.floor(random() * 256)
       const result = await folder.read([await folder.write(name, corrupted.subarray(0, length))])
       const label = `round ${round}, ${length} of ${original.length} bytes`
-      expect(result.objects + result.problems.length, label).toBeGreaterThan(0)
+      expect(result.objectCount + result.problems.length, label).toBeGreaterThan(0)
       // Truncation between two YAML documents cannot be detected.
       if (isTruncated && result.problems.length === 0) expect(name, label).toBe('stream.yaml')
       // Allow for corruption that splits one object into several.
-      expect(result.objects, label).toBeLessThanOrEqual(total + 3)
+      expect(result.objectCount, label).toBeLessThanOrEqual(objectCount + 3)
     }
   },
 )

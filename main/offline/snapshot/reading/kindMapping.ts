@@ -1,13 +1,13 @@
 import type { ExtraKinds, InferredKind } from '#main/offline/simulator/catalog/inferred.ts'
 import type { StoredResource } from '#main/offline/simulator/store/index.ts'
-import { resourceOfKind } from '#shared/kube/index.ts'
+import { guessResourceName } from '#shared/kube/index.ts'
 import type { CrdKind } from './crdKind.ts'
 import type { BuiltInKinds } from './kinds.ts'
 import type { KindBucket } from './objectCollector.ts'
 
 /** How a kind and version is stored and served. */
 export interface KindMapping {
-  readonly stored: StoredResource
+  readonly storageResource: StoredResource
   readonly namespaced: boolean
   /** Discovery data for a kind that is neither built in nor served by a CRD. */
   readonly inferred: InferredKind | null
@@ -23,7 +23,8 @@ export function resolveKindMapping(
 ): KindMapping {
   const { group, version, kind } = bucket
   const exact = builtIn.find(group, version, kind)
-  if (exact !== null) return { stored: exact, namespaced: exact.namespaced, inferred: null, replaces: '' }
+  if (exact !== null)
+    return { storageResource: exact, namespaced: exact.namespaced, inferred: null, replaces: '' }
   const otherVersion = builtIn.findInAnyVersion(group, kind)
   if (otherVersion !== null)
     return createInferredMapping(
@@ -36,12 +37,12 @@ export function resolveKindMapping(
   if (crd !== undefined) {
     const { plural, namespaced, servedVersions } = crd
     if (!servedVersions.has(version)) return createInferredMapping(bucket, plural, namespaced, '')
-    return { stored: { group, resource: plural }, namespaced, inferred: null, replaces: '' }
+    return { storageResource: { group, resource: plural }, namespaced, inferred: null, replaces: '' }
   }
   const unserved = builtIn.findUnserved(group, kind)
   if (unserved !== null) return createInferredMapping(bucket, unserved.resource, unserved.namespaced, '')
   const isNamespaced = [...bucket.objects.values()].some(({ namespace }) => namespace !== '')
-  return createInferredMapping(bucket, bucket.plural || resourceOfKind(kind), isNamespaced, '')
+  return createInferredMapping(bucket, bucket.plural || guessResourceName(kind), isNamespaced, '')
 }
 
 function createInferredMapping(
@@ -51,8 +52,13 @@ function createInferredMapping(
   replaces: string,
 ): KindMapping {
   // Store each version separately, because no conversion between them is available.
-  const stored = { group, resource: `${version}/${resource}` }
-  return { stored, namespaced, inferred: { group, version, kind, resource, namespaced, stored }, replaces }
+  const storageResource = { group, resource: `${version}/${resource}` }
+  return {
+    storageResource,
+    namespaced,
+    inferred: { group, version, kind, resource, namespaced, storageResource },
+    replaces,
+  }
 }
 
 /** Returns the kinds to add to and hide from discovery. */
@@ -60,7 +66,10 @@ export function getExtraKinds(mappings: ReadonlyMap<KindBucket, KindMapping>): E
   const nonEmptyKeys = new Set(
     [...mappings]
       .filter(([{ objects }, { inferred }]) => inferred === null && objects.size > 0)
-      .map(([{ version }, { stored }]) => `${stored.group}/${version}/${stored.resource}`),
+      .map(
+        ([{ version }, { storageResource }]) =>
+          `${storageResource.group}/${version}/${storageResource.resource}`,
+      ),
   )
   const allMappings = [...mappings.values()]
   return {

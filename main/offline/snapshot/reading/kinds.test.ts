@@ -20,7 +20,7 @@ const createObject = (
   metadata: { name, ...(namespace === undefined ? {} : { namespace }) },
   ...overrides,
 })
-const documents = (...objects: readonly object[]): string =>
+const toYamlStream = (...objects: readonly object[]): string =>
   objects.map(object => stringify(object)).join('---\n')
 
 /** The irregular plural (`oxen`, not `oxes`) shows whether a plural came from the CRD or was inferred. */
@@ -41,20 +41,20 @@ const createCrd = (overrides: Readonly<Record<string, unknown>> = {}) =>
 it('fills in server-managed fields deterministically', async () => {
   const file = await folder.write(
     'a.yaml',
-    documents(
+    toYamlStream(
       createObject('v1', 'Pod', 'web'),
       createObject('v1', 'Node', 'n1', {}, 'x'),
       createObject('v1', 'Pod', '', { metadata: { generateName: 'job-' } }),
     ),
   )
-  const read = await folder.read([file])
-  expect(read.objectKeys).toEqual([
+  const result = await folder.read([file])
+  expect(result.objectKeys).toEqual([
     '/pods default/job-unnamed',
     '/pods default/web',
     '/nodes /n1',
     '/namespaces /default',
   ])
-  const { metadata } = read.object('web')
+  const { metadata } = result.object('web')
   expect(metadata).toEqual({
     name: 'web',
     namespace: 'default',
@@ -63,7 +63,7 @@ it('fills in server-managed fields deterministically', async () => {
   })
   expect((await folder.read([file])).object('web').metadata.uid).toBe(metadata.uid)
   // `NotInDump` marks a placeholder for a namespace that the snapshot does not contain.
-  expect(read.object('default').status).toEqual({ phase: 'NotInDump' })
+  expect(result.object('default').status).toEqual({ phase: 'NotInDump' })
 })
 
 it.each([
@@ -92,7 +92,9 @@ it.each([
   const readWithLength = async (length: number) =>
     folder.read([await folder.write('a.json', JSON.stringify(buildObject('v'.repeat(length))))])
   expect((await readWithLength(maxLength)).problems).toEqual([])
-  expect((await readWithLength(maxLength + 1)).problems).toEqual([expect.stringContaining(`The ${field} of this`)])
+  expect((await readWithLength(maxLength + 1)).problems).toEqual([
+    expect.stringContaining(`The ${field} of this`),
+  ])
 })
 
 it('normalizes metadata fields of the wrong type', async () => {
@@ -123,13 +125,15 @@ it('normalizes metadata fields of the wrong type', async () => {
 
 it('uses the plural and scope from a CRD that appears after its objects', async () => {
   const ox = createObject('farm.example/v1', 'Ox', 'ox-1')
-  const { objectKeys, kinds } = await folder.read([await folder.write('a.yaml', documents(ox, createCrd()))])
+  const { objectKeys, extraKinds } = await folder.read([
+    await folder.write('a.yaml', toYamlStream(ox, createCrd())),
+  ])
   expect(objectKeys).toContain('farm.example/oxen default/ox-1')
-  expect(kinds.inferred).toEqual([])
+  expect(extraKinds.inferred).toEqual([])
   const clusterScoped = await folder.read([
     await folder.write(
       'b.yaml',
-      documents(createObject('farm.example/v1', 'Ox', 'ox-1', {}, 'a'), createCrd({ scope: 'Cluster' })),
+      toYamlStream(createObject('farm.example/v1', 'Ox', 'ox-1', {}, 'a'), createCrd({ scope: 'Cluster' })),
     ),
   ])
   expect(clusterScoped.objectKeys).toContain('farm.example/oxen /ox-1')
@@ -144,7 +148,7 @@ it('keeps the newest copy of an object that appears in two CRD versions', async 
     age: 2,
   }
   const { objectKeys, object } = await folder.read([
-    await folder.write('a.yaml', documents(newer, old, createCrd())),
+    await folder.write('a.yaml', toYamlStream(newer, old, createCrd())),
   ])
   expect(objectKeys.filter(text => text.includes('oxen a/'))).toHaveLength(1)
   expect(object('ox-1')).toMatchObject({ age: 2 })
@@ -163,7 +167,7 @@ it('supports v1beta1 CRDs', async () => {
     },
   }
   const { objectKeys, store } = await folder.read([
-    await folder.write('a.yaml', documents(old, createObject('farm.example/v1', 'Ox', 'ox-1'))),
+    await folder.write('a.yaml', toYamlStream(old, createObject('farm.example/v1', 'Ox', 'ox-1'))),
   ])
   expect(objectKeys).toContain('farm.example/oxen default/ox-1')
   const converted = store.get(
@@ -198,20 +202,22 @@ it.each([
   ],
   [createObject('events.k8s.io/v1', 'Event', 'x'), { resource: 'events', namespaced: true }],
 ])('infers the plural and scope of $0.apiVersion $0.kind', async (object, expected) => {
-  const { kinds, problems, objects } = await folder.read([await folder.write('a.yaml', stringify(object))])
+  const { extraKinds, problems, objectCount } = await folder.read([
+    await folder.write('a.yaml', stringify(object)),
+  ])
   expect(problems).toEqual([])
-  expect(kinds.inferred).toMatchObject([{ kind: object.kind, ...expected }])
-  expect(objects).toBe(1)
+  expect(extraKinds.inferred).toMatchObject([{ kind: object.kind, ...expected }])
+  expect(objectCount).toBe(1)
 })
 
 it('hides the built-in version if only an older version has objects', async () => {
   const old = createObject('apps/v1beta1', 'Deployment', 'old')
   const onlyOld = await folder.read([await folder.write('a.yaml', stringify(old))])
-  expect([...onlyOld.kinds.hidden]).toEqual(['apps/v1/deployments'])
+  expect([...onlyOld.extraKinds.hidden]).toEqual(['apps/v1/deployments'])
   const both = await folder.read([
-    await folder.write('b.yaml', documents(old, createObject('apps/v1', 'Deployment', 'new'))),
+    await folder.write('b.yaml', toYamlStream(old, createObject('apps/v1', 'Deployment', 'new'))),
   ])
-  expect([...both.kinds.hidden]).toEqual([])
+  expect([...both.extraKinds.hidden]).toEqual([])
 })
 
 it('converts v1beta1 webhook configurations to v1 with the v1beta1 defaults', async () => {
@@ -223,7 +229,7 @@ it('converts v1beta1 webhook configurations to v1 with the v1beta1 defaults', as
       webhooks: [{ name: 'a.example', failurePolicy: 'Fail', matchPolicy: null }],
     },
   )
-  const { store, objects, kindCount } = await folder.read([await folder.write('a.yaml', stringify(old))])
+  const { store, objectCount, kindCount } = await folder.read([await folder.write('a.yaml', stringify(old))])
   const v1 = store.get(
     { group: 'admissionregistration.k8s.io', resource: 'validatingwebhookconfigurations' },
     '',
@@ -242,25 +248,25 @@ it('converts v1beta1 webhook configurations to v1 with the v1beta1 defaults', as
       },
     ],
   })
-  expect([objects, kindCount]).toEqual([1, 1])
+  expect([objectCount, kindCount]).toEqual([1, 1])
 })
 
 it('keeps the newer duplicate and reports differing content', async () => {
   const old = configMap('one', { data: { a: '1' } })
   const newer = { ...old, metadata: { ...old.metadata, resourceVersion: '8' }, data: { a: '2' } }
-  const read = await folder.read([
+  const result = await folder.read([
     await folder.write('a.yaml', stringify(newer)),
     await folder.write('b.yaml', stringify(old)),
   ])
-  expect(read.object('one')).toMatchObject({ data: { a: '2' } })
-  expect(read.problems).toEqual([
+  expect(result.object('one')).toMatchObject({ data: { a: '2' } })
+  expect(result.problems).toEqual([
     `b.yaml:1 ConfigMap a/one appears twice with different content. This copy was skipped because it is older. The copy at ${path.join(folder.path, 'a.yaml')} is used.`,
   ])
   const identicalCopies = await folder.read([
     await folder.write('c.json', JSON.stringify(old)),
     await folder.write('b.yaml', stringify(old)),
   ])
-  expect([identicalCopies.problems, identicalCopies.objects]).toEqual([[], 1])
+  expect([identicalCopies.problems, identicalCopies.objectCount]).toEqual([[], 1])
 })
 
 it('reads objects, plurals and container logs from must-gather output', async () => {
@@ -305,7 +311,7 @@ it('reads objects, plurals and container logs from must-gather output', async ()
     `${root}/audit_logs/kube-apiserver/x-audit.log`,
     '{"kind":"Event","apiVersion":"audit.k8s.io/v1"}\n',
   )
-  const { objectKeys, problems, notes, kubeletVersion, kinds } = await folder.read([folder.path])
+  const { objectKeys, problems, notes, kubeletVersion, extraKinds } = await folder.read([folder.path])
   expect(problems).toEqual([])
   expect([...objectKeys].sort()).toEqual([
     '/namespaces /shop',
@@ -321,7 +327,7 @@ it('reads objects, plurals and container logs from must-gather output', async ()
     '1 other file contains no objects.',
   ])
   expect(kubeletVersion).toBe('v1.32.1')
-  expect(kinds.inferred.map(({ resource }) => resource).sort()).toEqual(['oxen', 'proxies'])
+  expect(extraKinds.inferred.map(({ resource }) => resource).sort()).toEqual(['oxen', 'proxies'])
 })
 
 it('reads kubectl cluster-info dump output as a folder or a single stream', async () => {
@@ -368,8 +374,8 @@ it.each([
   ],
   ['/x/namespaces/shop/shop.yaml', null],
   ['/x/y.yaml', null],
-])('parses the path %s as %j', (label, hint) => {
-  expect(parsePathHint(label)).toEqual(hint)
+])('parses the path %s as %j', (filePath, hint) => {
+  expect(parsePathHint(filePath)).toEqual(hint)
 })
 
 it('counts a kind as included if it has objects or an empty typed list', async () => {
@@ -411,5 +417,5 @@ it.each([
 
 it('accepts a hyphen in a custom kind, as the API server does', async () => {
   const file = await folder.write('a.yaml', 'apiVersion: a.io/v1\nkind: My-Thing\nmetadata: {name: a}\n')
-  expect(await folder.read([file])).toMatchObject({ problems: [], objects: 1 })
+  expect(await folder.read([file])).toMatchObject({ problems: [], objectCount: 1 })
 })

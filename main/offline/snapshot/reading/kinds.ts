@@ -10,9 +10,9 @@ export interface KnownKind {
 
 /** An index of the built-in kinds. */
 export class BuiltInKinds {
-  readonly #exact = new Map<string, KnownKind>()
-  readonly #anyVersion = new Map<string, KnownKind>()
-  readonly #anyGroup = new Map<string, KnownKind>()
+  readonly #byGvk = new Map<string, KnownKind>()
+  readonly #byGroupKind = new Map<string, KnownKind>()
+  readonly #byKind = new Map<string, KnownKind>()
   readonly #canonicalNames = new Map<string, string>()
 
   constructor() {
@@ -23,14 +23,14 @@ export class BuiltInKinds {
           const { kind } = responseKind
           const entry = { group, version, kind, resource, namespaced: scope === 'Namespaced' }
           this.#canonicalNames.set(`${group}/${kind.toLowerCase()}`, kind)
-          this.#exact.set(`${group}/${version}/${kind}`, entry)
-          if (!this.#anyVersion.has(`${group}/${kind}`)) this.#anyVersion.set(`${group}/${kind}`, entry)
-          if (!this.#anyGroup.has(kind)) this.#anyGroup.set(kind, entry)
+          this.#byGvk.set(`${group}/${version}/${kind}`, entry)
+          if (!this.#byGroupKind.has(`${group}/${kind}`)) this.#byGroupKind.set(`${group}/${kind}`, entry)
+          if (!this.#byKind.has(kind)) this.#byKind.set(kind, entry)
         }
   }
 
   find(group: string, version: string, kind: string): KnownKind | null {
-    return this.#exact.get(`${group}/${version}/${kind}`) ?? null
+    return this.#byGvk.get(`${group}/${version}/${kind}`) ?? null
   }
 
   /** The correct capitalization of a built-in kind. Other kinds are returned unchanged. */
@@ -40,7 +40,7 @@ export class BuiltInKinds {
 
   /** Looks up a kind regardless of its version. */
   findInAnyVersion(group: string, kind: string): KnownKind | null {
-    return this.#anyVersion.get(`${group}/${kind}`) ?? null
+    return this.#byGroupKind.get(`${group}/${kind}`) ?? null
   }
 
   /** Returns the plural and scope of a Kubernetes kind that is missing from the bundled discovery data. */
@@ -49,7 +49,7 @@ export class BuiltInKinds {
     if (!isUpstream) return null
     const extra = extraKinds.get(kind)
     if (extra !== undefined) return extra
-    return movedGroups.has(group) ? (this.#anyGroup.get(kind) ?? null) : null
+    return movedGroups.has(group) ? (this.#byKind.get(kind) ?? null) : null
   }
 }
 

@@ -19,20 +19,20 @@ const limits = {
   bytesWithoutObject: 100_000,
   documentsWithoutObject: 100,
 }
-const yaml = (name: string): string => `---\n${configMapYaml(name)}---\n`
-const json = (name: string): string => `${JSON.stringify(configMap(name))}\n`
-const read = async (text: string) => folder.read([await folder.write('a.gz', gzipSync(text))], limits)
+const yamlDocument = (name: string): string => `---\n${configMapYaml(name)}---\n`
+const jsonDocument = (name: string): string => `${JSON.stringify(configMap(name))}\n`
+const readGzipped = async (text: string) => folder.read([await folder.write('a.gz', gzipSync(text))], limits)
 
 it.each([
-  ['blank lines', yaml, '\n'],
-  ['comments', yaml, '# a\n'],
-  ['spaces', yaml, ' '],
-  ['separators', yaml, '---\n'],
-  ['blank documents', yaml, '---\n\n'],
-  ['blank lines in JSON', json, '\n'],
-  ['empty JSON values', json, '{}'],
+  ['blank lines', yamlDocument, '\n'],
+  ['comments', yamlDocument, '# a\n'],
+  ['spaces', yamlDocument, ' '],
+  ['separators', yamlDocument, '---\n'],
+  ['blank documents', yamlDocument, '---\n\n'],
+  ['blank lines in JSON', jsonDocument, '\n'],
+  ['empty JSON values', jsonDocument, '{}'],
 ])('stops reading a file after too many %s', async (_label, toDocument, filler) => {
-  const { objectKeys, problems } = await read(
+  const { objectKeys, problems } = await readGzipped(
     toDocument('a') + filler.repeat(800_000 / filler.length) + toDocument('b'),
   )
   expect(objectKeys).toEqual(['/configmaps a/a', '/namespaces /a'])
@@ -40,14 +40,14 @@ it.each([
 })
 
 it.each([
-  ['YAML', yaml],
-  ['JSON', json],
+  ['YAML', yamlDocument],
+  ['JSON', jsonDocument],
 ])('reads past a long container log between %s documents', async (_format, toDocument) => {
   const log = `==== START logs ====\n${'a line of a log\n'.repeat(100_000)}==== END logs ====\n`
   const file = await folder.write('a.gz', gzipSync(toDocument('a') + log + toDocument('b')))
   expect(await folder.read([file], { ...limits, bytesWithoutObject: 600_000 })).toMatchObject({
     problems: [],
-    objects: 2,
+    objectCount: 2,
   })
 })
 
@@ -57,9 +57,9 @@ it.each([
 ])('continues reading a tar after rejecting %s', async (name, filler, message) => {
   const tar = await createTar({ [name]: Buffer.alloc(3_000_000, filler), 'c.yaml': configMapYaml('c') })
   const file = await folder.write('a.tar', tar)
-  const { objects, problems } = await folder.read([file], { ...limits, innerZipBytes: 1000 })
+  const { objectCount, problems } = await folder.read([file], { ...limits, innerZipBytes: 1000 })
   expect(problems[0]).toMatch(message)
-  expect(objects).toBe(1)
+  expect(objectCount).toBe(1)
 })
 
 it('shares ratioAllowanceBytes among all files of an archive', async () => {

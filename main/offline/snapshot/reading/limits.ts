@@ -8,7 +8,7 @@ export interface Limits {
   readonly ratio: number
   readonly ratioAllowanceBytes: number
   /** Maximum depth of nested archives. */
-  readonly nesting: number
+  readonly maxNesting: number
   /** Size of one object's text. For comparison, etcd rejects objects above 1.5 MB. */
   readonly objectBytes: number
   /** Reading a file stops after this many bytes or documents in a row with no object. Logs are exempt. */
@@ -27,7 +27,7 @@ export const defaultLimits: Limits = {
   expandedBytes: 16 * 1024 * megabyte,
   ratio: 400,
   ratioAllowanceBytes: 32 * megabyte,
-  nesting: 4,
+  maxNesting: 4,
   objectBytes: 15 * megabyte,
   bytesWithoutObject: 32 * megabyte,
   documentsWithoutObject: 50_000,

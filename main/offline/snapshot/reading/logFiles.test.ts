@@ -22,9 +22,9 @@ it.each([
   ['/x/audit_logs/kube-apiserver/audit.log', null],
   ['/x/namespaces/shop/pods/web/../app/logs/current.log', null],
   ['logs.txt', null],
-])('parses the log path %s', (label, expected) => expect(parseLogPath(label)).toEqual(expected))
+])('parses the log path %s', (path, expected) => expect(parseLogPath(path)).toEqual(expected))
 
-const request = (container: string, overrides = {}) => ({
+const createLogRequest = (container: string, overrides = {}) => ({
   pod: { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'web', namespace: 'shop' } },
   container,
   isPrevious: false,
@@ -38,8 +38,8 @@ const request = (container: string, overrides = {}) => ({
 
 async function readLog(files: LogFiles, container: string, overrides = {}): Promise<string> {
   let output = ''
-  for await (const part of createSnapshotPodLogs(files).read(request(container, overrides)))
-    output += Buffer.from(part).toString()
+  for await (const chunk of createSnapshotPodLogs(files).read(createLogRequest(container, overrides)))
+    output += Buffer.from(chunk).toString()
   return output
 }
 

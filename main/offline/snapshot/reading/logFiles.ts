@@ -1,7 +1,7 @@
 import { asBuffer } from './bytes.ts'
 
 /** A log file on disk, or the tail of one that was read from an archive. */
-export type LogBytes =
+export type LogFileContent =
   | { readonly type: 'disk'; readonly path: string }
   | {
       readonly type: 'memory'
@@ -19,7 +19,7 @@ interface LogId {
 }
 
 export interface LogFile extends LogId {
-  readonly bytes: LogBytes
+  readonly content: LogFileContent
 }
 
 /** Size limits for logs that are read from archives. */
@@ -44,7 +44,7 @@ export class LogFiles {
   addFromDisk(path: string): boolean {
     const id = parseLogPath(path)
     if (id === null) return false
-    this.#put({ ...id, bytes: { type: 'disk', path } })
+    this.#put({ ...id, content: { type: 'disk', path } })
     return true
   }
 
@@ -59,7 +59,7 @@ export class LogFiles {
     const { bytes, droppedBytes } = await readTail(source)
     if (droppedBytes > 0) this.truncatedCount++
     this.#bufferedBytes += bytes.length
-    this.#put({ ...id, bytes: { type: 'memory', bytes, droppedBytes } })
+    this.#put({ ...id, content: { type: 'memory', bytes, droppedBytes } })
     return true
   }
 
@@ -85,23 +85,23 @@ async function readTail(
   source: AsyncIterable<Uint8Array>,
 ): Promise<{ readonly bytes: Buffer; readonly droppedBytes: number }> {
   let chunks: Buffer[] = []
-  let length = 0
-  let total = 0
+  let keptBytes = 0
+  let totalBytes = 0
   for await (const chunk of source) {
     chunks.push(asBuffer(chunk))
-    length += chunk.length
-    total += chunk.length
-    while (length - (chunks[0]?.length ?? 0) >= maxLogBytes) {
-      length -= chunks[0]?.length ?? 0
+    keptBytes += chunk.length
+    totalBytes += chunk.length
+    while (keptBytes - (chunks[0]?.length ?? 0) >= maxLogBytes) {
+      keptBytes -= chunks[0]?.length ?? 0
       chunks = chunks.slice(1)
     }
   }
   const buffered = Buffer.concat(chunks)
-  if (total <= maxLogBytes) return { bytes: buffered, droppedBytes: 0 }
+  if (totalBytes <= maxLogBytes) return { bytes: buffered, droppedBytes: 0 }
   const tail = buffered.subarray(Math.max(0, buffered.length - maxLogBytes))
   const lineStart = tail.indexOf(0x0a) + 1
   // Copy the tail so that the larger buffer can be freed.
-  return { bytes: Buffer.from(tail.subarray(lineStart)), droppedBytes: total - tail.length + lineStart }
+  return { bytes: Buffer.from(tail.subarray(lineStart)), droppedBytes: totalBytes - tail.length + lineStart }
 }
 
 const namePattern = '[a-z0-9](?:[-a-z0-9.]*[a-z0-9])?'
@@ -113,8 +113,8 @@ const inspectPathPattern = new RegExp(
 const clusterInfoPathPattern = new RegExp(`(?:^|/)(${namePattern})/(${namePattern})/logs\\.txt$`)
 
 /** Returns null if the path is not that of a container log. */
-export function parseLogPath(label: string): LogId | null {
-  const posixPath = label.replaceAll('\\', '/')
+export function parseLogPath(path: string): LogId | null {
+  const posixPath = path.replaceAll('\\', '/')
   const [, namespace, pod, container, instance] = inspectPathPattern.exec(posixPath) ?? []
   if (namespace !== undefined && pod !== undefined && container !== undefined)
     return { namespace, pod, container, isPrevious: instance === 'previous' }

@@ -41,11 +41,11 @@ function normalizeStringMap(metadata: Record<string, unknown>, field: string): v
     delete metadata[field]
     return
   }
-  if (Object.values(value).every(text => typeof text === 'string')) return
+  if (Object.values(value).every(item => typeof item === 'string')) return
   metadata[field] = Object.fromEntries(
-    Object.entries(value).map(([key, text]) => [
+    Object.entries(value).map(([key, item]) => [
       key,
-      typeof text === 'object' ? JSON.stringify(text) : String(text),
+      typeof item === 'object' ? JSON.stringify(item) : String(item),
     ]),
   )
 }

@@ -10,7 +10,7 @@ import {
 } from '#shared/kube/index.ts'
 import { fillEmptyLabels } from '#shared/manifest/emptyLabels.ts'
 import { listItems } from '#shared/manifest/lists.ts'
-import { notAnObject } from '#shared/manifest/parse.ts'
+import { notAnObjectMessage } from '#shared/manifest/parse.ts'
 import type { BuiltInKinds } from './kinds.ts'
 import { isKustomizeConfig } from './kustomization.ts'
 import { normalizeObject } from './normalizeObject.ts'
@@ -35,7 +35,7 @@ export interface CollectedObject {
   readonly resourceVersion: number
   readonly generation: number
   /** The latest creation or managedFields timestamp, unparsed. */
-  readonly time: string
+  readonly lastWriteTime: string
   readonly file: string
   readonly line: number
 }
@@ -60,16 +60,16 @@ export class ObjectCollector {
   /** Files that contain Kustomize configuration instead of objects. */
   readonly kustomizations = new Set<string>()
   readonly #problems: Problems
-  readonly #builtIn: BuiltInKinds
+  readonly #builtInKinds: BuiltInKinds
   readonly #maxBytes: number
   readonly #slabs = new SlabAllocator()
   #objectCount = 0
   #kubeletVersion = ''
   #latestTimestamp = 0
 
-  constructor(problems: Problems, builtIn: BuiltInKinds, maxBytes: number) {
+  constructor(problems: Problems, builtInKinds: BuiltInKinds, maxBytes: number) {
     this.#problems = problems
-    this.#builtIn = builtIn
+    this.#builtInKinds = builtInKinds
     this.#maxBytes = maxBytes
   }
 
@@ -92,7 +92,7 @@ export class ObjectCollector {
     if (value === null || value === undefined) return
     for (const { value: item } of listItems(fillEmptyLabels(value))) {
       if (isMapping(item)) this.#addObject(item, location)
-      else this.#problems.add(location.file, location.line, notAnObject)
+      else this.#problems.add(location.file, location.line, notAnObjectMessage)
     }
     this.recordListKind(fieldsOf(value))
   }
@@ -102,7 +102,7 @@ export class ObjectCollector {
     if (!stringOf(list.kind).endsWith('List')) return
     const { group, version } = parseApiVersion(stringOf(list.apiVersion))
     const kind = stringOf(list.kind).slice(0, -'List'.length)
-    if (this.#builtIn.find(group, version, kind) !== null) this.#getBucket({ group, version, kind })
+    if (this.#builtInKinds.find(group, version, kind) !== null) this.#getBucket({ group, version, kind })
   }
 
   #addObject(value: Fields, location: SourceLocation): void {
@@ -113,7 +113,7 @@ export class ObjectCollector {
     }
     const apiVersion = stringOf(value.apiVersion)
     const kind = stringOf(value.kind)
-    const typeError = this.#findTypeError(apiVersion, kind)
+    const typeError = this.#validateTypeMeta(apiVersion, kind)
     if (typeError !== undefined) {
       const isUnrelated = !['apiVersion', 'kind', 'metadata', 'items'].some(field => field in value)
       this.#problems.add(file, line, typeError, isUnrelated ? 'unrelated' : undefined)
@@ -136,17 +136,17 @@ export class ObjectCollector {
       this.#problems.add(file, line, `The ${tooLongField} of this ${kind} is too long.`)
       return
     }
-    const builtInKind = this.#builtIn.find(group, version, kind)
+    const builtInKind = this.#builtInKinds.find(group, version, kind)
     const declaredNamespace = stringOf(metadata.namespace)
     const namespace =
       builtInKind === null ? declaredNamespace : builtInKind.namespaced ? declaredNamespace || 'default' : ''
     this.#store(normalizeObject(value, apiVersion, kind, name, namespace), { group, version, kind }, location)
   }
 
-  #findTypeError(apiVersion: string, kind: string): string | undefined {
+  #validateTypeMeta(apiVersion: string, kind: string): string | undefined {
     if (apiVersion === '' || kind === '')
       return 'This is not a Kubernetes object: it has no apiVersion or no kind.'
-    return kindError(kind, this.#builtIn.canonicalName(parseApiVersion(apiVersion).group, kind))
+    return kindError(kind, this.#builtInKinds.canonicalName(parseApiVersion(apiVersion).group, kind))
   }
 
   #store(
@@ -154,16 +154,19 @@ export class ObjectCollector {
     gvk: Pick<KindBucket, 'group' | 'version' | 'kind'>,
     location: SourceLocation,
   ): void {
-    const entry = this.pack(object, location)
+    const entry = this.serialize(object, location)
     const bucket = this.#getBucket(gvk)
     const { hint } = location
     if (hint !== null && hint.group === gvk.group && bucket.plural === '') bucket.plural = hint.plural
     this.#recordKubeletVersion(object)
-    this.#latestTimestamp = Math.max(this.#latestTimestamp, findLatestTimestamp(fieldsOf(object), entry.time))
+    this.#latestTimestamp = Math.max(
+      this.#latestTimestamp,
+      findLatestTimestamp(fieldsOf(object), entry.lastWriteTime),
+    )
     if (this.merge(bucket.objects, entry, gvk.kind)) this.#objectCount++
   }
 
-  pack(object: KubeObject, { file, line }: Pick<SourceLocation, 'file' | 'line'>): CollectedObject {
+  serialize(object: KubeObject, { file, line }: Pick<SourceLocation, 'file' | 'line'>): CollectedObject {
     const { metadata } = object
     const bytes = this.#slabs.store(JSON.stringify(object))
     if (this.#slabs.bytes > this.#maxBytes) throw new SnapshotTooLargeError()
@@ -174,7 +177,7 @@ export class ObjectCollector {
       uid: copyString(metadata.uid ?? ''),
       resourceVersion: Number(metadata.resourceVersion),
       generation: metadata.generation ?? 0,
-      time: copyString(latestTime(metadata)),
+      lastWriteTime: copyString(getLastWriteTime(metadata)),
       file,
       line,
     }
@@ -189,7 +192,7 @@ export class ObjectCollector {
       return true
     }
     if (Buffer.compare(existing.bytes, entry.bytes) === 0) return false
-    const order = compareAge(entry, existing)
+    const order = compareRecency(entry, existing)
     // The same revision in two forms, such as without managedFields or in another API version.
     if (order === 0 && entry.uid === existing.uid && entry.resourceVersion > 1) return false
     const isNewer = order > 0
@@ -238,7 +241,7 @@ function nameOf({ name, generateName }: Fields): string {
   return typeof generateName === 'string' && generateName !== '' ? `${generateName}unnamed` : ''
 }
 
-function latestTime({ managedFields = [], creationTimestamp = '' }: KubeObject['metadata']): string {
+function getLastWriteTime({ managedFields = [], creationTimestamp = '' }: KubeObject['metadata']): string {
   let latest = creationTimestamp
   for (const entry of managedFields as readonly unknown[]) {
     const time = stringOf(fieldsOf(entry).time)
@@ -251,8 +254,8 @@ function latestTime({ managedFields = [], creationTimestamp = '' }: KubeObject['
  * Positive if `a` is newer. Timestamps take priority if the UIDs differ, because resource versions from
  * different clusters are not comparable.
  */
-export function compareAge(a: CollectedObject, b: CollectedObject): number {
-  const byTime = a.time === b.time ? 0 : a.time > b.time ? 1 : -1
+export function compareRecency(a: CollectedObject, b: CollectedObject): number {
+  const byTime = a.lastWriteTime === b.lastWriteTime ? 0 : a.lastWriteTime > b.lastWriteTime ? 1 : -1
   if (a.uid !== b.uid) return byTime || a.resourceVersion - b.resourceVersion
   return a.resourceVersion - b.resourceVersion || a.generation - b.generation || byTime
 }

@@ -26,15 +26,15 @@ export class Problems {
    * @param line 1-based, or 0 if the problem applies to the whole file
    * @param harmlessReason set if the skipped document is a duplicate or not a Kubernetes object
    */
-  add(file: string, line: number, message: string, harmless?: 'duplicate' | 'unrelated'): void {
+  add(file: string, line: number, message: string, harmlessReason?: 'duplicate' | 'unrelated'): void {
     this.#count++
-    if (harmless !== undefined) this.#harmlessCount++
+    if (harmlessReason !== undefined) this.#harmlessCount++
     if (this.#items.length >= maxProblems) return
     this.#items.push({
       file,
       message,
       ...(line > 0 ? { line } : {}),
-      ...(harmless === 'duplicate' ? { isDuplicate: true } : {}),
+      ...(harmlessReason === 'duplicate' ? { isDuplicate: true } : {}),
     })
   }
 

@@ -1,7 +1,7 @@
 import { pluralize } from '#shared/text/index.ts'
 import type { SnapshotLoadProgress } from '../workerProtocol.ts'
 import { checkArchiveLimits } from './archiveTotals.ts'
-import { FileReader, type ReadStats } from './fileReader.ts'
+import { type ReadStats, SnapshotFileReader } from './fileReader.ts'
 import { listFiles } from './files.ts'
 import { finalizeSnapshot, type LoadedSnapshot } from './finalize.ts'
 import { BuiltInKinds } from './kinds.ts'
@@ -39,8 +39,8 @@ export async function readSnapshot(
   { paths, limits = defaultLimits, onProgress = () => undefined }: ReadSnapshotOptions,
   problems: Problems,
 ): Promise<ReadSnapshotResult> {
-  const builtIn = new BuiltInKinds()
-  const collector = new ObjectCollector(problems, builtIn, limits.totalObjectBytes)
+  const builtInKinds = new BuiltInKinds()
+  const collector = new ObjectCollector(problems, builtInKinds, limits.totalObjectBytes)
   const stats: ReadStats = { files: 0, bytes: 0, skippedLogs: 0, skippedFiles: 0, archiveEntries: 0 }
   let bytesTotal: number | null = null
   let lastReportedAt = 0
@@ -54,7 +54,7 @@ export async function readSnapshot(
   bytesTotal = files.reduce((sum, { bytes }) => sum + bytes, 0)
   const logs = new LogFiles()
   const archiveError = await checkArchiveLimits(files, limits)
-  const reader = new FileReader({
+  const reader = new SnapshotFileReader({
     collector,
     problems,
     limits,
@@ -65,7 +65,7 @@ export async function readSnapshot(
   })
   for (const file of files) await reader.read(file)
   const { kubeletVersion, latestTimestamp } = collector
-  const snapshot = finalizeSnapshot(collector, builtIn)
+  const snapshot = finalizeSnapshot(collector, builtInKinds)
   const warnings = buildWarnings(collector.kustomizations.size)
   return {
     ...snapshot,
@@ -78,10 +78,10 @@ export async function readSnapshot(
   }
 }
 
-function buildWarnings(kustomizations: number): readonly string[] {
-  if (kustomizations === 0) return []
+function buildWarnings(kustomizationCount: number): readonly string[] {
+  if (kustomizationCount === 0) return []
   return [
-    `${pluralize(kustomizations, 'kustomization file was', 'kustomization files were')} not applied. To include patches and generated objects, open the output of \`kubectl kustomize\`.`,
+    `${pluralize(kustomizationCount, 'kustomization file was', 'kustomization files were')} not applied. To include patches and generated objects, open the output of \`kubectl kustomize\`.`,
   ]
 }
 
@@ -91,10 +91,10 @@ function buildNotes(
   logFiles: LogFiles,
   warnings: readonly string[],
 ): readonly string[] {
-  const { size, truncatedCount, skippedCount } = logFiles
+  const { size: logCount, truncatedCount, skippedCount } = logFiles
   return [
-    size > 0 &&
-      `${pluralize(size, 'container log can be viewed from its Pod', 'container logs can be viewed from their Pods')}.`,
+    logCount > 0 &&
+      `${pluralize(logCount, 'container log can be viewed from its Pod', 'container logs can be viewed from their Pods')}.`,
     truncatedCount > 0 &&
       `Only the last 1 MB of ${pluralize(truncatedCount, 'archived log')} was loaded. Extract the archive to see the full logs.`,
     skippedCount > 0 &&

@@ -20,7 +20,7 @@ export async function serveSnapshot(
   postMessage: (message: SnapshotWorkerMessage) => void,
 ): Promise<void> {
   const problems = new Problems()
-  const report = (snapshot?: ReadSnapshotResult): SnapshotLoadReport => ({
+  const buildReport = (snapshot?: ReadSnapshotResult): SnapshotLoadReport => ({
     problems: problems.items,
     problemCount: problems.count,
     notes: snapshot?.notes ?? [],
@@ -33,19 +33,19 @@ export async function serveSnapshot(
     }
     const onProgress = (progress: SnapshotLoadProgress): void => postMessage({ kind: 'progress', progress })
     const snapshot = await readSnapshot({ paths, limits, onProgress }, problems)
-    const { files, objects, kindCount, includedKinds, latestTimestamp } = snapshot
-    if (objects === 0) {
-      postMessage({ kind: 'failed', error: noObjectsError(name, problems), report: report(snapshot) })
+    const { files: fileCount, objectCount, kindCount, includedKinds, latestTimestamp } = snapshot
+    if (objectCount === 0) {
+      postMessage({ kind: 'failed', error: noObjectsError(name, problems), report: buildReport(snapshot) })
       return
     }
     if (assumeComplete && problems.count > 0) {
-      postMessage({ kind: 'failed', error: incompleteError(name, problems), report: report(snapshot) })
+      postMessage({ kind: 'failed', error: incompleteError(name, problems), report: buildReport(snapshot) })
       return
     }
     // Loaded on demand, because it needs the admission code.
-    if (assumeComplete) (await import('./complete.ts')).completeStore(snapshot.store)
+    if (assumeComplete) (await import('./complete.ts')).addControlPlaneDefaults(snapshot.store)
     const server = createSnapshotServer(snapshot.store, {
-      kinds: snapshot.kinds,
+      extraKinds: snapshot.extraKinds,
       hasKind: ({ group, resource }) =>
         assumeComplete || includedKinds.has(`${group}/${resource}`) || resource === 'namespaces',
       versionInfo: inferVersionInfo(snapshot),
@@ -58,18 +58,18 @@ export async function serveSnapshot(
     await server.listen(socketPath)
     postMessage({
       kind: 'read',
-      files,
-      objects,
-      kinds: kindCount,
+      fileCount,
+      objectCount,
+      kindCount,
       includedKinds: [...includedKinds],
       latestTimestamp,
-      isDamaged: problems.hasDataLoss,
-      report: report(snapshot),
+      hasDataLoss: problems.hasDataLoss,
+      report: buildReport(snapshot),
     })
   } catch (error) {
     const errorBody = toErrorBody(error, name)
     if (errorBody === null) throw error
-    postMessage({ kind: 'failed', error: errorBody, report: report() })
+    postMessage({ kind: 'failed', error: errorBody, report: buildReport() })
   }
 }
 

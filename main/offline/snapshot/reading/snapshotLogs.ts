@@ -1,7 +1,7 @@
 import { type FileHandle, open } from 'node:fs/promises'
 import { type LogRequest, type PodLogs, StatusError } from '#main/offline/simulator/server/index.ts'
-import { notInSnapshot } from '#shared/errors/index.ts'
-import type { LogBytes, LogFile, LogFiles } from './logFiles.ts'
+import { notInSnapshotReason } from '#shared/errors/index.ts'
+import type { LogFile, LogFileContent, LogFiles } from './logFiles.ts'
 import { describeReadError } from './problems.ts'
 
 const chunkBytes = 256 * 1024
@@ -17,7 +17,7 @@ async function* readLog(files: LogFiles, request: LogRequest): AsyncGenerator<Ui
   const { namespace = '', name } = pod.metadata
   const file = files.find(namespace, name, container, isPrevious)
   if (file === null) throw logNotFoundError(request)
-  const reader = await openReader(file.bytes)
+  const reader = await openReader(file.content)
   try {
     const range =
       file.container === '' ? await findContainerSection(reader, file, container) : fullRange(reader)
@@ -36,7 +36,7 @@ function logNotFoundError({ pod, container, isPrevious }: LogRequest): StatusErr
   const description = isPrevious ? 'previous log' : 'log'
   return new StatusError(
     404,
-    notInSnapshot,
+    notInSnapshotReason,
     `The snapshot has no ${description} for container ${container} in Pod ${pod.metadata.name}.`,
   )
 }
@@ -47,23 +47,23 @@ interface Reader {
   close(): Promise<void>
 }
 
-interface Range {
+interface ByteRange {
   readonly begin: number
   readonly end: number
 }
 
-const fullRange = ({ size }: Reader): Range => ({ begin: 0, end: size })
+const fullRange = ({ size }: Reader): ByteRange => ({ begin: 0, end: size })
 
-async function openReader(bytes: LogBytes): Promise<Reader> {
-  if (bytes.type === 'memory')
+async function openReader(source: LogFileContent): Promise<Reader> {
+  if (source.type === 'memory')
     return {
-      size: bytes.bytes.length,
-      read: async (offset, length) => bytes.bytes.subarray(offset, offset + length),
+      size: source.bytes.length,
+      read: async (offset, length) => source.bytes.subarray(offset, offset + length),
       close: async () => undefined,
     }
   let handle: FileHandle
   try {
-    handle = await open(bytes.path)
+    handle = await open(source.path)
   } catch (error) {
     throw new StatusError(
       500,
@@ -84,22 +84,22 @@ async function openReader(bytes: LogBytes): Promise<Reader> {
 }
 
 /** Yields chunks that end on a line boundary. */
-async function* readChunks(reader: Reader, { begin, end }: Range): AsyncGenerator<Buffer> {
-  let rest = Buffer.alloc(0)
+async function* readChunks(reader: Reader, { begin, end }: ByteRange): AsyncGenerator<Buffer> {
+  let partialLine = Buffer.alloc(0)
   for (let offset = begin; offset < end; offset += chunkBytes) {
     const chunk = await reader.read(offset, Math.min(chunkBytes, end - offset))
     // The file was truncated after it was opened.
     if (chunk.length === 0) break
-    const bytes = rest.length === 0 ? chunk : Buffer.concat([rest, chunk])
+    const bytes = partialLine.length === 0 ? chunk : Buffer.concat([partialLine, chunk])
     const lineEnd = bytes.lastIndexOf(newline) + 1
-    rest = Buffer.from(bytes.subarray(lineEnd))
+    partialLine = Buffer.from(bytes.subarray(lineEnd))
     if (lineEnd > 0) yield bytes.subarray(0, lineEnd)
   }
-  if (rest.length > 0) yield Buffer.concat([rest, Buffer.from('\n')])
+  if (partialLine.length > 0) yield Buffer.concat([partialLine, Buffer.from('\n')])
 }
 
 /** Returns the offset of the last `lineCount` lines. */
-async function findTailStart(reader: Reader, { begin, end }: Range, lineCount: number): Promise<number> {
+async function findTailStart(reader: Reader, { begin, end }: ByteRange, lineCount: number): Promise<number> {
   // Count one extra newline, because a trailing newline does not start another line.
   let remaining = lineCount + 1
   if (lineCount === 0) return end
@@ -121,7 +121,7 @@ async function findContainerSection(
   reader: Reader,
   { namespace, pod }: LogFile,
   container: string,
-): Promise<Range | null> {
+): Promise<ByteRange | null> {
   const startMarker = `==== START logs for container ${container} of pod ${namespace}/${pod} ====`
   const endMarker = `==== END logs for container ${container} of pod ${namespace}/${pod} ====`
   let begin: number | null = null

@@ -6,7 +6,7 @@ import { YamlSplitter } from './splitYaml.ts'
 
 type SplitEvent = readonly [type: string, text: string, line: number]
 
-function split(format: 'json' | 'yaml', text: string, chunkSize: number, limit = 1000): SplitEvent[] {
+function split(format: 'json' | 'yaml', text: string, chunkSize: number, maxBytes = 1000): SplitEvent[] {
   const events: SplitEvent[] = []
   const sink: SplitSink = {
     onValue: (bytes, line) => events.push(['value', bytes.toString(), line]),
@@ -15,7 +15,7 @@ function split(format: 'json' | 'yaml', text: string, chunkSize: number, limit =
     onProblem: (line, message) => events.push(['problem', message.split(/[;:.]/)[0] ?? '', line]),
     onLog: () => events.push(['log', '', 0]),
   }
-  const splitter = format === 'json' ? new JsonSplitter(sink, limit) : new YamlSplitter(sink, limit)
+  const splitter = format === 'json' ? new JsonSplitter(sink, maxBytes) : new YamlSplitter(sink, maxBytes)
   const bytes = Buffer.from(text)
   for (let offset = 0; offset < bytes.length; offset += chunkSize)
     splitter.push(Buffer.from(bytes.subarray(offset, offset + chunkSize)))

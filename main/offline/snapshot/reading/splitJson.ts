@@ -55,10 +55,10 @@ export class JsonSplitter implements Splitter {
   /** Depth of the array being split, or 0 outside it. */
   #itemDepth = 0
   #hadItems = false
-  #gap = { afterLine: 0, lines: 0 }
+  #itemLineRange = { afterLine: 0, lines: 0 }
   /** The first 8 characters of the last top-level string, which is enough to recognize the key `items`. */
   #key = ''
-  #isKeyItems = false
+  #isItemsKey = false
 
   constructor(sink: SplitSink, maxBytes: number) {
     this.#sink = sink
@@ -88,7 +88,7 @@ export class JsonSplitter implements Splitter {
   }
 
   end(): void {
-    this.#strayTextScanner.end()
+    this.#strayTextScanner.endLine()
     if (this.#depth === 0) return
     const isInItem = this.#itemDepth > 0 && this.#depth > this.#itemDepth
     const line = isInItem ? this.#captureLine : this.#valueLine
@@ -111,7 +111,7 @@ export class JsonSplitter implements Splitter {
     this.#depth = 1
     this.#valueLine = this.#line
     this.#hadItems = false
-    this.#isKeyItems = false
+    this.#isItemsKey = false
     this.#itemDepth = byte === openBracket ? 1 : 0
     if (this.#itemDepth === 0) this.#startCapture(index)
   }
@@ -127,36 +127,36 @@ export class JsonSplitter implements Splitter {
         this.#inComment = index === 0 || isSpace(chunk[index - 1] ?? 0)
         return
       case colon:
-        if (this.#depth === 1) this.#isKeyItems = this.#key === 'items'
+        if (this.#depth === 1) this.#isItemsKey = this.#key === 'items'
         return
       case comma:
-        if (this.#depth === 1) this.#isKeyItems = false
+        if (this.#depth === 1) this.#isItemsKey = false
         return
       case openBrace:
       case openBracket:
-        this.#open(chunk, index, byte)
+        this.#enterContainer(chunk, index, byte)
         return
       case closeBrace:
       case closeBracket:
-        this.#close(chunk, index)
+        this.#exitContainer(chunk, index)
     }
   }
 
-  #open(chunk: Buffer, index: number, byte: number): void {
+  #enterContainer(chunk: Buffer, index: number, byte: number): void {
     this.#depth++
     if (this.#itemDepth > 0) {
       if (this.#depth === this.#itemDepth + 1) this.#startCapture(index)
       return
     }
-    if (this.#depth === 2 && byte === openBracket && this.#isKeyItems && !this.#hadItems) {
+    if (this.#depth === 2 && byte === openBracket && this.#isItemsKey && !this.#hadItems) {
       this.#endCapture(chunk, index)
       this.#listPrefix = this.#captured
-      this.#gap = { afterLine: this.#line, lines: 0 }
+      this.#itemLineRange = { afterLine: this.#line, lines: 0 }
       this.#itemDepth = 2
     }
   }
 
-  #close(chunk: Buffer, index: number): void {
+  #exitContainer(chunk: Buffer, index: number): void {
     this.#depth--
     if (this.#itemDepth === 0) {
       if (this.#depth > 0) return
@@ -164,7 +164,7 @@ export class JsonSplitter implements Splitter {
       const line = this.#valueLine
       this.#emit(
         this.#hadItems
-          ? text => this.#sink.onListEnd(text, line, this.#gap)
+          ? text => this.#sink.onListEnd(text, line, this.#itemLineRange)
           : text => this.#sink.onValue(text, line),
       )
     } else if (this.#depth === this.#itemDepth) {
@@ -177,12 +177,12 @@ export class JsonSplitter implements Splitter {
   #endItems(index: number): void {
     this.#itemDepth = 0
     this.#hadItems = true
-    this.#isKeyItems = false
+    this.#isItemsKey = false
     if (this.#depth === 0) {
       this.#sink.onListEnd(emptyObject, this.#valueLine)
       return
     }
-    this.#gap.lines = this.#line - this.#gap.afterLine
+    this.#itemLineRange.lines = this.#line - this.#itemLineRange.afterLine
     const listPrefix = this.#listPrefix
     this.#startCapture(index)
     this.#captured = listPrefix

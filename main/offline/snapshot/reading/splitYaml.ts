@@ -1,7 +1,7 @@
 import { syntaxMessages } from '#shared/manifest/syntax/errors.ts'
 import { type SplitSink, type Splitter, tooLargeMessage } from './splitSink.ts'
-import { logEnd, logStart } from './strayText.ts'
-import { YamlPart } from './yamlPart.ts'
+import { logEndMarker, logStartMarker } from './strayText.ts'
+import { YamlPartBuffer } from './yamlPart.ts'
 
 const newline = 0x0a
 const space = 0x20
@@ -18,8 +18,8 @@ const dot = 0x2e
 export class YamlSplitter implements Splitter {
   readonly #sink: SplitSink
   readonly #maxBytes: number
-  readonly #document = new YamlPart()
-  readonly #item = new YamlPart()
+  readonly #document = new YamlPartBuffer()
+  readonly #item = new YamlPartBuffer()
   /** Start of a line that continues in the next chunk. */
   #partialLine: Buffer[] = []
   #partialLineBytes = 0
@@ -29,14 +29,14 @@ export class YamlSplitter implements Splitter {
   /** The document's first top-level key with its colon. Null before the first content. */
   #firstKey: string | null = null
   /** The document has `items` or `metadata`, so a repeated first key starts the next document. */
-  #isComplete = false
+  #hasBody = false
   /**
    * Whether the previous top-level key sorts before `apiVersion`, like `addressType`. kubectl sorts keys, so
    * an `apiVersion` line after such a key is not the start of an object.
    */
   #isBeforeApiVersion = false
   /** The item lines that were removed from the document's text. */
-  #gap = { afterLine: 0, lines: 0 }
+  #removedLines = { afterLine: 0, lines: 0 }
   #hadItems = false
   #isInItem = false
   /** The part that exceeded the limit. Its remaining lines are dropped. */
@@ -80,7 +80,7 @@ export class YamlSplitter implements Splitter {
   #processLine(chunk: Buffer, from: number, to: number): void {
     this.#line++
     if (this.#state === 'log') {
-      if (startsWith(chunk, from, logEnd)) this.#state = 'document'
+      if (startsWith(chunk, from, logEndMarker)) this.#state = 'document'
       return
     }
     const column = columnOf(chunk, from)
@@ -90,7 +90,7 @@ export class YamlSplitter implements Splitter {
       this.#sink.onProblem(this.#line, syntaxMessages.afterEnd)
     }
     if (this.#state === 'items' && this.#consumeItemLine(chunk, from, to, column)) {
-      this.#gap.lines++
+      this.#removedLines.lines++
       return
     }
     if (column === 0) this.#handleTopLevelKey(chunk, from, to)
@@ -100,7 +100,7 @@ export class YamlSplitter implements Splitter {
   #handleTopLevelKey(chunk: Buffer, from: number, to: number): void {
     // `kubectl get -o yaml >> file` appends an object or a List without a separator.
     if (
-      this.#isComplete &&
+      this.#hasBody &&
       !this.#isBeforeApiVersion &&
       this.#firstKey &&
       startsWith(chunk, from, this.#firstKey)
@@ -108,14 +108,14 @@ export class YamlSplitter implements Splitter {
       this.#endDocument()
     if (chunk[from] !== dash) this.#isBeforeApiVersion = chunk[from] === 0x61 && (chunk[from + 1] ?? 0) < 0x70 // 'a', then < 'p'
     const isItems = startsWith(chunk, from, 'items:') || startsWith(chunk, from, '"items":')
-    this.#isComplete ||= isItems || startsWith(chunk, from, 'metadata:')
+    this.#hasBody ||= isItems || startsWith(chunk, from, 'metadata:')
     if (this.#firstKey !== null && !isItems) return
     const text = chunk.toString('latin1', from, Math.min(to, from + 200))
     this.#firstKey ??= /^(?:apiVersion|kind|items):/.exec(text)?.[0] ?? ''
     if (this.#hadItems || to - from >= 200 || !/^("items"|items):\s*(#.*)?$/.test(text.trimEnd())) return
     this.#state = 'items'
     this.#itemColumn = -1
-    this.#gap = { afterLine: this.#line, lines: 0 }
+    this.#removedLines = { afterLine: this.#line, lines: 0 }
   }
 
   /** Handles a document separator or log start marker. Returns false for any other line. */
@@ -137,7 +137,7 @@ export class YamlSplitter implements Splitter {
       this.#isAfterEndMarker = true
       return true
     }
-    if (!startsWith(chunk, from, logStart)) return false
+    if (!startsWith(chunk, from, logStartMarker)) return false
     this.#endDocument()
     this.#state = 'log'
     this.#sink.onLog()
@@ -166,15 +166,15 @@ export class YamlSplitter implements Splitter {
     if (this.#tooLarge[name]) return
     const part = name === 'item' ? this.#item : this.#document
     part.add(chunk, from, to, this.#line)
-    if (part.bytes <= this.#maxBytes) return
+    if (part.byteLength <= this.#maxBytes) return
     this.#tooLarge[name] = true
     part.clear()
-    this.#sink.onProblem(part.line, tooLargeMessage(this.#maxBytes))
+    this.#sink.onProblem(part.firstLine, tooLargeMessage(this.#maxBytes))
   }
 
   #endItem(): void {
     if (!this.#isInItem) return
-    if (!this.#tooLarge.item) this.#sink.onItem(this.#item.take(), this.#item.line)
+    if (!this.#tooLarge.item) this.#sink.onItem(this.#item.take(), this.#item.firstLine)
     this.#hadItems = true
     this.#isInItem = false
     this.#tooLarge.item = false
@@ -183,11 +183,12 @@ export class YamlSplitter implements Splitter {
   #endDocument(): void {
     this.#endItem()
     const document = this.#document
-    if (document.bytes > 0 && this.#hadItems) this.#sink.onListEnd(document.take(), document.line, this.#gap)
-    else if (document.bytes > 0) this.#sink.onValue(document.take(), document.line)
+    if (document.byteLength > 0 && this.#hadItems)
+      this.#sink.onListEnd(document.take(), document.firstLine, this.#removedLines)
+    else if (document.byteLength > 0) this.#sink.onValue(document.take(), document.firstLine)
     this.#tooLarge.document = false
     this.#firstKey = null
-    this.#isComplete = false
+    this.#hasBody = false
     this.#hadItems = false
     this.#isAfterEndMarker = false
     this.#state = 'document'

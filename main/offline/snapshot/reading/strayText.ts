@@ -3,11 +3,11 @@ import type { SplitSink } from './splitSink.ts'
 const newline = 0x0a
 const openBrace = 0x7b
 const openBracket = 0x5b
-const isSpaceOrComma = (byte: number): boolean =>
+const isSeparator = (byte: number): boolean =>
   byte === 0x20 || byte === 0x0d || byte === 0x09 || byte === 0x2c
 
-export const logStart = '==== START logs'
-export const logEnd = '==== END logs'
+export const logStartMarker = '==== START logs'
+export const logEndMarker = '==== END logs'
 
 /**
  * Scans the text between JSON values. Skips separators and the logs in `kubectl cluster-info dump` output,
@@ -16,8 +16,8 @@ export const logEnd = '==== END logs'
 export class StrayTextScanner {
   readonly #sink: SplitSink
   /** The first 64 characters of the current line, which is enough to recognize a marker. */
-  #text = ''
-  #line = 0
+  #linePrefix = ''
+  #lineNumber = 0
   #inLog = false
   #hasReported = false
 
@@ -32,37 +32,37 @@ export class StrayTextScanner {
   /** Consumes a byte and returns true if it starts a JSON value. */
   consume(byte: number, line: number): boolean {
     if (byte === newline) {
-      this.end()
+      this.endLine()
       return false
     }
-    if (this.#text === '' && !this.#inLog) {
+    if (this.#linePrefix === '' && !this.#inLog) {
       if (byte === openBrace || byte === openBracket) {
         this.#hasReported = false
         return true
       }
-      if (isSpaceOrComma(byte)) return false
+      if (isSeparator(byte)) return false
     }
-    if (this.#text === '') this.#line = line
-    if (this.#text.length < 64) this.#text += String.fromCharCode(byte)
+    if (this.#linePrefix === '') this.#lineNumber = line
+    if (this.#linePrefix.length < 64) this.#linePrefix += String.fromCharCode(byte)
     return false
   }
 
   /** Finishes the current line. */
-  end(): void {
-    const text = this.#text
-    this.#text = ''
+  endLine(): void {
+    const text = this.#linePrefix
+    this.#linePrefix = ''
     if (text === '') return
     if (this.#inLog) {
-      this.#inLog = !text.startsWith(logEnd)
+      this.#inLog = !text.startsWith(logEndMarker)
       return
     }
-    if (/^(---|\.\.\.|#)/.test(text) || text.startsWith(logEnd)) return
-    if (text.startsWith(logStart)) {
+    if (/^(---|\.\.\.|#)/.test(text) || text.startsWith(logEndMarker)) return
+    if (text.startsWith(logStartMarker)) {
       this.#inLog = true
       this.#sink.onLog()
     } else if (!this.#hasReported) {
       this.#hasReported = true
-      this.#sink.onProblem(this.#line, 'Invalid JSON: expected { or [.')
+      this.#sink.onProblem(this.#lineNumber, 'Invalid JSON: expected { or [.')
     }
   }
 }

@@ -1,17 +1,17 @@
 const empty = Buffer.alloc(0)
 
 /** Collects the lines of one document or item, merging adjacent ranges to avoid allocations. */
-export class YamlPart {
-  line = 0
-  bytes = 0
+export class YamlPartBuffer {
+  firstLine = 0
+  byteLength = 0
   #pieces: Buffer[] = []
   #chunk: Buffer = empty
   #from = 0
   #to = 0
 
   add(chunk: Buffer, from: number, to: number, line: number): void {
-    if (this.bytes === 0) this.line = line
-    this.bytes += to - from
+    if (this.byteLength === 0) this.firstLine = line
+    this.byteLength += to - from
     if (chunk !== this.#chunk || from !== this.#to) {
       this.#flush()
       this.#chunk = chunk
@@ -29,7 +29,7 @@ export class YamlPart {
   }
 
   clear(): void {
-    this.bytes = 0
+    this.byteLength = 0
     this.#pieces = []
     this.#from = this.#to
   }

@@ -1,6 +1,6 @@
 import { type ReactNode, useState } from 'react'
 import { createSaveProps } from '#renderer/components/panels/saving.ts'
-import { Button, Icon, Menu, SaveInFolder } from '#renderer/components/ui/index.ts'
+import { Button, Icon, Menu, SaveToFolderDialog } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
 import type { PositionedGraph } from '../layout/useLayout.ts'
 import { drawPng } from './png.ts'
@@ -22,7 +22,7 @@ export function ExportMenu({ name, isDisabled, getGraph }: ExportMenuProps): Rea
     readonly format: 'svg' | 'png'
     readonly graph: PositionedGraph
   } | null>(null)
-  const start = (format: 'svg' | 'png') => {
+  const openSaveDialog = (format: 'svg' | 'png') => {
     const graph = getGraph()
     if (graph !== null) setRequest({ format, graph })
   }
@@ -32,8 +32,8 @@ export function ExportMenu({ name, isDisabled, getGraph }: ExportMenuProps): Rea
       format === 'png' ? await drawPng(svg) : new Blob([new XMLSerializer().serializeToString(svg)])
     if (image.size > maxImageBytes)
       throw new Error('The image is larger than 9 MB. Collapse some groups and export again.')
-    const file = `${name.replace(/[^\w.-]+/g, '-').slice(0, 100)}.${format}`
-    return engine.call('diagnostics.saveImage', { folder, name: file, base64: await toBase64(image) })
+    const fileName = `${name.replace(/[^\w.-]+/g, '-').slice(0, 100)}.${format}`
+    return engine.call('diagnostics.saveImage', { folder, name: fileName, base64: await toBase64(image) })
   }
   return (
     <>
@@ -45,10 +45,10 @@ export function ExportMenu({ name, isDisabled, getGraph }: ExportMenuProps): Rea
             <Icon name="chevronDown" />
           </Button>
         }
-        entries={formats.map(id => ({ id, label: `${id.toUpperCase()}…`, run: () => start(id) }))}
+        entries={formats.map(id => ({ id, label: `${id.toUpperCase()}…`, run: () => openSaveDialog(id) }))}
       />
       {request !== null && (
-        <SaveInFolder
+        <SaveToFolderDialog
           title={`Export as ${request.format.toUpperCase()}`}
           {...createSaveProps(folder => save(request, folder))}
           onClose={() => setRequest(null)}

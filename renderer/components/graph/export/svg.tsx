@@ -3,7 +3,7 @@ import type { ReactNode } from 'react'
 import { flushSync } from 'react-dom'
 import { createRoot } from 'react-dom/client'
 import type { Tone } from '#renderer/components/ui/index.ts'
-import { visibleText } from '#shared/kube/index.ts'
+import { escapeHidden } from '#shared/kube/index.ts'
 import { getEdgeLabels, routeGroupEdges } from '../flowNodes.tsx'
 import { type GroupLayout, nodeBox, type Size } from '../layout/geometry.ts'
 import type { PositionedGraph } from '../layout/useLayout.ts'
@@ -39,14 +39,14 @@ export function drawSvg({ groups, layout }: PositionedGraph): SVGSVGElement {
 function resolveColors(svg: SVGSVGElement): void {
   const probe = document.body.appendChild(document.createElement('span'))
   const colors = new Map<string, string>()
-  for (const name of ['fill', 'stroke'])
-    for (const element of svg.querySelectorAll(`[${name}^="var("]`)) {
-      const token = element.getAttribute(name) ?? ''
+  for (const attribute of ['fill', 'stroke'])
+    for (const element of svg.querySelectorAll(`[${attribute}^="var("]`)) {
+      const token = element.getAttribute(attribute) ?? ''
       if (!colors.has(token)) {
         probe.style.color = token
         colors.set(token, getComputedStyle(probe).color)
       }
-      element.setAttribute(name, colors.get(token) ?? '')
+      element.setAttribute(attribute, colors.get(token) ?? '')
     }
   probe.remove()
 }
@@ -87,8 +87,8 @@ function Group({
           )
         })}
         {getEdgeLabels(edges).map(({ text, x, y }) => {
-          const left = x - measure(text, `10px ${fontFamily}`)
-          return <Line key={`${x} ${y}`} x={left} y={y} width={width} spans={[small(text, 10)]} />
+          const left = x - measureText(text, `10px ${fontFamily}`)
+          return <TextLine key={`${x} ${y}`} x={left} y={y} width={width} spans={[secondarySpan(text, 10)]} />
         })}
         {group.nodes.map(node => {
           const point = groupLayout.content?.nodes.get(node.id)
@@ -110,12 +110,17 @@ function Header(props: {
   readonly isExpanded: boolean
 }) {
   const { header, width, isExpanded } = props
-  const name = [bold(header.title), small(header.caption, 12)]
-  const state = [statusSpan(header.status, 12), small(header.summary, 12)]
+  const titleSpans = [boldSpan(header.title), secondarySpan(header.caption, 12)]
+  const statusSpans = [statusSpan(header.status, 12), secondarySpan(header.summary, 12)]
   return (
     <>
-      <Line x={14} y={24} width={width} spans={isExpanded ? [...name, ...state] : name} />
-      {!isExpanded && <Line x={14} y={43} width={width} spans={state} />}
+      <TextLine
+        x={14}
+        y={24}
+        width={width}
+        spans={isExpanded ? [...titleSpans, ...statusSpans] : titleSpans}
+      />
+      {!isExpanded && <TextLine x={14} y={43} width={width} spans={statusSpans} />}
     </>
   )
 }
@@ -131,7 +136,7 @@ function Node({
 }): ReactNode {
   const { tone } = node.status
   const width = nodeSize.width - 20
-  const secondarySpans =
+  const extraSpans =
     node.secondaryStatus === undefined
       ? []
       : [statusSpan({ ...node.secondaryStatus, text: node.secondaryStatus.label }, 11)]
@@ -145,10 +150,10 @@ function Node({
         strokeDasharray={node.shape === 'dashed' ? '4 3' : undefined}
       />
       <node.icon x={10} y={8} size={12} color="var(--text-2)" />
-      <Line x={28} y={18} width={width - 18} spans={[small(node.caption, 11)]} />
-      <Line x={10} y={36} width={width} spans={[bold(node.title)]} />
-      <Line x={10} y={52} width={width} spans={[statusSpan(node.status, 11), ...secondarySpans]} />
-      {node.summary && <Line x={10} y={69} width={width} spans={[small(node.summary, 11)]} />}
+      <TextLine x={28} y={18} width={width - 18} spans={[secondarySpan(node.caption, 11)]} />
+      <TextLine x={10} y={36} width={width} spans={[boldSpan(node.title)]} />
+      <TextLine x={10} y={52} width={width} spans={[statusSpan(node.status, 11), ...extraSpans]} />
+      {node.summary && <TextLine x={10} y={69} width={width} spans={[secondarySpan(node.summary, 11)]} />}
     </g>
   )
 }
@@ -160,8 +165,8 @@ interface Span {
   readonly fill: string
 }
 
-const bold = (text: string): Span => ({ text, fontSize: 13, fontWeight: 600, fill: 'var(--text-1)' })
-const small = (text: string, fontSize: number): Span => ({
+const boldSpan = (text: string): Span => ({ text, fontSize: 13, fontWeight: 600, fill: 'var(--text-1)' })
+const secondarySpan = (text: string, fontSize: number): Span => ({
   text,
   fontSize,
   fontWeight: 400,
@@ -169,19 +174,24 @@ const small = (text: string, fontSize: number): Span => ({
 })
 
 function statusSpan({ text, tone }: GraphStatus, fontSize: number): Span {
-  if (tone === null || text === '') return small(text, fontSize)
-  return { ...small(`${toneSymbols[tone]} ${text}`, fontSize), fill: `var(--${tone})` }
+  if (tone === null || text === '') return secondarySpan(text, fontSize)
+  return { ...secondarySpan(`${toneSymbols[tone]} ${text}`, fontSize), fill: `var(--${tone})` }
 }
 
 /** Renders spans side by side, truncated with an ellipsis at `width`. */
-function Line({ x, y, width, spans }: Point & { readonly width: number; readonly spans: readonly Span[] }) {
+function TextLine({
+  x,
+  y,
+  width,
+  spans,
+}: Point & { readonly width: number; readonly spans: readonly Span[] }) {
   let usedWidth = 0
   return spans.map(({ text, ...style }) => {
     const left = usedWidth
     const font = `${style.fontWeight} ${style.fontSize}px ${fontFamily}`
     const fitted = fitText(text, font, width - left)
     if (fitted === '') return null
-    usedWidth += measure(fitted, font) + 8
+    usedWidth += measureText(fitted, font) + 8
     return (
       <text key={left} x={Math.round(x + left)} y={y} {...style}>
         {fitted}
@@ -192,18 +202,18 @@ function Line({ x, y, width, spans }: Point & { readonly width: number; readonly
 
 function fitText(text: string, font: string, width: number): string {
   // XML cannot contain lone surrogates or these two noncharacters.
-  const safeText = visibleText(text.slice(0, 300))
+  const safeText = escapeHidden(text.slice(0, 300))
     .toWellFormed()
     .replace(/[\ufffe\uffff]/g, '\ufffd')
-  if (measure(safeText, font) <= width) return safeText
+  if (measureText(safeText, font) <= width) return safeText
   const characters = [...safeText]
-  while (characters.length > 0 && measure(`${characters.join('')}…`, font) > width) characters.pop()
+  while (characters.length > 0 && measureText(`${characters.join('')}…`, font) > width) characters.pop()
   return characters.length === 0 ? '' : `${characters.join('')}…`
 }
 
 let measureContext: OffscreenCanvasRenderingContext2D | null = null
 
-function measure(text: string, font: string): number {
+function measureText(text: string, font: string): number {
   measureContext ??= new OffscreenCanvas(1, 1).getContext('2d')
   if (measureContext === null) return text.length * 7
   measureContext.font = font

@@ -1,24 +1,24 @@
 /** Positions the nodes of one group. */
 import { Graph, layout } from '@dagrejs/dagre'
 import type { Point } from '../model.ts'
-import { type Arrangement, edgeKey, type GroupShape, gap, type Size } from './geometry.ts'
+import { type ContentLayout, edgeKey, gap, type LayoutGroup, type Size } from './geometry.ts'
 
-type Shape = Pick<GroupShape, 'nodes' | 'edges'>
+type Subgraph = Pick<LayoutGroup, 'nodes' | 'edges'>
 
 /** The distance from one node to the next. */
 const getGridStep = ({ width, height }: Size): Point => ({ x: width + gap.x, y: height + gap.y })
 
 /** Lays out each connected component from left to right. Components with a priority node come first. */
 export function arrangeComponents(
-  { nodes, edges, important, hasHeader }: GroupShape,
+  { nodes, edges, priorityNodes, hasHeader }: LayoutGroup,
   nodeSize: Size,
-): readonly Arrangement[] {
+): readonly ContentLayout[] {
   const neighbors = Map.groupBy(
     edges.flatMap(([from, to]) => [[from, to] as const, [to, from] as const]),
     ([from]) => from,
   )
   const remaining = new Set(nodes)
-  const components: Arrangement[] = []
+  const components: ContentLayout[] = []
   for (const first of remaining) {
     const members = new Set([first])
     for (const id of members) {
@@ -37,17 +37,17 @@ export function arrangeComponents(
           ),
     )
   }
-  const rank = (component: Arrangement) => Number(important.some(id => component.nodes.has(id)))
+  const priority = (component: ContentLayout) => Number(priorityNodes.some(id => component.nodes.has(id)))
   // In a group with a header, do not sort by size, because expanding a node would reorder the components.
-  return components.sort((a, b) => rank(b) - rank(a) || (hasHeader ? 0 : b.nodes.size - a.nodes.size))
+  return components.sort((a, b) => priority(b) - priority(a) || (hasHeader ? 0 : b.nodes.size - a.nodes.size))
 }
 
-function runDagre({ nodes, edges }: Shape, nodeSize: Size): Arrangement {
+function runDagre({ nodes, edges }: Subgraph, nodeSize: Size): ContentLayout {
   const gridStep = getGridStep(nodeSize)
   const wrapped = wrapLeaves(edges)
   // Dagre keys plain objects by node ID, so it gets indexes instead of untrusted names.
-  const names = new Map(nodes.map((id, index) => [id, `n${index}`]))
-  const nameOf = (id: string) => names.get(id) ?? ''
+  const dagreIds = new Map(nodes.map((id, index) => [id, `n${index}`]))
+  const toDagreId = (id: string) => dagreIds.get(id) ?? ''
   const graph = new Graph()
   graph.setGraph({
     rankdir: 'LR',
@@ -55,13 +55,13 @@ function runDagre({ nodes, edges }: Shape, nodeSize: Size): Arrangement {
     nodesep: gap.y,
     edgesep: 8,
   })
-  for (const id of nodes) graph.setNode(nameOf(id), { ...nodeSize })
-  for (const [from, to] of edges) graph.setEdge(nameOf(wrapped.get(to)?.at(-1) ?? from), nameOf(to), {})
+  for (const id of nodes) graph.setNode(toDagreId(id), { ...nodeSize })
+  for (const [from, to] of edges) graph.setEdge(toDagreId(wrapped.get(to)?.at(-1) ?? from), toDagreId(to), {})
   layout(graph)
   const snapToColumn = (center: number) => Math.round((center - nodeSize.width / 2) / gridStep.x) * gridStep.x
   const positions = new Map<string, Point>()
   for (const id of nodes) {
-    const { x, y } = graph.node(nameOf(id)) as Point
+    const { x, y } = graph.node(toDagreId(id)) as Point
     positions.set(id, { x: snapToColumn(x), y: Math.round(y - nodeSize.height / 2) })
   }
   const waypoints = new Map<string, readonly Point[]>()
@@ -74,7 +74,7 @@ function runDagre({ nodes, edges }: Shape, nodeSize: Size): Arrangement {
       )
       continue
     }
-    const { points } = graph.edge(nameOf(from), nameOf(to)) as { readonly points: readonly Point[] }
+    const { points } = graph.edge(toDagreId(from), toDagreId(to)) as { readonly points: readonly Point[] }
     // Dagre's points alternate between gaps and columns, after the start point and before the end point.
     const crossings = points.slice(1, -1).filter((_, index) => index % 2 === 1)
     if (crossings.length > 0)
@@ -88,10 +88,10 @@ function runDagre({ nodes, edges }: Shape, nodeSize: Size): Arrangement {
 
 /** Packs the components into columns like a masonry layout, placing each as high as it fits. */
 export function packComponents(
-  components: readonly Arrangement[],
+  components: readonly ContentLayout[],
   width: number,
   nodeSize: Size,
-): Arrangement {
+): ContentLayout {
   const gridStep = getGridStep(nodeSize)
   const getColumnSpan = (extent: number) =>
     Math.max(1, Math.floor((extent - nodeSize.width) / gridStep.x) + 1)
@@ -99,17 +99,17 @@ export function packComponents(
     getColumnSpan(width),
     ...components.map(component => getColumnSpan(component.width)),
   )
-  const bottoms = new Array<number>(columns).fill(0)
+  const columnHeights = new Array<number>(columns).fill(0)
   const nodes = new Map<string, Point>()
   const waypoints = new Map<string, readonly Point[]>()
   for (const component of components) {
     const span = getColumnSpan(component.width)
-    const tops = bottoms
+    const tops = columnHeights
       .slice(0, columns - span + 1)
-      .map((_, start) => Math.max(...bottoms.slice(start, start + span)))
+      .map((_, start) => Math.max(...columnHeights.slice(start, start + span)))
     const top = Math.min(...tops)
     const column = tops.indexOf(top)
-    bottoms.fill(top + component.height + gap.y, column, column + span)
+    columnHeights.fill(top + component.height + gap.y, column, column + span)
     const translate = ({ x, y }: Point) => ({ x: x + column * gridStep.x, y: y + top })
     for (const [id, point] of component.nodes) nodes.set(id, translate(point))
     for (const [key, points] of component.waypoints) waypoints.set(key, points.map(translate))
@@ -122,10 +122,10 @@ export function packComponents(
  * @param width the width that the group can fill without growing
  */
 export function extendArrangement(
-  previous: Arrangement,
-  { nodes, edges }: Shape,
+  previous: ContentLayout,
+  { nodes, edges }: Subgraph,
   width: number,
-): Arrangement {
+): ContentLayout {
   const gridStep = getGridStep(previous.nodeSize)
   const ids = new Set(nodes)
   const positions = new Map([...previous.nodes].filter(([id]) => ids.has(id)))
@@ -144,10 +144,12 @@ export function extendArrangement(
     else if (backward && child) addNode(backward[0], { x: Math.max(0, child.x - gridStep.x), y: child.y })
     else {
       const root = [...pending].find(id => !targets.has(id)) ?? [...pending][0] ?? ''
-      const isConnected = edges.some(([from]) => from === root)
+      const hasChildren = edges.some(([from]) => from === root)
       addNode(
         root,
-        isConnected ? getNewRowPosition(positions, gridStep) : findGap(positions, { ...previous, width }),
+        hasChildren
+          ? getNewRowPosition(positions, gridStep)
+          : findUnusedPosition(positions, { ...previous, width }),
       )
     }
   }
@@ -170,7 +172,10 @@ function getNewRowPosition(positions: ReadonlyMap<string, Point>, gridStep: Poin
 }
 
 /** Returns the rightmost free position, which is least likely to overlap an edge, or a new row. */
-function findGap(positions: ReadonlyMap<string, Point>, { width, height, nodeSize }: Arrangement): Point {
+function findUnusedPosition(
+  positions: ReadonlyMap<string, Point>,
+  { width, height, nodeSize }: ContentLayout,
+): Point {
   const gridStep = getGridStep(nodeSize)
   const occupied = [...positions.values()]
   const spots: Point[] = []
@@ -192,10 +197,10 @@ function findFreePosition(occupied: readonly Point[], preferred: Point, gridStep
 }
 
 function createArrangement(
-  nodes: Arrangement['nodes'],
-  waypoints: Arrangement['waypoints'],
+  nodes: ContentLayout['nodes'],
+  waypoints: ContentLayout['waypoints'],
   nodeSize: Size,
-): Arrangement {
+): ContentLayout {
   let width = 0
   let height = 0
   for (const { x, y } of nodes.values()) {
@@ -213,9 +218,9 @@ const maxColumns = 3
  * Spreads a node's leaf children over several columns, so that an Ingress with many backends is not too tall.
  * Maps each moved leaf to the leaves on its left in the same row.
  */
-export function wrapLeaves(edges: GroupShape['edges']): ReadonlyMap<string, readonly string[]> {
-  const endpoints = Map.groupBy(edges.flat(), id => id)
-  const leafEdges = edges.filter(([, to]) => endpoints.get(to)?.length === 1)
+export function wrapLeaves(edges: LayoutGroup['edges']): ReadonlyMap<string, readonly string[]> {
+  const edgeEndsByNode = Map.groupBy(edges.flat(), id => id)
+  const leafEdges = edges.filter(([, to]) => edgeEndsByNode.get(to)?.length === 1)
   const wrapped = new Map<string, readonly string[]>()
   for (const siblings of Map.groupBy(leafEdges, ([from]) => from).values()) {
     const leaves = siblings.map(([, to]) => to)

@@ -14,19 +14,19 @@ export const headerHeight = 40
 export const padding = 14
 
 /** The parts of a group that affect its layout. */
-export interface GroupShape {
+export interface LayoutGroup {
   readonly id: string
   readonly layoutKey: string
   readonly hasHeader: boolean
   readonly isExpanded: boolean
   readonly nodes: readonly string[]
   /** Nodes whose connected components are placed first. */
-  readonly important: readonly string[]
+  readonly priorityNodes: readonly string[]
   readonly edges: readonly (readonly [from: string, to: string])[]
 }
 
 /** The layout of a group's nodes, relative to the top left corner of its content. */
-export interface Arrangement extends Size {
+export interface ContentLayout extends Size {
   readonly nodeSize: Size
   readonly nodes: ReadonlyMap<string, Point>
   /** The points at which a multi-column edge enters each column, keyed by `edgeKey`. */
@@ -39,7 +39,7 @@ export interface GroupLayout {
   /** The offset of `content` in `box`. */
   readonly inset: Point
   /** Null while the group is collapsed. */
-  readonly content: Arrangement | null
+  readonly content: ContentLayout | null
 }
 
 export interface Layout extends Size {
@@ -50,7 +50,7 @@ export interface Layout extends Size {
 }
 
 /** Nodes in a group with a header are taller to fit a summary, and are widened to fill the viewport. */
-export function getNodeSize({ hasHeader }: GroupShape, viewportWidth: number): Size {
+export function getNodeSize({ hasHeader }: LayoutGroup, viewportWidth: number): Size {
   const compact = { width: 184, height: 62 }
   // Use narrower nodes so that four columns fit at the minimum window width.
   if (!hasHeader) return viewportWidth < 820 ? { ...compact, width: 158 } : compact
@@ -76,7 +76,7 @@ export interface EdgeRoute {
 
 /** The route of an edge in its group's content. Null for a loop or an unknown node. */
 export function routeEdge(
-  { nodes, waypoints, nodeSize }: Arrangement,
+  { nodes, waypoints, nodeSize }: ContentLayout,
   from: string,
   to: string,
 ): EdgeRoute | null {
@@ -89,8 +89,8 @@ export function routeEdge(
   const offset = height / 2 + (isForward ? 0 : 16)
   const start = { x: source.x + (target.x < source.x ? 0 : width), y: source.y + offset }
   const end = { x: target.x + (isForward ? 0 : width), y: target.y + offset }
-  const tail = end.x + (isForward ? -5 : 5)
-  const arrow = `M${end.x} ${end.y}L${tail} ${end.y - 3}V${end.y + 3}Z`
+  const arrowBaseX = end.x + (isForward ? -5 : 5)
+  const arrow = `M${end.x} ${end.y}L${arrowBaseX} ${end.y - 3}V${end.y + 3}Z`
   const label = { x: isForward ? end.x - 4 : end.x + gap.x - 4, y: end.y + (isForward ? -6 : 14) }
   let line = `M${start.x} ${start.y}`
   let last = start

@@ -1,14 +1,14 @@
 /** Lays out expanded groups (frames) one or two per row, and collapsed groups (cards) in a grid. */
 import { arrangeComponents, extendArrangement, packComponents } from './arrange.ts'
 import {
-  type Arrangement,
+  type ContentLayout,
   cardHeight,
   type GroupLayout,
-  type GroupShape,
   gap,
   getNodeSize,
   headerHeight,
   type Layout,
+  type LayoutGroup,
   minCardWidth,
   padding,
 } from './geometry.ts'
@@ -17,7 +17,7 @@ import {
 const minReadableZoom = { framed: 0.92, frameless: 0.85 }
 
 export interface LayoutRequest {
-  readonly groups: readonly GroupShape[]
+  readonly groups: readonly LayoutGroup[]
   /** The viewport width in screen pixels. */
   readonly width: number
   /** Zooms out, as far as text stays legible, if the graph is taller than this. */
@@ -32,19 +32,22 @@ export function layoutGraph({
   fitHeight = Number.POSITIVE_INFINITY,
   previous,
 }: LayoutRequest): Layout {
-  const reused = new Map<string, Arrangement>()
-  const components = new Map<string, readonly Arrangement[]>()
+  const reused = new Map<string, ContentLayout>()
+  const components = new Map<string, readonly ContentLayout[]>()
   for (const group of groups.filter(({ isExpanded }) => isExpanded)) {
-    const before = previous?.groups.get(group.id)
-    if (before?.content && before.layoutKey === group.layoutKey)
-      reused.set(group.id, extendArrangement(before.content, group, before.box.width - 2 * padding))
+    const previousGroup = previous?.groups.get(group.id)
+    if (previousGroup?.content && previousGroup.layoutKey === group.layoutKey)
+      reused.set(
+        group.id,
+        extendArrangement(previousGroup.content, group, previousGroup.box.width - 2 * padding),
+      )
     else components.set(group.id, arrangeComponents(group, getNodeSize(group, width)))
   }
   const maxWidth = Math.max(0, ...[...components.values()].flat().map(component => component.width))
   const ordered = sortByPreviousOrder(groups, previous)
   const layoutAt = (zoom: number): Layout => {
     const rowWidth = Math.max(minCardWidth, Math.floor(width / zoom) - 2 * padding)
-    const arrangeGroup = (group: GroupShape): Arrangement =>
+    const arrangeGroup = (group: LayoutGroup): ContentLayout =>
       reused.get(group.id) ??
       packComponents(components.get(group.id) ?? [], rowWidth - 2 * padding, getNodeSize(group, width))
     return { ...layoutRows(ordered, rowWidth, arrangeGroup, previous), zoom }
@@ -56,15 +59,18 @@ export function layoutGraph({
 }
 
 /** Existing groups keep their order, and new groups go last. */
-function sortByPreviousOrder(groups: readonly GroupShape[], previous: Layout | null): readonly GroupShape[] {
+function sortByPreviousOrder(
+  groups: readonly LayoutGroup[],
+  previous: Layout | null,
+): readonly LayoutGroup[] {
   const ranks = new Map([...(previous?.groups.keys() ?? [])].map((id, index) => [id, index]))
   return groups.toSorted((a, b) => (ranks.get(a.id) ?? ranks.size) - (ranks.get(b.id) ?? ranks.size))
 }
 
 function layoutRows(
-  groups: readonly GroupShape[],
+  groups: readonly LayoutGroup[],
   rowWidth: number,
-  arrangeGroup: (group: GroupShape) => Arrangement,
+  arrangeGroup: (group: LayoutGroup) => ContentLayout,
   previous: Layout | null,
 ): Omit<Layout, 'zoom'> {
   const cardColumns = Math.floor((rowWidth + padding) / (minCardWidth + padding))
@@ -73,8 +79,9 @@ function layoutRows(
   const isSmallFrame = (index: number): boolean => {
     const content = contents[index]
     if (!content) return false
-    const before = previous?.groups.get(groups[index]?.id ?? '')
-    const spareWidth = before?.content && before.box.width < rowWidth ? 0 : content.nodeSize.width + gap.x
+    const previousGroup = previous?.groups.get(groups[index]?.id ?? '')
+    const spareWidth =
+      previousGroup?.content && previousGroup.box.width < rowWidth ? 0 : content.nodeSize.width + gap.x
     return content.width + spareWidth + 2 * padding <= (rowWidth - padding) / 2
   }
   const groupLayouts = new Map<string, GroupLayout>()
@@ -88,12 +95,12 @@ function layoutRows(
       const frameColumns = isSmallFrame(index) && isSmallFrame(index + 1) ? 2 : 1
       row = { top: bottom + padding, columns: hasCards ? cardColumns : frameColumns, used: 0, hasCards }
     }
-    const step = (rowWidth + padding) / row.columns
+    const columnWidth = (rowWidth + padding) / row.columns
     const inset = { x: padding, y: hasHeader ? headerHeight : padding }
     const box = {
-      x: padding + Math.round(row.used++ * step),
+      x: padding + Math.round(row.used++ * columnWidth),
       y: row.top,
-      width: Math.max(Math.floor(step - padding), (content?.width ?? 0) + 2 * padding),
+      width: Math.max(Math.floor(columnWidth - padding), (content?.width ?? 0) + 2 * padding),
       height: content === null ? cardHeight : inset.y + content.height + padding,
     }
     groupLayouts.set(id, { layoutKey, box, inset, content })

@@ -2,7 +2,7 @@ import { type BirpcReturn, createBirpc } from 'birpc'
 import { useEffect, useMemo, useRef, useState } from 'react'
 import { errorMessage } from '#shared/errors/index.ts'
 import type { GraphGroup } from '../model.ts'
-import { edgeKey, type GroupShape, type Layout } from './geometry.ts'
+import { edgeKey, type Layout, type LayoutGroup } from './geometry.ts'
 import type { LayoutApi } from './layout.worker.ts'
 
 /** Groups together with a layout that has a position for each of their nodes. */
@@ -10,11 +10,11 @@ export interface PositionedGraph {
   readonly groups: readonly GraphGroup[]
   readonly layout: Layout
   /** Graphs with the same key share their node positions. */
-  readonly epoch: string
+  readonly positionsKey: string
 }
 
-interface Result extends PositionedGraph {
-  readonly structure: string
+interface LayoutResult extends PositionedGraph {
+  readonly structureKey: string
 }
 
 interface LayoutState {
@@ -34,13 +34,13 @@ export function useLayout(
   resetKey: string,
   fitHeight?: number,
 ): LayoutState {
-  const [result, setResult] = useState<Result | null>(null)
+  const [result, setResult] = useState<LayoutResult | null>(null)
   const [error, setError] = useState<string | null>(null)
   const rpc = useRef<BirpcReturn<LayoutApi> | null>(null)
   const isBusy = useRef(false)
-  const structure = useMemo(() => getStructureKey(groups), [groups])
-  const epoch = `${width} ${resetKey}`
-  const isCurrent = result?.structure === structure && result.epoch === epoch
+  const structureKey = useMemo(() => getStructureKey(groups), [groups])
+  const positionsKey = `${width} ${resetKey}`
+  const isCurrent = result?.structureKey === structureKey && result.positionsKey === positionsKey
   useEffect(() => {
     const worker = new Worker(new URL('./layout.worker.ts', import.meta.url), { type: 'module' })
     worker.addEventListener('error', () => setError('The layout worker did not start.'))
@@ -59,7 +59,7 @@ export function useLayout(
   useEffect(() => {
     if (isCurrent || isBusy.current || width === 0) return
     isBusy.current = true
-    const previous = result?.epoch === epoch ? result.layout : null
+    const previous = result?.positionsKey === positionsKey ? result.layout : null
     rpc.current
       ?.layoutGraph({ groups: groups.map(toGroupShape), width, fitHeight, previous })
       .finally(() => {
@@ -67,15 +67,16 @@ export function useLayout(
       })
       .then(
         layout => {
-          setResult({ groups, layout, epoch, structure })
+          setResult({ groups, layout, positionsKey, structureKey })
           setError(null)
         },
         failure => setError(errorMessage(failure)),
       )
-  }, [isCurrent, groups, width, fitHeight, epoch, structure, result])
-  const lastRendered = useRef<{ readonly result: Result | null; readonly graph: PositionedGraph | null }>(
-    null,
-  )
+  }, [isCurrent, groups, width, fitHeight, positionsKey, structureKey, result])
+  const lastRendered = useRef<{
+    readonly result: LayoutResult | null
+    readonly graph: PositionedGraph | null
+  }>(null)
   const graph = useMemo(() => {
     if (isCurrent) return { ...result, groups }
     return lastRendered.current?.result === result ? lastRendered.current.graph : result
@@ -84,14 +85,14 @@ export function useLayout(
   return { graph, isCurrent, error }
 }
 
-function toGroupShape({ id, layoutKey = '', header, isExpanded, nodes, edges }: GraphGroup): GroupShape {
+function toGroupShape({ id, layoutKey = '', header, isExpanded, nodes, edges }: GraphGroup): LayoutGroup {
   return {
     id,
     layoutKey,
     hasHeader: header !== null,
     isExpanded,
     nodes: nodes.map(node => node.id),
-    important: nodes
+    priorityNodes: nodes
       .filter(node => node.isHighlighted || [node.status.tone, node.secondaryStatus?.tone].includes('bad'))
       .map(node => node.id),
     edges: edges.map(({ from, to }) => [from, to]),

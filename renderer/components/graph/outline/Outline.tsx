@@ -1,8 +1,8 @@
 import { useVirtualizer } from '@tanstack/react-virtual'
 import { type KeyboardEvent, type ReactNode, useEffect, useId, useMemo, useRef, useState } from 'react'
 import { Icon } from '#renderer/components/ui/index.ts'
-import { commandOf } from '#renderer/platform/keys/keymap.ts'
-import { stepIndex } from '#renderer/platform/keys/rowKeys.ts'
+import { getKeyCommand } from '#renderer/platform/keys/keymap.ts'
+import { getRowForStepKey } from '#renderer/platform/keys/rowKeys.ts'
 import { useSettings } from '#renderer/platform/live/index.ts'
 import { type GraphProps, headerLabel, nodeLabel } from '../model.ts'
 import { handleSelectionKey } from '../navigation.ts'
@@ -13,16 +13,16 @@ import { buildOutlineRows, type OutlineRow } from './rows.ts'
 /** The graph as a tree view. Only the visible rows are rendered. */
 export function Outline(props: GraphProps): ReactNode {
   const { groups, selected, onSelect } = props
-  const id = useId()
+  const activeRowId = useId()
   const scroller = useRef<HTMLDivElement>(null)
-  const [folded, setFolded] = useState<ReadonlySet<string>>(new Set())
-  const rows = useMemo(() => buildOutlineRows(groups, folded), [groups, folded])
+  const [collapsedIds, setCollapsedIds] = useState<ReadonlySet<string>>(new Set())
+  const rows = useMemo(() => buildOutlineRows(groups, collapsedIds), [groups, collapsedIds])
   const activeIndex = rows.findIndex(row => row.id === selected)
-  const height = useSettings()?.density === 'comfortable' ? 32 : 26
+  const rowHeight = useSettings()?.density === 'comfortable' ? 32 : 26
   const virtualizer = useVirtualizer({
     count: rows.length,
     getScrollElement: () => scroller.current,
-    estimateSize: () => height,
+    estimateSize: () => rowHeight,
     overscan: 10,
   })
   // biome-ignore lint/correctness/useExhaustiveDependencies: an update that moves the selected row must not scroll
@@ -30,16 +30,16 @@ export function Outline(props: GraphProps): ReactNode {
     if (activeIndex >= 0) virtualizer.scrollToIndex(activeIndex)
   }, [virtualizer, selected])
   const onToggle = (target: string) => {
-    if (rows.find(row => row.id === target)?.isFoldable)
-      setFolded(folded.symmetricDifference(new Set([target])))
+    if (rows.find(row => row.id === target)?.isLocalToggle)
+      setCollapsedIds(collapsedIds.symmetricDifference(new Set([target])))
     else props.onToggle?.(target)
   }
   const onKeyDown = (event: KeyboardEvent) => {
-    const command = commandOf(event)
+    const command = getKeyCommand(event)
     const row = rows[activeIndex]
     const movesToChild = command === 'ArrowRight' && row?.isExpanded === true
-    const next = stepIndex(movesToChild ? 'ArrowDown' : command, activeIndex, rows.length)
-    if (next !== null) onSelect(rows[next]?.id ?? null)
+    const nextIndex = getRowForStepKey(movesToChild ? 'ArrowDown' : command, activeIndex, rows.length)
+    if (nextIndex !== null) onSelect(rows[nextIndex]?.id ?? null)
     else if (command === 'ArrowRight' && row?.isExpanded === false) onToggle(row.id)
     else if (command === 'ArrowLeft' && row?.isExpanded === true) onToggle(row.id)
     else if (command === 'ArrowLeft' && row !== undefined) onSelect(row.parent ?? row.id)
@@ -54,14 +54,18 @@ export function Outline(props: GraphProps): ReactNode {
       role="tree"
       aria-label={props.label}
       tabIndex={0}
-      aria-activedescendant={items.some(({ index }) => index === activeIndex) ? id : undefined}
+      aria-activedescendant={items.some(({ index }) => index === activeIndex) ? activeRowId : undefined}
       onKeyDown={onKeyDown}
       onContextMenu={event => event.preventDefault()}
     >
       <div className="relative" role="presentation" style={{ height: virtualizer.getTotalSize() }}>
         {items.map(({ index, start }) => {
           const row = rows[index]
-          const rowProps = { top: start, height, activeId: index === activeIndex ? id : undefined }
+          const rowProps = {
+            top: start,
+            height: rowHeight,
+            activeId: index === activeIndex ? activeRowId : undefined,
+          }
           return row && <Row key={row.id} row={row} {...rowProps} actions={{ ...props, onToggle }} />
         })}
       </div>

@@ -19,42 +19,42 @@ export interface OutlineRow {
   /** Undefined if the row cannot be expanded. */
   readonly isExpanded: boolean | undefined
   /** True if the outline collapses the row locally, false if the data source handles the toggle. */
-  readonly isFoldable: boolean
+  readonly isLocalToggle: boolean
 }
 
 /** The visible rows: each group, then a spanning tree of its edges in which every node appears once. */
 export function buildOutlineRows(
   groups: readonly GraphGroup[],
-  folded: ReadonlySet<string>,
+  collapsedIds: ReadonlySet<string>,
 ): readonly OutlineRow[] {
   const rows: OutlineRow[] = []
   for (const [index, group] of groups.entries()) {
     const { id, header, isExpanded } = group
     if (header !== null) {
       const treePosition = { parent: null, level: 1, position: index + 1, siblingCount: groups.length }
-      rows.push({ id, content: header, relation: '', ...treePosition, isExpanded, isFoldable: false })
+      rows.push({ id, content: header, relation: '', ...treePosition, isExpanded, isLocalToggle: false })
     }
-    const parents = buildSpanningTree(group)
-    const sortRank = (node: GraphNode) => Number(parents.get(node.id)?.isDashed ?? false)
+    const parentEdges = buildSpanningTree(group)
+    const sortRank = (node: GraphNode) => Number(parentEdges.get(node.id)?.isDashed ?? false)
     const ordered = group.nodes.toSorted((a, b) => sortRank(a) - sortRank(b))
-    const children = Map.groupBy(ordered, node => parents.get(node.id)?.from ?? null)
+    const children = Map.groupBy(ordered, node => parentEdges.get(node.id)?.from ?? null)
     const addChildren = (parent: string | null, level: number) => {
       const nodes = children.get(parent) ?? []
       for (const [position, node] of nodes.entries()) {
-        const expansion = getExpandedState(node)
-        const isFoldable = expansion === undefined && children.has(node.id)
+        const expandedState = getExpandedState(node)
+        const isLocalToggle = expandedState === undefined && children.has(node.id)
         rows.push({
           id: node.id,
           content: node,
-          relation: parents.get(node.id)?.label ?? '',
+          relation: parentEdges.get(node.id)?.label ?? '',
           parent: parent ?? (header === null ? null : id),
           level,
           position: position + 1,
           siblingCount: nodes.length,
-          isExpanded: isFoldable ? !folded.has(node.id) : expansion,
-          isFoldable,
+          isExpanded: isLocalToggle ? !collapsedIds.has(node.id) : expandedState,
+          isLocalToggle,
         })
-        if (!folded.has(node.id)) addChildren(node.id, level + 1)
+        if (!collapsedIds.has(node.id)) addChildren(node.id, level + 1)
       }
     }
     addChildren(null, header === null ? 1 : 2)
@@ -65,12 +65,12 @@ export function buildOutlineRows(
 /** The edge to each node's parent. Solid edges win, and an edge that would close a cycle is skipped. */
 function buildSpanningTree({ nodes, edges }: GraphGroup): ReadonlyMap<string, GraphEdge> {
   const ids = new Set(nodes.map(({ id }) => id))
-  const parents = new Map<string, GraphEdge>()
+  const parentEdges = new Map<string, GraphEdge>()
   for (const edge of edges.toSorted((a, b) => Number(a.isDashed) - Number(b.isDashed))) {
-    if (parents.has(edge.to) || !ids.has(edge.from)) continue
+    if (parentEdges.has(edge.to) || !ids.has(edge.from)) continue
     let ancestor: string | undefined = edge.from
-    while (ancestor !== undefined && ancestor !== edge.to) ancestor = parents.get(ancestor)?.from
-    if (ancestor === undefined) parents.set(edge.to, edge)
+    while (ancestor !== undefined && ancestor !== edge.to) ancestor = parentEdges.get(ancestor)?.from
+    if (ancestor === undefined) parentEdges.set(edge.to, edge)
   }
-  return parents
+  return parentEdges
 }

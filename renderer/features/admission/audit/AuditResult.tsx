@@ -37,7 +37,7 @@ export function AuditResult({ scope, run, isStale }: AuditResultProps): ReactNod
   return (
     <section className="pane" aria-label="Result">
       {run !== null && view !== null && (
-        <Progress view={view} isDraft={isDraft} hasEnded={error !== null} endedAt={run.endedAt} />
+        <Progress view={view} isDraft={isDraft} hasError={error !== null} endedAt={run.endedAt} />
       )}
       {isStale && (
         <Banner tone="unknown">
@@ -49,7 +49,7 @@ export function AuditResult({ scope, run, isStale }: AuditResultProps): ReactNod
       )}
       {view !== null && <AuditNotices view={view} />}
       <Violations
-        scope={view === null ? scope : { ...scope, run: view.run }}
+        scope={view === null ? scope : { ...scope, run: view.runId }}
         audit={error === null ? view : null}
         isDraft={isDraft}
       />
@@ -64,7 +64,7 @@ function AuditNotices({ view }: { readonly view: AuditView }): ReactNode {
     loadErrors.length > maxVisibleErrors
       ? [...loadErrors.slice(0, maxVisibleErrors), `${loadErrors.length - maxVisibleErrors} more`]
       : loadErrors
-  const omitted = describeOmittedFindings(getCombinedTotals(view))
+  const omissionNotes = describeOmittedFindings(getCombinedTotals(view))
   return (
     <>
       {view.error !== undefined && <Banner tone="bad">{`The audit failed: ${view.error.message}`}</Banner>}
@@ -78,7 +78,7 @@ function AuditNotices({ view }: { readonly view: AuditView }): ReactNode {
           The results are incomplete. Could not check: {visibleErrors.join(' · ')}
         </Banner>
       )}
-      {omitted.length > 0 && <Banner tone="unknown">{omitted.join(' ')}</Banner>}
+      {omissionNotes.length > 0 && <Banner tone="unknown">{omissionNotes.join(' ')}</Banner>}
     </>
   )
 }
@@ -99,14 +99,14 @@ const timeFormat = new Intl.DateTimeFormat('en-GB', { timeStyle: 'medium' })
 interface ProgressProps {
   readonly view: AuditView
   readonly isDraft: boolean
-  readonly hasEnded: boolean
+  readonly hasError: boolean
   readonly endedAt: number | null
 }
 
-function Progress({ view, isDraft, hasEnded, endedAt }: ProgressProps) {
+function Progress({ view, isDraft, hasError, endedAt }: ProgressProps) {
   const totals = getCombinedTotals(view)
-  const isComplete = view.gaps.length + getEngineGaps(view.engines).length === 0 && totals.findings > 0
-  const isRunning = !hasEnded && (view.state === 'reading' || view.state === 'running')
+  const hasFullFindings = view.gaps.length + getEngineGaps(view.engines).length === 0 && totals.findings > 0
+  const isRunning = !hasError && (view.state === 'reading' || view.state === 'running')
   return (
     <div className={styles.progress}>
       <span className="strong" role="status">
@@ -126,9 +126,11 @@ function Progress({ view, isDraft, hasEnded, endedAt }: ProgressProps) {
           {endedAt !== null && ` · finished at ${timeFormat.format(endedAt)}`}
         </span>
       )}
-      {view.state === 'done' && isDraft && isComplete && !totals.byChange.new && !totals.byChange.gone && (
-        <span>{describeDraftEffect(totals)}</span>
-      )}
+      {view.state === 'done' &&
+        isDraft &&
+        hasFullFindings &&
+        !totals.byChange.new &&
+        !totals.byChange.gone && <span>{describeDraftEffect(totals)}</span>}
     </div>
   )
 }

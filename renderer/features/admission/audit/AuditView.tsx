@@ -26,7 +26,7 @@ export function AuditView({ context, params }: AuditViewProps) {
     navigate(addressOf.audit(context, { ...params, ...patch }), { replace: isTyping })
   }
   const request = toAuditRequest(context, params)
-  const edit = (text: string): void => {
+  const onDraftChange = (text: string): void => {
     updateParams({ draft: text })
     // Start the audit when a manifest is pasted into the empty editor.
     if (draft === '' && text.trim().includes('\n')) startAudit(runKey, { ...request, draft: text })
@@ -34,7 +34,7 @@ export function AuditView({ context, params }: AuditViewProps) {
   const { view = null } = run ?? {}
   const isRunning = run !== null && run.error === null && isAuditRunning(view?.state)
   const isStale = run !== null && JSON.stringify(run.request) !== JSON.stringify(request)
-  const problem =
+  const draftError =
     !isStale && view?.state === 'invalid' && view.line !== undefined
       ? { line: view.line, message: view.error?.message ?? '' }
       : null
@@ -85,9 +85,9 @@ export function AuditView({ context, params }: AuditViewProps) {
                 label="Draft YAML"
                 autoFocus
                 text={draft}
-                onChange={edit}
+                onChange={onDraftChange}
                 placeholder={placeholder}
-                problem={problem}
+                problem={draftError}
               />
             </section>
           }
@@ -117,11 +117,11 @@ interface AuditFiltersProps extends ContextProps {
 
 function AuditFilters({ context, params, onChange }: AuditFiltersProps) {
   const catalog = useStream('admission.catalog', { context }).value
-  const { names, incomplete } = useNamespaces([context])
+  const { names, incompleteContexts } = useNamespaces([context])
   const policies = useMemo(
     () =>
       (catalog?.policies ?? [])
-        .filter(({ tools, bindings }) => tools.includes('audit') && bindings.length > 0)
+        .filter(({ supportedTools, bindings }) => supportedTools.includes('audit') && bindings.length > 0)
         .map(({ name }) => name)
         .sort(),
     [catalog],
@@ -145,7 +145,7 @@ function AuditFilters({ context, params, onChange }: AuditFiltersProps) {
         onChange={selected => onChange({ namespaces: selected })}
         placeholder="all"
         note={
-          incomplete.length > 0
+          incompleteContexts.length > 0
             ? 'Cannot list namespaces. Type the name of the namespace that you need.'
             : undefined
         }

@@ -6,7 +6,7 @@ import {
   DropdownButton,
   Icon,
   Menu,
-  SaveInFolder,
+  SaveToFolderDialog,
 } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
 
@@ -42,7 +42,7 @@ export function SaveMenu({ tableId, runId }: SaveMenuProps) {
         ]}
       />
       {saveFormat !== null && (
-        <SaveInFolder
+        <SaveToFolderDialog
           title={`Save results as ${saveFormat.title}`}
           {...createSaveProps(folder =>
             saveFormat.id === 'csv' || runId === undefined

@@ -24,14 +24,14 @@ interface ViolationTableProps extends ContextProps {
 }
 
 const noop = (): void => undefined
-const noName = (): string => ''
-const noColor = (): number => 0
-const byResult = { column: 'Result', descending: false }
-const byChange = { column: 'Draft', descending: false }
-const byCount = { column: 'Violations', descending: true }
+const emptyContextName = (): string => ''
+const defaultContextColor = (): number => 0
+const sortByResult = { column: 'Result', descending: false }
+const sortByDraft = { column: 'Draft', descending: false }
+const sortByCount = { column: 'Violations', descending: true }
 
 export const getDefaultSort = (isDraft: boolean): NonNullable<ViolationQuery['sort']> =>
-  isDraft ? byChange : byResult
+  isDraft ? sortByDraft : sortByResult
 
 /** Shows the visible rows and the full message of the active row. */
 export function ViolationTable({ context, view, query, isDraft, onChange }: ViolationTableProps): ReactNode {
@@ -57,14 +57,14 @@ export function ViolationTable({ context, view, query, isDraft, onChange }: Viol
         {...{ snapshot, rowHeight }}
         label="Violations"
         columns={groupBy !== undefined ? groupColumns[groupBy] : columns}
-        sort={query.sort ?? (groupBy === undefined ? getDefaultSort(isDraft) : byCount)}
+        sort={query.sort ?? (groupBy === undefined ? getDefaultSort(isDraft) : sortByCount)}
         setWindow={onChange}
         onSort={sort => onChange({ sort })}
         onOpen={open}
         onCursorChange={({ row }) => setActive(findViolation(row))}
         onKey={noop}
-        contextName={noName}
-        contextColor={noColor}
+        contextName={emptyContextName}
+        contextColor={defaultContextColor}
       />
       {active !== undefined && (
         <ScrollRegion className={styles.active} aria-label="Selected result">

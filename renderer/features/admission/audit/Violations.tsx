@@ -1,15 +1,21 @@
 import { type ReactNode, useState } from 'react'
 import { effectDisplay } from '#renderer/components/problems/ViolationLine.tsx'
 import { Banner, Button, EmptyState, Icon, NoMatches, Select } from '#renderer/components/ui/index.ts'
-import { FilterText } from '#renderer/components/view/FilterText.tsx'
+import { TextFilter } from '#renderer/components/view/FilterText.tsx'
 import { ToggleChip } from '#renderer/components/view/ToggleChip.tsx'
 import viewStyles from '#renderer/components/view/View.module.css'
 import { useStream } from '#renderer/platform/live/index.ts'
 import type { AuditView, ViolationQuery, ViolationScope, ViolationsView } from '#shared/ipc/index.ts'
-import { formatViolationCap } from '#shared/policy/audit/labels.ts'
+import { formatTruncationNotice } from '#shared/policy/audit/labels.ts'
 import { pluralize } from '#shared/text/index.ts'
 import styles from './Audit.module.css'
-import { changeLabels, changes, describeDraftEffect, effects, getCombinedTotals } from './auditSummary.ts'
+import {
+  auditChanges,
+  auditEffects,
+  changeLabels,
+  describeDraftEffect,
+  getCombinedTotals,
+} from './auditSummary.ts'
 import { SaveMenu } from './SaveMenu.tsx'
 import { getDefaultSort, ViolationTable } from './ViolationTable.tsx'
 
@@ -20,7 +26,7 @@ interface ViolationsProps {
 }
 
 const initialQuery: ViolationQuery = { start: 0, count: 120 }
-const groupings = ['owner', 'policy', 'namespace', 'nothing'].map(id => ({ id, label: id }))
+const groupByOptions = ['owner', 'policy', 'namespace', 'nothing'].map(id => ({ id, label: id }))
 
 /** The violations from the audit, PolicyReports and Gatekeeper constraints in one table. */
 export function Violations({ scope, audit, isDraft }: ViolationsProps): ReactNode {
@@ -54,7 +60,7 @@ export function Violations({ scope, audit, isDraft }: ViolationsProps): ReactNod
           {view.isLoading && <span className={viewStyles.hint}>Loading reports…</span>}
           <SaveMenu
             tableId={view.id}
-            runId={audit === null || audit.state === 'invalid' ? undefined : audit.run}
+            runId={audit === null || audit.state === 'invalid' ? undefined : audit.runId}
           />
         </div>
       )}
@@ -87,7 +93,7 @@ function SourceNotices({
 }): ReactNode {
   const [first, ...others] = truncations
   const truncationMessages = [
-    first && formatViolationCap(first),
+    first && formatTruncationNotice(first),
     others.length > 0 && `Results are also incomplete for ${pluralize(others.length, 'more constraint')}.`,
     run === null && 'Run an audit to list all of them.',
   ]
@@ -114,25 +120,25 @@ interface FiltersProps {
 function Filters({ view: { byEffect, byChange }, query, onChange }: FiltersProps): ReactNode {
   const chips = [
     // `change` is whether the draft adds a violation (`new`), resolves it (`gone`) or keeps it (`same`).
-    ...changes.map(id => ({
+    ...auditChanges.map(id => ({
       field: 'change' as const,
       id,
       count: byChange[id],
       label: changeLabels[id],
       tone: ({ new: 'warning', gone: 'good', same: undefined } as const)[id],
     })),
-    ...effects.map(id => ({ field: 'effect' as const, id, count: byEffect[id], ...effectDisplay[id] })),
+    ...auditEffects.map(id => ({ field: 'effect' as const, id, count: byEffect[id], ...effectDisplay[id] })),
   ]
   return (
     <>
-      <FilterText
+      <TextFilter
         label="Filter violations"
         value={query.text ?? ''}
         onChange={text => onChange({ text: text.slice(0, 1000) })}
       />
       <Select
         label="Group by"
-        options={groupings}
+        options={groupByOptions}
         value={query.groupBy ?? (query.isUnfolded ? 'nothing' : 'owner')}
         onChange={id =>
           onChange({
@@ -185,7 +191,7 @@ function NoResults({
         detail="An audit evaluates each object locally, as if it were submitted again. Nothing is changed in the cluster."
       />
     )
-  if (view.run !== audit.run) return null
+  if (view.run !== audit.runId) return null
   if (audit.state === 'cancelled')
     return <EmptyState title="No violations found before the audit was canceled" />
   if (audit.state !== 'done') return null
@@ -194,7 +200,7 @@ function NoResults({
   const policyCount = audit.policies + (audit.engines?.policies ?? 0)
   const isComplete =
     audit.gaps.length + (audit.engines?.gaps.length ?? 0) + view.gaps.length + view.caps.length === 0
-  const outcome = isDraft ? describeDraftEffect(totals) : 'No violations found.'
+  const summary = isDraft ? describeDraftEffect(totals) : 'No violations found.'
   if (policyCount === 0)
     return isComplete ? (
       <EmptyState
@@ -211,7 +217,7 @@ function NoResults({
   return (
     <EmptyState
       tone={isComplete ? 'good' : 'unknown'}
-      title={isComplete ? outcome : 'No violations found in the data that could be loaded.'}
+      title={isComplete ? summary : 'No violations found in the data that could be loaded.'}
       detail={`Evaluated ${pluralize(policyCount, 'policy', 'policies')} against ${pluralize(audit.done, 'object')} (${pluralize(totals.evaluations, 'evaluation')}).`}
     />
   )

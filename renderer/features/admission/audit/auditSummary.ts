@@ -1,10 +1,10 @@
 import type { AuditTotals, AuditView } from '#shared/ipc/index.ts'
-import { sumTotals } from '#shared/policy/audit/tally.ts'
+import { mergeTotals } from '#shared/policy/audit/tally.ts'
 import type { AuditChange, AuditEffect } from '#shared/policy/audit/types.ts'
 import { pluralize } from '#shared/text/index.ts'
 
 /** Ordered from most to least severe. */
-export const effects: readonly AuditEffect[] = [
+export const auditEffects: readonly AuditEffect[] = [
   'denied',
   'reported',
   'error',
@@ -21,11 +21,11 @@ export const changeLabels: Readonly<Record<AuditChange, string>> = {
   same: 'unchanged',
 }
 
-export const changes: readonly AuditChange[] = ['new', 'gone', 'same']
+export const auditChanges: readonly AuditChange[] = ['new', 'gone', 'same']
 
 /** Adds the totals of Kyverno and Gatekeeper policies to those of Kubernetes admission policies. */
 export function getCombinedTotals({ totals, engines }: AuditView): AuditTotals {
-  return engines === undefined ? totals : sumTotals(totals, engines.totals)
+  return engines === undefined ? totals : mergeTotals(totals, engines.totals)
 }
 
 const numberFormat = new Intl.NumberFormat('en-US')

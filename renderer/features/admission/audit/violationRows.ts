@@ -11,12 +11,12 @@ import { changeLabels } from './auditSummary.ts'
 type CellColumn = Extract<DisplayColumn, { readonly type: 'cell' }>
 
 function createColumn(
-  index: number,
+  cellIndex: number,
   name: string,
   description: string,
-  rest: Partial<CellColumn> = {},
+  overrides: Partial<CellColumn> = {},
 ): DisplayColumn {
-  return { type: 'cell', index, name, description, isNumber: false, ...rest }
+  return { type: 'cell', index: cellIndex, name, description, isNumber: false, ...overrides }
 }
 
 const dateOptions = { isNumber: true, isDate: true }
@@ -26,7 +26,7 @@ const resultColumn = createColumn(
   'What the policy does with the object, and the number of results in the row',
   { isHealthColumn: true },
 )
-const subjectColumns: readonly DisplayColumn[] = [
+const identityColumns: readonly DisplayColumn[] = [
   createColumn(1, 'Policy', 'The policy and its rule, or the constraint', { maxChars: 21 }),
   createColumn(2, 'Kind', 'The kind of the object', { maxChars: 14 }),
   createColumn(7, 'Namespace', 'The namespace of the object', { maxChars: 14 }),
@@ -36,7 +36,7 @@ const messageColumn = createColumn(5, 'Message', 'The message of the policy', { 
 
 export const violationColumns: readonly DisplayColumn[] = [
   resultColumn,
-  ...subjectColumns,
+  ...identityColumns,
   createColumn(3, 'Source', 'The audit, a PolicyReport, or the status of a constraint'),
   createColumn(4, 'Age', 'When the result was evaluated or reported', dateOptions),
   messageColumn,
@@ -49,7 +49,7 @@ export const toNarrowColumns = (columns: readonly DisplayColumn[]): readonly Dis
 export const draftColumns: readonly DisplayColumn[] = [
   resultColumn,
   createColumn(6, 'Draft', 'What the draft changes'),
-  ...subjectColumns,
+  ...identityColumns,
   messageColumn,
 ]
 
@@ -76,9 +76,9 @@ const healthByTone = { bad: 'degraded', warning: 'progressing', unknown: 'unknow
 const rowDefaults = { uid: '', created: 0, deleting: false, changedAt: 0 }
 
 function toViolationRow(context: ContextId, violation: Violation): Row {
-  const { effect, object, objects, message, time, change, count = 1 } = violation
+  const { effect, object, objects: unevaluatedCount, message, time, change, count = 1 } = violation
   const cells: readonly Cell[] = [
-    objects === undefined
+    unevaluatedCount === undefined
       ? `${effectDisplay[effect].label}${count > 1 ? ` ×${count}` : ''}`
       : 'not evaluated',
     ruleLabel(violation),
@@ -89,7 +89,7 @@ function toViolationRow(context: ContextId, violation: Violation): Row {
     change === undefined ? '' : changeLabels[change],
     object.namespace,
   ]
-  const name = objects === undefined ? object.name : pluralize(objects, 'object')
+  const name = unevaluatedCount === undefined ? object.name : pluralize(unevaluatedCount, 'object')
   const state = healthByTone[effectDisplay[effect].tone ?? 'good']
   const key = JSON.stringify({ ...violation, time: 0, members: null, count: 0 })
   return {
@@ -123,7 +123,7 @@ export function toTableSnapshot(
 ): TableSnapshot {
   return {
     start,
-    matching: matchCount,
+    matchCount,
     total,
     columns: [],
     sources: [],

@@ -39,8 +39,8 @@ export function CellDetail({ row, context, onClose }: CellDetailProps) {
         <span className="mono-text strong">
           <BreakableName name={row.configuration === '' ? row.name : row.configuration} />
         </span>
-        <SideLink cell={reference} />
-        <SideLink cell={other} />
+        <OpenInContextLink cell={reference} />
+        <OpenInContextLink cell={other} />
         <span className="spacer" />
         <IconButton icon="close" label="Close comparison" onPress={onClose} />
       </div>
@@ -54,7 +54,7 @@ interface ComparisonProps {
   readonly other: ComparisonCell | undefined
 }
 
-function SideLink({ cell }: { readonly cell: ComparisonCell | undefined }) {
+function OpenInContextLink({ cell }: { readonly cell: ComparisonCell | undefined }) {
   const getContextName = useContextLabels()
   if (cell === undefined || cell.ref === null) return null
   return <a href={addressOf.object(cell.context, cell.ref)}>{`Open in ${getContextName(cell.context)}`}</a>
@@ -63,19 +63,19 @@ function SideLink({ cell }: { readonly cell: ComparisonCell | undefined }) {
 function Comparison({ reference, other }: ComparisonProps) {
   const getContextName = useContextLabels()
   const hasRelated = reference?.related !== undefined && other?.related !== undefined
-  const paramsOf = (cell: ComparisonCell | undefined) => {
+  const getWatchParams = (cell: ComparisonCell | undefined) => {
     if (!cell?.ref) return []
     return [cell.ref, ...(hasRelated ? (cell.related ?? []) : [])].map(ref => ({
       context: cell.context,
       ref,
     }))
   }
-  const before = useStreams('objects.watch', paramsOf(reference))
-  const after = useStreams('objects.watch', paramsOf(other))
+  const referenceStates = useStreams('objects.watch', getWatchParams(reference))
+  const otherStates = useStreams('objects.watch', getWatchParams(other))
   const rows = useMemo(() => {
-    const [left, right] = [toDiffDocument(before), toDiffDocument(after)]
+    const [left, right] = [toDiffDocument(referenceStates), toDiffDocument(otherStates)]
     return left && right && diffLines(compare(left, right))
-  }, [before, after])
+  }, [referenceStates, otherStates])
   if (rows !== null && reference !== undefined && other !== undefined)
     return (
       <DiffView
@@ -97,29 +97,29 @@ function Comparison({ reference, other }: ComparisonProps) {
       />
     )
   if (other.ref === null) return <EmptyState {...describeMissingCell(other, getContextName(other.context))} />
-  const failure = [...before, ...after].map(getWatchFailure).find(Boolean)
+  const failure = [...referenceStates, ...otherStates].map(getWatchFailure).find(Boolean)
   if (failure) return <EmptyState tone="bad" title="Could not load the object" detail={failure.message} />
   return <EmptyState title="Loading both objects…" />
 }
 
 function describeMissingCell(
   { state }: ComparisonCell,
-  name: string,
+  contextName: string,
 ): { readonly title: string; readonly detail: string } {
   if (state === 'absent')
     return {
-      title: `Not found in ${name}`,
+      title: `Not found in ${contextName}`,
       detail: 'No object with this name exists.',
     }
   if (state === 'notInSnapshot')
     return {
-      title: `Not in snapshot ${name}`,
+      title: `Not in snapshot ${contextName}`,
       detail: 'The snapshot is incomplete for this kind. The object may still exist in the cluster.',
     }
   return state === 'reading'
-    ? { title: `Loading ${name}…`, detail: '' }
+    ? { title: `Loading ${contextName}…`, detail: '' }
     : {
-        title: `Could not check ${name}`,
+        title: `Could not check ${contextName}`,
         detail: 'Could not list objects of this kind. The object may still exist.',
       }
 }

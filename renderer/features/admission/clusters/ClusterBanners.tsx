@@ -1,6 +1,6 @@
 import { Banner, EmptyState } from '#renderer/components/ui/index.ts'
 import { useContextLabels } from '#renderer/platform/live/index.ts'
-import { visibleText } from '#shared/kube/index.ts'
+import { escapeHidden } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { describeMissingKinds, getStaleSince, isClusterLoading } from './sources.ts'
 import type { ClusterInventories } from './useClusterInventories.ts'
@@ -14,7 +14,7 @@ export function ClusterBanners({ clusters, failures }: ClusterInventories) {
     <>
       {clusters.map(cluster => {
         const { context } = cluster
-        const name = visibleText(getContextName(context))
+        const name = escapeHidden(getContextName(context))
         const error = failures.get(context)
         const warning = describeMissingKinds(cluster)
         const since = getStaleSince(cluster)
@@ -41,13 +41,13 @@ export function ClusterBanners({ clusters, failures }: ClusterInventories) {
 }
 
 /** The empty state, which distinguishes loading, load errors and having no policies. */
-export function NoRows({ clusters, failures }: ClusterInventories) {
+export function ClustersEmptyState({ clusters, failures }: ClusterInventories) {
   const getContextName = useContextLabels()
   if (clusters.some(cluster => isClusterLoading(cluster) && !failures.has(cluster.context)))
     return <EmptyState title="Loading policies and webhooks…" />
   const causes = clusters.flatMap(cluster => {
     const warning = failures.get(cluster.context)?.message ?? describeMissingKinds(cluster)
-    return warning === null ? [] : [`${visibleText(getContextName(cluster.context))}: ${warning}`]
+    return warning === null ? [] : [`${escapeHidden(getContextName(cluster.context))}: ${warning}`]
   })
   if (causes.length > 0)
     return (

@@ -2,7 +2,7 @@ import { type KeyboardEvent, useEffect, useRef, useState } from 'react'
 import { rowKeyTargetProps } from '#renderer/components/table/index.ts'
 import { DataTable, StatusIcon, type Tone } from '#renderer/components/ui/index.ts'
 import { BreakableName } from '#renderer/components/view/BreakableName.tsx'
-import { commandOf } from '#renderer/platform/keys/keymap.ts'
+import { getKeyCommand } from '#renderer/platform/keys/keymap.ts'
 import { getRowForKey } from '#renderer/platform/keys/rowKeys.ts'
 import { findContextEntry, useContextLabels } from '#renderer/platform/live/index.ts'
 import styles from './Clusters.module.css'
@@ -22,7 +22,7 @@ export interface ClustersGridProps {
   readonly onSelect: (cell: SelectedCell | null) => void
 }
 
-const titles: Readonly<Record<RowKind, string>> = {
+const groupTitles: Readonly<Record<RowKind, string>> = {
   validatingPolicy: 'Validating policies',
   mutatingPolicy: 'Mutating policies',
   mutatingWebhook: 'Mutating webhooks',
@@ -39,14 +39,14 @@ export function ClustersGrid({ rows, clusters, selected, onSelect }: ClustersGri
   const getContextName = useContextLabels()
   const [cursor, setCursor] = useState({ row: 0, column: 0 })
   const tableRef = useRef<HTMLTableElement>(null)
-  const hasMoved = useRef(false)
+  const shouldFocusCursor = useRef(false)
   const position = {
     row: Math.min(cursor.row, rows.length - 1),
     column: Math.min(cursor.column, clusters.length - 1),
   }
   useEffect(() => {
-    if (!hasMoved.current) return
-    hasMoved.current = false
+    if (!shouldFocusCursor.current) return
+    shouldFocusCursor.current = false
     tableRef.current?.querySelector<HTMLElement>('td[tabindex="0"]')?.focus()
   })
   // The comparison pane shrinks the grid, so scroll the selected cell back into view.
@@ -60,14 +60,14 @@ export function ClustersGrid({ rows, clusters, selected, onSelect }: ClustersGri
       onSelect({ row: targetRow.id, context: cluster.context })
   }
   const onKeyDown = (event: KeyboardEvent) => {
-    const command = commandOf(event)
+    const command = getKeyCommand(event)
     const row = getRowForKey(command, position.row, rows.length)
     const columnDelta = command === 'ArrowLeft' ? -1 : command === 'ArrowRight' ? 1 : 0
     if (command === 'Enter' || command === ' ') selectCell(position.row, position.column)
     else if (command === 'Escape' && selected !== null) onSelect(null)
     else if (row === null && columnDelta === 0) return
     else {
-      hasMoved.current = true
+      shouldFocusCursor.current = true
       const column = Math.max(0, Math.min(clusters.length - 1, position.column + columnDelta))
       setCursor({ row: row ?? position.row, column })
     }
@@ -101,7 +101,7 @@ export function ClustersGrid({ rows, clusters, selected, onSelect }: ClustersGri
             <tbody key={kind}>
               <tr className={styles.group}>
                 <th colSpan={clusters.length + 1} scope="colgroup">
-                  {titles[kind]}
+                  {groupTitles[kind]}
                 </th>
               </tr>
               {groupRows.map(row => {

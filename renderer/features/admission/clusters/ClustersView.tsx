@@ -1,13 +1,13 @@
 import { useMemo, useState } from 'react'
 import { Banner, Button, NoMatches, SplitPane } from '#renderer/components/ui/index.ts'
-import { FilterText } from '#renderer/components/view/FilterText.tsx'
+import { TextFilter } from '#renderer/components/view/FilterText.tsx'
 import type { ContextProps } from '#renderer/components/view/props.ts'
 import viewStyles from '#renderer/components/view/View.module.css'
 import { useContextLabels, useContextList, useSessions } from '#renderer/platform/live/index.ts'
 import { addressOf, navigate } from '#renderer/routing/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { CellDetail } from './CellDetail.tsx'
-import { ClusterBanners, NoRows } from './ClusterBanners.tsx'
+import { ClusterBanners, ClustersEmptyState } from './ClusterBanners.tsx'
 import { ClustersGrid } from './ClustersGrid.tsx'
 import { compareClusters, filterComparisonRows, type SelectedCell } from './matrix.ts'
 import { describeSkippedContexts } from './sources.ts'
@@ -17,21 +17,21 @@ import { useClusterInventories } from './useClusterInventories.ts'
 export function ClustersView({ context }: ContextProps) {
   const inventories = useClusterInventories(context)
   const { clusters } = inventories
-  const entries = useContextList()?.contexts ?? []
+  const contexts = useContextList()?.contexts ?? []
   const sessions = useSessions() ?? []
   const getContextName = useContextLabels()
   const [filter, setFilter] = useState({ text: '', onlyDifferences: false })
   const [selected, setSelected] = useState<SelectedCell | null>(null)
   const rows = useMemo(() => compareClusters(clusters), [clusters])
   const visibleRows = filterComparisonRows(rows, filter)
-  const row = visibleRows.find(({ id }) => id === selected?.row) ?? null
-  const skipped = describeSkippedContexts(entries, sessions)
+  const selectedRow = visibleRows.find(({ id }) => id === selected?.row) ?? null
+  const skipped = describeSkippedContexts(contexts, sessions)
   const differenceCount = rows.filter(({ hasDifferences }) => hasDifferences).length
-  if (rows.length === 0) return <NoRows {...inventories} />
+  if (rows.length === 0) return <ClustersEmptyState {...inventories} />
   return (
     <div className={viewStyles.view}>
       <div className={viewStyles.toolbar}>
-        <FilterText
+        <TextFilter
           label="Filter policies and webhooks"
           value={filter.text}
           onChange={text => setFilter({ ...filter, text })}
@@ -46,9 +46,7 @@ export function ClustersView({ context }: ContextProps) {
         )}
         <span className={viewStyles.gap} />
         <span className={viewStyles.hint}>
-          {skipped.length > 0
-            ? `Not compared: ${skipped.join(', ')}`
-            : pluralize(clusters.length, 'context')}
+          {skipped.length > 0 ? `Not compared: ${skipped.join(', ')}` : pluralize(clusters.length, 'context')}
         </span>
         {skipped.length > 0 && <Button onPress={() => navigate(addressOf.contexts())}>Open context…</Button>}
       </div>
@@ -72,10 +70,10 @@ export function ClustersView({ context }: ContextProps) {
             <ClustersGrid rows={visibleRows} clusters={clusters} selected={selected} onSelect={setSelected} />
           }
           second={
-            row === null || selected === null ? null : (
+            selectedRow === null || selected === null ? null : (
               <CellDetail
                 key={`${selected.row} ${selected.context}`}
-                row={row}
+                row={selectedRow}
                 context={selected.context}
                 onClose={() => setSelected(null)}
               />

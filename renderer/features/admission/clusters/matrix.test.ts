@@ -154,7 +154,7 @@ it('compares Gatekeeper templates, and does not report unreadable ones as missin
     namespace: '',
     name: 't',
   }
-  const template = (constraints: string): CatalogPolicy => ({
+  const template = (constraintsDigest: string): CatalogPolicy => ({
     id: 'ConstraintTemplate/t',
     engine: 'Gatekeeper',
     kind: 'ConstraintTemplate',
@@ -166,20 +166,20 @@ it('compares Gatekeeper templates, and does not report unreadable ones as missin
     bindings: [],
     fields: [],
     problems: [],
-    tools: [],
-    digests: { spec: 'a', constraints, exceptions: 'none' },
+    supportedTools: [],
+    digests: { spec: 'a', constraints: constraintsDigest, exceptions: 'none' },
   })
-  const cluster = (context: string, catalog: Partial<PolicyCatalog>): ComparedCluster => ({
+  const clusterWithCatalog = (context: string, catalog: Partial<PolicyCatalog>): ComparedCluster => ({
     ...createCluster(context, []),
     catalog: { sources: [], policies: [], namespaces: [], ...catalog },
   })
   expect(
     getFirstRowCells(
-      cluster('a', { policies: [template('x')] }),
-      cluster('b', { policies: [template('y')] }),
-      cluster('c', {}),
-      cluster('d', { sources: [{ kind: 'ConstraintTemplate', state: 'unreadable' }] }),
-      cluster('e', { isPartial: true }),
+      clusterWithCatalog('a', { policies: [template('x')] }),
+      clusterWithCatalog('b', { policies: [template('y')] }),
+      clusterWithCatalog('c', {}),
+      clusterWithCatalog('d', { sources: [{ kind: 'ConstraintTemplate', state: 'unreadable' }] }),
+      clusterWithCatalog('e', { isPartial: true }),
     ),
   ).toEqual([
     ['reference'],

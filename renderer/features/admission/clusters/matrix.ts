@@ -3,7 +3,7 @@ import type { WebhookEntry } from '#shared/admission/inventory/webhookInventory.
 import type { Policy } from '#shared/admission/model/policies.ts'
 import { isNotInSnapshot } from '#shared/errors/index.ts'
 import type { PolicyInventory, WebhookInventory } from '#shared/ipc/index.ts'
-import type { ContextId, ObjectRef, SourceNote } from '#shared/kube/index.ts'
+import type { ContextId, ObjectRef, SourceLoadState } from '#shared/kube/index.ts'
 import { actionsOf } from '#shared/policy/catalog/catalog.ts'
 import type { CatalogPolicy, PolicyCatalog } from '#shared/policy/catalog/types.ts'
 
@@ -141,8 +141,8 @@ function buildRow(
   { kind, name, configuration, engineKind = '', fingerprints }: RowData,
   clusters: readonly ComparedCluster[],
 ): ComparisonRow {
-  const reference = clusters.find(({ context }) => fingerprints.has(context))?.context
-  const baseline = reference === undefined ? undefined : fingerprints.get(reference)
+  const referenceContext = clusters.find(({ context }) => fingerprints.has(context))?.context
+  const referenceFingerprint = referenceContext === undefined ? undefined : fingerprints.get(referenceContext)
   const cells = clusters.map((cluster): ComparisonCell => {
     const { context } = cluster
     const fingerprint = fingerprints.get(context)
@@ -155,8 +155,10 @@ function buildRow(
         differences: [],
       }
     const differences =
-      context === reference || baseline === undefined ? [] : findDifferences(fingerprint, baseline)
-    const state = context === reference ? 'reference' : differences.length === 0 ? 'same' : 'different'
+      context === referenceContext || referenceFingerprint === undefined
+        ? []
+        : findDifferences(fingerprint, referenceFingerprint)
+    const state = context === referenceContext ? 'reference' : differences.length === 0 ? 'same' : 'different'
     const displayValues = Object.values(fingerprint.fields).filter(value => value !== '')
     const { ref, related, hasParameters } = fingerprint
     return { context, state, ref, related, hasParameters, fields: displayValues, differences }
@@ -165,7 +167,7 @@ function buildRow(
   return { id, kind, name, configuration, cells, hasDifferences }
 }
 
-const sourceKinds: Readonly<Record<NativeRowKind, string>> = {
+const nativeKinds: Readonly<Record<NativeRowKind, string>> = {
   validatingPolicy: 'ValidatingAdmissionPolicy',
   mutatingPolicy: 'MutatingAdmissionPolicy',
   mutatingWebhook: 'MutatingWebhookConfiguration',
@@ -181,14 +183,14 @@ function getMissingState(
   const isEngine = kind === 'kyverno' || kind === 'gatekeeper'
   const inventory = isEngine ? catalog : kind.endsWith('Policy') ? policies : webhooks
   if (inventory === null) return 'reading'
-  const source = findSource(inventory.sources, isEngine ? engineKind : sourceKinds[kind])
+  const source = findSource(inventory.sources, isEngine ? engineKind : nativeKinds[kind])
   if (isEngine && source === undefined && catalog?.isPartial) return 'notInSnapshot'
   if (source?.state === 'loading') return 'reading'
   if (source?.state !== 'unreadable') return 'absent'
   return isNotInSnapshot(source.error) ? 'notInSnapshot' : 'unreadable'
 }
 
-function findSource(sources: readonly SourceNote[], kind: string): SourceNote | undefined {
+function findSource(sources: readonly SourceLoadState[], kind: string): SourceLoadState | undefined {
   return sources.find(source => source.kind === kind)
 }
 
@@ -221,7 +223,7 @@ function fingerprintPolicy(
   inventory: PolicyInventory | null,
 ): Fingerprint {
   const policyBindings = (inventory?.bindings ?? []).filter(({ id }) => bindings.includes(id))
-  const bindingKind = `${sourceKinds[policy.flavor === 'mutating' ? 'mutatingPolicy' : 'validatingPolicy']}Binding`
+  const bindingKind = `${nativeKinds[policy.flavor === 'mutating' ? 'mutatingPolicy' : 'validatingPolicy']}Binding`
   const isUnreadable = findSource(inventory?.sources ?? [], bindingKind)?.state === 'unreadable'
   return {
     ref,
@@ -293,19 +295,19 @@ function serialize(value: unknown): string {
   return JSON.stringify(value, (key, inner: unknown) => (key === 'isExplicit' ? undefined : inner)) ?? ''
 }
 
-function findDifferences(current: Fingerprint, baseline: Fingerprint): readonly string[] {
+function findDifferences(current: Fingerprint, referenceFingerprint: Fingerprint): readonly string[] {
   const differences = Object.keys(current.fields).flatMap(key => {
-    const [value = '', referenceValue = ''] = [current.fields[key], baseline.fields[key]]
+    const [value = '', referenceValue = ''] = [current.fields[key], referenceFingerprint.fields[key]]
     return value === referenceValue ? [] : [formatDifference(key, value, referenceValue)]
   })
   const changedFields = Object.keys(current.digests).filter(key => {
     // Empty means that the policy is unbound or the objects could not be listed.
     if (
       ['bindings', 'constraints', 'exceptions'].includes(key) &&
-      (current.digests[key] === '' || baseline.digests[key] === '')
+      (current.digests[key] === '' || referenceFingerprint.digests[key] === '')
     )
       return false
-    return current.digests[key] !== baseline.digests[key]
+    return current.digests[key] !== referenceFingerprint.digests[key]
   })
   return changedFields.length === 0 ? differences : [...differences, `different ${changedFields.join(', ')}`]
 }

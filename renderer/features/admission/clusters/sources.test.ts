@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { SourceNote } from '#shared/kube/index.ts'
+import type { SourceLoadState } from '#shared/kube/index.ts'
 import type { ComparedCluster } from './matrix.ts'
 import { describeMissingKinds, describeSkippedContexts, getStaleSince, isClusterLoading } from './sources.ts'
 
@@ -9,7 +9,7 @@ const kinds = [
   'ValidatingWebhookConfiguration',
 ]
 /** `states` overrides the load state of each of `kinds`, in order. A fourth entry applies to Namespace. */
-const createCluster = (states: readonly Partial<SourceNote>[]): ComparedCluster => {
+const createCluster = (states: readonly Partial<SourceLoadState>[]): ComparedCluster => {
   const sources = states.map((overrides, index) => ({
     kind: kinds[index] ?? 'Namespace',
     state: 'live',
@@ -21,7 +21,7 @@ const createCluster = (states: readonly Partial<SourceNote>[]): ComparedCluster 
     webhooks: { sources: sources.slice(2) },
   } as unknown as ComparedCluster
 }
-const denied = { state: 'unreadable', error: { kind: 'denied', message: 'forbidden' } } as const
+const forbidden = { state: 'unreadable', error: { kind: 'denied', message: 'forbidden' } } as const
 
 describe('cluster source status', () => {
   it('is loading until every policy and webhook kind has loaded', () => {
@@ -31,10 +31,10 @@ describe('cluster source status', () => {
   })
 
   it('reports the kinds that could not be listed', () => {
-    expect(describeMissingKinds(createCluster([{}, denied, denied]))).toBe(
+    expect(describeMissingKinds(createCluster([{}, forbidden, forbidden]))).toBe(
       'could not list ValidatingAdmissionPolicyBinding and ValidatingWebhookConfiguration objects. The missing objects are shown as unknown.',
     )
-    expect(describeMissingKinds(createCluster([{}, {}, {}, denied]))).toBeNull()
+    expect(describeMissingKinds(createCluster([{}, {}, {}, forbidden]))).toBeNull()
   })
 
   it('reports the earliest time that a kind became stale', () => {

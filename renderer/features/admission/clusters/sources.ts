@@ -1,12 +1,16 @@
 import { formatNameList } from '#shared/admission/model/format.ts'
 import { isNotInSnapshot } from '#shared/errors/index.ts'
 import type { ContextEntry, SessionState } from '#shared/ipc/index.ts'
-import type { SourceNote } from '#shared/kube/index.ts'
+import type { SourceLoadState } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import type { ComparedCluster } from './matrix.ts'
 
 /** Returns the load status of each compared kind. Namespaces and policy parameters are not compared. */
-export function getRowSources({ policies, webhooks, catalog }: ComparedCluster): readonly SourceNote[] {
+export function getLoadStatuses({
+  policies,
+  webhooks,
+  catalog,
+}: ComparedCluster): readonly SourceLoadState[] {
   const sources = [policies, webhooks, catalog].flatMap(item => item?.sources ?? [])
   return [
     ...new Map(
@@ -19,12 +23,12 @@ export function getRowSources({ policies, webhooks, catalog }: ComparedCluster):
 
 export function isClusterLoading(cluster: ComparedCluster): boolean {
   const isPending = cluster.policies === null || cluster.webhooks === null || cluster.catalog === null
-  return isPending || getRowSources(cluster).some(({ state }) => state === 'loading')
+  return isPending || getLoadStatuses(cluster).some(({ state }) => state === 'loading')
 }
 
 /** Describes the kinds that could not be listed, or returns null if the data is complete. */
 export function describeMissingKinds(cluster: ComparedCluster): string | null {
-  const unreadable = getRowSources(cluster).filter(({ state }) => state === 'unreadable')
+  const unreadable = getLoadStatuses(cluster).filter(({ state }) => state === 'unreadable')
   if (unreadable.length === 0) return null
   const kinds = formatNameList(
     unreadable.map(({ kind }) => kind),
@@ -38,7 +42,7 @@ export function describeMissingKinds(cluster: ComparedCluster): string | null {
 
 /** Returns the time (epoch ms) when the context's data became stale, or null if it is current. */
 export function getStaleSince(cluster: ComparedCluster): number | null {
-  const times = getRowSources(cluster).flatMap(({ state, since = null }) =>
+  const times = getLoadStatuses(cluster).flatMap(({ state, since = null }) =>
     state === 'stale' && since !== null ? [since] : [],
   )
   return times.length === 0 ? null : Math.min(...times)

@@ -1,5 +1,10 @@
 import { useMemo } from 'react'
-import { useIsViewActive, useReadyContexts, useStable, useStreams } from '#renderer/platform/live/index.ts'
+import {
+  useIsViewActive,
+  useReadyContexts,
+  useStableValue,
+  useStreams,
+} from '#renderer/platform/live/index.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import type { ComparedCluster } from './matrix.ts'
@@ -14,11 +19,11 @@ export interface ClusterInventories {
 /** Watches the policies and webhooks of all connected contexts, without connecting to any others. */
 export function useClusterInventories(referenceContext: ContextId): ClusterInventories {
   const isActive = useIsViewActive()
-  const openContexts = useReadyContexts()
-  const ordered = openContexts.toSorted(
+  const connectedContexts = useReadyContexts()
+  const ordered = connectedContexts.toSorted(
     (a, b) => Number(b === referenceContext) - Number(a === referenceContext),
   )
-  const contexts = useStable(JSON.stringify(ordered), ordered)
+  const contexts = useStableValue(JSON.stringify(ordered), ordered)
   const params = contexts.map(context => ({ context }))
   const policies = useStreams('admission.policies', params, isActive)
   const webhooks = useStreams('admission.webhooks', params, isActive)

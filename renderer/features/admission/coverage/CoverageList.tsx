@@ -4,7 +4,7 @@ import type { ContextProps } from '#renderer/components/view/props.ts'
 import { canApply, coverageStates } from '#shared/policy/catalog/coverage.ts'
 import type { CatalogNamespace } from '#shared/policy/catalog/types.ts'
 import styles from './Coverage.module.css'
-import { Reasons, StateLabel } from './CoverageResult.tsx'
+import { BindingReasons, StateLabel } from './CoverageResult.tsx'
 import type { CoverageRow } from './coverageRows.ts'
 
 interface CoverageListProps extends ContextProps {
@@ -17,7 +17,7 @@ interface CoverageListProps extends ContextProps {
 /** Lists the coverage of one namespace. Policies that do not apply are hidden by default. */
 export function CoverageList({ context, rows, namespace, limit = Infinity }: CoverageListProps): ReactNode {
   const [isExpanded, setIsExpanded] = useState(false)
-  const [showOthers, setShowOthers] = useState(false)
+  const [showInapplicable, setShowInapplicable] = useState(false)
   const entries = useMemo(
     () =>
       rows
@@ -26,8 +26,8 @@ export function CoverageList({ context, rows, namespace, limit = Infinity }: Cov
     [rows, namespace],
   )
   const applicable = entries.filter(({ state }) => canApply(state))
-  const otherCount = entries.length - applicable.length
-  const visibleEntries = showOthers ? entries : isExpanded ? applicable : applicable.slice(0, limit)
+  const inapplicableCount = entries.length - applicable.length
+  const visibleEntries = showInapplicable ? entries : isExpanded ? applicable : applicable.slice(0, limit)
   return (
     <>
       <ul className="small" aria-label={`Policies in ${namespace.name}`}>
@@ -39,7 +39,7 @@ export function CoverageList({ context, rows, namespace, limit = Infinity }: Cov
               <span className="note-text">
                 {[row.engine, row.resources].filter(item => item !== '' && item !== row.name).join(' · ')}
               </span>
-              <Reasons
+              <BindingReasons
                 policy={row.name}
                 context={context}
                 results={canApply(state) ? results.filter(item => canApply(item.state)) : results}
@@ -52,9 +52,9 @@ export function CoverageList({ context, rows, namespace, limit = Infinity }: Cov
         {visibleEntries.length < applicable.length && (
           <Button onPress={() => setIsExpanded(true)}>{`Show all ${applicable.length}`}</Button>
         )}
-        {otherCount > 0 && (
-          <Button variant="quiet" onPress={() => setShowOthers(!showOthers)}>
-            {`${showOthers ? 'Hide' : 'Show'} ${otherCount} exempt or not applicable`}
+        {inapplicableCount > 0 && (
+          <Button variant="quiet" onPress={() => setShowInapplicable(!showInapplicable)}>
+            {`${showInapplicable ? 'Hide' : 'Show'} ${inapplicableCount} exempt or not applicable`}
           </Button>
         )}
       </div>

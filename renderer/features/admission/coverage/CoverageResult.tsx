@@ -33,14 +33,14 @@ export function StateLabel({ state }: { readonly state: CoverageState }): ReactN
   return <MarkLabel mark={stateMarks[state]} label={stateLabels[state]} />
 }
 
-interface ReasonsProps extends ContextProps {
+interface BindingReasonsProps extends ContextProps {
   /** The policy name. If the policy's only binding has the same name, the binding name is omitted. */
   readonly policy: string
   readonly results: Coverage['results']
 }
 
 /** Explains the coverage state of each binding, one per line. */
-export function Reasons({ context, policy, results }: ReasonsProps): ReactNode {
+export function BindingReasons({ context, policy, results }: BindingReasonsProps): ReactNode {
   return results.map(({ binding, state, reason }) => (
     <div key={binding?.id ?? ''} className="underlined-links note-text">
       {binding && (results.length > 1 || binding.name !== policy) && (
@@ -49,7 +49,9 @@ export function Reasons({ context, policy, results }: ReasonsProps): ReactNode {
           {results.length > 1 ? ` (${stateLabels[state]}): ` : ': '}
         </>
       )}
-      {[reason, ...(state === 'exempt' || state === 'inactive' ? [] : (binding?.limits ?? []))].join(' ')}
+      {[reason, ...(state === 'exempt' || state === 'inactive' ? [] : (binding?.restrictions ?? []))].join(
+        ' ',
+      )}
     </div>
   ))
 }

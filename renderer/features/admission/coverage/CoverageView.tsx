@@ -3,19 +3,19 @@ import { Matrix } from '#renderer/components/matrix/Matrix.tsx'
 import { MatrixFooter } from '#renderer/components/matrix/MatrixFooter.tsx'
 import { Button, EmptyState, NoMatches } from '#renderer/components/ui/index.ts'
 import { ChoiceFilter } from '#renderer/components/view/ChoiceFilter.tsx'
-import { FilterText } from '#renderer/components/view/FilterText.tsx'
+import { TextFilter } from '#renderer/components/view/FilterText.tsx'
 import { ObjectLink } from '#renderer/components/view/ObjectLink.tsx'
-import { Pending } from '#renderer/components/view/Pending.tsx'
+import { LoadingOrError } from '#renderer/components/view/Pending.tsx'
 import type { ContextProps } from '#renderer/components/view/props.ts'
 import { SourceBanners } from '#renderer/components/view/SourceBanners.tsx'
-import view from '#renderer/components/view/View.module.css'
+import viewStyles from '#renderer/components/view/View.module.css'
 import { formatAddress, navigate } from '#renderer/routing/index.ts'
 import { coverageStates } from '#shared/policy/catalog/coverage.ts'
 import type { CatalogNamespace } from '#shared/policy/catalog/types.ts'
 import { namespaceRef } from '../namespaceRef.ts'
 import styles from './Coverage.module.css'
 import { CoverageList } from './CoverageList.tsx'
-import { Reasons, StateLabel, stateLabels, stateMarks } from './CoverageResult.tsx'
+import { BindingReasons, StateLabel, stateLabels, stateMarks } from './CoverageResult.tsx'
 import type { CoverageRow } from './coverageRows.ts'
 import { useCoverage } from './useCoverage.ts'
 
@@ -36,7 +36,7 @@ export function CoverageView({ context, namespace }: CoverageViewProps): ReactNo
     () => namespaces?.find(({ name }) => name === namespace) ?? { name: namespace, labels: null },
     [namespaces, namespace],
   )
-  if (allRows === null) return <Pending subject="coverage" error={error} />
+  if (allRows === null) return <LoadingOrError noun="coverage" error={error} />
   const openNamespace = (name: string): void =>
     navigate(formatAddress({ view: 'coverage', context, namespace: name }))
   const reset = (): void => {
@@ -44,10 +44,10 @@ export function CoverageView({ context, namespace }: CoverageViewProps): ReactNo
     setEngine('')
   }
   return (
-    <div className={view.view}>
+    <div className={viewStyles.view}>
       <SourceBanners context={context} sources={sources} error={error} />
-      <div className={view.toolbar}>
-        <FilterText label="Filter coverage" value={text} onChange={setText} />
+      <div className={viewStyles.toolbar}>
+        <TextFilter label="Filter coverage" value={text} onChange={setText} />
         <ChoiceFilter
           label="Engine:"
           choices={allRows.map(row => row.engine)}
@@ -119,7 +119,7 @@ function MatrixPane({ context, rows, namespaces, onOpenNamespace }: MatrixPanePr
     <>
       <Matrix
         label="Coverage"
-        corner="Policy or webhook"
+        cornerLabel="Policy or webhook"
         rows={rows.map(({ id, name, engine }) => ({ id, title: name, detail: engine }))}
         columns={namespaces.map(({ name }) => ({ id: name, title: name }))}
         cellAt={cell => {
@@ -134,7 +134,7 @@ function MatrixPane({ context, rows, namespaces, onOpenNamespace }: MatrixPanePr
         onOpen={({ column }) => openColumn(column)}
         onOpenColumn={openColumn}
         onOpenRow={index => navigate(rows[index]?.href ?? '')}
-        onActive={cell =>
+        onActiveChange={cell =>
           setSelection({ id: rows[cell.row]?.id ?? '', name: namespaces[cell.column]?.name ?? '' })
         }
       />
@@ -144,7 +144,7 @@ function MatrixPane({ context, rows, namespaces, onOpenNamespace }: MatrixPanePr
           <ObjectLink context={context} target={namespaceRef(namespace.name)} />{' '}
           <span className="note-text">{row.resources && `· ${row.resources}`}</span>
         </div>
-        <Reasons policy={row.name} context={context} results={results} />
+        <BindingReasons policy={row.name} context={context} results={results} />
       </MatrixFooter>
     </>
   )

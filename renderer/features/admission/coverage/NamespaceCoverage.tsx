@@ -3,7 +3,7 @@ import { Section } from '#renderer/components/ui/index.ts'
 import type { ContextProps } from '#renderer/components/view/props.ts'
 import { SourceBanners } from '#renderer/components/view/SourceBanners.tsx'
 import { formatAddress } from '#renderer/routing/index.ts'
-import { notInSnapshot } from '#shared/errors/index.ts'
+import { notInSnapshotReason } from '#shared/errors/index.ts'
 import { type KubeObject, textAt } from '#shared/kube/index.ts'
 import { toCatalogNamespace } from '#shared/policy/catalog/catalog.ts'
 import { CoverageList } from './CoverageList.tsx'
@@ -21,7 +21,7 @@ export function NamespaceCoverage({ context, object }: NamespaceCoverageProps): 
   const { rows, sources, error } = useCoverage(context)
   const namespace = useMemo(() => {
     const { name, labels } = toCatalogNamespace(object)
-    return { name, labels: textAt(object, 'status', 'phase') === notInSnapshot ? null : labels }
+    return { name, labels: textAt(object, 'status', 'phase') === notInSnapshotReason ? null : labels }
   }, [object])
   const link = (
     <a href={formatAddress({ view: 'coverage', context, namespace: namespace.name })}>Open in Coverage</a>

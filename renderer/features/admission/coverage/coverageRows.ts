@@ -3,7 +3,7 @@ import { addressOf } from '#renderer/routing/index.ts'
 import type { WebhookInventory } from '#shared/admission/inventory/webhookInventory.ts'
 import { describeResources } from '#shared/admission/model/format.ts'
 import type { ContextId } from '#shared/kube/index.ts'
-import { toListings } from '#shared/policy/catalog/catalog.ts'
+import { toListEntries } from '#shared/policy/catalog/catalog.ts'
 import { type Coverage, computeCoverage } from '#shared/policy/catalog/coverage.ts'
 import { getNamespacePodSecurity } from '#shared/policy/catalog/podSecurity.ts'
 import type { CatalogNamespace, CatalogPolicy, PolicyCatalog } from '#shared/policy/catalog/types.ts'
@@ -46,7 +46,7 @@ export function buildCoverageRows(
     },
     ...catalog.policies
       .filter(({ engine }) => engine !== podSecurity.engine)
-      .flatMap(toListings)
+      .flatMap(toListEntries)
       .sort((a, b) => (a.name < b.name ? -1 : 1))
       .map(({ key, name, policy, constraint }) =>
         createRow(

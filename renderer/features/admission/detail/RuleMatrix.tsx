@@ -1,6 +1,6 @@
 import { DataTable } from '#renderer/components/ui/index.ts'
 import type { MatrixRow } from '#shared/admission/model/format.ts'
-import { describePattern, operations } from '#shared/admission/model/rules.ts'
+import { allOperations, describePattern } from '#shared/admission/model/rules.ts'
 import styles from './RuleMatrix.module.css'
 
 export interface RuleMatrixProps {
@@ -12,7 +12,7 @@ export interface RuleMatrixProps {
 
 const columns = [
   { title: 'Resource', headerClassName: styles.resourceHeader },
-  ...operations.map(operation => ({ title: operation.toLowerCase() })),
+  ...allOperations.map(operation => ({ title: operation.toLowerCase() })),
 ]
 
 const marks = {
@@ -35,7 +35,7 @@ export function RuleMatrix({ label, rows, isExclusion = false }: RuleMatrixProps
               <span className="mono-text caption-text mono-name">{formatGroupVersion(row)}</span>
               {formatNote(row) !== '' && <span className="caption-text block">{formatNote(row)}</span>}
             </th>
-            {operations.map((operation, index) => {
+            {allOperations.map((operation, index) => {
               const { className, symbol, text } = row.matches[index] ? matchMark : marks.unmatched
               return (
                 <td key={operation} className={className}>

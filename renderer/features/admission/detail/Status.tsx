@@ -6,11 +6,11 @@ export interface StatusProps {
   readonly label: string
 }
 
-const ranks: readonly Tone[] = ['bad', 'warning', 'unknown', 'good']
+const tonesWorstFirst: readonly Tone[] = ['bad', 'warning', 'unknown', 'good']
 
 /** A table cell value that sorts the worst status first. */
 export function statusCell({ tone, label }: StatusProps): string {
-  return `${ranks.indexOf(tone)} ${label}`
+  return `${tonesWorstFirst.indexOf(tone)} ${label}`
 }
 
 export function Status({ tone, label }: StatusProps): ReactNode {

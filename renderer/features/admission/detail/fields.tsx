@@ -1,7 +1,7 @@
 import { Age } from '#renderer/components/ui/index.ts'
 import type { MatchCondition } from '#shared/admission/model/conditions.ts'
 import type { Setting } from '#shared/admission/model/setting.ts'
-import type { Writer } from '#shared/kube/index.ts'
+import type { FieldManager } from '#shared/kube/index.ts'
 import { CelExpression } from './CelExpression.tsx'
 
 interface SettingValueProps {
@@ -20,18 +20,18 @@ export function SettingValue({ setting, unit = '' }: SettingValueProps) {
 }
 
 /** Lists an object's three most recent field managers. */
-export function FieldManagers({ writers }: { readonly writers: readonly Writer[] }) {
-  if (writers.length === 0) return <span className="secondary-text">not recorded</span>
+export function FieldManagers({ managers }: { readonly managers: readonly FieldManager[] }) {
+  if (managers.length === 0) return <span className="secondary-text">not recorded</span>
   return (
     <>
-      {writers.slice(0, 3).map((writer, index) => (
-        <span key={writer.manager}>
+      {managers.slice(0, 3).map((entry, index) => (
+        <span key={entry.manager}>
           {index > 0 && ', '}
-          <span className="mono-text mono-name">{writer.manager}</span>
-          {writer.writtenAt > 0 && (
+          <span className="mono-text mono-name">{entry.manager}</span>
+          {entry.writtenAt > 0 && (
             <span className="secondary-text">
               {' '}
-              <Age since={writer.writtenAt} /> ago
+              <Age since={entry.writtenAt} /> ago
             </span>
           )}
         </span>

@@ -4,11 +4,11 @@ import type { ContextProps } from '#renderer/components/view/props.ts'
 import { addressOf, navigate } from '#renderer/routing/index.ts'
 import { checkTexts } from '#shared/admission/findings/texts/index.ts'
 import type { FindingObject, FindingRow } from '#shared/admission/findings/types.ts'
-import { visibleText } from '#shared/kube/index.ts'
+import { escapeHidden } from '#shared/kube/index.ts'
 import { CodeText } from '../detail/CodeText.tsx'
 import styles from './Findings.module.css'
 import { FixLines } from './FixLines.tsx'
-import { getFindingSubject, getSeverityTone, severityLabels } from './findingsModel.ts'
+import { getFindingTargetName, getSeverityTone, severityLabels } from './findingsModel.ts'
 
 export interface FindingDetailProps extends ContextProps {
   readonly row: FindingRow
@@ -33,7 +33,7 @@ export function FindingDetail({ context, row, selectedKey }: FindingDetailProps)
           label={`Finding ${row.members.findIndex(({ key }) => key === finding.key) + 1} of ${row.members.length}:`}
           options={row.members.map(member => ({
             id: member.key,
-            label: visibleText(getFindingSubject(member)),
+            label: escapeHidden(getFindingTargetName(member)),
             detail: member.objects[0]?.field ?? '',
           }))}
           value={finding.key}

@@ -2,15 +2,20 @@ import { type KeyboardEvent, type ReactNode, useEffect, useRef } from 'react'
 import { rowKeyTargetProps } from '#renderer/components/table/index.ts'
 import { Chip, StatusIcon } from '#renderer/components/ui/index.ts'
 import { BreakableName } from '#renderer/components/view/BreakableName.tsx'
-import { commandOf } from '#renderer/platform/keys/keymap.ts'
+import { getKeyCommand } from '#renderer/platform/keys/keymap.ts'
 import { getRowForKey } from '#renderer/platform/keys/rowKeys.ts'
 import type { Finding, FindingRow } from '#shared/admission/findings/types.ts'
 import styles from './Findings.module.css'
-import { getFindingSubject, getSeverityTone, severityDescriptions, severityLabels } from './findingsModel.ts'
+import {
+  getFindingTargetName,
+  getSeverityTone,
+  severityDescriptions,
+  severityLabels,
+} from './findingsModel.ts'
 
 export interface FindingListProps {
   readonly findings: readonly FindingRow[]
-  readonly selected: string
+  readonly selectedKey: string
   readonly onSelect: (key: string) => void
   /** Notes about skipped checks, shown below the list. */
   readonly notes: readonly string[]
@@ -19,29 +24,29 @@ export interface FindingListProps {
 }
 
 /** Lists findings, grouped by severity. Supports navigation with the arrow keys, `j`, `k`, `g` and `G`. */
-export function FindingList({ findings, selected, onSelect, notes, action }: FindingListProps) {
-  const list = useRef<HTMLDivElement>(null)
-  const hasMoved = useRef(false)
+export function FindingList({ findings, selectedKey, onSelect, notes, action }: FindingListProps) {
+  const listRef = useRef<HTMLDivElement>(null)
+  const shouldFocusRef = useRef(false)
   useEffect(() => {
-    const option = list.current?.querySelector<HTMLElement>(`[data-finding="${CSS.escape(selected)}"]`)
-    if (hasMoved.current) option?.focus({ preventScroll: true })
-    hasMoved.current = false
+    const option = listRef.current?.querySelector<HTMLElement>(`[data-finding="${CSS.escape(selectedKey)}"]`)
+    if (shouldFocusRef.current) option?.focus({ preventScroll: true })
+    shouldFocusRef.current = false
     option?.scrollIntoView({ block: 'nearest' })
-  }, [selected])
+  }, [selectedKey])
   const onKeyDown = (event: KeyboardEvent) => {
-    const command = commandOf(event)
-    const index = findings.findIndex(({ key }) => key === selected)
+    const command = getKeyCommand(event)
+    const index = findings.findIndex(({ key }) => key === selectedKey)
     const next = findings[getRowForKey(command, index, findings.length) ?? -1]
     if (next === undefined) return
     event.preventDefault()
     event.stopPropagation()
-    hasMoved.current = true
+    shouldFocusRef.current = true
     onSelect(next.key)
   }
   return (
     <div className={styles.list}>
       <div
-        ref={list}
+        ref={listRef}
         className={styles.options}
         role="listbox"
         aria-label="Findings"
@@ -56,16 +61,16 @@ export function FindingList({ findings, selected, onSelect, notes, action }: Fin
             aria-label={`${severityLabels[severity]}: ${severityDescriptions[severity]}`}
           >
             <div className={styles.groupHeader} role="presentation">
-              <SeverityMark severity={severity} />
+              <SeverityIcon severity={severity} />
               <span className="strong">{severityLabels[severity]}</span>
               <span className="secondary-text tabular">{group.flatMap(({ members }) => members).length}</span>
               <span className="truncated secondary-text">{severityDescriptions[severity]}</span>
             </div>
             {group.map(finding => (
-              <Row
+              <FindingOption
                 key={finding.key}
                 finding={finding}
-                isSelected={finding.key === selected}
+                isSelected={finding.key === selectedKey}
                 onSelect={onSelect}
               />
             ))}
@@ -84,21 +89,21 @@ export function FindingList({ findings, selected, onSelect, notes, action }: Fin
   )
 }
 
-function SeverityMark({ severity }: { readonly severity: Finding['severity'] }) {
+function SeverityIcon({ severity }: { readonly severity: Finding['severity'] }) {
   const tone = getSeverityTone(severity)
   return tone === undefined ? null : <StatusIcon tone={tone} />
 }
 
-interface RowProps {
+interface FindingOptionProps {
   readonly finding: FindingRow
   readonly isSelected: boolean
   readonly onSelect: (key: string) => void
 }
 
-function Row({ finding, isSelected, onSelect }: RowProps) {
+function FindingOption({ finding, isSelected, onSelect }: FindingOptionProps) {
   const { key, title, objects, members } = finding
   const [first, ...others] = objects
-  const names = [...new Set(members.map(getFindingSubject))]
+  const names = [...new Set(members.map(getFindingTargetName))]
   const name = names.length > 2 ? `${names[0]} and ${names.length - 1} more` : names.join(', ')
   return (
     // biome-ignore lint/a11y/useKeyWithClickEvents: the parent list handles keyboard events

@@ -8,8 +8,8 @@ import {
   SplitPane,
   Tabs,
 } from '#renderer/components/ui/index.ts'
-import { FilterText } from '#renderer/components/view/FilterText.tsx'
-import { Pending } from '#renderer/components/view/Pending.tsx'
+import { TextFilter } from '#renderer/components/view/FilterText.tsx'
+import { LoadingOrError } from '#renderer/components/view/Pending.tsx'
 import type { ContextProps } from '#renderer/components/view/props.ts'
 import { SourceBanners } from '#renderer/components/view/SourceBanners.tsx'
 import { ToggleChip } from '#renderer/components/view/ToggleChip.tsx'
@@ -49,7 +49,7 @@ export function FindingsView({ context, finding }: FindingsViewProps) {
   const { value, error } = useFindings(context)
   const [tab, setTab] = useState<Tab>('findings')
   if (value === null) {
-    return <Pending subject="findings" loadingTitle="Checking admission configuration…" error={error} />
+    return <LoadingOrError noun="findings" loadingTitle="Checking admission configuration…" error={error} />
   }
   // If nothing was loaded, each tab's empty state lists the load errors instead of a banner.
   const isEmpty = value.webhooks.length + value.policies.length + value.findings.length === 0
@@ -71,7 +71,7 @@ export function FindingsView({ context, finding }: FindingsViewProps) {
         selected={tab}
         onSelect={id => setTab(id === 'engines' ? id : 'findings')}
       >
-        {tab === 'findings' && <FindingsTab context={context} view={value} selectedKey={finding} />}
+        {tab === 'findings' && <FindingsTab context={context} result={value} selectedKey={finding} />}
         {tab === 'engines' && (
           <Engines
             context={context}
@@ -90,20 +90,20 @@ function Count({ count }: { readonly count: number }) {
 }
 
 interface FindingsTabProps extends ContextProps {
-  readonly view: FindingsResult
+  readonly result: FindingsResult
   readonly selectedKey: string
 }
 
-function FindingsTab({ context, view, selectedKey }: FindingsTabProps) {
+function FindingsTab({ context, result, selectedKey }: FindingsTabProps) {
   const [filter, setFilter] = useState(noFilter)
-  const rows = useMemo(() => groupFindings(filterFindings(view, filter)), [view, filter])
+  const rows = useMemo(() => groupFindings(filterFindings(result, filter)), [result, filter])
   const selected =
     rows.find(({ members }) => members.some(({ key }) => key === selectedKey)) ?? rows[0] ?? null
   const select = (key: string) => navigate(addressOf.findings(context, key), { replace: true })
-  if (view.findings.length === 0) return <NoFindings context={context} view={view} />
+  if (result.findings.length === 0) return <NoFindings context={context} result={result} />
   return (
     <>
-      <Toolbar view={view} filter={filter} onChange={setFilter} />
+      <Toolbar result={result} filter={filter} onChange={setFilter} />
       {selected === null ? (
         <NoMatches title="No findings match the filter" onReset={() => setFilter(noFilter)} />
       ) : (
@@ -115,10 +115,10 @@ function FindingsTab({ context, view, selectedKey }: FindingsTabProps) {
           first={
             <FindingList
               findings={rows}
-              selected={selected.key}
+              selectedKey={selected.key}
               onSelect={select}
-              notes={getScopeNotes(view)}
-              action={<ReadSecretsButton context={context} view={view} />}
+              notes={getScopeNotes(result)}
+              action={<ReadSecretsButton context={context} result={result} />}
             />
           }
           second={
@@ -131,17 +131,17 @@ function FindingsTab({ context, view, selectedKey }: FindingsTabProps) {
 }
 
 interface ToolbarProps {
-  readonly view: FindingsResult
+  readonly result: FindingsResult
   readonly filter: FindingFilter
   readonly onChange: (filter: FindingFilter) => void
 }
 
-function Toolbar({ view, filter, onChange }: ToolbarProps) {
-  const field = fieldProps(filter, onChange)
-  const counts = countBySeverity(filterFindings(view, { ...filter, severity: null }))
+function Toolbar({ result, filter, onChange }: ToolbarProps) {
+  const bindField = fieldProps(filter, onChange)
+  const counts = countBySeverity(filterFindings(result, { ...filter, severity: null }))
   return (
     <div className={viewStyles.toolbar}>
-      <FilterText label="Filter findings" {...field('text')} />
+      <TextFilter label="Filter findings" {...bindField('text')} />
       {severities.map(severity => {
         if (counts[severity] === 0 && filter.severity !== severity) return null
         const isPressed = filter.severity === severity
@@ -156,23 +156,23 @@ function Toolbar({ view, filter, onChange }: ToolbarProps) {
           </ToggleChip>
         )
       })}
-      {view.engines.length > 0 && (
+      {result.engines.length > 0 && (
         <Select
           label="Engine:"
-          options={[{ id: '', label: 'any' }, ...view.engines.map(({ id, name }) => ({ id, label: name }))]}
-          {...field('engine')}
+          options={[{ id: '', label: 'any' }, ...result.engines.map(({ id, name }) => ({ id, label: name }))]}
+          {...bindField('engine')}
         />
       )}
       <span className={viewStyles.gap} />
-      <span className={viewStyles.hint}>{formatProgress(view)}</span>
+      <span className={viewStyles.hint}>{formatProgress(result)}</span>
     </div>
   )
 }
 
 /** Returns notes about which checks ran and which were skipped or incomplete. */
-function getScopeNotes(view: FindingsResult): readonly string[] {
-  const { notes, omitted, sources } = view
-  const extraChecks = formatExtraChecks(view)
+function getScopeNotes(result: FindingsResult): readonly string[] {
+  const { notes, omitted, sources } = result
+  const extraChecks = formatExtraChecks(result)
   const notServed = sources.filter(({ state }) => state === 'notServed').map(({ kind }) => kind)
   return [
     ...(omitted > 0
@@ -185,29 +185,29 @@ function getScopeNotes(view: FindingsResult): readonly string[] {
 }
 
 /** Distinguishes a clean result from an incomplete check. */
-function NoFindings({ context, view }: { readonly context: ContextId; readonly view: FindingsResult }) {
-  const unreadable = view.sources.filter(({ state }) => state === 'unreadable')
-  if (view.pendingCount > 0 || view.sources.some(({ state }) => state === 'loading'))
-    return <EmptyState title="Checking admission configuration…" detail={formatProgress(view)} />
+function NoFindings({ context, result }: { readonly context: ContextId; readonly result: FindingsResult }) {
+  const unreadable = result.sources.filter(({ state }) => state === 'unreadable')
+  if (result.pendingCount > 0 || result.sources.some(({ state }) => state === 'loading'))
+    return <EmptyState title="Checking admission configuration…" detail={formatProgress(result)} />
   if (unreadable.length > 0)
     return (
       <EmptyState
         tone="unknown"
         title="Check incomplete"
         detail="Some resources could not be loaded, so they may have problems that are not shown."
-        causes={formatLoadErrors(view)}
+        causes={formatLoadErrors(result)}
       />
     )
   return (
     <EmptyState
       tone="good"
       title="No findings"
-      actions={<ReadSecretsButton context={context} view={view} />}
+      actions={<ReadSecretsButton context={context} result={result} />}
       detail={
         <>
           Checked webhooks, policies, bindings, parameters, Services and CA bundles. This list updates
           automatically.{' '}
-          {getScopeNotes(view).map(note => (
+          {getScopeNotes(result).map(note => (
             <span key={note} className={styles.note}>
               {' '}
               {note}{' '}

@@ -4,15 +4,15 @@ import type { FixDiff } from '#shared/admission/findings/types.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import styles from './FixLines.module.css'
 import { ReviewFixButton } from './ReviewFixButton.tsx'
-import { computeTextDiff, foldText, formatTextDiff, type TextLine } from './textDiff.ts'
+import { computeTextDiff, foldUnchangedLines, formatTextDiff, type TextDiffLine } from './textDiff.ts'
 
 /** Shows a suggested fix as a YAML diff that can be copied. */
 export function FixLines({ context, diff }: { readonly context: ContextId; readonly diff: FixDiff }) {
   const [isExpanded, setIsExpanded] = useState(false)
   const { object, before, after } = diff
   const lines = useMemo(() => computeTextDiff(before, after), [before, after])
-  const parts = useMemo(
-    () => (isExpanded ? [{ type: 'lines' as const, lines }] : foldText(lines)),
+  const chunks = useMemo(
+    () => (isExpanded ? [{ type: 'lines' as const, lines }] : foldUnchangedLines(lines)),
     [lines, isExpanded],
   )
   const qualifiedName =
@@ -36,17 +36,17 @@ export function FixLines({ context, diff }: { readonly context: ContextId; reado
       </div>
       <ScrollRegion className={styles.lines} aria-label={`Changes to ${name}`}>
         <div className={styles.content}>
-          {parts.map((part, index) =>
-            part.type === 'fold' ? (
+          {chunks.map((chunk, index) =>
+            chunk.type === 'fold' ? (
               // biome-ignore lint/suspicious/noArrayIndexKey: diff chunks have no stable ID
               <div key={index} className={styles.fold}>
                 <Button variant="quiet" onPress={() => setIsExpanded(true)}>
-                  {`▸ ${part.count} unchanged lines`}
+                  {`▸ ${chunk.count} unchanged lines`}
                 </Button>
               </div>
             ) : (
               // biome-ignore lint/suspicious/noArrayIndexKey: diff chunks have no stable ID
-              <Lines key={index} lines={part.lines} />
+              <DiffLines key={index} lines={chunk.lines} />
             ),
           )}
         </div>
@@ -61,7 +61,7 @@ export function FixLines({ context, diff }: { readonly context: ContextId; reado
 const signs = { same: ' ', removed: '−', added: '+' } as const
 const screenReaderLabels = { same: '', removed: 'removed', added: 'added' } as const
 
-function Lines({ lines }: { readonly lines: readonly TextLine[] }) {
+function DiffLines({ lines }: { readonly lines: readonly TextDiffLine[] }) {
   return lines.map(({ kind, text }, index) => (
     // biome-ignore lint/suspicious/noArrayIndexKey: lines are not unique
     <div key={index} className={`${styles.line} ${styles[kind]}`}>

@@ -4,11 +4,11 @@ import { readSecretsForFindings } from '#renderer/platform/live/index.ts'
 import type { FindingsView } from '#shared/ipc/index.ts'
 
 export interface ReadSecretsButtonProps extends ContextProps {
-  readonly view: FindingsView
+  readonly result: FindingsView
 }
 
 /** Opts in to reading the Secrets that contain serving certificates, until the context is closed. */
-export function ReadSecretsButton({ context, view }: ReadSecretsButtonProps) {
-  if (view.readSecrets || view.webhooks.length === 0) return null
+export function ReadSecretsButton({ context, result }: ReadSecretsButtonProps) {
+  if (result.readSecrets || result.webhooks.length === 0) return null
   return <Button onPress={() => readSecretsForFindings(context)}>Read serving certificates</Button>
 }

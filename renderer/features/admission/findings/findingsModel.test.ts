@@ -10,7 +10,7 @@ import {
   noFilter,
 } from './findingsModel.ts'
 
-const object = (name: string, version = 'v1') => ({
+const webhookConfiguration = (name: string, version = 'v1') => ({
   kind: 'ValidatingWebhookConfiguration',
   ref: {
     resource: { group: 'admissionregistration.k8s.io', version, resource: 'validatingwebhookconfigurations' },
@@ -24,7 +24,7 @@ const finding = (key: string, severity: Finding['severity'], name: string): Find
   key,
   severity,
   title: 'Service not found',
-  objects: [object(name)],
+  objects: [webhookConfiguration(name)],
   evidence: [`Service platform/${name} was not found.`],
   why: '',
   fix: { words: '' }, // `words` is the description of the fix.
@@ -46,7 +46,7 @@ const view: FindingsView = {
       name: 'Kyverno',
       purpose: '',
       recognizedBy: '',
-      objects: [object('kyverno', 'v1beta1')],
+      objects: [webhookConfiguration('kyverno', 'v1beta1')],
       sources: [],
     },
   ],
@@ -91,8 +91,12 @@ describe('findings', () => {
 })
 
 it('lists forbidden kinds on one line and other errors separately', () => {
-  const source = (kind: string, error: 'denied' | 'serverFault') =>
+  const unreadableSource = (kind: string, error: 'denied' | 'serverFault') =>
     ({ kind, state: 'unreadable', error: { kind: error, message: 'm' } }) as const
-  const sources = [source('A', 'denied'), source('B', 'serverFault'), source('C', 'denied')]
+  const sources = [
+    unreadableSource('A', 'denied'),
+    unreadableSource('B', 'serverFault'),
+    unreadableSource('C', 'denied'),
+  ]
   expect(formatLoadErrors({ ...view, sources })).toEqual(['No permission to list A, C.', 'B: m'])
 })

@@ -49,7 +49,7 @@ export function filterFindings(
     if (engineKeys !== null && !finding.objects.some(({ ref }) => engineKeys.has(keyOf(ref)))) return false
     if (terms.length === 0) return true
     const haystack = toSearchText(finding)
-    return terms.every(word => haystack.includes(word))
+    return terms.every(term => haystack.includes(term))
   })
 }
 
@@ -101,19 +101,22 @@ export function formatExtraChecks({
     ...(options.readSecrets || options.probeServers ? ['serving certificates'] : []),
   ]
   const list = formatNameList(parts, Infinity)
-  const missing = metrics.state === 'unreadable' ? ` Metrics unavailable: ${metrics.error.message}` : ''
-  return `Also checked: ${list}.${missing}`
+  const metricsError = metrics.state === 'unreadable' ? ` Metrics unavailable: ${metrics.error.message}` : ''
+  return `Also checked: ${list}.${metricsError}`
 }
 
 /** Returns one line for all forbidden kinds and one line for each other load error. */
 export function formatLoadErrors({ sources }: FindingsView): readonly string[] {
   const unreadable = sources.filter(({ state }) => state === 'unreadable')
-  const denied = unreadable.filter(({ error }) => error?.kind === 'denied').map(({ kind }) => kind)
+  const forbidden = unreadable.filter(({ error }) => error?.kind === 'denied').map(({ kind }) => kind)
   const others = unreadable
     .filter(({ error }) => error?.kind !== 'denied')
     .map(({ kind, error }) => `${kind}: ${error?.message ?? 'could not be loaded.'}`)
-  return [...(denied.length > 0 ? [`No permission to list ${denied.join(', ')}.`] : []), ...new Set(others)]
+  return [
+    ...(forbidden.length > 0 ? [`No permission to list ${forbidden.join(', ')}.`] : []),
+    ...new Set(others),
+  ]
 }
 
-export const getFindingSubject = ({ objects: [first] }: Finding): string =>
+export const getFindingTargetName = ({ objects: [first] }: Finding): string =>
   [first?.ref.namespace, first?.ref.name].filter(Boolean).join('/')

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import { computeTextDiff, foldText, formatTextDiff } from './textDiff.ts'
+import { computeTextDiff, foldUnchangedLines, formatTextDiff } from './textDiff.ts'
 
-const compactDiff = (before: string, after: string) =>
+const describeDiff = (before: string, after: string) =>
   computeTextDiff(before, after).map(({ kind, text }) => `${kind} ${text}`)
 
 describe('textDiff', () => {
@@ -13,7 +13,7 @@ describe('textDiff', () => {
     ['a\nb\nc\nd\n', 'a\nc\nx\nd\n', ['same a', 'removed b', 'same c', 'added x', 'same d']],
     ['b\nb\n', 'b\nb\nb\n', ['same b', 'same b', 'added b']],
   ])('diffs %j and %j line by line', (before, after, lines) => {
-    expect(compactDiff(before, after)).toEqual(lines)
+    expect(describeDiff(before, after)).toEqual(lines)
   })
 
   it('diffs 20,000-line texts without losing lines', () => {
@@ -27,7 +27,7 @@ describe('textDiff', () => {
 it('folds unchanged lines that are far from a change', () => {
   const before = Array.from({ length: 20 }, (_, index) => `line ${index}`)
   const after = before.with(10, 'other')
-  const parts = foldText(computeTextDiff(before.join('\n'), after.join('\n')))
+  const parts = foldUnchangedLines(computeTextDiff(before.join('\n'), after.join('\n')))
   expect(
     parts.map(part => (part.type === 'fold' ? `${part.count} folded` : `${part.lines.length} shown`)),
   ).toEqual(['7 folded', '8 shown', '6 folded'])

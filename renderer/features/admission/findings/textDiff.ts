@@ -1,4 +1,4 @@
-export interface TextLine {
+export interface TextDiffLine {
   readonly kind: 'same' | 'removed' | 'added'
   readonly text: string
 }
@@ -7,23 +7,24 @@ export interface TextLine {
 const maxLcsLines = 1500
 
 /** Computes a line diff of two texts. */
-export function computeTextDiff(before: string, after: string): readonly TextLine[] {
+export function computeTextDiff(before: string, after: string): readonly TextDiffLine[] {
   const [oldLines, newLines] = [splitLines(before), splitLines(after)]
   const minLength = Math.min(oldLines.length, newLines.length)
-  let start = 0
-  while (start < minLength && oldLines[start] === newLines[start]) start++
+  let prefixLength = 0
+  while (prefixLength < minLength && oldLines[prefixLength] === newLines[prefixLength]) prefixLength++
   let suffixLength = 0
   while (
-    suffixLength < minLength - start &&
+    suffixLength < minLength - prefixLength &&
     oldLines[oldLines.length - 1 - suffixLength] === newLines[newLines.length - 1 - suffixLength]
   )
     suffixLength++
-  const toUnchanged = (lines: readonly string[]) => lines.map((text): TextLine => ({ kind: 'same', text }))
+  const toUnchanged = (lines: readonly string[]) =>
+    lines.map((text): TextDiffLine => ({ kind: 'same', text }))
   return [
-    ...toUnchanged(oldLines.slice(0, start)),
+    ...toUnchanged(oldLines.slice(0, prefixLength)),
     ...diffChangedRegion(
-      oldLines.slice(start, oldLines.length - suffixLength),
-      newLines.slice(start, newLines.length - suffixLength),
+      oldLines.slice(prefixLength, oldLines.length - suffixLength),
+      newLines.slice(prefixLength, newLines.length - suffixLength),
     ),
     ...toUnchanged(oldLines.slice(oldLines.length - suffixLength)),
   ]
@@ -37,9 +38,12 @@ function splitLines(text: string): readonly string[] {
 }
 
 /** Diffs the changed region using the longest common subsequence (LCS). */
-function diffChangedRegion(oldLines: readonly string[], newLines: readonly string[]): readonly TextLine[] {
+function diffChangedRegion(
+  oldLines: readonly string[],
+  newLines: readonly string[],
+): readonly TextDiffLine[] {
   const lengths = oldLines.length + newLines.length > maxLcsLines ? null : buildLcsTable(oldLines, newLines)
-  const lines: TextLine[] = []
+  const lines: TextDiffLine[] = []
   let [oldIndex, newIndex] = [0, 0]
   while (lengths !== null && oldIndex < oldLines.length && newIndex < newLines.length) {
     if (oldLines[oldIndex] === newLines[newIndex]) {
@@ -52,8 +56,8 @@ function diffChangedRegion(oldLines: readonly string[], newLines: readonly strin
   }
   return [
     ...lines,
-    ...oldLines.slice(oldIndex).map((text): TextLine => ({ kind: 'removed', text })),
-    ...newLines.slice(newIndex).map((text): TextLine => ({ kind: 'added', text })),
+    ...oldLines.slice(oldIndex).map((text): TextDiffLine => ({ kind: 'removed', text })),
+    ...newLines.slice(newIndex).map((text): TextDiffLine => ({ kind: 'added', text })),
   ]
 }
 
@@ -74,38 +78,38 @@ function buildLcsTable(oldLines: readonly string[], newLines: readonly string[])
 /** The number of unchanged lines shown around each change. */
 const contextLines = 3
 
-export type TextPart =
-  | { readonly type: 'lines'; readonly lines: readonly TextLine[] }
+export type DiffChunk =
+  | { readonly type: 'lines'; readonly lines: readonly TextDiffLine[] }
   | { readonly type: 'fold'; readonly count: number }
 
 /** Collapses runs of unchanged lines that are not near a change. */
-export function foldText(lines: readonly TextLine[]): readonly TextPart[] {
+export function foldUnchangedLines(lines: readonly TextDiffLine[]): readonly DiffChunk[] {
   const nearChange = lines.map((_, index) =>
     lines
       .slice(Math.max(0, index - contextLines), index + contextLines + 1)
       .some(({ kind }) => kind !== 'same'),
   )
-  const parts: TextPart[] = []
+  const chunks: DiffChunk[] = []
   for (let index = 0; index < lines.length; ) {
     const isNear = nearChange[index] === true
     let end = index
     while (end < lines.length && (nearChange[end] === true) === isNear) end++
     // Folding a single line would save no space.
     const isVisible = isNear || end - index < 2
-    const last = parts.at(-1)
-    const chunk = lines.slice(index, end)
-    if (!isVisible) parts.push({ type: 'fold', count: end - index })
+    const last = chunks.at(-1)
+    const run = lines.slice(index, end)
+    if (!isVisible) chunks.push({ type: 'fold', count: end - index })
     else if (last?.type === 'lines')
-      parts[parts.length - 1] = { type: 'lines', lines: [...last.lines, ...chunk] }
-    else parts.push({ type: 'lines', lines: chunk })
+      chunks[chunks.length - 1] = { type: 'lines', lines: [...last.lines, ...run] }
+    else chunks.push({ type: 'lines', lines: run })
     index = end
   }
-  return parts
+  return chunks
 }
 
 const signs = { same: ' ', removed: '-', added: '+' } as const
 
 /** Formats the lines with unified diff prefixes. */
-export function formatTextDiff(name: string, lines: readonly TextLine[]): string {
+export function formatTextDiff(name: string, lines: readonly TextDiffLine[]): string {
   return [`--- ${name}`, `+++ ${name}`, ...lines.map(({ kind, text }) => signs[kind] + text), ''].join('\n')
 }

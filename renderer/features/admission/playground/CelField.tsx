@@ -10,7 +10,7 @@ import {
 } from '#shared/ipc/index.ts'
 import { CelEditor, type CursorValue, noOverlay, type Overlay } from './editor.ts'
 import { formatEvaluationError, stripErrorPrefix } from './evaluationErrors.ts'
-import { formatLineHints, getIssueMarks, getLineHints, getValueParts } from './hints.ts'
+import { formatLineHints, getIssueMarks, getLineHints, getSubexpressions } from './hints.ts'
 import styles from './Playground.module.css'
 
 export interface CelFieldProps {
@@ -31,46 +31,46 @@ const noFunctions: readonly KnownFunction[] = []
 /** The Playground editor, with the value at the cursor shown below it. */
 export function CelField(props: CelFieldProps) {
   const { type, text, expressions } = props
-  const container = useRef<HTMLDivElement>(null)
-  const editor = useRef<CelEditor | null>(null)
-  const [value, setValue] = useState<CursorValue | null>(null)
+  const containerRef = useRef<HTMLDivElement>(null)
+  const editorRef = useRef<CelEditor | null>(null)
+  const [cursor, setCursor] = useState<CursorValue | null>(null)
   const functions = useCall('admission.functions', { minor: props.minor }).value ?? noFunctions
   const variables = useMemo(() => (type === 'policy' ? parseVariableNames(text) : []), [type, text])
   const latest = useLatest({ ...props, functions, variables })
   const editorSettings = useSettings()?.editor ?? defaultSettings.editor
   useEffect(() => {
-    if (container.current === null) return
-    const instance = new CelEditor(container.current, {
+    if (containerRef.current === null) return
+    const instance = new CelEditor(containerRef.current, {
       label: type === 'policy' ? 'Policy' : 'Expression',
       type,
       text: latest.current.text,
       placeholder: placeholders[type],
       onChange: next => latest.current.onChange(next),
-      onValue: setValue,
+      onCursorValue: setCursor,
       completions: () => latest.current,
     })
-    editor.current = instance
+    editorRef.current = instance
     // Focus an empty editor. Retry once, because the control that opened it may briefly keep focus.
     const focusIfEmpty = () => {
-      if (latest.current.text === '' && isFocusFree()) instance.focus()
+      if (latest.current.text === '' && isNothingFocused()) instance.focus()
     }
     focusIfEmpty()
     const timer = setTimeout(focusIfEmpty, 250)
     return () => {
       clearTimeout(timer)
-      editor.current = null
+      editorRef.current = null
       instance.destroy()
     }
   }, [type])
-  useEffect(() => editor.current?.setText(text), [text])
-  useEffect(() => editor.current?.applySettings(editorSettings), [editorSettings])
+  useEffect(() => editorRef.current?.setText(text), [text])
+  useEffect(() => editorRef.current?.applySettings(editorSettings), [editorSettings])
   const overlay = useMemo(() => buildOverlay(type, text, expressions), [type, text, expressions])
-  useEffect(() => editor.current?.setOverlay(overlay), [overlay])
+  useEffect(() => editorRef.current?.setOverlay(overlay), [overlay])
   return (
     <div className="pane">
-      <div ref={container} className="editor-area" />
+      <div ref={containerRef} className="editor-area" />
       <p className={styles.cursorValue} aria-label="Value at the cursor" role="note">
-        {value === null ? (
+        {cursor === null ? (
           <span className="secondary-text">
             {overlay === noOverlay
               ? 'Press Ctrl+Space for suggestions'
@@ -78,10 +78,10 @@ export function CelField(props: CelFieldProps) {
           </span>
         ) : (
           <>
-            <code>{value.name}</code>
-            <span className="secondary-text">{value.isError ? 'fails:' : '='}</span>
-            <code className={value.isError ? styles.cursorError : styles.cursorResult}>
-              {value.isError ? formatCursorError(value, expressions, props.schema) : value.value}
+            <code>{cursor.source}</code>
+            <span className="secondary-text">{cursor.isError ? 'fails:' : '='}</span>
+            <code className={cursor.isError ? styles.cursorError : styles.cursorResult}>
+              {cursor.isError ? formatCursorError(cursor, expressions, props.schema) : cursor.value}
             </code>
           </>
         )}
@@ -90,7 +90,7 @@ export function CelField(props: CelFieldProps) {
   )
 }
 
-function isFocusFree(): boolean {
+function isNothingFocused(): boolean {
   const { activeElement } = document
   return (
     activeElement === null || activeElement === document.body || activeElement.matches('[data-view-active]')
@@ -132,8 +132,8 @@ function buildOverlay(
   })
   return {
     issues: located.flatMap(({ expression, location }) => getIssueMarks(expression, location)),
-    parts: located.flatMap(({ expression, location }) => getValueParts(expression, location)),
-    lines: formatLineHints(
+    subexpressions: located.flatMap(({ expression, location }) => getSubexpressions(expression, location)),
+    lineHints: formatLineHints(
       text,
       located.flatMap(({ expression, location }) => getLineHints(expression, location)),
     ),

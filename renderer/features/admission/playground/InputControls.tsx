@@ -11,7 +11,7 @@ export interface InputControlsProps extends ContextProps {
   readonly onQueryChange: (patch: Partial<AdmissionQuery>) => void
 }
 
-const types = [
+const inputTypes = [
   { id: 'expression', label: 'expression' },
   { id: 'policy', label: 'policy' },
 ] as const
@@ -23,9 +23,9 @@ export function InputControls({ context, input, onInputChange, onQueryChange }: 
   const importPolicy = (id: string) => {
     const entry = policies.find(policy => policy.id === id)
     onInputChange({ type: 'policy', text: '', from: id })
-    const [first] = getExampleRequests(entry?.policy.match.rules ?? [], discovery, 1)
-    if (first === undefined) return
-    const { operation, info, subresource } = first
+    const [example] = getExampleRequests(entry?.policy.match.rules ?? [], discovery, 1)
+    if (example === undefined) return
+    const { operation, info, subresource } = example
     const resource = toResource(info)
     onQueryChange({ operation, resource, subresource, name: '' })
   }
@@ -33,7 +33,7 @@ export function InputControls({ context, input, onInputChange, onQueryChange }: 
     <>
       <Select
         label="Input"
-        options={types}
+        options={inputTypes}
         value={input.type}
         onChange={type => onInputChange({ type, text: '', from: '' })}
       />

@@ -6,7 +6,7 @@ import viewStyles from '#renderer/components/view/View.module.css'
 import { useContextEntry, useDiscovery, useSchema, useSession } from '#renderer/platform/live/index.ts'
 import type { AdmissionQuery, PlaygroundParams } from '#renderer/routing/index.ts'
 import type { Discovery, KindSchema } from '#shared/ipc/index.ts'
-import { apiVersionOf, type ContextId, minorOf } from '#shared/kube/index.ts'
+import { apiVersionOf, type ContextId, getMinorOrNewest } from '#shared/kube/index.ts'
 import { RequestBar } from '../trace/RequestBar.tsx'
 import { findResourceInfo, type ResolvedRequest, resolveRequest } from '../trace/resolveRequest.ts'
 import { InputControls } from './InputControls.tsx'
@@ -35,8 +35,8 @@ export function Playground(props: PlaygroundProps) {
     candidate.type === 'complete' && candidate.kindError !== undefined
       ? { type: 'missing', field: 'kind' }
       : candidate
-  const stored = useStoredPolicy(context, input)
-  const text = input.text === '' ? (stored.text ?? '') : input.text
+  const storedPolicy = useStoredPolicy(context, input)
+  const text = input.text === '' ? (storedPolicy.text ?? '') : input.text
   const isEmpty = text.trim() === ''
   const request =
     resolved.type === 'complete'
@@ -48,7 +48,7 @@ export function Playground(props: PlaygroundProps) {
   const kind = resolved.type === 'complete' ? resolved.kind : findResourceInfo(discovery, query.resource)
   const schema = useSchema(context, kind)
   const paramSchema = useParamSchema(context, discovery, input.type === 'policy' ? text : '')
-  const minor = minorOf(useSession(context)?.serverVersion)
+  const minor = getMinorOrNewest(useSession(context)?.serverVersion)
   const { result } = evaluation
   const expressions = result?.state === 'evaluated' ? result.expressions : noExpressions
   const editor = (
@@ -71,7 +71,7 @@ export function Playground(props: PlaygroundProps) {
     <div className={viewStyles.view}>
       <div className={viewStyles.toolbar}>
         <InputControls {...props} />
-        {stored.problem !== null && <span className={viewStyles.hint}>{stored.problem}</span>}
+        {storedPolicy.problem !== null && <span className={viewStyles.hint}>{storedPolicy.problem}</span>}
         <span className={viewStyles.gap} />
         <span className={viewStyles.hint}>{`Kubernetes 1.${minor}`}</span>
       </div>
@@ -115,8 +115,12 @@ export function Playground(props: PlaygroundProps) {
 }
 
 /** Loads the schema of a policy's `paramKind`. */
-function useParamSchema(context: ContextId, discovery: Discovery | null, policy: string): KindSchema | null {
-  const paramKind = useMemo(() => parseParamKind(policy), [policy])
+function useParamSchema(
+  context: ContextId,
+  discovery: Discovery | null,
+  policyYaml: string,
+): KindSchema | null {
+  const paramKind = useMemo(() => parseParamKind(policyYaml), [policyYaml])
   const info = discovery?.resources.find(
     resource => resource.kind === paramKind?.kind && apiVersionOf(resource) === paramKind.apiVersion,
   )

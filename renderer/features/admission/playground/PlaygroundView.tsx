@@ -10,18 +10,18 @@ export interface PlaygroundViewProps extends ContextProps {
 }
 
 /** A Playground that stores all of its state in the URL. */
-export function PlaygroundView({ context, scratch, question }: PlaygroundViewProps) {
+export function PlaygroundView({ context, scratch: input, question: query }: PlaygroundViewProps) {
   const effectiveQuery: AdmissionQuery =
-    question.object.type === 'unknown' ? { ...question, object: { type: 'stored' } } : question
+    query.object.type === 'unknown' ? { ...query, object: { type: 'stored' } } : query
   // One click can make two changes before the URL updates, so accumulate them in a ref.
-  const latest = useLatest({ input: scratch, query: effectiveQuery })
+  const latest = useLatest({ input, query: effectiveQuery })
   const updateUrl = (replace: boolean) => {
     navigate(addressOf.playground(context, latest.current.input, latest.current.query), { replace })
   }
   return (
     <Playground
       context={context}
-      input={scratch}
+      input={input}
       query={effectiveQuery}
       onInputChange={patch => {
         const isTyping = patch.text !== undefined && patch.text !== '' && patch.type === undefined

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { perExpressionLimit } from '#shared/cel/index.ts'
+import { expressionCostLimit } from '#shared/cel/index.ts'
 import { fieldTitle, formatCost, getCostPercent, maxCost } from './costs.ts'
 
 it.each([
@@ -11,13 +11,15 @@ it.each([
   ['spec.other[1].x', 'spec.other[1].x'],
 ])('formats %s as %s', (field, title) => expect(fieldTitle(field)).toBe(title))
 
-it('uses the same cost limit as the evaluator', () => expect(maxCost).toBe(perExpressionLimit))
+it('uses the same cost limit as the evaluator', () => expect(maxCost).toBe(expressionCostLimit))
 
 it.each([
   [0, 0],
   [5, 1],
   [500_000, 50],
   [9_000_000, 100],
-])('converts a cost of %i to %i%% of the limit', (cost, percent) => expect(getCostPercent(cost)).toBe(percent))
+])('converts a cost of %i to %i%% of the limit', (cost, percent) =>
+  expect(getCostPercent(cost)).toBe(percent),
+)
 
 it('formats a cost with its limit', () => expect(formatCost(1234)).toBe('CEL cost 1,234 (limit 1,000,000)'))

@@ -27,18 +27,18 @@ import {
 } from '#renderer/components/cel/locations.ts'
 import { baseYamlExtensions, completionStyles, TextEditor } from '#renderer/components/yaml/index.ts'
 import { tokenizeCel } from '#shared/admission/model/celTokens.ts'
-import { visibleText } from '#shared/kube/index.ts'
-import { findPartAt, type IssueMark, type ValuePart } from './hints.ts'
+import { escapeHidden } from '#shared/kube/index.ts'
+import { findSubexpressionAt, type IssueMark, type Subexpression } from './hints.ts'
 
 /** The evaluation results that decorate the text. */
 export interface Overlay {
   readonly issues: readonly IssueMark[]
-  readonly parts: readonly ValuePart[]
+  readonly subexpressions: readonly Subexpression[]
   /** Inline hints, keyed by the offset of the line end. */
-  readonly lines: ReadonlyMap<number, string>
+  readonly lineHints: ReadonlyMap<number, string>
 }
 
-export const noOverlay: Overlay = { issues: [], parts: [], lines: new Map() }
+export const noOverlay: Overlay = { issues: [], subexpressions: [], lineHints: new Map() }
 
 export interface CelEditorOptions {
   readonly label: string
@@ -47,13 +47,13 @@ export interface CelEditorOptions {
   readonly placeholder: string
   readonly onChange: (text: string) => void
   /** Called with the subexpression at the cursor and its value, or null if there is none. */
-  readonly onValue: (value: CursorValue | null) => void
+  readonly onCursorValue: (value: CursorValue | null) => void
   readonly completions: () => CompletionSources
 }
 
 /** The value or error of the subexpression at the cursor. */
 export interface CursorValue {
-  readonly name: string
+  readonly source: string
   readonly value: string
   readonly isError: boolean
 }
@@ -65,7 +65,7 @@ export class CelEditor extends TextEditor {
   readonly #type: CelEditorOptions['type']
 
   constructor(parent: HTMLElement, options: CelEditorOptions) {
-    const { label, type, text, placeholder: hint, onChange, onValue } = options
+    const { label, type, text, placeholder: placeholderText, onChange, onCursorValue } = options
     const extensions = [
       baseYamlExtensions,
       celTheme,
@@ -74,7 +74,7 @@ export class CelEditor extends TextEditor {
       history(),
       drawSelection(),
       bracketMatching(),
-      placeholder(hint),
+      placeholder(placeholderText),
       EditorView.lineWrapping,
       // The innermost mark determines the color, so CEL highlighting must nest inside YAML highlighting.
       Prec.highest(celHighlighting(type)),
@@ -86,8 +86,8 @@ export class CelEditor extends TextEditor {
         activateOnTyping: true,
       }),
       EditorView.updateListener.of(update => {
-        if (update.docChanged || update.selectionSet || hasOverlay(update.transactions))
-          onValue(valueAtCursor(update.state))
+        if (update.docChanged || update.selectionSet || hasOverlayEffect(update.transactions))
+          onCursorValue(valueAtCursor(update.state))
       }),
       keymap.of([...completionKeymap, ...historyKeymap, ...defaultKeymap]),
     ]
@@ -116,7 +116,9 @@ export class CelEditor extends TextEditor {
   }
 }
 
-function hasOverlay(transactions: readonly { readonly effects: readonly StateEffect<unknown>[] }[]): boolean {
+function hasOverlayEffect(
+  transactions: readonly { readonly effects: readonly StateEffect<unknown>[] }[],
+): boolean {
   return transactions.some(({ effects }) => effects.some(effect => effect.is(setOverlay)))
 }
 
@@ -171,7 +173,7 @@ class ValueHint extends WidgetType {
     const hint = document.createElement('span')
     hint.className = 'valueHint'
     hint.setAttribute('aria-hidden', 'true')
-    hint.textContent = visibleText(this.text)
+    hint.textContent = escapeHidden(this.text)
     return hint
   }
 }
@@ -195,37 +197,41 @@ const overlayField = StateField.define<OverlayState>({
   provide: field => EditorView.decorations.from(field, ({ marks }) => marks),
 })
 
-function buildOverlayMarks({ issues, lines }: Overlay, length: number): DecorationSet {
+function buildOverlayMarks({ issues, lineHints }: Overlay, docLength: number): DecorationSet {
   const marks = issues
-    .filter(({ end }) => end <= length)
+    .filter(({ end }) => end <= docLength)
     .map(({ start, end, message }) =>
       Decoration.mark({ class: 'celIssue', attributes: { title: message } }).range(start, end),
     )
-  const hints = [...lines]
-    .filter(([offset]) => offset <= length)
+  const hints = [...lineHints]
+    .filter(([offset]) => offset <= docLength)
     .map(([offset, text]) => Decoration.widget({ widget: new ValueHint(text), side: 1 }).range(offset))
   return Decoration.set([...marks, ...hints], true)
 }
 
 function valueAtCursor(state: EditorState): CursorValue | null {
-  const { parts } = state.field(overlayField).overlay
-  const part = findPartAt(parts, state.selection.main.head)
-  if (part === null) return null
-  const { value, isError } = part
-  return { name: state.sliceDoc(part.start, Math.min(part.end, part.start + 200)), value, isError }
+  const { subexpressions } = state.field(overlayField).overlay
+  const subexpression = findSubexpressionAt(subexpressions, state.selection.main.head)
+  if (subexpression === null) return null
+  const { value, isError } = subexpression
+  return {
+    source: state.sliceDoc(subexpression.start, Math.min(subexpression.end, subexpression.start + 200)),
+    value,
+    isError,
+  }
 }
 
 const valueTooltip = hoverTooltip((view, position) => {
-  const { parts } = view.state.field(overlayField).overlay
-  const part = findPartAt(parts, position)
-  if (part === null) return null
+  const { subexpressions } = view.state.field(overlayField).overlay
+  const subexpression = findSubexpressionAt(subexpressions, position)
+  if (subexpression === null) return null
   return {
-    pos: part.start,
-    end: part.end,
+    pos: subexpression.start,
+    end: subexpression.end,
     create: () => {
       const dom = document.createElement('div')
       dom.className = 'note'
-      dom.textContent = visibleText(part.value.slice(0, 2000))
+      dom.textContent = escapeHidden(subexpression.value.slice(0, 2000))
       return { dom }
     },
   }
@@ -234,10 +240,10 @@ const valueTooltip = hoverTooltip((view, position) => {
 function complete(
   context: CompletionContext,
   type: 'expression' | 'policy',
-  options: CompletionSources,
+  sources: CompletionSources,
 ): CompletionResult | null {
   const location = findExpressionAtCursor(context, locateExpressions(type, context.state.doc.toString()))
-  return location === undefined ? null : completeCel(context, location, options)
+  return location === undefined ? null : completeCel(context, location, sources)
 }
 
 const paddedTheme = EditorView.theme({

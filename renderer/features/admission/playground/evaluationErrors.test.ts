@@ -2,13 +2,13 @@ import { describe, expect, it } from 'vitest'
 import { describeIssue } from '#shared/policy/authoring/issues.ts'
 import { formatEvaluationError } from './evaluationErrors.ts'
 
-const eof = "Syntax error: mismatched input '<EOF>' expecting {'[', '{', '(', NUM_FLOAT}"
+const eofMessage = "Syntax error: mismatched input '<EOF>' expecting {'[', '{', '(', NUM_FLOAT}"
 
 describe('compile errors', () => {
   it.each([
-    ['foo(', eof, "Unexpected end of expression: missing ')'."],
-    ["[1, '(', ", eof, "Unexpected end of expression: missing ']'."],
-    ['a +', eof, 'Unexpected end of expression.'],
+    ['foo(', eofMessage, "Unexpected end of expression: missing ')'."],
+    ["[1, '(', ", eofMessage, "Unexpected end of expression: missing ']'."],
+    ['a +', eofMessage, 'Unexpected end of expression.'],
     ['a b', "Syntax error: extraneous input 'b'", "Syntax error: extraneous input 'b'"],
   ])('describes the syntax error in %j', (source, message, expected) => {
     expect(describeIssue(message, source)).toBe(expected)
@@ -17,14 +17,16 @@ describe('compile errors', () => {
 
 describe('evaluation errors', () => {
   const schema = { root: 'a', schemas: { a: { properties: { replicas: {}, selector: {} } }, b: null } }
-  const emptyExpression = { source: 'x', parts: [] }
+  const expressionWithoutParts = { source: 'x', parts: [] }
 
   it.each([
     ['replicaz', 'no such key: replicaz. Did you mean replicas?'],
     ['template', 'no such key: template'],
   ])('formats the error for the missing key %j as %j', (key, expected) => {
-    expect(formatEvaluationError(`no such key: ${key}`, emptyExpression, schema)).toBe(expected)
-    expect(formatEvaluationError(`no such key: ${key}`, emptyExpression, null)).toBe(`no such key: ${key}`)
+    expect(formatEvaluationError(`no such key: ${key}`, expressionWithoutParts, schema)).toBe(expected)
+    expect(formatEvaluationError(`no such key: ${key}`, expressionWithoutParts, null)).toBe(
+      `no such key: ${key}`,
+    )
   })
 
   it('reports the operand types when no overload matches', () => {
@@ -40,6 +42,6 @@ describe('evaluation errors', () => {
     ]
     const rawMessage = `expression '${source}' resulted in error: ${message}`
     expect(formatEvaluationError(rawMessage, { source, parts }, null)).toBe('no such overload: string + int')
-    expect(formatEvaluationError(message, emptyExpression, null)).toBe(message)
+    expect(formatEvaluationError(message, expressionWithoutParts, null)).toBe(message)
   })
 })

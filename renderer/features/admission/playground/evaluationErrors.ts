@@ -36,12 +36,13 @@ function describeOperandTypes(
     .filter(({ text }) => text === message)
     .toSorted((a, b) => a.end - a.start - (b.end - b.start))[0]
   if (failing === undefined) return null
-  const inner = parts.filter(
+  const descendants = parts.filter(
     part => part !== failing && part.start >= failing.start && part.end <= failing.end,
   )
-  const [left, right] = inner
+  const [left, right] = descendants
     .filter(
-      part => !inner.some(other => other !== part && other.start <= part.start && other.end >= part.end),
+      part =>
+        !descendants.some(other => other !== part && other.start <= part.start && other.end >= part.end),
     )
     .toSorted((a, b) => a.start - b.start)
   if (left === undefined || right === undefined) return null

@@ -1,10 +1,16 @@
 import { describe, expect, it } from 'vitest'
 import { wholeTextLocation } from '#renderer/components/cel/locations.ts'
 import type { EvaluatedExpression } from '#shared/ipc/index.ts'
-import { findPartAt, formatLineHints, getIssueMarks, getLineHints, getValueParts } from './hints.ts'
+import {
+  findSubexpressionAt,
+  formatLineHints,
+  getIssueMarks,
+  getLineHints,
+  getSubexpressions,
+} from './hints.ts'
 
 const source = "object.spec.replicas < 5 &&\n  object.metadata.name != 'x'"
-const part = (snippet: string, text: string) => {
+const subexpression = (snippet: string, text: string) => {
   const start = source.indexOf(snippet)
   return { start, end: start + snippet.length, text }
 }
@@ -17,11 +23,11 @@ const expression: EvaluatedExpression = {
   explanation: source,
   parts: [
     { start: 0, end: source.length, text: 'true' },
-    part('object.spec.replicas < 5', 'true'),
-    part('object', '{…}'),
-    part('object.spec', '{…}'),
-    part('object.spec.replicas', '3'),
-    part('object.metadata.name', `"${'x'.repeat(100)}"`),
+    subexpression('object.spec.replicas < 5', 'true'),
+    subexpression('object', '{…}'),
+    subexpression('object.spec', '{…}'),
+    subexpression('object.spec.replicas', '3'),
+    subexpression('object.metadata.name', `"${'x'.repeat(100)}"`),
   ],
   issues: [],
 }
@@ -39,7 +45,7 @@ it('omits line hints for errors and flags the failing subexpression', () => {
   }
   const failingLocation = wholeTextLocation(failing.source)
   expect(getLineHints(failing, failingLocation)).toEqual([])
-  expect(getValueParts(failing, failingLocation).map(({ isError }) => isError)).toEqual([true, false])
+  expect(getSubexpressions(failing, failingLocation).map(({ isError }) => isError)).toEqual([true, false])
 })
 
 describe('value hints', () => {
@@ -55,13 +61,15 @@ describe('value hints', () => {
     ['< 5', 'true'],
     ['&&', 'true'],
   ])('resolves %j to the value of the smallest enclosing subexpression: %s', (snippet, value) => {
-    expect(findPartAt(getValueParts(expression, location), source.indexOf(snippet) + 1)?.value).toBe(value)
+    expect(
+      findSubexpressionAt(getSubexpressions(expression, location), source.indexOf(snippet) + 1)?.value,
+    ).toBe(value)
   })
 
   it('shows no values after the text has changed', () => {
     const changedLocation = wholeTextLocation(`${source} `)
     expect(getLineHints(expression, changedLocation)).toEqual([])
-    expect(getValueParts(expression, changedLocation)).toEqual([])
+    expect(getSubexpressions(expression, changedLocation)).toEqual([])
   })
 })
 

@@ -13,7 +13,7 @@ export interface LineHint {
 }
 
 /** A subexpression's range in the document and its value. */
-export interface ValuePart {
+export interface Subexpression {
   readonly start: number
   readonly end: number
   readonly value: string
@@ -34,15 +34,15 @@ export function getLineHints(
   location: ExpressionLocation,
 ): readonly LineHint[] {
   if (location.source !== expression.source) return []
-  const longest = new Map<number, { readonly end: number; readonly text: string }>()
+  const longestByStart = new Map<number, { readonly end: number; readonly text: string }>()
   for (const { start, end, text } of expression.parts) {
     if (!pathPattern.test(expression.source.slice(start, end))) continue
     // Errors are shown in the results pane instead.
     if (isExpressionError(expression, text)) continue
-    if ((longest.get(start)?.end ?? -1) < end) longest.set(start, { end, text })
+    if ((longestByStart.get(start)?.end ?? -1) < end) longestByStart.set(start, { end, text })
   }
   const seen = new Set<string>()
-  return [...longest].flatMap(([start, { end, text }]) => {
+  return [...longestByStart].flatMap(([start, { end, text }]) => {
     const name = expression.source.slice(start, end)
     if (seen.has(name) || (/^[[{]/.test(text) && text.length > maxCollectionLength)) return []
     seen.add(name)
@@ -57,12 +57,12 @@ function isExpressionError({ result }: EvaluatedExpression, text: string): boole
 
 /** Returns the hint text for each line, keyed by the offset of the line end. */
 export function formatLineHints(text: string, hints: readonly LineHint[]): ReadonlyMap<number, string> {
-  const lines = Map.groupBy(hints, ({ offset }) => {
+  const hintsByLineEnd = Map.groupBy(hints, ({ offset }) => {
     const lineEnd = text.indexOf('\n', offset)
     return lineEnd < 0 ? text.length : lineEnd
   })
   return new Map(
-    [...lines].map(([end, lineHints]) => [
+    [...hintsByLineEnd].map(([end, lineHints]) => [
       end,
       lineHints
         .toSorted((a, b) => a.offset - b.offset)
@@ -74,10 +74,10 @@ export function formatLineHints(text: string, hints: readonly LineHint[]): Reado
 }
 
 /** Maps each subexpression and its value to a range in the document. */
-export function getValueParts(
+export function getSubexpressions(
   expression: EvaluatedExpression,
   location: ExpressionLocation,
-): readonly ValuePart[] {
+): readonly Subexpression[] {
   if (location.source !== expression.source) return []
   return expression.parts
     .filter(({ start, end }) => end > start)
@@ -90,8 +90,8 @@ export function getValueParts(
 }
 
 /** Returns the smallest subexpression that contains the offset, or null. */
-export function findPartAt(parts: readonly ValuePart[], offset: number): ValuePart | null {
-  let smallest: ValuePart | null = null
+export function findSubexpressionAt(parts: readonly Subexpression[], offset: number): Subexpression | null {
+  let smallest: Subexpression | null = null
   for (const part of parts) {
     if (offset < part.start || offset > part.end) continue
     if (smallest === null || part.end - part.start < smallest.end - smallest.start) smallest = part

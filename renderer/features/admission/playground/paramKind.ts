@@ -11,8 +11,8 @@ export function parseParamKind(text: string): ParamKind | null {
     text.slice(0, maxScanLength),
   )?.[2]
   if (block === undefined) return null
-  const field = (name: string): string =>
+  const readField = (name: string): string =>
     new RegExp(`(?:^|[\\s{,])["']?${name}["']?:[ \\t]*["']?([^\\s"',}]+)`).exec(block)?.[1] ?? ''
-  const [apiVersion, kind] = [field('apiVersion'), field('kind')]
+  const [apiVersion, kind] = [readField('apiVersion'), readField('kind')]
   return apiVersion === '' || kind === '' ? null : { apiVersion, kind }
 }

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react'
 import { engine } from '#renderer/platform/bridge/index.ts'
-import { useIsViewActive, useStable } from '#renderer/platform/live/index.ts'
-import { type AppErrorBody, errorBody, isCancelled } from '#shared/errors/index.ts'
+import { useIsViewActive, useStableValue } from '#renderer/platform/live/index.ts'
+import { type AppErrorBody, errorBody, isCanceled } from '#shared/errors/index.ts'
 import type { PlaygroundInput, PlaygroundResult, TraceQuery } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 
@@ -23,8 +23,8 @@ export function useEvaluation(
 ): Evaluation {
   const params = input === null || request === null ? null : { context, input, query: request }
   const key = params === null ? null : JSON.stringify(params)
-  const stableParams = useStable(key, params)
-  const isActive = useIsViewActive()
+  const stableParams = useStableValue(key, params)
+  const isViewActive = useIsViewActive()
   const [state, setState] = useState<Omit<Evaluation, 'isOutdated'> & { readonly key: string | null }>({
     key: null,
     result: null,
@@ -32,13 +32,13 @@ export function useEvaluation(
   })
   const isCurrent = state.key === key
   useEffect(() => {
-    if (stableParams === null || isCurrent || !isActive) return
+    if (stableParams === null || isCurrent || !isViewActive) return
     const controller = new AbortController()
     const timer = setTimeout(() => {
       engine.call('admission.evaluate', stableParams, controller.signal).then(
         result => setState({ key, result, error: null }),
         (error: unknown) => {
-          if (!isCancelled(error))
+          if (!isCanceled(error))
             setState(previous => ({ key, result: previous.result, error: errorBody(error) }))
         },
       )
@@ -47,7 +47,7 @@ export function useEvaluation(
       clearTimeout(timer)
       controller.abort()
     }
-  }, [key, stableParams, isCurrent, isActive])
+  }, [key, stableParams, isCurrent, isViewActive])
   if (key === null) return { result: null, error: null, isOutdated: false }
   return { result: state.result, error: isCurrent ? state.error : null, isOutdated: !isCurrent }
 }

@@ -24,7 +24,7 @@ export function BindingGraph({
   policy,
   namespaces,
   results,
-  ...selection
+  ...selectionProps
 }: BindingGraphProps): ReactNode {
   const groups = useMemo(
     () => [buildBindingGraph(policy, namespaces, getPolicyViolations(policy, results))],
@@ -39,7 +39,7 @@ export function BindingGraph({
   return (
     <div className={styles.graph} style={{ height: rowCount * rowHeightPx + 42 }}>
       <GraphView
-        {...selection}
+        {...selectionProps}
         isCompact
         label="Binding graph"
         groups={groups}

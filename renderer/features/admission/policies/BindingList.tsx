@@ -1,5 +1,11 @@
 import type { ReactNode } from 'react'
-import { Chip, type Definition, DefinitionList, definitions, Section } from '#renderer/components/ui/index.ts'
+import {
+  buildDefinitions,
+  Chip,
+  type Definition,
+  DefinitionList,
+  Section,
+} from '#renderer/components/ui/index.ts'
 import { ObjectLink } from '#renderer/components/view/ObjectLink.tsx'
 import type { ContextProps } from '#renderer/components/view/props.ts'
 import { buildRuleMatrix } from '#shared/admission/model/format.ts'
@@ -13,7 +19,7 @@ import { namespaceRef } from '../namespaceRef.ts'
 import { formatBindingScope } from './bindingGroup.ts'
 
 const maxLinks = 12
-const titles: Readonly<Record<string, string>> = { Constraint: 'Constraints', Rule: 'Scopes' }
+const titlesByRole: Readonly<Record<string, string>> = { Constraint: 'Constraints', Rule: 'Scopes' }
 
 interface BindingListProps extends ContextProps {
   readonly bindings: readonly CatalogBinding[]
@@ -23,9 +29,9 @@ interface BindingListProps extends ContextProps {
 
 export function BindingList({ context, bindings, namespaces, selected }: BindingListProps): ReactNode {
   if (bindings.length === 0) return null
-  const resolveNames = createNamespaceResolver(namespaces)
+  const resolveNamespaces = createNamespaceResolver(namespaces)
   return (
-    <Section title={titles[bindings[0]?.role ?? ''] ?? 'Bindings'} aside={bindings.length}>
+    <Section title={titlesByRole[bindings[0]?.caption ?? ''] ?? 'Bindings'} aside={bindings.length}>
       <ul className="spaced-column">
         {bindings.map(binding => (
           <li
@@ -40,7 +46,7 @@ export function BindingList({ context, bindings, namespaces, selected }: Binding
               ))}
               <ProblemChips problems={binding.problems} max={2} />
             </div>
-            <DefinitionList items={getBindingDetails(context, binding, resolveNames(binding))} />
+            <DefinitionList items={getBindingDetails(context, binding, resolveNamespaces(binding))} />
             <ResourceRules name={binding.name} source={binding} />
           </li>
         ))}
@@ -52,14 +58,16 @@ export function BindingList({ context, bindings, namespaces, selected }: Binding
 function getBindingDetails(
   context: ContextId,
   binding: CatalogBinding,
-  names: readonly string[] | null,
+  namespaceNames: readonly string[] | null,
 ): Definition[] {
-  const { namespaces, parameter, limits } = binding
-  const renderLinks = (refs: readonly ObjectRef[]) => <Links context={context} refs={refs} />
-  const details = definitions({
+  const { namespaces, parameter, restrictions } = binding
+  const renderLinks = (refs: readonly ObjectRef[]) => <ObjectLinks context={context} refs={refs} />
+  const details = buildDefinitions({
     Scope: formatBindingScope(binding),
-    Namespaces: namespaces?.length && (names === null ? 'Unknown' : renderLinks(names.map(namespaceRef))),
-    Limits: limits.join(' '),
+    Namespaces:
+      namespaces?.length &&
+      (namespaceNames === null ? 'Unknown' : renderLinks(namespaceNames.map(namespaceRef))),
+    Limits: restrictions.join(' '),
     Parameter: parameter?.refs.length
       ? renderLinks(parameter.refs)
       : parameter && `${parameter.kind} ${parameter.name} (${parameter.state})`,
@@ -68,14 +76,14 @@ function getBindingDetails(
 }
 
 export function toDefinitions(details: CatalogPolicy['fields']): Definition[] {
-  return details.map(({ term, text }) => ({ term, description: text }))
+  return details.map(({ label, text }) => ({ term: label, description: text }))
 }
 
-interface LinksProps extends ContextProps {
+interface ObjectLinksProps extends ContextProps {
   readonly refs: readonly ObjectRef[]
 }
 
-function Links({ context, refs }: LinksProps): ReactNode {
+function ObjectLinks({ context, refs }: ObjectLinksProps): ReactNode {
   if (refs.length === 0) return 'None'
   return (
     <span className={styles.row}>

@@ -1,7 +1,7 @@
 import { type ReactNode, useCallback, useMemo } from 'react'
 import { LocalTable, type LocalTableProps } from '#renderer/components/table/index.ts'
 import { NoMatches, SplitPane, useDelay, useMinWidth } from '#renderer/components/ui/index.ts'
-import { Pending } from '#renderer/components/view/Pending.tsx'
+import { LoadingOrError } from '#renderer/components/view/Pending.tsx'
 import type { ContextProps } from '#renderer/components/view/props.ts'
 import { SourceBanners, SourceEmptyState } from '#renderer/components/view/SourceBanners.tsx'
 import styles from '#renderer/components/view/View.module.css'
@@ -33,7 +33,7 @@ export function PoliciesView({ context, selection }: PoliciesViewProps): ReactNo
   const { value, error } = useStream('admission.catalog', { context })
   const hasWaited = useDelay(maxWaitMs)
   if (value === null || (!hasWaited && value.sources.some(({ state }) => state === 'loading')))
-    return <Pending subject="policies" error={error} />
+    return <LoadingOrError noun="policies" error={error} />
   return (
     <div className={styles.view}>
       {value.policies.length === 0 ? (
@@ -106,11 +106,11 @@ function PolicyBody({ context, catalog, selection, isOutdated }: PolicyBodyProps
   const selected = rows.find(({ key }) => key === selectedKey) ?? rows[0]
   const key = selected?.key ?? ''
   // The table tracks its own active row, so move it only if the URL or a filter changed the selection.
-  const forcedKey = selection !== undefined || key !== selectedKey ? key : null
+  const keyToReveal = selection !== undefined || key !== selectedKey ? key : null
   // The row selected by the URL can change position while more policies load.
-  const position = selection && rows.findIndex(row => row.key === key)
+  const linkedRowIndex = selection && rows.findIndex(row => row.key === key)
   // biome-ignore lint/correctness/useExhaustiveDependencies: a new filter or link scrolls to the row again
-  const reveal = useMemo(() => ({ key: forcedKey ?? '' }), [forcedKey, filter, selection, position])
+  const reveal = useMemo(() => ({ key: keyToReveal ?? '' }), [keyToReveal, filter, selection, linkedRowIndex])
   const renderCell = useCallback<NonNullable<LocalTableProps['renderCell']>>(
     (row, column) => {
       const status = column.name === 'Status' ? allRows.find(item => item.key === row.key)?.status : undefined
@@ -121,7 +121,7 @@ function PolicyBody({ context, catalog, selection, isOutdated }: PolicyBodyProps
   return (
     <>
       {selection && linkedKey === null && (
-        <NotFoundBanner subject={formatSelection(selection)} sources={catalog.sources} />
+        <NotFoundBanner objectLabel={formatSelection(selection)} sources={catalog.sources} />
       )}
       <PolicyToolbar
         {...{ context, catalog, filter }}
@@ -129,7 +129,7 @@ function PolicyBody({ context, catalog, selection, isOutdated }: PolicyBodyProps
         onChange={next => updateSelection({ filter: next })}
       />
       {filter.namespace !== '' && (
-        <HiddenPolicies
+        <HiddenPoliciesNotice
           context={context}
           namespace={filter.namespace}
           count={filterRows(allRows, { ...filter, namespace: '' }, null).length - rows.length}
@@ -173,12 +173,12 @@ function PolicyBody({ context, catalog, selection, isOutdated }: PolicyBodyProps
   )
 }
 
-interface HiddenPoliciesProps extends ContextProps {
+interface HiddenPoliciesNoticeProps extends ContextProps {
   readonly namespace: string
   readonly count: number
 }
 
-function HiddenPolicies({ context, namespace, count }: HiddenPoliciesProps): ReactNode {
+function HiddenPoliciesNotice({ context, namespace, count }: HiddenPoliciesNoticeProps): ReactNode {
   if (count === 0) return null
   const text =
     count === 1
@@ -193,6 +193,6 @@ function HiddenPolicies({ context, namespace, count }: HiddenPoliciesProps): Rea
 
 function openPolicy(context: ContextId, policy: CatalogPolicy | undefined): void {
   const binding = policy?.bindings[0]
-  const ref = binding?.role === 'Constraint' ? binding.ref : (policy?.ref ?? binding?.ref)
+  const ref = binding?.caption === 'Constraint' ? binding.ref : (policy?.ref ?? binding?.ref)
   if (ref) navigate(addressOf.object(context, ref))
 }

@@ -40,12 +40,13 @@ export function PolicyDetail({
 }: PolicyDetailProps): ReactNode {
   const scroller = useRef<HTMLElement>(null)
   const viewKey = `${constraint?.id ?? policy.id} ${JSON.stringify(selection)}`
-  const [selectedNode, setSelectedNode] = useState<{
+  const [graphSelection, setGraphSelection] = useState<{
     readonly viewKey: string
     readonly node: string | null
   } | null>(null)
-  const binding = constraint?.id ?? selection?.binding
-  const node = selectedNode?.viewKey === viewKey ? selectedNode.node : binding ? `binding ${binding}` : null
+  const bindingId = constraint?.id ?? selection?.binding
+  const node =
+    graphSelection?.viewKey === viewKey ? graphSelection.node : bindingId ? `binding ${bindingId}` : null
   // biome-ignore lint/correctness/useExhaustiveDependencies: reset the scroll position whenever the selection changes
   useLayoutEffect(() => {
     scroller.current?.scrollTo(0, 0)
@@ -53,11 +54,11 @@ export function PolicyDetail({
   }, [viewKey])
   const problems = [
     ...policy.problems.map(problem => ({ ...problem, key: `${problem.id} ${problem.detail}` })),
-    ...policy.bindings.flatMap(({ id, name, role, problems }) =>
+    ...policy.bindings.flatMap(({ id, name, caption, problems }) =>
       problems.map(problem => ({
         ...problem,
         key: `${id} ${problem.id} ${problem.label}`,
-        title: `${role} ${name}: ${problem.title}`,
+        title: `${caption} ${name}: ${problem.title}`,
       })),
     ),
   ]
@@ -74,12 +75,12 @@ export function PolicyDetail({
           <BindingGraph
             {...{ context, policy, namespaces, results }}
             selected={node}
-            onSelect={next => setSelectedNode({ viewKey, node: next })}
+            onSelect={next => setGraphSelection({ viewKey, node: next })}
           />
         )}
         <div className={styles.columns}>
           <div className="stack gap-4">
-            <PolicyRules policy={policy} markedPaths={selection?.rules ?? []} />
+            <PolicyRules policy={policy} highlightedPaths={selection?.rules ?? []} />
             {policy.resourceRules.length > 0 && (
               <Section title="Match">
                 <ResourceRules name={policy.name} source={policy} />
@@ -127,7 +128,7 @@ function RelatedObjects({ context, policy }: Pick<PolicyDetailProps, 'context' |
 }
 
 function Header({ context, policy }: Pick<PolicyDetailProps, 'context' | 'policy'>): ReactNode {
-  const { id, name, kind, ref, tools, resourceRules } = policy
+  const { id, name, kind, ref, supportedTools, resourceRules } = policy
   const canEdit = useCanWrite(context, ref, ['patch', 'update'])
   const [request] = getExampleRequests(resourceRules, useDiscovery(context), 1)
   const query: Partial<AdmissionQuery> = {
@@ -146,7 +147,7 @@ function Header({ context, policy }: Pick<PolicyDetailProps, 'context' | 'policy
         {ref === null ? name : <a href={addressOf.object(context, ref)}>{name}</a>}
       </h2>
       <span className="truncated hint-text grow">{kind}</span>
-      {tools.includes('playground') && <Button onPress={openPlayground}>Open in Playground</Button>}
+      {supportedTools.includes('playground') && <Button onPress={openPlayground}>Open in Playground</Button>}
       {ref !== null && canEdit && <Button onPress={() => editObject(context, ref)}>Edit</Button>}
     </div>
   )

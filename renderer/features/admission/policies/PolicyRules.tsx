@@ -7,34 +7,46 @@ import styles from '../detail/Detail.module.css'
 interface PolicyRulesProps {
   readonly policy: CatalogPolicy
   /** Paths of the rules that match an admission error, such as `validations[1]`. */
-  readonly markedPaths: readonly string[]
+  readonly highlightedPaths: readonly string[]
 }
 
-export function PolicyRules({ policy: { rules, check }, markedPaths }: PolicyRulesProps): ReactNode {
+export function PolicyRules({ policy: { rules, check }, highlightedPaths }: PolicyRulesProps): ReactNode {
   if (rules.length === 0) return null
-  const mark =
-    markedPaths.length === 1 ? 'Matches the error' : `One of ${markedPaths.length} rules that match the error`
+  const highlightLabel =
+    highlightedPaths.length === 1
+      ? 'Matches the error'
+      : `One of ${highlightedPaths.length} rules that match the error`
   return (
     <Section title="Rules" aside={check && <Chip tone={check.tone}>{check.label}</Chip>}>
       {rules.map(rule => (
-        <Rule key={rule.path} rule={rule} mark={markedPaths.includes(rule.path) ? mark : undefined} />
+        <Rule
+          key={rule.path}
+          rule={rule}
+          highlightLabel={highlightedPaths.includes(rule.path) ? highlightLabel : undefined}
+        />
       ))}
       {check?.detail && <p className="note-text">{check.detail}</p>}
     </Section>
   )
 }
 
-function Rule({ rule, mark }: { readonly rule: CatalogRule; readonly mark: string | undefined }): ReactNode {
+function Rule({
+  rule,
+  highlightLabel,
+}: {
+  readonly rule: CatalogRule
+  readonly highlightLabel: string | undefined
+}): ReactNode {
   const { title, code, message, messageCode, note } = rule
   return (
     <div
-      className={`stack gap-1 ${mark ? styles.marked : ''}`}
-      aria-current={mark ? true : undefined}
-      data-marked-rule={mark}
+      className={`stack gap-1 ${highlightLabel ? styles.marked : ''}`}
+      aria-current={highlightLabel ? true : undefined}
+      data-marked-rule={highlightLabel}
     >
       <div className="note-text">
         {title}
-        {mark && <strong className="emphasis">{` · ${mark}`}</strong>}
+        {highlightLabel && <strong className="emphasis">{` · ${highlightLabel}`}</strong>}
       </div>
       {code !== null && <Code label={title} code={code} />}
       {message !== '' && (

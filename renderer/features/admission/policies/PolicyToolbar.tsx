@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { fieldProps } from '#renderer/components/ui/index.ts'
 import { ChoiceFilter } from '#renderer/components/view/ChoiceFilter.tsx'
-import { FilterText } from '#renderer/components/view/FilterText.tsx'
+import { TextFilter } from '#renderer/components/view/FilterText.tsx'
 import type { ContextProps } from '#renderer/components/view/props.ts'
 import styles from '#renderer/components/view/View.module.css'
 import type { PolicyCatalog } from '#shared/policy/catalog/types.ts'
@@ -23,22 +23,22 @@ export function PolicyToolbar({
   onChange,
 }: PolicyToolbarProps): ReactNode {
   const { policies, namespaces } = catalog
-  const field = fieldProps(filter, onChange)
+  const bindField = fieldProps(filter, onChange)
   return (
     <div className={styles.toolbar}>
-      <FilterText label="Filter policies" {...field('text')} />
-      <ChoiceFilter label="Engine:" choices={policies.map(({ engine }) => engine)} {...field('engine')} />
+      <TextFilter label="Filter policies" {...bindField('text')} />
+      <ChoiceFilter label="Engine:" choices={policies.map(({ engine }) => engine)} {...bindField('engine')} />
       <ChoiceFilter
         label="Namespace:"
         choices={namespaces?.map(({ name }) => name) ?? []}
         allowsCustomValue={namespaces === null}
-        {...field('namespace')}
+        {...bindField('namespace')}
       />
       <ChoiceFilter
         label="Resource:"
         choices={getResourceChoices(policies)}
         allowsCustomValue
-        {...field('resource')}
+        {...bindField('resource')}
       />
       <span className={styles.gap} />
       <span className={styles.hint}>{countText}</span>

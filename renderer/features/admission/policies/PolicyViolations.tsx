@@ -4,7 +4,7 @@ import { Age, Button, Section } from '#renderer/components/ui/index.ts'
 import type { ContextProps } from '#renderer/components/view/props.ts'
 import { useStream } from '#renderer/platform/live/index.ts'
 import { addressOf } from '#renderer/routing/index.ts'
-import { type ContextId, visibleText } from '#shared/kube/index.ts'
+import { type ContextId, escapeHidden } from '#shared/kube/index.ts'
 import type { CatalogPolicy } from '#shared/policy/catalog/types.ts'
 import { cancelAudit, startAudit, useAuditRun } from '../audit/runs.ts'
 import styles from '../detail/Detail.module.css'
@@ -42,11 +42,11 @@ export function PolicyViolations(props: PolicyViolationsProps): ReactNode {
   const hasRows = violations !== null && (violations.count > 0 || violations.isPartial)
   const scope = { context, policies, policyKind: policy.kind, namespaces }
   const view = useStream('violations.view', hasRows ? { ...scope, query } : null).value
-  if (!policy.tools.includes('audit') && violations === null) return null
+  if (!policy.supportedTools.includes('audit') && violations === null) return null
   const run = results?.run ?? null
   const isRunning = run !== null && run.error === null && run.endedAt === null
   const auditKey = getAuditKey(context)
-  const button = (
+  const auditButton = (
     <Button onPress={() => (isRunning ? cancelAudit(auditKey) : startAudit(auditKey, { context }))}>
       {isRunning ? 'Cancel audit' : 'Run audit'}
     </Button>
@@ -55,7 +55,7 @@ export function PolicyViolations(props: PolicyViolationsProps): ReactNode {
     <Section
       title="Violations"
       aside={violations === null ? undefined : formatViolationCount(violations)}
-      actions={canAudit(policy) ? button : undefined}
+      actions={canAudit(policy) ? auditButton : undefined}
     >
       {view?.rows.map(violation => (
         <ViolationLine
@@ -65,7 +65,9 @@ export function PolicyViolations(props: PolicyViolationsProps): ReactNode {
           omit="policy"
         />
       ))}
-      <p className="note-text">{isRunning ? 'Auditing…' : <Caption run={run} violations={violations} />}</p>
+      <p className="note-text">
+        {isRunning ? 'Auditing…' : <AuditStatus run={run} violations={violations} />}
+      </p>
       <a className={styles.text} href={addressOf.audit(context, { policies, namespaces })}>
         Open in Violations
       </a>
@@ -73,12 +75,12 @@ export function PolicyViolations(props: PolicyViolationsProps): ReactNode {
   )
 }
 
-function Caption({
+function AuditStatus({
   run,
   violations,
 }: Pick<PolicyResults, 'run'> & { readonly violations: Violations | null }): ReactNode {
   const failure = run?.view?.error ?? run?.error
-  if (failure) return visibleText(`The audit failed: ${failure.message}`)
+  if (failure) return escapeHidden(`The audit failed: ${failure.message}`)
   if (violations === null) return 'Not checked.'
   if (!violations.isAudited || run?.endedAt == null) return 'Reported by the engine. Not audited.'
   return (

@@ -4,16 +4,16 @@ import { Folder, Layers, Link, ScrollText } from 'lucide-react'
 import type { GraphEdge, GraphGroup, GraphNode, GraphStatus } from '#renderer/components/graph/model.ts'
 import { type EntryFinding, toneOfFinding } from '#shared/admission/findings/types.ts'
 import { describeResources, describeRules, formatNameList } from '#shared/admission/model/format.ts'
-import { visibleText } from '#shared/kube/index.ts'
+import { escapeHidden } from '#shared/kube/index.ts'
 import { createNamespaceResolver, describeCondition } from '#shared/policy/catalog/coverage.ts'
 import type { CatalogBinding, CatalogPolicy, PolicyCatalog } from '#shared/policy/catalog/types.ts'
 import { pluralize } from '#shared/text/index.ts'
 import type { Violations } from './violations.ts'
 
-const neutral = (text: string): GraphStatus => ({ text, tone: null })
+const neutralStatus = (text: string): GraphStatus => ({ text, tone: null })
 
 function getProblemStatus([worst]: readonly EntryFinding[], fallbackText: string): GraphStatus {
-  return worst === undefined ? neutral(fallbackText) : { text: worst.label, tone: toneOfFinding(worst) }
+  return worst === undefined ? neutralStatus(fallbackText) : { text: worst.label, tone: toneOfFinding(worst) }
 }
 
 export function formatBindingScope({ namespaces }: CatalogBinding): string {
@@ -26,7 +26,7 @@ export function buildBindingGraph(
   namespaces: PolicyCatalog['namespaces'],
   violations: Violations | null,
 ): GraphGroup {
-  const resolveNames = createNamespaceResolver(namespaces)
+  const resolveNamespaces = createNamespaceResolver(namespaces)
   const isMissing = policy.ref === null && policy.resourceRules.length === 0
   const nodes: GraphNode[] = [
     {
@@ -45,38 +45,40 @@ export function buildBindingGraph(
   const addNode = (from: string, node: GraphNode): string => {
     nodes.push({
       ...node,
-      title: visibleText(node.title),
-      status: { ...node.status, text: visibleText(node.status.text) },
+      title: escapeHidden(node.title),
+      status: { ...node.status, text: escapeHidden(node.status.text) },
     })
     edges.push({ from, to: node.id, label: '', isDashed: false, isFailing: node.status.tone === 'bad' })
     return node.id
   }
   for (const binding of policy.bindings) {
-    const { id, name, role, actions, parameter } = binding
+    const { id, name, caption, actions, parameter } = binding
     const bindingNodeId = addNode('policy', {
       id: `binding ${id}`,
       icon: Link,
-      caption: `${role} · ${actions.join(', ')}`,
+      caption: `${caption} · ${actions.join(', ')}`,
       title: name,
       status: getProblemStatus(binding.problems, parameter === null ? '' : `Parameter: ${parameter.name}`),
     })
     if (isMissing) continue
-    const names = resolveNames(binding)
-    const scope = addNode(bindingNodeId, {
+    const namespaceNames = resolveNamespaces(binding)
+    const scopeNodeId = addNode(bindingNodeId, {
       id: `scope ${id}`,
       icon: Folder,
       caption: 'Namespaces',
       title: formatBindingScope(binding),
       status:
         binding.namespaces === null
-          ? neutral('No namespace')
-          : names === null
+          ? neutralStatus('No namespace')
+          : namespaceNames === null
             ? { text: 'Unknown', tone: 'unknown' }
-            : neutral(
-                names.length > 2 ? pluralize(names.length, 'namespace') : formatNameList(names) || 'None',
+            : neutralStatus(
+                namespaceNames.length > 2
+                  ? pluralize(namespaceNames.length, 'namespace')
+                  : formatNameList(namespaceNames) || 'None',
               ),
     })
-    addNode(scope, {
+    addNode(scopeNodeId, {
       id: `objects ${id}`,
       icon: Layers,
       caption: 'Objects',
@@ -90,10 +92,10 @@ export function buildBindingGraph(
 }
 
 function getViolationStatus({ name }: CatalogBinding, violations: Violations | null): GraphStatus {
-  if (violations === null) return neutral('Not audited')
+  if (violations === null) return neutralStatus('Not audited')
   const groups = violations.groups.filter(({ binding }) => binding === undefined || binding === name)
   const count = groups.reduce((sum, group) => sum + group.count, 0)
   if (count > 0) return { text: pluralize(count, 'violation'), tone: 'warning' }
-  if (!violations.isAudited) return neutral('Not audited')
-  return violations.isPartial ? { text: 'Partly audited', tone: 'unknown' } : neutral('No violations')
+  if (!violations.isAudited) return neutralStatus('Not audited')
+  return violations.isPartial ? { text: 'Partly audited', tone: 'unknown' } : neutralStatus('No violations')
 }

@@ -1,41 +1,41 @@
 import { expect, it } from 'vitest'
 import { buildPolicyCatalog } from '#shared/policy/catalog/catalog.ts'
 import { buildNativeCatalog } from '#shared/policy/catalog/native.ts'
-import { binding, knownList, namespace, policy, servedApis } from '#test/support/admission/cluster.ts'
+import { binding, loadedList, namespace, policy, servedApis } from '#test/support/admission/cluster.ts'
 import { buildPolicyRows, filterRows, noFilter } from './policyRows.ts'
 import type { PolicyResults } from './violations.ts'
 
-const rule = (operation: string, resource: string) => ({
+const specMatching = (operation: string, resource: string) => ({
   matchConstraints: {
     resourceRules: [{ operations: [operation], apiGroups: ['*'], apiVersions: ['*'], resources: [resource] }],
   },
 })
 const namespacesColumn = 5
 const violationsColumn = 6
-const namespaces = knownList(namespace('ci'), namespace('shop', { tier: 'prod' }))
+const namespaces = loadedList(namespace('ci'), namespace('shop', { tier: 'prod' }))
 const prodSelector = { matchResources: { namespaceSelector: { matchLabels: { tier: 'prod' } } } }
 const catalog = buildPolicyCatalog(namespaces, [
   buildNativeCatalog({
     policies: {
-      validating: knownList(
-        policy('all', rule('CREATE', '*')),
-        policy('no-delete', rule('DELETE', 'configmaps')),
+      validating: loadedList(
+        policy('all', specMatching('CREATE', '*')),
+        policy('no-delete', specMatching('DELETE', 'configmaps')),
         policy('unbound'),
       ),
-      mutating: knownList(),
+      mutating: loadedList(),
     },
     bindings: {
-      validating: knownList(binding('a', 'all', prodSelector), binding('b', 'no-delete')),
-      mutating: knownList(),
+      validating: loadedList(binding('a', 'all', prodSelector), binding('b', 'no-delete')),
+      mutating: loadedList(),
     },
     namespaces,
     served: servedApis,
-    parameters: () => knownList(),
+    parameters: () => loadedList(),
   }),
 ])
 
 function createResults(view: object, request: object = {}, counts: readonly object[] = []): PolicyResults {
-  const finishedView = { run: 'a', state: 'done', durationMs: 10, gaps: [], totals: { omitted: 0 } }
+  const finishedView = { runId: 'a', state: 'done', durationMs: 10, gaps: [], totals: { omitted: 0 } }
   return {
     run: {
       request: { context: 'c', ...request },

@@ -4,7 +4,12 @@ import type { LocalRow } from '#renderer/components/table/index.ts'
 import { describeResources } from '#shared/admission/model/format.ts'
 import { resourceMatches } from '#shared/admission/model/rules.ts'
 import type { Column } from '#shared/ipc/index.ts'
-import { actionsOf, getPolicyProblems, getPolicyStatus, toListings } from '#shared/policy/catalog/catalog.ts'
+import {
+  actionsOf,
+  getPolicyProblems,
+  getPolicyStatus,
+  toListEntries,
+} from '#shared/policy/catalog/catalog.ts'
 import { canApply, computeCoverage, createNamespaceResolver } from '#shared/policy/catalog/coverage.ts'
 import type { CatalogPolicy, PolicyCatalog, PolicyStatus } from '#shared/policy/catalog/types.ts'
 import { statusCell } from '../detail/Status.tsx'
@@ -14,7 +19,7 @@ export interface PolicyRow extends LocalRow {
   readonly policy: CatalogPolicy
   readonly status: PolicyStatus
   /** Lowercase text for the filter. */
-  readonly text: string
+  readonly searchText: string
 }
 
 /** Empty values match everything. */
@@ -37,8 +42,8 @@ const columns: readonly Column[] = Object.entries({
   Violations: 'Violations from reports and the last audit. A dash means not checked.',
 }).map(([name, description]) => ({ name, description, type: 'string', priority: 0 }))
 
-const isEssential = columns.map(({ name }) => !['Engine', 'Resources', 'Namespaces'].includes(name))
-const narrowColumns = columns.filter((_, index) => isEssential[index])
+const isShownWhenNarrow = columns.map(({ name }) => !['Engine', 'Resources', 'Namespaces'].includes(name))
+const narrowColumns = columns.filter((_, index) => isShownWhenNarrow[index])
 
 /** A narrow table omits the columns that the details pane and the filters also show. */
 export function buildPolicyTable(
@@ -48,7 +53,7 @@ export function buildPolicyTable(
   if (!isNarrow) return { columns, rows }
   return {
     columns: narrowColumns,
-    rows: rows.map(row => ({ ...row, cells: row.cells.filter((_, index) => isEssential[index]) })),
+    rows: rows.map(row => ({ ...row, cells: row.cells.filter((_, index) => isShownWhenNarrow[index]) })),
   }
 }
 
@@ -60,8 +65,8 @@ export function buildPolicyRows(
   results: PolicyResults | null,
   isStale: boolean,
 ): readonly PolicyRow[] {
-  const resolveNames = createNamespaceResolver(catalog.namespaces)
-  const rows = catalog.policies.flatMap(toListings).map(({ key, name, policy, constraint }): PolicyRow => {
+  const resolveNamespaces = createNamespaceResolver(catalog.namespaces)
+  const rows = catalog.policies.flatMap(toListEntries).map(({ key, name, policy, constraint }): PolicyRow => {
     const current = getPolicyStatus(policy)
     const status: PolicyStatus =
       isStale && current.tone === 'good' ? { tone: 'unknown', label: 'Unknown' } : current
@@ -71,13 +76,19 @@ export function buildPolicyRows(
       policy.engine,
       actionsOf(policy).join(', ') || '–',
       describeResources(policy.resourceRules) || '–',
-      formatNamespaces(policy, resolveNames, catalog.namespaces?.length ?? 0),
+      formatNamespaces(policy, resolveNamespaces, catalog.namespaces?.length ?? 0),
       formatViolationCount(getPolicyViolations(policy, results, constraint?.name)),
     ]
-    const text = [policy.name, policy.engine, ...actionsOf(policy), status.label, ...getSearchTerms(policy)]
+    const searchText = [
+      policy.name,
+      policy.engine,
+      ...actionsOf(policy),
+      status.label,
+      ...getSearchTerms(policy),
+    ]
       .join('\n')
       .toLowerCase()
-    return { key, namespace: '', name, cells, metrics: {}, policy, status, text }
+    return { key, namespace: '', name, cells, metrics: {}, policy, status, searchText }
   })
   return rows.sort(
     (a, b) =>
@@ -87,18 +98,19 @@ export function buildPolicyRows(
 
 function formatNamespaces(
   policy: CatalogPolicy,
-  resolveNames: ReturnType<typeof createNamespaceResolver>,
+  resolveNamespaces: ReturnType<typeof createNamespaceResolver>,
   total: number,
 ): string {
   const bindings = policy.bindings.filter(
-    ({ namespaces, override }) => namespaces !== null && override?.state !== 'inactive',
+    ({ namespaces, outcomeOverride }) => namespaces !== null && outcomeOverride?.state !== 'inactive',
   )
-  if (bindings.length === 0) return policy.fallback?.state === 'unknown' ? 'Unknown' : '–'
+  if (bindings.length === 0) return policy.fallbackOutcome?.state === 'unknown' ? 'Unknown' : '–'
   if (policy.resourceRules.length === 0) return 'Unknown'
   // Only Kyverno and Gatekeeper policies have `digests`. The engine's namespace exclusions may be unreadable.
-  if (policy.digests && bindings.some(({ override }) => override?.state === 'unknown')) return 'Unknown'
+  if (policy.digests && bindings.some(({ outcomeOverride }) => outcomeOverride?.state === 'unknown'))
+    return 'Unknown'
   if (bindings.some(({ namespaces }) => namespaces?.length === 0)) return 'All'
-  const lists = bindings.map(resolveNames)
+  const lists = bindings.map(resolveNamespaces)
   return lists.includes(null) ? 'Unknown' : `${new Set(lists.flat()).size} of ${total}`
 }
 
@@ -130,8 +142,8 @@ export function filterRows(
   }
   const [resource = '', subresource = ''] = filter.resource.split('/')
   return rows.filter(
-    ({ policy, text }) =>
-      terms.every(word => text.includes(word)) &&
+    ({ policy, searchText }) =>
+      terms.every(term => searchText.includes(term)) &&
       (filter.engine === '' || policy.engine === filter.engine) &&
       (filter.namespace === '' || canApply(computeCoverage(policy, namespace).state)) &&
       (resource === '' ||

@@ -18,9 +18,9 @@ export interface Violations {
 }
 
 /** An audit replays stored objects, so it cannot check deletions, subresources, Events or Leases. */
-export function canAudit({ tools, bindings, resourceRules }: CatalogPolicy): boolean {
+export function canAudit({ supportedTools, bindings, resourceRules }: CatalogPolicy): boolean {
   return (
-    tools.includes('audit') &&
+    supportedTools.includes('audit') &&
     bindings.some(({ actions }) => actions.some(action => ['Deny', 'Warn', 'Audit'].includes(action))) &&
     resourceRules.some(
       ({ operations, resources }) =>
@@ -32,7 +32,7 @@ export function canAudit({ tools, bindings, resourceRules }: CatalogPolicy): boo
 
 /** Whether the audit finished and checked the current version of the policy. */
 function isAudited(policy: CatalogPolicy, { run, summary }: PolicyResults): boolean {
-  if (run?.view?.state !== 'done' || run.endedAt === null || summary?.run !== run.view.run) return false
+  if (run?.view?.state !== 'done' || run.endedAt === null || summary?.run !== run.view.runId) return false
   const { request, view } = run
   if (request.draft !== undefined || request.policies?.includes(policy.name) === false) return false
   return canAudit(policy) && (policy.changedAt ?? 0) <= run.endedAt - view.durationMs
@@ -72,13 +72,13 @@ export function getPolicyViolations(
   const { totals, gaps: loadErrors } = policy.kind.endsWith('AdmissionPolicy')
     ? audit
     : (audit.engines ?? audit)
-  const uncheckedCount =
+  const gapCount =
     audit.gaps.length + loadErrors.length + totals.omitted + (run?.request.namespaces?.length ?? 0)
   return {
     groups,
     count,
     isAudited: true,
-    isPartial: uncheckedCount > 0 || policyCounts.some(({ isPartial }) => isPartial),
+    isPartial: gapCount > 0 || policyCounts.some(({ isPartial }) => isPartial),
   }
 }
 

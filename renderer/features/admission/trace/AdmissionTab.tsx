@@ -5,7 +5,7 @@ import viewStyles from '#renderer/components/view/View.module.css'
 import { type AdmissionQuery, addressOf, defaultAdmissionQuery } from '#renderer/routing/index.ts'
 import { DryRunButton } from './DryRunButton.tsx'
 import { TraceResult } from './TraceResult.tsx'
-import { useRequest } from './useRequest.ts'
+import { useTraceRequest } from './useRequest.ts'
 
 const operations = [
   { id: 'UPDATE', label: 'update (unchanged)', detail: 'Against the current policies' },
@@ -22,7 +22,7 @@ export function AdmissionTab({ context, objectRef }: ObjectProps) {
     operation,
     object: { type: 'stored' },
   }
-  const request = useRequest(context, query)
+  const request = useTraceRequest(context, query)
   return (
     <div className={viewStyles.view}>
       <div className={viewStyles.toolbar}>
@@ -36,7 +36,7 @@ export function AdmissionTab({ context, objectRef }: ObjectProps) {
         <a href={addressOf.trace(context, query)}>Open in Trace</a>
         <DryRunButton context={context} request={request} />
       </div>
-      <TraceResult context={context} request={request} subject={operation} text={null} />
+      <TraceResult context={context} request={request} resetKey={operation} text={null} />
     </div>
   )
 }

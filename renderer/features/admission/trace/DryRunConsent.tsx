@@ -6,7 +6,7 @@ import type { RequestProps } from './useRequest.ts'
 
 /** Asks the user to confirm a dry run in a read-only context. */
 export function DryRunConsent({ context, request: { resolved, state, dryRun } }: RequestProps) {
-  const entry = useContextEntry(context)
+  const contextEntry = useContextEntry(context)
   const userName = useSession(context)?.userName ?? ''
   if (resolved.type !== 'complete') return null
   const kind = resolved.kind?.kind ?? resolved.request.resource.resource
@@ -17,9 +17,9 @@ export function DryRunConsent({ context, request: { resolved, state, dryRun } }:
       primary={{ text: 'Run dry run', autoFocus: true, onPress: dryRun.consent }}
     >
       <p className={styles.context}>
-        <span className={styles.dot} data-context-color={entry?.color ?? 0} />
-        <span className="strong break-anywhere" title={entry?.name}>
-          {entry?.label ?? ''}
+        <span className={styles.dot} data-context-color={contextEntry?.color ?? 0} />
+        <span className="strong break-anywhere" title={contextEntry?.name}>
+          {contextEntry?.label ?? ''}
         </span>
         <Icon name="lock" />
         <span className="hint-text">read-only</span>
@@ -28,7 +28,7 @@ export function DryRunConsent({ context, request: { resolved, state, dryRun } }:
         {describeDryRun(resolved.request, { kind, currentUser: userName }).map(line => (
           <li key={line}>{line}</li>
         ))}
-        {state.traced?.trace.pods && (
+        {state.lastTrace?.trace.pods && (
           <li>If the workload is allowed, its Pod is also sent as a dry run, as the controller.</li>
         )}
       </ul>

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import type { ExpressionTrace, TraceStep } from '#shared/apiserver/request/types.ts'
-import { visibleText } from '#shared/kube/index.ts'
+import { escapeHidden } from '#shared/kube/index.ts'
 import styles from './StepDetail.module.css'
 
 type Operands = NonNullable<TraceStep['evidence']>[number]['operands']
@@ -18,19 +18,21 @@ export function Expression({ expression, operands }: ExpressionProps) {
   return (
     <div className={styles.expression}>
       <p className="caption-text">
-        {`${field}: ${resultText(result)}`}
+        {`${field}: ${formatResult(result)}`}
         {cost !== undefined && ` · cost ${cost.toLocaleString('en')}`}
       </p>
       <pre>
-        {operands === undefined ? toVisibleLines(explanation ?? source) : highlightOperands(source, operands)}
+        {operands === undefined
+          ? escapeHiddenInLines(explanation ?? source)
+          : highlightOperands(source, operands)}
       </pre>
-      {values.size > 0 && <pre className={styles.values}>{[...values].map(visibleText).join('\n')}</pre>}
+      {values.size > 0 && <pre className={styles.values}>{[...values].map(escapeHidden).join('\n')}</pre>}
     </div>
   )
 }
 
-function toVisibleLines(text: string): string {
-  return text.split('\n').map(visibleText).join('\n')
+function escapeHiddenInLines(text: string): string {
+  return text.split('\n').map(escapeHidden).join('\n')
 }
 
 function highlightOperands(source: string, operands: Operands): ReactNode {
@@ -40,15 +42,15 @@ function highlightOperands(source: string, operands: Operands): ReactNode {
     // Operands can be nested, as in `labels[key]`.
     if (start < position) continue
     parts.push(
-      toVisibleLines(source.slice(position, start)),
-      <mark key={start}>{toVisibleLines(source.slice(start, end))}</mark>,
+      escapeHiddenInLines(source.slice(position, start)),
+      <mark key={start}>{escapeHiddenInLines(source.slice(start, end))}</mark>,
     )
     position = end
   }
-  return [...parts, toVisibleLines(source.slice(position).trimEnd())]
+  return [...parts, escapeHiddenInLines(source.slice(position).trimEnd())]
 }
 
-function resultText(result: ExpressionTrace['result']): string {
+function formatResult(result: ExpressionTrace['result']): string {
   if (result.type === 'value') return result.text
   return result.type === 'error' ? `error (${result.message})` : `unknown (${result.why})`
 }

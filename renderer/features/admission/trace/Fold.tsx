@@ -3,7 +3,7 @@ import { Icon } from '#renderer/components/ui/index.ts'
 import styles from './StepList.module.css'
 
 /** A row that expands. Its content is rendered only while it is open. */
-export function Fold({ title, children }: { readonly title: string; readonly children: ReactNode }) {
+export function Collapsible({ title, children }: { readonly title: string; readonly children: ReactNode }) {
   const [isOpen, setIsOpen] = useState(false)
   return (
     <div className={styles.fold}>

@@ -4,7 +4,7 @@ import { YamlEditor } from '#renderer/components/yaml/index.ts'
 import { findPathPosition } from '#shared/manifest/pathRange.ts'
 import type { FieldMark } from './fields.ts'
 
-export interface Manifest {
+export interface ManifestDraft {
   readonly text: string
   readonly onChange: (text: string) => void
   /** Why the text is not a valid object. */
@@ -12,7 +12,7 @@ export interface Manifest {
 }
 
 interface ManifestInputProps {
-  readonly manifest: Manifest
+  readonly manifest: ManifestDraft
   readonly mark: FieldMark | undefined
   /** Increment to focus the editor and move the cursor to the highlighted line. */
   readonly focusCount: number

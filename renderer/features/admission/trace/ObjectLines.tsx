@@ -26,30 +26,30 @@ const signs = { same: ' ', added: '+', removed: '−' } as const
 /** An object as YAML, with its changes and violations labeled by admission step. Other lines are folded. */
 export function ObjectLines({ lines, object, steps, marks, showDefaults }: ObjectLinesProps) {
   const [expandedFolds, setExpandedFolds] = useState<ReadonlySet<number>>(new Set())
-  const container = useRef<HTMLDivElement>(null)
+  const containerRef = useRef<HTMLDivElement>(null)
   const lineMarks = useMemo(() => getLineMarks(lines, object, marks), [lines, object, marks])
   const rows = useMemo(() => {
-    const isNotable = (line: DiffLine, index: number): boolean => {
+    const staysUnfolded = (line: DiffLine, index: number): boolean => {
       const step = steps[line.step ?? -1]
       if (lineMarks.has(index)) return true
       if (step === undefined) return false
       return showDefaults || (lineMarks.size > 0 ? isPolicyOrWebhook(step) : step.phase !== 'schema')
     }
-    return foldLines(lines, isNotable).flatMap(({ type, from, to }) =>
+    return foldLines(lines, staysUnfolded).flatMap(({ type, from, to }) =>
       type === 'fold' && !expandedFolds.has(from)
         ? [{ index: from, foldedCount: to - from }]
         : Array.from({ length: to - from }, (_, offset) => ({ index: from + offset, foldedCount: 0 })),
     )
   }, [lines, steps, lineMarks, expandedFolds, showDefaults])
-  const [firstMark] = lineMarks.keys()
+  const [firstMarkedLine] = lineMarks.keys()
   // biome-ignore lint/correctness/useExhaustiveDependencies: opening a fold must not scroll
   useEffect(() => {
-    const table = container.current?.querySelector('[role=table]')
-    const row = rows.findIndex(({ index }) => index === firstMark)
+    const table = containerRef.current?.querySelector('[role=table]')
+    const row = rows.findIndex(({ index }) => index === firstMarkedLine)
     if (table && row >= 0) table.scrollTop = (row + 1) * lineHeight - table.clientHeight / 2
-  }, [firstMark])
+  }, [firstMarkedLine])
   return (
-    <div ref={container} className="pane">
+    <div ref={containerRef} className="pane">
       <LineTable label="Object changes" count={rows.length}>
         {row => {
           const { index = 0, foldedCount = 0 } = rows[row] ?? {}
@@ -64,11 +64,11 @@ export function ObjectLines({ lines, object, steps, marks, showDefaults }: Objec
             )
           const step = steps[line.step ?? -1]
           const previous = rows[row - 1]?.foldedCount === 0 ? lines[index - 1] : undefined
-          const isFirst =
+          const startsChange =
             previous?.step !== line.step || previous.kind !== line.kind || lineMarks.has(index - 1)
           const mark = lineMarks.get(index)
           const isDefault = step?.phase === 'schema' && !showDefaults && line.kind === 'added'
-          const label = mark?.label ?? (step !== undefined && isFirst ? getChangeSource(step, line) : '')
+          const label = mark?.label ?? (step !== undefined && startsChange ? getChangeSource(step, line) : '')
           const variant = mark === undefined ? (isDefault ? 'default' : line.kind) : mark.variant
           return <Line line={line} variant={variant} label={label} />
         }}

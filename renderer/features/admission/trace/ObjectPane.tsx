@@ -21,10 +21,10 @@ interface ObjectPaneProps {
 
 /** The object after mutation, or the editor for its manifest. */
 export function ObjectPane({ model, editor, isKindOnly }: ObjectPaneProps) {
-  const { selected, marks, manifestMarks } = model
+  const { selectedIndex, marks, manifestMarks } = model
   const { manifest, isEditing, focusCount } = editor
   const trace = isKindOnly ? null : model.activeTrace
-  const step = selected === null ? undefined : trace?.steps[selected]
+  const step = selectedIndex === null ? undefined : trace?.steps[selectedIndex]
   const showEditor = manifest !== null && isEditing
   const kind = textAt(trace?.objects.at(-1), 'kind')
   const resultTitle = step?.change
@@ -37,7 +37,7 @@ export function ObjectPane({ model, editor, isKindOnly }: ObjectPaneProps) {
       <div className={styles.header}>
         <h3 className={styles.title}>{showEditor ? 'Manifest' : resultTitle}</h3>
         {manifest !== null && !(isEditing && trace === null) && (
-          <Button onPress={() => editor.edit(!isEditing)}>
+          <Button onPress={() => editor.setEditingAndFocus(!isEditing)}>
             {isEditing ? 'Show result' : 'Edit manifest'}
           </Button>
         )}
@@ -47,7 +47,7 @@ export function ObjectPane({ model, editor, isKindOnly }: ObjectPaneProps) {
           <ManifestInput manifest={manifest} mark={manifestMarks[0]} focusCount={focusCount} />
         </Suspense>
       ) : trace?.objects.some(object => object !== null) ? (
-        <Changes trace={trace} stepIndex={step?.change ? selected : null} marks={marks} />
+        <MutationDiff trace={trace} stepIndex={step?.change ? selectedIndex : null} marks={marks} />
       ) : (
         <p className={styles.empty}>
           {trace === null
@@ -59,7 +59,7 @@ export function ObjectPane({ model, editor, isKindOnly }: ObjectPaneProps) {
   )
 }
 
-interface ChangesProps {
+interface MutationDiffProps {
   readonly trace: Trace
   readonly stepIndex: number | null
   readonly marks: readonly FieldMark[]
@@ -67,7 +67,7 @@ interface ChangesProps {
 
 const noMarks: readonly FieldMark[] = []
 
-function Changes({ trace: { objects, steps }, stepIndex, marks }: ChangesProps) {
+function MutationDiff({ trace: { objects, steps }, stepIndex, marks }: MutationDiffProps) {
   const { lines, object } = useMemo(() => {
     const changes = getMutatingSteps(steps)
     const change = changes.find(({ index }) => index === stepIndex)

@@ -10,7 +10,7 @@ export interface ObjectSelectProps {
   readonly onChange: (patch: Partial<AdmissionQuery>) => void
 }
 
-const sources = [
+const sourceOptions = [
   { id: 'text', label: 'YAML' },
   { id: 'stored', label: 'existing' },
 ] as const
@@ -24,7 +24,7 @@ export function ObjectSelect({ query, onChange }: ObjectSelectProps) {
   return (
     <Select
       label="Object"
-      options={sources}
+      options={sourceOptions}
       value={query.object.type === 'stored' ? 'stored' : 'text'}
       onChange={selectSource}
     />

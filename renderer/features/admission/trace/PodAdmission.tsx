@@ -9,20 +9,20 @@ import styles from '../detail/Detail.module.css'
 import { namespaceRef } from '../namespaceRef.ts'
 import { getOutcomeLabel, getStepState, getStepTitle, severityOf, stateTones } from './steps.ts'
 import { getStepUrl } from './stepTarget.ts'
-import { getMatchingSteps, stepIdentity } from './verdict.ts'
+import { getMatchingSteps, getStepKey } from './verdict.ts'
 
 const maxCollapsedItems = 5
-const request = { operation: 'UPDATE', subresource: '', user: null, assumeWebhooks: 'unknown' } as const
+const baseQuery = { operation: 'UPDATE', subresource: '', user: null, assumeWebhooks: 'unknown' } as const
 
 /** Lists the policies and webhooks that match a workload and the Pods it creates. */
 export function PodAdmission({ context, objectRef }: ObjectProps): ReactNode {
-  const query = { ...request, ...objectRef, object: { type: 'stored' } } as const
-  const workload = useStream('admission.trace', { context, query })
-  const workloadTrace = workload.value?.state === 'traced' ? workload.value.trace : null
+  const query = { ...baseQuery, ...objectRef, object: { type: 'stored' } } as const
+  const workloadStream = useStream('admission.trace', { context, query })
+  const workloadTrace = workloadStream.value?.state === 'traced' ? workloadStream.value.trace : null
   // If the workload is denied, its trace has no Pod trace, so request one separately.
-  const needsPod = workloadTrace !== null && workloadTrace.pods === undefined
-  const pod = useStream('admission.trace', needsPod ? { context, query, isPodOnly: true } : null)
-  const { value, error } = needsPod ? pod : workload
+  const needsPodTrace = workloadTrace !== null && workloadTrace.pods === undefined
+  const podStream = useStream('admission.trace', needsPodTrace ? { context, query, isPodOnly: true } : null)
+  const { value, error } = needsPodTrace ? podStream : workloadStream
   const namespace = useStream('objects.watch', { context, ref: namespaceRef(objectRef.namespace) }).value
   const [isExpanded, setIsExpanded] = useState(false)
   const failure = value?.state === 'invalid' ? value.error : error
@@ -37,7 +37,7 @@ export function PodAdmission({ context, objectRef }: ObjectProps): ReactNode {
   // webhook unknown.
   const isComplete =
     loadErrors.length === 0 && !webhooks.some(step => step.children && step.outcome !== 'passed')
-  const links = { context, discovery: null, namespace: objectRef.namespace }
+  const linkContext = { context, discovery: null, namespace: objectRef.namespace }
   const renderList = (label: string, items: readonly TraceStep[]): ReactNode => (
     <div className={styles.links}>
       <span className="note-text">{label}</span>
@@ -46,8 +46,8 @@ export function PodAdmission({ context, objectRef }: ObjectProps): ReactNode {
         .toSorted((a, b) => severityOf(b) - severityOf(a))
         .slice(0, isExpanded ? undefined : maxCollapsedItems)
         .map(step => (
-          <span key={stepIdentity(step)} title={step.reason}>
-            <a href={getStepUrl(step, links)}>{formatTitle(step, namespace?.object)}</a>{' '}
+          <span key={getStepKey(step)} title={step.reason}>
+            <a href={getStepUrl(step, linkContext)}>{formatTitle(step, namespace?.object)}</a>{' '}
             {severityOf(step) >= 0 && (
               <Chip tone={stateTones[getStepState(step)] ?? undefined}>{getOutcomeLabel(step)}</Chip>
             )}

@@ -39,7 +39,7 @@ const operations = [
   { id: 'CONNECT', label: 'connect', detail: 'exec, attach, port-forward or proxy' },
 ] as const
 
-const assumptions = [
+const webhookAssumptions = [
   { id: 'unknown', label: 'unknown' },
   { id: 'allow', label: 'allow' },
   { id: 'deny', label: 'deny' },
@@ -67,7 +67,7 @@ export function RequestBar(props: RequestBarProps) {
         {hasWebhooks && (
           <Select
             label="Assume webhooks"
-            options={assumptions}
+            options={webhookAssumptions}
             value={query.assumeWebhooks}
             onChange={id => onChange({ assumeWebhooks: id })}
           />
@@ -153,7 +153,7 @@ function kindOption(info: ResourceInfo, subresource: string): SearchOption {
 }
 
 function NamespaceSelect({ context, query, request, onChange }: RequestBarProps) {
-  const { names, incomplete } = useNamespaces([context])
+  const { names, incompleteContexts } = useNamespaces([context])
   return (
     <SearchSelect
       label="Namespace"
@@ -163,7 +163,7 @@ function NamespaceSelect({ context, query, request, onChange }: RequestBarProps)
       onChange={namespace => onChange({ namespace })}
       allowsCustomValue
       note={
-        incomplete.length > 0
+        incompleteContexts.length > 0
           ? 'Cannot list namespaces. Type the name of the namespace that you need.'
           : undefined
       }

@@ -2,10 +2,10 @@ import type { ContextProps } from '#renderer/components/view/props.ts'
 import { useDiscovery } from '#renderer/platform/live/index.ts'
 import { addressOf } from '#renderer/routing/index.ts'
 import { toResource } from '#shared/kube/index.ts'
-import { getExampleRequests, type RuleShape } from './ruleRequests.ts'
+import { type AdmissionRule, getExampleRequests } from './ruleRequests.ts'
 
 export interface RequestLinksProps extends ContextProps {
-  readonly rules: readonly RuleShape[]
+  readonly rules: readonly AdmissionRule[]
 }
 
 const maxLinks = 3

@@ -1,28 +1,28 @@
 import { type ReactNode, useState } from 'react'
 import { createSaveProps } from '#renderer/components/panels/saving.ts'
-import { Button, SaveInFolder } from '#renderer/components/ui/index.ts'
+import { Button, SaveToFolderDialog } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
 import type { RequestProps } from './useRequest.ts'
 
 /** Saves the request for `gatehouse test`. Hidden for requests that a PolicyTest cannot express. */
 export function SaveTestButton({ context, request: { resolved, state } }: RequestProps): ReactNode {
-  const [isSaving, setSaving] = useState(false)
+  const [isDialogOpen, setDialogOpen] = useState(false)
   if (resolved.type !== 'complete') return null
   const { request } = resolved
   if (request.object.type === 'unknown' || request.operation === 'CONNECT' || request.subresource !== '')
     return null
   return (
     <>
-      <Button isDisabled={state.view?.state !== 'traced'} onPress={() => setSaving(true)}>
+      <Button isDisabled={state.view?.state !== 'traced'} onPress={() => setDialogOpen(true)}>
         Save as test
       </Button>
-      {isSaving && (
-        <SaveInFolder
+      {isDialogOpen && (
+        <SaveToFolderDialog
           title="Save as test"
           {...createSaveProps(folder =>
             engine.call('admission.saveTest', { context, query: request, folder }),
           )}
-          onClose={() => setSaving(false)}
+          onClose={() => setDialogOpen(false)}
         />
       )}
     </>

@@ -1,18 +1,18 @@
 import type { ReactNode } from 'react'
 import { getStatusDisplay, useWebhookStatuses } from '#renderer/components/problems/webhookStatus.ts'
-import { Chip, DefinitionList, definitions } from '#renderer/components/ui/index.ts'
+import { buildDefinitions, Chip, DefinitionList } from '#renderer/components/ui/index.ts'
 import { useStream } from '#renderer/platform/live/index.ts'
 import type { TraceStep } from '#shared/apiserver/request/types.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import type { ComparedStep } from './comparison.ts'
 import { Expression } from './Expression.tsx'
 import styles from './StepDetail.module.css'
-import { describeAccessSource, getOutcomeLabel, statusText } from './steps.ts'
-import { getStepUrl, type StepLinks } from './stepTarget.ts'
+import { describeAccessSource, formatHttpStatus, getOutcomeLabel } from './steps.ts'
+import { getStepUrl, type StepUrlOptions } from './stepTarget.ts'
 
 interface StepDetailProps {
   readonly compared: ComparedStep
-  readonly links: StepLinks
+  readonly links: StepUrlOptions
   /** Shown after the expressions. */
   readonly children?: ReactNode
 }
@@ -30,7 +30,7 @@ export function StepDetail({ compared: { step, predicted, differs }, links, chil
         operands={evidence.find(({ field }) => field === expression.field)?.operands}
       />
     ))
-  const outcomes = branches.map(({ when, then }) => ({ term: when, description: then }))
+  const possibleOutcomes = branches.map(({ when, then }) => ({ term: when, description: then }))
   return (
     <section className={styles.detail} aria-label="Selected step">
       {differs && (
@@ -42,11 +42,11 @@ export function StepDetail({ compared: { step, predicted, differs }, links, chil
       )}
       {renderExpressions(failed.length > 0 ? failed : expressions)}
       {children}
-      <DefinitionList items={[...getStepDetails(step, links), ...outcomes]} />
+      <DefinitionList items={[...getStepDetails(step, links), ...possibleOutcomes]} />
       {step.webhook !== undefined && <WebhookHealth context={links.context} step={step} />}
       {status !== undefined && (
         <details>
-          <summary>{`Response: ${statusText(status)}`}</summary>
+          <summary>{`Response: ${formatHttpStatus(status)}`}</summary>
           {status.message}
         </details>
       )}
@@ -60,11 +60,11 @@ export function StepDetail({ compared: { step, predicted, differs }, links, chil
   )
 }
 
-function getStepDetails(step: TraceStep, links: StepLinks) {
+function getStepDetails(step: TraceStep, links: StepUrlOptions) {
   const { timeoutSeconds, binding, actions = [], origin } = step
   const isGenerated = origin !== undefined && origin.kind !== step.kind
-  const isFailureRelevant = step.webhook !== undefined || step.outcome === 'error'
-  return definitions({
+  const showFailurePolicy = step.webhook !== undefined || step.outcome === 'error'
+  return buildDefinitions({
     Result:
       step.certainty === 'unknown' ? getOutcomeLabel(step) : `${getOutcomeLabel(step)} (${step.certainty})`,
     Policy: origin && `${origin.kind} ${[origin.namespace, origin.name].filter(Boolean).join('/')}`,
@@ -82,7 +82,7 @@ function getStepDetails(step: TraceStep, links: StepLinks) {
     Source: describeAccessSource(step),
     Rule: step.expressions?.some(({ field }) => field === step.field) ? '' : step.field,
     'Matched as': step.matchedAs,
-    failurePolicy: isFailureRelevant && step.failurePolicy,
+    failurePolicy: showFailurePolicy && step.failurePolicy,
     Timeout: timeoutSeconds && `${timeoutSeconds} s`,
   })
 }

@@ -1,18 +1,18 @@
 import { type KeyboardEvent, type ReactNode, useRef } from 'react'
 import { rowKeyTargetProps } from '#renderer/components/table/index.ts'
-import { commandOf } from '#renderer/platform/keys/keymap.ts'
+import { getKeyCommand } from '#renderer/platform/keys/keymap.ts'
 import { getRowForKey } from '#renderer/platform/keys/rowKeys.ts'
 import { navigate } from '#renderer/routing/index.ts'
 import type { ComparedStep } from './comparison.ts'
-import { Fold } from './Fold.tsx'
+import { Collapsible } from './Fold.tsx'
 import styles from './StepList.module.css'
 import { StepRow } from './StepRow.tsx'
 import { groupRules, type StepGroup } from './stepGroups.ts'
-import type { StepLinks } from './stepTarget.ts'
+import type { StepUrlOptions } from './stepTarget.ts'
 
 interface StepListProps {
   readonly groups: readonly StepGroup[]
-  readonly links: StepLinks
+  readonly links: StepUrlOptions
   /** Index of the expanded step. */
   readonly selected: number | null
   readonly onSelect: (index: number | null) => void
@@ -30,7 +30,7 @@ export function StepList({ groups, links, selected, onSelect, renderDetail, chil
   const onKeyDown = (event: KeyboardEvent<HTMLElement>) => {
     const rows = [...event.currentTarget.querySelectorAll<HTMLElement>('[data-row]')]
     const position = focusedRow.current === null ? -1 : rows.indexOf(focusedRow.current)
-    const command = commandOf(event)
+    const command = getKeyCommand(event)
     const next = rows[getRowForKey(command, position, rows.length) ?? -1]
     const isOnRow = event.target === rows[position]
     const href =
@@ -59,7 +59,7 @@ export function StepList({ groups, links, selected, onSelect, renderDetail, chil
       }}
     >
       {groups.map(group => (
-        <Group key={group.id} group={group} list={{ links, selected, onSelect, renderDetail }} />
+        <Group key={group.id} group={group} listProps={{ links, selected, onSelect, renderDetail }} />
       ))}
       {children}
     </section>
@@ -68,13 +68,13 @@ export function StepList({ groups, links, selected, onSelect, renderDetail, chil
 
 interface GroupProps {
   readonly group: StepGroup
-  readonly list: Omit<StepListProps, 'groups' | 'children'>
+  readonly listProps: Omit<StepListProps, 'groups' | 'children'>
   /** True for the policy engine rules nested under a webhook, which have no heading. */
   readonly isNested?: boolean
 }
 
-function Group({ group: { title, isFolded, steps }, list, isNested = false }: GroupProps): ReactNode {
-  const { links, selected, onSelect, renderDetail } = list
+function Group({ group: { title, isCollapsed, steps }, listProps, isNested = false }: GroupProps): ReactNode {
+  const { links, selected, onSelect, renderDetail } = listProps
   const renderContent = (step: ComparedStep): ReactNode => {
     const detail = step.index === selected && renderDetail(step)
     if (!step.children?.length) return detail
@@ -82,8 +82,8 @@ function Group({ group: { title, isFolded, steps }, list, isNested = false }: Gr
       <>
         {detail}
         <div className={styles.rules}>
-          {groupRules(step.children).map(rules => (
-            <Group key={rules.id} group={rules} list={list} isNested />
+          {groupRules(step.children).map(ruleGroup => (
+            <Group key={ruleGroup.id} group={ruleGroup} listProps={listProps} isNested />
           ))}
         </div>
       </>
@@ -105,7 +105,7 @@ function Group({ group: { title, isFolded, steps }, list, isNested = false }: Gr
       ))}
     </ul>
   )
-  if (isFolded) return <Fold title={title}>{rows}</Fold>
+  if (isCollapsed) return <Collapsible title={title}>{rows}</Collapsible>
   if (isNested) return rows
   return (
     <div className={styles.group}>

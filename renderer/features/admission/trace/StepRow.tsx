@@ -4,11 +4,11 @@ import type { ComparedStep } from './comparison.ts'
 import styles from './StepList.module.css'
 import { StepName } from './StepName.tsx'
 import { getOutcomeLabel, getStepState, getStepTitle, oneLineReason, stateTones } from './steps.ts'
-import type { StepLinks } from './stepTarget.ts'
+import type { StepUrlOptions } from './stepTarget.ts'
 
 interface StepRowProps {
   readonly compared: ComparedStep
-  readonly links: StepLinks
+  readonly links: StepUrlOptions
   readonly isExpanded: boolean
   /** Only the first row and the expanded row are tab stops. Arrow keys reach the others. */
   readonly isFirst: boolean

@@ -1,8 +1,8 @@
-import { requestLimitSeconds } from '#shared/admission/inventory/chains.ts'
+import { requestDeadlineSeconds } from '#shared/admission/inventory/chains.ts'
 import type { Trace, TraceStep } from '#shared/apiserver/request/types.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { formatGaps } from '../gaps.ts'
-import { Fold } from './Fold.tsx'
+import { Collapsible } from './Fold.tsx'
 import styles from './StepList.module.css'
 import { getStepState } from './steps.ts'
 
@@ -25,13 +25,13 @@ export function TraceNotes({ trace, differences }: TraceNotesProps) {
   return notes.map(
     ([noun, lines]) =>
       lines.length > 0 && (
-        <Fold key={noun} title={pluralize(lines.length, noun)}>
+        <Collapsible key={noun} title={pluralize(lines.length, noun)}>
           <ul className={styles.notes}>
             {[...new Set(lines)].map(line => (
               <li key={line}>{line}</li>
             ))}
           </ul>
-        </Fold>
+        </Collapsible>
       ),
   )
 }
@@ -47,5 +47,5 @@ export function describeMaxDelay(steps: readonly TraceStep[]): string {
     Math.max(0, ...timeouts('validatingWebhook')),
   )
   if (seconds === 0) return ''
-  return `Webhooks that do not respond can delay the request by ${seconds} s. The API server times out after ${requestLimitSeconds} s.`
+  return `Webhooks that do not respond can delay the request by ${seconds} s. The API server times out after ${requestDeadlineSeconds} s.`
 }

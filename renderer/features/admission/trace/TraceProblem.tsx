@@ -1,11 +1,11 @@
 import { EmptyState, ErrorState, Loading } from '#renderer/components/ui/index.ts'
 import type { TraceView } from '#shared/ipc/index.ts'
-import { visibleText } from '#shared/kube/index.ts'
+import { escapeHidden } from '#shared/kube/index.ts'
 import type { ResolvedRequest } from './resolveRequest.ts'
 import type { RequestState } from './useRequest.ts'
 
 /** Shown instead of the steps while there is no trace: an error or the loading progress. */
-export function TraceProblem({ request: { resolved, state } }: { readonly request: RequestState }) {
+export function TracePlaceholder({ request: { resolved, state } }: { readonly request: RequestState }) {
   const { view, error } = state
   if (error !== null) return <ErrorState title="Could not trace the request" error={error} />
   if (view?.state === 'invalid')
@@ -29,7 +29,7 @@ export function formatManifestError(
   // If the manifest's kind is unknown, the request used Pod as a placeholder, so the original error would
   // name the wrong kind.
   const kindError = resolved.type === 'complete' ? resolved.kindError : undefined
-  if (kindError !== undefined && (field === 'apiVersion' || field === 'kind')) return visibleText(kindError)
+  if (kindError !== undefined && (field === 'apiVersion' || field === 'kind')) return escapeHidden(kindError)
   if (line === undefined) return error.message
   return `${error.message} Line ${line}${column === undefined ? '' : `, column ${column}`}.`
 }

@@ -7,7 +7,7 @@ import { StageDiagram } from './StageDiagram.tsx'
 import { StepDetail } from './StepDetail.tsx'
 import { StepList } from './StepList.tsx'
 import { TraceNotes } from './TraceNotes.tsx'
-import { formatManifestError, TraceProblem } from './TraceProblem.tsx'
+import { formatManifestError, TracePlaceholder } from './TraceProblem.tsx'
 import styles from './TraceResult.module.css'
 import { useManifestEditor } from './useManifestEditor.ts'
 import type { RequestProps } from './useRequest.ts'
@@ -17,21 +17,21 @@ import { WorkloadTabs } from './WorkloadTabs.tsx'
 
 interface TraceResultProps extends RequestProps {
   /** Identifies the traced object. The selection is reset when it changes. */
-  readonly subject: string
+  readonly resetKey: string
   /** The manifest, or null if the object is read from the cluster. */
   readonly text: string | null
   /** Receives typed and pasted manifests. Absent if the object cannot be replaced. */
-  readonly onText?: (text: string) => void
+  readonly onTextChange?: (text: string) => void
 }
 
 /** Renders a trace's verdict and stages, with the step list next to the object. */
-export function TraceResult({ context, request, subject, text, onText }: TraceResultProps) {
+export function TraceResult({ context, request, resetKey, text, onTextChange }: TraceResultProps) {
   const { trace, discovery, resolved, state, dryRun, isKindOnly } = request
-  const model = useTraceModel(request, subject)
-  const { verdict, activeTrace, selected, selectStep, manifestMarks } = model
-  const editor = useManifestEditor(request, text, onText)
+  const model = useTraceModel(request, resetKey)
+  const { verdict, activeTrace, selectedIndex, selectStep, manifestMarks } = model
+  const editor = useManifestEditor(request, text, onTextChange)
   const { setEditing } = editor
-  const namespace = state.traced?.request.namespace ?? ''
+  const namespace = state.lastTrace?.request.namespace ?? ''
   const links = useMemo(() => ({ context, discovery, namespace }), [context, discovery, namespace])
   const onSelect = useCallback(
     (index: number | null) => {
@@ -41,17 +41,17 @@ export function TraceResult({ context, request, subject, text, onText }: TraceRe
     [selectStep, activeTrace, setEditing],
   )
   const invalidView = state.view?.state === 'invalid' ? state.view : null
-  const steps = activeTrace !== null && (
+  const stepList = activeTrace !== null && (
     <StepList
       groups={model.groups}
       links={links}
-      selected={selected}
+      selected={selectedIndex}
       onSelect={onSelect}
       renderDetail={compared => (
         <StepDetail compared={compared} links={links}>
           <FieldList
             marks={manifestMarks.filter(({ step }) => step === compared.step)}
-            onEdit={editor.manifest === null ? undefined : () => editor.edit(true)}
+            onEdit={editor.manifest === null ? undefined : () => editor.setEditingAndFocus(true)}
           />
         </StepDetail>
       )}
@@ -71,7 +71,7 @@ export function TraceResult({ context, request, subject, text, onText }: TraceRe
           aria-busy={state.isOutdated && invalidView === null}
         >
           <VerdictBanner verdict={verdict} request={request} links={links} />
-          {trace.pods !== undefined && <WorkloadTabs model={model} trace={trace} pods={trace.pods} />}
+          {trace.pods !== undefined && <WorkloadTabs model={model} trace={trace} podTrace={trace.pods} />}
           <StageDiagram stages={model.stages} selected={model.stage} onSelect={model.selectStage} />
         </div>
       )}
@@ -80,7 +80,7 @@ export function TraceResult({ context, request, subject, text, onText }: TraceRe
           direction="columns"
           label="Resize object pane"
           initialPercent={46}
-          first={steps || <TraceProblem request={request} />}
+          first={stepList || <TracePlaceholder request={request} />}
           second={<ObjectPane model={model} editor={editor} isKindOnly={isKindOnly} />}
         />
       </div>

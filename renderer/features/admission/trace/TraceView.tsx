@@ -8,31 +8,33 @@ import { RequestBar } from './RequestBar.tsx'
 import { findResourceInfo } from './resolveRequest.ts'
 import { SaveTestButton } from './SaveTestButton.tsx'
 import { TraceResult } from './TraceResult.tsx'
-import { useRequest } from './useRequest.ts'
+import { useTraceRequest } from './useRequest.ts'
 
 interface TraceViewProps extends ContextProps {
   readonly question: AdmissionQuery
 }
 
-const pods = { group: '', version: 'v1', resource: 'pods' }
+const podsResource = { group: '', version: 'v1', resource: 'pods' }
 
 /** Traces an object through admission. Without an object, shows which policies and webhooks match a kind. */
 export function TraceView({ context, question: query }: TraceViewProps) {
   const { object, resource, namespace, name } = query
   const text = object.type === 'stored' ? null : object.type === 'text' ? object.text : ''
   const hasObject = text === null ? name !== '' && resource !== null : text.trim() !== ''
-  const request = useRequest(
+  const request = useTraceRequest(
     context,
-    hasObject ? query : { ...query, resource: resource ?? pods, name: '', object: { type: 'unknown' } },
+    hasObject
+      ? query
+      : { ...query, resource: resource ?? podsResource, name: '', object: { type: 'unknown' } },
   )
   const { discovery, resolved } = request
   const updateQuery = (patch: Partial<AdmissionQuery>, replace = false) => {
     const next = { ...query, ...patch, isTextAway: false } // Clears the missing-YAML banner.
-    const kind = next.object.type === 'stored' ? (next.resource ?? pods) : next.resource
-    navigate(addressOf.trace(context, { ...next, resource: kind }), { replace })
+    const nextResource = next.object.type === 'stored' ? (next.resource ?? podsResource) : next.resource
+    navigate(addressOf.trace(context, { ...next, resource: nextResource }), { replace })
   }
   // Edits replace the current history entry instead of adding one per keystroke.
-  const onText = (next: string) =>
+  const onTextChange = (next: string) =>
     updateQuery({ object: { type: 'text', text: next }, name: '' }, object.type === 'text')
   const isResolved = resolved.type === 'complete'
   return (
@@ -57,9 +59,9 @@ export function TraceView({ context, question: query }: TraceViewProps) {
       <TraceResult
         context={context}
         request={request}
-        subject={JSON.stringify(text ? parseManifestIdentity(text) : [resource, namespace, name])}
+        resetKey={JSON.stringify(text ? parseManifestIdentity(text) : [resource, namespace, name])}
         text={text}
-        onText={onText}
+        onTextChange={onTextChange}
       />
     </div>
   )

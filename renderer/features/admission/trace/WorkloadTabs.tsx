@@ -8,16 +8,20 @@ import { getRequestVerdict } from './verdict.ts'
 interface WorkloadTabsProps {
   readonly model: TraceModel
   readonly trace: Trace
-  readonly pods: Trace
+  readonly podTrace: Trace
 }
 
 /** Switches between a workload and its Pod. The tabs have no panels, so that the editor stays mounted. */
-export function WorkloadTabs({ model: { kind, isPod, selectTab }, trace, pods }: WorkloadTabsProps) {
+export function WorkloadTabs({
+  model: { kind, isPodTab: isPod, setIsPod },
+  trace,
+  podTrace,
+}: WorkloadTabsProps) {
   const onKeyDown = (event: KeyboardEvent<HTMLElement>) => {
     if (event.key !== 'ArrowLeft' && event.key !== 'ArrowRight') return
     event.preventDefault()
     event.stopPropagation()
-    selectTab(!isPod)
+    setIsPod(!isPod)
     event.currentTarget.querySelector<HTMLElement>('[aria-selected=false]')?.focus()
   }
   const renderTab = (title: string, tabTrace: Trace, isPodTab: boolean) => (
@@ -27,7 +31,7 @@ export function WorkloadTabs({ model: { kind, isPod, selectTab }, trace, pods }:
       className={styles.tab}
       aria-selected={isPodTab === isPod}
       tabIndex={isPodTab === isPod ? 0 : -1}
-      onClick={() => selectTab(isPodTab)}
+      onClick={() => setIsPod(isPodTab)}
     >
       {title}
       <StatusIcon tone={getRequestVerdict(tabTrace, title).tone} />
@@ -36,7 +40,7 @@ export function WorkloadTabs({ model: { kind, isPod, selectTab }, trace, pods }:
   return (
     <div className={styles.tabs} role="tablist" aria-label="Traced request" onKeyDown={onKeyDown}>
       {renderTab(kind, trace, false)}
-      {renderTab('Pod', pods, true)}
+      {renderTab('Pod', podTrace, true)}
     </div>
   )
 }

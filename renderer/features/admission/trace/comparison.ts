@@ -1,4 +1,4 @@
-import { withChildren } from '#shared/admission/trace/children.ts'
+import { flattenSteps } from '#shared/admission/trace/children.ts'
 import type { Trace, TraceStep } from '#shared/apiserver/request/types.ts'
 
 /** A step with its prediction. */
@@ -37,7 +37,7 @@ export function compareSteps(
 }
 
 /** Flattens steps and their children, so that each step's array position equals its `index`. */
-export function flattenSteps(steps: readonly ComparedStep[]): readonly ComparedStep[] {
+export function flattenComparedSteps(steps: readonly ComparedStep[]): readonly ComparedStep[] {
   return [...steps, ...steps.flatMap(({ children = [] }) => children)]
 }
 
@@ -63,7 +63,7 @@ function fingerprint({ verdict, status, steps, warnings, pods }: Trace): string 
   return JSON.stringify([
     verdict,
     status,
-    withChildren(steps).map(({ reason: _, children: _children, ...step }) => step),
+    flattenSteps(steps).map(({ reason: _, children: _children, ...step }) => step),
     warnings,
     pods?.verdict,
   ])

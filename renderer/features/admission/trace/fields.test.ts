@@ -9,7 +9,7 @@ const cronJob = { apiVersion: 'batch/v1', kind: 'CronJob', spec: { jobTemplate: 
 const submitted = { apiVersion: 'v1', kind: 'Pod', ...template }
 const sidecar = { name: 'proxy', image: 'proxy:1' }
 const mutated = { ...submitted, spec: { containers: [sidecar, web], initContainers: [sidecar] } }
-const pods = trace({ objects: [submitted, mutated] })
+const podTrace = trace({ objects: [submitted, mutated] })
 // The step's policy is named `limits` by default.
 const denial = step({ outcome: 'denied' })
 
@@ -32,7 +32,9 @@ it.each([
   [['spec', 'containers', 0, 'image'], undefined],
   [['spec', 'initContainers', 0, 'image'], undefined],
 ])('maps the Pod field %j to the template, except in injected containers', (path, expected) => {
-  expect(mapField(path, pods, trace({ objects: [cronJob], pods }), cronJob)?.join('.')).toBe(expected)
+  expect(mapField(path, podTrace, trace({ objects: [cronJob], pods: podTrace }), cronJob)?.join('.')).toBe(
+    expected,
+  )
 })
 
 it('marks the line of a field, or the parent of a missing field', () => {

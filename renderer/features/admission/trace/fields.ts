@@ -44,16 +44,16 @@ function translatePath(path: ObjectPath, from: unknown, to: unknown): ObjectPath
   const [key, ...rest] = path
   if (key === undefined) return []
   const item = getChild(from, key)
-  let target = key
+  let targetKey = key
   if (typeof key === 'number' && item !== undefined) {
     const name = textAt(item, 'name')
     if (!Array.isArray(to)) return null
     if (name !== '' && textAt(to[key], 'name') !== name)
-      target = to.findIndex(candidate => textAt(candidate, 'name') === name)
-    if (getChild(to, target) === undefined) return null
+      targetKey = to.findIndex(candidate => textAt(candidate, 'name') === name)
+    if (getChild(to, targetKey) === undefined) return null
   }
-  const tail = translatePath(rest, item, getChild(to, target))
-  return tail && [target, ...tail]
+  const translatedRest = translatePath(rest, item, getChild(to, targetKey))
+  return translatedRest && [targetKey, ...translatedRest]
 }
 
 /**
@@ -63,10 +63,10 @@ function translatePath(path: ObjectPath, from: unknown, to: unknown): ObjectPath
  */
 export function mapField(path: ObjectPath, source: Trace, trace: Trace, object: unknown): ObjectPath | null {
   if (source === trace) return translatePath(path, source.objects.at(-1), object)
-  const template = kindInfo(kindOf(object as KubeObject)).podTemplate
-  if (template === undefined || (path[0] !== 'spec' && path[0] !== 'metadata')) return null
-  const inTemplate = translatePath(path, source.objects.at(-1), at(object, ...template))
-  return inTemplate && [...template, ...inTemplate]
+  const templatePath = kindInfo(kindOf(object as KubeObject)).podTemplate
+  if (templatePath === undefined || (path[0] !== 'spec' && path[0] !== 'metadata')) return null
+  const pathInTemplate = translatePath(path, source.objects.at(-1), at(object, ...templatePath))
+  return pathInTemplate && [...templatePath, ...pathInTemplate]
 }
 
 /** A field to mark in the YAML. */

@@ -10,12 +10,12 @@ export interface ManifestIdentity {
 }
 
 /** Only this many characters are searched. */
-const maxLength = 200_000
+const maxSearchLength = 200_000
 
 /** Works on incomplete text. Missing fields are empty. */
 export function parseManifestIdentity(text: string): ManifestIdentity {
-  const head = text.slice(0, maxLength).replaceAll('\r\n', '\n')
-  if (/^\s*\{/.test(head)) return fromJson(head)
+  const head = text.slice(0, maxSearchLength).replaceAll('\r\n', '\n')
+  if (/^\s*\{/.test(head)) return parseJsonIdentity(head)
   const topLevelField = (field: string) =>
     parseScalar(new RegExp(`^${field}:[ \\t]+(.*)$`, 'm').exec(head)?.[1])
   const metadata = /^metadata:[ \t]*(\{.*|)(?:#.*)?\n?((?:[ \t]+.*\n?|[ \t]*\n|#.*\n?)*)/m.exec(head)
@@ -34,7 +34,7 @@ export function parseManifestIdentity(text: string): ManifestIdentity {
   }
 }
 
-function fromJson(text: string): ManifestIdentity {
+function parseJsonIdentity(text: string): ManifestIdentity {
   const findField = (field: string, source: string) =>
     new RegExp(`"${field}"\\s*:\\s*"([^"]*)"`).exec(source)?.[1] ?? ''
   const metadata = /"metadata"\s*:\s*(\{[\s\S]*)/.exec(text)?.[1] ?? ''
@@ -47,8 +47,8 @@ function fromJson(text: string): ManifestIdentity {
 }
 
 function parseScalar(text: string | undefined): string {
-  const plain = (text ?? '').replace(/\s+#.*$/, '').trim()
-  return /^(["']).*\1$/.test(plain) ? plain.slice(1, -1) : plain
+  const scalar = (text ?? '').replace(/\s+#.*$/, '').trim()
+  return /^(["']).*\1$/.test(scalar) ? scalar.slice(1, -1) : scalar
 }
 
 /** The resource of an object's kind. Null if the kind is missing or not served. */

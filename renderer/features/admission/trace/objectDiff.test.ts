@@ -22,7 +22,7 @@ const injected = {
     ],
   },
 }
-const pinned = {
+const retagged = {
   ...injected,
   spec: {
     containers: [
@@ -31,7 +31,7 @@ const pinned = {
     ],
   },
 }
-const objects = [submitted, labeled, injected, pinned]
+const versions = [submitted, labeled, injected, retagged]
 /** `index` is the trace step. `before` and `after` are indices into `versions`. */
 const changes = [
   { index: 2, before: 0, after: 1 },
@@ -41,7 +41,7 @@ const changes = [
 
 describe('the diff of a traced object', () => {
   it('attributes each line to its step, even after the line moves', () => {
-    expect(formatLines(diffTrace(objects, changes))).toEqual([
+    expect(formatLines(diffTrace(versions, changes))).toEqual([
       ' kind: Pod',
       ' metadata:',
       '+  labels: #2',
@@ -58,7 +58,7 @@ describe('the diff of a traced object', () => {
   })
 
   it('can show the changes of one step', () => {
-    expect(formatLines(diffStep(objects, changes[2]!)).filter(line => line[0] !== ' ')).toEqual([
+    expect(formatLines(diffStep(versions, changes[2]!)).filter(line => line[0] !== ' ')).toEqual([
       '-  - image: p #6',
       '+  - image: p:2 #6',
       '-  - image: web:1 #6',

@@ -14,7 +14,7 @@ export interface DiffLine {
   readonly step: number | null
 }
 
-type Objects = readonly unknown[]
+type ObjectVersions = readonly unknown[]
 
 /** A trace step that changed the object. `before` and `after` are indexes into the object's versions. */
 export interface MutatingStep {
@@ -30,7 +30,7 @@ export function getMutatingSteps(steps: readonly TraceStep[]): readonly Mutating
 }
 
 /** The changes that one step made. */
-export function diffStep(objects: Objects, step: MutatingStep): readonly DiffLine[] {
+export function diffStep(objects: ObjectVersions, step: MutatingStep): readonly DiffLine[] {
   const rows = diffObjects(objects[step.before], objects[step.after])
   return toUnifiedDiff(
     rows,
@@ -43,7 +43,7 @@ export function diffStep(objects: Objects, step: MutatingStep): readonly DiffLin
  * The changes from the submitted object to the last one, each with the step that made it.
  * Lines are tracked through the intermediate objects, so a line that moves keeps its step.
  */
-export function diffTrace(objects: Objects, changes: readonly MutatingStep[]): readonly DiffLine[] {
+export function diffTrace(objects: ObjectVersions, changes: readonly MutatingStep[]): readonly DiffLine[] {
   const [first] = objects
   const last = objects[changes.at(-1)?.after ?? 0]
   if (changes.length === 0)
@@ -70,30 +70,31 @@ interface LineAttribution {
   readonly removedBy: ReadonlyMap<number, number>
 }
 
-function attributeLines(objects: Objects, changes: readonly MutatingStep[]): LineAttribution {
+function attributeLines(objects: ObjectVersions, changes: readonly MutatingStep[]): LineAttribution {
   let addedBy = new Map<number, number>()
   const removedBy = new Map<number, number>()
   /** Maps lines of the current object to lines of the first. */
-  let origin: Map<number, number> | null = null
+  let originalLines: Map<number, number> | null = null
   for (const { index, before, after } of changes) {
     const nextAddedBy = new Map<number, number>()
-    const nextOrigin = new Map<number, number>()
+    const nextOriginalLines = new Map<number, number>()
     for (const row of diffObjects(objects[before], objects[after])) {
-      const from = row.before?.number
-      const to = row.after?.number
-      const originLine = from === undefined ? undefined : origin === null ? from : origin.get(from)
+      const oldLine = row.before?.number
+      const newLine = row.after?.number
+      const originalLine =
+        oldLine === undefined ? undefined : originalLines === null ? oldLine : originalLines.get(oldLine)
       if (row.kind !== 'same') {
-        if (originLine !== undefined) removedBy.set(originLine, index)
-        if (to !== undefined) nextAddedBy.set(to, index)
+        if (originalLine !== undefined) removedBy.set(originalLine, index)
+        if (newLine !== undefined) nextAddedBy.set(newLine, index)
         continue
       }
-      if (from === undefined || to === undefined) continue
-      const stepIndex = addedBy.get(from)
-      if (stepIndex !== undefined) nextAddedBy.set(to, stepIndex)
-      if (originLine !== undefined) nextOrigin.set(to, originLine)
+      if (oldLine === undefined || newLine === undefined) continue
+      const stepIndex = addedBy.get(oldLine)
+      if (stepIndex !== undefined) nextAddedBy.set(newLine, stepIndex)
+      if (originalLine !== undefined) nextOriginalLines.set(newLine, originalLine)
     }
     addedBy = nextAddedBy
-    origin = nextOrigin
+    originalLines = nextOriginalLines
   }
   return { addedBy, removedBy }
 }
@@ -113,24 +114,24 @@ function toUnifiedDiff(
   getRemovedBy: (lineNumber: number) => number | null,
 ): readonly DiffLine[] {
   const lines: DiffLine[] = []
-  let added: DiffLine[] = []
-  let wasAdded = false
+  let pendingAdded: DiffLine[] = []
+  let wasInsertion = false
   const flush = () => {
-    lines.push(...added)
-    added = []
+    lines.push(...pendingAdded)
+    pendingAdded = []
   }
   for (const { kind, before, after } of rows) {
     if (kind === 'same') {
       flush()
-      wasAdded = false
+      wasInsertion = false
       if (after !== null) lines.push({ kind, text: after.text, lineNumber: after.number, step: null })
       continue
     }
-    if (before !== null && wasAdded) flush()
-    wasAdded = before === null
+    if (before !== null && wasInsertion) flush()
+    wasInsertion = before === null
     if (before !== null) lines.push({ kind: 'removed', text: before.text, step: getRemovedBy(before.number) })
     if (after !== null)
-      added.push({
+      pendingAdded.push({
         kind: 'added',
         text: after.text,
         lineNumber: after.number,
@@ -154,7 +155,7 @@ const minFoldedLines = 4
 /** Folds all but the `shouldShow` lines, their neighbors and parent keys. Folds nothing if there are none. */
 export function foldLines(
   lines: readonly DiffLine[],
-  isNotable: (line: DiffLine, index: number) => boolean = ({ kind }) => kind !== 'same',
+  shouldShow: (line: DiffLine, index: number) => boolean = ({ kind }) => kind !== 'same',
 ): readonly LineRange[] {
   const visible = new Uint8Array(lines.length)
   const parents: { readonly index: number; readonly depth: number }[] = []
@@ -162,7 +163,7 @@ export function foldLines(
     // A list item is printed at the indentation of its key.
     const depth = Math.max(0, line.text.search(/\S/)) + (line.text.trimStart().startsWith('- ') ? 1 : 0)
     while ((parents.at(-1)?.depth ?? -1) >= depth) parents.pop()
-    if (isNotable(line, index)) {
+    if (shouldShow(line, index)) {
       visible.fill(1, Math.max(0, index - contextLines), index + contextLines + 1)
       for (const parent of parents) visible[parent.index] = 1
     }
@@ -201,7 +202,7 @@ export function getLineMarks(
   const objectLines = yamlLines(object)
   for (const { path, step } of marks) {
     const existingPath = getExistingPrefix(object, path)
-    const lineNumber = objectLines.findIndex(line => startsWith(line.path, existingPath)) + 1
+    const lineNumber = objectLines.findIndex(line => pathStartsWith(line.path, existingPath)) + 1
     const index = lines.findIndex(line => line.lineNumber === lineNumber)
     if (existingPath.length === 0 || index < 0 || lineMarks.has(index)) continue
     const missingPath = formatPath(path.slice(existingPath.length))
@@ -211,8 +212,8 @@ export function getLineMarks(
   return lineMarks
 }
 
-function startsWith(line: LinePath | null, prefix: ObjectPath): boolean {
+function pathStartsWith(linePath: LinePath | null, prefix: ObjectPath): boolean {
   const path: (string | number)[] = []
-  for (let node = line; node !== null; node = node.parent) path.unshift(node.element)
+  for (let node = linePath; node !== null; node = node.parent) path.unshift(node.element)
   return prefix.every((key, index) => String(path[index]) === String(key))
 }

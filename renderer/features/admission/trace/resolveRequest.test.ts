@@ -3,7 +3,7 @@ import { type AdmissionQuery, defaultAdmissionQuery } from '#renderer/routing/in
 import type { Discovery } from '#shared/ipc/index.ts'
 import { resolveRequest } from './resolveRequest.ts'
 
-const info = (group: string, version: string, resource: string, kind: string, namespaced = true) => ({
+const resourceInfo = (group: string, version: string, resource: string, kind: string, namespaced = true) => ({
   group,
   version,
   resource,
@@ -13,9 +13,9 @@ const info = (group: string, version: string, resource: string, kind: string, na
 })
 const discovery = {
   resources: [
-    info('', 'v1', 'pods', 'Pod'),
-    info('', 'v1', 'nodes', 'Node', false),
-    info('autoscaling', 'v1', 'horizontalpodautoscalers', 'HorizontalPodAutoscaler'),
+    resourceInfo('', 'v1', 'pods', 'Pod'),
+    resourceInfo('', 'v1', 'nodes', 'Node', false),
+    resourceInfo('autoscaling', 'v1', 'horizontalpodautoscalers', 'HorizontalPodAutoscaler'),
   ],
 } as unknown as Discovery
 const options = { discovery, defaultNamespace: 'shop' }
@@ -23,7 +23,7 @@ const pods = { group: '', version: 'v1', resource: 'pods' }
 const nodes = { group: '', version: 'v1', resource: 'nodes' }
 const resolve = (overrides: Partial<AdmissionQuery>) =>
   resolveRequest({ ...defaultAdmissionQuery, ...overrides }, options)
-const text = (yaml: string) => ({ type: 'text' as const, text: yaml })
+const fromYaml = (yaml: string) => ({ type: 'text' as const, text: yaml })
 
 it.each<[string, Partial<AdmissionQuery>, object]>([
   ['defaults to the context namespace', { resource: pods }, { resource: pods, namespace: 'shop' }],
@@ -39,13 +39,13 @@ it.each<[string, Partial<AdmissionQuery>, object]>([
       resource: nodes,
       namespace: 'billing',
       name: 'x',
-      object: text('apiVersion: v1\nkind: Pod\nmetadata:\n  namespace: staging\n'),
+      object: fromYaml('apiVersion: v1\nkind: Pod\nmetadata:\n  namespace: staging\n'),
     },
     { resource: pods, namespace: 'staging', name: '' },
   ],
   [
     'uses the selection if the manifest is incomplete',
-    { resource: pods, namespace: 'billing', object: text('spec:\n') },
+    { resource: pods, namespace: 'billing', object: fromYaml('spec:\n') },
     { resource: pods, namespace: 'billing' },
   ],
   ['falls back to a served version', { resource: { ...pods, version: 'v9' } }, { resource: pods }],
@@ -60,7 +60,7 @@ it.each<[string, Partial<AdmissionQuery>, object]>([
 
 it.each<[Partial<AdmissionQuery>, string]>([
   [{}, 'kind'],
-  [{ object: text(' \n') }, 'text'],
+  [{ object: fromYaml(' \n') }, 'text'],
   [{ resource: pods, object: { type: 'stored' } }, 'name'],
 ])('reports the query %j as incomplete, with the missing field %j', (overrides, field) =>
   expect(resolve(overrides)).toEqual({ type: 'missing', field }),
@@ -70,7 +70,7 @@ it.each([
   ['kind: [', 'The object has no kind. Set apiVersion and kind in the YAML, or use the Kind menu.'],
   ['apiVersion: x.io/v1\nkind: Widget\n', 'The API server does not serve Widget in x.io/v1.'],
 ])('reports a missing or unserved kind in %j', (yaml, kindError) => {
-  expect(resolve({ object: text(yaml) })).toMatchObject({ type: 'complete', kind: null, kindError })
+  expect(resolve({ object: fromYaml(yaml) })).toMatchObject({ type: 'complete', kind: null, kindError })
 })
 
 it('waits for discovery', () => {

@@ -2,7 +2,7 @@ import type { Discovery, TraceQuery } from '#shared/ipc/index.ts'
 import type { ResourceInfo } from '#shared/kube/index.ts'
 
 /** The fields that policy rules and webhook rules share. */
-export interface RuleShape {
+export interface AdmissionRule {
   readonly operations: readonly string[]
   readonly apiGroups: readonly string[]
   readonly apiVersions: readonly string[]
@@ -18,7 +18,7 @@ export interface RuleRequest {
 
 /** Example requests for rules, one for each kind. Wildcard resources are skipped. */
 export function getExampleRequests(
-  rules: readonly RuleShape[],
+  rules: readonly AdmissionRule[],
   discovery: Discovery | null,
   limit: number,
 ): readonly RuleRequest[] {
@@ -36,7 +36,7 @@ export function getExampleRequests(
 }
 
 function findServedResource(
-  { apiGroups, apiVersions }: RuleShape,
+  { apiGroups, apiVersions }: AdmissionRule,
   resource: string,
   discovery: Discovery | null,
 ): ResourceInfo | null {
@@ -51,6 +51,6 @@ function findServedResource(
 
 const operations = ['CREATE', 'UPDATE', 'DELETE', 'CONNECT'] as const
 
-function operationOf(rule: RuleShape): TraceQuery['operation'] {
+function operationOf(rule: AdmissionRule): TraceQuery['operation'] {
   return operations.find(operation => rule.operations.includes(operation)) ?? 'CREATE'
 }

@@ -15,7 +15,9 @@ it('assigns built-in steps to the plugins, validation and quota stages', () => {
     step(),
     step({ phase: 'builtIn', kind: 'ResourceQuota' }),
   ]
-  expect(Object.fromEntries(buildStages(trace({ steps })).map(stage => [stage.id, stage.steps]))).toEqual({
+  expect(
+    Object.fromEntries(buildStages(trace({ steps })).map(stage => [stage.id, stage.stepIndexes])),
+  ).toEqual({
     authorization: [],
     plugins: [0, 1],
     mutatingPolicy: [],

@@ -37,7 +37,7 @@ export interface Stage {
   readonly id: StageId
   readonly title: string
   /** Indexes into the trace's steps. */
-  readonly steps: readonly number[]
+  readonly stepIndexes: readonly number[]
   /** Null if no step of the stage has an effect. */
   readonly tone: Tone | null
   readonly summary: string
@@ -53,7 +53,9 @@ export function buildStages({ steps, gaps: loadErrors }: Pick<Trace, 'steps' | '
     if (isOptional && stageSteps.length === 0) return []
     const states = stageSteps.map(([, step]) => getStepState(step))
     const isIncomplete = loadErrors.some(error => mentionsResource(error, resources))
-    return [{ id, title, steps: stageSteps.map(([index]) => index), ...summarize(states, isIncomplete) }]
+    return [
+      { id, title, stepIndexes: stageSteps.map(([index]) => index), ...summarize(states, isIncomplete) },
+    ]
   })
 }
 
@@ -78,7 +80,7 @@ function stageOf({ phase, kind }: TraceStep, isBeforeValidation: boolean): Stage
 }
 
 /** In priority order: the first state present in a stage determines its summary. */
-const summaries: readonly (readonly [StepState, (count: number) => string])[] = [
+const summaryFormatters: readonly (readonly [StepState, (count: number) => string])[] = [
   ['denied', count => `${count} denied`],
   ['mayDeny', count => `${count} may deny`],
   ['unknown', count => `${count} unknown`],
@@ -91,8 +93,8 @@ const summaries: readonly (readonly [StepState, (count: number) => string])[] = 
 
 function summarize(states: readonly StepState[], isIncomplete: boolean): Pick<Stage, 'tone' | 'summary'> {
   if (isIncomplete && !states.includes('denied')) return { tone: 'unknown', summary: 'Not loaded' }
-  const match = summaries.find(([state]) => states.includes(state))
+  const match = summaryFormatters.find(([state]) => states.includes(state))
   if (match === undefined) return { tone: null, summary: 'None' }
-  const [state, summary] = match
-  return { tone: stateTones[state], summary: summary(states.filter(value => value === state).length) }
+  const [state, formatSummary] = match
+  return { tone: stateTones[state], summary: formatSummary(states.filter(value => value === state).length) }
 }

@@ -6,7 +6,7 @@ import { getStepState, type StepState } from './steps.ts'
 export interface StepGroup {
   readonly id: string
   readonly title: string
-  readonly isFolded: boolean
+  readonly isCollapsed: boolean
   readonly steps: readonly ComparedStep[]
 }
 
@@ -37,17 +37,20 @@ export function groupSteps(steps: readonly ComparedStep[], isKindOnly: boolean):
   return Object.entries(titles).flatMap(([id, title]) => {
     const members = groups.get(id as GroupId)
     if (members === undefined) return []
-    const isFolded = typeof title !== 'string'
-    return [{ id, title: isFolded ? title(members.length) : title, isFolded, steps: members }]
+    const isCollapsed = typeof title !== 'string'
+    return [{ id, title: isCollapsed ? title(members.length) : title, isCollapsed, steps: members }]
   })
 }
 
 /** Groups a policy engine's rules. Rules with an effect are expanded, and the others are collapsed. */
 export function groupRules(rules: readonly ComparedStep[]): readonly StepGroup[] {
   const groups = groupSteps(rules, false)
-  const expandedSteps = groups.filter(({ isFolded }) => !isFolded).flatMap(({ steps }) => steps)
-  const expandedGroup = { id: 'rules', title: 'Rules', isFolded: false, steps: expandedSteps }
-  return [...(expandedSteps.length > 0 ? [expandedGroup] : []), ...groups.filter(({ isFolded }) => isFolded)]
+  const expandedSteps = groups.filter(({ isCollapsed }) => !isCollapsed).flatMap(({ steps }) => steps)
+  const expandedGroup = { id: 'rules', title: 'Rules', isCollapsed: false, steps: expandedSteps }
+  return [
+    ...(expandedSteps.length > 0 ? [expandedGroup] : []),
+    ...groups.filter(({ isCollapsed }) => isCollapsed),
+  ]
 }
 
 function groupOf({ step, differs }: ComparedStep, isKindOnly: boolean): GroupId {

@@ -4,7 +4,7 @@ import type { TraceStep } from '#shared/apiserver/request/types.ts'
 import type { Discovery } from '#shared/ipc/index.ts'
 import { type ContextId, type ObjectRef, toResource } from '#shared/kube/index.ts'
 
-export interface StepLinks {
+export interface StepUrlOptions {
   readonly context: ContextId
   readonly discovery: Discovery | null
   /** The namespace of the request. */
@@ -12,8 +12,8 @@ export interface StepLinks {
 }
 
 /** Returns the URL of the policy rule, webhook, role, quota, LimitRange or namespace behind a trace step. */
-export function getStepUrl(step: TraceStep, links: StepLinks): string | undefined {
-  const { context } = links
+export function getStepUrl(step: TraceStep, options: StepUrlOptions): string | undefined {
+  const { context } = options
   if (step.origin !== undefined) return addressOf.policies(context, toPolicySelection(step.origin))
   const { phase, name, webhook, binding } = step
   const type = phase.startsWith('mutating') ? 'mutating' : 'validating'
@@ -30,7 +30,7 @@ export function getStepUrl(step: TraceStep, links: StepLinks): string | undefine
     }
     return addressOf.policies(context, selection)
   }
-  const target = findStepTarget(step, links)
+  const target = findStepTarget(step, options)
   return target === null ? undefined : addressOf.object(context, target)
 }
 
@@ -44,7 +44,7 @@ const pluginResources: ReadonlyMap<string, string> = new Map([
 
 function findStepTarget(
   { phase, kind, name }: TraceStep,
-  { discovery, namespace }: StepLinks,
+  { discovery, namespace }: StepUrlOptions,
 ): ObjectRef | null {
   if (name === '') return null
   const coreResource = phase === 'builtIn' ? pluginResources.get(kind) : undefined

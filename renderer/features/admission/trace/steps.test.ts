@@ -17,11 +17,11 @@ it.each<[Partial<TraceStep>, string | null, string]>([
 })
 
 it('reports the source of an authorization result', () => {
-  const source = (overrides: Partial<TraceStep>) =>
+  const describeSource = (overrides: Partial<TraceStep>) =>
     describeAccessSource(step({ access: { user: 'jane' }, ...overrides }))
-  expect(source({ kind: 'SubjectAccessReview' })).toBe('access review')
-  expect(source({ kind: 'ClusterRoleBinding' })).toBe('RBAC rules')
-  expect(source({ kind: 'RBAC', outcome: 'unknown' })).toBe('RBAC rules unavailable')
+  expect(describeSource({ kind: 'SubjectAccessReview' })).toBe('access review')
+  expect(describeSource({ kind: 'ClusterRoleBinding' })).toBe('RBAC rules')
+  expect(describeSource({ kind: 'RBAC', outcome: 'unknown' })).toBe('RBAC rules unavailable')
 })
 
 const steps = [
@@ -46,10 +46,10 @@ it.each([
   ],
 ])('lists the denying step first and folds irrelevant steps when isKindOnly is %s', (isKindOnly, titles) => {
   const groups = groupSteps(compareSteps(steps, null), isKindOnly)
-  expect(groups.map(({ title, isFolded }) => (isFolded ? `${title} (folded)` : title))).toEqual(titles)
+  expect(groups.map(({ title, isCollapsed }) => (isCollapsed ? `${title} (folded)` : title))).toEqual(titles)
 })
 
 it('does not fold a passed step that contradicts its prediction', () => {
   const compared = compareSteps([step({ certainty: 'observed' })], [step({ outcome: 'denied' })])
-  expect(groupSteps(compared, false)).toMatchObject([{ id: 'differs', isFolded: false }])
+  expect(groupSteps(compared, false)).toMatchObject([{ id: 'differs', isCollapsed: false }])
 })

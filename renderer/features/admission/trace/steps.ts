@@ -107,7 +107,7 @@ export function findDenyingRule(steps: readonly TraceStep[]): TraceStep | undefi
 }
 
 /** For example `422 Invalid`. Code 0 means that the API server drops the connection. */
-export function statusText({ code, reason }: Pick<TraceStatus, 'code' | 'reason'>): string {
+export function formatHttpStatus({ code, reason }: Pick<TraceStatus, 'code' | 'reason'>): string {
   return `${code === 0 ? 'No response' : code} ${reason}`.trim()
 }
 

@@ -1,7 +1,7 @@
 import { useMemo, useState } from 'react'
 import { useRequestSignal } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
-import { type AppErrorBody, errorBody, isCancelled } from '#shared/errors/index.ts'
+import { type AppErrorBody, errorBody, isCanceled } from '#shared/errors/index.ts'
 import type { DryRunCheckResult, TraceQuery } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import { hasTraceChanged } from './comparison.ts'
@@ -25,36 +25,39 @@ export interface DryRunState {
   readonly decline: () => void
 }
 
-interface DryRun extends Pick<DryRunState, 'result' | 'error' | 'isRunning' | 'startedAt' | 'predicted'> {
+interface DryRunAttempt
+  extends Pick<DryRunState, 'result' | 'error' | 'isRunning' | 'startedAt' | 'predicted'> {
   readonly key: string
 }
 
 /** The server dry run of a request. Its result is dropped when the request changes. */
 export function useDryRun(
   context: ContextId,
-  input: TraceQuery | null,
-  traced: CompletedTrace | null,
+  query: TraceQuery | null,
+  currentPrediction: CompletedTrace | null,
 ): DryRunState {
-  const key = JSON.stringify([context, input])
-  const [state, setState] = useState<DryRun | null>(null)
+  const key = JSON.stringify([context, query])
+  const [state, setState] = useState<DryRunAttempt | null>(null)
   const nextSignal = useRequestSignal()
   const send = (consented: boolean) => {
-    if (input === null) return
-    const started = { key, result: null, error: null, startedAt: Date.now(), predicted: traced }
-    setState({ ...started, isRunning: true })
-    const params = { context, query: input, ...(consented ? { consented } : {}) }
+    if (query === null) return
+    const attempt = { key, result: null, error: null, startedAt: Date.now(), predicted: currentPrediction }
+    setState({ ...attempt, isRunning: true })
+    const params = { context, query, ...(consented ? { consented } : {}) }
     engine.call('admission.check', params, nextSignal()).then(
-      result => setState({ ...started, result, isRunning: false }),
+      result => setState({ ...attempt, result, isRunning: false }),
       (error: unknown) => {
-        if (!isCancelled(error)) setState({ ...started, error: errorBody(error), isRunning: false })
+        if (!isCanceled(error)) setState({ ...attempt, error: errorBody(error), isRunning: false })
       },
     )
   }
 
   const current = state?.key === key ? state : null
   const isStale = useMemo(
-    () => current?.result != null && hasTraceChanged(current.predicted?.trace ?? null, traced?.trace ?? null),
-    [current, traced],
+    () =>
+      current?.result != null &&
+      hasTraceChanged(current.predicted?.trace ?? null, currentPrediction?.trace ?? null),
+    [current, currentPrediction],
   )
   const needsConsent = current?.error?.reason === 'ConsentNeeded'
   return {

@@ -1,5 +1,5 @@
 import { useMemo, useState } from 'react'
-import type { Manifest } from './ManifestInput.tsx'
+import type { ManifestDraft } from './ManifestInput.tsx'
 import { usePaste } from './usePaste.ts'
 import type { RequestState } from './useRequest.ts'
 
@@ -9,21 +9,21 @@ export type ManifestEditorState = ReturnType<typeof useManifestEditor>
 export function useManifestEditor(
   { state: { view } }: RequestState,
   text: string | null,
-  onText?: (text: string) => void,
+  onTextChange?: (text: string) => void,
 ) {
-  const [isOpen, setEditing] = useState(false)
+  const [isEditingRequested, setEditing] = useState(false)
   const [focusCount, setFocusCount] = useState(0) // Incremented to focus the editor.
   const isEmpty = text?.trim() === ''
-  const isEditing = isOpen || isEmpty || view?.state === 'invalid'
-  const edit = (open: boolean) => {
+  const isEditing = isEditingRequested || isEmpty || view?.state === 'invalid'
+  const setEditingAndFocus = (open: boolean) => {
     setEditing(open)
     setFocusCount(count => (open ? count + 1 : 0))
   }
   const paste = (pastedText: string) => {
-    onText?.(pastedText)
-    edit(true)
+    onTextChange?.(pastedText)
+    setEditingAndFocus(true)
   }
-  usePaste(onText === undefined ? null : { isEmpty, onPaste: paste })
+  usePaste(onTextChange === undefined ? null : { isEmpty, onPaste: paste })
   const problem = useMemo(
     () =>
       view?.state === 'invalid' && view.line !== undefined
@@ -33,8 +33,8 @@ export function useManifestEditor(
   )
   const onChange = (newText: string) => {
     setEditing(true)
-    onText?.(newText)
+    onTextChange?.(newText)
   }
-  const manifest: Manifest | null = text === null ? null : { text, onChange, problem }
-  return { manifest, isEditing, focusCount, edit, setEditing }
+  const manifest: ManifestDraft | null = text === null ? null : { text, onChange, problem }
+  return { manifest, isEditing, focusCount, setEditingAndFocus, setEditing }
 }

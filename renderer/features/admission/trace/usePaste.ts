@@ -1,23 +1,23 @@
 import { useEventListener } from '#renderer/components/ui/index.ts'
 import { useIsViewActive } from '#renderer/platform/live/index.ts'
 
-export interface PasteTarget {
+export interface PasteOptions {
   readonly isEmpty: boolean
   readonly onPaste: (text: string) => void
 }
 
 /** Handles text that is pasted outside form fields and dialogs. Disabled if `options` is null. */
-export function usePaste(target: PasteTarget | null): void {
+export function usePaste(options: PasteOptions | null): void {
   useEventListener(useIsViewActive() ? document : null, 'paste', event => {
     const text = event.clipboardData?.getData('text/plain') ?? ''
-    if (target === null || event.defaultPrevented || isField(event.target)) return
-    if (!shouldAcceptPaste(text, target.isEmpty)) return
+    if (options === null || event.defaultPrevented || isInFieldOrDialog(event.target)) return
+    if (!shouldAcceptPaste(text, options.isEmpty)) return
     event.preventDefault()
-    target.onPaste(text)
+    options.onPaste(text)
   })
 }
 
-function isField(target: EventTarget | null): boolean {
+function isInFieldOrDialog(target: EventTarget | null): boolean {
   return (
     target instanceof HTMLElement &&
     (target.isContentEditable || target.closest('input, textarea, [role=dialog]') !== null)

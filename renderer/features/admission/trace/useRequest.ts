@@ -19,17 +19,17 @@ export interface RequestState {
 }
 
 /** The live trace of a request, and its dry run. */
-export function useRequest(context: ContextId, query: AdmissionQuery): RequestState {
+export function useTraceRequest(context: ContextId, query: AdmissionQuery): RequestState {
   const discovery = useDiscovery(context)
   const defaultNamespace = useContextEntry(context)?.namespace || 'default'
   const resolved = resolveRequest(query, { discovery, defaultNamespace })
   const request = resolved.type === 'complete' ? resolved.request : null
   const state = useTrace(context, request)
-  const dryRun = useDryRun(context, request, state.traced)
-  const isKindOnly = dryRun.result === null && state.traced?.request.object.type === 'unknown'
+  const dryRun = useDryRun(context, request, state.lastTrace)
+  const isKindOnly = dryRun.result === null && state.lastTrace?.request.object.type === 'unknown'
   // Do not keep showing a kind-only trace after the user enters an invalid manifest.
-  const isUnrelated = isKindOnly && state.view?.state === 'invalid'
-  const trace = isUnrelated ? null : (dryRun.result?.trace ?? state.traced?.trace ?? null)
+  const isOutdated = isKindOnly && state.view?.state === 'invalid'
+  const trace = isOutdated ? null : (dryRun.result?.trace ?? state.lastTrace?.trace ?? null)
   return { discovery, resolved, state, dryRun, trace, isKindOnly }
 }
 

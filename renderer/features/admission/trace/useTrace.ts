@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState } from 'react'
 import { useLatest } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
-import { useIsViewActive, useStable } from '#renderer/platform/live/index.ts'
+import { useIsViewActive, useStableValue } from '#renderer/platform/live/index.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { Trace, TraceQuery, TraceView } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
@@ -13,14 +13,14 @@ export type CompletedTrace = Extract<TraceView, { readonly state: 'traced' }> & 
 export interface TraceState {
   readonly view: TraceView | null
   /** The last trace. It stays while the next one loads, and while the manifest is invalid. */
-  readonly traced: CompletedTrace | null
+  readonly lastTrace: CompletedTrace | null
   /** The request has changed since `lastTrace`. */
   readonly isOutdated: boolean
   /** Why the stream ended. */
   readonly error: AppErrorBody | null
 }
 
-const initialState: TraceState = { view: null, traced: null, isOutdated: false, error: null }
+const initialState: TraceState = { view: null, lastTrace: null, isOutdated: false, error: null }
 
 const typingDebounceMs = 150
 
@@ -33,16 +33,16 @@ function isManifestEdit(before: TraceQuery | null, { object, user }: TraceQuery)
 }
 
 /** Large objects arrive as JSON text, so that the main process does not have to parse them. */
-function withObjects(view: TraceView): TraceView {
-  if (view.state !== 'traced' || view.objectsText === undefined) return view
-  const { objectsText, trace, ...rest } = view
-  return { ...rest, trace: { ...trace, objects: JSON.parse(objectsText) as Trace['objects'] } }
+function parseObjects(view: TraceView): TraceView {
+  if (view.state !== 'traced' || view.objectsJson === undefined) return view
+  const { objectsJson, trace, ...rest } = view
+  return { ...rest, trace: { ...trace, objects: JSON.parse(objectsJson) as Trace['objects'] } }
 }
 
 /** The live trace of a request. */
 export function useTrace(context: ContextId, input: TraceQuery | null): TraceState {
   const key = input === null ? null : JSON.stringify(input)
-  const request = useStable(key, input)
+  const request = useStableValue(key, input)
   const isActive = useIsViewActive()
   const streamRef = useRef<TraceStream | null>(null)
   const lastSent = useRef<TraceQuery | null>(null)
@@ -52,23 +52,23 @@ export function useTrace(context: ContextId, input: TraceQuery | null): TraceSta
   const [attempt, setAttempt] = useState(0)
   // biome-ignore lint/correctness/useExhaustiveDependencies: a new attempt reopens a stream that has ended
   useEffect(() => {
-    const initialQuery = latest.current
-    if (!hasRequest || initialQuery === null) return
+    const initialRequest = latest.current
+    if (!hasRequest || initialRequest === null) return
     setState(initialState)
-    lastSent.current = initialQuery
+    lastSent.current = initialRequest
     const stream = engine.openStream(
       'admission.trace',
-      { context, query: initialQuery },
+      { context, query: initialRequest },
       {
         value: (received, isForOldRequest) => {
           if (isForOldRequest) return
-          const view = withObjects(received)
-          const sentQuery = lastSent.current ?? initialQuery
-          const isStale = latest.current !== lastSent.current || view.state !== 'traced'
+          const view = parseObjects(received)
+          const sentRequest = lastSent.current ?? initialRequest
+          const isTraceOutdated = latest.current !== lastSent.current || view.state !== 'traced'
           setState(previous => ({
             view,
-            traced: view.state === 'traced' ? { ...view, request: sentQuery } : previous.traced,
-            isOutdated: isStale,
+            lastTrace: view.state === 'traced' ? { ...view, request: sentRequest } : previous.lastTrace,
+            isOutdated: isTraceOutdated,
             error: null,
           }))
         },

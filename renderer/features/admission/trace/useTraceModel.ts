@@ -1,7 +1,7 @@
 import { useCallback, useMemo, useState } from 'react'
 import type { Trace } from '#shared/apiserver/request/types.ts'
 import { textAt } from '#shared/kube/index.ts'
-import { type ComparedStep, compareSteps, flattenSteps, stepKey } from './comparison.ts'
+import { type ComparedStep, compareSteps, flattenComparedSteps, stepKey } from './comparison.ts'
 import { type FieldMark, findOffendingFields, mapField } from './fields.ts'
 import { buildStages, type StageId } from './stages.ts'
 import { groupSteps, type StepGroup } from './stepGroups.ts'
@@ -11,11 +11,11 @@ import { getKindVerdict, getVerdict } from './verdict.ts'
 
 /** The user's selection. Omitted fields use their defaults. */
 interface Selection {
-  readonly subject: string
-  readonly isPod?: boolean
+  readonly objectKey: string
+  readonly isPodTab?: boolean
   readonly stage?: StageId | null
   /** The selected step's key from `getUniqueKeys`. An index would shift when the trace changes. */
-  readonly step?: string | null
+  readonly stepKey?: string | null
 }
 
 /**
@@ -24,11 +24,11 @@ interface Selection {
  */
 export function useTraceModel(
   { trace, dryRun, isKindOnly, state, discovery }: RequestState,
-  subject: string,
+  objectKey: string,
 ) {
-  const [stored, setStored] = useState<Selection>({ subject })
-  const selection = stored.subject === subject ? stored : { subject }
-  const request = state.traced?.request
+  const [lastSelection, setSelection] = useState<Selection>({ objectKey })
+  const selection = lastSelection.objectKey === objectKey ? lastSelection : { objectKey }
+  const request = state.lastTrace?.request
   const isWrite = request?.operation === 'CREATE' || request?.operation === 'UPDATE'
   const { group, resource = '' } = request?.resource ?? {}
   const kindName = discovery?.resources.find(info => info.group === group && info.resource === resource)?.kind
@@ -38,40 +38,40 @@ export function useTraceModel(
     [trace, isKindOnly, kind, kindName, resource],
   )
   const hasPodDenial = verdict?.source !== trace && verdict?.cause?.outcome === 'denied'
-  const isPod = trace?.pods !== undefined && (selection.isPod ?? hasPodDenial)
-  const activeTrace = isPod ? (trace.pods ?? null) : trace
-  const predicted = dryRun.result === null || isPod ? null : (dryRun.predicted?.trace.steps ?? null)
+  const isPodTab = trace?.pods !== undefined && (selection.isPodTab ?? hasPodDenial)
+  const activeTrace = isPodTab ? (trace.pods ?? null) : trace
+  const predicted = dryRun.result === null || isPodTab ? null : (dryRun.predicted?.trace.steps ?? null)
   const steps = useMemo(() => compareSteps(activeTrace?.steps ?? [], predicted), [activeTrace, predicted])
-  const allSteps = useMemo(() => flattenSteps(steps), [steps])
+  const allSteps = useMemo(() => flattenComparedSteps(steps), [steps])
   const keys = useMemo(() => getUniqueKeys(allSteps), [allSteps])
   const stages = useMemo(() => (activeTrace === null ? [] : buildStages(activeTrace)), [activeTrace])
   const stage = stages.find(({ id }) => id === selection.stage)
   const groups = useMemo((): readonly StepGroup[] => {
     if (stage === undefined) return groupSteps(steps, isKindOnly)
-    return [{ ...stage, isFolded: false, steps: stage.steps.flatMap(index => steps[index] ?? []) }]
+    return [{ ...stage, isCollapsed: false, steps: stage.stepIndexes.flatMap(index => steps[index] ?? []) }]
   }, [steps, stage, isKindOnly])
   const denial = findDenyingRule(activeTrace?.steps ?? [])
   const index =
-    selection.step === undefined
+    selection.stepKey === undefined
       ? allSteps.findIndex(({ step }) => step === denial)
-      : keys.indexOf(selection.step ?? '')
+      : keys.indexOf(selection.stepKey ?? '')
   const selected = allSteps[index]
   const marks = useMemo(() => getFieldMarks(allSteps, selected), [allSteps, selected])
   const selectStep = useCallback(
     (next: number | null) =>
-      setStored(previous => ({
-        ...(previous.subject === subject ? previous : { subject }),
-        step: keys[next ?? -1] ?? null,
+      setSelection(previous => ({
+        ...(previous.objectKey === objectKey ? previous : { objectKey }),
+        stepKey: keys[next ?? -1] ?? null,
       })),
-    [subject, keys],
+    [objectKey, keys],
   )
   return {
-    ...{ kind, verdict, activeTrace, isPod, stages, groups, selectStep },
+    ...{ kind, verdict, activeTrace, isPodTab, stages, groups, selectStep },
     ...useMemo(() => mapMarks(marks, activeTrace, trace), [marks, activeTrace, trace]),
     stage: stage?.id ?? null,
-    selected: selected?.index ?? null,
-    selectTab: (pod: boolean) => setStored({ subject, isPod: pod }),
-    selectStage: (id: StageId | null) => setStored({ ...selection, stage: id }),
+    selectedIndex: selected?.index ?? null,
+    setIsPod: (isPodSelected: boolean) => setSelection({ objectKey, isPodTab: isPodSelected }),
+    selectStage: (id: StageId | null) => setSelection({ ...selection, stage: id }),
   }
 }
 
@@ -105,7 +105,7 @@ function mapMarks(activeMarks: readonly FieldMark[], activeTrace: Trace | null, 
     })
   const { pods = trace } = activeTrace
   const podMarks =
-    activeTrace.pods === undefined ? [] : getFieldMarks(flattenSteps(compareSteps(pods.steps, null)))
+    activeTrace.pods === undefined ? [] : getFieldMarks(flattenComparedSteps(compareSteps(pods.steps, null)))
   return {
     marks: [...activeMarks, ...remap(podMarks, pods, trace.objects.at(-1))],
     manifestMarks: [

@@ -7,7 +7,7 @@ import { formatDryRunResult, getKindVerdict, getVerdict, type Verdict } from './
 const denial = step({ outcome: 'denied' })
 const possibleDenial = step({ name: 'registries', outcome: 'denied', certainty: 'unknown' })
 const deniedPod = trace({ verdict: 'denied', steps: [denial] })
-const template = step({ phase: 'schema', kind: 'PodTemplate', name: 'a', outcome: 'unknown' })
+const templateStep = step({ phase: 'schema', kind: 'PodTemplate', name: 'a', outcome: 'unknown' })
 /** Formats a verdict as `tone | headline | cause | dependencies`, omitting empty parts. */
 const summarize = ({ tone, headline, cause, dependencies }: Verdict) =>
   [tone, headline, cause && getStepTitle(cause), dependencies.map(getStepTitle).join()]
@@ -66,7 +66,7 @@ it.each<[string, Partial<Trace>]>([
     {
       verdict: 'unknown',
       steps: [webhook('a')],
-      pods: trace({ verdict: 'unknown', steps: [template, possibleDenial] }),
+      pods: trace({ verdict: 'unknown', steps: [templateStep, possibleDenial] }),
     },
   ],
 ])('returns the verdict "%s"', (expected, overrides) => {
@@ -88,12 +88,12 @@ it('does not count an engine rule and its generated policy twice', () => {
       outcome,
       origin: { engine: 'kyverno', kind: 'ClusterPolicy', namespace: '', name: 'p', rule: name, field: '' },
     })
-  const engine = webhook('w', { children: [rule('a'), rule('b'), rule('c', 'notMatched')] })
+  const engineWebhook = webhook('w', { children: [rule('a'), rule('b'), rule('c', 'notMatched')] })
   const generated = step({ ...rule('a'), phase: 'validatingPolicy', name: 'cpol-p' })
-  expect(getKindVerdict(trace({ steps: [engine] }), 'Pod').headline).toBe(
+  expect(getKindVerdict(trace({ steps: [engineWebhook] }), 'Pod').headline).toBe(
     '2 policy engine rules and 1 webhook can match this Pod request',
   )
-  expect(getKindVerdict(trace({ steps: [step(), generated, engine] }), 'Pod').headline).toBe(
+  expect(getKindVerdict(trace({ steps: [step(), generated, engineWebhook] }), 'Pod').headline).toBe(
     '1 policy, 2 policy engine rules and 1 webhook can match this Pod request',
   )
 })
@@ -103,6 +103,9 @@ it.each<[boolean, string[], Trace['verdict'], string]>([
   [true, [], 'unknown', 'Dry run: allowed.'],
   [false, [], 'denied', 'Dry run: denied (422 Invalid), as predicted.'],
   [false, ['x'], 'allowed', 'Dry run: denied (422 Invalid), with 1 difference from the prediction.'],
-])('formats a dry run result (allowed: %s, differences: %j, predicted: %s)', (allowed, differences, verdict, text) => {
-  expect(formatDryRunResult({ allowed, code: 422, reason: 'Invalid', differences }, verdict)).toBe(text)
-})
+])(
+  'formats a dry run result (allowed: %s, differences: %j, predicted: %s)',
+  (allowed, differences, verdict, text) => {
+    expect(formatDryRunResult({ allowed, code: 422, reason: 'Invalid', differences }, verdict)).toBe(text)
+  },
+)

@@ -1,5 +1,5 @@
 import type { Tone } from '#renderer/components/ui/index.ts'
-import { withChildren } from '#shared/admission/trace/children.ts'
+import { flattenSteps } from '#shared/admission/trace/children.ts'
 import { findUnmodeledKind, formatPodHeadline } from '#shared/admission/trace/headline.ts'
 import { findPossibleDenial, templateStepKind } from '#shared/admission/trace/possibleDenial.ts'
 import type { Trace, TraceStep } from '#shared/apiserver/request/types.ts'
@@ -7,11 +7,11 @@ import type { DryRunCheckResult } from '#shared/ipc/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import {
   findDenyingStep,
+  formatHttpStatus,
   getStepState,
   getStepTitle,
   isPolicyOrWebhook,
   severityOf,
-  statusText,
 } from './steps.ts'
 
 export interface Verdict {
@@ -41,16 +41,16 @@ export function getVerdict(trace: Trace, subject: string): Verdict {
     return { ...base, tone: 'bad', headline, podCause: findDenyingStep(pods.steps) }
   }
   const headline = formatPodHeadline(subject, trace.verdict, pods)
-  const pod = getRequestVerdict(pods, 'Pod')
+  const podVerdict = getRequestVerdict(pods, 'Pod')
   if (pods.verdict === 'allowed')
-    return { ...(base.tone === 'good' && pod.tone !== 'good' ? pod : base), headline }
+    return { ...(base.tone === 'good' && podVerdict.tone !== 'good' ? podVerdict : base), headline }
   // The template step is a placeholder for the workload's mutating steps, so list those instead.
-  const dependencies = pod.dependencies.flatMap(step =>
+  const dependencies = podVerdict.dependencies.flatMap(step =>
     step.kind === templateStepKind ? base.dependencies.filter(isMutating) : [step],
   )
-  if (pod.cause !== undefined && getStepState(pod.cause) !== 'warned')
-    return { ...pod, headline, dependencies: dedupeSteps(dependencies) }
-  return { ...pod, headline, dependencies: dedupeSteps([...base.dependencies, ...dependencies]) }
+  if (podVerdict.cause !== undefined && getStepState(podVerdict.cause) !== 'warned')
+    return { ...podVerdict, headline, dependencies: dedupeSteps(dependencies) }
+  return { ...podVerdict, headline, dependencies: dedupeSteps([...base.dependencies, ...dependencies]) }
 }
 
 /** The verdict of one request, without the Pods of a workload. */
@@ -116,7 +116,7 @@ export function getKindVerdict(trace: Trace, kind: string): Verdict {
 export function getMatchingSteps(
   steps: readonly TraceStep[],
 ): Record<'policies' | 'rules' | 'webhooks', readonly TraceStep[]> {
-  const matching = withChildren(steps)
+  const matching = flattenSteps(steps)
     .filter(step => isPolicyOrWebhook(step) && getStepState(step) !== 'notMatched')
     .sort((a, b) => severityOf(b) - severityOf(a))
   const groups = Object.groupBy(dedupeSteps(matching), ({ origin, webhook }) =>
@@ -142,13 +142,13 @@ function isMutating({ phase, kind }: TraceStep): boolean {
  * Returns a key for deduplication. A Kyverno or Gatekeeper rule has the same key as the admission policy
  * generated from it.
  */
-export function stepIdentity(step: TraceStep): string {
+export function getStepKey(step: TraceStep): string {
   return JSON.stringify([step.origin?.kind ?? step.phase, (step.origin ?? step).name, getStepTitle(step)])
 }
 
 /** Deduplicates steps by policy, webhook or plugin. */
 function dedupeSteps(steps: readonly TraceStep[]): readonly TraceStep[] {
-  const groups = Map.groupBy(steps, stepIdentity)
+  const groups = Map.groupBy(steps, getStepKey)
   return [...groups.values()].flatMap(group => group.slice(0, 1))
 }
 
@@ -158,7 +158,7 @@ export function formatDryRunResult(
   predicted: Trace['verdict'] | undefined,
 ): string {
   const { allowed, differences } = response
-  const result = allowed ? 'allowed' : `denied (${statusText(response)})`
+  const result = allowed ? 'allowed' : `denied (${formatHttpStatus(response)})`
   if (differences.length > 0)
     return `Dry run: ${result}, with ${pluralize(differences.length, 'difference')} from the prediction.`
   return predicted === (allowed ? 'allowed' : 'denied')

@@ -1,9 +1,9 @@
 import { type ReactNode, useCallback, useMemo, useState } from 'react'
 import { filterRows, LocalTable, type LocalTableProps } from '#renderer/components/table/index.ts'
 import { DefinitionList, Section, SplitPane } from '#renderer/components/ui/index.ts'
-import { FilterText } from '#renderer/components/view/FilterText.tsx'
+import { TextFilter } from '#renderer/components/view/FilterText.tsx'
 import { ObjectLink } from '#renderer/components/view/ObjectLink.tsx'
-import { Pending } from '#renderer/components/view/Pending.tsx'
+import { LoadingOrError } from '#renderer/components/view/Pending.tsx'
 import type { ContextProps } from '#renderer/components/view/props.ts'
 import { SourceBanners, SourceEmptyState } from '#renderer/components/view/SourceBanners.tsx'
 import styles from '#renderer/components/view/View.module.css'
@@ -12,7 +12,7 @@ import { addressOf, navigate } from '#renderer/routing/index.ts'
 import { type Finding, toneOfFinding } from '#shared/admission/findings/types.ts'
 import type { BackendEntry } from '#shared/admission/inventory/backendHealth.ts'
 import type { Column } from '#shared/ipc/index.ts'
-import detail from '../detail/Detail.module.css'
+import detailStyles from '../detail/Detail.module.css'
 import { ProblemList } from '../detail/ProblemList.tsx'
 import { Status, type StatusProps, statusCell } from '../detail/Status.tsx'
 import { isStale } from '../isStale.ts'
@@ -57,13 +57,13 @@ function toRow(entry: BackendEntry, isOutdated: boolean, findings: readonly Find
 export function Backends({ context }: ContextProps): ReactNode {
   const { value, error } = useStream('admission.backends', { context })
   const findings = useFindings(context).value?.findings
-  const [text, setText] = useState('')
+  const [filter, setFilter] = useState('')
   const [selectedKey, setSelectedKey] = useState<string | null>(null)
   const allRows = useMemo(
     () => value?.backends.map(entry => toRow(entry, isStale(value.sources, error), findings)) ?? [],
     [value, error, findings],
   )
-  const rows = useMemo(() => filterRows(allRows, text), [allRows, text])
+  const rows = useMemo(() => filterRows(allRows, filter), [allRows, filter])
   const findRow = useCallback((key: string | null) => allRows.find(row => row.key === key), [allRows])
   const renderCell = useCallback<NonNullable<LocalTableProps['renderCell']>>(
     (row, column) => {
@@ -73,7 +73,7 @@ export function Backends({ context }: ContextProps): ReactNode {
     [findRow],
   )
   const plural = 'conversion webhooks or APIServices'
-  if (value === null) return <Pending subject={plural} loadingTitle="Loading…" error={error} />
+  if (value === null) return <LoadingOrError noun={plural} loadingTitle="Loading…" error={error} />
   if (allRows.length === 0)
     return (
       <SourceEmptyState
@@ -87,7 +87,7 @@ export function Backends({ context }: ContextProps): ReactNode {
     <>
       <SourceBanners context={context} sources={value.sources} error={error} />
       <div className={styles.toolbar}>
-        <FilterText label="Filter backends" value={text} onChange={setText} />
+        <TextFilter label="Filter backends" value={filter} onChange={setFilter} />
         <span className={styles.gap} />
         <span className={styles.hint}>{`${rows.length} of ${allRows.length}`}</span>
       </div>
@@ -119,7 +119,7 @@ interface BackendDetailProps extends ContextProps {
 function BackendDetail({ context, entry }: BackendDetailProps): ReactNode {
   const { type, ref, address, endpoint, certificate, problems, unavailableReason } = entry
   return (
-    <div className={detail.detail}>
+    <div className={detailStyles.detail}>
       <Section title={type}>
         <DefinitionList
           items={[

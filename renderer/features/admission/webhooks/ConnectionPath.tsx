@@ -28,7 +28,7 @@ export function ConnectionPath({ context, entry }: ConnectionPathProps) {
       <li className={styles.connector}>
         the serving certificate must be valid for <code>{path.serverName}</code>
       </li>
-      <BundleHop entry={entry} />
+      <CaBundleHop entry={entry} />
       {service !== null && <ServiceHops context={context} service={service} />}
       {webhook.client.type === 'both' && (
         <li className={styles.connector}>clientConfig sets both url and service, but only one is allowed</li>
@@ -52,7 +52,7 @@ function Hop({ children, state, tone }: HopProps) {
   )
 }
 
-function BundleHop({ entry }: { readonly entry: WebhookEntry }) {
+function CaBundleHop({ entry }: { readonly entry: WebhookEntry }) {
   const { bundle, certificate: status, webhook } = entry
   if (bundle === null) {
     return (

@@ -6,12 +6,12 @@ import styles from '../detail/Detail.module.css'
 
 const maxLinks = 20
 
-interface ServedPoliciesProps extends ContextProps {
+interface WebhookPolicyLinksProps extends ContextProps {
   readonly webhook: string
 }
 
 /** Links to the Kyverno or Gatekeeper policies that run when a webhook is called. */
-export function ServedPolicies({ context, webhook }: ServedPoliciesProps): ReactNode {
+export function WebhookPolicyLinks({ context, webhook }: WebhookPolicyLinksProps): ReactNode {
   const { value, error } = useStream('admission.catalog', { context })
   if (value === null) return error === null ? 'Loading…' : 'Unknown'
   const policies = value.policies.filter(({ webhooks }) => webhooks?.includes(webhook))

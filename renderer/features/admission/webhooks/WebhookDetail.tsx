@@ -1,4 +1,4 @@
-import { type Definition, DefinitionList, definitions, Section } from '#renderer/components/ui/index.ts'
+import { buildDefinitions, type Definition, DefinitionList, Section } from '#renderer/components/ui/index.ts'
 import { ObjectLink } from '#renderer/components/view/ObjectLink.tsx'
 import type { ContextProps } from '#renderer/components/view/props.ts'
 import type { WebhookEntry } from '#shared/admission/inventory/webhookInventory.ts'
@@ -15,7 +15,7 @@ import { ProblemList } from '../detail/ProblemList.tsx'
 import { RuleMatrix } from '../detail/RuleMatrix.tsx'
 import { RequestLinks } from '../trace/RequestLinks.tsx'
 import { ConnectionPath } from './ConnectionPath.tsx'
-import { ServedPolicies } from './ServedPolicies.tsx'
+import { WebhookPolicyLinks } from './ServedPolicies.tsx'
 import { WebhookStatus } from './WebhookStatus.tsx'
 
 export interface WebhookDetailProps extends ContextProps {
@@ -48,13 +48,13 @@ export function WebhookDetail({ context, entry }: WebhookDetailProps) {
 }
 
 function getDetails(context: ContextId, entry: WebhookEntry): readonly Definition[] {
-  const { webhook, reach: scope, wildcardResources: matchedResources } = entry
+  const { webhook, matchScope: scope, wildcardResources: matchedResources } = entry
   const emptySelectorNote = ' (empty selector)'
   const isPolicyEngineWebhook = /^kyverno-resource-|^(validation|mutation)\.gatekeeper\.sh$/m.test(
     `${webhook.configuration}\n${webhook.name}`,
   )
-  return definitions({
-    Policies: isPolicyEngineWebhook && <ServedPolicies context={context} webhook={entry.id} />,
+  return buildDefinitions({
+    Policies: isPolicyEngineWebhook && <WebhookPolicyLinks context={context} webhook={entry.id} />,
     Configuration: <ObjectLink context={context} target={entry.ref} />,
     'Failure policy': <SettingValue setting={webhook.failurePolicy} />,
     Timeout: <SettingValue setting={webhook.timeoutSeconds} unit=" s" />,
@@ -77,6 +77,6 @@ function getDetails(context: ContextId, entry: WebhookEntry): readonly Definitio
     'Side effects': <SettingValue setting={webhook.sideEffects} />,
     'AdmissionReview versions': webhook.reviewVersions.value.join(', ') || 'not set',
     Trace: <RequestLinks context={context} rules={webhook.rules} />,
-    'Field managers': <FieldManagers writers={webhook.writers} />,
+    'Field managers': <FieldManagers managers={webhook.managers} />,
   })
 }

@@ -5,10 +5,10 @@ import { getStatusDisplay } from '#renderer/components/problems/webhookStatus.ts
 import {
   Age,
   Button,
+  buildDefinitions,
   Chip,
   ConfirmDialog,
   DefinitionList,
-  definitions,
   Section,
 } from '#renderer/components/ui/index.ts'
 import type { ContextProps } from '#renderer/components/view/props.ts'
@@ -24,29 +24,31 @@ interface WebhookStatusProps extends ContextProps {
   readonly entry: WebhookEntry
 }
 
-const outcomes = { passed: 'Test passed', failed: 'Test failed', unknown: 'Test inconclusive' }
+const outcomeLabels = { passed: 'Test passed', failed: 'Test failed', unknown: 'Test inconclusive' }
 
 /** A webhook's status with its evidence and root cause, and the checks that the user can run. */
 export function WebhookStatus({ context, entry }: WebhookStatusProps): ReactNode {
-  const view = useFindings(context).value
+  const findingsView = useFindings(context).value
   const { origin, isReadOnly } = useContextEntry(context) ?? {}
-  const [test, setTest] = useState<WebhookTest | null>(null)
+  const [testResult, setTestResult] = useState<WebhookTest | null>(null)
   const cause = useProblems(context)?.problems.find(({ chain }) =>
     chain.some(
       ({ ref }) => ref?.name === entry.ref.name && ref.resource.resource === entry.ref.resource.resource,
     ),
   )
-  const health = view?.webhooks.find(({ id }) => id === entry.id)
-  if (view === null || health === undefined) return null
+  const health = findingsView?.webhooks.find(({ id }) => id === entry.id)
+  if (findingsView === null || health === undefined) return null
   const { tone, label } = getStatusDisplay(health)
-  const details = definitions({
-    [outcomes[test?.outcome ?? 'unknown']]: test?.message,
-    'Dry run': test?.request && `${test.request} · ${test.durationMs}\u00a0ms`,
+  const details = buildDefinitions({
+    [outcomeLabels[testResult?.outcome ?? 'unknown']]: testResult?.message,
+    'Dry run': testResult?.request && `${testResult.request} · ${testResult.durationMs}\u00a0ms`,
     'Denied calls': health.counts.denied ? health.counts.denied.toLocaleString('en') : '',
     'Serving certificate': describeCertificate(health.serving),
     'Latest warning': health.events[0]?.message,
     'Metrics unavailable':
-      origin === 'kubeconfig' && view.metrics.state === 'unreadable' && view.metrics.error.message,
+      origin === 'kubeconfig' &&
+      findingsView.metrics.state === 'unreadable' &&
+      findingsView.metrics.error.message,
   })
   return (
     <Section title="Status">
@@ -60,13 +62,13 @@ export function WebhookStatus({ context, entry }: WebhookStatusProps): ReactNode
         )}
       </p>
       <div className={styles.row}>
-        {origin === 'kubeconfig' && <TestButton context={context} entry={entry} onResult={setTest} />}
+        {origin === 'kubeconfig' && <TestButton context={context} entry={entry} onResult={setTestResult} />}
         {origin === 'kubeconfig' && !isReadOnly && (
           <span title="Performs a TLS handshake with one Pod of each webhook Service over a port forward">
             <Button onPress={() => probeServersForFindings(context)}>Check TLS</Button>
           </span>
         )}
-        <ReadSecretsButton context={context} view={view} />
+        <ReadSecretsButton context={context} result={findingsView} />
       </div>
       <div aria-live="polite">{details.length > 0 && <DefinitionList items={details} />}</div>
       {health.status === 'failing' && cause && <CauseNotice context={context} cause={cause} />}
@@ -74,18 +76,18 @@ export function WebhookStatus({ context, entry }: WebhookStatusProps): ReactNode
   )
 }
 
-function describeCertificate(serving: ServingCertificate): string {
-  if (serving.state !== 'known') return serving.state === 'unknown' ? serving.reason : ''
-  const errors = serving.errors.map(({ text }) => text).join(' ')
-  return `${errors || 'Trusted, and the DNS name matches.'} ${serving.foundBy}`
+function describeCertificate(certificate: ServingCertificate): string {
+  if (certificate.state !== 'known') return certificate.state === 'unknown' ? certificate.reason : ''
+  const errors = certificate.errors.map(({ text }) => text).join(' ')
+  return `${errors || 'Trusted, and the DNS name matches.'} ${certificate.foundBy}`
 }
 
 function TestButton({
   context,
   entry: { ref, webhook },
   onResult,
-}: WebhookStatusProps & { readonly onResult: (test: WebhookTest | null) => void }): ReactNode {
-  const cluster = useContextEntry(context)
+}: WebhookStatusProps & { readonly onResult: (testResult: WebhookTest | null) => void }): ReactNode {
+  const contextEntry = useContextEntry(context)
   const [state, setState] = useState<'idle' | 'confirming' | 'running'>('idle')
   const reset = (): void => setState('idle')
   const run = (): void => {
@@ -99,7 +101,7 @@ function TestButton({
   }
   return (
     <>
-      <Button onPress={cluster?.isReadOnly && state === 'idle' ? () => setState('confirming') : run}>
+      <Button onPress={contextEntry?.isReadOnly && state === 'idle' ? () => setState('confirming') : run}>
         {state === 'running' ? 'Testing…' : 'Test'}
       </Button>
       {state === 'confirming' && (
@@ -108,8 +110,8 @@ function TestButton({
           onClose={reset}
           primary={{ text: 'Run dry run', autoFocus: true, onPress: run }}
         >
-          Gatehouse sends up to four dry-run create, update or delete requests to {cluster?.name ?? ''}. A dry
-          run stores nothing, but it calls the cluster’s webhooks.
+          Gatehouse sends up to four dry-run create, update or delete requests to {contextEntry?.name ?? ''}.
+          A dry run stores nothing, but it calls the cluster’s webhooks.
         </ConfirmDialog>
       )}
     </>

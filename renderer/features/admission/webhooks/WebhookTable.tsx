@@ -3,9 +3,9 @@ import { getStatusDisplay, type WebhookStatuses } from '#renderer/components/pro
 import { rowKeyTargetProps } from '#renderer/components/table/index.ts'
 import { Chip, DataTable } from '#renderer/components/ui/index.ts'
 import { BreakableName } from '#renderer/components/view/BreakableName.tsx'
-import { commandOf } from '#renderer/platform/keys/keymap.ts'
-import { stepIndex } from '#renderer/platform/keys/rowKeys.ts'
-import { formatLatency, quantile } from '#shared/admission/health/metrics.ts'
+import { getKeyCommand } from '#renderer/platform/keys/keymap.ts'
+import { getRowForStepKey } from '#renderer/platform/keys/rowKeys.ts'
+import { findQuantileBucket, formatLatency } from '#shared/admission/health/metrics.ts'
 import type { WebhookEntry } from '#shared/admission/inventory/webhookInventory.ts'
 import type { WebhookPhase } from '#shared/admission/model/webhooks.ts'
 import { ProblemChips } from '../detail/ProblemList.tsx'
@@ -40,10 +40,10 @@ const phases: readonly { readonly phase: WebhookPhase; readonly title: string }[
 export function WebhookTable(props: WebhookTableProps) {
   const { webhooks, selectedId, linkedId, onSelect, onOpen } = props
   const tableRef = useRef<HTMLTableElement>(null)
-  const hasMoved = useRef(false)
+  const shouldFocusRow = useRef(false)
   useEffect(() => {
-    if (!hasMoved.current || selectedId === null) return
-    hasMoved.current = false
+    if (!shouldFocusRow.current || selectedId === null) return
+    shouldFocusRow.current = false
     tableRef.current?.querySelector<HTMLElement>(`[data-webhook="${CSS.escape(selectedId)}"]`)?.focus()
   }, [selectedId])
   useEffect(() => {
@@ -53,14 +53,14 @@ export function WebhookTable(props: WebhookTableProps) {
       ?.scrollIntoView({ block: 'center' })
   }, [linkedId])
   const onKeyDown = (event: KeyboardEvent) => {
-    const command = commandOf(event)
+    const command = getKeyCommand(event)
     const index = webhooks.findIndex(entry => entry.id === selectedId)
-    const next = webhooks[stepIndex(command, index, webhooks.length) ?? -1]
+    const next = webhooks[getRowForStepKey(command, index, webhooks.length) ?? -1]
     const current = webhooks[index]
     if (command === 'Enter' && current !== undefined) onOpen(current)
     else if (next === undefined) return
     else {
-      hasMoved.current = true
+      shouldFocusRow.current = true
       onSelect(next.id)
     }
     event.preventDefault()
@@ -97,16 +97,16 @@ export function WebhookTable(props: WebhookTableProps) {
   )
 }
 
-const maxProblems = 2
+const maxProblemChips = 2
 
-function WebhookRow({ entry, ...table }: WebhookTableProps & { readonly entry: WebhookEntry }) {
-  const { statuses, selectedId, onSelect, onOpen } = table
+function WebhookRow({ entry, ...tableProps }: WebhookTableProps & { readonly entry: WebhookEntry }) {
+  const { statuses, selectedId, onSelect, onOpen } = tableProps
   const health = statuses.get(entry.id)
   const isSelected = entry.id === selectedId
   const { webhook } = entry
   const { tone, label } = getStatusDisplay(health)
-  const { counts = {}, reason = '', isTotal = false } = health ?? {}
-  const [median, p99] = [quantile(counts, 0.5), quantile(counts, 0.99)]
+  const { counts = {}, reason = '', isCumulative = false } = health ?? {}
+  const [median, p99] = [findQuantileBucket(counts, 0.5), findQuantileBucket(counts, 0.99)]
   const hasDeadlock = entry.problems.some(problem => problem.id === 'webhook-deadlock')
   return (
     <tr
@@ -127,16 +127,18 @@ function WebhookRow({ entry, ...table }: WebhookTableProps & { readonly entry: W
       </td>
       <td className={styles.status} title={reason}>
         <Chip tone={tone}>{label}</Chip>
-        <ProblemChips problems={entry.problems} max={maxProblems} />
+        <ProblemChips problems={entry.problems} max={maxProblemChips} />
         {(tone === 'bad' || tone === 'warning') && <span className={styles.secondaryLine}>{reason}</span>}
       </td>
       <td
         title={
-          isTotal ? 'Since the API server started' : 'In the last 10 minutes, since the webhook last changed'
+          isCumulative
+            ? 'Since the API server started'
+            : 'In the last 10 minutes, since the webhook last changed'
         }
       >
         {counts.calls?.toLocaleString('en') ?? '–'}
-        {isTotal && ' in total'}
+        {isCumulative && ' in total'}
         {median && (
           <span className={styles.secondaryLine}>
             {counts.denied && !counts.failed

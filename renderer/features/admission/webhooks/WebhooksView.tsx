@@ -9,8 +9,8 @@ import {
   SplitPane,
   Tabs,
 } from '#renderer/components/ui/index.ts'
-import { FilterText } from '#renderer/components/view/FilterText.tsx'
-import { Pending } from '#renderer/components/view/Pending.tsx'
+import { TextFilter } from '#renderer/components/view/FilterText.tsx'
+import { LoadingOrError } from '#renderer/components/view/Pending.tsx'
 import type { ContextProps } from '#renderer/components/view/props.ts'
 import { SourceBanners, SourceEmptyState } from '#renderer/components/view/SourceBanners.tsx'
 import styles from '#renderer/components/view/View.module.css'
@@ -49,17 +49,17 @@ const tabs = [
 export function WebhooksView({ context, selection }: WebhooksViewProps) {
   const [tab, setTab] = useState('admission')
   // A link to a webhook opens the tab that lists it.
-  const link = selection && `${selection.configuration} ${selection.webhook}`
+  const selectionKey = selection && `${selection.configuration} ${selection.webhook}`
   useEffect(() => {
-    if (link !== undefined) setTab('admission')
-  }, [link])
-  const select = (id: string): void => {
+    if (selectionKey !== undefined) setTab('admission')
+  }, [selectionKey])
+  const selectTab = (id: string): void => {
     if (selection !== undefined) navigate(addressOf.webhooks(context), { replace: true })
     setTab(id)
   }
   return (
     <div className={styles.view}>
-      <Tabs label="Webhook types" items={tabs} selected={tab} onSelect={select}>
+      <Tabs label="Webhook types" items={tabs} selected={tab} onSelect={selectTab}>
         {tab === 'admission' ? (
           <AdmissionWebhooks context={context} selection={selection} />
         ) : (
@@ -74,7 +74,7 @@ export function WebhooksView({ context, selection }: WebhooksViewProps) {
 function AdmissionWebhooks({ context, selection }: WebhooksViewProps) {
   const { value, error } = useStream('admission.webhooks', { context })
   if (value === null) {
-    return <Pending subject="webhooks" error={error} />
+    return <LoadingOrError noun="webhooks" error={error} />
   }
   // The empty state reports load errors itself, so it needs no banners.
   return (
@@ -88,7 +88,7 @@ function AdmissionWebhooks({ context, selection }: WebhooksViewProps) {
       ) : (
         <>
           <SourceBanners context={context} sources={value.sources} error={error} />
-          <WebhookBody context={context} inventory={value} selection={selection} />
+          <WebhookBrowser context={context} inventory={value} selection={selection} />
         </>
       )}
     </div>
@@ -99,18 +99,18 @@ function isSelected({ webhook }: WebhookEntry, { webhook: name, configuration }:
   return webhook.name === name && ['', `${webhook.phase}/${webhook.configuration}`].includes(configuration)
 }
 
-function WebhookBody({
+function WebhookBrowser({
   context,
   inventory,
   selection,
 }: WebhooksViewProps & { readonly inventory: WebhookInventory }) {
   const linkedId = selection && (inventory.webhooks.find(entry => isSelected(entry, selection))?.id ?? null)
-  const [{ filter, selectedKey }, change] = useLinkedSelection(
+  const [{ filter, selectedKey }, updateState] = useLinkedSelection(
     linkedId,
     noFilter,
     addressOf.webhooks(context),
   )
-  const setFilter = (next: WebhookFilter) => change({ filter: next })
+  const setFilter = (next: WebhookFilter) => updateState({ filter: next })
   const statuses = useWebhookStatuses(context)
   const visible = useMemo(
     () => filterWebhooks(inventory.webhooks, filter, statuses),
@@ -120,7 +120,7 @@ function WebhookBody({
   return (
     <>
       {selection && linkedId === null && (
-        <NotFoundBanner subject={`Webhook ${selection.webhook}`} sources={inventory.sources} />
+        <NotFoundBanner objectLabel={`Webhook ${selection.webhook}`} sources={inventory.sources} />
       )}
       <WebhookToolbar {...{ inventory, filter, visible, statuses }} onChange={setFilter} />
       {selected === null ? (
@@ -141,7 +141,7 @@ function WebhookBody({
               statuses={statuses}
               selectedId={selected.id}
               linkedId={linkedId ?? null}
-              onSelect={id => change({ selectedKey: id })}
+              onSelect={id => updateState({ selectedKey: id })}
               onOpen={entry => navigate(addressOf.object(context, entry.ref))}
             />
           }
@@ -168,10 +168,13 @@ const operationOptions = [
   { id: 'CONNECT', label: 'connect' },
 ]
 
-const withAll = (ids: readonly string[]) => [{ id: '', label: 'all' }, ...ids.map(id => ({ id, label: id }))]
+const optionsWithAll = (ids: readonly string[]) => [
+  { id: '', label: 'all' },
+  ...ids.map(id => ({ id, label: id })),
+]
 
 function WebhookToolbar({ inventory, filter, onChange, visible, statuses }: WebhookToolbarProps) {
-  const field = fieldProps(filter, onChange)
+  const bindField = fieldProps(filter, onChange)
   const { webhooks, namespaces } = inventory
   // The status counts respect all other filters.
   const matching = filterWebhooks(webhooks, { ...filter, severity: 'all' })
@@ -179,23 +182,31 @@ function WebhookToolbar({ inventory, filter, onChange, visible, statuses }: Webh
   const atRiskCount = matching.filter(entry => severityOf(entry, statuses) === 'atRisk').length
   const configCount = new Set(visible.map(({ webhook }) => `${webhook.phase} ${webhook.configuration}`)).size
   const resources = useMemo(() => getResourceChoices(webhooks), [webhooks])
-  const toggle = (only: WebhookFilter['severity']) =>
-    onChange({ ...filter, severity: filter.severity === only ? 'all' : only })
+  const toggleSeverity = (severity: WebhookFilter['severity']) =>
+    onChange({ ...filter, severity: filter.severity === severity ? 'all' : severity })
   return (
     <div className={styles.toolbar}>
-      <FilterText label="Filter webhooks" {...field('text')} />
-      <Select label="Operation:" options={operationOptions} {...field('operation')} />
-      <Select label="Resource:" options={withAll(resources)} {...field('resource')} />
+      <TextFilter label="Filter webhooks" {...bindField('text')} />
+      <Select label="Operation:" options={operationOptions} {...bindField('operation')} />
+      <Select label="Resource:" options={optionsWithAll(resources)} {...bindField('resource')} />
       {namespaces !== null && (
-        <Select label="Namespace:" options={withAll(namespaces)} {...field('namespace')} />
+        <Select label="Namespace:" options={optionsWithAll(namespaces)} {...bindField('namespace')} />
       )}
       {(failingCount > 0 || filter.severity === 'failing') && (
-        <Button variant="quiet" isPressed={filter.severity === 'failing'} onPress={() => toggle('failing')}>
+        <Button
+          variant="quiet"
+          isPressed={filter.severity === 'failing'}
+          onPress={() => toggleSeverity('failing')}
+        >
           <Chip tone="bad">{failingCount} failing</Chip>
         </Button>
       )}
       {(atRiskCount > 0 || filter.severity === 'atRisk') && (
-        <Button variant="quiet" isPressed={filter.severity === 'atRisk'} onPress={() => toggle('atRisk')}>
+        <Button
+          variant="quiet"
+          isPressed={filter.severity === 'atRisk'}
+          onPress={() => toggleSeverity('atRisk')}
+        >
           <Chip tone="warning">{atRiskCount} at risk</Chip>
         </Button>
       )}

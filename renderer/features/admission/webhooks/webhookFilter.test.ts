@@ -51,7 +51,7 @@ const { webhooks } = buildWebhookInventory({
   served: { resources: [], failedGroups: new Set() },
   services: () => loadedList(),
   slices: () => loadedList(),
-  decode: () => ({ certificates: [], invalidCount: 0, failure: 'notPem' }),
+  decodeCaBundle: () => ({ certificates: [], invalidCount: 0, failure: 'notPem' }),
   now: 0,
 })
 const applyFilter = (overrides: Partial<typeof noFilter>) =>

@@ -1,5 +1,5 @@
 import type { WebhookStatuses } from '#renderer/components/problems/webhookStatus.ts'
-import { requestLimitSeconds, sumTimeouts, webhookMatches } from '#shared/admission/inventory/chains.ts'
+import { requestDeadlineSeconds, sumTimeouts, webhookMatches } from '#shared/admission/inventory/chains.ts'
 import type { WebhookEntry } from '#shared/admission/inventory/webhookInventory.ts'
 import { pluralize, splitFilterTerms } from '#shared/text/index.ts'
 
@@ -126,9 +126,9 @@ function matchesRequest({ webhook }: WebhookEntry, { operation, resource }: Webh
 
 // A webhook that matches only cluster-scoped kinds matches no namespace. If its namespaces are unknown, it
 // matches every namespace.
-function matchesNamespace({ reach }: WebhookEntry, namespace: string): boolean {
+function matchesNamespace({ matchScope: scope }: WebhookEntry, namespace: string): boolean {
   if (namespace === '') return true
-  return reach.hasNamespacedKinds && (reach.namespaces === null || reach.namespaces.includes(namespace))
+  return scope.hasNamespacedKinds && (scope.namespaces === null || scope.namespaces.includes(namespace))
 }
 
 /** Explains which filters caused the empty result. */
@@ -158,5 +158,5 @@ export function formatTimeoutHint(webhooks: readonly WebhookEntry[], filter: Web
   const seconds = sumTimeouts(mutating.map(entry => entry.webhook))
   const namespaceSuffix = filter.namespace === '' ? '' : ` in ${filter.namespace}`
   const request = `${filter.operation.toLowerCase()} ${filter.resource}${namespaceSuffix}`
-  return `${request}: mutating webhook timeouts add up to ${seconds} s (request timeout: ${requestLimitSeconds} s)`
+  return `${request}: mutating webhook timeouts add up to ${seconds} s (request timeout: ${requestDeadlineSeconds} s)`
 }

@@ -14,7 +14,7 @@ import { formatBytes } from '#shared/text/index.ts'
 import { levelLabels } from '../lines/cells.ts'
 import { formatLogTime } from '../lines/times.ts'
 import type { LogViewerProps } from '../props.ts'
-import { suggestTerms } from '../toolbar/LineMenu.tsx'
+import { suggestFilterTerms } from '../toolbar/LineMenu.tsx'
 import type { LogActions } from '../useLogActions.ts'
 import { FullLine } from './FullLine.tsx'
 import styles from './LineDetail.module.css'
@@ -46,7 +46,7 @@ function Line({ line, logs, params, actions }: LogViewerProps & { readonly line:
   const { feed, tags } = logs
   const { looks: displayOptions } = params
   const [isExpanded, setIsExpanded] = useState(false)
-  const tag = tags.get(line.source)
+  const sourceTag = tags.get(line.source)
   const isTruncated = line.truncatedLength > 0
   const fullLength = line.text.length + line.truncatedLength
   return (
@@ -65,10 +65,10 @@ function Line({ line, logs, params, actions }: LogViewerProps & { readonly line:
             {levelLabels[line.level]}
           </Chip>
         )}
-        <span className="mono-text">{tag?.title ?? ''}</span>
+        <span className="mono-text">{sourceTag?.title ?? ''}</span>
         {line.time !== '' && (
           <time className={styles.time} dateTime={line.time}>
-            {line.time} <Ago time={line.time} />
+            {line.time} <RelativeTime time={line.time} />
           </time>
         )}
       </div>
@@ -103,7 +103,7 @@ function Line({ line, logs, params, actions }: LogViewerProps & { readonly line:
   )
 }
 
-function Ago({ time }: { readonly time: string }) {
+function RelativeTime({ time }: { readonly time: string }) {
   const now = useNow(1000)
   return `(${formatLogTime(time, 'relative', now)} ago)`
 }
@@ -132,10 +132,10 @@ function Fields({ fields, columns, actions }: FieldsProps) {
                     label: 'Copy value',
                     run: () => void copyText(value, `the value of ${key}`),
                   },
-                  ...suggestTerms(key, value).map(({ label, term }) => ({
+                  ...suggestFilterTerms(key, value).map(({ label, term }) => ({
                     id: term.how,
                     label,
-                    run: () => actions.addTerm(term),
+                    run: () => actions.addFieldFilter(term),
                   })),
                   {
                     id: 'column',

@@ -1,7 +1,7 @@
 import { engine } from '#renderer/platform/bridge/index.ts'
 import type { Clock, Timer } from '#shared/async/index.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
-import type { LogEntry, LogView, PodLogFrame } from '#shared/ipc/index.ts'
+import type { LogEntry, LogViewParams, PodLogFrame } from '#shared/ipc/index.ts'
 
 /** A frame's metadata, without its lines. */
 export type LogStats = Omit<PodLogFrame, 'entries' | 'start'>
@@ -17,7 +17,7 @@ export interface LogState {
 const throttleMs = 250
 
 interface UpdatableStream {
-  update(update: { readonly view: LogView }): void
+  update(update: { readonly view: LogViewParams }): void
 }
 
 export interface ReceivedFrame {
@@ -37,11 +37,11 @@ export class LogFeed {
   readonly #clock: Clock
   readonly #onState: (state: LogState) => void
   readonly #listeners = new Set<() => void>()
-  #view: LogView
+  #view: LogViewParams
   #stream: UpdatableStream | null = null
   #latest: ReceivedFrame | null = null
   /** True if the filter or pause state has changed and no frame reflects that yet. */
-  #isChanging = false
+  #isFrameStale = false
   /** True until a frame arrives for the latest view request. */
   #isPending = false
   #error: AppErrorBody | null = null
@@ -50,14 +50,14 @@ export class LogFeed {
   #timer: Timer | null = null
   #generation = 0
 
-  constructor(session: string, view: LogView, clock: Clock, onState: (state: LogState) => void) {
+  constructor(session: string, view: LogViewParams, clock: Clock, onState: (state: LogState) => void) {
     this.session = session
     this.#view = view
     this.#clock = clock
     this.#onState = onState
   }
 
-  get view(): LogView {
+  get view(): LogViewParams {
     return this.#view
   }
 
@@ -85,14 +85,14 @@ export class LogFeed {
   }
 
   /** Requests a different window, filter, search or pause state. */
-  updateView(change: Partial<LogView>): void {
+  updateView(change: Partial<LogViewParams>): void {
     const next = { ...this.#view, ...change }
     // Always resend a window, because its contents shift as old lines are evicted.
     if (change.window === undefined && JSON.stringify(next) === JSON.stringify(this.#view)) return
     const affectsLines =
       next.isPaused !== this.#view.isPaused ||
       JSON.stringify(next.filter) !== JSON.stringify(this.#view.filter)
-    this.#isChanging ||= affectsLines
+    this.#isFrameStale ||= affectsLines
     this.#isPending = true
     this.#view = next
     this.#stream?.update({ view: next })
@@ -103,12 +103,12 @@ export class LogFeed {
     return engine.call('logs.find', { session: this.session, from, isBackward })
   }
 
-  receive(frame: PodLogFrame, isOutdated: boolean): void {
-    if (!isOutdated) {
-      this.#isChanging = false
+  receive(frame: PodLogFrame, predatesLastUpdate: boolean): void {
+    if (!predatesLastUpdate) {
+      this.#isFrameStale = false
       this.#isPending = false
     }
-    this.#latest = { frame, isStale: this.#isChanging }
+    this.#latest = { frame, isStale: this.#isFrameStale }
     this.#error = null
     for (const listener of [...this.#listeners]) listener()
     this.#emitThrottled()
@@ -119,7 +119,7 @@ export class LogFeed {
     this.#emit()
   }
 
-  reopened(): void {
+  onReopened(): void {
     this.#generation += 1
     this.#latest = null
     // Defer the listeners, so that the stream is reopened before they update its view.
@@ -158,8 +158,8 @@ function isSignificantChange(previous: LogStats | null, next: PodLogFrame | null
   if (previous === null || next === null) return previous !== null || next !== null
   return (
     (previous.total === 0) !== (next.total === 0) ||
-    (previous.pending === undefined) !== (next.pending === undefined) ||
-    previous.hitCount !== next.hitCount ||
+    (previous.unscannedCount === undefined) !== (next.unscannedCount === undefined) ||
+    previous.matchCount !== next.matchCount ||
     previous.problems.length !== next.problems.length ||
     previous.sources.length !== next.sources.length ||
     previous.sources.some((source, index) => source.phase !== next.sources[index]?.phase)

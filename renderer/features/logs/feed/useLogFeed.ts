@@ -1,7 +1,7 @@
 import { useEffect, useMemo, useRef, useState } from 'react'
 import { useLatest } from '#renderer/components/ui/index.ts'
 import { engine, type OpenedStream } from '#renderer/platform/bridge/index.ts'
-import { useStable } from '#renderer/platform/live/index.ts'
+import { useStableValue } from '#renderer/platform/live/index.ts'
 import { systemClock } from '#shared/async/index.ts'
 import type { LogFilter, LogOptions, LogSearch, LogTarget } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
@@ -22,7 +22,7 @@ export interface LogFeedState extends LogState {
 
 const initialState: LogState = { stats: null, error: null }
 /** The number of lines to request until the grid has measured its viewport. */
-const initialWindowSize = 120
+const initialLineCount = 120
 
 /**
  * Follows logs while the component is mounted. Filter and search changes update the open stream. Target and
@@ -31,7 +31,7 @@ const initialWindowSize = 120
 export function useLogFeed(request: LogRequest, isActive: boolean): LogFeedState {
   const { context, target, options, filter, search } = request
   const key = JSON.stringify([context, target, options])
-  const streamParams = useStable(key, { context, target, options })
+  const streamParams = useStableValue(key, { context, target, options })
   const latest = useLatest({ filter, search })
   const [state, setState] = useState<{ readonly feed: LogFeed } & LogState>()
   // biome-ignore lint/correctness/useExhaustiveDependencies: the key covers the context, target and options
@@ -39,7 +39,7 @@ export function useLogFeed(request: LogRequest, isActive: boolean): LogFeedState
     const newFeed = new LogFeed(
       crypto.randomUUID(),
       {
-        window: { start: 'end', count: initialWindowSize },
+        window: { start: 'end', count: initialLineCount },
         filter: { ...latest.current.filter, hidden: [] },
         search: latest.current.search,
         isPaused: false,
@@ -57,7 +57,7 @@ export function useLogFeed(request: LogRequest, isActive: boolean): LogFeedState
       {
         value: (frame, isOutdated) => feed.receive(frame, isOutdated),
         end: error => feed.end(error ?? null),
-        reopened: () => feed.reopened(),
+        reopened: () => feed.onReopened(),
       },
     )
     feed.connect(stream)
@@ -71,8 +71,8 @@ export function useLogFeed(request: LogRequest, isActive: boolean): LogFeedState
   useEffect(() => streamRef.current?.setBackground(!isActive))
   const filterKey = JSON.stringify(filter)
   const searchKey = JSON.stringify(search)
-  const stableFilter = useStable(filterKey, filter)
-  const stableSearch = useStable(searchKey, search)
+  const stableFilter = useStableValue(filterKey, filter)
+  const stableSearch = useStableValue(searchKey, search)
   useEffect(
     () => feed.updateView({ filter: stableFilter, search: stableSearch }),
     [feed, stableFilter, stableSearch],

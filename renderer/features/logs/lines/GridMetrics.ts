@@ -10,17 +10,17 @@ export interface GridElements {
 }
 
 /** The row height estimate changes only if it is off by more than this fraction. */
-const tolerance = 0.25
+const rowHeightTolerance = 0.25
 
 /** Tracks the grid's dimensions in pixels, and writes them to the DOM only when they change. */
 export class GridMetrics {
   /** The scroll height of one line. It is an estimate if lines wrap. */
   rowHeight = 20
   /** The last known scroll offset. */
-  top = 0
+  scrollTop = 0
   readonly #elements: GridElements
   readonly #resizeObserver: ResizeObserver
-  #height = 0
+  #viewportHeight = 0
   #totalHeight = -1
   #rowsTop = Number.NaN
 
@@ -39,15 +39,15 @@ export class GridMetrics {
 
   /** The visible height below the header. */
   get viewportHeight(): number {
-    return this.#height
+    return this.#viewportHeight
   }
 
   get maxScrollTop(): number {
-    return Math.max(0, this.#totalHeight - this.#height)
+    return Math.max(0, this.#totalHeight - this.#viewportHeight)
   }
 
-  updateEstimate(height: number): void {
-    if (Math.abs(height - this.rowHeight) > this.rowHeight * tolerance) this.rowHeight = height
+  updateRowHeight(height: number): void {
+    if (Math.abs(height - this.rowHeight) > this.rowHeight * rowHeightTolerance) this.rowHeight = height
   }
 
   /** Sets the total height and the scroll offset. Returns the resulting offset. */
@@ -57,11 +57,11 @@ export class GridMetrics {
       this.#totalHeight = totalHeight
       body.style.height = `${totalHeight}px`
     }
-    if (Math.abs(top - this.top) > 1 || top > this.maxScrollTop) {
+    if (Math.abs(top - this.scrollTop) > 1 || top > this.maxScrollTop) {
       scroller.scrollTop = top
-      this.top = top
+      this.scrollTop = top
     }
-    return this.top
+    return this.scrollTop
   }
 
   setRowsTop(top: number): void {
@@ -90,8 +90,8 @@ export class GridMetrics {
     // Subtract the sticky column header.
     const height = scroller.clientHeight - body.offsetTop
     // A hidden view has zero height, so keep the last measurement.
-    if (scroller.clientHeight === 0 || height === this.#height) return false
-    this.#height = height
+    if (scroller.clientHeight === 0 || height === this.#viewportHeight) return false
+    this.#viewportHeight = height
     return true
   }
 }

@@ -4,7 +4,7 @@ import { computeColumnWidths } from './columnWidths.ts'
 import { type GridElements, GridMetrics } from './GridMetrics.ts'
 import { LinePool } from './LinePool.ts'
 import type { LineWindow } from './LineWindow.ts'
-import type { PaintedLine } from './PaintedLine.ts'
+import type { LogRow } from './PaintedLine.ts'
 import { alignBottom, fromScrollTop, type Position, toScrollTop } from './position.ts'
 import { getRangeAtEnd, getRangeFrom, type IndexRange } from './range.ts'
 
@@ -29,7 +29,7 @@ export class LinePainter {
   readonly #pool: LinePool
   readonly #lines: LineWindow
   #options: PaintOptions
-  #widths: readonly number[] = []
+  #columnWidths: readonly number[] = []
   #maxLineLength = 0
 
   constructor(elements: GridElements, lines: LineWindow, options: PaintOptions, onResize: () => void) {
@@ -49,28 +49,28 @@ export class LinePainter {
   /** Discards measurements when the lines are replaced. */
   reset(): void {
     this.#maxLineLength = 0
-    this.#widths = []
+    this.#columnWidths = []
     this.metrics.rowHeight = this.#options.lineHeight
   }
 
   setOptions(options: PaintOptions): void {
-    if (this.#options.columns !== options.columns) this.#widths = []
+    if (this.#options.columns !== options.columns) this.#columnWidths = []
     this.#options = options
     this.#pool.clear()
     this.metrics.rowHeight = options.lineHeight
   }
 
-  at(lineIndex: number): PaintedLine | undefined {
+  at(lineIndex: number): LogRow | undefined {
     return this.#pool.at(lineIndex)
   }
 
-  findContaining(element: Element): PaintedLine | undefined {
+  findContaining(element: Element): LogRow | undefined {
     return this.#pool.findContaining(element)
   }
 
-  tick(): void {
+  refreshTimes(): void {
     const now = Date.now()
-    for (const line of this.#pool.lines) line.tick(now)
+    for (const line of this.#pool.lines) line.refreshTime(now)
   }
 
   /** Returns a line's height in pixels, or an estimate if it is not rendered. */
@@ -92,7 +92,7 @@ export class LinePainter {
     const count = range.last - range.first
     const height = isWrapped ? this.#elements.rows.offsetHeight : count * lineHeight
     const fitsViewport = range.first === firstIndex && height <= viewportHeight
-    if (isWrapped && count > 0) this.metrics.updateEstimate(height / count)
+    if (isWrapped && count > 0) this.metrics.updateRowHeight(height / count)
     const { rowHeight } = this.metrics
     const totalHeight = Math.max(
       total * rowHeight,
@@ -183,15 +183,15 @@ export class LinePainter {
     const { columns } = this.#options
     const { frame } = this.#lines
     if (columns.length === 0 || frame === null) return
-    const widths = computeColumnWidths(columns, frame.entries, this.#widths)
-    if (widths.every((width, index) => width === this.#widths[index])) return
-    this.#widths = widths
+    const widths = computeColumnWidths(columns, frame.entries, this.#columnWidths)
+    if (widths.every((width, index) => width === this.#columnWidths[index])) return
+    this.#columnWidths = widths
     this.metrics.setColumns(widths)
   }
 }
 
 function applyHighlights(
-  line: PaintedLine,
+  line: LogRow,
   lineIndex: number,
   previous: LogEntry | undefined,
   highlights: Highlights,
@@ -205,7 +205,7 @@ function applyHighlights(
   line.setHighlights({
     isActive: lineIndex === activeLine,
     isSelected: selected !== null && selected.first <= lineIndex && lineIndex <= selected.last,
-    isCurrentHit: lineIndex === currentMatch,
+    isCurrentMatch: lineIndex === currentMatch,
     clearedLabel: isFirstAfterClear ? `cleared ${cleared.time}` : null,
   })
 }

@@ -1,5 +1,5 @@
 import type { LineRenderOptions } from './cells.ts'
-import { PaintedLine } from './PaintedLine.ts'
+import { LogRow } from './PaintedLine.ts'
 import type { IndexRange } from './range.ts'
 
 /**
@@ -8,24 +8,24 @@ import type { IndexRange } from './range.ts'
  */
 export class LinePool {
   readonly #container: HTMLElement
-  readonly #linesByElement = new WeakMap<Element, PaintedLine>()
-  #lines: PaintedLine[] = []
+  readonly #linesByElement = new WeakMap<Element, LogRow>()
+  #lines: LogRow[] = []
   #firstIndex = 0
 
   constructor(container: HTMLElement) {
     this.#container = container
   }
 
-  get lines(): readonly PaintedLine[] {
+  get lines(): readonly LogRow[] {
     return this.#lines
   }
 
-  at(index: number): PaintedLine | undefined {
+  at(index: number): LogRow | undefined {
     return this.#lines[index - this.#firstIndex]
   }
 
   /** Returns the line that contains an element. */
-  findContaining(element: Element): PaintedLine | undefined {
+  findContaining(element: Element): LogRow | undefined {
     const row = element.closest('[role="row"]')
     return row === null ? undefined : this.#linesByElement.get(row)
   }
@@ -47,7 +47,7 @@ export class LinePool {
     this.#firstIndex = first
     for (const line of this.#lines.splice(count)) line.element.remove()
     while (this.#lines.length < count) {
-      const line = new PaintedLine(options)
+      const line = new LogRow(options)
       this.#linesByElement.set(line.element, line)
       this.#lines.push(line)
       this.#container.append(line.element)

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { systemClock } from '#shared/async/index.ts'
-import type { LogFilter, LogView, PodLogFrame, PodLogLine } from '#shared/ipc/index.ts'
+import type { LogFilter, LogViewParams, PodLogFrame, PodLogLine } from '#shared/ipc/index.ts'
 import { LogFeed } from '../feed/LogFeed.ts'
 import { LineWindow } from './LineWindow.ts'
 
@@ -14,7 +14,7 @@ const matchAll: LogFilter = {
   hidden: [],
   around: 0,
 }
-const line = (seq: number): PodLogLine => ({
+const createLine = (seq: number): PodLogLine => ({
   type: 'line',
   seq,
   source: 0,
@@ -24,19 +24,19 @@ const line = (seq: number): PodLogLine => ({
   level: null,
   fields: null,
   truncatedLength: 0,
-  isHit: false,
+  isMatch: false,
   isContext: false,
 })
 
 /** A fake of the main process's log buffer, which evicts its oldest lines. */
 class FakeLogBuffer {
   readonly feed: LogFeed
-  readonly lines: LineWindow
+  readonly lineWindow: LineWindow
   firstSeq = 0
   nextSeq = 1000
   /** The window's start among all matching lines, including evicted ones. */
   #start = 0
-  #view: LogView = {
+  #view: LogViewParams = {
     window: { start: 'end', count: 100 },
     filter: matchAll,
     search: null,
@@ -46,7 +46,7 @@ class FakeLogBuffer {
   constructor() {
     this.feed = new LogFeed('session', this.#view, systemClock, () => undefined)
     this.feed.connect({ update: update => this.#update(update.view) })
-    this.lines = new LineWindow(this.feed)
+    this.lineWindow = new LineWindow(this.feed)
   }
 
   #matchesFilter(seq: number): boolean {
@@ -60,7 +60,7 @@ class FakeLogBuffer {
     )
   }
 
-  #update(view: LogView): void {
+  #update(view: LogViewParams): void {
     this.#view = view
     if (view.window.start !== 'end')
       this.#start = view.window.start + this.#getMatchingSeqs(0, this.firstSeq).length
@@ -72,7 +72,7 @@ class FakeLogBuffer {
     this.nextSeq += count
   }
 
-  frame(): PodLogFrame {
+  createFrame(): PodLogFrame {
     const seqs = this.#getMatchingSeqs(this.firstSeq, this.nextSeq)
     const { window } = this.#view
     const evictedCount = this.#getMatchingSeqs(0, this.firstSeq).length
@@ -82,27 +82,27 @@ class FakeLogBuffer {
       sources: [],
       problems: [],
       start,
-      entries: seqs.slice(start, start + window.count).map(line),
+      entries: seqs.slice(start, start + window.count).map(createLine),
       total: seqs.length,
       bufferedCount: seqs.length,
       droppedCount: this.firstSeq,
       bytes: 0,
-      rate: 0,
+      linesPerSecond: 0,
       pausedLines: 0,
-      keys: [],
-      levels: {},
-      hitCount: null,
+      jsonKeys: [],
+      levelCounts: {},
+      matchCount: null,
     }
   }
 
   /** Sends frames until one is accepted, and returns the anchor's new index. */
-  send(anchorIndex: number): number {
+  sendFrames(anchorIndex: number): number {
     for (let round = 0; round < 20; round++) {
-      const frame = this.frame()
+      const frame = this.createFrame()
       this.feed.receive(frame, false)
-      const update = this.lines.applyAnchored(frame, anchorIndex)
+      const update = this.lineWindow.applyAnchored(frame, anchorIndex)
       if (update !== null) return anchorIndex + update.shift
-      if (this.lines.isDetached) return anchorIndex
+      if (this.lineWindow.isDetached) return anchorIndex
     }
     throw new Error('no frame was accepted')
   }
@@ -111,8 +111,8 @@ class FakeLogBuffer {
 /** Creates a buffer that shows its end and is anchored at the given index. */
 function createAnchoredBuffer(anchorIndex: number): FakeLogBuffer {
   const buffer = new FakeLogBuffer()
-  buffer.lines.replace(buffer.frame())
-  buffer.lines.anchorAt(anchorIndex)
+  buffer.lineWindow.replace(buffer.createFrame())
+  buffer.lineWindow.anchorAt(anchorIndex)
   buffer.feed.updateView({ window: { start: anchorIndex - 50, count: 100 }, isPaused: true })
   return buffer
 }
@@ -121,38 +121,38 @@ describe('scroll anchoring', () => {
   it('finds the anchor if it moved before the pause took effect', () => {
     const buffer = createAnchoredBuffer(950)
     buffer.evict(300)
-    expect(buffer.lines.entry(buffer.send(950))?.seq).toBe(950)
+    expect(buffer.lineWindow.entry(buffer.sendFrames(950))?.seq).toBe(950)
   })
 
   it('keeps the anchor while earlier lines are evicted', () => {
     const buffer = createAnchoredBuffer(950)
-    let anchorIndex = buffer.send(950)
+    let anchorIndex = buffer.sendFrames(950)
     for (let round = 0; round < 20; round++) {
       buffer.evict(40)
-      anchorIndex = buffer.send(anchorIndex)
-      expect(buffer.lines.entry(anchorIndex)?.seq).toBe(950)
+      anchorIndex = buffer.sendFrames(anchorIndex)
+      expect(buffer.lineWindow.entry(anchorIndex)?.seq).toBe(950)
     }
   })
 
   it('keeps the visible lines after the anchor itself is evicted', () => {
     const buffer = createAnchoredBuffer(950)
-    let anchorIndex = buffer.send(950)
+    let anchorIndex = buffer.sendFrames(950)
     for (let round = 0; round < 20; round++) {
       buffer.evict(100)
-      anchorIndex = buffer.send(anchorIndex)
-      expect(buffer.lines.entry(anchorIndex)?.seq).toBe(950)
+      anchorIndex = buffer.sendFrames(anchorIndex)
+      expect(buffer.lineWindow.entry(anchorIndex)?.seq).toBe(950)
     }
-    expect(buffer.lines.isDetached).toBe(true)
-    expect(buffer.lines.total).toBe(100)
+    expect(buffer.lineWindow.isDetached).toBe(true)
+    expect(buffer.lineWindow.total).toBe(100)
   })
 
   it.each([
     ['keeps the anchor if it matches a new filter', '95', 950],
     ['moves to the next matching line if the anchor is filtered out', '96', 960],
-  ])('%s', (_rule, text, seq) => {
+  ])('%s', (_title, text, seq) => {
     const buffer = createAnchoredBuffer(950)
-    const anchorIndex = buffer.send(950)
+    const anchorIndex = buffer.sendFrames(950)
     buffer.feed.updateView({ filter: { ...matchAll, text } })
-    expect(buffer.lines.entry(buffer.send(anchorIndex))?.seq).toBe(seq)
+    expect(buffer.lineWindow.entry(buffer.sendFrames(anchorIndex))?.seq).toBe(seq)
   })
 })

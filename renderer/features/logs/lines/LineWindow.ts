@@ -1,16 +1,16 @@
 import type { LogEntry, PodLogFrame } from '#shared/ipc/index.ts'
 import { entryAt, type LogFeed } from '../feed/LogFeed.ts'
-import { type Bounds, initialBounds, locate } from './locate.ts'
+import { initialBounds, locateLine, type SearchBounds } from './locate.ts'
 import { getWindowAround, type IndexRange } from './range.ts'
 
 /** A line to locate again after the indexes have shifted. */
 interface Anchor {
-  readonly lineNumber: number
+  readonly seq: number
   /** The line's index before the shift. */
   readonly index: number
-  readonly bounds: Bounds // The index range that can still contain the line.
+  readonly bounds: SearchBounds // The index range that can still contain the line.
   /** The eviction count when `bounds` was computed. The bounds are invalid once it changes. */
-  readonly dropped: number
+  readonly droppedCount: number
 }
 
 /** How far the lines shifted, and whether the filter changed. */
@@ -69,9 +69,9 @@ export class LineWindow {
 
   /** Returns null if the line at the index is not loaded. */
   #createAnchor(index: number): Anchor | null {
-    const lineNumber = this.entry(index)?.seq
-    const dropped = this.#frame?.droppedCount ?? 0
-    return lineNumber === undefined ? null : { lineNumber, index, bounds: initialBounds, dropped }
+    const seq = this.entry(index)?.seq
+    const droppedCount = this.#frame?.droppedCount ?? 0
+    return seq === undefined ? null : { seq, index, bounds: initialBounds, droppedCount }
   }
 
   releaseAnchor(): void {
@@ -100,24 +100,24 @@ export class LineWindow {
   applyAnchored(frame: PodLogFrame, index: number): FrameUpdate | null {
     if (this.#isDetached && this.#isSameFilter) return null
     // The new filter is still running, so its partial results might not include the anchor yet.
-    if (frame.pending !== undefined && !this.#isSameFilter) return null
+    if (frame.unscannedCount !== undefined && !this.#isSameFilter) return null
     const anchor = this.#anchor ?? this.#createAnchor(index)
     if (anchor === null) return this.replace(frame)
     const { droppedCount } = frame
-    const result = locate(
+    const result = locateLine(
       frame,
-      anchor.lineNumber,
-      anchor.dropped === droppedCount ? anchor.bounds : initialBounds,
+      anchor.seq,
+      anchor.droppedCount === droppedCount ? anchor.bounds : initialBounds,
     )
     if (result.type === 'request') {
       // This frame is for an earlier window. Wait for the pending one.
       if (this.#feed.isPending) return null
-      this.#anchor = { ...anchor, bounds: result.bounds, dropped: droppedCount }
+      this.#anchor = { ...anchor, bounds: result.bounds, droppedCount }
       this.#feed.updateView({ window: { start: result.start, count: this.#feed.view.window.count } })
       return null
     }
     this.releaseAnchor()
-    return this.#isEvicted(frame, anchor.lineNumber)
+    return this.#isEvicted(frame, anchor.seq)
       ? this.#detach()
       : this.replace(frame, result.index - anchor.index)
   }
@@ -136,13 +136,10 @@ export class LineWindow {
   }
 
   /** Returns whether a line was evicted rather than filtered out. */
-  #isEvicted({ start, entries, droppedCount }: PodLogFrame, lineNumber: number): boolean {
-    const first = entries[0]?.seq ?? Number.MAX_SAFE_INTEGER
+  #isEvicted({ start, entries, droppedCount }: PodLogFrame, seq: number): boolean {
+    const firstSeq = entries[0]?.seq ?? Number.MAX_SAFE_INTEGER
     return (
-      start === 0 &&
-      first > lineNumber &&
-      droppedCount > (this.#frame?.droppedCount ?? 0) &&
-      this.#isSameFilter
+      start === 0 && firstSeq > seq && droppedCount > (this.#frame?.droppedCount ?? 0) && this.#isSameFilter
     )
   }
 

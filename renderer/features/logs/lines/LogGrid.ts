@@ -1,6 +1,6 @@
 import { startTransition } from 'react'
 import { shortcutKey } from '#renderer/platform/keys/keyEvents.ts'
-import { commandOf } from '#renderer/platform/keys/keymap.ts'
+import { getKeyCommand } from '#renderer/platform/keys/keymap.ts'
 import type { LogEntry } from '#shared/ipc/index.ts'
 import type { LogFeed } from '../feed/LogFeed.ts'
 import {
@@ -26,13 +26,13 @@ export interface CursorState {
 
 export interface LogGridProps extends PaintOptions {
   readonly feed: LogFeed
-  readonly onCursor: (cursor: CursorState) => void
+  readonly onCursorChange: (cursor: CursorState) => void
   readonly onModeChange: (mode: FollowMode) => void
   /** Called when the grid becomes empty or non-empty. */
-  readonly onEmpty: (isEmpty: boolean) => void
+  readonly onEmptyChange: (isEmpty: boolean) => void
 }
 
-const tickIntervalMs = 1000
+const timeRefreshMs = 1000
 /** Browsers round scroll offsets, so smaller differences are ignored. */
 const scrollTolerancePx = 1.5
 /** Lines scrolled per wheel step when the delta is reported in lines. */
@@ -50,7 +50,7 @@ export class LogGrid {
   readonly #lines: LineWindow
   readonly #painter: LinePainter
   readonly #metrics: GridMetrics
-  readonly #tickTimer: ReturnType<typeof setInterval>
+  readonly #timeRefreshTimer: ReturnType<typeof setInterval>
   #props: LogGridProps
   #unsubscribe: () => void = () => undefined
   #generation = 0
@@ -58,7 +58,7 @@ export class LogGrid {
   #position: Position = startPosition
   #cursor: LineCursor | null = null
   #currentMatch: LineRef | null = null
-  #cleared: Highlights['cleared'] = null
+  #clearMarker: Highlights['cleared'] = null
   #isEmpty = true
   #lastCursorState: CursorState = { entry: undefined, selectedCount: 0 }
 
@@ -70,7 +70,7 @@ export class LogGrid {
     this.#metrics = this.#painter.metrics
     elements.scroller.addEventListener('scroll', this.#onScroll, { passive: true })
     elements.scroller.addEventListener('wheel', this.#onWheel, { passive: false })
-    this.#tickTimer = setInterval(() => this.#painter.tick(), tickIntervalMs)
+    this.#timeRefreshTimer = setInterval(() => this.#painter.refreshTimes(), timeRefreshMs)
     this.#subscribe()
   }
 
@@ -78,7 +78,7 @@ export class LogGrid {
     const { scroller } = this.#elements
     scroller.removeEventListener('scroll', this.#onScroll)
     scroller.removeEventListener('wheel', this.#onWheel)
-    clearInterval(this.#tickTimer)
+    clearInterval(this.#timeRefreshTimer)
     this.#unsubscribe()
     this.#painter.dispose()
     this.#lines.releaseAnchor()
@@ -99,12 +99,17 @@ export class LogGrid {
   /** Returns true if the key was handled. */
   handleKey(event: KeyboardEvent): boolean {
     const { shiftKey } = event
-    const key = commandOf(event)
-    if (key === '') return !event.altKey && shortcutKey(event) === 'a' && this.#selectAll()
-    if (key === ' ') return this.togglePause()
-    if (key === 'Escape') return this.#clearSelection()
-    if (key === 'lastRow' || (key === 'End' && !shiftKey)) return this.toEnd()
-    const target = getNavigationTarget(key, this.#getNavigationOrigin(), this.#pageSize, this.#lines.total)
+    const command = getKeyCommand(event)
+    if (command === '') return !event.altKey && shortcutKey(event) === 'a' && this.#selectAll()
+    if (command === ' ') return this.togglePause()
+    if (command === 'Escape') return this.#clearSelection()
+    if (command === 'lastRow' || (command === 'End' && !shiftKey)) return this.scrollToEnd()
+    const target = getNavigationTarget(
+      command,
+      this.#getNavigationOrigin(),
+      this.#pageSize,
+      this.#lines.total,
+    )
     return target !== null && this.#moveTo(target, shiftKey)
   }
 
@@ -139,7 +144,7 @@ export class LogGrid {
   }
 
   /** The text of the selected lines if the main process has evicted them. Otherwise null. */
-  get detachedText(): string | null {
+  get evictedText(): string | null {
     const { selection } = this
     if (!this.#lines.isDetached || selection === null) return null
     const entries = this.#lines.frame?.entries.slice(selection.start, selection.start + selection.count)
@@ -154,11 +159,11 @@ export class LogGrid {
     this.#elements.scroller.focus()
   }
 
-  toStart(): void {
+  scrollToStart(): void {
     this.#moveTo(0, false)
   }
 
-  toEnd(): true {
+  scrollToEnd(): true {
     return this.#transition('toEnd')
   }
 
@@ -169,7 +174,7 @@ export class LogGrid {
   /** Scrolls existing lines out of view, so that only new lines are visible. */
   clear(): void {
     const last = this.#props.feed.latest?.frame.entries.at(-1) ?? this.#lines.frame?.entries.at(-1)
-    this.#cleared =
+    this.#clearMarker =
       last === undefined ? null : { seq: last.seq, time: formatClockTime(new Date()).slice(0, 8) }
     this.#transition('toEnd')
     this.#paint()
@@ -215,22 +220,22 @@ export class LogGrid {
     const { feed } = this.#props
     this.#unsubscribe()
     this.#generation = feed.generation
-    this.#unsubscribe = feed.subscribe(() => this.#onFrame())
+    this.#unsubscribe = feed.subscribe(() => this.#onFeedUpdate())
   }
 
   #reset(): void {
     this.#generation = this.#props.feed.generation
     this.#lines.reset(this.#props.feed)
     this.#painter.reset()
-    this.#cleared = null
+    this.#clearMarker = null
     this.#position = startPosition
     this.#resetCursor()
     if (this.#mode !== 'following') this.#setMode('following')
     this.#requestEnd()
-    this.#onFrame()
+    this.#onFeedUpdate()
   }
 
-  #onFrame(): void {
+  #onFeedUpdate(): void {
     const { feed } = this.#props
     const latest = feed.latest
     if (feed.generation !== this.#generation) this.#reset()
@@ -247,7 +252,7 @@ export class LogGrid {
 
   #applyUpdate({ shift, hasFilterChanged }: FrameUpdate): void {
     if (hasFilterChanged) this.#cursor = null
-    if (hasFilterChanged || this.#lines.frame?.hitCount == null) this.#currentMatch = null
+    if (hasFilterChanged || this.#lines.frame?.matchCount == null) this.#currentMatch = null
     if (shift !== 0) {
       this.#position = { ...this.#position, index: Math.max(0, this.#position.index + shift) }
       if (this.#cursor !== null) this.#cursor = shiftCursor(this.#cursor, shift)
@@ -267,7 +272,7 @@ export class LogGrid {
       this.#resetCursor()
       this.#lines.releaseAnchor()
       this.#requestEnd()
-      this.#onFrame()
+      this.#onFeedUpdate()
     } else if (!wasPaused) this.#pauseWindow()
     return true
   }
@@ -294,11 +299,11 @@ export class LogGrid {
 
   readonly #onScroll = (): void => {
     const top = this.#elements.scroller.scrollTop
-    const delta = top - this.#metrics.top
+    const delta = top - this.#metrics.scrollTop
     if (Math.abs(delta) < scrollTolerancePx) return
     const { viewportHeight, rowHeight, maxScrollTop } = this.#metrics
     const { total } = this.#lines
-    this.#metrics.top = top
+    this.#metrics.scrollTop = top
     if (this.#mode === 'following' && delta > 0) return
     const isAtEnd = top >= maxScrollTop - scrollTolerancePx
     this.#position = isAtEnd
@@ -317,7 +322,7 @@ export class LogGrid {
       event.preventDefault()
       const isLineDelta = deltaMode === WheelEvent.DOM_DELTA_LINE
       this.#scrollBy(isLineDelta ? deltaY * this.#props.lineHeight * linesPerWheelStep : deltaY)
-    } else if (deltaY < 0 && this.#metrics.top > 0) this.stopFollowing()
+    } else if (deltaY < 0 && this.#metrics.scrollTop > 0) this.stopFollowing()
   }
 
   #scrollBy(pixels: number): void {
@@ -392,7 +397,7 @@ export class LogGrid {
       activeLine: this.#cursor?.activeLine.index,
       selected: this.#cursor === null ? null : getSelectedRange(this.#cursor),
       currentMatch: this.#currentMatch?.index,
-      cleared: this.#cleared,
+      cleared: this.#clearMarker,
     }
     if (this.#mode === 'following') this.#position = this.#painter.paintEnd(highlights)
     else {
@@ -407,8 +412,8 @@ export class LogGrid {
   #updateAria(): void {
     const { scroller, id } = this.#elements
     const active = this.#cursor?.activeLine.index
-    const isDrawn = active !== undefined && this.#painter.at(active) !== undefined
-    setAttribute(scroller, 'aria-activedescendant', isDrawn ? `${id}${active}` : null)
+    const isPainted = active !== undefined && this.#painter.at(active) !== undefined
+    setAttribute(scroller, 'aria-activedescendant', isPainted ? `${id}${active}` : null)
     // While following, the row count changes constantly, so report it as unknown.
     setAttribute(scroller, 'aria-rowcount', this.#mode === 'following' ? '-1' : String(this.#lines.total))
   }
@@ -417,7 +422,7 @@ export class LogGrid {
     const isEmpty = this.#lines.total === 0
     if (isEmpty !== this.#isEmpty) {
       this.#isEmpty = isEmpty
-      this.#props.onEmpty(isEmpty)
+      this.#props.onEmptyChange(isEmpty)
     }
     const index = this.#cursor?.activeLine.index
     const entry = index === undefined ? undefined : this.#lines.entry(index)
@@ -429,7 +434,7 @@ export class LogGrid {
       return
     const cursorState = { entry, selectedCount }
     this.#lastCursorState = cursorState
-    startTransition(() => this.#props.onCursor(cursorState))
+    startTransition(() => this.#props.onCursorChange(cursorState))
   }
 }
 
@@ -441,11 +446,11 @@ function setAttribute(element: HTMLElement, name: string, value: string | null):
 
 function hasSameOptions(a: PaintOptions, b: PaintOptions): boolean {
   return (
-    a.time === b.time &&
+    a.timeFormat === b.timeFormat &&
     a.isWrapped === b.isWrapped &&
     a.columns === b.columns &&
-    a.tags === b.tags &&
-    a.hasSources === b.hasSources &&
+    a.sourceTags === b.sourceTags &&
+    a.showSources === b.showSources &&
     a.findMatches === b.findMatches &&
     a.lineHeight === b.lineHeight
   )

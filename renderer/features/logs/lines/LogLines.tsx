@@ -11,7 +11,7 @@ import {
   useRef,
 } from 'react'
 import { rowKeyTargetProps } from '#renderer/components/table/index.ts'
-import { commandOf } from '#renderer/platform/keys/keymap.ts'
+import { getKeyCommand } from '#renderer/platform/keys/keymap.ts'
 import type { LogEntry } from '#shared/ipc/index.ts'
 import styles from './Lines.module.css'
 import { LogGrid, type LogGridProps } from './LogGrid.ts'
@@ -27,7 +27,7 @@ export interface LineMenuTarget {
 export interface LogLinesProps extends LogGridProps {
   /** Accessible name, e.g. `Log of Deployment web`. */
   readonly label: string
-  readonly grid: Ref<LogGrid>
+  readonly gridRef: Ref<LogGrid>
   /** Opens the line details. */
   readonly onOpen: () => void
   /** Opens the menu of a line. */
@@ -56,7 +56,7 @@ export function LogLines(props: LogLinesProps) {
     return () => instance.dispose()
   }, [id])
   useLayoutEffect(() => grid.current?.update(props))
-  useImperativeHandle(props.grid, () => grid.current as LogGrid)
+  useImperativeHandle(props.gridRef, () => grid.current as LogGrid)
   const isTabular = columns.length > 0
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.target !== event.currentTarget) return
@@ -65,15 +65,15 @@ export function LogLines(props: LogLinesProps) {
       event.stopPropagation()
       return
     }
-    const active = grid.current?.activeLine
-    if (active == null) return
-    const command = commandOf(event)
+    const activeLine = grid.current?.activeLine
+    if (activeLine == null) return
+    const command = getKeyCommand(event)
     if (command === 'Enter') props.onOpen()
     else if (command === 'menu' || command === 'ContextMenu')
       props.onMenu({
-        entry: active.entry,
+        entry: activeLine.entry,
         column: null,
-        position: { x: active.box.left + 40, y: active.box.bottom },
+        position: { x: activeLine.box.left + 40, y: activeLine.box.bottom },
       })
     else return
     event.preventDefault()
@@ -127,12 +127,12 @@ export function LogLines(props: LogLinesProps) {
   )
 }
 
-function Header({ columns, time, hasSources, onColumnMenu }: LogLinesProps) {
+function Header({ columns, timeFormat, showSources, onColumnMenu }: LogLinesProps) {
   return (
     <div className={styles.headGroup} role="rowgroup">
       <div className={styles.head} role="row">
-        {time !== 'off' && <HeaderCell text="time" />}
-        {hasSources && <HeaderCell text="source" />}
+        {timeFormat !== 'off' && <HeaderCell text="time" />}
+        {showSources && <HeaderCell text="source" />}
         <HeaderCell text="level" isHidden />
         {columns.map(column => (
           <div key={column} className={styles.headCell} role="columnheader">

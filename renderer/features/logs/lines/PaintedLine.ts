@@ -1,5 +1,5 @@
-import type { LogEntry, LogMark, PodLogLine } from '#shared/ipc/index.ts'
-import { visibleText } from '#shared/kube/index.ts'
+import type { LogEntry, LogNotice, PodLogLine } from '#shared/ipc/index.ts'
+import { escapeHidden } from '#shared/kube/index.ts'
 import { formatBytes } from '#shared/text/index.ts'
 import {
   countHiddenChars,
@@ -17,20 +17,20 @@ import { formatLogTime } from './times.ts'
 export interface LineHighlights {
   readonly isActive: boolean
   readonly isSelected: boolean
-  readonly isCurrentHit: boolean
+  readonly isCurrentMatch: boolean
   /** Set only on the first line after the view was cleared. */
   readonly clearedLabel: string | null
 }
 
 /** A reusable DOM row for one log line. Its nodes are updated only when their content changes. */
-export class PaintedLine {
+export class LogRow {
   readonly element = createCell('line', 'row')
   readonly #time = createCell('time')
   readonly #source = createCell('source')
   readonly #gutter = createCell('gutter')
   readonly #text = createCell('text')
   readonly #fields: readonly HTMLElement[]
-  readonly #note = createCell('note')
+  readonly #notice = createCell('note')
   readonly #options: LineRenderOptions
   #entry: LogEntry | undefined
   /** `mark` is a notice between log lines. Empty until the first render. */
@@ -58,14 +58,14 @@ export class PaintedLine {
       this.element.id = id
       this.element.setAttribute('aria-rowindex', String(index + 1))
     }
-    if (this.#isShown(entry)) return
+    if (this.#isUpToDate(entry)) return
     this.#entry = entry
     if (entry === undefined) this.#setLayout('blank')
-    else if (entry.type === 'mark') this.#showMark(entry)
+    else if (entry.type === 'mark') this.#showNotice(entry)
     else this.#showLine(entry, now)
   }
 
-  setHighlights({ isActive, isSelected, isCurrentHit, clearedLabel }: LineHighlights): void {
+  setHighlights({ isActive, isSelected, isCurrentMatch, clearedLabel }: LineHighlights): void {
     const entry = this.#entry
     const className = [
       styles.line,
@@ -74,7 +74,7 @@ export class PaintedLine {
       entry?.type === 'line' && entry.isContext ? styles.context : '',
       isSelected ? styles.selected : '',
       isActive ? styles.active : '',
-      isCurrentHit ? styles.currentHit : '',
+      isCurrentMatch ? styles.currentHit : '',
       clearedLabel !== null ? styles.cleared : '',
     ]
       .filter(name => name !== '')
@@ -88,7 +88,7 @@ export class PaintedLine {
   }
 
   /** Refreshes a relative timestamp. */
-  tick(now: number): void {
+  refreshTime(now: number): void {
     if (this.#entry?.type === 'line') this.#showTime(this.#entry, now)
   }
 
@@ -98,29 +98,29 @@ export class PaintedLine {
     return index < 0 ? null : index
   }
 
-  #isShown(entry: LogEntry | undefined): boolean {
+  #isUpToDate(entry: LogEntry | undefined): boolean {
     const current = this.#entry
     if (this.#layout === '' || current?.seq !== entry?.seq) return false
     if (current?.type !== 'line' || entry?.type !== 'line') return true
-    return current.isHit === entry.isHit && current.isContext === entry.isContext
+    return current.isMatch === entry.isMatch && current.isContext === entry.isContext
   }
 
-  #showMark(entry: LogMark): void {
+  #showNotice(entry: LogNotice): void {
     this.#setLayout('mark')
     const { source } = entry
-    const { hasSources, tags } = this.#options
-    const name = source === null || !hasSources ? '' : (tags.get(source)?.label ?? '')
-    this.#note.textContent = visibleText(name === '' ? entry.text : `${name}: ${entry.text}`)
+    const { showSources, sourceTags } = this.#options
+    const name = source === null || !showSources ? '' : (sourceTags.get(source)?.label ?? '')
+    this.#notice.textContent = escapeHidden(name === '' ? entry.text : `${name}: ${entry.text}`)
   }
 
   #showLine(entry: PodLogLine, now: number): void {
     const options = this.#options
     this.#setLayout(options.columns.length > 0 && entry.fields !== null ? 'fields' : 'line')
-    if (options.time !== 'off') this.#showTime(entry, now)
-    const tag = options.tags.get(entry.source)
-    if (options.hasSources) {
-      setText(this.#source, visibleText(tag?.label ?? ''))
-      this.#source.title = visibleText(tag?.title ?? '')
+    if (options.timeFormat !== 'off') this.#showTime(entry, now)
+    const tag = options.sourceTags.get(entry.source)
+    if (options.showSources) {
+      setText(this.#source, escapeHidden(tag?.label ?? ''))
+      this.#source.title = escapeHidden(tag?.title ?? '')
       this.#source.dataset.color = String(tag?.color ?? 0)
     }
     const level = entry.level === null ? '' : levelLabels[entry.level]
@@ -130,7 +130,7 @@ export class PaintedLine {
   }
 
   #showTime(entry: PodLogLine, now: number): void {
-    const text = formatLogTime(entry.time, this.#options.time, now)
+    const text = formatLogTime(entry.time, this.#options.timeFormat, now)
     if (text === this.#timeText) return
     this.#timeText = text
     setText(this.#time, text)
@@ -141,14 +141,14 @@ export class PaintedLine {
       const field = this.#fields[index]
       if (field === undefined) continue
       const text = getFieldText(entry, key)
-      const hits = entry.isHit ? (this.#options.findMatches?.(text) ?? []) : []
+      const hits = entry.isMatch ? (this.#options.findMatches?.(text) ?? []) : []
       setSegments(field, splitSegments(text, [], hits))
     }
   }
 
   #showText(entry: PodLogLine): void {
     const text = truncateText(entry.text, maxRenderedLength)
-    const hits = entry.isHit ? (this.#options.findMatches?.(text) ?? []) : []
+    const hits = entry.isMatch ? (this.#options.findMatches?.(text) ?? []) : []
     setSegments(this.#text, splitSegments(text, entry.spans, hits))
     const hiddenLength = countHiddenChars(entry)
     if (hiddenLength === 0) return
@@ -162,10 +162,10 @@ export class PaintedLine {
   #setLayout(layout: 'line' | 'fields' | 'mark' | 'blank'): void {
     if (layout === this.#layout) return
     this.#layout = layout
-    const { time, hasSources } = this.#options
+    const { timeFormat, showSources } = this.#options
     const leadingCells = [
-      ...(time === 'off' ? [] : [this.#time]),
-      ...(hasSources ? [this.#source] : []),
+      ...(timeFormat === 'off' ? [] : [this.#time]),
+      ...(showSources ? [this.#source] : []),
       this.#gutter,
     ]
     switch (layout) {
@@ -176,7 +176,7 @@ export class PaintedLine {
         this.element.replaceChildren(...leadingCells, ...this.#fields)
         return
       case 'mark':
-        this.element.replaceChildren(this.#note)
+        this.element.replaceChildren(this.#notice)
         return
       case 'blank':
         this.element.replaceChildren()

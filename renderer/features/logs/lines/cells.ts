@@ -5,13 +5,13 @@ import type { TextRange } from './segments.ts'
 import type { SourceTag } from './sources.ts'
 
 export interface LineRenderOptions {
-  readonly time: LogTimeFormat
+  readonly timeFormat: LogTimeFormat
   readonly isWrapped: boolean
   /** The JSON keys to show as columns. If empty, lines are shown as plain text. */
   readonly columns: readonly string[]
-  readonly tags: ReadonlyMap<number, SourceTag>
+  readonly sourceTags: ReadonlyMap<number, SourceTag>
   /** False if there is only one source, whose name would repeat on every line. */
-  readonly hasSources: boolean
+  readonly showSources: boolean
   /** Returns the search matches in a text. */
   readonly findMatches: ((text: string) => readonly TextRange[]) | null
 }

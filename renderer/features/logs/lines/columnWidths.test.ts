@@ -12,7 +12,7 @@ const line = (fields: Record<string, string> | null): LogEntry => ({
   level: null,
   fields,
   truncatedLength: 0,
-  isHit: false,
+  isMatch: false,
   isContext: false,
 })
 

@@ -1,4 +1,4 @@
-import { getTargetIndex } from '#renderer/platform/keys/rowKeys.ts'
+import { getUnclampedRow } from '#renderer/platform/keys/rowKeys.ts'
 
 /** Identifies a line by its current index and its stable sequence number (-1 if the line is not loaded). */
 export interface LineRef {
@@ -37,5 +37,5 @@ export function getNavigationTarget(
 ): number | null {
   if (key === 'J') return index + 1
   if (key === 'K') return index - 1
-  return getTargetIndex(key, index, pageSize, total)
+  return getUnclampedRow(key, index, pageSize, total)
 }

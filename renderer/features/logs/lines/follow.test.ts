@@ -11,7 +11,7 @@ describe('getNextMode', () => {
     ['resumes when the user jumps to the end', 'paused', ['toEnd'], 'following'],
     ['resumes on the pause key after scrolling up', 'reading', ['togglePause'], 'following'],
     ['keeps following if already at the end', 'following', ['reachedEnd', 'toEnd'], 'following'],
-  ])('%s', (_rule, from, events, to) => {
-    expect(events.reduce(getNextMode, from)).toBe(to)
+  ])('%s', (_title, initialMode, events, expectedMode) => {
+    expect(events.reduce(getNextMode, initialMode)).toBe(expectedMode)
   })
 })

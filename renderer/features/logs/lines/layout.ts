@@ -7,16 +7,21 @@ const paddingPx = 10
 const gutterPx = 18
 
 /** Returns CSS custom properties for the widths of the time, source and level columns. */
-export function getLeadingColumnStyles({ time, hasSources, tags }: LineRenderOptions): CSSProperties {
+export function getLeadingColumnStyles({
+  timeFormat,
+  showSources,
+  sourceTags,
+}: LineRenderOptions): CSSProperties {
   const charWidths: number[] = []
-  if (time !== 'off') charWidths.push(timeWidths[time] + 1)
-  if (hasSources) charWidths.push(Math.max(4, ...[...tags.values()].map(({ label }) => label.length)) + 3)
+  if (timeFormat !== 'off') charWidths.push(timeWidths[timeFormat] + 1)
+  if (showSources)
+    charWidths.push(Math.max(4, ...[...sourceTags.values()].map(({ label }) => label.length)) + 3)
   const widths = charWidths.map((width, index) => `calc(${width}ch + ${index === 0 ? paddingPx : 0}px)`)
-  const total = charWidths.reduce((sum, width) => sum + width, 0)
+  const totalChars = charWidths.reduce((sum, width) => sum + width, 0)
   const gutterWidth = charWidths.length === 0 ? gutterPx + paddingPx : gutterPx
   return {
     '--before': [...widths, `${gutterWidth}px`].join(' '),
-    '--before-width': `${total}ch + ${gutterPx + paddingPx}px`,
+    '--before-width': `${totalChars}ch + ${gutterPx + paddingPx}px`,
     '--first-column': widths.length + 2,
   } as CSSProperties
 }

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { initialBounds, locate } from './locate.ts'
+import { initialBounds, locateLine } from './locate.ts'
 
 const createWindow = (lineNumbers: readonly number[], start: number, count: number) => ({
   start,
@@ -15,11 +15,11 @@ it.each([
   ['returns the first line for an evicted line', sequence(1, 1000, 500), 0, 12, 0],
   ['returns the last line for a future line', sequence(1, 100), 50, 1000, 99],
 ])('%s', (_rule, lineNumbers, start, lineNumber, index) => {
-  expect(locate(createWindow(lineNumbers, start, 50), lineNumber)).toEqual({ type: 'found', index })
+  expect(locateLine(createWindow(lineNumbers, start, 50), lineNumber)).toEqual({ type: 'found', index })
 })
 
 it('returns index 0 for an empty log', () => {
-  expect(locate({ start: 0, entries: [], total: 0 }, 7)).toEqual({ type: 'found', index: 0 })
+  expect(locateLine({ start: 0, entries: [], total: 0 }, 7)).toEqual({ type: 'found', index: 0 })
 })
 
 /** A deterministic, unevenly distributed subset of line numbers. */
@@ -34,7 +34,7 @@ it.each([0, 1, 19_999, 60_000, 150_007, 299_990])(
       let start = from
       let bounds = initialBounds
       for (;;) {
-        const result = locate(createWindow(unevenLines, start, 100), lineNumber, bounds)
+        const result = locateLine(createWindow(unevenLines, start, 100), lineNumber, bounds)
         if (result.type === 'found') {
           const expected = unevenLines.findIndex(candidate => candidate >= lineNumber)
           expect(result.index).toBe(expected < 0 ? unevenLines.length - 1 : expected)

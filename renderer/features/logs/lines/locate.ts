@@ -1,5 +1,5 @@
 /** A contiguous range of log entries. `seq` is an entry's line number. */
-export interface NumberedWindow {
+export interface LogWindow {
   /** The index of the first entry. */
   readonly start: number
   readonly entries: readonly { readonly seq: number }[]
@@ -8,7 +8,7 @@ export interface NumberedWindow {
 }
 
 /** The index range that contains the target, and the number of windows requested so far. */
-export interface Bounds {
+export interface SearchBounds {
   readonly low: number
   readonly high: number
   readonly steps: number
@@ -17,9 +17,9 @@ export interface Bounds {
 /** The entry's index, or the start of the next window to request. */
 export type LocateResult =
   | { readonly type: 'found'; readonly index: number }
-  | { readonly type: 'request'; readonly start: number; readonly bounds: Bounds }
+  | { readonly type: 'request'; readonly start: number; readonly bounds: SearchBounds }
 
-export const initialBounds: Bounds = { low: 0, high: Number.MAX_SAFE_INTEGER, steps: 0 }
+export const initialBounds: SearchBounds = { low: 0, high: Number.MAX_SAFE_INTEGER, steps: 0 }
 
 /**
  * After this many steps, switch from interpolation to binary search. Interpolation converges slowly if the
@@ -31,10 +31,10 @@ const maxInterpolationSteps = 4
  * Finds the index of a line number, or of the next line if that one is gone. Trimming and filter changes
  * shift indexes, but line numbers are stable.
  */
-export function locate(
-  window: NumberedWindow,
+export function locateLine(
+  window: LogWindow,
   lineNumber: number,
-  bounds: Bounds = initialBounds,
+  bounds: SearchBounds = initialBounds,
 ): LocateResult {
   const { start, entries, total } = window
   const first = entries[0]
@@ -61,7 +61,7 @@ export function locate(
   return { type: 'found', index: start + entries.findIndex(entry => entry.seq > lineNumber) }
 }
 
-function requestWindow(guess: number, { low, high, steps }: Bounds, halfWindow = 0): LocateResult {
+function requestWindow(guess: number, { low, high, steps }: SearchBounds, halfWindow = 0): LocateResult {
   const middle = Math.floor((low + high) / 2) - halfWindow
   const start = steps < maxInterpolationSteps ? guess : middle
   return {

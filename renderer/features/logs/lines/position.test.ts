@@ -11,8 +11,8 @@ describe('moveBy', () => {
     ['moves back across several lines', { index: 6, offset: 10 }, -80, { index: 4, offset: 10 }],
     ['stops at the start', { index: 2, offset: 0 }, -1000, startPosition],
     ['stops at the last line', { index: 98, offset: 0 }, 1000, { index: 99, offset: 19 }],
-  ])('%s', (_rule, from, pixels, to) => {
-    expect(moveBy(from, pixels, 100, heightAt)).toEqual(to)
+  ])('%s', (_title, from, pixels, expected) => {
+    expect(moveBy(from, pixels, 100, heightAt)).toEqual(expected)
   })
 
   it('returns to the same position after scrolling down and back up', () => {
@@ -30,7 +30,7 @@ describe('revealLine', () => {
     ['does not move for a visible line', 12, from],
     ['aligns a line below the viewport with the bottom', 20, { index: 15, offset: 0 }],
     ['aligns a distant line with the bottom', 2000, { index: 1995, offset: 0 }],
-  ])('%s', (_rule, index, expected) => {
+  ])('%s', (_title, index, expected) => {
     expect(revealLine(from, index, 200, heightAt)).toEqual(expected)
   })
 

@@ -14,7 +14,7 @@ export const startPosition: Position = { index: 0, offset: 0 }
 export function moveBy(
   position: Position,
   pixels: number,
-  total: number,
+  lineCount: number,
   heightAt: (index: number) => number,
 ): Position {
   let { index } = position
@@ -24,7 +24,7 @@ export function moveBy(
     offset += heightAt(index)
   }
   if (index === 0 && offset < 0) return startPosition
-  while (index < total - 1 && offset >= heightAt(index)) {
+  while (index < lineCount - 1 && offset >= heightAt(index)) {
     offset -= heightAt(index)
     index += 1
   }
@@ -71,10 +71,10 @@ export function toScrollTop(
 export function fromScrollTop(
   scrollTop: number,
   rowHeight: number,
-  total: number,
+  lineCount: number,
   heightAt: (index: number) => number,
 ): Position {
-  const fractionalIndex = Math.max(0, Math.min(total - 1, scrollTop / rowHeight))
+  const fractionalIndex = Math.max(0, Math.min(lineCount - 1, scrollTop / rowHeight))
   const index = Math.max(0, Math.floor(fractionalIndex + 1e-6))
   return { index, offset: Math.max(0, fractionalIndex - index) * heightAt(index) }
 }

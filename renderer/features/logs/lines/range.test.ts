@@ -20,10 +20,14 @@ it('renders the last lines when scrolled to the end', () => {
 })
 
 it('requests a new window only when the range nears its edge', () => {
-  const first = getWindowAround(getWindowAtEnd(viewportHeight, lineHeight), { first: 492, last: 539 }, 10_000)
-  expect(first).toEqual({ start: 422, count: 188 })
-  expect(getWindowAround(first, { first: 500, last: 547 }, 10_000)).toBe(first)
-  expect(getWindowAround(first, { first: 560, last: 607 }, 10_000)).not.toBe(first)
+  const initialWindow = getWindowAround(
+    getWindowAtEnd(viewportHeight, lineHeight),
+    { first: 492, last: 539 },
+    10_000,
+  )
+  expect(initialWindow).toEqual({ start: 422, count: 188 })
+  expect(getWindowAround(initialWindow, { first: 500, last: 547 }, 10_000)).toBe(initialWindow)
+  expect(getWindowAround(initialWindow, { first: 560, last: 607 }, 10_000)).not.toBe(initialWindow)
 })
 
 it('needs no margin at the start or end of the log', () => {

@@ -16,28 +16,33 @@ export const overscan = 8
 const maxWindowSize = 500
 
 /** Returns the range to render when the given line is at the top edge. */
-export function getRangeFrom(index: number, viewport: number, rowHeight: number, total: number): IndexRange {
+export function getRangeFrom(
+  index: number,
+  viewportHeight: number,
+  rowHeight: number,
+  total: number,
+): IndexRange {
   const first = Math.max(0, Math.min(total, index - overscan))
   return {
     first,
-    last: Math.max(first, Math.min(total, index + countVisibleLines(viewport, rowHeight) + overscan)),
+    last: Math.max(first, Math.min(total, index + countVisibleLines(viewportHeight, rowHeight) + overscan)),
   }
 }
 
 /** Returns the range to render at the end of the log. */
-export function getRangeAtEnd(viewport: number, rowHeight: number, total: number): IndexRange {
-  return { first: Math.max(0, total - countVisibleLines(viewport, rowHeight) - overscan), last: total }
+export function getRangeAtEnd(viewportHeight: number, rowHeight: number, total: number): IndexRange {
+  return { first: Math.max(0, total - countVisibleLines(viewportHeight, rowHeight) - overscan), last: total }
 }
 
-function countVisibleLines(viewport: number, rowHeight: number): number {
-  return Math.ceil(viewport / rowHeight) + 1
+function countVisibleLines(viewportHeight: number, rowHeight: number): number {
+  return Math.ceil(viewportHeight / rowHeight) + 1
 }
 
 /** Returns the window to request while following the log. */
-export function getWindowAtEnd(viewport: number, rowHeight: number): LogWindow {
+export function getWindowAtEnd(viewportHeight: number, rowHeight: number): LogWindow {
   return {
     start: 'end',
-    count: Math.min(maxWindowSize, countVisibleLines(viewport, rowHeight) + 2 * overscan),
+    count: Math.min(maxWindowSize, countVisibleLines(viewportHeight, rowHeight) + 2 * overscan),
   }
 }
 

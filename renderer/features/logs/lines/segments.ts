@@ -1,5 +1,5 @@
 import type { LogSpan } from '#shared/ipc/index.ts'
-import { visibleText } from '#shared/kube/index.ts'
+import { escapeHidden } from '#shared/kube/index.ts'
 
 /** A range of characters. `to` is exclusive. */
 export interface TextRange {
@@ -22,32 +22,35 @@ export interface Segment {
 export function splitSegments(
   text: string,
   spans: readonly LogSpan[],
-  hits: readonly TextRange[],
+  matches: readonly TextRange[],
 ): readonly Segment[] {
-  const edges = new Set([0, text.length])
-  const starts: { readonly offset: number; readonly classes: readonly string[] }[] = []
+  const splitOffsets = new Set([0, text.length])
+  const spanStarts: { readonly offset: number; readonly classes: readonly string[] }[] = []
   let offset = 0
   for (const span of spans) {
     if (offset >= text.length) break
-    starts.push({ offset, classes: getSpanClasses(span) })
-    edges.add(offset)
+    spanStarts.push({ offset, classes: getSpanClasses(span) })
+    splitOffsets.add(offset)
     offset += span.length
   }
   if (offset < text.length) {
-    starts.push({ offset, classes: [] })
-    edges.add(offset)
+    spanStarts.push({ offset, classes: [] })
+    splitOffsets.add(offset)
   }
-  for (const { from, to } of hits) edges.add(from).add(Math.min(to, text.length))
-  const boundaries = [...edges].filter(edge => edge <= text.length).sort((a, b) => a - b)
+  for (const { from, to } of matches) splitOffsets.add(from).add(Math.min(to, text.length))
+  const boundaries = [...splitOffsets].filter(position => position <= text.length).sort((a, b) => a - b)
   const segments: Segment[] = []
   let spanIndex = 0
   for (let index = 0; index + 1 < boundaries.length; index++) {
     const from = boundaries[index] ?? 0
     const to = boundaries[index + 1] ?? 0
-    while ((starts[spanIndex + 1]?.offset ?? Number.POSITIVE_INFINITY) <= from) spanIndex += 1
-    const classes = starts[spanIndex]?.classes ?? []
-    const isHit = hits.some(hit => hit.from <= from && to <= hit.to)
-    segments.push({ text: visibleText(text.slice(from, to)), classes: isHit ? [...classes, 'hit'] : classes })
+    while ((spanStarts[spanIndex + 1]?.offset ?? Number.POSITIVE_INFINITY) <= from) spanIndex += 1
+    const classes = spanStarts[spanIndex]?.classes ?? []
+    const isMatch = matches.some(match => match.from <= from && to <= match.to)
+    segments.push({
+      text: escapeHidden(text.slice(from, to)),
+      classes: isMatch ? [...classes, 'hit'] : classes,
+    })
   }
   return segments
 }

@@ -10,7 +10,7 @@ import { ViewMenu } from './ViewMenu.tsx'
 
 /** The level, field and source filters, with the display and follow controls. */
 export function FilterBar(props: LogViewerProps) {
-  const { params, logs, hidden, mode, onChange, actions } = props
+  const { params, logs, hiddenSourceIds, mode, onChange, actions } = props
   const { fields } = params.filter
   return (
     <div className={styles.filterBar} role="toolbar" aria-label="Log display">
@@ -20,16 +20,16 @@ export function FilterBar(props: LogViewerProps) {
           // biome-ignore lint/suspicious/noArrayIndexKey: terms have no stable ID
           key={index}
           term={term}
-          onChange={next => actions.setTerms(fields.with(index, next))}
-          onRemove={() => actions.setTerms(fields.toSpliced(index, 1))}
+          onChange={next => actions.setFieldFilters(fields.with(index, next))}
+          onRemove={() => actions.setFieldFilters(fields.toSpliced(index, 1))}
         />
       ))}
-      {hidden.length > 0 && (
+      {hiddenSourceIds.length > 0 && (
         <Button
           onPress={actions.showAllSources}
-          label={`Show ${describeHiddenSources(hidden, logs.tags)} again`}
+          label={`Show ${describeHiddenSources(hiddenSourceIds, logs.tags)} again`}
         >
-          {`Hidden: ${describeHiddenSources(hidden, logs.tags)}`}
+          {`Hidden: ${describeHiddenSources(hiddenSourceIds, logs.tags)}`}
           <Icon name="close" />
         </Button>
       )}
@@ -48,11 +48,14 @@ export function FilterBar(props: LogViewerProps) {
   )
 }
 
-function describeHiddenSources(hidden: readonly number[], tags: ReadonlyMap<number, SourceTag>): string {
-  const [first] = hidden
-  return hidden.length === 1 && first !== undefined
+function describeHiddenSources(
+  hiddenSourceIds: readonly number[],
+  tags: ReadonlyMap<number, SourceTag>,
+): string {
+  const [first] = hiddenSourceIds
+  return hiddenSourceIds.length === 1 && first !== undefined
     ? (tags.get(first)?.label ?? '1 source')
-    : `${hidden.length} sources`
+    : `${hiddenSourceIds.length} sources`
 }
 
 const levelTones: Readonly<Partial<Record<LogLevelName, Tone>>> = {
@@ -70,18 +73,18 @@ interface LevelChipsProps extends Pick<LogViewerProps, 'params' | 'onChange'> {
 function LevelChips({ params, stats, onChange }: LevelChipsProps) {
   const { filter } = params
   const levels = orderedLevels.filter(
-    level => (stats?.levels[level] ?? 0) > 0 || filter.levels.includes(level),
+    level => (stats?.levelCounts[level] ?? 0) > 0 || filter.levels.includes(level),
   )
   const toggle = (level: LogLevelName | 'none') => {
-    const isOn = filter.levels.includes(level)
-    const next = isOn ? filter.levels.filter(other => other !== level) : [...filter.levels, level]
+    const isSelected = filter.levels.includes(level)
+    const next = isSelected ? filter.levels.filter(other => other !== level) : [...filter.levels, level]
     onChange({ filter: { ...filter, levels: next } })
   }
   return (
     <fieldset className={styles.levels} aria-label="Levels">
       {levels.map(level => {
         const tone = level === 'none' ? undefined : levelTones[level]
-        const count = stats?.levels[level] ?? 0
+        const count = stats?.levelCounts[level] ?? 0
         return (
           <Button key={level} isPressed={filter.levels.includes(level)} onPress={() => toggle(level)}>
             {tone !== undefined && <StatusIcon tone={tone} />}

@@ -1,9 +1,9 @@
 import { copyText, type MenuEntry, PopupMenu } from '#renderer/components/ui/index.ts'
 import type { PodLogLine } from '#shared/ipc/index.ts'
-import { ownValue, visibleText } from '#shared/kube/index.ts'
+import { escapeHidden, ownValue } from '#shared/kube/index.ts'
 import type { LineMenuTarget } from '../lines/LogLines.tsx'
 import type { LogViewerProps } from '../props.ts'
-import type { FieldTerm, LogActions } from '../useLogActions.ts'
+import type { FieldFilter, LogActions } from '../useLogActions.ts'
 
 export type MenuTarget =
   | LineMenuTarget
@@ -15,14 +15,18 @@ export interface LineMenuProps extends LogViewerProps {
 }
 
 /** The context menu for a log line or a column. */
-export function LineMenu({ target, onClose, ...viewer }: LineMenuProps) {
-  const entries = 'entry' in target ? getLineEntries(target, viewer) : getColumnEntries(target.column, viewer)
+export function LineMenu({ target, onClose, ...viewerProps }: LineMenuProps) {
+  const entries =
+    'entry' in target ? getLineEntries(target, viewerProps) : getColumnEntries(target.column, viewerProps)
   const label = 'entry' in target ? 'Log line actions' : `Menu for column ${target.column}`
   return <PopupMenu label={label} position={target.position} entries={entries} onClose={onClose} />
 }
 
-function getLineEntries({ entry, column }: LineMenuTarget, viewer: LogViewerProps): readonly MenuEntry[] {
-  const { params, actions } = viewer
+function getLineEntries(
+  { entry, column }: LineMenuTarget,
+  viewerProps: LogViewerProps,
+): readonly MenuEntry[] {
+  const { params, actions } = viewerProps
   const commonEntries: readonly MenuEntry[] = [
     { id: 'copy', label: 'Copy selected lines', keys: 'c', run: actions.copySelected },
     { id: 'detail', label: 'Line details', keys: 'Enter', run: actions.openDetail },
@@ -32,7 +36,7 @@ function getLineEntries({ entry, column }: LineMenuTarget, viewer: LogViewerProp
   return [
     ...commonEntries,
     ...keys.flatMap(key => getFieldEntries(entry, key, actions)),
-    ...getSourceEntries(entry, viewer),
+    ...getSourceEntries(entry, viewerProps),
     { id: 'around', label: 'Show surrounding lines', run: actions.clearFilter },
   ]
 }
@@ -40,10 +44,10 @@ function getLineEntries({ entry, column }: LineMenuTarget, viewer: LogViewerProp
 function getFieldEntries({ fields }: PodLogLine, key: string, actions: LogActions): readonly MenuEntry[] {
   const value = fields === null ? undefined : ownValue(fields, key)
   if (value === undefined) return []
-  return suggestTerms(key, value).map(({ label, term }) => ({
+  return suggestFilterTerms(key, value).map(({ label, term }) => ({
     id: `${term.how} ${key}`,
     label,
-    run: () => actions.addTerm(term),
+    run: () => actions.addFieldFilter(term),
   }))
 }
 
@@ -53,13 +57,13 @@ const maxTermLength = 2000
 const maxLabelLength = 40
 
 /** Returns the filter terms to offer for a field value. */
-export function suggestTerms(
+export function suggestFilterTerms(
   key: string,
   value: string,
-): readonly { readonly label: string; readonly term: FieldTerm }[] {
+): readonly { readonly label: string; readonly term: FieldFilter }[] {
   if (value.length > maxTermLength) return []
-  const preview = visibleText(value.length > maxLabelLength ? `${value.slice(0, maxLabelLength)}…` : value)
-  const name = visibleText(key)
+  const preview = escapeHidden(value.length > maxLabelLength ? `${value.slice(0, maxLabelLength)}…` : value)
+  const name = escapeHidden(key)
   return [
     { label: `Only ${name} = ${preview}`, term: { key, how: 'is', value } },
     { label: `Exclude ${name} = ${preview}`, term: { key, how: 'differs', value } },
@@ -72,7 +76,7 @@ function getSourceEntries(
   { logs: { tags }, actions }: LogViewerProps,
 ): readonly MenuEntry[] {
   if (tags.size < 2) return []
-  const name = visibleText(tags.get(source)?.label ?? '')
+  const name = escapeHidden(tags.get(source)?.label ?? '')
   return [
     { id: 'only', label: `Only ${name}`, run: () => actions.showOnlySource(source, [...tags.keys()]) },
     { id: 'hide', label: `Hide ${name}`, run: () => actions.hideSource(source) },
@@ -87,8 +91,8 @@ function getColumnEntries(column: string, { params, actions }: LogViewerProps): 
   return [
     {
       id: 'exists',
-      label: `Only lines with ${visibleText(column)}`,
-      run: () => actions.addTerm({ key: column, how: 'exists', value: '' }),
+      label: `Only lines with ${escapeHidden(column)}`,
+      run: () => actions.addFieldFilter({ key: column, how: 'exists', value: '' }),
     },
     { id: 'left', label: 'Move left', isDisabled: index === 0, run: () => moveTo(index - 1) },
     {

@@ -37,8 +37,8 @@ export function LogToolbar(props: LogViewerProps) {
         value={String(options.sinceSeconds ?? 'all')}
         onChange={id => setOptions({ sinceSeconds: id === 'all' ? null : Number(id) })}
       />
-      <Filter {...props} />
-      <Search {...props} />
+      <LogFilterField {...props} />
+      <LogSearchField {...props} />
     </div>
   )
 }
@@ -54,7 +54,7 @@ function buildOptions(presets: readonly (readonly [number, string])[], current: 
   ]
 }
 
-function Filter({ params, logs, onChange, actions }: LogViewerProps) {
+function LogFilterField({ params, logs, onChange, actions }: LogViewerProps) {
   const { filter } = params
   const setFilter = (patch: Partial<LogFilterParams>) => onChange({ filter: { ...filter, ...patch } })
   const getToggleProps = (flag: 'isCaseSensitive' | 'isPattern' | 'isInverted') => ({
@@ -73,7 +73,7 @@ function Filter({ params, logs, onChange, actions }: LogViewerProps) {
         onSubmit={actions.focusLines}
         onEscape={() => (filter.text === '' ? actions.focusLines() : setFilter({ text: '' }))}
         error={logs.patternErrors.filter ?? undefined}
-        after={
+        suffix={
           <>
             {filter.text !== '' && (
               <Select
@@ -87,15 +87,15 @@ function Filter({ params, logs, onChange, actions }: LogViewerProps) {
                 onChange={lines => setFilter({ around: Number(lines) })}
               />
             )}
-            <InlineToggle label="Match case in filter" {...getToggleProps('isCaseSensitive')}>
+            <InlineButton label="Match case in filter" {...getToggleProps('isCaseSensitive')}>
               Aa
-            </InlineToggle>
-            <InlineToggle label="Regex filter" {...getToggleProps('isPattern')}>
+            </InlineButton>
+            <InlineButton label="Regex filter" {...getToggleProps('isPattern')}>
               .*
-            </InlineToggle>
-            <InlineToggle label="Invert filter" {...getToggleProps('isInverted')}>
+            </InlineButton>
+            <InlineButton label="Invert filter" {...getToggleProps('isInverted')}>
               ≠
-            </InlineToggle>
+            </InlineButton>
           </>
         }
       />
@@ -107,7 +107,7 @@ function describeContextLines(lines: number): string {
   return lines === 0 ? 'matching lines only' : `${lines} lines of context`
 }
 
-function Search({ params, logs, onChange, actions }: LogViewerProps) {
+function LogSearchField({ params, logs, onChange, actions }: LogViewerProps) {
   const { looks: display } = params // `looks` is the released name of the display options.
   const { search } = display
   const setSearch = (patch: Partial<typeof search>) =>
@@ -126,37 +126,37 @@ function Search({ params, logs, onChange, actions }: LogViewerProps) {
         label="Search lines"
         isLabelHidden
         isMono
-        isFilter
+        hasFocusShortcut
         placeholder="Find…"
         value={search.text}
         onChange={text => setSearch({ text })}
         onSubmit={submit}
         onEscape={() => (search.text === '' ? actions.focusLines() : setSearch({ text: '' }))}
         error={logs.patternErrors.search ?? undefined}
-        before={<Icon name="search" />}
-        after={
+        prefix={<Icon name="search" />}
+        suffix={
           <>
             {search.text === '' ? (
               <KeyHint keys="/" />
             ) : (
               <span className="figure-text caption-text" role="status">
-                {formatMatchCount(logs.stats?.hitCount ?? null)}
+                {formatMatchCount(logs.stats?.matchCount ?? null)}
               </span>
             )}
-            <InlineToggle label="Match case in search" {...getToggleProps('isCaseSensitive')}>
+            <InlineButton label="Match case in search" {...getToggleProps('isCaseSensitive')}>
               Aa
-            </InlineToggle>
-            <InlineToggle label="Regex search" {...getToggleProps('isPattern')}>
+            </InlineButton>
+            <InlineButton label="Regex search" {...getToggleProps('isPattern')}>
               .*
-            </InlineToggle>
+            </InlineButton>
             {search.text !== '' && (
               <>
-                <InlineToggle label="Previous match (N)" onPress={() => actions.find(true)}>
+                <InlineButton label="Previous match (N)" onPress={() => actions.find(true)}>
                   <Icon name="arrowUp" />
-                </InlineToggle>
-                <InlineToggle label="Next match (n)" onPress={() => actions.find(false)}>
+                </InlineButton>
+                <InlineButton label="Next match (n)" onPress={() => actions.find(false)}>
                   <Icon name="arrowDown" />
-                </InlineToggle>
+                </InlineButton>
               </>
             )}
           </>
@@ -166,12 +166,12 @@ function Search({ params, logs, onChange, actions }: LogViewerProps) {
   )
 }
 
-function formatMatchCount(hits: number | null): string {
-  if (hits === null) return ''
-  return hits === 1 ? '1 match' : `${hits.toLocaleString('en')} matches`
+function formatMatchCount(count: number | null): string {
+  if (count === null) return ''
+  return count === 1 ? '1 match' : `${count.toLocaleString('en')} matches`
 }
 
-interface InlineToggleProps {
+interface InlineButtonProps {
   readonly label: string
   readonly isOn?: boolean
   readonly onPress: () => void
@@ -179,7 +179,7 @@ interface InlineToggleProps {
 }
 
 /** A small button inside a text field. It is a toggle if `isOn` is set. */
-function InlineToggle({ label, isOn, onPress, children }: InlineToggleProps) {
+function InlineButton({ label, isOn, onPress, children }: InlineButtonProps) {
   return (
     <span className={styles.flag}>
       <Button variant="quiet" label={label} isPressed={isOn} onPress={onPress}>

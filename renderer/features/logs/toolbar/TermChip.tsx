@@ -2,12 +2,12 @@ import { useState } from 'react'
 import { Dialog, DialogTrigger, Popover } from 'react-aria-components'
 import { Button, getPortalProps, Icon, TextField } from '#renderer/components/ui/index.ts'
 import styles from '../Logs.module.css'
-import type { FieldTerm } from '../useLogActions.ts'
+import type { FieldFilter } from '../useLogActions.ts'
 import { RadioGroup } from './RadioGroup.tsx'
 
 export interface TermChipProps {
-  readonly term: FieldTerm
-  readonly onChange: (term: FieldTerm) => void
+  readonly term: FieldFilter
+  readonly onChange: (term: FieldFilter) => void
   readonly onRemove: () => void
 }
 
@@ -41,7 +41,7 @@ export function TermChip({ term, onChange, onRemove }: TermChipProps) {
 }
 
 /** Formats a term, such as `level is error`. */
-export function formatTerm({ key, how: operator, value }: FieldTerm): string {
+export function formatTerm({ key, how: operator, value }: FieldFilter): string {
   const operatorLabel = operators.find(({ id }) => id === operator)?.label ?? operator
   return operator === 'exists'
     ? `${key} ${operatorLabel}`
@@ -49,8 +49,8 @@ export function formatTerm({ key, how: operator, value }: FieldTerm): string {
 }
 
 interface TermFieldsProps {
-  readonly term: FieldTerm
-  readonly onChange: (term: FieldTerm) => void
+  readonly term: FieldFilter
+  readonly onChange: (term: FieldFilter) => void
   readonly onDone: () => void
 }
 

@@ -74,9 +74,9 @@ function DisplayOptions({ params, logs, onChange }: LogViewerProps) {
           )
         }
       >
-        <Columns
+        <ColumnPicker
           selected={display.columns}
-          keys={logs.stats?.keys ?? []}
+          keys={logs.stats?.jsonKeys ?? []}
           onChange={columns => setDisplay({ columns })}
         />
       </Section>
@@ -84,19 +84,19 @@ function DisplayOptions({ params, logs, onChange }: LogViewerProps) {
   )
 }
 
-interface ColumnsProps {
+interface ColumnPickerProps {
   /** In the order they were selected. */
   readonly selected: readonly string[]
   readonly keys: readonly string[]
   readonly onChange: (columns: readonly string[]) => void
 }
 
-function Columns({ selected, keys, onChange }: ColumnsProps) {
+function ColumnPicker({ selected, keys, onChange }: ColumnPickerProps) {
   const [customKey, setCustomKey] = useState('')
   const allKeys = [...new Set([...selected, ...keys])]
   const toggle = (key: string, isChecked: boolean) =>
     onChange(isChecked ? [...selected, key] : selected.filter(column => column !== key))
-  const add = () => {
+  const addCustomKey = () => {
     const key = customKey.trim()
     if (key !== '' && !selected.includes(key)) onChange([...selected, key])
     setCustomKey('')
@@ -122,7 +122,7 @@ function Columns({ selected, keys, onChange }: ColumnsProps) {
         placeholder="Enter a JSON key name"
         value={customKey}
         onChange={setCustomKey}
-        onSubmit={add}
+        onSubmit={addCustomKey}
       />
     </>
   )

@@ -6,8 +6,8 @@ import {
   focusFirstOption,
   getPortalProps,
   Icon,
+  OptionCheckbox,
   TextField,
-  Tick,
 } from '#renderer/components/ui/index.ts'
 import { useContextLabels, useContextList, useSessions } from '#renderer/platform/live/index.ts'
 import { useContextOpener } from '#renderer/routing/index.ts'
@@ -29,12 +29,12 @@ const maxClosedContexts = 8
 export function ContextsSelect(props: ContextsSelectProps) {
   const { primary, merged } = props
   const list = useContextList()
-  const getContextName = useContextLabels()
+  const getContextLabel = useContextLabels()
   if ((list?.contexts.length ?? 0) < 2 && merged.length === 0) return null
   const countText = String(merged.length + 1)
   return (
     <DialogTrigger>
-      <Button label={`Contexts: ${[primary, ...merged].map(getContextName).join(', ')}`}>
+      <Button label={`Contexts: ${[primary, ...merged].map(getContextLabel).join(', ')}`}>
         Contexts
         <span className="strong">{countText}</span>
         <Icon name="chevronDown" />
@@ -50,8 +50,8 @@ export function ContextsSelect(props: ContextsSelectProps) {
 
 function ContextOptions({ primary, merged, onChange }: ContextsSelectProps) {
   const [text, setText] = useState('')
-  const field = useRef<HTMLInputElement>(null)
-  const listBox = useRef<HTMLDivElement>(null)
+  const searchFieldRef = useRef<HTMLInputElement>(null)
+  const listBoxRef = useRef<HTMLDivElement>(null)
   const firstOpenButton = useRef<HTMLButtonElement>(null)
   const entries = useContextList()?.contexts ?? []
   const sessions = useSessions() ?? []
@@ -67,10 +67,10 @@ function ContextOptions({ primary, merged, onChange }: ContextsSelectProps) {
   const setSelection = (ids: readonly ContextId[]) => {
     onChange(ids)
     // The pressed button is about to be disabled or removed, which would lose the focus.
-    field.current?.focus()
+    searchFieldRef.current?.focus()
   }
   const focusResults = () =>
-    selectable.length > 0 ? focusFirstOption(listBox.current) : firstOpenButton.current?.focus()
+    selectable.length > 0 ? focusFirstOption(listBoxRef.current) : firstOpenButton.current?.focus()
   /** Enter toggles the only match. For a closed context, it only focuses the Open button. */
   const submit = () => {
     const [match, ...otherMatches] = selectable
@@ -85,7 +85,7 @@ function ContextOptions({ primary, merged, onChange }: ContextsSelectProps) {
     <>
       <div className="search-bar">
         <TextField
-          ref={field}
+          ref={searchFieldRef}
           label="Find a context"
           isLabelHidden
           placeholder="Find a context…"
@@ -97,7 +97,7 @@ function ContextOptions({ primary, merged, onChange }: ContextsSelectProps) {
         />
       </div>
       <ListBox
-        ref={listBox}
+        ref={listBoxRef}
         aria-label="Contexts in this list"
         className={styles.list ?? ''}
         selectionMode="multiple"
@@ -111,7 +111,7 @@ function ContextOptions({ primary, merged, onChange }: ContextsSelectProps) {
         }}
         renderEmptyState={() => <div className={styles.empty}>No open context matches “{text}”.</div>}
       >
-        {entry => <OpenItem entry={entry} isPrimary={entry.id === primary} isOpen={isOpen(entry.id)} />}
+        {entry => <ContextItem entry={entry} isPrimary={entry.id === primary} isOpen={isOpen(entry.id)} />}
       </ListBox>
       <ClosedContexts
         entries={closed}
@@ -134,16 +134,16 @@ function ContextOptions({ primary, merged, onChange }: ContextsSelectProps) {
   )
 }
 
-interface OpenItemProps {
+interface ContextItemProps {
   readonly entry: ContextEntry
   readonly isPrimary: boolean
   readonly isOpen: boolean
 }
 
-function OpenItem({ entry, isPrimary, isOpen }: OpenItemProps) {
+function ContextItem({ entry, isPrimary, isOpen }: ContextItemProps) {
   return (
     <ListBoxItem id={entry.id} textValue={entry.label} className={styles.item ?? ''}>
-      <Tick />
+      <OptionCheckbox />
 
       <span className="truncated grow">
         <ContextName entry={entry} />

@@ -1,7 +1,7 @@
 import { formatProgress } from '#renderer/components/table/index.ts'
 import { Button, copyText, Dialog, Icon, IconButton, Menu } from '#renderer/components/ui/index.ts'
 import { maxYamlObjects, type Row } from '#shared/ipc/index.ts'
-import { visibleText } from '#shared/kube/index.ts'
+import { escapeHidden } from '#shared/kube/index.ts'
 import { copyTable, describeCopyScope } from './copying.ts'
 import type { ListModel } from './listModel.ts'
 import styles from './ResourceList.module.css'
@@ -9,15 +9,15 @@ import type { YamlCopyController } from './useYamlCopy.ts'
 
 /** Copies the selected rows, or all that match, as names, CSV or YAML. */
 export function CopyMenu({ params, selected, targetRows, snapshot, yamlCopy, contextDisplay }: ListModel) {
-  const { matching } = snapshot
-  const scope = describeCopyScope(selected.size, matching)
+  const { matchCount } = snapshot
+  const scope = describeCopyScope(selected.size, matchCount)
   return (
     <>
-      {yamlCopy.isRunning && <Progress yaml={yamlCopy} />}
+      {yamlCopy.isRunning && <Progress yamlCopy={yamlCopy} />}
       <Menu
         label="Copy"
         trigger={
-          <Button label="Copy" isDisabled={matching === 0}>
+          <Button label="Copy" isDisabled={matchCount === 0}>
             <Icon name="copy" />
             <span className={styles.copyLabel}>Copy</span>
           </Button>
@@ -26,7 +26,7 @@ export function CopyMenu({ params, selected, targetRows, snapshot, yamlCopy, con
           {
             id: 'names',
             label: `Names (${scope})`,
-            run: () => void copyTable(params, selected, matching, 'names'),
+            run: () => void copyTable(params, selected, matchCount, 'names'),
           },
           {
             id: 'yaml',
@@ -37,12 +37,12 @@ export function CopyMenu({ params, selected, targetRows, snapshot, yamlCopy, con
           {
             id: 'csv',
             label: `CSV (${scope})`,
-            run: () => void copyTable(params, selected, matching, 'csv'),
+            run: () => void copyTable(params, selected, matchCount, 'csv'),
           },
         ]}
       />
       {!yamlCopy.isRunning && yamlCopy.state !== null && (
-        <Failures yamlCopy={yamlCopy} contextDisplay={contextDisplay} />
+        <FailuresDialog yamlCopy={yamlCopy} contextDisplay={contextDisplay} />
       )}
     </>
   )
@@ -52,20 +52,20 @@ export function getYamlCopyLabel(targetRows: readonly Row[], selectedCount: numb
   const [row] = targetRows
   if (selectedCount > maxYamlObjects) return `YAML (first ${maxYamlObjects} selected)`
   if (selectedCount > 0) return `YAML (${selectedCount} selected)`
-  return row === undefined ? 'YAML (select a row first)' : `YAML (${visibleText(row.name)})`
+  return row === undefined ? 'YAML (select a row first)' : `YAML (${escapeHidden(row.name)})`
 }
 
-function Progress({ yaml }: { readonly yaml: YamlCopyController }) {
-  const { state } = yaml
+function Progress({ yamlCopy }: { readonly yamlCopy: YamlCopyController }) {
+  const { state } = yamlCopy
   return (
     <span className={styles.progress} role="status">
       {state === null ? 'Loading…' : `Loaded ${formatProgress(state.done, state.total)}`}
-      <IconButton icon="close" label="Cancel copy" onPress={yaml.reset} />
+      <IconButton icon="close" label="Cancel copy" onPress={yamlCopy.reset} />
     </span>
   )
 }
 
-function Failures({ yamlCopy, contextDisplay }: Pick<ListModel, 'yamlCopy' | 'contextDisplay'>) {
+function FailuresDialog({ yamlCopy, contextDisplay }: Pick<ListModel, 'yamlCopy' | 'contextDisplay'>) {
   const { state } = yamlCopy
   if (state === null) return null
   const copiedCount = state.total - state.failures.length
@@ -83,7 +83,7 @@ function Failures({ yamlCopy, contextDisplay }: Pick<ListModel, 'yamlCopy' | 'co
         {state.failures.map(({ context, ref, error }) => (
           <li key={`${context} ${ref.namespace} ${ref.name}`}>
             <code>{ref.namespace === '' ? ref.name : `${ref.namespace}/${ref.name}`}</code>
-            {` in ${contextDisplay.name(context)}: ${error.message}`}
+            {` in ${contextDisplay.getLabel(context)}: ${error.message}`}
           </li>
         ))}
       </ul>

@@ -26,7 +26,7 @@ export function Inspector({
   refOf,
 }: InspectorProps) {
   const { columns } = snapshot
-  const isMerged = query.merged.length > 0
+  const isMultiContext = query.merged.length > 0
   const { health } = row
   const inapplicable = getInapplicableRowActions([row], kind, columns)
   const streamActions = getRowStreamActions(row, refOf).filter(({ id }) => id === 'logs' || id === 'shell')
@@ -44,14 +44,16 @@ export function Inspector({
   )
   const fields = columns
     .map((column, index) => ({ column, cell: row.cells[index] }))
-    .filter(({ column }) => !['Name', 'Namespace', ...(isMerged ? ['Context'] : [])].includes(column.name))
+    .filter(
+      ({ column }) => !['Name', 'Namespace', ...(isMultiContext ? ['Context'] : [])].includes(column.name),
+    )
     .filter(({ cell }) => !['', '<none>', '<unset>'].includes(String(cell ?? '')))
   return (
     <aside className="scroll-page surface" aria-label="Row details">
       <div className="column gap-1">
-        {isMerged && (
+        {isMultiContext && (
           <p className={styles.inspectorContext} data-context-color={contextDisplay.getRowColor(row)}>
-            {contextDisplay.getRowName(row)}
+            {contextDisplay.getRowLabel(row)}
           </p>
         )}
         <p className="hint-text">{[kind?.kind, row.namespace].filter(Boolean).join(' · ')}</p>

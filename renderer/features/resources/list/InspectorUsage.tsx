@@ -11,13 +11,13 @@ export function InspectorUsage({ row, store }: { readonly row: Row; readonly sto
     () => store.usageOf(row),
   )
   if (usage === undefined) return null
-  const boundLabel = row.namespace === '' ? 'allocatable' : 'limit'
+  const limitLabel = row.namespace === '' ? 'allocatable' : 'limit'
   return (
     <dl className={styles.usage}>
-      {(['cpu', 'memory'] as const).map(unit => (
-        <div key={unit}>
-          <dt>{unit === 'cpu' ? 'CPU' : 'Memory'}</dt>
-          <dd>{toUsageDisplay(unit, usage[unit], boundLabel).description}</dd>
+      {(['cpu', 'memory'] as const).map(metric => (
+        <div key={metric}>
+          <dt>{metric === 'cpu' ? 'CPU' : 'Memory'}</dt>
+          <dd>{toUsageDisplay(metric, usage[metric], limitLabel).description}</dd>
         </div>
       ))}
     </dl>

@@ -1,8 +1,8 @@
 import {
   ensurePeriod,
   formatProgress,
-  getLiveness,
   getNotices,
+  getWatchStatus,
   type Notice,
   type TableSnapshot,
 } from '#renderer/components/table/index.ts'
@@ -26,7 +26,7 @@ export interface ListStateProps {
   readonly snapshot: TableSnapshot
   readonly plural: string
   readonly isNamespaced: boolean
-  readonly contextName: (context: ContextId) => string
+  readonly getContextName: (context: ContextId) => string
   readonly onChange: (patch: Partial<ListQuery>) => void
 }
 
@@ -35,11 +35,11 @@ export function ListNotices({
   snapshot,
   plural,
   isNamespaced,
-  contextName,
+  getContextName,
   isEmpty,
 }: Omit<ListStateProps, 'onChange'> & { readonly isEmpty: boolean }) {
   const isDisconnected = useIsDisconnected(snapshot.sources[0]?.context ?? '')
-  const liveness = isDisconnected ? null : getLiveness(snapshot.sources)
+  const syncStatus = isDisconnected ? null : getWatchStatus(snapshot.sources)
   // If there are no rows, the empty state shows the notices instead.
   const notices = isEmpty
     ? []
@@ -48,20 +48,20 @@ export function ListNotices({
       )
   return (
     <>
-      {liveness?.state === 'stale' && (
+      {syncStatus?.state === 'stale' && (
         <Banner
           tone="warning"
           actions={<RetryButton contexts={snapshot.sources.map(({ context }) => context)} />}
         >
-          <strong>Not live.</strong> This data is <Age since={liveness.since} /> old.{' '}
-          {ensurePeriod(liveness.reason.message)}
-          {liveness.retryAt !== null && <RetryCountdown retryAt={liveness.retryAt} />}
+          <strong>Not live.</strong> This data is <Age since={syncStatus.since} /> old.{' '}
+          {ensurePeriod(syncStatus.reason.message)}
+          {syncStatus.retryAt !== null && <RetryCountdown retryAt={syncStatus.retryAt} />}
         </Banner>
       )}
-      {liveness?.state === 'relisting' && (
+      {syncStatus?.state === 'relisting' && (
         <Banner tone="warning">
-          <strong>Reloading.</strong> This data is <Age since={liveness.since} /> old. Loaded{' '}
-          {formatProgress(liveness.received, liveness.total)}.
+          <strong>Reloading.</strong> This data is <Age since={syncStatus.since} /> old. Loaded{' '}
+          {formatProgress(syncStatus.received, syncStatus.total)}.
         </Banner>
       )}
       {notices.map(notice => (
@@ -74,7 +74,7 @@ export function ListNotices({
             `Showing only the namespaces where you can list ${plural}: ${notice.readableNamespaces.join(', ')}.`
           ) : (
             <>
-              <strong>{notice.title}.</strong> {notice.detail} {formatContextNames(notice, contextName)}
+              <strong>{notice.title}.</strong> {notice.detail} {formatContextNames(notice, getContextName)}
             </>
           )}
         </Banner>
@@ -89,14 +89,14 @@ export function ListEmptyState({
   plural,
   isNamespaced,
   query,
-  contextName,
+  getContextName,
   onChange,
   resource,
 }: ListStateProps & { readonly query: ListQuery; readonly resource: Resource }) {
-  const isSlow = useDelay(200)
+  const hasDelayElapsed = useDelay(200)
   const isDisconnected = useIsDisconnected(snapshot.sources[0]?.context ?? '')
   const [source] = snapshot.sources
-  const isSnapshot =
+  const isOfflineSnapshot =
     useContextEntry(source?.context ?? '')?.origin === 'snapshot' && query.merged.length === 0
   // A multi-context list shows each context's status in `SourceStrip` instead.
   const [notice] = query.merged.length > 0 ? [] : getNotices(snapshot.sources, plural, isNamespaced)
@@ -122,15 +122,15 @@ export function ListEmptyState({
       <EmptyState
         tone={notice.tone}
         title={notice.title}
-        detail={`${notice.detail} ${formatContextNames(notice, contextName)} ${isNamespaced && isDeniedClusterWide(notice) ? 'If you have access to a specific namespace, enter its name in the Namespaces menu.' : ''}`}
+        detail={`${notice.detail} ${formatContextNames(notice, getContextName)} ${isNamespaced && isDeniedClusterWide(notice) ? 'If you have access to a specific namespace, enter its name in the Namespaces menu.' : ''}`}
         causes={notice.causes}
         actions={<NoticeActions notice={notice} onChange={onChange} resource={resource} />}
       />
     )
   }
-  const reason = getEmptyReason(snapshot, query, plural, isSnapshot)
+  const reason = getEmptyReason(snapshot, query, plural, isOfflineSnapshot)
   // Delay transient states by 200 ms to avoid flicker.
-  if (reason.isTransient && !isSlow) return null
+  if (reason.isTransient && !hasDelayElapsed) return null
   return (
     <EmptyState
       title={reason.title}
@@ -202,8 +202,8 @@ function contextsOf(notice: Notice): readonly ContextId[] {
   return notice.sources.map(({ context }) => context)
 }
 
-function formatContextNames(notice: Notice, contextName: (context: ContextId) => string): string {
-  const names = new Set(notice.sources.map(({ context }) => contextName(context)))
+function formatContextNames(notice: Notice, getContextName: (context: ContextId) => string): string {
+  const names = new Set(notice.sources.map(({ context }) => getContextName(context)))
   return names.size > 1 ? `(${[...names].join(', ')})` : ''
 }
 

@@ -52,14 +52,14 @@ export function ListToolbar(props: ListModel) {
         Selectors
       </Button>
       <span className="push-right" />
-      <UsageNote usage={props.usage} />
+      <MetricsStatusChip usage={props.usage} />
       {selected.size > 0 && <Chip>{`${selected.size} selected`}</Chip>}
-      <ListOperations {...props} />
+      <ActionsMenu {...props} />
       <CreateButton {...props} />
       <CopyMenu {...props} />
       <ColumnChooser {...props} />
       <span className={styles.details}>
-        <Button isPressed={props.hasInspector} keys="i" onPress={props.onToggleInspector}>
+        <Button isPressed={props.isInspectorOpen} keys="i" onPress={props.onToggleInspector}>
           Details
         </Button>
       </span>
@@ -74,7 +74,7 @@ export function ListToolbar(props: ListModel) {
 }
 
 /** Runs access reviews only when the menu is hovered or focused, rather than for every active row. */
-function ListOperations({ context, operations, targetRows, snapshot, refOf }: ListModel) {
+function ActionsMenu({ context, operations, targetRows, snapshot, refOf }: ListModel) {
   const row = targetRows[0] ?? snapshot.rows[0]
   const [checkedKey, setCheckedKey] = useState<string | undefined>()
   const ref = row !== undefined && row.key === checkedKey ? refOf(row) : null
@@ -102,15 +102,15 @@ function ListOperations({ context, operations, targetRows, snapshot, refOf }: Li
 /** Hidden if the user cannot create the kind in the default namespace or any listed namespace. */
 function CreateButton({ context, resource, kind, query }: ListModel) {
   const entry = useContextEntry(context)
-  const { names, incomplete } = useNamespaces([context])
+  const { names, incompleteContexts } = useNamespaces([context])
   const supportsCreate =
     kind?.verbs.includes('create') && entry?.origin !== 'snapshot' && query.merged.length === 0
   const defaultNamespace = kind?.namespaced ? query.namespaces[0] || entry?.namespace || 'default' : ''
-  const allNamespaces = incomplete.length === 0 ? names : []
-  const listNamespaces =
+  const allNamespaces = incompleteContexts.length === 0 ? names : []
+  const listedNamespaces =
     defaultNamespace === '' ? [''] : query.namespaces.length > 0 ? query.namespaces : allNamespaces
   const isDefaultDenied = useIsCreateDenied(context, resource, supportsCreate ? [defaultNamespace] : [])
-  const isDenied = useIsCreateDenied(context, resource, isDefaultDenied ? listNamespaces : [])
+  const isDenied = useIsCreateDenied(context, resource, isDefaultDenied ? listedNamespaces : [])
   if (kind === null || !supportsCreate || isDenied) return null
   return <Button onPress={() => createObject(context, kind, query.namespaces[0])}>Create</Button>
 }
@@ -134,7 +134,7 @@ function ColumnChooser({ snapshot, resource, query, columns: preferences, usage,
     <MultiSelect
       label="Columns"
       placeholder="name only"
-      isTextHidden
+      isSelectionHidden
       options={columns.map(({ name, priority }) => ({
         id: name,
         label: priority > 0 ? `${name} · wide` : name,
@@ -156,7 +156,7 @@ function ColumnChooser({ snapshot, resource, query, columns: preferences, usage,
 }
 
 /** A chip shown when the list's metrics are forbidden or stale. */
-export function UsageNote({ usage }: { readonly usage: ListUsage }) {
+export function MetricsStatusChip({ usage }: { readonly usage: ListUsage }) {
   const problem = usage.metrics.find(
     ({ state, sampledAt }) => state === 'denied' || (state === 'failing' && sampledAt > 0),
   )

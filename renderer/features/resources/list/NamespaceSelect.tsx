@@ -16,14 +16,14 @@ export interface NamespaceSelectProps {
 
 /** A namespace multi-select. It accepts typed names, for users who cannot list namespaces. */
 export function NamespaceSelect({ contexts, selected, onChange }: NamespaceSelectProps) {
-  const { names, incomplete } = useNamespaces(contexts)
-  const [primary = ''] = contexts
+  const { names, incompleteContexts } = useNamespaces(contexts)
+  const [primaryContext = ''] = contexts
   const select = (namespaces: readonly string[]) => {
     const unlisted = namespaces.filter(namespace => !names.includes(namespace))
-    if (unlisted.length > 0) saveNamespaces(primary, unlisted)
+    if (unlisted.length > 0) saveNamespaces(primaryContext, unlisted)
     onChange(namespaces)
   }
-  const getContextName = useContextLabels()
+  const getContextLabel = useContextLabels()
   return (
     <MultiSelect
       label="Namespaces"
@@ -33,8 +33,8 @@ export function NamespaceSelect({ contexts, selected, onChange }: NamespaceSelec
       onChange={select}
       allowsCustomValue
       note={
-        incomplete.length > 0
-          ? formatPermissionNote(contexts.length, incomplete.map(getContextName))
+        incompleteContexts.length > 0
+          ? formatPermissionNote(contexts.length, incompleteContexts.map(getContextLabel))
           : undefined
       }
     />

@@ -11,7 +11,7 @@ import {
 import { SplitPane, useMinWidth } from '#renderer/components/ui/index.ts'
 import type { ContextProps } from '#renderer/components/view/props.ts'
 import { shortcutKey } from '#renderer/platform/keys/keyEvents.ts'
-import { commandOf } from '#renderer/platform/keys/keymap.ts'
+import { getKeyCommand } from '#renderer/platform/keys/keymap.ts'
 import { useSettings } from '#renderer/platform/live/index.ts'
 import { addressOf, type ListQuery, navigate } from '#renderer/routing/index.ts'
 import type { Row } from '#shared/ipc/index.ts'
@@ -27,14 +27,14 @@ import styles from './ResourceList.module.css'
 import { type RowActions, RowMenu } from './RowMenu.tsx'
 import { deleteRows, getInapplicableRowActions, getRowOperations, getTargetRows } from './rowOperations.ts'
 import { SourceStrip } from './SourceStrip.tsx'
-import { useColumnPreferences, useWidths } from './useColumnPreferences.ts'
+import { useColumnPreferences, useColumnWidths } from './useColumnPreferences.ts'
 import { useContextDisplay } from './useContextDisplay.ts'
 import { runRowCommand, useListActions } from './useListActions.ts'
 import { useListUsage, withUsageColumns } from './useListUsage.ts'
 import { usePublishListStats } from './usePublishListStats.ts'
 import { rememberUserFilters } from './userFilters.ts'
 import { useScrollPosition } from './useScrollPosition.ts'
-import { useSettledRow } from './useSettledRow.ts'
+import { useDebouncedRow } from './useSettledRow.ts'
 import { useTargetRows } from './useTargetRows.ts'
 import { useYamlCopy } from './useYamlCopy.ts'
 
@@ -45,23 +45,23 @@ export interface ResourceListViewProps extends ContextProps {
   readonly query: ListQuery
 }
 
-type Focus = Pick<Cursor, 'row' | 'selected' | 'clearSelection'>
-const noFocus: Focus = { row: undefined, selected: new Set(), clearSelection: () => undefined }
+type CursorState = Pick<Cursor, 'row' | 'selected' | 'clearSelection'>
+const emptyCursor: CursorState = { row: undefined, selected: new Set(), clearSelection: () => undefined }
 /** The window width, in pixels, above which the inspector is shown by default. */
-const minInspectorWidth = 1200
+const wideWindowWidth = 1200
 
 /** A live list of one kind across one or more contexts. */
 export function ResourceListView({ context, resource, kind, query }: ResourceListViewProps) {
   const params = toViewParams(context, resource, query)
   const { snapshot, setWindow } = useTable(params)
-  const [focus, setFocus] = useState<Focus>(noFocus)
+  const [cursor, setCursor] = useState<CursorState>(emptyCursor)
   const [inspectorOverride, setInspectorOverride] = useState<boolean | null>(null)
   const [menu, setMenu] = useState<RowMenuRequest | null>(null)
-  const isWideWindow = useMinWidth(minInspectorWidth)
-  const hasInspector = inspectorOverride ?? isWideWindow
-  const toggleInspector = () => setInspectorOverride(!hasInspector)
+  const isWideWindow = useMinWidth(wideWindowWidth)
+  const isInspectorOpen = inspectorOverride ?? isWideWindow
+  const toggleInspector = () => setInspectorOverride(!isInspectorOpen)
   const contextDisplay = useContextDisplay(snapshot.sources)
-  const columns = useColumnPreferences(kindKey(resource), query)
+  const columnPrefs = useColumnPreferences(kindKey(resource), query)
   const onChange = useCallback(
     (patch: Partial<ListQuery>) => {
       const url = addressOf.list(context, resource, { ...query, ...patch })
@@ -76,13 +76,13 @@ export function ResourceListView({ context, resource, kind, query }: ResourceLis
   usePublishListStats(context, resource, snapshot)
   const refOf = (row: Row) => objectRefOf(row, getServedResource(snapshot.sources, row.context, resource))
   const open = (row: Row, tab?: string) => navigate(addressOf.object(row.context, refOf(row), tab))
-  const { row: activeRow, selected } = focus
+  const { row: activeRow, selected } = cursor
   const targetRows = useTargetRows(selected, activeRow, snapshot)
   const yamlCopy = useYamlCopy(refOf)
   const operations = getListOperations({ context, kind, query, snapshot, targetRows, refOf }, selected.size)
-  const inspectedRow = useSettledRow(activeRow)
+  const inspectedRow = useDebouncedRow(activeRow)
   // Use the table's current selection, because React state may lag behind it.
-  const getOperations = ({ row, selected }: Pick<Focus, 'row' | 'selected'>) =>
+  const getOperations = ({ row, selected }: Pick<CursorState, 'row' | 'selected'>) =>
     getRowOperations(
       getTargetRows(selected, row, [...targetRows, ...snapshot.rows]),
       selected.size,
@@ -94,7 +94,7 @@ export function ResourceListView({ context, resource, kind, query }: ResourceLis
   const list: ListModel = {
     ...{ context, resource, kind, plural, query, params, snapshot, onChange },
     ...{ selected, activeRow, targetRows, operations, yamlCopy, open, refOf },
-    ...{ contextDisplay, columns, usage, hasInspector, onToggleInspector: toggleInspector },
+    ...{ contextDisplay, columns: columnPrefs, usage, isInspectorOpen, onToggleInspector: toggleInspector },
   }
   useListActions(list)
   const isMerged = query.merged.length > 0
@@ -119,13 +119,13 @@ export function ResourceListView({ context, resource, kind, query }: ResourceLis
           <ListRows
             list={list}
             setWindow={setWindow}
-            onCursorChange={setFocus}
+            onCursorChange={setCursor}
             onKey={onKey}
             onMenu={setMenu}
           />
         }
         second={
-          hasInspector && inspectedRow !== undefined ? <Inspector {...list} row={inspectedRow} /> : null
+          isInspectorOpen && inspectedRow !== undefined ? <Inspector {...list} row={inspectedRow} /> : null
         }
       />
     </div>
@@ -138,39 +138,59 @@ interface ListRowsProps extends Pick<VirtualTableProps, 'setWindow' | 'onCursorC
 
 /** The table with its banners, or the empty state. */
 function ListRows({ list, ...handlers }: ListRowsProps) {
-  const { snapshot, kind, plural, resource, query, params, contextDisplay, columns, usage, onChange } = list
+  const {
+    snapshot,
+    kind,
+    plural,
+    resource,
+    query,
+    params,
+    contextDisplay,
+    columns: columnPrefs,
+    usage,
+    onChange,
+  } = list
   const rowHeight = useSettings()?.density === 'comfortable' ? 32 : 26
   const container = useRef<HTMLDivElement>(null)
-  const { isWide, hidden } = columns
-  const [widths, resize] = useWidths(kindKey(resource), columns.widths)
-  const isMerged = query.merged.length > 0
-  const { store, hasUsage } = usage
+  const { isWide, hidden } = columnPrefs
+  const [widths, resize] = useColumnWidths(kindKey(resource), columnPrefs.widths)
+  const isMultiContext = query.merged.length > 0
+  const { store: metricsStore, hasUsage } = usage
   const visibleColumns = useMemo(
     () =>
-      withUsageColumns(getDisplayColumns(snapshot.columns, { isWide, hidden, isMerged }), hasUsage, hidden),
-    [snapshot.columns, isWide, hidden, isMerged, hasUsage],
+      withUsageColumns(
+        getDisplayColumns(snapshot.columns, { isWide, hidden, isMultiContext }),
+        hasUsage,
+        hidden,
+      ),
+    [snapshot.columns, isWide, hidden, isMultiContext, hasUsage],
   )
-  const hasRows = snapshot.matching > 0
-  const isLoaded = snapshot.sources.every(({ status }) => status.phase !== 'loading')
-  useScrollPosition(container, { row: query.row, matching: snapshot.matching, isLoaded, rowHeight })
+  const hasRows = snapshot.matchCount > 0
+  const areSourcesLoaded = snapshot.sources.every(({ status }) => status.phase !== 'loading')
+  useScrollPosition(container, {
+    row: query.row,
+    rowCount: snapshot.matchCount,
+    isLoaded: areSourcesLoaded,
+    rowHeight,
+  })
   useEffect(() => {
     // Clear the cursor when the list becomes empty.
-    if (!hasRows) handlers.onCursorChange(noFocus)
+    if (!hasRows) handlers.onCursorChange(emptyCursor)
   }, [hasRows, handlers.onCursorChange])
   const stateProps = {
     snapshot,
     plural,
     isNamespaced: kind?.namespaced !== false,
-    contextName: contextDisplay.name,
+    getContextName: contextDisplay.getLabel,
     onChange,
   }
   return (
     <div
       ref={container}
       className="pane"
-      aria-busy={snapshot.error === null && !(snapshot.isLoaded && isLoaded)}
+      aria-busy={snapshot.error === null && !(snapshot.isLoaded && areSourcesLoaded)}
     >
-      {!isMerged && <ListNotices {...stateProps} isEmpty={!hasRows} />}
+      {!isMultiContext && <ListNotices {...stateProps} isEmpty={!hasRows} />}
       {hasRows ? (
         <VirtualTable
           {...handlers}
@@ -183,7 +203,7 @@ function ListRows({ list, ...handlers }: ListRowsProps) {
           onSort={sort => onChange({ sort })}
           contextName={contextDisplay.getCellText}
           contextColor={contextDisplay.getRowColor}
-          metrics={store ?? undefined}
+          metrics={metricsStore ?? undefined}
           widths={widths}
           onResize={resize}
         />
@@ -204,7 +224,7 @@ function createRowKeyHandler(
       event.preventDefault()
       return deleteRows(getOperations({ row, selected }))
     }
-    const command = commandOf(event)
+    const command = getKeyCommand(event)
     if (command === 'details') onToggleInspector()
     else if (row !== undefined && tabActions.includes(command)) open(row, command)
     else runRowCommand(command, row, refOf)

@@ -1,12 +1,12 @@
-import type { Unit } from '#renderer/components/charts/format.ts'
+import type { ComputeResource } from '#renderer/components/charts/format.ts'
 import {
-  type BoundLabel,
   buildSparklinePath,
+  type LimitLabel,
   toUsageDisplay,
 } from '#renderer/components/charts/usageDisplay.ts'
 import type { CellMetric, RowMetrics } from '#renderer/components/table/index.ts'
 import { engine, type OpenedStream } from '#renderer/platform/bridge/index.ts'
-import type { MetricsState, ResourceUsage, Row, RowsUsage, RowUsage } from '#shared/ipc/index.ts'
+import type { MetricsState, ResourceUsage, Row, RowUsage, TableUsage } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 
 /** The minimum interval between requests while scrolling. */
@@ -16,7 +16,7 @@ const maxRows = 400
 
 export type UsageKind = 'pods' | 'nodes'
 
-interface Source {
+interface Subscription {
   readonly stream: OpenedStream<{ readonly rows: string[] }>
   metrics: MetricsState | null
   rows: Readonly<Record<string, RowUsage>>
@@ -35,12 +35,12 @@ export interface UsageTarget {
 }
 
 /** Maps each usage column to its unit. */
-const units: Readonly<Record<string, Unit>> = { CPU: 'cpu', Memory: 'memory' }
+const units: Readonly<Record<string, ComputeResource>> = { CPU: 'cpu', Memory: 'memory' }
 
 /** Provides CPU and memory usage for a list, requesting only the visible rows. */
 export class RowUsageStore implements RowMetrics {
-  readonly #sources: ReadonlyMap<ContextId, Source>
-  readonly #boundLabel: BoundLabel
+  readonly #subscriptions: ReadonlyMap<ContextId, Subscription>
+  readonly #boundLabel: LimitLabel
   readonly #onMetrics: (metrics: readonly MetricsState[]) => void
   readonly #listeners = new Set<() => void>()
   readonly #cache = new Map<string, CachedCells>()
@@ -51,7 +51,7 @@ export class RowUsageStore implements RowMetrics {
   constructor(target: UsageTarget, onMetrics: (metrics: readonly MetricsState[]) => void) {
     this.#boundLabel = target.kind === 'nodes' ? 'allocatable' : 'limit'
     this.#onMetrics = onMetrics
-    this.#sources = new Map(target.contexts.map(context => [context, this.#open(context, target)]))
+    this.#subscriptions = new Map(target.contexts.map(context => [context, this.#open(context, target)]))
   }
 
   get(row: Row, column: string): CellMetric | undefined {
@@ -70,7 +70,7 @@ export class RowUsageStore implements RowMetrics {
   }
 
   usageOf(row: Row): RowUsage | undefined {
-    return this.#sources.get(row.context)?.rows[keyOf(row)]
+    return this.#subscriptions.get(row.context)?.rows[keyOf(row)]
   }
 
   setVisibleRows(rows: readonly Row[]): void {
@@ -90,16 +90,16 @@ export class RowUsageStore implements RowMetrics {
   }
 
   setBackground(isBackground: boolean): void {
-    for (const { stream } of this.#sources.values()) stream.setBackground(isBackground)
+    for (const { stream } of this.#subscriptions.values()) stream.setBackground(isBackground)
   }
 
   close(): void {
     clearTimeout(this.#timer)
     this.#listeners.clear()
-    for (const { stream } of this.#sources.values()) stream.close()
+    for (const { stream } of this.#subscriptions.values()) stream.close()
   }
 
-  #open(context: ContextId, { kind, namespaces }: UsageTarget): Source {
+  #open(context: ContextId, { kind, namespaces }: UsageTarget): Subscription {
     const params = { context, kind, namespaces: [...namespaces], rows: [] }
     const stream = engine.openStream('usage.rows', params, {
       value: value => this.#onValue(context, value),
@@ -109,28 +109,28 @@ export class RowUsageStore implements RowMetrics {
 
   #requestVisibleRows(): void {
     this.#timer = undefined
-    for (const [context, source] of this.#sources) {
-      if (source.metrics === null || source.metrics.sampledAt === 0) continue
+    for (const [context, subscription] of this.#subscriptions) {
+      if (subscription.metrics === null || subscription.metrics.sampledAt === 0) continue
       const rows = this.#visibleRows
         .filter(row => row.context === context)
         .map(keyOf)
         .slice(0, maxRows)
       const requestKey = rows.join()
-      if (requestKey === source.requestKey) continue
-      source.requestKey = requestKey
-      source.stream.update({ rows })
+      if (requestKey === subscription.requestKey) continue
+      subscription.requestKey = requestKey
+      subscription.stream.update({ rows })
     }
   }
 
-  #onValue(context: ContextId, { metrics, isReset, rows }: RowsUsage): void {
-    const source = this.#sources.get(context)
-    if (source === undefined) return
-    const previous = source.metrics
-    source.metrics = metrics
-    source.rows = isReset ? rows : { ...source.rows, ...rows }
+  #onValue(context: ContextId, { metrics, isReset, rows }: TableUsage): void {
+    const subscription = this.#subscriptions.get(context)
+    if (subscription === undefined) return
+    const previous = subscription.metrics
+    subscription.metrics = metrics
+    subscription.rows = isReset ? rows : { ...subscription.rows, ...rows }
     if (isReset) this.#cache.clear()
     if (JSON.stringify(previous) !== JSON.stringify(metrics)) {
-      this.#onMetrics([...this.#sources.values()].flatMap(entry => entry.metrics ?? []))
+      this.#onMetrics([...this.#subscriptions.values()].flatMap(entry => entry.metrics ?? []))
       this.setVisibleRows(this.#visibleRows)
     }
     for (const listener of [...this.#listeners]) listener()
@@ -138,9 +138,9 @@ export class RowUsageStore implements RowMetrics {
 }
 
 function toCell(
-  unit: Unit,
+  unit: ComputeResource,
   { history, ...usage }: ResourceUsage & { readonly history: readonly (number | null)[] },
-  boundLabel: BoundLabel,
+  boundLabel: LimitLabel,
 ): CellMetric {
   return { ...toUsageDisplay(unit, usage, boundLabel), path: buildSparklinePath(history) }
 }

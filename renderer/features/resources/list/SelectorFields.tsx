@@ -2,9 +2,15 @@ import { type KeyboardEvent, useEffect, useId, useRef, useState } from 'react'
 import type { TableSnapshot } from '#renderer/components/table/index.ts'
 import { TextField } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
-import type { LabelTerms } from '#shared/ipc/index.ts'
+import type { LabelSuggestions } from '#shared/ipc/index.ts'
 import type { ContextId, Resource } from '#shared/kube/index.ts'
-import { type Completion, completeSelector, getFieldTerms, getLabelTerms, type Term } from './completion.ts'
+import {
+  type Completion,
+  completeSelector,
+  getFieldKeys,
+  getLabelKeys,
+  type SelectorKey,
+} from './completion.ts'
 import type { ListModel } from './listModel.ts'
 import styles from './SelectorFields.module.css'
 import { getSelectorErrors } from './selectorErrors.ts'
@@ -17,7 +23,7 @@ export function SelectorFields(props: ListModel & { readonly autoFocus: boolean 
   const errors = getSelectorErrors(query, serverError)
   const [labels, loadLabels] = useLabels(context, resource)
   const getFields = () =>
-    getFieldTerms(resource, kind?.namespaced !== false, column => getColumnValues(snapshot, column))
+    getFieldKeys(resource, kind?.namespaced !== false, column => getColumnValues(snapshot, column))
   return (
     <div className={styles.fields}>
       <SelectorField
@@ -26,7 +32,7 @@ export function SelectorFields(props: ListModel & { readonly autoFocus: boolean 
         value={query.labelSelector}
         error={errors.label}
         autoFocus={autoFocus}
-        getTerms={() => getLabelTerms(labels)}
+        getKeys={() => getLabelKeys(labels)}
         onFocus={loadLabels}
         onChange={labelSelector => onChange({ labelSelector })}
       />
@@ -35,7 +41,7 @@ export function SelectorFields(props: ListModel & { readonly autoFocus: boolean 
         placeholder="spec.nodeName=node-1"
         value={query.fieldSelector}
         error={errors.field}
-        getTerms={getFields}
+        getKeys={getFields}
         onChange={fieldSelector => onChange({ fieldSelector })}
       />
     </div>
@@ -43,23 +49,25 @@ export function SelectorFields(props: ListModel & { readonly autoFocus: boolean 
 }
 
 /** Loads the kind's labels when the field is first focused. */
-function useLabels(context: ContextId, resource: Resource): readonly [LabelTerms | null, () => void] {
+function useLabels(context: ContextId, resource: Resource): readonly [LabelSuggestions | null, () => void] {
   const key = JSON.stringify([context, resource])
-  const [loaded, setLoaded] = useState<{ readonly key: string; readonly terms: LabelTerms } | null>(null)
+  const [loaded, setLoaded] = useState<{ readonly key: string; readonly labels: LabelSuggestions } | null>(
+    null,
+  )
   const requestedKey = useRef<string | null>(null)
   const load = () => {
     if (requestedKey.current === key) return
     requestedKey.current = key
     const { group, version, resource: plural } = resource
     engine.call('tables.labels', { context, resource: { group, version, resource: plural } }).then(
-      terms => setLoaded({ key, terms }),
+      labels => setLoaded({ key, labels }),
       // Completions are optional, so ignore the error and retry on the next focus.
       () => {
         requestedKey.current = null
       },
     )
   }
-  return [loaded?.key === key ? loaded.terms : null, load]
+  return [loaded?.key === key ? loaded.labels : null, load]
 }
 
 /** Returns a column's distinct values in the loaded rows. */
@@ -87,23 +95,23 @@ interface SelectorFieldProps {
   readonly value: string
   readonly error: string | undefined
   readonly autoFocus?: boolean
-  readonly getTerms: () => readonly Term[]
+  readonly getKeys: () => readonly SelectorKey[]
   readonly onFocus?: () => void
   readonly onChange: (value: string) => void
 }
 
 /** Applies its value on Enter or blur, because a partial selector would be invalid. */
-function SelectorField({ value, onChange, getTerms, onFocus, ...rest }: SelectorFieldProps) {
+function SelectorField({ value, onChange, getKeys, onFocus, ...rest }: SelectorFieldProps) {
   const id = useId()
   const input = useRef<HTMLInputElement>(null)
   const [draft, setDraft] = useState(value)
   const [caret, setCaret] = useState<number | null>(null)
   const [activeIndex, setActiveIndex] = useState(0)
   useEffect(() => setDraft(value), [value])
-  const suggestions = caret === null ? null : completeSelector(draft, caret, getTerms())
+  const suggestions = caret === null ? null : completeSelector(draft, caret, getKeys())
   const options = suggestions?.options ?? []
-  const current = Math.min(activeIndex, options.length - 1)
-  const edit = (text: string, position: number) => {
+  const highlightedIndex = Math.min(activeIndex, options.length - 1)
+  const updateDraft = (text: string, position: number) => {
     setDraft(text)
     setCaret(position)
     setActiveIndex(0)
@@ -113,7 +121,7 @@ function SelectorField({ value, onChange, getTerms, onFocus, ...rest }: Selector
     if (option === undefined) return
     const text = draft.slice(0, completion.from) + option.text + draft.slice(completion.to)
     const position = completion.from + option.text.length
-    edit(text, position)
+    updateDraft(text, position)
     requestAnimationFrame(() => input.current?.setSelectionRange(position, position))
   }
   const onKeyDown = (event: KeyboardEvent) => {
@@ -121,15 +129,15 @@ function SelectorField({ value, onChange, getTerms, onFocus, ...rest }: Selector
     else if (suggestions === null) {
       if (event.key !== 'ArrowDown') return
       setCaret(input.current?.selectionStart ?? draft.length)
-    } else if (event.key === 'ArrowDown') setActiveIndex((current + 1) % options.length)
-    else if (event.key === 'ArrowUp') setActiveIndex((current - 1 + options.length) % options.length)
-    else if (event.key === 'Tab' && !event.shiftKey) accept(suggestions, current)
+    } else if (event.key === 'ArrowDown') setActiveIndex((highlightedIndex + 1) % options.length)
+    else if (event.key === 'ArrowUp') setActiveIndex((highlightedIndex - 1 + options.length) % options.length)
+    else if (event.key === 'Tab' && !event.shiftKey) accept(suggestions, highlightedIndex)
     else if (event.key === 'Escape') setCaret(null)
     else return
     event.preventDefault()
     event.stopPropagation()
   }
-  useComboboxRole(input, `${id}list`, suggestions === null ? null : `${id}${current}`)
+  useComboboxRole(input, `${id}list`, suggestions === null ? null : `${id}${highlightedIndex}`)
   return (
     <div className={styles.field} onKeyDownCapture={onKeyDown} onFocusCapture={onFocus}>
       <TextField
@@ -137,7 +145,7 @@ function SelectorField({ value, onChange, getTerms, onFocus, ...rest }: Selector
         ref={input}
         value={draft}
         isMono
-        onChange={text => edit(text, input.current?.selectionStart ?? text.length)}
+        onChange={text => updateDraft(text, input.current?.selectionStart ?? text.length)}
         onSubmit={() => {
           setCaret(null)
           onChange(draft.trim())
@@ -161,9 +169,9 @@ function SelectorField({ value, onChange, getTerms, onFocus, ...rest }: Selector
             key={option.text}
             id={`${id}${index}`}
             role="option"
-            aria-selected={index === current}
+            aria-selected={index === highlightedIndex}
             tabIndex={-1}
-            className={`${styles.option} ${index === current ? styles.current : ''}`}
+            className={`${styles.option} ${index === highlightedIndex ? styles.current : ''}`}
             onMouseMove={() => setActiveIndex(index)}
             onMouseDown={event => event.preventDefault()}
             onClick={() => suggestions !== null && accept(suggestions, index)}

@@ -3,7 +3,7 @@ import { announceError, Button, Icon, IconButton, StatusIcon } from '#renderer/c
 import { engine } from '#renderer/platform/bridge/index.ts'
 import { useContextList, useSessions } from '#renderer/platform/live/index.ts'
 import { type ListQuery, useContextOpener } from '#renderer/routing/index.ts'
-import { visibleText } from '#shared/kube/index.ts'
+import { escapeHidden } from '#shared/kube/index.ts'
 import { type ContextListStatus, formatStatusSummary, getContextListStatus } from './contextStatus.ts'
 import type { ListModel } from './listModel.ts'
 import styles from './SourceStrip.module.css'
@@ -15,22 +15,22 @@ const maxInlineContexts = 4
 
 /** Summarizes the status of each context in a multi-context list, with expandable details. */
 export function SourceStrip({ params, snapshot, plural, query, onChange, contextDisplay }: ListModel) {
-  const list = useContextList()
+  const contextList = useContextList()
   const sessions = useSessions()
   const [expandedOverride, setExpandedOverride] = useState<boolean | null>(null)
   const statuses = params.sources.map(({ context }) => ({
     ...getContextListStatus({
       context,
-      entry: list?.contexts.find(({ id }) => id === context) ?? null,
+      entry: contextList?.contexts.find(({ id }) => id === context) ?? null,
       session: sessions?.find(session => session.context === context) ?? null,
       statuses: snapshot.sources.filter(source => source.context === context),
       plural,
     }),
-    name: contextDisplay.name(context),
+    name: contextDisplay.getLabel(context),
   }))
   const unhealthy = statuses.filter(({ tone, isPending }) => tone !== 'good' && !isPending)
   const pending = statuses.filter(({ isPending }) => isPending)
-  const isOpen = expandedOverride ?? (unhealthy.length > 0 && unhealthy.length <= maxAutoExpanded)
+  const isExpanded = expandedOverride ?? (unhealthy.length > 0 && unhealthy.length <= maxAutoExpanded)
   const healthy = statuses.filter(({ tone }) => tone === 'good')
   const visibleStatuses = expandedOverride === true ? [...unhealthy, ...pending, ...healthy] : unhealthy
   return (
@@ -39,16 +39,16 @@ export function SourceStrip({ params, snapshot, plural, query, onChange, context
         <button
           type="button"
           className={styles.summary}
-          aria-expanded={isOpen}
-          onClick={() => setExpandedOverride(!isOpen)}
+          aria-expanded={isExpanded}
+          onClick={() => setExpandedOverride(!isExpanded)}
         >
-          <Icon name={isOpen ? 'chevronDown' : 'chevronRight'} />
+          <Icon name={isExpanded ? 'chevronDown' : 'chevronRight'} />
           <StatusIcon tone={unhealthy.length > 0 ? 'warning' : 'good'} />
           {formatStatusSummary(statuses)}
         </button>
-        {!isOpen && <InlineContexts statuses={unhealthy} />}
+        {!isExpanded && <InlineContexts statuses={unhealthy} />}
         {pending.length > 0 && <span className="secondary-text">{formatPending(pending)}</span>}
-        {expandedOverride !== true && isOpen && (
+        {expandedOverride !== true && isExpanded && (
           <span className="push-right">
             <Button variant="quiet" onPress={() => setExpandedOverride(true)}>
               All contexts
@@ -56,7 +56,7 @@ export function SourceStrip({ params, snapshot, plural, query, onChange, context
           </span>
         )}
       </div>
-      {isOpen && (
+      {isExpanded && (
         <ul className={styles.list}>
           {visibleStatuses.map(status => (
             <ContextRow key={status.context} status={status} query={query} onChange={onChange} />
@@ -100,12 +100,12 @@ interface ContextRowProps {
 }
 
 function ContextRow({ status, query, onChange }: ContextRowProps) {
-  const list = useContextList()
-  const open = useContextOpener()
+  const contextList = useContextList()
+  const openContext = useContextOpener()
   const { context, name, action } = status
   const runAction = () => {
-    const entry = list?.contexts.find(({ id }) => id === context)
-    if (action === 'open' && entry !== undefined) open(entry)
+    const entry = contextList?.contexts.find(({ id }) => id === context)
+    if (action === 'open' && entry !== undefined) openContext(entry)
     if (action === 'retry') engine.call('contexts.retry', { context }).catch(announceError)
   }
   return (
@@ -135,6 +135,6 @@ function ContextRow({ status, query, onChange }: ContextRowProps) {
 
 function formatPending(pending: readonly ContextListStatus[]): string {
   const [first] = pending
-  if (pending.length === 1 && first !== undefined) return `${visibleText(first.name)} ${first.state}`
+  if (pending.length === 1 && first !== undefined) return `${escapeHidden(first.name)} ${first.state}`
   return `${pending.length} contexts loading`
 }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import { completeSelector, getFieldTerms } from './completion.ts'
+import { completeSelector, getFieldKeys } from './completion.ts'
 
-const terms = [
+const knownLabels = [
   { key: 'app', values: ['web', 'api', 'web-admin'] },
   { key: 'app.kubernetes.io/name', values: ['cart'] },
   { key: 'tier', values: ['front', 'back'] },
@@ -10,7 +10,7 @@ const terms = [
 /** `|` marks the caret. */
 function complete(input: string): readonly string[] | null {
   const caret = input.indexOf('|')
-  return completeSelector(input.replace('|', ''), caret, terms)?.options.map(({ text }) => text) ?? null
+  return completeSelector(input.replace('|', ''), caret, knownLabels)?.options.map(({ text }) => text) ?? null
 }
 
 describe('completeSelector', () => {
@@ -36,9 +36,9 @@ describe('completeSelector', () => {
   it.each(['tier|', 'unknown=|', 'tier in (front) |', 'xyz|'])('offers no completions for %s', input => {
     expect(complete(input)).toBeNull()
   })
-  
+
   it('replaces the typed prefix up to the caret', () => {
-    expect(completeSelector('app=we,tier=x', 6, terms)).toMatchObject({ from: 4, to: 6 })
+    expect(completeSelector('app=we,tier=x', 6, knownLabels)).toMatchObject({ from: 4, to: 6 })
   })
 })
 
@@ -46,14 +46,14 @@ describe('field selector suggestions', () => {
   const getValues = (column: string) => (column === 'Node' ? ['node-1'] : [])
 
   it("lists the kind's fields before the common ones", () => {
-    const fields = getFieldTerms({ group: '', resource: 'pods' }, true, getValues)
+    const fields = getFieldKeys({ group: '', resource: 'pods' }, true, getValues)
     expect(fields[0]).toMatchObject({ key: 'status.phase' })
     expect(fields.find(({ key }) => key === 'spec.nodeName')?.values).toEqual(['node-1'])
     expect(fields.slice(-2).map(({ key }) => key)).toEqual(['metadata.name', 'metadata.namespace'])
   })
 
   it('omits the namespace for a cluster-scoped kind', () => {
-    const fields = getFieldTerms({ group: 'example.com', resource: 'widgets' }, false, getValues)
+    const fields = getFieldKeys({ group: 'example.com', resource: 'widgets' }, false, getValues)
     expect(fields.map(({ key }) => key)).toEqual(['metadata.name'])
   })
 })

@@ -1,5 +1,5 @@
-import type { LabelTerms } from '#shared/ipc/index.ts'
-import { resourceInfo } from '#shared/kinds/index.ts'
+import type { LabelSuggestions } from '#shared/ipc/index.ts'
+import { kindInfoForResource } from '#shared/kinds/index.ts'
 import type { Resource } from '#shared/kube/index.ts'
 
 /** The suggestions at the caret. Accepting one replaces the text between `from` and `to`. */
@@ -16,7 +16,7 @@ export interface CompletionOption {
 }
 
 /** A selector key and its known values. */
-export interface Term {
+export interface SelectorKey {
   readonly key: string
   readonly values: readonly string[]
 }
@@ -24,25 +24,34 @@ export interface Term {
 const maxOptions = 12
 
 /** Completes the key or value at the caret. */
-export function completeSelector(text: string, caret: number, terms: readonly Term[]): Completion | null {
+export function completeSelector(
+  text: string,
+  caret: number,
+  knownKeys: readonly SelectorKey[],
+): Completion | null {
   const prefix = text.slice(0, caret)
   const setMatch = /(?:^|,)\s*([^\s,=!()]+)\s+(?:not)?in\s*\(\s*(?:[^(),]*,)*\s*([^(),\s]*)$/.exec(prefix)
-  if (setMatch !== null) return completeValue(caret, setMatch[1] ?? '', setMatch[2] ?? '', terms)
+  if (setMatch !== null) return completeValue(caret, setMatch[1] ?? '', setMatch[2] ?? '', knownKeys)
   if (isInParentheses(prefix)) return null
   const valueMatch = /(?:^|,)\s*([^\s,=!()]+)\s*(?:!=|==|=)\s*([^\s,=!()]*)$/.exec(prefix)
-  if (valueMatch !== null) return completeValue(caret, valueMatch[1] ?? '', valueMatch[2] ?? '', terms)
+  if (valueMatch !== null) return completeValue(caret, valueMatch[1] ?? '', valueMatch[2] ?? '', knownKeys)
   const keyMatch = /(?:^|,)\s*!?([^\s,=!()]*)$/.exec(prefix)
   if (keyMatch === null) return null
   const input = keyMatch[1] ?? ''
   const options = findMatches(
-    terms.map(term => term.key),
+    knownKeys.map(entry => entry.key),
     input,
-  ).map(match => ({ text: match, detail: formatValueCount(terms, match) }))
+  ).map(match => ({ text: match, detail: formatValueCount(knownKeys, match) }))
   return createCompletion(caret, input, options)
 }
 
-function completeValue(caret: number, key: string, input: string, terms: readonly Term[]): Completion | null {
-  const values = terms.find(term => term.key === key)?.values ?? []
+function completeValue(
+  caret: number,
+  key: string,
+  input: string,
+  knownKeys: readonly SelectorKey[],
+): Completion | null {
+  const values = knownKeys.find(entry => entry.key === key)?.values ?? []
   return createCompletion(
     caret,
     input,
@@ -72,12 +81,13 @@ function isInParentheses(prefix: string): boolean {
   return prefix.lastIndexOf('(') > prefix.lastIndexOf(')')
 }
 
-function formatValueCount(terms: readonly Term[], key: string): string {
-  const count = terms.find(term => term.key === key)?.values.length ?? 0
+function formatValueCount(knownKeys: readonly SelectorKey[], key: string): string {
+  const count = knownKeys.find(entry => entry.key === key)?.values.length ?? 0
   return count === 0 ? '' : `${count} ${count === 1 ? 'value' : 'values'}`
 }
 
-export const getLabelTerms = (terms: LabelTerms | null): readonly Term[] => terms?.labels ?? []
+export const getLabelKeys = (knownKeys: LabelSuggestions | null): readonly SelectorKey[] =>
+  knownKeys?.labels ?? []
 
 /** The field selectors that all kinds support. The namespace applies only to namespaced kinds. */
 const commonFields = ['metadata.name', 'metadata.namespace']
@@ -94,17 +104,17 @@ const columnsByField: ReadonlyMap<string, string> = new Map([
  * Returns the field selectors that the API server supports for a kind.
  * @param getValues returns a column's values in the loaded rows
  */
-export function getFieldTerms(
+export function getFieldKeys(
   { group, resource }: Pick<Resource, 'group' | 'resource'>,
   isNamespaced: boolean,
   getValues: (column: string) => readonly string[],
-): readonly Term[] {
+): readonly SelectorKey[] {
   const common = commonFields
     .filter(key => isNamespaced || key !== 'metadata.namespace')
     .map(key => ({ key, values: [] }))
-  const fields = Object.entries(resourceInfo({ group, resource })?.fieldSelectors ?? {})
-  return [...fields.map(([key, values]) => ({ key, values })), ...common].map(term => {
-    const column = columnsByField.get(term.key)
-    return term.values.length > 0 || column === undefined ? term : { ...term, values: getValues(column) }
+  const fields = Object.entries(kindInfoForResource({ group, resource })?.fieldSelectors ?? {})
+  return [...fields.map(([key, values]) => ({ key, values })), ...common].map(entry => {
+    const column = columnsByField.get(entry.key)
+    return entry.values.length > 0 || column === undefined ? entry : { ...entry, values: getValues(column) }
   })
 }

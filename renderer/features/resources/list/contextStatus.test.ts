@@ -3,14 +3,14 @@ import type { ContextEntry, SessionState, SourcePhase } from '#shared/ipc/index.
 import { formatStatusSummary, getContextListStatus } from './contextStatus.ts'
 
 const entry = { id: 'eu', label: 'eu', server: 'https://eu.example', color: 3 } as ContextEntry
-const error = { kind: 'denied', message: 'No permission to list pods in all namespaces.' } as const
-const session = (phase: SessionState['phase'], message?: string): SessionState => ({
+const forbiddenError = { kind: 'denied', message: 'No permission to list pods in all namespaces.' } as const
+const createSession = (phase: SessionState['phase'], message?: string): SessionState => ({
   context: 'eu',
   phase,
   since: 0,
   ...(message === undefined ? {} : { reason: { kind: 'unreachable', message } }),
 })
-const stale: SourcePhase = {
+const stalePhase: SourcePhase = {
   phase: 'stale',
   since: 0,
   reason: { kind: 'unreachable', message: 'Connection reset.' },
@@ -41,7 +41,7 @@ it.each([
   ],
   [
     'unreachable',
-    session('unreachable', 'Connection refused.'),
+    createSession('unreachable', 'Connection refused.'),
     [],
     'unreachable',
     'retry',
@@ -49,42 +49,42 @@ it.each([
   ],
   [
     'unreachable with stale rows',
-    session('unreachable', 'Connection refused.'),
-    [stale],
+    createSession('unreachable', 'Connection refused.'),
+    [stalePhase],
     'unreachable',
     'retry',
     "Connection refused. This context's rows are out of date.",
   ],
-  ['signed out', session('loginNeeded', 'Expired.'), [], 'login required', 'retry', 'Expired.'],
-  ['still connecting', session('connecting'), [{ phase: 'waiting' }], 'connecting', null, ''],
-  ['live', session('ready'), [{ phase: 'live' }], 'live', null, ''],
+  ['signed out', createSession('loginNeeded', 'Expired.'), [], 'login required', 'retry', 'Expired.'],
+  ['still connecting', createSession('connecting'), [{ phase: 'waiting' }], 'connecting', null, ''],
+  ['live', createSession('ready'), [{ phase: 'live' }], 'live', null, ''],
   [
     'disconnected',
-    session('ready'),
-    [stale],
+    createSession('ready'),
+    [stalePhase],
     'stale',
     'retry',
     "Connection reset. This context's rows are out of date.",
   ],
   [
     'partly forbidden',
-    session('ready'),
-    [{ phase: 'denied', error, readableNamespaces: ['shop', 'billing'] }, { phase: 'live' }],
+    createSession('ready'),
+    [{ phase: 'denied', error: forbiddenError, readableNamespaces: ['shop', 'billing'] }, { phase: 'live' }],
     'forbidden',
     null,
     'No permission to list pods in all namespaces. Showing only namespaces shop, billing.',
   ],
   [
     'not serving the kind',
-    session('ready'),
-    [{ phase: 'kindGone', error }],
+    createSession('ready'),
+    [{ phase: 'kindGone', error: forbiddenError }],
     'kind not served',
     null,
     'This cluster does not serve Pods.',
   ],
   [
     'still loading',
-    session('ready'),
+    createSession('ready'),
     [{ phase: 'loading', received: 500, total: 2000 }],
     'loading 500 of 2,000',
     null,
@@ -104,7 +104,7 @@ it('reports the API version if the context serves a different one', () => {
     getContextListStatus({
       context: 'eu',
       entry,
-      session: session('ready'),
+      session: createSession('ready'),
       statuses: [{ context: 'eu', namespace: '', status: { phase: 'live' }, resource }],
       plural: 'HorizontalPodAutoscalers',
     }),
@@ -112,7 +112,7 @@ it('reports the API version if the context serves a different one', () => {
 })
 
 it('counts the live contexts in the summary', () => {
-  const live = getStatus(session('ready'), [{ phase: 'live' }])
+  const live = getStatus(createSession('ready'), [{ phase: 'live' }])
   expect(formatStatusSummary([live, live])).toBe('Live updates from all 2 contexts')
   expect(formatStatusSummary([live, getStatus(null)])).toBe('Live updates from 1 of 2 contexts')
 })

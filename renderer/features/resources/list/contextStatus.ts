@@ -118,7 +118,7 @@ function describeSource({ status, resource, namespace }: SourceStatus, plural: s
       return createStatus(
         'unknown',
         'forbidden',
-        formatDenial(status.error.message, status.readableNamespaces),
+        formatForbidden(status.error.message, status.readableNamespaces),
       )
     case 'loginNeeded':
       return createStatus('warning', 'login required', status.error.message, 'retry')
@@ -138,7 +138,7 @@ function describeSource({ status, resource, namespace }: SourceStatus, plural: s
   }
 }
 
-function formatDenial(message: string, namespaces: readonly string[]): string {
+function formatForbidden(message: string, namespaces: readonly string[]): string {
   if (namespaces.length === 0) return message
   const scope = namespaces.length === 1 ? `namespace ${namespaces[0]}` : `namespaces ${namespaces.join(', ')}`
   return `${message} Showing only ${scope}.`

@@ -15,11 +15,11 @@ const defaultQuery: ListQuery = {
   merged: [],
   row: 0,
 }
-const snapshot = (status: SourcePhase, total = 0, isLoaded = true): TableSnapshot => ({
+const tableState = (status: SourcePhase, total = 0, isLoaded = true): TableSnapshot => ({
   columns: [],
   start: 0,
   rows: [],
-  matching: 0,
+  matchCount: 0,
   total,
   sources: [{ context: 'c', namespace: '', status }],
   changesPerSecond: 0,
@@ -29,40 +29,46 @@ const snapshot = (status: SourcePhase, total = 0, isLoaded = true): TableSnapsho
 const live: SourcePhase = { phase: 'live' }
 
 it.each([
-  ['no response has arrived', snapshot(live, 0, false), defaultQuery, 'Loading Pods…', true],
-  ['the session is not ready', snapshot({ phase: 'waiting' }), defaultQuery, 'Waiting for connection', true],
+  ['no response has arrived', tableState(live, 0, false), defaultQuery, 'Loading Pods…', true],
+  [
+    'the session is not ready',
+    tableState({ phase: 'waiting' }),
+    defaultQuery,
+    'Waiting for connection',
+    true,
+  ],
   [
     'the initial list is loading',
-    snapshot({ phase: 'loading', received: 0, total: 9 }),
+    tableState({ phase: 'loading', received: 0, total: 9 }),
     defaultQuery,
     'Loading Pods',
     true,
   ],
   [
     'no row matches the filter',
-    snapshot(live, 5),
+    tableState(live, 5),
     { ...defaultQuery, filter: 'x' },
     'No Pods match the filter',
     false,
   ],
   [
     'no object matches the selectors',
-    snapshot(live),
+    tableState(live),
     { ...defaultQuery, labelSelector: 'a=b' },
     'No Pods match the selectors',
     false,
   ],
   [
     'a namespace is empty',
-    snapshot(live),
+    tableState(live),
     { ...defaultQuery, namespaces: ['shop'] },
     'No Pods in namespace shop',
     false,
   ],
-  ['the cluster has no objects', snapshot(live), defaultQuery, 'No Pods', false],
+  ['the cluster has no objects', tableState(live), defaultQuery, 'No Pods', false],
   [
     'all merged contexts failed',
-    snapshot({ phase: 'failed', error: { kind: 'unreachable', message: 'x' } }),
+    tableState({ phase: 'failed', error: { kind: 'unreachable', message: 'x' } }),
     { ...defaultQuery, merged: ['d'] },
     'Could not load Pods from any context',
     false,
@@ -77,8 +83,8 @@ it('mentions the snapshot when the context is an offline snapshot', () => {
     { ...defaultQuery, namespaces: ['shop'] },
     { ...defaultQuery, labelSelector: 'a=b' },
   ])
-    expect(getEmptyReason(snapshot(live), query, 'Pods', true).detail).toMatch(/snapshot/)
-  expect(getEmptyReason(snapshot(live), defaultQuery, 'Pods', true).title).toBe(
+    expect(getEmptyReason(tableState(live), query, 'Pods', true).detail).toMatch(/snapshot/)
+  expect(getEmptyReason(tableState(live), defaultQuery, 'Pods', true).title).toBe(
     'The snapshot contains no Pods',
   )
 })

@@ -1,6 +1,6 @@
 import { formatProgress, type TableSnapshot } from '#renderer/components/table/index.ts'
 import type { ListQuery } from '#renderer/routing/index.ts'
-import { getMergedLiveness } from './usePublishListStats.ts'
+import { getCombinedWatchStatus } from './usePublishListStats.ts'
 
 export interface EmptyReason {
   readonly title: string
@@ -24,19 +24,19 @@ const createFilteredReason = (title: string, detail: string) => ({
 
 /** Explains why a list without errors has no rows. */
 export function getEmptyReason(
-  snapshot: TableSnapshot,
+  table: TableSnapshot,
   query: ListQuery,
   plural: string,
   isSnapshot: boolean,
 ): EmptyReason {
-  const loadingReason = getLoadingReason(snapshot, plural)
+  const loadingReason = getLoadingReason(table, plural)
   if (loadingReason !== null) return { ...loadingReason, isTransient: true, canClear: false }
-  if (snapshot.total > 0) {
+  if (table.total > 0) {
     return createFilteredReason(
       `No ${plural} match the filter`,
-      snapshot.total === 1
+      table.total === 1
         ? `The only row does not match “${query.filter}”.`
-        : `None of the ${formatProgress(snapshot.total, null)} rows match “${query.filter}”.`,
+        : `None of the ${formatProgress(table.total, null)} rows match “${query.filter}”.`,
     )
   }
   if (query.labelSelector !== '' || query.fieldSelector !== '') {
@@ -47,8 +47,8 @@ export function getEmptyReason(
         : 'The API server returned no matching objects.',
     )
   }
-  const { namespaces, merged } = query
-  if (merged.length > 0 && !snapshot.sources.some(({ status }) => status.phase === 'live')) {
+  const { namespaces, merged: extraContexts } = query
+  if (extraContexts.length > 0 && !table.sources.some(({ status }) => status.phase === 'live')) {
     return createReason(
       `Could not load ${plural} from any context`,
       'Check the status of each context for the cause.',
@@ -67,16 +67,16 @@ export function getEmptyReason(
 }
 
 function getLoadingReason(
-  snapshot: TableSnapshot,
+  table: TableSnapshot,
   plural: string,
 ): Pick<EmptyReason, 'title' | 'detail'> | null {
-  const liveness = getMergedLiveness(snapshot.sources)
-  if (!snapshot.isLoaded) return { title: `Loading ${plural}…`, detail: 'Waiting for the first response.' }
-  if (liveness.state === 'waiting')
+  const syncStatus = getCombinedWatchStatus(table.sources)
+  if (!table.isLoaded) return { title: `Loading ${plural}…`, detail: 'Waiting for the first response.' }
+  if (syncStatus.state === 'waiting')
     return { title: 'Waiting for connection', detail: 'The list loads when the context is connected.' }
-  if (liveness.state !== 'loading' && liveness.state !== 'relisting') return null
+  if (syncStatus.state !== 'loading' && syncStatus.state !== 'relisting') return null
   return {
     title: `Loading ${plural}`,
-    detail: `Loaded ${formatProgress(liveness.received, liveness.total)}.`,
+    detail: `Loaded ${formatProgress(syncStatus.received, syncStatus.total)}.`,
   }
 }

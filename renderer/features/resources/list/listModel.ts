@@ -29,7 +29,7 @@ export interface ListModel {
   readonly contextDisplay: ContextDisplay
   readonly columns: ColumnPreferences
   readonly usage: ListUsage
-  readonly hasInspector: boolean
+  readonly isInspectorOpen: boolean
   readonly onToggleInspector: () => void
   readonly onChange: (patch: Partial<ListQuery>) => void
 }

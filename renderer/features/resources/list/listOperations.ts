@@ -44,7 +44,7 @@ function getDeleteCollectionActions(
   const disabledReason = getWriteDisabledReason(findContextEntry(context))
   const target = refOf(row)
   const [firstNamespace, ...others] = query.namespaces
-  const initial: Operation = {
+  const initialValues: Operation = {
     type: 'deleteCollection',
     namespace: !kind.namespaced
       ? ''
@@ -56,10 +56,11 @@ function getDeleteCollectionActions(
     propagation: 'Background',
     grace: -1, // Use each object's own grace period.
   }
-  const open = () => openOperation({ type: initial.type, context, targets: [target], initial })
+  const open = () =>
+    openOperation({ type: initialValues.type, context, targets: [target], initial: initialValues })
   return [
     {
-      id: initial.type,
+      id: initialValues.type,
       label: 'Delete matching…',
       aliases: ['delete collection', 'delete all'],
       disabledReason,

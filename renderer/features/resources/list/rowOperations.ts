@@ -1,7 +1,7 @@
 import { announce } from '#renderer/components/ui/index.ts'
 import { findContextEntry } from '#renderer/platform/live/index.ts'
 import type { Column, Row } from '#shared/ipc/index.ts'
-import { resourceInfo } from '#shared/kinds/index.ts'
+import { kindInfoForResource } from '#shared/kinds/index.ts'
 import type { ObjectRef, ResourceInfo } from '#shared/kube/index.ts'
 import { getOperationActions, type OperationAction } from '../operationActions.ts'
 
@@ -19,12 +19,12 @@ export function getRowOperations(
   const [first] = rows
   if (first === undefined || (selectedCount > 0 && rows.length !== selectedCount)) return []
   if (rows.some(({ context }) => context !== first.context)) return []
-  const entry = findContextEntry(first.context)
+  const contextEntry = findContextEntry(first.context)
   return getOperationActions(
     first.context,
     rows.map(refOf),
     kind,
-    entry,
+    contextEntry,
     getInapplicableRowActions(rows, kind, columns),
   )
 }
@@ -57,7 +57,7 @@ export function getInapplicableRowActions(
   kind: ResourceInfo | null,
   columns: readonly Pick<Column, 'name'>[],
 ): ReadonlySet<string> {
-  const getUnavailable = kind === null ? undefined : resourceInfo(kind)?.unavailableActions
+  const getUnavailable = kind === null ? undefined : kindInfoForResource(kind)?.unavailableActions
   const columnNames = columns.map(({ name }) => name.toLowerCase())
   const [first = [], ...others] = rows.map(
     ({ cells, health }) =>

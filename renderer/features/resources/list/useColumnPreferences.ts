@@ -51,7 +51,7 @@ type Widths = ColumnPreferences['widths']
  * Returns the widths and a resize function. Updates are optimistic, because key repeats arrive faster than
  * the settings are saved.
  */
-export function useWidths(
+export function useColumnWidths(
   kind: string,
   saved: Widths,
 ): readonly [Widths, (column: string, pixels: number | null) => void] {

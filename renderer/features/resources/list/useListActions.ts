@@ -1,11 +1,11 @@
 import { editObject } from '#renderer/components/panels/review.ts'
 import { findContextEntry } from '#renderer/platform/live/index.ts'
 import type { Row } from '#shared/ipc/index.ts'
-import { type ObjectRef, visibleText } from '#shared/kube/index.ts'
+import { escapeHidden, type ObjectRef } from '#shared/kube/index.ts'
 import { filterAvailableActions, getStreamActions, type StreamAction } from '../streamActions.ts'
 import { getYamlCopyLabel } from './CopyMenu.tsx'
 import { copyTable, describeCopyScope } from './copying.ts'
-import { type ListAction, usePaletteActions } from './listActions.ts'
+import { usePaletteActions, type ViewAction } from './listActions.ts'
 import type { ListModel } from './listModel.ts'
 
 /** Registers the rows' actions with the command palette while the list is active. */
@@ -13,37 +13,37 @@ export function useListActions(list: ListModel): void {
   usePaletteActions(() => buildActions(list))
 }
 
-function buildActions(list: ListModel): readonly ListAction[] {
+function buildActions(list: ListModel): readonly ViewAction[] {
   const { params, snapshot, targetRows, selected, activeRow, yamlCopy, open, refOf, operations } = list
-  const { matching } = snapshot
-  if (matching === 0) return []
-  const scope = describeCopyScope(selected.size, matching)
-  const copyActions: readonly ListAction[] = [
+  const { matchCount } = snapshot
+  if (matchCount === 0) return []
+  const scope = describeCopyScope(selected.size, matchCount)
+  const copyActions: readonly ViewAction[] = [
     {
       title: `Copy names (${scope})`,
       aliases: ['copy', 'copy names'],
-      run: () => void copyTable(params, selected, matching, 'names'),
+      run: () => void copyTable(params, selected, matchCount, 'names'),
     },
     {
       title: `Copy as CSV (${scope})`,
       aliases: ['copy', 'csv'],
-      run: () => void copyTable(params, selected, matching, 'csv'),
+      run: () => void copyTable(params, selected, matchCount, 'csv'),
     },
   ]
   if (targetRows.length === 0) return copyActions
-  const copyYaml: ListAction = {
+  const copyYaml: ViewAction = {
     title: `Copy ${getYamlCopyLabel(targetRows, selected.size)}`,
     aliases: ['copy', 'yaml', 'copy yaml'],
     run: () => yamlCopy.start(targetRows),
   }
-  const subject = selected.size > 0 ? scope : visibleText(activeRow?.name ?? '')
+  const targetLabel = selected.size > 0 ? scope : escapeHidden(activeRow?.name ?? '')
   const operationItems = operations.map(({ label, aliases, run }) => ({
-    title: `${label} ${subject}`,
+    title: `${label} ${targetLabel}`,
     aliases,
     run,
   }))
   if (activeRow === undefined) return [...operationItems, copyYaml, ...copyActions]
-  const name = visibleText(activeRow.name)
+  const name = escapeHidden(activeRow.name)
   return [
     ...getRowStreamActions(activeRow, refOf),
     ...operationItems,

@@ -38,19 +38,22 @@ export function useListUsage(
   const isVisible = useIsRecentlyVisible()
   const isActive = useIsViewActive()
   const key = kind !== null && isVisible ? JSON.stringify([contexts, kind, namespaces]) : null
-  const [active, setActive] = useState<{ readonly key: string; readonly store: RowUsageStore } | null>(null)
+  const [keyedStore, setKeyedStore] = useState<{
+    readonly key: string
+    readonly store: RowUsageStore
+  } | null>(null)
   const [metrics, setMetrics] = useState<readonly MetricsState[]>([])
-  const target = useLatest({ contexts, namespaces })
+  const latestScope = useLatest({ contexts, namespaces })
   useEffect(() => {
     if (key === null || kind === null) return
-    const store = new RowUsageStore({ ...target.current, kind }, setMetrics)
-    setActive({ key, store })
+    const store = new RowUsageStore({ ...latestScope.current, kind }, setMetrics)
+    setKeyedStore({ key, store })
     return () => {
       store.close()
-      setActive(null)
+      setKeyedStore(null)
     }
   }, [key, kind])
-  const store = active?.key === key ? active.store : null
+  const store = keyedStore?.key === key ? keyedStore.store : null
   useEffect(() => store?.setBackground(!isActive), [store, isActive])
   return { store, hasUsage: metrics.some(({ sampledAt }) => sampledAt > 0), metrics }
 }
@@ -59,11 +62,11 @@ export function useListUsage(
 export function withUsageColumns(
   columns: readonly DisplayColumn[],
   hasUsage: boolean,
-  hidden: readonly string[],
+  hiddenNames: readonly string[],
 ): readonly DisplayColumn[] {
   const names = new Set(columns.map(({ name }) => name))
   const added = usageColumns
-    .filter(({ name }) => hasUsage && !hidden.includes(name) && !names.has(name))
+    .filter(({ name }) => hasUsage && !hiddenNames.includes(name) && !names.has(name))
     .map(({ name, description }): DisplayColumn => ({ type: 'metric', name, description }))
   if (added.length === 0) return columns
   const ageIndex = columns.findIndex(({ name }) => name === 'Age')

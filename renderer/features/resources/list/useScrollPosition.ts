@@ -7,7 +7,7 @@ const debounceMs = 400
 
 export interface ScrollState {
   readonly row: number // The index of the first visible row.
-  readonly matching: number // The number of rows that match the filter.
+  readonly rowCount: number // The number of rows that match the filter.
   /** True once all sources have finished loading. */
   readonly isLoaded: boolean
   readonly rowHeight: number
@@ -15,18 +15,18 @@ export interface ScrollState {
 
 /** Stores the first visible row in the URL, and restores that position once the row has loaded. */
 export function useScrollPosition(container: RefObject<HTMLElement | null>, scroll: ScrollState): void {
-  const { row, matching, isLoaded, rowHeight } = scroll
+  const { row, rowCount, isLoaded, rowHeight } = scroll
   const isActive = useIsViewActive()
   const pendingRow = useRef(row)
   const rowHeightRef = useLatest(rowHeight)
   useEffect(() => {
     const grid = findGrid(container.current)
-    if (pendingRow.current === 0 || grid === null || matching === 0) return
+    if (pendingRow.current === 0 || grid === null || rowCount === 0) return
     // The browser can scroll a row to the top only if the rows below it fill the view.
-    if ((matching - pendingRow.current) * rowHeight < grid.clientHeight && !isLoaded) return
+    if ((rowCount - pendingRow.current) * rowHeight < grid.clientHeight && !isLoaded) return
     grid.scrollTop = pendingRow.current * rowHeight
     pendingRow.current = 0
-  }, [container, matching, isLoaded, rowHeight])
+  }, [container, rowCount, isLoaded, rowHeight])
   useEffect(() => {
     const element = container.current
     if (element === null || !isActive) return

@@ -5,7 +5,7 @@ import type { Row } from '#shared/ipc/index.ts'
 const debounceMs = 120
 
 /** Debounces the active row, skipping the rows passed while a key is held down. */
-export function useSettledRow(row: Row | undefined): Row | undefined {
+export function useDebouncedRow(row: Row | undefined): Row | undefined {
   const [settled, setSettled] = useState(row)
   const movedAt = useRef(0)
   const lastKey = useRef(row?.key)

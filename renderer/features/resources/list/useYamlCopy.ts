@@ -30,13 +30,14 @@ export function useYamlCopy(refOf: (row: Row) => ObjectRef): YamlCopyController 
     reset()
     if (rows.length === 0) return
     setIsRunning(true)
-    const onProgress = (next: YamlCopyProgress) => {
-      setState(next.text !== null && next.failures.length === 0 ? null : next)
-      if (next.text === null) return
+    const onProgress = (progress: YamlCopyProgress) => {
+      setState(progress.text !== null && progress.failures.length === 0 ? null : progress)
+      if (progress.text === null) return
       stream.current?.close()
       setIsRunning(false)
-      const count = next.total - next.failures.length
-      if (count > 0) void copyText(next.text, `${count} ${count === 1 ? 'object' : 'objects'} as YAML`)
+      const copiedCount = progress.total - progress.failures.length
+      if (copiedCount > 0)
+        void copyText(progress.text, `${copiedCount} ${copiedCount === 1 ? 'object' : 'objects'} as YAML`)
       if (rows.length > maxYamlObjects)
         announce(
           `Copied the first ${maxYamlObjects} of ${rows.length} objects. You can copy up to ${maxYamlObjects} at a time.`,

@@ -12,7 +12,7 @@ import {
 import type { ContextProps, ObjectProps } from '#renderer/components/view/props.ts'
 import { useContextEntry } from '#renderer/platform/live/index.ts'
 import { addressOf, navigate } from '#renderer/routing/index.ts'
-import type { Coverage, MapGroup, MapNode, WorkloadCard } from '#shared/ipc/index.ts'
+import type { LoadStatus, MapGroup, MapNode, WorkloadCard } from '#shared/ipc/index.ts'
 import { longRunningWorkloads } from '#shared/kinds/index.ts'
 import { isEqual, type ObjectRef } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
@@ -26,7 +26,7 @@ import { getGroupSource, itemId, type MapItem } from './toGraph.ts'
 
 interface MapDetailsProps extends ContextProps {
   readonly item: MapItem
-  readonly coverage: Coverage
+  readonly loadStatus: LoadStatus
   /** The actions of the selected group or stack (a node that represents several similar objects). */
   readonly actions: readonly MenuEntry[]
   readonly onMenu: (position: Point) => void
@@ -37,7 +37,7 @@ interface MapDetailsProps extends ContextProps {
 export function MapDetails({
   context,
   item,
-  coverage,
+  loadStatus,
   actions,
   onMenu,
   onSelect,
@@ -70,14 +70,17 @@ export function MapDetails({
         <dl className={styles.facts}>
           {node === null ? (
             <>
-              <StatusRow label="Worst health" status={toGraphStatus(group.state, coverage)} />
-              <DetailRow term="Contains">{pluralize(group.count, 'object')}</DetailRow>
+              <StatusRow label="Worst health" status={toGraphStatus(group.state, loadStatus)} />
+              <DetailRow label="Contains">{pluralize(group.count, 'object')}</DetailRow>
             </>
           ) : (
             <>
-              <StatusRow label="Health" status={getNodeStatus(node, coverage)} />
+              <StatusRow label="Health" status={getNodeStatus(node, loadStatus)} />
               {node.descendantHealth !== null && (
-                <StatusRow label="Worst downstream" status={toGraphStatus(node.descendantHealth, coverage)} />
+                <StatusRow
+                  label="Worst downstream"
+                  status={toGraphStatus(node.descendantHealth, loadStatus)}
+                />
               )}
               {node.card && !node.card.isExpanded && (
                 <CollapsedCardDetails context={context} card={node.card} />
@@ -87,7 +90,7 @@ export function MapDetails({
           )}
         </dl>
         <div className={styles.cause}>
-          {node?.cause ? <Cause context={context} cause={node.cause} /> : node?.health.message}
+          {node?.cause ? <MemoizedCauseNotice context={context} cause={node.cause} /> : node?.health.message}
         </div>
         {hasAdmission && ref !== null && (
           <div className={styles.admission}>
@@ -104,11 +107,11 @@ const DeferredAdmission = memo(function DeferredAdmission(props: ObjectProps): R
   return useDelay(300) && <ObjectAdmission {...props} />
 }, isEqual)
 
-const Cause = memo(CauseNotice, isEqual)
+const MemoizedCauseNotice = memo(CauseNotice, isEqual)
 
 function StatusRow({ label, status }: { readonly label: string; readonly status: GraphStatus }): ReactNode {
   return (
-    <DetailRow term={label}>
+    <DetailRow label={label}>
       <Chip tone={status.tone ?? undefined}>{status.text || 'No status'}</Chip>
     </DetailRow>
   )
@@ -124,7 +127,7 @@ function CollapsedCardDetails({ context, card }: CollapsedCardDetailsProps): Rea
   return (
     <>
       {card.services.length > 0 && (
-        <DetailRow term={card.services.length === 1 ? 'Service' : 'Services'}>
+        <DetailRow label={card.services.length === 1 ? 'Service' : 'Services'}>
           {card.services.map(
             ({ name, ref }) =>
               ref && (
@@ -135,7 +138,7 @@ function CollapsedCardDetails({ context, card }: CollapsedCardDetailsProps): Rea
           )}
         </DetailRow>
       )}
-      {card.hiddenCount > 0 && <DetailRow term="Folded">{pluralize(card.hiddenCount, 'object')}</DetailRow>}
+      {card.hiddenCount > 0 && <DetailRow label="Folded">{pluralize(card.hiddenCount, 'object')}</DetailRow>}
     </>
   )
 }
@@ -146,7 +149,7 @@ function Relations(
 ) {
   const { group, node, onSelect } = props
   return groupRelatedNodes(group, node).map(([label, relatedNodes]) => (
-    <DetailRow key={label} term={label}>
+    <DetailRow key={label} label={label}>
       {relatedNodes.slice(0, maxRelations).map(other => (
         <button
           key={other.id}
@@ -169,7 +172,7 @@ function ObjectButtons(
   const entry = useContextEntry(context)
   const logActions = getStreamActions(context, objectRef, entry).filter(({ id }) => id === 'logs')
   const { allows } = usePermissions(context, entry?.origin === 'snapshot' ? null : objectRef, logActions)
-  const open = (tab?: string) => () => navigate(addressOf.object(context, objectRef, tab))
+  const openTab = (tab?: string) => () => navigate(addressOf.object(context, objectRef, tab))
   const button = useRef<HTMLButtonElement>(null)
   const showMenu = () => {
     const { left = 0, bottom = 0 } = button.current?.getBoundingClientRect() ?? {}
@@ -177,14 +180,14 @@ function ObjectButtons(
   }
   return (
     <>
-      <Button onPress={open()}>Open</Button>
+      <Button onPress={openTab()}>Open</Button>
       {logActions.filter(allows).map(({ id, label, run }) => (
         <Button key={id} onPress={run}>
           {label}
         </Button>
       ))}
-      <Button onPress={open('yaml')}>YAML</Button>
-      <Button onPress={open('admission')}>Trace</Button>
+      <Button onPress={openTab('yaml')}>YAML</Button>
+      <Button onPress={openTab('admission')}>Trace</Button>
       <DropdownButton ref={button} onPress={showMenu}>
         Actions
       </DropdownButton>
@@ -192,10 +195,10 @@ function ObjectButtons(
   )
 }
 
-function DetailRow({ term, children }: { readonly term: string; readonly children: ReactNode }) {
+function DetailRow({ label, children }: { readonly label: string; readonly children: ReactNode }) {
   return (
     <div>
-      <dt>{term}</dt>
+      <dt>{label}</dt>
       <dd>{children}</dd>
     </div>
   )

@@ -2,8 +2,8 @@ import { type KeyboardEvent, type ReactNode, type Ref, useMemo, useState } from 
 import { GraphView, type GraphViewHandle } from '#renderer/components/graph/GraphView.tsx'
 import type { Point } from '#renderer/components/graph/model.ts'
 import { copyText, PopupMenu } from '#renderer/components/ui/index.ts'
-import { Pending } from '#renderer/components/view/Pending.tsx'
-import { commandOf } from '#renderer/platform/keys/keymap.ts'
+import { LoadingOrError } from '#renderer/components/view/Pending.tsx'
+import { getKeyCommand } from '#renderer/platform/keys/keymap.ts'
 import { useContextEntry, useDiscovery } from '#renderer/platform/live/index.ts'
 import { addressOf, navigate } from '#renderer/routing/index.ts'
 import type { MapScope, ResourceMap } from '#shared/ipc/index.ts'
@@ -15,7 +15,7 @@ import { CoverageBanners } from './CoverageBanners.tsx'
 import { MapDetails } from './MapDetails.tsx'
 import { NodeMenu } from './NodeMenu.tsx'
 import { indexItems, type MapItem, toGraph } from './toGraph.ts'
-import { type MapFilter, useMap } from './useMap.ts'
+import { type MapFilter, useResourceMap } from './useMap.ts'
 import { useSelection } from './useSelection.ts'
 
 interface MapPaneProps extends Pick<MapActionContext, 'context' | 'getGroupUrl'> {
@@ -42,7 +42,7 @@ export function MapPane({
   toolbar,
   ...rest
 }: MapPaneProps): ReactNode {
-  const { map, error, options, key, setExpanded } = useMap(context, scope, filter)
+  const { map, error, options, key, setExpanded } = useResourceMap(context, scope, filter)
   const namespace = scope.type === 'object' ? null : scope.namespace
   // After a stream error, mark the map as stale so that no node is shown as healthy.
   const displayMap = useMemo(
@@ -76,7 +76,7 @@ export function MapPane({
     getItemActions(item, actionContext)
       .find(({ id }) => ids.includes(id))
       ?.run()
-  const open = (item: MapItem) => {
+  const openItem = (item: MapItem) => {
     const ref = item.node?.object?.ref
     if (ref) navigate(addressOf.object(context, ref))
     else runAction(item, 'open', 'toggle')
@@ -91,7 +91,7 @@ export function MapPane({
         isLoading={!isLoaded}
         selected={selected?.id ?? null}
         onSelect={select}
-        onOpen={id => withItem(id, open)}
+        onOpen={id => withItem(id, openItem)}
         onToggle={id => withItem(id, item => runAction(item, 'toggle'))}
         onMenu={(id, position) => withItem(id, item => setMenu({ item, position }))}
         onKeyDown={useObjectShortcuts(context, selected)}
@@ -108,7 +108,7 @@ export function MapPane({
         banners={
           map !== null && <CoverageBanners map={map} error={error} hasGroupHeaders={namespace !== null} />
         }
-        placeholder={map?.complete ? renderEmpty(map) : <Pending subject="the map" error={error} />}
+        placeholder={map?.complete ? renderEmpty(map) : <LoadingOrError noun="the map" error={error} />}
         details={
           selected !== null &&
           showDetails &&
@@ -116,7 +116,7 @@ export function MapPane({
             <MapDetails
               context={context}
               item={selected}
-              coverage={displayMap ?? map}
+              loadStatus={displayMap ?? map}
               actions={getItemActions(selected, actionContext)}
               onMenu={position => setMenu({ item: selected, position })}
               onSelect={select}
@@ -142,18 +142,18 @@ function ItemMenu({ item, position, actionContext, onClose }: ItemMenuProps): Re
   if (ref)
     return <NodeMenu context={actionContext.context} objectRef={ref} position={position} onClose={onClose} />
   const title = node?.title ?? group.title
-  const copy = { id: 'name', label: 'Copy name', run: () => void copyText(title, 'the name') }
-  const entries = [...getItemActions(item, actionContext), ...(node?.type === 'stack' ? [] : [copy])]
+  const copyAction = { id: 'name', label: 'Copy name', run: () => void copyText(title, 'the name') }
+  const entries = [...getItemActions(item, actionContext), ...(node?.type === 'stack' ? [] : [copyAction])]
   return <PopupMenu label={`Actions for ${title}`} position={position} entries={entries} onClose={onClose} />
 }
 
 /** Object shortcuts apply to the selected node, not to the object whose page contains the map. */
 function useObjectShortcuts(context: ContextId, selected: MapItem | null): (event: KeyboardEvent) => void {
   const discovery = useDiscovery(context)
-  const entry = useContextEntry(context)
+  const contextEntry = useContextEntry(context)
   return event => {
     const ref = selected?.node?.object?.ref
-    const command = commandOf(event)
+    const command = getKeyCommand(event)
     if (selected !== null && command === 'Delete') {
       event.preventDefault()
       if (!ref) return
@@ -161,7 +161,7 @@ function useObjectShortcuts(context: ContextId, selected: MapItem | null): (even
         context,
         [ref],
         findKind(discovery?.resources, ref.resource),
-        entry,
+        contextEntry,
       )
       operations.find(({ id }) => id === 'delete')?.run()
     } else if (ref && runObjectCommand(context, ref, command)) event.preventDefault()

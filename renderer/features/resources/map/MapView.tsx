@@ -17,7 +17,7 @@ interface MapViewProps extends ContextProps {
 }
 
 const initialFilter: MapFilter = { groupBy: 'application', find: '', problemsOnly: false, group: '' }
-const groupings = [
+const groupByOptions = [
   { id: 'application', label: 'Application' },
   { id: 'namespace', label: 'Namespace' },
 ]
@@ -26,12 +26,12 @@ const groupings = [
 export function MapView({ context, namespace: urlNamespace, group }: MapViewProps): ReactNode {
   const entry = useContextEntry(context)
   const namespace = urlNamespace ?? (entry?.origin === 'kubeconfig' ? entry.namespace : '')
-  const pane = useRef<GraphViewHandle>(null)
-  const [state, setState] = useState({ ...initialFilter, group })
+  const paneRef = useRef<GraphViewHandle>(null)
+  const [storedFilter, setStoredFilter] = useState({ ...initialFilter, group })
   // Reset the filters when the URL selects a different group.
-  const filter = state.group === group ? state : { ...initialFilter, group }
-  if (filter !== state) setState(filter)
-  const updateFilter = (patch: Partial<MapFilter>) => setState({ ...filter, ...patch })
+  const filter = storedFilter.group === group ? storedFilter : { ...initialFilter, group }
+  if (filter !== storedFilter) setStoredFilter(filter)
+  const updateFilter = (patch: Partial<MapFilter>) => setStoredFilter({ ...filter, ...patch })
   const getGroupUrl = ({ id, namespace: groupNamespace }: MapGroup) => {
     if (filter.groupBy === 'application')
       return group === '' ? addressOf.map(context, urlNamespace, id) : null
@@ -46,7 +46,7 @@ export function MapView({ context, namespace: urlNamespace, group }: MapViewProp
       {group === '' ? (
         <Select
           label="Group by"
-          options={groupings}
+          options={groupByOptions}
           value={filter.groupBy}
           onChange={id => updateFilter({ groupBy: id === 'namespace' ? id : 'application' })}
         />
@@ -67,21 +67,21 @@ export function MapView({ context, namespace: urlNamespace, group }: MapViewProp
           label="Find in map"
           value={filter.find}
           onChange={text => updateFilter({ find: text.slice(0, 256) })}
-          onSubmit={() => pane.current?.focus()}
+          onSubmit={() => paneRef.current?.focus()}
         />
       </span>
     </>
   )
   return (
     <MapPane
-      ref={pane}
+      ref={paneRef}
       context={context}
       scope={{ type: 'namespace', namespace }}
       filter={{ ...filter, find: filter.find.trim() }}
       fileName={`map-${namespace || 'cluster'}`}
       getGroupUrl={getGroupUrl}
       toolbar={toolbar}
-      renderEmpty={map => <Empty map={map} filter={filter} onChange={updateFilter} />}
+      renderEmpty={map => <EmptyMap map={map} filter={filter} onChange={updateFilter} />}
     />
   )
 }
@@ -94,7 +94,7 @@ interface NamespacePickerProps extends ContextProps {
 }
 
 function NamespacePicker({ context, value }: NamespacePickerProps): ReactNode {
-  const { names, incomplete } = useNamespaces([context])
+  const { names, incompleteContexts } = useNamespaces([context])
   return (
     <SearchSelect
       label="Namespace"
@@ -102,9 +102,9 @@ function NamespacePicker({ context, value }: NamespacePickerProps): ReactNode {
       options={[{ id: allNamespaces, label: 'All namespaces' }, ...names.map(id => ({ id, label: id }))]}
       value={value}
       onChange={id => navigate(addressOf.map(context, id === allNamespaces ? '' : id))}
-      allowsCustomValue={incomplete.length > 0}
+      allowsCustomValue={incompleteContexts.length > 0}
       note={
-        incomplete.length > 0
+        incompleteContexts.length > 0
           ? 'No permission to list namespaces. Enter a name to use another one.'
           : undefined
       }
@@ -112,27 +112,29 @@ function NamespacePicker({ context, value }: NamespacePickerProps): ReactNode {
   )
 }
 
-interface EmptyProps {
+interface EmptyMapProps {
   readonly map: ResourceMap
   readonly filter: MapFilter
   readonly onChange: (patch: Partial<MapFilter>) => void
 }
 
-function Empty({ map, filter, onChange }: EmptyProps): ReactNode {
-  const clear = <Button onPress={() => onChange({ find: '', problemsOnly: false })}>Clear filters</Button>
+function EmptyMap({ map, filter, onChange }: EmptyMapProps): ReactNode {
+  const clearButton = (
+    <Button onPress={() => onChange({ find: '', problemsOnly: false })}>Clear filters</Button>
+  )
   const isPartial = map.unreadable.length > 0
   if (filter.find.trim() !== '')
     return (
       <EmptyState
         title="No matches"
         detail={`No object or group matches “${filter.find}”.`}
-        actions={clear}
+        actions={clearButton}
       />
     )
   if (filter.problemsOnly) {
     const isComplete = !isPartial && map.staleSince === null
     const title = isComplete ? 'No problems found' : 'No problems in the objects that could be checked'
-    return <EmptyState tone={isComplete ? undefined : 'unknown'} title={title} actions={clear} />
+    return <EmptyState tone={isComplete ? undefined : 'unknown'} title={title} actions={clearButton} />
   }
   if (filter.group !== '')
     return (

@@ -25,8 +25,8 @@ export function groupRelatedNodes(
       .map(({ type, from }) => ({ label: incomingLabels[type], nodeId: from })),
     ...edges.filter(({ from }) => from === id).map(({ label, to }) => ({ label, nodeId: to })),
   ]
-  return [...Map.groupBy(related, ({ label }) => label)].map(([label, links]) => [
+  return [...Map.groupBy(related, ({ label }) => label)].map(([label, neighbors]) => [
     label,
-    [...new Set(links.flatMap(({ nodeId }) => byId.get(nodeId) ?? []))],
+    [...new Set(neighbors.flatMap(({ nodeId }) => byId.get(nodeId) ?? []))],
   ])
 }

@@ -6,8 +6,8 @@ it.each([
   ['does not mark a healthy object as good if the data is incomplete', false, null, null],
   ['does not mark a healthy object as good if the data is stale', true, 1000, null],
 ])('%s', (_title, complete, staleSince, tone) => {
-  const coverage = { complete, staleSince, unreadable: [] }
-  expect(toGraphStatus('healthy', coverage).tone).toBe(tone)
+  const loadStatus = { complete, staleSince, unreadable: [] }
+  expect(toGraphStatus('healthy', loadStatus).tone).toBe(tone)
   // A degraded object is always marked as bad.
-  expect(toGraphStatus('degraded', coverage).tone).toBe('bad')
+  expect(toGraphStatus('degraded', loadStatus).tone).toBe('bad')
 })

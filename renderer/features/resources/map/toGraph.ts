@@ -33,7 +33,7 @@ export function toGraph(
   options: MapOptions,
   namespace: string | null,
 ): readonly GraphGroup[] {
-  const toggled = new Set([...options.expanded, ...options.collapsed])
+  const toggledIds = new Set([...options.expanded, ...options.collapsed])
   const hasGroupHeaders = namespace !== null
   return map.groups
     .filter(group => hasGroupHeaders || group.nodes.length > 0)
@@ -42,9 +42,9 @@ export function toGraph(
         group.nodes.filter(({ health }) => health.state === 'degraded').map(({ id }) => id),
       )
       const layoutKeyParts = group.nodes.flatMap(({ id, type, stack, card }) =>
-        (type === 'stack' || card?.isExpanded) && toggled.has(id)
+        (type === 'stack' || card?.isExpanded) && toggledIds.has(id)
           ? [`-${id}`]
-          : stack !== null && toggled.has(stack)
+          : stack !== null && toggledIds.has(stack)
             ? [stack]
             : [],
       )
@@ -74,10 +74,10 @@ const maxEdgesToHub = 3
 function getVisibleEdges({ nodes, edges }: MapGroup): MapGroup['edges'] {
   if (!nodes.some(({ card }) => card)) return edges
   const byId = new Map(nodes.map(node => [node.id, node]))
-  const isExpanded = ({ from }: MapEdge): boolean | undefined => byId.get(from)?.card?.isExpanded
+  const isSourceExpanded = ({ from }: MapEdge): boolean | undefined => byId.get(from)?.card?.isExpanded
   return [...Map.groupBy(edges, ({ to }) => to)].flatMap(([to, incoming]) => {
     if (byId.get(to)?.cause) return incoming
-    if (incoming.some(isExpanded)) return incoming.filter(edge => isExpanded(edge) !== false)
+    if (incoming.some(isSourceExpanded)) return incoming.filter(edge => isSourceExpanded(edge) !== false)
     const isHub =
       incoming.length > maxEdgesToHub &&
       incoming.every(({ label }) => /^(attached to|uses class|uses TLS Secret)$/.test(label))
@@ -114,7 +114,7 @@ function toNode(group: MapGroup, node: MapNode, map: ResourceMap): GraphNode {
     status: status.text === '' ? { text: node.detail, tone: null } : status,
     secondaryStatus: getSecondaryStatus(node, map),
     shape: node.type === 'stack' ? 'stacked' : node.type === 'object' ? undefined : 'dashed',
-    isHighlighted: node.isMatch || node.isSubject,
+    isHighlighted: node.isMatch || node.isFocused,
     summary: node.card && formatCardSummary(node.card),
     isExpanded: node.card && isExpandable(node.card) ? node.card.isExpanded : undefined,
   }
@@ -143,8 +143,8 @@ export function isExpandable({ isExpanded, hiddenCount }: WorkloadCard): boolean
  */
 function formatCardSummary({ podCount, services }: WorkloadCard): string {
   const [first, second] = services
-  const service = second === undefined ? `Service ${first?.name}` : pluralize(services.length, 'Service')
-  return joinParts(podCount === 0 ? '' : pluralize(podCount, 'Pod'), first === undefined ? '' : service)
+  const serviceText = second === undefined ? `Service ${first?.name}` : pluralize(services.length, 'Service')
+  return joinParts(podCount === 0 ? '' : pluralize(podCount, 'Pod'), first === undefined ? '' : serviceText)
 }
 
 const joinParts = (...parts: readonly string[]): string => parts.filter(Boolean).join(' · ')

@@ -25,7 +25,7 @@ const defaultExpansion: ReadonlyMap<string, boolean> = new Map()
  * Streams a resource map and tracks which groups and nodes are expanded. Changing the filter resets the
  * expansion.
  */
-export function useMap(context: ContextId, scope: MapScope, filter: MapFilter): MapState {
+export function useResourceMap(context: ContextId, scope: MapScope, filter: MapFilter): MapState {
   const keyOf = ({ groupBy, find, problemsOnly, group }: MapFilter) =>
     JSON.stringify([scope, groupBy, find, problemsOnly, group])
   const nextKey = keyOf(filter)
@@ -45,7 +45,7 @@ export function useMap(context: ContextId, scope: MapScope, filter: MapFilter): 
   const setExpanded = (id: string, isExpanded: boolean) =>
     setState(previous => ({
       ...previous,
-      expansion: new Map([...previous.expansion].filter(([other]) => other !== id)).set(id, isExpanded),
+      expansion: new Map([...previous.expansion].filter(([otherId]) => otherId !== id)).set(id, isExpanded),
     }))
   return { map, error, options, key, setExpanded }
 }

@@ -1,7 +1,7 @@
 import { useState } from 'react'
 import type { MapItem } from './toGraph.ts'
 
-interface Selection {
+interface MapSelection {
   readonly selected: MapItem | null
   /** False if the node was selected automatically and has no problem to show. */
   readonly showDetails: boolean
@@ -25,17 +25,17 @@ interface State {
 /** Tracks the selection. Initially it is the first search match, the focused object or a failing node. */
 export function useSelection(
   items: ReadonlyMap<string, MapItem>,
-  key: string,
+  mapKey: string,
   isComplete: boolean,
-): Selection {
+): MapSelection {
   const [state, setState] = useState<State>({ loadedKey: null, id: null })
   const find = (test: (item: MapItem) => boolean | undefined) => items.values().find(test)
-  if (isComplete && state.loadedKey !== key) {
-    const first =
+  if (isComplete && state.loadedKey !== mapKey) {
+    const initialItem =
       find(({ node }) => node?.isMatch) ??
-      find(({ node }) => node?.isSubject) ??
+      find(({ node }) => node?.isFocused) ??
       find(({ node }) => node?.cause?.state === 'degraded')
-    setState({ loadedKey: key, id: first?.id ?? null, hideDetails: !first?.node?.cause })
+    setState({ loadedKey: mapKey, id: initialItem?.id ?? null, hideDetails: !initialItem?.node?.cause })
   }
   const { id, fallback } = state
   const selected =
@@ -49,6 +49,6 @@ export function useSelection(
     showDetails: state.hideDetails !== true,
     select: next => setState(({ loadedKey }) => ({ loadedKey, id: next })),
     setFallback: (group, stack) => setState(previous => ({ ...previous, fallback: { group, stack } })),
-    isLoaded: state.loadedKey === key,
+    isLoaded: state.loadedKey === mapKey,
   }
 }

@@ -8,7 +8,7 @@ import { finalizersOf } from '#shared/kinds/index.ts'
 import { type KubeObject, numberAt } from '#shared/kube/index.ts'
 import { getWriteDisabledReason } from '../operationActions.ts'
 import styles from './Object.module.css'
-import { useSubject } from './subject.ts'
+import { useCurrentObject } from './subject.ts'
 
 export interface DeletionNoticeProps {
   readonly object: KubeObject
@@ -21,13 +21,13 @@ export function DeletionNotice({ object, isDeleted }: DeletionNoticeProps) {
   const graceSeconds = numberAt(object, 'metadata', 'deletionGracePeriodSeconds') ?? 0
   const since = Date.parse(String(object.metadata.deletionTimestamp)) - graceSeconds * 1000
   if (Number.isNaN(since) || isDeleted) return null
-  return <StuckNotice object={object} since={since} />
+  return <TerminatingBanner object={object} since={since} />
 }
 
-function StuckNotice({ object, since }: { readonly object: KubeObject; readonly since: number }) {
-  const { context, ref } = useSubject()
+function TerminatingBanner({ object, since }: { readonly object: KubeObject; readonly since: number }) {
+  const { context, ref } = useCurrentObject()
   const { value, error, refetch } = useCall('operations.stuck', { context, ref })
-  useOnChange(object.metadata.resourceVersion, refetch)
+  useOnVersionChange(object.metadata.resourceVersion, refetch)
   const blockers = value === null ? [] : getBlockers(value)
   const finalizers = finalizersOf(object)
   return (
@@ -37,7 +37,7 @@ function StuckNotice({ object, since }: { readonly object: KubeObject; readonly 
         actions={
           <>
             <Button onPress={refetch}>Recheck</Button>
-            {finalizers.length > 0 && <RemoveFinalizers />}
+            {finalizers.length > 0 && <RemoveFinalizersButton />}
           </>
         }
       >
@@ -56,7 +56,10 @@ function StuckNotice({ object, since }: { readonly object: KubeObject; readonly 
       </Banner>
       {blockers.length > 0 && (
         <ScrollRegion className={styles.reasons} aria-label="Deletion blockers">
-          <Consequences consequences={blockers} getUrl={other => addressOf.object(context, other)} />
+          <Consequences
+            consequences={blockers}
+            getUrl={blockerRef => addressOf.object(context, blockerRef)}
+          />
         </ScrollRegion>
       )}
     </>
@@ -64,7 +67,7 @@ function StuckNotice({ object, since }: { readonly object: KubeObject; readonly 
 }
 
 /** Calls back when the object's version changes, because the blockers may have changed too. */
-function useOnChange(version: unknown, onChange: () => void): void {
+function useOnVersionChange(version: unknown, onChange: () => void): void {
   const previous = useRef(version)
   useEffect(() => {
     if (previous.current === version) return
@@ -73,8 +76,8 @@ function useOnChange(version: unknown, onChange: () => void): void {
   }, [version, onChange])
 }
 
-function RemoveFinalizers() {
-  const { context, ref } = useSubject()
+function RemoveFinalizersButton() {
+  const { context, ref } = useCurrentObject()
   const disabledReason = getWriteDisabledReason(useContextEntry(context))
   const open = () =>
     disabledReason === null
@@ -89,7 +92,7 @@ function RemoveFinalizers() {
 
 function getBlockers({ finalizers, causes }: StuckDeletion): readonly Consequence[] {
   const texts = finalizers.map(
-    ({ name, owner, state }) => `Finalizer ${name} (handled by ${owner}): ${state}`,
+    ({ name, controller, state }) => `Finalizer ${name} (handled by ${controller}): ${state}`,
   )
   return [...causes, ...texts.map(text => ({ severity: 'info' as const, text, refs: [], total: 0 }))]
 }

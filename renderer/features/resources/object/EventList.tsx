@@ -3,7 +3,7 @@ import { Age, Banner, useDelay } from '#renderer/components/ui/index.ts'
 import { useIsDisconnected } from '#renderer/platform/live/index.ts'
 import { isNotInSnapshot } from '#shared/errors/index.ts'
 import type { ObjectEvents } from '#shared/ipc/index.ts'
-import { useSubject } from './subject.ts'
+import { useCurrentObject } from './subject.ts'
 import { EntryTable } from './timeline/EntryTable.tsx'
 import { toEventEntry } from './timeline/entries.ts'
 import { useEvents } from './timeline/useEvents.ts'
@@ -22,7 +22,7 @@ export function EventList({ limit }: { readonly limit: number }) {
   if (events.length === 0) return <NoEvents events={value} />
   return (
     <>
-      <EventsNote events={value} />
+      <StaleEventsBanner events={value} />
       <EntryTable entries={events.slice(0, limit).map(toEventEntry)} caption="Events, newest first" />
       {olderCount > 0 && (
         <p className="help-text">{`${olderCount.toLocaleString()} older events are not shown.`}</p>
@@ -36,8 +36,8 @@ export function NoUid(): ReactNode {
 }
 
 /** Warns if the events are stale. */
-export function EventsNote({ events: { source } }: { readonly events: ObjectEvents }) {
-  const isDisconnected = useIsDisconnected(useSubject().context)
+export function StaleEventsBanner({ events: { source } }: { readonly events: ObjectEvents }) {
+  const isDisconnected = useIsDisconnected(useCurrentObject().context)
   if (source.state !== 'stale' || isDisconnected) return null
   return (
     <Banner tone="warning">

@@ -1,9 +1,9 @@
 import { useMemo, useState } from 'react'
 import { Button, ScrollGroup } from '#renderer/components/ui/index.ts'
 import type { EventRecord, ObjectState } from '#shared/ipc/index.ts'
-import { EventsNote, NoEvents, NoUid } from './EventList.tsx'
+import { NoEvents, NoUid, StaleEventsBanner } from './EventList.tsx'
 import styles from './Object.module.css'
-import { useSubject } from './subject.ts'
+import { useCurrentObject } from './subject.ts'
 import { EntryTable } from './timeline/EntryTable.tsx'
 import { buildTimeline } from './timeline/entries.ts'
 import { Timeline } from './timeline/Timeline.tsx'
@@ -13,7 +13,7 @@ const noEvents: readonly EventRecord[] = []
 
 /** Shows the object's events, revisions and condition changes as a timeline and a table. */
 export function EventsTab({ state }: { readonly state: ObjectState }) {
-  const { object } = useSubject()
+  const { object } = useCurrentObject()
   const { value, hasUid } = useEvents()
   const [isEventsOnly, setIsEventsOnly] = useState(false)
   const events = value?.events ?? noEvents
@@ -26,7 +26,7 @@ export function EventsTab({ state }: { readonly state: ObjectState }) {
       <div className="stack gap-5">
         <Timeline entries={entries} />
         {!hasUid && <NoUid />}
-        {value !== null && <EventsNote events={value} />}
+        {value !== null && <StaleEventsBanner events={value} />}
         {value !== null && events.length === 0 && <NoEvents events={value} />}
         <div className={styles.parts}>
           <Button isPressed={!isEventsOnly} onPress={() => setIsEventsOnly(false)}>

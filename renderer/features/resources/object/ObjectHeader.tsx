@@ -19,16 +19,16 @@ import { usePermissions } from '../permissions.ts'
 import { filterAvailableActions, getStreamActions, type StreamAction } from '../streamActions.ts'
 import styles from './Object.module.css'
 import { ObjectLink } from './ObjectLink.tsx'
-import { useSubject } from './subject.ts'
+import { useCurrentObject } from './subject.ts'
 
 /** Shows the object's identity, health, owner and actions. */
 export function ObjectHeader({ state }: { readonly state: ObjectState }) {
-  const { context, ref, object } = useSubject()
-  const entry = useContextEntry(context)
+  const { context, ref, object } = useCurrentObject()
+  const contextEntry = useContextEntry(context)
   const health = healthOf(object)
   const createdAt = Date.parse(String(object.metadata.creationTimestamp))
   return (
-    <header className="page-header" data-context-color={entry?.color ?? 0}>
+    <header className="page-header" data-context-color={contextEntry?.color ?? 0}>
       <p className={styles.breadcrumbs}>
         <a
           href={addressOf.list(
@@ -71,7 +71,7 @@ export function ObjectHeader({ state }: { readonly state: ObjectState }) {
 }
 
 function Owner() {
-  const { object } = useSubject()
+  const { object } = useCurrentObject()
   const owner = mainOwner(object)
   if (owner === null) return null
   return (
@@ -85,16 +85,18 @@ function Owner() {
 }
 
 function ApplicationLink() {
-  const { context, ref, object } = useSubject()
+  const { context, ref, object } = useCurrentObject()
   const application = detectApplication(object)
   // The map groups an owned object with its owner, so its own labels may point to the wrong group.
   if (application === null || mainOwner(object) !== null) return null
   // Argo CD and Flux deploy to any namespace.
-  const isLocal = application.source === 'Labels' || application.source === 'Helm release'
+  const isSingleNamespace = application.source === 'Labels' || application.source === 'Helm release'
   return (
     <>
       <span aria-hidden="true">·</span>
-      <a href={addressOf.map(context, isLocal ? ref.namespace : '', applicationGroupId(application))}>
+      <a
+        href={addressOf.map(context, isSingleNamespace ? ref.namespace : '', applicationGroupId(application))}
+      >
         {`Show ${application.name} in map`}
       </a>
     </>
@@ -113,16 +115,16 @@ function PhaseChip({ status }: { readonly status: ObjectPhase }) {
 function StreamActions({ actions }: { readonly actions: readonly StreamAction[] }) {
   // The page already has a Logs tab, so this entry opens the logs in the dock, where they stay open.
   const logs = actions.find(({ id }) => id === 'logs')
-  const [first, ...others] = actions.filter(({ id }) => id !== 'logs')
+  const [primaryAction, ...others] = actions.filter(({ id }) => id !== 'logs')
   const menuEntries = [
     ...(logs === undefined ? [] : [{ id: 'logs', label: 'Logs in dock', run: logs.run }]),
     ...others,
   ]
   return (
     <>
-      {first !== undefined && (
-        <Button keys={first.keys} isDisabled={first.isDisabled} onPress={first.run}>
-          {first.label}
+      {primaryAction !== undefined && (
+        <Button keys={primaryAction.keys} isDisabled={primaryAction.isDisabled} onPress={primaryAction.run}>
+          {primaryAction.label}
         </Button>
       )}
       {menuEntries.length > 0 && (
@@ -130,7 +132,7 @@ function StreamActions({ actions }: { readonly actions: readonly StreamAction[] 
           label="Containers"
           trigger={
             <DropdownButton label="Container actions">
-              <Icon name={first === undefined ? 'lines' : 'terminal'} />
+              <Icon name={primaryAction === undefined ? 'lines' : 'terminal'} />
             </DropdownButton>
           }
           entries={menuEntries}
@@ -142,26 +144,31 @@ function StreamActions({ actions }: { readonly actions: readonly StreamAction[] 
 
 /** The actions that apply to the object's state and that the user has permission for. */
 function Actions() {
-  const { context, ref, object, discovery } = useSubject()
-  const entry = useContextEntry(context)
-  const inapplicable = getInapplicableActions(object)
-  const streams = filterAvailableActions(getStreamActions(context, ref, entry), entry).filter(
-    ({ id }) => !inapplicable.has(id),
-  )
+  const { context, ref, object, discovery } = useCurrentObject()
+  const contextEntry = useContextEntry(context)
+  const inapplicableIds = getInapplicableActions(object)
+  const streamActions = filterAvailableActions(
+    getStreamActions(context, ref, contextEntry),
+    contextEntry,
+  ).filter(({ id }) => !inapplicableIds.has(id))
   const operations = getOperationActions(
     context,
     [ref],
     findKind(discovery?.resources, ref.resource),
-    entry,
-    inapplicable,
+    contextEntry,
+    inapplicableIds,
   )
-  const isSnapshot = entry?.origin === 'snapshot'
-  const edit = { id: 'edit' } as const
-  const { allows } = usePermissions(context, isSnapshot ? null : ref, [edit, ...streams, ...operations])
+  const isSnapshot = contextEntry?.origin === 'snapshot'
+  const editAction = { id: 'edit' } as const
+  const { allows } = usePermissions(context, isSnapshot ? null : ref, [
+    editAction,
+    ...streamActions,
+    ...operations,
+  ])
   return (
     <>
-      <StreamActions actions={streams.filter(allows)} />
-      {!isSnapshot && allows(edit) && (
+      <StreamActions actions={streamActions.filter(allows)} />
+      {!isSnapshot && allows(editAction) && (
         <Button keys="e" onPress={() => editObject(context, ref)}>
           Edit
         </Button>
@@ -172,7 +179,7 @@ function Actions() {
 }
 
 function AccessButton() {
-  const { context, ref, object } = useSubject()
+  const { context, ref, object } = useCurrentObject()
   return (
     <Button label="Who can access" onPress={() => navigate(addressOf.whoCan(context, ref))}>
       <KeyRound size={14} aria-hidden="true" />
@@ -182,11 +189,11 @@ function AccessButton() {
 }
 
 function CopyMenu() {
-  const { context, ref, object } = useSubject()
+  const { context, ref, object } = useCurrentObject()
   const apiVersion = String(object.apiVersion)
-  const group = apiVersion.includes('/') ? `.${apiVersion.split('/')[0]}` : ''
+  const groupSuffix = apiVersion.includes('/') ? `.${apiVersion.split('/')[0]}` : ''
   const namespaceFlag = ref.namespace === '' ? '' : ` -n ${ref.namespace}`
-  const command = `kubectl get ${ref.resource.resource}${group} ${ref.name}${namespaceFlag} -o yaml`
+  const command = `kubectl get ${ref.resource.resource}${groupSuffix} ${ref.name}${namespaceFlag} -o yaml`
   return (
     <Menu
       label="Copy"

@@ -7,22 +7,22 @@ import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { ObjectState } from '#shared/ipc/index.ts'
 import type { ObjectRef } from '#shared/kube/index.ts'
 import { DeletionNotice } from './DeletionNotice.tsx'
-import { useSubject } from './subject.ts'
+import { useCurrentObject } from './subject.ts'
 
 /** Banners for clock skew, stale data and deletion. */
 export function ObjectNotices({ state }: { readonly state: ObjectState }) {
-  const { context, object } = useSubject()
+  const { context, object } = useCurrentObject()
   return (
     <>
       <ClockSkewNotice context={context} />
-      <PhaseNotice state={state} />
+      <WatchStatusNotice state={state} />
       <DeletionNotice object={object} isDeleted={state.status.phase === 'deleted'} />
     </>
   )
 }
 
-function PhaseNotice({ state: { status } }: { readonly state: ObjectState }) {
-  const isDisconnected = useIsDisconnected(useSubject().context)
+function WatchStatusNotice({ state: { status } }: { readonly state: ObjectState }) {
+  const isDisconnected = useIsDisconnected(useCurrentObject().context)
   if (status.phase === 'deleted')
     return (
       <Banner tone="bad">
@@ -45,13 +45,13 @@ function PhaseNotice({ state: { status } }: { readonly state: ObjectState }) {
   return null
 }
 
-interface NoObjectProps extends ObjectProps {
+interface ObjectPlaceholderProps extends ObjectProps {
   readonly state: ObjectState | null
   readonly error: AppErrorBody | null
 }
 
 /** Shown instead of the page while the object is loading, forbidden or not found. */
-export function NoObject({ context, objectRef, state, error }: NoObjectProps) {
+export function ObjectPlaceholder({ context, objectRef, state, error }: ObjectPlaceholderProps) {
   const { resource, namespace, name } = objectRef
   const failure = error ?? (state?.status.phase === 'failed' ? state.status.error : null)
   const listUrl = addressOf.list(context, resource, namespace === '' ? {} : { namespaces: [namespace] })

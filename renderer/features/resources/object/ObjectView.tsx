@@ -2,7 +2,7 @@ import { type ReactNode, Suspense, use } from 'react'
 import { editObject } from '#renderer/components/panels/review.ts'
 import { Banner, Loading, lazyNamed, Tabs, useEventListener } from '#renderer/components/ui/index.ts'
 import type { ObjectProps } from '#renderer/components/view/props.ts'
-import { commandOf } from '#renderer/platform/keys/keymap.ts'
+import { getKeyCommand } from '#renderer/platform/keys/keymap.ts'
 import { useContextEntry, useDiscovery, useIsViewActive, useStream } from '#renderer/platform/live/index.ts'
 import { addressOf, navigate } from '#renderer/routing/index.ts'
 import { assertNever } from '#shared/errors/index.ts'
@@ -16,8 +16,8 @@ import { EventsTab } from './EventsTab.tsx'
 import { FieldsTab } from './fields/FieldsTab.tsx'
 import styles from './Object.module.css'
 import { ObjectHeader } from './ObjectHeader.tsx'
-import { NoObject, ObjectNotices } from './ObjectNotices.tsx'
-import { SubjectProvider, useSubject } from './subject.ts'
+import { ObjectNotices, ObjectPlaceholder } from './ObjectNotices.tsx'
+import { CurrentObjectProvider, useCurrentObject } from './subject.ts'
 import { SummaryTab } from './summary/SummaryTab.tsx'
 import { getObjectTabs, getTabForKey, type ObjectTab, parseObjectTab } from './tabs.ts'
 import { ObjectMapContext, useObjectMapStream } from './tree/useObjectMap.ts'
@@ -34,8 +34,8 @@ const YamlTab = lazyNamed(async () => (await import('./yaml/YamlTab.tsx')).YamlT
 const HistoryTab = lazyNamed(async () => (await import('./history/HistoryTab.tsx')).HistoryTab)
 
 /** The live page of a single object. */
-export function ObjectView({ context, objectRef, tab: tabName, violation }: ObjectViewProps) {
-  const tab = parseObjectTab(tabName, objectRef.resource)
+export function ObjectView({ context, objectRef, tab: tabId, violation }: ObjectViewProps) {
+  const tab = parseObjectTab(tabId, objectRef.resource)
   const { value, error } = useStream('objects.watch', { context, ref: objectRef })
   const discovery = useDiscovery(context)
   const selectTab = (next: string) => navigate(addressOf.object(context, objectRef, next), { replace: true })
@@ -58,9 +58,9 @@ export function ObjectView({ context, objectRef, tab: tabName, violation }: Obje
     ...operations.map(operation => ({ ...operation, title: `${operation.label} ${objectRef.name}` })),
   ])
   if (value === null || object === null)
-    return <NoObject context={context} objectRef={objectRef} state={value} error={error} />
+    return <ObjectPlaceholder context={context} objectRef={objectRef} state={value} error={error} />
   return (
-    <SubjectProvider value={{ context, ref: objectRef, object, discovery }}>
+    <CurrentObjectProvider value={{ context, ref: objectRef, object, discovery }}>
       <div className={styles.page}>
         <ObjectHeader state={value} />
         <ObjectNotices state={value} />
@@ -76,7 +76,7 @@ export function ObjectView({ context, objectRef, tab: tabName, violation }: Obje
           </Suspense>
         </Tabs>
       </div>
-    </SubjectProvider>
+    </CurrentObjectProvider>
   )
 }
 
@@ -90,7 +90,7 @@ function SummaryWithMap() {
 
 function TabContent({ tab, state }: { readonly tab: ObjectTab; readonly state: ObjectState }) {
   const { Admission, Logs } = use(FeatureSlots)
-  const { context, ref, object } = useSubject()
+  const { context, ref, object } = useCurrentObject()
   switch (tab) {
     case 'summary':
       return <SummaryWithMap />
@@ -121,7 +121,7 @@ function useObjectShortcuts(
 ): void {
   useEventListener(useIsViewActive() ? document : null, 'keydown', event => {
     if (event.defaultPrevented || isTyping(event)) return
-    const command = commandOf(event)
+    const command = getKeyCommand(event)
     const tab = getTabForKey(command, resource)
     const action = actions.find(candidate => (candidate.action ?? candidate.keys) === command)
     if (tab === null && action === undefined) return

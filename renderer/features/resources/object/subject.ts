@@ -1,10 +1,10 @@
 import { createContext, use } from 'react'
 import type { Discovery } from '#shared/ipc/index.ts'
-import type { KindName } from '#shared/kinds/index.ts'
+import type { GroupKind } from '#shared/kinds/index.ts'
 import type { ContextId, KubeObject, ObjectRef, ResourceInfo } from '#shared/kube/index.ts'
 
 /** The object shown on the page. */
-export interface Subject {
+export interface CurrentObject {
   readonly context: ContextId
   readonly ref: ObjectRef
   readonly object: KubeObject
@@ -12,18 +12,18 @@ export interface Subject {
   readonly discovery: Discovery | null
 }
 
-const SubjectContext = createContext<Subject | null>(null)
-export const SubjectProvider = SubjectContext.Provider
+const CurrentObjectContext = createContext<CurrentObject | null>(null)
+export const CurrentObjectProvider = CurrentObjectContext.Provider
 
 /** Returns the enclosing page's object. */
-export function useSubject(): Subject {
-  const subject = use(SubjectContext)
-  if (subject === null) throw new Error('useCurrentObject must be used inside CurrentObjectProvider')
-  return subject
+export function useCurrentObject(): CurrentObject {
+  const current = use(CurrentObjectContext)
+  if (current === null) throw new Error('useCurrentObject must be used inside CurrentObjectProvider')
+  return current
 }
 
 /** Finds a kind in discovery, in the server's preferred version if possible. */
-function findKind(discovery: Discovery | null, { group, kind }: KindName): ResourceInfo | null {
+function findKind(discovery: Discovery | null, { group, kind }: GroupKind): ResourceInfo | null {
   const matches = discovery?.resources.filter(info => info.group === group && info.kind === kind) ?? []
   return matches.find(info => info.preferred) ?? matches[0] ?? null
 }
@@ -31,7 +31,7 @@ function findKind(discovery: Discovery | null, { group, kind }: KindName): Resou
 /** Returns an object reference, or null if the kind is not served or discovery has not loaded. */
 export function resolveObjectRef(
   discovery: Discovery | null,
-  kind: KindName,
+  kind: GroupKind,
   namespace: string,
   name: string,
 ): ObjectRef | null {

@@ -1,7 +1,7 @@
 /** Gatekeeper's engine-wide settings: excluded namespaces and replicated data. */
 
 import type { NamespaceCondition } from '#shared/admission/model/selectors.ts'
-import { goJson } from '#shared/apiserver/go/index.ts'
+import { toGoJson } from '#shared/apiserver/go/index.ts'
 import {
   apiVersionOf,
   at,
@@ -21,7 +21,7 @@ import { matchesGlob } from './match.ts'
 const configGroup = 'config.gatekeeper.sh'
 
 /** Lists all objects of a kind. Returns null if the list is loading or failed. */
-function readAll(
+function listAll(
   source: EngineObjects,
   group: string,
   kind: string,
@@ -35,7 +35,7 @@ function readAll(
 
 /** Returns Gatekeeper's Config: undefined if there is none, or null if it could not be loaded. */
 export function readConfig(source: EngineObjects): KubeObject | null | undefined {
-  const configs = readAll(source, configGroup, 'Config')
+  const configs = listAll(source, configGroup, 'Config')
   return configs === null ? null : configs.find(item => identityOf(item).name === 'config')
 }
 
@@ -65,7 +65,7 @@ export const getConfigExemptions = (
     ? null
     : toNameConditions('Gatekeeper’s Config', getExcludedNamespaces(config, process).flat(), true)
 
-export function createConfigFilter(config: KubeObject | null | undefined, process: string): Matcher {
+export function createConfigMatcher(config: KubeObject | null | undefined, process: string): Matcher {
   const gatekeeperNamespace = textAt(config, 'metadata', 'namespace') || 'gatekeeper-system'
   const ref = {
     resource: { group: configGroup, version: 'v1alpha1', resource: 'configs' },
@@ -91,8 +91,8 @@ export function createConfigFilter(config: KubeObject | null | undefined, proces
   }
 }
 
-interface Tree {
-  [key: string]: Tree | KubeObject
+interface InventoryTree {
+  [key: string]: InventoryTree | KubeObject
 }
 
 /** Builds `data.inventory` from the replicated kinds, or from all non-Gatekeeper kinds if `isOffline`. */
@@ -101,21 +101,21 @@ export function readInventory(
   isOffline: boolean,
 ): ReturnType<Installation['inventory']> {
   const config = readConfig(source)
-  const syncSets = readAll(source, 'syncset.gatekeeper.sh', 'SyncSet')
+  const syncSets = listAll(source, 'syncset.gatekeeper.sh', 'SyncSet')
   if (config === null || syncSets === null)
     return { reason: 'The template reads replicated data, and Gatekeeper’s sync settings are not loaded.' }
-  const synced = isOffline
+  const syncedKinds = isOffline
     ? source.served.resources.filter(({ group }) => !group.endsWith('gatekeeper.sh'))
     : [...listAt(config, 'spec', 'sync', 'syncOnly'), ...syncSets.flatMap(set => listAt(set, 'spec', 'gvks'))]
-  const lists = synced.map(entry => {
-    const type = {
+  const lists = syncedKinds.map(entry => {
+    const gvk = {
       group: textAt(entry, 'group'),
       version: textAt(entry, 'version'),
       kind: textAt(entry, 'kind'),
     }
-    return { ...type, objects: readAll(source, type.group, type.kind, type.version) }
+    return { ...gvk, objects: listAll(source, gvk.group, gvk.kind, gvk.version) }
   })
-  const root: Tree = Object.create(null)
+  const root: InventoryTree = Object.create(null)
   for (const { objects, kind, ...groupVersion } of lists) {
     if (objects === null)
       return { reason: `The template reads replicated data, and ${kind} objects are not loaded.` }
@@ -129,11 +129,11 @@ export function readInventory(
         continue
       let node = root
       for (const key of [...(namespace ? ['namespace', namespace] : ['cluster']), apiVersion, kind]) {
-        node[key] ??= Object.create(null) as Tree
-        node = node[key] as Tree
+        node[key] ??= Object.create(null) as InventoryTree
+        node = node[key] as InventoryTree
       }
       node[name] = { ...object, apiVersion, kind }
     }
   }
-  return { json: goJson(root), hasSecrets: lists.some(({ kind }) => kind === 'Secret') }
+  return { json: toGoJson(root), hasSecrets: lists.some(({ kind }) => kind === 'Secret') }
 }

@@ -10,7 +10,7 @@ import {
 } from '#test/support/admission/engines.ts'
 import { predictEngineResponse, readEngines } from '../engine.ts'
 
-const cel = {
+const celCode = {
   engine: 'K8sNativeValidation',
   source: {
     validations: [
@@ -21,10 +21,10 @@ const cel = {
     ],
   },
 }
-const rego = { engine: 'Rego', source: { rego: 'package a\nviolation[{"msg": "m"}] { data.inventory }' } }
+const regoCode = { engine: 'Rego', source: { rego: 'package a\nviolation[{"msg": "m"}] { data.inventory }' } }
 const openAPIV3Schema = { properties: { label: { default: 'team' } } }
 
-const template = (code: readonly object[] = [rego, cel]): KubeObject =>
+const template = (code: readonly object[] = [regoCode, celCode]): KubeObject =>
   createObject('templates.gatekeeper.sh/v1', 'ConstraintTemplate', 'needslabel', {
     spec: {
       crd: { spec: { names: { kind: 'NeedsLabel' }, validation: { openAPIV3Schema } } },
@@ -113,15 +113,17 @@ test('applies scoped actions and the Config for each enforcement point', () => {
   expect(evaluate(excluded)).toMatchObject([
     { outcome: 'notMatched', field: 'spec.match[0].excludedNamespaces', source: { kind: 'Config' } },
   ])
-  expect(evaluate(scoped, createRequest(pod()), { point: 'audit' })).toMatchObject([
+  expect(evaluate(scoped, createRequest(pod()), { enforcementPoint: 'audit' })).toMatchObject([
     { outcome: 'fail', actions: ['Warn'] },
   ])
-  expect(evaluate(excluded, createRequest(pod()), { point: 'audit' })).toMatchObject([{ outcome: 'fail' }])
+  expect(evaluate(excluded, createRequest(pod()), { enforcementPoint: 'audit' })).toMatchObject([
+    { outcome: 'fail' },
+  ])
 })
 
 test('emits a Rego query with the replicated data and uses its result', () => {
   const objects = [
-    template([rego]),
+    template([regoCode]),
     constraint(),
     config({ sync: { syncOnly: [{ version: 'v1', kind: 'Namespace' }] } }),
   ]
@@ -141,7 +143,8 @@ test('emits a Rego query with the replicated data and uses its result', () => {
     { outcome: 'fail', messages: ['missing team'] },
   ])
   // Secret values are hidden, so the query cannot run.
-  expect(evaluate(objects, createRequest(createObject('v1', 'Secret', 's')), withResult)[0]?.reason,
+  expect(
+    evaluate(objects, createRequest(createObject('v1', 'Secret', 's')), withResult)[0]?.reason,
   ).toContain('hidden')
 })
 

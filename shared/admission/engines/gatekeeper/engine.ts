@@ -11,23 +11,23 @@ import {
 } from '#shared/kube/index.ts'
 import { allOf, labelsOf, type Matcher, type Mismatch, matchAll, noMatch } from '../matcher.ts'
 import type {
+  CheckOutcome,
   EnforcementPoint,
   EngineAction,
   EngineCheck,
   EngineContext,
   EnginePolicy,
   EngineResource,
-  Outcome,
   PolicyEngine,
   Readiness,
 } from '../model.ts'
 import { memoizeByObject, mismatchToOutcome, notEvaluated } from '../outcomes.ts'
-import { createConfigFilter, getConfigExemptions, readConfig, readInventory } from './config.ts'
+import { createConfigMatcher, getConfigExemptions, readConfig, readInventory } from './config.ts'
 import {
   appliesTo,
+  createMatcher,
   createNamespaceMatcher,
   matchesKinds,
-  readMatch,
   toNamespaceConditions,
   toResourceRules,
 } from './match.ts'
@@ -61,20 +61,24 @@ function getActions(spec: Fields, point: string): readonly EngineAction[] {
 }
 
 function getReadiness(object: KubeObject): Readiness {
-  const pods = listAt(object, 'status', 'byPod')
+  const podStatuses = listAt(object, 'status', 'byPod')
   const errors = [
-    ...new Set(pods.flatMap(pod => listAt(pod, 'errors').map(error => textAt(error, 'message')))),
+    ...new Set(podStatuses.flatMap(pod => listAt(pod, 'errors').map(error => textAt(error, 'message')))),
   ]
   const created = at(object, 'status', 'created')
   // An enforced constraint is ready even with errors, such as a failure to generate its binding.
-  if (pods.length > 0 && pods.every(pod => at(pod, 'enforced') === true)) return { state: 'ready', errors }
-  if (errors.length > 0 || created === false || pods.some(pod => at(pod, 'enforced') === false))
+  if (podStatuses.length > 0 && podStatuses.every(pod => at(pod, 'enforced') === true))
+    return { state: 'ready', errors }
+  if (errors.length > 0 || created === false || podStatuses.some(pod => at(pod, 'enforced') === false))
     return { state: 'notReady', errors }
-  return { state: created === true || pods.length > 0 ? 'ready' : 'unknown', errors }
+  return { state: created === true || podStatuses.length > 0 ? 'ready' : 'unknown', errors }
 }
 
 /** Constraints also apply to the objects that an ExpansionTemplate derives from a workload. */
-function checkExpansions(match: Fields, { installation, request, subject }: EngineContext): Outcome | null {
+function checkExpansions(
+  match: Fields,
+  { installation, request, matchInput }: EngineContext,
+): CheckOutcome | null {
   const expansion = installation.expansions.find(item => {
     const generated = at(item, 'spec', 'generatedGVK')
     const kind = {
@@ -87,7 +91,7 @@ function checkExpansions(match: Fields, { installation, request, subject }: Engi
   if (
     expansion === undefined ||
     match.source === 'Original' ||
-    createNamespaceMatcher(match)(subject)?.type === 'no'
+    createNamespaceMatcher(match)(matchInput)?.type === 'no'
   )
     return null
   const name = textAt(expansion, 'metadata', 'name')
@@ -98,14 +102,14 @@ function checkExpansions(match: Fields, { installation, request, subject }: Engi
 }
 
 /** A constraint applies if it matches the new or the old object. */
-function matchNewOrOldObject(matcher: Matcher, { subject, request }: EngineContext): Mismatch | null {
-  const mismatch = matcher(subject)
-  if (mismatch === null || request.oldObject === null || subject.object === null) return mismatch
+function matchNewOrOldObject(matcher: Matcher, { matchInput, request }: EngineContext): Mismatch | null {
+  const mismatch = matcher(matchInput)
+  if (mismatch === null || request.oldObject === null || matchInput.object === null) return mismatch
   const { oldObject } = request
   const oldMismatch = matcher({
-    ...subject,
+    ...matchInput,
     object: oldObject,
-    ...(subject.isNamespace ? { namespaceLabels: () => labelsOf(oldObject) } : {}),
+    ...(matchInput.isNamespace ? { namespaceLabels: () => labelsOf(oldObject) } : {}),
   })
   return oldMismatch?.type === 'no' ? mismatch : oldMismatch
 }
@@ -114,7 +118,7 @@ function createConstraintCheck(constraint: EngineResource, code: TemplateCode): 
   const { kind, ref, object } = constraint
   const spec = fieldsOf(object.spec)
   const match = fieldsOf(spec.match)
-  const matcher = readMatch(match)
+  const matcher = createMatcher(match)
   const admissionActions = getActions(spec, enforcementPointNames.admission)
   const source = { kind, ref }
   return {
@@ -129,7 +133,7 @@ function createConstraintCheck(constraint: EngineResource, code: TemplateCode): 
     namespaces: toNamespaceConditions(match),
     webhook: { phase: 'validating', path: '/v1/admit' },
     evaluate: context => {
-      const point = enforcementPointNames[context.point]
+      const point = enforcementPointNames[context.enforcementPoint]
       const actions = getActions(spec, point)
       if (actions.length === 0)
         return [
@@ -206,7 +210,7 @@ const toMutatorPolicy = memoizeByObject((mutator: EngineResource): EnginePolicy 
       applyTo === null || appliesTo(applyTo, kind)
         ? null
         : noMatch('spec.applyTo', `spec.applyTo does not include ${apiVersionOf(kind)} ${kind.kind}.`),
-    readMatch(match),
+    createMatcher(match),
   ])
   const rule = {
     name: '',
@@ -227,8 +231,8 @@ const toMutatorPolicy = memoizeByObject((mutator: EngineResource): EnginePolicy 
     resources: toResourceRules(applyTo ?? match.kinds, match),
     namespaces: toNamespaceConditions(match),
     webhook: { phase: 'mutating', path: '/v1/mutate' },
-    evaluate: ({ subject }) => {
-      const mismatch = matcher(subject)
+    evaluate: ({ matchInput }) => {
+      const mismatch = matcher(matchInput)
       return [mismatch === null ? matchedOutcome : mismatchToOutcome(mismatch)]
     },
   }
@@ -244,7 +248,7 @@ const toMutatorPolicy = memoizeByObject((mutator: EngineResource): EnginePolicy 
 })
 
 /** Builds the webhook's admission response. Source: gatekeeper, pkg/webhook/policy.go. */
-const respond: PolicyEngine['respond'] = results => {
+const respond: PolicyEngine['buildResponse'] = results => {
   const getMessages = (action: EngineAction): readonly string[] =>
     results
       // Gatekeeper reports Rego errors as violations. CEL errors are skipped, because they have the outcome
@@ -269,35 +273,36 @@ const getProcessName = ({ rule }: EngineCheck): string =>
 export const gatekeeper: PolicyEngine = {
   id: 'gatekeeper',
   name: 'Gatekeeper',
-  owns: ({ group }) => [templateGroup, constraintGroup, mutationGroup, expansionGroup].includes(group),
+  ownsResource: ({ group }) =>
+    [templateGroup, constraintGroup, mutationGroup, expansionGroup].includes(group),
   ownsWebhook: ({ name }) => name === 'validation.gatekeeper.sh' || name === 'mutation.gatekeeper.sh',
-  respond,
+  buildResponse: respond,
   read: (objects, source, isOffline) => {
-    const inGroup = (group: string): readonly EngineResource[] =>
+    const getObjectsInGroup = (group: string): readonly EngineResource[] =>
       objects.filter(({ ref }) => ref.resource.group === group)
-    const constraints = Map.groupBy(inGroup(constraintGroup), ({ kind }) => kind)
+    const constraints = Map.groupBy(getObjectsInGroup(constraintGroup), ({ kind }) => kind)
     const getConfig = once(() => readConfig(source))
-    const kindOf = ({ object }: EngineResource): string =>
+    const getConstraintKind = ({ object }: EngineResource): string =>
       textAt(object, 'spec', 'crd', 'spec', 'names', 'kind')
-    const definedKinds = new Set(inGroup(templateGroup).map(kindOf))
+    const definedKinds = new Set(getObjectsInGroup(templateGroup).map(getConstraintKind))
     return {
       engine: 'gatekeeper',
       policies: [
-        ...inGroup(mutationGroup).map(toMutatorPolicy),
-        ...inGroup(templateGroup).map(template =>
-          toTemplatePolicy(template, constraints.get(kindOf(template)) ?? []),
+        ...getObjectsInGroup(mutationGroup).map(toMutatorPolicy),
+        ...getObjectsInGroup(templateGroup).map(template =>
+          toTemplatePolicy(template, constraints.get(getConstraintKind(template)) ?? []),
         ),
       ],
-      placeholders: [...constraints].flatMap(([kind, orphans]) =>
-        definedKinds.has(kind) ? [] : createPlaceholderPolicy(kind, orphans),
+      placeholderPolicies: [...constraints].flatMap(([kind, constraintsOfKind]) =>
+        definedKinds.has(kind) ? [] : createPlaceholderPolicy(kind, constraintsOfKind),
       ),
       exceptions: [],
       filter: (check, point) =>
         point === 'test'
           ? matchAll
-          : createConfigFilter(getConfig(), point === 'audit' ? 'audit' : getProcessName(check)),
-      exemptions: check => getConfigExemptions(getConfig(), getProcessName(check)),
-      expansions: inGroup(expansionGroup).map(({ object }) => object),
+          : createConfigMatcher(getConfig(), point === 'audit' ? 'audit' : getProcessName(check)),
+      getExemptions: check => getConfigExemptions(getConfig(), getProcessName(check)),
+      expansions: getObjectsInGroup(expansionGroup).map(({ object }) => object),
       inventory: once(() => readInventory(source, isOffline)),
     }
   },

@@ -7,8 +7,8 @@ import {
   type Fields,
   fieldsOf,
   type GroupVersionKind,
+  guessResourceName,
   listOf,
-  resourceOfKind,
   stringOf,
   stringsOf,
   textAt,
@@ -32,10 +32,10 @@ export function matchesGlob(pattern: string, name: string): boolean {
   return pattern.endsWith('*') ? name.startsWith(literal) : name === pattern
 }
 
-const orWildcard = (value: unknown): readonly string[] =>
+const stringsOrWildcard = (value: unknown): readonly string[] =>
   stringsOf(value).length > 0 ? stringsOf(value) : ['*']
-const covers = (list: unknown, value: string): boolean =>
-  orWildcard(list).some(item => item === '*' || item === value)
+const matchesList = (list: unknown, value: string): boolean =>
+  stringsOrWildcard(list).some(item => item === '*' || item === value)
 
 export function matchesKinds(
   match: Fields,
@@ -44,7 +44,7 @@ export function matchesKinds(
   const entries = listOf(match.kinds)
   return (
     entries.length === 0 ||
-    entries.some(entry => covers(at(entry, 'kinds'), kind) && covers(at(entry, 'apiGroups'), group))
+    entries.some(entry => matchesList(at(entry, 'kinds'), kind) && matchesList(at(entry, 'apiGroups'), group))
   )
 }
 
@@ -78,10 +78,10 @@ export function createNamespaceMatcher(match: Fields): Matcher {
   }
 }
 
-export function readMatch(match: Fields): Matcher {
+export function createMatcher(match: Fields): Matcher {
   const kinds = listOf(match.kinds).flatMap(entry => {
-    const groups = orWildcard(at(entry, 'apiGroups'))
-    return orWildcard(at(entry, 'kinds')).flatMap(kind =>
+    const groups = stringsOrWildcard(at(entry, 'apiGroups'))
+    return stringsOrWildcard(at(entry, 'kinds')).flatMap(kind =>
       groups.map(group => (group === '' || group === '*' ? kind : `${kind}.${group}`)),
     )
   })
@@ -108,9 +108,9 @@ export function readMatch(match: Fields): Matcher {
       ? matchAll
       : matchObject('spec.match.name', object => {
           const objectName = textAt(object, 'metadata', 'name')
-          const isGenerated =
+          const matchesGenerateName =
             name.endsWith('*') && matchesGlob(name, textAt(object, 'metadata', 'generateName'))
-          return isGenerated || matchesGlob(name, objectName)
+          return matchesGenerateName || matchesGlob(name, objectName)
             ? null
             : notListed('spec.match.name', [name], objectName)
         }),
@@ -124,9 +124,9 @@ export function readMatch(match: Fields): Matcher {
 export function toResourceRules(entries: unknown, match: Fields): readonly Rule[] {
   return (listOf(entries).length > 0 ? listOf(entries) : [{}]).map(fieldsOf).map(entry => ({
     operations: ['CREATE', 'UPDATE'],
-    apiGroups: orWildcard(entry.apiGroups ?? entry.groups),
-    apiVersions: orWildcard(entry.versions),
-    resources: orWildcard(entry.kinds).map(kind => (kind === '*' ? kind : resourceOfKind(kind))),
+    apiGroups: stringsOrWildcard(entry.apiGroups ?? entry.groups),
+    apiVersions: stringsOrWildcard(entry.versions),
+    resources: stringsOrWildcard(entry.kinds).map(kind => (kind === '*' ? kind : guessResourceName(kind))),
     resourceNames: [],
     scope: match.scope === 'Cluster' || match.scope === 'Namespaced' ? match.scope : '*',
   }))

@@ -2,12 +2,12 @@
 
 import { findRequestNamespace, toRequestAttributes } from '#shared/admission/evaluation/evaluationContext.ts'
 import { hiddenText } from '#shared/admission/evaluation/redaction.ts'
-import { goJson } from '#shared/apiserver/go/index.ts'
+import { toGoJson } from '#shared/apiserver/go/index.ts'
 import { once } from '#shared/async/index.ts'
 import { toRequestJson } from '#shared/cel/kubernetes/index.ts'
 import type { JsonObject } from '#shared/kube/index.ts'
-import type { EngineContext, Outcome, RegoProgram, RegoResult } from '../model.ts'
-import { notEvaluated, objectRequired } from '../outcomes.ts'
+import type { CheckOutcome, EngineContext, RegoProgram, RegoResult } from '../model.ts'
+import { notEvaluated, objectRequiredOutcome } from '../outcomes.ts'
 
 /** A 128-bit fingerprint for cache keys. It is not cryptographic. */
 function fingerprint(text: string): string {
@@ -28,14 +28,14 @@ const noInventory = { json: '{}', hasSecrets: false }
 export function createRegoRunner(
   program: RegoProgram,
   field: string,
-): (parameters: JsonObject, context: EngineContext) => Outcome {
-  const text = [program.version, program.rego, ...program.libs].join('\n')
-  const programKey = once(() => fingerprint(text))
-  const usesInventory = /\binventory\b/.test(text)
-  const usesNamespace = text.includes('namespaceObject')
+): (parameters: JsonObject, context: EngineContext) => CheckOutcome {
+  const source = [program.version, program.rego, ...program.libs].join('\n')
+  const getProgramKey = once(() => fingerprint(source))
+  const usesInventory = /\binventory\b/.test(source)
+  const usesNamespace = source.includes('namespaceObject')
   return (parameters, context) => {
     const { request, cluster, installation } = context
-    if (!request.isObjectKnown) return objectRequired(field)
+    if (!request.isObjectKnown) return objectRequiredOutcome(field)
     const inventory = usesInventory ? installation.inventory() : noInventory
     if ('reason' in inventory) return notEvaluated(inventory.reason, field)
     const namespace = usesNamespace ? findRequestNamespace(request, cluster) : null
@@ -48,10 +48,10 @@ export function createRegoRunner(
       oldObject: request.oldObject,
       ...(namespace?.type === 'found' ? { namespaceObject: namespace.namespace } : {}),
     }
-    const input = goJson({ review, parameters })
+    const input = toGoJson({ review, parameters })
     const inventoryKey = inventoryKeys.get(inventory) ?? fingerprint(inventory.json)
     inventoryKeys.set(inventory, inventoryKey)
-    const batchKey = `${programKey()} ${inventoryKey}`
+    const batchKey = `${getProgramKey()} ${inventoryKey}`
     const query = {
       batchKey,
       key: `${batchKey} ${fingerprint(input)}`,
@@ -69,12 +69,13 @@ export function createRegoRunner(
         reason: 'The Rego template has not run yet.',
       }
     // Tests need no masking, because they use only their own files.
-    const isHidden = context.point !== 'test' && (request.kind.kind === 'Secret' || inventory.hasSecrets)
-    return toOutcome(result, field, message => (isHidden ? hiddenText : message))
+    const shouldMask =
+      context.enforcementPoint !== 'test' && (request.kind.kind === 'Secret' || inventory.hasSecrets)
+    return toOutcome(result, field, message => (shouldMask ? hiddenText : message))
   }
 }
 
-function toOutcome(result: RegoResult, field: string, mask: (message: string) => string): Outcome {
+function toOutcome(result: RegoResult, field: string, mask: (message: string) => string): CheckOutcome {
   if (result.type === 'unavailable')
     return result.isOpaMissing
       ? {

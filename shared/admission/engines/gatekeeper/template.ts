@@ -15,13 +15,13 @@ import {
   stringsOf,
   textAt,
 } from '#shared/kube/index.ts'
-import type { EngineContext, EngineRule, Outcome } from '../model.ts'
+import type { CheckOutcome, EngineContext, EngineRule } from '../model.ts'
 import { compileAsNative, evaluateAsNative, readExpressions } from '../outcomes.ts'
 import { createRegoRunner } from './rego.ts'
 
 export interface TemplateCode {
   readonly rule: EngineRule
-  run(constraint: KubeObject, context: EngineContext): Outcome
+  run(constraint: KubeObject, context: EngineContext): CheckOutcome
 }
 
 const builtInVariables = [
@@ -49,7 +49,7 @@ export function readCode(template: KubeObject): TemplateCode {
       const defaultedConstraint =
         defaultedConstraints.get(constraint) ?? withDefaultParameters(constraint, schema)
       defaultedConstraints.set(constraint, defaultedConstraint)
-      const hasNoOperation = context.isBareObject === true || context.point === 'audit'
+      const hasNoOperation = context.isBareObject === true || context.enforcementPoint === 'audit'
       const operation = '' as TraceRequest['operation']
       return run(
         defaultedConstraint,
@@ -100,7 +100,7 @@ function readCelCode(source: Fields, field: string): TemplateCode {
       validations: listOf(source.validations),
     }),
   )
-  const mapField = (path: string): string =>
+  const toTemplatePath = (path: string): string =>
     path.replace('matchConditions', conditionsKey).replace('spec', field)
   return {
     rule: createRule(field, 'cel', [
@@ -108,7 +108,8 @@ function readCelCode(source: Fields, field: string): TemplateCode {
       ...readExpressions('variable', `${field}.variables`, source.variables),
       ...readExpressions('validation', `${field}.validations`, source.validations),
     ]),
-    run: (constraint, context) => evaluateAsNative(getProgram(), objectOf(constraint), mapField, context),
+    run: (constraint, context) =>
+      evaluateAsNative(getProgram(), objectOf(constraint), toTemplatePath, context),
   }
 }
 

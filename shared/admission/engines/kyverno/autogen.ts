@@ -13,25 +13,25 @@ import {
 } from '#shared/kube/index.ts'
 import { getFilters, kindsOf, parseKind } from './match.ts'
 
-export interface Controller {
+export interface AutogenTarget {
   readonly group: string
   readonly kind: string
   readonly resource: string
 }
 
-const controller = (group: string, kind: string): Controller => ({
+const controller = (group: string, kind: string): AutogenTarget => ({
   group,
   kind,
   resource: `${kind.toLowerCase()}s`,
 })
 
-const controllers: readonly Controller[] = [
+const controllers: readonly AutogenTarget[] = [
   ...['DaemonSet', 'Deployment', 'ReplicaSet', 'StatefulSet'].map(kind => controller('apps', kind)),
   ...['Job', 'CronJob'].map(kind => controller('batch', kind)),
 ]
 const legacyControllers = [...controllers, controller('', 'ReplicationController')]
 
-const getTemplatePath = ({ kind }: Controller): string =>
+const getTemplatePath = ({ kind }: AutogenTarget): string =>
   kind === 'CronJob' ? 'spec.jobTemplate.spec.template' : 'spec.template'
 
 function mapStrings(value: unknown, transform: (text: string) => string): unknown {
@@ -57,7 +57,7 @@ function preventsAutogen(rule: unknown): boolean {
 }
 
 /** The controllers that a legacy rule is extended to. One unsuitable rule turns autogen off for the whole policy. */
-export function getLegacyAutogenTargets(policy: KubeObject, rule: Fields): readonly Controller[] {
+export function getLegacyAutogenTargets(policy: KubeObject, rule: Fields): readonly AutogenTarget[] {
   const excludedKinds = kindsOf(rule.exclude)
   if (!hasPod(kindsOf(rule.match)) || (excludedKinds.length > 0 && !hasPod(excludedKinds))) return []
   if (textAt(rule, 'name').startsWith('autogen-') || listAt(policy, 'spec', 'rules').some(preventsAutogen))
@@ -67,7 +67,7 @@ export function getLegacyAutogenTargets(policy: KubeObject, rule: Fields): reado
   return legacyControllers.filter(({ kind }) => controllerNames.split(',').includes(kind))
 }
 
-export function rewriteLegacyRule(rule: Fields, target: Controller): Fields {
+export function rewriteLegacyRule(rule: Fields, target: AutogenTarget): Fields {
   const retarget = (block: unknown): unknown => {
     if (!isMapping(block)) return block
     const key = ['any', 'all'].find(name => listAt(block, name).length > 0)
@@ -84,13 +84,13 @@ export function rewriteLegacyRule(rule: Fields, target: Controller): Fields {
 }
 
 /** The controllers that a CEL policy is extended to. Custom controllers have an empty `kind`. */
-export function getCelAutogenTargets(spec: Fields): readonly Controller[] {
+export function getCelAutogenTargets(spec: Fields): readonly AutogenTarget[] {
   const match = fieldsOf(spec.matchConstraints)
-  const [rule, ...others] = listOf(match.resourceRules)
+  const [rule, ...otherRules] = listOf(match.resourceRules)
   const isOnly = (key: string, value: string): boolean =>
     listAt(rule, key).length === 1 && listAt(rule, key)[0] === value
   const restrictions = [
-    others,
+    otherRules,
     listOf(match.excludeResourceRules),
     listAt(rule, 'resourceNames'),
     listAt(match, 'objectSelector', 'matchExpressions'),
@@ -117,13 +117,13 @@ export function getCelAutogenTargets(spec: Fields): readonly Controller[] {
   })
 }
 
-export function rewriteValidatingSpec(spec: Fields, target: Controller): Fields {
+export function rewriteValidatingSpec(spec: Fields, target: AutogenTarget): Fields {
   const pattern = /(object|oldObject)\.(spec|metadata)(?!\.namespace\b)/g
   return fieldsOf(mapStrings(spec, text => text.replace(pattern, `$1.${getTemplatePath(target)}.$2`)))
 }
 
 /** Kyverno rewrites only match conditions and apply configurations, not variables or JSON patches. */
-export function rewriteMutatingSpec(spec: Fields, target: Controller): Fields {
+export function rewriteMutatingSpec(spec: Fields, target: AutogenTarget): Fields {
   const path = getTemplatePath(target)
   const rewrite = (text: string): string =>
     text.replace(
@@ -133,26 +133,24 @@ export function rewriteMutatingSpec(spec: Fields, target: Controller): Fields {
   const mutations = listOf(spec.mutations).map(mutation => ({
     ...fieldsOf(mutation),
     applyConfiguration: {
-      expression: nestObject(rewrite(textAt(mutation, 'applyConfiguration', 'expression')), path),
+      expression: nestInPodTemplate(rewrite(textAt(mutation, 'applyConfiguration', 'expression')), path),
     },
   }))
   return { ...spec, mutations, matchConditions: mapStrings(spec.matchConditions, rewrite) }
 }
 
 /** Moves the fields of a leading `Object{…}` into the Pod template. */
-function nestObject(expression: string, path: string): string {
+function nestInPodTemplate(expression: string, path: string): string {
   const start = /^\s*Object\s*\{/.exec(expression)?.[0].length
   if (start === undefined) return expression
-  const steps = path.split('.')
-  const opening = steps
-    .map((step, index) => `${step}: Object.${steps.slice(0, index + 1).join('.')}{`)
-    .join('')
+  const keys = path.split('.')
+  const opening = keys.map((key, index) => `${key}: Object.${keys.slice(0, index + 1).join('.')}{`).join('')
   let depth = 1
   for (let end = start; end < expression.length; end += 1) {
     if (expression[end] === '{') depth += 1
     if (expression[end] === '}') depth -= 1
     if (depth === 0)
-      return `Object{${opening}${expression.slice(start, end)}${'}'.repeat(steps.length)}${expression.slice(end)}`
+      return `Object{${opening}${expression.slice(start, end)}${'}'.repeat(keys.length)}${expression.slice(end)}`
   }
   return expression
 }

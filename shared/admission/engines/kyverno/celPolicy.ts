@@ -6,16 +6,16 @@ import { once } from '#shared/async/index.ts'
 import { at, type Fields, fieldsOf, isSet, listAt, stringsOf } from '#shared/kube/index.ts'
 import { type Mismatch, noMatch } from '../matcher.ts'
 import type {
+  CheckOutcome,
   EngineAction,
   EngineCheck,
   EngineContext,
   EngineResource,
   EngineRule,
-  Outcome,
 } from '../model.ts'
 import { mismatchToOutcome, notEvaluated, readExpressions, toSelectorConditions } from '../outcomes.ts'
 import {
-  type Controller,
+  type AutogenTarget,
   getCelAutogenTargets,
   rewriteMutatingSpec,
   rewriteValidatingSpec,
@@ -42,9 +42,9 @@ export const getBaseKind = (kind: string): string => kind.replace(/^Namespaced/,
 
 function readRule(
   spec: Fields,
-  native: Policy,
+  nativePolicy: Policy,
   type: EngineRule['type'],
-  controllers: readonly Controller[],
+  controllers: readonly AutogenTarget[],
 ): EngineRule {
   return {
     name: '',
@@ -56,7 +56,7 @@ function readRule(
       ...readExpressions('condition', 'spec.matchConditions', spec.matchConditions),
       ...readExpressions('variable', 'spec.variables', spec.variables),
       ...readExpressions('validation', 'spec.validations', spec.validations),
-      ...native.mutations.map(({ patchType, expression }, index) => ({
+      ...nativePolicy.mutations.map(({ patchType, expression }, index) => ({
         role: 'mutation' as const,
         field: getMutationPath(patchType, index),
         source: expression,
@@ -73,7 +73,7 @@ export function readCelChecks(policy: EngineResource): readonly EngineCheck[] {
   const spec = fieldsOf(policy.object.spec)
   const parsed = readPolicy({ ...policy.object, kind: '' })
   const controllers = type === 'generate' || type === 'delete' ? [] : getCelAutogenTargets(spec)
-  const generatedRules = controllers.flatMap(({ group, kind, resource }) =>
+  const autogenRules = controllers.flatMap(({ group, kind, resource }) =>
     parsed.match.rules.map(rule => ({
       ...rule,
       apiGroups: [group],
@@ -81,9 +81,9 @@ export function readCelChecks(policy: EngineResource): readonly EngineCheck[] {
       resources: [resource],
     })),
   )
-  const native = {
+  const nativePolicy = {
     ...parsed,
-    match: { ...parsed.match, rules: [...parsed.match.rules, ...generatedRules] },
+    match: { ...parsed.match, rules: [...parsed.match.rules, ...autogenRules] },
   }
   const isNamespaced = policy.kind !== getBaseKind(policy.kind)
   const runsAtAdmission =
@@ -95,16 +95,19 @@ export function readCelChecks(policy: EngineResource): readonly EngineCheck[] {
   )
   const matchNamespace = createOwnNamespaceMatcher(policy)
   const run = createRunner(spec, type, controllers)
-  const defaultActions: readonly EngineAction[] = validationActions.length > 0 ? validationActions : ['Deny']
+  const failureActions: readonly EngineAction[] = validationActions.length > 0 ? validationActions : ['Deny']
   return [
     {
-      rule: readRule(spec, native, type, controllers),
+      rule: readRule(spec, nativePolicy, type, controllers),
       binding: null,
-      actions: action === undefined ? defaultActions : [action],
-      resources: native.match.rules,
+      actions: action === undefined ? failureActions : [action],
+      resources: nativePolicy.match.rules,
       namespaces: [
         ...getOwnNamespaceConditions(policy),
-        ...toSelectorConditions('spec.matchConstraints.namespaceSelector', native.match.namespaceSelector),
+        ...toSelectorConditions(
+          'spec.matchConstraints.namespaceSelector',
+          nativePolicy.match.namespaceSelector,
+        ),
       ],
       webhook: runsAtAdmission
         ? {
@@ -113,7 +116,7 @@ export function readCelChecks(policy: EngineResource): readonly EngineCheck[] {
           }
         : null,
       evaluate: context => {
-        const mismatch = matchNamespace(context.subject) ?? matchConstraints(native, spec, context)
+        const mismatch = matchNamespace(context.matchInput) ?? matchConstraints(nativePolicy, spec, context)
         return [mismatch === null ? run(context) : mismatchToOutcome(mismatch)]
       },
     },
@@ -121,23 +124,23 @@ export function readCelChecks(policy: EngineResource): readonly EngineCheck[] {
 }
 
 function matchConstraints(
-  native: Policy,
+  nativePolicy: Policy,
   spec: Fields,
-  { request, cluster, point }: EngineContext,
+  { request, cluster, enforcementPoint }: EngineContext,
 ): Mismatch | null {
-  if (point === 'audit' && at(spec, 'evaluation', 'background', 'enabled') === false)
+  if (enforcementPoint === 'audit' && at(spec, 'evaluation', 'background', 'enabled') === false)
     return noMatch('spec.evaluation.background', 'Background scans are off for this policy.')
   if (!isSet(spec, 'matchConstraints'))
     return noMatch('spec.matchConstraints', 'The policy has no matchConstraints.')
-  const match = matchPolicy(native, request, cluster)
+  const match = matchPolicy(nativePolicy, request, cluster)
   const field = match.field === '' ? 'spec.matchConstraints' : `spec.matchConstraints.${match.field}`
   if (match.type === 'notMatched') {
     // Autogen rules are not in the manifest, so report the original rule instead.
-    const isGenerated =
+    const isAutogenRule =
       /^resourceRules\[[1-9]/.test(match.field) &&
       listAt(spec, 'matchConstraints', 'resourceRules').length === 1
     const toOriginalIndex = (text: string): string =>
-      isGenerated ? text.replace(/resourceRules\[\d+\]/, 'resourceRules[0]') : text
+      isAutogenRule ? text.replace(/resourceRules\[\d+\]/, 'resourceRules[0]') : text
     return noMatch(toOriginalIndex(field), toOriginalIndex(match.reason))
   }
   if (match.type !== 'matched') return { type: 'unknown', field, reason: match.reason }
@@ -149,8 +152,8 @@ function matchConstraints(
 function createRunner(
   spec: Fields,
   type: EngineRule['type'],
-  controllers: readonly Controller[],
-): (context: EngineContext) => Outcome {
+  controllers: readonly AutogenTarget[],
+): (context: EngineContext) => CheckOutcome {
   if (type !== 'validate' && type !== 'mutate')
     return context =>
       withExceptions(context, '', () =>

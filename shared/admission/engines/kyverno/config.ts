@@ -11,14 +11,7 @@ import {
   stringsOf,
   textAt,
 } from '#shared/kube/index.ts'
-import {
-  type Matcher,
-  type MatchSubject,
-  type Mismatch,
-  matchAll,
-  noMatch,
-  unknownMatch,
-} from '../matcher.ts'
+import { type Matcher, type MatchInput, type Mismatch, matchAll, noMatch, unknownMatch } from '../matcher.ts'
 import type { EngineObjects } from '../model.ts'
 import { memoizeByObject, toNameConditions } from '../outcomes.ts'
 import { matchesKind, parseKind } from './match.ts'
@@ -93,19 +86,19 @@ const parseConfig = memoizeByObject(({ object }: { readonly object: KubeObject }
     },
   )
   // Cached because every rule tests the same request.
-  const cache = new WeakMap<MatchSubject, Mismatch | null>()
-  const findExclusion: Matcher = subject => {
-    const { request, namespace, isNamespace } = subject
+  const cache = new WeakMap<MatchInput, Mismatch | null>()
+  const findExclusion: Matcher = input => {
+    const { request, namespace, isNamespace } = input
     const filter = filters.find(item => {
       if (!matchesName(item.namespace, namespace)) return false
       return matchesKind(item.kind, request) && (isNamespace || matchesName(item.name, request.name))
     })
-    if (filter === undefined) return checkUserExclusions(object, subject)
+    if (filter === undefined) return checkUserExclusions(object, input)
     return noMatch('data.resourceFilters', `Kyverno’s resource filter ${filter.text} excludes the request.`)
   }
-  const cachedFilter: Matcher = subject => {
-    if (!cache.has(subject)) cache.set(subject, findExclusion(subject))
-    const mismatch = cache.get(subject)
+  const cachedFilter: Matcher = input => {
+    if (!cache.has(input)) cache.set(input, findExclusion(input))
+    const mismatch = cache.get(input)
     return mismatch ? { ...mismatch, source } : null
   }
   const excludedNamespaces = filters
@@ -118,7 +111,7 @@ const parseConfig = memoizeByObject(({ object }: { readonly object: KubeObject }
 })
 
 /** Checks the user exclusion lists. An entry that starts with `!` overrides any exclusion. */
-function checkUserExclusions(config: KubeObject, { request, roles }: MatchSubject): Mismatch | null {
+function checkUserExclusions(config: KubeObject, { request, roles }: MatchInput): Mismatch | null {
   const valueGetters = {
     excludeUsernames: () => [request.user.username],
     excludeGroups: () => request.user.groups,

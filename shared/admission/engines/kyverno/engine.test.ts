@@ -58,10 +58,10 @@ const celPolicy = (spec: object = {}, kind = 'ValidatingPolicy', metadata: objec
     metadata,
   )
 
-const config = (data: object): KubeObject =>
+const kyvernoConfigMap = (data: object): KubeObject =>
   createObject('v1', 'ConfigMap', 'kyverno', { data }, { namespace: 'kyverno' })
 
-const controller = (...args: readonly string[]): KubeObject =>
+const kyvernoDeployment = (...args: readonly string[]): KubeObject =>
   createObject(
     'apps/v1',
     'Deployment',
@@ -70,14 +70,14 @@ const controller = (...args: readonly string[]): KubeObject =>
     { namespace: 'kyverno' },
   )
 
-function respond(objects: readonly KubeObject[], overrides = {}, request = createRequest(pod())) {
+function predictResponse(objects: readonly KubeObject[], overrides = {}, request = createRequest(pod())) {
   const cluster = createEngineTestCluster(objects, overrides)
   const state = readEngines(cluster)
   return predictEngineResponse(state, 'kyverno', evaluateEngines(state, request, cluster), request)
 }
 
 describe('legacy matching', () => {
-  const labeled = createRequest(pod({ labels: { app: 'web' }, annotations: { note: 'yes' } }))
+  const labeledRequest = createRequest(pod({ labels: { app: 'web' }, annotations: { note: 'yes' } }))
 
   test.each<[string, unknown, unknown]>([
     ['kinds', ['v1/Pod'], ['Pod/status', 'apps/v1/Pod']],
@@ -92,14 +92,17 @@ describe('legacy matching', () => {
     ],
     ['namespaceSelector', { matchLabels: { env: 'prod' } }, { matchLabels: { env: 'dev' } }],
   ])('supports %s in match and exclude', (key, matching, nonMatching) => {
-    const block = (value: unknown) => ({ any: [{ resources: { kinds: ['Pod'], [key]: value } }] })
+    const matchBlock = (value: unknown) => ({ any: [{ resources: { kinds: ['Pod'], [key]: value } }] })
     expect(
-      evaluate([legacyPolicy({ match: block(matching), exclude: block(nonMatching) })], labeled),
+      evaluate(
+        [legacyPolicy({ match: matchBlock(matching), exclude: matchBlock(nonMatching) })],
+        labeledRequest,
+      ),
     ).toMatchObject([{ outcome: 'fail' }])
-    expect(evaluate([legacyPolicy({ match: block(nonMatching) })], labeled)).toMatchObject([
+    expect(evaluate([legacyPolicy({ match: matchBlock(nonMatching) })], labeledRequest)).toMatchObject([
       { outcome: 'notMatched', field: `spec.rules[0].match.any[0].resources.${key}` },
     ])
-    expect(evaluate([legacyPolicy({ exclude: block(matching) })], labeled)).toMatchObject([
+    expect(evaluate([legacyPolicy({ exclude: matchBlock(matching) })], labeledRequest)).toMatchObject([
       { outcome: 'notMatched', field: 'spec.rules[0].exclude.any[0]' },
     ])
   })
@@ -124,8 +127,8 @@ describe('legacy matching', () => {
       { outcome: 'notMatched' },
     ])
     expect(evaluate([byRole, binding])).toMatchObject([{ outcome: 'notMatched' }])
-    expect(respond([byRole]).verdict).toBe('denied')
-    expect(respond([byRole], { RoleBinding: forbidden }).verdict).toBe('unknown')
+    expect(predictResponse([byRole]).verdict).toBe('denied')
+    expect(predictResponse([byRole], { RoleBinding: forbidden }).verdict).toBe('unknown')
   })
 
   test('extends Pod rules to controllers unless autogen is off', () => {
@@ -151,7 +154,7 @@ describe('legacy matching', () => {
     [{ validate: undefined, generate: { kind: 'ConfigMap' } }, 'allowed'],
   ])('matches but does not evaluate the non-CEL rule %j', (rule, verdict) => {
     expect(evaluate([legacyPolicy(rule)])).toMatchObject([{ outcome: 'notEvaluated', remedy: 'dryRun' }])
-    expect(respond([legacyPolicy(rule)]).verdict).toBe(verdict)
+    expect(predictResponse([legacyPolicy(rule)]).verdict).toBe(verdict)
   })
 
   test('applies failureActionOverrides', () => {
@@ -159,8 +162,8 @@ describe('legacy matching', () => {
       {},
       { validationFailureActionOverrides: [{ action: 'Audit', namespaces: ['sh*'] }] },
     )
-    expect(respond([policy]).verdict).toBe('allowed')
-    expect(respond([policy], {}, createRequest(pod({ namespace: 'lab' }))).verdict).toBe('denied')
+    expect(predictResponse([policy]).verdict).toBe('allowed')
+    expect(predictResponse([policy], {}, createRequest(pod({ namespace: 'lab' }))).verdict).toBe('denied')
   })
 
   test('returns an unknown verdict if an enforced override may match', () => {
@@ -171,7 +174,9 @@ describe('legacy matching', () => {
         validationFailureActionOverrides: [{ action: 'Enforce', namespaces: ['shop'] }],
       },
     )
-    expect(respond([policy], {}, createRequest(pod(), { isObjectKnown: false })).verdict).toBe('unknown')
+    expect(predictResponse([policy], {}, createRequest(pod(), { isObjectKnown: false })).verdict).toBe(
+      'unknown',
+    )
   })
 })
 
@@ -260,7 +265,7 @@ describe('CEL policies', () => {
 })
 
 describe('exceptions', () => {
-  const controllerWithExceptions = controller('--enablePolicyException=true')
+  const exceptionsEnabledDeployment = kyvernoDeployment('--enablePolicyException=true')
   const exception = (spec: object = {}): KubeObject =>
     createObject(
       'policies.kyverno.io/v1',
@@ -271,17 +276,17 @@ describe('exceptions', () => {
     )
 
   test.each<[string, readonly KubeObject[], string]>([
-    ['applies', [exception(), controllerWithExceptions], 'skip'],
-    ['is disabled', [exception(), controller()], 'fail'],
+    ['applies', [exception(), exceptionsEnabledDeployment], 'skip'],
+    ['is disabled', [exception(), kyvernoDeployment()], 'fail'],
     [
       'is in the wrong namespace',
-      [exception(), controller('--enablePolicyException', '--exceptionNamespace=ops')],
+      [exception(), kyvernoDeployment('--enablePolicyException', '--exceptionNamespace=ops')],
       'fail',
     ],
-    ['has expired', [exception({ expiresAt: '1969-01-01T00:00:00Z' }), controllerWithExceptions], 'fail'],
+    ['has expired', [exception({ expiresAt: '1969-01-01T00:00:00Z' }), exceptionsEnabledDeployment], 'fail'],
     [
       'does not match',
-      [exception({ matchConditions: [{ name: 'a', expression: 'false' }] }), controllerWithExceptions],
+      [exception({ matchConditions: [{ name: 'a', expression: 'false' }] }), exceptionsEnabledDeployment],
       'fail',
     ],
     ['may be disabled', [exception()], 'notEvaluated'],
@@ -296,7 +301,7 @@ describe('exceptions', () => {
     }
     const objects = [
       legacyPolicy(),
-      controllerWithExceptions,
+      exceptionsEnabledDeployment,
       createObject('kyverno.io/v2', 'PolicyException', 'web', { spec }, { namespace: 'shop' }),
     ]
     expect(evaluate(objects)).toMatchObject([{ outcome: 'skip', source: { kind: 'PolicyException' } }])
@@ -311,27 +316,27 @@ describe('the engine', () => {
     [{ excludeGroups: 'system:nodes, system:auth*' }, 'notMatched'],
     [{ excludeGroups: 'system:auth*', excludeUsernames: '!ada' }, 'fail'],
   ])('applies the ConfigMap settings %j to admission but not to audits', (data, outcome) => {
-    expect(evaluate([celPolicy(), config(data)])).toMatchObject([{ outcome }])
-    expect(evaluate([celPolicy(), config(data)], createRequest(pod()), { point: 'audit' })).toMatchObject([
-      { outcome: 'fail' },
-    ])
+    expect(evaluate([celPolicy(), kyvernoConfigMap(data)])).toMatchObject([{ outcome }])
+    expect(
+      evaluate([celPolicy(), kyvernoConfigMap(data)], createRequest(pod()), { enforcementPoint: 'audit' }),
+    ).toMatchObject([{ outcome: 'fail' }])
   })
 
   test('formats denials and warnings like Kyverno', () => {
-    expect(respond([celPolicy()]).denial?.message).toBe('Policy team failed: Add a team label.')
-    expect(respond([celPolicy({ validationActions: ['Warn'] })])).toEqual({
+    expect(predictResponse([celPolicy()]).denial?.message).toBe('Policy team failed: Add a team label.')
+    expect(predictResponse([celPolicy({ validationActions: ['Warn'] })])).toEqual({
       verdict: 'allowed',
       denial: null,
       warnings: ['Policy team failed: Add a team label.'],
     })
-    expect(respond([legacyPolicy()]).denial?.message).toBe(
+    expect(predictResponse([legacyPolicy()]).denial?.message).toBe(
       '\n\nresource Pod/shop/web was blocked due to the following policies \n\nteam:\n  check: Add a team label.\n',
     )
   })
 
   test('returns an unknown verdict if policies or the ConfigMap are unreadable', () => {
-    expect(respond([celPolicy()], { ValidatingPolicy: forbidden }).verdict).toBe('unknown')
-    expect(respond([celPolicy()], { ConfigMap: forbidden }).verdict).toBe('unknown')
+    expect(predictResponse([celPolicy()], { ValidatingPolicy: forbidden }).verdict).toBe('unknown')
+    expect(predictResponse([celPolicy()], { ConfigMap: forbidden }).verdict).toBe('unknown')
   })
 
   test.each([
@@ -357,7 +362,7 @@ describe('the engine', () => {
     const state = readEngines(
       createEngineTestCluster([
         legacyPolicy({ exclude }),
-        config({ resourceFilters: '[*/*,kube-system,*][Pod,ops,*]' }),
+        kyvernoConfigMap({ resourceFilters: '[*/*,kube-system,*][Pod,ops,*]' }),
       ]),
     )
     expect(

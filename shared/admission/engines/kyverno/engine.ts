@@ -27,7 +27,7 @@ function getReadiness(object: KubeObject): Readiness {
   }
 }
 
-const generatedPrefixes = new Map([
+const generatedNamePrefixes = new Map([
   ['ClusterPolicy', 'cpol'],
   ['ValidatingPolicy', 'vpol'],
   ['MutatingPolicy', 'mpol'],
@@ -36,7 +36,9 @@ const generatedPrefixes = new Map([
 const readKyvernoPolicy = memoizeByObject((resource: EngineResource): EnginePolicy => {
   const { kind, ref, object } = resource
   const checks = isLegacy(resource) ? readLegacyChecks(resource) : readCelChecks(resource)
-  const prefix = checks.some(({ rule }) => rule.language === 'cel') ? generatedPrefixes.get(kind) : undefined
+  const prefix = checks.some(({ rule }) => rule.language === 'cel')
+    ? generatedNamePrefixes.get(kind)
+    : undefined
   return {
     ...resource,
     engine: 'kyverno',
@@ -66,7 +68,7 @@ const formatCelMessage = (result: EngineResult): string =>
   `Policy ${result.policy.ref.name} ${result.outcome === 'fail' ? 'failed' : 'error'}: ${messageOf(result)}`
 
 /** Source: kyverno, pkg/webhooks/utils/block.go and pkg/webhooks/resource/vpol. */
-const respond: PolicyEngine['respond'] = (results, { kind, namespace, name }) => {
+const respond: PolicyEngine['buildResponse'] = (results, { kind, namespace, name }) => {
   const failed = results.filter(({ outcome }) => outcome === 'fail' || outcome === 'error')
   const denied = failed.filter(({ actions }) => actions.includes('Deny'))
   const warnings = failed
@@ -84,28 +86,28 @@ const respond: PolicyEngine['respond'] = (results, { kind, namespace, name }) =>
     ([policy, rules]) =>
       [policy, Object.fromEntries(rules.map(result => [result.ruleName ?? '', messageOf(result)]))] as const,
   )
-  const list = printYaml(Object.fromEntries(byPolicy))
-  const message = `\n\nresource ${kind.kind}/${namespace}/${name} was blocked due to the following policies \n\n${list}`
+  const denialsYaml = printYaml(Object.fromEntries(byPolicy))
+  const message = `\n\nresource ${kind.kind}/${namespace}/${name} was blocked due to the following policies \n\n${denialsYaml}`
   return { denial: { code: 400, message }, warnings }
 }
 
 export const kyverno: PolicyEngine = {
   id: 'kyverno',
   name: 'Kyverno',
-  owns: ({ group, kind }) =>
+  ownsResource: ({ group, kind }) =>
     group === 'kyverno.io'
       ? legacyKinds.includes(kind)
       : group === 'policies.kyverno.io' && (kind === 'PolicyException' || celKinds.has(getBaseKind(kind))),
   ownsWebhook: ({ configuration }) =>
     /^kyverno-resource-(validating|mutating)-webhook-cfg/.test(configuration),
-  respond,
+  buildResponse: respond,
   read: (objects, source, isOffline) => {
     const getNamespace = once(() => findKyvernoNamespace(source))
-    const getExceptionCheck = once(() => readExceptionFlags(source, getNamespace()))
+    const getExceptionFilter = once(() => readExceptionFlags(source, getNamespace()))
     const getConfig = once(() => readConfig(source, getNamespace()))
     const exceptions = objects
       .filter(({ kind }) => kind === 'PolicyException')
-      .map(resource => readException(resource, isOffline || getExceptionCheck()(resource.ref.namespace)))
+      .map(resource => readException(resource, isOffline || getExceptionFilter()(resource.ref.namespace)))
     const policies = objects
       .filter(({ kind }) => kind !== 'PolicyException')
       .map(resource => {
@@ -118,8 +120,9 @@ export const kyverno: PolicyEngine = {
       policies,
       exceptions,
       // Background scans ignore the resource filters by default.
-      filter: (_check, point) => (point === 'admission' ? getConfig().filter : matchAll),
-      exemptions: () => getConfig().exemptions,
+      filter: (_check, enforcementPoint) =>
+        enforcementPoint === 'admission' ? getConfig().filter : matchAll,
+      getExemptions: () => getConfig().exemptions,
       expansions: [],
       inventory: () => ({ json: '{}', hasSecrets: false }),
     }

@@ -1,9 +1,9 @@
 /** Kyverno PolicyExceptions, in the legacy `kyverno.io` group and in `policies.kyverno.io`. */
 import { at, fieldsOf, isSet, listAt, matchesName, stringsOf, textAt, timeAt } from '#shared/kube/index.ts'
-import type { EngineContext, EngineException, EngineResource, Outcome } from '../model.ts'
+import type { CheckOutcome, EngineContext, EngineException, EngineResource } from '../model.ts'
 import { memoizeByObject, notEvaluated } from '../outcomes.ts'
 import { readMatch } from './match.ts'
-import { type Allowances, compileProgram, runProgram } from './program.ts'
+import { type AllowLists, compileProgram, runProgram } from './program.ts'
 import { isLegacy } from './spec.ts'
 
 export function readException(resource: EngineResource, isEnabled: boolean | null): EngineException {
@@ -35,7 +35,7 @@ const compileConditions = memoizeByObject(({ object }: EngineResource) =>
 )
 
 /** Whether the exception exempts the request from the rule. Null if that cannot be determined. */
-function applies(exception: EngineException, ruleName: string, context: EngineContext): boolean | null {
+function isExempt(exception: EngineException, ruleName: string, context: EngineContext): boolean | null {
   const { object, expiresAt, isEnabled } = exception
   if (isEnabled === false || (expiresAt !== null && expiresAt <= context.cluster.now)) return false
   if (!isLegacy(exception)) {
@@ -52,7 +52,7 @@ function applies(exception: EngineException, ruleName: string, context: EngineCo
     )
   )
     return false
-  const mismatch = getMatcher(exception)(context.subject)
+  const mismatch = getMatcher(exception)(context.matchInput)
   if (mismatch?.type === 'no') return false
   return mismatch !== null || isSet(object, 'spec', 'conditions') || isSet(object, 'spec', 'podSecurity')
     ? null
@@ -63,13 +63,13 @@ function applies(exception: EngineException, ruleName: string, context: EngineCo
 export function withExceptions(
   context: EngineContext,
   ruleName: string,
-  run: (allowances: Allowances) => Outcome,
-): Outcome {
+  runRule: (allowances: AllowLists) => CheckOutcome,
+): CheckOutcome {
   const allowedImages: string[] = []
   const allowedValues: string[] = []
   let uncertainException: EngineException | undefined
   for (const exception of context.policy.exceptions) {
-    const result = applies(exception, ruleName, context)
+    const result = isExempt(exception, ruleName, context)
     if (result === null) uncertainException ??= exception
     if (result !== true) continue
     const { kind, ref, object } = exception
@@ -85,7 +85,7 @@ export function withExceptions(
     allowedImages.push(...images)
     allowedValues.push(...values)
   }
-  const outcome = run({ allowedImages, allowedValues })
+  const outcome = runRule({ allowedImages, allowedValues })
   const hasEffect = outcome.outcome === 'fail' || outcome.outcome === 'error' || outcome.object !== undefined
   if (uncertainException === undefined || !hasEffect) return outcome
   const { namespace, name } = uncertainException.ref

@@ -1,30 +1,30 @@
 /** Reads Kyverno's ClusterPolicy, Policy and cleanup policies. Only `validate.cel` is evaluated. */
 
-import { operations, type Rule } from '#shared/admission/model/rules.ts'
+import { allOperations, type Rule } from '#shared/admission/model/rules.ts'
 import { once } from '#shared/async/index.ts'
 import {
   at,
   type Fields,
   fieldsOf,
   findObject,
+  guessResourceName,
   isSet,
   listAt,
   listOf,
   matchesName,
   objectOf,
   parseApiVersion,
-  resourceOfKind,
   stringsOf,
   textAt,
 } from '#shared/kube/index.ts'
 import { allOf } from '../matcher.ts'
 import type {
+  CheckOutcome,
   EngineAction,
   EngineCheck,
   EngineContext,
   EngineResource,
   EngineRule,
-  Outcome,
 } from '../model.ts'
 import {
   compileAsNative,
@@ -33,7 +33,7 @@ import {
   notEvaluated,
   readExpressions,
 } from '../outcomes.ts'
-import { type Controller, getLegacyAutogenTargets, rewriteLegacyRule } from './autogen.ts'
+import { type AutogenTarget, getLegacyAutogenTargets, rewriteLegacyRule } from './autogen.ts'
 import { withExceptions } from './exceptions.ts'
 import {
   getFilters,
@@ -63,14 +63,14 @@ function readCheck(
   type: EngineRule['type'],
 ): EngineCheck {
   const spec = fieldsOf(policy.object.spec)
-  const controllers = type === 'delete' ? [] : getLegacyAutogenTargets(policy.object, rawRule)
+  const autogenTargets = type === 'delete' ? [] : getLegacyAutogenTargets(policy.object, rawRule)
   const cel = at(rawRule, 'validate', 'cel')
   const rule: EngineRule = {
     name: textAt(rawRule, 'name'),
     field,
     type,
     language: cel ? 'cel' : 'other',
-    autogen: controllers.map(({ kind }) => kind),
+    autogen: autogenTargets.map(({ kind }) => kind),
     expressions: [
       ...readExpressions('condition', `${field}.celPreconditions`, rawRule.celPreconditions),
       ...readExpressions('variable', `${field}.validate.cel.variables`, at(cel, 'variables')),
@@ -78,7 +78,7 @@ function readCheck(
     ],
   }
   const evaluator = createEvaluator(policy, rawRule, rule)
-  const autogenVariants = controllers.map(target => ({
+  const autogenVariants = autogenTargets.map(target => ({
     target,
     getEvaluator: once(() => createEvaluator(policy, rewriteLegacyRule(rawRule, target), rule)),
   }))
@@ -89,11 +89,11 @@ function readCheck(
     rule,
     binding: null,
     actions: getActions(type, failureAction || textAt(spec, 'validationFailureAction'), spec),
-    resources: toResourceRules(rawRule, type, controllers),
+    resources: toResourceRules(rawRule, type, autogenTargets),
     namespaces: [...getOwnNamespaceConditions(policy), ...getNamespaceScope(rawRule, field)],
     webhook: getWebhook(policy, rawRule, type),
     evaluate: context => {
-      if (context.point === 'audit' && spec.background === false)
+      if (context.enforcementPoint === 'audit' && spec.background === false)
         return [
           {
             outcome: 'notMatched',
@@ -139,13 +139,14 @@ function getWebhook(
 function toResourceRules(
   rule: Fields,
   type: EngineRule['type'],
-  controllers: readonly Controller[],
+  autogenTargets: readonly AutogenTarget[],
 ): readonly Rule[] {
-  const defaults = type === 'mutate' || type === 'verifyImages' ? ['CREATE', 'UPDATE'] : operations
+  const defaultOperations =
+    type === 'mutate' || type === 'verifyImages' ? ['CREATE', 'UPDATE'] : allOperations
   return getFilters(rule.match).flatMap(({ resources }) => {
     const listedOperations = stringsOf(at(resources, 'operations'))
     const createRule = (group: string, version: string, resource: string): Rule => ({
-      operations: listedOperations.length > 0 ? listedOperations : defaults,
+      operations: listedOperations.length > 0 ? listedOperations : defaultOperations,
       apiGroups: [group],
       apiVersions: [version],
       resources: [resource],
@@ -155,21 +156,21 @@ function toResourceRules(
     return stringsOf(at(resources, 'kinds'))
       .map(parseKind)
       .flatMap(({ group, version, kind, subresource }) => {
-        const resource = /[*?]/.test(kind) ? '*' : resourceOfKind(kind)
+        const resource = /[*?]/.test(kind) ? '*' : guessResourceName(kind)
         const baseRule = createRule(
           group,
           version,
           subresource === '' ? resource : `${resource}/${subresource}`,
         )
         return kind === 'Pod'
-          ? [baseRule, ...controllers.map(item => createRule(item.group, 'v1', item.resource))]
+          ? [baseRule, ...autogenTargets.map(item => createRule(item.group, 'v1', item.resource))]
           : [baseRule]
       })
   })
 }
 
 /** Evaluates either the original rule or its autogen copy for one Pod controller. */
-type RuleEvaluator = (context: EngineContext) => Outcome
+type RuleEvaluator = (context: EngineContext) => CheckOutcome
 
 function createEvaluator(policy: EngineResource, rawRule: Fields, rule: EngineRule): RuleEvaluator {
   const { field } = rule
@@ -185,7 +186,7 @@ function createEvaluator(policy: EngineResource, rawRule: Fields, rule: EngineRu
       : () =>
           notEvaluated('The rule matches, but Gatehouse evaluates only Kyverno rules that use CEL.', field)
   return context => {
-    const mismatch = matcher(context.subject)
+    const mismatch = matcher(context.matchInput)
     if (mismatch?.type === 'no') return { ...mismatchToOutcome(mismatch), ruleName }
     const outcome =
       mismatch === null ? withExceptions(context, ruleName, () => run(context)) : mismatchToOutcome(mismatch)
@@ -196,8 +197,8 @@ function createEvaluator(policy: EngineResource, rawRule: Fields, rule: EngineRu
 function getActionOverrides(
   rawRule: Fields,
   { type }: EngineRule,
-  { policy, subject }: EngineContext,
-): Pick<Outcome, 'actions' | 'uncertainty'> {
+  { policy, matchInput }: EngineContext,
+): Pick<CheckOutcome, 'actions' | 'uncertainty'> {
   const spec = fieldsOf(policy.object.spec)
   const ruleOverrides = listAt(rawRule, 'validate', 'failureActionOverrides')
   for (const override of ruleOverrides.length > 0
@@ -206,7 +207,7 @@ function getActionOverrides(
     const { action, namespaces, namespaceSelector } = fieldsOf(override)
     if (
       namespaces
-        ? !stringsOf(namespaces).some(item => matchesName(item, subject.namespace))
+        ? !stringsOf(namespaces).some(item => matchesName(item, matchInput.namespace))
         : !namespaceSelector
     )
       continue
@@ -214,8 +215,8 @@ function getActionOverrides(
       ? testWildcardSelector(
           'failureActionOverrides',
           namespaceSelector,
-          subject.namespaceLabels(),
-          `namespace ${subject.namespace}`,
+          matchInput.namespaceLabels(),
+          `namespace ${matchInput.namespace}`,
         )
       : null
     if (mismatch === null) return { actions: getActions(type, String(action), spec) }
@@ -229,7 +230,7 @@ function createCelRunner(
   { object }: EngineResource,
   rule: Fields,
   field: string,
-): (context: EngineContext) => Outcome {
+): (context: EngineContext) => CheckOutcome {
   const cel = fieldsOf(at(rule, 'validate', 'cel'))
   const getProgram = once(() =>
     compileAsNative({

@@ -12,17 +12,17 @@ import {
   listAt,
   listOf,
   matchesName,
+  stringMapAt,
   stringOf,
   stringsOf,
   textAt,
-  textsAt,
 } from '#shared/kube/index.ts'
 import {
   allOf,
   anyOf,
   labelsOf,
   type Matcher,
-  type MatchSubject,
+  type MatchInput,
   type Mismatch,
   matchAll,
   matchObject,
@@ -73,11 +73,11 @@ export function getFilters(block: unknown): readonly Fields[] {
 export const kindsOf = (block: unknown): readonly string[] =>
   getFilters(block).flatMap(filter => stringsOf(at(filter, 'resources', 'kinds')))
 
-function mapFilters<Part>(
+function mapFilters<Result>(
   block: unknown,
   field: string,
-  read: (filter: Fields, field: string) => Part,
-): readonly Part[] {
+  read: (filter: Fields, field: string) => Result,
+): readonly Result[] {
   const key = ['any', 'all'].find(name => listAt(block, name).length > 0)
   return getFilters(block).map((filter, index) => read(filter, key ? `${field}.${key}[${index}]` : field))
 }
@@ -95,11 +95,11 @@ export function readExclude(block: unknown, field: string): Matcher {
 }
 
 function readFilter(filter: Fields, field: string, matchesWithoutUser: boolean): Matcher {
-  const criteria = [
+  const matchers = [
     ...createResourceMatchers(fieldsOf(filter.resources), `${field}.resources`),
     ...createUserMatchers(filter, field, matchesWithoutUser),
   ]
-  return criteria.length === 0 ? () => noMatch(field, `${field} is empty.`) : allOf(criteria)
+  return matchers.length === 0 ? () => noMatch(field, `${field} is empty.`) : allOf(matchers)
 }
 
 function createKindMatcher(kinds: readonly string[], field: string): Matcher {
@@ -117,10 +117,10 @@ function createKindMatcher(kinds: readonly string[], field: string): Matcher {
 }
 
 function createResourceMatchers(resources: Fields, path: string): readonly Matcher[] {
-  const criteria: Matcher[] = []
+  const matchers: Matcher[] = []
   const add = (key: string, createMatcher: (values: readonly string[], field: string) => Matcher): void => {
     const values = stringsOf(key === 'name' ? [resources.name || null] : resources[key])
-    if (values.length > 0) criteria.push(createMatcher(values, `${path}.${key}`))
+    if (values.length > 0) matchers.push(createMatcher(values, `${path}.${key}`))
   }
   add('kinds', createKindMatcher)
   add(
@@ -144,18 +144,18 @@ function createResourceMatchers(resources: Fields, path: string): readonly Match
         return values.some(item => matchesName(item, name)) ? null : notListed(field, values, name)
       }),
     )
-  const annotations = Object.entries(textsAt(resources, 'annotations') ?? {})
+  const annotations = Object.entries(stringMapAt(resources, 'annotations') ?? {})
   if (annotations.length > 0) {
     const field = `${path}.annotations`
-    criteria.push(
+    matchers.push(
       matchObject(field, object =>
-        testPairs(field, annotations, textsAt(object, 'metadata', 'annotations') ?? {}, 'the object'),
+        testKeyValues(field, annotations, stringMapAt(object, 'metadata', 'annotations') ?? {}, 'the object'),
       ),
     )
   }
   if (isMapping(resources.selector)) {
     const field = `${path}.selector`
-    criteria.push(
+    matchers.push(
       matchObject(field, object =>
         testWildcardSelector(field, resources.selector, labelsOf(object), 'the object'),
       ),
@@ -163,7 +163,7 @@ function createResourceMatchers(resources: Fields, path: string): readonly Match
   }
   if (isMapping(resources.namespaceSelector)) {
     const field = `${path}.namespaceSelector`
-    criteria.push(({ isNamespace, namespace, namespaceLabels }) =>
+    matchers.push(({ isNamespace, namespace, namespaceLabels }) =>
       isNamespace
         ? noMatch(field, `${field} never matches a Namespace.`)
         : testWildcardSelector(
@@ -174,20 +174,22 @@ function createResourceMatchers(resources: Fields, path: string): readonly Match
           ),
     )
   }
-  return criteria
+  return matchers
 }
 
-function testPairs(
+function testKeyValues(
   field: string,
   pairs: readonly (readonly [string, string])[],
   actual: Labels,
-  owner: string,
+  targetLabel: string,
 ): Mismatch | null {
   const entries = Object.entries(actual)
   const unmet = pairs.find(
     ([key, value]) => !entries.some(entry => matchesName(key, entry[0]) && matchesName(value, entry[1])),
   )
-  return unmet === undefined ? null : noMatch(field, `${field} (${unmet.join('=')}) does not match ${owner}.`)
+  return unmet === undefined
+    ? null
+    : noMatch(field, `${field} (${unmet.join('=')}) does not match ${targetLabel}.`)
 }
 
 /** Kyverno allows wildcards in the keys and values of `matchLabels`. */
@@ -195,12 +197,17 @@ export function testWildcardSelector(
   field: string,
   selector: unknown,
   labels: Labels | null,
-  owner: string,
+  targetLabel: string,
 ): Mismatch | null {
-  if (labels === null) return testSelector(field, readSelector(selector), null, owner)
+  if (labels === null) return testSelector(field, readSelector(selector), null, targetLabel)
   return (
-    testPairs(field, Object.entries(textsAt(selector, 'matchLabels') ?? {}), labels, owner) ??
-    testSelector(field, readSelector({ matchExpressions: at(selector, 'matchExpressions') }), labels, owner)
+    testKeyValues(field, Object.entries(stringMapAt(selector, 'matchLabels') ?? {}), labels, targetLabel) ??
+    testSelector(
+      field,
+      readSelector({ matchExpressions: at(selector, 'matchExpressions') }),
+      labels,
+      targetLabel,
+    )
   )
 }
 
@@ -221,12 +228,12 @@ function createUserMatchers(filter: Fields, path: string, matchesWithoutUser: bo
     .map(key => {
       const field = `${path}.${key}`
       const values = listOf(filter[key])
-      return (subject: MatchSubject) => {
-        const { user } = subject.request
+      return (input: MatchInput) => {
+        const { user } = input.request
         const mismatch = noMatch(field, `${field} does not match user ${user.username}.`)
         if (user.username === '' && user.groups.length === 0) return matchesWithoutUser ? null : mismatch
         if (key === 'subjects') return values.some(item => matchesSubject(item, user)) ? null : mismatch
-        const roles = subject.roles()
+        const roles = input.roles()
         if (roles === null) return unknownMatch(field, 'RoleBindings that could not be read')
         return roles[key].some(role => values.includes(role)) ? null : mismatch
       }
@@ -245,17 +252,17 @@ function toNamespaceConditions(
   // Kyverno's namespaceSelector never matches a Namespace.
   if (isNamespace && isMapping(at(resources, 'namespaceSelector')))
     return [{ type: 'any', field: `${field}.resources.namespaceSelector`, alternatives: [] }]
-  const [selector, ...lists] = getNamespaceFields(isNamespace)
-  const requirements = readSelector(at(resources, selector)).requirements.map(item =>
+  const [selectorKey, ...nameKeys] = getNamespaceFields(isNamespace)
+  const requirements = readSelector(at(resources, selectorKey)).requirements.map(item =>
     item.operator === '=' && item.values[0] === '*'
       ? { key: item.key, operator: 'Exists', values: [] }
       : item,
   )
   return [
-    ...lists.flatMap(key =>
+    ...nameKeys.flatMap(key =>
       toNameConditions(`${field}.resources.${key}`, stringsOf([at(resources, key) || null].flat())),
     ),
-    ...toSelectorConditions(`${field}.resources.${selector}`, { requirements }),
+    ...toSelectorConditions(`${field}.resources.${selectorKey}`, { requirements }),
   ]
 }
 
@@ -288,16 +295,16 @@ export function getNamespaceScope({ match, exclude }: Fields, field: string): re
   const included = mapFilters(match, `${field}.match`, (filter, path) =>
     toNamespaceConditions(filter, path, isNamespace),
   )
-  const isAny = listAt(match, 'any').length > 1
-  const conditions: NamespaceCondition[] = isAny ? [] : included.flat()
-  if (isAny && included.every(item => item.length > 0))
+  const isAnyMatch = listAt(match, 'any').length > 1
+  const conditions: NamespaceCondition[] = isAnyMatch ? [] : included.flat()
+  if (isAnyMatch && included.every(item => item.length > 0))
     conditions.push({ type: 'any', field: `${field}.match.any`, alternatives: included })
   const excluded = mapFilters(exclude, `${field}.exclude`, (filter, path) =>
     isNamespaceWide(filter, kinds, isNamespace) ? toNamespaceConditions(filter, path, isNamespace) : [],
   )
-  const isAll = listAt(exclude, 'any').length === 0
-  if (isAll && excluded.some(item => item.length === 0)) return conditions
-  for (const group of isAll ? [excluded.flat()] : excluded) {
+  const isAllExclude = listAt(exclude, 'any').length === 0
+  if (isAllExclude && excluded.some(item => item.length === 0)) return conditions
+  for (const group of isAllExclude ? [excluded.flat()] : excluded) {
     const [first] = group
     if (first === undefined) continue
     conditions.push(

@@ -5,16 +5,16 @@ import type { PolicyExpressions } from '#shared/admission/evaluation/compiled.ts
 import {
   type EvaluationContext,
   evaluateConditions,
-  TracedGroup,
+  TracingEvaluator,
 } from '#shared/admission/evaluation/evaluate.ts'
 import { mutate } from '#shared/admission/evaluation/mutation.ts'
 import { hiddenText } from '#shared/admission/evaluation/redaction.ts'
 import { type Policy, readPolicy } from '#shared/admission/model/policies.ts'
-import { goJson } from '#shared/apiserver/go/index.ts'
+import { toGoJson } from '#shared/apiserver/go/index.ts'
 import type { ExpressionTrace } from '#shared/apiserver/request/types.ts'
-import type { Compiled } from '#shared/cel/index.ts'
+import type { CompiledExpression } from '#shared/cel/index.ts'
 import {
-  budgets,
+  costBudgets,
   createKyvernoValues,
   type KyvernoHost,
   kyvernoDialects,
@@ -28,30 +28,30 @@ import {
   itemsOf,
   parseApiVersion,
 } from '#shared/kube/index.ts'
-import type { EngineContext, Outcome } from '../model.ts'
+import type { CheckOutcome, EngineContext } from '../model.ts'
 import {
   createCelContext,
   engineMinorVersion,
   notEvaluated,
-  objectRequired,
-  unknownInput,
+  objectRequiredOutcome,
+  unknownInputOutcome,
 } from '../outcomes.ts'
 
 export interface Program extends PolicyExpressions {
   readonly type: 'validate' | 'mutate'
   readonly policy: Policy
   /** The first expression that does not compile. */
-  readonly problem: { readonly field: string; readonly compiled: Compiled } | undefined
+  readonly compileError: { readonly field: string; readonly compiled: CompiledExpression } | undefined
 }
 
-export type Allowances = Pick<KyvernoHost, 'allowedImages' | 'allowedValues'>
+export type AllowLists = Pick<KyvernoHost, 'allowedImages' | 'allowedValues'>
 
-const programs = new LRUCache<string, Program>({ max: 4000 })
+const programCache = new LRUCache<string, Program>({ max: 4000 })
 
 export function compileProgram(spec: Fields, type: Program['type']): Program {
-  const key = `${type} ${goJson(spec)}`
-  const program = programs.get(key) ?? compile(spec, type)
-  programs.set(key, program)
+  const key = `${type} ${toGoJson(spec)}`
+  const program = programCache.get(key) ?? compile(spec, type)
+  programCache.set(key, program)
   return program
 }
 
@@ -65,9 +65,9 @@ function compile(spec: Fields, type: Program['type']): Program {
     hasParams: false,
     dialect: kyvernoDialects[type],
   })
-  let problem: Program['problem']
-  const recordIssues = (field: string, compiled: Compiled): Compiled => {
-    if (compiled.issues.length > 0) problem ??= { field, compiled }
+  let compileError: Program['compileError']
+  const recordIssues = (field: string, compiled: CompiledExpression): CompiledExpression => {
+    if (compiled.issues.length > 0) compileError ??= { field, compiled }
     return compiled
   }
   for (const [index, { name, expression }] of policy.variables.entries())
@@ -84,7 +84,7 @@ function compile(spec: Fields, type: Program['type']): Program {
     validations: policy.validations.map(({ expression }, index) =>
       recordIssues(`spec.validations[${index}].expression`, compiler.compile('validation', expression)),
     ),
-    messages: policy.validations.map(({ messageExpression }, index) =>
+    messageExpressions: policy.validations.map(({ messageExpression }, index) =>
       messageExpression === ''
         ? null
         : recordIssues(
@@ -99,13 +99,16 @@ function compile(spec: Fields, type: Program['type']): Program {
       ),
     ),
   }
-  return { ...expressions, type, policy, problem }
+  return { ...expressions, type, policy, compileError }
 }
 
 /** Stops an evaluation that needs data that Gatehouse does not have. */
 class MissingDataError extends Error {}
 
-function createHost({ cluster, images, point, policy }: EngineContext, allowances: Allowances): KyvernoHost {
+function createHost(
+  { cluster, images, enforcementPoint, policy }: EngineContext,
+  allowLists: AllowLists,
+): KyvernoHost {
   const resolveKind = (apiVersion: string, resource: string, namespace: string): GroupVersionKind => {
     const { group, version } = parseApiVersion(apiVersion)
     const info = cluster.served.resources.find(
@@ -113,14 +116,14 @@ function createHost({ cluster, images, point, policy }: EngineContext, allowance
     )
     if (info === undefined)
       throw new MissingDataError(`The policy reads ${resource}, which Gatehouse cannot find.`)
-    if (info.kind === 'Secret' && point !== 'test')
+    if (info.kind === 'Secret' && enforcementPoint !== 'test')
       throw new MissingDataError('The policy reads Secrets, which Gatehouse does not load.')
     if (policy.kind.startsWith('Namespaced') && namespace !== policy.ref.namespace)
       throw new MissingDataError('The namespaced policy reads resources outside its namespace.')
     return { group, version, kind: info.kind }
   }
   return {
-    ...allowances,
+    ...allowLists,
     now: cluster.now,
     get: (apiVersion, resource, namespace, name) => {
       const lookup = findObject(cluster, resolveKind(apiVersion, resource, namespace), namespace, name)
@@ -141,17 +144,18 @@ function createHost({ cluster, images, point, policy }: EngineContext, allowance
   }
 }
 
-export function runProgram(program: Program, context: EngineContext, allowances: Allowances): Outcome {
+export function runProgram(program: Program, context: EngineContext, allowLists: AllowLists): CheckOutcome {
   const base = createCelContext(context, program.variables)
-  const input = {
+  const celContext = {
     ...base,
-    input: { ...base.input, extras: createKyvernoValues(createHost(context, allowances)) },
+    input: { ...base.input, extras: createKyvernoValues(createHost(context, allowLists)) },
   }
   const expressions: ExpressionTrace[] = []
   try {
     const run = program.type === 'validate' ? runValidations : runMutations
     const outcome =
-      checkConditions(program, input, context, expressions) ?? run(program, input, context, expressions)
+      checkConditions(program, celContext, context, expressions) ??
+      run(program, celContext, context, expressions)
     return { ...outcome, expressions }
   } catch (error) {
     if (!(error instanceof MissingDataError)) throw error
@@ -161,32 +165,32 @@ export function runProgram(program: Program, context: EngineContext, allowances:
 
 function checkConditions(
   program: Program,
-  input: EvaluationContext,
+  celContext: EvaluationContext,
   context: EngineContext,
   traces: ExpressionTrace[],
-): Outcome | null {
-  const { policy, problem } = program
+): CheckOutcome | null {
+  const { policy, compileError } = program
   const result = evaluateConditions(
     policy.matchConditions,
     program.matchConditions,
-    input,
+    celContext,
     'spec.matchConditions',
   )
   traces.push(...result.expressions)
   const field = result.type === 'true' ? '' : `spec.matchConditions[${result.index}].expression`
   if (result.type === 'false')
     return { outcome: 'skip', field, reason: `Match condition ${result.name} is false.` }
-  if (problem !== undefined) {
-    const { compiled } = problem
-    if (compiled.expr === undefined) return toErrorOutcome(compiled.message, problem.field, compiled)
+  if (compileError !== undefined) {
+    const { compiled } = compileError
+    if (compiled.expr === undefined) return toErrorOutcome(compiled.message, compileError.field, compiled)
     // Kyverno has libraries that Gatehouse lacks, such as http and globalContext.
     return notEvaluated(
-      `Gatehouse cannot compile ${problem.field}: ${compiled.issues[0]?.message}.`,
-      problem.field,
+      `Gatehouse cannot compile ${compileError.field}: ${compiled.issues[0]?.message}.`,
+      compileError.field,
     )
   }
   if (result.type === 'true') return null
-  if (result.type === 'unknown') return unknownInput(result.reason, field, context)
+  if (result.type === 'unknown') return unknownInputOutcome(result.reason, field, context)
   if (program.type === 'validate' && policy.failurePolicy.value === 'Ignore')
     return {
       outcome: 'skip',
@@ -202,7 +206,7 @@ function checkConditions(
 }
 
 /** Kyverno reports CEL's error without the API server's wrapping. */
-function unwrapError(message: string, compiled: Compiled | undefined): string {
+function unwrapError(message: string, compiled: CompiledExpression | undefined): string {
   return message
     .replace(`expression '${compiled?.source}' resulted in error: `, '')
     .replace(/composited variable "\w+" fails to evaluate: /g, '')
@@ -211,9 +215,9 @@ function unwrapError(message: string, compiled: Compiled | undefined): string {
 function toErrorOutcome(
   message: string,
   field: string,
-  compiled: Compiled | undefined,
+  compiled: CompiledExpression | undefined,
   prefix = 'error: ',
-): Outcome {
+): CheckOutcome {
   // Kyverno does not apply the API server's cost limits.
   if (/cost limit exceeded|out of cost budget/.test(message))
     return notEvaluated('The expression exceeds Gatehouse’s cost limit.', field)
@@ -224,23 +228,23 @@ function toErrorOutcome(
 /** Stops at the first validation that fails. */
 function runValidations(
   program: Program,
-  input: EvaluationContext,
+  celContext: EvaluationContext,
   context: EngineContext,
   traces: ExpressionTrace[],
-): Outcome {
-  const group = new TracedGroup(input, budgets.validations)
+): CheckOutcome {
+  const evaluator = new TracingEvaluator(celContext, costBudgets.validations)
   for (const [index, compiled] of program.validations.entries()) {
     const field = `spec.validations[${index}].expression`
-    const result = group.evaluate(compiled, field)
+    const result = evaluator.evaluate(compiled, field)
     traces.push(result.trace)
-    if (result.type === 'unknown') return unknownInput(result.reason, field, context)
+    if (result.type === 'unknown') return unknownInputOutcome(result.reason, field, context)
     const evidence = result.evidence && { evidence: [result.evidence] }
     if (result.type !== 'value') return { ...toErrorOutcome(result.message, field, compiled), ...evidence }
     if (result.value === true) continue
     let message = program.policy.validations[index]?.message ?? ''
-    const expression = program.messages[index]
+    const expression = program.messageExpressions[index]
     if (expression) {
-      const messageResult = group.evaluate(expression, `spec.validations[${index}].messageExpression`)
+      const messageResult = evaluator.evaluate(expression, `spec.validations[${index}].messageExpression`)
       traces.push(messageResult.trace)
       if (messageResult.type === 'value')
         message = messageResult.isHidden ? hiddenText : String(messageResult.value)
@@ -255,11 +259,11 @@ function runValidations(
 
 function runMutations(
   program: Program,
-  input: EvaluationContext,
+  celContext: EvaluationContext,
   { request, cluster }: EngineContext,
   traces: ExpressionTrace[],
-): Outcome {
-  if (!request.isObjectKnown) return objectRequired('spec.mutations')
+): CheckOutcome {
+  if (!request.isObjectKnown) return objectRequiredOutcome('spec.mutations')
   let { object } = request
   if (object === null)
     return { outcome: 'skip', field: 'spec.mutations', reason: 'The request has no object to mutate.' }
@@ -271,7 +275,7 @@ function runMutations(
     const schema = lookup?.state === 'known' ? lookup : ({ state: 'loading' } as const)
     const result = mutate(
       { compiled, patchType, field, object, schema },
-      { ...input, input: { ...input.input, object } },
+      { ...celContext, input: { ...celContext.input, object } },
     )
     if (result.expression !== null) traces.push(result.expression)
     if (result.type === 'unknown')

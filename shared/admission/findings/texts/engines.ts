@@ -1,6 +1,6 @@
 import type { CheckText } from './text.ts'
 
-export const engineTexts = {
+export const policyEngineTexts = {
   'engine-policy-not-ready': {
     severity: 'medium',
     title: 'Policy is not ready',
@@ -71,5 +71,5 @@ export const engineTexts = {
 
 /** Whether a finding is about Kyverno or Gatekeeper. */
 export function isEngineFinding({ id }: { readonly id: string }): boolean {
-  return Object.hasOwn(engineTexts, id)
+  return Object.hasOwn(policyEngineTexts, id)
 }

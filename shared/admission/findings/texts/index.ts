@@ -1,15 +1,15 @@
 import type { FindingId, OptionalFindingId } from '../ids.ts'
 import { connectivityTexts } from './connectivity.ts'
-import { engineTexts } from './engines.ts'
-import { optionalTexts } from './optional.ts'
+import { policyEngineTexts } from './engines.ts'
+import { optionalCheckTexts } from './optional.ts'
 import { policyTexts } from './policies.ts'
-import { reachTexts } from './reach.ts'
+import { matchingCheckTexts } from './reach.ts'
 import type { CheckText } from './text.ts'
 
 export const checkTexts: Readonly<Record<FindingId | OptionalFindingId, CheckText>> = {
   ...connectivityTexts,
-  ...reachTexts,
+  ...matchingCheckTexts,
   ...policyTexts,
-  ...engineTexts,
-  ...optionalTexts,
+  ...policyEngineTexts,
+  ...optionalCheckTexts,
 }

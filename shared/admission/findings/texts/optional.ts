@@ -1,7 +1,7 @@
 import type { OptionalFindingId } from '../ids.ts'
 import type { CheckText } from './text.ts'
 
-export const optionalTexts: Readonly<Record<OptionalFindingId, CheckText>> = {
+export const optionalCheckTexts: Readonly<Record<OptionalFindingId, CheckText>> = {
   'rbac-escalation': {
     severity: 'medium',
     title: 'Subject can become cluster admin',

@@ -1,7 +1,7 @@
 import type { CheckText } from './text.ts'
 
 /** Text for the availability, rule and selector checks. The keys are public, stable finding IDs. */
-export const reachTexts = {
+export const matchingCheckTexts = {
   'webhook-deadlock': {
     severity: 'high',
     title: 'Webhook blocks its own Pods',

@@ -16,8 +16,8 @@ export function createFields(fields: Readonly<Record<string, Value | undefined>>
   return result
 }
 
-const toMetricIdentifier = (source: Fields, selector = 'selector'): Fields =>
-  createFields({ name: stringOf(source.metricName), selector: source[selector] })
+const toMetricIdentifier = (source: Fields, selectorKey = 'selector'): Fields =>
+  createFields({ name: stringOf(source.metricName), selector: source[selectorKey] })
 const isZeroQuantity = (quantity: Value | undefined): boolean =>
   quantity === undefined || parseQuantity(stringOf(quantity))?.unscaled === 0n
 
@@ -89,37 +89,37 @@ export const statusToV2: MetricConverters = {
 const getOrEmpty = (fields: Fields, name: string): Fields => getChild(fields, name) ?? emptyFields()
 
 /** In v1, spec field names start with `target` and status field names with `current`. */
-const createV1Converters = (part: 'target' | 'current'): MetricConverters => {
-  const getValue = (fields: Fields): Value | undefined => getOrEmpty(fields, part).value
-  const getAverage = (fields: Fields): Value | undefined => getOrEmpty(fields, part).averageValue
+const createV1Converters = (prefix: 'target' | 'current'): MetricConverters => {
+  const getValue = (fields: Fields): Value | undefined => getOrEmpty(fields, prefix).value
+  const getAverage = (fields: Fields): Value | undefined => getOrEmpty(fields, prefix).averageValue
   return {
     object: fields =>
       createFields({
         target: fields.describedObject,
         metricName: getOrEmpty(fields, 'metric').name,
-        [`${part}Value`]: getValue(fields),
+        [`${prefix}Value`]: getValue(fields),
         selector: getOrEmpty(fields, 'metric').selector,
         averageValue: getAverage(fields),
       }),
     pods: fields =>
       createFields({
         metricName: getOrEmpty(fields, 'metric').name,
-        [`${part}AverageValue`]: getAverage(fields),
+        [`${prefix}AverageValue`]: getAverage(fields),
         selector: getOrEmpty(fields, 'metric').selector,
       }),
     resource: fields =>
       createFields({
         name: fields.name,
         container: fields.container,
-        [`${part}AverageUtilization`]: getOrEmpty(fields, part).averageUtilization,
-        [`${part}AverageValue`]: getAverage(fields),
+        [`${prefix}AverageUtilization`]: getOrEmpty(fields, prefix).averageUtilization,
+        [`${prefix}AverageValue`]: getAverage(fields),
       }),
     external: fields =>
       createFields({
         metricName: getOrEmpty(fields, 'metric').name,
         metricSelector: getOrEmpty(fields, 'metric').selector,
-        [`${part}Value`]: getValue(fields),
-        [`${part}AverageValue`]: getAverage(fields),
+        [`${prefix}Value`]: getValue(fields),
+        [`${prefix}AverageValue`]: getAverage(fields),
       }),
   }
 }
@@ -131,10 +131,10 @@ export const statusToV1 = createV1Converters('current')
 export function convertMetric(metric: Fields, converters: MetricConverters): Fields {
   const result = emptyFields()
   if (metric.type !== undefined) result.type = metric.type
-  for (const kind of ['object', 'pods', 'resource', 'containerResource', 'external']) {
-    const source = getChild(metric, kind)
-    const convert = converters[kind === 'containerResource' ? 'resource' : kind]
-    if (source !== undefined && convert !== undefined) result[kind] = convert(source)
+  for (const sourceType of ['object', 'pods', 'resource', 'containerResource', 'external']) {
+    const source = getChild(metric, sourceType)
+    const convert = converters[sourceType === 'containerResource' ? 'resource' : sourceType]
+    if (source !== undefined && convert !== undefined) result[sourceType] = convert(source)
   }
   return result
 }

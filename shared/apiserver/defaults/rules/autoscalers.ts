@@ -10,13 +10,13 @@ import {
   statusToV2,
 } from './autoscalerMetrics.ts'
 import {
+  type DefaultingRule,
   defaultedByParent,
   dropAnnotations,
   ensureChild,
   getChild,
   getChildren,
   isEmpty,
-  type Rule,
   setDefault,
   type WriteJson,
 } from './rule.ts'
@@ -26,18 +26,18 @@ import {
  * stores the v2-only fields in annotations.
  */
 
-const annotation = (name: string): string => `autoscaling.alpha.kubernetes.io/${name}`
+const annotationKey = (name: string): string => `autoscaling.alpha.kubernetes.io/${name}`
 const annotationKeys = {
-  metrics: annotation('metrics'),
-  behavior: annotation('behavior'),
-  currentMetrics: annotation('current-metrics'),
-  conditions: annotation('conditions'),
+  metrics: annotationKey('metrics'),
+  behavior: annotationKey('behavior'),
+  currentMetrics: annotationKey('current-metrics'),
+  conditions: annotationKey('conditions'),
 }
 /** Always removed from v2 objects. */
 const autoscalerAnnotations: readonly string[] = [
   ...Object.values(annotationKeys),
-  annotation('scale-down-tolerance'),
-  annotation('scale-up-tolerance'),
+  annotationKey('scale-down-tolerance'),
+  annotationKey('scale-up-tolerance'),
 ]
 
 const structType = (name: string): GoType => ({ kind: 'struct', name })
@@ -98,10 +98,10 @@ export function convertHpaToV2(fields: Fields): void {
   const status = ensureChild(fields, 'status')
   const target = spec.targetCPUUtilizationPercentage
   delete spec.targetCPUUtilizationPercentage
-  const others = toStructs(readAnnotation(annotations, 'metrics')).map(metric =>
+  const otherMetrics = toStructs(readAnnotation(annotations, 'metrics')).map(metric =>
     convertMetric(metric, specToV2),
   )
-  const metrics = target === undefined ? others : [...others, createCpuMetric(target)]
+  const metrics = target === undefined ? otherMetrics : [...otherMetrics, createCpuMetric(target)]
   spec.metrics = metrics.length > 0 ? metrics : [createCpuMetric(80)]
 
   const behavior = readAnnotation(annotations, 'behavior')
@@ -146,11 +146,11 @@ export function convertHpaToV1(fields: Fields, writeJson: WriteJson): void {
   }
   const isCpuTarget = (metric: Fields) =>
     isCpuMetric(metric) && getUtilization(metric, 'target') !== undefined
-  const others = metrics.filter(metric => !isCpuTarget(metric))
-  if (others.length > 0)
+  const otherMetrics = metrics.filter(metric => !isCpuTarget(metric))
+  if (otherMetrics.length > 0)
     writeAnnotation(
       'metrics',
-      others.map(metric => convertMetric(metric, specToV1)),
+      otherMetrics.map(metric => convertMetric(metric, specToV1)),
     )
   if (statuses.length > 0)
     writeAnnotation(
@@ -169,9 +169,9 @@ export function convertHpaToV1(fields: Fields, writeJson: WriteJson): void {
   for (const name of ['currentMetrics', 'conditions']) delete status[name]
 }
 
-const v2Rule: Rule = { apply: fields => dropAnnotations(fields, autoscalerAnnotations) }
+const v2Rule: DefaultingRule = { apply: fields => dropAnnotations(fields, autoscalerAnnotations) }
 /** v1 objects round-trip through the internal type. */
-const v1Rule: Rule = {
+const v1Rule: DefaultingRule = {
   apply: (fields, writeJson) => {
     convertHpaToV2(fields)
     convertHpaToV1(fields, writeJson)
@@ -179,30 +179,31 @@ const v1Rule: Rule = {
 }
 
 type DefaultValues = readonly (readonly [string, Value])[]
-const policy = (type: string, value: number): Fields => createFields({ type, value, periodSeconds: 15 })
-const scalingRules: Readonly<Record<'scaleUp' | 'scaleDown', () => DefaultValues>> = {
+const scalingPolicy = (type: string, value: number): Fields =>
+  createFields({ type, value, periodSeconds: 15 })
+const scalingDefaults: Readonly<Record<'scaleUp' | 'scaleDown', () => DefaultValues>> = {
   scaleUp: () => [
     ['stabilizationWindowSeconds', 0],
     ['selectPolicy', 'Max'],
-    ['policies', [policy('Pods', 4), policy('Percent', 100)]],
+    ['policies', [scalingPolicy('Pods', 4), scalingPolicy('Percent', 100)]],
   ],
   scaleDown: () => [
     ['selectPolicy', 'Max'],
-    ['policies', [policy('Percent', 100)]],
+    ['policies', [scalingPolicy('Percent', 100)]],
   ],
 }
 
-const behaviorRule: Rule = {
+const behaviorRule: DefaultingRule = {
   overrides: ['scaleUp', 'scaleDown'],
   apply: fields => {
     for (const direction of ['scaleUp', 'scaleDown'] as const) {
       const rules = ensureChild(fields, direction)
-      for (const [name, value] of scalingRules[direction]()) setDefault(rules, name, value)
+      for (const [name, value] of scalingDefaults[direction]()) setDefault(rules, name, value)
     }
   },
 }
 
-export const autoscalerRules: readonly (readonly [string, Rule])[] = [
+export const autoscalerRules: readonly (readonly [string, DefaultingRule])[] = [
   ['HorizontalPodAutoscaler@autoscaling/v1', v1Rule],
   ['HorizontalPodAutoscaler@autoscaling/v2', v2Rule],
   ['HorizontalPodAutoscalerBehavior@autoscaling/v2', behaviorRule],

@@ -16,10 +16,10 @@ const maxLength = { reference: 4096, path: 255 }
 function normalize(image: string): string {
   const slash = image.indexOf('/')
   if (slash < 0) return `docker.io/library/${image}`
-  const head = image.slice(0, slash)
+  const prefix = image.slice(0, slash)
   const rest = image.slice(slash + 1)
-  const isHost = head === 'localhost' || /[.:]/.test(head) || head.toLowerCase() !== head
-  const domain = head === 'index.docker.io' || !isHost ? 'docker.io' : head
+  const isHost = prefix === 'localhost' || /[.:]/.test(prefix) || prefix.toLowerCase() !== prefix
+  const domain = prefix === 'index.docker.io' || !isHost ? 'docker.io' : prefix
   const name = isHost ? rest : image
   return domain === 'docker.io' && !name.includes('/') ? `${domain}/library/${name}` : `${domain}/${name}`
 }

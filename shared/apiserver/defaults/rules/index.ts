@@ -5,12 +5,12 @@
 import { autoscalerRules } from './autoscalers.ts'
 import { otherRules } from './others.ts'
 import { podRules } from './pods.ts'
-import type { Rule } from './rule.ts'
+import type { DefaultingRule } from './rule.ts'
 import { workloadRules } from './workloads.ts'
 
 export { convertHpaToV1, convertHpaToV2 } from './autoscalers.ts'
 
-export const rules: ReadonlyMap<string, Rule> = new Map([
+export const defaultingRules: ReadonlyMap<string, DefaultingRule> = new Map([
   ...podRules,
   ...workloadRules,
   ...autoscalerRules,

@@ -2,11 +2,11 @@ import { stringOf } from '#shared/kube/index.ts'
 import { type Fields, isZero } from '../read.ts'
 import {
   copyMap,
+  type DefaultingRule,
   defaultedByParent,
   ensureChild,
   getChild,
   getChildren,
-  type Rule,
   setDefault,
 } from './rule.ts'
 
@@ -33,7 +33,7 @@ function defaultTrafficPolicies(spec: Fields): void {
     setDefault(spec, 'internalTrafficPolicy', 'Cluster')
 }
 
-const service: Rule = {
+const serviceRule: DefaultingRule = {
   apply: fields => {
     const spec = ensureChild(fields, 'spec')
     defaultSessionAffinity(spec)
@@ -50,14 +50,14 @@ const service: Rule = {
   },
 }
 
-const nodeStatus: Rule = {
+const nodeStatusRule: DefaultingRule = {
   apply: fields => {
     const capacity = getChild(fields, 'capacity')
     if (capacity !== undefined) setDefault(fields, 'allocatable', copyMap(capacity))
   },
 }
 
-const nodeSpec: Rule = {
+const nodeSpecRule: DefaultingRule = {
   apply: fields => {
     const cidr = stringOf(fields.podCIDR)
     const cidrs = Array.isArray(fields.podCIDRs) ? fields.podCIDRs : []
@@ -67,7 +67,7 @@ const nodeSpec: Rule = {
 }
 
 const nameLabel = 'kubernetes.io/metadata.name'
-const namespace: Rule = {
+const namespaceRule: DefaultingRule = {
   apply: fields => {
     const name = stringOf(getChild(fields, 'metadata')?.name)
     if (name !== '') ensureChild(ensureChild(fields, 'metadata'), 'labels')[nameLabel] = name
@@ -80,7 +80,7 @@ function encodeBase64(content: string): string {
   return btoa(bytes)
 }
 
-const secret: Rule = {
+const secretRule: DefaultingRule = {
   apply: fields => {
     const stringData = getChild(fields, 'stringData')
     delete fields.stringData
@@ -90,7 +90,7 @@ const secret: Rule = {
   },
 }
 
-const persistentVolume: Rule = {
+const persistentVolumeRule: DefaultingRule = {
   apply: fields => {
     const spec = ensureChild(fields, 'spec')
     setDefault(spec, 'persistentVolumeReclaimPolicy', 'Retain')
@@ -99,7 +99,7 @@ const persistentVolume: Rule = {
 }
 
 const rbacGroup = 'rbac.authorization.k8s.io'
-const subject: Rule = {
+const subjectRule: DefaultingRule = {
   apply: fields => {
     if (fields.kind === 'User' || fields.kind === 'Group') setDefault(fields, 'apiGroup', rbacGroup)
   },
@@ -107,7 +107,7 @@ const subject: Rule = {
 
 const rbacV1alpha1 = 'rbac.authorization.k8s.io/v1alpha1'
 /** In v1alpha1, apiVersion implies the API group, and the user `*` means all authenticated users. */
-const alphaSubject: Rule = {
+const alphaSubjectRule: DefaultingRule = {
   apply: fields => {
     if (fields.kind === 'User' && fields.name === '*') {
       fields.kind = 'Group'
@@ -123,7 +123,7 @@ const alphaSubject: Rule = {
   },
 }
 
-const networkPolicySpec: Rule = {
+const networkPolicySpecRule: DefaultingRule = {
   overrides: ['policyTypes'],
   apply: fields => {
     if (Array.isArray(fields.policyTypes) && fields.policyTypes.length > 0) return
@@ -132,7 +132,7 @@ const networkPolicySpec: Rule = {
   },
 }
 
-const customResourceDefinition: Rule = {
+const crdRule: DefaultingRule = {
   apply: fields => {
     const spec = ensureChild(fields, 'spec')
     const names = ensureChild(spec, 'names')
@@ -149,7 +149,7 @@ const customResourceDefinition: Rule = {
 }
 
 /** The internal type inlines the webhook's fields, so an empty `webhook` is dropped. */
-const customResourceConversion: Rule = {
+const crdConversionRule: DefaultingRule = {
   apply: fields => {
     const webhook = getChild(fields, 'webhook')
     if (webhook?.clientConfig === undefined && webhook?.conversionReviewVersions === undefined)
@@ -157,7 +157,7 @@ const customResourceConversion: Rule = {
   },
 }
 
-const exactCount: Rule = {
+const exactCountRule: DefaultingRule = {
   overrides: ['count'],
   apply: fields => {
     if (fields.allocationMode === 'ExactCount') setDefault(fields, 'count', 1)
@@ -165,7 +165,7 @@ const exactCount: Rule = {
 }
 
 /** In v1beta1, a request without a device class lists alternatives and has no count. */
-const flatDeviceRequest: Rule = {
+const betaDeviceRequestRule: DefaultingRule = {
   apply: fields => {
     if (stringOf(fields.deviceClassName) === '') return
     setDefault(fields, 'allocationMode', 'ExactCount')
@@ -173,21 +173,21 @@ const flatDeviceRequest: Rule = {
   },
 }
 
-export const otherRules: readonly (readonly [string, Rule])[] = [
-  ['Service', service],
+export const otherRules: readonly (readonly [string, DefaultingRule])[] = [
+  ['Service', serviceRule],
   ['ServiceSpec', defaultedByParent('internalTrafficPolicy', 'sessionAffinity', 'type')],
-  ['NodeStatus', nodeStatus],
-  ['NodeSpec', nodeSpec],
-  ['Namespace', namespace],
-  ['Secret', secret],
-  ['PersistentVolume', persistentVolume],
-  ['Subject@rbac/v1', subject],
-  ['Subject@rbac/v1alpha1', alphaSubject],
-  ['NetworkPolicySpec', networkPolicySpec],
-  ['CustomResourceDefinition', customResourceDefinition],
-  ['CustomResourceConversion', customResourceConversion],
-  ['DeviceRequest@resource/v1beta1', flatDeviceRequest],
+  ['NodeStatus', nodeStatusRule],
+  ['NodeSpec', nodeSpecRule],
+  ['Namespace', namespaceRule],
+  ['Secret', secretRule],
+  ['PersistentVolume', persistentVolumeRule],
+  ['Subject@rbac/v1', subjectRule],
+  ['Subject@rbac/v1alpha1', alphaSubjectRule],
+  ['NetworkPolicySpec', networkPolicySpecRule],
+  ['CustomResourceDefinition', crdRule],
+  ['CustomResourceConversion', crdConversionRule],
+  ['DeviceRequest@resource/v1beta1', betaDeviceRequestRule],
   ['Device@resource/v1beta1', { apply: fields => void ensureChild(fields, 'basic') }],
-  ['ExactDeviceRequest', exactCount],
-  ['DeviceSubRequest', exactCount],
+  ['ExactDeviceRequest', exactCountRule],
+  ['DeviceSubRequest', exactCountRule],
 ]

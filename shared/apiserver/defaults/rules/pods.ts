@@ -2,7 +2,14 @@ import { stringOf } from '#shared/kube/index.ts'
 import { type Fields, isObject } from '../read.ts'
 import { getDefaultPullPolicy } from './image.ts'
 import { defaultPodResources, defaultRequestsFromLimits } from './podResources.ts'
-import { dropAnnotations, ensureChild, getChild, getChildren, type Rule, setDefault } from './rule.ts'
+import {
+  type DefaultingRule,
+  dropAnnotations,
+  ensureChild,
+  getChild,
+  getChildren,
+  setDefault,
+} from './rule.ts'
 
 const initContainerAnnotations = [
   'pod.beta.kubernetes.io/init-containers',
@@ -11,20 +18,20 @@ const initContainerAnnotations = [
   'pod.alpha.kubernetes.io/init-container-statuses',
 ]
 
-const container: Rule = {
+const container: DefaultingRule = {
   overrides: ['imagePullPolicy'],
   apply: fields => setDefault(fields, 'imagePullPolicy', getDefaultPullPolicy(stringOf(fields.image))),
 }
 
 /** A volume without a source defaults to emptyDir. */
-const volume: Rule = {
+const volume: DefaultingRule = {
   overrides: ['emptyDir'],
   apply: fields => {
     if (!Object.keys(fields).some(name => name !== 'name')) fields.emptyDir = ensureChild(fields, 'emptyDir')
   },
 }
 
-const podSpec: Rule = {
+const podSpec: DefaultingRule = {
   apply: fields => {
     const serviceAccountName = stringOf(fields.serviceAccountName) || stringOf(fields.serviceAccount)
     if (serviceAccountName === '') return
@@ -42,7 +49,7 @@ function defaultHostNetworkPorts(spec: Fields): void {
   }
 }
 
-const pod: Rule = {
+const pod: DefaultingRule = {
   apply: fields => {
     const spec = ensureChild(fields, 'spec')
     for (const containerSpec of [...getChildren(spec, 'containers'), ...getChildren(spec, 'initContainers')])
@@ -55,25 +62,25 @@ const pod: Rule = {
   },
 }
 
-const podTemplate: Rule = { apply: fields => dropAnnotations(fields, initContainerAnnotations) }
+const podTemplate: DefaultingRule = { apply: fields => dropAnnotations(fields, initContainerAnnotations) }
 
-const podStatus: Rule = {
+const podStatus: DefaultingRule = {
   apply: fields => {
-    const address = stringOf(fields.podIP)
-    const first = stringOf(getChildren(fields, 'podIPs')[0]?.ip)
-    const hasList = Array.isArray(fields.podIPs) && fields.podIPs.length > 0
-    if (address !== '' && first !== address) fields.podIPs = [{ ip: address }]
-    else if (hasList && first !== '') fields.podIP = first
+    const podIp = stringOf(fields.podIP)
+    const firstListedIp = stringOf(getChildren(fields, 'podIPs')[0]?.ip)
+    const hasPodIps = Array.isArray(fields.podIPs) && fields.podIPs.length > 0
+    if (podIp !== '' && firstListedIp !== podIp) fields.podIPs = [{ ip: podIp }]
+    else if (hasPodIps && firstListedIp !== '') fields.podIP = firstListedIp
   },
 }
 
-const image: Rule = {
+const imageVolumeSource: DefaultingRule = {
   overrides: ['pullPolicy'],
   apply: fields => setDefault(fields, 'pullPolicy', getDefaultPullPolicy(stringOf(fields.reference))),
 }
 
 /** `default` falls back to `max`. `defaultRequest` falls back to `default`, then `min`. */
-const limitRangeItem: Rule = {
+const limitRangeItem: DefaultingRule = {
   apply: fields => {
     if (fields.type !== 'Container') return
     const defaultLimits = ensureChild(fields, 'default')
@@ -87,11 +94,11 @@ const limitRangeItem: Rule = {
   },
 }
 
-export const podRules: readonly (readonly [string, Rule])[] = [
+export const podRules: readonly (readonly [string, DefaultingRule])[] = [
   ['Container', container],
   ['EphemeralContainer', container],
   ['Volume', volume],
-  ['ImageVolumeSource', image],
+  ['ImageVolumeSource', imageVolumeSource],
   ['PodSpec', podSpec],
   ['Pod', pod],
   ['PodTemplateSpec', podTemplate],

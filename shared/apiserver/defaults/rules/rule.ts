@@ -5,7 +5,7 @@ import type { GoType } from '../table.ts'
 export type WriteJson = (value: Value, type: GoType) => string
 
 /** Defaulting or conversion logic that static defaults cannot express. */
-export interface Rule {
+export interface DefaultingRule {
   /** Fields for which the table's static default is skipped. */
   readonly overrides?: readonly string[]
   /** Mutates the struct. Runs after its static defaults and before nested structs are defaulted. */
@@ -49,7 +49,7 @@ export function dropAnnotations(fields: Fields, names: readonly string[]): void 
 }
 
 /** Marks fields whose defaults are set by the enclosing struct's rule. */
-export const defaultedByParent = (...overrides: readonly string[]): Rule => ({
+export const defaultedByParent = (...overrides: readonly string[]): DefaultingRule => ({
   overrides,
   apply: () => undefined,
 })

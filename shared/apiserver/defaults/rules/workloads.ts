@@ -3,13 +3,13 @@ import { DecodeError, type Fields } from '../read.ts'
 import { getTemplateLabels } from './pods.ts'
 import {
   copyMap,
+  type DefaultingRule,
   defaultedByParent,
   dropAnnotations,
   ensureChild,
   getChild,
   getChildren,
   isEmpty,
-  type Rule,
   setDefault,
 } from './rule.ts'
 
@@ -21,7 +21,7 @@ function inheritTemplateLabels(fields: Fields): void {
 }
 
 /** Defaults `rollingUpdate` only for the RollingUpdate strategy. Explicit values are preserved. */
-const rollingUpdateRule = (defaults: Readonly<Record<string, string | number>>): Rule => ({
+const rollingUpdateRule = (defaults: Readonly<Record<string, string | number>>): DefaultingRule => ({
   overrides: ['rollingUpdate'],
   apply: fields => {
     const isRolling = fields.type === 'RollingUpdate'
@@ -32,7 +32,7 @@ const rollingUpdateRule = (defaults: Readonly<Record<string, string | number>>):
   },
 })
 
-const statefulSetUpdate: Rule = {
+const statefulSetUpdateRule: DefaultingRule = {
   overrides: ['rollingUpdate', 'type'],
   apply: fields => {
     if (fields.type === undefined) {
@@ -54,7 +54,7 @@ function normalizeInt64(annotation: string): string {
 }
 
 const rollbackAnnotation = 'deprecated.deployment.rollback.to'
-const deployment: Rule = {
+const deploymentRule: DefaultingRule = {
   apply: fields => {
     const annotations = getChild(getChild(fields, 'metadata'), 'annotations')
     if (annotations?.[rollbackAnnotation] === undefined) return
@@ -65,7 +65,7 @@ const deployment: Rule = {
 }
 
 const generationAnnotation = 'deprecated.daemonset.template.generation'
-const daemonSet: Rule = {
+const daemonSetRule: DefaultingRule = {
   apply: fields => {
     const annotations = ensureChild(ensureChild(fields, 'metadata'), 'annotations')
     const value = annotations[generationAnnotation]
@@ -73,7 +73,7 @@ const daemonSet: Rule = {
   },
 }
 
-const statefulSetSpec: Rule = {
+const statefulSetSpecRule: DefaultingRule = {
   apply: fields => {
     for (const claim of getChildren(fields, 'volumeClaimTemplates')) {
       claim.apiVersion = 'v1'
@@ -84,7 +84,7 @@ const statefulSetSpec: Rule = {
 
 const maxInt32 = 2 ** 31 - 1
 
-const job: Rule = {
+const jobRule: DefaultingRule = {
   apply: fields => {
     const spec = ensureChild(fields, 'spec')
     if (spec.completions === undefined && spec.parallelism === undefined) spec.completions = 1
@@ -102,7 +102,7 @@ const job: Rule = {
   },
 }
 
-const replicationController: Rule = {
+const replicationControllerRule: DefaultingRule = {
   apply: fields => {
     const spec = ensureChild(fields, 'spec')
     const labels = getTemplateLabels(spec)
@@ -111,16 +111,16 @@ const replicationController: Rule = {
   },
 }
 
-export const workloadRules: readonly (readonly [string, Rule])[] = [
-  ['Deployment', deployment],
-  ['DaemonSet', daemonSet],
+export const workloadRules: readonly (readonly [string, DefaultingRule])[] = [
+  ['Deployment', deploymentRule],
+  ['DaemonSet', daemonSetRule],
   ['DeploymentStrategy', rollingUpdateRule({ maxUnavailable: '25%', maxSurge: '25%' })],
   ['RollingUpdateDeployment', defaultedByParent('maxUnavailable', 'maxSurge')],
   ['DaemonSetUpdateStrategy', rollingUpdateRule({ maxUnavailable: 1, maxSurge: 0 })],
   ['RollingUpdateDaemonSet', defaultedByParent('maxUnavailable', 'maxSurge')],
-  ['StatefulSetUpdateStrategy', statefulSetUpdate],
+  ['StatefulSetUpdateStrategy', statefulSetUpdateRule],
   ['RollingUpdateStatefulSetStrategy', defaultedByParent('partition')],
-  ['StatefulSetSpec', statefulSetSpec],
-  ['Job', job],
-  ['ReplicationController', replicationController],
+  ['StatefulSetSpec', statefulSetSpecRule],
+  ['Job', jobRule],
+  ['ReplicationController', replicationControllerRule],
 ]

@@ -15,8 +15,11 @@ import { mergeTolerations, runtimeClass, runtimeClassOverhead } from './runtimeC
 import { defaultTolerationSeconds, taintNodes } from './tolerations.ts'
 import { storageObjectInUse, volumeClaimResize } from './volumes.ts'
 
-const run = (plugin: AdmissionPlugin, request: TraceRequest, cluster: ClusterState = createClusterState()) =>
-  plugin.run(request, request.object, cluster)
+const runPlugin = (
+  plugin: AdmissionPlugin,
+  request: TraceRequest,
+  cluster: ClusterState = createClusterState(),
+) => plugin.run(request, request.object, cluster)
 const forResource = (
   group: string,
   resource: string,
@@ -27,64 +30,75 @@ const forResource = (
   kind: { group, version: 'v1', kind },
   ...overrides,
 })
-const pod = (spec: JsonObject = {}, overrides: Partial<TraceRequest> = {}) =>
+const podRequest = (spec: JsonObject = {}, overrides: Partial<TraceRequest> = {}) =>
   createRequest({ metadata: { name: 'p' }, spec }, overrides)
 const specOf = (object: JsonObject | null) => object?.spec as JsonObject
 
 describe('NamespaceLifecycle', () => {
   const terminating = { metadata: { name: 'shop' }, status: { phase: 'Terminating' } }
   const active = { metadata: { name: 'shop' }, status: { phase: 'Active' } }
-  const namespace = (name: string) =>
+  const deleteNamespaceRequest = (name: string) =>
     createRequest(
       {},
       forResource('', 'namespaces', 'Namespace', { operation: 'DELETE', namespace: name, name }),
     )
   it.each([
-    ['allows a create in an active namespace', pod(), [active], undefined],
-    ['denies a create in a missing namespace', pod(), [], 'namespaces "shop" not found'],
+    ['allows a create in an active namespace', podRequest(), [active], undefined],
+    ['denies a create in a missing namespace', podRequest(), [], 'namespaces "shop" not found'],
     [
       'denies an update in a missing namespace',
-      pod({}, { operation: 'UPDATE' }),
+      podRequest({}, { operation: 'UPDATE' }),
       [],
       'namespaces "shop" not found',
     ],
     [
       'denies a create in a terminating namespace',
-      pod(),
+      podRequest(),
       [terminating],
       'pods "p" is forbidden: unable to create new content in namespace shop because it is being terminated',
     ],
     [
       'allows an update in a terminating namespace',
-      pod({}, { operation: 'UPDATE' }),
+      podRequest({}, { operation: 'UPDATE' }),
       [terminating],
       undefined,
     ],
-    ['allows a delete', pod({}, { operation: 'DELETE' }), [], undefined],
-    ['allows a cluster-scoped object', pod({}, { namespace: '' }), [], undefined],
+    ['allows a delete', podRequest({}, { operation: 'DELETE' }), [], undefined],
+    ['allows a cluster-scoped object', podRequest({}, { namespace: '' }), [], undefined],
     [
       'denies deleting kube-system',
-      namespace('kube-system'),
+      deleteNamespaceRequest('kube-system'),
       [],
       'namespaces "kube-system" is forbidden: this namespace may not be deleted',
     ],
-    ['allows deleting other namespaces', namespace('shop'), [], undefined],
+    ['allows deleting other namespaces', deleteNamespaceRequest('shop'), [], undefined],
     [
       'allows an access review',
-      pod({}, forResource('authorization.k8s.io', 'localsubjectaccessreviews', 'LocalSubjectAccessReview')),
+      podRequest(
+        {},
+        forResource('authorization.k8s.io', 'localsubjectaccessreviews', 'LocalSubjectAccessReview'),
+      ),
       [],
       undefined,
     ],
   ])('%s', (_, request, namespaces, message) => {
     expect(
-      run(namespaceLifecycle, request, createClusterState(['Namespace', namespaces])).denied?.message,
+      runPlugin(namespaceLifecycle, request, createClusterState(['Namespace', namespaces])).denied?.message,
     ).toBe(message)
   })
 
   it('is unknown if namespaces are unreadable or loading', () => {
-    const result = run(namespaceLifecycle, pod(), createClusterState(['Namespace', unreadable('namespaces')]))
+    const result = runPlugin(
+      namespaceLifecycle,
+      podRequest(),
+      createClusterState(['Namespace', unreadable('namespaces')]),
+    )
     expect(result).toMatchObject({ steps: [{ outcome: 'unknown' }], gaps: [{ resource: 'namespaces' }] })
-    const loadingResult = run(namespaceLifecycle, pod(), createClusterState(['Namespace', loading]))
+    const loadingResult = runPlugin(
+      namespaceLifecycle,
+      podRequest(),
+      createClusterState(['Namespace', loading]),
+    )
     expect(loadingResult.gaps).toBeUndefined()
     expect(loadingResult.steps).toMatchObject([{ outcome: 'unknown', name: 'shop' }])
   })
@@ -94,9 +108,9 @@ describe('taints and tolerations', () => {
   it('adds the not-ready taint to a new node', () => {
     const node = createRequest({ spec: {} }, forResource('', 'nodes', 'Node', { namespace: '' }))
     const taints = [{ key: 'node.kubernetes.io/not-ready', effect: 'NoSchedule' }]
-    expect(specOf(run(taintNodes, node).object).taints).toEqual(taints)
+    expect(specOf(runPlugin(taintNodes, node).object).taints).toEqual(taints)
     const tainted = createRequest({ spec: { taints } }, forResource('', 'nodes', 'Node', { namespace: '' }))
-    expect(run(taintNodes, tainted).object).toBe(tainted.object)
+    expect(runPlugin(taintNodes, tainted).object).toBe(tainted.object)
   })
 
   it.each([
@@ -110,7 +124,7 @@ describe('taints and tolerations', () => {
       ['not-ready', 'unreachable'],
     ],
   ])('adds only the missing tolerations to a pod that tolerates %s', (_, tolerations, added) => {
-    const { object } = run(defaultTolerationSeconds, pod({ tolerations }))
+    const { object } = runPlugin(defaultTolerationSeconds, podRequest({ tolerations }))
     const allTolerations = specOf(object).tolerations as readonly JsonObject[]
     expect(allTolerations.slice(tolerations.length)).toEqual(
       added.map(key => ({
@@ -123,7 +137,7 @@ describe('taints and tolerations', () => {
   })
 
   it('is unknown without a pod object', () => {
-    const { steps, object } = run(defaultTolerationSeconds, pod({}, { isObjectKnown: false }))
+    const { steps, object } = runPlugin(defaultTolerationSeconds, podRequest({}, { isObjectKnown: false }))
     expect(steps).toMatchObject([{ outcome: 'unknown' }])
     expect(specOf(object)).toEqual({})
   })
@@ -154,7 +168,7 @@ describe('Priority', () => {
       { priority: 0, preemptionPolicy: 'PreemptLowerPriority' },
     ],
   ])('sets the priority from %s', (_, spec, cluster, expected) => {
-    expect(specOf(run(priority, pod(spec), cluster).object)).toMatchObject(expected)
+    expect(specOf(runPlugin(priority, podRequest(spec), cluster).object)).toMatchObject(expected)
   })
 
   it.each([
@@ -170,12 +184,14 @@ describe('Priority', () => {
       'the string value of PreemptionPolicy (PreemptLowerPriority) must not be provided in pod spec; priority admission controller computed Never from the given PriorityClass name',
     ],
   ])('rejects %s', (_, spec, detail) => {
-    expect(run(priority, pod(spec), classes).denied?.message).toBe(`pods "p" is forbidden: ${detail}`)
+    expect(runPlugin(priority, podRequest(spec), classes).denied?.message).toBe(
+      `pods "p" is forbidden: ${detail}`,
+    )
   })
 
   it('preserves the stored priority on update', () => {
     const oldObject = { spec: { priority: 5, preemptionPolicy: 'Never' } }
-    const { object } = run(priority, pod({}, { operation: 'UPDATE', oldObject }), classes)
+    const { object } = runPlugin(priority, podRequest({}, { operation: 'UPDATE', oldObject }), classes)
     expect(specOf(object)).toEqual({ priority: 5, preemptionPolicy: 'Never' })
   })
 
@@ -187,13 +203,13 @@ describe('Priority', () => {
         name: 'new',
       },
     )
-    expect(run(priorityClassDefault, request, classes).denied?.message).toBe(
+    expect(runPlugin(priorityClassDefault, request, classes).denied?.message).toBe(
       'priorityclasses.scheduling.k8s.io "new" is forbidden: PriorityClass lower is already marked as default. Only one default can exist',
     )
     expect(
-      run(priorityClassDefault, { ...request, operation: 'UPDATE', name: 'lower' }, classes).denied,
+      runPlugin(priorityClassDefault, { ...request, operation: 'UPDATE', name: 'lower' }, classes).denied,
     ).toBeUndefined()
-    expect(run(priorityClassDefault, request, createClusterState()).denied).toBeUndefined()
+    expect(runPlugin(priorityClassDefault, request, createClusterState()).denied).toBeUndefined()
   })
 })
 
@@ -206,9 +222,9 @@ describe('RuntimeClass', () => {
   const cluster = createClusterState(['RuntimeClass', [fast, { metadata: { name: 'plain' } }]])
 
   it('applies overhead, node selector and tolerations', () => {
-    const { object } = run(
+    const { object } = runPlugin(
       runtimeClass,
-      pod({ runtimeClassName: 'fast', nodeSelector: { zone: 'a' } }),
+      podRequest({ runtimeClassName: 'fast', nodeSelector: { zone: 'a' } }),
       cluster,
     )
     expect(specOf(object)).toMatchObject({
@@ -231,17 +247,27 @@ describe('RuntimeClass', () => {
       'conflict: runtimeClass.scheduling.nodeSelector[disk] = fast; pod.spec.nodeSelector[disk] = slow',
     ],
   ])('rejects %s', (_, spec, detail) => {
-    expect(run(runtimeClass, pod(spec), cluster).denied?.message).toBe(`pods "p" is forbidden: ${detail}`)
+    expect(runPlugin(runtimeClass, podRequest(spec), cluster).denied?.message).toBe(
+      `pods "p" is forbidden: ${detail}`,
+    )
   })
 
   it.each([
-    ['allows a pod with the overhead of its class', { runtimeClassName: 'fast', overhead: { cpu: '0.25' } }, true],
+    [
+      'allows a pod with the overhead of its class',
+      { runtimeClassName: 'fast', overhead: { cpu: '0.25' } },
+      true,
+    ],
     ['rejects a pod that omits the overhead of its class', { runtimeClassName: 'fast' }, false],
     ['rejects overhead without a class', { overhead: { cpu: '1' } }, false],
-    ['rejects overhead that the class does not define', { runtimeClassName: 'plain', overhead: { cpu: '1' } }, false],
+    [
+      'rejects overhead that the class does not define',
+      { runtimeClassName: 'plain', overhead: { cpu: '1' } },
+      false,
+    ],
     ['allows a pod with no class and no overhead', {}, true],
   ])('%s', (_, spec, allowed) => {
-    expect(run(runtimeClassOverhead, pod(spec), cluster).denied === undefined).toBe(allowed)
+    expect(runPlugin(runtimeClassOverhead, podRequest(spec), cluster).denied === undefined).toBe(allowed)
   })
 
   it('drops duplicate tolerations and those covered by a broader one', () => {
@@ -281,7 +307,11 @@ describe('default classes', () => {
       undefined,
     ],
   ])('%s', (_, object, classes, expected) => {
-    const result = run(defaultStorageClass, pvcRequest(object), createClusterState(['StorageClass', classes]))
+    const result = runPlugin(
+      defaultStorageClass,
+      pvcRequest(object),
+      createClusterState(['StorageClass', classes]),
+    )
     expect(specOf(result.object).storageClassName).toBe(expected)
   })
 
@@ -291,18 +321,18 @@ describe('default classes', () => {
       'IngressClass',
       [defaultClass('nginx', '2026-01-01T00:00:00Z', annotation)],
     ])
-    const ingress = (object: JsonObject) =>
+    const ingressRequest = (object: JsonObject) =>
       createRequest(object, forResource('networking.k8s.io', 'ingresses', 'Ingress'))
-    expect(specOf(run(defaultIngressClass, ingress({ spec: {} }), cluster).object).ingressClassName).toBe(
-      'nginx',
-    )
+    expect(
+      specOf(runPlugin(defaultIngressClass, ingressRequest({ spec: {} }), cluster).object).ingressClassName,
+    ).toBe('nginx')
     const annotated = { metadata: { annotations: { 'kubernetes.io/ingress.class': 'x' } }, spec: {} }
-    expect(run(defaultIngressClass, ingress(annotated), cluster).steps).toEqual([])
+    expect(runPlugin(defaultIngressClass, ingressRequest(annotated), cluster).steps).toEqual([])
   })
 
   it('is unknown if StorageClasses are unreadable', () => {
     const cluster = createClusterState(['StorageClass', unreadable('storageclasses')])
-    expect(run(defaultStorageClass, pvcRequest({ spec: {} }), cluster).gaps).toHaveLength(1)
+    expect(runPlugin(defaultStorageClass, pvcRequest({ spec: {} }), cluster).gaps).toHaveLength(1)
   })
 })
 
@@ -311,11 +341,11 @@ describe('storage', () => {
     ['kubernetes.io/pv-protection', 'persistentvolumes', ''],
     ['kubernetes.io/pvc-protection', 'persistentvolumeclaims', ''],
     ['kubernetes.io/vac-protection', 'volumeattributesclasses', 'storage.k8s.io'],
-    ])('adds the finalizer %s to %s only once', (finalizer, resource, group) => {
+  ])('adds the finalizer %s to %s only once', (finalizer, resource, group) => {
     const request = (metadata: JsonObject) => createRequest({ metadata }, forResource(group, resource, ''))
-    const first = run(storageObjectInUse, request({ finalizers: ['x'] })).object
+    const first = runPlugin(storageObjectInUse, request({ finalizers: ['x'] })).object
     expect(first?.metadata).toEqual({ finalizers: ['x', finalizer] })
-    expect(run(storageObjectInUse, request({ finalizers: [finalizer] })).steps).toEqual([])
+    expect(runPlugin(storageObjectInUse, request({ finalizers: [finalizer] })).steps).toEqual([])
   })
 
   const claim = (storage: string, name: string, overrides: JsonObject = {}) => ({
@@ -350,6 +380,6 @@ describe('storage', () => {
       name: 'data',
     })
     const message = detail === undefined ? undefined : `persistentvolumeclaims "data" is forbidden: ${detail}`
-    expect(run(volumeClaimResize, request, cluster).denied?.message).toBe(message)
+    expect(runPlugin(volumeClaimResize, request, cluster).denied?.message).toBe(message)
   })
 })

@@ -36,7 +36,7 @@ function createDefaultClassPlugin(group: string, resource: string, config: Defau
   const createdAt = (item: KubeObject): number => timeAt(item.metadata, 'creationTimestamp')
   return defineWritePlugin(`Default${kind}`, run => {
     if (!run.isCreate(resource, group)) return run.result
-    if (!run.request.isObjectKnown) return run.requireObject(`the object’s ${kind}`)
+    if (!run.request.isObjectKnown) return run.markNeedsObject(`the object’s ${kind}`)
     if (isSet(run.spec, field) || at(run.object.metadata, 'annotations', legacyAnnotation) !== undefined)
       return run.result
     const classes = run.list(classKind, '')
@@ -45,10 +45,10 @@ function createDefaultClassPlugin(group: string, resource: string, config: Defau
     const [newest] = classes
       .filter(item => defaultAnnotations.some(key => at(item.metadata, 'annotations', key) === 'true'))
       .sort((a, b) => createdAt(b) - createdAt(a))
-    if (newest === undefined) return run.step('passed', `There is no default ${kind}.`)
+    if (newest === undefined) return run.addStep('passed', `There is no default ${kind}.`)
     const { name } = identityOf(newest)
     run.patch('spec', { [field]: name })
     const details = { name, field: `metadata.annotations["${defaultAnnotations[0]}"]` }
-    return run.step('mutated', `Sets the default ${kind}, ${name}.`, details)
+    return run.addStep('mutated', `Sets the default ${kind}, ${name}.`, details)
   })
 }

@@ -26,15 +26,15 @@ interface ResourceRequirements {
 
 /** Violations within a limit are sorted by resource name, as the API server's order is random. */
 export function findLimitViolations(
-  range: KubeObject,
+  limitRange: KubeObject,
   resource: string,
   object: JsonObject,
-  minor: number,
+  minorVersion: number,
 ): readonly LimitViolation[] {
-  const limits = objectsAt(range.spec, 'limits')
+  const limits = objectsAt(limitRange.spec, 'limits')
   return limits.flatMap((limit, index) => {
     const type = textAt(limit, 'type')
-    return getRequirements(type, resource, object, minor).flatMap(requirements =>
+    return getRequirements(type, resource, object, minorVersion).flatMap(requirements =>
       checkLimit(limit, requirements, `spec.limits[${index}]`),
     )
   })
@@ -44,12 +44,12 @@ function getRequirements(
   type: string,
   resource: string,
   object: JsonObject,
-  minor: number,
+  minorVersion: number,
 ): readonly ResourceRequirements[] {
   const spec = objectOf(ownValue(object, 'spec'))
-  const readRequirements = (owner: JsonObject): ResourceRequirements => ({
-    requests: resourcesOf(owner, 'requests'),
-    limits: resourcesOf(owner, 'limits'),
+  const readRequirements = (parent: JsonObject): ResourceRequirements => ({
+    requests: resourcesOf(parent, 'requests'),
+    limits: resourcesOf(parent, 'limits'),
   })
   if (resource === 'persistentvolumeclaims')
     return type === 'PersistentVolumeClaim' ? [readRequirements(spec)] : []
@@ -57,18 +57,18 @@ function getRequirements(
     return [...objectsAt(spec, 'containers'), ...objectsAt(spec, 'initContainers')].map(readRequirements)
   if (type !== 'Pod') return []
   // Pod-level resources apply since 1.34, and LimitRanger considers only CPU and memory.
-  const isPodLevel = (name: string): boolean => minor >= 34 && (name === 'cpu' || name === 'memory')
-  const sum = (field: 'requests' | 'limits') => sumPodResources(object, field, { podLevel: isPodLevel })
+  const isPodLevel = (name: string): boolean => minorVersion >= 34 && (name === 'cpu' || name === 'memory')
+  const sum = (field: 'requests' | 'limits') => sumPodResources(object, field, { isPodLevel })
   return [{ requests: sum('requests'), limits: sum('limits') }]
 }
 
-type Usage = Readonly<Record<'request' | 'limit', Quantity | undefined>>
+type RequestAndLimit = Readonly<Record<'request' | 'limit', Quantity | undefined>>
 
 function checkLimit(limit: JsonObject, { requests, limits }: ResourceRequirements, path: string) {
   const type = stringOf(limit.type)
   // Only the requests of a PVC count.
   const isClaim = type === 'PersistentVolumeClaim'
-  const check = (constraint: string, subject: (name: string) => string, test: typeof checkRatio) =>
+  const check = (constraint: string, formatLabel: (name: string) => string, test: typeof checkRatio) =>
     [...resourceListAt(limit, constraint)]
       .sort(([a], [b]) => compareNames(a, b))
       .flatMap(([name, bound]): LimitViolation[] => {
@@ -77,12 +77,12 @@ function checkLimit(limit: JsonObject, { requests, limits }: ResourceRequirement
           limit: isClaim ? undefined : limits.get(name),
         })
         if (detail === null) return []
-        const message = `${subject(name)} per ${type} is ${printQuantity(bound)}${detail}`
+        const message = `${formatLabel(name)} per ${type} is ${printQuantity(bound)}${detail}`
         return [{ message, field: `${path}.${constraint}.${name}` }]
       })
   return [
-    ...check('min', name => `minimum ${name} usage`, checkBound(-1, 'request')),
-    ...check('max', name => `maximum ${name} usage`, checkBound(1, isClaim ? 'request' : 'limit')),
+    ...check('min', name => `minimum ${name} usage`, createBoundCheck(-1, 'request')),
+    ...check('max', name => `maximum ${name} usage`, createBoundCheck(1, isClaim ? 'request' : 'limit')),
     ...(isClaim
       ? []
       : check('maxLimitRequestRatio', name => `${name} max limit to request ratio`, checkRatio)),
@@ -90,18 +90,19 @@ function checkLimit(limit: JsonObject, { requests, limits }: ResourceRequirement
 }
 
 /** Builds a check for a minimum (`direction` -1) or a maximum (1). It returns the message's suffix, or null. */
-const checkBound = (direction: number, required: keyof Usage) => (bound: Quantity, usage: Usage) => {
-  if (usage[required] === undefined) return `.  No ${required} is specified`
-  for (const part of [required, required === 'limit' ? 'request' : 'limit'] as const) {
-    const value = usage[part]
-    if (value && compareQuantities(value, bound) === direction)
-      return `, but ${part} is ${printQuantity(value)}`
+const createBoundCheck =
+  (direction: number, required: keyof RequestAndLimit) => (bound: Quantity, values: RequestAndLimit) => {
+    if (values[required] === undefined) return `.  No ${required} is specified`
+    for (const field of [required, required === 'limit' ? 'request' : 'limit'] as const) {
+      const value = values[field]
+      if (value && compareQuantities(value, bound) === direction)
+        return `, but ${field} is ${printQuantity(value)}`
+    }
+    return null
   }
-  return null
-}
 
-function checkRatio(bound: Quantity, usage: Usage): string | null {
-  const [request, limit] = [usage.request, usage.limit].map(quantity => quantity && milliValue(quantity))
+function checkRatio(bound: Quantity, values: RequestAndLimit): string | null {
+  const [request, limit] = [values.request, values.limit].map(quantity => quantity && milliValue(quantity))
   if (!request) return ', but no request is specified or request is 0'
   if (!limit) return ', but no limit is specified or limit is 0'
   const ratio = limit / request

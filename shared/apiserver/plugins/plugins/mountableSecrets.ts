@@ -8,8 +8,8 @@ interface SecretReference {
 
 /** Names of all secrets that a pod refers to. Source: kubernetes, pkg/api/pod/util.go. */
 export function getReferencedSecrets(spec: JsonObject): readonly string[] {
-  const containers = ['initContainers', 'containers', 'ephemeralContainers'].flatMap(list =>
-    objectsAt(spec, list),
+  const containers = ['initContainers', 'containers', 'ephemeralContainers'].flatMap(listField =>
+    objectsAt(spec, listField),
   )
   return [
     ...objectsAt(spec, 'imagePullSecrets').map(secret => textAt(secret, 'name')),
@@ -26,14 +26,16 @@ const volumeSecretRefFields = [
 ]
 
 function getVolumeSecrets(volume: JsonObject): readonly string[] {
-  const source = (name: string): JsonObject => objectOf(ownValue(volume, name))
+  const getSource = (name: string): JsonObject => objectOf(ownValue(volume, name))
   return [
-    textAt(source('azureFile'), 'secretName'),
-    textAt(source('secret'), 'secretName'),
-    ...objectsAt(source('projected'), 'sources').map(projection =>
+    textAt(getSource('azureFile'), 'secretName'),
+    textAt(getSource('secret'), 'secretName'),
+    ...objectsAt(getSource('projected'), 'sources').map(projection =>
       textAt(objectOf(ownValue(projection, 'secret')), 'name'),
     ),
-    ...volumeSecretRefFields.map(([kind, field]) => textAt(objectOf(ownValue(source(kind), field)), 'name')),
+    ...volumeSecretRefFields.map(([kind, field]) =>
+      textAt(objectOf(ownValue(getSource(kind), field)), 'name'),
+    ),
   ]
 }
 
@@ -59,7 +61,7 @@ function getContainerSecrets(container: JsonObject): readonly SecretReference[] 
 export function checkMountableSecrets(
   pod: JsonObject,
   account: JsonObject,
-  name: string,
+  accountName: string,
   isEphemeralUpdate: boolean,
 ): string | null {
   const spec = objectOf(ownValue(pod, 'spec'))
@@ -67,7 +69,7 @@ export function checkMountableSecrets(
     new Set(objectsAt(account, field).map(secret => textAt(secret, 'name')))
   const mountable = namesAt('secrets')
   const formatError = (subject: string, secret: string): string =>
-    `${subject}="${secret}" is not allowed because service account ${name} does not reference that secret`
+    `${subject}="${secret}" is not allowed because service account ${accountName} does not reference that secret`
   if (isEphemeralUpdate)
     return checkContainerSecrets(spec, 'ephemeralContainers', 'ephemeral container', mountable, formatError)
   for (const volume of objectsAt(spec, 'volumes')) {
@@ -84,19 +86,19 @@ export function checkMountableSecrets(
     const secretName = textAt(secret, 'name')
     if (pullSecrets.has(secretName)) continue
     const subject = `imagePullSecrets[${index}].name="${secretName}"`
-    return `${subject} is not allowed because service account ${name} does not reference that imagePullSecret`
+    return `${subject} is not allowed because service account ${accountName} does not reference that imagePullSecret`
   }
   return null
 }
 
 function checkContainerSecrets(
   spec: JsonObject,
-  list: string,
+  listField: string,
   label: string,
   mountable: ReadonlySet<string>,
   formatError: (subject: string, secret: string) => string,
 ): string | null {
-  for (const container of objectsAt(spec, list)) {
+  for (const container of objectsAt(spec, listField)) {
     const reference = getContainerSecrets(container).find(({ secret }) => !mountable.has(secret))
     if (reference === undefined) continue
     const subject = `${label} ${textAt(container, 'name')} with ${reference.source}`

@@ -20,9 +20,9 @@ function admit(run: PluginRun): PluginResult {
   const isNamespace = kind.group === '' && kind.kind === 'Namespace'
   if (isNamespace && operation === 'DELETE' && immortalNamespaces.has(run.request.name))
     return run.forbid('this namespace may not be deleted', { name: run.request.name })
-  const isReview = formatGroupResource(resource) === 'localsubjectaccessreviews.authorization.k8s.io'
+  const isAccessReview = formatGroupResource(resource) === 'localsubjectaccessreviews.authorization.k8s.io'
   const isWrite = operation === 'CREATE' || operation === 'UPDATE'
-  if (!isWrite || isReview || isNamespace || name === '') return run.result
+  if (!isWrite || isAccessReview || isNamespace || name === '') return run.result
   const lookup = findObject(run.cluster, namespaceKind, '', name)
   if (lookup.state === 'unknown') return run.markUnknown(lookup, { name })
   if (lookup.state === 'absent') {
@@ -33,5 +33,5 @@ function admit(run: PluginRun): PluginResult {
     const message = `unable to create new content in namespace ${name} because it is being terminated`
     return run.forbid(message, { name, field: 'status.phase' })
   }
-  return run.step('passed', `Namespace ${name} exists.`, { name })
+  return run.addStep('passed', `Namespace ${name} exists.`, { name })
 }

@@ -3,12 +3,13 @@ import type { ClusterState, TraceRequest } from '#shared/apiserver/request/types
 import type { JsonObject } from '#shared/kube/index.ts'
 import { createClusterState, createRequest, unreadable } from '#test/support/admission/pluginCluster.ts'
 import type { AdmissionPlugin } from '../admissionPlugin.ts'
-import { limitBounds, limitDefaults } from './limitRanger.ts'
-import { serviceAccount, serviceAccountSecrets } from './serviceAccount.ts'
+import { limitRangerMutation, limitRangerValidation } from './limitRanger.ts'
+import { serviceAccount, serviceAccountValidation } from './serviceAccount.ts'
 
-const run = (plugin: AdmissionPlugin, request: TraceRequest, cluster: ClusterState) =>
+const runPlugin = (plugin: AdmissionPlugin, request: TraceRequest, cluster: ClusterState) =>
   plugin.run(request, request.object, cluster)
-const pod = (spec: JsonObject, metadata: JsonObject = { name: 'p' }) => createRequest({ metadata, spec })
+const podRequest = (spec: JsonObject, metadata: JsonObject = { name: 'p' }) =>
+  createRequest({ metadata, spec })
 const specOf = (object: JsonObject | null) => object?.spec as JsonObject
 const account = (overrides: object = {}) => ({
   metadata: { name: 'default', namespace: 'shop' },
@@ -19,8 +20,8 @@ const container = (name: string, overrides: JsonObject = {}): JsonObject => ({ n
 
 describe('ServiceAccount', () => {
   it('sets the default account and mounts its token in every container', () => {
-    const request = pod({ containers: [container('a')], initContainers: [container('i')] })
-    const result = run(serviceAccount, request, clusterWithAccounts(account()))
+    const request = podRequest({ containers: [container('a')], initContainers: [container('i')] })
+    const result = runPlugin(serviceAccount, request, clusterWithAccounts(account()))
     const mount = {
       name: 'kube-api-access-xxxxx',
       readOnly: true,
@@ -58,14 +59,14 @@ describe('ServiceAccount', () => {
       false,
     ],
   ])('%s', (_, spec, overrides, isMounted) => {
-    const request = pod({ containers: [container('a')], ...spec })
-    const { object } = run(serviceAccount, request, clusterWithAccounts(account(overrides)))
+    const request = podRequest({ containers: [container('a')], ...spec })
+    const { object } = runPlugin(serviceAccount, request, clusterWithAccounts(account(overrides)))
     expect(specOf(object).volumes !== undefined).toBe(isMounted)
   })
 
   it('reuses an existing token volume', () => {
-    const request = pod({ containers: [container('a')], volumes: [{ name: 'kube-api-access-abcde' }] })
-    const { object } = run(serviceAccount, request, clusterWithAccounts(account()))
+    const request = podRequest({ containers: [container('a')], volumes: [{ name: 'kube-api-access-abcde' }] })
+    const { object } = runPlugin(serviceAccount, request, clusterWithAccounts(account()))
     expect(specOf(object)).toMatchObject({
       volumes: [{ name: 'kube-api-access-abcde' }],
       containers: [{ volumeMounts: [{ name: 'kube-api-access-abcde' }] }],
@@ -74,9 +75,11 @@ describe('ServiceAccount', () => {
 
   it('copies pull secrets to a pod that has none', () => {
     const cluster = clusterWithAccounts(account({ imagePullSecrets: [{ name: 's' }] }))
-    expect(specOf(run(serviceAccount, pod({}), cluster).object).imagePullSecrets).toEqual([{ name: 's' }])
-    const podWithSecret = pod({ imagePullSecrets: [{ name: 'app-secret' }] })
-    expect(specOf(run(serviceAccount, podWithSecret, cluster).object).imagePullSecrets).toEqual([
+    expect(specOf(runPlugin(serviceAccount, podRequest({}), cluster).object).imagePullSecrets).toEqual([
+      { name: 's' },
+    ])
+    const podWithSecret = podRequest({ imagePullSecrets: [{ name: 'app-secret' }] })
+    expect(specOf(runPlugin(serviceAccount, podWithSecret, cluster).object).imagePullSecrets).toEqual([
       { name: 'app-secret' },
     ])
   })
@@ -125,10 +128,13 @@ describe('ServiceAccount', () => {
       secrets: [{ name: 'app-secret' }],
     }
     const message = `pods "p" is forbidden: ${detail}`
-    expect(run(serviceAccount, pod(spec), clusterWithAccounts(strictAccount)).denied?.message).toBe(message)
-    expect(run(serviceAccountSecrets, pod(spec), clusterWithAccounts(strictAccount)).denied?.message).toBe(
-      message,
-    )
+    expect(
+      runPlugin(serviceAccount, podRequest(spec), clusterWithAccounts(strictAccount)).denied?.message,
+    ).toBe(message)
+    expect(
+      runPlugin(serviceAccountValidation, podRequest(spec), clusterWithAccounts(strictAccount)).denied
+        ?.message,
+    ).toBe(message)
   })
 
   it.each([
@@ -141,16 +147,16 @@ describe('ServiceAccount', () => {
     ],
     ['nothing', { containers: [container('a')] }, undefined],
   ])('validates a mirror pod that references %s', (_, spec, detail) => {
-    const mirror = pod(spec, { name: 'p', annotations: { 'kubernetes.io/config.mirror': 'x' } })
-    const result = run(serviceAccount, mirror, clusterWithAccounts())
+    const mirror = podRequest(spec, { name: 'p', annotations: { 'kubernetes.io/config.mirror': 'x' } })
+    const result = runPlugin(serviceAccount, mirror, clusterWithAccounts())
     expect(result.denied?.message).toBe(detail === undefined ? undefined : `pods "p" is forbidden: ${detail}`)
     expect(result.object).toBe(mirror.object)
   })
 
   it('is unknown if ServiceAccounts are unreadable', () => {
-    const result = run(
+    const result = runPlugin(
       serviceAccount,
-      pod({}),
+      podRequest({}),
       createClusterState(['ServiceAccount', unreadable('serviceaccounts')]),
     )
     expect(result).toMatchObject({ steps: [{ outcome: 'unknown' }], gaps: [{ resource: 'serviceaccounts' }] })
@@ -167,12 +173,12 @@ const containerWithResources = (requests: JsonObject, limits: JsonObject = {}, n
 
 describe('LimitRanger', () => {
   it('applies defaults and records them in an annotation', () => {
-    const request = pod({
+    const request = podRequest({
       containers: [containerWithResources({ cpu: '1' })],
       initContainers: [container('i')],
     })
     const limit = { type: 'Container', default: { cpu: '2', memory: '1Gi' }, defaultRequest: { cpu: '100m' } }
-    const { object, steps } = run(limitDefaults, request, clusterWithLimit(limit))
+    const { object, steps } = runPlugin(limitRangerMutation, request, clusterWithLimit(limit))
     expect(object).toMatchObject({
       metadata: {
         annotations: {
@@ -247,8 +253,12 @@ describe('LimitRanger', () => {
     ],
     ['values within bounds', { cpu: '1' }, { cpu: '2' }, { min: { cpu: '1' }, max: { cpu: '2' } }, undefined],
   ])('checks container bounds: %s', (_, requests, limits, limit, detail) => {
-    const request = pod({ containers: [containerWithResources(requests, limits)] })
-    const result = run(limitBounds, request, clusterWithLimit({ type: 'Container', ...limit }))
+    const request = podRequest({ containers: [containerWithResources(requests, limits)] })
+    const result = runPlugin(
+      limitRangerValidation,
+      request,
+      clusterWithLimit({ type: 'Container', ...limit }),
+    )
     expect(result.denied?.message).toBe(detail === undefined ? undefined : `pods "p" is forbidden: ${detail}`)
   })
 
@@ -257,15 +267,19 @@ describe('LimitRanger', () => {
       containers: [containerWithResources({ cpu: '1' }), containerWithResources({ cpu: '1' }, {}, 'b')],
       initContainers: [containerWithResources({ cpu: '3' })],
     }
-    const denied = run(limitBounds, pod(spec), clusterWithLimit({ type: 'Pod', min: { cpu: '4' } })).denied
+    const denied = runPlugin(
+      limitRangerValidation,
+      podRequest(spec),
+      clusterWithLimit({ type: 'Pod', min: { cpu: '4' } }),
+    ).denied
     expect(denied?.message).toMatch(/per Pod is 4, but request is 3$/)
     const withSidecar = {
       ...spec,
       initContainers: [{ ...containerWithResources({ cpu: '3' }), restartPolicy: 'Always' }],
     }
-    const sidecarDenial = run(
-      limitBounds,
-      pod(withSidecar),
+    const sidecarDenial = runPlugin(
+      limitRangerValidation,
+      podRequest(withSidecar),
       clusterWithLimit({ type: 'Pod', min: { cpu: '6' } }),
     ).denied
     expect(sidecarDenial?.message).toMatch(/per Pod is 6, but request is 5$/)
@@ -277,7 +291,7 @@ describe('LimitRanger', () => {
       { resource: { group: '', version: 'v1', resource: 'persistentvolumeclaims' }, name: 'data' },
     )
     const limit = { type: 'PersistentVolumeClaim', max: { storage: '2Gi' } }
-    expect(run(limitBounds, claim, clusterWithLimit(limit)).denied?.message).toBe(
+    expect(runPlugin(limitRangerValidation, claim, clusterWithLimit(limit)).denied?.message).toBe(
       'persistentvolumeclaims "data" is forbidden: maximum storage usage per PersistentVolumeClaim is 2Gi, but request is 5Gi',
     )
   })
@@ -287,21 +301,27 @@ describe('LimitRanger', () => {
     ['checks a resize', { operation: 'UPDATE' as const, subresource: 'resize' }, 1],
     ['skips a terminating pod', { oldObject: { metadata: { deletionTimestamp: 'x' } } }, 0],
   ])('%s', (_, overrides, stepCount) => {
-    const request = { ...pod({ containers: [] }), ...overrides }
-    expect(run(limitBounds, request, clusterWithLimit({ type: 'Container' })).steps).toHaveLength(stepCount)
+    const request = { ...podRequest({ containers: [] }), ...overrides }
+    expect(
+      runPlugin(limitRangerValidation, request, clusterWithLimit({ type: 'Container' })).steps,
+    ).toHaveLength(stepCount)
   })
 
   it('is unknown if LimitRanges are unreadable and skipped if there are none', () => {
     expect(
-      run(limitDefaults, pod({}), createClusterState(['LimitRange', unreadable('limitranges')])).gaps,
+      runPlugin(
+        limitRangerMutation,
+        podRequest({}),
+        createClusterState(['LimitRange', unreadable('limitranges')]),
+      ).gaps,
     ).toHaveLength(1)
-    expect(run(limitDefaults, pod({}), createClusterState()).steps).toEqual([])
-    })
-    
-    it('is unknown if the request object is unknown', () => {
-    const objectlessRequest = { ...pod({}), isObjectKnown: false }
+    expect(runPlugin(limitRangerMutation, podRequest({}), createClusterState()).steps).toEqual([])
+  })
+
+  it('is unknown if the request object is unknown', () => {
+    const objectlessRequest = { ...podRequest({}), isObjectKnown: false }
     expect(
-      run(limitDefaults, objectlessRequest, clusterWithLimit({ type: 'Container' })).steps,
+      runPlugin(limitRangerMutation, objectlessRequest, clusterWithLimit({ type: 'Container' })).steps,
     ).toMatchObject([{ outcome: 'unknown' }])
   })
 })

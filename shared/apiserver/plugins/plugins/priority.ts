@@ -27,7 +27,7 @@ const noPriority: ResolvedPriority = { name: '', value: 0, preemptionPolicy: 'Pr
 /** Sets a Pod's priority from its class. Source: kubernetes, plugin/pkg/admission/priority. */
 export const priority = defineWritePlugin(pluginName, run => {
   if (!isRequestFor(run.request, 'pods')) return run.result
-  if (!run.request.isObjectKnown) return run.requireObject('the Pod’s PriorityClass')
+  if (!run.request.isObjectKnown) return run.markNeedsObject('the Pod’s PriorityClass')
   if (run.request.operation === 'UPDATE') return preservePriority(run)
   const name = stringOf(run.spec.priorityClassName)
   if (name === '') {
@@ -53,38 +53,38 @@ export const priorityClassDefault = defineWritePlugin(pluginName, run => {
   const incomplete = checkIncomplete(lookup)
   return incomplete
     ? run.markUnknown(incomplete)
-    : run.step('passed', 'No other PriorityClass is the default.')
+    : run.addStep('passed', 'No other PriorityClass is the default.')
 })
 
 function preservePriority(run: PluginRun): PluginResult {
   const oldSpec = objectAt(run.request.oldObject, 'spec')
-  const names = ['priority', 'preemptionPolicy'].filter(
-    name => !isSet(run.spec, name) && isSet(oldSpec, name),
+  const fields = ['priority', 'preemptionPolicy'].filter(
+    field => !isSet(run.spec, field) && isSet(oldSpec, field),
   )
-  if (names.length === 0) return run.result
-  for (const name of names) run.patch('spec', { [name]: oldSpec[name] ?? null })
-  return run.step('mutated', `Keeps ${names.join(' and ')} from the existing Pod.`)
+  if (fields.length === 0) return run.result
+  for (const field of fields) run.patch('spec', { [field]: oldSpec[field] ?? null })
+  return run.addStep('mutated', `Keeps ${fields.join(' and ')} from the existing Pod.`)
 }
 
 function applyPriority(run: PluginRun, { name, value, preemptionPolicy }: ResolvedPriority): PluginResult {
-  const { spec, object } = run
+  const { spec, object: original } = run
   const specPriority = integerAt(spec, 'priority')
   if (specPriority !== null && specPriority !== value) {
     const message = `the integer value of priority (${specPriority}) must not be provided in pod spec; priority admission controller computed ${value} from the given PriorityClass name`
     return run.forbid(message, name === '' ? {} : { name, field: 'value' })
   }
-  const policy = stringOf(spec.preemptionPolicy)
-  if (preemptionPolicy !== '' && policy !== '' && policy !== preemptionPolicy) {
-    const message = `the string value of PreemptionPolicy (${policy}) must not be provided in pod spec; priority admission controller computed ${preemptionPolicy} from the given PriorityClass name`
+  const specPolicy = stringOf(spec.preemptionPolicy)
+  if (preemptionPolicy !== '' && specPolicy !== '' && specPolicy !== preemptionPolicy) {
+    const message = `the string value of PreemptionPolicy (${specPolicy}) must not be provided in pod spec; priority admission controller computed ${preemptionPolicy} from the given PriorityClass name`
     return run.forbid(message, { name, field: 'preemptionPolicy' })
   }
   if (name !== '' && spec.priorityClassName !== name) run.patch('spec', { priorityClassName: name })
   if (specPriority === null) run.patch('spec', { priority: value })
-  if (preemptionPolicy !== '' && policy === '') run.patch('spec', { preemptionPolicy })
+  if (preemptionPolicy !== '' && specPolicy === '') run.patch('spec', { preemptionPolicy })
   const source = name === '' ? 'no default PriorityClass' : `PriorityClass ${name}`
-  return run.object === object
-    ? run.step('passed', `The Pod has priority ${value} (${source}).`, { name })
-    : run.step('mutated', `Sets the Pod’s priority to ${value} (${source}).`, { name })
+  return run.object === original
+    ? run.addStep('passed', `The Pod has priority ${value} (${source}).`, { name })
+    : run.addStep('mutated', `Sets the Pod’s priority to ${value} (${source}).`, { name })
 }
 
 function readPriority(object: KubeObject): ResolvedPriority {

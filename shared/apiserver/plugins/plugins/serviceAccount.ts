@@ -31,23 +31,23 @@ const tokenExpirationSeconds = 3607
  */
 export const serviceAccount = defineWritePlugin(pluginName, run => {
   if (!run.isCreate('pods')) return run.result
-  if (!run.request.isObjectKnown) return run.requireObject('the Pod’s ServiceAccount')
-  if (isMirror(run.object)) return validateMirrorPod(run)
+  if (!run.request.isObjectKnown) return run.markNeedsObject('the Pod’s ServiceAccount')
+  if (isMirrorPod(run.object)) return validateMirrorPod(run)
   const { spec } = run
   const name = stringOf(spec.serviceAccountName) || 'default'
   const account = findServiceAccount(run, name)
   // The name is set even if the account is unknown. The deprecated `serviceAccount` field is kept in sync.
   if (!run.result.denied && spec.serviceAccountName !== name)
     run.patch('spec', { serviceAccountName: name, serviceAccount: name })
-  return account === null ? run.result : admit(run, account, name, spec)
+  return account === null ? run.result : applyServiceAccount(run, account, name, spec)
 })
 
 /** Rechecks mountable secrets after all mutations have been applied. */
-export const serviceAccountSecrets = defineWritePlugin(pluginName, run => {
+export const serviceAccountValidation = defineWritePlugin(pluginName, run => {
   const { namespace, isObjectKnown } = run.request
   if (!run.isCreate('pods') && !run.isUpdate('pods/ephemeralcontainers')) return run.result
-  if (!isObjectKnown) return run.requireObject('the Pod’s ServiceAccount')
-  if (run.isCreate('pods') && isMirror(run.object)) return validateMirrorPod(run)
+  if (!isObjectKnown) return run.markNeedsObject('the Pod’s ServiceAccount')
+  if (run.isCreate('pods') && isMirrorPod(run.object)) return validateMirrorPod(run)
   const name = stringOf(run.spec.serviceAccountName)
   if (name === '') {
     const message = `no service account specified for pod ${namespace}/${textAt(run.object.metadata, 'name')}`
@@ -56,10 +56,11 @@ export const serviceAccountSecrets = defineWritePlugin(pluginName, run => {
   const account = findServiceAccount(run, name)
   if (account === null || !enforcesMountableSecrets(account)) return run.result
   const reason = `ServiceAccount ${name} lists every Secret that the Pod uses.`
-  return enforceSecrets(run, account, name) ?? run.step('passed', reason, { name: `${namespace}/${name}` })
+  return enforceSecrets(run, account, name) ?? run.addStep('passed', reason, { name: `${namespace}/${name}` })
 })
 
-const isMirror = (pod: JsonObject): boolean => at(pod.metadata, 'annotations', mirrorAnnotation) !== undefined
+const isMirrorPod = (pod: JsonObject): boolean =>
+  at(pod.metadata, 'annotations', mirrorAnnotation) !== undefined
 
 function validateMirrorPod(run: PluginRun): PluginResult {
   const { spec } = run
@@ -68,7 +69,7 @@ function validateMirrorPod(run: PluginRun): PluginResult {
   const sources = objectsAt(spec, 'volumes').flatMap(volume => listAt(volume.projected, 'sources'))
   return sources.some(source => isSet(source, 'serviceAccountToken'))
     ? run.forbid('a mirror pod may not use ServiceAccountToken volume projections')
-    : run.step('passed', 'The mirror Pod references no ServiceAccount or Secret.')
+    : run.addStep('passed', 'The mirror Pod references no ServiceAccount or Secret.')
 }
 
 /** If the ServiceAccount does not exist or cannot be read, adds a trace step and returns null. */
@@ -82,21 +83,26 @@ function findServiceAccount(run: PluginRun, accountName: string): JsonObject | n
   return null
 }
 
-function admit(run: PluginRun, account: JsonObject, name: string, originalSpec: JsonObject): PluginResult {
+function applyServiceAccount(
+  run: PluginRun,
+  account: JsonObject,
+  name: string,
+  originalSpec: JsonObject,
+): PluginResult {
   if (shouldAutomount(account, run.spec)) mountToken(run)
   const pullSecrets = objectsAt(account, 'imagePullSecrets').map(secret => ({ name: stringOf(secret.name) }))
   if (pullSecrets.length > 0 && listOf(run.spec.imagePullSecrets).length === 0)
     run.patch('spec', { imagePullSecrets: pullSecrets })
   if (enforcesMountableSecrets(account) && enforceSecrets(run, account, name)) return run.result
   const details = { name: `${run.request.namespace}/${name}` }
-  if (run.spec === originalSpec) return run.step('passed', `ServiceAccount ${name} exists.`, details)
+  if (run.spec === originalSpec) return run.addStep('passed', `ServiceAccount ${name} exists.`, details)
   const changedFields = ['serviceAccountName', 'volumes', 'imagePullSecrets'].filter(
     field => originalSpec[field] !== run.spec[field],
   )
   const assumption = `The API server generates a random suffix for the token volume name. The trace shows the name as ${volumePrefix}${suffixPlaceholder}.`
-  if (changedFields.includes('volumes')) run.set({ assumptions: [assumption] })
+  if (changedFields.includes('volumes')) run.updateResult({ assumptions: [assumption] })
   const summary = changedFields.join(', ') || 'token volume mounts'
-  return run.step('mutated', `Sets ${summary} for ServiceAccount ${name}.`, details)
+  return run.addStep('mutated', `Sets ${summary} for ServiceAccount ${name}.`, details)
 }
 
 const enforceAnnotation = 'kubernetes.io/enforce-mountable-secrets'
@@ -119,18 +125,20 @@ function shouldAutomount(account: JsonObject, spec: JsonObject): boolean {
 function mountToken(run: PluginRun): void {
   const { spec } = run
   const volumes = objectsAt(spec, 'volumes')
-  const existing = volumes.map(volume => stringOf(volume.name)).find(text => text.startsWith(volumePrefix))
-  const name = existing ?? `${volumePrefix}${suffixPlaceholder}`
+  const existingName = volumes
+    .map(volume => stringOf(volume.name))
+    .find(volumeName => volumeName.startsWith(volumePrefix))
+  const name = existingName ?? `${volumePrefix}${suffixPlaceholder}`
   const withMount = (container: JsonObject): JsonObject => {
     const mounts = objectsAt(container, 'volumeMounts')
     if (mounts.some(mount => mount.mountPath === mountPath)) return container
     return { ...container, volumeMounts: [...mounts, { name, readOnly: true, mountPath }] }
   }
-  for (const list of ['initContainers', 'containers']) {
-    const containers = objectsAt(spec, list).map(withMount)
-    if (!isEqual(containers, listOf(spec[list]))) run.patch('spec', { [list]: containers })
+  for (const field of ['initContainers', 'containers']) {
+    const containers = objectsAt(spec, field).map(withMount)
+    if (!isEqual(containers, listOf(spec[field]))) run.patch('spec', { [field]: containers })
   }
-  if (existing !== undefined || run.spec === spec) return
+  if (existingName !== undefined || run.spec === spec) return
   run.patch('spec', { volumes: [...volumes, createTokenVolume(name)] })
 }
 

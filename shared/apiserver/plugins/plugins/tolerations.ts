@@ -9,12 +9,12 @@ const defaultSeconds = 300
 /** Taints new nodes as not ready. Source: kubernetes, plugin/pkg/admission/nodetaint. */
 export const taintNodes = defineWritePlugin('TaintNodesByCondition', run => {
   if (!run.isCreate('nodes')) return run.result
-  if (!run.request.isObjectKnown) return run.requireObject('the node’s taints')
+  if (!run.request.isObjectKnown) return run.markNeedsObject('the node’s taints')
   const taints = objectsAt(run.spec, 'taints')
   if (taints.some(({ key, effect }) => key === notReadyKey && effect === 'NoSchedule'))
-    return run.step('passed', `The node already has the taint ${notReadyKey}.`)
+    return run.addStep('passed', `The node already has the taint ${notReadyKey}.`)
   run.patch('spec', { taints: [...taints, { key: notReadyKey, effect: 'NoSchedule' }] })
-  return run.step('mutated', `Adds the taint ${notReadyKey}:NoSchedule, which every new node gets.`)
+  return run.addStep('mutated', `Adds the taint ${notReadyKey}:NoSchedule, which every new node gets.`)
 })
 
 /**
@@ -23,16 +23,18 @@ export const taintNodes = defineWritePlugin('TaintNodesByCondition', run => {
  */
 export const defaultTolerationSeconds = defineWritePlugin('DefaultTolerationSeconds', run => {
   if (!isRequestFor(run.request, 'pods')) return run.result
-  if (!run.request.isObjectKnown) return run.requireObject('the Pod’s tolerations')
+  if (!run.request.isObjectKnown) return run.markNeedsObject('the Pod’s tolerations')
   const tolerations = objectsAt(run.spec, 'tolerations')
-  const missing = [notReadyKey, unreachableKey].filter(key => !tolerations.some(item => tolerates(item, key)))
-  if (missing.length === 0)
-    return run.step('passed', 'The Pod already tolerates the not-ready and unreachable taints.')
-  run.patch('spec', { tolerations: [...tolerations, ...missing.map(createToleration)] })
-  const reason = `Adds tolerations for ${missing.join(' and ')}, with a tolerationSeconds of ${defaultSeconds} s.`
+  const missingKeys = [notReadyKey, unreachableKey].filter(
+    key => !tolerations.some(item => tolerates(item, key)),
+  )
+  if (missingKeys.length === 0)
+    return run.addStep('passed', 'The Pod already tolerates the not-ready and unreachable taints.')
+  run.patch('spec', { tolerations: [...tolerations, ...missingKeys.map(createToleration)] })
+  const reason = `Adds tolerations for ${missingKeys.join(' and ')}, with a tolerationSeconds of ${defaultSeconds} s.`
   const assumption = `The default tolerationSeconds is assumed to be ${defaultSeconds}. API server flags can change this value.`
-  run.set({ assumptions: [assumption] })
-  return run.step('mutated', reason)
+  run.updateResult({ assumptions: [assumption] })
+  return run.addStep('mutated', reason)
 })
 
 const createToleration = (key: string): JsonObject => ({
@@ -42,8 +44,8 @@ const createToleration = (key: string): JsonObject => ({
   tolerationSeconds: defaultSeconds,
 })
 
-function tolerates(toleration: JsonObject, taint: string): boolean {
+function tolerates(toleration: JsonObject, taintKey: string): boolean {
   const key = textAt(toleration, 'key')
   const effect = textAt(toleration, 'effect')
-  return (key === taint || key === '') && (effect === 'NoExecute' || effect === '')
+  return (key === taintKey || key === '') && (effect === 'NoExecute' || effect === '')
 }

@@ -18,10 +18,10 @@ export const storageObjectInUse = defineWritePlugin('StorageObjectInUseProtectio
   const existing = stringsOf(at(run.object.metadata, 'finalizers'))
   if (finalizer === undefined || existing.includes(finalizer)) return run.result
   run.patch('metadata', { finalizers: [...existing, finalizer] })
-  return run.step('mutated', `Adds the finalizer ${finalizer}.`)
+  return run.addStep('mutated', `Adds the finalizer ${finalizer}.`)
 })
 
-const classKind = { group: 'storage.k8s.io', version: 'v1', kind: 'StorageClass' }
+const storageClassKind = { group: 'storage.k8s.io', version: 'v1', kind: 'StorageClass' }
 
 /**
  * Allows expansion only for a bound PVC whose StorageClass supports it. Source: kubernetes,
@@ -30,7 +30,7 @@ const classKind = { group: 'storage.k8s.io', version: 'v1', kind: 'StorageClass'
 export const volumeClaimResize = defineWritePlugin('PersistentVolumeClaimResize', run => {
   const { oldObject, isObjectKnown } = run.request
   if (!run.isUpdate('persistentvolumeclaims')) return run.result
-  if (!isObjectKnown) return run.requireObject('the PVC’s requested size')
+  if (!isObjectKnown) return run.markNeedsObject('the PVC’s requested size')
   if (oldObject === null || !isExpansion(run.object, oldObject)) return run.result
   if (at(oldObject.status, 'phase') !== 'Bound')
     return run.forbid('Only bound persistent volume claims can be expanded', { field: 'status.phase' })
@@ -38,17 +38,17 @@ export const volumeClaimResize = defineWritePlugin('PersistentVolumeClaimResize'
     'only dynamically provisioned pvc can be resized and the storageclass that provisions the pvc must support resize'
   const name = getStorageClassName(run.object)
   if (name === '' || name !== getStorageClassName(oldObject)) return run.forbid(message)
-  const lookup = findObject(run.cluster, classKind, '', name)
+  const lookup = findObject(run.cluster, storageClassKind, '', name)
   if (lookup.state === 'unknown') return run.markUnknown(lookup, { name })
   return lookup.state === 'found' && lookup.object.allowVolumeExpansion === true
-    ? run.step('passed', `StorageClass ${name} allows volume expansion.`, { name })
+    ? run.addStep('passed', `StorageClass ${name} allows volume expansion.`, { name })
     : run.forbid(message, { name, field: 'allowVolumeExpansion' })
 })
 
-function isExpansion(object: JsonObject, old: JsonObject): boolean {
+function isExpansion(object: JsonObject, oldObject: JsonObject): boolean {
   const sizeOf = (claim: JsonObject) => toQuantity(at(claim.spec, 'resources', 'requests', 'storage'))
   const newSize = sizeOf(object)
-  const oldSize = sizeOf(old)
+  const oldSize = sizeOf(oldObject)
   if (newSize === null) return false
   return oldSize === null ? newSize.unscaled > 0n : compareQuantities(newSize, oldSize) > 0
 }

@@ -5,13 +5,13 @@ import {
   type CheckedPod,
   findForbidden,
   formatContainers,
-  formatSetters,
+  formatViolators,
   getSecurityContext,
   getSecurityField,
   joinQuoted,
   namesOf,
   plural,
-  sorted,
+  toSortedList,
 } from './pod.ts'
 
 /** Baseline checks, with upstream's messages. Source: k8s.io/pod-security-admission, policy. */
@@ -43,7 +43,7 @@ export const hostPathVolumes: Check = pod => {
   }
 }
 
-const formatUse = (names: readonly string[], noun: string, count: number): string =>
+const formatContainersUsing = (names: readonly string[], noun: string, count: number): string =>
   `${formatContainers(names)} ${plural('uses', 'use', names.length)} ${plural(noun, `${noun}s`, count)}`
 
 export const hostPorts: Check = pod => {
@@ -53,10 +53,13 @@ export const hostPorts: Check = pod => {
       .map(String),
   )
   if (names.length === 0) return null
-  return { reason: 'hostPort', detail: `${formatUse(names, 'hostPort', values.length)} ${values.join(', ')}` }
+  return {
+    reason: 'hostPort',
+    detail: `${formatContainersUsing(names, 'hostPort', values.length)} ${values.join(', ')}`,
+  }
 }
 
-const getHandlers = (container: JsonObject): readonly JsonObject[] => {
+const getProbesAndHooks = (container: JsonObject): readonly JsonObject[] => {
   const lifecycle = objectOf(ownValue(container, 'lifecycle'))
   return [
     ...['livenessProbe', 'readinessProbe', 'startupProbe'].map(name => objectOf(ownValue(container, name))),
@@ -66,7 +69,7 @@ const getHandlers = (container: JsonObject): readonly JsonObject[] => {
 
 export const hostProbes: Check = pod => {
   const { names, values } = findForbidden(pod, container =>
-    getHandlers(container)
+    getProbesAndHooks(container)
       .flatMap(({ httpGet, tcpSocket }) => [textAt(httpGet, 'host'), textAt(tcpSocket, 'host')])
       .filter(host => host !== ''),
   )
@@ -74,7 +77,7 @@ export const hostProbes: Check = pod => {
   const reason = 'probe or lifecycle host'
   return {
     reason,
-    detail: `${formatUse(sorted(new Set(names)), reason, values.length)} ${joinQuoted(values)}`,
+    detail: `${formatContainersUsing(toSortedList(new Set(names)), reason, values.length)} ${joinQuoted(values)}`,
   }
 }
 
@@ -105,14 +108,14 @@ export const capabilitiesBaseline: Check = pod => {
 export const procMount: Check = pod => {
   const types = new Set<string>()
   const violators = pod.containers.filter(container => {
-    const security = getSecurityContext(container)
-    if (!isSet(security, 'procMount')) return false
-    const type = textAt(security, 'procMount')
+    const securityContext = getSecurityContext(container)
+    if (!isSet(securityContext, 'procMount')) return false
+    const type = textAt(securityContext, 'procMount')
     if (type !== 'Default') types.add(type)
     return type !== 'Default'
   })
   if (violators.length === 0) return null
-  const detail = `${formatContainers(namesOf(violators))} must not set securityContext.procMount to ${joinQuoted(sorted(types))}`
+  const detail = `${formatContainers(namesOf(violators))} must not set securityContext.procMount to ${joinQuoted(toSortedList(types))}`
   return { reason: 'procMount', detail }
 }
 
@@ -122,40 +125,40 @@ const isAllowedAppArmorValue = (value: string): boolean =>
 
 export const appArmorProfile: Check = pod => {
   const values = new Set<string>()
-  const isForbidden = (owner: JsonObject): boolean => {
-    const profile = getSecurityField(owner, 'appArmorProfile')
+  const isForbidden = (podOrContainer: JsonObject): boolean => {
+    const profile = getSecurityField(podOrContainer, 'appArmorProfile')
     if (profile === null) return false
     const type = textAt(profile, 'type')
     if (type === 'RuntimeDefault' || type === 'Localhost') return false
     values.add(type)
     return true
   }
-  const setters = formatSetters(isForbidden(pod.spec), namesOf(pod.containers.filter(isForbidden)))
+  const violators = formatViolators(isForbidden(pod.spec), namesOf(pod.containers.filter(isForbidden)))
   const annotations = Object.entries(pod.annotations)
     .filter(([key, value]) => key.startsWith(appArmorPrefix) && !isAllowedAppArmorValue(String(value)))
     .map(([key, value]) => `${key}=${JSON.stringify(value)}`)
-  if (setters === '' && annotations.length === 0) return null
-  const forbiddenValues = [...sorted(values), ...sorted(new Set(annotations))]
+  if (violators === '' && annotations.length === 0) return null
+  const forbiddenValues = [...toSortedList(values), ...toSortedList(new Set(annotations))]
   const annotationLabel =
     annotations.length === 0 ? '' : plural('annotation', 'annotations', annotations.length)
-  const subject = [setters, annotationLabel].filter(text => text !== '').join(' and ')
+  const allViolators = [violators, annotationLabel].filter(text => text !== '').join(' and ')
   return {
     reason: plural('forbidden AppArmor profile', 'forbidden AppArmor profiles', forbiddenValues.length),
-    detail: `${subject} must not set AppArmor profile type to ${joinQuoted(forbiddenValues)}`,
+    detail: `${allViolators} must not set AppArmor profile type to ${joinQuoted(forbiddenValues)}`,
   }
 }
 
 const baseSeLinuxTypes: readonly string[] = ['', 'container_t', 'container_init_t', 'container_kvm_t']
 export const seLinuxOptions = createSeLinuxCheck(baseSeLinuxTypes)
 /** Kubernetes 1.31 and later also allow `container_engine_t`. */
-export const seLinuxOptionsWithEngine = createSeLinuxCheck([...baseSeLinuxTypes, 'container_engine_t'])
+export const seLinuxOptionsSince131 = createSeLinuxCheck([...baseSeLinuxTypes, 'container_engine_t'])
 
 function createSeLinuxCheck(allowed: readonly string[]): Check {
   return pod => {
     const types = new Set<string>()
     const forbiddenFields = new Set<string>()
-    const isForbidden = (owner: JsonObject): boolean => {
-      const options = getSecurityField(owner, 'seLinuxOptions')
+    const isForbidden = (podOrContainer: JsonObject): boolean => {
+      const options = getSecurityField(podOrContainer, 'seLinuxOptions')
       if (options === null) return false
       const isAllowedType = allowed.includes(textAt(options, 'type'))
       if (!isAllowedType) types.add(textAt(options, 'type'))
@@ -163,15 +166,17 @@ function createSeLinuxCheck(allowed: readonly string[]): Check {
       for (const name of setFields) forbiddenFields.add(name)
       return !isAllowedType || setFields.length > 0
     }
-    const setters = formatSetters(isForbidden(pod.spec), namesOf(pod.containers.filter(isForbidden)))
-    if (setters === '') return null
+    const violators = formatViolators(isForbidden(pod.spec), namesOf(pod.containers.filter(isForbidden)))
+    if (violators === '') return null
     const problems = [
-      ...(types.size > 0 ? [`${plural('type', 'types', types.size)} ${joinQuoted(sorted(types))}`] : []),
+      ...(types.size > 0
+        ? [`${plural('type', 'types', types.size)} ${joinQuoted(toSortedList(types))}`]
+        : []),
       ...['user', 'role'].filter(name => forbiddenFields.has(name)).map(name => `${name} may not be set`),
     ]
     return {
       reason: 'seLinuxOptions',
-      detail: `${setters} set forbidden securityContext.seLinuxOptions: ${problems.join('; ')}`,
+      detail: `${violators} set forbidden securityContext.seLinuxOptions: ${problems.join('; ')}`,
     }
   }
 }
@@ -192,12 +197,12 @@ export const seccompAnnotations: Check = pod => {
   }
   if (violators.size === 0) return null
   const noun = plural('annotation', 'annotations', violators.size)
-  return { reason: 'seccompProfile', detail: `forbidden ${noun} ${sorted(violators).join(', ')}` }
+  return { reason: 'seccompProfile', detail: `forbidden ${noun} ${toSortedList(violators).join(', ')}` }
 }
 
 /** Returns null if no seccomp profile is set. */
-export function seccompTypeOf(owner: JsonObject): string | null {
-  const profile = getSecurityField(owner, 'seccompProfile')
+export function seccompTypeOf(podOrContainer: JsonObject): string | null {
+  const profile = getSecurityField(podOrContainer, 'seccompProfile')
   return profile === null ? null : textAt(profile, 'type')
 }
 
@@ -206,26 +211,26 @@ export const isAllowedSeccompType = (type: string | null): boolean =>
 
 export const seccompProfile: Check = pod => {
   const values = new Set<string>()
-  const isForbidden = (owner: JsonObject): boolean => {
-    const type = seccompTypeOf(owner)
+  const isForbidden = (podOrContainer: JsonObject): boolean => {
+    const type = seccompTypeOf(podOrContainer)
     if (type === null || isAllowedSeccompType(type)) return false
     values.add(type)
     return true
   }
-  const setters = formatSetters(isForbidden(pod.spec), namesOf(pod.containers.filter(isForbidden)))
-  if (setters === '') return null
-  const detail = `${setters} must not set securityContext.seccompProfile.type to ${joinQuoted(sorted(values))}`
+  const violators = formatViolators(isForbidden(pod.spec), namesOf(pod.containers.filter(isForbidden)))
+  if (violators === '') return null
+  const detail = `${violators} must not set securityContext.seccompProfile.type to ${joinQuoted(toSortedList(values))}`
   return { reason: 'seccompProfile', detail }
 }
 
 export const windowsHostProcess: Check = pod => {
-  const isForbidden = (owner: JsonObject): boolean =>
-    ownValue(getSecurityField(owner, 'windowsOptions') ?? {}, 'hostProcess') === true
-  const setters = formatSetters(isForbidden(pod.spec), namesOf(pod.containers.filter(isForbidden)))
-  if (setters === '') return null
+  const isForbidden = (podOrContainer: JsonObject): boolean =>
+    ownValue(getSecurityField(podOrContainer, 'windowsOptions') ?? {}, 'hostProcess') === true
+  const violators = formatViolators(isForbidden(pod.spec), namesOf(pod.containers.filter(isForbidden)))
+  if (violators === '') return null
   return {
     reason: 'hostProcess',
-    detail: `${setters} must not set securityContext.windowsOptions.hostProcess=true`,
+    detail: `${violators} must not set securityContext.windowsOptions.hostProcess=true`,
   }
 }
 

@@ -37,7 +37,7 @@ function selectChecks(isRestricted: boolean, minor: number, pod: CheckedPod): re
     minor >= 34 && baseline.hostProbes,
     baseline.privileged,
     !restrictedSince(35) && usesHostUsers && baseline.procMount,
-    minor >= 31 ? baseline.seLinuxOptionsWithEngine : baseline.seLinuxOptions,
+    minor >= 31 ? baseline.seLinuxOptionsSince131 : baseline.seLinuxOptions,
     minor < 19 ? baseline.seccompAnnotations : !isRestricted && baseline.seccompProfile,
     baseline.sysctls(minor),
     baseline.windowsHostProcess,

@@ -10,7 +10,7 @@ export interface LevelVersion {
 }
 
 /** The policy defined by a namespace's labels. */
-export interface PodSecurityPolicy {
+export interface NamespacePolicy {
   readonly enforce: LevelVersion
   readonly audit: LevelVersion
   readonly warn: LevelVersion
@@ -31,7 +31,7 @@ export const compareLevels = (a: Level, b: Level): number => Math.sign(levels.in
  * Parses namespace labels. An invalid level means restricted for enforce, and privileged for audit and warn.
  * Assumes the default plugin configuration. Source: k8s.io/pod-security-admission, api/helpers.go.
  */
-export function readPolicy(labels: JsonObject): PodSecurityPolicy {
+export function readPolicy(labels: JsonObject): NamespacePolicy {
   const errors: string[] = []
   const getLabel = (name: string): string | undefined => {
     const value = ownValue(labels, `${labelPrefix}${name}`)

@@ -11,7 +11,7 @@ const field = `metadata.labels["${labelPrefix}enforce"]`
 /** Validates Pod Security labels and warns about existing Pods that violate a stricter level. */
 export function validateNamespaceLabels(run: PluginRun): PluginResult {
   const { request, objectName: name } = run
-  if (!request.isObjectKnown) return run.requireObject('the namespace’s labels')
+  if (!request.isObjectKnown) return run.markNeedsObject('the namespace’s labels')
   const { enforce, errors } = readPolicy(objectAt(run.object.metadata, 'labels'))
   const oldPolicy =
     request.operation === 'CREATE' ? null : readPolicy(objectAt(request.oldObject, 'metadata', 'labels'))
@@ -32,22 +32,22 @@ function checkExistingPods(run: PluginRun, name: string, enforce: LevelVersion):
   const warnings = getPodWarnings(pods, enforce, run.cluster.minor)
   const level = formatLevel(enforce)
   if (warnings.length === 0)
-    return run.step('passed', `All Pods in the namespace comply with ${level}.`, { name, field })
+    return run.addStep('passed', `All Pods in the namespace comply with ${level}.`, { name, field })
   const summary = `existing pods in namespace ${JSON.stringify(name)} violate the new PodSecurity enforce level ${JSON.stringify(level)}`
   const reason = `Existing Pods in the namespace violate ${level}. These Pods are not evicted.`
-  run.set({ warnings: [summary, ...warnings] })
-  return run.step('warned', reason, { name, field })
+  run.updateResult({ warnings: [summary, ...warnings] })
+  return run.addStep('warned', reason, { name, field })
 }
 
 function getPodWarnings(
   pods: readonly KubeObject[],
   enforce: LevelVersion,
-  minor: number,
+  minorVersion: number,
 ): readonly string[] {
   const podsByReason = new Map<string, string[]>()
   for (const pod of pods) {
     const checkedPod = toCheckedPod(objectOf(pod.metadata), objectOf(pod.spec))
-    const reasons = findViolations(enforce, checkedPod, minor)
+    const reasons = findViolations(enforce, checkedPod, minorVersion)
       .map(({ reason }) => reason)
       .join(', ')
     if (reasons === '') continue

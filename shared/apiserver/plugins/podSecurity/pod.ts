@@ -32,12 +32,12 @@ export function toCheckedPod(metadata: JsonObject, spec: JsonObject): CheckedPod
   }
 }
 
-export const getSecurityContext = (owner: JsonObject): JsonObject =>
-  objectOf(ownValue(owner, 'securityContext'))
+export const getSecurityContext = (podOrContainer: JsonObject): JsonObject =>
+  objectOf(ownValue(podOrContainer, 'securityContext'))
 
 /** Returns an object field of the security context, or null if it is unset. */
-export function getSecurityField(owner: JsonObject, name: string): JsonObject | null {
-  const security = getSecurityContext(owner)
+export function getSecurityField(podOrContainer: JsonObject, name: string): JsonObject | null {
+  const security = getSecurityContext(podOrContainer)
   return isSet(security, name) ? objectOf(ownValue(security, name)) : null
 }
 
@@ -47,7 +47,8 @@ export const namesOf = (containers: readonly JsonObject[]): readonly string[] =>
 export const joinQuoted = (values: Iterable<string>): string =>
   [...values].map(text => `"${text}"`).join(', ')
 
-export const sorted = (values: ReadonlySet<string>): readonly string[] => [...values].toSorted(compareNames)
+export const toSortedList = (values: ReadonlySet<string>): readonly string[] =>
+  [...values].toSorted(compareNames)
 
 export const plural = (singular: string, pluralForm: string, count: number): string =>
   count === 1 ? singular : pluralForm
@@ -57,7 +58,7 @@ export const formatContainers = (names: readonly string[]): string =>
   `${plural('container', 'containers', names.length)} ${joinQuoted(names)}`
 
 /** Lists the sources of a forbidden value, such as `pod and containers "a", "b"`. */
-export function formatSetters(includesPod: boolean, names: readonly string[]): string {
+export function formatViolators(includesPod: boolean, names: readonly string[]): string {
   return [...(includesPod ? ['pod'] : []), ...(names.length > 0 ? [formatContainers(names)] : [])].join(
     ' and ',
   )
@@ -66,5 +67,5 @@ export function formatSetters(includesPod: boolean, names: readonly string[]): s
 /** The containers for which `getForbidden` returns values, and those values, sorted. */
 export function findForbidden(pod: CheckedPod, getForbidden: (container: JsonObject) => readonly string[]) {
   const violators = pod.containers.filter(container => getForbidden(container).length > 0)
-  return { names: namesOf(violators), values: sorted(new Set(violators.flatMap(getForbidden))) }
+  return { names: namesOf(violators), values: toSortedList(new Set(violators.flatMap(getForbidden))) }
 }

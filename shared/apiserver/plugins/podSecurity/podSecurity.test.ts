@@ -225,14 +225,14 @@ const clusterEnforcing = (level: string) =>
   createClusterState(['Namespace', [namespace({ 'pod-security.kubernetes.io/enforce': level })]])
 const run = (request: TraceRequest, cluster = clusterEnforcing('baseline')) =>
   podSecurity.run(request, request.object, cluster)
-const pod = (spec: JsonObject, overrides: Partial<TraceRequest> = {}) =>
+const podRequest = (spec: JsonObject, overrides: Partial<TraceRequest> = {}) =>
   createRequest({ metadata: { name: 'p' }, spec }, overrides)
 const privilegedSpec = singleContainerSpec({ privileged: true })
 const violation = 'privileged (container "c" must not set securityContext.privileged=true)'
 
 describe('PodSecurity', () => {
   it('denies a pod that violates the enforced level', () => {
-    const result = run(pod(privilegedSpec))
+    const result = run(podRequest(privilegedSpec))
     expect(result.denied).toEqual({
       code: 403,
       reason: 'Forbidden',
@@ -282,12 +282,16 @@ describe('PodSecurity', () => {
 
   it.each<[string, Partial<TraceRequest>, boolean]>([
     ['skips an update that changes nothing', { oldObject: { spec: privilegedSpec } }, false],
-    ['checks an update that changes an image', { oldObject: { spec: { containers: [{ name: 'c', image: 'y' }] } } }, true],
+    [
+      'checks an update that changes an image',
+      { oldObject: { spec: { containers: [{ name: 'c', image: 'y' }] } } },
+      true,
+    ],
     ['checks an update that adds a container', { oldObject: { spec: { containers: [] } } }, true],
     ['skips a resize', { subresource: 'resize', oldObject: { spec: privilegedSpec } }, false],
     ['skips a status update', { subresource: 'status', oldObject: { spec: {} } }, false],
   ])('%s', (_, overrides, isChecked) => {
-    expect(run(pod(privilegedSpec, { operation: 'UPDATE', ...overrides })).denied !== undefined).toBe(
+    expect(run(podRequest(privilegedSpec, { operation: 'UPDATE', ...overrides })).denied !== undefined).toBe(
       isChecked,
     )
   })
@@ -295,12 +299,14 @@ describe('PodSecurity', () => {
   it('checks an added ephemeral container', () => {
     const spec = { containers: [], ephemeralContainers: [container({ privileged: true })] }
     const overrides = { operation: 'UPDATE' as const, subresource: 'ephemeralcontainers' }
-    expect(run(pod(spec, { ...overrides, oldObject: { spec: { containers: [] } } })).denied).toBeDefined()
-    expect(run(pod(spec, { ...overrides, oldObject: { spec } })).denied).toBeUndefined()
+    expect(
+      run(podRequest(spec, { ...overrides, oldObject: { spec: { containers: [] } } })).denied,
+    ).toBeDefined()
+    expect(run(podRequest(spec, { ...overrides, oldObject: { spec } })).denied).toBeUndefined()
   })
 
   it('enforces restricted if the label is invalid', () => {
-    const result = run(pod({ containers: [container()] }), clusterEnforcing('x'))
+    const result = run(podRequest({ containers: [container()] }), clusterEnforcing('x'))
     expect(result.denied?.message).toMatch(/violates PodSecurity "restricted:latest"/)
     expect(result.auditAnnotations?.['pod-security.kubernetes.io/error']).toBe(
       'Failed to parse policy: metadata.labels[pod-security.kubernetes.io/enforce]: Invalid value: "x": must be one of privileged, baseline, restricted',
@@ -309,25 +315,25 @@ describe('PodSecurity', () => {
 
   it('reports an unknown outcome if the namespace or the pod is unavailable', () => {
     expect(
-      run(pod(privilegedSpec), createClusterState(['Namespace', unreadable('namespaces')])).gaps,
+      run(podRequest(privilegedSpec), createClusterState(['Namespace', unreadable('namespaces')])).gaps,
     ).toHaveLength(1)
-    expect(run(pod(privilegedSpec), createClusterState(['Namespace', loading])).steps).toMatchObject([
+    expect(run(podRequest(privilegedSpec), createClusterState(['Namespace', loading])).steps).toMatchObject([
       { outcome: 'unknown' },
     ])
-    expect(run(pod({}, { isObjectKnown: false })).steps).toMatchObject([{ outcome: 'unknown' }])
-    expect(run(pod({}, { isObjectKnown: false }), clusterEnforcing('privileged')).steps).toMatchObject([
-      { outcome: 'passed' },
-    ])
+    expect(run(podRequest({}, { isObjectKnown: false })).steps).toMatchObject([{ outcome: 'unknown' }])
+    expect(run(podRequest({}, { isObjectKnown: false }), clusterEnforcing('privileged')).steps).toMatchObject(
+      [{ outcome: 'passed' }],
+    )
   })
 })
 
 describe('PodSecurity on namespace writes', () => {
-  const namespaceRequest = (labels: Record<string, string>, old?: Record<string, string>) =>
+  const namespaceRequest = (labels: Record<string, string>, oldLabels?: Record<string, string>) =>
     createRequest(namespace(labels), {
       resource: { group: '', version: 'v1', resource: 'namespaces' },
       kind: { group: '', version: 'v1', kind: 'Namespace' },
       name: 'shop',
-      ...(old === undefined ? {} : { operation: 'UPDATE', oldObject: namespace(old) }),
+      ...(oldLabels === undefined ? {} : { operation: 'UPDATE', oldObject: namespace(oldLabels) }),
     })
   const enforce = (level: string) => ({ 'pod-security.kubernetes.io/enforce': level })
   const invalidLabelMessage =

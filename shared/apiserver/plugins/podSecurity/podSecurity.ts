@@ -14,7 +14,7 @@ import {
 import { defineWritePlugin, isRequestFor, type PluginResult, type PluginRun } from '../admissionPlugin.ts'
 import { forbidden } from '../statuses.ts'
 import { findViolations, formatViolations } from './evaluate.ts'
-import { formatLevel, type LevelVersion, labelPrefix, type PodSecurityPolicy, readPolicy } from './levels.ts'
+import { formatLevel, type LevelVersion, labelPrefix, type NamespacePolicy, readPolicy } from './levels.ts'
 import { validateNamespaceLabels } from './namespaces.ts'
 import { toCheckedPod } from './pod.ts'
 
@@ -43,71 +43,71 @@ export const podSecurity = defineWritePlugin('PodSecurity', run => {
   return isPod ? validatePod(run, policy) : validatePodTemplate(run, policy, at(run.object, ...path))
 })
 
-function validatePod(run: PluginRun, policy: PodSecurityPolicy): PluginResult {
+function validatePod(run: PluginRun, policy: NamespacePolicy): PluginResult {
   const { enforce, audit, warn, errors } = policy
   const { namespace: name, isObjectKnown, operation, oldObject } = run.request
   if (errors.length === 0 && [enforce, audit, warn].every(({ level }) => level === 'privileged')) {
-    run.step('passed', `Namespace ${name} enforces no Pod Security restrictions (privileged).`, { name })
+    run.addStep('passed', `Namespace ${name} enforces no Pod Security restrictions (privileged).`, { name })
     const auditAnnotations = { [`${labelPrefix}enforce-policy`]: 'privileged:latest' }
-    return run.set({ auditAnnotations, assumptions: [defaultConfigAssumption] })
+    return run.updateResult({ auditAnnotations, assumptions: [defaultConfigAssumption] })
   }
   if (!isObjectKnown)
-    return run.requireObject('the Pod spec', `The result of enforcing ${formatLevel(enforce)} depends on`)
+    return run.markNeedsObject('the Pod spec', `The result of enforcing ${formatLevel(enforce)} depends on`)
   if (operation === 'CREATE' || isSignificantUpdate(run.object, objectOf(oldObject)))
     return evaluate(run, policy, run.object, true)
   const reason = 'The update does not change images or containers, so PodSecurity does not check the Pod.'
-  return run.step('passed', reason, { name })
+  return run.addStep('passed', reason, { name })
 }
 
-function validatePodTemplate(run: PluginRun, policy: PodSecurityPolicy, template: unknown): PluginResult {
+function validatePodTemplate(run: PluginRun, policy: NamespacePolicy, template: unknown): PluginResult {
   const { audit, warn, errors } = policy
   if (errors.length === 0 && audit.level === 'privileged' && warn.level === 'privileged') return run.result
   if (!run.request.isObjectKnown)
-    return run.requireObject('the Pod template', `Warnings for ${formatLevel(warn)} depend on`)
+    return run.markNeedsObject('the Pod template', `Warnings for ${formatLevel(warn)} depend on`)
   // Only the template of a ReplicationController is optional.
   return isSet(template) ? evaluate(run, policy, objectOf(template), false) : run.result
 }
 
 function evaluate(
   run: PluginRun,
-  policy: PodSecurityPolicy,
-  source: JsonObject,
+  policy: NamespacePolicy,
+  podOrTemplate: JsonObject,
   isPod: boolean,
 ): PluginResult {
   const { enforce, audit, warn, errors } = policy
   const { namespace, resource } = run.request
-  const pod = toCheckedPod(objectOf(source.metadata), objectOf(source.spec))
+  const pod = toCheckedPod(objectOf(podOrTemplate.metadata), objectOf(podOrTemplate.spec))
   const getStepDetails = (mode: string) => ({
     name: namespace,
     field: `metadata.labels["${labelPrefix}${mode}"]`,
   })
-  const check = (level: LevelVersion, verb: string): string => {
+  const describeViolations = (level: LevelVersion, verb: string): string => {
     const violations = formatViolations(findViolations(level, pod, run.cluster.minor))
     return violations && `${verb} PodSecurity "${formatLevel(level)}": ${violations}`
   }
-  const denial = isPod ? check(enforce, 'violates') : ''
-  const auditMessage = check(audit, 'would violate')
+  const denial = isPod ? describeViolations(enforce, 'violates') : ''
+  const auditMessage = describeViolations(audit, 'would violate')
   const auditAnnotations = {
     ...(errors.length > 0 && { [`${labelPrefix}error`]: `Failed to parse policy: ${joinErrors(errors)}` }),
     ...(isPod && { [`${labelPrefix}enforce-policy`]: formatLevel(enforce) }),
     ...(auditMessage && { [`${labelPrefix}audit-violations`]: auditMessage }),
   }
-  run.set({ auditAnnotations, assumptions: [defaultConfigAssumption] })
+  run.updateResult({ auditAnnotations, assumptions: [defaultConfigAssumption] })
   if (isPod && !denial)
-    run.step('passed', `The Pod complies with ${formatLevel(enforce)}.`, getStepDetails('enforce'))
-  if (auditMessage) run.step('audited', `The object ${auditMessage}.`, getStepDetails('audit'))
+    run.addStep('passed', `The Pod complies with ${formatLevel(enforce)}.`, getStepDetails('enforce'))
+  if (auditMessage) run.addStep('audited', `The object ${auditMessage}.`, getStepDetails('audit'))
   if (denial)
     return run.deny(
       forbidden(resource, run.objectName, denial),
       `The Pod ${denial}.`,
       getStepDetails('enforce'),
     )
-  const warning = check(warn, 'would violate')
+  const warning = describeViolations(warn, 'would violate')
   if (warning) {
-    run.set({ warnings: [warning] })
-    run.step('warned', `${isPod ? 'The Pod' : 'The Pod template'} ${warning}.`, getStepDetails('warn'))
+    run.updateResult({ warnings: [warning] })
+    run.addStep('warned', `${isPod ? 'The Pod' : 'The Pod template'} ${warning}.`, getStepDetails('warn'))
   } else if (!isPod)
-    run.step('passed', `The Pod template complies with ${formatLevel(warn)}.`, getStepDetails('warn'))
+    run.addStep('passed', `The Pod template complies with ${formatLevel(warn)}.`, getStepDetails('warn'))
   return run.result
 }
 

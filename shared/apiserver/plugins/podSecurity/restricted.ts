@@ -10,12 +10,12 @@ import {
 import {
   type Check,
   formatContainers,
-  formatSetters,
+  formatViolators,
   getSecurityContext,
   joinQuoted,
   namesOf,
   plural,
-  sorted,
+  toSortedList,
 } from './pod.ts'
 
 /** Checks of the restricted level. Source: k8s.io/pod-security-admission, policy. */
@@ -76,7 +76,7 @@ export const restrictedVolumes: Check = pod => {
   const noun = plural('restricted volume type', 'restricted volume types', types.size)
   return {
     reason: 'restricted volume types',
-    detail: `${subject} ${verb} ${noun} ${joinQuoted(sorted(types))}`,
+    detail: `${subject} ${verb} ${noun} ${joinQuoted(toSortedList(types))}`,
   }
 }
 
@@ -88,18 +88,19 @@ export const runAsNonRoot: Check = pod => {
   const rootContainers = settings.filter(([, value]) => value === false).map(([container]) => container)
   const unsetContainers = settings.filter(([, value]) => value === undefined).map(([container]) => container)
   const reason = 'runAsNonRoot != true'
-  const setters = formatSetters(podValue === false, namesOf(rootContainers))
-  if (setters !== '') return { reason, detail: `${setters} must not set securityContext.runAsNonRoot=false` }
+  const violators = formatViolators(podValue === false, namesOf(rootContainers))
+  if (violators !== '')
+    return { reason, detail: `${violators} must not set securityContext.runAsNonRoot=false` }
   if (podValue === true || unsetContainers.length === 0) return null
   const subject = `pod or ${formatContainers(namesOf(unsetContainers))}`
   return { reason, detail: `${subject} must set securityContext.runAsNonRoot=true` }
 }
 
 export const runAsUser: Check = pod => {
-  const isRoot = (owner: Parameters<typeof getSecurityContext>[0]): boolean =>
-    integerAt(getSecurityContext(owner), 'runAsUser') === 0
-  const setters = formatSetters(isRoot(pod.spec), namesOf(pod.containers.filter(isRoot)))
-  return setters === '' ? null : { reason: 'runAsUser=0', detail: `${setters} must not set runAsUser=0` }
+  const isRoot = (specOrContainer: Parameters<typeof getSecurityContext>[0]): boolean =>
+    integerAt(getSecurityContext(specOrContainer), 'runAsUser') === 0
+  const violators = formatViolators(isRoot(pod.spec), namesOf(pod.containers.filter(isRoot)))
+  return violators === '' ? null : { reason: 'runAsUser=0', detail: `${violators} must not set runAsUser=0` }
 }
 
 export const seccompRestricted: Check = pod => {

@@ -9,12 +9,12 @@ const quota = (hard: object, used: object, spec: object = {}, name = 'q') => ({
   spec,
   status: { hard, used },
 })
-const run = (request: TraceRequest, ...quotas: readonly object[]) =>
+const runPlugin = (request: TraceRequest, ...quotas: readonly object[]) =>
   resourceQuota.run(request, request.object, createClusterState(['ResourceQuota', quotas]))
 const denialMessage = (request: TraceRequest, ...quotas: readonly object[]) =>
-  run(request, ...quotas).denied?.message.replace(/^\S+ "\S+" is forbidden: /, '')
+  runPlugin(request, ...quotas).denied?.message.replace(/^\S+ "\S+" is forbidden: /, '')
 
-const pod = (requests: JsonObject, podSpec: JsonObject = {}, overrides: Partial<TraceRequest> = {}) =>
+const podRequest = (requests: JsonObject, podSpec: JsonObject = {}, overrides: Partial<TraceRequest> = {}) =>
   createRequest(
     { metadata: { name: 'p' }, spec: { containers: [{ name: 'c', resources: { requests } }], ...podSpec } },
     overrides,
@@ -28,8 +28,8 @@ const resourceRequest = (
 
 describe('ResourceQuota', () => {
   it('denies a request over quota and reports the requested, used and limit values', () => {
-    const request = pod({ cpu: '600m', memory: '1Gi' })
-    const result = run(
+    const request = podRequest({ cpu: '600m', memory: '1Gi' })
+    const result = runPlugin(
       request,
       quota({ 'requests.cpu': '2', pods: '5' }, { 'requests.cpu': '1500m', pods: '1' }),
     )
@@ -45,7 +45,10 @@ describe('ResourceQuota', () => {
   })
 
   it('reports the charge for a request within quota', () => {
-    const { steps } = run(pod({ cpu: '500m' }), quota({ cpu: '2', pods: '5' }, { cpu: '1', pods: '1' }))
+    const { steps } = runPlugin(
+      podRequest({ cpu: '500m' }),
+      quota({ cpu: '2', pods: '5' }, { cpu: '1', pods: '1' }),
+    )
     expect(steps).toMatchObject([
       {
         outcome: 'passed',
@@ -58,46 +61,46 @@ describe('ResourceQuota', () => {
   it.each<[string, TraceRequest, object, object, string | undefined]>([
     [
       'requires containers to specify tracked resources',
-      pod({}),
+      podRequest({}),
       { 'limits.cpu': '1', memory: '1' },
       {},
       'failed quota: q: must specify limits.cpu for: c; memory for: c',
     ],
     [
       'accepts pod-level resources instead of container resources',
-      pod({}, { resources: { requests: { cpu: '1' } } }),
+      podRequest({}, { resources: { requests: { cpu: '1' } } }),
       { cpu: '1' },
       { cpu: '0' },
       undefined,
     ],
     [
       'denies if current usage is unknown',
-      pod({ cpu: '1' }),
+      podRequest({ cpu: '1' }),
       { cpu: '1', pods: '1' },
       { cpu: '0' },
       'status unknown for quota: q, resources: cpu,pods',
     ],
     [
       'counts extended resources as requests',
-      pod({ 'example.com/gpu': '2' }),
+      podRequest({ 'example.com/gpu': '2' }),
       { 'requests.example.com/gpu': '1' },
       { 'requests.example.com/gpu': '0' },
       'exceeded quota: q, requested: requests.example.com/gpu=2, used: requests.example.com/gpu=0, limited: requests.example.com/gpu=1',
     ],
     [
       'counts pod overhead',
-      pod({ cpu: '1' }, { overhead: { cpu: '1' } }),
+      podRequest({ cpu: '1' }, { overhead: { cpu: '1' } }),
       { cpu: '1' },
       { cpu: '0' },
       'exceeded quota: q, requested: cpu=2, used: cpu=0, limited: cpu=1',
     ],
-    ['ignores quotas for other resources', pod({}), { services: '0' }, { services: '0' }, undefined],
+    ['ignores quotas for other resources', podRequest({}), { services: '0' }, { services: '0' }, undefined],
   ])('%s', (_, request, hard, used, expected) => {
     expect(denialMessage(request, quota(hard, used))).toBe(expected)
   })
 
   const exhaustedStatus = { hard: { pods: '0' }, used: { pods: '0' } }
-  const selector = (scopeName: string, operator: string, values?: readonly string[]) => ({
+  const scopeSelectorSpec = (scopeName: string, operator: string, values?: readonly string[]) => ({
     scopeSelector: {
       matchExpressions: [{ scopeName, operator, ...(values === undefined ? {} : { values }) }],
     },
@@ -109,16 +112,21 @@ describe('ResourceQuota', () => {
     ['BestEffort', { scopes: ['BestEffort'] }, { containers: [{ name: 'c' }] }, true],
     ['NotBestEffort', { scopes: ['NotBestEffort'] }, { containers: [{ name: 'c' }] }, false],
     ['only one of two scopes matches', { scopes: ['BestEffort', 'Terminating'] }, { containers: [] }, false],
-    ['In with a listed priority class', selector('PriorityClass', 'In', ['high']), { priorityClassName: 'high' }, true],
+    [
+      'In with a listed priority class',
+      scopeSelectorSpec('PriorityClass', 'In', ['high']),
+      { priorityClassName: 'high' },
+      true,
+    ],
     [
       'In with an unlisted priority class',
-      selector('PriorityClass', 'In', ['high']),
+      scopeSelectorSpec('PriorityClass', 'In', ['high']),
       { priorityClassName: 'low' },
       false,
     ],
-    ['NotIn without a priority class', selector('PriorityClass', 'NotIn', ['high']), {}, true],
-    ['Exists without a priority class', selector('PriorityClass', 'Exists'), {}, false],
-    ['DoesNotExist without a priority class', selector('PriorityClass', 'DoesNotExist'), {}, true],
+    ['NotIn without a priority class', scopeSelectorSpec('PriorityClass', 'NotIn', ['high']), {}, true],
+    ['Exists without a priority class', scopeSelectorSpec('PriorityClass', 'Exists'), {}, false],
+    ['DoesNotExist without a priority class', scopeSelectorSpec('PriorityClass', 'DoesNotExist'), {}, true],
     [
       'affinity across namespaces',
       { scopes: ['CrossNamespacePodAffinity'] },
@@ -136,7 +144,10 @@ describe('ResourceQuota', () => {
       false,
     ],
   ])('evaluates quota scopes: %s', (_, spec, podSpec, applies) => {
-    const result = run(pod({ cpu: '1' }, podSpec), { ...quota({}, {}, spec), status: exhaustedStatus })
+    const result = runPlugin(podRequest({ cpu: '1' }, podSpec), {
+      ...quota({}, {}, spec),
+      status: exhaustedStatus,
+    })
     expect(result.denied !== undefined).toBe(applies)
     if (!applies) expect(result.steps).toMatchObject([{ outcome: 'notMatched', name: 'q' }])
   })
@@ -194,7 +205,10 @@ describe('ResourceQuota', () => {
       oldObject: claim('1Gi'),
     })
     const limit = { 'requests.storage': '4Gi', persistentvolumeclaims: '1' }
-    const { steps } = run(request, quota(limit, { 'requests.storage': '1Gi', persistentvolumeclaims: '1' }))
+    const { steps } = runPlugin(
+      request,
+      quota(limit, { 'requests.storage': '1Gi', persistentvolumeclaims: '1' }),
+    )
     expect(steps).toMatchObject([
       {
         reason:
@@ -207,15 +221,15 @@ describe('ResourceQuota', () => {
     ['cluster-scoped objects', resourceRequest('', 'nodes', {}, { namespace: '' })],
     ['events', resourceRequest('events.k8s.io', 'events', {})],
     ['access reviews', resourceRequest('authorization.k8s.io', 'selfsubjectaccessreviews', {})],
-    ['a delete', pod({}, {}, { operation: 'DELETE' })],
-    ['a pod update', pod({}, {}, { operation: 'UPDATE', oldObject: { spec: {} } })],
+    ['a delete', podRequest({}, {}, { operation: 'DELETE' })],
+    ['a pod update', podRequest({}, {}, { operation: 'UPDATE', oldObject: { spec: {} } })],
     [
       'a status update',
       resourceRequest('apps', 'deployments', {}, { operation: 'UPDATE', subresource: 'status' }),
     ],
   ])('does not count %s', (_, request) => {
     const zeroCounts = { pods: '0', 'count/deployments.apps': '0', 'count/events.events.k8s.io': '0' }
-    expect(run(request, quota(zeroCounts, zeroCounts)).steps).toEqual([])
+    expect(runPlugin(request, quota(zeroCounts, zeroCounts)).steps).toEqual([])
   })
 
   it('counts finished pods only toward count/pods', () => {
@@ -228,13 +242,13 @@ describe('ResourceQuota', () => {
 
   it('reports unknown if quotas are unreadable or usage depends on an object that is not provided', () => {
     const cluster = createClusterState(['ResourceQuota', unreadable('resourcequotas')])
-    const request = pod({})
+    const request = podRequest({})
     expect(resourceQuota.run(request, request.object, cluster)).toMatchObject({
       steps: [{ outcome: 'unknown' }],
       gaps: [{ resource: 'resourcequotas' }],
     })
     const objectlessRequest = { ...request, isObjectKnown: false }
-    expect(run(objectlessRequest, quota({ pods: '0' }, { pods: '0' })).steps).toMatchObject([
+    expect(runPlugin(objectlessRequest, quota({ pods: '0' }, { pods: '0' })).steps).toMatchObject([
       { outcome: 'unknown' },
     ])
     const deployment = resourceRequest('apps', 'deployments', {}, { isObjectKnown: false })

@@ -10,11 +10,11 @@ import {
 } from '#shared/kube/index.ts'
 import { compareQuantities, printQuantity } from '#shared/quantity/quantity.ts'
 import {
-  addLists,
-  maskResources,
+  addResources,
+  pickResources,
   type ResourceList,
   resourceListAt,
-  subtractLists,
+  subtractResources,
 } from '#shared/quantity/resourceList.ts'
 import { defineWritePlugin, type PluginResult, type PluginRun } from '../admissionPlugin.ts'
 import { formatGroupResource } from '../statuses.ts'
@@ -49,7 +49,7 @@ export const resourceQuota = defineWritePlugin('ResourceQuota', run => {
     ?.filter(quota => getResourceNames(quota, 'hard').some(evaluator.tracks))
   if (!quotas?.length) return run.result
   if (!request.isObjectKnown && usageDependsOnSpec(request))
-    return run.requireObject('the resources that the object requests')
+    return run.markNeedsObject('the resources that the object requests')
   return checkQuotas(run, quotas, evaluator)
 })
 
@@ -65,7 +65,7 @@ function checkQuotas(run: PluginRun, quotas: readonly KubeObject[], evaluator: E
     const unmatchedScope = readScopes(quota).find(scope => !evaluator.inScope(scope, object))
     if (unmatchedScope !== undefined) {
       const reason = `The object is outside the ${unmatchedScope.name} scope of ResourceQuota ${name}.`
-      run.step('notMatched', reason, { name, field: unmatchedScope.field })
+      run.addStep('notMatched', reason, { name, field: unmatchedScope.field })
       continue
     }
     const error = checkConstraints(quota, object, evaluator)
@@ -77,7 +77,7 @@ function checkQuotas(run: PluginRun, quotas: readonly KubeObject[], evaluator: E
   if (negativeNames.length > 0)
     return run.forbid(`quota usage is negative for resource(s): ${sortNames(negativeNames).join(',')}`)
   for (const quota of matchingQuotas)
-    if (checkQuota(run, quota, getUsageDelta(request, quota, evaluator, usage)).denied) break
+    if (chargeQuota(run, quota, getUsageDelta(request, quota, evaluator, usage)).denied) break
   return run.result
 }
 
@@ -99,22 +99,22 @@ function getUsageDelta(
   evaluator: Evaluator,
   usage: ResourceList,
 ): ResourceList {
-  const old = objectOf(request.oldObject)
-  const isStored = textAt(ownValue(old, 'metadata'), 'resourceVersion') !== ''
+  const oldObject = objectOf(request.oldObject)
+  const isStored = textAt(ownValue(oldObject, 'metadata'), 'resourceVersion') !== ''
   const wasCharged =
     request.operation === 'UPDATE' &&
     isStored &&
-    readScopes(quota).every(scope => evaluator.inScope(scope, old))
-  const delta = wasCharged ? subtractLists(usage, evaluator.getUsage(old)) : usage
+    readScopes(quota).every(scope => evaluator.inScope(scope, oldObject))
+  const delta = wasCharged ? subtractResources(usage, evaluator.getUsage(oldObject)) : usage
   return new Map([...delta].filter(([, quantity]) => quantity.unscaled !== 0n))
 }
 
-function checkQuota(run: PluginRun, quota: KubeObject, delta: ResourceList): PluginResult {
+function chargeQuota(run: PluginRun, quota: KubeObject, delta: ResourceList): PluginResult {
   const { name } = identityOf(quota)
   const status = objectOf(quota.status)
   const [hard, used] = [resourceListAt(status, 'hard'), resourceListAt(status, 'used')]
-  const requested = maskResources(delta, hard.keys())
-  const newUsage = addLists(used, requested)
+  const requested = pickResources(delta, hard.keys())
+  const newUsage = addResources(used, requested)
   const exceeded = [...requested.keys()].filter(resource => {
     const [total, limit] = [newUsage.get(resource), hard.get(resource)]
     return total !== undefined && limit !== undefined && compareQuantities(total, limit) > 0
@@ -122,15 +122,15 @@ function checkQuota(run: PluginRun, quota: KubeObject, delta: ResourceList): Plu
   const field = `status.hard${exceeded[0] === undefined ? '' : `["${exceeded[0]}"]`}`
   if (exceeded.length > 0) {
     const formatExceeded = (quantities: ResourceList): string =>
-      formatQuantities(maskResources(quantities, exceeded))
+      formatQuantities(pickResources(quantities, exceeded))
     const message = `exceeded quota: ${name}, requested: ${formatExceeded(requested)}, used: ${formatExceeded(used)}, limited: ${formatExceeded(hard)}`
     return run.forbid(message, { name, field })
   }
   const reason =
     requested.size === 0
       ? `The request does not count against ResourceQuota ${name}.`
-      : `The request counts ${formatQuantities(requested)} against ResourceQuota ${name}. Used: ${formatQuantities(maskResources(used, requested.keys()))} of ${formatQuantities(maskResources(hard, requested.keys()))}.`
-  if (requested.size === 0) return run.step('passed', reason, { name, field })
+      : `The request counts ${formatQuantities(requested)} against ResourceQuota ${name}. Used: ${formatQuantities(pickResources(used, requested.keys()))} of ${formatQuantities(pickResources(hard, requested.keys()))}.`
+  if (requested.size === 0) return run.addStep('passed', reason, { name, field })
   const newUsed = Object.fromEntries(
     [...newUsage].map(([resource, quantity]) => [resource, printQuantity(quantity)]),
   )
@@ -142,7 +142,7 @@ function checkQuota(run: PluginRun, quota: KubeObject, delta: ResourceList): Plu
     spec,
     status: { used: newUsed },
   })
-  return run.step('passed', reason, { name, field, chargedQuota })
+  return run.addStep('passed', reason, { name, field, chargedQuota })
 }
 
 const getResourceNames = (quota: KubeObject, part: 'hard' | 'used'): readonly string[] =>

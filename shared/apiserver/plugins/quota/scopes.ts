@@ -39,17 +39,17 @@ export function readScopes(quota: KubeObject): readonly Scope[] {
 }
 
 /** Whether a pod is in a scope. Source: kubernetes, pkg/quota/v1/evaluator/core/pods.go. */
-export function isPodInScope(scope: Scope, pod: JsonObject, minor: number): boolean {
+export function isPodInScope(scope: Scope, pod: JsonObject, minorVersion: number): boolean {
   const spec = objectOf(ownValue(pod, 'spec'))
   switch (scope.name) {
     case 'Terminating':
-      return isTerminating(pod)
+      return hasActiveDeadline(pod)
     case 'NotTerminating':
-      return !isTerminating(pod)
+      return !hasActiveDeadline(pod)
     case 'BestEffort':
-      return isBestEffort(pod, minor)
+      return isBestEffort(pod, minorVersion)
     case 'NotBestEffort':
-      return !isBestEffort(pod, minor)
+      return !isBestEffort(pod, minorVersion)
     case 'PriorityClass': {
       const name = textAt(spec, 'priorityClassName')
       return matchesScope(scope, name === '' ? [] : [name])
@@ -92,25 +92,25 @@ function matchesScope({ operator, values }: Scope, names: readonly string[]): bo
   }
 }
 
-export function isTerminating(pod: JsonObject): boolean {
+export function hasActiveDeadline(pod: JsonObject): boolean {
   const seconds = integerAt(objectOf(ownValue(pod, 'spec')), 'activeDeadlineSeconds')
   return seconds !== null && seconds >= 0
 }
 
 /** A Pod is BestEffort if it has no CPU or memory requests or limits. */
-function isBestEffort(pod: JsonObject, minor: number): boolean {
+function isBestEffort(pod: JsonObject, minorVersion: number): boolean {
   const qosClass = textAt(objectOf(ownValue(pod, 'status')), 'qosClass')
   if (qosClass !== '') return qosClass === 'BestEffort'
   const spec = objectOf(ownValue(pod, 'spec'))
-  const hasResources = (owner: JsonObject): boolean => {
-    const resources = objectOf(ownValue(owner, 'resources'))
+  const hasResources = (specOrContainer: JsonObject): boolean => {
+    const resources = objectOf(ownValue(specOrContainer, 'resources'))
     return ['requests', 'limits'].some(field => {
       const quantities = resourceListAt(resources, field)
       return ['cpu', 'memory'].some(name => (quantities.get(name)?.unscaled ?? 0n) > 0n)
     })
   }
   // Since 1.34, pod-level resources take precedence over container resources.
-  if (minor >= 34 && isSet(spec, 'resources')) return !hasResources(spec)
+  if (minorVersion >= 34 && isSet(spec, 'resources')) return !hasResources(spec)
   return ![...objectsAt(spec, 'containers'), ...objectsAt(spec, 'initContainers')].some(hasResources)
 }
 
@@ -118,8 +118,8 @@ function hasCrossNamespaceAffinity(spec: JsonObject): boolean {
   const affinity = objectOf(ownValue(spec, 'affinity'))
   const isCrossNamespace = (term: JsonObject): boolean =>
     stringsOf(ownValue(term, 'namespaces')).length > 0 || isSet(term, 'namespaceSelector')
-  return ['podAffinity', 'podAntiAffinity'].some(kind => {
-    const terms = objectOf(ownValue(affinity, kind))
+  return ['podAffinity', 'podAntiAffinity'].some(affinityType => {
+    const terms = objectOf(ownValue(affinity, affinityType))
     return (
       objectsAt(terms, 'requiredDuringSchedulingIgnoredDuringExecution').some(isCrossNamespace) ||
       objectsAt(terms, 'preferredDuringSchedulingIgnoredDuringExecution').some(weightedTerm =>

@@ -11,7 +11,7 @@ import {
 import { isPodLevelResource, resourcesOf, sumPodResources } from '#shared/quantity/podResources.ts'
 import { compareQuantities, type Quantity } from '#shared/quantity/quantity.ts'
 import {
-  countQuantity,
+  quantityFromCount,
   type ResourceList,
   resourceListAt,
   roundUpToInteger,
@@ -19,7 +19,7 @@ import {
 import { integerAt } from '../json.ts'
 import { getStorageClassName } from '../plugins/volumes.ts'
 import { formatGroupResource } from '../statuses.ts'
-import { isPodInScope, isPvcInScope, isTerminating, type Scope } from './scopes.ts'
+import { hasActiveDeadline, isPodInScope, isPvcInScope, type Scope } from './scopes.ts'
 
 /** How objects of a kind count against quotas. Source: kubernetes, pkg/quota/v1/evaluator/core. */
 export interface Evaluator {
@@ -33,8 +33,7 @@ export interface Evaluator {
   readonly checkConstraints: (tracked: readonly string[], object: JsonObject) => string | null
 }
 
-const legacyCountResources = new Set([
-  'configmaps', 'resourcequotas', 'replicationcontrollers', 'secrets'])
+const legacyCountResources = new Set(['configmaps', 'resourcequotas', 'replicationcontrollers', 'secrets'])
 
 export function createEvaluator(request: TraceRequest, object: JsonObject, cluster: ClusterState): Evaluator {
   const { group, resource } = request.resource
@@ -47,7 +46,7 @@ export function createEvaluator(request: TraceRequest, object: JsonObject, clust
     affectsUsage: request.operation === 'CREATE' && request.subresource === '',
     tracks: name => names.includes(name),
     inScope: () => false,
-    getUsage: () => new Map(names.map(name => [name, countQuantity(1)])),
+    getUsage: () => new Map(names.map(name => [name, quantityFromCount(1)])),
     checkConstraints: () => null,
   }
 }
@@ -65,7 +64,7 @@ function createPodEvaluator(request: TraceRequest, object: JsonObject, cluster: 
   const changesScope =
     request.operation === 'UPDATE' &&
     request.subresource === '' &&
-    isTerminating(object) !== isTerminating(objectOf(request.oldObject))
+    hasActiveDeadline(object) !== hasActiveDeadline(objectOf(request.oldObject))
   return {
     affectsUsage: isCreate || isResize || changesScope,
     tracks: name =>
@@ -91,12 +90,12 @@ const hasPodLevelResources = (pod: JsonObject, minor: number): boolean => {
 }
 
 function getPodUsage(pod: JsonObject, { now, minor }: ClusterState): ResourceList {
-  const objectCount: ResourceList = new Map([['count/pods', countQuantity(1)]])
+  const objectCount: ResourceList = new Map([['count/pods', quantityFromCount(1)]])
   if (isFinished(pod, now)) return objectCount
   const options = {
     withStatus: minor >= 33,
     withOverhead: true,
-    ...(hasPodLevelResources(pod, minor) ? { podLevel: isPodLevelResource } : {}),
+    ...(hasPodLevelResources(pod, minor) ? { isPodLevel: isPodLevelResource } : {}),
   }
   const used = computeUsage(
     sumPodResources(pod, 'requests', options),
@@ -116,12 +115,12 @@ function isFinished(pod: JsonObject, now: number): boolean {
 }
 
 function computeUsage(requests: ResourceList, limits: ResourceList): ResourceList {
-  const used = new Map<string, Quantity>([['pods', countQuantity(1)]])
+  const used = new Map<string, Quantity>([['pods', quantityFromCount(1)]])
   for (const [name, quantity] of requests) {
     const isStandard = ['cpu', 'memory', 'ephemeral-storage'].includes(name) || name.startsWith('hugepages-')
     if (isStandard) used.set(name, quantity)
-    const isRequest = isStandard || isExtendedResource(`requests.${name}`)
-    if (isRequest) used.set(`requests.${name}`, quantity)
+    const isTracked = isStandard || isExtendedResource(`requests.${name}`)
+    if (isTracked) used.set(`requests.${name}`, quantity)
   }
   for (const name of ['cpu', 'memory', 'ephemeral-storage']) {
     const limit = limits.get(name)
@@ -168,10 +167,10 @@ function createServiceEvaluator(request: TraceRequest): Evaluator {
           ? ports.length
           : 0
       return new Map([
-        ['count/services', countQuantity(1)],
-        ['services', countQuantity(1)],
-        ['services.nodeports', countQuantity(nodePortCount)],
-        ['services.loadbalancers', countQuantity(isLoadBalancer ? 1 : 0)],
+        ['count/services', quantityFromCount(1)],
+        ['services', quantityFromCount(1)],
+        ['services.nodeports', quantityFromCount(nodePortCount)],
+        ['services.loadbalancers', quantityFromCount(isLoadBalancer ? 1 : 0)],
       ])
     },
   }
@@ -195,13 +194,13 @@ function createPvcEvaluator(request: TraceRequest): Evaluator {
 }
 
 function getPvcUsage(pvc: JsonObject): ResourceList {
-  const used = new Map<string, Quantity>([['count/persistentvolumeclaims', countQuantity(1)]])
-  const name = getStorageClassName(pvc)
+  const used = new Map<string, Quantity>([['count/persistentvolumeclaims', quantityFromCount(1)]])
+  const storageClass = getStorageClassName(pvc)
   const charge = (resource: string, quantity: Quantity): void => {
     used.set(resource, quantity)
-    if (name !== '') used.set(`${name}${storageClassSuffix}${resource}`, quantity)
+    if (storageClass !== '') used.set(`${storageClass}${storageClassSuffix}${resource}`, quantity)
   }
-  charge('persistentvolumeclaims', countQuantity(1))
+  charge('persistentvolumeclaims', quantityFromCount(1))
   const requested = resourcesOf(objectOf(ownValue(pvc, 'spec')), 'requests').get('storage')
   if (requested === undefined) return used
   const status = objectOf(ownValue(pvc, 'status'))

@@ -7,11 +7,11 @@ import { toNameConditions } from '#shared/admission/engines/outcomes.ts'
 import { formatNameList } from '#shared/admission/model/format.ts'
 import { matchesNamespaceKind } from '#shared/admission/model/rules.ts'
 import { type NamespaceCondition, readSelector } from '#shared/admission/model/selectors.ts'
-import { goJson } from '#shared/apiserver/go/index.ts'
+import { toGoJson } from '#shared/apiserver/go/index.ts'
 import { at, listAt, stringsOf, textAt } from '#shared/kube/index.ts'
 import { describeSelector } from '../coverage.ts'
 import { createField, toSelectorConditions } from '../match.ts'
-import type { CatalogBinding, Outcome } from '../types.ts'
+import type { CatalogBinding, CoverageOutcome } from '../types.ts'
 import { type EngineCluster, findWebhookProblem } from './problems.ts'
 
 /** Returns the raw rule object of a legacy Kyverno policy. */
@@ -29,7 +29,7 @@ export function toCatalogBindings(
     isNative || check.webhook === null
       ? { conditions: check.namespaces, isComplete: true }
       : getNamespaceConditions(cluster.state, policy, check)
-  const override = getOverride(policy, check, cluster, isComplete)
+  const outcomeOverride = getOutcomeOverride(policy, check, cluster, isComplete)
   const parameters = at(constraint?.object, 'spec', 'parameters')
   const isClusterScoped =
     resources.length > 0 &&
@@ -40,19 +40,19 @@ export function toCatalogBindings(
         ? `${engineObjectId(policy)}/${engineRuleId(rule.field)}`
         : engineObjectId(constraint),
     name: constraint?.ref.name ?? (rule.name || policy.ref.name),
-    role: constraint === null ? 'Rule' : 'Constraint',
+    caption: constraint === null ? 'Rule' : 'Constraint',
     ref: constraint?.ref ?? null,
     actions,
     namespaces: isClusterScoped
       ? null
       : [...conditions, ...(isNative ? [] : getWebhookConditions(policy, check, cluster))],
-    limits: describeLimits(policy, check),
-    ...(override && { override }),
+    restrictions: describeMatchFilters(policy, check),
+    ...(outcomeOverride && { outcomeOverride }),
     parameter: null,
     resourceRules: policy.checks.length > 1 ? resources : [],
     excludedRules: [],
     fields: [
-      ...createField('Parameters', parameters === undefined ? '' : goJson(parameters).slice(0, 2000)),
+      ...createField('Parameters', parameters === undefined ? '' : toGoJson(parameters).slice(0, 2000)),
       ...createField('Autogen', formatNameList(rule.autogen, 8)),
     ],
     problems: [],
@@ -90,16 +90,16 @@ function getWebhookConditions(
     : alternatives.flat()
 }
 
-function getOverride(
+function getOutcomeOverride(
   policy: EnginePolicy,
   check: EngineCheck,
   cluster: EngineCluster,
   hasConfig: boolean,
-): Outcome | null {
+): CoverageOutcome | null {
   const { name } = policyEngines[policy.engine]
-  const unknown = (reason: string): Outcome => ({ state: 'unknown', reason })
+  const unknownOutcome = (reason: string): CoverageOutcome => ({ state: 'unknown', reason })
   if ([policy, check.binding].some(item => item?.readiness.state === 'notReady'))
-    return unknown(`The policy is not ready, so ${name} may not enforce it.`)
+    return unknownOutcome(`The policy is not ready, so ${name} may not enforce it.`)
   if (check.webhook === null)
     return check.rule.type === 'validate'
       ? {
@@ -108,23 +108,23 @@ function getOverride(
         }
       : { state: 'inactive', reason: 'The rule does not run during admission.' }
   const webhookProblem = findWebhookProblem(policy, check, cluster)
-  if (webhookProblem !== null) return { state: 'failing', reason: webhookProblem.problem.detail }
+  if (webhookProblem !== null) return { state: 'failing', reason: webhookProblem.finding.detail }
   const isConfigAvailable =
     policy.engine === 'kyverno' ||
     !cluster.isPartial ||
     cluster.served.resources.some(({ group }) => group === 'config.gatekeeper.sh')
   if (!hasConfig || !isConfigAvailable)
-    return unknown(
+    return unknownOutcome(
       policy.engine === 'kyverno'
         ? 'Kyverno’s ConfigMap could not be read, so its resource filters are unknown.'
         : 'Gatekeeper’s Config could not be read, so its excluded namespaces are unknown.',
     )
-  return cluster.findWebhooks(policy, check) === null && !cluster.isGenerated(policy)
-    ? unknown(`The webhook configuration of ${name} could not be read.`)
+  return cluster.findWebhooks(policy, check) === null && !cluster.hasGeneratedPolicy(policy)
+    ? unknownOutcome(`The webhook configuration of ${name} could not be read.`)
     : null
 }
 
-function describeLimits(policy: EnginePolicy, { binding, rule }: EngineCheck): readonly string[] {
+function describeMatchFilters(policy: EnginePolicy, { binding, rule }: EngineCheck): readonly string[] {
   const match = at((binding ?? policy).object, 'spec', 'match')
   const selector = describeSelector(
     readSelector(
@@ -133,7 +133,7 @@ function describeLimits(policy: EnginePolicy, { binding, rule }: EngineCheck): r
   )
   const conditions = rule.expressions.filter(({ role }) => role === 'condition').map(({ label }) => label)
   const rawRule = getRawRule(policy, rule.field)
-  const isNarrowed =
+  const hasRuleFilters =
     at(rawRule, 'preconditions') !== undefined ||
     /"(names?|selector|annotations|subjects|roles|clusterRoles)":/.test(
       JSON.stringify([at(rawRule, 'match'), at(rawRule, 'exclude')]),
@@ -143,7 +143,7 @@ function describeLimits(policy: EnginePolicy, { binding, rule }: EngineCheck): r
     selector && `Only objects with ${selector}.`,
     textAt(match, 'name') && `Only objects named ${textAt(match, 'name')}.`,
     conditions.length > 0 ? `Only requests that meet matchConditions ${formatNameList(conditions)}.` : '',
-    isNarrowed ? 'Only the objects and users that the rule selects.' : '',
+    hasRuleFilters ? 'Only the objects and users that the rule selects.' : '',
     exceptions.length > 0 ? `PolicyException ${formatNameList(exceptions)} can exempt requests.` : '',
   ].filter(Boolean)
 }
@@ -171,7 +171,7 @@ function withActionOverrides(
     const namespaces = [...defaultConditions, ...conditions]
     defaultConditions.push({ type: 'any', field, alternatives: [conditions], excludes: true })
     const action = textAt(entry, 'action').toLowerCase() === 'enforce' ? 'Deny' : 'Audit'
-    return [{ ...binding, id: `${binding.id}/${index}`, role: 'Override', actions: [action], namespaces }]
+    return [{ ...binding, id: `${binding.id}/${index}`, caption: 'Override', actions: [action], namespaces }]
   })
   return [{ ...binding, namespaces: defaultConditions }, ...overrides]
 }

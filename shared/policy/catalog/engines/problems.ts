@@ -15,7 +15,7 @@ import type { EntryFinding } from '#shared/admission/findings/types.ts'
 import { getFailureReason } from '#shared/admission/health/health.ts'
 import type { WebhookHealth } from '#shared/admission/health/types.ts'
 import type { PolicySnapshot } from '#shared/admission/inventory/policyInventory.ts'
-import type { WebhookEntry, WebhookSnapshot } from '#shared/admission/inventory/webhookInventory.ts'
+import type { WebhookEntry, WebhookInputs } from '#shared/admission/inventory/webhookInventory.ts'
 import type { Rule } from '#shared/admission/model/rules.ts'
 import type { ServedResources } from '#shared/apiserver/request/served.ts'
 import { getListError, itemsOf, type KubeObject, listAt, matchesName, textAt } from '#shared/kube/index.ts'
@@ -31,14 +31,14 @@ export interface EngineCluster {
    * list may be incomplete.
    */
   findWebhooks(policy: EnginePolicy, check: EngineCheck): readonly WebhookEntry[] | null
-  getFailure(entry: WebhookEntry): string | undefined
+  getWebhookFailure(entry: WebhookEntry): string | undefined
   /** Whether the cluster has a Kubernetes admission policy that was generated from this policy. */
-  isGenerated(policy: EnginePolicy): boolean
+  hasGeneratedPolicy(policy: EnginePolicy): boolean
 }
 
 export function createEngineCluster(
   state: EngineState,
-  { served, now, policies, configurations }: Pick<PolicySnapshot, 'policies'> & WebhookSnapshot,
+  { served, now, policies, configurations }: Pick<PolicySnapshot, 'policies'> & WebhookInputs,
   webhooks: readonly WebhookEntry[],
   health: readonly WebhookHealth[] = [],
 ): EngineCluster {
@@ -47,9 +47,9 @@ export function createEngineCluster(
   )
   const engines = Object.values(policyEngines)
   const engineWebhooks = webhooks.filter(({ webhook }) => engines.some(engine => engine.ownsWebhook(webhook)))
-  const ownerKeys = (native: KubeObject): readonly string[] =>
-    listAt(native, 'metadata', 'ownerReferences').map(
-      owner => `${textAt(owner, 'kind')}/${textAt(owner, 'name')}/${native.metadata.name}`,
+  const ownerKeys = (admissionPolicy: KubeObject): readonly string[] =>
+    listAt(admissionPolicy, 'metadata', 'ownerReferences').map(
+      owner => `${textAt(owner, 'kind')}/${textAt(owner, 'name')}/${admissionPolicy.metadata.name}`,
     )
   const generatedKeys = new Set(Object.values(policies).flatMap(itemsOf).flatMap(ownerKeys))
   return {
@@ -63,15 +63,15 @@ export function createEngineCluster(
           isServedBy(policy, check, webhook) && canOverlap(check.resources, webhook.rules, served),
       )
       // Kyverno creates its webhooks at run time, so manifests do not include them.
-      const isKnown = hasAllWebhooks && policy.object.metadata.creationTimestamp !== undefined
-      return matching.length > 0 || isKnown ? matching : null
+      const isListComplete = hasAllWebhooks && policy.object.metadata.creationTimestamp !== undefined
+      return matching.length > 0 || isListComplete ? matching : null
     },
-    getFailure: entry =>
+    getWebhookFailure: entry =>
       getFailureReason(
         entry,
         health.find(({ id }) => id === entry.id),
       ),
-    isGenerated: policy =>
+    hasGeneratedPolicy: policy =>
       policy.generated !== null &&
       (policy.generated.replacesWebhook ||
         generatedKeys.has(`${policy.kind}/${policy.ref.name}/${policy.generated.name}`)),
@@ -95,7 +95,7 @@ function canOverlap(rules: readonly Rule[], webhookRules: readonly Rule[], serve
   )
 }
 
-const labels = {
+const problemLabels = {
   'engine-policy-not-ready': 'not ready',
   'template-errors': 'template errors',
   'template-without-constraints': 'no constraints',
@@ -106,21 +106,21 @@ const labels = {
   'exception-matches-nothing': 'exception unused',
 } as const
 
-type EngineProblemId = keyof typeof labels
+type EngineProblemId = keyof typeof problemLabels
 
 export interface EngineProblem {
   readonly id: EngineProblemId
   /** The policy, constraint or exception that has the problem. */
-  readonly subject: EngineResource
-  readonly problem: EntryFinding
+  readonly resource: EngineResource
+  readonly finding: EntryFinding
   readonly webhooks?: readonly WebhookEntry[]
 }
 
-function createProblem(id: EngineProblemId, subject: EngineResource, detail: string): EngineProblem {
+function createProblem(id: EngineProblemId, resource: EngineResource, detail: string): EngineProblem {
   return {
     id,
-    subject,
-    problem: createEntryFinding(id, labels[id], detail, { severity: checkTexts[id].severity }),
+    resource,
+    finding: createEntryFinding(id, problemLabels[id], detail, { severity: checkTexts[id].severity }),
   }
 }
 
@@ -153,16 +153,16 @@ export function hasAllConstraints(
 function findStatusProblems(policy: EnginePolicy, cluster: EngineCluster): readonly EngineProblem[] {
   const problems = [policy, ...(policy.bindings ?? [])]
     .filter(({ readiness }) => readiness.state === 'notReady')
-    .map(subject => {
-      const { errors } = subject.readiness
+    .map(resource => {
+      const { errors } = resource.readiness
       const id =
-        subject === policy && policy.bindings !== null && errors.length > 0
+        resource === policy && policy.bindings !== null && errors.length > 0
           ? 'template-errors'
           : 'engine-policy-not-ready'
-      const detail = `${policyEngines[policy.engine].name} reports that ${qualifiedName(subject)} is not ready`
+      const detail = `${policyEngines[policy.engine].name} reports that ${qualifiedName(resource)} is not ready`
       return createProblem(
         id,
-        subject,
+        resource,
         errors.length === 0 ? `${detail}.` : `${detail}: ${errors.slice(0, 3).join('; ')}`,
       )
     })
@@ -184,26 +184,26 @@ export function findWebhookProblem(
   cluster: EngineCluster,
 ): EngineProblem | null {
   if (check.webhook === null || check.actions.every(action => action === 'Audit')) return null
-  if (check.rule.language === 'cel' && cluster.isGenerated(policy)) return null
+  if (check.rule.language === 'cel' && cluster.hasGeneratedPolicy(policy)) return null
   const webhooks = cluster.findWebhooks(policy, check)
   if (webhooks === null) return null
-  const subject = check.binding ?? policy
+  const resource = check.binding ?? policy
   const name =
-    check.rule.name === '' ? qualifiedName(subject) : `rule ${check.rule.name} of ${qualifiedName(subject)}`
+    check.rule.name === '' ? qualifiedName(resource) : `rule ${check.rule.name} of ${qualifiedName(resource)}`
   const [first] = webhooks
   if (first === undefined) {
-    const engine = policyEngines[policy.engine].name
+    const engineName = policyEngines[policy.engine].name
     return createProblem(
       'engine-policy-not-received',
-      subject,
-      `No ${engine} webhook receives the requests that ${name} matches.`,
+      resource,
+      `No ${engineName} webhook receives the requests that ${name} matches.`,
     )
   }
-  const getOutage = (entry: WebhookEntry): string | undefined =>
-    entry.webhook.failurePolicy.value === 'Ignore' ? cluster.getFailure(entry) : undefined
-  if (!check.actions.includes('Deny') || !webhooks.every(getOutage)) return null
-  const detail = `Webhook ${first.webhook.name} is down (${getOutage(first)}) and has failurePolicy Ignore, so ${name} denies nothing.`
-  return { ...createProblem('engine-fails-open', subject, detail), webhooks }
+  const getIgnoredFailure = (entry: WebhookEntry): string | undefined =>
+    entry.webhook.failurePolicy.value === 'Ignore' ? cluster.getWebhookFailure(entry) : undefined
+  if (!check.actions.includes('Deny') || !webhooks.every(getIgnoredFailure)) return null
+  const detail = `Webhook ${first.webhook.name} is down (${getIgnoredFailure(first)}) and has failurePolicy Ignore, so ${name} denies nothing.`
+  return { ...createProblem('engine-fails-open', resource, detail), webhooks }
 }
 
 function findWebhookProblems(policy: EnginePolicy, cluster: EngineCluster): readonly EngineProblem[] {

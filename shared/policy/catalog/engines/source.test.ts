@@ -16,7 +16,7 @@ import {
   template,
   validatingPolicy,
 } from '#test/support/findings/engineExamples.ts'
-import { getPolicyStatus, toListings } from '../catalog.ts'
+import { getPolicyStatus, toListEntries } from '../catalog.ts'
 import { computeCoverage } from '../coverage.ts'
 import { buildNativeCatalog } from '../native.ts'
 import type { CatalogPolicy } from '../types.ts'
@@ -44,8 +44,8 @@ function describeCoverage([policy]: readonly CatalogPolicy[], name: string, labe
   return `${result?.state}: ${result?.reason}`
 }
 
-const gatekeeper = [template(), constraint(), gatekeeperWebhook()]
-const config = engineObject(
+const gatekeeperManifests = [template(), constraint(), gatekeeperWebhook()]
+const gatekeeperConfig = engineObject(
   'config.gatekeeper.sh/v1alpha1',
   'Config',
   'config',
@@ -61,10 +61,10 @@ const kyvernoConfig = engineObject(
 )
 
 it('shows a template as the policy and its constraints as bindings', () => {
-  expect(buildRows(gatekeeper)).toMatchObject([
+  expect(buildRows(gatekeeperManifests)).toMatchObject([
     {
       id: 'ConstraintTemplate/labels',
-      bindings: [{ id: 'Labels/owner', role: 'Constraint', actions: ['Deny'] }],
+      bindings: [{ id: 'Labels/owner', caption: 'Constraint', actions: ['Deny'] }],
       rules: [{ path: 'targets[0].rego' }],
       webhooks: ['validating/gatekeeper/0'],
     },
@@ -72,10 +72,10 @@ it('shows a template as the policy and its constraints as bindings', () => {
 })
 
 it('explains why a policy is enforced, exempt or failing in a namespace', () => {
-  expect(describeCoverage(buildRows([...gatekeeper, config]), 'shop')).toBe(
+  expect(describeCoverage(buildRows([...gatekeeperManifests, gatekeeperConfig]), 'shop')).toBe(
     'enforced: The namespace is not excluded.',
   )
-  expect(describeCoverage(buildRows([...gatekeeper, config]), 'lab')).toBe(
+  expect(describeCoverage(buildRows([...gatekeeperManifests, gatekeeperConfig]), 'lab')).toBe(
     'exempt: Excluded by lab in Gatekeeper’s Config.',
   )
   expect(describeCoverage(buildRows([validatingPolicy(), kyvernoWebhook(), kyvernoConfig]), 'lab')).toBe(
@@ -89,11 +89,11 @@ it('explains why a policy is enforced, exempt or failing in a namespace', () => 
 })
 
 it.each([
-  ['Config', [...gatekeeper, config]],
-  ['Labels', gatekeeper],
+  ['Config', [...gatekeeperManifests, gatekeeperConfig]],
+  ['Labels', gatekeeperManifests],
   ['ConfigMap', [validatingPolicy(), kyvernoWebhook(), kyvernoConfig]],
-])('reports unknown coverage if %s objects are unreadable', (kind, objects) => {
-  const rows = buildRows(objects, { [kind]: forbidden })
+])('reports unknown coverage if %s objects are unreadable', (kind, manifests) => {
+  const rows = buildRows(manifests, { [kind]: forbidden })
   expect(describeCoverage(rows, 'shop')).toMatch(/^unknown/)
   expect(rows.map(row => getPolicyStatus(row).label)).toEqual(['Unknown'])
 })
@@ -122,15 +122,15 @@ it.each([
   ['enforced', 'exempt', kyvernoOnNamespaces('selector: {matchLabels: {team: shop}}')],
   ['enforced', 'exempt', kyvernoOnNamespaces('', '{any: [{resources: {names: [lab]}}]}')],
   ['exempt', 'exempt', kyvernoOnNamespaces('namespaceSelector: {matchLabels: {team: shop}}')],
-])('reports the Namespace shop as %s and lab as %s (case %#)', (shopState, labState, objects) => {
-  const rows = buildRows(objects.map(manifest => manifest.replaceAll('configmaps', 'namespaces')))
+])('reports the Namespace shop as %s and lab as %s (case %#)', (shopState, labState, manifests) => {
+  const rows = buildRows(manifests.map(manifest => manifest.replaceAll('configmaps', 'namespaces')))
   const states = ['shop', 'lab'].map(name => describeCoverage(rows, name, { team: name }).split(':')[0])
   expect(states).toEqual([shopState, labState])
 })
 
 it('lists each constraint with its own action and resources', () => {
   const second = constraint('warn').replace('owner', 'team').replace('ConfigMap', 'Pod')
-  expect(buildRows([...gatekeeper, second]).flatMap(toListings)).toMatchObject([
+  expect(buildRows([...gatekeeperManifests, second]).flatMap(toListEntries)).toMatchObject([
     {
       name: 'owner (labels)',
       policy: { bindings: [{ actions: ['Deny'] }], resourceRules: [{ resources: ['configmaps'] }] },

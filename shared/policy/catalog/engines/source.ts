@@ -8,9 +8,9 @@ import type {
 } from '#shared/admission/engines/model.ts'
 import { memoizeByObject } from '#shared/admission/engines/outcomes.ts'
 import type { EntryFinding } from '#shared/admission/findings/types.ts'
-import { goJson } from '#shared/apiserver/go/index.ts'
+import { toGoJson } from '#shared/apiserver/go/index.ts'
 import { printYaml } from '#shared/diff/index.ts'
-import { at, listAt, type SourceNote, textAt, timeAt } from '#shared/kube/index.ts'
+import { at, listAt, type SourceLoadState, textAt, timeAt } from '#shared/kube/index.ts'
 import { createField } from '../match.ts'
 import type { CatalogPolicy, CatalogRule, CatalogSource } from '../types.ts'
 import { getRawRule, toCatalogBindings } from './bindings.ts'
@@ -23,34 +23,34 @@ import { type EngineCluster, findEngineProblems, hasAllConstraints } from './pro
 export function withEnginePolicies(
   native: CatalogSource,
   cluster: EngineCluster,
-  sources: readonly SourceNote[],
+  sources: readonly SourceLoadState[],
 ): CatalogSource {
-  const problems = Map.groupBy(findEngineProblems(cluster), ({ subject }) => subject.object)
+  const problems = Map.groupBy(findEngineProblems(cluster), ({ resource }) => resource.object)
   const problemsOf = (subject: EngineResource): readonly EntryFinding[] =>
-    (problems.get(subject.object) ?? []).map(({ problem }) => problem)
+    (problems.get(subject.object) ?? []).map(({ finding }) => finding)
   const nativeByKey = new Map(native.policies.map(policy => [`${policy.kind}/${policy.name}`, policy]))
-  const rows = cluster.state.policies.map((policy): CatalogPolicy => {
-    const row = toCatalogPolicy(policy, cluster, problemsOf)
+  const entries = cluster.state.policies.map((policy): CatalogPolicy => {
+    const entry = toCatalogPolicy(policy, cluster, problemsOf)
     const key = `${policy.generated?.kind}/${policy.generated?.name}`
-    const generated = cluster.isGenerated(policy) ? nativeByKey.get(key) : undefined
-    if (!generated?.ref) return row
+    const generated = cluster.hasGeneratedPolicy(policy) ? nativeByKey.get(key) : undefined
+    if (!generated?.ref) return entry
     nativeByKey.delete(key)
     return {
-      ...row,
+      ...entry,
       aliases: [generated.id, ...generated.bindings.map(({ id }) => id)],
       related: [
-        ...(row.related ?? []),
+        ...(entry.related ?? []),
         { role: 'Generated policy', ref: generated.ref, note: generated.kind },
       ],
       problems: [
-        ...row.problems,
+        ...entry.problems,
         ...generated.problems.filter(
           ({ id }) => id !== 'policy-not-bound' || policy.generated?.replacesWebhook,
         ),
       ],
     }
   })
-  return { sources: [...native.sources, ...sources], policies: [...nativeByKey.values(), ...rows] }
+  return { sources: [...native.sources, ...sources], policies: [...nativeByKey.values(), ...entries] }
 }
 
 function toCatalogPolicy(
@@ -63,7 +63,7 @@ function toCatalogPolicy(
   const hasAllExceptions =
     !cluster.state.gaps.some(gap => gap.kind === 'PolicyException') &&
     (!cluster.isPartial || cluster.served.resources.some(info => info.kind === 'PolicyException'))
-  const resources = checks.flatMap(check => check.resources)
+  const resourceRules = checks.flatMap(check => check.resources)
   const webhooks = checks.flatMap(check => cluster.findWebhooks(policy, check) ?? [])
   return {
     id: engineObjectId(policy),
@@ -71,7 +71,7 @@ function toCatalogPolicy(
     kind,
     name: ref.name,
     ref,
-    resourceRules: [...new Map(resources.map(rule => [JSON.stringify(rule), rule])).values()],
+    resourceRules: [...new Map(resourceRules.map(rule => [JSON.stringify(rule), rule])).values()],
     excludedRules: [],
     rules: getCatalogRules(policy),
     bindings: checks.flatMap(check =>
@@ -80,10 +80,12 @@ function toCatalogPolicy(
         problems: check.binding === null ? [] : problemsOf(check.binding),
       })),
     ),
-    ...(!isComplete && { fallback: { state: 'unknown', reason: 'Some constraints could not be listed.' } }),
+    ...(!isComplete && {
+      fallbackOutcome: { state: 'unknown', reason: 'Some constraints could not be listed.' },
+    }),
     ...(isComplete &&
       constraints?.length === 0 && {
-        fallback: { state: 'inactive', reason: 'The template has no constraints.' },
+        fallbackOutcome: { state: 'inactive', reason: 'The template has no constraints.' },
       }),
     fields: [
       ...createField('Namespace', ref.namespace),
@@ -111,7 +113,7 @@ function toCatalogPolicy(
       exceptions: hasAllExceptions ? combineDigests(exceptions) : '',
     },
     changedAt: Math.max(...[policy, ...(constraints ?? []), ...exceptions].map(getLastChangeTime)),
-    tools: ['audit'],
+    supportedTools: ['audit'],
   }
 }
 
@@ -125,7 +127,7 @@ function getLastChangeTime({ object }: EngineResource): number {
 
 /** FNV-1a of the name and the spec. */
 const computeDigest = memoizeByObject(({ ref, object }: EngineResource) => {
-  const text = goJson([ref.namespace, ref.name, object.spec ?? null])
+  const text = toGoJson([ref.namespace, ref.name, object.spec ?? null])
   let hash = 0x811c9dc5
   for (let index = 0; index < text.length; index++)
     hash = Math.imul(hash ^ text.charCodeAt(index), 0x01000193)
@@ -138,7 +140,7 @@ const combineDigests = (resources: readonly EngineResource[]): string =>
     .sort()
     .join() || 'none'
 
-const titles: Readonly<Record<EngineExpression['role'], string>> = {
+const roleTitles: Readonly<Record<EngineExpression['role'], string>> = {
   condition: 'Match condition',
   variable: 'Variable',
   validation: 'Validation',
@@ -163,7 +165,7 @@ function toExpressionRule(expression: EngineExpression, { expressions }: EngineR
   return {
     path: engineRuleId(field),
     title:
-      `${titles[role]} ${isNumbered ? `${sameRoleExpressions.indexOf(expression) + 1} of ${sameRoleExpressions.length}` : label}`.trim(),
+      `${roleTitles[role]} ${isNumbered ? `${sameRoleExpressions.indexOf(expression) + 1} of ${sameRoleExpressions.length}` : label}`.trim(),
     code: { language: role === 'rego' ? 'text' : 'cel', text: source, warnings: [] },
     message: role === 'validation' ? label : '',
   }

@@ -1,5 +1,5 @@
 import type { FindingObject } from '#shared/admission/findings/types.ts'
-import { computeRevision } from '#shared/admission/health/health.ts'
+import { computeFingerprint } from '#shared/admission/health/health.ts'
 import { getCallVerdict } from '#shared/admission/health/verdict.ts'
 import {
   type Backend,
@@ -9,10 +9,10 @@ import {
 } from '#shared/admission/inventory/backendHealth.ts'
 import { resolveCallPath } from '#shared/admission/inventory/callPath.ts'
 import { checkReviewVersions } from '#shared/admission/inventory/webhookFindings.ts'
-import { readClient } from '#shared/admission/model/webhooks.ts'
+import { readClientConfig } from '#shared/admission/model/webhooks.ts'
 import {
   fieldsOf,
-  getWriters,
+  getFieldManagers,
   identityOf,
   itemsOf,
   type KubeObject,
@@ -21,7 +21,7 @@ import {
   stringOf,
   stringsOf,
 } from '#shared/kube/index.ts'
-import { type CheckInput, type FindingDraft, serviceObject } from '../checkInput.ts'
+import { type CheckInput, type FindingDraft, serviceRef } from '../checkInput.ts'
 import { toFindingDraft } from './entries.ts'
 
 /** Checks conversion webhooks and aggregated APIs, which are called like admission webhooks. */
@@ -58,9 +58,9 @@ function checkConversionWebhook(input: CheckInput, object: KubeObject): readonly
   const conversion = fieldsOf(spec.conversion)
   if (stringOf(conversion.strategy) !== 'Webhook') return []
   const webhook = fieldsOf(conversion.webhook)
-  const client = fieldsOf(webhook.clientConfig)
+  const clientConfig = fieldsOf(webhook.clientConfig)
   const versions = listOf(spec.versions).map(item => stringOf(fieldsOf(item).name))
-  const backend = toBackend(object, client)
+  const backend = toBackend(object, clientConfig)
   const consequence = `${name} objects cannot be read or written when they need conversion between API versions (${versions.join(', ')}).`
   const reviewVersions = { value: stringsOf(webhook.conversionReviewVersions), isExplicit: true }
   const target = { ...toWebhookTarget(backend, consequence), reviewVersions }
@@ -79,14 +79,14 @@ function checkConversionWebhook(input: CheckInput, object: KubeObject): readonly
   ]
   const { sources } = input
   const id = `conversion/${name}`
-  const revision = computeRevision(
-    client.caBundle,
-    getWriters(object),
+  const revision = computeFingerprint(
+    clientConfig.caBundle,
+    getFieldManagers(object),
     resolveCallPath(target, sources),
     sources,
   )
-  const calls = sources.calls?.getEvidence({ id, series: id, name: id, ...revision })
-  const verdict = calls && getCallVerdict(calls, /* timeoutSeconds */ 30, sources.now)
+  const callEvidence = sources.calls?.getEvidence({ id, series: id, name: id, ...revision })
+  const verdict = callEvidence && getCallVerdict(callEvidence, /* timeoutSeconds */ 30, sources.now)
   if (verdict?.status !== 'failing' || drafts.some(({ severity }) => severity === 'high')) return drafts
   const evidence = [`Conversion webhook of ${name}: ${verdict.reason}.`]
   return [...drafts, { id: 'webhook-failing', objects: [crdRef], evidence }]
@@ -123,8 +123,8 @@ function checkConnection(
   consequence: string,
   object: FindingObject,
 ) {
-  const { service } = resolveCallPath({ client: readClient(backend.clientConfig) }, sources)
-  const objects = service === null ? [object] : [object, serviceObject(service.ref)]
+  const { service } = resolveCallPath({ client: readClientConfig(backend.clientConfig) }, sources)
+  const objects = service === null ? [object] : [object, serviceRef(service.ref)]
   const { problems } = checkBackendHealth(backend, sources, consequence)
   return problems.flatMap(problem => toFindingDraft(problem, objects) ?? [])
 }

@@ -11,12 +11,12 @@ import {
   webhookRef,
 } from '../checkInput.ts'
 import { addNamespaceExclusions } from '../fixes.ts'
-import { isCalled } from '../probe.ts'
-import type { Probe } from '../probedRequest.ts'
+import { isWebhookCalled } from '../probe.ts'
+import type { ProbeRequest } from '../probedRequest.ts'
 
 const replicaSetUser = withImplicitGroups('system:serviceaccount:kube-system:replicaset-controller')
 
-const systemPodProbe: Probe = {
+const systemPodRequest: ProbeRequest = {
   operation: 'CREATE',
   resource: { group: '', version: 'v1', resource: 'pods' },
   kind: { group: '', version: 'v1', kind: 'Pod' },
@@ -28,7 +28,7 @@ const systemPodProbe: Probe = {
 const controllerManagerUser = { username: 'system:kube-controller-manager', groups: ['system:authenticated'] }
 const nodeUser = { username: 'system:node:worker-1', groups: ['system:nodes', 'system:authenticated'] }
 
-function createLeaseProbe(namespace: string, name: string, user: Probe['user']): Probe {
+function createLeaseRequest(namespace: string, name: string, user: ProbeRequest['user']): ProbeRequest {
   return {
     operation: 'UPDATE',
     resource: { group: 'coordination.k8s.io', version: 'v1', resource: 'leases' },
@@ -39,12 +39,12 @@ function createLeaseProbe(namespace: string, name: string, user: Probe['user']):
   }
 }
 
-const leaseProbes = [
-  createLeaseProbe('kube-node-lease', 'worker-1', nodeUser),
-  createLeaseProbe('kube-system', 'kube-controller-manager', controllerManagerUser),
+const leaseRequests = [
+  createLeaseRequest('kube-node-lease', 'worker-1', nodeUser),
+  createLeaseRequest('kube-system', 'kube-controller-manager', controllerManagerUser),
 ]
 
-function createReviewProbe(group: string, resource: string, kind: string): Probe {
+function createReviewRequest(group: string, resource: string, kind: string): ProbeRequest {
   return {
     operation: 'CREATE',
     resource: { group, version: 'v1', resource },
@@ -55,9 +55,9 @@ function createReviewProbe(group: string, resource: string, kind: string): Probe
   }
 }
 
-const reviewProbes = [
-  createReviewProbe('authentication.k8s.io', 'tokenreviews', 'TokenReview'),
-  createReviewProbe('authorization.k8s.io', 'subjectaccessreviews', 'SubjectAccessReview'),
+const reviewRequests = [
+  createReviewRequest('authentication.k8s.io', 'tokenreviews', 'TokenReview'),
+  createReviewRequest('authorization.k8s.io', 'subjectaccessreviews', 'SubjectAccessReview'),
 ]
 
 /** Checks which critical requests are blocked if a webhook with failurePolicy Fail is down. */
@@ -67,8 +67,8 @@ export function checkBlastRadius(input: CheckInput): readonly FindingDraft[] {
     .flatMap(entry => [
       ...checkWildcardRules(entry),
       ...checkSystemPods(input, entry),
-      ...checkProbes(input, entry, 'intercepts-leases', leaseProbes),
-      ...checkProbes(input, entry, 'intercepts-reviews', reviewProbes),
+      ...checkInterceptedRequests(input, entry, 'intercepts-leases', leaseRequests),
+      ...checkInterceptedRequests(input, entry, 'intercepts-reviews', reviewRequests),
     ])
 }
 
@@ -89,7 +89,7 @@ function checkWildcardRules(entry: WebhookEntry): readonly FindingDraft[] {
       objects: [webhookRef(entry, `rules[${ruleIndex}]`)],
       evidence: [
         `${webhookLabel(entry)} matches ${firstOperation === '*' ? 'all operations' : (webhook.rules[ruleIndex]?.operations ?? []).join(', ')} on all resources in all API groups, with failurePolicy Fail.`,
-        `Namespaces: ${entry.reach.scopeSummary}. namespaceSelector does not exclude cluster-scoped objects.`,
+        `Namespaces: ${entry.matchScope.scopeSummary}. namespaceSelector does not exclude cluster-scoped objects.`,
       ],
     },
   ]
@@ -117,7 +117,7 @@ function isNamespaced(rule: { readonly scope: string }): boolean {
 function checkSystemPods(input: CheckInput, entry: WebhookEntry): readonly FindingDraft[] {
   // The `blocks-own-namespace` check covers webhooks that run in kube-system.
   if (serviceOf(entry.webhook)?.namespace === 'kube-system') return []
-  if (!isCalled(input.sources, entry.webhook, systemPodProbe)) return []
+  if (!isWebhookCalled(input.sources, entry.webhook, systemPodRequest)) return []
   const target = getWebhookConfiguration(input, entry)
   const path = ['webhooks', entry.webhook.index, 'namespaceSelector']
   return [
@@ -130,13 +130,13 @@ function checkSystemPods(input: CheckInput, entry: WebhookEntry): readonly Findi
   ]
 }
 
-function checkProbes(
+function checkInterceptedRequests(
   input: CheckInput,
   entry: WebhookEntry,
   id: 'intercepts-leases' | 'intercepts-reviews',
-  probes: readonly Probe[],
+  requests: readonly ProbeRequest[],
 ): readonly FindingDraft[] {
-  const matched = probes.filter(probe => isCalled(input.sources, entry.webhook, probe))
+  const matched = requests.filter(request => isWebhookCalled(input.sources, entry.webhook, request))
   if (matched.length === 0) return []
   const evidence = matched.map(({ operation, kind, namespace }) => {
     const location = namespace === '' ? '' : ` in namespace ${namespace}`

@@ -55,7 +55,7 @@ const systemLabels: ReadonlySet<string> = new Set(['kubernetes.io/metadata.name'
 function checkObjectSelector(
   selector: LabelSelector,
   object: FindingObject,
-  subject: string,
+  displayName: string,
 ): readonly FindingDraft[] {
   const userControlled = selector.requirements.filter(item => !systemLabels.has(item.key))
   const [first] = userControlled
@@ -72,7 +72,7 @@ function checkObjectSelector(
       id: 'object-selector-dodgeable',
       severity: optOut === undefined ? 'info' : 'low',
       objects: [object],
-      evidence: [`${subject} matches ${describeObjectSelector(selector)}.`, bypass],
+      evidence: [`${displayName} matches ${describeObjectSelector(selector)}.`, bypass],
     },
   ]
 }

@@ -7,7 +7,7 @@ import {
   type FindingDraft,
   failsClosed,
   getWebhookConfiguration,
-  serviceObject,
+  serviceRef,
   webhookLabel,
   webhookRef,
 } from '../checkInput.ts'
@@ -115,7 +115,7 @@ function checkSingleEndpoint(entry: WebhookEntry): readonly FindingDraft[] {
   return [
     {
       id: 'service-single-endpoint',
-      objects: [webhookRef(entry, 'clientConfig.service'), serviceObject(service.ref)],
+      objects: [webhookRef(entry, 'clientConfig.service'), serviceRef(service.ref)],
       evidence: [
         `Service ${service.ref.namespace}/${service.ref.name} has only one endpoint, and the webhook’s failurePolicy is Fail.`,
       ],
@@ -124,16 +124,18 @@ function checkSingleEndpoint(entry: WebhookEntry): readonly FindingDraft[] {
 }
 
 function checkDeprecatedReviewVersion(input: CheckInput, entry: WebhookEntry): readonly FindingDraft[] {
-  const { value } = entry.webhook.reviewVersions
-  if (!value.includes('v1beta1') || value.includes('v1')) return []
+  const { value: versions } = entry.webhook.reviewVersions
+  if (!versions.includes('v1beta1') || versions.includes('v1')) return []
   const target = getWebhookConfiguration(input, entry)
   const path = ['webhooks', entry.webhook.index, 'admissionReviewVersions']
   return [
     {
       id: 'review-version-deprecated',
       objects: [webhookRef(entry, 'admissionReviewVersions')],
-      evidence: [`${webhookLabel(entry)} accepts only these AdmissionReview versions: ${value.join(', ')}.`],
-      change: { target, operations: [setFieldOperation(target, path, ['v1', ...value])] },
+      evidence: [
+        `${webhookLabel(entry)} accepts only these AdmissionReview versions: ${versions.join(', ')}.`,
+      ],
+      change: { target, operations: [setFieldOperation(target, path, ['v1', ...versions])] },
     },
   ]
 }
@@ -141,10 +143,10 @@ function checkDeprecatedReviewVersion(input: CheckInput, entry: WebhookEntry): r
 const weekMs = 7 * 86_400_000
 
 function checkServingCertificate(input: CheckInput, entry: WebhookEntry): readonly FindingDraft[] {
-  const serving = input.sources.serving(entry)
-  if (serving.state !== 'known') return []
+  const servingCert = input.sources.getServingCertificate(entry)
+  if (servingCert.state !== 'known') return []
   const { now } = input.sources
-  const { certificate, source, errors, foundBy } = serving
+  const { certificate, source, errors, foundBy } = servingCert
   const objects = [webhookRef(entry, 'clientConfig.caBundle'), source]
   const severity = failsClosed(entry) ? 'high' : 'medium'
   const drafts = errors.map((error): FindingDraft => {

@@ -12,7 +12,7 @@ import {
 } from '../checkInput.ts'
 
 /** Checks for duplicate webhook names and for specs that the API server rejects (`declaration-refused`). */
-export function checkDeclarations(input: CheckInput): readonly FindingDraft[] {
+export function checkSpecs(input: CheckInput): readonly FindingDraft[] {
   const nameCounts = new Map<string, number>()
   for (const { webhook } of input.webhooks.webhooks) {
     const key = `${webhook.phase}/${webhook.configuration}/${webhook.name}`
@@ -61,8 +61,9 @@ function validateWebhook(
     errors.push(
       `The webhook name “${webhook.name}” must be a domain name with at least three segments, such as webhook.example.com.`,
     )
-  const timeout = webhook.timeoutSeconds.value
-  if (timeout < 1 || timeout > 30) errors.push(`timeoutSeconds is ${timeout}; it must be from 1 to 30.`)
+  const timeoutSeconds = webhook.timeoutSeconds.value
+  if (timeoutSeconds < 1 || timeoutSeconds > 30)
+    errors.push(`timeoutSeconds is ${timeoutSeconds}; it must be from 1 to 30.`)
   const count = nameCounts.get(`${webhook.phase}/${webhook.configuration}/${webhook.name}`) ?? 0
   if (count > 1 && webhook.name !== '')
     errors.push(`The configuration has ${count} webhooks named ${webhook.name}.`)

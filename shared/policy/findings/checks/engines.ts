@@ -7,14 +7,16 @@ export function checkEngines({ sources, webhooks, health }: CheckInput): readonl
   const problems = findEngineProblems(
     createEngineCluster(sources.engines, sources, webhooks.webhooks, health),
   )
-  const deprecated = [...policies, ...exceptions].filter(({ ref }) => ref.resource.group === 'kyverno.io')
+  const deprecatedObjects = [...policies, ...exceptions].filter(
+    ({ ref }) => ref.resource.group === 'kyverno.io',
+  )
   return [
-    ...problems.map(({ id, subject: { kind, ref }, problem, webhooks = [] }) => ({
+    ...problems.map(({ id, resource: { kind, ref }, finding, webhooks = [] }) => ({
       id,
       objects: [{ kind, ref }, ...webhooks.map(entry => webhookRef(entry))],
-      evidence: [problem.detail],
+      evidence: [finding.detail],
     })),
-    ...[...Map.groupBy(deprecated, ({ kind }) => kind)].map(
+    ...[...Map.groupBy(deprecatedObjects, ({ kind }) => kind)].map(
       ([kind, objects]): FindingDraft => ({
         id: 'kyverno-kind-deprecated',
         objects: objects.slice(0, 20).map(({ ref }) => ({ kind, ref })),
@@ -31,8 +33,8 @@ export function getEngineNotes({ sources }: CheckInput): readonly string[] {
   const gaps = (sources.engines?.gaps ?? []).map(
     ({ kind, reason }) => `${kind} objects were not fully checked. ${reason}`,
   )
-  const isUnknown = sources.engines?.exceptions.some(({ isEnabled }) => isEnabled === null)
-  return isUnknown
+  const isEnablementUnknown = sources.engines?.exceptions.some(({ isEnabled }) => isEnabled === null)
+  return isEnablementUnknown
     ? [...gaps, 'Kyverno’s Deployment could not be read, so it is unknown whether exceptions are enabled.']
     : gaps
 }

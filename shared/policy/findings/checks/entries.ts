@@ -5,17 +5,17 @@ import { parseTypeWarning } from '#shared/admission/model/typeChecking.ts'
 import { serviceOf } from '#shared/admission/model/webhooks.ts'
 import { getServicePorts } from '#shared/kinds/index.ts'
 import { identityOf, itemsOf, type KubeObject } from '#shared/kube/index.ts'
-import { pointer, setFieldOperation } from '../change.ts'
+import { jsonPointer, setFieldOperation } from '../change.ts'
 import {
   bindingRef,
   type CheckInput,
   type FindingDraft,
   getWebhookConfiguration,
   policyRef,
-  serviceObject,
+  serviceRef,
   webhookRef,
 } from '../checkInput.ts'
-import { addNamespaceExclusions, createInitialBinding, removeOperation } from '../fixes.ts'
+import { addNamespaceExclusions, createInitialBinding, removeRuleOperation } from '../fixes.ts'
 
 /** Returns null for a check that could not run, which is reported as a note instead. */
 export function toFindingDraft(
@@ -60,7 +60,7 @@ function getWebhookDrafts(input: CheckInput): readonly FindingDraft[] {
   )
 }
 
-const webhookFields: readonly (readonly [RegExp, string])[] = [
+const fieldsByFindingId: readonly (readonly [RegExp, string])[] = [
   [/^no-target$/, 'clientConfig'],
   [/^service-port/, 'clientConfig.service.port'],
   [/^service-/, 'clientConfig.service'],
@@ -73,37 +73,37 @@ const webhookFields: readonly (readonly [RegExp, string])[] = [
 ]
 
 function getAffectedObjects(entry: WebhookEntry, id: EntryFinding['id']): readonly FindingObject[] {
-  const ref = webhookRef(entry, webhookFields.find(([pattern]) => pattern.test(id))?.[1])
+  const ref = webhookRef(entry, fieldsByFindingId.find(([pattern]) => pattern.test(id))?.[1])
   const { service } = entry.path
-  return service !== null && /^service-|deadlock/.test(id) ? [ref, serviceObject(service.ref)] : [ref]
+  return service !== null && /^service-|deadlock/.test(id) ? [ref, serviceRef(service.ref)] : [ref]
 }
 
 function suggestWebhookFix(
   input: CheckInput,
   entry: WebhookEntry,
   id: EntryFinding['id'],
-  content: KubeObject | null,
+  target: KubeObject | null,
 ): readonly FixOperation[] {
   const basePath = ['webhooks', entry.webhook.index]
   switch (id) {
     case 'webhook-deadlock':
     case 'blocks-own-namespace': {
       const namespace = serviceOf(entry.webhook)?.namespace ?? ''
-      return addNamespaceExclusions(content, [...basePath, 'namespaceSelector'], [namespace])
+      return addNamespaceExclusions(target, [...basePath, 'namespaceSelector'], [namespace])
     }
     case 'slow-chain':
       return entry.webhook.timeoutSeconds.value > 5
-        ? [setFieldOperation(content, [...basePath, 'timeoutSeconds'], 5)]
+        ? [setFieldOperation(target, [...basePath, 'timeoutSeconds'], 5)]
         : []
     case 'blocks-dry-run':
-      return [setFieldOperation(content, [...basePath, 'sideEffects'], 'NoneOnDryRun')]
+      return [setFieldOperation(target, [...basePath, 'sideEffects'], 'NoneOnDryRun')]
     case 'review-versions':
-      return [setFieldOperation(content, [...basePath, 'admissionReviewVersions'], ['v1'])]
+      return [setFieldOperation(target, [...basePath, 'admissionReviewVersions'], ['v1'])]
     case 'service-port-missing': {
       const port = findSinglePort(input, entry)
       return port === null
         ? []
-        : [setFieldOperation(content, [...basePath, 'clientConfig', 'service', 'port'], port)]
+        : [setFieldOperation(target, [...basePath, 'clientConfig', 'service', 'port'], port)]
     }
     default:
       return []
@@ -112,10 +112,11 @@ function suggestWebhookFix(
 
 /** Returns the Service's port if it has exactly one. */
 function findSinglePort(input: CheckInput, entry: WebhookEntry): number | null {
-  const target = serviceOf(entry.webhook)
-  if (target === null) return null
-  const service = itemsOf(input.sources.services(target.namespace)).find(
-    object => identityOf(object).name === target.name && identityOf(object).namespace === target.namespace,
+  const serviceRef = serviceOf(entry.webhook)
+  if (serviceRef === null) return null
+  const service = itemsOf(input.sources.services(serviceRef.namespace)).find(
+    object =>
+      identityOf(object).name === serviceRef.name && identityOf(object).namespace === serviceRef.namespace,
   )
   const ports = service === undefined ? [] : getServicePorts(service)
   return ports.length === 1 ? (ports[0]?.port ?? null) : null
@@ -133,18 +134,18 @@ export function checkPolicyEntries(input: CheckInput): readonly FindingDraft[] {
 }
 
 function getPolicyDrafts(input: CheckInput, entry: PolicyEntry): readonly FindingDraft[] {
-  const object = policyRef(entry)
-  const target = input.getObject(object.kind, entry.policy.name)
+  const ref = policyRef(entry)
+  const target = input.getObject(ref.kind, entry.policy.name)
   return entry.problems.flatMap(problem => {
-    const draft = toFindingDraft(problem, [object])
+    const draft = toFindingDraft(problem, [ref])
     if (draft === null) return []
     if (problem.id === 'policy-not-bound' && target !== null)
       return [{ ...draft, create: createInitialBinding(target) }]
     if (problem.id === 'type-warnings')
       return [{ ...draft, evidence: [...draft.evidence, ...formatTypeErrors(entry)] }]
     if (problem.id !== 'object-null-on-delete') return [draft]
-    const rules = ['spec', 'matchConstraints', 'resourceRules']
-    return [{ ...draft, change: { target, operations: removeOperation(target, rules, 'DELETE') } }]
+    const rulesPath = ['spec', 'matchConstraints', 'resourceRules']
+    return [{ ...draft, change: { target, operations: removeRuleOperation(target, rulesPath, 'DELETE') } }]
   })
 }
 
@@ -162,10 +163,10 @@ function formatTypeErrors({ policy }: PolicyEntry): readonly string[] {
 }
 
 function getBindingDrafts(input: CheckInput, entry: BindingEntry): readonly FindingDraft[] {
-  const object = bindingRef(entry)
-  const target = input.getObject(object.kind, entry.binding.name)
+  const ref = bindingRef(entry)
+  const target = input.getObject(ref.kind, entry.binding.name)
   const policy = input.policyOf(entry)
-  const objects = policy === null ? [object] : [object, policyRef(policy)]
+  const objects = policy === null ? [ref] : [ref, policyRef(policy)]
   return entry.problems.flatMap(problem => {
     const draft = toFindingDraft(problem, objects)
     return draft === null
@@ -174,12 +175,12 @@ function getBindingDrafts(input: CheckInput, entry: BindingEntry): readonly Find
   })
 }
 
-function suggestBindingFix(id: EntryFinding['id'], content: KubeObject | null): readonly FixOperation[] {
+function suggestBindingFix(id: EntryFinding['id'], target: KubeObject | null): readonly FixOperation[] {
   switch (id) {
     case 'parameter-action-unset':
-      return [setFieldOperation(content, ['spec', 'paramRef', 'parameterNotFoundAction'], 'Allow')]
+      return [setFieldOperation(target, ['spec', 'paramRef', 'parameterNotFoundAction'], 'Allow')]
     case 'parameter-ignored':
-      return [{ op: 'remove', path: pointer('spec', 'paramRef') }]
+      return [{ op: 'remove', path: jsonPointer('spec', 'paramRef') }]
     default:
       return []
   }

@@ -5,7 +5,7 @@ import { type CheckInput, type FindingDraft, policyRef, webhookRef } from '../ch
 import {
   type ExpressionSet,
   type FieldExpression,
-  findRootVariables,
+  findBuiltInVariables,
   isCondition,
   walkExpr,
 } from '../expressions.ts'
@@ -85,7 +85,7 @@ function checkNamespaceObject(
   owner: ExpressionOwner,
   { role, field, compiled }: FieldExpression,
 ): readonly FindingDraft[] {
-  if (!isCondition(role) || !findRootVariables(compiled.expr).has('namespaceObject')) return []
+  if (!isCondition(role) || !findBuiltInVariables(compiled.expr).has('namespaceObject')) return []
   const evidence = [`“${compiled.source.trim().slice(0, 300)}” in ${owner.name} reads namespaceObject.`]
   return [{ id: 'condition-namespace-object', objects: [owner.getFieldRef(field)], evidence }]
 }
@@ -137,6 +137,6 @@ function checkNestedLoops(
 
 // Only lists from the object count, because literal lists have a fixed size.
 function readsObject(range: Expr): boolean {
-  const roots = findRootVariables(range)
+  const roots = findBuiltInVariables(range)
   return roots.has('object') || roots.has('oldObject')
 }

@@ -7,7 +7,12 @@ import { createBuiltInPredicate } from '../builtIn.ts'
 import { setFieldOperation } from '../change.ts'
 import { type CheckInput, type FindingDraft, policyRef, webhookRef } from '../checkInput.ts'
 import type { FieldExpression } from '../expressions.ts'
-import { getAppliedFields, getPatchOperations, hasBareObjects, isGuarded } from '../mutationAnalysis.ts'
+import {
+  getAppliedFields,
+  getPatchOperations,
+  hasNestedObjectLiterals,
+  isConditional,
+} from '../mutationAnalysis.ts'
 import { rulesOverlap } from '../ruleSets.ts'
 
 /** Checks the fields that mutating policies set, and the reinvocation of mutating webhooks. */
@@ -34,12 +39,12 @@ function getMutations(input: CheckInput, entry: PolicyEntry): readonly FieldExpr
     .expressions.filter(item => ['applyConfiguration', 'jsonPatch'].includes(item.role))
 }
 
-interface NamedResource {
+interface RuleResource {
   readonly group: string
   readonly resource: string
 }
 
-function resourcesOf({ policy }: PolicyEntry): readonly NamedResource[] {
+function resourcesOf({ policy }: PolicyEntry): readonly RuleResource[] {
   return policy.match.rules.flatMap(rule =>
     rule.apiGroups.flatMap(group => rule.resources.map(resource => ({ group, resource }))),
   )
@@ -73,7 +78,7 @@ function checkAtomicFields(input: CheckInput, entry: PolicyEntry): readonly Find
 
 function checkServerPanic(input: CheckInput, entry: PolicyEntry): readonly FindingDraft[] {
   return getMutations(input, entry)
-    .filter(({ role, compiled }) => role === 'jsonPatch' && hasBareObjects(compiled))
+    .filter(({ role, compiled }) => role === 'jsonPatch' && hasNestedObjectLiterals(compiled))
     .map(({ field }) => ({
       id: 'mutation-panics-server',
       objects: [policyRef(entry, field)],
@@ -87,7 +92,7 @@ function checkIdempotence(input: CheckInput, entry: PolicyEntry): readonly Findi
   const { policy } = entry
   if (policy.reinvocationPolicy?.value !== 'IfNeeded' || policy.matchConditions.length > 0) return []
   return getMutations(input, entry).flatMap(({ role, field, compiled }) => {
-    if (role !== 'jsonPatch' || isGuarded(compiled)) return []
+    if (role !== 'jsonPatch' || isConditional(compiled)) return []
     const appended = getPatchOperations(compiled).filter(
       ({ op, path }) => op === 'add' && path?.endsWith('/-'),
     )
@@ -120,17 +125,17 @@ function checkConflictingWrites(
   const writesByPath = new Map<string, FieldWrite[]>()
   for (const entry of policies) {
     for (const { role, field, compiled } of getMutations(input, entry)) {
-      const targets =
+      const assignments =
         role === 'jsonPatch'
           ? getPatchOperations(compiled).flatMap(({ op, path, value }) =>
               path === null || op === 'test' || path.endsWith('/-') ? [] : [{ path: path.slice(1), value }],
             )
-          : getAppliedFields(compiled).flatMap(({ path, item, value }) =>
-              isMergeKey(path, item)
+          : getAppliedFields(compiled).flatMap(({ path, itemKey, value }) =>
+              isMergeKey(path, itemKey)
                 ? []
-                : [{ path: [...path, ...(item === '' ? [] : [item])].join('/'), value }],
+                : [{ path: [...path, ...(itemKey === '' ? [] : [itemKey])].join('/'), value }],
             )
-      for (const { path, value } of targets)
+      for (const { path, value } of assignments)
         writesByPath.set(path, [...(writesByPath.get(path) ?? []), { entry, field, value }])
     }
   }
@@ -138,15 +143,15 @@ function checkConflictingWrites(
 }
 
 // A list item's `name` is its merge key, so it does not count as a write.
-function isMergeKey(path: readonly string[], item: string): boolean {
-  return item !== '' && path.at(-1) === 'name' && path.length > 2
+function isMergeKey(path: readonly string[], itemName: string): boolean {
+  return itemName !== '' && path.at(-1) === 'name' && path.length > 2
 }
 
 function findConflict(path: string, writes: readonly FieldWrite[]): readonly FindingDraft[] {
   const [first, ...others] = writes
   if (first === undefined) return []
   const conflicting = others
-    .slice(0, maxCompared)
+    .slice(0, maxComparisons)
     .find(
       ({ entry, value }) =>
         entry.id !== first.entry.id &&
@@ -168,17 +173,17 @@ function policiesOverlap(a: PolicyEntry, b: PolicyEntry): boolean {
 }
 
 /** Limits pairwise comparisons. Real clusters have only a few reinvoked webhooks. */
-const maxCompared = 300
+const maxComparisons = 300
 
 function checkMutualReinvocation(input: CheckInput): readonly FindingDraft[] {
   const reinvoked = input.webhooks.webhooks
     .filter(({ webhook }) => webhook.phase === 'mutating' && webhook.reinvocationPolicy?.value === 'IfNeeded')
-    .slice(0, maxCompared)
+    .slice(0, maxComparisons)
   const ungrouped = new Set(reinvoked)
   const groups: WebhookEntry[][] = []
   for (const entry of reinvoked) {
     if (!ungrouped.delete(entry)) continue
-    const overlapping = [entry, ...[...ungrouped].filter(other => canOverlap(input, entry, other))]
+    const overlapping = [entry, ...[...ungrouped].filter(other => webhooksOverlap(input, entry, other))]
     for (const other of overlapping) ungrouped.delete(other)
     if (overlapping.length > 1) groups.push(overlapping)
   }
@@ -194,7 +199,7 @@ function checkMutualReinvocation(input: CheckInput): readonly FindingDraft[] {
   }))
 }
 
-function canOverlap(input: CheckInput, a: WebhookEntry, b: WebhookEntry): boolean {
+function webhooksOverlap(input: CheckInput, a: WebhookEntry, b: WebhookEntry): boolean {
   const hasOverlap = a.webhook.rules.some(left => b.webhook.rules.some(right => rulesOverlap(left, right)))
   if (!hasOverlap) return false
   const objectSelectors = [a, b].map(({ webhook }) => webhook.objectSelector)

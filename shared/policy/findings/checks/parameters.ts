@@ -12,7 +12,7 @@ export function checkParameters(input: CheckInput): readonly FindingDraft[] {
   return [
     ...input.policies.bindings.flatMap(entry => {
       const policy = input.policyOf(entry)
-      const lookup = lookupOf(entry)
+      const lookup = getParamLookup(entry)
       if (policy === null || lookup === null || !deniesIfMissing(policy, entry)) return []
       return [
         ...checkParameterDeadlock(input, policy, entry, lookup),
@@ -23,7 +23,7 @@ export function checkParameters(input: CheckInput): readonly FindingDraft[] {
   ]
 }
 
-function lookupOf({ params }: BindingEntry): ParamLookup | null {
+function getParamLookup({ params }: BindingEntry): ParamLookup | null {
   return params.type === 'resolved' ? params.lookup : null
 }
 
@@ -33,7 +33,7 @@ function deniesIfMissing({ policy }: PolicyEntry, { binding }: BindingEntry): bo
 
 function checkParameterDeadlock(
   input: CheckInput,
-  policy: PolicyEntry,
+  policyEntry: PolicyEntry,
   entry: BindingEntry,
   lookup: ParamLookup,
 ): readonly FindingDraft[] {
@@ -46,7 +46,7 @@ function checkParameterDeadlock(
     subresource: '',
     namespaced: resource.namespaced,
   }
-  const { match } = policy.policy
+  const { match } = policyEntry.policy
   const bindingMatch = entry.binding.match
   const isMatch =
     match.rules.some(rule => ruleMatches(rule, request)) &&
@@ -54,7 +54,7 @@ function checkParameterDeadlock(
     (bindingMatch === null ||
       ((bindingMatch.rules.length === 0 || bindingMatch.rules.some(rule => ruleMatches(rule, request))) &&
         !bindingMatch.excludeRules.some(rule => ruleMatches(rule, request))))
-  if (!isMatch || policy.policy.matchConditions.length > 0) return []
+  if (!isMatch || policyEntry.policy.matchConditions.length > 0) return []
   if (namespace !== '') {
     const labels = getNamespaceLabels(input.sources, namespace)
     const selectors = [match, ...(bindingMatch === null ? [] : [bindingMatch])].map(
@@ -66,9 +66,9 @@ function checkParameterDeadlock(
   return [
     {
       id: 'parameter-deadlock',
-      objects: [policyRef(policy, 'spec.matchConstraints.resourceRules'), bindingRef(entry)],
+      objects: [policyRef(policyEntry, 'spec.matchConstraints.resourceRules'), bindingRef(entry)],
       evidence: [
-        `Policy ${policy.policy.name} matches CREATE requests for ${resource.resource}. Its binding ${entry.binding.name} uses ${parameterLabel} as the parameter and sets parameterNotFoundAction to Deny.`,
+        `Policy ${policyEntry.policy.name} matches CREATE requests for ${resource.resource}. Its binding ${entry.binding.name} uses ${parameterLabel} as the parameter and sets parameterNotFoundAction to Deny.`,
       ],
     },
   ]
@@ -81,15 +81,15 @@ function checkNewNamespaces(
   lookup: ParamLookup,
 ): readonly FindingDraft[] {
   if (!lookup.perNamespace || !matchesNewNamespaces(policy, entry)) return []
-  const object = bindingRef(entry, 'spec.paramRef')
-  const target = input.getObject(object.kind, entry.binding.name)
+  const bindingObject = bindingRef(entry, 'spec.paramRef')
+  const target = input.getObject(bindingObject.kind, entry.binding.name)
   const parameterLabel = lookup.name === '' ? 'one that matches the selector' : lookup.name
   return [
     {
       id: 'parameter-locks-new-namespaces',
-      objects: [object, policyRef(policy)],
+      objects: [bindingObject, policyRef(policy)],
       evidence: [
-        `Every matching namespace must contain a parameter of kind ${lookup.resource.kind} (${parameterLabel}). The binding applies to: ${entry.reach?.scopeSummary ?? ''}.`,
+        `Every matching namespace must contain a parameter of kind ${lookup.resource.kind} (${parameterLabel}). The binding applies to: ${entry.matchScope?.scopeSummary ?? ''}.`,
       ],
       change: {
         target,
@@ -100,8 +100,8 @@ function checkNewNamespaces(
 }
 
 // A selector that requires a label makes the policy opt-in, so new namespaces do not match.
-function matchesNewNamespaces(policy: PolicyEntry, { binding }: BindingEntry): boolean {
-  const matches = [policy.policy.match, ...(binding.match === null ? [] : [binding.match])]
+function matchesNewNamespaces(policyEntry: PolicyEntry, { binding }: BindingEntry): boolean {
+  const matches = [policyEntry.policy.match, ...(binding.match === null ? [] : [binding.match])]
   return matches.every(item =>
     item.namespaceSelector.requirements.every(
       ({ operator }) => operator === 'NotIn' || operator === 'DoesNotExist',
@@ -115,7 +115,7 @@ function checkSoleBinding(input: CheckInput): readonly FindingDraft[] {
   const isBuiltIn = createBuiltInPredicate(input.sources)
   const bindingsByKind = new Map<string, BindingEntry[]>()
   for (const entry of input.policies.bindings) {
-    const lookup = lookupOf(entry)
+    const lookup = getParamLookup(entry)
     if (lookup === null) continue
     const { group, resource } = lookup.resource
     if (!isBuiltIn(group, resource)) continue

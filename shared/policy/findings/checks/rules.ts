@@ -5,7 +5,7 @@ import { exemptFromPolicies, exemptFromWebhooks } from '#shared/admission/matchi
 import type { Rule } from '#shared/admission/model/rules.ts'
 import { isEmptySelector } from '#shared/admission/model/selectors.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
-import { pointer } from '../change.ts'
+import { jsonPointer } from '../change.ts'
 import {
   bindingRef,
   type CheckInput,
@@ -28,14 +28,14 @@ export function checkRules(input: CheckInput): readonly FindingDraft[] {
 
 function checkWebhookRules(input: CheckInput, entry: WebhookEntry): readonly FindingDraft[] {
   const { webhook } = entry
-  const object = webhookRef(entry, 'rules')
+  const objectRef = webhookRef(entry, 'rules')
   const path = ['webhooks', webhook.index, 'rules']
-  const target = getWebhookConfiguration(input, entry)
-  const subject = webhookLabel(entry)
+  const patchTarget = getWebhookConfiguration(input, entry)
+  const ownerLabel = webhookLabel(entry)
   return [
-    ...checkExempt(webhook.rules, exemptFromWebhooks, object, subject),
-    ...checkRedundant(webhook.rules, object, path, target),
-    ...checkConnect(webhook.rules, isEmptySelector(webhook.objectSelector), object),
+    ...checkExempt(webhook.rules, exemptFromWebhooks, objectRef, ownerLabel),
+    ...checkRedundant(webhook.rules, objectRef, path, patchTarget),
+    ...checkConnect(webhook.rules, isEmptySelector(webhook.objectSelector), objectRef),
     ...checkNamespaceMatch(entry),
   ]
 }
@@ -43,14 +43,14 @@ function checkWebhookRules(input: CheckInput, entry: WebhookEntry): readonly Fin
 function checkPolicyRules(input: CheckInput, entry: PolicyEntry): readonly FindingDraft[] {
   const { policy } = entry
   const { match } = policy
-  const object = policyRef(entry, 'spec.matchConstraints.resourceRules')
-  const target = input.getObject(object.kind, policy.name)
-  const subject = `Policy ${policy.name}`
+  const objectRef = policyRef(entry, 'spec.matchConstraints.resourceRules')
+  const patchTarget = input.getObject(objectRef.kind, policy.name)
+  const ownerLabel = `Policy ${policy.name}`
   return [
-    ...checkExempt(match.rules, exemptFromPolicies, object, subject),
-    ...(policy.flavor === 'mutating' ? checkDeleteRules(match.rules, object) : []),
-    ...checkRedundant(match.rules, object, ['spec', 'matchConstraints', 'resourceRules'], target),
-    ...checkConnect(match.rules, isEmptySelector(match.objectSelector), object),
+    ...checkExempt(match.rules, exemptFromPolicies, objectRef, ownerLabel),
+    ...(policy.flavor === 'mutating' ? checkDeleteRules(match.rules, objectRef) : []),
+    ...checkRedundant(match.rules, objectRef, ['spec', 'matchConstraints', 'resourceRules'], patchTarget),
+    ...checkConnect(match.rules, isEmptySelector(match.objectSelector), objectRef),
     ...checkFullyExcluded(entry),
   ]
 }
@@ -58,8 +58,8 @@ function checkPolicyRules(input: CheckInput, entry: PolicyEntry): readonly Findi
 function checkExempt(
   rules: readonly Rule[],
   exemptResources: ReadonlyMap<string, readonly string[]>,
-  object: FindingObject,
-  subject: string,
+  objectRef: FindingObject,
+  ownerLabel: string,
 ): readonly FindingDraft[] {
   const listedExempt = rules.flatMap(rule =>
     rule.apiGroups.flatMap(group => {
@@ -75,24 +75,24 @@ function checkExempt(
       ),
     ),
   )
-  const summary = `${subject} has rules for ${[...new Set(listedExempt)].join(', ')}, but these resources are exempt from this type of admission check.`
+  const summary = `${ownerLabel} has rules for ${[...new Set(listedExempt)].join(', ')}, but these resources are exempt from this type of admission check.`
   const evidence = isAllExempt
     ? [summary, 'The rules list only exempt resources, so the rules never match a request.']
     : [summary]
-  return [{ id: 'rules-exempt', severity: isAllExempt ? 'high' : 'medium', objects: [object], evidence }]
+  return [{ id: 'rules-exempt', severity: isAllExempt ? 'high' : 'medium', objects: [objectRef], evidence }]
 }
 
-function checkDeleteRules(rules: readonly Rule[], object: FindingObject): readonly FindingDraft[] {
+function checkDeleteRules(rules: readonly Rule[], objectRef: FindingObject): readonly FindingDraft[] {
   if (!rules.some(rule => rule.operations.includes('DELETE'))) return []
   const evidence = ['A rule lists DELETE, but mutating policies never run on DELETE.']
-  return [{ id: 'rules-exempt', objects: [object], evidence, discriminator: 'DELETE' }]
+  return [{ id: 'rules-exempt', objects: [objectRef], evidence, discriminator: 'DELETE' }]
 }
 
 function checkRedundant(
   rules: readonly Rule[],
-  object: FindingObject,
+  objectRef: FindingObject,
   path: readonly (string | number)[],
-  target: KubeObject | null,
+  patchTarget: KubeObject | null,
 ): readonly FindingDraft[] {
   return rules.flatMap((rule, index) => {
     const coveringIndex = rules.findIndex(
@@ -101,16 +101,16 @@ function checkRedundant(
     )
     if (coveringIndex < 0 || rule.operations.length === 0) return []
     const evidence = [
-      `${object.field}[${coveringIndex}] already matches everything that ${object.field}[${index}] matches.`,
+      `${objectRef.field}[${coveringIndex}] already matches everything that ${objectRef.field}[${index}] matches.`,
     ]
-    const operations = [{ op: 'remove', path: pointer(...path, index) } as const]
-    const field = `${object.field}[${index}]`
+    const operations = [{ op: 'remove', path: jsonPointer(...path, index) } as const]
+    const field = `${objectRef.field}[${index}]`
     return [
       {
         id: 'rule-redundant',
-        objects: [{ ...object, field }],
+        objects: [{ ...objectRef, field }],
         evidence,
-        change: { target, operations },
+        change: { target: patchTarget, operations },
       } as const,
     ]
   })
@@ -118,21 +118,25 @@ function checkRedundant(
 
 function checkConnect(
   rules: readonly Rule[],
-  selectsAll: boolean,
-  object: FindingObject,
+  hasEmptySelector: boolean,
+  objectRef: FindingObject,
 ): readonly FindingDraft[] {
   const index = rules.findIndex(rule => rule.operations.includes('CONNECT'))
-  if (selectsAll || index < 0) return []
-  const evidence = [`${object.field}[${index}] lists CONNECT, and objectSelector is not empty.`]
+  if (hasEmptySelector || index < 0) return []
+  const evidence = [`${objectRef.field}[${index}] lists CONNECT, and objectSelector is not empty.`]
   return [
-    { id: 'connect-never-matches', objects: [{ ...object, field: `${object.field}[${index}]` }], evidence },
+    {
+      id: 'connect-never-matches',
+      objects: [{ ...objectRef, field: `${objectRef.field}[${index}]` }],
+      evidence,
+    },
   ]
 }
 
 function checkNamespaceMatch(entry: WebhookEntry): readonly FindingDraft[] {
-  const { reach } = entry
-  if (reach.namespaces === null || reach.namespaces.length > 0 || reach.hasClusterKinds) return []
-  const evidence = [`No existing namespace matches the namespaceSelector (${reach.scopeSummary}).`]
+  const { matchScope: scope } = entry
+  if (scope.namespaces === null || scope.namespaces.length > 0 || scope.hasClusterKinds) return []
+  const evidence = [`No existing namespace matches the namespaceSelector (${scope.scopeSummary}).`]
   return [{ id: 'reaches-nothing', objects: [webhookRef(entry, 'namespaceSelector')], evidence }]
 }
 
@@ -140,11 +144,11 @@ function checkFullyExcluded(entry: PolicyEntry): readonly FindingDraft[] {
   const { rules: policyRules, excludeRules } = entry.policy.match
   if (policyRules.length === 0 || !policyRules.every(rule => excludeRules.some(other => covers(other, rule))))
     return []
-  const object = policyRef(entry, 'spec.matchConstraints.excludeResourceRules')
+  const objectRef = policyRef(entry, 'spec.matchConstraints.excludeResourceRules')
   return [
     {
       id: 'rules-excluded',
-      objects: [object],
+      objects: [objectRef],
       evidence: [
         `resourceRules matches ${entry.ruleSummary}, but excludeResourceRules excludes all of them.`,
       ],
@@ -153,15 +157,15 @@ function checkFullyExcluded(entry: PolicyEntry): readonly FindingDraft[] {
 }
 
 function checkBindingRules(input: CheckInput, entry: BindingEntry): readonly FindingDraft[] {
-  const policy = input.policyOf(entry)
+  const policyEntry = input.policyOf(entry)
   const rules = entry.binding.match?.rules ?? []
-  if (policy === null || rules.length === 0) return []
-  const policyRules = policy.policy.match.rules
+  if (policyEntry === null || rules.length === 0) return []
+  const policyRules = policyEntry.policy.match.rules
   if (policyRules.length === 0 || policyRules.some(rule => rules.some(other => rulesOverlap(rule, other))))
     return []
-  const objects = [bindingRef(entry, 'spec.matchResources.resourceRules'), policyRef(policy)]
+  const objects = [bindingRef(entry, 'spec.matchResources.resourceRules'), policyRef(policyEntry)]
   const evidence = [
-    `The policy matches ${policy.ruleSummary}, but the binding selects ${entry.scopeSummary}.`,
+    `The policy matches ${policyEntry.ruleSummary}, but the binding selects ${entry.scopeSummary}.`,
   ]
   return [{ id: 'rules-disjoint', objects, evidence }]
 }

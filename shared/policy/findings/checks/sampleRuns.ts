@@ -38,15 +38,15 @@ export function checkSampleRuns(input: CheckInput): readonly FindingDraft[] {
 
 /** Whether an evaluation error denies the request. */
 function deniesOnError(input: CheckInput, { kind, ref }: FindingObject): boolean {
-  const policy = input.policies.policies.find(
+  const policyEntry = input.policies.policies.find(
     entry => entry.ref.name === ref.name && policyKind(entry.policy.flavor) === kind,
   )
-  if (policy === undefined)
+  if (policyEntry === undefined)
     return input.webhooks.webhooks.some(entry => entry.ref.name === ref.name && failsClosed(entry))
-  if (policy.policy.failurePolicy.value === 'Ignore') return false
-  const bindings = input.bindingsOf(policy)
+  if (policyEntry.policy.failurePolicy.value === 'Ignore') return false
+  const bindings = input.bindingsOf(policyEntry)
   return (
-    policy.policy.flavor === 'mutating' ||
+    policyEntry.policy.flavor === 'mutating' ||
     bindings.some(({ binding }) => binding.validationActions.includes('Deny'))
   )
 }

@@ -3,12 +3,12 @@ import { type Rule, resourceMatches } from '#shared/admission/model/rules.ts'
 import type { ServedResources } from '#shared/apiserver/request/served.ts'
 import {
   apiVersionOf,
+  guessResourceName,
   identityOf,
   itemsOf,
   type KubeObject,
   parseApiVersion,
   type ResourceInfo,
-  resourceOfKind,
   stringOf,
 } from '#shared/kube/index.ts'
 import { createBuiltInPredicate } from '../builtIn.ts'
@@ -60,30 +60,30 @@ interface VersionCoverage {
 
 // Returns the resources for which rules list only some served versions. Wildcards are skipped.
 function findPartialCoverage(rules: readonly Rule[], served: ServedResources): readonly VersionCoverage[] {
-  const byResource = new Map<string, { listed: Set<string>; kinds: readonly ResourceInfo[] }>()
+  const byResource = new Map<string, { listed: Set<string>; resourceInfos: readonly ResourceInfo[] }>()
   for (const rule of rules) {
     for (const group of rule.apiGroups) {
       for (const pattern of rule.resources) {
         if (group === '*' || pattern.startsWith('*')) continue
         const [resource = ''] = pattern.split('/')
-        const kinds = served.resources.filter(
-          kind => kind.group === group && resourceMatches(resource, kind.resource, ''),
+        const resourceInfos = served.resources.filter(
+          info => info.group === group && resourceMatches(resource, info.resource, ''),
         )
-        const entry = byResource.get(`${group}/${resource}`) ?? { listed: new Set<string>(), kinds }
+        const entry = byResource.get(`${group}/${resource}`) ?? { listed: new Set<string>(), resourceInfos }
         for (const version of rule.apiVersions) entry.listed.add(version)
         byResource.set(`${group}/${resource}`, entry)
       }
     }
   }
-  return [...byResource].flatMap(([, { listed, kinds }]) => {
-    const [first] = kinds
+  return [...byResource].flatMap(([, { listed, resourceInfos }]) => {
+    const [first] = resourceInfos
     if (first === undefined || listed.has('*')) return []
-    const servedVersions = kinds.map(kind => kind.version)
-    const inUse = [...listed].filter(version => servedVersions.includes(version))
+    const servedVersions = resourceInfos.map(info => info.version)
+    const listedAndServed = [...listed].filter(version => servedVersions.includes(version))
     const unlisted = servedVersions.filter(version => !listed.has(version))
-    if (inUse.length === 0 || unlisted.length === 0) return []
-    const preferred = kinds.find(kind => kind.preferred)?.version ?? ''
-    return [{ group: first.group, resource: first.resource, listed: inUse, unlisted, preferred }]
+    if (listedAndServed.length === 0 || unlisted.length === 0) return []
+    const preferred = resourceInfos.find(info => info.preferred)?.version ?? ''
+    return [{ group: first.group, resource: first.resource, listed: listedAndServed, unlisted, preferred }]
   })
 }
 
@@ -145,7 +145,7 @@ function checkMutationVersions(
         ({ group, resource, listed, unlisted }) =>
           `The rules list ${formatVersions(group, listed, resource)}. The policy fails on requests for ${formatVersions(group, unlisted, resource)}.`,
       ),
-    ...findUnlistedGroups(policy.match.rules, served),
+    ...describeUnlistedGroups(policy.match.rules, served),
   ]
   if (evidence.length === 0) return []
   const operations = [setFieldOperation(target, ['spec', 'matchConstraints', 'matchPolicy'], 'Exact')]
@@ -161,7 +161,7 @@ function checkMutationVersions(
   ]
 }
 
-function findUnlistedGroups(rules: readonly Rule[], served: ServedResources): readonly string[] {
+function describeUnlistedGroups(rules: readonly Rule[], served: ServedResources): readonly string[] {
   const listed = new Set(
     rules.flatMap(rule => rule.apiGroups.flatMap(group => rule.resources.map(item => `${group}|${item}`))),
   )
@@ -169,7 +169,7 @@ function findUnlistedGroups(rules: readonly Rule[], served: ServedResources): re
     const otherGroup = equivalentGroups.get(item)
     const [group = '', resource = ''] = item.split('|')
     if (otherGroup === undefined || listed.has(`${otherGroup}|${resource}`)) return []
-    if (!served.resources.some(kind => kind.group === otherGroup && kind.resource === resource)) return []
+    if (!served.resources.some(info => info.group === otherGroup && info.resource === resource)) return []
     return [
       `The rules list ${resource} in ${group || 'the core group'}. The policy fails on requests for ${resource} in ${otherGroup || 'the core group'}.`,
     ]
@@ -178,22 +178,22 @@ function findUnlistedGroups(rules: readonly Rule[], served: ServedResources): re
 
 function checkDeprecatedVersions(input: CheckInput): readonly FindingDraft[] {
   const { sources } = input
-  const results = [sources.configurations, sources.policies, sources.bindings].flatMap(item =>
+  const lists = [sources.configurations, sources.policies, sources.bindings].flatMap(item =>
     Object.values(item),
   )
-  return results.flatMap(result =>
-    itemsOf(result).flatMap(content => {
-      const { group, version } = parseApiVersion(stringOf(content.apiVersion))
+  return lists.flatMap(list =>
+    itemsOf(list).flatMap(manifest => {
+      const { group, version } = parseApiVersion(stringOf(manifest.apiVersion))
       if (
         version === 'v1' ||
         version === '' ||
-        !hasStableVersion(content.kind, sources.served, sources.minor)
+        !hasStableVersion(manifest.kind, sources.served, sources.minor)
       )
         return []
-      const resource = { group, version, resource: resourceOfKind(content.kind) }
-      const { name } = identityOf(content)
-      const object = { kind: content.kind, ref: { resource, namespace: '', name } }
-      const evidence = [`${content.kind} ${name} uses ${content.apiVersion}.`]
+      const resource = { group, version, resource: guessResourceName(manifest.kind) }
+      const { name } = identityOf(manifest)
+      const object = { kind: manifest.kind, ref: { resource, namespace: '', name } }
+      const evidence = [`${manifest.kind} ${name} uses ${manifest.apiVersion}.`]
       return [{ id: 'deprecated-version', objects: [object], evidence } as const]
     }),
   )
@@ -201,9 +201,9 @@ function checkDeprecatedVersions(input: CheckInput): readonly FindingDraft[] {
 
 // Without discovery, as for manifests, falls back to the release that introduced v1.
 function hasStableVersion(kind: string, served: ServedResources, minor: number): boolean {
-  const kinds = served.resources.filter(
+  const resourceInfos = served.resources.filter(
     item => item.group === 'admissionregistration.k8s.io' && item.kind === kind,
   )
-  if (kinds.length > 0) return kinds.some(item => apiVersionOf(item).endsWith('/v1'))
+  if (resourceInfos.length > 0) return resourceInfos.some(item => apiVersionOf(item).endsWith('/v1'))
   return kind.startsWith('MutatingAdmission') ? minor >= 36 : true
 }

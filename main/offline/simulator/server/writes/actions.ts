@@ -10,7 +10,7 @@ import {
   objectOf,
 } from '#shared/kube/index.ts'
 import { formatTimestamp } from '../../lifecycle/deletion.ts'
-import { integer, text } from '../../tables/index.ts'
+import { toInteger, toText } from '../../tables/index.ts'
 import { StatusError } from '../status.ts'
 
 /**
@@ -20,14 +20,14 @@ import { StatusError } from '../status.ts'
  */
 export function bindPod(pod: KubeObject, binding: JsonObject, now: number): KubeObject {
   const { name } = pod.metadata
-  const node = text(at(binding, 'target', 'name'))
+  const node = toText(at(binding, 'target', 'name'))
   const conflict = (reason: string): StatusError =>
     new StatusError(409, 'Conflict', `Operation cannot be fulfilled on pods/binding "${name}": ${reason}`, {
       details: { name, kind: 'pods/binding' },
     })
   if (pod.metadata.deletionTimestamp !== undefined)
     throw conflict(`pod ${name} is being deleted, cannot be assigned to a host`)
-  const currentNode = text(at(pod, 'spec', 'nodeName'))
+  const currentNode = toText(at(pod, 'spec', 'nodeName'))
   if (currentNode !== '') throw conflict(`pod ${name} is already assigned to node "${currentNode}"`)
   const condition = {
     type: 'PodScheduled',
@@ -58,7 +58,7 @@ const defaultExpirationSeconds = 3600
  */
 export function createSimulatedToken(account: KubeObject, request: JsonObject, now: number): JsonObject {
   const spec = objectOf(request.spec)
-  const seconds = integer(spec.expirationSeconds, defaultExpirationSeconds)
+  const seconds = toInteger(spec.expirationSeconds, defaultExpirationSeconds)
   const { namespace = '', name, uid = '' } = account.metadata
   const subject = `system:serviceaccount:${namespace}:${name}`
   const hash = createHash('sha256').update(`${uid}${now}`).digest('hex').slice(0, 16)
@@ -80,7 +80,7 @@ export function generateJobSelector(job: JsonObject): JsonObject {
   if (spec.manualSelector === true) return job
   const { uid, name } = fieldsOf(job.metadata) as { readonly uid?: string; readonly name?: string }
   const template = objectOf(spec.template)
-  const metadata = objectOf(template.metadata)
+  const templateMetadata = objectOf(template.metadata)
   const labels = {
     'batch.kubernetes.io/controller-uid': uid ?? '',
     'batch.kubernetes.io/job-name': name ?? '',
@@ -88,7 +88,7 @@ export function generateJobSelector(job: JsonObject): JsonObject {
     'job-name': name ?? '',
   }
   const jobMetadata = objectOf(job.metadata)
-  const templateLabels = { ...objectOf(metadata.labels), ...labels }
+  const templateLabels = { ...objectOf(templateMetadata.labels), ...labels }
   const hasLabels = Object.keys(fieldsOf(jobMetadata.labels)).length > 0
   return {
     ...job,
@@ -99,7 +99,7 @@ export function generateJobSelector(job: JsonObject): JsonObject {
       selector: { matchLabels: { 'batch.kubernetes.io/controller-uid': uid ?? '' } },
       template: {
         ...template,
-        metadata: { ...metadata, labels: templateLabels },
+        metadata: { ...templateMetadata, labels: templateLabels },
       },
     },
   }

@@ -24,9 +24,9 @@ function buildDetails(
   const { group, resource } = request.resource
   const name = parseObjectName(message)
   // NotFound refers to the namespace or another object, not to the object in the request.
-  const missing = reason === 'NotFound' ? /^([a-z]+)((?:\.[a-z0-9.-]+)?) "/.exec(message) : null
-  if (missing !== null)
-    return { name, ...(missing[2] ? { group: missing[2].slice(1) } : {}), kind: missing[1] }
+  const notFound = reason === 'NotFound' ? /^([a-z]+)((?:\.[a-z0-9.-]+)?) "/.exec(message) : null
+  if (notFound !== null)
+    return { name, ...(notFound[2] ? { group: notFound[2].slice(1) } : {}), kind: notFound[1] }
   const details = {
     ...(name === '' ? {} : { name }),
     ...(group === '' ? {} : { group }),

@@ -15,7 +15,7 @@ import type { Catalog } from '../../catalog/catalog.ts'
 import { getOpenApiDocument } from '../../catalog/openapi.ts'
 import type { ServedResource } from '../../catalog/served.ts'
 import type { SnapshotStore } from '../../store/index.ts'
-import { atVersion } from '../list.ts'
+import { convertToVersion } from '../list.ts'
 
 interface DiscoveryCache {
   readonly crdRevision: string
@@ -28,7 +28,7 @@ interface SchemaDocument {
   readonly tag: string
   readonly schemas: Readonly<Record<string, unknown>>
   /** Schema name by group/version/kind. */
-  readonly roots: ReadonlyMap<string, string>
+  readonly schemaNames: ReadonlyMap<string, string>
 }
 
 /** Exposes the store and catalog as the cluster state for admission traces. Lookups are synchronous. */
@@ -68,7 +68,7 @@ export class ClusterStateProvider {
     // Subresource kinds, such as Scale and Eviction, are in their parent resource's document.
     for (const path of [group === '' ? `api/${version}` : `apis/${group}/${version}`, 'api/v1']) {
       const document = this.#getDocument(path)
-      const root = document?.roots.get(`${group}/${version}/${kind}`)
+      const root = document?.schemaNames.get(`${group}/${version}/${kind}`)
       if (document !== null && root !== undefined) return { state: 'known', root, schemas: document.schemas }
     }
     return { state: 'none' }
@@ -78,12 +78,12 @@ export class ClusterStateProvider {
     const candidates = this.#getDiscovery().byKind.get(`${group}/${kind}`) ?? []
     const resource = candidates.find(item => version === '' || item.version === version)
     if (resource === undefined) return { state: 'notServed' }
-    const collection = this.#store.collection(resource.stored ?? resource)
+    const collection = this.#store.collection(resource.storageResource ?? resource)
     const objects =
       name !== '' && (namespace !== '' || !resource.namespaced)
         ? [collection.get(namespace, name)].filter(item => item !== null)
         : collection.list(namespace).filter(({ metadata }) => name === '' || metadata.name === name)
-    return { state: 'known', items: objects.map(item => atVersion(item, resource)), staleSince: null }
+    return { state: 'known', items: objects.map(item => convertToVersion(item, resource)), staleSince: null }
   }
 
   #getDiscovery(): DiscoveryCache {
@@ -141,9 +141,9 @@ function toResourceInfo(
 function readDocument(document: NonNullable<ReturnType<typeof getOpenApiDocument>>): SchemaDocument {
   const text = document.format === 'json' ? document.text : gunzipSync(document.bytes).toString('utf8')
   const schemas = fieldsOf(at(JSON.parse(text), 'components', 'schemas'))
-  const roots = new Map<string, string>()
+  const schemaNames = new Map<string, string>()
   for (const [name, schema] of Object.entries(schemas))
     for (const kind of listAt(schema, 'x-kubernetes-group-version-kind'))
-      roots.set(`${at(kind, 'group')}/${at(kind, 'version')}/${at(kind, 'kind')}`, name)
-  return { tag: document.tag, schemas, roots }
+      schemaNames.set(`${at(kind, 'group')}/${at(kind, 'version')}/${at(kind, 'kind')}`, name)
+  return { tag: document.hash, schemas, schemaNames }
 }

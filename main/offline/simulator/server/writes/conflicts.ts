@@ -1,6 +1,6 @@
 import type { KubeObject } from '#shared/kube/index.ts'
 import type { ServedResource } from '../../catalog/served.ts'
-import { text } from '../../tables/index.ts'
+import { toText } from '../../tables/index.ts'
 import { objectDetails, qualifiedName, StatusError } from '../status.ts'
 
 type GroupResource = Pick<ServedResource, 'group' | 'resource'>
@@ -20,21 +20,21 @@ export function findUpdateConflict(
   { metadata }: KubeObject,
   preconditions: Readonly<Record<string, unknown>>,
 ): StatusError | null {
-  const uid = text(preconditions.uid)
-  const version = text(preconditions.resourceVersion)
-  const precondition = (field: string, expected: string, actual = ''): StatusError =>
-    conflict(
+  const uid = toText(preconditions.uid)
+  const version = toText(preconditions.resourceVersion)
+  const preconditionError = (field: string, expected: string, actual = ''): StatusError =>
+    conflictError(
       resource,
       metadata.name,
       `Precondition failed: ${field} in precondition: ${expected}, ${field} in object meta: ${actual}`,
     )
-  if (uid !== '' && uid !== metadata.uid) return precondition('UID', uid, metadata.uid)
+  if (uid !== '' && uid !== metadata.uid) return preconditionError('UID', uid, metadata.uid)
   if (version === '' || version === metadata.resourceVersion) return null
   const reason = 'the object has been modified; please apply your changes to the latest version and try again'
-  return conflict(resource, metadata.name, reason)
+  return conflictError(resource, metadata.name, reason)
 }
 
-function conflict(resource: GroupResource, name: string, reason: string): StatusError {
+function conflictError(resource: GroupResource, name: string, reason: string): StatusError {
   const message = `Operation cannot be fulfilled on ${qualifiedName(resource)} "${name}": ${reason}`
   return new StatusError(409, 'Conflict', message, { details: objectDetails(resource, name) })
 }
@@ -49,17 +49,17 @@ export function findDeleteConflict(
   preconditions: Readonly<Record<string, unknown>>,
 ): StatusError | null {
   const { name, uid = '', resourceVersion = '' } = metadata
-  const mismatch = (field: string, expected: string, actual: string, reason: string): StatusError =>
-    conflict(
+  const mismatchError = (field: string, expected: string, actual: string, reason: string): StatusError =>
+    conflictError(
       { group, resource: kind },
       name,
       `the ${field} in the precondition (${expected}) does not match the ${field} in record (${actual}). ${reason}`,
     )
-  const [expectedUid, expectedVersion] = [text(preconditions.uid), text(preconditions.resourceVersion)]
+  const [expectedUid, expectedVersion] = [toText(preconditions.uid), toText(preconditions.resourceVersion)]
   if (expectedUid !== '' && expectedUid !== uid)
-    return mismatch('UID', expectedUid, uid, 'The object might have been deleted and then recreated')
+    return mismatchError('UID', expectedUid, uid, 'The object might have been deleted and then recreated')
   if (expectedVersion !== '' && expectedVersion !== resourceVersion)
-    return mismatch(
+    return mismatchError(
       'ResourceVersion',
       expectedVersion,
       resourceVersion,
@@ -77,7 +77,7 @@ export function requireResourceVersion(
   name: string,
   metadata: Readonly<Record<string, unknown>>,
 ): void {
-  if (text(metadata.resourceVersion) !== '') return
+  if (toText(metadata.resourceVersion) !== '') return
   const field = 'metadata.resourceVersion'
   const message = 'Invalid value: 0: must be specified for an update'
   throw new StatusError(422, 'Invalid', `${resource}.${group} "${name}" is invalid: ${field}: ${message}`, {

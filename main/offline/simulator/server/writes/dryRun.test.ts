@@ -7,8 +7,8 @@ import { type SendOptions, sendRequest } from '#test/support/simulator/client.ts
 import type { SnapshotStore } from '../../store/index.ts'
 import { createSnapshotServer, type SnapshotServer } from '../server.ts'
 
-const shop = '/api/v1/namespaces/shop'
-const apps = '/apis/apps/v1/namespaces'
+const shopPath = '/api/v1/namespaces/shop'
+const appsPath = '/apis/apps/v1/namespaces'
 const mergePatch = 'application/merge-patch+json'
 
 let folder = ''
@@ -69,13 +69,17 @@ const configMap = (name: string, overrides: object = {}) => ({
   data: { a: 'b' },
   ...overrides,
 })
-const restricted = {
+const restrictedContext = {
   allowPrivilegeEscalation: false,
   runAsNonRoot: true,
   capabilities: { drop: ['ALL'] },
   seccompProfile: { type: 'RuntimeDefault' },
 }
-const pod = (image: string, labels: object = {}, container: object = { securityContext: restricted }) => ({
+const pod = (
+  image: string,
+  labels: object = {},
+  container: object = { securityContext: restrictedContext },
+) => ({
   apiVersion: 'v1',
   kind: 'Pod',
   metadata: { name: 'example', labels },
@@ -85,7 +89,7 @@ const validImage = 'registry.lanternfish.example/shop/web:2.14.1'
 
 describe('a dry run', () => {
   it('returns the resulting object without storing it', async () => {
-    const { status, body } = await send('POST', `${shop}/configmaps?dryRun=All`, configMap('example'))
+    const { status, body } = await send('POST', `${shopPath}/configmaps?dryRun=All`, configMap('example'))
     expect(status).toBe(201)
     expect(body).toMatchObject({ data: { a: 'b' }, metadata: { name: 'example', namespace: 'shop' } })
     expect(body.metadata.uid).toMatch(/^[0-9a-f-]{36}$/)
@@ -96,13 +100,13 @@ describe('a dry run', () => {
 
   it('generates a name from generateName', async () => {
     const body = configMap('', { metadata: { generateName: 'prefix-' } })
-    const response = await send('POST', `${shop}/configmaps?dryRun=All`, body)
+    const response = await send('POST', `${shopPath}/configmaps?dryRun=All`, body)
     expect(response.body.metadata.name).toMatch(/^prefix-[a-z0-9]{5}$/)
     expect(response.body.metadata.name).not.toBe('prefix-xxxxx')
   })
 
   it('preserves the UID, resource version, managers and status on update', async () => {
-    const path = `${apps}/shop/deployments/web`
+    const path = `${appsPath}/shop/deployments/web`
     const before = await send('GET', path)
     const { status, body } = await send(
       'PATCH',
@@ -121,18 +125,18 @@ describe('a dry run', () => {
 
   it('returns a Table if requested', async () => {
     const accept = 'application/json;as=Table;v=v1;g=meta.k8s.io,application/json'
-    const { body } = await send('POST', `${shop}/configmaps?dryRun=All`, configMap('example'), { accept })
+    const { body } = await send('POST', `${shopPath}/configmaps?dryRun=All`, configMap('example'), { accept })
     expect(body.kind).toBe('Table')
   })
 
   it.each([
-    ['POST', `${shop}/configmaps`, configMap('x'), {}],
-    ['PUT', `${shop}/configmaps/feature-flags`, configMap('feature-flags'), {}],
-    ['PATCH', `${shop}/configmaps/feature-flags`, {}, { 'content-type': mergePatch }],
-    ['DELETE', `${shop}/configmaps/feature-flags`, undefined, {}],
-    ['DELETE', `${shop}/configmaps`, undefined, {}],
+    ['POST', `${shopPath}/configmaps`, configMap('x'), {}],
+    ['PUT', `${shopPath}/configmaps/feature-flags`, configMap('feature-flags'), {}],
+    ['PATCH', `${shopPath}/configmaps/feature-flags`, {}, { 'content-type': mergePatch }],
+    ['DELETE', `${shopPath}/configmaps/feature-flags`, undefined, {}],
+    ['DELETE', `${shopPath}/configmaps`, undefined, {}],
     // DeleteOptions in the body override the query parameters.
-    ['DELETE', `${shop}/configmaps/feature-flags?dryRun=All`, { gracePeriodSeconds: 0 }, {}],
+    ['DELETE', `${shopPath}/configmaps/feature-flags?dryRun=All`, { gracePeriodSeconds: 0 }, {}],
   ])('is required for %s %s on a read-only cluster', async (method, path, body, headers) => {
     const response = await send(method, path, body, headers)
     expect(response.status).toBe(405)
@@ -142,19 +146,19 @@ describe('a dry run', () => {
 
 describe('supported verbs', () => {
   it.each([
-    ['POST', `${shop}/configmaps`, configMap('x'), 201],
-    ['PUT', `${shop}/configmaps/feature-flags`, configMap('feature-flags'), 200],
+    ['POST', `${shopPath}/configmaps`, configMap('x'), 201],
+    ['PUT', `${shopPath}/configmaps/feature-flags`, configMap('feature-flags'), 200],
     [
       'PUT',
       '/apis/coordination.k8s.io/v1/namespaces/shop/leases/x',
       { metadata: { name: 'x' }, spec: {} },
       201,
     ],
-    ['DELETE', `${shop}/configmaps/feature-flags`, undefined, 200],
-    ['DELETE', `${shop}/configmaps`, undefined, 200],
+    ['DELETE', `${shopPath}/configmaps/feature-flags`, undefined, 200],
+    ['DELETE', `${shopPath}/configmaps`, undefined, 200],
     [
       'PUT',
-      `${apps}/shop/deployments/web/scale`,
+      `${appsPath}/shop/deployments/web/scale`,
       { apiVersion: 'autoscaling/v1', kind: 'Scale', metadata: { name: 'web' }, spec: { replicas: 5 } },
       200,
     ],
@@ -169,7 +173,7 @@ describe('supported verbs', () => {
     [mergePatch, { data: { b: 'c' } }],
     ['application/strategic-merge-patch+json', { data: { b: 'c' } }],
   ])('applies a patch of type %s', async (type, body) => {
-    const response = await send('PATCH', `${shop}/configmaps/feature-flags?dryRun=All`, body, {
+    const response = await send('PATCH', `${shopPath}/configmaps/feature-flags?dryRun=All`, body, {
       'content-type': type,
     })
     expect(response.body.data).toMatchObject({ b: 'c', 'flags.yaml': expect.any(String) })
@@ -177,7 +181,7 @@ describe('supported verbs', () => {
 
   it('merges containers by name in a strategic merge patch', async () => {
     const patch = { spec: { template: { spec: { containers: [{ name: 'sidecar', image: validImage }] } } } }
-    const response = await send('PATCH', `${apps}/shop/deployments/web?dryRun=All`, patch, {
+    const response = await send('PATCH', `${appsPath}/shop/deployments/web?dryRun=All`, patch, {
       'content-type': 'application/strategic-merge-patch+json',
     })
     const { template } = response.body.spec as { template: { spec: { containers: { name: string }[] } } }
@@ -190,39 +194,39 @@ describe('invalid requests', () => {
   const jsonPatchHeaders = { 'content-type': 'application/json-patch+json' }
   const mergePatchHeaders = { 'content-type': mergePatch }
   it.each([
-    ['invalid JSON', 'POST', `${shop}/configmaps`, 'x', {}, 400],
-    ['an array', 'POST', `${shop}/configmaps`, '[]', {}, 400],
-    ['a number', 'POST', `${shop}/configmaps`, '7', {}, 400],
-    ['an empty body', 'POST', `${shop}/configmaps`, '', {}, 400],
-    ['invalid metadata', 'POST', `${shop}/configmaps`, { metadata: 7 }, {}, 400],
+    ['invalid JSON', 'POST', `${shopPath}/configmaps`, 'x', {}, 400],
+    ['an array', 'POST', `${shopPath}/configmaps`, '[]', {}, 400],
+    ['a number', 'POST', `${shopPath}/configmaps`, '7', {}, 400],
+    ['an empty body', 'POST', `${shopPath}/configmaps`, '', {}, 400],
+    ['invalid metadata', 'POST', `${shopPath}/configmaps`, { metadata: 7 }, {}, 400],
     [
       'deeply nested JSON',
       'POST',
-      `${shop}/configmaps`,
+      `${shopPath}/configmaps`,
       `${'['.repeat(20_000)}${']'.repeat(20_000)}`,
       {},
       400,
     ],
-    ['an oversized body', 'POST', `${shop}/configmaps`, `"${'x'.repeat(3 * 1024 * 1024)}"`, {}, 413],
-    ['an unknown media type', 'POST', `${shop}/configmaps`, 'x', csvHeaders, 415],
-    ['an unknown kind', 'POST', `${shop}/unknowns`, configMap('x'), {}, 404],
-    ['a mismatched kind', 'POST', `${shop}/configmaps`, { ...configMap('x'), kind: 'Secret' }, {}, 400],
+    ['an oversized body', 'POST', `${shopPath}/configmaps`, `"${'x'.repeat(3 * 1024 * 1024)}"`, {}, 413],
+    ['an unknown media type', 'POST', `${shopPath}/configmaps`, 'x', csvHeaders, 415],
+    ['an unknown kind', 'POST', `${shopPath}/unknowns`, configMap('x'), {}, 404],
+    ['a mismatched kind', 'POST', `${shopPath}/configmaps`, { ...configMap('x'), kind: 'Secret' }, {}, 400],
     [
       'a mismatched namespace',
       'POST',
-      `${shop}/configmaps`,
+      `${shopPath}/configmaps`,
       configMap('x', { metadata: { name: 'x', namespace: 'y' } }),
       {},
       400,
     ],
-    ['a namespace for a cluster-scoped resource', 'POST', `${shop}/nodes`, {}, {}, 404],
+    ['a namespace for a cluster-scoped resource', 'POST', `${shopPath}/nodes`, {}, {}, 404],
     ['no namespace', 'POST', '/api/v1/configmaps', configMap('x'), {}, 405],
-    ['a duplicate name', 'POST', `${shop}/configmaps`, configMap('feature-flags'), {}, 409],
+    ['a duplicate name', 'POST', `${shopPath}/configmaps`, configMap('feature-flags'), {}, 409],
     ['a missing namespace', 'POST', '/api/v1/namespaces/missing/configmaps', configMap('x'), {}, 404],
     [
       'a stale resourceVersion',
       'PUT',
-      `${shop}/configmaps/feature-flags`,
+      `${shopPath}/configmaps/feature-flags`,
       configMap('x', { metadata: { name: 'feature-flags', resourceVersion: '1' } }),
       {},
       409,
@@ -230,28 +234,28 @@ describe('invalid requests', () => {
     [
       'a mismatched UID',
       'PUT',
-      `${shop}/configmaps/feature-flags`,
+      `${shopPath}/configmaps/feature-flags`,
       configMap('x', { metadata: { name: 'feature-flags', uid: 'other' } }),
       {},
       409,
     ],
-    ['a mismatched name', 'PUT', `${shop}/configmaps/feature-flags`, configMap('other'), {}, 400],
-    ['a missing object', 'PUT', `${shop}/configmaps/missing`, configMap('missing'), {}, 404],
-    ['a missing object', 'PATCH', `${shop}/configmaps/missing`, {}, mergePatchHeaders, 404],
-    ['a missing object', 'DELETE', `${shop}/configmaps/missing`, undefined, {}, 404],
+    ['a mismatched name', 'PUT', `${shopPath}/configmaps/feature-flags`, configMap('other'), {}, 400],
+    ['a missing object', 'PUT', `${shopPath}/configmaps/missing`, configMap('missing'), {}, 404],
+    ['a missing object', 'PATCH', `${shopPath}/configmaps/missing`, {}, mergePatchHeaders, 404],
+    ['a missing object', 'DELETE', `${shopPath}/configmaps/missing`, undefined, {}, 404],
     [
       'an apply without a manager',
       'PATCH',
-      `${shop}/configmaps/x`,
+      `${shopPath}/configmaps/x`,
       {},
       { 'content-type': 'application/apply-patch+yaml' },
       422,
     ],
-    ['a patch without a type', 'PATCH', `${shop}/configmaps/feature-flags`, {}, {}, 415],
+    ['a patch without a type', 'PATCH', `${shopPath}/configmaps/feature-flags`, {}, {}, 415],
     [
       'an operation that fails',
       'PATCH',
-      `${shop}/configmaps/feature-flags`,
+      `${shopPath}/configmaps/feature-flags`,
       [{ op: 'remove', path: '/missing' }],
       jsonPatchHeaders,
       422,
@@ -259,7 +263,7 @@ describe('invalid requests', () => {
     [
       'too many operations',
       'PATCH',
-      `${shop}/configmaps/feature-flags`,
+      `${shopPath}/configmaps/feature-flags`,
       Array.from({ length: 10_001 }, () => ({ op: 'remove', path: '/x' })),
       jsonPatchHeaders,
       413,
@@ -267,13 +271,13 @@ describe('invalid requests', () => {
     [
       'a prototype pollution attempt',
       'PATCH',
-      `${shop}/configmaps/feature-flags`,
+      `${shopPath}/configmaps/feature-flags`,
       '{"__proto__": {"x": 1}, "data": {"__proto__": "y"}}',
       mergePatchHeaders,
       200,
     ],
-    ['an exec request', 'POST', `${shop}/pods/x/exec`, {}, {}, 400],
-    ['an unknown subresource', 'PUT', `${shop}/pods/x/unknown`, {}, {}, 404],
+    ['an exec request', 'POST', `${shopPath}/pods/x/exec`, {}, {}, 400],
+    ['an unknown subresource', 'PUT', `${shopPath}/pods/x/unknown`, {}, {}, 404],
   ])('handles %s (%s %s)', async (_label, method, path, body, headers, code) => {
     const response = await send(method, `${path}?dryRun=All`, body, headers)
     expect(response.status, JSON.stringify(response.body).slice(0, 300)).toBe(code)
@@ -283,14 +287,14 @@ describe('invalid requests', () => {
   })
 
   it('lists the causes of a validation error', async () => {
-    const limits = '/apis/policy.lanternfish.example/v1/namespaces/shop/replicalimits?dryRun=All'
+    const path = '/apis/policy.lanternfish.example/v1/namespaces/shop/replicalimits?dryRun=All'
     const body = {
       apiVersion: 'policy.lanternfish.example/v1',
       kind: 'ReplicaLimit',
       metadata: { name: 'x' },
       spec: { maxReplicas: 0, minReplicas: 'x' },
     }
-    const response = await send('POST', limits, body)
+    const response = await send('POST', path, body)
     expect([response.status, response.body.details]).toMatchObject([
       422,
       {
@@ -308,10 +312,10 @@ describe('authorization', () => {
     ...(group === undefined ? {} : { 'impersonate-group': group }),
   })
   it('enforces RBAC', async () => {
-    const path = `${apps}/payments/deployments/gateway?dryRun=All`
+    const path = `${appsPath}/payments/deployments/gateway?dryRun=All`
     const developer = await send(
       'PATCH',
-      `${apps}/shop/deployments/web?dryRun=All`,
+      `${appsPath}/shop/deployments/web?dryRun=All`,
       { spec: { replicas: 4 } },
       { 'content-type': mergePatch, ...impersonate('ada', 'shop-developers') },
     )
@@ -333,7 +337,7 @@ describe('authorization', () => {
     const user = { username: 'ada', groups: ['system:authenticated'] }
     const limitedServer = createSnapshotServer(store, { user, dryRuns: { webhooks: new Map() } })
     await limitedServer.listen(limitedSocket)
-    const response = await sendRequest(limitedSocket, `${shop}/configmaps?dryRun=All`, {
+    const response = await sendRequest(limitedSocket, `${shopPath}/configmaps?dryRun=All`, {
       method: 'POST',
       headers: impersonate('ines'),
       body: JSON.stringify(configMap('x')),
@@ -388,7 +392,7 @@ describe('simulated webhooks', () => {
     const { status, body } = await send(
       'POST',
       '/api/v1/namespaces/payments/pods?dryRun=All',
-      pod(validImage, {}, { securityContext: restricted }),
+      pod(validImage, {}, { securityContext: restrictedContext }),
     )
     expect([status, body.reason, body.message]).toEqual([
       500,
@@ -416,7 +420,7 @@ describe('simulated webhooks', () => {
       },
     })
     const headers = { 'content-type': 'application/strategic-merge-patch+json' }
-    const path = `${apps}/shop/deployments/web?dryRun=All`
+    const path = `${appsPath}/shop/deployments/web?dryRun=All`
     const denied = await send('PATCH', path, imagePatch('latest'), headers)
     expect([denied.status, denied.body.message]).toEqual([
       403,
@@ -440,18 +444,18 @@ describe('examples from the guide', () => {
         },
       },
     }
-    expect((await send('POST', `${apps}/platform/deployments?dryRun=All`, body)).status).toBe(201)
+    expect((await send('POST', `${appsPath}/platform/deployments?dryRun=All`, body)).status).toBe(201)
   })
 
   it('denies a container injected by a mutating policy, matching the FailedCreate event', async () => {
-    const response = await send('POST', `${shop}/pods?dryRun=All`, pod(validImage, { logs: 'ship' }))
+    const response = await send('POST', `${shopPath}/pods?dryRun=All`, pod(validImage, { logs: 'ship' }))
     expect(response.status).toBe(422)
     const events = store.collection({ group: '', resource: 'events' }).list('shop')
     const eventMessage = String(events.find(({ reason }) => reason === 'FailedCreate')?.message)
     expect(eventMessage.replace(/pods "[^"]+"/, 'pods "example"')).toBe(
       `Error creating: ${response.body.message}`,
     )
-    const withoutLabel = await send('POST', `${shop}/pods?dryRun=All`, pod(validImage))
+    const withoutLabel = await send('POST', `${shopPath}/pods?dryRun=All`, pod(validImage))
     expect(withoutLabel.body.message).toMatch(/signatures\.images/)
   })
 })

@@ -1,7 +1,7 @@
 import { at, fieldsOf, type KubeObject } from '#shared/kube/index.ts'
 import { formatTimestamp } from '../../lifecycle/deletion.ts'
 import type { SnapshotStore } from '../../store/index.ts'
-import { hasCondition, integer, matchesSelector, text } from '../../tables/index.ts'
+import { hasCondition, matchesSelector, toInteger, toText } from '../../tables/index.ts'
 import { StatusError } from '../status.ts'
 
 export const pdbResource = { group: 'policy', resource: 'poddisruptionbudgets' }
@@ -13,7 +13,7 @@ export const pdbResource = { group: 'policy', resource: 'poddisruptionbudgets' }
  * @throws StatusError 403, 429, 500
  */
 export function checkEviction(store: SnapshotStore, pod: KubeObject): KubeObject | null {
-  const phase = text(at(pod, 'status', 'phase'))
+  const phase = toText(at(pod, 'status', 'phase'))
   const canIgnorePdb =
     ['Succeeded', 'Failed', 'Pending'].includes(phase) || pod.metadata.deletionTimestamp !== undefined
   if (canIgnorePdb) return null
@@ -37,19 +37,19 @@ export function checkEviction(store: SnapshotStore, pod: KubeObject): KubeObject
 function canEvictUnhealthyPod(pod: KubeObject, pdb: KubeObject): boolean {
   if (hasCondition(pod, 'Ready')) return false
   if (at(pdb, 'spec', 'unhealthyPodEvictionPolicy') === 'AlwaysAllow') return true
-  const desired = integer(at(pdb, 'status', 'desiredHealthy'))
-  return desired > 0 && integer(at(pdb, 'status', 'currentHealthy')) >= desired
+  const desired = toInteger(at(pdb, 'status', 'desiredHealthy'))
+  return desired > 0 && toInteger(at(pdb, 'status', 'currentHealthy')) >= desired
 }
 
 /** @throws StatusError 403 or 429 if the PDB allows no disruptions */
 function assertDisruptionAllowed(pdb: KubeObject): void {
   const { name, generation = 0 } = pdb.metadata
   const status = fieldsOf(pdb.status)
-  if (integer(status.observedGeneration) < generation)
+  if (toInteger(status.observedGeneration) < generation)
     throw tooManyRequests(`The disruption budget ${name} is still being processed by the server.`, {
       retryAfterSeconds: 10,
     })
-  const allowed = integer(status.disruptionsAllowed)
+  const allowed = toInteger(status.disruptionsAllowed)
   if (allowed < 0)
     throw new StatusError(
       403,
@@ -58,7 +58,7 @@ function assertDisruptionAllowed(pdb: KubeObject): void {
       { details: { name, group: 'policy', kind: 'poddisruptionbudgets' } },
     )
   if (allowed > 0) return
-  const message = `The disruption budget ${name} needs ${integer(status.desiredHealthy)} healthy pods and has ${integer(status.currentHealthy)} currently`
+  const message = `The disruption budget ${name} needs ${toInteger(status.desiredHealthy)} healthy pods and has ${toInteger(status.currentHealthy)} currently`
   throw tooManyRequests(message, {})
 }
 
@@ -72,11 +72,11 @@ function tooManyRequests(message: string, extraDetails: object): StatusError {
  * Decrements `disruptionsAllowed` and adds the Pod to `disruptedPods`.
  * @param now milliseconds since the epoch
  */
-export function recordDisruption(pdb: KubeObject, pod: string, now: number): KubeObject {
+export function recordDisruption(pdb: KubeObject, podName: string, now: number): KubeObject {
   const status = fieldsOf(pdb.status)
-  const disruptedPods = { ...fieldsOf(status.disruptedPods), [pod]: formatTimestamp(now) }
+  const disruptedPods = { ...fieldsOf(status.disruptedPods), [podName]: formatTimestamp(now) }
   return {
     ...pdb,
-    status: { ...status, disruptionsAllowed: integer(status.disruptionsAllowed) - 1, disruptedPods },
+    status: { ...status, disruptionsAllowed: toInteger(status.disruptionsAllowed) - 1, disruptedPods },
   }
 }

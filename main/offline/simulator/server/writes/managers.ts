@@ -1,27 +1,27 @@
 import { formatServerPath } from '#shared/apiserver/apply/formatServerPath.ts'
 import { predictApply, predictUpdate } from '#shared/apiserver/apply/predict.ts'
 import type { SchemaLookup } from '#shared/apiserver/request/types.ts'
-import { type Shape, shapeFromSchema, unknownShape } from '#shared/diff/index.ts'
+import { createMergeSchema, type MergeSchema, unknownSchema } from '#shared/diff/index.ts'
 import { type KubeObject, listOf } from '#shared/kube/index.ts'
 import { formatTimestamp } from '../../lifecycle/deletion.ts'
-import { text } from '../../tables/index.ts'
+import { toText } from '../../tables/index.ts'
 import { badRequest, invalidOptions, StatusError } from '../status.ts'
 
 /**
  * Returns the `Shape` that describes how a kind's fields and lists are merged.
  * @param builtInSchema schema of any built-in kind, which supplies the shape of ObjectMeta
  */
-export function buildShape(schema: SchemaLookup, builtInSchema: SchemaLookup): Shape {
-  const shape = schema.state === 'known' ? shapeFromSchema(schema) : unknownShape
+export function buildMergeSchema(schema: SchemaLookup, builtInSchema: SchemaLookup): MergeSchema {
+  const shape = schema.state === 'known' ? createMergeSchema(schema) : unknownSchema
   const metadata =
-    builtInSchema.state === 'known' ? shapeFromSchema(builtInSchema).field('metadata') : unknownShape
+    builtInSchema.state === 'known' ? createMergeSchema(builtInSchema).field('metadata') : unknownSchema
   return { ...shape, field: name => (name === 'metadata' ? metadata : shape.field(name)) }
 }
 
 export interface FieldManagerContext {
   readonly live: KubeObject | null
   readonly manager: string
-  readonly shape: Shape
+  readonly schema: MergeSchema
   /** Milliseconds since the epoch. */
   readonly now: number
 }
@@ -30,37 +30,37 @@ export interface FieldManagerContext {
 export function updateManagedFields(
   updated: KubeObject,
   subresource: string,
-  { live, manager, shape, now }: FieldManagerContext,
+  { live, manager, schema, now }: FieldManagerContext,
 ): KubeObject['metadata']['managedFields'] {
   const subresourceOption = subresource === '' ? {} : { subresource }
   return predictUpdate({
     live: live ?? createEmptyObject(updated),
     updated,
     manager,
-    shape,
+    schema,
     now: formatTimestamp(now),
     ...subresourceOption,
   }).metadata.managedFields
 }
 
-const template = { metadata: {}, spec: { containers: null } }
+const emptyTemplate = { metadata: {}, spec: { containers: null } }
 
 /** Go zero values of each kind's spec. These fields always exist, so no manager owns their presence. */
 const emptySpecs: Readonly<Record<string, object>> = {
-  CronJob: { jobTemplate: { metadata: {}, spec: { template } } },
+  CronJob: { jobTemplate: { metadata: {}, spec: { template: emptyTemplate } } },
   CustomResourceDefinition: { group: '', names: { plural: '', kind: '' }, scope: '', versions: null },
-  DaemonSet: { selector: null, template, updateStrategy: {} },
-  Deployment: { selector: null, template, strategy: {} },
-  Job: { template },
+  DaemonSet: { selector: null, template: emptyTemplate, updateStrategy: {} },
+  Deployment: { selector: null, template: emptyTemplate, strategy: {} },
+  Job: { template: emptyTemplate },
   Pod: { containers: null },
-  ReplicaSet: { selector: null, template },
-  StatefulSet: { selector: null, template, updateStrategy: {} },
+  ReplicaSet: { selector: null, template: emptyTemplate },
+  StatefulSet: { selector: null, template: emptyTemplate, updateStrategy: {} },
 }
 
 /** Returns the zero value that a new object is compared with. Custom resources have none. */
 function createEmptyObject({ apiVersion, kind, spec }: KubeObject): KubeObject | null {
-  const isStruct = spec !== undefined && (!apiVersion.includes('.') || apiVersion.includes('.k8s.io/'))
-  if (!isStruct) return null
+  const hasBuiltInSpec = spec !== undefined && (!apiVersion.includes('.') || apiVersion.includes('.k8s.io/'))
+  if (!hasBuiltInSpec) return null
   return { apiVersion, kind, metadata: {} as KubeObject['metadata'], spec: emptySpecs[kind] ?? {} }
 }
 
@@ -78,7 +78,7 @@ export function serverSideApply(
   if (conflicts.length === 0) return object
   throw applyConflictError(
     conflicts.flatMap(({ path, managers }) =>
-      managers.map(name => ({ field: formatServerPath(path), owner: formatManager(name, live) })),
+      managers.map(name => ({ field: formatServerPath(path), managerLabel: formatManager(name, live) })),
     ),
   )
 }
@@ -87,20 +87,20 @@ export function serverSideApply(
 function formatManager(manager: string, live: KubeObject | null): string {
   const entry = live?.metadata.managedFields?.find(candidate => candidate.manager === manager)
   if (entry === undefined || entry.operation === 'Apply') return JSON.stringify(manager)
-  const subresourceText = entry.subresource === undefined ? '' : ` with subresource "${entry.subresource}"`
-  const timeText = entry.time === undefined ? '' : ` at ${entry.time}`
-  return `${JSON.stringify(manager)}${subresourceText} using ${entry.apiVersion}${timeText}`
+  const subresourceSuffix = entry.subresource === undefined ? '' : ` with subresource "${entry.subresource}"`
+  const timeSuffix = entry.time === undefined ? '' : ` at ${entry.time}`
+  return `${JSON.stringify(manager)}${subresourceSuffix} using ${entry.apiVersion}${timeSuffix}`
 }
 
 interface Conflict {
   readonly field: string
-  readonly owner: string
+  readonly managerLabel: string
 }
 
 function applyConflictError(conflicts: readonly Conflict[]): StatusError {
-  const causes = conflicts.map(({ field, owner }) => ({
+  const causes = conflicts.map(({ field, managerLabel }) => ({
     reason: 'FieldManagerConflict',
-    message: `conflict with ${owner}`,
+    message: `conflict with ${managerLabel}`,
     field,
   }))
   return new StatusError(409, 'Conflict', formatConflicts(conflicts), { details: { causes } })
@@ -109,11 +109,11 @@ function applyConflictError(conflicts: readonly Conflict[]): StatusError {
 function formatConflicts(conflicts: readonly Conflict[]): string {
   const [first] = conflicts
   if (first !== undefined && conflicts.length === 1)
-    return `Apply failed with 1 conflict: conflict with ${first.owner}: ${first.field}`
-  const managers = [...new Set(conflicts.map(({ owner }) => owner))].sort()
+    return `Apply failed with 1 conflict: conflict with ${first.managerLabel}: ${first.field}`
+  const managers = [...new Set(conflicts.map(({ managerLabel }) => managerLabel))].sort()
   const lines = managers.flatMap(manager => [
     `conflicts with ${manager}:`,
-    ...conflicts.filter(({ owner }) => owner === manager).map(({ field }) => `- ${field}`),
+    ...conflicts.filter(({ managerLabel }) => managerLabel === manager).map(({ field }) => `- ${field}`),
   ])
   return `Apply failed with ${conflicts.length} conflicts: ${lines.join('\n')}`
 }
@@ -123,7 +123,7 @@ function formatConflicts(conflicts: readonly Conflict[]): string {
  * @throws StatusError 400, 422
  */
 export function validateApplyRequest(applied: KubeObject, manager: unknown): void {
-  if (text(manager) === '')
+  if (toText(manager) === '')
     throw invalidOptions(
       'PatchOptions',
       'FieldValueRequired',
@@ -136,7 +136,7 @@ export function validateApplyRequest(applied: KubeObject, manager: unknown): voi
 
 /** Falls back to the User-Agent prefix. Source: apiserver/pkg/endpoints/handlers/create.go. */
 export function resolveFieldManager(fieldManager: unknown, userAgent: string): string {
-  const name = text(fieldManager)
+  const name = toText(fieldManager)
   if (name !== '') return name
   return (
     userAgent

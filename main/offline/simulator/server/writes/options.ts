@@ -1,5 +1,5 @@
 import { type JsonObject, listOf, objectOf } from '#shared/kube/index.ts'
-import { text } from '../../tables/index.ts'
+import { toText } from '../../tables/index.ts'
 import { parseJson } from '../body.ts'
 import { badRequest, invalidOptions, type StatusError, unsupportedOption } from '../status.ts'
 
@@ -56,10 +56,10 @@ export function parseWriteOptions(method: string, query: URLSearchParams, body: 
 function validateOptions(kind: OptionsKind, options: JsonObject): JsonObject {
   const dryRun = listOf(options.dryRun)
   if (dryRun.some(value => value !== 'All')) throw unsupportedOption(kind, 'dryRun', dryRun, ['All'])
-  const validation = text(options.fieldValidation)
+  const validation = toText(options.fieldValidation)
   if (!['', 'Ignore', 'Warn', 'Strict'].includes(validation))
     throw unsupportedOption(kind, 'fieldValidation', validation, ['', 'Ignore', 'Strict', 'Warn'])
-  const policy = text(options.propagationPolicy)
+  const policy = toText(options.propagationPolicy)
   if (!['', 'Background', 'Foreground', 'Orphan'].includes(policy))
     throw unsupportedOption(kind, 'propagationPolicy', policy, ['Background', 'Foreground', 'Orphan', 'nil'])
   if (policy !== '' && typeof options.orphanDependents === 'boolean') throw conflictingPoliciesError(policy)

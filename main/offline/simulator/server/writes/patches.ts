@@ -6,12 +6,12 @@ import { parseJson, unsupportedMediaType } from '../body.ts'
 import { badRequest, StatusError } from '../status.ts'
 import { strategicMerge } from './strategicMerge.ts'
 
-const jsonPatch = 'application/json-patch+json'
-const mergePatch = 'application/merge-patch+json'
-const strategicPatch = 'application/strategic-merge-patch+json'
-const applyPatch = 'application/apply-patch+yaml'
+const jsonPatchType = 'application/json-patch+json'
+const mergePatchType = 'application/merge-patch+json'
+const strategicType = 'application/strategic-merge-patch+json'
+const applyPatchType = 'application/apply-patch+yaml'
 
-export const isApply = (mediaType: string): boolean => mediaType === applyPatch
+export const isApply = (mediaType: string): boolean => mediaType === applyPatchType
 
 /** The API server's limit on operations in a JSON patch. */
 const maxOperations = 10_000
@@ -21,7 +21,12 @@ const maxOperations = 10_000
  * @throws StatusError 415 for an unsupported patch type
  */
 export function checkPatchType(mediaType: string, schema: SchemaSet | null): void {
-  const supported = [jsonPatch, mergePatch, ...(schema === null ? [] : [strategicPatch]), applyPatch]
+  const supported = [
+    jsonPatchType,
+    mergePatchType,
+    ...(schema === null ? [] : [strategicType]),
+    applyPatchType,
+  ]
   if (!supported.includes(mediaType)) throw unsupportedMediaType(supported)
 }
 
@@ -46,9 +51,9 @@ export function patchObject(
   schema: SchemaSet | null,
 ): JsonObject {
   const patch = parseJson(body, 'error decoding patch')
-  if (mediaType === jsonPatch) return applyOperations(object, patch)
+  if (mediaType === jsonPatchType) return applyOperations(object, patch)
   if (!isMapping(patch)) throw badRequest('error decoding patch: the patch must be an object')
-  if (mediaType === strategicPatch && schema !== null)
+  if (mediaType === strategicType && schema !== null)
     return strategicMerge(object, patch as JsonObject, schema)
   return applyMergePatch(object, patch as JsonObject)
 }

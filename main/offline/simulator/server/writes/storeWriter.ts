@@ -45,6 +45,8 @@ export class StoreWriter {
 
 function toComparable(object: KubeObject): never {
   const { resourceVersion: _version, managedFields = [], ...metadata } = object.metadata
-  const managers = managedFields.map(({ time: _time, ...entry }) => entry)
-  return JSON.parse(JSON.stringify({ ...fieldsOf(object), metadata: { ...metadata, managedFields: managers } })) as never
+  const untimedEntries = managedFields.map(({ time: _time, ...entry }) => entry)
+  return JSON.parse(
+    JSON.stringify({ ...fieldsOf(object), metadata: { ...metadata, managedFields: untimedEntries } }),
+  ) as never
 }

@@ -1,6 +1,6 @@
 import type { SchemaSet } from '#shared/diff/index.ts'
 import { at, isEqual, isMapping, type Json, type JsonObject, ownValue } from '#shared/kube/index.ts'
-import { text } from '../../tables/index.ts'
+import { toText } from '../../tables/index.ts'
 import { badRequest } from '../status.ts'
 
 /**
@@ -33,16 +33,16 @@ class Merger {
     for (const [name, value] of Object.entries(patch)) {
       if (name.startsWith(deleteFromPrefix)) {
         const field = name.slice(deleteFromPrefix.length)
-        result[field] = listOf(result[field]).filter(item => !includes(listOf(value), item))
+        result[field] = listOf(result[field]).filter(item => !includesEqual(listOf(value), item))
       } else if (!name.startsWith('$'))
         this.#mergeField(result, name, value, this.#getPropertySchema(schema, name))
     }
     for (const [name, order] of Object.entries(patch)) {
       if (!name.startsWith(setOrderPrefix)) continue
       const field = name.slice(setOrderPrefix.length)
-      const key = mergeKeyOf(this.#getPropertySchema(schema, field))
+      const mergeKey = mergeKeyOf(this.#getPropertySchema(schema, field))
       if (Array.isArray(result[field]))
-        result[field] = applyElementOrder(listOf(result[field]), listOf(order), key)
+        result[field] = applyElementOrder(listOf(result[field]), listOf(order), mergeKey)
     }
     return result
   }
@@ -63,28 +63,28 @@ class Merger {
   }
 
   #mergeList(original: readonly Json[], patch: readonly Json[], schema: unknown): readonly Json[] {
-    const isMerged = text(at(schema, 'x-kubernetes-patch-strategy')).split(',').includes('merge')
-    if (!isMerged || patch.some(item => isMapping(item) && ownValue(item, '$patch') === 'replace'))
+    const hasMergeStrategy = toText(at(schema, 'x-kubernetes-patch-strategy')).split(',').includes('merge')
+    if (!hasMergeStrategy || patch.some(item => isMapping(item) && ownValue(item, '$patch') === 'replace'))
       return patch
         .filter(item => !(isMapping(item) && ownValue(item, '$patch') !== undefined))
         .map(item => (isMapping(item) ? withoutDirectives(item as JsonObject) : item))
-    const key = mergeKeyOf(schema)
-    if (key === '') return [...original, ...patch.filter(item => !includes(original, item))]
-    return this.#mergeByKey(original, patch, key, this.#resolveRef(at(schema, 'items')))
+    const mergeKey = mergeKeyOf(schema)
+    if (mergeKey === '') return [...original, ...patch.filter(item => !includesEqual(original, item))]
+    return this.#mergeByKey(original, patch, mergeKey, this.#resolveRef(at(schema, 'items')))
   }
 
   #mergeByKey(
     original: readonly Json[],
     patch: readonly Json[],
-    key: string,
+    mergeKey: string,
     schema: unknown,
   ): readonly Json[] {
     const result: Json[] = [...original]
     for (const element of patch) {
-      const value = isMapping(element) ? ownValue(element, key) : undefined
+      const value = isMapping(element) ? ownValue(element, mergeKey) : undefined
       if (!isMapping(element) || value === undefined)
-        throw badRequest(`map: ${JSON.stringify(element)} does not contain declared merge key: ${key}`)
-      const index = result.findIndex(item => isMapping(item) && isEqual(ownValue(item, key), value))
+        throw badRequest(`map: ${JSON.stringify(element)} does not contain declared merge key: ${mergeKey}`)
+      const index = result.findIndex(item => isMapping(item) && isEqual(ownValue(item, mergeKey), value))
       const existing = result[index]
       const directive = ownValue(element, '$patch')
       if (directive === 'delete') {
@@ -103,17 +103,18 @@ class Merger {
   /** Resolves a `$ref`, which may be wrapped in a single-item `allOf`. */
   #resolveRef(schema: unknown): unknown {
     const [first] = (at(schema, 'allOf') as readonly unknown[] | undefined) ?? []
-    const reference = text(at(schema, '$ref')) || text(at(first, '$ref'))
+    const reference = toText(at(schema, '$ref')) || toText(at(first, '$ref'))
     if (reference === '') return schema
     return ownValue(this.#schemaSet.schemas, reference.slice(reference.lastIndexOf('/') + 1))
   }
 }
 
-const mergeKeyOf = (schema: unknown): string => text(at(schema, 'x-kubernetes-patch-merge-key'))
+const mergeKeyOf = (schema: unknown): string => toText(at(schema, 'x-kubernetes-patch-merge-key'))
 
 const listOf = (value: Json | undefined): readonly Json[] => (Array.isArray(value) ? value : [])
 
-const includes = (values: readonly Json[], value: Json): boolean => values.some(item => isEqual(item, value))
+const includesEqual = (values: readonly Json[], value: Json): boolean =>
+  values.some(item => isEqual(item, value))
 
 function unknownDirective(directive: unknown): Error {
   return badRequest(`Unknown patch type: ${JSON.stringify(directive)}`)
@@ -131,8 +132,12 @@ function withoutDirectives(patch: JsonObject): JsonObject {
 }
 
 /** Sorts elements into the given order. An unlisted element stays before its next listed neighbor. */
-function applyElementOrder(elements: readonly Json[], order: readonly Json[], key: string): readonly Json[] {
-  const keyOf = (element: Json): unknown => (isMapping(element) ? ownValue(element, key) : element)
+function applyElementOrder(
+  elements: readonly Json[],
+  order: readonly Json[],
+  mergeKey: string,
+): readonly Json[] {
+  const keyOf = (element: Json): unknown => (isMapping(element) ? ownValue(element, mergeKey) : element)
   const rankOf = (element: Json): number => order.findIndex(item => isEqual(keyOf(item), keyOf(element)))
   let nextRank = Number.POSITIVE_INFINITY
   const ranked = elements.map(element => ({ element, rank: rankOf(element) }))

@@ -4,7 +4,7 @@ import { prepareWrite } from '#shared/apiserver/schema/strategy.ts'
 import { type GroupVersionKind, type Json, type JsonObject, objectOf } from '#shared/kube/index.ts'
 import { qualityOfService } from '#shared/quantity/qualityOfService.ts'
 import type { ServedResource } from '../../catalog/served.ts'
-import { text } from '../../tables/index.ts'
+import { toText } from '../../tables/index.ts'
 import { generateJobSelector } from './actions.ts'
 
 /** Built-in resources with `metadata.generation`. Source: `PrepareForCreate` in kubernetes/pkg/registry. */
@@ -43,7 +43,7 @@ export function prepareForCreate(object: JsonObject, context: StorageContext): J
   const metadata: Record<string, Json> = { ...objectOf(initialized.metadata) }
   if (!resource.isCustom && !resourcesWithGeneration.has(keyOf(resource))) delete metadata.generation
   metadata.uid = randomUUID()
-  const prefix = text(metadata.generateName)
+  const prefix = toText(metadata.generateName)
   // Admission uses `xxxxx` as a placeholder for the generated suffix.
   if (prefix !== '' && metadata.name === `${prefix}xxxxx`) metadata.name = prefix + randomSuffix()
   metadata.creationTimestamp = new Date(now).toISOString().replace(/\.\d+Z$/, 'Z')
@@ -60,8 +60,8 @@ function applyCreateStrategy(object: JsonObject, { group, resource }: ServedReso
 
 /** Suffix for `generateName`. Source: apimachinery/pkg/util/rand. */
 function randomSuffix(): string {
-  const letters = 'bcdfghjklmnpqrstvwxz2456789'
-  return Array.from({ length: 5 }, () => letters.charAt(randomInt(letters.length))).join('')
+  const alphabet = 'bcdfghjklmnpqrstvwxz2456789'
+  return Array.from({ length: 5 }, () => alphabet.charAt(randomInt(alphabet.length))).join('')
 }
 
 const keyOf = ({ group, resource }: ServedResource): string => `${group}/${resource}`
@@ -78,11 +78,11 @@ export function prepareForUpdate(object: JsonObject, old: JsonObject, context: S
   const { resource, subresource, kind } = context
   const hasStatus = resource.subresources.includes('status')
   // Default the old object first, so that defaults alone do not increment the generation.
-  const before = resource.isCustom ? old : withDefaults(kind, old).object
+  const defaultedOld = resource.isCustom ? old : withDefaults(kind, old).object
   const prepared =
     resource.isCustom || (subresource !== '' && subresource !== 'status')
       ? object
-      : prepareWrite(object, before, { subresource, hasStatus })
+      : prepareWrite(object, defaultedOld, { subresource, hasStatus })
   const metadata: Record<string, Json> = { ...objectOf(prepared.metadata) }
   const oldMetadata = objectOf(old.metadata)
   for (const name of ['uid', 'resourceVersion', 'creationTimestamp'] as const)

@@ -3,10 +3,10 @@ import type { ClusterState, WebhookCall, WebhookResponse } from '#shared/apiserv
 import { at, listAt, listOf } from '#shared/kube/index.ts'
 import { formatTimestamp } from '../../lifecycle/deletion.ts'
 import type { SnapshotStore } from '../../store/index.ts'
-import { integer, text } from '../../tables/index.ts'
+import { toInteger, toText } from '../../tables/index.ts'
 
 /** Produces a simulated webhook's response. */
-export type WebhookScript = (call: WebhookCall) => WebhookResponse
+export type WebhookHandler = (call: WebhookCall) => WebhookResponse
 
 const resourceByPhase = {
   mutating: 'mutatingwebhookconfigurations',
@@ -21,31 +21,32 @@ const resourceByPhase = {
  */
 export function createWebhookSimulator(
   store: SnapshotStore,
-  scripts: ReadonlyMap<string, WebhookScript>,
+  handlers: ReadonlyMap<string, WebhookHandler>,
   now: number,
 ): ClusterState['webhookResponse'] {
   return call => {
     const resource = { group: 'admissionregistration.k8s.io', resource: resourceByPhase[call.phase] }
-    const hook = listOf(store.get(resource, '', call.configuration)?.webhooks)[call.index]
-    const message = findCallError(store, hook, now)
+    const webhook = listOf(store.get(resource, '', call.configuration)?.webhooks)[call.index]
+    const message = findCallError(store, webhook, now)
     if (message !== null) return { type: 'failed', message }
-    return scripts.get(call.webhook)?.(call) ?? { type: 'answered', allowed: true }
+    return handlers.get(call.webhook)?.(call) ?? { type: 'answered', allowed: true }
   }
 }
 
 /** Returns the API server's error message if the call would fail, otherwise null. */
-function findCallError(store: SnapshotStore, hook: unknown, now: number): string | null {
-  const client = at(hook, 'clientConfig')
-  const service = at(client, 'service')
+function findCallError(store: SnapshotStore, webhook: unknown, now: number): string | null {
+  const clientConfig = at(webhook, 'clientConfig')
+  const service = at(clientConfig, 'service')
   if (service === undefined) return null
-  const namespace = text(at(service, 'namespace'))
-  const name = text(at(service, 'name'))
-  const port = integer(at(service, 'port'), 443)
+  const namespace = toText(at(service, 'namespace'))
+  const name = toText(at(service, 'name'))
+  const port = toInteger(at(service, 'port'), 443)
   const error =
-    findServiceError(store, namespace, name, port) ?? findCaBundleError(text(at(client, 'caBundle')), now)
+    findServiceError(store, namespace, name, port) ??
+    findCaBundleError(toText(at(clientConfig, 'caBundle')), now)
   if (error === null) return null
-  const timeoutSeconds = integer(at(hook, 'timeoutSeconds'), 10)
-  const path = text(at(service, 'path'), '/')
+  const timeoutSeconds = toInteger(at(webhook, 'timeoutSeconds'), 10)
+  const path = toText(at(service, 'path'), '/')
   const url = `https://${name}.${namespace}.svc:${port}${path}?timeout=${timeoutSeconds}s`
   return `failed to call webhook: Post "${url}": ${error}`
 }

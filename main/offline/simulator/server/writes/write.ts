@@ -9,10 +9,10 @@ import {
 import type { Subject } from '#shared/rbac/request.ts'
 import type { Catalog } from '../../catalog/catalog.ts'
 import type { ServedResource } from '../../catalog/served.ts'
-import { text } from '../../tables/index.ts'
+import { toText } from '../../tables/index.ts'
 import type { ObjectPredicate } from '../query.ts'
 import type { ResourceRoute } from '../route.ts'
-import { badRequest, cannotConnectToPod, notAllowed, unknownResource } from '../status.ts'
+import { badRequest, cannotConnectToPod, methodNotAllowed, unknownResource } from '../status.ts'
 import { isDryRun } from './options.ts'
 
 /** An incoming write request, with its body not yet parsed. */
@@ -25,7 +25,7 @@ export interface WriteRequest {
   /** Content-Type without parameters. */
   readonly mediaType: string
   readonly options: JsonObject
-  readonly manager: string
+  readonly fieldManager: string
   /** For server-side apply: takes ownership of conflicting fields. */
   readonly force: boolean
   /** For deletecollection: selects the objects to delete. Null selects all. */
@@ -42,8 +42,8 @@ export function resolveVerb(method: string, resource: ServedResource, route: Res
   if (namespace !== '' && !resource.namespaced) throw unknownResource()
   const verb = methodToVerb(method, name)
   const hasValidScope = !resource.namespaced || namespace !== '' || verb === 'deletecollection'
-  if (verb === null || !hasValidScope) throw notAllowed(methodNotAllowedMessage)
-  if (subresource === '' && !resource.verbs.includes(verb)) throw notAllowed(methodNotAllowedMessage)
+  if (verb === null || !hasValidScope) throw methodNotAllowed(methodNotAllowedMessage)
+  if (subresource === '' && !resource.verbs.includes(verb)) throw methodNotAllowed(methodNotAllowedMessage)
   return verb
 }
 
@@ -76,7 +76,7 @@ export function resolveRequestKind(
   const { group, version, kind } = resource
   const { subresource } = route
   if (subresource === '') {
-    if (verb === 'create' && route.name !== '') throw notAllowed(methodNotAllowedMessage)
+    if (verb === 'create' && route.name !== '') throw methodNotAllowed(methodNotAllowedMessage)
     return { group, version, kind }
   }
   if (connectSubresources.has(subresource))
@@ -87,7 +87,7 @@ export function resolveRequestKind(
     ?.resources.find(entry => entry.resource === resource.resource)
     ?.subresources?.find(entry => entry.subresource === subresource)
   if (discovered === undefined) throw unknownResource()
-  if (!discovered.verbs.includes(verb)) throw notAllowed(methodNotAllowedMessage)
+  if (!discovered.verbs.includes(verb)) throw methodNotAllowed(methodNotAllowedMessage)
   const { responseKind } = discovered
   return responseKind.version === '' ? { group, version, kind: responseKind.kind } : responseKind
 }
@@ -132,20 +132,24 @@ export function decodeObject(
     throw badRequest(
       `couldn't get version/kind; json parse error: json: cannot unmarshal ${jsonType(body)} into Go value of type struct { APIVersion string "json:\\"apiVersion,omitempty\\""; Kind string "json:\\"kind,omitempty\\"" }`,
     )
-  const expected = apiVersionOf(kind)
-  const apiVersion = text(body.apiVersion)
-  const bodyKind = text(body.kind)
+  const expectedApiVersion = apiVersionOf(kind)
+  const apiVersion = toText(body.apiVersion)
+  const bodyKind = toText(body.kind)
   if (resource.isCustom && (apiVersion === '' || bodyKind === ''))
     throw badRequest(
       `Object '${bodyKind === '' ? 'Kind' : 'apiVersion'}' is missing in the object that was sent`,
     )
-  if (apiVersion !== '' && apiVersion !== expected)
+  if (apiVersion !== '' && apiVersion !== expectedApiVersion)
     throw badRequest(
-      `the API version in the data (${apiVersion}) does not match the expected API version (${expected})`,
+      `the API version in the data (${apiVersion}) does not match the expected API version (${expectedApiVersion})`,
     )
   if (bodyKind !== '' && bodyKind !== kind.kind)
     throw badRequest(`the kind in the data (${bodyKind}) does not match the expected kind (${kind.kind})`)
-  return ensureMatchesRoute({ ...body, apiVersion: expected, kind: kind.kind } as JsonObject, route, resource)
+  return ensureMatchesRoute(
+    { ...body, apiVersion: expectedApiVersion, kind: kind.kind } as JsonObject,
+    route,
+    resource,
+  )
 }
 
 /**
@@ -154,10 +158,10 @@ export function decodeObject(
  */
 function ensureMatchesRoute(object: JsonObject, route: ResourceRoute, resource: ServedResource): JsonObject {
   const metadata = objectOf(object.metadata)
-  const name = text(metadata.name)
+  const name = toText(metadata.name)
   if (route.name !== '' && name !== '' && name !== route.name)
     throw badRequest(`the name of the object (${name}) does not match the name on the URL (${route.name})`)
-  const namespace = text(metadata.namespace)
+  const namespace = toText(metadata.namespace)
   if (resource.namespaced && namespace !== '' && namespace !== route.namespace)
     throw badRequest('the namespace of the provided object does not match the namespace sent on the request')
   if (object.metadata !== undefined && !isMapping(object.metadata)) return object

@@ -1,8 +1,8 @@
-import { CompiledPolicies } from '#shared/admission/evaluation/compiled.ts'
+import { PolicyCache } from '#shared/admission/evaluation/compiled.ts'
 import { traceRequest } from '#shared/admission/trace/traceRequest.ts'
 import { withDefaults } from '#shared/apiserver/defaults/decode.ts'
 import { getAuthorizationStep } from '#shared/apiserver/plugins/authorization.ts'
-import { createsOnUpdate, toScale } from '#shared/apiserver/request/subresources.ts'
+import { allowsCreateOnUpdate, toScale } from '#shared/apiserver/request/subresources.ts'
 import type { ClusterState, Trace, TraceRequest } from '#shared/apiserver/request/types.ts'
 import { prepareWrite } from '#shared/apiserver/schema/strategy.ts'
 import type { Clock } from '#shared/async/index.ts'
@@ -16,12 +16,12 @@ import {
 } from '#shared/kube/index.ts'
 import type { Catalog } from '../../catalog/catalog.ts'
 import type { ServedResource } from '../../catalog/served.ts'
-import { applyDeletion, buildDeleteResponse, type Deletion } from '../../lifecycle/deletion.ts'
+import { applyDeletion, buildDeleteResponse, type DeletionResult } from '../../lifecycle/deletion.ts'
 import type { SnapshotStore, StoredResource } from '../../store/index.ts'
-import { text } from '../../tables/index.ts'
+import { toText } from '../../tables/index.ts'
 import { parseJson, unsupportedMediaType } from '../body.ts'
 import { formatListItem } from '../format.ts'
-import { atVersion } from '../list.ts'
+import { convertToVersion } from '../list.ts'
 import { forbiddenOption, objectNotFound } from '../status.ts'
 import { bindPod, createSimulatedToken, serializeScale } from './actions.ts'
 import { toStatusError } from './admissionStatus.ts'
@@ -35,7 +35,7 @@ import {
 } from './conflicts.ts'
 import { checkEviction, pdbResource, recordDisruption } from './eviction.ts'
 import {
-  buildShape,
+  buildMergeSchema,
   type FieldManagerContext,
   serverSideApply,
   updateManagedFields,
@@ -45,7 +45,7 @@ import { isDryRun } from './options.ts'
 import { checkPatchType, isApply, parseApplyBody, patchObject } from './patches.ts'
 import { StoreWriter, type WriteListener } from './storeWriter.ts'
 import { applySubresourceUpdate, prepareForCreate, prepareForUpdate } from './strategy.ts'
-import { createWebhookSimulator, type WebhookScript } from './webhooks.ts'
+import { createWebhookSimulator, type WebhookHandler } from './webhooks.ts'
 import {
   createBaseRequest,
   decodeObject,
@@ -58,7 +58,7 @@ import {
   createdStatus,
   emptyTrace,
   isDeniedDuringMutation,
-  success,
+  successResponse,
   versionOnCreateError,
   type WriteResponse,
 } from './writeResponse.ts'
@@ -70,7 +70,7 @@ export interface WriteHandlerOptions {
   /** Kubernetes minor version. */
   readonly minor: number
   /** Scripted responses by webhook name. Other webhooks allow the request. */
-  readonly webhooks: ReadonlyMap<string, WebhookScript>
+  readonly webhooks: ReadonlyMap<string, WebhookHandler>
   /** Called for stored writes, except an eviction's update of its PodDisruptionBudget. */
   readonly onWrite?: WriteListener
 }
@@ -78,7 +78,7 @@ export interface WriteHandlerOptions {
 /** Matches the API server's timeout for writes. */
 const requestTimeoutMs = 34_000
 
-const pods = { group: '', resource: 'pods' }
+const podResource = { group: '', resource: 'pods' }
 
 interface WriteContext {
   readonly write: WriteRequest
@@ -96,7 +96,7 @@ interface WriteContext {
 export class WriteHandler {
   readonly #options: WriteHandlerOptions
   readonly #stateProvider: ClusterStateProvider
-  readonly #compiledPolicies = new CompiledPolicies()
+  readonly #compiledPolicies = new PolicyCache()
   readonly #writer: StoreWriter
 
   constructor(options: WriteHandlerOptions) {
@@ -150,8 +150,8 @@ export class WriteHandler {
   }
 
   #findStored({ write: { resource, route } }: WriteContext): KubeObject | null {
-    const object = this.#options.store.get(resource.stored ?? resource, route.namespace, route.name)
-    return object === null ? null : atVersion(object, resource)
+    const object = this.#options.store.get(resource.storageResource ?? resource, route.namespace, route.name)
+    return object === null ? null : convertToVersion(object, resource)
   }
 
   #requireStored(context: WriteContext): KubeObject {
@@ -167,17 +167,20 @@ export class WriteHandler {
     const { subresource } = route
     const stored = subresource === '' ? null : this.#requireStored(context)
     const object = stored === null ? this.#withManagedFields(context, null, submitted) : submitted
-    const name = route.name || text(fieldsOf(object.metadata).name)
+    const name = route.name || toText(fieldsOf(object.metadata).name)
     const isNamespace = resource.group === '' && resource.resource === 'namespaces'
     const target = { name, namespace: isNamespace ? name : baseRequest.namespace }
     const trace = this.#admit(context, { ...baseRequest, ...target, operation: 'CREATE', object })
     const admitted = trace.objects.at(-1) ?? object
     if (stored !== null)
-      return { ...success(trace, 201, this.#createSubresource(context, stored, admitted)), isObject: false }
+      return {
+        ...successResponse(trace, 201, this.#createSubresource(context, stored, admitted)),
+        isResourceObject: false,
+      }
     if (resource.resource === 'bindings') {
-      const pod = this.#options.store.get(pods, route.namespace, name)
-      if (pod === null) throw objectNotFound(pods, name)
-      return { ...success(trace, 201, this.#bind(context, pod, admitted)), isObject: false }
+      const pod = this.#options.store.get(podResource, route.namespace, name)
+      if (pod === null) throw objectNotFound(podResource, name)
+      return { ...successResponse(trace, 201, this.#bind(context, pod, admitted)), isResourceObject: false }
     }
     return this.#storeNew(context, admitted, trace)
   }
@@ -186,12 +189,19 @@ export class WriteHandler {
     const { kind, now, write } = context
     const { resource, route } = write
     const prepared = prepareForCreate(admitted, { resource, kind, subresource: '', now })
-    const existing = this.#options.store.get(resource.stored ?? resource, route.namespace, nameOf(prepared))
+    const existing = this.#options.store.get(
+      resource.storageResource ?? resource,
+      route.namespace,
+      nameOf(prepared),
+    )
     if (existing !== null) throw alreadyExists(resource, nameOf(prepared), trace.warnings)
-    if (isDryRun(write.options)) return success(trace, 201, prepared)
-    if (text(fieldsOf(admitted.metadata).resourceVersion) !== '') throw versionOnCreateError()
-    const created = this.#writer.create(resource.stored ?? resource, prepared as unknown as KubeObject)
-    return success(trace, 201, created)
+    if (isDryRun(write.options)) return successResponse(trace, 201, prepared)
+    if (toText(fieldsOf(admitted.metadata).resourceVersion) !== '') throw versionOnCreateError()
+    const created = this.#writer.create(
+      resource.storageResource ?? resource,
+      prepared as unknown as KubeObject,
+    )
+    return successResponse(trace, 201, created)
   }
 
   /** Handles a POST to a subresource and returns the response body. */
@@ -203,8 +213,8 @@ export class WriteHandler {
   }
 
   #bind({ write, now }: WriteContext, pod: KubeObject, binding: JsonObject): object {
-    const after = bindPod(pod, binding, now)
-    if (!isDryRun(write.options)) this.#writer.update(pods, pod, after)
+    const boundPod = bindPod(pod, binding, now)
+    if (!isDryRun(write.options)) this.#writer.update(podResource, pod, boundPod)
     return createdStatus
   }
 
@@ -219,7 +229,11 @@ export class WriteHandler {
     if (isDryRun(write.options) || isDryRun(options)) return createdStatus
     if (pdb !== null) store.put(pdbResource, recordDisruption(pdb, pod.metadata.name, now))
 
-    this.#applyDeletion(pods, pod, applyDeletion(pod as unknown as JsonObject, pods, options, now))
+    this.#storeDeletion(
+      podResource,
+      pod,
+      applyDeletion(pod as unknown as JsonObject, podResource, options, now),
+    )
     return createdStatus
   }
 
@@ -231,7 +245,7 @@ export class WriteHandler {
       if (resource.isCustom) requireResourceVersion(resource, route.name, fieldsOf(object.metadata))
       return this.#replace(context, stored, object)
     }
-    const canCreate = route.subresource === '' && createsOnUpdate(resource)
+    const canCreate = route.subresource === '' && allowsCreateOnUpdate(resource)
     if (!canCreate) throw objectNotFound(resource, route.name)
     return this.#create(context, withName(object, route.name))
   }
@@ -245,9 +259,9 @@ export class WriteHandler {
     if (write.force)
       throw forbiddenOption('PatchOptions', 'force', 'may not be specified for non-apply patch')
     const stored = this.#requireStored(context)
-    const before = this.#toRequestKind(context, stored)
-    const after = patchObject(before, write.body, write.mediaType, patchSchema)
-    return this.#replace(context, stored, decodeObject(after, kind, write))
+    const before = this.#toObjectOrScale(context, stored)
+    const patched = patchObject(before, write.body, write.mediaType, patchSchema)
+    return this.#replace(context, stored, decodeObject(patched, kind, write))
   }
 
   #apply(context: WriteContext): WriteResponse {
@@ -258,7 +272,7 @@ export class WriteHandler {
     validateApplyRequest(applied as unknown as KubeObject, write.options.fieldManager)
     const stored = this.#findStored(context)
     if (stored === null && route.subresource !== '') throw objectNotFound(resource, route.name)
-    const live = stored === null ? null : this.#applyDefaults(context, this.#toRequestKind(context, stored))
+    const live = stored === null ? null : this.#applyDefaults(context, this.#toObjectOrScale(context, stored))
     const conflict = stored === null ? null : findUpdateConflict(resource, stored, fieldsOf(applied.metadata))
     if (conflict !== null) throw conflict
     const managerContext = { ...this.#getManagerContext(context), live: live as unknown as KubeObject | null }
@@ -281,7 +295,11 @@ export class WriteHandler {
 
   #getManagerContext({ write, kind, now }: WriteContext): Omit<FieldManagerContext, 'live'> {
     const builtInSchema = this.#stateProvider.schema({ group: '', version: 'v1', kind: 'ConfigMap' })
-    return { manager: write.manager, shape: buildShape(this.#stateProvider.schema(kind), builtInSchema), now }
+    return {
+      manager: write.fieldManager,
+      schema: buildMergeSchema(this.#stateProvider.schema(kind), builtInSchema),
+      now,
+    }
   }
 
   #applyDefaults({ write, kind }: WriteContext, object: JsonObject): JsonObject {
@@ -310,7 +328,7 @@ export class WriteHandler {
   }
 
   /** Returns the object's Scale for the scale subresource, otherwise the object itself. */
-  #toRequestKind({ write }: WriteContext, stored: KubeObject): JsonObject {
+  #toObjectOrScale({ write }: WriteContext, stored: KubeObject): JsonObject {
     return (write.route.subresource === 'scale' ? toScale(stored) : stored) as unknown as JsonObject
   }
 
@@ -318,7 +336,7 @@ export class WriteHandler {
     const isScale = context.write.route.subresource === 'scale'
     const withManagers = isScale
       ? object
-      : this.#withManagedFields(context, this.#toRequestKind(context, stored), object)
+      : this.#withManagedFields(context, this.#toObjectOrScale(context, stored), object)
     return this.#admitAndUpdate(context, stored, withManagers)
   }
 
@@ -326,7 +344,7 @@ export class WriteHandler {
     const { write, baseRequest, kind, now } = context
     const { resource, route } = write
     const { subresource } = route
-    const oldObject = this.#toRequestKind(context, stored)
+    const oldObject = this.#toObjectOrScale(context, stored)
     const conflict = findUpdateConflict(resource, stored, fieldsOf(object.metadata))
     const trace = this.#runAdmission(context, { ...baseRequest, object, oldObject })
     if (conflict !== null && !isDeniedDuringMutation(trace)) throw conflict
@@ -335,15 +353,22 @@ export class WriteHandler {
     const isScale = subresource === 'scale'
     const admitted = applySubresourceUpdate(subresource, mutated, oldObject)
     const prepared = prepareForUpdate(admitted, oldObject, { resource, kind, subresource, now })
-    const isObject = !isScale && subresource !== 'finalize'
+    const isResourceObject = !isScale && subresource !== 'finalize'
     if (isDryRun(write.options))
-      return { ...success(trace, 200, isScale ? serializeScale(prepared) : prepared), isObject }
+      return {
+        ...successResponse(trace, 200, isScale ? serializeScale(prepared) : prepared),
+        isResourceObject,
+      }
     const result = isScale
       ? this.#storeScale(context, stored, prepared)
       : this.#storeUpdate(context, stored, prepared)
     return {
-      ...success(trace, 200, isScale ? serializeScale(toScale(result)) : atVersion(result, resource)),
-      isObject,
+      ...successResponse(
+        trace,
+        200,
+        isScale ? serializeScale(toScale(result)) : convertToVersion(result, resource),
+      ),
+      isResourceObject,
     }
   }
 
@@ -352,17 +377,28 @@ export class WriteHandler {
     const previous = resource.isCustom
       ? stored
       : (withDefaults(kind, stored as unknown as JsonObject).object as unknown as KubeObject)
-    return this.#writer.update(resource.stored ?? resource, previous, prepared as unknown as KubeObject)
+    return this.#writer.update(
+      resource.storageResource ?? resource,
+      previous,
+      prepared as unknown as KubeObject,
+    )
   }
 
   /** Writes a Scale's replica count to its parent object. */
   #storeScale(context: WriteContext, stored: KubeObject, scale: JsonObject): KubeObject {
     const { resource } = context.write
     const kind = { group: resource.group, version: resource.version, kind: resource.kind }
-    const old = stored as unknown as JsonObject
-    const scaled = { ...old, spec: { ...fieldsOf(old.spec), replicas: fieldsOf(scale.spec).replicas ?? 0 } }
-    const withManagers = this.#withManagedFields({ ...context, kind }, old, scaled as unknown as JsonObject)
-    const prepared = prepareForUpdate(withManagers, old, {
+    const oldObject = stored as unknown as JsonObject
+    const scaled = {
+      ...oldObject,
+      spec: { ...fieldsOf(oldObject.spec), replicas: fieldsOf(scale.spec).replicas ?? 0 },
+    }
+    const withManagers = this.#withManagedFields(
+      { ...context, kind },
+      oldObject,
+      scaled as unknown as JsonObject,
+    )
+    const prepared = prepareForUpdate(withManagers, oldObject, {
       resource,
       kind,
       subresource: '',
@@ -381,17 +417,17 @@ export class WriteHandler {
     const oldObject = stored as unknown as JsonObject
     const trace = this.#admit(context, { ...baseRequest, oldObject })
     const deletion = applyDeletion(oldObject, resource, write.options, context.now)
-    const result = isDryRun(write.options) ? deletion.object : this.#applyDeletion(resource, stored, deletion)
+    const result = isDryRun(write.options) ? deletion.object : this.#storeDeletion(resource, stored, deletion)
     const body = buildDeleteResponse(oldObject, { ...deletion, object: result as JsonObject }, resource)
-    const isObject = !('status' in body && body.status === 'Success')
-    return { code: 200, body, isObject, warnings: trace.warnings }
+    const isResourceObject = !('status' in body && body.status === 'Success')
+    return { code: 200, body, isResourceObject, warnings: trace.warnings }
   }
 
   /** @returns the updated object, or its final state if it was removed */
-  #applyDeletion(
+  #storeDeletion(
     resource: ServedResource | StoredResource,
     stored: KubeObject,
-    { object, isRemoved }: Deletion,
+    { object, isRemoved }: DeletionResult,
   ): object {
     const storageResource = ('storageResource' in resource ? resource.storageResource : undefined) ?? resource
     if (!isRemoved) return this.#writer.update(storageResource, stored, object as unknown as KubeObject)
@@ -406,18 +442,18 @@ export class WriteHandler {
     const items: object[] = []
     const warnings = new Set<string>()
     const { store } = this.#options
-    const storageResource = resource.stored ?? resource
+    const storageResource = resource.storageResource ?? resource
     for (const { metadata } of store.list(storageResource, route.namespace)) {
       const namespace = metadata.namespace ?? ''
       const stored = store.get(storageResource, namespace, metadata.name)
       // Skip objects that were deleted concurrently, like the API server.
       if (stored === null || (matches !== null && !matches(stored))) continue
-      const object = atVersion(stored, resource)
+      const object = convertToVersion(stored, resource)
       const oldObject = object as unknown as JsonObject
       const trace = this.#admit(context, { ...baseRequest, namespace, name: metadata.name, oldObject })
       for (const warning of trace.warnings) warnings.add(warning)
       if (!isDryRun(write.options))
-        this.#applyDeletion(resource, stored, applyDeletion(oldObject, resource, write.options, context.now))
+        this.#storeDeletion(resource, stored, applyDeletion(oldObject, resource, write.options, context.now))
       // List items of built-in kinds omit apiVersion and kind.
       items.push(formatListItem({ kind: 'object' }, resource, object, context.now))
       await new Promise(setImmediate)
@@ -429,7 +465,7 @@ export class WriteHandler {
       metadata: { resourceVersion: String(store.version) },
       items,
     }
-    return { code: 200, body, isObject: false, warnings: [...warnings] }
+    return { code: 200, body, isResourceObject: false, warnings: [...warnings] }
   }
 
   /** @throws StatusError if admission denies the request */
@@ -445,7 +481,7 @@ export class WriteHandler {
     if (isTimedOut()) throw timeoutError()
     const trace = traceRequest(request, cluster, {
       compiled: this.#compiledPolicies,
-      isCancelled: isTimedOut,
+      isCanceled: isTimedOut,
       engines: { hasRealResponses: true }, // Use the simulated webhook responses instead of predicting them.
     })
     if (isTimedOut()) throw timeoutError()
@@ -458,7 +494,7 @@ export class WriteHandler {
   }
 }
 
-const nameOf = (object: JsonObject): string => text(fieldsOf(object.metadata).name)
+const nameOf = (object: JsonObject): string => toText(fieldsOf(object.metadata).name)
 
 const withName = (object: JsonObject, name: string): JsonObject => ({
   ...object,

@@ -5,17 +5,24 @@ export interface WriteResponse {
   readonly code: number
   readonly body: object
   /** Whether `body` is an object of the resource, and so can be converted to other response formats. */
-  readonly isObject: boolean
+  readonly isResourceObject: boolean
   readonly warnings: readonly string[]
 }
 
 export const emptyTrace: Trace = {
-  verdict: 'denied', status: null, steps: [], warnings: [], auditAnnotations: {},
-  objects: [], assumptions: [], gaps: [], dependencies: [],
+  verdict: 'denied',
+  status: null,
+  steps: [],
+  warnings: [],
+  auditAnnotations: {},
+  objects: [],
+  assumptions: [],
+  gaps: [],
+  dependencies: [],
 }
 
-export function success(trace: Trace, code: number, body: object): WriteResponse {
-  return { code, body, isObject: true, warnings: trace.warnings }
+export function successResponse(trace: Trace, code: number, body: object): WriteResponse {
+  return { code, body, isResourceObject: true, warnings: trace.warnings }
 }
 
 /** Conflicts are detected after mutation but before validation, so only these denials take precedence. */

@@ -10,7 +10,7 @@ import {
   ScrollGroup,
   Section,
 } from '#renderer/components/ui/index.ts'
-import { type KubeObject, visibleText } from '#shared/kube/index.ts'
+import { escapeHidden, type KubeObject } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import styles from '../Object.module.css'
 import fieldStyles from './Fields.module.css'
@@ -44,7 +44,7 @@ export function FieldsTab({ object }: { readonly object: KubeObject }) {
             shared={shared.filter(field => matchesFilter(filter, field.path, ...field.managers))}
           />
           {entries.map(entry => (
-            <Manager key={entry.key} entry={entry} filter={filter} />
+            <ManagerSection key={entry.key} entry={entry} filter={filter} />
           ))}
         </div>
       </ScrollGroup>
@@ -56,7 +56,7 @@ function matchesFilter(filter: string, ...texts: readonly string[]): boolean {
   return texts.some(text => text.toLowerCase().includes(filter.toLowerCase()))
 }
 
-const columns: readonly DataColumn<SharedField>[] = [
+const sharedFieldColumns: readonly DataColumn<SharedField>[] = [
   { title: 'Field', className: styles.mono, cell: ({ path }) => <PathText path={path} /> },
   {
     title: 'Managers',
@@ -81,14 +81,14 @@ function SharedFields({ shared }: { readonly shared: readonly SharedField[] }) {
       <DataTable
         className={styles.table}
         caption="Fields with several managers"
-        columns={columns}
+        columns={sharedFieldColumns}
         rows={shared}
       />
     </Section>
   )
 }
 
-function Manager({ entry, filter }: { readonly entry: ManagerEntry; readonly filter: string }) {
+function ManagerSection({ entry, filter }: { readonly entry: ManagerEntry; readonly filter: string }) {
   const [isExpanded, setIsExpanded] = useState(false)
   const { owner } = entry
   const matching = matchesFilter(filter, owner.manager)
@@ -147,7 +147,7 @@ function formatFieldCount(count: number, total: number): string {
 
 /** Renders a path that wraps only between segments. */
 function PathText({ path }: { readonly path: string }) {
-  const segments = visibleText(path).split(/(?=[.[])/)
+  const segments = escapeHidden(path).split(/(?=[.[])/)
   return segments.map((segment, index) => (
     // biome-ignore lint/suspicious/noArrayIndexKey: path segments are identified by position
     <Fragment key={index}>

@@ -2,10 +2,10 @@ import { useMemo, useState } from 'react'
 import { DiffView } from '#renderer/components/diff/DiffView.tsx'
 import { Banner, Button, EmptyState, SplitPane } from '#renderer/components/ui/index.ts'
 import { useCall, useSchema } from '#renderer/platform/live/index.ts'
-import { type Shape, shapeFromSchema, unknownShape } from '#shared/diff/index.ts'
+import { createMergeSchema, type MergeSchema, unknownSchema } from '#shared/diff/index.ts'
 import type { ObjectState, Revision } from '#shared/ipc/index.ts'
 import styles from '../Object.module.css'
-import { useSubject } from '../subject.ts'
+import { useCurrentObject } from '../subject.ts'
 import { compareRevisions } from './comparison.ts'
 import { type RevisionSelection, resolveRevisionPair } from './pair.ts'
 import { RevisionList } from './RevisionList.tsx'
@@ -36,12 +36,12 @@ export function HistoryTab({ state }: { readonly state: ObjectState }) {
       label="Resize diff pane"
       initialPercent={72}
       first={list}
-      second={pair === null ? <OneRevision /> : <Comparison {...pair} newestId={revisions[0]?.id} />}
+      second={pair === null ? <SingleRevisionNotice /> : <Comparison {...pair} newestId={revisions[0]?.id} />}
     />
   )
 }
 
-function OneRevision() {
+function SingleRevisionNotice() {
   return (
     <EmptyState
       title="Only one version so far"
@@ -58,8 +58,8 @@ interface ComparisonProps {
 }
 
 /** Returns a revision's object, fetching it unless it is the current version. */
-function useRevision({ id, origin }: Revision, newestId: string | undefined) {
-  const { context, ref, object } = useSubject()
+function useRevisionObject({ id, origin }: Revision, newestId: string | undefined) {
+  const { context, ref, object } = useCurrentObject()
   const isCurrent = id === newestId && origin === 'observed'
   const call = useCall('objects.revision', isCurrent ? null : { context, ref, id })
   return isCurrent ? { value: object, error: null } : call
@@ -68,18 +68,18 @@ function useRevision({ id, origin }: Revision, newestId: string | undefined) {
 function Comparison({ before, after, newestId }: ComparisonProps) {
   const [withoutServerFields, setWithoutServerFields] = useState(true)
   const [withoutDefaults, setWithoutDefaults] = useState(true)
-  const earlier = useRevision(before, newestId)
-  const later = useRevision(after, newestId)
-  const shape = useSchemaShape()
+  const beforeObject = useRevisionObject(before, newestId)
+  const afterObject = useRevisionObject(after, newestId)
+  const schema = useSchemaShape()
   const result = useMemo(() => {
-    if (earlier.value === null || later.value === null) return null
+    if (beforeObject.value === null || afterObject.value === null) return null
     return compareRevisions(
-      { revision: before, object: earlier.value },
-      { revision: after, object: later.value },
-      { withoutServerFields, withoutDefaults, shape },
+      { revision: before, object: beforeObject.value },
+      { revision: after, object: afterObject.value },
+      { withoutServerFields, withoutDefaults, schema },
     )
-  }, [before, after, earlier.value, later.value, withoutServerFields, withoutDefaults, shape])
-  const error = earlier.error ?? later.error
+  }, [before, after, beforeObject.value, afterObject.value, withoutServerFields, withoutDefaults, schema])
+  const error = beforeObject.error ?? afterObject.error
   if (error !== null)
     return <EmptyState tone="bad" title="Could not load this version" detail={error.message} />
   const isTemplate = before.part === 'template' || after.part === 'template'
@@ -114,13 +114,13 @@ function Comparison({ before, after, newestId }: ComparisonProps) {
   )
 }
 
-function formatChangeCount(changes: number): string {
-  if (changes === 0) return 'no changes'
-  return changes === 1 ? '1 change' : `${changes.toLocaleString()} changes`
+function formatChangeCount(count: number): string {
+  if (count === 0) return 'no changes'
+  return count === 1 ? '1 change' : `${count.toLocaleString()} changes`
 }
 
-function useSchemaShape(): Shape {
-  const { context, object } = useSubject()
-  const value = useSchema(context, object)
-  return useMemo(() => (value === null ? unknownShape : shapeFromSchema(value)), [value])
+function useSchemaShape(): MergeSchema {
+  const { context, object } = useCurrentObject()
+  const schema = useSchema(context, object)
+  return useMemo(() => (schema === null ? unknownSchema : createMergeSchema(schema)), [schema])
 }

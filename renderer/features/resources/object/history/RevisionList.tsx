@@ -11,7 +11,7 @@ interface RevisionListProps {
 
 /** Lists revisions, newest first, with radio buttons to select two of them. */
 export function RevisionList({ revisions, before, after, onSelect }: RevisionListProps) {
-  const current = { before: before ?? null, after: after ?? null }
+  const selection = { before: before ?? null, after: after ?? null }
   const renderGroup = (title: string, origin: Revision['origin']) => {
     const items = revisions.filter(revision => revision.origin === origin)
     if (items.length === 0) return null
@@ -27,8 +27,8 @@ export function RevisionList({ revisions, before, after, onSelect }: RevisionLis
                   className={styles.choice}
                   name={`revision ${side}`}
                   aria-label={`Compare ${side === 'before' ? 'from' : 'to'} ${revision.label}`}
-                  checked={revision.id === current[side]}
-                  onChange={() => onSelect({ ...current, [side]: revision.id })}
+                  checked={revision.id === selection[side]}
+                  onChange={() => onSelect({ ...selection, [side]: revision.id })}
                 />
               ))}
               <span className="stack">

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { unknownShape } from '#shared/diff/index.ts'
+import { unknownSchema } from '#shared/diff/index.ts'
 import type { Revision } from '#shared/ipc/index.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
 import { compareRevisions } from './comparison.ts'
@@ -13,7 +13,7 @@ const revision = (part: Revision['part']): Revision => ({
   managers: [],
   isStatusOnly: false,
 })
-const options = { withoutServerFields: true, withoutDefaults: true, shape: unknownShape }
+const options = { withoutServerFields: true, withoutDefaults: true, schema: unknownSchema }
 const deployment = (image: string, replicas: number, extra = {}): KubeObject => ({
   apiVersion: 'apps/v1',
   kind: 'Deployment',

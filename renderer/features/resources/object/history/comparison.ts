@@ -5,7 +5,7 @@ import {
   diffLines,
   getDefaultRules,
   listChanges,
-  type Shape,
+  type MergeSchema,
   withoutServerFields,
 } from '#shared/diff/index.ts'
 import type { Revision } from '#shared/ipc/index.ts'
@@ -16,7 +16,7 @@ export interface ComparisonOptions {
   readonly withoutServerFields: boolean
   /** Ignores default values that only one side has. */
   readonly withoutDefaults: boolean
-  readonly shape: Shape
+  readonly schema: MergeSchema
 }
 
 export interface Comparison {
@@ -39,7 +39,7 @@ export function compareRevisions(
   const defaults: { defaults?: readonly DefaultRule[] } = options.withoutDefaults
     ? { defaults: getDefaultRules(after.object.kind) }
     : {}
-  const diff = compare(earlier, later, { shape: options.shape, ...defaults })
+  const diff = compare(earlier, later, { schema: options.schema, ...defaults })
   return { rows: diffLines(diff), changeCount: listChanges(diff).length }
 }
 

@@ -7,21 +7,21 @@ import { commonName } from '#shared/admission/model/certificates.ts'
 import { kinds } from '#shared/kinds/index.ts'
 import { type Fields, textAt } from '#shared/kube/index.ts'
 import styles from '../Object.module.css'
-import { useSubject } from '../subject.ts'
+import { useCurrentObject } from '../subject.ts'
 import { FieldList } from './FieldView.tsx'
-import { chip, code, optionalLink, text, toFields } from './summaryFields.ts'
+import { chipPart, codePart, optionalLink, textPart, toFields } from './summaryFields.ts'
 
 interface BackendSectionProps {
   readonly title: string
   /** A webhook's `clientConfig`, or the spec of an APIService. */
-  readonly client: Fields
+  readonly clientConfig: Fields
 }
 
 /** The address, endpoints and CA certificate of a server that the API server calls. */
-export function BackendSection({ title, client }: BackendSectionProps): ReactNode {
-  const { context, object } = useSubject()
-  const { service, url } = client
-  const backend = toBackend(object, client)
+export function BackendSection({ title, clientConfig }: BackendSectionProps): ReactNode {
+  const { context, object } = useCurrentObject()
+  const { service, url } = clientConfig
+  const backend = toBackend(object, clientConfig)
   const { value, error } = useStream('admission.backend', { context, backend })
   if (value === null)
     return (
@@ -29,18 +29,20 @@ export function BackendSection({ title, client }: BackendSectionProps): ReactNod
         <p className="help-text">{error?.message ?? 'Checking…'}</p>
       </Section>
     )
-  const { address, endpoint, certificate, certificates, problems } = value
+  const { address, endpoint: endpointStatus, certificate: caStatus, certificates, problems } = value
   const fields = toFields({
-    Address: address === '' ? null : code(address),
+    Address: address === '' ? null : codePart(address),
     Service: optionalLink(kinds.service, textAt(service, 'namespace'), textAt(service, 'name')),
     Endpoints:
-      textAt(url) === '' ? chip(endpoint.label, endpoint.tone) : chip('Not checked for a URL', 'unknown'),
+      textAt(url) === ''
+        ? chipPart(endpointStatus.label, endpointStatus.tone)
+        : chipPart('Not checked for a URL', 'unknown'),
     'CA certificate': [
-      chip(certificate.label, certificate.tone),
+      chipPart(caStatus.label, caStatus.tone),
       ...certificates
         .slice(0, 3)
         .map(cert =>
-          text(
+          textPart(
             `${commonName(cert.subject)}, valid until ${new Date(cert.notAfter).toISOString().slice(0, 10)}`,
           ),
         ),

@@ -4,21 +4,21 @@ import { useProblems } from '#renderer/components/problems/ProblemWatchers.tsx'
 import { addressOf } from '#renderer/routing/index.ts'
 import { affectsNamespace, type ClusterProblem } from '#shared/ipc/index.ts'
 import { pluralize } from '#shared/text/index.ts'
-import { useSubject } from '../subject.ts'
+import { useCurrentObject } from '../subject.ts'
 
 const maxProblems = 5
 
 /** The problems that this object causes for others. A Namespace shows all problems in it. */
 export function CausedProblems({ excludeId }: { readonly excludeId: string | undefined }): ReactNode {
-  const { context, ref, object } = useSubject()
-  const subjectKey = objectKey({ kind: object.kind, namespace: ref.namespace, name: ref.name, ref })
+  const { context, ref, object } = useCurrentObject()
+  const currentKey = objectKey({ kind: object.kind, namespace: ref.namespace, name: ref.name, ref })
   const isNamespace = ref.resource.group === '' && ref.resource.resource === 'namespaces'
   const isRelevant = (problem: ClusterProblem): boolean =>
     problem.id !== excludeId &&
     (isNamespace
       ? affectsNamespace(problem, ref.name)
-      : problem.chain.some(other => objectKey(other) === subjectKey) &&
-        problem.affected.some(other => objectKey(other) !== subjectKey))
+      : problem.chain.some(other => objectKey(other) === currentKey) &&
+        problem.affected.some(other => objectKey(other) !== currentKey))
   // List cluster-wide problems last.
   const problems = (useProblems(context)?.problems ?? [])
     .filter(isRelevant)

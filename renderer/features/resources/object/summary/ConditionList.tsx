@@ -1,11 +1,11 @@
 import { LinkedMessage } from '#renderer/components/problems/LinkedMessage.tsx'
 import { Age, Chip, Section } from '#renderer/components/ui/index.ts'
 import styles from '../Object.module.css'
-import { useSubject } from '../subject.ts'
+import { useCurrentObject } from '../subject.ts'
 import type { Condition } from './conditions.ts'
 
 export function ConditionList({ conditions }: { readonly conditions: readonly Condition[] }) {
-  const { context, ref } = useSubject()
+  const { context, ref } = useCurrentObject()
   if (conditions.length === 0) return null
   return (
     <Section title="Conditions">

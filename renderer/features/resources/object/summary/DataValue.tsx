@@ -2,7 +2,7 @@ import { type ReactNode, useState } from 'react'
 import { Banner, Button, Chip, CodeBlock, copyText, useAction } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
 import styles from '../Object.module.css'
-import { useSubject } from '../subject.ts'
+import { useCurrentObject } from '../subject.ts'
 import { decodePrintableText, formatHex, tryDecodeBase64 } from './bytes.ts'
 import { type DataEntry, maskedSize } from './data.ts'
 
@@ -14,19 +14,19 @@ export function DataValue({ entry }: { readonly entry: DataEntry }) {
 }
 
 function MaskedValue({ entry }: { readonly entry: DataEntry }) {
-  const { context, ref } = useSubject()
-  const [secret, setSecret] = useState<{ readonly mask: string; readonly value: string } | null>(null)
+  const { context, ref } = useCurrentObject()
+  const [revealed, setRevealed] = useState<{ readonly mask: string; readonly value: string } | null>(null)
   const { run, error } = useAction()
   const reveal = async () =>
-    setSecret({
+    setRevealed({
       mask: entry.text,
       value: await engine.call('objects.reveal', { context, ref, key: entry.key }),
     })
   // The mask changes with the value, so a revealed value is hidden again when the Secret changes.
-  if (secret !== null && secret.mask === entry.text)
+  if (revealed !== null && revealed.mask === entry.text)
     return (
-      <Base64Value name={entry.key} base64={secret.value}>
-        <Button onPress={() => setSecret(null)}>Hide</Button>
+      <Base64Value name={entry.key} base64={revealed.value}>
+        <Button onPress={() => setRevealed(null)}>Hide</Button>
       </Base64Value>
     )
   return (

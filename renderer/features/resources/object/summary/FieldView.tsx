@@ -10,13 +10,13 @@ import {
 } from '#renderer/components/ui/index.ts'
 import styles from '../Object.module.css'
 import { ObjectLink } from '../ObjectLink.tsx'
-import { useSubject } from '../subject.ts'
+import { useCurrentObject } from '../subject.ts'
 import type { Field, FieldPart, SummaryTable } from './summaryFields.ts'
 
 export function FieldList({ fields }: { readonly fields: readonly Field[] }) {
   return (
     <DefinitionList
-      items={fields.map(({ term, parts }) => ({ term, description: <Parts parts={parts} /> }))}
+      items={fields.map(({ label, parts }) => ({ term: label, description: <Parts parts={parts} /> }))}
     />
   )
 }
@@ -27,7 +27,7 @@ interface TableProps {
   readonly actions?: ReactNode
 }
 
-export function TableView({ table, actions }: TableProps) {
+export function TableSection({ table, actions }: TableProps) {
   if (table.rows.length === 0) return null
   return (
     <Section title={table.title} aside={table.rows.length} actions={actions}>
@@ -105,5 +105,5 @@ function Part({ part }: { readonly part: FieldPart }) {
 }
 
 function ViewLink({ text, getUrl }: Omit<Extract<FieldPart, { type: 'view' }>, 'type'>): ReactNode {
-  return <a href={getUrl(useSubject().context)}>{text}</a>
+  return <a href={getUrl(useCurrentObject().context)}>{text}</a>
 }

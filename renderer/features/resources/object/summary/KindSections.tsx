@@ -4,16 +4,16 @@ import { useStream } from '#renderer/platform/live/index.ts'
 import { addressOf } from '#renderer/routing/index.ts'
 import { kindOf } from '#shared/kinds/index.ts'
 import { fieldsOf, isSet } from '#shared/kube/index.ts'
-import { useSubject } from '../subject.ts'
+import { useCurrentObject } from '../subject.ts'
 import { BackendSection } from './BackendSection.tsx'
 import { CrdSections } from './definition/CrdSections.tsx'
-import { TableView } from './FieldView.tsx'
+import { TableSection } from './FieldView.tsx'
 import { NamespaceSections } from './NamespaceSections.tsx'
 import { buildHealthTable, isWebhookConfiguration } from './webhookHealth.ts'
 
 /** The parts of a summary that are interactive or need data from other objects. */
 export function KindSections(): ReactNode {
-  const { object } = useSubject()
+  const { object } = useCurrentObject()
   const { group, kind } = kindOf(object)
   switch (`${group}/${kind}`) {
     case '/Namespace':
@@ -23,7 +23,7 @@ export function KindSections(): ReactNode {
     case 'apiregistration.k8s.io/APIService':
       return (
         isSet(object, 'spec', 'service') && (
-          <BackendSection title="Aggregated API server" client={fieldsOf(object.spec)} />
+          <BackendSection title="Aggregated API server" clientConfig={fieldsOf(object.spec)} />
         )
       )
     default:
@@ -33,12 +33,12 @@ export function KindSections(): ReactNode {
 
 /** Summarizes the health of this configuration's webhooks. */
 export function WebhookHealth() {
-  const { context, ref } = useSubject()
+  const { context, ref } = useCurrentObject()
   const { value } = useStream('admission.webhooks', { context })
   const statuses = useWebhookStatuses(context)
   if (value === null) return null
   return (
-    <TableView
+    <TableSection
       table={buildHealthTable(value.webhooks, ref, statuses)}
       actions={<a href={addressOf.webhooks(context)}>All webhooks</a>}
     />

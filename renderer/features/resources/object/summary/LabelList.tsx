@@ -11,7 +11,7 @@ interface LabelListProps {
 /** Longer values are collapsed. 120 characters is about two lines. */
 const maxCollapsedLength = 120
 /** This annotation contains the whole object, so its value starts hidden. */
-const lastApplied = 'kubectl.kubernetes.io/last-applied-configuration'
+const lastAppliedAnnotation = 'kubectl.kubernetes.io/last-applied-configuration'
 
 /** Lists labels or annotations, one per line. */
 export function LabelList({ title, values }: LabelListProps) {
@@ -30,7 +30,7 @@ export function LabelList({ title, values }: LabelListProps) {
 
 function Label({ name, value }: { readonly name: string; readonly value: string }) {
   const [isOpen, setIsOpen] = useState(false)
-  const startsHidden = name === lastApplied && value !== ''
+  const startsHidden = name === lastAppliedAnnotation && value !== ''
   const isLong = startsHidden || value.length > maxCollapsedLength
   const displayValue = isLong && !isOpen ? `${value.slice(0, maxCollapsedLength)}…` : value
   return (

@@ -5,7 +5,7 @@ import { addressOf } from '#renderer/routing/index.ts'
 import type { ObjectRef, Resource } from '#shared/kube/index.ts'
 import { FeatureSlots } from '../../featureSlots.ts'
 import styles from '../Object.module.css'
-import { useSubject } from '../subject.ts'
+import { useCurrentObject } from '../subject.ts'
 import { FieldGrid, FieldList } from './FieldView.tsx'
 import { summarizeLimitRange, summarizeQuota } from './namespace.ts'
 import { summarizeNetworkPolicy } from './networkPolicy.ts'
@@ -45,7 +45,7 @@ const sections: readonly KindSectionProps[] = [
 
 /** Shows the policies, quotas and limits that apply to a namespace. */
 export function NamespaceSections(): ReactNode {
-  const { context, object } = useSubject()
+  const { context, object } = useCurrentObject()
   const { Coverage } = use(FeatureSlots)
   return (
     <>
@@ -60,7 +60,7 @@ export function NamespaceSections(): ReactNode {
 }
 
 function KindSection({ title, resource, emptyText, summarize }: KindSectionProps): ReactNode {
-  const { context, ref } = useSubject()
+  const { context, ref } = useCurrentObject()
   const { rows, total, gap } = useObjectList(resource, ref.name)
   const allLink = <a href={addressOf.list(context, resource, { namespaces: [ref.name] })}>{`All ${title}`}</a>
   return (
@@ -81,7 +81,7 @@ function ObjectSummary({
   target,
   summarize,
 }: { readonly target: ObjectRef } & Pick<KindSectionProps, 'summarize'>): ReactNode {
-  const { context } = useSubject()
+  const { context } = useCurrentObject()
   const { value } = useStream('objects.watch', { context, ref: target })
   const summary = value?.object ? summarize(value.object) : null
   return (

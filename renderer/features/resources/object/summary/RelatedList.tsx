@@ -1,28 +1,28 @@
 import { type ReactNode, use } from 'react'
 import { Banner, Chip, Section, useDelay } from '#renderer/components/ui/index.ts'
 import { addressOf } from '#renderer/routing/index.ts'
-import type { Coverage, MapNode } from '#shared/ipc/index.ts'
+import type { LoadStatus, MapNode } from '#shared/ipc/index.ts'
 import { UnreadableKinds } from '../../map/CoverageBanners.tsx'
 import { groupRelatedNodes } from '../../map/relations.ts'
 import { getNodeStatus } from '../../map/status.ts'
 import styles from '../Object.module.css'
-import { useSubject } from '../subject.ts'
+import { useCurrentObject } from '../subject.ts'
 import { ObjectMapContext, useObjectMap } from '../tree/useObjectMap.ts'
 
 /** The maximum number of objects listed per relation. The Map tab shows all of them. */
-const maxLines = 8
+const maxPerRelation = 8
 
 /** Lists the objects that are directly related to this one, such as its owner or mounted Secrets. */
 export function RelatedList(): ReactNode {
-  const { context, ref } = useSubject()
+  const { context, ref } = useCurrentObject()
   const map = useObjectMap()
   const { error } = use(ObjectMapContext)
   const isSlow = useDelay(200)
   if (error !== null)
     return <Banner tone="unknown">{`Could not load related objects: ${error.message}`}</Banner>
   const group = map?.groups[0]
-  const subject = group?.nodes.find(node => node.isSubject)
-  const relations = group && subject ? groupRelatedNodes(group, subject) : []
+  const currentNode = group?.nodes.find(node => node.isFocused)
+  const relations = group && currentNode ? groupRelatedNodes(group, currentNode) : []
   if (map === null || (!map.complete && relations.length === 0))
     return isSlow ? <p className="help-text">Loading related objects…</p> : null
   if (relations.length === 0 && map.unreadable.length === 0) return null
@@ -33,13 +33,13 @@ export function RelatedList(): ReactNode {
           <li key={relation}>
             <span className="caption-text">{relation}</span>
             <ul>
-              {nodes.slice(0, maxLines).map(node => (
+              {nodes.slice(0, maxPerRelation).map(node => (
                 <li key={node.id} className={styles.relatedLine}>
                   <RelatedLink node={node} coverage={map} />
                 </li>
               ))}
-              {nodes.length > maxLines && (
-                <li className="help-text">{`${(nodes.length - maxLines).toLocaleString()} more`}</li>
+              {nodes.length > maxPerRelation && (
+                <li className="help-text">{`${(nodes.length - maxPerRelation).toLocaleString()} more`}</li>
               )}
             </ul>
           </li>
@@ -50,8 +50,14 @@ export function RelatedList(): ReactNode {
   )
 }
 
-function RelatedLink({ node, coverage }: { readonly node: MapNode; readonly coverage: Coverage }): ReactNode {
-  const { context, ref } = useSubject()
+function RelatedLink({
+  node,
+  coverage,
+}: {
+  readonly node: MapNode
+  readonly coverage: LoadStatus
+}): ReactNode {
+  const { context, ref } = useCurrentObject()
   const target = node.object?.ref
   const { text, tone } = getNodeStatus(node, coverage)
   return (

@@ -5,7 +5,7 @@ import { healthOf } from '#shared/kinds/index.ts'
 import { ObjectAdmission } from '../../ObjectAdmission.tsx'
 import { EventList } from '../EventList.tsx'
 import styles from '../Object.module.css'
-import { useSubject } from '../subject.ts'
+import { useCurrentObject } from '../subject.ts'
 import { useObjectMap } from '../tree/useObjectMap.ts'
 import { CausedProblems } from './CausedProblems.tsx'
 import { ConditionList } from './ConditionList.tsx'
@@ -14,14 +14,14 @@ import { getConditions } from './conditions.ts'
 import { getContainerFailures, omitDuplicateMessages } from './containerFailures.ts'
 import { DataSection } from './DataSection.tsx'
 import { getDataEntries } from './data.ts'
-import { FieldList, TableView } from './FieldView.tsx'
+import { FieldList, TableSection } from './FieldView.tsx'
 import { KindSections } from './KindSections.tsx'
 import { LabelList } from './LabelList.tsx'
 import { RelatedList } from './RelatedList.tsx'
 import { summarizeObject } from './summaries.ts'
 import { NodeHeartbeat } from './usage/NodeHeartbeat.tsx'
 import { NodeSections } from './usage/NodeSections.tsx'
-import { getUsageSubject } from './usage/subject.ts'
+import { getUsageScope } from './usage/subject.ts'
 import { UsageSection } from './usage/UsageSection.tsx'
 
 /** The Events tab shows the rest. */
@@ -29,11 +29,11 @@ const maxEvents = 6
 
 /** An overview of the object's key fields, problems, conditions and recent events. */
 export function SummaryTab() {
-  const { context, ref, object } = useSubject()
+  const { context, ref, object } = useCurrentObject()
   const { fields, tables } = summarizeObject(object)
-  const cause = useObjectMap()?.groups[0]?.nodes.find(node => node.isSubject)?.cause ?? null
-  const data = getDataEntries(object)
-  const usageTarget = getUsageSubject(object)
+  const cause = useObjectMap()?.groups[0]?.nodes.find(node => node.isFocused)?.cause ?? null
+  const dataEntries = getDataEntries(object)
+  const usageScope = getUsageScope(object)
   const conditions = getConditions(object)
   const isFailing = healthOf(object).state !== 'healthy' && conditions.some(({ tone }) => tone === 'bad')
   return (
@@ -53,11 +53,11 @@ export function SummaryTab() {
           {isFailing && <ConditionList conditions={conditions} />}
           <ObjectAdmission context={context} objectRef={ref} />
           <KindSections />
-          {usageTarget !== null && <UsageSection subject={usageTarget} />}
-          {usageTarget?.type === 'node' && <NodeSections />}
-          {data !== null && <DataSection entries={data} />}
+          {usageScope !== null && <UsageSection target={usageScope} />}
+          {usageScope?.type === 'node' && <NodeSections />}
+          {dataEntries !== null && <DataSection entries={dataEntries} />}
           {tables.map(table => (
-            <TableView key={table.title} table={table} />
+            <TableSection key={table.title} table={table} />
           ))}
           {!isFailing && <ConditionList conditions={conditions} />}
           <Section title="Events" actions={<a href={addressOf.object(context, ref, 'events')}>All events</a>}>
@@ -65,7 +65,7 @@ export function SummaryTab() {
           </Section>
         </div>
         <div className="stack gap-5">
-          {usageTarget?.type === 'node' && <NodeHeartbeat />}
+          {usageScope?.type === 'node' && <NodeHeartbeat />}
           <RelatedList />
           <LabelList title="Labels" values={object.metadata.labels} />
           <LabelList title="Annotations" values={object.metadata.annotations} />

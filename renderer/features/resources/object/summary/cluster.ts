@@ -2,17 +2,17 @@ import { formatUsage } from '#renderer/components/charts/format.ts'
 import { describeRules } from '#shared/admission/model/format.ts'
 import { readRules } from '#shared/admission/model/rules.ts'
 import { describeRequirement, readSelector } from '#shared/admission/model/selectors.ts'
-import { at, isMapping, type KubeObject, listAt, numberAt, textAt, textsAt } from '#shared/kube/index.ts'
+import { at, isMapping, type KubeObject, listAt, numberAt, stringMapAt, textAt } from '#shared/kube/index.ts'
 import {
-  chip,
-  code,
+  chipPart,
+  codePart,
   type Field,
   type FieldPart,
-  link,
+  linkPart,
   type Summary,
   type SummaryTable,
-  scalar,
-  text,
+  scalarPart,
+  textPart,
   toField,
   toFields,
 } from './summaryFields.ts'
@@ -23,60 +23,60 @@ const rbacGroup = 'rbac.authorization.k8s.io'
 
 export function summarizeService(object: KubeObject): Summary {
   const rows = listAt(object, 'spec', 'ports').map(port => [
-    [code(textAt(port, 'name') || '—')],
-    [text(String(numberAt(port, 'port') ?? ''))],
-    [text(textAt(port, 'protocol') || 'TCP')],
-    [code(String(at(port, 'targetPort') ?? ''))],
-    [text(String(numberAt(port, 'nodePort') ?? ''))],
+    [codePart(textAt(port, 'name') || '—')],
+    [textPart(String(numberAt(port, 'port') ?? ''))],
+    [textPart(textAt(port, 'protocol') || 'TCP')],
+    [codePart(String(at(port, 'targetPort') ?? ''))],
+    [textPart(String(numberAt(port, 'nodePort') ?? ''))],
   ])
   return {
     fields: toFields({
-      Type: scalar(at(object, 'spec', 'type')),
-      'Cluster IP': listAt(object, 'spec', 'clusterIPs').map(ip => code(String(ip))),
-      'External name': scalar(at(object, 'spec', 'externalName')),
-      Selector: toLabelParts(textsAt(object, 'spec', 'selector')),
-      'Session affinity': scalar(at(object, 'spec', 'sessionAffinity')),
+      Type: scalarPart(at(object, 'spec', 'type')),
+      'Cluster IP': listAt(object, 'spec', 'clusterIPs').map(ip => codePart(String(ip))),
+      'External name': scalarPart(at(object, 'spec', 'externalName')),
+      Selector: toLabelParts(stringMapAt(object, 'spec', 'selector')),
+      'Session affinity': scalarPart(at(object, 'spec', 'sessionAffinity')),
     }),
     tables: [{ title: 'Ports', columns: ['Name', 'Port', 'Protocol', 'Target port', 'Node port'], rows }],
   }
 }
 
 export function summarizeNode(node: KubeObject): Summary {
-  const info = (name: string): FieldPart | null => scalar(at(node, 'status', 'nodeInfo', name))
-  const capacity = textsAt(node, 'status', 'capacity') ?? {}
-  const allocatable = textsAt(node, 'status', 'allocatable') ?? {}
+  const nodeInfo = (name: string): FieldPart | null => scalarPart(at(node, 'status', 'nodeInfo', name))
+  const capacity = stringMapAt(node, 'status', 'capacity') ?? {}
+  const allocatable = stringMapAt(node, 'status', 'allocatable') ?? {}
   const taints = listAt(node, 'spec', 'taints').map(taint =>
-    chip(`${textAt(taint, 'key')}=${textAt(taint, 'value')}:${textAt(taint, 'effect')}`, 'warning'),
+    chipPart(`${textAt(taint, 'key')}=${textAt(taint, 'value')}:${textAt(taint, 'effect')}`, 'warning'),
   )
   return {
     fields: [
       ...toField(
         'Schedulable',
-        at(node, 'spec', 'unschedulable') === true ? chip('cordoned', 'warning') : text('yes'),
+        at(node, 'spec', 'unschedulable') === true ? chipPart('cordoned', 'warning') : textPart('yes'),
       ),
       ...toField('Taints', ...taints),
-      ...toField('Roles', ...rolesOf(node).map(role => chip(role))),
+      ...toField('Roles', ...rolesOf(node).map(role => chipPart(role))),
       ...describeTopology(node),
-      ...toField('Kubelet', info('kubeletVersion')),
-      ...toField('OS image', info('osImage')),
-      ...toField('Kernel', info('kernelVersion')),
-      ...toField('Runtime', info('containerRuntimeVersion')),
-      ...toField('Architecture', info('architecture')),
+      ...toField('Kubelet', nodeInfo('kubeletVersion')),
+      ...toField('OS image', nodeInfo('osImage')),
+      ...toField('Kernel', nodeInfo('kernelVersion')),
+      ...toField('Runtime', nodeInfo('containerRuntimeVersion')),
+      ...toField('Architecture', nodeInfo('architecture')),
       ...toField(
         'Addresses',
-        ...listAt(node, 'status', 'addresses').map(address => code(textAt(address, 'address'))),
+        ...listAt(node, 'status', 'addresses').map(address => codePart(textAt(address, 'address'))),
       ),
-      ...toField('Pod CIDR', scalar(at(node, 'spec', 'podCIDR'))),
-      ...toField('Images', text(formatImages(node))),
+      ...toField('Pod CIDR', scalarPart(at(node, 'spec', 'podCIDR'))),
+      ...toField('Images', textPart(formatImages(node))),
     ],
     tables: [
       {
         title: 'Capacity',
         columns: ['Resource', 'Capacity', 'Allocatable'],
         rows: Object.keys(capacity).map(name => [
-          [code(name)],
-          [text(capacity[name] ?? '')],
-          [text(allocatable[name] ?? '')],
+          [codePart(name)],
+          [textPart(capacity[name] ?? '')],
+          [textPart(allocatable[name] ?? '')],
         ]),
       },
     ],
@@ -98,7 +98,7 @@ const topologyLabels = [
 ] as const
 
 function describeTopology(node: KubeObject): readonly Field[] {
-  return topologyLabels.flatMap(([term, label]) => toField(term, scalar(node.metadata.labels?.[label])))
+  return topologyLabels.flatMap(([title, label]) => toField(title, scalarPart(node.metadata.labels?.[label])))
 }
 
 /** The kubelet reports only the 50 largest images. */
@@ -114,15 +114,15 @@ export function summarizePvc(pvc: KubeObject): Summary {
   const storageClass = textAt(pvc, 'spec', 'storageClassName')
   return {
     fields: toFields({
-      Phase: scalar(at(pvc, 'status', 'phase')),
-      Requested: scalar(at(pvc, 'spec', 'resources', 'requests', 'storage')),
-      Capacity: scalar(at(pvc, 'status', 'capacity', 'storage')),
-      Volume: volume === '' ? null : link({ group: '', kind: 'PersistentVolume' }, '', volume),
+      Phase: scalarPart(at(pvc, 'status', 'phase')),
+      Requested: scalarPart(at(pvc, 'spec', 'resources', 'requests', 'storage')),
+      Capacity: scalarPart(at(pvc, 'status', 'capacity', 'storage')),
+      Volume: volume === '' ? null : linkPart({ group: '', kind: 'PersistentVolume' }, '', volume),
       StorageClass:
         storageClass === ''
           ? null
-          : link({ group: 'storage.k8s.io', kind: 'StorageClass' }, '', storageClass),
-      'Access modes': listAt(pvc, 'spec', 'accessModes').map(mode => code(String(mode))),
+          : linkPart({ group: 'storage.k8s.io', kind: 'StorageClass' }, '', storageClass),
+      'Access modes': listAt(pvc, 'spec', 'accessModes').map(mode => codePart(String(mode))),
     }),
     tables: [],
   }
@@ -130,15 +130,15 @@ export function summarizePvc(pvc: KubeObject): Summary {
 
 export function summarizeRole(role: KubeObject): Summary {
   const rows = listAt(role, 'rules').map(rule => [
-    [text(joinField(rule, 'verbs'))],
-    [code(joinField(rule, 'resources') || joinField(rule, 'nonResourceURLs'))],
-    [code(formatApiGroups(rule))],
-    [code(joinField(rule, 'resourceNames'))],
+    [textPart(joinField(rule, 'verbs'))],
+    [codePart(joinField(rule, 'resources') || joinField(rule, 'nonResourceURLs'))],
+    [codePart(formatApiGroups(rule))],
+    [codePart(joinField(rule, 'resourceNames'))],
   ])
   return {
     fields: toField(
       'Aggregates',
-      at(role, 'aggregationRule') === undefined ? null : text('ClusterRoles selected by label'),
+      at(role, 'aggregationRule') === undefined ? null : textPart('ClusterRoles selected by label'),
     ),
     tables: [{ title: 'Rules', columns: ['Verbs', 'Resources', 'API groups', 'Resource names'], rows }],
   }
@@ -162,16 +162,20 @@ export function summarizeRoleBinding(binding: KubeObject): Summary {
     const subjectNamespace = textAt(subject, 'namespace') || namespace
     const isServiceAccount = textAt(subject, 'kind') === 'ServiceAccount'
     return [
-      [text(textAt(subject, 'kind'))],
-      [isServiceAccount ? link({ group: '', kind: 'ServiceAccount' }, subjectNamespace, name) : code(name)],
-      [code(isServiceAccount ? subjectNamespace : '')],
+      [textPart(textAt(subject, 'kind'))],
+      [
+        isServiceAccount
+          ? linkPart({ group: '', kind: 'ServiceAccount' }, subjectNamespace, name)
+          : codePart(name),
+      ],
+      [codePart(isServiceAccount ? subjectNamespace : '')],
     ]
   })
   return {
     fields: toField(
       'Role',
-      text(kind),
-      link({ group: rbacGroup, kind }, namespace, textAt(binding, 'roleRef', 'name')),
+      textPart(kind),
+      linkPart({ group: rbacGroup, kind }, namespace, textAt(binding, 'roleRef', 'name')),
     ),
     tables: [{ title: 'Subjects', columns: ['Kind', 'Name', 'Namespace'], rows }],
   }
@@ -181,19 +185,19 @@ export function summarizeRoleBinding(binding: KubeObject): Summary {
 export function summarizeWebhooks(configuration: KubeObject): Summary {
   const rows = listAt(configuration, 'webhooks').map(webhook => {
     const serviceRef = at(webhook, 'clientConfig', 'service')
-    const policy = textAt(webhook, 'failurePolicy') || 'Fail'
+    const failurePolicy = textAt(webhook, 'failurePolicy') || 'Fail'
     return [
-      [code(textAt(webhook, 'name'))],
+      [codePart(textAt(webhook, 'name'))],
       isMapping(serviceRef)
         ? [
-            link(serviceKind, textAt(serviceRef, 'namespace'), textAt(serviceRef, 'name')),
-            code(textAt(serviceRef, 'namespace')),
+            linkPart(serviceKind, textAt(serviceRef, 'namespace'), textAt(serviceRef, 'name')),
+            codePart(textAt(serviceRef, 'namespace')),
           ]
-        : [code(textAt(webhook, 'clientConfig', 'url'))],
-      [chip(policy, null)],
-      [text(textAt(webhook, 'sideEffects'))],
-      [text(`${numberAt(webhook, 'timeoutSeconds') ?? 10} s`)],
-      [text(String(listAt(webhook, 'rules').length))],
+        : [codePart(textAt(webhook, 'clientConfig', 'url'))],
+      [chipPart(failurePolicy, null)],
+      [textPart(textAt(webhook, 'sideEffects'))],
+      [textPart(`${numberAt(webhook, 'timeoutSeconds') ?? 10} s`)],
+      [textPart(String(listAt(webhook, 'rules').length))],
     ]
   })
   const columns = ['Webhook', 'Endpoint', 'failurePolicy', 'Side effects', 'Timeout', 'Rules']
@@ -201,18 +205,18 @@ export function summarizeWebhooks(configuration: KubeObject): Summary {
 }
 
 const toSelectorChips = (selector: unknown): readonly FieldPart[] =>
-  readSelector(selector).requirements.map(requirement => chip(describeRequirement(requirement)))
+  readSelector(selector).requirements.map(requirement => chipPart(describeRequirement(requirement)))
 
 function describeMatchResources(match: unknown): readonly Field[] {
-  const describeSelector = (term: string, field: string): readonly Field[] => {
+  const describeSelector = (title: string, field: string): readonly Field[] => {
     const parts = toSelectorChips(at(match, field))
-    return toField(term, ...parts, parts.length === 0 ? text('Not set') : null)
+    return toField(title, ...parts, parts.length === 0 ? textPart('Not set') : null)
   }
   return [
     ...describeSelector('Namespace selector', 'namespaceSelector'),
     ...describeSelector('Object selector', 'objectSelector'),
-    ...toField('Resources', scalar(describeRules(readRules(at(match, 'resourceRules'))))),
-    ...toField('Excluded resources', scalar(describeRules(readRules(at(match, 'excludeResourceRules'))))),
+    ...toField('Resources', scalarPart(describeRules(readRules(at(match, 'resourceRules'))))),
+    ...toField('Excluded resources', scalarPart(describeRules(readRules(at(match, 'excludeResourceRules'))))),
   ]
 }
 
@@ -223,18 +227,18 @@ export function summarizeAdmissionPolicy(policy: KubeObject): Summary {
     ...columns: readonly string[]
   ): readonly SummaryTable[] => {
     const rows = listAt(policy, 'spec', field).map(item =>
-      columns.map(name => [code(textAt(item, name.toLowerCase()))]),
+      columns.map(name => [codePart(textAt(item, name.toLowerCase()))]),
     )
     return rows.length === 0 ? [] : [{ title, columns, rows }]
   }
   return {
     fields: [
-      ...toField('failurePolicy', chip(textAt(policy, 'spec', 'failurePolicy') || 'Fail')),
+      ...toField('failurePolicy', chipPart(textAt(policy, 'spec', 'failurePolicy') || 'Fail')),
       ...describeMatchResources(at(policy, 'spec', 'matchConstraints')),
       ...toField(
         'Parameters',
-        scalar(at(policy, 'spec', 'paramKind', 'kind')),
-        scalar(at(policy, 'spec', 'paramKind', 'apiVersion')),
+        scalarPart(at(policy, 'spec', 'paramKind', 'kind')),
+        scalarPart(at(policy, 'spec', 'paramKind', 'apiVersion')),
       ),
     ],
     tables: [
@@ -247,27 +251,27 @@ export function summarizeAdmissionPolicy(policy: KubeObject): Summary {
 
 export function summarizePolicyBinding(binding: KubeObject): Summary {
   const kind = binding.kind.replace(/Binding$/, '')
-  const parameter = textAt(binding, 'spec', 'paramRef', 'name')
+  const paramName = textAt(binding, 'spec', 'paramRef', 'name')
   return {
     fields: [
       ...toField(
         'Policy',
-        link({ group: 'admissionregistration.k8s.io', kind }, '', textAt(binding, 'spec', 'policyName')),
+        linkPart({ group: 'admissionregistration.k8s.io', kind }, '', textAt(binding, 'spec', 'policyName')),
       ),
       ...toField(
         'Actions',
-        ...listAt(binding, 'spec', 'validationActions').map(action => chip(String(action))),
+        ...listAt(binding, 'spec', 'validationActions').map(action => chipPart(String(action))),
       ),
       ...describeMatchResources(at(binding, 'spec', 'matchResources')),
       ...toField(
         'Parameters',
-        parameter === '' ? null : code(parameter),
+        paramName === '' ? null : codePart(paramName),
         ...toSelectorChips(at(binding, 'spec', 'paramRef', 'selector')),
-        scalar(at(binding, 'spec', 'paramRef', 'namespace')),
+        scalarPart(at(binding, 'spec', 'paramRef', 'namespace')),
       ),
       ...toField(
         'parameterNotFoundAction',
-        scalar(at(binding, 'spec', 'paramRef', 'parameterNotFoundAction')),
+        scalarPart(at(binding, 'spec', 'paramRef', 'parameterNotFoundAction')),
       ),
     ],
     tables: [],
@@ -277,12 +281,12 @@ export function summarizePolicyBinding(binding: KubeObject): Summary {
 export function summarizeCrd(crd: KubeObject): Summary {
   return {
     fields: toFields({
-      Kind: scalar(at(crd, 'spec', 'names', 'kind')),
-      Group: scalar(at(crd, 'spec', 'group')),
-      Scope: scalar(at(crd, 'spec', 'scope')),
-      'Short names': listAt(crd, 'spec', 'names', 'shortNames').map(name => code(String(name))),
-      'Stored versions': listAt(crd, 'status', 'storedVersions').map(scalar),
-      Conversion: scalar(at(crd, 'spec', 'conversion', 'strategy')),
+      Kind: scalarPart(at(crd, 'spec', 'names', 'kind')),
+      Group: scalarPart(at(crd, 'spec', 'group')),
+      Scope: scalarPart(at(crd, 'spec', 'scope')),
+      'Short names': listAt(crd, 'spec', 'names', 'shortNames').map(name => codePart(String(name))),
+      'Stored versions': listAt(crd, 'status', 'storedVersions').map(scalarPart),
+      Conversion: scalarPart(at(crd, 'spec', 'conversion', 'strategy')),
     }),
     tables: [],
   }

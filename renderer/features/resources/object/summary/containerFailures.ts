@@ -58,13 +58,13 @@ export function omitDuplicateMessages(
   })
 }
 
-function readTermination(status: unknown, state: string): ContainerFailure['lastExit'] {
-  const code = numberAt(status, state, 'terminated', 'exitCode')
+function readTermination(status: unknown, stateField: string): ContainerFailure['lastExit'] {
+  const code = numberAt(status, stateField, 'terminated', 'exitCode')
   if (code === null) return null
-  const finishedAt = Date.parse(textAt(status, state, 'terminated', 'finishedAt'))
+  const finishedAt = Date.parse(textAt(status, stateField, 'terminated', 'finishedAt'))
   return {
     code,
-    reason: textAt(status, state, 'terminated', 'reason'),
+    reason: textAt(status, stateField, 'terminated', 'reason'),
     finishedAt: Number.isNaN(finishedAt) ? null : finishedAt,
   }
 }

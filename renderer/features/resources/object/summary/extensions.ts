@@ -3,25 +3,27 @@ import { kinds } from '#shared/kinds/index.ts'
 import { at, fieldsOf, isSet, type KubeObject, listAt, parseApiVersion, textAt } from '#shared/kube/index.ts'
 import { formatInline } from './generic.ts'
 import {
-  chip,
-  code,
+  chipPart,
+  codePart,
   type FieldPart,
-  link,
+  linkPart,
   optionalLink,
   type Summary,
-  scalar,
+  scalarPart,
   scalarText,
-  text,
+  textPart,
   toFields,
 } from './summaryFields.ts'
 
 export function summarizeApiService({ spec }: KubeObject): Summary {
   return {
     fields: toFields({
-      API: code([textAt(spec, 'group'), textAt(spec, 'version')].filter(Boolean).join('/')),
-      'Served by': text(isSet(spec, 'service') ? 'An aggregated API server' : 'The Kubernetes API server'),
-      'Group priority': scalar(at(spec, 'groupPriorityMinimum')),
-      'Version priority': scalar(at(spec, 'versionPriority')),
+      API: codePart([textAt(spec, 'group'), textAt(spec, 'version')].filter(Boolean).join('/')),
+      'Served by': textPart(
+        isSet(spec, 'service') ? 'An aggregated API server' : 'The Kubernetes API server',
+      ),
+      'Group priority': scalarPart(at(spec, 'groupPriorityMinimum')),
+      'Version priority': scalarPart(at(spec, 'versionPriority')),
     }),
     tables: [],
   }
@@ -34,32 +36,32 @@ export function summarizeResourceClaim({ metadata, spec, status }: KubeObject): 
     // In v1beta1, the fields of `exactly` are in the request itself.
     return (alternatives.length > 0 ? alternatives : [at(request, 'exactly') ?? request]).map(subrequest => [
       [
-        code(
+        codePart(
           alternatives.length > 0
             ? `${textAt(request, 'name')}/${textAt(subrequest, 'name')}`
             : textAt(request, 'name'),
         ),
       ],
-      [link(deviceClass, '', textAt(subrequest, 'deviceClassName'))],
+      [linkPart(deviceClass, '', textAt(subrequest, 'deviceClassName'))],
       [
-        text(
+        textPart(
           textAt(subrequest, 'allocationMode') === 'All' ? 'All' : scalarText(at(subrequest, 'count') ?? 1),
         ),
       ],
-      listAt(subrequest, 'selectors').map(selector => code(textAt(selector, 'cel', 'expression'))),
+      listAt(subrequest, 'selectors').map(selector => codePart(textAt(selector, 'cel', 'expression'))),
     ])
   })
   const devices = listAt(status, 'allocation', 'devices', 'results').map(result =>
-    ['device', 'driver', 'pool', 'request'].map(field => [code(textAt(result, field))]),
+    ['device', 'driver', 'pool', 'request'].map(field => [codePart(textAt(result, field))]),
   )
   const consumers = listAt(status, 'reservedFor').map(consumer =>
     textAt(consumer, 'resource') === 'pods'
-      ? link(kinds.pod, metadata.namespace ?? '', textAt(consumer, 'name'))
-      : code(`${textAt(consumer, 'resource')}/${textAt(consumer, 'name')}`),
+      ? linkPart(kinds.pod, metadata.namespace ?? '', textAt(consumer, 'name'))
+      : codePart(`${textAt(consumer, 'resource')}/${textAt(consumer, 'name')}`),
   )
   return {
     fields: toFields({
-      Allocation: text(isSet(status, 'allocation') ? 'Allocated' : 'Not allocated'),
+      Allocation: textPart(isSet(status, 'allocation') ? 'Allocated' : 'Not allocated'),
       Nodes: listAt(status, 'allocation', 'nodeSelector', 'nodeSelectorTerms').flatMap(
         describeNodeSelectorTerm,
       ),
@@ -76,7 +78,7 @@ function describeNodeSelectorTerm(term: unknown): readonly (FieldPart | null)[] 
   const [field] = listAt(term, 'matchFields')
   return textAt(field, 'key') === 'metadata.name' && textAt(field, 'operator') === 'In'
     ? listAt(field, 'values').map(name => optionalLink(kinds.node, '', textAt(name)))
-    : [code(formatInline(term))]
+    : [codePart(formatInline(term))]
 }
 
 const resultTones = { fail: 'bad', error: 'bad', warn: 'warning', pass: 'good', skip: null } as const
@@ -87,7 +89,7 @@ export function summarizePolicyReport(report: KubeObject): Summary {
       group: parseApiVersion(textAt(reference, 'apiVersion')).group,
       kind: textAt(reference, 'kind'),
     }
-    return [text(kind.kind), link(kind, textAt(reference, 'namespace'), textAt(reference, 'name'))]
+    return [textPart(kind.kind), linkPart(kind, textAt(reference, 'namespace'), textAt(reference, 'name'))]
   }
   const tones = new Map(Object.entries(resultTones))
   const order = [...tones.keys()]
@@ -95,17 +97,17 @@ export function summarizePolicyReport(report: KubeObject): Summary {
   const rows = listAt(report, 'results')
     .toSorted((a, b) => rank(a) - rank(b))
     .map(result => [
-      [chip(textAt(result, 'result'), tones.get(textAt(result, 'result')))],
-      [code(textAt(result, 'policy'))],
-      textAt(result, 'rule') === '' ? [] : [code(textAt(result, 'rule'))],
+      [chipPart(textAt(result, 'result'), tones.get(textAt(result, 'result')))],
+      [codePart(textAt(result, 'policy'))],
+      textAt(result, 'rule') === '' ? [] : [codePart(textAt(result, 'rule'))],
       listAt(result, 'resources').flatMap(describeObjectRef),
-      [text(textAt(result, 'message'))],
+      [textPart(textAt(result, 'message'))],
     ])
   const counts = Object.entries(fieldsOf(report.summary)).filter(([, count]) => Boolean(count))
   return {
     fields: toFields({
       Object: isSet(report, 'scope') ? describeObjectRef(report.scope) : [],
-      Totals: counts.map(([result, count]) => chip(`${scalarText(count)} ${result}`, tones.get(result))),
+      Totals: counts.map(([result, count]) => chipPart(`${scalarText(count)} ${result}`, tones.get(result))),
     }),
     tables: [{ title: 'Results', columns: ['Result', 'Policy', 'Rule', 'Object', 'Message'], rows }],
   }

@@ -2,14 +2,14 @@
 import { type Fields, isMapping, type KubeObject, parseApiVersion, textAt } from '#shared/kube/index.ts'
 import { excerpt, pluralize } from '#shared/text/index.ts'
 import {
-  code,
+  codePart,
   type Field,
   type FieldPart,
   formatFileMode,
-  link,
+  linkPart,
   type Summary,
   type SummaryTable,
-  text,
+  textPart,
 } from './summaryFields.ts'
 
 const maxFields = 40
@@ -42,11 +42,11 @@ export function summarizeGeneric(object: KubeObject): Summary {
   for (const [path, value] of fields) {
     if (isObjectList(value) && tables.length < maxTables) tables.push(buildTable(path, value, namespace))
     else if (shortFields.length < maxFields)
-      shortFields.push({ term: path, parts: toValueParts(path, value, namespace) })
+      shortFields.push({ label: path, parts: toValueParts(path, value, namespace) })
     else omitted++
   }
   if (omitted > 0)
-    shortFields.push({ term: '…', parts: [text(`${pluralize(omitted, 'more field')} in the YAML`)] })
+    shortFields.push({ label: '…', parts: [textPart(`${pluralize(omitted, 'more field')} in the YAML`)] })
   return { fields: shortFields, tables }
 }
 
@@ -90,7 +90,7 @@ function buildTable(title: string, items: readonly Fields[], namespace: string):
     const others = Object.entries(item).filter(([name]) => extraColumns.includes(name))
     return extraColumns.length === 0
       ? cells
-      : [...cells, others.length === 0 ? [] : [code(formatInline(Object.fromEntries(others)))]]
+      : [...cells, others.length === 0 ? [] : [codePart(formatInline(Object.fromEntries(others)))]]
   })
   return {
     title,
@@ -106,12 +106,17 @@ function toValueParts(path: string, value: unknown, namespace: string): readonly
       textAt(value, 'apiGroup') ||
       parseApiVersion(textAt(value, 'apiVersion')).group
     const kind = textAt(value, 'kind')
-    return [text(kind), link({ group, kind }, textAt(value, 'namespace') || namespace, textAt(value, 'name'))]
+    return [
+      textPart(kind),
+      linkPart({ group, kind }, textAt(value, 'namespace') || namespace, textAt(value, 'name')),
+    ]
   }
   if (typeof value === 'number' && /(^|\.)(defaultMode|mode)$/.test(path))
-    return [text(formatFileMode(value))]
+    return [textPart(formatFileMode(value))]
   return [
-    typeof value === 'string' || typeof value === 'object' ? code(formatInline(value)) : text(String(value)),
+    typeof value === 'string' || typeof value === 'object'
+      ? codePart(formatInline(value))
+      : textPart(String(value)),
   ]
 }
 

@@ -6,13 +6,13 @@ import { type Reference, referencesOf } from '#shared/kinds/index.ts'
 import { at, isSet, type KubeObject, listAt, textAt } from '#shared/kube/index.ts'
 import { formatInline, summarizeGeneric } from './generic.ts'
 import {
-  chip,
-  code,
+  chipPart,
+  codePart,
   type FieldPart,
-  link,
+  linkPart,
   type Summary,
-  scalar,
-  text,
+  scalarPart,
+  textPart,
   time,
   toField,
   toFields,
@@ -28,13 +28,13 @@ const argoTones: ReadonlyMap<string, Tone> = new Map([
 ])
 
 function toStatusChip(status: string): readonly FieldPart[] {
-  return status === '' ? [] : [chip(status, argoTones.get(status) ?? 'unknown')]
+  return status === '' ? [] : [chipPart(status, argoTones.get(status) ?? 'unknown')]
 }
 
 function toFieldChips(parent: unknown, ...fields: readonly string[]): readonly FieldPart[] {
   return fields
     .filter(field => textAt(parent, field) !== '')
-    .map(field => chip(`${field}: ${textAt(parent, field)}`))
+    .map(field => chipPart(`${field}: ${textAt(parent, field)}`))
 }
 
 export function summarizeArgoApplication(application: KubeObject): Summary {
@@ -51,9 +51,9 @@ export function summarizeArgoApplication(application: KubeObject): Summary {
       field => textAt(resource, field),
     )
     return [
-      [text(kind)],
-      [isLocal ? link({ group, kind }, namespace, name) : code(name)],
-      [text(namespace)],
+      [textPart(kind)],
+      [isLocal ? linkPart({ group, kind }, namespace, name) : codePart(name)],
+      [textPart(namespace)],
       toStatusChip(textAt(resource, 'status')),
       toStatusChip(textAt(resource, 'health', 'status')),
     ]
@@ -63,34 +63,34 @@ export function summarizeArgoApplication(application: KubeObject): Summary {
       ...toField(
         'Health',
         ...toStatusChip(textAt(status, 'health', 'status')),
-        scalar(at(status, 'health', 'message')),
+        scalarPart(at(status, 'health', 'message')),
       ),
       ...toField(
         'Sync',
         ...toStatusChip(textAt(status, 'sync', 'status')),
-        scalar(at(status, 'sync', 'revision')),
-        ...listAt(status, 'sync', 'revisions').map(scalar),
+        scalarPart(at(status, 'sync', 'revision')),
+        ...listAt(status, 'sync', 'revisions').map(scalarPart),
       ),
       ...toField(
         'Last sync',
         ...toStatusChip(textAt(operation, 'phase')),
         time(at(operation, 'finishedAt')),
-        scalar(at(operation, 'message')),
+        scalarPart(at(operation, 'message')),
       ),
       ...sources.flatMap((source, index) =>
         toField(
           sources.length > 1 ? `Source ${index + 1}` : 'Source',
-          scalar(at(source, 'repoURL')),
+          scalarPart(at(source, 'repoURL')),
           ...toFieldChips(source, 'chart', 'path', 'targetRevision'),
         ),
       ),
       ...toField(
         'Destination',
-        scalar(at(spec, 'destination', 'server')),
+        scalarPart(at(spec, 'destination', 'server')),
         ...toFieldChips(at(spec, 'destination'), 'name', 'namespace'),
       ),
-      ...toField('Sync policy', text(isAutomated ? ['Automated', ...options].join(', ') : 'Manual')),
-      ...toField('Project', scalar(at(spec, 'project'))),
+      ...toField('Sync policy', textPart(isAutomated ? ['Automated', ...options].join(', ') : 'Manual')),
+      ...toField('Project', scalarPart(at(spec, 'project'))),
     ],
     tables: [
       { title: 'Resources', columns: ['Kind', 'Name', 'Namespace', 'Sync', 'Health'], rows: resources },
@@ -98,7 +98,7 @@ export function summarizeArgoApplication(application: KubeObject): Summary {
   }
 }
 
-const referenceLink = ({ kind, namespace, name }: Reference): FieldPart => link(kind, namespace, name)
+const referenceLink = ({ kind, namespace, name }: Reference): FieldPart => linkPart(kind, namespace, name)
 
 /** A Kustomization or a HelmRelease. */
 export function summarizeFluxObject(object: KubeObject): Summary {
@@ -114,33 +114,36 @@ export function summarizeFluxObject(object: KubeObject): Summary {
   const storageNamespace = textAt(status, 'storageNamespace') || textAt(release, 'namespace')
   const dependencyKind = { group: object.apiVersion.split('/')[0] ?? '', kind: object.kind }
   const dependencies = listAt(spec, 'dependsOn').map(dependency =>
-    link(
+    linkPart(
       dependencyKind,
       textAt(dependency, 'namespace') || (object.metadata.namespace ?? ''),
       textAt(dependency, 'name'),
     ),
   )
   const rows = inventory.map(entry => [
-    [text(entry.kind.kind)],
+    [textPart(entry.kind.kind)],
     [referenceLink(entry)],
-    [text(entry.namespace)],
+    [textPart(entry.namespace)],
   ])
   return {
     fields: toFields({
-      Source: sources.flatMap(source => [text(source.kind.kind), referenceLink(source)]),
-      Path: scalar(at(spec, 'path')),
-      Chart: [scalar(at(spec, 'chart', 'spec', 'chart')), scalar(at(spec, 'chart', 'spec', 'version'))],
-      'Applied revision': scalar(appliedRevision),
-      'Attempted revision': attemptedRevision === appliedRevision ? null : scalar(attemptedRevision),
+      Source: sources.flatMap(source => [textPart(source.kind.kind), referenceLink(source)]),
+      Path: scalarPart(at(spec, 'path')),
+      Chart: [
+        scalarPart(at(spec, 'chart', 'spec', 'chart')),
+        scalarPart(at(spec, 'chart', 'spec', 'version')),
+      ],
+      'Applied revision': scalarPart(appliedRevision),
+      'Attempted revision': attemptedRevision === appliedRevision ? null : scalarPart(attemptedRevision),
       'Helm release':
         releaseName === ''
           ? null
           : viewLink(releaseName, context => addressOf.helm(context, storageNamespace, releaseName)),
-      'Target namespace': scalar(at(spec, 'targetNamespace')),
-      'Target cluster': isRemote ? text('Another cluster, set by spec.kubeConfig') : null,
+      'Target namespace': scalarPart(at(spec, 'targetNamespace')),
+      'Target cluster': isRemote ? textPart('Another cluster, set by spec.kubeConfig') : null,
       'Depends on': dependencies,
-      Interval: scalar(at(spec, 'interval')),
-      Prune: scalar(at(spec, 'prune')),
+      Interval: scalarPart(at(spec, 'interval')),
+      Prune: scalarPart(at(spec, 'prune')),
     }),
     tables: [{ title: 'Inventory', columns: ['Kind', 'Name', 'Namespace'], rows }],
   }
@@ -150,11 +153,11 @@ export function summarizeFluxObject(object: KubeObject): Summary {
 export function summarizeFluxSource({ spec, status }: KubeObject): Summary {
   return {
     fields: toFields({
-      URL: [scalar(at(spec, 'url') ?? at(spec, 'endpoint')), scalar(at(spec, 'bucketName'))],
-      Reference: isSet(spec, 'ref') ? code(formatInline(at(spec, 'ref'))) : null,
-      Revision: scalar(at(status, 'artifact', 'revision')),
+      URL: [scalarPart(at(spec, 'url') ?? at(spec, 'endpoint')), scalarPart(at(spec, 'bucketName'))],
+      Reference: isSet(spec, 'ref') ? codePart(formatInline(at(spec, 'ref'))) : null,
+      Revision: scalarPart(at(status, 'artifact', 'revision')),
       'Last update': time(at(status, 'artifact', 'lastUpdateTime')),
-      Interval: scalar(at(spec, 'interval')),
+      Interval: scalarPart(at(spec, 'interval')),
     }),
     tables: [],
   }
@@ -169,6 +172,9 @@ export function summarizeSecretOrConfigMap(object: KubeObject): Summary {
   const release = viewLink(`Helm release ${name}`, context => addressOf.helm(context, namespace, name))
   return {
     ...generic,
-    fields: [...toField('Stores', release, text(`revision ${textAt(labels, 'version')}`)), ...generic.fields],
+    fields: [
+      ...toField('Stores', release, textPart(`revision ${textAt(labels, 'version')}`)),
+      ...generic.fields,
+    ],
   }
 }

@@ -7,8 +7,8 @@ import { collectValidationRules, formatSchemaType, getSchemaFields } from './def
 import { summarizeObject } from './summaries.ts'
 import type { FieldPart } from './summaryFields.ts'
 
-function createObject(type: string, fields: object): KubeObject {
-  const [group, kind = ''] = type.split('/')
+function createObject(groupKind: string, fields: object): KubeObject {
+  const [group, kind = ''] = groupKind.split('/')
   return {
     apiVersion: group ? `${group}/v1` : 'v1',
     kind,
@@ -23,11 +23,11 @@ function formatPart(part: FieldPart): string {
 }
 
 /** One line for each field and each table row. */
-function summaryLines(type: string, fields: object): readonly string[] {
-  const { fields: fieldLines, tables } = summarizeObject(createObject(type, fields))
+function summaryLines(groupKind: string, fields: object): readonly string[] {
+  const { fields: fieldLines, tables } = summarizeObject(createObject(groupKind, fields))
   const formatCell = (parts: readonly FieldPart[]): string => parts.map(formatPart).join(' ')
   return [
-    ...fieldLines.map(({ term, parts }) => `${term}: ${formatCell(parts)}`),
+    ...fieldLines.map(({ label, parts }) => `${label}: ${formatCell(parts)}`),
     ...tables.flatMap(({ title, rows }) =>
       rows.map(row => `${title}: ${row.map(formatCell).filter(Boolean).join(' | ')}`),
     ),
@@ -71,7 +71,7 @@ describe('NetworkPolicy', () => {
 })
 
 it('shows the matches, backends and failing condition of a route', () => {
-  const type = 'gateway.networking.k8s.io/HTTPRoute'
+  const groupKind = 'gateway.networking.k8s.io/HTTPRoute'
   const parentRef = { name: 'public', namespace: 'gateways' }
   const matches = [{ method: 'GET', path: { value: '/cart' }, headers: [{ name: 'beta', value: '1' }] }]
   const conditions = [
@@ -82,11 +82,11 @@ it('shows the matches, backends and failing condition of a route', () => {
     spec: { parentRefs: [parentRef], rules: [{ matches, backendRefs: [{ name: 'cart', port: 80 }] }] },
     status: { parents: [{ parentRef, conditions }] },
   }
-  expect(summaryLines(type, route)).toEqual([
+  expect(summaryLines(groupKind, route)).toEqual([
     'Attached to: <Gateway gateways/public> namespace gateways',
     'Rules: GET, PathPrefix /cart, header beta=1 | <Service shop/cart> port 80',
   ])
-  expect(getConditions(createObject(type, route))[0]).toMatchObject({
+  expect(getConditions(createObject(groupKind, route))[0]).toMatchObject({
     part: 'parents: public',
     type: 'ResolvedRefs',
     tone: 'bad',
@@ -165,7 +165,7 @@ it.each([
   'apiregistration.k8s.io/APIService',
   'wgpolicyk8s.io/PolicyReport',
   'example.com/Thing',
-])('summarizes a malformed %s', type => {
+])('summarizes a malformed %s', groupKind => {
   const fieldNames = [
     'rules',
     'matches',
@@ -187,12 +187,12 @@ it.each([
     'conditions',
     'method',
   ]
-  const nest = (inner: unknown) => Object.fromEntries(fieldNames.map(name => [name, inner]))
+  const setAllFields = (inner: unknown) => Object.fromEntries(fieldNames.map(name => [name, inner]))
   for (const invalid of [null, 3, 'x', [null, 3, []], { toString: 1 }]) {
-    for (const value of [invalid, nest(invalid), nest([nest(invalid)])]) {
+    for (const value of [invalid, setAllFields(invalid), setAllFields([setAllFields(invalid)])]) {
       const fields = { spec: value, status: value, results: value }
-      expect(summaryLines(type, fields).join()).not.toContain('[object')
-      expect(getConditions(createObject(type, fields))).toEqual([])
+      expect(summaryLines(groupKind, fields).join()).not.toContain('[object')
+      expect(getConditions(createObject(groupKind, fields))).toEqual([])
     }
   }
 })

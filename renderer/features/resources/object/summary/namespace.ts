@@ -6,36 +6,39 @@ import {
   fieldsOf,
   type KubeObject,
   listAt,
-  quantityNumber,
+  quantityToNumber,
   stringsOf,
   textAt,
 } from '#shared/kube/index.ts'
 import { formatInline } from './generic.ts'
 import {
-  chip,
-  code,
+  chipPart,
+  codePart,
   type FieldPart,
   type Summary,
-  scalar,
+  scalarPart,
   scalarText,
-  text,
+  textPart,
   toFields,
   viewLink,
 } from './summaryFields.ts'
 
 export function summarizeNamespace(namespace: KubeObject): Summary {
   const { name, labels, deletionTimestamp } = namespace.metadata
-  const levels = ['enforce', 'warn', 'audit'].flatMap(mode => {
+  const podSecurityChips = ['enforce', 'warn', 'audit'].flatMap(mode => {
     const level = textAt(labels, `pod-security.kubernetes.io/${mode}`)
     const version = textAt(labels, `pod-security.kubernetes.io/${mode}-version`)
-    return level === '' ? [] : [chip(`${mode}: ${level} ${version}`.trim())]
+    return level === '' ? [] : [chipPart(`${mode}: ${level} ${version}`.trim())]
   })
   const finalizers = deletionTimestamp === undefined ? [] : stringsOf(at(namespace, 'spec', 'finalizers'))
   return {
     fields: toFields({
-      Phase: scalar(at(namespace, 'status', 'phase')),
-      'Pod Security': levels.length > 0 ? levels : [text("No labels. The cluster's default applies.")],
-      Finalizers: finalizers.map(code),
+      Phase: scalarPart(at(namespace, 'status', 'phase')),
+      'Pod Security':
+        podSecurityChips.length > 0
+          ? podSecurityChips
+          : [textPart("No labels. The cluster's default applies.")],
+      Finalizers: finalizers.map(codePart),
       Map: viewLink('Show in map', context => addressOf.map(context, name)),
     }),
     tables: [],
@@ -45,13 +48,18 @@ export function summarizeNamespace(namespace: KubeObject): Summary {
 export function summarizeQuota({ spec, status }: KubeObject): Summary {
   const rows = Object.entries(fieldsOf(at(spec, 'hard'))).map(([resource, value]) => {
     const [used, hard] = [scalarText(at(status, 'used', resource)), scalarText(value)]
-    return [[code(resource)], [text(used || 'Unknown')], [text(hard)], formatPercentUsed(used, hard)]
+    return [
+      [codePart(resource)],
+      [textPart(used || 'Unknown')],
+      [textPart(hard)],
+      formatPercentUsed(used, hard),
+    ]
   })
   return {
     fields: toFields({
-      Scopes: stringsOf(at(spec, 'scopes')).map(code),
+      Scopes: stringsOf(at(spec, 'scopes')).map(codePart),
       'Scope selector': listAt(spec, 'scopeSelector', 'matchExpressions').map(expression =>
-        code(formatInline(expression)),
+        codePart(formatInline(expression)),
       ),
     }),
     tables: [{ title: 'Usage against quota', columns: ['Resource', 'Used', 'Hard', 'Percent used'], rows }],
@@ -59,21 +67,21 @@ export function summarizeQuota({ spec, status }: KubeObject): Summary {
 }
 
 function formatPercentUsed(usedText: string, hardText: string): readonly FieldPart[] {
-  const [used, hard] = [quantityNumber(usedText), quantityNumber(hardText)]
+  const [used, hard] = [quantityToNumber(usedText), quantityToNumber(hardText)]
   if (used === null || hard === null || hard === 0) return []
   const percent = `${Math.round((100 * used) / hard)}%`
-  return [used >= 0.9 * hard ? chip(percent, 'warning') : text(percent)]
+  return [used >= 0.9 * hard ? chipPart(percent, 'warning') : textPart(percent)]
 }
 
 export function summarizeLimitRange(range: KubeObject): Summary {
   const fields = ['min', 'max', 'defaultRequest', 'default', 'maxLimitRequestRatio']
   const rows = listAt(range, 'spec', 'limits').flatMap(limit =>
     [...new Set(fields.flatMap(field => Object.keys(fieldsOf(at(limit, field)))))].map(resource => [
-      [text(textAt(limit, 'type'))],
-      [code(resource)],
+      [textPart(textAt(limit, 'type'))],
+      [codePart(resource)],
       ...fields.map(field => {
         const value = scalarText(at(limit, field, resource))
-        return value === '' ? [] : [text(value)]
+        return value === '' ? [] : [textPart(value)]
       }),
     ]),
   )

@@ -9,7 +9,7 @@ import {
   stringsOf,
   textAt,
 } from '#shared/kube/index.ts'
-import { type Summary, type SummaryTable, scalarText, text, toField } from './summaryFields.ts'
+import { type Summary, type SummaryTable, scalarText, textPart, toField } from './summaryFields.ts'
 
 type Direction = 'Ingress' | 'Egress'
 
@@ -31,8 +31,8 @@ export function summarizeNetworkPolicy(policy: KubeObject): Summary {
   const directions = ['Ingress', 'Egress'] as const
   return {
     fields: [
-      ...toField('Applies to', text(`${describePods(at(policy, 'spec'))} in this namespace`)),
-      ...directions.flatMap(direction => toField(direction, text(describeEffect(direction)))),
+      ...toField('Applies to', textPart(`${describePods(at(policy, 'spec'))} in this namespace`)),
+      ...directions.flatMap(direction => toField(direction, textPart(describeEffect(direction)))),
     ],
     tables: directions.filter(isRestricted).map(direction => buildRuleTable(direction, rulesOf(direction))),
   }
@@ -44,7 +44,7 @@ function buildRuleTable(direction: Direction, rules: readonly unknown[]): Summar
   const rows = rules.flatMap(rule => {
     const peers = listAt(rule, field).map(describePeer)
     const ports = listAt(rule, 'ports').map(formatPort).join(', ') || 'All ports'
-    return (peers.length === 0 ? [anyPeer] : peers).map(peer => [[text(peer)], [text(ports)]])
+    return (peers.length === 0 ? [anyPeer] : peers).map(peer => [[textPart(peer)], [textPart(ports)]])
   })
   return { title: `Allowed ${direction.toLowerCase()}`, columns: [column, 'Ports'], rows }
 }

@@ -1,15 +1,15 @@
 /** Summaries of Ingresses and of the Gateway API. */
-import { type KindName, kinds } from '#shared/kinds/index.ts'
+import { type GroupKind, kinds } from '#shared/kinds/index.ts'
 import { at, isSet, type KubeObject, listAt, stringsOf, textAt } from '#shared/kube/index.ts'
 import { formatInline } from './generic.ts'
 import {
-  code,
+  codePart,
   type FieldPart,
-  link,
+  linkPart,
   optionalLink,
   type Summary,
   scalarText,
-  text,
+  textPart,
   toFields,
 } from './summaryFields.ts'
 
@@ -21,32 +21,35 @@ export function summarizeIngress(ingress: KubeObject): Summary {
     if (isSet(value, 'resource')) return describeReference(at(value, 'resource'), kinds.service, namespace)
     const port = scalarText(at(value, 'service', 'port', 'number') ?? at(value, 'service', 'port', 'name'))
     return isSet(value, 'service')
-      ? [link(kinds.service, namespace, textAt(value, 'service', 'name')), text(`port ${port}`)]
+      ? [linkPart(kinds.service, namespace, textAt(value, 'service', 'name')), textPart(`port ${port}`)]
       : []
   }
-  const rules = listAt(ingress, 'spec', 'rules').flatMap(rule =>
+  const ruleRows = listAt(ingress, 'spec', 'rules').flatMap(rule =>
     listAt(rule, 'http', 'paths').map(path => [
-      [code(textAt(rule, 'host') || '*')],
-      [code(textAt(path, 'path') || '/')],
-      [text(textAt(path, 'pathType'))],
+      [codePart(textAt(rule, 'host') || '*')],
+      [codePart(textAt(path, 'path') || '/')],
+      [textPart(textAt(path, 'pathType'))],
       describeBackend(at(path, 'backend')),
     ]),
   )
-  const tls = listAt(ingress, 'spec', 'tls').map(entry => [
-    stringsOf(at(entry, 'hosts')).map(code),
-    [optionalLink(kinds.secret, namespace, textAt(entry, 'secretName')) ?? text("The controller's default")],
+  const tlsRows = listAt(ingress, 'spec', 'tls').map(entry => [
+    stringsOf(at(entry, 'hosts')).map(codePart),
+    [
+      optionalLink(kinds.secret, namespace, textAt(entry, 'secretName')) ??
+        textPart("The controller's default"),
+    ],
   ])
   const addresses = listAt(ingress, 'status', 'loadBalancer', 'ingress')
   const ingressClass = { group: 'networking.k8s.io', kind: 'IngressClass' }
   return {
     fields: toFields({
       IngressClass: optionalLink(ingressClass, '', textAt(ingress, 'spec', 'ingressClassName')),
-      Addresses: addresses.map(entry => code(textAt(entry, 'ip') || textAt(entry, 'hostname'))),
+      Addresses: addresses.map(entry => codePart(textAt(entry, 'ip') || textAt(entry, 'hostname'))),
       'Default backend': describeBackend(at(ingress, 'spec', 'defaultBackend')),
     }),
     tables: [
-      { title: 'Rules', columns: ['Host', 'Path', 'Type', 'Backend'], rows: rules },
-      { title: 'TLS', columns: ['Hosts', 'Secret'], rows: tls },
+      { title: 'Rules', columns: ['Host', 'Path', 'Type', 'Backend'], rows: ruleRows },
+      { title: 'TLS', columns: ['Hosts', 'Secret'], rows: tlsRows },
     ],
   }
 }
@@ -54,7 +57,7 @@ export function summarizeIngress(ingress: KubeObject): Summary {
 /** A link with the details of a reference. The kind and the namespace appear only if they are not the default. */
 function describeReference(
   reference: unknown,
-  defaultKind: KindName,
+  defaultKind: GroupKind,
   defaultNamespace: string,
 ): readonly FieldPart[] {
   const kind = textAt(reference, 'kind') || defaultKind.kind
@@ -66,9 +69,9 @@ function describeReference(
     port: scalarText(at(reference, 'port')),
   }).filter(([, value]) => value !== '')
   return [
-    ...(kind === defaultKind.kind ? [] : [text(kind)]),
-    link({ group: group === 'core' ? '' : group, kind }, namespace, textAt(reference, 'name')),
-    ...details.map(([name, value]) => text(`${name} ${value}`)),
+    ...(kind === defaultKind.kind ? [] : [textPart(kind)]),
+    linkPart({ group: group === 'core' ? '' : group, kind }, namespace, textAt(reference, 'name')),
+    ...details.map(([name, value]) => textPart(`${name} ${value}`)),
   ]
 }
 
@@ -76,20 +79,22 @@ export function summarizeRoute(route: KubeObject): Summary {
   const namespace = route.metadata.namespace ?? ''
   const rows = listAt(route, 'spec', 'rules').flatMap(rule => {
     const matches = listAt(rule, 'matches').map(formatMatch).filter(Boolean)
-    const match = matches.length === 0 ? [text('All traffic')] : [code(matches.join(' or '))]
+    const match = matches.length === 0 ? [textPart('All traffic')] : [codePart(matches.join(' or '))]
     const backends = listAt(rule, 'backendRefs')
     return (backends.length === 0 ? [null] : backends).map(backend => [
       match,
-      backend === null ? [text('None')] : describeReference(backend, kinds.service, namespace),
-      backends.length > 1 ? [text(scalarText(at(backend, 'weight') ?? 1))] : [],
-      [...listAt(rule, 'filters'), ...listAt(backend, 'filters')].map(filter => code(textAt(filter, 'type'))),
+      backend === null ? [textPart('None')] : describeReference(backend, kinds.service, namespace),
+      backends.length > 1 ? [textPart(scalarText(at(backend, 'weight') ?? 1))] : [],
+      [...listAt(rule, 'filters'), ...listAt(backend, 'filters')].map(filter =>
+        codePart(textAt(filter, 'type')),
+      ),
     ])
   })
   const gatewayKind = { group: gatewayGroup, kind: 'Gateway' }
   const parents = listAt(route, 'spec', 'parentRefs')
   return {
     fields: toFields({
-      Hostnames: stringsOf(at(route, 'spec', 'hostnames')).map(code),
+      Hostnames: stringsOf(at(route, 'spec', 'hostnames')).map(codePart),
       'Attached to': parents.flatMap(parent => describeReference(parent, gatewayKind, namespace)),
     }),
     tables: [{ title: 'Rules', columns: ['Match', 'Backend', 'Weight', 'Filters'], rows }],
@@ -123,20 +128,20 @@ export function summarizeGateway(gateway: KubeObject): Summary {
     listAt(gateway, 'status', 'listeners').map(status => [textAt(status, 'name'), status]),
   )
   const rows = listAt(gateway, 'spec', 'listeners').map(listener => [
-    [code(textAt(listener, 'name'))],
-    [text(`${textAt(listener, 'protocol')} ${scalarText(at(listener, 'port'))}`)],
-    [code(textAt(listener, 'hostname') || '*')],
+    [codePart(textAt(listener, 'name'))],
+    [textPart(`${textAt(listener, 'protocol')} ${scalarText(at(listener, 'port'))}`)],
+    [codePart(textAt(listener, 'hostname') || '*')],
     listAt(listener, 'tls', 'certificateRefs').flatMap(secret =>
       describeReference(secret, kinds.secret, namespace),
     ),
-    [text(formatAllowedNamespaces(at(listener, 'allowedRoutes', 'namespaces')))],
-    [text(scalarText(at(statuses.get(textAt(listener, 'name')), 'attachedRoutes')))],
+    [textPart(formatAllowedNamespaces(at(listener, 'allowedRoutes', 'namespaces')))],
+    [textPart(scalarText(at(statuses.get(textAt(listener, 'name')), 'attachedRoutes')))],
   ])
   const gatewayClass = { group: gatewayGroup, kind: 'GatewayClass' }
   return {
     fields: toFields({
       GatewayClass: optionalLink(gatewayClass, '', textAt(gateway, 'spec', 'gatewayClassName')),
-      Addresses: listAt(gateway, 'status', 'addresses').map(address => code(textAt(address, 'value'))),
+      Addresses: listAt(gateway, 'status', 'addresses').map(address => codePart(textAt(address, 'value'))),
     }),
     tables: [
       {

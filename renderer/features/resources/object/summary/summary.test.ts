@@ -17,7 +17,7 @@ const createObject = (
   metadata: { name: 'x', namespace: 'shop' },
   ...fields,
 })
-const getTerms = (subject: KubeObject) => summarizeObject(subject).fields.map(field => field.term)
+const getFieldLabels = (object: KubeObject) => summarizeObject(object).fields.map(field => field.label)
 
 describe('bytes', () => {
   it.each([
@@ -93,7 +93,7 @@ describe('conditions', () => {
 describe('summaries', () => {
   it('flatten spec and status for unknown kinds', () => {
     expect(
-      getTerms(
+      getFieldLabels(
         createObject('example.com/v1', 'Thing', { spec: { a: 1, b: { c: 'x' } }, status: { phase: 'Ok' } }),
       ),
     ).toEqual(['a', 'b.c', 'status.phase'])
@@ -106,7 +106,7 @@ describe('summaries', () => {
 
   it('stay short for objects with thousands of fields', () => {
     const spec = Object.fromEntries(Array.from({ length: 5500 }, (_, index) => [`k${index}`, index]))
-    expect(getTerms(createObject('example.com/v1', 'Thing', { spec })).length).toBeLessThan(50)
+    expect(getFieldLabels(createObject('example.com/v1', 'Thing', { spec })).length).toBeLessThan(50)
   })
 
   it.each([
@@ -161,7 +161,7 @@ describe('container failures', () => {
 })
 
 it('omits the Suspended field of a CronJob, which already has a Suspended badge', () => {
-  expect(getTerms(createObject('batch/v1', 'CronJob', { spec: { suspend: true } }))).not.toContain(
+  expect(getFieldLabels(createObject('batch/v1', 'CronJob', { spec: { suspend: true } }))).not.toContain(
     'Suspended',
   )
 })

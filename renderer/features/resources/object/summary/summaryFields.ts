@@ -1,5 +1,5 @@
 import type { Tone } from '#shared/ipc/index.ts'
-import type { KindName } from '#shared/kinds/index.ts'
+import type { GroupKind } from '#shared/kinds/index.ts'
 import { type ContextId, timeAt } from '#shared/kube/index.ts'
 
 /** One piece of a field's value. A field is a labeled row in an object's summary, such as `Phase: Running`. */
@@ -9,12 +9,12 @@ export type FieldPart =
   | { readonly type: 'code'; readonly text: string }
   | { readonly type: 'chip'; readonly text: string; readonly tone: Tone | null }
   | { readonly type: 'time'; readonly timestamp: number }
-  | { readonly type: 'link'; readonly kind: KindName; readonly namespace: string; readonly name: string }
+  | { readonly type: 'link'; readonly kind: GroupKind; readonly namespace: string; readonly name: string }
   /** A link to another view. */
   | { readonly type: 'view'; readonly text: string; readonly getUrl: (context: ContextId) => string }
 
 export interface Field {
-  readonly term: string
+  readonly label: string
   readonly parts: readonly FieldPart[]
 }
 
@@ -30,22 +30,22 @@ export interface Summary {
   readonly tables: readonly SummaryTable[]
 }
 
-export const text = (value: string): FieldPart => ({ type: 'text', text: value })
-export const code = (value: string): FieldPart => ({ type: 'code', text: value })
-export const chip = (value: string, tone: Tone | null = null): FieldPart => ({
+export const textPart = (value: string): FieldPart => ({ type: 'text', text: value })
+export const codePart = (value: string): FieldPart => ({ type: 'code', text: value })
+export const chipPart = (value: string, tone: Tone | null = null): FieldPart => ({
   type: 'chip',
   text: value,
   tone,
 })
-export const link = (kind: KindName, namespace: string, name: string): FieldPart => ({
+export const linkPart = (kind: GroupKind, namespace: string, name: string): FieldPart => ({
   type: 'link',
   kind,
   namespace,
   name,
 })
 
-export const optionalLink = (kind: KindName, namespace: string, name: string): FieldPart | null =>
-  name === '' ? null : link(kind, namespace, name)
+export const optionalLink = (kind: GroupKind, namespace: string, name: string): FieldPart | null =>
+  name === '' ? null : linkPart(kind, namespace, name)
 export const viewLink = (value: string, getUrl: (context: ContextId) => string): FieldPart => ({
   type: 'view',
   text: value,
@@ -64,15 +64,15 @@ export function scalarText(value: unknown): string {
 }
 
 /** Returns a single field, or an empty array if all parts are null. */
-export function toField(term: string, ...parts: readonly (FieldPart | null)[]): readonly Field[] {
+export function toField(label: string, ...parts: readonly (FieldPart | null)[]): readonly Field[] {
   const nonNullParts = parts.filter(part => part !== null)
-  return nonNullParts.length === 0 ? [] : [{ term, parts: nonNullParts }]
+  return nonNullParts.length === 0 ? [] : [{ label, parts: nonNullParts }]
 }
 
 /** Converts a scalar to a part. Returns null for empty strings and non-scalar values. */
-export function scalar(value: unknown): FieldPart | null {
-  if (typeof value === 'string') return value === '' ? null : code(value)
-  if (['number', 'bigint', 'boolean'].includes(typeof value)) return text(String(value))
+export function scalarPart(value: unknown): FieldPart | null {
+  if (typeof value === 'string') return value === '' ? null : codePart(value)
+  if (['number', 'bigint', 'boolean'].includes(typeof value)) return textPart(String(value))
   return null
 }
 
@@ -83,7 +83,7 @@ export function formatFileMode(mode: number): string {
 
 /** Builds one field per label, omitting those with no parts. */
 export function toFields(
-  terms: Record<string, FieldPart | null | readonly (FieldPart | null)[]>,
+  partsByLabel: Record<string, FieldPart | null | readonly (FieldPart | null)[]>,
 ): readonly Field[] {
-  return Object.entries(terms).flatMap(([term, parts]) => toField(term, ...[parts].flat()))
+  return Object.entries(partsByLabel).flatMap(([label, parts]) => toField(label, ...[parts].flat()))
 }

@@ -1,7 +1,7 @@
 import { useTable } from '#renderer/components/table/index.ts'
 import type { Row } from '#shared/ipc/index.ts'
 import type { Resource } from '#shared/kube/index.ts'
-import { useSubject } from '../subject.ts'
+import { useCurrentObject } from '../subject.ts'
 
 export interface ObjectList {
   /** The first page of rows, sorted by name. */
@@ -13,7 +13,7 @@ export interface ObjectList {
 
 /** Lists the objects of one kind in a namespace. An empty `namespace` means all namespaces. */
 export function useObjectList(resource: Resource, namespace: string): ObjectList {
-  const { context } = useSubject()
+  const { context } = useCurrentObject()
   const { snapshot } = useTable({
     sources: [{ context, resource, namespaces: namespace === '' ? [] : [namespace] }],
     labelSelector: '',

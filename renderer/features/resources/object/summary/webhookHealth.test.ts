@@ -2,15 +2,15 @@ import { expect, test } from 'vitest'
 import type { WebhookEntry } from '#shared/admission/inventory/webhookInventory.ts'
 import { buildHealthTable, isWebhookConfiguration } from './webhookHealth.ts'
 
-const ref = (resource: string, name: string) => ({
+const configurationRef = (resource: string, name: string) => ({
   resource: { group: 'admissionregistration.k8s.io', version: 'v1', resource },
   namespace: '',
   name,
 })
-const entry = (resource: string, name: string, problems: readonly string[] = []) =>
+const webhookEntry = (resource: string, name: string, problems: readonly string[] = []) =>
   ({
     id: resource,
-    ref: ref(resource, name),
+    ref: configurationRef(resource, name),
     webhook: { name: `hook.${name}` },
     certificate: { tone: 'good', label: '20 y' },
     endpoint: { tone: 'warning', label: 'no Service' },
@@ -25,14 +25,16 @@ const entry = (resource: string, name: string, problems: readonly string[] = [])
 
 test("shows the health of only the configuration's own webhooks", () => {
   const entries = [
-    entry('validatingwebhookconfigurations', 'guard', ['Webhook blocks its own Pods']),
-    entry('mutatingwebhookconfigurations', 'guard'),
-    entry('validatingwebhookconfigurations', 'other'),
+    webhookEntry('validatingwebhookconfigurations', 'guard', ['Webhook blocks its own Pods']),
+    webhookEntry('mutatingwebhookconfigurations', 'guard'),
+    webhookEntry('validatingwebhookconfigurations', 'other'),
   ]
   const statuses = new Map([
     ['validatingwebhookconfigurations', { status: 'failing', reason: 'EOF' } as never],
   ])
-  expect(buildHealthTable(entries, ref('validatingwebhookconfigurations', 'guard'), statuses).rows).toEqual([
+  expect(
+    buildHealthTable(entries, configurationRef('validatingwebhookconfigurations', 'guard'), statuses).rows,
+  ).toEqual([
     [
       [{ type: 'code', text: 'hook.guard' }],
       [{ type: 'chip', text: 'Failing', tone: 'bad' }],
@@ -41,7 +43,8 @@ test("shows the health of only the configuration's own webhooks", () => {
     ],
   ])
   expect(
-    buildHealthTable(entries, ref('mutatingwebhookconfigurations', 'guard'), statuses).rows[0]?.[1],
+    buildHealthTable(entries, configurationRef('mutatingwebhookconfigurations', 'guard'), statuses)
+      .rows[0]?.[1],
   ).toEqual([{ type: 'chip', text: 'Checking…', tone: 'unknown' }])
 })
 

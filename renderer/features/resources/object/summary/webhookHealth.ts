@@ -3,7 +3,7 @@ import { toneOfFinding } from '#shared/admission/findings/types.ts'
 import type { WebhookEntry } from '#shared/admission/inventory/webhookInventory.ts'
 import { kindOf } from '#shared/kinds/index.ts'
 import type { KubeObject, ObjectRef } from '#shared/kube/index.ts'
-import { chip, code, type SummaryTable, text } from './summaryFields.ts'
+import { chipPart, codePart, type SummaryTable, textPart } from './summaryFields.ts'
 
 export function isWebhookConfiguration(object: KubeObject): boolean {
   const { group, kind } = kindOf(object)
@@ -23,10 +23,10 @@ export function buildHealthTable(
     title: 'Health',
     columns: ['Webhook', 'Status', 'Reason', 'Problems'],
     rows: entries.map(({ id, webhook, problems }) => [
-      [code(webhook.name)],
-      [chip(getStatusDisplay(statuses.get(id)).label, getStatusDisplay(statuses.get(id)).tone)],
-      [text(statuses.get(id)?.reason ?? '')],
-      problems.map(problem => chip(problem.title, toneOfFinding(problem))),
+      [codePart(webhook.name)],
+      [chipPart(getStatusDisplay(statuses.get(id)).label, getStatusDisplay(statuses.get(id)).tone)],
+      [textPart(statuses.get(id)?.reason ?? '')],
+      problems.map(problem => chipPart(problem.title, toneOfFinding(problem))),
     ]),
   }
 }

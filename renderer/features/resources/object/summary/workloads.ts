@@ -1,15 +1,15 @@
 import { podSpecOf } from '#shared/kinds/index.ts'
-import { at, isMapping, type KubeObject, listAt, numberAt, textAt, textsAt } from '#shared/kube/index.ts'
+import { at, isMapping, type KubeObject, listAt, numberAt, stringMapAt, textAt } from '#shared/kube/index.ts'
 import {
-  chip,
-  code,
+  chipPart,
+  codePart,
   type Field,
   type FieldPart,
-  link,
+  linkPart,
   type Summary,
   type SummaryTable,
-  scalar,
-  text,
+  scalarPart,
+  textPart,
   toField,
 } from './summaryFields.ts'
 
@@ -24,15 +24,15 @@ export function summarizePodDetails(pod: KubeObject): Summary {
   const nodeName = textAt(pod, 'spec', 'nodeName')
   return {
     fields: [
-      ...toField('Phase', scalar(at(pod, 'status', 'phase'))),
-      ...toField('Reason', scalar(at(pod, 'status', 'reason'))),
-      ...toField('Message', scalar(at(pod, 'status', 'message'))),
-      ...toField('Node', nodeName === '' ? null : link(nodeKind, '', nodeName)),
-      ...toField('Pod IP', scalar(at(pod, 'status', 'podIP'))),
+      ...toField('Phase', scalarPart(at(pod, 'status', 'phase'))),
+      ...toField('Reason', scalarPart(at(pod, 'status', 'reason'))),
+      ...toField('Message', scalarPart(at(pod, 'status', 'message'))),
+      ...toField('Node', nodeName === '' ? null : linkPart(nodeKind, '', nodeName)),
+      ...toField('Pod IP', scalarPart(at(pod, 'status', 'podIP'))),
       ...describeServiceAccount(pod, namespace),
-      ...toField('QoS class', scalar(at(pod, 'status', 'qosClass'))),
-      ...toField('Priority class', scalar(at(pod, 'spec', 'priorityClassName'))),
-      ...toField('Restart policy', scalar(at(pod, 'spec', 'restartPolicy'))),
+      ...toField('QoS class', scalarPart(at(pod, 'status', 'qosClass'))),
+      ...toField('Priority class', scalarPart(at(pod, 'spec', 'priorityClassName'))),
+      ...toField('Restart policy', scalarPart(at(pod, 'spec', 'restartPolicy'))),
     ],
     tables: [buildContainerTable(pod), ...buildVolumeTable(pod, namespace)],
   }
@@ -41,22 +41,22 @@ export function summarizePodDetails(pod: KubeObject): Summary {
 export function summarizeWorkload(object: KubeObject): Summary {
   const namespace = object.metadata.namespace ?? ''
   const desired = numberAt(object, 'spec', 'replicas') ?? numberAt(object, 'status', 'desiredNumberScheduled')
-  const describeCount = (term: string, ...names: readonly string[]): readonly Field[] => {
+  const describeCount = (label: string, ...names: readonly string[]): readonly Field[] => {
     const value = names.map(name => numberAt(object, 'status', name)).find(number => number !== null)
-    return value === undefined || value === null ? [] : toField(term, text(String(value)))
+    return value === undefined || value === null ? [] : toField(label, textPart(String(value)))
   }
   return {
     fields: [
-      ...toField('Desired', desired === null ? null : text(String(desired))),
+      ...toField('Desired', desired === null ? null : textPart(String(desired))),
       ...describeCount('Ready', 'readyReplicas', 'numberReady'),
       ...describeCount('Up to date', 'updatedReplicas', 'updatedNumberScheduled'),
       ...describeCount('Available', 'availableReplicas', 'numberAvailable'),
-      ...toField('Paused', at(object, 'spec', 'paused') === true ? chip('paused', 'warning') : null),
+      ...toField('Paused', at(object, 'spec', 'paused') === true ? chipPart('paused', 'warning') : null),
       ...toField(
         'Strategy',
-        scalar(at(object, 'spec', 'strategy', 'type') ?? at(object, 'spec', 'updateStrategy', 'type')),
+        scalarPart(at(object, 'spec', 'strategy', 'type') ?? at(object, 'spec', 'updateStrategy', 'type')),
       ),
-      ...toField('Selector', ...toLabelParts(textsAt(object, 'spec', 'selector', 'matchLabels'))),
+      ...toField('Selector', ...toLabelParts(stringMapAt(object, 'spec', 'selector', 'matchLabels'))),
       ...describeServiceAccount(object, namespace),
     ],
     tables: [buildContainerTable(object), ...buildVolumeTable(object, namespace)],
@@ -67,10 +67,10 @@ export function summarizeJob(job: KubeObject): Summary {
   const { fields, tables } = summarizeWorkload(job)
   const counts = ['active', 'succeeded', 'failed'].flatMap(name => {
     const count = numberAt(job, 'status', name)
-    return count === null ? [] : toField(name[0]?.toUpperCase() + name.slice(1), text(String(count)))
+    return count === null ? [] : toField(name[0]?.toUpperCase() + name.slice(1), textPart(String(count)))
   })
   return {
-    fields: [...toField('Completions', scalar(at(job, 'spec', 'completions'))), ...counts, ...fields],
+    fields: [...toField('Completions', scalarPart(at(job, 'spec', 'completions'))), ...counts, ...fields],
     tables,
   }
 }
@@ -81,11 +81,11 @@ export function summarizeCronJob(cronJob: KubeObject): Summary {
     fields: [
       ...toField(
         'Schedule',
-        scalar(at(cronJob, 'spec', 'schedule')),
-        scalar(at(cronJob, 'spec', 'timeZone')),
+        scalarPart(at(cronJob, 'spec', 'schedule')),
+        scalarPart(at(cronJob, 'spec', 'timeZone')),
       ),
       ...toField('Last schedule', Number.isNaN(timestamp) ? null : { type: 'time', timestamp }),
-      ...toField('Concurrency policy', scalar(at(cronJob, 'spec', 'concurrencyPolicy'))),
+      ...toField('Concurrency policy', scalarPart(at(cronJob, 'spec', 'concurrencyPolicy'))),
       ...describeServiceAccount(cronJob, cronJob.metadata.namespace ?? ''),
     ],
     tables: [buildContainerTable(cronJob)],
@@ -94,29 +94,31 @@ export function summarizeCronJob(cronJob: KubeObject): Summary {
 
 function describeServiceAccount(object: KubeObject, namespace: string): readonly Field[] {
   const name = textAt(podSpecOf(object), 'serviceAccountName')
-  return toField('Service account', name === '' ? null : link(serviceAccountKind, namespace, name))
+  return toField('Service account', name === '' ? null : linkPart(serviceAccountKind, namespace, name))
 }
 
 export function toLabelParts(labels: Readonly<Record<string, string>> | null): readonly FieldPart[] {
-  return Object.entries(labels ?? {}).map(([key, value]) => code(`${key}=${value}`))
+  return Object.entries(labels ?? {}).map(([key, value]) => codePart(`${key}=${value}`))
 }
 
 function buildContainerTable(object: KubeObject): SummaryTable {
   const spec = podSpecOf(object)
   const isPod = object.kind === 'Pod'
-  const rows = ['initContainers', 'containers', 'ephemeralContainers'].flatMap(list =>
-    listAt(spec, list).map(container => {
+  const rows = ['initContainers', 'containers', 'ephemeralContainers'].flatMap(fieldName =>
+    listAt(spec, fieldName).map(container => {
       const status = findContainerStatus(object, textAt(container, 'name'))
       return [
         [
-          code(textAt(container, 'name')),
-          ...(list === 'containers' ? [] : [chip(list === 'initContainers' ? 'init' : 'ephemeral')]),
+          codePart(textAt(container, 'name')),
+          ...(fieldName === 'containers'
+            ? []
+            : [chipPart(fieldName === 'initContainers' ? 'init' : 'ephemeral')]),
         ],
-        ...(isPod ? [[toStateChip(status)], [text(String(numberAt(status, 'restartCount') ?? 0))]] : []),
-        [code(textAt(container, 'image'))],
-        [text(formatPorts(container))],
-        [text(formatResources(container, 'requests'))],
-        [text(formatResources(container, 'limits'))],
+        ...(isPod ? [[toStateChip(status)], [textPart(String(numberAt(status, 'restartCount') ?? 0))]] : []),
+        [codePart(textAt(container, 'image'))],
+        [textPart(formatPorts(container))],
+        [textPart(formatResources(container, 'requests'))],
+        [textPart(formatResources(container, 'limits'))],
       ]
     }),
   )
@@ -130,21 +132,21 @@ function buildContainerTable(object: KubeObject): SummaryTable {
 
 function findContainerStatus(pod: KubeObject, name: string): unknown {
   return ['initContainerStatuses', 'containerStatuses', 'ephemeralContainerStatuses']
-    .flatMap(list => listAt(pod, 'status', list))
+    .flatMap(fieldName => listAt(pod, 'status', fieldName))
     .find(status => textAt(status, 'name') === name)
 }
 
 function toStateChip(status: unknown): FieldPart {
   const waitReason = textAt(status, 'state', 'waiting', 'reason')
-  if (waitReason !== '') return chip(waitReason, waitReason === 'ContainerCreating' ? 'warning' : 'bad')
+  if (waitReason !== '') return chipPart(waitReason, waitReason === 'ContainerCreating' ? 'warning' : 'bad')
   const exitCode = numberAt(status, 'state', 'terminated', 'exitCode')
   if (exitCode !== null)
-    return chip(
+    return chipPart(
       textAt(status, 'state', 'terminated', 'reason') || `exit ${exitCode}`,
       exitCode === 0 ? null : 'bad',
     )
-  if (at(status, 'state', 'running') === undefined) return chip('not started')
-  return at(status, 'ready') === true ? chip('running', 'good') : chip('not ready', 'warning')
+  if (at(status, 'state', 'running') === undefined) return chipPart('not started')
+  return at(status, 'ready') === true ? chipPart('running', 'good') : chipPart('not ready', 'warning')
 }
 
 function formatPorts(container: unknown): string {
@@ -167,7 +169,7 @@ function formatResources(container: unknown, requirement: string): string {
 function buildVolumeTable(object: KubeObject, namespace: string): readonly SummaryTable[] {
   const rows = listAt(podSpecOf(object), 'volumes').map(volume => {
     const type = isMapping(volume) ? (Object.keys(volume).find(key => key !== 'name') ?? '') : ''
-    return [[code(textAt(volume, 'name'))], [text(type)], describeVolumeSource(volume, namespace)]
+    return [[codePart(textAt(volume, 'name'))], [textPart(type)], describeVolumeSource(volume, namespace)]
   })
   return rows.length === 0 ? [] : [{ title: 'Volumes', columns: ['Name', 'Type', 'Source'], rows }]
 }
@@ -178,7 +180,9 @@ function describeVolumeSource(volume: unknown, namespace: string): readonly Fiel
     { kind: secretKind, name: textAt(volume, 'secret', 'secretName') },
     { kind: pvcKind, name: textAt(volume, 'persistentVolumeClaim', 'claimName') },
   ]
-  const links = sources.filter(({ name }) => name !== '').map(({ kind, name }) => link(kind, namespace, name))
-  const path = textAt(volume, 'hostPath', 'path') || textAt(volume, 'csi', 'driver')
-  return path === '' ? links : [code(path)]
+  const links = sources
+    .filter(({ name }) => name !== '')
+    .map(({ kind, name }) => linkPart(kind, namespace, name))
+  const pathOrDriver = textAt(volume, 'hostPath', 'path') || textAt(volume, 'csi', 'driver')
+  return pathOrDriver === '' ? links : [codePart(pathOrDriver)]
 }

@@ -1,8 +1,8 @@
 import { LinkedMessage } from '#renderer/components/problems/LinkedMessage.tsx'
 import { Age, Chip, type DataColumn, DataTable } from '#renderer/components/ui/index.ts'
-import { visibleText } from '#shared/kube/index.ts'
+import { escapeHidden } from '#shared/kube/index.ts'
 import styles from '../Object.module.css'
-import { useSubject } from '../subject.ts'
+import { useCurrentObject } from '../subject.ts'
 import { getEndTime, type TimelineEntry } from './entries.ts'
 
 const eventType = ({ tone }: TimelineEntry) =>
@@ -15,7 +15,7 @@ interface EntryTableProps {
 
 /** Lists timeline entries, newest first. */
 export function EntryTable({ entries, caption }: EntryTableProps) {
-  const { context, ref } = useSubject()
+  const { context, ref } = useCurrentObject()
   const columns: DataColumn<TimelineEntry>[] = [
     { title: 'Last seen', className: 'no-wrap', cell: entry => <Age since={getEndTime(entry)} /> },
     {
@@ -28,14 +28,14 @@ export function EntryTable({ entries, caption }: EntryTableProps) {
     {
       title: 'Reason',
       className: entry => (entry.type === 'event' ? 'no-wrap' : styles.short),
-      cell: entry => visibleText(entry.title),
+      cell: entry => escapeHidden(entry.title),
     },
     {
       title: 'Count',
       className: 'no-wrap',
       cell: entry => entry.type === 'event' && <OccurrenceCount entry={entry} />,
     },
-    { title: 'Source', className: styles.short, cell: entry => visibleText(entry.source) },
+    { title: 'Source', className: styles.short, cell: entry => escapeHidden(entry.source) },
     {
       title: 'Message',
       className: styles.message,

@@ -1,16 +1,16 @@
 import { useState } from 'react'
 import { formatTimestamp, Select, useNow } from '#renderer/components/ui/index.ts'
-import { visibleText } from '#shared/kube/index.ts'
+import { escapeHidden } from '#shared/kube/index.ts'
 import {
   type Axis,
   buildLanes,
   createAxis,
   getAxisPosition,
-  getDefaultSpan,
+  getDefaultRange,
   getTicks,
   type Lane,
-  type Span,
-  spans,
+  type TimeRange,
+  timeRanges,
 } from './axis.ts'
 import type { TimelineEntry } from './entries.ts'
 import styles from './Timeline.module.css'
@@ -19,9 +19,9 @@ const refreshIntervalMs = 5000
 
 /** Plots the object's rollouts, restarts and events on a time axis. */
 export function Timeline({ entries }: { readonly entries: readonly TimelineEntry[] }) {
-  const [selectedSpan, setSelectedSpan] = useState<Span | null>(null)
+  const [selectedSpan, setSelectedSpan] = useState<TimeRange | null>(null)
   const now = useNow(refreshIntervalMs)
-  const span = selectedSpan ?? getDefaultSpan(entries, now)
+  const span = selectedSpan ?? getDefaultRange(entries, now)
   const axis = createAxis(span, entries, now)
   const { lanes, hiddenCount } = buildLanes(entries, axis)
   return (
@@ -29,7 +29,7 @@ export function Timeline({ entries }: { readonly entries: readonly TimelineEntry
       <div className={styles.header}>
         <Select
           label="Time range"
-          options={[...spans, { id: 'all', label: 'all' }]}
+          options={[...timeRanges, { id: 'all', label: 'all' }]}
           value={span}
           onChange={setSelectedSpan}
         />
@@ -98,7 +98,7 @@ function Marker({ entry, axis }: { readonly entry: TimelineEntry; readonly axis:
   const end = getAxisPosition(axis, to ?? axis.end)
   const variant = tone ?? (entry.type === 'change' ? 'change' : 'plain')
   const lines = [title, count > 1 ? `${count} times` : '', formatTimestamp(to ?? from), detail]
-  const tooltip = visibleText(lines.filter(line => line !== '').join('\n'))
+  const tooltip = escapeHidden(lines.filter(line => line !== '').join('\n'))
   if (end - start < minBarWidth && to !== null)
     return (
       <span className={styles.point} data-tone={variant} style={{ left: `${end * 100}%` }} title={tooltip} />
@@ -123,8 +123,8 @@ const dayMs = 86_400_000
 const maxLabelPosition = 0.93
 
 function AxisLine({ axis }: { readonly axis: Axis }) {
-  const length = axis.end - axis.start
-  const format = length < 2 * dayMs ? timeFormat : length < 300 * dayMs ? dayFormat : monthFormat
+  const durationMs = axis.end - axis.start
+  const format = durationMs < 2 * dayMs ? timeFormat : durationMs < 300 * dayMs ? dayFormat : monthFormat
   return (
     <>
       <span />

@@ -3,26 +3,26 @@ import { getEndTime, type TimelineEntry } from './entries.ts'
 const minute = 60_000
 const hour = 60 * minute
 
-export const spans = [
-  { id: '15m', label: '15 minutes', length: 15 * minute },
-  { id: '1h', label: '1 hour', length: hour },
-  { id: '6h', label: '6 hours', length: 6 * hour },
-  { id: '24h', label: '24 hours', length: 24 * hour },
-  { id: '7d', label: '7 days', length: 7 * 24 * hour },
+export const timeRanges = [
+  { id: '15m', label: '15 minutes', durationMs: 15 * minute },
+  { id: '1h', label: '1 hour', durationMs: hour },
+  { id: '6h', label: '6 hours', durationMs: 6 * hour },
+  { id: '24h', label: '24 hours', durationMs: 24 * hour },
+  { id: '7d', label: '7 days', durationMs: 7 * 24 * hour },
 ] as const
-export type Span = (typeof spans)[number]['id'] | 'all'
+export type TimeRange = (typeof timeRanges)[number]['id'] | 'all'
 
 /** Clips entries that start just before a range, rather than switching to a much longer range. */
-const spanTolerance = 1.1
+const rangeTolerance = 1.1
 
 /** Returns the shortest range that shows all events, or the latest entry if there are no events. */
-export function getDefaultSpan(entries: readonly TimelineEntry[], now: number): Span {
+export function getDefaultRange(entries: readonly TimelineEntry[], now: number): TimeRange {
   const events = entries.filter(({ type }) => type === 'event')
   const [latest] = entries
   const oldest =
     events.length > 0 ? Math.min(...events.map(({ from }) => from)) : latest && getEndTime(latest)
   if (oldest === undefined) return '1h'
-  return spans.find(({ length }) => oldest >= now - length * spanTolerance)?.id ?? 'all'
+  return timeRanges.find(({ durationMs }) => oldest >= now - durationMs * rangeTolerance)?.id ?? 'all'
 }
 
 /** Times are in milliseconds since the epoch. */
@@ -31,9 +31,9 @@ export interface Axis {
   readonly end: number
 }
 
-export function createAxis(span: Span, entries: readonly TimelineEntry[], now: number): Axis {
-  const preset = spans.find(({ id }) => id === span)
-  if (preset !== undefined) return { start: now - preset.length, end: now }
+export function createAxis(range: TimeRange, entries: readonly TimelineEntry[], now: number): Axis {
+  const preset = timeRanges.find(({ id }) => id === range)
+  if (preset !== undefined) return { start: now - preset.durationMs, end: now }
   const oldest = Math.min(now - 15 * minute, ...entries.map(({ from }) => from))
   return { start: oldest - (now - oldest) * 0.02, end: now }
 }
@@ -43,17 +43,18 @@ export function getAxisPosition({ start, end }: Axis, timestamp: number): number
   return Math.min(1, Math.max(0, (timestamp - start) / (end - start)))
 }
 
-const steps = [1, 2, 5, 10, 15, 30, 60, 120, 240, 360, 720, 1440, 2880, 10_080, 43_200, 129_600, 525_600].map(
-  minutes => minutes * minute,
-)
+const tickIntervalsMs = [
+  1, 2, 5, 10, 15, 30, 60, 120, 240, 360, 720, 1440, 2880, 10_080, 43_200, 129_600, 525_600,
+].map(minutes => minutes * minute)
 const maxTicks = 7
 
 /** Returns tick timestamps, aligned to round local times. */
 export function getTicks({ start, end }: Axis): readonly number[] {
-  const step = steps.find(candidate => (end - start) / candidate <= maxTicks) ?? (end - start) / maxTicks
-  const zoneOffset = new Date(start).getTimezoneOffset() * minute
+  const stepMs =
+    tickIntervalsMs.find(candidate => (end - start) / candidate <= maxTicks) ?? (end - start) / maxTicks
+  const offsetMs = new Date(start).getTimezoneOffset() * minute
   const ticks: number[] = []
-  for (let tick = Math.ceil((start - zoneOffset) / step) * step + zoneOffset; tick <= end; tick += step)
+  for (let tick = Math.ceil((start - offsetMs) / stepMs) * stepMs + offsetMs; tick <= end; tick += stepMs)
     ticks.push(tick)
   return ticks
 }

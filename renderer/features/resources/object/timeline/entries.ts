@@ -105,7 +105,7 @@ function getConditionEntries(object: KubeObject): readonly TimelineEntry[] {
 /** Returns each container's current and previous run. The Pod status records no earlier runs. */
 function getContainerEntries(object: KubeObject): readonly TimelineEntry[] {
   return ['initContainerStatuses', 'containerStatuses', 'ephemeralContainerStatuses']
-    .flatMap(list => listAt(object, 'status', list))
+    .flatMap(field => listAt(object, 'status', field))
     .flatMap(status => {
       const name = textAt(status, 'name')
       const restarts = numberAt(status, 'restartCount') ?? 0
@@ -117,18 +117,20 @@ function getContainerEntries(object: KubeObject): readonly TimelineEntry[] {
     })
 }
 
-function getTerminatedEntries(name: string, run: unknown, key: string): readonly TimelineEntry[] {
-  const startedAt = Date.parse(textAt(run, 'startedAt'))
-  const finishedAt = Date.parse(textAt(run, 'finishedAt'))
+function getTerminatedEntries(name: string, terminated: unknown, key: string): readonly TimelineEntry[] {
+  const startedAt = Date.parse(textAt(terminated, 'startedAt'))
+  const finishedAt = Date.parse(textAt(terminated, 'finishedAt'))
   if (Number.isNaN(startedAt) || Number.isNaN(finishedAt)) return []
-  const code = numberAt(run, 'exitCode') ?? 0
+  const exitCode = numberAt(terminated, 'exitCode') ?? 0
   return [
     {
       ...createEntry('container', `${name} ${key} ${startedAt}`, name, startedAt),
       to: finishedAt,
-      tone: code === 0 ? null : 'bad',
-      title: `${name} exited with code ${code}`,
-      detail: [textAt(run, 'reason'), textAt(run, 'message')].filter(text => text !== '').join(': '),
+      tone: exitCode === 0 ? null : 'bad',
+      title: `${name} exited with code ${exitCode}`,
+      detail: [textAt(terminated, 'reason'), textAt(terminated, 'message')]
+        .filter(text => text !== '')
+        .join(': '),
     },
   ]
 }

@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest'
 import type { EventRecord, Revision } from '#shared/ipc/index.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
-import { buildLanes, createAxis, getAxisPosition, getDefaultSpan, getTicks } from './axis.ts'
+import { buildLanes, createAxis, getAxisPosition, getDefaultRange, getTicks } from './axis.ts'
 import { buildTimeline, type TimelineEntry } from './entries.ts'
 
 const now = Date.parse('2026-12-01T10:00:00Z')
 const minutesAgo = (minutes: number) => now - minutes * 60_000
-const timestampAgo = (minutes: number) => new Date(minutesAgo(minutes)).toISOString()
+const isoMinutesAgo = (minutes: number) => new Date(minutesAgo(minutes)).toISOString()
 
-const event = (overrides: Partial<EventRecord>): EventRecord => ({
+const createEvent = (overrides: Partial<EventRecord>): EventRecord => ({
   id: 'e',
   type: 'Normal',
   reason: 'Pulled',
@@ -20,7 +20,7 @@ const event = (overrides: Partial<EventRecord>): EventRecord => ({
   lastSeen: minutesAgo(5),
   ...overrides,
 })
-const revision = (overrides: Partial<Revision>): Revision => ({
+const createRevision = (overrides: Partial<Revision>): Revision => ({
   id: 'r',
   origin: 'observed',
   part: 'object',
@@ -34,19 +34,21 @@ const revision = (overrides: Partial<Revision>): Revision => ({
 const pod: KubeObject = {
   apiVersion: 'v1',
   kind: 'Pod',
-  metadata: { name: 'web', creationTimestamp: timestampAgo(60) },
+  metadata: { name: 'web', creationTimestamp: isoMinutesAgo(60) },
   status: {
-    conditions: [{ type: 'Ready', status: 'False', reason: 'NotReady', lastTransitionTime: timestampAgo(3) }],
+    conditions: [
+      { type: 'Ready', status: 'False', reason: 'NotReady', lastTransitionTime: isoMinutesAgo(3) },
+    ],
     containerStatuses: [
       {
         name: 'main',
         restartCount: 4,
         ready: false,
-        state: { running: { startedAt: timestampAgo(2) } },
+        state: { running: { startedAt: isoMinutesAgo(2) } },
         lastState: {
           terminated: {
-            startedAt: timestampAgo(9),
-            finishedAt: timestampAgo(4),
+            startedAt: isoMinutesAgo(9),
+            finishedAt: isoMinutesAgo(4),
             exitCode: 137,
             reason: 'OOMKilled',
           },
@@ -60,9 +62,9 @@ describe('buildTimeline', () => {
   const entries = buildTimeline(
     pod,
     [
-      revision({ id: '2', timestamp: minutesAgo(1) }),
-      revision({ id: '1', timestamp: minutesAgo(30) }),
-      revision({
+      createRevision({ id: '2', timestamp: minutesAgo(1) }),
+      createRevision({ id: '1', timestamp: minutesAgo(30) }),
+      createRevision({
         id: 'k',
         origin: 'stored',
         timestamp: minutesAgo(50),
@@ -70,7 +72,7 @@ describe('buildTimeline', () => {
       }),
     ],
     [
-      event({
+      createEvent({
         id: 'x',
         type: 'Warning',
         reason: 'BackOff',
@@ -138,10 +140,10 @@ describe('axis', () => {
   })
 
   test('picks the default span from the age of the events', () => {
-    expect(getDefaultSpan([], now)).toBe('1h')
-    expect(getDefaultSpan([entryAt(2), entryAt(12)], now)).toBe('15m')
-    expect(getDefaultSpan([entryAt(2), entryAt(61)], now)).toBe('1h')
-    expect(getDefaultSpan([entryAt(2), entryAt(60 * 24 * 30)], now)).toBe('all')
+    expect(getDefaultRange([], now)).toBe('1h')
+    expect(getDefaultRange([entryAt(2), entryAt(12)], now)).toBe('15m')
+    expect(getDefaultRange([entryAt(2), entryAt(61)], now)).toBe('1h')
+    expect(getDefaultRange([entryAt(2), entryAt(60 * 24 * 30)], now)).toBe('all')
   })
 
   test('fits every entry with at most 8 ticks when the span is "all"', () => {

@@ -2,11 +2,11 @@ import type { ReactNode } from 'react'
 import { EmptyState } from '#renderer/components/ui/index.ts'
 import { MapPane } from '../../map/MapPane.tsx'
 import { defaultMapOptions } from '../../map/options.ts'
-import { useSubject } from '../subject.ts'
+import { useCurrentObject } from '../subject.ts'
 
 /** The object with its owners, the objects that it owns, and the objects that it uses or is used by. */
 export function MapTab(): ReactNode {
-  const { context, ref } = useSubject()
+  const { context, ref } = useCurrentObject()
   const isNamespace = ref.resource.group === '' && ref.resource.resource === 'namespaces'
   return (
     <MapPane

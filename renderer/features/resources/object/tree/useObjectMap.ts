@@ -2,14 +2,14 @@ import { createContext, use } from 'react'
 import { type StreamState, useStream } from '#renderer/platform/live/index.ts'
 import type { ResourceMap } from '#shared/ipc/index.ts'
 import { defaultMapOptions } from '../../map/options.ts'
-import { useSubject } from '../subject.ts'
+import { useCurrentObject } from '../subject.ts'
 
 /** Shares one stream among all sections of the Summary tab. */
 export const ObjectMapContext = createContext<StreamState<ResourceMap>>({ value: null, error: null })
 
 /** Opens the stream for `ObjectMapContext`. */
 export function useObjectMapStream(): StreamState<ResourceMap> {
-  const { context, ref } = useSubject()
+  const { context, ref } = useCurrentObject()
   return useStream('graph.map', {
     context,
     scope: { type: 'object', ref, commonKindsOnly: true },

@@ -3,45 +3,45 @@ import { Age, Button, copyText, useEventListener, useLatest } from '#renderer/co
 import { chordOf } from '#renderer/platform/keys/keymap.ts'
 import { useIsViewActive, useSchema, useSettings } from '#renderer/platform/live/index.ts'
 import { defaultSettings, type EditorSettings } from '#shared/ipc/index.ts'
-import { visibleText } from '#shared/kube/index.ts'
+import { escapeHidden } from '#shared/kube/index.ts'
 import styles from '../Object.module.css'
-import { useSubject } from '../subject.ts'
+import { useCurrentObject } from '../subject.ts'
 import { createYamlDocument, hasApplyMetadata } from './document.ts'
-import { type FieldNote, FieldNotes } from './fieldNotes.ts'
+import { type FieldDoc, FieldDocs } from './fieldNotes.ts'
 import yamlStyles from './Yaml.module.css'
 import { type ViewerOptions, YamlViewer } from './YamlViewer.ts'
 
 /** The object as YAML: folding, search, and the documentation of each field. */
 export function YamlTab() {
-  const { object, ref } = useSubject()
+  const { object, ref } = useCurrentObject()
   const settings = useSettings()?.editor ?? defaultSettings.editor
   const [showManagedFields, setShowManagedFields] = useState(settings.showsManagedFields)
-  const [showBlame, setShowBlame] = useState(false)
+  const [showManagers, setShowManagers] = useState(false)
   const [line, setLine] = useState(1)
   const yaml = useMemo(() => createYamlDocument(object, showManagedFields), [object, showManagedFields])
-  const notes = useNotes()
-  const noteAt = (lineNumber: number) => notes.at(yaml.pathAt(lineNumber))
-  const blameAt = (lineNumber: number) => {
-    const names = new Set(notes.owners(yaml.pathAt(lineNumber)).map(owner => owner.manager))
+  const fieldDocs = useFieldDocs()
+  const fieldDocAt = (lineNumber: number) => fieldDocs.at(yaml.pathAt(lineNumber))
+  const managersAt = (lineNumber: number) => {
+    const names = new Set(fieldDocs.owners(yaml.pathAt(lineNumber)).map(owner => owner.manager))
     return [...names].join(', ')
   }
   const { containerRef, viewer } = useViewer(
     yaml.text,
-    { label: `YAML of ${visibleText(ref.name)}`, noteAt, blameAt, onLineChange: setLine },
+    { label: `YAML of ${escapeHidden(ref.name)}`, fieldDocAt, managersAt, onLineChange: setLine },
     settings,
   )
-  useShortcut('Mod F', () => viewer.current?.find())
-  const toggleBlame = () => {
-    viewer.current?.setBlame(!showBlame)
-    setShowBlame(!showBlame)
+  useShortcut('Mod F', () => viewer.current?.openSearch())
+  const toggleManagers = () => {
+    viewer.current?.showManagers(!showManagers)
+    setShowManagers(!showManagers)
   }
   return (
     <div className="pane">
       <div className={styles.toolbar}>
-        <Button onPress={() => viewer.current?.find()} keys="Mod F">
+        <Button onPress={() => viewer.current?.openSearch()} keys="Mod F">
           Find
         </Button>
-        <Button isPressed={showBlame} onPress={toggleBlame}>
+        <Button isPressed={showManagers} onPress={toggleManagers}>
           Field managers
         </Button>
         {hasApplyMetadata(object) && (
@@ -54,15 +54,15 @@ export function YamlTab() {
         <Button onPress={() => void copyText(yaml.text, 'the YAML')}>Copy</Button>
       </div>
       <div ref={containerRef} className="editor-area" />
-      <Note note={noteAt(line)} />
+      <FieldDocPanel doc={fieldDocAt(line)} />
     </div>
   )
 }
 
-function useNotes(): FieldNotes {
-  const { context, object } = useSubject()
+function useFieldDocs(): FieldDocs {
+  const { context, object } = useCurrentObject()
   const schema = useSchema(context, object)
-  return useMemo(() => new FieldNotes(schema, object), [schema, object])
+  return useMemo(() => new FieldDocs(schema, object), [schema, object])
 }
 
 /** Handles a shortcut anywhere in the active view, ahead of the object page's shortcuts. */
@@ -80,15 +80,15 @@ function useShortcut(chord: string, handler: () => void): void {
 function useViewer(text: string, options: ViewerOptions, settings: EditorSettings) {
   const containerRef = useRef<HTMLDivElement>(null)
   const viewer = useRef<YamlViewer | null>(null)
-  const latest = useLatest(options)
+  const latestOptions = useLatest(options)
   const initialText = useLatest(text)
   useEffect(() => {
     if (containerRef.current === null) return
     const instance = new YamlViewer(containerRef.current, initialText.current, {
-      label: latest.current.label,
-      noteAt: lineNumber => latest.current.noteAt(lineNumber),
-      blameAt: lineNumber => latest.current.blameAt(lineNumber),
-      onLineChange: lineNumber => latest.current.onLineChange(lineNumber),
+      label: latestOptions.current.label,
+      fieldDocAt: lineNumber => latestOptions.current.fieldDocAt(lineNumber),
+      managersAt: lineNumber => latestOptions.current.managersAt(lineNumber),
+      onLineChange: lineNumber => latestOptions.current.onLineChange(lineNumber),
     })
     viewer.current = instance
     return () => {
@@ -102,15 +102,15 @@ function useViewer(text: string, options: ViewerOptions, settings: EditorSetting
 }
 
 /** Shows the type, field managers and description of the field under the cursor. */
-function Note({ note }: { readonly note: FieldNote | null }) {
-  if (note === null) return null
+function FieldDocPanel({ doc }: { readonly doc: FieldDoc | null }) {
+  if (doc === null) return null
   return (
     <section className={yamlStyles.note} aria-label="Field under the cursor">
       <p className="small-line wrap gap-3">
-        <span className={styles.mono}>{note.path}</span>
-        {note.type !== '' && <span className="hint-text">{note.type}</span>}
+        <span className={styles.mono}>{doc.path}</span>
+        {doc.type !== '' && <span className="hint-text">{doc.type}</span>}
         <span className="spacer" />
-        {note.owners.map(owner => (
+        {doc.owners.map(owner => (
           <span key={`${owner.manager} ${owner.subresource} ${owner.operation}`} className="hint-text">
             set by <strong>{owner.manager}</strong>
             {owner.subresource !== '' && ` (${owner.subresource})`}
@@ -123,7 +123,7 @@ function Note({ note }: { readonly note: FieldNote | null }) {
           </span>
         ))}
       </p>
-      {note.description !== '' && <p className={yamlStyles.description}>{note.description}</p>}
+      {doc.description !== '' && <p className={yamlStyles.description}>{doc.description}</p>}
     </section>
   )
 }

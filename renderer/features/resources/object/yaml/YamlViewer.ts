@@ -17,36 +17,36 @@ import {
   WidgetType,
 } from '@codemirror/view'
 import { baseYamlExtensions, TextEditor, viewportDecorations } from '#renderer/components/yaml/index.ts'
-import { visibleText } from '#shared/kube/index.ts'
-import type { FieldNote } from './fieldNotes.ts'
+import { escapeHidden } from '#shared/kube/index.ts'
+import type { FieldDoc } from './fieldNotes.ts'
 
 export interface ViewerOptions {
   readonly label: string
   /** Describes the field on a 1-based line. */
-  readonly noteAt: (line: number) => FieldNote | null
+  readonly fieldDocAt: (line: number) => FieldDoc | null
   /** Returns the gutter text for a line: the managers of its field. */
-  readonly blameAt: (line: number) => string
+  readonly managersAt: (line: number) => string
   readonly onLineChange: (line: number) => void
 }
 
-const blameCompartment = new Compartment()
+const managersCompartment = new Compartment()
 
 /** A read-only YAML editor with folding, search and field documentation. */
 export class YamlViewer extends TextEditor {
   readonly #options: ViewerOptions
 
   constructor(parent: HTMLElement, text: string, options: ViewerOptions) {
-    super(parent, text, [blameCompartment.of([]), createExtensions(options)])
+    super(parent, text, [managersCompartment.of([]), createExtensions(options)])
     this.#options = options
   }
 
-  setBlame(isShown: boolean): void {
+  showManagers(isShown: boolean): void {
     this.view.dispatch({
-      effects: blameCompartment.reconfigure(isShown ? createBlameGutter(this.#options) : []),
+      effects: managersCompartment.reconfigure(isShown ? createManagersGutter(this.#options) : []),
     })
   }
 
-  find(): void {
+  openSearch(): void {
     this.view.focus()
     openSearchPanel(this.view)
   }
@@ -65,8 +65,8 @@ function createExtensions(options: ViewerOptions): Extension {
     drawSelection(),
     highlightSelectionMatches(),
     search({ top: true }),
-    fileModes,
-    hoverTooltip((view, position) => createNoteTooltip(view, position, options), { hoverTime: 350 }),
+    octalModeHints,
+    hoverTooltip((view, position) => createDocsTooltip(view, position, options), { hoverTime: 350 }),
     EditorView.updateListener.of(update => {
       if (update.selectionSet || update.docChanged) options.onLineChange(getCursorLine(update.view))
     }),
@@ -79,10 +79,10 @@ function getCursorLine(view: EditorView): number {
   return view.state.doc.lineAt(view.state.selection.main.head).number
 }
 
-function createNoteTooltip(view: EditorView, position: number, { noteAt }: ViewerOptions) {
+function createDocsTooltip(view: EditorView, position: number, { fieldDocAt }: ViewerOptions) {
   const line = view.state.doc.lineAt(position)
-  const note = noteAt(line.number)
-  if (note === null || note.description === '') return null
+  const fieldDoc = fieldDocAt(line.number)
+  if (fieldDoc === null || fieldDoc.description === '') return null
   return {
     pos: line.from + (line.text.length - line.text.trimStart().length),
     above: true,
@@ -91,16 +91,18 @@ function createNoteTooltip(view: EditorView, position: number, { noteAt }: Viewe
       dom.className = 'note'
       const header = document.createElement('div')
       header.className = 'noteHead'
-      header.textContent = visibleText(note.type === '' ? note.path : `${note.path} · ${note.type}`)
+      header.textContent = escapeHidden(
+        fieldDoc.type === '' ? fieldDoc.path : `${fieldDoc.path} · ${fieldDoc.type}`,
+      )
       const body = document.createElement('div')
-      body.textContent = visibleText(note.description)
+      body.textContent = escapeHidden(fieldDoc.description)
       dom.append(header, body)
       return { dom }
     },
   }
 }
 
-class BlameMarker extends GutterMarker {
+class ManagersMarker extends GutterMarker {
   readonly #text: string
 
   constructor(text: string) {
@@ -109,27 +111,27 @@ class BlameMarker extends GutterMarker {
   }
 
   override eq(other: GutterMarker): boolean {
-    return other instanceof BlameMarker && other.#text === this.#text
+    return other instanceof ManagersMarker && other.#text === this.#text
   }
 
   override toDOM(): Node {
-    return document.createTextNode(visibleText(this.#text))
+    return document.createTextNode(escapeHidden(this.#text))
   }
 }
 
 /** Shows each line's field managers, like `git blame`, unless they are the same as on the previous line. */
-function createBlameGutter({ blameAt }: ViewerOptions): Extension {
+function createManagersGutter({ managersAt }: ViewerOptions): Extension {
   return gutter({
     class: 'blame',
     lineMarker: (view, block) => {
       const lineNumber = view.state.doc.lineAt(block.from).number
-      const text = blameAt(lineNumber)
-      return text === '' || (lineNumber > 1 && blameAt(lineNumber - 1) === text)
+      const text = managersAt(lineNumber)
+      return text === '' || (lineNumber > 1 && managersAt(lineNumber - 1) === text)
         ? null
-        : new BlameMarker(text)
+        : new ManagersMarker(text)
     },
     lineMarkerChange: update => update.docChanged || update.viewportChanged,
-    initialSpacer: () => new BlameMarker('kube-controller-manager'),
+    initialSpacer: () => new ManagersMarker('kube-controller-manager'),
   })
 }
 
@@ -156,20 +158,20 @@ class FileModeWidget extends WidgetType {
 const fileModePattern = /^\s*(?:- )?(?:defaultMode|mode): (\d+)$/
 
 /** Shows the octal form after each file mode, since the API stores modes in decimal. */
-const fileModes = viewportDecorations(decorateFileModes)
+const octalModeHints = viewportDecorations(decorateFileModes)
 
 function decorateFileModes(view: EditorView): DecorationSet {
-  const marks = []
+  const decorations = []
   for (const { from, to } of view.visibleRanges) {
     for (let position = from; position <= to; ) {
       const line = view.state.doc.lineAt(position)
       const mode = fileModePattern.exec(line.text)?.[1]
       if (mode !== undefined) {
         const widget = new FileModeWidget(`(0${Number(mode).toString(8)})`)
-        marks.push(Decoration.widget({ widget, side: 1 }).range(line.to))
+        decorations.push(Decoration.widget({ widget, side: 1 }).range(line.to))
       }
       position = line.to + 1
     }
   }
-  return Decoration.set(marks)
+  return Decoration.set(decorations)
 }

@@ -20,25 +20,25 @@ export function createYamlDocument(object: KubeObject, includeManagedFields: boo
   }
 }
 
-const lastApplied = 'kubectl.kubernetes.io/last-applied-configuration'
+const lastAppliedKey = 'kubectl.kubernetes.io/last-applied-configuration'
 
 /** Whether the object has managedFields or the last-applied annotation. */
 export function hasApplyMetadata({ metadata }: KubeObject): boolean {
-  return metadata?.managedFields !== undefined || metadata?.annotations?.[lastApplied] !== undefined
+  return metadata?.managedFields !== undefined || metadata?.annotations?.[lastAppliedKey] !== undefined
 }
 
 function omitApplyMetadata(object: KubeObject): KubeObject {
   if (!hasApplyMetadata(object)) return object
   const { managedFields: _managedFields, annotations, ...metadata } = object.metadata
   if (!isMapping(annotations)) return { ...object, metadata }
-  const { [lastApplied]: _lastApplied, ...rest } = annotations
+  const { [lastAppliedKey]: _lastApplied, ...rest } = annotations
   if (Object.keys(rest).length === 0) return { ...object, metadata }
   return { ...object, metadata: { ...metadata, annotations: rest } }
 }
 
 function getLinePath(line: YamlLine | undefined): readonly (string | number)[] {
   const path: (string | number)[] = []
-  for (let step: LinePath | null = line?.path ?? null; step !== null; step = step.parent)
-    path.unshift(step.element)
+  for (let node: LinePath | null = line?.path ?? null; node !== null; node = node.parent)
+    path.unshift(node.element)
   return path
 }

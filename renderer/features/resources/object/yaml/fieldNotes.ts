@@ -1,8 +1,8 @@
-import { type SchemaSet, type Shape, shapeFromSchema } from '#shared/diff/index.ts'
+import { createMergeSchema, type MergeSchema, type SchemaSet } from '#shared/diff/index.ts'
 import { type FieldOwner, type KubeObject, ownersAt, readOwnership } from '#shared/kube/index.ts'
 
 /** A field's documentation and owners. */
-export interface FieldNote {
+export interface FieldDoc {
   readonly path: string
   readonly type: string
   readonly description: string
@@ -10,26 +10,26 @@ export interface FieldNote {
 }
 
 /** Looks up fields by path; schema and ownership are read once. */
-export class FieldNotes {
-  readonly #root: Shape | null
+export class FieldDocs {
+  readonly #rootSchema: MergeSchema | null
   readonly #object: KubeObject
   #ownership: ReturnType<typeof readOwnership> | null = null
 
   constructor(schema: SchemaSet | null, object: KubeObject) {
-    this.#root = schema === null ? null : shapeFromSchema(schema)
+    this.#rootSchema = schema === null ? null : createMergeSchema(schema)
     this.#object = object
   }
 
-  at(path: readonly (string | number)[]): FieldNote | null {
+  at(path: readonly (string | number)[]): FieldDoc | null {
     if (path.length === 0) return null
-    const shape = path.reduce<Shape | null>(
-      (parent, step) => (typeof step === 'number' ? parent?.item() : parent?.field(step)) ?? null,
-      this.#root,
+    const fieldSchema = path.reduce<MergeSchema | null>(
+      (parent, segment) => (typeof segment === 'number' ? parent?.item() : parent?.field(segment)) ?? null,
+      this.#rootSchema,
     )
     return {
       path: formatPath(path),
-      type: shape?.type ?? '',
-      description: shape?.description ?? '',
+      type: fieldSchema?.type ?? '',
+      description: fieldSchema?.description ?? '',
       owners: this.owners(path),
     }
   }
@@ -42,10 +42,10 @@ export class FieldNotes {
 
 function formatPath(path: readonly (string | number)[]): string {
   return path
-    .map((step, index) => {
-      if (typeof step === 'number') return `[${step}]`
-      if (!/^[\w-]+$/.test(step)) return `[${JSON.stringify(step)}]`
-      return index === 0 ? step : `.${step}`
+    .map((segment, index) => {
+      if (typeof segment === 'number') return `[${segment}]`
+      if (!/^[\w-]+$/.test(segment)) return `[${JSON.stringify(segment)}]`
+      return index === 0 ? segment : `.${segment}`
     })
     .join('')
 }

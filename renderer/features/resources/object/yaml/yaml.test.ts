@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { computeReplacement } from '#renderer/components/yaml/replacement.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
 import { createYamlDocument } from './document.ts'
-import { FieldNotes } from './fieldNotes.ts'
+import { FieldDocs } from './fieldNotes.ts'
 
 const object: KubeObject = {
   apiVersion: 'v1',
@@ -58,14 +58,14 @@ describe('field documentation', () => {
     },
   }
   it('combines type, description and owners', () => {
-    const notes = new FieldNotes(schema, object)
-    expect(notes.at(['spec', 'list'])).toMatchObject({
+    const docs = new FieldDocs(schema, object)
+    expect(docs.at(['spec', 'list'])).toMatchObject({
       path: 'spec.list',
       type: 'list of object',
       description: 'A list.',
       owners: [{ manager: 'kubectl', operation: 'Apply' }],
     })
-    expect(notes.at(['spec', 'list', 0, 'name'])).toMatchObject({
+    expect(docs.at(['spec', 'list', 0, 'name'])).toMatchObject({
       path: 'spec.list[0].name',
       type: 'string',
       owners: [{ manager: 'kubectl' }],
@@ -73,7 +73,7 @@ describe('field documentation', () => {
   })
 
   it('returns an empty type and description without a schema', () => {
-    expect(new FieldNotes(null, object).at(['spec'])).toMatchObject({ type: '', description: '' })
-    expect(new FieldNotes(null, object).at([])).toBeNull()
+    expect(new FieldDocs(null, object).at(['spec'])).toMatchObject({ type: '', description: '' })
+    expect(new FieldDocs(null, object).at([])).toBeNull()
   })
 })

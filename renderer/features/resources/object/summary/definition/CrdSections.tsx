@@ -5,10 +5,10 @@ import { addressOf } from '#renderer/routing/index.ts'
 import { compare, diffLines } from '#shared/diff/index.ts'
 import { at, fieldsOf, listAt, type Resource, stringsOf, textAt, toResource } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
-import { useSubject } from '../../subject.ts'
+import { useCurrentObject } from '../../subject.ts'
 import { BackendSection } from '../BackendSection.tsx'
-import { TableView } from '../FieldView.tsx'
-import { chip, code, type SummaryTable, text } from '../summaryFields.ts'
+import { TableSection } from '../FieldView.tsx'
+import { chipPart, codePart, type SummaryTable, textPart } from '../summaryFields.ts'
 import { useObjectList } from '../useObjectList.ts'
 import styles from './Crd.module.css'
 import { SchemaFields } from './SchemaFields.tsx'
@@ -16,7 +16,7 @@ import { collectValidationRules, getSchemaFields, getStorageVersion, getVersionS
 
 /** The versions, conversion webhook and schemas of a CustomResourceDefinition. */
 export function CrdSections(): ReactNode {
-  const { object, discovery } = useSubject()
+  const { object, discovery } = useCurrentObject()
   const conversion = at(object, 'spec', 'conversion')
   const servedResources = discovery?.resources.filter(
     ({ group, resource }) =>
@@ -27,17 +27,17 @@ export function CrdSections(): ReactNode {
     servedResources?.find(({ version }) => version === getStorageVersion(object)) ?? servedResources?.[0]
   return (
     <>
-      <TableView
+      <TableSection
         table={buildVersionTable(object)}
-        actions={listResource && <Instances resource={toResource(listResource)} />}
+        actions={listResource && <InstancesLink resource={toResource(listResource)} />}
       />
       {textAt(conversion, 'strategy') === 'Webhook' && (
         <BackendSection
           title="Conversion webhook"
-          client={fieldsOf(at(conversion, 'webhook', 'clientConfig'))}
+          clientConfig={fieldsOf(at(conversion, 'webhook', 'clientConfig'))}
         />
       )}
-      <Schema key={object.metadata.name} />
+      <SchemaSection key={object.metadata.name} />
     </>
   )
 }
@@ -48,24 +48,24 @@ function buildVersionTable(crd: unknown): SummaryTable {
     const name = textAt(version, 'name')
     const isStorage = at(version, 'storage') === true
     return [
-      [code(name)],
-      [text(at(version, 'served') === true ? 'Yes' : 'No')],
+      [codePart(name)],
+      [textPart(at(version, 'served') === true ? 'Yes' : 'No')],
       [
         isStorage
-          ? chip('Storage version')
-          : text(storedVersions.includes(name) ? 'May still have stored objects' : 'No'),
+          ? chipPart('Storage version')
+          : textPart(storedVersions.includes(name) ? 'May still have stored objects' : 'No'),
       ],
-      Object.keys(fieldsOf(at(version, 'subresources'))).map(code),
+      Object.keys(fieldsOf(at(version, 'subresources'))).map(codePart),
       at(version, 'deprecated') === true
-        ? [chip('Deprecated', 'warning'), text(textAt(version, 'deprecationWarning'))]
+        ? [chipPart('Deprecated', 'warning'), textPart(textAt(version, 'deprecationWarning'))]
         : [],
     ]
   })
   return { title: 'Versions', columns: ['Version', 'Served', 'Stored', 'Subresources', 'Deprecation'], rows }
 }
 
-function Instances({ resource }: { readonly resource: Resource }): ReactNode {
-  const { context } = useSubject()
+function InstancesLink({ resource }: { readonly resource: Resource }): ReactNode {
+  const { context } = useCurrentObject()
   const { total, gap } = useObjectList(resource, '')
   const countLabel = pluralize(total, 'instance')
   const partialLabel = total === 0 ? 'Instances' : `At least ${countLabel}`
@@ -76,8 +76,8 @@ function Instances({ resource }: { readonly resource: Resource }): ReactNode {
   )
 }
 
-function Schema(): ReactNode {
-  const { object } = useSubject()
+function SchemaSection(): ReactNode {
+  const { object } = useCurrentObject()
   const schemas = useMemo(() => getVersionSchemas(object), [object])
   const [selectedVersion, setSelectedVersion] = useState('')
   const [selectedBase, setSelectedBase] = useState('')
@@ -116,11 +116,15 @@ function Schema(): ReactNode {
           <SchemaFields key={version} schema={schema} isRoot />
         )}
       </Section>
-      <TableView
+      <TableSection
         table={{
           title: `Validation rules of ${version}`,
           columns: ['Field', 'Rule', 'Message'],
-          rows: rules.map(({ path, rule, message }) => [[code(path)], [code(rule)], [text(message)]]),
+          rows: rules.map(({ path, rule, message }) => [
+            [codePart(path)],
+            [codePart(rule)],
+            [textPart(message)],
+          ]),
         }}
       />
     </>

@@ -1,20 +1,20 @@
-import { formatUsage, type Unit } from '#renderer/components/charts/format.ts'
+import { type ComputeResource, formatUsage } from '#renderer/components/charts/format.ts'
 import { UsageBar } from '#renderer/components/charts/UsageBar.tsx'
 import { Chip, type DataColumn, DataTable, ScrollGroup } from '#renderer/components/ui/index.ts'
 import type { ComputeUsage, ContainerResourceUsage } from '#shared/ipc/index.ts'
 import objectStyles from '../../Object.module.css'
-import type { UsageSubject } from './subject.ts'
+import type { UsageScope } from './subject.ts'
 import styles from './Usage.module.css'
 
 export interface ContainerUsageTableProps {
   readonly containers: readonly ContainerResourceUsage[]
   readonly total: ComputeUsage
-  readonly subject: UsageSubject
+  readonly target: UsageScope
 }
 
 /** Usage, requests and limits per container, with totals as the scheduler calculates them. */
-export function ContainerUsageTable({ containers, total, subject }: ContainerUsageTableProps) {
-  const totalName = subject.type === 'pod' ? 'Pod' : 'All Pods'
+export function ContainerUsageTable({ containers, total, target }: ContainerUsageTableProps) {
+  const totalName = target.type === 'pod' ? 'Pod' : 'All Pods'
   const columns: DataColumn<UsageRow>[] = [
     {
       title: 'Container',
@@ -40,13 +40,17 @@ export function ContainerUsageTable({ containers, total, subject }: ContainerUsa
 /** A container, or the total. */
 type UsageRow = ContainerResourceUsage | ComputeUsage
 
-function buildUsageColumns(title: string, unit: Unit): DataColumn<UsageRow>[] {
+function buildUsageColumns(title: string, resource: ComputeResource): DataColumn<UsageRow>[] {
   const numeric = { className: styles.number, headerClassName: styles.number }
   const isInit = (row: UsageRow) => 'type' in row && row.type === 'init'
   return [
-    { ...numeric, title, cell: row => !isInit(row) && <UsageBar unit={unit} usage={row[unit]} /> },
-    { ...numeric, title: `${title} requested`, cell: row => renderQuantity(unit, row[unit].requests) },
-    { ...numeric, title: `${title} limit`, cell: row => renderQuantity(unit, row[unit].limits) },
+    { ...numeric, title, cell: row => !isInit(row) && <UsageBar unit={resource} usage={row[resource]} /> },
+    {
+      ...numeric,
+      title: `${title} requested`,
+      cell: row => renderQuantity(resource, row[resource].requests),
+    },
+    { ...numeric, title: `${title} limit`, cell: row => renderQuantity(resource, row[resource].limits) },
   ]
 }
 
@@ -58,7 +62,7 @@ function renderName({ name, type }: ContainerResourceUsage) {
   )
 }
 
-function renderQuantity(unit: Unit, value: number | null) {
+function renderQuantity(resource: ComputeResource, value: number | null) {
   if (value === null) return <span className="hint-text">none</span>
-  return <span className={objectStyles.mono}>{formatUsage(unit, value)}</span>
+  return <span className={objectStyles.mono}>{formatUsage(resource, value)}</span>
 }

@@ -1,23 +1,23 @@
 import { Age, Chip, Section, useAge } from '#renderer/components/ui/index.ts'
 import { useStream } from '#renderer/platform/live/index.ts'
 import { at, listAt, numberAt, textAt } from '#shared/kube/index.ts'
-import { useSubject } from '../../subject.ts'
+import { useCurrentObject } from '../../subject.ts'
 
-const leases = { group: 'coordination.k8s.io', version: 'v1', resource: 'leases' }
+const leaseResource = { group: 'coordination.k8s.io', version: 'v1', resource: 'leases' }
 const leaseNamespace = 'kube-node-lease'
 /** The kubelet's default lease duration. */
 const defaultLeaseSeconds = 40
 
 /** Shows when the node last renewed its Lease and last reported its status. */
 export function NodeHeartbeat() {
-  const { context, ref, object } = useSubject()
+  const { context, ref, object } = useCurrentObject()
   const lease = useStream('objects.watch', {
     context,
-    ref: { resource: leases, namespace: leaseNamespace, name: ref.name },
+    ref: { resource: leaseResource, namespace: leaseNamespace, name: ref.name },
   })
   const spec = at(lease.value?.object, 'spec')
   const renewTime = Date.parse(textAt(spec, 'renewTime'))
-  const duration = numberAt(spec, 'leaseDurationSeconds') ?? defaultLeaseSeconds
+  const durationSeconds = numberAt(spec, 'leaseDurationSeconds') ?? defaultLeaseSeconds
   const readyCondition = listAt(object, 'status', 'conditions').find(
     condition => textAt(condition, 'type') === 'Ready',
   )
@@ -30,8 +30,8 @@ export function NodeHeartbeat() {
           (failure?.message ?? 'The node has no Lease.')
         ) : (
           <>
-            Lease renewed <Age since={renewTime} /> ago (duration {duration} s).{' '}
-            <OverdueChip since={renewTime} seconds={duration} />
+            Lease renewed <Age since={renewTime} /> ago (duration {durationSeconds} s).{' '}
+            <OverdueChip since={renewTime} seconds={durationSeconds} />
           </>
         )}
       </p>

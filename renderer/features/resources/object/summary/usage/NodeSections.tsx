@@ -1,19 +1,19 @@
 import { useMemo } from 'react'
 import { formatShare, formatUsage } from '#renderer/components/charts/format.ts'
 import { ShareBar, type ShareBarProps } from '#renderer/components/charts/ShareBar.tsx'
-import { levelOf, toUsageDisplay } from '#renderer/components/charts/usageDisplay.ts'
+import { getUsageLevel, toUsageDisplay } from '#renderer/components/charts/usageDisplay.ts'
 import { useVisibleStream } from '#renderer/components/charts/useVisibleStream.ts'
 import { column, type LocalRow, LocalTable } from '#renderer/components/table/index.ts'
 import { Section } from '#renderer/components/ui/index.ts'
 import { useSettings } from '#renderer/platform/live/index.ts'
 import { addressOf, navigate } from '#renderer/routing/index.ts'
 import type { Column, NodeUsage, ObjectUsage, PodUsage } from '#shared/ipc/index.ts'
-import { useSubject } from '../../subject.ts'
+import { useCurrentObject } from '../../subject.ts'
 import styles from './Usage.module.css'
 
 /** The node's allocated resources and its Pods. */
 export function NodeSections() {
-  const { context, ref } = useSubject()
+  const { context, ref } = useCurrentObject()
   const { value } = useVisibleStream('usage.object', { context, ref, labelSelector: '' })
   if (value === null) return null
   return (
@@ -30,7 +30,7 @@ export function NodeSections() {
   )
 }
 
-interface BarLine extends ShareBarProps {
+interface BarRow extends ShareBarProps {
   readonly name: string
   readonly text: string
 }
@@ -39,17 +39,17 @@ function NodeBars({ node }: { readonly node: NodeUsage }) {
   const { pods } = node.allocatable
   return (
     <div className={styles.allocation}>
-      <Bars title={formatCapacity(node, 'cpu', 'CPU')} lines={buildBarLines(node, 'cpu')} />
-      <Bars title={formatCapacity(node, 'memory', 'Memory')} lines={buildBarLines(node, 'memory')} />
+      <Bars title={formatCapacity(node, 'cpu', 'CPU')} rows={buildBarRows(node, 'cpu')} />
+      <Bars title={formatCapacity(node, 'memory', 'Memory')} rows={buildBarRows(node, 'memory')} />
       {pods !== null && (
         <Bars
           title={`Pods: ${pods} allocatable`}
-          lines={[
+          rows={[
             {
               name: 'running',
               text: `${node.podCount} · ${formatShare(node.podCount, pods)}`,
               share: node.podCount / pods,
-              variant: levelOf(node.podCount / pods),
+              variant: getUsageLevel(node.podCount / pods),
             },
           ]}
         />
@@ -58,12 +58,12 @@ function NodeBars({ node }: { readonly node: NodeUsage }) {
   )
 }
 
-function Bars({ title, lines }: { readonly title: string; readonly lines: readonly BarLine[] }) {
+function Bars({ title, rows }: { readonly title: string; readonly rows: readonly BarRow[] }) {
   return (
     <div>
       <h3 className={styles.resource}>{title}</h3>
       <dl className={styles.bars}>
-        {lines.map(({ name, text, share, variant }) => (
+        {rows.map(({ name, text, share, variant }) => (
           <div key={name} className={styles.barLine}>
             <dt>{name}</dt>
             <dd>
@@ -77,25 +77,26 @@ function Bars({ title, lines }: { readonly title: string; readonly lines: readon
   )
 }
 
-function formatCapacity(node: NodeUsage, unit: 'cpu' | 'memory', name: string): string {
+function formatCapacity(node: NodeUsage, resourceName: 'cpu' | 'memory', name: string): string {
   const { capacity, allocatable } = node
-  const [capacityValue, allocatableValue] = [capacity[unit], allocatable[unit]]
+  const [capacityValue, allocatableValue] = [capacity[resourceName], allocatable[resourceName]]
   if (capacityValue === null || allocatableValue === null) return name
-  return `${name}: ${formatUsage(unit, allocatableValue)} allocatable, ${formatUsage(unit, capacityValue)} capacity`
+  return `${name}: ${formatUsage(resourceName, allocatableValue)} allocatable, ${formatUsage(resourceName, capacityValue)} capacity`
 }
 
-function buildBarLines(node: NodeUsage, unit: 'cpu' | 'memory'): readonly BarLine[] {
-  const allocatableValue = node.allocatable[unit]
-  const { used, requests, limits } = node[unit]
-  const toBar = (name: string, value: number | null, isUsage: boolean): BarLine => {
+function buildBarRows(node: NodeUsage, resourceName: 'cpu' | 'memory'): readonly BarRow[] {
+  const allocatableValue = node.allocatable[resourceName]
+  const { used, requests, limits } = node[resourceName]
+  const toBar = (name: string, value: number | null, isUsage: boolean): BarRow => {
     const share =
       value === null || allocatableValue === null || allocatableValue === 0 ? null : value / allocatableValue
-    const variant = isUsage ? levelOf(share ?? 0) : (share ?? 0) > 1 ? 'warning' : 'reserved'
+    const variant = isUsage ? getUsageLevel(share ?? 0) : (share ?? 0) > 1 ? 'warning' : 'reserved'
     const percent =
       value === null || allocatableValue === null ? '' : ` · ${formatShare(value, allocatableValue)}`
     return {
       name,
-      text: value === null ? 'unknown' : value === 0 ? 'none' : `${formatUsage(unit, value)}${percent}`,
+      text:
+        value === null ? 'unknown' : value === 0 ? 'none' : `${formatUsage(resourceName, value)}${percent}`,
       share,
       variant,
     }
@@ -108,7 +109,7 @@ const maxVisibleRows = 14
 const defaultSort = { column: 'Memory', descending: true }
 
 function PodTable({ usage }: { readonly usage: ObjectUsage }) {
-  const { context } = useSubject()
+  const { context } = useCurrentObject()
   const rowHeight = useSettings()?.density === 'comfortable' ? 32 : 26
   const rows = useMemo(() => usage.podList.map(toRow), [usage.podList])
   if (usage.podSource.state === 'unreadable')
@@ -145,20 +146,20 @@ function PodTable({ usage }: { readonly usage: ObjectUsage }) {
 
 function toRow(pod: PodUsage): LocalRow {
   const { namespace, name, phase, created, cpu, memory } = pod
-  const quantityCell = (unit: 'cpu' | 'memory', value: number | null) => ({
+  const quantityCell = (resourceName: 'cpu' | 'memory', value: number | null) => ({
     order: value,
     cell: {
-      text: value === null ? '' : formatUsage(unit, value),
-      share: null,
-      mark: null,
+      text: value === null ? '' : formatUsage(resourceName, value),
+      fraction: null,
+      requestMarker: null,
       level: 'plain' as const,
-      description: value === null ? 'none' : formatUsage(unit, value),
+      description: value === null ? 'none' : formatUsage(resourceName, value),
       path: '',
     },
   })
-  const usageCell = (unit: 'cpu' | 'memory') => ({
-    order: pod[unit].used,
-    cell: { ...toUsageDisplay(unit, pod[unit]), path: '' },
+  const usageCell = (resourceName: 'cpu' | 'memory') => ({
+    order: pod[resourceName].used,
+    cell: { ...toUsageDisplay(resourceName, pod[resourceName]), path: '' },
   })
   return {
     key: `${namespace}/${name}`,

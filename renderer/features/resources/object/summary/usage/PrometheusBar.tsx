@@ -8,8 +8,8 @@ import {
   type PrometheusService,
   type PrometheusState,
 } from '#shared/ipc/index.ts'
-import { visibleText } from '#shared/kube/index.ts'
-import { useSubject } from '../../subject.ts'
+import { escapeHidden } from '#shared/kube/index.ts'
+import { useCurrentObject } from '../../subject.ts'
 import styles from './Usage.module.css'
 
 const rangeLabels: Readonly<Record<HistoryRange, string>> = {
@@ -71,7 +71,7 @@ interface ConnectionBarProps {
 }
 
 function ConnectionBar({ prometheus: { services, approvedId, isReadOnly } }: ConnectionBarProps) {
-  const { context } = useSubject()
+  const { context } = useCurrentObject()
   const selectService = (service: string | null) =>
     engine.call('usage.approvePrometheus', { context, service }).catch(announceError)
   const activeService = services.find(({ id }) => id === approvedId)
@@ -98,7 +98,7 @@ interface ConnectPromptProps {
 }
 
 function ConnectPrompt({ services, onConnect }: ConnectPromptProps) {
-  const { context } = useSubject()
+  const { context } = useCurrentObject()
   const contextName = useContextEntry(context)?.label ?? context
   const [selectedId, setSelectedId] = useState(services[0]?.id ?? '')
   const service = services.find(({ id }) => id === selectedId) ?? services[0]
@@ -128,5 +128,5 @@ function ConnectPrompt({ services, onConnect }: ConnectPromptProps) {
 function formatService(service: PrometheusService | undefined): string {
   return service === undefined
     ? 'Prometheus'
-    : `${service.product} (${visibleText(`${service.namespace}/${service.name}`)})`
+    : `${service.product} (${escapeHidden(`${service.namespace}/${service.name}`)})`
 }

@@ -1,42 +1,42 @@
 import { useState } from 'react'
-import type { Unit } from '#renderer/components/charts/format.ts'
-import type { ChartBound } from '#renderer/components/charts/plot.ts'
+import type { ComputeResource } from '#renderer/components/charts/format.ts'
+import type { ChartThreshold } from '#renderer/components/charts/plot.ts'
 import { TimeChart } from '#renderer/components/charts/TimeChart.tsx'
 import { useVisibleStream } from '#renderer/components/charts/useVisibleStream.ts'
 import { Banner, Section, Select, useDelay } from '#renderer/components/ui/index.ts'
 import { MetricsNote } from '#renderer/components/view/MetricsNote.tsx'
 import { useCall, useStream } from '#renderer/platform/live/index.ts'
 import type { HistoryRange, ObjectUsage, ResourceUsage, UsageSeries } from '#shared/ipc/index.ts'
-import { useSubject } from '../../subject.ts'
+import { useCurrentObject } from '../../subject.ts'
 import { ContainerUsageTable } from './ContainerUsageTable.tsx'
 import { PrometheusBar, RangeSelect } from './PrometheusBar.tsx'
-import type { UsageSubject } from './subject.ts'
+import type { UsageScope } from './subject.ts'
 import styles from './Usage.module.css'
 
 /** Charts the object's CPU and memory over time, with its requests and limits. */
-export function UsageSection({ subject }: { readonly subject: UsageSubject }) {
-  const { context, ref } = useSubject()
-  const { labelSelector } = subject
+export function UsageSection({ target }: { readonly target: UsageScope }) {
+  const { context, ref } = useCurrentObject()
+  const { labelSelector } = target
   const { value, error } = useVisibleStream('usage.object', { context, ref, labelSelector })
   const showLoading = useDelay(200)
   if (value === null) {
     if (error !== null) return <Banner tone="bad">{error.message}</Banner>
     return showLoading ? <p className="help-text">Loading metrics…</p> : null
   }
-  return <UsageCharts usage={value} subject={subject} />
+  return <UsageCharts usage={value} target={target} />
 }
 
 interface UsageChartsProps {
   readonly usage: ObjectUsage
-  readonly subject: UsageSubject
+  readonly target: UsageScope
 }
 
 const allContainers = ''
 
-function UsageCharts({ usage, subject }: UsageChartsProps) {
+function UsageCharts({ usage, target }: UsageChartsProps) {
   const [range, setRange] = useState<HistoryRange | 'live'>('live')
   const [container, setContainer] = useState(allContainers)
-  const { context, ref } = useSubject()
+  const { context, ref } = useCurrentObject()
   const prometheus = useStream('usage.prometheus', { context }).value
   const history = useCall('usage.history', range === 'live' ? null : { context, ref, range })
   const isLive = range === 'live'
@@ -48,15 +48,15 @@ function UsageCharts({ usage, subject }: UsageChartsProps) {
     : lines
   const [firstLine] = visibleLines
   const bounds =
-    firstLine !== undefined && visibleLines.length === 1 ? getBounds(usage, subject, firstLine) : noBounds
-  const renderChart = (title: string, unit: Unit) => {
+    firstLine !== undefined && visibleLines.length === 1 ? getBounds(usage, target, firstLine) : noBounds
+  const renderChart = (title: string, unit: ComputeResource) => {
     const series = visibleLines.map(line => ({ name: line.name, values: line[unit] }))
-    return <TimeChart title={title} unit={unit} times={times} lines={series} bounds={bounds[unit]} />
+    return <TimeChart title={title} unit={unit} times={times} lines={series} thresholds={bounds[unit]} />
   }
   return (
     <Section
       title="CPU and memory"
-      aside={subject.type === 'workload' ? formatPodCount(usage.totalPods) : undefined}
+      aside={target.type === 'workload' ? formatPodCount(usage.totalPods) : undefined}
       actions={
         <>
           {containerNames.length > 1 && (
@@ -88,7 +88,7 @@ function UsageCharts({ usage, subject }: UsageChartsProps) {
         <PrometheusBar prometheus={prometheus} />
       )}
       {usage.containers.length > 0 && (
-        <ContainerUsageTable containers={usage.containers} total={usage.total} subject={subject} />
+        <ContainerUsageTable containers={usage.containers} total={usage.total} target={target} />
       )}
     </Section>
   )
@@ -103,18 +103,18 @@ function sortByContainer(lines: readonly UsageSeries[], { containers }: ObjectUs
   return [...lines].sort((a, b) => rank(a) - rank(b))
 }
 
-const noBounds: Record<Unit, readonly ChartBound[]> = { cpu: [], memory: [] }
+const noBounds: Record<ComputeResource, readonly ChartThreshold[]> = { cpu: [], memory: [] }
 
 function formatPodCount(count: number): string {
   return count === 1 ? '1 Pod' : `total of ${count.toLocaleString()} Pods`
 }
 
-function getBounds(usage: ObjectUsage, { type }: UsageSubject, { name }: UsageSeries): typeof noBounds {
+function getBounds(usage: ObjectUsage, { type }: UsageScope, { name }: UsageSeries): typeof noBounds {
   const resources =
     type === 'node' || type === 'namespace'
       ? usage.total
       : (usage.containers.find(container => container.name === name) ?? usage.total)
-  const getUnitBounds = (unit: Unit): readonly ChartBound[] => {
+  const getUnitBounds = (unit: ComputeResource): readonly ChartThreshold[] => {
     const { requests, limits }: ResourceUsage = resources[unit]
     const allocatable = usage.node?.allocatable[unit] ?? null
     return [
@@ -127,8 +127,8 @@ function getBounds(usage: ObjectUsage, { type }: UsageSubject, { name }: UsageSe
   return { cpu: getUnitBounds('cpu'), memory: getUnitBounds('memory') }
 }
 
-function optionalBound(name: string, value: number | null, token: string): readonly ChartBound[] {
-  return value === null || value === 0 ? [] : [{ name, value, token }]
+function optionalBound(name: string, value: number | null, colorToken: string): readonly ChartThreshold[] {
+  return value === null || value === 0 ? [] : [{ name, value, colorToken }]
 }
 
 interface EmptyChartProps {
