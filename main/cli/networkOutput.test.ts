@@ -1,7 +1,7 @@
 import { Command } from 'commander'
 import { afterEach, expect, it, vi } from 'vitest'
-import { optionalChecks } from './includedFindings.ts'
 import { addNetwork } from './network.ts'
+import { optionalChecks } from './optionalFindings.ts'
 import { type OpenedSource, withSource } from './session.ts'
 
 vi.mock('./session.ts', () => ({ withSource: vi.fn() }))

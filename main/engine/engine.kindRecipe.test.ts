@@ -10,7 +10,7 @@ import { readRolloutRevisions } from '#main/features/resources/object/rolloutHis
 import { systemClock as clock, Observable } from '#shared/async/index.ts'
 import { kindInfo, kinds, longRunningWorkloads } from '#shared/kinds/index.ts'
 
-vi.mock('#shared/kinds/registry.ts', async importOriginal => ({
+vi.mock('#shared/kinds/kindRegistry.ts', async importOriginal => ({
   registry: {
     ...(await importOriginal<{ registry: object }>()).registry,
     'example.com/Worker': {

@@ -8,8 +8,8 @@ import {
   type PathElement,
 } from '#shared/kube/index.ts'
 import type { Change } from './changes.ts'
+import { type MergeSchema, unknownSchema } from './mergeSchema.ts'
 import { fallbackKeyDefaults } from './pairing.ts'
-import { type MergeSchema, unknownSchema } from './shape.ts'
 
 /**
  * Returns a copy of `value` with the changes applied. `value` and `schema` must be those the changes were

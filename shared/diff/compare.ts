@@ -1,8 +1,8 @@
 import { isMapping, type PathElement } from '#shared/kube/index.ts'
 import { type DefaultRule, isDefaulted } from './defaults.ts'
+import { type MergeSchema, unknownSchema } from './mergeSchema.ts'
 import { canonicalize, isEquivalentScalar } from './normalize.ts'
 import { pairItems } from './pairing.ts'
-import { type MergeSchema, unknownSchema } from './shape.ts'
 import { definedKeys, sortFieldNames } from './yaml.ts'
 
 /** A node in the structural diff of two values. */

@@ -2,8 +2,8 @@ import { type KubeObject, ownValue, type Resource } from '#shared/kube/index.ts'
 import { compare, type DiffNode } from './compare.ts'
 import { getDefaultRules } from './defaults.ts'
 import { withoutIgnored } from './ignore.ts'
+import { type MergeSchema, unknownSchema } from './mergeSchema.ts'
 import { withoutServerFields } from './normalize.ts'
-import { type MergeSchema, unknownSchema } from './shape.ts'
 
 export interface IgnoreOptions {
   /** Ignore fields set by the API server or controllers, including status. */

@@ -1,5 +1,5 @@
+import type { MergeSchema } from './mergeSchema.ts'
 import { canonicalize } from './normalize.ts'
-import type { MergeSchema } from './shape.ts'
 
 /**
  * A default that the API server sets on an absent field. `*` matches one path segment, and a leading `**` any

@@ -5,8 +5,8 @@ import { type Change, listChanges } from './changes.ts'
 import { compare } from './compare.ts'
 import { getDefaultRules } from './defaults.ts'
 import { diffLines, foldUnchanged } from './lines.ts'
+import { createMergeSchema } from './mergeSchema.ts'
 import { withoutServerFields } from './normalize.ts'
-import { createMergeSchema } from './shape.ts'
 import { printYaml } from './yaml.ts'
 
 /** Mulberry32, a small seeded PRNG. */

@@ -25,9 +25,15 @@ export {
   foldUnchanged,
 } from './lines.ts'
 export { type MergeResult, mergeThreeWay } from './merge.ts'
+export {
+  createMergeSchema,
+  dereference,
+  type MergeSchema,
+  type SchemaSet,
+  unknownSchema,
+} from './mergeSchema.ts'
 export { withoutServerFields, withoutServerMetadata } from './normalize.ts'
 export { pairItems } from './pairing.ts'
-export { createMergeSchema, dereference, type MergeSchema, type SchemaSet, unknownSchema } from './shape.ts'
 export { unifiedDiff } from './unified.ts'
 export { type LinePath, maxImplicitKeyLength, printYaml, type YamlLine, yamlLines } from './yaml.ts'
 export { doubleQuoted, needsQuotes, yamlKey, yamlScalar } from './yamlScalar.ts'

@@ -4,7 +4,7 @@ import { applyChanges } from './apply.ts'
 import { listChanges } from './changes.ts'
 import { compare } from './compare.ts'
 import { mergeThreeWay } from './merge.ts'
-import { createMergeSchema, type MergeSchema } from './shape.ts'
+import { createMergeSchema, type MergeSchema } from './mergeSchema.ts'
 
 const schema: MergeSchema = createMergeSchema({
   root: 'root',

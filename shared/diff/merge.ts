@@ -7,9 +7,9 @@ import {
   ownValue,
   type PathElement,
 } from '#shared/kube/index.ts'
+import { type MergeSchema, unknownSchema } from './mergeSchema.ts'
 import { isEquivalentScalar } from './normalize.ts'
 import { type ItemPair, pairItems } from './pairing.ts'
-import { type MergeSchema, unknownSchema } from './shape.ts'
 
 /** A path that both sides changed differently. A side is omitted if it has no value there. */
 export interface MergeConflict {

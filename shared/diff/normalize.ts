@@ -1,5 +1,5 @@
 import { isMapping, isScalar, type KubeObject, quantityToNumber } from '#shared/kube/index.ts'
-import type { MergeSchema } from './shape.ts'
+import type { MergeSchema } from './mergeSchema.ts'
 import { definedKeys } from './yaml.ts'
 
 /** Serializes a value for equality checks, ignoring key order. Iterative, so any depth is safe. */

@@ -1,7 +1,7 @@
 import { elementKey, getItemKey, isMapping, isScalar, type PathElement } from '#shared/kube/index.ts'
 import { alignSequences } from './align.ts'
+import type { ListType } from './mergeSchema.ts'
 import { canonicalize } from './normalize.ts'
-import type { ListType } from './shape.ts'
 
 /** An item's index in the old list (`from`) and the new list (`to`), or null where it is absent. */
 export interface ItemPair {

@@ -4,7 +4,6 @@
  */
 
 export type * from './access.ts'
-export { filterActiveWork, type Work } from './activeWork.ts'
 export type * from './admission.ts'
 export type * from './causes.ts'
 export { type HistoryRange, historyRanges, type LogLevelName, logLevels } from './choices.ts'
@@ -66,6 +65,7 @@ export type {
   SchemaFieldDetails,
   VersionDifference,
 } from './explorer.ts'
+export { filterActiveWork, type Work } from './filterActiveWork.ts'
 export type { Forward, ForwardChoices, ForwardedPort, ForwardList } from './forwards.ts'
 export type {
   EngineHandlers,

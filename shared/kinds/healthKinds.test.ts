@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { KubeObject } from '#shared/kube/index.ts'
 import { canHaveHealth, healthLabel, healthOf } from './health.ts'
-import { kindRegistry } from './registry.ts'
+import { kindRegistry } from './kindRegistry.ts'
 
 /** @param type for example `apps/Deployment` */
 function createObject(type: string, fields: object): KubeObject {

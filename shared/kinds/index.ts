@@ -1,5 +1,5 @@
 /**
- * The kind registry (`registry.ts`) and the pure functions built on it: health, relations between
+ * The kind registry (`kindRegistry.ts`) and the pure functions built on it: health, relations between
  * objects, actions, navigation groups and starter manifests.
  */
 export * from './admission.ts'

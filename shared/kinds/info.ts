@@ -6,9 +6,9 @@ import {
   parseApiVersion,
   type ResourceInfo,
 } from '#shared/kube/index.ts'
+import { kindRegistry } from './kindRegistry.ts'
 import { type GroupKind, kinds, type Reference } from './lookup.ts'
 import { constraintEntry, constraintGroup } from './policyEngines.ts'
-import { kindRegistry } from './registry.ts'
 import type { KindEntry, KindInfo } from './types.ts'
 import { podReferences } from './workloads.ts'
 

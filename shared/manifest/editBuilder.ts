@@ -1,6 +1,6 @@
 import { compare, type DiffNode, type MergeSchema } from '#shared/diff/index.ts'
 import { type Fields, isMapping } from '#shared/kube/index.ts'
-import { BlockEntryEditor } from './blockEntries.ts'
+import { BlockEntryEditor } from './blockEntryEditor.ts'
 import type { EditableEntry, EditCollector, ValueLocation } from './editTypes.ts'
 import { FlowEntries } from './flowEntries.ts'
 import type { LineIndex } from './lines.ts'

@@ -1,7 +1,7 @@
 import { doubleQuoted, needsQuotes, yamlScalar } from '#shared/diff/index.ts'
+import { rewriteMultilineScalar } from './multilineScalar.ts'
 import { readValues } from './objects.ts'
 import { resolvePlainScalar } from './scalars.ts'
-import { rewriteMultilineScalar } from './segments.ts'
 import type { ScalarNode } from './tree.ts'
 
 export interface ScalarContext {

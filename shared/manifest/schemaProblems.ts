@@ -2,7 +2,7 @@ import type { SchemaSet } from '#shared/diff/index.ts'
 import { parseTextCached } from './parse.ts'
 import { type ManifestProblem, ProblemList } from './problems.ts'
 import { schemaRoot } from './schema.ts'
-import { SchemaChecker } from './schemaCheck.ts'
+import { SchemaChecker } from './schemaChecker.ts'
 
 /**
  * Validates a document against its schema: types, unknown and missing fields, enums, patterns and bounds. The

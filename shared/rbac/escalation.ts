@@ -1,7 +1,7 @@
 /** Finds the shortest chain of steps by which each subject can become a cluster administrator. */
 import { newestMinor } from '#shared/kube/index.ts'
 import type { EscalationContext, ServiceAccountUsage } from './escalationRules.ts'
-import { type EscalationCandidate, EscalatorIndex } from './escalators.ts'
+import { type EscalationCandidate, EscalatorIndex } from './escalatorIndex.ts'
 import { type AccessModel, type Binding, findGrant, type Grant, mastersGroup } from './model.ts'
 import {
   type AccessRequest,

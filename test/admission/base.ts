@@ -1,9 +1,9 @@
 import { apiVersionOf } from '#shared/kube/index.ts'
 import { toApiPath } from './apiPath.ts'
 import { fieldsOf } from './json.ts'
+import { inParallel } from './objectWriter.ts'
 import type { BaseState } from './recording.ts'
 import type { ApiServer } from './server.ts'
-import { inParallel } from './writer.ts'
 
 /** Resources that affect admission and may already exist on a fresh API server. */
 const admissionResources = new Set([

@@ -2,8 +2,8 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import type { KubeObject } from '#shared/kube/index.ts'
 import { toApiPath } from './apiPath.ts'
 import { fieldsOf } from './json.ts'
+import { type ObjectWriter, until } from './objectWriter.ts'
 import type { ApiServer, ApiServerResponse } from './server.ts'
-import { type ObjectWriter, until } from './writer.ts'
 
 /** Each admission kind targets a different resource, so the canaries do not interfere. */
 const targets = {

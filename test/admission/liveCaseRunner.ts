@@ -7,10 +7,10 @@ import { keepAlivePolicies, waitForAdmissionSync } from './canary.ts'
 import { type AdmissionCase, type CaseRequest, type Variant, withHook } from './case.ts'
 import { findDifferences, type Observed, type ObservedCall } from './expectation.ts'
 import { fieldsOf } from './json.ts'
+import { inParallel, type ObjectWriter, until } from './objectWriter.ts'
 import type { RecordedRequest } from './recording.ts'
 import { send, statusOf } from './send.ts'
 import type { ApiServer, ApiServerResponse } from './server.ts'
-import { inParallel, type ObjectWriter, until } from './writer.ts'
 
 const retryDelayMs = 300
 const policyReloadMs = 1200

@@ -1,8 +1,8 @@
 import { toApiPath } from './apiPath.ts'
 import type { CaseRequest } from './case.ts'
 import { applyMergePatch, fieldsOf, textOf } from './json.ts'
+import { until } from './objectWriter.ts'
 import type { ApiServer, ApiServerResponse, CallOptions } from './server.ts'
-import { until } from './writer.ts'
 
 type RequestSpec = Omit<CaseRequest, 'expect'>
 

@@ -14,8 +14,8 @@ import {
   subjectKey,
   userSubject,
 } from '#shared/rbac/subjects.ts'
+import { inParallel, until } from '../admission/objectWriter.ts'
 import { ApiServer } from '../admission/server.ts'
-import { inParallel, until } from '../admission/writer.ts'
 import type { Cluster } from '../cluster/harness/index.ts'
 import { isSoak } from '../support/soak.ts'
 import { reportFigure } from './figures.ts'

@@ -9,11 +9,11 @@ import {
   createTargetObject,
   samplePolicyExpressions,
 } from '../admission/celPolicies.ts'
+import { inParallel, ObjectWriter } from '../admission/objectWriter.ts'
 import type { BaseState, RecordedRequest } from '../admission/recording.ts'
 import { send, statusOf } from '../admission/send.ts'
 import { ApiServer } from '../admission/server.ts'
 import { simulateRequest } from '../admission/simulate.ts'
-import { inParallel, ObjectWriter } from '../admission/writer.ts'
 import type { Cluster } from '../cluster/harness/index.ts'
 import { reportFigure } from './figures.ts'
 import { sharedCluster } from './sharedCluster.ts'

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { Opa } from '#main/platform/opa/opa.ts'
 import { findOpa } from '#main/platform/opa/program.ts'
-import { compareWithRecording } from './compare.ts'
+import { compareWithRecording } from './compareWithRecording.ts'
 
 const shouldSkipOpa = findOpa('', process.env.PATH ?? '') === null && process.env.CI === undefined
 

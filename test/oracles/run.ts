@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { parseArgs } from 'node:util'
 import { Opa } from '#main/platform/opa/opa.ts'
-import { compareWithRecording } from './compare.ts'
+import { compareWithRecording } from './compareWithRecording.ts'
 import { type OracleRecording, record } from './record.ts'
 
 const flag = { type: 'boolean' } as const

@@ -7,7 +7,7 @@ export { createApi, getJson, isAllowed, listObjects, type ResourceAttributes, re
 export { Contexts, type ContextsDependencies, contextHandlers } from './contexts.ts'
 export { resourceHandlers } from './handlers.ts'
 export { resourcePath } from './paths.ts'
+export { ReviewCache } from './reviewCache.ts'
 export { readCurrentUser } from './reviewRequests.ts'
-export { ReviewCache } from './reviews.ts'
 export type { ApiClient, ListOptions, OpenContexts } from './types.ts'
 export { createNamespaceRecorder } from './usedNamespaces.ts'

@@ -1,8 +1,8 @@
 import { type ContextEntry, getContextIds, type KubeconfigFile, type Settings } from '#shared/ipc/index.ts'
 import { matchesContextName, ownValue } from '#shared/kube/index.ts'
+import { assignIcons } from './contextIcons.ts'
 import { withDisplayNames } from './displayNames.ts'
 import type { JoinedContext, LoadedFile } from './joinContexts.ts'
-import { assignIcons } from './tiles.ts'
 import { getSignInMethod } from './user.ts'
 
 /** Applies the user's settings to contexts. `colours` and `protected…` (read-only) are stored key names. */

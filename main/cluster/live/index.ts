@@ -10,6 +10,7 @@ export { getListSource, type ListedObjects } from './listedObjects.ts'
 export { LiveView, type LiveViewOptions, type ViewDependencies } from './liveView.ts'
 export { missingKindState } from './loadState.ts'
 export { maxFallbackNamespaces, NamespaceFallback } from './namespaceFallback.ts'
+export { createSources, type Sources } from './sources.ts'
 export {
   combineStreams,
   mapStream,
@@ -17,7 +18,6 @@ export {
   type StreamFactory,
   shareStream,
   streamChanges,
-} from './sharedState.ts'
-export { createSources, type Sources } from './sources.ts'
+} from './streamOperators.ts'
 export { defineSummaryStore, SummaryStore } from './summaryStore.ts'
 export { type LiveQuery, WatchSet } from './watchSet.ts'

@@ -1,4 +1,4 @@
-import type { RequestRecorder } from '#main/platform/diagnostics/recorder.ts'
+import type { RequestRecorder } from '#main/platform/diagnostics/requestRecorder.ts'
 import type { SettingsStore } from '#main/platform/settings/store.ts'
 import type { Unsubscribe } from '#shared/async/index.ts'
 import { AppError, type AppErrorBody } from '#shared/errors/index.ts'

@@ -2,8 +2,8 @@ import { readFile } from 'node:fs/promises'
 import type { ResolvedContext } from '#main/cluster/kubeconfig/index.ts'
 import type { Clock } from '#shared/async/index.ts'
 import { AppError, errorMessage } from '#shared/errors/index.ts'
+import type { CredentialProvider, Credentials } from './credentialProvider.ts'
 import { ExecCredential, type ExecOptions } from './execCredential.ts'
-import type { CredentialProvider, Credentials } from './grant.ts'
 import { OidcCredential, type OidcOptions } from './oidc.ts'
 
 export type CredentialOptions = ExecOptions & OidcOptions

@@ -6,7 +6,7 @@ import type { Clock } from '#shared/async/index.ts'
 import { AppError, type AppErrorBody } from '#shared/errors/index.ts'
 import { textAt } from '#shared/kube/index.ts'
 import { type Environment, findCommand, formatCommandLine, normalizeEnvironment } from './command.ts'
-import type { CredentialProvider, Credentials } from './grant.ts'
+import type { CredentialProvider, Credentials } from './credentialProvider.ts'
 import type { PluginOutcome, SignIns } from './signIns.ts'
 import { readTlsMaterial } from './tls.ts'
 

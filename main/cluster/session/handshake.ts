@@ -2,7 +2,7 @@ import { createHash, randomBytes } from 'node:crypto'
 import type { Duplex } from 'node:stream'
 import type { Dispatcher } from 'undici'
 import type { RequestConfig } from './link.ts'
-import { raceWithAbort } from './orAborted.ts'
+import { raceWithAbort } from './raceWithAbort.ts'
 import { userAgent } from './transport.ts'
 import type { ChannelRequest } from './types.ts'
 

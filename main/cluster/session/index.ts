@@ -4,7 +4,7 @@
  */
 export { type ConsentedRequest, createConsent } from './consent.ts'
 export { createPluginPathLoader, loadShellEnvironment } from './loginShell.ts'
-export { raceWithAbort } from './orAborted.ts'
+export { raceWithAbort } from './raceWithAbort.ts'
 export { parseJson } from './response.ts'
 export { openSession } from './session.ts'
 export { SignIns } from './signIns.ts'

@@ -7,7 +7,7 @@ import {
   updateOidcTokens,
 } from '#main/cluster/kubeconfig/index.ts'
 import type { Clock } from '#shared/async/index.ts'
-import type { CredentialProvider, Credentials } from './grant.ts'
+import type { CredentialProvider, Credentials } from './credentialProvider.ts'
 import { type IssuerOptions, OidcIssuer } from './oidcIssuer.ts'
 
 const expiryMarginMs = 10_000

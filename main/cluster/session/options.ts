@@ -1,5 +1,5 @@
 import type { Log } from '#main/platform/diagnostics/log.ts'
-import type { RequestRecorder } from '#main/platform/diagnostics/recorder.ts'
+import type { RequestRecorder } from '#main/platform/diagnostics/requestRecorder.ts'
 import type { SettingsStore } from '#main/platform/settings/store.ts'
 import type { Clock } from '#shared/async/index.ts'
 import type { ContextEntry } from '#shared/ipc/index.ts'

@@ -1,6 +1,6 @@
 import type { Clock } from '#shared/async/index.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
-import { raceWithAbort } from './orAborted.ts'
+import { raceWithAbort } from './raceWithAbort.ts'
 import { isSafeToRetry } from './send.ts'
 import type { ApiRequest } from './types.ts'
 

@@ -3,7 +3,7 @@ import { readFile } from 'node:fs/promises'
 import { isIP } from 'node:net'
 import tls from 'node:tls'
 import type { ResolvedContext, TlsMaterial } from '#main/cluster/kubeconfig/index.ts'
-import type { ConnectionCertificates } from '#main/platform/diagnostics/recorder.ts'
+import type { ConnectionCertificates } from '#main/platform/diagnostics/requestRecorder.ts'
 import { AppError } from '#shared/errors/index.ts'
 import { getTrustOptions, verifyHostname } from './trust.ts'
 

@@ -1,6 +1,6 @@
 import { Buffer } from 'node:buffer'
 import type { Clock } from '#shared/async/index.ts'
-import type { WatchConnection } from './connection.ts'
+import type { WatchConnection } from './watchConnection.ts'
 
 /** Client-side timeout, because some servers ignore the request's one-second `timeoutSeconds`. */
 const probeTimeoutMs = 2500

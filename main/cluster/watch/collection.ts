@@ -3,13 +3,12 @@ import type { ApiClient } from '#main/cluster/api/index.ts'
 import type { ApiRequest } from '#main/cluster/session/index.ts'
 import { type AppErrorBody, isAppError } from '#shared/errors/index.ts'
 import type { WatchFallback } from '#shared/ipc/index.ts'
+import type { ProbeSource } from './bufferingDetector.ts'
 import { deliversEvents, detectMissedEvents } from './checks.ts'
 import { checkVersionReached } from './checkVersionReached.ts'
-import { connectionError, headerTimeoutReason, WatchConnection } from './connection.ts'
 import type { Step, WatchOutcome } from './decisions.ts'
 import { Decoder, getTotalCount, type WatchEvent } from './decode.ts'
-import type { ProbeSource } from './delivery.ts'
-import type { WatchDependencies } from './environment.ts'
+import type { WatchDependencies } from './dependencies.ts'
 import type { MonitoredStream } from './heartbeat.ts'
 import { LineSplitter, LineTooLong } from './lines.ts'
 import type { PhaseTracker } from './phaseTracker.ts'
@@ -26,6 +25,7 @@ import {
   watchRequest,
 } from './target.ts'
 import type { StoreFactory, WatchStore, WatchTarget } from './types.ts'
+import { connectionError, headerTimeoutReason, WatchConnection } from './watchConnection.ts'
 
 const pageSize = 500
 /** Stall timeouts for streaming lists. The shorter one applies until a streaming list has succeeded. */

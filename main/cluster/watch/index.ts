@@ -12,8 +12,8 @@
 export { Decoder, isTable } from './decode.ts'
 export { LineSplitter } from './lines.ts'
 export { namespaceHandlers } from './namespaces.ts'
-export { checksTimeSlicer, TimeSlicer } from './slicer.ts'
 export { listRequest, nameSelector } from './target.ts'
+export { checksTimeSlicer, TimeSlicer } from './timeSlicer.ts'
 export type {
   ObjectWatch,
   ReceivedColumn,

@@ -10,7 +10,7 @@ import {
   type Step,
   type WatchOutcome,
 } from './decisions.ts'
-import type { WatchDependencies } from './environment.ts'
+import type { WatchDependencies } from './dependencies.ts'
 import { PhaseTracker } from './phaseTracker.ts'
 import { describeTarget } from './target.ts'
 import type { StoreFactory, WatchStore, WatchTarget } from './types.ts'

@@ -1,12 +1,12 @@
 import type { ApiClient } from '#main/cluster/api/index.ts'
 import type { WatchFallback } from '#shared/ipc/index.ts'
 import { resourceKey } from '#shared/kube/index.ts'
-import { BufferingDetector } from './delivery.ts'
-import type { WatchDependencies } from './environment.ts'
+import { BufferingDetector } from './bufferingDetector.ts'
+import type { WatchDependencies } from './dependencies.ts'
 import { Heartbeat } from './heartbeat.ts'
 import { metadataStoreFactory, ObjectWatchHandle, objectStoreFactory } from './objectStore.ts'
 import { Reflector } from './reflector.ts'
-import { TimeSlicer } from './slicer.ts'
+import { TimeSlicer } from './timeSlicer.ts'
 import type { SharedWatch, StoreFactory, Watches, WatchStore, WatchTarget } from './types.ts'
 
 interface Entry {

@@ -8,8 +8,8 @@ import type { Subject } from '#shared/rbac/request.ts'
 import { accessRequest, formatAccessRequest, rbacLabel } from '#shared/rbac/subjects.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { createCause, createEffect, maxCauses } from './effects.ts'
+import { getEscalationEffect } from './escalationEffect.ts'
 import { malformedMessages, rbacGroup } from './inputs.ts'
-import { getEscalationEffect } from './newPaths.ts'
 import { getUnknownRoleEffects } from './unknownRoles.ts'
 
 type Change = PlannedChanges['changes'][number]

@@ -1,5 +1,5 @@
 import type { Sources, ViewDependencies } from '#main/cluster/live/index.ts'
-import { CachingJobWorker } from '#main/platform/workers/liveJob.ts'
+import { CachingJobWorker } from '#main/platform/workers/cachingJobWorker.ts'
 import { workerUrl } from '#main/platform/workers/spawn.ts'
 import {
   type ContextId,

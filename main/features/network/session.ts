@@ -1,5 +1,5 @@
 import { LiveView, type Sources, type ViewDependencies } from '#main/cluster/live/index.ts'
-import { CachingJobWorker } from '#main/platform/workers/liveJob.ts'
+import { CachingJobWorker } from '#main/platform/workers/cachingJobWorker.ts'
 import { workerUrl } from '#main/platform/workers/spawn.ts'
 import type { NetworkQuery, StreamSource } from '#shared/ipc/index.ts'
 import { type ContextId, isEqual, type SourceLoadState } from '#shared/kube/index.ts'

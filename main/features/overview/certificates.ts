@@ -1,6 +1,6 @@
 import { X509Certificate } from 'node:crypto'
 import type { KindWatch } from '#main/cluster/live/index.ts'
-import type { ConnectionCertificates } from '#main/platform/diagnostics/recorder.ts'
+import type { ConnectionCertificates } from '#main/platform/diagnostics/requestRecorder.ts'
 import type { CertificateBundle } from '#shared/admission/model/certificates.ts'
 import type { ClusterCertificate, ControlPlane } from '#shared/ipc/index.ts'
 import { type KubeObject, textAt } from '#shared/kube/index.ts'

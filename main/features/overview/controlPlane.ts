@@ -1,7 +1,7 @@
 import type { ApiClient } from '#main/cluster/api/index.ts'
 import { CrdSummaryWatch, defineSummaryStore, LiveView } from '#main/cluster/live/index.ts'
 import type { Watches } from '#main/cluster/watch/index.ts'
-import type { ConnectionCertificates } from '#main/platform/diagnostics/recorder.ts'
+import type { ConnectionCertificates } from '#main/platform/diagnostics/requestRecorder.ts'
 import type { Clock } from '#shared/async/index.ts'
 import type { ControlPlane, StreamSource } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'

@@ -18,7 +18,7 @@ import { registerScheme, serveRenderer } from './protocol.ts'
 import { applySecurityPolicy } from './security.ts'
 import { closeBeforeQuit, guardQuit } from './shutdown.ts'
 import { syncNativeTheme } from './theme.ts'
-import { UpdateChecker } from './updates.ts'
+import { UpdateChecker } from './updateChecker.ts'
 import { WindowStateStore } from './windowStateStore.ts'
 import { Windows } from './windows.ts'
 

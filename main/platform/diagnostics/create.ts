@@ -10,7 +10,7 @@ import { KnownSecrets } from './knownSecrets.ts'
 import { createLog, type Log } from './log.ts'
 import { LogBuffer } from './logBuffer.ts'
 import { ProcessMonitor } from './processMonitor.ts'
-import { RequestRecorder } from './recorder.ts'
+import { RequestRecorder } from './requestRecorder.ts'
 import { findSecretsInEnv } from './secretDetection.ts'
 
 /** Accessors through which diagnostics read the engine's current state. */

@@ -14,7 +14,7 @@ import type { Log } from './log.ts'
 import type { LogBuffer } from './logBuffer.ts'
 import { writeNewFile } from './newFile.ts'
 import type { ProcessMonitor } from './processMonitor.ts'
-import type { RequestRecorder } from './recorder.ts'
+import type { RequestRecorder } from './requestRecorder.ts'
 
 interface DiagnosticsSources {
   readonly log: Log

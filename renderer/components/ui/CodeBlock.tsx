@@ -1,5 +1,5 @@
 import styles from './CodeBlock.module.css'
-import { escapeHiddenInNode } from './visibleNode.ts'
+import { escapeHiddenInNode } from './escapeHiddenInNode.ts'
 
 /** Preformatted text that can be scrolled with the keyboard. */
 export function CodeBlock({ label, children }: { readonly label: string; readonly children: string }) {

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import styles from './DefinitionList.module.css'
-import { escapeHiddenInNode } from './visibleNode.ts'
+import { escapeHiddenInNode } from './escapeHiddenInNode.ts'
 
 export interface Definition {
   readonly term: string

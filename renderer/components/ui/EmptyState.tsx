@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react'
 import styles from './EmptyState.module.css'
+import { escapeHiddenInNode } from './escapeHiddenInNode.ts'
 import { StatusIcon } from './StatusIcon.tsx'
 import type { Tone } from './tone.ts'
-import { escapeHiddenInNode } from './visibleNode.ts'
 
 export interface EmptyStateProps {
   readonly title: string

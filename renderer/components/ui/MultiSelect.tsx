@@ -2,11 +2,11 @@ import { type ReactNode, useRef, useState } from 'react'
 import { Dialog, DialogTrigger, ListBox, ListBoxItem, Popover } from 'react-aria-components'
 import { Button } from './Button.tsx'
 import { Icon } from './Icon.tsx'
+import { OptionCheckbox } from './OptionCheckbox.tsx'
 import styles from './Overlay.module.css'
 import { getPortalProps } from './portalProps.ts'
 import type { Option } from './Select.tsx'
 import { TextField } from './TextField.tsx'
-import { OptionCheckbox } from './Tick.tsx'
 
 export interface MultiSelectProps {
   readonly label: string

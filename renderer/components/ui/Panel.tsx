@@ -1,7 +1,7 @@
 import { type ReactNode, useId } from 'react'
+import { escapeHiddenInNode } from './escapeHiddenInNode.ts'
 import styles from './Panel.module.css'
 import type { Tone } from './tone.ts'
-import { escapeHiddenInNode } from './visibleNode.ts'
 
 export interface PanelProps {
   readonly title?: ReactNode

@@ -1,7 +1,7 @@
 import { type ReactNode, useState } from 'react'
 import { Checkbox, EmptyState } from '#renderer/components/ui/index.ts'
-import { TextFilter } from '#renderer/components/view/FilterText.tsx'
 import type { ContextProps } from '#renderer/components/view/props.ts'
+import { TextFilter } from '#renderer/components/view/TextFilter.tsx'
 import { addressOf } from '#renderer/routing/index.ts'
 import type { RisksResult } from '#shared/ipc/index.ts'
 import type { EscalationPath, EscalationStep } from '#shared/rbac/escalation.ts'

@@ -4,7 +4,7 @@ import type { ContextProps } from '#renderer/components/view/props.ts'
 import { useStream } from '#renderer/platform/live/index.ts'
 import type { ApiCatalog, ApiOperationSummary } from '#shared/ipc/index.ts'
 import styles from './Explorer.module.css'
-import { MethodBadge } from './MethodMark.tsx'
+import { MethodBadge } from './MethodBadge.tsx'
 import { OperationPanel } from './OperationPanel.tsx'
 import {
   buildOperationRows,

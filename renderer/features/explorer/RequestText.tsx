@@ -10,7 +10,7 @@ import {
 import { type AppErrorBody, assertNever } from '#shared/errors/index.ts'
 import type { ApiOperation, RequestPreview } from '#shared/ipc/index.ts'
 import styles from './Explorer.module.css'
-import { MethodBadge } from './MethodMark.tsx'
+import { MethodBadge } from './MethodBadge.tsx'
 import type { RequestSender } from './useRequestSender.ts'
 
 interface RequestHeaderProps {

@@ -1,6 +1,6 @@
 import { type ReactNode, useState } from 'react'
 import { Chip, EmptyState } from '#renderer/components/ui/index.ts'
-import { LoadingOrError } from '#renderer/components/view/Pending.tsx'
+import { LoadingOrError } from '#renderer/components/view/LoadingOrError.tsx'
 import { useCall } from '#renderer/platform/live/index.ts'
 import type { HelmDiff, HelmRevision } from '#shared/ipc/index.ts'
 import { pluralize } from '#shared/text/index.ts'

@@ -1,7 +1,7 @@
 import { type ReactNode, useState } from 'react'
 import { Button, Checkbox, CodeBlock, copyText, EmptyState } from '#renderer/components/ui/index.ts'
 import { LazyYamlEditor } from '#renderer/components/view/LazyYamlEditor.tsx'
-import { LoadingOrError } from '#renderer/components/view/Pending.tsx'
+import { LoadingOrError } from '#renderer/components/view/LoadingOrError.tsx'
 import { useCall } from '#renderer/platform/live/index.ts'
 import styles from './Helm.module.css'
 import type { RevisionProps } from './RevisionSelect.tsx'

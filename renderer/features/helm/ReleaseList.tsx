@@ -1,7 +1,7 @@
 import { type ReactNode, useMemo, useState } from 'react'
 import { column, filterRows, focusRows, type LocalRow, LocalTable } from '#renderer/components/table/index.ts'
 import { Banner, EmptyState, FilterField, NoMatches, useMinWidth } from '#renderer/components/ui/index.ts'
-import { LoadingOrError } from '#renderer/components/view/Pending.tsx'
+import { LoadingOrError } from '#renderer/components/view/LoadingOrError.tsx'
 import type { ContextProps } from '#renderer/components/view/props.ts'
 import { useStream } from '#renderer/platform/live/index.ts'
 import { addressOf, navigate } from '#renderer/routing/index.ts'

@@ -7,7 +7,7 @@ import {
   EmptyState,
   type Tone,
 } from '#renderer/components/ui/index.ts'
-import { LoadingOrError } from '#renderer/components/view/Pending.tsx'
+import { LoadingOrError } from '#renderer/components/view/LoadingOrError.tsx'
 import { addressOf } from '#renderer/routing/index.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { HelmDrift, HelmResource, HelmResources } from '#shared/ipc/index.ts'

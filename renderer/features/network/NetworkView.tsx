@@ -1,6 +1,6 @@
 import { type ReactNode, useRef } from 'react'
 import { Banner, Chip, Tabs, useLastLoaded } from '#renderer/components/ui/index.ts'
-import { LoadingOrError } from '#renderer/components/view/Pending.tsx'
+import { LoadingOrError } from '#renderer/components/view/LoadingOrError.tsx'
 import type { ContextProps } from '#renderer/components/view/props.ts'
 import { SourceBanners } from '#renderer/components/view/SourceBanners.tsx'
 import viewStyles from '#renderer/components/view/View.module.css'

@@ -6,7 +6,7 @@ import { DeleteForm } from './DeleteForm.tsx'
 import { DrainForm } from './DrainForm.tsx'
 import type { FormProps } from './form.ts'
 import { KeysForm } from './KeysForm.tsx'
-import { KeyValueForm } from './PairsForm.tsx'
+import { KeyValueForm } from './KeyValueForm.tsx'
 import { RevisionsForm } from './RevisionsForm.tsx'
 import {
   BindPodForm,

@@ -3,7 +3,7 @@ import type { ContextProps } from '#renderer/components/view/props.ts'
 import type { Overview, StateCount } from '#shared/ipc/index.ts'
 import { Card, CardLink, CardNote, formatNumber, isUnavailable, UnavailableNotice } from './Card.tsx'
 import styles from './Overview.module.css'
-import { getListUrl, StateCountTag } from './TallyTag.tsx'
+import { getListUrl, StateCountTag } from './StateCountTag.tsx'
 
 interface NodesCardProps extends ContextProps {
   readonly overview: Overview

@@ -6,7 +6,7 @@ import type { KindCounts, Overview } from '#shared/ipc/index.ts'
 import { isEqual } from '#shared/kube/index.ts'
 import { Card, CardLink, formatNumber, isUnavailable, UnavailableNotice } from './Card.tsx'
 import styles from './Overview.module.css'
-import { getListUrl, StateCountTag } from './TallyTag.tsx'
+import { getListUrl, StateCountTag } from './StateCountTag.tsx'
 
 const columns = [{ title: 'Kind' }, { title: 'Total' }, { title: 'Health' }]
 

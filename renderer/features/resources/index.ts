@@ -4,7 +4,7 @@
  */
 export { FeatureSlots } from './featureSlots.ts'
 export { getPreferredKinds, groupKinds, type KindGroup, kindKey, kindMatches } from './kinds.ts'
-export { getViewActions } from './list/listActions.ts'
 export { ResourceListView } from './list/ResourceListView.tsx'
 export { withoutLinkedFilters } from './list/userFilters.ts'
+export { getViewActions } from './list/viewActions.ts'
 export { type ListStats, listKey, useListStats } from './listStats.ts'

@@ -3,7 +3,7 @@ import { Button, ErrorState, Icon, Loading, TextField } from '#renderer/componen
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import { FileList } from './FileList.tsx'
 import styles from './Transfers.module.css'
-import type { FolderBrowser } from './useFolder.ts'
+import type { FolderBrowser } from './useFolderBrowser.ts'
 
 export interface BrowserProps {
   readonly browser: FolderBrowser

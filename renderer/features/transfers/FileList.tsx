@@ -4,7 +4,7 @@ import type { ContainerFile } from '#shared/ipc/index.ts'
 import { formatBytes, pluralize } from '#shared/text/index.ts'
 import { isFolder } from './paths.ts'
 import styles from './Transfers.module.css'
-import type { FolderBrowser } from './useFolder.ts'
+import type { FolderBrowser } from './useFolderBrowser.ts'
 
 export interface FileListProps {
   readonly browser: FolderBrowser

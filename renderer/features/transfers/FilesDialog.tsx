@@ -18,7 +18,7 @@ import {
   useStream,
 } from '#renderer/platform/live/index.ts'
 import { escapeHidden, type ObjectRef } from '#shared/kube/index.ts'
-import { FileBrowser } from './Files.tsx'
+import { FileBrowser } from './FileBrowser.tsx'
 import styles from './Transfers.module.css'
 
 export interface FilesDialogProps extends ContextProps {

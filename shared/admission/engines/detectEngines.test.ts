@@ -4,7 +4,7 @@ import type { KubeObject, ObjectListState, ResourceInfo } from '#shared/kube/ind
 import { guessResourceName } from '#shared/kube/index.ts'
 import { forbiddenList, loadedList, servedApis, webhooks } from '#test/support/admission/cluster.ts'
 import { detectEngines } from './detectEngines.ts'
-import { productSignatures } from './signatures.ts'
+import { productSignatures } from './productSignatures.ts'
 
 function createResourceInfo(group: string, name: string): ResourceInfo {
   const [first] = servedApis.resources

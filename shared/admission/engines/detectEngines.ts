@@ -14,7 +14,7 @@ import {
   type ResourceInfo,
   stringOf,
 } from '#shared/kube/index.ts'
-import { type ProductSignature, productSignatures } from './signatures.ts'
+import { type ProductSignature, productSignatures } from './productSignatures.ts'
 import type { Engine, EngineObject, EngineSource } from './types.ts'
 
 const maxObjectsPerKind = 100

@@ -11,7 +11,7 @@ import {
 import { findWebhookEvents, indexEvents } from './events.ts'
 import { getWebhookHealth } from './health.ts'
 import { AdmissionMetrics, findQuantileBucket, formatLatency } from './metrics.ts'
-import { checkServingCertificate, matchesHostname } from './serving.ts'
+import { checkServingCertificate, matchesHostname } from './servingCertificate.ts'
 import type { CallHistory, Observation, ServingCertificate } from './types.ts'
 
 const metricsText = `

@@ -30,6 +30,7 @@ import {
   type SourceLoadState,
   toSourceLoadState,
 } from '#shared/kube/index.ts'
+import { computeScope, createScopeContext, type MatchScope, type ScopeContext } from './matchScope.ts'
 import { checkRulesServed } from './notServed.ts'
 import {
   checkParams,
@@ -40,7 +41,6 @@ import {
   unreadableBindingsFinding,
   unreadablePolicyFinding,
 } from './policyFindings.ts'
-import { computeScope, createScopeContext, type MatchScope, type ScopeContext } from './reach.ts'
 
 export interface PolicyEntry {
   readonly id: string

@@ -28,9 +28,9 @@ import {
 } from '#shared/kube/index.ts'
 import { type CallPath, resolveCallPath, type ServiceSources } from './callPath.ts'
 import { findSlowChains } from './chains.ts'
+import { computeScope, createScopeContext, type MatchScope, type ScopeContext } from './matchScope.ts'
 import { checkRulesServed } from './notServed.ts'
 import { expandWildcards } from './policyInventory.ts'
-import { computeScope, createScopeContext, type MatchScope, type ScopeContext } from './reach.ts'
 import {
   checkCaBundle,
   checkCallPath,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { computeScope, createScopeContext } from '#shared/admission/inventory/reach.ts'
+import { computeScope, createScopeContext } from '#shared/admission/inventory/matchScope.ts'
 import { getSelectorError } from '#shared/admission/matching/selectorError.ts'
 import { toLabelSelector } from '#shared/kube/index.ts'
 import {

@@ -3,8 +3,8 @@ import { readClientConfig } from '#shared/admission/model/webhooks.ts'
 import { findCrd } from '#shared/apiserver/request/findCrd.ts'
 import { isCustomGroup } from '#shared/apiserver/request/served.ts'
 import { at, fieldsOf, listAt, stringsOf, textAt } from '#shared/kube/index.ts'
-import type { TraceRun } from './run.ts'
 import { findServiceError } from './serviceError.ts'
+import type { TraceRun } from './traceRun.ts'
 
 /** Adds a trace step for the CRD's conversion webhook if the request does not use the storage version. */
 export function runConversion(run: TraceRun): void {

@@ -22,7 +22,7 @@ import type { StepOutcome, Trace, TraceStep, WebhookResponse } from '#shared/api
 import { at, formatPointer, isEqual, type JsonObject } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { findDecidingStep, formatOriginTitle } from './children.ts'
-import type { TraceRun } from './run.ts'
+import type { TraceRun } from './traceRun.ts'
 
 export interface Prediction {
   /** Null if the policies do not determine the response. */

@@ -7,7 +7,7 @@ import type { Phase, TraceStep } from '#shared/apiserver/request/types.ts'
 import type { GroupVersionResource } from '#shared/cel/kubernetes/index.ts'
 import { type GroupVersionKind, getListError, itemsOf, type ObjectListState } from '#shared/kube/index.ts'
 import { collectParams, getParamAssumption, type Param, resolveParamKind } from './params.ts'
-import { describeMismatch, type StepDetails, type TraceRun } from './run.ts'
+import { describeMismatch, type StepDetails, type TraceRun } from './traceRun.ts'
 
 /** A policy to be evaluated for one binding and parameter. */
 export interface Invocation {

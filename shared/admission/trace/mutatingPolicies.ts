@@ -25,8 +25,8 @@ import {
   matchPolicies,
   policyLabel,
 } from './invocations.ts'
-import type { ReinvocationState } from './reinvocation.ts'
-import type { Rejection, StepDetails, TraceRun } from './run.ts'
+import type { ReinvocationState } from './reinvocationTracker.ts'
+import type { Rejection, StepDetails, TraceRun } from './traceRun.ts'
 
 /** Runs the mutating policies; round 1 reinvokes them. Source: apiserver, policy/mutating/dispatcher.go. */
 export function runMutatingPolicies(run: TraceRun, reinvocation: ReinvocationState, round: 0 | 1): void {

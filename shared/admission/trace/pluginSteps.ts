@@ -1,7 +1,7 @@
 import type { AdmissionPlugin, PluginResult } from '#shared/apiserver/plugins/admissionPlugin.ts'
 import { authorize } from '#shared/apiserver/plugins/authorization.ts'
 import { isEqual } from '#shared/kube/index.ts'
-import type { TraceRun } from './run.ts'
+import type { TraceRun } from './traceRun.ts'
 
 export function runAuthorization(run: TraceRun): void {
   recordResult(authorize(run.request, run.untrackedCluster), 'authorization', run, 0)

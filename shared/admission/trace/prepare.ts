@@ -3,7 +3,7 @@ import { badRequest } from '#shared/admission/model/statuses.ts'
 import { fieldsOf, isEqual, type Json, type JsonObject, stringOf } from '#shared/kube/index.ts'
 import { prepareBuiltIn } from './builtInStrategy.ts'
 import { getManagedFieldsError } from './requestObject.ts'
-import type { TraceRun } from './run.ts'
+import type { TraceRun } from './traceRun.ts'
 
 /**
  * Generates the name and applies the kind's strategy, between mutating and validating admission. Source:

@@ -18,7 +18,7 @@ import { validateKind } from '#shared/apiserver/validation/kinds.ts'
 import { podWarnings } from '#shared/apiserver/warnings/kinds.ts'
 import { fieldsOf, isEqual, type JsonObject, stringOf } from '#shared/kube/index.ts'
 import { normalizeRequestObject } from './requestObject.ts'
-import type { TraceRun } from './run.ts'
+import type { TraceRun } from './traceRun.ts'
 
 function isObjectWrite(run: TraceRun): boolean {
   const { operation, object } = run.request

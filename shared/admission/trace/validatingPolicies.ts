@@ -23,7 +23,7 @@ import {
   matchPolicies,
   policyLabel,
 } from './invocations.ts'
-import type { Rejection, StepDetails, TraceRun } from './run.ts'
+import type { Rejection, StepDetails, TraceRun } from './traceRun.ts'
 
 const statusCodes: ReadonlyMap<string, number> = new Map([
   ['Forbidden', 403],

@@ -1,5 +1,5 @@
 import type { CompiledWebhook } from '#shared/admission/evaluation/compiled.ts'
-import type { Rejection, TraceRun } from './run.ts'
+import type { Rejection, TraceRun } from './traceRun.ts'
 import { type CallSelection, WebhookInvocation } from './webhookInvocation.ts'
 import { createWebhookStep, decideWebhookCall, listWebhooks, webhookLabel } from './webhookSteps.ts'
 

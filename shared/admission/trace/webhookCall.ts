@@ -11,8 +11,8 @@ import type {
 } from '#shared/apiserver/request/types.ts'
 import type { JsonObject } from '#shared/kube/index.ts'
 import { getAllowedOutcome, predictWebhook } from './engineSteps.ts'
-import { branch, type TraceRun } from './run.ts'
 import { findServiceError } from './serviceError.ts'
+import { branch, type TraceRun } from './traceRun.ts'
 
 /**
  * The result of a webhook call, before its patch is applied. `hasResponse` is false if the result was

@@ -1,7 +1,7 @@
 import type { CompiledWebhook } from '#shared/admission/evaluation/compiled.ts'
 import { internalError } from '#shared/admission/model/statuses.ts'
 import type { TraceStatus, TraceStep } from '#shared/apiserver/request/types.ts'
-import type { Rejection, StepDetails, TraceRun } from './run.ts'
+import type { Rejection, StepDetails, TraceRun } from './traceRun.ts'
 import { type CallResult, callWebhook, getWebhookBranches } from './webhookCall.ts'
 import { type CallDecision, createWebhookStep, toMatchedAsField, webhookLabel } from './webhookSteps.ts'
 

@@ -11,7 +11,7 @@ import type { WebhookPhase } from '#shared/admission/model/webhooks.ts'
 import { compareUtf8 } from '#shared/apiserver/go/index.ts'
 import type { ExpressionTrace, TraceStatus, TraceStep } from '#shared/apiserver/request/types.ts'
 import { itemsOf } from '#shared/kube/index.ts'
-import { describeMismatch, qualifyMismatch, type StepDetails, type TraceRun } from './run.ts'
+import { describeMismatch, qualifyMismatch, type StepDetails, type TraceRun } from './traceRun.ts'
 
 const configurationKinds: Readonly<Record<WebhookPhase, string>> = {
   mutating: 'MutatingWebhookConfiguration',

@@ -3,7 +3,7 @@ import type { SchemaSet } from '#shared/diff/index.ts'
 import { isMapping, type JsonObject, maxJsonDepth, ownValue } from '#shared/kube/index.ts'
 import { mergeValues } from './merge.ts'
 import type { MergeResult } from './result.ts'
-import { type MergeSchema, ShapeResolver } from './shapes.ts'
+import { type MergeSchema, ShapeResolver } from './shapeResolver.ts'
 import { formatShapeErrors, validateShape } from './validateShape.ts'
 
 /** Caches parsed schemas: parsing costs more than a merge, and the raw schemas are reused across traces. */

@@ -2,7 +2,7 @@ import { compareUtf8, formatGoNumber, toGoJson } from '#shared/apiserver/go/inde
 import { NonJsonValue } from '#shared/cel/kubernetes/index.ts'
 import { isMapping, maxJsonDepth, ownValue } from '#shared/kube/index.ts'
 import { quoteGo } from '#shared/text/index.ts'
-import type { ListSchema } from './shapes.ts'
+import type { ListSchema } from './shapeResolver.ts'
 
 /** Identifies an element of an associative list. */
 export interface ElementKey {

@@ -1,6 +1,6 @@
 import { isMapping, type Json, maxJsonDepth, ownValue } from '#shared/kube/index.ts'
 import { getElementKey } from './elements.ts'
-import type { ListSchema, MapSchema, MergeSchema } from './shapes.ts'
+import type { ListSchema, MapSchema, MergeSchema } from './shapeResolver.ts'
 import { narrowSchema } from './validateShape.ts'
 
 /** `undefined` means absent, which is distinct from null. */

@@ -2,7 +2,7 @@ import { formatGoLiteral, formatGoType, formatGoValue } from '#shared/apiserver/
 import { NonJsonValue } from '#shared/cel/kubernetes/index.ts'
 import { isMapping, maxJsonDepth } from '#shared/kube/index.ts'
 import { getElementKey } from './elements.ts'
-import type { ListSchema, MapSchema, MergeSchema, Scalar } from './shapes.ts'
+import type { ListSchema, MapSchema, MergeSchema, Scalar } from './shapeResolver.ts'
 
 export interface ShapeError {
   /** In API server format, such as `.spec.containers[name="a"].image`. Empty at the root. */

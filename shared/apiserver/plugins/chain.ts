@@ -1,5 +1,4 @@
 import type { AdmissionPlugin } from './admissionPlugin.ts'
-import { rbacEscalation } from './escalation.ts'
 import { defaultIngressClass, defaultStorageClass } from './plugins/defaultClasses.ts'
 import { limitRangerMutation, limitRangerValidation } from './plugins/limitRanger.ts'
 import { namespaceLifecycle } from './plugins/namespaceLifecycle.ts'
@@ -10,6 +9,7 @@ import { defaultTolerationSeconds, taintNodes } from './plugins/tolerations.ts'
 import { storageObjectInUse, volumeClaimResize } from './plugins/volumes.ts'
 import { podSecurity } from './podSecurity/podSecurity.ts'
 import { resourceQuota } from './quota/resourceQuota.ts'
+import { rbacEscalation } from './rbacEscalation.ts'
 
 /**
  * Mutating plugins in server order. All run before mutating policies and webhooks. Upstream: kubernetes,

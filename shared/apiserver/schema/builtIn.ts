@@ -13,7 +13,7 @@ import { validateBuiltInMetadata } from './metadata.ts'
 import { type FieldProblem, notSupported, required } from './problem.ts'
 import { evaluateRules } from './rules.ts'
 import { hasRules, RuleTree } from './ruleTree.ts'
-import { childPath, createResolver, readStructural, type StructuralSchema } from './structural.ts'
+import { childPath, createResolver, readStructural, type StructuralSchema } from './structuralSchema.ts'
 
 export interface ValidateOptions {
   readonly isUpdate: boolean

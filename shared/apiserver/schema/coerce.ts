@@ -1,7 +1,7 @@
 import { isMapping, type Json, maxJsonDepth, ownValue } from '#shared/kube/index.ts'
 import { decodeMetadata, normalizeMetadata } from './objectMeta.ts'
 import { type FieldProblem, invalid, undecodable, unknownField } from './problem.ts'
-import { childPath, type StructuralSchema } from './structural.ts'
+import { childPath, type StructuralSchema } from './structuralSchema.ts'
 
 export interface CoerceResult {
   readonly value: Json

@@ -1,6 +1,6 @@
 import { isInt64 } from '#shared/apiserver/go/index.ts'
 import { isEqual, isMapping, maxJsonDepth, ownValue } from '#shared/kube/index.ts'
-import type { StructuralSchema } from './structural.ts'
+import type { StructuralSchema } from './structuralSchema.ts'
 
 /** Pairs a value with its old value for CRD validation ratcheting. Source: `pkg/cel/common/equality.go`. */
 export class Correlation {

@@ -27,7 +27,7 @@ import { evaluateRules, type RuleOutcome } from './rules.ts'
 import { hasRules, RuleTree } from './ruleTree.ts'
 import { validateScalePaths } from './scale.ts'
 import { prepareWrite } from './strategy.ts'
-import { readStructural, type StructuralSchema } from './structural.ts'
+import { readStructural, type StructuralSchema } from './structuralSchema.ts'
 
 /** Error types that make the API server skip CEL rules. */
 const blockingReasons: ReadonlySet<FieldProblem['reason']> = new Set([

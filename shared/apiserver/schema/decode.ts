@@ -1,7 +1,7 @@
 import { fieldsOf, isMapping, listOf, maxJsonDepth } from '#shared/kube/index.ts'
 import { findCustomDecoder, getTypeError } from './goTypes.ts'
 import { type FieldProblem, undecodable, unknownField } from './problem.ts'
-import { childPath, type StructuralSchema } from './structural.ts'
+import { childPath, type StructuralSchema } from './structuralSchema.ts'
 
 interface Position {
   /** Includes list indexes and map keys. */

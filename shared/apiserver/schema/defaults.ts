@@ -1,5 +1,5 @@
 import { isMapping, type Json, maxJsonDepth } from '#shared/kube/index.ts'
-import type { StructuralSchema } from './structural.ts'
+import type { StructuralSchema } from './structuralSchema.ts'
 
 /** Recursively defaults absent fields and disallowed nulls. Source: `schema/defaulting/algorithm.go`. */
 export function withSchemaDefaults(value: Json, schema: StructuralSchema | null, depth = 0): Json {

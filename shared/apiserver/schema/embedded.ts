@@ -2,7 +2,7 @@ import { dns1035Message, type Fields, isMapping, ownValue } from '#shared/kube/i
 import { validateMetadata } from './metadata.ts'
 import { decodeMetadata, metadataOf } from './objectMeta.ts'
 import { type FieldProblem, invalid, required } from './problem.ts'
-import { checkCollections, type StructuralSchema } from './structural.ts'
+import { checkCollections, type StructuralSchema } from './structuralSchema.ts'
 
 /** Validates embedded resources. Source: `schema/objectmeta/validation.go`. */
 export const validateEmbeddedResources = (object: unknown, root: StructuralSchema): readonly FieldProblem[] =>

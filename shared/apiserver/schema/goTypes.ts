@@ -1,7 +1,7 @@
 import { getBase64Error, isInt64, unmarshalError } from '#shared/apiserver/go/index.ts'
 import { isDate, isMapping, isNumeric, ownValue } from '#shared/kube/index.ts'
 import { parseQuantity } from '#shared/quantity/parse.ts'
-import type { StructuralSchema } from './structural.ts'
+import type { StructuralSchema } from './structuralSchema.ts'
 
 /** Go types with their own `UnmarshalJSON`. Each decoder returns its error message, or null if valid. */
 const customDecoders: ReadonlyMap<string, (value: unknown) => string | null> = new Map([

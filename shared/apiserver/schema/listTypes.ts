@@ -1,7 +1,7 @@
 import { toGoJson } from '#shared/apiserver/go/index.ts'
 import { isMapping, ownValue } from '#shared/kube/index.ts'
 import { duplicate, type FieldProblem, invalid } from './problem.ts'
-import { checkCollections, type StructuralSchema } from './structural.ts'
+import { checkCollections, type StructuralSchema } from './structuralSchema.ts'
 
 /** Finds duplicates in lists of type `set` or `map`. Source: `schema/listtype/validation.go`. */
 export const validateListTypes = (object: unknown, root: StructuralSchema): readonly FieldProblem[] =>

@@ -1,7 +1,7 @@
 import { at, type Fields, fieldsOf, isMapping, type Json } from '#shared/kube/index.ts'
 import { findDecodeErrors } from './decode.ts'
 import { type FieldProblem, unknownField } from './problem.ts'
-import { createResolver, readStructural } from './structural.ts'
+import { createResolver, readStructural } from './structuralSchema.ts'
 
 const prefix = 'io.k8s.apimachinery.pkg.apis.meta.v1'
 const stringSchema = { type: 'string' }

@@ -1,5 +1,5 @@
 import { isJsonObject, type Json, maxJsonDepth } from '#shared/kube/index.ts'
-import { childPath, type StructuralSchema } from './structural.ts'
+import { childPath, type StructuralSchema } from './structuralSchema.ts'
 
 const metaFields: ReadonlySet<string> = new Set(['apiVersion', 'kind', 'metadata'])
 

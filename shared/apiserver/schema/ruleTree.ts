@@ -1,5 +1,5 @@
 import { type Rule, RuleCompiler } from '#shared/cel/kubernetes/index.ts'
-import type { RefResolver, StructuralSchema, ValidationRule } from './structural.ts'
+import type { RefResolver, StructuralSchema, ValidationRule } from './structuralSchema.ts'
 
 export interface CompiledRule {
   readonly ruleSpec: ValidationRule

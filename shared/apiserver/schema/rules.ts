@@ -5,7 +5,7 @@ import { quoteGo } from '#shared/text/index.ts'
 import { Correlation, indexByKey, keyOf } from './correlation.ts'
 import { duplicate, type FieldProblem, forbidden, invalid, omitValue, required } from './problem.ts'
 import type { CompiledRule, RuleTree } from './ruleTree.ts'
-import { childPath, type StructuralSchema, type ValidationRule } from './structural.ts'
+import { childPath, type StructuralSchema, type ValidationRule } from './structuralSchema.ts'
 
 export interface RuleOutcome {
   readonly errors: readonly FieldProblem[]

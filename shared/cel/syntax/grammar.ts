@@ -1,5 +1,5 @@
 import { type Expr, operators } from './ast.ts'
-import type { Span } from './builder.ts'
+import type { Span } from './astBuilder.ts'
 import { CelSyntaxError } from './issue.ts'
 import type { Token, TokenKind } from './lexer.ts'
 

@@ -15,8 +15,8 @@ import {
   policyStepLabels,
 } from '#shared/admission/trace/invocations.ts'
 import { runMutatingPolicies } from '#shared/admission/trace/mutatingPolicies.ts'
-import { createReinvocationState } from '#shared/admission/trace/reinvocation.ts'
-import { TraceRun } from '#shared/admission/trace/run.ts'
+import { createReinvocationState } from '#shared/admission/trace/reinvocationTracker.ts'
+import { TraceRun } from '#shared/admission/trace/traceRun.ts'
 import type { ClusterState, TraceRequest, TraceStep } from '#shared/apiserver/request/types.ts'
 import { compare, listChanges } from '#shared/diff/index.ts'
 import {

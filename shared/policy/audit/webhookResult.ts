@@ -5,7 +5,7 @@ import {
   toConditionContext,
 } from '#shared/admission/evaluation/evaluationContext.ts'
 import { matchWebhook } from '#shared/admission/matching/webhook.ts'
-import type { TraceRun } from '#shared/admission/trace/run.ts'
+import type { TraceRun } from '#shared/admission/trace/traceRun.ts'
 import { DeclaredVariables } from '#shared/cel/kubernetes/index.ts'
 import type { AuditFinding } from './types.ts'
 

@@ -11,7 +11,7 @@ import {
   getWebhookExpressions,
 } from './expressions.ts'
 import { matchesConditions } from './probeConditions.ts'
-import type { ProbeRequest } from './probedRequest.ts'
+import type { ProbeRequest } from './probeRequest.ts'
 
 const maxEntries = 20_000
 

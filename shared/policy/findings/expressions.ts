@@ -2,7 +2,7 @@ import type { Policy } from '#shared/admission/model/policies.ts'
 import type { Webhook } from '#shared/admission/model/webhooks.ts'
 import { type CompiledExpression, childrenOf, type Expr, expressionCostLimit } from '#shared/cel/index.ts'
 import type { DeclaredVariables, ExpressionRole, PolicyCompiler } from '#shared/cel/kubernetes/index.ts'
-import type { ProbeRequest } from './probedRequest.ts'
+import type { ProbeRequest } from './probeRequest.ts'
 
 /** The serializable part of a compiled expression, which can be sent between threads. */
 export type ExpressionSummary = Pick<CompiledExpression, 'source' | 'issues' | 'message' | 'expr'>

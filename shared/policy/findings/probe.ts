@@ -3,7 +3,7 @@ import { isEmptySelector, selectorMatches } from '#shared/admission/model/select
 import type { Webhook } from '#shared/admission/model/webhooks.ts'
 import { identityOf, itemsOf, type Labels } from '#shared/kube/index.ts'
 import type { FindingSources } from './checkInput.ts'
-import type { ProbeRequest } from './probedRequest.ts'
+import type { ProbeRequest } from './probeRequest.ts'
 
 /** Always includes `kubernetes.io/metadata.name`, even if the namespace is unknown. */
 export function getNamespaceLabels(sources: FindingSources, name: string): Labels {

@@ -1,7 +1,7 @@
 import { costBudgets, EvaluationGroup } from '#shared/cel/kubernetes/index.ts'
 import { fieldsOf } from '#shared/kube/index.ts'
 import type { CompiledExpressions } from './expressions.ts'
-import type { ProbeRequest } from './probedRequest.ts'
+import type { ProbeRequest } from './probeRequest.ts'
 
 /** Whether a probe (a synthetic request) meets all match conditions. Errors and authorizer checks fail. */
 export function matchesConditions(compiled: CompiledExpressions, probe: ProbeRequest): boolean {

@@ -6,7 +6,7 @@ import { createValueFormatter, type ValueFormatter } from '#shared/admission/eva
 import { findNamespace } from '#shared/admission/matching/namespace.ts'
 import { type Policy, readPolicy } from '#shared/admission/model/policies.ts'
 import { matchPolicies } from '#shared/admission/trace/invocations.ts'
-import { TraceRun } from '#shared/admission/trace/run.ts'
+import { TraceRun } from '#shared/admission/trace/traceRun.ts'
 import type { ClusterState, TraceRequest } from '#shared/apiserver/request/types.ts'
 import {
   type CompiledExpression,

@@ -20,7 +20,10 @@ import { StepDetail } from '#renderer/features/admission/trace/StepDetail.tsx'
 import { StepList } from '#renderer/features/admission/trace/StepList.tsx'
 import { groupSteps } from '#renderer/features/admission/trace/stepGroups.ts'
 import { useScrollPosition } from '#renderer/features/resources/list/useScrollPosition.ts'
-import { type CurrentObject, CurrentObjectProvider } from '#renderer/features/resources/object/subject.ts'
+import {
+  type CurrentObject,
+  CurrentObjectProvider,
+} from '#renderer/features/resources/object/currentObject.ts'
 import { SummaryTab } from '#renderer/features/resources/object/summary/SummaryTab.tsx'
 import { CheatSheet } from '#renderer/shell/CheatSheet.tsx'
 import type { TraceStep } from '#shared/apiserver/request/types.ts'

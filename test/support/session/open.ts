@@ -2,7 +2,7 @@ import type { Authentication, ResolvedContext } from '#main/cluster/kubeconfig/i
 import { openSession, type SignIns } from '#main/cluster/session/index.ts'
 import type { ApiRequest, ClusterSession, OwnedSession, SessionTarget } from '#main/cluster/session/types.ts'
 import { type Log, silentLog } from '#main/platform/diagnostics/log.ts'
-import type { RequestRecorder } from '#main/platform/diagnostics/recorder.ts'
+import type { RequestRecorder } from '#main/platform/diagnostics/requestRecorder.ts'
 import type { SettingsStore } from '#main/platform/settings/store.ts'
 import { type Clock, systemClock } from '#shared/async/index.ts'
 import type { ContextEntry, SessionState } from '#shared/ipc/index.ts'

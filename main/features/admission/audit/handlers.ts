@@ -3,7 +3,7 @@ import { writeNewFile } from '#main/platform/diagnostics/newFile.ts'
 import type { Opa } from '#main/platform/opa/opa.ts'
 import { appError } from '#shared/errors/index.ts'
 import type { HandlersOf } from '#shared/ipc/index.ts'
-import type { SnapshotChecks } from '../snapshotChecks.ts'
+import type { SnapshotChecks } from '../createSnapshotChecks.ts'
 import { AuditSession } from './auditSession.ts'
 import type { OpenAudits } from './openAudits.ts'
 

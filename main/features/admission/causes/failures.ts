@@ -4,8 +4,8 @@ import type { Sources } from '#main/cluster/live/index.ts'
 import type { Denial } from '#shared/admission/trace/denials.ts'
 import type { CauseTarget, DenialCause, HelmRevision } from '#shared/ipc/index.ts'
 import { itemsOf, type ObjectListState } from '#shared/kube/index.ts'
-import { findTimeoutCause } from './dynamic.ts'
 import { getShortMessage, joinDetails, toLookupResult, toObjectTarget } from './lookup.ts'
+import { findTimeoutCause } from './policiesAndWebhooks.ts'
 
 /** Reads the latest revision of each Helm release. Must be called while a `LiveView` computes its value. */
 export interface HelmRevisionReader {

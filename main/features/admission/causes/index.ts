@@ -11,9 +11,9 @@ import {
   findQuotaCause,
   findRbacCause,
 } from './builtIn.ts'
-import { findPolicyCause, findWebhookCause } from './dynamic.ts'
 import { findEngineDenialCause, findEngineWarningCause, findGeneratedPolicyCause } from './engines.ts'
 import { findFailureCause, type HelmRevisionReader } from './failures.ts'
+import { findPolicyCause, findWebhookCause } from './policiesAndWebhooks.ts'
 
 export type { HelmRevisionReader }
 

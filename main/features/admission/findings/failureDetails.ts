@@ -1,5 +1,5 @@
 import type { Finding, FindingObject } from '#shared/admission/findings/types.ts'
-import type { MatchScope } from '#shared/admission/inventory/reach.ts'
+import type { MatchScope } from '#shared/admission/inventory/matchScope.ts'
 import { formatNameList } from '#shared/admission/model/format.ts'
 import type { Rule } from '#shared/admission/model/rules.ts'
 import type { Failure, LinkedObject } from '#shared/kinds/index.ts'

@@ -1,7 +1,7 @@
 import type { FindingObject } from '#shared/admission/findings/types.ts'
 import type { ObjectQuery, ResourceInfo } from '#shared/kube/index.ts'
 import type { ExpressionSet, ExpressionTexts } from '#shared/policy/findings/expressions.ts'
-import type { ProbeRequest } from '#shared/policy/findings/probedRequest.ts'
+import type { ProbeRequest } from '#shared/policy/findings/probeRequest.ts'
 import type { ExpressionOwner, SampleRun } from '#shared/policy/findings/sampleEvaluator.ts'
 
 /** Worker jobs that compile or evaluate CEL for findings. `minor` is the Kubernetes minor version. */

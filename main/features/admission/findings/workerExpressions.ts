@@ -7,7 +7,7 @@ import {
   getPolicyExpressions,
   getWebhookExpressions,
 } from '#shared/policy/findings/expressions.ts'
-import type { ProbeRequest } from '#shared/policy/findings/probedRequest.ts'
+import type { ProbeRequest } from '#shared/policy/findings/probeRequest.ts'
 import type { AdmissionWorker } from '../trace/admissionWorker.ts'
 import { createBatchRunner, type RunBatched } from './batches.ts'
 import type { FindingJob, FindingJobResults } from './messages.ts'

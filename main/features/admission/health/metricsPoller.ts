@@ -5,7 +5,7 @@ import { AdmissionMetrics, addCounts } from '#shared/admission/health/metrics.ts
 import type { MetricsStatus, Observation } from '#shared/admission/health/types.ts'
 import { type Clock, pause } from '#shared/async/index.ts'
 import { type AppErrorKind, isAppError, isCanceled } from '#shared/errors/index.ts'
-import { Poller } from './poll.ts'
+import { Poller } from './poller.ts'
 
 /** Short enough to detect a failure within 70 s, including rate limiting and a follow-up scrape. */
 const intervalMs = 35_000

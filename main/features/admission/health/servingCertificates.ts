@@ -1,6 +1,6 @@
 import type { X509Certificate } from 'node:crypto'
 import type { ApiClient } from '#main/cluster/api/index.ts'
-import { checkServingCertificate } from '#shared/admission/health/serving.ts'
+import { checkServingCertificate } from '#shared/admission/health/servingCertificate.ts'
 import type { ServingCertificate } from '#shared/admission/health/types.ts'
 import type { WebhookEntry } from '#shared/admission/inventory/webhookInventory.ts'
 import type { Clock } from '#shared/async/index.ts'

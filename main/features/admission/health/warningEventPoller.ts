@@ -2,7 +2,7 @@ import type { ApiClient } from '#main/cluster/api/index.ts'
 import { type EventIndex, indexEvents } from '#shared/admission/health/events.ts'
 import type { Clock } from '#shared/async/index.ts'
 import { isAppError, isCanceled } from '#shared/errors/index.ts'
-import { Poller } from './poll.ts'
+import { Poller } from './poller.ts'
 
 const pollIntervalMs = 60_000
 /** Maximum number of Warning events read across all namespaces. */

@@ -4,7 +4,7 @@ import type { Trace, TraceStep } from '#shared/apiserver/request/types.ts'
 import { compare, listChanges } from '#shared/diff/index.ts'
 import { formatPath, type JsonObject, type KubeObject, type ObjectRef } from '#shared/kube/index.ts'
 import type { TraceService } from './handlers.ts'
-import { findDifferingFields, hasUnknownMutation } from './observe.ts'
+import { findDifferingFields, hasUnknownMutation } from './mergeDryRun.ts'
 import { buildCreateQuery } from './request.ts'
 
 /** A field that admission changes. `changedBy` is null if the responsible step is unknown. */

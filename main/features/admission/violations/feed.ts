@@ -8,7 +8,7 @@ import type { AuditFinding, UnevaluatedRule } from '#shared/policy/audit/types.t
 import type { AuditSession } from '../audit/auditSession.ts'
 import type { OpenAudits } from '../audit/openAudits.ts'
 import { OwnerIndex } from '../owners.ts'
-import { type ReportsState, ReportWatcher } from './reports.ts'
+import { type ReportsState, ReportWatcher } from './reportWatcher.ts'
 import { mergeResults, type Results } from './results.ts'
 
 export interface FeedDependencies {

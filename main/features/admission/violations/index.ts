@@ -31,7 +31,7 @@ import {
   sortRows,
 } from './results.ts'
 
-export { type ReportsState, ReportWatcher } from './reports.ts'
+export { type ReportsState, ReportWatcher } from './reportWatcher.ts'
 export { filterByScope, mergeResults } from './results.ts'
 
 type OpenView = StreamSource<ViolationQuery, ViolationsView> & { toCsv(): string }

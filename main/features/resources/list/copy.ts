@@ -3,7 +3,7 @@ import { appError } from '#shared/errors/index.ts'
 import type { Cell, Column, Contract, ParamsOf, Row } from '#shared/ipc/index.ts'
 import { csvLine } from '#shared/printing/csv.ts'
 import { rowKey } from './rowStore.ts'
-import { RowView, type ViewOptions } from './view.ts'
+import { RowView, type ViewOptions } from './rowView.ts'
 
 export type CopyParams = ParamsOf<Contract['tables.copy']>
 

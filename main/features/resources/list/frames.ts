@@ -9,7 +9,7 @@ import type {
   UpdateOf,
 } from '#shared/ipc/index.ts'
 import { rowKey, type StoredRow } from './rowStore.ts'
-import { RowView, type ViewOptions } from './view.ts'
+import { RowView, type ViewOptions } from './rowView.ts'
 
 export type ViewParams = ParamsOf<Contract['tables.view']>
 export type ViewUpdate = UpdateOf<Contract['tables.view']>

@@ -1,6 +1,6 @@
 /**
  * Handlers for the resource map and the problem list. Watched objects are indexed by their relationships
- * (`graph.ts`), `diagnosis.ts` finds the root causes of failures, and `drawing.ts` produces the nodes and
+ * (`graph.ts`), `diagnosis.ts` finds the root causes of failures, and `mapBuilder.ts` produces the nodes and
  * edges to display.
  */
 

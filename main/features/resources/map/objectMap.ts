@@ -4,10 +4,10 @@ import { type GroupKind, kindInfo, podSelectorKinds, type Relation, routeKinds }
 import { matchesLabels } from '#shared/kube/index.ts'
 import { worstOf } from './causes.ts'
 import { Diagnosis } from './diagnosis.ts'
-import { MapBuilder } from './drawing.ts'
 import { extensionGroupPattern } from './graph.ts'
 import { type GraphResource, internKind, linkByName } from './graphResource.ts'
 import { combineLoadStatus, type GraphQuery } from './liveGraph.ts'
+import { MapBuilder } from './mapBuilder.ts'
 import type { ClusterReader } from './reader.ts'
 import { formatCycleNotice, type MapContent, maxNodes } from './scopeMap.ts'
 

@@ -5,11 +5,11 @@ import type { LoadStatus, MapGroup, MapOptions, ResourceMap } from '#shared/ipc/
 import type { Failure, HealthState } from '#shared/kinds/index.ts'
 import { severityOf, worstOf } from './causes.ts'
 import { Diagnosis } from './diagnosis.ts'
-import { MapBuilder } from './drawing.ts'
 import type { ResourceGraph } from './graph.ts'
 import { type GraphResource, isProblem, isUnhealthy, pvcKind, secretKind } from './graphResource.ts'
 import type { Group } from './groupNames.ts'
 import { Grouping, getApplicationGroup, getNamespaceGroup } from './groups.ts'
+import { MapBuilder } from './mapBuilder.ts'
 import type { ClusterReader } from './reader.ts'
 import { isOnMap, mapKinds, watchScope } from './scope.ts'
 

@@ -7,7 +7,7 @@ import {
   isTerminating,
   type ResourceObject,
   resourceTypes,
-} from './cluster.ts'
+} from './controllerClient.ts'
 import { reconcileCrd } from './crds.ts'
 import { reconcileDaemonSet } from './daemonSets.ts'
 import { reconcileDeployment } from './deployments.ts'

@@ -1,7 +1,7 @@
 import { at, fieldsOf, type KubeObject, listAt } from '#shared/kube/index.ts'
 import { crdFinalizer } from '../lifecycle/deletion.ts'
 import { toText } from '../tables/index.ts'
-import { type ControllerClient, isTerminating, resourceTypes } from './cluster.ts'
+import { type ControllerClient, isTerminating, resourceTypes } from './controllerClient.ts'
 import { withoutFinalizer } from './garbageCollector.ts'
 
 /** Marks a CRD as established, or deletes its custom resources if it is terminating. */

@@ -1,6 +1,6 @@
 import { at, type KubeObject } from '#shared/kube/index.ts'
 import { toText } from '../tables/index.ts'
-import { type ControllerClient, isPodFinished, isTerminating, resourceTypes } from './cluster.ts'
+import { type ControllerClient, isPodFinished, isTerminating, resourceTypes } from './controllerClient.ts'
 import { adoptOrphans, isReady, podFromTemplate } from './replicas.ts'
 import { ensureCurrentRevision, revisionHashOf } from './revisions.ts'
 import { canRunDaemonPod, daemonTolerations } from './scheduler.ts'

@@ -6,7 +6,7 @@ import {
   isTerminating,
   newControllerRef,
   resourceTypes,
-} from './cluster.ts'
+} from './controllerClient.ts'
 import { adoptOrphans } from './replicas.ts'
 import { hasTemplate, normalizePodTemplate } from './templates.ts'
 

@@ -6,7 +6,7 @@ import {
   isTerminating,
   newControllerRef,
   resourceTypes,
-} from './cluster.ts'
+} from './controllerClient.ts'
 import { isReady } from './replicas.ts'
 
 const serviceNameLabel = 'kubernetes.io/service-name'

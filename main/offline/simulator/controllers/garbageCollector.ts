@@ -1,7 +1,7 @@
 import { at, fieldsOf, type KubeObject, type ManagedFieldsEntry } from '#shared/kube/index.ts'
 import { foregroundFinalizer, orphanFinalizer } from '../lifecycle/deletion.ts'
 import type { Change, StoredResource } from '../store/index.ts'
-import { type ControllerClient, isTerminating } from './cluster.ts'
+import { type ControllerClient, isTerminating } from './controllerClient.ts'
 
 interface ObjectLocation {
   readonly resource: StoredResource

@@ -6,7 +6,7 @@ import {
   isTerminating,
   maxPodsPerWorkload,
   resourceTypes,
-} from './cluster.ts'
+} from './controllerClient.ts'
 import { isReady, listActivePods, podFromTemplate } from './replicas.ts'
 
 /** Creates Pods until the Job is complete, unless it is suspended. Simulated Pods always succeed. */

@@ -9,7 +9,7 @@ import {
   isPodFinished,
   isTerminating,
   resourceTypes,
-} from './cluster.ts'
+} from './controllerClient.ts'
 import { chooseNode } from './scheduler.ts'
 
 /** Caps the grace period, since simulated Pods have no processes to wait for. */

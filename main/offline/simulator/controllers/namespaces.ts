@@ -1,6 +1,11 @@
 import { at, fieldsOf, type KubeObject, listAt } from '#shared/kube/index.ts'
 import type { StoredResource } from '../store/index.ts'
-import { type ControllerClient, isTerminating, type ResourceObject, resourceTypes } from './cluster.ts'
+import {
+  type ControllerClient,
+  isTerminating,
+  type ResourceObject,
+  resourceTypes,
+} from './controllerClient.ts'
 
 /** Creates the default ServiceAccount and root CA ConfigMap in a new namespace. */
 export function initializeNamespace(

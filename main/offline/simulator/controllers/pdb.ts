@@ -8,7 +8,7 @@ import {
   isPodFinished,
   isTerminating,
   resourceTypes,
-} from './cluster.ts'
+} from './controllerClient.ts'
 import { resolveIntOrPercent } from './deployments.ts'
 import { isReady } from './replicas.ts'
 

@@ -10,7 +10,7 @@ import {
   maxPodsPerWorkload,
   newControllerRef,
   resourceTypes,
-} from './cluster.ts'
+} from './controllerClient.ts'
 
 export const isReady = (pod: KubeObject): boolean => hasCondition(pod, 'Ready') && !isTerminating(pod)
 

@@ -1,6 +1,6 @@
 import { at, fieldsOf, isEqual, type JsonObject, type KubeObject } from '#shared/kube/index.ts'
 import { toInteger, toText } from '../tables/index.ts'
-import { type ControllerClient, getSpecNumber, newControllerRef, resourceTypes } from './cluster.ts'
+import { type ControllerClient, getSpecNumber, newControllerRef, resourceTypes } from './controllerClient.ts'
 import { normalizePodTemplate } from './templates.ts'
 
 /** Returns the ControllerRevision for the owner's current template, creating it if needed. */

@@ -1,6 +1,6 @@
 import { at, fieldsOf, type KubeObject, listAt } from '#shared/kube/index.ts'
 import { hasCondition, toText } from '../tables/index.ts'
-import { type ControllerClient, resourceTypes } from './cluster.ts'
+import { type ControllerClient, resourceTypes } from './controllerClient.ts'
 
 /**
  * Picks the eligible node with the fewest Pods, breaking ties by name, or returns a scheduler-style reason.

@@ -6,7 +6,7 @@ import {
   isTerminating,
   maxPodsPerWorkload,
   resourceTypes,
-} from './cluster.ts'
+} from './controllerClient.ts'
 import { adoptOrphans, isReady, podFromTemplate } from './replicas.ts'
 import { ensureCurrentRevision } from './revisions.ts'
 

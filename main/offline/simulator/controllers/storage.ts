@@ -1,6 +1,6 @@
 import { at, type KubeObject, listAt } from '#shared/kube/index.ts'
 import { toText } from '../tables/index.ts'
-import { type ControllerClient, isPodFinished, isTerminating, resourceTypes } from './cluster.ts'
+import { type ControllerClient, isPodFinished, isTerminating, resourceTypes } from './controllerClient.ts'
 import { withoutFinalizer } from './garbageCollector.ts'
 
 /** Removes protection finalizers from unused PVCs and unbound volumes, and applies reclaim policies. */

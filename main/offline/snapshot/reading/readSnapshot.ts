@@ -1,7 +1,6 @@
 import { pluralize } from '#shared/text/index.ts'
 import type { SnapshotLoadProgress } from '../workerProtocol.ts'
 import { checkArchiveLimits } from './archiveTotals.ts'
-import { type ReadStats, SnapshotFileReader } from './fileReader.ts'
 import { listFiles } from './files.ts'
 import { finalizeSnapshot, type LoadedSnapshot } from './finalize.ts'
 import { BuiltInKinds } from './kinds.ts'
@@ -9,6 +8,7 @@ import { defaultLimits, type Limits } from './limits.ts'
 import { LogFiles } from './logFiles.ts'
 import { ObjectCollector } from './objectCollector.ts'
 import type { Problems } from './problems.ts'
+import { type ReadStats, SnapshotFileReader } from './snapshotFileReader.ts'
 
 export interface ReadSnapshotOptions {
   readonly paths: readonly string[]

@@ -1,7 +1,7 @@
 import { syntaxMessages } from '#shared/manifest/syntax/errors.ts'
 import { type SplitSink, type Splitter, tooLargeMessage } from './splitSink.ts'
 import { logEndMarker, logStartMarker } from './strayText.ts'
-import { YamlPartBuffer } from './yamlPart.ts'
+import { YamlPartBuffer } from './yamlPartBuffer.ts'
 
 const newline = 0x0a
 const space = 0x20

@@ -1,7 +1,7 @@
 import { type ReactNode, useState } from 'react'
 import { effectDisplay } from '#renderer/components/problems/ViolationLine.tsx'
 import { Banner, Button, EmptyState, Icon, NoMatches, Select } from '#renderer/components/ui/index.ts'
-import { TextFilter } from '#renderer/components/view/FilterText.tsx'
+import { TextFilter } from '#renderer/components/view/TextFilter.tsx'
 import { ToggleChip } from '#renderer/components/view/ToggleChip.tsx'
 import viewStyles from '#renderer/components/view/View.module.css'
 import { useStream } from '#renderer/platform/live/index.ts'

@@ -1,7 +1,7 @@
 import { useMemo, useState } from 'react'
 import { Banner, Button, NoMatches, SplitPane } from '#renderer/components/ui/index.ts'
-import { TextFilter } from '#renderer/components/view/FilterText.tsx'
 import type { ContextProps } from '#renderer/components/view/props.ts'
+import { TextFilter } from '#renderer/components/view/TextFilter.tsx'
 import viewStyles from '#renderer/components/view/View.module.css'
 import { useContextLabels, useContextList, useSessions } from '#renderer/platform/live/index.ts'
 import { addressOf, navigate } from '#renderer/routing/index.ts'

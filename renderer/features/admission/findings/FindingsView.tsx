@@ -8,10 +8,10 @@ import {
   SplitPane,
   Tabs,
 } from '#renderer/components/ui/index.ts'
-import { TextFilter } from '#renderer/components/view/FilterText.tsx'
-import { LoadingOrError } from '#renderer/components/view/Pending.tsx'
+import { LoadingOrError } from '#renderer/components/view/LoadingOrError.tsx'
 import type { ContextProps } from '#renderer/components/view/props.ts'
 import { SourceBanners } from '#renderer/components/view/SourceBanners.tsx'
+import { TextFilter } from '#renderer/components/view/TextFilter.tsx'
 import { ToggleChip } from '#renderer/components/view/ToggleChip.tsx'
 import viewStyles from '#renderer/components/view/View.module.css'
 import { useFindings } from '#renderer/platform/live/index.ts'

@@ -1,7 +1,7 @@
 import { type ReactNode, useCallback, useMemo } from 'react'
 import { LocalTable, type LocalTableProps } from '#renderer/components/table/index.ts'
 import { NoMatches, SplitPane, useDelay, useMinWidth } from '#renderer/components/ui/index.ts'
-import { LoadingOrError } from '#renderer/components/view/Pending.tsx'
+import { LoadingOrError } from '#renderer/components/view/LoadingOrError.tsx'
 import type { ContextProps } from '#renderer/components/view/props.ts'
 import { SourceBanners, SourceEmptyState } from '#renderer/components/view/SourceBanners.tsx'
 import styles from '#renderer/components/view/View.module.css'

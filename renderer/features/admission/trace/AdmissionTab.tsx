@@ -5,7 +5,7 @@ import viewStyles from '#renderer/components/view/View.module.css'
 import { type AdmissionQuery, addressOf, defaultAdmissionQuery } from '#renderer/routing/index.ts'
 import { DryRunButton } from './DryRunButton.tsx'
 import { TraceResult } from './TraceResult.tsx'
-import { useTraceRequest } from './useRequest.ts'
+import { useTraceRequest } from './useTraceRequest.ts'
 
 const operations = [
   { id: 'UPDATE', label: 'update (unchanged)', detail: 'Against the current policies' },

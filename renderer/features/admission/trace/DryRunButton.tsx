@@ -1,6 +1,6 @@
 import { Button } from '#renderer/components/ui/index.ts'
 import { DryRunConsent } from './DryRunConsent.tsx'
-import type { RequestProps } from './useRequest.ts'
+import type { RequestProps } from './useTraceRequest.ts'
 
 /** Sends the request as a dry run. Hidden for CONNECT requests, patches and requests without an object. */
 export function DryRunButton(props: RequestProps) {

@@ -2,7 +2,7 @@ import { ConfirmDialog, Icon } from '#renderer/components/ui/index.ts'
 import { useContextEntry, useSession } from '#renderer/platform/live/index.ts'
 import styles from './DryRunConsent.module.css'
 import { describeDryRun } from './dryRunSummary.ts'
-import type { RequestProps } from './useRequest.ts'
+import type { RequestProps } from './useTraceRequest.ts'
 
 /** Asks the user to confirm a dry run in a read-only context. */
 export function DryRunConsent({ context, request: { resolved, state, dryRun } }: RequestProps) {

@@ -2,7 +2,7 @@ import { type ReactNode, useState } from 'react'
 import { createSaveProps } from '#renderer/components/panels/saving.ts'
 import { Button, SaveToFolderDialog } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
-import type { RequestProps } from './useRequest.ts'
+import type { RequestProps } from './useTraceRequest.ts'
 
 /** Saves the request for `gatehouse test`. Hidden for requests that a PolicyTest cannot express. */
 export function SaveTestButton({ context, request: { resolved, state } }: RequestProps): ReactNode {

@@ -2,7 +2,7 @@ import { requestDeadlineSeconds } from '#shared/admission/inventory/chains.ts'
 import type { Trace, TraceStep } from '#shared/apiserver/request/types.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { formatGaps } from '../gaps.ts'
-import { Collapsible } from './Fold.tsx'
+import { Collapsible } from './Collapsible.tsx'
 import styles from './StepList.module.css'
 import { getStepState } from './steps.ts'
 

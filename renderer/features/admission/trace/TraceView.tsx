@@ -8,7 +8,7 @@ import { RequestBar } from './RequestBar.tsx'
 import { findResourceInfo } from './resolveRequest.ts'
 import { SaveTestButton } from './SaveTestButton.tsx'
 import { TraceResult } from './TraceResult.tsx'
-import { useTraceRequest } from './useRequest.ts'
+import { useTraceRequest } from './useTraceRequest.ts'
 
 interface TraceViewProps extends ContextProps {
   readonly question: AdmissionQuery

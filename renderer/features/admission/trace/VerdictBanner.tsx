@@ -6,7 +6,7 @@ import { formatGaps } from '../gaps.ts'
 import { StepName } from './StepName.tsx'
 import { isPolicyOrWebhook, oneLineReason } from './steps.ts'
 import type { StepUrlOptions } from './stepTarget.ts'
-import type { RequestState } from './useRequest.ts'
+import type { RequestState } from './useTraceRequest.ts'
 import styles from './VerdictBanner.module.css'
 import { formatDryRunResult, type Verdict } from './verdict.ts'
 

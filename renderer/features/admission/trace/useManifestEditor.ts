@@ -1,7 +1,7 @@
 import { useMemo, useState } from 'react'
 import type { ManifestDraft } from './ManifestInput.tsx'
 import { usePaste } from './usePaste.ts'
-import type { RequestState } from './useRequest.ts'
+import type { RequestState } from './useTraceRequest.ts'
 
 export type ManifestEditorState = ReturnType<typeof useManifestEditor>
 

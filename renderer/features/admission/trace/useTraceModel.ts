@@ -6,7 +6,7 @@ import { type FieldMark, findOffendingFields, mapField } from './fields.ts'
 import { buildStages, type StageId } from './stages.ts'
 import { groupSteps, type StepGroup } from './stepGroups.ts'
 import { findDenyingRule } from './steps.ts'
-import type { RequestState } from './useRequest.ts'
+import type { RequestState } from './useTraceRequest.ts'
 import { getKindVerdict, getVerdict } from './verdict.ts'
 
 /** The user's selection. Omitted fields use their defaults. */

@@ -15,7 +15,7 @@ import { ProblemList } from '../detail/ProblemList.tsx'
 import { RuleMatrix } from '../detail/RuleMatrix.tsx'
 import { RequestLinks } from '../trace/RequestLinks.tsx'
 import { ConnectionPath } from './ConnectionPath.tsx'
-import { WebhookPolicyLinks } from './ServedPolicies.tsx'
+import { WebhookPolicyLinks } from './WebhookPolicyLinks.tsx'
 import { WebhookStatus } from './WebhookStatus.tsx'
 
 export interface WebhookDetailProps extends ContextProps {

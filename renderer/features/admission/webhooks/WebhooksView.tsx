@@ -9,10 +9,10 @@ import {
   SplitPane,
   Tabs,
 } from '#renderer/components/ui/index.ts'
-import { TextFilter } from '#renderer/components/view/FilterText.tsx'
-import { LoadingOrError } from '#renderer/components/view/Pending.tsx'
+import { LoadingOrError } from '#renderer/components/view/LoadingOrError.tsx'
 import type { ContextProps } from '#renderer/components/view/props.ts'
 import { SourceBanners, SourceEmptyState } from '#renderer/components/view/SourceBanners.tsx'
+import { TextFilter } from '#renderer/components/view/TextFilter.tsx'
 import styles from '#renderer/components/view/View.module.css'
 import { useStream } from '#renderer/platform/live/index.ts'
 import { addressOf, navigate } from '#renderer/routing/index.ts'

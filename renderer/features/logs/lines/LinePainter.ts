@@ -4,7 +4,7 @@ import { computeColumnWidths } from './columnWidths.ts'
 import { type GridElements, GridMetrics } from './GridMetrics.ts'
 import { LinePool } from './LinePool.ts'
 import type { LineWindow } from './LineWindow.ts'
-import type { LogRow } from './PaintedLine.ts'
+import type { LogRow } from './LogRow.ts'
 import { alignBottom, fromScrollTop, type Position, toScrollTop } from './position.ts'
 import { getRangeAtEnd, getRangeFrom, type IndexRange } from './range.ts'
 

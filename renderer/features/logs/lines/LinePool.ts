@@ -1,5 +1,5 @@
 import type { LineRenderOptions } from './cells.ts'
-import { LogRow } from './PaintedLine.ts'
+import { LogRow } from './LogRow.ts'
 import type { IndexRange } from './range.ts'
 
 /**

@@ -1,6 +1,6 @@
 import type { LogEntry, PodLogFrame } from '#shared/ipc/index.ts'
 import { entryAt, type LogFeed } from '../feed/LogFeed.ts'
-import { initialBounds, locateLine, type SearchBounds } from './locate.ts'
+import { initialBounds, locateLine, type SearchBounds } from './locateLine.ts'
 import { getWindowAround, type IndexRange } from './range.ts'
 
 /** A line to locate again after the indexes have shifted. */

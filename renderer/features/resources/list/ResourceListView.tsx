@@ -29,12 +29,12 @@ import { deleteRows, getInapplicableRowActions, getRowOperations, getTargetRows 
 import { SourceStrip } from './SourceStrip.tsx'
 import { useColumnPreferences, useColumnWidths } from './useColumnPreferences.ts'
 import { useContextDisplay } from './useContextDisplay.ts'
+import { useDebouncedRow } from './useDebouncedRow.ts'
 import { runRowCommand, useListActions } from './useListActions.ts'
 import { useListUsage, withUsageColumns } from './useListUsage.ts'
 import { usePublishListStats } from './usePublishListStats.ts'
 import { rememberUserFilters } from './userFilters.ts'
 import { useScrollPosition } from './useScrollPosition.ts'
-import { useDebouncedRow } from './useSettledRow.ts'
 import { useTargetRows } from './useTargetRows.ts'
 import { useYamlCopy } from './useYamlCopy.ts'
 

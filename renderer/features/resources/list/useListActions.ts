@@ -5,8 +5,8 @@ import { escapeHidden, type ObjectRef } from '#shared/kube/index.ts'
 import { filterAvailableActions, getStreamActions, type StreamAction } from '../streamActions.ts'
 import { getYamlCopyLabel } from './CopyMenu.tsx'
 import { copyTable, describeCopyScope } from './copying.ts'
-import { usePaletteActions, type ViewAction } from './listActions.ts'
 import type { ListModel } from './listModel.ts'
+import { usePaletteActions, type ViewAction } from './viewActions.ts'
 
 /** Registers the rows' actions with the command palette while the list is active. */
 export function useListActions(list: ListModel): void {

@@ -2,7 +2,7 @@ import { type KeyboardEvent, type ReactNode, type Ref, useMemo, useState } from 
 import { GraphView, type GraphViewHandle } from '#renderer/components/graph/GraphView.tsx'
 import type { Point } from '#renderer/components/graph/model.ts'
 import { copyText, PopupMenu } from '#renderer/components/ui/index.ts'
-import { LoadingOrError } from '#renderer/components/view/Pending.tsx'
+import { LoadingOrError } from '#renderer/components/view/LoadingOrError.tsx'
 import { getKeyCommand } from '#renderer/platform/keys/keymap.ts'
 import { useContextEntry, useDiscovery } from '#renderer/platform/live/index.ts'
 import { addressOf, navigate } from '#renderer/routing/index.ts'
@@ -15,7 +15,7 @@ import { CoverageBanners } from './CoverageBanners.tsx'
 import { MapDetails } from './MapDetails.tsx'
 import { NodeMenu } from './NodeMenu.tsx'
 import { indexItems, type MapItem, toGraph } from './toGraph.ts'
-import { type MapFilter, useResourceMap } from './useMap.ts'
+import { type MapFilter, useResourceMap } from './useResourceMap.ts'
 import { useSelection } from './useSelection.ts'
 
 interface MapPaneProps extends Pick<MapActionContext, 'context' | 'getGroupUrl'> {

@@ -7,7 +7,7 @@ import { addressOf, navigate } from '#renderer/routing/index.ts'
 import type { MapGroup, ResourceMap } from '#shared/ipc/index.ts'
 import styles from './Map.module.css'
 import { MapPane } from './MapPane.tsx'
-import type { MapFilter } from './useMap.ts'
+import type { MapFilter } from './useResourceMap.ts'
 
 interface MapViewProps extends ContextProps {
   /** Null for the context's namespace. Empty for all namespaces. */

@@ -7,8 +7,8 @@ import type { Consequence, StuckDeletion } from '#shared/ipc/index.ts'
 import { finalizersOf } from '#shared/kinds/index.ts'
 import { type KubeObject, numberAt } from '#shared/kube/index.ts'
 import { getWriteDisabledReason } from '../operationActions.ts'
+import { useCurrentObject } from './currentObject.ts'
 import styles from './Object.module.css'
-import { useCurrentObject } from './subject.ts'
 
 export interface DeletionNoticeProps {
   readonly object: KubeObject

@@ -17,9 +17,9 @@ import { OperationButtons } from '../OperationButtons.tsx'
 import { findKind, getInapplicableActions, getOperationActions } from '../operationActions.ts'
 import { usePermissions } from '../permissions.ts'
 import { filterAvailableActions, getStreamActions, type StreamAction } from '../streamActions.ts'
+import { useCurrentObject } from './currentObject.ts'
 import styles from './Object.module.css'
 import { ObjectLink } from './ObjectLink.tsx'
-import { useCurrentObject } from './subject.ts'
 
 /** Shows the object's identity, health, owner and actions. */
 export function ObjectHeader({ state }: { readonly state: ObjectState }) {

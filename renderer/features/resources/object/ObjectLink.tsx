@@ -2,8 +2,8 @@ import type { ReactNode } from 'react'
 import { addressOf } from '#renderer/routing/index.ts'
 import type { GroupKind } from '#shared/kinds/index.ts'
 import { escapeHidden } from '#shared/kube/index.ts'
+import { resolveObjectRef, useCurrentObject } from './currentObject.ts'
 import styles from './Object.module.css'
-import { resolveObjectRef, useCurrentObject } from './subject.ts'
 
 export interface ObjectLinkProps {
   readonly kind: GroupKind

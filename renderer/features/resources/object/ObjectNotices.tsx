@@ -6,8 +6,8 @@ import { addressOf, navigate } from '#renderer/routing/index.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { ObjectState } from '#shared/ipc/index.ts'
 import type { ObjectRef } from '#shared/kube/index.ts'
+import { useCurrentObject } from './currentObject.ts'
 import { DeletionNotice } from './DeletionNotice.tsx'
-import { useCurrentObject } from './subject.ts'
 
 /** Banners for clock skew, stale data and deletion. */
 export function ObjectNotices({ state }: { readonly state: ObjectState }) {

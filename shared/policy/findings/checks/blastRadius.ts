@@ -12,7 +12,7 @@ import {
 } from '../checkInput.ts'
 import { addNamespaceExclusions } from '../fixes.ts'
 import { isWebhookCalled } from '../probe.ts'
-import type { ProbeRequest } from '../probedRequest.ts'
+import type { ProbeRequest } from '../probeRequest.ts'
 
 const replicaSetUser = withImplicitGroups('system:serviceaccount:kube-system:replicaset-controller')
 

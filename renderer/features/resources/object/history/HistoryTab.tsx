@@ -4,11 +4,11 @@ import { Banner, Button, EmptyState, SplitPane } from '#renderer/components/ui/i
 import { useCall, useSchema } from '#renderer/platform/live/index.ts'
 import { createMergeSchema, type MergeSchema, unknownSchema } from '#shared/diff/index.ts'
 import type { ObjectState, Revision } from '#shared/ipc/index.ts'
+import { useCurrentObject } from '../currentObject.ts'
 import styles from '../Object.module.css'
-import { useCurrentObject } from '../subject.ts'
 import { compareRevisions } from './comparison.ts'
-import { type RevisionSelection, resolveRevisionPair } from './pair.ts'
 import { RevisionList } from './RevisionList.tsx'
+import { type RevisionSelection, resolveRevisionPair } from './revisionPair.ts'
 
 /** Compares any two observed versions or rollout revisions of the object. */
 export function HistoryTab({ state }: { readonly state: ObjectState }) {

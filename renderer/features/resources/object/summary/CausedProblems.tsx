@@ -4,7 +4,7 @@ import { useProblems } from '#renderer/components/problems/ProblemWatchers.tsx'
 import { addressOf } from '#renderer/routing/index.ts'
 import { affectsNamespace, type ClusterProblem } from '#shared/ipc/index.ts'
 import { pluralize } from '#shared/text/index.ts'
-import { useCurrentObject } from '../subject.ts'
+import { useCurrentObject } from '../currentObject.ts'
 
 const maxProblems = 5
 

@@ -1,7 +1,7 @@
 import { LinkedMessage } from '#renderer/components/problems/LinkedMessage.tsx'
 import { Age, Chip, Section } from '#renderer/components/ui/index.ts'
+import { useCurrentObject } from '../currentObject.ts'
 import styles from '../Object.module.css'
-import { useCurrentObject } from '../subject.ts'
 import type { Condition } from './conditions.ts'
 
 export function ConditionList({ conditions }: { readonly conditions: readonly Condition[] }) {

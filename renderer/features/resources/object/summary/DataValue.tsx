@@ -1,8 +1,8 @@
 import { type ReactNode, useState } from 'react'
 import { Banner, Button, Chip, CodeBlock, copyText, useAction } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
+import { useCurrentObject } from '../currentObject.ts'
 import styles from '../Object.module.css'
-import { useCurrentObject } from '../subject.ts'
 import { decodePrintableText, formatHex, tryDecodeBase64 } from './bytes.ts'
 import { type DataEntry, maskedSize } from './data.ts'
 

@@ -8,9 +8,9 @@ import {
   ScrollGroup,
   Section,
 } from '#renderer/components/ui/index.ts'
+import { useCurrentObject } from '../currentObject.ts'
 import styles from '../Object.module.css'
 import { ObjectLink } from '../ObjectLink.tsx'
-import { useCurrentObject } from '../subject.ts'
 import type { Field, FieldPart, SummaryTable } from './summaryFields.ts'
 
 export function FieldList({ fields }: { readonly fields: readonly Field[] }) {

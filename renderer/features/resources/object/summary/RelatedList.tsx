@@ -5,8 +5,8 @@ import type { LoadStatus, MapNode } from '#shared/ipc/index.ts'
 import { UnreadableKinds } from '../../map/CoverageBanners.tsx'
 import { groupRelatedNodes } from '../../map/relations.ts'
 import { getNodeStatus } from '../../map/status.ts'
+import { useCurrentObject } from '../currentObject.ts'
 import styles from '../Object.module.css'
-import { useCurrentObject } from '../subject.ts'
 import { ObjectMapContext, useObjectMap } from '../tree/useObjectMap.ts'
 
 /** The maximum number of objects listed per relation. The Map tab shows all of them. */

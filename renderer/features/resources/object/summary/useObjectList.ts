@@ -1,7 +1,7 @@
 import { useTable } from '#renderer/components/table/index.ts'
 import type { Row } from '#shared/ipc/index.ts'
 import type { Resource } from '#shared/kube/index.ts'
-import { useCurrentObject } from '../subject.ts'
+import { useCurrentObject } from '../currentObject.ts'
 
 export interface ObjectList {
   /** The first page of rows, sorted by name. */

@@ -1,8 +1,8 @@
 import { LinkedMessage } from '#renderer/components/problems/LinkedMessage.tsx'
 import { Age, Chip, type DataColumn, DataTable } from '#renderer/components/ui/index.ts'
 import { escapeHidden } from '#shared/kube/index.ts'
+import { useCurrentObject } from '../currentObject.ts'
 import styles from '../Object.module.css'
-import { useCurrentObject } from '../subject.ts'
 import { getEndTime, type TimelineEntry } from './entries.ts'
 
 const eventType = ({ tone }: TimelineEntry) =>

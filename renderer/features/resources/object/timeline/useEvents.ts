@@ -1,7 +1,7 @@
 import { useVisibleStream } from '#renderer/components/charts/useVisibleStream.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { ObjectEvents } from '#shared/ipc/index.ts'
-import { useCurrentObject } from '../subject.ts'
+import { useCurrentObject } from '../currentObject.ts'
 
 interface EventsState {
   readonly value: ObjectEvents | null

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import { EmptyState } from '#renderer/components/ui/index.ts'
 import { MapPane } from '../../map/MapPane.tsx'
 import { defaultMapOptions } from '../../map/options.ts'
-import { useCurrentObject } from '../subject.ts'
+import { useCurrentObject } from '../currentObject.ts'
 
 /** The object with its owners, the objects that it owns, and the objects that it uses or is used by. */
 export function MapTab(): ReactNode {

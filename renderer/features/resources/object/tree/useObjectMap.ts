@@ -2,7 +2,7 @@ import { createContext, use } from 'react'
 import { type StreamState, useStream } from '#renderer/platform/live/index.ts'
 import type { ResourceMap } from '#shared/ipc/index.ts'
 import { defaultMapOptions } from '../../map/options.ts'
-import { useCurrentObject } from '../subject.ts'
+import { useCurrentObject } from '../currentObject.ts'
 
 /** Shares one stream among all sections of the Summary tab. */
 export const ObjectMapContext = createContext<StreamState<ResourceMap>>({ value: null, error: null })

@@ -18,7 +18,7 @@ import {
 } from '@codemirror/view'
 import { baseYamlExtensions, TextEditor, viewportDecorations } from '#renderer/components/yaml/index.ts'
 import { escapeHidden } from '#shared/kube/index.ts'
-import type { FieldDoc } from './fieldNotes.ts'
+import type { FieldDoc } from './fieldDocs.ts'
 
 export interface ViewerOptions {
   readonly label: string

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { computeReplacement } from '#renderer/components/yaml/replacement.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
 import { createYamlDocument } from './document.ts'
-import { FieldDocs } from './fieldNotes.ts'
+import { FieldDocs } from './fieldDocs.ts'
 
 const object: KubeObject = {
   apiVersion: 'v1',

@@ -3,7 +3,7 @@ import { UsageBar } from '#renderer/components/charts/UsageBar.tsx'
 import { Chip, type DataColumn, DataTable, ScrollGroup } from '#renderer/components/ui/index.ts'
 import type { ComputeUsage, ContainerResourceUsage } from '#shared/ipc/index.ts'
 import objectStyles from '../../Object.module.css'
-import type { UsageScope } from './subject.ts'
+import type { UsageScope } from './scope.ts'
 import styles from './Usage.module.css'
 
 export interface ContainerUsageTableProps {

@@ -1,7 +1,7 @@
 import { Age, Chip, Section, useAge } from '#renderer/components/ui/index.ts'
 import { useStream } from '#renderer/platform/live/index.ts'
 import { at, listAt, numberAt, textAt } from '#shared/kube/index.ts'
-import { useCurrentObject } from '../../subject.ts'
+import { useCurrentObject } from '../../currentObject.ts'
 
 const leaseResource = { group: 'coordination.k8s.io', version: 'v1', resource: 'leases' }
 const leaseNamespace = 'kube-node-lease'

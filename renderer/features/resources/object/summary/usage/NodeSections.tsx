@@ -8,7 +8,7 @@ import { Section } from '#renderer/components/ui/index.ts'
 import { useSettings } from '#renderer/platform/live/index.ts'
 import { addressOf, navigate } from '#renderer/routing/index.ts'
 import type { Column, NodeUsage, ObjectUsage, PodUsage } from '#shared/ipc/index.ts'
-import { useCurrentObject } from '../../subject.ts'
+import { useCurrentObject } from '../../currentObject.ts'
 import styles from './Usage.module.css'
 
 /** The node's allocated resources and its Pods. */

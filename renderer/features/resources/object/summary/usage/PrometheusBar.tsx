@@ -9,7 +9,7 @@ import {
   type PrometheusState,
 } from '#shared/ipc/index.ts'
 import { escapeHidden } from '#shared/kube/index.ts'
-import { useCurrentObject } from '../../subject.ts'
+import { useCurrentObject } from '../../currentObject.ts'
 import styles from './Usage.module.css'
 
 const rangeLabels: Readonly<Record<HistoryRange, string>> = {

@@ -7,10 +7,10 @@ import { Banner, Section, Select, useDelay } from '#renderer/components/ui/index
 import { MetricsNote } from '#renderer/components/view/MetricsNote.tsx'
 import { useCall, useStream } from '#renderer/platform/live/index.ts'
 import type { HistoryRange, ObjectUsage, ResourceUsage, UsageSeries } from '#shared/ipc/index.ts'
-import { useCurrentObject } from '../../subject.ts'
+import { useCurrentObject } from '../../currentObject.ts'
 import { ContainerUsageTable } from './ContainerUsageTable.tsx'
 import { PrometheusBar, RangeSelect } from './PrometheusBar.tsx'
-import type { UsageScope } from './subject.ts'
+import type { UsageScope } from './scope.ts'
 import styles from './Usage.module.css'
 
 /** Charts the object's CPU and memory over time, with its requests and limits. */

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { defaultAdmissionQuery } from '#renderer/routing/index.ts'
 import { resolveRequest } from './resolveRequest.ts'
-import { formatManifestError } from './TraceProblem.tsx'
+import { formatManifestError } from './TracePlaceholder.tsx'
 
 const resolved = resolveRequest(
   { ...defaultAdmissionQuery, object: { type: 'text', text: 'apiVersion: x.io/v1\nkind: Widget\n' } },

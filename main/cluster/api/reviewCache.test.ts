@@ -3,7 +3,7 @@ import type { ApiRequest, ClusterSession } from '#main/cluster/session/index.ts'
 import type { Clock } from '#shared/async/index.ts'
 import { AppError, type AppErrorKind } from '#shared/errors/index.ts'
 import type { AuthorizationQuery, Subject } from '#shared/rbac/request.ts'
-import { ReviewCache, reviewTtlMs } from './reviews.ts'
+import { ReviewCache, reviewTtlMs } from './reviewCache.ts'
 
 const currentUser: Subject = { username: 'alice', groups: ['g'] }
 const otherUser: Subject = { username: 'bob', groups: [] }

@@ -3,7 +3,7 @@ import { systemClock } from '#shared/async/index.ts'
 import { KnownSecrets } from './knownSecrets.ts'
 import { LogBuffer } from './logBuffer.ts'
 import { describeOperation, formatRequestPath } from './operation.ts'
-import { RequestRecorder } from './recorder.ts'
+import { RequestRecorder } from './requestRecorder.ts'
 import { quantile } from './summary.ts'
 
 const createRequest = (path: string, query: Record<string, string | number> = {}, method = 'GET') => ({

@@ -1,5 +1,5 @@
 /** Compares Gatehouse's traces with the recorded responses of a real controller. */
-import { mergeDryRun } from '#main/features/admission/trace/observe.ts'
+import { mergeDryRun } from '#main/features/admission/trace/mergeDryRun.ts'
 import { getBuiltInResources, getBuiltInSchema } from '#main/offline/simulator/catalog/builtIn.ts'
 import type { Opa } from '#main/platform/opa/opa.ts'
 import { collectPendingQueries } from '#shared/admission/engines/engine.ts'

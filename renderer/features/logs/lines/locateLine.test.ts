@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { initialBounds, locateLine } from './locate.ts'
+import { initialBounds, locateLine } from './locateLine.ts'
 
 const createWindow = (lineNumbers: readonly number[], start: number, count: number) => ({
   start,

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import type { Sources } from '#main/cluster/live/index.ts'
 import { findDenials, isMalfunction } from '#shared/admission/trace/denials.ts'
-import { findWebhookCause } from './dynamic.ts'
+import { findWebhookCause } from './policiesAndWebhooks.ts'
 
 const items = [{ metadata: { name: 'acme' }, webhooks: [{ name: 'a.acme.io' }] }]
 const sources = { readKind: () => ({ state: 'known', items, staleSince: null }) } as unknown as Sources

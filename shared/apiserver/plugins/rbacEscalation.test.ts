@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { TraceRequest } from '#shared/apiserver/request/types.ts'
 import type { JsonObject } from '#shared/kube/index.ts'
 import { createClusterState, createRequest, unreadable } from '#test/support/admission/pluginCluster.ts'
-import { rbacEscalation } from './escalation.ts'
+import { rbacEscalation } from './rbacEscalation.ts'
 
 const group = 'rbac.authorization.k8s.io'
 const writeRequest = (resource: string, object: JsonObject, overrides: Partial<TraceRequest> = {}) =>

@@ -22,7 +22,7 @@ import { pluralize } from '#shared/text/index.ts'
 import { toggleDock } from './dock/dockFocus.ts'
 import { countActiveForwards, countActiveTerminals } from './dock/dockTitles.ts'
 import { showInDock } from './dock/useDockSync.ts'
-import styles from './StatusLine.module.css'
+import styles from './StatusBar.module.css'
 
 /** Shows the current list's watch status, row count and change rate, and connection statistics. */
 export function StatusBar({ address }: { readonly address: Address }) {

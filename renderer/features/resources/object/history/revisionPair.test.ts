@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { Revision } from '#shared/ipc/index.ts'
-import { resolveRevisionPair } from './pair.ts'
+import { resolveRevisionPair } from './revisionPair.ts'
 
 const observedRevision = (id: string, isStatusOnly = false): Revision => ({
   id,

@@ -2,7 +2,7 @@ import { EmptyState, ErrorState, Loading } from '#renderer/components/ui/index.t
 import type { TraceView } from '#shared/ipc/index.ts'
 import { escapeHidden } from '#shared/kube/index.ts'
 import type { ResolvedRequest } from './resolveRequest.ts'
-import type { RequestState } from './useRequest.ts'
+import type { RequestState } from './useTraceRequest.ts'
 
 /** Shown instead of the steps while there is no trace: an error or the loading progress. */
 export function TracePlaceholder({ request: { resolved, state } }: { readonly request: RequestState }) {

@@ -6,7 +6,7 @@ import { Browser } from './Browser.tsx'
 import { CopyForm } from './CopyForm.tsx'
 import type { ContainerTarget } from './containerTarget.ts'
 import { joinPath } from './paths.ts'
-import { useFolderBrowser } from './useFolder.ts'
+import { useFolderBrowser } from './useFolderBrowser.ts'
 import { useStartTransfer } from './useStartTransfer.ts'
 
 export interface FilesProps {

@@ -10,8 +10,8 @@ import { systemClock } from '#shared/async/index.ts'
 import type { LogOptions } from '#shared/ipc/index.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
 import { createTestContext, openTestSession, sendJson, TestServer } from '#test/support/session/index.ts'
+import { LogSources } from './logSources.ts'
 import { type PodRecord, toPodRecord } from './pods.ts'
-import { LogSources } from './sources.ts'
 
 const runningStatus = { state: { running: {} }, restartCount: 0 }
 

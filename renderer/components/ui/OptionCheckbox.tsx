@@ -1,5 +1,5 @@
 import { Icon } from './Icon.tsx'
-import styles from './Tick.module.css'
+import styles from './OptionCheckbox.module.css'
 
 /** The checkbox of a multi-select option. CSS checks it when the parent option is selected. */
 export function OptionCheckbox() {

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { attributeDenial, attributeWarning } from '#shared/admission/trace/attribution.ts'
 import type { Trace, TraceStep } from '#shared/apiserver/request/types.ts'
 import type { DryRunResponse } from './dryRun.ts'
-import { mergeDryRun } from './observe.ts'
+import { mergeDryRun } from './mergeDryRun.ts'
 
 const step = (overrides: Partial<TraceStep>): TraceStep => ({
   phase: 'validatingPolicy',
