@@ -3,7 +3,7 @@ import type { SettingsStore } from '#main/platform/settings/store.ts'
 import type { Unsubscribe } from '#shared/async/index.ts'
 import { AppError, type AppErrorBody } from '#shared/errors/index.ts'
 import { type ConnectOptions, connect } from './connect.ts'
-import type { Transport } from './link.ts'
+import type { Transport } from './transport.ts'
 import type { ChannelRequest, ChannelSocket } from './types.ts'
 import { assertChannelAllowed } from './writeGuard.ts'
 

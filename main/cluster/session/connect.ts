@@ -4,10 +4,10 @@ import { AppError, type AppErrorBody } from '#shared/errors/index.ts'
 import { Channel } from './channel.ts'
 import { toNetworkError } from './failure.ts'
 import { type HandshakeResponse, handshake } from './handshake.ts'
-import type { RequestConfig, Transport } from './link.ts'
 import { raceWithAbort } from './raceWithAbort.ts'
 import { flattenHeaders } from './response.ts'
 import { statusError } from './statusError.ts'
+import type { RequestConfig, Transport } from './transport.ts'
 import type { ChannelRequest, ChannelSocket } from './types.ts'
 
 export interface ConnectOptions {

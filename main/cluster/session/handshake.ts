@@ -1,9 +1,9 @@
 import { createHash, randomBytes } from 'node:crypto'
 import type { Duplex } from 'node:stream'
 import type { Dispatcher } from 'undici'
-import type { RequestConfig } from './link.ts'
+import { userAgent } from './connectionPool.ts'
 import { raceWithAbort } from './raceWithAbort.ts'
-import { userAgent } from './transport.ts'
+import type { RequestConfig } from './transport.ts'
 import type { ChannelRequest } from './types.ts'
 
 type ResponseHeaders = Dispatcher.ResponseData['headers']

@@ -5,12 +5,12 @@ import { redactText } from '#main/platform/diagnostics/redact.ts'
 import { AppError } from '#shared/errors/index.ts'
 import { textAt, tryParseJson } from '#shared/kube/index.ts'
 import type { Environment } from './command.ts'
+import { createConnectionPool, userAgent } from './connectionPool.ts'
 import { toNetworkError } from './failure.ts'
 import { proxyFromEnvironment } from './proxy.ts'
 import { getRedirectUrl, maxRedirects } from './redirect.ts'
 import { readLimitedText } from './response.ts'
 import { readTlsMaterial } from './tls.ts'
-import { createConnectionPool, userAgent } from './transport.ts'
 import { getTrustOptions, verifyHostname } from './trust.ts'
 
 export interface IssuerOptions {

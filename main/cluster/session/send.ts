@@ -1,8 +1,8 @@
 import type { Dispatcher } from 'undici'
 import { AppError } from '#shared/errors/index.ts'
-import type { RequestConfig } from './link.ts'
+import { userAgent } from './connectionPool.ts'
 import { getSafeRedirect, maxRedirects } from './redirect.ts'
-import { userAgent } from './transport.ts'
+import type { RequestConfig } from './transport.ts'
 import type { ApiRequest } from './types.ts'
 import { assertRequestAllowed, isReview } from './writeGuard.ts'
 

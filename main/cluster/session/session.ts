@@ -6,7 +6,6 @@ import { omitUndefined, ownValue } from '#shared/kube/index.ts'
 import { Channels } from './channels.ts'
 import type { Credentials } from './credentialProvider.ts'
 import { isConnectionLost, toErrorBody, toNetworkError } from './failure.ts'
-import { type RequestConfig, Transport } from './link.ts'
 import { createPluginPathLoader } from './loginShell.ts'
 import type { SessionOptions } from './options.ts'
 import { isReachable, readUserName, readVersion } from './probe.ts'
@@ -20,6 +19,7 @@ import { assertProxyAllowed, toProxiedError } from './serviceProxy.ts'
 import { SignIns } from './signIns.ts'
 import { RequestStats } from './stats.ts'
 import { statusError } from './statusError.ts'
+import { type RequestConfig, Transport } from './transport.ts'
 import type {
   ApiRequest,
   ApiResponse,

@@ -1,5 +1,5 @@
 import { AppError } from '#shared/errors/index.ts'
-import type { RequestConfig } from './link.ts'
+import type { RequestConfig } from './transport.ts'
 import type { SessionTarget } from './types.ts'
 import { formatUtcDate } from './validity.ts'
 

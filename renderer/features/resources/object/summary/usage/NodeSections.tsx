@@ -147,7 +147,7 @@ function PodTable({ usage }: { readonly usage: ObjectUsage }) {
 function toRow(pod: PodUsage): LocalRow {
   const { namespace, name, phase, created, cpu, memory } = pod
   const quantityCell = (resourceName: 'cpu' | 'memory', value: number | null) => ({
-    order: value,
+    sortValue: value,
     cell: {
       text: value === null ? '' : formatUsage(resourceName, value),
       fraction: null,
@@ -158,7 +158,7 @@ function toRow(pod: PodUsage): LocalRow {
     },
   })
   const usageCell = (resourceName: 'cpu' | 'memory') => ({
-    order: pod[resourceName].used,
+    sortValue: pod[resourceName].used,
     cell: { ...toUsageDisplay(resourceName, pod[resourceName]), path: '' },
   })
   return {
