@@ -73,11 +73,8 @@ function printConsequence({ severity, text, refs, total }: Consequence): void {
 
 function formatPreview({ title, isUnchanged, hasDryRun, live, changes }: PlanStep): string {
   if (!hasDryRun) return `${title}: no dry run`
-  const summary = isUnchanged
-    ? 'unchanged'
-    : live === null
-      ? 'created'
-      : `${pluralize(changes.length, 'field')} changed`
+  if (isUnchanged) return `${title}: unchanged (server dry run)`
+  const summary = live === null ? 'created' : `${pluralize(changes.length, 'field')} changed`
   return `${title}: ${summary} (server dry run)`
 }
 
@@ -106,8 +103,8 @@ async function executePlan(
   const printed = new Set<number>()
   const stream = engine.handlers['writes.run']({ id }, () => {
     const run = stream.take()
-    for (const { index, title, getPhase, note } of run?.steps ?? []) {
-      if (getPhase !== 'done' || printed.has(index)) continue
+    for (const { index, title, phase, note } of run?.steps ?? []) {
+      if (phase !== 'done' || printed.has(index)) continue
       printed.add(index)
       console.log(oneLine(`${title}: done${note === undefined ? '' : `. ${note}`}`))
     }
@@ -115,7 +112,7 @@ async function executePlan(
   })
   const run = await promise
   stream.close()
-  for (const { title, getPhase, error } of run.steps)
-    if (getPhase !== 'done' && getPhase !== 'unchanged') printError(`${title}: ${error?.message ?? getPhase}`)
+  for (const { title, phase, error } of run.steps)
+    if (phase !== 'done' && phase !== 'unchanged') printError(`${title}: ${error?.message ?? phase}`)
   return run.phase === 'done'
 }

@@ -230,7 +230,7 @@ function formatAudit(
 }
 
 function formatEngineResults(
-  { report, groups, otherGroups: omittedGroupCount }: EngineResults,
+  { report, groups, omittedGroupCount }: EngineResults,
   failOnEngines: boolean,
 ): readonly string[] {
   const { policies, totals, notEvaluated } = report

@@ -17,7 +17,7 @@ import { waitForSettled } from './settled.ts'
 export interface EngineResults {
   readonly report: EngineReport
   readonly groups: readonly AuditGroup[]
-  readonly otherGroups: number // The number of groups beyond `maxGroups`.
+  readonly omittedGroupCount: number
 }
 
 const maxGroups = 100
@@ -66,5 +66,5 @@ export async function loadEngineResults(
     ],
     findings,
   }
-  return { report, groups, otherGroups: omittedGroupCount }
+  return { report, groups, omittedGroupCount }
 }

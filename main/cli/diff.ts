@@ -37,23 +37,13 @@ function handleFailure(error: unknown): number {
   return exitCodes.failed
 }
 
-/** Formats a step's changes as a unified diff. */
-export function formatDiff({
-  live,
-  result,
-  hasDryRun,
-  objectName,
-  body,
-  problem,
-  isDryRunRejected,
-}: FileStep): readonly string[] {
+export function formatDiff(step: FileStep): readonly string[] {
+  const { live, result, hasDryRun, objectName, body, problem, isDryRunRejected } = step
   if (problem !== undefined || isDryRunRejected) return []
   // There is no dry run result if the same input also creates the object's namespace or CRD.
   const [after, label] = hasDryRun ? [toYaml(result), 'applied'] : [body, 'manifest']
-  return unifiedDiff(toYaml(live), after, [
-    `${oneLine(objectName)} (live)`,
-    `${oneLine(objectName)} (${label})`,
-  ])
+  const name = oneLine(objectName)
+  return unifiedDiff(toYaml(live), after, [`${name} (live)`, `${name} (${label})`])
 }
 
 function toYaml(object: KubeObject | null): string {

@@ -3,7 +3,6 @@ import type { SettingsStore } from '#main/platform/settings/store.ts'
 import { oneLine } from './terminal.ts'
 import { version } from './version.ts'
 
-/** Creates the engine for a command. */
 export async function startEngine(options: Omit<EngineOptions, 'host' | 'version'>): Promise<Engine> {
   const engine = await createEngine({ host: 'serve', version, ...options })
   warnAboutSettings(engine.settingsProblem)

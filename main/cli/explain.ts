@@ -2,7 +2,7 @@ import type { Command } from 'commander'
 import type { SchemaField, SchemaFieldDetails } from '#shared/ipc/index.ts'
 import { escapeHidden, type GroupVersionKind, parseApiVersion } from '#shared/kube/index.ts'
 import { UsageError } from './exit.ts'
-import { formatSchema } from './explainText.ts'
+import { formatSchema, type NestedField } from './explainText.ts'
 import { addSourceCommand } from './flags.ts'
 import { findKind } from './kinds.ts'
 import { type OpenedSource, type SourceOptions, withSource } from './session.ts'
@@ -31,9 +31,8 @@ async function explain(source: OpenedSource, target: string, options: ExplainOpt
     { context: source.entry.id, group, version, kind, path: [...path] },
     source.signal,
   )
-  const gvk = { group, version, kind }
-  const nestedFields = options.recursive ? await collectFields(source, gvk, node) : null
-  console.log(escapeHidden(formatSchema(gvk, node, nestedFields)).trimEnd())
+  const nestedFields = options.recursive ? await collectFields(source, info, node) : null
+  console.log(escapeHidden(formatSchema(info, node, nestedFields)).trimEnd())
 }
 
 /** Group names also contain dots, so the longest prefix that names a kind wins. */
@@ -81,8 +80,8 @@ async function collectFields(
   source: OpenedSource,
   { group, version, kind }: GroupVersionKind,
   node: SchemaFieldDetails,
-): Promise<readonly { readonly depth: number; readonly field: SchemaField }[]> {
-  const collected: { depth: number; field: SchemaField }[] = []
+): Promise<readonly NestedField[]> {
+  const collected: NestedField[] = []
   const visit = async (fields: readonly SchemaField[], depth: number): Promise<void> => {
     for (const field of fields) {
       if (collected.length >= maxFields) return

@@ -1,6 +1,11 @@
 import type { SchemaField, SchemaFieldDetails } from '#shared/ipc/index.ts'
 import { apiVersionOf, type GroupVersionKind } from '#shared/kube/index.ts'
 
+export interface NestedField {
+  readonly depth: number
+  readonly field: SchemaField
+}
+
 const maxLineWidth = 96
 
 /**
@@ -10,7 +15,7 @@ const maxLineWidth = 96
 export function formatSchema(
   kind: GroupVersionKind,
   { field, fields }: SchemaFieldDetails,
-  nestedFields: readonly { readonly depth: number; readonly field: SchemaField }[] | null,
+  nestedFields: readonly NestedField[] | null,
 ): string {
   const path = formatPath(field)
   const header = [
@@ -45,10 +50,8 @@ function* describeAttributes(field: SchemaField): Generator<string> {
 }
 
 function formatRules({ rules }: SchemaField): string {
-  return [
-    'Rules',
-    ...rules.map(({ rule, message }) => `  ${rule}${message === '' ? '' : `\n    ${message}`}`),
-  ].join('\n')
+  const lines = rules.map(({ rule, message }) => `  ${rule}${message === '' ? '' : `\n    ${message}`}`)
+  return ['Rules', ...lines].join('\n')
 }
 
 function formatFields(fields: readonly SchemaField[]): readonly string[] {
@@ -61,16 +64,9 @@ function formatFields(fields: readonly SchemaField[]): readonly string[] {
   return [`Fields\n${entries.join('\n\n')}`]
 }
 
-function formatNestedField({
-  depth,
-  field,
-}: {
-  readonly depth: number
-  readonly field: SchemaField
-}): string {
-  const flags = [field.isRequired ? 'required' : '', field.isRecursive ? 'recursive' : '']
-  const suffixes = flags.filter(flag => flag !== '').map(flag => `, ${flag}`)
-  return `${'  '.repeat(depth + 1)}${field.name} (${field.type}${suffixes.join('')})`
+function formatNestedField({ depth, field }: NestedField): string {
+  const flags = `${field.isRequired ? ', required' : ''}${field.isRecursive ? ', recursive' : ''}`
+  return `${'  '.repeat(depth + 1)}${field.name} (${field.type}${flags})`
 }
 
 /** Word-wraps text, preserving existing line breaks. */

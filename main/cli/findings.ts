@@ -80,11 +80,7 @@ function waitForFindings(
   { engine, entry, signal }: OpenedSource,
   { readSecrets, handshake }: FindingsOptions,
 ): Promise<FindingsView> {
-  const params = {
-    context: entry.id,
-    readSecrets,
-    probeServers: handshake,
-  } as const
+  const params = { context: entry.id, readSecrets, probeServers: handshake }
   return waitForSettled(notify => engine.handlers['admission.findings'](params, notify), isSettled, signal)
 }
 

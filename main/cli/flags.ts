@@ -50,10 +50,9 @@ export function addGlobalFlags(program: Command): void {
     command.hook('preAction', () => {
       if (command.getOptionValue('assumeComplete') === true && !command.getOptionValue('snapshot')?.length)
         throw new UsageError('--assume-complete requires --snapshot.')
-      for (const flag of ignored.filter(
-        option => command.getOptionValue(option.attributeName()) !== undefined,
-      ))
-        console.error(`warning: ${flag.long} has no effect on "${command.name()}".`)
+      for (const flag of ignored)
+        if (command.getOptionValue(flag.attributeName()) !== undefined)
+          console.error(`warning: ${flag.long} has no effect on "${command.name()}".`)
       if (findOption(added, '--as') !== undefined)
         command.setOptionValue('impersonate', parseImpersonation(command))
     })

@@ -61,11 +61,8 @@ async function printHealth(selections: readonly ResourceSelection[], options: He
     : await withSource(options, source => checkCluster(source, selections, options))
   const showAll = usesFiles || selections.length > 0
   console.log(options.output === 'json' ? formatHealthJson(report) : formatHealthText(report, showAll))
-  for (const line of [
-    ...formatSkipped(report),
-    ...(options.output === 'json' ? [] : formatScopeNotes(report)),
-  ])
-    console.error(line)
+  const scopeNotes = options.output === 'json' ? [] : formatScopeNotes(report)
+  for (const line of [...formatSkipped(report), ...scopeNotes]) console.error(line)
   const states = new Set(report.items.map(({ health }) => health.state))
   if (states.has('degraded') || report.skipped.some(({ isMissing }) => isMissing)) throw new ExitError(1)
   if (states.has('unknown') || report.skipped.length > 0) throw new ExitError(3)
@@ -86,13 +83,10 @@ async function checkFiles(
     throw new UsageError('-f and -k cannot be combined with a resource type, -l or --snapshot.')
   const builtInResources = getBuiltInResources()
   const items = (await readInputObjects(options)).map(input => {
-    const error = validateObjectType(
-      textAt(input.object, 'apiVersion'),
-      textAt(input.object, 'kind'),
-      builtInResources,
-    )
+    const { object } = input
+    const error = validateObjectType(textAt(object, 'apiVersion'), textAt(object, 'kind'), builtInResources)
     if (error !== null) throw inputError(input, error.message, error.field)
-    return toHealthItem(input.object as KubeObject)
+    return toHealthItem(object as KubeObject)
   })
   return { items, skipped: [] }
 }
@@ -164,14 +158,10 @@ async function checkTarget(target: GetTarget, signal: AbortSignal): Promise<Heal
   try {
     const format = canHaveHealth(resource) ? 'objects' : 'table'
     for await (const page of readPages(target, { format, showWarnings: false }, signal))
-      for (const row of page)
-        items.push(
-          toHealthItem({
-            metadata: { namespace: row.namespace, name: row.name },
-            ...row.object,
-            ...typeMeta,
-          }),
-        )
+      for (const row of page) {
+        const metadata = { namespace: row.namespace, name: row.name }
+        items.push(toHealthItem({ metadata, ...row.object, ...typeMeta }))
+      }
     return { items, skipped: [] }
   } catch (error) {
     if (!isAppError(error) || signal.aborted) throw error

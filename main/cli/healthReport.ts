@@ -36,15 +36,9 @@ export function formatHealthJson({ items, skipped }: HealthReport): string {
   const json = {
     version: 1,
     items: items.map(item => {
-      const { message, since } = item.health
-      const sinceIso = since === undefined ? undefined : new Date(since).toISOString()
-      return {
-        object: item.object,
-        health: stateOf(item),
-        reason: healthLabel(item.health),
-        message,
-        since: sinceIso,
-      }
+      const { object, health } = item
+      const since = health.since === undefined ? undefined : new Date(health.since).toISOString()
+      return { object, health: stateOf(item), reason: healthLabel(health), message: health.message, since }
     }),
     skipped: skipped.map(({ resource, namespace, error }) => ({
       resource,
@@ -109,9 +103,6 @@ export function formatSkipped({ skipped }: HealthReport): readonly string[] {
 export function formatScopeNotes({ items, namespaces }: HealthReport): readonly string[] {
   if (namespaces === undefined || items.some(item => stateOf(item) === 'degraded')) return []
   const scope = namespaces.includes('') ? '' : ` in namespace ${namespaces.join(', ')}`
-  return [
-    oneLine(
-      `note: Checked only the status of objects${scope}. To check references and selectors, run "gatehouse tree KIND/NAME".`,
-    ),
-  ]
+  const note = `note: Checked only the status of objects${scope}. To check references and selectors, run "gatehouse tree KIND/NAME".`
+  return [oneLine(note)]
 }

@@ -22,10 +22,9 @@ export function findKind(api: ApiClient, text: string, isSnapshot = false): Reso
   const { resources, failures } = api.discovery.get()
   const [name = '', ...rest] = text.toLowerCase().split('.')
   const suffix = rest.join('.')
-  const candidates = resources
+  const [match] = resources
     .filter(info => kindNames(info).includes(name) && matchesSuffix(info, suffix))
     .sort((a, b) => rank(a, name) - rank(b, name))
-  const [match] = candidates
   if (match !== undefined) return match
   const causes = failures.map(
     ({ groupVersion, error }) => `Discovery failed for ${groupVersion}: ${error.message}`,
@@ -42,12 +41,7 @@ export function findKind(api: ApiClient, text: string, isSnapshot = false): Reso
 }
 
 function matchesSuffix(info: ResourceInfo, suffix: string): boolean {
-  return (
-    suffix === '' ||
-    suffix === info.group ||
-    suffix === `${info.version}.${info.group}` ||
-    suffix === info.version
-  )
+  return ['', info.group, `${info.version}.${info.group}`, info.version].includes(suffix)
 }
 
 function rank(info: ResourceInfo, name: string): number {

@@ -38,11 +38,7 @@ export async function withPlan<T>(
   const { namespace, fieldManager: manager, forceConflicts: force } = options
   const files = await readInputFiles(options)
   return withSource(options, async source => {
-    const {
-      plan,
-      steps,
-      errors: fileErrors,
-    } = await source.engine.writes.planFiles(
+    const filesPlan = await source.engine.writes.planFiles(
       files,
       {
         context: source.entry.id,
@@ -57,7 +53,8 @@ export async function withPlan<T>(
       },
       source.signal,
     )
-    const errors = [...fileErrors]
+    const { plan, steps } = filesPlan
+    const errors = [...filesPlan.errors]
     for (const step of steps) {
       const message = getNamespaceMismatchError(step.ref?.namespace ?? '', namespace)
       if (message !== undefined) errors.push({ ...step, message })

@@ -11,11 +11,8 @@ export function namespaceOption(): Option {
 
 /** The namespace for objects that have none: -n, then the context's namespace, then `default`. */
 export function defaultNamespace({ engine, entry }: OpenedSource, namespaceFlag: string): string {
-  return (
-    namespaceFlag ||
-    (entry.origin === 'kubeconfig' && engine.kubeconfig.resolve(entry.id).namespace) ||
-    'default'
-  )
+  if (namespaceFlag) return namespaceFlag
+  return (entry.origin === 'kubeconfig' && engine.kubeconfig.resolve(entry.id).namespace) || 'default'
 }
 
 export function declaredNamespace({ metadata }: Readonly<Record<string, unknown>>): string {

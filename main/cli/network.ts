@@ -46,11 +46,8 @@ async function printNetwork(
   const { port = '' } = options
   const [from = '', to = ''] = [options.from, options.to].map(peer => expandKind(peer ?? '', api))
   const namespace = options.allNamespaces ? '' : (options.namespace ?? '')
-  await watchNamespaces(
-    api,
-    [namespace, ...[from, to].map(peer => /^([a-z\d-]+)\//.exec(peer)?.[1] ?? '')],
-    signal,
-  )
+  const peerNamespaces = [from, to].map(peer => /^([a-z\d-]+)\//.exec(peer)?.[1] ?? '')
+  await watchNamespaces(api, [namespace, ...peerNamespaces], signal)
   const query: NetworkQuery = {
     list: { from, to, port, namespace },
     ...(from && to ? { check: { from, to, port } } : {}),
@@ -62,12 +59,8 @@ async function printNetwork(
   )
   const gaps = getSourceWarnings(sources)
   const incomplete = [...gaps, ...(result?.incomplete ?? ['Timed out before the connections were computed.'])]
-  const {
-    list = [],
-    check: reachability,
-    problems = [],
-    workloads = [],
-  }: Partial<NetworkResult> = result ?? {}
+  const { list = [], problems = [], workloads = [] }: Partial<NetworkResult> = result ?? {}
+  const reachability = result?.check
   for (const reason of incomplete) console.error(`incomplete: ${oneLine(reason)}`)
   if (typeof list === 'string' || typeof reachability === 'string') {
     console.error(oneLine(`error: ${typeof list === 'string' ? list : reachability}`))
@@ -77,13 +70,9 @@ async function printNetwork(
   if (options.output === 'json') {
     const connections = list.filter(({ ports }) => ports.length > 0)
     const uncertain = list.filter(({ ports }) => ports.length === 0)
-    console.log(
-      JSON.stringify(
-        { version: 1, verdict, paths: reachability?.paths, connections, uncertain, problems, incomplete },
-        null,
-        2,
-      ),
-    )
+    const paths = reachability?.paths
+    const json = { version: 1, verdict, paths, connections, uncertain, problems, incomplete }
+    console.log(JSON.stringify(json, null, 2))
   } else {
     const emptyText =
       incomplete.length > 0
@@ -91,14 +80,10 @@ async function printNetwork(
         : !workloads.some(ref => namespace === '' || ref.namespace === namespace)
           ? `No workloads found${namespace && ` in namespace ${namespace}`}.`
           : 'No connections are allowed.'
-    console.log(
-      (reachability === undefined
-        ? formatConnections(list, emptyText)
-        : formatVerdict(reachability, incomplete.length > 0)
-      )
-        .map(oneLine)
-        .join('\n'),
-    )
+    const lines = reachability
+      ? formatVerdict(reachability, incomplete.length > 0)
+      : formatConnections(list, emptyText)
+    console.log(lines.map(oneLine).join('\n'))
     for (const { check, policy, message } of reachability === undefined ? problems : [])
       if (check !== 'malformed' && (namespace === '' || policy.namespace === namespace))
         console.error(oneLine(`warning: ${formatPeer(policy)}: ${message}`))

@@ -58,19 +58,13 @@ async function loadNetworkFindings(source: OpenedSource): Promise<OptionalFindin
     blocksWebhook: 'network-blocks-webhook',
     podsOnly: 'network-blocks-webhook',
   } as const
-  return {
-    findings: (result?.problems ?? []).flatMap(({ check, policy, message }) =>
-      check === 'malformed'
-        ? []
-        : createFinding(source, findingIds[check], policy, [message], check !== 'podsOnly'),
-    ),
-    sources: [
-      ...sources,
-      ...(result?.incomplete ?? ['Timed out checking network policies.']).map(message =>
-        createUnreadableState('NetworkPolicy', message),
-      ),
-    ],
-  }
+  const findings = (result?.problems ?? []).flatMap(({ check, policy, message }) => {
+    if (check === 'malformed') return []
+    return createFinding(source, findingIds[check], policy, [message], check !== 'podsOnly')
+  })
+  const incomplete = result?.incomplete ?? ['Timed out checking network policies.']
+  const unreadable = incomplete.map(message => createUnreadableState('NetworkPolicy', message))
+  return { findings, sources: [...sources, ...unreadable] }
 }
 
 const formatSubject = ({ kind, namespace, name }: RbacSubject): string =>
@@ -84,17 +78,10 @@ async function loadAccessFindings(source: OpenedSource): Promise<OptionalFinding
     state => state.result !== null,
     signal,
   )
-  if (typeof result === 'string' || result?.type !== 'risks')
-    return {
-      findings: [],
-      sources: [
-        ...sources,
-        createUnreadableState(
-          'Role',
-          typeof result === 'string' ? result : 'Timed out checking roles and bindings.',
-        ),
-      ],
-    }
+  if (typeof result === 'string' || result?.type !== 'risks') {
+    const message = typeof result === 'string' ? result : 'Timed out checking roles and bindings.'
+    return { findings: [], sources: [...sources, createUnreadableState('Role', message)] }
+  }
   const escalations = result.paths.flatMap(({ steps, isDefault }) => {
     // Report a user-created binding if there is one. Otherwise report the built-in binding, since subjects
     // can be added to those too.
@@ -104,17 +91,14 @@ async function loadAccessFindings(source: OpenedSource): Promise<OptionalFinding
       ({ from, summary, to }) =>
         `${formatSubject(from)} can ${summary}${to === null ? '' : ` ${formatSubject(to)}`}.`,
     )
-    return isDefault || binding === undefined
-      ? []
-      : createFinding(source, 'rbac-escalation', binding, evidence)
+    if (isDefault || binding === undefined) return []
+    return createFinding(source, 'rbac-escalation', binding, evidence)
   })
-  const problems = result.problems.flatMap(({ check, ref, message, isDefault }) =>
-    isDefault || check === 'malformed'
-      ? []
-      : createFinding(source, check === 'anonymous' ? 'rbac-anonymous' : 'rbac-missing-reference', ref, [
-          message,
-        ]),
-  )
+  const problems = result.problems.flatMap(({ check, ref, message, isDefault }) => {
+    if (isDefault || check === 'malformed') return []
+    const id = check === 'anonymous' ? 'rbac-anonymous' : 'rbac-missing-reference'
+    return createFinding(source, id, ref, [message])
+  })
   return {
     findings: [...escalations, ...problems],
     sources: [...sources, ...malformed.map(message => createUnreadableState('Role', message))],

@@ -105,15 +105,8 @@ function toTimestamp(ms: number): string | null {
   return ms === 0 ? null : new Date(ms).toISOString()
 }
 
-export function formatClusterProblem({
-  title,
-  code,
-  detail,
-  evidence,
-  chain,
-  affected,
-  remedy,
-}: ClusterProblem): readonly string[] {
+export function formatClusterProblem(problem: ClusterProblem): readonly string[] {
+  const { title, code, detail, evidence, chain, affected, remedy } = problem
   const nameOf = ({ kind, namespace, name }: LinkedObject): string =>
     `${kind} ${namespace && `${namespace}/`}${name}`
   const chainNames = chain.map(nameOf)

@@ -123,23 +123,15 @@ function typeName({ resource: { kind, group } }: GetTarget): string {
 }
 
 function formatLabels(labels: Readonly<Record<string, string>>): string {
-  return (
-    Object.keys(labels)
-      .sort()
-      .map(key => `${key}=${labels[key]}`)
-      .join(',') || '<none>'
-  )
+  const keys = Object.keys(labels).sort()
+  return keys.map(key => `${key}=${labels[key]}`).join(',') || '<none>'
 }
 
 function formatServerCell({ cells, columns, created }: Row, index: number): string {
   const value = cells[index] ?? ''
   // If the server did not return a Table, the Age column contains a raw timestamp.
-  if (
-    columns[index]?.name === 'Age' &&
-    typeof value === 'string' &&
-    value.includes('T') &&
-    Date.parse(value) === created
-  )
+  const isAge = columns[index]?.name === 'Age'
+  if (isAge && typeof value === 'string' && value.includes('T') && Date.parse(value) === created)
     return formatAge(Date.now() - created)
   return formatGoValue(value).replace(/[\f\n\r].*/s, '...')
 }

@@ -75,11 +75,8 @@ export async function* readPages(
   let columns: readonly ReceivedColumn[] = []
   let token = ''
   const reader = new PageReader(continueToken => {
-    const baseRequest = listRequest(
-      { target, format, isNamespaced: resource.namespaced, signal },
-      pageSize,
-      continueToken,
-    )
+    const source = { target, format, isNamespaced: resource.namespaced, signal }
+    const baseRequest = listRequest(source, pageSize, continueToken)
     return api.session.request({
       ...baseRequest,
       whenThrottled: 'wait',

@@ -97,17 +97,11 @@ async function fetchResults(
 function toJson({ hits, skipped }: SearchResults, getContextName: (context: ContextId) => string): object {
   return {
     version: 1,
-    items: hits.flatMap(({ context, resource, kind, namespace, name, match }) =>
-      resource === null
-        ? []
-        : [
-            {
-              context: getContextName(context),
-              object: { apiVersion: apiVersionOf(resource), kind, namespace, name },
-              match,
-            },
-          ],
-    ),
+    items: hits.flatMap(({ context, resource, kind, namespace, name, match }) => {
+      if (resource === null) return []
+      const object = { apiVersion: apiVersionOf(resource), kind, namespace, name }
+      return [{ context: getContextName(context), object, match }]
+    }),
     helmReleases: hits
       .filter(({ resource }) => resource === null)
       .map(({ context, namespace, name, match }) => ({

@@ -187,11 +187,8 @@ export async function runSuites(
   )
   for (let round = 0; round < maxRounds; round += 1) {
     const pending = runs.filter(({ result }) => result.queries?.length)
-    for (const [key, regoResult] of await opa.evaluate(
-      pending.flatMap(({ result }) => result.queries ?? []),
-      signal,
-    ))
-      regoResults.set(key, regoResult)
+    const queries = pending.flatMap(({ result }) => result.queries ?? [])
+    for (const [key, regoResult] of await opa.evaluate(queries, signal)) regoResults.set(key, regoResult)
     for (const run of pending) run.result = run.test.run(getRegoResult)
   }
   const keyOf = ({ kind, policy, field, expression }: Validation): string =>

@@ -95,12 +95,8 @@ async function trace(options: TraceOptions): Promise<void> {
       const progress = startProgress('Tracing', objects.length)
       try {
         for (const input of objects) {
-          const result = await traceObject(
-            { ...source, batch, isFirst: completed.length === 0 },
-            input,
-            oldJson,
-            options,
-          )
+          const isFirst = completed.length === 0
+          const result = await traceObject({ ...source, batch, isFirst }, input, oldJson, options)
           // Makes the object visible to the traces of later input objects.
           if (result.trace.verdict !== 'denied' && result.trace.status === null) batch.commit()
           progress.update(completed.push(result))
@@ -119,11 +115,8 @@ async function trace(options: TraceOptions): Promise<void> {
   else console.log(results.map(result => formatTrace(result, options.all)).join('\n\n'))
   if (results.some(({ check }) => check?.reason === 'AlreadyExists'))
     console.error('note: To trace a change to an existing object, add --operation update.')
-  if (
-    !options.failOnPods &&
-    options.output === 'text' &&
-    results.some(({ trace }) => trace.pods?.verdict === 'denied')
-  )
+  const hasDeniedPods = results.some(({ trace }) => trace.pods?.verdict === 'denied')
+  if (!options.failOnPods && options.output === 'text' && hasDeniedPods)
     console.error('note: Denied Pods do not affect the exit code unless you add --fail-on-pods.')
   const traces = results.flatMap(({ trace }) =>
     options.failOnPods && trace.pods ? [trace, trace.pods] : [trace],
@@ -210,9 +203,6 @@ function resolveResource(
 
 function getWorstExitCode(traces: readonly { readonly verdict: keyof typeof exitCodes }[]): number {
   const codes = traces.map(({ verdict }) => exitCodes[verdict])
-  return (
-    codes.find(code => code === exitCodes.denied) ??
-    codes.find(code => code !== exitCodes.allowed) ??
-    exitCodes.allowed
-  )
+  if (codes.includes(exitCodes.denied)) return exitCodes.denied
+  return codes.find(code => code !== exitCodes.allowed) ?? exitCodes.allowed
 }

@@ -39,18 +39,11 @@ function getPodTrace({ request, trace }: TracedRequest): TracedRequest | null {
 function requestToJson(result: TracedRequest): object {
   const { request, trace, check } = result
   const pod = getPodTrace(result)
-  const { operation, resource, kind, subresource, namespace, name, user } = request
+  const { operation, resource, kind, subresource, namespace, name } = request
+  const user = { username: request.user.username, groups: request.user.groups }
   return {
     version: traceJsonVersion,
-    request: {
-      operation,
-      resource,
-      kind,
-      subresource,
-      namespace,
-      name,
-      user: { username: user.username, groups: user.groups },
-    },
+    request: { operation, resource, kind, subresource, namespace, name, user },
     verdict: trace.verdict,
     status: trace.status,
     steps: trace.steps.map(stepToJson),
@@ -61,18 +54,16 @@ function requestToJson(result: TracedRequest): object {
     gaps: trace.gaps.map(({ message }) => message),
     ...(result.isDryRunSkipped ? { isDryRunSkipped: true } : {}),
     ...(pod === null ? {} : { pods: requestToJson(pod) }),
-    ...(check === null
-      ? {}
-      : {
-          check: {
-            allowed: check.allowed,
-            code: check.code,
-            reason: check.reason,
-            message: check.message,
-            warnings: check.warnings,
-            differences: check.differences,
-          },
-        }),
+    ...(check && {
+      check: {
+        allowed: check.allowed,
+        code: check.code,
+        reason: check.reason,
+        message: check.message,
+        warnings: check.warnings,
+        differences: check.differences,
+      },
+    }),
   }
 }
 
@@ -91,9 +82,7 @@ function stepToJson(step: TraceStep): object {
     ...(step.isNotReached === true ? { isNotReached: true } : {}),
     ...(step.isUnmodeled === true ? { isUnmodeled: true } : {}),
     ...(step.status === undefined ? {} : { status: step.status }),
-    ...(step.expressions === undefined || step.expressions.length === 0
-      ? {}
-      : { expressions: step.expressions }),
+    ...(step.expressions?.length ? { expressions: step.expressions } : {}),
     ...omitUndefined({ branches: step.branches, origin: step.origin }),
     ...(step.children === undefined ? {} : { children: step.children.map(stepToJson) }),
   }
@@ -142,6 +131,8 @@ function formatPodSummary({ request, trace: { verdict, pods } }: TracedRequest):
 
 function formatRequest(result: TracedRequest, showAll: boolean): string {
   const { request, trace, check } = result
+  const annotations = Object.entries(trace.auditAnnotations).map(([key, value]) => `${key}: ${value}`)
+  const gaps = trace.gaps.map(({ message }) => message)
   return [
     formatHeadline(request),
     `  ${formatVerdict(trace, check)}`,
@@ -153,29 +144,16 @@ function formatRequest(result: TracedRequest, showAll: boolean): string {
     '',
     ...formatSteps(trace.steps, showAll),
     ...formatSection('Warnings', trace.warnings),
-    ...formatSection(
-      'Audit annotations',
-      Object.entries(trace.auditAnnotations).map(([key, value]) => `${key}: ${value}`),
-    ),
-    ...formatSection(
-      'Could not be loaded',
-      trace.gaps.map(({ message }) => message),
-    ),
+    ...formatSection('Audit annotations', annotations),
+    ...formatSection('Could not be loaded', gaps),
     ...formatSection('Assumptions', trace.assumptions),
   ]
     .map(oneLine)
     .join('\n')
 }
 
-function formatHeadline({
-  operation,
-  resource,
-  kind,
-  subresource,
-  namespace,
-  name,
-  user,
-}: TraceRequest): string {
+function formatHeadline(request: TraceRequest): string {
+  const { operation, resource, kind, subresource, namespace, name, user } = request
   const target = `${kind.kind} (${apiVersionOf(resource)} ${resource.resource}${subresource === '' ? '' : `/${subresource}`})`
   const scope = namespace === '' || kind.kind === 'Namespace' ? '' : ` in namespace ${namespace}`
   return `${operation} ${target}${name === '' ? '' : ` ${name}`}${scope} as ${user.username}`
@@ -211,15 +189,10 @@ function formatUnknownVerdict(trace: Trace): string {
 }
 
 /** States whether the dry run was skipped or matched the prediction. */
-function formatDryRunNote({
-  trace,
-  check,
-  predicted: predictedVerdict,
-  isDryRunSkipped,
-}: TracedRequest): readonly string[] {
+function formatDryRunNote({ trace, check, predicted, isDryRunSkipped }: TracedRequest): readonly string[] {
   if (isDryRunSkipped) return ['  No dry run was sent, because the result depends on earlier documents.']
-  if (check === null || predictedVerdict === undefined || check.differences.length > 0) return []
-  return predictedVerdict === trace.verdict
+  if (check === null || predicted === undefined || check.differences.length > 0) return []
+  return predicted === trace.verdict
     ? ['  The dry run matches the prediction.']
     : [
         '  The overall result could not be predicted, but the dry run agrees with every step that was predicted.',
@@ -275,8 +248,7 @@ function formatDeniedBy({ verdict, steps }: Trace): readonly string[] {
 }
 
 function formatStep(step: TraceStep): readonly string[] {
-  const { outcome, kind, name, webhook, binding, param, round, certainty, expressions = [] } = step
-  const { origin } = step
+  const { outcome, kind, name, webhook, binding, param, round, certainty, origin, expressions = [] } = step
   const stepLabels = [
     name === '' || step.phase === 'builtIn' ? [kind, name].join(' ').trim() : name,
     webhook === undefined ? '' : `webhook ${webhook}`,
@@ -292,8 +264,7 @@ function formatStep(step: TraceStep): readonly string[] {
     outcome === 'denied' && certainty === 'unknown' ? '?  may deny' : outcomeLabels[outcome]
   const [heading = ''] = alignColumns([outcomeLabel.padEnd(20), labels.join(', ')], [])
   const explainedExpressions = expressions.filter(({ explanation }) => explanation !== undefined)
-  const showDetails =
-    outcome === 'denied' || outcome === 'warned' || outcome === 'audited' || outcome === 'error'
+  const showDetails = ['denied', 'warned', 'audited', 'error'].includes(outcome)
   return [
     `    ${heading}${observedSuffix}`,
     ...indentLines(step.reason, '       '),

@@ -44,11 +44,8 @@ async function printTree(
   const { engine, entry, api, signal } = source
   const { group, version, resource, kind, namespaced } = requireKind(source, kindName, findKind)
   const namespace = namespaced ? defaultNamespace(source, options.namespace ?? '') : ''
-  const scope = {
-    type: 'object',
-    ref: { resource: { group, version, resource }, namespace, name },
-    isFlat: true,
-  } as const
+  const ref = { resource: { group, version, resource }, namespace, name }
+  const scope = { type: 'object', ref, isFlat: true } as const
   const mapOptions = {
     groupBy: 'application' as const,
     expanded: [],
@@ -111,10 +108,8 @@ function formatTreeText({ nodes, edges }: MapGroup, focusNode: MapNode): string 
   const byId = new Map(nodes.map(node => [node.id, node]))
   const outgoing = Map.groupBy(edges, edge => edge.from)
   const childIds = new Set(edges.map(edge => edge.to))
-  const lines =
-    focusNode.cause === null
-      ? []
-      : [focusNode.cause.title, ...focusNode.cause.detail.split('\n').filter(line => line !== ''), '']
+  const { cause } = focusNode
+  const lines = cause === null ? [] : [cause.title, ...cause.detail.split('\n').filter(Boolean), '']
   const printed = new Set<string>()
   const print = (node: MapNode, prefix: string, indent: string): void => {
     const isRepeated = printed.has(node.id)
@@ -122,13 +117,10 @@ function formatTreeText({ nodes, edges }: MapGroup, focusNode: MapNode): string 
     lines.push(`${prefix}${formatNode(node, focusNode)}${isRepeated ? '  (see above)' : formatStatus(node)}`)
     const childEdges = isRepeated ? [] : (outgoing.get(node.id) ?? [])
     for (const [index, { to, label }] of childEdges.entries()) {
-      const [child, isLast] = [byId.get(to), index === childEdges.length - 1]
-      if (child !== undefined)
-        print(
-          child,
-          `${indent}${isLast ? '└─' : '├─'} ${label === 'owns' ? '' : `${label} `}`,
-          `${indent}${isLast ? '   ' : '│  '}`,
-        )
+      const child = byId.get(to)
+      const isLast = index === childEdges.length - 1
+      const branch = `${isLast ? '└─' : '├─'} ${label === 'owns' ? '' : `${label} `}`
+      if (child !== undefined) print(child, indent + branch, indent + (isLast ? '   ' : '│  '))
     }
   }
   let root = focusNode

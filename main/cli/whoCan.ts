@@ -111,19 +111,14 @@ async function printWhoCan(
     )
     return result === null ? 3 : 2
   }
-  const { request, subjects, warnings, disagreements } = result
+  const { subjects, warnings, disagreements } = result
+  const request = { ...result.request, verb: query.verb }
   const notes = [...result.notes, ...(nodeResourcePattern.test(request.resource) ? [nodeNote] : [])]
   const incomplete = [...getSourceWarnings(sources), ...malformed, ...disagreements]
   for (const reason of incomplete) console.error(oneLine(`incomplete: ${reason}`))
   for (const warning of warnings) console.error(oneLine(`warning: ${warning}`))
   if (options.output === 'json')
-    console.log(
-      JSON.stringify(
-        { version: 1, request: { ...request, verb: query.verb }, subjects, warnings, incomplete, notes },
-        null,
-        2,
-      ),
-    )
+    console.log(JSON.stringify({ version: 1, request, subjects, warnings, incomplete, notes }, null, 2))
   else {
     const visibleSubjects = subjects.filter(({ isDefault }) => options.showDefaults || !isDefault)
     const allowedCount = subjects.filter(({ review }) => review.state !== 'denied').length
@@ -131,7 +126,7 @@ async function printWhoCan(
     const scope =
       query.namespace === '' && request.path === '' && request.namespace === '' ? ' in any namespace' : ''
     const lines = [
-      `${pluralize(allowedCount, 'subject')} can ${formatAccessRequest({ ...request, verb: query.verb })}${scope}.`,
+      `${pluralize(allowedCount, 'subject')} can ${formatAccessRequest(request)}${scope}.`,
       ...visibleSubjects.flatMap(formatSubject),
       ...notes,
       ...(hiddenCount > 0

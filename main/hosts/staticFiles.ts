@@ -32,12 +32,8 @@ export async function serveStaticFile(
   const name = toRelativePath(path)
   const type = name === null ? undefined : contentTypes[extname(name)]
   if (name === null || type === undefined) return notFound
-  let body: Uint8Array
-  try {
-    body = await readFile(join(folder, name))
-  } catch {
-    return notFound
-  }
+  const body = await readFile(join(folder, name)).catch(() => null)
+  if (body === null) return notFound
   const commonHeaders = {
     'content-type': type,
     'x-content-type-options': 'nosniff',
@@ -46,11 +42,8 @@ export async function serveStaticFile(
     'cross-origin-resource-policy': 'same-origin',
   }
   if (type !== contentTypes['.html']) {
-    return {
-      status: 200,
-      headers: { ...commonHeaders, 'cache-control': 'max-age=31536000, immutable' },
-      body,
-    }
+    const headers = { ...commonHeaders, 'cache-control': 'max-age=31536000, immutable' }
+    return { status: 200, headers, body }
   }
   const nonce = randomBytes(16).toString('base64')
   const html = withNonce(Buffer.from(body).toString('utf8'), nonce)

@@ -153,7 +153,7 @@ export interface RunStep {
   readonly index: number
   readonly title: string
   readonly ref: ObjectRef | null
-  readonly getPhase: StepPhase
+  readonly phase: StepPhase
   /** A progress or result message. */
   readonly note?: string
   readonly error?: AppErrorBody

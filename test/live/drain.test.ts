@@ -174,7 +174,7 @@ it('does not evict a Pod again after it is recreated with the same name', async 
   await eventually('the Pod is ready', async () => (await listPods('db')).some(isReady))
   const [before] = await listPods('db')
   const run = await harness.execute(drain({ podSelector: 'app=db' }), node('node-1'))
-  expect(run.steps.map(({ getPhase }) => getPhase)).toEqual(['done', 'done'])
+  expect(run.steps.map(({ phase }) => phase)).toEqual(['done', 'done'])
   await eventually('the Pod is recreated', async () => (await listPods('db')).some(isReady))
   const [after] = await listPods('db')
   expect(after?.metadata.name).toBe(before?.metadata.name)
@@ -202,9 +202,9 @@ it('respects PDBs, reports blocked evictions and keeps completed steps on cancel
   const blockedState = await run
     .until(
       state =>
-        stepsOf(state, 'web').every(({ getPhase }) => getPhase === 'done') &&
+        stepsOf(state, 'web').every(({ phase }) => phase === 'done') &&
         stepsOf(state, 'tight')
-          .map(({ getPhase }) => getPhase)
+          .map(({ phase }) => phase)
           .sort()
           .join() === 'done,held' &&
         // The first note can predate the status update of the PodDisruptionBudget.
@@ -214,7 +214,7 @@ it('respects PDBs, reports blocked evictions and keeps completed steps on cancel
       isDone = true
     })
   await monitor
-  const note = stepsOf(blockedState, 'tight').find(({ getPhase }) => getPhase === 'held')?.note
+  const note = stepsOf(blockedState, 'tight').find(({ phase }) => phase === 'held')?.note
   expect(note).toContain(
     'PodDisruptionBudget tight (minAvailable: 1) requires 1 healthy Pod. Currently healthy: 1 of 2.',
   )
@@ -242,13 +242,13 @@ it('respects PDBs, reports blocked evictions and keeps completed steps on cancel
 it('reports the blocker on timeout, and succeeds on retry once it is removed', async () => {
   const run = await harness.send(await harness.plan(drain({ timeout: 3 }), node('node-1')))
   const finalState = await run.finished()
-  const [step] = finalState.steps.filter(({ getPhase }) => getPhase !== 'done')
+  const [step] = finalState.steps.filter(({ phase }) => phase !== 'done')
   expect(step?.error?.message).toMatch(
     /^Timed out after 3 seconds\. PodDisruptionBudget tight .* healthy: 1 of 2\. Pod tight-\S+ is not scheduled/,
   )
   await harness.cluster.kubectl(['delete', 'pdb', 'tight', '-n', ns])
   const resumed = await run.retry()
-  expect(stepsOf(resumed, 'tight').map(({ getPhase }) => getPhase)).toEqual(['done'])
+  expect(stepsOf(resumed, 'tight').map(({ phase }) => phase)).toEqual(['done'])
   // A retry still skips the blocked Pods, and the run fails because they remain.
   // NeverMet means that PDBs can never allow the eviction, and Stays that the drain options exclude the Pod.
   const blockedReasons = resumed.steps.flatMap(({ error }) => error?.reason ?? []).sort()

@@ -10,16 +10,16 @@ const trackedClasses = [
   'Pool',
   'Client',
   'Session',
-  'Link',
+  'Transport',
   'Reflector',
   'CollectionReader',
-  'Connection',
+  'WatchConnection',
   'PhaseTracker',
   'WakeSignal',
   'Heartbeat',
   'RowStore',
-  'View',
-  'ViewFrames',
+  'RowView',
+  'TableViewStream',
 ]
 
 /** Waits up to 30 s for a condition. Does not throw on timeout, so callers must assert afterward. */

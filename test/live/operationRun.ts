@@ -62,9 +62,9 @@ export async function runCall(handlers: ExplorerHandlers, call: ApiCall): Promis
           ({ phase, steps: [sentStep] }) =>
             phase === 'running'
               ? null
-              : sentStep?.getPhase === 'done' && /^Status 2\d\d in \d+ ms, audit ID/.test(sentStep.note ?? '')
+              : sentStep?.phase === 'done' && /^Status 2\d\d in \d+ ms, audit ID/.test(sentStep.note ?? '')
                 ? success
-                : failure(`${sentStep?.getPhase ?? phase}: ${formatError(sentStep?.error)}`),
+                : failure(`${sentStep?.phase ?? phase}: ${formatError(sentStep?.error)}`),
         )
       }
     }

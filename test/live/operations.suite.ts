@@ -281,8 +281,7 @@ it('every operation has its planned effect on the server', async () => {
     try {
       const run = await harness.execute(operation, target())
       const [step] = run.steps
-      if (run.phase !== 'done' || step?.getPhase !== 'done')
-        throw new Error(step?.error?.message ?? step?.getPhase)
+      if (run.phase !== 'done' || step?.phase !== 'done') throw new Error(step?.error?.message ?? step?.phase)
       await verify(await harness.find(target()), run)
     } catch (error) {
       failures.push(
@@ -373,7 +372,7 @@ it('fails with a conflict after a concurrent write and preserves that write', as
   const plan = await harness.plan({ type: 'keys', set: { a: new TextEncoder().encode('mine') } }, ref)
   await harness.cluster.kubectl(['patch', 'configmap', 'raced', '-n', ns, '-p', '{"data":{"a":"theirs"}}'])
   const run = await (await harness.send(plan)).finished()
-  expect(run.steps[0]).toMatchObject({ getPhase: 'failed', error: { kind: 'conflict' } })
+  expect(run.steps[0]).toMatchObject({ phase: 'failed', error: { kind: 'conflict' } })
   expect(at(await harness.get(ref), 'data', 'a')).toBe('theirs')
 })
 
@@ -382,7 +381,7 @@ it('reports a conflict instead of overwriting a concurrent replica change', asyn
   await harness.cluster.kubectl(['scale', 'deployment', 'web', '-n', ns, '--replicas', '1'])
   const run = await (await harness.send(plan)).finished()
   expect(run.steps[0]).toMatchObject({
-    getPhase: 'failed',
+    phase: 'failed',
     error: {
       kind: 'conflict',
       message: expect.stringMatching(
@@ -466,8 +465,8 @@ it.each<[string, () => Operation, () => ObjectRef, string]>([
     )
     const undoRun = await (await harness.send(plan)).finished()
     const [step] = undoRun.steps
-    if (step?.getPhase === 'failed' && step.error?.kind !== 'conflict') throw new Error(step.error?.message)
-    return step?.getPhase === 'done'
+    if (step?.phase === 'failed' && step.error?.kind !== 'conflict') throw new Error(step.error?.message)
+    return step?.phase === 'done'
   })
   // The node controller removes its taint shortly after a node is uncordoned.
   await expect.poll(async () => getField(await harness.get(target()))).toEqual(before)

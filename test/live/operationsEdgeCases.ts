@@ -38,7 +38,7 @@ const cases: Readonly<Record<string, (harness: EngineUnderTest) => Promise<void>
     const refs = ['raced', 'frozen'].map(name => harness.ref('configmaps', name, 'ops'))
     const labelOperation = { type: 'labels', changes: { bulk: 'yes' } } as const
     await harness.execute(labelOperation, ...refs.slice(1))
-    expect((await harness.execute(labelOperation, ...refs)).steps.map(({ getPhase }) => getPhase)).toEqual([
+    expect((await harness.execute(labelOperation, ...refs)).steps.map(({ phase }) => phase)).toEqual([
       'done',
       'unchanged',
     ])
@@ -97,7 +97,7 @@ const cases: Readonly<Record<string, (harness: EngineUnderTest) => Promise<void>
           ),
         },
       ])
-      expect((await (await viewer.send(plan)).finished()).steps).toMatchObject([{ getPhase: 'done' }])
+      expect((await (await viewer.send(plan)).finished()).steps).toMatchObject([{ phase: 'done' }])
     } finally {
       await viewer.stop()
     }

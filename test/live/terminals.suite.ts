@@ -42,23 +42,9 @@ beforeAll(async () => {
   proxiedApp = await startGatehouse({ kubeconfig: proxy.kubeconfig, env: heapProbeEnv(heapFile) })
   context = (await directApp.openContext()).id
   terminals = createTerminalDriver(directApp.client, context)
-  await cluster.kubectl([
-    'wait',
-    '-n',
-    'terminals',
-    'pod/shop',
-    'pod/echo',
-    '--for=condition=Ready',
-    '--timeout=60s',
-  ])
-  await cluster.kubectl([
-    'wait',
-    '-n',
-    'terminals',
-    'pod/done',
-    '--for=jsonpath={.status.phase}=Failed',
-    '--timeout=60s',
-  ])
+  const waitArgs = ['wait', '-n', 'terminals', '--timeout=60s']
+  await cluster.kubectl([...waitArgs, 'pod/shop', 'pod/echo', '--for=condition=Ready'])
+  await cluster.kubectl([...waitArgs, 'pod/done', '--for=jsonpath={.status.phase}=Failed'])
 })
 afterAll(async () => {
   await directApp?.stop()

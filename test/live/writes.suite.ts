@@ -95,7 +95,7 @@ metadata: { name: g }
   expect(plan.steps[4]?.position).toEqual({ line: 32, column: 1 })
   expect(plan.steps[3]).toMatchObject({ dependsOn: [0, 1], hasDryRun: false })
   const run = await app.waitForRun(await app.send(plan))
-  expect(run.steps.map(({ getPhase }) => getPhase)).toEqual(['done', 'done', 'done', 'done', 'failed'])
+  expect(run.steps.map(({ phase }) => phase)).toEqual(['done', 'done', 'done', 'done', 'failed'])
   const widget = await app.get(
     ref({ group: 'example.com', version: 'v1', resource: 'widgets' }, 'one', 'planned'),
   )
@@ -136,7 +136,7 @@ it('reports field manager conflicts and supports forcing, omitting or releasing 
   })
   await cluster.apply(deploymentYaml('contested', 'nginx:2', 5))
   const rejectedRun = await app.waitForRun(await app.send(forcedPlan))
-  expect(rejectedRun.steps[0]).toMatchObject({ getPhase: 'failed', error: { kind: 'conflict' } })
+  expect(rejectedRun.steps[0]).toMatchObject({ phase: 'failed', error: { kind: 'conflict' } })
   const replanned = await app.plan(deploymentYaml('contested', 'nginx:3', 5), {
     method: serverSideApply(true),
   })
@@ -157,7 +157,7 @@ it('never overwrites a value that changed after the review, but tolerates unrela
   await patch('{"spec":{"replicas":7}}')
   const rejectedRun = await app.waitForRun(await app.send(reviewedPlan))
   expect(rejectedRun.steps[0]).toMatchObject({
-    getPhase: 'failed',
+    phase: 'failed',
     error: { reason: 'ChangedSince', message: expect.stringContaining('spec.replicas') as string },
   })
   expect((await app.get(ref(deployments, 'watched'))).spec).toMatchObject({ replicas: 7 })
@@ -188,7 +188,7 @@ it('applies only the edited fields, and removes deleted fields regardless of the
     ['data.b', 'removed', 'mine'],
   ])
   const run = await app.waitForRun(await app.send(plan))
-  expect(run.steps.map(({ getPhase }) => getPhase)).toEqual(['done'])
+  expect(run.steps.map(({ phase }) => phase)).toEqual(['done'])
   const object = await app.get(ref(configMaps, 'edited'))
   expect(object.data).toEqual({ a: '9', c: '3' })
   const ownEntry = object.metadata.managedFields?.find(({ manager }) => manager === 'gatehouse')
@@ -386,7 +386,7 @@ it('plans but never writes in a read-only context, and enforces typed confirmati
   await handlers['settings.change']({ confirmTyping: [], protectedIds: [app.context] }, signal)
   // The context became read-only after planning, so the write fails when it is sent.
   const run = await app.waitForRun(await app.send(earlierPlan))
-  expect(run.steps[0]).toMatchObject({ getPhase: 'failed', error: { reason: 'ProtectedContext' } })
+  expect(run.steps[0]).toMatchObject({ phase: 'failed', error: { reason: 'ProtectedContext' } })
   const plan = await app.plan(text)
   expect(plan).toMatchObject({ isReadOnly: true, canSend: false })
   await expect(app.send(plan)).rejects.toMatchObject({ body: { reason: 'ProtectedContext' } })

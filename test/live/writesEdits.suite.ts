@@ -38,7 +38,7 @@ const ref = (name: string, resource = 'configmaps'): ObjectRef => ({
   name,
 })
 const asManager = (manager: string) => ({ method: { type: 'apply', manager, force: true } }) as const
-const phasesOf = ({ steps }: Run) => steps.map(({ getPhase }) => getPhase)
+const phasesOf = ({ steps }: Run) => steps.map(({ phase }) => phase)
 const sendAndWait = async (plan: Plan) => app.waitForRun(await app.send(plan))
 const openDraft = async (target: ObjectRef | null, text?: string) =>
   (await app.engine.handlers['writes.openDraft']({ context: app.context, ref: target, text }, signal)).id
@@ -347,7 +347,7 @@ metadata: { generateName: job- }
 spec: { suspend: true, template: { spec: { restartPolicy: Never, containers: [{ name: c, image: c }] } } }`
   const deleted = await sendAndWait(await planUndo(await app.write(job, { method: { type: 'create' } })))
   expect(deleted.steps).toMatchObject([
-    { getPhase: 'done', title: expect.stringMatching(/^delete Job default\/job-/) },
+    { phase: 'done', title: expect.stringMatching(/^delete Job default\/job-/) },
   ])
   expect(phasesOf(await sendAndWait(await planUndo(deleted)))).toEqual(['done'])
 })

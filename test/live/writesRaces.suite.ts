@@ -123,7 +123,7 @@ it('plans an ownership change while a burst of updates makes its dry runs confli
   const release = [{ ref: ref('busy'), path: ['data', 'released'] }]
   const run = await client.write(text, { release }).finally(client.stop)
   expect((await proxy.stats()).requests['/api/v1/namespaces/default/configmaps/busy']).toBeGreaterThan(16)
-  expect(run).toMatchObject({ phase: 'done', steps: [{ getPhase: 'done' }, { getPhase: 'done' }] })
+  expect(run).toMatchObject({ phase: 'done', steps: [{ phase: 'done' }, { phase: 'done' }] })
 })
 
 it('determines the outcome after a lost response and never writes twice', async () => {
@@ -144,7 +144,7 @@ it('determines the outcome after a lost response and never writes twice', async 
   const send = async (text: string, overrides: object = {}) => {
     const run = await client.waitForRun(await client.send(await client.plan(text, overrides)))
     const [step] = run.steps
-    return { phase: step?.getPhase, note: step?.note ?? step?.error?.message ?? '' }
+    return { phase: step?.phase, note: step?.note ?? step?.error?.message ?? '' }
   }
   try {
     const methods = [serverSideApply(), { type: 'replace' }] as const
@@ -187,9 +187,9 @@ it('determines the outcome after a lost response and never writes twice', async 
       const [step] = run.steps
       recordOutcome(
         'deletion',
-        step?.getPhase,
+        step?.phase,
         step?.note ?? '',
-        step?.getPhase === 'done' && /was deleted/.test(step.note ?? ''),
+        step?.phase === 'done' && /was deleted/.test(step.note ?? ''),
       )
     }
     await send(configMapYaml('lossy-deleted', '  a: "1"\n'))

@@ -48,13 +48,8 @@ export function readAggregated(document: unknown): DiscoveryResult {
 }
 
 function staleFailure(groupVersion: string): DiscoveryFailure {
-  return {
-    groupVersion,
-    error: {
-      kind: 'serverFault',
-      message: `The aggregated API ${groupVersion} is not responding, so its resources are missing or out of date. Check its APIService.`,
-    },
-  }
+  const message = `The aggregated API ${groupVersion} is not responding, so its resources are missing or out of date. Check its APIService.`
+  return { groupVersion, error: { kind: 'serverFault', message } }
 }
 
 function readResource(

@@ -21,10 +21,8 @@ export function withApiServiceDetails(
     const backend =
       stringOf(name) === '' ? 'an extension API server' : `Service ${stringOf(namespace)}/${stringOf(name)}`
     const groupVersion = `${stringOf(group)}/${stringOf(version)}`
-    messages.set(
-      groupVersion,
-      `The API ${groupVersion} is served by ${backend}, which is unavailable: ${reason}`,
-    )
+    const message = `The API ${groupVersion} is served by ${backend}, which is unavailable: ${reason}`
+    messages.set(groupVersion, message)
   }
   return failures.map(failure => {
     const message = messages.get(failure.groupVersion)

@@ -64,11 +64,8 @@ function toKubeObject(value: unknown, context: string): KubeObject {
   const fields = fieldsOf(value)
   if (stringOf(fields.kind) !== '' && stringOf(fieldsOf(fields.metadata).name) !== '')
     return value as KubeObject
-  throw new AppError({
-    kind: 'serverFault',
-    context,
-    message: 'The API server response is not a Kubernetes object.',
-  })
+  const message = 'The API server response is not a Kubernetes object.'
+  throw new AppError({ kind: 'serverFault', context, message })
 }
 
 export async function listObjects(

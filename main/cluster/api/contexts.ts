@@ -224,7 +224,7 @@ export class Contexts implements OpenContexts {
   }
 }
 
-/** Returns `before` if only the timestamp differs, to preserve the original time. */
+/** Returns `previous` if only the timestamp differs, to preserve the original time. */
 function keepIfUnchanged(previous: EntryChange | null, next: EntryChange): EntryChange {
   const serialize = (change: EntryChange): string => JSON.stringify({ ...change, since: 0 })
   return previous !== null && serialize(previous) === serialize(next) ? previous : next

@@ -75,16 +75,10 @@ export class DiscoveryCache {
       await this.#refreshOnce()
     } while (this.#isRefreshQueued && !this.#abortController.signal.aborted)
     this.#timer?.cancel()
-    if (!this.#abortController.signal.aborted)
-      this.#timer = getRequestBudget(this.#session, this.#clock).after(
-        refreshIntervalMs,
-        roots.length,
-        () => void this.#refreshIfReady(),
-      )
-  }
-
-  async #refreshIfReady(): Promise<void> {
-    if (this.#session.state.get().phase === 'ready') await this.refresh()
+    if (this.#abortController.signal.aborted) return
+    this.#timer = getRequestBudget(this.#session, this.#clock).after(refreshIntervalMs, roots.length, () => {
+      if (this.#session.state.get().phase === 'ready') void this.refresh()
+    })
   }
 
   async #refreshOnce(): Promise<void> {

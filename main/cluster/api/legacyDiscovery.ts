@@ -50,11 +50,8 @@ export async function readLegacyDiscovery(
 }
 
 function parseCoreVersions(document: unknown): readonly ServedVersion[] {
-  return stringsOf(fieldsOf(document).versions).map((version, index) => ({
-    group: '',
-    version,
-    preferred: index === 0,
-  }))
+  const versions = stringsOf(fieldsOf(document).versions)
+  return versions.map((version, index) => ({ group: '', version, preferred: index === 0 }))
 }
 
 function parseGroupVersions(document: unknown): readonly ServedVersion[] {

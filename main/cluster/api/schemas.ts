@@ -1,6 +1,6 @@
 import { LRUCache } from 'lru-cache'
 import type { ClusterSession } from '#main/cluster/session/index.ts'
-import { type AppError, appError } from '#shared/errors/index.ts'
+import { appError } from '#shared/errors/index.ts'
 import type { KindSchema } from '#shared/ipc/index.ts'
 import { apiVersionOf, fieldsOf, listOf, stringOf } from '#shared/kube/index.ts'
 
@@ -36,7 +36,8 @@ export class OpenApiSchemas {
       const root = Object.keys(schemas).find(name => describesKind(schemas[name], group, version, kind))
       if (root !== undefined) return { root, schemas: withReferences(schemas, root) }
     }
-    throw noSchemaError(group, version, kind)
+    const apiVersion = apiVersionOf({ group, version })
+    throw appError('gone', `The API server has no OpenAPI schema for ${kind} in ${apiVersion}.`)
   }
 
   #loadDocument(url: string): Promise<Schemas> {
@@ -61,13 +62,6 @@ export class OpenApiSchemas {
     })
     return response.json()
   }
-}
-
-function noSchemaError(group: string, version: string, kind: string): AppError {
-  return appError(
-    'gone',
-    `The API server has no OpenAPI schema for ${kind} in ${apiVersionOf({ group, version })}.`,
-  )
 }
 
 function describesKind(schema: unknown, group: string, version: string, kind: string): boolean {

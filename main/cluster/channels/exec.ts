@@ -26,8 +26,7 @@ export function exec(
   request: ExecRequest,
   signal?: AbortSignal,
 ): Promise<RemoteProcess> {
-  const commandQuery = request.command.map(arg => ['command', arg] as const)
-  return openProcess(session, 'exec', request, commandQuery, signal)
+  return openProcess(session, 'exec', request, signal)
 }
 
 /**
@@ -39,14 +38,13 @@ export function attach(
   request: Omit<ExecRequest, 'command'>,
   signal?: AbortSignal,
 ): Promise<RemoteProcess> {
-  return openProcess(session, 'attach', { ...request, command: [] }, [], signal)
+  return openProcess(session, 'attach', { ...request, command: [] }, signal)
 }
 
 async function openProcess(
   session: ClusterSession,
   subresource: 'exec' | 'attach',
   request: ExecRequest,
-  commandQuery: readonly (readonly [string, string])[],
   signal: AbortSignal | undefined,
 ): Promise<RemoteProcess> {
   const { namespace, pod, container, hasInput, isTty, size } = request
@@ -63,7 +61,7 @@ async function openProcess(
         // A TTY has a single output stream, and the server rejects requests for both.
         ['stderr', String(!isTty)],
         ['tty', String(isTty)],
-        ...commandQuery,
+        ...request.command.map(arg => ['command', arg] as const),
       ],
       protocols,
       purpose: `${action} container ${container} of pod ${pod} in namespace ${namespace}`,

@@ -47,11 +47,8 @@ export function toProcessError(error: AppErrorBody, target: ProcessTarget): AppE
   const knownError = knownErrors.find(({ pattern }) => pattern.test(error.message))
   if (knownError === undefined) return new AppError({ ...errorContext(target), ...error })
   const { kind, reason, format } = knownError
-  return new AppError({
-    ...errorContext(target),
-    ...error,
-    ...{ kind, reason, message: format(target), causes: [error.message, ...(error.causes ?? [])] },
-  })
+  const causes = [error.message, ...(error.causes ?? [])]
+  return new AppError({ ...errorContext(target), ...error, kind, reason, message: format(target), causes })
 }
 
 interface KnownError {
@@ -99,10 +96,6 @@ const knownErrors: readonly KnownError[] = [
   },
 ]
 
-function errorContext({
-  context,
-  namespace,
-  pod,
-}: ProcessTarget): Pick<AppErrorBody, 'context' | 'resource'> {
-  return { context, resource: `pod ${pod} in namespace ${namespace}` }
+function errorContext(target: ProcessTarget): Pick<AppErrorBody, 'context' | 'resource'> {
+  return { context: target.context, resource: `pod ${target.pod} in namespace ${target.namespace}` }
 }

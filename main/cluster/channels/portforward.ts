@@ -96,10 +96,8 @@ class PortStream extends Duplex {
       if (done === true) return await this.#handleEnd()
       const [channel] = value
       if (channel !== dataChannel && channel !== errorChannel) continue
-      const content = this.#stripPortHeader(
-        channel,
-        Buffer.from(value.buffer, value.byteOffset, value.byteLength),
-      )
+      const message = Buffer.from(value.buffer, value.byteOffset, value.byteLength)
+      const content = this.#stripPortHeader(channel, message)
       if (content.byteLength === 0) continue
       if (channel === dataChannel) {
         this.push(content)
@@ -148,12 +146,8 @@ class PortStream extends Duplex {
 
   #errorBody(kind: AppErrorBody['kind'], message: string): AppErrorBody {
     const { namespace, pod, port } = this.#target
-    return {
-      kind,
-      message,
-      context: this.#context,
-      resource: `forward to port ${port} of pod ${namespace}/${pod}`,
-    }
+    const resource = `forward to port ${port} of pod ${namespace}/${pod}`
+    return { kind, message, context: this.#context, resource }
   }
 }
 

@@ -119,11 +119,8 @@ export class SocketProcess implements RemoteProcess {
 
   #disconnectError(detail = 'The connection closed before the process exited.'): AppError {
     if (!this.#isClosed) return unknownOutcomeError(this.#target, detail)
-    return new AppError({
-      kind: 'cancelled',
-      context: this.#target.context,
-      message: 'The connection was closed.',
-    })
+    const { context } = this.#target
+    return new AppError({ kind: 'cancelled', context, message: 'The connection was closed.' })
   }
 
   #noInputError(): AppError {

@@ -22,15 +22,12 @@ export class ContextAliases {
 
   /** Groups contexts with the same name and cluster entry. Contexts not passed in keep their group. */
   groupOverrides(contexts: readonly JoinedContext[]): void {
-    for (const members of Map.groupBy(
-      contexts,
-      ({ name, clusterLabel }) => `${name}\n${clusterLabel}`,
-    ).values())
-      for (const { id, file } of members)
-        this.#overrides.set(
-          id,
-          members.flatMap(other => (other.file === file ? [] : [other.id])),
-        )
+    const groups = Map.groupBy(contexts, ({ name, clusterLabel }) => `${name}\n${clusterLabel}`)
+    for (const members of groups.values())
+      for (const { id, file } of members) {
+        const otherIds = members.flatMap(other => (other.file === file ? [] : [other.id]))
+        this.#overrides.set(id, otherIds)
+      }
   }
 
   /** Records each file's identity. Deleted files keep theirs, because their sessions stay open. */

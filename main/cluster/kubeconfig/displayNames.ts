@@ -37,10 +37,8 @@ export function withDisplayNames(
     const name = normalize(ownValue(aliases, entry.id) ?? '') || normalize(cloud.cluster)
     return { ...cloud, entry, name, qualifiers: [] }
   })
-  for (const group of Map.groupBy(candidates, ({ name }) =>
-    truncateMiddle(name, maxNameLength).toLowerCase(),
-  ).values())
-    addQualifiers(group, qualifierFields)
+  const byName = Map.groupBy(candidates, ({ name }) => truncateMiddle(name, maxNameLength).toLowerCase())
+  for (const group of byName.values()) addQualifiers(group, qualifierFields)
   const usedLabels = new Set<string>()
   return candidates.map(({ entry, name, qualifiers, provider, region, account }) => {
     const shortName = truncateMiddle(name, maxNameLength)

@@ -34,10 +34,8 @@ function getChild(document: Document, parent: unknown, key: string): unknown {
   const getOwn = (name: string): unknown =>
     resolve(map.items.findLast(pair => String(pair.key) === name)?.value)
   const merged = getOwn('<<')
-  return (
-    getOwn(key) ??
-    (isSeq(merged) ? merged.items : [merged]).map(base => getChild(document, base, key)).find(Boolean)
-  )
+  const bases = isSeq(merged) ? merged.items : [merged]
+  return getOwn(key) ?? bases.map(base => getChild(document, base, key)).find(Boolean)
 }
 
 function replaceScalar(text: string, { range, type }: Scalar, value: string): string {
@@ -48,13 +46,8 @@ function replaceScalar(text: string, { range, type }: Scalar, value: string): st
   const isUnquoted = type === 'PLAIN' && oldText !== 'null' && /^[A-Za-z][\w.-]{5,}$/.test(value)
   const leadingSpace = oldText === '' && text[start - 1] === ':' ? ' ' : ''
   const trailingSpace = oldText === '' && text[start] === '#' ? ' ' : ''
-  return (
-    text.slice(0, start) +
-    leadingSpace +
-    (isUnquoted ? value : JSON.stringify(value)) +
-    trailingSpace +
-    text.slice(start + oldText.length)
-  )
+  const newText = leadingSpace + (isUnquoted ? value : JSON.stringify(value)) + trailingSpace
+  return text.slice(0, start) + newText + text.slice(start + oldText.length)
 }
 
 function insertField(text: string, map: YAMLMap, name: string, value: string): string {

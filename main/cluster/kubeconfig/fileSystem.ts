@@ -8,7 +8,6 @@ const timeoutMs = 2000
 /** Each stalled call blocks one of libuv's four threads, which serve all file and DNS operations. */
 const maxStalledPaths = 2
 
-/** Thrown when a file operation times out. */
 export class FileTimeoutError extends Error {}
 
 export class NotRegularFileError extends Error {}

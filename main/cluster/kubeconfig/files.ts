@@ -129,9 +129,8 @@ export class KubeconfigReader {
       if (!stats.isFile()) throw new NotRegularFileError()
       const fingerprint = `${stats.mtimeMs} ${stats.ctimeMs} ${stats.size} ${stats.ino}`
       if (cached?.fingerprint === fingerprint) return cached.parsed
-      const parsed = await runSliced(
-        parseKubeconfigSteps(decodeText(await this.#fileSystem.read(file, maxKubeconfigBytes))),
-      )
+      const text = decodeText(await this.#fileSystem.read(file, maxKubeconfigBytes))
+      const parsed = await runSliced(parseKubeconfigSteps(text))
       this.#cache.set(file, { fingerprint, parsed })
       return parsed
     } catch (error) {

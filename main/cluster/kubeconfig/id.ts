@@ -21,9 +21,6 @@ interface ContextIdParts {
 export function parseContextId(id: ContextId): ContextIdParts | null {
   const [, escapedPath, occurrence = '0', name = ''] = /^([^#]+?)(?:%00(\d+))?#(.*)$/s.exec(id) ?? []
   if (escapedPath === undefined || !isAbsolute(escapedPath)) return null
-  return {
-    path: escapedPath.replaceAll('%23', '#').replaceAll('%25', '%'),
-    name,
-    occurrence: Number(occurrence),
-  }
+  const path = escapedPath.replaceAll('%23', '#').replaceAll('%25', '%')
+  return { path, name, occurrence: Number(occurrence) }
 }

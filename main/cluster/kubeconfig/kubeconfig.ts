@@ -121,11 +121,8 @@ class KubeconfigFiles implements Kubeconfig {
       if (!isFromFolder || parsed.isKubeconfig) files.push({ path: file, from, parsed })
     }
     const { protectedIds: readOnlyIds } = this.#options.settings.value.get()
-    await this.#aliases.load(
-      files.map(loaded => loaded.path),
-      readOnlyIds,
-      this.#fileSystem,
-    )
+    const paths = files.map(loaded => loaded.path)
+    await this.#aliases.load(paths, readOnlyIds, this.#fileSystem)
     const contexts = await runSliced(joinContexts(files))
     const current = findCurrentContext(files, contexts)
     const entries = await runSliced(
@@ -163,19 +160,13 @@ class KubeconfigFiles implements Kubeconfig {
     const context = this.#state.contextsById.get(id)
     const entry = this.find(id)
     if (context === undefined || entry === null) {
-      throw new AppError({
-        kind: 'gone',
-        context: id,
-        message: 'The context no longer exists in any kubeconfig.',
-      })
+      const message = 'The context no longer exists in any kubeconfig.'
+      throw new AppError({ kind: 'gone', context: id, message })
     }
     if (context.problem !== undefined) throw new AppError({ ...context.problem, context: id })
     if (context.cluster === null) {
-      throw new AppError({
-        kind: 'badConfig',
-        context: id,
-        message: 'The context does not specify a cluster.',
-      })
+      const message = 'The context does not specify a cluster.'
+      throw new AppError({ kind: 'badConfig', context: id, message })
     }
     if (entry.needsConsent) {
       const message =

@@ -86,10 +86,8 @@ export function findCurrentContext(
   const kubectlFiles = files.filter(file => file.from === 'KUBECONFIG' || file.from === 'default')
   const name = kubectlFiles.map(file => file.parsed.currentContext).find(current => current !== '')
   if (name === undefined) return { name: '', id: null }
-  return {
-    name,
-    id: contexts.find(context => context.name === name && kubectlFiles.includes(context.file))?.id ?? null,
-  }
+  const match = contexts.find(context => context.name === name && kubectlFiles.includes(context.file))
+  return { name, id: match?.id ?? null }
 }
 
 export function toKubeconfigFile({ path, from, parsed }: LoadedFile): KubeconfigFile {

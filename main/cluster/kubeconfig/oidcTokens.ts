@@ -94,9 +94,6 @@ function withTokens(content: Buffer, provider: OidcProvider, tokens: OidcTokens)
 
 function toLoginError(error: unknown, formatMessage: (reason: string) => string): AppError {
   if (error instanceof AppError) return error
-  const reason = errorMessage(error)
-  return new AppError(
-    { kind: 'loginNeeded', reason: 'Oidc', message: formatMessage(reason) },
-    { cause: error },
-  )
+  const message = formatMessage(errorMessage(error))
+  return new AppError({ kind: 'loginNeeded', reason: 'Oidc', message }, { cause: error })
 }

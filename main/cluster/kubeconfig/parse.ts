@@ -89,14 +89,9 @@ function* readTree(text: string): Steps<ParseResult> {
   if (error !== undefined) {
     const { line, col } = lineCounter.linePos(error.pos[0])
     const isTab = stripped[error.pos[0]] === '\t'
-    return {
-      problem: syntaxError(
-        line,
-        col,
-        describePasteError(stripped.split('\n')[line - 1] ?? '') ??
-          describeYamlError(isTab ? 'TAB_AS_INDENT' : error.code),
-      ),
-    }
+    const lineText = stripped.split('\n')[line - 1] ?? ''
+    const reason = describePasteError(lineText) ?? describeYamlError(isTab ? 'TAB_AS_INDENT' : error.code)
+    return { problem: { kind: 'badConfig', message: `Line ${line}, column ${col}: ${reason}.` } }
   }
   try {
     const root: unknown = document.toJS({ maxAliasCount: maxAliases })
@@ -118,20 +113,11 @@ function checkExtraDocuments(
   lineCounter: LineCounter,
 ): { readonly warning?: AppErrorBody } {
   const start = errors.find(({ code }) => code === 'MULTIPLE_DOCS')?.pos[0]
-  if (
-    start === undefined ||
-    text
-      .slice(start)
-      .replace(/^---|^\.\.\.|#.*/gm, '')
-      .trim() === ''
-  )
-    return {}
+  if (start === undefined) return {}
+  const content = text.slice(start).replace(/^---|^\.\.\.|#.*/gm, '')
+  if (content.trim() === '') return {}
   const message = `Line ${lineCounter.linePos(start).line}: only the first YAML document is read. Move the other documents to separate files.`
   return { warning: { kind: 'badConfig', message } }
-}
-
-function syntaxError(line: number, column: number, reason: string): AppErrorBody {
-  return { kind: 'badConfig', message: `Line ${line}, column ${column}: ${reason}.` }
 }
 
 /** The parser throws a `ReferenceError` for both excessive and unresolved aliases, so check the message. */

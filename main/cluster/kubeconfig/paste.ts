@@ -20,7 +20,6 @@ export function savePastedKubeconfig(text: string, folder: string): void {
     mkdirSync(folder, { recursive: true, mode: 0o700 })
     writeFileAtomic.sync(file, text, { mode: 0o600 })
   } catch (error) {
-    const reason = errorMessage(error)
-    throw appError('badConfig', `Cannot save the pasted kubeconfig: ${reason}.`)
+    throw appError('badConfig', `Cannot save the pasted kubeconfig: ${errorMessage(error)}.`)
   }
 }

@@ -47,14 +47,8 @@ function* splitLines(text: string): Steps<Line[] | null> {
     if (value === undefined || (key === undefined && (dash === '' || value === null))) return null
     const column = indent.length
     const contentColumn = column + dash.length
-    result.push({
-      column,
-      isItem: dash !== '',
-      contentColumn,
-      key: key ?? null,
-      value,
-      lineNumber: index + 1,
-    })
+    const isItem = dash !== ''
+    result.push({ column, isItem, contentColumn, key: key ?? null, value, lineNumber: index + 1 })
   }
   return result
 }

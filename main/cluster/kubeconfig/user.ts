@@ -108,10 +108,8 @@ function readImpersonation(fields: unknown): Impersonation | null {
   const uid = scalarText(at(fields, 'as-uid'))
   const groups = rawTextList(at(fields, 'as-groups'))
   const extra = at(fields, 'as-user-extra')
-  const extras = Object.entries(isMapping(extra) ? extra : {}).map(([key, values]) => [
-    key,
-    rawTextList(values),
-  ])
+  const entries = Object.entries(isMapping(extra) ? extra : {})
+  const extras = entries.map(([key, values]) => [key, rawTextList(values)])
   if (user === '' && uid === '' && groups.length === 0 && extras.length === 0) return null
   return { user, uid, groups, extra: Object.fromEntries(extras) as Impersonation['extra'] }
 }
@@ -149,9 +147,6 @@ function validateExecPlugin(plugin: ExecPlugin): string {
 
 /** client-go uses credentials only over TLS. Impersonation still applies, for example through `kubectl proxy`. */
 export function withoutCredentials({ impersonation }: User): User {
-  return {
-    ...anonymousUser,
-    ...(impersonation && { impersonation }),
-    error: validateImpersonation(impersonation ?? null),
-  }
+  const error = validateImpersonation(impersonation ?? null)
+  return { ...anonymousUser, ...(impersonation && { impersonation }), error }
 }

@@ -70,13 +70,8 @@ export class KindWatch<Summary> {
 
   /** The primary store, or one store per readable namespace while falling back. */
   get stores(): readonly SummaryStore<Summary>[] {
-    const handles =
-      this.#namespaceWatches.length > 0
-        ? this.#namespaceWatches
-        : this.#primary === null
-          ? []
-          : [this.#primary]
-    return handles.map(({ watch }) => watch.store)
+    if (this.#namespaceWatches.length > 0) return this.#namespaceWatches.map(({ watch }) => watch.store)
+    return this.#primary === null ? [] : [this.#primary.watch.store]
   }
 
   /** True while any per-namespace fallback watch is loading. */
@@ -118,11 +113,8 @@ export class KindWatch<Summary> {
       return { ...base, state: 'live', error: phase.error, namespaces }
     }
     const { snapshotError } = this.#options.api.session.state.get()
-    return {
-      ...base,
-      ...loadStateOf(phase, this.#primary.watch.isSynced),
-      ...(snapshotError && { error: snapshotError }),
-    }
+    const loadState = loadStateOf(phase, this.#primary.watch.isSynced)
+    return { ...base, ...loadState, ...(snapshotError && { error: snapshotError }) }
   }
 
   close(): void {

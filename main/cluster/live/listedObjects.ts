@@ -21,11 +21,7 @@ export class ListedObjects {
   /** Returns the current result. The same instance is returned until something changes. */
   getResult(staleSince: number | null): ObjectListState {
     const { changes } = this.#watch
-    const isUnchanged =
-      this.#result !== null &&
-      changes !== undefined &&
-      changes.version === this.#version &&
-      staleSince === this.#staleSince
+    const isUnchanged = changes?.version === this.#version && staleSince === this.#staleSince
     if (isUnchanged && this.#result !== null) return this.#result
     this.#version = changes?.version ?? -1
     this.#staleSince = staleSince

@@ -6,7 +6,6 @@ import { type KindQuery, KindWatch, type KindWatchOptions } from './kindWatch.ts
 import { createSources, type Sources } from './sources.ts'
 import { WatchSet } from './watchSet.ts'
 
-/** Dependencies for creating live views. */
 export interface ViewDependencies {
   readonly contexts: OpenContexts
   readonly watches: LiveViewOptions['watches']
@@ -103,10 +102,8 @@ export class LiveView implements KindWatchOptions {
     const { clock, debounceMs = defaultDebounceMs, isLazy } = this.#options
     // The first objects arrive just after a view opens, so the debounce starts short and grows.
     const maxMs = isLazy ? Math.max(initialDebounceMs, (clock.now() - this.#openedAt) / 4) : debounceMs
-    this.#debounceTimer ??= clock.after(
-      this.#isFirstRun ? initialDebounceMs : Math.min(debounceMs, maxMs),
-      () => this.#flush(),
-    )
+    const delayMs = this.#isFirstRun ? initialDebounceMs : Math.min(debounceMs, maxMs)
+    this.#debounceTimer ??= clock.after(delayMs, () => this.#flush())
   }
 
   #scheduleRefresh(): void {

@@ -56,16 +56,11 @@ export function isConnectPath(path: string): boolean {
   const segments = decoded.split('/').filter(segment => segment !== '' && segment !== '.')
   if (segments.includes('..')) return true
   const parsed = parseApiPath(segments)
-  return (
-    parsed !== null &&
-    (parsed.resource === 'proxy' || connectSubresources.has(firstSegment(parsed.subresource)))
-  )
+  if (parsed === null) return false
+  const [subresource = ''] = parsed.subresource.split('/')
+  return parsed.resource === 'proxy' || connectSubresources.has(subresource)
 }
 
 export function hasLegacyVerb({ resource }: ApiPath): boolean {
   return legacyVerbs.has(resource)
-}
-
-function firstSegment(subresource: string): string {
-  return subresource.split('/')[0] ?? ''
 }

@@ -70,7 +70,7 @@ export class Channel implements ChannelSocket {
   }
 
   send(bytes: Uint8Array): Promise<void> {
-    if (this.#isClosed) return Promise.reject(this.#closedError())
+    if (this.#isClosed) return Promise.reject(this.#options.toError(connectionLostError()))
     this.#bytesSinceReply += bytes.byteLength
     const { promise, resolve, reject } = Promise.withResolvers<void>()
     this.#sender.send(bytes, { binary: true, mask: true, fin: true }, error => {
@@ -178,8 +178,7 @@ export class Channel implements ChannelSocket {
     this.#socket.end()
     // Discard incoming data so that the socket can see the server's close.
     this.#socket.resume()
-    const { clock } = this.#options
-    const destroyTimer = clock.after(closeTimeoutMs, () => this.#socket.destroy())
+    const destroyTimer = this.#options.clock.after(closeTimeoutMs, () => this.#socket.destroy())
     this.#socket.once('close', () => destroyTimer.cancel())
   }
 
@@ -199,10 +198,6 @@ export class Channel implements ChannelSocket {
     this.#messageReady.resolve()
     this.#closeResolvers.resolve(end)
     this.#options.onClose(end.error)
-  }
-
-  #closedError(): AppError {
-    return this.#options.toError(connectionLostError())
   }
 }
 

@@ -3,7 +3,7 @@ import { parse } from 'yaml'
 import type { ExecPlugin, ResolvedContext } from '#main/cluster/kubeconfig/index.ts'
 import { redactText } from '#main/platform/diagnostics/redact.ts'
 import type { Clock } from '#shared/async/index.ts'
-import { AppError, type AppErrorBody } from '#shared/errors/index.ts'
+import { AppError } from '#shared/errors/index.ts'
 import { textAt } from '#shared/kube/index.ts'
 import { type Environment, findCommand, formatCommandLine, normalizeEnvironment } from './command.ts'
 import type { CredentialProvider, Credentials } from './credentialProvider.ts'
@@ -128,15 +128,8 @@ export class ExecCredential implements CredentialProvider {
       provideClusterInfo && ca?.type === 'file'
         ? await readTlsMaterial(ca, `CA certificate of the ${this.#context.clusterLabel}`, this.#context)
         : null
-    const spec = {
-      ...(provideClusterInfo && {
-        cluster: {
-          ...cluster,
-          ...(caPem !== null && { 'certificate-authority-data': Buffer.from(caPem).toString('base64') }),
-        },
-      }),
-      interactive,
-    }
+    const caData = caPem !== null && { 'certificate-authority-data': Buffer.from(caPem).toString('base64') }
+    const spec = { ...(provideClusterInfo && { cluster: { ...cluster, ...caData } }), interactive }
     return {
       ...Object.fromEntries(env.map(({ name, value }) => [name, value])),
       KUBERNETES_EXEC_INFO: JSON.stringify({ apiVersion, kind: 'ExecCredential', spec }),
@@ -166,14 +159,13 @@ export class ExecCredential implements CredentialProvider {
       .split('\n')
       .map(line => line.trimEnd())
       .filter(line => line !== '')
-    const body: AppErrorBody = {
+    return new AppError({
       kind: 'loginNeeded',
       context: this.#context.id,
       message: redactText(message),
       reason: 'ExecPlugin',
       ...(causes.length === 0 ? {} : { causes }),
-    }
-    return new AppError(body)
+    })
   }
 }
 

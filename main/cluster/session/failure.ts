@@ -42,9 +42,8 @@ export function toNetworkError(
 
 /** Whether the connection was reset or closed, in which case a read can be retried immediately. */
 export function isConnectionLost(error: unknown): boolean {
-  return ['ECONNRESET', 'EPIPE', 'UND_ERR_SOCKET', 'ERR_STREAM_PREMATURE_CLOSE'].includes(
-    findRootCause(error).code,
-  )
+  const { code } = findRootCause(error)
+  return ['ECONNRESET', 'EPIPE', 'UND_ERR_SOCKET', 'ERR_STREAM_PREMATURE_CLOSE'].includes(code)
 }
 
 /** Returns the innermost error in the cause chain that has a code. */

@@ -76,11 +76,9 @@ function waitForExit(child: ChildProcess, options: ProcessOptions): Promise<Proc
   })
   child.on('error', reject).on('close', finish)
   child.on('exit', () => {
+    const graceMs = child.stdout?.readableEnded ? stderrGraceMs : stdoutGraceMs
     // setImmediate lets pending reads complete when the event loop was busy.
-    graceTimer = setTimeout(
-      () => setImmediate(finish),
-      child.stdout?.readableEnded ? stderrGraceMs : stdoutGraceMs,
-    )
+    graceTimer = setTimeout(() => setImmediate(finish), graceMs)
   })
   options.signal.addEventListener('abort', abort, { once: true })
   return promise.finally(() => {

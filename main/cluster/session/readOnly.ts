@@ -1,7 +1,7 @@
 import { isReadOnlyContext } from '#main/cluster/kubeconfig/index.ts'
 import type { SessionOptions } from './options.ts'
 
-/** Rereads the settings file first. If it is unreadable (`writeBlock`), every context is read-only. */
+/** Rereads the settings file first. If it is unreadable (`readOnlyReason`), every context is read-only. */
 export function isReadOnly({ settings, entry, aliases }: SessionOptions): boolean {
   settings.refresh()
   if (settings.readOnlyReason !== null) return true

@@ -64,12 +64,8 @@ function dispatch(
 /** Given two Impersonate-User headers, the API server would silently use only one. */
 function assertSingleImpersonation(config: RequestConfig, { headers, purpose }: ApiRequest): void {
   if (headers?.['impersonate-user'] === undefined || config.headers['impersonate-user'] === undefined) return
-  throw new AppError({
-    kind: 'invalid',
-    reason: 'ActsAsAnother',
-    resource: purpose,
-    message: 'Cannot impersonate a user, because this context already uses impersonation.',
-  })
+  const message = 'Cannot impersonate a user, because this context already uses impersonation.'
+  throw new AppError({ kind: 'invalid', reason: 'ActsAsAnother', resource: purpose, message })
 }
 
 function formatQuery({ query }: ApiRequest): string {

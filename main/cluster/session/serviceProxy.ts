@@ -36,13 +36,9 @@ export function assertProxyAllowed(
 
 /** @param purpose describes the request, and is reported in the error's `resource` field */
 export function readOnlyProxyError(purpose: string): AppError {
-  return new AppError({
-    kind: 'invalid',
-    reason: 'ProtectedContext',
-    resource: purpose,
-    message:
-      'This context is read-only, so requests through the API server proxy are blocked. Allow writes in Settings.',
-  })
+  const message =
+    'This context is read-only, so requests through the API server proxy are blocked. Allow writes in Settings.'
+  return new AppError({ kind: 'invalid', reason: 'ProtectedContext', resource: purpose, message })
 }
 
 /**

@@ -441,13 +441,8 @@ class Session implements OwnedSession {
   #explainAuthError(error: AppError, config: RequestConfig): AppError {
     if (error.body.kind !== 'loginNeeded') return error
     this.#rejectedCredentials = config.credentials
-    return explainUnauthorized(
-      error,
-      config,
-      this.#target,
-      this.#transport.clientCertExpiry,
-      this.#options.clock.now(),
-    )
+    const { clientCertExpiry } = this.#transport
+    return explainUnauthorized(error, config, this.#target, clientCertExpiry, this.#options.clock.now())
   }
 
   #toNetworkError(error: unknown, transport: Transport, request: ApiRequest): AppError {

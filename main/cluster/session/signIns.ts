@@ -109,9 +109,6 @@ export class SignIns {
 
 /** Masks credentials, because redirected output often ends up in a CI log. */
 function writeMasked(chunk: string): void {
-  process.stderr.write(
-    parsePluginOutput(chunk)
-      .map(({ text }) => text)
-      .join(''),
-  )
+  const texts = parsePluginOutput(chunk).map(({ text }) => text)
+  process.stderr.write(texts.join(''))
 }

@@ -1,4 +1,4 @@
-import { AppError, type AppErrorBody, type AppErrorKind } from '#shared/errors/index.ts'
+import { AppError, type AppErrorKind } from '#shared/errors/index.ts'
 import { at, textAt, tryParseJson } from '#shared/kube/index.ts'
 import { parseWarnings } from './warnings.ts'
 
@@ -21,7 +21,7 @@ export function statusError(response: ErrorResponse, context: string, purpose: s
   const retryAfterSeconds = parseRetryAfter(response.headers, at(details, 'retryAfterSeconds'))
   const flowSchemaUid =
     response.status === 429 ? response.headers['x-kubernetes-pf-flowschema-uid'] : undefined
-  const body: AppErrorBody = {
+  return new AppError({
     kind: toErrorKind(response.status),
     context,
     resource: purpose,
@@ -33,8 +33,7 @@ export function statusError(response: ErrorResponse, context: string, purpose: s
     ...(flowSchemaUid ? { flowSchema: flowSchemaUid.slice(0, 64) } : {}),
     ...(causes.length === 0 ? {} : { causes }),
     ...(retryAfterSeconds === null ? {} : { retryAfterSeconds }),
-  }
-  return new AppError(body)
+  })
 }
 
 /**

@@ -54,6 +54,7 @@ export async function loadTls(
   const host = new URL(context.server).hostname.replace(/^\[|\]$/g, '')
   const expectedHost = serverName || host
   const isPlainHttp = new URL(context.server).protocol === 'http:'
+  const client = keyPair?.certificate ?? null
   const clientOptions = keyPair && { cert: keyPair.certificate, key: keyPair.key }
   const options: TlsConnectOptions = {
     // Loading the system CAs is slow, and unnecessary for plain HTTP.
@@ -64,20 +65,12 @@ export async function loadTls(
     // SNI cannot be an IP address. The address is still verified below.
     ...(isIP(expectedHost) === 0 ? { servername: expectedHost } : {}),
     checkServerIdentity: (_host, certificate) => {
-      onCertificates?.({
-        server: certificate.raw,
-        client: keyPair?.certificate ?? null,
-        verification: 'verified',
-      })
+      onCertificates?.({ server: certificate.raw, client, verification: 'verified' })
       return verifyHostname(expectedHost, certificate)
     },
   }
   const verification = isPlainHttp ? 'plain' : insecure ? 'notVerified' : 'verified'
-  onCertificates?.({
-    server: null,
-    client: isPlainHttp ? null : (keyPair?.certificate ?? null),
-    verification,
-  })
+  onCertificates?.({ server: null, client: isPlainHttp ? null : client, verification })
   const content = JSON.stringify([caPem, keyPair, insecure, expectedHost])
   return {
     options,
@@ -109,11 +102,8 @@ export async function readTlsMaterial(
     const isMissing = (error as NodeJS.ErrnoException).code === 'ENOENT'
     const reason = isMissing ? 'does not exist' : `cannot be read (${(error as Error).message})`
     const configuredAs = material.rawPath === material.path ? '' : ` (configured as ${material.rawPath})`
-    throw badConfig(
-      context.id,
-      `Cannot load the ${description}: the file ${material.path}${configuredAs} ${reason}.`,
-      error,
-    )
+    const message = `Cannot load the ${description}: the file ${material.path}${configuredAs} ${reason}.`
+    throw badConfig(context.id, message, error)
   }
 }
 

@@ -72,10 +72,9 @@ export class Transport {
       this.destination = { context, server, proxyUrl: '', clusterLabel: server, tlsServerName: '' }
     } else {
       this.#credentialProvider = createCredential(target.resolved, options)
-      const { server, clusterLabel } = target.resolved
+      const { server, clusterLabel, tls } = target.resolved
       const proxyUrl = target.resolved.proxyUrl || proxyFromEnvironment(server, options.env)
-      const tlsServerName = target.resolved.tls.serverName
-      this.destination = { context, server, proxyUrl, clusterLabel, tlsServerName }
+      this.destination = { context, server, proxyUrl, clusterLabel, tlsServerName: tls.serverName }
     }
   }
 
@@ -162,11 +161,8 @@ export class Transport {
   get #usesFiles(): boolean {
     if (this.#target.type === 'socket') return false
     const { tls, clientCertificate } = this.#target.resolved
-    return (
-      tls.ca?.type === 'file' ||
-      clientCertificate?.certificate.type === 'file' ||
-      clientCertificate?.key.type === 'file'
-    )
+    const materials = [tls.ca, clientCertificate?.certificate, clientCertificate?.key]
+    return materials.some(material => material?.type === 'file')
   }
 
   async #getPools(certificate: CertificatePair | null): Promise<Pools> {
@@ -204,15 +200,12 @@ export class Transport {
         transport: { origin: socketOrigin, socketPath, proxyUrl: '', tls: {} },
       }
     }
-    const { server } = target.resolved
     const { proxyUrl } = this.destination
     const loaded = await loadTls(target.resolved, certificate, this.#tlsHooks)
     const { options: tls, fingerprint } = loaded
     this.clientCertExpiry = loaded.clientCertExpiry
-    return {
-      fingerprint,
-      transport: { origin: new URL(server).origin, socketPath: '', proxyUrl, tls, warn: this.#tlsHooks.warn },
-    }
+    const { origin } = new URL(target.resolved.server)
+    return { fingerprint, transport: { origin, socketPath: '', proxyUrl, tls, warn: this.#tlsHooks.warn } }
   }
 
   #retire(pool: Dispatcher): void {

@@ -73,13 +73,8 @@ function readExtraCas(warn: (message: string) => void): readonly string[] {
 function loadSystemTrust(warn: (message: string) => void): tls.SecureContextOptions {
   if (systemTrust !== undefined) return systemTrust
   try {
-    const ca = [
-      ...new Set([
-        ...tls.getCACertificates('default'),
-        ...tls.getCACertificates('system'),
-        ...readExtraCas(warn),
-      ]),
-    ]
+    const installed = [...tls.getCACertificates('default'), ...tls.getCACertificates('system')]
+    const ca = [...new Set([...installed, ...readExtraCas(warn)])]
     const canSetDefault = typeof tls.setDefaultCACertificates === 'function'
     if (canSetDefault) tls.setDefaultCACertificates(ca)
     systemTrust = canSetDefault ? {} : { ca }
@@ -93,10 +88,8 @@ function loadSystemTrust(warn: (message: string) => void): tls.SecureContextOpti
 /** Checks the subject alternative names only. Node would fall back to the common name, and Go does not. */
 export function verifyHostname(host: string, certificate: tls.PeerCertificate): Error | undefined {
   if (!certificate.subjectaltname) {
-    return Object.assign(
-      new Error('the certificate has a common name (CN) but no subject alternative names'),
-      { code: 'CERT_WITHOUT_SAN' },
-    )
+    const error = new Error('the certificate has a common name (CN) but no subject alternative names')
+    return Object.assign(error, { code: 'CERT_WITHOUT_SAN' })
   }
   return tls.checkServerIdentity(host, { ...certificate, subject: { ...certificate.subject, CN: '' } })
 }

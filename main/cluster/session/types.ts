@@ -18,7 +18,7 @@ export type SessionTarget =
       readonly getLoadError?: () => SessionState['snapshotError']
     }
 
-/** An opaque token that authorizes one write. Only tokens created by `consentTo` are valid. */
+/** An opaque token that authorizes one write. Only tokens created by `createConsent` are valid. */
 export interface Consent {
   readonly purpose: string
 }
@@ -58,7 +58,7 @@ export interface ApiResponse {
   readonly warnings: readonly string[]
   readonly body: AsyncIterable<Uint8Array>
   text(): Promise<string>
-  /** @param parse replaces `JSON.parse`. Use `parseExact` for objects that may be written back. */
+  /** @param parse replaces `JSON.parse`. Use `parseJsonExact` for objects that may be written back. */
   json(parse?: (text: string) => unknown): Promise<unknown>
   dispose(): void
 }

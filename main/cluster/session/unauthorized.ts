@@ -14,11 +14,8 @@ export function explainUnauthorized(
   clientCertExpiry: Date | null,
   now: number,
 ): AppError {
-  if (
-    target.type === 'kubeconfig' &&
-    target.resolved.server.startsWith('http:') &&
-    credentials.authorization === ''
-  ) {
+  const hasAuthorization = credentials.authorization !== ''
+  if (target.type === 'kubeconfig' && target.resolved.server.startsWith('http:') && !hasAuthorization) {
     const message = `The API server requires credentials, but Gatehouse never sends them over plain HTTP. Use an https:// URL for ${target.resolved.clusterLabel}.`
     return new AppError({ ...body, message, causes: [body.message] })
   }
@@ -26,7 +23,7 @@ export function explainUnauthorized(
   const isExpired = clientCertExpiry !== null && clientCertExpiry.getTime() < now
   const message = isExpired
     ? `The client certificate of the ${userLabel} expired on ${formatUtcDate(clientCertExpiry)}. Renew it.`
-    : credentials.authorization === '' && credentials.certificate === null
+    : !hasAuthorization && credentials.certificate === null
       ? `The API server requires credentials, but the ${userLabel} has none.`
       : `The API server rejected the credentials of the ${userLabel}. Sign in again.`
   return new AppError({ ...body, message, causes: [body.message] })

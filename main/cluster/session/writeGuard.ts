@@ -1,4 +1,5 @@
 import { AppError } from '#shared/errors/index.ts'
+import { ownValue } from '#shared/kube/index.ts'
 import { type ApiPath, hasLegacyVerb, isConnectPath, parseApiPath, splitApiPath } from './apiPath.ts'
 import { tryUseConsent } from './consent.ts'
 import { isPrometheusRead, readOnlyProxyError } from './serviceProxy.ts'
@@ -84,11 +85,7 @@ export function supportsDryRun(
 ): boolean {
   if (subresource === '') return true
   const key = `${group}/${resource}/${subresource}`
-  const methods = Object.hasOwn(commonSubresources, subresource)
-    ? commonSubresources[subresource]
-    : Object.hasOwn(dryRunSubresources, key)
-      ? dryRunSubresources[key]
-      : undefined
+  const methods = ownValue(commonSubresources, subresource) ?? ownValue(dryRunSubresources, key)
   return methods?.includes(method) ?? false
 }
 
@@ -132,30 +129,17 @@ export function assertChannelAllowed({ path, query, purpose }: ChannelRequest, i
   const segments = splitApiPath(path)
   const [root, version, namespaces, , pods, , subresource = ''] = segments ?? []
   const isPod = [root, version, namespaces, pods].join(' ') === 'api v1 namespaces pods'
-  const allowedParams = Object.hasOwn(streamingParams, subresource) ? streamingParams[subresource] : undefined
-  if (
-    segments?.length === 7 &&
-    isPod &&
-    allowedParams !== undefined &&
-    query.every(([name]) => allowedParams.includes(name))
-  )
-    return
-  throw new AppError({
-    kind: 'invalid',
-    reason: 'ReadOnly',
-    resource: purpose,
-    message: 'Request blocked: streaming connections are allowed only to Pods.',
-  })
+  const allowedParams = ownValue(streamingParams, subresource)
+  const hasAllowedQuery = allowedParams !== undefined && query.every(([name]) => allowedParams.includes(name))
+  if (segments?.length === 7 && isPod && hasAllowedQuery) return
+  const message = 'Request blocked: streaming connections are allowed only to Pods.'
+  throw new AppError({ kind: 'invalid', reason: 'ReadOnly', resource: purpose, message })
 }
 
 /** @param purpose the blocked action, as a verb phrase */
 export function readOnlyContextError(purpose: string): AppError {
-  return new AppError({
-    kind: 'invalid',
-    reason: 'ProtectedContext',
-    resource: purpose,
-    message: `Cannot ${purpose}: this context is read-only. Allow writes in Settings.`,
-  })
+  const message = `Cannot ${purpose}: this context is read-only. Allow writes in Settings.`
+  return new AppError({ kind: 'invalid', reason: 'ProtectedContext', resource: purpose, message })
 }
 
 /**
@@ -233,7 +217,6 @@ function validateDryRun(request: ApiRequest, apiPath: ApiPath): string | null {
 
 const jsonType = 'application/json'
 
-/** Explains why a dry run is not sent to the subresource. */
 export function explainNoDryRun({ group, resource, subresource }: Omit<ApiPath, 'name'>): string {
   if (group === '' && resource === 'serviceaccounts' && subresource === 'token')
     return 'The API server issues a real token even in a dry run.'

@@ -44,10 +44,7 @@ export type StatusUpdate =
   | { readonly type: 'staleSoon'; readonly error: AppErrorBody }
   | { readonly type: 'stale'; readonly error: AppErrorBody }
   | { readonly type: 'relisting'; readonly reason: AppErrorBody }
-  | { readonly type: 'denied'; readonly error: AppErrorBody }
-  | { readonly type: 'loginNeeded'; readonly error: AppErrorBody }
-  | { readonly type: 'kindGone'; readonly error: AppErrorBody }
-  | { readonly type: 'failed'; readonly error: AppErrorBody }
+  | { readonly type: 'denied' | 'loginNeeded' | 'kindGone' | 'failed'; readonly error: AppErrorBody }
 
 export interface Decision {
   readonly state: ReflectorState
@@ -171,12 +168,8 @@ function reconnect(state: ReflectorState, openMs: number, status: StatusUpdate):
 
 function handleListed(state: ReflectorState, step: Step): Decision {
   const next = { ...state, failures: 0, hasResourceVersion: state.canWatch }
-  return {
-    state: next,
-    status: keepStatus,
-    step: getResumeStep(next),
-    wait: step === 'poll' ? { type: 'poll' } : noWait,
-  }
+  const wait: Decision['wait'] = step === 'poll' ? { type: 'poll' } : noWait
+  return { state: next, status: keepStatus, step: getResumeStep(next), wait }
 }
 
 function getResumeStep(state: ReflectorState): Step {
@@ -240,17 +233,14 @@ function retry(state: ReflectorState, step: Step, error: AppErrorBody): Decision
   // The server returns exactly this message while its watch cache starts up, so do not report it at first. A
   // real failure appends a reason.
   const isStarting = error.message === 'storage is (re)initializing' && !canResume && state.failures < 2
+  const backoffLimit = error.kind === 'serverFault' ? { maxDelayMs: maxServerErrorRetryMs } : {}
   return {
     state: next,
     status: isStarting ? keepStatus : { type: 'stale', error },
     step: tryPages ? 'pages' : getResumeStep(next),
     wait:
       retryAfterSeconds === undefined
-        ? {
-            type: 'backoff',
-            failures: next.failures,
-            ...(error.kind === 'serverFault' ? { maxDelayMs: maxServerErrorRetryMs } : {}),
-          }
+        ? { type: 'backoff', failures: next.failures, ...backoffLimit }
         : { type: 'pause', delayMs: Math.max(retryAfterSeconds, 1) * 1000 },
   }
 }

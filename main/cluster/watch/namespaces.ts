@@ -22,10 +22,8 @@ export function namespaceHandlers(
   return {
     'resources.namespaces': ({ context }, notify) => {
       const api = contexts.get(context)
-      const watch = new ObjectWatchHandle(
-        watches.share(api, namespaceWatchTarget, backgroundStoreFactory),
-        clock,
-      )
+      const sharedWatch = watches.share(api, namespaceWatchTarget, backgroundStoreFactory)
+      const watch = new ObjectWatchHandle(sharedWatch, clock)
       const list = new Observable<NamespaceList>({ names: [], complete: false })
       let latestRunId = 0
       const update = async (): Promise<void> => {

@@ -31,11 +31,7 @@ export class PhaseTracker {
 
   setSessionUnavailable({ phase, reason }: SessionState): void {
     if (phase === 'loginNeeded')
-      this.#set({
-        phase: 'loginNeeded',
-        error: reason ?? defaultReason('loginNeeded'),
-        ...this.#getSinceField(),
-      })
+      this.#set({ phase, error: reason ?? defaultReason('loginNeeded'), ...this.#getSinceField() })
     else if (this.isSynced) this.#setStale(reason ?? defaultReason('unreachable'), null)
     else this.#set({ phase: 'waiting' })
   }
@@ -119,11 +115,9 @@ export class PhaseTracker {
   /** Adds to the namespaces that can be read although the cluster-wide list is forbidden. */
   addReadableNamespaces(namespaces: readonly string[]): void {
     const current = this.#phase.get()
-    if (current.phase === 'denied' && namespaces.length > 0)
-      this.#set({
-        ...current,
-        readableNamespaces: [...new Set([...current.readableNamespaces, ...namespaces])],
-      })
+    if (current.phase !== 'denied' || namespaces.length === 0) return
+    const readableNamespaces = [...new Set([...current.readableNamespaces, ...namespaces])]
+    this.#set({ ...current, readableNamespaces })
   }
 
   close(): void {
@@ -159,8 +153,6 @@ export class PhaseTracker {
 }
 
 function defaultReason(kind: 'loginNeeded' | 'unreachable'): AppErrorBody {
-  return {
-    kind,
-    message: kind === 'loginNeeded' ? 'Sign in again to continue.' : 'The connection is not ready.',
-  }
+  const message = kind === 'loginNeeded' ? 'Sign in again to continue.' : 'The connection is not ready.'
+  return { kind, message }
 }

@@ -134,19 +134,19 @@ export class Reflector {
 
   /** Falls back to polling behind a buffering proxy, and to a paginated list if streaming lists hang. */
   #applyFallback(step: Step): Step {
-    const { buffering: deliveryMonitor } = this.#environment
-    if (deliveryMonitor.state.get() === 'buffered') return 'poll'
-    return step === 'stream' && !deliveryMonitor.shouldStream ? 'pages' : step
+    const { buffering } = this.#environment
+    if (buffering.state.get() === 'buffered') return 'poll'
+    return step === 'stream' && !buffering.shouldStream ? 'pages' : step
   }
 
   async #perform(step: Step): ReturnType<CollectionReader['perform']> {
-    const { clock, buffering: deliveryMonitor } = this.#environment
+    const { clock, buffering } = this.#environment
     const startedAt = clock.elapsed()
     this.#step = step
     const result = await this.#reader.perform(step)
     this.#stepDurationMs = clock.elapsed() - startedAt
     if (this.#reader.version !== '') this.#recheckCount = 0
-    if (result.outcome.type === 'incompleteStream') deliveryMonitor.recordStreamTimeout()
+    if (result.outcome.type === 'incompleteStream') buffering.recordStreamTimeout()
     if (result.outcome.type === 'ended' && !this.#isClosed)
       getRequestBudget(this.#api.session, clock).spend(1)
     return result
@@ -164,10 +164,8 @@ export class Reflector {
   async #applyDecision({ status, wait, state }: Decision): Promise<void> {
     if (!state.hasResourceVersion) this.#reader.version = ''
     const delayMs = this.#getDelayMs(wait)
-    this.#phaseTracker.apply(
-      status,
-      Number.isFinite(delayMs) ? this.#environment.clock.now() + delayMs : null,
-    )
+    const retryAt = Number.isFinite(delayMs) ? this.#environment.clock.now() + delayMs : null
+    this.#phaseTracker.apply(status, retryAt)
     if (status.type === 'kindGone') this.#store.clear()
     if (status.type === 'denied') void this.#findReadableNamespaces(this.#api.session.knownNamespaces())
     if (wait.type === 'hold') await this.#waitForRecheck(delayMs)
@@ -179,13 +177,9 @@ export class Reflector {
     if (this.#recheckCount++ < maxQuickRechecks) return this.#retrySignal.wait(delayMs)
     const backoffMs = isBackground ? maxRecheckMs : delayMs * 2 ** (this.#recheckCount - maxQuickRechecks)
     const budget = getRequestBudget(this.#api.session, this.#environment.clock)
+    const waitMs = Math.min(backoffMs, maxRecheckMs)
     // Reserve three requests: a streaming list, a plain list, and usually an access review.
-    const timer = budget.after(
-      Math.min(backoffMs, maxRecheckMs),
-      3,
-      () => this.#retrySignal.notify(),
-      'recheck',
-    )
+    const timer = budget.after(waitMs, 3, () => this.#retrySignal.notify(), 'recheck')
     await this.#retrySignal.wait(Number.POSITIVE_INFINITY)
     timer.cancel()
   }

@@ -38,10 +38,7 @@ interface RequestOptions {
 
 /** One page of a list. */
 export function listRequest(options: RequestOptions, limit: number, continueToken: string): ApiRequest {
-  return collectionRequest(options, 'list', {
-    limit,
-    continue: continueToken === '' ? undefined : continueToken,
-  })
+  return collectionRequest(options, 'list', { limit, continue: continueToken || undefined })
 }
 
 /** A minimal list, used only to count objects. */
@@ -67,12 +64,8 @@ export function watchRequest(
 
 /** A one-second watch from a resourceVersion. It ends normally, so its connection can be reused. */
 export function shortWatchRequest(options: RequestOptions, resourceVersion: string): ApiRequest {
-  return collectionRequest(options, 'watch', {
-    includeObject: options.format === 'table' ? 'None' : undefined,
-
-    timeoutSeconds: 1,
-    resourceVersion,
-  })
+  const includeObject = options.format === 'table' ? 'None' : undefined
+  return collectionRequest(options, 'watch', { includeObject, timeoutSeconds: 1, resourceVersion })
 }
 
 /** A watch on one existing object. Without a resourceVersion, the server sends that object immediately. */

@@ -101,11 +101,6 @@ function headerTimeoutError(request: ApiRequest, timeoutMs: number, session: Clu
 /** Treats anything other than an AppError as a connection failure. */
 export function connectionError(error: unknown, session: ClusterSession, purpose: string): AppErrorBody {
   if (isAppError(error)) return error.body
-  const reason = error instanceof Error ? error.message : String(error)
-  return {
-    kind: 'unreachable',
-    message: `The connection was lost: ${reason}`,
-    context: session.context,
-    resource: purpose,
-  }
+  const message = `The connection was lost: ${error instanceof Error ? error.message : String(error)}`
+  return { kind: 'unreachable', message, context: session.context, resource: purpose }
 }

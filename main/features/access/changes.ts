@@ -119,22 +119,14 @@ function computeEffects(
   const lockoutHeadline = keepsUnknownRole
     ? 'May lock you out: the roles that you can read would not let you undo this change'
     : 'Would lock you out: you could not undo this change'
+  const lostHeadline = `Would revoke permissions from ${pluralize(lost.length, 'subject')}`
+  const gainedHeadline = `Would grant permissions to ${pluralize(gained.length, 'subject')}`
   return [
     undoBlockers.length > 0
       ? createEffect('lockout', 'danger', lockoutHeadline, [...undoBlockers, ...ownCause])
       : createEffect('ownPermissionsLost', 'warning', 'Would revoke some of your own permissions', ownCause),
-    createEffect(
-      'permissionsLost',
-      'warning',
-      `Would revoke permissions from ${pluralize(lost.length, 'subject')}`,
-      lost,
-    ),
-    createEffect(
-      'permissionsGained',
-      'warning',
-      `Would grant permissions to ${pluralize(gained.length, 'subject')}`,
-      gained,
-    ),
+    createEffect('permissionsLost', 'warning', lostHeadline, lost),
+    createEffect('permissionsGained', 'warning', gainedHeadline, gained),
   ]
 }
 
@@ -169,12 +161,9 @@ function findUndoBlocker(
   const canGrant = object.kind.endsWith('Binding')
     ? can('bind', textAt(object, 'roleRef', 'kind'), textAt(object, 'roleRef', 'name'))
     : can('escalate')
-  return lostSources.has(label) && !canGrant
-    ? createCause(
-        label,
-        'Restoring it would grant permissions that you no longer hold, which the API server forbids.',
-      )
-    : []
+  const message =
+    'Restoring it would grant permissions that you no longer hold, which the API server forbids.'
+  return lostSources.has(label) && !canGrant ? createCause(label, message) : []
 }
 
 /** Example: `get, list secrets in namespace shop; create pods`. */
@@ -190,12 +179,10 @@ function summarizePermissions(bindings: readonly Binding[]): string {
       formatAccessRequest({ ...entry, verb: '' }).replace(/^\*\.\*/, 'all resources'),
     ),
   ]
-  const descriptions = groups
-    .slice(0, maxResources)
-    .map(
-      ([target, group]) =>
-        `${group.map(({ verb }) => (verb === '*' ? 'all verbs on' : verb)).join(', ')} ${target}`,
-    )
+  const descriptions = groups.slice(0, maxResources).map(([target, group]) => {
+    const verbs = group.map(({ verb }) => (verb === '*' ? 'all verbs on' : verb))
+    return `${verbs.join(', ')} ${target}`
+  })
   const moreResources =
     groups.length > maxResources ? [`and ${pluralize(groups.length - maxResources, 'more resource')}`] : []
   const omittedCount = namespaces.length - maxNamespaces

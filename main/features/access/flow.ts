@@ -39,10 +39,8 @@ export function evaluateFlowControl(
       type: 'flow',
       schemas: orderedSchemas.map(({ rules: _rules, ...schema }) => {
         const level = itemsOf(priorityLevels).find(({ metadata }) => metadata.name === schema.priorityLevel)
-        return {
-          ...schema,
-          limit: level ? formatLimit(level) : isLoaded ? 'Ignored: no such priority level' : 'Unknown',
-        }
+        const limit = level ? formatLimit(level) : isLoaded ? 'Ignored: no such priority level' : 'Unknown'
+        return { ...schema, limit }
       }),
       match: isLoaded ? match : 'Unknown: could not read all FlowSchemas and priority levels.',
     },

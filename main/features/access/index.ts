@@ -22,12 +22,10 @@ export function createAccessHandlers(
     'access.view': ({ context, query }, notify) =>
       openAccessView(deps, context, namespaceOf(context) || 'default', query, notify),
     'access.flowSchemaName': ({ context, uid }, notify) =>
-      new LiveView({ api: contexts.get(context), watches, clock, notify }).start(
-        sources =>
-          itemsOf(sources.readKind(flowControlGroup, 'FlowSchema', { format: 'metadata' })).find(
-            ({ metadata }) => metadata.uid === uid,
-          )?.metadata.name ?? '',
-      ),
+      new LiveView({ api: contexts.get(context), watches, clock, notify }).start(sources => {
+        const schemas = itemsOf(sources.readKind(flowControlGroup, 'FlowSchema', { format: 'metadata' }))
+        return schemas.find(({ metadata }) => metadata.uid === uid)?.metadata.name ?? ''
+      }),
   }
 }
 

@@ -20,7 +20,6 @@ interface ScopedRequest {
   readonly inAnyNamespace: boolean
 }
 
-/** The inputs needed to evaluate an access query. */
 export interface AccessQueryInput {
   readonly query: AccessQuery
   /** The request for the first verb. */

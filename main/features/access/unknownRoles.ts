@@ -51,19 +51,11 @@ export function getUnknownRoleEffects(
               `You (${currentUser.username}) would lose ${formatRole(binding)}, and might not be able to undo this change.`,
             ),
           )
+  const lostHeadline = `Would remove a role from ${pluralize(lost.length, 'subject')}`
+  const gainedHeadline = `Would grant a role to ${pluralize(gained.length, 'subject')}`
   return [
     createEffect('possibleLockout', 'danger', 'May lock you out', lockoutCauses),
-    createEffect(
-      'rolesLost',
-      'warning',
-      `Would remove a role from ${pluralize(lost.length, 'subject')}`,
-      lost,
-    ),
-    createEffect(
-      'rolesGained',
-      'warning',
-      `Would grant a role to ${pluralize(gained.length, 'subject')}`,
-      gained,
-    ),
+    createEffect('rolesLost', 'warning', lostHeadline, lost),
+    createEffect('rolesGained', 'warning', gainedHeadline, gained),
   ]
 }

@@ -100,11 +100,8 @@ function getSecretReaderNotes(
   const others = findAllowedSubjects({ ...input, requests }).filter(
     entry => !entry.isDefault && !shownKeys.has(subjectKey(entry)),
   )
-  return others.length === 0
-    ? []
-    : [
-        `${pluralize(others.length, 'other subject')} can read Secrets with list or watch. Ask about get,list,watch to see all readers.`,
-      ]
+  const note = `${pluralize(others.length, 'other subject')} can read Secrets with list or watch. Ask about get,list,watch to see all readers.`
+  return others.length === 0 ? [] : [note]
 }
 
 export function whoCan(input: AccessQueryInput): WhoCanResult {

@@ -54,8 +54,6 @@ export function readCatalog(
   const allLoadStates = hasMetrics
     ? loadStates
     : [...loadStates, { kind: 'Webhook', state: 'loading' } as const]
-  return {
-    ...buildPolicyCatalog(snapshot.namespaces, [withEnginePolicies(nativeCatalog, cluster, allLoadStates)]),
-    isPartial,
-  }
+  const catalog = withEnginePolicies(nativeCatalog, cluster, allLoadStates)
+  return { ...buildPolicyCatalog(snapshot.namespaces, [catalog]), isPartial }
 }

@@ -83,17 +83,15 @@ export function createAdmission(deps: AdmissionDependencies): Admission {
     createView(context, notify).start(sources => read(sourcesFor(context, sources)))
   const watchFindings = shareStream((api, notify) =>
     openFindings({
-      ...{
-        api,
-        watches,
-        clock,
-        worker,
-        notify,
-        decodeCaBundle,
-        secretReadOptIns,
-        serverProbeOptIns,
-        openPort,
-      },
+      api,
+      watches,
+      clock,
+      worker,
+      notify,
+      decodeCaBundle,
+      secretReadOptIns,
+      serverProbeOptIns,
+      openPort,
       wrapSources: sources => sourcesFor(api.context, sources),
     }),
   )

@@ -36,15 +36,11 @@ export function toSnapshotSources(sources: Sources, isComplete = false): Sources
   return {
     ...sources,
     served: { ...sources.served, isPartial: true },
-    readKind: (group, kind, options = {}) =>
-      kind === 'Namespace'
-        ? namespaces
-        : markIfPartial(
-            sources.readKind(group, kind, options),
-            kind,
-            options.namespace ?? '',
-            () => loadingList,
-          ),
+    readKind: (group, kind, options = {}) => {
+      if (kind === 'Namespace') return namespaces
+      const list = sources.readKind(group, kind, options)
+      return markIfPartial(list, kind, options.namespace ?? '', () => ({ state: 'loading' }))
+    },
     read: query =>
       markIfPartial(sources.read(query), query.info.kind, query.namespace ?? '', () =>
         sources.read(withoutSelectors(query)),
@@ -106,8 +102,6 @@ function withAutoscalingV1(resources: readonly ResourceInfo[]): readonly Resourc
   return [...resources, { ...first, version: 'v1', preferred: false }]
 }
 
-const loadingList: ObjectListState = { state: 'loading' }
-
 function withoutSelectors({ info, namespace = '' }: LiveQuery): LiveQuery {
   return { info, namespace, format: 'metadata' }
 }
@@ -134,9 +128,6 @@ function isExported({ metadata }: KubeObject): boolean {
 
 function incompleteListError(kind: string, namespace: string): AppErrorBody {
   const scope = namespace === '' ? '' : ` in namespace ${namespace}`
-  return {
-    kind: 'gone',
-    reason: notInSnapshotReason,
-    message: `The snapshot does not include every ${kind}${scope}. Missing objects may still exist in the cluster.`,
-  }
+  const message = `The snapshot does not include every ${kind}${scope}. Missing objects may still exist in the cluster.`
+  return { kind: 'gone', reason: notInSnapshotReason, message }
 }

@@ -1,5 +1,3 @@
-/** The result when the request cannot be traced. */
-
 import type { ApiClient } from '#main/cluster/api/index.ts'
 import type { Trace } from '#shared/apiserver/request/types.ts'
 import { isAppError } from '#shared/errors/index.ts'
@@ -9,6 +7,7 @@ import type { KubeObject } from '#shared/kube/index.ts'
 import type { TraceService } from './trace/handlers.ts'
 import { buildCreateQuery } from './trace/request.ts'
 
+/** The result when the request cannot be traced. */
 const noTrace: StalledTrace = { denial: '', matches: [] }
 /** The kube-system ServiceAccount that removes each finalizer. The default is the garbage collector. */
 const controllersByFinalizer: ReadonlyMap<string, string> = new Map([
@@ -46,11 +45,8 @@ export function traceStalledRequest(
       if (isSecret || isAppError(failure)) return noTrace
       if (failure !== undefined) throw failure
       const view = stream?.take()
-      return view?.state === 'traced'
-        ? summarizeTrace(view.trace)
-        : view?.state === 'invalid'
-          ? noTrace
-          : undefined
+      if (view?.state === 'traced') return summarizeTrace(view.trace)
+      return view?.state === 'invalid' ? noTrace : undefined
     },
     update: () => undefined,
     close() {

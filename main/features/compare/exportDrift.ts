@@ -15,14 +15,10 @@ export function exportDrift(run: DriftRun, format: Format): { readonly name: str
       return { name, text: [csvHeader, ...rows.map(csvCells)].map(csvLine).join('') }
     case 'json':
       return { name, text: `${JSON.stringify({ counts, documents: rows }, null, 2)}\n` }
-    case 'patch':
-      return {
-        name,
-        text: rows
-          .filter(({ state }) => state !== 'same')
-          .map(row => formatPatch(run, row))
-          .join(''),
-      }
+    case 'patch': {
+      const patches = rows.filter(({ state }) => state !== 'same').map(row => formatPatch(run, row))
+      return { name, text: patches.join('') }
+    }
   }
 }
 

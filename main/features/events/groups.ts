@@ -21,7 +21,6 @@ interface Group {
   firstSeen: number
 }
 
-/** Caches the group key of each event. */
 const groupKeyCache = new WeakMap<EventSummary, string>()
 
 function groupKey(event: EventSummary): string {
@@ -80,10 +79,8 @@ export function filterGroups(
   }
 }
 
-function matchesSearch(
-  { reason, message, kind, namespace, name, source }: EventSummary,
-  terms: readonly string[],
-): boolean {
+function matchesSearch(event: EventSummary, terms: readonly string[]): boolean {
+  const { reason, message, kind, namespace, name, source } = event
   const text = [reason, message, kind, namespace, name, source].join('\n').toLowerCase()
   return terms.every(term => text.includes(term))
 }
@@ -109,10 +106,8 @@ function toEventGroup({ key, newest, eventCount, count, firstSeen }: Group, api:
   }
 }
 
-function getInvolvedObjectRef(
-  { apiVersion, kind, namespace, name }: EventSummary,
-  api: ApiClient,
-): ObjectRef | null {
+function getInvolvedObjectRef(event: EventSummary, api: ApiClient): ObjectRef | null {
+  const { apiVersion, kind, namespace, name } = event
   if (name === '') return null
   const info = api.findKind(parseApiVersion(apiVersion).group, kind)
   return info && toRef(info, info.namespaced ? namespace : '', name)

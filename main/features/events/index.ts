@@ -42,16 +42,7 @@ export function createEventHandlers({ contexts, watches, clock }: ViewDependenci
   }
 }
 
-function toRecord({
-  id,
-  type,
-  reason,
-  message,
-  source,
-  fieldPath,
-  count,
-  firstSeen,
-  lastSeen,
-}: EventSummary) {
+function toRecord(event: EventSummary) {
+  const { id, type, reason, message, source, fieldPath, count, firstSeen, lastSeen } = event
   return { id, type, reason, message, source, fieldPath, count, firstSeen, lastSeen }
 }

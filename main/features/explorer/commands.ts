@@ -154,14 +154,12 @@ function getVerbArgs(request: BuiltRequest): readonly string[] | null {
     case 'list':
       return withFlags('list', ['get', resourceArg, ...(namespace === '' ? ['-A'] : []), ...output])
     case 'delete':
-      return isBodyRedundant(request) && subresource === ''
-        ? withFlags('delete', ['delete', resourceArg, name])
-        : null
+      if (!isBodyRedundant(request) || subresource !== '') return null
+      return withFlags('delete', ['delete', resourceArg, name])
     case 'create':
     case 'replace':
-      return action === 'create' && subresource !== ''
-        ? null
-        : withFlags('apply', [action, ...subresourceArgs, '-f', 'body.yaml'])
+      if (action === 'create' && subresource !== '') return null
+      return withFlags('apply', [action, ...subresourceArgs, '-f', 'body.yaml'])
     case 'patch': {
       if (contentType.includes('apply-patch'))
         return withFlags('apply', ['apply', '--server-side', ...subresourceArgs, '-f', 'body.yaml'])

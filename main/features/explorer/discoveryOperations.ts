@@ -28,9 +28,10 @@ export function getDiscoveredOperations(info: ResourceInfo): readonly ApiOperati
   const collectionPath = info.namespaced
     ? `${root}/namespaces/{namespace}/${info.resource}`
     : `${root}/${info.resource}`
+  const objectPath = `${collectionPath}/{name}`
   const operations = verbs.flatMap(([verb, method, action, isCollection]) => {
     if (!info.verbs.includes(verb)) return []
-    const path = isCollection ? collectionPath : `${collectionPath}/{name}`
+    const path = isCollection ? collectionPath : objectPath
     const allNamespacesPath = verb === 'list' && info.namespaced ? [`${root}/${info.resource}`] : []
     return [path, ...allNamespacesPath].map(template =>
       createOperation(info, template, method, action, '', info.kind),
@@ -38,9 +39,7 @@ export function getDiscoveredOperations(info: ResourceInfo): readonly ApiOperati
   })
   return [
     ...operations,
-    ...info.subresources.flatMap(subresource =>
-      getSubresourceOperations(info, `${collectionPath}/{name}`, subresource),
-    ),
+    ...info.subresources.flatMap(entry => getSubresourceOperations(info, objectPath, entry)),
   ]
 }
 
@@ -72,14 +71,10 @@ function createOperation(
   kind: string,
 ): ApiOperation {
   const sendsObject = action === 'create' || action === 'replace'
-  const contentTypes =
-    action === 'patch'
-      ? patchTypes
-      : action === 'connect'
-        ? ['text/plain', 'application/json']
-        : method === 'DELETE'
-          ? ['application/json']
-          : ['application/yaml', 'application/json']
+  let contentTypes = ['application/yaml', 'application/json']
+  if (action === 'patch') contentTypes = patchTypes
+  else if (action === 'connect') contentTypes = ['text/plain', 'application/json']
+  else if (method === 'DELETE') contentTypes = ['application/json']
   const body = sendsObject
     ? { contentTypes, isRequired: true, group: '', version: '', kind }
     : method !== 'GET' && method !== 'HEAD' && method !== 'OPTIONS'
@@ -116,15 +111,10 @@ const nonResourcePaths: Readonly<Record<string, string>> = {
 
 const healthCheckPattern = /^\/(?:healthz|livez|readyz)(?:\/|$)/
 
-/**
- * GET operations for non-resource paths.
- * @param serverPaths the paths that the server lists at `/`
- */
+/** @param serverPaths the paths that the server lists at `/` */
 export function getNonResourceOperations(serverPaths: readonly string[]): readonly ApiOperation[] {
-  const paths = new Set([
-    ...Object.keys(nonResourcePaths),
-    ...serverPaths.filter(path => /^\/[\w./-]*$/.test(path)),
-  ])
+  const validPaths = serverPaths.filter(path => /^\/[\w./-]*$/.test(path))
+  const paths = new Set([...Object.keys(nonResourcePaths), ...validPaths])
   return [...paths].map(path => ({
     id: `GET ${path}`,
     method: 'GET',

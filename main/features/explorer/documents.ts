@@ -11,6 +11,7 @@ import { httpMethods, parseOperations } from './operations.ts'
 const maxConcurrency = 3
 
 type Failure = ApiCatalog['failures'][number]
+type LoadedDocument = { readonly url: string; readonly operations: readonly ApiOperation[] }
 
 /** A server's operation catalog. Built from discovery first, then refined as the OpenAPI documents load. */
 export class ApiCatalogLoader {
@@ -18,10 +19,7 @@ export class ApiCatalogLoader {
   readonly #abortController = new AbortController()
   readonly #catalog = new Observable<ApiCatalog>({ operations: [], failures: [], pendingCount: 1 })
   /** Keyed by document name, such as `apis/apps/v1`. The URL includes the document's hash. */
-  readonly #documents = new Map<
-    string,
-    { readonly url: string; readonly operations: readonly ApiOperation[] }
-  >()
+  readonly #documents = new Map<string, LoadedDocument>()
   readonly #unsubscribe: () => void
   #failures: readonly Failure[] = []
   #operations: ReadonlyMap<string, ApiOperation> = new Map()

@@ -27,9 +27,9 @@ export interface ExplorerDependencies {
 
 /** IPC handlers for browsing and calling API operations, and for browsing schemas. */
 export function createExplorerHandlers(deps: ExplorerDependencies): HandlersOf<'explorer'> {
+  const { contexts, clock, maskSecret: mask, onInternalError } = deps
   const getSessionDocuments = perSession(api => new ApiCatalogLoader(api))
-  const getDocuments = (context: ContextId): ApiCatalogLoader =>
-    getSessionDocuments(deps.contexts.get(context))
+  const getDocuments = (context: ContextId): ApiCatalogLoader => getSessionDocuments(contexts.get(context))
   const toRequest = async (call: ApiCall) =>
     buildRequest(await getDocuments(call.context).operation(call.operation), call)
   const toValidRequest = async (call: ApiCall) => {
@@ -53,12 +53,11 @@ export function createExplorerHandlers(deps: ExplorerDependencies): HandlersOf<'
     },
     'explorer.call': async (call, signal) => {
       const request = await toValidRequest(call)
-      const { session } = deps.contexts.get(call.context)
-      return sendRequest(session, request, { reveal: call.reveal, mask: deps.maskSecret, signal })
+      const { session } = contexts.get(call.context)
+      return sendRequest(session, request, { reveal: call.reveal, mask, signal })
     },
     'explorer.stream': (call, notify) => {
-      const { session } = deps.contexts.get(call.context)
-      const { clock, maskSecret: mask, onInternalError } = deps
+      const { session } = contexts.get(call.context)
       const options = { clock, mask, onInternalError, notify, reveal: call.reveal }
       return deferStream(
         toValidRequest(call),
@@ -67,34 +66,26 @@ export function createExplorerHandlers(deps: ExplorerDependencies): HandlersOf<'
       )
     },
     'explorer.channel': (call, notify) => {
-      const { session } = deps.contexts.get(call.context)
-      const { clock, onInternalError } = deps
+      const { session } = contexts.get(call.context)
+      const options = { clock, onInternalError, notify }
       return deferStream(
         toValidRequest(call),
-        request => new ChannelStream(session, request, { clock, onInternalError, notify }),
+        request => new ChannelStream(session, request, options),
         notify,
       )
     },
     'explorer.plan': async (call, signal) => {
       const request = await toValidRequest(call)
-      const api = deps.contexts.get(call.context)
+      const api = contexts.get(call.context)
       return deps.writes.plan(call.context, toPlanRequest(request, api), signal)
     },
     'explorer.template': async ({ context, operation }) => {
       const resolved = await getDocuments(context).operation(operation)
       const { group = '', version = '', kind = '' } = resolved.body ?? {}
-      const api = deps.contexts.get(context)
-      return createBodyTemplate(
-        resolved,
-        version === '' ? null : await tryLoadSchema(api, group, version, kind),
-      )
+      const api = contexts.get(context)
+      const schema = version === '' ? null : await tryLoadSchema(api, group, version, kind)
+      return createBodyTemplate(resolved, schema)
     },
-    ...createSchemaHandlers(deps),
-  }
-}
-
-function createSchemaHandlers({ contexts }: ExplorerDependencies) {
-  return {
     'explorer.fields': async ({ context, group, version, kind, path }) =>
       getFieldDetails(await contexts.get(context).schema(group, version, kind), path),
     'explorer.searchFields': async ({ context, group, version, kind, text }) =>
@@ -112,7 +103,7 @@ function createSchemaHandlers({ contexts }: ExplorerDependencies) {
       const [before, after] = await Promise.all([api.schema(group, from, kind), api.schema(group, to, kind)])
       return diffSchemas(before, after)
     },
-  } satisfies Partial<HandlersOf<'explorer'>>
+  }
 }
 
 /** Returns the served versions of a kind, in discovery order. */

@@ -33,9 +33,7 @@ export function parseOperations(document: unknown): readonly ApiOperation[] {
       const key = method.toLowerCase()
       if (!Object.hasOwn(pathItem, key)) return []
       const operation = parseOperation(method, path, fieldsOf(pathItem[key]), pathItem.parameters, schemas)
-      return [
-        { ...operation, parameters: operation.parameters.map(parameter => intern(interned, parameter)) },
-      ]
+      return { ...operation, parameters: operation.parameters.map(parameter => intern(interned, parameter)) }
     })
   })
 }
@@ -82,9 +80,7 @@ export function parsePathTemplate(
   const isResource = (root === 'api' && rest.length >= 1) || (root === 'apis' && rest.length >= 2)
   if (!isResource)
     return { group: root === 'apis' ? (rest[0] ?? '') : '', version: '', resource: '', subresource: '' }
-  const group = root === 'api' ? '' : (rest[0] ?? '')
-  const version = (root === 'api' ? rest[0] : rest[1]) ?? ''
-  const afterVersion = rest.slice(root === 'api' ? 1 : 2)
+  const [group = '', version = '', ...afterVersion] = root === 'api' ? ['', ...rest] : rest
   const afterWatch = afterVersion[0] === 'watch' ? afterVersion.slice(1) : afterVersion
   const resourceSegments =
     afterWatch[0] === 'namespaces' && afterWatch[1] === '{namespace}' ? afterWatch.slice(2) : afterWatch
@@ -106,21 +102,15 @@ function parseRequestBody(
   if (action === 'connect')
     return { contentTypes: ['text/plain', jsonType], isRequired: false, group: '', version: '', kind: '' }
   const [firstType = ''] = declaredTypes
-  const schemaKey =
-    stringOf(fieldsOf(fieldsOf(content[firstType]).schema).$ref)
-      .split('/')
-      .at(-1) ?? ''
+  const schemaRef = stringOf(fieldsOf(fieldsOf(content[firstType]).schema).$ref)
+  const schemaKey = schemaRef.split('/').at(-1) ?? ''
   const gvks = fieldsOf(schemas[schemaKey])['x-kubernetes-group-version-kind']
   const gvk = fieldsOf(Array.isArray(gvks) && gvks.length === 1 ? gvks[0] : {})
   const schemaName = schemaKey.split('.').at(-1) ?? ''
+  const contentTypes = acceptsAnyType ? getRequestTypes(responseTypes) : sortPatchTypes(declaredTypes)
   return {
     // DELETE bodies are JSON only, because they are inspected before sending.
-    contentTypes:
-      method === 'DELETE'
-        ? [jsonType]
-        : acceptsAnyType
-          ? getRequestTypes(responseTypes)
-          : sortPatchTypes(declaredTypes),
+    contentTypes: method === 'DELETE' ? [jsonType] : contentTypes,
     isRequired: definition.required === true && method !== 'DELETE',
     group: stringOf(gvk.group),
     version: stringOf(gvk.version),
@@ -130,12 +120,8 @@ function parseRequestBody(
 
 /** A server accepts requests in the same media types that it responds with. */
 function getRequestTypes(responseTypes: readonly string[]): readonly string[] {
-  const mediaTypes = responseTypes.filter(type => !type.includes(';'))
-  return [
-    'application/yaml',
-    jsonType,
-    ...mediaTypes.filter(type => ![jsonType, 'application/yaml'].includes(type)),
-  ]
+  const textTypes = ['application/yaml', jsonType]
+  return [...textTypes, ...responseTypes.filter(type => !type.includes(';') && !textTypes.includes(type))]
 }
 
 function sortPatchTypes(types: readonly string[]): readonly string[] {
@@ -157,11 +143,8 @@ function getAcceptTypes(
   const otherTypes = mediaTypes.filter(type => type !== jsonType)
   if (subresource !== '' || !['get', 'list', 'watch'].includes(action))
     return mediaTypes.length === 0 ? ['*/*'] : [...preferredTypes, ...otherTypes]
-  const alternateTypes = [
-    tableType,
-    metadataMediaType(action === 'list' ? 'PartialObjectMetadataList' : 'PartialObjectMetadata'),
-  ]
-  return [...preferredTypes, ...alternateTypes, ...otherTypes]
+  const metadataKind = action === 'list' ? 'PartialObjectMetadataList' : 'PartialObjectMetadata'
+  return [...preferredTypes, tableType, metadataMediaType(metadataKind), ...otherTypes]
 }
 
 /** Media types for a resource that is known only from discovery. */

@@ -103,15 +103,10 @@ export function getStandardParameters(action: ApiAction): readonly ApiParameter[
 
 /** Returns a parameter for each `{placeholder}` in a path template. */
 export function pathParameters(path: string): readonly ApiParameter[] {
-  return [...path.matchAll(/\{([^}]+)\}/g)].map(([, name = '']) =>
-    createParameter({
-      name,
-      in: 'path',
-      type: 'string',
-      documentation: describePathParameter(name),
-      isRequired: true,
-    }),
-  )
+  return [...path.matchAll(/\{([^}]+)\}/g)].map(([, name = '']) => {
+    const documentation = describePathParameter(name)
+    return createParameter({ name, in: 'path', type: 'string', documentation, isRequired: true })
+  })
 }
 
 function describePathParameter(name: string): string {

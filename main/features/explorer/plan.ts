@@ -24,22 +24,14 @@ export function toPlanRequest(request: BuiltRequest, api: ApiClient): PlanReques
     keepResponse: true,
     isAlwaysSent: true,
     undo: target.ref === null ? 'none' : 'default',
-    ...(target.ref === null
-      ? { noUndoReason: 'Undo is available only for changes to a single object.' }
-      : {}),
+    ...(target.ref === null && { noUndoReason: 'Undo is available only for changes to a single object.' }),
   }
+  const text = target.ref?.name ?? operation.resource
   return {
     title: `${title}${formatQuery(query)}`.slice(0, 200),
     requests: [plannedRequest],
     consequences: getConsequences(request),
-    ...(isBulkDelete(request)
-      ? {
-          confirmation: {
-            text: target.ref?.name ?? operation.resource,
-            reason: 'This request can delete many objects.',
-          },
-        }
-      : {}),
+    ...(isBulkDelete(request) && { confirmation: { text, reason: 'This request can delete many objects.' } }),
   }
 }
 
@@ -92,10 +84,7 @@ function getConsequences(request: BuiltRequest): readonly Consequence[] {
       'danger',
       `Every ${operation.kind || operation.resource} that matches the selectors will be deleted. If no selector is set, all of them will be deleted.`,
     )
-  return isBulkDelete(request)
-    ? singleConsequence(
-        'danger',
-        `Deleting this ${operation.kind} also deletes all objects that belong to it.`,
-      )
-    : []
+  if (!isBulkDelete(request)) return []
+  const text = `Deleting this ${operation.kind} also deletes all objects that belong to it.`
+  return singleConsequence('danger', text)
 }

@@ -77,9 +77,8 @@ export function buildRequest(operation: ApiOperation, call: CallInput): BuiltReq
     contentType: parsed.body === null ? '' : contentType,
     body: parsed.body,
   }
-  return operation.method === 'DELETE' && operation.action !== 'connect'
-    ? withOptionsInBody(request)
-    : request
+  const isDelete = operation.method === 'DELETE' && operation.action !== 'connect'
+  return isDelete ? withOptionsInBody(request) : request
 }
 
 /**
@@ -98,9 +97,8 @@ function withOptionsInBody(request: BuiltRequest): BuiltRequest {
   for (const [name, value] of query.filter(([key]) => deleteParams.includes(key))) {
     const type = operation.parameters.find(parameter => parameter.name === name)?.type
     if (name === 'dryRun') options.dryRun = [value]
-    else
-      options[name] =
-        type === 'integer' ? Number(value) : type === 'boolean' ? truePattern.test(value) : value
+    else if (type === 'integer') options[name] = Number(value)
+    else options[name] = type === 'boolean' ? truePattern.test(value) : value
   }
   if (Object.keys(options).length === 0) return { ...request, body: null, contentType: '' }
   const merged = { ...request, body: JSON.stringify(options), contentType: 'application/json' }
@@ -126,10 +124,8 @@ function chooseRoute(operation: ApiOperation, getValues: (name: string) => reado
   const isEnabled = (name: string): boolean => getValues(name).some(value => truePattern.test(value))
   // The POST variants use an older streaming protocol, but are also opened as WebSockets.
   if (action === 'connect') return streamingSubresources.has(subresource) ? 'channel' : 'plan'
-  if (method === 'GET')
-    return action === 'watch' || isEnabled('watch') || (subresource === 'log' && isEnabled('follow'))
-      ? 'stream'
-      : 'read'
+  const isStream = action === 'watch' || isEnabled('watch') || (subresource === 'log' && isEnabled('follow'))
+  if (method === 'GET') return isStream ? 'stream' : 'read'
   const isReview =
     /^(?:authorization|authentication)\.k8s\.io$/.test(group) &&
     reviewResources.has(resource) &&

@@ -6,6 +6,7 @@ import type { ApiStreamEntry, ApiStreamFrame, StreamSource } from '#shared/ipc/i
 import { type Fields, fieldsOf, stringOf, tryParseJsonExact } from '#shared/kube/index.ts'
 import { type Mask, maskSecretsDeep, returnsSecrets } from './masking.ts'
 import type { BuiltRequest } from './request.ts'
+import type { ResponseHead } from './sendRequest.ts'
 import { getResponseHead, toApiRequest } from './sendRequest.ts'
 
 /** Buffer limits. The oldest entries are dropped if the renderer falls behind. */
@@ -18,7 +19,6 @@ export interface ResponseStreamOptions {
   readonly notify: () => void
   readonly reveal: boolean
   readonly mask: Mask
-  /** Called with unexpected errors. */
   readonly onInternalError: (error: unknown) => void
 }
 
@@ -28,9 +28,7 @@ export class ResponseStream implements StreamSource<unknown, ApiStreamFrame> {
   readonly #options: ResponseStreamOptions
   readonly #abortController = new AbortController()
   readonly #isMasked: boolean
-  #head: Pick<ApiStreamFrame, 'status' | 'headers' | 'warnings' | 'auditId'> = {
-    ...{ status: 0, headers: [], warnings: [], auditId: '' },
-  }
+  #head: ResponseHead = { status: 0, headers: [], warnings: [], auditId: '' }
   #phase: ApiStreamFrame['phase'] = 'connecting'
   #error: ApiStreamFrame['error']
   #buffer: ApiStreamEntry[] = []
@@ -56,13 +54,11 @@ export class ResponseStream implements StreamSource<unknown, ApiStreamFrame> {
     this.#bufferedChars = 0
     return {
       ...this.#head,
-      ...{
-        phase: this.#phase,
-        entries,
-        total: this.#total,
-        droppedCount: this.#droppedCount,
-        bytes: this.#bytes,
-      },
+      phase: this.#phase,
+      entries,
+      total: this.#total,
+      droppedCount: this.#droppedCount,
+      bytes: this.#bytes,
       isMasked: this.#isMasked,
       ...(this.#error === undefined ? {} : { error: this.#error }),
     }

@@ -176,12 +176,9 @@ function describeConstraints(schema: Fields): readonly string[] {
     const value = schema[name]
     return typeof value === 'number' || typeof value === 'string' ? [format(String(value))] : []
   })
-  return [
-    ...constraints,
-    ...(schema.uniqueItems === true && schema.type === 'array' ? ['unique items'] : []),
-    ...(schema['x-kubernetes-preserve-unknown-fields'] === true ? ['preserves unknown fields'] : []),
-    ...(schema['x-kubernetes-embedded-resource'] === true
-      ? ['embedded resource with apiVersion and kind']
-      : []),
-  ]
+  if (schema.uniqueItems === true && schema.type === 'array') constraints.push('unique items')
+  if (schema['x-kubernetes-preserve-unknown-fields'] === true) constraints.push('preserves unknown fields')
+  if (schema['x-kubernetes-embedded-resource'] === true)
+    constraints.push('embedded resource with apiVersion and kind')
+  return constraints
 }

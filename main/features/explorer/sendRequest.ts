@@ -66,21 +66,19 @@ export function toApiRequest(request: BuiltRequest, signal: AbortSignal) {
     accept,
     ...(body === null ? {} : { body, contentType }),
     // The session recognizes a dry-run DELETE only by this exact body format.
-    ...(isDryRunDelete
-      ? {
-          body: buildDryRunDeleteBody(fieldsOf(tryParseJsonExact(String(body)))),
-          contentType: 'application/json',
-        }
-      : {}),
+    ...(isDryRunDelete && {
+      body: buildDryRunDeleteBody(fieldsOf(tryParseJsonExact(String(body)))),
+      contentType: 'application/json',
+    }),
     whenThrottled: 'fail',
     purpose: `${operation.method} ${path}${formatQuery(query)}`.slice(0, 300),
     signal,
   } as const
 }
 
-export function getResponseHead(
-  response: ApiResponse,
-): Pick<ApiCallResponse, 'status' | 'headers' | 'warnings' | 'auditId'> {
+export type ResponseHead = Pick<ApiCallResponse, 'status' | 'headers' | 'warnings' | 'auditId'>
+
+export function getResponseHead(response: ApiResponse): ResponseHead {
   return {
     status: response.status,
     headers: Object.entries(response.headers).map(([name, value]) => [
@@ -102,7 +100,7 @@ function formatBody(
   { reveal, mask }: { readonly reveal: boolean; readonly mask: Mask },
 ): DisplayBody {
   const hideSecrets = returnsSecrets(request) && !reveal
-  const isBinary = isBinaryMediaType(contentType) || (bytes.byteLength > 0 && looksBinary(bytes))
+  const isBinary = isBinaryMediaType(contentType) || bytes.subarray(0, 1000).includes(0)
   if (!isBinary && /json/.test(contentType) && !isTruncated) {
     const text = bytes.toString('utf8')
     const value = tryParseJsonExact(text)
@@ -117,8 +115,4 @@ function formatBody(
   return isBinary
     ? { contentType, body: formatHex(bytes.subarray(0, maxHexBytes)), format: 'binary', isMasked: false }
     : { contentType, body: bytes.toString('utf8'), format: 'text', isMasked: false }
-}
-
-function looksBinary(bytes: Buffer): boolean {
-  return bytes.subarray(0, 1000).includes(0)
 }

@@ -15,11 +15,8 @@ export function createBodyTemplate({ body, method }: ApiOperation, schema: KindS
   const typeMeta = version === '' ? {} : { apiVersion: apiVersionOf({ group, version }), kind }
   const required = schema === null ? {} : buildRequiredFields(schema, rootNode(schema), 0)
   const { apiVersion: _apiVersion, kind: _kind, metadata: _metadata, status: _status, ...rest } = required
-  const spec =
-    schema !== null && childrenOf(schema, rootNode(schema)).some(({ name }) => name === 'spec')
-      ? { spec: {} }
-      : {}
-  return printYaml({ ...typeMeta, metadata: { name: '' }, ...spec, ...rest })
+  const hasSpec = schema !== null && childrenOf(schema, rootNode(schema)).some(({ name }) => name === 'spec')
+  return printYaml({ ...typeMeta, metadata: { name: '' }, ...(hasSpec && { spec: {} }), ...rest })
 }
 
 function buildRequiredFields(schema: KindSchema, node: SchemaNode, depth: number): Record<string, unknown> {

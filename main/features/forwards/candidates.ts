@@ -60,18 +60,16 @@ export function slicesToCandidates(
       if (textAt(target, 'kind') !== 'Pod') return []
       const namespace = textAt(target, 'namespace') || (slice.metadata.namespace ?? '')
       const name = textAt(target, 'name')
-      return [
-        {
-          namespace,
-          name,
-          uid: textAt(target, 'uid') || `${namespace}/${name}`,
-          // The API treats a missing `conditions.ready` as true.
-          isReady: at(endpoint, 'conditions', 'ready') !== false,
-          isTerminated: false,
-          createdAt: Date.parse(slice.metadata.creationTimestamp ?? '') || 0,
-          resolvePort: (requested: string) => resolveSlicePort(slice, service, requested),
-        },
-      ]
+      return {
+        namespace,
+        name,
+        uid: textAt(target, 'uid') || `${namespace}/${name}`,
+        // The API treats a missing `conditions.ready` as true.
+        isReady: at(endpoint, 'conditions', 'ready') !== false,
+        isTerminated: false,
+        createdAt: Date.parse(slice.metadata.creationTimestamp ?? '') || 0,
+        resolvePort: (requested: string) => resolveSlicePort(slice, service, requested),
+      }
     }),
   )
 }
@@ -97,9 +95,6 @@ export function selectPod(
 ): CandidatePod | null {
   const ready = candidates.filter(({ isReady, uid }) => isReady && !excluded.has(uid))
   const currentPod = ready.find(({ uid }) => uid === currentUid && currentUid !== '')
-  return (
-    currentPod ??
-    ready.toSorted((a, b) => b.createdAt - a.createdAt || a.name.localeCompare(b.name))[0] ??
-    null
-  )
+  if (currentPod !== undefined) return currentPod
+  return ready.toSorted((a, b) => b.createdAt - a.createdAt || a.name.localeCompare(b.name))[0] ?? null
 }

@@ -61,13 +61,9 @@ export async function getForwardChoices(
     usedPorts.add(local)
     ports.push({ ...port, remote, local })
   }
-  const sorted = candidates.toSorted(
-    (a, b) => Number(b.isReady) - Number(a.isReady) || b.createdAt - a.createdAt,
-  )
-  return {
-    ports,
-    pods: sorted
-      .toSorted((a, b) => Number(b === preferred) - Number(a === preferred))
-      .map(({ name, isReady }) => ({ name, isReady })),
-  }
+  const pods = candidates
+    .toSorted((a, b) => Number(b.isReady) - Number(a.isReady) || b.createdAt - a.createdAt)
+    .toSorted((a, b) => Number(b === preferred) - Number(a === preferred))
+    .map(({ name, isReady }) => ({ name, isReady }))
+  return { ports, pods }
 }

@@ -93,12 +93,8 @@ export class RunningForward {
 
   state(): Forward {
     const { id, api, target, address } = this.#options
-    const { phase, reason } = getForwardPhase(
-      this.#pods.watchStatus,
-      this.#pod,
-      this.#pods.candidates,
-      target,
-    )
+    const { watchStatus, candidates } = this.#pods
+    const { phase, reason } = getForwardPhase(watchStatus, this.#pod, candidates, target)
     return {
       id,
       context: api.context,

@@ -20,17 +20,11 @@ export function getForwardPhase(
       return { phase: 'failed', reason: watchStatus.reason }
     case 'stale':
       return { phase: pod === null ? 'waiting' : 'open', reason: watchStatus.reason }
-    case 'current':
-      return pod === null
-        ? { phase: 'waiting', reason: waitingReason(target, candidates) }
-        : { phase: 'open' }
-  }
-}
-
-function waitingReason(target: ForwardTarget, candidates: readonly CandidatePod[]): AppErrorBody {
-  return {
-    kind: 'gone',
-    message: `${describeNoReadyPod(target, candidates)} New connections wait for a ready Pod.`,
+    case 'current': {
+      if (pod !== null) return { phase: 'open' }
+      const message = `${describeNoReadyPod(target, candidates)} New connections wait for a ready Pod.`
+      return { phase: 'waiting', reason: { kind: 'gone', message } }
+    }
   }
 }
 

@@ -25,16 +25,14 @@ export function getDeclaredPorts(
   podSpec: unknown,
 ): readonly DeclaredPort[] {
   if (service === null) {
-    return podPorts(podSpec ?? podSpecOf(object)).map(
-      ({ number: portNumber, name, protocol, container }) => ({
-        asked: name !== '' && protocol === 'TCP' ? name : String(portNumber),
-        remote: portNumber,
-        name,
-        protocol,
-        container,
-        scheme: protocol === 'TCP' ? guessScheme({ name, number: portNumber }) : '',
-      }),
-    )
+    return podPorts(podSpec ?? podSpecOf(object)).map(({ number, name, protocol, container }) => ({
+      asked: name !== '' && protocol === 'TCP' ? name : String(number),
+      remote: number,
+      name,
+      protocol,
+      container,
+      scheme: protocol === 'TCP' ? guessScheme({ name, number }) : '',
+    }))
   }
   return listAt(service, 'spec', 'ports').flatMap(port => {
     const portNumber = numberAt(port, 'port')
@@ -42,16 +40,14 @@ export function getDeclaredPorts(
     const name = textAt(port, 'name')
     const protocol = textAt(port, 'protocol') || 'TCP'
     const appProtocol = textAt(port, 'appProtocol')
-    return [
-      {
-        asked: String(portNumber),
-        remote: resolveTargetPort(service, port, podSpec) ?? 0,
-        name,
-        protocol,
-        container: '',
-        scheme: protocol === 'TCP' ? guessScheme({ name, number: portNumber, appProtocol }) : '',
-      },
-    ]
+    return {
+      asked: String(portNumber),
+      remote: resolveTargetPort(service, port, podSpec) ?? 0,
+      name,
+      protocol,
+      container: '',
+      scheme: protocol === 'TCP' ? guessScheme({ name, number: portNumber, appProtocol }) : '',
+    }
   })
 }
 
@@ -84,11 +80,8 @@ export function resolveRequestedPort(
       remote: Number(requested),
       scheme: guessScheme({ name: '', number: Number(requested) }),
     }
-  throw appError(
-    'invalid',
-    `${formatTarget(target)} has no port ${requested}. ${formatAvailablePorts(declared)}`,
-    'NoPort',
-  )
+  const message = `${formatTarget(target)} has no port ${requested}. ${formatAvailablePorts(declared)}`
+  throw appError('invalid', message, 'NoPort')
 }
 
 const undeclaredPortFields = { name: '', protocol: 'TCP', container: '' } as const

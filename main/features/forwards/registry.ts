@@ -32,6 +32,8 @@ export interface ForwardRequest {
   readonly ports: readonly { readonly asked: string; readonly local: number }[]
 }
 
+type RunningEntry = { readonly forward: RunningForward; readonly unsubscribe: Unsubscribe }
+
 /** Throttles updates of the traffic counters. */
 const publishIntervalMs = 100
 
@@ -42,10 +44,7 @@ const publishIntervalMs = 100
 export class ForwardRegistry {
   readonly list = new Observable<ForwardList>({ forwards: [] })
   readonly #options: ForwardsOptions
-  readonly #running = new Map<
-    string,
-    { readonly forward: RunningForward; readonly unsubscribe: Unsubscribe }
-  >()
+  readonly #running = new Map<string, RunningEntry>()
   /** Lets `stop` abort a forward that is still starting. */
   readonly #starting = new Map<string, AbortController>()
   /** Last known state of forwards that are not running. */
@@ -102,7 +101,6 @@ export class ForwardRegistry {
   stop(id: string, reason?: AppErrorBody): void {
     this.#abortStart(id)
     const running = this.#running.get(id)
-    const lastState = this.#lastStates.get(id)
     if (running !== undefined) {
       const { reason: _, ...state } = running.forward.state()
       this.#dispose(id, running)
@@ -113,7 +111,7 @@ export class ForwardRegistry {
         connections: { ...state.connections, open: 0 },
         ...(reason === undefined ? {} : { reason }),
       })
-    } else if (lastState !== undefined) this.#lastStates.delete(id)
+    } else this.#lastStates.delete(id)
     this.#publish()
   }
 
@@ -202,10 +200,7 @@ export class ForwardRegistry {
     assertCanForward(this.#options.getContextEntry(api.context), api.context)
   }
 
-  #dispose(
-    id: string,
-    { forward, unsubscribe }: { forward: RunningForward; unsubscribe: Unsubscribe },
-  ): void {
+  #dispose(id: string, { forward, unsubscribe }: RunningEntry): void {
     this.#running.delete(id)
     unsubscribe()
     forward.close()

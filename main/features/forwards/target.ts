@@ -48,11 +48,8 @@ export function formatTarget({ kind, ref: { namespace, name } }: ForwardTarget):
 function getServicePodSource(api: ApiClient, ref: ObjectRef, service: KubeObject): PodSource {
   if (textAt(service, 'spec', 'type') === 'ExternalName') {
     const externalName = textAt(service, 'spec', 'externalName')
-    throw noPodsError(
-      api,
-      ref,
-      `Service ${ref.name} is an ExternalName for ${externalName}, so it has no Pods to forward to.`,
-    )
+    const message = `Service ${ref.name} is an ExternalName for ${externalName}, so it has no Pods to forward to.`
+    throw noPodsError(api, ref, message)
   }
   const selector = labelMapSelectorAt(service, 'spec', 'selector')
   return selector === null

@@ -23,7 +23,8 @@ export class TargetPods {
   }
 
   get watchStatus(): PodWatchStatus {
-    return toWatchStatus(this.#watch.phase.get(), this.#watch.isSynced, this.#usesInitialPod)
+    if (this.#usesInitialPod) return { state: 'current' }
+    return toWatchStatus(this.#watch.phase.get(), this.#watch.isSynced)
   }
 
   get candidates(): readonly CandidatePod[] {
@@ -49,7 +50,7 @@ export class TargetPods {
   }
 }
 
-function toWatchStatus(phase: SourcePhase, isSynced: boolean, usesInitialPod: boolean): PodWatchStatus {
+function toWatchStatus(phase: SourcePhase, isSynced: boolean): PodWatchStatus {
   switch (phase.phase) {
     case 'waiting':
     case 'loading':
@@ -59,11 +60,10 @@ function toWatchStatus(phase: SourcePhase, isSynced: boolean, usesInitialPod: bo
       return { state: 'current' }
     case 'stale':
       return { state: 'stale', reason: phase.reason }
-    case 'denied':
-      return usesInitialPod ? { state: 'current' } : { state: 'lost', reason: phase.error }
     case 'loginNeeded':
     case 'failed':
       return { state: isSynced ? 'stale' : 'lost', reason: phase.error }
+    case 'denied':
     case 'kindGone':
       return { state: 'lost', reason: phase.error }
   }

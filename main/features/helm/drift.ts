@@ -1,4 +1,5 @@
 /** Compares a live object with its manifest. Only the fields that the manifest sets count. */
+
 import { isBuiltIn, withDefaults } from '#shared/apiserver/defaults/decode.ts'
 import { compare, diffLines, pairItems } from '#shared/diff/index.ts'
 import type { HelmDrift } from '#shared/ipc/index.ts'
@@ -15,7 +16,7 @@ import {
   parseApiVersion,
   quantityToNumber,
 } from '#shared/kube/index.ts'
-import { maskSecrets } from './mask.ts'
+import { mapFields, maskSecrets } from './mask.ts'
 
 /** Lists whose order changes their meaning. */
 const orderedLists = ['args', 'command']
@@ -52,7 +53,7 @@ export function detectDrift(manifest: KubeObject, live: KubeObject, revealSecret
 function restoreFalse(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(restoreFalse)
   if (!isMapping(value)) return value === omittedFalse ? false : value
-  return Object.fromEntries(Object.entries(value).map(([key, field]) => [key, restoreFalse(field)]))
+  return mapFields(value, restoreFalse)
 }
 
 /** Drops fields that a client cannot set, and merges a Secret's `stringData` into `data`. */
@@ -125,10 +126,7 @@ class LiveProjector {
     return left !== undefined && left === right
   }
 
-  /**
-   * Ignores extra items in lists with a merge key, because webhooks and controllers add items such as
-   * sidecars.
-   */
+  /** Ignores extra items in keyed lists, because webhooks and controllers add items such as sidecars. */
   #projectList(expected: readonly unknown[], live: readonly unknown[], field: string): readonly unknown[] {
     if (orderedLists.includes(field)) return live
     if (field === 'finalizers') return expected.filter(item => live.includes(item))

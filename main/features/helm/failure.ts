@@ -1,4 +1,3 @@
-/** Determines whether a Helm release is failing. */
 import type { ServedResources } from '#shared/apiserver/request/served.ts'
 import type { HelmRevision } from '#shared/ipc/index.ts'
 import type { Failure } from '#shared/kinds/index.ts'
@@ -15,22 +14,12 @@ type Release = Pick<HelmRevision, 'namespace' | 'name' | 'status' | 'description
 export function detectReleaseFailure(release: Release, since: number, now: number): Failure | null {
   const { namespace, name, status, description: detail } = release
   const responsible = { kind: 'HelmRelease', group: '', namespace, name, ref: null }
-  const common = {
-    id: `release|${namespace}/${name}`,
-    state: 'degraded',
-    responsible,
-    detail,
-    since,
-  } as const
+  const id = `release|${namespace}/${name}`
+  const common = { id, state: 'degraded', responsible, detail, since } as const
   if (status === 'failed') {
     const remedy = 'Fix the cause of the error, then run helm upgrade again.'
-    return {
-      ...common,
-      code: 'releaseFailed',
-      effect: 'failing',
-      title: `Helm release ${name} failed`,
-      remedy,
-    }
+    const title = `Helm release ${name} failed`
+    return { ...common, code: 'releaseFailed', effect: 'failing', title, remedy }
   }
   if (!isFailedOrPending(status) || now - since < maxPendingMs) return null
   const title = `Helm release ${name} is stuck in ${status}`

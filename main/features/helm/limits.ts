@@ -54,10 +54,8 @@ export function findExceededLimit(json: Buffer): string | null {
 
 /** Whether the escape sequence at `index` is `n` or `u00XX`, which includes the line feed `u000a`. */
 function mayBeLineFeed(json: Buffer, index: number): boolean {
-  return (
-    json[index] === letterN ||
-    (json[index] === letterU && json[index + 3] === zero && json[index + 2] === zero)
-  )
+  if (json[index] === letterN) return true
+  return json[index] === letterU && json[index + 3] === zero && json[index + 2] === zero
 }
 
 const [

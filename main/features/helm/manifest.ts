@@ -40,9 +40,8 @@ function parseDocument(text: string, budget: LimitTracker): readonly unknown[] |
   // Without a separator, a Secret merges into the next object, and its data would not be masked.
   if (/^kind:\s*["']?Secret\b/m.test(text) && !values.some(value => textAt(value, 'kind') === 'Secret'))
     return null
-  return values.every(value => value === null || textAt(value, 'kind') !== '')
-    ? values.filter(isMapping)
-    : null
+  const hasKinds = values.every(value => value === null || textAt(value, 'kind') !== '')
+  return hasKinds ? values.filter(isMapping) : null
 }
 
 function isKubeObject(value: unknown): value is KubeObject {

@@ -50,8 +50,6 @@ export function collectSecretValues(value: unknown, isInSecret = false, dataFiel
   }
   if (dataField === '' || value === null) return []
   const text = String(value)
-  return [
-    text,
-    /^data$/i.test(dataField) ? Buffer.from(text, 'base64').toString() : Buffer.from(text).toString('base64'),
-  ]
+  const isEncoded = /^data$/i.test(dataField)
+  return [text, isEncoded ? Buffer.from(text, 'base64').toString() : Buffer.from(text).toString('base64')]
 }

@@ -143,13 +143,9 @@ export function diffReleases(before: Fields, after: Fields, reveal: boolean): He
   const [old, next] = [indexObjects(before), indexObjects(after)]
   const manifests = [...old.manifests, ...next.manifests]
   const allObjects = new Map([...next.byKey, ...old.byKey])
+  const maskObject = maskUnlessRevealed(maskSecrets)
   const objectChanges = [...allObjects].flatMap(([key, { title }]) =>
-    diffEntry(
-      title,
-      old.byKey.get(key)?.object,
-      next.byKey.get(key)?.object,
-      maskUnlessRevealed(maskSecrets),
-    ),
+    diffEntry(title, old.byKey.get(key)?.object, next.byKey.get(key)?.object, maskObject),
   )
   return {
     changes: [

@@ -65,11 +65,8 @@ export function watchResources(
       const result = stateLoader.read(String(index), listItem.metadata.resourceVersion ?? '', signal =>
         loadState(manifest, ref, signal),
       )
-      return result === undefined
-        ? loadingState
-        : 'error' in result
-          ? unknownState(result.error.message)
-          : result.value
+      if (result === undefined) return loadingState
+      return 'error' in result ? unknownState(result.error.message) : result.value
     }
     return { kind, namespace, name, ref: ref ?? null, ...getState() }
   }

@@ -68,6 +68,7 @@ async function loadDetails(
 }
 
 const storageKinds = ['Secret', 'ConfigMap']
+const storageQuery = { labelSelector: 'owner=helm', allowPartial: true, format: 'metadata' } as const
 
 interface Query {
   readonly namespace?: string
@@ -104,21 +105,12 @@ export function createRevisionReader(options: HelmViewOptions, view: LiveView): 
     const modifiedAt = Number(textAt(object, 'metadata', 'labels', 'modifiedAt')) * 1000
     const since = (stored.status === 'uninstalling' && modifiedAt) || revision.updatedAt
     const upgradeBlocker = findUpgradeBlocker(revision, options.isSnapshot ? null : sources.served)
-    return {
-      ...revision,
-      upgradeBlocker,
-      failure: detectReleaseFailure(revision, since, options.getSnapshotTime() ?? sources.now),
-    }
+    const failure = detectReleaseFailure(revision, since, options.getSnapshotTime() ?? sources.now)
+    return { ...revision, upgradeBlocker, failure }
   }
   return {
     read(sources, { namespace = '', name, statusFilter = () => true }) {
-      const query = {
-        namespace,
-        labelSelector: 'owner=helm',
-        allowPartial: true,
-        format: 'metadata',
-      } as const
-      const lists = storageKinds.map(kind => sources.readKind('', kind, query))
+      const lists = storageKinds.map(kind => sources.readKind('', kind, { namespace, ...storageQuery }))
       const allRevisions = lists
         .flatMap(itemsOf)
         .flatMap(parseStoredRevision)

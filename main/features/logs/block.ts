@@ -88,10 +88,8 @@ export class Block {
   /** Returns the line without its timestamp. */
   text(seq: number): Buffer {
     const index = seq - this.firstSeq
-    return this.#bytes.subarray(
-      this.#startOffset(index) + (this.#prefixLengths[index] ?? 0),
-      this.#endOffsets[index],
-    )
+    const start = this.#startOffset(index) + (this.#prefixLengths[index] ?? 0)
+    return this.#bytes.subarray(start, this.#endOffsets[index])
   }
 
   /** Returns the line's timestamp prefix, or an empty string. */

@@ -120,7 +120,7 @@ export class Follower {
     }
   }
 
-  /** Returns null if the container will never start. `container.run` is the latest run's restart count. */
+  /** Returns null if the container will never start. */
   async #waitForStart(): Promise<ContainerRun | null> {
     for (;;) {
       const container = this.#container
@@ -140,10 +140,8 @@ export class Follower {
     this.#hasPossibleGap = false
     while (!this.#isClosed) {
       const wasRunning = this.#isRunning(run)
-      const result = await this.#read(
-        { ...this.#getResumeQuery(initialQuery), follow: wasRunning || undefined },
-        !wasRunning,
-      )
+      const query = { ...this.#getResumeQuery(initialQuery), follow: wasRunning || undefined }
+      const result = await this.#read(query, !wasRunning)
       if (result.type === 'closed') return false
       if (result.type === 'ended') {
         if (!wasRunning) return true
@@ -176,10 +174,8 @@ export class Follower {
       const isSameRun = this.#podUid === run.uid && container.restartCount === run.restartCount
       const isPrevious = this.#podUid === run.uid && container.restartCount === run.restartCount + 1
       if (!isSameRun && !isPrevious) break
-      const result = await this.#read(
-        { ...this.#getResumeQuery(initialQuery), previous: isPrevious || undefined },
-        true,
-      )
+      const query = { ...this.#getResumeQuery(initialQuery), previous: isPrevious || undefined }
+      const result = await this.#read(query, true)
       if (result.type === 'closed') return false
       if (result.type === 'ended') {
         this.#hasPossibleGap = this.#seenLines.hasGap
@@ -188,11 +184,10 @@ export class Follower {
       if (classifyLogError(result.error, this.#options.source).type === 'fatal') break
       await this.#waitForChange(this.#nextDelayMs())
     }
-    if (this.#hasPossibleGap)
-      this.#addMarker(
-        this.#container === null ? podDeletedMessage(this.#options.source) : gapMessage,
-        'warning',
-      )
+    if (this.#hasPossibleGap) {
+      const message = this.#container === null ? podDeletedMessage(this.#options.source) : gapMessage
+      this.#addMarker(message, 'warning')
+    }
     this.#hasPossibleGap = false
     return true
   }
@@ -206,18 +201,14 @@ export class Follower {
         this.#setPhase('ended')
         return false
       }
-      const isNewRun =
-        this.#podUid !== run.uid ||
-        (container.restartCount !== null && container.restartCount !== run.restartCount)
-      if (isNewRun) {
-        const isRecreated = this.#podUid !== run.uid
-        const missedRuns = (container.restartCount ?? 0) - run.restartCount - 1
-        this.#addMarker(
-          isRecreated
-            ? `Pod ${source.pod} was recreated.`
-            : restartMessage(source, container.termination, missedRuns),
-          isRecreated || container.termination?.exitCode === 0 ? 'unknown' : 'warning',
-        )
+      if (this.#podUid !== run.uid) {
+        this.#addMarker(`Pod ${source.pod} was recreated.`, 'unknown')
+        return true
+      }
+      if (container.restartCount !== null && container.restartCount !== run.restartCount) {
+        const missedRuns = container.restartCount - run.restartCount - 1
+        const tone = container.termination?.exitCode === 0 ? 'unknown' : 'warning'
+        this.#addMarker(restartMessage(source, container.termination, missedRuns), tone)
         return true
       }
       if (!container.willRestart && !container.isRunning) {
@@ -241,11 +232,9 @@ export class Follower {
     }
   }
 
-  #isRunning(run: ContainerRun): boolean {
+  #isRunning({ uid, restartCount }: ContainerRun): boolean {
     const container = this.#container
-    return (
-      container?.isRunning === true && container.restartCount === run.restartCount && this.#podUid === run.uid
-    )
+    return container?.isRunning === true && container.restartCount === restartCount && this.#podUid === uid
   }
 
   #getResumeQuery(initialQuery: LogQuery): LogQuery {

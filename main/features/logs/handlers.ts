@@ -20,11 +20,8 @@ export interface Logs {
 }
 
 /** Handlers for the `logs.*` methods. A session lives as long as its stream. */
-export function createLogs({
-  random = Math.random,
-  limits = defaultStoreLimits,
-  ...options
-}: LogsOptions): Logs {
+export function createLogs(options: LogsOptions): Logs {
+  const { random = Math.random, limits = defaultStoreLimits } = options
   const sessions = new Map<string, LogSession>()
   // Logs yield after only 4 ms, because rendering runs in the same event loop iteration.
   const slicer = new TimeSlicer(4)

@@ -104,12 +104,8 @@ export class LineStore {
 
   /** The returned blocks stay readable even if they are evicted later. */
   snapshot(): StoreSnapshot {
-    return {
-      blocks: [...this.#blocks],
-      firstSeq: this.#firstSeq,
-      endSeq: this.endSeq,
-      droppedLines: this.droppedLines,
-    }
+    const { firstSeq, endSeq, droppedLines } = this
+    return { blocks: [...this.#blocks], firstSeq, endSeq, droppedLines }
   }
 
   #getWritableBlock(length: number): Block {

@@ -75,13 +75,8 @@ export class LogSources {
   /** Reports the containers skipped because of `maxFollowed`. */
   get problems(): readonly AppErrorBody[] {
     if (this.#skippedCount === 0) return []
-    return [
-      {
-        kind: 'throttled',
-        context: this.#options.api.context,
-        message: `Showing logs from ${maxFollowed} containers; ${pluralize(this.#skippedCount, 'more is', 'more are')} not shown. Choose a Pod, a container or a narrower selector.`,
-      },
-    ]
+    const message = `Showing logs from ${maxFollowed} containers; ${pluralize(this.#skippedCount, 'more is', 'more are')} not shown. Choose a Pod, a container or a narrower selector.`
+    return [{ kind: 'throttled', context: this.#options.api.context, message }]
   }
 
   /** Reconciles the sources with the current Pods. */
@@ -112,17 +107,13 @@ export class LogSources {
 
   #getCandidates(pods: readonly PodRecord[]): readonly Candidate[] {
     const { containers, isAll } = this.#options.logOptions
+    const isSelected = ({ name, kind }: ContainerRecord): boolean =>
+      containers === null ? isAll || kind === 'container' : containers.includes(name)
     return pods.flatMap(pod =>
-      pod.containers
-        .filter(({ name, kind }) =>
-          containers === null ? isAll || kind === 'container' : containers.includes(name),
-        )
-        .map((container, index) => ({
-          key: `${pod.namespace}/${pod.name}/${container.name}`,
-          index,
-          pod,
-          container,
-        })),
+      pod.containers.filter(isSelected).map((container, index) => {
+        const key = `${pod.namespace}/${pod.name}/${container.name}`
+        return { key, index, pod, container }
+      }),
     )
   }
 
@@ -226,11 +217,8 @@ export class LogSources {
     if (names.length === 0) return
     const firstNames = names.slice(0, 3).join(', ')
     const suffix = names.length > 3 ? ` and ${names.length - 3} more` : ''
-    this.#options.onMarker({
-      source: null,
-      tone: 'good',
-      text: `Now following ${names.length === 1 ? 'Pod' : 'Pods'} ${firstNames}${suffix}.`,
-    })
+    const text = `Now following ${names.length === 1 ? 'Pod' : 'Pods'} ${firstNames}${suffix}.`
+    this.#options.onMarker({ source: null, tone: 'good', text })
   }
 
   #pruneFinished(): void {

@@ -52,15 +52,10 @@ export function toPodRecord(pod: KubeObject): PodRecord {
     kind: LogSource['kind'],
   ): readonly ContainerRecord[] => {
     const statusByName = new Map(objectsAt(statuses).map(entry => [stringOf(entry.name), entry]))
-    return objectsAt(containers).map(container =>
-      toContainerRecord(
-        container,
-        statusByName.get(stringOf(container.name)) ?? {},
-        kind,
-        policy,
-        pendingReason,
-      ),
-    )
+    return objectsAt(containers).map(container => {
+      const containerStatus = statusByName.get(stringOf(container.name)) ?? {}
+      return toContainerRecord(container, containerStatus, kind, policy, pendingReason)
+    })
   }
   return {
     namespace: metadata.namespace ?? '',
@@ -90,14 +85,13 @@ function toContainerRecord(
   const containerPolicy = stringOf(container.restartPolicy)
   // A sidecar is an init container with `restartPolicy: Always`. Treat it as a regular container.
   const isSidecar = kind === 'init' && containerPolicy === 'Always'
+  const isInit = kind === 'init' && !isSidecar
   return {
     name: stringOf(container.name),
     kind: isSidecar ? 'container' : kind,
     restartCount: hasStarted ? Number(status.restartCount) || 0 : null,
     isRunning,
-    willRestart:
-      kind !== 'ephemeral' &&
-      willRestart(podPolicy, containerPolicy, kind === 'init' && !isSidecar, termination),
+    willRestart: kind !== 'ephemeral' && willRestart(podPolicy, containerPolicy, isInit, termination),
     termination,
     waitingReason: formatWaitingReason(state.waiting) || (hasStarted ? '' : pendingReason),
   }
@@ -112,9 +106,8 @@ function willRestart(
   if (podPolicy === 'Never' && containerPolicy === '') return false
   const hasFailed = termination !== null && termination.exitCode !== 0
   if (isInit) return hasFailed
-  return (containerPolicy || podPolicy) === 'OnFailure'
-    ? hasFailed
-    : (containerPolicy || podPolicy) === 'Always'
+  const policy = containerPolicy || podPolicy
+  return policy === 'OnFailure' ? hasFailed : policy === 'Always'
 }
 
 function parseTermination(value: unknown): Termination | null {

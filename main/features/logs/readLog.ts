@@ -55,18 +55,15 @@ export async function readLog(options: ReadLogOptions): Promise<ReadLogResult> {
     options.onOpen(Date.parse(response.headers.date ?? ''))
     return await readBody(options, response)
   } catch (error) {
-    return signal.aborted || isCanceled(error)
-      ? { type: 'closed' }
-      : { type: 'lost', error: toErrorBody(error) }
+    if (signal.aborted || isCanceled(error)) return { type: 'closed' }
+    return { type: 'lost', error: toErrorBody(error) }
   } finally {
     response.dispose()
   }
 }
 
-async function readBody(
-  { slicer, onLine, waitForDrain, signal, flushPartialLine }: ReadLogOptions,
-  response: ApiResponse,
-): Promise<ReadLogResult> {
+async function readBody(options: ReadLogOptions, response: ApiResponse): Promise<ReadLogResult> {
+  const { slicer, onLine, waitForDrain, signal, flushPartialLine } = options
   const splitter = new LineSplitter(maxLineBytes)
   for await (const chunk of response.body) {
     splitter.push(chunk, onLine)

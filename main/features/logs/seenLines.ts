@@ -121,8 +121,7 @@ export class SeenLines {
     if (current?.second === second) return current
     // stdout and stderr can be slightly out of order.
     if (current !== null && second === current.second - 1) {
-      this.#previousBucket =
-        this.#previousBucket?.second === second ? this.#previousBucket : createBucket(second)
+      if (this.#previousBucket?.second !== second) this.#previousBucket = createBucket(second)
       return this.#previousBucket
     }
     if (current !== null && second < current.second)

@@ -52,19 +52,15 @@ export class TimestampParser {
     let offsetSeconds = 0
     if (zoneByte === 0x5a) index++
     else if (zoneByte === 0x2b || zoneByte === 0x2d) {
-      offsetSeconds =
-        (parseDigits(bytes, index + 1, 2) * 60 + parseDigits(bytes, index + 4, 2)) *
-        (zoneByte === 0x2d ? -60 : 60)
+      const offsetMinutes = parseDigits(bytes, index + 1, 2) * 60 + parseDigits(bytes, index + 4, 2)
+      offsetSeconds = offsetMinutes * (zoneByte === 0x2d ? -60 : 60)
       index += 6
     } else return noTimestamp
     // An empty line may have no space after the timestamp.
     const isTerminated = index === bytes.length || bytes[index] === 0x20
     if (!isTerminated || index > maxTimestampLength || !Number.isFinite(offsetSeconds)) return noTimestamp
-    return {
-      prefixLength: index === bytes.length ? index : index + 1,
-      second: second - offsetSeconds,
-      nanosecond,
-    }
+    const prefixLength = index === bytes.length ? index : index + 1
+    return { prefixLength, second: second - offsetSeconds, nanosecond }
   }
 }
 

@@ -34,9 +34,8 @@ export class LinesView {
     this.#onChange = onChange
     this.#renderer = new EntryRenderer(store)
     this.#params = params
-    this.#filtered = filterLines(store, compileFilter(params.filter), slicer, () =>
-      this.#handleFilterProgress(),
-    )
+    const filter = compileFilter(params.filter)
+    this.#filtered = filterLines(store, filter, slicer, () => this.#handleFilterProgress())
     this.#restartSearch(params)
     this.#updateWindow(params)
   }
@@ -145,9 +144,7 @@ export class LinesView {
   #restartSearch(params: LogViewParams, isMatch = compileSearch(params.search)): void {
     this.#hits?.close()
     this.#hits =
-      isMatch === null
-        ? null
-        : new SearchHits(this.#store, this.#filtered, isMatch, this.#slicer, () => this.#onChange())
+      isMatch && new SearchHits(this.#store, this.#filtered, isMatch, this.#slicer, () => this.#onChange())
   }
 
   #updateWindow({ window, isPaused }: LogViewParams): void {

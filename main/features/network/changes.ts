@@ -39,13 +39,12 @@ export function computeNetworkChanges(
   const changedObjects = changes.flatMap(({ before, after }) => after ?? before ?? [])
   const changedKeys = new Set(changedObjects.map(keyOf))
   const unchanged = snapshot.objects.filter(object => !changedKeys.has(keyOf(object)))
-  const [before, after] = (['before', 'after'] as const).map(
-    side =>
-      new NetworkModel({
-        ...snapshot,
-        objects: [...unchanged, ...changes.flatMap(change => change[side] ?? [])],
-      }),
-  ) as [NetworkModel, NetworkModel]
+  const buildModel = (side: 'before' | 'after'): NetworkModel => {
+    const objects = [...unchanged, ...changes.flatMap(change => change[side] ?? [])]
+    return new NetworkModel({ ...snapshot, objects })
+  }
+  const before = buildModel('before')
+  const after = buildModel('after')
   const connections = [...diffConnections(before, after)]
   const changedNamespaces = new Set(changedObjects.map(({ metadata }) => metadata.namespace))
   const existingProblems = new Set(
@@ -68,20 +67,14 @@ export function computeNetworkChanges(
     omittedCauses: Math.max(0, newProblems.length - maxCauses),
   }
   const uncertainCount = connections.filter(({ isUncertain }) => isUncertain).length
+  const uncertainGap = `The result for ${pluralize(uncertainCount, 'connection')} depends on the network plugin or on the individual Pod.`
   return {
     effects: [
       problemEffect,
       buildConnectionEffect('lost', connections, changedNamespaces),
       buildConnectionEffect('gained', connections, changedNamespaces),
     ].filter(({ count }) => count > 0),
-    gaps: [
-      ...getIncompleteReasons(after),
-      ...(uncertainCount === 0
-        ? []
-        : [
-            `The result for ${pluralize(uncertainCount, 'connection')} depends on the network plugin or on the individual Pod.`,
-          ]),
-    ],
+    gaps: [...getIncompleteReasons(after), ...(uncertainCount === 0 ? [] : [uncertainGap])],
     workloadCount: after.workloads.length,
   }
 }
@@ -97,11 +90,10 @@ function buildConnectionEffect(
     'namespace' in peer && changedNamespaces.has(peer.namespace)
   const isEgress = ({ from, to }: ConnectionChange): boolean =>
     'cidr' in to || (isInChangedNamespace(from) && !isInChangedNamespace(to))
-  const groups = Map.groupBy(
-    connections,
-    change =>
-      `${isEgress(change) ? `From ${formatPeer(change.from)}` : `To ${formatPeer(change.to)}`}\n${formatPorts(change[changeType])}`,
-  )
+  const groups = Map.groupBy(connections, change => {
+    const source = isEgress(change) ? `From ${formatPeer(change.from)}` : `To ${formatPeer(change.to)}`
+    return `${source}\n${formatPorts(change[changeType])}`
+  })
   const causes = [...groups].map(([key, group]) => {
     const [source = '', ports] = key.split('\n')
     const peers = group.map(change => (isEgress(change) ? change.to : change.from))

@@ -1,7 +1,4 @@
-/**
- * The data for the reachability model. Pods and workloads are reduced to their network-related fields
- * (`WorkloadInfo`).
- */
+/** The data for the reachability model. Pods and workloads keep only their network-related fields. */
 
 import { LRUCache } from 'lru-cache'
 import { defineSummaryStore, type KindWatch, type LiveView, type Sources } from '#main/cluster/live/index.ts'
@@ -121,9 +118,8 @@ export class NetworkReader {
 
 function getWebhookServices(configuration: KubeObject): readonly WebhookService[] {
   return listAt(configuration, 'webhooks').flatMap(webhook => {
-    const [namespace, name] = ['namespace', 'name'].map(key =>
-      textAt(webhook, 'clientConfig', 'service', key),
-    )
+    const namespace = textAt(webhook, 'clientConfig', 'service', 'namespace')
+    const name = textAt(webhook, 'clientConfig', 'service', 'name')
     const port = numberAt(webhook, 'clientConfig', 'service', 'port') ?? 443
     return namespace && name ? { webhook: textAt(webhook, 'name'), namespace, name, port } : []
   })

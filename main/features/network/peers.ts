@@ -35,10 +35,8 @@ export function findPeers(model: NetworkModel, id: string, isComplete: boolean):
     return [...byPorts].flatMap(([key, ids]) => {
       const [ports, isUncertain] = JSON.parse(key) as [string, boolean]
       const others = model.workloads.filter(workload => selected.length > 1 || workload !== selected[0])
-      return collapsePeers(
-        ids,
-        others.map(({ ref }) => ref),
-      ).map(group => ({ ...group, ports, isUncertain }))
+      const otherRefs = others.map(({ ref }) => ref)
+      return collapsePeers(ids, otherRefs).map(group => ({ ...group, ports, isUncertain }))
     })
   }
   return { workloads: selected.map(({ ref }) => ref), sources: groupPeers('from'), targets: groupPeers('to') }
@@ -46,11 +44,10 @@ export function findPeers(model: NetworkModel, id: string, isComplete: boolean):
 
 const idOf = (peer: PeerRef): string => ('cidr' in peer ? peer.cidr : refId(peer))
 
+type PeerLabel = Omit<PeerGroup, 'ports' | 'isUncertain'>
+
 /** Replaces all workloads of a namespace, or of the cluster, with one entry. */
-function collapsePeers(
-  ids: ReadonlySet<string>,
-  workloads: readonly NetworkRef[],
-): readonly Omit<PeerGroup, 'ports' | 'isUncertain'>[] {
+function collapsePeers(ids: ReadonlySet<string>, workloads: readonly NetworkRef[]): readonly PeerLabel[] {
   const isAllowed = (ref: NetworkRef): boolean => ids.has(refId(ref))
   const collapse = (type: 'cluster' | 'namespace', title: string, refs: readonly NetworkRef[]) =>
     refs.length > 1 && refs.every(isAllowed)
@@ -61,7 +58,7 @@ function collapsePeers(
   const workloadGroups =
     collapse('cluster', 'All workloads', workloads) ??
     [...Map.groupBy(workloads, ({ namespace }) => namespace)].flatMap(
-      ([namespace, refs]): readonly Omit<PeerGroup, 'ports' | 'isUncertain'>[] =>
+      ([namespace, refs]): readonly PeerLabel[] =>
         collapse('namespace', `All in ${namespace}`, refs) ??
         refs.filter(isAllowed).map(ref => ({
           type: 'workload',

@@ -122,10 +122,8 @@ function buildWorkloadMatrix(
 function runListQuery(model: NetworkModel, filter: RequiredQuery['list']): readonly Connection[] | string {
   const requestedPorts = parsePorts(filter.port)
   if (requestedPorts === null) return invalidPortMessage
-  const [sources, targets] = [
-    filter.from && findTargets(model, filter.from),
-    filter.to && findTargets(model, filter.to, requestedPorts),
-  ]
+  const sources = filter.from && findTargets(model, filter.from)
+  const targets = filter.to && findTargets(model, filter.to, requestedPorts)
   for (const result of [sources, targets]) if (typeof result === 'string' && result !== '') return result
   const toPeers = (matches: typeof sources): readonly Peer[] | undefined =>
     typeof matches === 'string' ? undefined : [...new Set(matches.map(({ peer }) => peer))]

@@ -46,10 +46,8 @@ export function openNetworkStream<Result>(
   const runIfChanged = (): void => {
     const lastJob = worker.last?.job
     if (inputs === null || (lastJob?.inputs === inputs && lastJob.query === query)) return
-    void worker.start({ inputs, query }, onDone, {
-      inputs: lastJob?.inputs === inputs ? null : inputs,
-      query,
-    })
+    const changedInputs = lastJob?.inputs === inputs ? null : inputs
+    void worker.start({ inputs, query }, onDone, { inputs: changedInputs, query })
   }
   const onDone = (): void => {
     hasNewResult = true

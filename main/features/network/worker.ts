@@ -12,7 +12,6 @@ let current:
 serveJobs<NetworkJob>(({ inputs, query }) => {
   if (inputs !== null) current = { inputs, getHandler: once(() => createQueryHandler(inputs)) }
   if (current === undefined) throw new Error('The first job has no inputs.')
-  return 'changes' in query
-    ? computeNetworkChanges(current.inputs, query.changes)
-    : current.getHandler()(query)
+  if ('changes' in query) return computeNetworkChanges(current.inputs, query.changes)
+  return current.getHandler()(query)
 })

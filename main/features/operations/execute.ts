@@ -18,14 +18,14 @@ export const sendConcurrently: Executor = async (run, steps, signal, indices) =>
       const finalizers = step?.method === 'DELETE' ? finalizersOf(response) : []
       if (finalizers.length > 0)
         run.setState(index, {
-          getPhase: 'done',
+          phase: 'done',
           note: `Marked for deletion. Waiting for finalizers: ${finalizers.join(', ')}.`,
         })
     } catch (error) {
       if (!isAppError(error)) throw error
-      if (signal.aborted && error.body.kind === 'cancelled') run.setState(index, { getPhase: 'waiting' })
+      if (signal.aborted && error.body.kind === 'cancelled') run.setState(index, { phase: 'waiting' })
       else if (step !== undefined && isPatchTestFailure(step, error.body))
-        run.setState(index, { getPhase: 'failed', error: toConflictError(error.body) })
+        run.setState(index, { phase: 'failed', error: toConflictError(error.body) })
     }
   })
 }

@@ -34,32 +34,24 @@ export function createOperationHandlers(options: OperationsOptions): HandlersOf<
     targets: readonly ObjectRef[],
     operation: Operation,
     signal: AbortSignal,
-  ): Promise<PlanRequest> => ({
-    execute: sendConcurrently,
-    ...(await planOperation(
-      createContext(context, getCommonResource(context, targets), signal),
-      targets,
-      operation,
-    )),
-    // `retryKeys` is empty for drains and collection deletes, which re-plan all targets.
-    replan: (retryKeys, retrySignal) =>
-      buildPlanRequest(
-        context,
-        targets.filter(ref => retryKeys.size === 0 || retryKeys.has(refKey(ref))),
-        operation,
-        retrySignal,
-      ),
-  })
+  ): Promise<PlanRequest> => {
+    const ctx = createContext(context, getCommonResource(context, targets), signal)
+    return {
+      execute: sendConcurrently,
+      ...(await planOperation(ctx, targets, operation)),
+      // `retryKeys` is empty for drains and collection deletes, which re-plan all targets.
+      replan: (retryKeys, retrySignal) => {
+        const retryTargets = targets.filter(ref => retryKeys.size === 0 || retryKeys.has(refKey(ref)))
+        return buildPlanRequest(context, retryTargets, operation, retrySignal)
+      },
+    }
+  }
   return {
-    'operations.plan': async ({ context, targets, operation }, signal) =>
-      options.writes.plan(
-        context,
-        {
-          ...(await buildPlanRequest(context, targets, operation, signal)),
-          previewPods: ['restart', 'rollBack', 'resume', 'containers'].includes(operation.type),
-        },
-        signal,
-      ),
+    'operations.plan': async ({ context, targets, operation }, signal) => {
+      const request = await buildPlanRequest(context, targets, operation, signal)
+      const previewPods = ['restart', 'rollBack', 'resume', 'containers'].includes(operation.type)
+      return options.writes.plan(context, { ...request, previewPods }, signal)
+    },
     'operations.denial': async ({ context, type, targets }, signal) =>
       checkOperationAccess(options.contexts.get(context), type, targets, signal),
     'operations.revisions': async ({ context, ref }, signal) => {
@@ -75,10 +67,8 @@ export function createOperationHandlers(options: OperationsOptions): HandlersOf<
       const { items } = await readTargets(ctx, targets)
       // A grace period of -1 means the object's default.
       const preview = await previewDeletion(ctx, items, { propagation, grace: -1 })
-      return {
-        ...preview,
-        consequences: [...(await getParameterWarnings(ctx, items)), ...preview.consequences],
-      }
+      const warnings = await getParameterWarnings(ctx, items)
+      return { ...preview, consequences: [...warnings, ...preview.consequences] }
     },
     'operations.keys': async ({ context, ref }, signal) =>
       listDataKeys((await loadTarget(context, ref, signal)).target),
@@ -92,10 +82,7 @@ export function createOperationHandlers(options: OperationsOptions): HandlersOf<
 }
 
 function getCommonResource(context: ContextId, [first, ...others]: readonly ObjectRef[]): Resource {
-  if (
-    first !== undefined &&
-    others.every(({ resource }) => resourceKey(resource) === resourceKey(first.resource))
-  )
+  if (first && others.every(({ resource }) => resourceKey(resource) === resourceKey(first.resource)))
     return first.resource
   const message = 'Select objects of a single kind for this operation.'
   throw new AppError({ kind: 'invalid', reason: 'MixedKinds', context, message })
@@ -103,10 +90,6 @@ function getCommonResource(context: ContextId, [first, ...others]: readonly Obje
 
 function notServedError(context: ContextId, { group, version, resource }: Resource): AppError {
   const name = group === '' ? resource : `${resource}.${group}`
-  return new AppError({
-    kind: 'gone',
-    context,
-    resource: name,
-    message: `The API server does not serve ${name} in version ${version}.`,
-  })
+  const message = `The API server does not serve ${name} in version ${version}.`
+  return new AppError({ kind: 'gone', context, resource: name, message })
 }

@@ -34,7 +34,8 @@ import {
 /** Suspends or resumes CronJobs, Jobs and custom resources that have `spec.suspend`. */
 export const planSuspend: Planner<'suspend' | 'unsuspend'> = async (ctx, targets, { type }) => {
   const suspend = type === 'suspend'
-  const plan = planForTargets(ctx, targets, suspend ? 'suspend' : 'resume', (target, name) => {
+  const verb = suspend ? 'suspend' : 'resume'
+  const plan = planForTargets(ctx, targets, verb, (target, name) => {
     const currentSuspend = at(target.object, 'spec', 'suspend')
     if (!canSuspend(ctx, currentSuspend))
       throw operationError('WrongKind', `${name} cannot be suspended because it has no spec.suspend field.`)
@@ -42,9 +43,7 @@ export const planSuspend: Planner<'suspend' | 'unsuspend'> = async (ctx, targets
       throw operationError('NothingToDo', `${name} is ${suspend ? 'already suspended' : 'not suspended'}.`)
     if (target.kind === 'Job' && ['Complete', 'Failed'].some(type => hasCondition(target.object, type)))
       throw operationError('Finished', `${name} has already finished.`)
-    return patchRequest(target, `${suspend ? 'suspend' : 'resume'} ${name}`, 'merge', {
-      spec: { suspend },
-    })
+    return patchRequest(target, `${verb} ${name}`, 'merge', { spec: { suspend } })
   })
   return { ...plan, consequences: suspendConsequences(ctx, targets.items, suspend) }
 }
@@ -56,34 +55,18 @@ function canSuspend({ info }: OperationContext, currentSuspend: unknown): boolea
 }
 
 function suspendConsequences({ info }: OperationContext, targets: readonly Target[], suspend: boolean) {
-  switch (kindKey(info)) {
-    case 'batch/Job': {
-      const active = targets.filter(({ object }) => (numberAt(object, 'status', 'active') ?? 0) > 0)
-      if (!suspend || active.length === 0) return []
-      const podCount = active.reduce(
-        (sum, { object }) => sum + (numberAt(object, 'status', 'active') ?? 0),
-        0,
-      )
-      return [
-        createConsequence(
-          'danger',
-          `${pluralize(podCount, 'running Pod')} will be deleted. Unfinished work restarts when the Job is resumed.`,
-          active,
-        ),
-      ]
-    }
-    case 'batch/CronJob':
-      return suspend
-        ? [createConsequence('info', 'No new Jobs will start. Running Jobs continue.')]
-        : [
-            createConsequence(
-              'warning',
-              'If the CronJob missed a scheduled run while suspended, a Job starts immediately, unless startingDeadlineSeconds has passed.',
-            ),
-          ]
-    default:
-      return []
+  if (kindKey(info) === 'batch/CronJob') {
+    if (suspend) return [createConsequence('info', 'No new Jobs will start. Running Jobs continue.')]
+    const text =
+      'If the CronJob missed a scheduled run while suspended, a Job starts immediately, unless startingDeadlineSeconds has passed.'
+    return [createConsequence('warning', text)]
   }
+  if (kindKey(info) !== 'batch/Job' || !suspend) return []
+  const countActivePods = ({ object }: Target): number => numberAt(object, 'status', 'active') ?? 0
+  const active = targets.filter(job => countActivePods(job) > 0)
+  const podCount = active.reduce((sum, job) => sum + countActivePods(job), 0)
+  const text = `${pluralize(podCount, 'running Pod')} will be deleted. Unfinished work restarts when the Job is resumed.`
+  return consequenceIfAny(active, 'danger', text)
 }
 
 /** Source: kubectl 1.36, pkg/cmd/create/create_job.go. */

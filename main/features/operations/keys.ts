@@ -36,11 +36,9 @@ export function listDataKeys(target: Target): readonly KeySummary[] {
 export function getDataValue(target: Target, key: string): Uint8Array {
   const value = decodeValues(target).get(key)
   if (value !== undefined) return value
-  throw new AppError({
-    kind: 'gone',
-    resource: formatObjectName(target.kind, target.ref),
-    message: `Key ${JSON.stringify(key)} not found in ${formatObjectName(target.kind, target.ref)}.`,
-  })
+  const resource = formatObjectName(target.kind, target.ref)
+  const message = `Key ${JSON.stringify(key)} not found in ${resource}.`
+  throw new AppError({ kind: 'gone', resource, message })
 }
 
 function decodeValues({ kind, ref, object }: Target): ReadonlyMap<string, Uint8Array> {
@@ -90,12 +88,10 @@ export const planKeys: Planner<'keys'> = async (ctx, targets, { set, expected = 
     return patchRequest(target, title, 'merge', buildPatch(target.object), {
       // Allow concurrent changes to other keys. If these keys changed, keep the old resourceVersion to force
       // a conflict.
-      refreshBody: live =>
-        JSON.stringify(
-          buildPatch(
-            isDeepStrictEqual(pickEditedValues(live), pickEditedValues(target.object)) ? live : target.object,
-          ),
-        ),
+      refreshBody: live => {
+        const isUnchanged = isDeepStrictEqual(pickEditedValues(live), pickEditedValues(target.object))
+        return JSON.stringify(buildPatch(isUnchanged ? live : target.object))
+      },
     })
   })
   return { ...plan, consequences: await describeConsumers(ctx, targets.items) }
@@ -186,19 +182,17 @@ function readsAtStartup({ object }: Target, target: Target): boolean {
   const [sourceRef, keyRef] =
     target.kind === 'Secret' ? ['secretRef', 'secretKeyRef'] : ['configMapRef', 'configMapKeyRef']
   const volumes = findVolumeNames(spec, target)
-  return ['initContainers', 'containers'].some(field =>
-    listAt(spec, field).some(
-      container =>
-        listAt(container, 'envFrom').some(source => textAt(source, sourceRef, 'name') === target.ref.name) ||
-        listAt(container, 'env').some(
-          variable => textAt(variable, 'valueFrom', keyRef, 'name') === target.ref.name,
-        ) ||
-        listAt(container, 'volumeMounts').some(
-          mount =>
-            volumes.includes(textAt(mount, 'name')) &&
-            textAt(mount, 'subPath') + textAt(mount, 'subPathExpr') !== '',
-        ),
-    ),
+  const { name } = target.ref
+  const containers = ['initContainers', 'containers'].flatMap(field => listAt(spec, field))
+  const hasSubPath = (mount: unknown): boolean =>
+    textAt(mount, 'subPath') + textAt(mount, 'subPathExpr') !== ''
+  return containers.some(
+    container =>
+      listAt(container, 'envFrom').some(source => textAt(source, sourceRef, 'name') === name) ||
+      listAt(container, 'env').some(variable => textAt(variable, 'valueFrom', keyRef, 'name') === name) ||
+      listAt(container, 'volumeMounts').some(
+        mount => volumes.includes(textAt(mount, 'name')) && hasSubPath(mount),
+      ),
   )
 }
 

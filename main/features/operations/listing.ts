@@ -37,13 +37,12 @@ const defaultLimit = 5000
 /** Lists objects by group and kind. Returns an empty list if the kind is not served. */
 export async function listByGroupKind(
   ctx: OperationContext,
-  { group, kind }: { readonly group: string; readonly kind: string },
+  { group, kind }: GroupKind,
   options: ListOptions = {},
 ): Promise<ListResult> {
   const info = ctx.api.findKind(group, kind)
-  return info === null
-    ? { items: [], total: 0, isComplete: true, listError: null }
-    : listKind(ctx, info, options)
+  if (info === null) return { items: [], total: 0, isComplete: true, listError: null }
+  return listKind(ctx, info, options)
 }
 
 /** Lists objects with pagination. Reports API errors in `listError` instead of throwing. */

@@ -27,19 +27,16 @@ export const planMetadata: Planner<'labels' | 'annotations'> = async (ctx, targe
   if (keys.length === 0) throw operationError('NothingToDo', `Specify the ${type} to set or remove.`)
   validateMetadataChanges(type, changes)
   const summary = keys.map(key => formatChange(key, changes[key] ?? null)).join(', ')
-  const plan = planForTargets(ctx, targets, type === 'labels' ? 'label' : 'annotate', (target, name) => {
+  const verb = type === 'labels' ? 'label' : 'annotate'
+  const plan = planForTargets(ctx, targets, verb, (target, name) => {
     const current = stringMapAt(target.object, 'metadata', type) ?? {}
     if (keys.every(key => (Object.hasOwn(current, key) ? current[key] : null) === changes[key]))
       throw operationError('NothingToDo', `${name} already has these ${type}.`)
     if (type === 'annotations') validateAnnotationSize(name, { ...current, ...changes })
-    return patchRequest(target, `${type === 'labels' ? 'label' : 'annotate'} ${name}: ${summary}`, 'merge', {
-      metadata: { [type]: changes },
-    })
+    return patchRequest(target, `${verb} ${name}: ${summary}`, 'merge', { metadata: { [type]: changes } })
   })
-  return {
-    ...plan,
-    consequences: type === 'labels' ? await getOrphanWarnings(ctx, targets.items, changes) : [],
-  }
+  const consequences = type === 'labels' ? await getOrphanWarnings(ctx, targets.items, changes) : []
+  return { ...plan, consequences }
 }
 
 /** Truncates long values. The diff shows them in full. */

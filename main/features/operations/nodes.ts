@@ -7,9 +7,8 @@ import { validateMetadataChanges } from './metadata.ts'
 import { createConsequence, type Planner, patchRequest, planForTargets } from './requests.ts'
 import { assertOperationSupported, type OperationContext, operationError, type Target } from './targets.ts'
 
-export const planCordon: Planner<'cordon' | 'uncordon'> = async (ctx, targets, { type }) => {
-  const shouldCordon = type === 'cordon'
-  const verb = shouldCordon ? 'cordon' : 'uncordon'
+export const planCordon: Planner<'cordon' | 'uncordon'> = async (ctx, targets, { type: verb }) => {
+  const shouldCordon = verb === 'cordon'
   assertOperationSupported(ctx, verb, `Only Nodes can be ${verb}ed.`)
   const plan = planForTargets(ctx, targets, verb, (target, name) => {
     if (isCordoned(target) === shouldCordon)

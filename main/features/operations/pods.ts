@@ -34,12 +34,8 @@ export const planEvict: Planner<'evict'> = async (ctx, targets, { grace: graceSe
 function pdbWarnings(target: Target, verdict: EvictionVerdict) {
   if (verdict.type === 'allowed') return []
   const severity = verdict.type === 'blocked' ? 'danger' : 'warning'
-  return [
-    createConsequence(severity, `${formatObjectName('Pod', target.ref)}: ${verdict.text}`, [
-      target,
-      ...verdict.pdbs,
-    ]),
-  ]
+  const text = `${formatObjectName('Pod', target.ref)}: ${verdict.text}`
+  return [createConsequence(severity, text, [target, ...verdict.pdbs])]
 }
 
 export function zeroGracePeriodWarning() {

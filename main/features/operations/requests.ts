@@ -116,11 +116,8 @@ function rejectedRequest(
 /** Formats a title such as "Restart Deployment shop/web" or "Restart 3 Deployments". */
 export function formatTitle(verb: string, info: ResourceInfo, refs: readonly ObjectRef[]): string {
   const [first] = refs
-  const targetLabel =
-    first !== undefined && refs.length === 1
-      ? formatObjectName(info.kind, first)
-      : pluralize(refs.length, info.kind, pluralOf(info))
-  return `${verb} ${targetLabel}`
+  if (first !== undefined && refs.length === 1) return `${verb} ${formatObjectName(info.kind, first)}`
+  return `${verb} ${pluralize(refs.length, info.kind, pluralOf(info))}`
 }
 
 /** The maximum number of objects listed in a consequence (a side effect shown with the plan). */
@@ -132,12 +129,8 @@ export function createConsequence(
   objects: readonly Pick<Target, 'kind' | 'ref'>[] = [],
   total = objects.length,
 ): Consequence {
-  return {
-    severity,
-    text,
-    refs: objects.slice(0, maxListedObjects).map(({ kind, ref }) => ({ kind, ref })),
-    total,
-  }
+  const refs = objects.slice(0, maxListedObjects).map(({ kind, ref }) => ({ kind, ref }))
+  return { severity, text, refs, total }
 }
 
 /** Returns no consequence if `objects` is empty. */

@@ -9,20 +9,12 @@ import { changeCauseAnnotation, listRevisions, type WorkloadRevision } from './r
 import { restartConsequences } from './rollouts.ts'
 import { operationError, refsOf, type Target } from './targets.ts'
 
-/**
- * Restores the Pod template of a revision, which becomes the newest one. Revision 0 means the previous
- * revision.
- */
+/** Restores a revision's Pod template as the newest revision. Revision 0 means the previous one. */
 export const planRollBack: Planner<'rollBack'> = async (ctx, targets, { revision }) => {
   if (revision > 0 && refsOf(targets).length > 1)
     throw operationError('ManyTargets', 'To roll back to a specific revision, select a single workload.')
-  const revisions = new Map(
-    await mapConcurrent(
-      targets.items,
-      4,
-      async target => [target, await listRevisions(ctx, target)] as const,
-    ),
-  )
+  const loadRevisions = async (target: Target) => [target, await listRevisions(ctx, target)] as const
+  const revisions = new Map(await mapConcurrent(targets.items, 4, loadRevisions))
   const plan = planForTargets(ctx, targets, 'roll back', target =>
     createRollbackRequest(target, selectRevision(target, revisions.get(target) ?? [], revision)),
   )
@@ -92,6 +84,6 @@ function buildChangeCausePatch({ object, kind }: Target, changeCause: string): r
   return replaceIfUnchanged(
     object,
     ['metadata', 'annotations', changeCauseAnnotation],
-    changeCause === '' ? undefined : changeCause,
+    changeCause || undefined,
   )
 }

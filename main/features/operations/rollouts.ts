@@ -69,10 +69,8 @@ const isSingleWithoutSurge = ({ object, kind }: Target): boolean =>
   (kind === 'StatefulSet' ||
     [0, '0', '0%'].includes(at(object, 'spec', 'strategy', 'rollingUpdate', 'maxSurge') as number | string))
 
-/** Pauses or resumes a Deployment's rollout. */
-export const planPause: Planner<'pause' | 'resume'> = async (ctx, targets, { type }) => {
-  const isPausing = type === 'pause'
-  const verb = isPausing ? 'pause' : 'resume'
+export const planPause: Planner<'pause' | 'resume'> = async (ctx, targets, { type: verb }) => {
+  const isPausing = verb === 'pause'
   assertOperationSupported(ctx, verb, `Only Deployments can be ${verb}d.`)
   const plan = planForTargets(ctx, targets, verb, (target, name) => {
     if (isPaused(target) === isPausing)

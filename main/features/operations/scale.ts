@@ -86,11 +86,8 @@ function getScaleToZeroWarnings(
 ): readonly Consequence[] {
   const scaledToZero = replicas > 0 ? [] : targets.filter(target => replicasOf(scales.get(target)) > 0)
   const podCount = scaledToZero.reduce((sum, target) => sum + replicasOf(scales.get(target)), 0)
-  return consequenceIfAny(
-    scaledToZero,
-    'warning',
-    `${pluralize(podCount, 'replica')} will be terminated, leaving no Pods to serve traffic.`,
-  )
+  const text = `${pluralize(podCount, 'replica')} will be terminated, leaving no Pods to serve traffic.`
+  return consequenceIfAny(scaledToZero, 'warning', text)
 }
 
 /** Warns about PVCs deleted on scale-down, and owners that may revert the replica count. */

@@ -15,10 +15,7 @@ import {
 const minExpirationSeconds = 600
 const maxExpirationSeconds = 2 ** 32
 
-/**
- * Plans a TokenRequest for a ServiceAccount. Skips the dry run, because the API server would issue a token
- * anyway.
- */
+/** Plans a TokenRequest. Skips the dry run, because the API server would issue a token anyway. */
 export const planToken: Planner<'token'> = async (ctx, targets, operation) => {
   assertOperationSupported(ctx, 'token', 'Tokens can be created only for ServiceAccounts.')
   const { seconds, boundPod, audiences } = operation
@@ -53,16 +50,8 @@ export const planToken: Planner<'token'> = async (ctx, targets, operation) => {
     boundPod === ''
       ? 'To revoke the token, delete the ServiceAccount.'
       : `To revoke the token, delete Pod ${boundPod} or the ServiceAccount.`
-  return {
-    ...plan,
-    consequences: [
-      createConsequence(
-        'warning',
-        `The token grants all permissions of the ServiceAccount until it expires. ${revokeHint} The token is shown once and is not saved.`,
-        targets.items,
-      ),
-    ],
-  }
+  const text = `The token grants all permissions of the ServiceAccount until it expires. ${revokeHint} The token is shown once and is not saved.`
+  return { ...plan, consequences: [createConsequence('warning', text, targets.items)] }
 }
 
 /** @throws AppError if the Pod uses a different ServiceAccount */

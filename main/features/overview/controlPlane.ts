@@ -32,8 +32,8 @@ export function watchControlPlane(
   notify: () => void,
 ): StreamSource<unknown, ControlPlane> {
   const view = new LiveView({ api, watches, clock, notify, debounceMs, isLazy: true })
-  const apiServiceWatch = view.watchKind(apiServiceKind)
-  const crdWatch = view.register(new CrdSummaryWatch(view))
+  const apiServices = view.watchKind(apiServiceKind)
+  const conversionCrds = view.register(new CrdSummaryWatch(view))
   const health = view.register(new ServerHealth(api, clock, view.onChange))
   return view.start(() => ({
     takenAt: getSnapshotTime(api.context),
@@ -41,8 +41,8 @@ export function watchControlPlane(
     // A snapshot has no API server to check.
     health: getSnapshotTime(api.context) === null ? health.reports : [],
     certificates: summarizeCertificates({
-      apiServices: apiServiceWatch,
-      conversionCrds: crdWatch,
+      apiServices,
+      conversionCrds,
       decode,
       connection: getCertificates(api.context),
     }),

@@ -36,16 +36,9 @@ function getHealthFailures(reports: readonly HealthReport[]): readonly Failure[]
       : failingChecks(report).map(({ name, reason }) => `${report.path}: ${name}: ${reason}`),
   )
   const title = names === '' ? 'API server health check failed' : `API server health check failed: ${names}`
+  const detail = lines.join('\n')
   return [
-    {
-      ...apiServerFields,
-      id: 'health',
-      code: 'health',
-      state: 'degraded',
-      title,
-      detail: lines.join('\n'),
-      effect: 'blocked',
-    },
+    { ...apiServerFields, id: 'health', code: 'health', state: 'degraded', title, detail, effect: 'blocked' },
   ]
 }
 
@@ -63,11 +56,8 @@ function getCertificateFailure(certificate: ClusterCertificate, now: number): Fa
   if (name === undefined || (notBefore <= now && notAfter - now > warningPeriodMs)) return null
   const isValid = notBefore <= now && now < notAfter
   const relativeTime = formatTimeUntil(notAfter, now)
-  const status = isValid
-    ? `expires in ${relativeTime}`
-    : notBefore > now
-      ? 'is not valid yet'
-      : `expired ${relativeTime}`
+  const invalidStatus = notBefore > now ? 'is not valid yet' : `expired ${relativeTime}`
+  const status = isValid ? `expires in ${relativeTime}` : invalidStatus
   return {
     ...apiServerFields,
     id: `certificate ${location}`,

@@ -69,13 +69,10 @@ export class ServerHealth {
     this.server = server
     this.reports = reports
     this.#onChange()
-    this.#timer = getRequestBudget(this.#api.session, this.#clock).after(
-      pollIntervalMs,
-      this.#dueReports.length,
-      () => {
-        if (this.#api.session.state.get().phase === 'ready') void this.#poll()
-      },
-    )
+    const budget = getRequestBudget(this.#api.session, this.#clock)
+    this.#timer = budget.after(pollIntervalMs, this.#dueReports.length, () => {
+      if (this.#api.session.state.get().phase === 'ready') void this.#poll()
+    })
   }
 
   async #fetchReport(path: HealthReport['path']): Promise<HealthReport> {
@@ -141,13 +138,8 @@ export function parseHealthChecks(text: string): readonly HealthCheck[] {
       const [, sign, name, rest = ''] = /^\[([+-])\](\S+)\s*(.*)$/.exec(line) ?? []
       if (sign === undefined || name === undefined) return []
       const isHealthy = sign === '+'
-      return [
-        {
-          name: truncate(name, 200),
-          isHealthy,
-          reason: isHealthy ? '' : truncate(rest.replace(/^failed:\s*/, ''), 400),
-        },
-      ]
+      const reason = isHealthy ? '' : truncate(rest.replace(/^failed:\s*/, ''), 400)
+      return [{ name: truncate(name, 200), isHealthy, reason }]
     })
     .slice(0, maxChecks)
 }

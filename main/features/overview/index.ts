@@ -19,7 +19,7 @@ export function createOverview(options: OverviewOptions): {
   readonly handlers: HandlersOf<'overview'>
   readonly failures: StreamFactory<never, FailureReport>
 } {
-  const { contexts } = options
+  const { contexts, clock } = options
   const openControlPlaneStream = shareStream((api, notify) => watchControlPlane(options, api, notify))
   const handlers: HandlersOf<'overview'> = {
     'overview.view': ({ context }, notify) => watchInventory(options, contexts.get(context), notify),
@@ -29,8 +29,6 @@ export function createOverview(options: OverviewOptions): {
   return {
     handlers,
     failures: (api, notify) =>
-      mapStream(openControlPlaneStream(api, notify), value =>
-        getControlPlaneFailures(value, options.clock.now()),
-      ),
+      mapStream(openControlPlaneStream(api, notify), value => getControlPlaneFailures(value, clock.now())),
   }
 }

@@ -68,11 +68,8 @@ function compare(a: Candidate, b: Candidate): number {
   )
 }
 
-function toHit({
-  context,
-  matchRank,
-  group: { resource, kind },
-  entry: { namespace, name },
-}: Candidate): SearchHit {
+function toHit({ context, matchRank, group, entry }: Candidate): SearchHit {
+  const { resource, kind } = group
+  const { namespace, name } = entry
   return { context, resource, kind, namespace, name, match: matchTypes[matchRank] ?? 'label' }
 }

@@ -90,8 +90,7 @@ export class SearchStream implements StreamSource<string, SearchResults> {
     const indexes: ContextIndex[] = []
     const pendingRanks: number[] = []
     const skipped: SkippedResource[] = []
-    for (const source of this.#syncSources()) {
-      const { api, lease } = source
+    for (const { api, lease } of this.#syncSources()) {
       const error = lease === null ? connectionError(api) : undefined
       if (error !== undefined)
         skipped.push({ context: api.context, resource: '*', code: 'failed', reason: error })

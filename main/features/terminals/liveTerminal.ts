@@ -137,20 +137,15 @@ export class LiveTerminal {
       await Promise.all([this.#pipeToOutput(process.output), this.#pipeToOutput(process.errors)])
       const { code: exitCode } = await process.exit
       const finalExitCode = fetchExitCode === undefined ? exitCode : await fetchExitCode()
-      this.#finish(
-        { phase: 'ended', ...(finalExitCode === null ? {} : { exitCode: finalExitCode }) },
-        source.canReopen(null),
-      )
+      const exit = finalExitCode === null ? {} : { exitCode: finalExitCode }
+      this.#finish({ phase: 'ended', ...exit }, source.canReopen(null))
     } catch (error) {
       const appError = isAppError(error) ? error : new AppError(errorBody(error))
       if (!isAppError(error) && !signal.aborted) this.#options.onInternalError(error)
       const wasOpen = this.#terminal.phase === 'open'
       processResolvers.reject(appError)
-      const isLost = wasOpen && appError.body.reason === 'OutcomeUnknown'
-      this.#finish(
-        { phase: isLost ? 'lost' : 'failed', reason: appError.body },
-        source.canReopen(appError.body),
-      )
+      const phase = wasOpen && appError.body.reason === 'OutcomeUnknown' ? 'lost' : 'failed'
+      this.#finish({ phase, reason: appError.body }, source.canReopen(appError.body))
     }
   }
 

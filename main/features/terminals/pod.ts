@@ -80,13 +80,9 @@ export async function readPod({ session }: ApiClient, ref: PodRef, signal: Abort
   const purpose = `read pod ${ref.pod} in namespace ${ref.namespace}`
   const response = await session.request({ method: 'GET', path: podPath(ref), purpose, signal })
   const pod = parsePod(await response.json())
-  if (pod === null)
-    throw new AppError({
-      kind: 'serverFault',
-      resource: purpose,
-      message: 'The API server response is not a Pod.',
-    })
-  return pod
+  if (pod !== null) return pod
+  const message = 'The API server response is not a Pod.'
+  throw new AppError({ kind: 'serverFault', resource: purpose, message })
 }
 
 /** Source of the annotation: kubectl, pkg/cmd/util/podcmd. */
@@ -121,8 +117,7 @@ export function getRestartCount(pod: Pod, name: string): number {
 export function exitCodeOf(pod: Pod, name: string, restartCount: number): number | null {
   const status = statusOf(pod, name)
   if (status === undefined) return null
-  const terminated =
-    status.restartCount > restartCount ? status.lastState.terminated : status.state.terminated
+  const { terminated } = status.restartCount > restartCount ? status.lastState : status.state
   return terminated?.exitCode ?? null
 }
 

@@ -87,9 +87,7 @@ export class TerminalRegistry {
 
   #publish(): void {
     const terminals = [...this.#terminals.values()].map(({ terminal }) => terminal)
-    this.list.set({
-      terminals,
-      leftoverPods: this.#leftoverPods.filter(({ id }) => !this.#terminals.has(id)),
-    })
+    const leftoverPods = this.#leftoverPods.filter(({ id }) => !this.#terminals.has(id))
+    this.list.set({ terminals, leftoverPods })
   }
 }

@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto'
 import type { ClusterSession } from '#main/cluster/session/index.ts'
 import { type Clock, Observable } from '#shared/async/index.ts'
-import { type AppError, appError } from '#shared/errors/index.ts'
+import { appError } from '#shared/errors/index.ts'
 import type { Contract, ParamsOf, Transfer } from '#shared/ipc/index.ts'
 import { copyFromContainer } from './copies/fromContainer.ts'
 import { copyToContainer } from './copies/toContainer.ts'
@@ -41,7 +41,10 @@ export class TransferRegistry {
     const source = isDownload ? normalizeContainerPath(request.source) : request.source
     const destination = isDownload ? request.destination : normalizeDestination(request.destination)
     const running = [...this.#transfers.values()].filter(({ state }) => state.phase === 'running')
-    if (running.length >= maxRunning) throw tooManyTransfersError()
+    if (running.length >= maxRunning) {
+      const message = `${maxRunning} transfers are already in progress. Wait for one to finish, or cancel one.`
+      throw appError('throttled', message)
+    }
     const id = randomUUID()
     const target = { context, namespace, pod, container }
     const copyOptions = { container: { session, ...target }, source, destination, overwrite, localPaths }
@@ -102,9 +105,4 @@ export class TransferRegistry {
 function normalizeDestination(input: string): string {
   const normalized = normalizeContainerPath(input)
   return input.endsWith('/') && normalized !== '/' ? `${normalized}/` : normalized
-}
-
-function tooManyTransfersError(): AppError {
-  const message = `${maxRunning} transfers are already in progress. Wait for one to finish, or cancel one.`
-  return appError('throttled', message)
 }

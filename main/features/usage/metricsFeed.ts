@@ -137,12 +137,10 @@ export class MetricsFeed {
   #getState(entries: readonly ScopeEntry[]): MetricsState {
     const defaults = { error: null, sampledAt: 0, namespaces: [] }
     const unavailable = this.#getUnavailableState(entries[0]?.scope.kind ?? 'pods')
-    if (unavailable !== null)
-      return {
-        ...defaults,
-        ...unavailable,
-        sampledAt: Math.max(0, ...entries.map(({ updatedAt }) => updatedAt)),
-      }
+    if (unavailable !== null) {
+      const sampledAt = Math.max(0, ...entries.map(({ updatedAt }) => updatedAt))
+      return { ...defaults, ...unavailable, sampledAt }
+    }
     const coveringEntries = entries.map(entry => this.#getCoveringEntry(entry))
     const findByState = (state: ScopeEntry['state']) => coveringEntries.find(entry => entry.state === state)
     const entry =
@@ -257,7 +255,7 @@ export class MetricsFeed {
       signal: this.#abortController.signal,
     })
     const body = (await response.json()) as { readonly items?: unknown } | null
-    const store = kind === 'pods' ? this.pods : this.nodes
+    const store = this[kind]
     for (const item of Array.isArray(body?.items) ? body.items : []) {
       store.record(tick, item)
       if (this.#slicer.shouldYield()) await this.#slicer.pause()

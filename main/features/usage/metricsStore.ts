@@ -76,14 +76,8 @@ export class MetricsStore {
     const history = this.histories.get(key) ?? new MetricsHistory()
     this.histories.set(key, history)
     const usage = at(item, 'usage')
-    history.record(
-      tick,
-      usage !== undefined
-        ? [['', usage]]
-        : listAt(item, 'containers').map(
-            container => [textAt(container, 'name'), at(container, 'usage')] as const,
-          ),
-    )
+    const toEntry = (container: unknown) => [textAt(container, 'name'), at(container, 'usage')] as const
+    history.record(tick, usage === undefined ? listAt(item, 'containers').map(toEntry) : [['', usage]])
   }
 
   /** Removes expired histories in a namespace. An empty string means all namespaces. */

@@ -41,15 +41,10 @@ export function watchObjectUsage(
   const subscriptions = getScopes(params, targetKind).map(scope =>
     view.register(options.feed.subscribe([scope], view.onChange)),
   )
-  return view.start(() =>
-    computeUsage(
-      params,
-      targetKind,
-      watches,
-      getWorstMetricsState(subscriptions.map(subscription => subscription.state())),
-      options,
-    ),
-  )
+  return view.start(() => {
+    const metrics = getWorstMetricsState(subscriptions.map(subscription => subscription.state()))
+    return computeUsage(params, targetKind, watches, metrics, options)
+  })
 }
 
 function getTargetKind({ ref: { resource } }: Params): TargetKind {
@@ -72,23 +67,18 @@ interface ObjectWatches {
 }
 
 function startWatches({ ref, labelSelector }: Params, targetKind: TargetKind, view: LiveView): ObjectWatches {
-  const toCoreKind = (kind: string) => ({ group: '', kind })
   const namespace = targetKind === 'namespace' ? ref.name : ref.namespace
   const pods = view.watchKind({
-    ...toCoreKind('Pod'),
+    group: '',
+    kind: 'Pod',
     storeFactory: podDetailStoreFactory,
     ...(targetKind === 'node' ? { fieldSelector: `spec.nodeName=${ref.name}` } : { namespace }),
     ...(targetKind === 'pod' ? { fieldSelector: `metadata.name=${ref.name}` } : {}),
     ...(targetKind === 'workload' ? { labelSelector } : {}),
   })
-  const node =
-    targetKind === 'node'
-      ? view.watchKind({
-          ...toCoreKind('Node'),
-          storeFactory: nodeStoreFactory,
-          fieldSelector: `metadata.name=${ref.name}`,
-        })
-      : null
+  if (targetKind !== 'node') return { pods, node: null }
+  const fieldSelector = `metadata.name=${ref.name}`
+  const node = view.watchKind({ group: '', kind: 'Node', storeFactory: nodeStoreFactory, fieldSelector })
   return { pods, node }
 }
 

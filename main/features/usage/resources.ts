@@ -139,21 +139,12 @@ function readQuota({ namespace, name, object }: ReceivedItem): QuotaResources | 
   const hard = at(object, 'status', 'hard') ?? at(object, 'spec', 'hard')
   if (typeof hard !== 'object' || hard === null) return null
   const entries = Object.entries(hard).flatMap(([resource, limit]): readonly QuotaEntry[] => {
-    const parse = cpuResources.has(resource)
-      ? parseMillicores
-      : memoryResources.has(resource)
-        ? parseWholeUnits
-        : null
-    const hardLimit = parse?.(limit) ?? null
-    if (parse === null || hardLimit === null) return []
-    return [
-      {
-        quotaName: name,
-        resource,
-        hard: hardLimit,
-        used: parse(at(object, 'status', 'used', resource)) ?? 0,
-      },
-    ]
+    if (!cpuResources.has(resource) && !memoryResources.has(resource)) return []
+    const parse = cpuResources.has(resource) ? parseMillicores : parseWholeUnits
+    const hardLimit = parse(limit)
+    if (hardLimit === null) return []
+    const used = parse(at(object, 'status', 'used', resource)) ?? 0
+    return [{ quotaName: name, resource, hard: hardLimit, used }]
   })
   return entries.length === 0 ? null : { namespace, entries }
 }

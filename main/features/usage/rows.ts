@@ -89,11 +89,8 @@ export class RowUsageStream implements StreamSource<UpdateOf<Contract['usage.row
     const onChange = (): void => this.#handleResourcesChange()
     const watchOptions = { api, watches, onChange }
     if (this.#kind === 'nodes') {
-      this.#nodeWatch = new KindWatch(watchOptions, {
-        group: '',
-        kind: 'Node',
-        storeFactory: nodeStoreFactory,
-      })
+      const query = { group: '', kind: 'Node', storeFactory: nodeStoreFactory }
+      this.#nodeWatch = new KindWatch(watchOptions, query)
       return
     }
     const query = { group: '', kind: 'Pod', storeFactory: podStoreFactory }
@@ -115,8 +112,7 @@ export class RowUsageStream implements StreamSource<UpdateOf<Contract['usage.row
 
   #buildRow(key: string): RowUsage | null {
     const { feed } = this.#options
-    const store = this.#kind === 'pods' ? feed.pods : feed.nodes
-    const metrics = store.histories.get(key)
+    const metrics = feed[this.#kind].histories.get(key)
     if (metrics === undefined) return null
     const { requests, limits } = this.#getResources(key)
     const { cpu, memory } = metrics.latest

@@ -31,12 +31,8 @@ export function withPlanNamespaces(sources: Sources, { changes }: PlannedChanges
         ({ metadata }) => !namespaces.includes(metadata.namespace ?? ''),
       )
       const staleSince = loaded.find(result => result.staleSince !== null)?.staleSince ?? null
-      return {
-        state: 'known',
-        items: [...otherItems, ...namespaceResults.flatMap(itemsOf)],
-        staleSince,
-        partial: listError,
-      }
+      const items = [...otherItems, ...namespaceResults.flatMap(itemsOf)]
+      return { state: 'known', items, staleSince, partial: listError }
     },
   }
 }

@@ -95,10 +95,10 @@ export interface PlanRequest {
   /** Overrides how steps are sent. Must honor its abort signal. */
   readonly execute?: Executor
   /**
-   * Rebuilds the requests with the given `origin` values from live state, for a retry. Omitted if the
+   * Rebuilds the requests with the given `sourceId` values from live state, for a retry. Omitted if the
    * requests do not depend on live state.
    */
-  readonly replan?: (origins: ReadonlySet<string>, signal: AbortSignal) => Promise<PlanRequest>
+  readonly replan?: (sourceIds: ReadonlySet<string>, signal: AbortSignal) => Promise<PlanRequest>
 }
 
 /** The interface that an executor uses to drive a run. */
@@ -111,7 +111,7 @@ export interface RunHandle {
   send(index: number): Promise<{ readonly response: unknown; readonly warnings: readonly string[] }>
   setState(
     index: number,
-    state: { readonly getPhase: StepPhase; readonly note?: string; readonly error?: AppErrorBody },
+    state: { readonly phase: StepPhase; readonly note?: string; readonly error?: AppErrorBody },
   ): void
   getPhase(index: number): StepPhase
 }
@@ -171,7 +171,6 @@ export interface WritesDependencies {
   readonly folder: string
   readonly contextName: (context: ContextId) => string
   readonly contextLabel: (context: ContextId) => string
-  /** Returns the context's default namespace. */
   readonly defaultNamespaceOf: (context: ContextId) => string
   readonly isSecret: (ref: ObjectRef) => boolean
   /**

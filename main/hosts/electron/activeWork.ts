@@ -33,23 +33,17 @@ export function describeActiveWork(
     escapeHidden(`${excerpt(text, 120)} (${excerpt(getContextName(context), 60)})`)
   const lines = [
     ...runs.map(({ title, context }) => formatLine(`Change: ${title}`, context)),
-    ...transfers.map(({ direction, source, namespace, pod, context }) =>
-      formatLine(
-        direction === 'fromContainer'
-          ? `Download from ${namespace}/${pod}: ${source}`
-          : `Upload to ${namespace}/${pod}: ${source}`,
-        context,
-      ),
-    ),
+    ...transfers.map(({ direction, source, namespace, pod, context }) => {
+      const action = direction === 'fromContainer' ? 'Download from' : 'Upload to'
+      return formatLine(`${action} ${namespace}/${pod}: ${source}`, context)
+    }),
     ...terminals.map(({ kind, node, namespace, pod, context }) =>
       formatLine(kind === 'node' ? `Terminal on Node ${node}` : `Terminal in ${namespace}/${pod}`, context),
     ),
-    ...forwards.map(({ ports, kind, ref, context }) =>
-      formatLine(
-        `Port forward ${ports.map(({ local }) => local).join(', ')} to ${kind} ${ref.namespace}/${ref.name}`,
-        context,
-      ),
-    ),
+    ...forwards.map(({ ports, kind, ref, context }) => {
+      const localPorts = ports.map(({ local }) => local).join(', ')
+      return formatLine(`Port forward ${localPorts} to ${kind} ${ref.namespace}/${ref.name}`, context)
+    }),
   ]
   if (lines.length <= maxLines) return lines
   return [...lines.slice(0, maxLines - 1), `${lines.length - maxLines + 1} more`]

@@ -45,10 +45,8 @@ export function parseLaunchTargets(value: unknown): LaunchTargets | null {
   if (typeof value !== 'object' || value === null || !('links' in value) || !('paths' in value)) return null
   const { links, paths } = value
   if (!isStringArray(links) || !isStringArray(paths)) return null
-  return {
-    links: links.slice(0, maxTargets),
-    paths: paths.filter(path => isAbsolute(path)).slice(0, maxTargets),
-  }
+  const absolutePaths = paths.filter(path => isAbsolute(path))
+  return { links: links.slice(0, maxTargets), paths: absolutePaths.slice(0, maxTargets) }
 }
 
 function isStringArray(value: unknown): value is readonly string[] {

@@ -71,7 +71,6 @@ const newWindow: MenuEntry = { type: 'newWindow', label: 'New Window', accelerat
 const closeWindow: MenuEntry = { type: 'role', role: 'close', accelerator: 'CmdOrCtrl+Shift+W' }
 const settings = command('settings', 'Settings…', { accelerator: 'CmdOrCtrl+,' })
 
-/** Builds the application menu for the given platform. */
 export function buildApplicationMenu(
   environment: MenuEnvironment,
   extraHelp: readonly MenuEntry[] = [],

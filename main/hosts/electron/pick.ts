@@ -25,12 +25,8 @@ export async function pickPaths(
     mode === 'filesOrFolders' && process.platform !== 'darwin' ? await promptForMode(window, title) : mode
   if (resolvedMode === null) return null
   const defaultPath = lastFolders.get(title) ?? initialFolder()
-  const options: OpenDialogOptions = {
-    title,
-    message: title,
-    defaultPath,
-    properties: propertiesByMode[resolvedMode],
-  }
+  const properties = propertiesByMode[resolvedMode]
+  const options: OpenDialogOptions = { title, message: title, defaultPath, properties }
   const { canceled, filePaths } = await dialog.showOpenDialog(window, options)
   if (canceled || filePaths[0] === undefined) return null
   lastFolders.set(title, dirname(filePaths[0]))

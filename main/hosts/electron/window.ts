@@ -25,10 +25,8 @@ const showTimeoutMs = 2000
 /** Opens a window, which stays hidden until it has content. */
 export function openWindow({ preload, savedState, cascadeFrom, saveState }: WindowOptions): OpenedWindow {
   const workAreas = [screen.getPrimaryDisplay(), ...screen.getAllDisplays()].map(({ workArea }) => workArea)
-  const { isMaximised, ...geometry } = getWindowGeometry(
-    savedState ?? (cascadeFrom && cascade(cascadeFrom, workAreas)),
-    workAreas,
-  )
+  const state = savedState ?? (cascadeFrom && cascade(cascadeFrom, workAreas))
+  const { isMaximised, ...geometry } = getWindowGeometry(state, workAreas)
   const window = new BrowserWindow({
     ...geometry,
     show: false,

@@ -25,10 +25,8 @@ export function createBrowserHostHandlers(reconnect: Pick<Throttled, 'trigger'>)
     'host.setMenuState': async () => null,
     'host.online': async () => reconnect.trigger(),
     'host.pickPaths': async () => {
-      throw appError(
-        'invalid',
-        'The file picker is unavailable in a browser. Type or paste the path instead.',
-      )
+      const message = 'The file picker is unavailable in a browser. Type or paste the path instead.'
+      throw appError('invalid', message)
     },
   }
 }

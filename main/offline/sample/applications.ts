@@ -60,16 +60,11 @@ function addRelease(
   replicaCounts: readonly number[],
 ): void {
   const { namespace, name, imageTags, image } = workload
-  const objects = markManaged(
-    builder,
-    namespace,
-    [`Deployment/${name}`, `Service/${name}`, ...extraObjects],
-    'helm',
-    () => ({
-      labels: { 'app.kubernetes.io/managed-by': 'Helm', 'app.kubernetes.io/instance': name },
-      annotations: { 'meta.helm.sh/release-name': name, 'meta.helm.sh/release-namespace': namespace },
-    }),
-  )
+  const names = [`Deployment/${name}`, `Service/${name}`, ...extraObjects]
+  const objects = markManaged(builder, namespace, names, 'helm', () => ({
+    labels: { 'app.kubernetes.io/managed-by': 'Helm', 'app.kubernetes.io/instance': name },
+    annotations: { 'meta.helm.sh/release-name': name, 'meta.helm.sh/release-namespace': namespace },
+  }))
   for (const [index, tag] of imageTags.entries()) {
     const version = index + 1
     const deployedAt = getRolloutTime(builder, workload, index)
@@ -121,10 +116,8 @@ function render(object: KubeObject, { workload, tag, replicas, password }: Chart
   if (kind === 'Secret') return { ...base, data: { ...fieldsOf(data), STORE_PASSWORD: base64(password) } }
   if (kind === 'Service') return { ...base, spec: { selector, ports: fieldsOf(spec).ports } }
   if (kind !== 'Deployment') return { ...base, spec }
-  return {
-    ...base,
-    spec: { replicas, selector: { matchLabels: selector }, template: makePodTemplate(workload, tag) },
-  }
+  const template = makePodTemplate(workload, tag)
+  return { ...base, spec: { replicas, selector: { matchLabels: selector }, template } }
 }
 
 function addArgoApplication(builder: SampleBuilder): void {

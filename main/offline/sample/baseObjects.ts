@@ -1,7 +1,8 @@
+import type { KubeObject } from '#shared/kube/index.ts'
 import { getNodeIp, nodeNames, type SampleBuilder } from './builder.ts'
 import { withDefaultManagers } from './managedFields.ts'
 import { addService } from './networking.ts'
-import { dayMs, hourMs, makeObject, minuteMs, toTimestamp } from './objects.ts'
+import { dayMs, hourMs, makeObject, minuteMs, toMicroTime, toTimestamp } from './objects.ts'
 import { addDaemonSet } from './stateful.ts'
 import { addDeployment, selectorOf } from './workloads.ts'
 
@@ -109,9 +110,7 @@ function addNode(builder: SampleBuilder, name: string): void {
     'kubernetes.io/os': 'linux',
     'topology.kubernetes.io/region': 'lisbon',
     'topology.kubernetes.io/zone': zone,
-    ...(name === 'mill-a1'
-      ? { 'node-role.kubernetes.io/control-plane': '' }
-      : { 'node-role.kubernetes.io/worker': '' }),
+    [`node-role.kubernetes.io/${name === 'mill-a1' ? 'control-plane' : 'worker'}`]: '',
   }
   const podCIDR = `10.42.${nodeNames.indexOf(name as (typeof nodeNames)[number]) + 1}.0/24`
   const taints =
@@ -128,38 +127,23 @@ function addNode(builder: SampleBuilder, name: string): void {
 }
 
 /** Creates a node's heartbeat Lease, renewed at `now`. */
-function makeNodeLease(
-  now: number,
-  name: string,
-  createdAt: number,
-  uid: string,
-): ReturnType<typeof makeObject> {
+function makeNodeLease(now: number, name: string, createdAt: number, uid: string): KubeObject {
   const lease = makeObject('Lease', 'kube-node-lease', name, createdAt, {
-    spec: {
-      holderIdentity: name,
-      leaseDurationSeconds: 40,
-      renewTime: new Date(now).toISOString().replace('Z', '000Z'),
-    },
+    spec: { holderIdentity: name, leaseDurationSeconds: 40, renewTime: toMicroTime(now) },
   })
-  const leaseWithOwner = {
-    ...lease,
-    metadata: { ...lease.metadata, ownerReferences: [{ apiVersion: 'v1', kind: 'Node', name, uid }] },
-  }
-  return withDefaultManagers(leaseWithOwner, { manager: 'kubelet', time: now })
+  const metadata = { ...lease.metadata, ownerReferences: [{ apiVersion: 'v1', kind: 'Node', name, uid }] }
+  return withDefaultManagers({ ...lease, metadata }, { manager: 'kubelet', time: now })
 }
 
 function addStorageClasses(builder: SampleBuilder): void {
   const createdAt = builder.ago(410 * dayMs)
-  for (const [name, reclaimPolicy] of [
-    ['block-ssd', 'Delete'],
-    ['block-archive', 'Retain'],
-  ] as const) {
+  for (const name of ['block-ssd', 'block-archive']) {
     const isDefault = name === 'block-ssd'
     const object = makeObject('StorageClass', '', name, createdAt, {
       ...(isDefault ? { annotations: { 'storageclass.kubernetes.io/is-default-class': 'true' } } : {}),
       provisioner: 'block.csi.lanternfish.example',
       parameters: { tier: isDefault ? 'ssd' : 'hdd' },
-      reclaimPolicy,
+      reclaimPolicy: isDefault ? 'Delete' : 'Retain',
       allowVolumeExpansion: isDefault,
       volumeBindingMode: 'WaitForFirstConsumer',
     })

@@ -38,13 +38,8 @@ export function addBlockedRollout(
   const newTagIndex = workload.imageTags.length
   const newReplicaSet = makeReplicaSet(builder, deployment, updatedWorkload, newTagIndex, true)
   const message = getError(podName(newReplicaSet, 0))
-  builder.add(
-    withStalledRollout(deployment, updatedWorkload, {
-      startedAt,
-      message,
-      replicaSetName: newReplicaSet.metadata.name,
-    }),
-  )
+  const replicaSetName = newReplicaSet.metadata.name
+  builder.add(withStalledRollout(deployment, updatedWorkload, { startedAt, message, replicaSetName }))
   for (const [tagIndex] of workload.imageTags.entries()) {
     const isCurrent = tagIndex === newTagIndex - 1
     const replicaSet = makeReplicaSet(builder, deployment, workload, tagIndex, isCurrent)
@@ -62,7 +57,17 @@ export function addBlockedRollout(
       conditions: [replicaFailureCondition(startedAt, message)],
     },
   }
-  builder.add(blockedReplicaSet, makeFailedCreateEvent(blockedReplicaSet, message, startedAt, builder.now))
+  const event = makeEvent({
+    involvedObject: blockedReplicaSet,
+    type: 'Warning',
+    reason: 'FailedCreate',
+    message: `Error creating: ${message}`,
+    component: 'replicaset-controller',
+    firstSeen: startedAt,
+    lastSeen: builder.ago(2 * minuteMs),
+    count: 14,
+  })
+  builder.add(blockedReplicaSet, event)
 }
 
 const replicaFailureCondition = (time: number, message: string): object => ({
@@ -117,22 +122,4 @@ function withStalledRollout(
       ],
     },
   }
-}
-
-function makeFailedCreateEvent(
-  replicaSet: KubeObject,
-  message: string,
-  startedAt: number,
-  now: number,
-): KubeObject {
-  return makeEvent({
-    involvedObject: replicaSet,
-    type: 'Warning',
-    reason: 'FailedCreate',
-    message: `Error creating: ${message}`,
-    component: 'replicaset-controller',
-    firstSeen: startedAt,
-    lastSeen: now - 2 * minuteMs,
-    count: 14,
-  })
 }

@@ -4,12 +4,10 @@ import { at, isPodReady, type KubeObject, listAt } from '#shared/kube/index.ts'
 import { nodeNames } from './builder.ts'
 import { makeBackOffEvent, makeStartedEvent } from './incidents.ts'
 import { getStoredResource, kinds } from './kinds.ts'
-import { minuteMs, toTimestamp } from './objects.ts'
+import { minuteMs, toMicroTime, toTimestamp } from './objects.ts'
 import { fraudWorkload } from './payments.ts'
 import { makeContainerStatus } from './pods.ts'
 import { makeContainer } from './workloads.ts'
-
-const toMicroTime = (now: number): string => new Date(now).toISOString().replace('Z', '000Z')
 
 /** Shallow-merges fields into an object's `spec` or `status`. */
 export function mergeFields(object: KubeObject, part: 'spec' | 'status', fields: object): KubeObject {
@@ -42,16 +40,10 @@ export function recordCrash(store: SnapshotStore, now: number): void {
     if (previousRestarts === 0) continue
     const restarts = previousRestarts + 1
     const container = makeContainer(fraudWorkload)
-    const status = makeContainerStatus(
-      pod,
-      container,
-      { type: 'crashLooping', restarts, lastRestartAgeMs: 0 },
-      now,
-    )
-    const crashedPod = store.put(
-      kinds.Pod,
-      touchManagedFields(mergeFields(pod, 'status', { containerStatuses: [status] }), 'kubelet', now),
-    )
+    const state = { type: 'crashLooping', restarts, lastRestartAgeMs: 0 } as const
+    const status = makeContainerStatus(pod, container, state, now)
+    const updated = mergeFields(pod, 'status', { containerStatuses: [status] })
+    const crashedPod = store.put(kinds.Pod, touchManagedFields(updated, 'kubelet', now))
     upsertEvent(store, event => makeBackOffEvent(crashedPod, event.firstSeen, now, event.count + 2), now)
     upsertEvent(store, event => makeStartedEvent(crashedPod, event.firstSeen, now, event.count + 1), now)
   }
@@ -69,15 +61,11 @@ function upsertEvent(
   now: number,
 ): void {
   const template = createEvent({ firstSeen: now, count: 0 })
-  const existing = store
-    .collection(kinds.Event)
-    .list(template.metadata.namespace)
-    .find(
-      event =>
-        event.reason === template.reason &&
-        (event.involvedObject as { readonly uid?: string }).uid ===
-          (template.involvedObject as { readonly uid?: string }).uid,
-    )
+  const getUid = (event: KubeObject) => (event.involvedObject as { readonly uid?: string }).uid
+  const events = store.collection(kinds.Event).list(template.metadata.namespace)
+  const existing = events.find(
+    event => event.reason === template.reason && getUid(event) === getUid(template),
+  )
   if (existing === undefined) {
     store.put(getStoredResource(template), createEvent({ firstSeen: now - minuteMs, count: 1 }))
     return

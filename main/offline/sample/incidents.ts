@@ -85,12 +85,6 @@ export function makeStartedEvent(
   count: number,
 ): KubeObject {
   const kubeletFields = getKubeletEventFields(pod, 'fraud-check')
-  return makeEvent({
-    ...kubeletFields,
-    reason: 'Started',
-    message: 'Container started',
-    firstSeen,
-    lastSeen,
-    count,
-  })
+  const message = 'Container started'
+  return makeEvent({ ...kubeletFields, reason: 'Started', message, firstSeen, lastSeen, count })
 }

@@ -90,33 +90,18 @@ const klog: LogProfile = {
   recurring: ctx => {
     const object = `${pick(ctx, ['shop', 'payments', 'platform'])}/${pick(ctx, ['web', 'cart', 'gateway', 'ledger'])}`
     switch (randomInt(ctx, 0, 9)) {
-      case 0:
-        return [
-          klogLine(
-            ctx,
-            'W',
-            'reflector.go:569',
-            `k8s.io/client-go/informers/factory.go:160: watch of *v1.EndpointSlice ended with: too old resource version: ${randomInt(ctx, 480_000, 490_000)} (481516)`,
-          ),
-        ]
-      case 1:
-        return [
-          klogLine(
-            ctx,
-            'E',
-            'controller.go:142',
-            `"Reconciler error" err="Operation cannot be fulfilled on deployments.apps: the object has been modified; please apply your changes to the latest version" object="${object}" reconcileID="${randomHex(ctx, 8)}"`,
-          ),
-        ]
-      default:
-        return [
-          klogLine(
-            ctx,
-            'I',
-            'controller.go:98',
-            `"Reconciled" object="${object}" duration="${randomInt(ctx, 2, 80)}ms"`,
-          ),
-        ]
+      case 0: {
+        const text = `k8s.io/client-go/informers/factory.go:160: watch of *v1.EndpointSlice ended with: too old resource version: ${randomInt(ctx, 480_000, 490_000)} (481516)`
+        return [klogLine(ctx, 'W', 'reflector.go:569', text)]
+      }
+      case 1: {
+        const text = `"Reconciler error" err="Operation cannot be fulfilled on deployments.apps: the object has been modified; please apply your changes to the latest version" object="${object}" reconcileID="${randomHex(ctx, 8)}"`
+        return [klogLine(ctx, 'E', 'controller.go:142', text)]
+      }
+      default: {
+        const text = `"Reconciled" object="${object}" duration="${randomInt(ctx, 2, 80)}ms"`
+        return [klogLine(ctx, 'I', 'controller.go:98', text)]
+      }
     }
   },
 }
@@ -157,28 +142,18 @@ const zap: LogProfile = {
   recurring: ctx => {
     const product = pick(ctx, products)
     switch (randomInt(ctx, 0, 9)) {
-      case 0:
-        return [
-          zapLine(ctx, 'error', 'catalog/store.go:203', 'query failed', {
-            error: 'context deadline exceeded',
-            product,
-            trace_id: randomHex(ctx, 16),
-          }),
-        ]
-      case 1:
-        return [
-          zapLine(ctx, 'warn', 'catalog/store.go:188', 'slow query', {
-            product,
-            elapsed_ms: randomInt(ctx, 500, 2400),
-          }),
-        ]
-      default:
-        return [
-          zapLine(ctx, 'info', 'catalog/http.go:77', 'served', {
-            product,
-            elapsed_ms: randomInt(ctx, 1, 60),
-          }),
-        ]
+      case 0: {
+        const fields = { error: 'context deadline exceeded', product, trace_id: randomHex(ctx, 16) }
+        return [zapLine(ctx, 'error', 'catalog/store.go:203', 'query failed', fields)]
+      }
+      case 1: {
+        const fields = { product, elapsed_ms: randomInt(ctx, 500, 2400) }
+        return [zapLine(ctx, 'warn', 'catalog/store.go:188', 'slow query', fields)]
+      }
+      default: {
+        const fields = { product, elapsed_ms: randomInt(ctx, 1, 60) }
+        return [zapLine(ctx, 'info', 'catalog/http.go:77', 'served', fields)]
+      }
     }
   },
 }
@@ -211,23 +186,12 @@ const java: LogProfile = {
   recurring: ctx => {
     if (ctx.random() < 0.06)
       return [javaLine(ctx, 'ERROR', 'search.QueryPhase', 'Query failed'), ...javaTrace]
-    if (ctx.random() < 0.15)
-      return [
-        javaLine(
-          ctx,
-          'WARN',
-          'search.MergePolicy',
-          `Merging ${randomInt(ctx, 3, 12)} segments took ${randomInt(ctx, 900, 4000)} ms`,
-        ),
-      ]
-    return [
-      javaLine(
-        ctx,
-        'INFO',
-        'search.QueryLog',
-        `q="${pick(ctx, products)}" hits=${randomInt(ctx, 0, 300)} took=${randomInt(ctx, 4, 190)}ms`,
-      ),
-    ]
+    if (ctx.random() < 0.15) {
+      const text = `Merging ${randomInt(ctx, 3, 12)} segments took ${randomInt(ctx, 900, 4000)} ms`
+      return [javaLine(ctx, 'WARN', 'search.MergePolicy', text)]
+    }
+    const text = `q="${pick(ctx, products)}" hits=${randomInt(ctx, 0, 300)} took=${randomInt(ctx, 4, 190)}ms`
+    return [javaLine(ctx, 'INFO', 'search.QueryLog', text)]
   },
 }
 

@@ -112,16 +112,9 @@ export function withDefaultManagers(object: KubeObject, options: ManagerOptions 
   const { labels, annotations, ownerReferences, finalizers } = metadata
   const managedMetadata = omitUndefined({ labels, annotations, ownerReferences, finalizers })
   const operation = manager === 'argocd-controller' ? ('Apply' as const) : ('Update' as const)
+  const fields = Object.keys(managedMetadata).length === 0 ? rest : { metadata: managedMetadata, ...rest }
   return withManagerEntries(object, [
-    {
-      manager,
-      operation,
-      time,
-      fields: {
-        ...(Object.keys(managedMetadata).length === 0 ? {} : { metadata: managedMetadata }),
-        ...rest,
-      },
-    },
+    { manager, operation, time, fields },
     ...(status === undefined || controller === undefined
       ? []
       : [{ manager: controller, subresource: 'status', time: statusTime, fields: { status } }]),

@@ -43,24 +43,16 @@ export function updateMetrics(store: SnapshotStore, now: number): void {
     runningPodKeys.add(`${namespace}/${name}`)
     store.put(podMetrics, {
       ...makeCommonFields('PodMetrics', namespace, name, labels, now),
-      containers: containers.map(({ name: containerName, usage }) => ({
-        name: containerName,
-        usage: formatUsage(usage),
-      })),
+      containers: containers.map(({ name, usage }) => ({ name, usage: formatUsage(usage) })),
     })
     const node = toText(at(pod, 'spec', 'nodeName'))
-    byNode.set(
-      node,
-      containers.reduce((sum, { usage }) => addUsage(sum, usage), byNode.get(node) ?? systemUsage),
-    )
+    const total = containers.reduce((sum, { usage }) => addUsage(sum, usage), byNode.get(node) ?? systemUsage)
+    byNode.set(node, total)
   }
   for (const node of store.collection(kinds.Node).list()) {
     const { name, labels } = node.metadata
-    const usage = byNode.get(name) ?? systemUsage
-    store.put(nodeMetrics, {
-      ...makeCommonFields('NodeMetrics', '', name, labels, now),
-      usage: formatUsage(usage),
-    })
+    const usage = formatUsage(byNode.get(name) ?? systemUsage)
+    store.put(nodeMetrics, { ...makeCommonFields('NodeMetrics', '', name, labels, now), usage })
   }
   for (const { metadata } of store.collection(podMetrics).list())
     if (!runningPodKeys.has(`${metadata.namespace}/${metadata.name}`))

@@ -1,6 +1,5 @@
 import type { Fields } from '#shared/kube/index.ts'
 import { registry, type SampleBuilder } from './builder.ts'
-import { withDefaultManagers } from './managedFields.ts'
 import { dayMs, makeObject, selectorWith } from './objects.ts'
 import { matchConstraints, matchResources, podRule } from './validatingPolicies.ts'
 
@@ -20,10 +19,8 @@ function addPolicy(
     generation: 1,
     spec: { policyName: name, ...binding },
   })
-  builder.add(
-    withDefaultManagers(policy, { manager: 'kubectl-client-side-apply' }),
-    withDefaultManagers(policyBinding, { manager: 'kubectl-client-side-apply' }),
-  )
+  for (const object of [policy, policyBinding])
+    builder.apply(object, { manager: 'kubectl-client-side-apply' })
 }
 
 const podCreateConstraints = matchConstraints({ ...podRule, operations: ['CREATE'] })

@@ -24,18 +24,12 @@ export function addService(
   const selector = options.selector ?? selectorOf({ name })
   const createdAt = builder.ago(ageMs)
   const clusterIp = isHeadless ? 'None' : getClusterIp(namespace, name)
-  const partOf = builder.findPods(namespace, selector)[0]?.metadata.labels?.['app.kubernetes.io/part-of']
+  const pods = builder.findPods(namespace, selector)
+  const partOf = pods[0]?.metadata.labels?.['app.kubernetes.io/part-of']
   const labels = { ...selector, ...(partOf && { 'app.kubernetes.io/part-of': partOf }) }
+  const servicePort = { name: portName, protocol: 'TCP', port, targetPort }
   const spec = {
-    ports: [
-      {
-        name: portName,
-        protocol: 'TCP',
-        port,
-        targetPort,
-        ...(externalIp === undefined ? {} : { nodePort: 31_443 }),
-      },
-    ],
+    ports: [externalIp === undefined ? servicePort : { ...servicePort, nodePort: 31_443 }],
     selector,
     clusterIP: clusterIp,
     clusterIPs: [clusterIp],
@@ -51,10 +45,7 @@ export function addService(
   const service = withDefaultManagers(
     makeObject('Service', namespace, name, createdAt, { labels, spec, status }),
   )
-  builder.add(
-    service,
-    makeEndpointSlice(service, builder.findPods(namespace, selector), createdAt, targetPort, portName),
-  )
+  builder.add(service, makeEndpointSlice(service, pods, createdAt, targetPort, portName))
 }
 
 /** Builds a Service's EndpointSlice as kube-controller-manager would. */

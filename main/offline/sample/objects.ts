@@ -11,6 +11,8 @@ export function toTimestamp(epochMs: number): string {
   return new Date(epochMs).toISOString().replace(/\.\d+Z$/, 'Z')
 }
 
+export const toMicroTime = (epochMs: number): string => new Date(epochMs).toISOString().replace('Z', '000Z')
+
 /** Returns a deterministic UID. */
 export function stableUid(...parts: readonly string[]): string {
   const hex = createHash('sha256').update(parts.join('|')).digest('hex')

@@ -42,22 +42,18 @@ export function makePodSpec(
   container: ContainerOptions,
   overrides: Readonly<Record<string, unknown>> = {},
 ): Record<string, unknown> {
-  const { cpu = '100m', memory = '128Mi', hasLimits = true } = container
+  const { args, port, secret, env, cpu = '100m', memory = '128Mi', hasLimits = true } = container
   return {
     containers: [
       {
         name: container.name,
         image: container.image,
-        ...(container.args === undefined ? {} : { args: container.args }),
-        ...(container.port === undefined
-          ? {}
-          : { ports: [{ name: 'http', containerPort: container.port, protocol: 'TCP' }] }),
-        ...(container.secret === undefined ? {} : { envFrom: [{ secretRef: { name: container.secret } }] }),
-        ...(container.env === undefined
-          ? {}
-          : { env: Object.entries(container.env).map(([name, value]) => ({ name, value })) }),
+        ...(args === undefined ? {} : { args: args }),
+        ...(port === undefined ? {} : { ports: [{ name: 'http', containerPort: port, protocol: 'TCP' }] }),
+        ...(secret === undefined ? {} : { envFrom: [{ secretRef: { name: secret } }] }),
+        ...(env === undefined ? {} : { env: Object.entries(env).map(([name, value]) => ({ name, value })) }),
         resources: { requests: { cpu, memory }, ...(hasLimits ? { limits: { memory } } : {}) },
-        ...(container.port === undefined
+        ...(port === undefined
           ? {}
           : {
               readinessProbe: {
@@ -200,6 +196,7 @@ function makePodStatus(
     state.type === 'running' && state.restarts !== undefined
       ? now - (state.lastRestartAgeMs ?? 0)
       : createdAt + 8000
+  const unreadyReason = state.type === 'completed' ? 'PodCompleted' : undefined
   const phases = {
     running: 'Running',
     crashLooping: 'Running',
@@ -209,12 +206,7 @@ function makePodStatus(
   }
   return {
     phase: phases[state.type],
-    conditions: makePodConditions(
-      createdAt,
-      isReady,
-      readySince,
-      state.type === 'completed' ? 'PodCompleted' : undefined,
-    ),
+    conditions: makePodConditions(createdAt, isReady, readySince, unreadyReason),
     hostIP: getNodeIp(node),
     hostIPs: [{ ip: getNodeIp(node) }],
     podIP: podIp,

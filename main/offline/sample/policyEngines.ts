@@ -78,22 +78,13 @@ function addEngineWebhooks(builder: SampleBuilder, createdAt: number): void {
   ): object => {
     const backend = name.includes('kyverno') ? 'kyverno' : 'gatekeeper'
     const clientConfig = makeClientConfig(namespace, backend, path, caBundle(builder, 'guard'))
-    return {
-      ...makeWebhook(name, clientConfig, rules, {
-        namespaceSelector: labsSelector,
-        timeoutSeconds: 3,
-        ...overrides,
-      }),
-      name,
-    }
+    const options = { namespaceSelector: labsSelector, timeoutSeconds: 3, ...overrides }
+    return { ...makeWebhook(name, clientConfig, rules, options), name }
   }
-  const addConfiguration = (
-    kind: SampleKindName,
-    name: string,
-    manager: string,
-    webhooks: readonly object[],
-  ): void => builder.apply(makeObject(kind, '', name, createdAt, { generation: 1, webhooks }), { manager })
-  addConfiguration('ValidatingWebhookConfiguration', 'kyverno-resource-validating-webhook-cfg', 'kyverno', [
+  const kind = 'ValidatingWebhookConfiguration'
+  const addConfiguration = (name: string, manager: string, webhooks: readonly object[]): void =>
+    builder.apply(makeObject(kind, '', name, createdAt, { generation: 1, webhooks }), { manager })
+  addConfiguration('kyverno-resource-validating-webhook-cfg', 'kyverno', [
     makeEngineWebhook('validate.kyverno.svc-fail', '/validate/fail', [
       rule([''], ['configmaps'], writeOperations),
     ]),
@@ -102,14 +93,9 @@ function addEngineWebhooks(builder: SampleBuilder, createdAt: number): void {
       deploymentRule,
     ]),
   ])
-  addConfiguration(
-    'ValidatingWebhookConfiguration',
-    'gatekeeper-validating-webhook-configuration',
-    'argocd-controller',
-    [
-      makeEngineWebhook('validation.gatekeeper.sh', '/v1/admit', [deploymentRule], {
-        failurePolicy: 'Ignore',
-      }),
-    ],
-  )
+  addConfiguration('gatekeeper-validating-webhook-configuration', 'argocd-controller', [
+    makeEngineWebhook('validation.gatekeeper.sh', '/v1/admit', [deploymentRule], {
+      failurePolicy: 'Ignore',
+    }),
+  ])
 }

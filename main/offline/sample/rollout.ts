@@ -73,12 +73,8 @@ export class RollingUpdate {
       metadata: { ...newReplicaSet.metadata, creationTimestamp: toTimestamp(now) },
     })
     this.#pruneReplicaSets(hash)
-    this.#recordEvent(
-      updated,
-      'ScalingReplicaSet',
-      `Scaled up replica set ${replicaSet.metadata.name} from 0 to 1`,
-      now,
-    )
+    const message = `Scaled up replica set ${replicaSet.metadata.name} from 0 to 1`
+    this.#recordEvent(updated, 'ScalingReplicaSet', message, now)
   }
 
   #replacePod(index: number, now: number): void {
@@ -88,17 +84,11 @@ export class RollingUpdate {
     if (replicaSet === null) return
     const pod = makeReplicaPod(this.#builder, replicaSet, this.#workload, index, now)
     this.#store.put(kinds.Pod, pod)
-    const [oldPod] = this.#list('Pod').filter(
-      ({ metadata }) => metadata.labels?.['pod-template-hash'] !== hash,
-    )
+    const oldPod = this.#list('Pod').find(({ metadata }) => metadata.labels?.['pod-template-hash'] !== hash)
     if (oldPod !== undefined) this.#store.remove(kinds.Pod, namespace, oldPod.metadata.name)
     this.#updateEndpoints()
-    this.#recordEvent(
-      pod,
-      'Scheduled',
-      `Successfully assigned ${namespace}/${pod.metadata.name} to a node`,
-      now,
-    )
+    const message = `Successfully assigned ${namespace}/${pod.metadata.name} to a node`
+    this.#recordEvent(pod, 'Scheduled', message, now)
   }
 
   #finish(now: number): void {

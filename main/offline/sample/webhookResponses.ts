@@ -48,15 +48,10 @@ const annotateTemplate: WebhookHandler = ({ object }) => {
   const annotation = 'sidecar.lanternfish.example/proxy'
   const annotations = fieldsOf(at(object, 'spec', 'template', 'metadata', 'annotations'))
   if (at(annotations, annotation) !== undefined) return allowed
+  const value = { ...annotations, [annotation]: '1.31.2' }
   return {
     ...allowed,
-    patch: [
-      {
-        op: 'add',
-        path: '/spec/template/metadata/annotations',
-        value: { ...annotations, [annotation]: '1.31.2' },
-      },
-    ],
+    patch: [{ op: 'add', path: '/spec/template/metadata/annotations', value }],
     warnings: simulatedWarning('the sidecar injector annotates the template'),
     auditAnnotations: { simulated: 'true' },
   }
@@ -102,10 +97,8 @@ const requireDataClass: WebhookHandler = ({ object }) => {
   if (at(object, 'metadata', 'labels', 'data-class')) return allowed
   const resource = `ConfigMap/labs/${toText(at(object, 'metadata', 'name'))}`
   const rules = `require-data-class:\n  check-label: '${engineMessages.dataClass}'\n`
-  return policyEngineDenial(
-    400,
-    `\n\nresource ${resource} was blocked due to the following policies \n\n${rules}`,
-  )
+  const message = `\n\nresource ${resource} was blocked due to the following policies \n\n${rules}`
+  return policyEngineDenial(400, message)
 }
 
 const checkConstraints: WebhookHandler = ({ object }) => {

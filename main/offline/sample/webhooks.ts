@@ -77,20 +77,10 @@ export function addWebhooks(builder: SampleBuilder): void {
   const caInjectionFields = {
     annotations: { 'cert-manager.io/inject-ca-from-secret': 'cert-manager/cert-manager-webhook-tls' },
   }
-  addConfiguration(
-    'Validating',
-    'cert-manager-webhook',
-    357,
-    makeCertManagerWebhooks(builder, 'validate'),
-    caInjectionFields,
-  )
-  addConfiguration(
-    'Mutating',
-    'cert-manager-webhook',
-    357,
-    makeCertManagerWebhooks(builder, 'mutate').map(webhook => ({ ...webhook, reinvocationPolicy: 'Never' })),
-    caInjectionFields,
-  )
+  const validating = makeCertManagerWebhook(builder, 'validate')
+  addConfiguration('Validating', 'cert-manager-webhook', 357, [validating], caInjectionFields)
+  const mutating = { ...makeCertManagerWebhook(builder, 'mutate'), reinvocationPolicy: 'Never' }
+  addConfiguration('Mutating', 'cert-manager-webhook', 357, [mutating], caInjectionFields)
   addConfiguration('Mutating', 'sidecar-injector', 200, makeSidecarWebhooks(builder))
 }
 
@@ -167,77 +157,41 @@ function makePolicyGuardWebhooks(builder: SampleBuilder): readonly Webhook[] {
 
 /** A deadlock: the webhook matches its own backend's Pods, and none of them is ready. */
 function makeSignatureWebhooks(builder: SampleBuilder): readonly Webhook[] {
-  return [
-    makeWebhook(
-      'signatures.images',
-      makeClientConfig('platform', 'image-verifier', '/verify', caBundle(builder, 'guard')),
-      [rule([''], ['pods'], ['CREATE'])],
-      { timeoutSeconds: 15 },
-    ),
-  ]
+  const clientConfig = makeClientConfig('platform', 'image-verifier', '/verify', caBundle(builder, 'guard'))
+  const rules = [rule([''], ['pods'], ['CREATE'])]
+  return [makeWebhook('signatures.images', clientConfig, rules, { timeoutSeconds: 15 })]
 }
 
 function makeLedgerWebhooks(builder: SampleBuilder): readonly Webhook[] {
-  return [
-    makeWebhook(
-      'volumes.ledger',
-      makeClientConfig('payments', 'ledger-guard', '/volumes', caBundle(builder, 'guard')),
-      [rule([''], ['persistentvolumeclaims'], ['DELETE'])],
-      {
-        namespaceSelector: { matchLabels: { team: 'payments' } },
-        failurePolicy: 'Ignore',
-      },
-    ),
-  ]
+  const clientConfig = makeClientConfig('payments', 'ledger-guard', '/volumes', caBundle(builder, 'guard'))
+  const rules = [rule([''], ['persistentvolumeclaims'], ['DELETE'])]
+  const overrides = { namespaceSelector: { matchLabels: { team: 'payments' } }, failurePolicy: 'Ignore' }
+  return [makeWebhook('volumes.ledger', clientConfig, rules, overrides)]
 }
 
 function makeQuotaWebhooks(builder: SampleBuilder): readonly Webhook[] {
-  return [
-    makeWebhook(
-      'namespaces.quota',
-      makeClientConfig('platform', 'tenant-quota', '/namespaces', caBundle(builder, 'quota')),
-      [rule([''], ['namespaces'], ['CREATE', 'UPDATE'], { scope: 'Cluster' })],
-      { sideEffects: 'NoneOnDryRun' },
-    ),
-  ]
+  const clientConfig = makeClientConfig('platform', 'tenant-quota', '/namespaces', caBundle(builder, 'quota'))
+  const rules = [rule([''], ['namespaces'], ['CREATE', 'UPDATE'], { scope: 'Cluster' })]
+  return [makeWebhook('namespaces.quota', clientConfig, rules, { sideEffects: 'NoneOnDryRun' })]
 }
 
 /** An external webhook that matches every request, with a 30-second timeout. */
 function makeAuditWebhooks(): readonly Webhook[] {
-  return [
-    makeWebhook(
-      'changes.audit',
-      { url: 'https://audit.compliance.lanternfish.example:8443/admit' },
-      [rule(['*'], ['*'], ['*'], { apiVersions: ['*'] })],
-      {
-        failurePolicy: 'Ignore',
-        timeoutSeconds: 30,
-        admissionReviewVersions: ['v1', 'v1beta1'],
-      },
-    ),
-  ]
+  const clientConfig = { url: 'https://audit.compliance.lanternfish.example:8443/admit' }
+  const rules = [rule(['*'], ['*'], ['*'], { apiVersions: ['*'] })]
+  const options = { failurePolicy: 'Ignore', timeoutSeconds: 30, admissionReviewVersions: ['v1', 'v1beta1'] }
+  return [makeWebhook('changes.audit', clientConfig, rules, options)]
 }
 
-function makeCertManagerWebhooks(builder: SampleBuilder, path: string): readonly Webhook[] {
-  return [
-    {
-      ...makeWebhook(
-        'webhook',
-        makeClientConfig(
-          'cert-manager',
-          'cert-manager-webhook',
-          `/${path}`,
-          caBundle(builder, 'certManager'),
-        ),
-        [rule(['cert-manager.io', 'acme.cert-manager.io'], ['*/*'], writeOperations)],
-        {
-          timeoutSeconds: 30,
-          namespaceSelector: selectorWith('cert-manager.io/disable-validation', 'NotIn', ['true']),
-        },
-      ),
-      name: 'webhook.cert-manager.io',
-    },
-  ]
+function makeCertManagerWebhook(builder: SampleBuilder, path: string): Webhook {
+  const bundle = caBundle(builder, 'certManager')
+  const clientConfig = makeClientConfig('cert-manager', 'cert-manager-webhook', `/${path}`, bundle)
+  const rules = [rule(['cert-manager.io', 'acme.cert-manager.io'], ['*/*'], writeOperations)]
+  return makeWebhook('webhook', clientConfig, rules, {
+    name: 'webhook.cert-manager.io',
+    timeoutSeconds: 30,
+    namespaceSelector: selectorWith('cert-manager.io/disable-validation', 'NotIn', ['true']),
+  })
 }
 
 function makeSidecarWebhooks(builder: SampleBuilder): readonly Webhook[] {

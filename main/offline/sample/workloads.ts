@@ -49,7 +49,7 @@ export function addDeployment(builder: SampleBuilder, workload: WorkloadOptions)
   return deployment
 }
 
-/** Returns the time when the rollout of `tags[index]` started. */
+/** Returns the time when the rollout of `imageTags[index]` started. */
 export function getRolloutTime(
   builder: SampleBuilder,
   { ageMs, imageTags }: WorkloadOptions,
@@ -194,18 +194,11 @@ export function makeReplicaSet(
     spec,
     status,
   })
+  const manager = 'kube-controller-manager'
+  const metadata = { annotations, labels, ownerReferences: [ownerReference(deployment)] }
   return withManagerEntries(object, [
-    {
-      manager: 'kube-controller-manager',
-      time: createdAt,
-      fields: { metadata: { annotations, labels, ownerReferences: [ownerReference(deployment)] }, spec },
-    },
-    {
-      manager: 'kube-controller-manager',
-      subresource: 'status',
-      time: createdAt + 15_000,
-      fields: { status },
-    },
+    { manager, time: createdAt, fields: { metadata, spec } },
+    { manager, subresource: 'status', time: createdAt + 15_000, fields: { status } },
   ])
 }
 
@@ -220,13 +213,6 @@ export function makeReplicaPod(
   const container = makeContainer(workload)
   const spec = makePodSpec(container, workload.spec)
   const state = workload.states?.[index]
-  return makePod(builder, {
-    name: podName(replicaSet, index),
-    createdAt,
-    owner: replicaSet,
-    labels,
-    spec,
-    container,
-    state,
-  })
+  const name = podName(replicaSet, index)
+  return makePod(builder, { name, createdAt, owner: replicaSet, labels, spec, container, state })
 }

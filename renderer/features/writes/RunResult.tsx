@@ -9,7 +9,7 @@ import styles from './Writes.module.css'
 
 /** Shows the result of one request, with an Undo button. */
 export function RunResult({ run, step }: { readonly run: Run; readonly step: RunStep }) {
-  const { text, tone } = stepPhaseLabels[step.getPhase]
+  const { text, tone } = stepPhaseLabels[step.phase]
   const { entryId, ref } = step
   return (
     <li className={styles.result}>
@@ -23,7 +23,7 @@ export function RunResult({ run, step }: { readonly run: Run; readonly step: Run
         ))}
         <RunResponse run={run.id} step={step} />
       </div>
-      {entryId !== undefined && step.getPhase === 'done' && (
+      {entryId !== undefined && step.phase === 'done' && (
         <Button variant="quiet" label={`Undo ${step.title}`} onPress={() => void undo([entryId])}>
           Undo…
         </Button>

@@ -50,7 +50,7 @@ function RunDetail({ summary, runs }: RunDetailProps) {
   const remainingCount = run.counts.waiting + run.counts.sending + run.counts.held
   const finishedCount = run.steps.length - remainingCount
   const steps = run.steps.toSorted(
-    (a, b) => Number(attentionPhases.has(b.getPhase)) - Number(attentionPhases.has(a.getPhase)),
+    (a, b) => Number(attentionPhases.has(b.phase)) - Number(attentionPhases.has(a.phase)),
   )
   return (
     <>

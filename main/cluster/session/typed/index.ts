@@ -23,28 +23,27 @@ const authenticationV1 = 'authentication.k8s.io/v1'
 const authorizationV1 = 'authorization.k8s.io/v1'
 
 export async function selfReviewRequest(): Promise<TypedRequest> {
-  const { authenticationApi: authentication } = await import('./reviewApis.ts')
-  return toRequest(
-    await authentication.createSelfSubjectReview({ apiVersion: authenticationV1, kind: 'SelfSubjectReview' }),
-  )
+  const { authenticationApi } = await import('./reviewApis.ts')
+  const review = { apiVersion: authenticationV1, kind: 'SelfSubjectReview' }
+  return toRequest(await authenticationApi.createSelfSubjectReview(review))
 }
 
 export async function selfAccessReviewRequest(spec: V1SelfSubjectAccessReviewSpec): Promise<TypedRequest> {
-  const { authorizationApi: authorization } = await import('./reviewApis.ts')
+  const { authorizationApi } = await import('./reviewApis.ts')
   const review = { apiVersion: authorizationV1, kind: 'SelfSubjectAccessReview', spec }
-  return toRequest(await authorization.createSelfSubjectAccessReview(review))
+  return toRequest(await authorizationApi.createSelfSubjectAccessReview(review))
 }
 
 export async function accessReviewRequest(spec: V1SubjectAccessReviewSpec): Promise<TypedRequest> {
-  const { authorizationApi: authorization } = await import('./reviewApis.ts')
+  const { authorizationApi } = await import('./reviewApis.ts')
   const review = { apiVersion: authorizationV1, kind: 'SubjectAccessReview', spec }
-  return toRequest(await authorization.createSubjectAccessReview(review))
+  return toRequest(await authorizationApi.createSubjectAccessReview(review))
 }
 
 export async function selfRulesReviewRequest(namespace: string): Promise<TypedRequest> {
-  const { authorizationApi: authorization } = await import('./reviewApis.ts')
+  const { authorizationApi } = await import('./reviewApis.ts')
   const review = { apiVersion: authorizationV1, kind: 'SelfSubjectRulesReview', spec: { namespace } }
-  return toRequest(await authorization.createSelfSubjectRulesReview(review))
+  return toRequest(await authorizationApi.createSelfSubjectRulesReview(review))
 }
 
 export async function tokenRequest(

@@ -122,12 +122,7 @@ export class AuditSession {
   view(): AuditView {
     if (this.#unexpectedError !== null) throw this.#unexpectedError
     const { clock } = this.#options
-    const {
-      totals = new AuditCounter().totals,
-      groups = [],
-      otherGroups: omittedGroupCount = 0,
-      policyCount = 0,
-    } = this.#progress ?? {}
+    const { totals = new AuditCounter().totals, groups = [], policyCount = 0 } = this.#progress ?? {}
     const engines = this.#getEngineAudit()
     return {
       runId: this.runId,
@@ -140,7 +135,7 @@ export class AuditSession {
       totals,
       ...(engines === undefined ? {} : { engines }),
       groups: maskSecretsIn(groups, this.#loader.loadedSecrets()),
-      omittedGroupCount,
+      omittedGroupCount: this.#progress?.otherGroups ?? 0,
       gaps: this.#gaps,
       assumptions: this.#assumptions,
     }
@@ -230,11 +225,8 @@ export class AuditSession {
 
   getCaveats(): AuditCaveats {
     const gaps = this.#gaps.map(({ message }) => message)
-    return {
-      gaps:
-        this.#state === 'done' ? gaps : [...gaps, formatIncompleteMessage(this.#doneCount, this.#totalCount)],
-      assumptions: this.#assumptions,
-    }
+    if (this.#state !== 'done') gaps.push(formatIncompleteMessage(this.#doneCount, this.#totalCount))
+    return { gaps, assumptions: this.#assumptions }
   }
 
   close(): void {
@@ -313,11 +305,8 @@ export class AuditSession {
       policyLists: lists,
       enginePolicyNames: this.#progress?.engineNames ?? [],
     })
-    const missingNamespaces = await findMissingNamespaces(
-      this.#options.api,
-      namespaces ?? [],
-      this.#readController.signal,
-    )
+    const { signal } = this.#readController
+    const missingNamespaces = await findMissingNamespaces(this.#options.api, namespaces ?? [], signal)
     if (error === null && missingNamespaces.length === 0) return
     this.#state = 'invalid'
     if (error !== null) throw new AppError(error)
@@ -329,11 +318,8 @@ export class AuditSession {
     const { draft } = this.#request
     if (draft === undefined) return
     const job = { type: 'parse', text: draft } as const
-    const manifest = await this.#worker.run(
-      { job, stateKey: this.#stateKey },
-      { signal: this.#jobController.signal },
-    )
-    const parsed = toDraft(manifest)
+    const { signal } = this.#jobController
+    const parsed = toDraft(await this.#worker.run({ job, stateKey: this.#stateKey }, { signal }))
     if (parsed.type === 'draft') {
       this.#draft = parsed.objects
       return

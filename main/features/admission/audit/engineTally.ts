@@ -36,11 +36,8 @@ export class EngineTally {
   }
 
   add(findings: readonly AuditFinding[], objectCount: number, evaluationCount: number): void {
-    this.#tally.add(
-      findings.filter(({ effect }) => effect !== 'unknown'),
-      objectCount,
-      evaluationCount,
-    )
+    const evaluated = findings.filter(({ effect }) => effect !== 'unknown')
+    this.#tally.add(evaluated, objectCount, evaluationCount)
     for (const { effect, change, object, field: _field, message: reason, engine = '', ...rule } of findings) {
       if (effect !== 'unknown' || change === 'gone') continue
       const ruleKey = JSON.stringify(rule)

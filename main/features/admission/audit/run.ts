@@ -74,7 +74,7 @@ export class AuditRun {
   #policyCount = 0
   #skipsSecrets = false
 
-  /** @param isCancelled returns true if the current batch was canceled, in which case it is not counted */
+  /** @param isCanceled returns true if the current batch was canceled, in which case it is not counted */
   constructor(config: AuditConfig, store: ClusterStateStore, isCanceled: () => boolean = () => false) {
     this.#config = config
     this.#store = store
@@ -191,11 +191,8 @@ export class AuditRun {
         engineAuditor.withGeneratedFrom(item),
       )
       const previousCount = tally.findings.length
-      tally.add(
-        maskSecretsIn(newFindings, [object]),
-        objectCount,
-        results.reduce((sum, { evaluations }) => sum + evaluations, 0),
-      )
+      const evaluationCount = results.reduce((sum, { evaluations }) => sum + evaluations, 0)
+      tally.add(maskSecretsIn(newFindings, [object]), objectCount, evaluationCount)
       this.#findings.push(...tally.findings.slice(previousCount))
     }
     add(this.#tally, native, this.#engineResources.includes(resourceKey(info)) ? 0 : 1)
@@ -212,11 +209,8 @@ export class AuditRun {
 
   #getClusterState(): ReturnType<ClusterStateStore['createTrackedState']> {
     const { minor, now, user } = this.#config
-    const { cluster, getDependencies } = this.#store.createTrackedState({
-      minor,
-      now,
-      assumeWebhooks: 'unknown',
-    })
+    const options = { minor, now, assumeWebhooks: 'unknown' } as const
+    const { cluster, getDependencies } = this.#store.createTrackedState(options)
     // The audit user is assumed to be an administrator, so no access review is needed.
     const authorize: ClusterState['authorize'] = request =>
       request.subject === user ? { decision: 'allow', reason: '' } : cluster.authorize(request)

@@ -28,12 +28,8 @@ export interface AuditSelection {
  * Returns an error if a requested policy does not exist or the draft has nothing to evaluate. Skips
  * validation while a policy list is incomplete, since a missing policy could make the request valid.
  */
-export function validateSelection({
-  policies,
-  draft,
-  policyLists,
-  enginePolicyNames = [],
-}: AuditSelection): AppErrorBody | null {
+export function validateSelection(selection: AuditSelection): AppErrorBody | null {
+  const { policies, draft, policyLists, enginePolicyNames = [] } = selection
   if (policyLists.some(list => list.state === 'loading' || getListError(list) !== null)) return null
   const objects = [...policyLists.flatMap(itemsOf), ...(draft ?? [])]
   const names = new Set([
@@ -43,15 +39,11 @@ export function validateSelection({
   const missing = (policies ?? []).filter(name => !names.has(name))
   if (missing.length > 0)
     return notFoundError(`Policy not found: ${quoteNames(missing)}. Check the spelling.`)
-  if (
-    draft === null ||
-    draft.some(object => affectsAdmission(object) || isEngineObject(object) || isParameter(object, objects))
-  )
-    return null
-  return {
-    kind: 'invalid',
-    message: 'The draft contains no policy, binding, parameter, namespace or webhook configuration.',
-  }
+  const isRelevant = (object: KubeObject): boolean =>
+    affectsAdmission(object) || isEngineObject(object) || isParameter(object, objects)
+  if (draft === null || draft.some(isRelevant)) return null
+  const message = 'The draft contains no policy, binding, parameter, namespace or webhook configuration.'
+  return { kind: 'invalid', message }
 }
 
 /**

@@ -123,26 +123,17 @@ export function findRbacCause(denial: Denial): DenialCause {
   const { name } = denial
   const action = name === '' ? `${verb} ${qualifiedResource}` : `${verb} ${qualifiedResource} "${name}"`
   const [, accountNamespace = '', serviceAccount] = /^system:serviceaccount:([^:]+):(.+)$/.exec(user) ?? []
+  const kind = serviceAccount ? 'ServiceAccount' : 'User'
+  const subject = `User:${user}`
   const target: CauseTarget = {
     type: 'access',
-    object: {
-      kind: serviceAccount ? 'ServiceAccount' : 'User',
-      namespace: accountNamespace,
-      name: serviceAccount ?? user,
-      ref: null,
-    },
+    object: { kind, namespace: accountNamespace, name: serviceAccount ?? user, ref: null },
     title: 'Forbidden by RBAC',
     detail:
       namespace === ''
         ? `No ClusterRoleBinding allowed ${user} to ${action}.`
         : `No RoleBinding or ClusterRoleBinding allowed ${user} to ${action} in namespace ${namespace}.`,
-    request: {
-      subject: `User:${user}`,
-      verb,
-      resource: qualifiedResource,
-      namespace: namespace || '*',
-      name,
-    },
+    request: { subject, verb, resource: qualifiedResource, namespace: namespace || '*', name },
   }
   return { state: 'found', targets: [target], note: '' }
 }

@@ -60,10 +60,8 @@ function findMentionedRules(denial: Denial, text: string, sources: Sources): Den
   )
   const targets = [...Map.groupBy(mentions, ({ rule }) => rule)].map(([{ policy, check }, ruleMentions]) => {
     const message = ruleMentions[0]?.message ?? ''
-    return toTarget(toPolicyOrigin(policy, check, findFailedExpression(policy, check.rule, message)), {
-      ...denial,
-      message,
-    })
+    const field = findFailedExpression(policy, check.rule, message)
+    return toTarget(toPolicyOrigin(policy, check, field), { ...denial, message })
   })
   const result = toLookupResult(`Policy or constraint ${denial.attribution.name}`, lists, targets)
   const isAmbiguous = new Set(mentions.map(({ start }) => start)).size < mentions.length

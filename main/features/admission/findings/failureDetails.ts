@@ -39,12 +39,9 @@ export function matchesAnything({ namespaces, hasClusterKinds }: MatchScope): bo
 }
 
 /** Returns null if all namespaces are affected or the namespaces are unknown. */
-export function getAffectedNamespaces({
-  hasNamespacedKinds,
-  isAllNamespaces,
-  namespaces,
-}: MatchScope): readonly string[] | null {
-  return hasNamespacedKinds ? (isAllNamespaces ? null : namespaces) : []
+export function getAffectedNamespaces(scope: MatchScope): readonly string[] | null {
+  if (!scope.hasNamespacedKinds) return []
+  return scope.isAllNamespaces ? null : scope.namespaces
 }
 
 /** For example `Ingress changes are blocked in all namespaces`. */

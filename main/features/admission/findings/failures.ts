@@ -38,6 +38,8 @@ export function getAdmissionFailures(view: FindingsView, input: CheckInput): Fai
   const { sources, metrics, sampleRuns, engineGaps = [] } = view
   const needsMetrics =
     !input.sources.served.isPartial && view.webhooks.some(({ status }) => status === 'notVerified')
+  const policyGaps = view.omitted > 0 ? ['There are too many findings to check them all.'] : engineGaps
+  const settledGaps = view.pendingCount > 0 ? [] : policyGaps
   return {
     failures,
     riskCount,
@@ -45,15 +47,7 @@ export function getAdmissionFailures(view: FindingsView, input: CheckInput): Fai
     unreadable: [
       ...findUnverifiedWebhooks(input),
       ...sources.flatMap(({ kind, error }) => (error ? [{ kind, error }] : [])),
-      ...(view.pendingCount > 0
-        ? []
-        : view.omitted > 0
-          ? ['There are too many findings to check them all.']
-          : engineGaps
-      ).map(message => ({
-        kind: 'Policies',
-        error: { kind: 'gone', message } as const,
-      })),
+      ...settledGaps.map(message => ({ kind: 'Policies', error: { kind: 'gone', message } as const })),
       ...(needsMetrics && metrics.state === 'unreadable'
         ? [
             {

@@ -63,13 +63,9 @@ export function openFindings(
       done: background.sampleRunner.progress.done,
       completedJobs: expressions.completedCount,
     }
-    const { checkInput, ...result } = await checksTimeSlicer.run(
-      computeFindings(
-        wrapSources(crds.wrapSources(sources)),
-        { decodeCaBundle, expressions, minor },
-        background,
-      ),
-    )
+    const checkSources = wrapSources(crds.wrapSources(sources))
+    const checks = computeFindings(checkSources, { decodeCaBundle, expressions, minor }, background)
+    const { checkInput, ...result } = await checksTimeSlicer.run(checks)
     const { done, total } = background.sampleRunner.progress
     const { metrics, status } = background.calls.metricsPoller
     const view: FindingsView = {

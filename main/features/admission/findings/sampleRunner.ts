@@ -110,18 +110,9 @@ export class SampleRunner {
     const results = [...this.#results.values()]
     const skippedCount = results.reduce((sum, item) => sum + item.skippedCount, 0)
     const timedOutCount = results.filter(item => item.isTimedOut).length
-    return [
-      ...(skippedCount > 0
-        ? [
-            `Expressions that read namespaceObject were not tested on ${pluralize(skippedCount, 'object', 'objects')} because the namespace could not be loaded.`,
-          ]
-        : []),
-      ...(timedOutCount > 0
-        ? [
-            `Timed out testing the expressions of ${pluralize(timedOutCount, 'policy or webhook', 'policies and webhooks')}.`,
-          ]
-        : []),
-    ]
+    const skippedNote = `Expressions that read namespaceObject were not tested on ${pluralize(skippedCount, 'object')} because the namespace could not be loaded.`
+    const timeoutNote = `Timed out testing the expressions of ${pluralize(timedOutCount, 'policy or webhook', 'policies and webhooks')}.`
+    return [...(skippedCount > 0 ? [skippedNote] : []), ...(timedOutCount > 0 ? [timeoutNote] : [])]
   }
 
   close(): void {
@@ -158,11 +149,8 @@ export class SampleRunner {
     ) {
       await mapConcurrent(batch, batchSize, async task => {
         const result = await this.#evaluate(task)
-        this.#results.set(task.key, {
-          isCurrent: true,
-          isTimedOut: result === null,
-          ...(result ?? emptyResults),
-        })
+        const isTimedOut = result === null
+        this.#results.set(task.key, { isCurrent: true, isTimedOut, ...(result ?? emptyResults) })
       })
       this.#onChange()
     }
@@ -295,10 +283,8 @@ function createTasks(input: CheckInput): readonly SampleRunTask[] {
           binding.matchScope?.namespaces?.slice(0, maxSampledNamespaces),
         ])
         const owner = policyRef(entry)
-        const samples = selectSamples(
-          findMatchingKinds(entry.policy.match.rules, served.resources),
-          binding.matchScope,
-        )
+        const kinds = findMatchingKinds(entry.policy.match.rules, served.resources)
+        const samples = selectSamples(kinds, binding.matchScope)
         return [{ key, texts, minor, owner, matchers, param, paramKey, samples }]
       })
   })

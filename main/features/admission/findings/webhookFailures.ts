@@ -37,10 +37,8 @@ export function findWebhookFailures(
     const { kind, ref, field = '' } = webhookRef(entry)
     const isAboutWebhook = ({ objects }: Finding): boolean =>
       objects.some(item => item.kind === kind && item.ref.name === ref.name && item.field?.startsWith(field))
-    const [callErrors, failOpens] = [
-      callErrorFindings.filter(isAboutWebhook),
-      failOpenFindings.filter(isAboutWebhook),
-    ]
+    const callErrors = callErrorFindings.filter(isAboutWebhook)
+    const failOpens = failOpenFindings.filter(isAboutWebhook)
     for (const finding of [...callErrors, ...failOpens]) relatedFindings.add(finding)
     const policies = failOpens.flatMap(({ objects }) => objects.slice(0, 1).map(toLinkedObject))
     return [toWebhookFailure(entry, health, callErrors, policies, input)]

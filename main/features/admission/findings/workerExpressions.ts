@@ -55,15 +55,9 @@ export class WorkerExpressions implements ExpressionProvider {
   }
 
   matchesRequest(webhook: Webhook, request: ProbeRequest, minor: number): boolean {
-    const input = getWebhookExpressions(webhook)
+    const job = { type: 'matchConditions', texts: getWebhookExpressions(webhook), minor, request } as const
     // Treat an unknown result as no match.
-    return (
-      this.#getOrStart(
-        this.#matchCache,
-        { type: 'matchConditions', texts: input, minor, request },
-        () => false,
-      ) ?? false
-    )
+    return this.#getOrStart(this.#matchCache, job, () => false) ?? false
   }
 
   close(): void {
@@ -76,10 +70,8 @@ export class WorkerExpressions implements ExpressionProvider {
       expressions: [],
       skippedFields: input.texts.map(({ field }) => field),
     })
-    return (
-      this.#getOrStart(this.#compileCache, { type: 'compile', texts: input, minor }, fallback) ??
-      noExpressions
-    )
+    const job = { type: 'compile', texts: input, minor } as const
+    return this.#getOrStart(this.#compileCache, job, fallback) ?? noExpressions
   }
 
   /** Returns the cached result. On a miss, starts the job unless it is already running. */

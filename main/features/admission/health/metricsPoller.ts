@@ -17,11 +17,7 @@ const maxServerProcesses = 8
 const maxResponseBytes = 128 * 1024 * 1024
 const maxLineLength = 65_536
 
-const transientErrorKinds: ReadonlySet<AppErrorKind> = new Set<AppErrorKind>([
-  'unreachable',
-  'loginNeeded',
-  'throttled',
-])
+const transientErrorKinds: ReadonlySet<AppErrorKind> = new Set(['unreachable', 'loginNeeded', 'throttled'])
 
 /** Scrapes the API server's metrics periodically and records the webhook calls between scrapes. */
 export class MetricsPoller {
@@ -108,17 +104,11 @@ export class MetricsPoller {
       if (series.startsWith('policy/')) continue
       const counts = addCounts(totals, previous?.metrics.series.get(series) ?? {}, -1)
       if (!(counts.calls || counts.failed) || Object.values(counts).some(count => count < 0)) continue
-      const observation: Observation = {
-        source: previous ? 'metrics' : 'totals',
-        from: previous?.at ?? 0,
-        at,
-        counts,
-      }
+      const source = previous ? 'metrics' : 'totals'
+      const observation: Observation = { source, from: previous?.at ?? 0, at, counts }
       added.set(series, observation)
-      this.observations.set(
-        series,
-        [...(this.observations.get(series) ?? []), observation].slice(-maxObservations),
-      )
+      const history = this.observations.get(series) ?? []
+      this.observations.set(series, [...history, observation].slice(-maxObservations))
     }
     return added
   }

@@ -168,11 +168,8 @@ function selectCertificate({ candidates, reason }: CacheEntry, entry: WebhookEnt
     const certificate = describeCertificate(leaf)
     // Pods sometimes mount the CA certificate as well.
     if (certificate.isCertificateAuthority && certificate.names.length === 0) return []
-    const errors = checkServingCertificate(
-      certificate,
-      entry.path.serverName,
-      bundle.length === 0 || isTrusted(chain, bundle),
-    )
+    const isChainTrusted = bundle.length === 0 || isTrusted(chain, bundle)
+    const errors = checkServingCertificate(certificate, entry.path.serverName, isChainTrusted)
     return [{ certificate, errors, foundBy, source: { kind: 'Secret', ref } }]
   })
   const best =

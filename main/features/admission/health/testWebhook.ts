@@ -53,11 +53,8 @@ export async function testWebhook(
         request: `${request.verb} ${request.kind.kind} ${[query.namespace, request.name].filter(Boolean).join('/')}`,
         durationMs: Math.round(response.durationMs),
       }
-      if (result.outcome !== 'unknown')
-        calls.record(
-          id,
-          createObservation('test', testedAt, result.outcome === 'failed' ? result.message : undefined),
-        )
+      const error = result.outcome === 'failed' ? result.message : undefined
+      if (result.outcome !== 'unknown') calls.record(id, createObservation('test', testedAt, error))
       if (result.outcome !== 'unknown' || response.allowed || ++dryRunCount === maxDryRuns) break
     }
     return result

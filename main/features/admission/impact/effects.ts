@@ -78,13 +78,8 @@ export function getFindingEffects(
         evidence.slice(0, maxCauses).join(' '),
       )
     })
-    return effectIfAny(
-      id,
-      level,
-      `Would ${verb} ${pluralize(findings.length, 'finding')}`,
-      causes,
-      findings.length,
-    )
+    const headline = `Would ${verb} ${pluralize(findings.length, 'finding')}`
+    return effectIfAny(id, level, headline, causes, findings.length)
   }
   const hasSeverity = (severity: Finding['severity']): boolean =>
     added.some(item => item.severity === severity)

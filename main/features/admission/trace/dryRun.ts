@@ -36,12 +36,8 @@ export async function dryRun(
   signal: AbortSignal,
 ): Promise<DryRunResponse> {
   const apiRequest = toApiRequest(request, user, signal)
-  await assertDryRunSupported(
-    api,
-    apiRequest.method,
-    { ...request.resource, subresource: request.subresource },
-    signal,
-  )
+  const target = { ...request.resource, subresource: request.subresource }
+  await assertDryRunSupported(api, apiRequest.method, target, signal)
   const start = performance.now()
   try {
     const response = await api.session.request(apiRequest)

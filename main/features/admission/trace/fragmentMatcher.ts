@@ -21,21 +21,17 @@ export class FragmentMatcher {
       if (value.length < minFragmentLength) continue
       const prefix = value.slice(0, minFragmentLength)
       // A phrase that starts with an ordinary word would cause false prefix matches.
-      if (/\s/.test(value) && wordPattern.test(prefix)) this.#addFragments(value)
-      else {
+      if (!/\s/.test(value) || !wordPattern.test(prefix)) {
         this.#valuesByPrefix.set(prefix, [...(this.#valuesByPrefix.get(prefix) ?? []), value])
         this.#addToFilter(prefix)
-        this.#addFragments(value)
       }
+      this.#addFragments(value)
     }
   }
 
   #addFragments(value: string): void {
-    for (
-      let index = 0;
-      index + minFragmentLength <= value.length && this.#fragments.size < maxFragments;
-      index++
-    ) {
+    const lastStart = value.length - minFragmentLength
+    for (let index = 0; index <= lastStart && this.#fragments.size < maxFragments; index++) {
       const fragment = value.slice(index, index + minFragmentLength)
       if (/\s/.test(fragment) || wordPattern.test(fragment)) continue
       this.#fragments.add(fragment)

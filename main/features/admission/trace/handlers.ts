@@ -116,13 +116,9 @@ function openStream(
 }
 
 function consentRequiredError(context: ContextId): AppError {
-  return new AppError({
-    kind: 'denied',
-    context,
-    reason: 'ConsentNeeded',
-    message:
-      'Confirm the dry run first, because this context is read-only. A dry run stores nothing, but it calls the cluster’s webhooks.',
-  })
+  const message =
+    'Confirm the dry run first, because this context is read-only. A dry run stores nothing, but it calls the cluster’s webhooks.'
+  return new AppError({ kind: 'denied', context, reason: 'ConsentNeeded', message })
 }
 
 function toTraceView(session: TraceSession, maskSecret: MaskSecret): TraceView {
@@ -147,19 +143,15 @@ function toTraceView(session: TraceSession, maskSecret: MaskSecret): TraceView {
   }
 }
 
-/** Counts the matching webhooks and policies. */
 function countMatches(steps: TraceResult['trace']['steps']): {
   readonly webhooks: number
   readonly policies: number
 } {
-  const countDistinct = (phases: readonly string[]): number =>
-    new Set(
-      steps
-        .filter(
-          ({ phase, outcome }) => phases.includes(phase) && outcome !== 'notMatched' && outcome !== 'skipped',
-        )
-        .map(({ kind, name, webhook = '' }) => JSON.stringify([kind, name, webhook])),
-    ).size
+  const matched = steps.filter(({ outcome }) => outcome !== 'notMatched' && outcome !== 'skipped')
+  const countDistinct = (phases: readonly string[]): number => {
+    const inPhases = matched.filter(({ phase }) => phases.includes(phase))
+    return new Set(inPhases.map(({ kind, name, webhook = '' }) => JSON.stringify([kind, name, webhook]))).size
+  }
   return {
     webhooks: countDistinct(['mutatingWebhook', 'validatingWebhook']),
     policies: countDistinct(['mutatingPolicy', 'validatingPolicy']),

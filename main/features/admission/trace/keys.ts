@@ -8,7 +8,6 @@ export function newStateKey(context: string): string {
   return `${++lastStateId}\n${context}`
 }
 
-/** The context of a state key. */
 export function contextOf(stateKey: string): string {
   return stateKey.slice(stateKey.indexOf('\n') + 1)
 }

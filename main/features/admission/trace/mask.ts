@@ -8,7 +8,6 @@ const maskedText = '(hidden: Secret value)'
 /** A temporary placeholder, since a Secret value could itself be a substring of `maskedText`. */
 const placeholder = '\u{F0000}'
 
-/** Masks the values of a Secret. */
 export type MaskSecret = (object: KubeObject) => KubeObject
 
 /**

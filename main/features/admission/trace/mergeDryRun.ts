@@ -72,13 +72,8 @@ function applyReturnedObject(
     mutatorIndexes.includes(index) ? { ...step, reason } : step,
   )
   const lastIndex = mutatorIndexes.at(-1) ?? firstIndex
-  return {
-    steps: markedSteps.with(lastIndex, {
-      ...(markedSteps[lastIndex] as TraceStep),
-      change: { ...change, among: candidates },
-    }),
-    objects,
-  }
+  const lastStep = { ...(markedSteps[lastIndex] as TraceStep), change: { ...change, among: candidates } }
+  return { steps: markedSteps.with(lastIndex, lastStep), objects }
 }
 
 /** Whether a step's changes to the object are unknown. */

@@ -88,19 +88,13 @@ export function withObservedRules(
   { warnings }: DryRunResponse,
   mispredictions: string[],
 ): readonly TraceStep[] {
-  const warningsByRule = groupMessagesByRule(
-    warnings,
-    steps.flatMap(({ children = [] }) => children),
-    'warned',
-  )
+  const rules = steps.flatMap(({ children = [] }) => children)
+  const warningsByRule = groupMessagesByRule(warnings, rules, 'warned')
   return steps.map(step => {
     if (step.children === undefined) return step
     const isDenyingStep = step.outcome === 'denied' && step.certainty === 'observed'
-    const denialsByRule = groupMessagesByRule(
-      isDenyingStep ? [step.status?.message ?? ''] : [],
-      step.children,
-      'denied',
-    )
+    const denials = isDenyingStep ? [step.status?.message ?? ''] : []
+    const denialsByRule = groupMessagesByRule(denials, step.children, 'denied')
     const children = step.children.map(rule => {
       const messages = denialsByRule.get(rule) ?? warningsByRule.get(rule)
       if (messages === undefined) return markUnreported(rule, step)
@@ -111,10 +105,7 @@ export function withObservedRules(
       return { ...step, children, reason: `The dry run was denied by ${names.join(', ')}.` }
     if (step.certainty !== 'observed' || !['passed', 'warned'].includes(step.outcome))
       return { ...step, children }
-    return {
-      ...step,
-      children,
-      outcome: step.children.some(rule => warningsByRule.has(rule)) ? 'warned' : 'passed',
-    }
+    const hasWarnings = step.children.some(rule => warningsByRule.has(rule))
+    return { ...step, children, outcome: hasWarnings ? 'warned' : 'passed' }
   })
 }

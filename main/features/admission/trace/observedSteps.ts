@@ -39,9 +39,7 @@ export function applyDeniedResult(
       `Gatehouse predicted that the request would be allowed, but the API server denied it (${code}): ${message}`,
     )
   if (source === null) {
-    const hasDifferentMessage =
-      trace.verdict === 'denied' && trace.status !== null && trace.status.message !== message
-    if (hasDifferentMessage)
+    if (trace.verdict === 'denied' && trace.status !== null && trace.status.message !== message)
       differences.push(
         `A denial was predicted${formatStatusSuffix(trace)}, but the API server gave a different reason: ${message}`,
       )
@@ -144,11 +142,8 @@ function recordDifference(
     const predictedMessage = denyingStep.status?.message ?? message
     // Skip the comparison for schema errors, which are only partly predicted, and for policy engines, whose
     // rules are compared individually.
-    if (
-      source.phase !== 'schema' &&
-      denyingStep.children === undefined &&
-      !isSameMessage(predictedMessage, message)
-    )
+    const isComparable = source.phase !== 'schema' && denyingStep.children === undefined
+    if (isComparable && !isSameMessage(predictedMessage, message))
       differences.push(`The denial message differs. API server: ${message} Predicted: ${predictedMessage}`)
     return
   }
@@ -169,19 +164,15 @@ function isSameMessage(predicted: string, message: string): boolean {
   return predicted === message || (prefix !== undefined && callPattern.exec(message)?.[0] === prefix)
 }
 
-/**
- * Phases whose steps run in parallel or in no fixed order, so one denial implies nothing about the others.
- */
+/** These phases run their steps in no fixed order, so one denial implies nothing about the other steps. */
 const unorderedPhases: ReadonlySet<TraceStep['phase']> = new Set([
   'mutatingPolicy',
   'validatingPolicy',
   'validatingWebhook',
 ])
 
-function isConcurrent(step: TraceStep, candidate: TraceStep): boolean {
-  return (
-    unorderedPhases.has(candidate.phase) && step.phase === candidate.phase && step.round === candidate.round
-  )
+function isConcurrent(step: TraceStep, { phase, round }: TraceStep): boolean {
+  return unorderedPhases.has(phase) && step.phase === phase && step.round === round
 }
 
 /** A step that is concurrent with the denying step was reached, and keeps its prediction. */
@@ -198,11 +189,8 @@ function markPassed(step: TraceStep, evidence: string): TraceStep {
   if (step.isNotReached === true) {
     const { isNotReached: _, ...rest } = step
     if (rest.outcome === 'notMatched') return rest
-    return markObserved(
-      rest,
-      'passed',
-      `This step passed, although Gatehouse predicted that it would not be reached. ${evidence}`,
-    )
+    const result = 'This step passed, although Gatehouse predicted that it would not be reached.'
+    return markObserved(rest, 'passed', `${result} ${evidence}`)
   }
   switch (step.outcome) {
     case 'called': {
@@ -247,12 +235,9 @@ function createDenialStep(source: Attribution, status: NonNullable<Trace['status
 }
 
 function createUnattributedStep({ code, reason, message }: DryRunResponse): TraceStep {
-  const prefix =
-    code === 409
-      ? 'Admission allowed the request, but it conflicts with a stored object: '
-      : code === 404
-        ? 'Not found: '
-        : 'Denied by an unidentified step: '
+  let prefix = 'Denied by an unidentified step: '
+  if (code === 409) prefix = 'Admission allowed the request, but it conflicts with a stored object: '
+  if (code === 404) prefix = 'Not found: '
   const step = createDenialStep({ phase: 'builtIn', kind: '', name: '' }, { code, reason, message })
   return { ...step, reason: `${prefix}${message}` }
 }

@@ -24,11 +24,8 @@ export function withWarnings(
   for (const warning of missing) {
     const source = attributeWarning(warning)
     // Not a difference if the request ended before the step that would have warned.
-    if (
-      source !== null &&
-      !result.some(step => matchesAttribution(step, source) && step.isNotReached !== true)
-    )
-      continue
+    const reached = result.filter(step => !step.isNotReached)
+    if (source !== null && !reached.some(step => matchesAttribution(step, source))) continue
     differences.push(`Predicted warning not returned: ${warning}`)
     if (source === null || warnings.some(candidate => isFromSource(candidate, source))) continue
     result = result.map(step =>
@@ -65,10 +62,7 @@ function withWarning(
     const indexes = new Set(predicted.map(({ index }) => index))
     return steps.map((step, index) => (indexes.has(index) ? markObserved(step, 'warned', step.reason) : step))
   }
-  const ranked = matches.map(candidate => ({
-    ...candidate,
-    rank: rankOf(trace.steps[candidate.index] ?? candidate.step),
-  }))
+  const ranked = matches.map(({ step, index }) => ({ step, index, rank: rankOf(trace.steps[index] ?? step) }))
   const [best] = ranked.toSorted((a, b) => a.rank - b.rank)
   if (best === undefined || best.step.outcome === 'notMatched') reportUnexpected()
   if (best === undefined) return steps

@@ -6,9 +6,7 @@ import { containsCredential } from './mask.ts'
 /** Above this many characters, parsed objects stay in the worker. Copying a large object blocks both threads. */
 export const largeTextThreshold = 100_000
 
-/**
- * The full manifest text of objects that were reduced to an outline (apiVersion, kind, name and namespace).
- */
+/** The full text of objects that were reduced to an outline (apiVersion, kind, name and namespace). */
 export interface FullManifests {
   readonly object?: string
   readonly oldObject?: string
@@ -17,10 +15,8 @@ export interface FullManifests {
 /** Reduces a manifest's objects to the fields that are needed to build a request. */
 export function outlineManifest(manifest: ManifestResult): ManifestResult {
   if (manifest.type === 'invalid') return manifest
-  return {
-    ...manifest,
-    objects: manifest.objects.map(({ object, line }) => ({ object: toOutline(object), line })),
-  }
+  const objects = manifest.objects.map(({ object, line }) => ({ object: toOutline(object), line }))
+  return { ...manifest, objects }
 }
 
 function toOutline(object: Fields): Fields {

@@ -64,15 +64,13 @@ export function needsStoredObject({ operation, object, old, subresource, name }:
   return operation === 'DELETE' && (object.type === 'text' || (name !== '' && subresource === ''))
 }
 
-/** Builds the request, or explains why it is invalid. */
 export function buildTraceRequest(inputs: RequestInputs): RequestResult {
   const { query, info } = inputs
   const kind = getRequestKind(info, query.subresource)
-  if (kind === null)
-    return invalidRequest(
-      'gone',
-      `The API server does not serve subresource “${query.subresource}” of ${info.resource}.`,
-    )
+  if (kind === null) {
+    const message = `The API server does not serve subresource “${query.subresource}” of ${info.resource}.`
+    return invalidRequest('gone', message)
+  }
   const target = resolveTarget(inputs)
   const mismatch = findMismatch(inputs, kind, target)
   if (mismatch !== null) return mismatch
@@ -109,11 +107,10 @@ function assembleRequest(
   if (operation === 'DELETE' && existing === null && query.object.type === 'stored')
     return invalidRequest('gone', `${info.resource} "${target.name}" not found`)
   const { group, version, resource } = info
-  const effectiveOperation = isNew ? 'CREATE' : operation
   return {
     type: 'request',
     request: {
-      operation: effectiveOperation,
+      operation: isNew ? 'CREATE' : operation,
       verb: verbOf(query, minor),
       resource: { group, version, resource },
       kind,
@@ -124,9 +121,7 @@ function assembleRequest(
       oldObject:
         isNew || operation === 'CONNECT' ? null : asJson(old ?? (operation === 'DELETE' ? body : skeleton)),
       options:
-        operation === 'CONNECT'
-          ? null
-          : buildOptions(query.isPatch === true && isNew ? 'CREATE' : operation, dryRun),
+        operation === 'CONNECT' ? null : buildOptions(query.isPatch && isNew ? 'CREATE' : operation, dryRun),
       user,
       dryRun,
       isObjectKnown: query.object.type !== 'unknown',
@@ -241,10 +236,7 @@ function withTarget(object: Fields, target: Target, info: ResourceInfo): Fields 
   }
 }
 
-function targetMetadata(
-  { namespace, name }: Target,
-  info: ResourceInfo,
-): { readonly name?: string; readonly namespace?: string } {
+function targetMetadata({ namespace, name }: Target, info: ResourceInfo): Partial<Target> {
   return { ...(name === '' ? {} : { name }), ...(info.namespaced ? { namespace } : {}) }
 }
 

@@ -134,9 +134,8 @@ async function traceWorkloadPod(
 
 /** The webhook whose side effects made the API server reject the dry run, or null. */
 function findSideEffectWebhook({ code, message }: DryRunResponse): string | null {
-  return code === 400
-    ? (/admission webhook "([^"]+)" does not support dry run/.exec(message)?.[1] ?? null)
-    : null
+  if (code !== 400) return null
+  return /admission webhook "([^"]+)" does not support dry run/.exec(message)?.[1] ?? null
 }
 
 export function snapshotDryRunError(context: ContextId): AppError {
@@ -204,13 +203,10 @@ async function dryRunPod(
 ): Promise<Trace> {
   const request = createPodRequest(workload.object, workload.namespace)
   if (request === null) return predicted
-  const markUnconfirmed = (reason: string): Trace => ({
-    ...predicted,
-    assumptions: [
-      `The Pod's result is a prediction, because its dry run failed: ${reason}`,
-      ...predicted.assumptions,
-    ],
-  })
+  const markUnconfirmed = (reason: string): Trace => {
+    const note = `The Pod's result is a prediction, because its dry run failed: ${reason}`
+    return { ...predicted, assumptions: [note, ...predicted.assumptions] }
+  }
   try {
     const response = await dryRun(api, request, { username: request.user.username, groups: [] }, signal)
     return inconclusivePattern.test(response.message)

@@ -26,17 +26,14 @@ export function applySizeLimits(trace: Trace, { operation, object }: TraceReques
 /** Only authorization runs before the body is read. */
 function rejectOversized(trace: Trace, bytes: number): Trace {
   const authorizationSteps = trace.steps.filter(({ phase }) => phase === 'authorization')
-  const isAuthorizationUnconfirmed = authorizationSteps.some(({ outcome }) => outcome !== 'passed')
   const status = {
     code: 413,
     reason: 'RequestEntityTooLarge',
     message: `Request entity too large: limit is ${maxRequestBytes}`,
   }
-  if (isAuthorizationUnconfirmed)
-    return {
-      ...trace,
-      assumptions: [...trace.assumptions, `${formatSizeError(bytes)}, so it would be rejected with 413.`],
-    }
+  const cause = `The request is ${formatNumber(bytes)} bytes, above the API server’s limit of ${formatNumber(maxRequestBytes)} bytes`
+  if (authorizationSteps.some(({ outcome }) => outcome !== 'passed'))
+    return { ...trace, assumptions: [...trace.assumptions, `${cause}, so it would be rejected with 413.`] }
   const denial: TraceStep = {
     phase: 'schema',
     kind: 'request size',
@@ -44,7 +41,7 @@ function rejectOversized(trace: Trace, bytes: number): Trace {
     round: 0,
     outcome: 'denied',
     certainty: 'predicted',
-    reason: `${formatSizeError(bytes)}.`,
+    reason: `${cause}.`,
     status,
   }
   const rest = trace.steps.slice(authorizationSteps.length).map(step => ({ ...step, isNotReached: true }))
@@ -58,25 +55,19 @@ function rejectOversized(trace: Trace, bytes: number): Trace {
   }
 }
 
-function formatSizeError(bytes: number): string {
-  return `The request is ${formatNumber(bytes)} bytes, above the API server’s limit of ${formatNumber(maxRequestBytes)} bytes`
-}
-
 function getSizeAssumptions(object: NonNullable<TraceRequest['object']>, bytes: number): readonly string[] {
   const hasDataLimit = object.apiVersion === 'v1' && (object.kind === 'ConfigMap' || object.kind === 'Secret')
   const dataBytes = hasDataLimit ? totalBytes(object.data) + totalBytes(object.binaryData) : 0
-  return [
-    ...(dataBytes > maxDataBytes
-      ? [
-          `The ${String(object.kind)} data is about ${formatNumber(dataBytes)} bytes, above the limit of ${formatNumber(maxDataBytes)} bytes. The API server will reject the object unless a mutation makes it smaller.`,
-        ]
-      : []),
-    ...(bytes > maxEtcdBytes
-      ? [
-          `The object is ${formatNumber(bytes)} bytes. By default, etcd rejects objects larger than ${formatNumber(maxEtcdBytes)} bytes.`,
-        ]
-      : []),
-  ]
+  const assumptions: string[] = []
+  if (dataBytes > maxDataBytes)
+    assumptions.push(
+      `The ${String(object.kind)} data is about ${formatNumber(dataBytes)} bytes, above the limit of ${formatNumber(maxDataBytes)} bytes. The API server will reject the object unless a mutation makes it smaller.`,
+    )
+  if (bytes > maxEtcdBytes)
+    assumptions.push(
+      `The object is ${formatNumber(bytes)} bytes. By default, etcd rejects objects larger than ${formatNumber(maxEtcdBytes)} bytes.`,
+    )
+  return assumptions
 }
 
 function totalBytes(values: unknown): number {

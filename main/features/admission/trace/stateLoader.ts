@@ -124,19 +124,17 @@ export class ClusterStateLoader {
   /** Reads the dependencies again after a change. */
   refresh(): void {
     if (this.#isClosed) return
-    const { api, now, wrapSources } = this.#options
+    const { api, now, wrapSources, currentUser } = this.#options
     const sources = wrapSources(createSources(api, this.#watchSet, now()))
     this.#reloadSchemas()
     for (const dependency of this.#dependencies)
       if (dependency.type === 'schema') this.#ensureSchema(dependency.kind)
-    this.#reviews.request(
-      this.#dependencies.flatMap(dependency =>
-        dependency.type === 'authorization' ? [dependency.query] : [],
-      ),
-      this.#options.currentUser,
+    const reviewQueries = this.#dependencies.flatMap(dependency =>
+      dependency.type === 'authorization' ? [dependency.query] : [],
     )
+    this.#reviews.request(reviewQueries, currentUser)
     const lists = new Map<string, ObjectListState>()
-    const hasPendingReview = this.#hasPendingReview()
+    const hasPendingReview = reviewQueries.some(query => this.#reviews.isPending(query))
     for (const dependency of this.#dependencies) {
       if (dependency.type !== 'objects') continue
       // RBAC objects are only a fallback, so wait for pending access reviews first.
@@ -184,12 +182,6 @@ export class ClusterStateLoader {
       default:
         return assertNever(dependency)
     }
-  }
-
-  #hasPendingReview(): boolean {
-    return this.#dependencies.some(
-      dependency => dependency.type === 'authorization' && this.#reviews.isPending(dependency.query),
-    )
   }
 
   /** Reloads schemas when discovery changes. The old schemas stay until the new ones arrive. */
@@ -263,13 +255,8 @@ export class ClusterStateLoader {
     for (const [key, { items }] of this.#sentObjects) {
       if (this.#lists.has(key)) continue
       this.#sentObjects.delete(key)
-      updates.push({
-        type: 'objects',
-        key,
-        state: { state: 'loading' },
-        upserted: [],
-        removed: [...items.keys()],
-      })
+      const removed = [...items.keys()]
+      updates.push({ type: 'objects', key, state: { state: 'loading' }, upserted: [], removed })
     }
     return updates
   }
@@ -304,11 +291,10 @@ function readObjects(sources: Sources, api: ApiClient, query: ObjectQuery): Obje
     ...(name === '' ? {} : { fieldSelector: `metadata.name=${name}` }),
   }
   if (version === '') return sources.readKind(group, kind, options)
-  const info = api.discovery
-    .get()
-    .resources.find(
-      resource => resource.group === group && resource.version === version && resource.kind === kind,
-    )
+  const { resources } = api.discovery.get()
+  const info = resources.find(
+    entry => entry.group === group && entry.version === version && entry.kind === kind,
+  )
   return info === undefined ? sources.readKind(group, kind, options) : sources.read({ ...options, info })
 }
 
@@ -327,10 +313,7 @@ function diffObjects(list: ObjectListState, previous: SentObjects | undefined): 
     source,
     version: source?.version ?? 0,
   }
-  const changedKeys =
-    source === null || previous === undefined || previous.source !== source
-      ? null
-      : source.changedSince(previous.version)
+  const changedKeys = source && previous?.source === source ? source.changedSince(previous.version) : null
   if (source === null || previous === undefined || changedKeys === null) {
     const items = new Map(itemsOf(list).map(item => [objectKey(item), item]))
     const upserted = [...items].filter(([key, object]) => previous?.items.get(key) !== object)

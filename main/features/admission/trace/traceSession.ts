@@ -159,8 +159,7 @@ export class TraceSession {
     this.#isLoaderStale = true
     if (this.#options.batch !== undefined && this.state.get().state !== 'reading') return
     if (this.#timer !== null || this.#abortController.signal.aborted) return
-    const delayMs = this.#getDebounceMs()
-    this.#timer = this.#options.clock.after(delayMs, () => {
+    this.#timer = this.#options.clock.after(this.#getDebounceMs(), () => {
       this.#timer = null
       if (this.#options.batch !== undefined && this.state.get().state !== 'reading') return
       this.#needsRecompute = true
@@ -265,9 +264,8 @@ export class TraceSession {
     if (opa === undefined || result.queries.length === 0 || result.missing.length > 0) return result
     // Rerunning with the same timestamp produces the same objects, and therefore the same queries.
     const regoResults = await opa.evaluate(result.queries, options.signal)
-    return regoResults.size === 0
-      ? result
-      : worker.run({ ...workerState, job: { ...job, rego: regoResults } }, options)
+    if (regoResults.size === 0) return result
+    return worker.run({ ...workerState, job: { ...job, rego: regoResults } }, options)
   }
 
   /** Reports progress only if there is no previous trace to keep showing. */
@@ -340,12 +338,8 @@ export class TraceSession {
     const minor = getMinorOrNewest(api.session.state.get().serverVersion)
     const built = buildTraceRequest({ query, info, manifest, oldManifest, storedList, user, dryRun, minor })
     if (built.type !== 'request') return built
-    return {
-      ...built,
-      info,
-      dependencies,
-      texts: this.#getOutlinedTexts(query, built.request, manifest?.object ?? null),
-    }
+    const texts = this.#getOutlinedTexts(query, built.request, manifest?.object ?? null)
+    return { ...built, info, dependencies, texts }
   }
 
   /** The manifests from which the worker restores the request's outlined objects. */
@@ -355,14 +349,9 @@ export class TraceSession {
     // If the object does not exist, a delete uses the manifest as the old object.
     const isManifestOldObject = object !== null && (request.oldObject as Fields | null) === object
     const isOutlined = (manifest: string): boolean => manifest !== '' && this.#isOutlined(manifest, query)
-    return {
-      ...(isOutlined(text) && request.operation !== 'DELETE' ? { object: text } : {}),
-      ...(isOutlined(old)
-        ? { oldObject: old }
-        : isManifestOldObject && isOutlined(text)
-          ? { oldObject: text }
-          : {}),
-    }
+    const texts = isOutlined(text) && request.operation !== 'DELETE' ? { object: text } : {}
+    if (isOutlined(old)) return { ...texts, oldObject: old }
+    return isManifestOldObject && isOutlined(text) ? { ...texts, oldObject: text } : texts
   }
 
   /** Whether the worker returns only an outline of a manifest. */
@@ -377,10 +366,8 @@ export class TraceSession {
     let manifest = this.#parseCache.get(key)
     if (manifest === undefined) {
       const job = { type: 'parse', text, isOutline } as const
-      manifest = await this.#options.worker.run(
-        { job, stateKey: this.stateKey },
-        { signal: this.#abortController.signal },
-      )
+      const { signal } = this.#abortController
+      manifest = await this.#options.worker.run({ job, stateKey: this.stateKey }, { signal })
       this.#parseCache.set(key, manifest)
     }
     return getSingleObject(manifest)

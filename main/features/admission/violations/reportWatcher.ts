@@ -68,14 +68,10 @@ export class ReportWatcher {
 
   #syncWatches(): void {
     const namespace = this.#namespace
+    const scope = namespace ? { namespace } : {}
     const reportQueries = reportKinds
       .filter(({ namespaced }) => namespace === undefined || namespaced === (namespace !== ''))
-      .map(({ group, kind }) => ({
-        group,
-        kind,
-        storeFactory: reportStoreFactory,
-        ...(namespace ? { namespace } : {}),
-      }))
+      .map(({ group, kind }) => ({ group, kind, storeFactory: reportStoreFactory, ...scope }))
     const constraintQueries = this.#options.api.discovery
       .get()
       .resources.filter(({ group }) => group === constraintGroup)

@@ -28,6 +28,7 @@ export function mergeResults(
   notEvaluated: readonly UnevaluatedRule[],
   reported: readonly ReportedFindings[],
 ): Results {
+  const reportedFindings = reported.flatMap(({ findings }) => findings)
   const rows: readonly Violation[] = [
     ...audited,
     ...notEvaluated.map(({ reason, ...rule }) => ({
@@ -36,10 +37,7 @@ export function mergeResults(
       message: reason,
       object: noObject,
     })),
-    ...excludeAudited(
-      audited,
-      reported.flatMap(({ findings }) => findings),
-    ),
+    ...excludeAudited(audited, reportedFindings),
   ]
   const reportedCaps = reported.flatMap(({ truncation }) => truncation ?? [])
   const listedCounts = countBy(reportedCaps.length === 0 ? [] : rows.filter(isViolation), row => {
@@ -101,9 +99,7 @@ export function filterByScope(
         (namespaces.length === 0 || row.objects !== undefined || namespaces.includes(row.object.namespace))
       )
     }),
-    caps: caps.filter(
-      ({ policy, binding }) => matchesKind('ConstraintTemplate') && matchesPolicy(policy, binding),
-    ),
+    caps: caps.filter(cap => matchesKind('ConstraintTemplate') && matchesPolicy(cap.policy, cap.binding)),
   }
 }
 
@@ -145,9 +141,7 @@ export function filterRows(
 const effectOrder = ['denied', 'reported', 'error', 'warned', 'audited', 'mutated', 'called', 'unknown']
 const changeOrder = ['new', 'gone', 'same', undefined]
 
-type SortKeys<Row> = ReadonlyMap<string, (row: Row) => string | number>
-
-const rowSortKeys: SortKeys<Violation> = new Map<string, (row: Violation) => string | number>([
+const rowSortKeys = new Map<string, (row: Violation) => string | number>([
   ['Result', ({ effect }) => effectOrder.indexOf(effect)],
   ['Draft', ({ change }) => changeOrder.indexOf(change)],
   ['Policy', ruleLabel],
@@ -159,7 +153,7 @@ const rowSortKeys: SortKeys<Violation> = new Map<string, (row: Violation) => str
   ['Message', ({ message }) => message],
 ])
 
-const groupSortKeys: SortKeys<ViolationGroup> = new Map<string, (group: ViolationGroup) => string | number>([
+const groupSortKeys = new Map<string, (group: ViolationGroup) => string | number>([
   ['Engine', ({ engine }) => engine],
   ['Violations', ({ violationCount }) => violationCount],
   ['Other results', ({ otherCount }) => otherCount],
@@ -183,16 +177,12 @@ export function sortRows(
   rows: readonly Violation[],
   { column, descending } = { column: 'Result', descending: false },
 ): readonly Violation[] {
-  return sortBy(
-    rows,
-    rowSortKeys.get(column) ?? (() => 0),
-    descending,
-    (a, b) =>
-      compareNames(ruleLabel(a), ruleLabel(b)) ||
-      compareNames(a.object.namespace, b.object.namespace) ||
-      compareNames(a.object.name, b.object.name) ||
-      compareNames(a.message, b.message),
-  )
+  const tieBreak = (a: Violation, b: Violation): number =>
+    compareNames(ruleLabel(a), ruleLabel(b)) ||
+    compareNames(a.object.namespace, b.object.namespace) ||
+    compareNames(a.object.name, b.object.name) ||
+    compareNames(a.message, b.message)
+  return sortBy(rows, rowSortKeys.get(column) ?? (() => 0), descending, tieBreak)
 }
 
 export function groupRows(
@@ -209,11 +199,9 @@ export function groupRows(
     else group.otherCount += row.objects ?? 1
     group.time = Math.max(group.time, row.time ?? 0)
   }
-  return sortBy<ViolationGroup>(
-    [...groups.values()],
-    groupSortKeys.get(column) ?? (({ name }) => name),
-    descending,
-    (a, b) => compareNames(a.name, b.name),
+  const keyOf = groupSortKeys.get(column) ?? (({ name }: ViolationGroup) => name)
+  return sortBy<ViolationGroup>([...groups.values()], keyOf, descending, (a, b) =>
+    compareNames(a.name, b.name),
   )
 }
 

@@ -1,5 +1,4 @@
 import { resourcePath } from '#main/cluster/api/index.ts'
-import { formatObjectName } from '#main/features/writes/plan/request.ts'
 import type { Plan } from '#shared/ipc/index.ts'
 import { pluralOf } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
@@ -20,9 +19,8 @@ export const planDelete: Planner<'delete'> = async (ctx, targets, operation) => 
       'NoDelete',
       `The API server does not support deleting individual ${ctx.info.kind} objects.`,
     )
-  const plan = planForTargets(ctx, targets, 'delete', target => {
+  const plan = planForTargets(ctx, targets, 'delete', (target, name) => {
     const { ref, kind, object } = target
-    const name = formatObjectName(kind, ref)
     // Deleting again is useful only to shorten the grace period. A negative value means the default.
     if (object.metadata.deletionTimestamp !== undefined && graceSeconds < 0)
       throw operationError('Deleting', `${name} is already being deleted.`)
@@ -38,16 +36,9 @@ export const planDelete: Planner<'delete'> = async (ctx, targets, operation) => 
     }
   })
   const { consequences, dependents } = await previewDeletion(ctx, targets.items, operation)
-  return {
-    ...plan,
-    consequences,
-    confirmation: getTypedConfirmation(
-      ctx,
-      targets.items,
-      graceSeconds,
-      [...targets.items, ...dependents].some(isHighImpactKind),
-    ),
-  }
+  const isHighImpact = [...targets.items, ...dependents].some(isHighImpactKind)
+  const confirmation = getTypedConfirmation(ctx, targets.items, graceSeconds, isHighImpact)
+  return { ...plan, consequences, confirmation }
 }
 
 function getTypedConfirmation(
@@ -66,10 +57,6 @@ function getTypedConfirmation(
     }
   if (isHighImpact)
     return { text: first.ref.name, reason: `Deleting this ${info.kind} also affects other objects or data.` }
-  if (isForced)
-    return {
-      text: first.ref.name,
-      reason: 'With a grace period of 0, the Pod may keep running on its node.',
-    }
-  return null
+  if (!isForced) return null
+  return { text: first.ref.name, reason: 'With a grace period of 0, the Pod may keep running on its node.' }
 }

@@ -22,12 +22,8 @@ export async function planDeleteCollection(
   const { info } = ctx
   const { namespace, labelSelector, fieldSelector } = operation
   validate(ctx, operation)
-  const { items, total, isComplete, listError } = await listKind(ctx, info, {
-    namespace,
-    labelSelector,
-    fieldSelector,
-    limit: maxPreviewedObjects,
-  })
+  const options = { namespace, labelSelector, fieldSelector, limit: maxPreviewedObjects }
+  const { items, total, isComplete, listError } = await listKind(ctx, info, options)
   if (listError !== null)
     throw operationError('Unreadable', `Cannot list the objects to delete. ${listError}`)
   if (total === 0) throw operationError('NothingToDo', `No ${pluralOf(info)} match the selectors.`)

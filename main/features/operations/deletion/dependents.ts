@@ -38,8 +38,7 @@ const skippedResources: ReadonlySet<string> = new Set(['componentstatuses', 'bin
  * Lists the metadata of every readable kind.
  */
 export async function findDependents(ctx: OperationContext, targets: readonly Target[]): Promise<Dependents> {
-  const empty: Dependents = { deleted: [], retained: [], unreadable: [], truncated: [] }
-  if (targets.length === 0) return empty
+  if (targets.length === 0) return { deleted: [], retained: [], unreadable: [], truncated: [] }
   const namespaces = new Set(targets.map(({ ref }) => ref.namespace))
   const isClusterWide = namespaces.has('')
   const kinds = getDeletableKinds(ctx).filter(

@@ -50,10 +50,7 @@ export function isHighImpactKind({ kind, ref }: Pick<Target, 'kind' | 'ref'>): b
   return highImpactKinds.has(`${ref.resource.group}/${kind}`)
 }
 
-/**
- * Returns the side effects of deleting high-impact dependents, such as a PVC's data or a namespace's
- * contents.
- */
+/** Returns the side effects of deleting high-impact dependents, such as the loss of a PVC's data. */
 export async function getDependentEffects(
   ctx: OperationContext,
   dependents: readonly Target[],
@@ -252,11 +249,8 @@ const serviceAccountEffects: EffectFn = async (ctx, targets) => {
   const usesServiceAccount = ({ object }: Target, serviceAccount: Target): boolean =>
     (textAt(object, 'spec', 'serviceAccountName') || 'default') === serviceAccount.ref.name
   const consumers = await listConsumers(ctx, targets, usesServiceAccount)
-  return consequenceIfAny(
-    consumers,
-    'danger',
-    `This ServiceAccount is used by ${pluralize(consumers.length, 'Pod')}. The ServiceAccount’s tokens will become invalid, and new Pods cannot use it until it is recreated.`,
-  )
+  const text = `This ServiceAccount is used by ${pluralize(consumers.length, 'Pod')}. The ServiceAccount’s tokens will become invalid, and new Pods cannot use it until it is recreated.`
+  return consequenceIfAny(consumers, 'danger', text)
 }
 
 const statefulSetEffects: EffectFn = async (_ctx, targets) => {
@@ -281,27 +275,18 @@ const crdEffects: EffectFn = async (ctx, targets) => {
     const groupKind = { group: textAt(target.object, 'spec', 'group'), kind }
     if (ctx.api.findKind(groupKind.group, kind) === null)
       return { target, kind, items: [], total: 0, listError: 'the CRD has no served version.' }
-    return {
-      target,
-      kind,
-      ...(await listByGroupKind(ctx, groupKind, { metadataOnly: true, limit: maxObjectsPerKind })),
-    }
+    const list = await listByGroupKind(ctx, groupKind, { metadataOnly: true, limit: maxObjectsPerKind })
+    return { target, kind, ...list }
   })
   const consequences = results.map(({ target, kind, items, total, listError }) => {
-    if (listError !== null)
-      return createConsequence(
-        'danger',
-        `All ${kind} objects will be deleted. Could not count them: ${listError}`,
-        [target],
-      )
-    return total === 0
-      ? createConsequence('info', `No ${kind} objects exist.`, [target])
-      : createConsequence(
-          'danger',
-          `${pluralize(total, kind, pluralOf({ kind }))} will be deleted across all namespaces.${total > items.length ? ` Dependents were checked for only the first ${items.length}.` : ''}`,
-          items,
-          total,
-        )
+    if (listError !== null) {
+      const text = `All ${kind} objects will be deleted. Could not count them: ${listError}`
+      return createConsequence('danger', text, [target])
+    }
+    if (total === 0) return createConsequence('info', `No ${kind} objects exist.`, [target])
+    const caveat = total > items.length ? ` Dependents were checked for only the first ${items.length}.` : ''
+    const text = `${pluralize(total, kind, pluralOf({ kind }))} will be deleted across all namespaces.${caveat}`
+    return createConsequence('danger', text, items, total)
   })
   return { consequences, contents: results.flatMap(({ items }) => items) }
 }
@@ -310,21 +295,15 @@ const crdEffects: EffectFn = async (ctx, targets) => {
 const podEffects: EffectFn = async (ctx, targets) => {
   const pdbs = await loadPdbs(ctx, targets)
   const blocked = targets.filter(target => evaluateEviction(target, pdbs).type !== 'allowed')
-  return consequenceIfAny(
-    blocked,
-    'warning',
-    `Deletion bypasses the PodDisruptionBudget that protects ${pluralize(blocked.length, 'Pod')}. To respect the PodDisruptionBudget, use Evict instead.`,
-  )
+  const text = `Deletion bypasses the PodDisruptionBudget that protects ${pluralize(blocked.length, 'Pod')}. To respect the PodDisruptionBudget, use Evict instead.`
+  return consequenceIfAny(blocked, 'warning', text)
 }
 
 const configEffects: EffectFn = async (ctx, targets) => {
   const { readAtStart, mounted } = await findConsumerPods(ctx, targets)
   const pods = [...readAtStart, ...mounted]
-  return consequenceIfAny(
-    pods,
-    'danger',
-    `This object is used by ${pluralize(pods.length, 'Pod')}. After the deletion, their containers keep running but cannot restart, unless the Pod spec marks the reference as optional.`,
-  )
+  const text = `This object is used by ${pluralize(pods.length, 'Pod')}. After the deletion, their containers keep running but cannot restart, unless the Pod spec marks the reference as optional.`
+  return consequenceIfAny(pods, 'danger', text)
 }
 
 const apiServiceEffects: EffectFn = async ({ api }, targets) => {

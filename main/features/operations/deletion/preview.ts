@@ -24,10 +24,8 @@ export async function previewDeletion(
   // Skip a Namespace's contents, whose dependents are in the same namespace and already counted.
   // A CRD's custom resources can own objects of other kinds, so they are scanned.
   const contents = ctx.info.kind === 'Namespace' ? [] : effects.contents
-  const { deleted, retained, unreadable, truncated } = await findDependents(ctx, [
-    ...cascadingTargets,
-    ...contents,
-  ])
+  const owners = [...cascadingTargets, ...contents]
+  const { deleted, retained, unreadable, truncated } = await findDependents(ctx, owners)
   const orphans = await findDependents(ctx, orphaningTargets)
   const consequences = [
     ...(options.grace === 0 && ctx.info.kind === 'Pod' ? [zeroGracePeriodWarning()] : []),

@@ -42,9 +42,7 @@ function getTypedConfirmation(targets: Targets): Plan['confirmation'] {
   const refs = refsOf(targets)
   const [first] = refs
   const reason = 'Removing a finalizer skips cleanup and can leave resources behind.'
-  return first !== undefined && refs.length === 1
-    ? { text: first.name, reason }
-    : { text: String(refs.length), reason }
+  return { text: first !== undefined && refs.length === 1 ? first.name : String(refs.length), reason }
 }
 
 /** A Namespace also has `spec.finalizers`, which can only be changed through the `finalize` subresource. */
@@ -62,11 +60,8 @@ function createRequest(target: Target, names: readonly string[]): PlannedRequest
     const overrides = { method: 'PUT', noUndoReason: irreversibleMessage } as const
     return actionRequest(target, title, 'finalize', { ...object, metadata, spec }, overrides)
   }
-  const patch = replaceIfUnchanged(
-    object,
-    ['metadata', 'finalizers'],
-    remaining.length === 0 ? undefined : remaining,
-  )
+  const finalizers = remaining.length === 0 ? undefined : remaining
+  const patch = replaceIfUnchanged(object, ['metadata', 'finalizers'], finalizers)
   return patchRequest(target, title, 'json', patch, { undo: 'none', noUndoReason: irreversibleMessage })
 }
 
@@ -82,13 +77,8 @@ async function describeRisks(
     const [first] = affected
     if (first === undefined) continue
     const { controller, state, removalRisk, waitsFor } = await inspector.getStatus(name, first)
-    consequences.push(
-      createConsequence(
-        'danger',
-        `Finalizer ${name} is normally removed by ${controller} (${state}). ${waitsFor} If you remove the finalizer manually: ${removalRisk}`,
-        affected,
-      ),
-    )
+    const text = `Finalizer ${name} is normally removed by ${controller} (${state}). ${waitsFor} If you remove the finalizer manually: ${removalRisk}`
+    consequences.push(createConsequence('danger', text, affected))
   }
   const notTerminating = targets.filter(({ object }) => object.metadata.deletionTimestamp === undefined)
   const unblocked = targets.filter(

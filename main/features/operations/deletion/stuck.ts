@@ -86,9 +86,7 @@ async function findNamespaceBlockers(ctx: OperationContext, target: Target): Pro
       type === 'NamespaceFinalizersRemaining'
         ? objects.filter(item => finalizersOf(item.object).length > 0)
         : objects
-    return [
-      createConsequence(severity, `${text} Condition message: ${textAt(condition, 'message')}`, relevant),
-    ]
+    return createConsequence(severity, `${text} Condition message: ${textAt(condition, 'message')}`, relevant)
   })
 }
 
@@ -119,12 +117,8 @@ async function findPodBlockers(
   const remainingMs = deadline - ctx.clock.now()
   if (remainingMs > 0) {
     const graceSeconds = numberAt(object, 'metadata', 'deletionGracePeriodSeconds') ?? 0
-    return [
-      createConsequence(
-        'info',
-        `The Pod is terminating, with ${formatAge(remainingMs)} left of its ${graceSeconds}-second grace period.`,
-      ),
-    ]
+    const text = `The Pod is terminating, with ${formatAge(remainingMs)} left of its ${graceSeconds}-second grace period.`
+    return [createConsequence('info', text)]
   }
   const info = ctx.api.findKind('', 'Node')
   if (nodeName === '' || info === null) return []
@@ -135,32 +129,20 @@ async function findPodBlockers(
       const text = `The grace period expired ${formatAge(-remainingMs)} ago. Node ${nodeName} is Ready, but its kubelet has not terminated the Pod. Check the kubelet log.`
       return finalizersOf(object).length > 0 ? [] : [createConsequence('warning', text, [nodeTarget])]
     }
-    return [
-      createConsequence(
-        'danger',
-        `Node ${nodeName} is not ready (${textAt(readyCondition, 'reason') || 'reason unknown'}), so its kubelet cannot confirm that the Pod terminated. Recover the node. If the machine is permanently down, delete the Node or add the taint node.kubernetes.io/out-of-service.`,
-        [nodeTarget],
-      ),
-    ]
+    const text = `Node ${nodeName} is not ready (${textAt(readyCondition, 'reason') || 'reason unknown'}), so its kubelet cannot confirm that the Pod terminated. Recover the node. If the machine is permanently down, delete the Node or add the taint node.kubernetes.io/out-of-service.`
+    return [createConsequence('danger', text, [nodeTarget])]
   } catch (error) {
     if (!isAppError(error) || ctx.signal.aborted) throw error
     if (error.body.kind !== 'gone') return []
-    return [
-      createConsequence(
-        'warning',
-        `Node ${nodeName} no longer exists. The Pod garbage collector will delete ${ref.name} within a minute.`,
-      ),
-    ]
+    const text = `Node ${nodeName} no longer exists. The Pod garbage collector will delete ${ref.name} within a minute.`
+    return [createConsequence('warning', text)]
   }
 }
 
 async function findPvcBlockers(ctx: OperationContext, pvc: Target): Promise<readonly Consequence[]> {
   const consumers = await listConsumers(ctx, [pvc], usesPvc)
-  return consequenceIfAny(
-    consumers,
-    'warning',
-    `The PVC is still used by ${pluralize(consumers.length, 'Pod')}. It will be deleted when no Pod uses it.`,
-  )
+  const text = `The PVC is still used by ${pluralize(consumers.length, 'Pod')}. It will be deleted when no Pod uses it.`
+  return consequenceIfAny(consumers, 'warning', text)
 }
 
 async function findVolumeBlockers({ object }: Target): Promise<readonly Consequence[]> {
@@ -171,20 +153,11 @@ async function findVolumeBlockers({ object }: Target): Promise<readonly Conseque
 
 async function findCrdBlockers(ctx: OperationContext, { object }: Target): Promise<readonly Consequence[]> {
   const kind = textAt(object, 'spec', 'names', 'kind')
-  const { items, total } = await listByGroupKind(
-    ctx,
-    { group: textAt(object, 'spec', 'group'), kind },
-    { metadataOnly: true, limit: 50 },
-  )
+  const group = textAt(object, 'spec', 'group')
+  const { items, total } = await listByGroupKind(ctx, { group, kind }, { metadataOnly: true, limit: 50 })
   if (total === 0) return []
   const withFinalizers = items.filter(item => finalizersOf(item.object).length > 0)
   const note = withFinalizers.length === 0 ? '' : ' The listed objects still have finalizers.'
-  return [
-    createConsequence(
-      'warning',
-      `The CRD still has ${pluralize(total, `${kind} object`)}.${note}`,
-      withFinalizers.length === 0 ? items : withFinalizers,
-      total,
-    ),
-  ]
+  const text = `The CRD still has ${pluralize(total, `${kind} object`)}.${note}`
+  return [createConsequence('warning', text, withFinalizers.length === 0 ? items : withFinalizers, total)]
 }

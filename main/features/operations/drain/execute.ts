@@ -60,7 +60,7 @@ export function createDrainExecutor(ctx: OperationContext, plan: DrainPlan): Exe
       const pod = plan.pods[index - plan.cordonCount]
       if (pod === undefined) continue
       const error = steps[index]?.knownError ?? nodeErrors.get(nodeOf(pod))
-      if (error) run.setState(index, { getPhase: 'failed', error })
+      if (error) run.setState(index, { phase: 'failed', error })
       else pendingIndices.push(index)
     }
     const pods = pendingIndices.flatMap(index => plan.pods[index - plan.cordonCount] ?? [])
@@ -100,7 +100,7 @@ async function cordonNode(
     // `CameLater`: Pods were scheduled on the node after the drain was planned.
     const error = operationError('CameLater', text).body
     if (cordonIndex === undefined) return error
-    run.setState(cordonIndex, { getPhase: 'failed', error })
+    run.setState(cordonIndex, { phase: 'failed', error })
     return null
   } catch (error) {
     if (!isAppError(error) || ctx.signal.aborted) throw error
@@ -144,7 +144,7 @@ class PodEvictor {
     for (;;) {
       if (this.#ctx.signal.aborted) return false
       if (this.#tracker.isDeleted(pod)) {
-        this.#run.setState(index, { getPhase: 'done', note: 'The Pod was already deleted.' })
+        this.#run.setState(index, { phase: 'done', note: 'The Pod was already deleted.' })
         return false
       }
       const result = await this.#tryEvict(index, this.#tracker.getLatest(pod))
@@ -152,13 +152,13 @@ class PodEvictor {
       if (result.type === 'blocked') {
         // `NeverMet`: the PDB can never allow this eviction, so do not retry.
         const error = { kind: 'throttled', reason: 'NeverMet', message: result.text } as const
-        this.#run.setState(index, { getPhase: 'failed', error })
+        this.#run.setState(index, { phase: 'failed', error })
         return false
       }
       if (result.type === 'rejected') return this.#handleRejection(index, pod, result.error)
-      this.#run.setState(index, { getPhase: 'held', note: result.text }) // `held` marks the step as waiting.
+      this.#run.setState(index, { phase: 'held', note: result.text }) // `held` marks the step as waiting.
       if (await this.#waitToRetry(delays.next().value, pod)) continue
-      this.#failWithTimeout(index, result.text)
+      this.#failWithTimeout(index, pod, result.text)
       return false
     }
   }
@@ -188,7 +188,7 @@ class PodEvictor {
   /** A deleted or replaced Pod counts as done. Other errors are already recorded on the step. */
   #handleRejection(index: number, pod: Target, { kind }: AppErrorBody): false {
     const isGone = kind === 'gone' || (kind === 'conflict' && this.#tracker.isDeleted(pod))
-    if (isGone) this.#run.setState(index, { getPhase: 'done', note: 'The Pod was already deleted.' })
+    if (isGone) this.#run.setState(index, { phase: 'done', note: 'The Pod was already deleted.' })
     return false
   }
 
@@ -197,16 +197,16 @@ class PodEvictor {
     const graceSeconds =
       this.#plan.graceSeconds < 0 ? getGraceSeconds(this.#tracker.getLatest(pod)) : this.#plan.graceSeconds
     this.#run.setState(index, {
-      getPhase: 'sending',
+      phase: 'sending',
       note: `Evicted. Waiting up to ${pluralize(graceSeconds, 'second')} for the Pod to terminate.`,
     })
     const overdueAt = this.#ctx.clock.elapsed() + graceSeconds * 1000 + terminationSlackMs
     const wasDeleted = await this.#tracker.waitForDeletion(pod, Math.min(overdueAt, this.#deadline))
     const note = `The Pod was evicted but is still terminating.${wasDeleted ? '' : await this.#explainDelay(pod)}`
-    if (!wasDeleted) this.#run.setState(index, { getPhase: 'held', note })
+    if (!wasDeleted) this.#run.setState(index, { phase: 'held', note })
     const isGone = await this.#tracker.waitForDeletion(pod, this.#deadline)
-    if (isGone) this.#run.setState(index, { getPhase: 'done', note: 'Evicted and terminated.' })
-    else if (!this.#ctx.signal.aborted) this.#failWithTimeout(index, note)
+    if (isGone) this.#run.setState(index, { phase: 'done', note: 'Evicted and terminated.' })
+    else if (!this.#ctx.signal.aborted) this.#failWithTimeout(index, pod, note)
   }
 
   async #explainDelay(pod: Target): Promise<string> {
@@ -229,12 +229,11 @@ class PodEvictor {
     return retryAt <= this.#deadline || this.#tracker.isDeleted(pod)
   }
 
-  #failWithTimeout(index: number, text: string): void {
+  #failWithTimeout(index: number, pod: Target, text: string): void {
     const message = `Timed out after ${pluralize(this.#plan.timeoutSeconds, 'second')}. ${text}`
-    const pod = this.#plan.pods[index - this.#plan.cordonCount]
-    const resource = pod === undefined ? 'drain' : `evict ${formatObjectName('Pod', pod.ref)}`
+    const resource = `evict ${formatObjectName('Pod', pod.ref)}`
     this.#run.setState(index, {
-      getPhase: 'failed',
+      phase: 'failed',
       error: { kind: 'throttled', reason: 'Timeout', resource, message },
     })
   }

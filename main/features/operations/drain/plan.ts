@@ -48,10 +48,8 @@ export const planDrain: Planner<'drain'> = async (ctx, targets, drain) => {
   if (targets.missing[0] !== undefined && targets.items.length === 0)
     throw operationError('NoNode', targets.missing[0].error.message)
   const classified = await classifyPods(ctx, targets.items, drain)
-  const pdbs = await loadPdbs(
-    ctx,
-    classified.map(({ pod }) => pod),
-  )
+  const pods = classified.map(({ pod }) => pod)
+  const pdbs = await loadPdbs(ctx, pods)
   const evaluated = classified.map(entry => ({ ...entry, verdict: evaluateEviction(entry.pod, pdbs) }))
   const evictable = evaluated.filter(
     ({ skipReason, verdict }) => skipReason === null && verdict.type !== 'blocked',
@@ -106,9 +104,8 @@ function getBlocker({ skipReason, verdict }: ClassifiedPod): Pick<PlannedRequest
     return {
       knownError: operationError('Stays', `The Pod will not be evicted. ${skipNotices[skipReason][1]}`).body,
     }
-  return verdict.type === 'blocked'
-    ? { knownError: operationError('NeverMet', `${verdict.text} Then drain the node again.`).body }
-    : {}
+  if (verdict.type !== 'blocked') return {}
+  return { knownError: operationError('NeverMet', `${verdict.text} Then drain the node again.`).body }
 }
 
 async function classifyPods(
@@ -159,13 +156,8 @@ function describeEvictions(
     finishedCount === 0
       ? ''
       : ` This includes ${pluralize(finishedCount, 'terminated Pod')}. Evicting a terminated Pod also deletes its logs.`
-  return [
-    createConsequence(
-      'warning',
-      `${pluralize(pods.length, 'Pod')} will be evicted.${finishedNote}${cordonNote}`,
-      pods,
-    ),
-  ]
+  const text = `${pluralize(pods.length, 'Pod')} will be evicted.${finishedNote}${cordonNote}`
+  return [createConsequence('warning', text, pods)]
 }
 
 const skipNotices: Readonly<Record<SkipReason, readonly [Consequence['severity'], string]>> = {
@@ -236,9 +228,6 @@ function describeDataLoss(evictable: readonly ClassifiedPod[]): readonly Consequ
     .filter(({ object }) =>
       listAt(object, 'spec', 'volumes').some(volume => at(volume, 'emptyDir') !== undefined),
     )
-  return consequenceIfAny(
-    pods,
-    'danger',
-    `The emptyDir data of ${pluralize(pods.length, 'Pod')} will be lost.`,
-  )
+  const text = `The emptyDir data of ${pluralize(pods.length, 'Pod')} will be lost.`
+  return consequenceIfAny(pods, 'danger', text)
 }

@@ -38,11 +38,10 @@ export class ViewColumns {
     for (const store of stores)
       for (const column of store.columns) if (!byName.has(column.name)) byName.set(column.name, column)
     const storeColumns = [...byName.values()]
-    for (const store of stores)
-      this.#cellIndexes.set(
-        store,
-        storeColumns.map(({ name }) => store.columns.findIndex(column => column.name === name)),
-      )
+    for (const store of stores) {
+      const indexes = storeColumns.map(({ name }) => store.columns.findIndex(column => column.name === name))
+      this.#cellIndexes.set(store, indexes)
+    }
     const hasColumns = storeColumns.length > 0
     this.#showHealth = !byName.has(healthColumn.name) && stores.some(store => store.needsHealthColumn)
     this.columns = [

@@ -135,9 +135,8 @@ export class TableViewStream implements StreamSource<ViewUpdate, TableFrame> {
   }
 
   #isLoadingWithFullWindow(): boolean {
-    return (
-      this.#lastSent !== null && this.#lastSent.keys.length >= this.#window.count && !this.#view.isSettled
-    )
+    const isFull = this.#lastSent !== null && this.#lastSent.keys.length >= this.#window.count
+    return isFull && !this.#view.isSettled
   }
 
   #notifyNow(): void {

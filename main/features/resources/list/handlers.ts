@@ -10,7 +10,6 @@ import { createRowStoreFactory } from './rowStore.ts'
 import type { WatchMetric } from './viewMetrics.ts'
 import { YamlCopyStream } from './yaml.ts'
 
-/** Handlers for the `tables.*` methods. */
 export function createTableHandlers(options: {
   readonly contexts: OpenContexts
   readonly watches: Watches

@@ -204,11 +204,8 @@ export class RowView implements SourceListener {
   }
 
   #fill(ordering: SortedRows): true | Promise<boolean> {
-    return ordering.fill(
-      [...this.#stores].map(store => ({ [Symbol.iterator]: () => store.rows() })),
-      this.total,
-      this.#options.slicer,
-    )
+    const sources = [...this.#stores].map(store => ({ [Symbol.iterator]: () => store.rows() }))
+    return ordering.fill(sources, this.total, this.#options.slicer)
   }
 
   /** Filters and sorts the rows in the background, then swaps in the result. */
@@ -248,21 +245,17 @@ export class RowView implements SourceListener {
 /** Returns one target per context and namespace, skipping those covered by a cluster-wide source. */
 function getWatchTargets(spec: ViewSpec) {
   const { labelSelector, fieldSelector } = spec
+  const keyOf = ({ context, resource }: ViewSpec['sources'][number]): string =>
+    JSON.stringify([context, resourceKey(resource)])
+  const clusterWideKeys = new Set(spec.sources.filter(source => source.namespaces.length === 0).map(keyOf))
   const seen = new Set<string>()
-  return spec.sources.flatMap(({ context, resource, namespaces }) =>
-    (namespaces.length === 0 ? [''] : namespaces).flatMap(namespace => {
-      const sourceKey = JSON.stringify([context, resourceKey(resource)])
-      const isCovered =
-        seen.has(JSON.stringify([sourceKey, namespace])) ||
-        spec.sources.some(
-          other =>
-            namespace !== '' &&
-            other.context === context &&
-            resourceKey(other.resource) === resourceKey(resource) &&
-            other.namespaces.length === 0,
-        )
-      seen.add(JSON.stringify([sourceKey, namespace]))
-      return isCovered ? [] : [{ context, target: { resource, namespace, labelSelector, fieldSelector } }]
-    }),
-  )
+  return spec.sources.flatMap(source => {
+    const { context, resource, namespaces } = source
+    return (namespaces.length === 0 ? [''] : namespaces).flatMap(namespace => {
+      const key = JSON.stringify([keyOf(source), namespace])
+      if (seen.has(key) || (namespace !== '' && clusterWideKeys.has(keyOf(source)))) return []
+      seen.add(key)
+      return [{ context, target: { resource, namespace, labelSelector, fieldSelector } }]
+    })
+  })
 }

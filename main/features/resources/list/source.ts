@@ -96,11 +96,8 @@ export class ViewSource {
       api.session.state.subscribe(({ phase }) => phase === 'closed' && this.#reconnect()),
       // Discovery can arrive late or change after a server upgrade.
       api.discovery.subscribe(() => {
-        if (
-          resourceKey(resolveServedVersion(api, this.#target.resource)) !==
-          resourceKey(this.#servedTarget.resource)
-        )
-          this.#reconnect()
+        const served = resolveServedVersion(api, this.#target.resource)
+        if (resourceKey(served) !== resourceKey(this.#servedTarget.resource)) this.#reconnect()
       }),
     ]
     this.#servedTarget = { ...this.#target, resource: resolveServedVersion(api, this.#target.resource) }

@@ -102,11 +102,8 @@ export class YamlCopyStream implements StreamSource<UpdateOf<Contract['tables.ya
     const documents = this.#objects.flatMap(({ context }, index) => {
       const result = this.#results[index]
       if (result?.type !== 'text') return []
-      return [
-        hasMultipleContexts
-          ? `${formatContextComment(this.#options.contextName(context))}${result.text}`
-          : result.text,
-      ]
+      const comment = hasMultipleContexts ? formatContextComment(this.#options.contextName(context)) : ''
+      return [comment + result.text]
     })
     return documents.join('---\n')
   }

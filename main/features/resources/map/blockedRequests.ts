@@ -47,13 +47,9 @@ export function explainBlockedRequest(request: FailedRequest, context: RuleConte
       detail: `${kind.kind} ${name} rejected the last request, and has since been deleted.`,
       since,
     })
+  const key = `${blockingObject.namespace}|${title}`
   return {
-    ...createExplanation(code, blockingObject, {
-      title,
-      detail: stripErrorPrefix(message),
-      since,
-      key: `${blockingObject.namespace}|${title}`,
-    }),
+    ...createExplanation(code, blockingObject, { title, detail: stripErrorPrefix(message), since, key }),
     blockedId: idOfObject(object),
     errorKeys: blockers.flatMap(({ errorKey }) => errorKey ?? []),
   }
@@ -100,34 +96,21 @@ function findBlocker(
   }
   if (failure?.type === 'conversion') {
     const info = context.reader.api.findKind(failure.group, failure.kind)
-    return (
-      info &&
-      createBackendBlocker(
-        'conversion',
-        { group: 'apiextensions.k8s.io', kind: 'CustomResourceDefinition' },
-        `${info.resource}.${info.group}`,
-        `The conversion webhook of ${info.kind} blocks ${description}`,
-      )
-    )
+    if (info === null) return null
+    const crdKind = { group: 'apiextensions.k8s.io', kind: 'CustomResourceDefinition' }
+    const title = `The conversion webhook of ${info.kind} blocks ${description}`
+    return createBackendBlocker('conversion', crdKind, `${info.resource}.${info.group}`, title)
   }
   if (failure?.type === 'discovery') {
-    const apiService = listObjects(
-      [{ group: 'apiregistration.k8s.io', kind: 'APIService' }],
-      '',
-      context,
-    ).find(
+    const apiServices = listObjects([{ group: 'apiregistration.k8s.io', kind: 'APIService' }], '', context)
+    const apiService = apiServices.find(
       resource =>
         (failure.version === '' ? resource.name.replace(/^\w+/, '') : resource.name) ===
         `${failure.version}.${failure.group}`,
     )
-    return apiService
-      ? createBackendBlocker(
-          'apiService',
-          apiService.kind,
-          apiService.name,
-          `APIService ${apiService.name} blocks ${description}`,
-        )
-      : null
+    if (apiService === undefined) return null
+    const title = `APIService ${apiService.name} blocks ${description}`
+    return createBackendBlocker('apiService', apiService.kind, apiService.name, title)
   }
   if (kind.endsWith('AdmissionPolicy'))
     return {
@@ -147,14 +130,9 @@ function findBlocker(
   // The message omits the LimitRange's name, so blame one only if the namespace has no other.
   const [limitRange, secondLimitRange] =
     kind === 'LimitRanger' ? listObjects([{ group: '', kind: 'LimitRange' }], namespace, context) : []
-  return limitRange && !secondLimitRange
-    ? {
-        code: 'limitRange',
-        kind: limitRange.kind,
-        name: limitRange.name,
-        title: `LimitRange ${limitRange.name} denies ${description}`,
-      }
-    : null
+  if (!limitRange || secondLimitRange) return null
+  const title = `LimitRange ${limitRange.name} denies ${description}`
+  return { code: 'limitRange', kind: limitRange.kind, name: limitRange.name, title }
 }
 
 function createBackendBlocker(code: string, kind: GroupKind, name: string, title: string): Blocker {

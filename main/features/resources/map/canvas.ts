@@ -49,13 +49,8 @@ export class Canvas {
   }
 
   connect(from: string | undefined, to: string | undefined, relation: Relation): void {
-    if (
-      from === undefined ||
-      to === undefined ||
-      from === to ||
-      this.#edges.size >= this.#maxNodes * maxEdgesPerNode
-    )
-      return
+    if (from === undefined || to === undefined || from === to) return
+    if (this.#edges.size >= this.#maxNodes * maxEdgesPerNode) return
     const key = `${from}\n${to}`
     if (!this.#edges.has(key) && this.#nodes.has(from) && this.#nodes.has(to))
       this.#edges.set(key, { from, to, type: edgeTypes[relation], label: relation })
@@ -64,10 +59,8 @@ export class Canvas {
   /** Computes the worst health below each node. With `problemsOnly`, keeps only the paths to problems. */
   finish({ problemsOnly, expanded }: MapOptions, maxVisible = this.#maxNodes): MapGraph {
     const edges = [...this.#edges.values()]
-    const incoming = Map.groupBy(
-      edges.filter(edge => this.#isDependency(edge)),
-      edge => edge.to,
-    )
+    const dependencies = edges.filter(edge => this.#isDependency(edge))
+    const incoming = Map.groupBy(dependencies, edge => edge.to)
     const descendantStates = new Map<string, HealthState | null>()
     const propagate = (id: string, state: HealthState | null, origin: string): void => {
       for (const { from } of incoming.get(id) ?? []) {
@@ -85,11 +78,8 @@ export class Canvas {
     }))
     const { workloads, superseded } = this
     const graph = collapseIntoCards({ nodes, edges }, { workloads, superseded, expanded: new Set(expanded) })
-    const leadsToProblem = (node: MapNode): boolean =>
-      node.isFocused ||
-      isProblem(node.health.state) ||
-      isProblem(node.descendantHealth) ||
-      node.cause !== null
+    const leadsToProblem = ({ isFocused, health, descendantHealth, cause }: MapNode): boolean =>
+      isFocused || isProblem(health.state) || isProblem(descendantHealth) || cause !== null
     const visible = [
       ...graph.nodes.filter(leadsToProblem),
       ...(problemsOnly ? [] : graph.nodes.filter(node => !leadsToProblem(node))),

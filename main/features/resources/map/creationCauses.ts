@@ -22,10 +22,8 @@ export function explainCreateFailure(
   context: RuleContext,
 ): Explanation {
   const { message, since } = symptom
-  const blockedExplanation = explainBlockedRequest(
-    { object: toLinkedObject(owner), description: 'new Pods', message, since },
-    context,
-  )
+  const request = { object: toLinkedObject(owner), description: 'new Pods', message, since }
+  const blockedExplanation = explainBlockedRequest(request, context)
   if (blockedExplanation !== null) return blockedExplanation
   for (const [pattern, kind] of notFoundPatterns) {
     const name = pattern.exec(message)?.[1]
@@ -48,18 +46,13 @@ function explainByTrace(
 ): Explanation | null {
   const isTimeout = findDenials(message).some(({ attribution }) => attribution.failure?.type === 'timeout')
   if (!isTimeout && !message.includes(' is invalid: ')) return null
-  const trace = context.reader.evidence.trace(`${owner.id}|${owner.uid}|${since}`, {
-    type: 'pod',
-    ref: refOf(owner),
-  })
+  const cacheKey = `${owner.id}|${owner.uid}|${since}`
+  const trace = context.reader.evidence.trace(cacheKey, { type: 'pod', ref: refOf(owner) })
   // If the Pod is invalid without any webhook, only a policy or the template can be the cause.
-  const candidates = (trace?.matches ?? []).filter(({ kind, webhook }) =>
-    isTimeout
-      ? webhook !== ''
-      : trace?.denial.includes(' is invalid: ')
-        ? webhook === ''
-        : kind.startsWith('Mutating'),
-  )
+  const candidates = (trace?.matches ?? []).filter(({ kind, webhook }) => {
+    if (isTimeout) return webhook !== ''
+    return trace?.denial.includes(' is invalid: ') ? webhook === '' : kind.startsWith('Mutating')
+  })
   const chain = [
     ...new Map(candidates.map(candidate => [candidate.kind + candidate.name, candidate])).values(),
   ].map(({ kind, name }) => findObject({ group: admissionGroup, kind }, '', name, context))

@@ -26,23 +26,16 @@ export function explainStuckDeletion(
   }
   const blocker = explainBlockedRequest(request, context)
   if (blocker !== null || waitedMs < slowDeletionMs) return blocker
-  const rootCause =
-    resource.kind === podKind
-      ? explainNodeFailure(resource, context)
-      : isNamespace
-        ? explainRemainingContent(resource, symptom, context)
-        : null
+  let rootCause: Explanation | null = null
+  if (resource.kind === podKind) rootCause = explainNodeFailure(resource, context)
+  else if (isNamespace) rootCause = explainRemainingContent(resource, symptom, context)
   if (rootCause !== null) return rootCause
   // A namespace always has a finalizer, and deleting its content takes a while.
   if ((isNamespace ? message : finalizers) === '' && waitedMs < stuckDeletionMs) return null
   const waitsForFinalizer = finalizers !== '' && !isNamespace
   // Key the cache by owner, so that replicas share one admission trace.
-  const cacheKey = JSON.stringify([
-    resource.kind.key,
-    resource.owners[0]?.uid || resource.id,
-    resource.labels,
-    finalizers,
-  ])
+  const ownerId = resource.owners[0]?.uid || resource.id
+  const cacheKey = JSON.stringify([resource.kind.key, ownerId, resource.labels, finalizers])
   const trace = waitsForFinalizer
     ? context.reader.evidence.trace(cacheKey, { type: 'finalizer', ref: refOf(resource) })
     : undefined

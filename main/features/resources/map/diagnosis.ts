@@ -48,10 +48,8 @@ export class Diagnosis implements RuleContext {
     this.now = now
     this.#routeCauses = new RouteCauses(reader)
     this.#isComplete = reader.isComplete
-    this.rootCauses = new RootCauses(
-      reader.evidence.reports.flatMap(({ failures }) => failures),
-      this,
-    )
+    const failures = reader.evidence.reports.flatMap(report => report.failures)
+    this.rootCauses = new RootCauses(failures, this)
   }
 
   /** Returns the object's root cause, or null if it has no problem. */
@@ -128,11 +126,8 @@ export class Diagnosis implements RuleContext {
       (storageClass !== undefined &&
         textAt(storageClass.object, 'volumeBindingMode') !== 'WaitForFirstConsumer')
     if (!bindsImmediately || this.now - pvc.created < minuteMs) return null
-    return createExplanation('volume', pvc, {
-      title,
-      detail: 'No PersistentVolume matches the claim, and none has been provisioned.',
-      since: pvc.created,
-    })
+    const detail = 'No PersistentVolume matches the claim, and none has been provisioned.'
+    return createExplanation('volume', pvc, { title, detail, since: pvc.created })
   }
 
   /** A Deployment copies the failure from its ReplicaSet. Other workloads report it only in an event. */
@@ -175,12 +170,8 @@ export class Diagnosis implements RuleContext {
     if (isRoute(resource.kind)) return this.#routeCauses.explain(resource)
     // Mark the object as checked, so that later updates do not resolve its references again.
     const targetIds = links.map(link => this.reader.targetInScope(link)?.id ?? '')
-    if (
-      this.reader.isInScope(resource) &&
-      !isUnhealthy(resource) &&
-      !targetIds.includes('') &&
-      this.#isComplete
-    )
+    const hasAllTargets = !targetIds.includes('')
+    if (this.reader.isInScope(resource) && !isUnhealthy(resource) && hasAllTargets && this.#isComplete)
       this.reader.graph.markHealthy(resource, targetIds)
     return null
   }
@@ -193,24 +184,16 @@ export class Diagnosis implements RuleContext {
       // Ignore a workload that is still starting. A stuck Pod is reported separately.
       const isStarting =
         reason === '' && (children.some(isUnhealthy) || this.now - resource.created < minuteMs)
-      return isStarting
-        ? null
-        : createExplanation(kind.key === '/Node' ? 'node' : 'status', resource, {
-            title,
-            detail: message,
-            since,
-          })
+      const code = kind.key === '/Node' ? 'node' : 'status'
+      return isStarting ? null : createExplanation(code, resource, { title, detail: message, since })
     }
     const warning =
       kind.key === '/Service' ? this.reader.findWarning(resource, 'SyncLoadBalancerFailed') : null
     if (warning !== null)
       return createExplanation('status', resource, { title, detail: warning.message, since })
     // Report objects that have no status, so that the cluster does not appear healthy.
-    if (
-      state === 'unknown' &&
-      since === undefined &&
-      (resource.created === 0 || this.now - resource.created > minuteMs)
-    )
+    const isPastStartup = resource.created === 0 || this.now - resource.created > minuteMs
+    if (state === 'unknown' && since === undefined && isPastStartup)
       return createExplanation('status', resource, { title, detail: message, state })
     if (since === undefined || this.now - since < stuckProgressMs || kind.key === 'batch/Job') return null
     return createExplanation('status', resource, {

@@ -122,12 +122,8 @@ export function refOf({ info: { group, version, resource }, namespace, name }: G
 }
 
 export function toLinkedObject(resource: GraphResource): LinkedObject {
-  return {
-    kind: resource.kind.kind,
-    namespace: resource.namespace,
-    name: resource.name,
-    ref: refOf(resource),
-  }
+  const { kind, namespace, name } = resource
+  return { kind: kind.kind, namespace, name, ref: refOf(resource) }
 }
 
 export function isProblem(state: HealthState | null): boolean {
@@ -206,10 +202,8 @@ function getOwnerLinks(api: ApiClient, kind: Kind, object: KubeObject): readonly
   const namespace = object.metadata.namespace ?? ''
   if (kind === eventKind) {
     const involved = at(object, 'involvedObject')
-    const target = {
-      group: parseApiVersion(textAt(involved, 'apiVersion')).group,
-      kind: textAt(involved, 'kind'),
-    }
+    const { group } = parseApiVersion(textAt(involved, 'apiVersion'))
+    const target = { group, kind: textAt(involved, 'kind') }
     return [linkByName(api, target, namespace, textAt(involved, 'name'), textAt(involved, 'uid'))]
   }
   const service =

@@ -14,12 +14,8 @@ export interface Group extends GroupIdentity {
 
 /** Identifies an application's group on the resource map or, for null, a namespace's ungrouped objects. */
 export function createGroupIdentity(application: Application | null, namespace: string): GroupIdentity {
-  return application === null
-    ? { id: `ungrouped|${namespace}`, title: namespace || 'Cluster resources', application, namespace }
-    : {
-        id: applicationGroupId(application),
-        title: application.name,
-        application,
-        namespace: application.namespace,
-      }
+  if (application === null)
+    return { id: `ungrouped|${namespace}`, title: namespace || 'Cluster resources', application, namespace }
+  const id = applicationGroupId(application)
+  return { id, title: application.name, application, namespace: application.namespace }
 }

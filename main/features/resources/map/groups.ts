@@ -121,11 +121,8 @@ function findGroupingLink({ application, owners, links }: GraphResource): Link |
 
 /** Returns the object to inherit a group from: a PVC's Pod, or the `findGroupingLink` target. */
 function findGroupSource(resource: GraphResource, graph: ResourceGraph): GraphResource | undefined {
-  if (
-    resource.kind === pvcKind &&
-    resource.owners.length === 0 &&
-    (resource.application?.source ?? 'Labels') === 'Labels'
-  )
+  const isUnownedPvc = resource.kind === pvcKind && resource.owners.length === 0
+  if (isUnownedPvc && (resource.application?.source ?? 'Labels') === 'Labels')
     return [...graph.referrersOf(resource)].find(({ kind }) => kind === podKind)
   const link = findGroupingLink(resource)
   return link?.selector

@@ -31,14 +31,10 @@ export function createGraphHandlers(deps: GraphDependencies): HandlersOf<'graph'
     notify,
     now: () => getSnapshotTime(context) ?? clock.now(),
   })
-  const watchBackgroundProblems = shareStream(
-    ({ context }, notify) =>
-      new LiveGraph(
-        createOptions(context, notify),
-        problemsIntervalMs,
-        createProblemsQuery({ isBackground: true }),
-      ),
-  )
+  const watchBackgroundProblems = shareStream(({ context }, notify) => {
+    const options = createOptions(context, notify)
+    return new LiveGraph(options, problemsIntervalMs, createProblemsQuery({ isBackground: true }))
+  })
   return {
     'graph.map': ({ context, scope, options: initialOptions }, notify) => {
       let options = initialOptions

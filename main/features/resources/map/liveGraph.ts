@@ -35,15 +35,11 @@ export class LiveGraph<Value extends Partial<LoadStatus>> {
   #failure: unknown
 
   constructor(options: LiveGraphOptions, intervalMs: number, compute: GraphQuery<Value>) {
-    const { api, watches, clock } = options
+    const { api, watches, clock, evidence } = options
     this.#options = options
     this.#intervalMs = intervalMs
     this.#compute = compute
-    this.#reader = new ClusterReader(
-      { api, watches, onChange: () => this.invalidate() },
-      clock,
-      options.evidence,
-    )
+    this.#reader = new ClusterReader({ api, watches, onChange: () => this.invalidate() }, clock, evidence)
     this.#unsubscribe = api.discovery.subscribe(() => this.invalidate())
     this.invalidate()
   }
@@ -113,10 +109,8 @@ export class LiveGraph<Value extends Partial<LoadStatus>> {
     const json = JSON.stringify(value)
     if (json !== this.#lastSentJson) this.#pendingValue = value
     this.#lastSentJson = json
-    return Math.max(
-      value.complete ? this.#intervalMs : loadingIntervalMs,
-      4 * Math.min(500, clock.elapsed() - start),
-    )
+    const minPauseMs = value.complete ? this.#intervalMs : loadingIntervalMs
+    return Math.max(minPauseMs, 4 * Math.min(500, clock.elapsed() - start))
   }
 }
 

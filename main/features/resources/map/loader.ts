@@ -15,6 +15,8 @@ export interface WatchFilter {
   readonly fieldSelector?: string
 }
 
+type ResourceStore = SummaryStore<GraphResource>
+
 interface Watch {
   readonly kind: Kind
   readonly watcher: KindWatch<GraphResource>
@@ -46,11 +48,8 @@ export class GraphLoader {
   /** Watches keyed by kind, then namespace, then filter. */
   readonly #watchIndex = new Map<string, Map<string, Map<string, Watch>>>()
   readonly #watches = new Map<Watch, Unsubscribe>()
-  readonly #subscriptions = new Map<SummaryStore<GraphResource>, Subscription>()
-  readonly #pending = new Map<
-    SummaryStore<GraphResource>,
-    { readonly kind: Kind; readonly keys: Set<string> }
-  >()
+  readonly #subscriptions = new Map<ResourceStore, Subscription>()
+  readonly #pending = new Map<ResourceStore, { readonly kind: Kind; readonly keys: Set<string> }>()
   readonly #kindsOverLimit = new Set<string>()
 
   constructor(options: KindWatchOptions, graph: ResourceGraph) {
@@ -136,11 +135,8 @@ export class GraphLoader {
     const key = filter.fieldSelector ?? filter.labelSelector ?? ''
     const existing = filters.get(key)
     if (existing !== undefined) return existing
-    if (
-      key !== '' &&
-      filters.size >= (/^\/(Pod|Secret)$/.test(kind.key) ? maxPodOrSecretWatches : maxFilteredWatches)
-    )
-      return this.#ensureWatch(kind, namespace, {})
+    const maxFilters = /^\/(Pod|Secret)$/.test(kind.key) ? maxPodOrSecretWatches : maxFilteredWatches
+    if (key !== '' && filters.size >= maxFilters) return this.#ensureWatch(kind, namespace, {})
     if (this.#watches.size >= maxWatches) {
       this.#kindsOverLimit.add(kind.kind)
       return null
@@ -177,15 +173,13 @@ export class GraphLoader {
     }
     for (const [store, kind] of activeStores) {
       if (this.#subscriptions.has(store)) continue
-      this.#subscriptions.set(store, {
-        kind,
-        unsubscribe: store.subscribe(key => this.#enqueue(store, kind, key)),
-      })
+      const unsubscribe = store.subscribe(key => this.#enqueue(store, kind, key))
+      this.#subscriptions.set(store, { kind, unsubscribe })
       for (const key of store.summaries.keys()) this.#enqueue(store, kind, key)
     }
   }
 
-  #enqueue(store: SummaryStore<GraphResource>, kind: Kind, key: string | undefined): void {
+  #enqueue(store: ResourceStore, kind: Kind, key: string | undefined): void {
     if (key === undefined) return
     const pending = this.#pending.get(store)
     if (pending === undefined) this.#pending.set(store, { kind, keys: new Set([key]) })
@@ -193,11 +187,7 @@ export class GraphLoader {
   }
 
   /** Watches can overlap, so an object is gone only when no store has it. */
-  #findResource(
-    changedStore: SummaryStore<GraphResource>,
-    kind: Kind,
-    key: string,
-  ): GraphResource | undefined {
+  #findResource(changedStore: ResourceStore, kind: Kind, key: string): GraphResource | undefined {
     let resource = this.#subscriptions.has(changedStore) ? changedStore.summaries.get(key) : undefined
     if (resource === undefined)
       for (const [store, other] of this.#subscriptions)

@@ -118,15 +118,13 @@ export class MapBuilder {
     }[availability]
     const title = link.selector === null ? link.name : printLabelSelector(link.selector)
     const id = `${link.id}?${link.isOptional}${link.selector === null ? '' : title}`
+    const isMissingOptional = isMissing && link.isOptional
     this.canvas.add({
       id,
       type: isMissing ? 'missing' : 'unknown',
       kind: link.kind.kind,
       title,
-      detail:
-        isMissing && link.isOptional && link.selector === null && link.relation !== 'manages'
-          ? 'optional'
-          : '',
+      detail: isMissingOptional && link.selector === null && link.relation !== 'manages' ? 'optional' : '',
       object: link.selector === null ? toUnlinkedObject(link) : null,
       health: {
         state: isFailure ? 'degraded' : isMissing || link.isOptional ? null : 'unknown',
@@ -160,24 +158,15 @@ export class MapBuilder {
     })
     const position = parent === undefined ? 'root' : parent === focused?.id ? 'beside subject' : 'below'
     const isProminent = (resource: GraphResource): boolean => keepVisible.has(resource)
-    for (const { key, members, isStacked } of groupIntoStacks(
-      undrawn,
-      position,
-      diagnosis.reader.graph,
-      isProminent,
-    )) {
+    const stacks = groupIntoStacks(undrawn, position, diagnosis.reader.graph, isProminent)
+    for (const { key, members, isStacked } of stacks) {
       const id = `${parent ?? this.#options.id}${direction === 'to parent' ? '<' : '>'}${key}`
       const isStack = isStacked && (focused !== null || !shouldUseCards(members))
       if (isStack && !isFlat && !this.#expanded.has(id))
         targets.add(this.#addNode(id, members, null, ancestorRefs))
       else {
-        const visible = sortForDisplay(
-          members,
-          Math.max(
-            0,
-            Math.min(this.canvas.remainingCapacity, isFlat ? members.length : maxExpandedStackSize),
-          ),
-        )
+        const limit = Math.min(this.canvas.remainingCapacity, isFlat ? members.length : maxExpandedStackSize)
+        const visible = sortForDisplay(members, Math.max(0, limit))
         for (const resource of visible)
           targets.add(this.#addNode(resource.id, [resource], isStack ? id : null, ancestorRefs))
         this.canvas.omittedCount += members.length - visible.length
@@ -247,7 +236,7 @@ export class MapBuilder {
   }
 
   #visit(pending: PendingNode): void {
-    const { diagnosis, focused } = this.#options
+    const { diagnosis, focused, skipKindScan } = this.#options
     const { reader } = diagnosis
     const { id, resources } = pending
     const ancestorRefs = this.#drawLinks(pending)
@@ -255,10 +244,7 @@ export class MapBuilder {
     const owners = resources[0]?.kind === podKind && resources[0] !== focused ? [] : resources
     if (focused !== null)
       for (const resource of owners)
-        reader.requireChildren(
-          resource,
-          !this.#options.skipKindScan && resource.namespace === focused.namespace,
-        )
+        reader.requireChildren(resource, !skipKindScan && resource.namespace === focused.namespace)
     const children = owners.flatMap(resource => {
       const owned = reader.graph.childrenOf(resource)
       return resource === focused
@@ -295,15 +281,10 @@ export class MapBuilder {
       [...linked].filter(resource => isConfiguration(relation, resource)),
     )
     if (configuration.length > 1) this.#addObjects(id, configuration, 'reads', noIds)
-    for (const [relation, linked] of targetsByRelation)
-      this.#addObjects(
-        id,
-        [...linked],
-        relation,
-        relation === 'runs on' || (relation === 'attached to' && this.#options.focused !== null)
-          ? null
-          : noIds,
-      )
+    for (const [relation, linked] of targetsByRelation) {
+      const isLeaf = relation === 'runs on' || (relation === 'attached to' && this.#options.focused !== null)
+      this.#addObjects(id, [...linked], relation, isLeaf ? null : noIds)
+    }
     return seen
   }
 
@@ -312,12 +293,8 @@ export class MapBuilder {
     const { relation, name, selector } = link
     if (relation === 'runs on' || relation === 'manages' || selector?.length === 0) return false
     // An old ReplicaSet or a finished Job can reference objects that were deleted on purpose.
-    if (
-      resource.health.reason === 'Completed' ||
-      resource.health.reason === 'Complete' ||
-      (resource.kind.kind === 'ReplicaSet' && resource.health.state === null)
-    )
-      return false
+    if (resource.health.reason === 'Completed' || resource.health.reason === 'Complete') return false
+    if (resource.kind.kind === 'ReplicaSet' && resource.health.state === null) return false
     return relation !== 'runs as' || name !== 'default'
   }
 
@@ -340,11 +317,8 @@ export class MapBuilder {
     if (explanation?.blockedId !== resource.id) return
     const reason = resource.selector === '' ? effectLabels.blocked : 'Blocks new Pods'
     const health: Health = { state: 'degraded', reason, ready: '' }
-    this.canvas.connect(
-      id,
-      this.#addFailureNode(explanation.cause.responsible, health, diagnosis.causeOf(resource)),
-      'blocked by',
-    )
+    const blocker = this.#addFailureNode(explanation.cause.responsible, health, diagnosis.causeOf(resource))
+    this.canvas.connect(id, blocker, 'blocked by')
   }
 
   #addFailureNode(object: LinkedObject, health: Health, cause: Cause | null): string {

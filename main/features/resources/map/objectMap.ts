@@ -30,10 +30,8 @@ export function createObjectMapQuery(
       )
     const mapOptions = getOptions()
     const link = linkByName(api, info, ref.namespace, ref.name)
-    const {
-      resources: [focused = null],
-      availability,
-    } = reader.find(link)
+    const { resources, availability } = reader.find(link)
+    const focused = resources[0] ?? null
     const diagnosis = new Diagnosis(reader, now)
     const builder = new MapBuilder({
       id: groupId,
@@ -119,10 +117,8 @@ function addConsumers(builder: MapBuilder, reader: ClusterReader, focused: Graph
     const isClusterWide =
       focused.kind.kind === 'Gateway' ||
       (kind.kind === 'RoleBinding' && focused.kind.key === '/ServiceAccount')
-    loader.require(
-      kind,
-      isClusterWide || api.findKind(kind.group, kind.kind)?.namespaced === false ? '' : focused.namespace,
-    )
+    const ignoresNamespace = isClusterWide || api.findKind(kind.group, kind.kind)?.namespaced === false
+    loader.require(kind, ignoresNamespace ? '' : focused.namespace)
   }
   addReferrers(builder, reader, focused)
   const selectedBy = selectorKinds

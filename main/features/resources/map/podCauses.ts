@@ -1,4 +1,4 @@
-/** Explains why a Pod is not running or ready. A symptom's `subject` is a container, image or reason. */
+/** Explains why a Pod is not running or ready. A symptom's `detail` is a container, image or reason. */
 import { kinds } from '#shared/kinds/index.ts'
 import { createExplanation, type Explanation, explainMissing, minuteMs, type RuleContext } from './causes.ts'
 import { type GraphResource, linkByName, pvcKind } from './graphResource.ts'
@@ -87,11 +87,8 @@ function explainPvcFailure(
 function explainUnscheduled(workload: GraphResource, { message, since }: Symptom): Explanation {
   // The scheduler appends why preemption does not help, which repeats the reasons.
   const [detail = ''] = message.split(/\.? (?:no new claims to deallocate, )?preemption:/)
-  const insufficient = [
-    ...new Set([...detail.matchAll(/Insufficient ([\w./-]*\w)/g)].map(([, name]) => name)),
-  ]
-    .sort()
-    .join(', ')
+  const resourceNames = [...detail.matchAll(/Insufficient ([\w./-]*\w)/g)].map(([, name]) => name)
+  const insufficient = [...new Set(resourceNames)].sort().join(', ')
   if (insufficient !== '')
     return createExplanation('scheduling', workload, {
       title: `No node has enough ${insufficient}`,
@@ -142,13 +139,10 @@ function explainMissingConfig(
   { message, since }: Symptom,
   { reader }: RuleContext,
 ): Explanation | null {
-  const linkFor = (kind: string, name: string) =>
-    linkByName(
-      reader.api,
-      kind.toLowerCase() === 'secret' ? kinds.secret : kinds.configMap,
-      pod.namespace,
-      name,
-    )
+  const linkFor = (kind: string, name: string) => {
+    const groupKind = kind.toLowerCase() === 'secret' ? kinds.secret : kinds.configMap
+    return linkByName(reader.api, groupKind, pod.namespace, name)
+  }
   const [, kind, name = ''] = /\b(secret|configmap)s? "([^"]+)" not found/.exec(message) ?? []
   if (kind !== undefined && reader.find(linkFor(kind, name)).resources.length === 0)
     return explainMissing(pod, linkFor(kind, name), since)
@@ -175,13 +169,9 @@ function explainSlowStart(
   context: RuleContext,
 ): Explanation | null {
   const { since } = symptom
-  const warning = context.reader.findWarning(
-    pod,
-    'FailedMount',
-    'FailedAttachVolume',
-    'FailedCreatePodSandBox',
-  )
-  const waitedMs = context.now - since
+  const { reader, now } = context
+  const warning = reader.findWarning(pod, 'FailedMount', 'FailedAttachVolume', 'FailedCreatePodSandBox')
+  const waitedMs = now - since
   // Most Pods start within seconds, so their references are not looked up before that.
   if (warning === null && waitedMs < 10_000) return null
   const cause = explainMissingConfig(pod, { ...symptom, message: warning?.message ?? '' }, context)
@@ -213,9 +203,6 @@ function explainNotReady(
     detail === ''
       ? `Pods of ${workloadLabel} are not ready`
       : `Container ${detail} of ${workloadLabel} is not ready`
-  return createExplanation('probe', workload, {
-    title,
-    detail: reader.findWarning(pod, 'Unhealthy')?.message ?? message,
-    since,
-  })
+  const warning = reader.findWarning(pod, 'Unhealthy')
+  return createExplanation('probe', workload, { title, detail: warning?.message ?? message, since })
 }

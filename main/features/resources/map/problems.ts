@@ -123,6 +123,7 @@ function toProblem(
   const evidence = failures.flatMap(({ title, detail, evidence = [] }, index) =>
     index === 0 || detail === cause.detail ? evidence : [{ text: `${title}. ${detail}`, observedAt: 0 }],
   )
+  const evidenceByText = new Map([...errors.values(), ...evidence].map(item => [item.text, item]))
   const namespaces = [
     ...failures.flatMap(item => item.namespaces ?? []),
     ...[cause.responsible, ...roots.values()].map(item =>
@@ -134,10 +135,7 @@ function toProblem(
     namespaces: failures.some(item => item.namespaces === null) ? null : [...new Set(namespaces)].sort(),
     chain: chain.length > 0 ? chain : [cause.responsible],
     blocksRequests: effect === 'blocked',
-    evidence: [...new Map([...errors.values(), ...evidence].map(item => [item.text, item])).values()].slice(
-      0,
-      maxEvidence,
-    ),
+    evidence: [...evidenceByText.values()].slice(0, maxEvidence),
     remedy,
     finding: failures[0]?.finding ?? '',
     affected: [...roots.keys()]

@@ -26,10 +26,7 @@ export interface LookupResult {
   readonly availability: Availability
 }
 
-/**
- * Selectors are also matched against the Pod templates of these kinds, to find workloads that currently have
- * no Pods.
- */
+/** Selectors also match the Pod templates of these kinds, to find workloads that currently have no Pods. */
 const templateKinds = longRunningWorkloads.map(internKind)
 /** Up to this many custom kinds are watched without checking first whether they have objects. */
 const maxUnscannedKinds = 30
@@ -116,10 +113,8 @@ export class ClusterReader {
     const policyLink = resource.links.find(link => link.relation === 'binds')
     const policy = policyLink && this.find(policyLink).resources[0]?.object
     if (!policy || resource.object === null) return resource.links
-    return [
-      ...resource.links,
-      ...bindingParamReferences(resource.object, policy).map(item => createLink(this.api, item)),
-    ]
+    const paramLinks = bindingParamReferences(resource.object, policy).map(item => createLink(this.api, item))
+    return [...resource.links, ...paramLinks]
   }
 
   /** The topmost owner that can be read, or the object itself. */
@@ -168,12 +163,8 @@ export class ClusterReader {
     for (const info of kinds) {
       const scanResult = scan?.resultOf(info)
       // Skip kinds that are empty or still being scanned, but watch kinds added after the scan.
-      if (
-        scanResult === undefined
-          ? scan?.isComplete === false
-          : scanResult.count === 0 && scanResult.error === null
-      )
-        continue
+      if (scanResult === undefined && scan?.isComplete === false) continue
+      if (scanResult?.count === 0 && scanResult.error === null) continue
       const error =
         scanResult?.error ??
         (++count > maxCustomKinds || (scanResult?.count ?? 0) > maxCustomObjects ? tooManyKindsError : null)

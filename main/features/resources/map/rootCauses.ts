@@ -47,12 +47,8 @@ export class RootCauses {
     const rank = ({ effect }: Failure): number => effectOrder.indexOf(effect)
     const sorted = failures.toSorted((a, b) => rank(a) - rank(b))
     this.#context = context
-    this.#blockersByErrorKey = new Map(
-      sorted
-        .toReversed()
-        .filter(({ effect }) => effect === 'blocked')
-        .map(item => [item.errorKey, item]),
-    )
+    const blockers = sorted.toReversed().filter(({ effect }) => effect === 'blocked')
+    this.#blockersByErrorKey = new Map(blockers.map(item => [item.errorKey, item]))
     for (const failure of sorted.toReversed())
       for (const object of [failure.responsible, ...(failure.affected ?? [])])
         this.#failuresByObjectId.set(idOfObject(object), failure)
@@ -100,12 +96,10 @@ export class RootCauses {
       blocker === undefined
         ? explanation && { root: mayBeOutdated ? failure : explanation.cause, chain: [] }
         : this.#resolvePath(blocker)
-    const chain = [
-      failure.responsible,
-      failure.dependency ?? failure.service,
-      explanation?.chain,
-      upstream?.chain,
-    ].flatMap(item => item ?? [])
+    const backend = failure.dependency ?? failure.service
+    const chain = [failure.responsible, backend, explanation?.chain, upstream?.chain].flatMap(
+      item => item ?? [],
+    )
     const path = { failure, root: upstream?.root ?? failure, chain }
     this.#paths.set(failure, path)
     return path

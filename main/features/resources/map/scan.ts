@@ -119,11 +119,8 @@ export class KindScan {
       if (kinds[index] !== undefined) await this.#read(kinds[index])
       this.#scheduleNext(index + 1 < kinds.length ? index + 1 : 0)
     }
-    this.#timer = getRequestBudget(this.#api.session, this.#clock).after(
-      index === 0 ? rescanAfterMs : 0,
-      1,
-      () => void scanNext(),
-    )
+    const budget = getRequestBudget(this.#api.session, this.#clock)
+    this.#timer = budget.after(index === 0 ? rescanAfterMs : 0, 1, () => void scanNext())
   }
 
   async #read(

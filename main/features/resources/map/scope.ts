@@ -40,10 +40,8 @@ export function watchScope(reader: ClusterReader, requiredKinds: readonly Kind[]
   // Wait for the Pod watch, whose result shows whether the user has cluster-wide access.
   const readableNamespaces = namespace === '' ? loader.fallbackNamespaces(podKind) : []
   if (namespace === '' && !loader.hasResponded(podKind)) return
-  for (const scannedNamespace of readableNamespaces.length > 0
-    ? readableNamespaces.slice(0, maxScannedNamespaces)
-    : [namespace])
-    reader.requireCustomKinds(scannedNamespace)
+  if (readableNamespaces.length === 0) reader.requireCustomKinds(namespace)
+  for (const name of readableNamespaces.slice(0, maxScannedNamespaces)) reader.requireCustomKinds(name)
 }
 
 const drawnKinds = new Set(mapKinds.filter(({ kind }) => kind !== 'EndpointSlice'))
@@ -55,7 +53,6 @@ export function isOnMap(resource: GraphResource, namespace: string): boolean {
   if (!drawnKinds.has(kind)) return !isBuiltInGroup(kind.group)
   if (kind.key === '/ServiceAccount') return name !== 'default'
   // Hide Helm's release records and the root CA ConfigMap that every namespace has.
-  return kind.key === '/ConfigMap' || kind.key === '/Secret'
-    ? labels.owner !== 'helm' && name !== 'kube-root-ca.crt'
-    : true
+  if (kind.key !== '/ConfigMap' && kind.key !== '/Secret') return true
+  return labels.owner !== 'helm' && name !== 'kube-root-ca.crt'
 }

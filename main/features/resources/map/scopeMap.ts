@@ -134,25 +134,18 @@ export class ScopeMap {
   ): readonly GroupEntry[] {
     const searchText = find.trim().toLowerCase()
     const score = ({ group, problem }: GroupEntry): number =>
-      (group.title.toLowerCase() === searchText ? 10 : 0) + severityOf(problem)
-    const ranked = entries.map(entry => ({
-      entry,
-      score: searchText === '' ? severityOf(entry.problem) : score(entry),
-    }))
-    const visible = ranked
+      (searchText !== '' && group.title.toLowerCase() === searchText ? 10 : 0) + severityOf(problem)
+    const visible = entries
+      .map(entry => ({ entry, score: score(entry) }))
       .sort((a, b) => b.score - a.score)
       .slice(0, maxGroups)
       .map(({ entry }) => entry)
     const query = JSON.stringify([groupBy, searchText, problemsOnly])
     if (this.#layout.query !== query) {
-      const autoExpanded =
-        visible.length <= (this.#namespace === '' ? 1 : expandAllThreshold)
-          ? visible
-          : visible
-              .filter(
-                ({ problem }) => searchText !== '' || (problem === 'degraded' && groupBy === 'application'),
-              )
-              .slice(0, maxAutoExpanded)
+      const expandsAll = visible.length <= (this.#namespace === '' ? 1 : expandAllThreshold)
+      const shouldExpand = ({ problem }: GroupEntry): boolean =>
+        searchText !== '' || (problem === 'degraded' && groupBy === 'application')
+      const autoExpanded = expandsAll ? visible : visible.filter(shouldExpand).slice(0, maxAutoExpanded)
       const expanded = new Set(isComplete ? autoExpanded.map(({ group }) => group.id) : [])
       this.#layout = { query: isComplete ? query : '', ranks: new Map(), expanded }
     }

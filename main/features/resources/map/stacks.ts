@@ -44,11 +44,8 @@ export function groupIntoStacks(
       !hasSameKindAndHealth(last.resource, resource)
     ) {
       const { state, reason } = resource.health
-      const kind = !isConfiguration
-        ? resource.kind.key
-        : isShared(resource, graph)
-          ? resource.id
-          : 'configuration'
+      let kind = resource.kind.key
+      if (isConfiguration) kind = isShared(resource, graph) ? resource.id : 'configuration'
       const key = `${kind}|${state}|${reason.slice(0, 64)}|${prominent}`
       last = { resource, prominent, members: buckets.get(key) ?? [] }
       buckets.set(key, last.members)
@@ -97,13 +94,9 @@ function getMinStackSize(first: GraphResource | undefined, position: Position): 
   if (first === undefined || position === 'beside subject') return 9
   const { kind, links } = first
   if (position === 'root') return links.length === 0 && first.podLabels === null ? 4 : 13
-  return kind === podKind ||
-    kind === pvcKind ||
-    kind.key === '/PersistentVolume' ||
-    configurationKinds.has(kind.key) ||
-    /^(ReplicaSet|Job)$/.test(kind.kind)
-    ? 2
-    : 9
+  const isReplica = kind === podKind || /^(ReplicaSet|Job)$/.test(kind.kind)
+  const isVolume = kind === pvcKind || kind.key === '/PersistentVolume'
+  return isReplica || isVolume || configurationKinds.has(kind.key) ? 2 : 9
 }
 
 /** The first `limit` objects. ReplicaSets and Jobs are sorted newest first, other kinds by name. */

@@ -60,10 +60,8 @@ export function detectSymptom(
       .find(item => textAt(item, 'status') === 'True')
     const message = textAt(blockingCondition, 'message')
     const remainingMessage = textAt(findCondition(object, 'NamespaceContentRemaining'), 'message')
-    return {
-      ...createSymptom('deleting', finalizersOf(object).join(', '), message, deletedAt),
-      remainingMessage,
-    }
+    const finalizers = finalizersOf(object).join(', ')
+    return { ...createSymptom('deleting', finalizers, message, deletedAt), remainingMessage }
   }
   const isPod = group === '' && kind === 'Pod'
   // When a node stops responding, the containers of its Pods still look ready.
@@ -105,10 +103,7 @@ function detectPodSymptom(pod: KubeObject): Symptom {
   const reason = textAt(pod, 'status', 'reason')
   if (phase === 'Failed' && reason !== '')
     return createSymptom('rejected', reason, textAt(pod, 'status', 'message'), since)
-  const statuses = [
-    ...listAt(pod, 'status', 'initContainerStatuses'),
-    ...listAt(pod, 'status', 'containerStatuses'),
-  ]
+  const statuses = ['initContainerStatuses', 'containerStatuses'].flatMap(key => listAt(pod, 'status', key))
   for (const status of statuses) {
     const result = detectContainerSymptom(pod, status, since)
     if (result !== null) return result
@@ -126,11 +121,8 @@ function detectContainerSymptom(pod: KubeObject, status: unknown, since: number)
   const message = textAt(status, 'state', 'waiting', 'message')
   if (imageReasonPattern.test(reason)) {
     const containers = [...listAt(pod, 'spec', 'containers'), ...listAt(pod, 'spec', 'initContainers')]
-    const image = textAt(
-      containers.find(item => textAt(item, 'name') === name),
-      'image',
-    )
-    return createSymptom('image', image || textAt(status, 'image'), message, since)
+    const container = containers.find(item => textAt(item, 'name') === name)
+    return createSymptom('image', textAt(container, 'image') || textAt(status, 'image'), message, since)
   }
   if (reason === 'CreateContainerConfigError') return createSymptom('configuration', name, message, since)
   if (reason.endsWith('Error')) return createSymptom('cannotStart', name, message, since)

@@ -116,9 +116,8 @@ const revisionAnnotation = 'deployment.kubernetes.io/revision'
 
 /** Returns the field managers whose managedFields entry is new or changed. */
 function getChangedManagers(last: KubeObject, object: KubeObject): readonly string[] {
-  const lastEntries = new Set(
-    objectsAt(last, 'metadata', 'managedFields').map(entry => JSON.stringify(entry)),
-  )
+  const lastFields = objectsAt(last, 'metadata', 'managedFields')
+  const lastEntries = new Set(lastFields.map(entry => JSON.stringify(entry)))
   const names = objectsAt(object, 'metadata', 'managedFields')
     .filter(entry => !lastEntries.has(JSON.stringify(entry)))
     .map(entry => String(entry.manager ?? ''))

@@ -63,13 +63,11 @@ function toRolloutRevision(workload: KubeObject, item: KubeObject, revision: num
 
 /** Omits the `pod-template-hash` label, which the controller adds. */
 function toTemplateObject(workload: KubeObject, template: unknown): KubeObject {
+  const { name, namespace } = workload.metadata
   return {
     apiVersion: workload.apiVersion,
     kind: workload.kind,
-    metadata: {
-      name: workload.metadata.name,
-      ...(workload.metadata.namespace === undefined ? {} : { namespace: workload.metadata.namespace }),
-    },
+    metadata: namespace === undefined ? { name } : { name, namespace },
     ...nestPodTemplate(kindOf(workload), withoutHash(template)),
   }
 }

@@ -3,10 +3,7 @@ import { isMapping, type KubeObject, type ObjectRef } from '#shared/kube/index.t
 
 const lastAppliedKey = 'kubectl.kubernetes.io/last-applied-configuration'
 
-/**
- * Random for each process, so that fingerprints can be compared within a session but reveal nothing about the
- * values.
- */
+/** Random for each process, so that fingerprints are comparable within a session but reveal no values. */
 const fingerprintKey = randomBytes(32)
 
 export function isSecret(ref: ObjectRef): boolean {
@@ -19,9 +16,8 @@ export function isSecret(ref: ObjectRef): boolean {
  */
 export function maskSecret(object: KubeObject): KubeObject {
   const masked: Record<string, unknown> = { ...object }
-  if (isMapping(object.data)) masked.data = maskValues(object.data, value => Buffer.from(value, 'base64'))
-  if (isMapping(object.stringData))
-    masked.stringData = maskValues(object.stringData, value => Buffer.from(value))
+  if (isMapping(object.data)) masked.data = maskValues(object.data, 'base64')
+  if (isMapping(object.stringData)) masked.stringData = maskValues(object.stringData, 'utf8')
   const annotations: unknown = object.metadata?.annotations
   if (isMapping(annotations) && Object.hasOwn(annotations, lastAppliedKey))
     masked.metadata = {
@@ -33,14 +29,11 @@ export function maskSecret(object: KubeObject): KubeObject {
 
 function maskValues(
   values: Readonly<Record<string, unknown>>,
-  decode: (value: string) => Buffer,
+  encoding: BufferEncoding,
 ): Record<string, string> {
-  return Object.fromEntries(
-    Object.entries(values).map(([key, value]) => [
-      key,
-      formatMask(decode(typeof value === 'string' ? value : '')),
-    ]),
-  )
+  const mask = (value: unknown): string =>
+    formatMask(Buffer.from(typeof value === 'string' ? value : '', encoding))
+  return Object.fromEntries(Object.entries(values).map(([key, value]) => [key, mask(value)]))
 }
 
 function formatMask(bytes: Buffer): string {

@@ -31,19 +31,13 @@ interface TrackedLeftoverPod {
 const maxPlans = 20
 
 /** Handlers that preview and create debug containers and Pods, and delete leftover Pods. */
-export function createDebugHandlers({
-  getWritableApi,
-  registry,
-  clock,
-}: DebugHandlerOptions): Pick<HandlersOf<'terminals'>, DebugMethod> {
+export function createDebugHandlers(deps: DebugHandlerOptions): Pick<HandlersOf<'terminals'>, DebugMethod> {
+  const { getWritableApi, registry, clock } = deps
   const plans = new Map<string, PreparedDebug>()
   const leftovers = new Map<string, TrackedLeftoverPod>()
   const publishLeftovers = (): void => registry.setLeftoverPods([...leftovers.values()].map(({ pod }) => pod))
-  const trackLeftover = (
-    { context, target, namespace, pod }: PreparedDebug,
-    id: string,
-    uid: string,
-  ): void => {
+  const trackLeftover = (prepared: PreparedDebug, id: string, uid: string): void => {
+    const { context, target, namespace, pod } = prepared
     if (target.kind !== 'node') return
     const { node } = target
     leftovers.set(id, { pod: { id, context, node, namespace, pod, isConfirmed: uid !== '' }, uid })
@@ -85,7 +79,12 @@ export function createDebugHandlers({
     },
     'terminals.openDebug': async ({ plan, ...size }) => {
       const prepared = plans.get(plan)
-      if (prepared === undefined) throw planExpiredError()
+      if (prepared === undefined)
+        throw appError(
+          'gone',
+          'This preview has expired or was already used. Run the preview again.',
+          'NoPlan',
+        )
       // Plans are single-use, because the cluster may have changed since the preview.
       plans.delete(plan)
       return { id: await createAndAttach(prepared, size) }
@@ -131,14 +130,8 @@ function createDebugSource(
     canReopen: error => error !== null && error.reason !== 'ContainerEnded',
     connect: async (size, onProgress, signal) => {
       const api = getWritableApi(context, `attach to container ${container} of pod ${pod}`)
-      const runningPod = await waitUntilRunning({
-        api,
-        ref: { namespace, pod },
-        container,
-        clock,
-        onProgress,
-        signal,
-      })
+      const ref = { namespace, pod }
+      const runningPod = await waitUntilRunning({ api, ref, container, clock, onProgress, signal })
       return { ...(await attachTo(api, runningPod, container, size, signal)), command }
     },
   }
@@ -168,17 +161,11 @@ async function deleteLeftover(
   const api = getWritableApi(context, purpose)
   try {
     // The generated name is unique, so it is safe to look up the UID by name.
-    const uid =
-      leftover.uid === '' ? (await readPod(api, { namespace, pod }, signal)).metadata.uid : leftover.uid
+    const uid = leftover.uid || (await readPod(api, { namespace, pod }, signal)).metadata.uid
     const body = JSON.stringify({ preconditions: { uid } })
     await sendConfirmed(api, { method: 'DELETE', path: podPath({ namespace, pod }), body }, purpose)
   } catch (error) {
     // NotFound or a UID conflict means that the Pod is already deleted.
     if (!isAppError(error) || (error.body.kind !== 'gone' && error.body.kind !== 'conflict')) throw error
   }
-}
-
-function planExpiredError(): AppError {
-  const message = 'This preview has expired or was already used. Run the preview again.'
-  return appError('gone', message, 'NoPlan')
 }

@@ -19,12 +19,7 @@ const profiles: Readonly<Record<Profile, ProfileSettings>> = {
     useHostNamespaces: true,
     mountHostRoot: true,
   },
-  baseline: {
-    containerSecurity: null,
-    nodePodSecurity: null,
-    useHostNamespaces: false,
-    mountHostRoot: false,
-  },
+  baseline: createProfile(null),
   restricted: createProfile({
     runAsNonRoot: true,
     capabilities: { drop: ['ALL'] },
@@ -38,7 +33,7 @@ const profiles: Readonly<Record<Profile, ProfileSettings>> = {
   sysadmin: { ...createProfile({ privileged: true }), useHostNamespaces: true, mountHostRoot: true },
 }
 
-function createProfile(security: V1SecurityContext): ProfileSettings {
+function createProfile(security: V1SecurityContext | null): ProfileSettings {
   return {
     containerSecurity: security,
     nodePodSecurity: security,
@@ -54,19 +49,13 @@ export function buildContainerPatch(
   uid: string,
 ): { metadata: V1ObjectMeta; spec: Partial<V1PodSpec> } {
   const { containerSecurity } = profiles[target.profile]
-  return {
-    // The UID prevents patching a recreated Pod with the same name.
-    metadata: { uid },
-    spec: {
-      ephemeralContainers: [
-        {
-          ...buildContainer(target, name),
-          ...(target.target === '' ? {} : { targetContainerName: target.target }),
-          ...(containerSecurity === null ? {} : { securityContext: containerSecurity }),
-        },
-      ],
-    },
+  const container = {
+    ...buildContainer(target, name),
+    ...(target.target === '' ? {} : { targetContainerName: target.target }),
+    ...(containerSecurity === null ? {} : { securityContext: containerSecurity }),
   }
+  // The UID prevents patching a recreated Pod with the same name.
+  return { metadata: { uid }, spec: { ephemeralContainers: [container] } }
 }
 
 export const nodeContainerName = 'debugger'
@@ -127,10 +116,8 @@ const maxNameLength = 253
  * @param random returns numbers in [0, 1)
  */
 export function generateName(prefix: string, random: () => number): string {
-  const suffix = Array.from(
-    { length: 5 },
-    () => suffixAlphabet[Math.floor(random() * suffixAlphabet.length)],
-  ).join('')
+  const pickCharacter = () => suffixAlphabet[Math.floor(random() * suffixAlphabet.length)]
+  const suffix = Array.from({ length: 5 }, pickCharacter).join('')
   const baseName = prefix.slice(0, maxNameLength - suffix.length - 1).replace(/[-.]+$/, '')
   return `${baseName}-${suffix}`
 }

@@ -54,10 +54,8 @@ export async function planDebug(
   const { object, name, ...rest } = change
   const { method, path } = change.request
   const preview = await dryRun(api, change, signal)
-  const plan: DebugPlan = {
-    ...{ id: randomUUID(), summary: summarizeDebugPlan(target, name), method, path, object },
-    ...preview,
-  }
+  const summary = summarizeDebugPlan(target, name)
+  const plan: DebugPlan = { id: randomUUID(), summary, method, path, object, ...preview }
   return { ...rest, plan, context: api.context }
 }
 

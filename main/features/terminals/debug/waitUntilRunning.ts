@@ -39,12 +39,9 @@ export async function waitUntilRunning(options: WaitOptions): Promise<Pod> {
     const pod = await readPod(api, ref, signal)
     const fatalError = findFatalError(pod, container)
     if (fatalError !== null) throw new AppError(fatalError)
-    const { running, waiting } = getContainerState(pod, container)
+    const { running, waiting = { reason: '', message: '' } } = getContainerState(pod, container)
     if (running !== undefined) return pod
-    const { message, causes } = describeWaiting(
-      `Container ${container} of Pod ${ref.pod}`,
-      waiting ?? { reason: '', message: '' },
-    )
+    const { message, causes } = describeWaiting(`Container ${container} of Pod ${ref.pod}`, waiting)
     if (message !== lastMessage) onProgress(message)
     lastMessage = message
     if (clock.elapsed() > deadline) throw new AppError(timeoutError(message, causes))

@@ -70,18 +70,13 @@ export function commandError(
     context: container.session.context,
     resource: `pod ${container.pod} in namespace ${container.namespace}`,
     message: `${action} in container ${container.container} failed. ${reason}`,
-    causes: errors
-      .slice(0, 8)
-      .map(({ path, reason: detail }) => (path === '' ? detail : `${path}: ${detail}`)),
+    causes: errors.slice(0, 8).map(({ path, reason }) => (path === '' ? reason : `${path}: ${reason}`)),
   })
 }
 
 export function invalidPathError({ container }: CopyRequest, path: string, problem: string): AppError {
-  return new AppError({
-    kind: 'invalid',
-    context: container.session.context,
-    message: `“${path}” in container ${container.container} ${problem}.`,
-  })
+  const message = `“${path}” in container ${container.container} ${problem}.`
+  return new AppError({ kind: 'invalid', context: container.session.context, message })
 }
 
 export function remoteExistsError(request: CopyRequest, path: string): AppError {
@@ -90,10 +85,7 @@ export function remoteExistsError(request: CopyRequest, path: string): AppError 
 }
 
 export function remoteTypeMismatchError(request: CopyRequest, path: string): AppError {
-  const { body } = invalidPathError(
-    request,
-    path,
-    'already exists, and a file and a folder cannot overwrite each other',
-  )
+  const problem = 'already exists, and a file and a folder cannot overwrite each other'
+  const { body } = invalidPathError(request, path, problem)
   return new AppError({ ...body, kind: 'conflict' })
 }

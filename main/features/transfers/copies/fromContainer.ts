@@ -72,12 +72,10 @@ async function chooseStrategy(request: CopyRequest): Promise<DownloadStrategy> {
   if (kind === 'other') throw invalidPathError(request, source, 'is a device, a pipe or a broken symlink')
   if (kind !== 'file')
     throw invalidPathError(request, source, 'does not exist, or the container’s user cannot access it')
-  if (probe.hasTar)
-    return {
-      command: [...tarCommand, 'chf', '-', '-C', parent, '--', name],
-      rootName: name,
-      sizeCommand: null,
-    }
+  if (probe.hasTar) {
+    const command = [...tarCommand, 'chf', '-', '-C', parent, '--', name]
+    return { command, rootName: name, sizeCommand: null }
+  }
   const sizeCommand = ['stat', '-L', '-c', '%s', '--', source]
   return { command: ['sh', '-c', 'exec cat < "$1"', 'sh', source], rootName: null, sizeCommand }
 }
@@ -142,11 +140,8 @@ async function downloadArchive(
 }
 
 function nothingCopiedError({ container, source }: CopyRequest): AppError {
-  return new AppError({
-    kind: 'invalid',
-    context: container.session.context,
-    message: `No files from “${source}” were copied. See the skipped entries.`,
-  })
+  const message = `No files from “${source}” were copied. See the skipped entries.`
+  return new AppError({ kind: 'invalid', context: container.session.context, message })
 }
 
 /** Runs a command that prints one size per line, and reports the sum. */

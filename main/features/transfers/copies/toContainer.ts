@@ -116,10 +116,8 @@ async function upload(
   const { container, signal, progress } = request
   const mode = stats.mode & 0o100 ? '755' : '644'
   const [script, ...args] = hasTar ? [receiveTarScript] : [receiveFileScript, mode]
-  const remote = await startCommand(container, ['sh', '-c', script, 'sh', stagingDir, ...args], {
-    signal,
-    hasInput: true,
-  })
+  const command = ['sh', '-c', script, 'sh', stagingDir, ...args]
+  const remote = await startCommand(container, command, { signal, hasInput: true })
   const content = hasTar
     ? packTree(source, { rootName: stagedName, signal, ...progress })
     : streamFile(source, { signal, ...progress })
@@ -165,13 +163,9 @@ async function statSource(source: string): Promise<Stats> {
 }
 
 async function moveIntoPlace(stagingDir: string, finalPath: string, request: CopyRequest): Promise<void> {
-  const overwriteArg = request.overwrite ? 'yes' : 'no'
-  const { signal, container } = request
-  const { code, stderr } = await runCommand(
-    container,
-    ['sh', '-c', moveScript, 'sh', stagingDir, finalPath, overwriteArg],
-    { signal },
-  )
+  const { signal, container, overwrite } = request
+  const command = ['sh', '-c', moveScript, 'sh', stagingDir, finalPath, overwrite ? 'yes' : 'no']
+  const { code, stderr } = await runCommand(container, command, { signal })
   if (code === 17) throw remoteExistsError(request, finalPath)
   if (code === 18) throw remoteTypeMismatchError(request, finalPath)
   if (code !== 0) throw commandError(request, 'Renaming the copy', code, stderr)

@@ -48,12 +48,8 @@ export async function* packTree(root: string, options: TreeOptions): AsyncGenera
     else if (stats.isFile()) {
       const handle = await openFile(entry, onSkipped)
       if (handle === null) continue
-      yield* packFile(
-        handle,
-        size => encodeTarHeader({ ...headerFields, type: 'file', size }),
-        relativePath,
-        options,
-      )
+      const createHeader = (size: number) => encodeTarHeader({ ...headerFields, type: 'file', size })
+      yield* packFile(handle, createHeader, relativePath, options)
     } else {
       onSkipped(relativePath, 'Devices, pipes and sockets are not copied.')
       continue
@@ -81,10 +77,9 @@ async function* walk(root: string, signal: AbortSignal, onSkipped?: OnSkipped): 
 }
 
 async function openFile({ file, relativePath }: TreeEntry, onSkipped: OnSkipped): Promise<FileHandle | null> {
-  const { O_RDONLY } = constants
   // Avoid blocking if the file was replaced by a FIFO. Windows neither has nor needs this flag.
   const nonBlocking = (constants as { readonly O_NONBLOCK?: number }).O_NONBLOCK ?? 0
-  return await skipOnError(() => open(file, O_RDONLY | nonBlocking), relativePath, onSkipped)
+  return await skipOnError(() => open(file, constants.O_RDONLY | nonBlocking), relativePath, onSkipped)
 }
 
 export async function* streamFile(

@@ -78,11 +78,8 @@ export async function readFolder(
       : listError(container, folder, result)
   const { files, isComplete } = parseListing(result.stdout)
   const sorted = files.slice(0, maxListedFiles).sort((a, b) => (a.name < b.name ? -1 : 1))
-  return {
-    path: folder,
-    files: sorted,
-    isTruncated: files.length > maxListedFiles || result.isTruncated || !isComplete,
-  }
+  const isTruncated = files.length > maxListedFiles || result.isTruncated || !isComplete
+  return { path: folder, files: sorted, isTruncated }
 }
 
 const errorsByExitCode: Readonly<Record<number, readonly [AppErrorBody['kind'], string]>> = {

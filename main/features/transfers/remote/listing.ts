@@ -21,10 +21,8 @@ export function parseListing(output: Buffer): Listing {
   const files = entries
     .split('/\n')
     .flatMap(entry => (format === 'stat' ? parseStatEntry(entry) : parseFallbackEntry(entry)))
-  return {
-    files: files.map(file => ({ ...file, ...linkTargets.get(file.name) })),
-    isComplete: fields.length > 1,
-  }
+    .map(file => ({ ...file, ...linkTargets.get(file.name) }))
+  return { files, isComplete: fields.length > 1 }
 }
 
 /** Fields come in pairs: `%y%Y %s %T@ %M %f` and the link target. The last field is empty. */

@@ -43,9 +43,12 @@ function readField(block: Buffer, field: HeaderField): Buffer {
 }
 
 function readCString(block: Buffer, field: HeaderField): Buffer {
-  const bytes = readField(block, field)
+  return Buffer.from(trimAtNul(readField(block, field)))
+}
+
+export function trimAtNul(bytes: Buffer): Buffer {
   const end = bytes.indexOf(0)
-  return Buffer.from(end < 0 ? bytes : bytes.subarray(0, end))
+  return end < 0 ? bytes : bytes.subarray(0, end)
 }
 
 /** GNU stores timestamps where POSIX stores the name prefix. */

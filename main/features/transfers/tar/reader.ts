@@ -1,6 +1,6 @@
 import { blockBytes, paddingAfter } from './blocks.ts'
 import { ByteSource } from './bytes.ts'
-import { isEmptyBlock, readHeader, type TarHeader } from './header.ts'
+import { isEmptyBlock, readHeader, type TarHeader, trimAtNul } from './header.ts'
 
 export interface TarEntry {
   readonly type: 'file' | 'folder' | 'symlink' | 'hardlink' | 'other'
@@ -174,11 +174,6 @@ function resolveSize(pax: ReadonlyMap<string, Buffer> | undefined, size: number)
 
 function isSparse(type: string, pax: ReadonlyMap<string, Buffer> | undefined): boolean {
   return type === 'S' || [...(pax?.keys() ?? [])].some(key => key.startsWith('GNU.sparse.'))
-}
-
-function trimAtNul(bytes: Buffer): Buffer {
-  const end = bytes.indexOf(0)
-  return end < 0 ? bytes : bytes.subarray(0, end)
 }
 
 const strictDecoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true })

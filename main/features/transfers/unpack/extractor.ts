@@ -127,10 +127,7 @@ export class Extractor {
     return ''
   }
 
-  async #makeFolder(
-    parts: readonly string[],
-    entry: Pick<TarEntry, 'mode' | 'mtimeMs'> | null,
-  ): Promise<string> {
+  async #makeFolder(parts: readonly string[], entry: TarEntry | null): Promise<string> {
     for (let length = 0; length <= parts.length; length++) {
       const ancestor = parts.slice(0, length)
       if (this.#folders.has(ancestor.join('/'))) continue

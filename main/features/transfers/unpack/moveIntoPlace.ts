@@ -53,17 +53,12 @@ export async function getPathKind(file: string): Promise<'folder' | 'file' | nul
 }
 
 export function alreadyExistsError(destination: string): AppError {
-  return appError(
-    'conflict',
-    `“${destination}” already exists. Choose another name, or overwrite it.`,
-    'AlreadyExists',
-  )
+  const message = `“${destination}” already exists. Choose another name, or overwrite it.`
+  return appError('conflict', message, 'AlreadyExists')
 }
 
 export function typeMismatchError(destination: string, kind: 'folder' | 'file'): AppError {
   const other = kind === 'folder' ? 'file' : 'folder'
-  return appError(
-    'conflict',
-    `Cannot overwrite the ${kind} “${destination}” with a ${other}. Choose another name.`,
-  )
+  const message = `Cannot overwrite the ${kind} “${destination}” with a ${other}. Choose another name.`
+  return appError('conflict', message)
 }

@@ -60,10 +60,8 @@ function toService(endpoint: PrometheusEndpoint): PrometheusService {
 }
 
 function requireApprovedService({ state }: PrometheusSearch, approvedId: string | null): PrometheusEndpoint {
-  const endpoint =
-    state.state === 'found'
-      ? state.endpoints.find(candidate => endpointId(candidate) === approvedId)
-      : undefined
+  const endpoints = state.state === 'found' ? state.endpoints : []
+  const endpoint = endpoints.find(candidate => endpointId(candidate) === approvedId)
   if (endpoint !== undefined) return endpoint
   throw appError(
     'invalid',

@@ -85,7 +85,8 @@ export function detectEndpoint(service: unknown): PrometheusEndpoint | null {
   const namespace = textAt(service, 'metadata', 'namespace')
   const name = textAt(service, 'metadata', 'name')
   if (textAt(service, 'spec', 'type') === 'ExternalName') return null
-  for (const { product, ports, prefix = [], ...rule } of detectionRules) {
+  for (const rule of detectionRules) {
+    const { product, ports, prefix = [] } = rule
     if (!matchesRule(service, name, rule)) continue
     const port = findQueryPort(service, ports)
     if (port !== null) return { namespace, name, product, prefix, ...port }
@@ -93,11 +94,7 @@ export function detectEndpoint(service: unknown): PrometheusEndpoint | null {
   return null
 }
 
-function matchesRule(
-  service: unknown,
-  name: string,
-  rule: Pick<DetectionRule, 'labels' | 'serviceName'>,
-): boolean {
+function matchesRule(service: unknown, name: string, rule: DetectionRule): boolean {
   if (rule.serviceName !== undefined && !rule.serviceName.test(name)) return false
   return Object.entries(rule.labels ?? {}).every(([label, pattern]) =>
     pattern.test(textAt(service, 'metadata', 'labels', label)),
@@ -110,9 +107,8 @@ function findQueryPort(
 ): Pick<PrometheusEndpoint, 'port' | 'scheme'> | null {
   const tcpPorts = listAt(service, 'spec', 'ports').filter(port => /^(TCP)?$/.test(textAt(port, 'protocol')))
   for (const candidate of candidates) {
-    const port = tcpPorts.find(
-      servicePort => at(servicePort, typeof candidate === 'string' ? 'name' : 'port') === candidate,
-    )
+    const field = typeof candidate === 'string' ? 'name' : 'port'
+    const port = tcpPorts.find(servicePort => at(servicePort, field) === candidate)
     const portNumber = numberAt(port, 'port')
     if (portNumber === null) continue
     const isHttps = textAt(port, 'name').startsWith('https') || textAt(port, 'appProtocol') === 'https'

@@ -90,10 +90,8 @@ export class PrometheusSearch {
   }
 
   async #searchCommonNamespaces(): Promise<readonly PrometheusEndpoint[]> {
-    const namespaces = [...new Set([...commonNamespaces, ...this.#api.session.knownNamespaces()])].slice(
-      0,
-      20,
-    )
+    const candidates = new Set([...commonNamespaces, ...this.#api.session.knownNamespaces()])
+    const namespaces = [...candidates].slice(0, 20)
     const lists = await Promise.allSettled(namespaces.map(namespace => this.#listEndpoints(namespace)))
     return lists.flatMap(list => (list.status === 'fulfilled' ? list.value : []))
   }
@@ -103,12 +101,8 @@ export class PrometheusSearch {
     let continueToken = ''
     for (let page = 0; page < maxPages; page++) {
       const { signal } = this.#abortController
-      const list = await this.#api.list(serviceResource, {
-        namespace,
-        limit: pageSize,
-        continue: continueToken,
-        signal,
-      })
+      const options = { namespace, limit: pageSize, continue: continueToken, signal }
+      const list = await this.#api.list(serviceResource, options)
       endpoints.push(...list.items.map(detectEndpoint).filter(endpoint => endpoint !== null))
       continueToken = list.continue
       if (continueToken === '') break

@@ -32,17 +32,8 @@ export function fileNameOf({ source, title }: DraftMetadata): string {
 
 export function toDraftSummary({ metadata, changedAt, isOnDisk }: OpenDraft): DraftSummary {
   const { id, context, ref, kind, title, state, outcome } = metadata
-  return {
-    id,
-    context,
-    ref,
-    kind,
-    title,
-    changedAt,
-    state,
-    isOnDisk,
-    ...(outcome === undefined ? {} : { outcome }),
-  }
+  const summary = { id, context, ref, kind, title, changedAt, state, isOnDisk }
+  return outcome === undefined ? summary : { ...summary, outcome }
 }
 
 export function toDraft(draft: OpenDraft, isSending: boolean): Draft {
@@ -65,20 +56,15 @@ export function toDraft(draft: OpenDraft, isSending: boolean): Draft {
 
 function getLiveState({ metadata, liveWatch }: OpenDraft): {
   readonly liveState: Draft['liveState']
-  readonly liveError?: AppErrorBody
+  readonly liveError?: AppErrorBody | undefined
 } {
   if (metadata.ref === null) return { liveState: 'new' }
   if (liveWatch === null || liveWatch.phase === 'loading') return { liveState: 'loading' }
-  if (liveWatch.phase === 'deleted') return { liveState: metadata.base === null ? 'new' : 'gone' }
-  const { object, error } = liveWatch
-  if (object === null) {
-    if (error?.kind === 'gone') return { liveState: metadata.base === null ? 'new' : 'gone' }
-    return { liveState: 'failed', ...(error === undefined ? {} : { liveError: error }) }
-  }
-  return {
-    liveState: hasSameEditableFields(metadata.base, object) ? 'same' : 'changed',
-    ...(error === undefined ? {} : { liveError: error }),
-  }
+  const { phase, object, error } = liveWatch
+  if (phase === 'deleted' || (object === null && error?.kind === 'gone'))
+    return { liveState: metadata.base === null ? 'new' : 'gone' }
+  if (object === null) return { liveState: 'failed', liveError: error }
+  return { liveState: hasSameEditableFields(metadata.base, object) ? 'same' : 'changed', liveError: error }
 }
 
 function hasSameEditableFields(base: KubeObject | null, live: KubeObject): boolean {

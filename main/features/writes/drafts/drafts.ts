@@ -273,11 +273,8 @@ export class Drafts {
       await next
     } catch (error) {
       const code = (error as NodeJS.ErrnoException).code ?? String(error)
-      throw appError(
-        'badConfig',
-        `Could not save the draft to disk (${code}). Copy the text before you quit Gatehouse.`,
-        'DraftNotSaved',
-      )
+      const message = `Could not save the draft to disk (${code}). Copy the text before you quit Gatehouse.`
+      throw appError('badConfig', message, 'DraftNotSaved')
     }
   }
 

@@ -24,13 +24,8 @@ export function toPendingRequests(steps: readonly PlannedStep[]): readonly Pendi
 
 function pickOutcomeMetadata({ apiVersion, kind, metadata }: KubeObject): KubeObject {
   const { name, namespace, uid, resourceVersion, deletionTimestamp, managedFields } = metadata
-  return JSON.parse(
-    JSON.stringify({
-      apiVersion,
-      kind,
-      metadata: { name, namespace, uid, resourceVersion, deletionTimestamp, managedFields },
-    }),
-  ) as KubeObject
+  const picked = { name, namespace, uid, resourceVersion, deletionTimestamp, managedFields }
+  return JSON.parse(JSON.stringify({ apiVersion, kind, metadata: picked })) as KubeObject
 }
 
 /** Discards the draft if the run applied all of it, and reopens it if some steps did not succeed. */

@@ -14,11 +14,7 @@ function unescapeYaml(text: string): string {
   if (!text.includes('\\')) return text
   return text
     .replaceAll(/\\\r?\n[ \t]*/g, '')
-    .replaceAll(
-      /\\(?:x([0-9a-f]{2})|u00([0-9a-f]{2})|U000000([0-9a-f]{2}))/gi,
-      (_match, ...codes: unknown[]) =>
-        String.fromCharCode(
-          Number.parseInt(codes.slice(0, 3).find(code => typeof code === 'string') as string, 16),
-        ),
+    .replaceAll(/\\(?:x|u00|U000000)([0-9a-f]{2})/gi, (_match, hex: string) =>
+      String.fromCharCode(Number.parseInt(hex, 16)),
     )
 }

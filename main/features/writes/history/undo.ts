@@ -55,21 +55,17 @@ export async function planUndo(
   const kindOrder = [...new Set(undoable.map(({ kind }) => kind))]
   const undoSteps = await mapConcurrent(undoable, concurrency, async entry => {
     const { ref, kind } = entry
-    const {
-      verb,
-      warning = '',
-      change,
-      ...requestFields
-    } = await buildUndoRequest(api, entry, getSchema, signal)
+    const undoRequest = await buildUndoRequest(api, entry, getSchema, signal)
+    const { verb, warning = '', change, ...requestFields } = undoRequest
     const request: PlannedRequest = {
       ...{ ref, kind, title: `${verb} ${formatObjectName(kind, ref)}`, stage: kindOrder.indexOf(kind) },
       ...{ ...requestFields, contentType: 'application/json', dryRun: 'query', sourceId: entry.id },
     }
     const ownershipRequest = change && (await buildOwnershipUndo(entry, request, change, getSchema))
-    return { ref, kind, warning, request, ownership: ownershipRequest }
+    return { ref, kind, warning, request, ownershipRequest }
   })
   const requests: PlannedRequest[] = []
-  for (const { request, ownership: ownershipRequest } of undoSteps) {
+  for (const { request, ownershipRequest } of undoSteps) {
     if (ownershipRequest === undefined) requests.push(request)
     else
       requests.push(
@@ -97,13 +93,10 @@ export async function planUndo(
     consequences: [...warnings, ...deletionPredictions.flatMap(({ consequences }) => consequences)],
     getConsequences: steps =>
       getManifestConsequences(steps.filter(({ request }) => request.method !== 'DELETE')),
-    replan: (ids, replanSignal) =>
-      planUndo(
-        deps.contexts.get(api.context),
-        entries.filter(({ id }) => ids.has(id)),
-        deps,
-        replanSignal,
-      ),
+    replan: (ids, replanSignal) => {
+      const selected = entries.filter(({ id }) => ids.has(id))
+      return planUndo(deps.contexts.get(api.context), selected, deps, replanSignal)
+    },
     confirmation:
       deletionPredictions
         .flatMap(({ confirmation }) => confirmation ?? [])
@@ -132,11 +125,8 @@ async function buildOwnershipUndo(
   const predicted = predictUpdate({ ...change, manager: appFieldManager, schema: mergeSchema, now: '' })
   if (restore(predicted) === predicted) return undefined
   const title = `restore field ownership of ${formatObjectName(kind, ref)}`
-  return buildOwnershipPatch(
-    { ...request, title, path: resourcePath(ref.resource, ref), dryRun: 'none' },
-    predicted,
-    restore,
-  )
+  const path = resourcePath(ref.resource, ref)
+  return buildOwnershipPatch({ ...request, title, path, dryRun: 'none' }, predicted, restore)
 }
 
 function requireUndoable(api: ApiClient, entry: StoredEntry): UndoableEntry {
@@ -192,14 +182,8 @@ function revertMerge(mergeInput: Parameters<typeof mergeThreeWay>[0]): MergeResu
     ({ path, mine, theirs }) => mine === undefined && !isScalar(theirs) && typeof path.at(-1) === 'string',
   )
   if (collectionConflict === undefined) return result
-  return revertMerge({
-    ...mergeInput,
-    mine: withValue(
-      mergeInput.mine,
-      collectionConflict.path,
-      Array.isArray(collectionConflict.theirs) ? [] : {},
-    ),
-  })
+  const empty = Array.isArray(collectionConflict.theirs) ? [] : {}
+  return revertMerge({ ...mergeInput, mine: withValue(mergeInput.mine, collectionConflict.path, empty) })
 }
 
 function buildRecreateRequest(ref: ObjectRef, object: KubeObject): UndoRequest {

@@ -84,10 +84,8 @@ export class WriteHistory {
       return terms.every(term => text.includes(term))
     })
     const page = matches.toReversed().slice(query.from, query.from + query.count)
-    return {
-      entries: page.map(({ before: _before, isSecret: _isSecret, ...entry }) => entry),
-      total: matches.length,
-    }
+    const entries = page.map(({ before: _before, isSecret: _isSecret, ...entry }) => entry)
+    return { entries, total: matches.length }
   }
 
   /** @throws AppError `gone` */

@@ -75,18 +75,13 @@ type Child = readonly [path: FieldPath, value: unknown, index: number | null]
 
 function getChildren(value: unknown, path: FieldPath, schema: MergeSchema): readonly Child[] {
   if (isMapping(value)) return Object.entries(value).map(([name, child]) => [[...path, name], child, null])
-  const keys = getListKeys(path, schema)
-  if (!Array.isArray(value) || keys === null) return []
+  const listType = schemaAt(path, schema).listType()
+  if (!Array.isArray(value) || listType?.type !== 'map') return []
   const items = value.map((item: unknown, index): Child | null => {
-    const element = getItemKey(item, keys.fields, keys.defaults)
+    const element = getItemKey(item, listType.keys, listType.defaults)
     return element === null ? null : [[...path, element], item, index]
   })
   return items.includes(null) ? [] : items.filter(item => item !== null)
-}
-
-function getListKeys(path: FieldPath, schema: MergeSchema) {
-  const listType = schemaAt(path, schema).listType()
-  return listType?.type === 'map' ? { fields: listType.keys, defaults: listType.defaults } : null
 }
 
 function schemaAt(path: FieldPath, schema: MergeSchema): MergeSchema {
@@ -161,10 +156,8 @@ export function isEquivalent(a: unknown, b: unknown): boolean {
   if (isMapping(a) && isMapping(b)) {
     const keysA = Object.keys(a).filter(name => a[name] !== undefined && a[name] !== null)
     const keysB = Object.keys(b).filter(name => b[name] !== undefined && b[name] !== null)
-    return (
-      keysA.length === keysB.length &&
-      keysA.every(name => Object.hasOwn(b, name) && isEquivalent(a[name], b[name]))
-    )
+    if (keysA.length !== keysB.length) return false
+    return keysA.every(name => Object.hasOwn(b, name) && isEquivalent(a[name], b[name]))
   }
   return isSameQuantity(a, b)
 }

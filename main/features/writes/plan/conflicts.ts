@@ -19,12 +19,9 @@ export const maxVersionRetries = 20
 
 /** Whether the object changed after it was read. Field ownership conflicts have causes; these do not. */
 export function isVersionConflict(error: unknown): boolean {
-  return (
-    isAppError(error) &&
-    error.body.status === 409 &&
-    error.body.reason === 'Conflict' &&
-    !error.body.causes?.length
-  )
+  if (!isAppError(error)) return false
+  const { status, reason, causes } = error.body
+  return status === 409 && reason === 'Conflict' && !causes?.length
 }
 
 /** Extracts field ownership conflicts from an apply error. Both objects must already be redacted. */
@@ -41,12 +38,8 @@ export function parseConflicts(
     const path = parseServerPath(serverPath, [requested, live])
     const field = formatPath(path)
     const managers = [...(byField.get(field)?.managers ?? []), String(JSON.parse(quotedManager))]
-    byField.set(field, {
-      path,
-      field,
-      managers: [...new Set(managers)],
-      ...formatConflictValues(requested, live, path),
-    })
+    const values = formatConflictValues(requested, live, path)
+    byField.set(field, { path, field, managers: [...new Set(managers)], ...values })
   }
   return [...byField.values()]
 }

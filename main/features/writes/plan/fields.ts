@@ -63,11 +63,9 @@ function newItem(element: Exclude<PathElement, string>): unknown {
 /** Copies one field from `other`, keeping a list item's position. Removes the field if `other` has none. */
 export function withFieldFrom(value: unknown, other: unknown, path: FieldPath): unknown {
   const [parentPath, childPath] = [path.slice(0, -1), path.slice(-1)]
-  const [parent, otherParent, newValue] = [
-    valueAt(value, parentPath),
-    valueAt(other, parentPath),
-    valueAt(other, path),
-  ]
+  const parent = valueAt(value, parentPath)
+  const otherParent = valueAt(other, parentPath)
+  const newValue = valueAt(other, path)
   const exists = valueAt(parent, childPath) !== undefined
   if (newValue === undefined)
     return exists ? withValue(value, parentPath, withoutValue(parent, childPath)) : value

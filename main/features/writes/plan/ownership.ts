@@ -10,13 +10,10 @@ export function buildOwnershipPatch(
 ): PlannedRequest {
   const buildBody = (current: KubeObject): string => {
     const { managedFields = [], resourceVersion } = reassign(current).metadata
+    // The API server ignores an empty list. One empty entry clears the field.
+    const entries = managedFields.length > 0 ? managedFields : [{}]
     return JSON.stringify([
-      // The API server ignores an empty list. One empty entry clears the field.
-      {
-        op: 'replace',
-        path: '/metadata/managedFields',
-        value: managedFields.length > 0 ? managedFields : [{}],
-      },
+      { op: 'replace', path: '/metadata/managedFields', value: entries },
       { op: 'replace', path: '/metadata/resourceVersion', value: resourceVersion },
     ])
   }

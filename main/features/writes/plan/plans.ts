@@ -136,16 +136,13 @@ export class Plans {
     const name = this.#deps.contextName(context)
     const { confirmTyping } = this.#deps.settings.value.get()
     if (!confirmTyping.some(pattern => matchesContextName(pattern, name))) return confirmation
+    if (confirmation === null)
+      return { text: name, reason: 'Your settings require typed confirmation for changes to this context.' }
     // An undo can reuse a deletion's confirmation, which already has the prefix.
-    if (confirmation !== null && `${confirmation.text}/`.startsWith(`${name}/`)) return confirmation
-    if (confirmation !== null)
-      return {
-        text: `${name}/${confirmation.text}`,
-        reason: `${confirmation.reason} Your settings also require you to type the context name as a prefix.`,
-      }
+    if (`${confirmation.text}/`.startsWith(`${name}/`)) return confirmation
     return {
-      text: name,
-      reason: 'Your settings require typed confirmation for changes to this context.',
+      text: `${name}/${confirmation.text}`,
+      reason: `${confirmation.reason} Your settings also require you to type the context name as a prefix.`,
     }
   }
 

@@ -43,14 +43,8 @@ export function parseRequestPath({ path }: Pick<PlannedRequest, 'path'>): Reques
     first === 'namespaces' && third !== undefined && third !== 'status' && third !== 'finalize'
   const [resource, name = '', ...subresourceParts] = isNamespaced ? rest.slice(2) : rest
   if (resource === undefined) return null
-  return {
-    group,
-    version,
-    resource,
-    namespace: isNamespaced ? second : '',
-    name,
-    subresource: subresourceParts.join('/'),
-  }
+  const namespace = isNamespaced ? second : ''
+  return { group, version, resource, namespace, name, subresource: subresourceParts.join('/') }
 }
 
 /** Returns null if the body is not a JSON object. */

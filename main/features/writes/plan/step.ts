@@ -195,19 +195,13 @@ async function runDryRun(request: PlannedRequest, context: StepContext): Promise
   } catch (error) {
     if (!isAppError(error) || isCanceled(error)) throw error
     const { body } = error
-    const conflicts = parseConflicts(
-      body,
-      getRedactedDesired(request, live, deps),
-      redactObject(live, request, deps),
-    )
+    const desired = getRedactedDesired(request, live, deps)
+    const conflicts = parseConflicts(body, desired, redactObject(live, request, deps))
     if (request.forcedFields === undefined && canForce(request, conflicts)) {
       const forcedFields = conflicts.map(({ field }) => field)
       const forcedOutcome = await runDryRun(withForce(request, forcedFields), context)
-      return {
-        ...forcedOutcome,
-        forcedFields,
-        conflicts: conflicts.filter(conflict => !isOwnConflict(request, conflict)),
-      }
+      const otherConflicts = conflicts.filter(conflict => !isOwnConflict(request, conflict))
+      return { ...forcedOutcome, forcedFields, conflicts: otherConflicts }
     }
     if (isDryRunRejection(body)) {
       const warning = `Cannot preview this change because the dry run was rejected: ${body.message}`
@@ -215,12 +209,10 @@ async function runDryRun(request: PlannedRequest, context: StepContext): Promise
     }
     if (body.reason === 'NoDryRun') return { ...notPreviewed, live, warnings: [body.message] }
     // An earlier step creates the missing dependency.
-    if (body.kind === 'gone' && (request.dependsOn ?? []).length > 0)
-      return {
-        ...notPreviewed,
-        live,
-        warnings: ['No dry run is possible because this request depends on earlier requests.'],
-      }
+    if (body.kind === 'gone' && (request.dependsOn ?? []).length > 0) {
+      const warning = 'No dry run is possible because this request depends on earlier requests.'
+      return { ...notPreviewed, live, warnings: [warning] }
+    }
     return { ...notPreviewed, live, warnings: body.warnings ?? [], hasDryRun: true, problem: body }
   }
 }
@@ -238,14 +230,10 @@ function hasNewerVersion(live: KubeObject | null, result: KubeObject | null): bo
 
 async function computeChanges(
   request: PlannedRequest,
-  {
-    live,
-    result,
-    desired,
-    outcome,
-  }: { live: KubeObject | null; result: KubeObject; desired: unknown; outcome: PreviewOutcome },
+  preview: { live: KubeObject | null; result: KubeObject; desired: unknown; outcome: PreviewOutcome },
   context: StepContext,
 ): Promise<PlanStep['changes']> {
+  const { live, result, desired, outcome } = preview
   // A subresource can return a different kind than its parent.
   if (live !== null && live.kind !== result.kind) return []
   const attribution = {
@@ -280,23 +268,14 @@ async function traceAdmission(
 ): Promise<readonly AdmissionChange[] | null> {
   const { ref } = request
   const isSubresource = (parseRequestPath(request)?.subresource ?? '') !== ''
-  if (
-    ref === null ||
-    result === null ||
-    isSubresource ||
-    isSecretRequest(request, deps) ||
-    traceBudget.remaining <= 0
-  )
-    return null
+  if (ref === null || result === null || isSubresource) return null
+  if (isSecretRequest(request, deps) || traceBudget.remaining <= 0) return null
   traceBudget.remaining--
   try {
     const object = live === null ? desired : toAdmissionInput(live, result, desired, schema)
     if (object === null) return null
-    return await deps.getAdmissionChanges(
-      api,
-      { object: object as KubeObject, old: live, stored: result, ref },
-      signal,
-    )
+    const params = { object: object as KubeObject, old: live, stored: result, ref }
+    return await deps.getAdmissionChanges(api, params, signal)
   } catch (error) {
     // Attribution is optional. The changes are still reported without it.
     if (isAppError(error) && !signal.aborted) return null

@@ -15,12 +15,9 @@ export function buildUpdate(
   const body = JSON.stringify(desired)
   const refreshBody = (current: KubeObject): string => {
     if (current.metadata.resourceVersion === live.metadata.resourceVersion) return body
-    const versions = {
-      base: withoutManagedFields(live),
-      mine: desired,
-      theirs: withoutManagedFields(current),
-    }
-    const { merged, conflicts } = mergeThreeWay({ ...versions, shape: schema })
+    const base = withoutManagedFields(live)
+    const theirs = withoutManagedFields(current)
+    const { merged, conflicts } = mergeThreeWay({ base, mine: desired, theirs, shape: schema })
     if (conflicts.length > 0) throw concurrentChangeError(conflicts.map(({ path }) => path))
     return JSON.stringify(merged)
   }
@@ -40,9 +37,6 @@ export function concurrentChangeError(paths: readonly FieldPath[]): AppError {
     fields.length === 0
       ? 'deleted the object'
       : `changed ${fields.slice(0, maxListedFields).join(', ')}${moreSuffix}`
-  return appError(
-    'conflict',
-    `Not applied: another client ${action} in the meantime. Review the change again.`,
-    'ChangedSince',
-  )
+  const message = `Not applied: another client ${action} in the meantime. Review the change again.`
+  return appError('conflict', message, 'ChangedSince')
 }

@@ -27,8 +27,8 @@ async function execute(phases: StepPhase[]): Promise<readonly StepPhase[]> {
       phases[index] = 'done'
       return { response: null, warnings: [] }
     },
-    setState: (index: number, { getPhase }: { readonly getPhase: StepPhase }) => {
-      phases[index] = getPhase
+    setState: (index: number, { phase }: { readonly phase: StepPhase }) => {
+      phases[index] = phase
     },
     getPhase: (index: number) => phases[index] ?? 'skipped',
   }

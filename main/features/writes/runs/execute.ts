@@ -55,22 +55,22 @@ async function sendStep(
   const dependencies = steps[index]?.dependsOn ?? []
   const failedIndex = dependencies.find(dependency => succeededByIndex.get(dependency) === false)
   if (failedIndex !== undefined) {
-    run.setState(index, { getPhase: 'failed', error: prerequisiteError(steps[failedIndex]) })
+    run.setState(index, { phase: 'failed', error: prerequisiteError(steps[failedIndex]) })
     return false
   }
   try {
     for (const dependency of dependencies) {
       const prerequisite = steps[dependency]
       if (prerequisite !== undefined)
-        await waitUntilReady(prerequisite, signal, note => run.setState(index, { getPhase: 'held', note }))
+        await waitUntilReady(prerequisite, signal, note => run.setState(index, { phase: 'held', note }))
     }
     await run.send(index)
     return true
   } catch (error) {
     if (!isAppError(error)) throw error
     // Leave the step waiting, so that resuming the run sends it.
-    if (signal.aborted && error.body.kind === 'cancelled') run.setState(index, { getPhase: 'waiting' })
-    else if (run.getPhase(index) !== 'unknown') run.setState(index, { getPhase: 'failed', error: error.body })
+    if (signal.aborted && error.body.kind === 'cancelled') run.setState(index, { phase: 'waiting' })
+    else if (run.getPhase(index) !== 'unknown') run.setState(index, { phase: 'failed', error: error.body })
     return false
   }
 }

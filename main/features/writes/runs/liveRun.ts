@@ -46,7 +46,7 @@ export class LiveRun {
     const { title, context } = plan.plan
     const base = { id: randomUUID(), title, context, startedAt: deps.clock.now() }
     this.state = new Observable<Run>({ ...base, phase: 'running', ...this.#getProgress(), canResume: false })
-    this.#start(this.#getWaitingIndices())
+    this.#start()
   }
 
   get id(): string {
@@ -72,7 +72,7 @@ export class LiveRun {
         'RunWentOn',
       )
     for (const step of getRetryableSteps(expected))
-      this.#updateStep(step.index, { ...step, getPhase: 'skipped', note: 'Retried in a later change.' })
+      this.#updateStep(step.index, { ...step, phase: 'skipped', note: 'Retried in a later change.' })
     this.#publish({ canResume: false })
   }
 
@@ -81,10 +81,10 @@ export class LiveRun {
     if (this.state.get().phase === 'running') return
     this.#abortController = new AbortController()
     for (const step of this.#steps)
-      if (step.getPhase === 'held') this.#updateStep(step.index, { getPhase: 'waiting' })
+      if (step.phase === 'held') this.#updateStep(step.index, { phase: 'waiting' })
     const { endedAt: _endedAt, ...run } = this.state.get()
     this.state.set({ ...run, phase: 'running', ...this.#getProgress(), canResume: false })
-    this.#start(this.#getWaitingIndices())
+    this.#start()
   }
 
   /**
@@ -102,20 +102,16 @@ export class LiveRun {
     return response
   }
 
-  #getWaitingIndices(): readonly number[] {
-    return this.#steps.filter(({ getPhase }) => getPhase === 'waiting').map(({ index }) => index)
-  }
-
-  #start(indices: readonly number[]): void {
-    const { signal } = this.#abortController
-    this.#execution = this.#run(indices, signal)
+  #start(): void {
+    const indices = this.#steps.filter(({ phase }) => phase === 'waiting').map(({ index }) => index)
+    this.#execution = this.#run(indices, this.#abortController.signal)
   }
 
   async #run(indices: readonly number[], signal: AbortSignal): Promise<void> {
     const handle: RunHandle = {
       send: index => this.#send(index, signal),
       setState: (index, state) => this.#updateStep(index, state),
-      getPhase: index => this.#steps[index]?.getPhase ?? 'skipped',
+      getPhase: index => this.#steps[index]?.phase ?? 'skipped',
     }
     try {
       const requests = this.storedPlan.steps.map(({ request }) => request)
@@ -137,33 +133,21 @@ export class LiveRun {
     this.#deps.onEnd(this)
   }
 
-  async #send(
-    index: number,
-    signal: AbortSignal,
-  ): Promise<{ readonly response: unknown; readonly warnings: readonly string[] }> {
+  async #send(index: number, signal: AbortSignal): Promise<Pick<SendResult, 'response' | 'warnings'>> {
     const planned = this.storedPlan.steps[index]
     if (planned === undefined) throw new Error(`step ${index} does not exist`)
     if (signal.aborted) throw appError('cancelled', 'The operation was canceled.')
-    this.#updateStep(index, { getPhase: 'sending' })
+    this.#updateStep(index, { phase: 'sending' })
     try {
-      const {
-        response,
-        warnings,
-        outcome,
-        entryId,
-        responseSummary = '',
-      } = await this.#deps.send(planned, signal)
+      const result = await this.#deps.send(planned, signal)
+      const { response, warnings, outcome, entryId, responseSummary = '' } = result
       const shouldKeepResponse =
         planned.request.keepResponse === true && JSON.stringify(response).length <= maxResponseLength
       if (shouldKeepResponse) this.#responses.set(index, response)
-      const note =
-        outcome === undefined
-          ? shouldKeepResponse
-            ? responseSummary
-            : ''
-          : `The connection was lost before the response arrived. ${outcome.text}`
+      const summary = shouldKeepResponse ? responseSummary : ''
+      const note = outcome ? `The connection was lost before the response arrived. ${outcome.text}` : summary
       this.#updateStep(index, {
-        getPhase: 'done',
+        phase: 'done',
         ...(note === '' ? {} : { note }),
         warnings,
         hasResponse: shouldKeepResponse,
@@ -174,13 +158,13 @@ export class LiveRun {
       if (!isAppError(error)) throw error
       const isUnknown = error instanceof NoResponseError && error.outcome.state === 'unknown'
       if (error.body.kind === 'cancelled' && !(error instanceof NoResponseError))
-        this.#updateStep(index, { getPhase: 'waiting' })
-      else this.#updateStep(index, { getPhase: isUnknown ? 'unknown' : 'failed', error: error.body })
+        this.#updateStep(index, { phase: 'waiting' })
+      else this.#updateStep(index, { phase: isUnknown ? 'unknown' : 'failed', error: error.body })
       throw error
     }
   }
 
-  #updateStep(index: number, state: Pick<RunStep, 'getPhase'> & Partial<RunStep>): void {
+  #updateStep(index: number, state: Pick<RunStep, 'phase'> & Partial<RunStep>): void {
     const step = this.#steps[index]
     if (step === undefined) return
     const { note: _note, error: _error, ...rest } = step
@@ -209,13 +193,13 @@ export class LiveRun {
 function createInitialSteps(steps: readonly PlannedStep[], selected: ReadonlySet<number> | null): RunStep[] {
   const sentSourceIds = new Set(
     steps
-      .filter(planned => !planned.step.isOwnershipOnly && toRunStep(planned, selected).getPhase === 'waiting')
+      .filter(planned => !planned.step.isOwnershipOnly && toRunStep(planned, selected).phase === 'waiting')
       .map(({ request }) => request.sourceId),
   )
   return steps.map(planned => {
     if (!planned.step.isOwnershipOnly) return toRunStep(planned, selected)
     const step = toRunStep(planned, null)
-    return sentSourceIds.has(planned.request.sourceId) ? step : { ...step, getPhase: 'unchanged' }
+    return sentSourceIds.has(planned.request.sourceId) ? step : { ...step, phase: 'unchanged' }
   })
 }
 
@@ -223,18 +207,18 @@ function createInitialSteps(steps: readonly PlannedStep[], selected: ReadonlySet
 function toRunStep({ step }: PlannedStep, selected: ReadonlySet<number> | null): RunStep {
   const { index, title, ref, problem, isUnchanged } = step
   const base = { index, title, ref, warnings: [], hasResponse: false }
-  if (selected?.has(index) === false) return { ...base, getPhase: 'skipped' }
-  if (problem !== undefined) return { ...base, getPhase: 'failed', error: problem }
-  return { ...base, getPhase: isUnchanged ? 'unchanged' : 'waiting' }
+  if (selected?.has(index) === false) return { ...base, phase: 'skipped' }
+  if (problem !== undefined) return { ...base, phase: 'failed', error: problem }
+  return { ...base, phase: isUnchanged ? 'unchanged' : 'waiting' }
 }
 
 /** Excludes steps with an unknown outcome, which could otherwise be applied twice. */
 export function getRetryableSteps({ steps }: Run): readonly RunStep[] {
-  return steps.filter(({ getPhase }) => ['waiting', 'held', 'failed'].includes(getPhase))
+  return steps.filter(({ phase }) => ['waiting', 'held', 'failed'].includes(phase))
 }
 
 function countByPhase(steps: readonly RunStep[]): Run['counts'] {
   const counts = Object.fromEntries(phases.map(phase => [phase, 0])) as Record<StepPhase, number>
-  for (const { getPhase } of steps) counts[getPhase]++
+  for (const { phase } of steps) counts[phase]++
   return counts
 }

@@ -133,10 +133,6 @@ function inferFromFields(
 /** Returns the manager's latest managedFields timestamp, or an empty string. */
 function lastWriteTime(object: KubeObject | null, manager: string): string {
   const entries = (object?.metadata.managedFields ?? []).filter(entry => entry.manager === manager)
-  return (
-    entries
-      .map(({ time = '' }) => time)
-      .sort()
-      .at(-1) ?? ''
-  )
+  const times = entries.map(({ time = '' }) => time)
+  return times.sort().at(-1) ?? ''
 }

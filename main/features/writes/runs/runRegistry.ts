@@ -89,7 +89,7 @@ export class RunRegistry {
   }
 
   /**
-   * Sends a step and records it in the history. `entry` is its history ID, if the write can be undone.
+   * Sends a step and records it in the history. `entryId` is its history ID, if the write can be undone.
    * @throws AppError
    */
   async #send(step: PlannedStep, signal: AbortSignal): Promise<SendResult & { readonly entryId?: string }> {

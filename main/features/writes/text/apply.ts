@@ -69,15 +69,10 @@ export function buildApplyRequests(
       ...buildUpdate(edit.desired, live, schema),
       title: `update ${name}`,
       dependsOn,
+      isAlwaysSent: ownershipSteps.length > 0,
+      ...toConflictResult(edit.conflicts, force),
     }
-    return [
-      ...ownershipSteps,
-      {
-        ...updateRequest,
-        isAlwaysSent: ownershipSteps.length > 0,
-        ...toConflictResult(edit.conflicts, force),
-      },
-    ]
+    return [...ownershipSteps, updateRequest]
   }
   const warnings = edit === null ? getRetainedFieldWarnings(target, liveAfterTransfer, manager) : []
   if (ownershipSteps.length === 0) return [{ ...applyRequest, force, warnings }]
@@ -85,12 +80,10 @@ export function buildApplyRequests(
   const predictionInput = { applied, manager, schema, now: '' }
   const { conflicts } = predictApply({ ...predictionInput, live: liveAfterTransfer, force: false })
   const forcedFields = conflicts.map(({ path }) => formatPath(path))
+  const otherConflicts = conflicts.filter(conflict => !isOwnConflict(applyRequest, conflict))
   const applyStep: PlannedRequest = {
     ...applyRequest,
-    ...toConflictResult(
-      conflicts.filter(conflict => !isOwnConflict(applyRequest, conflict)),
-      force,
-    ),
+    ...toConflictResult(otherConflicts, force),
     ...(forcedFields.length === 0 ? {} : { forcedFields, query: { ...applyRequest.query, force: true } }),
     dependsOn,
     warnings,
@@ -153,10 +146,8 @@ function getRetainedFieldWarnings(
 
 function matchesLastApplied(manifest: KubeObject, live: KubeObject): boolean {
   const lastApplied = parseLastApplied(live)
-  return (
-    lastApplied !== null &&
-    isDeepStrictEqual(withoutServerFields(lastApplied as KubeObject), withoutServerFields(manifest))
-  )
+  if (lastApplied === null) return false
+  return isDeepStrictEqual(withoutServerFields(lastApplied as KubeObject), withoutServerFields(manifest))
 }
 
 /** Uses kubectl's field manager for objects that kubectl applied, so that both tools can be used. */

@@ -24,24 +24,18 @@ function getEffects(live: KubeObject | null, object: KubeObject): readonly Effec
     valueAt(item, podTemplatePath(kindOf(object))),
   )
   const supportsRollout = kindInfo(kindOf(object)).operations?.includes('restart') === true
-  if (
-    live !== null &&
-    supportsRollout &&
-    newTemplate !== undefined &&
-    !isEquivalent(oldTemplate, newTemplate)
-  )
+  const canRollOut = live !== null && supportsRollout && newTemplate !== undefined
+  if (canRollOut && !isEquivalent(oldTemplate, newTemplate))
     add('warning', 'Changing the Pod template triggers a rollout.')
   const replicas = valueAt(object, ['spec', 'replicas'])
   if (live !== null && replicas === 0 && valueAt(live, ['spec', 'replicas']) !== 0)
     add('danger', 'Scaling to 0 terminates all Pods of the workload.')
-  if (
-    object.kind === 'CustomResourceDefinition' &&
-    live !== null &&
-    getRemovedVersions(live, object).length > 0
-  )
+  const isCrdUpdate = object.kind === 'CustomResourceDefinition' && live !== null
+  const removedVersions = isCrdUpdate ? getRemovedVersions(live, object) : []
+  if (removedVersions.length > 0)
     add(
       'danger',
-      `These CRD versions will no longer be served: ${getRemovedVersions(live, object).join(', ')}. Clients that use them will fail.`,
+      `These CRD versions will no longer be served: ${removedVersions.join(', ')}. Clients that use them will fail.`,
     )
   if (/WebhookConfiguration$/.test(object.kind) && failsClosed(object))
     add(

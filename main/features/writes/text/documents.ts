@@ -21,22 +21,12 @@ export interface ParsedDocuments {
 export function readDocuments(text: string, isPatch = false): ParsedDocuments {
   const { documents, problems, nodeCount } = (isPatch ? parsePatch : parseManifest)(text)
   const objects = expandLists(documents).map(({ document, path, object }) => {
-    const range = findPathRange(text, document, path)
+    const { line = 1, column = 1 } = findPathRange(text, document, path) ?? {}
     const metadata = (isMapping(object.metadata) ? object.metadata : {}) as ObjectMeta
-    return {
-      document,
-      path,
-      object: { ...object, metadata },
-      line: range?.line ?? 1,
-      column: range?.column ?? 1,
-    }
+    return { document, path, object: { ...object, metadata }, line, column }
   })
-  return {
-    objects,
-    problems,
-    nodeCount,
-    values: documents.filter(document => !document.isEmpty).map(({ value }) => value),
-  }
+  const values = documents.filter(document => !document.isEmpty).map(({ value }) => value)
+  return { objects, problems, nodeCount, values }
 }
 
 /** @throws AppError `invalid` if the manifest is empty or has errors, with the first error's position */

@@ -68,13 +68,8 @@ async function parseFiles(files: readonly ManifestFile[], worker: ManifestWorker
     if (totalNodes > manifestLimits.nodes)
       throw new AppError({ kind: 'badConfig', reason: 'TooLarge', message: new LimitError('nodes').message })
     const fileErrors = errors.map(({ line, column, message }) => ({ file, line, column, message }))
-    parsed.push({
-      file,
-      text,
-      fileErrors,
-      hasObjects: objects.length > 0,
-      isUnreadable: readError !== undefined || values.includes(undefined),
-    })
+    const isUnreadable = readError !== undefined || values.includes(undefined)
+    parsed.push({ file, text, fileErrors, hasObjects: objects.length > 0, isUnreadable })
     // Yield, because small files are parsed on this thread and there may be thousands.
     await setImmediate()
   }

@@ -83,11 +83,8 @@ async function readManifestFile(
   try {
     if (allowPipe || (await stat(file)).isFile())
       return { file, ...(await readText(file, createReadStream(file), remaining)) }
-    return {
-      file,
-      text: '',
-      readError: 'Not a regular file. Devices, pipes and links to folders are not supported.',
-    }
+    const readError = 'Not a regular file. Devices, pipes and links to folders are not supported.'
+    return { file, text: '', readError }
   } catch (error) {
     return { file, text: '', readError: fileErrorMessage(error) }
   }
@@ -122,15 +119,8 @@ const tooManyFilesError = (): AppError =>
 /** Rethrows anything that is not a file system error. */
 function fileErrorMessage(error: unknown): string {
   const { code } = error as NodeJS.ErrnoException
-  switch (code) {
-    case 'ENOENT':
-    case 'ENOTDIR':
-      return 'No such file or folder. Check the path.'
-    case 'EACCES':
-    case 'EPERM':
-      return 'Permission denied. Check the file permissions.'
-    default:
-      if (typeof code !== 'string') throw error
-      return `The file cannot be read (${code}).`
-  }
+  if (typeof code !== 'string') throw error
+  if (code === 'ENOENT' || code === 'ENOTDIR') return 'No such file or folder. Check the path.'
+  if (code === 'EACCES' || code === 'EPERM') return 'Permission denied. Check the file permissions.'
+  return `The file cannot be read (${code}).`
 }

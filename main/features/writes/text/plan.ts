@@ -68,12 +68,8 @@ export async function planManifest(
   const draftMetadata = draft === null ? null : services.drafts.find(draft).metadata
   // Writing only the status leaves the draft open, because it may contain other edits.
   const source = { draftId: params.subresource === undefined ? draft : null }
-  return services.plans.create(
-    context,
-    await buildPlanInput(services, params, draftMetadata, null, signal),
-    signal,
-    source,
-  )
+  const input = await buildPlanInput(services, params, draftMetadata, null, signal)
+  return services.plans.create(context, input, signal, source)
 }
 
 /** Plans a JSON patch pinned to the current resourceVersion, because list indexes can shift. */
@@ -88,11 +84,8 @@ export async function planPatch(
   const values = Array.isArray(operations) ? [[precondition, ...operations]] : []
   const request = buildPatchRequest({ ref, kind }, 'json', values, 'Strict')
   const title = `Patch ${request.objectLabel} in ${deps.contextLabel(context)}`
-  return plans.create(
-    context,
-    { title, requests: [request], getConsequences: getManifestConsequences },
-    signal,
-  )
+  const input = { title, requests: [request], getConsequences: getManifestConsequences }
+  return plans.create(context, input, signal)
 }
 
 const getSourceId = ({ document, path }: LocatedObject): string => JSON.stringify([document, path])
@@ -124,20 +117,10 @@ async function buildPlanInput(
     }
   }
   const defaultNamespace = params.namespace || deps.defaultNamespaceOf(context) || 'default'
-  const items = await resolveObjects(
-    api,
-    parsed.objects.filter(entry => sourceIds?.has(getSourceId(entry)) ?? true),
-    defaultNamespace,
-  )
-  const planContext = {
-    ...params,
-    method,
-    api,
-    draftMetadata,
-    worker,
-    signal,
-    getSchema: createSchemaLookup(api),
-  }
+  const selected = parsed.objects.filter(entry => sourceIds?.has(getSourceId(entry)) ?? true)
+  const items = await resolveObjects(api, selected, defaultNamespace)
+  const getSchema = createSchemaLookup(api)
+  const planContext = { ...params, method, api, draftMetadata, worker, signal, getSchema }
   const planned = await mapConcurrent(items, concurrency, item => planDocument(item, planContext))
   const locate =
     ({ document, path }: LocatedObject) =>
@@ -145,12 +128,9 @@ async function buildPlanInput(
       worker.run({ type: 'locate', text, document, path, field })
   const requests = orderRequests(planned, locate)
   const subject = planned.length === 1 ? requests.at(-1)?.objectLabel : undefined
-  const title = titleFormatters[params.subresource ?? method.type](
-    subject ?? pluralize(planned.length, 'object'),
-    contextLabel,
-  )
+  const formatTitle = titleFormatters[params.subresource ?? method.type]
   return {
-    title,
+    title: formatTitle(subject ?? pluralize(planned.length, 'object'), contextLabel),
     requests,
     getConsequences: getManifestConsequences,
     previewPods: true,
@@ -187,15 +167,15 @@ async function resolveObjects(
 ): Promise<readonly ResolvedObject[]> {
   const resolved = await resolveKinds(api, objects)
   return objects.map((source, index) => {
-    const resolvedKind = resolved[index]
-    if (resolvedKind === undefined || 'message' in resolvedKind)
+    const resolvedKind = resolved[index] ?? null
+    if (resolvedKind === null || 'message' in resolvedKind)
       return {
         source,
         object: source.object,
         namespace: '',
         ref: null,
         resolved: null,
-        problem: resolvedKind ?? null,
+        problem: resolvedKind,
       }
     return toResolvedObject(source, resolvedKind, defaultNamespace)
   })
@@ -280,13 +260,8 @@ async function loadDocument(
     return { ...document, object: prepareForRecreate(object), edit: null }
   const manager = method.type === 'apply' ? method.manager : appFieldManager
   const edited = shouldIgnoreStatus ? { ...object, status: undefined } : object
-  const editInput = {
-    base,
-    edited,
-    live: releaseFields(live, manager, releasedPaths),
-    manager,
-    preservedPaths,
-  }
+  const liveAfterRelease = releaseFields(live, manager, releasedPaths)
+  const editInput = { base, edited, live: liveAfterRelease, manager, preservedPaths }
   return { ...document, edit: await worker.run({ type: 'edit', ...editInput, schema }, signal) }
 }
 
@@ -346,14 +321,10 @@ function buildPatchRequest(
   const [patch] = values
   if (draftMetadata === null || draftMetadata.ref === null)
     throw appError('invalid', 'A patch needs a target object. Open the object in the editor first.')
-  if (values.length !== 1 || (patchType === 'json' ? !Array.isArray(patch) : !isMapping(patch)))
-    throw new AppError({
-      kind: 'invalid',
-      message:
-        patchType === 'json'
-          ? 'A JSON patch must be a single list of operations.'
-          : 'A merge patch must be a single map of fields.',
-    })
+  if (patchType === 'json' && (values.length !== 1 || !Array.isArray(patch)))
+    throw appError('invalid', 'A JSON patch must be a single list of operations.')
+  if (patchType !== 'json' && (values.length !== 1 || !isMapping(patch)))
+    throw appError('invalid', 'A merge patch must be a single map of fields.')
   const { ref, kind } = draftMetadata
   const name = formatObjectName(kind, ref)
   return {

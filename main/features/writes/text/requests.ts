@@ -24,13 +24,11 @@ export function buildRequests(
   const { object, ref, resolvedKind, namespace, live, edit, schema, isStatusIgnored } = document
   const displayName = formatObjectName(object.kind, { namespace, name: object.metadata.name ?? '' })
   const request: PlannedRequest = {
-    ...{
-      ref,
-      kind: object.kind,
-      objectLabel: displayName,
-      title: `${method.type} ${displayName}`,
-      dryRun: 'query',
-    },
+    ref,
+    kind: object.kind,
+    objectLabel: displayName,
+    title: `${method.type} ${displayName}`,
+    dryRun: 'query',
     method: method.type === 'create' ? 'POST' : 'PUT',
     path: resourcePath(resolvedKind, method.type === 'create' || ref === null ? { namespace } : ref),
     query: { fieldManager: appFieldManager, fieldValidation },

@@ -47,23 +47,16 @@ function collectCrdKinds(objects: readonly LocatedObject[]): ReadonlyMap<string,
     for (const version of Array.isArray(spec.versions) ? (spec.versions as unknown[]) : []) {
       if (!isMapping(version) || version.served === false) continue
       const groupVersion = { group: String(spec.group), version: String(version.name) }
-      const apiVersion = apiVersionOf(groupVersion)
-      kinds.set(`${apiVersion}/${String(kind)}`, {
-        ...groupVersion,
-        resource: String(plural),
-        isNamespaced,
-        crdIndex,
-      })
+      const key = `${apiVersionOf(groupVersion)}/${String(kind)}`
+      kinds.set(key, { ...groupVersion, resource: String(plural), isNamespaced, crdIndex })
     }
   }
   return kinds
 }
 
 function notServedError(api: ApiClient, { apiVersion, kind }: KubeObject): AppErrorBody {
-  const versions = api.discovery
-    .get()
-    .resources.filter(info => info.kind === kind)
-    .map(apiVersionOf)
+  const { resources } = api.discovery.get()
+  const versions = resources.filter(info => info.kind === kind).map(apiVersionOf)
   const hint = versions.length === 0 ? '' : ` Available versions: ${[...new Set(versions)].join(', ')}.`
   return {
     kind: 'gone',

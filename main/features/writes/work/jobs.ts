@@ -102,15 +102,10 @@ function mergeText({ text, base, theirs, acceptedPaths, schema }: Extract<Job, {
     (object, path) => withFieldFrom(object, theirs, path),
     edited.object,
   )
-  const { merged: mergedObject, conflicts } = mergeThreeWay({
-    base,
-    mine: resolved,
-    theirs,
-    shape: mergeSchema,
-  })
+  const { merged, conflicts } = mergeThreeWay({ base, mine: resolved, theirs, shape: mergeSchema })
   return {
     mine: edited.object,
-    edits: computeEdits(text, edited.document, mergedObject, mergeSchema),
+    edits: computeEdits(text, edited.document, merged, mergeSchema),
     conflicts: conflicts.map(({ path }) => path),
     theirChanges: listChanges(compare(base, theirs, { schema: mergeSchema }))
       .slice(0, maxReportedChanges)

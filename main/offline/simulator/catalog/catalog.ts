@@ -116,13 +116,8 @@ export class Catalog {
       core: computeEtag(groups.filter(isCore)),
       named: computeEtag(groups.filter(group => !isCore(group))),
     }
-    return {
-      groups,
-      resources,
-      etags,
-      crdsByGroup: groupCrdsByApiGroup(storedCrds, crds),
-      crdRevision: String(++buildCount),
-    }
+    const crdsByGroup = Map.groupBy(storedCrds, (_crd, index) => toText(at(crds[index], 'spec', 'group')))
+    return { groups, resources, etags, crdsByGroup, crdRevision: String(++buildCount) }
   }
 
   /** Returns a built-in kind's columns from any known version, since older versions use the same ones. */
@@ -152,18 +147,6 @@ export class Catalog {
 
 /** Gives each catalog build a unique `crdRevision`. */
 let buildCount = 0
-
-function groupCrdsByApiGroup(
-  storedCrds: readonly StoredObject[],
-  crds: readonly unknown[],
-): ReadonlyMap<string, readonly StoredObject[]> {
-  const groups = new Map<string, StoredObject[]>()
-  for (const [index, entry] of storedCrds.entries()) {
-    const group = toText(at(crds[index], 'spec', 'group'))
-    groups.set(group, [...(groups.get(group) ?? []), entry])
-  }
-  return groups
-}
 
 function computeEtag(groups: readonly GroupDiscovery[]): string {
   return `"${createHash('sha512').update(JSON.stringify(groups)).digest('hex').toUpperCase()}"`

@@ -61,12 +61,8 @@ export function mergeGroups(groups: readonly GroupDiscovery[]): readonly GroupDi
   for (const group of groups) {
     const name = group.metadata.name ?? ''
     const existing = merged.get(name)
-    merged.set(
-      name,
-      existing === undefined
-        ? group
-        : { ...existing, versions: mergeVersions(existing.versions, group.versions) },
-    )
+    if (existing === undefined) merged.set(name, group)
+    else merged.set(name, { ...existing, versions: mergeVersions(existing.versions, group.versions) })
   }
   return [...merged.values()]
 }

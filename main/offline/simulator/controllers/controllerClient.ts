@@ -167,7 +167,6 @@ export function controllerOf({ metadata }: KubeObject): OwnerReference | undefin
   return metadata.ownerReferences?.find(item => item.controller === true)
 }
 
-/** Creates a controller owner reference. */
 export function newControllerRef(
   owner: KubeObject,
 ): OwnerReference & { readonly blockOwnerDeletion: boolean } {

@@ -178,8 +178,5 @@ function withoutReferences(
 export function withoutFinalizer(object: KubeObject, finalizer: string): KubeObject {
   const { finalizers = [], ...metadata } = object.metadata
   const remaining = finalizers.filter(item => item !== finalizer)
-  return {
-    ...object,
-    metadata: { ...metadata, ...(remaining.length === 0 ? {} : { finalizers: remaining }) },
-  }
+  return { ...object, metadata: remaining.length === 0 ? metadata : { ...metadata, finalizers: remaining } }
 }

@@ -64,7 +64,7 @@ export class Kubelet {
     if (Number.isNaN(startedAt)) {
       this.#cluster.setStatus(resourceTypes.pods, pod, {
         startTime: formatTimestamp(now),
-        ...buildCreatingStatus(pod),
+        containerStatuses: buildContainerStatuses(pod, { waiting: { reason: 'ContainerCreating' } }, false),
       })
       return startupMs
     }
@@ -95,14 +95,10 @@ export class Kubelet {
     const wasReported = listAt(pod, 'status', 'conditions').length > 0
     cluster.update(resourceTypes.pods, { ...pod, spec, status })
     const { namespace, name } = pod.metadata
-    if (isScheduled)
-      cluster.recordEvent(
-        pod,
-        'Scheduled',
-        `Successfully assigned ${namespace}/${name} to ${result.node}`,
-        'default-scheduler',
-      )
-    else if (!wasReported)
+    if (isScheduled) {
+      const message = `Successfully assigned ${namespace}/${name} to ${result.node}`
+      cluster.recordEvent(pod, 'Scheduled', message, 'default-scheduler')
+    } else if (!wasReported)
       cluster.recordEvent(pod, 'FailedScheduling', result.reason, 'default-scheduler', 'Warning')
     return isScheduled ? 0 : schedulingRetryMs
   }
@@ -145,20 +141,14 @@ function lastTransitionTimeIfUnchanged(pod: KubeObject, type: string, isTrue: bo
 const hash = (...parts: readonly unknown[]): string =>
   createHash('sha256').update(parts.join('|')).digest('hex')
 
-function buildContainerStatuses(pod: KubeObject, state: object, isReady: boolean, field = 'containers') {
-  return listAt(pod, 'spec', field).map(container => {
+function buildContainerStatuses(pod: KubeObject, state: object, isReady: boolean) {
+  return listAt(pod, 'spec', 'containers').map(container => {
     const [name, image] = [toText(at(container, 'name')), toText(at(container, 'image'))]
     const status = { name, image, ready: isReady, started: isReady, restartCount: 0, state, lastState: {} }
     if ('waiting' in state) return { ...status, imageID: '' }
     const imageID = `${image.split(':')[0]}@sha256:${hash(image)}`
     return { ...status, imageID, containerID: `containerd://${hash(pod.metadata.uid, name)}` }
   })
-}
-
-function buildCreatingStatus(pod: KubeObject): object {
-  return {
-    containerStatuses: buildContainerStatuses(pod, { waiting: { reason: 'ContainerCreating' } }, false),
-  }
 }
 
 function buildConditions(pod: KubeObject, isReady: boolean, now: string): readonly object[] {

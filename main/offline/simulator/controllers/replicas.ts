@@ -12,6 +12,8 @@ import {
   resourceTypes,
 } from './controllerClient.ts'
 
+const component = 'replicaset-controller'
+
 export const isReady = (pod: KubeObject): boolean => hasCondition(pod, 'Ready') && !isTerminating(pod)
 
 /** Creates a Pod from a template, controlled by `owner`. */
@@ -60,27 +62,14 @@ export function reconcileReplicaSet(cluster: ControllerClient, replicaSet: KubeO
   const replicas = getSpecNumber(replicaSet, 'replicas', 1)
   for (let index = activePods.length; index < Math.min(replicas, maxPodsPerWorkload); index++) {
     const podName = cluster.generateName(resourceTypes.pods, namespace, `${name}-`, uid)
-    const pod = cluster.create(
-      resourceTypes.pods,
-      podFromTemplate(replicaSet, at(replicaSet, 'spec', 'template'), podName),
-    )
-    cluster.recordEvent(
-      replicaSet,
-      'SuccessfulCreate',
-      `Created pod: ${pod.metadata.name}`,
-      'replicaset-controller',
-    )
+    const template = at(replicaSet, 'spec', 'template')
+    const pod = cluster.create(resourceTypes.pods, podFromTemplate(replicaSet, template, podName))
+    cluster.recordEvent(replicaSet, 'SuccessfulCreate', `Created pod: ${pod.metadata.name}`, component)
   }
-  for (const pod of [...activePods]
-    .sort(byDeletionOrder)
-    .slice(0, Math.max(0, activePods.length - replicas))) {
+  const surplusCount = Math.max(0, activePods.length - replicas)
+  for (const pod of activePods.toSorted(byDeletionOrder).slice(0, surplusCount)) {
     cluster.delete(resourceTypes.pods, pod)
-    cluster.recordEvent(
-      replicaSet,
-      'SuccessfulDelete',
-      `Deleted pod: ${pod.metadata.name}`,
-      'replicaset-controller',
-    )
+    cluster.recordEvent(replicaSet, 'SuccessfulDelete', `Deleted pod: ${pod.metadata.name}`, component)
   }
   const currentPods = listActivePods(cluster, replicaSet)
   const readyCount = currentPods.filter(isReady).length

@@ -46,19 +46,15 @@ function scaleUp(
   pods: Pods,
   revision: KubeObject,
 ): boolean {
-  let allReady = true
+  const { namespace = '' } = statefulSet.metadata
   for (const name of getDesiredPodNames(statefulSet)) {
     const pod = pods.get(name)
     if (pod !== undefined && isReady(pod)) continue
-    allReady = false
-    if (
-      pod === undefined &&
-      cluster.store.get(resourceTypes.pods, statefulSet.metadata.namespace ?? '', name) === null
-    )
+    if (pod === undefined && cluster.store.get(resourceTypes.pods, namespace, name) === null)
       addPod(cluster, statefulSet, name, revision)
     if (!isParallel(statefulSet)) return false
   }
-  return allReady || isParallel(statefulSet)
+  return true
 }
 
 function addPod(

@@ -23,10 +23,7 @@ export function reconcileStorage(cluster: ControllerClient): void {
 }
 
 function usesClaim(pod: KubeObject, claim: KubeObject): boolean {
-  return (
-    !isPodFinished(pod) &&
-    listAt(pod, 'spec', 'volumes').some(
-      volume => at(volume, 'persistentVolumeClaim', 'claimName') === claim.metadata.name,
-    )
-  )
+  if (isPodFinished(pod)) return false
+  const volumes = listAt(pod, 'spec', 'volumes')
+  return volumes.some(volume => at(volume, 'persistentVolumeClaim', 'claimName') === claim.metadata.name)
 }

@@ -1,20 +1,13 @@
 import { withDefaults } from '#shared/apiserver/defaults/decode.ts'
 import { at, fieldsOf, isEqual, type JsonObject, type KubeObject } from '#shared/kube/index.ts'
 
-const generatedLabels = new Set(['pod-template-hash'])
-
 /** Applies defaults to a Pod template and removes the `pod-template-hash` label, for comparison. */
 export function normalizePodTemplate(template: unknown): JsonObject {
   const { $patch: _patch, ...rest } = fieldsOf(template)
-  const labels = Object.entries(fieldsOf(at(rest, 'metadata', 'labels'))).filter(
-    ([key]) => !generatedLabels.has(key),
-  )
+  const { 'pod-template-hash': _hash, ...labels } = fieldsOf(at(rest, 'metadata', 'labels'))
   const { creationTimestamp: _time, annotations, ...metadata } = fieldsOf(rest.metadata)
   const annotationFields = Object.keys(fieldsOf(annotations)).length === 0 ? {} : { annotations }
-  const stripped = {
-    ...rest,
-    metadata: { ...metadata, ...annotationFields, labels: Object.fromEntries(labels) },
-  }
+  const stripped = { ...rest, metadata: { ...metadata, ...annotationFields, labels } }
   const wrapper = { apiVersion: 'apps/v1', kind: 'ReplicaSet', metadata: {}, spec: { template: stripped } }
   const kind = { group: 'apps', version: 'v1', kind: 'ReplicaSet' }
   const { object } = withDefaults(kind, JSON.parse(JSON.stringify(wrapper)) as JsonObject)

@@ -52,12 +52,8 @@ export function negotiateFormat(
     if (targetKind === (isList ? 'PartialObjectMetadataList' : 'PartialObjectMetadata'))
       return { kind: 'metadata' }
   }
-  throw new StatusError(
-    406,
-    'NotAcceptable',
-    '406: Not Acceptable\n\nAvailable representations: application/json',
-    { details: {} },
-  )
+  const message = '406: Not Acceptable\n\nAvailable representations: application/json'
+  throw new StatusError(406, 'NotAcceptable', message, { details: {} })
 }
 
 function readInclude(value: string | null): 'None' | 'Metadata' | 'Object' {

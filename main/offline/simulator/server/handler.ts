@@ -227,11 +227,8 @@ async function sendObject(
     if (pod === null) throw objectNotFound(resource, name)
     return sendPodLog(context.logs, pod, query, request, response, context.clock.now())
   }
-  if (
-    subresource !== '' &&
-    !(readableSubresources.has(subresource) && resource.subresources.includes(subresource))
-  )
-    throw unknownResource()
+  const isReadable = readableSubresources.has(subresource) && resource.subresources.includes(subresource)
+  if (subresource !== '' && !isReadable) throw unknownResource()
   const format = negotiateFormat(request.headers.accept, query.get('includeObject'), false)
   const object = context.store.get(resource.storageResource ?? resource, namespace, name)
   if (object === null) throw objectNotFound(resource, name)

@@ -80,12 +80,9 @@ interface ListState {
 function startList({ collection, namespace, query, version }: ListRequest): ListState {
   const requested = readResourceVersion(query)
   const versionMatch = query.get('resourceVersionMatch') ?? ''
-  if (versionMatch !== '' && versionMatch !== 'Exact' && versionMatch !== 'NotOlderThan')
-    throw unsupportedOption('ListOptions', 'resourceVersionMatch', versionMatch, [
-      'Exact',
-      'NotOlderThan',
-      '',
-    ])
+  const supported = ['Exact', 'NotOlderThan', '']
+  if (!supported.includes(versionMatch))
+    throw unsupportedOption('ListOptions', 'resourceVersionMatch', versionMatch, supported)
   if (versionMatch !== '' && requested === null)
     throw forbiddenVersionMatch('resourceVersionMatch is forbidden unless resourceVersion is provided')
   if (requested !== null && requested > version) throw versionTooLarge(requested, version)

@@ -103,15 +103,11 @@ function parseLogLimits(query: URLSearchParams, pod: KubeObject, now: number): L
 
 function invalidOptionError({ metadata }: KubeObject, field: string, message: string): StatusError {
   const fieldPath = field === '' ? '<nil>' : field
-  return new StatusError(
-    422,
-    'Invalid',
-    `PodLogOptions.core ${quoteGo(metadata.name)} is invalid: ${fieldPath}: ${message}`,
-    {
-      details: { name: metadata.name, kind: 'PodLogOptions', causes: [{ message, field: fieldPath }] },
-    },
-  )
+  const summary = `PodLogOptions.core ${quoteGo(metadata.name)} is invalid: ${fieldPath}: ${message}`
+  const details = { name: metadata.name, kind: 'PodLogOptions', causes: [{ message, field: fieldPath }] }
+  return new StatusError(422, 'Invalid', summary, { details })
 }
+
 const containerNames = (value: unknown): readonly string[] =>
   objectsAt(value).map(({ name }) => String(name ?? ''))
 

@@ -45,10 +45,8 @@ function readFieldSelector(text: string, resource: ServedResource): FieldSelecto
 
 /** Handles fields whose selector name differs from their path, and booleans that default to false. */
 function getFieldValue(resource: ServedResource, object: KubeObject, field: string): string {
-  if (resource.group === '' && resource.resource === 'events') {
-    if (field === 'source') return fieldText(object, 'source.component')
-    if (field === 'reportingComponent') return fieldText(object, 'reportingComponent')
-  }
+  if (resource.group === '' && resource.resource === 'events' && field === 'source')
+    return fieldText(object, 'source.component')
   const text = fieldText(object, field)
   if (text !== '') return text
   if (field === 'spec.hostNetwork' || field === 'spec.unschedulable') return 'false'

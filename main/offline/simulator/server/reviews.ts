@@ -77,14 +77,9 @@ function parseAttributes({ spec }: Review, subject: Subject): AuthorizationQuery
   const attributes = at(spec, 'resourceAttributes')
   if (nonResource === undefined && attributes === undefined)
     throw badRequest('exactly one of nonResourceAttributes or resourceAttributes must be specified')
-  if (nonResource !== undefined)
-    return {
-      kind: 'path',
-      subject,
-      verb: toText(at(nonResource, 'verb')),
-      path: toText(at(nonResource, 'path')),
-    }
-  const field = (name: string): string => toText(at(attributes, name))
+  const field = (name: string): string =>
+    toText(at(nonResource === undefined ? attributes : nonResource, name))
+  if (nonResource !== undefined) return { kind: 'path', subject, verb: field('verb'), path: field('path') }
   return {
     kind: 'resource',
     subject,
@@ -110,12 +105,8 @@ const allowAllRules = {
 async function reviewRules({ spec }: Review, { cluster, user }: ReviewContext): Promise<object> {
   if (cluster === null) return { status: allowAllRules }
   const { resolveUserRules } = await import('#shared/rbac/userRules.ts')
-  const rules = resolveUserRules(
-    cluster,
-    user,
-    toText(at(spec, 'namespace')),
-    'roles.rbac.authorization.k8s.io',
-  ).rules
+  const namespace = toText(at(spec, 'namespace'))
+  const { rules } = resolveUserRules(cluster, user, namespace, 'roles.rbac.authorization.k8s.io')
   return {
     status: {
       resourceRules: rules

@@ -62,13 +62,9 @@ function parseApiRoute(group: string, [version, ...rest]: readonly string[]): Ro
   if (version === undefined) return { kind: 'discovery', scope: 'core' }
   if (rest.length === 0) return { kind: 'groupVersion', group, version }
   const [first = '', second = '', third = ''] = rest
-  const isNamespaced =
-    first === 'namespaces' && rest.length >= 3 && !isNamespaceSubresource(group, rest.length, third)
+  const isNamespaceSubresource = group === '' && rest.length === 3 && namespaceSubresources.has(third)
+  const isNamespaced = first === 'namespaces' && rest.length >= 3 && !isNamespaceSubresource
   const [resource = '', name = '', ...remaining] = isNamespaced ? rest.slice(2) : rest
   const namespace = isNamespaced ? second : ''
   return { kind: 'resource', group, version, namespace, resource, name, subresource: remaining.join('/') }
-}
-
-function isNamespaceSubresource(group: string, segmentCount: number, segment: string): boolean {
-  return group === '' && segmentCount === 3 && namespaceSubresources.has(segment)
 }

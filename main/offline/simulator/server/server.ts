@@ -81,14 +81,8 @@ export function createSnapshotServer(
         controllers = new controllerModule.Controllers({ store, catalog, clock, seed: options.seed ?? 1 })
     }
     const onWrite: WriteListener = (resource, before, after) => controllers?.onWrite(resource, before, after)
-    return new writeModule.WriteHandler({
-      store,
-      catalog,
-      clock,
-      webhooks,
-      minor: getBundledMinorVersion(),
-      onWrite,
-    })
+    const minor = getBundledMinorVersion()
+    return new writeModule.WriteHandler({ store, catalog, clock, webhooks, minor, onWrite })
   }
   const context: HandlerContext = {
     store,

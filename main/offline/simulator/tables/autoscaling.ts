@@ -6,11 +6,8 @@ import type { Printer } from './print.ts'
 /** Formats up to two metrics, like `cpu: 45%/80%`. */
 function formatMetrics(specs: readonly unknown[], statuses: readonly unknown[]): string {
   if (specs.length === 0) return '<none>'
-  return joinTruncated(
-    specs.map((spec, index) => formatMetric(spec, statuses[index])),
-    2,
-    ', ',
-  )
+  const metrics = specs.map((spec, index) => formatMetric(spec, statuses[index]))
+  return joinTruncated(metrics, 2, ', ')
 }
 
 function formatMetric(spec: unknown, status: unknown): string {

@@ -13,11 +13,8 @@ import { accessModesCell, createdAt, type Printer } from './print.ts'
 
 function formatNodeStatus(node: KubeObject): string {
   const ready = findCondition(node, 'Ready')
-  const states = [
-    ready === undefined ? 'Unknown' : at(ready, 'status') === 'True' ? 'Ready' : 'NotReady',
-    ...(at(node, 'spec', 'unschedulable') === true ? ['SchedulingDisabled'] : []),
-  ]
-  return states.join(',')
+  const status = ready === undefined ? 'Unknown' : at(ready, 'status') === 'True' ? 'Ready' : 'NotReady'
+  return at(node, 'spec', 'unschedulable') === true ? `${status},SchedulingDisabled` : status
 }
 
 function formatNodeRoles(node: KubeObject): string {

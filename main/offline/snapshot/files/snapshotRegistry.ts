@@ -124,8 +124,7 @@ export class SnapshotRegistry {
         context,
         message: 'This snapshot was removed from the list. Open its files again.',
       })
-    const existing = this.#openSnapshots.get(context)
-    const openSnapshot = existing ?? this.#open(snapshot)
+    const openSnapshot = this.#openSnapshots.get(context) ?? this.#open(snapshot)
     return {
       socketPath: await openSnapshot.socketPath(),
       ready: () => openSnapshot.ready(),
@@ -230,10 +229,8 @@ async function resolveExistingPath(input: string, home: string): Promise<string>
     await stat(absolute)
   } catch (error) {
     const code = error instanceof Error && 'code' in error ? error.code : ''
-    const reason =
-      code === 'EACCES' || code === 'EPERM'
-        ? 'cannot be read: permission denied'
-        : 'does not exist. Check the path'
+    const isDenied = code === 'EACCES' || code === 'EPERM'
+    const reason = isDenied ? 'cannot be read: permission denied' : 'does not exist. Check the path'
     throw new AppError({ kind: 'invalid', message: `${absolute} ${reason}.` }, { cause: error })
   }
   return absolute

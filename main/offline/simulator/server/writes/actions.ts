@@ -29,12 +29,8 @@ export function bindPod(pod: KubeObject, binding: JsonObject, now: number): Kube
     throw conflict(`pod ${name} is being deleted, cannot be assigned to a host`)
   const currentNode = toText(at(pod, 'spec', 'nodeName'))
   if (currentNode !== '') throw conflict(`pod ${name} is already assigned to node "${currentNode}"`)
-  const condition = {
-    type: 'PodScheduled',
-    status: 'True',
-    lastProbeTime: null,
-    lastTransitionTime: formatTimestamp(now),
-  }
+  const lastTransitionTime = formatTimestamp(now)
+  const condition = { type: 'PodScheduled', status: 'True', lastProbeTime: null, lastTransitionTime }
   const others = listAt(pod, 'status', 'conditions').filter(
     existing => at(existing, 'type') !== 'PodScheduled',
   )

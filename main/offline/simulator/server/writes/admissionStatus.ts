@@ -40,13 +40,8 @@ function buildDetails(
 function getTerminatingCauses(message: string): readonly object[] | undefined {
   const [, name] = /in namespace (\S+) because it is being terminated$/.exec(message) ?? []
   if (name === undefined) return undefined
-  return [
-    {
-      reason: 'NamespaceTerminating',
-      message: `namespace ${name} is being terminated`,
-      field: 'metadata.namespace',
-    },
-  ]
+  const causeMessage = `namespace ${name} is being terminated`
+  return [{ reason: 'NamespaceTerminating', message: causeMessage, field: 'metadata.namespace' }]
 }
 
 /** Extracts the name from messages like `pods "web" is forbidden: …`. */

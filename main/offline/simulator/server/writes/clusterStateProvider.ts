@@ -25,7 +25,6 @@ interface DiscoveryCache {
 }
 
 interface SchemaDocument {
-  readonly tag: string
   readonly schemas: Readonly<Record<string, unknown>>
   /** Schema name by group/version/kind. */
   readonly schemaNames: ReadonlyMap<string, string>
@@ -145,5 +144,5 @@ function readDocument(document: NonNullable<ReturnType<typeof getOpenApiDocument
   for (const [name, schema] of Object.entries(schemas))
     for (const kind of listAt(schema, 'x-kubernetes-group-version-kind'))
       schemaNames.set(`${at(kind, 'group')}/${at(kind, 'version')}/${at(kind, 'kind')}`, name)
-  return { tag: document.hash, schemas, schemaNames }
+  return { schemas, schemaNames }
 }

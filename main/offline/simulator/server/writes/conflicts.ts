@@ -22,13 +22,11 @@ export function findUpdateConflict(
 ): StatusError | null {
   const uid = toText(preconditions.uid)
   const version = toText(preconditions.resourceVersion)
-  const preconditionError = (field: string, expected: string, actual = ''): StatusError =>
-    conflictError(
-      resource,
-      metadata.name,
-      `Precondition failed: ${field} in precondition: ${expected}, ${field} in object meta: ${actual}`,
-    )
-  if (uid !== '' && uid !== metadata.uid) return preconditionError('UID', uid, metadata.uid)
+  if (uid !== '' && uid !== metadata.uid) {
+    const { uid: actual = '' } = metadata
+    const reason = `Precondition failed: UID in precondition: ${uid}, UID in object meta: ${actual}`
+    return conflictError(resource, metadata.name, reason)
+  }
   if (version === '' || version === metadata.resourceVersion) return null
   const reason = 'the object has been modified; please apply your changes to the latest version and try again'
   return conflictError(resource, metadata.name, reason)
@@ -58,14 +56,9 @@ export function findDeleteConflict(
   const [expectedUid, expectedVersion] = [toText(preconditions.uid), toText(preconditions.resourceVersion)]
   if (expectedUid !== '' && expectedUid !== uid)
     return mismatchError('UID', expectedUid, uid, 'The object might have been deleted and then recreated')
-  if (expectedVersion !== '' && expectedVersion !== resourceVersion)
-    return mismatchError(
-      'ResourceVersion',
-      expectedVersion,
-      resourceVersion,
-      'The object might have been modified',
-    )
-  return null
+  if (expectedVersion === '' || expectedVersion === resourceVersion) return null
+  const reason = 'The object might have been modified'
+  return mismatchError('ResourceVersion', expectedVersion, resourceVersion, reason)
 }
 
 /**

@@ -75,8 +75,6 @@ function tooManyRequests(message: string, extraDetails: object): StatusError {
 export function recordDisruption(pdb: KubeObject, podName: string, now: number): KubeObject {
   const status = fieldsOf(pdb.status)
   const disruptedPods = { ...fieldsOf(status.disruptedPods), [podName]: formatTimestamp(now) }
-  return {
-    ...pdb,
-    status: { ...status, disruptionsAllowed: toInteger(status.disruptionsAllowed) - 1, disruptedPods },
-  }
+  const disruptionsAllowed = toInteger(status.disruptionsAllowed) - 1
+  return { ...pdb, status: { ...status, disruptionsAllowed, disruptedPods } }
 }

@@ -8,7 +8,7 @@ import { toText } from '../../tables/index.ts'
 import { badRequest, invalidOptions, StatusError } from '../status.ts'
 
 /**
- * Returns the `Shape` that describes how a kind's fields and lists are merged.
+ * Returns the `MergeSchema` that describes how a kind's fields and lists are merged.
  * @param builtInSchema schema of any built-in kind, which supplies the shape of ObjectMeta
  */
 export function buildMergeSchema(schema: SchemaLookup, builtInSchema: SchemaLookup): MergeSchema {
@@ -123,13 +123,10 @@ function formatConflicts(conflicts: readonly Conflict[]): string {
  * @throws StatusError 400, 422
  */
 export function validateApplyRequest(applied: KubeObject, manager: unknown): void {
-  if (toText(manager) === '')
-    throw invalidOptions(
-      'PatchOptions',
-      'FieldValueRequired',
-      'fieldManager',
-      'Required value: is required for apply patch',
-    )
+  if (toText(manager) === '') {
+    const message = 'Required value: is required for apply patch'
+    throw invalidOptions('PatchOptions', 'FieldValueRequired', 'fieldManager', message)
+  }
   if (listOf(applied.metadata.managedFields).length > 0)
     throw badRequest('metadata.managedFields must be nil')
 }
@@ -138,10 +135,6 @@ export function validateApplyRequest(applied: KubeObject, manager: unknown): voi
 export function resolveFieldManager(fieldManager: unknown, userAgent: string): string {
   const name = toText(fieldManager)
   if (name !== '') return name
-  return (
-    userAgent
-      .split('/')[0]
-      ?.replace(/[^\x20-\x7e]/g, '')
-      .slice(0, 128) || 'unknown'
-  )
+  const [prefix = ''] = userAgent.split('/')
+  return prefix.replace(/[^\x20-\x7e]/g, '').slice(0, 128) || 'unknown'
 }

@@ -21,12 +21,8 @@ const maxOperations = 10_000
  * @throws StatusError 415 for an unsupported patch type
  */
 export function checkPatchType(mediaType: string, schema: SchemaSet | null): void {
-  const supported = [
-    jsonPatchType,
-    mergePatchType,
-    ...(schema === null ? [] : [strategicType]),
-    applyPatchType,
-  ]
+  const strategicTypes = schema === null ? [] : [strategicType]
+  const supported = [jsonPatchType, mergePatchType, ...strategicTypes, applyPatchType]
   if (!supported.includes(mediaType)) throw unsupportedMediaType(supported)
 }
 

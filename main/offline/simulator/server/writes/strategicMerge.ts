@@ -28,7 +28,8 @@ class Merger {
     const directive = ownValue(patch, '$patch')
     if (directive === 'replace') return withoutDirectives(patch)
     if (directive === 'delete') return {}
-    if (directive !== undefined && directive !== 'merge') throw unknownDirective(directive)
+    if (directive !== undefined && directive !== 'merge')
+      throw badRequest(`Unknown patch type: ${JSON.stringify(directive)}`)
     const result: Record<string, Json> = Object.assign(Object.create(null), applyRetainKeys(original, patch))
     for (const [name, value] of Object.entries(patch)) {
       if (name.startsWith(deleteFromPrefix)) {
@@ -115,10 +116,6 @@ const listOf = (value: Json | undefined): readonly Json[] => (Array.isArray(valu
 
 const includesEqual = (values: readonly Json[], value: Json): boolean =>
   values.some(item => isEqual(item, value))
-
-function unknownDirective(directive: unknown): Error {
-  return badRequest(`Unknown patch type: ${JSON.stringify(directive)}`)
-}
 
 /** Drops the fields that `$retainKeys` does not list. */
 function applyRetainKeys(original: JsonObject, patch: JsonObject): JsonObject {

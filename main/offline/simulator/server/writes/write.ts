@@ -48,18 +48,11 @@ export function resolveVerb(method: string, resource: ServedResource, route: Res
 }
 
 function methodToVerb(method: string, name: string): WriteVerb | null {
-  switch (method) {
-    case 'POST':
-      return 'create'
-    case 'PUT':
-      return name === '' ? null : 'update'
-    case 'PATCH':
-      return name === '' ? null : 'patch'
-    case 'DELETE':
-      return name === '' ? 'deletecollection' : 'delete'
-    default:
-      return null
-  }
+  if (method === 'POST') return 'create'
+  if (method === 'PUT') return name === '' ? null : 'update'
+  if (method === 'PATCH') return name === '' ? null : 'patch'
+  if (method === 'DELETE') return name === '' ? 'deletecollection' : 'delete'
+  return null
 }
 
 const connectSubresources = new Set(['exec', 'attach', 'portforward', 'proxy'])
@@ -145,11 +138,8 @@ export function decodeObject(
     )
   if (bodyKind !== '' && bodyKind !== kind.kind)
     throw badRequest(`the kind in the data (${bodyKind}) does not match the expected kind (${kind.kind})`)
-  return ensureMatchesRoute(
-    { ...body, apiVersion: expectedApiVersion, kind: kind.kind } as JsonObject,
-    route,
-    resource,
-  )
+  const object = { ...body, apiVersion: expectedApiVersion, kind: kind.kind } as JsonObject
+  return ensureMatchesRoute(object, route, resource)
 }
 
 /**

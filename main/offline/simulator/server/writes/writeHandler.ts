@@ -119,15 +119,8 @@ export class WriteHandler {
     const baseRequest = createBaseRequest(write, verb, kind)
     const cluster = this.getClusterState()
     const { status } = getAuthorizationStep(baseRequest, cluster)
-    const context = {
-      write,
-      verb,
-      kind,
-      baseRequest,
-      cluster,
-      now: cluster.now,
-      deadline: clock.elapsed() + requestTimeoutMs,
-    }
+    const deadline = clock.elapsed() + requestTimeoutMs
+    const context = { write, verb, kind, baseRequest, cluster, now: cluster.now, deadline }
     if (status !== undefined) throw toStatusError(status, baseRequest, { ...emptyTrace, status })
     switch (verb) {
       case 'create':
@@ -189,18 +182,12 @@ export class WriteHandler {
     const { kind, now, write } = context
     const { resource, route } = write
     const prepared = prepareForCreate(admitted, { resource, kind, subresource: '', now })
-    const existing = this.#options.store.get(
-      resource.storageResource ?? resource,
-      route.namespace,
-      nameOf(prepared),
-    )
+    const storageResource = resource.storageResource ?? resource
+    const existing = this.#options.store.get(storageResource, route.namespace, nameOf(prepared))
     if (existing !== null) throw alreadyExists(resource, nameOf(prepared), trace.warnings)
     if (isDryRun(write.options)) return successResponse(trace, 201, prepared)
     if (toText(fieldsOf(admitted.metadata).resourceVersion) !== '') throw versionOnCreateError()
-    const created = this.#writer.create(
-      resource.storageResource ?? resource,
-      prepared as unknown as KubeObject,
-    )
+    const created = this.#writer.create(storageResource, prepared as unknown as KubeObject)
     return successResponse(trace, 201, created)
   }
 
@@ -229,11 +216,8 @@ export class WriteHandler {
     if (isDryRun(write.options) || isDryRun(options)) return createdStatus
     if (pdb !== null) store.put(pdbResource, recordDisruption(pdb, pod.metadata.name, now))
 
-    this.#storeDeletion(
-      podResource,
-      pod,
-      applyDeletion(pod as unknown as JsonObject, podResource, options, now),
-    )
+    const deletion = applyDeletion(pod as unknown as JsonObject, podResource, options, now)
+    this.#storeDeletion(podResource, pod, deletion)
     return createdStatus
   }
 
@@ -295,11 +279,8 @@ export class WriteHandler {
 
   #getManagerContext({ write, kind, now }: WriteContext): Omit<FieldManagerContext, 'live'> {
     const builtInSchema = this.#stateProvider.schema({ group: '', version: 'v1', kind: 'ConfigMap' })
-    return {
-      manager: write.fieldManager,
-      schema: buildMergeSchema(this.#stateProvider.schema(kind), builtInSchema),
-      now,
-    }
+    const schema = buildMergeSchema(this.#stateProvider.schema(kind), builtInSchema)
+    return { manager: write.fieldManager, schema, now }
   }
 
   #applyDefaults({ write, kind }: WriteContext, object: JsonObject): JsonObject {
@@ -321,10 +302,8 @@ export class WriteHandler {
     }
     const managedFields = updateManagedFields(updated as unknown as KubeObject, subresource, managerContext)
     if (submitted.metadata !== undefined && !isMapping(submitted.metadata)) return submitted
-    return {
-      ...submitted,
-      metadata: { ...fieldsOf(submitted.metadata), managedFields } as unknown as JsonObject,
-    }
+    const metadata = { ...fieldsOf(submitted.metadata), managedFields } as unknown as JsonObject
+    return { ...submitted, metadata }
   }
 
   /** Returns the object's Scale for the scale subresource, otherwise the object itself. */
@@ -362,14 +341,8 @@ export class WriteHandler {
     const result = isScale
       ? this.#storeScale(context, stored, prepared)
       : this.#storeUpdate(context, stored, prepared)
-    return {
-      ...successResponse(
-        trace,
-        200,
-        isScale ? serializeScale(toScale(result)) : convertToVersion(result, resource),
-      ),
-      isResourceObject,
-    }
+    const body = isScale ? serializeScale(toScale(result)) : convertToVersion(result, resource)
+    return { ...successResponse(trace, 200, body), isResourceObject }
   }
 
   #storeUpdate({ write, kind }: WriteContext, stored: KubeObject, prepared: JsonObject): KubeObject {
@@ -377,11 +350,8 @@ export class WriteHandler {
     const previous = resource.isCustom
       ? stored
       : (withDefaults(kind, stored as unknown as JsonObject).object as unknown as KubeObject)
-    return this.#writer.update(
-      resource.storageResource ?? resource,
-      previous,
-      prepared as unknown as KubeObject,
-    )
+    const storageResource = resource.storageResource ?? resource
+    return this.#writer.update(storageResource, previous, prepared as unknown as KubeObject)
   }
 
   /** Writes a Scale's replica count to its parent object. */
@@ -389,21 +359,11 @@ export class WriteHandler {
     const { resource } = context.write
     const kind = { group: resource.group, version: resource.version, kind: resource.kind }
     const oldObject = stored as unknown as JsonObject
-    const scaled = {
-      ...oldObject,
-      spec: { ...fieldsOf(oldObject.spec), replicas: fieldsOf(scale.spec).replicas ?? 0 },
-    }
-    const withManagers = this.#withManagedFields(
-      { ...context, kind },
-      oldObject,
-      scaled as unknown as JsonObject,
-    )
-    const prepared = prepareForUpdate(withManagers, oldObject, {
-      resource,
-      kind,
-      subresource: '',
-      now: context.now,
-    })
+    const spec = { ...fieldsOf(oldObject.spec), replicas: fieldsOf(scale.spec).replicas ?? 0 }
+    const scaled = { ...oldObject, spec } as unknown as JsonObject
+    const withManagers = this.#withManagedFields({ ...context, kind }, oldObject, scaled)
+    const storageContext = { resource, kind, subresource: '', now: context.now }
+    const prepared = prepareForUpdate(withManagers, oldObject, storageContext)
     return this.#storeUpdate({ ...context, kind }, stored, prepared)
   }
 
@@ -487,10 +447,8 @@ export class WriteHandler {
     if (isTimedOut()) throw timeoutError()
     const unknownStep = trace.steps.find(step => step.certainty === 'unknown' && step.isNotReached !== true)
     if (trace.status !== null || unknownStep === undefined) return trace
-    return {
-      ...trace,
-      warnings: [...trace.warnings, `the simulated API server cannot evaluate this: ${unknownStep.reason}`],
-    }
+    const warning = `the simulated API server cannot evaluate this: ${unknownStep.reason}`
+    return { ...trace, warnings: [...trace.warnings, warning] }
   }
 }
 

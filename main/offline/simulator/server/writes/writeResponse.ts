@@ -27,12 +27,8 @@ export function successResponse(trace: Trace, code: number, body: object): Write
 
 /** Conflicts are detected after mutation but before validation, so only these denials take precedence. */
 export function isDeniedDuringMutation({ status, steps }: Trace): boolean {
-  const deniedStep = steps.find(step => step.outcome === 'denied' && step.isNotReached !== true)
-  return (
-    status !== null &&
-    deniedStep !== undefined &&
-    ['mutatingPolicy', 'mutatingWebhook'].includes(deniedStep.phase)
-  )
+  const phase = steps.find(step => step.outcome === 'denied' && step.isNotReached !== true)?.phase
+  return status !== null && (phase === 'mutatingPolicy' || phase === 'mutatingWebhook')
 }
 
 /** Evictions and bindings are not stored, so the response is a success Status. */
