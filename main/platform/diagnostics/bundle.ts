@@ -1,3 +1,4 @@
+import { buffer } from 'node:stream/consumers'
 import { promisify } from 'node:util'
 import { gzip } from 'node:zlib'
 import { pack } from 'tar-stream'
@@ -83,7 +84,5 @@ async function createArchive(
   const tar = pack()
   for (const { name, text } of entries) tar.entry({ name: `${folder}/${name}`, mode: 0o600, mtime }, text)
   tar.finalize()
-  const chunks: Uint8Array[] = []
-  for await (const chunk of tar) chunks.push(chunk as Uint8Array)
-  return promisify(gzip)(Buffer.concat(chunks))
+  return promisify(gzip)(await buffer(tar as AsyncIterable<Uint8Array>))
 }

@@ -10,6 +10,7 @@ import type {
   ProcessStats,
   SessionState,
 } from '#shared/ipc/index.ts'
+import { fieldsOf } from '#shared/kube/index.ts'
 import { Anonymizer } from './anonymizer.ts'
 import type { KnownSecrets } from './knownSecrets.ts'
 import { redact, redactText } from './redact.ts'
@@ -215,10 +216,7 @@ function createAnonymizer({ contexts, files, settings }: BundleSources): Anonymi
 
 /** Registers the paths, aliases, patterns and namespaces in the settings for anonymization. */
 function addSettingNames(anonymizer: Anonymizer, settings: unknown): void {
-  if (typeof settings !== 'object' || settings === null) return
-  const { kubeconfigPaths, protectedContexts, confirmTyping, ...others } = settings as Readonly<
-    Record<string, unknown>
-  >
+  const { kubeconfigPaths, protectedContexts, confirmTyping, ...others } = fieldsOf(settings)
   const { namespaces, usedNamespaces, defaultNamespaces, contextAliases } = others
   for (const path of collectStrings(kubeconfigPaths)) anonymizer.add('file', path)
   for (const alias of collectStrings(contextAliases)) anonymizer.add('context', alias)

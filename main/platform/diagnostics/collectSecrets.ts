@@ -1,3 +1,4 @@
+import { isMapping } from '#shared/kube/index.ts'
 import { decodeUrlPart } from '#shared/text/index.ts'
 import { findSecretsInArgs, isSecretName, looksLikeSecret } from './secretDetection.ts'
 
@@ -36,14 +37,7 @@ function visitList(list: readonly unknown[], path: readonly string[], secrets: s
 }
 
 function isEnvVar(item: unknown): item is { readonly name: string; readonly value: string } {
-  return (
-    typeof item === 'object' &&
-    item !== null &&
-    'name' in item &&
-    'value' in item &&
-    typeof item.name === 'string' &&
-    typeof item.value === 'string'
-  )
+  return isMapping(item) && typeof item.name === 'string' && typeof item.value === 'string'
 }
 
 function findSecretsInString(text: string, path: readonly string[]): readonly string[] {

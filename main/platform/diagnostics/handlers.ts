@@ -44,14 +44,10 @@ export function createDiagnosticsHandlers(sources: DiagnosticsSources): Handlers
     'diagnostics.prepareBundle': async ({ hideNames }) => bundles.prepare(hideNames),
     'diagnostics.bundleFile': async ({ id, name }) => bundles.getFileText(id, name),
     'diagnostics.writeBundle': async ({ id, folder }) => ({ path: await bundles.write(id, folder) }),
-    'diagnostics.saveImage': async ({ folder, name, base64 }) => ({
-      path: await writeNewFile({
-        folder,
-        name,
-        content: Buffer.from(base64, 'base64'),
-        description: 'The image',
-      }),
-    }),
+    'diagnostics.saveImage': async ({ folder, name, base64 }) => {
+      const content = Buffer.from(base64, 'base64')
+      return { path: await writeNewFile({ folder, name, content, description: 'The image' }) }
+    },
   }
 }
 

@@ -69,11 +69,10 @@ export class KnownSecrets {
     this.#variantsBySecret.delete(value)
     this.#variantCount -= variants.length
     for (const variant of variants) {
-      const bucket =
-        this.#variantsByPrefix.get(prefixAt(variant.text, 0))?.filter(candidate => candidate !== variant) ??
-        []
-      if (bucket.length === 0) this.#variantsByPrefix.delete(prefixAt(variant.text, 0))
-      else this.#variantsByPrefix.set(prefixAt(variant.text, 0), bucket)
+      const prefix = prefixAt(variant.text, 0)
+      const bucket = this.#variantsByPrefix.get(prefix)?.filter(candidate => candidate !== variant) ?? []
+      if (bucket.length === 0) this.#variantsByPrefix.delete(prefix)
+      else this.#variantsByPrefix.set(prefix, bucket)
     }
   }
 }
@@ -117,9 +116,8 @@ function buildVariants(value: string): readonly Variant[] {
 
 /** The start and end of a long secret, which remain if a message truncates it. */
 function edgeFragments(value: string): readonly string[] {
-  return value.length < 2 * minFragmentLength
-    ? []
-    : [value.slice(0, minFragmentLength), value.slice(-minFragmentLength)]
+  if (value.length < 2 * minFragmentLength) return []
+  return [value.slice(0, minFragmentLength), value.slice(-minFragmentLength)]
 }
 
 function escapedVariants(text: string): readonly string[] {

@@ -25,8 +25,7 @@ export async function writeNewFile({ folder, name, content, description }: NewFi
     await mkdir(directory, { recursive: true, mode: 0o700 })
     return await writeWithUniqueName(path.join(directory, fileName), content)
   } catch (error) {
-    const reason = errorMessage(error)
-    throw appError('badConfig', `${description} could not be saved: ${reason}.`)
+    throw appError('badConfig', `${description} could not be saved: ${errorMessage(error)}.`)
   }
 }
 

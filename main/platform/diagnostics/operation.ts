@@ -7,7 +7,6 @@ interface RequestTarget {
   readonly query: Readonly<Record<string, string | number | boolean | undefined>>
 }
 
-/** The components of a Kubernetes API path. */
 export interface ApiPath {
   readonly group: string
   readonly resource: string
@@ -37,9 +36,7 @@ const writeVerbs: ReadonlyMap<string, string> = new Map([
   ['DELETE', 'delete'],
 ])
 
-/**
- * Returns a label for grouping requests, such as `list pods`. Non-resource requests use the method and path.
- */
+/** A label for grouping requests, such as `list pods`. Non-resource requests use the method and path. */
 export function describeOperation({ method, path, query }: RequestTarget): string {
   const parts = parseApiPath(path)
   if (parts === null) return `${method} ${path.startsWith('/openapi') ? '/openapi' : path}`

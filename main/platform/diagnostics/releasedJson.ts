@@ -14,10 +14,7 @@ const legacyKeys: ReadonlyMap<string, string> = new Map([
   ['totalMs', 'totalMillis'],
 ])
 
-/**
- * Renames fields to the legacy names used by earlier releases, so that CLI JSON output and support bundles
- * stay compatible.
- */
+/** Restores the field names of earlier releases, to keep CLI JSON output and support bundles compatible. */
 export function withLegacyKeys(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(withLegacyKeys)
   if (!isMapping(value)) return value

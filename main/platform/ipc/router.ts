@@ -11,6 +11,8 @@ export interface ErrorLogger {
 /** Limit for calls, and separately for streams. Exceeding it indicates a renderer bug. */
 const maxActiveRequests = 2000
 
+type CallHandler = (params: unknown, signal: AbortSignal) => Promise<unknown>
+
 /** A connection to one renderer. */
 export class Connection {
   readonly #handlers: Handlers
@@ -102,10 +104,7 @@ export class Connection {
     try {
       if (isOverLimit) throw appError('invalid', 'too many concurrent calls')
       const parsed = parseParams('method', name, params)
-      const handler = this.#handlers[name as keyof Handlers] as (
-        params: unknown,
-        signal: AbortSignal,
-      ) => Promise<unknown>
+      const handler = this.#handlers[name as keyof Handlers] as CallHandler
       const value = (await handler(parsed, controller.signal)) ?? null
       this.#reply({ type: 'result', id, value })
     } catch (error) {

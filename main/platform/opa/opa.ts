@@ -84,10 +84,6 @@ export class Opa {
     return resultsByKey
   }
 
-  get #timeoutMs(): number {
-    return this.#options.timeoutMs ?? 10_000
-  }
-
   /** Finds opa and loads its capabilities. On failure, returns an `unavailable` result. */
   async #setUp(
     signal: AbortSignal | undefined,
@@ -109,10 +105,7 @@ export class Opa {
     try {
       await access(tmpdir(), constants.W_OK)
     } catch {
-      return {
-        type: 'unavailable',
-        reason: `Cannot run opa: the temporary folder ${tmpdir()} is missing or not writable.`,
-      }
+      return unavailable(`Cannot run opa: the temporary folder ${tmpdir()} is missing or not writable.`)
     }
     let capabilities = this.#capabilities.get(executable)
     if (capabilities === undefined) {
@@ -123,7 +116,7 @@ export class Opa {
         timeoutMs: 10_000,
         signal,
       })
-      if (result.type === 'failed') return { type: 'unavailable', reason: result.reason }
+      if (result.type === 'failed') return unavailable(result.reason)
       if (result.code !== 0) {
         const output = result.stderr.trim().replace(/\s+/g, ' ').slice(0, 300) || 'no output'
         return toMissingResult(
@@ -153,10 +146,8 @@ export class Opa {
       }))
       for (const { name, text } of [...files, { name: 'capabilities.json', text: job.capabilities }])
         await writeFile(join(folder, name), text)
-      const args = buildArgs(
-        first.program,
-        files.map(({ name }) => name),
-      )
+      const fileNames = files.map(({ name }) => name)
+      const args = buildArgs(first.program, fileNames)
       if (args === null)
         return batch.map(() => ({ type: 'error', message: 'The Rego has no valid package declaration.' }))
       return await this.#query(batch, args, folder, job)
@@ -172,10 +163,10 @@ export class Opa {
       cwd,
       env: this.#options.env,
       input,
-      timeoutMs: this.#timeoutMs,
+      timeoutMs: this.#options.timeoutMs ?? 10_000,
       signal: job.signal,
     })
-    if (result.type === 'failed') return batch.map(() => ({ type: 'unavailable', reason: result.reason }))
+    if (result.type === 'failed') return batch.map(() => unavailable(result.reason))
     const output = tryParseJson(result.stdout) ?? tryParseJson(extractJson(result.stderr))
     const values = listAt(listAt(listAt(output, 'result')[0], 'expressions')[0], 'value')
     if (values.length === batch.length)
@@ -188,8 +179,7 @@ export class Opa {
     const [error] = listAt(output, 'errors')
     if (!textAt(error, 'code').startsWith('eval_') || batch.length === 1)
       return batch.map(() => toErrorResult(error))
-    if (job.retriesLeft <= 0)
-      return batch.map(() => ({ type: 'unavailable', reason: 'The template fails on too many objects.' }))
+    if (job.retriesLeft <= 0) return batch.map(() => unavailable('The template fails on too many objects.'))
     job.retriesLeft -= 2
     const middle = Math.ceil(batch.length / 2)
     return [
@@ -199,12 +189,11 @@ export class Opa {
   }
 }
 
-const unexpectedOutput: RegoResult = { type: 'unavailable', reason: 'opa returned unexpected output.' }
+const unavailable = (reason: string): RegoResult => ({ type: 'unavailable', reason })
 
-const noViolationRule: RegoResult = {
-  type: 'unavailable',
-  reason: 'Gatehouse found no violation rule in the template’s Rego.',
-}
+const unexpectedOutput = unavailable('opa returned unexpected output.')
+
+const noViolationRule = unavailable('Gatehouse found no violation rule in the template’s Rego.')
 
 function buildArgs({ rego, version }: RegoProgram, files: readonly string[]): readonly string[] | null {
   const packageName = /^[ \t]*package[ \t]+([A-Za-z_][\w.]*)/m.exec(rego)?.[1]
@@ -226,13 +215,8 @@ function toErrorResult(error: unknown): RegoResult {
   // Gatekeeper may provide the function, as it does for http.send and external_data.
   const functionName = /^undefined function (\S+)/.exec(message)?.[1]
   if (functionName !== undefined)
-    return {
-      type: 'unavailable',
-      reason: `The template calls ${functionName}, which Gatehouse does not provide.`,
-    }
+    return unavailable(`The template calls ${functionName}, which Gatehouse does not provide.`)
   const file = textAt(error, 'location', 'file')
-  return {
-    type: 'error',
-    message: file === '' ? message : `${file}:${at(error, 'location', 'row')}: ${message}`,
-  }
+  if (file === '') return { type: 'error', message }
+  return { type: 'error', message: `${file}:${at(error, 'location', 'row')}: ${message}` }
 }

@@ -40,12 +40,8 @@ export function readSettings(file: string): SettingsFile {
   const valid = Object.fromEntries(
     knownKeys.filter(key => !invalidKeys.includes(key)).map(key => [key, raw[key]]),
   )
-  return {
-    raw,
-    valid,
-    invalidKeys,
-    error: validateContextIds(raw.protectedIds) ?? validateKeys(text, invalidKeys),
-  }
+  const error = validateContextIds(raw.protectedIds) ?? validateKeys(text, invalidKeys)
+  return { raw, valid, invalidKeys, error }
 }
 
 function emptyResult(error: string | null): SettingsFile {

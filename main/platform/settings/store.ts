@@ -5,14 +5,11 @@ import { backUpInvalidFile, getFileFingerprint, writeAtomically } from './file.t
 import { readSettings, type SettingsFile, writeRestrictionKeys } from './read.ts'
 
 export interface SettingsStore {
-  /** Also notifies when `writeBlock` changes. */
+  /** Also notifies when `readOnlyReason` changes. */
   readonly value: ReadonlyObservable<Settings>
   /** Set while the file is invalid or could not be saved. */
   readonly problem: ReadonlyObservable<AppErrorBody | null>
-  /**
-   * Explains why all cluster writes are blocked. Set while the settings that mark contexts as read-only
-   * cannot be loaded.
-   */
+  /** Why all cluster writes are blocked. Set while the read-only context settings cannot be loaded. */
   readonly readOnlyReason: string | null
   /** Rereads the file if it changed on disk. */
   refresh(): void
@@ -138,12 +135,8 @@ class FileSettings implements SettingsStore {
     this.readOnlyReason = this.#getWriteBlockReason()
     const message = this.#getLoadError() ?? this.#saveError
     if (message !== (this.problem.get()?.message ?? null)) {
-      const reason =
-        this.readOnlyReason !== null
-          ? 'WritesBlocked'
-          : message === this.#saveError
-            ? 'NotSaved'
-            : 'InvalidValues'
+      const nonBlockingReason = message === this.#saveError ? 'NotSaved' : 'InvalidValues'
+      const reason = this.readOnlyReason === null ? nonBlockingReason : 'WritesBlocked'
       this.problem.set(message === null ? null : { kind: 'badConfig', message, reason })
     }
     this.value.set({ ...this.#saved, ...this.#unsaved })
@@ -156,16 +149,14 @@ class FileSettings implements SettingsStore {
 
   #getWriteBlockReason(): string | null {
     const { error } = this.#content
-    return error === null
-      ? null
-      : `All contexts are read-only because ${this.#file} cannot be read. ${error} Repair the file, or reset it in Settings › Storage.`
+    if (error === null) return null
+    return `All contexts are read-only because ${this.#file} cannot be read. ${error} Repair the file, or reset it in Settings › Storage.`
   }
 
   #getLoadError(): string | null {
     const { error, invalidKeys } = this.#content
-    return error !== null || invalidKeys.length === 0
-      ? this.#getWriteBlockReason()
-      : `${this.#file} has invalid values for ${invalidKeys.join(', ')}. Gatehouse uses the defaults for these settings and does not save them. Correct or remove the values.`
+    if (error !== null || invalidKeys.length === 0) return this.#getWriteBlockReason()
+    return `${this.#file} has invalid values for ${invalidKeys.join(', ')}. Gatehouse uses the defaults for these settings and does not save them. Correct or remove the values.`
   }
 }
 

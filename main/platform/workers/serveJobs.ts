@@ -13,7 +13,7 @@ export const nestingError: AppErrorBody = {
   message: 'The input is nested too deeply to process.',
 }
 
-/** Runs a `JobWorker`'s jobs. Long jobs should poll `isCancelled`, or canceling restarts the worker. */
+/** Runs a `JobWorker`'s jobs. Long jobs should poll `isCanceled`, or canceling restarts the worker. */
 export function serveJobs<Job>(handle: (job: Job, isCanceled: () => boolean) => unknown): void {
   const port = parentPort
   if (port === null) throw new Error('serveJobs must run in a worker thread')

@@ -1,6 +1,6 @@
 import { tokenizeCel } from '#shared/admission/model/celTokens.ts'
 import type { KindSchema, KnownFunction } from '#shared/ipc/index.ts'
-import { isMapping } from '#shared/kube/index.ts'
+import { at, fieldsOf, isMapping, textAt } from '#shared/kube/index.ts'
 
 /** The names and schemas available to an expression. */
 export interface CompletionSources {
@@ -183,10 +183,7 @@ function resolveVariable(name: string, { schema, params }: CompletionSources): I
 
 function resolveRoot(kindSchema: KindSchema | null): InferredType {
   if (kindSchema === null) return unknownType
-  return resolveSchema(
-    Object.hasOwn(kindSchema.schemas, kindSchema.root) ? kindSchema.schemas[kindSchema.root] : null,
-    kindSchema,
-  )
+  return resolveSchema(at(kindSchema.schemas, kindSchema.root), kindSchema)
 }
 
 function resolveSchema(node: unknown, kindSchema: KindSchema): InferredType {
@@ -195,8 +192,7 @@ function resolveSchema(node: unknown, kindSchema: KindSchema): InferredType {
     const [first] = Array.isArray(target.allOf) ? target.allOf : []
     const ref = isMapping(first) ? first.$ref : target.$ref
     if (typeof ref !== 'string') break
-    const name = ref.slice(ref.lastIndexOf('/') + 1)
-    target = Object.hasOwn(kindSchema.schemas, name) ? kindSchema.schemas[name] : null
+    target = at(kindSchema.schemas, ref.slice(ref.lastIndexOf('/') + 1))
   }
   return isMapping(target) ? { type: 'schema', schema: target, kindSchema } : unknownType
 }
@@ -204,9 +200,8 @@ function resolveSchema(node: unknown, kindSchema: KindSchema): InferredType {
 function resolveField(node: InferredType, name: string): InferredType {
   if (node.type === 'record') {
     const fields = nestedRequestFields.get(name)
-    return fields === undefined
-      ? unknownType
-      : { type: 'record', fields: new Map(fields.map(field => [field, 'string'])) }
+    if (fields === undefined) return unknownType
+    return { type: 'record', fields: new Map(fields.map(field => [field, 'string'])) }
   }
   if (node.type !== 'schema') return unknownType
   const { properties, additionalProperties } = node.schema
@@ -239,12 +234,9 @@ function suggestMembers(node: InferredType, sources: CompletionSources): readonl
     case 'unknown':
       return suggestMethods(null)
     case 'schema': {
-      const { properties } = node.schema
-      const fields = isMapping(properties)
-        ? Object.entries(properties).map(([name, schema]) =>
-            field(name, formatType(schema, node.kindSchema), getDescription(schema)),
-          )
-        : []
+      const fields = Object.entries(fieldsOf(node.schema.properties)).map(([name, schema]) =>
+        field(name, formatType(schema, node.kindSchema), getDescription(schema)),
+      )
       return [...fields, ...suggestMethods(toCelType(node.schema))]
     }
   }
@@ -258,17 +250,13 @@ function formatType(schema: unknown, kindSchema: KindSchema): string {
 }
 
 function getDescription(schema: unknown): string {
-  const text = isMapping(schema) ? schema.description : ''
-  return typeof text === 'string' ? text.slice(0, 400) : ''
+  return textAt(schema, 'description').slice(0, 400)
 }
 
 /** Returns the base type name used in CEL signatures, or null for a dynamic type. */
-function toCelType({
-  type,
-  properties,
-  'x-kubernetes-int-or-string': isIntOrString,
-}: Mapping): string | null {
-  if (isIntOrString === true) return null
+function toCelType(schema: Mapping): string | null {
+  const { type, properties } = schema
+  if (schema['x-kubernetes-int-or-string'] === true) return null
   const names = new Map([
     ['string', 'string'],
     ['integer', 'int'],

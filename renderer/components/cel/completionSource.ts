@@ -21,11 +21,8 @@ export function completeCel(
   location: ExpressionLocation,
   sources: CompletionSources,
 ): CompletionResult | null {
-  const prefix = getExpressionPrefix(
-    location,
-    context.pos,
-    context.state.sliceDoc(context.pos - 1, context.pos),
-  )
+  const previousChar = context.state.sliceDoc(context.pos - 1, context.pos)
+  const prefix = getExpressionPrefix(location, context.pos, previousChar)
   // After whitespace or an operator, complete only if the user explicitly asks.
   if (!/[\w.?]$/.test(prefix) && !context.explicit) return null
   const suggestions = getCelSuggestions(prefix, sources)

@@ -45,12 +45,8 @@ export function findCelProblems(
         (typedKinds.find(({ kind }) => issue.kinds?.includes(kind)) ?? typedKinds[0])?.schema ?? null
       const appliesToAllKinds =
         issue.kinds === null || typedKinds.every(({ kind }) => issue.kinds?.includes(kind))
-      const { message, range, fix } = explainIssue(issue, location, {
-        functions: [],
-        schema,
-        params,
-        variables,
-      })
+      const sources = { functions: [], schema, params, variables }
+      const { message, range, fix } = explainIssue(issue, location, sources)
       const prefixed = appliesToAllKinds ? message : `${issue.kinds?.join(', ')}: ${message}`
       problems.add(issue.kinds === null ? 'error' : 'warning', prefixed, range, fix)
     }
@@ -97,10 +93,8 @@ function explainIssue(
     to: location.toTextOffset(offset + name.length - 1) + 1,
   }
   const options = getCelSuggestions(location.source.slice(0, offset), sources)?.options ?? []
-  const nearest = nearestName(
-    name,
-    options.map(({ label }) => label),
-  )
+  const labels = options.map(({ label }) => label)
+  const nearest = nearestName(name, labels)
   if (nearest === null) return { message, range }
   const fix = { title: `Change to ${nearest}`, edits: [{ ...range, insert: nearest }] }
   return { message: `${message}. Did you mean ${nearest}?`, range, fix }

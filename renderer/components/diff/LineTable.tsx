@@ -84,13 +84,13 @@ export function LineTable({
 
 /** Returns the index of the next or previous change, wrapping around at either end. */
 function nextChange(changes: readonly number[], currentLine: number | null, step: 1 | -1): number {
-  if (currentLine === null) return step === 1 ? 0 : changes.length - 1
+  const wrappedIndex = step === 1 ? 0 : changes.length - 1
+  if (currentLine === null) return wrappedIndex
   const next =
     step === 1
       ? changes.findIndex(line => line > currentLine)
       : changes.findLastIndex(line => line < currentLine)
-  if (next >= 0) return next
-  return step === 1 ? 0 : changes.length - 1
+  return next < 0 ? wrappedIndex : next
 }
 
 /** Returns a hanging indent, so that a wrapped line continues at its own indentation. */

@@ -15,10 +15,7 @@ function getSideText(rows: readonly DiffRow[], side: 'before' | 'after'): string
   return text === '{}\n' ? '' : text
 }
 
-/**
- * Creates a JSON merge patch (RFC 7386) for `kubectl patch --type=merge`. Lists are replaced, and null
- * removes a field.
- */
+/** An RFC 7386 merge patch for `kubectl patch --type=merge`. Lists are replaced, and null removes a field. */
 export function createMergePatch(before: unknown, after: unknown): unknown {
   if (!isMapping(after)) return after
   const old = isMapping(before) ? before : {}

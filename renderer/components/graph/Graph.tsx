@@ -78,12 +78,8 @@ export function Graph({ resetKey, isInline, onPaint, ref, ...props }: CanvasProp
   const size = useSize(containerRef)
   const [fitRequest, setFitRequest] = useState({ resetKey: '', count: 0 })
   const fitHeight = fitRequest.resetKey === resetKey ? size.height : undefined
-  const { graph, isCurrent, error } = useLayout(
-    groups,
-    size.width,
-    `${fitRequest.count} ${resetKey}`,
-    fitHeight,
-  )
+  const layoutResetKey = `${fitRequest.count} ${resetKey}`
+  const { graph, isCurrent, error } = useLayout(groups, size.width, layoutResetKey, fitHeight)
   const nodes = useFlowNodes(graph, selected, elementId)
   const layout = graph?.layout
   const boxes = useMemo(() => (layout === undefined ? new Map() : getSelectableBoxes(layout)), [layout])

@@ -99,9 +99,8 @@ export function routeGroupEdges(
   const labeledArrows = new Set<string>()
   const edges = group.edges.flatMap(edge => {
     const route = content === null ? null : routeEdge(content, edge.from, edge.to)
-    return route === null
-      ? []
-      : [{ ...edge, route, isSelected: [edge.from, edge.to].includes(selected ?? '') }]
+    if (route === null) return []
+    return [{ ...edge, route, isSelected: [edge.from, edge.to].includes(selected ?? '') }]
   })
   // Edges that end at the same point share one label. A selected edge gets the label and is drawn last.
   return edges
@@ -171,10 +170,8 @@ function ItemView({ data: { node, activeId } }: NodeProps<ItemNode>): ReactNode 
   )
 }
 
-function GroupView({
-  id,
-  data: { header, isExpanded, inset, edges, activeId },
-}: NodeProps<GroupNode>): ReactNode {
+function GroupView({ id, data }: NodeProps<GroupNode>): ReactNode {
+  const { header, isExpanded, inset, edges, activeId } = data
   return (
     <div className={isExpanded && header !== null ? styles.frame : styles.frameless}>
       {header !== null && (

@@ -1,7 +1,6 @@
 // biome-ignore-all lint/a11y/useSemanticElements: table elements cannot contain virtualized rows and columns
 // biome-ignore-all lint/a11y/useFocusableInteractive: the grid uses aria-activedescendant
 import {
-  type CSSProperties,
   type KeyboardEvent,
   type MouseEvent,
   type ReactNode,
@@ -102,6 +101,10 @@ export function Matrix(props: MatrixProps): ReactNode {
     else if (row >= 0 && column >= 0 && clickCount > 1) onOpen({ row, column })
     else if (row >= 0 && column >= -1) onActiveChange({ row, column: column < 0 ? active.column : column })
   }
+  const contentStyle = {
+    width: `calc(var(--header-width) + ${columns.length * cellSize}px)`,
+    '--skipped-width': `${left * cellSize}px`,
+  }
   return (
     <div
       ref={grid}
@@ -117,16 +120,7 @@ export function Matrix(props: MatrixProps): ReactNode {
       onKeyDown={onKeyDown}
       onClick={onClick}
     >
-      <div
-        role="rowgroup"
-        className={styles.content}
-        style={
-          {
-            width: `calc(var(--header-width) + ${columns.length * cellSize}px)`,
-            '--skipped-width': `${left * cellSize}px`,
-          } as CSSProperties
-        }
-      >
+      <div role="rowgroup" className={styles.content} style={contentStyle}>
         <MatrixHead {...props} {...{ left, right }} />
         <div style={{ height: rows.length * cellSize, paddingTop: Math.min(top, rows.length) * cellSize }}>
           {rows.slice(top, bottom).map((header, index) => (
@@ -182,13 +176,13 @@ function MatrixHead({
   )
 }
 
-function MatrixRow(
-  props: VisibleColumnsProps & {
-    readonly header: MatrixHeader
-    readonly row: number
-    readonly activeId: string
-  },
-): ReactNode {
+interface MatrixRowProps extends VisibleColumnsProps {
+  readonly header: MatrixHeader
+  readonly row: number
+  readonly activeId: string
+}
+
+function MatrixRow(props: MatrixRowProps): ReactNode {
   const { header, row, columns, left, right, active, activeId, cellAt } = props
   const name = escapeHidden(header.title)
   return (

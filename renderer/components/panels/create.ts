@@ -21,11 +21,6 @@ export function createObject(context: ContextId, kind: CreatableKind, namespace?
 /** Opens a policy template and its binding in the editor, in create mode. */
 export function createPolicy(context: ContextId, template: PolicyTemplate): void {
   const choices = { name: 'create', fieldValidation: 'Strict', namespace: '' } as const
-  openEditor({
-    context,
-    ref: null,
-    text: renderPolicyTemplate(template),
-    choices,
-    title: `New policy ${template.name}`,
-  }).catch(announceError)
+  const text = renderPolicyTemplate(template)
+  openEditor({ context, ref: null, text, choices, title: `New policy ${template.name}` }).catch(announceError)
 }

@@ -49,10 +49,7 @@ export function withTerminals(
   return remaining.length === items.length && added.length === 0 ? items : [...remaining, ...added]
 }
 
-/**
- * Returns the active key after a tab closes. Closing the active tab activates its right neighbor, or else its
- * left.
- */
+/** Closing the active tab activates its right neighbor, or else its left. */
 export function getActiveKeyAfterClose(
   items: readonly DockItem[],
   closedKey: string,

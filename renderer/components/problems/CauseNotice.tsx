@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react'
 import { Age, StatusIcon } from '#renderer/components/ui/index.ts'
+import type { ContextProps } from '#renderer/components/view/props.ts'
 import { addressOf } from '#renderer/routing/index.ts'
 import { type Cause, healthTone, type LinkedObject } from '#shared/kinds/index.ts'
-import type { ContextId } from '#shared/kube/index.ts'
 import styles from './CauseNotice.module.css'
 import { LinkedMessage } from './LinkedMessage.tsx'
 
@@ -10,38 +10,31 @@ export function objectKey({ kind, namespace, name }: LinkedObject): string {
   return `${kind}/${namespace}/${name}`
 }
 
-/** An object's kind and name, linked if it exists. A Helm release has no `ref` and links to the Helm view. */
-export function ObjectName({
-  context,
-  object,
-}: {
-  readonly context: ContextId
+interface ObjectNameProps extends ContextProps {
   readonly object: LinkedObject
-}): ReactNode {
+}
+
+/** An object's kind and name, linked if it exists. A Helm release has no `ref` and links to the Helm view. */
+export function ObjectName({ context, object }: ObjectNameProps): ReactNode {
   const text = `${object.kind} ${object.name}`.trim()
   const { ref, kind, group, namespace, name } = object
   if (ref === null && (kind !== 'HelmRelease' || group)) return text
+  const href = ref === null ? addressOf.helm(context, namespace, name) : addressOf.object(context, ref)
   return (
-    <a
-      className={styles.link}
-      href={ref === null ? addressOf.helm(context, namespace, name) : addressOf.object(context, ref)}
-    >
+    <a className={styles.link} href={href}>
       {text}
     </a>
   )
 }
 
-/** Shows the cause of a failure, with a link to the responsible object. */
-export function CauseNotice({
-  context,
-  cause,
-  affected,
-}: {
-  readonly context: ContextId
+interface CauseNoticeProps extends ContextProps {
   readonly cause: Cause
   /** Replaces the link to the responsible object. */
   readonly affected?: readonly LinkedObject[]
-}): ReactNode {
+}
+
+/** Shows the cause of a failure, with a link to the responsible object. */
+export function CauseNotice({ context, cause, affected }: CauseNoticeProps): ReactNode {
   const tone = healthTone(cause.state) ?? 'unknown'
   return (
     <div className={styles.notice} data-tone={tone} role="note" aria-label="Cause">

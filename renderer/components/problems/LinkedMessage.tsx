@@ -30,14 +30,10 @@ export function LinkedMessage({ context, namespace, text, onNavigate }: LinkedMe
     const [target, ...others] = causes?.[index]?.targets ?? []
     if (target === undefined || target.type === 'access' || others.length > 0) continue
     for (const [spanIndex, { start, end }] of spans.entries()) {
+      const href = addressOf.cause(context, getSpanTarget(target, spanIndex))
       parts.push(
         escapeHidden(text.slice(position, start)),
-        <a
-          key={start}
-          className={styles.link}
-          href={addressOf.cause(context, getSpanTarget(target, spanIndex))}
-          onClick={onNavigate}
-        >
+        <a key={start} className={styles.link} href={href} onClick={onNavigate}>
           {escapeHidden(text.slice(start, end))}
         </a>,
       )

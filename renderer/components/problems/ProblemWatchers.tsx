@@ -73,12 +73,9 @@ function Watcher({ context, isReady, isForeground }: WatcherProps): null {
   )
   const { value, error } = isPaused && (foreground.value ?? foreground.error) ? foreground : background
   useEffect(() => {
-    if (error === null)
-      publish(
-        context,
-        value && isForeground && value.isPaused ? { ...value, complete: false, unreadable: [] } : value,
-      )
-    else publish(context, { ...emptyReport, unreadable: [{ kind: 'Cluster', error }] })
+    if (error !== null) publish(context, { ...emptyReport, unreadable: [{ kind: 'Cluster', error }] })
+    else if (isForeground && value?.isPaused) publish(context, { ...value, complete: false, unreadable: [] })
+    else publish(context, value)
   }, [context, isForeground, value, error])
   useEffect(() => () => publish(context, null), [context])
   return null

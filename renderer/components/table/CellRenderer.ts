@@ -147,24 +147,20 @@ export class CellRenderer {
         return [this.#text]
       case 'chip': {
         this.#inner = document.createElement('span')
-        const icon = document.createElement('span')
-        icon.className = styles.mark ?? ''
-        this.#inner.append(icon, this.#text)
+        this.#inner.append(createSpan(styles.mark), this.#text)
         return [this.#inner]
       }
       case 'deleting':
         return [this.#text, createTerminatingChip()]
       case 'context': {
-        this.#inner = document.createElement('span')
-        this.#inner.className = styles.dot ?? ''
+        this.#inner = createSpan(styles.dot)
         return [this.#inner, this.#text]
       }
       case 'metric':
         this.#metric ??= new MetricRenderer(this.#hasSparkline)
         return [this.#metric.element]
       case 'textWithAge': {
-        const dimmed = document.createElement('span')
-        dimmed.className = styles.faint ?? ''
+        const dimmed = createSpan(styles.faint)
         this.#dimmedText = document.createTextNode('')
         dimmed.append(this.#dimmedText)
         return [this.#text, dimmed]
@@ -176,10 +172,11 @@ export class CellRenderer {
 }
 
 function createTerminatingChip(): HTMLElement {
-  const chip = document.createElement('span')
-  chip.className = `${styles.chip} ${styles.warning} ${styles.inlineChip}`
-  const icon = document.createElement('span')
-  icon.className = styles.mark ?? ''
-  chip.append(icon, 'Terminating')
+  const chip = createSpan(`${styles.chip} ${styles.warning} ${styles.inlineChip}`)
+  chip.append(createSpan(styles.mark), 'Terminating')
   return chip
+}
+
+function createSpan(className = ''): HTMLElement {
+  return Object.assign(document.createElement('span'), { className })
 }

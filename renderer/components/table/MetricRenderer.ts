@@ -33,7 +33,6 @@ export class MetricRenderer {
     this.#current = metric
     this.element.hidden = metric === undefined
     if (metric === undefined) return
-    // `share` is the filled fraction of the bar, and `mark` is the position of the resource request.
     const { text, path, fraction, requestMarker, level } = metric
     if (this.#text.data !== text) this.#text.data = text
     if (this.#line.getAttribute('d') !== path) this.#line.setAttribute('d', path)

@@ -132,12 +132,8 @@ export class TableGrid {
 
   /** Returns true if the key was handled. */
   handleKeyDown(event: CursorEvent & { readonly key: string }): boolean {
-    const result = this.#cursor.handleKey(
-      event,
-      this.#snapshot,
-      getPageSize(this.#height, this.#props.rowHeight),
-    )
-    return this.#applyResult(result)
+    const pageSize = getPageSize(this.#height, this.#props.rowHeight)
+    return this.#applyResult(this.#cursor.handleKey(event, this.#snapshot, pageSize))
   }
 
   handleMouseDown(element: Element, event: CursorEvent): void {
@@ -194,20 +190,11 @@ export class TableGrid {
   }
 
   #applyResult(result: CursorResult): boolean {
-    switch (result.type) {
-      case 'unhandled':
-        return false
-      case 'opened':
-        this.#props.onOpen(result.row)
-        return true
-      case 'moved':
-        this.#scrollTo(result.to)
-        this.#paint()
-        return true
-      case 'handled':
-        this.#paint()
-        return true
-    }
+    if (result.type === 'unhandled') return false
+    if (result.type === 'moved') this.#scrollTo(result.to)
+    if (result.type === 'opened') this.#props.onOpen(result.row)
+    else this.#paint()
+    return true
   }
 
   // Call before writing rows, because setting scrollTop forces a layout.

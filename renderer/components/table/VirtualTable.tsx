@@ -101,6 +101,10 @@ export function VirtualTable(props: VirtualTableProps) {
     grid.current?.update(gridProps)
     isInLayoutEffect.current = false
   })
+  const finishResize = (column: string, pixels: number | null): void => {
+    setDrag(null)
+    onResize?.(column, pixels)
+  }
   const openMenu = (event: SyntheticEvent, position: RowMenuRequest['position']) => {
     if (props.onMenu === undefined || grid.current?.activeRow === undefined) return
     event.preventDefault()
@@ -132,14 +136,7 @@ export function VirtualTable(props: VirtualTableProps) {
         onSort={onSort}
         widthOf={column => grid.current?.widthOf(column) ?? 0}
         onDrag={(column, pixels) => setDrag({ column, pixels })}
-        onResize={
-          onResize === undefined
-            ? undefined
-            : (column, pixels) => {
-                setDrag(null)
-                onResize(column, pixels)
-              }
-        }
+        onResize={onResize && finishResize}
       />
       <div
         ref={body}

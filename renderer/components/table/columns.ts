@@ -69,7 +69,6 @@ export interface ColumnOptions {
   readonly isMultiContext: boolean
 }
 
-/** Returns the columns that the user can hide. */
 export function getHideableColumns(columns: readonly Column[]): readonly Column[] {
   return columns.filter(column => column.name !== 'Name')
 }

@@ -1,6 +1,6 @@
 /**
  * The virtual table. `useTable` streams rows from the main process, `VirtualTable` renders them as an ARIA
- * grid, and `getLiveness` and `getNotices` summarize the status of their sources.
+ * grid, and `getWatchStatus` and `getNotices` summarize the status of their sources.
  */
 
 export { CellContent } from './CellContent.tsx'

@@ -73,11 +73,10 @@ function shrinkToFit(
   const overflow = sum(widths) - availableWidth
   if (overflow <= 0) return widths
   const nameRatio = columns.some(({ name }) => name === 'Message') ? 0.5 : minNameWidthRatio
-  const slack = columns.map((column, index) =>
-    userWidths.has(column.name)
-      ? 0
-      : (widths[index] ?? 0) - getMinWidth(column, widths[index] ?? 0, nameRatio),
-  )
+  const slack = columns.map((column, index) => {
+    const width = widths[index] ?? 0
+    return userWidths.has(column.name) ? 0 : width - getMinWidth(column, width, nameRatio)
+  })
   const totalSlack = sum(slack)
   if (overflow > totalSlack) return widths
   return widths.map((width, index) => width - ((slack[index] ?? 0) * overflow) / totalSlack)

@@ -82,9 +82,8 @@ const numberFormat = new Intl.NumberFormat()
 
 /** `4,500 of 10,231`, or `4,500` while the total is not known. */
 export function formatProgress(received: number, total: number | null): string {
-  return total === null
-    ? numberFormat.format(received)
-    : `${numberFormat.format(received)} of ${numberFormat.format(Math.max(total, received))}`
+  if (total === null) return numberFormat.format(received)
+  return `${numberFormat.format(received)} of ${numberFormat.format(Math.max(total, received))}`
 }
 
 /**
@@ -102,16 +101,11 @@ export function getNotices(
     if (notice === null) continue
     const key = `${notice.title} ${notice.detail}`
     const existing = notices.get(key)
-    notices.set(
-      key,
-      existing === undefined
-        ? notice
-        : {
-            ...existing,
-            sources: [...existing.sources, source],
-            readableNamespaces: [...new Set([...existing.readableNamespaces, ...notice.readableNamespaces])],
-          },
-    )
+    if (existing === undefined) notices.set(key, notice)
+    else {
+      const readableNamespaces = [...new Set([...existing.readableNamespaces, ...notice.readableNamespaces])]
+      notices.set(key, { ...existing, sources: [...existing.sources, source], readableNamespaces })
+    }
   }
   return [...notices.values()]
 }

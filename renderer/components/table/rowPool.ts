@@ -2,10 +2,7 @@ import type { RowRenderOptions } from './cellModel.ts'
 import type { RowRange } from './layout.ts'
 import { RowRenderer } from './RowRenderer.ts'
 
-/**
- * The rendered rows, by index. Recycling rows that scroll out of view is much cheaper than creating new
- * elements.
- */
+/** Recycles rows that scroll out of view, which is much cheaper than creating new elements. */
 export class RowPool {
   readonly #body: HTMLElement
   readonly #byIndex = new Map<number, RowRenderer>()

@@ -17,18 +17,12 @@ export interface Table {
 
 const initialWindow: RowWindow = { start: 0, count: 120 }
 
-/**
- * Streams table rows from the main process. Filter and sort changes update the open stream; other changes
- * reopen it.
- */
+/** Streams rows from the main process. Filter and sort changes update the stream; other changes reopen it. */
 export function useTable(params: ViewParams): Table {
   const { filter, sort, ...sourceParams } = params
   const key = JSON.stringify(sourceParams)
   const stableParams = useStableValue(key, sourceParams)
-  const [state, setState] = useState<{ readonly key: string; readonly snapshot: TableSnapshot }>({
-    key,
-    snapshot: emptySnapshot,
-  })
+  const [state, setState] = useState({ key, snapshot: emptySnapshot })
   const streamRef = useRef<OpenedStream<UpdateOf<Contract['tables.view']>> | null>(null)
   const latestParams = useRef({ filter, sort, window: initialWindow })
   const isActive = useIsViewActive()
@@ -60,12 +54,8 @@ export function useTable(params: ViewParams): Table {
   useEffect(() => {
     const nextSort = { column, descending }
     const previous = latestParams.current
-    if (
-      previous.filter === filter &&
-      previous.sort.column === column &&
-      previous.sort.descending === descending
-    )
-      return
+    const isSameSort = previous.sort.column === column && previous.sort.descending === descending
+    if (previous.filter === filter && isSameSort) return
     latestParams.current = { ...previous, filter, sort: nextSort }
     streamRef.current?.update({ filter, sort: nextSort })
   }, [filter, column, descending])

@@ -16,15 +16,7 @@ export interface DialogProps {
 }
 
 /** A modal dialog that traps focus, closes on Escape, and restores focus when it closes. */
-export function Dialog({
-  title,
-  isOpen = true,
-  onClose,
-  children,
-  actions,
-  primary,
-  isWide = false,
-}: DialogProps) {
+export function Dialog({ title, isOpen = true, onClose, children, actions, primary, isWide }: DialogProps) {
   const { text, ...button } = primary ?? {}
   return (
     <ModalOverlay
@@ -32,9 +24,7 @@ export function Dialog({
       className={styles.backdrop ?? ''}
       isOpen={isOpen}
       isDismissable
-      onOpenChange={open => {
-        if (!open) onClose()
-      }}
+      onOpenChange={open => !open && onClose()}
     >
       <Modal className={styles.modal ?? ''}>
         <AriaDialog className={`${styles.dialog} ${isWide ? styles.wide : ''}`}>
@@ -58,12 +48,10 @@ export function Dialog({
   )
 }
 
+type ConfirmDialogProps = DialogProps & { readonly focusCancel?: boolean }
+
 /** A dialog whose footer starts with Cancel. Use `focusCancel` if confirming by accident would do harm. */
-export function ConfirmDialog({
-  focusCancel = false,
-  actions,
-  ...props
-}: DialogProps & { readonly focusCancel?: boolean }) {
+export function ConfirmDialog({ focusCancel = false, actions, ...props }: ConfirmDialogProps) {
   return (
     <Dialog
       {...props}

@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react'
 import { DataTable } from './DataTable.tsx'
 import styles from './DockTable.module.css'
+import { ScrollRegion } from './ScrollRegion.tsx'
 
 export interface DockTableProps {
   /** The accessible name of the region and the table. */
@@ -15,16 +16,12 @@ const actionsColumn = { title: <span className="visually-hidden">Actions</span> 
 
 /** A small table of running tasks for the dock. */
 export function DockTable({ label, columns, children }: DockTableProps) {
+  const dataColumns = [...columns.map(title => ({ title })), actionsColumn]
   return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be focusable
-    <section className="scroll-area small surface" aria-label={label} tabIndex={0}>
-      <DataTable
-        className={styles.table}
-        caption={label}
-        columns={[...columns.map(title => ({ title })), actionsColumn]}
-      >
+    <ScrollRegion className="scroll-area small surface" aria-label={label}>
+      <DataTable className={styles.table} caption={label} columns={dataColumns}>
         {children}
       </DataTable>
-    </section>
+    </ScrollRegion>
   )
 }

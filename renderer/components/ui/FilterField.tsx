@@ -1,5 +1,5 @@
 import type { Ref } from 'react'
-import { Button } from './Button.tsx'
+import { IconButton } from './buttons.tsx'
 import { Icon } from './Icon.tsx'
 import { KeyHint } from './KeyHint.tsx'
 import { TextField } from './TextField.tsx'
@@ -22,11 +22,7 @@ export function FilterField({ label, value, onChange, hasShortcut = true, ...res
     if (value !== '') onChange('')
     else if (document.activeElement instanceof HTMLElement) document.activeElement.blur()
   }
-  const clearButton = (
-    <Button variant="quiet" label="Clear filter" onPress={() => onChange('')}>
-      <Icon name="close" />
-    </Button>
-  )
+  const clearButton = <IconButton icon="close" label="Clear filter" onPress={() => onChange('')} />
   return (
     <TextField
       {...rest}

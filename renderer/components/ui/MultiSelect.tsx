@@ -42,14 +42,7 @@ export function MultiSelect(props: MultiSelectProps) {
   )
 }
 
-function OptionList({
-  label,
-  options,
-  selected,
-  onChange,
-  note,
-  allowsCustomValue = false,
-}: MultiSelectProps) {
+function OptionList({ label, options, selected, onChange, note, allowsCustomValue }: MultiSelectProps) {
   const [text, setText] = useState('')
   const listRef = useRef<HTMLDivElement>(null)
   const inputRef = useRef<HTMLInputElement>(null)

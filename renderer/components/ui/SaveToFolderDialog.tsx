@@ -18,15 +18,9 @@ export interface SaveToFolderDialogProps {
 }
 
 /** A dialog that saves a new file on the machine that runs Gatehouse, then shows its path. */
-export function SaveToFolderDialog({
-  title,
-  folder: initialFolder,
-  save,
-  pickFolder,
-  onCopy,
-  onClose,
-}: SaveToFolderDialogProps) {
-  const [folder, setFolder] = useState(initialFolder)
+export function SaveToFolderDialog(props: SaveToFolderDialogProps) {
+  const { title, save, pickFolder, onCopy, onClose } = props
+  const [folder, setFolder] = useState(props.folder)
   const [outcome, setOutcome] = useState<SaveOutcome | null>(null)
   const isSaved = outcome !== null && 'path' in outcome
   const submit = async () => setOutcome(await save(folder))

@@ -64,6 +64,7 @@ function OptionList(props: SearchSelectProps & { readonly onDone: () => void }) 
   const query = text.trim()
   const canUseCustom = allowsCustomValue && query !== '' && !options.some(({ id }) => id === query)
   const [first] = matches
+  const hiddenCount = matches.length - maxVisibleOptions
   const shouldSubmitCustom = canUseCustom && !isExact
   const shouldSubmitFirst = first !== undefined && !shouldSubmitCustom
   const select = (id: string) => {
@@ -112,11 +113,7 @@ function OptionList(props: SearchSelectProps & { readonly onDone: () => void }) 
           </ListBoxItem>
         )}
       </ListBox>
-      {matches.length > maxVisibleOptions && (
-        <div
-          className={styles.note}
-        >{`${matches.length - maxVisibleOptions} more options. Type to filter.`}</div>
-      )}
+      {hiddenCount > 0 && <div className={styles.note}>{`${hiddenCount} more options. Type to filter.`}</div>}
       {note !== undefined && <div className={styles.note}>{note}</div>}
       {canUseCustom && (
         <div className={styles.footer}>

@@ -21,13 +21,7 @@ export interface SelectProps<Id extends string> {
 /** A dropdown for a short list. The button shows the label followed by the value. */
 export function Select<Id extends string>({ label, options, value, onChange }: SelectProps<Id>) {
   return (
-    <AriaSelect
-      aria-label={label}
-      value={value}
-      onChange={key => {
-        if (key !== null) onChange(key as Id)
-      }}
-    >
+    <AriaSelect aria-label={label} value={value} onChange={key => key !== null && onChange(key as Id)}>
       <Button>
         {label}
         <SelectValue className={styles.value ?? ''}>{({ selectedText }) => selectedText}</SelectValue>

@@ -35,12 +35,8 @@ export function SplitPane({
     if (!event.currentTarget.hasPointerCapture(event.pointerId)) return
     const box = containerRef.current?.getBoundingClientRect()
     if (box === undefined) return
-    const isHorizontal = direction === 'columns'
-    resize(
-      isHorizontal
-        ? ((box.right - event.clientX) / box.width) * 100
-        : ((box.bottom - event.clientY) / box.height) * 100,
-    )
+    if (direction === 'columns') resize(((box.right - event.clientX) / box.width) * 100)
+    else resize(((box.bottom - event.clientY) / box.height) * 100)
   }
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.key === 'ArrowLeft' || event.key === 'ArrowUp') resize(percent + 3)

@@ -9,7 +9,6 @@ export interface ObjectLinkProps {
   readonly children?: string
 }
 
-/** A link to the page of an object. */
 export function ObjectLink({ context, target, children }: ObjectLinkProps) {
   const text = target.namespace === '' ? target.name : `${target.namespace}/${target.name}`
   return (

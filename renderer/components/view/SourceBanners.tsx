@@ -3,27 +3,23 @@ import { Age, Banner, EmptyState } from '#renderer/components/ui/index.ts'
 import { useIsDisconnected } from '#renderer/platform/live/index.ts'
 import { formatNameList } from '#shared/admission/model/format.ts'
 import { type AppErrorBody, isNotInSnapshot } from '#shared/errors/index.ts'
-import type { ContextId, SourceLoadState } from '#shared/kube/index.ts'
+import type { SourceLoadState } from '#shared/kube/index.ts'
+import type { ContextProps } from './props.ts'
 
-/** Banners for a lost connection and for kinds that are forbidden, failed to load or are not served. */
-export function SourceBanners({
-  context,
-  sources,
-  error,
-}: {
-  readonly context: ContextId
+interface SourceBannersProps extends ContextProps {
   readonly sources: readonly SourceLoadState[]
   readonly error: AppErrorBody | null
-}) {
+}
+
+/** Banners for a lost connection and for kinds that are forbidden, failed to load or are not served. */
+export function SourceBanners({ context, sources, error }: SourceBannersProps) {
   const isDisconnected = useIsDisconnected(context)
   const stale = sources.filter(source => source.state === 'stale')
   const staleSince = Math.min(...stale.map(source => source.since ?? Number.POSITIVE_INFINITY))
   const unreadable = sources.filter(source => source.state === 'unreadable')
   const forbidden = unreadable.filter(source => source.error?.kind === 'denied')
   const notInSnapshot = unreadable.filter(source => isNotInSnapshot(source.error))
-  const failed = unreadable.filter(
-    source => source.error?.kind !== 'denied' && !notInSnapshot.includes(source),
-  )
+  const failed = unreadable.filter(source => !forbidden.includes(source) && !notInSnapshot.includes(source))
   const notServed = sources.filter(source => source.state === 'notServed')
   return (
     <>
@@ -86,18 +82,11 @@ export function SourceEmptyState({ sources, plural, emptyDetail, actions }: Sour
   if (required.some(source => source.state === 'loading')) return <EmptyState title={`Loading ${plural}…`} />
   const unreadable = required.filter(source => source.state === 'unreadable')
   if (unreadable.length > 0) {
-    return (
-      <EmptyState
-        tone="unknown"
-        title={`Could not load ${plural}`}
-        detail={
-          unreadable.every(source => isNotInSnapshot(source.error))
-            ? `The snapshot includes no ${plural}. The cluster may still have some.`
-            : `The cluster may still have active ${plural}.`
-        }
-        causes={[...new Set(unreadable.map(source => source.error?.message ?? ''))]}
-      />
-    )
+    const detail = unreadable.every(source => isNotInSnapshot(source.error))
+      ? `The snapshot includes no ${plural}. The cluster may still have some.`
+      : `The cluster may still have active ${plural}.`
+    const causes = [...new Set(unreadable.map(source => source.error?.message ?? ''))]
+    return <EmptyState tone="unknown" title={`Could not load ${plural}`} detail={detail} causes={causes} />
   }
   if (required.every(source => source.state === 'notServed')) {
     return (

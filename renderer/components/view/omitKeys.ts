@@ -1,4 +1,3 @@
-/** Returns a copy of a record without the given keys. */
 export function omitKeys<T>(
   record: Readonly<Record<string, T>>,
   ...keys: readonly string[]

@@ -25,13 +25,7 @@ export function YamlEditor(props: YamlEditorProps) {
   const settings = useSettings()?.editor ?? defaultSettings.editor
   useEffect(() => {
     if (containerRef.current === null) return
-    const {
-      label,
-      text: initialText,
-      placeholder,
-      isReadOnly = false,
-      autoFocus = false,
-    } = latestProps.current
+    const { label, text: initialText, placeholder, isReadOnly = false, autoFocus } = latestProps.current
     const instance = new YamlTextEditor(containerRef.current, {
       label,
       text: initialText,

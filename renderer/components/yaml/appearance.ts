@@ -3,7 +3,6 @@ import { Decoration, type DecorationSet, EditorView } from '@codemirror/view'
 import type { EditorSettings } from '#shared/ipc/index.ts'
 import { viewportDecorations } from './viewportDecorations.ts'
 
-/** Returns the extensions for line wrapping, font size and indent guides. */
 export function createAppearance({ wraps: wrapLines, fontSize, indentGuides }: EditorSettings): Extension {
   return [
     // Use rem so that the size scales with the browser's zoom and font size.
@@ -44,9 +43,9 @@ function buildGuides(view: EditorView): DecorationSet {
   for (const { from, to } of view.visibleRanges) {
     for (let position = from; position <= to; ) {
       const line = view.state.doc.lineAt(position)
-      const decoration = guideDecorations[getIndentLevel(line.text)]
-      if (decoration !== undefined && getIndentLevel(line.text) > 0)
-        builder.add(line.from, line.from, decoration)
+      const level = getIndentLevel(line.text)
+      const decoration = guideDecorations[level]
+      if (decoration !== undefined && level > 0) builder.add(line.from, line.from, decoration)
       position = line.to + 1
     }
   }

@@ -132,10 +132,8 @@ export class ManifestView extends TextEditor {
 
   /** Like `applyEdits`, but for external changes: skips `onChange` and the undo history. */
   applyExternalEdits(edits: readonly TextEdit[]): void {
-    this.dispatchSilently({
-      changes: this.#toChanges(edits),
-      annotations: Transaction.addToHistory.of(false),
-    })
+    const changes = this.#toChanges(edits)
+    this.dispatchSilently({ changes, annotations: Transaction.addToHistory.of(false) })
   }
 
   #toChanges(edits: readonly TextEdit[]): readonly TextEdit[] {
@@ -211,16 +209,14 @@ export class ManifestView extends TextEditor {
     const problems = [...this.#validationProblems, ...this.#externalProblems].sort(
       (a, b) => a.line - b.line || a.column - b.column,
     )
-    showProblems(
-      this.view,
-      problems.map((problem): ProblemRange => {
-        const from = this.#offsetOf(problem.line, problem.column)
-        const lineEnd = this.view.state.doc.lineAt(from).to
-        const to =
-          problem.length === undefined ? lineEnd : Math.min(lineEnd, from + Math.max(1, problem.length))
-        return { severity: problem.severity, message: problem.message, from, to }
-      }),
-    )
+    const ranges = problems.map((problem): ProblemRange => {
+      const from = this.#offsetOf(problem.line, problem.column)
+      const lineEnd = this.view.state.doc.lineAt(from).to
+      const to =
+        problem.length === undefined ? lineEnd : Math.min(lineEnd, from + Math.max(1, problem.length))
+      return { severity: problem.severity, message: problem.message, from, to }
+    })
+    showProblems(this.view, ranges)
     this.#options.onProblems(problems)
   }
 

@@ -64,8 +64,7 @@ function toFieldSuggestion(name: string, parent: FieldSchema, column: number): S
   const type = node === null ? '' : formatType(node)
   const indent = ' '.repeat(column)
   const blockText = node?.type === 'array' ? `${name}:\n${indent}- ` : `${name}:\n${indent}  `
-  const isBlock =
-    node !== null && (node.type === 'array' || (node.type === 'object' && node.propertyNames.length > 0))
+  const isBlock = node?.type === 'array' || (node?.type === 'object' && node.propertyNames.length > 0)
   return {
     label: name,
     text: isBlock ? blockText : `${name}: `,
@@ -80,8 +79,7 @@ const maxInfoLength = 600
 function suggestValues(node: FieldSchema, isQuoted: boolean): readonly Suggestion[] {
   const choices = node.enumValues ?? (node.type === 'boolean' ? [true, false] : [])
   return choices.map(choice => {
-    const needsQuotes =
-      typeof choice === 'string' && (choice === '' || !/^[A-Za-z][\w./-]*$/.test(choice)) && !isQuoted
+    const needsQuotes = typeof choice === 'string' && !/^[A-Za-z][\w./-]*$/.test(choice) && !isQuoted
     return {
       label: String(choice) || '""',
       text: needsQuotes ? JSON.stringify(choice) : String(choice),

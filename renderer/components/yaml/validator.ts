@@ -7,10 +7,7 @@ import type { ValidatorApi } from './validation.worker.ts'
 
 export type SchemaLoader = (apiVersion: string, kind: string) => Promise<SchemaSet | null>
 
-/**
- * Validates text in a worker, one run at a time, always using the latest text. Loads the schemas of the kinds
- * that it finds.
- */
+/** Validates the latest text in a worker, one run at a time, and loads the schemas of its kinds. */
 export class ManifestValidator {
   readonly #worker = new Worker(new URL('./validation.worker.ts', import.meta.url), { type: 'module' })
   readonly #rpc = createBirpc<ValidatorApi>(

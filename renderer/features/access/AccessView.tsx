@@ -13,7 +13,8 @@ import { Permissions } from './Permissions.tsx'
 import { QueryBar } from './QueryBar.tsx'
 import { RequestCheck } from './RequestCheck.tsx'
 import { Risks } from './Risks.tsx'
-import { readVerbs, type TabProps } from './tab.ts'
+import type { QueryTabProps } from './tab.ts'
+import { readVerbs } from './tab.ts'
 import { WhoCan } from './WhoCan.tsx'
 
 const tabs: readonly { readonly id: AccessQuery['type']; readonly title: string }[] = [
@@ -91,11 +92,7 @@ export function AccessView({ context, place: params }: AccessViewProps): ReactNo
   )
 }
 
-function TabContent({
-  result,
-  query,
-  ...props
-}: TabProps<AccessResult> & { readonly query: AccessQuery }): ReactNode {
+function TabContent({ result, query, ...props }: QueryTabProps<AccessResult>): ReactNode {
   switch (result.type) {
     case 'whoCan':
       return <WhoCan {...props} result={result} query={query} />

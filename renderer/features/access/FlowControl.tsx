@@ -9,12 +9,8 @@ import type { TabProps } from './tab.ts'
 const columns = [column('Name'), column('Precedence', 'integer'), column('Priority level'), column('Limit')]
 const resource = { group: 'flowcontrol.apiserver.k8s.io', version: 'v1', resource: 'flowschemas' }
 
-export function FlowControl({
-  context,
-  params,
-  result: { schemas, match },
-  isIncomplete,
-}: TabProps<FlowResult>): ReactNode {
+export function FlowControl({ context, params, result, isIncomplete }: TabProps<FlowResult>): ReactNode {
+  const { schemas, match } = result
   const rows = useMemo(
     () =>
       schemas.map(

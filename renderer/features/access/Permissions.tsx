@@ -4,12 +4,12 @@ import { MatrixFooter } from '#renderer/components/matrix/MatrixFooter.tsx'
 import { Banner, Button, Checkbox, EmptyState } from '#renderer/components/ui/index.ts'
 import { TextFilter } from '#renderer/components/view/TextFilter.tsx'
 import { useContextEntry, useDiscovery, useStream } from '#renderer/platform/live/index.ts'
-import type { AccessQuery, PermissionsResult } from '#shared/ipc/index.ts'
+import type { PermissionsResult } from '#shared/ipc/index.ts'
 import { formatAccessRequest, formatAccessResource, parseSubject, rbacLabel } from '#shared/rbac/subjects.ts'
 import styles from './Access.module.css'
 import { GrantLinks } from './grants.tsx'
 import { buildPermissionGrid, findAllowingRules, type PermissionRow } from './permissionGrid.ts'
-import type { TabProps } from './tab.ts'
+import type { QueryTabProps, TabProps } from './tab.ts'
 
 /** Which of the two compared subjects has the permission. With one subject, `both` means allowed. */
 type CellState = 'both' | 'first' | 'second' | 'neither' | 'unknown'
@@ -22,8 +22,10 @@ const stateMarks: Readonly<Record<CellState, Mark>> = {
   unknown: 'diamond',
 }
 
-export function Permissions(props: TabProps<PermissionsResult> & { readonly query: AccessQuery }): ReactNode {
-  const { context, params, query, result } = props
+const singleSubjectLabels = { both: 'Allowed', neither: 'Not allowed', unknown: 'Unknown' }
+
+export function Permissions(props: QueryTabProps<PermissionsResult>): ReactNode {
+  const { context, params, query } = props
   const isComparing = params.other !== '' || params.cluster !== ''
   const otherContext = params.cluster || context
   const subject = params.other || params.subject
@@ -32,14 +34,7 @@ export function Permissions(props: TabProps<PermissionsResult> & { readonly quer
     isComparing ? { context: otherContext, query: { ...query, subject } } : null,
   )
   const clusterName = useContextEntry(otherContext)?.label ?? otherContext
-  if (!isComparing)
-    return (
-      <PermissionMatrix
-        {...props}
-        other={null}
-        labels={{ both: 'Allowed', neither: 'Not allowed', unknown: 'Unknown' }}
-      />
-    )
+  if (!isComparing) return <PermissionMatrix {...props} other={null} labels={singleSubjectLabels} />
   const other = error?.message ?? value?.result ?? 'Loading…'
   if (typeof other === 'string') return <EmptyState title={other} />
   if (other.type !== 'permissions') return null
@@ -64,7 +59,7 @@ export function Permissions(props: TabProps<PermissionsResult> & { readonly quer
       {other.note !== '' && (
         <Banner tone="unknown">{params.cluster === '' ? other.note : `${clusterName}: ${other.note}`}</Banner>
       )}
-      <PermissionMatrix {...props} result={result} other={other} labels={labels} />
+      <PermissionMatrix {...props} other={other} labels={labels} />
     </>
   )
 }
@@ -139,6 +134,7 @@ function PermissionMatrix({ context, result, other, labels, onChange }: Permissi
   const [row, verb = ''] = [rows[active.row], verbs[active.column]]
   const state = row === undefined ? 'unknown' : getCellState(result, other, row, verb)
   const grant = row && findAllowingRules(result, row, verb).find(rule => rule.grant !== null)?.grant
+  const emptyTitle = other !== null && onlyDifferences ? 'No differences found' : 'No permissions found'
   return (
     <>
       {result.note !== '' && <Banner tone="unknown">{result.note}</Banner>}
@@ -154,15 +150,7 @@ function PermissionMatrix({ context, result, other, labels, onChange }: Permissi
         </span>
       </div>
       {row === undefined ? (
-        <EmptyState
-          title={
-            filter !== ''
-              ? 'No resources match the filter'
-              : other !== null && onlyDifferences
-                ? 'No differences found'
-                : 'No permissions found'
-          }
-        />
+        <EmptyState title={filter === '' ? emptyTitle : 'No resources match the filter'} />
       ) : (
         <>
           <Matrix

@@ -33,20 +33,15 @@ const whoCanVerbOptions = [
   ...verbOptions,
 ]
 
+function compareSubjects(a: SearchOption, b: SearchOption): number {
+  const isSystem = ({ label }: SearchOption): boolean => /^(kube-)?system/.test(label)
+  return Number(isSystem(a)) - Number(isSystem(b)) || a.label.localeCompare(b.label)
+}
+
 export function QueryBar(props: QueryBarProps): ReactNode {
   const { context, params, query, subjects, onChange } = props
   const { names } = useNamespaces([context])
-  const subjectOptions = useMemo(
-    () =>
-      subjects
-        .map(subjectOption)
-        .sort(
-          (a, b) =>
-            Number(/^(kube-)?system/.test(a.label)) - Number(/^(kube-)?system/.test(b.label)) ||
-            a.label.localeCompare(b.label),
-        ),
-    [subjects],
-  )
+  const subjectOptions = useMemo(() => subjects.map(subjectOption).sort(compareSubjects), [subjects])
   const allowsAnyNamespace = query.type === 'whoCan' || query.type === 'permissions'
   const namespaceOptions = [
     ...(allowsAnyNamespace ? [{ id: '', label: 'any' }] : []),

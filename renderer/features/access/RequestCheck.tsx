@@ -35,13 +35,10 @@ function getVerdict(
     const source = isIncomplete
       ? 'a binding that could not be read, or another authorizer'
       : 'another authorizer'
-    return {
-      title: 'Allowed',
-      tone: 'good',
-      note: isAllowed
-        ? 'Confirmed by an access review.'
-        : `The API server allows it through ${source}. ${review.reason}`,
-    }
+    const note = isAllowed
+      ? 'Confirmed by an access review.'
+      : `The API server allows it through ${source}. ${review.reason}`
+    return { title: 'Allowed', tone: 'good', note }
   }
   if (review.state === 'denied')
     return {

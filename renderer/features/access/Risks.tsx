@@ -23,6 +23,7 @@ export function Risks({ context, result, isIncomplete }: TabProps<RisksResult>):
     isShown(isDefault, `${rbacLabel(ref)} ${message}`),
   )
   const defaultCount = [...result.paths, ...result.problems].filter(({ isDefault }) => isDefault).length
+  const emptyTitle = isIncomplete ? 'No risks found in what could be checked' : 'No risks found'
   const renderPath = (path: EscalationPath): ReactNode => (
     <PathItem key={subjectKey(path.subject)} context={context} path={path} />
   )
@@ -37,13 +38,7 @@ export function Risks({ context, result, isIncomplete }: TabProps<RisksResult>):
       </div>
       {paths.length + problems.length === 0 ? (
         <EmptyState
-          title={
-            filter !== ''
-              ? 'No risks match the filter'
-              : isIncomplete
-                ? 'No risks found in what could be checked'
-                : 'No risks found'
-          }
+          title={filter === '' ? emptyTitle : 'No risks match the filter'}
           detail="Gatehouse checks for paths to cluster-admin, bindings to missing roles or ServiceAccounts, and anonymous access."
         />
       ) : (
@@ -74,15 +69,13 @@ export function Risks({ context, result, isIncomplete }: TabProps<RisksResult>):
   )
 }
 
-function RiskSection<Item>({
-  title,
-  items,
-  render,
-}: {
+interface RiskSectionProps<Item> {
   readonly title: string
   readonly items: readonly Item[]
   readonly render: (item: Item) => ReactNode
-}): ReactNode {
+}
+
+function RiskSection<Item>({ title, items, render }: RiskSectionProps<Item>): ReactNode {
   if (items.length === 0) return null
   return (
     <>

@@ -6,14 +6,15 @@ import { column, type LocalRow, LocalTable } from '#renderer/components/table/in
 import { Banner, Button, Checkbox, EmptyState, SplitPane, StatusIcon } from '#renderer/components/ui/index.ts'
 import type { ContextProps } from '#renderer/components/view/props.ts'
 import { addressOf, navigate } from '#renderer/routing/index.ts'
-import type { AccessQuery, AccessReview, AllowedSubject, WhoCanResult } from '#shared/ipc/index.ts'
+import type { AccessReview, AllowedSubject, WhoCanResult } from '#shared/ipc/index.ts'
 import { escapeHidden } from '#shared/kube/index.ts'
 import type { RbacRef } from '#shared/rbac/model.ts'
 import { formatAccessRequest, rbacLabel, subjectId, subjectKey } from '#shared/rbac/subjects.ts'
 import { pluralize } from '#shared/text/index.ts'
 import styles from './Access.module.css'
 import { formatRuleTargets, formatRuleVerbs, toRbacObjectRef } from './grants.tsx'
-import { readVerbs, type TabProps } from './tab.ts'
+import type { QueryTabProps } from './tab.ts'
+import { readVerbs } from './tab.ts'
 
 const columns = ['Name', 'Kind', 'Verbs', 'Where', 'Access review', 'Role'].map(name => column(name))
 const reviewLabels: Readonly<Record<AccessReview['state'], string>> = {
@@ -37,14 +38,8 @@ function toRows(subject: AllowedSubject): readonly LocalRow[] {
   const name = namespace === '' ? subject.name : `${namespace}/${subject.name}`
   return scopes.map(({ verbs, namespaces, roles, review }, index) => {
     const scopeLabel = summarizeList(namespaces) || 'cluster-wide'
-    const cells = [
-      name,
-      kind,
-      verbs.join(', '),
-      scopeLabel,
-      reviewLabels[review.state],
-      summarizeList(roles) || 'built in',
-    ]
+    const roleLabel = summarizeList(roles) || 'built in'
+    const cells = [name, kind, verbs.join(', '), scopeLabel, reviewLabels[review.state], roleLabel]
     return { key: `${index} ${subjectKey(subject)}`, namespace: '', name, cells, metrics: {} }
   })
 }
@@ -55,7 +50,7 @@ export function WhoCan({
   query,
   onChange,
   isIncomplete,
-}: TabProps<WhoCanResult> & { readonly query: AccessQuery }): ReactNode {
+}: QueryTabProps<WhoCanResult>): ReactNode {
   const { request, subjects, disagreements, notes, isUnknownResource } = result
   const warnings = [
     ...(isUnknownResource
@@ -81,10 +76,8 @@ export function WhoCan({
   const activeSubject = findSubject(activeKey) ?? findSubject(reveal.key) ?? visibleSubjects[0]
   const allowedCount = subjects.filter(({ review }) => review.state !== 'denied').length
   const isUncertain = isIncomplete || disagreements.length > 0
-  const action = formatAccessRequest({
-    ...request,
-    verb: query.verb === readVerbs ? 'read' : query.verb.replaceAll(',', ' or '),
-  })
+  const verb = query.verb === readVerbs ? 'read' : query.verb.replaceAll(',', ' or ')
+  const action = formatAccessRequest({ ...request, verb })
   const showPermissions = (subject: AllowedSubject | undefined): void => {
     if (subject !== undefined) onChange({ tab: 'permissions', subject: subjectId(subject) })
   }
@@ -196,13 +189,8 @@ function buildGraphGroup(subject: AllowedSubject): GraphGroup {
   const edges = new Map<string, GraphEdge>()
   for (const { binding, role, rule, aggregatedFrom } of grants.slice(0, maxGrants)) {
     const caption = aggregatedFrom === '' ? 'Rule' : `Rule of ${aggregatedFrom}`
-    const ruleNode = createNode(
-      `${rbacLabel(role)}\n${JSON.stringify(rule)}`,
-      ListChecks,
-      caption,
-      formatRuleTargets(rule),
-      formatRuleVerbs(rule),
-    )
+    const ruleId = `${rbacLabel(role)}\n${JSON.stringify(rule)}`
+    const ruleNode = createNode(ruleId, ListChecks, caption, formatRuleTargets(rule), formatRuleVerbs(rule))
     let from = root.id
     for (const next of [createRefNode(binding, Link), createRefNode(role, Shield), ruleNode]) {
       nodes.set(next.id, next)

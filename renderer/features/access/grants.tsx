@@ -6,11 +6,8 @@ import type { Grant, RbacRef } from '#shared/rbac/model.ts'
 import type { RoleRule } from '#shared/rbac/roleRule.ts'
 
 export function toRbacObjectRef({ kind, namespace, name }: RbacRef): ObjectRef {
-  return {
-    resource: { group: 'rbac.authorization.k8s.io', version: 'v1', resource: `${kind.toLowerCase()}s` },
-    namespace,
-    name,
-  }
+  const resource = { group: 'rbac.authorization.k8s.io', version: 'v1', resource: `${kind.toLowerCase()}s` }
+  return { resource, namespace, name }
 }
 
 interface RbacLinkProps extends ContextProps {
@@ -50,11 +47,8 @@ export function formatRuleTargets({
     apiGroups.includes('*') || (!resources.includes('*') && apiGroups.every(group => group === ''))
   const groups = omitGroups ? '' : ` (${apiGroups.map(group => group || 'core').join(', ')})`
   const names = resourceNames.length === 0 ? '' : ` named ${resourceNames.join(', ')}`
-  return (
-    [...(resources.includes('*') ? ['all resources'] : resources), ...nonResourceURLs].join(', ') +
-    groups +
-    names
-  )
+  const targets = [...(resources.includes('*') ? ['all resources'] : resources), ...nonResourceURLs]
+  return targets.join(', ') + groups + names
 }
 
 export const formatRuleVerbs = ({ verbs }: RoleRule): string =>

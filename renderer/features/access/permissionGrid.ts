@@ -45,13 +45,8 @@ export function buildPermissionGrid(
       (name === '' ? '' : ` "${name}"`)
     // The ID is also the sort key: namespaced rows first, then cluster-wide rows, then URLs.
     const id = [path !== '' ? 2 : namespace === '' ? 1 : 0, namespace, resourceName, name].join('\n')
-    rows.set(id, {
-      id,
-      title,
-      info: findInfo(target),
-      detail: path === '' ? namespace || 'cluster-wide' : 'URL',
-      target,
-    })
+    const detail = path === '' ? namespace || 'cluster-wide' : 'URL'
+    rows.set(id, { id, title, info: findInfo(target), detail, target })
   }
   return {
     rows: [...rows.values()].sort((a, b) => (a.id < b.id ? -1 : 1)),

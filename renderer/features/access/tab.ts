@@ -1,4 +1,5 @@
 import type { AccessParams } from '#renderer/routing/index.ts'
+import type { AccessQuery } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 
 export interface TabProps<Result> {
@@ -8,6 +9,10 @@ export interface TabProps<Result> {
   readonly result: Result
   /** True if any data that the result depends on is unreadable, stale or malformed. */
   readonly isIncomplete: boolean
+}
+
+export interface QueryTabProps<Result> extends TabProps<Result> {
+  readonly query: AccessQuery
 }
 
 export const readVerbs = 'get,list,watch'

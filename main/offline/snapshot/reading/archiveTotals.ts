@@ -43,7 +43,7 @@ interface Archive {
   readonly compression?: 'gzip' | 'zip'
 }
 
-/** Sums file counts and sizes from archive headers. `FileReader` enforces the limits again later. */
+/** Sums file counts and sizes from archive headers. `SnapshotFileReader` enforces the limits again. */
 class ArchiveTotals {
   error: LimitExceededError | undefined
   readonly #limits: Limits
@@ -70,7 +70,7 @@ class ArchiveTotals {
       else if (type === 'tar') await this.#addTar(new SequentialReader(bytes), archive)
       else if (type === 'zip') await this.#addZip(bytes, archive)
     } catch {
-      // FileReader reports damaged archives.
+      // SnapshotFileReader reports damaged archives.
     } finally {
       await source.return(undefined)
     }

@@ -69,10 +69,7 @@ export async function* decompressGzip(
   input.on('error', error => gunzip.destroy(error))
   input.pipe(gunzip)
   try {
-    yield* limiter.track(
-      gunzip as AsyncIterable<Uint8Array>,
-      outputBytes => outputBytes / gunzip.bytesWritten,
-    )
+    yield* limiter.track(gunzip, outputBytes => outputBytes / gunzip.bytesWritten)
   } finally {
     input.destroy()
     gunzip.destroy()

@@ -28,13 +28,10 @@ export function addControlPlaneDefaults(store: SnapshotStore): void {
   for (const namespace of list('namespaces')) {
     const { name } = namespace.metadata
     const isInferred = textAt(namespace, 'status', 'phase') === notInSnapshotReason
-    put(
-      '',
-      'namespaces',
-      isInferred
-        ? { ...createDefaultNamespace(name), status: namespace.status }
-        : withControlPlaneFields(namespace),
-    )
+    const completed = isInferred
+      ? { ...createDefaultNamespace(name), status: namespace.status }
+      : withControlPlaneFields(namespace)
+    put('', 'namespaces', completed)
     putIfAbsent('', 'serviceaccounts', createDefaultServiceAccount(name))
   }
   for (const quota of list('resourcequotas')) put('', 'resourcequotas', withControlPlaneFields(quota))

@@ -1,10 +1,7 @@
 import type { KubeObject } from '#shared/kube/index.ts'
 import { type Fields, fieldsOf, isMapping, listOf, stringOf } from '#shared/kube/index.ts'
 
-/**
- * Converts an older CRD or admission configuration to v1, as the API server would. Returns null for other
- * kinds.
- */
+/** Converts an older CRD or admission configuration to v1 like the API server. Null for other kinds. */
 export function convertToV1(group: string, version: string, object: KubeObject): KubeObject | null {
   if (version === 'v1') return null
   if (group === 'apiextensions.k8s.io' && object.kind === 'CustomResourceDefinition')
@@ -12,11 +9,7 @@ export function convertToV1(group: string, version: string, object: KubeObject):
   if (group !== 'admissionregistration.k8s.io') return null
   const v1 = { ...object, apiVersion: 'admissionregistration.k8s.io/v1' }
   // Policies have the same fields in all their versions.
-  if (
-    object.kind.startsWith('ValidatingAdmissionPolicy') ||
-    object.kind.startsWith('MutatingAdmissionPolicy')
-  )
-    return v1
+  if (/^(?:Validating|Mutating)AdmissionPolicy/.test(object.kind)) return v1
   if (!object.kind.endsWith('WebhookConfiguration')) return null
   return { ...v1, webhooks: listOf(object.webhooks).map(convertWebhook) }
 }

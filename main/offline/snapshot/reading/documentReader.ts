@@ -115,6 +115,7 @@ export class DocumentReader implements SplitSink {
   }
 
   #finishList(text: Buffer, line: number, gap: LineGap | undefined): void {
+    const { collector, format, onProgress } = this.#options
     const kindlessItems = this.#kindlessItems
     this.#kindlessItems = []
     this.#slabs = new SlabAllocator()
@@ -124,25 +125,19 @@ export class DocumentReader implements SplitSink {
     const listFields = fieldsOf(parsed)
     const kind = stringOf(listFields.kind)
     // kubectl writes `kind` after `items`.
-    if (kind === '' && this.#options.format === 'yaml')
+    if (kind === '' && format === 'yaml')
       this.onProblem(line, 'The list that starts on this line has no kind field. The file may be truncated.')
-    this.#options.collector.recordListKind(listFields)
+    collector.recordListKind(listFields)
     if (kindlessItems.length === 0) return
     const parseItem = ({ bytes }: KindlessItem): unknown => parseJsonExact(bytes.toString('utf8'))
     if (kind.endsWith('List'))
       for (const item of kindlessItems) {
-        this.#options.collector.addDocument(
-          { ...listFields, items: [parseItem(item)] },
-          this.#locationAt(item.line),
-        )
-        this.#options.onProgress()
+        collector.addDocument({ ...listFields, items: [parseItem(item)] }, this.#locationAt(item.line))
+        onProgress()
       }
     // Not a List, but an object with an `items` field.
     else if (kind !== '')
-      this.#options.collector.addDocument(
-        { ...listFields, items: kindlessItems.map(parseItem) },
-        this.#locationAt(line),
-      )
+      collector.addDocument({ ...listFields, items: kindlessItems.map(parseItem) }, this.#locationAt(line))
     else this.onProblem(kindlessItems[0]?.line ?? line, 'Neither the list nor its items have a kind field.')
   }
 

@@ -102,13 +102,8 @@ async function tryStat(file: string, isExplicit: boolean, problems: Problems): P
     return await stat(file)
   } catch (error) {
     // Ignore broken symlinks inside a folder, which occur in must-gather output.
-    const isBrokenLink =
-      !isExplicit &&
-      (await lstat(file).then(
-        link => link.isSymbolicLink(),
-        () => false,
-      ))
-    if (!isBrokenLink) problems.add(file, 0, `Cannot read the file: ${describeReadError(error)}.`)
+    const entry = isExplicit ? null : await lstat(file).catch(() => null)
+    if (!entry?.isSymbolicLink()) problems.add(file, 0, `Cannot read the file: ${describeReadError(error)}.`)
     return null
   }
 }

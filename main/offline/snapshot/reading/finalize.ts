@@ -48,14 +48,8 @@ export function finalizeSnapshot(collector: ObjectCollector, builtIn: BuiltInKin
   const includedKinds = new Set([...mappings.values()].map(discoveryKey))
   const { objectCount } = collector
   collector.kinds.clear()
-  return {
-    store,
-    extraKinds: getExtraKinds(mappings),
-    includedKinds,
-    kindCount,
-    objectCount,
-    addedNamespaces,
-  }
+  const extraKinds = getExtraKinds(mappings)
+  return { store, extraKinds, includedKinds, kindCount, objectCount, addedNamespaces }
 }
 
 /** Returns `group/resource` as shown in discovery, which can differ from the storage key. */
@@ -165,10 +159,8 @@ function addMissingNamespaces(
       },
       status: { phase: 'NotInDump' },
     }
-    store.loadPacked(
-      namespaceResource,
-      new PackedObject(`/${name}`, collector.serialize(object, { file: '', line: 0 }).bytes),
-    )
+    const { bytes } = collector.serialize(object, { file: '', line: 0 })
+    store.loadPacked(namespaceResource, new PackedObject(`/${name}`, bytes))
     addedCount++
   }
   return addedCount

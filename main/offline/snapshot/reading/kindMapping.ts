@@ -26,13 +26,10 @@ export function resolveKindMapping(
   if (exact !== null)
     return { storageResource: exact, namespaced: exact.namespaced, inferred: null, replaces: '' }
   const otherVersion = builtIn.findInAnyVersion(group, kind)
-  if (otherVersion !== null)
-    return createInferredMapping(
-      bucket,
-      otherVersion.resource,
-      otherVersion.namespaced,
-      `${group}/${otherVersion.version}/${otherVersion.resource}`,
-    )
+  if (otherVersion !== null) {
+    const { resource, namespaced } = otherVersion
+    return createInferredMapping(bucket, resource, namespaced, `${group}/${otherVersion.version}/${resource}`)
+  }
   const crd = crdKinds.get(`${group}/${kind}`)
   if (crd !== undefined) {
     const { plural, namespaced, servedVersions } = crd
@@ -63,14 +60,10 @@ function createInferredMapping(
 
 /** Returns the kinds to add to and hide from discovery. */
 export function getExtraKinds(mappings: ReadonlyMap<KindBucket, KindMapping>): ExtraKinds {
-  const nonEmptyKeys = new Set(
-    [...mappings]
-      .filter(([{ objects }, { inferred }]) => inferred === null && objects.size > 0)
-      .map(
-        ([{ version }, { storageResource }]) =>
-          `${storageResource.group}/${version}/${storageResource.resource}`,
-      ),
-  )
+  const nonEmptyKeys = new Set<string>()
+  for (const [{ objects, version }, { inferred, storageResource }] of mappings)
+    if (inferred === null && objects.size > 0)
+      nonEmptyKeys.add(`${storageResource.group}/${version}/${storageResource.resource}`)
   const allMappings = [...mappings.values()]
   return {
     inferred: allMappings.flatMap(({ inferred }) => (inferred === null ? [] : [inferred])),

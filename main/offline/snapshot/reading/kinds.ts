@@ -8,7 +8,6 @@ export interface KnownKind {
   readonly namespaced: boolean
 }
 
-/** An index of the built-in kinds. */
 export class BuiltInKinds {
   readonly #byGvk = new Map<string, KnownKind>()
   readonly #byGroupKind = new Map<string, KnownKind>()
@@ -38,14 +37,13 @@ export class BuiltInKinds {
     return this.#canonicalNames.get(`${group}/${kind.toLowerCase()}`) ?? kind
   }
 
-  /** Looks up a kind regardless of its version. */
   findInAnyVersion(group: string, kind: string): KnownKind | null {
     return this.#byGroupKind.get(`${group}/${kind}`) ?? null
   }
 
   /** Returns the plural and scope of a Kubernetes kind that is missing from the bundled discovery data. */
   findUnserved(group: string, kind: string): Pick<KnownKind, 'resource' | 'namespaced'> | null {
-    const isUpstream = group === '' || !group.includes('.') || group.endsWith('.k8s.io')
+    const isUpstream = !group.includes('.') || group.endsWith('.k8s.io')
     if (!isUpstream) return null
     const extra = extraKinds.get(kind)
     if (extra !== undefined) return extra

@@ -3,12 +3,7 @@ import { asBuffer } from './bytes.ts'
 /** A log file on disk, or the tail of one that was read from an archive. */
 export type LogFileContent =
   | { readonly type: 'disk'; readonly path: string }
-  | {
-      readonly type: 'memory'
-      readonly bytes: Buffer
-      /** Number of bytes dropped from the start of the file. */
-      readonly droppedBytes: number
-    }
+  | { readonly type: 'memory'; readonly bytes: Buffer }
 
 interface LogId {
   readonly namespace: string
@@ -59,16 +54,14 @@ export class LogFiles {
     const { bytes, droppedBytes } = await readTail(source)
     if (droppedBytes > 0) this.truncatedCount++
     this.#bufferedBytes += bytes.length
-    this.#put({ ...id, content: { type: 'memory', bytes, droppedBytes } })
+    this.#put({ ...id, content: { type: 'memory', bytes } })
     return true
   }
 
   /** Falls back to the Pod's combined log file. */
   find(namespace: string, pod: string, container: string, isPrevious: boolean): LogFile | null {
-    const podLog = isPrevious
-      ? null
-      : (this.#files.get(keyOf({ namespace, pod, container: '', isPrevious })) ?? null)
-    return this.#files.get(keyOf({ namespace, pod, container, isPrevious })) ?? podLog
+    const podLog = isPrevious ? null : this.#files.get(keyOf({ namespace, pod, container: '', isPrevious }))
+    return this.#files.get(keyOf({ namespace, pod, container, isPrevious })) ?? podLog ?? null
   }
 
   #put(file: LogFile): void {
@@ -119,7 +112,6 @@ export function parseLogPath(path: string): LogId | null {
   if (namespace !== undefined && pod !== undefined && container !== undefined)
     return { namespace, pod, container, isPrevious: instance === 'previous' }
   const [, podNamespace, podName] = clusterInfoPathPattern.exec(posixPath) ?? []
-  return podNamespace === undefined || podName === undefined
-    ? null
-    : { namespace: podNamespace, pod: podName, container: '', isPrevious: false }
+  if (podNamespace === undefined || podName === undefined) return null
+  return { namespace: podNamespace, pod: podName, container: '', isPrevious: false }
 }

@@ -51,6 +51,8 @@ export interface KindBucket {
   plural: string
 }
 
+type GroupVersionKind = Pick<KindBucket, 'group' | 'version' | 'kind'>
+
 /** Thrown when the collected objects exceed the memory limit. */
 export class SnapshotTooLargeError extends Error {}
 
@@ -149,20 +151,14 @@ export class ObjectCollector {
     return kindError(kind, this.#builtInKinds.canonicalName(parseApiVersion(apiVersion).group, kind))
   }
 
-  #store(
-    object: KubeObject,
-    gvk: Pick<KindBucket, 'group' | 'version' | 'kind'>,
-    location: SourceLocation,
-  ): void {
+  #store(object: KubeObject, gvk: GroupVersionKind, location: SourceLocation): void {
     const entry = this.serialize(object, location)
     const bucket = this.#getBucket(gvk)
     const { hint } = location
     if (hint !== null && hint.group === gvk.group && bucket.plural === '') bucket.plural = hint.plural
     this.#recordKubeletVersion(object)
-    this.#latestTimestamp = Math.max(
-      this.#latestTimestamp,
-      findLatestTimestamp(fieldsOf(object), entry.lastWriteTime),
-    )
+    const timestamp = findLatestTimestamp(fieldsOf(object), entry.lastWriteTime)
+    this.#latestTimestamp = Math.max(this.#latestTimestamp, timestamp)
     if (this.merge(bucket.objects, entry, gvk.kind)) this.#objectCount++
   }
 
@@ -209,7 +205,7 @@ export class ObjectCollector {
     return false
   }
 
-  #getBucket({ group, version, kind }: Pick<KindBucket, 'group' | 'version' | 'kind'>): KindBucket {
+  #getBucket({ group, version, kind }: GroupVersionKind): KindBucket {
     const key = `${group}/${version}/${kind}`
     const bucket = this.kinds.get(key) ?? { group, version, kind, objects: new Map(), plural: '' }
     this.kinds.set(key, bucket)

@@ -4,7 +4,6 @@ import type { SnapshotProblem } from '#shared/ipc/index.ts'
 /** Further problems are only counted. */
 const maxProblems = 1000
 
-/** Collects the problems found while reading a snapshot. */
 export class Problems {
   readonly #items: SnapshotProblem[] = []
   #count = 0

@@ -157,16 +157,12 @@ export class SnapshotFileReader {
     const { stats, limits } = this.#options
     if (++stats.archiveEntries > limits.files) throw tooManyFiles(limits)
     if (isHiddenEntry(name)) return
-    if (classifyFile(`/${name}`) === 'log') {
-      await this.#recordErrors(`${file.label} » ${name}`, async () => {
-        if (!(await this.#options.logs.addFromArchive(name, bytes))) stats.skippedLogs++
-      })
-      return
-    }
     const label = `${file.label} » ${name}`
-    await this.#recordErrors(label, () =>
-      this.#readBytes(bytes, { ...this.#createNestedFile(file, label), size }),
-    )
+    const isLog = classifyFile(`/${name}`) === 'log'
+    await this.#recordErrors(label, async () => {
+      if (!isLog) await this.#readBytes(bytes, { ...this.#createNestedFile(file, label), size })
+      else if (!(await this.#options.logs.addFromArchive(name, bytes))) stats.skippedLogs++
+    })
   }
 
   async #readText({ head, bytes }: PeekResult, file: InputFile): Promise<void> {
@@ -200,10 +196,8 @@ export class SnapshotFileReader {
     })
     const peeked = await peek(bytes, Math.min(getWholeFileLimit(format, name), limits.objectBytes))
     if (peeked.isComplete && reader.tryWholeFile(decodeText(peeked.head).text)) return
-    const splitter =
-      format === 'json'
-        ? new JsonSplitter(reader, limits.objectBytes)
-        : new YamlSplitter(reader, limits.objectBytes)
+    const Splitter = format === 'json' ? JsonSplitter : YamlSplitter
+    const splitter = new Splitter(reader, limits.objectBytes)
     try {
       for await (const chunk of toUtf8(peeked.bytes, encoding, bomLength)) {
         if (!splitter.isInLog) reader.countBytes(chunk.length)

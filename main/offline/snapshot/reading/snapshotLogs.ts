@@ -1,4 +1,4 @@
-import { type FileHandle, open } from 'node:fs/promises'
+import { open } from 'node:fs/promises'
 import { type LogRequest, type PodLogs, StatusError } from '#main/offline/simulator/server/index.ts'
 import { notInSnapshotReason } from '#shared/errors/index.ts'
 import type { LogFile, LogFileContent, LogFiles } from './logFiles.ts'
@@ -34,11 +34,8 @@ async function* readLog(files: LogFiles, request: LogRequest): AsyncGenerator<Ui
 
 function logNotFoundError({ pod, container, isPrevious }: LogRequest): StatusError {
   const description = isPrevious ? 'previous log' : 'log'
-  return new StatusError(
-    404,
-    notInSnapshotReason,
-    `The snapshot has no ${description} for container ${container} in Pod ${pod.metadata.name}.`,
-  )
+  const message = `The snapshot has no ${description} for container ${container} in Pod ${pod.metadata.name}.`
+  return new StatusError(404, notInSnapshotReason, message)
 }
 
 interface Reader {
@@ -61,16 +58,10 @@ async function openReader(source: LogFileContent): Promise<Reader> {
       read: async (offset, length) => source.bytes.subarray(offset, offset + length),
       close: async () => undefined,
     }
-  let handle: FileHandle
-  try {
-    handle = await open(source.path)
-  } catch (error) {
-    throw new StatusError(
-      500,
-      'InternalError',
-      `Cannot read the log from the snapshot: ${describeReadError(error)}.`,
-    )
-  }
+  const handle = await open(source.path).catch((error: unknown) => {
+    const message = `Cannot read the log from the snapshot: ${describeReadError(error)}.`
+    throw new StatusError(500, 'InternalError', message)
+  })
   const { size } = await handle.stat()
   return {
     size,

@@ -162,11 +162,8 @@ export class JsonSplitter implements Splitter {
       if (this.#depth > 0) return
       this.#endCapture(chunk, index)
       const line = this.#valueLine
-      this.#emit(
-        this.#hadItems
-          ? text => this.#sink.onListEnd(text, line, this.#itemLineRange)
-          : text => this.#sink.onValue(text, line),
-      )
+      if (this.#hadItems) this.#emit(text => this.#sink.onListEnd(text, line, this.#itemLineRange))
+      else this.#emit(text => this.#sink.onValue(text, line))
     } else if (this.#depth === this.#itemDepth) {
       this.#endCapture(chunk, index)
       const line = this.#captureLine
@@ -183,9 +180,8 @@ export class JsonSplitter implements Splitter {
       return
     }
     this.#itemLineRange.lines = this.#line - this.#itemLineRange.afterLine
-    const listPrefix = this.#listPrefix
     this.#startCapture(index)
-    this.#captured = listPrefix
+    this.#captured = this.#listPrefix
     this.#listPrefix = []
   }
 
@@ -208,10 +204,8 @@ export class JsonSplitter implements Splitter {
     else if (!this.#isTooLarge) {
       this.#isTooLarge = true
       this.#captured = []
-      this.#sink.onProblem(
-        this.#itemDepth > 0 ? this.#captureLine : this.#valueLine,
-        tooLargeMessage(this.#maxBytes),
-      )
+      const line = this.#itemDepth > 0 ? this.#captureLine : this.#valueLine
+      this.#sink.onProblem(line, tooLargeMessage(this.#maxBytes))
     }
   }
 

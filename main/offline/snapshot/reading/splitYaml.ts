@@ -99,13 +99,8 @@ export class YamlSplitter implements Splitter {
 
   #handleTopLevelKey(chunk: Buffer, from: number, to: number): void {
     // `kubectl get -o yaml >> file` appends an object or a List without a separator.
-    if (
-      this.#hasBody &&
-      !this.#isBeforeApiVersion &&
-      this.#firstKey &&
-      startsWith(chunk, from, this.#firstKey)
-    )
-      this.#endDocument()
+    const canStartDocument = this.#hasBody && !this.#isBeforeApiVersion
+    if (canStartDocument && this.#firstKey && startsWith(chunk, from, this.#firstKey)) this.#endDocument()
     if (chunk[from] !== dash) this.#isBeforeApiVersion = chunk[from] === 0x61 && (chunk[from + 1] ?? 0) < 0x70 // 'a', then < 'p'
     const isItems = startsWith(chunk, from, 'items:') || startsWith(chunk, from, '"items":')
     this.#hasBody ||= isItems || startsWith(chunk, from, 'metadata:')

@@ -47,7 +47,6 @@ export class StrayTextScanner {
     return false
   }
 
-  /** Finishes the current line. */
   endLine(): void {
     const text = this.#linePrefix
     this.#linePrefix = ''

@@ -1,6 +1,6 @@
 import { type ReactNode, useState } from 'react'
 import { createSaveProps } from '#renderer/components/panels/saving.ts'
-import { Button, Icon, Menu, SaveToFolderDialog } from '#renderer/components/ui/index.ts'
+import { DropdownButton, Menu, SaveToFolderDialog } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
 import type { PositionedGraph } from '../layout/useLayout.ts'
 import { drawPng } from './png.ts'
@@ -39,12 +39,7 @@ export function ExportMenu({ name, isDisabled, getGraph }: ExportMenuProps): Rea
     <>
       <Menu
         label="Export"
-        trigger={
-          <Button isDisabled={isDisabled}>
-            Export
-            <Icon name="chevronDown" />
-          </Button>
-        }
+        trigger={<DropdownButton isDisabled={isDisabled}>Export</DropdownButton>}
         entries={formats.map(id => ({ id, label: `${id.toUpperCase()}…`, run: () => openSaveDialog(id) }))}
       />
       {request !== null && (

@@ -67,16 +67,9 @@ function toPath(element: Element): Path2D {
   else if (localName === 'polyline') return new Path2D(`M${element.getAttribute('points')}`)
   else if (localName === 'polygon') return new Path2D(`M${element.getAttribute('points')}Z`)
   else if (localName !== 'path') {
-    const radius = numAttr('r')
-    path.ellipse(
-      numAttr('cx'),
-      numAttr('cy'),
-      radius || numAttr('rx'),
-      radius || numAttr('ry'),
-      0,
-      0,
-      2 * Math.PI,
-    )
+    const radiusX = numAttr('r') || numAttr('rx')
+    const radiusY = numAttr('r') || numAttr('ry')
+    path.ellipse(numAttr('cx'), numAttr('cy'), radiusX, radiusY, 0, 0, 2 * Math.PI)
   }
   return path
 }

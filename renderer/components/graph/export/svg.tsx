@@ -53,13 +53,12 @@ function resolveColors(svg: SVGSVGElement): void {
 
 const translate = ({ x, y }: Point): string => `translate(${x} ${y})`
 
-function Group({
-  group,
-  groupLayout,
-}: {
+interface GroupProps {
   readonly group: GraphGroup
   readonly groupLayout: GroupLayout
-}): ReactNode {
+}
+
+function Group({ group, groupLayout }: GroupProps): ReactNode {
   const { width, height } = groupLayout.box
   const edges = routeGroupEdges(group, groupLayout, null)
   const fill = group.isExpanded ? 'none' : 'var(--surface)'
@@ -91,13 +90,10 @@ function Group({
           return <TextLine key={`${x} ${y}`} x={left} y={y} width={width} spans={[secondarySpan(text, 10)]} />
         })}
         {group.nodes.map(node => {
-          const point = groupLayout.content?.nodes.get(node.id)
-          return (
-            point &&
-            groupLayout.content && (
-              <Node key={node.id} node={node} position={point} nodeSize={groupLayout.content.nodeSize} />
-            )
-          )
+          const { content } = groupLayout
+          const point = content?.nodes.get(node.id)
+          if (content === null || point === undefined) return null
+          return <Node key={node.id} node={node} position={point} nodeSize={content.nodeSize} />
         })}
       </g>
     </>
@@ -112,34 +108,28 @@ function Header(props: {
   const { header, width, isExpanded } = props
   const titleSpans = [boldSpan(header.title), secondarySpan(header.caption, 12)]
   const statusSpans = [statusSpan(header.status, 12), secondarySpan(header.summary, 12)]
+  const firstLine = isExpanded ? [...titleSpans, ...statusSpans] : titleSpans
   return (
     <>
-      <TextLine
-        x={14}
-        y={24}
-        width={width}
-        spans={isExpanded ? [...titleSpans, ...statusSpans] : titleSpans}
-      />
+      <TextLine x={14} y={24} width={width} spans={firstLine} />
       {!isExpanded && <TextLine x={14} y={43} width={width} spans={statusSpans} />}
     </>
   )
 }
 
-function Node({
-  node,
-  position,
-  nodeSize,
-}: {
+interface NodeProps {
   readonly node: GraphNode
   readonly position: Point
   readonly nodeSize: Size
-}): ReactNode {
+}
+
+function Node({ node, position, nodeSize }: NodeProps): ReactNode {
   const { tone } = node.status
   const width = nodeSize.width - 20
-  const extraSpans =
-    node.secondaryStatus === undefined
-      ? []
-      : [statusSpan({ ...node.secondaryStatus, text: node.secondaryStatus.label }, 11)]
+  const { secondaryStatus } = node
+  const extraSpans = secondaryStatus
+    ? [statusSpan({ ...secondaryStatus, text: secondaryStatus.label }, 11)]
+    : []
   return (
     <g transform={translate(position)}>
       <rect

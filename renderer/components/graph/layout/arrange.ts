@@ -25,17 +25,13 @@ export function arrangeComponents(
       remaining.delete(id)
       for (const [, other] of neighbors.get(id) ?? []) if (remaining.has(other)) members.add(other)
     }
-    components.push(
-      members.size === 1
-        ? createArrangement(new Map([[first, { x: 0, y: 0 }]]), new Map(), nodeSize)
-        : runDagre(
-            {
-              nodes: nodes.filter(id => members.has(id)),
-              edges: edges.filter(([from, to]) => from !== to && members.has(from) && members.has(to)),
-            },
-            nodeSize,
-          ),
-    )
+    if (members.size === 1) {
+      components.push(createArrangement(new Map([[first, { x: 0, y: 0 }]]), new Map(), nodeSize))
+      continue
+    }
+    const memberNodes = nodes.filter(id => members.has(id))
+    const memberEdges = edges.filter(([from, to]) => from !== to && members.has(from) && members.has(to))
+    components.push(runDagre({ nodes: memberNodes, edges: memberEdges }, nodeSize))
   }
   const priority = (component: ContentLayout) => Number(priorityNodes.some(id => component.nodes.has(id)))
   // In a group with a header, do not sort by size, because expanding a node would reorder the components.
@@ -68,20 +64,15 @@ function runDagre({ nodes, edges }: Subgraph, nodeSize: Size): ContentLayout {
   for (const [from, to] of edges) {
     const crossedNodes = wrapped.get(to)?.flatMap(id => positions.get(id) ?? [])
     if (crossedNodes !== undefined) {
-      waypoints.set(
-        edgeKey(from, to),
-        crossedNodes.map(({ x, y }) => ({ x, y: y + nodeSize.height + gap.y / 2 })),
-      )
+      const pointsBelow = crossedNodes.map(({ x, y }) => ({ x, y: y + nodeSize.height + gap.y / 2 }))
+      waypoints.set(edgeKey(from, to), pointsBelow)
       continue
     }
     const { points } = graph.edge(toDagreId(from), toDagreId(to)) as { readonly points: readonly Point[] }
     // Dagre's points alternate between gaps and columns, after the start point and before the end point.
     const crossings = points.slice(1, -1).filter((_, index) => index % 2 === 1)
-    if (crossings.length > 0)
-      waypoints.set(
-        edgeKey(from, to),
-        crossings.map(({ x, y }) => ({ x: snapToColumn(x), y: Math.round(y) })),
-      )
+    const snapped = crossings.map(({ x, y }) => ({ x: snapToColumn(x), y: Math.round(y) }))
+    if (snapped.length > 0) waypoints.set(edgeKey(from, to), snapped)
   }
   return createArrangement(positions, waypoints, nodeSize)
 }
@@ -145,20 +136,13 @@ export function extendArrangement(
     else {
       const root = [...pending].find(id => !targets.has(id)) ?? [...pending][0] ?? ''
       const hasChildren = edges.some(([from]) => from === root)
-      addNode(
-        root,
-        hasChildren
-          ? getNewRowPosition(positions, gridStep)
-          : findUnusedPosition(positions, { ...previous, width }),
-      )
+      if (hasChildren) addNode(root, getNewRowPosition(positions, gridStep))
+      else addNode(root, findUnusedPosition(positions, { ...previous, width }))
     }
   }
   const keys = new Set(edges.map(([from, to]) => edgeKey(from, to)))
-  const next = createArrangement(
-    positions,
-    new Map([...previous.waypoints].filter(([key]) => keys.has(key))),
-    previous.nodeSize,
-  )
+  const waypoints = new Map([...previous.waypoints].filter(([key]) => keys.has(key)))
+  const next = createArrangement(positions, waypoints, previous.nodeSize)
   // Never shrink the group, because the groups below it would move.
   return {
     ...next,
@@ -187,10 +171,8 @@ function findUnusedPosition(
 /** Returns the free position in the same column that is closest to `preferred`. */
 function findFreePosition(occupied: readonly Point[], preferred: Point, gridStep: Point): Point {
   const column = occupied.filter(({ x }) => x === preferred.x).map(({ y }) => y)
-  const [y = preferred.y] = [
-    preferred.y,
-    ...column.flatMap(other => [other + gridStep.y, other - gridStep.y]),
-  ]
+  const adjacentTops = column.flatMap(other => [other + gridStep.y, other - gridStep.y])
+  const [y = preferred.y] = [preferred.y, ...adjacentTops]
     .filter(top => top >= 0 && column.every(other => Math.abs(other - top) >= gridStep.y))
     .sort((a, b) => Math.abs(a - preferred.y) - Math.abs(b - preferred.y))
   return { x: preferred.x, y }

@@ -26,12 +26,7 @@ export interface LayoutRequest {
   readonly previous: Layout | null
 }
 
-export function layoutGraph({
-  groups,
-  width,
-  fitHeight = Number.POSITIVE_INFINITY,
-  previous,
-}: LayoutRequest): Layout {
+export function layoutGraph({ groups, width, fitHeight = Infinity, previous }: LayoutRequest): Layout {
   const reused = new Map<string, ContentLayout>()
   const components = new Map<string, readonly ContentLayout[]>()
   for (const group of groups.filter(({ isExpanded }) => isExpanded)) {

@@ -25,14 +25,10 @@ export interface AuditResultProps {
 export function AuditResult({ scope, run, isStale }: AuditResultProps): ReactNode {
   const { view = null, error = null } = run ?? {}
   const isDraft = run?.request.draft !== undefined
-  if (view?.state === 'invalid' && isDraft)
-    return (
-      <EmptyState
-        tone="warning"
-        title="Invalid draft"
-        detail={`${view.error?.message ?? ''}${view.line === undefined ? '' : ` Line ${view.line}.`}`}
-      />
-    )
+  if (view?.state === 'invalid' && isDraft) {
+    const detail = `${view.error?.message ?? ''}${view.line === undefined ? '' : ` Line ${view.line}.`}`
+    return <EmptyState tone="warning" title="Invalid draft" detail={detail} />
+  }
   if (run !== null && view === null && isDraft && error === null) return <EmptyState title="Starting…" />
   return (
     <section className="pane" aria-label="Result">

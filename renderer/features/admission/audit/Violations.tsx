@@ -33,11 +33,8 @@ export function Violations({ scope, audit, isDraft }: ViolationsProps): ReactNod
   const [query, setQuery] = useState(initialQuery)
   const isGrouped = query.groupBy !== undefined && query.group === undefined
   const sort = query.sort ?? (isGrouped ? undefined : getDefaultSort(isDraft))
-  const {
-    value: view,
-    params,
-    error,
-  } = useStream('violations.view', { ...scope, query: { ...query, sort } }, { updateWith: 'query' })
+  const request = { ...scope, query: { ...query, sort } }
+  const { value: view, params, error } = useStream('violations.view', request, { updateWith: 'query' })
   const updateQuery = (patch: Partial<ViolationQuery>): void =>
     setQuery(previous => ({ ...previous, ...('start' in patch ? {} : initialQuery), ...patch }))
   if (error !== null)
@@ -73,24 +70,18 @@ export function Violations({ scope, audit, isDraft }: ViolationsProps): ReactNod
           {...{ view, isDraft }}
           context={scope.context}
           query={params.query}
-          onChange={patch =>
-            updateQuery(
-              'sort' in patch && !('group' in patch)
-                ? { ...patch, start: query.start, count: query.count }
-                : patch,
-            )
-          }
+          onChange={patch => {
+            const keepsWindow = 'sort' in patch && !('group' in patch)
+            updateQuery(keepsWindow ? { ...patch, start: query.start, count: query.count } : patch)
+          }}
         />
       )}
     </>
   )
 }
 
-function SourceNotices({
-  view: { gaps: loadErrors, caps: truncations, run },
-}: {
-  readonly view: ViolationsView
-}): ReactNode {
+function SourceNotices({ view }: { readonly view: ViolationsView }): ReactNode {
+  const { gaps: loadErrors, caps: truncations, run } = view
   const [first, ...others] = truncations
   const truncationMessages = [
     first && formatTruncationNotice(first),

@@ -107,14 +107,8 @@ function toGroupRow(
   context: ContextId,
   { key, name, engine, violationCount, otherCount, time }: ViolationGroup,
 ): Row {
-  return {
-    ...rowDefaults,
-    key,
-    context,
-    namespace: '',
-    name,
-    cells: [engine, violationCount, otherCount || null, time || null],
-  }
+  const cells = [engine, violationCount, otherCount || null, time || null]
+  return { ...rowDefaults, key, context, namespace: '', name, cells }
 }
 
 export function toTableSnapshot(

@@ -65,10 +65,8 @@ function Comparison({ reference, other }: ComparisonProps) {
   const hasRelated = reference?.related !== undefined && other?.related !== undefined
   const getWatchParams = (cell: ComparisonCell | undefined) => {
     if (!cell?.ref) return []
-    return [cell.ref, ...(hasRelated ? (cell.related ?? []) : [])].map(ref => ({
-      context: cell.context,
-      ref,
-    }))
+    const related = hasRelated ? (cell.related ?? []) : []
+    return [cell.ref, ...related].map(ref => ({ context: cell.context, ref }))
   }
   const referenceStates = useStreams('objects.watch', getWatchParams(reference))
   const otherStates = useStreams('objects.watch', getWatchParams(other))
@@ -116,12 +114,11 @@ function describeMissingCell(
       title: `Not in snapshot ${contextName}`,
       detail: 'The snapshot is incomplete for this kind. The object may still exist in the cluster.',
     }
-  return state === 'reading'
-    ? { title: `Loading ${contextName}…`, detail: '' }
-    : {
-        title: `Could not check ${contextName}`,
-        detail: 'Could not list objects of this kind. The object may still exist.',
-      }
+  if (state === 'reading') return { title: `Loading ${contextName}…`, detail: '' }
+  return {
+    title: `Could not check ${contextName}`,
+    detail: 'Could not list objects of this kind. The object may still exist.',
+  }
 }
 
 /** Keys objects by kind and name so that the diff aligns them. Returns null until all are loaded. */

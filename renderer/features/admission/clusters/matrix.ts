@@ -113,12 +113,8 @@ export function compareClusters(clusters: readonly ComparedCluster[]): readonly 
       const { ref, digests } = policy
       if (ref === null || digests === undefined) continue
       const action = digests.constraints === '' ? 'unknown' : actionsOf(policy).join(', ')
-      addEntry(context, identifyEnginePolicy(policy), {
-        ref,
-        related: getRelatedRefs(policy),
-        fields: { action },
-        digests,
-      })
+      const fingerprint = { ref, related: getRelatedRefs(policy), fields: { action }, digests }
+      addEntry(context, identifyEnginePolicy(policy), fingerprint)
     }
     for (const entry of webhooks?.webhooks ?? [])
       addEntry(context, identifyWebhook(entry), fingerprintWebhook(entry))
@@ -146,14 +142,10 @@ function buildRow(
   const cells = clusters.map((cluster): ComparisonCell => {
     const { context } = cluster
     const fingerprint = fingerprints.get(context)
-    if (fingerprint === undefined)
-      return {
-        context,
-        state: getMissingState(cluster, kind, engineKind),
-        ref: null,
-        fields: [],
-        differences: [],
-      }
+    if (fingerprint === undefined) {
+      const state = getMissingState(cluster, kind, engineKind)
+      return { context, state, ref: null, fields: [], differences: [] }
+    }
     const differences =
       context === referenceContext || referenceFingerprint === undefined
         ? []
@@ -200,12 +192,8 @@ function identifyPolicy({ policy }: PolicyEntry): Omit<RowData, 'fingerprints'> 
 }
 
 function identifyEnginePolicy({ id, engine, kind }: CatalogPolicy): Omit<RowData, 'fingerprints'> {
-  return {
-    kind: engine === 'Kyverno' ? 'kyverno' : 'gatekeeper',
-    name: id,
-    configuration: '',
-    engineKind: kind,
-  }
+  const rowKind = engine === 'Kyverno' ? 'kyverno' : 'gatekeeper'
+  return { kind: rowKind, name: id, configuration: '', engineKind: kind }
 }
 
 function getRelatedRefs({ bindings, related = [], digests }: CatalogPolicy): ComparisonCell['related'] {
@@ -302,11 +290,8 @@ function findDifferences(current: Fingerprint, referenceFingerprint: Fingerprint
   })
   const changedFields = Object.keys(current.digests).filter(key => {
     // Empty means that the policy is unbound or the objects could not be listed.
-    if (
-      ['bindings', 'constraints', 'exceptions'].includes(key) &&
-      (current.digests[key] === '' || referenceFingerprint.digests[key] === '')
-    )
-      return false
+    const isEmpty = current.digests[key] === '' || referenceFingerprint.digests[key] === ''
+    if (isEmpty && ['bindings', 'constraints', 'exceptions'].includes(key)) return false
     return current.digests[key] !== referenceFingerprint.digests[key]
   })
   return changedFields.length === 0 ? differences : [...differences, `different ${changedFields.join(', ')}`]

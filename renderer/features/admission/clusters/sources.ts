@@ -6,19 +6,11 @@ import { pluralize } from '#shared/text/index.ts'
 import type { ComparedCluster } from './matrix.ts'
 
 /** Returns the load status of each compared kind. Namespaces and policy parameters are not compared. */
-export function getLoadStatuses({
-  policies,
-  webhooks,
-  catalog,
-}: ComparedCluster): readonly SourceLoadState[] {
-  const sources = [policies, webhooks, catalog].flatMap(item => item?.sources ?? [])
-  return [
-    ...new Map(
-      sources
-        .filter(({ kind }) => kind !== 'Namespace' && kind !== 'Parameter')
-        .map(item => [item.kind, item]),
-    ).values(),
-  ]
+export function getLoadStatuses(cluster: ComparedCluster): readonly SourceLoadState[] {
+  const sources = [cluster.policies, cluster.webhooks, cluster.catalog]
+    .flatMap(item => item?.sources ?? [])
+    .filter(({ kind }) => kind !== 'Namespace' && kind !== 'Parameter')
+  return [...new Map(sources.map(item => [item.kind, item])).values()]
 }
 
 export function isClusterLoading(cluster: ComparedCluster): boolean {
@@ -30,10 +22,8 @@ export function isClusterLoading(cluster: ComparedCluster): boolean {
 export function describeMissingKinds(cluster: ComparedCluster): string | null {
   const unreadable = getLoadStatuses(cluster).filter(({ state }) => state === 'unreadable')
   if (unreadable.length === 0) return null
-  const kinds = formatNameList(
-    unreadable.map(({ kind }) => kind),
-    6,
-  )
+  const kindNames = unreadable.map(({ kind }) => kind)
+  const kinds = formatNameList(kindNames, 6)
   const reason = unreadable.every(({ error }) => isNotInSnapshot(error))
     ? `the snapshot does not include all ${kinds} objects.`
     : `could not list ${kinds} objects.`

@@ -101,16 +101,9 @@ interface MatrixPaneProps extends ContextProps {
 
 function MatrixPane({ context, rows, namespaces, onOpenNamespace }: MatrixPaneProps): ReactNode {
   const [selection, setSelection] = useState({ id: '', name: '' })
-  const active = {
-    row: Math.max(
-      0,
-      rows.findIndex(({ id }) => id === selection.id),
-    ),
-    column: Math.max(
-      0,
-      namespaces.findIndex(({ name }) => name === selection.name),
-    ),
-  }
+  const rowIndex = rows.findIndex(({ id }) => id === selection.id)
+  const columnIndex = namespaces.findIndex(({ name }) => name === selection.name)
+  const active = { row: Math.max(0, rowIndex), column: Math.max(0, columnIndex) }
   const [row, namespace] = [rows[active.row], namespaces[active.column]]
   if (row === undefined || namespace === undefined) return null
   const openColumn = (column: number): void => onOpenNamespace(namespaces[column]?.name ?? '')

@@ -13,10 +13,7 @@ interface NamespaceCoverageProps extends ContextProps {
   readonly object: KubeObject
 }
 
-/**
- * The coverage section on a Namespace's page. It uses that object's labels, so it needs no permission to list
- * namespaces.
- */
+/** Uses the labels of the Namespace on the page, so no permission to list namespaces is needed. */
 export function NamespaceCoverage({ context, object }: NamespaceCoverageProps): ReactNode {
   const { rows, sources, error } = useCoverage(context)
   const namespace = useMemo(() => {

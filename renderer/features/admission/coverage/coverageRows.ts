@@ -21,14 +21,8 @@ export interface CoverageRow {
 
 function createRow(policy: CatalogPolicy, href: string): CoverageRow {
   const { id, name, engine, resourceRules } = policy
-  return {
-    id,
-    name,
-    engine,
-    href,
-    resources: describeResources(resourceRules),
-    getCoverage: namespace => computeCoverage(policy, namespace),
-  }
+  const resources = describeResources(resourceRules)
+  return { id, name, engine, href, resources, getCoverage: namespace => computeCoverage(policy, namespace) }
 }
 
 /** Pod Security, then policies by name, then webhooks in call order. */

@@ -29,7 +29,6 @@ interface ProblemChipsProps {
   readonly max: number
 }
 
-/** Shows problems as compact chips. */
 export function ProblemChips({ problems, max }: ProblemChipsProps) {
   return (
     <>

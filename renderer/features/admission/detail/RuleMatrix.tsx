@@ -58,12 +58,8 @@ function formatGroupVersion({ groups, versions }: MatrixRow): string {
 }
 
 function formatNote(row: MatrixRow): string {
-  const scope =
-    row.scope === '*'
-      ? ''
-      : row.scope === 'Cluster'
-        ? 'cluster-scoped only'
-        : `${row.scope.toLowerCase()} only`
+  const scopeName = row.scope === 'Cluster' ? 'cluster-scoped' : row.scope.toLowerCase()
+  const scope = row.scope === '*' ? '' : `${scopeName} only`
   const names = row.names === '' ? '' : `named ${row.names}`
   return [describePattern(row.resource), scope, names].filter(part => part !== '').join(' · ')
 }

@@ -14,7 +14,8 @@ export interface EnginesProps extends ContextProps {
 
 /** Lists the detected policy engines, their admission objects and the sources of those objects. */
 export function Engines({ context, engines, isLoading, loadErrors }: EnginesProps) {
-  if (engines.length === 0 && !isLoading && loadErrors.length > 0)
+  if (engines.length === 0 && isLoading) return <EmptyState title="Detecting policy engines…" />
+  if (engines.length === 0 && loadErrors.length > 0)
     return (
       <EmptyState
         tone="unknown"
@@ -26,12 +27,8 @@ export function Engines({ context, engines, isLoading, loadErrors }: EnginesProp
   if (engines.length === 0)
     return (
       <EmptyState
-        title={isLoading ? 'Detecting policy engines…' : 'No policy engines detected'}
-        detail={
-          isLoading
-            ? undefined
-            : 'No webhook or policy has the name or labels of a known policy engine or add-on.'
-        }
+        title="No policy engines detected"
+        detail="No webhook or policy has the name or labels of a known policy engine or add-on."
       />
     )
   return (

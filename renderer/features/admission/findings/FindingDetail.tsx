@@ -95,20 +95,14 @@ interface ObjectLineProps extends ContextProps {
 }
 
 function ObjectLine({ context, object: { kind, ref, field } }: ObjectLineProps) {
+  const policyId = `${kind.startsWith('Mutating') ? 'mutating' : 'validating'}/${ref.name}`
   return (
     <li className="text-line small">
       <span className="secondary-text">{kind}</span>
       <ObjectLink context={context} target={ref} />
       {field !== undefined && <code className="secondary-text break-anywhere">{field}</code>}
       {policyKinds.has(kind) && (
-        <a
-          href={addressOf.playground(context, {
-            type: 'policy',
-            from: `${kind.startsWith('Mutating') ? 'mutating' : 'validating'}/${ref.name}`,
-          })}
-        >
-          Open in Playground
-        </a>
+        <a href={addressOf.playground(context, { type: 'policy', from: policyId })}>Open in Playground</a>
       )}
     </li>
   )

@@ -53,15 +53,12 @@ export function FindingsView({ context, finding }: FindingsViewProps) {
   }
   // If nothing was loaded, each tab's empty state lists the load errors instead of a banner.
   const isEmpty = value.webhooks.length + value.policies.length + value.findings.length === 0
+  const sources = value.sources.filter(
+    ({ state }) => state === 'stale' || (state === 'unreadable' && !isEmpty),
+  )
   return (
     <div className={viewStyles.view}>
-      <SourceBanners
-        context={context}
-        sources={value.sources.filter(
-          ({ state }) => state === 'stale' || (state === 'unreadable' && !isEmpty),
-        )}
-        error={error}
-      />
+      <SourceBanners context={context} sources={sources} error={error} />
       <Tabs
         label="Findings sections"
         items={[

@@ -84,12 +84,7 @@ export function formatProgress({ pendingCount, sampleRuns: expressionTests }: Fi
 }
 
 /** Describes the data that was checked in addition to the admission configuration. */
-export function formatExtraChecks({
-  metrics,
-  sources,
-  sampleRuns: expressionTests,
-  ...options
-}: FindingsView): string {
+export function formatExtraChecks({ metrics, sources, sampleRuns, ...options }: FindingsView): string {
   const isLoaded = (kind: string): boolean =>
     sources.some(source => source.kind === kind && (source.state === 'live' || source.state === 'stale'))
   const parts = [
@@ -97,7 +92,7 @@ export function formatExtraChecks({
     ...(isLoaded('APIService') ? ['aggregated APIs'] : []),
     'Warning events from the last hour',
     ...(metrics.state === 'read' ? ['API server metrics'] : []),
-    ...(expressionTests.done > 0 ? ['expressions against existing objects'] : []),
+    ...(sampleRuns.done > 0 ? ['expressions against existing objects'] : []),
     ...(options.readSecrets || options.probeServers ? ['serving certificates'] : []),
   ]
   const list = formatNameList(parts, Infinity)

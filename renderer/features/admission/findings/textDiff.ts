@@ -6,7 +6,6 @@ export interface TextDiffLine {
 /** Above this line count, the whole changed region is reported as replaced. */
 const maxLcsLines = 1500
 
-/** Computes a line diff of two texts. */
 export function computeTextDiff(before: string, after: string): readonly TextDiffLine[] {
   const [oldLines, newLines] = [splitLines(before), splitLines(after)]
   const minLength = Math.min(oldLines.length, newLines.length)

@@ -120,12 +120,8 @@ function buildOverlay(
   expressions: readonly EvaluatedExpression[],
 ): Overlay {
   if (expressions.length === 0 || text === '') return noOverlay
-  const locations = new Map(
-    (type === 'expression' ? [wholeTextLocation(text)] : findExpressions(text)).map(location => [
-      location.field,
-      location,
-    ]),
-  )
+  const allLocations = type === 'expression' ? [wholeTextLocation(text)] : findExpressions(text)
+  const locations = new Map(allLocations.map(location => [location.field, location]))
   const located = expressions.flatMap(expression => {
     const location = locations.get(expression.field)
     return location === undefined ? [] : [{ expression, location }]

@@ -25,12 +25,8 @@ export interface ResultsProps {
 }
 
 /** Shows each expression's result, intermediate values, cost and errors. */
-export function Results({
-  schema,
-  evaluation: { result, error, isOutdated },
-  missingInputHint,
-  isEmpty,
-}: ResultsProps) {
+export function Results({ schema, evaluation, missingInputHint, isEmpty }: ResultsProps) {
+  const { result, error, isOutdated } = evaluation
   if (isEmpty)
     return (
       <EmptyState
@@ -149,11 +145,7 @@ function Expression({ expression, schema }: ExpressionProps) {
   )
 }
 
-interface ResultChipProps {
-  readonly expression: EvaluatedExpression
-}
-
-function ResultChip({ expression: { type, result, issues, field } }: ResultChipProps) {
+function ResultChip({ expression: { type, result, issues, field } }: Pick<ExpressionProps, 'expression'>) {
   if (issues.length > 0) return <Chip tone="bad">does not compile</Chip>
   if (result.type === 'error') return <Chip tone="bad">error</Chip>
   if (result.type === 'unknown') return <Chip tone="unknown">unknown</Chip>

@@ -213,12 +213,8 @@ function valueAtCursor(state: EditorState): CursorValue | null {
   const { subexpressions } = state.field(overlayField).overlay
   const subexpression = findSubexpressionAt(subexpressions, state.selection.main.head)
   if (subexpression === null) return null
-  const { value, isError } = subexpression
-  return {
-    source: state.sliceDoc(subexpression.start, Math.min(subexpression.end, subexpression.start + 200)),
-    value,
-    isError,
-  }
+  const { start, end, value, isError } = subexpression
+  return { source: state.sliceDoc(start, Math.min(end, start + 200)), value, isError }
 }
 
 const valueTooltip = hoverTooltip((view, position) => {

@@ -1,5 +1,5 @@
 import type { EvaluatedExpression, KindSchema } from '#shared/ipc/index.ts'
-import { isMapping } from '#shared/kube/index.ts'
+import { at, fieldsOf } from '#shared/kube/index.ts'
 import { nearestName } from '#shared/text/index.ts'
 
 /** Strips the "expression '…' resulted in error" prefix from a message. */
@@ -24,10 +24,7 @@ export function formatEvaluationError(
   return operands === null ? message : `${message}: ${operands}`
 }
 
-/**
- * Describes the operand types of the innermost failing subexpression, e.g. `string + int`. Returns null if
- * they are unknown.
- */
+/** The operand types of the innermost failing subexpression, such as `string + int`. Null if unknown. */
 function describeOperandTypes(
   message: string,
   { source, parts }: Pick<EvaluatedExpression, 'source' | 'parts'>,
@@ -65,10 +62,5 @@ function inferType(text: string): string | null {
 }
 
 function fieldNames({ schemas }: KindSchema): ReadonlySet<string> {
-  const names = new Set<string>()
-  for (const schema of Object.values(schemas)) {
-    const fields = isMapping(schema) ? schema.properties : undefined
-    if (isMapping(fields)) for (const name of Object.keys(fields)) names.add(name)
-  }
-  return names
+  return new Set(Object.values(schemas).flatMap(schema => Object.keys(fieldsOf(at(schema, 'properties')))))
 }

@@ -75,10 +75,8 @@ function matchesSelection(
 function findLinkedKey(rows: readonly PolicyRow[], selection: PolicySelection): string | null {
   const matches = rows.filter(({ policy }) => matchesSelection(policy, selection))
   // Compare case-insensitively: violation links use the template name, which is the lowercased kind.
-  return (
-    (matches.find(({ key }) => key.toLowerCase() === selection.binding.toLowerCase()) ?? matches[0])?.key ??
-    null
-  )
+  const bindingRow = matches.find(({ key }) => key.toLowerCase() === selection.binding.toLowerCase())
+  return (bindingRow ?? matches[0])?.key ?? null
 }
 
 function formatSelection({ policy, binding }: PolicySelection): string {

@@ -62,6 +62,7 @@ export function PolicyDetail({
       })),
     ),
   ]
+  const traceLinks = <RequestLinks context={context} rules={policy.resourceRules} />
   return (
     <>
       <Header context={context} policy={policy} />
@@ -85,13 +86,7 @@ export function PolicyDetail({
               <Section title="Match">
                 <ResourceRules name={policy.name} source={policy} />
                 <DefinitionList
-                  items={[
-                    {
-                      term: 'Trace',
-                      description: <RequestLinks context={context} rules={policy.resourceRules} />,
-                    },
-                    ...toDefinitions(policy.fields),
-                  ]}
+                  items={[{ term: 'Trace', description: traceLinks }, ...toDefinitions(policy.fields)]}
                 />
               </Section>
             )}

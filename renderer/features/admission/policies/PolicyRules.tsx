@@ -30,13 +30,12 @@ export function PolicyRules({ policy: { rules, check }, highlightedPaths }: Poli
   )
 }
 
-function Rule({
-  rule,
-  highlightLabel,
-}: {
+interface RuleProps {
   readonly rule: CatalogRule
   readonly highlightLabel: string | undefined
-}): ReactNode {
+}
+
+function Rule({ rule, highlightLabel }: RuleProps): ReactNode {
   const { title, code, message, messageCode, note } = rule
   return (
     <div
@@ -68,9 +67,6 @@ function Rule({
 }
 
 function Code({ label, code }: { readonly label: string; readonly code: CatalogCode }): ReactNode {
-  return code.language === 'cel' ? (
-    <CelExpression label={label} expression={code.text} warnings={code.warnings} />
-  ) : (
-    <CodeBlock label={label}>{code.text}</CodeBlock>
-  )
+  if (code.language !== 'cel') return <CodeBlock label={label}>{code.text}</CodeBlock>
+  return <CelExpression label={label} expression={code.text} warnings={code.warnings} />
 }

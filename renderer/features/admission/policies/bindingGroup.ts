@@ -67,16 +67,7 @@ export function buildBindingGraph(
       icon: Folder,
       caption: 'Namespaces',
       title: formatBindingScope(binding),
-      status:
-        binding.namespaces === null
-          ? neutralStatus('No namespace')
-          : namespaceNames === null
-            ? { text: 'Unknown', tone: 'unknown' }
-            : neutralStatus(
-                namespaceNames.length > 2
-                  ? pluralize(namespaceNames.length, 'namespace')
-                  : formatNameList(namespaceNames) || 'None',
-              ),
+      status: getScopeStatus(binding, namespaceNames),
     })
     addNode(scopeNodeId, {
       id: `objects ${id}`,
@@ -89,6 +80,13 @@ export function buildBindingGraph(
     })
   }
   return { id: 'graph', header: null, isExpanded: true, nodes, edges }
+}
+
+function getScopeStatus({ namespaces }: CatalogBinding, names: readonly string[] | null): GraphStatus {
+  if (namespaces === null) return neutralStatus('No namespace')
+  if (names === null) return { text: 'Unknown', tone: 'unknown' }
+  if (names.length > 2) return neutralStatus(pluralize(names.length, 'namespace'))
+  return neutralStatus(formatNameList(names) || 'None')
 }
 
 function getViolationStatus({ name }: CatalogBinding, violations: Violations | null): GraphStatus {

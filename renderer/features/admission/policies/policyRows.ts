@@ -79,15 +79,8 @@ export function buildPolicyRows(
       formatNamespaces(policy, resolveNamespaces, catalog.namespaces?.length ?? 0),
       formatViolationCount(getPolicyViolations(policy, results, constraint?.name)),
     ]
-    const searchText = [
-      policy.name,
-      policy.engine,
-      ...actionsOf(policy),
-      status.label,
-      ...getSearchTerms(policy),
-    ]
-      .join('\n')
-      .toLowerCase()
+    const terms = [policy.name, policy.engine, ...actionsOf(policy), status.label, ...getSearchTerms(policy)]
+    const searchText = terms.join('\n').toLowerCase()
     return { key, namespace: '', name, cells, metrics: {}, policy, status, searchText }
   })
   return rows.sort(

@@ -59,27 +59,18 @@ export function getPolicyViolations(
     count: audit ? count : reported,
   }))
   const count = groups.reduce((sum, group) => sum + group.count, 0)
-  if (!audit)
-    return count === 0
-      ? null
-      : {
-          groups,
-          count,
-          isAudited: false,
-          isPartial:
-            summary.isLoading || summary.gaps.length > 0 || policyCounts.some(({ isCapped }) => isCapped),
-        }
+  if (!audit) {
+    if (count === 0) return null
+    const isPartial = summary.isLoading || summary.gaps.length > 0 || policyCounts.some(item => item.isCapped)
+    return { groups, count, isAudited: false, isPartial }
+  }
   const { totals, gaps: loadErrors } = policy.kind.endsWith('AdmissionPolicy')
     ? audit
     : (audit.engines ?? audit)
   const gapCount =
     audit.gaps.length + loadErrors.length + totals.omitted + (run?.request.namespaces?.length ?? 0)
-  return {
-    groups,
-    count,
-    isAudited: true,
-    isPartial: gapCount > 0 || policyCounts.some(({ isPartial }) => isPartial),
-  }
+  const isPartial = gapCount > 0 || policyCounts.some(item => item.isPartial)
+  return { groups, count, isAudited: true, isPartial }
 }
 
 export function formatViolationCount(violations: Violations | null): string {

@@ -26,12 +26,7 @@ export function AdmissionTab({ context, objectRef }: ObjectProps) {
   return (
     <div className={viewStyles.view}>
       <div className={viewStyles.toolbar}>
-        <Select
-          label="Operation"
-          options={operations}
-          value={operation}
-          onChange={id => setOperation(operations.find(option => option.id === id)?.id ?? 'UPDATE')}
-        />
+        <Select label="Operation" options={operations} value={operation} onChange={setOperation} />
         <span className={viewStyles.gap} />
         <a href={addressOf.trace(context, query)}>Open in Trace</a>
         <DryRunButton context={context} request={request} />

@@ -23,11 +23,8 @@ const maxMarkedLength = 100_000
 const placeholder = 'Paste one object as YAML or JSON.\nOnly Dry run sends it to the cluster.'
 
 /** The editor for the traced manifest, with the syntax error or the offending field marked. */
-export function ManifestInput({
-  manifest: { text, onChange, problem },
-  mark,
-  focusCount,
-}: ManifestInputProps) {
+export function ManifestInput({ manifest, mark, focusCount }: ManifestInputProps) {
+  const { text, onChange, problem } = manifest
   const container = useRef<HTMLDivElement>(null)
   const highlight = useMemo(() => {
     if (problem !== null || mark === undefined || text.length > maxMarkedLength) return problem

@@ -27,11 +27,8 @@ export function ObjectPane({ model, editor, isKindOnly }: ObjectPaneProps) {
   const step = selectedIndex === null ? undefined : trace?.steps[selectedIndex]
   const showEditor = manifest !== null && isEditing
   const kind = textAt(trace?.objects.at(-1), 'kind')
-  const resultTitle = step?.change
-    ? `Changes by ${getStepTitle(step)}`
-    : kind
-      ? `${kind} after mutation`
-      : 'Object'
+  const objectTitle = kind ? `${kind} after mutation` : 'Object'
+  const resultTitle = step?.change ? `Changes by ${getStepTitle(step)}` : objectTitle
   return (
     <section className="pane" aria-label="Object">
       <div className={styles.header}>

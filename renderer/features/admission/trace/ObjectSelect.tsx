@@ -21,14 +21,8 @@ export function ObjectSelect({ query, onChange }: ObjectSelectProps) {
     if (id === 'stored') onChange({ object: { type: 'stored' } })
     else onChange({ object: { type: 'text', text: '' }, name: '' })
   }
-  return (
-    <Select
-      label="Object"
-      options={sourceOptions}
-      value={query.object.type === 'stored' ? 'stored' : 'text'}
-      onChange={selectSource}
-    />
-  )
+  const source = query.object.type === 'stored' ? 'stored' : 'text'
+  return <Select label="Object" options={sourceOptions} value={source} onChange={selectSource} />
 }
 
 export interface NameSelectProps extends ObjectSelectProps {

@@ -102,11 +102,8 @@ function KindSelect({ discovery, kind, request, query, onChange }: RequestBarPro
   const selectKind = (id: string) => {
     const [group = '', version = '', resource = '', subresource = ''] = id.split('/')
     const isConnectSubresource = connectSubresources.includes(subresource)
-    const operation = isConnectSubresource
-      ? 'CONNECT'
-      : query.operation === 'CONNECT'
-        ? 'CREATE'
-        : query.operation
+    const writeOperation = query.operation === 'CONNECT' ? 'CREATE' : query.operation
+    const operation = isConnectSubresource ? 'CONNECT' : writeOperation
     const isPatch = operation === 'UPDATE' ? query.isPatch : undefined
     onChange({ resource: { group, version, resource }, subresource, operation, isPatch, name: '' })
   }

@@ -21,10 +21,7 @@ interface StepListProps {
   readonly children: ReactNode
 }
 
-/**
- * Lists the steps of a trace. Keyboard navigation moves through steps and collapsed groups, and expands the
- * focused step.
- */
+/** Keyboard navigation moves through steps and collapsed groups, and expands the focused step. */
 export function StepList({ groups, links, selected, onSelect, renderDetail, children }: StepListProps) {
   const focusedRow = useRef<HTMLElement | null>(null)
   const onKeyDown = (event: KeyboardEvent<HTMLElement>) => {

@@ -8,15 +8,10 @@ import type { RequestState } from './useTraceRequest.ts'
 export function TracePlaceholder({ request: { resolved, state } }: { readonly request: RequestState }) {
   const { view, error } = state
   if (error !== null) return <ErrorState title="Could not trace the request" error={error} />
-  if (view?.state === 'invalid')
-    return (
-      <EmptyState
-        tone="warning"
-        title="Invalid request"
-        detail={formatManifestError(resolved, view)}
-        causes={view.error.causes}
-      />
-    )
+  if (view?.state === 'invalid') {
+    const detail = formatManifestError(resolved, view)
+    return <EmptyState tone="warning" title="Invalid request" detail={detail} causes={view.error.causes} />
+  }
   const progress = view?.state === 'reading' ? `: ${view.done} of ${view.total}` : '…'
   return <Loading title={`Loading admission configuration${progress}`} />
 }

@@ -1,7 +1,7 @@
 import { Fragment } from 'react'
 import { StatusIcon } from '#renderer/components/ui/index.ts'
 import { formatOriginType, getStepCause } from '#shared/admission/trace/children.ts'
-import type { TraceStep } from '#shared/apiserver/request/types.ts'
+import type { Trace, TraceStep } from '#shared/apiserver/request/types.ts'
 import { formatGaps } from '../gaps.ts'
 import { StepName } from './StepName.tsx'
 import { isPolicyOrWebhook, oneLineReason } from './steps.ts'
@@ -22,7 +22,7 @@ const timeFormat = new Intl.DateTimeFormat('en-GB', { timeStyle: 'medium' })
 /** The verdict, its cause, and anything that makes it less certain. */
 export function VerdictBanner({ verdict, request, links }: VerdictBannerProps) {
   const { cause, dependencies, source: sourceTrace } = verdict
-  const caveats = getCaveats(request, verdict)
+  const caveats = getCaveats(request, sourceTrace)
   const tone = verdict.tone === 'good' && caveats.length > 0 ? 'unknown' : verdict.tone
   const isNeutral = request.isKindOnly && tone === 'unknown' && sourceTrace.gaps.length === 0
   const { result, predicted, error } = request.dryRun
@@ -85,10 +85,7 @@ function Cause({ step: parentStep, links, isPodCause = false }: CauseProps) {
   )
 }
 
-function getCaveats(
-  { state, dryRun, trace }: RequestState,
-  { source: sourceTrace }: Verdict,
-): readonly string[] {
+function getCaveats({ state, dryRun, trace }: RequestState, sourceTrace: Trace): readonly string[] {
   const { staleSince, dependencies: pendingLookups = [] } = state.lastTrace?.trace ?? {}
   const gaps = formatGaps(sourceTrace.gaps)
   const isPodPredicted =

@@ -12,11 +12,8 @@ interface WorkloadTabsProps {
 }
 
 /** Switches between a workload and its Pod. The tabs have no panels, so that the editor stays mounted. */
-export function WorkloadTabs({
-  model: { kind, isPodTab: isPod, setIsPod },
-  trace,
-  podTrace,
-}: WorkloadTabsProps) {
+export function WorkloadTabs({ model, trace, podTrace }: WorkloadTabsProps) {
+  const { kind, isPodTab: isPod, setIsPod } = model
   const onKeyDown = (event: KeyboardEvent<HTMLElement>) => {
     if (event.key !== 'ArrowLeft' && event.key !== 'ArrowRight') return
     event.preventDefault()

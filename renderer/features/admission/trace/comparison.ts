@@ -13,10 +13,7 @@ export interface ComparedStep {
   readonly children?: readonly ComparedStep[]
 }
 
-/**
- * Pairs steps with their predictions.
- * @param predicted null before a dry run
- */
+/** Pairs steps with their predictions. `predicted` is null before a dry run. */
 export function compareSteps(
   steps: readonly TraceStep[],
   predicted: readonly TraceStep[] | null,
@@ -60,11 +57,6 @@ export function hasTraceChanged(before: Trace | null, after: Trace | null): bool
 }
 
 function fingerprint({ verdict, status, steps, warnings, pods }: Trace): string {
-  return JSON.stringify([
-    verdict,
-    status,
-    flattenSteps(steps).map(({ reason: _, children: _children, ...step }) => step),
-    warnings,
-    pods?.verdict,
-  ])
+  const stepResults = flattenSteps(steps).map(({ reason: _, children: _children, ...step }) => step)
+  return JSON.stringify([verdict, status, stepResults, warnings, pods?.verdict])
 }

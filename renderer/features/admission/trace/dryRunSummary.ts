@@ -8,14 +8,10 @@ export function describeDryRun(
   { kind, currentUser }: { readonly kind: string; readonly currentUser: string },
 ): readonly string[] {
   return [
-    `The request to ${formatOperation(request)} ${formatTarget(request, kind)} is sent as ${formatUser(request.user, currentUser)}.`,
+    `The request to ${request.operation.toLowerCase()} ${formatTarget(request, kind)} is sent as ${formatUser(request.user, currentUser)}.`,
     'Matching webhooks are called and receive the object.',
     'The API server stores nothing.',
   ]
-}
-
-function formatOperation({ operation }: TraceQuery): string {
-  return operation.toLowerCase()
 }
 
 function formatTarget({ object, name, namespace, subresource }: TraceQuery, kind: string): string {

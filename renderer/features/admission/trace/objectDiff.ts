@@ -32,11 +32,8 @@ export function getMutatingSteps(steps: readonly TraceStep[]): readonly Mutating
 /** The changes that one step made. */
 export function diffStep(objects: ObjectVersions, step: MutatingStep): readonly DiffLine[] {
   const rows = diffObjects(objects[step.before], objects[step.after])
-  return toUnifiedDiff(
-    rows,
-    () => step.index,
-    () => step.index,
-  )
+  const getStepIndex = (): number => step.index
+  return toUnifiedDiff(rows, getStepIndex, getStepIndex)
 }
 
 /**
@@ -46,15 +43,15 @@ export function diffStep(objects: ObjectVersions, step: MutatingStep): readonly 
 export function diffTrace(objects: ObjectVersions, changes: readonly MutatingStep[]): readonly DiffLine[] {
   const [first] = objects
   const last = objects[changes.at(-1)?.after ?? 0]
-  if (changes.length === 0)
-    return isAbsent(first)
-      ? []
-      : yamlLines(first).map(({ text }, index) => ({
-          kind: 'same' as const,
-          text,
-          lineNumber: index + 1,
-          step: null,
-        }))
+  if (changes.length === 0) {
+    if (first === null || first === undefined) return []
+    return yamlLines(first).map(({ text }, index) => ({
+      kind: 'same',
+      text,
+      lineNumber: index + 1,
+      step: null,
+    }))
+  }
   const { addedBy, removedBy } = attributeLines(objects, changes)
   return toUnifiedDiff(
     diffObjects(first, last),
@@ -103,10 +100,6 @@ function diffObjects(before: unknown, after: unknown): readonly DiffRow[] {
   return diffLines(compare(before ?? {}, after ?? {}))
 }
 
-function isAbsent(object: unknown): boolean {
-  return object === null || object === undefined
-}
-
 /** Converts a side-by-side diff to a unified diff, with removed lines before added lines. */
 function toUnifiedDiff(
   rows: readonly DiffRow[],
@@ -130,13 +123,9 @@ function toUnifiedDiff(
     if (before !== null && wasInsertion) flush()
     wasInsertion = before === null
     if (before !== null) lines.push({ kind: 'removed', text: before.text, step: getRemovedBy(before.number) })
-    if (after !== null)
-      pendingAdded.push({
-        kind: 'added',
-        text: after.text,
-        lineNumber: after.number,
-        step: getAddedBy(after.number),
-      })
+    if (after === null) continue
+    const { text, number: lineNumber } = after
+    pendingAdded.push({ kind: 'added', text, lineNumber, step: getAddedBy(lineNumber) })
   }
   flush()
   return lines

@@ -29,8 +29,7 @@ export function resolveRequest(
   if (discovery === null) return { type: 'missing', field: 'discovery' }
   const identity = object.type === 'text' ? parseManifestIdentity(object.text) : null
   const kind =
-    (identity === null ? null : findServedKind(discovery, identity)) ??
-    findResourceInfo(discovery, query.resource)
+    (identity && findServedKind(discovery, identity)) ?? findResourceInfo(discovery, query.resource)
   const hasKind = kind !== null || query.resource !== null
   if (!hasKind && identity === null) return { type: 'missing', field: 'kind' }
   const resource = kind ?? query.resource ?? placeholderResource

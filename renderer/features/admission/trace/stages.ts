@@ -53,9 +53,8 @@ export function buildStages({ steps, gaps: loadErrors }: Pick<Trace, 'steps' | '
     if (isOptional && stageSteps.length === 0) return []
     const states = stageSteps.map(([, step]) => getStepState(step))
     const isIncomplete = loadErrors.some(error => mentionsResource(error, resources))
-    return [
-      { id, title, stepIndexes: stageSteps.map(([index]) => index), ...summarize(states, isIncomplete) },
-    ]
+    const stepIndexes = stageSteps.map(([index]) => index)
+    return [{ id, title, stepIndexes, ...summarize(states, isIncomplete) }]
   })
 }
 

@@ -47,10 +47,8 @@ export function groupRules(rules: readonly ComparedStep[]): readonly StepGroup[]
   const groups = groupSteps(rules, false)
   const expandedSteps = groups.filter(({ isCollapsed }) => !isCollapsed).flatMap(({ steps }) => steps)
   const expandedGroup = { id: 'rules', title: 'Rules', isCollapsed: false, steps: expandedSteps }
-  return [
-    ...(expandedSteps.length > 0 ? [expandedGroup] : []),
-    ...groups.filter(({ isCollapsed }) => isCollapsed),
-  ]
+  const collapsedGroups = groups.filter(({ isCollapsed }) => isCollapsed)
+  return expandedSteps.length > 0 ? [expandedGroup, ...collapsedGroups] : collapsedGroups
 }
 
 function groupOf({ step, differs }: ComparedStep, isKindOnly: boolean): GroupId {

@@ -97,10 +97,7 @@ export function findDenyingStep(steps: readonly TraceStep[]): TraceStep | undefi
   return observed ?? denied[0] ?? steps.find(step => getStepState(step) === 'mayDeny')
 }
 
-/**
- * Like `findDenyingStep`, but for a Kyverno or Gatekeeper webhook, returns the policy rule that denies the
- * request.
- */
+/** Like `findDenyingStep`, but returns the denying policy rule of a Kyverno or Gatekeeper webhook. */
 export function findDenyingRule(steps: readonly TraceStep[]): TraceStep | undefined {
   const step = findDenyingStep(steps)
   return step && getStepCause(step)

@@ -24,13 +24,10 @@ export function useManifestEditor(
     setEditingAndFocus(true)
   }
   usePaste(onTextChange === undefined ? null : { isEmpty, onPaste: paste })
-  const problem = useMemo(
-    () =>
-      view?.state === 'invalid' && view.line !== undefined
-        ? { line: view.line, message: view.error.message }
-        : null,
-    [view],
-  )
+  const problem = useMemo(() => {
+    if (view?.state !== 'invalid' || view.line === undefined) return null
+    return { line: view.line, message: view.error.message }
+  }, [view])
   const onChange = (newText: string) => {
     setEditing(true)
     onTextChange?.(newText)

@@ -18,10 +18,8 @@ export function usePaste(options: PasteOptions | null): void {
 }
 
 function isInFieldOrDialog(target: EventTarget | null): boolean {
-  return (
-    target instanceof HTMLElement &&
-    (target.isContentEditable || target.closest('input, textarea, [role=dialog]') !== null)
-  )
+  if (!(target instanceof HTMLElement)) return false
+  return target.isContentEditable || target.closest('input, textarea, [role=dialog]') !== null
 }
 
 /** An empty editor accepts any text. Otherwise the text must contain `apiVersion` and `kind`. */

@@ -83,12 +83,8 @@ export function getRequestVerdict(trace: Trace, subject: string): Verdict {
     const earlierMutations = unknownSteps.filter(
       step => isMutating(step) && steps.indexOf(step) < steps.indexOf(denial),
     )
-    return createVerdict(
-      'unknown',
-      `The ${subject} may be denied`,
-      denial,
-      findPossibleDenial(trace) === null ? [] : earlierMutations,
-    )
+    const dependencies = findPossibleDenial(trace) === null ? [] : earlierMutations
+    return createVerdict('unknown', `The ${subject} may be denied`, denial, dependencies)
   }
   if (verdict === 'incomplete') return createVerdict('unknown', formatIncompleteHeadline(trace))
   if (unknownSteps.length === 0) return createVerdict('unknown', 'The result cannot be predicted')
@@ -138,10 +134,7 @@ function isMutating({ phase, kind }: TraceStep): boolean {
   return phase.startsWith('mutating') || kind === templateStepKind
 }
 
-/**
- * Returns a key for deduplication. A Kyverno or Gatekeeper rule has the same key as the admission policy
- * generated from it.
- */
+/** A deduplication key. A Kyverno or Gatekeeper rule shares it with its generated admission policy. */
 export function getStepKey(step: TraceStep): string {
   return JSON.stringify([step.origin?.kind ?? step.phase, (step.origin ?? step).name, getStepTitle(step)])
 }
