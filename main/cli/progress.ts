@@ -16,7 +16,7 @@ export function startProgress(
   let shownAt = performance.now()
   let isShown = false
   const rewriteLine = (text: string): void => {
-    // A Buffer bypasses `escapeWrites`, which would escape the control characters.
+    // A Buffer bypasses `escapeTerminalOutput`, which would escape the control characters.
     stream.write(Buffer.from(`\r\u001b[K${text}`))
   }
   return {

@@ -14,7 +14,7 @@ export interface MeasuredApp extends App {
   memory(): Promise<MemoryStats>
   /** Starts monitoring the event loop. */
   monitorEventLoop(): Promise<void>
-  /** Returns event loop statistics since `watchLoop`. */
+  /** Returns event loop statistics since `monitorEventLoop`. */
   loopStats(): Promise<LoopStats>
 }
 

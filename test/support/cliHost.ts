@@ -52,7 +52,7 @@ async function run({ cli, args, env, cwd, input, endMarker }: HostRequest): Prom
   // Windows cannot delete the working directory of a process.
   process.chdir(import.meta.dirname)
   for (const stream of streams) {
-    // Undoes `escapeWrites`.
+    // Undoes `escapeTerminalOutput`.
     Reflect.deleteProperty(stream, 'write')
     stream.write(`${endMarker}${process.exitCode}\n`)
   }

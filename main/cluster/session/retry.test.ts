@@ -25,7 +25,7 @@ const withConsent = (request: ApiRequest = patch): ApiRequest => ({
 })
 const retryAfter = { 'retry-after': '1' }
 
-/** A session whose server responds with `status` the first `times` times, then with 200. */
+/** A session whose server responds with `status` the first `failureCount` times, then with 200. */
 async function setUp(
   status: number,
   headers: Record<string, string>,

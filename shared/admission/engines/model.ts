@@ -171,7 +171,7 @@ export type EnforcementPoint = 'admission' | 'audit' | 'test'
 export interface EngineOptions {
   /** The default is `admission`. */
   readonly enforcementPoint?: EnforcementPoint
-  /** Looks up a Rego result. If the query has not run yet, returns undefined and `Outcome.query` is set. */
+  /** Looks up a Rego result. If the query has not run yet, returns undefined and `CheckOutcome.query` is set. */
   readonly rego?: (query: RegoQuery) => RegoResult | undefined
   /** Omits sub-expression values from traces, which speeds up evaluating many objects. */
   readonly omitValues?: boolean

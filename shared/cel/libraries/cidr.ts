@@ -106,7 +106,7 @@ export const cidrFunctions: readonly FunctionDefinition[] = [
     (text: string) => parseCidr(text) instanceof CidrValue,
     oneTraversalCost,
   ),
-  // `costByName`: as upstream, a dynamically dispatched call costs the same as the non-string overload.
+  // `hasDynamicCost`: as upstream, a dynamically dispatched call costs the same as the non-string overload.
   memberFunction('containsIP', 'cidr_contains_ip_string', [cidrType, string], bool, containsIpString, {
     cost: containsIpCost(true),
   }),

@@ -1,4 +1,4 @@
-/** Native UI calls recorded by the mock. Tests read them with `getNativeRecord`. */
+/** Native UI calls recorded by the mock. Tests read them with `getNativeCalls`. */
 export interface NativeRecord {
   about: object
   clipboard: string
