@@ -34,8 +34,9 @@ export function describeActiveWork(
   const lines = [
     ...runs.map(({ title, context }) => formatLine(`Change: ${title}`, context)),
     ...transfers.map(({ direction, source, namespace, pod, context }) => {
-      const action = direction === 'fromContainer' ? 'Download from' : 'Upload to'
-      return formatLine(`${action} ${namespace}/${pod}: ${source}`, context)
+      const detail = `${namespace}/${pod}: ${source}`
+      const text = direction === 'fromContainer' ? `Download from ${detail}` : `Upload to ${detail}`
+      return formatLine(text, context)
     }),
     ...terminals.map(({ kind, node, namespace, pod, context }) =>
       formatLine(kind === 'node' ? `Terminal on Node ${node}` : `Terminal in ${namespace}/${pod}`, context),

@@ -48,7 +48,7 @@ export function makePodSpec(
       {
         name: container.name,
         image: container.image,
-        ...(args === undefined ? {} : { args: args }),
+        ...(args === undefined ? {} : { args }),
         ...(port === undefined ? {} : { ports: [{ name: 'http', containerPort: port, protocol: 'TCP' }] }),
         ...(secret === undefined ? {} : { envFrom: [{ secretRef: { name: secret } }] }),
         ...(env === undefined ? {} : { env: Object.entries(env).map(([name, value]) => ({ name, value })) }),

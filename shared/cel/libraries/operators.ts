@@ -42,7 +42,7 @@ type OperatorSignature = readonly [
   cost?: CostFunction | undefined,
 ]
 
-/** Declares an operator's overloads. As in cel-go, `singleton` is one implementation for all of them. */
+/** Declares an operator's overloads. As in cel-go, `singletonBinding` is one implementation for all of them. */
 const operator = (
   name: string,
   apply: BinaryOperation,
