@@ -52,7 +52,7 @@ async function apply(options: ApplyOptions): Promise<void> {
     if (isDryRun) return !steps.some(step => step.isDryRunRejected)
     if (plan.isReadOnly)
       throw new UsageError(
-        source.entry.writeBlock === undefined
+        source.entry.readOnlyReason === undefined
           ? `Cannot apply: context ${source.entry.name} is read-only.`
           : 'Cannot apply: the read-only settings cannot be read. Repair the settings file and try again.',
       )

@@ -44,7 +44,7 @@ export async function loadEngineResults(
   const { isLoading, hasReports, gaps, reported } = session.hasDraft ? noReports : await loadReports(source)
   if (engines === undefined && !hasReports && gaps.length === 0) return null
   const auditFindings = await session.findings()
-  const { rows, caps } = filterByScope(mergeResults(auditFindings, [], reported), scope)
+  const { rows, truncations } = filterByScope(mergeResults(auditFindings, [], reported), scope)
   const localFindings = auditFindings.filter(({ engine }) => engine !== undefined)
   const counter = new AuditCounter()
   const reportedFindings = rows.filter(({ source }) => source !== undefined)
@@ -62,7 +62,7 @@ export async function loadEngineResults(
       ...gaps,
       ...(isLoading ? ['Timed out loading reports.'] : []),
       // Gatekeeper's totals span all namespaces, so omit them when filtering by namespace.
-      ...(scope.namespaces?.length ? [] : caps.map(formatTruncationNotice)),
+      ...(scope.namespaces?.length ? [] : truncations.map(formatTruncationNotice)),
     ],
     findings,
   }

@@ -65,6 +65,8 @@ describe('gatehouse findings', () => {
     const { stdout } = await run('--snapshot', invalidSnapshot, '-o', 'json')
     const { version, findings, gaps, omitted } = JSON.parse(stdout)
     expect([version, omitted]).toEqual([1, 0])
+    expect(Object.keys(findings[0]).join()).toBe('id,key,severity,title,objects,evidence,why,fix,docs')
+    expect(Object.keys(findings[0].fix).join()).toMatch(/^words(,diff)?$/)
     expect(findings[0]).toMatchObject({
       id: 'expression-invalid',
       severity: 'high',

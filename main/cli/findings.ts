@@ -113,12 +113,16 @@ function formatFindingGroup({ id, severity, title, members }: FindingRow): reado
   return [
     '',
     `${severity.toUpperCase()}  ${title}  [${id}]${members.length > 1 ? `  (${members.length} findings)` : ''}`,
-    ...members.flatMap(({ objects, evidence, why, fix }, index) => [
+    ...members.flatMap(({ objects, evidence, impact, fix }, index) => [
       ...objects.slice(0, 5).map(object => `  ${formatObject(object)}`),
-      // Skip repeated text. `why` (the explanation) and `fix.words` are released JSON field names.
-      ...evidence.filter(item => !why.includes(item.replace(/\.$/, ''))).flatMap(item => indentLines(item)),
-      ...(why === members[index + 1]?.why ? [] : indentLines(`Why: ${why}`)),
-      ...(fix.words === members[index + 1]?.fix.words ? [] : indentLines(`Fix: ${fix.words}`)),
+      // Skip repeated text.
+      ...evidence
+        .filter(item => !impact.includes(item.replace(/\.$/, '')))
+        .flatMap(item => indentLines(item)),
+      ...(impact === members[index + 1]?.impact ? [] : indentLines(`Why: ${impact}`)),
+      ...(fix.description === members[index + 1]?.fix.description
+        ? []
+        : indentLines(`Fix: ${fix.description}`)),
     ]),
   ]
 }

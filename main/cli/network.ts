@@ -1,4 +1,5 @@
 import type { Command } from 'commander'
+import { withLegacyKeys } from '#main/platform/diagnostics/releasedJson.ts'
 import type { NetworkQuery, NetworkResult } from '#shared/ipc/index.ts'
 import { getSourceWarnings, kindNames } from '#shared/kube/index.ts'
 import type { Connection, PeerRef } from '#shared/network/connections.ts'
@@ -70,7 +71,7 @@ async function printNetwork(
   if (options.output === 'json') {
     const connections = list.filter(({ ports }) => ports.length > 0)
     const uncertain = list.filter(({ ports }) => ports.length === 0)
-    const paths = reachability?.paths
+    const paths = withLegacyKeys(reachability?.paths)
     const json = { version: 1, verdict, paths, connections, uncertain, problems, incomplete }
     console.log(JSON.stringify(json, null, 2))
   } else {
@@ -146,7 +147,7 @@ function formatVerdict({ verdict, paths }: ReachabilityResult, isIncomplete: boo
       ...(['egress', 'ingress'] as const).flatMap(direction =>
         path[direction].map(decision => {
           const policies = [...decision.policies.map(formatPeer), decision.field].filter(Boolean).join(' ')
-          return `  ${direction.padEnd(7)}  ${formatPorts(decision.ports)}: ${[describeDecision(decision, isIncomplete), policies, decision.doubt && `(${decision.doubt})`].filter(Boolean).join(' ')}`
+          return `  ${direction.padEnd(7)}  ${formatPorts(decision.ports)}: ${[describeDecision(decision, isIncomplete), policies, decision.uncertainty && `(${decision.uncertainty})`].filter(Boolean).join(' ')}`
         }),
       ),
       ...(path.exemption ? [`  ${path.exemption}`] : []),

@@ -33,8 +33,8 @@ function createFinding(
     title,
     objects: [{ kind, ref: { resource, namespace, name } }],
     evidence,
-    why: impact,
-    fix: { words: fix }, // `why` and `words` are field names in the JSON output.
+    impact,
+    fix: { description: fix },
     docs: `docs/findings.md#${id}`,
   }
 }

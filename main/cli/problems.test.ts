@@ -21,7 +21,9 @@ it('lists a bad image and everything that it blocks as one problem', async () =>
     {
       code: 'image',
       title: 'API metrics.k8s.io/v1beta1 is unavailable',
+      remedy: expect.any(String),
       blocksRequests: true,
+      cause: { kind: expect.any(String) },
       chain: kinds('APIService', 'Service', 'Pod'),
       affects: kinds('Namespace', 'Pod', 'APIService', 'PodDisruptionBudget'),
     },

@@ -86,11 +86,11 @@ async function printProblems(
 }
 
 export function problemToJson(api: OpenedSource['api'], problem: ClusterProblem): object {
-  const { id, code, state, title, detail, remedy, blocksRequests } = problem
+  const { id, code, state, title, detail, suggestedFix, blocksRequests } = problem
   const toReference = (object: LinkedObject): object => objectReference(api, object)
   return {
-    ...{ id, code, state, title, detail, remedy, blocksRequests },
-    cause: toReference(problem.responsible),
+    ...{ id, code, state, title, detail, remedy: suggestedFix, blocksRequests },
+    cause: toReference(problem.responsibleObject),
     chain: problem.chain.map(toReference),
     affects: problem.affected.map(toReference),
     since: toTimestamp(problem.since),
@@ -106,7 +106,7 @@ function toTimestamp(ms: number): string | null {
 }
 
 export function formatClusterProblem(problem: ClusterProblem): readonly string[] {
-  const { title, code, detail, evidence, chain, affected, remedy } = problem
+  const { title, code, detail, evidence, chain, affected, suggestedFix } = problem
   const nameOf = ({ kind, namespace, name }: LinkedObject): string =>
     `${kind} ${namespace && `${namespace}/`}${name}`
   const chainNames = chain.map(nameOf)
@@ -116,7 +116,7 @@ export function formatClusterProblem(problem: ClusterProblem): readonly string[]
     ...evidence.map(({ text }) => text),
     `Cause: ${chainNames.join(' → ')}`,
     others.length === 0 ? '' : `Affects: ${formatNameList(others, 8)}`,
-    remedy && `Fix: ${remedy}`,
+    suggestedFix && `Fix: ${suggestedFix}`,
   ]
   return ['', `${title}  [${code}]`, ...lines.filter(Boolean).flatMap(line => indentLines(line))]
 }

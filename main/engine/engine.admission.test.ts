@@ -62,7 +62,7 @@ async function waitForValue<Value>(
   }
 }
 
-const isTraceDone = ({ state }: TraceView): boolean => state !== 'reading'
+const isTraceDone = ({ state }: TraceView): boolean => state !== 'loading'
 const runTrace = (overrides: Partial<TraceQuery> = {}, contextId = context): Promise<TraceView> =>
   waitForValue(
     notify =>
@@ -216,7 +216,7 @@ test('traces against a snapshot but rejects a dry run', async () => {
   await expect(dryRun).rejects.toSatisfy(error => isAppError(error) && error.body.reason === 'NoDryRun')
 })
 
-const isAuditDone = ({ state }: AuditView): boolean => state !== 'reading' && state !== 'running'
+const isAuditDone = ({ state }: AuditView): boolean => state !== 'loading' && state !== 'running'
 
 function openAudit(overrides: object, notify: () => void): StreamSource<never, AuditView> {
   return engine.handlers['admission.audit']({ context, ...overrides }, notify) as StreamSource<

@@ -11,8 +11,8 @@ import { systemClock as clock, Observable } from '#shared/async/index.ts'
 import { kindInfo, kinds, longRunningWorkloads } from '#shared/kinds/index.ts'
 
 vi.mock('#shared/kinds/kindRegistry.ts', async importOriginal => ({
-  registry: {
-    ...(await importOriginal<{ registry: object }>()).registry,
+  kindRegistry: {
+    ...(await importOriginal<{ kindRegistry: object }>()).kindRegistry,
     'example.com/Worker': {
       navGroup: 'Workloads',
       podTemplate: ['spec', 'pod'],

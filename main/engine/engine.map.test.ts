@@ -287,7 +287,9 @@ describe('problems', () => {
 
   it('lists a workload without a status as unknown', async () => {
     const context = await openSnapshot([object('Deployment/draft', { spec: { replicas: 1 } })])
-    expect(await getProblems(context)).toMatchObject([{ state: 'unknown', responsible: { name: 'draft' } }])
+    expect(await getProblems(context)).toMatchObject([
+      { state: 'unknown', responsibleObject: { name: 'draft' } },
+    ])
   })
 
   it('attributes workload and Argo CD Application failures to a single failed node', async () => {
@@ -305,7 +307,7 @@ describe('problems', () => {
       }),
     ])
     expect(await getProblems(context)).toMatchObject([
-      { code: 'node', responsible: { name: 'n1' }, podCount: 3, affectedCount: 4 },
+      { code: 'node', responsibleObject: { name: 'n1' }, podCount: 3, affectedCount: 4 },
     ])
   })
 
@@ -347,6 +349,6 @@ describe('problems', () => {
       [object('ReplicaSet/a', { spec: { replicas: 1 }, status: { conditions } })],
       ['ResourceQuota'],
     )
-    expect(await getProblems(context)).toMatchObject([{ code: 'retry', responsible: { name: 'a' } }])
+    expect(await getProblems(context)).toMatchObject([{ code: 'retry', responsibleObject: { name: 'a' } }])
   })
 })

@@ -54,7 +54,7 @@ test('rejects a planned write while the settings are invalid, and accepts it onc
   writeFileSync(settingsFile, invalidSettings)
   await expect(send()).rejects.toThrow('Repair the file')
   for (const entry of engine.kubeconfig.list.get().contexts)
-    expect(entry).toMatchObject({ isReadOnly: true, writeBlock: expect.stringContaining(settingsFile) })
+    expect(entry).toMatchObject({ isReadOnly: true, readOnlyReason: expect.stringContaining(settingsFile) })
   await engine.handlers['settings.change']({ theme: 'dark' }, signal)
   expect(readFileSync(settingsFile, 'utf8')).toBe(invalidSettings)
   const getRequest = {

@@ -4,16 +4,16 @@ import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it, vi } from 'vitest'
 import {
   controllerLabels,
-  fromEdge,
+  edgeNamespacePeers,
   ingress,
+  ingressFixtures,
+  networkPolicy,
   object,
   pod,
-  policy,
-  routeObjects,
-} from '#test/support/routeObjects.ts'
+} from '#test/support/ingressFixtures.ts'
 import { createEngine } from './engine.ts'
 
-// In `routeObjects`, the ingress controller Pod edge/proxy routes Ingress `site` to port 8080 of store/web.
+// In `ingressFixtures`, the ingress controller Pod edge/proxy routes Ingress `site` to port 8080 of store/web.
 let home: string
 let engine: Awaited<ReturnType<typeof createEngine>>
 
@@ -27,9 +27,9 @@ afterAll(async () => {
 })
 
 /** Returns the NetworkPolicy problems after `changes` replace the fixture objects of the same name. */
-async function problemsWith(changes: typeof routeObjects) {
+async function problemsWith(changes: typeof ingressFixtures) {
   const byId = new Map(
-    [...routeObjects, ...changes].map(item => [`${item.kind}/${item.metadata.name}`, item]),
+    [...ingressFixtures, ...changes].map(item => [`${item.kind}/${item.metadata.name}`, item]),
   )
   const file = join(home, `${crypto.randomUUID()}.json`)
   await writeFile(file, JSON.stringify({ apiVersion: 'v1', kind: 'List', items: [...byId.values()] }))
@@ -47,9 +47,9 @@ async function problemsWith(changes: typeof routeObjects) {
 }
 
 const gatewayApi = 'gateway.networking.k8s.io/v1'
-const denyAll = policy({}, 'store/default-deny')
-const allowPort = (port: number | string, from: object[] = fromEdge) =>
-  policy({ ingress: [{ from, ports: [{ port }] }] })
+const denyAll = networkPolicy({}, 'store/default-deny')
+const allowPort = (port: number | string, from: object[] = edgeNamespacePeers) =>
+  networkPolicy({ ingress: [{ from, ports: [{ port }] }] })
 const sameNamespaceOnly = allowPort(8080, [{ podSelector: {} }])
 const withIpBlock = (cidr: string, podIP: string) => [
   allowPort(8080, [{ ipBlock: { cidr } }]),
@@ -92,7 +92,7 @@ it.concurrent.each([
   ],
   [
     'denied egress from the ingress controller',
-    [policy({ policyTypes: ['Egress'] }, 'edge/deny-egress')],
+    [networkPolicy({ policyTypes: ['Egress'] }, 'edge/deny-egress')],
     /^NetworkPolicy deny-egress.*egress rules/,
   ],
   ['a port that no source can reach', [cloudIngress, allowPort(9090)], /No ingress rule allows TCP 8080/],
@@ -119,7 +119,10 @@ it.concurrent.each([
   ['one allowed controller of two', [sameNamespaceOnly, pod('store/second', controllerLabels)]],
   [
     'one isolated Pod of two',
-    [policy({ podSelector: { matchLabels: { v: '2' } } }), pod('store/canary', { app: 'web', v: '2' })],
+    [
+      networkPolicy({ podSelector: { matchLabels: { v: '2' } } }),
+      pod('store/canary', { app: 'web', v: '2' }),
+    ],
   ],
   ['an AdminNetworkPolicy that allows', [denyAll, adminPolicy('Allow')]],
   ['a Cilium policy', [denyAll, object('cilium.io/v2', 'CiliumNetworkPolicy/store/allow', {})]],

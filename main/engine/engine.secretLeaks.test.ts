@@ -87,7 +87,7 @@ test.each(['UPDATE', 'DELETE', 'CREATE'] as const)(
     const view = await waitForValue<TraceView>(
       notify =>
         engine.handlers['admission.trace']({ context, query: traceQuery({ operation }) }, notify) as never,
-      ({ state }) => state !== 'reading',
+      ({ state }) => state !== 'loading',
     )
     expect(view.state).toBe('traced')
     expect(findLeaks(view)).toEqual([])
@@ -141,7 +141,7 @@ spec:
 test('does not leak Secret values in an audit or its exports', async () => {
   const view = await waitForValue<AuditView>(
     notify => engine.handlers['admission.audit']({ context, draft, namespaces: ['shop'] }, notify) as never,
-    ({ state }) => !['reading', 'running'].includes(state),
+    ({ state }) => !['loading', 'running'].includes(state),
     async ({ runId }) => {
       for (const format of ['csv', 'json', 'sarif'] as const) {
         const { text } = await engine.handlers['admission.exportAudit']({ run: runId, format }, signal)

@@ -82,7 +82,7 @@ it('cancels loading on close and rereads the files on reopen', async () => {
   const file = await writeSnapshot('a.json', configMapJson('one').repeat(50_000))
   const context = await addSnapshot(file)
   await callHandler('contexts.open', context)
-  await waitUntil(() => snapshotStatusOf(context)?.phase === 'reading')
+  await waitUntil(() => snapshotStatusOf(context)?.phase === 'loading')
   await callHandler('contexts.close', context)
   expect([sessionStateOf(context), snapshotStatusOf(context)]).toEqual([undefined, { phase: 'closed' }])
   await writeSnapshot('a.json', configMapJson('two'))

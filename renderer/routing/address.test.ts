@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { type Address, addressOf, formatAddress, parseAddress, withoutSecrets } from './address.ts'
+import { type Address, formatAddress, parseAddress, urlFor, withoutSecrets } from './address.ts'
 import { defaultAdmissionQuery } from './admissionQuery.ts'
 import { defaultListQuery } from './listQuery.ts'
 import { defaultLogDisplay, defaultLogFilter, defaultLogOptions } from './logParams.ts'
@@ -200,12 +200,12 @@ it.each(['-1', 'x', '1e9', '99999999', ''])('ignores the invalid row %j', text =
 })
 
 it('formats the core group as "core"', () => {
-  expect(addressOf.list('dev', pods, { namespaces: ['shop'] })).toBe('#/c/dev/l/core/v1/pods?ns=shop')
+  expect(urlFor.list('dev', pods, { namespaces: ['shop'] })).toBe('#/c/dev/l/core/v1/pods?ns=shop')
 })
 
 it('uses _ as the namespace of a cluster-scoped object', () => {
   const ref = { resource: { group: '', version: 'v1', resource: 'nodes' }, namespace: '', name: 'n1' }
-  expect(addressOf.object('dev', ref, 'yaml')).toBe('#/c/dev/o/core/v1/nodes/_/n1/yaml')
+  expect(urlFor.object('dev', ref, 'yaml')).toBe('#/c/dev/o/core/v1/nodes/_/n1/yaml')
 })
 
 describe('withoutSecrets', () => {

@@ -28,7 +28,7 @@ function createUrlBuilder(view: Address['view']): (context: ContextId) => string
  * Legacy keys: `place` and `scratch` (view parameters), `question` (admission query), `looks` (log display).
  * Legacy view IDs: `journal` (History), `fleet` (Clusters), `scratchpad` (Playground), `whatif` (Trace).
  */
-export const addressOf = {
+export const urlFor = {
   /** A view of a context with its default parameters. */
   view: (context: ContextId, view: Address['view']): string => contextPath(context, routes[view].path),
   contexts: (): string => formatAddress({ view: 'contexts' }),
@@ -114,11 +114,11 @@ function toAccessParams({ resource, namespace, name }: ObjectRef): Partial<Acces
 function getCauseUrl(context: ContextId, target: CauseTarget): string {
   switch (target.type) {
     case 'release':
-      return addressOf.helm(context, target.object.namespace, target.object.name)
+      return urlFor.helm(context, target.object.namespace, target.object.name)
     case 'policy':
-      return addressOf.policies(context, target.selection)
+      return urlFor.policies(context, target.selection)
     case 'webhook':
-      return addressOf.webhooks(context, target.selection)
+      return urlFor.webhooks(context, target.selection)
     case 'object': {
       const { ref, violation } = target
       return formatAddress({ view: 'object', context, ref, tab: defaultObjectTab, violation })

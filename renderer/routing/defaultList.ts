@@ -1,6 +1,6 @@
 import { currentSettings, findContextEntry } from '#renderer/platform/live/index.ts'
 import { type ContextId, ownValue, type Resource } from '#shared/kube/index.ts'
-import { addressOf } from './address.ts'
+import { urlFor } from './address.ts'
 
 /** The namespaces that lists open in: the user's choice, else the kubeconfig's namespace. Empty means all. */
 export function getDefaultNamespaces(context: ContextId): readonly string[] {
@@ -14,5 +14,5 @@ export function getDefaultListUrl(
   context: ContextId,
   { namespaced = true, ...resource }: Resource & { readonly namespaced?: boolean },
 ): string {
-  return addressOf.list(context, resource, { namespaces: namespaced ? getDefaultNamespaces(context) : [] })
+  return urlFor.list(context, resource, { namespaces: namespaced ? getDefaultNamespaces(context) : [] })
 }

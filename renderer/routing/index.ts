@@ -1,10 +1,10 @@
 /** Route parsing, URL formatting and navigation. */
 export {
   type Address,
-  addressOf,
   formatAddress,
   getTabIdentity,
   parseAddress,
+  urlFor,
   withoutSecrets,
 } from './address.ts'
 export type { AuditParams, PlaygroundParams } from './admissionParams.ts'

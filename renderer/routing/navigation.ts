@@ -20,7 +20,7 @@ export function currentAddress(): Address {
 }
 
 /**
- * Navigates to a URL built by `addressOf`, and ignores invalid URLs. `replace` avoids adding a history entry,
+ * Navigates to a URL built by `urlFor`, and ignores invalid URLs. `replace` avoids adding a history entry,
  * for changes within a view such as typing a filter.
  */
 export function navigate(url: string, options: { readonly replace?: boolean } = {}): void {

@@ -2,14 +2,14 @@ import { Button, KeyHint, MessageDialog, Section } from '#renderer/components/ui
 import { getBoundKeys } from '#renderer/platform/keys/keymap.ts'
 import { type Shortcut, shortcutGroups } from '#renderer/platform/keys/shortcuts.ts'
 import { useSettings } from '#renderer/platform/live/index.ts'
-import { addressOf, navigate } from '#renderer/routing/index.ts'
+import { navigate, urlFor } from '#renderer/routing/index.ts'
 import styles from './CheatSheet.module.css'
 
 /** Lists all shortcuts with their current key bindings. */
 export function CheatSheet({ onClose }: { readonly onClose: () => void }) {
   const openSettings = () => {
     onClose()
-    navigate(addressOf.settings('shortcuts'))
+    navigate(urlFor.settings('shortcuts'))
   }
   return (
     <MessageDialog

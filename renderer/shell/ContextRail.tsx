@@ -12,7 +12,7 @@ import {
   type Tone,
   Tooltip,
 } from '#renderer/components/ui/index.ts'
-import { type Address, addressOf, navigate } from '#renderer/routing/index.ts'
+import { type Address, navigate, urlFor } from '#renderer/routing/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import { callContextMethod } from './actions.ts'
 import styles from './ContextRail.module.css'
@@ -63,7 +63,7 @@ function RailButton({ label, icon, view, current }: RailButtonProps) {
         className={`${styles.tile} ${isCurrent ? styles.current : ''}`}
         aria-label={label}
         aria-current={isCurrent ? 'page' : undefined}
-        onClick={() => navigate(addressOf[view]())}
+        onClick={() => navigate(urlFor[view]())}
       >
         <Icon name={icon} />
       </button>

@@ -1,6 +1,6 @@
 import { Age, Banner, Button, EmptyState } from '#renderer/components/ui/index.ts'
 import { useSettingsProblem } from '#renderer/platform/live/index.ts'
-import { addressOf, navigate } from '#renderer/routing/index.ts'
+import { navigate, urlFor } from '#renderer/routing/index.ts'
 
 /** Replaces the whole UI if the engine rejects this page's connection. */
 export function InvalidLinkScreen() {
@@ -38,7 +38,7 @@ export function SettingsProblemBanner() {
   return (
     <Banner
       tone="bad"
-      actions={<Button onPress={() => navigate(addressOf.settings('storage'))}>Open Storage</Button>}
+      actions={<Button onPress={() => navigate(urlFor.settings('storage'))}>Open Storage</Button>}
     >
       {problem.message} Until then, changes to settings and tabs are not saved.
     </Banner>

@@ -1,7 +1,7 @@
 import { Component, type ReactNode } from 'react'
 import { Button, EmptyState } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
-import { addressOf, navigate } from '#renderer/routing/index.ts'
+import { navigate, urlFor } from '#renderer/routing/index.ts'
 import { errorMessage } from '#shared/errors/index.ts'
 
 interface ErrorBoundaryProps {
@@ -32,7 +32,7 @@ export class ErrorBoundary extends Component<ErrorBoundaryProps, ErrorBoundarySt
     const { isRoot } = this.props
     const retry = () => this.setState({ message: null })
     const showContexts = () => {
-      navigate(addressOf.contexts())
+      navigate(urlFor.contexts())
       retry()
     }
     const impactNote = isRoot

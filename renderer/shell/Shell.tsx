@@ -60,14 +60,14 @@ export function Shell() {
   const overrides = useSettings()?.shortcuts
   const keyHintOverrides = useMemo(() => getKeyHintOverrides(overrides ?? {}), [overrides])
   const isDockMaximized = useDock(({ isOpen, isMaximized }) => isOpen && isMaximized)
-  if (connection.status === 'refused') return <InvalidLinkScreen />
+  if (connection.status === 'unauthorized') return <InvalidLinkScreen />
   return (
     <KeyOverridesContext value={keyHintOverrides}>
       <div className={styles.frame}>
         <ContextRail current={address} />
         <div className={styles.main}>
           <TopBar context={context} onOpen={opener.open} onSearch={showPalette} />
-          {connection.status === 'lost' && <DisconnectedBanner since={connection.since} />}
+          {connection.status === 'disconnected' && <DisconnectedBanner since={connection.since} />}
           <SettingsProblemBanner />
           <div className={styles.middle}>
             {context !== null && <ClusterNav context={context} address={address} />}

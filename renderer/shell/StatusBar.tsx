@@ -111,7 +111,7 @@ function ContextStatus({ context, address }: { readonly context: ContextId; read
 }
 
 function ListStatus({ stats, isSnapshot }: { readonly stats: ListStats; readonly isSnapshot: boolean }) {
-  const { matchCount, total, changesPerSecond, syncStatus: watchStatus } = stats
+  const { matchCount, total, changesPerSecond, syncStatus } = stats
   // The last reported status is stale once the engine disconnects.
   const isDisconnected = useEngineConnection().status !== 'ready'
   return (
@@ -119,7 +119,7 @@ function ListStatus({ stats, isSnapshot }: { readonly stats: ListStats; readonly
       {isDisconnected ? (
         <Warning>not live</Warning>
       ) : (
-        <SyncStatusLabel syncStatus={watchStatus} isSnapshot={isSnapshot} />
+        <SyncStatusLabel syncStatus={syncStatus} isSnapshot={isSnapshot} />
       )}
       <span>
         {matchCount === total

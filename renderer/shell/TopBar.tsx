@@ -8,7 +8,7 @@ import {
   getSessionStatus,
 } from '#renderer/features/contexts/index.ts'
 import { useContextEntry, useEngineConnection, useSession } from '#renderer/platform/live/index.ts'
-import { addressOf, goBack, navigate } from '#renderer/routing/index.ts'
+import { goBack, navigate, urlFor } from '#renderer/routing/index.ts'
 import type { ContextEntry, SessionState } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import { callContextMethod, copyCurrentLink } from './actions.ts'
@@ -73,7 +73,7 @@ function ContextTitle({ context, onOpen }: ContextSwitcherProps) {
           },
           { id: 'address', label: 'Copy link', run: copyCurrentLink },
           { id: 'settings', label: 'Context settings…', run: () => setIsSettingsOpen(true) },
-          { id: 'all', label: 'All contexts', run: () => navigate(addressOf.contexts()) },
+          { id: 'all', label: 'All contexts', run: () => navigate(urlFor.contexts()) },
           { id: 'close', label: 'Close context', run: () => requestClose(context) },
         ]}
       />
@@ -91,7 +91,7 @@ function ContextTitle({ context, onOpen }: ContextSwitcherProps) {
 
 function ConnectionStatus({ context }: ContextProps) {
   const session = useSession(context)
-  const isDisconnected = useEngineConnection().status === 'lost'
+  const isDisconnected = useEngineConnection().status === 'disconnected'
   const isSnapshot = useContextEntry(context)?.origin === 'snapshot'
   const { text, tone } = isDisconnected ? disconnectedLabel : getStatusLabel(session, isSnapshot)
   return (

@@ -9,7 +9,7 @@ import {
   useSession,
   ViewActiveContext,
 } from '#renderer/platform/live/index.ts'
-import { type Address, addressOf, getTabIdentity, navigate } from '#renderer/routing/index.ts'
+import { type Address, getTabIdentity, navigate, urlFor } from '#renderer/routing/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import { closeContext } from './actions.ts'
 import { ErrorBoundary } from './ErrorBoundary.tsx'
@@ -121,7 +121,7 @@ function ContextNotFound({ context }: ContextProps) {
       detail={`Context ${context} is no longer in any kubeconfig. This tab reloads automatically if the context is added again.`}
       actions={
         <>
-          <Button variant="primary" onPress={() => navigate(addressOf.contexts())}>
+          <Button variant="primary" onPress={() => navigate(urlFor.contexts())}>
             All contexts
           </Button>
           <Button onPress={closeTabs}>Close tabs</Button>

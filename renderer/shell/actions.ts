@@ -8,7 +8,7 @@ import { showAddDialog } from '#renderer/features/contexts/index.ts'
 import { getViewActions, kindKey } from '#renderer/features/resources/index.ts'
 import { engine, isDesktop } from '#renderer/platform/bridge/index.ts'
 import { currentSettings } from '#renderer/platform/live/index.ts'
-import { addressOf, currentAddress, formatAddress, navigate } from '#renderer/routing/index.ts'
+import { currentAddress, formatAddress, navigate, urlFor } from '#renderer/routing/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import { policyTemplates } from '#shared/policy/authoring/templates.ts'
 import { toggleDock, toggleDockMaximized } from './dock/dockFocus.ts'
@@ -28,17 +28,17 @@ import { getDefaultUrl, getNavViews, type View } from './viewRegistry.ts'
 /** Returns the global palette actions and those for the active context. */
 export function getActionItems(context: ContextId | null, showShortcuts: () => void): readonly PaletteItem[] {
   const globalActions = [
-    action('All contexts', ['home', 'ctx'], () => navigate(addressOf.contexts())),
+    action('All contexts', ['home', 'ctx'], () => navigate(urlFor.contexts())),
     action('Open snapshot or YAML…', ['dump', 'snapshot', 'must-gather', 'file', 'zip'], () =>
       showAddDialog('snapshot'),
     ),
     action('Add kubeconfig…', ['kubeconfig'], () => showAddDialog('path')),
     action('Paste kubeconfig…', ['kubeconfig'], () => showAddDialog('paste')),
     action('New window', ['side by side'], openWindow),
-    action('Settings', ['preferences'], () => navigate(addressOf.settings())),
-    action('Diagnostics', ['log', 'requests', 'timings'], () => navigate(addressOf.diagnostics())),
+    action('Settings', ['preferences'], () => navigate(urlFor.settings())),
+    action('Diagnostics', ['log', 'requests', 'timings'], () => navigate(urlFor.diagnostics())),
     action('Create support bundle…', ['support', 'report', 'problem'], () =>
-      navigate(addressOf.diagnostics('support')),
+      navigate(urlFor.diagnostics('support')),
     ),
     action('Keyboard shortcuts', ['help', 'keys'], showShortcuts),
     action('Use light theme', [], () => saveSettings({ theme: 'light' })),
@@ -63,9 +63,9 @@ export function getActionItems(context: ContextId | null, showShortcuts: () => v
     ...policyTemplates.map(template =>
       action(`Create policy: ${template.title}`, [], () => createPolicy(context, template)),
     ),
-    action('Test a draft policy', ['draft'], () => navigate(addressOf.audit(context, { draft: '' }))),
+    action('Test a draft policy', ['draft'], () => navigate(urlFor.audit(context, { draft: '' }))),
     action('Explain a kind', ['schema', 'fields', 'explain'], () =>
-      navigate(addressOf.explorer(context, { tab: 'schema' })),
+      navigate(urlFor.explorer(context, { tab: 'schema' })),
     ),
     action('Pin or unpin this kind', ['pin'], toggleCurrentKindPin),
     ...getRowActions(),
@@ -103,10 +103,10 @@ function openBlankEditor(context: ContextId, title: string): void {
 function getCompareUrl(context: ContextId): string | null {
   const address = currentAddress()
   if (address.view === 'object' && address.context === context)
-    return addressOf.compare(context, { before: { context: '', ref: address.ref } })
+    return urlFor.compare(context, { before: { context: '', ref: address.ref } })
   if (address.view !== 'list' || address.context !== context) return null
   const { group, version, resource } = address.resource
-  return addressOf.compare(context, { tab: 'kind', kind: [group, version, resource].join('/') })
+  return urlFor.compare(context, { tab: 'kind', kind: [group, version, resource].join('/') })
 }
 
 /** Closes a context and removes it from the navigation rail. Its tabs are restored when it is reopened. */
@@ -114,7 +114,7 @@ export function closeContext(context: ContextId): void {
   removeFromRail(context)
   callContextMethod('contexts.close', context)
   const address = currentAddress()
-  if ('context' in address && address.context === context) navigate(addressOf.contexts())
+  if ('context' in address && address.context === context) navigate(urlFor.contexts())
 }
 
 /** Returns the row actions of the active list. */
@@ -143,7 +143,7 @@ function toggleCurrentKindPin(): void {
 function openWindow(): void {
   if (isDesktop()) engine.call('host.newWindow', {}).catch(announceError)
   // Without `noopener`, the new tab gets a copy of sessionStorage, which holds the session key.
-  else if (window.open(`${location.pathname}${addressOf.contexts()}`) === null)
+  else if (window.open(`${location.pathname}${urlFor.contexts()}`) === null)
     announce('The browser blocked the new tab. Allow pop-ups for this page.')
 }
 

@@ -1,6 +1,6 @@
 import { announce } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
-import { addressOf, navigate } from '#renderer/routing/index.ts'
+import { navigate, urlFor } from '#renderer/routing/index.ts'
 
 /**
  * Adds kubeconfig files and shows the Contexts page.
@@ -8,6 +8,6 @@ import { addressOf, navigate } from '#renderer/routing/index.ts'
  */
 export async function addKubeconfigs(paths: readonly string[]): Promise<void> {
   for (const path of paths) await engine.call('contexts.addPath', { path })
-  navigate(addressOf.contexts())
+  navigate(urlFor.contexts())
   announce(paths.length === 1 ? `Added ${paths[0]}` : `Added ${paths.length} files`)
 }

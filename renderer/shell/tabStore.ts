@@ -2,7 +2,7 @@ import { useEffect } from 'react'
 import { create } from 'zustand'
 import { announce } from '#renderer/components/ui/index.ts'
 import { withoutLinkedFilters } from '#renderer/features/resources/index.ts'
-import { type Address, addressOf, formatAddress, navigate, withoutSecrets } from '#renderer/routing/index.ts'
+import { type Address, formatAddress, navigate, urlFor, withoutSecrets } from '#renderer/routing/index.ts'
 import type { Settings } from '#shared/ipc/index.ts'
 import { type ContextId, ownValue } from '#shared/kube/index.ts'
 import {
@@ -79,7 +79,7 @@ export function keepTabOpen(context: ContextId, index?: number): void {
 /** The context's active tab, or Overview if it has none. */
 export function getContextUrl(context: ContextId): string {
   const { addresses, active } = tabsOf(store.getState(), context)
-  return addresses[active] ?? addressOf.overview(context)
+  return addresses[active] ?? urlFor.overview(context)
 }
 
 /** Returns the view's last URL, including filters the user typed. Falls back to `address`. */
@@ -143,7 +143,7 @@ export function closeTabAt(context: ContextId, index: number): void {
   recordClosedTabs(context, before, tabs)
   setTabs(context, tabs)
   if (index !== before.active) return
-  navigate(tabs.addresses[tabs.active] ?? addressOf.contexts(), { replace: true })
+  navigate(tabs.addresses[tabs.active] ?? urlFor.contexts(), { replace: true })
 }
 
 /** Closes the active tab if it shows `address`, and activates the tab to its left. */

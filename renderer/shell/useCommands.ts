@@ -5,7 +5,7 @@ import { saveSettings } from '#renderer/components/view/saveSettings.ts'
 import { showAddDialog } from '#renderer/features/contexts/index.ts'
 import { engine, isDesktop } from '#renderer/platform/bridge/index.ts'
 import { useContextEntry } from '#renderer/platform/live/index.ts'
-import { addressOf, getHistoryAvailability, goBack, navigate, useAddress } from '#renderer/routing/index.ts'
+import { getHistoryAvailability, goBack, navigate, urlFor, useAddress } from '#renderer/routing/index.ts'
 import type { HostCommand } from '#shared/ipc/index.ts'
 import { type ContextId, ownValue } from '#shared/kube/index.ts'
 import { copyCurrentLink } from './actions.ts'
@@ -49,8 +49,8 @@ const withContext =
 const handlers: Readonly<Record<HostCommand, (options: CommandOptions) => void>> = {
   palette: ({ showPalette }) => showPalette(),
   shortcuts: ({ showShortcuts }) => showShortcuts(),
-  settings: () => navigate(addressOf.settings()),
-  contexts: () => navigate(addressOf.contexts()),
+  settings: () => navigate(urlFor.settings()),
+  contexts: () => navigate(urlFor.contexts()),
   openKubeconfig: () => pickPaths('Open kubeconfig files', 'filesOrFolders', addKubeconfigs),
   openSnapshot: () => showAddDialog('snapshot'),
   closeTab: withContext(closeActiveTab),

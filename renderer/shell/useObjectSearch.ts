@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useState } from 'react'
 import { findContextEntry, useContextLabels, useStream } from '#renderer/platform/live/index.ts'
-import { addressOf, navigate } from '#renderer/routing/index.ts'
+import { navigate, urlFor } from '#renderer/routing/index.ts'
 import type { SearchHit, SearchResults } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import type { PaletteItem } from './palette.ts'
@@ -53,8 +53,8 @@ function toObjectItem(hit: SearchHit, hits: readonly SearchHit[], contextName: s
     run: () =>
       navigate(
         resource === null
-          ? addressOf.helm(context, namespace, name)
-          : addressOf.object(context, { resource, namespace, name }),
+          ? urlFor.helm(context, namespace, name)
+          : urlFor.object(context, { resource, namespace, name }),
       ),
   }
 }

@@ -2,7 +2,7 @@ import { useMemo } from 'react'
 import { createObject } from '#renderer/components/panels/create.ts'
 import { getPreferredKinds, kindKey } from '#renderer/features/resources/index.ts'
 import { useContextList, useDiscovery, useNamespaces, useSessions } from '#renderer/platform/live/index.ts'
-import { addressOf, getDefaultListUrl, navigate } from '#renderer/routing/index.ts'
+import { getDefaultListUrl, navigate, urlFor } from '#renderer/routing/index.ts'
 import type { ContextEntry } from '#shared/ipc/index.ts'
 import { type ContextId, kindNames, pluralOf, type ResourceInfo } from '#shared/kube/index.ts'
 import { getActionItems, toViewItem } from './actions.ts'
@@ -104,7 +104,7 @@ function getNamespacedKindItems(
       title: `${pluralOf(kind)} in namespace ${namespace}`,
       detail: getGroupIfAmbiguous(resources, kind),
       aliases: [text.trim().toLowerCase()],
-      run: () => navigate(addressOf.list(context, kind, { namespaces: [namespace] })),
+      run: () => navigate(urlFor.list(context, kind, { namespaces: [namespace] })),
     },
   ]
 }

@@ -1,7 +1,7 @@
 import { useMemo } from 'react'
 import { useProblems } from '#renderer/components/problems/ProblemWatchers.tsx'
 import { useContextLabels, useReadyContexts, useStream } from '#renderer/platform/live/index.ts'
-import { addressOf, navigate } from '#renderer/routing/index.ts'
+import { navigate, urlFor } from '#renderer/routing/index.ts'
 import { looksLikeError, maxErrorLength } from '#shared/admission/model/errorText.ts'
 import { findDenials, isMalfunction } from '#shared/admission/trace/denials.ts'
 import { type ContextCauses, findProblemsForObject } from '#shared/ipc/index.ts'
@@ -53,12 +53,12 @@ export function usePastedError(context: ContextId | null, text: string): PastedE
     indexes
       .flatMap(index => causes[index]?.targets ?? [])
       .map(target => ({
-        id: addressOf.cause(id, target),
+        id: urlFor.cause(id, target),
         group: 'Causes',
         title: id === context ? target.title : `${target.title} in context ${labelOf(id)}`,
         detail: target.detail,
         aliases: [],
-        run: () => navigate(addressOf.cause(id, target)),
+        run: () => navigate(urlFor.cause(id, target)),
       }))
   const isLoadingCurrent = context !== null && currentStream.error === null && isPending(currentStream.value)
   const isLoadingOthers = otherParams !== null && otherStream.error === null && isPending(otherStream.value)
@@ -70,7 +70,7 @@ export function usePastedError(context: ContextId | null, text: string): PastedE
     .flatMap((denial, index) => (isMalfunction(denial) && currentCauses[index]?.targets) || [])
     .flatMap(({ object }) => findProblemsForObject(problems, object))
     .map(({ id, title, detail }): PaletteItem => {
-      const run = (): void => navigate(addressOf.overview(context ?? ''))
+      const run = (): void => navigate(urlFor.overview(context ?? ''))
       return { id, group: 'Causes', title: `Problem: ${title}`, detail, aliases: [], run }
     })
   const items = [

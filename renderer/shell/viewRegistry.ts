@@ -1,6 +1,6 @@
 import type { LucideIcon } from 'lucide-react'
 import type { FunctionComponent } from 'react'
-import { type Address, addressOf } from '#renderer/routing/index.ts'
+import { type Address, urlFor } from '#renderer/routing/index.ts'
 import type { ContextId, ResourceInfo } from '#shared/kube/index.ts'
 
 export interface TabTitle {
@@ -72,5 +72,5 @@ export function getNavViews(entry?: NavEntry): readonly View[] {
 
 /** The URL of a view without parameters. */
 export function getDefaultUrl({ id }: View, context: ContextId): string {
-  return addressOf.view(context, id)
+  return urlFor.view(context, id)
 }

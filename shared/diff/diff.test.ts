@@ -222,14 +222,13 @@ describe('lists', () => {
   })
 
   it('honors set, atomic and merge-key list types', () => {
-    expect(
-      summarizeChanges({ finalizers: ['a', 'b'] }, { finalizers: ['b', 'c'] }, { shape: schema }),
-    ).toEqual(['removed finalizers[="a"]', 'added finalizers[="c"]'])
-    expect(summarizeChanges({ args: ['a', 'b'] }, { args: ['b'] }, { shape: schema })).toEqual([
-      'changed args',
+    expect(summarizeChanges({ finalizers: ['a', 'b'] }, { finalizers: ['b', 'c'] }, { schema })).toEqual([
+      'removed finalizers[="a"]',
+      'added finalizers[="c"]',
     ])
+    expect(summarizeChanges({ args: ['a', 'b'] }, { args: ['b'] }, { schema })).toEqual(['changed args'])
     expect(
-      summarizeChanges({ hosts: [{ ip: 'x', n: 1 }] }, { hosts: [{ ip: 'x', n: 2 }] }, { shape: schema }),
+      summarizeChanges({ hosts: [{ ip: 'x', n: 1 }] }, { hosts: [{ ip: 'x', n: 2 }] }, { schema }),
     ).toEqual(['changed hosts[ip=x].n'])
   })
 

@@ -61,7 +61,7 @@ export type TraceQuery = z.infer<typeof traceQuery>
 
 export type TraceView =
   /** The cluster data that the trace needs is still loading. */
-  | { readonly state: 'reading'; readonly done: number; readonly total: number }
+  | { readonly state: 'loading'; readonly done: number; readonly total: number }
   /**
    * The request cannot be traced, for example because its manifest is invalid. `line` and `column` are
    * 1-based.
@@ -119,7 +119,7 @@ export type AuditRequest = z.infer<typeof auditRequest>
 export interface AuditView {
   /** The run ID for `admission.exportAudit`. Valid while the stream is open. */
   readonly runId: string
-  readonly state: 'reading' | 'running' | 'done' | 'cancelled' | 'invalid' | 'failed'
+  readonly state: 'loading' | 'running' | 'done' | 'cancelled' | 'invalid' | 'failed'
   /** Why the audit failed to start or finish. */
   readonly error?: AppErrorBody
   /** The 1-based position of a parse error in the draft. */

@@ -21,7 +21,7 @@ export interface KindDifference {
 }
 
 export interface KindComparison {
-  readonly phase: 'reading' | 'done' | 'failed'
+  readonly phase: 'loading' | 'done' | 'failed'
   readonly loadedCounts: { readonly before: number; readonly after: number }
   readonly counts: {
     readonly same: number
@@ -55,7 +55,7 @@ export interface DriftRow {
 export interface DriftReport {
   /** The run ID for the other drift methods. Valid while the stream is open. */
   readonly id: string
-  readonly phase: 'reading' | 'comparing' | 'done' | 'failed'
+  readonly phase: 'loading' | 'comparing' | 'done' | 'failed'
   readonly fileCount: number
   readonly counts: Readonly<Record<DriftRow['state'], number>>
   readonly rows: readonly DriftRow[]

@@ -37,7 +37,7 @@ export interface ContextEntry {
   readonly isCurrent: boolean
   readonly isReadOnly: boolean
   /** If unreadable settings make the context read-only, explains the problem and how to fix it. */
-  readonly writeBlock?: string
+  readonly readOnlyReason?: string
   /** Alternate IDs for a symlinked kubeconfig: its real path and any paths marked read-only. */
   readonly aliases?: readonly ContextId[]
   /** A palette index (0–11), set by the user or derived from the name. Differs for duplicate names. */
@@ -131,7 +131,7 @@ export interface SessionState {
   /** Absent if the entry has not changed since the context was opened. */
   readonly entryChange?: EntryChange
   /** Milliseconds by which the API server's clock is ahead (negative: behind). Absent below a minute. */
-  readonly clockSkew?: number
+  readonly clockSkewMs?: number
 }
 
 export const contexts = {

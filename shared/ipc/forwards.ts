@@ -6,8 +6,8 @@ import { contextId, noParams, objectRef, z } from './schemas.ts'
 export interface ForwardedPort {
   /** The resolved pod port; 0 until a pod is available to resolve it. */
   readonly remote: number
-  /** The requested port number or name. `asked` is also the key in saved settings. */
-  readonly asked: string
+  /** The requested port number or name. */
+  readonly requested: string
   readonly local: number
   /** Guessed from the port's name, number and `appProtocol`; empty if unknown. */
   readonly scheme: 'http' | 'https' | ''
@@ -42,7 +42,7 @@ export interface ForwardList {
 export interface ForwardChoices {
   readonly ports: readonly {
     /** The port number or name to request. */
-    readonly asked: string
+    readonly requested: string
     readonly remote: number
     readonly name: string
     readonly protocol: string
@@ -72,6 +72,7 @@ export const forwards = {
       ports: z
         .array(
           z.strictObject({
+            /** The requested port number or name. test/compat/record.ts depends on this key. */
             asked: z.string().min(1).max(63),
             /** 0 picks any free port. */
             local: z.union([z.literal(0), portSchema]),

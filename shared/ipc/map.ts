@@ -121,7 +121,7 @@ export interface ClusterProblem extends Cause {
   /** The affected namespaces. Null for all of them. */
   readonly namespaces: readonly string[] | null
   readonly evidence: readonly Evidence[]
-  readonly remedy: string
+  readonly suggestedFix: string
   /** The key of the related finding that suggests a fix. Empty if there is none. */
   readonly finding: string
 }

@@ -114,7 +114,7 @@ export interface ControlPlane {
     /** Names of objects whose bundle has no readable certificate. */
     readonly undecodable: readonly string[]
     /** Why the connection's certificates are unavailable (`plain`: HTTP without TLS); empty if they are known. */
-    readonly connection: '' | 'plain' | 'notVerified' | 'notYetSeen'
+    readonly connection: '' | 'plain' | 'notVerified' | 'pending'
   }
 }
 

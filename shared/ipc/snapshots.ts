@@ -18,7 +18,7 @@ export interface SnapshotProblem {
 export type SnapshotStatus =
   | { readonly phase: 'closed' }
   | {
-      readonly phase: 'reading'
+      readonly phase: 'loading'
       readonly fileCount: number
       readonly objectCount: number
       readonly bytes: number

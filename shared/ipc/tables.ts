@@ -45,8 +45,8 @@ export type WatchFallback = 'unconfirmed' | 'listWatch' | 'polling'
 export type SourcePhase =
   | { readonly phase: 'waiting' } // the session is not ready
   | { readonly phase: 'loading'; readonly received: number; readonly total: number | null }
-  /** Uses a streaming list unless `fallback` is set. `partial` explains any missing objects. */
-  | { readonly phase: 'live'; readonly fallback?: WatchFallback; readonly partial?: AppErrorBody }
+  /** Uses a streaming list unless `fallback` is set. `partialError` explains any missing objects. */
+  | { readonly phase: 'live'; readonly fallback?: WatchFallback; readonly partialError?: AppErrorBody }
   /** Cached rows were last current at `since`, in milliseconds since the epoch. */
   | {
       readonly phase: 'stale'
@@ -70,7 +70,7 @@ export type SourcePhase =
       readonly since?: number
     }
   | { readonly phase: 'loginNeeded'; readonly error: AppErrorBody; readonly since?: number }
-  | { readonly phase: 'kindGone'; readonly error: AppErrorBody }
+  | { readonly phase: 'kindNotFound'; readonly error: AppErrorBody }
   | { readonly phase: 'failed'; readonly error: AppErrorBody; readonly since?: number }
 
 export interface SourceStatus {

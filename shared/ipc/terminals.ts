@@ -30,7 +30,7 @@ export interface Terminal {
   readonly endedAt?: number
   readonly canReopen: boolean
   /** An object created for this terminal that still exists, e.g. `Pod debug/node-debugger-x`. */
-  readonly leftover?: string
+  readonly debugPod?: string
 }
 
 /** A node debug pod that has outlived its terminal. */

@@ -26,7 +26,7 @@ export interface ViolationGroup {
 }
 
 /** A Gatekeeper constraint whose status lists only some violations, because Gatekeeper caps the list. */
-export interface ViolationCap {
+export interface ViolationTruncation {
   readonly policy: string
   readonly binding: string
   readonly listed: number
@@ -39,7 +39,7 @@ export interface ViolationSources {
   readonly hasReports: boolean
   /** Why reported violations may be missing or outdated. */
   readonly gaps: readonly string[]
-  readonly caps: readonly ViolationCap[]
+  readonly truncations: readonly ViolationTruncation[]
   /** The ID of the completed audit whose results are included, or null. */
   readonly run: string | null
 }

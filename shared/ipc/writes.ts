@@ -239,7 +239,7 @@ export interface WriteHistoryEntry {
   /** The first 200 changed fields. Never includes Secret values. */
   readonly fields: readonly string[]
   readonly canUndo: boolean
-  readonly noUndo?: string // The reason why the write cannot be undone.
+  readonly noUndoReason?: string
 }
 
 const id = z.uuid()
@@ -327,11 +327,15 @@ export const writes = {
   ),
   /**
    * Executes a plan. `typed` is the text that the user entered, which must match the plan's confirmation
-   * text, if any. `only` lists the steps to send.
+   * text, if any. `steps` lists the indexes of the steps to send.
    * @throws AppError if the plan has expired, was already sent or is rejected
    */
   'writes.send': method<{ readonly run: string }>()(
-    z.strictObject({ plan: id, typed: z.string().max(5000), only: z.array(z.int()).max(100_000).optional() }),
+    z.strictObject({
+      plan: id,
+      typed: z.string().max(5000),
+      steps: z.array(z.int()).max(100_000).optional(),
+    }),
   ),
   'writes.runs': stateStream<readonly RunSummary[]>()(noParams, noParams),
   'writes.run': stateStream<Run>()(z.strictObject({ id }), noParams),

@@ -48,7 +48,7 @@ export interface Cause {
   /** The Kubernetes message or a suggested fix. Can be empty or multiline. */
   readonly detail: string
   /** The object to fix, create or inspect. */
-  readonly responsible: LinkedObject
+  readonly responsibleObject: LinkedObject
   /** When the failure started, in milliseconds since the epoch. 0 if unknown. */
   readonly since: number
 }
@@ -78,7 +78,7 @@ export interface Failure extends Cause {
   readonly namespaces?: readonly string[] | null
   readonly affected?: readonly LinkedObject[]
   readonly evidence?: readonly Evidence[]
-  readonly remedy?: string | undefined
+  readonly suggestedFix?: string | undefined
   /** The key of the related finding that suggests a fix. */
   readonly finding?: string | undefined
 }

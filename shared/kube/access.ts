@@ -31,6 +31,11 @@ export function numberOf(value: unknown): number | null {
   return typeof value === 'number' && Number.isFinite(value) ? value : null
 }
 
+/** Returns a shallow copy with the keys in the same order. `names` maps old keys to new ones. */
+export function renameKeys(object: object, names: Readonly<Record<string, string>>): object {
+  return Object.fromEntries(Object.entries(object).map(([key, item]) => [ownValue(names, key) ?? key, item]))
+}
+
 /** Returns an own property. Use it for untrusted keys, which could name an inherited property. */
 export function ownValue<Value>(
   record: Readonly<Record<string, Value>> | null | undefined,

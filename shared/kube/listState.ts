@@ -8,7 +8,7 @@ export type ObjectListState =
       readonly items: readonly KubeObject[]
       readonly staleSince: number | null
       /** Set if `items` may be incomplete. */
-      readonly partial?: AppErrorBody
+      readonly partialError?: AppErrorBody
     }
   | { readonly state: 'loading' }
   | { readonly state: 'unreadable'; readonly error: AppErrorBody }
@@ -21,7 +21,7 @@ export function itemsOf(list: ObjectListState): readonly KubeObject[] {
 /** Returns the error that makes the list incomplete, or null if it is complete or still loading. */
 export function getListError(list: ObjectListState): AppErrorBody | null {
   if (list.state === 'unreadable') return list.error
-  return list.state === 'known' ? (list.partial ?? null) : null
+  return list.state === 'known' ? (list.partialError ?? null) : null
 }
 
 /** The load state of a kind that a view depends on, for banners and empty states. */
@@ -37,8 +37,8 @@ export interface SourceLoadState {
 export function toSourceLoadState(kind: string, list: ObjectListState): SourceLoadState {
   if (list.state === 'known') {
     // A non-empty partial list from a snapshot counts as readable, so its manifests are still checked.
-    if (list.partial !== undefined && (list.items.length === 0 || !isNotInSnapshot(list.partial)))
-      return { kind, state: 'unreadable', error: list.partial }
+    if (list.partialError !== undefined && (list.items.length === 0 || !isNotInSnapshot(list.partialError)))
+      return { kind, state: 'unreadable', error: list.partialError }
     return list.staleSince === null
       ? { kind, state: 'live' }
       : { kind, state: 'stale', since: list.staleSince }

@@ -191,8 +191,8 @@ describe.skipIf(!hasCorpus)('open-source manifest corpus', () => {
         if (value !== undefined && value !== null) expect(computeEdits(text, index, value), name).toEqual([])
       for (const charset of ['utf-8', 'utf-16le', 'utf-16be'] as const)
         for (const hasBom of [true, false]) {
-          const bytes = encodeText(text, { charset, hasMark: hasBom })
-          expect(decodeText(bytes)).toEqual({ text, encoding: { charset, hasMark: hasBom } })
+          const bytes = encodeText(text, { charset, hasBom })
+          expect(decodeText(bytes)).toEqual({ text, encoding: { charset, hasBom } })
         }
     }
   })

@@ -1,9 +1,9 @@
 export interface FileEncoding {
   readonly charset: 'utf-8' | 'utf-16le' | 'utf-16be'
-  readonly hasMark: boolean
+  readonly hasBom: boolean
 }
 
-export const plainUtf8: FileEncoding = { charset: 'utf-8', hasMark: false }
+export const plainUtf8: FileEncoding = { charset: 'utf-8', hasBom: false }
 
 const bom = 0xfeff
 
@@ -20,7 +20,7 @@ export function decodeText(bytes: Uint8Array): { readonly text: string; readonly
 
 /** The inverse of `decodeText`. */
 export function encodeText(text: string, encoding: FileEncoding): Uint8Array {
-  const content = encoding.hasMark ? `\ufeff${text}` : text
+  const content = encoding.hasBom ? `\ufeff${text}` : text
   if (encoding.charset === 'utf-8') return new TextEncoder().encode(content)
   const bytes = new Uint8Array(content.length * 2)
   const view = new DataView(bytes.buffer)
@@ -32,12 +32,12 @@ export function encodeText(text: string, encoding: FileEncoding): Uint8Array {
 
 function detectEncoding(bytes: Uint8Array): FileEncoding {
   const [a, b, c, d] = bytes
-  if (a === 0xef && b === 0xbb && c === 0xbf) return { charset: 'utf-8', hasMark: true }
-  if (a === 0xff && b === 0xfe) return { charset: 'utf-16le', hasMark: true }
-  if (a === 0xfe && b === 0xff) return { charset: 'utf-16be', hasMark: true }
+  if (a === 0xef && b === 0xbb && c === 0xbf) return { charset: 'utf-8', hasBom: true }
+  if (a === 0xff && b === 0xfe) return { charset: 'utf-16le', hasBom: true }
+  if (a === 0xfe && b === 0xff) return { charset: 'utf-16be', hasBom: true }
   if (bytes.length % 2 !== 0 || bytes.length < 4) return plainUtf8
-  if (a !== 0 && b === 0 && d === 0) return { charset: 'utf-16le', hasMark: false }
-  return a === 0 && b !== 0 && c === 0 ? { charset: 'utf-16be', hasMark: false } : plainUtf8
+  if (a !== 0 && b === 0 && d === 0) return { charset: 'utf-16le', hasBom: false }
+  return a === 0 && b !== 0 && c === 0 ? { charset: 'utf-16be', hasBom: false } : plainUtf8
 }
 
 function decodeUtf8(bytes: Uint8Array): string {

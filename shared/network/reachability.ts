@@ -38,8 +38,8 @@ export interface Decision {
   readonly policies: readonly NetworkRef[]
   readonly field: string
   readonly ruleName: string
-  /** Why the decision is uncertain, such as a malformed rule, or empty. The CLI's JSON uses this key. */
-  readonly doubt: string
+  /** Why the decision is uncertain, such as a malformed rule, or empty. */
+  readonly uncertainty: string
 }
 
 /** `partial`: only some of the queried ports, Pods or addresses are allowed. */
@@ -232,6 +232,6 @@ function toDecisions(steps: readonly PortDecision[], queriedPorts: Ranges): read
       policies: policies.map(({ ref }) => ref),
       field: rule?.field ?? '',
       ruleName: rule?.name ?? '',
-      doubt: uncertainty,
+      uncertainty,
     }))
 }

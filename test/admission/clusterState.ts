@@ -36,7 +36,7 @@ export function createRecordedCluster({
   const cluster: ClusterState = {
     minor: base.minor,
     now,
-    served: { resources, failedGroups: new Set() },
+    servedApis: { resources, failedGroups: new Set() },
     objects: ({ group, version, kind, namespace, name }) => {
       const isServed = resources.some(
         entry =>

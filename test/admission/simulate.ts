@@ -179,7 +179,7 @@ function getWebhookResponse({ answers }: RecordedRequest, hook: string): Webhook
       message: `an error on the server (${JSON.stringify(response.body)}) has prevented the request from succeeding`,
     }
   return {
-    type: 'answered',
+    type: 'responded',
     allowed,
     ...(status === undefined ? {} : { status }),
     ...(patchRaw === undefined ? {} : { patch: { text: patchRaw } }),
@@ -285,7 +285,7 @@ function resolveKind(
       version: second ?? first,
       kind: textOf(object.kind),
     }
-  const info = cluster.served.resources.find(
+  const info = cluster.servedApis.resources.find(
     candidate =>
       candidate.group === group && candidate.version === version && candidate.resource === resource,
   )

@@ -33,9 +33,9 @@ export function withTypeCheckStatus(object: unknown, cluster: ClusterState): unk
   }
 }
 
-function findMatchedKinds(spec: unknown, { served }: ClusterState) {
+function findMatchedKinds(spec: unknown, { servedApis }: ClusterState) {
   const rules = listOf(fieldsOf(fieldsOf(spec).matchConstraints).resourceRules).map(fieldsOf)
-  return served.resources.filter(({ group, version, resource }) =>
+  return servedApis.resources.filter(({ group, version, resource }) =>
     rules.some(
       ({ apiGroups, apiVersions, resources }) =>
         listOf(apiGroups).includes(group) &&

@@ -27,7 +27,7 @@ const kinds = generate(150, index => ({
   preferred: true,
   subresources: [{ name: 'status', kind: '', verbs: [] }],
 }))
-const served = { resources: kinds, failedGroups: new Set<string>() }
+const servedApis = { resources: kinds, failedGroups: new Set<string>() }
 const selector = (index: number) => ({
   matchExpressions: [{ key: 'team', operator: 'NotIn', values: [`t${index % 20}`] }],
 })
@@ -63,7 +63,7 @@ export function benchAdmission(): Promise<void> {
       ),
     },
     namespaces,
-    served,
+    servedApis,
     services: () => loadedList([]),
     slices: () => loadedList([]),
     decodeCaBundle: () => ({ certificates: [], invalidCount: 0, failure: 'notPem' }) as const,
@@ -93,7 +93,7 @@ export function benchAdmission(): Promise<void> {
       mutating: loadedList([]),
     },
     namespaces,
-    served,
+    servedApis,
     parameters: () => loadedList([]),
   }
   reportSpread(

@@ -116,7 +116,7 @@ async function measureCancel(client: Client, context: string): Promise<void> {
   stream.close()
 }
 
-const hasEnded = ({ state }: AuditView): boolean => state !== 'reading' && state !== 'running'
+const hasEnded = ({ state }: AuditView): boolean => state !== 'loading' && state !== 'running'
 
 function clusterItems(): readonly object[] {
   return [

@@ -42,7 +42,7 @@ export function benchSnapshot(): Promise<void> {
       await listPods(client, context)
       await client.call('contexts.close', { context })
       await client.call('contexts.open', { context })
-      await waitForPhase(phase => phase.phase === 'reading' && phase.objectCount > podCount / 5)
+      await waitForPhase(phase => phase.phase === 'loading' && phase.objectCount > podCount / 5)
       const cancelStart = performance.now()
       await client.call('contexts.close', { context })
       await waitForPhase(({ phase }) => phase === 'closed')

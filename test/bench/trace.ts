@@ -161,7 +161,7 @@ function createCluster(items: readonly KubeObject[]): ClusterState {
   return {
     minor: 36,
     now: 0,
-    served: { resources: [...resources, ...engineKinds], failedGroups: new Set() },
+    servedApis: { resources: [...resources, ...engineKinds], failedGroups: new Set() },
     objects: ({ kind, name }) => ({
       state: 'known',
       staleSince: null,
@@ -169,7 +169,7 @@ function createCluster(items: readonly KubeObject[]): ClusterState {
     }),
     schema: () => ({ state: 'none' }),
     authorize: () => ({ decision: 'allow', reason: '' }),
-    webhookResponse: () => ({ type: 'answered', allowed: true }),
+    webhookResponse: () => ({ type: 'responded', allowed: true }),
   }
 }
 

@@ -215,7 +215,7 @@ it('migrates ownership only for the objects selected in the review', async () =>
   const bothManifests = (data: object) => [selected, other].map(ref => configMap(ref, data)).join('\n')
   await kubectl('apply', bothManifests({ a: '1', b: '2' }))
   const before = await app.get(other)
-  await app.waitForRun(await app.send(await app.plan(bothManifests({ a: '1' })), { only: [1, 2] }))
+  await app.waitForRun(await app.send(await app.plan(bothManifests({ a: '1' })), { steps: [1, 2] }))
   expect(await getData(selected)).toEqual({ a: '1' })
   expect(await app.get(other)).toEqual(before)
 })

@@ -42,7 +42,7 @@ afterAll(async () => {
 it('finds no differences within one context, and reports objects that exist in only one', async () => {
   const params = { after: context, resource: configMaps, namespaces: [], ignore: ignoreOptions }
   const selfComparison = app.client.open('compare.kind', { ...params, before: context })
-  const selfResult = await selfComparison.until(({ phase }) => phase !== 'reading')
+  const selfResult = await selfComparison.until(({ phase }) => phase !== 'loading')
   selfComparison.close()
   const { stdout } = await cluster.kubectl(['get', 'configmaps', '-A', '-o', 'name'])
   expect(selfResult).toMatchObject({
@@ -56,7 +56,7 @@ it('finds no differences within one context, and reports objects that exist in o
   )
   sessions.close()
   const sampleComparison = app.client.open('compare.kind', { ...params, before: 'sample' })
-  const result = await sampleComparison.until(({ phase }) => phase !== 'reading')
+  const result = await sampleComparison.until(({ phase }) => phase !== 'loading')
   sampleComparison.close()
   expect(result.rows).toContainEqual({
     namespace: 'shop',
@@ -93,7 +93,7 @@ it('compares a folder of manifests with the cluster by dry run, without writing'
   )
   await writeFile(
     join(folder, 'deep/b.yml'),
-    encodeText(configMapYaml('absent', '1').replaceAll('\n', '\r\n'), { charset: 'utf-16le', hasMark: true }),
+    encodeText(configMapYaml('absent', '1').replaceAll('\n', '\r\n'), { charset: 'utf-16le', hasBom: true }),
   )
   await writeFile(
     join(folder, 'deep/c.json'),

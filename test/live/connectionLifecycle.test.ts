@@ -274,7 +274,7 @@ it('updates discovery and open lists when a CRD is changed, deleted and recreate
   await view.stream.until(isLive)
   const start = performance.now()
   await cluster.kubectl(['delete', 'crd', 'widgets.lifecycle.example.com'])
-  await view.stream.until(({ sources }) => sources[0]?.status.phase === 'kindGone')
+  await view.stream.until(({ sources }) => sources[0]?.status.phase === 'kindNotFound')
   reportBudget('life.kind.gone', elapsedSince(start), 'ms', 12_000)
   await cluster.apply(crd({ v1beta1: true }, 'v1beta1'))
   await view.stream.until(isLive)

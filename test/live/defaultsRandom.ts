@@ -320,7 +320,7 @@ export class ObjectGenerator {
   #schemaUnion({ kind }: GoType, depth: number, density: number): Json {
     if (depth > 12) return kind === 'schemaOrBool'
     if (kind === 'schemaOrBool' && this.#random() < 0.5) return this.#random() < 0.5
-    if (kind === 'schemaOrTexts' && this.#random() < 0.5) return this.#pick<Json>([['a', 'b'], [], 'x'])
+    if (kind === 'schemaOrStringArray' && this.#random() < 0.5) return this.#pick<Json>([['a', 'b'], [], 'x'])
     const schema = () => this.#struct('JSONSchemaProps', depth + 2, density / 2)
     return kind === 'schemaOrList' && this.#random() < 0.5 ? [schema(), schema()] : schema()
   }

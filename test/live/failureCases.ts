@@ -9,7 +9,7 @@ export interface FailureCase {
   readonly code: string
   readonly title: string | RegExp
   /** `Kind/name`. */
-  readonly responsible: string
+  readonly responsibleObject: string
 }
 
 const admission = 'admissionregistration.k8s.io/v1'
@@ -134,10 +134,10 @@ const failureCase = (
   name: string,
   code: string,
   title: string | RegExp,
-  responsible: string,
+  responsibleObject: string,
   objects: readonly object[],
   ...commands: (readonly string[])[]
-): FailureCase => ({ name, code, title, responsible, objects, commands })
+): FailureCase => ({ name, code, title, responsibleObject, objects, commands })
 
 const podFailures: readonly FailureCase[] = [
   failureCase('image', 'image', 'Cannot pull image registry.invalid/app:1', 'Deployment/image', [

@@ -256,7 +256,7 @@ describe('persistent errors', () => {
 
   it('404: reports the kind as gone and clears the rows', async () => {
     await reconnectWithFaults({ action: 'status', status: 404, match: configMapRequests })
-    const { error } = await waitForPhase('kindGone')
+    const { error } = await waitForPhase('kindNotFound')
     expect(error.resource).toMatch(/configmaps in all namespaces/)
     await view.stream.until(({ total }) => total === 0)
     await clearFaults()

@@ -127,7 +127,7 @@ describe('forward targets', () => {
   it('resolves a Service to a ready Pod and its named port', async () => {
     const choices = await app.client.call('forwards.choices', { context: directContext, ref: service })
     expect(choices).toMatchObject({
-      ports: [{ asked: '80', remote: 8080, name: 'page', scheme: 'http' }],
+      ports: [{ requested: '80', remote: 8080, name: 'page', scheme: 'http' }],
       pods: [{ isReady: true }, { isReady: true }],
     })
     const forward = await startForward(directContext, service, '80')
@@ -328,7 +328,7 @@ it('a forward stops with its context, persists across a restart and resumes only
       phase: 'stopped',
       kind: 'Service',
       ref: service,
-      ports: [{ asked: '80', remote: 8080 }],
+      ports: [{ requested: '80', remote: 8080 }],
     },
   ])
   expect((await proxy.stats()).connections.total).toBe(connectionsBefore)

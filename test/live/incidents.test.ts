@@ -56,7 +56,7 @@ function expectProblem(affected: RegExp, expected: object): Promise<ClusterProbl
       problem.affected.some(({ kind, namespace, name }) => affected.test(`${kind} ${namespace}/${name}`)),
     )
     expect(matching).toMatchObject([expected])
-    const { id, title, code, responsible } = matching[0]!
+    const { id, title, code, responsibleObject } = matching[0]!
     for (const ref of matching[0]!.affected.flatMap(object => object.ref ?? [])) {
       const map = app.client.open('graph.map', {
         context,
@@ -70,7 +70,7 @@ function expectProblem(affected: RegExp, expected: object): Promise<ClusterProbl
         id,
         title,
         code,
-        responsible,
+        responsibleObject,
       })
     }
     return matching[0]!
@@ -97,7 +97,7 @@ describe.concurrent('incidents', { timeout: 180_000 }, () => {
     await kubectl('delete job export -n batch')
     await expectProblem(/^Pod batch/, {
       code: 'policy',
-      responsible: { name: 'require-team' },
+      responsibleObject: { name: 'require-team' },
       detail: expect.stringContaining('Add a team label.'),
     })
   })
@@ -168,7 +168,7 @@ describe.concurrent('incidents', { timeout: 180_000 }, () => {
       )
       const { id } = await expectProblem(/^HelmRelease default/, {
         code: 'releaseFailed',
-        responsible: { name: 'replica-limit' },
+        responsibleObject: { name: 'replica-limit' },
         blocksRequests: false,
       })
       const scope = { type: 'namespace', namespace: 'default' } as const

@@ -62,7 +62,7 @@ it('lists a stuck namespace and an unavailable APIService as problems', async ()
   const stream = adminApp.client.open('graph.problems', { context: id, isBackground: false })
   await stream.until(({ problems }) => {
     const names = problems
-      .flatMap(({ responsible, affected }) => [responsible, ...affected])
+      .flatMap(({ responsibleObject, affected }) => [responsibleObject, ...affected])
       .map(({ name }) => name)
     return names.includes('v1.unavailable.example') && names.includes('stuck')
   }, 100_000)

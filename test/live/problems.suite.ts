@@ -41,7 +41,8 @@ async function waitForDenial(
   })
 }
 
-const causeOf = ({ responsible }: ClusterProblem) => `${responsible.kind}/${responsible.name}`
+const causeOf = ({ responsibleObject }: ClusterProblem) =>
+  `${responsibleObject.kind}/${responsibleObject.name}`
 
 describe('problems and maps on a realistic cluster', () => {
   beforeAll(async () => {
@@ -112,23 +113,23 @@ describe('problems and maps on a realistic cluster', () => {
         problems.length === failureCases.length &&
         // The missing Secret affects two Deployments with 20 Pods each.
         problems[1]?.podCount === 40 &&
-        failureCases.every(({ code, responsible }) =>
-          problems.some(item => item.code === code && causeOf(item) === responsible),
+        failureCases.every(({ code, responsibleObject }) =>
+          problems.some(item => item.code === code && causeOf(item) === responsibleObject),
         )
       // After a timeout, the tests below show what differs.
       await stream.until(({ problems }) => isSettled(problems), 90_000).catch(() => undefined)
       reportedProblems = stream.value?.problems ?? []
     }, 300_000)
 
-    it.each(failureCases)('reports the cause: $name', ({ code, title, responsible }) => {
-      expect(reportedProblems.filter(item => causeOf(item) === responsible)).toMatchObject([
+    it.each(failureCases)('reports the cause: $name', ({ code, title, responsibleObject }) => {
+      expect(reportedProblems.filter(item => causeOf(item) === responsibleObject)).toMatchObject([
         { code, title: typeof title === 'string' ? title : expect.stringMatching(title) },
       ])
     })
 
     it('reports only the injected failures and ranks those that block requests first', () => {
       expect(reportedProblems.map(causeOf).sort()).toEqual(
-        failureCases.map(({ responsible }) => responsible).sort(),
+        failureCases.map(({ responsibleObject }) => responsibleObject).sort(),
       )
       expect(reportedProblems[0]).toMatchObject({ code: 'webhook', blocksRequests: true })
       expect(reportedProblems[1]).toMatchObject({

@@ -37,7 +37,7 @@ async function checkResource(info: ResourceInfo): Promise<string | null> {
       'live',
       'failed',
       'denied',
-      'kindGone',
+      'kindNotFound',
       'loginNeeded',
     ]
     const frame = await view.until(({ sources }) =>

@@ -5,6 +5,6 @@ describeOnOneCluster({
   watchFallback: () => import('./watchFallback.suite.ts'),
   network: () => import('./network.suite.ts'),
   kinds: () => import('./kinds.suite.ts'),
-  cutOffRoutes: () => import('./cutOffRoutes.suite.ts'),
+  blockedIngress: () => import('./blockedIngress.suite.ts'),
   policyTemplates: () => import('./policyTemplates.suite.ts'),
 })

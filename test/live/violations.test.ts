@@ -196,9 +196,14 @@ it('starts watching reports only after their CRDs are installed', async () => {
       policy('object.metadata.namespace == "one"'),
     ]),
   )
-  // `caps` lists the constraints whose status has a truncated list of violations.
-  const { id, rows, caps } = await waitForValue(view, ({ total, isLoading }) => total === 24 && !isLoading)
-  expect([rows.length, caps]).toEqual([10, [{ policy: 'owner', binding: 'owners', listed: 20, total: 25 }]])
+  const { id, rows, truncations } = await waitForValue(
+    view,
+    ({ total, isLoading }) => total === 24 && !isLoading,
+  )
+  expect([rows.length, truncations]).toEqual([
+    10,
+    [{ policy: 'owner', binding: 'owners', listed: 20, total: 25 }],
+  ])
   const csv = await app.engine.handlers['violations.export']({ id }, signal)
   // A leading "=" is escaped so that spreadsheets do not run the message as a formula.
   expect(csv).toContain(`"'=same"`)
@@ -218,7 +223,7 @@ it("an audit finds violations beyond a constraint's status limit", async () => {
   })
   expect(await waitForValue(view, item => item.run !== null && isLoaded(item))).toMatchObject({
     total: 29,
-    caps: [],
+    truncations: [],
   })
   view.close()
   audit.close()

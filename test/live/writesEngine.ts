@@ -16,7 +16,7 @@ export interface WriteHarness {
   plan(text: string, overrides?: Partial<PlanParams>): Promise<Plan>
   send(
     plan: Plan,
-    overrides?: { readonly confirmationText?: string; readonly only?: number[] },
+    overrides?: { readonly confirmationText?: string; readonly steps?: number[] },
   ): Promise<string>
   getRun(id: string): Run
   waitForRun(id: string): Promise<Run>
@@ -58,7 +58,7 @@ export async function startWriteHarness(kubeconfig: string, existingHome?: strin
     const params = {
       plan: id,
       typed: overrides.confirmationText ?? confirmation?.text ?? '',
-      only: overrides.only,
+      steps: overrides.steps,
     }
     return (await handlers['writes.send'](params, signal)).run
   }

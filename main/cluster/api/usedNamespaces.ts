@@ -21,14 +21,14 @@ export function createNamespaceRecorder(
   settings: SettingsStore,
   context: ContextId,
 ): (request: ApiRequest) => void {
-  const recorded = new Set(ownValue(settings.value.get().usedNamespaces, context))
+  const getRecentNamespaces = () => settings.value.get().usedNamespaces
+  const recorded = new Set(ownValue(getRecentNamespaces(), context))
   return request => {
     const namespace = getReadNamespace(request)
     if (namespace === null || recorded.has(namespace)) return
     recorded.add(namespace)
-    const { usedNamespaces } = settings.value.get()
-    const others = (ownValue(usedNamespaces, context) ?? []).filter(other => other !== namespace)
+    const others = (ownValue(getRecentNamespaces(), context) ?? []).filter(other => other !== namespace)
     const namespaces = [namespace, ...others].slice(0, maxUsedNamespaces)
-    settings.change({ usedNamespaces: { ...usedNamespaces, [context]: namespaces } })
+    settings.change({ usedNamespaces: { ...getRecentNamespaces(), [context]: namespaces } })
   }
 }

@@ -149,7 +149,8 @@ class KubeconfigFiles implements Kubeconfig {
   }
 
   aliasesOf(id: string): readonly string[] {
-    return this.#aliases.getAliases(id, this.#options.settings.value.get().protectedIds)
+    const { protectedIds: readOnlyIds } = this.#options.settings.value.get()
+    return this.#aliases.getAliases(id, readOnlyIds)
   }
 
   nameOf(id: string): string {
@@ -235,7 +236,7 @@ class KubeconfigFiles implements Kubeconfig {
       return aliases.length === 0 ? entry : { ...entry, aliases }
     })
     const contexts = applyContextSettings([...withAliases, ...offlineContexts], value.get()).map(entry =>
-      readOnlyReason === null ? entry : { ...entry, isReadOnly: true, writeBlock: readOnlyReason },
+      readOnlyReason === null ? entry : { ...entry, isReadOnly: true, readOnlyReason },
     )
     const list = {
       ...(this.#options.hasShellFailed && { hasShellFailed: true }),

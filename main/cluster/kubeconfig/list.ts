@@ -5,13 +5,14 @@ import { withDisplayNames } from './displayNames.ts'
 import type { JoinedContext, LoadedFile } from './joinContexts.ts'
 import { getSignInMethod } from './user.ts'
 
-/** Applies the user's settings to contexts. `colours` and `protected…` (read-only) are stored key names. */
+/** Applies the user's settings to contexts. */
 export function applyContextSettings(
   entries: readonly ContextEntry[],
   settings: Settings,
 ): readonly ContextEntry[] {
-  const named = withDisplayNames(entries, settings.contextAliases)
-  return assignIcons(named, settings.colours).map(entry => applyToEntry(entry, settings))
+  const { contextAliases, colours: colors } = settings
+  const named = withDisplayNames(entries, contextAliases)
+  return assignIcons(named, colors).map(entry => applyToEntry(entry, settings))
 }
 
 function applyToEntry(entry: ContextEntry, settings: Settings): ContextEntry {
@@ -27,12 +28,12 @@ function applyToEntry(entry: ContextEntry, settings: Settings): ContextEntry {
 
 /** Whether the settings make a context read-only, by a name pattern or by any of its IDs. */
 export function isReadOnlyContext(
-  settings: Settings,
+  { protectedIds: readOnlyIds, protectedContexts: readOnlyPatterns }: Settings,
   entry: Pick<ContextEntry, 'id' | 'name' | 'aliases'>,
 ): boolean {
   return (
-    getContextIds(entry).some(id => settings.protectedIds.includes(id)) ||
-    settings.protectedContexts.some(pattern => matchesContextName(pattern, entry.name))
+    getContextIds(entry).some(id => readOnlyIds.includes(id)) ||
+    readOnlyPatterns.some(pattern => matchesContextName(pattern, entry.name))
   )
 }
 

@@ -44,7 +44,7 @@ export class CrdSummaryWatch extends KindWatch<KubeObject> {
       state: 'known',
       items: this.summaries,
       staleSince: state === 'stale' ? since : null,
-      ...(state === 'live' && error && { partial: error }),
+      ...(state === 'live' && error && { partialError: error }),
     }
   }
 }

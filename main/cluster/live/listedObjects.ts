@@ -60,7 +60,7 @@ export class ListedObjects {
         return getItems()
       },
       staleSince,
-      ...(phase.phase === 'live' && phase.partial && { partial: phase.partial }),
+      ...(phase.phase === 'live' && phase.partialError && { partialError: phase.partialError }),
     }
     listByResult.set(result, this)
     return result

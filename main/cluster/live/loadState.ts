@@ -20,7 +20,7 @@ export function loadStateOf(phase: SourcePhase, isSynced: boolean): LoadState {
     case 'stale':
       if (!isSynced && phase.reason.status !== undefined) return errorState(phase.reason, false)
       return { state: 'stale', since: phase.since, error: phase.reason }
-    case 'kindGone':
+    case 'kindNotFound':
       return isNotInSnapshot(phase.error)
         ? { state: 'unreadable', error: phase.error }
         : { state: 'notServed' }

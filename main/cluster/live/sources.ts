@@ -6,7 +6,7 @@ import type { LiveQuery, WatchSet } from './watchSet.ts'
 
 /** The data available to a live view: discovery and on-demand watches. */
 export interface Sources {
-  readonly served: ServedResources
+  readonly servedApis: ServedResources
   /** Reads the preferred version of a kind. The result is `loading` until discovery completes. */
   readKind(group: string, kind: string, options?: Omit<LiveQuery, 'info'>): ObjectListState
   read(query: LiveQuery): ObjectListState
@@ -19,7 +19,7 @@ export function createSources(api: ApiClient, watchSet: WatchSet, now: number): 
   const failedGroups = new Set(discovery.failures.map(entry => parseApiVersion(entry.groupVersion).group))
   const read = (query: LiveQuery) => watchSet.read(query)
   return {
-    served: { resources: discovery.resources, failedGroups },
+    servedApis: { resources: discovery.resources, failedGroups },
     read,
     readKind(group, kind, options = {}) {
       const info = api.findKind(group, kind)

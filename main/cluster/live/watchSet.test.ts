@@ -36,10 +36,10 @@ it('falls back to readable namespaces, marks the result partial and recovers', (
   expect(watchSet.read(query)).toMatchObject({
     state: 'known',
     items: [{ kind: 'Pod', metadata: { namespace: 'shop' } }],
-    partial: error,
+    partialError: error,
   })
   cluster.phase = { phase: 'live' } as never
-  expect(watchSet.read(query)).not.toHaveProperty('partial')
+  expect(watchSet.read(query)).not.toHaveProperty('partialError')
   expect([...watchedNamespaces]).toEqual([''])
 })
 

@@ -12,7 +12,7 @@ export interface LiveQuery {
   readonly labelSelector?: string
   readonly fieldSelector?: string
   readonly format?: 'objects' | 'metadata'
-  /** If the cluster-wide list is forbidden, return the readable namespaces and set `partial`. */
+  /** If the cluster-wide list is forbidden, return the readable namespaces and set `partialError`. */
   readonly allowPartial?: boolean
 }
 
@@ -50,7 +50,12 @@ export class WatchSet {
     const namespaceResults = entry.fallback.watches.map(getResult).filter(part => part.state === 'known')
     if (result.state !== 'unreadable' || namespaceResults.length === 0) return result
     const staleSince = namespaceResults.find(part => part.staleSince !== null)?.staleSince ?? null
-    return { state: 'known', items: namespaceResults.flatMap(itemsOf), staleSince, partial: result.error }
+    return {
+      state: 'known',
+      items: namespaceResults.flatMap(itemsOf),
+      staleSince,
+      partialError: result.error,
+    }
   }
 
   releaseUnused(): void {

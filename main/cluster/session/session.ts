@@ -107,8 +107,8 @@ class Session implements OwnedSession {
   }
 
   knownNamespaces(): readonly string[] {
-    const { defaultNamespaces, namespaces, usedNamespaces } = this.#options.settings.value.get()
-    const configured = [defaultNamespaces, namespaces, usedNamespaces].flatMap(
+    const { defaultNamespaces, namespaces, usedNamespaces: recent } = this.#options.settings.value.get()
+    const configured = [defaultNamespaces, namespaces, recent].flatMap(
       byContext => ownValue(byContext, this.context) ?? [],
     )
     const contextNamespace =
@@ -141,11 +141,11 @@ class Session implements OwnedSession {
 
   /** Reports a skew of a minute or more. Ignores changes under 30 s and a missing Date header (NaN). */
   #measureClockSkew({ headers }: ApiResponse): void {
-    const { clockSkew = 0, ...state } = this.state.get()
+    const { clockSkewMs = 0, ...state } = this.state.get()
     const skewMs = Date.parse(headers.date ?? '') - this.#options.clock.now()
-    if (state.phase !== 'ready' || !(Math.abs(skewMs - clockSkew) >= 30_000)) return
-    if (Math.abs(skewMs) >= 60_000) this.state.set({ ...state, clockSkew: skewMs })
-    else if (clockSkew !== 0) this.state.set(state)
+    if (state.phase !== 'ready' || !(Math.abs(skewMs - clockSkewMs) >= 30_000)) return
+    if (Math.abs(skewMs) >= 60_000) this.state.set({ ...state, clockSkewMs: skewMs })
+    else if (clockSkewMs !== 0) this.state.set(state)
   }
 
   connect(request: ChannelRequest): Promise<ChannelSocket> {

@@ -137,7 +137,7 @@ export class CollectionReader implements MonitoredStream, ProbeSource {
       this.#markLive(this.#getFallback())
   }
 
-  async check(timeoutMs: number): Promise<'alive' | 'silent'> {
+  async check(timeoutMs: number): Promise<'alive' | 'unresponsive'> {
     const connection = this.#connection
     const { version, lastByteAt } = this
     if (connection === null || version === '') return 'alive'
@@ -159,7 +159,7 @@ export class CollectionReader implements MonitoredStream, ProbeSource {
       if (error.body.kind === 'denied' || error.body.status === 410)
         connection.interrupt({ type: 'failed', error: error.body })
       // Any HTTP response means the server is alive, so the existing stream can continue.
-      return error.body.kind === 'unreachable' ? 'silent' : 'alive'
+      return error.body.kind === 'unreachable' ? 'unresponsive' : 'alive'
     }
   }
 

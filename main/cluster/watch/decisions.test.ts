@@ -34,8 +34,7 @@ const failed = (kind: AppErrorKind, status?: number, overrides?: Partial<AppErro
 })
 /**
  * Formats a decision as "next step, status update, wait type". The step `stream` is a streaming list and
- * `pages` a paginated list. `keep` leaves the status unchanged. `pause` waits for Retry-After, and `hold`
- * waits for a periodic recheck.
+ * `pages` a paginated list. `keep` leaves the status unchanged. `pause` waits for Retry-After.
  */
 const summarize = ({ step, status, wait }: Decision) => `${step}, ${status.type}, ${wait.type}`
 
@@ -69,14 +68,14 @@ const cases: readonly [string, ReflectorState, Step, WatchOutcome, string][] = [
     watchingState,
     'watch',
     { type: 'disconnected', error: createError('unreachable') },
-    'watch, staleSoon, backoff',
+    'watch, pendingStale, backoff',
   ],
   [
     'restarts an interrupted initial list',
     initialState,
     'stream',
     { type: 'disconnected', error: createError('unreachable') },
-    'stream, staleSoon, backoff',
+    'stream, pendingStale, backoff',
   ],
   [
     'reports a stall immediately',
@@ -104,7 +103,7 @@ const cases: readonly [string, ReflectorState, Step, WatchOutcome, string][] = [
     'resumes with backoff after system sleep',
     watchingState,
     'watch',
-    { type: 'woken' },
+    { type: 'resumed' },
     'watch, keep, backoff',
   ],
   [
@@ -130,13 +129,19 @@ const cases: readonly [string, ReflectorState, Step, WatchOutcome, string][] = [
   ],
   ['relists on 410', watchingState, 'watch', failed('gone', 410), 'stream, relisting, backoff'],
   ['restarts pagination on 410', initialState, 'pages', failed('gone', 410), 'pages, relisting, backoff'],
-  ['reports a removed kind on 404', watchingState, 'watch', failed('gone', 404), 'stream, kindGone, hold'],
+  [
+    'reports a removed kind on 404',
+    watchingState,
+    'watch',
+    failed('gone', 404),
+    'stream, kindNotFound, recheck',
+  ],
   [
     'waits for a login on 401',
     watchingState,
     'watch',
     failed('loginNeeded', 401),
-    'watch, loginNeeded, hold',
+    'watch, loginNeeded, recheck',
   ],
   [
     'paginates if the streaming list is forbidden',
@@ -146,13 +151,13 @@ const cases: readonly [string, ReflectorState, Step, WatchOutcome, string][] = [
     'pages, keep, none',
   ],
   ['polls if watch is forbidden', watchingState, 'watch', failed('denied', 403), 'poll, keep, none'],
-  ['reports a forbidden list', initialState, 'pages', failed('denied', 403), 'pages, denied, hold'],
+  ['reports a forbidden list', initialState, 'pages', failed('denied', 403), 'pages, denied, recheck'],
   [
     'reports a forbidden poll',
     { ...watchingState, canWatch: false },
     'poll',
     failed('denied', 403),
-    'poll, denied, hold',
+    'poll, denied, recheck',
   ],
   [
     'paginates if the streaming list is rejected',
@@ -161,7 +166,7 @@ const cases: readonly [string, ReflectorState, Step, WatchOutcome, string][] = [
     failed('invalid', 422),
     'pages, keep, none',
   ],
-  ['fails if the list is rejected', initialState, 'pages', failed('invalid', 400), 'stream, failed, hold'],
+  ['fails if the list is rejected', initialState, 'pages', failed('invalid', 400), 'stream, failed, recheck'],
   [
     'relists if the resource version is too large',
     watchingState,
@@ -218,7 +223,7 @@ const cases: readonly [string, ReflectorState, Step, WatchOutcome, string][] = [
     watchingState,
     'watch',
     failed('internal'),
-    'watch, failed, hold',
+    'watch, failed, recheck',
   ],
 ]
 

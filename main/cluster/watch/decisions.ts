@@ -18,7 +18,7 @@ export type WatchOutcome =
   /** The client closed the watch to restart it from the same resourceVersion. */
   | { readonly type: 'renewed' }
   /** The machine resumed from sleep or the session reconnected, so retry now. */
-  | { readonly type: 'woken' }
+  | { readonly type: 'resumed' }
   /** A streaming list did not complete: the server ignored `sendInitialEvents`, or a proxy interferes. */
   | { readonly type: 'incompleteStream' }
   /** An event or page could not be parsed. */
@@ -41,18 +41,18 @@ export interface ReflectorState {
 export type StatusUpdate =
   | { readonly type: 'keep' }
   /** Marks the data as stale unless the next request gets a response soon. */
-  | { readonly type: 'staleSoon'; readonly error: AppErrorBody }
+  | { readonly type: 'pendingStale'; readonly error: AppErrorBody }
   | { readonly type: 'stale'; readonly error: AppErrorBody }
   | { readonly type: 'relisting'; readonly reason: AppErrorBody }
-  | { readonly type: 'denied' | 'loginNeeded' | 'kindGone' | 'failed'; readonly error: AppErrorBody }
+  | { readonly type: 'denied' | 'loginNeeded' | 'kindNotFound' | 'failed'; readonly error: AppErrorBody }
 
 export interface Decision {
   readonly state: ReflectorState
   readonly status: StatusUpdate
   readonly step: Step
   /**
-   * The delay before the step. `backoff` grows with consecutive failures, starting near zero. `hold` waits
-   * for a session or discovery change, and rechecks periodically.
+   * The delay before the step. `backoff` grows with consecutive failures, starting near zero. `recheck` waits
+   * for a session or discovery change, or for `recheckMs`.
    */
   readonly wait:
     | { readonly type: 'none' }
@@ -64,7 +64,7 @@ export interface Decision {
         /** Caps the backoff for a reachable server that returns errors. */
         readonly maxDelayMs?: number
       }
-    | { readonly type: 'hold'; readonly recheckMs: number }
+    | { readonly type: 'recheck'; readonly recheckMs: number }
 }
 
 /** There is no notification when a permission or kind is restored, so poll for it. */
@@ -104,15 +104,15 @@ export function decideNextStep(
     case 'ended':
       return reconnect(state, openMs, keepStatus)
     case 'disconnected':
-      return reconnect(state, openMs, { type: 'staleSoon', error: outcome.error })
+      return reconnect(state, openMs, { type: 'pendingStale', error: outcome.error })
     case 'renewed':
-    case 'woken':
+    case 'resumed':
       return {
         state: { ...state, failures: 0 },
         status: keepStatus,
         step: getResumeStep(state),
         // Add jitter, because all watches of a context wake at the same time.
-        wait: outcome.type === 'woken' ? { type: 'backoff', failures: 0 } : noWait,
+        wait: outcome.type === 'resumed' ? { type: 'backoff', failures: 0 } : noWait,
       }
     case 'stalled':
       return {
@@ -199,7 +199,7 @@ function handleFailure(state: ReflectorState, step: Step, error: AppErrorBody): 
       if (error.status === 410) return relist(state, step, error)
       return waitForChange(
         { ...state, hasResourceVersion: false },
-        { type: 'kindGone', error },
+        { type: 'kindNotFound', error },
         goneRecheckMs,
       )
     case 'invalid':
@@ -262,7 +262,7 @@ function handleUnsupported(state: ReflectorState, step: Step, error: AppErrorBod
 
 function waitForChange(state: ReflectorState, status: StatusUpdate, recheckMs = defaultRecheckMs): Decision {
   const next = { ...state, failures: 0 }
-  return { state: next, status, step: getResumeStep(next), wait: { type: 'hold', recheckMs } }
+  return { state: next, status, step: getResumeStep(next), wait: { type: 'recheck', recheckMs } }
 }
 
 function fallBackTo(step: 'pages' | 'poll', state: ReflectorState): Decision {

@@ -41,7 +41,7 @@ class FakeStream implements MonitoredStream {
   isBackground = false
   isWatching = true
   readonly checkTimes: number[] = []
-  result: 'alive' | 'silent' = 'alive'
+  result: 'alive' | 'unresponsive' = 'alive'
   lostAt: number | undefined
   stallError: AppErrorBody | null = null
   readonly #clock: Clock
@@ -49,7 +49,7 @@ class FakeStream implements MonitoredStream {
     this.#clock = clock
     this.lastByteAt = clock.elapsed()
   }
-  async check(): Promise<'alive' | 'silent'> {
+  async check(): Promise<'alive' | 'unresponsive'> {
     this.checkTimes.push(this.#clock.elapsed())
     return this.result
   }
@@ -129,7 +129,7 @@ test('does not check active streams', async () => {
 
 test('stalls every watch and reports the session as unresponsive if the server is silent', async () => {
   const { clock, session, streams } = setUp(3)
-  for (const stream of streams) stream.result = 'silent'
+  for (const stream of streams) stream.result = 'unresponsive'
   await clock.advance(9000)
   expect(streams.map(({ stallError }) => stallError?.kind)).toEqual(Array(3).fill('unreachable'))
   expect(session.unresponsiveReportCount).toBe(1)
@@ -143,7 +143,7 @@ test('marks the session and silent watches stale as of the last server response'
   await clock.advance(60_000)
   session.lastResponseAt = clock.elapsed()
   const lostAt = clock.now()
-  for (const stream of streams) stream.result = 'silent'
+  for (const stream of streams) stream.result = 'unresponsive'
   await clock.advance(9000)
   expect(streams.map(stream => stream.lostAt)).toEqual([lostAt, lostAt])
   expect(reportSpy).toHaveBeenCalledWith(expect.anything(), lostAt)
@@ -158,7 +158,7 @@ test.each([-3_600_000, -5000, 3000])('keeps checking after the wall clock jumps 
   const checkCounts = streams.map(({ checkTimes }) => checkTimes.length)
   await clock.advance(18_000)
   expect(streams.every(({ checkTimes }, index) => checkTimes.length > checkCounts[index]!)).toBe(true)
-  for (const stream of streams) stream.result = 'silent'
+  for (const stream of streams) stream.result = 'unresponsive'
   await clock.advance(9000)
   expect(streams.map(({ stallError }) => stallError?.kind)).toEqual(['unreachable', 'unreachable'])
   expect(session.resumeCount.get()).toBe(0)

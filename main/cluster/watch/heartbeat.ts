@@ -10,8 +10,8 @@ export interface MonitoredStream {
   readonly isWatching: boolean
   /** True if no view displays the collection. Foreground watches are checked first. */
   readonly isBackground: boolean
-  /** Checks whether the watch has missed an event. Returns `silent` if the request times out. */
-  check(timeoutMs: number): Promise<'alive' | 'silent'>
+  /** Checks whether the watch has missed an event. Returns `unresponsive` if the request times out. */
+  check(timeoutMs: number): Promise<'alive' | 'unresponsive'>
   /** Called when this watch stops responding, or with `lostAt` (epoch ms) when the whole server does. */
   onStall(error: AppErrorBody, lostAt?: number): void
 }
@@ -130,7 +130,7 @@ export class Heartbeat {
   }
 
   /** Pings /version when no watch is open. Any HTTP response counts as alive. */
-  async #ping(): Promise<'alive' | 'silent'> {
+  async #ping(): Promise<'alive' | 'unresponsive'> {
     const timeout = new AbortController()
     const timer = this.#clock.after(responseTimeoutMs, () => timeout.abort())
     try {
@@ -144,8 +144,9 @@ export class Heartbeat {
       await response.text()
       return 'alive'
     } catch (error) {
-      const isSilent = timeout.signal.aborted || (isAppError(error) && error.body.kind === 'unreachable')
-      return isSilent ? 'silent' : 'alive'
+      const isUnresponsive =
+        timeout.signal.aborted || (isAppError(error) && error.body.kind === 'unreachable')
+      return isUnresponsive ? 'unresponsive' : 'alive'
     } finally {
       timer.cancel()
     }

@@ -52,7 +52,8 @@ async function readList(api: ApiClient, watch: ObjectWatch): Promise<NamespaceLi
   if (status.phase === 'denied')
     return { names: await findAccessibleNamespaces(api), complete: false, error: status.error }
   const names = watch.isSynced ? [...watch.objects.values()].map(({ metadata }) => metadata.name).sort() : []
-  if (status.phase === 'live' && status.partial) return { names, complete: false, error: status.partial }
+  if (status.phase === 'live' && status.partialError)
+    return { names, complete: false, error: status.partialError }
   return { names, complete: watch.isSynced, ...('error' in status && { error: status.error }) }
 }
 

@@ -66,7 +66,7 @@ export class PhaseTracker {
       this.#set({
         phase: 'live',
         ...(fallback && { fallback }),
-        ...(partialListError && { partial: partialListError }),
+        ...(partialListError && { partialError: partialListError }),
       })
   }
 
@@ -86,7 +86,7 @@ export class PhaseTracker {
     switch (update.type) {
       case 'keep':
         return
-      case 'staleSoon':
+      case 'pendingStale':
         this.#staleTimer?.cancel()
         this.#staleTimer = this.#clock.after(staleGraceMs, () => this.#setStale(update.error, null))
         return
@@ -99,9 +99,9 @@ export class PhaseTracker {
       case 'denied':
         this.#set({ phase: 'denied', error: update.error, readableNamespaces: [], ...this.#getSinceField() })
         return
-      case 'kindGone':
+      case 'kindNotFound':
         this.isSynced = false
-        this.#set({ phase: 'kindGone', error: update.error })
+        this.#set({ phase: 'kindNotFound', error: update.error })
         return
       case 'loginNeeded':
       case 'failed':

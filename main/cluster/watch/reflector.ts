@@ -115,18 +115,18 @@ export class Reflector {
         const { openMs } = result
         // Ignore failures of requests that started before a wake-up.
         const predatesWake = result.outcome.type === 'failed' && wakeCount !== this.#wakeCount
-        const outcome: WatchOutcome = predatesWake ? { type: 'woken' } : result.outcome
+        const outcome: WatchOutcome = predatesWake ? { type: 'resumed' } : result.outcome
         const hasResourceVersion = this.#reader.version !== ''
         const decision = decideNextStep({ ...state, hasResourceVersion }, step, outcome, openMs)
         this.#logOutcome(step, outcome, openMs)
         await this.#applyDecision(decision)
         state = decision.state
-        if (decision.wait.type !== 'hold') {
+        if (decision.wait.type !== 'recheck') {
           step = decision.step
           continue
         }
       }
-      // Verbs and permissions may have changed during a `hold`, the wait for a forbidden or missing kind.
+      // Verbs and permissions may have changed during the wait for a forbidden or missing kind.
       state = this.#initialState()
       step = getFirstStep(state)
     }
@@ -166,9 +166,9 @@ export class Reflector {
     const delayMs = this.#getDelayMs(wait)
     const retryAt = Number.isFinite(delayMs) ? this.#environment.clock.now() + delayMs : null
     this.#phaseTracker.apply(status, retryAt)
-    if (status.type === 'kindGone') this.#store.clear()
+    if (status.type === 'kindNotFound') this.#store.clear()
     if (status.type === 'denied') void this.#findReadableNamespaces(this.#api.session.knownNamespaces())
-    if (wait.type === 'hold') await this.#waitForRecheck(delayMs)
+    if (wait.type === 'recheck') await this.#waitForRecheck(delayMs)
     else if (delayMs > 0) await this.#retrySignal.wait(delayMs)
   }
 
@@ -195,7 +195,7 @@ export class Reflector {
           : Math.min(Math.max(pollIntervalMs, this.#stepDurationMs * 5), maxPollIntervalMs)
       case 'pause':
         return wait.delayMs
-      case 'hold':
+      case 'recheck':
         return wait.recheckMs
       case 'backoff': {
         const { random } = this.#environment
@@ -247,7 +247,7 @@ export class Reflector {
   #handleWakeUp(): void {
     this.#wakeCount++
     this.#reader.requireVersionCheck()
-    this.#reader.interrupt({ type: 'woken' }, minInterruptAgeMs)
+    this.#reader.interrupt({ type: 'resumed' }, minInterruptAgeMs)
     this.#retrySignal.notify()
   }
 

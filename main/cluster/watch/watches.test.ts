@@ -361,11 +361,11 @@ describe('recovery', () => {
       return true
     }
     server.endStreams()
-    await eventually(() => expect(watch.phase.get()).toMatchObject({ phase: 'kindGone' }))
+    await eventually(() => expect(watch.phase.get()).toMatchObject({ phase: 'kindNotFound' }))
     expect(watch.objects.size).toBe(0)
     const discovery = api.discovery.get()
     api.discovery.set({ ...discovery, resources: [] })
-    await eventually(() => expect(watch.phase.get()).toMatchObject({ phase: 'kindGone' }))
+    await eventually(() => expect(watch.phase.get()).toMatchObject({ phase: 'kindNotFound' }))
     server.intercept = null
     api.discovery.set(discovery)
     await waitUntilLive(watch)

@@ -50,11 +50,11 @@ export function watchAccessImpact(
   const reader = new RbacReader()
   const worker = view.register(createAccessWorker<ImpactJob, ReturnType<typeof computeAccessEffects>>())
   return view.start((sources): Impact => {
-    const { loadStates: statuses, objects } = reader.read(sourcesFor(context, sources))
+    const { loadStates, objects } = reader.read(sourcesFor(context, sources))
     const user = getCurrentUser(reviews)
     reviews.flush()
-    if (isLoading(statuses) || user === undefined) return pendingImpact
-    const unreadable = statuses.filter(({ state }) => state === 'unreadable')
+    if (isLoading(loadStates) || user === undefined) return pendingImpact
+    const unreadable = loadStates.filter(({ state }) => state === 'unreadable')
     const forbidden = unreadable.filter(({ error }) => error?.reason === 'Forbidden')
     const job: ImpactJob = [objects, changes, user, unreadable.map(status => status.kind)]
     if (!isEqual(worker.last?.job, job)) void worker.start(job, onChange)
@@ -65,7 +65,7 @@ export function watchAccessImpact(
       ...(forbidden.length > 0
         ? ['You cannot read all roles and bindings, so some effects may be missing.']
         : []),
-      ...getSourceWarnings(statuses.filter(status => !forbidden.includes(status))),
+      ...getSourceWarnings(loadStates.filter(status => !forbidden.includes(status))),
       ...analysisGaps,
       ...(user === null && !isSnapshot(context)
         ? ['The current user is unknown, so a lockout was not checked.']

@@ -73,7 +73,7 @@ function openAccessView(
   view.register({ close: () => riskReader?.close() })
   const compute = (liveSources: Sources): AccessState => {
     const sources = sourcesFor(context, liveSources)
-    const resolved = buildRequests(query, sources.served.resources)
+    const resolved = buildRequests(query, sources.servedApis.resources)
     const namespace = resolved.requests.map(({ request }) => request.namespace).find(Boolean) ?? '*'
     const namespaceByQueryType = {
       risks: '',

@@ -16,7 +16,7 @@ vi.mock('#main/cluster/live/index.ts', () => ({
     get summaries() {
       return mockWatch.pods
     }
-    source = () => ({ state: 'live', error: null })
+    getStatus = () => ({ state: 'live', error: null })
   },
 }))
 
@@ -52,7 +52,10 @@ async function getEscalationSteps(pods: ObjectListState, reader = new RiskReader
 it('assumes a Pod exists if the snapshot may be missing Pods', async () => {
   expect(await getEscalationSteps(emptyList)).toBeUndefined()
   expect(
-    await getEscalationSteps({ ...emptyList, partial: { kind: 'gone', message: 'Pods may be missing.' } }),
+    await getEscalationSteps({
+      ...emptyList,
+      partialError: { kind: 'gone', message: 'Pods may be missing.' },
+    }),
   ).toMatchObject([{ rule: 'enter-pod', isAssumed: true }])
 })
 

@@ -35,8 +35,8 @@ export function readCatalog(
     return problem ? { ...policy, problems: [problem, ...policy.problems] } : policy
   })
   const nativeCatalog = { ...rest, policies: policiesWithErrors }
-  const { state: engines, notes: loadStates } = readEngineSnapshot(sources)
-  const isPartial = sources.served.isPartial === true && sources.served.isComplete !== true
+  const { state: engines, loadStates } = readEngineSnapshot(sources)
+  const isPartial = sources.servedApis.mayLackCrds === true && sources.servedApis.assumeComplete !== true
   if (engines.policies.length === 0)
     return {
       ...buildPolicyCatalog(snapshot.namespaces, [nativeCatalog, { sources: loadStates, policies: [] }]),

@@ -9,21 +9,21 @@ import {
   toSourceLoadState,
 } from '#shared/kube/index.ts'
 
-/** Reads Kyverno and Gatekeeper objects, if installed. `notes` holds the load state of each kind. */
+/** Reads Kyverno and Gatekeeper objects, if installed. */
 export function readEngineSnapshot(sources: Sources): {
   readonly state: EngineState
-  readonly notes: readonly SourceLoadState[]
+  readonly loadStates: readonly SourceLoadState[]
 } {
   const readObjects = ({ group, kind, namespace, name }: Omit<ObjectQuery, 'version'>): ObjectListState =>
     sources.readKind(group, kind, {
       namespace,
       ...(name === '' ? { allowPartial: namespace === '' } : { fieldSelector: nameSelector(name) }),
     })
-  const loadStates = getEngineResources(sources.served).map(({ group, kind }) =>
+  const loadStates = getEngineResources(sources.servedApis).map(({ group, kind }) =>
     toSourceLoadState(kind, readObjects({ group, kind, namespace: '', name: '' })),
   )
-  for (const group of sources.served.failedGroups)
+  for (const group of sources.servedApis.failedGroups)
     if (/(kyverno\.io|gatekeeper\.sh)$/.test(group))
       loadStates.push(toSourceLoadState(group, sources.readKind(group, '')))
-  return { state: readEngines({ served: sources.served, objects: readObjects }), notes: loadStates }
+  return { state: readEngines({ servedApis: sources.servedApis, objects: readObjects }), loadStates }
 }

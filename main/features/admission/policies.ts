@@ -33,7 +33,7 @@ export function readPolicySnapshot(sources: Sources): PolicySnapshot {
       mutating: sources.readKind(group, 'MutatingAdmissionPolicyBinding'),
     },
     namespaces: sources.readKind('', 'Namespace', { format: 'metadata' }),
-    served: sources.served,
+    servedApis: sources.servedApis,
     parameters: lookup => readParameters(sources, lookup),
   }
 }

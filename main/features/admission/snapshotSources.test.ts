@@ -58,7 +58,7 @@ function fakeSnapshot(...objects: readonly KubeObject[]): Sources {
     return { state: 'known', items, staleSince: null }
   }
   return {
-    served: {
+    servedApis: {
       resources: [createResourceInfo('Pod'), createResourceInfo('ConfigMap')],
       failedGroups: new Set(),
     },

@@ -13,12 +13,12 @@ import {
 } from '#shared/kube/index.ts'
 
 /**
- * Marks snapshot lists that may be incomplete. An object's absence is conclusive only in a list exported from
+ * Marks snapshot lists that may be partial. An object's absence is conclusive only in a list exported from
  * an API server, not in manifests or in namespaces that were not exported.
  */
-export function toSnapshotSources(sources: Sources, isComplete = false): Sources {
-  if (isComplete) return toCompleteSnapshotSources(sources)
-  const namespaces = toCompleteNamespaceList(sources.readKind('', 'Namespace', { format: 'metadata' }))
+export function toSnapshotSources(sources: Sources, assumeComplete = false): Sources {
+  if (assumeComplete) return toWholeClusterSources(sources)
+  const namespaces = toExportedNamespaces(sources.readKind('', 'Namespace', { format: 'metadata' }))
   const namespaceNames =
     namespaces.state === 'known' ? new Set(namespaces.items.map(({ metadata }) => metadata.name)) : null
   const markIfPartial = (
@@ -27,15 +27,15 @@ export function toSnapshotSources(sources: Sources, isComplete = false): Sources
     namespace: string,
     readUnfiltered: () => ObjectListState,
   ): ObjectListState => {
-    if (list.state !== 'known' || list.partial !== undefined || isExportedList(list.items)) return list
+    if (list.state !== 'known' || list.partialError !== undefined || isExportedList(list.items)) return list
     if (namespaceNames !== null && namespace !== '' && !namespaceNames.has(namespace)) return list
     const unfiltered = readUnfiltered()
     if (unfiltered.state === 'known' && isExportedList(unfiltered.items)) return list
-    return { ...list, partial: incompleteListError(kind, namespace) }
+    return { ...list, partialError: partialListError(kind, namespace) }
   }
   return {
     ...sources,
-    served: { ...sources.served, isPartial: true },
+    servedApis: { ...sources.servedApis, mayLackCrds: true },
     readKind: (group, kind, options = {}) => {
       if (kind === 'Namespace') return namespaces
       const list = sources.readKind(group, kind, options)
@@ -48,8 +48,8 @@ export function toSnapshotSources(sources: Sources, isComplete = false): Sources
   }
 }
 
-/** A snapshot that is assumed to be the whole cluster, in which every namespace exists. */
-function toCompleteSnapshotSources(sources: Sources): Sources {
+/** Implements `assumeComplete`: treats the snapshot as the whole cluster, in which every namespace exists. */
+function toWholeClusterSources(sources: Sources): Sources {
   const withImplicitObjects = (
     list: ObjectListState,
     group: string,
@@ -78,11 +78,11 @@ function toCompleteSnapshotSources(sources: Sources): Sources {
   }
   return {
     ...sources,
-    served: {
-      ...sources.served,
-      resources: withAutoscalingV1(sources.served.resources),
-      isPartial: true,
-      isComplete: true,
+    servedApis: {
+      ...sources.servedApis,
+      resources: withAutoscalingV1(sources.servedApis.resources),
+      mayLackCrds: true,
+      assumeComplete: true,
     },
     readKind: (group, kind, options = {}) =>
       withImplicitObjects(sources.readKind(group, kind, options), group, kind, options),
@@ -106,13 +106,13 @@ function withoutSelectors({ info, namespace = '' }: LiveQuery): LiveQuery {
   return { info, namespace, format: 'metadata' }
 }
 
-/** Keeps only exported namespaces. Without kube-system the list is incomplete, so it counts as unreadable. */
-function toCompleteNamespaceList(list: ObjectListState): ObjectListState {
+/** Keeps only exported namespaces. Without kube-system the list is partial, so it counts as unreadable. */
+function toExportedNamespaces(list: ObjectListState): ObjectListState {
   if (list.state !== 'known') return list
-  if (list.partial !== undefined) return { state: 'unreadable', error: list.partial }
+  if (list.partialError !== undefined) return { state: 'unreadable', error: list.partialError }
   const items = list.items.filter(isExported)
   if (!items.some(({ metadata }) => metadata.name === 'kube-system'))
-    return { state: 'unreadable', error: incompleteListError('Namespace', '') }
+    return { state: 'unreadable', error: partialListError('Namespace', '') }
   return { ...list, items }
 }
 
@@ -126,7 +126,7 @@ function isExported({ metadata }: KubeObject): boolean {
   return typeof metadata.creationTimestamp === 'string' && metadata.creationTimestamp !== ''
 }
 
-function incompleteListError(kind: string, namespace: string): AppErrorBody {
+function partialListError(kind: string, namespace: string): AppErrorBody {
   const scope = namespace === '' ? '' : ` in namespace ${namespace}`
   const message = `The snapshot does not include every ${kind}${scope}. Missing objects may still exist in the cluster.`
   return { kind: 'gone', reason: notInSnapshotReason, message }

@@ -42,7 +42,7 @@ function createBackendSources(
   decodeCaBundle: BundleDecoder,
 ): Omit<WebhookInputs, 'configurations' | 'namespaces'> {
   return {
-    served: sources.served,
+    servedApis: sources.servedApis,
     services: namespace => readInNamespace(sources, '', 'Service', namespace),
     slices: namespace => readInNamespace(sources, 'discovery.k8s.io', 'EndpointSlice', namespace),
     decodeCaBundle,

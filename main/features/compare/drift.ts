@@ -32,7 +32,7 @@ export class DriftRun extends ComparisonRun<DriftReport> {
 
   constructor(deps: DriftDependencies, request: DriftRequest, notify: () => void) {
     const counts = { same: 0, different: 0, missing: 0, refused: 0, unread: 0 }
-    super({ id: randomUUID(), phase: 'reading', fileCount: 0, counts, rows: [] }, notify)
+    super({ id: randomUUID(), phase: 'loading', fileCount: 0, counts, rows: [] }, notify)
     this.#deps = deps
     this.#request = request
   }

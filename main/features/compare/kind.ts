@@ -33,7 +33,7 @@ export class KindComparisonRun extends ComparisonRun<KindComparison> {
 
   constructor(contexts: OpenContexts, request: CompareRequest, notify: () => void) {
     const counts = { same: 0, different: 0, onlyBefore: 0, onlyAfter: 0 }
-    super({ phase: 'reading', loadedCounts: { before: 0, after: 0 }, counts, rows: [] }, notify)
+    super({ phase: 'loading', loadedCounts: { before: 0, after: 0 }, counts, rows: [] }, notify)
     this.#contexts = contexts
     this.#request = request
   }

@@ -10,11 +10,11 @@ export function assertCanForward(entry: ContextEntry | null, context: ContextId)
   throw new AppError({ kind: 'invalid', reason, context, resource: 'forward a port', message })
 }
 
-function getBlockReason({ origin, isReadOnly, writeBlock, name }: ContextEntry): string | null {
+function getBlockReason({ origin, isReadOnly, readOnlyReason, name }: ContextEntry): string | null {
   if (origin === 'snapshot') return `Port forwarding is unavailable because ${name} is an offline snapshot.`
   if (origin === 'sample')
     return 'Port forwarding is unavailable in the sample cluster, because its Pods are simulated.'
-  if (writeBlock !== undefined) return writeBlock
+  if (readOnlyReason !== undefined) return readOnlyReason
   return isReadOnly
     ? `Port forwarding is blocked because ${name} is read-only. Allow writes in Settings.`
     : null

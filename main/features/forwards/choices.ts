@@ -43,10 +43,7 @@ function toPodListing(objects: readonly KubeObject[], target: ForwardTarget): Po
   return { candidates, podSpec: preferredPod?.spec ?? null }
 }
 
-/**
- * Returns the target's ports and Pods, and suggests a free local port for each TCP port. A port's `asked`
- * field is the name or number by which the user requests it.
- */
+/** Returns the target's ports and Pods, and suggests a free local port for each TCP port. */
 export async function getForwardChoices(
   target: ForwardTarget,
   { candidates, podSpec }: PodListing,
@@ -55,8 +52,8 @@ export async function getForwardChoices(
   const usedPorts = new Set<number>()
   const ports: ForwardChoices['ports'][number][] = []
   for (const port of getDeclaredPorts(target, podSpec)) {
-    const remote = port.remote === 0 ? (preferred?.resolvePort(port.asked) ?? 0) : port.remote
-    const preferredPort = target.service === null ? remote : Number(port.asked)
+    const remote = port.remote === 0 ? (preferred?.resolvePort(port.requested) ?? 0) : port.remote
+    const preferredPort = target.service === null ? remote : Number(port.requested)
     const local = port.protocol === 'TCP' ? await findFreePort(preferredPort, usedPorts) : 0
     usedPorts.add(local)
     ports.push({ ...port, remote, local })

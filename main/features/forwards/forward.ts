@@ -18,10 +18,7 @@ export interface ForwardOptions {
   readonly api: ApiClient
   readonly target: ForwardTarget
   readonly address: string
-  /**
-   * `asked` is the port name or number that the user requested. A `local` of 0 picks any free port. `remote`
-   * is a fallback until a Pod is selected.
-   */
+  /** A `local` of 0 picks any free port. `remote` is a fallback until a Pod is selected. */
   readonly ports: readonly ForwardedPort[]
   readonly watches: Pick<Watches, 'objects'>
   readonly clock: Clock
@@ -75,8 +72,8 @@ export class RunningForward {
     const { address, ports, describeForwardOnPort } = this.#options
     const listeners: Listener[] = []
     try {
-      for (const { asked: requestedPort, local } of ports) {
-        const onConnection = (socket: Socket): void => void this.#connections.accept(socket, requestedPort)
+      for (const { requested, local } of ports) {
+        const onConnection = (socket: Socket): void => void this.#connections.accept(socket, requested)
         const onAcceptError = (error: Error): void => this.#connections.recordAcceptError(error)
         listeners.push(
           await listen({ address, port: local, describeForwardOnPort, onConnection, onAcceptError }),
@@ -140,10 +137,10 @@ export class RunningForward {
   }
 
   #resolvePorts(): readonly ForwardedPort[] {
-    return this.#options.ports.map(({ asked: requestedPort, local, remote, scheme }, index) => ({
-      asked: requestedPort,
+    return this.#options.ports.map(({ requested, local, remote, scheme }, index) => ({
+      requested,
       scheme,
-      remote: this.#pod?.resolvePort(requestedPort) ?? remote,
+      remote: this.#pod?.resolvePort(requested) ?? remote,
       local: this.#listeners[index]?.port ?? local,
     }))
   }
@@ -157,7 +154,7 @@ export class RunningForward {
       this.#lastPodUid = this.#pod.uid
       this.#podChanges += 1
     }
-    if (this.#pods.watchStatus.state === 'current') this.#closeDeadConnections(candidates)
+    if (this.#pods.watchStatus.state === 'synced') this.#closeDeadConnections(candidates)
     this.#options.onChange()
   }
 
@@ -176,7 +173,7 @@ export class RunningForward {
       const pod = selectPod(this.#pods.candidates, this.#pod?.uid ?? '', excludedUids)
       if (pod !== null) return pod
       const { watchStatus } = this.#pods
-      if (watchStatus.state === 'lost') throw new AppError(watchStatus.reason)
+      if (watchStatus.state === 'failed') throw new AppError(watchStatus.reason)
       const remainingMs = deadline - clock.elapsed()
       if (remainingMs <= 0) throw new AppError(podTimeoutError(target, this.#pods.candidates, timeoutMs))
       await pause(clock, remainingMs, signal, wake => this.#pods.subscribe(wake))

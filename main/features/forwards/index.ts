@@ -43,7 +43,10 @@ export function createForwards(options: ForwardsOptions): Forwards {
         const target = await readTarget(api, ref, signal)
         return getForwardChoices(target, await readPods(api, target, signal))
       },
-      'forwards.start': ({ context, ...request }, signal) => registry.start(context, request, signal),
+      'forwards.start': ({ context, ...request }, signal) => {
+        const ports = request.ports.map(({ asked: requested, local }) => ({ requested, local }))
+        return registry.start(context, { ...request, ports }, signal)
+      },
       'forwards.stop': async ({ id }) => {
         registry.stop(id)
         return null

@@ -14,7 +14,7 @@ const target = (kind: string, podSource: ForwardTarget['podSource']): ForwardTar
 })
 const deployment = target('Deployment', { type: 'selector', selector: 'app=web' })
 const pod = { name: 'web-1' } as CandidatePod
-const healthyWatch: PodWatchStatus = { state: 'current' }
+const healthyWatch: PodWatchStatus = { state: 'synced' }
 const reason = { kind: 'unreachable', message: 'connection lost' } as const
 
 it.each([
@@ -26,8 +26,8 @@ it.each([
     null,
     { phase: 'waiting', reason },
   ],
-  ['failed when the Pod watch is lost', { state: 'lost', reason }, null, { phase: 'failed', reason }],
-  ['starting before the first list', { state: 'reading' }, null, { phase: 'starting' }],
+  ['failed when the Pod watch fails', { state: 'failed', reason }, null, { phase: 'failed', reason }],
+  ['starting before the first list', { state: 'loading' }, null, { phase: 'starting' }],
 ] as const)('a forward is %s', (_label, watchStatus, selectedPod, expected) => {
   expect(getForwardPhase(watchStatus, selectedPod, [], deployment)).toEqual(expected)
 })

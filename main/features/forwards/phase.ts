@@ -14,13 +14,13 @@ export function getForwardPhase(
   target: ForwardTarget,
 ): PhaseWithReason {
   switch (watchStatus.state) {
-    case 'reading':
+    case 'loading':
       return { phase: 'starting' }
-    case 'lost': // The Pods cannot be listed.
+    case 'failed':
       return { phase: 'failed', reason: watchStatus.reason }
     case 'stale':
       return { phase: pod === null ? 'waiting' : 'open', reason: watchStatus.reason }
-    case 'current': {
+    case 'synced': {
       if (pod !== null) return { phase: 'open' }
       const message = `${describeNoReadyPod(target, candidates)} New connections wait for a ready Pod.`
       return { phase: 'waiting', reason: { kind: 'gone', message } }

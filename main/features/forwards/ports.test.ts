@@ -40,10 +40,14 @@ const service = createTarget('Service', {
   ],
 })
 
-// `asked` is the requested port name or number (a stored settings key), and `remote` is the container port.
 it("lists container and sidecar ports from a workload's template", () => {
   expect(
-    getDeclaredPorts(workload, null).map(port => [port.asked, port.remote, port.protocol, port.container]),
+    getDeclaredPorts(workload, null).map(port => [
+      port.requested,
+      port.remote,
+      port.protocol,
+      port.container,
+    ]),
   ).toEqual([
     ['web', 8080, 'TCP', 'main'],
     ['5432', 5432, 'TCP', 'main'],
@@ -54,7 +58,7 @@ it("lists container and sidecar ports from a workload's template", () => {
 
 it("lists a Service's ports with their target ports", () => {
   expect(
-    getDeclaredPorts(service, template.spec).map(port => [port.asked, port.remote, port.scheme]),
+    getDeclaredPorts(service, template.spec).map(port => [port.requested, port.remote, port.scheme]),
   ).toEqual([
     ['443', 8080, 'https'],
     ['53', 53, ''],
@@ -68,7 +72,7 @@ it.each([
   ['a port of a Service by its name', service, 'secure', 8080, 'https'],
 ])('accepts %s', (_label, forwardTarget, requested, remote, scheme) => {
   expect(resolveRequestedPort(forwardTarget, requested, template.spec)).toMatchObject({
-    asked: requested,
+    requested,
     remote,
     scheme,
   })

@@ -6,8 +6,8 @@ import { guessScheme } from './scheme.ts'
 import { type ForwardTarget, formatTarget } from './target.ts'
 
 export interface DeclaredPort {
-  /** The requested port name or number. The field name matches the key in saved forwards. */
-  readonly asked: string
+  /** The port name or number to request. */
+  readonly requested: string
   /** The container port, or 0 if it cannot be resolved without a Pod. */
   readonly remote: number
   readonly name: string
@@ -26,7 +26,7 @@ export function getDeclaredPorts(
 ): readonly DeclaredPort[] {
   if (service === null) {
     return podPorts(podSpec ?? podSpecOf(object)).map(({ number, name, protocol, container }) => ({
-      asked: name !== '' && protocol === 'TCP' ? name : String(number),
+      requested: name !== '' && protocol === 'TCP' ? name : String(number),
       remote: number,
       name,
       protocol,
@@ -41,7 +41,7 @@ export function getDeclaredPorts(
     const protocol = textAt(port, 'protocol') || 'TCP'
     const appProtocol = textAt(port, 'appProtocol')
     return {
-      asked: String(portNumber),
+      requested: String(portNumber),
       remote: resolveTargetPort(service, port, podSpec) ?? 0,
       name,
       protocol,
@@ -59,12 +59,12 @@ export function resolveRequestedPort(
 ): DeclaredPort {
   const declared = getDeclaredPorts(target, podSpec)
   const isRequested = (port: DeclaredPort): boolean =>
-    port.asked === requested ||
+    port.requested === requested ||
     port.name === requested ||
     (target.service === null && String(port.remote) === requested)
   const matches = declared.filter(isRequested)
   const tcp = matches.find(({ protocol }) => protocol === 'TCP')
-  if (tcp !== undefined) return { ...tcp, asked: requested }
+  if (tcp !== undefined) return { ...tcp, requested }
   const [nonTcp] = matches
   if (nonTcp !== undefined && (target.service !== null || !isPortNumber(requested)))
     throw appError(
@@ -76,7 +76,7 @@ export function resolveRequestedPort(
   if (target.service === null && isPortNumber(requested))
     return {
       ...undeclaredPortFields,
-      asked: requested,
+      requested,
       remote: Number(requested),
       scheme: guessScheme({ name: '', number: Number(requested) }),
     }
@@ -87,8 +87,8 @@ export function resolveRequestedPort(
 const undeclaredPortFields = { name: '', protocol: 'TCP', container: '' } as const
 
 function formatAvailablePorts(declared: readonly DeclaredPort[]): string {
-  const ports = declared.map(({ asked, name }) =>
-    name === '' || name === asked ? asked : `${asked} (${name})`,
+  const ports = declared.map(({ requested, name }) =>
+    name === '' || name === requested ? requested : `${requested} (${name})`,
   )
   return ports.length === 0 ? 'No ports are declared.' : `Available ports: ${ports.join(', ')}.`
 }

@@ -19,8 +19,8 @@ import {
 import { ForwardRegistry } from './registry.ts'
 
 const ref = { resource: { group: '', version: 'v1', resource: 'pods' }, namespace: 'a', name: 'web' }
-// `asked` is the requested remote port. Local port 0 selects a free port.
-const request = { ref, address: '127.0.0.1', ports: [{ asked: '80', local: 0 }] } as const
+// Local port 0 selects a free port.
+const request = { ref, address: '127.0.0.1', ports: [{ requested: '80', local: 0 }] } as const
 const pod = {
   apiVersion: 'v1',
   kind: 'Pod',
@@ -115,6 +115,17 @@ async function createStoppedForward(): Promise<Forward> {
   registry.stop(started.id)
   return started
 }
+
+it('writes and reads the requested port under the stored key "asked"', async () => {
+  const local = portOf(await createStoppedForward())
+  const [saved] = settings.value.get().forwards
+  expect(saved?.ports).toEqual([{ asked: '80', local, remote: 80, scheme: expect.any(String) }])
+  // A new ID has no state in memory, so the forward is read from the settings.
+  settings.change({ forwards: [{ ...saved!, id: 'restored' }] })
+  await expect
+    .poll(listForwards, pollOptions)
+    .toMatchObject([{ id: 'restored', ports: [{ requested: '80' }] }])
+})
 
 describe('a running forward', () => {
   it('stays listed and can be stopped after the settings are reset', async () => {

@@ -29,7 +29,7 @@ export interface ForwardsOptions {
 export interface ForwardRequest {
   readonly ref: ObjectRef
   readonly address: SavedForward['address']
-  readonly ports: readonly { readonly asked: string; readonly local: number }[]
+  readonly ports: readonly { readonly requested: string; readonly local: number }[]
 }
 
 type RunningEntry = { readonly forward: RunningForward; readonly unsubscribe: Unsubscribe }
@@ -37,10 +37,7 @@ type RunningEntry = { readonly forward: RunningForward; readonly unsubscribe: Un
 /** Throttles updates of the traffic counters. */
 const publishIntervalMs = 100
 
-/**
- * Manages running and saved port forwards. Each port is saved with `asked`, the name or number that the user
- * requested.
- */
+/** Manages running and saved port forwards. */
 export class ForwardRegistry {
   readonly list = new Observable<ForwardList>({ forwards: [] })
   readonly #options: ForwardsOptions
@@ -78,8 +75,9 @@ export class ForwardRegistry {
   async restart(id: string): Promise<void> {
     if (this.#running.has(id) || this.#starting.has(id)) return
     const saved = this.#getSaved(id)
-    const { context, ref, address, ports } = saved
-    this.#lastStates.set(id, { ...toStoppedForward(saved), phase: 'starting' })
+    const { context, ref, address } = saved
+    const stopped = toStoppedForward(saved)
+    this.#lastStates.set(id, { ...stopped, phase: 'starting' })
     this.#publish()
     let isStopped = (): boolean => false
     try {
@@ -87,12 +85,12 @@ export class ForwardRegistry {
         isStopped = () => signal.aborted
         assertCanForward(this.#options.getContextEntry(context), context)
         const api = await raceWithAbort(this.#options.contexts.open(context), signal)
-        await this.#run(id, api, { ref, address, ports }, signal)
+        await this.#run(id, api, { ref, address, ports: stopped.ports }, signal)
       })
     } catch (error) {
       if (isStopped()) throw notStartedError()
       const reason = isAppError(error) && error.body
-      this.#lastStates.set(id, { ...toStoppedForward(saved), phase: 'failed', ...(reason && { reason }) })
+      this.#lastStates.set(id, { ...stopped, phase: 'failed', ...(reason && { reason }) })
       this.#publish()
       throw error
     }
@@ -161,9 +159,9 @@ export class ForwardRegistry {
     const target = await readTarget(api, ref, signal)
     // A user who cannot list Pods may still be allowed to forward to one.
     const pods = await readPods(api, target, signal).catch(ignoreErrors('denied'))
-    const ports = request.ports.map(({ asked, local }) => {
-      const { scheme, remote } = resolveRequestedPort(target, asked, pods?.podSpec ?? null)
-      return { asked, local, scheme, remote }
+    const ports = request.ports.map(({ requested, local }) => {
+      const { scheme, remote } = resolveRequestedPort(target, requested, pods?.podSpec ?? null)
+      return { requested, local, scheme, remote }
     })
     const forward = new RunningForward({
       ...this.#options,

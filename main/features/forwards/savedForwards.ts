@@ -14,7 +14,7 @@ export function toSavedForward({ id, context, ref, kind, address, ports }: Forwa
     ref: toRef(ref.resource, ref.namespace, ref.name),
     address: address === '::1' || address === '0.0.0.0' ? address : '127.0.0.1',
     // `asked` is the stored key for the requested port number or name.
-    ports: ports.map(({ asked, local, remote, scheme }) => ({ asked, local, remote, scheme })),
+    ports: ports.map(({ requested, local, remote, scheme }) => ({ asked: requested, local, remote, scheme })),
   }
 }
 
@@ -37,6 +37,7 @@ export function upsertForward(
 export function toStoppedForward(saved: SavedForward): Forward {
   return {
     ...saved,
+    ports: saved.ports.map(({ asked: requested, ...port }) => ({ requested, ...port })),
     phase: 'stopped',
     pod: '',
     podChanges: 0,

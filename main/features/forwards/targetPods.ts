@@ -7,10 +7,9 @@ import { allowsUnreadyPods, type CandidatePod, podToCandidate, slicesToCandidate
 import { type ForwardTarget, getPodWatchTarget } from './target.ts'
 
 export type PodWatchStatus =
-  | { readonly state: 'reading' }
-  | { readonly state: 'current' }
-  /** `stale`: the Pod list may be out of date. `lost`: the Pods cannot be listed. */
-  | { readonly state: 'stale' | 'lost'; readonly reason: AppErrorBody }
+  | { readonly state: 'loading' }
+  | { readonly state: 'synced' }
+  | { readonly state: 'stale' | 'failed'; readonly reason: AppErrorBody }
 
 /** Watches the Pods that a port forward can connect to, either directly or through EndpointSlices. */
 export class TargetPods {
@@ -23,7 +22,7 @@ export class TargetPods {
   }
 
   get watchStatus(): PodWatchStatus {
-    if (this.#usesInitialPod) return { state: 'current' }
+    if (this.#usesInitialPod) return { state: 'synced' }
     return toWatchStatus(this.#watch.phase.get(), this.#watch.isSynced)
   }
 
@@ -54,17 +53,17 @@ function toWatchStatus(phase: SourcePhase, isSynced: boolean): PodWatchStatus {
   switch (phase.phase) {
     case 'waiting':
     case 'loading':
-      return { state: isSynced ? 'current' : 'reading' }
+      return { state: isSynced ? 'synced' : 'loading' }
     case 'live':
     case 'relisting':
-      return { state: 'current' }
+      return { state: 'synced' }
     case 'stale':
       return { state: 'stale', reason: phase.reason }
     case 'loginNeeded':
     case 'failed':
-      return { state: isSynced ? 'stale' : 'lost', reason: phase.error }
+      return { state: isSynced ? 'stale' : 'failed', reason: phase.error }
     case 'denied':
-    case 'kindGone':
-      return { state: 'lost', reason: phase.error }
+    case 'kindNotFound':
+      return { state: 'failed', reason: phase.error }
   }
 }

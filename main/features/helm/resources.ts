@@ -45,7 +45,7 @@ export function watchResources(
   const toResource = (sources: Sources, manifest: KubeObject, index: number): HelmResource => {
     const { kind, metadata } = manifest
     const { group, version } = parseApiVersion(manifest.apiVersion)
-    const versions = sources.served.resources.filter(info => info.group === group && info.kind === kind)
+    const versions = sources.servedApis.resources.filter(info => info.group === group && info.kind === kind)
     const info = versions.find(candidate => candidate.version === version) ?? versions[0]
     const namespace = info?.namespaced === false ? '' : textAt(metadata, 'namespace') || storageRef.namespace
     const { name } = metadata

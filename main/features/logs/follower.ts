@@ -266,7 +266,7 @@ export class Follower {
       onLine: (bytes, truncatedBytes) => this.#handleLine(bytes, truncatedBytes, input),
       waitForDrain: () => input?.waitForSpace() ?? Promise.resolve(),
     })
-    if (result.type === 'lost') this.#hasPossibleGap = true
+    if (result.type === 'streamFailed') this.#hasPossibleGap = true
     if (result.type === 'ended' && !this.#seenLines.hasGap) this.#hasPossibleGap = false
     return result
   }
@@ -303,7 +303,7 @@ export class Follower {
     retryNotFound = false,
   ): Promise<boolean> {
     const failure =
-      result.type === 'lost' || (retryNotFound && result.error.kind === 'gone')
+      result.type === 'streamFailed' || (retryNotFound && result.error.kind === 'gone')
         ? ({ type: 'retryable', error: result.error } as const)
         : classifyLogError(result.error, this.#options.source)
     if (failure.type === 'fatal') {

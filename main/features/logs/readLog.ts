@@ -25,9 +25,8 @@ export interface ReadLogOptions {
 
 export type ReadLogResult =
   | { readonly type: 'ended' }
-  /** The request failed before any data was read. */
-  | { readonly type: 'refused'; readonly error: AppErrorBody }
-  | { readonly type: 'lost'; readonly error: AppErrorBody } // The stream failed midway.
+  | { readonly type: 'requestFailed'; readonly error: AppErrorBody }
+  | { readonly type: 'streamFailed'; readonly error: AppErrorBody }
   | { readonly type: 'closed' } // The caller aborted.
 
 const podResource = { group: '', version: 'v1', resource: 'pods' }
@@ -49,14 +48,14 @@ export async function readLog(options: ReadLogOptions): Promise<ReadLogResult> {
       signal,
     })
   } catch (error) {
-    return isCanceled(error) ? { type: 'closed' } : { type: 'refused', error: toErrorBody(error) }
+    return isCanceled(error) ? { type: 'closed' } : { type: 'requestFailed', error: toErrorBody(error) }
   }
   try {
     options.onOpen(Date.parse(response.headers.date ?? ''))
     return await readBody(options, response)
   } catch (error) {
     if (signal.aborted || isCanceled(error)) return { type: 'closed' }
-    return { type: 'lost', error: toErrorBody(error) }
+    return { type: 'streamFailed', error: toErrorBody(error) }
   } finally {
     response.dispose()
   }

@@ -83,7 +83,7 @@ export class NetworkReader {
         spec,
       }))
     }
-    const { resources, failedGroups } = sources.served
+    const { resources, failedGroups } = sources.servedApis
     const unevaluatedKinds = resources.filter(info => info.preferred && isUnevaluatedKind(info))
     // Report unavailable API groups, because they may serve network policies (Calico's does).
     for (const group of failedGroups)

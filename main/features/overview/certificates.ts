@@ -65,7 +65,7 @@ function getNoCertificateReason(
 ): ControlPlane['certificates']['connection'] {
   if (connection === null || connection.verification === 'plain') return 'plain'
   if (connection.server !== null) return ''
-  return connection.verification === 'notVerified' ? 'notVerified' : 'notYetSeen'
+  return connection.verification === 'notVerified' ? 'notVerified' : 'pending'
 }
 
 function toCertificateItems(

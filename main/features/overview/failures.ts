@@ -4,7 +4,7 @@ import type { Failure } from '#shared/kinds/index.ts'
 
 const dayMs = 86_400_000
 const apiServerFields = {
-  responsible: { kind: 'APIServer', namespace: '', name: '', ref: null },
+  responsibleObject: { kind: 'APIServer', namespace: '', name: '', ref: null },
   namespaces: null,
   since: 0,
 }

@@ -5,13 +5,14 @@ import { readCertificate } from './certificates.ts'
 
 const resource = { group: '', version: 'v1', resource: 'secrets' }
 const tlsType = 'kubernetes.io/tls'
-/** A page of Secrets is a few hundred kilobytes at most. */
+/** Small, because each page contains whole Secrets. */
 const pageSize = 100
 const maxSecrets = 5000
 const maxUndecodableNames = 50
 
 /**
- * Lists the certificates in TLS Secrets. Reads only `tls.crt`, and keeps only names and dates.
+ * Lists the certificates in TLS Secrets. Fetches whole Secrets, including private keys, but decodes only
+ * `tls.crt` and keeps only names and dates.
  * @throws AppError if the Secrets cannot be listed
  */
 export async function listTlsCertificates(

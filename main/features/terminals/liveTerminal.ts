@@ -107,9 +107,9 @@ export class LiveTerminal {
   }
 
   /** Describes what remains in the cluster after the terminal ends. An empty string clears it. */
-  setLeftover(leftover: string): void {
-    const { leftover: _leftover, ...rest } = this.#terminal
-    this.#setTerminal(leftover === '' ? rest : { ...rest, leftover })
+  setDebugPod(debugPod: string): void {
+    const { debugPod: _debugPod, ...rest } = this.#terminal
+    this.#setTerminal(debugPod === '' ? rest : { ...rest, debugPod })
   }
 
   close(): void {

@@ -11,11 +11,11 @@ export function assertCanTransfer(entry: ContextEntry | null, context: ContextId
   throw new AppError({ kind: 'invalid', reason, context, resource: 'copy files', message })
 }
 
-function getBlockReason({ origin, isReadOnly, writeBlock, name }: ContextEntry): string | null {
+function getBlockReason({ origin, isReadOnly, readOnlyReason, name }: ContextEntry): string | null {
   if (origin === 'snapshot') return `Container files are unavailable because ${name} is an offline snapshot.`
   if (origin === 'sample')
     return 'Container files are unavailable in the sample cluster, because its Pods are simulated.'
-  if (writeBlock !== undefined) return writeBlock
+  if (readOnlyReason !== undefined) return readOnlyReason
   return isReadOnly
     ? `Listing and copying files runs commands in the container, which is blocked because ${name} is read-only. Allow writes in Settings.`
     : null

@@ -129,8 +129,8 @@ function createDraftHandlers({ deps, drafts, worker }: Services) {
 
 function createRunHandlers({ deps: { settings }, plans, drafts, runs }: Services) {
   return {
-    'writes.send': async ({ plan: id, typed: confirmationText, only: selectedSteps }) => {
-      const { plan, draftId, steps, retriedRun: previousRun } = plans.find(id)
+    'writes.send': async ({ plan: id, typed: confirmationText, steps: selectedSteps }) => {
+      const { plan, draftId, steps, previousRun } = plans.find(id)
       settings.refresh()
       if (plan.isReadOnly || settings.readOnlyReason !== null)
         throw new AppError({

@@ -17,7 +17,7 @@ export function withPlanNamespaces(sources: Sources, { changes }: PlannedChanges
       const clusterWide = sources.readKind(group, kind, options)
       const listError = getListError(clusterWide)
       if (listError === null || !options.allowPartial || options.namespace) return clusterWide
-      const info = sources.served.resources.find(
+      const info = sources.servedApis.resources.find(
         resource => resource.group === group && resource.kind === kind,
       )
       if (!info?.namespaced) return clusterWide
@@ -32,7 +32,7 @@ export function withPlanNamespaces(sources: Sources, { changes }: PlannedChanges
       )
       const staleSince = loaded.find(result => result.staleSince !== null)?.staleSince ?? null
       const items = [...otherItems, ...namespaceResults.flatMap(itemsOf)]
-      return { state: 'known', items, staleSince, partial: listError }
+      return { state: 'known', items, staleSince, partialError: listError }
     },
   }
 }

@@ -5,80 +5,79 @@ const laptop = { x: 0, y: 0, width: 1920, height: 1040 }
 const leftDisplay = { x: -2560, y: -200, width: 2560, height: 1400 }
 const savedBounds = { x: 100, y: 80, width: 1200, height: 800 }
 
-// `isMaximised` keeps the spelling used in the saved state file.
 describe('initial window geometry', () => {
   it.each([
     [
       'uses the default size on first launch',
       null,
       [laptop],
-      { width: 1400, height: 900, isMaximised: false },
+      { width: 1400, height: 900, isMaximized: false },
     ],
     [
       'shrinks to fit a small display',
       null,
       [{ x: 0, y: 0, width: 1280, height: 720 }],
-      { width: 1280, height: 720, isMaximised: false },
+      { width: 1280, height: 720, isMaximized: false },
     ],
     [
       'restores the saved bounds',
-      { bounds: savedBounds, isMaximised: false },
+      { bounds: savedBounds, isMaximized: false },
       [laptop],
-      { ...savedBounds, isMaximised: false },
+      { ...savedBounds, isMaximized: false },
     ],
     [
       'restores the maximized state',
-      { bounds: savedBounds, isMaximised: true },
+      { bounds: savedBounds, isMaximized: true },
       [laptop],
-      { ...savedBounds, isMaximised: true },
+      { ...savedBounds, isMaximized: true },
     ],
     [
       'restores a position on a secondary display',
-      { bounds: { ...savedBounds, x: -2000 }, isMaximised: false },
+      { bounds: { ...savedBounds, x: -2000 }, isMaximized: false },
       [laptop, leftDisplay],
-      { ...savedBounds, x: -2000, isMaximised: false },
+      { ...savedBounds, x: -2000, isMaximized: false },
     ],
     [
       'drops the position if its display was removed',
-      { bounds: { ...savedBounds, x: -2000 }, isMaximised: true },
+      { bounds: { ...savedBounds, x: -2000 }, isMaximized: true },
       [laptop],
-      { width: 1200, height: 800, isMaximised: true },
+      { width: 1200, height: 800, isMaximized: true },
     ],
     [
       'drops the position if the window would be mostly off screen',
-      { bounds: { ...savedBounds, x: 1850 }, isMaximised: false },
+      { bounds: { ...savedBounds, x: 1850 }, isMaximized: false },
       [laptop],
-      { width: 1200, height: 800, isMaximised: false },
+      { width: 1200, height: 800, isMaximized: false },
     ],
     [
       'drops the position if the title bar would be off screen',
-      { bounds: { ...savedBounds, y: -300 }, isMaximised: false },
+      { bounds: { ...savedBounds, y: -300 }, isMaximized: false },
       [laptop],
-      { width: 1200, height: 800, isMaximised: false },
+      { width: 1200, height: 800, isMaximized: false },
     ],
     [
       'enforces the minimum size',
-      { bounds: { x: 5, y: 5, width: 300, height: 200 }, isMaximised: false },
+      { bounds: { x: 5, y: 5, width: 300, height: 200 }, isMaximized: false },
       [laptop],
-      { x: 5, y: 5, width: 640, height: 480, isMaximised: false },
+      { x: 5, y: 5, width: 640, height: 480, isMaximized: false },
     ],
     [
       'lowers the minimum size on a tiny display',
       null,
       [{ x: 0, y: 0, width: 600, height: 400 }],
-      { width: 600, height: 400, minWidth: 600, minHeight: 400, isMaximised: false },
+      { width: 600, height: 400, minWidth: 600, minHeight: 400, isMaximized: false },
     ],
     [
       'fits above the taskbar of a 1920×1080 screen at 150%',
       null,
       [{ x: 0, y: 0, width: 1280, height: 672 }],
-      { width: 1280, height: 672, isMaximised: false },
+      { width: 1280, height: 672, isMaximized: false },
     ],
     [
       'uses the default size if no display is reported',
       null,
       [],
-      { width: 1400, height: 900, isMaximised: false },
+      { width: 1400, height: 900, isMaximized: false },
     ],
   ] as const)('%s', (_rule, state, displays, expected) =>
     expect(getWindowGeometry(state, displays)).toEqual({ minWidth: 640, minHeight: 480, ...expected }),
@@ -108,7 +107,7 @@ describe('ignores an invalid state file', () => {
   ])('%j', text => expect(parseWindowState(text)).toBeNull())
 })
 
-it('round-trips the state through JSON', () => {
-  const state = { bounds: savedBounds, isMaximised: true }
-  expect(parseWindowState(JSON.stringify(state))).toEqual(state)
+it('parses a state file with the stored key "isMaximised"', () => {
+  const text = JSON.stringify({ bounds: savedBounds, isMaximised: true })
+  expect(parseWindowState(text)).toEqual({ bounds: savedBounds, isMaximized: true })
 })

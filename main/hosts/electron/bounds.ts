@@ -8,11 +8,11 @@ export interface Rectangle {
   readonly height: number
 }
 
-/** The window state that is saved between sessions. `isMaximised` keeps the spelling of existing files. */
+/** The window state that is saved between sessions. */
 export interface WindowState {
   /** The bounds when not maximized. */
   readonly bounds: Rectangle
-  readonly isMaximised: boolean
+  readonly isMaximized: boolean
 }
 
 export interface WindowGeometry {
@@ -23,7 +23,7 @@ export interface WindowGeometry {
   readonly height: number
   readonly minWidth: number
   readonly minHeight: number
-  readonly isMaximised: boolean
+  readonly isMaximized: boolean
 }
 
 /** Half the width of a 1280-pixel screen, so that two windows fit side by side. */
@@ -40,11 +40,11 @@ const minVisibleTitleBar = { width: 120, height: 32 } as const
  */
 export function getWindowGeometry(state: WindowState | null, displays: readonly Rectangle[]): WindowGeometry {
   const primary = displays[0] ?? { x: 0, y: 0, ...defaultSize }
-  if (state === null) return { ...fitToArea(defaultSize, primary), isMaximised: false }
+  if (state === null) return { ...fitToArea(defaultSize, primary), isMaximized: false }
   const display = displays.find(area => isTitleBarVisible(state.bounds, area))
   const size = fitToArea(state.bounds, display ?? primary)
-  if (display === undefined) return { ...size, isMaximised: state.isMaximised }
-  return { x: state.bounds.x, y: state.bounds.y, ...size, isMaximised: state.isMaximised }
+  if (display === undefined) return { ...size, isMaximized: state.isMaximized }
+  return { x: state.bounds.x, y: state.bounds.y, ...size, isMaximized: state.isMaximized }
 }
 
 /** The initial state of a new window: below and to the right of another window, but within its work area. */
@@ -54,7 +54,7 @@ export function cascade(from: Rectangle, displays: readonly Rectangle[]): Window
   const y = Math.min(from.y + cascadeOffset, area.y + area.height - minSize.height)
   const width = Math.min(from.width, area.x + area.width - x)
   const height = Math.min(from.height, area.y + area.height - y)
-  return { bounds: { x, y, width, height }, isMaximised: false }
+  return { bounds: { x, y, width, height }, isMaximized: false }
 }
 
 function fitToArea(size: { readonly width: number; readonly height: number }, area: Rectangle) {
@@ -79,11 +79,11 @@ function isTitleBarVisible(bounds: Rectangle, area: Rectangle): boolean {
 
 /** Returns null if the text is not a valid window state. */
 export function parseWindowState(text: string): WindowState | null {
-  const { bounds, isMaximised } = fieldsOf(tryParseJson(text))
+  const { bounds, isMaximised: isMaximized } = fieldsOf(tryParseJson(text)) // The stored spelling.
   const { x, y, width, height } = fieldsOf(bounds)
   if (!isCoordinate(x) || !isCoordinate(y) || !isCoordinate(width) || !isCoordinate(height)) return null
   if (width <= 0 || height <= 0) return null
-  return { bounds: { x, y, width, height }, isMaximised: isMaximised === true }
+  return { bounds: { x, y, width, height }, isMaximized: isMaximized === true }
 }
 
 function isCoordinate(value: unknown): value is number {

@@ -26,7 +26,7 @@ const showTimeoutMs = 2000
 export function openWindow({ preload, savedState, cascadeFrom, saveState }: WindowOptions): OpenedWindow {
   const workAreas = [screen.getPrimaryDisplay(), ...screen.getAllDisplays()].map(({ workArea }) => workArea)
   const state = savedState ?? (cascadeFrom && cascade(cascadeFrom, workAreas))
-  const { isMaximised, ...geometry } = getWindowGeometry(state, workAreas)
+  const { isMaximized, ...geometry } = getWindowGeometry(state, workAreas)
   const window = new BrowserWindow({
     ...geometry,
     show: false,
@@ -44,7 +44,7 @@ export function openWindow({ preload, savedState, cascadeFrom, saveState }: Wind
   })
   const shown = whenReadyToShow(window).then(() => {
     if (window.isDestroyed()) return
-    if (isMaximised) window.maximize()
+    if (isMaximized) window.maximize()
     window.show()
   })
   persistWindowState(window, saveState)
@@ -71,7 +71,7 @@ function persistWindowState(window: BrowserWindow, saveState: WindowOptions['sav
     timer?.cancel()
     timer = null
     if (window.isDestroyed() || window.isFullScreen()) return
-    saveState({ bounds: window.getNormalBounds(), isMaximised: window.isMaximized() }) // Released spelling.
+    saveState({ bounds: window.getNormalBounds(), isMaximized: window.isMaximized() })
   }
   const scheduleWrite = (): void => {
     timer ??= systemClock.after(saveDelayMs, write)

@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, it } from 'vitest'
@@ -8,13 +8,19 @@ const folder = mkdtempSync(join(tmpdir(), 'window-files-'))
 const store = new WindowStateStore(folder, { error: message => expect.unreachable(message) })
 afterAll(() => rmSync(folder, { recursive: true }))
 
+const bounds = { x: 1, y: 2, width: 1200, height: 800 }
+const storedState = `${JSON.stringify({ bounds, isMaximised: true })}\n`
+
+it('writes isMaximized under the stored key "isMaximised"', () => {
+  store.writeState(3, { bounds, isMaximized: true })
+  expect(readFileSync(join(folder, 'window-3.json'), 'utf8')).toBe(storedState)
+})
+
 it('reads the legacy window.json as window 0', () => {
-  // `isMaximised` is the spelling in existing state files.
-  const legacyState = { bounds: { x: 1, y: 2, width: 1200, height: 800 }, isMaximised: true }
-  const other = { ...legacyState, isMaximised: false }
-  writeFileSync(join(folder, 'window.json'), JSON.stringify(legacyState))
+  const other = { bounds, isMaximized: false }
+  writeFileSync(join(folder, 'window.json'), storedState)
   store.writeState(1, other)
-  expect([0, 1, 2].map(index => store.readState(index))).toEqual([legacyState, other, null])
+  expect([0, 1, 2].map(index => store.readState(index))).toEqual([{ bounds, isMaximized: true }, other, null])
 })
 
 it.each([

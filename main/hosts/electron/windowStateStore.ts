@@ -21,8 +21,8 @@ export class WindowStateStore {
     return parseWindowState(this.#read(stateFile(index)))
   }
 
-  writeState(index: number, state: WindowState): void {
-    this.#write(stateFile(index), state)
+  writeState(index: number, { bounds, isMaximized }: WindowState): void {
+    this.#write(stateFile(index), { bounds, isMaximised: isMaximized }) // The stored spelling.
   }
 
   /** Returns the window indexes in the order to open them. Never empty. */

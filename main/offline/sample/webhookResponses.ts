@@ -6,11 +6,11 @@ import { engineMessages } from './enginePolicies.ts'
 
 /** Simulated responses for the sample cluster's webhooks, which have no real backends. */
 
-const allowed = { type: 'answered', allowed: true } as const
+const allowed = { type: 'responded', allowed: true } as const
 const simulatedWarning = (message: string): readonly string[] => [`simulated: ${message}`]
 
 const forbidden = (message: string): ReturnType<WebhookHandler> => ({
-  type: 'answered',
+  type: 'responded',
   allowed: false,
   status: { code: 403, reason: 'Forbidden', message },
   warnings: simulatedWarning(message),
@@ -80,7 +80,7 @@ const validateWorkloads: WebhookHandler = ({ object }) => {
 }
 
 const policyEngineDenial = (code: number, message: string): ReturnType<WebhookHandler> => ({
-  type: 'answered',
+  type: 'responded',
   allowed: false,
   status: { code, reason: '', message },
 })

@@ -182,7 +182,7 @@ function readTail(file: string, bytes: number): string {
   try {
     handle = openSync(file, 'r')
   } catch {
-    return '' // The log file does not exist yet.
+    return '' // The log file is missing or cannot be opened.
   }
   try {
     const { size } = fstatSync(handle)
@@ -216,12 +216,14 @@ function createAnonymizer({ contexts, files, settings }: BundleSources): Anonymi
 
 /** Registers the paths, aliases, patterns and namespaces in the settings for anonymization. */
 function addSettingNames(anonymizer: Anonymizer, settings: unknown): void {
-  const { kubeconfigPaths, protectedContexts, confirmTyping, ...others } = fieldsOf(settings)
-  const { namespaces, usedNamespaces, defaultNamespaces, contextAliases } = others
+  const { kubeconfigPaths, contextAliases, ...others } = fieldsOf(settings)
+  const { protectedContexts: readOnlyPatterns, confirmTyping: confirmationPatterns } = others
+  const { namespaces, usedNamespaces: recentNamespaces, defaultNamespaces } = others
   for (const path of collectStrings(kubeconfigPaths)) anonymizer.add('file', path)
   for (const alias of collectStrings(contextAliases)) anonymizer.add('context', alias)
-  for (const pattern of collectStrings([protectedContexts, confirmTyping])) anonymizer.add('context', pattern)
-  for (const name of collectStrings([namespaces, usedNamespaces, defaultNamespaces]))
+  for (const pattern of collectStrings([readOnlyPatterns, confirmationPatterns]))
+    anonymizer.add('context', pattern)
+  for (const name of collectStrings([namespaces, recentNamespaces, defaultNamespaces]))
     anonymizer.add('namespace', name)
 }
 

@@ -7,7 +7,17 @@ import { systemClock } from '#shared/async/index.ts'
 import { createDiagnostics } from './create.ts'
 import { createLog } from './log.ts'
 import { redact, redactText } from './redact.ts'
+import { withLegacyKeys } from './releasedJson.ts'
 import { createRotatingFile } from './rotation.ts'
+
+test.each([
+  ['clockSkewMs', 'clockSkew'],
+  ['readOnlyReason', 'writeBlock'],
+  ['uncertainty', 'doubt'],
+])('outputs %s as %s and keeps the key order', (field, key) => {
+  const output = withLegacyKeys([{ nested: { first: 1, [field]: 2, last: 3 } }])
+  expect(JSON.stringify(output)).toBe(`[{"nested":{"first":1,"${key}":2,"last":3}}]`)
+})
 
 const privateKey = generateKeyPairSync('ec', {
   namedCurve: 'P-256',

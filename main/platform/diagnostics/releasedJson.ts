@@ -1,6 +1,7 @@
 import { isMapping } from '#shared/kube/index.ts'
 
 const legacyKeys: ReadonlyMap<string, string> = new Map([
+  ['clockSkewMs', 'clockSkew'],
   ['color', 'colour'],
   ['consentPrompt', 'consentQuestion'],
   ['degradation', 'trouble'],
@@ -9,9 +10,11 @@ const legacyKeys: ReadonlyMap<string, string> = new Map([
   ['loopDelayMax', 'loopDelayMaximum'],
   ['medianMs', 'medianMillis'],
   ['mergeNotes', 'borrowed'],
+  ['readOnlyReason', 'writeBlock'],
   ['requestsInFlight', 'requestsUnderWay'],
   ['snapshotError', 'damage'],
   ['totalMs', 'totalMillis'],
+  ['uncertainty', 'doubt'],
 ])
 
 /** Restores the field names of earlier releases, to keep CLI JSON output and support bundles compatible. */

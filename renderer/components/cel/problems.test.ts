@@ -38,7 +38,7 @@ const policy = (spec: string, resourceNames = 'deployments', kind = 'ValidatingA
 const policyWithValidation = (scalar: string, resourceNames?: string) =>
   policy(`validations:\n  - expression: ${scalar}`, resourceNames)
 const validate = (text: string) =>
-  validateManifest(text, schemas, 'whole', { minor: 36, resources, functions: [] }).problems
+  validateManifest(text, schemas, 'full', { minor: 36, resources, functions: [] }).problems
 
 it.each([
   ['a plain scalar', policyWithValidation('object.spec.replicaz >= 3')],

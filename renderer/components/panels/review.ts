@@ -2,7 +2,7 @@ import { create } from 'zustand'
 import { announce, announceError } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
 import { currentContexts } from '#renderer/platform/live/index.ts'
-import { addressOf, navigate } from '#renderer/routing/index.ts'
+import { navigate, urlFor } from '#renderer/routing/index.ts'
 import type { DraftChoices, Plan } from '#shared/ipc/index.ts'
 import type { ContextId, ObjectRef } from '#shared/kube/index.ts'
 import { openInDock } from './dock.ts'
@@ -38,7 +38,7 @@ export function useSelectedRunId(): string | null {
 }
 
 export function getDraftUrl(context: ContextId, draftId: string): string {
-  return addressOf.edit(context, draftId)
+  return urlFor.edit(context, draftId)
 }
 
 export interface OpenEditorOptions {

@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react'
 import { Age, StatusIcon } from '#renderer/components/ui/index.ts'
-import type { ContextProps } from '#renderer/components/view/props.ts'
-import { addressOf } from '#renderer/routing/index.ts'
+import { urlFor } from '#renderer/routing/index.ts'
 import { type Cause, healthTone, type LinkedObject } from '#shared/kinds/index.ts'
+import type { ContextId } from '#shared/kube/index.ts'
 import styles from './CauseNotice.module.css'
 import { LinkedMessage } from './LinkedMessage.tsx'
 
@@ -10,7 +10,8 @@ export function objectKey({ kind, namespace, name }: LinkedObject): string {
   return `${kind}/${namespace}/${name}`
 }
 
-interface ObjectNameProps extends ContextProps {
+interface ObjectNameProps {
+  readonly context: ContextId
   readonly object: LinkedObject
 }
 
@@ -19,7 +20,7 @@ export function ObjectName({ context, object }: ObjectNameProps): ReactNode {
   const text = `${object.kind} ${object.name}`.trim()
   const { ref, kind, group, namespace, name } = object
   if (ref === null && (kind !== 'HelmRelease' || group)) return text
-  const href = ref === null ? addressOf.helm(context, namespace, name) : addressOf.object(context, ref)
+  const href = ref === null ? urlFor.helm(context, namespace, name) : urlFor.object(context, ref)
   return (
     <a className={styles.link} href={href}>
       {text}
@@ -27,7 +28,8 @@ export function ObjectName({ context, object }: ObjectNameProps): ReactNode {
   )
 }
 
-interface CauseNoticeProps extends ContextProps {
+interface CauseNoticeProps {
+  readonly context: ContextId
   readonly cause: Cause
   /** Replaces the link to the responsible object. */
   readonly affected?: readonly LinkedObject[]
@@ -45,7 +47,11 @@ export function CauseNotice({ context, cause, affected }: CauseNoticeProps): Rea
       </p>
       {cause.detail !== '' && (
         <p className={styles.detail}>
-          <LinkedMessage context={context} namespace={cause.responsible.namespace} text={cause.detail} />
+          <LinkedMessage
+            context={context}
+            namespace={cause.responsibleObject.namespace}
+            text={cause.detail}
+          />
         </p>
       )}
       {affected !== undefined && (
@@ -59,9 +65,9 @@ export function CauseNotice({ context, cause, affected }: CauseNoticeProps): Rea
         </p>
       )}
       {affected === undefined &&
-        (cause.responsible.ref !== null || cause.responsible.kind === 'HelmRelease') && (
+        (cause.responsibleObject.ref !== null || cause.responsibleObject.kind === 'HelmRelease') && (
           <p>
-            <ObjectName context={context} object={cause.responsible} />
+            <ObjectName context={context} object={cause.responsibleObject} />
           </p>
         )}
     </div>

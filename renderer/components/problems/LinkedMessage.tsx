@@ -1,6 +1,6 @@
 import { type ReactNode, useMemo } from 'react'
 import { useStream } from '#renderer/platform/live/index.ts'
-import { addressOf } from '#renderer/routing/index.ts'
+import { urlFor } from '#renderer/routing/index.ts'
 import { findDenials } from '#shared/admission/trace/denials.ts'
 import type { CauseTarget } from '#shared/ipc/index.ts'
 import { type ContextId, escapeHidden } from '#shared/kube/index.ts'
@@ -30,7 +30,7 @@ export function LinkedMessage({ context, namespace, text, onNavigate }: LinkedMe
     const [target, ...others] = causes?.[index]?.targets ?? []
     if (target === undefined || target.type === 'access' || others.length > 0) continue
     for (const [spanIndex, { start, end }] of spans.entries()) {
-      const href = addressOf.cause(context, getSpanTarget(target, spanIndex))
+      const href = urlFor.cause(context, getSpanTarget(target, spanIndex))
       parts.push(
         escapeHidden(text.slice(position, start)),
         <a key={start} className={styles.link} href={href} onClick={onNavigate}>

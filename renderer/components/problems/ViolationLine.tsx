@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { Age, Chip, type Tone } from '#renderer/components/ui/index.ts'
 import { useDiscovery } from '#renderer/platform/live/index.ts'
-import { addressOf, formatAddress } from '#renderer/routing/index.ts'
+import { formatAddress, urlFor } from '#renderer/routing/index.ts'
 import type { Discovery, Violation } from '#shared/ipc/index.ts'
 import { type ContextId, escapeHidden, type ObjectRef, parseApiVersion } from '#shared/kube/index.ts'
 import { getSourceRule, ruleLabel } from '#shared/policy/audit/labels.ts'
@@ -89,7 +89,7 @@ export function ViolationLine({ context, violation, omit }: ViolationLineProps):
         {omit !== 'object' && (
           <span>
             {escapeHidden(object.kind)}{' '}
-            {ref === null ? objectLabel : <a href={addressOf.object(context, ref)}>{objectLabel}</a>}
+            {ref === null ? objectLabel : <a href={urlFor.object(context, ref)}>{objectLabel}</a>}
           </span>
         )}
         <span className="caption-text">

@@ -4,7 +4,7 @@ import { type ContextId, formatAge } from '#shared/kube/index.ts'
 
 /** Warns that ages are wrong because the local clock and the API server's clock differ. */
 export function ClockSkewNotice({ context }: { readonly context: ContextId }) {
-  const skewMs = useSession(context)?.clockSkew
+  const skewMs = useSession(context)?.clockSkewMs
   if (skewMs === undefined) return null
   const duration = formatAge(Math.round(Math.abs(skewMs) / 60_000) * 60_000)
   return (

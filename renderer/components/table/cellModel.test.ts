@@ -51,14 +51,14 @@ it.each<[string, DisplayColumn, Cell, object]>([
     'shows a timestamp as an age',
     createColumn('Age', true),
     1000,
-    { type: 'age', head: '', tail: '', since: 1000 },
+    { type: 'age', label: '', agePrefix: '', since: 1000 },
   ],
   [
     // `head` is the normal text, and `tail` starts the dimmed part: `3 (5m ago)`.
     'splits a parenthesized age from its prefix',
     createColumn('Restarts'),
     { prefix: '3 (', since: 1000, suffix: ' ago)' },
-    { type: 'age', head: '3 ', tail: '(', since: 1000, suffix: ' ago)' },
+    { type: 'age', label: '3 ', agePrefix: '(', since: 1000, suffix: ' ago)' },
   ],
   ['reveals invisible characters', createColumn('Node'), 'a\u202Eb', { type: 'text', text: 'a⟨U+202E⟩b' }],
   [

@@ -124,7 +124,9 @@ function toNotice(source: SourceStatus, plural: string, isNamespaced: boolean): 
   })
   switch (status.phase) {
     case 'live':
-      return status.partial === undefined ? null : createNotice(status.partial, 'unknown', 'Incomplete list')
+      return status.partialError === undefined
+        ? null
+        : createNotice(status.partialError, 'unknown', 'Incomplete list')
     case 'waiting':
     case 'loading':
     case 'stale':
@@ -136,7 +138,7 @@ function toNotice(source: SourceStatus, plural: string, isNamespaced: boolean): 
     }
     case 'loginNeeded':
       return createNotice(status.error, 'warning', 'Login required')
-    case 'kindGone':
+    case 'kindNotFound':
       if (isNotInSnapshot(status.error))
         return createNotice(status.error, 'unknown', `The snapshot contains no ${plural}`)
       return {

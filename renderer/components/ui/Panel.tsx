@@ -29,13 +29,13 @@ export function Panel({ title, actions, children, tone }: PanelProps) {
 export interface SectionProps {
   readonly title: string
   /** Shown after the title, such as a count or a chip. */
-  readonly aside?: ReactNode
+  readonly subtitle?: ReactNode
   readonly actions?: ReactNode
   readonly children: ReactNode
 }
 
 /** A titled part of a view, reachable as a landmark. */
-export function Section({ title, aside, actions, children }: SectionProps) {
+export function Section({ title, subtitle, actions, children }: SectionProps) {
   const id = useId()
   return (
     <section className="stack gap-2" aria-labelledby={id}>
@@ -43,7 +43,7 @@ export function Section({ title, aside, actions, children }: SectionProps) {
         <h2 id={id} className="section-title">
           {escapeHiddenInNode(title)}
         </h2>
-        {aside !== undefined && <span className="faint-text">{aside}</span>}
+        {subtitle !== undefined && <span className="faint-text">{subtitle}</span>}
         <span className="spacer" />
         {actions}
       </div>

@@ -1,4 +1,4 @@
-import { addressOf } from '#renderer/routing/index.ts'
+import { urlFor } from '#renderer/routing/index.ts'
 import { type ContextId, escapeHidden, type ObjectRef } from '#shared/kube/index.ts'
 import styles from './ObjectLink.module.css'
 
@@ -12,7 +12,7 @@ export interface ObjectLinkProps {
 export function ObjectLink({ context, target, children }: ObjectLinkProps) {
   const text = target.namespace === '' ? target.name : `${target.namespace}/${target.name}`
   return (
-    <a className={styles.link} href={addressOf.object(context, target)}>
+    <a className={styles.link} href={urlFor.object(context, target)}>
       {escapeHidden(children ?? text)}
     </a>
   )

@@ -36,7 +36,7 @@ const noProblems: readonly EditorProblem[] = []
  * indents. Escape followed by Tab leaves the editor.
  */
 export function ManifestEditor(props: ManifestEditorProps) {
-  const { text, problems = noProblems, isReadOnly = false, validationMode = 'whole', cel = null, ref } = props
+  const { text, problems = noProblems, isReadOnly = false, validationMode = 'full', cel = null, ref } = props
   const containerRef = useRef<HTMLDivElement>(null)
   const viewRef = useRef<ManifestView | null>(null)
   const propsRef = useRef(props)

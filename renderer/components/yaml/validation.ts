@@ -7,7 +7,7 @@ import { schemaProblems } from '#shared/manifest/schemaProblems.ts'
 import { schemaKey } from './schemaKey.ts'
 
 /** A `partial` manifest may omit required fields. A `patch` need not be a Kubernetes object. */
-export type ValidationMode = 'whole' | 'partial' | 'patch'
+export type ValidationMode = 'full' | 'partial' | 'patch'
 
 export interface ValidationResult {
   readonly problems: readonly ManifestProblem[]

@@ -25,7 +25,7 @@ export class ManifestValidator {
   #pendingText: string | null = null
   #latestText = ''
   #isClosed = false
-  #mode: ValidationMode = 'whole'
+  #mode: ValidationMode = 'full'
 
   /** @param onResult Receives the result for the latest text. */
   constructor(loadSchema: SchemaLoader, onResult: (result: ValidationResult) => void) {

@@ -5,7 +5,7 @@ import type { ContextProps } from '#renderer/components/view/props.ts'
 import { SourceBanners } from '#renderer/components/view/SourceBanners.tsx'
 import viewStyles from '#renderer/components/view/View.module.css'
 import { useStream } from '#renderer/platform/live/index.ts'
-import { type AccessParams, addressOf, navigate } from '#renderer/routing/index.ts'
+import { type AccessParams, navigate, urlFor } from '#renderer/routing/index.ts'
 import type { AccessQuery, AccessResult } from '#shared/ipc/index.ts'
 import styles from './Access.module.css'
 import { FlowControl } from './FlowControl.tsx'
@@ -52,7 +52,7 @@ export function AccessView({ context, place: params }: AccessViewProps): ReactNo
     value !== null &&
     Object.entries(query).every(([key, expected]) => value.query[key as keyof AccessQuery] === expected)
   const onChange = (changes: Partial<AccessParams>): void =>
-    navigate(addressOf.access(context, { ...params, ...changes }), { replace: changes.tab === undefined })
+    navigate(urlFor.access(context, { ...params, ...changes }), { replace: changes.tab === undefined })
   const sources = value?.sources ?? []
   const malformedMessages = query.type === 'flow' ? [] : (value?.malformed ?? [])
   const isIncomplete =

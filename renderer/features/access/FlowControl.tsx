@@ -1,7 +1,7 @@
 import { type ReactNode, useMemo } from 'react'
 import { column, type LocalRow, LocalTable } from '#renderer/components/table/index.ts'
 import { EmptyState } from '#renderer/components/ui/index.ts'
-import { addressOf, navigate } from '#renderer/routing/index.ts'
+import { navigate, urlFor } from '#renderer/routing/index.ts'
 import type { FlowResult } from '#shared/ipc/index.ts'
 import styles from './Access.module.css'
 import type { TabProps } from './tab.ts'
@@ -53,7 +53,7 @@ export function FlowControl({ context, params, result, isIncomplete }: TabProps<
         label="FlowSchemas"
         {...{ context, columns, rows, reveal }}
         initialSort={{ column: 'Precedence', descending: false }}
-        onOpen={({ name }) => navigate(addressOf.object(context, { resource, namespace: '', name }))}
+        onOpen={({ name }) => navigate(urlFor.object(context, { resource, namespace: '', name }))}
       />
       <p className="footnote-line footer-bar">
         The matching FlowSchema with the lowest precedence number applies.

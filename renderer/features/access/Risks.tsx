@@ -2,7 +2,7 @@ import { type ReactNode, useState } from 'react'
 import { Checkbox, EmptyState } from '#renderer/components/ui/index.ts'
 import type { ContextProps } from '#renderer/components/view/props.ts'
 import { TextFilter } from '#renderer/components/view/TextFilter.tsx'
-import { addressOf } from '#renderer/routing/index.ts'
+import { urlFor } from '#renderer/routing/index.ts'
 import type { RisksResult } from '#shared/ipc/index.ts'
 import type { EscalationPath, EscalationStep } from '#shared/rbac/escalation.ts'
 import { formatAccessResource, rbacLabel, subjectId, subjectKey } from '#shared/rbac/subjects.ts'
@@ -97,7 +97,7 @@ interface PathItemProps extends ContextProps {
 function PathItem({ context, path: { subject, steps } }: PathItemProps): ReactNode {
   return (
     <li>
-      <a href={addressOf.access(context, { tab: 'permissions', subject: subjectId(subject) })}>
+      <a href={urlFor.access(context, { tab: 'permissions', subject: subjectId(subject) })}>
         {rbacLabel(subject)}
       </a>
       {steps.length > 0 && (

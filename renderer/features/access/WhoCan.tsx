@@ -5,7 +5,7 @@ import type { GraphEdge, GraphGroup, GraphNode } from '#renderer/components/grap
 import { column, type LocalRow, LocalTable } from '#renderer/components/table/index.ts'
 import { Banner, Button, Checkbox, EmptyState, SplitPane, StatusIcon } from '#renderer/components/ui/index.ts'
 import type { ContextProps } from '#renderer/components/view/props.ts'
-import { addressOf, navigate } from '#renderer/routing/index.ts'
+import { navigate, urlFor } from '#renderer/routing/index.ts'
 import type { AccessReview, AllowedSubject, WhoCanResult } from '#shared/ipc/index.ts'
 import { escapeHidden } from '#shared/kube/index.ts'
 import type { RbacRef } from '#shared/rbac/model.ts'
@@ -150,7 +150,7 @@ function GrantGraph({ context, subject, onOpenSubject }: GrantGraphProps): React
       .flatMap(({ binding, role }) => [binding, role])
       .find(candidate => rbacLabel(candidate) === id.split('\n')[0])
     if (ref === undefined) onOpenSubject()
-    else navigate(addressOf.object(context, toRbacObjectRef(ref)))
+    else navigate(urlFor.object(context, toRbacObjectRef(ref)))
   }
   return (
     <GraphView

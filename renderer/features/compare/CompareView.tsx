@@ -1,5 +1,5 @@
 import { Tabs } from '#renderer/components/ui/index.ts'
-import { addressOf, type CompareParams, navigate } from '#renderer/routing/index.ts'
+import { type CompareParams, navigate, urlFor } from '#renderer/routing/index.ts'
 import styles from './Compare.module.css'
 import { KindTab } from './KindTab.tsx'
 import { ManifestsTab } from './ManifestsTab.tsx'
@@ -15,7 +15,7 @@ const tabs = [
 /** Compares two objects, a kind in two contexts, or a folder of manifests with a cluster. */
 export function CompareView({ context, params }: Omit<CompareTabProps, 'onChange'>) {
   const onChange = (patch: Partial<CompareParams>) =>
-    navigate(addressOf.compare(context, { ...params, ...patch }), { replace: true })
+    navigate(urlFor.compare(context, { ...params, ...patch }), { replace: true })
   const props = { context, params, onChange }
   return (
     <div className={styles.view}>

@@ -94,7 +94,7 @@ function ComparisonResult({
   }
   const { value, error } = useStream('compare.kind', request)
   if (error !== null) return <EmptyState tone="bad" title="Comparison failed" detail={error.message} />
-  if (value === null || value.phase === 'reading')
+  if (value === null || value.phase === 'loading')
     return <Loading title="Loading…" detail={formatProgress(value)} />
   if (value.phase === 'failed')
     return <EmptyState tone="bad" title="Comparison failed" detail={value.error?.message ?? ''} />

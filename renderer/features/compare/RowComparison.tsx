@@ -1,6 +1,6 @@
 import { Button, EmptyState } from '#renderer/components/ui/index.ts'
 import { useContextEntry, useStream } from '#renderer/platform/live/index.ts'
-import { addressOf, navigate } from '#renderer/routing/index.ts'
+import { navigate, urlFor } from '#renderer/routing/index.ts'
 import { kindKey } from '#shared/diff/index.ts'
 import type { KindDifference } from '#shared/ipc/index.ts'
 import type { ContextId, ObjectRef } from '#shared/kube/index.ts'
@@ -32,9 +32,7 @@ export function RowComparison({ before, after, objectRef, state }: RowComparison
         title={`Exists only in ${presentIn}`}
         detail={`${objectRef.resource.resource} “${objectRef.name}” was not found in ${missingIn}.`}
         actions={
-          <Button
-            onPress={() => navigate(addressOf.object(state === 'onlyBefore' ? before : after, objectRef))}
-          >
+          <Button onPress={() => navigate(urlFor.object(state === 'onlyBefore' ? before : after, objectRef))}>
             Open
           </Button>
         }

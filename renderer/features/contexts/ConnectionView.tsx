@@ -1,7 +1,7 @@
 import { Age, Banner, Button, EmptyState, Loading } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
 import { useSnapshot, useStream } from '#renderer/platform/live/index.ts'
-import { addressOf, navigate } from '#renderer/routing/index.ts'
+import { navigate, urlFor } from '#renderer/routing/index.ts'
 import type { ContextEntry, SessionDegradation, SessionState } from '#shared/ipc/index.ts'
 import { KubeconfigChangeBanner } from './KubeconfigChangeBanner.tsx'
 import { SnapshotBanner } from './SnapshotProblems.tsx'
@@ -18,7 +18,7 @@ export function ConnectionView({ entry, session }: ConnectionViewProps) {
   const opener = useOpenContext()
   const snapshot = useSnapshot(entry.id)
   const reconnect = () => void engine.call('contexts.retry', { context: entry.id })
-  const isLoadingOrFailed = snapshot?.status.phase === 'reading' || snapshot?.status.phase === 'failed'
+  const isLoadingOrFailed = snapshot?.status.phase === 'loading' || snapshot?.status.phase === 'failed'
   if (snapshot !== null && (isLoadingOrFailed || session === null || session.phase === 'closed'))
     return (
       <SnapshotView
@@ -45,7 +45,7 @@ export function ConnectionView({ entry, session }: ConnectionViewProps) {
                 <Button variant="primary" autoFocus onPress={() => opener.open(entry)}>
                   Open
                 </Button>
-                <Button onPress={() => navigate(addressOf.contexts())}>All contexts</Button>
+                <Button onPress={() => navigate(urlFor.contexts())}>All contexts</Button>
               </>
             }
           />
@@ -144,7 +144,7 @@ function DegradedBanner({ entry, degradation }: DegradedBannerProps) {
     'access.flowSchemaName',
     uid === undefined ? null : { context: entry.id, uid },
   ).value
-  const showFlowSchema = () => navigate(addressOf.access(entry.id, { tab: 'flow', schema: uid ?? '' }))
+  const showFlowSchema = () => navigate(urlFor.access(entry.id, { tab: 'flow', schema: uid ?? '' }))
   return (
     <Banner tone="warning" actions={uid && <Button onPress={showFlowSchema}>Show flow control</Button>}>
       <strong>

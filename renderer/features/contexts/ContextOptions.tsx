@@ -1,7 +1,7 @@
 import { type ReactNode, useId, useState } from 'react'
 import { Button, Checkbox, Dialog, Icon, MultiSelect, TextField } from '#renderer/components/ui/index.ts'
 import { useContextList, useSession, useSettings, useStream } from '#renderer/platform/live/index.ts'
-import { addressOf, getDefaultNamespaces } from '#renderer/routing/index.ts'
+import { getDefaultNamespaces, urlFor } from '#renderer/routing/index.ts'
 import { type ContextEntry, getContextIds } from '#shared/ipc/index.ts'
 import { matchesContextName, ownValue } from '#shared/kube/index.ts'
 import styles from './ContextOptions.module.css'
@@ -19,14 +19,12 @@ const colorIndexes = Array.from({ length: 12 }, (_, index) => index)
 export function ContextOptions({ entry }: { readonly entry: ContextEntry }) {
   const settings = useSettings()
   if (settings === null) return null
-  // The settings file stores read-only contexts as `protectedContexts` (name patterns) and `protectedIds`.
-  const readOnlyPattern = settings.protectedContexts.find(candidate =>
-    matchesContextName(candidate, entry.name),
-  )
+  const { protectedContexts: readOnlyPatterns, colours: colors } = settings
+  const readOnlyPattern = readOnlyPatterns.find(candidate => matchesContextName(candidate, entry.name))
   return (
     <div className="column gap-3">
       <AliasField key={entry.id} entry={entry} alias={ownValue(settings.contextAliases, entry.id) ?? ''} />
-      <ColorPicker entry={entry} selected={ownValue(settings.colours, entry.id) ?? null} />
+      <ColorPicker entry={entry} selected={ownValue(colors, entry.id) ?? null} />
       {entry.origin === 'kubeconfig' && <ReadOnlyOption entry={entry} pattern={readOnlyPattern} />}
       <DefaultNamespaces entry={entry} />
       {settings.consents.includes(entry.id) && (
@@ -115,26 +113,26 @@ interface ReadOnlyOptionProps {
 }
 
 function ReadOnlyOption({ entry, pattern }: ReadOnlyOptionProps) {
-  const isMarkedIndividually =
-    useSettings()?.protectedIds.some(id => getContextIds(entry).includes(id)) ?? false
+  const readOnlyIds = useSettings()?.protectedIds ?? []
+  const isMarkedIndividually = readOnlyIds.some(id => getContextIds(entry).includes(id))
   return (
     <div className={styles.option}>
       <span className={styles.label}>Writes</span>
       <Checkbox
         isChecked={entry.isReadOnly}
-        isDisabled={pattern !== undefined || entry.writeBlock !== undefined}
+        isDisabled={pattern !== undefined || entry.readOnlyReason !== undefined}
         onChange={isReadOnly => setContextReadOnly(entry, isReadOnly)}
       >
         Read-only
       </Checkbox>
-      {entry.writeBlock !== undefined && (
+      {entry.readOnlyReason !== undefined && (
         <p className="note-text">All contexts are read-only until the settings file is repaired.</p>
       )}
       {pattern !== undefined && (
         <p className="note-text">
           The context name matches the read-only pattern <code>{pattern}</code>.{' '}
           {isMarkedIndividually && 'The context is also marked read-only individually. '}{' '}
-          <a href={addressOf.settings('contexts')}>Edit patterns</a>
+          <a href={urlFor.settings('contexts')}>Edit patterns</a>
         </p>
       )}
     </div>

@@ -1,7 +1,7 @@
 import { announceError, Banner, Button } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
 import { useContextEntry } from '#renderer/platform/live/index.ts'
-import { addressOf, navigate } from '#renderer/routing/index.ts'
+import { navigate, urlFor } from '#renderer/routing/index.ts'
 import type { ContextEntry, SessionState } from '#shared/ipc/index.ts'
 import { describeEntryChange } from './entryChangeText.ts'
 import { useDismissal } from './useDismissal.tsx'
@@ -57,7 +57,7 @@ function OpenRenamedButton({ context }: { readonly context: string }) {
     <>
       <Button
         onPress={() => {
-          navigate(addressOf.contexts())
+          navigate(urlFor.contexts())
           opener.open(entry)
         }}
       >

@@ -11,7 +11,7 @@ import {
 } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
 import { usePathCompletions, waitForContext } from '#renderer/platform/live/index.ts'
-import { addressOf, navigate } from '#renderer/routing/index.ts'
+import { navigate, urlFor } from '#renderer/routing/index.ts'
 import { errorBody } from '#shared/errors/index.ts'
 import { ApplyFiles } from './ApplyFiles.tsx'
 import styles from './Snapshot.module.css'
@@ -127,7 +127,7 @@ function withPath(paths: readonly string[], input: string): readonly string[] {
 export async function openSnapshot(paths: readonly string[]): Promise<void> {
   const { context } = await engine.call('snapshots.add', { paths: [...paths] })
   await waitForContext(context)
-  navigate(addressOf.context(context))
+  navigate(urlFor.context(context))
   // The context's view shows loading progress and errors. Only report a failure to start.
   engine.call('contexts.open', { context }).catch((error: unknown) => {
     const body = errorBody(error)

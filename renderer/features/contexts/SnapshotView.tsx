@@ -1,5 +1,5 @@
 import { Button, EmptyState, Loading } from '#renderer/components/ui/index.ts'
-import { addressOf, navigate } from '#renderer/routing/index.ts'
+import { navigate, urlFor } from '#renderer/routing/index.ts'
 import type { ContextEntry, Snapshot, SnapshotStatus } from '#shared/ipc/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { closeContext, removeSnapshot } from './contextActions.ts'
@@ -17,7 +17,7 @@ export interface SnapshotViewProps {
 export function SnapshotView({ entry, snapshot, onOpen }: SnapshotViewProps) {
   const { status } = snapshot
   switch (status.phase) {
-    case 'reading':
+    case 'loading':
       return <LoadingProgress entry={entry} status={status} />
     case 'failed':
       return (
@@ -32,11 +32,11 @@ export function SnapshotView({ entry, snapshot, onOpen }: SnapshotViewProps) {
                 Retry
               </Button>
               <SnapshotProblemsButton snapshot={snapshot} />
-              <Button onPress={() => navigate(addressOf.contexts())}>All contexts</Button>
+              <Button onPress={() => navigate(urlFor.contexts())}>All contexts</Button>
               <Button
                 onPress={() => {
                   removeSnapshot(entry)
-                  navigate(addressOf.contexts())
+                  navigate(urlFor.contexts())
                 }}
               >
                 Remove snapshot
@@ -57,7 +57,7 @@ export function SnapshotView({ entry, snapshot, onOpen }: SnapshotViewProps) {
               <Button variant="primary" onPress={onOpen}>
                 Open
               </Button>
-              <Button onPress={() => navigate(addressOf.contexts())}>All contexts</Button>
+              <Button onPress={() => navigate(urlFor.contexts())}>All contexts</Button>
             </>
           }
         />
@@ -67,7 +67,7 @@ export function SnapshotView({ entry, snapshot, onOpen }: SnapshotViewProps) {
 
 interface LoadingProgressProps {
   readonly entry: ContextEntry
-  readonly status: Extract<SnapshotStatus, { readonly phase: 'reading' }>
+  readonly status: Extract<SnapshotStatus, { readonly phase: 'loading' }>
 }
 
 function LoadingProgress({ entry, status }: LoadingProgressProps) {

@@ -4,7 +4,7 @@ import { announce, announceError, copyText, type MenuEntry } from '#renderer/com
 import { saveSettings } from '#renderer/components/view/saveSettings.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
 import { currentSettings } from '#renderer/platform/live/index.ts'
-import { addressOf } from '#renderer/routing/index.ts'
+import { urlFor } from '#renderer/routing/index.ts'
 import { type ContextEntry, type SessionState, withReadOnly } from '#shared/ipc/index.ts'
 import { type ContextId, matchesContextName } from '#shared/kube/index.ts'
 
@@ -16,15 +16,14 @@ export interface ContextActionOptions {
   readonly configure: (entry: ContextEntry) => void
 }
 
-/** The stored settings `protectedContexts` (name patterns) and `protectedIds` list the read-only contexts. */
 export function getContextActions(options: ContextActionOptions): readonly MenuEntry[] {
   const { entry, session, open, configure } = options
   const settings = currentSettings()
   const isOpen = session !== undefined && session.phase !== 'closed'
   const hasConsent = settings?.consents.includes(entry.id) ?? false
   const canBeReadOnly = entry.origin === 'kubeconfig'
-  const isReadOnlyByPattern =
-    settings?.protectedContexts.some(pattern => matchesContextName(pattern, entry.name)) ?? false
+  const readOnlyPatterns = settings?.protectedContexts ?? []
+  const isReadOnlyByPattern = readOnlyPatterns.some(pattern => matchesContextName(pattern, entry.name))
   return [
     { id: 'open', label: isOpen ? 'Switch to context' : 'Open', keys: '↵', run: () => open(entry) },
     { id: 'close', label: 'Close context', isDisabled: !isOpen, run: () => requestClose(entry.id) },
@@ -33,14 +32,14 @@ export function getContextActions(options: ContextActionOptions): readonly MenuE
       id: 'protect',
       label: entry.isReadOnly ? 'Allow writes' : 'Make read-only',
       // A pattern can match other contexts too, so it can only be changed in Settings.
-      isDisabled: isReadOnlyByPattern || entry.writeBlock !== undefined,
+      isDisabled: isReadOnlyByPattern || entry.readOnlyReason !== undefined,
       run: () => setContextReadOnly(entry, !entry.isReadOnly),
     },
     hasConsent && { id: 'forget', label: 'Revoke confirmation', run: () => revokeConsent(entry.id) },
     {
       id: 'address',
       label: 'Copy link',
-      run: () => copyLink(addressOf.context(entry.id)),
+      run: () => copyLink(urlFor.context(entry.id)),
     },
     {
       id: 'server',
@@ -80,7 +79,8 @@ export function setAssumeComplete(context: ContextId, isComplete: boolean, isOpe
 }
 
 export function setContextReadOnly(entry: ContextEntry, isReadOnly: boolean): void {
-  saveSettings({ protectedIds: withReadOnly(currentSettings()?.protectedIds ?? [], entry, isReadOnly) })
+  const readOnlyIds = currentSettings()?.protectedIds ?? []
+  saveSettings({ protectedIds: withReadOnly(readOnlyIds, entry, isReadOnly) })
   announce(isReadOnly ? `${entry.label} is read-only` : `Writes to ${entry.label} are allowed`)
 }
 

@@ -1,7 +1,7 @@
 import { useState } from 'react'
 import { announce, CodeBlock, ConfirmDialog, Dialog } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
-import { addressOf, navigate } from '#renderer/routing/index.ts'
+import { navigate, urlFor } from '#renderer/routing/index.ts'
 import { errorBody } from '#shared/errors/index.ts'
 import type { ContextEntry } from '#shared/ipc/index.ts'
 import styles from './Contexts.module.css'
@@ -29,9 +29,9 @@ export function useOpenContext({
       if (hasConsent) await engine.call('contexts.consent', { context: entry.id })
       const opened = engine.call('contexts.open', { context: entry.id })
       // A snapshot can be slow to load, so navigate first to show its progress.
-      if (entry.origin === 'snapshot' && !skipNavigation) navigate(addressOf.context(entry.id))
+      if (entry.origin === 'snapshot' && !skipNavigation) navigate(urlFor.context(entry.id))
       await opened
-      if (!skipNavigation) navigate(addressOf.context(entry.id))
+      if (!skipNavigation) navigate(urlFor.context(entry.id))
     } catch (error) {
       const body = errorBody(error)
       if (body.kind !== 'cancelled') announce(body.message)

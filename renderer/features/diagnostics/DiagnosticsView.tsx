@@ -1,6 +1,6 @@
 import { Tabs } from '#renderer/components/ui/index.ts'
 import { useIsViewActive } from '#renderer/platform/live/index.ts'
-import { addressOf, navigate } from '#renderer/routing/index.ts'
+import { navigate, urlFor } from '#renderer/routing/index.ts'
 import styles from './Diagnostics.module.css'
 import { LogTab } from './LogTab.tsx'
 import { RequestsTab } from './RequestsTab.tsx'
@@ -23,7 +23,7 @@ export function DiagnosticsView({ tab }: { readonly tab: string }) {
         label="Diagnostics"
         items={tabs}
         selected={selected}
-        onSelect={id => navigate(addressOf.diagnostics(id), { replace: true })}
+        onSelect={id => navigate(urlFor.diagnostics(id), { replace: true })}
       >
         {selected === 'log' && <LogTab isOpen={isActive} />}
         {selected === 'requests' && <RequestsTab isOpen={isActive} />}

@@ -84,10 +84,10 @@ function ContextRequests({ timings, context, onSelect }: ContextRequestsProps) {
       </div>
       {detail !== null && detail.context === context && (
         <>
-          <Section title="By request type" aside={`last ${formatCount(detail.requests.length)} requests`}>
+          <Section title="By request type" subtitle={`last ${formatCount(detail.requests.length)} requests`}>
             <RequestTypeTable operations={detail.operations} />
           </Section>
-          <Section title="Open streams" aside={formatCount(detail.streams.length)}>
+          <Section title="Open streams" subtitle={formatCount(detail.streams.length)}>
             <StreamTable streams={detail.streams} />
           </Section>
           <Section title="Recent requests">

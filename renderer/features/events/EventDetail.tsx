@@ -1,7 +1,7 @@
 import { LinkedMessage } from '#renderer/components/problems/LinkedMessage.tsx'
 import { Age, Chip, DefinitionList, formatTimestamp } from '#renderer/components/ui/index.ts'
 import type { ContextProps } from '#renderer/components/view/props.ts'
-import { addressOf } from '#renderer/routing/index.ts'
+import { urlFor } from '#renderer/routing/index.ts'
 import type { EventGroup } from '#shared/ipc/index.ts'
 import styles from './Events.module.css'
 
@@ -42,7 +42,7 @@ export function EventDetail({ context, group }: EventDetailProps) {
               objectRef === null ? (
                 <span className="mono-text small">{name}</span>
               ) : (
-                <a className="mono-text small" href={addressOf.object(context, objectRef, 'events')}>
+                <a className="mono-text small" href={urlFor.object(context, objectRef, 'events')}>
                   {name}
                 </a>
               ),

@@ -14,7 +14,7 @@ import type { ContextProps } from '#renderer/components/view/props.ts'
 import { SourceNotes } from '#renderer/components/view/SourceNotes.tsx'
 import styles from '#renderer/components/view/SourceView.module.css'
 import { useContextEntry, useStream } from '#renderer/platform/live/index.ts'
-import { addressOf, navigate } from '#renderer/routing/index.ts'
+import { navigate, urlFor } from '#renderer/routing/index.ts'
 import { isNotInSnapshot } from '#shared/errors/index.ts'
 import type { EventFilter, EventGroup, EventGroups } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
@@ -108,7 +108,7 @@ function EventTable({ context, events, onActiveChange }: EventTableProps) {
   const fitsAllColumns = useMinWidth(1400)
   const openObject = ({ key }: LocalRow) => {
     const objectRef = events.groups.find(({ id }) => id === key)?.objectRef ?? null
-    if (objectRef !== null) navigate(addressOf.object(context, objectRef, 'events'))
+    if (objectRef !== null) navigate(urlFor.object(context, objectRef, 'events'))
   }
   if (rows.length === 0) return <EmptyState {...getEmptyState(events)} />
   return (

@@ -79,7 +79,7 @@ function QuerySection({ parameters, draft }: ParameterListProps) {
   return (
     <Section
       title="Query"
-      aside={
+      subtitle={
         filledCount === 0
           ? pluralize(parameters.length, 'parameter')
           : `${filledCount} of ${parameters.length} set`
@@ -108,7 +108,7 @@ function BodySection({ context, operation, draft }: CallFormProps) {
   return (
     <Section
       title="Body"
-      aside={body.isRequired ? bodyLabel : `${bodyLabel}, optional`}
+      subtitle={body.isRequired ? bodyLabel : `${bodyLabel}, optional`}
       actions={
         hasTemplate && draft.call.body === '' ? (
           <Button onPress={insertTemplate}>Insert template</Button>

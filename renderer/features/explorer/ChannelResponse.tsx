@@ -24,7 +24,7 @@ export function ChannelResponse({ frame, messages, onInput }: ChannelResponsePro
   return (
     <Section
       title="Connection"
-      aside={<Chip tone={isOpen ? 'good' : phase === 'failed' ? 'bad' : undefined}>{phase}</Chip>}
+      subtitle={<Chip tone={isOpen ? 'good' : phase === 'failed' ? 'bad' : undefined}>{phase}</Chip>}
     >
       <p className="caption-text" role="note">
         {[

@@ -1,6 +1,6 @@
 import { Tabs } from '#renderer/components/ui/index.ts'
 import type { ContextProps } from '#renderer/components/view/props.ts'
-import { addressOf, type ExplorerParams, navigate } from '#renderer/routing/index.ts'
+import { type ExplorerParams, navigate, urlFor } from '#renderer/routing/index.ts'
 import { OperationsTab } from './OperationsTab.tsx'
 import { SchemaTab } from './SchemaTab.tsx'
 
@@ -11,7 +11,7 @@ export interface ExplorerProps extends ContextProps {
 /** Browses the API server's operations and schemas. */
 export function ExplorerView({ context, place: params }: ExplorerProps) {
   const updateParams = (change: Partial<ExplorerParams>) =>
-    navigate(addressOf.explorer(context, { ...params, ...change }))
+    navigate(urlFor.explorer(context, { ...params, ...change }))
   const Tab = params.tab === 'schema' ? SchemaTab : OperationsTab
   return (
     <div className="pane">

@@ -69,7 +69,7 @@ function HttpResponse({ response }: { readonly response: ApiCallResponse }) {
   return (
     <Section
       title="Response"
-      aside={<StatusChip status={response.status} reason={response.error?.reason} />}
+      subtitle={<StatusChip status={response.status} reason={response.error?.reason} />}
       actions={
         response.body === '' ? undefined : (
           <Button variant="quiet" onPress={() => void copyText(response.body, 'the response body')}>

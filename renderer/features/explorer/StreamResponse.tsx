@@ -33,7 +33,7 @@ export function StreamResponse({ frame, entries }: StreamResponseProps) {
   return (
     <Section
       title="Stream"
-      aside={<StatusChip status={status} reason={phase} />}
+      subtitle={<StatusChip status={status} reason={phase} />}
       actions={
         <Button
           variant="quiet"

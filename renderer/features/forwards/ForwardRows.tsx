@@ -1,6 +1,6 @@
 import { Age, Chip, ContextName, StatusIcon } from '#renderer/components/ui/index.ts'
 import { useContextEntry } from '#renderer/platform/live/index.ts'
-import { addressOf } from '#renderer/routing/index.ts'
+import { urlFor } from '#renderer/routing/index.ts'
 import type { Forward, ForwardedPort } from '#shared/ipc/index.ts'
 import { formatBytes, pluralize } from '#shared/text/index.ts'
 import { ForwardActions } from './ForwardActions.tsx'
@@ -20,7 +20,7 @@ export function ForwardRows({ forward }: ForwardRowsProps) {
     <tbody className={styles.rows}>
       <tr>
         <th scope="row" className={styles.target} title={`${kind} ${ref.namespace}/${ref.name}`}>
-          <a href={addressOf.object(context, ref)}>{ref.name}</a>{' '}
+          <a href={urlFor.object(context, ref)}>{ref.name}</a>{' '}
           <span className="secondary-text">
             {kind} in {ref.namespace}
           </span>
@@ -30,8 +30,7 @@ export function ForwardRows({ forward }: ForwardRowsProps) {
         </td>
         <td>
           {ports.map(port => (
-            // `asked` is the port name or number that the user requested.
-            <PortMapping key={port.asked} address={address} port={port} isOpen={isListening(forward)} />
+            <PortMapping key={port.requested} address={address} port={port} isOpen={isListening(forward)} />
           ))}
         </td>
         <td>

@@ -42,7 +42,7 @@ export function PortFields({
         const { isSelected = false, local = '' } = draft.ports[index] ?? {}
         const name = formatPortName(port)
         return (
-          <div key={`${port.container} ${port.protocol} ${port.asked}`} className={styles.port}>
+          <div key={`${port.container} ${port.protocol} ${port.requested}`} className={styles.port}>
             <Checkbox
               isChecked={isSelected}
               isDisabled={port.protocol !== 'TCP'}
@@ -98,14 +98,14 @@ export function PortFields({
 
 type Port = ForwardChoices['ports'][number]
 
-/** `asked` is the port number or name to request, and `remote` is the Pod port it resolves to. */
-function formatPortName({ asked, name, remote }: Port): string {
-  if (name !== '' && name !== asked) return `${asked} ${name}`
-  return name === '' || remote === 0 ? asked : `${remote} ${name}`
+function formatPortName({ requested, name, remote }: Port): string {
+  if (name !== '' && name !== requested) return `${requested} ${name}`
+  return name === '' || remote === 0 ? requested : `${remote} ${name}`
 }
 
-function describePort({ protocol, container, remote, asked, name }: Port): string {
+function describePort({ protocol, container, remote, requested, name }: Port): string {
   if (protocol !== 'TCP') return `${protocol} cannot be forwarded`
-  const targetPort = remote !== 0 && String(remote) !== asked && name !== asked ? `target port ${remote}` : ''
+  const targetPort =
+    remote !== 0 && String(remote) !== requested && name !== requested ? `target port ${remote}` : ''
   return [targetPort, container === '' ? '' : `in ${container}`].filter(part => part !== '').join(', ')
 }

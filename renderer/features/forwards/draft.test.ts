@@ -1,9 +1,8 @@
 import { expect, it } from 'vitest'
 import { createDraft, isDraftValid, toPortRequests, validateDraft } from './draft.ts'
 
-/** `asked` is the stored field name for the requested remote port. */
 const port = (requested: string, local: number, protocol = 'TCP') => ({
-  asked: requested,
+  requested,
   remote: 8080,
   name: '',
   protocol,

@@ -2,7 +2,7 @@ import type { ForwardChoices } from '#shared/ipc/index.ts'
 
 /** The form state of one port. */
 export interface PortDraft {
-  /** The remote port's number or name. Called `asked` in requests and saved settings. */
+  /** The remote port's number or name. Called `asked` in the `forwards.start` request. */
   readonly requested: string
   readonly isSelected: boolean
   /** The local port as entered. Empty means any free port. */
@@ -19,8 +19,8 @@ export interface ForwardDraft {
 export function createDraft({ ports }: Pick<ForwardChoices, 'ports'>): ForwardDraft {
   const firstTcpIndex = ports.findIndex(({ protocol }) => protocol === 'TCP')
   return {
-    ports: ports.map(({ asked, local }, index) => ({
-      requested: asked,
+    ports: ports.map(({ requested, local }, index) => ({
+      requested,
       isSelected: index === firstTcpIndex,
       local: local === 0 ? '' : String(local),
     })),

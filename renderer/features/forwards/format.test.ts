@@ -20,7 +20,7 @@ it.each([
   ['8080', 8080, '8080'],
   ['http', 0, 'http'],
 ])('formats port %s with target %s as %s', (requested, remote, expected) => {
-  expect(formatRemotePort({ asked: requested, remote })).toBe(expected)
+  expect(formatRemotePort({ requested, remote })).toBe(expected)
 })
 
 it.each([

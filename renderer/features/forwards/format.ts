@@ -47,7 +47,7 @@ export function getBrowserUrl(address: string, port: Pick<ForwardedPort, 'local'
   return port.scheme === '' ? null : `${port.scheme}://${getConnectAddress(address, port)}/`
 }
 
-/** Formats the requested port (`asked`) and the number it resolved to, e.g. `80` or `http (8080)`. */
-export function formatRemotePort({ asked, remote }: Pick<ForwardedPort, 'asked' | 'remote'>): string {
-  return remote === 0 || String(remote) === asked ? asked : `${asked} (${remote})`
+/** Formats the requested port and the number it resolved to, e.g. `80` or `http (8080)`. */
+export function formatRemotePort({ requested, remote }: Pick<ForwardedPort, 'requested' | 'remote'>): string {
+  return remote === 0 || String(remote) === requested ? requested : `${requested} (${remote})`
 }

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import { LinkedMessage } from '#renderer/components/problems/LinkedMessage.tsx'
 import { Age, Button, type DataColumn, DataTable, StatusIcon } from '#renderer/components/ui/index.ts'
 import type { ContextProps } from '#renderer/components/view/props.ts'
-import { addressOf } from '#renderer/routing/index.ts'
+import { urlFor } from '#renderer/routing/index.ts'
 import type { HelmRevision } from '#shared/ipc/index.ts'
 import styles from './Helm.module.css'
 import { StatusChip } from './status.tsx'
@@ -34,7 +34,7 @@ export function HistoryTab({ context, revisions, onShowDiff }: HistoryTabProps):
     {
       title: 'Storage',
       cell: ({ storage }) => (
-        <a href={addressOf.object(context, storage)}>
+        <a href={urlFor.object(context, storage)}>
           {storage.resource.resource === 'secrets' ? 'Secret' : 'ConfigMap'}
         </a>
       ),

@@ -4,7 +4,7 @@ import { Banner, EmptyState, FilterField, NoMatches, useMinWidth } from '#render
 import { LoadingOrError } from '#renderer/components/view/LoadingOrError.tsx'
 import type { ContextProps } from '#renderer/components/view/props.ts'
 import { useStream } from '#renderer/platform/live/index.ts'
-import { addressOf, navigate } from '#renderer/routing/index.ts'
+import { navigate, urlFor } from '#renderer/routing/index.ts'
 import type { HelmRevision, HelmRevisions } from '#shared/ipc/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import styles from './Helm.module.css'
@@ -96,7 +96,7 @@ export function ReleaseList({ context }: ContextProps): ReactNode {
           columns={isWide ? columns : narrowColumns}
           rows={rows}
           initialSort={byName}
-          onOpen={({ namespace, name }) => navigate(addressOf.helm(context, namespace, name))}
+          onOpen={({ namespace, name }) => navigate(urlFor.helm(context, namespace, name))}
         />
       )}
     </div>

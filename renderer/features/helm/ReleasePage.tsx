@@ -6,7 +6,7 @@ import { Age, Banner, Button, Chip, EmptyState, Tabs } from '#renderer/component
 import { LoadingOrError } from '#renderer/components/view/LoadingOrError.tsx'
 import type { ContextProps } from '#renderer/components/view/props.ts'
 import { useContextEntry, useIsViewActive, useStream } from '#renderer/platform/live/index.ts'
-import { addressOf, navigate } from '#renderer/routing/index.ts'
+import { navigate, urlFor } from '#renderer/routing/index.ts'
 import { findProblemsForObject, type HelmResource, type HelmRevision } from '#shared/ipc/index.ts'
 import { applicationGroupId } from '#shared/kinds/index.ts'
 import { ChangesTab } from './ChangesTab.tsx'
@@ -40,7 +40,7 @@ export function ReleasePage(props: ReleasePageProps): ReactNode {
             ? `Namespace ${namespace} has no Helm release named ${name}.`
             : describeListError(value.gap)
         }
-        actions={<a href={addressOf.helm(context)}>All releases</a>}
+        actions={<a href={urlFor.helm(context)}>All releases</a>}
       />
     )
   return (
@@ -73,10 +73,10 @@ function Release({ context, namespace, name, tab, latest, revisions }: ReleasePr
   }))
   const selectedTab = tabs.some(({ id }) => id === tab) ? tab : revisions.length > 1 ? 'changes' : 'resources'
   const selectTab = (id: string): void =>
-    navigate(addressOf.helm(context, namespace, name, id), { replace: true })
+    navigate(urlFor.helm(context, namespace, name, id), { replace: true })
   // Skip problems caused by the release itself, because the header already shows them.
   const cause = findProblemsForObject(useProblems(context), { kind: 'HelmRelease', namespace, name }).find(
-    ({ responsible }) => responsible.kind !== 'HelmRelease',
+    ({ responsibleObject }) => responsibleObject.kind !== 'HelmRelease',
   )
   const tabProps = { context, revision, reveal: isRevealed }
   const showChanges = (revisionNumber: number): void => {
@@ -143,8 +143,8 @@ function Header({ context, latest, children }: HeaderProps): ReactNode {
   return (
     <header className={styles.header} data-context-color={useContextEntry(context)?.color ?? 0}>
       <p className={styles.facts}>
-        <a href={addressOf.helm(context)}>Helm release</a>
-        <a href={addressOf.object(context, { resource: namespaceResource, namespace: '', name: namespace })}>
+        <a href={urlFor.helm(context)}>Helm release</a>
+        <a href={urlFor.object(context, { resource: namespaceResource, namespace: '', name: namespace })}>
           {namespace}
         </a>
         {chart !== '' && <span>{`Chart ${chart}`}</span>}
@@ -159,7 +159,7 @@ function Header({ context, latest, children }: HeaderProps): ReactNode {
         <h1 className="mono-text view-title">{name}</h1>
         <StatusChip status={status} isFailing={latest.failure !== null} />
         <span className={styles.description}>{status !== 'failed' && message}</span>
-        <a href={addressOf.map(context, namespace, groupId)}>Show in map</a>
+        <a href={urlFor.map(context, namespace, groupId)}>Show in map</a>
         {children}
       </div>
       {status === 'failed' && (

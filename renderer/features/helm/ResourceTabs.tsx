@@ -8,7 +8,7 @@ import {
   type Tone,
 } from '#renderer/components/ui/index.ts'
 import { LoadingOrError } from '#renderer/components/view/LoadingOrError.tsx'
-import { addressOf } from '#renderer/routing/index.ts'
+import { urlFor } from '#renderer/routing/index.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { HelmDrift, HelmResource, HelmResources } from '#shared/ipc/index.ts'
 import { healthLabel, healthTone } from '#shared/kinds/index.ts'
@@ -38,11 +38,7 @@ function DriftChip({ drift }: { readonly drift: HelmDrift }): ReactNode {
 }
 
 function renderLink(context: ContextId, { ref, drift }: HelmResource, text: string): ReactNode {
-  return ref === null || drift.state === 'missing' ? (
-    text
-  ) : (
-    <a href={addressOf.object(context, ref)}>{text}</a>
-  )
+  return ref === null || drift.state === 'missing' ? text : <a href={urlFor.object(context, ref)}>{text}</a>
 }
 
 function HealthChip({ health }: Pick<HelmResource, 'health'>): ReactNode {

@@ -1,5 +1,5 @@
 import type { ContextProps } from '#renderer/components/view/props.ts'
-import { addressOf, navigate } from '#renderer/routing/index.ts'
+import { navigate, urlFor } from '#renderer/routing/index.ts'
 import type { LogTarget } from '#shared/ipc/index.ts'
 import { LogsBody } from './LogsBody.tsx'
 import { savePanelParams, usePanelParams } from './panelParams.ts'
@@ -18,7 +18,7 @@ export function LogsPanel({ context, target }: LogsPanelProps) {
       onChange={patch => savePanelParams(context, { ...params, ...patch })}
       moveAction={{
         label: 'Open in tab',
-        open: () => navigate(addressOf.logs(context, target, params)),
+        open: () => navigate(urlFor.logs(context, target, params)),
       }}
     />
   )

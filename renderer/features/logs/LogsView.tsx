@@ -1,6 +1,6 @@
 import { openLogs } from '#renderer/components/panels/streams.ts'
 import type { ContextProps } from '#renderer/components/view/props.ts'
-import { addressOf, type LogParams, navigate } from '#renderer/routing/index.ts'
+import { type LogParams, navigate, urlFor } from '#renderer/routing/index.ts'
 import { LogsBody } from './LogsBody.tsx'
 import { savePanelParams } from './panelParams.ts'
 
@@ -20,7 +20,7 @@ export function LogsView({ context, place: params }: LogsViewProps) {
       context={context}
       params={params}
       onChange={patch =>
-        navigate(addressOf.logs(context, params.target, { ...params, ...patch }), { replace: true })
+        navigate(urlFor.logs(context, params.target, { ...params, ...patch }), { replace: true })
       }
       moveAction={{ label: 'Open in dock', open: moveToDock }}
     />

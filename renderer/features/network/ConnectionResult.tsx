@@ -107,7 +107,7 @@ interface DecisionLineProps extends ContextProps {
 }
 
 function DecisionLine({ context, decision, isCatchAll, isIncomplete }: DecisionLineProps): ReactNode {
-  const { ports, policies, field, ruleName, doubt: uncertainty } = decision
+  const { ports, policies, field, ruleName, uncertainty } = decision
   return (
     <div>
       {isCatchAll && uncertainty === '' ? 'Other ports' : formatPorts(ports)}:{' '}

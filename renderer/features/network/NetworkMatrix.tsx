@@ -34,7 +34,7 @@ const marks: Readonly<
 interface Grid {
   readonly rows: readonly MatrixHeader[]
   readonly columns: readonly MatrixHeader[]
-  getCell(cell: MatrixCell): { readonly reach: keyof typeof marks; readonly detail: string }
+  getCell(cell: MatrixCell): { readonly reachability: keyof typeof marks; readonly detail: string }
 }
 
 const formatNamespace = (namespace: string): string => namespace || 'Outside the cluster'
@@ -49,16 +49,16 @@ function buildNamespaceGrid({ namespaces, cells }: NonNullable<NetworkResult['ma
         Reachability,
         number,
       ][]
-      if (counts.length === 0) return { reach: 'notApplicable', detail: '' }
-      const reachValues = counts.map(([reach]) => reach)
-      const reach =
-        reachValues.length === 1
-          ? reachValues[0]
-          : reachValues.some(value => value === 'all' || value === 'some')
+      if (counts.length === 0) return { reachability: 'notApplicable', detail: '' }
+      const reachabilities = counts.map(([reachability]) => reachability)
+      const reachability =
+        reachabilities.length === 1
+          ? reachabilities[0]
+          : reachabilities.some(value => value === 'all' || value === 'some')
             ? 'some'
             : 'unknown'
       return {
-        reach: reach ?? 'unknown',
+        reachability: reachability ?? 'unknown',
         detail:
           counts.length === 1
             ? ''
@@ -78,7 +78,7 @@ function buildWorkloadGrid({ from, to, cells, outcomes }: NonNullable<NetworkRes
     columns: to.map(toHeader),
     getCell({ row, column }) {
       const { reachability = 'unknown', ports = '' } = outcomes[cells[row]?.[column] ?? -1] ?? {}
-      return { reach: reachability, detail: reachability === 'some' ? `${ports}.` : '' }
+      return { reachability, detail: reachability === 'some' ? `${ports}.` : '' }
     },
   }
 }
@@ -116,7 +116,7 @@ export function NetworkMatrix({
     if (namespacePair !== null) onChange({ from, to, port: '' })
     else if (from !== '' || to !== '') onChange({ cell: `${from}/${to}` })
   }
-  const { reach, detail } = grid.getCell(active)
+  const { reachability, detail } = grid.getCell(active)
   return (
     <div className="fill-column">
       {result.policies.length === 0 && !isIncomplete && (
@@ -136,7 +136,7 @@ export function NetworkMatrix({
         columns={grid.columns}
         cellAt={position => {
           const gridCell = grid.getCell(position)
-          return { ...marks[gridCell.reach], detail: gridCell.detail }
+          return { ...marks[gridCell.reachability], detail: gridCell.detail }
         }}
         active={active}
         onActiveChange={setSelectedCell}
@@ -154,7 +154,7 @@ export function NetworkMatrix({
         }
       >
         <div>
-          <MarkLabel {...marks[reach]} /> {`${source.title} → ${target.title}. ${detail}`}
+          <MarkLabel {...marks[reachability]} /> {`${source.title} → ${target.title}. ${detail}`}
         </div>
       </MatrixFooter>
     </div>

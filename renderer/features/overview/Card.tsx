@@ -14,7 +14,7 @@ export function formatNumber(value: number): string {
 export interface CardProps {
   readonly title: string
   /** Shown after the title. */
-  readonly aside?: ReactNode
+  readonly subtitle?: ReactNode
   /** The card's data sources. The header shows whether they are loading, stale or incomplete. */
   readonly sources?: readonly OverviewSource[]
   /** Shown at the end of the heading line. */
@@ -23,7 +23,7 @@ export interface CardProps {
 }
 
 /** An Overview card with a title and a data status indicator. */
-export function Card({ title, aside, sources = [], status, children }: CardProps) {
+export function Card({ title, subtitle, sources = [], status, children }: CardProps) {
   const id = useId()
   return (
     <section className="dashboard-card" aria-labelledby={id}>
@@ -31,7 +31,7 @@ export function Card({ title, aside, sources = [], status, children }: CardProps
         <h2 id={id} className="card-title">
           {title}
         </h2>
-        {aside !== undefined && <span className="hint-text tabular">{aside}</span>}
+        {subtitle !== undefined && <span className="hint-text tabular">{subtitle}</span>}
         <span className="spacer" />
         <SourceStatusChip sources={sources} />
         {status}

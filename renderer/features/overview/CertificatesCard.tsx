@@ -2,7 +2,7 @@ import { useState } from 'react'
 import { Button, DataTable, formatTimestamp, StatusIcon } from '#renderer/components/ui/index.ts'
 import type { ContextProps } from '#renderer/components/view/props.ts'
 import { useCall, useStream } from '#renderer/platform/live/index.ts'
-import { addressOf } from '#renderer/routing/index.ts'
+import { urlFor } from '#renderer/routing/index.ts'
 import { commonName, formatTimeUntil } from '#shared/admission/model/certificates.ts'
 import type { ClusterCertificate, ControlPlane, TlsSecretCertificates } from '#shared/ipc/index.ts'
 import { type ContextId, escapeHidden } from '#shared/kube/index.ts'
@@ -100,7 +100,7 @@ function renderName(context: ContextId, certificate: ClusterCertificate) {
       {ref === null ? (
         commonName(subject)
       ) : (
-        <CardLink to={addressOf.object(context, ref)}>{qualifiedName}</CardLink>
+        <CardLink to={urlFor.object(context, ref)}>{qualifiedName}</CardLink>
       )}
       <div className="secondary-text">{getCertificateLabel(certificate)}</div>
     </>
@@ -118,7 +118,7 @@ function ConnectionNote({ connection }: Pick<ControlPlane['certificates'], 'conn
           The API server's certificate is unknown because the kubeconfig disables TLS verification.
         </CardNote>
       )
-    case 'notYetSeen':
+    case 'pending':
       return <CardNote>The API server's certificate will be shown after the next TLS handshake.</CardNote>
   }
 }

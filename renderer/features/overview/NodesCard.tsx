@@ -21,17 +21,17 @@ export function NodesCard({ context, overview }: NodesCardProps) {
     }),
   )
   const rows = [
-    { label: 'Status', tallies: statuses },
-    { label: 'Role', tallies: roles },
-    { label: 'Version', tallies: versions },
-    ...(problems.length > 0 ? [{ label: 'Problems', tallies: problems }] : []),
+    { label: 'Status', stateCounts: statuses },
+    { label: 'Role', stateCounts: roles },
+    { label: 'Version', stateCounts: versions },
+    ...(problems.length > 0 ? [{ label: 'Problems', stateCounts: problems }] : []),
   ]
   const href = getListUrl(context, source)
   return (
     <Card
       title="Nodes"
       sources={[source]}
-      aside={
+      subtitle={
         href !== null && !isUnavailable(source) ? (
           <CardLink to={href}>{formatNumber(total)}</CardLink>
         ) : undefined
@@ -43,10 +43,15 @@ export function NodesCard({ context, overview }: NodesCardProps) {
         <CardNote>No nodes.</CardNote>
       ) : (
         <dl className={styles.details}>
-          {rows.map(({ label, tallies }) => (
+          {rows.map(({ label, stateCounts }) => (
             <DetailRow key={label} label={label}>
-              {tallies.map(tally => (
-                <StateCountTag key={tally.state} context={context} source={source} tally={tally} />
+              {stateCounts.map(stateCount => (
+                <StateCountTag
+                  key={stateCount.state}
+                  context={context}
+                  source={source}
+                  stateCount={stateCount}
+                />
               ))}
             </DetailRow>
           ))}

@@ -3,7 +3,7 @@ import { ObjectName, objectKey } from '#renderer/components/problems/CauseNotice
 import { LinkedMessage } from '#renderer/components/problems/LinkedMessage.tsx'
 import { Age, Icon, StatusIcon } from '#renderer/components/ui/index.ts'
 import type { ContextProps } from '#renderer/components/view/props.ts'
-import { addressOf } from '#renderer/routing/index.ts'
+import { urlFor } from '#renderer/routing/index.ts'
 import type { ClusterProblem } from '#shared/ipc/index.ts'
 import { healthTone } from '#shared/kinds/index.ts'
 import { isEqual } from '#shared/kube/index.ts'
@@ -46,10 +46,8 @@ export const ProblemRow = memo(function ProblemRow({ context, problem }: Problem
       </button>
       <span className="secondary-text tabular">{since > 0 && <Age since={since} />}</span>
       <span className="action-row">
-        {finding !== '' && <CardLink to={addressOf.findings(context, finding)}>Finding</CardLink>}
-        {firstAffectedRef && (
-          <CardLink to={addressOf.object(context, firstAffectedRef, 'tree')}>Map</CardLink>
-        )}
+        {finding !== '' && <CardLink to={urlFor.findings(context, finding)}>Finding</CardLink>}
+        {firstAffectedRef && <CardLink to={urlFor.object(context, firstAffectedRef, 'tree')}>Map</CardLink>}
       </span>
       {!isExpanded && detail !== '' && (
         <p className={styles.preview}>{detail.slice(0, 400).split('\n')[0]}</p>
@@ -90,9 +88,9 @@ export const ProblemRow = memo(function ProblemRow({ context, problem }: Problem
               )}
             </p>
           ))}
-          {problem.remedy !== '' && (
+          {problem.suggestedFix !== '' && (
             <p>
-              <strong>Fix:</strong> {problem.remedy.replaceAll('`', '')}
+              <strong>Fix:</strong> {problem.suggestedFix.replaceAll('`', '')}
             </p>
           )}
         </div>
@@ -106,7 +104,7 @@ function AffectedObjects({
   problem,
   limit,
 }: ProblemRowProps & { readonly limit: number }): ReactNode {
-  const { responsible, chain, affected, affectedCount, podCount } = problem
+  const { responsibleObject, chain, affected, affectedCount, podCount } = problem
   const outsideChain = affected.filter(
     object => !chain.some(chainObject => objectKey(chainObject) === objectKey(object)),
   )
@@ -121,14 +119,14 @@ function AffectedObjects({
               {index === 0 ? 'Affects ' : ', '}
               <ObjectName context={context} object={object} />
               {object.namespace !== '' &&
-                object.namespace !== responsible.namespace &&
+                object.namespace !== responsibleObject.namespace &&
                 ` in ${object.namespace}`}
             </span>
           ))}
           {hiddenCount > 0 && ` and ${formatNumber(hiddenCount)} more`}
         </span>
       )}
-      {podCount > (responsible.kind === 'Pod' ? 1 : 0) && <span>{pluralize(podCount, 'Pod')}</span>}
+      {podCount > (responsibleObject.kind === 'Pod' ? 1 : 0) && <span>{pluralize(podCount, 'Pod')}</span>}
     </>
   )
 }

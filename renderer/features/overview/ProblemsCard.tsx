@@ -4,7 +4,7 @@ import { Button, Chip, StatusIcon } from '#renderer/components/ui/index.ts'
 import type { ContextProps } from '#renderer/components/view/props.ts'
 import { getKeyCommand } from '#renderer/platform/keys/keymap.ts'
 import { getUnclampedRow } from '#renderer/platform/keys/rowKeys.ts'
-import { addressOf } from '#renderer/routing/index.ts'
+import { urlFor } from '#renderer/routing/index.ts'
 import { formatNameList } from '#shared/admission/model/format.ts'
 import { isNotInSnapshot } from '#shared/errors/index.ts'
 import type { ClusterProblems, LoadStatus } from '#shared/ipc/index.ts'
@@ -30,7 +30,7 @@ export function ProblemsCard({ context, report, namespaces }: ProblemsCardProps)
   return (
     <Card
       title="Problems"
-      aside={total > 0 ? formatNumber(total) : undefined}
+      subtitle={total > 0 ? formatNumber(total) : undefined}
       status={total > 0 && !report?.complete && <Chip>checking…</Chip>}
     >
       {total === 0 ? (
@@ -53,14 +53,14 @@ export function ProblemsCard({ context, report, namespaces }: ProblemsCardProps)
           <Button onPress={() => setShowAll(!showAll)}>{showAll ? 'Show fewer' : 'Show all'}</Button>
           {`Showing ${formatNumber(visible.length)} of ${formatNumber(total)}.`}
           {showAll && total > visible.length && (
-            <CardLink to={addressOf.map(context)}>See the rest on the map</CardLink>
+            <CardLink to={urlFor.map(context)}>See the rest on the map</CardLink>
           )}
         </div>
       )}
       {riskCount > 0 && (
         <p className="wrapping-row hint-text">
           <CardLink
-            to={addressOf.findings(context)}
+            to={urlFor.findings(context)}
           >{`${pluralize(riskCount, 'risk')} in the admission configuration`}</CardLink>
         </p>
       )}

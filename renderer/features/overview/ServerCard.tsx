@@ -8,7 +8,7 @@ export function ServerCard({ controlPlane }: { readonly controlPlane: ControlPla
   const { server, health, takenAt } = controlPlane
   if (takenAt !== null) return <SnapshotCard server={server} takenAt={takenAt} />
   return (
-    <Card title="API server" aside={`${server.version || 'version unknown'} ${server.platform}`}>
+    <Card title="API server" subtitle={`${server.version || 'version unknown'} ${server.platform}`}>
       <dl className={styles.details}>
         {health.map(report => (
           <HealthLine key={report.path} report={report} />

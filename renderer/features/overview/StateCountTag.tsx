@@ -1,6 +1,6 @@
 import { StatusIcon } from '#renderer/components/ui/index.ts'
 import type { ContextProps } from '#renderer/components/view/props.ts'
-import { addressOf } from '#renderer/routing/index.ts'
+import { urlFor } from '#renderer/routing/index.ts'
 import type { OverviewSource, StateCount } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import { CardLink, formatNumber } from './Card.tsx'
@@ -12,23 +12,23 @@ export function getListUrl(
   { resource, namespaces }: OverviewSource,
   query: { readonly filter?: string } = {},
 ): string | null {
-  return resource === null ? null : addressOf.list(context, resource, { namespaces, ...query })
+  return resource === null ? null : urlFor.list(context, resource, { namespaces, ...query })
 }
 
-interface TallyTagProps extends ContextProps {
+interface StateCountTagProps extends ContextProps {
   readonly source: OverviewSource
-  readonly tally: StateCount
+  readonly stateCount: StateCount
 }
 
 /** A count with its state label. Links to the matching objects if they have a list. */
-export function StateCountTag({ context, source, tally }: TallyTagProps) {
-  const to = tally.filter === null ? null : getListUrl(context, source, { filter: tally.filter })
-  const className = `${styles.tally} ${tally.tone === null ? styles.plain : styles[tally.tone]}`
+export function StateCountTag({ context, source, stateCount }: StateCountTagProps) {
+  const to = stateCount.filter === null ? null : getListUrl(context, source, { filter: stateCount.filter })
+  const className = `${styles.tally} ${stateCount.tone === null ? styles.plain : styles[stateCount.tone]}`
   const content = (
     <>
-      {tally.tone !== null && <StatusIcon tone={tally.tone} />}
-      <strong className="strong tabular">{formatNumber(tally.count)}</strong>{' '}
-      <span className="ellipsis">{tally.state === '' ? 'no status' : tally.state}</span>
+      {stateCount.tone !== null && <StatusIcon tone={stateCount.tone} />}
+      <strong className="strong tabular">{formatNumber(stateCount.count)}</strong>{' '}
+      <span className="ellipsis">{stateCount.state === '' ? 'no status' : stateCount.state}</span>
     </>
   )
   if (to === null) return <span className={className}>{content}</span>

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { useVisibleStream } from '#renderer/components/charts/useVisibleStream.ts'
 import type { ContextProps } from '#renderer/components/view/props.ts'
-import { addressOf } from '#renderer/routing/index.ts'
+import { urlFor } from '#renderer/routing/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { CardLink } from './Card.tsx'
 
@@ -11,13 +11,13 @@ export function ViolationsRow({ context }: ContextProps): ReactNode {
   const counts = summary?.counts.filter(({ count }) => count > 0) ?? []
   if (summary === null || counts.length === 0) return null
   const total = counts.reduce((sum, { count }) => sum + count, 0)
-  const isPartial = summary.isLoading || summary.gaps.length + summary.caps.length > 0
+  const isPartial = summary.isLoading || summary.gaps.length + summary.truncations.length > 0
   const policyCount = new Set(counts.map(({ kind, namespace, policy }) => `${kind}/${namespace}/${policy}`))
     .size
   const text = `${pluralize(total, 'violation')} of ${pluralize(policyCount, 'policy', 'policies')}`
   return (
     <p className="wrapping-row hint-text">
-      <CardLink to={addressOf.audit(context)}>{isPartial ? `At least ${text}` : text}</CardLink>
+      <CardLink to={urlFor.audit(context)}>{isPartial ? `At least ${text}` : text}</CardLink>
     </p>
   )
 }

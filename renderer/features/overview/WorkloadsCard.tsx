@@ -46,9 +46,9 @@ const KindRow = memo(function KindLine({ context, counts }: KindRowProps) {
       <td>
         {stateCounts.length > 0 ? (
           <ul className={styles.tallies} aria-label={`${plural} by health`}>
-            {stateCounts.map(tally => (
-              <li key={tally.state} className="shrinkable">
-                <StateCountTag context={context} source={source} tally={tally} />
+            {stateCounts.map(stateCount => (
+              <li key={stateCount.state} className="shrinkable">
+                <StateCountTag context={context} source={source} stateCount={stateCount} />
               </li>
             ))}
           </ul>

@@ -3,7 +3,7 @@ import { ViolationLine } from '#renderer/components/problems/ViolationLine.tsx'
 import { Section } from '#renderer/components/ui/index.ts'
 import type { ObjectProps } from '#renderer/components/view/props.ts'
 import { useDiscovery, useStream } from '#renderer/platform/live/index.ts'
-import { addressOf } from '#renderer/routing/index.ts'
+import { urlFor } from '#renderer/routing/index.ts'
 import { podTemplatePath } from '#shared/apiserver/request/podTemplates.ts'
 import type { Violation, ViolationsView } from '#shared/ipc/index.ts'
 import { pluralize } from '#shared/text/index.ts'
@@ -54,7 +54,7 @@ export function ObjectAdmission({ context, objectRef }: ObjectProps): ReactNode 
         {rows.map(renderRow)}
       </details>
     )
-  const auditUrl = addressOf.audit(context, { namespaces: namespace === '' ? [] : [namespace] })
+  const auditUrl = urlFor.audit(context, { namespaces: namespace === '' ? [] : [namespace] })
   return (
     <Section title="Admission" actions={<a href={auditUrl}>All violations</a>}>
       {results.length > 0 && <div>{results.slice(0, maxVisibleRows).map(renderRow)}</div>}

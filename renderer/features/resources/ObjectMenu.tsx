@@ -3,7 +3,7 @@ import { editObject } from '#renderer/components/panels/review.ts'
 import { copyText, type MenuEntry, PopupMenu, useDelay } from '#renderer/components/ui/index.ts'
 import type { ObjectProps } from '#renderer/components/view/props.ts'
 import { useContextEntry } from '#renderer/platform/live/index.ts'
-import { addressOf, navigate } from '#renderer/routing/index.ts'
+import { navigate, urlFor } from '#renderer/routing/index.ts'
 import { kindInfoForResource } from '#shared/kinds/index.ts'
 import { toMenuEntries } from './OperationButtons.tsx'
 import type { OperationAction } from './operationActions.ts'
@@ -32,7 +32,7 @@ export function ObjectMenu(props: ObjectMenuProps): ReactNode {
   const entry = useContextEntry(context)
   const isSingle = selectionLabel === undefined
   const targetLabel = selectionLabel ?? ref.name
-  const open = (tab?: string) => navigate(addressOf.object(context, ref, tab))
+  const open = (tab?: string) => navigate(urlFor.object(context, ref, tab))
   const edit = { id: 'edit', label: 'Edit', keys: 'e', run: () => editObject(context, ref) } as const
   const streamActions = filterAvailableActions(getStreamActions(context, ref, entry), entry)
   const objectActions = isSingle ? [edit, ...streamActions].filter(({ id }) => !inapplicable.has(id)) : []
@@ -46,7 +46,7 @@ export function ObjectMenu(props: ObjectMenuProps): ReactNode {
           { id: 'open', label: 'Open', keys: '↵', run: () => open() },
           { id: 'yaml', label: 'YAML', keys: 'y', run: () => open('yaml') },
           { id: 'name', label: 'Copy name', run: () => void copyText(ref.name, 'the name') },
-          { id: 'access', label: 'Who can access…', run: () => navigate(addressOf.whoCan(context, ref)) },
+          { id: 'access', label: 'Who can access…', run: () => navigate(urlFor.whoCan(context, ref)) },
         ]
       : [{ id: 'heading', label: targetLabel, isDisabled: true, run: onClose }]),
     ...objectActions.filter(allows),

@@ -113,7 +113,7 @@ export function findKind(
 export function getWriteDisabledReason(entry: ContextEntry | null): string | null {
   if (entry === null) return 'The context no longer exists.'
   if (entry.origin === 'snapshot') return 'Snapshots are read-only.'
-  if (entry.writeBlock !== undefined) return entry.writeBlock
+  if (entry.readOnlyReason !== undefined) return entry.readOnlyReason
   return entry.isReadOnly
     ? `${entry.label} is read-only. To make changes, turn off read-only mode in the context settings.`
     : null

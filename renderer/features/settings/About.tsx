@@ -1,7 +1,7 @@
 import { useState } from 'react'
 import { Button, CodeBlock, copyText, DefinitionList, Section } from '#renderer/components/ui/index.ts'
 import { useCall } from '#renderer/platform/live/index.ts'
-import { addressOf, navigate } from '#renderer/routing/index.ts'
+import { navigate, urlFor } from '#renderer/routing/index.ts'
 import { Note } from './SettingsList.tsx'
 import styles from './SettingsView.module.css'
 
@@ -24,7 +24,7 @@ export function About() {
       <DefinitionList items={details} />
       <div className="button-row">
         <Button onPress={() => void copyText(`${text}\n`, 'version details')}>Copy</Button>
-        <Button onPress={() => navigate(addressOf.diagnostics())}>Open diagnostics</Button>
+        <Button onPress={() => navigate(urlFor.diagnostics())}>Open diagnostics</Button>
       </div>
       <Licenses />
       <Note>

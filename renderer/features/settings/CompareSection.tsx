@@ -23,7 +23,7 @@ export function CompareSection() {
           Hide defaults
         </Checkbox>
       </Section>
-      <Section title="Ignored fields" aside={String(ignoredPaths.length)}>
+      <Section title="Ignored fields" subtitle={String(ignoredPaths.length)}>
         <Note>
           {ignoredPaths.length === 0
             ? 'No fields are ignored. To ignore a field, select “Ignored fields…” on the Compare page.'

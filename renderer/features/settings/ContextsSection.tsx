@@ -2,7 +2,7 @@ import { Button, Chip, Section } from '#renderer/components/ui/index.ts'
 import { omitKeys } from '#renderer/components/view/omitKeys.ts'
 import { saveSettings } from '#renderer/components/view/saveSettings.ts'
 import { useContextList, useSettings } from '#renderer/platform/live/index.ts'
-import { addressOf } from '#renderer/routing/index.ts'
+import { urlFor } from '#renderer/routing/index.ts'
 import { type ContextEntry, getContextIds, type Settings, withReadOnly } from '#shared/ipc/index.ts'
 import { type ContextId, ownValue } from '#shared/kube/index.ts'
 import { Patterns } from './Patterns.tsx'
@@ -57,10 +57,10 @@ function PerContextSettings({ settings, contexts }: PerContextSettingsProps) {
   const collator = new Intl.Collator(undefined, { numeric: true })
   const sortedIds = [...ids].sort((a, b) => collator.compare(nameOf(a), nameOf(b)))
   return (
-    <Section title="Per-context settings" aside={String(ids.size)}>
+    <Section title="Per-context settings" subtitle={String(ids.size)}>
       <Note>
         Set a context's alias, color, read-only mode and default namespaces in its details on the{' '}
-        <a href={addressOf.contexts()}>Contexts page</a>.
+        <a href={urlFor.contexts()}>Contexts page</a>.
       </Note>
       <SettingsList label="Per-context settings">
         {sortedIds.map(id => (

@@ -29,7 +29,7 @@ export function KubeconfigFiles({ onOpenDialog }: KubeconfigFilesProps) {
         </Button>
         <Button onPress={() => onOpenDialog('paste')}>Paste kubeconfig</Button>
       </div>
-      <Section title="Loaded files" aside={String(files.length)}>
+      <Section title="Loaded files" subtitle={String(files.length)}>
         <Note>
           Gatehouse watches these files for changes. It writes to them only to save refreshed OIDC tokens.
         </Note>
@@ -39,7 +39,7 @@ export function KubeconfigFiles({ onOpenDialog }: KubeconfigFilesProps) {
           ))}
         </SettingsList>
       </Section>
-      <Section title="Added paths" aside={String(addedPaths.length)}>
+      <Section title="Added paths" subtitle={String(addedPaths.length)}>
         <Note>
           {addedPaths.length === 0
             ? 'No paths added. Gatehouse always loads the files listed in KUBECONFIG, or ~/.kube/config if KUBECONFIG is not set.'

@@ -30,7 +30,7 @@ export function Patterns({ title, children, labels, patterns, contexts, onChange
     ? 'This pattern already exists.'
     : formatMatches(findMatchingNames(pattern, contexts))
   return (
-    <Section title={title} aside={String(patterns.length)}>
+    <Section title={title} subtitle={String(patterns.length)}>
       <Note>
         {children} <code>*</code> matches any text and <code>?</code> matches one character.
       </Note>

@@ -1,6 +1,6 @@
 import { AppLink } from '#renderer/components/view/AppLink.tsx'
 import { useSettings } from '#renderer/platform/live/index.ts'
-import { addressOf } from '#renderer/routing/index.ts'
+import { urlFor } from '#renderer/routing/index.ts'
 import { About } from './About.tsx'
 import { Appearance } from './Appearance.tsx'
 import { CompareSection } from './CompareSection.tsx'
@@ -45,7 +45,7 @@ export function SettingsView({ section, onOpenDialog }: SettingsViewProps) {
             <li key={id}>
               <AppLink
                 className={styles.navLink}
-                to={addressOf.settings(id)}
+                to={urlFor.settings(id)}
                 aria-current={id === current.id ? 'page' : undefined}
               >
                 {title}

@@ -31,7 +31,7 @@ function Snapshots() {
   return (
     <Section
       title="Snapshots"
-      aside={String(snapshots.length)}
+      subtitle={String(snapshots.length)}
       actions={
         snapshots.length > 1 ? (
           <Button

@@ -30,9 +30,9 @@ export function ExitBar({ terminal, onReopen, onClose }: ExitBarProps) {
             {cause}
           </span>
         ))}
-        {terminal.leftover !== undefined && <span>{terminal.leftover} still exists.</span>}
+        {terminal.debugPod !== undefined && <span>{terminal.debugPod} still exists.</span>}
       </div>
-      {terminal.leftover !== undefined && (
+      {terminal.debugPod !== undefined && (
         <Button isDisabled={isBusy} onPress={deletePod}>
           Delete Pod
         </Button>

@@ -8,7 +8,7 @@ import type { ContextProps } from '#renderer/components/view/props.ts'
 import { SourceNotes } from '#renderer/components/view/SourceNotes.tsx'
 import styles from '#renderer/components/view/SourceView.module.css'
 import { useContextEntry } from '#renderer/platform/live/index.ts'
-import { addressOf, navigate } from '#renderer/routing/index.ts'
+import { navigate, urlFor } from '#renderer/routing/index.ts'
 import type { ClusterUsage, OverviewSource } from '#shared/ipc/index.ts'
 import {
   allMetricColumns,
@@ -71,7 +71,7 @@ function UsageTable({ context, usage, tab }: UsagePageProps & { readonly tab: Ta
   const rows = useMemo(() => tables[tab].getRows(usage), [usage, tab])
   const visibleRows = useMemo(() => filterRows(rows, filter), [rows, filter])
   const open = ({ namespace, name }: LocalRow) =>
-    navigate(addressOf.object(context, { resource: tables[tab].resource, namespace, name }))
+    navigate(urlFor.object(context, { resource: tables[tab].resource, namespace, name }))
   const table = tables[tab]
   return (
     <div className="pane">

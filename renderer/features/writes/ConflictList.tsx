@@ -14,8 +14,8 @@ export interface ConflictListProps {
 }
 
 const decisionLabels = {
-  take: { button: 'Take ownership', state: 'override' },
-  leave: { button: 'Keep live value', state: 'keep live value' },
+  force: { button: 'Take ownership', state: 'override' },
+  keep: { button: 'Keep live value', state: 'keep live value' },
   release: { button: 'Release ownership', state: 'release' },
 } as const
 
@@ -48,10 +48,10 @@ export function ConflictList({ conflicts, showObjectNames, onResolve, ref }: Con
         </span>
         {conflicts.length > 1 && (
           <>
-            <Button variant="quiet" onPress={() => onResolve(conflicts, 'take')}>
+            <Button variant="quiet" onPress={() => onResolve(conflicts, 'force')}>
               Take all fields
             </Button>
-            <Button variant="quiet" onPress={() => onResolve(conflicts, 'leave')}>
+            <Button variant="quiet" onPress={() => onResolve(conflicts, 'keep')}>
               Keep live values
             </Button>
           </>
@@ -77,7 +77,7 @@ export function ConflictList({ conflicts, showObjectNames, onResolve, ref }: Con
                 {objectSuffix} is managed by <strong>{managers.join(', ')}</strong>.
                 {` Live: ${formatConflictValue(liveValue)}. Draft: ${formatConflictValue(draftValue)}.`}
               </span>
-              {(['take', 'leave', 'release'] as const).map(option => (
+              {(['force', 'keep', 'release'] as const).map(option => (
                 <Button
                   key={option}
                   label={`${decisionLabels[option].button} ${field}${objectSuffix}`}

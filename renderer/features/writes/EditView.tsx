@@ -13,7 +13,7 @@ import { ManifestEditor, type ManifestEditorHandle } from '#renderer/components/
 import { engine } from '#renderer/platform/bridge/index.ts'
 import { shortcutKey } from '#renderer/platform/keys/keyEvents.ts'
 import { useCall, useDiscovery, useIsViewActive, useSession } from '#renderer/platform/live/index.ts'
-import { addressOf, getHistoryAvailability, goBack, navigate } from '#renderer/routing/index.ts'
+import { getHistoryAvailability, goBack, navigate, urlFor } from '#renderer/routing/index.ts'
 import type { Plan } from '#shared/ipc/index.ts'
 import { type ContextId, getMinorOrNewest, parseApiVersion } from '#shared/kube/index.ts'
 import { ConflictList } from './ConflictList.tsx'
@@ -48,7 +48,7 @@ export function EditView({ context, draft: id, onDone }: EditViewProps) {
     <EmptyState
       title="Draft unavailable"
       detail={error.message}
-      actions={<Button onPress={() => navigate(addressOf.history(context))}>View history</Button>}
+      actions={<Button onPress={() => navigate(urlFor.history(context))}>View history</Button>}
     />
   )
 }
@@ -189,7 +189,7 @@ function handleKeyDown(
       currentTarget.focus()
       announce('Left the editor. Press Escape again to leave the view. Your draft is kept.')
     } else if (getHistoryAvailability().canGoBack) goBack()
-    else navigate(addressOf.drafts(context))
+    else navigate(urlFor.drafts(context))
   }
 }
 

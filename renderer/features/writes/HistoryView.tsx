@@ -10,7 +10,7 @@ import {
 } from '#renderer/components/ui/index.ts'
 import type { ContextProps } from '#renderer/components/view/props.ts'
 import { useCall, useContextEntry, useStream } from '#renderer/platform/live/index.ts'
-import { addressOf } from '#renderer/routing/index.ts'
+import { urlFor } from '#renderer/routing/index.ts'
 import type { WriteHistoryEntry } from '#shared/ipc/index.ts'
 import { undo } from './RunResult.tsx'
 import styles from './Writes.module.css'
@@ -101,9 +101,7 @@ function HistoryRow({ entry }: { readonly entry: WriteHistoryEntry }) {
         <td>
           <Age since={entry.at} />
         </td>
-        <td>
-          {ref === null ? entry.title : <a href={addressOf.object(entry.context, ref)}>{entry.title}</a>}
-        </td>
+        <td>{ref === null ? entry.title : <a href={urlFor.object(entry.context, ref)}>{entry.title}</a>}</td>
         <td title={entry.contextName}>{contextLabel}</td>
         <td>
           <Chip tone={outcomeTones[entry.outcome]}>{entry.outcome}</Chip>
@@ -123,7 +121,7 @@ function HistoryRow({ entry }: { readonly entry: WriteHistoryEntry }) {
       {!entry.canUndo && (
         <tr>
           <td />
-          <td colSpan={5}>{entry.message || entry.noUndo}</td>
+          <td colSpan={5}>{entry.message || entry.noUndoReason}</td>
         </tr>
       )}
     </tbody>

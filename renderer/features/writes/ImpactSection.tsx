@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { StatusIcon, type Tone } from '#renderer/components/ui/index.ts'
 import { useContextEntry, useStream } from '#renderer/platform/live/index.ts'
-import { addressOf } from '#renderer/routing/index.ts'
+import { urlFor } from '#renderer/routing/index.ts'
 import type { Impact, ImpactCause, ImpactEffect, ImpactObject, Plan } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
@@ -204,7 +204,7 @@ function Examples({ objects, omittedCount, links }: ExamplesProps): ReactNode {
         return (
           <li key={`${kind} ${name}`}>
             {kind}{' '}
-            <a href={addressOf.object(links.context, ref)} onClick={links.onNavigate}>
+            <a href={urlFor.object(links.context, ref)} onClick={links.onNavigate}>
               {name}
             </a>
           </li>

@@ -36,7 +36,7 @@ export function PlanReview({ plan, onClose, onSent }: PlanReviewProps) {
       const { run } = await engine.call('writes.send', {
         plan: plan.id,
         typed: confirmation,
-        only: stepIndexes,
+        steps: stepIndexes,
       })
       showRun(run)
       onSent?.(run)
@@ -92,7 +92,7 @@ export function PlanReview({ plan, onClose, onSent }: PlanReviewProps) {
       <div ref={contentRef} className={styles.review} tabIndex={-1}>
         {isReadOnly && (
           <Banner tone="bad">
-            {contextEntry?.writeBlock ??
+            {contextEntry?.readOnlyReason ??
               `${contextLabel} is read-only. To apply changes, turn off read-only mode in the context settings.`}
           </Banner>
         )}

@@ -1,7 +1,7 @@
 import { openReview } from '#renderer/components/panels/review.ts'
 import { announceError, Button, Chip } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
-import { addressOf } from '#renderer/routing/index.ts'
+import { urlFor } from '#renderer/routing/index.ts'
 import type { Plan, Run, RunStep } from '#shared/ipc/index.ts'
 import { formatErrorWithCauses, stepPhaseLabels } from './format.ts'
 import { RunResponse } from './RunResponse.tsx'
@@ -15,7 +15,7 @@ export function RunResult({ run, step }: { readonly run: Run; readonly step: Run
     <li className={styles.result}>
       <Chip tone={tone}>{text}</Chip>
       <div className="growing-cell">
-        {ref === null ? step.title : <a href={addressOf.object(run.context, ref)}>{step.title}</a>}
+        {ref === null ? step.title : <a href={urlFor.object(run.context, ref)}>{step.title}</a>}
         {step.note !== undefined && <p className="hint-text">{step.note}</p>}
         {step.error !== undefined && <p className="error-text">{formatErrorWithCauses(step.error)}</p>}
         {step.warnings.map(warning => (

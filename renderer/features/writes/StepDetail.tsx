@@ -118,7 +118,7 @@ function StepNotes({ step, links, isSidePane }: StepDetailProps) {
 function ChangeList({ changes }: { readonly changes: readonly AttributedChange[] }) {
   if (changes.length === 0) return null
   return (
-    <Section title="Changes" aside={pluralize(changes.length, 'field')}>
+    <Section title="Changes" subtitle={pluralize(changes.length, 'field')}>
       <ul>
         {changes.slice(0, maxChanges).map(change => (
           <li key={`${change.kind} ${change.field}`} className={styles.change}>

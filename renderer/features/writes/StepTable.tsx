@@ -35,7 +35,7 @@ function StepTable({ steps, links, selection }: PlanStepsProps) {
   const [filter, setFilter] = useState('')
   const [detailIndex, setDetailIndex] = useState<number | null>(null)
   const query = filter.toLowerCase()
-  const sendable = useMemo(() => new Set(getSendableSteps(steps)), [steps])
+  const sendableIndexes = useMemo(() => new Set(getSendableSteps(steps)), [steps])
   const blockers = useMemo(() => findBlockers(steps), [steps])
   const listedSteps = getListedSteps(steps)
   const rows = listedSteps.filter(step =>
@@ -72,7 +72,7 @@ function StepTable({ steps, links, selection }: PlanStepsProps) {
             <Button
               onPress={() =>
                 selection.onChange(
-                  new Set(rows.map(({ index }) => index).filter(index => sendable.has(index))),
+                  new Set(rows.map(({ index }) => index).filter(index => sendableIndexes.has(index))),
                 )
               }
             >
@@ -81,7 +81,7 @@ function StepTable({ steps, links, selection }: PlanStepsProps) {
           </>
         )}
       </div>
-      <StepRows {...{ rows, selection, sendable, blockers }} onShow={setDetailIndex} />
+      <StepRows {...{ rows, selection, sendableIndexes, blockers }} onShow={setDetailIndex} />
     </>
   )
 }
@@ -94,11 +94,11 @@ interface StepRowsProps {
   readonly rows: readonly PlanStep[]
   readonly selection: StepSelection | null
   readonly onShow: (index: number) => void
-  readonly sendable: ReadonlySet<number>
+  readonly sendableIndexes: ReadonlySet<number>
   readonly blockers: ReadonlyMap<number, PlanStep>
 }
 
-function StepRows({ rows, selection, onShow, sendable, blockers }: StepRowsProps) {
+function StepRows({ rows, selection, onShow, sendableIndexes, blockers }: StepRowsProps) {
   const scrollRef = useRef<HTMLDivElement>(null)
   const virtualizer = useVirtualizer({
     count: rows.length,
@@ -132,7 +132,7 @@ function StepRows({ rows, selection, onShow, sendable, blockers }: StepRowsProps
                 ) : (
                   <Checkbox
                     isChecked={selection.selected.has(step.index)}
-                    isDisabled={!sendable.has(step.index)}
+                    isDisabled={!sendableIndexes.has(step.index)}
                     onChange={isSelected => toggle(step.index, isSelected)}
                   >
                     {step.title}

@@ -33,8 +33,8 @@ const patchMethods: readonly Option[] = [
 /** Returns whether a write method expects a whole object, a partial object or a patch. */
 export function getValidationMode(name: ApplyMethodName, objectExists: boolean): ValidationMode {
   // When editing an existing object, fields missing from the text are removed.
-  if (name === 'apply') return objectExists ? 'whole' : 'partial'
-  return name === 'create' || name === 'replace' ? 'whole' : 'patch'
+  if (name === 'apply') return objectExists ? 'full' : 'partial'
+  return name === 'create' || name === 'replace' ? 'full' : 'patch'
 }
 
 /** Patch methods require an existing object. */

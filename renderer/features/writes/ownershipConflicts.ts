@@ -1,8 +1,8 @@
 import type { FieldConflict, Plan } from '#shared/ipc/index.ts'
 import { type ObjectRef, refKey } from '#shared/kube/index.ts'
 
-/** `take` forces ownership. `leave` keeps the live value. `release` keeps it and also gives up ownership. */
-export type ConflictDecision = 'take' | 'leave' | 'release'
+/** `keep` and `release` both keep the live value. `release` also gives up ownership. */
+export type ConflictDecision = 'force' | 'keep' | 'release'
 
 /** A field owned by another field manager, and the user's decision about it. */
 export interface OwnershipConflict extends FieldConflict {
@@ -22,12 +22,12 @@ export function collectConflicts(
     conflicts.flatMap(conflict => {
       if (ref === null) return []
       const key = `${refKey(ref)} ${conflict.field}`
-      // The plan force-applies every field it still reports, so only `take` counts as resolved.
-      const decision = decisions.get(key) === 'take' ? ('take' as const) : null
+      // The plan force-applies every field it still reports, so only `force` counts as resolved.
+      const decision = decisions.get(key) === 'force' ? ('force' as const) : null
       return [{ ...conflict, key, kind, ref, decision }]
     }),
   )
-  const excluded = previous.filter(({ decision }) => decision === 'leave' || decision === 'release')
+  const excluded = previous.filter(({ decision }) => decision === 'keep' || decision === 'release')
   const byKey = new Map<string, OwnershipConflict>(
     [...excluded, ...reported].map(conflict => [conflict.key, conflict]),
   )

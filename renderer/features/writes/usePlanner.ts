@@ -53,7 +53,7 @@ export function usePlanner(context: ContextId, { draft, getLatestText, editCount
       // A failed draft save is shown in the header and must not block the dry run.
       await save().catch(() => null)
       const params = { context, text, draft: draft?.id ?? null, method: toWriteMethod(name), ...options }
-      const fields = { leave: getFields('leave'), release: getFields('release') }
+      const fields = { leave: getFields('keep'), release: getFields('release') }
       const plan = await engine.call('writes.plan', { ...params, ...fields }, controller.signal)
       const nextConflicts = collectConflicts(plan, activeConflicts)
       setResult({ plan, editCount, choices: nextChoices })

@@ -102,7 +102,7 @@ describe('calls', () => {
     const call = harness.client.call('contexts.open', { context: 'c' })
     harness.events().onDisconnect()
     await expect(call).rejects.toMatchObject({ body: { kind: 'unreachable' } })
-    expect(harness.client.connection.get()).toEqual({ status: 'lost', since: 5000 })
+    expect(harness.client.connection.get()).toEqual({ status: 'disconnected', since: 5000 })
   })
 
   it('fails immediately if the connection was rejected', async () => {

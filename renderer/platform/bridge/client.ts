@@ -20,9 +20,9 @@ export type EngineConnection =
   | { readonly status: 'connecting' }
   | { readonly status: 'ready' }
   /** `since` is the time of the disconnect, in epoch milliseconds. */
-  | { readonly status: 'lost'; readonly since: number }
+  | { readonly status: 'disconnected'; readonly since: number }
   /** The token is missing, invalid or already used. */
-  | { readonly status: 'refused' }
+  | { readonly status: 'unauthorized' }
 
 export interface StreamListener<Value> {
   /**
@@ -99,7 +99,7 @@ export class EngineClient {
       onFrame: text => this.#onFrame(text),
       onDisconnect: () => this.#onLost(),
       onRejected: () => {
-        this.#connection.set({ status: 'refused' })
+        this.#connection.set({ status: 'unauthorized' })
         this.#failCalls(true)
       },
     })
@@ -143,7 +143,7 @@ export class EngineClient {
       signal?.addEventListener('abort', onAbort, { once: true })
       this.#calls.set(id, record)
       if (this.#isReady) this.#sendCall(record)
-      else if (this.#connection.get().status === 'refused') this.#failCalls(true)
+      else if (this.#connection.get().status === 'unauthorized') this.#failCalls(true)
     })
   }
 
@@ -189,7 +189,7 @@ export class EngineClient {
   }
 
   #onReady(): void {
-    const isReconnect = this.#connection.get().status === 'lost'
+    const isReconnect = this.#connection.get().status === 'disconnected'
     this.#connection.set({ status: 'ready' })
     for (const call of this.#calls.values()) if (!call.isSent) this.#sendCall(call)
     for (const stream of this.#streams.values()) {
@@ -203,10 +203,10 @@ export class EngineClient {
   #onLost(): void {
     this.#decoder = new FrameDecoder()
     this.#queuedValues = []
-    if (this.#connection.get().status === 'lost') return
+    if (this.#connection.get().status === 'disconnected') return
     const isInitialAttempt = this.#connection.get().status === 'connecting'
     if (!isInitialAttempt) this.#failCalls(false)
-    this.#connection.set({ status: 'lost', since: this.#clock.now() })
+    this.#connection.set({ status: 'disconnected', since: this.#clock.now() })
   }
 
   /** @param includeUnsent also fails calls that are still waiting for a connection */

@@ -14,7 +14,7 @@ export interface CloseTerminalProps {
 /** Closes a terminal. Asks for confirmation if it is still running or has a debug Pod to clean up. */
 export function CloseTerminal({ terminal, onDone }: CloseTerminalProps) {
   const contextName = useContextEntry(terminal.context)?.label ?? terminal.context
-  const { id, leftover: debugPod } = terminal
+  const { id, debugPod } = terminal
   const isRunning = terminal.phase === 'open' || terminal.phase === 'connecting'
   const canCloseSilently = !isRunning && debugPod === undefined
   const isClosed = useRef(false)

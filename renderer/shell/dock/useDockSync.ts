@@ -11,7 +11,7 @@ import {
 } from '#renderer/components/panels/dock.ts'
 import { type DockItem, dockKey } from '#renderer/components/panels/dockItems.ts'
 import { useForwards, useTerminals, useTransfers } from '#renderer/platform/live/index.ts'
-import { addressOf, parseAddress } from '#renderer/routing/index.ts'
+import { parseAddress, urlFor } from '#renderer/routing/index.ts'
 import type { WindowLayout } from '#shared/ipc/index.ts'
 import { onLayoutRepaired, saveLayout, saveOnChange, useSavedLayout } from '../windowLayout.ts'
 import { type DockStreams, findTabsWithActivity } from './dockActivity.ts'
@@ -78,7 +78,7 @@ function restoreSavedDock(saved: WindowLayout['dock'], keepOpen: boolean): void 
 
 function toSavedDock({ items, isOpen, height }: DockState) {
   const logs = items.flatMap(item =>
-    item.kind === 'logs' ? [{ address: addressOf.logs(item.context, item.target), title: item.title }] : [],
+    item.kind === 'logs' ? [{ address: urlFor.logs(item.context, item.target), title: item.title }] : [],
   )
   return { isOpen, height: Math.round(height), logs }
 }

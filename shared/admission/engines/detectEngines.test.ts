@@ -27,7 +27,7 @@ function detect(
   return runSteps(
     detectEngines({
       objects,
-      served: { resources: [clusterPolicyResource, constraintResource], failedGroups: new Set() },
+      servedApis: { resources: [clusterPolicyResource, constraintResource], failedGroups: new Set() },
       listObjects,
     }),
   )

@@ -23,7 +23,7 @@ const maxKindsPerEngine = 40
 export interface EngineInput {
   /** Webhook configurations, policies and bindings. */
   readonly objects: readonly KubeObject[]
-  readonly served: ServedResources
+  readonly servedApis: ServedResources
   /** Lists the objects of a kind. Metadata is sufficient. */
   readonly listObjects: (info: ResourceInfo) => ObjectListState
 }
@@ -31,14 +31,14 @@ export interface EngineInput {
 const matchCache = new WeakMap<KubeObject, SignatureMatch | null>()
 
 /** Detects the engines (such as Kyverno) that own admission objects, sorted by name. Yields to pause. */
-export function* detectEngines({ objects, served, listObjects }: EngineInput): Steps<readonly Engine[]> {
+export function* detectEngines({ objects, servedApis, listObjects }: EngineInput): Steps<readonly Engine[]> {
   const bySignature = new Map<ProductSignature, { recognizedBy: string; objects: EngineObject[] }>()
   for (const object of objects) {
     if (!matchCache.has(object)) yield void matchCache.set(object, matchSignature(object))
     const match = matchCache.get(object)
     if (!match) continue
     const entry = bySignature.get(match.signature) ?? { recognizedBy: match.recognizedBy, objects: [] }
-    entry.objects.push(toEngineObject(object, served))
+    entry.objects.push(toEngineObject(object, servedApis))
     bySignature.set(match.signature, entry)
   }
   return [...bySignature]
@@ -48,7 +48,7 @@ export function* detectEngines({ objects, served, listObjects }: EngineInput): S
       purpose: signature.purpose,
       recognizedBy,
       objects: engineObjects,
-      sources: listPolicySources(signature, served, listObjects),
+      sources: listPolicySources(signature, servedApis, listObjects),
     }))
     .sort((a, b) => (a.name < b.name ? -1 : 1))
 }
@@ -96,19 +96,19 @@ function matchSignature(object: KubeObject): SignatureMatch | null {
   return null
 }
 
-function toEngineObject(object: KubeObject, served: ServedResources): EngineObject {
+function toEngineObject(object: KubeObject, servedApis: ServedResources): EngineObject {
   const { group, version } = parseApiVersion(stringOf(object.apiVersion))
   const resource = { group, version, resource: guessResourceName(object.kind) }
   const reference = { kind: object.kind, ref: { resource, namespace: '', name: identityOf(object).name } }
   const owner = fieldsOf(listOf(fieldsOf(object.metadata).ownerReferences)[0])
   if (stringOf(owner.kind) === '') return reference
-  return { ...reference, generatedFrom: toOwnerObject(owner, served) }
+  return { ...reference, generatedFrom: toOwnerObject(owner, servedApis) }
 }
 
-function toOwnerObject(owner: Readonly<Record<string, unknown>>, served: ServedResources): FindingObject {
+function toOwnerObject(owner: Readonly<Record<string, unknown>>, servedApis: ServedResources): FindingObject {
   const { group, version } = parseApiVersion(stringOf(owner.apiVersion))
   const kind = stringOf(owner.kind)
-  const info = served.resources.find(item => item.group === group && item.kind === kind)
+  const info = servedApis.resources.find(item => item.group === group && item.kind === kind)
   return {
     kind,
     ref: {
@@ -121,12 +121,12 @@ function toOwnerObject(owner: Readonly<Record<string, unknown>>, served: ServedR
 
 function listPolicySources(
   { sources = [] }: ProductSignature,
-  served: ServedResources,
+  servedApis: ServedResources,
   listObjects: EngineInput['listObjects'],
 ): readonly EngineSource[] {
   const kinds = new Map<string, ResourceInfo>()
   for (const { group, kind } of sources) {
-    for (const info of served.resources) {
+    for (const info of servedApis.resources) {
       if (info.group !== group || (kind !== '*' && info.kind !== kind)) continue
       const key = `${info.group}/${info.kind}`
       if (!kinds.has(key) || info.preferred) kinds.set(key, info)

@@ -44,11 +44,11 @@ export function getEngineResources({ resources }: ServedResources): readonly Res
  * @param isOffline the objects come from test files, so no engine is installed and exceptions are enabled
  */
 export function readEngines(source: EngineObjects, isOffline = false): EngineState {
-  const resources = getEngineResources(source.served)
+  const resources = getEngineResources(source.servedApis)
   const gaps: EngineState['gaps'][number][] = []
   const installations = Object.values(policyEngines).flatMap(engine => {
     const engineResources = resources.filter(engine.ownsResource)
-    for (const group of source.served.failedGroups)
+    for (const group of source.servedApis.failedGroups)
       if (group.includes(`${engine.id}.`))
         gaps.push({ engine: engine.id, kind: group, reason: `API discovery failed for ${group}.` })
     const objects = engineResources.flatMap(

@@ -18,7 +18,7 @@ export type EngineId = 'kyverno' | 'gatekeeper'
 export type EngineAction = 'Deny' | 'Warn' | 'Audit' | 'Mutate' | 'Generate' | 'Delete'
 
 /** The subset of `ClusterState` needed to read policies. */
-export type EngineObjects = Pick<ClusterState, 'objects' | 'served'>
+export type EngineObjects = Pick<ClusterState, 'objects' | 'servedApis'>
 
 /** A Kubernetes object that belongs to an engine. */
 export interface EngineResource {

@@ -50,7 +50,9 @@ export function createEvaluationContext(
     request: toRequestAttributes(request, target),
     namespaceObject: null,
     // A snapshot cannot run access reviews, but a complete one has all roles and bindings.
-    authorize: cluster.served.isComplete ? query => decideByRbac(cluster, query).result : cluster.authorize,
+    authorize: cluster.servedApis.assumeComplete
+      ? query => decideByRbac(cluster, query).result
+      : cluster.authorize,
   }
   const { isCanceled } = run
   return { input, unknownVariables, variables, ...(isCanceled === undefined ? {} : { isCanceled }) }

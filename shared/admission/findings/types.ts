@@ -40,8 +40,8 @@ export interface FixDiff {
 }
 
 export interface Fix {
-  /** Instructions, in one to three sentences. The field name is part of the released JSON format. */
-  readonly words: string
+  /** Instructions, in one to three sentences. */
+  readonly description: string
   /** Absent if the fix cannot be expressed as a change to one object. */
   readonly diff?: FixDiff
 }
@@ -58,8 +58,7 @@ export interface Finding {
   readonly objects: readonly FindingObject[]
   /** Sentences with the observed values. Never empty. */
   readonly evidence: readonly string[]
-  /** Why the finding matters. The field name is part of the released JSON format. */
-  readonly why: string
+  readonly impact: string
   readonly fix: Fix
   /** A documentation link, such as `docs/findings.md#service-missing`. */
   readonly docs: string

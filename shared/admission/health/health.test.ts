@@ -126,7 +126,7 @@ function entryWithEndpoints(ready: readonly boolean[]) {
       validating: loadedList(webhooks('Validating', 'c', { name: 'a.acme.io' })),
     },
     namespaces: loadedList(namespace('acme')),
-    served: servedApis,
+    servedApis,
     services: () => loadedList(service('acme', 'hook')),
     slices: () => loadedList(endpointSlice('acme', 'hook', ready)),
     decodeCaBundle: () => ({

@@ -47,7 +47,7 @@ export function checkBackendHealth(
   const target = toWebhookTarget(backend, consequence)
   const caBundle = stringOf(clientConfig.caBundle).trim()
   const bundle = caBundle === '' ? null : sources.decodeCaBundle(caBundle)
-  const canBeInjectedLater = sources.served.isPartial === true && isFromManifest
+  const canBeInjectedLater = sources.servedApis.mayLackCrds === true && isFromManifest
   const callPath = resolveCallPath(target, sources)
   return {
     address: callPath.address,

@@ -43,7 +43,7 @@ function inspectWebhooks(objects: readonly KubeObject[]) {
       validating: filterByKind(objects, 'ValidatingWebhookConfiguration'),
     },
     namespaces: loadedList(),
-    served: servedApis,
+    servedApis,
     services: () => loadedList(),
     slices: () => loadedList(),
     decodeCaBundle: () => invalidCaBundle,
@@ -62,7 +62,7 @@ function inspectPolicies(objects: readonly KubeObject[]) {
       mutating: filterByKind(objects, 'MutatingAdmissionPolicyBinding'),
     },
     namespaces: loadedList(),
-    served: servedApis,
+    servedApis,
     parameters: () => loadedList(),
   })
 }

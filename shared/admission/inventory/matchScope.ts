@@ -43,12 +43,12 @@ export interface ScopeContext {
   readonly namespaces: readonly ObjectIdentity[] | null
   /** Shown when `namespaces` is null. */
   readonly unknownNamespacesLabel: string
-  readonly served: ServedResources
+  readonly servedApis: ServedResources
   /** Returns the names of matching namespaces. Cached, because many webhooks share selectors. */
   readonly selectNamespaces: (selector: LabelSelector) => ReadonlySet<string>
 }
 
-export function createScopeContext(namespaces: ObjectListState, served: ServedResources): ScopeContext {
+export function createScopeContext(namespaces: ObjectListState, servedApis: ServedResources): ScopeContext {
   const identities = namespaces.state === 'known' ? itemsOf(namespaces).map(identityOf) : null
   const cache = new Map<string, ReadonlySet<string>>()
   return {
@@ -56,7 +56,7 @@ export function createScopeContext(namespaces: ObjectListState, served: ServedRe
     unknownNamespacesLabel: isNotInSnapshot(getListError(namespaces))
       ? 'namespaces not in snapshot'
       : 'namespaces unknown',
-    served,
+    servedApis,
     selectNamespaces: selector => {
       const key = JSON.stringify(selector)
       const names = cache.get(key) ?? findMatchingNames(selector, identities ?? [])
@@ -84,7 +84,7 @@ export interface Matcher {
 
 /** Returns the intersection of the matchers. A matcher without rules does not restrict resources. */
 export function computeScope(matchers: readonly Matcher[], cluster: ScopeContext): MatchScope {
-  const kindScopes = matchers.map(item => getKindScopes(item.rules, cluster.served.resources))
+  const kindScopes = matchers.map(item => getKindScopes(item.rules, cluster.servedApis.resources))
   const hasNamespacedKinds = kindScopes.every(item => item.namespaced)
   const hasClusterKinds = kindScopes.every(item => item.cluster)
   const identities = cluster.namespaces ?? []
@@ -106,9 +106,9 @@ export function computeScope(matchers: readonly Matcher[], cluster: ScopeContext
     hasClusterKinds,
   }
   const isServed =
-    cluster.served.resources.length === 0 ||
-    cluster.served.isPartial === true ||
-    matchers.every(item => matchesServedKind(item.rules, cluster.served.resources))
+    cluster.servedApis.resources.length === 0 ||
+    cluster.servedApis.mayLackCrds === true ||
+    matchers.every(item => matchesServedKind(item.rules, cluster.servedApis.resources))
   return {
     ...scope,
     currentSummary: isServed

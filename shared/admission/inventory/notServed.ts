@@ -13,9 +13,9 @@ import type { ResourceInfo } from '#shared/kube/index.ts'
 export function checkRulesServed(
   rules: readonly Rule[],
   matchPolicy: string,
-  served: ServedResources,
+  servedApis: ServedResources,
 ): EntryFinding | null {
-  if (served.resources.length === 0 || served.isPartial) return null
+  if (servedApis.resources.length === 0 || servedApis.mayLackCrds) return null
   const missing = new Set<string>()
   // Rules often name API groups that are not installed, so report those only if no rule can match.
   const missingGroups = new Set<string>()
@@ -23,9 +23,9 @@ export function checkRulesServed(
   for (const rule of rules) {
     for (const group of rule.apiGroups) {
       for (const resource of rule.resources) {
-        const unserved = findUnservedVersions(rule, group, resource, matchPolicy, served)
+        const unserved = findUnservedVersions(rule, group, resource, matchPolicy, servedApis)
         if (unserved.length < rule.apiVersions.length) servedCount += 1
-        if (unserved.length > 0 && !isGroupServed(group, served)) missingGroups.add(group)
+        if (unserved.length > 0 && !isGroupServed(group, servedApis)) missingGroups.add(group)
         else
           for (const version of unserved)
             missing.add(`${group === '' ? version : `${group}/${version}`} ${resource}`)
@@ -51,8 +51,8 @@ export function checkRulesServed(
       )
 }
 
-function isGroupServed(group: string, served: ServedResources): boolean {
-  return served.resources.some(info => info.group === group)
+function isGroupServed(group: string, servedApis: ServedResources): boolean {
+  return servedApis.resources.some(info => info.group === group)
 }
 
 function findUnservedVersions(
@@ -60,11 +60,11 @@ function findUnservedVersions(
   group: string,
   resource: string,
   matchPolicy: string,
-  served: ServedResources,
+  servedApis: ServedResources,
 ): readonly string[] {
-  if (group === '*' || served.failedGroups.has(group)) return []
+  if (group === '*' || servedApis.failedGroups.has(group)) return []
   const [baseResource = '', subresourceName = ''] = resource.split('/')
-  const servedVersions = served.resources.filter(
+  const servedVersions = servedApis.resources.filter(
     info =>
       info.group === group &&
       resourceMatches(baseResource, info.resource, '') &&

@@ -28,7 +28,7 @@ function buildInventory(
       namespace('pay', { team: 'pay' }),
       namespace('kube-system'),
     ),
-    served: servedApis,
+    servedApis,
     parameters: () => loadedList(),
     ...rest,
   })

@@ -80,7 +80,7 @@ export interface PolicySnapshot {
   readonly policies: Readonly<Record<PolicyFlavor, ObjectListState>>
   readonly bindings: Readonly<Record<PolicyFlavor, ObjectListState>>
   readonly namespaces: ObjectListState
-  readonly served: ServedResources
+  readonly servedApis: ServedResources
   readonly parameters: (lookup: ParamLookup) => ObjectListState
 }
 
@@ -102,7 +102,7 @@ export function* buildPolicyInventorySteps(snapshot: PolicySnapshot): Steps<Poli
     for (const object of itemsOf(snapshot.policies[flavor])) policies.set(...toMapEntry(readPolicy(object)))
     for (const object of itemsOf(snapshot.bindings[flavor])) bindings.set(...toMapEntry(readBinding(object)))
   }
-  const cluster = createScopeContext(snapshot.namespaces, snapshot.served)
+  const cluster = createScopeContext(snapshot.namespaces, snapshot.servedApis)
   const bindingEntries = yield* mapSteps(bindings, ([id, binding]) =>
     createBindingEntry(
       id,
@@ -156,13 +156,13 @@ function createPolicyEntry(
   const bindingProblem =
     bindings.length > 0 || bindingList.state === 'loading'
       ? null
-      : bindingList.state === 'known' && bindingList.partial === undefined
+      : bindingList.state === 'known' && bindingList.partialError === undefined
         ? notBoundFinding()
         : unreadableBindingsFinding(getListError(bindingList))
   const unservedProblem = checkRulesServed(
     policy.match.rules,
     policy.match.matchPolicy.value,
-    snapshot.served,
+    snapshot.servedApis,
   )
   const problems = [bindingProblem, unservedProblem].filter(item => item !== null)
   return {
@@ -170,18 +170,18 @@ function createPolicyEntry(
     ref: toRef(policy, 'policy'),
     policy,
     ruleSummary: describeRules(policy.match.rules),
-    wildcardResources: expandWildcards(policy.match.rules, snapshot.served),
+    wildcardResources: expandWildcards(policy.match.rules, snapshot.servedApis),
     bindings: bindings.map(item => item.id),
     problems: sortBySeverity([...problems, ...checkPolicy(policy)]),
   }
 }
 
 /** Expands the rules' wildcards to served resources. */
-export function expandWildcards(rules: readonly Rule[], served: ServedResources): readonly string[] {
+export function expandWildcards(rules: readonly Rule[], servedApis: ServedResources): readonly string[] {
   const wildcardRules = rules.filter(rule =>
     rule.resources.some(item => item.includes('*') && item !== '*/*'),
   )
-  return [...new Set(wildcardRules.flatMap(rule => expandRule(rule, served.resources)))]
+  return [...new Set(wildcardRules.flatMap(rule => expandRule(rule, servedApis.resources)))]
 }
 
 function createBindingEntry(
@@ -208,20 +208,20 @@ function createBindingEntry(
     binding.match === null ? [policy.match] : [policy.match, binding.match],
     cluster,
   )
-  const query = buildParamQuery(policy, binding, snapshot.served.resources)
+  const query = buildParamQuery(policy, binding, snapshot.servedApis.resources)
   // Do not report an unserved kind if discovery is pending or failed, or the snapshot is partial.
-  const { resources, isPartial, failedGroups } = snapshot.served
+  const { resources, mayLackCrds, failedGroups } = snapshot.servedApis
   const params: ParamResolution =
     resources.length === 0 ||
     (query.type === 'kindNotServed' &&
-      (isPartial || failedGroups.has(query.kind.apiVersion.split('/')[0] ?? '')))
+      (mayLackCrds || failedGroups.has(query.kind.apiVersion.split('/')[0] ?? '')))
       ? { type: 'none' }
       : resolveParams(query, snapshot.parameters, matchScope.namespaces)
   const paramProblems = checkParams(policy, binding, params)
   const unservedProblem =
     binding.match === null
       ? null
-      : checkRulesServed(binding.match.rules, binding.match.matchPolicy.value, snapshot.served)
+      : checkRulesServed(binding.match.rules, binding.match.matchPolicy.value, snapshot.servedApis)
   const noMatchProblems =
     matchScope.namespaces?.length === 0 && !matchScope.hasClusterKinds ? [noNamespaceFinding()] : []
   return {

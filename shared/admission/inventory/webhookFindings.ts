@@ -114,7 +114,7 @@ export function checkCaBundle(
         'CA not yet valid',
         `${subject} is not valid yet according to this computer’s clock.`,
       )
-    case 'notAuthority':
+    case 'notCa':
       return [
         createEntryFinding(
           'ca-bundle-no-authority',

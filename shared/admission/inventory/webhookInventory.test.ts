@@ -35,7 +35,7 @@ function buildInventory(configurations: KubeObject[], overrides: Partial<Webhook
   return buildWebhookInventory({
     configurations: { mutating: byKind('Mutating'), validating: byKind('Validating') },
     namespaces: loadedList(namespace('acme'), namespace('shop', { team: 'shop' })),
-    served: servedApis,
+    servedApis,
     services: ns => loadedList(service(ns, 'hook')),
     slices: ns => loadedList(endpointSlice(ns, 'hook', [true, true])),
     decodeCaBundle: () => bundle(300),

@@ -77,7 +77,7 @@ export interface WebhookInventory {
 export interface WebhookInputs extends ServiceSources {
   readonly configurations: Readonly<Record<WebhookPhase, ObjectListState>>
   readonly namespaces: ObjectListState
-  readonly served: ServedResources
+  readonly servedApis: ServedResources
   /** `caBundle` is base64. */
   readonly decodeCaBundle: (caBundle: string) => CertificateBundle
   /** Milliseconds since the epoch. */
@@ -93,7 +93,7 @@ export function* buildWebhookInventorySteps(inputs: WebhookInputs): Steps<Webhoo
   const { mutating, validating } = inputs.configurations
   const configurations = [...itemsOf(mutating), ...itemsOf(validating)]
   const ordered = sortByCallOrder(configurations.flatMap(readWebhooks))
-  const cluster = createScopeContext(inputs.namespaces, inputs.served)
+  const cluster = createScopeContext(inputs.namespaces, inputs.servedApis)
   const namespaceLabels = new Map<string, Labels>(cluster.namespaces?.map(item => [item.name, item.labels]))
   yield
   const chains = findSlowChains(ordered, [...namespaceLabels.values()])
@@ -136,11 +136,11 @@ function createWebhookEntry(
   chainFinding: EntryFinding | null,
 ): WebhookEntry {
   const matchScope = computeScope([webhook], cluster)
-  const canBeInjectedLater = inputs.served.isPartial === true && webhook.isManifest
+  const canBeInjectedLater = inputs.servedApis.mayLackCrds === true && webhook.isManifest
   const bundle = webhook.caBundle === '' ? null : inputs.decodeCaBundle(webhook.caBundle)
   const path = resolveCallPath(webhook, inputs)
   const deadlock = checkDeadlock(webhook, path, namespace => namespaceLabels.get(namespace) ?? null)
-  const unserved = checkRulesServed(webhook.rules, webhook.matchPolicy.value, inputs.served)
+  const unserved = checkRulesServed(webhook.rules, webhook.matchPolicy.value, inputs.servedApis)
   const problems = [
     ...(deadlock === null ? [] : [deadlock]),
     ...checkCallPath(webhook, path),
@@ -158,7 +158,7 @@ function createWebhookEntry(
     position,
     ruleSummary: describeRules(webhook.rules) || 'nothing (no rules)',
     scopeSummary: describeScope(webhook, matchScope, deadlock),
-    wildcardResources: expandWildcards(webhook.rules, inputs.served),
+    wildcardResources: expandWildcards(webhook.rules, inputs.servedApis),
     matchScope,
     bundle,
     bundleState: getBundleState(bundle, inputs.now),
@@ -219,7 +219,7 @@ export function getCertificateBadge(
       return { tone: 'bad', label: `expired ${formatTimeUntil(now, expiry)}` }
     case 'notYetValid':
       return { tone: 'bad', label: 'not yet valid' }
-    case 'notAuthority':
+    case 'notCa':
       return { tone: 'warning', label: `not a CA · ${formatTimeUntil(expiry, now)}` }
     case 'expiresWithinWeek':
       return { tone: 'bad', label: formatTimeUntil(expiry, now) }

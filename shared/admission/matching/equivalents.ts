@@ -61,7 +61,7 @@ function findServedEquivalents(
   const key = `${resource.group}/${resource.resource}`
   const equivalentKeys = sharedStorageResources.find(keys => keys.includes(key)) ?? [key]
   const equivalents: Equivalent[] = []
-  for (const info of cluster.served.resources) {
+  for (const info of cluster.servedApis.resources) {
     if (!equivalentKeys.includes(`${info.group}/${info.resource}`)) continue
     if (info.group === resource.group && info.version === resource.version) continue
     const kind = findSubresourceKind(info, subresource)

@@ -27,7 +27,7 @@ export type BundleState =
   | 'undecodable'
   | 'expired'
   | 'notYetValid'
-  | 'notAuthority' // No valid certificate is a CA or self-signed.
+  | 'notCa' // No valid certificate is a CA or self-signed.
   | 'expiresWithinWeek'
   | 'expiresWithinMonth'
   | 'valid'
@@ -48,7 +48,7 @@ export function getBundleState(bundle: CertificateBundle | null, now: number): B
   if (validNow.length === 0) return pastNotBefore.length < certificates.length ? 'notYetValid' : 'expired'
   // Only a CA or a self-signed certificate can be a trust anchor.
   const anchors = validNow.filter(cert => cert.isCertificateAuthority || cert.subject === cert.issuer)
-  if (anchors.length === 0) return 'notAuthority'
+  if (anchors.length === 0) return 'notCa'
   const remainingMs = Math.max(...anchors.map(cert => cert.notAfter)) - now
   if (remainingMs < 7 * dayMs) return 'expiresWithinWeek'
   return remainingMs < 30 * dayMs ? 'expiresWithinMonth' : 'valid'

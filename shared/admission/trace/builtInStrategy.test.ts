@@ -38,7 +38,7 @@ function prepareForStorage(
   overrides: Partial<TraceRequest> = {},
 ): JsonObject {
   const [group = '', version = ''] = apiVersion.includes('/') ? apiVersion.split('/') : ['', apiVersion]
-  const kind = cluster.served.resources.find(candidate => candidate.resource === resource)?.kind ?? ''
+  const kind = cluster.servedApis.resources.find(candidate => candidate.resource === resource)?.kind ?? ''
   const withTypeMeta = (body: object): JsonObject => toJsonObject({ apiVersion, kind, ...body })
   const request = createRequest({
     resource: { group, version, resource },

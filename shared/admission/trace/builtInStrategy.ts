@@ -25,8 +25,8 @@ export function prepareBuiltIn(object: JsonObject, request: TraceRequest, cluste
 /** Resources that keep the submitted status. For example, the kubelet sets it when it registers. */
 const clientStatusResources: ReadonlySet<string> = new Set(['/nodes', 'networking.k8s.io/servicecidrs'])
 
-function hasStatusSubresource({ resource }: TraceRequest, { served }: ClusterState): boolean {
-  const info = served.resources.find(
+function hasStatusSubresource({ resource }: TraceRequest, { servedApis }: ClusterState): boolean {
+  const info = servedApis.resources.find(
     candidate =>
       candidate.group === resource.group &&
       candidate.version === resource.version &&

@@ -48,7 +48,7 @@ it('records a gap for a partial list only if the named object is missing', () =>
   const items = [{ apiVersion: 'v1', kind: 'Pod', metadata: { name: 'a' } }]
   const { cluster, gaps } = createClusterRecorder(
     createClusterState({
-      lists: { Pod: { state: 'known', items, staleSince: null, partial: forbiddenError } },
+      lists: { Pod: { state: 'known', items, staleSince: null, partialError: forbiddenError } },
     }),
   )
   cluster.objects({ ...podQuery, name: 'a' })

@@ -32,7 +32,7 @@ export function createClusterRecorder(source: ClusterState): ClusterRecorder {
   const cache: CachedLookup[] = []
   const cluster: ClusterState = {
     minor: source.minor,
-    served: source.served,
+    servedApis: source.servedApis,
     now: source.now,
     webhookResponse: call => source.webhookResponse(call),
     objects: query => {

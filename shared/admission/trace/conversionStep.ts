@@ -12,7 +12,7 @@ export function runConversion(run: TraceRun): void {
   if (run.denial !== null || !isCustomGroup(resource.group)) return
   // Policy tests (offline) and the sample cluster (`hasRealResponses`) have no conversion webhooks.
   if (run.engines.offlineState !== undefined || run.engines.hasRealResponses) return
-  const { name, crd } = findCrd(resource, run.untrackedCluster)
+  const { name, crd } = findCrd(resource, run.clusterWithoutErrorLog)
   const conversion = at(crd, 'spec', 'conversion')
   if (textAt(conversion, 'strategy') !== 'Webhook') return
   const storageVersion = textAt(
@@ -25,7 +25,7 @@ export function runConversion(run: TraceRun): void {
   const clientConfig = readClientConfig(fieldsOf(at(conversion, 'webhook', 'clientConfig')))
   const failure = findServiceError(
     { name, client: clientConfig, timeoutSeconds: { value: 30, isExplicit: true } },
-    run.untrackedCluster,
+    run.clusterWithoutErrorLog,
   )
   const step = {
     phase: 'builtIn',
@@ -46,7 +46,7 @@ export function runConversion(run: TraceRun): void {
     return
   }
   const call = { configuration: name, webhook: name, index: 0, round: 0, kind, resource, object, oldObject }
-  const assumesSuccess = run.cluster.webhookResponse({ ...call, phase: 'validating' })?.type === 'answered'
+  const assumesSuccess = run.cluster.webhookResponse({ ...call, phase: 'validating' })?.type === 'responded'
   if (assumesSuccess)
     run.addStep({ ...step, outcome: 'passed', reason: `${explanation} It is assumed to succeed.` })
   else run.addStep({ ...step, outcome: 'called', certainty: 'unknown', reason: explanation })

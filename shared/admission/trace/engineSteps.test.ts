@@ -73,7 +73,7 @@ test('prefers a prediction to an assumed response', () => {
   const cluster = createEngineTestCluster([kyvernoWebhook('/vpol/a'), validatingPolicy('a', 'false')])
   const withAssumedResponse: ClusterState = {
     ...cluster,
-    webhookResponse: () => ({ type: 'answered', allowed: true }),
+    webhookResponse: () => ({ type: 'responded', allowed: true }),
   }
   expect(traceRequest(createRequest(), withAssumedResponse).verdict).toBe('denied')
 })

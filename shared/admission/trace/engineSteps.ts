@@ -27,7 +27,7 @@ import type { TraceRun } from './traceRun.ts'
 export interface Prediction {
   /** Null if the policies do not determine the response. */
   readonly response:
-    | (Extract<WebhookResponse, { type: 'answered' }> & { readonly patch?: readonly unknown[] })
+    | (Extract<WebhookResponse, { type: 'responded' }> & { readonly patch?: readonly unknown[] })
     | null
   /** Summarizes the response, or explains why it is unknown. */
   readonly reason: string
@@ -38,7 +38,8 @@ const engineStateCache = new WeakMap<TraceRun, EngineState>()
 
 /** Loads engine policies lazily, so that traces that involve no engine make no extra requests. */
 function getEngineState(run: TraceRun): EngineState {
-  const state = engineStateCache.get(run) ?? run.engines.offlineState ?? readEngines(run.untrackedCluster)
+  const state =
+    engineStateCache.get(run) ?? run.engines.offlineState ?? readEngines(run.clusterWithoutErrorLog)
   engineStateCache.set(run, state)
   return state
 }
@@ -51,12 +52,12 @@ export function predictWebhook(webhook: Webhook, run: TraceRun): Prediction | nu
   if (engine === null) return null
   const state = getEngineState(run)
   if (!state.installations.some(item => item.engine === engine)) return null
-  const { request, untrackedCluster, isCanceled } = run
+  const { request, clusterWithoutErrorLog, isCanceled } = run
   const { offlineState, rego } = run.engines
   const select = (policy: EnginePolicy, check: EngineCheck): boolean =>
     policy.engine === engine &&
     (offlineState ? check.webhook?.phase === webhook.phase : isServedBy(policy, check, webhook))
-  const results = evaluateEngines(state, request, untrackedCluster, {
+  const results = evaluateEngines(state, request, clusterWithoutErrorLog, {
     select,
     ...(rego && { rego }),
     ...(isCanceled && { isCanceled }),
@@ -79,7 +80,7 @@ export function predictWebhook(webhook: Webhook, run: TraceRun): Prediction | nu
   )
   const object = results.findLast(item => item.object !== undefined)?.object
   const response = {
-    type: 'answered',
+    type: 'responded',
     allowed: denial === null,
     warnings,
     ...(denial !== null && { status: denial }),
@@ -99,7 +100,7 @@ function predictLabelCheck(run: TraceRun): Prediction | null {
   if (!isObjectKnown || at(object, 'metadata', 'labels', ignoreLabel) !== undefined) return null
   if (!getEngineState(run).installations.some(({ engine }) => engine === 'gatekeeper')) return null
   const reason = `Gatekeeper allows the request, because the object has no ${ignoreLabel} label.`
-  return { response: { type: 'answered', allowed: true }, children: [], reason }
+  return { response: { type: 'responded', allowed: true }, children: [], reason }
 }
 
 /** Returns why the loaded policies may not fully determine the webhook's response, or null. */
@@ -107,13 +108,13 @@ function explainIncomplete(
   webhook: Webhook,
   engine: EngineId,
   results: readonly EngineResult[],
-  { request, cluster: { served } }: TraceRun,
+  { request, cluster: { servedApis } }: TraceRun,
 ): string | null {
   const { name } = policyEngines[engine]
   const engineGroupPattern = engine === 'kyverno' ? /(^|\.)kyverno\.io(\/|$)/ : /\.gatekeeper\.sh(\/|$)/
   if (
-    (served.isPartial && !served.isComplete) ||
-    [...served.failedGroups].some(item => engineGroupPattern.test(item))
+    (servedApis.mayLackCrds && !servedApis.assumeComplete) ||
+    [...servedApis.failedGroups].some(item => engineGroupPattern.test(item))
   )
     return `Some of ${name}’s policy kinds may be missing.`
   if (engine === 'gatekeeper')
@@ -181,7 +182,7 @@ function toStepOutcome(
   if (outcome === 'notEvaluated') return 'unknown'
   if (outcome === 'pass') return object === undefined || isEqual(object, submitted) ? 'passed' : 'mutated'
   if (actions.includes('Mutate')) return 'unknown'
-  // Gatekeeper's CEL reports an error only if failurePolicy ignores it.
+  // A Gatekeeper CEL rule has the outcome `error` only under `failurePolicy: Ignore`, so it does not deny.
   if (outcome === 'error' && policy.engine === 'gatekeeper' && check.rule.language === 'cel') return 'error'
   if (actions.includes('Deny')) return 'denied'
   return actions.includes('Warn') ? 'warned' : 'audited'
@@ -193,7 +194,7 @@ function createChildStep(result: EngineResult, { phase }: Webhook, run: TraceRun
   const isCertain =
     outcome !== 'unknown' &&
     uncertainty === undefined &&
-    (run.contentUncertainty === null || outcome === 'notMatched')
+    (run.unknownMutationReason === null || outcome === 'notMatched')
   const reason = result.outcome === 'fail' && messages.length > 1 ? messages.join('\n') : result.reason
   return {
     phase: `${phase}Policy`,
@@ -218,8 +219,8 @@ export function getAllowedOutcome(children: readonly TraceStep[]): StepOutcome {
   return outcome === 'warned' || outcome === 'audited' ? outcome : 'passed'
 }
 
-/** Finishes a run, and links each generated native policy to the engine's policy. */
-export function finishWithOrigins(run: TraceRun): Trace {
+/** Builds the trace, and links each native policy that Kyverno or Gatekeeper generated to its source. */
+export function finishTrace(run: TraceRun): Trace {
   const mayBeGenerated = ({ kind, name }: TraceStep): boolean =>
     kind.endsWith('AdmissionPolicy') && hasGeneratedPrefix(name)
   // The policies are read first, so that the trace lists them as dependencies.

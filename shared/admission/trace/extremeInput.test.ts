@@ -238,7 +238,7 @@ describe('deeply nested input', () => {
       [webhooks('Mutating', 'w', { name: 'h' })],
       {},
       {
-        responses: { h: { type: 'answered', allowed: true, patch } },
+        responses: { h: { type: 'responded', allowed: true, patch } },
       },
     )
     expect(result.verdict).toMatch(/allowed|denied|unknown/)

@@ -173,7 +173,7 @@ export function describeUnmetCondition(
 
 /** Whether the result depends on content that an earlier step may have changed. */
 export function isResultUncertain({ policy, dependsOnContent }: Invocation, run: TraceRun): boolean {
-  if (run.contentUncertainty === null) return false
+  if (run.unknownMutationReason === null) return false
   const { variables, matchConditions, validations, mutations } = policy.expressions()
   const expressions = [...matchConditions, ...validations, ...mutations]
   return (

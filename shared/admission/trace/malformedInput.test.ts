@@ -101,7 +101,7 @@ describe('malformed input', () => {
   it('tolerates a malformed webhook response', () => {
     for (const value of malformedValues) {
       const response = {
-        type: 'answered',
+        type: 'responded',
         allowed: true,
         patch: value,
         warnings: [],

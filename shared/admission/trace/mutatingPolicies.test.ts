@@ -237,7 +237,7 @@ describe('reinvocation', () => {
     const result = trace(
       [policy, webhook],
       {},
-      { calls: calls as never, responses: { h: { type: 'answered', allowed: true } } },
+      { calls: calls as never, responses: { h: { type: 'responded', allowed: true } } },
     )
     expect(labelsOf(result)).toEqual({ app: 'xxx' })
     expect(calls.map(item => item.round)).toEqual([0, 1])

@@ -90,13 +90,13 @@ class MutationPass {
   }
 
   #markUncertain(name: string): void {
-    this.#run.markContentUncertain(`MutatingAdmissionPolicy ${name} may have changed the object`)
+    this.#run.markUnknownMutation(`MutatingAdmissionPolicy ${name} may have changed the object`)
   }
 
   reportConfigurationError(error: ConfigurationError): void {
     const { policy, binding } = error
     const text = formatConfigurationError(error)
-    const isCertain = this.#run.contentUncertainty === null || !error.dependsOnContent
+    const isCertain = this.#run.unknownMutationReason === null || !error.dependsOnContent
     const outcome = this.#applyFailurePolicy(policy, binding?.name ?? null, {
       message: text,
       reason: 'Forbidden',

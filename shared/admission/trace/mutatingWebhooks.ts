@@ -58,7 +58,7 @@ function selectOrSkip(hook: CompiledWebhook, run: TraceRun, round: 0 | 1): CallS
 
 function markUncertain(hook: CompiledWebhook, run: TraceRun): void {
   if (run.object !== null && run.request.operation !== 'DELETE')
-    run.markContentUncertain(`${webhookLabel(hook)} may have changed the object`)
+    run.markUnknownMutation(`${webhookLabel(hook)} may have changed the object`)
 }
 
 function invoke(invocation: WebhookInvocation, run: TraceRun): void {

@@ -86,7 +86,7 @@ it('applies only the defaults of the webhook’s matched version after a patch',
   const respondWithPatch = (path: string, op = 'add'): ClusterOptions => ({
     responses: {
       'h0.m.example.com': {
-        type: 'answered',
+        type: 'responded',
         allowed: true,
         patch: [{ op, path, value: { injected: '1' } }],
       },

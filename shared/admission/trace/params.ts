@@ -38,13 +38,13 @@ export type ParamKindLookup =
 /** Resolves `paramKind`. A missing kind is an error of the policy, not of its bindings. */
 export function resolveParamKind({ paramKind }: Policy, cluster: ClusterState): ParamKindLookup {
   if (paramKind === null) return { type: 'none' }
-  const { resources, failedGroups, isPartial } = cluster.served
+  const { resources, failedGroups, mayLackCrds } = cluster.servedApis
   const resource = resources.find(
     candidate => candidate.kind === paramKind.kind && apiVersionOf(candidate) === paramKind.apiVersion,
   )
   if (resource !== undefined) return { type: 'served', resource }
   const { group, version } = parseApiVersion(paramKind.apiVersion)
-  if (failedGroups.has(group) || isPartial === true)
+  if (failedGroups.has(group) || mayLackCrds === true)
     return {
       type: 'unknown',
       reason: `cannot determine whether the API server serves ${formatParamKind(paramKind)}`,

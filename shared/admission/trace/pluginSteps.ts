@@ -4,7 +4,7 @@ import { isEqual } from '#shared/kube/index.ts'
 import type { TraceRun } from './traceRun.ts'
 
 export function runAuthorization(run: TraceRun): void {
-  recordResult(authorize(run.request, run.untrackedCluster), 'authorization', run, 0)
+  recordResult(authorize(run.request, run.clusterWithoutErrorLog), 'authorization', run, 0)
 }
 
 /** Runs built-in plugins in order until one denies the request. */
@@ -16,16 +16,16 @@ export function runPlugins(
 ): void {
   for (const plugin of plugins) {
     if (run.denial !== null) return
-    const result = plugin.run(run.request, run.object, run.untrackedCluster)
+    const result = plugin.run(run.request, run.object, run.clusterWithoutErrorLog)
     recordResult(result, plugin.name, run, round)
     if (isMutating && result.steps.some(step => step.outcome === 'unknown'))
-      run.markContentUncertain(`${plugin.name} may have changed the object`)
+      run.markUnknownMutation(`${plugin.name} may have changed the object`)
   }
 }
 
 function recordResult(result: PluginResult, pluginName: string, run: TraceRun, round: 0 | 1): void {
   const { object, denied } = result
-  const isUncertain = run.contentUncertainty !== null
+  const isUncertain = run.unknownMutationReason !== null
   const changeField =
     object !== null && pluginName !== 'authorization' && !isEqual(run.object, object)
       ? { change: run.recordChange(object) }

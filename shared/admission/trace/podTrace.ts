@@ -72,7 +72,7 @@ export function tracePod(
       run.addStep(authorizationStep)
       if (mutators.length === 0) return
       run.addStep(templateStep)
-      run.markContentUncertain(`${mutatorNames} may have changed the Pod template`)
+      run.markUnknownMutation(`${mutatorNames} may have changed the Pod template`)
     },
   })
   return { ...trace, assumptions: [...podAssumptions, ...trace.assumptions] }

@@ -34,7 +34,7 @@ export function checkMutatedMetadata(run: TraceRun, before: JsonObject | null): 
     const status = badRequest(
       'the namespace of the provided object does not match the namespace sent on the request',
     )
-    const certainty = run.contentUncertainty === null ? 'predicted' : 'unknown'
+    const certainty = run.unknownMutationReason === null ? 'predicted' : 'unknown'
     const reason = `A mutation changed the namespace to ${namespace}.`
     run.addStep({ ...baseStep, field: 'metadata.namespace', outcome: 'denied', reason, status, certainty })
     run.deny(status, 'the namespace check', certainty === 'predicted')

@@ -119,7 +119,7 @@ function reportProblems(problems: readonly FieldProblem[], run: TraceRun): boole
   }
   const [first] = problems
   const field = first === undefined || first.field === '' ? {} : { field: first.field }
-  const certainty = run.contentUncertainty === null ? 'predicted' : 'unknown'
+  const certainty = run.unknownMutationReason === null ? 'predicted' : 'unknown'
   const reason = first?.message ?? status.message
   run.addSchemaStep({ outcome: 'denied', reason, status, certainty, ...field }, `the ${kind.kind} schema`)
   return true

@@ -79,7 +79,9 @@ describe('a webhook backed by a Service', () => {
       'EndpointSlices are partially loaded',
       {
         objects: [service()],
-        lists: { EndpointSlice: { state: 'known', items: [], staleSince: null, partial: forbiddenError } },
+        lists: {
+          EndpointSlice: { state: 'known', items: [], staleSince: null, partialError: forbiddenError },
+        },
       },
     ],
     [

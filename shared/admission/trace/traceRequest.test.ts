@@ -127,7 +127,7 @@ describe('between the mutating and the validating chain', () => {
     expect(trace([], request).warnings.join()).toContain('child pods are preserved by default')
     const rules = [rule({ apiGroups: ['batch'], resources: ['jobs'] })]
     const denied = trace([webhooks('Mutating', 'm', { rules })], request, {
-      responses: { 'h0.m.example.com': { type: 'answered', allowed: false } },
+      responses: { 'h0.m.example.com': { type: 'responded', allowed: false } },
     })
     expect(denied).toMatchObject({
       verdict: 'denied',
@@ -192,7 +192,7 @@ describe('kind-specific validation', () => {
     const result = trace(
       [webhook],
       { ...scale, oldObject: scale.object },
-      { responses: { h: { type: 'answered', allowed: true } } },
+      { responses: { h: { type: 'responded', allowed: true } } },
     )
     expect(result.verdict).toBe('allowed')
   })

@@ -3,7 +3,7 @@ import { finalPlugins, mutatingPlugins, validatingPlugins } from '#shared/apiser
 import { getPluginAssumptions } from '#shared/apiserver/plugins/unsimulatedPlugins.ts'
 import type { ClusterState, Trace, TraceRequest } from '#shared/apiserver/request/types.ts'
 import { runConversion } from './conversionStep.ts'
-import { finishWithOrigins } from './engineSteps.ts'
+import { finishTrace } from './engineSteps.ts'
 import { runMutatingPolicies } from './mutatingPolicies.ts'
 import { runMutatingWebhooks } from './mutatingWebhooks.ts'
 import { runAuthorization, runPlugins } from './pluginSteps.ts'
@@ -56,7 +56,7 @@ export function traceRequest(
   run.addAssumption(
     'The trace assumes that the API server has loaded the latest admission configuration. Policy changes take about a second to take effect. Webhook changes take less time.',
   )
-  return finishWithOrigins(run)
+  return finishTrace(run)
 }
 
 // The API server rejects a dry-run CONNECT before admission.

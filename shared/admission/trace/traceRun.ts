@@ -51,10 +51,10 @@ export class TraceRun {
    * Like `cluster`, but its read errors are not added to the trace's `gaps` (the list of data that could not
    * be read). For callers that report such errors themselves.
    */
-  readonly untrackedCluster: ClusterState
+  readonly clusterWithoutErrorLog: ClusterState
   readonly #request: TraceRequest
   readonly #recorder: ClusterRecorder
-  readonly #untrackedRecorder: ClusterRecorder
+  readonly #recorderWithoutErrorLog: ClusterRecorder
   readonly #steps: TraceStep[] = []
   readonly #warnings = new Warnings()
   readonly #auditAnnotations: Record<string, string> = Object.create(null)
@@ -69,7 +69,7 @@ export class TraceRun {
   #isUncertain = false
   /** Set if an uncertain step may have denied the request. */
   #hasPossibleDenial = false
-  #contentUncertainty: string | null = null
+  #unknownMutationReason: string | null = null
   #maxWaitSeconds = 0
 
   constructor(request: TraceRequest, cluster: ClusterState, options: TraceRunOptions) {
@@ -78,9 +78,9 @@ export class TraceRun {
     this.engines = options.engines ?? {}
     this.#request = request
     this.#recorder = createClusterRecorder(cluster)
-    this.#untrackedRecorder = createClusterRecorder(cluster)
+    this.#recorderWithoutErrorLog = createClusterRecorder(cluster)
     this.cluster = this.#recorder.cluster
-    this.untrackedCluster = this.#untrackedRecorder.cluster
+    this.clusterWithoutErrorLog = this.#recorderWithoutErrorLog.cluster
     this.#object = request.object
     this.#objectVersions = [request.object]
     this.#name = request.name
@@ -101,12 +101,12 @@ export class TraceRun {
   }
 
   /** Why the real object may differ from the traced one, or null. */
-  get contentUncertainty(): string | null {
-    return this.#contentUncertainty
+  get unknownMutationReason(): string | null {
+    return this.#unknownMutationReason
   }
 
-  markContentUncertain(reason: string): void {
-    this.#contentUncertainty ??= reason
+  markUnknownMutation(reason: string): void {
+    this.#unknownMutationReason ??= reason
   }
 
   /** The sum of the timeouts of webhooks whose response is unknown. */
@@ -196,7 +196,7 @@ export class TraceRun {
   }
 
   finish(): Trace {
-    const stale = new Map([...this.#untrackedRecorder.staleKinds(), ...this.#recorder.staleKinds()])
+    const stale = new Map([...this.#recorderWithoutErrorLog.staleKinds(), ...this.#recorder.staleKinds()])
     if (stale.size > 0) this.addAssumption(formatStaleWarning(stale))
     return {
       verdict: this.#verdict(),
@@ -211,7 +211,7 @@ export class TraceRun {
       ...(stale.size === 0 ? {} : { staleSince: Math.min(...stale.values()) }),
       dependencies: deduplicate([
         ...this.#recorder.pendingDependencies(),
-        ...this.#untrackedRecorder.pendingDependencies(),
+        ...this.#recorderWithoutErrorLog.pendingDependencies(),
       ]),
     }
   }
@@ -241,12 +241,12 @@ function deduplicate<T>(values: readonly T[]): readonly T[] {
 export function qualifyMismatch(
   reason: string,
   dependsOnContent: boolean,
-  { contentUncertainty }: Pick<TraceRun, 'contentUncertainty'>,
+  { unknownMutationReason }: Pick<TraceRun, 'unknownMutationReason'>,
 ): Pick<TraceStep, 'reason'> & Partial<Pick<TraceStep, 'certainty'>> {
-  if (!dependsOnContent || contentUncertainty === null) return { reason }
+  if (!dependsOnContent || unknownMutationReason === null) return { reason }
   const sentence = reason.endsWith('.') ? reason : `${reason}.`
   return {
-    reason: `${sentence} The result could differ because ${contentUncertainty}.`,
+    reason: `${sentence} The result could differ because ${unknownMutationReason}.`,
     certainty: 'unknown',
   }
 }

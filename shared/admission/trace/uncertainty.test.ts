@@ -108,7 +108,7 @@ describe('a policy with no known binding', () => {
     ['unreadable', { state: 'unreadable', error }, 'unknown', /listing bindings is forbidden/],
     [
       'partially loaded',
-      { state: 'known', items: [], staleSince: null, partial: error },
+      { state: 'known', items: [], staleSince: null, partialError: error },
       'unknown',
       /some bindings could not be loaded/,
     ],

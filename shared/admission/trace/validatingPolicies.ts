@@ -71,7 +71,7 @@ function handleConfigurationError(error: ConfigurationError, run: TraceRun): Rej
     return null
   }
   const status = createDenialStatus(policy, binding?.name ?? null, { message: text, reason: 'Invalid' }, run)
-  const isCertain = run.contentUncertainty === null || !error.dependsOnContent
+  const isCertain = run.unknownMutationReason === null || !error.dependsOnContent
   const reason = `The policy is misconfigured, so the request is denied regardless of validationActions: ${text}.`
   const certainty = isCertain ? 'predicted' : 'unknown'
   run.addStep(createPolicyStep(policy, binding, { outcome: 'denied', reason, field, status, certainty }))

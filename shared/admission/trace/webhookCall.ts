@@ -24,7 +24,7 @@ export type CallResult = {
 } & (
   | {
       readonly type: 'allowed'
-      readonly response: Extract<WebhookResponse, { type: 'answered' }>
+      readonly response: Extract<WebhookResponse, { type: 'responded' }>
       readonly object: JsonObject | null
     }
   | {
@@ -129,7 +129,7 @@ function handleResponse(
 
 /** Without a known response, the call still fails if the webhook's Service is unavailable. */
 function handleUnknownResponse(webhook: Webhook, run: TraceRun, explanation: string): CallResult {
-  const serviceError = findServiceError(webhook, run.untrackedCluster)
+  const serviceError = findServiceError(webhook, run.clusterWithoutErrorLog)
   if (serviceError === null) return { type: 'unknown', reason: explanation }
   run.addAssumption(serviceError.assumption)
   return { type: 'failed', message: formatCallError(serviceError.message), hasResponse: false }
@@ -146,7 +146,7 @@ function formatCallError(message: string): string {
 /** Source: apiserver, admission/plugin/webhook/errors/statuserror.go. */
 function toDenialStatus(
   name: string,
-  { status = {} }: Extract<WebhookResponse, { type: 'answered' }>,
+  { status = {} }: Extract<WebhookResponse, { type: 'responded' }>,
 ): TraceStatus {
   const { code = 0, reason = '', message = '', details } = status
   const prefix = `admission webhook ${JSON.stringify(name)} denied the request`

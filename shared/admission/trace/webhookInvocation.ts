@@ -49,7 +49,7 @@ export class WebhookInvocation {
 
   get #isCertain(): boolean {
     const hasResponse = this.result && 'hasResponse' in this.result ? this.result.hasResponse : true
-    return this.selection.isCertain && !(hasResponse && this.context.run.contentUncertainty !== null)
+    return this.selection.isCertain && !(hasResponse && this.context.run.unknownMutationReason !== null)
   }
 
   recordStep(details: StepDetails): void {

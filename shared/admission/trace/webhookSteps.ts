@@ -91,7 +91,7 @@ export function decideWebhookCall(compiled: CompiledWebhook, run: TraceRun): Cal
       ...describeMismatch(match, run),
       ...(match.field && { field: `${path}.${match.field}` }),
     })
-  const isCertain = run.contentUncertainty === null || !(match.dependsOnContent || usesObject(compiled))
+  const isCertain = run.unknownMutationReason === null || !(match.dependsOnContent || usesObject(compiled))
   if (webhook.matchConditions.length === 0) return { type: 'call', match, expressions: [], isCertain }
   const conditions = evaluateConditions(
     webhook.matchConditions,

@@ -13,9 +13,9 @@ import {
 import { traceRequest } from './traceRequest.ts'
 
 const shop = namespaceNamed('shop')
-const allow: WebhookResponse = { type: 'answered', allowed: true }
+const allow: WebhookResponse = { type: 'responded', allowed: true }
 const patchResponse = (...patch: readonly object[]): WebhookResponse => ({
-  type: 'answered',
+  type: 'responded',
   allowed: true,
   patch,
 })
@@ -46,7 +46,7 @@ describe('webhook responses', () => {
     [{ reason: 'Teapot' }, 400, 'admission webhook "a" denied the request: Teapot'],
   ])('denies with status %j regardless of failurePolicy', (status, code, message) => {
     const response: WebhookResponse = {
-      type: 'answered',
+      type: 'responded',
       allowed: false,
       ...(status === undefined ? {} : { status }),
     }
@@ -202,7 +202,7 @@ describe('patches', () => {
     ],
   ])('%s', (_name, patch, failurePolicy, code) => {
     const result = trace([webhooks('Mutating', 'w', hookNamed('a', { failurePolicy }))], {
-      a: { type: 'answered', allowed: true, patch },
+      a: { type: 'responded', allowed: true, patch },
     })
     expect(result.status?.code ?? 0).toBe(code)
   })
@@ -327,14 +327,14 @@ describe('unknown responses', () => {
   })
 
   it('still reports a definite denial by another webhook', () => {
-    const b: WebhookResponse = { type: 'answered', allowed: false }
+    const b: WebhookResponse = { type: 'responded', allowed: false }
     expect(trace([webhooks('Validating', 'w', hookNamed('a'), hookNamed('b'))], { b }).verdict).toBe('denied')
   })
 })
 
 describe('denied requests', () => {
   it('marks later webhooks as not reached', () => {
-    const a: WebhookResponse = { type: 'answered', allowed: false }
+    const a: WebhookResponse = { type: 'responded', allowed: false }
     const result = trace(
       [
         webhooks('Mutating', 'w', hookNamed('a'), hookNamed('b'), hookNamed('c', { rules: [] })),

@@ -148,7 +148,7 @@ export function readValue(value: Json, type: GoType, location: FieldLocation): V
       return value
     case 'schemaOrList':
     case 'schemaOrBool':
-    case 'schemaOrTexts':
+    case 'schemaOrStringArray':
       return readSchemaUnion(value, type.kind, location)
     case 'pointer':
       return readValue(value, type.element, location)
@@ -181,7 +181,7 @@ const schemaType: GoType = { kind: 'struct', name: 'JSONSchemaProps' }
 /** Decodes a JSON schema union. For the list variants, other input decodes to null. */
 function readSchemaUnion(
   value: Json,
-  variant: 'schemaOrList' | 'schemaOrBool' | 'schemaOrTexts',
+  variant: 'schemaOrList' | 'schemaOrBool' | 'schemaOrStringArray',
   location: FieldLocation,
 ): Value {
   if (isObject(value)) return readValue(value as Json, schemaType, { ...location, struct: '' })

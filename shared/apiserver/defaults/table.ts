@@ -17,7 +17,7 @@ export type GoType =
   /** A ResourceList. Quantities are rounded up to milli units. */
   | { readonly kind: 'resources' }
   /** JSON schema unions: a schema, or else a list of schemas, a bool or a list of strings. */
-  | { readonly kind: 'schemaOrList' | 'schemaOrBool' | 'schemaOrTexts' }
+  | { readonly kind: 'schemaOrList' | 'schemaOrBool' | 'schemaOrStringArray' }
   | { readonly kind: 'pointer' | 'list' | 'map'; readonly element: GoType }
   | { readonly kind: 'struct'; readonly name: string }
 
@@ -75,7 +75,7 @@ const typeCodes: Readonly<Record<string, GoType>> = {
   R: { kind: 'raw' },
   A: { kind: 'schemaOrList' },
   B: { kind: 'schemaOrBool' },
-  C: { kind: 'schemaOrTexts' },
+  C: { kind: 'schemaOrStringArray' },
 }
 
 const containerCodes: Readonly<Record<string, 'pointer' | 'list' | 'map'>> = {

@@ -104,7 +104,7 @@ function writeValue(value: Value, type: GoType, options: WriteOptions): Json {
       return isObject(value) ? writeStruct(value, getStruct(type.name), options) : null
     case 'schemaOrList':
     case 'schemaOrBool':
-    case 'schemaOrTexts':
+    case 'schemaOrStringArray':
       return writeSchemas(value, options)
     default:
       return value as Json

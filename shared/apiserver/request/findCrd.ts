@@ -26,7 +26,7 @@ export function findCrd(
   })
   const crd = itemsOf(result).find(item => identityOf(item).name === name)
   if (crd !== undefined) return { name, crd, isAbsent: false, reason: '' }
-  const isAbsent = result.state === 'known' && result.partial === undefined
+  const isAbsent = result.state === 'known' && result.partialError === undefined
   const status = result.state === 'loading' ? 'is still loading' : 'could not be loaded'
   const reason = isAbsent ? '' : `CRD ${name} ${status}`
   return { name, crd, isAbsent, reason }

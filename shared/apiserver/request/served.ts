@@ -5,10 +5,10 @@ export interface ServedResources {
   readonly resources: readonly ResourceInfo[]
   /** Groups whose discovery failed, so their kinds are unknown. */
   readonly failedGroups: ReadonlySet<string>
-  /** True for a snapshot, which may be missing some of the cluster's CRDs. */
-  readonly isPartial?: boolean
-  /** True for a snapshot that is assumed to be the whole cluster. */
-  readonly isComplete?: boolean
+  /** A snapshot may be missing some of the cluster's CRDs. */
+  readonly mayLackCrds?: boolean
+  /** Treats the loaded objects as the whole cluster. */
+  readonly assumeComplete?: boolean
 }
 
 // Built-in groups have no dot or are listed here. The `.k8s.io` suffix is not enough, because SIG projects

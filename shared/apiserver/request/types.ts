@@ -43,7 +43,7 @@ export type SchemaLookup =
 export interface ClusterState {
   /** The API server's minor version, such as 36. */
   readonly minor: number
-  readonly served: ServedResources
+  readonly servedApis: ServedResources
   /** Milliseconds since the epoch. */
   readonly now: number
   objects(query: ObjectQuery): ObjectListState
@@ -78,7 +78,7 @@ export interface WebhookCall {
 
 export type WebhookResponse =
   | {
-      readonly type: 'answered'
+      readonly type: 'responded'
       readonly allowed: boolean
       readonly status?: Partial<Omit<TraceStatus, 'causes'>> & {
         readonly details?: Pick<TraceStatus, 'causes'>
@@ -155,7 +155,7 @@ export interface TraceStep {
     /**
      * The steps that may have made the change, if that is ambiguous. Set only on the last of those steps.
      */
-    readonly among?: readonly string[]
+    readonly candidates?: readonly string[]
   }
   readonly expressions?: readonly ExpressionTrace[]
   /** One entry for each validation that is false or has an error. */

@@ -37,7 +37,7 @@ export type Outcome =
   /** No further expressions in the group are evaluated. */
   | { readonly kind: 'outOfBudget'; readonly message: string }
   /** An authorizer decision is missing. Resolve it and evaluate the group again. */
-  | { readonly kind: 'unanswered'; readonly query: AuthorizationQuery }
+  | { readonly kind: 'needsAuthorization'; readonly query: AuthorizationQuery }
 
 export interface GroupOptions {
   readonly input: AdmissionInput
@@ -79,7 +79,8 @@ export class EvaluationGroup {
     try {
       return this.#run(compiled)
     } catch (error) {
-      if (error instanceof PendingAuthorizationError) return { kind: 'unanswered', query: error.query }
+      if (error instanceof PendingAuthorizationError)
+        return { kind: 'needsAuthorization', query: error.query }
       throw error
     }
   }

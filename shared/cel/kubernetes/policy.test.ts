@@ -165,7 +165,7 @@ describe('EvaluationGroup', () => {
     const expression = "authorizer.requestResource.check('get').allowed()"
     const compiled = compiler.compile('validation', expression)
     const outcome = createGroup(compiler).evaluate(compiled)
-    if (outcome.kind !== 'unanswered') return expect.unreachable()
+    if (outcome.kind !== 'needsAuthorization') return expect.unreachable()
     expect(outcome.query).toMatchObject({
       kind: 'resource',
       verb: 'get',

@@ -62,7 +62,7 @@ function createCluster(
   return {
     minor: 36,
     now: 0,
-    served: { resources, failedGroups: new Set() },
+    servedApis: { resources, failedGroups: new Set() },
     objects: ({ kind }) => {
       const result = cache.get(kind) ?? {
         state: 'known' as const,

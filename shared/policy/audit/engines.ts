@@ -62,12 +62,12 @@ export function getAffectedPolicyNames(object: KubeObject): readonly string[] {
 
 /** Adds the kinds of these engine objects to discovery, such as a new template's constraint kind. */
 export function withEngineKinds(cluster: ClusterState, objects: readonly KubeObject[]): ClusterState {
-  const { resources } = cluster.served
+  const { resources } = cluster.servedApis
   const addedResources = objects
     .filter(isEngineObject)
     .map(inferResourceInfo)
     .filter(({ group, kind }) => !resources.some(info => info.group === group && info.kind === kind))
-  return { ...cluster, served: { ...cluster.served, resources: [...resources, ...addedResources] } }
+  return { ...cluster, servedApis: { ...cluster.servedApis, resources: [...resources, ...addedResources] } }
 }
 
 /** Returns the `Kind/name` of each Kubernetes admission policy that Kyverno or Gatekeeper generates. */

@@ -75,7 +75,7 @@ export function applyChanges(
     .flatMap(({ after }) => after ?? [])
     .filter(object => matchesQuery(object, query) && isSelected(object))
   if (result.state === 'unreadable')
-    return { state: 'known', staleSince: null, items: added, partial: result.error }
+    return { state: 'known', staleSince: null, items: added, partialError: result.error }
   return { staleSince: null, ...result, state: 'known', items: [...unchanged, ...added] }
 }
 

@@ -42,8 +42,8 @@ const checkedResources = new Set([
 ])
 
 /** Pods and the workloads that create them. ReplicaSets would duplicate their Deployments' results. */
-export function podSecurityResources({ served }: ClusterState): readonly ResourceInfo[] {
-  return served.resources.filter(
+export function podSecurityResources({ servedApis }: ClusterState): readonly ResourceInfo[] {
+  return servedApis.resources.filter(
     info => info.version === 'v1' && checkedResources.has(`${info.group}/${info.resource}`),
   )
 }

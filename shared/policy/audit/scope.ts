@@ -37,7 +37,7 @@ function findMatchingResources(
   const rulesFor = (info: ResourceInfo): readonly Rule[] => rules.filter(rule => matches(rule, info))
   const rank = (info: ResourceInfo): number => rankVersion(info, rulesFor(info))
   const selected = new Map<string, ResourceInfo>()
-  for (const info of cluster.served.resources) {
+  for (const info of cluster.servedApis.resources) {
     const key = `${info.group}/${info.resource}`
     if (!info.verbs.includes('list') || skippedResources.has(key)) continue
     if (rulesFor(info).length === 0) continue

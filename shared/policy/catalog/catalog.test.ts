@@ -41,7 +41,7 @@ function buildCatalog(
     policies: { validating: policies, mutating: loadedList() },
     bindings: { validating: bindings, mutating: loadedList() },
     namespaces: loadedList(...namespaceObjects),
-    served: servedApis,
+    servedApis,
     parameters: () => parameters,
   }
   return buildPolicyCatalog(snapshot.namespaces, [buildNativeCatalog(snapshot)])
@@ -181,7 +181,7 @@ it.each([
   const inventory = buildWebhookInventory({
     configurations: { mutating: loadedList(), validating: loadedList(webhooks('Validating', 'acme', hook)) },
     namespaces: loadedList(...namespaceObjects),
-    served: servedApis,
+    servedApis,
     services: () => loadedList(service('acme', 'hook')),
     slices: () => loadedList(endpointSlice('acme', 'hook', [isReady])),
     decodeCaBundle: createSources('').decodeCaBundle,

@@ -109,10 +109,7 @@ export function* buildCheckInput(sources: FindingSources): Steps<CheckInput> {
   }
 }
 
-/**
- * Converts a draft to a finding, using the check's default text for omitted fields. In the result, `why` is
- * the impact and `fix.words` describes the fix.
- */
+/** Converts a draft to a finding, using the check's default text for omitted fields. */
 export function toFinding(draft: FindingDraft): Finding {
   const texts = checkTexts[draft.id]
   const [first] = draft.objects
@@ -133,8 +130,8 @@ export function toFinding(draft: FindingDraft): Finding {
     title: draft.title ?? texts.title,
     objects: draft.objects,
     evidence: draft.evidence,
-    why: draft.impact ?? texts.impact,
-    fix: { words: draft.fix ?? texts.fix, ...(diff === null ? {} : { diff }) },
+    impact: draft.impact ?? texts.impact,
+    fix: { description: draft.fix ?? texts.fix, ...(diff === null ? {} : { diff }) },
     docs: `docs/findings.md#${draft.id}`,
   }
 }

@@ -41,7 +41,7 @@ function checkFile(file: string) {
     state: 'known',
     items: objects.filter(object => object.kind === kind),
     staleSince: null,
-    partial: notInSnapshotError,
+    partialError: notInSnapshotError,
   })
   return runChecks({
     configurations: {
@@ -57,7 +57,7 @@ function checkFile(file: string) {
       mutating: listByKind('MutatingAdmissionPolicyBinding'),
     },
     namespaces: unreadableList,
-    served: { resources: [], failedGroups: new Set(), isPartial: true },
+    servedApis: { resources: [], failedGroups: new Set(), mayLackCrds: true },
     services: () => unreadableList,
     slices: () => unreadableList,
     parameters: () => unreadableList,
@@ -121,9 +121,9 @@ describe.skipIf(!hasCorpus)('findings for manifests from public projects', () =>
     const objects = loadObjects(file).filter(({ apiVersion }) =>
       String(apiVersion).startsWith('admissionregistration'),
     )
-    const served = { resources: [], failedGroups: new Set<string>() }
+    const servedApis = { resources: [], failedGroups: new Set<string>() }
     expect(
-      runSteps(detectEngines({ objects, served, listObjects: () => unreadableList })).map(({ id }) => id),
+      runSteps(detectEngines({ objects, servedApis, listObjects: () => unreadableList })).map(({ id }) => id),
     ).toEqual(expected)
   })
 })

@@ -1,5 +1,5 @@
 import { checkTexts } from '#shared/admission/findings/texts/index.ts'
-import type { FindingObject, FindingSeverity } from '#shared/admission/findings/types.ts'
+import type { Finding, FindingObject, FindingSeverity } from '#shared/admission/findings/types.ts'
 import { escapeSarifText, formatSarif } from '#shared/policy/audit/sarif.ts'
 import type { FindingsView } from './view.ts'
 
@@ -31,8 +31,14 @@ export function getFindingsGaps({ sources, pendingCount, sampleRuns }: FindingsV
   return [...sourceGaps, ...timeouts.map(message => ({ kind: '', message }))]
 }
 
+/** Keeps the field names and order of the released JSON format. */
+function findingToJson({ impact, fix, docs, ...rest }: Finding): object {
+  return { ...rest, why: impact, fix: { words: fix.description, diff: fix.diff }, docs }
+}
+
 export function formatFindingsJson(view: FindingsView): string {
-  const { findings, omitted, notes } = view
+  const { omitted, notes } = view
+  const findings = view.findings.map(findingToJson)
   const report = { version: findingsJsonVersion, findings, omitted, gaps: getFindingsGaps(view), notes }
   return `${JSON.stringify(report, null, 2)}\n`
 }
@@ -70,7 +76,7 @@ export function formatFindingsSarif(view: FindingsView, toolVersion: string): st
       ],
     })),
     partialFingerprints: { gatehouseKey: finding.key },
-    properties: { severity: finding.severity, fix: finding.fix.words, docs: finding.docs },
+    properties: { severity: finding.severity, fix: finding.fix.description, docs: finding.docs },
   }))
   const gaps = getFindingsGaps(view).map(({ message }) => message)
   const truncationNotes =

@@ -71,16 +71,15 @@ it('does not mention webhooks in the fix for an APIService', () => {
   const apiService =
     '{apiVersion: apiregistration.k8s.io/v1, kind: APIService, metadata: {name: v1.acme.io}, spec: {service: {namespace: acme, name: hook}}}'
   const finding = getFindings(apiService, { endpoints: [false] }).find(({ id }) => id === 'service-not-ready')
-  // `fix.words` describes the fix, and `why` explains the finding.
-  expect(finding?.fix.words).toContain('APIService')
-  expect(`${finding?.why} ${finding?.fix.words}`).not.toMatch(/webhook|failurePolicy/)
+  expect(finding?.fix.description).toContain('APIService')
+  expect(`${finding?.impact} ${finding?.fix.description}`).not.toMatch(/webhook|failurePolicy/)
 })
 
 it('deduplicates notes for same-named kinds in two API groups', () => {
   const gap = { engine: 'kyverno', kind: 'PolicyException', reason: 'Loading.' } as const
   const sources = createSources('')
   const engines = {
-    ...readEngines({ served: sources.served, objects: () => ({ state: 'notServed' }) }),
+    ...readEngines({ servedApis: sources.servedApis, objects: () => ({ state: 'notServed' }) }),
     gaps: [gap, gap],
   }
   expect(runChecks({ ...sources, engines }).notes).toEqual([

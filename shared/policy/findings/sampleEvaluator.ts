@@ -153,8 +153,8 @@ export class SampleEvaluator {
     isCanceled: () => boolean,
   ): unknown {
     const outcome = group.evaluate(expression.compiled)
-    // `unanswered` means that the expression needs the authorizer. A separate check reports compile errors.
-    if (outcome.kind === 'unanswered' || expression.compiled.issues.length > 0) return null
+    // A separate check reports compile errors.
+    if (outcome.kind === 'needsAuthorization' || expression.compiled.issues.length > 0) return null
     // A canceled evaluation is inconclusive.
     if (isCanceled()) return null
     const existing = this.#stats.get(expression)

@@ -276,7 +276,7 @@ function toResult(outcome: Outcome, formatter: ValueFormatter): EvaluatedExpress
     case 'error':
     case 'outOfBudget':
       return { type: 'error', message: formatter.message(outcome.message) }
-    case 'unanswered': {
+    case 'needsAuthorization': {
       if (formatter.isHidden)
         return {
           type: 'unknown',

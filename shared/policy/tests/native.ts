@@ -146,7 +146,7 @@ function readCase(test: SuiteNode, suite: SuiteContext): TestCase {
       const cluster: ClusterState = {
         ...baseCluster,
         webhookResponse: ({ configuration }) =>
-          assumeWebhooksAllow && !isStubWebhook(configuration) ? { type: 'answered', allowed: true } : null,
+          assumeWebhooksAllow && !isStubWebhook(configuration) ? { type: 'responded', allowed: true } : null,
       }
       const queries: RegoQuery[] = []
       const engines = { offlineState: engineState, rego: collectPendingQueries(rego, queries) }

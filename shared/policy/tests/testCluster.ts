@@ -86,7 +86,7 @@ export function createTestCluster(
   const cluster: TestCluster = {
     minor: 36, // Kubernetes 1.36
     now,
-    served: { resources, failedGroups: new Set(), isComplete: true },
+    servedApis: { resources, failedGroups: new Set(), assumeComplete: true },
     resourceOf,
     objects: query => {
       const { kind, namespace, name } = query

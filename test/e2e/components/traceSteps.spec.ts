@@ -34,7 +34,7 @@ test('collapses unmatched steps among 200 webhooks and 50 policies, and supports
 }) => {
   const { steps } = traceRequest(createRequest(), {
     ...createClusterState({ objects }),
-    webhookResponse: () => ({ type: 'answered', allowed: true }),
+    webhookResponse: () => ({ type: 'responded', allowed: true }),
   })
   await render('Steps', { steps })
   const list = page.getByRole('region', { name: 'Steps' })

@@ -66,8 +66,8 @@ export function problemStatements(problems: readonly ClusterProblem[]): readonly
         chains.some(entry => entry.name === name),
       ),
     ),
-    ...problems.flatMap(({ responsible, affected, title }) =>
-      [responsible, ...affected].map(entry => causeStatement(entry, title)),
+    ...problems.flatMap(({ responsibleObject, affected, title }) =>
+      [responsibleObject, ...affected].map(entry => causeStatement(entry, title)),
     ),
   ]
 }
@@ -226,7 +226,7 @@ export function commandSources(
       problemStatements(
         (await runJson('problems')).problems.map((entry: Record<string, unknown>) => ({
           ...entry,
-          responsible: entry.cause,
+          responsibleObject: entry.cause,
           affected: entry.affects,
         })),
       ),

@@ -20,8 +20,8 @@ export function idOf(object: KubeObject | ObjectName): string {
   return `${object.kind} ${namespace}/${name}`
 }
 
-const mentions = ({ responsible, chain }: ClusterProblem, object: KubeObject): boolean =>
-  [responsible, ...chain].map(idOf).includes(idOf(object))
+const mentions = ({ responsibleObject, chain }: ClusterProblem, object: KubeObject): boolean =>
+  [responsibleObject, ...chain].map(idOf).includes(idOf(object))
 
 export const formatProblem = ({ blocksRequests, title, detail, chain, affected }: ClusterProblem): string =>
   `${blocksRequests ? '[blocks] ' : ''}${title} | ${detail.slice(0, 200)} | ${chain.map(idOf).join(' → ')} | affects ${affected.map(idOf)}`

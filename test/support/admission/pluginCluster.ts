@@ -15,7 +15,7 @@ export function createClusterState(
   )
   return {
     minor: 36,
-    served: { resources: [], failedGroups: new Set() },
+    servedApis: { resources: [], failedGroups: new Set() },
     now: Date.parse('2026-06-01T12:00:00Z'),
     objects: ({ kind }) => listsByKind.get(kind) ?? emptyList,
     schema: () => ({ state: 'none' }),

@@ -20,7 +20,7 @@ export interface ClusterOptions {
   readonly served?: readonly ResourceInfo[]
   /** Records webhook calls. */
   readonly calls?: WebhookCall[]
-  readonly isPartial?: boolean
+  readonly mayLackCrds?: boolean
 }
 
 export function resourceInfo(
@@ -85,10 +85,10 @@ export function createClusterState(options: ClusterOptions = {}): ClusterState {
   return {
     minor: 36,
     now: 0,
-    served: {
+    servedApis: {
       resources: options.served ?? servedResources,
       failedGroups: new Set(['broken.example.com']),
-      ...(options.isPartial === undefined ? {} : { isPartial: options.isPartial }),
+      ...(options.mayLackCrds === undefined ? {} : { mayLackCrds: options.mayLackCrds }),
     },
     objects: ({ kind, namespace, name }) =>
       options.lists?.[kind] ?? {

@@ -225,7 +225,7 @@ export function createSources(yaml: string, overrides: ClusterOverrides = {}): F
       mutating: byKind('MutatingAdmissionPolicyBinding'),
     },
     namespaces: loadedList(...namespaces),
-    served: { resources, failedGroups: new Set() },
+    servedApis: { resources, failedGroups: new Set() },
     services: name => inNamespace(services, name),
     slices: name =>
       inNamespace(endpoints.length === 0 ? [] : [endpointSlice('acme', 'hook', endpoints)], name),

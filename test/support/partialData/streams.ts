@@ -180,7 +180,7 @@ export const streamProbes: readonly Probe[] = [
       } as const,
     }),
     value =>
-      value.state !== 'reading' && {
+      value.state !== 'loading' && {
         claims: { verdict: value.state === 'traced' ? value.trace.verdict : null },
         gaps: [],
       },
@@ -189,7 +189,7 @@ export const streamProbes: readonly Probe[] = [
     'admission.audit',
     contextParams,
     value =>
-      !['reading', 'running'].includes(value.state) && {
+      !['loading', 'running'].includes(value.state) && {
         claims: { [JSON.stringify(Object.entries(value.totals.byEffect).sort())]: true },
         gaps: [...value.gaps, value.error, value.totals.byEffect.unknown],
       },
@@ -209,7 +209,7 @@ export const streamProbes: readonly Probe[] = [
       ignore: ignoreRules,
     }),
     value =>
-      value.phase !== 'reading' && {
+      value.phase !== 'loading' && {
         claims: { differences: value.error ? null : value.rows.length },
         gaps: [],
       },
@@ -426,7 +426,7 @@ export const streamProbes: readonly Probe[] = [
     ({ total, sources }) =>
       sources.every(({ status }) => !['waiting', 'loading'].includes(status.phase)) && {
         claims: { [total]: true },
-        gaps: sources.map(({ status }) => (status.phase === 'live' ? status.partial : status.phase)),
+        gaps: sources.map(({ status }) => (status.phase === 'live' ? status.partialError : status.phase)),
       },
   ),
   probe('usage.cluster', contextParams, value => ({

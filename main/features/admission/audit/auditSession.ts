@@ -86,7 +86,7 @@ export class AuditSession {
     'Each object is evaluated as a CREATE request from a member of system:masters. Policies that match only UPDATE are evaluated with an UPDATE request that changes nothing.',
   ]
   readonly #loaderVersion = new Observable(0)
-  #state: AuditView['state'] = 'reading'
+  #state: AuditView['state'] = 'loading'
   #errorDetails: Pick<AuditView, 'error' | 'line' | 'column'> = {}
   #unexpectedError: unknown = null
   #progress: AuditProgress | null = null
@@ -156,7 +156,7 @@ export class AuditSession {
   cancel(): void {
     this.#readController.abort()
     this.#options.clock.after(cancelGraceMs, () => {
-      if (this.#state === 'reading' || this.#state === 'running') this.#jobController.abort()
+      if (this.#state === 'loading' || this.#state === 'running') this.#jobController.abort()
     })
   }
 

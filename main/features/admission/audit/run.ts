@@ -37,7 +37,7 @@ import type {
 import { bindingKinds, isAdmissionKind, policyKinds } from '../policies.ts'
 import { maskSecretsIn } from '../trace/mask.ts'
 import type { ClusterStateStore } from '../trace/stateStore.ts'
-import { EngineTally } from './engineTally.ts'
+import { EngineCounter } from './engineCounter.ts'
 import type { AuditConfig, AuditProgress, ObjectId, RegoBatch, RegoResults } from './messages.ts'
 
 const maxGroups = 100
@@ -62,8 +62,8 @@ export class AuditRun {
   readonly #store: ClusterStateStore
   readonly #isCanceled: () => boolean
   readonly #compiledPolicies = new PolicyCache()
-  readonly #tally = new AuditCounter()
-  readonly #engineTally = new EngineTally()
+  readonly #counter = new AuditCounter()
+  readonly #engineCounter = new EngineCounter()
   /** Findings from native policies and from Kyverno and Gatekeeper, in the order they were found. */
   readonly #findings: AuditFinding[] = []
   readonly #impact = new ImpactAggregator()
@@ -91,7 +91,7 @@ export class AuditRun {
       .map(kind => finalScenario.cluster.objects(admissionKindQuery(kind)))
       .reduce((count, list) => count + (list.state === 'known' ? list.items.length : 0), 0)
     for (const kind of bindingKinds) finalScenario.cluster.objects(admissionKindQuery(kind))
-    this.#engineTally.begin(finalScenario.engines)
+    this.#engineCounter.begin(finalScenario.engines)
     this.#enginePolicyNames = finalScenario.engines.policyNames
     const changesPodSecurity = review?.changes.some(change => getLevelChange(change) !== null)
     const nativeResources = [
@@ -143,17 +143,17 @@ export class AuditRun {
       return this.#getProgress(getDependencies())
     if (regoBatches.size > 0)
       return { ...this.#getProgress(getDependencies()), queries: [...regoBatches.values()] }
-    for (const { engines } of scenarios) this.#engineTally.addGaps(engines.gaps)
+    for (const { engines } of scenarios) this.#engineCounter.addGaps(engines.gaps)
     const podSecurityChanges = this.#config.review?.changes.flatMap(change => getLevelChange(change) ?? [])
     for (const { object, info, native, engines } of results) {
       if (podSecurityChanges === undefined)
-        this.#tallyResults(object, info, native, engines, scenarios[0].engines)
+        this.#countResults(object, info, native, engines, scenarios[0].engines)
       else {
         const items = [native, engines].flatMap(([before, after]) =>
           before && after ? compareResults(before, after) : [],
         )
         const owner = owners[objects.indexOf(object)] ?? toAuditedObject(object)
-        const ownerInfo = cluster.served.resources.find(
+        const ownerInfo = cluster.servedApis.resources.find(
           item => item.kind === owner.kind && apiVersionOf(item) === owner.apiVersion,
         )
         this.#impact.add(object.kind, owner, ownerInfo ?? info, [
@@ -171,10 +171,10 @@ export class AuditRun {
   }
 
   notEvaluatedFor(object: ObjectId): readonly UnevaluatedRule[] {
-    return this.#engineTally.notEvaluatedFor(object)
+    return this.#engineCounter.notEvaluatedFor(object)
   }
 
-  #tallyResults(
+  #countResults(
     object: KubeObject,
     info: ResourceInfo,
     native: readonly ObjectAuditResult[],
@@ -182,7 +182,7 @@ export class AuditRun {
     engineAuditor: EngineAuditor,
   ): void {
     const add = (
-      tally: Pick<AuditCounter, 'add' | 'findings'>,
+      counter: Pick<AuditCounter, 'add' | 'findings'>,
       results: readonly ObjectAuditResult[],
       objectCount: number,
     ): void => {
@@ -190,17 +190,17 @@ export class AuditRun {
       const newFindings = (after === undefined ? before : compareFindings(before, after)).map(item =>
         engineAuditor.withGeneratedFrom(item),
       )
-      const previousCount = tally.findings.length
+      const previousCount = counter.findings.length
       const evaluationCount = results.reduce((sum, { evaluations }) => sum + evaluations, 0)
-      tally.add(maskSecretsIn(newFindings, [object]), objectCount, evaluationCount)
-      this.#findings.push(...tally.findings.slice(previousCount))
+      counter.add(maskSecretsIn(newFindings, [object]), objectCount, evaluationCount)
+      this.#findings.push(...counter.findings.slice(previousCount))
     }
-    add(this.#tally, native, this.#engineResources.includes(resourceKey(info)) ? 0 : 1)
-    add(this.#engineTally, engines, engines.some(({ coverage }) => coverage.length > 0) ? 1 : 0)
+    add(this.#counter, native, this.#engineResources.includes(resourceKey(info)) ? 0 : 1)
+    add(this.#engineCounter, engines, engines.some(({ coverage }) => coverage.length > 0) ? 1 : 0)
   }
 
   exportFile(format: 'csv' | 'json' | 'sarif', caveats: AuditCaveats): AuditFile {
-    const { findings, totals } = this.#tally
+    const { findings, totals } = this.#counter
     const report = { ...caveats, findings, totals }
     const formatter = { csv: formatAuditCsv, json: formatAuditJson }
     const text = format === 'sarif' ? formatAuditSarif(report, appVersion) : formatter[format](report)
@@ -286,17 +286,17 @@ export class AuditRun {
   }
 
   #getProgress(dependencies: readonly Dependency[]): AuditProgress {
-    const { groups, omittedGroupCount } = this.#tally.groups(maxGroups)
+    const { groups, omittedGroupCount } = this.#counter.groups(maxGroups)
     return {
       dependencies,
       isWaiting: this.#isWaiting(dependencies),
       resources: this.#resources,
       engineResources: this.#engineResources,
       policyCount: this.#policyCount,
-      engines: this.#engineTally.result(),
+      engines: this.#engineCounter.result(),
       engineNames: this.#enginePolicyNames,
       queries: [],
-      totals: this.#tally.totals,
+      totals: this.#counter.totals,
       groups,
       otherGroups: omittedGroupCount,
       impact: this.#impact.groups(),

@@ -14,7 +14,7 @@ const cluster = createEngineTestCluster(
   ),
 )
 const sources = {
-  served: cluster.served,
+  servedApis: cluster.servedApis,
   readKind: (group: string, kind: string) => {
     const list = cluster.objects({ group, kind, version: '', namespace: '', name: '' })
     if (list.state !== 'known') return list

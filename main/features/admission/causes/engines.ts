@@ -20,7 +20,7 @@ function readEngineState(sources: Sources): {
 } {
   const lists: ObjectListState[] = []
   const state = readEngines({
-    served: sources.served,
+    servedApis: sources.servedApis,
     objects: ({ group, kind }) => {
       // Skip engine settings and exceptions, which are not needed to find a rule.
       if (!/(kyverno\.io|gatekeeper\.sh)$/.test(group) || kind === 'PolicyException')

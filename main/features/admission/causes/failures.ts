@@ -37,7 +37,7 @@ export function findFailureCause(
       return null
     case 'conversion': {
       const { group, kind } = failure
-      const info = sources.served.resources.find(
+      const info = sources.servedApis.resources.find(
         resource => resource.group === group && resource.kind === kind,
       )
       const detail = joinDetails('Conversion webhook failed', getShortMessage(denial))

@@ -20,9 +20,9 @@ export function createFailure(object: FindingObject, finding: Finding | undefine
     effect: 'blocked',
     title,
     detail: evidence.join('\n'),
-    responsible: toLinkedObject(object),
+    responsibleObject: toLinkedObject(object),
     since: 0,
-    remedy: fix?.words, // `words` is the JSON key of the fix's description.
+    suggestedFix: fix?.description,
     finding: key,
   }
 }
@@ -55,7 +55,7 @@ export function formatBlockedTitle(
     resources.map(name =>
       name.startsWith('*')
         ? apiGroups.join(', ')
-        : (sources.served.resources.find(
+        : (sources.servedApis.resources.find(
             info => info.resource === name && (apiGroups.includes(info.group) || apiGroups.includes('*')),
           )?.kind ?? name),
     ),

@@ -37,7 +37,7 @@ export function getAdmissionFailures(view: FindingsView, input: CheckInput): Fai
   }
   const { sources, metrics, sampleRuns, engineGaps = [] } = view
   const needsMetrics =
-    !input.sources.served.isPartial && view.webhooks.some(({ status }) => status === 'notVerified')
+    !input.sources.servedApis.mayLackCrds && view.webhooks.some(({ status }) => status === 'notVerified')
   const policyGaps = view.omitted > 0 ? ['There are too many findings to check them all.'] : engineGaps
   const settledGaps = view.pendingCount > 0 ? [] : policyGaps
   return {
@@ -91,7 +91,7 @@ function toApiExtensionFailure(
   findings: readonly Finding[],
   { sources }: CheckInput,
 ): Failure {
-  const { kind, name } = base.responsible
+  const { kind, name } = base.responsibleObject
   const crd = itemsOf(sources.crds).find(({ metadata }) => metadata.name === name)
   const customKind = textAt(crd, 'spec', 'names', 'kind')
   return {

@@ -119,7 +119,7 @@ function findEngines(sources: Sources, input: FindingSources): Steps<readonly En
   )
   return detectEngines({
     objects: lists.flatMap(itemsOf),
-    served: sources.served,
+    servedApis: sources.servedApis,
     listObjects: info => sources.read({ info, format: 'metadata' }),
   })
 }

@@ -256,7 +256,7 @@ function selectSamples(
 }
 
 function createTasks(input: CheckInput): readonly SampleRunTask[] {
-  const { minor, served } = input.sources
+  const { minor, servedApis } = input.sources
   const policyTasks = input.policies.policies.flatMap(entry => {
     if (entry.policy.flavor === 'mutating' && entry.policy.matchConditions.length === 0) return []
     const texts = getPolicyExpressions(entry.policy)
@@ -283,7 +283,7 @@ function createTasks(input: CheckInput): readonly SampleRunTask[] {
           binding.matchScope?.namespaces?.slice(0, maxSampledNamespaces),
         ])
         const owner = policyRef(entry)
-        const kinds = findMatchingKinds(entry.policy.match.rules, served.resources)
+        const kinds = findMatchingKinds(entry.policy.match.rules, servedApis.resources)
         const samples = selectSamples(kinds, binding.matchScope)
         return [{ key, texts, minor, owner, matchers, param, paramKey, samples }]
       })
@@ -297,7 +297,7 @@ function createTasks(input: CheckInput): readonly SampleRunTask[] {
     const matchers = [{ namespaceSelector, objectSelector, rules }]
     const texts = getWebhookExpressions(webhook)
     const key = JSON.stringify(['webhook', entry.id, webhook.matchConditions, webhook.rules])
-    const samples = selectSamples(findMatchingKinds(rules, served.resources), entry.matchScope)
+    const samples = selectSamples(findMatchingKinds(rules, servedApis.resources), entry.matchScope)
     return [{ key, texts, minor, owner, matchers, param: null, paramKey: '', samples }]
   })
   return [...policyTasks, ...webhookTasks]

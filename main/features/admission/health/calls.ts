@@ -81,7 +81,7 @@ export class ObservedCalls {
   /** Returns the observed calls for a webhook, and records when its configuration last changed. */
   getEvidence({ id, series, name, fingerprint, modifiedAt }: CallTarget): CallHistory {
     const now = this.#clock.now()
-    const { clockSkew: clockSkewMs = 0 } = this.#api.session.state.get()
+    const { clockSkewMs = 0 } = this.#api.session.state.get()
     const changedAt = Math.min(modifiedAt - clockSkewMs, now)
     let revision = this.#revisions.get(id) ?? { fingerprint, changedAt, isChangeObserved: false }
     if (fingerprint !== null && fingerprint !== revision.fingerprint) {

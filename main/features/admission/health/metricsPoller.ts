@@ -49,7 +49,7 @@ export class MetricsPoller {
         !isFollowUp && added.some(({ counts: { calls = 0, failed = 0 } }) => failed > 0 && failed < calls)
       const shouldRetry =
         this.status.state === 'unreadable' && transientErrorKinds.has(this.status.error.kind)
-      return isFollowUp || shouldRetry ? 'soon' : 'later'
+      return isFollowUp || shouldRetry ? 'shortInterval' : 'normalInterval'
     })
   }
 

@@ -2,7 +2,7 @@ import { getRequestBudget } from '#main/cluster/api/index.ts'
 import type { ClusterSession } from '#main/cluster/session/index.ts'
 import type { Clock, Timer } from '#shared/async/index.ts'
 
-export type NextPoll = 'soon' | 'later'
+export type PollInterval = 'shortInterval' | 'normalInterval'
 
 const shortIntervalMs = 5000
 
@@ -12,18 +12,18 @@ export class Poller {
   readonly #session: ClusterSession
   readonly #clock: Clock
   readonly #intervalMs: number
-  readonly #task: (signal: AbortSignal) => Promise<NextPoll>
+  readonly #task: (signal: AbortSignal) => Promise<PollInterval>
   #timers: readonly Timer[] = []
 
   /**
    * @param intervalMs delay between the end of one run and the start of the next
-   * @param task must handle expected errors itself; returns 'soon' to run again after `shortIntervalMs`
+   * @param task must handle expected errors itself
    */
   constructor(
     session: ClusterSession,
     clock: Clock,
     intervalMs: number,
-    task: (signal: AbortSignal) => Promise<NextPoll>,
+    task: (signal: AbortSignal) => Promise<PollInterval>,
   ) {
     this.#session = session
     this.#clock = clock
@@ -42,7 +42,7 @@ export class Poller {
     const next = await this.#task(this.#abortController.signal)
     if (this.#abortController.signal.aborted) return
     const requestBudget = getRequestBudget(this.#session, this.#clock)
-    const delayMs = next === 'soon' ? shortIntervalMs : this.#intervalMs
+    const delayMs = next === 'shortInterval' ? shortIntervalMs : this.#intervalMs
     // Once 60% overdue, run even if the request budget is exhausted, so that outages are not hidden. The run
     // is still charged to the budget.
     const overdueTimer = this.#clock.after(delayMs * 1.6, () => {

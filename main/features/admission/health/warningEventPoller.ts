@@ -22,7 +22,7 @@ export class WarningEventPoller {
       const eventResource = api.findKind('', 'Event')
       if (eventResource === null) {
         this.#markLoaded('The Events API is not served or has not been discovered yet.')
-        return 'soon' // Retry before the regular interval, which 'later' waits for.
+        return 'shortInterval'
       }
       try {
         const page = await api.list(eventResource, {
@@ -33,12 +33,12 @@ export class WarningEventPoller {
         this.events = indexEvents(page.items)
         this.#markLoaded(page.continue === '' ? '' : `Only ${maxEvents} Warning events were checked.`)
       } catch (error) {
-        if (isCanceled(error)) return 'later'
+        if (isCanceled(error)) return 'normalInterval'
         if (!isAppError(error)) throw error
         this.#markLoaded(`Could not load events: ${error.body.message}`)
       }
       onChange()
-      return 'later'
+      return 'normalInterval'
     })
   }
 

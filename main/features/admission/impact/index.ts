@@ -97,7 +97,7 @@ function buildImpact(scope: ImpactScope, audit: AuditSession, findings: FindingC
     ...getFindingEffects(findings.added, findings.resolved),
   ]
   return {
-    state: state === 'reading' || state === 'running' || findings.isLoading ? 'running' : 'done',
+    state: state === 'loading' || state === 'running' || findings.isLoading ? 'running' : 'done',
     checked: done,
     total,
     effects,

@@ -124,7 +124,7 @@ function consentRequiredError(context: ContextId): AppError {
 function toTraceView(session: TraceSession, maskSecret: MaskSecret): TraceView {
   const state = session.state.get()
   switch (state.state) {
-    case 'reading':
+    case 'loading':
     case 'invalid':
       return state
     case 'crashed':

@@ -130,7 +130,7 @@ it('lists all candidates when several webhooks could have made a change', () => 
   const { trace: result } = mergeDryRun(trace([webhookStep('one'), webhookStep('two')]), response({ object }))
   expect(result.steps.map(({ outcome }) => outcome)).toEqual(['passed', 'passed'])
   expect(result.steps[1]?.reason).toMatch(/At least one of one, two changed data\.a/)
-  expect(result.steps[1]?.change?.among).toEqual(['one', 'two'])
+  expect(result.steps[1]?.change?.candidates).toEqual(['one', 'two'])
 })
 
 it('ignores server-assigned metadata', () => {

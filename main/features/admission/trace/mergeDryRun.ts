@@ -72,7 +72,7 @@ function applyReturnedObject(
     mutatorIndexes.includes(index) ? { ...step, reason } : step,
   )
   const lastIndex = mutatorIndexes.at(-1) ?? firstIndex
-  const lastStep = { ...(markedSteps[lastIndex] as TraceStep), change: { ...change, among: candidates } }
+  const lastStep = { ...(markedSteps[lastIndex] as TraceStep), change: { ...change, candidates } }
   return { steps: markedSteps.with(lastIndex, lastStep), objects }
 }
 

@@ -27,8 +27,8 @@ export type StateUpdate =
       readonly type: 'served'
       readonly resources: readonly ResourceInfo[]
       readonly failedGroups: readonly string[]
-      readonly isPartial: boolean
-      readonly isComplete?: boolean
+      readonly mayLackCrds: boolean
+      readonly assumeComplete?: boolean
     }
   | {
       readonly type: 'objects'
@@ -52,7 +52,7 @@ export type StateUpdate =
 
 /** `ObjectListState` without its items. */
 export type ObjectsState =
-  | { readonly state: 'known'; readonly staleSince: number | null; readonly partial?: AppErrorBody }
+  | { readonly state: 'known'; readonly staleSince: number | null; readonly partialError?: AppErrorBody }
   | { readonly state: 'loading' }
   | { readonly state: 'notServed' }
   | { readonly state: 'unreadable'; readonly error: AppErrorBody }

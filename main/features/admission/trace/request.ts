@@ -39,7 +39,7 @@ type Target = { readonly namespace: string; readonly name: string }
 
 export type RequestResult =
   | { readonly type: 'request'; readonly request: TraceRequest }
-  | { readonly type: 'reading' }
+  | { readonly type: 'loading' }
   | { readonly type: 'invalid'; readonly problem: ManifestError }
 
 /** The request's namespace and name. Missing values come from the object. */
@@ -187,7 +187,7 @@ function findStoredObject(
 ): OldObjectResult {
   switch (storedList.state) {
     case 'loading':
-      return { type: 'reading' }
+      return { type: 'loading' }
     case 'unreadable':
       return { type: 'invalid', problem: { error: storedList.error } }
     case 'notServed':
@@ -196,9 +196,10 @@ function findStoredObject(
       const match = storedList.items.find(item => item.metadata.name === name)
       if (match !== undefined) return { object: match }
       // The list is partial, so assume that the object exists and matches the manifest.
-      if (query.operation === 'DELETE' && manifest !== null && storedList.partial !== undefined)
+      if (query.operation === 'DELETE' && manifest !== null && storedList.partialError !== undefined)
         return { object: manifest.object as unknown as KubeObject }
-      if (storedList.partial !== undefined) return { type: 'invalid', problem: { error: storedList.partial } }
+      if (storedList.partialError !== undefined)
+        return { type: 'invalid', problem: { error: storedList.partialError } }
       return query.operation === 'UPDATE' && query.object.type === 'text'
         ? { object: null }
         : invalidRequest('gone', `${info.resource} "${name}" not found`)

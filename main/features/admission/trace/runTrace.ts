@@ -176,13 +176,13 @@ export async function waitForResult(
   clock: Clock,
   signal: AbortSignal,
 ): Promise<SettledState> {
-  if (session.state.get().state === 'reading')
+  if (session.state.get().state === 'loading')
     await pause(clock, loadTimeoutMs, signal, wake =>
-      session.state.subscribe(({ state }) => state !== 'reading' && wake()),
+      session.state.subscribe(({ state }) => state !== 'loading' && wake()),
     )
   const state = session.state.get()
   if (state.state === 'crashed') throw state.error
-  if (state.state !== 'reading') return state
+  if (state.state !== 'loading') return state
   if (signal.aborted) throw appError('cancelled', 'The trace was canceled.')
   const message = `Timed out after ${loadTimeoutMs / 1000} s while loading data for the trace (pending requests: ${state.total - state.done}).`
   throw appError('unreachable', message)

@@ -47,7 +47,7 @@ function collectObjects(
 ): readonly KubeObject[] {
   const byKey = new Map(loaded.map(({ query, list }) => [objectQueryKey(query), list]))
   const { policies } = readEngines({
-    served: { resources: api.discovery.get().resources, failedGroups: new Set() },
+    servedApis: { resources: api.discovery.get().resources, failedGroups: new Set() },
     objects: query => byKey.get(objectQueryKey(query)) ?? { state: 'loading' },
   })
   const involvedKeys = new Set<string>()

@@ -229,14 +229,14 @@ export class ClusterStateLoader {
     const discovery = api.discovery.get()
     if (discovery === this.#sentDiscovery) return []
     this.#sentDiscovery = discovery
-    const served: ServedResources = wrapSources(createSources(api, this.#watchSet, now())).served
+    const servedApis: ServedResources = wrapSources(createSources(api, this.#watchSet, now())).servedApis
     return [
       {
         type: 'served',
-        resources: served.resources,
-        failedGroups: [...served.failedGroups],
-        isPartial: served.isPartial === true && served.isComplete !== true,
-        ...(served.isComplete === true ? { isComplete: true } : {}),
+        resources: servedApis.resources,
+        failedGroups: [...servedApis.failedGroups],
+        mayLackCrds: servedApis.mayLackCrds === true && servedApis.assumeComplete !== true,
+        ...(servedApis.assumeComplete === true ? { assumeComplete: true } : {}),
       },
     ]
   }
@@ -338,6 +338,6 @@ function diffObjects(list: ObjectListState, previous: SentObjects | undefined): 
 function withoutItems(list: ObjectListState): ObjectsState {
   if (list.state !== 'known') return list
   // Avoid reading `items`, which is computed lazily.
-  const { state, staleSince, partial } = list
-  return { state, staleSince, ...(partial === undefined ? {} : { partial }) }
+  const { state, staleSince, partialError } = list
+  return { state, staleSince, ...(partialError === undefined ? {} : { partialError }) }
 }

@@ -32,7 +32,7 @@ const schemaLoading: SchemaLookup = { state: 'loading' }
 
 /** The worker's copy of the cluster state, built from updates. */
 export class ClusterStateStore {
-  #served: ServedResources = { resources: [], failedGroups: new Set() }
+  #servedApis: ServedResources = { resources: [], failedGroups: new Set() }
   readonly #objects = new Map<string, StoredObjects>()
   readonly #schemas = new Map<string, SchemaLookup>()
   readonly #authorizations = new AuthorizationCache()
@@ -41,19 +41,19 @@ export class ClusterStateStore {
   /** Resource types defined by CRDs in earlier documents of the traced manifest. */
   readonly #crdResources: ResourceInfo[] = []
 
-  get served(): ServedResources {
-    return this.#served
+  get servedApis(): ServedResources {
+    return this.#servedApis
   }
 
   apply(update: StateUpdate): void {
     switch (update.type) {
       case 'served': {
-        const { resources, failedGroups, isPartial, isComplete } = update
-        this.#served = {
+        const { resources, failedGroups, mayLackCrds, assumeComplete } = update
+        this.#servedApis = {
           resources: [...resources, ...this.#crdResources],
           failedGroups: new Set(failedGroups),
-          ...(isPartial ? { isPartial } : {}),
-          ...(isComplete ? { isComplete } : {}),
+          ...(mayLackCrds ? { mayLackCrds } : {}),
+          ...(assumeComplete ? { assumeComplete } : {}),
         }
         return
       }
@@ -77,13 +77,13 @@ export class ClusterStateStore {
 
   #addEarlierObject(object: KubeObject): void {
     this.#earlierObjects.add(object)
-    const { resources } = this.#served
+    const { resources } = this.#servedApis
     const added = getCrdResources(object).filter(
       info => !resources.some(resource => kindKey(resource) === kindKey(info)),
     )
     if (added.length === 0) return
     this.#crdResources.push(...added)
-    this.#served = { ...this.#served, resources: [...resources, ...added] }
+    this.#servedApis = { ...this.#servedApis, resources: [...resources, ...added] }
   }
 
   #applyObjects({ key, state, upserted, removed }: Extract<StateUpdate, { type: 'objects' }>): void {
@@ -127,13 +127,13 @@ export class ClusterStateStore {
       void dependencies.set(dependencyKey(dependency), dependency)
     const { assumeWebhooks } = options
     const webhookResponse: WebhookResponse | null =
-      assumeWebhooks === 'unknown' ? null : { type: 'answered', allowed: assumeWebhooks === 'allow' }
+      assumeWebhooks === 'unknown' ? null : { type: 'responded', allowed: assumeWebhooks === 'allow' }
     return {
       getDependencies: () => [...dependencies.values()],
       cluster: {
         minor: options.minor,
         now: options.now,
-        served: this.#served,
+        servedApis: this.#servedApis,
         objects: query =>
           this.#earlierObjects.read(query, () => {
             record({ type: 'objects', query })

@@ -70,7 +70,7 @@ export interface LoadedObjects {
 }
 
 export type TraceSessionState =
-  | Extract<TraceView, { state: 'reading' }>
+  | Extract<TraceView, { state: 'loading' }>
   | ({ readonly state: 'invalid' } & ManifestError)
   | TraceResult
   | { readonly state: 'evaluated'; readonly result: PlaygroundResult }
@@ -95,7 +95,7 @@ export class TraceSession {
   readonly #unsubscribe: () => void
   readonly #parseCache = new LRUCache<string, ManifestResult>({ max: 4 })
   #query: TraceQuery
-  readonly state = new Observable<TraceSessionState>({ state: 'reading', done: 0, total: 0 })
+  readonly state = new Observable<TraceSessionState>({ state: 'loading', done: 0, total: 0 })
   #loader: ClusterStateLoader | null = null
   #identifiedUser: Subject | null = null
   #dependencies: readonly Dependency[] = []
@@ -142,7 +142,7 @@ export class TraceSession {
   setQuery(query: TraceQuery): void {
     this.#query = query
     this.#dependencies = []
-    this.state.set({ state: 'reading', done: 0, total: 0 })
+    this.state.set({ state: 'loading', done: 0, total: 0 })
     this.#needsRecompute = true
     void this.#compute()
   }
@@ -157,11 +157,11 @@ export class TraceSession {
 
   #scheduleRecompute(): void {
     this.#isLoaderStale = true
-    if (this.#options.batch !== undefined && this.state.get().state !== 'reading') return
+    if (this.#options.batch !== undefined && this.state.get().state !== 'loading') return
     if (this.#timer !== null || this.#abortController.signal.aborted) return
     this.#timer = this.#options.clock.after(this.#getDebounceMs(), () => {
       this.#timer = null
-      if (this.#options.batch !== undefined && this.state.get().state !== 'reading') return
+      if (this.#options.batch !== undefined && this.state.get().state !== 'loading') return
       this.#needsRecompute = true
       void this.#compute()
     })
@@ -169,7 +169,7 @@ export class TraceSession {
 
   #getDebounceMs(): number {
     if ((this.#loader?.size ?? 0) >= largeObjectCount) return largeDebounceMs
-    return this.state.get().state === 'reading' ? loadingDebounceMs : debounceMs
+    return this.state.get().state === 'loading' ? loadingDebounceMs : debounceMs
   }
 
   async #compute(): Promise<void> {
@@ -200,7 +200,7 @@ export class TraceSession {
       query.user === null ? this.#currentUser() : withImplicitGroups(query.user.username, query.user.groups)
     const built = await this.#buildRequest(query, loader, user)
     if (query !== this.#query) return
-    if (built.type === 'reading') return this.#publishProgress(loader)
+    if (built.type === 'loading') return this.#publishProgress(loader)
     if (built.type === 'invalid') return this.state.set({ state: 'invalid', ...built.problem })
     const { request, info, dependencies, texts } = built
     const result = await this.#runJob(request, texts, query)
@@ -270,8 +270,8 @@ export class TraceSession {
 
   /** Reports progress only if there is no previous trace to keep showing. */
   #publishProgress(loader: ClusterStateLoader): void {
-    if (this.state.get().state === 'reading' || this.state.get().state === 'invalid')
-      this.state.set({ state: 'reading', ...loader.progress })
+    if (this.state.get().state === 'loading' || this.state.get().state === 'invalid')
+      this.state.set({ state: 'loading', ...loader.progress })
   }
 
   #getAssumptions(query: TraceQuery): readonly string[] {
@@ -313,7 +313,7 @@ export class TraceSession {
     const servedInfo = api.find(query.resource)
     const info = servedInfo ?? this.#options.batch?.findResource(query.resource) ?? null
     if (info === null) {
-      if (api.discovery.get().readAt === 0) return { type: 'reading' }
+      if (api.discovery.get().readAt === 0) return { type: 'loading' }
       const { group, version, resource } = query.resource
       const name = `${resource}.${version}${group === '' ? '' : `.${group}`}`
       const message = `${this.#options.isSnapshot ? 'The snapshot does not include' : 'The API server does not serve'} ${name}.`

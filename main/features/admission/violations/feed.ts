@@ -18,7 +18,7 @@ export interface FeedDependencies {
 }
 
 /** The results at one point in time. The methods are evaluated lazily. */
-export interface FeedState extends Omit<ViolationSources, 'caps'> {
+export interface FeedState extends Omit<ViolationSources, 'truncations'> {
   readonly audit: AuditSession | undefined
   readonly ownerOf: OwnerResolver
   getAll(): Results
@@ -125,7 +125,7 @@ async function readAudit(audit: AuditSession, object: ViolationScope['object']):
     // The state is read first, so that a finished audit is never published without its last findings.
     const { state, engines } = audit.view()
     const findings = await audit.findings()
-    const run = state === 'reading' || state === 'running' ? null : audit.runId
+    const run = state === 'loading' || state === 'running' ? null : audit.runId
     if (object === undefined) return { findings, notEvaluated: engines?.notEvaluated ?? [], gaps: [], run }
     const { group: _group, ...identity } = object
     const unknownFindings = (await audit.notEvaluatedFor(object)).map(

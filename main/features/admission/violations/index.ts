@@ -69,7 +69,11 @@ export function violationHandlers(
         if (pendingState === null) return undefined
         const { getAll, getReported, ownerOf, audit: _audit, ...status } = pendingState
         pendingState = null
-        return { ...status, caps: getAll().caps, counts: countResults(getAll(), getReported(), ownerOf) }
+        return {
+          ...status,
+          truncations: getAll().truncations,
+          counts: countResults(getAll(), getReported(), ownerOf),
+        }
       }
       return { take, update: () => undefined, close: () => feed.close() }
     },
@@ -133,13 +137,13 @@ function openView(
     },
     close: () => feed.close(),
     toCsv() {
-      const { rows = [], gaps = [], caps = [], isLoading = true } = getTable?.() ?? {}
+      const { rows = [], gaps = [], truncations = [], isLoading = true } = getTable?.() ?? {}
       const audit = feedState?.audit
       const { totals = new AuditCounter().totals, engines } = audit?.view() ?? {}
       const allGaps = [
         ...(isLoading ? ['The reports were still loading.'] : []),
         ...gaps,
-        ...caps.map(formatTruncationNotice),
+        ...truncations.map(formatTruncationNotice),
         ...(audit?.getCaveats().gaps ?? []),
         ...getEngineGaps(engines),
       ]
@@ -163,7 +167,7 @@ function buildTable(
   scope: ViolationScope,
   query: ViolationQuery,
 ): Table {
-  const { rows: scopedRows, caps } = filterByScope(getAll(), scope, ownerOf)
+  const { rows: scopedRows, truncations } = filterByScope(getAll(), scope, ownerOf)
   const items = scope.object === undefined ? scopedRows : dropResolvedUnknowns(scopedRows)
   // On a Pod's own page, its results are not grouped under its owner.
   const rows = query.isUnfolded
@@ -173,7 +177,7 @@ function buildTable(
   const { groupBy, group, sort } = query
   const isGrouped = groupBy !== undefined && group === undefined
   return {
-    ...{ isLoading, hasReports, gaps, run, caps },
+    ...{ isLoading, hasReports, gaps, run, truncations },
     total: rows.length,
     byEffect: countBy(rows, ({ effect }) => effect),
     byChange: countBy(rows, ({ change }) => change),

@@ -80,13 +80,15 @@ it('deduplicates a result across reports and keeps the latest time', () => {
 it('reports that a constraint status is capped until an audit finds the remaining violations', () => {
   const reported = constraintFindings(['a'], 3)
   const reportedOnly = mergeResults([], [], reported)
-  expect(reportedOnly.caps).toEqual([{ policy: 'owner', binding: 'require-owner', listed: 1, total: 3 }])
+  expect(reportedOnly.truncations).toEqual([
+    { policy: 'owner', binding: 'require-owner', listed: 1, total: 3 },
+  ])
   const withAudit = mergeResults(
     ['a', 'b', 'c'].map(name => auditFinding(name)),
     [],
     reported,
   )
-  expect([withAudit.rows.map(({ message }) => message), withAudit.caps]).toEqual([
+  expect([withAudit.rows.map(({ message }) => message), withAudit.truncations]).toEqual([
     ['full message', 'full message', 'full message'],
     [],
   ])

@@ -1,12 +1,12 @@
-/** Merged violations. `caps` lists the Gatekeeper constraints whose status omits some violations. */
+/** Merged violations. `truncations` lists the Gatekeeper constraints whose status omits some violations. */
 
 import type {
   Violation,
-  ViolationCap,
   ViolationCount,
   ViolationGroup,
   ViolationQuery,
   ViolationScope,
+  ViolationTruncation,
 } from '#shared/ipc/index.ts'
 import { compareNames, parseApiVersion } from '#shared/kube/index.ts'
 import { getSourceRule, isViolation, ruleLabel } from '#shared/policy/audit/labels.ts'
@@ -17,7 +17,7 @@ import { splitFilterTerms } from '#shared/text/index.ts'
 
 export interface Results {
   readonly rows: readonly Violation[]
-  readonly caps: readonly ViolationCap[]
+  readonly truncations: readonly ViolationTruncation[]
 }
 
 /** Used for a rule that was not evaluated. Its row has a count in `objects` instead of one object. */
@@ -39,20 +39,20 @@ export function mergeResults(
     })),
     ...excludeAudited(audited, reportedFindings),
   ]
-  const reportedCaps = reported.flatMap(({ truncation }) => truncation ?? [])
-  const listedCounts = countBy(reportedCaps.length === 0 ? [] : rows.filter(isViolation), row => {
+  const reportedTruncations = reported.flatMap(({ truncation }) => truncation ?? [])
+  const listedCounts = countBy(reportedTruncations.length === 0 ? [] : rows.filter(isViolation), row => {
     const { kind, policy, binding } = getSourceRule(row)
     return kind === 'ConstraintTemplate' ? `${policy}/${binding}` : undefined
   })
-  const caps = reportedCaps
+  const truncations = reportedTruncations
     .map(({ policy, binding = '', total }) => ({
       policy,
       binding,
       total,
       listed: listedCounts[`${policy}/${binding}`] ?? 0,
     }))
-    .filter(cap => cap.listed < cap.total)
-  return { rows, caps }
+    .filter(truncation => truncation.listed < truncation.total)
+  return { rows, truncations }
 }
 
 /** Drops an object's unknown result for a rule if Kyverno or Gatekeeper has reported the actual result. */
@@ -76,7 +76,7 @@ export function countBy<Key extends string>(
 }
 
 export function filterByScope(
-  { rows, caps }: Results,
+  { rows, truncations }: Results,
   { policies = [], policyKind, namespaces = [], object }: Omit<ViolationScope, 'context'>,
   ownerOf: OwnerResolver = item => item,
 ): Results {
@@ -99,7 +99,9 @@ export function filterByScope(
         (namespaces.length === 0 || row.objects !== undefined || namespaces.includes(row.object.namespace))
       )
     }),
-    caps: caps.filter(cap => matchesKind('ConstraintTemplate') && matchesPolicy(cap.policy, cap.binding)),
+    truncations: truncations.filter(
+      truncation => matchesKind('ConstraintTemplate') && matchesPolicy(truncation.policy, truncation.binding),
+    ),
   }
 }
 
@@ -226,7 +228,7 @@ export function countResults(
     counts.set(key, entry)
     return entry
   }
-  for (const [field, { rows, caps }] of [
+  for (const [field, { rows, truncations }] of [
     ['count', all],
     ['reported', reportedOnly],
   ] as const) {
@@ -237,7 +239,7 @@ export function countResults(
       else if (row.effect === 'unknown' || row.effect === 'error') entry.isPartial = true
     }
     // Gatekeeper truncated these constraints' violations, so the count is a lower bound.
-    for (const { policy, binding } of caps) {
+    for (const { policy, binding } of truncations) {
       const entry = getEntry('ConstraintTemplate', policy, '', binding)
       entry[field] ||= 1
       entry[field === 'count' ? 'isPartial' : 'isCapped'] = true

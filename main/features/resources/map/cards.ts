@@ -30,7 +30,7 @@ export function collapseIntoCards(graph: MapGraph, options: CollapseOptions): Ma
   const cardsByPart = new Map<string, string[]>()
   for (const [card, members] of parts)
     for (const { id } of members) cardsByPart.set(id, [...(cardsByPart.get(id) ?? []), card])
-  const rootCauseIds = new Set(graph.nodes.map(({ cause }) => cause && idOfObject(cause.responsible)))
+  const rootCauseIds = new Set(graph.nodes.map(({ cause }) => cause && idOfObject(cause.responsibleObject)))
   const usedElsewhere = findExternallyUsedParts(graph.edges, cardsByPart, options.workloads)
   const isCollapsed = (node: MapNode): boolean =>
     (!rootCauseIds.has(node.id) || byId.has(blockerId(node.id))) &&

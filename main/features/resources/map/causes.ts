@@ -57,7 +57,7 @@ export function createExplanation(
   const { title, detail = '', since = 0, state = 'degraded' } = fields
   const object = 'info' in responsible ? toLinkedObject(responsible) : responsible
   const id = `${code}|${fields.key ?? `${object.kind}|${object.namespace}/${object.name}`}`
-  return { cause: { id, code, state, title, detail, responsible: object, since } }
+  return { cause: { id, code, state, title, detail, responsibleObject: object, since } }
 }
 
 /** Describes a link's target without a `ref`, so the UI does not offer to open it. */

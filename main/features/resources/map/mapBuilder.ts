@@ -102,8 +102,8 @@ export class MapBuilder {
 
   /** Draws a failed Helm release, which has no Kubernetes object of its own. */
   addRelease(failure: Failure): void {
-    const cause = this.#options.diagnosis.rootCauses.causeOf(idOfObject(failure.responsible), null)
-    this.#addFailureNode(failure.responsible, healthOfFailure(failure), cause)
+    const cause = this.#options.diagnosis.rootCauses.causeOf(idOfObject(failure.responsibleObject), null)
+    this.#addFailureNode(failure.responsibleObject, healthOfFailure(failure), cause)
   }
 
   /** Draws an object that is referenced but not in the graph. Returns its node ID. */
@@ -317,7 +317,11 @@ export class MapBuilder {
     if (explanation?.blockedId !== resource.id) return
     const reason = resource.selector === '' ? effectLabels.blocked : 'Blocks new Pods'
     const health: Health = { state: 'degraded', reason, ready: '' }
-    const blocker = this.#addFailureNode(explanation.cause.responsible, health, diagnosis.causeOf(resource))
+    const blocker = this.#addFailureNode(
+      explanation.cause.responsibleObject,
+      health,
+      diagnosis.causeOf(resource),
+    )
     this.canvas.connect(id, blocker, 'blocked by')
   }
 

@@ -150,7 +150,7 @@ function explainMissingConfig(
     /couldn't find key (\S+) in (Secret|ConfigMap) \S+\/(\S+)/.exec(message) ?? []
   if (objectKind !== undefined) {
     const link = linkFor(objectKind, objectName)
-    const responsible = reader.find(link).resources[0] ?? explainMissing(pod, link).cause.responsible
+    const responsible = reader.find(link).resources[0] ?? explainMissing(pod, link).cause.responsibleObject
     return createExplanation('key', responsible, {
       title: `${objectKind} ${objectName} has no key ${key}`,
       detail: message,

@@ -69,7 +69,10 @@ async function groupByCause(
   const { graph } = diagnosis.reader
   const groups = new Map<string, CauseGroup>()
   for (const [id, outage] of diagnosis.rootCauses.outages) {
-    const affected = outage.failures.flatMap(({ responsible, affected = [] }) => [responsible, ...affected])
+    const affected = outage.failures.flatMap(({ responsibleObject, affected = [] }) => [
+      responsibleObject,
+      ...affected,
+    ])
     groups.set(id, createGroup(outage, affected))
   }
   for (const resource of isPaused ? [] : graph.needsDiagnosis) {
@@ -78,7 +81,8 @@ async function groupByCause(
     if (cause === null) continue
     const explanation = diagnosis.explain(resource)
     const { effect = cause.state === 'degraded' ? 'failing' : 'stuck', chain = [] } = explanation ?? {}
-    const group = groups.get(cause.id) ?? createGroup({ cause, effect, chain, failures: [], remedy: '' })
+    const group =
+      groups.get(cause.id) ?? createGroup({ cause, effect, chain, failures: [], suggestedFix: '' })
     groups.set(cause.id, group)
     if (explanation?.blockedId && explanation.cause.id !== cause.id)
       group.errors.set(explanation.cause.id, {
@@ -101,7 +105,9 @@ function createGroup(outage: Outage, affected: readonly LinkedObject[] = []): Ca
 /** Orders causes by time, then name, so that a group's representative cause is deterministic. */
 function isEarlier(a: Cause, b: Cause): boolean {
   const order = (a.since || Number.MAX_VALUE) - (b.since || Number.MAX_VALUE)
-  return order === 0 ? `${a.responsible.name} ${a.title}` < `${b.responsible.name} ${b.title}` : order < 0
+  return order === 0
+    ? `${a.responsibleObject.name} ${a.title}` < `${b.responsibleObject.name} ${b.title}`
+    : order < 0
 }
 
 function bySeverity(a: CauseGroup, b: CauseGroup): number {
@@ -116,7 +122,7 @@ function bySeverity(a: CauseGroup, b: CauseGroup): number {
 }
 
 function toProblem(
-  { cause, effect, chain, failures, remedy, roots, errors, podCount }: CauseGroup,
+  { cause, effect, chain, failures, suggestedFix, roots, errors, podCount }: CauseGroup,
   limit?: number,
 ): ClusterProblem {
   // The title and detail describe only the first failure.
@@ -126,17 +132,17 @@ function toProblem(
   const evidenceByText = new Map([...errors.values(), ...evidence].map(item => [item.text, item]))
   const namespaces = [
     ...failures.flatMap(item => item.namespaces ?? []),
-    ...[cause.responsible, ...roots.values()].map(item =>
+    ...[cause.responsibleObject, ...roots.values()].map(item =>
       item.kind === 'Namespace' ? item.name : item.namespace,
     ),
   ]
   return {
     ...cause,
     namespaces: failures.some(item => item.namespaces === null) ? null : [...new Set(namespaces)].sort(),
-    chain: chain.length > 0 ? chain : [cause.responsible],
+    chain: chain.length > 0 ? chain : [cause.responsibleObject],
     blocksRequests: effect === 'blocked',
     evidence: [...evidenceByText.values()].slice(0, maxEvidence),
-    remedy,
+    suggestedFix,
     finding: failures[0]?.finding ?? '',
     affected: [...roots.keys()]
       .sort()

@@ -18,7 +18,7 @@ export interface Outage {
   readonly effect: FailureEffect
   readonly chain: readonly LinkedObject[]
   readonly failures: readonly Failure[]
-  readonly remedy: string
+  readonly suggestedFix: string
 }
 
 interface CausePath {
@@ -50,12 +50,12 @@ export class RootCauses {
     const blockers = sorted.toReversed().filter(({ effect }) => effect === 'blocked')
     this.#blockersByErrorKey = new Map(blockers.map(item => [item.errorKey, item]))
     for (const failure of sorted.toReversed())
-      for (const object of [failure.responsible, ...(failure.affected ?? [])])
+      for (const object of [failure.responsibleObject, ...(failure.affected ?? [])])
         this.#failuresByObjectId.set(idOfObject(object), failure)
     const paths = sorted.flatMap(failure => this.#resolvePath(failure) ?? [])
     for (const { root } of paths)
       if (/^(scaledToZero|endpoints)$/.test(root.code))
-        this.#backendCauses.set(idOfObject(root.responsible), root)
+        this.#backendCauses.set(idOfObject(root.responsibleObject), root)
     for (const [id, [first, ...others]] of Map.groupBy(paths, ({ root }) => root.id))
       if (first !== undefined) this.outages.set(id, createOutage(first, others))
   }
@@ -97,7 +97,7 @@ export class RootCauses {
         ? explanation && { root: mayBeOutdated ? failure : explanation.cause, chain: [] }
         : this.#resolvePath(blocker)
     const backend = failure.dependency ?? failure.service
-    const chain = [failure.responsible, backend, explanation?.chain, upstream?.chain].flatMap(
+    const chain = [failure.responsibleObject, backend, explanation?.chain, upstream?.chain].flatMap(
       item => item ?? [],
     )
     const path = { failure, root: upstream?.root ?? failure, chain }
@@ -105,11 +105,16 @@ export class RootCauses {
     return path
   }
 
-  #explain({ code, dependency, responsible, detail, since }: Failure): Explanation | null {
+  #explain({ code, dependency, responsibleObject, detail, since }: Failure): Explanation | null {
     const { reader } = this.#context
     if (code === 'releaseFailed')
       return explainBlockedRequest(
-        { object: responsible, description: `release ${responsible.name}`, message: detail, since },
+        {
+          object: responsibleObject,
+          description: `release ${responsibleObject.name}`,
+          message: detail,
+          since,
+        },
         this.#context,
       )
     if (dependency === undefined) return null
@@ -146,19 +151,21 @@ function explainService(service: GraphResource, context: RuleContext): Explanati
 }
 
 function createOutage({ failure, root, chain }: CausePath, others: readonly CausePath[]): Outage {
-  const { state, title, effect, remedy = '' } = failure
-  const { id, responsible } = root
+  const { state, title, effect, suggestedFix = '' } = failure
+  const { id, responsibleObject } = root
   const failures = [failure, ...others.map(item => item.failure)]
   const impactedObjects = failures
     .filter(item => item.errorKey !== undefined && item.effect === effect)
-    .flatMap(item => [...(item.effect === 'blocked' ? (item.affected ?? []) : []), item.responsible])
-  const objects = new Map([...impactedObjects, ...chain, responsible].map(item => [idOfObject(item), item]))
+    .flatMap(item => [...(item.effect === 'blocked' ? (item.affected ?? []) : []), item.responsibleObject])
+  const objects = new Map(
+    [...impactedObjects, ...chain, responsibleObject].map(item => [idOfObject(item), item]),
+  )
   // The failure's own text already names a missing dependency, or the policy that denied a release.
   const isSelfExplanatory =
     root === failure || failure.dependency?.ref === null || failure.code === 'releaseFailed'
   return {
     cause: {
-      ...{ id, state, title, responsible },
+      ...{ id, state, title, responsibleObject },
       code: isSelfExplanatory ? failure.code : root.code,
       detail: isSelfExplanatory ? failure.detail : `${root.title}. ${failure.detail}\n${root.detail}`.trim(),
       since: root.since || failure.since,
@@ -166,7 +173,7 @@ function createOutage({ failure, root, chain }: CausePath, others: readonly Caus
     effect,
     chain: [...objects.values()],
     failures,
-    // Omit the remedy for these causes, because it applies only to unready Pods.
-    remedy: /^(selector|scaledToZero|endpoints)$/.test(root.code) ? '' : remedy,
+    // Omit the fix for these causes, because it applies only to unready Pods.
+    suggestedFix: /^(selector|scaledToZero|endpoints)$/.test(root.code) ? '' : suggestedFix,
   }
 }

@@ -30,7 +30,7 @@ export function groupIntoStacks(
   const buckets = new Map<string, GraphResource[]>()
   // Adjacent objects are usually similar, so reusing the last bucket avoids building a key per replica.
   let last:
-    | { readonly resource: GraphResource; readonly prominent: boolean; readonly members: GraphResource[] }
+    | { readonly resource: GraphResource; readonly isProminent: boolean; readonly members: GraphResource[] }
     | undefined
   for (const resource of resources) {
     const prominent = isProminent(resource)
@@ -40,14 +40,14 @@ export function groupIntoStacks(
     if (
       isConfiguration ||
       last === undefined ||
-      last.prominent !== prominent ||
+      last.isProminent !== prominent ||
       !hasSameKindAndHealth(last.resource, resource)
     ) {
       const { state, reason } = resource.health
       let kind = resource.kind.key
       if (isConfiguration) kind = isShared(resource, graph) ? resource.id : 'configuration'
       const key = `${kind}|${state}|${reason.slice(0, 64)}|${prominent}`
-      last = { resource, prominent, members: buckets.get(key) ?? [] }
+      last = { resource, isProminent: prominent, members: buckets.get(key) ?? [] }
       buckets.set(key, last.members)
     }
     last.members.push(resource)

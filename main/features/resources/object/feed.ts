@@ -224,7 +224,7 @@ export class ObjectFeed {
     if (phase.phase === 'live') {
       this.#isPolling = phase.fallback === 'polling'
       if (exists) this.#setLive()
-      else this.#setMissing(phase.partial ?? notFound(this.#context, this.#ref))
+      else this.#setMissing(phase.partialError ?? notFound(this.#context, this.#ref))
     } else if (phase.phase === 'stale') this.#setError(phase.reason, phase.since)
     else if ('error' in phase && (!isPermanentError(phase.error) || this.#status.phase === 'loading'))
       this.#setError(phase.error)

@@ -57,7 +57,7 @@ export function createDebugHandlers(deps: DebugHandlerOptions): Pick<HandlersOf<
       release()
       const liveTerminal = registry.open(createDebugSource(prepared, getWritableApi, clock), size)
       trackLeftover(prepared, liveTerminal.terminal.id, createdPod?.metadata.uid ?? '')
-      if (target.kind === 'node') liveTerminal.setLeftover(`Pod ${namespace}/${pod}`)
+      if (target.kind === 'node') liveTerminal.setDebugPod(`Pod ${namespace}/${pod}`)
       return liveTerminal.terminal.id
     } catch (error) {
       if (!isOutcomeUnknown(error)) throw error
@@ -94,7 +94,7 @@ export function createDebugHandlers(deps: DebugHandlerOptions): Pick<HandlersOf<
       if (leftover !== undefined) await deleteLeftover(getWritableApi, leftover, signal)
       leftovers.delete(id)
       publishLeftovers()
-      registry.find(id)?.setLeftover('')
+      registry.find(id)?.setDebugPod('')
       return null
     },
   }

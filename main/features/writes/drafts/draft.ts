@@ -44,7 +44,7 @@ export function toDraft(draft: OpenDraft, isSending: boolean): Draft {
     ...toDraftSummary(draft),
     text,
     version,
-    originalText: metadata.opened === text ? null : metadata.opened, // `opened` stores the initial text.
+    originalText: metadata.originalText === text ? null : metadata.originalText,
     liveState,
     isSending,
     choices: metadata.choices ?? null,

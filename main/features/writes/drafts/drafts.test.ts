@@ -1,11 +1,12 @@
 import { randomUUID } from 'node:crypto'
-import { mkdtempSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, it } from 'vitest'
 import { systemClock } from '#shared/async/index.ts'
 import type { WritesDependencies } from '../types.ts'
 import { Drafts } from './drafts.ts'
+import { DraftStorage } from './storage.ts'
 
 let folder: string
 const signal = new AbortController().signal
@@ -30,6 +31,34 @@ const openDraft = async (drafts: Drafts, text: string) =>
 const idsOf = (drafts: Drafts) => drafts.summaries.get().map(({ id }) => id)
 /** Each file name starts with the draft's 36-character UUID. */
 const idsOnDisk = () => new Set(readdirSync(folder).map(name => name.slice(0, 36)))
+
+it('reads and writes the stored keys "opened", "marks" and "hasMark" in their original order', async () => {
+  const id = randomUUID()
+  const file = join(folder, `${id}.json`)
+  const base = { data: { opened: 'a', originalText: 'b' } }
+  const json = JSON.stringify({
+    id,
+    source: { name: 'a.yaml', encoding: { charset: 'utf-8', hasMark: true } },
+    pending: [{ before: null, marks: [] }],
+    opened: 'a: 1',
+    base,
+  })
+  mkdirSync(folder)
+  writeFileSync(file, json)
+  const storage = new DraftStorage(folder)
+  const [draft] = await storage.readAll()
+  const { text: _text, changedAt: _changedAt, ...metadata } = draft!
+  expect(metadata).toEqual({
+    id,
+    source: { name: 'a.yaml', encoding: { charset: 'utf-8', hasBom: true } },
+    pending: [{ before: null, fieldDigests: [] }],
+    originalText: 'a: 1',
+    base,
+  })
+  rmSync(file)
+  await storage.saveMetadata(metadata)
+  expect(readFileSync(file, 'utf8')).toBe(json)
+})
 
 it('clears drafts from memory and disk, except those being applied', async () => {
   const previousSession = createDrafts()

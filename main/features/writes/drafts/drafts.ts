@@ -208,7 +208,7 @@ export class Drafts {
     const metadata: DraftMetadata = {
       ...{ id: randomUUID(), context, ref, kind, source, choices, state: 'open', pending: [] },
       title: title ?? (ref === null ? 'Manifest' : formatObjectName(kind, ref)),
-      opened: initialText === '' ? (text ?? '') : initialText,
+      originalText: initialText === '' ? (text ?? '') : initialText,
       base: object === null ? null : withoutManagedFields(object),
     }
     const changedAt = this.#deps.clock.now()
@@ -256,11 +256,11 @@ export class Drafts {
     })
   }
 
-  #isSensitive({ text, metadata: { ref, base, opened } }: OpenDraft): boolean {
+  #isSensitive({ text, metadata: { ref, base, originalText } }: OpenDraft): boolean {
     if (ref !== null && this.#deps.isSecret(ref)) return true
-    if (base === null) return findSecretHints(`${opened}\n${text}`).length > 0
-    // The original text (`opened`) may mention Secrets harmlessly, but edits could add a real one.
-    const [originalHints, hints] = [findSecretHints(opened), findSecretHints(text)]
+    if (base === null) return findSecretHints(`${originalText}\n${text}`).length > 0
+    // The original text may mention Secrets harmlessly, but edits could add a real one.
+    const [originalHints, hints] = [findSecretHints(originalText), findSecretHints(text)]
     const isSameObject = text.includes(`\nkind: ${base.kind}\n`) && hints.length <= originalHints.length
     return hints.some(line => !isSameObject || !originalHints.includes(line))
   }

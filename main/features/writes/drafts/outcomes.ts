@@ -17,7 +17,7 @@ export function toPendingRequests(steps: readonly PlannedStep[]): readonly Pendi
       return {
         request: { ref, kind, title, method, path, query, dryRun },
         before: live === null ? null : pickOutcomeMetadata(live),
-        marks: getFieldDigests(planned),
+        fieldDigests: getFieldDigests(planned),
       }
     })
 }
@@ -71,7 +71,7 @@ export async function resolvePendingOutcomes(drafts: Drafts, deps: WritesDepende
     try {
       const api = deps.contexts.get(context)
       const outcomes: string[] = []
-      for (const { request, before, marks: fieldDigests = [] } of drafts.find(id).metadata.pending) {
+      for (const { request, before, fieldDigests = [] } of drafts.find(id).metadata.pending) {
         const live = canVerifyOutcome(request) ? await readLive(api, request) : undefined
         const text =
           live === undefined

@@ -91,6 +91,6 @@ export async function commitRebase(
   ) as KubeObject
   // Save the text first. Old text with the new base would appear to revert the merged changes.
   const saved = await drafts.save(id, text)
-  await drafts.updateMetadata(id, { base, opened: toEditableYaml(base) })
+  await drafts.updateMetadata(id, { base, originalText: toEditableYaml(base) })
   return saved
 }

@@ -2,7 +2,7 @@ import { mkdir, readdir, readFile, rm, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import writeFileAtomic from 'write-file-atomic'
 import type { DraftChoices } from '#shared/ipc/index.ts'
-import { type KubeObject, type ObjectRef, parseJsonExact } from '#shared/kube/index.ts'
+import { type KubeObject, type ObjectRef, parseJsonExact, renameKeys } from '#shared/kube/index.ts'
 import type { FileEncoding } from '#shared/manifest/encoding.ts'
 import type { FieldDigest } from '../runs/outcome.ts'
 import type { PlannedRequest } from '../types.ts'
@@ -13,10 +13,10 @@ export interface PendingRequest {
   /** The object's identity and managedFields before the write. */
   readonly before: KubeObject | null
   /** Digests of the fields that the request changes. */
-  readonly marks?: readonly FieldDigest[]
+  readonly fieldDigests?: readonly FieldDigest[]
 }
 
-/** The stored part of a draft other than its current text. The field names are the file format. */
+/** A draft without its current text. Field names are the file format, except as mapped below. */
 export interface DraftMetadata {
   readonly id: string
   readonly context: string
@@ -26,7 +26,7 @@ export interface DraftMetadata {
   readonly state: 'open' | 'sent'
   readonly outcome?: string
   /** The text before any edits. */
-  readonly opened: string
+  readonly originalText: string
   readonly choices?: DraftChoices | undefined
   /** Set if the draft was opened from a single file. */
   readonly source?: { readonly name: string; readonly encoding: FileEncoding } | undefined
@@ -41,6 +41,23 @@ export interface StoredDraft extends DraftMetadata {
 }
 
 const idLength = 36
+const toStoredKeys = { originalText: 'opened', fieldDigests: 'marks', hasBom: 'hasMark' }
+const fromStoredKeys = { opened: 'originalText', marks: 'fieldDigests', hasMark: 'hasBom' }
+
+type NestedMetadata = {
+  readonly source?: { encoding: object } | undefined
+  readonly pending?: readonly object[]
+}
+
+/** Renames the draft's own keys, but none inside the Kubernetes objects that it contains. */
+function renameMetadataKeys(metadata: NestedMetadata, names: Record<string, string>): object {
+  const { source, pending = [] } = metadata
+  return {
+    ...renameKeys(metadata, names),
+    ...(source && { source: { ...source, encoding: renameKeys(source.encoding, names) } }),
+    pending: pending.map(request => renameKeys(request, names)),
+  }
+}
 
 /** Stores each draft as two files: the frequently saved text, and JSON metadata. */
 export class DraftStorage {
@@ -57,9 +74,8 @@ export class DraftStorage {
 
   async saveMetadata(metadata: DraftMetadata): Promise<void> {
     await mkdir(this.#folder, { recursive: true, mode: 0o700 })
-    await writeFileAtomic(join(this.#folder, `${metadata.id}.json`), JSON.stringify(metadata), {
-      mode: 0o600,
-    })
+    const json = JSON.stringify(renameMetadataKeys(metadata, toStoredKeys))
+    await writeFileAtomic(join(this.#folder, `${metadata.id}.json`), json, { mode: 0o600 })
   }
 
   async remove(id: string): Promise<void> {
@@ -93,9 +109,10 @@ export class DraftStorage {
   }
 
   async #read(id: string): Promise<StoredDraft> {
-    const metadata = parseJsonExact(await readFile(join(this.#folder, `${id}.json`), 'utf8')) as DraftMetadata
+    const stored = parseJsonExact(await readFile(join(this.#folder, `${id}.json`), 'utf8')) as NestedMetadata
+    const metadata = renameMetadataKeys(stored, fromStoredKeys) as DraftMetadata
     const file = join(this.#folder, `${id}.txt`)
-    const text = await readFile(file, 'utf8').catch(() => metadata.opened)
+    const text = await readFile(file, 'utf8').catch(() => metadata.originalText)
     const { mtimeMs } = await stat(file).catch(() => ({ mtimeMs: 0 }))
     return { ...metadata, text, changedAt: Math.floor(mtimeMs) }
   }

@@ -20,7 +20,7 @@ type WriteResult =
 
 const maxFields = 200
 
-/** In the stored format, `before` holds all undo data, and `noUndo` is the reason why undo is unavailable. */
+/** In the stored format, `before` holds all undo data. */
 export function createHistoryEntry(
   { step, request }: PlannedStep,
   result: WriteResult,
@@ -39,7 +39,7 @@ export function createHistoryEntry(
     message: result.outcome === 'done' ? '' : getRedactedMessage(result.error, isSecret),
     fields: step.changes.slice(0, maxFields).map(({ field }) => field),
     canUndo,
-    ...(noUndoReason === null ? {} : { noUndo: noUndoReason }),
+    ...(noUndoReason === null ? {} : { noUndoReason }),
     ...(canUndo ? { before: undoData, isSecret } : {}),
   }
 }

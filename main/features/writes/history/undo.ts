@@ -130,9 +130,9 @@ async function buildOwnershipUndo(
 }
 
 function requireUndoable(api: ApiClient, entry: StoredEntry): UndoableEntry {
-  const { ref, before, context, noUndo = 'This change cannot be undone.' } = entry
+  const { ref, before, context, noUndoReason = 'This change cannot be undone.' } = entry
   if (before !== undefined && ref !== null && context === api.context) return { ...entry, ref, before }
-  throw new AppError({ kind: 'invalid', reason: 'NoUndo', message: noUndo })
+  throw new AppError({ kind: 'invalid', reason: 'NoUndo', message: noUndoReason })
 }
 
 async function buildUndoRequest(

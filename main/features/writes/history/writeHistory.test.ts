@@ -37,6 +37,17 @@ const rethrow = (error: unknown): void => {
 }
 const query = { search: '', context: '', from: 0, count: 10 }
 
+it('writes and reads noUndoReason under the stored key "noUndo"', async () => {
+  const history = new WriteHistory(folder, rethrow)
+  const fields = entry('delete Pod x')
+  const id = history.add({ ...fields, noUndoReason: 'Too large.' })
+  expect(readFileSync(history.file, 'utf8').trim()).toBe(
+    JSON.stringify({ id, ...fields, noUndo: 'Too large.' }),
+  )
+  const restored = await new WriteHistory(folder, rethrow).find(id)
+  expect(restored).toEqual({ id, ...fields, noUndoReason: 'Too large.' })
+})
+
 it('searches by text and context, newest first, including after a restart', async () => {
   const history = new WriteHistory(folder, rethrow)
   for (const name of ['one', 'two', 'three']) history.add(entry(`scale Deployment ${name}`))

@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { Observable } from '#shared/async/index.ts'
 import { appError } from '#shared/errors/index.ts'
 import type { WriteHistoryEntry } from '#shared/ipc/index.ts'
-import { type KubeObject, tryParseJsonExact } from '#shared/kube/index.ts'
+import { type KubeObject, renameKeys, tryParseJsonExact } from '#shared/kube/index.ts'
 import { splitFilterTerms } from '#shared/text/index.ts'
 
 export interface UndoData {
@@ -33,7 +33,7 @@ export const maxUndoBytes = 2 * 1024 * 1024
 const secretOverrides = {
   before: undefined,
   canUndo: false,
-  noUndo: 'Undo is unavailable after a restart because Secret values are not saved to disk.',
+  noUndoReason: 'Undo is unavailable after a restart because Secret values are not saved to disk.',
 }
 
 /** Entries to parse before yielding to the event loop. */
@@ -58,9 +58,7 @@ export class WriteHistory {
   add(entry: Omit<StoredEntry, 'id'>, id: string = randomUUID()): string {
     const stored: StoredEntry = { id, ...entry }
     try {
-      this.#append(
-        `${JSON.stringify(entry.isSecret === true ? { ...stored, ...secretOverrides } : stored)}\n`,
-      )
+      this.#append(serializeEntry(entry.isSecret === true ? { ...stored, ...secretOverrides } : stored))
     } catch (error) {
       // The cluster write has already happened, so a logging error must not make it appear to fail.
       this.#onInternalError(error)
@@ -175,7 +173,13 @@ async function* readEntries(file: string): AsyncGenerator<readonly StoredEntry[]
   }
 }
 
+/** The file format uses the key `noUndo` for `noUndoReason`. */
+function serializeEntry(entry: WriteHistoryEntry): string {
+  return `${JSON.stringify(renameKeys(entry, { noUndoReason: 'noUndo' }))}\n`
+}
+
 function parseEntry(line: string): readonly StoredEntry[] {
   const entry = tryParseJsonExact(line) as StoredEntry | undefined
-  return typeof entry?.id === 'string' && Array.isArray(entry.fields) ? [entry] : []
+  if (typeof entry?.id !== 'string' || !Array.isArray(entry.fields)) return []
+  return [renameKeys(entry, { noUndo: 'noUndoReason' }) as StoredEntry]
 }

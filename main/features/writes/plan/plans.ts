@@ -26,7 +26,7 @@ export interface StoredPlan {
   readonly steps: readonly PlannedStep[]
   readonly input: PlanInput
   /** The run that this plan retries, as it was at planning time. */
-  readonly retriedRun?: Run
+  readonly previousRun?: Run
   /** ID of the draft that the plan was created from. */
   readonly draftId: string | null
   /** The draft's text when the plan was sent, used to detect later edits. */
@@ -60,7 +60,7 @@ export class Plans {
     context: ContextId,
     input: PlanInput,
     signal: AbortSignal,
-    source: Pick<StoredPlan, 'draftId' | 'draftText' | 'retriedRun'> = { draftId: null },
+    source: Pick<StoredPlan, 'draftId' | 'draftText' | 'previousRun'> = { draftId: null },
   ): Promise<Plan> {
     const { title, requests, consequences = [], getConsequences, confirmation } = input
     const api = this.#deps.contexts.get(context)
@@ -134,8 +134,8 @@ export class Plans {
 
   #applyConfirmationSettings(context: ContextId, confirmation: Plan['confirmation']): Plan['confirmation'] {
     const name = this.#deps.contextName(context)
-    const { confirmTyping } = this.#deps.settings.value.get()
-    if (!confirmTyping.some(pattern => matchesContextName(pattern, name))) return confirmation
+    const { confirmTyping: confirmationPatterns } = this.#deps.settings.value.get()
+    if (!confirmationPatterns.some(pattern => matchesContextName(pattern, name))) return confirmation
     if (confirmation === null)
       return { text: name, reason: 'Your settings require typed confirmation for changes to this context.' }
     // An undo can reuse a deletion's confirmation, which already has the prefix.

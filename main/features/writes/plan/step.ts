@@ -369,13 +369,13 @@ function formatPathWithQuery({ path, query = {} }: PlannedRequest): string {
 
 /** The position of the error's field, or of the document. Undefined for API errors without a field. */
 async function locateError(
-  { position, locateField, knownError: localProblem }: PlannedRequest,
+  { position, locateField, knownError }: PlannedRequest,
   problem: AppErrorBody | undefined,
 ): Promise<PlanStep['position']> {
   const [cause = ''] = problem?.causes ?? []
   const [field = ''] = /^[\w.[\]"=/-]+(?=:)/.exec(cause) ?? []
   if (field !== '') return (await locateField?.(field)) ?? position
-  return problem === localProblem ? position : undefined
+  return problem === knownError ? position : undefined
 }
 
 /** Replaces long conflict and immutability errors with a summary and a suggested fix. */

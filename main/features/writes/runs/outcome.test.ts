@@ -18,13 +18,13 @@ const managedBy = (manager: string, time: string) => ({
 })
 
 it.each([
-  ['an unchanged object', request(), pod('1'), pod('1'), 'notDone'],
+  ['an unchanged object', request(), pod('1'), pod('1'), 'notApplied'],
   [
     'a newer entry by the same manager',
     request(),
     pod('1', managedBy('me', '1')),
     pod('2', managedBy('me', '2')),
-    'done',
+    'applied',
   ],
   [
     'a newer entry by another manager',
@@ -36,36 +36,36 @@ it.each([
   ['a change without managedFields', request(), pod('1'), pod('2'), 'unknown'],
   ['a recreated object', request(), pod('1'), pod('2', {}, 'v'), 'unknown'],
   ['a deleted object', request(), pod('1'), null, 'unknown'],
-  ['a create with no resulting object', request({ method: 'POST' }), null, null, 'notDone'],
+  ['a create with no resulting object', request({ method: 'POST' }), null, null, 'notApplied'],
   [
     'an object created by the same manager',
     request({ method: 'POST' }),
     null,
     pod('1', managedBy('me', '1')),
-    'done',
+    'applied',
   ],
   [
     'an object created by another manager',
     request({ method: 'POST' }),
     null,
     pod('1', managedBy('other', '1')),
-    'notDone',
+    'notApplied',
   ],
-  ['a completed deletion', request({ method: 'DELETE' }), pod('1'), null, 'done'],
-  ['a deletion that had no effect', request({ method: 'DELETE' }), pod('1'), pod('1'), 'notDone'],
+  ['a completed deletion', request({ method: 'DELETE' }), pod('1'), null, 'applied'],
+  ['a deletion that had no effect', request({ method: 'DELETE' }), pod('1'), pod('1'), 'notApplied'],
   [
     'a deletion in progress',
     request({ method: 'DELETE' }),
     pod('1'),
     pod('2', { deletionTimestamp: 't' }),
-    'done',
+    'applied',
   ],
   [
     'an eviction',
     request({ method: 'POST', path: `/api/v1/namespaces/a/pods/x/eviction` }),
     pod('1'),
     null,
-    'done',
+    'applied',
   ],
 ] as const)('infers the outcome for %s', (_label, planned, before, current, state) => {
   expect(inferOutcome(planned, before, current, []).state).toBe(state)
@@ -83,10 +83,10 @@ it('treats the outcome as unknown after a reset or timeout, but not for rejected
 })
 
 it.each([
-  ['new', 'new', 'done'],
-  ['new', 'old', 'notDone'],
+  ['new', 'new', 'applied'],
+  ['new', 'old', 'notApplied'],
   ['new', 'other', 'unknown'],
-  [undefined, undefined, 'done'],
+  [undefined, undefined, 'applied'],
 ] as const)('falls back to field values: desired %s, actual %s', (desired, actual, state) => {
   const path = ['metadata', 'labels', 'a']
   const withLabel = (version: string, a?: string) =>
@@ -98,5 +98,5 @@ it.each([
   expect(
     inferOutcome(request(), before, pod('3', { ...managedBy('me', '2'), labels: { a: 'old' } }), digests)
       .state,
-  ).toBe('notDone')
+  ).toBe('notApplied')
 })

@@ -8,15 +8,15 @@ import type { PlannedRequest } from '../types.ts'
 
 /** The inferred result of a write whose response was lost. */
 export interface WriteOutcome {
-  readonly state: 'done' | 'notDone' | 'unknown'
+  readonly state: 'applied' | 'notApplied' | 'unknown'
   /** A user-facing explanation. */
   readonly text: string
   /** The current object, if the write was applied. */
   readonly object?: KubeObject | null
 }
 
-const applied = (text: string): WriteOutcome => ({ state: 'done', text })
-const notApplied = (text: string): WriteOutcome => ({ state: 'notDone', text })
+const applied = (text: string): WriteOutcome => ({ state: 'applied', text })
+const notApplied = (text: string): WriteOutcome => ({ state: 'notApplied', text })
 const unknown = (text: string): WriteOutcome => ({ state: 'unknown', text })
 
 /** A field that a write changes, with digests of its value before and after. */

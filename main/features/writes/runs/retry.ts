@@ -29,7 +29,7 @@ export async function planRetry(
   const { skipped, unknown } = previousRun.counts
   const completesDraft = skipped + unknown === 0 && isDraftOpen
   return plans.create(previousRun.context, replanned, signal, {
-    retriedRun: previousRun,
+    previousRun,
     draftId: completesDraft ? draftId : null,
     draftText,
   })

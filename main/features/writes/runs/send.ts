@@ -124,7 +124,7 @@ async function sendAttempt(
   } catch (error) {
     if (!isAppError(error) || !isOutcomeUnknown(error.body)) throw error
     const outcome = await verifyOutcome(api, step, before, clock, signal)
-    if (outcome.state === 'done')
+    if (outcome.state === 'applied')
       return { response: outcome.object ?? null, warnings: [], outcome, before, isCreated: before === null }
     throw new NoResponseError(error.body, outcome)
   }
@@ -167,12 +167,12 @@ async function verifyOutcome(
     try {
       const current = await readLive(api, request)
       lastOutcome = inferOutcome(request, before, current, getFieldDigests(step))
-      if (lastOutcome.state === 'done') return { ...lastOutcome, object: current }
+      if (lastOutcome.state === 'applied') return { ...lastOutcome, object: current }
     } catch {
       // The server is still unreachable. Try again after the next delay.
       continue
     }
-    if (lastOutcome.state !== 'notDone') return lastOutcome
+    if (lastOutcome.state !== 'notApplied') return lastOutcome
     if (++unchangedReads >= requiredUnchangedReads) return lastOutcome
   }
   return lastOutcome

@@ -80,7 +80,7 @@ export class OpenSnapshot {
 
   #start(): Promise<void> {
     this.#setState(
-      { phase: 'reading', fileCount: 0, objectCount: 0, bytes: 0, bytesTotal: null },
+      { phase: 'loading', fileCount: 0, objectCount: 0, bytes: 0, bytesTotal: null },
       emptyReport,
     )
     const ready = new Promise<void>((resolve, reject) => {
@@ -131,7 +131,7 @@ export class OpenSnapshot {
   ): void {
     switch (message.kind) {
       case 'progress':
-        this.#setState({ phase: 'reading', ...message.progress }, this.#state)
+        this.#setState({ phase: 'loading', ...message.progress }, this.#state)
         return
       case 'read': {
         const { fileCount, objectCount, kindCount, includedKinds, latestTimestamp, report } = message

@@ -91,7 +91,7 @@ it('serves an open snapshot as a read-only API server', async () => {
     ),
   ])
   await ready
-  expect(statuses[0]).toEqual({ phase: 'reading', fileCount: 0, objectCount: 0, bytes: 0, bytesTotal: null })
+  expect(statuses[0]).toEqual({ phase: 'loading', fileCount: 0, objectCount: 0, bytes: 0, bytesTotal: null })
   expect(registry.list.get()).toMatchObject([
     {
       context: id,
@@ -160,7 +160,7 @@ it('cancels loading immediately on close', async () => {
   ready.catch(() => undefined)
   await new Promise<void>(resolve => {
     const unsubscribe = registry.list.subscribe(([snapshot]) => {
-      if (snapshot?.status.phase !== 'reading' || snapshot.status.objectCount === 0) return
+      if (snapshot?.status.phase !== 'loading' || snapshot.status.objectCount === 0) return
       unsubscribe()
       resolve()
     })

@@ -82,7 +82,7 @@ function AuditNotices({ view }: { readonly view: AuditView }): ReactNode {
 const maxVisibleErrors = 6
 
 const stateLabels = {
-  reading: 'Loading policies and counting objects…',
+  loading: 'Loading policies and counting objects…',
   running: 'Running',
   done: 'Done',
   cancelled: 'Canceled',
@@ -102,7 +102,7 @@ interface ProgressProps {
 function Progress({ view, isDraft, hasError, endedAt }: ProgressProps) {
   const totals = getCombinedTotals(view)
   const hasFullFindings = view.gaps.length + getEngineGaps(view.engines).length === 0 && totals.findings > 0
-  const isRunning = !hasError && (view.state === 'reading' || view.state === 'running')
+  const isRunning = !hasError && (view.state === 'loading' || view.state === 'running')
   return (
     <div className={styles.progress}>
       <span className="strong" role="status">
@@ -116,7 +116,7 @@ function Progress({ view, isDraft, hasError, endedAt }: ProgressProps) {
           {...(view.state === 'running' ? { value: view.done } : {})}
         />
       )}
-      {view.state !== 'reading' && (
+      {view.state !== 'loading' && (
         <span className="secondary-text tabular">
           {formatAuditProgress(view)}
           {endedAt !== null && ` · finished at ${timeFormat.format(endedAt)}`}

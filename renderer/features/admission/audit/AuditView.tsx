@@ -4,7 +4,7 @@ import { LazyYamlEditor } from '#renderer/components/view/LazyYamlEditor.tsx'
 import type { ContextProps } from '#renderer/components/view/props.ts'
 import viewStyles from '#renderer/components/view/View.module.css'
 import { useNamespaces, useStream } from '#renderer/platform/live/index.ts'
-import { type AuditParams, addressOf, navigate } from '#renderer/routing/index.ts'
+import { type AuditParams, navigate, urlFor } from '#renderer/routing/index.ts'
 import type { AuditRequest } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import { AuditResult } from './AuditResult.tsx'
@@ -23,7 +23,7 @@ export function AuditView({ context, params }: AuditViewProps) {
   const { draft } = params
   const updateParams = (patch: Partial<AuditParams>) => {
     const isTyping = draft !== null && typeof patch.draft === 'string'
-    navigate(addressOf.audit(context, { ...params, ...patch }), { replace: isTyping })
+    navigate(urlFor.audit(context, { ...params, ...patch }), { replace: isTyping })
   }
   const request = toAuditRequest(context, params)
   const onDraftChange = (text: string): void => {

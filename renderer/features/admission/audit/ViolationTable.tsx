@@ -4,7 +4,7 @@ import { VirtualTable } from '#renderer/components/table/index.ts'
 import { ScrollRegion, useMinWidth } from '#renderer/components/ui/index.ts'
 import type { ContextProps } from '#renderer/components/view/props.ts'
 import { useDiscovery, useSettings } from '#renderer/platform/live/index.ts'
-import { addressOf, navigate } from '#renderer/routing/index.ts'
+import { navigate, urlFor } from '#renderer/routing/index.ts'
 import type { Row, Violation, ViolationQuery, ViolationsView } from '#shared/ipc/index.ts'
 import styles from './Audit.module.css'
 import {
@@ -49,7 +49,7 @@ export function ViolationTable({ context, view, query, isDraft, onChange }: Viol
     const violation = findViolation(row)
     const ref = violation && resolveViolationRef(discovery, violation.object)
     if (groupBy !== undefined) onChange({ group: row.key, sort: undefined })
-    else if (ref) navigate(addressOf.object(context, ref))
+    else if (ref) navigate(urlFor.object(context, ref))
   }
   return (
     <>

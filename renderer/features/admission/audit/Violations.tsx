@@ -81,7 +81,7 @@ export function Violations({ scope, audit, isDraft }: ViolationsProps): ReactNod
 }
 
 function SourceNotices({ view }: { readonly view: ViolationsView }): ReactNode {
-  const { gaps: loadErrors, caps: truncations, run } = view
+  const { gaps: loadErrors, truncations, run } = view
   const [first, ...others] = truncations
   const truncationMessages = [
     first && formatTruncationNotice(first),
@@ -190,7 +190,7 @@ function NoResults({
   if (totals.findings > 0) return <EmptyState title="No results for the selected policies and namespaces" />
   const policyCount = audit.policies + (audit.engines?.policies ?? 0)
   const isComplete =
-    audit.gaps.length + (audit.engines?.gaps.length ?? 0) + view.gaps.length + view.caps.length === 0
+    audit.gaps.length + (audit.engines?.gaps.length ?? 0) + view.gaps.length + view.truncations.length === 0
   const summary = isDraft ? describeDraftEffect(totals) : 'No violations found.'
   if (policyCount === 0)
     return isComplete ? (

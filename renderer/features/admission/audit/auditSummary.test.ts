@@ -36,7 +36,7 @@ it.each([
 
 it.each([
   [undefined, true],
-  ['reading', true],
+  ['loading', true],
   ['running', true],
   ['done', false],
   ['cancelled', false],

@@ -73,5 +73,5 @@ function formatDeniedCount(newByEffect: AuditTotals['newByEffect']): string {
 
 /** An undefined state means that the run has started but has not sent an update yet. */
 export function isAuditRunning(state: AuditView['state'] | undefined): boolean {
-  return state === undefined || state === 'reading' || state === 'running'
+  return state === undefined || state === 'loading' || state === 'running'
 }

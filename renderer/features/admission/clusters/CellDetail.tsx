@@ -8,7 +8,7 @@ import {
   useContextLabels,
   useStreams,
 } from '#renderer/platform/live/index.ts'
-import { addressOf } from '#renderer/routing/index.ts'
+import { urlFor } from '#renderer/routing/index.ts'
 import { compare, diffLines, withoutServerFields } from '#shared/diff/index.ts'
 import type { ObjectState } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
@@ -57,7 +57,7 @@ interface ComparisonProps {
 function OpenInContextLink({ cell }: { readonly cell: ComparisonCell | undefined }) {
   const getContextName = useContextLabels()
   if (cell === undefined || cell.ref === null) return null
-  return <a href={addressOf.object(cell.context, cell.ref)}>{`Open in ${getContextName(cell.context)}`}</a>
+  return <a href={urlFor.object(cell.context, cell.ref)}>{`Open in ${getContextName(cell.context)}`}</a>
 }
 
 function Comparison({ reference, other }: ComparisonProps) {
@@ -114,7 +114,7 @@ function describeMissingCell(
       title: `Not in snapshot ${contextName}`,
       detail: 'The snapshot is incomplete for this kind. The object may still exist in the cluster.',
     }
-  if (state === 'reading') return { title: `Loading ${contextName}…`, detail: '' }
+  if (state === 'loading') return { title: `Loading ${contextName}…`, detail: '' }
   return {
     title: `Could not check ${contextName}`,
     detail: 'Could not list objects of this kind. The object may still exist.',

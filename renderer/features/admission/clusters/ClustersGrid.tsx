@@ -171,7 +171,7 @@ function Cell({ cell, isCursor, isSelected, onSelect }: CellProps) {
 
 function describeCell(cell: ComparisonCell): { readonly tone?: Tone; readonly lines: readonly string[] } {
   switch (cell.state) {
-    case 'reading':
+    case 'loading':
       return { lines: ['loading…'] }
     case 'unreadable':
       return { tone: 'unknown', lines: ['unknown'] }

@@ -4,7 +4,7 @@ import type { ContextProps } from '#renderer/components/view/props.ts'
 import { TextFilter } from '#renderer/components/view/TextFilter.tsx'
 import viewStyles from '#renderer/components/view/View.module.css'
 import { useContextLabels, useContextList, useSessions } from '#renderer/platform/live/index.ts'
-import { addressOf, navigate } from '#renderer/routing/index.ts'
+import { navigate, urlFor } from '#renderer/routing/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { CellDetail } from './CellDetail.tsx'
 import { ClusterBanners, ClustersEmptyState } from './ClusterBanners.tsx'
@@ -48,7 +48,7 @@ export function ClustersView({ context }: ContextProps) {
         <span className={viewStyles.hint}>
           {skipped.length > 0 ? `Not compared: ${skipped.join(', ')}` : pluralize(clusters.length, 'context')}
         </span>
-        {skipped.length > 0 && <Button onPress={() => navigate(addressOf.contexts())}>Open context…</Button>}
+        {skipped.length > 0 && <Button onPress={() => navigate(urlFor.contexts())}>Open context…</Button>}
       </div>
       <ClusterBanners {...inventories} />
       {clusters.length === 1 && (

@@ -52,7 +52,7 @@ function createCluster(
       mutating: loadedList([]),
     },
     namespaces: loadedList([]),
-    served: { resources: [], isComplete: false } as unknown as PolicySnapshot['served'],
+    servedApis: { resources: [], assumeComplete: false } as unknown as PolicySnapshot['servedApis'],
     parameters: () => loadedList([]),
   }
   return { context, policies: buildPolicyInventory(snapshot), webhooks: null }

@@ -41,7 +41,7 @@ interface Fingerprint {
 }
 
 export type CellState =
-  | 'reading'
+  | 'loading'
   | 'unreadable'
   | 'notInSnapshot'
   | 'absent'
@@ -174,10 +174,10 @@ function getMissingState(
 ): CellState {
   const isEngine = kind === 'kyverno' || kind === 'gatekeeper'
   const inventory = isEngine ? catalog : kind.endsWith('Policy') ? policies : webhooks
-  if (inventory === null) return 'reading'
+  if (inventory === null) return 'loading'
   const source = findSource(inventory.sources, isEngine ? engineKind : nativeKinds[kind])
   if (isEngine && source === undefined && catalog?.isPartial) return 'notInSnapshot'
-  if (source?.state === 'loading') return 'reading'
+  if (source?.state === 'loading') return 'loading'
   if (source?.state !== 'unreadable') return 'absent'
   return isNotInSnapshot(source.error) ? 'notInSnapshot' : 'unreadable'
 }

@@ -1,5 +1,5 @@
 import type { WebhookStatuses } from '#renderer/components/problems/webhookStatus.ts'
-import { addressOf } from '#renderer/routing/index.ts'
+import { urlFor } from '#renderer/routing/index.ts'
 import type { WebhookInventory } from '#shared/admission/inventory/webhookInventory.ts'
 import { describeResources } from '#shared/admission/model/format.ts'
 import type { ContextId } from '#shared/kube/index.ts'
@@ -35,7 +35,7 @@ export function buildCoverageRows(
   const podSecurity = getNamespacePodSecurity({ name: '', labels: null })
   return [
     {
-      ...createRow(podSecurity, addressOf.policies(context)),
+      ...createRow(podSecurity, urlFor.policies(context)),
       getCoverage: namespace => computeCoverage(getNamespacePodSecurity(namespace), namespace),
     },
     ...catalog.policies
@@ -45,13 +45,13 @@ export function buildCoverageRows(
       .map(({ key, name, policy, constraint }) =>
         createRow(
           { ...policy, id: key, name },
-          addressOf.policies(context, { policy: policy.id, binding: constraint?.id ?? '', rules: [] }),
+          urlFor.policies(context, { policy: policy.id, binding: constraint?.id ?? '', rules: [] }),
         ),
       ),
     ...webhooks.map(entry => {
       const { name, phase, configuration } = entry.webhook
       const selection = { webhook: name, configuration: `${phase}/${configuration}` }
-      return createRow(webhookAsPolicy(entry, statuses.get(entry.id)), addressOf.webhooks(context, selection))
+      return createRow(webhookAsPolicy(entry, statuses.get(entry.id)), urlFor.webhooks(context, selection))
     }),
   ]
 }

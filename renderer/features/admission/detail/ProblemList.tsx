@@ -6,7 +6,7 @@ import styles from './ProblemList.module.css'
 export function ProblemList({ problems }: { readonly problems: readonly EntryFinding[] }) {
   if (problems.length === 0) return null
   return (
-    <Section title="Problems" aside={problems.length}>
+    <Section title="Problems" subtitle={problems.length}>
       <ul className="spaced-column">
         {problems.map(problem => (
           <li key={problem.label}>

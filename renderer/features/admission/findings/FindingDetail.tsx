@@ -1,7 +1,7 @@
 import { Button, Chip, copyText, Section, Select } from '#renderer/components/ui/index.ts'
 import { ObjectLink } from '#renderer/components/view/ObjectLink.tsx'
 import type { ContextProps } from '#renderer/components/view/props.ts'
-import { addressOf, navigate } from '#renderer/routing/index.ts'
+import { navigate, urlFor } from '#renderer/routing/index.ts'
 import { checkTexts } from '#shared/admission/findings/texts/index.ts'
 import type { FindingObject, FindingRow } from '#shared/admission/findings/types.ts'
 import { escapeHidden } from '#shared/kube/index.ts'
@@ -16,10 +16,10 @@ export interface FindingDetailProps extends ContextProps {
   readonly selectedKey: string
 }
 
-/** Shows a finding's evidence, objects, impact and fix. `why` and `fix.words` are released JSON keys. */
+/** Shows a finding's evidence, objects, impact and fix. */
 export function FindingDetail({ context, row, selectedKey }: FindingDetailProps) {
   const finding = row.members.find(({ key }) => key === selectedKey) ?? row
-  const { id, severity, title, evidence, objects, why: impact, fix } = finding
+  const { id, severity, title, evidence, objects, impact, fix } = finding
   const checkText = Object.hasOwn(checkTexts, id) ? checkTexts[id] : null
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must take focus
@@ -37,7 +37,7 @@ export function FindingDetail({ context, row, selectedKey }: FindingDetailProps)
             detail: member.objects[0]?.field ?? '',
           }))}
           value={finding.key}
-          onChange={key => navigate(addressOf.findings(context, key), { replace: true })}
+          onChange={key => navigate(urlFor.findings(context, key), { replace: true })}
         />
       )}
       <Section title="Evidence">
@@ -49,7 +49,7 @@ export function FindingDetail({ context, row, selectedKey }: FindingDetailProps)
           ))}
         </ul>
       </Section>
-      <Section title="Objects" aside={objects.length > 1 ? objects.length : undefined}>
+      <Section title="Objects" subtitle={objects.length > 1 ? objects.length : undefined}>
         <ul className={styles.objects}>
           {objects.map(object => (
             <ObjectLine
@@ -67,7 +67,7 @@ export function FindingDetail({ context, row, selectedKey }: FindingDetailProps)
       </Section>
       <Section title="How to fix">
         <p className={styles.paragraph}>
-          <CodeText>{fix.words}</CodeText>
+          <CodeText>{fix.description}</CodeText>
         </p>
         {fix.diff !== undefined && <FixLines key={finding.key} context={context} diff={fix.diff} />}
       </Section>
@@ -102,7 +102,7 @@ function ObjectLine({ context, object: { kind, ref, field } }: ObjectLineProps) 
       <ObjectLink context={context} target={ref} />
       {field !== undefined && <code className="secondary-text break-anywhere">{field}</code>}
       {policyKinds.has(kind) && (
-        <a href={addressOf.playground(context, { type: 'policy', from: policyId })}>Open in Playground</a>
+        <a href={urlFor.playground(context, { type: 'policy', from: policyId })}>Open in Playground</a>
       )}
     </li>
   )

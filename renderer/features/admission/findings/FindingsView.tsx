@@ -15,7 +15,7 @@ import { TextFilter } from '#renderer/components/view/TextFilter.tsx'
 import { ToggleChip } from '#renderer/components/view/ToggleChip.tsx'
 import viewStyles from '#renderer/components/view/View.module.css'
 import { useFindings } from '#renderer/platform/live/index.ts'
-import { addressOf, navigate } from '#renderer/routing/index.ts'
+import { navigate, urlFor } from '#renderer/routing/index.ts'
 import { groupFindings } from '#shared/admission/findings/types.ts'
 import type { FindingsView as FindingsResult } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
@@ -96,7 +96,7 @@ function FindingsTab({ context, result, selectedKey }: FindingsTabProps) {
   const rows = useMemo(() => groupFindings(filterFindings(result, filter)), [result, filter])
   const selected =
     rows.find(({ members }) => members.some(({ key }) => key === selectedKey)) ?? rows[0] ?? null
-  const select = (key: string) => navigate(addressOf.findings(context, key), { replace: true })
+  const select = (key: string) => navigate(urlFor.findings(context, key), { replace: true })
   if (result.findings.length === 0) return <NoFindings context={context} result={result} />
   return (
     <>

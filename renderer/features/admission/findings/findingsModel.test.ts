@@ -26,8 +26,8 @@ const finding = (key: string, severity: Finding['severity'], name: string): Find
   title: 'Service not found',
   objects: [webhookConfiguration(name)],
   evidence: [`Service platform/${name} was not found.`],
-  why: '',
-  fix: { words: '' }, // `words` is the description of the fix.
+  impact: '',
+  fix: { description: '' },
   docs: '',
 })
 

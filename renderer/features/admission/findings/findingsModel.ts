@@ -75,11 +75,11 @@ export function countBySeverity(findings: readonly Finding[]): Readonly<Record<F
 }
 
 /** Describes the work in progress. Returns an empty string when all checks are done. */
-export function formatProgress({ pendingCount, sampleRuns: expressionTests }: FindingsView): string {
+export function formatProgress({ pendingCount, sampleRuns }: FindingsView): string {
   if (pendingCount > 0)
     return `Loading ${pendingCount} more ${pendingCount === 1 ? 'resource' : 'resources'}…`
-  return expressionTests.done < expressionTests.total
-    ? `Testing expressions on existing objects: ${expressionTests.done} of ${expressionTests.total}`
+  return sampleRuns.done < sampleRuns.total
+    ? `Testing expressions on existing objects: ${sampleRuns.done} of ${sampleRuns.total}`
     : ''
 }
 

@@ -1,6 +1,6 @@
 import { useLatest } from '#renderer/components/ui/index.ts'
 import type { ContextProps } from '#renderer/components/view/props.ts'
-import { type AdmissionQuery, addressOf, navigate, type PlaygroundParams } from '#renderer/routing/index.ts'
+import { type AdmissionQuery, navigate, type PlaygroundParams, urlFor } from '#renderer/routing/index.ts'
 import { Playground } from './Playground.tsx'
 
 export interface PlaygroundViewProps extends ContextProps {
@@ -16,7 +16,7 @@ export function PlaygroundView({ context, scratch: input, question: query }: Pla
   // One click can make two changes before the URL updates, so accumulate them in a ref.
   const latest = useLatest({ input, query: effectiveQuery })
   const updateUrl = (replace: boolean) => {
-    navigate(addressOf.playground(context, latest.current.input, latest.current.query), { replace })
+    navigate(urlFor.playground(context, latest.current.input, latest.current.query), { replace })
   }
   return (
     <Playground

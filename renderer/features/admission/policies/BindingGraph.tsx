@@ -1,7 +1,7 @@
 import { type ReactNode, useMemo } from 'react'
 import { GraphView } from '#renderer/components/graph/GraphView.tsx'
 import type { ContextProps } from '#renderer/components/view/props.ts'
-import { addressOf, navigate } from '#renderer/routing/index.ts'
+import { navigate, urlFor } from '#renderer/routing/index.ts'
 import type { CatalogPolicy, PolicyCatalog } from '#shared/policy/catalog/types.ts'
 import { buildBindingGraph } from './bindingGroup.ts'
 import styles from './Policies.module.css'
@@ -34,7 +34,7 @@ export function BindingGraph({
   const open = (nodeId: string): void => {
     const binding = policy.bindings.find(({ id }) => nodeId.endsWith(` ${id}`))
     const { ref } = binding ?? policy
-    if (ref) navigate(addressOf.object(context, ref))
+    if (ref) navigate(urlFor.object(context, ref))
   }
   return (
     <div className={styles.graph} style={{ height: rowCount * rowHeightPx + 42 }}>

@@ -31,7 +31,7 @@ export function BindingList({ context, bindings, namespaces, selected }: Binding
   if (bindings.length === 0) return null
   const resolveNamespaces = createNamespaceResolver(namespaces)
   return (
-    <Section title={titlesByRole[bindings[0]?.caption ?? ''] ?? 'Bindings'} aside={bindings.length}>
+    <Section title={titlesByRole[bindings[0]?.caption ?? ''] ?? 'Bindings'} subtitle={bindings.length}>
       <ul className="spaced-column">
         {bindings.map(binding => (
           <li

@@ -6,7 +6,7 @@ import type { ContextProps } from '#renderer/components/view/props.ts'
 import { SourceBanners, SourceEmptyState } from '#renderer/components/view/SourceBanners.tsx'
 import styles from '#renderer/components/view/View.module.css'
 import { useStream } from '#renderer/platform/live/index.ts'
-import { addressOf, formatAddress, navigate } from '#renderer/routing/index.ts'
+import { formatAddress, navigate, urlFor } from '#renderer/routing/index.ts'
 import type { PolicySelection } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import type { CatalogPolicy, PolicyCatalog } from '#shared/policy/catalog/types.ts'
@@ -14,14 +14,14 @@ import { CreatePolicyButton } from '../authoring/CreatePolicyButton.tsx'
 import { NotFoundBanner } from '../detail/NotFoundBanner.tsx'
 import { Status } from '../detail/Status.tsx'
 import { isStale } from '../isStale.ts'
-import { useLinkedSelection } from '../useLinkedSelection.ts'
+import { useUrlSelection } from '../useUrlSelection.ts'
 import { PolicyDetail } from './PolicyDetail.tsx'
 import { PolicyToolbar } from './PolicyToolbar.tsx'
 import { usePolicyResults } from './PolicyViolations.tsx'
 import { buildPolicyRows, buildPolicyTable, filterRows, noFilter, type PolicyRow } from './policyRows.ts'
 
 interface PoliciesViewProps extends ContextProps {
-  readonly selection?: PolicySelection | undefined
+  readonly selection?: PolicySelection | undefined // The policy or binding named in the URL.
 }
 
 /** How long to wait for all kinds before showing the policies that have loaded. */
@@ -49,7 +49,7 @@ export function PoliciesView({ context, selection }: PoliciesViewProps): ReactNo
           <PolicyBody
             context={context}
             catalog={value}
-            selection={selection}
+            urlSelection={selection}
             isOutdated={isStale(value.sources, error)}
           />
         </>
@@ -72,7 +72,7 @@ function matchesSelection(
   return policy === '' ? bindings.some(item => item.id === binding) : id === policy
 }
 
-function findLinkedKey(rows: readonly PolicyRow[], selection: PolicySelection): string | null {
+function findRowKey(rows: readonly PolicyRow[], selection: PolicySelection): string | null {
   const matches = rows.filter(({ policy }) => matchesSelection(policy, selection))
   // Compare case-insensitively: violation links use the template name, which is the lowercased kind.
   const bindingRow = matches.find(({ key }) => key.toLowerCase() === selection.binding.toLowerCase())
@@ -84,31 +84,32 @@ function formatSelection({ policy, binding }: PolicySelection): string {
   return policy === '' ? `Binding ${name}` : `Policy ${name}`
 }
 
-interface PolicyBodyProps extends PoliciesViewProps {
+interface PolicyBodyProps extends ContextProps {
+  readonly urlSelection: PolicySelection | undefined
   readonly catalog: PolicyCatalog
   readonly isOutdated: boolean
 }
 
-function PolicyBody({ context, catalog, selection, isOutdated }: PolicyBodyProps): ReactNode {
+function PolicyBody({ context, catalog, urlSelection, isOutdated }: PolicyBodyProps): ReactNode {
   const results = usePolicyResults(context)
   const allRows = useMemo(() => buildPolicyRows(catalog, results, isOutdated), [catalog, results, isOutdated])
-  const linkedKey = selection && findLinkedKey(allRows, selection)
-  const [{ filter, selectedKey }, updateSelection] = useLinkedSelection(
-    linkedKey,
+  const urlRowKey = urlSelection && findRowKey(allRows, urlSelection)
+  const [{ filter, selectedKey }, updateSelection] = useUrlSelection(
+    urlRowKey,
     noFilter,
-    addressOf.policies(context),
+    urlFor.policies(context),
   )
   const rows = useMemo(() => filterRows(allRows, filter, catalog.namespaces), [allRows, filter, catalog])
   const isNarrow = !useMinWidth(1200)
   const table = useMemo(() => buildPolicyTable(rows, isNarrow), [rows, isNarrow])
-  const selected = rows.find(({ key }) => key === selectedKey) ?? rows[0]
-  const key = selected?.key ?? ''
+  const activeRow = rows.find(({ key }) => key === selectedKey) ?? rows[0]
+  const activeKey = activeRow?.key ?? ''
   // The table tracks its own active row, so move it only if the URL or a filter changed the selection.
-  const keyToReveal = selection !== undefined || key !== selectedKey ? key : null
+  const keyToReveal = urlSelection !== undefined || activeKey !== selectedKey ? activeKey : null
   // The row selected by the URL can change position while more policies load.
-  const linkedRowIndex = selection && rows.findIndex(row => row.key === key)
-  // biome-ignore lint/correctness/useExhaustiveDependencies: a new filter or link scrolls to the row again
-  const reveal = useMemo(() => ({ key: keyToReveal ?? '' }), [keyToReveal, filter, selection, linkedRowIndex])
+  const urlRowIndex = urlSelection && rows.findIndex(row => row.key === activeKey)
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a new filter or URL scrolls to the row again
+  const reveal = useMemo(() => ({ key: keyToReveal ?? '' }), [keyToReveal, filter, urlSelection, urlRowIndex])
   const renderCell = useCallback<NonNullable<LocalTableProps['renderCell']>>(
     (row, column) => {
       const status = column.name === 'Status' ? allRows.find(item => item.key === row.key)?.status : undefined
@@ -118,8 +119,8 @@ function PolicyBody({ context, catalog, selection, isOutdated }: PolicyBodyProps
   )
   return (
     <>
-      {selection && linkedKey === null && (
-        <NotFoundBanner objectLabel={formatSelection(selection)} sources={catalog.sources} />
+      {urlSelection && urlRowKey === null && (
+        <NotFoundBanner objectLabel={formatSelection(urlSelection)} sources={catalog.sources} />
       )}
       <PolicyToolbar
         {...{ context, catalog, filter }}
@@ -133,7 +134,7 @@ function PolicyBody({ context, catalog, selection, isOutdated }: PolicyBodyProps
           count={filterRows(allRows, { ...filter, namespace: '' }, null).length - rows.length}
         />
       )}
-      {selected === undefined ? (
+      {activeRow === undefined ? (
         <NoMatches
           title="No policies match the filter"
           onReset={() => updateSelection({ filter: noFilter })}
@@ -150,7 +151,7 @@ function PolicyBody({ context, catalog, selection, isOutdated }: PolicyBodyProps
               label="Policies"
               onActiveChange={row =>
                 row &&
-                (selection === undefined || row.key !== key) &&
+                (urlSelection === undefined || row.key !== activeKey) &&
                 updateSelection({ selectedKey: row.key })
               }
               onOpen={row => openPolicy(context, allRows.find(item => item.key === row.key)?.policy)}
@@ -159,10 +160,10 @@ function PolicyBody({ context, catalog, selection, isOutdated }: PolicyBodyProps
           second={
             <PolicyDetail
               {...{ context, results }}
-              policy={catalog.policies.find(({ id }) => id === selected.policy.id) ?? selected.policy}
-              constraint={key === selected.policy.id ? undefined : selected.policy.bindings[0]}
+              policy={catalog.policies.find(({ id }) => id === activeRow.policy.id) ?? activeRow.policy}
+              constraint={activeKey === activeRow.policy.id ? undefined : activeRow.policy.bindings[0]}
               namespaces={catalog.namespaces}
-              selection={linkedKey ? selection : undefined}
+              selection={urlRowKey ? urlSelection : undefined}
             />
           }
         />
@@ -192,5 +193,5 @@ function HiddenPoliciesNotice({ context, namespace, count }: HiddenPoliciesNotic
 function openPolicy(context: ContextId, policy: CatalogPolicy | undefined): void {
   const binding = policy?.bindings[0]
   const ref = binding?.caption === 'Constraint' ? binding.ref : (policy?.ref ?? binding?.ref)
-  if (ref) navigate(addressOf.object(context, ref))
+  if (ref) navigate(urlFor.object(context, ref))
 }

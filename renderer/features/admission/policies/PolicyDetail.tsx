@@ -4,7 +4,7 @@ import { Banner, Button, DefinitionList, ScrollRegion, Section } from '#renderer
 import { ObjectLink } from '#renderer/components/view/ObjectLink.tsx'
 import type { ContextProps } from '#renderer/components/view/props.ts'
 import { useDiscovery } from '#renderer/platform/live/index.ts'
-import { type AdmissionQuery, addressOf, navigate } from '#renderer/routing/index.ts'
+import { type AdmissionQuery, navigate, urlFor } from '#renderer/routing/index.ts'
 import { toneOfFinding } from '#shared/admission/findings/types.ts'
 import type { PolicySelection } from '#shared/ipc/index.ts'
 import { toResource } from '#shared/kube/index.ts'
@@ -135,11 +135,11 @@ function Header({ context, policy }: Pick<PolicyDetailProps, 'context' | 'policy
     }),
   }
   const openPlayground = () =>
-    navigate(addressOf.playground(context, { type: 'policy', text: '', from: id }, query))
+    navigate(urlFor.playground(context, { type: 'policy', text: '', from: id }, query))
   return (
     <div className={styles.header}>
       <h2 className={styles.name}>
-        {ref === null ? name : <a href={addressOf.object(context, ref)}>{name}</a>}
+        {ref === null ? name : <a href={urlFor.object(context, ref)}>{name}</a>}
       </h2>
       <span className="truncated hint-text grow">{kind}</span>
       {supportedTools.includes('playground') && <Button onPress={openPlayground}>Open in Playground</Button>}

@@ -17,7 +17,7 @@ export function PolicyRules({ policy: { rules, check }, highlightedPaths }: Poli
       ? 'Matches the error'
       : `One of ${highlightedPaths.length} rules that match the error`
   return (
-    <Section title="Rules" aside={check && <Chip tone={check.tone}>{check.label}</Chip>}>
+    <Section title="Rules" subtitle={check && <Chip tone={check.tone}>{check.label}</Chip>}>
       {rules.map(rule => (
         <Rule
           key={rule.path}

@@ -3,7 +3,7 @@ import { ViolationLine } from '#renderer/components/problems/ViolationLine.tsx'
 import { Age, Button, Section } from '#renderer/components/ui/index.ts'
 import type { ContextProps } from '#renderer/components/view/props.ts'
 import { useStream } from '#renderer/platform/live/index.ts'
-import { addressOf } from '#renderer/routing/index.ts'
+import { urlFor } from '#renderer/routing/index.ts'
 import { type ContextId, escapeHidden } from '#shared/kube/index.ts'
 import type { CatalogPolicy } from '#shared/policy/catalog/types.ts'
 import { cancelAudit, startAudit, useAuditRun } from '../audit/runs.ts'
@@ -54,7 +54,7 @@ export function PolicyViolations(props: PolicyViolationsProps): ReactNode {
   return (
     <Section
       title="Violations"
-      aside={violations === null ? undefined : formatViolationCount(violations)}
+      subtitle={violations === null ? undefined : formatViolationCount(violations)}
       actions={canAudit(policy) ? auditButton : undefined}
     >
       {view?.rows.map(violation => (
@@ -68,7 +68,7 @@ export function PolicyViolations(props: PolicyViolationsProps): ReactNode {
       <p className="note-text">
         {isRunning ? 'Auditing…' : <AuditStatus run={run} violations={violations} />}
       </p>
-      <a className={styles.text} href={addressOf.audit(context, { policies, namespaces })}>
+      <a className={styles.text} href={urlFor.audit(context, { policies, namespaces })}>
         Open in Violations
       </a>
     </Section>

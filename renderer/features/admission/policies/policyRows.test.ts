@@ -29,7 +29,7 @@ const catalog = buildPolicyCatalog(namespaces, [
       mutating: loadedList(),
     },
     namespaces,
-    served: servedApis,
+    servedApis,
     parameters: () => loadedList(),
   }),
 ])
@@ -80,7 +80,7 @@ it.each([
   ['an audit with violations', createResults({}, {}, counts(3)), '3'],
   ['a partial result', createResults({}, {}, counts(0, { isPartial: true })), 'Unknown'],
   ['a load error', createResults({ gaps: [{}] }, {}, counts(3)), '3+'],
-  ['counts that lag behind the audit', createResults({ run: 'b' }), 'Not audited'],
+  ['counts that lag behind the audit', createResults({ runId: 'b' }), 'Not audited'],
   ['reported violations only', createResults({ state: 'cancelled' }, {}, counts(3, { reported: 2 })), '2'],
   ['a canceled audit', createResults({ state: 'cancelled' }), 'Not audited'],
   ['an audit of a draft', createResults({}, { draft: '' }), 'Not audited'],

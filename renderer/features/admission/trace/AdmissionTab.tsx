@@ -2,7 +2,7 @@ import { useState } from 'react'
 import { Select } from '#renderer/components/ui/index.ts'
 import type { ObjectProps } from '#renderer/components/view/props.ts'
 import viewStyles from '#renderer/components/view/View.module.css'
-import { type AdmissionQuery, addressOf, defaultAdmissionQuery } from '#renderer/routing/index.ts'
+import { type AdmissionQuery, defaultAdmissionQuery, urlFor } from '#renderer/routing/index.ts'
 import { DryRunButton } from './DryRunButton.tsx'
 import { TraceResult } from './TraceResult.tsx'
 import { useTraceRequest } from './useTraceRequest.ts'
@@ -28,7 +28,7 @@ export function AdmissionTab({ context, objectRef }: ObjectProps) {
       <div className={viewStyles.toolbar}>
         <Select label="Operation" options={operations} value={operation} onChange={setOperation} />
         <span className={viewStyles.gap} />
-        <a href={addressOf.trace(context, query)}>Open in Trace</a>
+        <a href={urlFor.trace(context, query)}>Open in Trace</a>
         <DryRunButton context={context} request={request} />
       </div>
       <TraceResult context={context} request={request} resetKey={operation} text={null} />

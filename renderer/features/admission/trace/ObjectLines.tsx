@@ -79,7 +79,7 @@ export function ObjectLines({ lines, object, steps, marks, showDefaults }: Objec
 
 function getChangeSource(step: TraceStep, { kind }: DiffLine): string {
   if (step.phase === 'schema') return kind === 'added' ? 'default' : 'schema'
-  return step.change?.among?.join(' or ') ?? getStepTitle(step)
+  return step.change?.candidates?.join(' or ') ?? getStepTitle(step)
 }
 
 interface LineProps {

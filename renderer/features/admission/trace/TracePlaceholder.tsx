@@ -12,7 +12,7 @@ export function TracePlaceholder({ request: { resolved, state } }: { readonly re
     const detail = formatManifestError(resolved, view)
     return <EmptyState tone="warning" title="Invalid request" detail={detail} causes={view.error.causes} />
   }
-  const progress = view?.state === 'reading' ? `: ${view.done} of ${view.total}` : '…'
+  const progress = view?.state === 'loading' ? `: ${view.done} of ${view.total}` : '…'
   return <Loading title={`Loading admission configuration${progress}`} />
 }
 

@@ -1,7 +1,7 @@
 import { Banner } from '#renderer/components/ui/index.ts'
 import type { ContextProps } from '#renderer/components/view/props.ts'
 import viewStyles from '#renderer/components/view/View.module.css'
-import { type AdmissionQuery, addressOf, navigate } from '#renderer/routing/index.ts'
+import { type AdmissionQuery, navigate, urlFor } from '#renderer/routing/index.ts'
 import { DryRunButton } from './DryRunButton.tsx'
 import { parseManifestIdentity } from './manifestIdentity.ts'
 import { RequestBar } from './RequestBar.tsx'
@@ -31,7 +31,7 @@ export function TraceView({ context, question: query }: TraceViewProps) {
   const updateQuery = (patch: Partial<AdmissionQuery>, replace = false) => {
     const next = { ...query, ...patch, isTextAway: false } // Clears the missing-YAML banner.
     const nextResource = next.object.type === 'stored' ? (next.resource ?? podsResource) : next.resource
-    navigate(addressOf.trace(context, { ...next, resource: nextResource }), { replace })
+    navigate(urlFor.trace(context, { ...next, resource: nextResource }), { replace })
   }
   // Edits replace the current history entry instead of adding one per keystroke.
   const onTextChange = (next: string) =>

@@ -95,7 +95,7 @@ function getCaveats({ state, dryRun, trace }: RequestState, sourceTrace: Trace):
   return [
     gaps.length > 0 && `Could not load: ${gaps.join('; ')}`,
     staleSince !== undefined && `Connection lost. Showing data from ${timeFormat.format(staleSince)}.`,
-    (pendingLookups.length > 0 || state.view?.state === 'reading') && 'Loading…',
+    (pendingLookups.length > 0 || state.view?.state === 'loading') && 'Loading…',
     state.error !== null && `${state.error.message} The trace may be outdated.`,
     dryRun.isStale && `The dry run from ${timeFormat.format(dryRun.startedAt)} is outdated. Run it again.`,
     isPodPredicted && 'The result for the Pods is a prediction.',

@@ -1,4 +1,4 @@
-import { addressOf } from '#renderer/routing/index.ts'
+import { urlFor } from '#renderer/routing/index.ts'
 import { toPolicySelection } from '#shared/admission/trace/children.ts'
 import type { TraceStep } from '#shared/apiserver/request/types.ts'
 import type { Discovery } from '#shared/ipc/index.ts'
@@ -14,12 +14,12 @@ export interface StepUrlOptions {
 /** Returns the URL of the policy rule, webhook, role, quota, LimitRange or namespace behind a trace step. */
 export function getStepUrl(step: TraceStep, options: StepUrlOptions): string | undefined {
   const { context } = options
-  if (step.origin !== undefined) return addressOf.policies(context, toPolicySelection(step.origin))
+  if (step.origin !== undefined) return urlFor.policies(context, toPolicySelection(step.origin))
   const { phase, name, webhook, binding } = step
   const type = phase.startsWith('mutating') ? 'mutating' : 'validating'
   if (webhook !== undefined) {
     const selection = { webhook, configuration: name && `${type}/${name}` }
-    return addressOf.webhooks(context, selection)
+    return urlFor.webhooks(context, selection)
   }
   if (phase.endsWith('Policy') && name !== '') {
     const rule = /^spec\.(\w+\[\d+\])/.exec(step.field ?? '')?.[1]
@@ -28,10 +28,10 @@ export function getStepUrl(step: TraceStep, options: StepUrlOptions): string | u
       binding: binding ? `${type}/${binding}` : '',
       rules: rule === undefined ? [] : [rule],
     }
-    return addressOf.policies(context, selection)
+    return urlFor.policies(context, selection)
   }
   const target = findStepTarget(step, options)
-  return target === null ? undefined : addressOf.object(context, target)
+  return target === null ? undefined : urlFor.object(context, target)
 }
 
 /** The resource that the `name` of a built-in plugin's step refers to. */

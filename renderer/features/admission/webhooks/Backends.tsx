@@ -8,7 +8,7 @@ import { SourceBanners, SourceEmptyState } from '#renderer/components/view/Sourc
 import { TextFilter } from '#renderer/components/view/TextFilter.tsx'
 import styles from '#renderer/components/view/View.module.css'
 import { useFindings, useStream } from '#renderer/platform/live/index.ts'
-import { addressOf, navigate } from '#renderer/routing/index.ts'
+import { navigate, urlFor } from '#renderer/routing/index.ts'
 import { type Finding, toneOfFinding } from '#shared/admission/findings/types.ts'
 import type { BackendEntry } from '#shared/admission/inventory/backendHealth.ts'
 import type { Column } from '#shared/ipc/index.ts'
@@ -102,7 +102,7 @@ export function Backends({ context }: ContextProps): ReactNode {
             onActiveChange={row => setSelectedKey(row?.key ?? null)}
             onOpen={({ key }) => {
               const ref = findRow(key)?.entry.ref
-              if (ref) navigate(addressOf.object(context, ref))
+              if (ref) navigate(urlFor.object(context, ref))
             }}
           />
         }

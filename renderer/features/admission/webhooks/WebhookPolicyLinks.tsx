@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import type { ContextProps } from '#renderer/components/view/props.ts'
 import { useStream } from '#renderer/platform/live/index.ts'
-import { addressOf } from '#renderer/routing/index.ts'
+import { urlFor } from '#renderer/routing/index.ts'
 import styles from '../detail/Detail.module.css'
 
 const maxLinks = 20
@@ -21,7 +21,7 @@ export function WebhookPolicyLinks({ context, webhook }: WebhookPolicyLinksProps
   return (
     <span className={styles.row}>
       {policies.slice(0, maxLinks).map(({ id, name }) => (
-        <a key={id} href={addressOf.policies(context, { policy: id, binding: '', rules: [] })}>
+        <a key={id} href={urlFor.policies(context, { policy: id, binding: '', rules: [] })}>
           {name}
         </a>
       ))}

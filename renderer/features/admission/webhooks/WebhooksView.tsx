@@ -15,12 +15,12 @@ import { SourceBanners, SourceEmptyState } from '#renderer/components/view/Sourc
 import { TextFilter } from '#renderer/components/view/TextFilter.tsx'
 import styles from '#renderer/components/view/View.module.css'
 import { useStream } from '#renderer/platform/live/index.ts'
-import { addressOf, navigate } from '#renderer/routing/index.ts'
+import { navigate, urlFor } from '#renderer/routing/index.ts'
 import type { WebhookEntry } from '#shared/admission/inventory/webhookInventory.ts'
 import type { WebhookInventory, WebhookSelection } from '#shared/ipc/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { NotFoundBanner } from '../detail/NotFoundBanner.tsx'
-import { useLinkedSelection } from '../useLinkedSelection.ts'
+import { useUrlSelection } from '../useUrlSelection.ts'
 import { Backends } from './Backends.tsx'
 import { WebhookDetail } from './WebhookDetail.tsx'
 import { WebhookTable } from './WebhookTable.tsx'
@@ -54,7 +54,7 @@ export function WebhooksView({ context, selection }: WebhooksViewProps) {
     if (selectionKey !== undefined) setTab('admission')
   }, [selectionKey])
   const selectTab = (id: string): void => {
-    if (selection !== undefined) navigate(addressOf.webhooks(context), { replace: true })
+    if (selection !== undefined) navigate(urlFor.webhooks(context), { replace: true })
     setTab(id)
   }
   return (
@@ -105,11 +105,7 @@ function WebhookBrowser({
   selection,
 }: WebhooksViewProps & { readonly inventory: WebhookInventory }) {
   const linkedId = selection && (inventory.webhooks.find(entry => isSelected(entry, selection))?.id ?? null)
-  const [{ filter, selectedKey }, updateState] = useLinkedSelection(
-    linkedId,
-    noFilter,
-    addressOf.webhooks(context),
-  )
+  const [{ filter, selectedKey }, updateState] = useUrlSelection(linkedId, noFilter, urlFor.webhooks(context))
   const setFilter = (next: WebhookFilter) => updateState({ filter: next })
   const statuses = useWebhookStatuses(context)
   const visible = useMemo(
@@ -142,7 +138,7 @@ function WebhookBrowser({
               selectedId={selected.id}
               linkedId={linkedId ?? null}
               onSelect={id => updateState({ selectedKey: id })}
-              onOpen={entry => navigate(addressOf.object(context, entry.ref))}
+              onOpen={entry => navigate(urlFor.object(context, entry.ref))}
             />
           }
           second={<WebhookDetail context={context} entry={selected} />}

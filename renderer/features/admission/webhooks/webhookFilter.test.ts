@@ -48,7 +48,7 @@ const { webhooks } = buildWebhookInventory({
     { apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'shop', labels: { team: 'shop' } } },
     { apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'payments' } },
   ),
-  served: { resources: [], failedGroups: new Set() },
+  servedApis: { resources: [], failedGroups: new Set() },
   services: () => loadedList(),
   slices: () => loadedList(),
   decodeCaBundle: () => ({ certificates: [], invalidCount: 0, failure: 'notPem' }),

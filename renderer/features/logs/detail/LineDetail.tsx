@@ -77,7 +77,7 @@ function Line({ line, logs, params, actions }: LogViewerProps & { readonly line:
       )}
       <Section
         title="Text"
-        aside={isTruncated ? `${formatBytes(line.text.length)} of ${formatBytes(fullLength)}` : undefined}
+        subtitle={isTruncated ? `${formatBytes(line.text.length)} of ${formatBytes(fullLength)}` : undefined}
         actions={
           <>
             {isTruncated && !isExpanded && (

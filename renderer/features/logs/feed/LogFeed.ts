@@ -13,7 +13,7 @@ export interface LogState {
   readonly error: AppErrorBody | null
 }
 
-/** The minimum interval between updates that change only counters. */
+/** The minimum interval between `onState` calls for minor changes, such as a growing line count. */
 const throttleMs = 250
 
 interface UpdatableStream {
@@ -28,8 +28,8 @@ export interface ReceivedFrame {
 
 /**
  * Distributes the frames of one log stream. A frame is a snapshot of the requested lines plus statistics.
- * Subscribers receive every frame. `onState` is called immediately for significant changes and is throttled
- * for counter updates.
+ * Subscribers receive every frame. `onState` is called immediately if the stream ends or
+ * `isSignificantChange` is true, and otherwise at most once per `throttleMs`.
  */
 export class LogFeed {
   /** Identifies this stream in calls to the main process. */

@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest'
 import { type FollowEvent, type FollowMode, getNextMode } from './follow.ts'
 
-// In `reading` mode, the user has scrolled away from the end (`leftEnd`), so the view does not auto-scroll.
+// `leftEnd` means that the user scrolled away from the end.
 describe('getNextMode', () => {
   it.each<[string, FollowMode, readonly FollowEvent[], FollowMode]>([
-    ['stops following when the user scrolls up', 'following', ['leftEnd'], 'reading'],
+    ['stops following when the user scrolls up', 'following', ['leftEnd'], 'scrolledUp'],
     ['resumes when the user scrolls to the end', 'following', ['leftEnd', 'reachedEnd'], 'following'],
     ['stays paused while scrolling', 'following', ['togglePause', 'leftEnd', 'reachedEnd'], 'paused'],
     ['resumes when pause is toggled off', 'following', ['togglePause', 'togglePause'], 'following'],
     ['resumes when the user jumps to the end', 'paused', ['toEnd'], 'following'],
-    ['resumes on the pause key after scrolling up', 'reading', ['togglePause'], 'following'],
+    ['resumes on the pause key after scrolling up', 'scrolledUp', ['togglePause'], 'following'],
     ['keeps following if already at the end', 'following', ['reachedEnd', 'toEnd'], 'following'],
   ])('%s', (_title, initialMode, events, expectedMode) => {
     expect(events.reduce(getNextMode, initialMode)).toBe(expectedMode)

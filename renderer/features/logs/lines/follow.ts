@@ -2,10 +2,10 @@ import { assertNever } from '#shared/errors/index.ts'
 
 /**
  * `following`: scrolls to new lines as they arrive.
- * `reading`: the user scrolled up. Scrolling back to the end resumes following.
+ * `scrolledUp`: scrolling back to the end resumes following.
  * `paused`: does not follow until the user explicitly resumes.
  */
-export type FollowMode = 'following' | 'reading' | 'paused'
+export type FollowMode = 'following' | 'scrolledUp' | 'paused'
 
 export type FollowEvent =
   /** The user scrolled up, moved the cursor, selected a line or jumped to a match. */
@@ -19,7 +19,7 @@ export type FollowEvent =
 export function getNextMode(mode: FollowMode, event: FollowEvent): FollowMode {
   switch (event) {
     case 'leftEnd':
-      return mode === 'following' ? 'reading' : mode
+      return mode === 'following' ? 'scrolledUp' : mode
     case 'reachedEnd':
       return mode === 'paused' ? 'paused' : 'following'
     case 'toEnd':

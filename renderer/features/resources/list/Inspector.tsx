@@ -14,7 +14,7 @@ import { getRowStreamActions } from './useListActions.ts'
 
 type InspectorProps = ListModel & { readonly row: Row }
 
-/** A preview of the active row, based on the data that the list has already loaded. */
+/** Previews the active row's cells. Also checks logs and shell permissions, and watches a degraded Pod. */
 export function Inspector({
   row,
   snapshot,

@@ -17,7 +17,7 @@ import {
 } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
 import { useContextEntry, useIsDisconnected } from '#renderer/platform/live/index.ts'
-import { addressOf, type ListQuery, navigate } from '#renderer/routing/index.ts'
+import { type ListQuery, navigate, urlFor } from '#renderer/routing/index.ts'
 import type { SourceStatus } from '#shared/ipc/index.ts'
 import type { ContextId, Resource } from '#shared/kube/index.ts'
 import { getEmptyReason } from './emptyReason.ts'
@@ -165,7 +165,7 @@ interface NoticeActionsProps {
 function NoticeActions({ notice, onChange, resource }: NoticeActionsProps) {
   const { readableNamespaces } = notice
   const showPermissions = ({ context, namespace }: SourceStatus) =>
-    navigate(addressOf.forbidden(context, 'list', { resource, namespace, name: '' }))
+    navigate(urlFor.forbidden(context, 'list', { resource, namespace, name: '' }))
   const deniedSource = notice.sources.find(({ status }) => status.phase === 'denied')
   return (
     <>

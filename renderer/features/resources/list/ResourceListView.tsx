@@ -13,7 +13,7 @@ import type { ContextProps } from '#renderer/components/view/props.ts'
 import { shortcutKey } from '#renderer/platform/keys/keyEvents.ts'
 import { getKeyCommand } from '#renderer/platform/keys/keymap.ts'
 import { useSettings } from '#renderer/platform/live/index.ts'
-import { addressOf, type ListQuery, navigate } from '#renderer/routing/index.ts'
+import { type ListQuery, navigate, urlFor } from '#renderer/routing/index.ts'
 import type { Row } from '#shared/ipc/index.ts'
 import { pluralOf, type Resource, type ResourceInfo } from '#shared/kube/index.ts'
 import { kindKey } from '../kinds.ts'
@@ -64,7 +64,7 @@ export function ResourceListView({ context, resource, kind, query }: ResourceLis
   const columnPrefs = useColumnPreferences(kindKey(resource), query)
   const onChange = useCallback(
     (patch: Partial<ListQuery>) => {
-      const url = addressOf.list(context, resource, { ...query, ...patch })
+      const url = urlFor.list(context, resource, { ...query, ...patch })
       rememberUserFilters(url, patch)
       navigate(url, { replace: true })
     },
@@ -75,7 +75,7 @@ export function ResourceListView({ context, resource, kind, query }: ResourceLis
   const usage = useListUsage(contexts, resource, query.namespaces)
   usePublishListStats(context, resource, snapshot)
   const refOf = (row: Row) => objectRefOf(row, getServedResource(snapshot.sources, row.context, resource))
-  const open = (row: Row, tab?: string) => navigate(addressOf.object(row.context, refOf(row), tab))
+  const open = (row: Row, tab?: string) => navigate(urlFor.object(row.context, refOf(row), tab))
   const { row: activeRow, selected } = cursor
   const targetRows = useTargetRows(selected, activeRow, snapshot)
   const yamlCopy = useYamlCopy(refOf)

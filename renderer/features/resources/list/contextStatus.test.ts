@@ -77,7 +77,7 @@ it.each([
   [
     'not serving the kind',
     createSession('ready'),
-    [{ phase: 'kindGone', error: forbiddenError }],
+    [{ phase: 'kindNotFound', error: forbiddenError }],
     'kind not served',
     null,
     'This cluster does not serve Pods.',

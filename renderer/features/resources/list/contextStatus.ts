@@ -88,7 +88,7 @@ function describeSource({ status, resource, namespace }: SourceStatus, plural: s
   const namespaceSuffix = namespace === '' ? '' : ` in namespace ${namespace}`
   switch (status.phase) {
     case 'live':
-      if (status.partial) return createStatus('unknown', 'incomplete', status.partial.message)
+      if (status.partialError) return createStatus('unknown', 'incomplete', status.partialError.message)
       if (status.fallback === 'unconfirmed') return createPendingStatus('starting watch')
       if (status.fallback === 'polling')
         return createStatus('warning', 'polling', 'Changes can take up to 30 seconds to appear.')
@@ -122,7 +122,7 @@ function describeSource({ status, resource, namespace }: SourceStatus, plural: s
       )
     case 'loginNeeded':
       return createStatus('warning', 'login required', status.error.message, 'retry')
-    case 'kindGone':
+    case 'kindNotFound':
       if (isNotInSnapshot(status.error))
         return createStatus('unknown', 'not in snapshot', status.error.message)
       return createStatus('warning', 'kind not served', `This cluster does not serve ${plural}.`)

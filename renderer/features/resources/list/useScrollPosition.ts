@@ -1,7 +1,7 @@
 import { type RefObject, useEffect, useRef } from 'react'
 import { useLatest } from '#renderer/components/ui/index.ts'
 import { useIsViewActive } from '#renderer/platform/live/index.ts'
-import { addressOf, currentAddress, navigate } from '#renderer/routing/index.ts'
+import { currentAddress, navigate, urlFor } from '#renderer/routing/index.ts'
 
 const debounceMs = 400
 
@@ -53,7 +53,7 @@ function savePosition(element: HTMLElement, rowHeight: number): void {
   if (route.view !== 'list' || grid === null || grid.offsetParent === null) return
   const row = Math.round(grid.scrollTop / rowHeight)
   if (row === route.query.row) return
-  navigate(addressOf.list(route.context, route.resource, { ...route.query, row }), { replace: true })
+  navigate(urlFor.list(route.context, route.resource, { ...route.query, row }), { replace: true })
 }
 
 function findGrid(container: HTMLElement | null): HTMLElement | null {

@@ -1,4 +1,4 @@
-import { addressOf, getTabIdentity, type ListQuery, parseAddress } from '#renderer/routing/index.ts'
+import { getTabIdentity, type ListQuery, parseAddress, urlFor } from '#renderer/routing/index.ts'
 
 const noFilters = { filter: '', labelSelector: '', fieldSelector: '' }
 const serializeFilters = (query: typeof noFilters) => query.filter + query.labelSelector + query.fieldSelector
@@ -16,5 +16,5 @@ export function withoutLinkedFilters(url: string): string {
   const route = parseAddress(url)
   if (route?.view !== 'list') return url
   if ([userFilters.get(getTabIdentity(route)), ''].includes(serializeFilters(route.query))) return url
-  return addressOf.list(route.context, route.resource, { ...route.query, ...noFilters, row: 0 })
+  return urlFor.list(route.context, route.resource, { ...route.query, ...noFilters, row: 0 })
 }

@@ -11,7 +11,7 @@ import {
 } from '#renderer/components/ui/index.ts'
 import type { ContextProps, ObjectProps } from '#renderer/components/view/props.ts'
 import { useContextEntry } from '#renderer/platform/live/index.ts'
-import { addressOf, navigate } from '#renderer/routing/index.ts'
+import { navigate, urlFor } from '#renderer/routing/index.ts'
 import type { LoadStatus, MapGroup, MapNode, WorkloadCard } from '#shared/ipc/index.ts'
 import { longRunningWorkloads } from '#shared/kinds/index.ts'
 import { isEqual, type ObjectRef } from '#shared/kube/index.ts'
@@ -131,7 +131,7 @@ function CollapsedCardDetails({ context, card }: CollapsedCardDetailsProps): Rea
           {card.services.map(
             ({ name, ref }) =>
               ref && (
-                <a key={name} href={addressOf.object(context, ref)}>
+                <a key={name} href={urlFor.object(context, ref)}>
                   {name}
                 </a>
               ),
@@ -172,7 +172,7 @@ function ObjectButtons(
   const entry = useContextEntry(context)
   const logActions = getStreamActions(context, objectRef, entry).filter(({ id }) => id === 'logs')
   const { allows } = usePermissions(context, entry?.origin === 'snapshot' ? null : objectRef, logActions)
-  const openTab = (tab?: string) => () => navigate(addressOf.object(context, objectRef, tab))
+  const openTab = (tab?: string) => () => navigate(urlFor.object(context, objectRef, tab))
   const button = useRef<HTMLButtonElement>(null)
   const showMenu = () => {
     const { left = 0, bottom = 0 } = button.current?.getBoundingClientRect() ?? {}

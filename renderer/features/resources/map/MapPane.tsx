@@ -5,7 +5,7 @@ import { copyText, PopupMenu } from '#renderer/components/ui/index.ts'
 import { LoadingOrError } from '#renderer/components/view/LoadingOrError.tsx'
 import { getKeyCommand } from '#renderer/platform/keys/keymap.ts'
 import { useContextEntry, useDiscovery } from '#renderer/platform/live/index.ts'
-import { addressOf, navigate } from '#renderer/routing/index.ts'
+import { navigate, urlFor } from '#renderer/routing/index.ts'
 import type { MapScope, ResourceMap } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
@@ -78,7 +78,7 @@ export function MapPane({
       ?.run()
   const openItem = (item: MapItem) => {
     const ref = item.node?.object?.ref
-    if (ref) navigate(addressOf.object(context, ref))
+    if (ref) navigate(urlFor.object(context, ref))
     else runAction(item, 'open', 'toggle')
   }
   return (

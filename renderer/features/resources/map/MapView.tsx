@@ -3,7 +3,7 @@ import type { GraphViewHandle } from '#renderer/components/graph/GraphView.tsx'
 import { Button, EmptyState, FilterField, Icon, SearchSelect, Select } from '#renderer/components/ui/index.ts'
 import type { ContextProps } from '#renderer/components/view/props.ts'
 import { useContextEntry, useNamespaces } from '#renderer/platform/live/index.ts'
-import { addressOf, navigate } from '#renderer/routing/index.ts'
+import { navigate, urlFor } from '#renderer/routing/index.ts'
 import type { MapGroup, ResourceMap } from '#shared/ipc/index.ts'
 import styles from './Map.module.css'
 import { MapPane } from './MapPane.tsx'
@@ -33,13 +33,10 @@ export function MapView({ context, namespace: urlNamespace, group }: MapViewProp
   if (filter !== storedFilter) setStoredFilter(filter)
   const updateFilter = (patch: Partial<MapFilter>) => setStoredFilter({ ...filter, ...patch })
   const getGroupUrl = ({ id, namespace: groupNamespace }: MapGroup) => {
-    if (filter.groupBy === 'application')
-      return group === '' ? addressOf.map(context, urlNamespace, id) : null
-    return groupNamespace === '' || groupNamespace === namespace
-      ? null
-      : addressOf.map(context, groupNamespace)
+    if (filter.groupBy === 'application') return group === '' ? urlFor.map(context, urlNamespace, id) : null
+    return groupNamespace === '' || groupNamespace === namespace ? null : urlFor.map(context, groupNamespace)
   }
-  const showAll = () => navigate(addressOf.map(context, urlNamespace))
+  const showAll = () => navigate(urlFor.map(context, urlNamespace))
   const toolbar = (
     <>
       <NamespacePicker context={context} value={namespace} />
@@ -101,7 +98,7 @@ function NamespacePicker({ context, value }: NamespacePickerProps): ReactNode {
       placeholder="all"
       options={[{ id: allNamespaces, label: 'All namespaces' }, ...names.map(id => ({ id, label: id }))]}
       value={value}
-      onChange={id => navigate(addressOf.map(context, id === allNamespaces ? '' : id))}
+      onChange={id => navigate(urlFor.map(context, id === allNamespaces ? '' : id))}
       allowsCustomValue={incompleteContexts.length > 0}
       note={
         incompleteContexts.length > 0

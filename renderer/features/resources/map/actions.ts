@@ -3,7 +3,7 @@
 import { editObject } from '#renderer/components/panels/review.ts'
 import type { MenuEntry } from '#renderer/components/ui/index.ts'
 import { findContextEntry } from '#renderer/platform/live/index.ts'
-import { addressOf, navigate } from '#renderer/routing/index.ts'
+import { navigate, urlFor } from '#renderer/routing/index.ts'
 import type { ContextId, ObjectRef } from '#shared/kube/index.ts'
 import { getStreamActions } from '../streamActions.ts'
 import { isExpandable, type MapItem } from './toGraph.ts'
@@ -36,7 +36,7 @@ export function getItemActions(item: MapItem, actionContext: MapActionContext): 
     ...createLink(
       'helm',
       'Open release',
-      release && addressOf.helm(actionContext.context, release.namespace, release.name),
+      release && urlFor.helm(actionContext.context, release.namespace, release.name),
     ),
     ...getWorkloadActions(item, actionContext),
     ...createToggle(group.id, !group.isExpanded),
@@ -60,7 +60,7 @@ const tabCommands = new Set(['summary', 'yaml', 'tree', 'admission', 'history', 
 export function runObjectCommand(context: ContextId, ref: ObjectRef, command: string): boolean {
   const entry = findContextEntry(context)
   const streamAction = getStreamActions(context, ref, entry).find(({ action }) => action === command)
-  if (tabCommands.has(command)) navigate(addressOf.object(context, ref, command))
+  if (tabCommands.has(command)) navigate(urlFor.object(context, ref, command))
   else if (command === 'edit') editObject(context, ref)
   else if (streamAction !== undefined) streamAction.run()
   else return false

@@ -2,7 +2,7 @@ import { useEffect, useRef } from 'react'
 import { openOperation } from '#renderer/components/panels/operationDialog.ts'
 import { Age, announce, Banner, Button, Consequences, ScrollRegion } from '#renderer/components/ui/index.ts'
 import { useCall, useContextEntry } from '#renderer/platform/live/index.ts'
-import { addressOf } from '#renderer/routing/index.ts'
+import { urlFor } from '#renderer/routing/index.ts'
 import type { Consequence, StuckDeletion } from '#shared/ipc/index.ts'
 import { finalizersOf } from '#shared/kinds/index.ts'
 import { type KubeObject, numberAt } from '#shared/kube/index.ts'
@@ -56,10 +56,7 @@ function TerminatingBanner({ object, since }: { readonly object: KubeObject; rea
       </Banner>
       {blockers.length > 0 && (
         <ScrollRegion className={styles.reasons} aria-label="Deletion blockers">
-          <Consequences
-            consequences={blockers}
-            getUrl={blockerRef => addressOf.object(context, blockerRef)}
-          />
+          <Consequences consequences={blockers} getUrl={blockerRef => urlFor.object(context, blockerRef)} />
         </ScrollRegion>
       )}
     </>

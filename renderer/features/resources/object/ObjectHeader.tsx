@@ -3,7 +3,7 @@ import { copyLink } from '#renderer/components/panels/copyLink.ts'
 import { editObject } from '#renderer/components/panels/review.ts'
 import { Age, Button, Chip, copyText, DropdownButton, Icon, Menu } from '#renderer/components/ui/index.ts'
 import { useContextEntry } from '#renderer/platform/live/index.ts'
-import { addressOf, navigate } from '#renderer/routing/index.ts'
+import { navigate, urlFor } from '#renderer/routing/index.ts'
 import type { ObjectPhase, ObjectState } from '#shared/ipc/index.ts'
 import {
   applicationGroupId,
@@ -31,7 +31,7 @@ export function ObjectHeader({ state }: { readonly state: ObjectState }) {
     <header className="page-header" data-context-color={contextEntry?.color ?? 0}>
       <p className={styles.breadcrumbs}>
         <a
-          href={addressOf.list(
+          href={urlFor.list(
             context,
             ref.resource,
             ref.namespace === '' ? {} : { namespaces: [ref.namespace] },
@@ -94,9 +94,7 @@ function ApplicationLink() {
   return (
     <>
       <span aria-hidden="true">·</span>
-      <a
-        href={addressOf.map(context, isSingleNamespace ? ref.namespace : '', applicationGroupId(application))}
-      >
+      <a href={urlFor.map(context, isSingleNamespace ? ref.namespace : '', applicationGroupId(application))}>
         {`Show ${application.name} in map`}
       </a>
     </>
@@ -181,7 +179,7 @@ function Actions() {
 function AccessButton() {
   const { context, ref, object } = useCurrentObject()
   return (
-    <Button label="Who can access" onPress={() => navigate(addressOf.whoCan(context, ref))}>
+    <Button label="Who can access" onPress={() => navigate(urlFor.whoCan(context, ref))}>
       <KeyRound size={14} aria-hidden="true" />
       {object.kind === 'Secret' && ' Who can access'}
     </Button>
@@ -204,7 +202,7 @@ function CopyMenu() {
       }
       entries={[
         { id: 'name', label: 'Name', run: () => void copyText(ref.name, 'the name') },
-        { id: 'address', label: 'Link', run: () => copyLink(addressOf.object(context, ref)) },
+        { id: 'address', label: 'Link', run: () => copyLink(urlFor.object(context, ref)) },
         { id: 'kubectl', label: 'kubectl command', run: () => void copyText(command, 'the command') },
       ]}
     />

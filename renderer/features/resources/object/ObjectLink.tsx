@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { addressOf } from '#renderer/routing/index.ts'
+import { urlFor } from '#renderer/routing/index.ts'
 import type { GroupKind } from '#shared/kinds/index.ts'
 import { escapeHidden } from '#shared/kube/index.ts'
 import { resolveObjectRef, useCurrentObject } from './currentObject.ts'
@@ -19,7 +19,7 @@ export function ObjectLink({ kind, namespace, name, children }: ObjectLinkProps)
   const text = children ?? escapeHidden(name)
   if (ref === null) return <span className={styles.mono}>{text}</span>
   return (
-    <a className={styles.mono} href={addressOf.object(context, ref)}>
+    <a className={styles.mono} href={urlFor.object(context, ref)}>
       {text}
     </a>
   )

@@ -2,7 +2,7 @@ import { ClockSkewNotice } from '#renderer/components/table/index.ts'
 import { Age, Banner, Button, ErrorState, Loading } from '#renderer/components/ui/index.ts'
 import type { ObjectProps } from '#renderer/components/view/props.ts'
 import { useIsDisconnected } from '#renderer/platform/live/index.ts'
-import { addressOf, navigate } from '#renderer/routing/index.ts'
+import { navigate, urlFor } from '#renderer/routing/index.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { ObjectState } from '#shared/ipc/index.ts'
 import type { ObjectRef } from '#shared/kube/index.ts'
@@ -54,7 +54,7 @@ interface ObjectPlaceholderProps extends ObjectProps {
 export function ObjectPlaceholder({ context, objectRef, state, error }: ObjectPlaceholderProps) {
   const { resource, namespace, name } = objectRef
   const failure = error ?? (state?.status.phase === 'failed' ? state.status.error : null)
-  const listUrl = addressOf.list(context, resource, namespace === '' ? {} : { namespaces: [namespace] })
+  const listUrl = urlFor.list(context, resource, namespace === '' ? {} : { namespaces: [namespace] })
   const listButton = <Button onPress={() => navigate(listUrl)}>{`All ${resource.resource}`}</Button>
   if (failure === null) return <Loading title={`Loading ${name}…`} detail={describeLocation(objectRef)} />
   const title = {
@@ -70,7 +70,7 @@ export function ObjectPlaceholder({ context, objectRef, state, error }: ObjectPl
         failure.kind === 'invalid' ? undefined : (
           <>
             {failure.kind === 'denied' && (
-              <Button onPress={() => navigate(addressOf.forbidden(context, 'get', objectRef))}>
+              <Button onPress={() => navigate(urlFor.forbidden(context, 'get', objectRef))}>
                 Check permissions
               </Button>
             )}

@@ -4,7 +4,7 @@ import { Banner, Loading, lazyNamed, Tabs, useEventListener } from '#renderer/co
 import type { ObjectProps } from '#renderer/components/view/props.ts'
 import { getKeyCommand } from '#renderer/platform/keys/keymap.ts'
 import { useContextEntry, useDiscovery, useIsViewActive, useStream } from '#renderer/platform/live/index.ts'
-import { addressOf, navigate } from '#renderer/routing/index.ts'
+import { navigate, urlFor } from '#renderer/routing/index.ts'
 import { assertNever } from '#shared/errors/index.ts'
 import type { ObjectState, PodSecurityViolation } from '#shared/ipc/index.ts'
 import type { Resource } from '#shared/kube/index.ts'
@@ -38,7 +38,7 @@ export function ObjectView({ context, objectRef, tab: tabId, violation }: Object
   const tab = parseObjectTab(tabId, objectRef.resource)
   const { value, error } = useStream('objects.watch', { context, ref: objectRef })
   const discovery = useDiscovery(context)
-  const selectTab = (next: string) => navigate(addressOf.object(context, objectRef, next), { replace: true })
+  const selectTab = (next: string) => navigate(urlFor.object(context, objectRef, next), { replace: true })
   const entry = useContextEntry(context)
   const actions = getStreamActions(context, objectRef, entry)
   const kind = findKind(discovery?.resources, objectRef.resource)
@@ -139,7 +139,7 @@ const keyHandlingSelector =
 function isTyping({ target }: KeyboardEvent): boolean {
   if (!(target instanceof HTMLElement)) return false
   if (target.closest(keyHandlingSelector) !== null) return true
-  return target.isContentEditable && target.closest('[data-reads-only]') === null
+  return target.isContentEditable && target.closest('[data-readonly-editor]') === null
 }
 
 /** Lists the violated Pod Security checks when the Namespace is opened from an error message. */

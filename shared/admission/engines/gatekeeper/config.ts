@@ -27,7 +27,7 @@ function listAll(
   kind: string,
   version = '',
 ): readonly KubeObject[] | null {
-  const info = source.served.resources.find(item => item.group === group && item.kind === kind)
+  const info = source.servedApis.resources.find(item => item.group === group && item.kind === kind)
   if (info === undefined) return []
   const result = source.objects({ group, version: version || info.version, kind, namespace: '', name: '' })
   return result.state === 'loading' || getListError(result) !== null ? null : itemsOf(result)
@@ -105,7 +105,7 @@ export function readInventory(
   if (config === null || syncSets === null)
     return { reason: 'The template reads replicated data, and Gatekeeper’s sync settings are not loaded.' }
   const syncedKinds = isOffline
-    ? source.served.resources.filter(({ group }) => !group.endsWith('gatekeeper.sh'))
+    ? source.servedApis.resources.filter(({ group }) => !group.endsWith('gatekeeper.sh'))
     : [...listAt(config, 'spec', 'sync', 'syncOnly'), ...syncSets.flatMap(set => listAt(set, 'spec', 'gvks'))]
   const lists = syncedKinds.map(entry => {
     const gvk = {

@@ -385,7 +385,7 @@ describe('the engine', () => {
     expect(readEngines(cluster).policies[0]).toBe(readEngines(cluster).policies[0])
     expect(
       getEngineResources(
-        createEngineTestCluster([createObject('nvidia.com/v1', 'ClusterPolicy', 'gpu')]).served,
+        createEngineTestCluster([createObject('nvidia.com/v1', 'ClusterPolicy', 'gpu')]).servedApis,
       ),
     ).toEqual([])
   })

@@ -269,7 +269,7 @@ function findParams(cel: Fields, { cluster, request }: EngineContext): unknown {
     ...parseApiVersion(textAt(cel, 'paramKind', 'apiVersion')),
     kind: textAt(cel, 'paramKind', 'kind'),
   }
-  const info = cluster.served.resources.find(item => item.group === kind.group && item.kind === kind.kind)
+  const info = cluster.servedApis.resources.find(item => item.group === kind.group && item.kind === kind.kind)
   const name = textAt(cel, 'paramRef', 'name')
   if (info === undefined || name === '') return undefined
   const lookup = findObject(

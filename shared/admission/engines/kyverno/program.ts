@@ -111,7 +111,7 @@ function createHost(
 ): KyvernoHost {
   const resolveKind = (apiVersion: string, resource: string, namespace: string): GroupVersionKind => {
     const { group, version } = parseApiVersion(apiVersion)
-    const info = cluster.served.resources.find(
+    const info = cluster.servedApis.resources.find(
       candidate => candidate.group === group && candidate.resource === resource,
     )
     if (info === undefined)

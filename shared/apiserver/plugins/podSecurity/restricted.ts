@@ -1,3 +1,5 @@
+/** Checks of the restricted level. Source: k8s.io/pod-security-admission, policy. */
+
 import { isSet, objectsAt, ownValue } from '#shared/kube/index.ts'
 import { booleanAt, integerAt } from '../json.ts'
 import {
@@ -17,8 +19,6 @@ import {
   plural,
   toSortedList,
 } from './pod.ts'
-
-/** Checks of the restricted level. Source: k8s.io/pod-security-admission, policy. */
 
 export const allowPrivilegeEscalation: Check = pod => {
   const violators = namesOf(

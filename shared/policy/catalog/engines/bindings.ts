@@ -62,10 +62,10 @@ export function toCatalogBindings(
 
 function canBeNamespaced(
   { scope, resources, apiGroups }: EngineCheck['resources'][number],
-  { served }: EngineCluster,
+  { servedApis }: EngineCluster,
 ): boolean {
   const isClusterScoped = (name: string): boolean => {
-    const matching = served.resources.filter(
+    const matching = servedApis.resources.filter(
       ({ group, resource }) => resource === name && (apiGroups.includes('*') || apiGroups.includes(group)),
     )
     return matching.length > 0 && matching.every(({ namespaced }) => !namespaced)
@@ -112,7 +112,7 @@ function getOutcomeOverride(
   const isConfigAvailable =
     policy.engine === 'kyverno' ||
     !cluster.isPartial ||
-    cluster.served.resources.some(({ group }) => group === 'config.gatekeeper.sh')
+    cluster.servedApis.resources.some(({ group }) => group === 'config.gatekeeper.sh')
   if (!hasConfig || !isConfigAvailable)
     return unknownOutcome(
       policy.engine === 'kyverno'

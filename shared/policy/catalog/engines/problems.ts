@@ -22,7 +22,7 @@ import { getListError, itemsOf, type KubeObject, listAt, matchesName, textAt } f
 
 export interface EngineCluster {
   readonly state: EngineState
-  readonly served: ServedResources
+  readonly servedApis: ServedResources
   readonly now: number
   /** The source is a snapshot that may lack objects and whole kinds. */
   readonly isPartial: boolean
@@ -38,7 +38,7 @@ export interface EngineCluster {
 
 export function createEngineCluster(
   state: EngineState,
-  { served, now, policies, configurations }: Pick<PolicySnapshot, 'policies'> & WebhookInputs,
+  { servedApis, now, policies, configurations }: Pick<PolicySnapshot, 'policies'> & WebhookInputs,
   webhooks: readonly WebhookEntry[],
   health: readonly WebhookHealth[] = [],
 ): EngineCluster {
@@ -54,13 +54,13 @@ export function createEngineCluster(
   const generatedKeys = new Set(Object.values(policies).flatMap(itemsOf).flatMap(ownerKeys))
   return {
     state,
-    served,
+    servedApis,
     now,
-    isPartial: served.isPartial === true && served.isComplete !== true,
+    isPartial: servedApis.mayLackCrds === true && servedApis.assumeComplete !== true,
     findWebhooks: (policy, check) => {
       const matching = engineWebhooks.filter(
         ({ webhook }) =>
-          isServedBy(policy, check, webhook) && canOverlap(check.resources, webhook.rules, served),
+          isServedBy(policy, check, webhook) && canOverlap(check.resources, webhook.rules, servedApis),
       )
       // Kyverno creates its webhooks at run time, so manifests do not include them.
       const isListComplete = hasAllWebhooks && policy.object.metadata.creationTimestamp !== undefined
@@ -78,13 +78,17 @@ export function createEngineCluster(
   }
 }
 
-function canOverlap(rules: readonly Rule[], webhookRules: readonly Rule[], served: ServedResources): boolean {
+function canOverlap(
+  rules: readonly Rule[],
+  webhookRules: readonly Rule[],
+  servedApis: ServedResources,
+): boolean {
   const overlaps = (values: readonly string[], other: readonly string[]): boolean =>
     values.some(item => item === '*' || other.includes('*') || other.includes(item))
   const namesOf = ({ resources }: Rule): readonly string[] => resources.map(item => item.split('/')[0] ?? '')
   // Resource names may be guessed from kinds, so treat a name that is not served as a wildcard.
   const servedOrWildcard = (name: string): string =>
-    served.resources.some(item => item.resource === name) ? name : '*'
+    servedApis.resources.some(item => item.resource === name) ? name : '*'
   return rules.some(rule =>
     webhookRules.some(
       other =>
@@ -141,10 +145,10 @@ const qualifiedName = ({ kind, ref }: EngineResource): string =>
 /** False if a template may have constraints that could not be read. */
 export function hasAllConstraints(
   { object }: EnginePolicy,
-  { state, served, isPartial }: EngineCluster,
+  { state, servedApis, isPartial }: EngineCluster,
 ): boolean {
   const kind = textAt(object, 'spec', 'crd', 'spec', 'names', 'kind')
-  const isServed = served.resources.some(
+  const isServed = servedApis.resources.some(
     item => item.group === 'constraints.gatekeeper.sh' && item.kind === kind,
   )
   return isServed ? !state.gaps.some(gap => gap.engine === 'gatekeeper' && gap.kind === kind) : !isPartial

@@ -26,11 +26,11 @@ import { withEnginePolicies } from './source.ts'
 function buildRows(
   manifests: readonly string[],
   overrides: Record<string, ObjectListState> = {},
-  isPartial = false,
+  mayLackCrds = false,
 ): readonly CatalogPolicy[] {
   const yaml = documents(...manifests)
   const clusterState = createEngineTestCluster(parseObjects(yaml), overrides)
-  const sources = { ...createSources(yaml), served: { ...clusterState.served, isPartial } }
+  const sources = { ...createSources(yaml), servedApis: { ...clusterState.servedApis, mayLackCrds } }
   const cluster = createEngineCluster(
     readEngines(clusterState),
     sources,

@@ -62,7 +62,7 @@ function toCatalogPolicy(
   const isComplete = constraints === null || hasAllConstraints(policy, cluster)
   const hasAllExceptions =
     !cluster.state.gaps.some(gap => gap.kind === 'PolicyException') &&
-    (!cluster.isPartial || cluster.served.resources.some(info => info.kind === 'PolicyException'))
+    (!cluster.isPartial || cluster.servedApis.resources.some(info => info.kind === 'PolicyException'))
   const resourceRules = checks.flatMap(check => check.resources)
   const webhooks = checks.flatMap(check => cluster.findWebhooks(policy, check) ?? [])
   return {

@@ -23,7 +23,7 @@ import {
 
 /** Checks the API versions that rules list, and the version of the configuration itself. */
 export function checkApiVersions(input: CheckInput): readonly FindingDraft[] {
-  const { served } = input.sources
+  const { servedApis } = input.sources
   return [
     ...input.webhooks.webhooks.flatMap(entry => {
       const { rules, matchPolicy, index } = entry.webhook
@@ -31,8 +31,8 @@ export function checkApiVersions(input: CheckInput): readonly FindingDraft[] {
       const operations = [setFieldOperation(target, ['webhooks', index, 'matchPolicy'], 'Equivalent')]
       const object = webhookRef(entry, 'matchPolicy')
       return matchPolicy.value === 'Exact'
-        ? checkExactMatch(rules, served, object, target, operations)
-        : checkPreferredVersion(rules, served, webhookRef(entry, 'rules'))
+        ? checkExactMatch(rules, servedApis, object, target, operations)
+        : checkPreferredVersion(rules, servedApis, webhookRef(entry, 'rules'))
     }),
     ...input.policies.policies.flatMap(entry => {
       const { rules, matchPolicy } = entry.policy.match
@@ -42,8 +42,8 @@ export function checkApiVersions(input: CheckInput): readonly FindingDraft[] {
         setFieldOperation(target, ['spec', 'matchConstraints', 'matchPolicy'], 'Equivalent'),
       ]
       const rulesRef = policyRef(entry, 'spec.matchConstraints.resourceRules')
-      if (matchPolicy.value === 'Exact') return checkExactMatch(rules, served, object, target, operations)
-      if (entry.policy.flavor === 'validating') return checkPreferredVersion(rules, served, rulesRef)
+      if (matchPolicy.value === 'Exact') return checkExactMatch(rules, servedApis, object, target, operations)
+      if (entry.policy.flavor === 'validating') return checkPreferredVersion(rules, servedApis, rulesRef)
       return checkMutationVersions(input, entry, rulesRef, target)
     }),
     ...checkDeprecatedVersions(input),
@@ -59,14 +59,17 @@ interface VersionCoverage {
 }
 
 // Returns the resources for which rules list only some served versions. Wildcards are skipped.
-function findPartialCoverage(rules: readonly Rule[], served: ServedResources): readonly VersionCoverage[] {
+function findPartialCoverage(
+  rules: readonly Rule[],
+  servedApis: ServedResources,
+): readonly VersionCoverage[] {
   const byResource = new Map<string, { listed: Set<string>; resourceInfos: readonly ResourceInfo[] }>()
   for (const rule of rules) {
     for (const group of rule.apiGroups) {
       for (const pattern of rule.resources) {
         if (group === '*' || pattern.startsWith('*')) continue
         const [resource = ''] = pattern.split('/')
-        const resourceInfos = served.resources.filter(
+        const resourceInfos = servedApis.resources.filter(
           info => info.group === group && resourceMatches(resource, info.resource, ''),
         )
         const entry = byResource.get(`${group}/${resource}`) ?? { listed: new Set<string>(), resourceInfos }
@@ -93,12 +96,12 @@ function formatVersions(group: string, versions: readonly string[], resource: st
 
 function checkExactMatch(
   rules: readonly Rule[],
-  served: ServedResources,
+  servedApis: ServedResources,
   object: FindingObject,
   target: KubeObject | null,
   operations: readonly FixOperation[],
 ): readonly FindingDraft[] {
-  const partialCoverage = findPartialCoverage(rules, served)
+  const partialCoverage = findPartialCoverage(rules, servedApis)
   if (partialCoverage.length === 0) return []
   const evidence = partialCoverage.map(
     ({ group, resource, listed, unlisted }) =>
@@ -109,10 +112,10 @@ function checkExactMatch(
 
 function checkPreferredVersion(
   rules: readonly Rule[],
-  served: ServedResources,
+  servedApis: ServedResources,
   object: FindingObject,
 ): readonly FindingDraft[] {
-  const missingPreferred = findPartialCoverage(rules, served).filter(item =>
+  const missingPreferred = findPartialCoverage(rules, servedApis).filter(item =>
     item.unlisted.includes(item.preferred),
   )
   if (missingPreferred.length === 0) return []
@@ -136,16 +139,16 @@ function checkMutationVersions(
   target: KubeObject | null,
 ): readonly FindingDraft[] {
   const { policy } = entry
-  const { served } = input.sources
+  const { servedApis } = input.sources
   const isBuiltIn = createBuiltInPredicate(input.sources)
   const evidence = [
-    ...findPartialCoverage(policy.match.rules, served)
+    ...findPartialCoverage(policy.match.rules, servedApis)
       .filter(({ group, resource }) => isBuiltIn(group, resource))
       .map(
         ({ group, resource, listed, unlisted }) =>
           `The rules list ${formatVersions(group, listed, resource)}. The policy fails on requests for ${formatVersions(group, unlisted, resource)}.`,
       ),
-    ...describeUnlistedGroups(policy.match.rules, served),
+    ...describeUnlistedGroups(policy.match.rules, servedApis),
   ]
   if (evidence.length === 0) return []
   const operations = [setFieldOperation(target, ['spec', 'matchConstraints', 'matchPolicy'], 'Exact')]
@@ -161,7 +164,7 @@ function checkMutationVersions(
   ]
 }
 
-function describeUnlistedGroups(rules: readonly Rule[], served: ServedResources): readonly string[] {
+function describeUnlistedGroups(rules: readonly Rule[], servedApis: ServedResources): readonly string[] {
   const listed = new Set(
     rules.flatMap(rule => rule.apiGroups.flatMap(group => rule.resources.map(item => `${group}|${item}`))),
   )
@@ -169,7 +172,7 @@ function describeUnlistedGroups(rules: readonly Rule[], served: ServedResources)
     const otherGroup = equivalentGroups.get(item)
     const [group = '', resource = ''] = item.split('|')
     if (otherGroup === undefined || listed.has(`${otherGroup}|${resource}`)) return []
-    if (!served.resources.some(info => info.group === otherGroup && info.resource === resource)) return []
+    if (!servedApis.resources.some(info => info.group === otherGroup && info.resource === resource)) return []
     return [
       `The rules list ${resource} in ${group || 'the core group'}. The policy fails on requests for ${resource} in ${otherGroup || 'the core group'}.`,
     ]
@@ -187,7 +190,7 @@ function checkDeprecatedVersions(input: CheckInput): readonly FindingDraft[] {
       if (
         version === 'v1' ||
         version === '' ||
-        !hasStableVersion(manifest.kind, sources.served, sources.minor)
+        !hasStableVersion(manifest.kind, sources.servedApis, sources.minor)
       )
         return []
       const resource = { group, version, resource: guessResourceName(manifest.kind) }
@@ -200,8 +203,8 @@ function checkDeprecatedVersions(input: CheckInput): readonly FindingDraft[] {
 }
 
 // Without discovery, as for manifests, falls back to the release that introduced v1.
-function hasStableVersion(kind: string, served: ServedResources, minor: number): boolean {
-  const resourceInfos = served.resources.filter(
+function hasStableVersion(kind: string, servedApis: ServedResources, minor: number): boolean {
+  const resourceInfos = servedApis.resources.filter(
     item => item.group === 'admissionregistration.k8s.io' && item.kind === kind,
   )
   if (resourceInfos.length > 0) return resourceInfos.some(item => apiVersionOf(item).endsWith('/v1'))

@@ -19,7 +19,7 @@ import { convertToVersion } from '../list.ts'
 
 interface DiscoveryCache {
   readonly crdRevision: string
-  readonly served: ServedResources
+  readonly servedApis: ServedResources
   /** Keyed by group and kind, with the preferred version first. */
   readonly byKind: ReadonlyMap<string, readonly ServedResource[]>
 }
@@ -53,7 +53,7 @@ export class ClusterStateProvider {
     const cluster: ClusterState = {
       minor: this.#minor,
       now,
-      served: this.#getDiscovery().served,
+      servedApis: this.#getDiscovery().servedApis,
       objects: query => this.#findObjects(query),
       schema: kind => this.schema(kind),
       authorize: attributes => authorizer(attributes),
@@ -103,7 +103,7 @@ export class ClusterStateProvider {
           byKind.set(key, [...(byKind.get(key) ?? []), served])
         }
     }
-    this.#discovery = { crdRevision, byKind, served: { resources, failedGroups: new Set() } }
+    this.#discovery = { crdRevision, byKind, servedApis: { resources, failedGroups: new Set() } }
     this.#documents.clear()
     return this.#discovery
   }

@@ -29,7 +29,7 @@ export function createWebhookSimulator(
     const webhook = listOf(store.get(resource, '', call.configuration)?.webhooks)[call.index]
     const message = findCallError(store, webhook, now)
     if (message !== null) return { type: 'failed', message }
-    return handlers.get(call.webhook)?.(call) ?? { type: 'answered', allowed: true }
+    return handlers.get(call.webhook)?.(call) ?? { type: 'responded', allowed: true }
   }
 }
 

@@ -73,7 +73,7 @@ const sharedFieldColumns: readonly DataColumn<SharedField>[] = [
 function SharedFields({ shared }: { readonly shared: readonly SharedField[] }) {
   if (shared.length === 0) return null
   return (
-    <Section title="Shared fields" aside={shared.length}>
+    <Section title="Shared fields" subtitle={shared.length}>
       <p className="help-text">
         Each of these fields has several field managers. A manager that changes a shared field either gets a
         conflict or takes ownership of the field.
@@ -99,7 +99,7 @@ function ManagerSection({ entry, filter }: { readonly entry: ManagerEntry; reado
   return (
     <Section
       title={owner.manager === '' ? 'unnamed manager' : managerName(owner)}
-      aside={
+      subtitle={
         <span className={styles.parts}>
           <Chip>{owner.operation === 'Apply' ? 'server-side apply' : 'update'}</Chip>
           {owner.time !== null && (

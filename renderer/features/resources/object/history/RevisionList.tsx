@@ -16,7 +16,7 @@ export function RevisionList({ revisions, before, after, onSelect }: RevisionLis
     const items = revisions.filter(revision => revision.origin === origin)
     if (items.length === 0) return null
     return (
-      <Section title={title} aside={items.length}>
+      <Section title={title} subtitle={items.length}>
         <ul className="column">
           {items.map(revision => (
             <li key={revision.id} className={styles.revision}>

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { CauseNotice, objectKey } from '#renderer/components/problems/CauseNotice.tsx'
 import { useProblems } from '#renderer/components/problems/ProblemWatchers.tsx'
-import { addressOf } from '#renderer/routing/index.ts'
+import { urlFor } from '#renderer/routing/index.ts'
 import { affectsNamespace, type ClusterProblem } from '#shared/ipc/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { useCurrentObject } from '../currentObject.ts'
@@ -30,7 +30,7 @@ export function CausedProblems({ excludeId }: { readonly excludeId: string | und
       ))}
       {problems.length > maxProblems && (
         <a
-          href={addressOf.overview(context)}
+          href={urlFor.overview(context)}
         >{`${pluralize(problems.length - maxProblems, 'more problem')} on Overview`}</a>
       )}
     </>

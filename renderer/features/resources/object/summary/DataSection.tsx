@@ -17,7 +17,10 @@ export function DataSection({ entries }: { readonly entries: readonly DataEntry[
   const matching = entries.filter(entry => entry.key.toLowerCase().includes(query))
   const entry = matching.find(({ key }) => key === selectedKey) ?? matching[0]
   return (
-    <Section title="Data" aside={entries.length === 1 ? '1 key' : `${entries.length.toLocaleString()} keys`}>
+    <Section
+      title="Data"
+      subtitle={entries.length === 1 ? '1 key' : `${entries.length.toLocaleString()} keys`}
+    >
       {entries.length >= filterThreshold && (
         <FilterField label="Filter keys" value={filter} onChange={setFilter} />
       )}

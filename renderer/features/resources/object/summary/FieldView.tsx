@@ -30,7 +30,7 @@ interface TableProps {
 export function TableSection({ table, actions }: TableProps) {
   if (table.rows.length === 0) return null
   return (
-    <Section title={table.title} aside={table.rows.length} actions={actions}>
+    <Section title={table.title} subtitle={table.rows.length} actions={actions}>
       <FieldGrid table={table} />
     </Section>
   )

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { useWebhookStatuses } from '#renderer/components/problems/webhookStatus.ts'
 import { useStream } from '#renderer/platform/live/index.ts'
-import { addressOf } from '#renderer/routing/index.ts'
+import { urlFor } from '#renderer/routing/index.ts'
 import { kindOf } from '#shared/kinds/index.ts'
 import { fieldsOf, isSet } from '#shared/kube/index.ts'
 import { useCurrentObject } from '../currentObject.ts'
@@ -40,7 +40,7 @@ export function WebhookHealth() {
   return (
     <TableSection
       table={buildHealthTable(value.webhooks, ref, statuses)}
-      actions={<a href={addressOf.webhooks(context)}>All webhooks</a>}
+      actions={<a href={urlFor.webhooks(context)}>All webhooks</a>}
     />
   )
 }

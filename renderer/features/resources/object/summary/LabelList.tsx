@@ -18,7 +18,7 @@ export function LabelList({ title, values }: LabelListProps) {
   const entries = isMapping(values) ? Object.entries(values).sort(([a], [b]) => (a < b ? -1 : 1)) : []
   if (entries.length === 0) return null
   return (
-    <Section title={title} aside={entries.length}>
+    <Section title={title} subtitle={entries.length}>
       <ul className="column">
         {entries.map(([key, value]) => (
           <Label key={key} name={key} value={value === null ? '' : String(value)} />

@@ -1,7 +1,7 @@
 import { type ReactNode, Suspense, use } from 'react'
 import { Section } from '#renderer/components/ui/index.ts'
 import { useStream } from '#renderer/platform/live/index.ts'
-import { addressOf } from '#renderer/routing/index.ts'
+import { urlFor } from '#renderer/routing/index.ts'
 import type { ObjectRef, Resource } from '#shared/kube/index.ts'
 import { FeatureSlots } from '../../featureSlots.ts'
 import { useCurrentObject } from '../currentObject.ts'
@@ -62,11 +62,11 @@ export function NamespaceSections(): ReactNode {
 function KindSection({ title, resource, emptyText, summarize }: KindSectionProps): ReactNode {
   const { context, ref } = useCurrentObject()
   const { rows, total, gap } = useObjectList(resource, ref.name)
-  const allLink = <a href={addressOf.list(context, resource, { namespaces: [ref.name] })}>{`All ${title}`}</a>
+  const allLink = <a href={urlFor.list(context, resource, { namespaces: [ref.name] })}>{`All ${title}`}</a>
   return (
     <Section
       title={title}
-      aside={total > 0 ? total : undefined}
+      subtitle={total > 0 ? total : undefined}
       actions={total > maxObjects ? allLink : undefined}
     >
       {(gap !== null || total === 0) && <p className="help-text">{gap ?? emptyText}</p>}
@@ -86,7 +86,7 @@ function ObjectSummary({
   const summary = value?.object ? summarize(value.object) : null
   return (
     <div className={styles.timelineContent}>
-      <a className={styles.mono} href={addressOf.object(context, target)}>
+      <a className={styles.mono} href={urlFor.object(context, target)}>
         {target.name}
       </a>
       {value?.status.phase === 'failed' && <p className="help-text">{value.status.error.message}</p>}

@@ -1,6 +1,6 @@
 import { type ReactNode, use } from 'react'
 import { Banner, Chip, Section, useDelay } from '#renderer/components/ui/index.ts'
-import { addressOf } from '#renderer/routing/index.ts'
+import { urlFor } from '#renderer/routing/index.ts'
 import type { LoadStatus, MapNode } from '#shared/ipc/index.ts'
 import { UnreadableKinds } from '../../map/CoverageBanners.tsx'
 import { groupRelatedNodes } from '../../map/relations.ts'
@@ -27,7 +27,7 @@ export function RelatedList(): ReactNode {
     return isSlow ? <p className="help-text">Loading related objects…</p> : null
   if (relations.length === 0 && map.unreadable.length === 0) return null
   return (
-    <Section title="Related" actions={<a href={addressOf.object(context, ref, 'tree')}>Map</a>}>
+    <Section title="Related" actions={<a href={urlFor.object(context, ref, 'tree')}>Map</a>}>
       <ul className="spaced-column small">
         {relations.map(([relation, nodes]) => (
           <li key={relation}>
@@ -63,12 +63,12 @@ function RelatedLink({
   return (
     <>
       {node.type === 'stack' ? (
-        <a href={addressOf.object(context, ref, 'tree')}>{node.title}</a>
+        <a href={urlFor.object(context, ref, 'tree')}>{node.title}</a>
       ) : (
         <>
           <span className="hint-text">{node.kind}</span>
           {target ? (
-            <a className={styles.mono} href={addressOf.object(context, target)}>
+            <a className={styles.mono} href={urlFor.object(context, target)}>
               {node.title}
             </a>
           ) : (

@@ -1,6 +1,6 @@
 import { CauseNotice } from '#renderer/components/problems/CauseNotice.tsx'
 import { Section } from '#renderer/components/ui/index.ts'
-import { addressOf } from '#renderer/routing/index.ts'
+import { urlFor } from '#renderer/routing/index.ts'
 import { healthOf } from '#shared/kinds/index.ts'
 import { ObjectAdmission } from '../../ObjectAdmission.tsx'
 import { useCurrentObject } from '../currentObject.ts'
@@ -60,7 +60,7 @@ export function SummaryTab() {
             <TableSection key={table.title} table={table} />
           ))}
           {!isFailing && <ConditionList conditions={conditions} />}
-          <Section title="Events" actions={<a href={addressOf.object(context, ref, 'events')}>All events</a>}>
+          <Section title="Events" actions={<a href={urlFor.object(context, ref, 'events')}>All events</a>}>
             <EventList limit={maxEvents} />
           </Section>
         </div>

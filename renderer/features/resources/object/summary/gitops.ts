@@ -1,6 +1,6 @@
 /** Summaries of Argo CD Applications, Flux objects and Helm's storage objects. */
 
-import { addressOf } from '#renderer/routing/index.ts'
+import { urlFor } from '#renderer/routing/index.ts'
 import type { Tone } from '#shared/ipc/index.ts'
 import { type Reference, referencesOf } from '#shared/kinds/index.ts'
 import { at, isSet, type KubeObject, listAt, textAt } from '#shared/kube/index.ts'
@@ -138,7 +138,7 @@ export function summarizeFluxObject(object: KubeObject): Summary {
       'Helm release':
         releaseName === ''
           ? null
-          : viewLink(releaseName, context => addressOf.helm(context, storageNamespace, releaseName)),
+          : viewLink(releaseName, context => urlFor.helm(context, storageNamespace, releaseName)),
       'Target namespace': scalarPart(at(spec, 'targetNamespace')),
       'Target cluster': isRemote ? textPart('Another cluster, set by spec.kubeConfig') : null,
       'Depends on': dependencies,
@@ -169,7 +169,7 @@ export function summarizeSecretOrConfigMap(object: KubeObject): Summary {
   const { namespace = '', labels } = object.metadata
   const name = textAt(labels, 'name')
   if (textAt(labels, 'owner') !== 'helm' || name === '') return generic
-  const release = viewLink(`Helm release ${name}`, context => addressOf.helm(context, namespace, name))
+  const release = viewLink(`Helm release ${name}`, context => urlFor.helm(context, namespace, name))
   return {
     ...generic,
     fields: [

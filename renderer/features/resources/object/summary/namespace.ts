@@ -1,6 +1,6 @@
 /** Summaries of Namespaces and of the objects that set limits in them. */
 
-import { addressOf } from '#renderer/routing/index.ts'
+import { urlFor } from '#renderer/routing/index.ts'
 import {
   at,
   fieldsOf,
@@ -39,7 +39,7 @@ export function summarizeNamespace(namespace: KubeObject): Summary {
           ? podSecurityChips
           : [textPart("No labels. The cluster's default applies.")],
       Finalizers: finalizers.map(codePart),
-      Map: viewLink('Show in map', context => addressOf.map(context, name)),
+      Map: viewLink('Show in map', context => urlFor.map(context, name)),
     }),
     tables: [],
   }

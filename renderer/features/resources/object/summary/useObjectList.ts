@@ -22,7 +22,7 @@ export function useObjectList(resource: Resource, namespace: string): ObjectList
     sort: { column: 'Name', descending: false },
   })
   const reasons = snapshot.sources.flatMap(({ status }) => {
-    if (status.phase === 'live') return status.partial?.message ?? []
+    if (status.phase === 'live') return status.partialError?.message ?? []
     if (status.phase === 'stale') return [status.reason.message]
     return ['error' in status ? status.error.message : 'Loading…']
   })

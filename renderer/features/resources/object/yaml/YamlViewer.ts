@@ -56,7 +56,11 @@ function createExtensions(options: ViewerOptions): Extension {
   return [
     baseYamlExtensions,
     EditorState.readOnly.of(true),
-    EditorView.contentAttributes.of({ 'aria-label': options.label, 'data-reads-only': '', tabindex: '0' }),
+    EditorView.contentAttributes.of({
+      'aria-label': options.label,
+      'data-readonly-editor': '',
+      tabindex: '0',
+    }),
     lineNumbers(),
     foldGutter({ openText: '▾', closedText: '▸' }),
     codeFolding({ placeholderText: '…' }),

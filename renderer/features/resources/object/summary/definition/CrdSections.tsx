@@ -1,7 +1,7 @@
 import { type ReactNode, useMemo, useState } from 'react'
 import { DiffView } from '#renderer/components/diff/DiffView.tsx'
 import { Section, Select } from '#renderer/components/ui/index.ts'
-import { addressOf } from '#renderer/routing/index.ts'
+import { urlFor } from '#renderer/routing/index.ts'
 import { compare, diffLines } from '#shared/diff/index.ts'
 import { at, fieldsOf, listAt, type Resource, stringsOf, textAt, toResource } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
@@ -70,7 +70,7 @@ function InstancesLink({ resource }: { readonly resource: Resource }): ReactNode
   const countLabel = pluralize(total, 'instance')
   const partialLabel = total === 0 ? 'Instances' : `At least ${countLabel}`
   return (
-    <a href={addressOf.list(context, resource)} title={gap ?? undefined}>
+    <a href={urlFor.list(context, resource)} title={gap ?? undefined}>
       {gap === null ? countLabel : partialLabel}
     </a>
   )

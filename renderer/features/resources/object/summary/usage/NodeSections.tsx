@@ -6,7 +6,7 @@ import { useVisibleStream } from '#renderer/components/charts/useVisibleStream.t
 import { column, type LocalRow, LocalTable } from '#renderer/components/table/index.ts'
 import { Section } from '#renderer/components/ui/index.ts'
 import { useSettings } from '#renderer/platform/live/index.ts'
-import { addressOf, navigate } from '#renderer/routing/index.ts'
+import { navigate, urlFor } from '#renderer/routing/index.ts'
 import type { Column, NodeUsage, ObjectUsage, PodUsage } from '#shared/ipc/index.ts'
 import { useCurrentObject } from '../../currentObject.ts'
 import styles from './Usage.module.css'
@@ -23,7 +23,7 @@ export function NodeSections() {
           <NodeBars node={value.node} />
         </Section>
       )}
-      <Section title="Pods" aside={value.totalPods.toLocaleString()}>
+      <Section title="Pods" subtitle={value.totalPods.toLocaleString()}>
         <PodTable usage={value} />
       </Section>
     </>
@@ -121,7 +121,7 @@ function PodTable({ usage }: { readonly usage: ObjectUsage }) {
       </p>
     )
   const open = ({ namespace, name }: LocalRow) =>
-    navigate(addressOf.object(context, { resource: podResource, namespace, name }))
+    navigate(urlFor.object(context, { resource: podResource, namespace, name }))
   const height = (Math.min(rows.length, maxVisibleRows) + 1) * rowHeight + 14
   const hiddenCount = usage.totalPods - rows.length
   return (

@@ -56,7 +56,7 @@ function UsageCharts({ usage, target }: UsageChartsProps) {
   return (
     <Section
       title="CPU and memory"
-      aside={target.type === 'workload' ? formatPodCount(usage.totalPods) : undefined}
+      subtitle={target.type === 'workload' ? formatPodCount(usage.totalPods) : undefined}
       actions={
         <>
           {containerNames.length > 1 && (

@@ -13,8 +13,8 @@ const keyOf = ({ group, kind, namespace, name }: ObjectId): string => [group, ki
  * Counts policy engine results. Unknown results are aggregated by rule, because an unsupported rule produces
  * one for every object.
  */
-export class EngineTally {
-  readonly #tally = new AuditCounter()
+export class EngineCounter {
+  readonly #counter = new AuditCounter()
   readonly #notEvaluated = new Map<string, Omit<UnevaluatedRule, 'objects'> & { objects: number }>()
   /** Shares its entries with `#notEvaluated`. */
   readonly #notEvaluatedByObject = new Map<string, UnevaluatedRule[]>()
@@ -28,7 +28,7 @@ export class EngineTally {
   }
 
   get findings(): readonly AuditFinding[] {
-    return this.#tally.findings
+    return this.#counter.findings
   }
 
   addGaps(gaps: readonly string[]): void {
@@ -37,7 +37,7 @@ export class EngineTally {
 
   add(findings: readonly AuditFinding[], objectCount: number, evaluationCount: number): void {
     const evaluated = findings.filter(({ effect }) => effect !== 'unknown')
-    this.#tally.add(evaluated, objectCount, evaluationCount)
+    this.#counter.add(evaluated, objectCount, evaluationCount)
     for (const { effect, change, object, field: _field, message: reason, engine = '', ...rule } of findings) {
       if (effect !== 'unknown' || change === 'gone') continue
       const ruleKey = JSON.stringify(rule)
@@ -61,7 +61,7 @@ export class EngineTally {
   /** Null if the cluster has no policy engine. */
   result(): EngineAudit | null {
     if (this.#policyCount === null) return null
-    const { totals } = this.#tally
+    const { totals } = this.#counter
     return {
       policies: this.#policyCount,
       totals,

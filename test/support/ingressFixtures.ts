@@ -9,7 +9,7 @@ const containers = [{ name: 'app', image: 'app:1', ports: [{ name: 'http', conta
 
 export const pod = (id: string, labels: object, spec = {}) =>
   object('v1', `Pod/${id}`, { containers, ...spec }, labels)
-export const policy = (spec: object, id = 'store/web') =>
+export const networkPolicy = (spec: object, id = 'store/web') =>
   object(networking, `NetworkPolicy/${id}`, { podSelector: {}, ...spec })
 export const ingress = (name: string, ingressClassName = 'nginx', port: object = { number: 80 }) =>
   object(networking, `Ingress/store/${name}`, {
@@ -17,9 +17,9 @@ export const ingress = (name: string, ingressClassName = 'nginx', port: object =
     defaultBackend: { service: { name: 'web', port } },
   })
 export const controllerLabels = { 'app.kubernetes.io/name': 'ingress-nginx' }
-export const fromEdge = [{ namespaceSelector: { matchLabels: { role: 'edge' } } }]
+export const edgeNamespacePeers = [{ namespaceSelector: { matchLabels: { role: 'edge' } } }]
 
-export const routeObjects = [
+export const ingressFixtures = [
   object('v1', 'Namespace/store'),
   object('v1', 'Namespace/edge', undefined, { role: 'edge' }),
   object(networking, 'IngressClass/nginx', { controller: 'k8s.io/ingress-nginx' }),
