@@ -102,7 +102,7 @@ async function executePlan(
   const { promise, resolve } = Promise.withResolvers<Run>()
   const printed = new Set<number>()
   const stream = engine.handlers['writes.run']({ id }, () => {
-    const run = stream.take()
+    const run = stream.nextValue()
     for (const { index, title, phase, note } of run?.steps ?? []) {
       if (phase !== 'done' || printed.has(index)) continue
       printed.add(index)

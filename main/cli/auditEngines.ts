@@ -26,7 +26,7 @@ const noReports: ReportsState = { isLoading: false, hasReports: false, gaps: [],
 function loadReports({ api, engine, signal }: OpenedSource): Promise<ReportsState> {
   const openStream = (onChange: () => void) => {
     const reports = new ReportWatcher({ api, watches: engine.watches, onChange })
-    return { take: () => reports.state(), close: () => reports.close() }
+    return { nextValue: () => reports.state(), close: () => reports.close() }
   }
   return waitForSettled(openStream, ({ isLoading }) => !isLoading, signal)
 }

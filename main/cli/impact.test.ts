@@ -17,7 +17,7 @@ async function captureOutput(
 ): Promise<unknown[]> {
   vi.useFakeTimers()
   const error = vi.spyOn(console, 'error').mockImplementation(() => undefined)
-  const handlers = { 'impact.ofPlan': () => ({ take: getImpact, close: () => undefined }) }
+  const handlers = { 'impact.ofPlan': () => ({ nextValue: getImpact, close: () => undefined }) }
   await Promise.all([
     printImpact({ engine: { handlers }, signal } as unknown as OpenedSource, plan),
     vi.runAllTimersAsync(),

@@ -12,7 +12,7 @@ const listObjectsMock = vi.fn()
 /** A fake source with one stream that always returns `value`. */
 const fakeSource = (method: string, value: object) =>
   ({
-    engine: { handlers: { [method]: () => ({ take: () => value, close: () => undefined }) } },
+    engine: { handlers: { [method]: () => ({ nextValue: () => value, close: () => undefined }) } },
     api: { findKind: () => null, list: listObjectsMock, session: { knownNamespaces: () => [] } },
     entry: { id: 'test' },
     signal: new AbortController().signal,

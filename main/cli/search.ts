@@ -86,7 +86,7 @@ async function fetchResults(
   const params = { text, limit: Number.MAX_SAFE_INTEGER, context: null, namespaces, kind: null }
   return new Promise(resolve => {
     const stream = engine.handlers['search.objects'](params, () => {
-      const results = stream.take()
+      const results = stream.nextValue()
       if (results?.pending !== 0) return
       stream.close()
       resolve(results)

@@ -5,7 +5,7 @@ const defaultTimeoutMs = 60_000
 
 /** Returns the first value of a stream that satisfies `isSettled`, or its latest value after the timeout. */
 export async function waitForSettled<Value>(
-  open: (notify: () => void) => Pick<StreamSource<never, Value>, 'take' | 'close'>,
+  open: (notify: () => void) => Pick<StreamSource<never, Value>, 'nextValue' | 'close'>,
   isSettled: (value: Value) => boolean,
   signal: AbortSignal,
   timeoutMs: number = defaultTimeoutMs,
@@ -16,7 +16,7 @@ export async function waitForSettled<Value>(
     const deadline = Date.now() + timeoutMs
     let value: Value | undefined
     while (!signal.aborted) {
-      value = stream.take() ?? value
+      value = stream.nextValue() ?? value
       if (value !== undefined && (isSettled(value) || Date.now() > deadline)) return value
       await new Promise<void>(resolve => {
         const timer = setTimeout(resolve, 1000)

@@ -49,7 +49,7 @@ async function waitForValue<Value>(
     return await new Promise<Value>((resolve, reject) => {
       check = () => {
         try {
-          const value = stream.take()
+          const value = stream.nextValue()
           if (value !== undefined && predicate(value)) resolve(value)
         } catch (error) {
           reject(error)

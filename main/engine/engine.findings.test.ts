@@ -33,7 +33,7 @@ async function waitForFindings(context: string): Promise<FindingsView> {
   let onChange: () => void = () => undefined
   const stream = engine.handlers['admission.findings']({ context, readSecrets: true }, () => onChange())
   try {
-    for (let view = stream.take(); ; view = stream.take()) {
+    for (let view = stream.nextValue(); ; view = stream.nextValue()) {
       if (view !== undefined && view.pendingCount === 0 && view.sampleRuns.done === view.sampleRuns.total)
         return view
       await new Promise<void>(resolve => {
@@ -244,7 +244,7 @@ async function requestedPaths(context: string): Promise<readonly string[]> {
       await new Promise<void>(resolve => {
         onChange = resolve
       })
-      const detail = stream.take()?.detail ?? null
+      const detail = stream.nextValue()?.detail ?? null
       if (detail !== null && detail.total === previousCount)
         return [...detail.requests, ...detail.streams].map(({ path }) => path)
       previousCount = detail?.total ?? 0
@@ -264,7 +264,7 @@ describe('requests made for findings', () => {
       .poll(() => requestedPaths(context))
       .toEqual(expect.arrayContaining(['/metrics', '/api/v1/configmaps?limit=50']))
     expect((await requestedPaths(context)).filter(path => /secrets|\/pods/.test(path))).toEqual([])
-    const servingStates = () => stream.take()?.webhooks.map(item => item.serving.state)
+    const servingStates = () => stream.nextValue()?.webhooks.map(item => item.serving.state)
     expect(servingStates()).toEqual(['notChecked'])
     stream.update({ readSecrets: true })
     await expect.poll(servingStates).toEqual(['known'])
@@ -272,12 +272,12 @@ describe('requests made for findings', () => {
     stream.close()
     // The opt-in lasts until the context is closed.
     const secondStream = openStream()
-    await expect.poll(() => secondStream.take()?.readSecrets).toBe(true)
+    await expect.poll(() => secondStream.nextValue()?.readSecrets).toBe(true)
     secondStream.close()
     await engine.contexts.close(context)
     await engine.contexts.open(context)
     const reopenedStream = openStream()
-    await expect.poll(() => reopenedStream.take()?.readSecrets).toBe(false)
+    await expect.poll(() => reopenedStream.nextValue()?.readSecrets).toBe(false)
     reopenedStream.close()
   }, 60_000)
 })

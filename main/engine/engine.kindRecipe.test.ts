@@ -53,7 +53,7 @@ const watches = {
 
 it('counts the kind in Overview', async () => {
   const view = watchInventory({ watches, clock }, api, () => undefined)
-  const { workloads } = await vi.waitUntil(view.take)
+  const { workloads } = await vi.waitUntil(view.nextValue)
   view.close()
   expect(workloads.map(({ source }) => source.kind).join()).toBe(
     'Pod,Deployment,StatefulSet,DaemonSet,Job,CronJob,Worker',

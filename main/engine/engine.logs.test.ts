@@ -68,7 +68,7 @@ function follow(context: string, target: LogTarget, options: Partial<LogOptions>
   const waitForFrame = async (predicate: (frame: PodLogFrame) => boolean): Promise<PodLogFrame> => {
     await vi.waitFor(
       () => {
-        lastFrame = stream.take() ?? lastFrame
+        lastFrame = stream.nextValue() ?? lastFrame
         expect(lastFrame !== null && predicate(lastFrame), JSON.stringify(lastFrame?.sources)).toBe(true)
       },
       { timeout: 15_000, interval: 20 },

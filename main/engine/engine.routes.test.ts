@@ -37,7 +37,7 @@ async function problemsWith(changes: typeof ingressFixtures) {
   const { context } = await engine.handlers['snapshots.add']({ paths: [file] }, signal)
   await engine.contexts.open(context)
   const stream = engine.handlers['graph.problems']({ context, isBackground: false }, () => undefined)
-  const { problems } = await vi.waitUntil(() => [stream.take()].find(item => item?.complete), {
+  const { problems } = await vi.waitUntil(() => [stream.nextValue()].find(item => item?.complete), {
     timeout: 30_000,
     interval: 10,
   })

@@ -69,7 +69,7 @@ async function waitForValue<Value>(
   try {
     const value = await new Promise<Value>(resolve => {
       check = () => {
-        const latest = stream.take()
+        const latest = stream.nextValue()
         if (latest !== undefined && predicate(latest)) resolve(latest)
       }
       check()

@@ -404,7 +404,7 @@ async function readSecrets(context: string): Promise<void> {
     body: { status: 500 },
   })
   await engine.contexts.get(context).get({ resource, namespace: 'shop', name: 'db' })
-  await expect.poll(() => JSON.stringify(view.take()?.sources ?? [])).toContain('"status":500')
+  await expect.poll(() => JSON.stringify(view.nextValue()?.sources ?? [])).toContain('"status":500')
   view.close()
   overview.close()
 }
@@ -430,13 +430,13 @@ async function collectOutputs(): Promise<ReadonlyMap<string, string>> {
   for (const name of readdirSync(logFolder).filter(entry => entry.includes('.log')))
     outputs.set(name, readFileSync(join(logFolder, name), 'utf8'))
   const log = handlers['diagnostics.log']({}, () => undefined)
-  outputs.set('log view', JSON.stringify(log.take()))
+  outputs.set('log view', JSON.stringify(log.nextValue()))
   log.close()
   const [first] = engine.contexts.sessions.get()
   const timings = handlers['diagnostics.timings']({ context: first!.context }, () => undefined)
   await expect
     .poll(() => {
-      const value = timings.take()
+      const value = timings.nextValue()
       if (value !== undefined) outputs.set('timings', JSON.stringify(value))
       return outputs.has('timings')
     })

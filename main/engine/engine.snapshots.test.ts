@@ -132,7 +132,7 @@ it.skipIf(!existsSync(corpusFolder))('loads the policies and webhooks of the cor
   const webhooks = engine.handlers['admission.webhooks']({ context }, () => undefined)
   let text = ''
   await waitUntil(() => {
-    const [policyView, webhookView] = [policies.take(), webhooks.take()]
+    const [policyView, webhookView] = [policies.nextValue(), webhooks.nextValue()]
     text += policyView === undefined ? '' : JSON.stringify(policyView)
     text += webhookView === undefined ? '' : JSON.stringify(webhookView)
     return [

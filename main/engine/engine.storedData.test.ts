@@ -76,7 +76,7 @@ async function applyManifest(text: string): Promise<void> {
   const { run } = await handlers['writes.send']({ plan: id, typed: '' }, signal)
   const getPhase = () => {
     const stream = handlers['writes.run']({ id: run }, () => undefined)
-    const state = stream.take()
+    const state = stream.nextValue()
     stream.close()
     return state?.phase
   }
@@ -122,7 +122,7 @@ test('lists drafts and history as stored data, and clears them completely', asyn
     expect(await getStoredItem(category)).toMatchObject({ files: 0, bytes: 0 })
   }
   const drafts = handlers['writes.drafts']({}, () => undefined)
-  expect(drafts.take()).toEqual([])
+  expect(drafts.nextValue()).toEqual([])
   drafts.close()
   expect((await getHistory()).total).toBe(0)
   await expect(handlers['writes.undo']({ entries: [entry!.id] }, signal)).rejects.toThrow('no longer')

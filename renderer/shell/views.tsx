@@ -14,6 +14,7 @@ import {
   Waypoints,
   Webhook,
 } from 'lucide-react'
+import type { ContextProps } from '#renderer/components/view/props.ts'
 import { ContextsView, showAddDialog } from '#renderer/features/contexts/index.ts'
 import type { AdmissionQuery } from '#renderer/routing/index.ts'
 import { pluralOf } from '#shared/kube/index.ts'
@@ -33,6 +34,20 @@ import {
   joinParts,
 } from './tabTitles.ts'
 import { type NavEntry, registerView } from './viewRegistry.ts'
+
+// The routes of these views have legacy field names, which their registrations map to props.
+const PlaygroundView = lazyView(
+  async () => (await import('#renderer/features/admission/index.ts')).PlaygroundView,
+)
+const TraceView = lazyView(async () => (await import('#renderer/features/admission/index.ts')).TraceView)
+const AccessView = lazyView(async () => (await import('#renderer/features/access/AccessView.tsx')).AccessView)
+const NetworkView = lazyView(
+  async () => (await import('#renderer/features/network/NetworkView.tsx')).NetworkView,
+)
+const ExplorerView = lazyView(
+  async () => (await import('#renderer/features/explorer/ExplorerView.tsx')).ExplorerView,
+)
+const LogsView = lazyView(async () => (await import('#renderer/features/logs/index.ts')).LogsView)
 
 const overviewNav: NavEntry = { group: 'top', title: 'Overview', icon: Gauge, badge: ProblemsBadge }
 registerView('overview', {
@@ -97,7 +112,9 @@ registerView('scratchpad', {
   nav: policiesNav,
   keywords: ['cel', 'expression', 'evaluate', 'scratchpad'],
   tabTitle: ({ scratch: params }) => ({ detail: params.from.replace(/^\w+\//, '') }),
-  component: lazyView(async () => (await import('#renderer/features/admission/index.ts')).PlaygroundView),
+  component: ({ context, scratch, question }) => (
+    <PlaygroundView context={context} input={scratch} query={question} />
+  ),
 })
 registerView('fleet', {
   title: 'Clusters',
@@ -118,7 +135,9 @@ const traceView = {
   nav: { group: 'Policy', title: 'Trace', icon: Route } satisfies NavEntry,
   keywords: ['admission', 'dry run', 'pipeline', 'whatif', 'what happens if'],
   tabTitle: ({ question }: { readonly question: AdmissionQuery }) => ({ detail: getTraceDetail(question) }),
-  component: lazyView(async () => (await import('#renderer/features/admission/index.ts')).TraceView),
+  component: ({ context, question }: ContextProps & { readonly question: AdmissionQuery }) => (
+    <TraceView context={context} query={question} />
+  ),
 }
 registerView('whatif', traceView)
 registerView('pipeline', { ...traceView, isAlias: true })
@@ -134,13 +153,13 @@ registerView('access', {
   title: 'Access',
   nav: { group: 'Policy', title: 'Access', icon: KeyRound },
   keywords: ['rbac', 'who can', 'can-i', 'permissions', 'escalation', 'flow control'],
-  component: lazyView(async () => (await import('#renderer/features/access/AccessView.tsx')).AccessView),
+  component: ({ context, place }) => <AccessView context={context} params={place} />,
 })
 registerView('network', {
   title: 'Network',
   nav: { group: 'Policy', title: 'Network', icon: Waypoints },
   keywords: ['reachability', 'connections', 'can reach', 'firewall'],
-  component: lazyView(async () => (await import('#renderer/features/network/NetworkView.tsx')).NetworkView),
+  component: ({ context, place }) => <NetworkView context={context} params={place} />,
 })
 
 registerView('explorer', {
@@ -148,9 +167,7 @@ registerView('explorer', {
   nav: { group: 'Tools', title: 'API explorer', icon: Braces },
   keywords: ['operations', 'openapi', 'curl', 'request'],
   tabTitle: ({ place: params }) => ({ detail: getExplorerDetail(params) }),
-  component: lazyView(
-    async () => (await import('#renderer/features/explorer/ExplorerView.tsx')).ExplorerView,
-  ),
+  component: ({ context, place }) => <ExplorerView context={context} params={place} />,
 })
 
 const CompareView = lazyView(
@@ -203,7 +220,7 @@ registerView('object', {
 registerView('logs', {
   title: 'Logs',
   tabTitle: ({ place: params }) => ({ title: getLogTitle(params.target), detail: 'logs' }),
-  component: lazyView(async () => (await import('#renderer/features/logs/index.ts')).LogsView),
+  component: ({ context, place }) => <LogsView context={context} params={place} />,
 })
 const EditView = lazyView(async () => (await import('#renderer/features/writes/index.ts')).EditView)
 registerView('edit', {

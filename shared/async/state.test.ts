@@ -10,13 +10,13 @@ test('returns the current value first, then coalesces changes', async () => {
   expect(notifyCount).toBe(0)
   await Promise.resolve()
   expect(notifyCount).toBe(1)
-  expect(state.take()).toBe(1)
-  expect(state.take()).toBeUndefined()
+  expect(state.nextValue()).toBe(1)
+  expect(state.nextValue()).toBeUndefined()
   source.set(2)
   source.set(3)
   expect(notifyCount).toBe(3)
-  expect(state.take()).toBe(3)
-  expect(state.take()).toBeUndefined()
+  expect(state.nextValue()).toBe(3)
+  expect(state.nextValue()).toBeUndefined()
 })
 
 test('unsubscribes and stops notifying on close', async () => {

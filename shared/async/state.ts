@@ -1,14 +1,14 @@
 import type { ReadonlyObservable } from './observable.ts'
 
 /**
- * Lets a stream pull values from an observable. `take` returns the current value first, then the latest
+ * Lets a stream pull values from an observable. `nextValue` returns the current value first, then the latest
  * value if it has changed. `update` is a no-op that the stream interface requires.
  * @param notify called when a value may be available, never before this function returns
  */
 export function observeState<T>(
   source: ReadonlyObservable<T>,
   notify: () => void,
-): { take(): T | undefined; update(): void; close(): void } {
+): { nextValue(): T | undefined; update(): void; close(): void } {
   let isPending = true
   let isClosed = false
   const unsubscribe = source.subscribe(() => {
@@ -19,7 +19,7 @@ export function observeState<T>(
     if (isPending && !isClosed) notify()
   })
   return {
-    take: () => {
+    nextValue: () => {
       if (!isPending) return undefined
       isPending = false
       return source.get()

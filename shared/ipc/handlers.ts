@@ -14,12 +14,12 @@ export type MethodHandler<M extends MethodName> = (
 ) => HandlerResult<ResultOf<Contract[M]>>
 
 /**
- * The source of an open state stream. It calls `notify` when a value may be available. `take` is called once
+ * The source of an open state stream. It calls `notify` when a value may be available. `nextValue` is called once
  * the receiver acknowledges the previous value, coalescing notifications.
  */
 export interface StreamSource<Update, Value> {
-  /** The latest value, or `undefined` when nothing changed since the last `take`. */
-  take(): Value | undefined
+  /** The latest value, or `undefined` when nothing changed since the last `nextValue`. */
+  nextValue(): Value | undefined
   update(update: Update): void
   /** Releases the stream's resources. Called exactly once. */
   close(): void

@@ -5,7 +5,7 @@ import type { NetworkModel } from './model.ts'
 import type { Direction } from './policies.ts'
 import { formatPorts, portRange, toPorts } from './ports.ts'
 import { overlaps, unionAll } from './ranges.ts'
-import { checkReachability, getServiceTargets, type Target } from './reachability.ts'
+import { type ConnectionEnd, checkReachability, getServiceTargets } from './reachability.ts'
 import type { NetworkRef } from './refs.ts'
 
 export interface BlockingPolicy {
@@ -28,7 +28,7 @@ export function findBlockingPolicy(
   model: NetworkModel,
   service: KubeObject,
   port: unknown,
-  proxies: readonly Target['peer'][],
+  proxies: readonly ConnectionEnd['peer'][],
 ): BlockingPolicy | null {
   const namedPort = listAt(service, 'spec', 'ports').find(entry => at(entry, 'name') === port)
   const portNumber = at(namedPort, 'port') ?? port ?? 0

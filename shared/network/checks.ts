@@ -5,7 +5,7 @@ import type { NetworkModel } from './model.ts'
 import type { NetworkPolicy, PeerSelector } from './policies.ts'
 import { formatPorts, portRange, toPorts } from './ports.ts'
 import { overlaps, type Ranges } from './ranges.ts'
-import { getServiceTargets, isHeadless, type Target } from './reachability.ts'
+import { type ConnectionEnd, getServiceTargets, isHeadless } from './reachability.ts'
 import { type NetworkRef, refId } from './refs.ts'
 
 export interface NetworkProblem {
@@ -115,7 +115,7 @@ function* findServicePortErrors(model: NetworkModel) {
 /** The peers of the ingress rules that allow one of the ports. */
 export function getAllowedPeers(
   policies: readonly NetworkPolicy[],
-  { pod }: Target['endpoint'],
+  { pod }: ConnectionEnd['endpoint'],
   ports: Ranges,
 ): readonly PeerSelector[] {
   return policies
@@ -138,7 +138,10 @@ function couldBeApiServer(model: NetworkModel, selector: PeerSelector): boolean 
 
 const dnsPort: Ranges = portRange('UDP', 53, 53) ?? []
 
-function getWebhookTargets(model: NetworkModel, target: Omit<WebhookService, 'webhook'>): readonly Target[] {
+function getWebhookTargets(
+  model: NetworkModel,
+  target: Omit<WebhookService, 'webhook'>,
+): readonly ConnectionEnd[] {
   const { namespace, name, port } = target
   const ports = portRange('TCP', port, port) ?? []
   const service = model.services.find(
@@ -149,7 +152,7 @@ function getWebhookTargets(model: NetworkModel, target: Omit<WebhookService, 'we
 }
 
 /** The Pods behind every Service on UDP port 53. */
-function getDnsTargets(model: NetworkModel): readonly Target[] {
+function getDnsTargets(model: NetworkModel): readonly ConnectionEnd[] {
   return model.services.flatMap(service => {
     const targets = getServiceTargets(model, service, dnsPort)
     return typeof targets === 'string' ? [] : targets
@@ -157,7 +160,7 @@ function getDnsTargets(model: NetworkModel): readonly Target[] {
 }
 
 /** If the DNS Pods are unknown, assume that any rule for the port allows DNS. */
-function couldAllowDns(model: NetworkModel, endpoint: Target['endpoint']): boolean {
+function couldAllowDns(model: NetworkModel, endpoint: ConnectionEnd['endpoint']): boolean {
   return model
     .policiesFor('egress', endpoint)
     .some(({ rules }) =>

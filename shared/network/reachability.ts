@@ -20,7 +20,7 @@ import { type NetworkRef, refId, refOf } from './refs.ts'
 import { findTopOwner } from './workloads.ts'
 
 /** The source or destination endpoint of a query, and the queried ports. */
-export interface Target {
+export interface ConnectionEnd {
   readonly peer: Peer
   readonly endpoint: Endpoint
   readonly ports: Ranges
@@ -68,8 +68,8 @@ export function findTargets(
   model: NetworkModel,
   text: string,
   ports: Ranges = allPorts,
-): readonly Target[] | string {
-  const toTargets = (peers: readonly Peer[]): readonly Target[] =>
+): readonly ConnectionEnd[] | string {
+  const toTargets = (peers: readonly Peer[]): readonly ConnectionEnd[] =>
     peers.flatMap(peer => peer.endpoints.map(endpoint => ({ peer, endpoint, ports })))
   const addresses = parseCidrBlock(text)
   const name = addresses === null ? resolveName(model, text) : ''
@@ -120,8 +120,8 @@ export function getServiceTargets(
   model: NetworkModel,
   service: KubeObject,
   queriedPorts: Ranges,
-  isPodPort = false,
-): readonly Target[] | string {
+  skipPortMapping = false,
+): readonly ConnectionEnd[] | string {
   const { namespace, name } = refOf(service)
   if (at(service, 'spec', 'type') === 'ExternalName')
     return `Service ${namespace}/${name} is a DNS alias. Ask about the address of its external name.`
@@ -133,15 +133,15 @@ export function getServiceTargets(
   const servicePorts = listAt(service, 'spec', 'ports').filter(entry =>
     overlaps(queriedPorts, toPortRange(entry, at(entry, 'port'))),
   )
-  if (!isPodPort && servicePorts.length === 0)
+  if (!skipPortMapping && servicePorts.length === 0)
     return `Service ${namespace}/${name} does not expose that port.`
   const toSelector = (labels: readonly (readonly [string, string])[]): LabelSelector =>
     labels.map(([key, value]) => ({ key, operator: 'in', values: [value] }))
   const namespaces = toSelector([['kubernetes.io/metadata.name', namespace]])
   const selectedPods = model.select({ type: 'pods', namespaces, pods: toSelector(selector) }, 'namespace')
-  const targets = selectedPods.flatMap(({ peer, endpoint }): Target | [] => {
+  const targets = selectedPods.flatMap(({ peer, endpoint }): ConnectionEnd | [] => {
     if (endpoint.pod?.isFinished) return []
-    if (isPodPort) return { peer, endpoint, ports: queriedPorts }
+    if (skipPortMapping) return { peer, endpoint, ports: queriedPorts }
     const ports = unionAll(
       servicePorts.map(entry => {
         const target = at(entry, 'targetPort') || at(entry, 'port')
@@ -162,8 +162,8 @@ export function getServiceTargets(
 
 export function checkReachability(
   model: NetworkModel,
-  sources: readonly Target[],
-  targets: readonly Target[],
+  sources: readonly ConnectionEnd[],
+  targets: readonly ConnectionEnd[],
 ): ReachabilityResult {
   const paths = sources.flatMap(source =>
     targets.map((target): NetworkPath => {
@@ -195,7 +195,12 @@ export function checkReachability(
   return { verdict: verdicts.size <= 1 ? first : verdicts.has('unknown') ? 'unknown' : 'partial', paths }
 }
 
-function withExemption(model: NetworkModel, source: Target, target: Target, path: NetworkPath): NetworkPath {
+function withExemption(
+  model: NetworkModel,
+  source: ConnectionEnd,
+  target: ConnectionEnd,
+  path: NetworkPath,
+): NetworkPath {
   const isSelf = source.endpoint === target.endpoint && !target.isProxied
   const nodeOverlap = getNodeOverlap(source.endpoint, target.endpoint)
   if (!isSelf && (nodeOverlap === 'none' || model.policiesFor('ingress', target.endpoint).length === 0))
@@ -219,7 +224,7 @@ export function describeDecision({ action, policies, field }: Decision, isIncomp
   return { allow: 'allowed by', deny: 'denied by', pass: 'passed to the next tier by' }[action]
 }
 
-function toPeerRef({ peer, endpoint }: Target): PeerRef {
+function toPeerRef({ peer, endpoint }: ConnectionEnd): PeerRef {
   return peer.ref ?? { cidr: toCidrs(endpoint.addresses).join(', ') }
 }
 

@@ -30,10 +30,10 @@ afterAll(async () => {
   await Promise.all([admin?.stop(), team?.stop()])
 })
 
-function observe<Value>(stream: Pick<StreamSource<never, Value>, 'take' | 'close'>) {
+function observe<Value>(stream: Pick<StreamSource<never, Value>, 'nextValue' | 'close'>) {
   let latest: Value | undefined
   const getLatest = () => {
-    latest = stream.take() ?? latest
+    latest = stream.nextValue() ?? latest
     return latest
   }
   return {

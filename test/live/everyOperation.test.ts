@@ -169,7 +169,7 @@ async function readCatalog(): Promise<ApiCatalog> {
   const stream = engine.handlers['explorer.catalog']({ context }, () => undefined)
   try {
     return await waitFor(() => {
-      const value = stream.take()
+      const value = stream.nextValue()
       return value?.pendingCount === 0 ? value : null
     })
   } finally {

@@ -107,7 +107,7 @@ async function getImpact(plan: Plan, { engine } = app): Promise<Impact> {
     await eventually(
       'the impact is known',
       () => {
-        latest = stream.take() ?? latest
+        latest = stream.nextValue() ?? latest
         return latest?.state === 'done'
       },
       30_000,

@@ -20,7 +20,7 @@ it('updates an open view when a restricted user adds a readable namespace in set
   onTestFinished(() => view.close())
   let result: NetworkResult | undefined
   const namespaces = () => {
-    result = view.take()?.result ?? result
+    result = view.nextValue()?.result ?? result
     return result?.workloads.map(({ namespace }) => namespace).sort()
   }
 

@@ -89,7 +89,7 @@ async function waitForOutcome<Update, Value>(
   const timer = setTimeout(() => reject(new Error(`Timed out after ${timeoutMs} ms`)), timeoutMs)
   const check = (): void => {
     try {
-      const value = state.take()
+      const value = state.nextValue()
       const outcome = value === undefined ? null : evaluate(value)
       if (outcome !== null) resolve(outcome)
     } catch (error) {

@@ -101,9 +101,9 @@ export async function connectEngine(cluster: Cluster, kubeconfig: string): Promi
 function watchRun(engine: Engine, id: string): RunUnderTest {
   let latest: Run | undefined
   const state = engine.handlers['writes.run']({ id }, () => {
-    latest = state.take() ?? latest
+    latest = state.nextValue() ?? latest
   })
-  latest = state.take() ?? latest
+  latest = state.nextValue() ?? latest
   const run = (): Run => {
     if (latest === undefined) throw new Error('the run has no state yet')
     return latest

@@ -129,12 +129,12 @@ const service = (name: string, namespace: string) =>
   object('v1', 'Service', name, { spec: { clusterIP: 'None' } }, { namespace })
 
 async function waitForValue<Value>(
-  stream: Pick<StreamSource<never, Value>, 'take'>,
+  stream: Pick<StreamSource<never, Value>, 'nextValue'>,
   isDone: (value: Value) => boolean,
 ): Promise<Value> {
   let latest: Value | undefined
   const check = (): boolean => {
-    latest = stream.take() ?? latest
+    latest = stream.nextValue() ?? latest
     return latest !== undefined && isDone(latest)
   }
   await eventually('the stream has the expected value', check, 30_000)
@@ -355,7 +355,7 @@ it('counts a CronJob with its Job and Pods once in the table, the summary, a pre
   expect(rows).toMatchObject([{ object: cronJob, members: resources.map(object => ({ object })) }])
   expect((await handlers['violations.export']({ id }, signal)).match(/,Pod,default,/g)).toHaveLength(2)
   view.update({ ...query, isUnfolded: true })
-  expect(view.take()?.total).toBe(2)
+  expect(view.nextValue()?.total).toBe(2)
   view.close()
   const summary = handlers['violations.summary']({ context }, () => undefined)
   await waitForValue(summary, ({ counts }) =>

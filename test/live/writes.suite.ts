@@ -195,7 +195,7 @@ it('applies only the edited fields, and removes deleted fields regardless of the
   expect(ownEntry?.fieldsV1).toEqual({ 'f:data': { 'f:a': {} } })
   await eventually('the draft is gone', () => {
     const drafts = handlers['writes.drafts']({}, () => undefined)
-    const remaining = drafts.take() ?? []
+    const remaining = drafts.nextValue() ?? []
     drafts.close()
     return !remaining.some(draft => draft.id === id)
   })
@@ -277,7 +277,7 @@ spec:
     )
     await eventually(
       'the watch has the exact value',
-      () => objectWatch.take()?.object?.count === 9007199254740993n,
+      () => objectWatch.nextValue()?.object?.count === 9007199254740993n,
     )
   }
   objectWatch.close()

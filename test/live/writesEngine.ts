@@ -64,7 +64,7 @@ export async function startWriteHarness(kubeconfig: string, existingHome?: strin
   }
   const getRun = (id: string): Run => {
     const stream = handlers['writes.run']({ id }, () => undefined)
-    const run = stream.take()
+    const run = stream.nextValue()
     stream.close()
     if (run === undefined) throw new Error('the run has no state')
     return run
@@ -84,7 +84,7 @@ export async function startWriteHarness(kubeconfig: string, existingHome?: strin
     write: async (text, overrides) => waitForRun(await send(await plan(text, overrides))),
     getDraft: id => {
       const stream = handlers['writes.draft']({ id }, () => undefined)
-      const draft = stream.take()
+      const draft = stream.nextValue()
       stream.close()
       if (draft === undefined) throw new Error('the draft has no state')
       return draft

@@ -85,7 +85,7 @@ async function runUntilKilled(
 
 function listDrafts(app: WriteHarness): readonly DraftSummary[] {
   const stream = app.engine.handlers['writes.drafts']({}, () => undefined)
-  const drafts = stream.take() ?? []
+  const drafts = stream.nextValue() ?? []
   stream.close()
   return drafts
 }

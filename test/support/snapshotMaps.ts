@@ -132,10 +132,10 @@ export async function openSnapshot(
 }
 
 async function waitForComplete<Value extends { complete: boolean }>(state: {
-  take(): Value | undefined
+  nextValue(): Value | undefined
   close(): void
 }) {
-  const value = await vi.waitUntil(() => [state.take()].find(item => item?.complete), {
+  const value = await vi.waitUntil(() => [state.nextValue()].find(item => item?.complete), {
     timeout: 30_000,
     interval: 10,
   })

@@ -18,7 +18,7 @@ export interface LiveViewOptions {
   readonly clock: Clock
   readonly notify: () => void
   readonly debounceMs?: number
-  /** Defers computation until `take()`. Use only if all watches are opened before `start`. */
+  /** Defers computation until `nextValue()`. Use only if all watches are opened before `start`. */
   readonly isLazy?: boolean
 }
 
@@ -29,7 +29,7 @@ const refreshMs = 60_000
 
 /**
  * Recomputes a value when its watched inputs change. If the value differs, calls `notify` so that the
- * subscriber can fetch it with `take()`.
+ * subscriber can fetch it with `nextValue()`.
  */
 export class LiveView implements KindWatchOptions {
   readonly api: ApiClient
@@ -87,7 +87,7 @@ export class LiveView implements KindWatchOptions {
     if (isLazy) this.onChange()
     else this.#flush()
     return {
-      take: () => this.#take() as Value | undefined,
+      nextValue: () => this.#nextValue() as Value | undefined,
       update: update => {
         onUpdate?.(update)
         this.onChange()
@@ -121,7 +121,7 @@ export class LiveView implements KindWatchOptions {
     if (this.#options.isLazy || this.#compute()) this.#options.notify()
   }
 
-  #take(): unknown {
+  #nextValue(): unknown {
     if (this.#isDirty) this.#compute()
     if (this.#error !== undefined) throw this.#error
     const value = this.#pendingValue
@@ -147,7 +147,7 @@ export class LiveView implements KindWatchOptions {
       void this.#awaitResult(value)
       return false
     } catch (error) {
-      // Rethrown by `take()`, so that the IPC router reports it to the client.
+      // Rethrown by `nextValue()`, so that the IPC router reports it to the client.
       this.#error = error
       return true
     }

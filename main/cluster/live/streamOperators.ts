@@ -27,8 +27,8 @@ export function shareStream<Update, Value>(open: StreamFactory<Update, Value>): 
     stream.listeners.add(listener)
     notify()
     return {
-      take() {
-        stream.latest = stream.source.take() ?? stream.latest
+      nextValue() {
+        stream.latest = stream.source.nextValue() ?? stream.latest
         if (lastEmitted === stream.latest) return undefined
         lastEmitted = stream.latest
         return lastEmitted
@@ -47,8 +47,8 @@ export function mapStream<Update, From, To>(
   convert: (value: From) => To,
 ): StreamSource<Update, To> {
   return {
-    take() {
-      const value = source.take()
+    nextValue() {
+      const value = source.nextValue()
       return value === undefined ? undefined : convert(value)
     },
     update: update => source.update(update),
@@ -83,8 +83,8 @@ export function combineStreams<From, To>(
 ): StreamSource<unknown, To> {
   let latest: readonly (From | undefined)[] = []
   return {
-    take() {
-      const updates = streams.map(stream => stream.take())
+    nextValue() {
+      const updates = streams.map(stream => stream.nextValue())
       if (updates.every(value => value === undefined)) return undefined
       latest = updates.map((value, index) => value ?? latest[index])
       return combine(latest)
@@ -97,12 +97,12 @@ export function combineStreams<From, To>(
 }
 
 /**
- * Wraps a source as a stream. `take()` returns the initial value, and then undefined until the source calls
+ * Wraps a source as a stream. `nextValue()` returns the initial value, and then undefined until the source calls
  * `onChange`.
  */
 export function streamChanges<Update, Value>(
   notify: () => void,
-  open: (onChange: () => void) => { take(): Value; update?(update: Update): void; close(): void },
+  open: (onChange: () => void) => { nextValue(): Value; update?(update: Update): void; close(): void },
 ): StreamSource<Update, Value> {
   let isChanged = true
   const source = open(() => {
@@ -110,10 +110,10 @@ export function streamChanges<Update, Value>(
     notify()
   })
   return {
-    take() {
+    nextValue() {
       if (!isChanged) return undefined
       isChanged = false
-      return source.take()
+      return source.nextValue()
     },
     update: update => source.update?.(update),
     close: () => source.close(),

@@ -37,11 +37,11 @@ function setup() {
   const recordErrors = (path: string, times = 1): void => {
     for (let count = 0; count < times; count++) tracker.recordError(serverError, path)
   }
-  return { clock, tracker, changes, fail: recordErrors }
+  return { clock, tracker, changes, recordErrors }
 }
 
 test('recovers even if one API group keeps failing', () => {
-  const { clock, tracker, fail: recordErrors } = setup()
+  const { clock, tracker, recordErrors } = setup()
   recordErrors(corePath, 3)
   expect(tracker.current?.reason).toBe(serverError)
   for (let count = 0; count < 12; count++) {
@@ -52,7 +52,7 @@ test('recovers even if one API group keeps failing', () => {
 })
 
 test('stays degraded until 15 s after the last error', () => {
-  const { clock, tracker, fail: recordErrors } = setup()
+  const { clock, tracker, recordErrors } = setup()
   const since = clock.wallMs
   recordErrors(corePath, 3)
   for (let count = 0; count < 12; count++) {
@@ -67,7 +67,7 @@ test('stays degraded until 15 s after the last error', () => {
 })
 
 test('expires errors after 30 s even if the wall clock moves back', () => {
-  const { clock, tracker, fail: recordErrors } = setup()
+  const { clock, tracker, recordErrors } = setup()
   recordErrors(corePath, 2)
   clock.wallMs -= 3_600_000
   clock.advance(31_000)
@@ -78,7 +78,7 @@ test('expires errors after 30 s even if the wall clock moves back', () => {
 })
 
 test('ignores errors from Pod log requests, which the kubelet serves', () => {
-  const { changes, fail: recordErrors } = setup()
+  const { changes, recordErrors } = setup()
   recordErrors('/api/v1/namespaces/shop/pods/web/log', 10)
   expect(changes).toEqual([])
 })

@@ -17,16 +17,16 @@ export const flowControlGroup = 'flowcontrol.apiserver.k8s.io'
 export function evaluateFlowControl(
   sources: Sources,
   input: AccessQueryInput,
-): { readonly notes: readonly SourceLoadState[]; readonly result: FlowResult | null } {
+): { readonly loadStates: readonly SourceLoadState[]; readonly result: FlowResult | null } {
   const flowSchemas = sources.readKind(flowControlGroup, 'FlowSchema')
   const priorityLevels = sources.readKind(flowControlGroup, 'PriorityLevelConfiguration')
-  const notes = [
+  const loadStates = [
     toStrictLoadState('FlowSchema', flowSchemas),
     toStrictLoadState('PriorityLevelConfiguration', priorityLevels),
   ]
-  if (isLoading(notes)) return { notes, result: null }
+  if (isLoading(loadStates)) return { loadStates, result: null }
   const orderedSchemas = orderFlowSchemas(itemsOf(flowSchemas), itemsOf(priorityLevels))
-  const isLoaded = notes.every(({ state }) => state === 'live' || state === 'stale')
+  const isReadable = loadStates.every(({ state }) => state === 'live' || state === 'stale')
   const identity = resolveIdentity(input)
   const classification = identity && classifyRequest(orderedSchemas, identity, input.request)
   const match =
@@ -34,15 +34,15 @@ export function evaluateFlowControl(
       ? noSubjectMessage
       : classification && { name: classification.schema.name, rule: classification.rule }
   return {
-    notes,
+    loadStates,
     result: {
       type: 'flow',
       schemas: orderedSchemas.map(({ rules: _rules, ...schema }) => {
         const level = itemsOf(priorityLevels).find(({ metadata }) => metadata.name === schema.priorityLevel)
-        const limit = level ? formatLimit(level) : isLoaded ? 'Ignored: no such priority level' : 'Unknown'
+        const limit = level ? formatLimit(level) : isReadable ? 'Ignored: no such priority level' : 'Unknown'
         return { ...schema, limit }
       }),
-      match: isLoaded ? match : 'Unknown: could not read all FlowSchemas and priority levels.',
+      match: isReadable ? match : 'Unknown: could not read all FlowSchemas and priority levels.',
     },
   }
 }

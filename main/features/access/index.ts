@@ -53,13 +53,13 @@ function openAccessView(
     if (query.type === 'risks') {
       riskReader ??= new RiskReader(view, isSnapshot(context))
       const evaluation = riskReader.read(sources, input.rbac)
-      return { sources: [...loadStates, ...evaluation.notes], result: evaluation.result }
+      return { sources: [...loadStates, ...evaluation.loadStates], result: evaluation.result }
     }
     riskReader?.close()
     riskReader = undefined
     if (query.type === 'flow') {
       const evaluation = evaluateFlowControl(sources, input)
-      return { sources: evaluation.notes, result: evaluation.result }
+      return { sources: evaluation.loadStates, result: evaluation.result }
     }
     if (isLoading(loadStates)) return { sources: loadStates, result: null }
     if (query.type === 'permissions')

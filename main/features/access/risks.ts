@@ -62,7 +62,7 @@ export class RiskReader {
   read(
     sources: Sources,
     rbac: Rbac,
-  ): { readonly notes: readonly SourceLoadState[]; readonly result: RisksResult | null } {
+  ): { readonly loadStates: readonly SourceLoadState[]; readonly result: RisksResult | null } {
     const { model, objects } = rbac
     const serviceAccounts = sources.readKind('', 'ServiceAccount', { format: 'metadata' })
     const secrets = sources.readKind('', 'Secret', {
@@ -81,7 +81,7 @@ export class RiskReader {
           ? { kind: 'Pod', state: 'unreadable', error: podStatus.error }
           : { kind: 'Pod', state: podStatus.state, since: podStatus.since },
     ]
-    if (isLoading([...rbac.loadStates, ...loadStates])) return { notes: loadStates, result: null }
+    if (isLoading([...rbac.loadStates, ...loadStates])) return { loadStates, result: null }
     const isLoaded = (kind: string): boolean =>
       [...rbac.loadStates, ...loadStates].some(
         entry => entry.kind === kind && (entry.state === 'live' || entry.state === 'stale'),
@@ -99,7 +99,7 @@ export class RiskReader {
     const minorVersion = parseMinorVersion(this.#options.api.session.state.get().serverVersion)
     if (last?.job.objects !== objects || !hasSameUsage(last.result, last.job.usages, usages))
       void this.#worker.start({ objects, usages, minorVersion }, this.#options.onChange)
-    if (last === undefined) return { notes: loadStates, result: null }
+    if (last === undefined) return { loadStates, result: null }
     const accountKeys = new Set(
       itemsOf(serviceAccounts).map(({ metadata }) => `${metadata.namespace}/${metadata.name}`),
     )
@@ -115,7 +115,7 @@ export class RiskReader {
       ...path,
       isDefault: path.isDefault && isSystemComponent(path.subject),
     }))
-    return { notes: loadStates, result: { type: 'risks', paths, problems } }
+    return { loadStates, result: { type: 'risks', paths, problems } }
   }
 
   close(): void {

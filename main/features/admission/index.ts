@@ -106,7 +106,7 @@ export function createAdmission(deps: AdmissionDependencies): Admission {
       let latest: FindingsView | undefined
       const getFindings = (): typeof latest => {
         stream ??= liveView.register(watchFindings(liveView.api, () => queueMicrotask(liveView.onChange)))
-        latest = stream.take()?.view ?? latest
+        latest = stream.nextValue()?.view ?? latest
         return latest
       }
       return liveView.start(sources => readCatalog(sourcesFor(context, sources), decodeCaBundle, getFindings))

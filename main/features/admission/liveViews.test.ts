@@ -183,39 +183,39 @@ describe('the policy view', () => {
     return {
       ...fixture,
       stream,
-      take: () => stream.take() as PolicyInventory | undefined,
+      nextValue: () => stream.nextValue() as PolicyInventory | undefined,
       notifyCount: () => notifyCount,
     }
   }
 
   it('debounces changes for 50 ms and emits only changed values', () => {
-    const { watches, clock, take, notifyCount } = open()
-    expect(take()?.policies).toEqual([])
+    const { watches, clock, nextValue, notifyCount } = open()
+    expect(nextValue()?.policies).toEqual([])
     watches.set(policyKey, policy)
     watches.set(policyKey, policy)
     clock.advance(49)
-    expect(take()).toBeUndefined()
+    expect(nextValue()).toBeUndefined()
     clock.advance(1)
-    expect(take()?.policies).toHaveLength(1)
+    expect(nextValue()?.policies).toHaveLength(1)
     expect(notifyCount()).toBe(2)
     watches.set(policyKey, { ...policy })
     clock.advance(50)
-    expect(take()).toBeUndefined()
+    expect(nextValue()).toBeUndefined()
   })
 
   it('watches only the parameters that bindings currently reference', () => {
-    const { watches, clock, take, stream } = open()
+    const { watches, clock, nextValue, stream } = open()
     watches.set('/v1/configmaps', namespacedObject('ConfigMap', 'shop', 'one'))
     watches.set(policyKey, policy)
     watches.set(bindingKey, bindingWithParam('one'))
     clock.advance(50)
     expect(watches.openedTargets.at(-1)).toBe('/v1/configmaps shop  metadata.name=one')
-    expect(take()?.bindings[0]?.problems).toEqual([])
+    expect(nextValue()?.bindings[0]?.problems).toEqual([])
     const openCount = watches.open.size
     watches.set(bindingKey, bindingWithParam('two'))
     clock.advance(50)
     expect(watches.openedTargets.at(-1)).toBe('/v1/configmaps shop  metadata.name=two')
-    expect(take()?.bindings[0]?.problems[0]?.id).toBe('parameter-missing')
+    expect(nextValue()?.bindings[0]?.problems[0]?.id).toBe('parameter-missing')
     expect(watches.open.size).toBe(openCount)
     stream.close()
   })
@@ -226,7 +226,7 @@ describe('the policy view', () => {
     fixture.watches.phases.set(bindingKey, { phase: 'denied', error, readableNamespaces: [] })
     fixture.watches.set(policyKey, policy)
     const stream = fixture.handlers['admission.policies']({ context: 'c' }, () => undefined)
-    const value = stream.take()
+    const value = stream.nextValue()
     expect(value?.sources.find(item => item.kind.endsWith('PolicyBinding'))).toMatchObject({
       state: 'unreadable',
       error,
@@ -235,8 +235,8 @@ describe('the policy view', () => {
   })
 
   it('reports unserved kinds and updates when discovery changes', () => {
-    const { discovery, clock, take, watches } = open(allResources.slice(0, 3))
-    expect(take()?.sources.map(item => item.state)).toEqual([
+    const { discovery, clock, nextValue, watches } = open(allResources.slice(0, 3))
+    expect(nextValue()?.sources.map(item => item.state)).toEqual([
       'notServed',
       'notServed',
       'notServed',
@@ -246,14 +246,14 @@ describe('the policy view', () => {
     watches.store.set(policyKey, [policy])
     discovery.set({ resources: allResources, failures: [], readAt: 2 })
     clock.advance(50)
-    expect(take()?.policies).toHaveLength(1)
+    expect(nextValue()?.policies).toHaveLength(1)
   })
 
   it('stays loading until discovery completes', () => {
-    const { discovery, clock, take } = open()
+    const { discovery, clock, nextValue } = open()
     discovery.set({ resources: [], failures: [], readAt: 0 })
     clock.advance(50)
-    expect(take()?.sources.map(item => item.state)).toEqual([
+    expect(nextValue()?.sources.map(item => item.state)).toEqual([
       'loading',
       'loading',
       'loading',
@@ -297,7 +297,7 @@ describe('the webhook view', () => {
     watches.store.set(webhookKey, [webhookInNamespace('acme')])
     watches.store.set('/v1/services', [namespacedObject('Service', 'shop', 'hook')])
     const stream = handlers['admission.webhooks']({ context: 'c' }, () => undefined)
-    const value = stream.take() as WebhookInventory
+    const value = stream.nextValue() as WebhookInventory
     expect(value.webhooks[0]?.path.service?.state).toBe('missing')
   })
 })

@@ -41,10 +41,10 @@ export function traceStalledRequest(
     })
     .finally(notify)
   return {
-    take() {
+    nextValue() {
       if (isSecret || isAppError(failure)) return noTrace
       if (failure !== undefined) throw failure
-      const view = stream?.take()
+      const view = stream?.nextValue()
       if (view?.state === 'traced') return summarizeTrace(view.trace)
       return view?.state === 'invalid' ? noTrace : undefined
     },

@@ -33,7 +33,7 @@ export function createCompareHandlers(deps: CompareDependencies): HandlersOf<'co
     'compare.kind': (request, notify) => {
       const run = new KindComparisonRun(contexts, request, notify)
       run.start().catch(onInternalError)
-      return { take: () => run.take(), update: () => undefined, close: () => run.close() }
+      return { nextValue: () => run.nextValue(), update: () => undefined, close: () => run.close() }
     },
     'compare.maskSecret': async ({ secret }) => {
       // The API server merges `stringData` into `data`.
@@ -47,7 +47,7 @@ export function createCompareHandlers(deps: CompareDependencies): HandlersOf<'co
       driftRuns.set(run.state.id, run)
       run.start().catch(onInternalError)
       return {
-        take: () => run.take(),
+        nextValue: () => run.nextValue(),
         update: () => undefined,
         close: () => {
           driftRuns.delete(run.state.id)

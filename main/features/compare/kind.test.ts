@@ -18,7 +18,7 @@ it('stops listing once the size limit is exceeded', async () => {
     () => undefined,
   )
   await comparison.start()
-  expect(comparison.take()).toMatchObject({ phase: 'failed', error: { reason: 'TooMany' } })
+  expect(comparison.nextValue()).toMatchObject({ phase: 'failed', error: { reason: 'TooMany' } })
   // Each page is 1 MB, so listing must stop well before the last of the 300 pages.
   expect(pageCount).toBeLessThan(140)
 })

@@ -30,7 +30,7 @@ export abstract class ComparisonRun<State extends DriftReport | KindComparison> 
     }
   }
 
-  take(): State | undefined {
+  nextValue(): State | undefined {
     if (!this.#hasUpdate) return undefined
     this.#hasUpdate = false
     return this.state

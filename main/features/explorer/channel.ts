@@ -44,7 +44,7 @@ export class ChannelStream implements StreamSource<{ readonly input: string }, C
     this.#run(session).catch(options.onInternalError)
   }
 
-  take(): ChannelFrame | undefined {
+  nextValue(): ChannelFrame | undefined {
     if (!this.#isChanged) return undefined
     this.#isChanged = false
     const messages = this.#buffer

@@ -135,9 +135,9 @@ function deferStream<Request, Update, Value>(
     },
   )
   return {
-    take: () => {
+    nextValue: () => {
       if (failure !== null) throw failure.error
-      return stream?.take()
+      return stream?.nextValue()
     },
     update: params => stream?.update(params),
     close: () => {

@@ -294,6 +294,6 @@ describe('Secret values', () => {
       onInternalError: vi.fn(),
     }
     const stream = new ResponseStream(session as never, request(`GET ${secretsPath}`, valuesWith()), options)
-    await expect.poll(() => stream.take()?.entries).toMatchObject([{ text: '(hidden)' }])
+    await expect.poll(() => stream.nextValue()?.entries).toMatchObject([{ text: '(hidden)' }])
   })
 })

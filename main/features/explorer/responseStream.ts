@@ -46,7 +46,7 @@ export class ResponseStream implements StreamSource<unknown, ApiStreamFrame> {
     this.#run(session).catch(options.onInternalError)
   }
 
-  take(): ApiStreamFrame | undefined {
+  nextValue(): ApiStreamFrame | undefined {
     if (!this.#isChanged) return undefined
     this.#isChanged = false
     const entries = this.#buffer

@@ -38,7 +38,7 @@ export function createLogs(options: LogsOptions): Logs {
       const session = new LogSession(params, dependencies, notify)
       sessions.set(params.session, session)
       return {
-        take: () => session.take(),
+        nextValue: () => session.nextValue(),
         update: update => session.update(update),
         close: () => {
           sessions.delete(params.session)

@@ -60,7 +60,7 @@ export class LogSession implements StreamSource<{ readonly view: LogViewParams }
     queueMicrotask(notify)
   }
 
-  take(): PodLogFrame | undefined {
+  nextValue(): PodLogFrame | undefined {
     if (!this.#isChanged || this.#isClosed) return undefined
     this.#isChanged = false
     const linesPerSecond = this.#rate.perSecond(this.#deps.clock.elapsed())

@@ -66,7 +66,7 @@ export class NetworkReader {
 
   /** `inputs` is null while anything is loading. */
   read(sources: Sources): {
-    readonly notes: readonly SourceLoadState[]
+    readonly loadStates: readonly SourceLoadState[]
     readonly inputs: NetworkSnapshot | null
   } {
     const loadStates: SourceLoadState[] = []
@@ -108,11 +108,11 @@ export class NetworkReader {
       sources.readKind('admissionregistration.k8s.io', `${type}WebhookConfiguration`),
     )
     const isLoading = [...loadStates, ...webhookConfigs].some(({ state }) => state === 'loading')
-    if (isLoading) return { notes: loadStates, inputs: null }
+    if (isLoading) return { loadStates, inputs: null }
     const webhooks = webhookConfigs.flatMap(itemsOf).flatMap(getWebhookServices)
     const workloads = this.#workloadWatches.flatMap(({ summaries }) => summaries)
     const unreadable = loadStates.filter(({ state }) => state === 'unreadable').map(({ kind }) => kind)
-    return { notes: loadStates, inputs: { objects, webhooks, workloads, unreadable } }
+    return { loadStates, inputs: { objects, webhooks, workloads, unreadable } }
   }
 }
 

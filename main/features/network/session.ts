@@ -58,14 +58,14 @@ export function openNetworkStream<Result>(
     // Most Pod updates do not affect reachability.
     if (current.inputs !== null && !isEqual(current.inputs, inputs)) inputs = current.inputs
     runIfChanged()
-    return current.notes
+    return current.loadStates
   })
   let statuses: readonly SourceLoadState[] = []
   return {
-    take() {
+    nextValue() {
       if (isClosed) return undefined
       runIfChanged()
-      const nextStatuses = stream.take()
+      const nextStatuses = stream.nextValue()
       if (nextStatuses === undefined && !hasNewResult) return undefined
       statuses = nextStatuses ?? statuses
       hasNewResult = false

@@ -170,7 +170,7 @@ function setup(responses: Readonly<Record<string, string | Error>> = {}) {
   const view = handlers['overview.view']({ context: 'test' }, () => notifyCount++)
   const nextValue = (): Overview => {
     clock.advance(600)
-    const value = view.take()
+    const value = view.nextValue()
     if (value === undefined) throw new Error('expected a new value')
     return value
   }
@@ -242,7 +242,7 @@ test('sends at most two updates per second after the first two seconds', () => {
   for (let step = 0; step < 100; step++) {
     watches.get('pods').store.put(createItem({ name: `p${step}`, cells: [`p${step}`, '1/1', 'Running'] }))
     clock.advance(50)
-    view.take()
+    view.nextValue()
   }
   expect(notifyCount() - initialCount).toBeLessThanOrEqual(10)
   expect(notifyCount() - initialCount).toBeGreaterThanOrEqual(9)
@@ -327,7 +327,7 @@ test('reports each health check and unreadable CA bundles, and releases its watc
   ])
   await new Promise(resolve => setTimeout(resolve, 5))
   clock.advance(600)
-  const controlPlane = stream.take()
+  const controlPlane = stream.nextValue()
   expect(controlPlane?.health[0]).toMatchObject({
     state: 'good',
     checks: [{ name: 'ping' }, { name: 'etcd' }],

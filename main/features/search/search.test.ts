@@ -66,7 +66,7 @@ function setup(
   const open = (text: string, limit = 50) => {
     const values: SearchResults[] = []
     const params = { text, limit, context: 'a', namespaces: [], kind: null }
-    const stream = handlers['search.objects'](params, () => values.push(stream.take() as SearchResults))
+    const stream = handlers['search.objects'](params, () => values.push(stream.nextValue() as SearchResults))
     const waitForPending = async (pending: number): Promise<SearchResults> => {
       await expect.poll(() => values.at(-1)?.pending, { interval: 5, timeout: 20_000 }).toBe(pending)
       return values.at(-1) as SearchResults

@@ -45,7 +45,7 @@ export class SearchStream implements StreamSource<string, SearchResults> {
     void this.#run()
   }
 
-  take(): SearchResults | undefined {
+  nextValue(): SearchResults | undefined {
     const results = this.#unsentResults
     this.#unsentResults = undefined
     return results

@@ -20,7 +20,7 @@ function drain(reader: StreamSource<unknown, TerminalOutput>): {
 } {
   const parts: Uint8Array[] = []
   let [from, skipped] = [-1, 0]
-  for (let value = reader.take(); value !== undefined; value = reader.take()) {
+  for (let value = reader.nextValue(); value !== undefined; value = reader.nextValue()) {
     if (from < 0) from = value.from
     skipped += value.skipped
     parts.push(value.bytes)
@@ -47,10 +47,10 @@ it('returns at most 64 KB per read and notifies if more is available', async () 
   await ring.push(testBytes(0, 100_000))
   let notifications = 0
   const reader = ring.openReader(0, () => notifications++)
-  expect(reader.take()?.bytes.byteLength).toBe(65_536)
+  expect(reader.nextValue()?.bytes.byteLength).toBe(65_536)
   expect(notifications).toBe(1)
-  expect(reader.take()).toMatchObject({ from: 65_536, skipped: 0, isEnded: false })
-  expect([notifications, reader.take()]).toEqual([1, undefined])
+  expect(reader.nextValue()).toMatchObject({ from: 65_536, skipped: 0, isEnded: false })
+  expect([notifications, reader.nextValue()]).toEqual([1, undefined])
 })
 
 it('starts at the requested offset, clamped to the end', async () => {
@@ -58,9 +58,9 @@ it('starts at the requested offset, clamped to the end', async () => {
   await ring.push(testBytes(0, 1000))
   expect(drain(ring.openReader(900, () => undefined)).bytes.equals(testBytes(900, 100))).toBe(true)
   const pastEnd = ring.openReader(5000, () => undefined)
-  expect(pastEnd.take()).toBeUndefined()
+  expect(pastEnd.nextValue()).toBeUndefined()
   await ring.push(testBytes(1000, 10))
-  expect(pastEnd.take()).toMatchObject({ from: 1000, skipped: 0 })
+  expect(pastEnd.nextValue()).toMatchObject({ from: 1000, skipped: 0 })
 })
 
 it('blocks the writer until an active reader catches up', async () => {
@@ -69,7 +69,7 @@ it('blocks the writer until an active reader catches up', async () => {
   await ring.push(testBytes(0, capacity))
   const pendingPush = ring.push(testBytes(capacity, 10_000))
   expect(await isSettled(pendingPush)).toBe(false)
-  const first = reader.take()
+  const first = reader.nextValue()
   expect(await isSettled(pendingPush)).toBe(true)
   const rest = drain(reader)
   const allBytes = Buffer.concat([first?.bytes ?? new Uint8Array(), rest.bytes])
@@ -87,7 +87,7 @@ it('wakes all blocked writers when a reader advances', async () => {
     ring.push(testBytes(0, 1000)),
   ]
   for (const writer of writers) expect(await isSettled(writer)).toBe(false)
-  reader.take()
+  reader.nextValue()
   for (const writer of writers) expect(await isSettled(writer)).toBe(true)
   expect(drain(reader).skipped).toBe(0)
 })
@@ -111,7 +111,7 @@ it('stops waiting for an idle or closed reader', async () => {
   now += 5000
   for (const run of timers.splice(0)) run()
   expect(await isSettled(first)).toBe(true)
-  expect(idleReader.take()?.skipped).toBe(10)
+  expect(idleReader.nextValue()?.skipped).toBe(10)
   const second = ring.push(testBytes(0, capacity + 1))
   expect(await isSettled(second)).toBe(false)
   idleReader.close()
@@ -123,8 +123,8 @@ it('reports the end of output once and can resume afterward', async () => {
   const reader = ring.openReader(0, () => undefined)
   await ring.push(testBytes(0, 5))
   ring.setEnded(true)
-  expect(reader.take()).toMatchObject({ isEnded: true })
-  expect(reader.take()).toBeUndefined()
+  expect(reader.nextValue()).toMatchObject({ isEnded: true })
+  expect(reader.nextValue()).toBeUndefined()
   ring.setEnded(false)
-  expect(reader.take()).toMatchObject({ from: 5, isEnded: false })
+  expect(reader.nextValue()).toMatchObject({ from: 5, isEnded: false })
 })

@@ -76,7 +76,7 @@ export class OutputRing {
     }
     this.#readers.add(reader)
     return {
-      take: () => this.#readNext(reader),
+      nextValue: () => this.#readNext(reader),
       update: () => undefined,
       close: () => {
         this.#readers.delete(reader)

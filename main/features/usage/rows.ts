@@ -43,7 +43,7 @@ export class RowUsageStream implements StreamSource<UpdateOf<Contract['usage.row
     this.#handleMetricsChange()
   }
 
-  take(): TableUsage | undefined {
+  nextValue(): TableUsage | undefined {
     const isReset = this.#needsFullUpdate
     const unsentKeys = this.#visibleKeys.filter(key => isReset || !this.#sentKeys.has(key))
     if (!isReset && unsentKeys.length === 0) return undefined

@@ -3,12 +3,12 @@ import type { Impact } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import { createImpactHandlers } from './impact.ts'
 
-test('closes the open streams if a later predictor throws', () => {
+test('closes the open streams if opening another stream throws', () => {
   const close = vi.fn()
   const handlers = createImpactHandlers(
     { getChanges: () => ({ context: 'a' as ContextId, changes: [], unpreviewed: [] }) },
     [
-      () => ({ take: () => undefined, update: () => undefined, close }),
+      () => ({ nextValue: () => undefined, update: () => undefined, close }),
       () => null,
       () => {
         throw new Error('The context is closed.')
@@ -29,10 +29,12 @@ test.each<[Impact['state'][], Impact['state']]>([
   const handlers = createImpactHandlers(
     { getChanges: () => ({ context: 'a' as ContextId, changes: [], unpreviewed: [] }) },
     states.map(state => () => ({
-      take: () => ({ state, checked: 0, total: 0, effects: [], gaps: [], assumptions: [] }),
+      nextValue: () => ({ state, checked: 0, total: 0, effects: [], gaps: [], assumptions: [] }),
       update: () => undefined,
       close: () => undefined,
     })),
   )
-  expect(handlers['impact.ofPlan']({ plan: 'p', steps: [0] }, () => undefined).take()?.state).toBe(expected)
+  expect(handlers['impact.ofPlan']({ plan: 'p', steps: [0] }, () => undefined).nextValue()?.state).toBe(
+    expected,
+  )
 })

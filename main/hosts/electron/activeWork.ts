@@ -17,7 +17,7 @@ export function getCurrentWork(handlers: EngineHandlers): Work {
 }
 
 function firstValue<Value>(stream: StreamSource<never, Value>): Value {
-  const value = stream.take()
+  const value = stream.nextValue()
   stream.close()
   if (value === undefined) throw new Error('The stream has no initial value.')
   return value

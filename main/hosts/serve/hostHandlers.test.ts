@@ -12,8 +12,8 @@ it('emits a single empty list of host requests', async () => {
   })
   await Promise.resolve()
   expect(notifyCount).toBe(1)
-  expect(stream.take()).toEqual([])
-  expect(stream.take()).toBeUndefined()
+  expect(stream.nextValue()).toEqual([])
+  expect(stream.nextValue()).toBeUndefined()
 })
 
 it('rejects the native file picker with an explanation', async () => {

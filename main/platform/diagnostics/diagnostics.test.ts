@@ -255,8 +255,8 @@ test('emits connection statistics only when they change', async () => {
   })
   const stream = handlers['diagnostics.connectionStats']({}, () => notifyCount++)
   await expect.poll(() => notifyCount).toBe(1)
-  expect(stream.take()).toEqual(connectionStats())
-  expect(stream.take()).toBeUndefined()
+  expect(stream.nextValue()).toEqual(connectionStats())
+  expect(stream.nextValue()).toBeUndefined()
   watches = 2
   await expect.poll(() => notifyCount).toBe(2)
   stream.close()

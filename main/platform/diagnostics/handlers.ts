@@ -60,7 +60,7 @@ function openStatsStream(
     if (JSON.stringify(connectionStats()) !== lastSentJson) notify()
   })
   return {
-    take: () => {
+    nextValue: () => {
       const current = connectionStats()
       const text = JSON.stringify(current)
       if (text === lastSentJson) return undefined
@@ -86,7 +86,7 @@ function openLogStream(
     timer ??= clock.after(logBatchMs, flush)
   })
   return {
-    take: () => {
+    nextValue: () => {
       const { lastId, ...frame } = logBuffer.since(lastSentId ?? 0)
       // Always send the first frame, even if the log is empty.
       if (lastSentId !== null && frame.lines.length === 0) return undefined
@@ -114,7 +114,7 @@ function openTimingsStream(
     notify()
   })
   return {
-    take: () => {
+    nextValue: () => {
       if (!isDue) return undefined
       isDue = false
       return getTimings(sources, context, processMonitor.read())

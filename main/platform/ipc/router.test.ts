@@ -48,7 +48,7 @@ function createFakeStream(): {
       let lastValue: unknown
       sources.push({ notify, state })
       return {
-        take: () => {
+        nextValue: () => {
           state.takeCount += 1
           if (state.value === lastValue) return undefined
           lastValue = state.value
@@ -251,7 +251,7 @@ describe('state streams', () => {
     const { open, sources } = createFakeStream()
     const failing = (params: unknown, notify: () => void) => ({
       ...open(params, notify),
-      take: () => {
+      nextValue: () => {
         throw new AppError({ kind: 'notOpen', message: 'closed' })
       },
     })

@@ -72,7 +72,7 @@ export class OpenStream {
     if (this.#closed || !this.#acknowledged || this.#source === null) return
     this.#isDirty = false
     try {
-      const value = this.#source.take()
+      const value = this.#source.nextValue()
       if (value === undefined) return
       this.#revision += 1
       this.#acknowledged = false

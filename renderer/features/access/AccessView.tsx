@@ -41,11 +41,11 @@ function toQuery({ tab, verb, resource, name, namespace, subject }: AccessParams
 
 interface AccessViewProps extends ContextProps {
   /** The route parameters. */
-  readonly place: AccessParams
+  readonly params: AccessParams
 }
 
 /** The Access view, with tabs for RBAC queries, escalation risks and flow control. */
-export function AccessView({ context, place: params }: AccessViewProps): ReactNode {
+export function AccessView({ context, params }: AccessViewProps): ReactNode {
   const query = toQuery(params)
   const { value, error } = useStream('access.view', { context, query }, { updateWith: 'query' })
   const isCurrent =

@@ -5,11 +5,11 @@ import { OperationsTab } from './OperationsTab.tsx'
 import { SchemaTab } from './SchemaTab.tsx'
 
 export interface ExplorerProps extends ContextProps {
-  readonly place: ExplorerParams // The route parameters.
+  readonly params: ExplorerParams
 }
 
 /** Browses the API server's operations and schemas. */
-export function ExplorerView({ context, place: params }: ExplorerProps) {
+export function ExplorerView({ context, params }: ExplorerProps) {
   const updateParams = (change: Partial<ExplorerParams>) =>
     navigate(urlFor.explorer(context, { ...params, ...change }))
   const Tab = params.tab === 'schema' ? SchemaTab : OperationsTab

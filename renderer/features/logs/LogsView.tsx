@@ -5,11 +5,11 @@ import { LogsBody } from './LogsBody.tsx'
 import { savePanelParams } from './panelParams.ts'
 
 export interface LogsViewProps extends ContextProps {
-  readonly place: LogParams // The route parameters.
+  readonly params: LogParams
 }
 
 /** A standalone log view that stores its options in the URL. */
-export function LogsView({ context, place: params }: LogsViewProps) {
+export function LogsView({ context, params }: LogsViewProps) {
   const moveToDock = () => {
     savePanelParams(context, params)
     const { target } = params

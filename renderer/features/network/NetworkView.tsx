@@ -15,7 +15,7 @@ import { Problems } from './Problems.tsx'
 import { QueryBar } from './QueryBar.tsx'
 
 interface NetworkViewProps extends ContextProps {
-  readonly place: NetworkParams // The route parameters.
+  readonly params: NetworkParams
 }
 
 function toQuery({ from, to, port, tab, cell, focus }: NetworkParams): NetworkQuery {
@@ -28,7 +28,7 @@ function toQuery({ from, to, port, tab, cell, focus }: NetworkParams): NetworkQu
 }
 
 /** The Network view: a connection check, the connectivity matrix and the peer graph. */
-export function NetworkView({ context, place: routeParams }: NetworkViewProps): ReactNode {
+export function NetworkView({ context, params: routeParams }: NetworkViewProps): ReactNode {
   const query = toQuery(routeParams)
   const {
     value,

@@ -26,7 +26,7 @@ export interface StepLinkOptions {
 }
 
 export interface StepDetailProps {
-  readonly links: StepLinkOptions
+  readonly linkOptions: StepLinkOptions
   readonly step: PlanStep
   /** The step plus any ownership-only requests for the same object, in order. Defaults to just the step. */
   readonly requests?: readonly PlanStep[]
@@ -35,10 +35,10 @@ export interface StepDetailProps {
 }
 
 /** Previews one request: changed fields and their causes, server messages, the diff and the body. */
-export function StepDetail({ step, links, requests = [step], isSidePane = false }: StepDetailProps) {
+export function StepDetail({ step, linkOptions, requests = [step], isSidePane = false }: StepDetailProps) {
   return (
     <div className="stack gap-3">
-      <StepNotes step={step} links={links} isSidePane={isSidePane} />
+      <StepNotes step={step} linkOptions={linkOptions} isSidePane={isSidePane} />
       <ChangeList changes={step.changes} />
       <StepDiff step={step} isSidePane={isSidePane} />
       {requests.map(request => request.path !== '/' && <RequestDetails key={request.index} step={request} />)}
@@ -46,7 +46,7 @@ export function StepDetail({ step, links, requests = [step], isSidePane = false 
   )
 }
 
-/** Starts collapsed if there is a dry run result, which is more informative. */
+/** Starts expanded only if the step has nothing more informative to show. */
 function RequestDetails({
   step: { title, method, path, body, hasDryRun, isOwnershipOnly, problem },
 }: Pick<StepDetailProps, 'step'>) {
@@ -64,8 +64,8 @@ function RequestDetails({
   )
 }
 
-/** Shows errors, immutable fields and server warnings. */
-function StepNotes({ step, links, isSidePane }: StepDetailProps) {
+/** Shows the step's banners, such as errors, immutable fields and server warnings. */
+function StepNotes({ step, linkOptions, isSidePane }: StepDetailProps) {
   const namespace = step.ref?.namespace ?? ''
   const { problem, immutableChanges, conflicts, warnings, hasDryRun, position, pods } = step
   return (
@@ -73,7 +73,7 @@ function StepNotes({ step, links, isSidePane }: StepDetailProps) {
       {problem !== undefined && (
         <Banner tone="bad">
           {position === undefined ? '' : `Line ${position.line}: `}
-          <LinkedMessage {...links} namespace={namespace} text={formatErrorWithCauses(problem)} />
+          <LinkedMessage {...linkOptions} namespace={namespace} text={formatErrorWithCauses(problem)} />
         </Banner>
       )}
       {problem === undefined &&
@@ -157,7 +157,7 @@ function ValueChange({ field, before, after }: Pick<AttributedChange, 'field' | 
 /** Limits only the list. The diff shows every change. */
 const maxChanges = 200
 
-function StepDiff({ step, isSidePane = false }: Omit<StepDetailProps, 'links'>) {
+function StepDiff({ step, isSidePane = false }: Omit<StepDetailProps, 'linkOptions'>) {
   const [isUnified, setIsUnified] = useState(isSidePane || step.live === null || step.result === null)
   const rows = useDiffRows(step.live, step.result)
   // A rejected or unpreviewed request has no result, which must not be shown as a deletion.

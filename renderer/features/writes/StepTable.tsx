@@ -27,7 +27,7 @@ export function PlanSteps({ steps, links, selection }: PlanStepsProps) {
   const mainStep = getMainStep(steps)
   if (steps.length === 0) return <p>No changes to apply.</p>
   if (mainStep === null) return <StepTable steps={steps} links={links} selection={selection} />
-  return <StepDetail step={mainStep} links={links} requests={steps} isSidePane={selection === null} />
+  return <StepDetail step={mainStep} linkOptions={links} requests={steps} isSidePane={selection === null} />
 }
 
 /** A filterable list of steps (one API request each), with selection, dry run results and a detail view. */
@@ -53,7 +53,7 @@ function StepTable({ steps, links, selection }: PlanStepsProps) {
         </p>
         <StepDetail
           step={detailStep}
-          links={links}
+          linkOptions={links}
           requests={steps.filter(step => step === detailStep || isOwnershipStepFor(step, detailStep))}
           isSidePane={selection === null}
         />

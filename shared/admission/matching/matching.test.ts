@@ -198,14 +198,14 @@ describe('equivalent versions', () => {
     ).toBe('notMatched')
   })
 
-  it('are unknown while the CRD is loading', () => {
+  it('give an unknown result while the CRD is loading', () => {
     const lists = { CustomResourceDefinition: { state: 'loading' } } as const
     expect(describeMatch(thingWebhook, thingRequest, { lists })).toBe(
       'unknown Cannot evaluate rules: CRD things.example.com is still loading, so its equivalent versions are unknown.',
     )
   })
 
-  it('need a subresource of the same name', () => {
+  it('match only if the other version has the same subresource', () => {
     const served = [
       resourceInfo('apps/v1', 'deployments', 'Deployment'),
       resourceInfo('apps/v2', 'deployments', 'Deployment', { subresources: [['scale', 'Scale']] }),
@@ -291,7 +291,7 @@ describe('namespace selectors', () => {
     })
   })
 
-  it('are unknown while the namespace is loading', () => {
+  it('give an unknown result while the namespace is loading', () => {
     const lists = { Namespace: { state: 'loading' } } as const
     expect(describeMatch(teamSelector('web'), {}, { lists })).toBe(
       'unknown Cannot evaluate namespaceSelector: namespace shop is still loading.',
@@ -333,7 +333,7 @@ describe('object selectors', () => {
     ).toBe('notMatched')
   })
 
-  it('are unknown without an object', () => {
+  it('give an unknown result without an object', () => {
     expect(describeMatch(appSelector, { isObjectKnown: false })).toBe(
       'unknown The result of objectSelector depends on the object’s labels.',
     )
@@ -436,7 +436,7 @@ describe('policies', () => {
     )
   })
 
-  it('explain that resourceNames cannot match an unnamed request', () => {
+  it('do not match an unnamed request by resourceNames, and report why', () => {
     const resourceRules = [rule({ resourceNames: ['a'] })]
     expect(matchWithConstraints({ resourceRules }, { name: '', operation: 'DELETE' }).reason).toBe(
       'resourceRules[0].resourceNames (a) does not include a request without a name.',

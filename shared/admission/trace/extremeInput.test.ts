@@ -187,7 +187,7 @@ describe('deeply nested input', () => {
     ['conditionals', `${'true ? '.repeat(depth)}true${' : true'.repeat(depth)}`],
     ['calls', `${'size(['.repeat(depth)}${'])'.repeat(depth)} == 1`],
     ['fields', `object${'.a'.repeat(depth)} == 1`],
-  ])('handles an expression with nested %s', (name, expression) => {
+  ])('completes a trace with an expression with nested %s', (name, expression) => {
     const result = timedTrace(name, denyPolicy(expression))
     expect(result.verdict).toMatch(/denied|allowed/)
     expect(result.steps.some(step => step.name === 'p' && step.reason !== '')).toBe(true)
@@ -196,7 +196,7 @@ describe('deeply nested input', () => {
   it.each([
     ['objects', nested(depth, a => ({ a }))],
     ['lists', nested(depth, a => [a])],
-  ])('handles deeply nested %s', (name, data) => {
+  ])('completes a trace with deeply nested %s', (name, data) => {
     const objects = [
       ...denyPolicy('object == oldObject || object.data != dyn([])'),
       mutatingPolicy('m', '[JSONPatch{op: "add", path: "/data/z", value: object.data}]'),
@@ -232,7 +232,7 @@ describe('deeply nested input', () => {
         { op: 'add', path: '/constructor/prototype/polluted', value: 'x' },
       ],
     ],
-  ])('handles a webhook patch with %s', (name, patch) => {
+  ])('completes a trace with a webhook patch with %s', (name, patch) => {
     const result = timedTrace(
       `patch of ${name}`,
       [webhooks('Mutating', 'w', { name: 'h' })],
@@ -247,7 +247,7 @@ describe('deeply nested input', () => {
 })
 
 describe('circular references', () => {
-  it('handles circular variables and a policy that is its own parameter', () => {
+  it('completes a trace with circular variables and a policy that is its own parameter', () => {
     const objects = [
       policy('p', {
         paramKind: { apiVersion: 'admissionregistration.k8s.io/v1', kind: 'ValidatingAdmissionPolicy' },
@@ -262,7 +262,7 @@ describe('circular references', () => {
     expect(timedTrace('references', objects).verdict).toMatch(/denied|unknown/)
   })
 
-  it('handles a recursive schema', () => {
+  it('completes a trace with a recursive schema', () => {
     const recursiveSchema: SchemaLookup = {
       state: 'known',
       root: 'a',
@@ -302,7 +302,7 @@ describe('special names and characters', () => {
       `{${prototypeKeys.map(name => `${JSON.stringify(name)}:${JSON.stringify(value)}`).join()}}`,
     ) as object
 
-  it.each(prototypeKeys)('handles %s as a label, field, parameter, variable and key', name => {
+  it.each(prototypeKeys)('completes a trace with %s as a label, field, parameter, variable and key', name => {
     const labels = withPrototypeKeys('x')
     // `__proto__` is not a valid label key, so a selector with it makes the request fail.
     const matchLabels = Object.fromEntries(Object.entries(labels).filter(([key]) => key !== '__proto__'))
@@ -337,7 +337,7 @@ describe('special names and characters', () => {
     expect(Object.prototype).not.toHaveProperty('x')
   })
 
-  it.each(specialStrings)('handles %j in every field', text => {
+  it.each(specialStrings)('completes a trace with %j in every field', text => {
     const objects = [
       policy(text, {
         validations: [{ expression: `object.metadata.name == ${JSON.stringify(text)}`, message: text }],

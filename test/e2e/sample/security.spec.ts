@@ -139,7 +139,7 @@ const attempts: readonly (readonly [string, (origin: string) => unknown, RegExp]
 ]
 
 // These two tests use `baseTest`, because the `open` fixture fails a test on any page error.
-baseTest('the CSP blocks forbidden operations and collectPageErrors reports them', async ({ page }) => {
+baseTest('collectPageErrors reports CSP violations, errors, dialogs and new windows', async ({ page }) => {
   const errors = await collectPageErrors(page)
   const app = await startApp()
   try {

@@ -37,7 +37,7 @@ function watch<Value>(name: string, open: (notify: () => void) => StreamSource<n
     isPending = true
     setImmediate(() => {
       isPending = false
-      if (!isClosed) value = state.take() ?? value
+      if (!isClosed) value = state.nextValue() ?? value
     })
   }
   const state = open(notify)

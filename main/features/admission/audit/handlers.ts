@@ -33,7 +33,7 @@ export function auditHandlers(deps: AuditDependencies, audits: OpenAudits) {
         )
         audits.add(audit, request)
         return {
-          take: () => audit.view(),
+          nextValue: () => audit.view(),
           update: () => audit.cancel(), // The only update is a request to cancel.
           close() {
             audits.delete(audit)

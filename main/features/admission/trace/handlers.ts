@@ -108,7 +108,7 @@ function openStream(
     const session = openSession(deps, api, query, { ...options, dryRun: false, isForRenderer: true })
     session.state.subscribe(onChange)
     return {
-      take: () => toTraceView(session, deps.maskSecret),
+      nextValue: () => toTraceView(session, deps.maskSecret),
       update: params => session.setQuery(params.query),
       close: () => session.close(),
     }

@@ -65,7 +65,7 @@ export function violationHandlers(
         pendingState = feedState
         notify()
       })
-      const take = (): ViolationSummary | undefined => {
+      const nextValue = (): ViolationSummary | undefined => {
         if (pendingState === null) return undefined
         const { getAll, getReported, ownerOf, audit: _audit, ...status } = pendingState
         pendingState = null
@@ -75,7 +75,7 @@ export function violationHandlers(
           counts: countResults(getAll(), getReported(), ownerOf),
         }
       }
-      return { take, update: () => undefined, close: () => feed.close() }
+      return { nextValue, update: () => undefined, close: () => feed.close() }
     },
     'violations.export': async ({ id }) => exportCsv(id),
     'violations.save': async ({ id, folder }) => ({
@@ -119,7 +119,7 @@ function openView(
   })
   const tableKey = ({ start: _start, count: _count, ...rest }: ViolationQuery): string => JSON.stringify(rest)
   return {
-    take() {
+    nextValue() {
       if (!isChanged || getTable === null) return undefined
       isChanged = false
       const { rows, groups, ...rest } = getTable()

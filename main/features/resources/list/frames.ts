@@ -58,7 +58,7 @@ export class TableViewStream implements StreamSource<ViewUpdate, TableFrame> {
   }
 
   /** Returns nothing during a re-sort, so the client keeps its current rows. */
-  take(): TableFrame | undefined {
+  nextValue(): TableFrame | undefined {
     if (this.#view.isSorting) return undefined
     const next = this.#captureState()
     const previous = this.#lastSent

@@ -72,7 +72,7 @@ async function waitForFrame(
   )
   try {
     for (let attempt = 0; attempt < 200; attempt++) {
-      const frame = view.take()
+      const frame = view.nextValue()
       if (frame !== undefined && predicate(frame)) return frame
       await new Promise(resolve => setTimeout(resolve, 20))
     }

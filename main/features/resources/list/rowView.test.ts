@@ -173,7 +173,7 @@ describe('incremental sorting and filtering', () => {
           window = { start: Math.floor(random() * 150), count: pick([0, 1, 20, 50]) }
           stream.update({ filter, sort, window })
         }
-        receiver.apply(stream.take())
+        receiver.apply(stream.nextValue())
         const matchesFilter = parseFilter(filter, context => context)
         const allRows = [...watches.stores.values()].flatMap(store => [...store.rows()])
         const expected = allRows.filter(matchesFilter).sort(createRowComparator(sort))
@@ -185,7 +185,7 @@ describe('incremental sorting and filtering', () => {
         expect(receiver.rows.map(({ uid, cells }) => [uid, ...cells.slice(2)])).toEqual(
           expected.slice(start, start + window.count).map(({ uid, cells }) => [uid, ...cells]),
         )
-        expect(stream.take()).toBeUndefined()
+        expect(stream.nextValue()).toBeUndefined()
       }
       stream.close()
     },
@@ -199,10 +199,10 @@ describe('incremental sorting and filtering', () => {
     store.setColumns(columns)
     for (let index = 0; index < 30_000; index++) store.put(item(`pod-${index}`))
     const receiver = new FrameReceiver()
-    receiver.apply(stream.take())
+    receiver.apply(stream.nextValue())
     expect(receiver.names.slice(0, 3)).toEqual(['pod-0', 'pod-1', 'pod-2'])
     stream.update({ sort: { column: 'Name', descending: true }, filter: 'pod-1|pod-2' })
-    expect(stream.take()).toBeUndefined()
+    expect(stream.nextValue()).toBeUndefined()
     for (let round = 0; round < 200; round++) {
       const index = Math.floor(random() * 31_000)
       if (random() < 0.5) store.remove('shop', `pod-${index}`)
@@ -212,7 +212,7 @@ describe('incremental sorting and filtering', () => {
     let hasFrame = false
     for (let attempt = 0; attempt < 2000 && !hasFrame; attempt++) {
       await new Promise(resolve => setImmediate(resolve))
-      hasFrame = receiver.apply(stream.take())
+      hasFrame = receiver.apply(stream.nextValue())
     }
     const expected = [...store.rows()]
       .filter(parseFilter('pod-1|pod-2', context => context))
@@ -233,11 +233,13 @@ describe('frames', () => {
     store.begin()
     for (const name of ['a', 'b', 'c']) store.put(item(name))
     store.commit()
-    expect(stream.take()?.rows).toHaveLength(2)
+    expect(stream.nextValue()?.rows).toHaveLength(2)
     store.put(item('b', { cells: ['b', 'Failed', '0', '1m'] }))
-    expect(stream.take()?.rows.map(({ name, changedAt }) => [name, changedAt > 0])).toEqual([['b', true]])
+    expect(stream.nextValue()?.rows.map(({ name, changedAt }) => [name, changedAt > 0])).toEqual([
+      ['b', true],
+    ])
     store.put(item('b', { cells: ['b', 'Failed', '0', '1m'] }))
-    expect(stream.take()).toBeUndefined()
+    expect(stream.nextValue()).toBeUndefined()
     stream.close()
   })
 
@@ -247,9 +249,9 @@ describe('frames', () => {
     const store = watches.stores.get('blue/')!
     store.setColumns(columns)
     for (const name of ['a', 'b']) store.put(item(name))
-    stream.take()
+    stream.nextValue()
     stream.update({ window: { start: 0, count: 50 } })
-    expect(stream.take()?.rows).toHaveLength(2)
+    expect(stream.nextValue()?.rows).toHaveLength(2)
     stream.close()
   })
 
@@ -260,7 +262,7 @@ describe('frames', () => {
       store.setColumns(columns)
       store.put(item('a'))
     }
-    const frame = stream.take()!
+    const frame = stream.nextValue()!
     expect(frame.columns.map(({ name }) => name)).toEqual([
       'Context',
       'Namespace',
@@ -282,9 +284,9 @@ describe('frames', () => {
     store.begin()
     store.put(item('a'))
     store.commit()
-    const before = stream.take()!.rows[0]!
+    const before = stream.nextValue()!.rows[0]!
     store.put(item('a', { uid: 'other' }))
-    const after = stream.take()!.rows[0]!
+    const after = stream.nextValue()!.rows[0]!
     expect(after).toMatchObject({ key: before.key, uid: 'other' })
     expect(after.changedAt).toBeGreaterThan(0)
     stream.close()
@@ -300,7 +302,7 @@ describe('frames', () => {
       store.setColumns(columns)
       store.put(item('a', { namespace }))
     }
-    const frame = stream.take()!
+    const frame = stream.nextValue()!
     expect(frame.rows.map(({ namespace }) => namespace)).toEqual(['shop', 'staging'])
     expect(frame.sources.map(({ namespace, status }) => [namespace, status.phase])).toEqual([
       ['', 'denied'],
@@ -308,7 +310,7 @@ describe('frames', () => {
       ['staging', 'live'],
     ])
     watches.phases.get('blue/')!.set({ phase: 'live' })
-    expect(stream.take()?.sources).toHaveLength(1)
+    expect(stream.nextValue()?.sources).toHaveLength(1)
     stream.close()
   })
 
@@ -320,10 +322,10 @@ describe('frames', () => {
     store.commit()
     for (let index = 0; index < 50; index++) store.put(item(`p${index}`))
     // The clock is at the start of a second, so the rate interval is four seconds long.
-    expect(stream.take()?.changesPerSecond).toBe(Math.ceil(50 / 4))
+    expect(stream.nextValue()?.changesPerSecond).toBe(Math.ceil(50 / 4))
     clock.time += 6000
     for (const run of clock.pending.splice(0)) run()
-    expect(stream.take()?.changesPerSecond).toBe(0)
+    expect(stream.nextValue()?.changesPerSecond).toBe(0)
     stream.close()
     expect(clock.pending).toHaveLength(0)
   })

@@ -65,7 +65,7 @@ async function waitForFrame(
   stream ??= tables['tables.view'](params(overrides), () => onNotify())
   const deadline = Date.now() + 4000
   for (;;) {
-    const frame = stream.take()
+    const frame = stream.nextValue()
     if (frame !== undefined && predicate(frame)) return frame
     if (Date.now() > deadline) throw new Error(`no matching frame, last frame: ${JSON.stringify(frame)}`)
     await new Promise<void>(resolve => {

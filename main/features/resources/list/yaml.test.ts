@@ -35,7 +35,7 @@ async function collectUpdates(objects: readonly (readonly [string, string])[], o
   const params = { objects: objects.map(([context, name]) => ({ context, ref: podRef(name) })) }
   await new Promise<void>(resolve => {
     const stream = new YamlCopyStream(params, options, () => {
-      const update = stream.take()
+      const update = stream.nextValue()
       if (update === undefined) return
       updates.push(update)
       if (update.text !== null) resolve()

@@ -45,7 +45,7 @@ export class YamlCopyStream implements StreamSource<UpdateOf<Contract['tables.ya
     for (let worker = 0; worker < concurrency; worker++) void this.#runWorker()
   }
 
-  take(): YamlCopyProgress | undefined {
+  nextValue(): YamlCopyProgress | undefined {
     if (!this.#hasUpdate) return undefined
     this.#hasUpdate = false
     const total = this.#objects.length

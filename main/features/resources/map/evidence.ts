@@ -43,7 +43,7 @@ export class LiveEvidence {
   /** Reads the latest value of each stream. Call before each diagnosis. */
   update(): void {
     for (const subscription of [...this.#reports, ...this.#traces.values()])
-      subscription.value = subscription.stream.take() ?? subscription.value
+      subscription.value = subscription.stream.nextValue() ?? subscription.value
   }
 
   get reports(): readonly FailureReport[] {

@@ -45,7 +45,7 @@ export function createGraphHandlers(deps: GraphDependencies): HandlersOf<'graph'
           : (...args) => scopeMap.compute(...args, options)
       const liveGraph = new LiveGraph(createOptions(context, notify), mapIntervalMs, compute)
       return {
-        take: () => withoutAbsentKinds(liveGraph.take()),
+        nextValue: () => withoutAbsentKinds(liveGraph.nextValue()),
         update: next => {
           options = next
           liveGraph.update()

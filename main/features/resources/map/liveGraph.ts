@@ -60,7 +60,7 @@ export class LiveGraph<Value extends Partial<LoadStatus>> {
     this.invalidate()
   }
 
-  take(): (Value & LoadStatus) | undefined {
+  nextValue(): (Value & LoadStatus) | undefined {
     if (this.#failure !== undefined) throw this.#failure
     const value = this.#pendingValue
     this.#pendingValue = undefined
@@ -87,7 +87,7 @@ export class LiveGraph<Value extends Partial<LoadStatus>> {
         else this.#timer = clock.after(refreshIntervalMs, () => this.invalidate())
       })
     } catch (error) {
-      // Rethrown by take(), where the router reports it.
+      // Rethrown by nextValue(), where the router reports it.
       this.#failure = error
       if (this.#isClosed) this.#reader.close()
       else notify()

@@ -33,7 +33,7 @@ function createHandlers(store: FeedStore, options: ObjectServiceOptions): Handle
       queueMicrotask(notify)
       return streamChanges(notify, onChange => {
         const { feed, close } = store.open(context, ref, onChange)
-        return { take: () => feed.state(), close }
+        return { nextValue: () => feed.state(), close }
       })
     },
     'objects.revision': async ({ context, ref, id }) => {

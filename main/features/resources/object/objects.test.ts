@@ -141,7 +141,7 @@ async function watchObject(
   const subscribe = () => {
     let latest: ObjectState | undefined
     const stream = service.handlers['objects.watch']({ context: 'c', ref }, () => {
-      latest = stream.take() ?? latest
+      latest = stream.nextValue() ?? latest
     })
     let isClosed = false
     const close = () => {

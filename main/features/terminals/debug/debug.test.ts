@@ -75,7 +75,7 @@ afterEach(async () => {
 
 function listTerminals(): TerminalList {
   const stream = terminals.handlers['terminals.list']({}, () => undefined)
-  const value = stream.take()
+  const value = stream.nextValue()
   stream.close()
   return value as TerminalList
 }

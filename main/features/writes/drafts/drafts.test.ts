@@ -117,7 +117,7 @@ it('ignores a missing folder when clearing, but reports disk errors', async () =
   await expect(drafts.clear()).rejects.toThrow('ENOTDIR')
 })
 
-it('never saves a draft that was opened with a Secret, even after the Secret is removed', async () => {
+it('never writes to disk a draft that was opened with a Secret, even after the Secret is removed', async () => {
   const drafts = createDrafts()
   const regularId = await openDraft(drafts, 'a: 1')
   await drafts.save(await openDraft(drafts, 'kind: Secret\ndata: { a: aHVudGVyMg== }'), 'a: 1')

@@ -147,8 +147,8 @@ export class Drafts {
     await this.updateMetadata(id, { state: 'sent', pending }).catch(() => null)
   }
 
-  /** Subscribes to the draft and its live object. `take()` returns the current draft. */
-  observe(id: string, listener: () => void): { take(): Draft; close(): void } {
+  /** Subscribes to the draft and its live object. `nextValue()` returns the current draft. */
+  observe(id: string, listener: () => void): { nextValue(): Draft; close(): void } {
     const draft = this.find(id)
     const listeners = this.#listeners.get(id) ?? new Set()
     this.#listeners.set(id, listeners.add(listener))
@@ -161,7 +161,7 @@ export class Drafts {
             listener()
           })
     return {
-      take: () => toDraft(this.find(id), this.isSending(id)),
+      nextValue: () => toDraft(this.find(id), this.isSending(id)),
       close: () => {
         watch?.close()
         listeners.delete(listener)

@@ -4,13 +4,12 @@ import { type AdmissionQuery, navigate, type PlaygroundParams, urlFor } from '#r
 import { Playground } from './Playground.tsx'
 
 export interface PlaygroundViewProps extends ContextProps {
-  /** The editor input (`scratch`) and the admission request (`question`), named after their route fields. */
-  readonly scratch: PlaygroundParams
-  readonly question: AdmissionQuery
+  readonly input: PlaygroundParams
+  readonly query: AdmissionQuery
 }
 
 /** A Playground that stores all of its state in the URL. */
-export function PlaygroundView({ context, scratch: input, question: query }: PlaygroundViewProps) {
+export function PlaygroundView({ context, input, query }: PlaygroundViewProps) {
   const effectiveQuery: AdmissionQuery =
     query.object.type === 'unknown' ? { ...query, object: { type: 'stored' } } : query
   // One click can make two changes before the URL updates, so accumulate them in a ref.

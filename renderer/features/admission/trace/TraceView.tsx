@@ -11,13 +11,13 @@ import { TraceResult } from './TraceResult.tsx'
 import { useTraceRequest } from './useTraceRequest.ts'
 
 interface TraceViewProps extends ContextProps {
-  readonly question: AdmissionQuery
+  readonly query: AdmissionQuery
 }
 
 const podsResource = { group: '', version: 'v1', resource: 'pods' }
 
 /** Traces an object through admission. Without an object, shows which policies and webhooks match a kind. */
-export function TraceView({ context, question: query }: TraceViewProps) {
+export function TraceView({ context, query }: TraceViewProps) {
   const { object, resource, namespace, name } = query
   const text = object.type === 'stored' ? null : object.type === 'text' ? object.text : ''
   const hasObject = text === null ? name !== '' && resource !== null : text.trim() !== ''

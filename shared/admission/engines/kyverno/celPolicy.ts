@@ -42,7 +42,7 @@ export const getBaseKind = (kind: string): string => kind.replace(/^Namespaced/,
 
 function readRule(
   spec: Fields,
-  nativePolicy: Policy,
+  convertedPolicy: Policy,
   type: EngineRule['type'],
   controllers: readonly AutogenTarget[],
 ): EngineRule {
@@ -56,7 +56,7 @@ function readRule(
       ...readExpressions('condition', 'spec.matchConditions', spec.matchConditions),
       ...readExpressions('variable', 'spec.variables', spec.variables),
       ...readExpressions('validation', 'spec.validations', spec.validations),
-      ...nativePolicy.mutations.map(({ patchType, expression }, index) => ({
+      ...convertedPolicy.mutations.map(({ patchType, expression }, index) => ({
         role: 'mutation' as const,
         field: getMutationPath(patchType, index),
         source: expression,
@@ -81,7 +81,7 @@ export function readCelChecks(policy: EngineResource): readonly EngineCheck[] {
       resources: [resource],
     })),
   )
-  const nativePolicy = {
+  const convertedPolicy = {
     ...parsed,
     match: { ...parsed.match, rules: [...parsed.match.rules, ...autogenRules] },
   }
@@ -98,15 +98,15 @@ export function readCelChecks(policy: EngineResource): readonly EngineCheck[] {
   const failureActions: readonly EngineAction[] = validationActions.length > 0 ? validationActions : ['Deny']
   return [
     {
-      rule: readRule(spec, nativePolicy, type, controllers),
+      rule: readRule(spec, convertedPolicy, type, controllers),
       binding: null,
       actions: action === undefined ? failureActions : [action],
-      resources: nativePolicy.match.rules,
+      resources: convertedPolicy.match.rules,
       namespaces: [
         ...getOwnNamespaceConditions(policy),
         ...toSelectorConditions(
           'spec.matchConstraints.namespaceSelector',
-          nativePolicy.match.namespaceSelector,
+          convertedPolicy.match.namespaceSelector,
         ),
       ],
       webhook: runsAtAdmission
@@ -116,7 +116,8 @@ export function readCelChecks(policy: EngineResource): readonly EngineCheck[] {
           }
         : null,
       evaluate: context => {
-        const mismatch = matchNamespace(context.matchInput) ?? matchConstraints(nativePolicy, spec, context)
+        const mismatch =
+          matchNamespace(context.matchInput) ?? matchConstraints(convertedPolicy, spec, context)
         return [mismatch === null ? run(context) : mismatchToOutcome(mismatch)]
       },
     },
@@ -124,7 +125,7 @@ export function readCelChecks(policy: EngineResource): readonly EngineCheck[] {
 }
 
 function matchConstraints(
-  nativePolicy: Policy,
+  convertedPolicy: Policy,
   spec: Fields,
   { request, cluster, enforcementPoint }: EngineContext,
 ): Mismatch | null {
@@ -132,7 +133,7 @@ function matchConstraints(
     return noMatch('spec.evaluation.background', 'Background scans are off for this policy.')
   if (!isSet(spec, 'matchConstraints'))
     return noMatch('spec.matchConstraints', 'The policy has no matchConstraints.')
-  const match = matchPolicy(nativePolicy, request, cluster)
+  const match = matchPolicy(convertedPolicy, request, cluster)
   const field = match.field === '' ? 'spec.matchConstraints' : `spec.matchConstraints.${match.field}`
   if (match.type === 'notMatched') {
     // Autogen rules are not in the manifest, so report the original rule instead.
@@ -168,7 +169,7 @@ function createRunner(
     controllers.map(item => [item, once(() => compileProgram(rewrite(spec, item), type))]),
   )
   return context =>
-    withExceptions(context, '', allowances => {
+    withExceptions(context, '', allowLists => {
       const controller = controllers.find(({ resource }) => resource === context.request.resource.resource)
       if (controller?.kind === '')
         return notEvaluated('Gatehouse does not evaluate autogen for custom controllers.', 'spec.autogen')
@@ -177,7 +178,7 @@ function createRunner(
       const outcome = runProgram(
         ((controller && autogenPrograms.get(controller)) ?? getProgram)(),
         context,
-        allowances,
+        allowLists,
       )
       // With server-side apply, Kyverno accepts patches that the API server's merge rejects.
       const couldSucceed =

@@ -63,7 +63,7 @@ function isExempt(exception: EngineException, ruleName: string, context: EngineC
 export function withExceptions(
   context: EngineContext,
   ruleName: string,
-  runRule: (allowances: AllowLists) => CheckOutcome,
+  runRule: (allowLists: AllowLists) => CheckOutcome,
 ): CheckOutcome {
   const allowedImages: string[] = []
   const allowedValues: string[] = []
