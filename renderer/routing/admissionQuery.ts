@@ -5,7 +5,7 @@ import { type QueryValues, toQueryString } from './queryString.ts'
 /** An admission view's request, as stored in the URL. Nothing is evaluated while `resource` is null. */
 export interface AdmissionQuery extends Omit<TraceQuery, 'resource'> {
   readonly resource: Resource | null
-  /** True if the YAML is missing because only another window has it. The name is part of the route format. */
+  /** True if the URL refers to cached YAML that this window does not have. */
   readonly isTextAway: boolean
 }
 

@@ -100,7 +100,7 @@ export class LiveView implements KindWatchOptions {
   readonly onChange = (): void => {
     if (this.#isClosed) return
     const { clock, debounceMs = defaultDebounceMs, isLazy } = this.#options
-    // The first objects arrive just after a view opens, so the debounce starts short and grows.
+    // The first objects arrive just after a view opens, so the first debounces are short.
     const maxMs = isLazy ? Math.max(initialDebounceMs, (clock.now() - this.#openedAt) / 4) : debounceMs
     const delayMs = this.#isFirstRun ? initialDebounceMs : Math.min(debounceMs, maxMs)
     this.#debounceTimer ??= clock.after(delayMs, () => this.#flush())

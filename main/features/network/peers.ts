@@ -6,7 +6,7 @@ import { findTargets } from '#shared/network/reachability.ts'
 import { type NetworkRef, refId } from '#shared/network/refs.ts'
 import { pluralize } from '#shared/text/index.ts'
 
-/** Returns the allowed peers of a workload or of a policy's workloads. A string is an error message. */
+/** Returns the allowed peers of a workload or of a policy's workloads, or an error message. */
 export function findPeers(model: NetworkModel, id: string, isComplete: boolean): NetworkPeers | string {
   const policy = model.policies.find(({ ref }) => refId(ref) === id)
   const matches = policy === undefined ? findTargets(model, id) : []

@@ -158,7 +158,7 @@ function buildExplanation(
   const { text, parts } = explain(source, expr, trace, formatter.value)
   if (text === source) return {}
   const operator = expr.kind === 'call' ? comparisonOperators.get(expr.name) : undefined
-  if (operator === undefined || trace.get(expr.nextId)?.lastValue !== false) return { explanation: text }
+  if (operator === undefined || trace.get(expr.id)?.lastValue !== false) return { explanation: text }
   const [left, right] = childrenOf(expr).map((operand, index) => {
     const part = parts.find(candidate => candidate.expr === operand)
     if (part !== undefined && isFieldPath(operand)) return formatter.value(part.value, operand)

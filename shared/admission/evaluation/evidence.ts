@@ -106,7 +106,7 @@ class FieldFinder {
    */
   #getElementPaths(macro: Expr & { kind: 'comprehension' }, scope: Scope): readonly Path[] {
     const { object, trace } = this.#evaluation
-    const element = trace.get(macro.nextId)?.element
+    const element = trace.get(macro.id)?.element
     if (element === undefined) return []
     const rangePaths = this.#resolvePaths(macro.range, scope)
     const { key, value } = element

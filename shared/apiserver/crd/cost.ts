@@ -87,7 +87,7 @@ function callCost(
 
 export function estimateCost({ checked }: CompiledExpression, schema: Fields): number {
   if (checked === undefined) return 0
-  const kindOf = (expr: Expr): string => checked.types.get(expr.nextId)?.kind ?? 'dyn'
+  const kindOf = (expr: Expr): string => checked.types.get(expr.id)?.kind ?? 'dyn'
 
   function estimateCall(expr: Extract<Expr, { kind: 'call' }>, scope: Scope): Estimate {
     const operands = childrenOf(expr)

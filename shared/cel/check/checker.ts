@@ -64,13 +64,13 @@ class Checker {
       types: resolved,
       references: this.#references,
       issues: this.#issues,
-      type: resolved.get(expr.nextId) ?? types.error,
+      type: resolved.get(expr.id) ?? types.error,
     }
   }
 
   #check(expr: Expr): Type {
     const type = this.#inferType(expr)
-    this.#types.set(expr.nextId, type)
+    this.#types.set(expr.id, type)
     return type
   }
 
@@ -100,12 +100,12 @@ class Checker {
     const name = rawName.startsWith('.') ? rawName.slice(1) : rawName
     const variableType = this.#findVariable(name)
     if (variableType !== undefined) {
-      this.#references.set(expr.nextId, { type: 'variable', name })
+      this.#references.set(expr.id, { type: 'variable', name })
       return variableType
     }
     const namedType = this.#declarations.provider.findStruct(name) ?? this.#declarations.findType(name)
     if (namedType === undefined) return null
-    this.#references.set(expr.nextId, { type: 'typeName', of: namedType })
+    this.#references.set(expr.id, { type: 'typeName', of: namedType })
     return types.type(namedType)
   }
 
@@ -177,7 +177,7 @@ class Checker {
     const signatures = this.#declarations.signatures(name)
     if (signatures === undefined) return this.#reportUndeclared(expr.offset, name)
     const operands = target === null ? expr.args : [target, ...expr.args]
-    const argTypes = operands.map(operand => this.#types.get(operand.nextId) ?? types.error)
+    const argTypes = operands.map(operand => this.#types.get(operand.id) ?? types.error)
     const isLogical = name === operators.and || name === operators.or
     const resolution = isLogical
       ? this.#checkLogical(operands, argTypes, signatures)
@@ -187,7 +187,7 @@ class Checker {
       return types.error
     }
     const { overloads, result } = resolution
-    this.#references.set(expr.nextId, { type: 'function', name, overloads, member: target !== null })
+    this.#references.set(expr.id, { type: 'function', name, overloads, member: target !== null })
     return result
   }
 
@@ -248,8 +248,8 @@ class Checker {
     if (operand === undefined || name?.kind !== 'literal' || name.literal.type !== 'string')
       return this.#reportError(expr.offset, 'unsupported optional field selection')
     const result = this.#checkField(expr, operand, name.literal.value, true)
-    this.#types.set(name.nextId, types.string)
-    this.#references.set(expr.nextId, {
+    this.#types.set(name.id, types.string)
+    this.#references.set(expr.id, {
       type: 'function',
       name: operators.optSelect,
       overloads: ['select_optional_field'],
@@ -306,7 +306,7 @@ class Checker {
         `'${formatType(nonStructType.kind === 'type' ? (nonStructType.of ?? nonStructType) : nonStructType)}' is not a message type`,
       )
     }
-    this.#references.set(expr.nextId, { type: 'typeName', of: type })
+    this.#references.set(expr.id, { type: 'typeName', of: type })
     for (const field of expr.fields) {
       const actual = this.#check(field.value)
       const value = field.optional ? this.#unwrapOptional(field.value, actual) : actual

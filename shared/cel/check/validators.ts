@@ -21,7 +21,7 @@ export function validate(
 ): readonly Issue[] {
   const nodes: CollectedNodes = { calls: [], lists: [], maps: [] }
   collectNodes(expr, false, nodes)
-  const getType = (node: Expr): Type => nodeTypes.get(node.nextId) ?? types.error
+  const getType = (node: Expr): Type => nodeTypes.get(node.id) ?? types.error
   const literalIssues = [
     ...checkLiteralArguments(nodes.calls, 'duration', isDuration),
     ...checkLiteralArguments(nodes.calls, 'timestamp', isTimestamp),

@@ -32,7 +32,7 @@ function validateCall(
     const element = elements[part.index]
     const mismatch = element === undefined ? null : findMismatch(part.clause, element, nodeTypes)
     if (mismatch === null) continue
-    const actual = runtimeTypeName(nodeTypes.get(mismatch.nextId) ?? types.error)
+    const actual = runtimeTypeName(nodeTypes.get(mismatch.id) ?? types.error)
     return {
       message: `error during formatting: ${clauseTypeErrors[part.clause.verb]}, was given ${actual}`,
       offset: mismatch.offset,
@@ -64,7 +64,7 @@ const acceptedKinds: Readonly<Record<Clause['verb'], ReadonlySet<Type['kind']>>>
 
 /** Returns the first subexpression whose type the clause does not accept, or null. */
 function findMismatch({ verb }: Clause, expr: Expr, nodeTypes: NodeTypes): Expr | null {
-  const type = nodeTypes.get(expr.nextId) ?? types.error
+  const type = nodeTypes.get(expr.id) ?? types.error
   if (type.kind !== 'dyn' && !acceptedKinds[verb].has(type.kind)) return expr
   if (verb !== 's') return null
   for (const element of literalElements(expr)) {

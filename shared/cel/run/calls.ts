@@ -26,13 +26,13 @@ const conversions = new Set([
 
 /** Compiles a call to a `Step`, the closure that evaluates it. "Plan" is cel-go's term for this phase. */
 export function planCall(planner: NodePlanner, expr: Expr & { kind: 'call' }): PlannedNode {
-  const reference = planner.context.references.get(expr.nextId)
+  const reference = planner.context.references.get(expr.id)
   const name = reference?.type === 'function' ? reference.name : expr.name
   const isMember = reference?.type === 'function' ? reference.member : expr.target !== null
   const operands = isMember && expr.target !== null ? [expr.target, ...expr.args] : expr.args
   const args = operands.map(operand => planner.plan(operand))
   const steps = args.map(({ run }) => run)
-  const specialStep = planSpecialCall(name, steps, expr.nextId)
+  const specialStep = planSpecialCall(name, steps, expr.id)
   if (specialStep !== null) return { kind: 'step', run: specialStep }
   const overloads = planner.context.functions.find(name) ?? []
   const matchingIds = reference?.type === 'function' ? new Set(reference.overloads) : null
@@ -44,7 +44,7 @@ export function planCall(planner: NodePlanner, expr: Expr & { kind: 'call' }): P
       second.value instanceof ListValue ? planSetMembership(first.run, second.value) : null
     if (membershipPlan !== null) return membershipPlan
   }
-  const call = { name, id: expr.nextId, args, steps, isMember, overloads, resolved }
+  const call = { name, id: expr.id, args, steps, isMember, overloads, resolved }
   const run = planFunction(call)
   if (conversions.has(name) && args.length === 1 && first?.kind === 'constant') return foldConstant(run)
   return { kind: 'step', run }

@@ -90,7 +90,7 @@ class Explainer {
   }
 
   #getValue(expr: Expr): Result | undefined {
-    return this.#trace.get(expr.nextId)?.lastValue
+    return this.#trace.get(expr.id)?.lastValue
   }
 
   /** Annotates a field path with its value, or with the error at the point where it failed. */
@@ -148,7 +148,7 @@ class Explainer {
   #visitLogical({ args }: Expr & { kind: 'call' }, shortCircuit: boolean): void {
     const decidingArgs = args.filter(arg => this.#getValue(arg) === shortCircuit)
     const operands =
-      decidingArgs.length > 0 ? decidingArgs.slice(0, 1) : args.filter(arg => this.#trace.has(arg.nextId))
+      decidingArgs.length > 0 ? decidingArgs.slice(0, 1) : args.filter(arg => this.#trace.has(arg.id))
     for (const arg of operands) this.visit(arg)
   }
 
@@ -164,12 +164,12 @@ class Explainer {
     if (!isOperator && hasCollectionArgument && value !== undefined && typeof value !== 'boolean')
       this.#annotate(expr, value)
     else for (const operand of operands) this.visit(operand)
-    if (value instanceof CelError && value.nodeId === expr.nextId) this.#annotate(expr, value)
+    if (value instanceof CelError && value.nodeId === expr.id) this.#annotate(expr, value)
   }
 
   /** A false `all` or a true `exists` is explained by the element at which it stopped. */
   #visitMacro(expr: Expr & { kind: 'comprehension' }): void {
-    const observed = this.#trace.get(expr.nextId)
+    const observed = this.#trace.get(expr.id)
     const stoppedEarly =
       observed?.lastValue instanceof CelError ||
       (expr.macro === 'all' && observed?.lastValue === false) ||

@@ -37,7 +37,7 @@ export function planComprehension(planner: NodePlanner, expr: Comprehension): Pl
   if (expr.secondVariable !== null)
     variables.push({ name: expr.secondVariable, slot: secondVarSlot, initial: null })
   const fold: Fold = planner.withLocals([accumulatorLocal], () => ({
-    id: expr.nextId,
+    id: expr.id,
     range,
     ...planner.withLocals(variables, () => ({
       condition: planner.plan(expr.condition).run,

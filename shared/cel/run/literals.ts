@@ -26,14 +26,14 @@ function constantValues(planned: readonly PlannedNode[]): readonly Value[] | nul
 /** A list of constants is folded at plan time and costs nothing. */
 export function planList(
   planner: NodePlanner,
-  { elements, optional, nextId }: Expr & { kind: 'list' },
+  { elements, optional, id }: Expr & { kind: 'list' },
 ): PlannedNode {
   const planned = elements.map(element => planner.plan(element))
   const values = optional.length === 0 ? constantValues(planned) : null
   if (values !== null) return constant(new ArrayList(values))
   const steps = planned.map(({ run }) => run)
   const optionalIndexes = new Set(optional)
-  return withCost(baseCost.list, frame => buildList(frame, steps, optionalIndexes, nextId))
+  return withCost(baseCost.list, frame => buildList(frame, steps, optionalIndexes, id))
 }
 
 function buildList(
@@ -66,7 +66,7 @@ function buildList(
 }
 
 /** A map of constants is folded at plan time and costs nothing. */
-export function planMap(planner: NodePlanner, { entries, nextId }: Expr & { kind: 'map' }): PlannedNode {
+export function planMap(planner: NodePlanner, { entries, id }: Expr & { kind: 'map' }): PlannedNode {
   const plannedEntries = entries.map(({ key, value, optional }) => ({
     key: planner.plan(key),
     value: planner.plan(value),
@@ -86,7 +86,7 @@ export function planMap(planner: NodePlanner, { entries, nextId }: Expr & { kind
       const value = entry.value.run(frame)
       if (isError(value)) return value
       const unwrapped = entry.optional
-        ? unwrapOptional(value, () => notOptionalError(formatValue(key), value, nextId))
+        ? unwrapOptional(value, () => notOptionalError(formatValue(key), value, id))
         : value
       if (unwrapped === absent) builder.remove(key)
       else if (isError(unwrapped)) return unwrapped
@@ -110,7 +110,7 @@ export function planStruct(planner: NodePlanner, expr: Expr & { kind: 'struct' }
       const value = run(frame)
       if (isError(value)) return value
       const unwrapped = optional
-        ? unwrapOptional(value, () => notOptionalError(field, value, expr.nextId))
+        ? unwrapOptional(value, () => notOptionalError(field, value, expr.id))
         : value
       if (unwrapped === absent) fields.delete(field)
       else if (isError(unwrapped)) return unwrapped

@@ -41,10 +41,10 @@ class Planner implements NodePlanner {
     // Attribute paths record their own trace entries.
     const isPath = planned.kind === 'attribute' && planned.attribute instanceof PathAttribute
     if (!this.context.traced || (isPath && expr.kind !== 'call')) return planned
-    const { nextId } = expr
+    const { id } = expr
     const run: NodeEvaluator = frame => {
       const result = planned.run(frame)
-      if (frame.trace !== null) recordValue(frame.trace, nextId, result)
+      if (frame.trace !== null) recordValue(frame.trace, id, result)
       return result
     }
     return { ...planned, run }
@@ -62,12 +62,12 @@ class Planner implements NodePlanner {
   }
 
   #planUntraced(expr: Expr): PlannedNode {
-    const reference = this.context.references.get(expr.nextId)
+    const reference = this.context.references.get(expr.id)
     if (reference?.type === 'variable') {
       // cel-go treats any identifier of type `type` as a type name, even if it is a variable.
-      if (this.context.types.get(expr.nextId)?.kind === 'type')
+      if (this.context.types.get(expr.id)?.kind === 'type')
         throw new PlanError(`reference to undefined type: ${reference.name}`)
-      return this.#planVariable(reference.name, expr.nextId)
+      return this.#planVariable(reference.name, expr.id)
     }
     if (reference?.type === 'typeName' && expr.kind !== 'struct')
       return constant(new TypeValue(runtimeTypeName(reference.of)))
@@ -75,7 +75,7 @@ class Planner implements NodePlanner {
       case 'literal':
         return constant(literalValue(expr))
       case 'ident':
-        return this.#planVariable(expr.name, expr.nextId)
+        return this.#planVariable(expr.name, expr.id)
       case 'select':
         return this.#planSelect(expr)
       case 'call':
@@ -122,9 +122,9 @@ class Planner implements NodePlanner {
 
   #planSelect(expr: Expr & { kind: 'select' }): PlannedNode {
     const attribute = this.#planAttribute(expr.operand)
-    const { nextId, field, testOnly } = expr
+    const { id, field, testOnly } = expr
     attribute.addQualifier({
-      id: nextId,
+      id,
       isOptional: false,
       isPresenceTest: testOnly,
       key: field,
@@ -152,11 +152,11 @@ class Planner implements NodePlanner {
   #planCall(expr: Expr & { kind: 'call' }): PlannedNode {
     const [first, second, third] = expr.args
     if (first !== undefined && second !== undefined) {
-      if (expr.name === operators.index) return this.#planIndex(expr.nextId, first, second, false)
+      if (expr.name === operators.index) return this.#planIndex(expr.id, first, second, false)
       if (expr.name === operators.optIndex || expr.name === operators.optSelect)
-        return this.#planIndex(expr.nextId, first, second, true)
+        return this.#planIndex(expr.id, first, second, true)
       if (expr.name === operators.conditional && third !== undefined)
-        return this.#planConditional(expr.nextId, first, second, third)
+        return this.#planConditional(expr.id, first, second, third)
     }
     return planCall(this, expr)
   }

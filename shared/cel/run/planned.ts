@@ -50,6 +50,6 @@ export interface NodePlanner {
 }
 
 export function structType(context: PlanContext, expr: Expr & { kind: 'struct' }): Type {
-  const reference = context.references.get(expr.nextId)
+  const reference = context.references.get(expr.id)
   return reference?.type === 'typeName' ? reference.of : types.struct(expr.typeName)
 }

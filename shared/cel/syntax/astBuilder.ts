@@ -38,41 +38,41 @@ export class AstBuilder {
   }
 
   literal(span: Span, literal: LiteralValue): Expr {
-    return { kind: 'literal', nextId: this.nextId(), ...span, literal }
+    return { kind: 'literal', id: this.nextId(), ...span, literal }
   }
 
   ident(span: Span, name: string): Expr {
-    return { kind: 'ident', nextId: this.nextId(), ...span, name }
+    return { kind: 'ident', id: this.nextId(), ...span, name }
   }
 
   select(span: Span, operand: Expr, field: string, testOnly = false): Expr {
-    return this.#trackDepth({ kind: 'select', nextId: this.nextId(), ...span, operand, field, testOnly }, [
+    return this.#trackDepth({ kind: 'select', id: this.nextId(), ...span, operand, field, testOnly }, [
       operand,
     ])
   }
 
   call(span: Span, name: string, args: readonly Expr[], target: Expr | null = null): Expr {
     const children = target === null ? args : [target, ...args]
-    return this.#trackDepth({ kind: 'call', nextId: this.nextId(), ...span, name, target, args }, children)
+    return this.#trackDepth({ kind: 'call', id: this.nextId(), ...span, name, target, args }, children)
   }
 
   list(span: Span, elements: readonly Expr[], optional: readonly number[] = []): Expr {
-    return this.#trackDepth({ kind: 'list', nextId: this.nextId(), ...span, elements, optional }, elements, 0)
+    return this.#trackDepth({ kind: 'list', id: this.nextId(), ...span, elements, optional }, elements, 0)
   }
 
   map(span: Span, entries: readonly MapEntry[]): Expr {
     const children = entries.flatMap(({ key, value }) => [key, value])
-    return this.#trackDepth({ kind: 'map', nextId: this.nextId(), ...span, entries }, children, 0)
+    return this.#trackDepth({ kind: 'map', id: this.nextId(), ...span, entries }, children, 0)
   }
 
   struct(span: Span, typeName: string, fields: readonly (Entry & { readonly field: string })[]): Expr {
     const children = fields.map(({ value }) => value)
-    return this.#trackDepth({ kind: 'struct', nextId: this.nextId(), ...span, typeName, fields }, children, 0)
+    return this.#trackDepth({ kind: 'struct', id: this.nextId(), ...span, typeName, fields }, children, 0)
   }
 
-  comprehension(span: Span, parts: Omit<Comprehension, 'kind' | 'nextId' | keyof Span>): Expr {
+  comprehension(span: Span, parts: Omit<Comprehension, 'kind' | 'id' | keyof Span>): Expr {
     const children = [parts.range, parts.initial, parts.condition, parts.step, parts.result]
-    return this.#trackDepth({ kind: 'comprehension', nextId: this.nextId(), ...span, ...parts }, children)
+    return this.#trackDepth({ kind: 'comprehension', id: this.nextId(), ...span, ...parts }, children)
   }
 
   accumulator(span: Span): Expr {
@@ -85,36 +85,36 @@ export class AstBuilder {
     switch (expr.kind) {
       case 'literal':
       case 'ident':
-        return { ...expr, nextId: this.nextId() }
+        return { ...expr, id: this.nextId() }
       case 'select':
-        return { ...expr, nextId: this.nextId(), operand: this.copy(expr.operand) }
+        return { ...expr, id: this.nextId(), operand: this.copy(expr.operand) }
       case 'call': {
         const target = expr.target === null ? null : this.copy(expr.target)
-        return { ...expr, nextId: this.nextId(), target, args: copyAll(expr.args) }
+        return { ...expr, id: this.nextId(), target, args: copyAll(expr.args) }
       }
       case 'list':
-        return { ...expr, nextId: this.nextId(), elements: copyAll(expr.elements) }
+        return { ...expr, id: this.nextId(), elements: copyAll(expr.elements) }
       case 'map': {
         const entries = expr.entries.map(entry => ({
           ...entry,
-          nextId: this.nextId(),
+          id: this.nextId(),
           key: this.copy(entry.key),
           value: this.copy(entry.value),
         }))
-        return { ...expr, nextId: this.nextId(), entries }
+        return { ...expr, id: this.nextId(), entries }
       }
       case 'struct': {
         const fields = expr.fields.map(field => ({
           ...field,
-          nextId: this.nextId(),
+          id: this.nextId(),
           value: this.copy(field.value),
         }))
-        return { ...expr, nextId: this.nextId(), fields }
+        return { ...expr, id: this.nextId(), fields }
       }
       case 'comprehension':
         return {
           ...expr,
-          nextId: this.nextId(),
+          id: this.nextId(),
           range: this.copy(expr.range),
           initial: this.copy(expr.initial),
           condition: this.copy(expr.condition),

@@ -299,7 +299,7 @@ class Parser extends TokenReader {
       const optional = this.#consumeOptional()
       const key = this.#parseExpression()
       const offset = this.expect(':').start
-      return { nextId: this.#builder.nextId(), offset, key, value: this.#parseExpression(), optional }
+      return { id: this.#builder.nextId(), offset, key, value: this.#parseExpression(), optional }
     })
     const end = this.#closeLiteral('}').end
     return this.#builder.map({ offset: open, start: open, end }, entries)
@@ -348,7 +348,7 @@ class Parser extends TokenReader {
       const field = this.#parseFieldName(this.token).text
       const colon = this.expect(':').start
       return {
-        nextId: this.#builder.nextId(),
+        id: this.#builder.nextId(),
         offset: colon,
         field,
         value: this.#parseExpression(),

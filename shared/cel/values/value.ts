@@ -1,9 +1,9 @@
+import { runtimeTypeName, type Type, types } from '../check/types.ts'
+
 /**
  * A CEL value. `int` is a bigint and `double` a number, to distinguish `1` from `1.0`. Types with no
  * JavaScript equivalent are classes.
  */
-import { runtimeTypeName, type Type, types } from '../check/types.ts'
-
 export type Value =
   | null
   | boolean

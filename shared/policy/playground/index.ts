@@ -304,7 +304,7 @@ function collectSubexpressions(
   const stack: Expr[] = [root]
   for (let expr = stack.pop(); expr !== undefined && parts.size < maxSubexpressions; expr = stack.pop()) {
     const { start, end } = expr
-    const observed = trace.get(expr.nextId)
+    const observed = trace.get(expr.id)
     const key = `${start} ${end}`
     if (observed !== undefined && end > start && expr.kind !== 'literal' && !parts.has(key)) {
       const { lastValue } = observed

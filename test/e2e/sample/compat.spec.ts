@@ -1,4 +1,4 @@
-/** Copies settings that test/compat/record.ts recorded from release 1 (00fd7aa) or 2 (434f9b4). */
+/** Opens the settings that test/compat/record.ts recorded from releases 1 (00fd7aa) and 2 (434f9b4). */
 import { cp, readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { settingsFolder } from '#main/platform/settings/folder.ts'
