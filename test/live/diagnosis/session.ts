@@ -25,7 +25,7 @@ export interface Session extends AsyncDisposable {
 }
 
 const loadingPattern =
-  /"(complete":false|isLoading":true|loading":[1-9]|label":"[^"]*…"|(\w*[sS]tate|phase)":"(loading|waiting)")/
+  /"(complete":false|isLoading":true|pendingCount":[1-9]|label":"[^"]*…"|(\w*[sS]tate|phase)":"(loading|waiting)")/
 
 /** Reads a value only when notified, like the renderer, so that a missed notification fails the test. */
 function watch<Value>(name: string, open: (notify: () => void) => StreamSource<never, Value>): Stream<Value> {
