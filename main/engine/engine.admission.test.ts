@@ -212,7 +212,7 @@ test('traces against a snapshot but rejects a dry run', async () => {
   expect(view.trace.verdict).toMatch(/unknown|incomplete/)
   expect(view.trace.gaps.length).toBeGreaterThan(0)
   expect(view.trace.assumptions.join(' ')).toContain('A snapshot has no current user')
-  const dryRun = engine.handlers['admission.check']({ context: snapshot, query: traceQuery() }, signal)
+  const dryRun = engine.handlers['admission.dryRun']({ context: snapshot, query: traceQuery() }, signal)
   await expect(dryRun).rejects.toSatisfy(error => isAppError(error) && error.body.reason === 'NoDryRun')
 })
 

@@ -112,7 +112,7 @@ test.each([
 })
 
 test('does not leak Secret values in a dry run', async () => {
-  const result = await engine.handlers['admission.check']({ context, query: traceQuery() }, signal)
+  const result = await engine.handlers['admission.dryRun']({ context, query: traceQuery() }, signal)
   expect(findLeaks(result)).toEqual([])
 })
 

@@ -214,7 +214,7 @@ export const admission = {
     z.strictObject({ query: traceQuery }),
   ),
   /** Sends the request as a server-side dry run. */
-  'admission.check': method<DryRunCheckResult>()(
+  'admission.dryRun': method<DryRunCheckResult>()(
     z.strictObject({
       context: contextId,
       query: traceQuery,

@@ -10,7 +10,7 @@ const ignoreOptionsSchema = z.strictObject({
 })
 
 /** An object that differs between two contexts (`before` and `after`), or exists in only one. */
-export interface KindDifference {
+export interface ObjectDifference {
   readonly namespace: string
   readonly name: string
   readonly state: 'different' | 'onlyBefore' | 'onlyAfter'
@@ -30,7 +30,7 @@ export interface KindComparison {
     readonly onlyAfter: number
   }
   /** The first 5,000 rows, sorted by namespace and name. */
-  readonly rows: readonly KindDifference[]
+  readonly rows: readonly ObjectDifference[]
   readonly error?: AppErrorBody
 }
 

@@ -8,7 +8,7 @@ export type * from './admission.ts'
 export type * from './causes.ts'
 export { type HistoryRange, historyRanges, type LogLevelName, logLevels } from './choices.ts'
 export { encode, encodeFrames, FrameDecoder } from './codec.ts'
-export type { DriftReport, DriftRow, KindComparison, KindDifference } from './compare.ts'
+export type { DriftReport, DriftRow, KindComparison, ObjectDifference } from './compare.ts'
 export { getContextIds, withReadOnly } from './contextIds.ts'
 export type {
   AuthMethod,

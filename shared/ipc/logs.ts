@@ -57,7 +57,7 @@ export interface PodLogLine {
 
 /** An inline notice between log lines. */
 export interface LogNotice {
-  readonly type: 'mark'
+  readonly type: 'notice'
   readonly seq: number
   /** Null if the mark applies to all sources. */
   readonly source: number | null

@@ -41,8 +41,8 @@ export interface PeerGroup {
   readonly type: 'workload' | 'namespace' | 'cluster' | 'addresses'
   readonly title: string
   /** One member of the group, in the peer format of `networkQuery`. */
-  readonly example: string
-  readonly kind: string
+  readonly representativeId: string
+  readonly caption: string
   readonly ports: string
   readonly isUncertain: boolean
 }

@@ -144,7 +144,7 @@ export type StepPhase =
   | 'unchanged'
   | 'failed'
   /** Temporarily blocked, e.g. by a PodDisruptionBudget or a CRD that is not served yet. */
-  | 'held'
+  | 'blocked'
   /** Sent, but no response arrived and the outcome cannot be determined. */
   | 'unknown'
   | 'skipped'

@@ -3,8 +3,8 @@ import {
   addQuantities,
   asInt64,
   compareQuantities,
+  formatQuantity,
   parseExactQuantity,
-  printQuantity,
   type Quantity,
 } from './quantity.ts'
 
@@ -25,7 +25,7 @@ describe('quantities', () => {
     ['99999999999999999999Gi', '9223372036854775807'],
     ['-0', '0'],
   ])('%s is printed as %s', (text, printed) => {
-    expect(printQuantity(quantity(text))).toBe(printed)
+    expect(formatQuantity(quantity(text))).toBe(printed)
   })
 
   it.each(['', ' 1', '1.2.3', '1 Gi', '1K', '1e', '0x1', '1e99999999999999999999'])('rejects %j', text => {

@@ -223,7 +223,7 @@ export const integerQuantity = (value: bigint): Quantity => ({
 })
 
 /** Formats in canonical form, with the largest suffix that needs no fraction. */
-export function printQuantity(quantity: Quantity): string {
+export function formatQuantity(quantity: Quantity): string {
   if (quantity.text !== undefined) return quantity.text
   if (quantity.unscaled === 0n) return '0'
   return (quantity.format === 'binarySI' ? printBinary(quantity) : null) ?? printDecimal(quantity)

@@ -38,13 +38,13 @@ export function checkExplanations(
       now: 0,
       webhookResponse: () => null,
     })
-    const compiled = new PolicyCache()
+    const policyCache = new PolicyCache()
     for (const { info, subresource, operation } of getRequestTargets(objects, base.resources))
       for (const object of sampleObjects(info, corpus)) {
         const trace = traceRequest(
           buildRequest(base, { info, subresource, operation }, object),
           { ...cluster },
-          { compiled },
+          { policyCache },
         )
         traceCount++
         const admissionSteps = trace.steps.filter(({ kind }) => /Webhook|Admission/.test(kind))

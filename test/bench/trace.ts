@@ -201,9 +201,9 @@ export async function benchTrace(): Promise<void> {
 }
 
 function measure(id: string, cluster: ClusterState, engineRuleCount: number): void {
-  const compiled = new PolicyCache()
+  const policyCache = new PolicyCache()
   const start = performance.now()
-  const { steps } = traceRequest(request, cluster, { compiled })
+  const { steps } = traceRequest(request, cluster, { policyCache })
   report(`${id}.cold`, performance.now() - start, 'ms')
   const passedSteps = steps
     .flatMap(({ children = [] }) => children)
@@ -213,7 +213,7 @@ function measure(id: string, cluster: ClusterState, engineRuleCount: number): vo
   const times: number[] = []
   for (let round = 0; round < 60; round++) {
     const before = performance.now()
-    traceRequest(request, cluster, { compiled })
+    traceRequest(request, cluster, { policyCache })
     if (round >= 20) times.push(performance.now() - before)
   }
   report(id, percentile(times, 0.5), 'ms', '50')

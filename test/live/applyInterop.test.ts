@@ -398,7 +398,7 @@ webhooks:
     .toBe('no preview')
   // `typed` is the confirmation text that the user entered.
   await expect(app.send(await app.plan(changed), { confirmationText: '' })).rejects.toMatchObject({
-    body: { reason: 'NotTyped' },
+    body: { reason: 'NotConfirmed' },
   })
   expect(await gatehouse('diff', changed)).toMatchObject({ code: 2, stdout: '' })
   expect(await gatehouse('apply --dry-run=server', changed)).toMatchObject({ code: 1 })

@@ -198,7 +198,6 @@ it('respects PDBs, reports blocked evictions and keeps completed steps on cancel
   const monitor = (async () => {
     while (!isDone) minReady = Math.min(minReady, (await listPods('web')).filter(isReady).length)
   })()
-  // A step is `held` while a PDB blocks its eviction.
   const blockedState = await run
     .until(
       state =>
@@ -206,7 +205,7 @@ it('respects PDBs, reports blocked evictions and keeps completed steps on cancel
         stepsOf(state, 'tight')
           .map(({ phase }) => phase)
           .sort()
-          .join() === 'done,held' &&
+          .join() === 'blocked,done' &&
         // The first note can predate the status update of the PodDisruptionBudget.
         stepsOf(state, 'tight').some(({ note }) => note?.includes('Currently healthy: 1 of 2.')),
     )
@@ -214,7 +213,7 @@ it('respects PDBs, reports blocked evictions and keeps completed steps on cancel
       isDone = true
     })
   await monitor
-  const note = stepsOf(blockedState, 'tight').find(({ phase }) => phase === 'held')?.note
+  const note = stepsOf(blockedState, 'tight').find(({ phase }) => phase === 'blocked')?.note
   expect(note).toContain(
     'PodDisruptionBudget tight (minAvailable: 1) requires 1 healthy Pod. Currently healthy: 1 of 2.',
   )
@@ -250,12 +249,11 @@ it('reports the blocker on timeout, and succeeds on retry once it is removed', a
   const resumed = await run.retry()
   expect(stepsOf(resumed, 'tight').map(({ phase }) => phase)).toEqual(['done'])
   // A retry still skips the blocked Pods, and the run fails because they remain.
-  // NeverMet means that PDBs can never allow the eviction, and Stays that the drain options exclude the Pod.
   const blockedReasons = resumed.steps.flatMap(({ error }) => error?.reason ?? []).sort()
   reportFigure('operations.drainBlocked', blockedReasons.length, 'pods', '6')
   expect([resumed.phase, blockedReasons.join()]).toEqual([
     'failed',
-    'NeverMet,NeverMet,NeverMet,NeverMet,Stays,Stays',
+    'ExcludedFromDrain,ExcludedFromDrain,PdbUnsatisfiable,PdbUnsatisfiable,PdbUnsatisfiable,PdbUnsatisfiable',
   ])
 })
 
@@ -272,7 +270,7 @@ it("does not treat a PDB's 429 response as a server problem", async () => {
 it('rejects the plan if no remaining Pod can be evicted', async () => {
   await expect(harness.plan(drain(), node('node-1'))).rejects.toMatchObject({
     body: {
-      reason: 'NeverMet',
+      reason: 'PdbUnsatisfiable',
       message: expect.stringMatching(/No Pods can be evicted\. Pod drain\/\S+: .*PodDisruptionBudget/),
     },
   })
@@ -310,6 +308,6 @@ it('fails the drain if a Pod is scheduled after the review, and includes that Po
   const plan = await harness.plan(drainFinalizerPods, node('node-2'))
   await harness.cluster.apply(podWithFinalizer('third'))
   const run = await harness.send(plan)
-  expect((await run.finished()).steps.at(-1)?.error?.reason).toBe('CameLater')
+  expect((await run.finished()).steps.at(-1)?.error?.reason).toBe('NewPodsScheduled')
   expect((await run.retry()).steps.map(({ ref }) => ref?.name)).toContain('third')
 })

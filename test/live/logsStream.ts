@@ -77,7 +77,7 @@ export const linesOf = (frame: PodLogFrame): readonly PodLogLine[] =>
 export const textsOf = (frame: PodLogFrame): readonly string[] => linesOf(frame).map(({ text }) => text)
 /** Returns the notices that appear between log lines, such as container restarts. */
 export const noticesOf = (frame: PodLogFrame): readonly string[] =>
-  frame.entries.flatMap(entry => (entry.type === 'mark' ? [entry.text] : []))
+  frame.entries.flatMap(entry => (entry.type === 'notice' ? [entry.text] : []))
 
 /** Returns a session's whole buffer, using `logs.save`. */
 export async function readSavedLog(client: Client, session: string, path: string): Promise<string> {

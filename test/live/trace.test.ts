@@ -174,9 +174,9 @@ it('runs a dry run over IPC and reports a forbidden user', async () => {
     assumeWebhooks: 'unknown',
     ...overrides,
   })
-  const result = await app.client.call('admission.check', { context, query: query() })
+  const result = await app.client.call('admission.dryRun', { context, query: query() })
   expect(result).toMatchObject({ allowed: false, code: 422, differences: [] })
-  const forbiddenResult = await app.client.call('admission.check', {
+  const forbiddenResult = await app.client.call('admission.dryRun', {
     context,
     query: query({ user: { username: 'guest', groups: [] } }),
   })
@@ -195,7 +195,7 @@ it('never requests a real token, and a dry-run deletion deletes nothing', async 
     assumeWebhooks: 'unknown',
     ...overrides,
   })
-  const tokenCheck = app.client.call('admission.check', {
+  const tokenCheck = app.client.call('admission.dryRun', {
     context,
     query: query({
       operation: 'CREATE',
@@ -208,11 +208,11 @@ it('never requests a real token, and a dry-run deletion deletes nothing', async 
   await expect(tokenCheck).rejects.toMatchObject({
     body: { reason: 'NoDryRun', message: expect.stringContaining('a real token') },
   })
-  const deleted = await app.client.call('admission.check', { context, query: query({}) })
+  const deleted = await app.client.call('admission.dryRun', { context, query: query({}) })
   expect(deleted).toMatchObject({ allowed: true, code: 200 })
   const role = { group: 'rbac.authorization.k8s.io', version: 'v1', resource: 'clusterroles' }
   const roleTarget = { resource: role, namespace: '', name: 'system:discovery' }
-  expect(await app.client.call('admission.check', { context, query: query(roleTarget) })).toMatchObject({
+  expect(await app.client.call('admission.dryRun', { context, query: query(roleTarget) })).toMatchObject({
     allowed: true,
   })
   expect((await cluster.kubectl(['get', 'configmap', 'stored', '-n', 'traced'])).code).toBe(0)

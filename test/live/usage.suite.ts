@@ -165,7 +165,7 @@ it('sends Prometheus only range queries, only after consent, and never in a read
   const stream = client.open('usage.prometheus', { context })
   const result = await stream.until(value => value.state === 'found')
   expect(result).toMatchObject({ approvedId: null, isReadOnly: false })
-  await expect(fetchHistory()).rejects.toMatchObject({ body: { reason: 'NotAgreed' } })
+  await expect(fetchHistory()).rejects.toMatchObject({ body: { reason: 'NotApproved' } })
   const service = 'monitoring/http:prometheus-operated:9090'
   await client.call('usage.approvePrometheus', { context, service })
   await stream.until(value => value.state === 'found' && value.approvedId === service)

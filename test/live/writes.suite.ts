@@ -158,7 +158,7 @@ it('never overwrites a value that changed after the review, but tolerates unrela
   const rejectedRun = await app.waitForRun(await app.send(reviewedPlan))
   expect(rejectedRun.steps[0]).toMatchObject({
     phase: 'failed',
-    error: { reason: 'ChangedSince', message: expect.stringContaining('spec.replicas') as string },
+    error: { reason: 'EditConflict', message: expect.stringContaining('spec.replicas') as string },
   })
   expect((await app.get(ref(deployments, 'watched'))).spec).toMatchObject({ replicas: 7 })
   const replanned = await app.plan(manifest, { method: serverSideApply(true) })

@@ -229,11 +229,10 @@ it('a retried edit keeps a concurrent change, is sent only once and discards its
   const first = await app.plan(sharedManifest({ a: 'mine' }), { draft })
   await app.write(sharedManifest({ a: 'old', c: 'theirs' }))
   const run = await sendAndWait(first)
-  expect(run.steps).toMatchObject([{ error: { reason: 'ChangedSince' } }])
+  expect(run.steps).toMatchObject([{ error: { reason: 'EditConflict' } }])
   const [retry, duplicateRetry] = [await planRetry(run), await planRetry(run)]
   const runId = await app.send(retry)
-  // `RunWentOn` means that the run has continued since this retry was planned.
-  await expect(app.send(duplicateRetry)).rejects.toMatchObject({ body: { reason: 'RunWentOn' } })
+  await expect(app.send(duplicateRetry)).rejects.toMatchObject({ body: { reason: 'StaleRetry' } })
   await app.waitForRun(runId)
   expect((await app.get(ref('shared'))).data).toEqual({ a: 'mine', c: 'theirs' })
   await eventually('the draft is discarded', async () => (await openDraft(ref('shared'))) !== draft)

@@ -28,7 +28,7 @@ async function predict({ seed, objects }: OracleRecording, opa: Opa): Promise<re
     const request = createTestRequest(cluster, object, parts)
     return object.kind === 'Namespace' ? { ...request, namespace: request.name } : request
   })
-  const options = { compiled: new PolicyCache(), authorize: () => undefined }
+  const options = { policyCache: new PolicyCache(), authorize: () => undefined }
   const queries: RegoQuery[] = []
   for (const request of requests)
     traceRequest(request, cluster, {

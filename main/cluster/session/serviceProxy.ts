@@ -31,7 +31,7 @@ export function assertProxyAllowed(
   if (approvedService !== undefined && approvedService === `${namespace}/${scheme}:${name}:${port}`) return
   const message =
     'Gatehouse needs your permission to send requests to this Service through the API server proxy.'
-  throw new AppError({ kind: 'invalid', reason: 'NotAgreed', resource: purpose, message })
+  throw new AppError({ kind: 'invalid', reason: 'NotApproved', resource: purpose, message })
 }
 
 /** @param purpose describes the request, and is reported in the error's `resource` field */

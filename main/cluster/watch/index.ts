@@ -13,7 +13,7 @@ export { Decoder, isTable } from './decode.ts'
 export { LineSplitter } from './lines.ts'
 export { namespaceHandlers } from './namespaces.ts'
 export { listRequest, nameSelector } from './target.ts'
-export { checksTimeSlicer, TimeSlicer } from './timeSlicer.ts'
+export { backgroundSlicer, TimeSlicer } from './timeSlicer.ts'
 export type {
   ObjectWatch,
   ReceivedColumn,

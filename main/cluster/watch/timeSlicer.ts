@@ -53,4 +53,4 @@ export class TimeSlicer {
 }
 
 /** Shared by the graph and admission checks, so that together they use one slice per iteration. */
-export const checksTimeSlicer = new TimeSlicer(3)
+export const backgroundSlicer = new TimeSlicer(3)

@@ -7,7 +7,7 @@ import { buildNativeCatalog } from '#shared/policy/catalog/native.ts'
 import type { PolicyCatalog } from '#shared/policy/catalog/types.ts'
 import type { FindingsView } from '#shared/policy/findings/view.ts'
 import type { BundleDecoder } from './bundle.ts'
-import { readEngineSnapshot } from './engines.ts'
+import { readEngineState } from './engines.ts'
 import { readPolicySnapshot } from './policies.ts'
 import { readWebhookInputs } from './webhooks.ts'
 
@@ -35,7 +35,7 @@ export function readCatalog(
     return problem ? { ...policy, problems: [problem, ...policy.problems] } : policy
   })
   const nativeCatalog = { ...rest, policies: policiesWithErrors }
-  const { state: engines, loadStates } = readEngineSnapshot(sources)
+  const { state: engines, loadStates } = readEngineState(sources)
   const isPartial = sources.servedApis.mayLackCrds === true && sources.servedApis.assumeComplete !== true
   if (engines.policies.length === 0)
     return {

@@ -10,7 +10,7 @@ import {
 } from '#shared/kube/index.ts'
 
 /** Reads Kyverno and Gatekeeper objects, if installed. */
-export function readEngineSnapshot(sources: Sources): {
+export function readEngineState(sources: Sources): {
   readonly state: EngineState
   readonly loadStates: readonly SourceLoadState[]
 } {

@@ -8,7 +8,7 @@ import {
   unknownSchema,
 } from '#shared/diff/index.ts'
 import { AppError, appError } from '#shared/errors/index.ts'
-import type { HandlersOf, KindComparison, KindDifference } from '#shared/ipc/index.ts'
+import type { HandlersOf, KindComparison, ObjectDifference } from '#shared/ipc/index.ts'
 import { type ContextId, formatPath, type KubeObject } from '#shared/kube/index.ts'
 import { ComparisonRun } from './run.ts'
 
@@ -102,7 +102,7 @@ export class KindComparisonRun extends ComparisonRun<KindComparison> {
     after: ReadonlyMap<string, KubeObject>,
     schema: MergeSchema,
   ): Promise<void> {
-    const rows: KindDifference[] = []
+    const rows: ObjectDifference[] = []
     const counts = { same: 0, different: 0, onlyBefore: 0, onlyAfter: 0 }
     let sliceStart = performance.now()
     for (const key of [...new Set([...before.keys(), ...after.keys()])].sort()) {
@@ -121,7 +121,7 @@ export class KindComparisonRun extends ComparisonRun<KindComparison> {
     before: KubeObject | undefined,
     after: KubeObject | undefined,
     schema: MergeSchema,
-  ): KindDifference | null {
+  ): ObjectDifference | null {
     const { namespace = '', name } = (after ?? before)?.metadata ?? { name: '' }
     const row = { namespace, name, changes: 0, fields: [] }
     if (before === undefined) return { ...row, state: 'onlyAfter' }

@@ -33,7 +33,7 @@ describe('a port in use', () => {
     ).rejects.toMatchObject({
       body: {
         kind: 'conflict',
-        reason: 'PortTaken',
+        reason: 'PortInUse',
         message: `Local port ${port} is in use by the port forward to Service shop/web in prod. Choose another port.`,
       },
     })

@@ -72,7 +72,7 @@ async function toListenError(error: unknown, { address, port, describeForwardOnP
     case 'EADDRINUSE': {
       const owner = describeForwardOnPort(port) ?? (await findPortOwner(port)) ?? 'another program'
       const message = `Local port ${port} is in use by ${owner}. Choose another port.`
-      return new AppError({ kind: 'conflict', reason: 'PortTaken', resource, message })
+      return new AppError({ kind: 'conflict', reason: 'PortInUse', resource, message })
     }
     case 'EACCES': {
       const message = `No permission to listen on local port ${port}. Choose port 1024 or higher.`

@@ -43,7 +43,7 @@ export function podTimeoutError(
 export function podTerminatedError(target: ForwardTarget): AppErrorBody {
   return {
     kind: 'gone',
-    reason: 'PodOver',
+    reason: 'PodTerminated',
     message: `The connection closed because the target Pod for ${formatTarget(target)} terminated.`,
   }
 }

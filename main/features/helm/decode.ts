@@ -14,7 +14,7 @@ export interface StoredRelease {
 
 /**
  * Error messages never quote the content, which can hold credentials.
- * @throws AppError if the release is absent, corrupt or too large (reason `TooMuch`)
+ * @throws AppError if the release is absent, corrupt or too large (reason `LimitExceeded`)
  */
 export function decodeRelease({ kind, name, data }: StoredRelease): Fields {
   const invalid = (reason: string, detail: string): AppError =>
@@ -26,7 +26,7 @@ export function decodeRelease({ kind, name, data }: StoredRelease): Fields {
     )
   const tooLarge = (maxBytes: number, stage: string): AppError =>
     invalid(
-      'TooMuch',
+      'LimitExceeded',
       `the ${stage} release exceeds the limit of ${formatBytes(maxBytes)}. Use helm get instead.`,
     )
   if (data === '')
@@ -45,7 +45,7 @@ export function decodeRelease({ kind, name, data }: StoredRelease): Fields {
   }
   const limit = findExceededLimit(bytes)
   if (limit !== null)
-    throw invalid('TooMuch', `the release exceeds the limit of ${limit}. Use helm get instead.`)
+    throw invalid('LimitExceeded', `the release exceeds the limit of ${limit}. Use helm get instead.`)
   let release: unknown
   try {
     release = parseJsonExact(bytes.toString('utf8'))

@@ -29,7 +29,7 @@ function splitDocuments(manifest: string): readonly string[] {
 
 function tooLargeError(limit: string): AppError {
   const message = `Cannot read the release: its manifest exceeds the limit of ${limit}. Use helm get manifest instead.`
-  return appError('invalid', message, 'TooMuch')
+  return appError('invalid', message, 'LimitExceeded')
 }
 
 /** Null for invalid YAML or a document without a kind. As in Helm, the last of two duplicate keys wins. */

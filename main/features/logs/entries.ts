@@ -67,7 +67,7 @@ export class EntryRenderer {
       text: '',
       tone: 'unknown',
     }
-    return { type: 'mark', seq, source, text, tone }
+    return { type: 'notice', seq, source, text, tone }
   }
 
   #toLogLine(block: Block, seq: number, { isContext, isMatch }: EntryOptions): PodLogLine {

@@ -7,7 +7,7 @@ import { type NetworkRef, refId } from '#shared/network/refs.ts'
 import { pluralize } from '#shared/text/index.ts'
 
 /** Returns the allowed peers of a workload or of a policy's workloads, or an error message. */
-export function findPeers(model: NetworkModel, id: string, isComplete: boolean): NetworkPeers | string {
+export function findPeers(model: NetworkModel, id: string, isModelComplete: boolean): NetworkPeers | string {
   const policy = model.policies.find(({ ref }) => refId(ref) === id)
   const matches = policy === undefined ? findTargets(model, id) : []
   if (typeof matches === 'string') return matches
@@ -28,7 +28,7 @@ export function findPeers(model: NetworkModel, id: string, isComplete: boolean):
     for (const connection of connections) {
       const key = JSON.stringify([
         formatPorts(connection.ports.length === 0 ? connection.uncertain : connection.ports),
-        !isComplete || connection.uncertain.length > 0,
+        !isModelComplete || connection.uncertain.length > 0,
       ])
       byPorts.set(key, (byPorts.get(key) ?? new Set<string>()).add(idOf(connection[side])))
     }
@@ -51,9 +51,12 @@ function collapsePeers(ids: ReadonlySet<string>, workloads: readonly NetworkRef[
   const isAllowed = (ref: NetworkRef): boolean => ids.has(refId(ref))
   const collapse = (type: 'cluster' | 'namespace', title: string, refs: readonly NetworkRef[]) =>
     refs.length > 1 && refs.every(isAllowed)
-      ? refs
-          .slice(0, 1)
-          .map(ref => ({ type, title, example: refId(ref), kind: pluralize(refs.length, 'workload') }))
+      ? refs.slice(0, 1).map(ref => ({
+          type,
+          title,
+          representativeId: refId(ref),
+          caption: pluralize(refs.length, 'workload'),
+        }))
       : null
   const workloadGroups =
     collapse('cluster', 'All workloads', workloads) ??
@@ -63,13 +66,13 @@ function collapsePeers(ids: ReadonlySet<string>, workloads: readonly NetworkRef[
         refs.filter(isAllowed).map(ref => ({
           type: 'workload',
           title: `${namespace}/${ref.name}`,
-          example: refId(ref),
-          kind: ref.kind,
+          representativeId: refId(ref),
+          caption: ref.kind,
         })),
     )
   const workloadIds = new Set(workloads.map(refId))
   const [first, ...rest] = [...ids].filter(id => !workloadIds.has(id))
   if (first === undefined) return workloadGroups
   const title = rest.length === 0 ? first : `${first} and ${pluralize(rest.length, 'other block')}`
-  return [...workloadGroups, { type: 'addresses', title, example: first, kind: 'Addresses' }]
+  return [...workloadGroups, { type: 'addresses', title, representativeId: first, caption: 'Addresses' }]
 }

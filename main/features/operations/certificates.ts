@@ -19,7 +19,7 @@ export const planCsrReview: Planner<'approve' | 'deny'> = async (ctx, targets, r
     )
     if (existingDecision !== undefined)
       throw operationError(
-        'Decided',
+        'AlreadyApprovedOrDenied',
         `${name} is already ${textAt(existingDecision, 'type').toLowerCase()} (${textAt(existingDecision, 'reason')}). The decision cannot be changed.`,
       )
     const condition = {

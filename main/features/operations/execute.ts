@@ -51,5 +51,5 @@ function isPatchTestFailure(
 function toConflictError(error: AppErrorBody): AppErrorBody {
   const message =
     'Not applied: another client changed the same field after your review. Review the change again.'
-  return { ...error, kind: 'conflict', reason: 'ChangedMeanwhile', message }
+  return { ...error, kind: 'conflict', reason: 'ConcurrentUpdate', message }
 }

@@ -76,7 +76,7 @@ const manualAnnotation = { 'cronjob.kubernetes.io/instantiate': 'manual' }
 export const planTrigger: Planner<'trigger'> = async (ctx, targets, { jobName }) => {
   assertOperationSupported(ctx, 'trigger', 'Only CronJobs can be run manually.')
   if (jobName !== '' && refsOf(targets).length > 1)
-    throw operationError('ManyTargets', 'Leave the Job name empty when running multiple CronJobs.')
+    throw operationError('MultipleTargets', 'Leave the Job name empty when running multiple CronJobs.')
   const jobInfo = ctx.api.findKind('batch', 'Job')
   if (jobInfo === null) throw operationError('NoJobs', 'The API server does not serve Jobs.')
   if (jobName !== '') checkJobName(jobName)

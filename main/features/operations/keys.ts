@@ -73,7 +73,7 @@ export const planKeys: Planner<'keys'> = async (ctx, targets, { set, expected = 
       ) ?? []
     if (staleKey !== undefined)
       throw operationError(
-        'ChangedMeanwhile',
+        'ConcurrentUpdate',
         `Another client changed the key ${staleKey} after you opened it. Copy your new value, revert your edit, then open the key again.`,
       )
     const dataPatch = target.kind === 'Secret' ? buildSecretPatch(set) : buildConfigMapPatch(target, set)

@@ -33,7 +33,7 @@ export const planEvict: Planner<'evict'> = async (ctx, targets, { grace: graceSe
 
 function pdbWarnings(target: Target, verdict: EvictionVerdict) {
   if (verdict.type === 'allowed') return []
-  const severity = verdict.type === 'blocked' ? 'danger' : 'warning'
+  const severity = verdict.type === 'unsatisfiable' ? 'danger' : 'warning'
   const text = `${formatObjectName('Pod', target.ref)}: ${verdict.text}`
   return [createConsequence(severity, text, [target, ...verdict.pdbs])]
 }

@@ -12,7 +12,7 @@ import { operationError, refsOf, type Target } from './targets.ts'
 /** Restores a revision's Pod template as the newest revision. Revision 0 means the previous one. */
 export const planRollBack: Planner<'rollBack'> = async (ctx, targets, { revision }) => {
   if (revision > 0 && refsOf(targets).length > 1)
-    throw operationError('ManyTargets', 'To roll back to a specific revision, select a single workload.')
+    throw operationError('MultipleTargets', 'To roll back to a specific revision, select a single workload.')
   const loadRevisions = async (target: Target) => [target, await listRevisions(ctx, target)] as const
   const revisions = new Map(await mapConcurrent(targets.items, 4, loadRevisions))
   const plan = planForTargets(ctx, targets, 'roll back', target =>

@@ -25,7 +25,7 @@ export const planToken: Planner<'token'> = async (ctx, targets, operation) => {
       `The token duration must be between ${minExpirationSeconds} seconds (10 minutes) and ${maxExpirationSeconds} seconds.`,
     )
   if (boundPod !== '' && refsOf(targets).length > 1)
-    throw operationError('ManyTargets', 'To bind a token to a Pod, select a single ServiceAccount.')
+    throw operationError('MultipleTargets', 'To bind a token to a Pod, select a single ServiceAccount.')
   const podRef = boundPod === '' ? null : await getPodRef(ctx, targets.items[0], boundPod)
   const spec = {
     audiences: audiences.filter(audience => audience !== ''),
@@ -67,7 +67,7 @@ async function getPodRef(
   const podServiceAccount = textAt(pod, 'spec', 'serviceAccountName') || 'default'
   if (podServiceAccount !== serviceAccount.ref.name)
     throw operationError(
-      'OtherAccount',
+      'ServiceAccountMismatch',
       `Cannot bind a token for ${serviceAccount.ref.name} to Pod ${name}, which uses ServiceAccount ${podServiceAccount}.`,
     )
   return { kind: 'Pod', apiVersion: 'v1', name, uid: pod.metadata.uid ?? '' }

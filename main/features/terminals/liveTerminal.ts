@@ -61,7 +61,7 @@ export class LiveTerminal {
     this.#assertNotEnded()
     if (this.#pendingBytes + bytes.byteLength > maxPendingInputBytes)
       throw this.#invalidStateError(
-        'TooMuchInput',
+        'InputBufferFull',
         'The input buffer is full because the process is not reading its input.',
       )
     this.#pendingBytes += bytes.byteLength

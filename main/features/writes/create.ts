@@ -142,7 +142,7 @@ function createRunHandlers({ deps: { settings }, plans, drafts, runs }: Services
             'This context is read-only. Allow writes in Settings to apply changes.',
         })
       if (plan.confirmation !== null && plan.confirmation.text !== confirmationText)
-        throw appError('invalid', `To confirm, type “${plan.confirmation.text}” exactly.`, 'NotTyped')
+        throw appError('invalid', `To confirm, type “${plan.confirmation.text}” exactly.`, 'NotConfirmed')
       const confirmedPlan = {
         ...(draftId === null ? {} : { draftText: drafts.find(draftId).text }),
         ...plans.take(id),

@@ -17,9 +17,8 @@ afterEach(() => worker.close())
 it.each([
   ['exit', { message: expect.stringContaining('code 3') }],
   ['throw', { message: 'job failed' }],
-  // `TooMuch` means that the memory limit was exceeded, and `TookTooLong` that the job timed out.
-  ['allocate', { body: { reason: 'TooMuch' } }],
-  ['spin', { body: { reason: 'TookTooLong' } }],
+  ['allocate', { body: { reason: 'LimitExceeded' } }],
+  ['spin', { body: { reason: 'JobTimeout' } }],
 ])('rejects the failing job %j and runs the next one', async (job, error) => {
   const failed = worker.run(() => job, job === 'spin' ? { timeoutMs: 20 } : {})
   const next = worker.run(() => 'next')

@@ -148,10 +148,10 @@ function canceledError(): AppError {
 
 function timeoutError(timeoutMs: number): AppError {
   const message = `Timed out after ${timeoutMs / 1000} s. An expression or object takes too long to process.`
-  return new AppError({ kind: 'invalid', reason: 'TookTooLong', message })
+  return new AppError({ kind: 'invalid', reason: 'JobTimeout', message })
 }
 
 function outOfMemoryError(): AppError {
   const message = 'The input needs too much memory to process. Split it into smaller parts.'
-  return new AppError({ kind: 'invalid', reason: 'TooMuch', message })
+  return new AppError({ kind: 'invalid', reason: 'LimitExceeded', message })
 }

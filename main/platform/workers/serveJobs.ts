@@ -9,7 +9,7 @@ export interface WorkerApi<Job> {
 
 export const nestingError: AppErrorBody = {
   kind: 'invalid',
-  reason: 'TooMuch',
+  reason: 'LimitExceeded',
   message: 'The input is nested too deeply to process.',
 }
 

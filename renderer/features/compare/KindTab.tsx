@@ -10,7 +10,7 @@ import {
 } from '#renderer/components/ui/index.ts'
 import { useContextEntry, useDiscovery, useNamespaces, useStream } from '#renderer/platform/live/index.ts'
 import { kindKey } from '#shared/diff/index.ts'
-import type { KindComparison, KindDifference } from '#shared/ipc/index.ts'
+import type { KindComparison, ObjectDifference } from '#shared/ipc/index.ts'
 import { type ContextId, parseResource, type Resource, resourceKey } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import styles from './Compare.module.css'
@@ -174,9 +174,9 @@ function Differences({ comparison, before, after, resource }: DifferencesProps) 
   )
 }
 
-const keyOf = ({ namespace, name }: KindDifference): string => `${namespace}|${name}`
+const keyOf = ({ namespace, name }: ObjectDifference): string => `${namespace}|${name}`
 
-function toRow(row: KindDifference, beforeLabel: string, afterLabel: string): LocalRow {
+function toRow(row: ObjectDifference, beforeLabel: string, afterLabel: string): LocalRow {
   const { namespace, name, state, changes, fields } = row
   const stateLabel =
     state === 'different' ? 'different' : `only in ${state === 'onlyBefore' ? beforeLabel : afterLabel}`

@@ -2,7 +2,7 @@ import { Button, EmptyState } from '#renderer/components/ui/index.ts'
 import { useContextEntry, useStream } from '#renderer/platform/live/index.ts'
 import { navigate, urlFor } from '#renderer/routing/index.ts'
 import { kindKey } from '#shared/diff/index.ts'
-import type { KindDifference } from '#shared/ipc/index.ts'
+import type { ObjectDifference } from '#shared/ipc/index.ts'
 import type { ContextId, ObjectRef } from '#shared/kube/index.ts'
 import { Comparison } from './Comparison.tsx'
 import { getWatchError } from './useSide.ts'
@@ -11,7 +11,7 @@ export interface RowComparisonProps {
   readonly before: ContextId
   readonly after: ContextId
   readonly objectRef: ObjectRef
-  readonly state: KindDifference['state']
+  readonly state: ObjectDifference['state']
 }
 
 /** A live comparison of one object in two contexts. */

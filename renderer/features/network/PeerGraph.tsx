@@ -38,7 +38,7 @@ export function PeerGraph({ result, onChange, focus, isLoading }: PeerGraphProps
   const checkConnection = (id: string): void => {
     const [side, index] = id.split(' ')
     if (typeof peers !== 'object' || (side !== 'sources' && side !== 'targets')) return
-    const [peer, workload] = [peers[side][Number(index)]?.example, peers.workloads.map(refId)[0]]
+    const [peer, workload] = [peers[side][Number(index)]?.representativeId, peers.workloads.map(refId)[0]]
     if (peer === undefined || workload === undefined) return
     onChange({
       focus,
@@ -80,10 +80,10 @@ function buildGraphGroup(peers: NetworkPeers): GraphGroup {
   const { workloads, sources, targets } = peers
   const buildPeerNodes = (side: 'sources' | 'targets'): readonly GraphNode[] => [
     ...peers[side].slice(0, maxPeers).map(
-      ({ type, title, kind, ports, isUncertain }, index): GraphNode => ({
+      ({ type, title, caption, ports, isUncertain }, index): GraphNode => ({
         id: `${side} ${index}`,
         icon: icons[type],
-        caption: kind,
+        caption,
         title,
         status: isUncertain ? { text: `Uncertain: ${ports}`, tone: 'unknown' } : { text: ports, tone: null },
       }),

@@ -9,7 +9,7 @@ const invisiblePattern =
 /** Characters that combine with the preceding cell. */
 const combiningPattern = /[\p{Mn}\p{Me}\p{Cf}\u1160-\u11ff\ud7b0-\ud7ff]+/gu
 
-/** Per cell. Real scripts need four or five, while thousands make a cell impossible to render. */
+/** The limit per cell. Natural languages need about five marks, and thousands break rendering. */
 const maxCombiningMarks = 8
 
 /** Text entirely below U+02B0 needs no sanitizing. */

@@ -35,8 +35,7 @@ const runPhaseLabels = {
   failed: 'incomplete',
   cancelled: 'canceled',
 } as const
-/** A `held` step is temporarily blocked, for example by a PodDisruptionBudget. */
-const attentionPhases: ReadonlySet<string> = new Set(['failed', 'unknown', 'held'])
+const attentionPhases: ReadonlySet<string> = new Set(['failed', 'unknown', 'blocked'])
 
 interface RunDetailProps {
   readonly summary: RunSummary
@@ -47,7 +46,7 @@ function RunDetail({ summary, runs }: RunDetailProps) {
   const run = useStream('writes.run', { id: summary.id }).value
   const contextEntry = useContextEntry(summary.context)
   if (run === null) return null
-  const remainingCount = run.counts.waiting + run.counts.sending + run.counts.held
+  const remainingCount = run.counts.waiting + run.counts.sending + run.counts.blocked
   const finishedCount = run.steps.length - remainingCount
   const steps = run.steps.toSorted(
     (a, b) => Number(attentionPhases.has(b.phase)) - Number(attentionPhases.has(a.phase)),
@@ -102,7 +101,7 @@ function RunActions({ run: { id, phase, canResume, counts, steps } }: { readonly
   const historyIds = steps.flatMap(({ entryId }) => entryId ?? [])
   return (
     <>
-      {canResume && counts.waiting + counts.held > 0 && (
+      {canResume && counts.waiting + counts.blocked > 0 && (
         <Button onPress={() => callRunMethod('writes.resumeRun', { id })}>Resume</Button>
       )}
       {counts.failed > 0 && (

@@ -34,7 +34,7 @@ export const stepPhaseLabels: Readonly<
   done: { text: 'done', tone: 'good' },
   unchanged: { text: 'unchanged', tone: undefined },
   failed: { text: 'failed', tone: 'bad' },
-  held: { text: 'blocked', tone: 'warning' },
+  blocked: { text: 'blocked', tone: 'warning' },
   unknown: { text: 'result unknown', tone: 'unknown' },
   skipped: { text: 'skipped', tone: undefined },
 }

@@ -206,7 +206,7 @@ function toMessage(result: ExpressionResult | null): string {
   if (result?.type !== 'value' || typeof result.value !== 'string') return ''
   const message = result.value.trim()
   if (encoder.encode(message).length > maxMessageBytes || message.includes('\n')) return ''
-  return result.isHidden && message !== '' ? hiddenText : message
+  return result.isSensitive && message !== '' ? hiddenText : message
 }
 
 interface AnnotationResults {
@@ -239,7 +239,7 @@ function evaluateAnnotations(
     else if (result.type === 'error') annotations.push({ type: 'failed', message: result.message, field })
     else if (typeof result.value === 'string' && result.value.trim() !== '') {
       const key = policy.auditAnnotations[index]?.key ?? ''
-      const value = result.isHidden ? hiddenText : truncateAnnotation(result.value.trim())
+      const value = result.isSensitive ? hiddenText : truncateAnnotation(result.value.trim())
       annotations.push({ type: 'published', key, value })
     }
   }

@@ -34,7 +34,7 @@ export type ExpressionResult = { readonly evidence?: Evidence } & (
       readonly type: 'value'
       readonly value: Value
       /** True if the value may contain Secret data, so text derived from it must not be shown. */
-      readonly isHidden: boolean
+      readonly isSensitive: boolean
       readonly trace: ExpressionTrace
     }
   | { readonly type: 'error'; readonly message: string; readonly trace: ExpressionTrace }
@@ -81,8 +81,8 @@ export class TracingEvaluator {
     const formatter = createValueFormatter(this.#context.input, compiled)
     if (this.#context.omitValues === true && outcome.kind === 'value') {
       const result = { type: 'value', text: '' } as const
-      const { isHidden } = formatter
-      return { type: 'value', value: outcome.value, isHidden, trace: { field, source, result } }
+      const { isSensitive } = formatter
+      return { type: 'value', value: outcome.value, isSensitive, trace: { field, source, result } }
     }
     const result = toExpressionResult(outcome, compiled, formatter, field)
     const isFailure = outcome.kind === 'error' || (outcome.kind === 'value' && outcome.value === false)
@@ -93,7 +93,7 @@ export class TracingEvaluator {
     const operands = parts.map(({ start, end, value, expr }) => ({
       start,
       end,
-      value: formatter.value(value, expr),
+      value: formatter.formatValue(value, expr),
     }))
     const paths = findAccessedFields(
       compiled.expr,
@@ -118,14 +118,14 @@ function toExpressionResult(
   switch (outcome.kind) {
     case 'value': {
       const { value, cost } = outcome
-      const result = { type: 'value', text: formatter.result(value) } as const
+      const result = { type: 'value', text: formatter.formatResult(value) } as const
       const explanation = buildExplanation(compiled, outcome.trace, formatter)
-      const { isHidden } = formatter
-      return { type: 'value', value, isHidden, trace: { field, source, result, cost, ...explanation } }
+      const { isSensitive } = formatter
+      return { type: 'value', value, isSensitive, trace: { field, source, result, cost, ...explanation } }
     }
     case 'error': {
       const { cost } = outcome
-      const message = formatter.message(outcome.message)
+      const message = formatter.formatMessage(outcome.message)
       const result = { type: 'error', message } as const
       return {
         type: 'error',
@@ -140,7 +140,7 @@ function toExpressionResult(
     default: {
       const { query } = outcome // An authorizer check that has no result.
       const target = query.kind === 'path' ? query.path : query.resource.resource
-      const reason = formatter.isHidden
+      const reason = formatter.isSensitive
         ? 'an authorizer check has no result (details hidden because they may come from a Secret)'
         : `cannot determine whether ${query.subject.username} can ${query.verb} ${target}`
       return unknownResult(reason, field, source)
@@ -155,13 +155,13 @@ function buildExplanation(
 ): Pick<ExpressionTrace, 'explanation' | 'comparison'> {
   if (compiled.expr === undefined || trace.size === 0) return {}
   const { expr, source } = compiled
-  const { text, parts } = explain(source, expr, trace, formatter.value)
+  const { text, parts } = explain(source, expr, trace, formatter.formatValue)
   if (text === source) return {}
   const operator = expr.kind === 'call' ? comparisonOperators.get(expr.name) : undefined
   if (operator === undefined || trace.get(expr.id)?.lastValue !== false) return { explanation: text }
   const [left, right] = childrenOf(expr).map((operand, index) => {
     const part = parts.find(candidate => candidate.expr === operand)
-    if (part !== undefined && isFieldPath(operand)) return formatter.value(part.value, operand)
+    if (part !== undefined && isFieldPath(operand)) return formatter.formatValue(part.value, operand)
     return index === 1 && operand.kind === 'literal' ? source.slice(operand.start, operand.end) : undefined
   })
   if (left === undefined || right === undefined) return { explanation: text }

@@ -56,7 +56,7 @@ export function mutate(input: MutationInput, context: EvaluationContext): Mutati
     patchType === 'JSONPatch'
       ? applyPatch(result.value, input, context.input.request)
       : applyConfiguration(result.value, input, context.input.request)
-  if (applyResult.type === 'failed' && result.isHidden)
+  if (applyResult.type === 'failed' && result.isSensitive)
     return { type: 'failed', message: `the patch cannot be applied ${hiddenText}`, expression }
   return { ...applyResult, expression }
 }

@@ -14,13 +14,13 @@ import { fieldsOf } from '#shared/kube/index.ts'
 /** Formats an expression's values, redacting anything derived from a Secret. */
 export interface ValueFormatter {
   /** Formats the value of a subexpression. */
-  value(value: Result, expr: Expr): string
+  formatValue(value: Result, expr: Expr): string
   /** Formats the value of the whole expression. */
-  result(value: Value): string
+  formatResult(value: Value): string
   /** Redacts an error message. */
-  message(message: string): string
+  formatMessage(message: string): string
   /** Whether the expression's result may contain Secret data. */
-  readonly isHidden: boolean
+  readonly isSensitive: boolean
 }
 
 /** Shown in parentheses after a subexpression. */
@@ -62,24 +62,25 @@ export function createValueFormatter(input: AdmissionInput, compiled: CompiledEx
     ...objectVariables.filter(name => !secretVariables.includes(name)),
   ])
   for (const name of findBoundNames(expr)) publicNames.delete(name)
-  const isHidden = readsSensitiveData(expr, publicNames, new Set(secretVariables))
+  const isSensitive = readsSensitiveData(expr, publicNames, new Set(secretVariables))
   return {
-    isHidden,
-    value: (value, part) => {
+    isSensitive,
+    formatValue: (value, part) => {
       if (!readsSensitiveData(part, publicNames, new Set(secretVariables)))
-        return plainFormatter.value(value, part)
+        return plainFormatter.formatValue(value, part)
       return isError(value) ? redactMessage(value.message, source) : (formatSafeValue(value) ?? hiddenLabel)
     },
-    result: value => (isHidden ? (formatSafeValue(value) ?? `(${hiddenLabel})`) : describeValue(value)),
-    message: message => (isHidden ? redactMessage(message, source) : message),
+    formatResult: value =>
+      isSensitive ? (formatSafeValue(value) ?? `(${hiddenLabel})`) : describeValue(value),
+    formatMessage: message => (isSensitive ? redactMessage(message, source) : message),
   }
 }
 
 const plainFormatter: ValueFormatter = {
-  isHidden: false,
-  value: value => (isError(value) ? value.message : describeValue(value)),
-  result: describeValue,
-  message: message => message,
+  isSensitive: false,
+  formatValue: value => (isError(value) ? value.message : describeValue(value)),
+  formatResult: describeValue,
+  formatMessage: message => message,
 }
 
 function isSecretVariable(name: (typeof objectVariables)[number], input: AdmissionInput): boolean {

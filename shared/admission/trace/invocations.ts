@@ -76,8 +76,8 @@ export function matchPolicies(flavor: PolicyFlavor, run: TraceRun): readonly Pol
     })
   const bindingList = listObjects(`${kind}Binding`)
   const incompleteReason = explainMissingBindings(bindingList)
-  const bindings = run.compiled.bindings(itemsOf(bindingList))
-  return run.compiled
+  const bindings = run.policyCache.bindings(itemsOf(bindingList))
+  return run.policyCache
     .policies(itemsOf(listObjects(kind)), run.cluster.minor)
     .flatMap(policy => matchOnePolicy(policy, bindings.get(policy.policy.name) ?? [], incompleteReason, run))
 }

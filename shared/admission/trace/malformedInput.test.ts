@@ -150,14 +150,14 @@ describe('CompiledPolicies', () => {
   })
 
   it('gives the same trace with a warm cache', () => {
-    const compiled = new PolicyCache()
+    const policyCache = new PolicyCache()
     const cluster = createClusterState({
       objects: [policyAtVersion('1', 'object.data.a == "2"'), binding('p'), namespaceNamed('shop')],
       schema: () => permissiveSchema,
     })
     const [first, second] = [
-      traceRequest(createRequest(), cluster, { compiled }),
-      traceRequest(createRequest(), cluster, { compiled }),
+      traceRequest(createRequest(), cluster, { policyCache }),
+      traceRequest(createRequest(), cluster, { policyCache }),
     ]
     expect(second).toEqual(first)
     expect(first.verdict).toBe('denied')

@@ -16,7 +16,7 @@ import { runValidatingWebhooks } from './validatingWebhooks.ts'
 
 export interface TraceOptions {
   /** A compilation cache to share between traces. */
-  readonly compiled?: PolicyCache
+  readonly policyCache?: PolicyCache
   /** Polled during evaluation. Returning true aborts the expression with an error. */
   readonly isCanceled?: () => boolean
   readonly engines?: EngineTraceOptions
@@ -34,8 +34,8 @@ export function traceRequest(
   cluster: ClusterState,
   options: TraceOptions = {},
 ): Trace {
-  const { compiled = new PolicyCache(), authorize = runAuthorization } = options
-  const run = new TraceRun(request, cluster, { ...options, compiled })
+  const { policyCache = new PolicyCache(), authorize = runAuthorization } = options
+  const run = new TraceRun(request, cluster, { ...options, policyCache })
   authorize(run)
   warnIfDeprecated(run)
   if (rejectDryRunConnect(run)) return run.finish()

@@ -37,13 +37,13 @@ export type StepDetails = Pick<TraceStep, 'outcome' | 'reason'> & Partial<TraceS
 
 export interface TraceRunOptions {
   readonly engines?: EngineTraceOptions
-  readonly compiled: PolicyCache
+  readonly policyCache: PolicyCache
   readonly isCanceled?: () => boolean
 }
 
 /** The mutable state of one request as it passes through the admission chain. */
 export class TraceRun {
-  readonly compiled: PolicyCache
+  readonly policyCache: PolicyCache
   readonly isCanceled: (() => boolean) | undefined
   readonly engines: EngineTraceOptions
   readonly cluster: ClusterState
@@ -73,7 +73,7 @@ export class TraceRun {
   #maxWaitSeconds = 0
 
   constructor(request: TraceRequest, cluster: ClusterState, options: TraceRunOptions) {
-    this.compiled = options.compiled
+    this.policyCache = options.policyCache
     this.isCanceled = options.isCanceled
     this.engines = options.engines ?? {}
     this.#request = request

@@ -28,7 +28,7 @@ export function listWebhooks(phase: WebhookPhase, run: TraceRun): readonly Compi
     name: '',
   })
   return [...itemsOf(list)]
-    .map(object => run.compiled.webhooks(object, run.cluster.minor))
+    .map(object => run.policyCache.webhooks(object, run.cluster.minor))
     .sort((a, b) => compareUtf8(configNameOf(a), configNameOf(b)))
     .flat()
 }

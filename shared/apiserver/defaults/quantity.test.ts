@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest'
 import { parseQuantity, roundToMilli } from '#shared/quantity/parse.ts'
-import { addQuantities, compareQuantities, printQuantity, type Quantity } from '#shared/quantity/quantity.ts'
+import { addQuantities, compareQuantities, formatQuantity, type Quantity } from '#shared/quantity/quantity.ts'
 import { reportBudget } from '#test/support/budget.ts'
 
 const canonicalize = (text: string) => {
   const quantity = parseQuantity(text)
-  return quantity === null ? null : printQuantity(quantity)
+  return quantity === null ? null : formatQuantity(quantity)
 }
 const parse = (text: string) => parseQuantity(text)!
 
@@ -44,13 +44,13 @@ it('rounds up to 1n and caps binary quantities at the int64 maximum', () => {
 })
 
 it('rounds resource list values up to milli units', () => {
-  expect(printQuantity(roundToMilli(parse('1500u')))).toBe('2m')
-  expect(printQuantity(roundToMilli(parse('-100u')))).toBe('-1m')
-  expect(printQuantity(roundToMilli(parse('1.500')))).toBe('1.500')
+  expect(formatQuantity(roundToMilli(parse('1500u')))).toBe('2m')
+  expect(formatQuantity(roundToMilli(parse('-100u')))).toBe('-1m')
+  expect(formatQuantity(roundToMilli(parse('1.500')))).toBe('1.500')
 })
 
 it('adds and compares quantities with different suffixes', () => {
-  expect(printQuantity(addQuantities(parse('1Gi'), parse('512Mi')) as Quantity)).toBe('1536Mi')
+  expect(formatQuantity(addQuantities(parse('1Gi'), parse('512Mi')) as Quantity)).toBe('1536Mi')
   expect(compareQuantities(parse('1'), parse('1000m'))).toBe(0)
   expect(compareQuantities(parse('1Ki'), parse('1k'))).toBe(1)
 })

@@ -1,7 +1,7 @@
 import { getBase64Error, unmarshalError } from '#shared/apiserver/go/index.ts'
 import { isNumeric, type Json, type JsonObject } from '#shared/kube/index.ts'
 import { parseQuantity, roundToMilli } from '#shared/quantity/parse.ts'
-import { printQuantity } from '#shared/quantity/quantity.ts'
+import { formatQuantity } from '#shared/quantity/quantity.ts'
 import { type GoType, getStruct, type Struct } from './table.ts'
 import { canonicalTime } from './time.ts'
 
@@ -91,7 +91,7 @@ function readQuantity(value: Json, shouldRound = false): string {
       "quantities must match the regular expression '^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$'",
     )
   }
-  return printQuantity(shouldRound ? roundToMilli(quantity) : quantity)
+  return formatQuantity(shouldRound ? roundToMilli(quantity) : quantity)
 }
 
 function readMap(value: JsonObject, element: GoType, location: FieldLocation): Fields {

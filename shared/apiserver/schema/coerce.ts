@@ -1,5 +1,5 @@
 import { isMapping, type Json, maxJsonDepth, ownValue } from '#shared/kube/index.ts'
-import { decodeMetadata, normalizeMetadata } from './objectMeta.ts'
+import { findMetadataErrors, normalizeMetadata } from './objectMeta.ts'
 import { type FieldProblem, invalid, undecodable, unknownField } from './problem.ts'
 import { childPath, type StructuralSchema } from './structuralSchema.ts'
 
@@ -48,7 +48,7 @@ function coerceResource(resource: Record<string, Json>, path: string, problems: 
   const metadata = resource.metadata
   if (metadata === undefined) return
   const metadataPath = childPath(path, 'metadata')
-  for (const problem of decodeMetadata(metadata)) {
+  for (const problem of findMetadataErrors(metadata)) {
     if (problem.stage === 'strict') problems.push(unknownField(childPath(path, problem.field)))
     else problems.push(undecodable(metadataPath, invalid(metadataPath, metadata, problem.message).message))
   }

@@ -20,7 +20,7 @@ import { getDeprecationWarning } from './deprecation.ts'
 import { validateEmbeddedResources } from './embedded.ts'
 import { validateListTypes } from './listTypes.ts'
 import { getFinalizerWarnings, validateMetadata, validateMetadataUpdate } from './metadata.ts'
-import { decodeMetadata, dropMalformedMetadata, normalizeMetadata } from './objectMeta.ts'
+import { dropMalformedMetadata, findMetadataErrors, normalizeMetadata } from './objectMeta.ts'
 import { type FieldProblem, invalid, unknownField } from './problem.ts'
 import { prune } from './prune.ts'
 import { evaluateRules, type RuleOutcome } from './rules.ts'
@@ -95,7 +95,7 @@ export class CustomKind {
     if (metadata === undefined) return { object: defaulted, problems }
     return {
       object: { ...defaulted, metadata: normalizeMetadata(metadata) },
-      problems: [...decodeMetadata(metadata), ...problems],
+      problems: [...findMetadataErrors(metadata), ...problems],
     }
   }
 
@@ -117,7 +117,7 @@ export class CustomKind {
    */
   roundTrip(object: JsonObject): { readonly object: JsonObject; readonly problem?: FieldProblem } {
     const { metadata } = object
-    const problem = decodeMetadata(metadata).find(({ stage }) => stage === 'decode')
+    const problem = findMetadataErrors(metadata).find(({ stage }) => stage === 'decode')
     // Without conversion, malformed metadata is stored and then dropped on read.
     if (problem !== undefined && this.#storageSchema !== null) return { object, problem }
     const storageSchema = this.#storageSchema ?? this.#schema

@@ -1,6 +1,6 @@
 import { dns1035Message, type Fields, isMapping, ownValue } from '#shared/kube/index.ts'
 import { validateMetadata } from './metadata.ts'
-import { decodeMetadata, metadataOf } from './objectMeta.ts'
+import { findMetadataErrors, metadataOf } from './objectMeta.ts'
 import { type FieldProblem, invalid, required } from './problem.ts'
 import { checkCollections, type StructuralSchema } from './structuralSchema.ts'
 
@@ -28,7 +28,7 @@ function* validateResource(resource: Fields, path: string): Generator<FieldProbl
 
 function* validateEmbeddedMetadata(resource: Fields, path: string): Generator<FieldProblem> {
   const metadata = ownValue(resource, 'metadata')
-  const decodeError = decodeMetadata(metadata).find(({ stage }) => stage === 'decode')
+  const decodeError = findMetadataErrors(metadata).find(({ stage }) => stage === 'decode')
   if (decodeError !== undefined) {
     yield invalid(`${path}.metadata`, metadata, decodeError.message)
     return

@@ -69,7 +69,7 @@ const schemas: Fields = {
 const objectMetaSchema = readStructural({ $ref: `${prefix}.ObjectMeta` }, createResolver(schemas))
 
 /** Returns the decoding errors in an object's metadata. */
-export function decodeMetadata(metadata: unknown): readonly FieldProblem[] {
+export function findMetadataErrors(metadata: unknown): readonly FieldProblem[] {
   // The decoder sees only the metadata, so its paths lack the `metadata.` prefix.
   const errors = findDecodeErrors(objectMetaSchema, metadata)
   return errors.map(error => (error.stage === 'strict' ? unknownField(`metadata.${error.field}`) : error))
@@ -78,7 +78,7 @@ export function decodeMetadata(metadata: unknown): readonly FieldProblem[] {
 export function dropMalformedMetadata(metadata: Json): Json {
   if (!isMapping(metadata)) return metadata
   const isDecodable = ([name, value]: [string, Json]): boolean =>
-    decodeMetadata({ [name]: value }).every(({ stage }) => stage !== 'decode')
+    findMetadataErrors({ [name]: value }).every(({ stage }) => stage !== 'decode')
   return Object.fromEntries((Object.entries(metadata) as [string, Json][]).filter(isDecodable))
 }
 

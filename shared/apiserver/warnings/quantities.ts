@@ -1,12 +1,12 @@
 import type { Field } from '#shared/apiserver/validation/field.ts'
-import { printQuantity, roundQuantityUp } from '#shared/quantity/quantity.ts'
+import { formatQuantity, roundQuantityUp } from '#shared/quantity/quantity.ts'
 
 /** Warns about a quantity that is not a whole number of bytes. */
 export function* fractionalByteWarnings({ path, quantity }: Field): Generator<string> {
   if (quantity === null) return
   const { unscaled, exponent } = roundQuantityUp(quantity, -3)
   if (exponent < 0 && unscaled % 1000n !== 0n)
-    yield `${path}: fractional byte value "${printQuantity(quantity)}" is invalid, must be an integer`
+    yield `${path}: fractional byte value "${formatQuantity(quantity)}" is invalid, must be an integer`
 }
 
 /** Checks a PVC spec. Source: kubernetes, pkg/api/persistentvolumeclaim/util.go. */

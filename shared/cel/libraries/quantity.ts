@@ -3,10 +3,10 @@ import {
   asFloat,
   asInt64,
   compareQuantities,
+  formatQuantity,
   integerQuantity,
   negateQuantity,
   parseExactQuantity,
-  printQuantity,
   type Quantity,
 } from '#shared/quantity/quantity.ts'
 import { types } from '../check/types.ts'
@@ -33,7 +33,7 @@ class QuantityValue extends OpaqueValue {
   }
 
   override toString(): string {
-    return printQuantity(this.quantity)
+    return formatQuantity(this.quantity)
   }
 }
 

@@ -81,7 +81,7 @@ function createCluster(
 }
 
 const options = {
-  compiled: new PolicyCache(),
+  policyCache: new PolicyCache(),
   user: { username: 'u', groups: [] },
   webhooks: new Set<string>(),
 }

@@ -33,7 +33,7 @@ import type { AuditEffect, AuditFinding, Coverage } from './types.ts'
 import { auditWebhook } from './webhookResult.ts'
 
 export interface AuditorOptions {
-  readonly compiled: PolicyCache
+  readonly policyCache: PolicyCache
   /** The user for the simulated requests. */
   readonly user: Subject
   /** Names of the webhook configurations to check for matches. */
@@ -150,7 +150,7 @@ export class Auditor {
     for (const kind of ['MutatingWebhookConfiguration', 'ValidatingWebhookConfiguration']) {
       for (const configuration of itemsOf(cluster.objects(admissionKindQuery(kind)))) {
         if (!this.#options.webhooks.has(configuration.metadata.name)) continue
-        for (const hook of this.#options.compiled.webhooks(configuration, cluster.minor)) {
+        for (const hook of this.#options.policyCache.webhooks(configuration, cluster.minor)) {
           results.evaluations++
           const result = auditWebhook(hook, run)
           if (result === null) continue

@@ -212,7 +212,7 @@ function resolveParams(
   cluster: ClusterState,
 ): { readonly object: AdmissionInput['params']; readonly assumptions: readonly string[] } {
   if (policy.paramKind === null) return { object: null, assumptions: [] }
-  const run = new TraceRun(request, cluster, { compiled: new PolicyCache() })
+  const run = new TraceRun(request, cluster, { policyCache: new PolicyCache() })
   const invocations = matchPolicies(policy.flavor, run).flatMap(item =>
     item.type === 'invocation' && item.invocation.policy.policy.name === policy.name ? [item.invocation] : [],
   )
@@ -261,7 +261,7 @@ function evaluateCompiled(
     explanation:
       compiled.expr === undefined || trace.size === 0
         ? source
-        : explain(source, compiled.expr, trace, formatter.value).text,
+        : explain(source, compiled.expr, trace, formatter.formatValue).text,
     parts: compiled.expr === undefined ? [] : collectSubexpressions(compiled.expr, trace, formatter),
     issues: [],
   }
@@ -272,12 +272,12 @@ const noTrace: ReadonlyMap<number, NodeObservation> = new Map()
 function toResult(outcome: Outcome, formatter: ValueFormatter): EvaluatedExpression['result'] {
   switch (outcome.kind) {
     case 'value':
-      return { type: 'value', text: formatter.result(outcome.value) }
+      return { type: 'value', text: formatter.formatResult(outcome.value) }
     case 'error':
     case 'outOfBudget':
-      return { type: 'error', message: formatter.message(outcome.message) }
+      return { type: 'error', message: formatter.formatMessage(outcome.message) }
     case 'needsAuthorization': {
-      if (formatter.isHidden)
+      if (formatter.isSensitive)
         return {
           type: 'unknown',
           reason:
@@ -308,7 +308,7 @@ function collectSubexpressions(
     const key = `${start} ${end}`
     if (observed !== undefined && end > start && expr.kind !== 'literal' && !parts.has(key)) {
       const { lastValue } = observed
-      parts.set(key, { start, end, text: formatter.value(lastValue, expr) })
+      parts.set(key, { start, end, text: formatter.formatValue(lastValue, expr) })
     }
     stack.push(...[...childrenOf(expr)].reverse())
   }

@@ -42,7 +42,7 @@ interface SuiteContext {
   readonly objects: readonly KubeObject[]
   readonly engineState: EngineState
   readonly validations: readonly Validation[]
-  readonly compiled: PolicyCache
+  readonly policyCache: PolicyCache
   readonly hasPolicies: boolean
 }
 
@@ -73,7 +73,7 @@ export function readNativeSuite(root: SuiteNode, source: SuiteSource): Suite {
     validations,
     hasPolicies,
     objects: withStubWebhooks(suiteObjects, engineState),
-    compiled: new PolicyCache(),
+    policyCache: new PolicyCache(),
   }
   return {
     cases: root
@@ -111,7 +111,7 @@ function readExpectation(node: SuiteNode): Expectation {
 
 function readCase(test: SuiteNode, suite: SuiteContext): TestCase {
   test.allowKeys('name', 'operation', 'object', 'oldObject', 'user', 'assumeWebhooks', 'expect')
-  const { source, engineState, compiled } = suite
+  const { source, engineState, policyCache } = suite
   const object = loadObject(test.get('object'), source)
   const oldObject = test.get('oldObject').isSet ? loadObject(test.get('oldObject'), source) : undefined
   const operation = test
@@ -150,7 +150,7 @@ function readCase(test: SuiteNode, suite: SuiteContext): TestCase {
       }
       const queries: RegoQuery[] = []
       const engines = { offlineState: engineState, rego: collectPendingQueries(rego, queries) }
-      const trace = traceRequest(request, cluster, { compiled, engines, authorize: () => undefined })
+      const trace = traceRequest(request, cluster, { policyCache, engines, authorize: () => undefined })
       const steps = flattenSteps(trace.steps)
       const failedValidations = suite.validations.filter(({ kind, policy, field }) =>
         steps.some(

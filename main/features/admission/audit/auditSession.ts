@@ -200,7 +200,7 @@ export class AuditSession {
   }
 
   /** The Kyverno and Gatekeeper rules that match one object but have no result for it. @throws AppError */
-  async notEvaluatedFor(object: ObjectId): Promise<readonly UnevaluatedRule[]> {
+  async getUnevaluatedRules(object: ObjectId): Promise<readonly UnevaluatedRule[]> {
     if (!this.#progress?.engines?.notEvaluated.length) return []
     const rules = await this.#readResults({ type: 'auditNotEvaluated', object })
     return maskSecretsIn(rules, this.#loader.loadedSecrets())
@@ -435,10 +435,10 @@ export class AuditSession {
       const batch = objects.slice(offset, offset + this.#batchSize)
       const owners = (await this.#options.owners?.ownersOf(batch)) ?? []
       let durationMs = 0
-      await withRego(opa, this.#jobController.signal, async rego => {
+      await withRego(opa, this.#jobController.signal, async regoResults => {
         const start = clock.elapsed()
         await this.#runUntilSettled(isFinal =>
-          this.#runJob({ type: 'audit', objects: batch, isFinal, rego, owners }),
+          this.#runJob({ type: 'audit', objects: batch, isFinal, regoResults, owners }),
         )
         durationMs = clock.elapsed() - start
         return this.#progress?.queries ?? []

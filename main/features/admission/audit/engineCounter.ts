@@ -54,7 +54,7 @@ export class EngineCounter {
     }
   }
 
-  notEvaluatedFor(object: ObjectId): readonly UnevaluatedRule[] {
+  getUnevaluatedRules(object: ObjectId): readonly UnevaluatedRule[] {
     return this.#notEvaluatedByObject.get(keyOf(object)) ?? []
   }
 

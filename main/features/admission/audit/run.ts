@@ -61,7 +61,7 @@ export class AuditRun {
   readonly #config: AuditConfig
   readonly #store: ClusterStateStore
   readonly #isCanceled: () => boolean
-  readonly #compiledPolicies = new PolicyCache()
+  readonly #policyCache = new PolicyCache()
   readonly #counter = new AuditCounter()
   readonly #engineCounter = new EngineCounter()
   /** Findings from native policies and from Kyverno and Gatekeeper, in the order they were found. */
@@ -170,8 +170,8 @@ export class AuditRun {
     return this.#findings.slice(start, start + pageSize)
   }
 
-  notEvaluatedFor(object: ObjectId): readonly UnevaluatedRule[] {
-    return this.#engineCounter.notEvaluatedFor(object)
+  getUnevaluatedRules(object: ObjectId): readonly UnevaluatedRule[] {
+    return this.#engineCounter.getUnevaluatedRules(object)
   }
 
   #countResults(
@@ -227,7 +227,7 @@ export class AuditRun {
     const common = { user, isCanceled: this.#isCanceled }
     const options = {
       ...common,
-      compiled: this.#compiledPolicies,
+      policyCache: this.#policyCache,
       webhooks: this.#webhookNames,
       isExhaustive: review !== undefined,
     }

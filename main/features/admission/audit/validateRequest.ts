@@ -11,7 +11,7 @@ import { isEngineObject } from '#shared/policy/audit/engines.ts'
 import { isAdmissionKind, policyKinds } from '../policies.ts'
 
 /** Error `reason` for a requested policy or namespace that does not exist. */
-export const notFoundReason = 'NotThere'
+export const notFoundReason = 'AuditTargetNotFound'
 
 /** The audit request and the existing policies to validate it against. */
 export interface AuditSelection {

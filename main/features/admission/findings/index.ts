@@ -6,7 +6,7 @@
 
 import type { ApiClient } from '#main/cluster/api/index.ts'
 import { CrdSummaryWatch, LiveView, type LiveViewOptions, type Sources } from '#main/cluster/live/index.ts'
-import { checksTimeSlicer } from '#main/cluster/watch/index.ts'
+import { backgroundSlicer } from '#main/cluster/watch/index.ts'
 import type { CertificateBundle } from '#shared/admission/model/certificates.ts'
 import type { FailureReport, FindingsView, StreamSource } from '#shared/ipc/index.ts'
 import { getMinorOrNewest } from '#shared/kube/index.ts'
@@ -56,7 +56,7 @@ export function openFindings(
   }
   applyOptIns({ readSecrets: secretReadOptIns.has(api), probeServers: serverProbeOptIns.has(api) })
   return liveView.start(async sources => {
-    await checksTimeSlicer.pause()
+    await backgroundSlicer.pause()
     const minor = getMinorOrNewest(api.session.state.get().serverVersion)
     const countsAtStart = {
       pendingCount: background.pendingCount,
@@ -65,7 +65,7 @@ export function openFindings(
     }
     const checkSources = wrapSources(crds.wrapSources(sources))
     const checks = computeFindings(checkSources, { decodeCaBundle, expressions, minor }, background)
-    const { checkInput, ...result } = await checksTimeSlicer.run(checks)
+    const { checkInput, ...result } = await backgroundSlicer.run(checks)
     const { done, total } = background.sampleRunner.progress
     const { metrics, status } = background.calls.metricsPoller
     const view: FindingsView = {
@@ -85,7 +85,7 @@ export function openFindings(
       })),
       metrics: status,
     }
-    await checksTimeSlicer.pause()
+    await backgroundSlicer.pause()
     return { view, report: getAdmissionFailures(view, checkInput) }
   }, applyOptIns)
 }

@@ -10,7 +10,7 @@ import type { CheckInput, FindingSources } from '#shared/policy/findings/checkIn
 import type { ExpressionProvider } from '#shared/policy/findings/expressions.ts'
 import { runChecksInSteps } from '#shared/policy/findings/runChecks.ts'
 import type { FindingsView } from '#shared/policy/findings/view.ts'
-import { readEngineSnapshot } from '../engines.ts'
+import { readEngineState } from '../engines.ts'
 import { readPolicySnapshot } from '../policies.ts'
 import { readWebhookInputs } from '../webhooks.ts'
 import type { BackgroundSources } from './backgroundSources.ts'
@@ -62,7 +62,7 @@ export function* computeFindings(
         fieldSelector: nameSelector(name),
       }),
     apiServices,
-    ...(isFullCheck && { engines: readEngineSnapshot(sources).state }),
+    ...(isFullCheck && { engines: readEngineState(sources).state }),
     expressions: options.expressions,
     sampleRuns: background?.sampleRunner.results ?? [],
     getServingCertificate: entry => background?.getServingCertificate(entry) ?? { state: 'notChecked' },

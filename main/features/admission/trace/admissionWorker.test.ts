@@ -21,7 +21,7 @@ const evaluateJob = (text: string) =>
 it('times out a slow job and runs the next one', async () => {
   const worker = createWorker()
   await expect(worker.run({ job: slowJob, stateKey: 'w' }, { timeoutMs: 1 })).rejects.toMatchObject({
-    body: { kind: 'invalid', reason: 'TookTooLong' },
+    body: { kind: 'invalid', reason: 'JobTimeout' },
   })
   const next = await worker.run({ job: { type: 'parse', text: 'kind: A' }, stateKey: 'w' })
   expect(next).toMatchObject({ type: 'objects', objects: [{ object: { kind: 'A' } }] })

@@ -92,7 +92,7 @@ export class TraceBatch {
  * Runs a series of traces with one OPA process per ConstraintTemplate instead of per request. The first pass
  * collects the Rego queries. If there are any, their results are cached and `traceAll` runs again.
  */
-export async function traceSeries<Result>(
+export async function runTraceBatch<Result>(
   deps: TraceDependencies,
   api: ApiClient,
   options: BatchOptions,

@@ -71,7 +71,7 @@ function harness({ isReadOnly = false, errorMessage = '' } = {}) {
   })
   instances.push(traces)
   const check = (consented?: boolean) =>
-    traces.handlers['admission.check'](
+    traces.handlers['admission.dryRun'](
       { context: 'c', query, ...(consented === undefined ? {} : { consented }) },
       signal,
     )

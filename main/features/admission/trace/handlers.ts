@@ -7,7 +7,7 @@ import type { DryRunCheckResult, HandlersOf, TraceQuery, TraceView } from '#shar
 import type { ContextId } from '#shared/kube/index.ts'
 import { testWebhook } from '../health/testWebhook.ts'
 import { AdmissionWorker } from './admissionWorker.ts'
-import { type BatchOptions, TraceBatch, traceSeries } from './batch.ts'
+import { type BatchOptions, runTraceBatch, TraceBatch } from './batch.ts'
 import { type MaskSecret, maskSecretsIn, maskTrace } from './mask.ts'
 import {
   dryRunOnce,
@@ -20,7 +20,7 @@ import {
 import { buildPolicyTest } from './saveTest.ts'
 import type { TraceResult, TraceSession } from './traceSession.ts'
 
-type Method = 'trace' | 'check' | 'evaluate' | 'functions' | 'saveTest' | 'testWebhook'
+type Method = 'trace' | 'dryRun' | 'evaluate' | 'functions' | 'saveTest' | 'testWebhook'
 type Handlers = Pick<HandlersOf<'admission'>, `admission.${Method}`>
 
 interface StreamOptions {
@@ -57,11 +57,11 @@ export function createTraceService(deps: TraceDependencies): TraceService {
     dryRun: (api, query, signal) => dryRunOnce({ deps, api, worker, signal }, query),
     watch: (api, query, options) => openStream(deps, api, query, { ...options, worker }),
     openBatch: (api, options) => new TraceBatch(deps, api, { ...options, worker }),
-    runBatch: (api, signal, traceAll) => traceSeries(deps, api, { signal, worker }, traceAll),
+    runBatch: (api, signal, traceAll) => runTraceBatch(deps, api, { signal, worker }, traceAll),
     handlers: {
       'admission.trace': ({ context, query, isPodOnly = false }, notify) =>
         openStream(deps, deps.contexts.get(context), query, { worker, notify, isPodOnly }),
-      'admission.check': async ({ context, query, consented = false }, signal) => {
+      'admission.dryRun': async ({ context, query, consented = false }, signal) => {
         const api = deps.contexts.get(context)
         if (api.session.isReadOnly && !consented) throw consentRequiredError(context)
         return dryRunOnce({ deps, api, worker, signal }, query)

@@ -79,7 +79,7 @@ export type Job =
       readonly now: number
       readonly assumeWebhooks: AssumeWebhooks
       /** Results of the `queries` from an earlier run of the same job, by key. */
-      readonly rego?: ReadonlyMap<string, RegoResult>
+      readonly regoResults?: ReadonlyMap<string, RegoResult>
     }
   | {
       readonly type: 'evaluate'
@@ -94,7 +94,7 @@ export type Job =
   | { readonly type: 'beginAudit'; readonly config: AuditConfig }
   | {
       readonly type: 'audit'
-      readonly rego: RegoResults
+      readonly regoResults: RegoResults
       /** For an impact preview, the top-level owner of each object. */
       readonly owners: readonly AuditedObject[]
       readonly objects: readonly KubeObject[]

@@ -265,7 +265,7 @@ export class TraceSession {
     // Rerunning with the same timestamp produces the same objects, and therefore the same queries.
     const regoResults = await opa.evaluate(result.queries, options.signal)
     if (regoResults.size === 0) return result
-    return worker.run({ ...workerState, job: { ...job, rego: regoResults } }, options)
+    return worker.run({ ...workerState, job: { ...job, regoResults } }, options)
   }
 
   /** Reports progress only if there is no previous trace to keep showing. */

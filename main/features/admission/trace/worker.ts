@@ -19,7 +19,7 @@ import { ClusterStateStore } from './stateStore.ts'
 
 const stores = new Map<string, ClusterStateStore>()
 /** Compiled policies and webhooks, by context. */
-const compiledByContext = new Map<string, PolicyCache>()
+const policyCaches = new Map<string, PolicyCache>()
 /** Large manifests are traced repeatedly while the user types. */
 const manifestCache = new LRUCache<string, ManifestResult>({ max: 4, memoMethod: text => readManifest(text) })
 const readManifestCached = (text: string): ManifestResult => manifestCache.memo(text)
@@ -57,17 +57,17 @@ function runJob(job: Job, stateKey: string, isCanceled: () => boolean): JobResul
       const { cluster, getDependencies } = store.createTrackedState({ ...job, assumeWebhooks: 'unknown' })
       const request = restoreRequest(job.request, job.texts, readManifestCached)
       const evaluations = evaluatePlayground(job.playgroundInput, request, cluster, isCanceled)
-      return { result: evaluations, ...dependenciesOf(store, getDependencies()) }
+      return { result: evaluations, ...getDependencyReport(store, getDependencies()) }
     }
     case 'beginAudit':
       audit = new AuditRun(job.config, getStore(stateKey), isCanceled)
       return audit.begin()
     case 'audit':
-      return requireAudit(audit).evaluateBatch(job.objects, job.isFinal, job.rego, job.owners)
+      return requireAudit(audit).evaluateBatch(job.objects, job.isFinal, job.regoResults, job.owners)
     case 'auditFindings':
       return requireAudit(audit).findings(job.start)
     case 'auditNotEvaluated':
-      return requireAudit(audit).notEvaluatedFor(job.object)
+      return requireAudit(audit).getUnevaluatedRules(job.object)
     case 'exportAudit':
       return requireAudit(audit).exportFile(job.format, job.caveats)
     case 'findings':
@@ -91,15 +91,15 @@ function runTrace(
   const { cluster, getDependencies } = store.createTrackedState(job)
   const request = restoreRequest(job.request, job.texts, readManifestCached)
   const regoQueries: RegoQuery[] = []
-  const engines = { rego: collectPendingQueries(({ key }) => job.rego?.get(key), regoQueries) }
-  const options = { compiled: getCompiledPolicies(contextOf(stateKey)), isCanceled, engines }
+  const engines = { rego: collectPendingQueries(({ key }) => job.regoResults?.get(key), regoQueries) }
+  const options = { policyCache: getPolicyCache(contextOf(stateKey)), isCanceled, engines }
   const podTrace =
     job.isPodOnly === true ? tracePod(request.object, request.namespace, cluster, options) : null
   const trace = podTrace ?? traceWithPods(request, cluster, options)
   const details = {
     durationMs: performance.now() - start,
     queries: regoQueries,
-    ...dependenciesOf(store, getDependencies()),
+    ...getDependencyReport(store, getDependencies()),
   }
   const objectsJson = job.isForRenderer === true ? serializeIfLarge(trace.objects) : undefined
   return objectsJson === undefined
@@ -107,13 +107,13 @@ function runTrace(
     : { trace: { ...trace, objects: [] }, objectsJson, ...details }
 }
 
-function getCompiledPolicies(context: string): PolicyCache {
-  const policies = compiledByContext.get(context) ?? new PolicyCache()
-  compiledByContext.set(context, policies)
+function getPolicyCache(context: string): PolicyCache {
+  const policies = policyCaches.get(context) ?? new PolicyCache()
+  policyCaches.set(context, policies)
   return policies
 }
 
-function dependenciesOf(store: ClusterStateStore, requested: readonly Dependency[]): DependencyReport {
+function getDependencyReport(store: ClusterStateStore, requested: readonly Dependency[]): DependencyReport {
   return { dependencies: requested, missing: requested.filter(dependency => !store.isLoaded(dependency)) }
 }
 

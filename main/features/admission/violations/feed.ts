@@ -128,7 +128,7 @@ async function readAudit(audit: AuditSession, object: ViolationScope['object']):
     const run = state === 'loading' || state === 'running' ? null : audit.runId
     if (object === undefined) return { findings, notEvaluated: engines?.notEvaluated ?? [], gaps: [], run }
     const { group: _group, ...identity } = object
-    const unknownFindings = (await audit.notEvaluatedFor(object)).map(
+    const unknownFindings = (await audit.getUnevaluatedRules(object)).map(
       ({ reason, objects: _count, ...rule }) => ({
         ...rule,
         effect: 'unknown' as const,

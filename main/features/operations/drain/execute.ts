@@ -36,7 +36,7 @@ const terminationSlackMs = 3000
 
 type EvictionResult =
   | { readonly type: 'evicted' }
-  | { readonly type: 'delayed' | 'blocked'; readonly text: string }
+  | { readonly type: 'delayed' | 'unsatisfiable'; readonly text: string }
   | { readonly type: 'rejected'; readonly error: AppErrorBody }
 
 /**
@@ -97,8 +97,7 @@ async function cordonNode(
     )
     if (newPods.length === 0) return null
     const text = `The node is cordoned, but ${pluralize(newPods.length, 'Pod')} scheduled after your review will not be evicted: ${newPods.map(({ ref }) => `${ref.namespace}/${ref.name}`).join(', ')}. Drain the node again.`
-    // `CameLater`: Pods were scheduled on the node after the drain was planned.
-    const error = operationError('CameLater', text).body
+    const error = operationError('NewPodsScheduled', text).body
     if (cordonIndex === undefined) return error
     run.setState(cordonIndex, { phase: 'failed', error })
     return null
@@ -149,14 +148,14 @@ class PodEvictor {
       }
       const result = await this.#tryEvict(index, this.#tracker.getLatest(pod))
       if (result.type === 'evicted') return true
-      if (result.type === 'blocked') {
-        // `NeverMet`: the PDB can never allow this eviction, so do not retry.
-        const error = { kind: 'throttled', reason: 'NeverMet', message: result.text } as const
+      if (result.type === 'unsatisfiable') {
+        // The PDB can never allow this eviction, so do not retry.
+        const error = { kind: 'throttled', reason: 'PdbUnsatisfiable', message: result.text } as const
         this.#run.setState(index, { phase: 'failed', error })
         return false
       }
       if (result.type === 'rejected') return this.#handleRejection(index, pod, result.error)
-      this.#run.setState(index, { phase: 'held', note: result.text }) // `held` marks the step as waiting.
+      this.#run.setState(index, { phase: 'blocked', note: result.text })
       if (await this.#waitToRetry(delays.next().value, pod)) continue
       this.#failWithTimeout(index, pod, result.text)
       return false
@@ -203,7 +202,7 @@ class PodEvictor {
     const overdueAt = this.#ctx.clock.elapsed() + graceSeconds * 1000 + terminationSlackMs
     const wasDeleted = await this.#tracker.waitForDeletion(pod, Math.min(overdueAt, this.#deadline))
     const note = `The Pod was evicted but is still terminating.${wasDeleted ? '' : await this.#explainDelay(pod)}`
-    if (!wasDeleted) this.#run.setState(index, { phase: 'held', note })
+    if (!wasDeleted) this.#run.setState(index, { phase: 'blocked', note })
     const isGone = await this.#tracker.waitForDeletion(pod, this.#deadline)
     if (isGone) this.#run.setState(index, { phase: 'done', note: 'Evicted and terminated.' })
     else if (!this.#ctx.signal.aborted) this.#failWithTimeout(index, pod, note)

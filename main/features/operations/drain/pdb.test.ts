@@ -61,25 +61,25 @@ describe('evaluateEviction', () => {
     ],
     [
       'blocks if the PDB requires all Pods',
-      'blocked',
+      'unsatisfiable',
       pod(),
       [pdb({ status: { desiredHealthy: 3, currentHealthy: 3 } })],
     ],
     [
       'blocks if the PDB requires more Pods than exist',
-      'blocked',
+      'unsatisfiable',
       pod(),
       [pdb({ status: { desiredHealthy: 5 } })],
     ],
     [
       'blocks if maxUnavailable is 0',
-      'blocked',
+      'unsatisfiable',
       pod(),
       [pdb({ spec: { minAvailable: undefined, maxUnavailable: 0 }, status: { desiredHealthy: 3 } })],
     ],
     [
       'blocks a Pod that matches two PDBs',
-      'blocked',
+      'unsatisfiable',
       pod(),
       [pdb({ name: 'a' }), pdb({ name: 'b', status: { disruptionsAllowed: 1 } })],
     ],
@@ -113,7 +113,7 @@ describe('evaluateEviction', () => {
       { type: 'DisruptionAllowed', status: 'False', reason: 'SyncFailed', message: 'found no controllers' },
     ]
     const verdict = evaluate(pod(), pdb({ status: { conditions } }))
-    expect(verdict.type).toBe('blocked')
+    expect(verdict.type).toBe('unsatisfiable')
     expect(textOf(verdict)).toContain('found no controllers')
   })
 

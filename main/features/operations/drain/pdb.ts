@@ -28,7 +28,7 @@ export type EvictionVerdict =
   /** Blocked for now, but may clear without intervention. */
   | { readonly type: 'delayed'; readonly text: string; readonly pdbs: readonly Target[] }
   /** Blocked until the configuration changes. */
-  | { readonly type: 'blocked'; readonly text: string; readonly pdbs: readonly Target[] }
+  | { readonly type: 'unsatisfiable'; readonly text: string; readonly pdbs: readonly Target[] }
 
 /** Loads the PDBs in the Pods' namespaces. */
 export async function loadPdbs(ctx: OperationContext, pods: readonly Target[]): Promise<PdbState> {
@@ -64,7 +64,7 @@ export function evaluateEviction(pod: Target, pdbs: PdbState): EvictionVerdict {
   if (matching.length > 1) {
     const names = matching.map(({ ref }) => ref.name).join(' and ')
     const text = `The Pod cannot be evicted because it matches multiple PodDisruptionBudgets: ${names}. Change their selectors so that only one matches.`
-    return { type: 'blocked', text, pdbs: matching }
+    return { type: 'unsatisfiable', text, pdbs: matching }
   }
   if (!isPodReady(object)) {
     const policy = textAt(pdb.object, 'spec', 'unhealthyPodEvictionPolicy')
@@ -104,14 +104,14 @@ function evaluatePdb(pdb: Target, isReady: boolean, pendingPods: readonly Target
   )
   if (failure !== undefined && allowed === 0) {
     const text = `PodDisruptionBudget ${ref.name} failed to sync and blocks all evictions: ${textAt(failure, 'message')}. Fix or delete the PodDisruptionBudget.`
-    return { type: 'blocked', text, pdbs }
+    return { type: 'unsatisfiable', text, pdbs }
   }
   if (allowed > 0) return { type: 'allowed', pdb }
   if (expected > 0 && desired >= expected) {
     const scalingHelps =
       at(object, 'spec', 'maxUnavailable') == null && at(object, 'spec', 'minAvailable') !== '100%'
     const text = `PodDisruptionBudget ${ref.name} (${formatPdbRule(pdb)}) never allows eviction because it requires ${expected === 1 ? 'its only Pod' : `all ${expected} Pods`} to be healthy. Change the PodDisruptionBudget${scalingHelps ? ' or add replicas' : ''}.`
-    return { type: 'blocked', text, pdbs }
+    return { type: 'unsatisfiable', text, pdbs }
   }
   const unreadyHint = isReady
     ? ''

@@ -40,7 +40,7 @@ export const planDrain: Planner<'drain'> = async (ctx, targets, drain) => {
   assertOperationSupported(ctx, 'drain', 'Only Nodes can be drained.')
   if (drain.grace === 0)
     throw operationError(
-      'NoGrace',
+      'InvalidGracePeriod',
       'The grace period for a drain must be at least 1 second. With 0, containers might keep running.',
     )
   const selector = parseLabelSelector(drain.podSelector)
@@ -52,7 +52,7 @@ export const planDrain: Planner<'drain'> = async (ctx, targets, drain) => {
   const pdbs = await loadPdbs(ctx, pods)
   const evaluated = classified.map(entry => ({ ...entry, verdict: evaluateEviction(entry.pod, pdbs) }))
   const evictable = evaluated.filter(
-    ({ skipReason, verdict }) => skipReason === null && verdict.type !== 'blocked',
+    ({ skipReason, verdict }) => skipReason === null && verdict.type !== 'unsatisfiable',
   )
   const toCordon = targets.items.filter(node => !isCordoned(node))
   if (evictable.length + toCordon.length === 0) throw nothingToDrainError(evaluated)
@@ -102,10 +102,13 @@ export const planDrain: Planner<'drain'> = async (ctx, targets, drain) => {
 function getBlocker({ skipReason, verdict }: ClassifiedPod): Pick<PlannedRequest, 'knownError'> {
   if (skipReason !== null)
     return {
-      knownError: operationError('Stays', `The Pod will not be evicted. ${skipNotices[skipReason][1]}`).body,
+      knownError: operationError(
+        'ExcludedFromDrain',
+        `The Pod will not be evicted. ${skipNotices[skipReason][1]}`,
+      ).body,
     }
-  if (verdict.type !== 'blocked') return {}
-  return { knownError: operationError('NeverMet', `${verdict.text} Then drain the node again.`).body }
+  if (verdict.type !== 'unsatisfiable') return {}
+  return { knownError: operationError('PdbUnsatisfiable', `${verdict.text} Then drain the node again.`).body }
 }
 
 async function classifyPods(
@@ -193,9 +196,9 @@ function describePdbBlocks(
   return [
     ...[...Map.groupBy(affected, ({ text }) => text)].map(([text, group]) => {
       const pods = group.map(({ pod }) => pod)
-      const isBlocked = group[0]?.type === 'blocked'
-      const summary = `${pluralize(pods.length, 'Pod')} ${isBlocked ? 'cannot be evicted' : 'must wait for eviction'}.`
-      return createConsequence(isBlocked ? 'danger' : 'warning', `${summary} ${text}`, pods)
+      const isUnsatisfiable = group[0]?.type === 'unsatisfiable'
+      const summary = `${pluralize(pods.length, 'Pod')} ${isUnsatisfiable ? 'cannot be evicted' : 'must wait for eviction'}.`
+      return createConsequence(isUnsatisfiable ? 'danger' : 'warning', `${summary} ${text}`, pods)
     }),
     ...describePdbLimits(candidates),
     ...warningIf(

@@ -24,7 +24,7 @@ export async function copyRows(
     if (view?.isPartlySettled === true) resolve()
   }
   const onAbort = () => reject(appError('cancelled', 'Copying was canceled.'))
-  const timer = options.environment.clock.after(loadTimeoutMs, () =>
+  const timer = options.deps.clock.after(loadTimeoutMs, () =>
     reject(appError('unreachable', 'Timed out loading the rows to copy.')),
   )
   signal.addEventListener('abort', onAbort, { once: true })

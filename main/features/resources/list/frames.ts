@@ -47,7 +47,7 @@ export class TableViewStream implements StreamSource<ViewUpdate, TableFrame> {
   #isSlowTimer = false
 
   constructor(params: ViewParams, options: Omit<ViewOptions, 'onChange'>, notify: () => void) {
-    this.#clock = options.environment.clock
+    this.#clock = options.deps.clock
     this.#notify = notify
     this.#window = params.window
     this.#view = new RowView(params, {

@@ -26,7 +26,7 @@ export function createTableHandlers(options: {
   const { contexts, watches, clock } = options
   const watchDeps = { contexts, watches, clock, storeFactory: createRowStoreFactory(clock) }
   const { contextName = (context: ContextId) => context } = options
-  const viewOptions = { ...options, environment: watchDeps, contextName, slicer: new TimeSlicer() }
+  const viewOptions = { ...options, deps: watchDeps, contextName, slicer: new TimeSlicer() }
   return {
     'tables.view': (params, notify) => new TableViewStream(params, viewOptions, notify),
     'tables.copy': (params, signal) => copyRows(params, viewOptions, signal),

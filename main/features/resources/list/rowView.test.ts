@@ -63,7 +63,7 @@ function setUp(contexts: readonly string[]) {
   const clock = new ManualClock()
   const watches = new FakeWatches()
   const apis = new Map(contexts.map(context => [context, createApi(context)]))
-  const environment = {
+  const deps = {
     contexts: { get: (context: string) => apis.get(context)! },
     watches,
     clock,
@@ -81,10 +81,10 @@ function setUp(contexts: readonly string[]) {
   const open = (overrides: Partial<ViewParams> = {}) =>
     new TableViewStream(
       params(overrides),
-      { environment, slicer: new TimeSlicer(), contextName: context => context },
+      { deps, slicer: new TimeSlicer(), contextName: context => context },
       () => undefined,
     )
-  return { clock, watches, apis, environment, open }
+  return { clock, watches, apis, deps, open }
 }
 
 function item(name: string, overrides: Partial<ReceivedItem> = {}): ReceivedItem {

@@ -24,7 +24,7 @@ export interface ViewSpec {
 }
 
 export interface ViewOptions {
-  readonly environment: TableDependencies
+  readonly deps: TableDependencies
   readonly slicer: TimeSlicer
   /** Returns a context's display name. */
   readonly contextName: (context: ContextId) => string
@@ -47,9 +47,9 @@ export class RowView implements SourceListener {
   readonly #metrics: ViewMetrics
   #filter: string
   #sort: Sort
-  #ordering: SortedRows
-  /** Replaces `#ordering` once it is filled. */
-  #nextOrdering: SortedRows | null = null
+  #sorted: SortedRows
+  /** Replaces `#sorted` once it is filled. */
+  #nextSorted: SortedRows | null = null
   #columns: ViewColumns | null = null
   #rateTimer: Timer | null = null
 
@@ -60,16 +60,16 @@ export class RowView implements SourceListener {
     this.#sort = spec.sort
     this.#metrics = new ViewMetrics(options.watchMetric ?? (() => null), spec.sources, () => this.#reorder())
     this.#metrics.watchColumn(spec.sort.column)
-    this.#ordering = this.#createOrdering()
+    this.#sorted = this.#createSortedRows()
     this.#sources = getWatchTargets(spec).map(
-      ({ context, target }) => new ViewSource(options.environment, context, target, this),
+      ({ context, target }) => new ViewSource(options.deps, context, target, this),
     )
     for (const source of this.#sources) source.open()
   }
 
   /** True while a new filter or sort is being applied. */
   get isSorting(): boolean {
-    return this.#nextOrdering !== null
+    return this.#nextSorted !== null
   }
 
   /** True once every source has loaded or failed and the rows are sorted. */
@@ -77,18 +77,18 @@ export class RowView implements SourceListener {
     const isComplete = this.statuses.every(
       ({ status }) => status.phase !== 'waiting' && status.phase !== 'loading',
     )
-    return isComplete && !this.isSorting && this.#ordering.isFilled
+    return isComplete && !this.isSorting && this.#sorted.isFilled
   }
 
   /** Like `isSettled`, but ignores sources that are waiting for a connection, unless all are. */
   get isPartlySettled(): boolean {
     const phases = this.statuses.map(({ status }) => status.phase).filter(phase => phase !== 'waiting')
     const isComplete = phases.length > 0 && phases.every(phase => phase !== 'loading')
-    return isComplete && !this.isSorting && this.#ordering.isFilled
+    return isComplete && !this.isSorting && this.#sorted.isFilled
   }
 
   get matchCount(): number {
-    return this.#ordering.size
+    return this.#sorted.size
   }
 
   get total(): number {
@@ -102,7 +102,7 @@ export class RowView implements SourceListener {
   }
 
   get changesPerSecond(): number {
-    return this.#changeRate.perSecond(this.#options.environment.clock.elapsed())
+    return this.#changeRate.perSecond(this.#options.deps.clock.elapsed())
   }
 
   get columns(): readonly Column[] {
@@ -110,7 +110,7 @@ export class RowView implements SourceListener {
   }
 
   rows(start: number, count: number): readonly StoredRow[] {
-    return this.#ordering.rows.slice(start, count)
+    return this.#sorted.rows.slice(start, count)
   }
 
   toRow(row: StoredRow): Row {
@@ -128,22 +128,22 @@ export class RowView implements SourceListener {
   }
 
   close(): void {
-    this.#nextOrdering?.cancel()
+    this.#nextSorted?.cancel()
     this.#rateTimer?.cancel()
     this.#metrics.close()
     for (const source of this.#sources) source.close()
   }
 
   onPut(row: StoredRow, previous: StoredRow | undefined): void {
-    this.#ordering.put(row, previous)
-    this.#nextOrdering?.put(row, previous)
+    this.#sorted.put(row, previous)
+    this.#nextSorted?.put(row, previous)
     if (row.changedAt > 0) this.#recordChange()
     this.#options.onChange()
   }
 
   onRemove(row: StoredRow): void {
-    this.#ordering.remove(row)
-    this.#nextOrdering?.remove(row)
+    this.#sorted.remove(row)
+    this.#nextSorted?.remove(row)
     this.#recordChange()
     this.#options.onChange()
   }
@@ -162,11 +162,11 @@ export class RowView implements SourceListener {
   /** Rebuilds the rows immediately, because their order may depend on a removed column. */
   onColumnsChange(): void {
     this.#columns = null
-    this.#nextOrdering?.cancel()
-    this.#nextOrdering = null
-    this.#ordering.cancel()
-    this.#ordering = this.#createOrdering()
-    const fillResult = this.#fill(this.#ordering)
+    this.#nextSorted?.cancel()
+    this.#nextSorted = null
+    this.#sorted.cancel()
+    this.#sorted = this.#createSortedRows()
+    const fillResult = this.#fill(this.#sorted)
     if (fillResult !== true) void fillResult.then(() => this.#options.onChange())
     this.#options.onChange()
   }
@@ -196,45 +196,45 @@ export class RowView implements SourceListener {
     })
   }
 
-  #createOrdering(): SortedRows {
+  #createSortedRows(): SortedRows {
     return new SortedRows(
       parseFilter(this.#filter, this.#options.contextName, this.#options.contextLabel),
       createRowComparator(this.#sort, this.#metrics.createLookup()),
     )
   }
 
-  #fill(ordering: SortedRows): true | Promise<boolean> {
+  #fill(sorted: SortedRows): true | Promise<boolean> {
     const sources = [...this.#stores].map(store => ({ [Symbol.iterator]: () => store.rows() }))
-    return ordering.fill(sources, this.total, this.#options.slicer)
+    return sorted.fill(sources, this.total, this.#options.slicer)
   }
 
   /** Filters and sorts the rows in the background, then swaps in the result. */
   #reorder(): void {
-    this.#nextOrdering?.cancel()
-    const next = this.#createOrdering()
-    this.#nextOrdering = next
+    this.#nextSorted?.cancel()
+    const next = this.#createSortedRows()
+    this.#nextSorted = next
     const fillResult = this.#fill(next)
-    if (fillResult === true) this.#swapOrdering(next)
-    else void fillResult.then(isDone => isDone && this.#swapOrdering(next))
+    if (fillResult === true) this.#swapSortedRows(next)
+    else void fillResult.then(isDone => isDone && this.#swapSortedRows(next))
   }
 
-  #swapOrdering(next: SortedRows): void {
-    if (this.#nextOrdering !== next) return
-    this.#ordering.cancel()
-    this.#ordering = next
-    this.#nextOrdering = null
+  #swapSortedRows(next: SortedRows): void {
+    if (this.#nextSorted !== next) return
+    this.#sorted.cancel()
+    this.#sorted = next
+    this.#nextSorted = null
     this.#options.onChange()
   }
 
   #recordChange(): void {
-    const { clock } = this.#options.environment
+    const { clock } = this.#options.deps
     this.#changeRate.record(clock.elapsed())
     if (this.#rateTimer === null) this.#scheduleRateUpdate()
   }
 
   /** Keeps notifying while the rate decays to zero. */
   #scheduleRateUpdate(): void {
-    this.#rateTimer = this.#options.environment.clock.after(1000, () => {
+    this.#rateTimer = this.#options.deps.clock.after(1000, () => {
       this.#rateTimer = null
       this.#options.onChange()
       if (this.changesPerSecond > 0) this.#scheduleRateUpdate()

@@ -1,5 +1,5 @@
 import type { LiveViewOptions } from '#main/cluster/live/index.ts'
-import { checksTimeSlicer, type TimeSlicer } from '#main/cluster/watch/index.ts'
+import { backgroundSlicer, type TimeSlicer } from '#main/cluster/watch/index.ts'
 import type { Timer, Unsubscribe } from '#shared/async/index.ts'
 import type { LoadStatus } from '#shared/ipc/index.ts'
 import type { EvidenceSources } from './evidence.ts'
@@ -97,13 +97,13 @@ export class LiveGraph<Value extends Partial<LoadStatus>> {
   /** Returns how long to wait before the next computation. Slow computations run less often. */
   async #recompute(): Promise<number> {
     const { clock, now } = this.#options
-    while (this.#reader.evidence.openNext()) await checksTimeSlicer.pause()
-    await this.#reader.loader.update(checksTimeSlicer)
+    while (this.#reader.evidence.openNext()) await backgroundSlicer.pause()
+    await this.#reader.loader.update(backgroundSlicer)
     this.#isDirty = false
     this.#reader.evidence.update()
     const start = clock.elapsed()
     const generation = this.#generation
-    const computed = await this.#compute(this.#reader, now(), checksTimeSlicer)
+    const computed = await this.#compute(this.#reader, now(), backgroundSlicer)
     const value = { ...computed, ...combineLoadStatus([this.#reader.releaseUnused(), computed]) }
     if (generation !== this.#generation) return 0
     const json = JSON.stringify(value)
@@ -115,10 +115,10 @@ export class LiveGraph<Value extends Partial<LoadStatus>> {
 }
 
 export function combineLoadStatus(parts: readonly Partial<LoadStatus>[]): LoadStatus {
-  const gaps = parts.flatMap(({ unreadable = [] }) => unreadable)
+  const unreadableKinds = parts.flatMap(({ unreadable = [] }) => unreadable)
   return {
     complete: parts.every(({ complete }) => complete !== false),
-    unreadable: [...new Map(gaps.map(gap => [gap.kind, gap])).values()],
+    unreadable: [...new Map(unreadableKinds.map(entry => [entry.kind, entry])).values()],
     staleSince: parts.find(({ staleSince }) => typeof staleSince === 'number')?.staleSince ?? null,
   }
 }

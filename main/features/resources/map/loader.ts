@@ -37,7 +37,7 @@ const maxPodOrSecretWatches = 20
 const maxWatches = 250
 const watchLimitError: AppErrorBody = {
   kind: 'invalid',
-  reason: 'TooMuch',
+  reason: 'LimitExceeded',
   message: `Some related objects were not loaded, because one view uses at most ${maxWatches} watches.`,
 }
 

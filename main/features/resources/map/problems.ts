@@ -34,7 +34,7 @@ const pausedNotice: LoadStatus['unreadable'] = [
     kind: 'Workloads',
     error: {
       kind: 'invalid',
-      reason: 'TooMuch',
+      reason: 'LimitExceeded',
       message: 'Open Overview to check the workloads of this large cluster.',
     },
   },

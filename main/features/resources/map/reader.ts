@@ -34,7 +34,7 @@ const maxCustomKinds = 120
 const maxCustomObjects = 10_000
 const tooManyKindsError: AppErrorBody = {
   kind: 'invalid',
-  reason: 'TooMuch',
+  reason: 'LimitExceeded',
   message: `At most ${maxCustomKinds} custom kinds with up to ${pluralize(maxCustomObjects, 'object')} each are loaded. Select a namespace on the map to see more.`,
 }
 

@@ -66,6 +66,6 @@ function requireApprovedService({ state }: PrometheusSearch, approvedId: string 
   throw appError(
     'invalid',
     'Cannot query Prometheus. Either you have not allowed Prometheus queries in this context, or the Prometheus Service no longer exists.',
-    'NotAgreed',
+    'NotApproved',
   )
 }

@@ -38,5 +38,5 @@ export function concurrentChangeError(paths: readonly FieldPath[]): AppError {
       ? 'deleted the object'
       : `changed ${fields.slice(0, maxListedFields).join(', ')}${moreSuffix}`
   const message = `Not applied: another client ${action} in the meantime. Review the change again.`
-  return appError('conflict', message, 'ChangedSince')
+  return appError('conflict', message, 'EditConflict')
 }

@@ -43,7 +43,7 @@ export function createOrderedExecutor(waitUntilReady: WaitUntilReady): Executor 
   }
 }
 
-/** Returns true on success. The step is in phase `held` while it waits for a prerequisite to be ready. */
+/** Returns true on success. The step is `blocked` while it waits for a prerequisite to be ready. */
 async function sendStep(
   run: RunHandle,
   index: number,
@@ -62,7 +62,7 @@ async function sendStep(
     for (const dependency of dependencies) {
       const prerequisite = steps[dependency]
       if (prerequisite !== undefined)
-        await waitUntilReady(prerequisite, signal, note => run.setState(index, { phase: 'held', note }))
+        await waitUntilReady(prerequisite, signal, note => run.setState(index, { phase: 'blocked', note }))
     }
     await run.send(index)
     return true
@@ -78,7 +78,7 @@ async function sendStep(
 function prerequisiteError(prerequisite: PlannedRequest | undefined): AppErrorBody {
   return {
     kind: 'invalid',
-    reason: 'NeedsAnother',
+    reason: 'PrerequisiteFailed',
     message: `Skipped because a required request did not succeed: ${prerequisite?.title ?? 'an earlier request'}.`,
   }
 }

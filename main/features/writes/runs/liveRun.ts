@@ -20,8 +20,7 @@ export interface RunDependencies {
   readonly onEnd: (run: LiveRun) => void
 }
 
-/** A `held` step is temporarily blocked, for example by a PodDisruptionBudget. */
-const phases = ['waiting', 'sending', 'done', 'unchanged', 'failed', 'held', 'unknown', 'skipped'] as const
+const phases = ['waiting', 'sending', 'done', 'unchanged', 'failed', 'blocked', 'unknown', 'skipped'] as const
 const minPublishIntervalMs = 40
 /** Larger responses are not kept. Measured in JSON characters. */
 const maxResponseLength = 4_000_000
@@ -69,7 +68,7 @@ export class LiveRun {
       throw appError(
         'conflict',
         'Cannot retry: the status of the original requests changed after you opened this review. Check their results, then try again.',
-        'RunWentOn',
+        'StaleRetry',
       )
     for (const step of getRetryableSteps(expected))
       this.#updateStep(step.index, { ...step, phase: 'skipped', note: 'Retried in a later change.' })
@@ -81,7 +80,7 @@ export class LiveRun {
     if (this.state.get().phase === 'running') return
     this.#abortController = new AbortController()
     for (const step of this.#steps)
-      if (step.phase === 'held') this.#updateStep(step.index, { phase: 'waiting' })
+      if (step.phase === 'blocked') this.#updateStep(step.index, { phase: 'waiting' })
     const { endedAt: _endedAt, ...run } = this.state.get()
     this.state.set({ ...run, phase: 'running', ...this.#getProgress(), canResume: false })
     this.#start()
@@ -125,7 +124,7 @@ export class LiveRun {
 
   #end(isCanceled: boolean): void {
     const counts = countByPhase(this.#steps)
-    const hasRemaining = counts.waiting + counts.held + counts.sending > 0
+    const hasRemaining = counts.waiting + counts.blocked + counts.sending > 0
     const hasFailed = counts.failed + counts.unknown > 0
     const phase = isCanceled && hasRemaining ? 'cancelled' : hasFailed || hasRemaining ? 'failed' : 'done'
     const canResume = hasRemaining || counts.failed > 0
@@ -214,7 +213,7 @@ function toRunStep({ step }: PlannedStep, selected: ReadonlySet<number> | null):
 
 /** Excludes steps with an unknown outcome, which could otherwise be applied twice. */
 export function getRetryableSteps({ steps }: Run): readonly RunStep[] {
-  return steps.filter(({ phase }) => ['waiting', 'held', 'failed'].includes(phase))
+  return steps.filter(({ phase }) => ['waiting', 'blocked', 'failed'].includes(phase))
 }
 
 function countByPhase(steps: readonly RunStep[]): Run['counts'] {

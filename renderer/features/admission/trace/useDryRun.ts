@@ -44,7 +44,7 @@ export function useDryRun(
     const attempt = { key, result: null, error: null, startedAt: Date.now(), predicted: currentPrediction }
     setState({ ...attempt, isRunning: true })
     const params = { context, query, ...(consented ? { consented } : {}) }
-    engine.call('admission.check', params, nextSignal()).then(
+    engine.call('admission.dryRun', params, nextSignal()).then(
       result => setState({ ...attempt, result, isRunning: false }),
       (error: unknown) => {
         if (!isCanceled(error)) setState({ ...attempt, error: errorBody(error), isRunning: false })

@@ -32,7 +32,7 @@ export function LineDetail(props: LogViewerProps) {
       <div className="scroll-page">
         {entry === undefined ? (
           <EmptyState title="No line selected" detail="Click a line, or use the arrow keys." />
-        ) : entry.type === 'mark' ? (
+        ) : entry.type === 'notice' ? (
           <p>{entry.text}</p>
         ) : (
           <Line key={entry.seq} {...props} line={entry} />

@@ -152,7 +152,7 @@ export class LogGrid {
   }
 
   stopFollowing(): void {
-    this.#transition('leftEnd')
+    this.#transition('scrollUp')
   }
 
   focus(): void {

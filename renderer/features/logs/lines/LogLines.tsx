@@ -87,8 +87,8 @@ export function LogLines(props: LogLinesProps) {
       scroller.current?.focus()
     }
     grid.current?.handleClick(event.target, event.shiftKey)
-    const opensDetail = event.target.closest(`.${styles.gutter}, [data-cut]`) !== null
-    if (opensDetail && !event.shiftKey) props.onOpen() // `data-cut` marks a truncated line.
+    const opensDetail = event.target.closest(`.${styles.gutter}, [data-truncated]`) !== null
+    if (opensDetail && !event.shiftKey) props.onOpen()
   }
   const onContextMenu = (event: MouseEvent) => {
     // Keep the browser's menu if text is selected, so that the user can copy it.

@@ -24,24 +24,24 @@ export interface LineHighlights {
 
 /** A reusable DOM row for one log line. Its nodes are updated only when their content changes. */
 export class LogRow {
-  readonly element = createCell('line', 'row')
-  readonly #time = createCell('time')
-  readonly #source = createCell('source')
-  readonly #gutter = createCell('gutter')
-  readonly #text = createCell('text')
+  readonly element = createGridElement('line', 'row')
+  readonly #time = createGridElement('time')
+  readonly #source = createGridElement('source')
+  readonly #gutter = createGridElement('gutter')
+  readonly #text = createGridElement('text')
   readonly #fields: readonly HTMLElement[]
-  readonly #notice = createCell('note')
+  readonly #notice = createGridElement('noticeText')
   readonly #options: LineRenderOptions
   #entry: LogEntry | undefined
-  /** `mark` is a notice between log lines. Empty until the first render. */
-  #layout: 'line' | 'fields' | 'mark' | 'blank' | '' = ''
+  /** Empty until the first render. */
+  #layout: 'line' | 'fields' | 'notice' | 'blank' | '' = ''
   #index = -1
   #className = ''
   #timeText = ''
 
   constructor(options: LineRenderOptions) {
     this.#options = options
-    this.#fields = options.columns.map(() => createCell('field'))
+    this.#fields = options.columns.map(() => createGridElement('field'))
   }
 
   get index(): number {
@@ -61,7 +61,7 @@ export class LogRow {
     if (this.#isUpToDate(entry)) return
     this.#entry = entry
     if (entry === undefined) this.#setLayout('blank')
-    else if (entry.type === 'mark') this.#showNotice(entry)
+    else if (entry.type === 'notice') this.#showNotice(entry)
     else this.#showLine(entry, now)
   }
 
@@ -70,11 +70,11 @@ export class LogRow {
     const className = [
       styles.line,
       entry?.type === 'line' && entry.level !== null ? styles[entry.level] : '',
-      entry?.type === 'mark' ? `${styles.mark} ${styles[entry.tone]}` : '',
+      entry?.type === 'notice' ? `${styles.notice} ${styles[entry.tone]}` : '',
       entry?.type === 'line' && entry.isContext ? styles.context : '',
       isSelected ? styles.selected : '',
       isActive ? styles.active : '',
-      isCurrentMatch ? styles.currentHit : '',
+      isCurrentMatch ? styles.currentMatch : '',
       clearedLabel !== null ? styles.cleared : '',
     ]
       .filter(name => name !== '')
@@ -106,7 +106,7 @@ export class LogRow {
   }
 
   #showNotice(entry: LogNotice): void {
-    this.#setLayout('mark')
+    this.#setLayout('notice')
     const { source } = entry
     const { showSources, sourceTags } = this.#options
     const name = source === null || !showSources ? '' : (sourceTags.get(source)?.label ?? '')
@@ -141,25 +141,25 @@ export class LogRow {
       const field = this.#fields[index]
       if (field === undefined) continue
       const text = getFieldText(entry, key)
-      const hits = entry.isMatch ? (this.#options.findMatches?.(text) ?? []) : []
-      setSegments(field, splitSegments(text, [], hits))
+      const matches = entry.isMatch ? (this.#options.findMatches?.(text) ?? []) : []
+      setSegments(field, splitSegments(text, [], matches))
     }
   }
 
   #showText(entry: PodLogLine): void {
     const text = truncateText(entry.text, maxRenderedLength)
-    const hits = entry.isMatch ? (this.#options.findMatches?.(text) ?? []) : []
-    setSegments(this.#text, splitSegments(text, entry.spans, hits))
+    const matches = entry.isMatch ? (this.#options.findMatches?.(text) ?? []) : []
+    setSegments(this.#text, splitSegments(text, entry.spans, matches))
     const hiddenLength = countHiddenChars(entry)
     if (hiddenLength === 0) return
     const expander = document.createElement('span')
     expander.className = styles.truncated ?? ''
-    expander.dataset.cut = ''
+    expander.dataset.truncated = ''
     expander.textContent = `show all (${formatBytes(entry.text.length + entry.truncatedLength)})`
     this.#text.append(expander)
   }
 
-  #setLayout(layout: 'line' | 'fields' | 'mark' | 'blank'): void {
+  #setLayout(layout: 'line' | 'fields' | 'notice' | 'blank'): void {
     if (layout === this.#layout) return
     this.#layout = layout
     const { timeFormat, showSources } = this.#options
@@ -175,7 +175,7 @@ export class LogRow {
       case 'fields':
         this.element.replaceChildren(...leadingCells, ...this.#fields)
         return
-      case 'mark':
+      case 'notice':
         this.element.replaceChildren(this.#notice)
         return
       case 'blank':
@@ -184,7 +184,7 @@ export class LogRow {
   }
 }
 
-function createCell(name: string, role = 'gridcell'): HTMLElement {
+function createGridElement(name: string, role = 'gridcell'): HTMLElement {
   const element = document.createElement('div')
   element.className = styles[name] ?? ''
   element.setAttribute('role', role)
@@ -208,7 +208,7 @@ function setSegments(element: HTMLElement, segments: readonly Segment[]): void {
   element.replaceChildren(
     ...segments.map(({ text, classes }) => {
       if (classes.length === 0) return text
-      const span = document.createElement(classes.includes('hit') ? 'mark' : 'span')
+      const span = document.createElement(classes.includes('match') ? 'mark' : 'span')
       span.className = classes.map(name => spanStyles[name] ?? styles[name] ?? '').join(' ')
       span.textContent = text
       return span

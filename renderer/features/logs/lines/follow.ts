@@ -9,7 +9,7 @@ export type FollowMode = 'following' | 'scrolledUp' | 'paused'
 
 export type FollowEvent =
   /** The user scrolled up, moved the cursor, selected a line or jumped to a match. */
-  | 'leftEnd'
+  | 'scrollUp'
   /** The user scrolled down to the end. */
   | 'reachedEnd'
   /** The user jumped to the end. */
@@ -18,7 +18,7 @@ export type FollowEvent =
 
 export function getNextMode(mode: FollowMode, event: FollowEvent): FollowMode {
   switch (event) {
-    case 'leftEnd':
+    case 'scrollUp':
       return mode === 'following' ? 'scrolledUp' : mode
     case 'reachedEnd':
       return mode === 'paused' ? 'paused' : 'following'

@@ -11,8 +11,8 @@ it('splits a line at style changes and leaves the rest unstyled', () => {
 it('splits spans at the boundaries of a search match', () => {
   expect(splitSegments('abcdef', [{ length: 3, color: 2 }], [{ from: 2, to: 4 }])).toEqual([
     { text: 'ab', classes: ['color2'] },
-    { text: 'c', classes: ['color2', 'hit'] },
-    { text: 'd', classes: ['hit'] },
+    { text: 'c', classes: ['color2', 'match'] },
+    { text: 'd', classes: ['match'] },
     { text: 'ef', classes: [] },
   ])
 })
@@ -34,7 +34,7 @@ it('clips spans and matches that extend past the text', () => {
     [{ from: 3, to: 50 }],
   )
   expect(segments.map(({ text }) => text).join('')).toBe('short')
-  expect(segments.at(-1)).toEqual({ text: 'rt', classes: ['color1', 'hit'] })
+  expect(segments.at(-1)).toEqual({ text: 'rt', classes: ['color1', 'match'] })
 })
 
 it('returns no segments for an empty line', () => {

@@ -49,7 +49,7 @@ export function splitSegments(
     const isMatch = matches.some(match => match.from <= from && to <= match.to)
     segments.push({
       text: escapeHidden(text.slice(from, to)),
-      classes: isMatch ? [...classes, 'hit'] : classes,
+      classes: isMatch ? [...classes, 'match'] : classes,
     })
   }
   return segments

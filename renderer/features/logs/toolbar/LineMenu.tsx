@@ -31,7 +31,7 @@ function getLineEntries(
     { id: 'copy', label: 'Copy selected lines', keys: 'c', run: actions.copySelected },
     { id: 'detail', label: 'Line details', keys: 'Enter', run: actions.openDetail },
   ]
-  if (entry.type === 'mark') return commonEntries
+  if (entry.type === 'notice') return commonEntries
   const keys = column === null ? params.looks.columns : [column] // `looks` holds the display options.
   return [
     ...commonEntries,

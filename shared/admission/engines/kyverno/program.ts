@@ -247,7 +247,7 @@ function runValidations(
       const messageResult = evaluator.evaluate(expression, `spec.validations[${index}].messageExpression`)
       traces.push(messageResult.trace)
       if (messageResult.type === 'value')
-        message = messageResult.isHidden ? hiddenText : String(messageResult.value)
+        message = messageResult.isSensitive ? hiddenText : String(messageResult.value)
       if (messageResult.type === 'error')
         message = `failed to evaluate message expression: ${unwrapError(messageResult.message, expression)}`
     }

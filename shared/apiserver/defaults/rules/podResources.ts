@@ -1,6 +1,6 @@
 import { objectOf } from '#shared/kube/index.ts'
 import { isPodLevelResource, sumPodResources } from '#shared/quantity/podResources.ts'
-import { printQuantity } from '#shared/quantity/quantity.ts'
+import { formatQuantity } from '#shared/quantity/quantity.ts'
 import { emptyFields, type Fields } from '../read.ts'
 import { ensureChild, getChild, isEmpty, setDefault } from './rule.ts'
 
@@ -23,14 +23,14 @@ export function defaultPodResources(spec: Fields): void {
   const podLimits = limits ?? emptyFields()
   for (const [name, quantity] of sumPodResources(objectOf({ spec }), 'limits')) {
     if (isHugePages(name) && getChild(resources, 'requests')?.[name] === undefined) {
-      setDefault(podLimits, name, printQuantity(quantity))
+      setDefault(podLimits, name, formatQuantity(quantity))
     }
   }
   if (isEmpty(podLimits)) return
   resources.limits = podLimits
   const requests = getChild(resources, 'requests') ?? emptyFields()
   for (const [name, quantity] of sumPodResources(objectOf({ spec }), 'requests')) {
-    if (isPodLevelResource(name) && !isHugePages(name)) setDefault(requests, name, printQuantity(quantity))
+    if (isPodLevelResource(name) && !isHugePages(name)) setDefault(requests, name, formatQuantity(quantity))
   }
   for (const [name, quantity] of Object.entries(podLimits)) {
     if (isPodLevelResource(name)) setDefault(requests, name, quantity ?? '0')

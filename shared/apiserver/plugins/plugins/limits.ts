@@ -9,7 +9,7 @@ import {
   textAt,
 } from '#shared/kube/index.ts'
 import { resourcesOf, sumPodResources } from '#shared/quantity/podResources.ts'
-import { compareQuantities, printQuantity, type Quantity } from '#shared/quantity/quantity.ts'
+import { compareQuantities, formatQuantity, type Quantity } from '#shared/quantity/quantity.ts'
 import { milliValue, type ResourceList, resourceListAt } from '#shared/quantity/resourceList.ts'
 
 /** A LimitRange violation, with the API server's message. */
@@ -77,7 +77,7 @@ function checkLimit(limit: JsonObject, { requests, limits }: ResourceRequirement
           limit: isClaim ? undefined : limits.get(name),
         })
         if (detail === null) return []
-        const message = `${formatLabel(name)} per ${type} is ${printQuantity(bound)}${detail}`
+        const message = `${formatLabel(name)} per ${type} is ${formatQuantity(bound)}${detail}`
         return [{ message, field: `${path}.${constraint}.${name}` }]
       })
   return [
@@ -96,7 +96,7 @@ const createBoundCheck =
     for (const field of [required, required === 'limit' ? 'request' : 'limit'] as const) {
       const value = values[field]
       if (value && compareQuantities(value, bound) === direction)
-        return `, but ${field} is ${printQuantity(value)}`
+        return `, but ${field} is ${formatQuantity(value)}`
     }
     return null
   }

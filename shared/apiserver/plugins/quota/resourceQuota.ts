@@ -8,7 +8,7 @@ import {
   ownValue,
   textAt,
 } from '#shared/kube/index.ts'
-import { compareQuantities, printQuantity } from '#shared/quantity/quantity.ts'
+import { compareQuantities, formatQuantity } from '#shared/quantity/quantity.ts'
 import {
   addResources,
   pickResources,
@@ -132,7 +132,7 @@ function chargeQuota(run: PluginRun, quota: KubeObject, delta: ResourceList): Pl
       : `The request counts ${formatQuantities(requested)} against ResourceQuota ${name}. Used: ${formatQuantities(pickResources(used, requested.keys()))} of ${formatQuantities(pickResources(hard, requested.keys()))}.`
   if (requested.size === 0) return run.addStep('passed', reason, { name, field })
   const newUsed = Object.fromEntries(
-    [...newUsage].map(([resource, quantity]) => [resource, printQuantity(quantity)]),
+    [...newUsage].map(([resource, quantity]) => [resource, formatQuantity(quantity)]),
   )
   const { metadata, spec } = quota
   const chargedQuota = objectOf({
@@ -153,5 +153,5 @@ const sortNames = (names: readonly string[]): readonly string[] => names.toSorte
 const formatQuantities = (quantities: ResourceList): string =>
   [...quantities]
     .toSorted(([a], [b]) => compareNames(a, b))
-    .map(([name, quantity]) => `${name}=${printQuantity(quantity)}`)
+    .map(([name, quantity]) => `${name}=${formatQuantity(quantity)}`)
     .join(',')

@@ -96,7 +96,7 @@ interface WriteContext {
 export class WriteHandler {
   readonly #options: WriteHandlerOptions
   readonly #stateProvider: ClusterStateProvider
-  readonly #compiledPolicies = new PolicyCache()
+  readonly #policyCache = new PolicyCache()
   readonly #writer: StoreWriter
 
   constructor(options: WriteHandlerOptions) {
@@ -440,7 +440,7 @@ export class WriteHandler {
     const isTimedOut = (): boolean => clock.elapsed() > deadline
     if (isTimedOut()) throw timeoutError()
     const trace = traceRequest(request, cluster, {
-      compiled: this.#compiledPolicies,
+      policyCache: this.#policyCache,
       isCanceled: isTimedOut,
       engines: { hasRealResponses: true }, // Use the simulated webhook responses instead of predicting them.
     })
