@@ -26,7 +26,7 @@ function fakeClock(): Clock & { advance(ms: number): void } {
   }
 }
 
-it('runs immediately, and once more for all calls within the interval', () => {
+it('runs immediately, and coalesces later calls into one trailing call', () => {
   const clock = fakeClock()
   let runs = 0
   const throttled = throttle(

@@ -42,7 +42,7 @@ function hasNonPrintable(text: string): boolean {
   return nonPrintablePattern.test(text.replace(surrogatePairPattern, ''))
 }
 
-/** `-`, `?` and `:` can start a plain scalar unless they are alone or followed by a space. */
+/** `-`, `?` and `:` can start a plain scalar unless they are alone or followed by a space or flow indicator. */
 function indicatorNeedsQuotes(text: string): boolean {
   if (!indicatorPattern.test(text)) return false
   return !/^[-?:][^\s,[\]{}]/.test(text)

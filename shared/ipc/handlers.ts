@@ -30,7 +30,7 @@ export type StreamHandler<S extends StreamName> = (
   notify: () => void,
 ) => StreamSource<UpdateOf<Contract[S]>, ValueOf<Contract[S]>>
 
-/** Handlers for a subset of the contract. `engine.ts` merges those of all domains. */
+/** Handlers for a subset of the contract. `engine.ts` merges the handlers of all domains. */
 export type Handlers<Names extends keyof Contract = keyof Contract> = {
   readonly [K in Names]: K extends MethodName
     ? MethodHandler<K>

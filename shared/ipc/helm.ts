@@ -43,7 +43,7 @@ export interface HelmRevisions {
   readonly isStale: boolean
 }
 
-/** Each field matches the output of the `helm get` command of the same name, except for hidden values. */
+/** Each field matches the output of the corresponding `helm get` command, except for hidden values. */
 export interface HelmContent {
   readonly values: string
   /** `helm get values --all` */

@@ -254,7 +254,7 @@ describe('persistent errors', () => {
     await waitForRecovery(name)
   })
 
-  it('404: reports the kind as gone and clears the rows', async () => {
+  it('404: reports the kind as not found and clears the rows', async () => {
     await reconnectWithFaults({ action: 'status', status: 404, match: configMapRequests })
     const { error } = await waitForPhase('kindNotFound')
     expect(error.resource).toMatch(/configmaps in all namespaces/)

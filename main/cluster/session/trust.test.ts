@@ -153,7 +153,7 @@ linuxTest.each([
   expect(state).toMatchObject({ phase: 'ready' })
 })
 
-test('trusts the CAs of an extra file, and keeps the system CAs if the file is invalid', () => {
+test('trusts the CAs in NODE_EXTRA_CA_CERTS, and keeps the system CAs if the file is invalid', () => {
   vi.spyOn(tls, 'getCACertificates').mockReturnValue(['system'])
   const setDefault = vi.spyOn(tls, 'setDefaultCACertificates').mockImplementation(() => undefined)
   const file = path.join(folder, 'extra.pem')

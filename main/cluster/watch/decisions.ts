@@ -28,7 +28,7 @@ export type WatchOutcome =
 export interface ReflectorState {
   readonly canList: boolean
   readonly canWatch: boolean
-  /** False once the server has rejected `sendInitialEvents`. */
+  /** False after falling back from `sendInitialEvents` to paginated lists. */
   readonly canStream: boolean
   readonly hasResourceVersion: boolean
   /** Consecutive failures. */
@@ -69,7 +69,7 @@ export interface Decision {
 
 /** There is no notification when a permission or kind is restored, so poll for it. */
 const defaultRecheckMs = 10_000
-const goneRecheckMs = 30_000
+const notFoundRecheckMs = 30_000
 
 /** A server that returns errors can recover at any time, so keep retrying often. */
 const maxServerErrorRetryMs = 5000
@@ -183,7 +183,7 @@ function relist(state: ReflectorState, step: Step, reason: AppErrorBody): Decisi
   const next = { ...state, hasResourceVersion: false, relists: state.relists + 1 }
   return {
     state: next,
-    // One malformed response may be a fluke. Show an error after two in a row.
+    // One malformed response may be transient. Show an error if it follows another relist.
     status:
       isMalformed && state.relists > 0 ? { type: 'stale', error: reason } : { type: 'relisting', reason },
     step: step === 'pages' && state.canWatch ? 'pages' : getResumeStep(next),
@@ -200,7 +200,7 @@ function handleFailure(state: ReflectorState, step: Step, error: AppErrorBody): 
       return waitForChange(
         { ...state, hasResourceVersion: false },
         { type: 'kindNotFound', error },
-        goneRecheckMs,
+        notFoundRecheckMs,
       )
     case 'invalid':
       return handleUnsupported(state, step, error)

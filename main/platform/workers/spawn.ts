@@ -2,7 +2,7 @@ import { Worker } from 'node:worker_threads'
 
 export interface WorkerLimits {
   readonly memoryMb: number
-  /** V8 grows the young generation on demand and keeps it. A limit saves memory in a long-lived worker. */
+  /** V8 does not release the young generation once it grows. A limit saves memory in a long-lived worker. */
   readonly youngGenerationMb?: number
 }
 

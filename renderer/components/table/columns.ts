@@ -73,7 +73,7 @@ export function getHideableColumns(columns: readonly Column[]): readonly Column[
   return columns.filter(column => column.name !== 'Name')
 }
 
-/** Returns the columns to display, in server order. */
+/** Returns the columns to display, in server order, except that Health follows Name. */
 export function getDisplayColumns(
   columns: readonly Column[],
   options: ColumnOptions,

@@ -9,7 +9,7 @@ const source = (status: SourcePhase, namespace = '', context = 'c'): SourceStatu
   status,
 })
 
-describe('getSyncStatus', () => {
+describe('getWatchStatus', () => {
   it.each([
     [[{ phase: 'live' }, { phase: 'live' }], 'live'],
     [[{ phase: 'live' }, { phase: 'loading', received: 1, total: null }], 'loading'],

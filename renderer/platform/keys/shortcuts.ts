@@ -122,6 +122,6 @@ const groups = [
   },
 ] as const satisfies readonly ShortcutGroup[]
 
-/** All shortcuts. No key is used twice, so any action can be rebound. */
+/** All shortcuts. Default keys are unique, and shortcuts with an ID can be rebound. */
 export const shortcutGroups: readonly ShortcutGroup[] = groups
 export type ActionId = NonNullable<(typeof groups)[number]['shortcuts'][number]['id']>

@@ -23,7 +23,7 @@ type ApplyResult =
   /** The failure is recorded, and later mutations still run. */
   | { readonly type: 'failed'; readonly message: string }
   /** Fails the request regardless of `failurePolicy`. */
-  | { readonly type: 'ended'; readonly status: TraceStatus }
+  | { readonly type: 'fatal'; readonly status: TraceStatus }
   | { readonly type: 'unknown'; readonly reason: string }
 
 export type MutationOutcome = ApplyResult & { readonly expression: ExpressionTrace | null }
@@ -43,7 +43,7 @@ export function mutate(input: MutationInput, context: EvaluationContext): Mutati
   if (schema.state === 'none') {
     const { kind } = context.input.request
     const message = `Resource kind ${formatGvk(kind)} not found. There can be a delay between when CustomResourceDefinitions are created and when they are available.`
-    return { type: 'ended', status: { code: 503, reason: 'ServiceUnavailable', message }, expression: null }
+    return { type: 'fatal', status: { code: 503, reason: 'ServiceUnavailable', message }, expression: null }
   }
   const result = new TracingEvaluator(context, costBudgets.mutation).evaluate(compiled, field)
   const expression = result.trace
@@ -71,19 +71,19 @@ function applyPatch(
   const operations: Record<string, Json>[] = []
   for (const item of value instanceof ListValue ? [...value] : []) {
     const operation = toPatchOperation(item)
-    if (operation instanceof ServerPanic) return { type: 'ended', status: connectionDropped(panicMessage) }
+    if (operation instanceof ServerPanic) return { type: 'fatal', status: connectionDropped(panicMessage) }
     if (typeof operation === 'string') return failed(operation)
     operations.push(operation)
   }
   const result = applyJsonPatch(object, operations, { ignoreTestFailure: true })
   if (result.type !== 'patched') return failed(`JSON Patch: ${result.message}`)
   if (!isJsonObject(result.document))
-    return { type: 'ended', status: internalError('the patched document is not an object') }
+    return { type: 'fatal', status: internalError('the patched document is not an object') }
   // Custom resources are unstructured, so strict decoding does not apply.
   const isTyped = schema.state === 'known' && !isCustomGroup(kind.group)
   const unknownFieldError = isTyped ? findNewUnknownField(schema, object, result.document) : null
   if (unknownFieldError !== null)
-    return { type: 'ended', status: internalError(`strict decoding error: ${unknownFieldError}`) }
+    return { type: 'fatal', status: internalError(`strict decoding error: ${unknownFieldError}`) }
   return { type: 'mutated', object: result.document }
 }
 

@@ -128,7 +128,7 @@ describe('malformed input', () => {
   })
 })
 
-describe('CompiledPolicies', () => {
+describe('PolicyCache', () => {
   const policyAtVersion = (resourceVersion: string, expression: string): KubeObject => ({
     ...policy('p', { validations: [{ expression }] }),
     metadata: { name: 'p', uid: 'u', resourceVersion },

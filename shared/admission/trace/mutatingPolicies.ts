@@ -48,10 +48,10 @@ interface Failure {
   readonly field: string
 }
 
-/** Why a mutated object was rejected. `failed` follows failurePolicy; `ended` always fails the request. */
+/** Why a mutated object was rejected. `failed` follows failurePolicy; `fatal` always fails the request. */
 type DecodeError =
   | { readonly type: 'failed'; readonly message: string }
-  | { readonly type: 'ended'; readonly status: TraceStatus }
+  | { readonly type: 'fatal'; readonly status: TraceStatus }
 
 interface MutationSummary {
   readonly before: JsonObject
@@ -132,7 +132,7 @@ class MutationPass {
     const run = this.#run
     if (invocations.length === 0) return
     const { policies } = this.#reinvocation
-    if (this.#round === 1 && policies.isChanged(run.object)) policies.markAllPending()
+    if (this.#round === 1 && policies.hasObjectChanged(run.object)) policies.markAllPending()
     const namespace = findRequestNamespace(run.request, run.cluster)
     for (const invocation of invocations) this.#invokeOne(invocation, namespace)
     if (run.denial === null) this.#commit()
@@ -155,7 +155,7 @@ class MutationPass {
       )
     if (!last.isChanged) return
     this.#reinvocation.policies.markAllPending()
-    this.#reinvocation.needsSecondPass = true
+    this.#reinvocation.needsSecondRound = true
   }
 
   #toRequestVersion(object: JsonObject): JsonObject {
@@ -271,7 +271,7 @@ class MutationPass {
           ? this.#decodeAndStore(outcome.object, invocation, versioned, patchType)
           : outcome
       if (error?.type === 'failed') failures.push({ message: error.message, field })
-      if (error?.type !== 'ended') continue
+      if (error?.type !== 'fatal') continue
       run.deny(error.status, policyLabel(policy), isCertain)
       const reason = `The request fails regardless of failurePolicy: ${error.status.message}`
       return { outcome: 'denied', reason, field, status: error.status, expressions }
@@ -297,7 +297,7 @@ class MutationPass {
     }
     const decoded = decodeMutated(object, { ...request, kind }, run.cluster)
     if (decoded.type === 'failed') {
-      if (patchType === 'JSONPatch') return { type: 'ended', status: internalError(decoded.message) }
+      if (patchType === 'JSONPatch') return { type: 'fatal', status: internalError(decoded.message) }
       const message = `unable to convert unstructured object to ${formatGvk(kind)}: error decoding from json: ${decoded.message}`
       return { type: 'failed', message }
     }
@@ -316,7 +316,7 @@ class MutationPass {
     const change = isChanged ? { change: run.recordChange(this.#toRequestVersion(versioned.object)) } : {}
     if (isChanged) {
       this.#reinvocation.policies.markAllPending()
-      this.#reinvocation.needsSecondPass = true
+      this.#reinvocation.needsSecondRound = true
     }
     const [first] = failures
     if (first === undefined)

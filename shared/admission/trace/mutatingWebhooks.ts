@@ -8,28 +8,28 @@ import { type Fields, isEqual, isJsonObject, type JsonObject } from '#shared/kub
 import { describeMutation } from './describeMutation.ts'
 import type { ReinvocationState } from './reinvocationTracker.ts'
 import type { TraceRun } from './traceRun.ts'
-import { type CallSelection, WebhookInvocation } from './webhookInvocation.ts'
+import { type MatchedCall, WebhookInvocation } from './webhookInvocation.ts'
 import { createWebhookStep, decideWebhookCall, listWebhooks, webhookLabel } from './webhookSteps.ts'
 
 /** Calls the mutating webhooks in order. Source: apiserver, webhook/mutating/dispatcher.go. */
 export function runMutatingWebhooks(run: TraceRun, reinvocation: ReinvocationState, round: 0 | 1): void {
-  const { webhooks } = reinvocation
-  if (round === 1 && run.denial === null && webhooks.isChanged(run.object)) webhooks.markAllPending()
+  const { webhooks: tracker } = reinvocation
+  if (round === 1 && run.denial === null && tracker.hasObjectChanged(run.object)) tracker.markAllPending()
   for (const [position, hook] of listWebhooks('mutating', run).entries()) {
     if (run.denial !== null && round === 1) break
-    const selection = selectOrSkip(hook, run, round)
+    const decision = decideAndRecord(hook, run, round)
     const { configuration, index, name, reinvocationPolicy } = hook.webhook
     const key = JSON.stringify([configuration, index, name])
-    if (selection === null || (round === 1 && !webhooks.shouldReinvoke(key))) continue
+    if (decision === null || (round === 1 && !tracker.shouldReinvoke(key))) continue
     const before = run.object
-    invoke(new WebhookInvocation(hook, selection, { run, round, index: position }), run)
+    invoke(new WebhookInvocation(hook, decision, { run, round, index: position }), run)
     if (run.object !== before) {
-      webhooks.markAllPending()
-      reinvocation.needsSecondPass = true
+      tracker.markAllPending()
+      reinvocation.needsSecondRound = true
     }
-    if (reinvocationPolicy?.value === 'IfNeeded') webhooks.add(key)
+    if (reinvocationPolicy?.value === 'IfNeeded') tracker.add(key)
   }
-  webhooks.setLastOutput(run.object)
+  tracker.setLastOutput(run.object)
 }
 
 /** Converts an object to the request's API version. Returns null if the conversion is unknown. */
@@ -40,19 +40,19 @@ function toRequestVersion(document: JsonObject, { request, cluster }: TraceRun):
   return kindInfo.type === 'builtIn' ? convertBuiltIn(document, kind) : null
 }
 
-/** Returns null if the webhook is not called. Skips are recorded in round 0, but not on reinvocation. */
-function selectOrSkip(hook: CompiledWebhook, run: TraceRun, round: 0 | 1): CallSelection | null {
-  const selection = decideWebhookCall(hook, run)
-  if (selection.type === 'step') {
+/** Returns null if the webhook is not called, after recording any denial. Skips are recorded only in round 0. */
+function decideAndRecord(hook: CompiledWebhook, run: TraceRun, round: 0 | 1): MatchedCall | null {
+  const decision = decideWebhookCall(hook, run)
+  if (decision.type === 'notCalled') {
     if (round === 1) return null
-    run.addStep(selection.step)
-    if (selection.step.outcome === 'unknown') markUncertain(hook, run)
+    run.addStep(decision.step)
+    if (decision.step.outcome === 'unknown') markUncertain(hook, run)
   } else if (run.denial !== null)
     run.addStep(createWebhookStep(hook, { outcome: 'skipped', reason: run.notReachedReason() }))
-  else if (selection.type === 'ended') {
-    run.addStep({ ...selection.step, round })
-    run.deny(selection.status, webhookLabel(hook), selection.isCertain)
-  } else return selection
+  else if (decision.type === 'denied') {
+    run.addStep({ ...decision.step, round })
+    run.deny(decision.status, webhookLabel(hook), decision.isCertain)
+  } else return decision
   return null
 }
 
@@ -75,7 +75,7 @@ function invoke(invocation: WebhookInvocation, run: TraceRun): void {
       if (patched) recordResult(invocation, patched, run)
     }
   } else if (invocation.result?.type === 'unknown') {
-    run.addWait(hook.webhook.timeoutSeconds.value)
+    run.addMaxWaitSeconds(hook.webhook.timeoutSeconds.value)
     markUncertain(hook, run)
     run.addAssumption(
       `Later steps assume that ${webhookLabel(hook)} allows the request without changing the object.`,
@@ -93,7 +93,7 @@ function applyPatch(
   patch: readonly unknown[],
   run: TraceRun,
 ) {
-  const { kind, isEquivalent } = invocation.selection.match
+  const { kind, isEquivalent } = invocation.decision.match
   const deny = (message: string, prefix = ''): null => {
     invocation.deny(internalError(message), prefix + message)
     return null
@@ -130,7 +130,7 @@ function recordResult(invocation: WebhookInvocation, patched: JsonObject | null,
   if (mutated) {
     const reason = describeMutation(run.object ?? {}, patched)
     invocation.recordStep({ outcome: 'mutated', reason, change: run.recordChange(patched) })
-  } else invocation.pass()
+  } else invocation.allow()
 }
 
 function annotate(invocation: WebhookInvocation, prefix: string, value: Fields): void {

@@ -25,7 +25,7 @@ export class ReinvocationTracker {
   }
 
   /** Whether the object has changed since `setLastOutput`. */
-  isChanged(object: JsonObject | null): boolean {
+  hasObjectChanged(object: JsonObject | null): boolean {
     return !isEqual(this.#lastOutput, object)
   }
 
@@ -38,11 +38,11 @@ export class ReinvocationTracker {
 export interface ReinvocationState {
   readonly policies: ReinvocationTracker
   readonly webhooks: ReinvocationTracker
-  needsSecondPass: boolean
+  needsSecondRound: boolean
 }
 
 export const createReinvocationState = (): ReinvocationState => ({
   policies: new ReinvocationTracker(),
   webhooks: new ReinvocationTracker(),
-  needsSecondPass: false,
+  needsSecondRound: false,
 })

@@ -85,7 +85,7 @@ function runMutatingChain(run: TraceRun): void {
   runPlugins(mutatingPlugins, run, 0, true)
   runMutatingPolicies(run, reinvocation, 0)
   runMutatingWebhooks(run, reinvocation, 0)
-  if (!reinvocation.needsSecondPass || run.denial !== null) return
+  if (!reinvocation.needsSecondRound || run.denial !== null) return
   runPlugins(mutatingPlugins, run, 1, true)
   if (run.denial === null) runMutatingPolicies(run, reinvocation, 1)
   if (run.denial === null) runMutatingWebhooks(run, reinvocation, 1)

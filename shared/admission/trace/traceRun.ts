@@ -114,7 +114,7 @@ export class TraceRun {
     return this.#maxWaitSeconds
   }
 
-  addWait(seconds: number): void {
+  addMaxWaitSeconds(seconds: number): void {
     this.#maxWaitSeconds += seconds
   }
 

@@ -1,6 +1,6 @@
 import type { CompiledWebhook } from '#shared/admission/evaluation/compiled.ts'
 import type { Rejection, TraceRun } from './traceRun.ts'
-import { type CallSelection, WebhookInvocation } from './webhookInvocation.ts'
+import { type MatchedCall, WebhookInvocation } from './webhookInvocation.ts'
 import { createWebhookStep, decideWebhookCall, listWebhooks, webhookLabel } from './webhookSteps.ts'
 
 /**
@@ -9,25 +9,24 @@ import { createWebhookStep, decideWebhookCall, listWebhooks, webhookLabel } from
  */
 export function runValidatingWebhooks(run: TraceRun): void {
   const hooks = listWebhooks('validating', run)
-  const selected: { readonly hook: CompiledWebhook; readonly selection: CallSelection }[] = []
+  const selected: { readonly hook: CompiledWebhook; readonly decision: MatchedCall }[] = []
   for (const hook of hooks) {
-    // `step`: the webhook is not called. `ended`: the request is denied before the call.
-    const selection = decideWebhookCall(hook, run)
-    if (selection.type === 'step') run.addStep(selection.step)
+    const decision = decideWebhookCall(hook, run)
+    if (decision.type === 'notCalled') run.addStep(decision.step)
     else if (run.denial !== null)
       run.addStep(createWebhookStep(hook, { outcome: 'skipped', reason: run.notReachedReason() }))
-    else if (selection.type === 'ended') {
-      run.addStep(selection.step)
-      run.deny(selection.status, webhookLabel(hook), selection.isCertain)
-    } else selected.push({ hook, selection })
+    else if (decision.type === 'denied') {
+      run.addStep(decision.step)
+      run.deny(decision.status, webhookLabel(hook), decision.isCertain)
+    } else selected.push({ hook, decision })
   }
   const isDenied = run.denial !== null
   const rejections: Rejection[] = []
-  for (const [index, { hook, selection }] of selected.entries()) {
+  for (const [index, { hook, decision }] of selected.entries()) {
     if (isDenied) run.addStep(createWebhookStep(hook, { outcome: 'skipped', reason: run.notReachedReason() }))
     else {
-      const invocation = new WebhookInvocation(hook, selection, { run, round: 0, index })
-      if (invocation.call() !== null) invocation.pass()
+      const invocation = new WebhookInvocation(hook, decision, { run, round: 0, index })
+      if (invocation.call() !== null) invocation.allow()
       rejections.push(...invocation.rejections)
     }
   }

@@ -15,7 +15,7 @@ import { findServiceError } from './serviceError.ts'
 import { branch, type TraceRun } from './traceRun.ts'
 
 /**
- * The result of a webhook call, before its patch is applied. `hasResponse` is false if the result was
+ * The result of a webhook call, before its patch is applied. `wasSent` is false if the result was
  * determined without sending the object.
  */
 export type CallResult = {
@@ -31,10 +31,10 @@ export type CallResult = {
       readonly type: 'rejected'
       readonly status: TraceStatus
       readonly reason: string
-      readonly hasResponse: boolean
+      readonly wasSent: boolean
     }
   /** A call error, which is subject to `failurePolicy`. */
-  | { readonly type: 'failed'; readonly message: string; readonly hasResponse: boolean }
+  | { readonly type: 'failed'; readonly message: string; readonly wasSent: boolean }
   | { readonly type: 'unknown'; readonly reason: string }
 )
 
@@ -53,12 +53,12 @@ export function callWebhook(
   if (request.dryRun && hasSideEffects) {
     const status = badRequest(`admission webhook ${JSON.stringify(name)} does not support dry run`)
     const reason = `sideEffects is ${webhook.sideEffects.value || 'not set'}, so dry runs are rejected regardless of failurePolicy.`
-    return { type: 'rejected', status, reason, hasResponse: false }
+    return { type: 'rejected', status, reason, wasSent: false }
   }
   if (!webhook.reviewVersions.value.some(version => version === 'v1' || version === 'v1beta1')) {
     const message =
       'could not create admission objects: webhook does not accept known AdmissionReview versions (v1, v1beta1)'
-    return { type: 'failed', message, hasResponse: false }
+    return { type: 'failed', message, wasSent: false }
   }
   if (!request.isObjectKnown) return resolveResponse(webhook, match, null, null, run)
   const object = convertObject(request.object, match.kind, request, cluster)
@@ -80,7 +80,10 @@ export function callWebhook(
   return resolveResponse(webhook, match, cluster.webhookResponse(webhookCall), webhookCall.object, run)
 }
 
-/** Uses the predicted Kyverno or Gatekeeper response if there is one, and otherwise the assumed response. */
+/**
+ * Uses the predicted Kyverno or Gatekeeper response if there is one, and otherwise the assumed response.
+ * Without an assumed response, an unavailable Service fails the call first.
+ */
 function resolveResponse(
   webhook: Webhook,
   match: Extract<Match, { type: 'matched' }>,
@@ -88,8 +91,8 @@ function resolveResponse(
   object: JsonObject | null,
   run: TraceRun,
 ): CallResult {
-  const fallback = assumed === null ? handleUnknownResponse(webhook, run, dryRunHint) : null
-  if (fallback?.type === 'failed') return fallback
+  const serviceCheck = assumed === null ? handleUnknownResponse(webhook, run, dryRunHint) : null
+  if (serviceCheck?.type === 'failed') return serviceCheck
   const prediction = match.isEquivalent ? null : predictWebhook(webhook, run)
   const response = prediction?.response ?? assumed
   const result: CallResult =
@@ -111,20 +114,20 @@ function handleResponse(
   run: TraceRun,
 ): CallResult {
   if (response.type === 'failed')
-    return { type: 'failed', message: formatCallError(response.message), hasResponse: true }
+    return { type: 'failed', message: formatCallError(response.message), wasSent: true }
   // The API server does not verify v1beta1 responses.
   const isV1 =
     webhook.reviewVersions.value.find(version => version === 'v1' || version === 'v1beta1') === 'v1'
   if (webhook.phase === 'validating' && response.patch !== undefined && isV1) {
     const message = 'received invalid webhook response: validating webhook may not return response.patch'
-    return { type: 'failed', message, hasResponse: true }
+    return { type: 'failed', message, wasSent: true }
   }
   for (const [key, value] of Object.entries(response.auditAnnotations ?? {}))
     run.annotate(`${webhook.name}/${key}`, value)
   for (const warning of response.warnings ?? []) run.warn(warning)
   if (response.allowed) return { type: 'allowed', response, object }
   const status = toDenialStatus(webhook.name, response)
-  return { type: 'rejected', status, reason: status.message, hasResponse: true }
+  return { type: 'rejected', status, reason: status.message, wasSent: true }
 }
 
 /** Without a known response, the call still fails if the webhook's Service is unavailable. */
@@ -132,7 +135,7 @@ function handleUnknownResponse(webhook: Webhook, run: TraceRun, explanation: str
   const serviceError = findServiceError(webhook, run.clusterWithoutErrorLog)
   if (serviceError === null) return { type: 'unknown', reason: explanation }
   run.addAssumption(serviceError.assumption)
-  return { type: 'failed', message: formatCallError(serviceError.message), hasResponse: false }
+  return { type: 'failed', message: formatCallError(serviceError.message), wasSent: false }
 }
 
 // Adds the API server's prefix, unless the message already has one.

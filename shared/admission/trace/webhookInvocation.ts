@@ -5,7 +5,7 @@ import type { Rejection, StepDetails, TraceRun } from './traceRun.ts'
 import { type CallResult, callWebhook, getWebhookBranches } from './webhookCall.ts'
 import { type CallDecision, createWebhookStep, toMatchedAsField, webhookLabel } from './webhookSteps.ts'
 
-export type CallSelection = Extract<CallDecision, { type: 'call' }>
+export type MatchedCall = Extract<CallDecision, { type: 'call' }>
 
 interface CallContext {
   readonly run: TraceRun
@@ -17,21 +17,21 @@ interface CallContext {
 /** One call to a mutating or validating webhook, and the trace step that records it. */
 export class WebhookInvocation {
   readonly hook: CompiledWebhook
-  readonly selection: CallSelection
+  readonly decision: MatchedCall
   readonly context: CallContext
   readonly rejections: Rejection[] = []
   result: CallResult | undefined
 
-  constructor(hook: CompiledWebhook, selection: CallSelection, context: CallContext) {
+  constructor(hook: CompiledWebhook, decision: MatchedCall, context: CallContext) {
     this.hook = hook
-    this.selection = selection
+    this.decision = decision
     this.context = context
   }
 
   /** Calls the webhook and returns the result if allowed. Otherwise records a step and returns null. */
   call(): Extract<CallResult, { type: 'allowed' }> | null {
     const { webhook } = this.hook
-    const { match, isCertain } = this.selection
+    const { match, isCertain } = this.decision
     const result = callWebhook(webhook, match, this.context.round, this.context.run)
     this.result = result
     if (result.type === 'allowed') return result
@@ -48,12 +48,12 @@ export class WebhookInvocation {
   }
 
   get #isCertain(): boolean {
-    const hasResponse = this.result && 'hasResponse' in this.result ? this.result.hasResponse : true
-    return this.selection.isCertain && !(hasResponse && this.context.run.unknownMutationReason !== null)
+    const wasSent = this.result && 'wasSent' in this.result ? this.result.wasSent : true
+    return this.decision.isCertain && !(wasSent && this.context.run.unknownMutationReason !== null)
   }
 
   recordStep(details: StepDetails): void {
-    const { match, expressions } = this.selection
+    const { match, expressions } = this.decision
     const commonFields: Partial<TraceStep> = {
       round: this.context.round,
       ...toMatchedAsField(match),
@@ -65,7 +65,7 @@ export class WebhookInvocation {
     )
   }
 
-  pass(): void {
+  allow(): void {
     this.recordStep({ outcome: 'passed', reason: 'The webhook allows the request.' })
   }
 

@@ -56,7 +56,7 @@ export const webhookLabel = ({ webhook }: CompiledWebhook): string =>
 
 type Matched = Extract<Match, { type: 'matched' }>
 
-/** Whether to call a webhook. `step` means that it is not called, and only a trace step is recorded. */
+/** Whether to call a webhook. */
 export type CallDecision =
   | {
       readonly type: 'call'
@@ -65,10 +65,10 @@ export type CallDecision =
       /** False if an unknown earlier mutation could change whether the webhook matches. */
       readonly isCertain: boolean
     }
-  | { readonly type: 'step'; readonly step: TraceStep }
+  | { readonly type: 'notCalled'; readonly step: TraceStep }
   /** Matching failed in a way that denies the request. */
   | {
-      readonly type: 'ended'
+      readonly type: 'denied'
       readonly step: TraceStep
       readonly status: TraceStatus
       readonly isCertain: boolean
@@ -81,8 +81,8 @@ export function decideWebhookCall(compiled: CompiledWebhook, run: TraceRun): Cal
     const step = createWebhookStep(compiled, details)
     const { status, certainty } = step
     return status
-      ? { type: 'ended', step, status, isCertain: certainty !== 'unknown' }
-      : { type: 'step', step }
+      ? { type: 'denied', step, status, isCertain: certainty !== 'unknown' }
+      : { type: 'notCalled', step }
   }
   const match = matchWebhook(webhook, run.request, run.cluster)
   const path = `webhooks[${webhook.index}]`

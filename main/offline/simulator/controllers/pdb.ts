@@ -44,7 +44,7 @@ const scalableResources: Readonly<Record<string, StoredResource>> = {
   StatefulSet: resourceTypes.statefulSets,
 }
 
-/** Sums the controllers' desired replicas, plus one for each unmanaged Pod. */
+/** Sums the controllers' desired replicas, plus one for each Pod without a ReplicaSet or StatefulSet. */
 function countExpectedPods({ store }: ControllerClient, pods: readonly KubeObject[]): number {
   const ownerReplicas = new Map<string, number>()
   let unmanagedCount = 0

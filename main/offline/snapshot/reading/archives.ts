@@ -132,7 +132,10 @@ export function openZip(source: string | Buffer): Promise<ZipFile> {
   })
 }
 
-/** Buffers a nested zip. An unknown size halves the limit, since an overrun shows only after buffering. */
+/**
+ * Buffers a nested zip. If its size is unknown, uses half the limit, because an oversized zip is then
+ * detected only after it fills the buffer.
+ */
 export async function readNestedZip(
   source: AsyncIterable<Buffer>,
   declaredSize: number | undefined,

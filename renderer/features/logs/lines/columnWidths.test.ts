@@ -18,7 +18,7 @@ const line = (fields: Record<string, string> | null): LogEntry => ({
 
 it.each([
   ['fit the widest text', ['msg'], [line({ msg: 'a'.repeat(20) }), line({ msg: 'b' })], [], [22]],
-  ['fit their name', ['request.method'], [line({})], [], [16]],
+  ['fit their header', ['request.method'], [line({})], [], [16]],
   ['have a minimum and a maximum width', ['a', 'b'], [line({ b: 'x'.repeat(1000) })], [], [6, 60]],
   ['never shrink', ['msg'], [line({ msg: 'short' })], [33], [33]],
   ['ignore lines without fields', ['msg'], [line(null)], [], [6]],

@@ -14,7 +14,7 @@ import { getRowStreamActions } from './useListActions.ts'
 
 type InspectorProps = ListModel & { readonly row: Row }
 
-/** Previews the active row's cells. Also checks logs and shell permissions, and watches a degraded Pod. */
+/** Previews the active row's cells. Also checks access to logs and exec, and watches a degraded Pod. */
 export function Inspector({
   row,
   snapshot,

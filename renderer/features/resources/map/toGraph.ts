@@ -67,7 +67,7 @@ export function toGraph(
     })
 }
 
-/** Edges to a shared Gateway, class (such as an IngressClass) or TLS Secret are hidden above this count. */
+/** A hub is a shared object, such as a Gateway or IngressClass. If it has more edges, they are hidden. */
 const maxEdgesToHub = 3
 
 /** Hides edges to shared objects, which would otherwise connect unrelated workloads. */
@@ -120,7 +120,7 @@ function toNode(group: MapGroup, node: MapNode, map: ResourceMap): GraphNode {
   }
 }
 
-/** Returns a status for downstream health or a root cause, if it differs from the node's own. */
+/** Returns the status of the descendants or of the root cause, if it differs from the node's own. */
 function getSecondaryStatus(
   { descendantHealth, cause, health }: MapNode,
   map: ResourceMap,

@@ -280,7 +280,7 @@ function runMutations(
     if (result.expression !== null) traces.push(result.expression)
     if (result.type === 'unknown')
       return notEvaluated(`The mutation’s result is unknown: ${result.reason}.`, field)
-    if (result.type === 'ended') return notEvaluated('Gatehouse cannot apply this patch.', field)
+    if (result.type === 'fatal') return notEvaluated('Gatehouse cannot apply this patch.', field)
     if (result.type === 'failed') return toErrorOutcome(result.message, field, compiled)
     object = result.object
   }
