@@ -13,8 +13,7 @@ export function LogNotices({ stats }: { readonly stats: LogStats | null }) {
     <>
       {since !== null && (
         <Banner tone="warning">
-          <strong>Not live.</strong> The connection was lost <Age since={since} /> ago. Reconnecting.{' '}
-          {reason?.message}
+          <strong>Not live.</strong> Trying to connect for <Age since={since} />. {reason?.message}
         </Banner>
       )}
       {problem !== undefined && (

@@ -110,7 +110,7 @@ function evaluatePdb(pdb: Target, isReady: boolean, pendingPods: readonly Target
   if (expected > 0 && desired >= expected) {
     const scalingHelps =
       at(object, 'spec', 'maxUnavailable') == null && at(object, 'spec', 'minAvailable') !== '100%'
-    const text = `PodDisruptionBudget ${ref.name} (${formatPdbRule(pdb)}) never allows eviction because it requires ${expected === 1 ? 'its only Pod' : `all ${expected} Pods`} to be healthy. Change the PodDisruptionBudget${scalingHelps ? ' or add replicas' : ''}.`
+    const text = `PodDisruptionBudget ${ref.name} (${formatPdbRule(pdb)}) never allows eviction because it requires ${expected === 1 ? 'its only Pod' : `all ${expected} Pods`} to be healthy. Change the PodDisruptionBudget${scalingHelps ? ' or run more Pods' : ''}.`
     return { type: 'unsatisfiable', text, pdbs }
   }
   const unreadyHint = isReady
@@ -127,7 +127,7 @@ function describePendingPods(pdb: Target, pendingPods: readonly Target[]): strin
   if (unscheduled !== undefined) {
     const condition = findCondition(unscheduled.object, 'PodScheduled')
     const message = textAt(condition, 'message')
-    return ` Pod ${unscheduled.ref.name} is not scheduled${message === '' ? '' : ` (${message})`}. If it stays Pending, add or uncordon a node, or change the PodDisruptionBudget.`
+    return ` Pod ${unscheduled.ref.name} is not scheduled${message === '' ? '' : ` (${message})`}. If it stays Pending, fix the scheduling failure or change the PodDisruptionBudget.`
   }
   const [first] = matchingPods
   if (first === undefined) return ''

@@ -37,7 +37,7 @@ export function SourceMenu(props: SourceMenuProps) {
 function summarizeSources({ containers, isAll, previous }: LogOptions, stats: LogStats | null): string {
   const pods = new Set(stats?.sources.map(({ namespace, pod }) => `${namespace}/${pod}`))
   const parts = [
-    pods.size > 1 ? pluralize(pods.size, 'pod') : '',
+    pods.size > 1 ? pluralize(pods.size, 'Pod') : '',
     isAll ? 'all containers' : containers === null ? '' : containers.join(', '),
     previous ? 'previous logs' : '',
   ]
