@@ -59,7 +59,7 @@ export interface PodLogLine {
 export interface LogNotice {
   readonly type: 'notice'
   readonly seq: number
-  /** Null if the mark applies to all sources. */
+  /** Null if the notice applies to all sources. */
   readonly source: number | null
   /** Describes dropped lines, a connection gap, a restart or a new pod. */
   readonly text: string

@@ -7,8 +7,8 @@ export const blockBytes = 256 * 1024
 /** Per-entry overhead: end offset, source, prefix length and level code. */
 export const entryOverheadBytes = 4 + 4 + 1 + 1
 
-/** The level code reserved for markers, the notices that Gatehouse inserts between log lines. */
-export const markerCode = 255
+/** The level code reserved for notices, which Gatehouse inserts between log lines. */
+export const noticeCode = 255
 
 /** Returns 0 for no level, otherwise the 1-based index in `logLevels`. */
 export function levelCode(level: LogLevelName | null): number {
@@ -27,7 +27,7 @@ export class Block {
   /** Sequence number of the first entry. */
   readonly firstSeq: number
   entryCount = 0
-  /** Number of entries that are lines rather than markers. */
+  /** Number of entries that are lines rather than notices. */
   lineCount = 0
   readonly levelCounts = new Uint32Array(logLevels.length + 1)
   #bytes: Buffer
@@ -65,8 +65,8 @@ export class Block {
     this.#addEntry(source, prefixLength, code)
   }
 
-  addMarker(source: number): void {
-    this.#addEntry(source, 0, markerCode)
+  addNotice(source: number): void {
+    this.#addEntry(source, 0, noticeCode)
   }
 
   /** Shrinks the buffer to release unused space. */

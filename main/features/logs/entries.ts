@@ -1,7 +1,7 @@
 import type { LogEntry, LogSpan, PodLogLine } from '#shared/ipc/index.ts'
 import type { ParsedAnsiLine } from '#shared/logs/ansi.ts'
 import { parseJsonFields } from '#shared/logs/fields.ts'
-import { type Block, levelName, markerCode } from './block.ts'
+import { type Block, levelName, noticeCode } from './block.ts'
 import { decodeLine, maxSearchBytes, toSearchText } from './decodeLine.ts'
 import { type LineStore, maxLineBytes } from './lineStore.ts'
 
@@ -61,8 +61,8 @@ export class EntryRenderer {
 
   render(seq: number, options: EntryOptions): LogEntry {
     const block = this.#store.blockAt(seq)
-    if (block.levelCode(seq) !== markerCode) return this.#toLogLine(block, seq, options)
-    const { source, text, tone } = this.#store.markerAt(seq) ?? {
+    if (block.levelCode(seq) !== noticeCode) return this.#toLogLine(block, seq, options)
+    const { source, text, tone } = this.#store.noticeAt(seq) ?? {
       source: null,
       text: '',
       tone: 'unknown',

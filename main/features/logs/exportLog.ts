@@ -1,6 +1,6 @@
 import type { TimeSlicer } from '#main/cluster/watch/index.ts'
 import { pluralize } from '#shared/text/index.ts'
-import { type Block, markerCode } from './block.ts'
+import { type Block, noticeCode } from './block.ts'
 import { decodeLine } from './decodeLine.ts'
 import { maxLineBytes, type StoreSnapshot } from './lineStore.ts'
 import type { LogSession } from './session.ts'
@@ -31,14 +31,14 @@ export async function* exportLog(
   const { store } = session
   const snapshot = store.snapshot()
   const seqs = options.isFiltered ? session.view.allSeqs() : null
-  const markers = collectMarkers(session, snapshot)
+  const notices = collectNotices(session, snapshot)
   const sourceNames = options.hasSources ? session.sourceNames() : null
   let text =
     snapshot.droppedLines === 0
       ? ''
       : `# ${pluralize(snapshot.droppedLines, 'earlier line was', 'earlier lines were')} dropped because the log buffer was full.\n`
   for (const { block, seq } of iterateEntries(snapshot, seqs)) {
-    if (block.levelCode(seq) === markerCode) text += `# ${markers.get(seq) ?? ''}\n`
+    if (block.levelCode(seq) === noticeCode) text += `# ${notices.get(seq) ?? ''}\n`
     else {
       text += `${formatLine(block, seq, options.hasTimes, sourceNames)}\n`
       counter.lines++
@@ -53,18 +53,18 @@ export async function* exportLog(
   yield text
 }
 
-/** Copies the marker texts, which could be evicted while the file is being written. */
-function collectMarkers(
+/** Copies the notice texts, which could be evicted while the file is being written. */
+function collectNotices(
   { store }: LogSession,
   { blocks, endSeq }: StoreSnapshot,
 ): ReadonlyMap<number, string> {
-  const markers = new Map<number, string>()
+  const notices = new Map<number, string>()
   for (const block of blocks) {
     if (block.lineCount === block.entryCount) continue
     for (let seq = block.firstSeq; seq < Math.min(endSeq, block.endSeq); seq++)
-      if (block.levelCode(seq) === markerCode) markers.set(seq, store.markerAt(seq)?.text ?? '')
+      if (block.levelCode(seq) === noticeCode) notices.set(seq, store.noticeAt(seq)?.text ?? '')
   }
-  return markers
+  return notices
 }
 
 function* iterateEntries(
@@ -104,8 +104,8 @@ export function getClipboardText(session: LogSession, start: number, count: numb
   for (const seq of session.view.seqsInRange(start, count)) {
     const block = session.store.blockAt(seq)
     const line =
-      block.levelCode(seq) === markerCode
-        ? `# ${session.store.markerAt(seq)?.text ?? ''}`
+      block.levelCode(seq) === noticeCode
+        ? `# ${session.store.noticeAt(seq)?.text ?? ''}`
         : decodeLine(block.text(seq), maxLineBytes).text
     length += line.length + 1
     if (length > maxTextLength && lines.length > 0) break
@@ -118,6 +118,6 @@ export function getClipboardText(session: LogSession, start: number, count: numb
 export function getFullLine({ store }: LogSession, seq: number): string | null {
   if (seq < store.firstSeq || seq >= store.endSeq) return null
   const block = store.blockAt(seq)
-  if (block.levelCode(seq) === markerCode) return store.markerAt(seq)?.text ?? null
+  if (block.levelCode(seq) === noticeCode) return store.noticeAt(seq)?.text ?? null
   return decodeLine(block.text(seq), maxLineBytes).text.slice(0, maxTextLength)
 }

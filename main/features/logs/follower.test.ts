@@ -102,7 +102,7 @@ let log: FakeKubeletLog
 let follower: Follower | null = null
 let followerDone: Promise<void> = Promise.resolve()
 const lines: string[] = []
-const markers: string[] = []
+const notices: string[] = []
 let phase: LogSource['phase'] | null = null
 let errorMessage = ''
 
@@ -114,7 +114,7 @@ beforeEach(async () => {
   const settings = createSettings(path.join(folder, 'settings.json'), { clock: systemClock })
   session = openTestSession(createTestContext(`http://127.0.0.1:${server.port}`), { settings })
   lines.length = 0
-  markers.length = 0
+  notices.length = 0
   phase = null
 })
 afterEach(async () => {
@@ -137,7 +137,7 @@ function follow(record = runningContainer, options: Partial<LogOptions> = {}): F
     tail: null,
     sink: {
       onLine: (bytes, time) => lines.push(bytes.toString('utf8', time.prefixLength)),
-      onMarker: text => markers.push(text),
+      onNotice: text => notices.push(text),
       onPhase: (next, error) => {
         phase = next
         errorMessage = error?.message ?? ''
@@ -167,7 +167,7 @@ describe('after a disconnect', () => {
     log.write('b', 'c')
     await waitForLines('a', 'b', 'b', 'b', 'c')
     expect(log.queries.at(-1)?.get('sinceTime')).toMatch(/^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ$/)
-    expect(markers).toEqual([])
+    expect(notices).toEqual([])
   })
 
   it('emits a partially received line once, in full', async () => {
@@ -184,7 +184,7 @@ describe('after a disconnect', () => {
     ]
     follow()
     await waitForLines('first', 'a long line')
-    expect(markers).toEqual([])
+    expect(notices).toEqual([])
   })
 
   it('marks a possible gap if the log was rotated', async () => {
@@ -195,8 +195,8 @@ describe('after a disconnect', () => {
     log.lines = []
     log.write('after the rotation')
     await waitForLines('a', 'after the rotation')
-    expect(markers).toHaveLength(1)
-    expect(markers[0]).toContain('Log lines may be missing')
+    expect(notices).toHaveLength(1)
+    expect(notices[0]).toContain('Log lines may be missing')
   })
 
   it('misses no lines if none had been received yet', async () => {
@@ -214,7 +214,7 @@ describe('after a disconnect', () => {
     log.disconnect()
     log.write('5')
     await waitForLines('4', '5')
-    expect(markers).toEqual([])
+    expect(notices).toEqual([])
   })
 })
 
@@ -247,7 +247,7 @@ describe('when a container exits', () => {
       'uid-1',
     )
     await waitForLines('run 0', 'final line', 'run 1')
-    expect(markers).toEqual(['Container app exited with code 2 and restarted.'])
+    expect(notices).toEqual(['Container app exited with code 2 and restarted.'])
   })
 
   it('recovers missed lines from the previous log', async () => {
@@ -265,7 +265,7 @@ describe('when a container exits', () => {
       'uid-1',
     )
     await waitForLines('run 0', 'missed line', 'run 1')
-    expect(markers).toEqual(['Container app exited with code 137 (OOMKilled) and restarted.'])
+    expect(notices).toEqual(['Container app exited with code 137 (OOMKilled) and restarted.'])
   })
 
   it('reports container instances that were missed entirely', async () => {
@@ -281,8 +281,8 @@ describe('when a container exits', () => {
       'uid-1',
     )
     await waitForLines('run 0', 'run 3')
-    expect(markers.join(' ')).toContain('Logs from 2 intermediate container instances are missing')
-    expect(markers.join(' ')).toContain('may be missing')
+    expect(notices.join(' ')).toContain('Logs from 2 intermediate container instances are missing')
+    expect(notices.join(' ')).toContain('may be missing')
   })
 
   it('stops if the container will not restart', async () => {
@@ -301,7 +301,7 @@ describe('when a container exits', () => {
     )
     log.end()
     await followerDone
-    expect([lines, markers, phase]).toEqual([['a', 'b'], [], 'ended'])
+    expect([lines, notices, phase]).toEqual([['a', 'b'], [], 'ended'])
   })
 
   it('stops if the Pod was deleted', async () => {
@@ -311,7 +311,7 @@ describe('when a container exits', () => {
     activeFollower.update(null, 'uid-1')
     log.end()
     await followerDone
-    expect([markers, phase]).toEqual([[], 'ended'])
+    expect([notices, phase]).toEqual([[], 'ended'])
   })
 
   it('ends when a 404 arrives before the watch reports the deleted Pod', async () => {
@@ -337,7 +337,7 @@ describe('when a container exits', () => {
     log.write('b')
     activeFollower.update(runningContainer, 'uid-2')
     await waitForLines('a', 'b')
-    await waitFor(() => expect(markers).toContain('Pod web was recreated.'))
+    await waitFor(() => expect(notices).toContain('Pod web was recreated.'))
   })
 
   it('reconnects if only the stream ended', async () => {
@@ -347,7 +347,7 @@ describe('when a container exits', () => {
     log.end()
     log.write('b')
     await waitForLines('a', 'b')
-    expect(markers).toEqual([])
+    expect(notices).toEqual([])
   })
 })
 
@@ -401,7 +401,7 @@ describe('error responses', () => {
     expect(errorMessage).toContain('cannot get resource "pods/log"')
   })
 
-  it('shows a runtime error as a marker instead of a line', async () => {
+  it('shows a runtime error as a notice instead of a line', async () => {
     log.queuedResponses.push(response => {
       response.writeHead(200)
       response.end('unable to retrieve container logs for containerd://1234')
@@ -414,7 +414,7 @@ describe('error responses', () => {
     })
     await followerDone
     expect(lines).toEqual([])
-    expect(markers).toEqual([
+    expect(notices).toEqual([
       'The log of container app in Pod web was removed or rotated on the node. Kubelet message: unable to retrieve container logs for containerd://1234',
     ])
   })
@@ -431,7 +431,7 @@ describe('error responses', () => {
     server.handler = ({ url }, response) => log.serve(url, response)
     session.retry()
     await waitForLines('a', 'b')
-    expect(markers).toEqual([])
+    expect(notices).toEqual([])
   })
 })
 

@@ -18,10 +18,10 @@ import { SeenLines } from './seenLines.ts'
 import type { TailInput } from './tailMerge.ts'
 import { type LineTime, TimestampParser } from './timestamps.ts'
 
-/** Receives a follower's lines, markers and phase changes. */
+/** Receives a follower's lines, notices and phase changes. */
 export interface FollowerSink {
   onLine(bytes: Buffer, time: LineTime, truncatedBytes: number): void
-  onMarker(text: string, tone: LogNotice['tone']): void
+  onNotice(text: string, tone: LogNotice['tone']): void
   onPhase(phase: LogSource['phase'], reason?: AppErrorBody): void
 }
 
@@ -46,7 +46,7 @@ const maxDrainAttempts = 5
 
 /**
  * Follows one container's log across restarts. After a disconnect, it resumes from the last line and drops
- * duplicates. If lines may be missing or repeated, it inserts a warning marker.
+ * duplicates. If lines may be missing or repeated, it inserts a warning.
  */
 export class Follower {
   readonly #options: FollowerOptions
@@ -66,7 +66,7 @@ export class Follower {
   #openedAt = Number.NaN
   #hasOpened = false
   #isTailDone = false
-  #lastMarker = ''
+  #lastNotice = ''
   /** Why the last attempt failed; undefined once one succeeds. */
   #lastError: AppErrorBody | undefined
   /** The connection was lost, and later reads have not yet confirmed that no lines were missed. */
@@ -186,7 +186,7 @@ export class Follower {
     }
     if (this.#hasPossibleGap) {
       const message = this.#container === null ? podDeletedMessage(this.#options.source) : gapMessage
-      this.#addMarker(message, 'warning')
+      this.#addNotice(message, 'warning')
     }
     this.#hasPossibleGap = false
     return true
@@ -202,13 +202,13 @@ export class Follower {
         return false
       }
       if (this.#podUid !== run.uid) {
-        this.#addMarker(`Pod ${source.pod} was recreated.`, 'unknown')
+        this.#addNotice(`Pod ${source.pod} was recreated.`, 'unknown')
         return true
       }
       if (container.restartCount !== null && container.restartCount !== run.restartCount) {
         const missedRuns = container.restartCount - run.restartCount - 1
         const tone = container.termination?.exitCode === 0 ? 'unknown' : 'warning'
-        this.#addMarker(restartMessage(source, container.termination, missedRuns), tone)
+        this.#addNotice(restartMessage(source, container.termination, missedRuns), tone)
         return true
       }
       if (!container.willRestart && !container.isRunning) {
@@ -277,16 +277,16 @@ export class Follower {
     const warning =
       time.prefixLength === 0 ? describeInlineError(bytes.toString('utf8', 0, 1000), source) : null
     if (warning !== null) {
-      this.#addMarker(warning, 'warning')
+      this.#addNotice(warning, 'warning')
       return
     }
     const kind = this.#seenLines.add(bytes, time)
     if (kind === 'repeat') return
     if (kind === 'gap') {
-      this.#addMarker(this.#seenLines.takeWarning() || gapMessage, 'warning')
+      this.#addNotice(this.#seenLines.takeWarning() || gapMessage, 'warning')
       this.#hasPossibleGap = false
     }
-    this.#lastMarker = ''
+    this.#lastNotice = ''
     // Reset the backoff now that lines are arriving.
     if (this.#hasBackedOff) this.#delays = this.#createDelays()
     this.#hasBackedOff = false
@@ -331,11 +331,11 @@ export class Follower {
     if (!this.#isClosed) this.#options.sink.onPhase(phase, reason)
   }
 
-  /** Suppresses consecutive duplicate markers. */
-  #addMarker(text: string, tone: LogNotice['tone']): void {
-    if (this.#isClosed || text === this.#lastMarker) return
-    this.#lastMarker = text
-    this.#options.sink.onMarker(text, tone)
+  /** Suppresses consecutive duplicate notices. */
+  #addNotice(text: string, tone: LogNotice['tone']): void {
+    if (this.#isClosed || text === this.#lastNotice) return
+    this.#lastNotice = text
+    this.#options.sink.onNotice(text, tone)
   }
 
   /** Waits for a container update, a session reconnect or the timeout. */

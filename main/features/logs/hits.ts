@@ -1,6 +1,6 @@
 import type { TimeSlicer } from '#main/cluster/watch/index.ts'
 import type { TextMatcher } from '#shared/logs/filter.ts'
-import { markerCode } from './block.ts'
+import { noticeCode } from './block.ts'
 import { ClockThrottle } from './clockThrottle.ts'
 import { toSearchText } from './decodeLine.ts'
 import type { LineStore } from './lineStore.ts'
@@ -100,8 +100,8 @@ export class SearchHits {
       const seq = this.#filtered.at(index)
       const block = this.#store.blockAt(seq)
       this.#nextSeq = seq + 1
-      // Inline notices (marks) and context lines do not count as matches.
-      const isSearchable = block.levelCode(seq) !== markerCode && !this.#filtered.isContext(index)
+      // Notices and context lines do not count as matches.
+      const isSearchable = block.levelCode(seq) !== noticeCode && !this.#filtered.isContext(index)
       const bytes = block.text(seq)
       if (isSearchable && this.#matcher(toSearchText(bytes))) this.#hits.push(seq)
       if (throttle.shouldCheckClock(bytes.length) && this.#slicer.shouldYield()) return

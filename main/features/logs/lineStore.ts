@@ -12,13 +12,13 @@ export const defaultStoreLimits: StoreLimits = { bytes: 64 * 1024 * 1024, lines:
 /** Longer lines are truncated. */
 export const maxLineBytes = 1024 * 1024
 
-type MarkerContent = Pick<LogNotice, 'source' | 'text' | 'tone'>
+type NoticeContent = Pick<LogNotice, 'source' | 'text' | 'tone'>
 
-/** Source ID for markers that apply to all sources. */
+/** Source ID for notices that apply to all sources. */
 const allSourcesId = 0xffffffff
 
 /**
- * A bounded buffer of log lines and markers (notices such as a container restart) in arrival order. When full,
+ * A bounded buffer of log lines and notices (such as a container restart) in arrival order. When full,
  * it evicts the oldest block. Each entry has a sequence number that is never reused.
  */
 export class LineStore {
@@ -29,7 +29,7 @@ export class LineStore {
   #bytes = 0
   #firstSeq = 0
   readonly levelCounts = new Uint32Array(8)
-  readonly #markers = new Map<number, MarkerContent>()
+  readonly #notices = new Map<number, NoticeContent>()
   /** Keyed by sequence number. */
   readonly #truncatedBytes = new Map<number, number>()
   droppedLines = 0
@@ -73,15 +73,15 @@ export class LineStore {
     if (this.#lineCount > this.#limits.lines) this.#evictOldest()
   }
 
-  addMarker(marker: MarkerContent): void {
+  addNotice(notice: NoticeContent): void {
     const block = this.#getWritableBlock(0)
-    this.#markers.set(block.endSeq, marker)
-    block.addMarker(marker.source ?? allSourcesId)
+    this.#notices.set(block.endSeq, notice)
+    block.addNotice(notice.source ?? allSourcesId)
   }
 
-  /** Returns null if the entry is not a marker or has been evicted. */
-  markerAt(seq: number): MarkerContent | null {
-    return this.#markers.get(seq) ?? null
+  /** Returns null if the entry is not a notice or has been evicted. */
+  noticeAt(seq: number): NoticeContent | null {
+    return this.#notices.get(seq) ?? null
   }
 
   truncatedBytesAt(seq: number): number {
@@ -132,7 +132,7 @@ export class LineStore {
     this.#firstSeq = block.endSeq
     for (const [levelCode, count] of block.levelCounts.entries())
       this.levelCounts[levelCode] = (this.levelCounts[levelCode] ?? 0) - count
-    deleteKeysBelow(this.#markers, this.#firstSeq)
+    deleteKeysBelow(this.#notices, this.#firstSeq)
     deleteKeysBelow(this.#truncatedBytes, this.#firstSeq)
   }
 }

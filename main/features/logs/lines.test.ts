@@ -99,10 +99,10 @@ describe('LineStore', () => {
   const addLine = (store: LineStore, text: string, source = 0): void =>
     store.addLine(source, Buffer.from(text), 0)
 
-  it('numbers log lines and status marks in one sequence', () => {
+  it('numbers log lines and notices in one sequence', () => {
     const store = new LineStore()
     store.addLine(3, Buffer.from('2026-01-02T03:04:05Z [error] a'), 21)
-    store.addMarker({ source: null, text: 'a gap', tone: 'warning' })
+    store.addNotice({ source: null, text: 'a gap', tone: 'warning' })
     addLine(store, 'info: b')
     const block = store.blockAt(0)
     expect([block.text(0).toString(), block.time(0), block.source(0)]).toEqual([
@@ -110,7 +110,7 @@ describe('LineStore', () => {
       '2026-01-02T03:04:05Z',
       3,
     ])
-    expect(store.markerAt(1)?.text).toBe('a gap')
+    expect(store.noticeAt(1)?.text).toBe('a gap')
     expect([store.firstSeq, store.endSeq, store.lineCount, store.totalLines]).toEqual([0, 3, 2, 2])
   })
 

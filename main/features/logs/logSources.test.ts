@@ -51,7 +51,7 @@ let server: TestServer
 let sources: LogSources
 let closeAll: () => void
 const lines: [number, string][] = []
-const markers: string[] = []
+const notices: string[] = []
 /** Initial log content by Pod name. */
 const logs = new Map<string, string>()
 const openResponses = new Set<ServerResponse>()
@@ -77,7 +77,7 @@ beforeEach(async () => {
     return true
   }
   lines.length = 0
-  markers.length = 0
+  notices.length = 0
   logs.clear()
 })
 afterEach(async () => {
@@ -98,7 +98,7 @@ function createSources(overrides: Partial<LogOptions> = {}): void {
     slicer: new TimeSlicer(),
     logOptions: { ...defaultOptions, ...overrides },
     onLine: (source, { bytes, time }) => lines.push([source, bytes.toString('utf8', time.prefixLength)]),
-    onMarker: ({ text }) => markers.push(text),
+    onNotice: ({ text }) => notices.push(text),
     onChange: () => undefined,
     onInternalError: error => expect.unreachable(String(error)),
   })
@@ -174,7 +174,7 @@ it('announces new and recreated Pods and reads them from the start', async () =>
   await waitFor(() => expect(lines).toHaveLength(1))
   syncPods(pod('one'), pod('two'))
   await waitFor(() => expect(openResponses.size).toBe(2))
-  expect(markers).toEqual(['Now following Pod two.'])
+  expect(notices).toEqual(['Now following Pod two.'])
   expect(server.requests.at(-1)?.url).not.toContain('tailLines')
   syncPods(pod('one'))
   for (const response of [...openResponses]) response.end()
@@ -182,7 +182,7 @@ it('announces new and recreated Pods and reads them from the start', async () =>
   const recreated = pod('two')
   sources.sync([toPodRecord(pod('one')), { ...toPodRecord(recreated), uid: 'new-uid' } satisfies PodRecord])
   await waitFor(() => expect(sources.list.find(({ pod: name }) => name === 'two')?.phase).toBe('live'))
-  expect(markers).toContain('Pod two was recreated.')
+  expect(notices).toContain('Pod two was recreated.')
   expect(sources.list).toHaveLength(2)
 })
 

@@ -34,7 +34,7 @@ export interface LogSourcesOptions {
   readonly slicer: TimeSlicer
   readonly logOptions: LogOptions
   readonly onLine: (source: number, line: TailLine) => void
-  readonly onMarker: (mark: Pick<LogNotice, 'source' | 'text' | 'tone'>) => void
+  readonly onNotice: (notice: Pick<LogNotice, 'source' | 'text' | 'tone'>) => void
   readonly onChange: () => void
   readonly onInternalError: (error: unknown) => void
 }
@@ -95,7 +95,7 @@ export class LogSources {
     const added = pending.slice(0, freeSlots).sort(byName)
     if (!hasStarted) this.#startInitial(added)
     else for (const candidate of added) this.#addSource(candidate, null)
-    if (hasStarted) this.#addNewPodsMarker(added)
+    if (hasStarted) this.#addNewPodsNotice(added)
     this.#pruneFinished()
   }
 
@@ -173,7 +173,7 @@ export class LogSources {
           source.lineCount++
           this.#options.onLine(id, { bytes, time, truncatedBytes })
         },
-        onMarker: (text, tone) => this.#options.onMarker({ source: id, text, tone }),
+        onNotice: (text, tone) => this.#options.onNotice({ source: id, text, tone }),
         onPhase: (phase, reason) => {
           source.phase = phase
           source.reason = reason
@@ -202,7 +202,7 @@ export class LogSources {
     const isRecreated = candidate !== undefined && candidate.pod.uid !== source.uid
     if (candidate !== undefined) source.uid = candidate.pod.uid
     if (isRecreated && isFinished(source.phase)) {
-      this.#options.onMarker({
+      this.#options.onNotice({
         source: source.id,
         tone: 'unknown',
         text: `Pod ${source.pod} was recreated.`,
@@ -211,14 +211,14 @@ export class LogSources {
     } else source.follower?.update(candidate?.container ?? null, source.uid)
   }
 
-  /** Adds one marker for all Pods that were added together. */
-  #addNewPodsMarker(added: readonly Candidate[]): void {
+  /** Adds one notice for all Pods that were added together. */
+  #addNewPodsNotice(added: readonly Candidate[]): void {
     const names = [...new Set(added.map(({ pod }) => pod.name))]
     if (names.length === 0) return
     const firstNames = names.slice(0, 3).join(', ')
     const suffix = names.length > 3 ? ` and ${names.length - 3} more` : ''
     const text = `Now following ${names.length === 1 ? 'Pod' : 'Pods'} ${firstNames}${suffix}.`
-    this.#options.onMarker({ source: null, tone: 'good', text })
+    this.#options.onNotice({ source: null, tone: 'good', text })
   }
 
   #pruneFinished(): void {

@@ -1,7 +1,7 @@
 import type { TimeSlicer } from '#main/cluster/watch/index.ts'
 import { ContextLines } from '#shared/logs/contextLines.ts'
 import type { CompiledFilter } from '#shared/logs/filter.ts'
-import { type Block, levelName, markerCode } from './block.ts'
+import { type Block, levelName, noticeCode } from './block.ts'
 import { ClockThrottle } from './clockThrottle.ts'
 import { toSearchText } from './decodeLine.ts'
 import type { LineStore } from './lineStore.ts'
@@ -170,7 +170,7 @@ class FilteredSelection implements FilteredLines {
   #filterEntry(block: Block, seq: number): void {
     const { hiddenSources } = this.#filter
     if (hiddenSources.size > 0 && hiddenSources.has(block.source(seq))) return
-    if (block.levelCode(seq) === markerCode) {
+    if (block.levelCode(seq) === noticeCode) {
       this.#contextLines.dropBefore(seq)
       this.#entries.push(seq * 2)
     } else if (this.#matches(block, seq)) {

@@ -116,8 +116,8 @@ export class LogSession implements StreamSource<{ readonly view: LogViewParams }
         logOptions: isSnapshot(context) ? { ...options, follow: false } : options,
         onLine: (source, { bytes, time, truncatedBytes }) =>
           this.#addLine(source, bytes, time.prefixLength, truncatedBytes),
-        onMarker: marker => {
-          this.store.addMarker(marker)
+        onNotice: notice => {
+          this.store.addNotice(notice)
           this.#scheduleViewUpdate()
         },
         onChange: () => this.#markChanged(),

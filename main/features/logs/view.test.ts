@@ -63,19 +63,19 @@ function setUp(limits = { bytes: 64 * 1024 * 1024, lines: 500_000 }) {
 }
 
 describe('a filter', () => {
-  it('matches by text, level, field and source, and keeps markers', async () => {
+  it('matches by text, level, field and source, and keeps notices', async () => {
     const { store, view, addLine, texts, waitForTotal } = setUp()
     view.update(viewOptions({}, { text: 'keep' }))
     addLine('keep 1')
     addLine('drop')
-    store.addMarker({ source: 0, text: 'marker', tone: 'warning' })
+    store.addNotice({ source: 0, text: 'notice', tone: 'warning' })
     addLine('keep 2', 1)
     view.advance()
     await waitForTotal(3)
-    expect(texts()).toEqual(['keep 1', 'marker', 'keep 2'])
+    expect(texts()).toEqual(['keep 1', 'notice', 'keep 2'])
     view.update(viewOptions({}, { hidden: [1] }))
     await waitForTotal(3)
-    expect(texts()).toEqual(['keep 1', 'drop', 'marker'])
+    expect(texts()).toEqual(['keep 1', 'drop', 'notice'])
     addLine('{"level":"error","a":{"b":"c"}}')
     view.update(viewOptions({}, { levels: ['error'] }))
     await waitForTotal(2)
