@@ -98,9 +98,10 @@ describe('the sample cluster', () => {
       ({ bufferedCount, sources }) => bufferedCount >= 60 && sources.every(({ phase }) => phase === 'live'),
     )
     expect(initial.sources).toHaveLength(3)
-    expect(
-      initial.entries.filter(({ text }) => /"GET \S+ HTTP\/1\.1" \d{3} /.test(text)).length,
-    ).toBeGreaterThan(50)
+    // The share of errors depends on the clock, so check the format of every line instead of counting them.
+    const nginxLine = /"GET \S+ HTTP\/1\.1" \d{3} |\[error\] .* while connecting to upstream/
+    expect(initial.entries.length).toBeGreaterThanOrEqual(60)
+    expect(textsOf(initial).filter(text => !nginxLine.test(text))).toEqual([])
     const times = initial.entries.slice(0, 60).map(entry => (entry.type === 'line' ? entry.time : ''))
     expect(times).toEqual([...times].sort())
     const later = await waitForFrame(({ bufferedCount }) => bufferedCount > initial.bufferedCount)
