@@ -173,7 +173,7 @@ test('kinds with the same name show their API group', async ({ page, open }) => 
   const objects = groups.map(group => `apiVersion: ${group}/v1\nkind: Cluster\nmetadata: { name: main }\n`)
   await writeFile(file, objects.join('---\n'))
   await open({ args: ['--snapshot', file] })
-  await expect(page.getByRole('heading', { name: 'clusters.yaml', level: 1 })).toBeAttached()
+  await expect(page.getByRole('heading', { name: 'clusters.yaml', level: 1, exact: true })).toBeAttached()
   for (const group of groups) {
     await openInSidebar(page, 'Custom resources', group, `Clusters · ${group}`)
     await expect(tabs(page).last()).toHaveText(`Clusters${group}`)
