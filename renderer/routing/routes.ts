@@ -116,6 +116,10 @@ export const routes = {
     ...stringParams('namespace', 'name', 'tab'),
     key: ({ namespace, name }) => (name === '' ? '' : `${namespace}/${name}`),
   }),
+  /** `name` is the selected CRD or APIService. */
+  apis: contextRoute('apis', stringParams('name')),
+  /** `to` is the Kubernetes version to check. Empty for the next minor version. */
+  upgrade: contextRoute('upgrade', stringParams('to')),
   events: contextRoute('events'),
   usage: contextRoute('usage'),
   policies: contextRoute('policies', policyParams),

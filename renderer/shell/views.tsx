@@ -1,6 +1,7 @@
 /** Registers all views in sidebar order. IDs such as `fleet` are kept for URL compatibility (see routes.ts). */
 
 import {
+  Blocks,
   Braces,
   FileClock,
   Gauge,
@@ -84,6 +85,20 @@ registerView('helm', {
   keywords: ['chart', 'upgrade'],
   tabTitle: ({ name }) => (name === '' ? {} : { title: name, detail: 'Helm release' }),
   component: lazyView(async () => (await import('#renderer/features/helm/HelmView.tsx')).HelmView),
+})
+
+const apisNav: NavEntry = { group: 'Resources', title: 'APIs', icon: Blocks }
+registerView('apis', {
+  title: 'APIs',
+  nav: apisNav,
+  keywords: ['CRDs', 'APIServices', 'versions', 'storedVersions', 'retire'],
+  component: lazyView(async () => (await import('#renderer/features/apis/ApisView.tsx')).ApisView),
+})
+registerView('upgrade', {
+  title: 'Upgrade',
+  nav: apisNav,
+  keywords: ['Kubernetes', 'CRD', 'deprecated', 'removed APIs', 'check-upgrade'],
+  component: lazyView(async () => (await import('#renderer/features/upgrade/UpgradeView.tsx')).UpgradeView),
 })
 
 const policiesNav: NavEntry = { group: 'Policy', title: 'Policies', icon: ScrollText }

@@ -12,7 +12,9 @@ import {
 import { JobWorker } from '#main/platform/workers/jobWorker.ts'
 import { workerUrl } from '#main/platform/workers/spawn.ts'
 import type { FailureReport, HandlersOf } from '#shared/ipc/index.ts'
+import type { ObjectRef } from '#shared/kube/index.ts'
 import type { Job, RunJob } from './jobs.ts'
+import type { ManifestObjects } from './manifest.ts'
 import { watchResources } from './resources.ts'
 import { createRevisionReader, type RevisionReader, watchFailures, watchRevisions } from './revisions.ts'
 import { type HelmViewOptions, readStoredRelease } from './storage.ts'
@@ -27,6 +29,8 @@ export interface Helm {
   /** Releases whose latest revision is failing. Healthy releases are not downloaded. */
   readonly failures: StreamFactory<never, FailureReport>
   readonly releaseReader: (view: LiveView) => RevisionReader
+  /** The objects in a revision's manifest. They include Secret data and must stay in the main process. */
+  readObjects(context: string, storage: ObjectRef, signal: AbortSignal): Promise<ManifestObjects>
 }
 
 export function createHelm({ contexts, watches, clock, isSnapshot, getSnapshotTime }: HelmOptions): Helm {
@@ -66,6 +70,8 @@ export function createHelm({ contexts, watches, clock, isSnapshot, getSnapshotTi
   return {
     handlers,
     failures: shareStream(({ context }, notify) => watchFailures(viewOptions(context, notify))),
+    readObjects: async (context, storage, signal) =>
+      runInWorker(signal, 'objects', await readStoredRelease(contexts.get(context), storage, signal)),
     releaseReader: view => createRevisionReader(viewOptions(view.api.context, view.onChange), view),
   }
 }
