@@ -26,11 +26,17 @@ export function narrowSchema(schema: MergeSchema, value: unknown): MergeSchema {
   return { scalar: schema.scalar, list: null, map: null }
 }
 
+interface ShapeOptions {
+  readonly allowDuplicates: boolean
+  /** Identifies list elements by index instead of by key. */
+  readonly usesIndexPaths?: boolean
+}
+
 /** Type-checks a value. Source: structured-merge-diff, `validate.go`. */
 export function validateShape(
   schema: MergeSchema | null,
   value: unknown,
-  options: { readonly allowDuplicates: boolean },
+  options: ShapeOptions,
   path = '',
   depth = 0,
 ): readonly ShapeError[] {
@@ -44,7 +50,7 @@ export function validateShape(
 }
 
 interface ValidationContext {
-  readonly options: { readonly allowDuplicates: boolean }
+  readonly options: ShapeOptions
   readonly path: string
   readonly depth: number
 }
@@ -90,7 +96,7 @@ function validateList(
       if (seen.has(key.identity) && !options.allowDuplicates)
         errors.push({ path, message: `duplicate entries for key ${key.text}` })
       seen.add(key.identity)
-      childPath = key.text
+      if (!options.usesIndexPaths) childPath = key.text
     }
     errors.push(...validateShape(list.element(), element, options, path + childPath, depth))
   }

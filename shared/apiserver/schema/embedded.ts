@@ -10,7 +10,7 @@ export const validateEmbeddedResources = (object: unknown, root: StructuralSchem
     schema.isEmbeddedResource && isMapping(value) ? validateResource(value, path) : [],
   )
 
-function* validateResource(resource: Fields, path: string): Generator<FieldProblem> {
+export function* validateResource(resource: Fields, path: string): Generator<FieldProblem> {
   for (const name of ['apiVersion', 'kind'])
     if (!Object.hasOwn(resource, name)) yield required(`${path}.${name}`)
   for (const [name, value] of Object.entries(resource)) {

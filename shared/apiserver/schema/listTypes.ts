@@ -9,7 +9,7 @@ export const validateListTypes = (object: unknown, root: StructuralSchema): read
     Array.isArray(value) ? validateList(value, schema, path) : [],
   )
 
-function validateList(
+export function validateList(
   list: readonly unknown[],
   schema: StructuralSchema,
   path: string,

@@ -145,7 +145,7 @@ export function toErrorStatus(
 }
 
 /** A cause has a separate `field`, so the prefix is removed from the message. */
-function toStatusCause({ reason, field, message }: FieldProblem): StatusCause {
+export function toStatusCause({ reason, field, message }: FieldProblem): StatusCause {
   const prefix = `${field}: `
   return {
     ...(reason === null ? {} : { reason }),

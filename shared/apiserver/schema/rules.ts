@@ -1,6 +1,6 @@
 import { CelError } from '#shared/cel/index.ts'
 import { rulesCostBudget } from '#shared/cel/kubernetes/index.ts'
-import { byteLength, isMapping, type JsonObject, maxJsonDepth, ownValue } from '#shared/kube/index.ts'
+import { byteLength, isMapping, maxJsonDepth, ownValue } from '#shared/kube/index.ts'
 import { quoteGo } from '#shared/text/index.ts'
 import { Correlation, indexByKey, keyOf } from './correlation.ts'
 import { duplicate, type FieldProblem, forbidden, invalid, omitValue, required } from './problem.ts'
@@ -14,11 +14,11 @@ export interface RuleOutcome {
 }
 
 /** Evaluates `x-kubernetes-validations` rules. Source: `schema/cel/validation.go`. */
-export function evaluateRules(tree: RuleTree | null, value: JsonObject, old: JsonObject | null): RuleOutcome {
+export function evaluateRules(tree: RuleTree | null, value: unknown, old: unknown, path = ''): RuleOutcome {
   if (tree === null) return { errors: [], warnings: [] }
   const evaluator = new RuleEvaluator()
-  const current = old && new Correlation(value, old, tree.schema)
-  evaluator.visit(tree, { value, old, path: '', ratchet: { current, parent: null }, depth: 0 })
+  const current = old === null ? null : new Correlation(value, old, tree.schema)
+  evaluator.visit(tree, { value, old, path, ratchet: { current, parent: null }, depth: 0 })
   return { errors: evaluator.errors, warnings: evaluator.warnings }
 }
 

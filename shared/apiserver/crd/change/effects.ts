@@ -1,0 +1,86 @@
+import { toGoJson } from '#shared/apiserver/go/index.ts'
+import { validateShape } from '#shared/apiserver/patch/validateShape.ts'
+import { Correlation } from '#shared/apiserver/schema/correlation.ts'
+import { validateScalePaths } from '#shared/apiserver/schema/scale.ts'
+import { childPath } from '#shared/apiserver/schema/structuralSchema.ts'
+import { fieldsOf, isMapping, type JsonObject, maxJsonDepth } from '#shared/kube/index.ts'
+import type { FieldEffect } from '../types.ts'
+import { type ConstraintChecker, toEffect, type WrittenValue } from './constraints.ts'
+import { compareFields } from './keywords.ts'
+import { decodeObject, type VersionModel } from './revision.ts'
+
+/** An object as it reads in one version. */
+export interface View {
+  readonly object: JsonObject
+  readonly model: VersionModel
+}
+
+export function findReadEffects(old: unknown, next: unknown, path = '', depth = 0): readonly FieldEffect[] {
+  if (old === next || path === 'apiVersion' || depth > maxJsonDepth) return []
+  if (Array.isArray(old) && Array.isArray(next))
+    return old.flatMap((item, index) => findReadEffects(item, next[index], `${path}[${index}]`, depth + 1))
+  if (isMapping(old) && isMapping(next))
+    return compareFields(old, next, (name, from, to) =>
+      findReadEffects(from, to, childPath(path, name), depth + 1),
+    )
+  return next === undefined
+    ? [{ effect: 'losesData', path, message: 'The field is pruned' }]
+    : [{ effect: 'changesValue', path, message: `The value becomes ${toGoJson(next)}` }]
+}
+
+/** Finds the new errors in creating the object again and in updating it or its status. */
+export function findWriteEffects(
+  before: View,
+  after: View,
+  checker: ConstraintChecker,
+): readonly FieldEffect[] {
+  const check = (old: WrittenValue, next: WrittenValue): readonly FieldEffect[] => {
+    const existing = validateScalePaths(before.model.options.scale, old.value, true)
+    const scaleEffects = validateScalePaths(after.model.options.scale, next.value, true)
+      .filter(({ field }) => !existing.some(problem => problem.field === field))
+      .flatMap(problem => [toEffect('cannotRecreate', problem), toEffect('rejectsUpdates', problem)])
+    return [...checker.findNewErrors(next, old), ...scaleEffects]
+  }
+  const [old, next] = [toUpdate(before), toUpdate(after)]
+  const effects = check(old, next)
+  // A create drops the status, which can cause an error only at the root.
+  const { type, properties, ...rootConstraints } = after.model.schema.json
+  const readsStatus = /status|Properties|enum|x-kubernetes-validations/.test(toGoJson(rootConstraints))
+  if (
+    effects.length === 0 &&
+    !readsStatus &&
+    before.model.options.hasStatus === after.model.options.hasStatus
+  )
+    return []
+  return [
+    ...effects.filter(({ effect }) => effect === 'rejectsUpdates'),
+    ...check(toCreate(old, before), toCreate(next, after)).filter(
+      ({ effect }) => effect === 'cannotRecreate',
+    ),
+  ]
+}
+
+function toUpdate({ object, model }: View): WrittenValue {
+  const value = decodeObject(object, model)
+  return { value, correlation: new Correlation(value, object, model.schema) }
+}
+
+function toCreate({ value }: WrittenValue, { model }: View): WrittenValue {
+  const { status, ...withoutStatus } = fieldsOf(value)
+  return { value: model.options.hasStatus ? withoutStatus : value, correlation: null }
+}
+
+/** Server-side apply type-checks the whole object, without ratcheting. */
+export function findApplyEffects(
+  before: View,
+  after: View,
+  allowDuplicates: boolean,
+): readonly FieldEffect[] {
+  const check = ({ object, model }: View): readonly FieldEffect[] =>
+    validateShape(model.shape, { ...object, metadata: null }, { allowDuplicates, usesIndexPaths: true }).map(
+      ({ path, message }) => ({ effect: 'breaksApply', path: path.slice(1), message }),
+    )
+  const effects = check(after)
+  const existing = new Set(effects.length === 0 ? [] : check(before).map(({ path }) => path))
+  return effects.filter(({ path }) => !existing.has(path))
+}

@@ -1,0 +1,288 @@
+import {
+  at,
+  type Fields,
+  isEqual,
+  type JsonObject,
+  objectOf,
+  objectsAt,
+  stringsOf,
+  textAt,
+} from '#shared/kube/index.ts'
+import type { FieldEffect, ObjectPrediction } from '../types.ts'
+import { compareSchemas } from './classify.ts'
+import { ConstraintChecker } from './constraints.ts'
+import { findApplyEffects, findReadEffects, findWriteEffects, type View } from './effects.ts'
+import { decodeObject, pruneObject, type Revision, readRevision, type VersionModel } from './revision.ts'
+import { hasStoredDefaults, withoutChangedDefaults } from './storedDefaults.ts'
+
+/**
+ * Predicts what replacing the CRD `before` with `after` does to an object. `converted` is the same object in
+ * the other served versions, which matters with a conversion webhook or several stored versions.
+ */
+export function createObjectPredictor(
+  before: Fields,
+  after: Fields,
+  minor: number,
+): (object: JsonObject, converted?: readonly JsonObject[]) => ObjectPrediction {
+  const predictor = new ObjectPredictor(before, after, minor)
+  return (object, converted = []) => predictor.predict(objectOf(object), converted)
+}
+
+interface Comparison {
+  readonly checker: ConstraintChecker
+  readonly changesDefaults: boolean
+  readonly dropsFields: boolean
+  /** Whether the schema may constrain `apiVersion`, so that equal versions can give different results. */
+  readonly readsVersion: boolean
+}
+
+interface StoredView extends View {
+  readonly version: string
+}
+
+const versionOf = (value: unknown): string => textAt(value, 'apiVersion').replace(/^.*\//, '')
+const managersOf = (object: JsonObject): readonly Fields[] => objectsAt(object, 'metadata', 'managedFields')
+const keyOf = ({ effect, path }: FieldEffect): string => `${effect} ${path}`
+const unknown = (unknownReason: string): ObjectPrediction => ({ effects: [], unknownReason })
+const unreadable = (message: string): ObjectPrediction => ({
+  effects: [{ effect: 'unreadable', path: '', message }],
+  unknownReason: '',
+})
+
+function subtractEffects(
+  effects: readonly FieldEffect[],
+  known: readonly FieldEffect[],
+): readonly FieldEffect[] {
+  const keys = new Set(known.map(keyOf))
+  return effects.filter(effect => !keys.has(keyOf(effect)))
+}
+
+class ObjectPredictor {
+  readonly #crd: Fields
+  readonly #before: Revision
+  readonly #after: Revision
+  readonly #minor: number
+  readonly #comparisons = new Map<VersionModel, Map<VersionModel, Comparison>>()
+
+  constructor(before: Fields, after: Fields, minor: number) {
+    this.#crd = before
+    this.#before = readRevision(before)
+    this.#after = readRevision(after, this.#before)
+    this.#minor = minor
+  }
+
+  predict(object: JsonObject, converted: readonly JsonObject[]): ObjectPrediction {
+    const [before, after] = [this.#before, this.#after]
+    const model = before.models.get(versionOf(object))
+    if (model === undefined) return unknown('The current CRD does not define the version of the object.')
+    if (after.served.length === 0 && before.served.length > 0) return unreadable('No version is served')
+    const listed = { object, model, version: versionOf(object) }
+    const reads = new Map([...converted, object].map(read => [versionOf(read), read]))
+    const [likeliest, ...others] = this.#findStoredViews(listed, reads).map(stored =>
+      this.#predictStored(stored, listed, reads),
+    )
+    if (likeliest === undefined) return unknown('The current CRD has no storage version.')
+    const isAmbiguous = others.some(
+      other => other.unknownReason !== '' || subtractEffects(other.effects, likeliest.effects).length > 0,
+    )
+    const staleManagers = managersOf(object)
+      .filter(entry => before.models.has(versionOf(entry)) && !after.models.has(versionOf(entry)))
+      .map(
+        (entry): FieldEffect => ({
+          effect: 'breaksApply',
+          path: 'metadata.managedFields',
+          message: `Field manager ${textAt(entry, 'manager')} uses the removed version ${versionOf(entry)}`,
+        }),
+      )
+    return {
+      effects: [...likeliest.effects, ...staleManagers],
+      unknownReason:
+        likeliest.unknownReason ||
+        (isAmbiguous
+          ? 'The result depends on which version in status.storedVersions the object is stored in.'
+          : ''),
+    }
+  }
+
+  /** The API does not report an object's stored version, so this lists every version that fits. */
+  #findStoredViews(listed: View, reads: ReadonlyMap<string, JsonObject>): readonly StoredView[] {
+    const { storage, models, webhook } = this.#before
+    const views = [...new Set([storage, ...stringsOf(at(this.#crd, 'status', 'storedVersions'))])].flatMap(
+      version => {
+        const model = models.get(version)
+        return model
+          ? { version, model, object: decodeObject(reads.get(version) ?? listed.object, model) }
+          : []
+      },
+    )
+    if (views.length === 1 || webhook) return views
+    const fitting = views.filter(
+      ({ object }) => findReadEffects(listed.object, pruneObject(object, listed.model)).length === 0,
+    )
+    return fitting.length > 0 ? fitting : views
+  }
+
+  #predictStored(
+    stored: StoredView,
+    listed: StoredView,
+    reads: ReadonlyMap<string, JsonObject>,
+  ): ObjectPrediction {
+    const model = this.#after.models.get(stored.version)
+    if (model === undefined) return unreadable(`The stored version ${stored.version} is removed`)
+    const prediction = this.#predictVersions(stored, decodeObject(stored.object, model), listed, reads)
+    if (!this.#compare(stored.model, model).changesDefaults) return prediction
+    const managers = managersOf(listed.object)
+    const usesStorageSchema = managers.every(
+      entry => this.#before.models.get(versionOf(entry)) === stored.model,
+    )
+    if (usesStorageSchema && hasStoredDefaults(listed.object, this.#crd)) return prediction
+    const bare = objectOf(
+      withoutChangedDefaults(
+        stored.object,
+        stored.model.schema,
+        model.schema,
+        managers.map(entry => entry.fieldsV1),
+      ),
+    )
+    if (isEqual(bare, stored.object)) return prediction
+    const { effects, unknownReason } = this.#predictVersions(stored, decodeObject(bare, model), listed, reads)
+    if (unknownReason === '' && subtractEffects(effects, prediction.effects).length === 0) return prediction
+    return {
+      ...prediction,
+      unknownReason:
+        unknownReason ||
+        'A default changes, and the API server does not report whether the old value is stored or added on each read.',
+    }
+  }
+
+  /** @param decoded The stored object, as the new CRD decodes it. */
+  #predictVersions(
+    stored: StoredView,
+    decoded: JsonObject,
+    listed: StoredView,
+    reads: ReadonlyMap<string, JsonObject>,
+  ): ObjectPrediction {
+    const [before, after] = [this.#before, this.#after]
+    const isVisible = reads.has(stored.version) || !before.webhook
+    const isSameConversion =
+      isEqual(before.webhook, after.webhook) &&
+      (isVisible ? isEqual(stored.object, decoded) : stored.model === after.models.get(stored.version))
+    const readBefore = (version: string): View | undefined => {
+      const model = before.models.get(version)
+      const source =
+        before.webhook && !(version === stored.version && isVisible) ? reads.get(version) : stored.object
+      return (
+        model && source && { model, object: model === stored.model ? source : pruneObject(source, model) }
+      )
+    }
+    const readAfter = (version: string): View | undefined => {
+      const model = after.models.get(version)
+      const needsWebhook = !isVisible || (after.webhook && version !== stored.version)
+      const source = needsWebhook ? (isSameConversion ? reads.get(version) : undefined) : decoded
+      const isPruned = !needsWebhook && model === after.models.get(stored.version)
+      return model && source && { model, object: isPruned ? source : pruneObject(source, model) }
+    }
+    let effects: readonly FieldEffect[] = []
+    let unknownReason = ''
+    const add = (found: readonly FieldEffect[], note: string): void => {
+      effects = [
+        ...effects,
+        ...subtractEffects(found, effects).map(item =>
+          note ? { ...item, message: `${item.message} (${note})` } : item,
+        ),
+      ]
+    }
+    const checked: (readonly [View, View])[] = []
+    const versions = new Set(
+      [listed.version, ...after.served].filter(version => after.served.includes(version)),
+    )
+    for (const version of versions) {
+      const wasServed = before.served.includes(version)
+      const [old, next] = [readBefore(wasServed ? version : listed.version), readAfter(version)]
+      const isUnchanged =
+        wasServed && isSameConversion && before.models.get(version) === after.models.get(version)
+      if (!old || !next) {
+        if (!isUnchanged) unknownReason ||= `Reading version ${version} depends on the conversion webhook.`
+        continue
+      }
+      if (
+        !reads.has(stored.version) &&
+        !isUnchanged &&
+        !before.webhook &&
+        this.#compare(stored.model, listed.model).dropsFields
+      )
+        unknownReason ||= `The stored version ${stored.version} has fields that are not visible in ${listed.version}.`
+      const { checker, readsVersion } = this.#compare(old.model, next.model)
+      if (!readsVersion && checked.some(pair => isSameView(pair[0], old) && isSameView(pair[1], next)))
+        continue
+      checked.push([old, next])
+      const note = version === listed.version ? '' : `in ${version}`
+      if (!isUnchanged) {
+        add(findReadEffects(old.object, next.object), note)
+        add(
+          findWriteEffects(
+            this.#inVersion(old, wasServed ? version : listed.version),
+            this.#inVersion(next, version),
+            checker,
+          ),
+          note,
+        )
+        add(findApplyEffects(old, next, false), note)
+      }
+      if (!after.webhook) add(this.#checkManagerVersions(old, next), note)
+    }
+    if (
+      after.storage !== stored.version &&
+      !(
+        isSameConversion &&
+        before.storage === after.storage &&
+        before.models.get(before.storage) === after.models.get(after.storage)
+      )
+    ) {
+      const next = readAfter(after.storage)
+      const old = after.webhook ? reads.get(after.storage) : decoded
+      if (old && next)
+        add(
+          findReadEffects(old, decodeObject(next.object, next.model)),
+          `when next stored as ${after.storage}`,
+        )
+      else unknownReason ||= `Storing version ${after.storage} depends on the conversion webhook.`
+    }
+    return { effects, unknownReason }
+  }
+
+  /** Server-side apply also converts the object to each field manager's version, without pruning. */
+  #checkManagerVersions(old: View, next: View): readonly FieldEffect[] {
+    return [...new Set(managersOf(next.object).map(versionOf))].flatMap(version => {
+      const [from, to] = [this.#before.models.get(version), this.#after.models.get(version)]
+      return from && to && to !== next.model
+        ? findApplyEffects({ ...old, model: from }, { ...next, model: to }, true)
+        : []
+    })
+  }
+
+  #inVersion({ object, model }: View, version: string): View {
+    return { model, object: { ...object, apiVersion: `${textAt(this.#crd, 'spec', 'group')}/${version}` } }
+  }
+
+  #compare(old: VersionModel, next: VersionModel): Comparison {
+    const comparisons = this.#comparisons.get(old) ?? new Map<VersionModel, Comparison>()
+    const cached = comparisons.get(next)
+    if (cached) return cached
+    const types = compareSchemas(old.schema.json, next.schema.json).map(({ type }) => type)
+    const comparison = {
+      checker: new ConstraintChecker(next.schema, old.schema, this.#minor, true),
+      changesDefaults: types.some(type => /^(default(Changed|Removed)|fieldUndeclared)/.test(type)),
+      dropsFields: types.some(type =>
+        /^(field|preserveUnknownFields|additionalProperties)Removed/.test(type),
+      ),
+      readsVersion:
+        next.schema.rules.some(({ rule }) => rule.includes('apiVersion')) ||
+        Object.keys(next.schema.properties.get('apiVersion')?.json ?? {}).length > 1,
+    }
+    this.#comparisons.set(old, comparisons.set(next, comparison))
+    return comparison
+  }
+}
+
+const isSameView = (a: View, b: View): boolean => a.model === b.model && isEqual(a.object, b.object)
