@@ -1,7 +1,7 @@
 /** Puts some of the sample's workloads under the management of Helm, Argo CD and Flux. */
 import { gzipSync } from 'node:zlib'
 import { printYaml } from '#shared/diff/index.ts'
-import { fieldsOf, type KubeObject, parseApiVersion } from '#shared/kube/index.ts'
+import { type Fields, fieldsOf, type KubeObject, parseApiVersion } from '#shared/kube/index.ts'
 import type { SampleBuilder } from './builder.ts'
 import { base64 } from './certificates.ts'
 import { dayMs, hourMs, makeObject, toTimestamp } from './objects.ts'
@@ -92,13 +92,26 @@ function addRelease(
       config: { image: { tag }, replicas, ...(workload.container.secret && { store: { password } }) },
       manifest: documents.join(''),
     }
-    const secret = makeObject('Secret', namespace, `sh.helm.release.v1.${name}.v${version}`, deployedAt, {
-      type: 'helm.sh/release.v1',
-      labels: { owner: 'helm', name, status, version: String(version) },
-      data: { release: base64(gzipSync(JSON.stringify(release)).toString('base64')) },
-    })
-    builder.apply(secret, { manager: 'helm' })
+    addReleaseSecret(builder, release)
   }
+}
+
+interface Release extends Fields {
+  readonly namespace: string
+  readonly name: string
+  readonly version: number
+  readonly info: Fields & { readonly status: string; readonly last_deployed: string }
+}
+
+export function addReleaseSecret(builder: SampleBuilder, release: Release): void {
+  const { namespace, name, version, info } = release
+  const deployedAt = Date.parse(info.last_deployed)
+  const secret = makeObject('Secret', namespace, `sh.helm.release.v1.${name}.v${version}`, deployedAt, {
+    type: 'helm.sh/release.v1',
+    labels: { owner: 'helm', name, status: info.status, version: String(version) },
+    data: { release: base64(gzipSync(JSON.stringify(release)).toString('base64')) },
+  })
+  builder.apply(secret, { manager: 'helm' })
 }
 
 interface ChartValues {

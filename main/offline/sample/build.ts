@@ -14,6 +14,7 @@ import { addPlatform } from './platform.ts'
 import { addPolicyEngines } from './policyEngines.ts'
 import { addShop } from './shop.ts'
 import { addSigningRequests } from './signingRequests.ts'
+import { addUpgradeExamples } from './upgrades.ts'
 import { addValidatingPolicies } from './validatingPolicies.ts'
 import { addWebhooks } from './webhooks.ts'
 
@@ -34,6 +35,7 @@ export function sampleObjects(now: number): readonly KubeObject[] {
   addPolicyEngines(builder)
   addEnginePolicies(builder)
   addFlowControl(builder)
+  addUpgradeExamples(builder)
   return builder.objects
 }
 

@@ -5,6 +5,8 @@ import { dayMs, makeObject, minuteMs, toTimestamp } from './objects.ts'
 interface CrdOptions {
   readonly group: string
   readonly version?: string
+  /** An earlier storage version with the same schema, which is still served. */
+  readonly deprecatedVersion?: string
   readonly plural: string
   readonly kind: string
   readonly shortNames: readonly string[]
@@ -134,8 +136,13 @@ const kustomizations: CrdOptions = {
 }
 
 export function addCrd(builder: SampleBuilder, options: CrdOptions): void {
+  builder.apply(makeCrd(builder, options), { controller: 'kube-apiserver' })
+}
+
+export function makeCrd(builder: SampleBuilder, options: CrdOptions): KubeObject {
   const { group, version = 'v1', plural, kind, shortNames, scope = 'Namespaced' } = options
-  const { columns, spec, status, hasOtherFields } = options
+  const { columns, spec, status, hasOtherFields, deprecatedVersion } = options
+  const versions = deprecatedVersion === undefined ? [version] : [deprecatedVersion, version]
   const createdAt = builder.ago(340 * dayMs)
   const names = { plural, singular: kind.toLowerCase(), kind, listKind: `${kind}List`, shortNames }
   const schema = {
@@ -157,23 +164,22 @@ export function addCrd(builder: SampleBuilder, options: CrdOptions): void {
     reason,
     message,
   })
-  const object = makeObject('CustomResourceDefinition', '', `${plural}.${group}`, createdAt, {
+  return makeObject('CustomResourceDefinition', '', `${plural}.${group}`, createdAt, {
     labels: { team: 'platform' },
     generation: 1,
     spec: {
       group,
       names,
       scope,
-      versions: [
-        {
-          name: version,
-          served: true,
-          storage: true,
-          schema,
-          ...(status === undefined ? {} : { subresources: { status: {} } }),
-          additionalPrinterColumns: columns,
-        },
-      ],
+      versions: versions.map(name => ({
+        name,
+        served: true,
+        storage: name === version,
+        ...(name === deprecatedVersion && { deprecated: true }),
+        schema,
+        ...(status === undefined ? {} : { subresources: { status: {} } }),
+        additionalPrinterColumns: columns,
+      })),
       conversion: { strategy: 'None' },
     },
     status: {
@@ -182,10 +188,9 @@ export function addCrd(builder: SampleBuilder, options: CrdOptions): void {
         condition('NamesAccepted', 'NoConflicts', 'no conflicts found'),
         condition('Established', 'InitialNamesAccepted', 'the initial names have been accepted'),
       ],
-      storedVersions: [version],
+      storedVersions: versions,
     },
   })
-  builder.apply(object, { controller: 'kube-apiserver' })
 }
 
 function addReplicaLimit(builder: SampleBuilder, namespace: string, name: string, spec: object): void {

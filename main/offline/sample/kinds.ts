@@ -23,6 +23,7 @@ export const kinds = {
   RequiredAnnotation: kind('constraints.gatekeeper.sh/v1beta1', 'requiredannotation'),
   ValidatingPolicy: kind('policies.kyverno.io/v1', 'validatingpolicies'),
   Application: kind('argoproj.io/v1alpha1', 'applications'),
+  BackupSchedule: kind('ops.example.com/v1', 'backupschedules'),
   ClusterRole: kind('rbac.authorization.k8s.io/v1', 'clusterroles'),
   ClusterRoleBinding: kind('rbac.authorization.k8s.io/v1', 'clusterrolebindings'),
   Certificate: kind('cert-manager.io/v1', 'certificates'),
@@ -70,6 +71,7 @@ export const kinds = {
     'validatingadmissionpolicybindings',
   ),
   ValidatingWebhookConfiguration: kind('admissionregistration.k8s.io/v1', 'validatingwebhookconfigurations'),
+  VolumeAttributesClass: kind('storage.k8s.io/v1', 'volumeattributesclasses'),
 } as const
 
 export type SampleKindName = keyof typeof kinds

@@ -26,7 +26,7 @@ interface PolicyOptions {
   readonly status?: ObjectFields
 }
 
-function addPolicy(
+export function addPolicy(
   builder: SampleBuilder,
   { name, ageDays, generation = 1, spec, status }: PolicyOptions,
 ): void {
@@ -40,7 +40,7 @@ function addPolicy(
   builder.apply(object, { manager: 'kubectl-client-side-apply', controller: 'kube-controller-manager' })
 }
 
-function addBinding(builder: SampleBuilder, name: string, ageDays: number, spec: ObjectFields): void {
+export function addBinding(builder: SampleBuilder, name: string, ageDays: number, spec: ObjectFields): void {
   const created = builder.ago(ageDays * dayMs)
   const object = makeObject('ValidatingAdmissionPolicyBinding', '', name, created, {
     labels: { team: 'platform' },
