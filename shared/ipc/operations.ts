@@ -117,6 +117,12 @@ export const operation = z.discriminatedUnion('type', [
     grace: graceSecondsSchema,
   }),
   z.strictObject({ type: z.literal('removeFinalizers'), finalizers: z.array(z.string().max(400)).max(100) }),
+  z.strictObject({
+    type: z.literal('retireVersion'),
+    version: nameSchema.min(1),
+    /** Also rewrites custom resources that would lose data or field ownership. */
+    allowLoss: z.boolean().optional(),
+  }),
 ])
 export type Operation = z.infer<typeof operation>
 export type OperationType = Operation['type']
@@ -187,6 +193,10 @@ export const operations = {
       targets: z.array(objectRef).min(1).max(1000),
       propagation: propagationSchema.nullable(),
     }),
+  ),
+  /** Saves the objects of a CRD as a manifest, before `version` is retired. */
+  'operations.saveBackup': method<{ readonly path: string }>()(
+    z.strictObject({ context: contextId, ref: objectRef, version: nameSchema, folder: z.string().max(4096) }),
   ),
   'operations.keys': method<readonly KeySummary[]>()(z.strictObject({ context: contextId, ref: objectRef })),
   /** Returns a key's raw bytes. Called only on explicit user request. */

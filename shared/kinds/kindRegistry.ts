@@ -351,6 +351,7 @@ export const kindRegistry: Readonly<Record<string, KindEntry>> = {
     navGroup: 'Cluster',
     health: crdHealth,
     references: crdReferences,
+    operations: ['retireVersion'],
     conditions: {
       positive: ['NamesAccepted', 'KubernetesAPIApprovalPolicyConformant'],
       negative: ['NonStructuralSchema', 'Terminating'],

@@ -21,6 +21,7 @@ export type KindOperation =
   | 'cordon'
   | 'uncordon'
   | 'drain'
+  | 'retireVersion'
   | 'taints'
   | 'keys'
   | 'token'

@@ -271,9 +271,9 @@ const cases: readonly Case[] = [
 
 it('every operation has its planned effect on the server', async () => {
   const types = operationSchema.options.map(({ shape }) => shape.type.value)
-  // Drain is tested in a separate file.
+  // These operations are tested in separate files.
   const untested = types.filter(
-    type => type !== 'drain' && !cases.some(entry => entry.operation.type === type),
+    type => !['drain', 'retireVersion'].includes(type) && !cases.some(entry => entry.operation.type === type),
   )
   expect(untested).toEqual([])
   const failures: string[] = []

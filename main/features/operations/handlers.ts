@@ -11,6 +11,8 @@ import { explainStuckDeletion } from './deletion/stuck.ts'
 import { sendConcurrently } from './execute.ts'
 import { getDataValue, listDataKeys } from './keys.ts'
 import { planOperation } from './operation.ts'
+import { saveBackup } from './retire/backup.ts'
+import { readRetirement } from './retire/versions.ts'
 import { listRevisions } from './revisions.ts'
 import { type OperationContext, readTarget, readTargets } from './targets.ts'
 
@@ -39,7 +41,7 @@ export function createOperationHandlers(options: OperationsOptions): HandlersOf<
     return {
       execute: sendConcurrently,
       ...(await planOperation(ctx, targets, operation)),
-      // `retryKeys` is empty for drains and collection deletes, which re-plan all targets.
+      // `retryKeys` is empty for drains, retirements and collection deletes, which re-plan all targets.
       replan: (retryKeys, retrySignal) => {
         const retryTargets = targets.filter(ref => retryKeys.size === 0 || retryKeys.has(refKey(ref)))
         return buildPlanRequest(context, retryTargets, operation, retrySignal)
@@ -69,6 +71,10 @@ export function createOperationHandlers(options: OperationsOptions): HandlersOf<
       const preview = await previewDeletion(ctx, items, { propagation, grace: -1 })
       const warnings = await getParameterWarnings(ctx, items)
       return { ...preview, consequences: [...warnings, ...preview.consequences] }
+    },
+    'operations.saveBackup': async ({ context, ref, version, folder }, signal) => {
+      const { ctx, target } = await loadTarget(context, ref, signal)
+      return { path: await saveBackup(ctx, readRetirement(ctx, target, version), folder) }
     },
     'operations.keys': async ({ context, ref }, signal) =>
       listDataKeys((await loadTarget(context, ref, signal)).target),

@@ -31,6 +31,8 @@ export interface ListResult {
   readonly listError: string | null
 }
 
+type ListedKind = Pick<ResourceInfo, 'group' | 'version' | 'resource' | 'kind'>
+
 const pageSize = 500
 const defaultLimit = 5000
 
@@ -48,7 +50,7 @@ export async function listByGroupKind(
 /** Lists objects with pagination. Reports API errors in `listError` instead of throwing. */
 export async function listKind(
   ctx: OperationContext,
-  info: ResourceInfo,
+  info: ListedKind,
   options: ListOptions = {},
 ): Promise<ListResult> {
   const { limit = defaultLimit } = options
@@ -81,7 +83,7 @@ export async function listKind(
 }
 
 /** Sets `kind` and `apiVersion`, which list items either omit or report as PartialObjectMetadata. */
-export function toTarget(info: ResourceInfo, object: KubeObject): Target {
+export function toTarget(info: ListedKind, object: KubeObject): Target {
   return {
     ref: toRef(info, object.metadata.namespace ?? '', object.metadata.name),
     kind: info.kind,

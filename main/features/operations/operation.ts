@@ -13,6 +13,7 @@ import { planMetadata } from './metadata.ts'
 import { planCordon, planTaints } from './nodes.ts'
 import { planBind, planEvict } from './pods.ts'
 import type { Planner } from './requests.ts'
+import { planRetireVersion } from './retire/plan.ts'
 import { planRollBack } from './rollBack.ts'
 import { planPause, planRestart } from './rollouts.ts'
 import { planScale } from './scale.ts'
@@ -38,6 +39,7 @@ const planners: { readonly [Type in TargetedType]: Planner<Type> } = {
   resize: planResize,
   restart: planRestart,
   resume: planPause,
+  retireVersion: planRetireVersion,
   rollBack: planRollBack,
   scale: planScale,
   suspend: planSuspend,

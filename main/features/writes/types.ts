@@ -77,6 +77,8 @@ export interface PlannedRequest {
   readonly droppedFields?: readonly string[]
   /** Changes only `managedFields`. */
   readonly isOwnershipOnly?: boolean
+  /** Stores the same content again. Without a dry run, the object is not read until the request is sent. */
+  readonly isRewrite?: boolean
   /** A later step returns the forced fields to their previous managers. */
   readonly isOwnershipRestored?: boolean
   readonly warnings?: readonly string[]

@@ -7,6 +7,7 @@ import { DrainForm } from './DrainForm.tsx'
 import type { FormProps } from './form.ts'
 import { KeysForm } from './KeysForm.tsx'
 import { KeyValueForm } from './KeyValueForm.tsx'
+import { RetireVersionForm } from './RetireVersionForm.tsx'
 import { RevisionsForm } from './RevisionsForm.tsx'
 import {
   BindPodForm,
@@ -43,6 +44,7 @@ const forms: { readonly [Type in Operation['type']]?: Form<Type> } = {
   bind: BindPodForm,
   trigger: TriggerCronJobForm,
   keys: KeysForm,
+  retireVersion: RetireVersionForm,
   delete: DeleteForm,
   deleteCollection: DeleteCollectionForm,
   removeFinalizers: FinalizersForm,

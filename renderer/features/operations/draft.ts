@@ -1,5 +1,5 @@
 import type { Operation, OperationType } from '#shared/ipc/index.ts'
-import { type KubeObject, numberAt } from '#shared/kube/index.ts'
+import { type KubeObject, numberAt, objectsAt, textAt } from '#shared/kube/index.ts'
 
 /** Operations without options, which go straight to the review. */
 export const operationsWithoutForm: ReadonlySet<OperationType> = new Set([
@@ -56,9 +56,19 @@ export function createOperation(type: OperationType, object: KubeObject | null):
       }
     case 'removeFinalizers':
       return { type, finalizers: [] }
+    case 'retireVersion':
+      return { type, version: getRetirableVersions(object)[0] ?? '' }
     default:
       return { type }
   }
+}
+
+/** Returns a CRD's versions other than the storage version, deprecated ones first. */
+export function getRetirableVersions(crd: KubeObject | null): readonly string[] {
+  return objectsAt(crd, 'spec', 'versions')
+    .filter(({ storage }) => storage !== true)
+    .toSorted((a, b) => Number(b.deprecated === true) - Number(a.deprecated === true))
+    .map(version => textAt(version, 'name'))
 }
 
 /** A Job's name has at most 63 characters, because it becomes a label of its pods. */
@@ -116,6 +126,8 @@ export function describeMissingInput(operation: Operation): string | null {
       return Object.keys(operation.set).length === 0 ? 'Add, edit or remove a key first.' : null
     case 'removeFinalizers':
       return operation.finalizers.length === 0 ? 'Select a finalizer first.' : null
+    case 'retireVersion':
+      return operation.version === '' ? 'No version to retire.' : null
     default:
       return null
   }

@@ -25,6 +25,7 @@ const titlePrefixes: Readonly<Record<OperationType, string>> = {
   unsuspend: 'Resume',
   trigger: 'Run',
   keys: 'Keys of',
+  retireVersion: 'Retire a version of',
   delete: 'Delete',
   deleteCollection: 'Delete matching',
   removeFinalizers: 'Remove finalizers from',

@@ -48,6 +48,7 @@ const singleTargetTypes: ReadonlySet<OperationType> = new Set([
   'trigger',
   'resize',
   'containers',
+  'retireVersion',
 ])
 
 /** Returns the operations for the targets, most common first. Empty until discovery has loaded. */
@@ -159,6 +160,7 @@ const actionLabels: Readonly<Record<OperationType, ActionLabels>> = {
   unsuspend: { label: 'Resume', aliases: ['unsuspend', 'resume'] },
   trigger: { label: 'Run now…', aliases: ['trigger', 'run'] },
   keys: { label: 'Edit keys…', aliases: ['keys', 'data'] },
+  retireVersion: { label: 'Retire version…', aliases: ['retire', 'migrate'] },
   delete: { label: 'Delete…', aliases: ['delete', 'remove'], keys: 'Delete' },
   deleteCollection: { label: 'Delete matching…', aliases: ['delete collection'] },
   removeFinalizers: { label: 'Remove finalizers…', aliases: ['finalizers'] },

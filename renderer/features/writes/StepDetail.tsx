@@ -107,9 +107,7 @@ function StepNotes({ step, linkOptions, isSidePane }: StepDetailProps) {
         </Banner>
       ))}
       {!hasDryRun && !step.isDryRunRejected && problem === undefined && step.dependsOn.length === 0 && (
-        <Banner tone="unknown">
-          This request does not support dry run, so its result cannot be previewed.
-        </Banner>
+        <Banner tone="unknown">This request has no dry run, so its result cannot be previewed.</Banner>
       )}
     </>
   )

@@ -241,6 +241,7 @@ export function getPlannedChanges({ plan, steps }: StoredPlan, indexes: readonly
   const results = steps
     .filter(({ step }) => selected.has(step.index) && !step.isUnchanged && !step.isOwnershipOnly)
     .filter(({ step, request }) => step.method !== 'GET' && parseRequestPath(request)?.subresource === '')
+    .filter(({ request }) => !request.isRewrite)
     .map(planned => ({ step: planned.step, change: toObjectChange(planned) }))
   return {
     context: plan.context,

@@ -169,7 +169,8 @@ function withForce(request: PlannedRequest, forcedFields: readonly string[]): Pl
 async function runDryRun(request: PlannedRequest, context: StepContext): Promise<PreviewOutcome> {
   const { api, deps, signal } = context
   const notPreviewed = { result: null, warnings: [], hasDryRun: false }
-  let live = await readIfAllowed(api, request, signal)
+  const isReadDeferred = request.isRewrite === true && request.dryRun === 'none'
+  let live = isReadDeferred ? null : await readIfAllowed(api, request, signal)
   if (request.knownError !== undefined) return { ...notPreviewed, live, problem: request.knownError }
   if (request.dryRun === 'none') return { ...notPreviewed, live }
   const dryRunWithRetries = async (current: KubeObject | null): Promise<DryRunResult> => {

@@ -13,7 +13,8 @@ const maxListedFields = 3
 export function getToolWarnings(planned: PlannedStep): readonly string[] {
   const { request, live, result, scaleTarget } = planned
   const object = parseRequestPath(request)?.subresource === '' ? live : scaleTarget
-  if (object === null || request.method === 'GET' || request.isOwnershipRestored) return []
+  if (object === null || request.method === 'GET' || request.isOwnershipRestored || request.isRewrite)
+    return []
   const managingTool = managedBy(object)
   const removesLastApplied =
     live !== null && result !== null && parseLastApplied(live) !== null && parseLastApplied(result) === null

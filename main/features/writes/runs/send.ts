@@ -140,7 +140,7 @@ async function readCurrent(
   if (!canVerifyOutcome(request)) return live
   return readLive(api, request, signal).catch((error: unknown) => {
     // Ignore the error only if planning found no object. Otherwise a concurrent change could be missed.
-    if (live === null && !signal.aborted) return null
+    if (live === null && !request.isRewrite && !signal.aborted) return null
     throw error
   })
 }
