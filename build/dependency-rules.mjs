@@ -30,7 +30,7 @@ const layers = {
     'logs',
   ],
   'shared/apiserver': [
-    'go request',
+    'go lifecycle request',
     'patch',
     'defaults',
     'schema',
