@@ -1,5 +1,6 @@
 /** Policy engine and report results for `gatehouse audit`. */
 
+import { waitForSettled } from '#main/cluster/live/index.ts'
 import {
   type AuditSession,
   filterByScope,
@@ -12,7 +13,6 @@ import { formatTruncationNotice } from '#shared/policy/audit/labels.ts'
 import { AuditCounter, mergeTotals } from '#shared/policy/audit/tally.ts'
 import type { AuditGroup, EngineReport } from '#shared/policy/audit/types.ts'
 import type { OpenedSource } from './session.ts'
-import { waitForSettled } from './settled.ts'
 
 export interface EngineResults {
   readonly report: EngineReport

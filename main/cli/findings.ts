@@ -1,4 +1,5 @@
 import { type Command, Option } from 'commander'
+import { waitForSettled } from '#main/cluster/live/index.ts'
 import { isEngineFinding } from '#shared/admission/findings/texts/engines.ts'
 import {
   type Finding,
@@ -14,7 +15,6 @@ import { ExitError } from './exit.ts'
 import { addSourceCommand, failOnOption, outputOption } from './flags.ts'
 import { optionalChecks } from './optionalFindings.ts'
 import { type OpenedSource, type SourceOptions, withSource } from './session.ts'
-import { waitForSettled } from './settled.ts'
 import { indentLines, oneLine } from './terminal.ts'
 import { version } from './version.ts'
 

@@ -1,7 +1,7 @@
+import { waitForSettled } from '#main/cluster/live/index.ts'
 import type { Impact, ImpactEffect, Plan } from '#shared/ipc/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import type { OpenedSource } from './session.ts'
-import { waitForSettled } from './settled.ts'
 import { oneLine } from './terminal.ts'
 
 const timeoutMs = 20_000

@@ -1,4 +1,5 @@
 import type { Command } from 'commander'
+import { waitForSettled } from '#main/cluster/live/index.ts'
 import { withLegacyKeys } from '#main/platform/diagnostics/releasedJson.ts'
 import type { NetworkQuery, NetworkResult } from '#shared/ipc/index.ts'
 import { getSourceWarnings, kindNames } from '#shared/kube/index.ts'
@@ -9,7 +10,6 @@ import { refId } from '#shared/network/refs.ts'
 import { ExitError } from './exit.ts'
 import { addSourceCommand, outputOption } from './flags.ts'
 import { type OpenedSource, type SourceOptions, withSource } from './session.ts'
-import { waitForSettled } from './settled.ts'
 import { oneLine } from './terminal.ts'
 
 interface NetworkOptions extends SourceOptions {

@@ -1,5 +1,6 @@
 /** The access and network checks, as findings. `gatehouse findings` runs them only with `--include`. */
 
+import { waitForSettled } from '#main/cluster/live/index.ts'
 import type { OptionalFindingId } from '#shared/admission/findings/ids.ts'
 import { optionalCheckTexts } from '#shared/admission/findings/texts/optional.ts'
 import type { Finding } from '#shared/admission/findings/types.ts'
@@ -7,7 +8,6 @@ import { parseApiVersion, type SourceLoadState } from '#shared/kube/index.ts'
 import type { NetworkRef } from '#shared/network/refs.ts'
 import type { RbacSubject } from '#shared/rbac/subjects.ts'
 import type { OpenedSource } from './session.ts'
-import { waitForSettled } from './settled.ts'
 
 export interface OptionalFindings {
   readonly findings: readonly Finding[]

@@ -1,4 +1,5 @@
 import type { Command } from 'commander'
+import { waitForSettled } from '#main/cluster/live/index.ts'
 import { ObservedCalls } from '#main/features/admission/index.ts'
 import { formatNameList } from '#shared/admission/model/format.ts'
 import { systemClock } from '#shared/async/index.ts'
@@ -9,7 +10,6 @@ import { ExitError, UsageError } from './exit.ts'
 import { addSourceCommand, outputOption } from './flags.ts'
 import { objectReference } from './objectReference.ts'
 import { type OpenedSource, type SourceOptions, withSource } from './session.ts'
-import { waitForSettled } from './settled.ts'
 import { indentLines, oneLine } from './terminal.ts'
 
 interface ProblemsOptions extends SourceOptions {

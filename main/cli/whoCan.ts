@@ -1,4 +1,5 @@
 import type { Command } from 'commander'
+import { waitForSettled } from '#main/cluster/live/index.ts'
 import { AppError, errorMessage } from '#shared/errors/index.ts'
 import type { AccessQuery, AllowedSubject } from '#shared/ipc/index.ts'
 import { getSourceWarnings, type ResourceInfo } from '#shared/kube/index.ts'
@@ -9,7 +10,6 @@ import { ExitError } from './exit.ts'
 import { addSourceCommand, outputOption } from './flags.ts'
 import { findKind } from './kinds.ts'
 import { type OpenedSource, type SourceOptions, withSource } from './session.ts'
-import { waitForSettled } from './settled.ts'
 import { oneLine } from './terminal.ts'
 
 interface WhoCanOptions extends SourceOptions {

@@ -1,4 +1,5 @@
 import type { Command } from 'commander'
+import { waitForSettled } from '#main/cluster/live/index.ts'
 import { maxErrorLength } from '#shared/admission/model/errorText.ts'
 import { findDenials, isMalfunction } from '#shared/admission/trace/denials.ts'
 import { type CauseTarget, findProblemsForObject } from '#shared/ipc/index.ts'
@@ -7,7 +8,6 @@ import { addSourceCommand, outputOption } from './flags.ts'
 import { objectReference } from './objectReference.ts'
 import { formatClusterProblem, problemToJson, readProblems } from './problems.ts'
 import { type OpenedSource, type SourceOptions, withSource } from './session.ts'
-import { waitForSettled } from './settled.ts'
 import { indentLines, oneLine } from './terminal.ts'
 
 interface WhyOptions extends SourceOptions {

@@ -1,3 +1,4 @@
+import type { KubeObject } from './object.ts'
 import { type Resource, resourceKey } from './resource.ts'
 
 /** An opaque ID built from the kubeconfig path and the context name. */
@@ -22,4 +23,11 @@ export function toResource({ group, version, resource }: Resource): Resource {
 
 export function toRef(resource: Resource, namespace: string, name: string): ObjectRef {
   return { resource: toResource(resource), namespace, name }
+}
+
+/** The live object that an operation applies to. */
+export interface Target {
+  readonly ref: ObjectRef
+  readonly kind: string
+  readonly object: KubeObject
 }

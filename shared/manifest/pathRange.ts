@@ -44,3 +44,20 @@ export function findPathPosition(
   const root = trees[documentIndex]?.root
   return lines.at(root ? nearestNode(root, path).contentFrom : 0)
 }
+
+/** Finds the source position of a server field path such as `spec.template.spec.containers[0].image`. */
+export function locateServerField(
+  text: string,
+  documentIndex: number,
+  objectPath: readonly (string | number)[],
+  fieldPath: string,
+): { readonly line: number; readonly column: number } | null {
+  const segments = [...fieldPath.matchAll(/\[(\d+)\]|\["?([^\]"]+)"?\]|([^.[\]]+)/g)].map(
+    ([, index, key, name]) => (index === undefined ? (key ?? name ?? '') : Number(index)),
+  )
+  for (let length = segments.length; length > 0; length--) {
+    const range = findPathRange(text, documentIndex, [...objectPath, ...segments.slice(0, length)])
+    if (range !== null) return { line: range.line, column: range.column }
+  }
+  return null
+}

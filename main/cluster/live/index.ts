@@ -10,6 +10,7 @@ export { getListSource, type ListedObjects } from './listedObjects.ts'
 export { LiveView, type LiveViewOptions, type ViewDependencies } from './liveView.ts'
 export { missingKindState } from './loadState.ts'
 export { maxFallbackNamespaces, NamespaceFallback } from './namespaceFallback.ts'
+export { waitForSettled } from './settled.ts'
 export { createSources, type Sources } from './sources.ts'
 export {
   combineStreams,

@@ -1,10 +1,11 @@
 import type { V1Binding, V1Eviction } from '@kubernetes/client-node'
 import { formatObjectName } from '#main/features/writes/plan/request.ts'
 import type { PlannedRequest } from '#main/features/writes/types.ts'
+import { type EvictionVerdict, evaluateEviction } from '#shared/apiserver/eviction/pdb.ts'
 import { mainOwner } from '#shared/kinds/index.ts'
 import { at, isMapping, listAt, textAt } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
-import { type EvictionVerdict, evaluateEviction, loadPdbs } from './drain/pdb.ts'
+import { loadPdbs } from './drain/loadPdbs.ts'
 import {
   actionRequest,
   consequenceIfAny,

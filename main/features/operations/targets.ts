@@ -3,7 +3,7 @@ import type { Watches } from '#main/cluster/watch/index.ts'
 import { type Clock, mapConcurrent } from '#shared/async/index.ts'
 import { AppError, type AppErrorBody, isAppError } from '#shared/errors/index.ts'
 import { type KindOperation, kindInfo } from '#shared/kinds/index.ts'
-import type { KubeObject, ObjectRef, ResourceInfo } from '#shared/kube/index.ts'
+import type { KubeObject, ObjectRef, ResourceInfo, Target } from '#shared/kube/index.ts'
 
 export interface OperationContext {
   readonly api: ApiClient
@@ -15,12 +15,7 @@ export interface OperationContext {
   readonly signal: AbortSignal
 }
 
-/** The live object that an operation applies to. */
-export interface Target {
-  readonly ref: ObjectRef
-  readonly kind: string
-  readonly object: KubeObject
-}
+export type { Target }
 
 export interface Targets {
   readonly items: readonly Target[]

@@ -78,7 +78,7 @@ interface Sample {
 
 const labelPattern = /([a-zA-Z_][a-zA-Z0-9_]*)="((?:[^"\\]|\\.)*)"/g
 
-function parseSample(line: string): Sample | null {
+export function parseSample(line: string): Sample | null {
   const open = line.indexOf('{')
   const close = line.lastIndexOf('}')
   if (open < 0 || close < open) return null

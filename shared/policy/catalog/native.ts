@@ -75,6 +75,8 @@ function toCatalogPolicy(
     ref,
     resourceRules: match.rules,
     excludedRules: match.excludeRules,
+    matchPolicy: match.matchPolicy.value,
+    paramKind,
     rules: toCatalogRules(policy),
     bindings: bindings.map(binding => toCatalogBinding(binding, entry)),
     ...(fallbackOutcome && { fallbackOutcome }),
@@ -137,6 +139,7 @@ function toCatalogBinding(entry: BindingEntry, policyEntry: PolicyEntry | null):
     restrictions: policyEntry === null ? [] : describeLimits(entry, policyEntry.policy),
     ...(outcomeOverride && { outcomeOverride }),
     parameter: toParameter(entry),
+    matchPolicy: match?.matchPolicy.value,
     resourceRules: match?.rules ?? [],
     excludedRules: match?.excludeRules ?? [],
     fields: [

@@ -66,6 +66,8 @@ export interface CatalogBinding {
    */
   readonly outcomeOverride?: CoverageOutcome & { readonly namespaces?: readonly string[] }
   readonly parameter: CatalogParameter | null
+  /** Set for native bindings. */
+  readonly matchPolicy?: string | undefined
   /** Empty if the binding does not narrow the policy's rules. */
   readonly resourceRules: readonly Rule[]
   readonly excludedRules: readonly Rule[]
@@ -107,6 +109,9 @@ export interface CatalogPolicy {
   readonly ref: ObjectRef | null
   readonly resourceRules: readonly Rule[]
   readonly excludedRules: readonly Rule[]
+  /** Set for native policies. */
+  readonly matchPolicy?: string
+  readonly paramKind?: { readonly apiVersion: string; readonly kind: string } | null
   readonly rules: readonly CatalogRule[]
   readonly bindings: readonly CatalogBinding[]
   /** Replaces the result for namespaces that no listed binding covers, for example if bindings are unreadable. */

@@ -1,5 +1,5 @@
 /** Probes check how an IPC stream reports incomplete cluster data. Each stream has one or is exempt. */
-import { waitForSettled } from '#main/cli/settled.ts'
+import { waitForSettled } from '#main/cluster/live/index.ts'
 import type { Engine } from '#main/engine/engine.ts'
 import { AppError, errorBody, isAppError } from '#shared/errors/index.ts'
 import type { Contract, HelmRevisions, ParamsOf, StreamSource, ValueOf } from '#shared/ipc/index.ts'

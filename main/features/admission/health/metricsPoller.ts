@@ -1,5 +1,4 @@
-import { setImmediate } from 'node:timers/promises'
-import { getRequestBudget } from '#main/cluster/api/index.ts'
+import { getRequestBudget, readServerMetrics } from '#main/cluster/api/index.ts'
 import type { ClusterSession } from '#main/cluster/session/index.ts'
 import { AdmissionMetrics, addCounts } from '#shared/admission/health/metrics.ts'
 import type { MetricsStatus, Observation } from '#shared/admission/health/types.ts'
@@ -14,8 +13,6 @@ const confirmDelayMs = 1000
 const maxResetsPerInterval = 4
 const maxObservations = 30
 const maxServerProcesses = 8
-const maxResponseBytes = 128 * 1024 * 1024
-const maxLineLength = 65_536
 
 const transientErrorKinds: ReadonlySet<AppErrorKind> = new Set(['unreachable', 'loginNeeded', 'throttled'])
 
@@ -122,27 +119,7 @@ export async function fetchAdmissionMetrics(
   session: ClusterSession,
   signal: AbortSignal,
 ): Promise<AdmissionMetrics> {
-  const response = await session.request({
-    method: 'GET',
-    path: '/metrics',
-    accept: 'text/plain',
-    purpose: 'read API server metrics',
-    signal,
-  })
   const metrics = new AdmissionMetrics()
-  const decoder = new TextDecoder()
-  let partialLine = ''
-  let size = 0
-  for await (const chunk of response.body) {
-    size += chunk.byteLength
-    if (size > maxResponseBytes) break
-    const lines = (partialLine + decoder.decode(chunk, { stream: true })).split('\n')
-    partialLine = (lines.pop() ?? '').slice(0, maxLineLength)
-    for (const line of lines) metrics.addLine(line)
-    // Buffered chunks would otherwise be parsed in one long task.
-    await setImmediate()
-  }
-  metrics.addLine(partialLine)
-  response.dispose()
+  await readServerMetrics(session, signal, line => metrics.addLine(line))
   return metrics
 }

@@ -1,8 +1,9 @@
+import { evaluateEviction } from '#shared/apiserver/eviction/pdb.ts'
 import { mapConcurrent } from '#shared/async/index.ts'
 import type { Consequence } from '#shared/ipc/index.ts'
 import { at, listAt, pluralOf, type ResourceInfo, textAt } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
-import { evaluateEviction, loadPdbs } from '../drain/pdb.ts'
+import { loadPdbs } from '../drain/loadPdbs.ts'
 import { findConsumerPods } from '../keys.ts'
 import {
   getDeletableKinds,

@@ -1,6 +1,7 @@
+import { type EvictionVerdict, evaluateEviction, type PdbState } from '#shared/apiserver/eviction/pdb.ts'
 import { isAppError } from '#shared/errors/index.ts'
 import type { OperationContext, Target } from '../targets.ts'
-import { type EvictionVerdict, evaluateEviction, loadPdbs, type PdbState } from './pdb.ts'
+import { loadPdbs } from './loadPdbs.ts'
 import { Semaphore } from './semaphore.ts'
 
 /** How long PDBs are cached. An eviction invalidates the cache earlier. */

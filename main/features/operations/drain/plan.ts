@@ -1,5 +1,18 @@
 import { formatObjectName } from '#main/features/writes/plan/request.ts'
 import type { PlannedRequest } from '#main/features/writes/types.ts'
+import {
+  getSkipReason,
+  isDaemonSetOrMirror,
+  nodeOf,
+  type SkipReason,
+} from '#shared/apiserver/eviction/filters.ts'
+import {
+  type EvictionVerdict,
+  evaluateEviction,
+  formatPdbRule,
+  getDisruptionsAllowed,
+  type PdbState,
+} from '#shared/apiserver/eviction/pdb.ts'
 import { mapConcurrent } from '#shared/async/index.ts'
 import type { Consequence, Operation } from '#shared/ipc/index.ts'
 import { kinds } from '#shared/kinds/index.ts'
@@ -17,15 +30,7 @@ import {
   type Target,
 } from '../targets.ts'
 import { createDrainExecutor } from './execute.ts'
-import { getSkipReason, isDaemonSetOrMirror, nodeOf, type SkipReason } from './filters.ts'
-import {
-  type EvictionVerdict,
-  evaluateEviction,
-  formatPdbRule,
-  getDisruptionsAllowed,
-  loadPdbs,
-  type PdbState,
-} from './pdb.ts'
+import { loadPdbs } from './loadPdbs.ts'
 
 type DrainOperation = Extract<Operation, { readonly type: 'drain' }>
 

@@ -1,7 +1,7 @@
 import type { ObjectWatch } from '#main/cluster/watch/index.ts'
+import { nodeOf } from '#shared/apiserver/eviction/filters.ts'
 import { isAppError } from '#shared/errors/index.ts'
 import type { OperationContext, Target } from '../targets.ts'
-import { nodeOf } from './filters.ts'
 
 /** Used when a node's Pods cannot be watched. */
 const pollIntervalMs = 3000

@@ -46,20 +46,3 @@ function toParseError({ line, column, message }: ManifestProblem, count: number)
     message: `Line ${line}, column ${column}: ${message}${suffix}`,
   }
 }
-
-/** Finds the source position of a server field path such as `spec.template.spec.containers[0].image`. */
-export function locateServerField(
-  text: string,
-  documentIndex: number,
-  objectPath: readonly (string | number)[],
-  fieldPath: string,
-): { readonly line: number; readonly column: number } | null {
-  const segments = [...fieldPath.matchAll(/\[(\d+)\]|\["?([^\]"]+)"?\]|([^.[\]]+)/g)].map(
-    ([, index, key, name]) => (index === undefined ? (key ?? name ?? '') : Number(index)),
-  )
-  for (let length = segments.length; length > 0; length--) {
-    const range = findPathRange(text, documentIndex, [...objectPath, ...segments.slice(0, length)])
-    if (range !== null) return { line: range.line, column: range.column }
-  }
-  return null
-}

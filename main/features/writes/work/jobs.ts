@@ -10,9 +10,10 @@ import { assertNever } from '#shared/errors/index.ts'
 import type { AttributedChange, KindSchema } from '#shared/ipc/index.ts'
 import type { FieldPath, KubeObject } from '#shared/kube/index.ts'
 import { computeEdits } from '#shared/manifest/edits.ts'
+import { locateServerField } from '#shared/manifest/pathRange.ts'
 import { type AttributionOptions, attributeChanges } from '../plan/changes.ts'
 import { withFieldFrom } from '../plan/fields.ts'
-import { locateServerField, type ParsedDocuments, readDocuments } from '../text/documents.ts'
+import { type ParsedDocuments, readDocuments } from '../text/documents.ts'
 import { computeEdit, type EditInput, type EditResult } from '../text/edit.ts'
 
 /** Pure computations on potentially large manifests. */

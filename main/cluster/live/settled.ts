@@ -1,6 +1,6 @@
 import type { StreamSource } from '#shared/ipc/index.ts'
 
-/** After this timeout, commands report partial results. */
+/** After this timeout, callers report partial results. */
 const defaultTimeoutMs = 60_000
 
 /** Returns the first value of a stream that satisfies `isSettled`, or its latest value after the timeout. */

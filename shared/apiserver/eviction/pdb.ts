@@ -1,4 +1,3 @@
-import { kinds } from '#shared/kinds/index.ts'
 import {
   at,
   findCondition,
@@ -6,12 +5,11 @@ import {
   listAt,
   matchesLabels,
   numberAt,
+  type Target,
   textAt,
   toLabelSelector,
 } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
-import { listInNamespaces } from '../listing.ts'
-import type { OperationContext, Target } from '../targets.ts'
 
 /** The PodDisruptionBudgets (PDBs) of a set of namespaces. */
 export interface PdbState {
@@ -29,18 +27,6 @@ export type EvictionVerdict =
   | { readonly type: 'delayed'; readonly text: string; readonly pdbs: readonly Target[] }
   /** Blocked until the configuration changes. */
   | { readonly type: 'unsatisfiable'; readonly text: string; readonly pdbs: readonly Target[] }
-
-/** Loads the PDBs in the Pods' namespaces. */
-export async function loadPdbs(ctx: OperationContext, pods: readonly Target[]): Promise<PdbState> {
-  const kind = { group: 'policy', kind: 'PodDisruptionBudget' }
-  const { items: all, listError } = await listInNamespaces(ctx, kind, pods)
-  const degraded = all.filter(pdb => {
-    const { allowed, healthy, expected } = getPdbStatus(pdb)
-    return allowed === 0 && healthy < expected
-  })
-  const options = { fieldSelector: 'status.phase=Pending', limit: 500 }
-  return { all, pendingPods: (await listInNamespaces(ctx, kinds.pod, degraded, options)).items, listError }
-}
 
 /** In policy/v1, an empty selector matches all Pods and a null selector matches none. */
 function findMatchingPdbs(pod: Target, pdbs: readonly Target[]): readonly Target[] {
@@ -74,7 +60,9 @@ export function evaluateEviction(pod: Target, pdbs: PdbState): EvictionVerdict {
   return evaluatePdb(pdb, isPodReady(object), pdbs.pendingPods)
 }
 
-function getPdbStatus({ object }: Target) {
+export function getPdbStatus({
+  object,
+}: Target): Record<'allowed' | 'healthy' | 'desired' | 'expected', number> {
   const read = (field: string): number => numberAt(object, 'status', field) ?? 0
   return {
     allowed: read('disruptionsAllowed'),

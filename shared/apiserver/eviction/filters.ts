@@ -1,6 +1,5 @@
 import { mainOwner } from '#shared/kinds/index.ts'
-import { at, listAt, textAt } from '#shared/kube/index.ts'
-import type { Target } from '../targets.ts'
+import { at, listAt, type Target, textAt } from '#shared/kube/index.ts'
 
 export type SkipReason = 'daemonSet' | 'mirror' | 'unmanaged' | 'emptyDir'
 
