@@ -1,0 +1,73 @@
+import type { Command } from 'commander'
+import { waitForSettled } from '#main/cluster/live/index.ts'
+import type { CrdReport, UpgradeVerdict } from '#shared/ipc/index.ts'
+import { ExitError, UsageError } from './exit.ts'
+import { addSourceCommand, outputOption } from './flags.ts'
+import { hasInput, type InputOptions, readInputFiles, withInputOptions } from './input.ts'
+import { startProgress } from './progress.ts'
+import { type SourceOptions, withSource } from './session.ts'
+import { oneLine } from './terminal.ts'
+import { crdReportToJson, formatCrdDetails, formatKubernetesDetails, kubernetesReportToJson } from './upgradeOutput.ts'
+
+interface CheckUpgradeOptions extends SourceOptions, InputOptions {
+  readonly to?: string
+  readonly namespace?: string
+  readonly output: 'text' | 'json'
+}
+
+interface Result {
+  readonly report: UpgradeVerdict
+  readonly lines: readonly string[]
+  readonly json: object
+}
+
+const maxSectionLines = 50
+/** Each request and job of a check has its own timeout. */
+const noTimeout = Number.POSITIVE_INFINITY
+
+export function addCheckUpgrade(program: Command): void {
+  withInputOptions(addSourceCommand(program, 'check-upgrade'))
+    .description('check what new CRDs (-f) or a newer Kubernetes version (--to) would break')
+    .option('--to <version>', 'Kubernetes version to check, such as 1.37')
+    .option('-n, --namespace <namespace>', 'skip objects in other namespaces (default: all)')
+    .addOption(outputOption('text', 'json'))
+    .addHelpText('after', '\nExit codes: 0 nothing breaks, 1 something breaks, 2 usage or input error, 3 nothing found but incomplete.')
+    .action(checkUpgrade)
+}
+
+async function checkUpgrade(options: CheckUpgradeOptions): Promise<void> {
+  if (hasInput(options) === Boolean(options.to))
+    throw new UsageError('Specify either new CRDs with -f or -k, or a Kubernetes version with --to.')
+  const { report, lines, json } = await (options.to ? checkKubernetes(options) : checkCrds(options))
+  const { headline, tone, incomplete } = report
+  console.log(
+    options.output === 'json'
+      ? JSON.stringify({ version: 1, summary: headline, ...json, incomplete }, null, 2)
+      : [headline, ...lines].map(oneLine).join('\n'),
+  )
+  for (const message of incomplete) console.error(`incomplete: ${oneLine(message)}`)
+  if (tone === 'bad') throw new ExitError(1)
+  if (tone === 'unknown') throw new ExitError(3)
+}
+
+async function checkCrds({ namespace = '', ...options }: CheckUpgradeOptions): Promise<Result> {
+  const input = { files: [...(await readInputFiles(options))] }
+  return withSource(options, async ({ engine, entry, api, signal }) => {
+    const progress = startProgress('Checking', 0)
+    const onReport = ({ checked, total, isDone }: CrdReport): boolean => {
+      progress.update(checked, total)
+      return isDone
+    }
+    const params = { context: entry.id, namespace, input }
+    const report = await waitForSettled(notify => engine.handlers['upgrade.crds'](params, notify), onReport, signal, noTimeout).finally(progress.end)
+    return { report, lines: formatCrdDetails(report, maxSectionLines), json: crdReportToJson(api, report) }
+  })
+}
+
+function checkKubernetes({ namespace = '', to = '', ...options }: CheckUpgradeOptions): Promise<Result> {
+  return withSource(options, async ({ engine, entry, api, signal }) => {
+    const params = { context: entry.id, namespace, to }
+    const report = await waitForSettled(notify => engine.handlers['upgrade.kubernetes'](params, notify), ({ isDone }) => isDone, signal, noTimeout)
+    return { report, lines: formatKubernetesDetails(report), json: kubernetesReportToJson(api, report) }
+  })
+}

@@ -1,0 +1,122 @@
+import { type ApiClient, listObjects } from '#main/cluster/api/index.ts'
+import { missingKindState, streamChanges } from '#main/cluster/live/index.ts'
+import { isAppError } from '#shared/errors/index.ts'
+import type { HandlersOf, StreamSource } from '#shared/ipc/index.ts'
+import type { LinkedObject } from '#shared/kinds/index.ts'
+import { type KubeObject, type ObjectRef, type Resource, type Target, toRef } from '#shared/kube/index.ts'
+
+/** The state of one run of an upgrade check. */
+export interface Check {
+  readonly api: ApiClient
+  readonly signal: AbortSignal
+  /** Empty for the whole cluster. */
+  readonly namespace: string
+  readonly isSnapshot: boolean
+  /** True for a snapshot that is not assumed to be complete. */
+  readonly isPartial: boolean
+  /** Collects what could not be checked. */
+  readonly incomplete: Set<string>
+  readonly views: HandlersOf<'admission' | 'helm'>
+  readReleaseObjects(
+    context: string,
+    storage: ObjectRef,
+    signal: AbortSignal,
+  ): Promise<{ readonly objects: readonly KubeObject[]; readonly invalidDocumentCount: number }>
+}
+
+interface ListOptions {
+  readonly namespace?: string
+  readonly metadataOnly?: boolean
+}
+
+export interface Page {
+  readonly items: readonly KubeObject[]
+  readonly remaining: number | null
+}
+
+/** Small enough that parsing a page does not stall the main process. */
+const pageSize = 250
+
+/** Streams the progress and result of a task. Closing the stream aborts the task. */
+export function streamTask<Value>(
+  notify: () => void,
+  initial: Value,
+  run: (signal: AbortSignal, publish: (value: Value) => void) => Promise<Value>,
+): StreamSource<unknown, Value> {
+  return streamChanges(notify, onChange => {
+    const controller = new AbortController()
+    let state: { readonly value: Value } | { readonly error: unknown } = { value: initial }
+    const setState = (next: typeof state): void => {
+      state = next
+      if (!controller.signal.aborted) onChange()
+    }
+    const publish = (value: Value): void => setState({ value })
+    run(controller.signal, publish).then(publish, (error: unknown) => setState({ error }))
+    return {
+      nextValue() {
+        if ('error' in state) throw state.error
+        return state.value
+      },
+      close: () => controller.abort(),
+    }
+  })
+}
+
+/** Marks the check as incomplete for an expected failure, and rethrows any other error. */
+export function recordFailure(check: Check, subject: string, error: unknown): void {
+  if (!isAppError(error) || check.signal.aborted) throw error
+  check.incomplete.add(`Could not check ${subject}. ${error.message}`)
+}
+
+/** Lists a resource without keeping it in memory. A failure ends the list and marks the check as incomplete. */
+export async function* listPages(
+  check: Check,
+  resource: Resource,
+  options: ListOptions,
+): AsyncGenerator<Page, undefined> {
+  const { api, signal } = check
+  const name = [resource.resource, resource.group].filter(Boolean).join('.')
+  let token = ''
+  try {
+    do {
+      const page = await listObjects(api.session, resource, { ...options, limit: pageSize, continue: token, signal })
+      // Only a list that was exported from an API server can be complete.
+      const isExported = page.items.length > 0 && page.items.every(item => item.metadata.creationTimestamp)
+      if (check.isPartial && !isExported) check.incomplete.add(`The snapshot may not include all ${name}.`)
+      yield page
+      token = page.continue
+    } while (token !== '')
+  } catch (error) {
+    recordFailure(check, name, error)
+  }
+}
+
+/** Lists the preferred version of a kind. Returns nothing if the kind is not served. */
+export async function listKind(
+  check: Check,
+  group: string,
+  kind: string,
+  { namespace = check.namespace, metadataOnly = false }: ListOptions = {},
+): Promise<readonly Target[]> {
+  const info = check.api.findKind(group, kind)
+  if (info === null) {
+    if (missingKindState(check.api.discovery.get(), group).state !== 'notServed')
+      check.incomplete.add(`Could not check ${kind} objects, because API discovery is incomplete.`)
+    return []
+  }
+  const targets: Target[] = []
+  for await (const { items } of listPages(check, info, { namespace: info.namespaced ? namespace : '', metadataOnly }))
+    for (const object of items)
+      targets.push({ kind, object, ref: toRef(info, object.metadata.namespace ?? '', object.metadata.name) })
+  return targets
+}
+
+export function linkTo({ kind, ref }: Pick<Target, 'kind' | 'ref'>): LinkedObject {
+  return { kind, ref, namespace: ref.namespace, name: ref.name }
+}
+
+/** `kubectl get` omits managedFields by default, so their absence from a snapshot proves nothing. */
+export function requireManagedFields(check: Check, objects: readonly KubeObject[]): void {
+  if (check.isSnapshot && objects.some(({ metadata }) => metadata.creationTimestamp && !metadata.managedFields))
+    check.incomplete.add('Objects in the snapshot have no managedFields. Export them with --show-managed-fields.')
+}

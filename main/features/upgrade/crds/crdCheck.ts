@@ -1,0 +1,118 @@
+import type { ManifestFile } from '#main/features/writes/text/folders.ts'
+import { JobWorker } from '#main/platform/workers/jobWorker.ts'
+import { workerUrl } from '#main/platform/workers/spawn.ts'
+import { ignoreErrors } from '#shared/errors/index.ts'
+import type { AffectedObject, CrdFindings, CrdReport, ReportedChange, UpgradeIssue } from '#shared/ipc/index.ts'
+import type { LinkedObject } from '#shared/kinds/index.ts'
+import { getMinorOrNewest, type KubeObject, objectsAt, textAt, toRef } from '#shared/kube/index.ts'
+import { type Check, linkTo, listPages, recordFailure, requireManagedFields } from '../check.ts'
+import { findDependents } from './dependents.ts'
+import { type ManagerUse, summarizeManagerUses } from './fieldManagers.ts'
+import type { Job, RunJob } from './jobs.ts'
+import { getRemovals, type Removals } from './removals.ts'
+import { pendingReport, toCrdReport } from './report.ts'
+
+const crdResource = { group: 'apiextensions.k8s.io', version: 'v1', resource: 'customresourcedefinitions' }
+
+/** Compares new CRDs with the cluster's, and evaluates their objects in a worker, one page at a time. */
+export class CrdCheck {
+  readonly #check: Check
+  readonly #onProgress: (report: CrdReport) => void
+  readonly #worker = new JobWorker<Job>({
+    url: workerUrl(import.meta.url, 'upgrade-worker'),
+    memoryMb: 1024,
+    youngGenerationMb: 12,
+    timeoutMs: 120_000,
+    idleMs: null,
+  })
+  readonly #run = ((name, ...args) => this.#worker.run(() => ({ name, args }), { signal: this.#check.signal })) as RunJob
+  readonly #removals: Removals[] = []
+  readonly #findings = {
+    checked: 0,
+    total: 0,
+    newCrds: [] as string[],
+    changes: [] as ReportedChange[],
+    objects: [] as AffectedObject[],
+    dependents: [] as UpgradeIssue[],
+    rejections: [] as CrdFindings['rejections'][number][],
+  }
+
+  constructor(check: Check, onProgress: (report: CrdReport) => void) {
+    this.#check = check
+    this.#onProgress = onProgress
+  }
+
+  /** @throws AppError if the files are invalid */
+  async run(input: { readonly files: readonly ManifestFile[] } | { readonly crds: readonly KubeObject[] }): Promise<CrdReport> {
+    try {
+      for (const crd of 'crds' in input ? input.crds : await this.#run('parse', input.files))
+        await this.#checkCrd(crd).catch(error => recordFailure(this.#check, crd.metadata.name, error))
+    } finally {
+      this.#worker.close()
+    }
+    this.#findings.dependents.unshift(...(await findDependents(this.#check, this.#removals)))
+    return toCrdReport(this.#findings, [...this.#check.incomplete])
+  }
+
+  async #checkCrd(after: KubeObject): Promise<void> {
+    const { api, signal, isPartial, incomplete } = this.#check
+    const crd = after.metadata.name
+    const before = await api.get(toRef(crdResource, '', crd), signal).catch(ignoreErrors('gone'))
+    const minor = getMinorOrNewest(api.session.state.get().serverVersion)
+    const problems = await this.#run('validate', before, after, minor)
+    for (const { message } of problems) this.#findings.rejections.push({ crd, message })
+    if (before === null) {
+      const hasObjects = api.findKind(textAt(after, 'spec', 'group'), textAt(after, 'spec', 'names', 'kind')) !== null
+      if (isPartial || (this.#check.isSnapshot && hasObjects)) incomplete.add(`The snapshot does not include the current CRD ${crd}.`)
+      else this.#findings.newCrds.push(crd)
+      return
+    }
+    const changes = await this.#run('classify', before, after)
+    for (const change of changes) this.#findings.changes.push(change)
+    // A CRD that only conflicts with storedVersions is accepted after a migration, so its effects still matter.
+    if (problems.some(({ field }) => !field.startsWith('status.storedVersions'))) return
+    if (changes.every(({ type }) => type === 'descriptionChanged')) return
+    const removals = getRemovals(before, after, changes)
+    this.#removals.push(removals)
+    await this.#run('prepare', before, after, minor)
+    await this.#checkObjects(before, removals)
+  }
+
+  async #checkObjects(crd: KubeObject, removals: Removals): Promise<void> {
+    const check = this.#check
+    const findings = this.#findings
+    const { group, resource, kind } = removals
+    const [version, ...otherVersions] = chooseVersions(check, crd, removals.before.served)
+    if (version === undefined) {
+      check.incomplete.add(`Could not list ${crd.metadata.name}, because the CRD serves no version.`)
+      return
+    }
+    const options = { namespace: textAt(crd, 'spec', 'scope') === 'Namespaced' ? check.namespace : '' }
+    const otherLists = otherVersions.map(other => listPages(check, { group, resource, version: other }, options))
+    const managerUses: (ManagerUse & { readonly object: LinkedObject })[] = []
+    for await (const { items, remaining } of listPages(check, { group, resource, version }, options)) {
+      const converted = await Promise.all(otherLists.map(async list => (await list.next()).value?.items ?? []))
+      if (removals.versions.length > 0) requireManagedFields(check, items)
+      const predictions = await this.#run('predict', items, converted.flat(), removals)
+      for (const [index, { effects, unknownReason, ...prediction }] of predictions.entries()) {
+        const { namespace = '', name = '' } = items[index]?.metadata ?? {}
+        const object = linkTo({ kind, ref: toRef({ group, resource, version }, namespace, name) })
+        if (effects.length > 0) findings.objects.push({ object, effects })
+        if (unknownReason !== '') check.incomplete.add(`${crd.metadata.name}: ${unknownReason}`)
+        for (const use of prediction.managerUses) managerUses.push({ ...use, object })
+      }
+      findings.checked += items.length
+      findings.total = findings.checked + (remaining ?? 0)
+      this.#onProgress({ ...pendingReport, checked: findings.checked, total: findings.total })
+    }
+    findings.dependents.push(...summarizeManagerUses(managerUses))
+  }
+}
+
+/** The storage version comes first. The others are listed only if a webhook converts them. */
+function chooseVersions({ isSnapshot }: Check, crd: KubeObject, served: readonly string[]): readonly string[] {
+  const storage = objectsAt(crd, 'spec', 'versions').find(version => version.storage === true)?.name
+  const versions = served.toSorted((a, b) => Number(b === storage) - Number(a === storage))
+  const canCallWebhook = !isSnapshot && textAt(crd, 'spec', 'conversion', 'strategy') === 'Webhook'
+  return canCallWebhook ? versions : versions.slice(0, 1)
+}

@@ -1,0 +1,87 @@
+import { formatNameList } from '#shared/admission/model/format.ts'
+import type { HelmRevision, UpgradeIssue } from '#shared/ipc/index.ts'
+import { listMatchedRequests, type RuleSet, readRuleSets, stopsMatching } from '../admissionRules.ts'
+import { type Check, recordFailure } from '../check.ts'
+import { linkToRelease, readReleases } from '../releases.ts'
+import { hasField, readsField, splitSchemaPath } from './fieldUse.ts'
+import type { Removals } from './removals.ts'
+
+/** Finds the policies, webhooks and Helm releases that use a removed version or field. */
+export async function findDependents(check: Check, crds: readonly Removals[]): Promise<readonly UpgradeIssue[]> {
+  const affected = crds.filter(({ versions, fields }) => versions.length + fields.length > 0)
+  if (affected.length === 0) return []
+  const [ruleSets, releases] = await Promise.all([readRuleSets(check), readReleases(check)])
+  const issues: UpgradeIssue[] = []
+  for (const removals of affected) {
+    for (const ruleSet of ruleSets) issues.push(...checkVersions(ruleSet, removals), ...checkFields(check, ruleSet, removals))
+    for (const release of releases)
+      try {
+        for await (const issue of checkRelease(check, release, removals)) issues.push(issue)
+      } catch (error) {
+        recordFailure(check, `Helm release ${release.namespace}/${release.name}`, error)
+      }
+  }
+  return issues
+}
+
+function usesParameters({ policy }: RuleSet, { group, kind }: Removals, version: string): boolean {
+  return policy?.paramKind?.kind === kind && policy.paramKind.apiVersion === `${group}/${version}`
+}
+
+function* checkVersions(ruleSet: RuleSet, removals: Removals): Generator<UpgradeIssue> {
+  const { object, subject, rules, isEquivalent, policy } = ruleSet
+  const { kind, before, after, versions } = removals
+  const names = formatNameList(versions)
+  // Equivalent matching also converts requests to versions that are not served.
+  const usable = isEquivalent ? 'all' : 'served'
+  if (stopsMatching(rules, removals, before[usable], after[usable])) {
+    const reason = `${subject} stops matching ${kind} requests without ${names}. Add a served version to its rules.`
+    yield { code: 'rule-removed-api', object, reason, isBreaking: true }
+  } else if (stopsMatching(rules, removals, before.served, after.served)) {
+    const reason = `${subject} names only unserved versions of ${kind}. It keeps matching until they are removed from the CRD.`
+    yield { code: 'rule-unserved-api', object, reason, isBreaking: false }
+  }
+  if (stopsMatching(policy?.excludedRules ?? [], removals, before[usable], after[usable])) {
+    const reason = `${subject} stops excluding ${kind} requests without ${names}. Add a served version to excludeResourceRules.`
+    yield { code: 'rule-removed-api', object, reason, isBreaking: true }
+  }
+  for (const version of versions.filter(name => usesParameters(ruleSet, removals, name))) {
+    const reason = `${subject} reads its parameters from ${kind} ${version}, which will not be served. Change its paramKind.`
+    yield { code: 'parameter-removed-api', object, reason, isBreaking: true }
+  }
+}
+
+function* checkFields(check: Check, ruleSet: RuleSet, removals: Removals): Generator<UpgradeIssue> {
+  const { object, subject, rules, code } = ruleSet
+  for (const [path, changes] of Map.groupBy(removals.fields, change => change.path)) {
+    const versions = changes.map(({ version }) => version)
+    const roots = [
+      ...(listMatchedRequests(rules, removals, versions).length > 0 ? ['object', 'oldObject'] : []),
+      ...(versions.some(version => usesParameters(ruleSet, removals, version)) ? ['params'] : []),
+    ]
+    const use = roots.length === 0 ? 'no' : readsField(code, roots, path)
+    if (use === 'no') continue
+    if (use === 'maybe') check.incomplete.add(`Could not determine whether ${object.kind} ${object.name} reads ${path}.`)
+    const reason = `${subject} ${use === 'yes' ? 'reads' : 'may read'} ${path}, which is removed from ${removals.kind}.`
+    yield { code: 'rule-removed-field', object, reason, isBreaking: use === 'yes' }
+  }
+}
+
+async function* checkRelease(check: Check, release: HelmRevision, { group, kind, versions, fields }: Removals): AsyncGenerator<UpgradeIssue> {
+  const object = linkToRelease(release)
+  const isUsed = (version: string): boolean => release.apis.includes(`${group}/${version} ${kind}`)
+  for (const version of versions.filter(isUsed)) {
+    const reason = `The manifest uses ${group}/${version} ${kind}, so helm upgrade would fail. Move the release to a served version first.`
+    yield { code: 'helm-removed-api', object, reason, isBreaking: true }
+  }
+  if (!fields.some(({ version }) => isUsed(version))) return
+  const { objects, invalidDocumentCount } = await check.readReleaseObjects(check.api.context, release.storage, check.signal)
+  if (invalidDocumentCount > 0) check.incomplete.add(`Could not read the whole manifest of Helm release ${release.name}.`)
+  for (const { version, path } of fields) {
+    const names = objects
+      .filter(item => item.kind === kind && item.apiVersion === `${group}/${version}` && hasField(item, splitSchemaPath(path)))
+      .map(({ metadata }) => metadata.name)
+    const reason = `The manifest sets the removed field ${path} in ${kind} ${formatNameList(names)}.`
+    if (names.length > 0) yield { code: 'helm-removed-field', object, reason, isBreaking: true }
+  }
+}

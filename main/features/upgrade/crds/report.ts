@@ -1,0 +1,42 @@
+import { isBreakingEffect } from '#shared/apiserver/crd/effects.ts'
+import type { CrdFindings, CrdReport, UpgradeVerdict } from '#shared/ipc/index.ts'
+import { pluralize } from '#shared/text/index.ts'
+
+export const pendingReport: CrdReport = {
+  isDone: false,
+  headline: 'Checking CRDs…',
+  tone: 'unknown',
+  incomplete: [],
+  checked: 0,
+  total: 0,
+  newCrds: [],
+  changes: [],
+  objects: [],
+  dependents: [],
+  rejections: [],
+}
+
+export function toCrdReport(findings: CrdFindings, incomplete: readonly string[]): CrdReport {
+  const [tone, headline] = summarize(findings, incomplete.length === 0)
+  const changes = findings.changes.toSorted((a, b) => Number(b.isBreaking) - Number(a.isBreaking))
+  return { ...findings, changes, isDone: true, tone, headline, incomplete }
+}
+
+function summarize(findings: CrdFindings, isComplete: boolean): [UpgradeVerdict['tone'], string] {
+  const { rejections, objects, dependents, changes, newCrds, checked } = findings
+  const rejectedCount = new Set(rejections.map(({ crd }) => crd)).size
+  const brokenCount = objects.filter(({ effects }) => effects.some(isBreakingEffect)).length
+  const brokenDependents = dependents.filter(({ isBreaking }) => isBreaking)
+  const breakingCount = changes.filter(({ isBreaking }) => isBreaking).length
+  const breaking = pluralize(breakingCount, 'breaking change')
+  const formatShare = (count: number): string => `${count.toLocaleString('en-US')} of ${pluralize(checked, 'object')}`
+  if (rejectedCount > 0) return ['bad', `The API server would reject ${pluralize(rejectedCount, 'CRD')}`]
+  if (brokenCount > 0) return ['bad', `Breaks ${formatShare(brokenCount)}`]
+  if (brokenDependents.length > 0) return ['bad', `Breaks ${pluralize(brokenDependents.length, 'dependent')}`]
+  if (!isComplete) return ['unknown', breakingCount > 0 ? `${breaking}, impact unknown` : 'Impact unknown']
+  if (dependents.length > 0) return ['warning', `${breaking}, ${pluralize(dependents.length, 'dependent')} to review`]
+  if (objects.length > 0) return ['warning', `Changes default values in ${formatShare(objects.length)}`]
+  if (breakingCount > 0) return ['warning', `${breaking}, none in use`]
+  if (changes.length > 0) return ['good', `${pluralize(changes.length, 'change')}, none breaking`]
+  return ['good', newCrds.length > 0 ? `Adds ${pluralize(newCrds.length, 'CRD')}` : 'No API changes']
+}
