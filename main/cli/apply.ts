@@ -2,6 +2,7 @@ import { createInterface } from 'node:readline/promises'
 import { type Command, Option } from 'commander'
 import { formatObjectName } from '#main/features/writes/plan/request.ts'
 import type { Consequence, Plan, PlanStep, Run } from '#shared/ipc/index.ts'
+import { isCrdUpdate } from '#shared/ipc/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { formatDiff } from './diff.ts'
 import { ExitError, UsageError } from './exit.ts'
@@ -57,7 +58,7 @@ async function apply(options: ApplyOptions): Promise<void> {
           : 'Cannot apply: the read-only settings cannot be read. Repair the settings file and try again.',
       )
     if (!plan.canSend) return true
-    if (needsPrompt) await printImpact(source, plan)
+    if (needsPrompt || steps.some(isCrdUpdate)) await printImpact(source, plan)
     const confirmation = await confirm(plan, options.yes)
     if (confirmation === null) console.error('Canceled. No changes were applied.')
     return confirmation !== null && executePlan(source, plan, confirmation)

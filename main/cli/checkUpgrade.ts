@@ -7,7 +7,12 @@ import { hasInput, type InputOptions, readInputFiles, withInputOptions } from '.
 import { startProgress } from './progress.ts'
 import { type SourceOptions, withSource } from './session.ts'
 import { oneLine } from './terminal.ts'
-import { crdReportToJson, formatCrdDetails, formatKubernetesDetails, kubernetesReportToJson } from './upgradeOutput.ts'
+import {
+  crdReportToJson,
+  formatCrdDetails,
+  formatKubernetesDetails,
+  kubernetesReportToJson,
+} from './upgradeOutput.ts'
 
 interface CheckUpgradeOptions extends SourceOptions, InputOptions {
   readonly to?: string
@@ -31,7 +36,10 @@ export function addCheckUpgrade(program: Command): void {
     .option('--to <version>', 'Kubernetes version to check, such as 1.37')
     .option('-n, --namespace <namespace>', 'skip objects in other namespaces (default: all)')
     .addOption(outputOption('text', 'json'))
-    .addHelpText('after', '\nExit codes: 0 nothing breaks, 1 something breaks, 2 usage or input error, 3 nothing found but incomplete.')
+    .addHelpText(
+      'after',
+      '\nExit codes: 0 nothing breaks, 1 something breaks, 2 usage or input error, 3 nothing found but incomplete.',
+    )
     .action(checkUpgrade)
 }
 
@@ -59,7 +67,12 @@ async function checkCrds({ namespace = '', ...options }: CheckUpgradeOptions): P
       return isDone
     }
     const params = { context: entry.id, namespace, input }
-    const report = await waitForSettled(notify => engine.handlers['upgrade.crds'](params, notify), onReport, signal, noTimeout).finally(progress.end)
+    const report = await waitForSettled(
+      notify => engine.handlers['upgrade.crds'](params, notify),
+      onReport,
+      signal,
+      noTimeout,
+    ).finally(progress.end)
     return { report, lines: formatCrdDetails(report, maxSectionLines), json: crdReportToJson(api, report) }
   })
 }
@@ -67,7 +80,12 @@ async function checkCrds({ namespace = '', ...options }: CheckUpgradeOptions): P
 function checkKubernetes({ namespace = '', to = '', ...options }: CheckUpgradeOptions): Promise<Result> {
   return withSource(options, async ({ engine, entry, api, signal }) => {
     const params = { context: entry.id, namespace, to }
-    const report = await waitForSettled(notify => engine.handlers['upgrade.kubernetes'](params, notify), ({ isDone }) => isDone, signal, noTimeout)
+    const report = await waitForSettled(
+      notify => engine.handlers['upgrade.kubernetes'](params, notify),
+      ({ isDone }) => isDone,
+      signal,
+      noTimeout,
+    )
     return { report, lines: formatKubernetesDetails(report), json: kubernetesReportToJson(api, report) }
   })
 }

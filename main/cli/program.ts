@@ -3,6 +3,7 @@ import { isAppError } from '#shared/errors/index.ts'
 import { addApply } from './apply.ts'
 import { normalizeArgs } from './args.ts'
 import { addAudit } from './audit.ts'
+import { addCheckUpgrade } from './checkUpgrade.ts'
 import { listContexts } from './contexts.ts'
 import { addDiff } from './diff.ts'
 import { ExitError, type ExitReason, signalExitCode, terminationSignals, UsageError } from './exit.ts'
@@ -38,6 +39,7 @@ export function createProgram(): Command {
   addContexts(program)
   addGetCommand(program)
   addProblems(program)
+  addCheckUpgrade(program)
   addHealth(program)
   addTree(program)
   addSearch(program)

@@ -2,7 +2,7 @@
 const intervalMs = 250
 
 export interface Progress {
-  update(done: number): void
+  update(done: number, total?: number): void
   /** Erases the line. */
   end(): void
 }
@@ -10,7 +10,7 @@ export interface Progress {
 /** A line such as `Tracing 40/1000` on standard error, if that is a terminal. */
 export function startProgress(
   verb: string,
-  total: number,
+  initialTotal: number,
   stream: NodeJS.WriteStream = process.stderr,
 ): Progress {
   let shownAt = performance.now()
@@ -20,7 +20,7 @@ export function startProgress(
     stream.write(Buffer.from(`\r\u001b[K${text}`))
   }
   return {
-    update(done) {
+    update(done, total = initialTotal) {
       if (!stream.isTTY || total < 2 || performance.now() - shownAt < intervalMs) return
       shownAt = performance.now()
       isShown = true

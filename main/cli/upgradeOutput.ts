@@ -1,10 +1,17 @@
 import type { ApiClient } from '#main/cluster/api/index.ts'
 import { groupByEffect } from '#shared/apiserver/crd/effects.ts'
-import type { AffectedObject, CrdReport, KubernetesReport, ReportedChange, UpgradeIssue } from '#shared/ipc/index.ts'
+import type {
+  AffectedObject,
+  CrdReport,
+  KubernetesReport,
+  ReportedChange,
+  UpgradeIssue,
+} from '#shared/ipc/index.ts'
 import type { LinkedObject } from '#shared/kinds/index.ts'
 import { objectReference } from './objectReference.ts'
 
-const formatName = ({ kind, namespace, name }: LinkedObject): string => `${kind} ${namespace && `${namespace}/`}${name}`.trim()
+const formatName = ({ kind, namespace, name }: LinkedObject): string =>
+  `${kind} ${namespace && `${namespace}/`}${name}`.trim()
 
 const formatIssue = ({ object, reason }: UpgradeIssue): string => `${formatName(object)}: ${reason}`
 
@@ -14,26 +21,42 @@ const formatChange = ({ crd, version, path, description }: ReportedChange): stri
 const formatObject = ({ object, effects }: AffectedObject): string =>
   `${formatName(object)}: ${effects.map(({ path, message }) => (path === '' ? message : `${path}: ${message}`)).join('; ')}`
 
-function formatSection(title: string, lines: readonly string[], maxLines: number = lines.length): readonly string[] {
+function formatSection(
+  title: string,
+  lines: readonly string[],
+  maxLines: number = lines.length,
+): readonly string[] {
   if (lines.length === 0) return []
-  const more = lines.length > maxLines ? [`and ${lines.length - maxLines} more (see check-upgrade -o json)`] : []
-  return ['', `${title} (${lines.length})`, ...[...lines.slice(0, maxLines), ...more].map(line => `  ${line}`)]
+  const more =
+    lines.length > maxLines ? [`and ${lines.length - maxLines} more (see check-upgrade -o json)`] : []
+  return [
+    '',
+    `${title} (${lines.length})`,
+    ...[...lines.slice(0, maxLines), ...more].map(line => `  ${line}`),
+  ]
 }
 
 function splitBreaking<Item extends { readonly isBreaking: boolean }, Result>(
   items: readonly Item[],
   convert: (item: Item) => Result,
 ): [breaking: readonly Result[], others: readonly Result[]] {
-  return [items.filter(item => item.isBreaking).map(convert), items.filter(item => !item.isBreaking).map(convert)]
+  return [
+    items.filter(item => item.isBreaking).map(convert),
+    items.filter(item => !item.isBreaking).map(convert),
+  ]
 }
 
 /** The lines below the headline, with at most `maxLines` in each section. */
 export function formatCrdDetails(report: CrdReport, maxLines: number): readonly string[] {
   const [broken, warnings] = splitBreaking(report.dependents, formatIssue)
   const [breaking, compatible] = splitBreaking(report.changes, formatChange)
-  const section = (title: string, lines: readonly string[]): readonly string[] => formatSection(title, lines, maxLines)
+  const section = (title: string, lines: readonly string[]): readonly string[] =>
+    formatSection(title, lines, maxLines)
   return [
-    ...section('Rejected by the API server', report.rejections.map(({ crd, message }) => `${crd}: ${message}`)),
+    ...section(
+      'Rejected by the API server',
+      report.rejections.map(({ crd, message }) => `${crd}: ${message}`),
+    ),
     ...groupByEffect(report.objects).flatMap(({ title, items }) => section(title, items.map(formatObject))),
     ...section('Dependents that break', broken),
     ...section('Dependents to review', warnings),
@@ -56,11 +79,18 @@ export function crdReportToJson(api: ApiClient, report: CrdReport): object {
     paths: [...new Set(effects.map(({ path }) => path).filter(Boolean))],
     details: effects,
   }))
-  const dependents = report.dependents.map(issue => ({ ...issue, object: objectReference(api, issue.object) }))
+  const dependents = report.dependents.map(issue => ({
+    ...issue,
+    object: objectReference(api, issue.object),
+  }))
   return { checked, newCrds, changes, objects, dependents, rejections }
 }
 
 export function kubernetesReportToJson(api: ApiClient, { from, to, issues }: KubernetesReport): object {
-  const [blockers, warnings] = splitBreaking(issues, ({ code, object, reason }) => ({ code, object: objectReference(api, object), reason }))
+  const [blockers, warnings] = splitBreaking(issues, ({ code, object, reason }) => ({
+    code,
+    object: objectReference(api, object),
+    reason,
+  }))
   return { from: from === null ? null : `1.${from}`, to: `1.${to}`, blockers, warnings }
 }

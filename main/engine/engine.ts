@@ -42,7 +42,7 @@ import { createCompareHandlers, expandHome } from '#main/features/compare/index.
 import { createEventHandlers } from '#main/features/events/index.ts'
 import { createExplorerHandlers } from '#main/features/explorer/handlers.ts'
 import { createForwards, type Forwards } from '#main/features/forwards/index.ts'
-import { createHelm } from '#main/features/helm/index.ts'
+import { createHelm, type Helm } from '#main/features/helm/index.ts'
 import { createLogs } from '#main/features/logs/handlers.ts'
 import { createNetworkHandlers, watchNetworkImpact } from '#main/features/network/index.ts'
 import { createOperationHandlers } from '#main/features/operations/handlers.ts'
@@ -54,6 +54,7 @@ import { isSecret, maskSecret } from '#main/features/resources/object/secrets.ts
 import { createSearch } from '#main/features/search/index.ts'
 import { createTerminals } from '#main/features/terminals/index.ts'
 import { createTransfers } from '#main/features/transfers/index.ts'
+import { createUpgrade, type Upgrade } from '#main/features/upgrade/index.ts'
 import { createUsage } from '#main/features/usage/index.ts'
 import { createWrites } from '#main/features/writes/create.ts'
 import { createImpactHandlers } from '#main/features/writes/impact.ts'
@@ -131,6 +132,9 @@ export async function createEngine(options: EngineOptions): Promise<Engine> {
   const objects = createObjectService({ ...services, onUnexpectedError: createErrorLogger(log, 'objects') })
   const streams = createStreamServices(services)
   const writeServices = createWriteServices(services, objects, traces)
+  const helm = createHelm(services)
+  const views = createViewHandlers(services, traces, helm, streams.openPort)
+  const upgrade = createUpgrade({ ...services, views, readReleaseObjects: helm.readObjects })
   const unwatchSettings = settings.watch()
   const { version, host } = options
   const platform = `${process.platform} ${process.arch}`
@@ -151,8 +155,9 @@ export async function createEngine(options: EngineOptions): Promise<Engine> {
       ...signIns.handlers,
       ...objects.handlers,
       ...writeServices.handlers,
-      ...createViewHandlers(services, traces, streams.openPort),
-      ...createPlanImpactHandlers(services, writeServices.writes),
+      ...views,
+      ...upgrade.handlers,
+      ...createPlanImpactHandlers(services, writeServices.writes, upgrade),
       ...streams.handlers,
       ...snapshotHandlers(snapshots, home),
       ...settingsHandlers(settings, {
@@ -239,6 +244,11 @@ async function createServices(options: EngineOptions) {
     clock,
     log,
     maskSecret,
+    readManifests: (files: readonly string[], signal: AbortSignal) =>
+      readManifests(
+        files.map(path => expandHome(path, home)),
+        { signal },
+      ),
     isSnapshot: (context: ContextId) => snapshots.has(context),
     getSnapshotTime: (context: ContextId) => snapshots.getSnapshotTime(context),
     getContextEntry: (context: ContextId) => kubeconfig.find(context),
@@ -292,9 +302,13 @@ function createContextDeps(services: ContextServices) {
   }
 }
 
-function createViewHandlers(deps: Services, traces: TraceService, openPort: Forwards['openPort']) {
+function createViewHandlers(
+  deps: Services,
+  traces: TraceService,
+  helm: Helm,
+  openPort: Forwards['openPort'],
+) {
   const { contexts, watches, kubeconfig, log, diagnostics } = deps
-  const helm = createHelm(deps)
   const admission = createAdmission({ ...deps, releaseReader: helm.releaseReader, traces, openPort })
   const overview = createOverview({
     ...deps,
@@ -327,12 +341,13 @@ function createViewHandlers(deps: Services, traces: TraceService, openPort: Forw
 }
 
 /** Predicts what planned writes would do to the rest of the cluster. */
-function createPlanImpactHandlers(deps: Services, writes: Writes) {
+function createPlanImpactHandlers(deps: Services, writes: Writes, upgrade: Upgrade) {
   const getPlanDeps = (planned: PlannedChanges): typeof deps => ({
     ...deps,
     sourcesFor: (context, sources) => deps.sourcesFor(context, withPlanNamespaces(sources, planned)),
   })
   return createImpactHandlers(writes, [
+    upgrade.watchImpact,
     createAdmissionImpact(deps),
     (planned, notify) => watchAccessImpact(getPlanDeps(planned), planned, notify),
     (planned, notify) => watchNetworkImpact(getPlanDeps(planned), planned, notify),
@@ -374,7 +389,7 @@ function createWriteServices(
   objects: ReturnType<typeof createObjectService>,
   traces: TraceService,
 ) {
-  const { log, contexts, settings, kubeconfig, folder, home } = deps
+  const { log, contexts, settings, kubeconfig, folder } = deps
   const contextName = (context: ContextId): string => kubeconfig.nameOf(context)
   const writes: Writes = createWrites({
     ...{ contexts, clock, settings, folder, isSecret, maskSecret, assertDryRunSupported, contextName },
@@ -382,11 +397,7 @@ function createWriteServices(
     defaultNamespaceOf: context => getDefaultNamespace(kubeconfig, context),
     watchObject: objects.watch,
     getCachedObject: objects.getCached,
-    readManifests: (paths, signal) =>
-      readManifests(
-        paths.map(path => expandHome(path, home)),
-        { signal },
-      ),
+    readManifests: deps.readManifests,
     getAdmissionChanges: (api, request, signal) => findAdmissionChanges(traces, api, request, signal),
     previewPods: (api, objects, signal) => previewPods(traces, api, objects, signal),
     predictDeletion: (context, refs, signal) => {

@@ -24,6 +24,7 @@ import { snapshots } from './snapshots.ts'
 import { tables } from './tables.ts'
 import { terminals } from './terminals.ts'
 import { transfers } from './transfers.ts'
+import { upgrade } from './upgrade.ts'
 import { usage } from './usage.ts'
 import { violations } from './violations.ts'
 import { writes } from './writes.ts'
@@ -56,6 +57,7 @@ export const contract = {
   ...tables,
   ...terminals,
   ...transfers,
+  ...upgrade,
   ...usage,
   ...violations,
   ...writes,

@@ -1,6 +1,7 @@
 import type { ObjectRef } from '#shared/kube/index.ts'
 import { stateStream } from './define.ts'
 import { noParams, z } from './schemas.ts'
+import type { CrdReport } from './upgrade.ts'
 
 export interface ImpactObject {
   readonly kind: string
@@ -40,6 +41,8 @@ export interface Impact {
   /** Checks that could not run. If there are any, empty `effects` does not mean the change is safe. */
   readonly gaps: readonly string[]
   readonly assumptions: readonly string[]
+  /** Set if the change updates CRDs. It has its own verdict, which `effects` and `gaps` do not repeat. */
+  readonly crds?: CrdReport | undefined
 }
 
 export const impact = {

@@ -78,6 +78,7 @@ export type {
 export type * from './helm.ts'
 export { type HostCommand, type HostRequest, hostCommands } from './host.ts'
 export type { Impact, ImpactCause, ImpactEffect, ImpactObject } from './impact.ts'
+export { isCrdUpdate } from './isCrdUpdate.ts'
 export type {
   LogEntry,
   LogFilter,
@@ -152,6 +153,15 @@ export type {
 } from './terminals.ts'
 export type { Tone } from './tone.ts'
 export type { ContainerFile, ContainerFolder, Transfer } from './transfers.ts'
+export type {
+  AffectedObject,
+  CrdFindings,
+  CrdReport,
+  KubernetesReport,
+  ReportedChange,
+  UpgradeIssue,
+  UpgradeVerdict,
+} from './upgrade.ts'
 export type {
   ClusterUsage,
   ComputeUsage,

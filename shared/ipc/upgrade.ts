@@ -72,7 +72,7 @@ export const upgrade = {
     z.strictObject({ context: contextId, namespace, input: crdInput }),
     noParams,
   ),
-  /** `to` is a version such as `1.37`, or empty for the next minor version. */
+  /** `to` is a version such as `1.37`. */
   'upgrade.kubernetes': stateStream<KubernetesReport>()(
     z.strictObject({ context: contextId, namespace, to: z.string().max(100) }),
     noParams,

@@ -19,6 +19,7 @@ export {
   type StreamFactory,
   shareStream,
   streamChanges,
+  streamTask,
 } from './streamOperators.ts'
 export { defineSummaryStore, SummaryStore } from './summaryStore.ts'
 export { type LiveQuery, WatchSet } from './watchSet.ts'

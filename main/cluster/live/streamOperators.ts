@@ -119,3 +119,28 @@ export function streamChanges<Update, Value>(
     close: () => source.close(),
   }
 }
+
+/** Streams the progress and result of a task. Closing the stream aborts the task. */
+export function streamTask<Value>(
+  notify: () => void,
+  run: (signal: AbortSignal, publish: (value: Value) => void) => Promise<Value>,
+): StreamSource<unknown, Value> {
+  const controller = new AbortController()
+  let state: { readonly value?: Value } | { readonly error: unknown } = {}
+  const setState = (next: typeof state): void => {
+    state = next
+    if (!controller.signal.aborted) notify()
+  }
+  const publish = (value: Value): void => setState({ value })
+  run(controller.signal, publish).then(publish, (error: unknown) => setState({ error }))
+  return {
+    nextValue() {
+      if ('error' in state) throw state.error
+      const { value } = state
+      state = {}
+      return value
+    },
+    update: () => undefined,
+    close: () => controller.abort(),
+  }
+}

@@ -3,7 +3,7 @@ import type { Watches } from '#main/cluster/watch/index.ts'
 import { type Clock, mapConcurrent } from '#shared/async/index.ts'
 import { AppError, type AppErrorBody, isAppError } from '#shared/errors/index.ts'
 import { type KindOperation, kindInfo } from '#shared/kinds/index.ts'
-import type { KubeObject, ObjectRef, ResourceInfo, Target } from '#shared/kube/index.ts'
+import type { ObjectRef, ResourceInfo, Target } from '#shared/kube/index.ts'
 
 export interface OperationContext {
   readonly api: ApiClient

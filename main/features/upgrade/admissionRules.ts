@@ -23,7 +23,12 @@ export interface RuleSet {
 const isLoaded = ({ sources }: { readonly sources: readonly SourceLoadState[] }): boolean =>
   sources.every(({ state }) => state !== 'loading')
 
-export async function readRuleSets({ api: { context }, views, signal, incomplete }: Check): Promise<readonly RuleSet[]> {
+export async function readRuleSets({
+  api: { context },
+  views,
+  signal,
+  incomplete,
+}: Check): Promise<readonly RuleSet[]> {
   const [catalog, inventory] = await Promise.all([
     waitForSettled(notify => views['admission.catalog']({ context }, notify), isLoaded, signal),
     waitForSettled(notify => views['admission.webhooks']({ context }, notify), isLoaded, signal),
@@ -41,7 +46,13 @@ function fromPolicy(policy: CatalogPolicy): readonly RuleSet[] {
   const bindings = policy.bindings.flatMap(({ ref, resourceRules, matchPolicy }): RuleSet | [] => {
     if (ref === null || matchPolicy === undefined) return []
     const object = linkTo({ kind: `${kind}Binding`, ref })
-    return { object, subject: 'The binding', rules: resourceRules, isEquivalent: matchPolicy === 'Equivalent', code: [] }
+    return {
+      object,
+      subject: 'The binding',
+      rules: resourceRules,
+      isEquivalent: matchPolicy === 'Equivalent',
+      code: [],
+    }
   })
   const ruleSet: RuleSet = {
     object: linkTo({ kind, ref }),

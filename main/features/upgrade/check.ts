@@ -1,7 +1,7 @@
 import { type ApiClient, listObjects } from '#main/cluster/api/index.ts'
-import { missingKindState, streamChanges } from '#main/cluster/live/index.ts'
+import { missingKindState } from '#main/cluster/live/index.ts'
 import { isAppError } from '#shared/errors/index.ts'
-import type { HandlersOf, StreamSource } from '#shared/ipc/index.ts'
+import type { HandlersOf } from '#shared/ipc/index.ts'
 import type { LinkedObject } from '#shared/kinds/index.ts'
 import { type KubeObject, type ObjectRef, type Resource, type Target, toRef } from '#shared/kube/index.ts'
 
@@ -37,31 +37,6 @@ export interface Page {
 /** Small enough that parsing a page does not stall the main process. */
 const pageSize = 250
 
-/** Streams the progress and result of a task. Closing the stream aborts the task. */
-export function streamTask<Value>(
-  notify: () => void,
-  initial: Value,
-  run: (signal: AbortSignal, publish: (value: Value) => void) => Promise<Value>,
-): StreamSource<unknown, Value> {
-  return streamChanges(notify, onChange => {
-    const controller = new AbortController()
-    let state: { readonly value: Value } | { readonly error: unknown } = { value: initial }
-    const setState = (next: typeof state): void => {
-      state = next
-      if (!controller.signal.aborted) onChange()
-    }
-    const publish = (value: Value): void => setState({ value })
-    run(controller.signal, publish).then(publish, (error: unknown) => setState({ error }))
-    return {
-      nextValue() {
-        if ('error' in state) throw state.error
-        return state.value
-      },
-      close: () => controller.abort(),
-    }
-  })
-}
-
 /** Marks the check as incomplete for an expected failure, and rethrows any other error. */
 export function recordFailure(check: Check, subject: string, error: unknown): void {
   if (!isAppError(error) || check.signal.aborted) throw error
@@ -79,7 +54,12 @@ export async function* listPages(
   let token = ''
   try {
     do {
-      const page = await listObjects(api.session, resource, { ...options, limit: pageSize, continue: token, signal })
+      const page = await listObjects(api.session, resource, {
+        ...options,
+        limit: pageSize,
+        continue: token,
+        signal,
+      })
       // Only a list that was exported from an API server can be complete.
       const isExported = page.items.length > 0 && page.items.every(item => item.metadata.creationTimestamp)
       if (check.isPartial && !isExported) check.incomplete.add(`The snapshot may not include all ${name}.`)
@@ -105,7 +85,10 @@ export async function listKind(
     return []
   }
   const targets: Target[] = []
-  for await (const { items } of listPages(check, info, { namespace: info.namespaced ? namespace : '', metadataOnly }))
+  for await (const { items } of listPages(check, info, {
+    namespace: info.namespaced ? namespace : '',
+    metadataOnly,
+  }))
     for (const object of items)
       targets.push({ kind, object, ref: toRef(info, object.metadata.namespace ?? '', object.metadata.name) })
   return targets
@@ -117,6 +100,11 @@ export function linkTo({ kind, ref }: Pick<Target, 'kind' | 'ref'>): LinkedObjec
 
 /** `kubectl get` omits managedFields by default, so their absence from a snapshot proves nothing. */
 export function requireManagedFields(check: Check, objects: readonly KubeObject[]): void {
-  if (check.isSnapshot && objects.some(({ metadata }) => metadata.creationTimestamp && !metadata.managedFields))
-    check.incomplete.add('Objects in the snapshot have no managedFields. Export them with --show-managed-fields.')
+  if (
+    check.isSnapshot &&
+    objects.some(({ metadata }) => metadata.creationTimestamp && !metadata.managedFields)
+  )
+    check.incomplete.add(
+      'Objects in the snapshot have no managedFields. Export them with --show-managed-fields.',
+    )
 }

@@ -1,11 +1,11 @@
 /** Checks what new CRDs or a newer Kubernetes version would break. The checks only read the cluster. */
 import type { OpenContexts } from '#main/cluster/api/index.ts'
-import { mapStream } from '#main/cluster/live/index.ts'
+import { mapStream, streamTask } from '#main/cluster/live/index.ts'
 import type { ManifestFile } from '#main/features/writes/text/folders.ts'
 import type { CrdReport, HandlersOf, Impact, StreamSource } from '#shared/ipc/index.ts'
 import { type ContextId, isEqual, listAt } from '#shared/kube/index.ts'
 import type { PlannedChanges } from '#shared/policy/audit/types.ts'
-import { type Check, streamTask } from './check.ts'
+import type { Check } from './check.ts'
 import { CrdCheck } from './crds/crdCheck.ts'
 import { pendingReport } from './crds/report.ts'
 import { checkKubernetesUpgrade } from './kubernetes/kubernetesCheck.ts'
@@ -33,15 +33,20 @@ export function createUpgrade(deps: UpgradeDependencies): Upgrade {
           return new CrdCheck(await startCheck(deps, context, namespace, signal), publish).run({ files })
         }),
       'upgrade.kubernetes': ({ context, namespace, to }, notify) =>
-        streamTask(notify, async (signal, publish) =>
-          checkKubernetesUpgrade(await startCheck(deps, context, namespace, signal), to, publish),
+        streamTask(notify, async signal =>
+          checkKubernetesUpgrade(await startCheck(deps, context, namespace, signal), to),
         ),
     },
     watchImpact: (planned, notify) => watchImpact(deps, planned, notify),
   }
 }
 
-async function startCheck(deps: UpgradeDependencies, context: ContextId, namespace: string, signal: AbortSignal): Promise<Check> {
+async function startCheck(
+  deps: UpgradeDependencies,
+  context: ContextId,
+  namespace: string,
+  signal: AbortSignal,
+): Promise<Check> {
   const { contexts, snapshots, views, readReleaseObjects } = deps
   const api = contexts.get(context)
   if (api.discovery.get().readAt === 0) await api.refreshDiscovery()
@@ -52,7 +57,11 @@ async function startCheck(deps: UpgradeDependencies, context: ContextId, namespa
   return { api, signal, namespace, isSnapshot, isPartial, incomplete, views, readReleaseObjects }
 }
 
-function watchImpact(deps: UpgradeDependencies, planned: PlannedChanges, notify: () => void): StreamSource<unknown, Impact> | null {
+function watchImpact(
+  deps: UpgradeDependencies,
+  planned: PlannedChanges,
+  notify: () => void,
+): StreamSource<unknown, Impact> | null {
   const crds = planned.changes.flatMap(({ before, after }) =>
     before?.kind === crdKind && after !== null && !isEqual(before.spec, after.spec) ? after : [],
   )

@@ -10,13 +10,17 @@ const isLoaded = ({ isLoading, revisions }: HelmRevisions): boolean =>
 export async function readReleases(check: Check): Promise<readonly HelmRevision[]> {
   const { context } = check.api
   const releases: HelmRevision[] = []
-  for (const latest of await readRevisions(check, notify => check.views['helm.releases']({ context }, notify))) {
+  for (const latest of await readRevisions(check, notify =>
+    check.views['helm.releases']({ context }, notify),
+  )) {
     const { namespace, name, status } = latest
     if (status === 'uninstalled' || (check.namespace && namespace !== check.namespace)) continue
     const history =
       status === 'deployed'
         ? []
-        : await readRevisions(check, notify => check.views['helm.history']({ context, namespace, name }, notify))
+        : await readRevisions(check, notify =>
+            check.views['helm.history']({ context, namespace, name }, notify),
+          )
     const release = history.find(revision => revision.status === 'deployed') ?? latest
     if (release.error === null) releases.push(release)
     else check.incomplete.add(`Could not check Helm release ${namespace}/${name}. ${release.error.message}`)

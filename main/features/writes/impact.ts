@@ -50,6 +50,7 @@ function combineImpacts(impacts: readonly (Impact | undefined)[]): Impact {
       .sort((a, b) => severityOrder.indexOf(a.severity) - severityOrder.indexOf(b.severity)),
     gaps: [...new Set(available.flatMap(({ gaps }) => gaps))],
     assumptions: available.flatMap(({ assumptions }) => assumptions),
+    crds: available.find(({ crds }) => crds)?.crds,
   }
 }
 

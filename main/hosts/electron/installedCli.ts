@@ -5,7 +5,7 @@ import { posix, win32 } from 'node:path'
 
 /** On Linux `gatehouse` is both the app and the CLI. Any of these arguments selects the CLI. */
 export const cliArguments: readonly string[] = [
-  ...['apply', 'audit', 'contexts', 'diff', 'explain', 'findings', 'get', 'health', 'help'],
+  ...['apply', 'audit', 'check-upgrade', 'contexts', 'diff', 'explain', 'findings', 'get', 'health', 'help'],
   ...['network', 'problems', 'search', 'serve', 'test', 'trace', 'tree', 'who-can', 'why'],
   ...['--help', '-h', '--version', '-V'],
 ]

@@ -26,13 +26,23 @@ export function CrdReportView({ context, report }: ContextProps & { readonly rep
         )}
       </ReportGroup>
       {groups.map(group => (
-        <ReportGroup key={group.effect} title={group.title} tone={isBreakingEffect(group) ? 'bad' : 'warning'} items={group.items}>
+        <ReportGroup
+          key={group.effect}
+          title={group.title}
+          tone={isBreakingEffect(group) ? 'bad' : 'warning'}
+          items={group.items}
+        >
           {({ object, effects }) => (
             <>
               <ObjectCell context={context} object={object} />
               <div>
                 {effects.map(effect => (
-                  <Field key={`${effect.path} ${effect.message}`} context={context} objectRef={object.ref} {...effect} />
+                  <Field
+                    key={`${effect.path} ${effect.message}`}
+                    context={context}
+                    objectRef={object.ref}
+                    {...effect}
+                  />
                 ))}
               </div>
             </>
@@ -54,7 +64,12 @@ export function CrdReportView({ context, report }: ContextProps & { readonly rep
   )
 }
 
-function Field({ context, objectRef, path, message }: ContextProps & FieldEffect & { readonly objectRef: ObjectRef | null }): ReactNode {
+function Field({
+  context,
+  objectRef,
+  path,
+  message,
+}: ContextProps & FieldEffect & { readonly objectRef: ObjectRef | null }): ReactNode {
   const [isOpen, setIsOpen] = useState(false)
   if (path === '' || objectRef === null) return <p>{message}</p>
   return (
@@ -78,8 +93,16 @@ function renderChange({ crd, version, path, description, before, after }: Report
         <p className="caption-text">{`${crd} ${version}`}</p>
       </div>
       <div>
-        {before && <del className={className} data-tone="bad">{before.replace(/^/gm, '− ')}</del>}
-        {after && <ins className={className} data-tone="good">{after.replace(/^/gm, '+ ')}</ins>}
+        {before && (
+          <del className={className} data-tone="bad">
+            {before.replace(/^/gm, '− ')}
+          </del>
+        )}
+        {after && (
+          <ins className={className} data-tone="good">
+            {after.replace(/^/gm, '+ ')}
+          </ins>
+        )}
       </div>
     </>
   )

@@ -8,7 +8,11 @@ import styles from './Report.module.css'
 const contextLines = 5
 
 /** The YAML around a field of a live object. If the field is missing, its parent is marked. */
-export function MarkedField({ context, objectRef, path }: ObjectProps & { readonly path: string }): ReactNode {
+export function MarkedField({
+  context,
+  objectRef,
+  path,
+}: ObjectProps & { readonly path: string }): ReactNode {
   const state = useStream('objects.watch', { context, ref: objectRef })
   const object = state.value?.object
   if (!object) return <p>{getWatchFailure(state)?.message ?? 'The object is not loaded.'}</p>

@@ -19,7 +19,13 @@ const initialLimit = 8
 const pageSize = 200
 
 /** A foldable list with a count. Renders nothing if it is empty. */
-export function ReportGroup<Item>({ title, tone, isFolded, items, children }: ReportGroupProps<Item>): ReactNode {
+export function ReportGroup<Item>({
+  title,
+  tone,
+  isFolded,
+  items,
+  children,
+}: ReportGroupProps<Item>): ReactNode {
   const [limit, setLimit] = useState(initialLimit)
   if (items.length === 0) return null
   return (
@@ -54,7 +60,12 @@ export function Verdict({ report }: { readonly report: UpgradeVerdict }): ReactN
         <StatusIcon tone={report.tone} />
         {report.headline}
       </p>
-      <ReportGroup title="Not checked" tone="unknown" isFolded={report.tone === 'bad'} items={report.incomplete}>
+      <ReportGroup
+        title="Not checked"
+        tone="unknown"
+        isFolded={report.tone === 'bad'}
+        items={report.incomplete}
+      >
         {message => <p>{message}</p>}
       </ReportGroup>
     </>

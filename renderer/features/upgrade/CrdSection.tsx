@@ -37,11 +37,21 @@ export function CrdSection({ context }: ContextProps): ReactNode {
         onSubmit={checkPath}
       />
       <div className="row">
-        <Button isDisabled={path.trim() === ''} onPress={checkPath}>Check CRDs</Button>
+        <Button isDisabled={path.trim() === ''} onPress={checkPath}>
+          Check CRDs
+        </Button>
         <Button onPress={() => setIsPasting(true)}>Paste YAML…</Button>
       </div>
       {isPasting && (
-        <PasteTextDialog title="Check CRDs" label="Manifest with the new CRDs" labelClassName="note-text" rows={14} submitText="Check" onSubmit={checkText} onClose={() => setIsPasting(false)} />
+        <PasteTextDialog
+          title="Check CRDs"
+          label="Manifest with the new CRDs"
+          labelClassName="note-text"
+          rows={14}
+          submitText="Check"
+          onSubmit={checkText}
+          onClose={() => setIsPasting(false)}
+        />
       )}
       {run !== null && <Result key={run.id} context={context} input={run.input} />}
     </Section>

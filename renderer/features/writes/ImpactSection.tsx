@@ -1,8 +1,16 @@
 import type { ReactNode } from 'react'
 import { StatusIcon, type Tone } from '#renderer/components/ui/index.ts'
+import { CrdReportView } from '#renderer/components/upgrade/CrdReportView.tsx'
 import { useContextEntry, useStream } from '#renderer/platform/live/index.ts'
 import { urlFor } from '#renderer/routing/index.ts'
-import type { Impact, ImpactCause, ImpactEffect, ImpactObject, Plan } from '#shared/ipc/index.ts'
+import {
+  type Impact,
+  type ImpactCause,
+  type ImpactEffect,
+  type ImpactObject,
+  isCrdUpdate,
+  type Plan,
+} from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import styles from './ImpactSection.module.css'
@@ -29,7 +37,12 @@ const maxVisibleExamples = 4
 export function ImpactSection({ plan, steps, onNavigate }: ImpactSectionProps): ReactNode {
   // Snapshots and read-only contexts reject every step, but the impact can still be predicted.
   const isReadOnly = useContextEntry(plan.context)?.origin === 'snapshot' || plan.isReadOnly
-  const indexes = isReadOnly ? plan.steps.map(({ index }) => index) : [...steps]
+  const selected = new Set(steps)
+  const indexes = plan.steps
+    .filter(
+      step => isReadOnly || selected.has(step.index) || (step.problem !== undefined && isCrdUpdate(step)),
+    )
+    .map(({ index }) => index)
   const { value, error } = useStream(
     'impact.ofPlan',
     indexes.length === 0 ? null : { plan: plan.id, steps: indexes },
@@ -45,11 +58,19 @@ export function ImpactSection({ plan, steps, onNavigate }: ImpactSectionProps): 
       </section>
     )
   if (value === null || value.state === 'none' || value.state === 'pending') return null
-  const { state, effects, gaps: uncheckedReasons, assumptions } = value
-  const isEmpty = state === 'done' && effects.length === 0
+  const { state, effects, gaps: uncheckedReasons, assumptions, crds } = value
+  const isEmpty = state === 'done' && effects.length === 0 && crds === undefined
   const links = { context: plan.context, onNavigate }
   return (
     <section className={styles.impact} aria-label="Impact">
+      {crds?.isDone && (
+        <div
+          className={styles.crds}
+          onClickCapture={event => (event.target as Element).closest('a') && onNavigate?.()}
+        >
+          <CrdReportView context={plan.context} report={crds} />
+        </div>
+      )}
       <div role="status">
         {state === 'running' && <Progress impact={value} />}
         {effects.map(effect => (

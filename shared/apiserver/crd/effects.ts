@@ -17,7 +17,8 @@ interface EffectGroup<Item> {
   readonly items: readonly Item[]
 }
 
-export const isBreakingEffect = ({ effect }: Pick<FieldEffect, 'effect'>): boolean => effect !== 'changesValue'
+export const isBreakingEffect = ({ effect }: Pick<FieldEffect, 'effect'>): boolean =>
+  effect !== 'changesValue'
 
 export function groupByEffect<Item extends { readonly effects: readonly FieldEffect[] }>(
   allItems: readonly Item[],

@@ -94,7 +94,12 @@ export interface PlannedChanges {
   readonly context: ContextId
   readonly changes: readonly ObjectChange[]
   /** Steps whose result is not known, such as a deletion by selector. */
-  readonly unpreviewed: readonly { readonly kind: string; readonly title: string }[]
+  readonly unpreviewed: readonly {
+    readonly kind: string
+    readonly title: string
+    /** The request body, if it is an object rather than a patch. */
+    readonly manifest: KubeObject | null
+  }[]
 }
 
 export type AuditChange = 'new' | 'gone' | 'same'

@@ -2,7 +2,13 @@ import type { ManifestFile } from '#main/features/writes/text/folders.ts'
 import { JobWorker } from '#main/platform/workers/jobWorker.ts'
 import { workerUrl } from '#main/platform/workers/spawn.ts'
 import { ignoreErrors } from '#shared/errors/index.ts'
-import type { AffectedObject, CrdFindings, CrdReport, ReportedChange, UpgradeIssue } from '#shared/ipc/index.ts'
+import type {
+  AffectedObject,
+  CrdFindings,
+  CrdReport,
+  ReportedChange,
+  UpgradeIssue,
+} from '#shared/ipc/index.ts'
 import type { LinkedObject } from '#shared/kinds/index.ts'
 import { getMinorOrNewest, type KubeObject, objectsAt, textAt, toRef } from '#shared/kube/index.ts'
 import { type Check, linkTo, listPages, recordFailure, requireManagedFields } from '../check.ts'
@@ -25,7 +31,8 @@ export class CrdCheck {
     timeoutMs: 120_000,
     idleMs: null,
   })
-  readonly #run = ((name, ...args) => this.#worker.run(() => ({ name, args }), { signal: this.#check.signal })) as RunJob
+  readonly #run = ((name, ...args) =>
+    this.#worker.run(() => ({ name, args }), { signal: this.#check.signal })) as RunJob
   readonly #removals: Removals[] = []
   readonly #findings = {
     checked: 0,
@@ -43,7 +50,9 @@ export class CrdCheck {
   }
 
   /** @throws AppError if the files are invalid */
-  async run(input: { readonly files: readonly ManifestFile[] } | { readonly crds: readonly KubeObject[] }): Promise<CrdReport> {
+  async run(
+    input: { readonly files: readonly ManifestFile[] } | { readonly crds: readonly KubeObject[] },
+  ): Promise<CrdReport> {
     try {
       for (const crd of 'crds' in input ? input.crds : await this.#run('parse', input.files))
         await this.#checkCrd(crd).catch(error => recordFailure(this.#check, crd.metadata.name, error))
@@ -62,8 +71,10 @@ export class CrdCheck {
     const problems = await this.#run('validate', before, after, minor)
     for (const { message } of problems) this.#findings.rejections.push({ crd, message })
     if (before === null) {
-      const hasObjects = api.findKind(textAt(after, 'spec', 'group'), textAt(after, 'spec', 'names', 'kind')) !== null
-      if (isPartial || (this.#check.isSnapshot && hasObjects)) incomplete.add(`The snapshot does not include the current CRD ${crd}.`)
+      const hasObjects =
+        api.findKind(textAt(after, 'spec', 'group'), textAt(after, 'spec', 'names', 'kind')) !== null
+      if (isPartial || (this.#check.isSnapshot && hasObjects))
+        incomplete.add(`The snapshot does not include the current CRD ${crd}.`)
       else this.#findings.newCrds.push(crd)
       return
     }
@@ -88,10 +99,14 @@ export class CrdCheck {
       return
     }
     const options = { namespace: textAt(crd, 'spec', 'scope') === 'Namespaced' ? check.namespace : '' }
-    const otherLists = otherVersions.map(other => listPages(check, { group, resource, version: other }, options))
+    const otherLists = otherVersions.map(other =>
+      listPages(check, { group, resource, version: other }, options),
+    )
     const managerUses: (ManagerUse & { readonly object: LinkedObject })[] = []
     for await (const { items, remaining } of listPages(check, { group, resource, version }, options)) {
-      const converted = await Promise.all(otherLists.map(async list => (await list.next()).value?.items ?? []))
+      const converted = await Promise.all(
+        otherLists.map(async list => (await list.next()).value?.items ?? []),
+      )
       if (removals.versions.length > 0) requireManagedFields(check, items)
       const predictions = await this.#run('predict', items, converted.flat(), removals)
       for (const [index, { effects, unknownReason, ...prediction }] of predictions.entries()) {
@@ -110,7 +125,11 @@ export class CrdCheck {
 }
 
 /** The storage version comes first. The others are listed only if a webhook converts them. */
-function chooseVersions({ isSnapshot }: Check, crd: KubeObject, served: readonly string[]): readonly string[] {
+function chooseVersions(
+  { isSnapshot }: Check,
+  crd: KubeObject,
+  served: readonly string[],
+): readonly string[] {
   const storage = objectsAt(crd, 'spec', 'versions').find(version => version.storage === true)?.name
   const versions = served.toSorted((a, b) => Number(b === storage) - Number(a === storage))
   const canCallWebhook = !isSnapshot && textAt(crd, 'spec', 'conversion', 'strategy') === 'Webhook'

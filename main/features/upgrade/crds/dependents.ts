@@ -7,13 +7,17 @@ import { hasField, readsField, splitSchemaPath } from './fieldUse.ts'
 import type { Removals } from './removals.ts'
 
 /** Finds the policies, webhooks and Helm releases that use a removed version or field. */
-export async function findDependents(check: Check, crds: readonly Removals[]): Promise<readonly UpgradeIssue[]> {
+export async function findDependents(
+  check: Check,
+  crds: readonly Removals[],
+): Promise<readonly UpgradeIssue[]> {
   const affected = crds.filter(({ versions, fields }) => versions.length + fields.length > 0)
   if (affected.length === 0) return []
   const [ruleSets, releases] = await Promise.all([readRuleSets(check), readReleases(check)])
   const issues: UpgradeIssue[] = []
   for (const removals of affected) {
-    for (const ruleSet of ruleSets) issues.push(...checkVersions(ruleSet, removals), ...checkFields(check, ruleSet, removals))
+    for (const ruleSet of ruleSets)
+      issues.push(...checkVersions(ruleSet, removals), ...checkFields(check, ruleSet, removals))
     for (const release of releases)
       try {
         for await (const issue of checkRelease(check, release, removals)) issues.push(issue)
@@ -61,13 +65,18 @@ function* checkFields(check: Check, ruleSet: RuleSet, removals: Removals): Gener
     ]
     const use = roots.length === 0 ? 'no' : readsField(code, roots, path)
     if (use === 'no') continue
-    if (use === 'maybe') check.incomplete.add(`Could not determine whether ${object.kind} ${object.name} reads ${path}.`)
+    if (use === 'maybe')
+      check.incomplete.add(`Could not determine whether ${object.kind} ${object.name} reads ${path}.`)
     const reason = `${subject} ${use === 'yes' ? 'reads' : 'may read'} ${path}, which is removed from ${removals.kind}.`
     yield { code: 'rule-removed-field', object, reason, isBreaking: use === 'yes' }
   }
 }
 
-async function* checkRelease(check: Check, release: HelmRevision, { group, kind, versions, fields }: Removals): AsyncGenerator<UpgradeIssue> {
+async function* checkRelease(
+  check: Check,
+  release: HelmRevision,
+  { group, kind, versions, fields }: Removals,
+): AsyncGenerator<UpgradeIssue> {
   const object = linkToRelease(release)
   const isUsed = (version: string): boolean => release.apis.includes(`${group}/${version} ${kind}`)
   for (const version of versions.filter(isUsed)) {
@@ -75,11 +84,21 @@ async function* checkRelease(check: Check, release: HelmRevision, { group, kind,
     yield { code: 'helm-removed-api', object, reason, isBreaking: true }
   }
   if (!fields.some(({ version }) => isUsed(version))) return
-  const { objects, invalidDocumentCount } = await check.readReleaseObjects(check.api.context, release.storage, check.signal)
-  if (invalidDocumentCount > 0) check.incomplete.add(`Could not read the whole manifest of Helm release ${release.name}.`)
+  const { objects, invalidDocumentCount } = await check.readReleaseObjects(
+    check.api.context,
+    release.storage,
+    check.signal,
+  )
+  if (invalidDocumentCount > 0)
+    check.incomplete.add(`Could not read the whole manifest of Helm release ${release.name}.`)
   for (const { version, path } of fields) {
     const names = objects
-      .filter(item => item.kind === kind && item.apiVersion === `${group}/${version}` && hasField(item, splitSchemaPath(path)))
+      .filter(
+        item =>
+          item.kind === kind &&
+          item.apiVersion === `${group}/${version}` &&
+          hasField(item, splitSchemaPath(path)),
+      )
       .map(({ metadata }) => metadata.name)
     const reason = `The manifest sets the removed field ${path} in ${kind} ${formatNameList(names)}.`
     if (names.length > 0) yield { code: 'helm-removed-field', object, reason, isBreaking: true }

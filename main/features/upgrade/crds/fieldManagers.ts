@@ -12,12 +12,19 @@ export interface ManagerUse {
   readonly name: string
 }
 
-export function* findManagerUses(object: KubeObject, { versions, fields, after }: Removals): Generator<ManagerUse> {
+export function* findManagerUses(
+  object: KubeObject,
+  { versions, fields, after }: Removals,
+): Generator<ManagerUse> {
   for (const entry of objectsAt(object, 'metadata', 'managedFields')) {
     const manager = stringOf(entry.manager)
     const { version } = parseApiVersion(stringOf(entry.apiVersion))
     if (versions.includes(version))
-      yield { manager, type: after.all.includes(version) ? 'unserved version' : 'removed version', name: version }
+      yield {
+        manager,
+        type: after.all.includes(version) ? 'unserved version' : 'removed version',
+        name: version,
+      }
     for (const field of fields)
       if (field.version === version && hasField(entry.fieldsV1, splitSchemaPath(field.path), 'f:'))
         yield { manager, type: 'removed field', name: field.path }
@@ -25,7 +32,9 @@ export function* findManagerUses(object: KubeObject, { versions, fields, after }
 }
 
 /** Reports each use once, on the first object that has it. */
-export function summarizeManagerUses(uses: readonly (ManagerUse & { readonly object: LinkedObject })[]): readonly UpgradeIssue[] {
+export function summarizeManagerUses(
+  uses: readonly (ManagerUse & { readonly object: LinkedObject })[],
+): readonly UpgradeIssue[] {
   const groups = Map.groupBy(uses, ({ manager, type, name }) => `${type} ${name} ${manager}`)
   return [...groups.values()].flatMap(group => {
     if (group[0] === undefined) return []

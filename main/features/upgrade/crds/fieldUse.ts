@@ -19,9 +19,18 @@ export function hasField(value: unknown, [name, ...rest]: readonly string[], key
  * as it does when it reaches the field through a variable or a Kyverno pattern.
  * @param roots the variables that contain the object
  */
-export function readsField(code: readonly string[], roots: readonly string[], path: string): 'yes' | 'maybe' | 'no' {
+export function readsField(
+  code: readonly string[],
+  roots: readonly string[],
+  path: string,
+): 'yes' | 'maybe' | 'no' {
   const text = code
-    .map(source => tokenizeCel(source).filter(({ type }) => type !== 'comment').map(token => token.text).join(''))
+    .map(source =>
+      tokenizeCel(source)
+        .filter(({ type }) => type !== 'comment')
+        .map(token => token.text)
+        .join(''),
+    )
     .join('\n')
     .replace(/\[\??["']([\w-]+)["']\]/g, '.$1')
     .replaceAll('.?', '.')
@@ -35,7 +44,9 @@ export function readsField(code: readonly string[], roots: readonly string[], pa
   const related = chains.filter(
     chain =>
       !/^(object|oldObject|params|namespaceObject)\./.test(chain) ||
-      targets.some(target => contains(chain, target) || contains(target, chain.replace(/\.(orValue|value)$/, ''))),
+      targets.some(
+        target => contains(chain, target) || contains(target, chain.replace(/\.(orValue|value)$/, '')),
+      ),
   )
   const isMentioned = (part: string): boolean => related.some(chain => contains(chain, part))
   if (targets.some(isMentioned) && itemPaths.filter(Boolean).every(isMentioned)) return 'yes'

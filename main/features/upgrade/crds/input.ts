@@ -30,6 +30,7 @@ export function parseCrds(files: readonly ManifestFile[]): readonly KubeObject[]
       crds.set(name, object as KubeObject)
     }
   }
-  if (crds.size === 0) fail('The input contains no CRDs. For a Helm chart, run helm template with --include-crds.')
+  if (crds.size === 0)
+    fail('The input contains no CRDs. For a Helm chart, run helm template with --include-crds.')
   return [...crds.values()]
 }

@@ -48,4 +48,7 @@ export interface Job {
   readonly args: readonly unknown[]
 }
 
-export type RunJob = <Name extends keyof Jobs>(name: Name, ...args: Parameters<Jobs[Name]>) => Promise<ReturnType<Jobs[Name]>>
+export type RunJob = <Name extends keyof Jobs>(
+  name: Name,
+  ...args: Parameters<Jobs[Name]>
+) => Promise<ReturnType<Jobs[Name]>>

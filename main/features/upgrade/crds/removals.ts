@@ -33,7 +33,9 @@ export function getRemovals(before: KubeObject, after: KubeObject, changes: read
     resource: textAt(before, 'spec', 'names', 'plural'),
     before: getVersionNames(before),
     after: getVersionNames(after),
-    versions: changes.flatMap(({ type, version }) => (type === 'versionRemoved' || type === 'versionUnserved' ? version : [])),
+    versions: changes.flatMap(({ type, version }) =>
+      type === 'versionRemoved' || type === 'versionUnserved' ? version : [],
+    ),
     fields: changes.filter(({ type }) => type === 'fieldRemoved'),
   }
 }

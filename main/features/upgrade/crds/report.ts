@@ -29,12 +29,14 @@ function summarize(findings: CrdFindings, isComplete: boolean): [UpgradeVerdict[
   const brokenDependents = dependents.filter(({ isBreaking }) => isBreaking)
   const breakingCount = changes.filter(({ isBreaking }) => isBreaking).length
   const breaking = pluralize(breakingCount, 'breaking change')
-  const formatShare = (count: number): string => `${count.toLocaleString('en-US')} of ${pluralize(checked, 'object')}`
+  const formatShare = (count: number): string =>
+    `${count.toLocaleString('en-US')} of ${pluralize(checked, 'object')}`
   if (rejectedCount > 0) return ['bad', `The API server would reject ${pluralize(rejectedCount, 'CRD')}`]
   if (brokenCount > 0) return ['bad', `Breaks ${formatShare(brokenCount)}`]
   if (brokenDependents.length > 0) return ['bad', `Breaks ${pluralize(brokenDependents.length, 'dependent')}`]
   if (!isComplete) return ['unknown', breakingCount > 0 ? `${breaking}, impact unknown` : 'Impact unknown']
-  if (dependents.length > 0) return ['warning', `${breaking}, ${pluralize(dependents.length, 'dependent')} to review`]
+  if (dependents.length > 0)
+    return ['warning', `${breaking}, ${pluralize(dependents.length, 'dependent')} to review`]
   if (objects.length > 0) return ['warning', `Changes default values in ${formatShare(objects.length)}`]
   if (breakingCount > 0) return ['warning', `${breaking}, none in use`]
   if (changes.length > 0) return ['good', `${pluralize(changes.length, 'change')}, none breaking`]

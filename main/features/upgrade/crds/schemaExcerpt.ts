@@ -10,7 +10,11 @@ const nestedKeys = new Set(['properties', 'items', 'additionalProperties', 'sche
 const maxLength = 2000
 
 /** The keywords that differ at the position of a change. */
-export function getSchemaExcerpts(before: Fields, after: Fields, change: CrdChange): Pick<ReportedChange, 'before' | 'after'> {
+export function getSchemaExcerpts(
+  before: Fields,
+  after: Fields,
+  change: CrdChange,
+): Pick<ReportedChange, 'before' | 'after'> {
   const oldNode = findNode(before, change)
   const newNode = findNode(after, change)
   const print = (node: Fields): string => {
@@ -30,6 +34,9 @@ function findNode(crd: Fields, { version, path }: CrdChange): Fields {
   let node = at(versionSpec, 'schema', 'openAPIV3Schema')
   if (path === '') return { ...versionSpec, ...fieldsOf(node) }
   for (const name of splitSchemaPath(path))
-    node = name === anyItem ? (at(node, 'items') ?? at(node, 'additionalProperties')) : at(node, 'properties', name)
+    node =
+      name === anyItem
+        ? (at(node, 'items') ?? at(node, 'additionalProperties'))
+        : at(node, 'properties', name)
   return fieldsOf(node)
 }

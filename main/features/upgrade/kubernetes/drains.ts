@@ -25,30 +25,48 @@ export async function* checkDisruptionBudgets(check: Check): AsyncGenerator<Upgr
       if (verdict.type === 'allowed') continue
       const reason = `Blocks the eviction of Pod ${pod.ref.name}. ${verdict.text}`
       for (const pdb of verdict.pdbs)
-        if (pdb.object.status === undefined) check.incomplete.add(`PodDisruptionBudget ${namespace}/${pdb.ref.name} has no status.`)
-        else issues.set(pdb.ref.name, { code: 'pdb-blocks-drain', object: linkTo(pdb), reason, isBreaking: true })
+        if (pdb.object.status === undefined)
+          check.incomplete.add(`PodDisruptionBudget ${namespace}/${pdb.ref.name} has no status.`)
+        else
+          issues.set(pdb.ref.name, {
+            code: 'pdb-blocks-drain',
+            object: linkTo(pdb),
+            reason,
+            isBreaking: true,
+          })
     }
     yield* issues.values()
   }
 }
 
 function matches(rules: readonly Rule[], request: typeof eviction): boolean {
-  return rules.some(rule => ruleMatches(rule, { ...request, group: '', version: 'v1', namespaced: request.resource === 'pods' }))
+  return rules.some(rule =>
+    ruleMatches(rule, { ...request, group: '', version: 'v1', namespaced: request.resource === 'pods' }),
+  )
 }
 
-export async function* checkDrainAdmission(check: Check, ruleSets: readonly RuleSet[]): AsyncGenerator<UpgradeIssue> {
+export async function* checkDrainAdmission(
+  check: Check,
+  ruleSets: readonly RuleSet[],
+): AsyncGenerator<UpgradeIssue> {
   const { api, views, signal } = check
   const { webhooks: health } = await waitForSettled(
-    notify => views['admission.findings']({ context: api.context, readSecrets: false, probeServers: false }, notify),
+    notify =>
+      views['admission.findings']({ context: api.context }, notify),
     ({ pendingCount }) => pendingCount === 0,
     signal,
   )
   for (const { object, subject, rules, webhook: entry, policy } of ruleSets) {
     const hasNamespaces = entry?.matchScope.namespaces?.length !== 0
-    const request = drainRequests.find(item => matches(rules, item) && (hasNamespaces || item.resource === 'nodes'))
+    const request = drainRequests.find(
+      item => matches(rules, item) && (hasNamespaces || item.resource === 'nodes'),
+    )
     if (request === undefined) continue
     if (entry?.webhook.failurePolicy.value === 'Fail') {
-      const failure = getFailureReason(entry, health.find(({ id }) => id === entry.id))
+      const failure = getFailureReason(
+        entry,
+        health.find(({ id }) => id === entry.id),
+      )
       if (failure !== undefined) {
         const reason = `${subject} is failing (${failure}). With failurePolicy Fail, it blocks ${request.purpose}.`
         yield { code: 'webhook-blocks-drain', object, reason, isBreaking: true }
@@ -59,7 +77,8 @@ export async function* checkDrainAdmission(check: Check, ruleSets: readonly Rule
         yield { code: 'webhook-blocks-drain', object, reason, isBreaking: true }
         continue
       }
-      if (entry.path.service?.error) check.incomplete.add(`${subject} may block drains. ${entry.path.service.error.message}`)
+      if (entry.path.service?.error)
+        check.incomplete.add(`${subject} may block drains. ${entry.path.service.error.message}`)
     }
     const canDeny = entry !== undefined || policy?.bindings.some(({ actions }) => actions.includes('Deny'))
     if (request === eviction && canDeny) {

@@ -12,18 +12,18 @@ import { checkRequests } from './requests.ts'
 /** Source: kubeadm, `phases/upgrade/policy.go`. */
 const maxKubeletSkew = 3
 
-/**
- * Reports the versions first, and returns the result.
- * @throws AppError if the target is malformed or older than the cluster
- */
-export async function checkKubernetesUpgrade(check: Check, target: string, onProgress: (report: KubernetesReport) => void): Promise<KubernetesReport> {
+/** @throws AppError if the target is malformed or older than the cluster */
+export async function checkKubernetesUpgrade(check: Check, target: string): Promise<KubernetesReport> {
   const from = parseMinorVersion(check.api.session.state.get().serverVersion)
   const to = parseTarget(target, from)
-  onProgress({ isDone: false, tone: 'unknown', headline: `Checking the upgrade to 1.${to}…`, from, to, issues: [], incomplete: [] })
   if (from === null) check.incomplete.add('The Kubernetes version of the cluster is unknown.')
   if (to > removalTableMinor)
-    check.incomplete.add(`Kubernetes 1.${to} is newer than the removal table (1.${removalTableMinor}). Only removals that were already scheduled are checked.`)
-  const removals = apiRemovals.filter(api => api.removedIn <= to && (api.removedIn > (from ?? 0) || check.api.find(api) !== null))
+    check.incomplete.add(
+      `Kubernetes 1.${to} is newer than the removal table (1.${removalTableMinor}). Only removals that were already scheduled are checked.`,
+    )
+  const removals = apiRemovals.filter(
+    api => api.removedIn <= to && (api.removedIn > (from ?? 0) || check.api.find(api) !== null),
+  )
   const ruleSets = await readRuleSets(check)
   const issues: UpgradeIssue[] = []
   for (const source of [
@@ -42,17 +42,26 @@ export async function checkKubernetesUpgrade(check: Check, target: string, onPro
 }
 
 function parseTarget(target: string, from: number | null): number {
-  if (target === '') return (from ?? newestMinor) + 1
   const to = /^v?1\.\d{1,3}(\.\d+([-+].+)?)?$/.test(target) ? parseMinorVersion(target) : null
-  if (to === null) throw appError('badConfig', `"${target}" is not a Kubernetes version. Use a version such as 1.${newestMinor + 1}.`)
-  if (from !== null && to < from) throw appError('badConfig', `The cluster already runs Kubernetes 1.${from}. Choose a newer version.`)
+  if (to === null)
+    throw appError(
+      'badConfig',
+      `"${target}" is not a Kubernetes version. Use a version such as 1.${newestMinor + 1}.`,
+    )
+  if (from !== null && to < from)
+    throw appError('badConfig', `The cluster already runs Kubernetes 1.${from}. Choose a newer version.`)
   return to
 }
 
 async function* checkSkew(check: Check, from: number | null, to: number): AsyncGenerator<UpgradeIssue> {
   if (from !== null && to > from + 1) {
     const reason = `The control plane upgrades one minor version at a time. Upgrade to 1.${from + 1} first.`
-    yield { code: 'skips-minor-version', object: { kind: 'Cluster', namespace: '', name: '', ref: null }, reason, isBreaking: false }
+    yield {
+      code: 'skips-minor-version',
+      object: { kind: 'Cluster', namespace: '', name: '', ref: null },
+      reason,
+      isBreaking: false,
+    }
   }
   for (const node of await listKind(check, '', 'Node')) {
     const version = textAt(node.object, 'status', 'nodeInfo', 'kubeletVersion')
@@ -65,10 +74,15 @@ async function* checkSkew(check: Check, from: number | null, to: number): AsyncG
   }
 }
 
-function summarize(issues: readonly UpgradeIssue[], isComplete: boolean, target: string): [UpgradeVerdict['tone'], string] {
+function summarize(
+  issues: readonly UpgradeIssue[],
+  isComplete: boolean,
+  target: string,
+): [UpgradeVerdict['tone'], string] {
   const blockerCount = issues.filter(({ isBreaking }) => isBreaking).length
   if (blockerCount > 0) return ['bad', `${pluralize(blockerCount, 'blocker')} for ${target}`]
   if (!isComplete) return ['unknown', `Unknown: the check for ${target} is incomplete`]
-  if (issues.length > 0) return ['warning', `No blockers and ${pluralize(issues.length, 'warning')} for ${target}`]
+  if (issues.length > 0)
+    return ['warning', `No blockers and ${pluralize(issues.length, 'warning')} for ${target}`]
   return ['good', `No blockers found for ${target}`]
 }

@@ -16,18 +16,35 @@ export async function* checkReleases(check: Check, from: number, to: number): As
     for (const api of apiRemovals) {
       if (api.removedIn > to || !release.apis.includes(`${apiVersionOf(api)} ${api.kind}`)) continue
       const reason = `The manifest uses ${describeRemoval(api)}. Without that API, helm upgrade fails.`
-      yield { code: 'helm-removed-api', object: linkToRelease(release), reason, isBreaking: api.removedIn > from }
+      yield {
+        code: 'helm-removed-api',
+        object: linkToRelease(release),
+        reason,
+        isBreaking: api.removedIn > from,
+      }
     }
 }
 
-export function* checkRules(ruleSets: readonly RuleSet[], removals: readonly ApiRemoval[], to: number): Generator<UpgradeIssue> {
+export function* checkRules(
+  ruleSets: readonly RuleSet[],
+  removals: readonly ApiRemoval[],
+  to: number,
+): Generator<UpgradeIssue> {
   for (const api of removals) {
     const removedVersions = apiRemovals
-      .filter(({ group, resource, removedIn }) => group === api.group && resource === api.resource && removedIn <= to)
+      .filter(
+        ({ group, resource, removedIn }) =>
+          group === api.group && resource === api.resource && removedIn <= to,
+      )
       .map(({ version }) => version)
     for (const { object, subject, rules, policy } of ruleSets) {
-      const remaining = rules.flatMap(rule => rule.apiVersions).filter(version => !removedVersions.includes(version))
-      if (rules.some(rule => rule.apiVersions.includes(api.version)) && stopsMatching(rules, api, [api.version], remaining)) {
+      const remaining = rules
+        .flatMap(rule => rule.apiVersions)
+        .filter(version => !removedVersions.includes(version))
+      if (
+        rules.some(rule => rule.apiVersions.includes(api.version)) &&
+        stopsMatching(rules, api, [api.version], remaining)
+      ) {
         const reason = `${subject} matches only ${describeRemoval(api)}. Add a served version to its rules.`
         yield { code: 'rule-removed-api', object, reason, isBreaking: true }
       }
@@ -39,7 +56,10 @@ export function* checkRules(ruleSets: readonly RuleSet[], removals: readonly Api
   }
 }
 
-export async function* checkObjects(check: Check, removals: readonly ApiRemoval[]): AsyncGenerator<UpgradeIssue> {
+export async function* checkObjects(
+  check: Check,
+  removals: readonly ApiRemoval[],
+): AsyncGenerator<UpgradeIssue> {
   for (const api of removals) {
     const group = api.replacement === '' ? api.group : parseApiVersion(api.replacement).group
     if (check.api.findKind(group, api.kind)?.verbs.includes('list') === false) continue
@@ -50,7 +70,9 @@ export async function* checkObjects(check: Check, removals: readonly ApiRemoval[
         const reason = `The newest version that serves this object is ${describeRemoval(api)}.`
         yield { code: 'object-removed-api', object, reason, isBreaking: api.replacement === '' }
       }
-      const entries = objectsAt(target.object, 'metadata', 'managedFields').filter(entry => entry.apiVersion === apiVersionOf(api))
+      const entries = objectsAt(target.object, 'metadata', 'managedFields').filter(
+        entry => entry.apiVersion === apiVersionOf(api),
+      )
       for (const manager of new Set(entries.map(entry => stringOf(entry.manager)))) {
         const reason = `Field manager ${manager} wrote this object with ${describeRemoval(api)}. Update that client or its manifests.`
         yield { code: 'field-manager', object, reason, isBreaking: false }

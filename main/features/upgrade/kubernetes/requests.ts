@@ -15,7 +15,10 @@ const apiServices = { group: 'apiregistration.k8s.io', version: 'v1', resource: 
  * garbage collector read the preferred version of every kind, so only writes count for that version.
  * `apiserver_requested_deprecated_apis` cannot make this distinction.
  */
-export async function* checkRequests(check: Check, removals: readonly ApiRemoval[]): AsyncGenerator<UpgradeIssue> {
+export async function* checkRequests(
+  check: Check,
+  removals: readonly ApiRemoval[],
+): AsyncGenerator<UpgradeIssue> {
   if (removals.length === 0) return
   if (check.isSnapshot) {
     check.incomplete.add('Could not check requests for removed APIs. A snapshot has no API server metrics.')
@@ -28,13 +31,16 @@ export async function* checkRequests(check: Check, removals: readonly ApiRemoval
     if (sample === null) return
     hasRequestMetrics = true
     const { group, version, resource, verb = '', dry_run: dryRun } = Object.fromEntries(sample.labels)
-    const api = removals.find(item => item.group === group && item.version === version && item.resource === resource)
+    const api = removals.find(
+      item => item.group === group && item.version === version && item.resource === resource,
+    )
     if (api === undefined || dryRun || (readVerbs.includes(verb) && check.api.find(api)?.preferred)) return
     counts.set(api, (counts.get(api) ?? 0) + sample.value)
   }
   try {
     await readServerMetrics(check.api.session, check.signal, addLine)
-    if (!hasRequestMetrics) check.incomplete.add('The API server’s metrics do not include apiserver_request_total.')
+    if (!hasRequestMetrics)
+      check.incomplete.add('The API server’s metrics do not include apiserver_request_total.')
   } catch (error) {
     recordFailure(check, 'requests for removed APIs', error)
   }

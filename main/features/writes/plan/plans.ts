@@ -242,12 +242,12 @@ export function getPlannedChanges({ plan, steps }: StoredPlan, indexes: readonly
     .filter(({ step }) => selected.has(step.index) && !step.isUnchanged && !step.isOwnershipOnly)
     .filter(({ step, request }) => step.method !== 'GET' && parseRequestPath(request)?.subresource === '')
     .filter(({ request }) => !request.isRewrite)
-    .map(planned => ({ step: planned.step, change: toObjectChange(planned) }))
+    .map(planned => ({ ...planned, change: toObjectChange(planned) }))
   return {
     context: plan.context,
     changes: results.flatMap(({ change }) => change ?? []),
-    unpreviewed: results.flatMap(({ step: { kind, title }, change }) =>
-      change === null ? [{ kind, title }] : [],
+    unpreviewed: results.flatMap(({ step: { kind, title }, request, change }) =>
+      change === null ? [{ kind, title, manifest: parseManifestBody(request) }] : [],
     ),
   }
 }
@@ -255,7 +255,19 @@ export function getPlannedChanges({ plan, steps }: StoredPlan, indexes: readonly
 function toObjectChange({ step, request, live, result }: PlannedStep): ObjectChange | null {
   if (step.method === 'DELETE') return live === null ? null : { before: live, after: null }
   const after = result ?? (live === null ? parseRequestBody(request) : null)
-  const isKubeObject =
-    typeof after?.kind === 'string' && typeof after.apiVersion === 'string' && isMapping(after.metadata)
-  return isKubeObject ? { before: live, after: after as KubeObject } : null
+  return isKubeObject(after) ? { before: live, after } : null
+}
+
+function parseManifestBody(request: PlannedStep['request']): KubeObject | null {
+  const body = parseRequestBody(request)
+  return isKubeObject(body) ? body : null
+}
+
+function isKubeObject(value: unknown): value is KubeObject {
+  return (
+    isMapping(value) &&
+    typeof value.kind === 'string' &&
+    typeof value.apiVersion === 'string' &&
+    isMapping(value.metadata)
+  )
 }
