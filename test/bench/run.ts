@@ -15,6 +15,7 @@ import { benchAudit } from './audit.ts'
 import { benchBundle } from './bundle.ts'
 import { benchChurn } from './churn.ts'
 import { benchContexts } from './contexts.ts'
+import { benchCrdUpgrade } from './crdUpgrade.ts'
 import { benchEdit } from './edit.ts'
 import { type Figure, getFigures, reportMedians } from './figures.ts'
 import { benchHeap } from './heap.ts'
@@ -63,6 +64,7 @@ const benchmarks: Readonly<Record<string, () => Promise<void>>> = {
   violations: () => benchViolations(),
   network: benchNetwork,
   networkGrowth: benchNetworkGrowth,
+  crdUpgrade: benchCrdUpgrade,
   search: benchSearch,
   contexts: benchContexts,
   start: benchStart,

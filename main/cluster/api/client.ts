@@ -83,6 +83,7 @@ export async function listObjects(
       limit: options.limit,
       continue: options.continue || undefined,
       resourceVersion: options.resourceVersion,
+      keepVersion: options.keepVersion || undefined,
     },
     accept: options.metadataOnly ? metadataAccept : 'application/json',
     purpose:

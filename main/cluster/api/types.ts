@@ -11,6 +11,8 @@ export interface ListOptions {
   readonly limit?: number
   readonly continue?: string
   readonly resourceVersion?: string
+  /** For snapshots: returns custom resources in the version of their file, since no webhook can convert them. */
+  readonly keepVersion?: boolean
   readonly signal?: AbortSignal
 }
 

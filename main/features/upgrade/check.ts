@@ -27,6 +27,7 @@ export interface Check {
 interface ListOptions {
   readonly namespace?: string
   readonly metadataOnly?: boolean
+  readonly keepVersion?: boolean
 }
 
 export interface Page {

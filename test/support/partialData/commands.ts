@@ -1,6 +1,7 @@
 /** Probes check how a CLI command reports incomplete cluster data. Each command has one or is exempt. */
 import { at, listAt } from '#shared/kube/index.ts'
 import type { CliResult } from '../cli.ts'
+import { sampleCrdUpgrade } from '../upgradeObjects.ts'
 import { type ProbeResult, toClaims } from './probeResult.ts'
 import { changeManifest, deniedPod, pastedError } from './streams.ts'
 
@@ -80,6 +81,7 @@ export const commandProbes: readonly CommandProbe[] = [
   jsonProbe('who-can get secrets -A', 'incomplete', listClaims('subjects', ['kind', 'namespace', 'name'])),
   jsonProbe('network --from shop/cart --to payments/ledger --port 80', 'incomplete', verdict),
   { ...jsonProbe('trace -f -', 'gaps', verdict), input: deniedPod },
+  { ...jsonProbe('check-upgrade -f -', 'incomplete', listClaims('objects', ['object', 'effects'])), input: sampleCrdUpgrade },
   jsonProbe('problems', 'incomplete', listClaims('problems', ['id', 'blocksRequests'])),
   { ...jsonProbe('why', 'incomplete', causeClaims), input: `${pastedError}\n${webhookError}` },
   jsonProbe('audit', 'gaps engines.gaps', listClaims('findings', ['policy', 'binding', 'object'], 'effect')),

@@ -4,6 +4,7 @@ import type { Engine } from '#main/engine/engine.ts'
 import { AppError, errorBody, isAppError } from '#shared/errors/index.ts'
 import type { Contract, HelmRevisions, ParamsOf, StreamSource, ValueOf } from '#shared/ipc/index.ts'
 import { isBuiltInGroup } from '#shared/kinds/index.ts'
+import { sampleCrdUpgrade } from '../upgradeObjects.ts'
 import { type ProbeResult, toClaims } from './probeResult.ts'
 
 export interface Target {
@@ -292,6 +293,10 @@ export const streamProbes: readonly Probe[] = [
         gaps: gapsOf(value.unreadable),
       },
   ),
+  probe('upgrade.crds', ({ context }) => ({ context, namespace: '', input: { files: [{ file: 'crd.yaml', text: sampleCrdUpgrade }] } }),
+    ({ isDone, objects, dependents, incomplete }) => isDone && { claims: toClaims([...objects, ...dependents], item => item), gaps: incomplete }),
+  probe('upgrade.kubernetes', ({ context }) => ({ context, namespace: '', to: '1.37' }),
+    ({ issues, incomplete }) => ({ claims: toClaims(issues, ({ code, object }) => [code, object]), gaps: incomplete })),
   probe('helm.releases', contextParams, readRevisions),
   probe('helm.history', ({ context }) => ({ context, namespace: 'shop', name: 'cart' }), readRevisions),
   probe(

@@ -10,7 +10,7 @@ import type {
   UpgradeIssue,
 } from '#shared/ipc/index.ts'
 import type { LinkedObject } from '#shared/kinds/index.ts'
-import { getMinorOrNewest, type KubeObject, objectsAt, textAt, toRef } from '#shared/kube/index.ts'
+import { getMinorOrNewest, type KubeObject, listAt, objectsAt, textAt, toRef } from '#shared/kube/index.ts'
 import { type Check, linkTo, listPages, recordFailure, requireManagedFields } from '../check.ts'
 import { findDependents } from './dependents.ts'
 import { type ManagerUse, summarizeManagerUses } from './fieldManagers.ts'
@@ -98,7 +98,7 @@ export class CrdCheck {
       check.incomplete.add(`Could not list ${crd.metadata.name}, because the CRD serves no version.`)
       return
     }
-    const options = { namespace: textAt(crd, 'spec', 'scope') === 'Namespaced' ? check.namespace : '' }
+    const options = { namespace: textAt(crd, 'spec', 'scope') === 'Namespaced' ? check.namespace : '', keepVersion: check.isSnapshot }
     const otherLists = otherVersions.map(other =>
       listPages(check, { group, resource, version: other }, options),
     )
@@ -124,7 +124,7 @@ export class CrdCheck {
   }
 }
 
-/** The storage version comes first. The others are listed only if a webhook converts them. */
+/** The storage version comes first. The others matter only with a conversion webhook or older stored versions. */
 function chooseVersions(
   { isSnapshot }: Check,
   crd: KubeObject,
@@ -132,6 +132,6 @@ function chooseVersions(
 ): readonly string[] {
   const storage = objectsAt(crd, 'spec', 'versions').find(version => version.storage === true)?.name
   const versions = served.toSorted((a, b) => Number(b === storage) - Number(a === storage))
-  const canCallWebhook = !isSnapshot && textAt(crd, 'spec', 'conversion', 'strategy') === 'Webhook'
-  return canCallWebhook ? versions : versions.slice(0, 1)
+  const canDiffer = textAt(crd, 'spec', 'conversion', 'strategy') === 'Webhook' || listAt(crd, 'status', 'storedVersions').length > 1
+  return canDiffer && !isSnapshot ? versions : versions.slice(0, 1)
 }

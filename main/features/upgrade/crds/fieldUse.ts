@@ -22,21 +22,10 @@ export function hasField(value: unknown, [name, ...rest]: readonly string[], key
 export function readsField(
   code: readonly string[],
   roots: readonly string[],
-  path: string,
+  schemaPath: string,
 ): 'yes' | 'maybe' | 'no' {
-  const text = code
-    .map(source =>
-      tokenizeCel(source)
-        .filter(({ type }) => type !== 'comment')
-        .map(token => token.text)
-        .join(''),
-    )
-    .join('\n')
-    .replace(/\[\??["']([\w-]+)["']\]/g, '.$1')
-    .replaceAll('.?', '.')
-    .replaceAll('__dash__', '-')
-    .replace(/\.__([a-z]+)__/g, '.$1')
-  const chains: readonly string[] = text.match(/\.?\w+(?:\.\w+|-[a-zA-Z]\w*)*/g) ?? []
+  const chains = code.flatMap(listFieldChains)
+  const path = escapeDashes(schemaPath)
   const contains = (chain: string, part: string): boolean => `.${chain}.`.includes(`.${part}.`)
   const [head = '', ...itemPaths] = path.split(anyItem).map(part => part.replace(/^\./, ''))
   const targets = roots.map(root => `${root}.${head}`)
@@ -45,10 +34,24 @@ export function readsField(
     chain =>
       !/^(object|oldObject|params|namespaceObject)\./.test(chain) ||
       targets.some(
-        target => contains(chain, target) || contains(target, chain.replace(/\.(orValue|value)$/, '')),
+        target => contains(chain, target) || contains(target, chain),
       ),
   )
   const isMentioned = (part: string): boolean => related.some(chain => contains(chain, part))
   if (targets.some(isMentioned) && itemPaths.filter(Boolean).every(isMentioned)) return 'yes'
-  return splitSchemaPath(path).every(name => name === anyItem || isMentioned(name)) ? 'maybe' : 'no'
+  return (schemaPath.match(/\w+/g) ?? []).every(isMentioned) || (path.match(/\w+/g) ?? []).every(isMentioned) ? 'maybe' : 'no'
+}
+
+const escapeDashes = (name: string): string => name.replaceAll('-', '__dash__')
+
+/** Returns `object.spec.size` for each way to write it, such as `object.?spec["size"].orValue(0)`. */
+function listFieldChains(source: string): readonly string[] {
+  const text = tokenizeCel(source)
+    .map(({ type, text }) => (['comment', 'call', 'macro'].includes(type) ? '' : text))
+    .join('')
+    .replace(/\[\??["']([\w-]+)["']\]/g, (_, name: string) => `.${escapeDashes(name)}`)
+    .replace(/\s+/g, ' ')
+    .replace(/ ?\.\??/g, '.')
+    .replace(/\.__([a-z]+)__/g, '.$1')
+  return text.match(/\.?\w+(?:\.\w+)*/g) ?? []
 }
