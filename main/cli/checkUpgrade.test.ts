@@ -2,7 +2,15 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
-import { boundPolicy, createRule, gadget, gadgetCrd, gadgetFields, gadgetGroup, toManifest } from '#test/support/upgradeObjects.ts'
+import {
+  boundPolicy,
+  createRule,
+  gadget,
+  gadgetCrd,
+  gadgetFields,
+  gadgetGroup,
+  toManifest,
+} from '#test/support/upgradeObjects.ts'
 import { warmCli } from '#test/support/warmCli.ts'
 
 const runCli = warmCli()
@@ -14,8 +22,14 @@ const withMaximum = (maximum: number) => ({ ...gadgetFields, size: { type: 'inte
 async function check(objects: object[], target: object | string, flags = ['--assume-complete']) {
   const snapshot = join(home, 'snapshot.yaml')
   writeFileSync(snapshot, toManifest(...objects))
-  const [option, input] = typeof target === 'string' ? [`--to=${target}`, ''] : ['--filename=-', toManifest(gadget('ignored', {}), target)]
-  const { code, stdout, stderr } = await runCli(['check-upgrade', option, '--snapshot', snapshot, '-o', 'json', ...flags], { home, input })
+  const [option, input] =
+    typeof target === 'string'
+      ? [`--to=${target}`, '']
+      : ['--filename=-', toManifest(gadget('ignored', {}), target)]
+  const { code, stdout, stderr } = await runCli(
+    ['check-upgrade', option, '--snapshot', snapshot, '-o', 'json', ...flags],
+    { home, input },
+  )
   return { code, stderr, ...JSON.parse(stdout || '{}') }
 }
 
@@ -26,7 +40,11 @@ describe('check-upgrade -f on a snapshot', () => {
     ['No API changes', 0, gadgetCrd()],
     ['2 changes, none breaking', 0, gadgetCrd({ fields: withMaximum(20) })],
     ['2 breaking changes, none in use', 0, gadgetCrd({ fields: withMaximum(8) })],
-    ['Changes default values in 2 of 2 objects', 0, gadgetCrd({ fields: { ...gadgetFields, color: { type: 'string', default: 'red' } } })],
+    [
+      'Changes default values in 2 of 2 objects',
+      0,
+      gadgetCrd({ fields: { ...gadgetFields, color: { type: 'string', default: 'red' } } }),
+    ],
     ['The API server would reject 1 CRD', 1, gadgetCrd({ fields: { size: {} } })],
   ])('reports "%s" with exit code %i', async (summary, code, crd) => {
     expect(await check(objects, crd)).toMatchObject({ version: 1, summary, code, incomplete: [] })
@@ -38,13 +56,28 @@ describe('check-upgrade -f on a snapshot', () => {
     expect(result).toMatchObject({
       code: 1,
       summary: 'Breaks 1 of 602 objects',
-      objects: [{ object: { apiVersion: `${gadgetGroup}/v1`, kind: 'Gadget', namespace: 'shop', name: 'large' }, effects: ['cannotRecreate'], paths: ['spec.size'] }],
+      objects: [
+        {
+          object: { apiVersion: `${gadgetGroup}/v1`, kind: 'Gadget', namespace: 'shop', name: 'large' },
+          effects: ['cannotRecreate'],
+          paths: ['spec.size'],
+        },
+      ],
     })
-    expect(result.changes[0]).toMatchObject({ path: 'spec.size', isBreaking: true, before: 'maximum: 10', after: 'maximum: 5' })
+    expect(result.changes[0]).toMatchObject({
+      path: 'spec.size',
+      isBreaking: true,
+      before: 'maximum: 10',
+      after: 'maximum: 5',
+    })
   })
 
   it('skips other namespaces with -n', async () => {
-    const result = await check(objects, gadgetCrd({ fields: withMaximum(5) }), ['--assume-complete', '-n', 'default'])
+    const result = await check(objects, gadgetCrd({ fields: withMaximum(5) }), [
+      '--assume-complete',
+      '-n',
+      'default',
+    ])
     expect(result).toMatchObject({ code: 0, checked: 1 })
   })
 
@@ -53,12 +86,18 @@ describe('check-upgrade -f on a snapshot', () => {
     ['has only manifests', objects, []],
     ['has objects without their CRD', objects.slice(1), ['--assume-complete']],
   ])('is unknown if the snapshot %s', async (_name, snapshot, flags) => {
-    expect(await check(snapshot, gadgetCrd({ fields: withMaximum(8) }), flags)).toMatchObject({ code: 3, summary: expect.stringContaining('unknown') })
+    expect(await check(snapshot, gadgetCrd({ fields: withMaximum(8) }), flags)).toMatchObject({
+      code: 3,
+      summary: expect.stringContaining('unknown'),
+    })
   })
 
   it('is unknown if a version is removed and the export has no managedFields', async () => {
     const metadata = { name: 'a', namespace: 'default', creationTimestamp: '2025-01-01T00:00:00Z' }
-    const result = await check([gadgetCrd(), { ...gadget('a', {}), metadata }], gadgetCrd({ versions: ['v1'] }))
+    const result = await check(
+      [gadgetCrd(), { ...gadget('a', {}), metadata }],
+      gadgetCrd({ versions: ['v1'] }),
+    )
     expect(result).toMatchObject({ code: 3, incomplete: [expect.stringContaining('--show-managed-fields')] })
   })
 
@@ -73,8 +112,14 @@ describe('check-upgrade -f on a snapshot', () => {
 
   it('reports policies that lose their parameters or their exclusion', async () => {
     const paramKind = { apiVersion: `${gadgetGroup}/v1beta1`, kind: 'Gadget' }
-    const matchConstraints = { resourceRules: [createRule(['*'])], excludeResourceRules: [createRule(['v1beta1'])] }
-    const policies = [...boundPolicy('a', createRule(['v1']), { spec: { paramKind } }), ...boundPolicy('b', {}, { spec: { matchConstraints } })]
+    const matchConstraints = {
+      resourceRules: [createRule(['*'])],
+      excludeResourceRules: [createRule(['v1beta1'])],
+    }
+    const policies = [
+      ...boundPolicy('a', createRule(['v1']), { spec: { paramKind } }),
+      ...boundPolicy('b', {}, { spec: { matchConstraints } }),
+    ]
     expect(await check([...objects, ...policies], gadgetCrd({ versions: ['v1'] }))).toMatchObject({
       code: 1,
       dependents: [{ code: 'parameter-removed-api' }, { reason: expect.stringContaining('stops excluding') }],
@@ -91,7 +136,12 @@ describe('check-upgrade -f on a snapshot', () => {
 })
 
 describe('check-upgrade --to on a snapshot', () => {
-  const nodes = [33, 34, 36].map(minor => ({ apiVersion: 'v1', kind: 'Node', metadata: { name: `n${minor}` }, status: { nodeInfo: { kubeletVersion: `v1.${minor}.2-eks-1` } } }))
+  const nodes = [33, 34, 36].map(minor => ({
+    apiVersion: 'v1',
+    kind: 'Node',
+    metadata: { name: `n${minor}` },
+    status: { nodeInfo: { kubeletVersion: `v1.${minor}.2-eks-1` } },
+  }))
 
   it('allows kubelets that are three minor versions behind', async () => {
     expect(await check(nodes, 'v1.37.1')).toMatchObject({
@@ -102,7 +152,10 @@ describe('check-upgrade --to on a snapshot', () => {
   })
 
   it('says when the target is newer than the table', async () => {
-    expect(await check(nodes, '1.99')).toMatchObject({ stderr: expect.stringContaining('newer than the removal table'), warnings: [{ code: 'skips-minor-version' }] })
+    expect(await check(nodes, '1.99')).toMatchObject({
+      stderr: expect.stringContaining('newer than the removal table'),
+      warnings: [{ code: 'skips-minor-version' }],
+    })
   })
 
   it.each(['', 'latest', '2.0', '1.37x', '1.20'])('rejects the target %j', async target => {

@@ -13,7 +13,10 @@ import { startMeasuredApp } from './product.ts'
 
 const archive = join(sharedFolder, 'data/crd-upgrades.tar.gz')
 const crdPath = (folder: string, release: string, channel: string): string =>
-  join(folder, `crd-upgrades/gateway-api-${release}/config/crd/${channel}/gateway.networking.k8s.io_httproutes.yaml`)
+  join(
+    folder,
+    `crd-upgrades/gateway-api-${release}/config/crd/${channel}/gateway.networking.k8s.io_httproutes.yaml`,
+  )
 
 /** Every tenth route uses an experimental field, which the standard channel drops. */
 function createRoute(index: number): object {
@@ -21,7 +24,13 @@ function createRoute(index: number): object {
   const fieldsV1 = { 'f:spec': { 'f:hostnames': {}, 'f:parentRefs': {}, 'f:rules': {} } }
   const parentRef = { group: 'gateway.networking.k8s.io', kind: 'Gateway', name: `edge-${index % 7}` }
   const time = '2026-01-01T00:00:00Z'
-  const condition = { type: 'Accepted', status: 'True', reason: 'Accepted', message: '', lastTransitionTime: time }
+  const condition = {
+    type: 'Accepted',
+    status: 'True',
+    reason: 'Accepted',
+    message: '',
+    lastTransitionTime: time,
+  }
   return {
     apiVersion,
     kind: 'HTTPRoute',
@@ -29,14 +38,21 @@ function createRoute(index: number): object {
       name: `route-${index}`,
       namespace: `team-${index % 200}`,
       creationTimestamp: time,
-      managedFields: [{ manager: 'argocd', operation: 'Apply', apiVersion, time, fieldsType: 'FieldsV1', fieldsV1 }],
+      managedFields: [
+        { manager: 'argocd', operation: 'Apply', apiVersion, time, fieldsType: 'FieldsV1', fieldsV1 },
+      ],
     },
     spec: {
       parentRefs: [parentRef],
       hostnames: [`app-${index}.example.com`],
       rules: ['api', 'web'].map(name => ({
         matches: [{ path: { type: 'PathPrefix', value: `/${name}/${index}` } }],
-        filters: [{ type: 'RequestHeaderModifier', requestHeaderModifier: { set: [{ name: 'x-route', value: `${name}-${index}` }] } }],
+        filters: [
+          {
+            type: 'RequestHeaderModifier',
+            requestHeaderModifier: { set: [{ name: 'x-route', value: `${name}-${index}` }] },
+          },
+        ],
         backendRefs: [{ group: '', kind: 'Service', name: `${name}-${index}`, port: 8080, weight: 1 }],
         ...(index % 10 === 0 && { sessionPersistence: { type: 'Cookie', sessionName: name } }),
       })),
@@ -53,7 +69,9 @@ async function measure(folder: string, count: number): Promise<void> {
   let sampler: NodeJS.Timeout | undefined
   try {
     const client = await connectClient(app.url)
-    const { context } = await client.call('snapshots.add', { paths: [file, crdPath(folder, 'v1.2.0', 'experimental')] })
+    const { context } = await client.call('snapshots.add', {
+      paths: [file, crdPath(folder, 'v1.2.0', 'experimental')],
+    })
     await client.call('contexts.open', { context })
     await client.open('resources.discovery', { context }).until(({ readAt }) => readAt > 0, 60_000)
     await pause(3000)
@@ -64,7 +82,11 @@ async function measure(folder: string, count: number): Promise<void> {
     const progress = new Set<number>()
     const start = performance.now()
     const result = await client
-      .open('upgrade.crds', { context, namespace: '', input: { path: crdPath(folder, 'v1.6.0', 'standard') } })
+      .open('upgrade.crds', {
+        context,
+        namespace: '',
+        input: { path: crdPath(folder, 'v1.6.0', 'standard') },
+      })
       .until(({ checked, isDone }) => progress.add(checked) && isDone, 120_000)
     if (result.checked !== count || result.objects.length !== count / 10) throw new Error(result.headline)
     const id = `crd-upgrade.${count}-routes`

@@ -29,15 +29,22 @@ export function getReleaseDetails(release: Fields): HelmDetails {
     appVersion: getChartField('appVersion'),
     description: getMaskedDescription(release).slice(0, maxDescriptionLength),
     updatedAt: Math.max(0, timeAt(release, 'info', 'last_deployed')),
-    apis: [...new Set(textAt(release, 'manifest').split(/^---/m).flatMap(extractApi))].slice(0, 500),
+    apis: [...new Set(listApis(textAt(release, 'manifest')))].slice(0, 500),
   }
 }
 
-/** Finds apiVersion and kind by regex, because parsing every manifest would slow down the release list. */
-function extractApi(document: string): readonly string[] {
-  const apiVersion = /^apiVersion: +["']?([\w./-]{1,317})/m.exec(document)?.[1]
-  const kind = /^kind: +["']?(\w{1,63})/m.exec(document)?.[1]
-  return apiVersion && kind && !kind.endsWith('List') ? [`${apiVersion} ${kind}`] : []
+/** Parsing every document would slow down the release list, so only Lists and unusual layouts are parsed. */
+function listApis(manifest: string): readonly string[] {
+  const apis: string[] = []
+  const unmatched: string[] = []
+  for (const document of manifest.split(/^---/m)) {
+    const apiVersion = /^apiVersion: +["']?([\w./-]{1,317})/m.exec(document)?.[1]
+    const kind = /^kind: +["']?(\w{1,63})/m.exec(document)?.[1]
+    if (apiVersion && kind && !kind.endsWith('List')) apis.push(`${apiVersion} ${kind}`)
+    else if (document.includes('apiVersion')) unmatched.push(document)
+  }
+  const { objects } = parseManifestObjects(unmatched.join('\n---\n'))
+  return [...apis, ...objects.map(({ apiVersion, kind }) => `${apiVersion} ${kind}`.slice(0, maxNameLength))]
 }
 
 /** The error of a failed upgrade can quote the Secret that the API server rejected. */

@@ -81,7 +81,10 @@ export const commandProbes: readonly CommandProbe[] = [
   jsonProbe('who-can get secrets -A', 'incomplete', listClaims('subjects', ['kind', 'namespace', 'name'])),
   jsonProbe('network --from shop/cart --to payments/ledger --port 80', 'incomplete', verdict),
   { ...jsonProbe('trace -f -', 'gaps', verdict), input: deniedPod },
-  { ...jsonProbe('check-upgrade -f -', 'incomplete', listClaims('objects', ['object', 'effects'])), input: sampleCrdUpgrade },
+  {
+    ...jsonProbe('check-upgrade -f -', 'incomplete', listClaims('objects', ['object', 'effects'])),
+    input: sampleCrdUpgrade,
+  },
   jsonProbe('problems', 'incomplete', listClaims('problems', ['id', 'blocksRequests'])),
   { ...jsonProbe('why', 'incomplete', causeClaims), input: `${pastedError}\n${webhookError}` },
   jsonProbe('audit', 'gaps engines.gaps', listClaims('findings', ['policy', 'binding', 'object'], 'effect')),

@@ -293,10 +293,24 @@ export const streamProbes: readonly Probe[] = [
         gaps: gapsOf(value.unreadable),
       },
   ),
-  probe('upgrade.crds', ({ context }) => ({ context, namespace: '', input: { files: [{ file: 'crd.yaml', text: sampleCrdUpgrade }] } }),
-    ({ isDone, objects, dependents, incomplete }) => isDone && { claims: toClaims([...objects, ...dependents], item => item), gaps: incomplete }),
-  probe('upgrade.kubernetes', ({ context }) => ({ context, namespace: '', to: '1.37' }),
-    ({ issues, incomplete }) => ({ claims: toClaims(issues, ({ code, object }) => [code, object]), gaps: incomplete })),
+  probe(
+    'upgrade.crds',
+    ({ context }) => ({
+      context,
+      namespace: '',
+      input: { files: [{ file: 'crd.yaml', text: sampleCrdUpgrade }] },
+    }),
+    ({ isDone, objects, dependents, incomplete }) =>
+      isDone && { claims: toClaims([...objects, ...dependents], item => item), gaps: incomplete },
+  ),
+  probe(
+    'upgrade.kubernetes',
+    ({ context }) => ({ context, namespace: '', to: '1.37' }),
+    ({ issues, incomplete }) => ({
+      claims: toClaims(issues, ({ code, object }) => [code, object]),
+      gaps: incomplete,
+    }),
+  ),
   probe('helm.releases', contextParams, readRevisions),
   probe('helm.history', ({ context }) => ({ context, namespace: 'shop', name: 'cart' }), readRevisions),
   probe(

@@ -98,7 +98,10 @@ export class CrdCheck {
       check.incomplete.add(`Could not list ${crd.metadata.name}, because the CRD serves no version.`)
       return
     }
-    const options = { namespace: textAt(crd, 'spec', 'scope') === 'Namespaced' ? check.namespace : '', keepVersion: check.isSnapshot }
+    const options = {
+      namespace: textAt(crd, 'spec', 'scope') === 'Namespaced' ? check.namespace : '',
+      keepVersion: check.isSnapshot,
+    }
     const otherLists = otherVersions.map(other =>
       listPages(check, { group, resource, version: other }, options),
     )
@@ -132,6 +135,8 @@ function chooseVersions(
 ): readonly string[] {
   const storage = objectsAt(crd, 'spec', 'versions').find(version => version.storage === true)?.name
   const versions = served.toSorted((a, b) => Number(b === storage) - Number(a === storage))
-  const canDiffer = textAt(crd, 'spec', 'conversion', 'strategy') === 'Webhook' || listAt(crd, 'status', 'storedVersions').length > 1
+  const canDiffer =
+    textAt(crd, 'spec', 'conversion', 'strategy') === 'Webhook' ||
+    listAt(crd, 'status', 'storedVersions').length > 1
   return canDiffer && !isSnapshot ? versions : versions.slice(0, 1)
 }

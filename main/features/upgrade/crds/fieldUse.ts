@@ -33,13 +33,13 @@ export function readsField(
   const related = chains.filter(
     chain =>
       !/^(object|oldObject|params|namespaceObject)\./.test(chain) ||
-      targets.some(
-        target => contains(chain, target) || contains(target, chain),
-      ),
+      targets.some(target => contains(chain, target) || contains(target, chain)),
   )
   const isMentioned = (part: string): boolean => related.some(chain => contains(chain, part))
   if (targets.some(isMentioned) && itemPaths.filter(Boolean).every(isMentioned)) return 'yes'
-  return (schemaPath.match(/\w+/g) ?? []).every(isMentioned) || (path.match(/\w+/g) ?? []).every(isMentioned) ? 'maybe' : 'no'
+  return (schemaPath.match(/\w+/g) ?? []).every(isMentioned) || (path.match(/\w+/g) ?? []).every(isMentioned)
+    ? 'maybe'
+    : 'no'
 }
 
 const escapeDashes = (name: string): string => name.replaceAll('-', '__dash__')

@@ -51,8 +51,7 @@ export async function* checkDrainAdmission(
 ): AsyncGenerator<UpgradeIssue> {
   const { api, views, signal } = check
   const { webhooks: health } = await waitForSettled(
-    notify =>
-      views['admission.findings']({ context: api.context }, notify),
+    notify => views['admission.findings']({ context: api.context }, notify),
     ({ pendingCount }) => pendingCount === 0,
     signal,
   )

@@ -257,7 +257,8 @@ async function sendCollection(
   const common = { resource, collection, namespace, matches, query }
   if (!isWatch) {
     const page = listPage({ ...common, version: context.store.version })
-    return sendChunks(request, response, serializeList(format, resource, page, context.clock.now()))
+    const chunks = serializeList(format, resource, page, context.clock.now(), readFlag(query, 'keepVersion'))
+    return sendChunks(request, response, chunks)
   }
   const { clock, bookmarkIntervalMs } = context
   const stream = new WatchStream(

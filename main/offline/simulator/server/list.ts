@@ -135,6 +135,7 @@ export function* serializeList(
   resource: ServedResource,
   page: ListPage,
   now: number,
+  keepVersion = false,
 ): Generator<string> {
   const metadata = {
     resourceVersion: String(page.version),
@@ -151,7 +152,7 @@ export function* serializeList(
   chunk += format.kind === 'table' ? ',"rows":[' : ',"items":['
   let separator = ''
   for (const stored of page.objects) {
-    const object = convertToVersion(unpack(stored), resource)
+    const object = keepVersion ? unpack(stored) : convertToVersion(unpack(stored), resource)
     chunk += separator + JSON.stringify(formatListItem(format, resource, object, now))
     separator = ','
     if (chunk.length > chunkSize) {
