@@ -53,12 +53,9 @@ async function installChart(name: string, template: string) {
 
 describe('Kubernetes upgrades', () => {
   it('does not count its own reads as use', async () => {
-    await gatehouse('search anything')
-    await gatehouse('health -A')
-    await check('--to 1.45')
-    expect(
-      summarize((await check('--to 1.45')).blockers).filter(text => !text.startsWith('kubelet')),
-    ).toEqual([])
+    expect(await gatehouse('get servicecidrs.v1beta1.networking.k8s.io')).toMatchObject({ code: 0 })
+    await expectOutput('removed_release="1.37",resource="servicecidrs"', 'get --raw /metrics')
+    await check('--to 1.37')
     expect(await check('--to 1.37')).toMatchObject({ code: 0, blockers: [], incomplete: [] })
   })
 
@@ -76,10 +73,12 @@ describe('Kubernetes upgrades', () => {
       ...boundPolicy('beta-class', rule('v1beta1')),
       ...boundPolicy('any-class', rule('v1beta1', 'v1')),
     )
+    await kubectl('get servicecidrs.v1beta1.networking.k8s.io')
     const { code, blockers, warnings } = await check('--to 1.37')
     expect(code).toBe(1)
     expect(summarize(blockers)).toEqual([
       'helm-removed-api volumes',
+      'requested-removed-api v1beta1.networking.k8s.io',
       'requested-removed-api v1beta1.storage.k8s.io',
       'rule-removed-api beta-class',
     ])

@@ -7,6 +7,7 @@ import { Channels } from './channels.ts'
 import type { Credentials } from './credentialProvider.ts'
 import { isConnectionLost, toErrorBody, toNetworkError } from './failure.ts'
 import { createPluginPathLoader } from './loginShell.ts'
+import { markOwnRead } from './markOwnRead.ts'
 import type { SessionOptions } from './options.ts'
 import { isReachable, readUserName, readVersion } from './probe.ts'
 import { raceWithAbort } from './raceWithAbort.ts'
@@ -131,7 +132,7 @@ class Session implements OwnedSession {
       this.isReadOnly,
       ownValue(this.#options.settings.value.get().prometheus, this.context),
     )
-    const response = await this.#runIfOpen(request, () => this.#send(request))
+    const response = await this.#runIfOpen(request, () => this.#send(markOwnRead(request)))
     this.lastResponseAt = this.#options.clock.elapsed()
     this.#reconnectIfRecovered()
     this.#measureClockSkew(response)

@@ -11,9 +11,9 @@ const readVerbs = ['GET', 'LIST', 'WATCH']
 const apiServices = { group: 'apiregistration.k8s.io', version: 'v1', resource: 'apiservices' }
 
 /**
- * Finds requests for removed APIs in `apiserver_request_total`, which names no client. Gatehouse and the
- * garbage collector read the preferred version of every kind, so only writes count for that version.
- * `apiserver_requested_deprecated_apis` cannot make this distinction.
+ * Finds requests for removed APIs in `apiserver_request_total`, which names no client. Dry runs do not
+ * count, which excludes Gatehouse's reads (see `markOwnRead`). The garbage collector reads the preferred
+ * version of every kind, so only writes count for that version.
  */
 export async function* checkRequests(
   check: Check,
