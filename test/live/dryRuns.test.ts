@@ -3,6 +3,7 @@ import { describeOnOneCluster } from './sharedCluster.ts'
 
 describeOnOneCluster({
   roundTrip: () => import('./roundTrip.suite.ts'),
+  crdValidation: () => import('./crdValidation.suite.ts'),
   admissionCorpus: () => import('./admissionCorpus.suite.ts'),
   celServer: () => import('./celServer.suite.ts'),
   storedSelectors: () => import('./storedSelectors.suite.ts'),

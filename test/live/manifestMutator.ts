@@ -18,7 +18,7 @@ export interface Mutation {
 const childrenOf = (value: Json): readonly (readonly [string | number, Json])[] =>
   Array.isArray(value) ? [...value.entries()] : isMapping(value) ? Object.entries(value as JsonObject) : []
 
-function listFields(value: Json, path: Path = []): readonly Field[] {
+export function listFields(value: Json, path: Path = []): readonly Field[] {
   return childrenOf(value).flatMap(([key, child]) => [
     { path: [...path, key], value: child },
     ...listFields(child, [...path, key]),
@@ -26,7 +26,11 @@ function listFields(value: Json, path: Path = []): readonly Field[] {
 }
 
 /** Replaces the value at a path. `undefined` removes it. */
-function replaceAt(value: Json, [key, ...rest]: Path, replacement: Json | undefined): Json | undefined {
+export function replaceAt(
+  value: Json,
+  [key, ...rest]: Path,
+  replacement: Json | undefined,
+): Json | undefined {
   if (key === undefined) return replacement
   const children = childrenOf(value).flatMap(([name, child]) => {
     const result = name === key ? replaceAt(child, rest, replacement) : child

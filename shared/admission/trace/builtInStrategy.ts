@@ -1,3 +1,4 @@
+import { getStoredVersions } from '#shared/apiserver/crd/storedVersions.ts'
 import { convertBuiltIn } from '#shared/apiserver/defaults/convert.ts'
 import { withDefaults } from '#shared/apiserver/defaults/decode.ts'
 import type { ClusterState, TraceRequest } from '#shared/apiserver/request/types.ts'
@@ -53,15 +54,11 @@ function withInitialStatus(object: JsonObject, { resource, kind }: TraceRequest)
   const resetObject = transformAsV2(kind, [object], ([current = object], targetKind) =>
     copyField('status', current, createEmptyObject(targetKind)),
   )
-  return kind.kind === 'CustomResourceDefinition' ? withStoredVersion(resetObject) : resetObject
+  return kind.kind === 'CustomResourceDefinition' ? withStoredVersions(resetObject, null) : resetObject
 }
 
-/** Initializes `status.storedVersions`. Source: apiextensions, customresourcedefinition/strategy.go. */
-function withStoredVersion(crd: JsonObject): JsonObject {
-  const storedVersions = listOf(fieldsOf(crd.spec).versions)
-    .map(fieldsOf)
-    .filter(version => version.storage === true)
-    .map(version => stringOf(version.name))
+function withStoredVersions(crd: JsonObject, old: JsonObject | null): JsonObject {
+  const storedVersions = getStoredVersions(crd, old)
   return { ...crd, status: { ...(fieldsOf(crd.status) as JsonObject), storedVersions } }
 }
 
@@ -94,7 +91,8 @@ function restoreField(
   const restored = transformAsV2(kind, [object, old], ([current = object, before = old]) =>
     copyField(field, current, before),
   )
-  return field === 'spec' ? restoreMetadata(restored, old, resource) : restored
+  if (field === 'spec') return restoreMetadata(restored, old, resource)
+  return kind.kind === 'CustomResourceDefinition' ? withStoredVersions(restored, old) : restored
 }
 
 const userMetadataFields: readonly string[] = ['labels', 'annotations', 'finalizers', 'ownerReferences']

@@ -1,7 +1,7 @@
 import { resolveRequestKind } from '#shared/admission/evaluation/versions.ts'
 import { badRequest } from '#shared/admission/model/statuses.ts'
 import { validateAdmissionConfig } from '#shared/admission/validation/validateAdmissionConfig.ts'
-import { validateCrd } from '#shared/apiserver/crd/problems.ts'
+import { validateCrd, validateCrdStatus } from '#shared/apiserver/crd/problems.ts'
 import { withDefaults } from '#shared/apiserver/defaults/decode.ts'
 import { defaultsVersion } from '#shared/apiserver/defaults/table.ts'
 import type { SchemaLookup } from '#shared/apiserver/request/types.ts'
@@ -156,7 +156,7 @@ function validateCustom(custom: CustomKind, object: JsonObject, run: TraceRun): 
 
 function validateBuiltIn(object: JsonObject, run: TraceRun): void {
   const { request, cluster } = run
-  if (request.subresource === '' && reportProblems(validateConfigOrCrd(object, run), run)) return
+  if (reportProblems(validateConfigOrCrd(object, run), run)) return
   const schema = cluster.schema(request.kind)
   switch (schema.state) {
     case 'known':
@@ -180,8 +180,7 @@ function validateBuiltIn(object: JsonObject, run: TraceRun): void {
 
 const builtInAssumption = `Built-in kinds are checked for field types, metadata and common mistakes, using the rules of Kubernetes ${defaultsVersion}. Rarely used fields are not checked. A server dry run checks every rule.`
 
-const crdAssumption =
-  'Only the name, field types and CEL rules of a CRD are checked. The structure of its schema is not checked.'
+const crdAssumption = `CRDs are checked using the rules of Kubernetes ${defaultsVersion}. Certificates in caBundle are not parsed, and the cost of some CEL functions is underestimated. A server dry run checks every rule.`
 
 function validateWithSchema(
   schema: Extract<SchemaLookup, { state: 'known' }>,
@@ -201,16 +200,17 @@ function validateWithSchema(
     isDryRun: dryRun,
     isPatch: verb === 'patch',
   })
+  const isCrd = kind.kind === 'CustomResourceDefinition'
   // If Gatehouse implements the kind's validation, skip the schema's required fields and enums, which are
   // less exact.
-  const schemaErrors = kindResult.isModeled
-    ? validateBuiltInMetadata(object, old)
-    : validateBuiltInSchema(schema, object, getValidateOptions(run)).filter(
-        error => error.stage === 'validation',
-      )
-  const isCrd = kind.kind === 'CustomResourceDefinition'
+  const schemaErrors =
+    kindResult.isModeled || isCrd
+      ? validateBuiltInMetadata(object, old)
+      : validateBuiltInSchema(schema, object, getValidateOptions(run)).filter(
+          error => error.stage === 'validation',
+        )
   const isModeled =
-    kindResult.isModeled || (subresource === '' && (isCrd || kind.group === admissionConfigGroup))
+    kindResult.isModeled || isCrd || (subresource === '' && kind.group === admissionConfigGroup)
   if (isModeled) run.addAssumption(isCrd ? crdAssumption : builtInAssumption)
   for (const assumption of kindResult.assumptions) run.addAssumption(assumption)
   if (reportProblems([...schemaErrors, ...kindResult.problems], run)) return
@@ -235,10 +235,10 @@ function validateConfigOrCrd(object: JsonObject, { request, cluster }: TraceRun)
   const { group, kind } = request.kind
   const { minor } = cluster
   const old = request.oldObject
-  if (group === admissionConfigGroup)
+  if (group === admissionConfigGroup && request.subresource === '')
     return [...validateBuiltInMetadata(object, old), ...validateAdmissionConfig(kind, { object, old, minor })]
   if (group === 'apiextensions.k8s.io' && kind === 'CustomResourceDefinition')
-    return [...validateBuiltInMetadata(object, old), ...validateCrd(object, minor, old)]
+    return request.subresource === '' ? validateCrd(object, minor, old) : validateCrdStatus(object, minor)
   return []
 }
 

@@ -23,6 +23,8 @@ const rangeChecksSinceMinor = 36
 export interface CheckOptions {
   /** The API server's minor version, which determines the supported formats. */
   readonly minor: number
+  /** The API server ignores `x-kubernetes-int-or-string` when it checks a CRD's default. */
+  readonly isDefault?: boolean
 }
 
 /**
@@ -66,7 +68,7 @@ class SchemaValidator {
     this.#options = options
     this.#correlation = correlation
     this.#depth = depth
-    this.#types = getSchemaTypes(schema)
+    this.#types = getSchemaTypes(schema, options)
     this.#format = getEffectiveFormat(this.#types, ownValue(schema, 'format'), options.minor)
   }
 
@@ -227,8 +229,8 @@ class SchemaValidator {
   }
 }
 
-function getSchemaTypes(schema: Fields): readonly string[] {
-  if (ownValue(schema, 'x-kubernetes-int-or-string') === true) return ['integer', 'string']
+function getSchemaTypes(schema: Fields, { isDefault }: CheckOptions): readonly string[] {
+  if (!isDefault && ownValue(schema, 'x-kubernetes-int-or-string') === true) return ['integer', 'string']
   const type = ownValue(schema, 'type')
   return typeof type === 'string' && type !== '' ? [type] : []
 }

@@ -5,9 +5,17 @@ import { type FieldProblem, invalid, required } from './problem.ts'
 import { checkCollections, type StructuralSchema } from './structuralSchema.ts'
 
 /** Validates embedded resources. Source: `schema/objectmeta/validation.go`. */
-export const validateEmbeddedResources = (object: unknown, root: StructuralSchema): readonly FieldProblem[] =>
-  checkCollections(object, root, (value, schema, path) =>
-    schema.isEmbeddedResource && isMapping(value) ? validateResource(value, path) : [],
+export const validateEmbeddedResources = (
+  object: unknown,
+  root: StructuralSchema,
+  rootPath = '',
+): readonly FieldProblem[] =>
+  checkCollections(
+    object,
+    root,
+    (value, schema, path) =>
+      schema.isEmbeddedResource && isMapping(value) ? validateResource(value, path) : [],
+    rootPath,
   )
 
 export function* validateResource(resource: Fields, path: string): Generator<FieldProblem> {

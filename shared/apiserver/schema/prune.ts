@@ -13,7 +13,7 @@ export interface PruneResult {
  * Removes fields that the schema does not declare, except in the metadata of the root and of embedded
  * resources. Source: `schema/pruning/algorithm.go`.
  */
-export function prune(object: Json, root: StructuralSchema): PruneResult {
+export function prune(object: Json, root: StructuralSchema, isResourceRoot = true): PruneResult {
   const prunedPaths: string[] = []
   /** Items inherit `x-kubernetes-preserve-unknown-fields` from their list, but fields do not. */
   function visit(
@@ -31,7 +31,7 @@ export function prune(object: Json, root: StructuralSchema): PruneResult {
       )
     if (!isJsonObject(value)) return value
     const result: Record<string, Json> = Object.create(null)
-    const isResource = depth === 0 || schema?.isEmbeddedResource === true
+    const isResource = (depth === 0 && isResourceRoot) || schema?.isEmbeddedResource === true
     for (const [name, field] of Object.entries(value)) {
       const childSchema = schema?.properties.get(name) ?? schema?.additional
       if (isResource && metaFields.has(name)) result[name] = field

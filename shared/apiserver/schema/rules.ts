@@ -3,6 +3,7 @@ import { rulesCostBudget } from '#shared/cel/kubernetes/index.ts'
 import { byteLength, isMapping, maxJsonDepth, ownValue } from '#shared/kube/index.ts'
 import { quoteGo } from '#shared/text/index.ts'
 import { Correlation, indexByKey, keyOf } from './correlation.ts'
+import { resolveFieldPath } from './fieldPath.ts'
 import { duplicate, type FieldProblem, forbidden, invalid, omitValue, required } from './problem.ts'
 import type { CompiledRule, RuleTree } from './ruleTree.ts'
 import { childPath, type StructuralSchema, type ValidationRule } from './structuralSchema.ts'
@@ -20,6 +21,15 @@ export function evaluateRules(tree: RuleTree | null, value: unknown, old: unknow
   const current = old === null ? null : new Correlation(value, old, tree.schema)
   evaluator.visit(tree, { value, old, path, ratchet: { current, parent: null }, depth: 0 })
   return { errors: evaluator.errors, warnings: evaluator.warnings }
+}
+
+/** A schema's default must pass the rules both as an unchanged value and as a new one. */
+export function evaluateDefaultRules(tree: RuleTree, value: unknown, path: string): readonly FieldProblem[] {
+  const evaluator = new RuleEvaluator()
+  const node = { value, old: value, path, ratchet: { current: null, parent: null }, depth: 0 }
+  evaluator.visit(tree, node)
+  if (evaluator.errors.length === 0) evaluator.visit(tree, { ...node, old: undefined })
+  return evaluator.errors
 }
 
 /**
@@ -154,8 +164,8 @@ class RuleEvaluator {
   #reportFailure(tree: RuleTree, compiled: CompiledRule, node: ValueNode): void {
     const { type } = tree.schema
     const { ruleSpec, rule } = compiled
-    const relativePath = resolveFieldPath(ruleSpec.fieldPath, tree.schema)
-    const path = relativePath === '' ? node.path : childPath(node.path, relativePath)
+    const target = resolveFieldPath(ruleSpec.fieldPath, tree.schema)
+    const path = 'error' in target || target.path === '' ? node.path : childPath(node.path, target.path)
     const isRatcheted =
       !rule.usesOldSelf && (node.ratchet.current ?? node.ratchet.parent)?.isUnchanged === true
     const report = (problem: FieldProblem): void => {
@@ -244,18 +254,4 @@ function createRuleError(reason: string, path: string, value: unknown, detail: s
     default:
       return invalid(path, value, detail)
   }
-}
-
-/** Converts a rule's `fieldPath` to an error path. Returns "" if it is not in the schema. */
-function resolveFieldPath(fieldPath: string, schema: StructuralSchema): string {
-  let current: StructuralSchema | null | undefined = schema
-  let path = ''
-  for (const [, name, key] of fieldPath.matchAll(/\.([^.[\]]+)|\['((?:[^'\\]|\\.)*)'\]/g)) {
-    const segment = name ?? (key ?? '').replace(/\\(.)/g, '$1')
-    if (!current) return ''
-    const hasProperties: boolean = current.properties.names.length > 0
-    path = hasProperties ? childPath(path, segment) : `${path}[${segment}]`
-    current = hasProperties ? current.properties.get(segment) : current.additional
-  }
-  return current ? path : ''
 }

@@ -123,6 +123,7 @@ export function checkCollections(
   root: unknown,
   rootSchema: StructuralSchema,
   check: (value: object, schema: StructuralSchema, path: string) => Iterable<FieldProblem>,
+  rootPath = '',
 ): readonly FieldProblem[] {
   const problems: FieldProblem[] = []
   const visit = (
@@ -140,6 +141,6 @@ export function checkCollections(
       else visit(child, isList ? schema.items : schema.additional, `${path}[${key}]`, depth + 1)
     }
   }
-  visit(root, rootSchema, '', 0)
+  visit(root, rootSchema, rootPath, 0)
   return problems
 }
