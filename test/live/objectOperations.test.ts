@@ -4,4 +4,5 @@ import { describeOnOneCluster } from './sharedCluster.ts'
 describeOnOneCluster({
   operationsDeletion: () => import('./operationsDeletion.suite.ts'),
   operations: () => import('./operations.suite.ts'),
+  retire: () => import('./retire/retire.suite.ts'),
 })

@@ -1,6 +1,7 @@
 import type { Executor, RunHandle } from '#main/features/writes/types.ts'
 import { mapConcurrent, pause } from '#shared/async/index.ts'
 import { ignoreErrors, isAppError } from '#shared/errors/index.ts'
+import { at } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { sendConcurrently } from '../execute.ts'
 import { listKind } from '../listing.ts'
@@ -72,7 +73,13 @@ async function rewriteAll(
 
 async function rewrite(ctx: OperationContext, run: RunHandle, index: number, target: Target): Promise<void> {
   try {
-    await run.send(index)
+    const { response } = await run.send(index)
+    // A conversion failure inside field management does not fail the request.
+    if (target.object.metadata.managedFields && !at(response, 'metadata', 'managedFields'))
+      run.setState(index, {
+        phase: 'done',
+        note: 'The object has no managedFields after the rewrite. Apply its manifest again to restore ownership.',
+      })
   } catch (error) {
     if (!isAppError(error)) throw error
     if (await isDeleted(ctx, target))

@@ -60,7 +60,7 @@ export function findOwnershipLoss(
   const { unmapped } = migrateOwnership(retirement, object, views)
   if (unmapped.length === 0) return []
   return [
-    `Ownership of ${formatFields(unmapped)} is lost because the matching field in ${version} is unknown. To keep ownership, apply the object as ${version} first.`,
+    `Ownership of ${formatFields(unmapped)} is lost because the matching field in ${version} is unknown. To keep ownership, have the field manager apply the object as ${version} first.`,
   ]
 }
 

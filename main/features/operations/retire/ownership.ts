@@ -22,15 +22,15 @@ interface MigratedOwnership {
 }
 
 /**
- * Moves `managedFields` entries to the storage version. This includes entries of versions that the CRD no
- * longer defines, because an update that keeps one erases all of the object's `managedFields`.
+ * Moves `managedFields` entries to the storage version. An update erases all entries if one of them names a
+ * version that is removed or lacks a field of the object, so other versions stay only if a webhook converts them.
  */
 export function migrateOwnership(
   retirement: Retirement,
   object: KubeObject,
   views: ObjectViews,
 ): MigratedOwnership {
-  const remaining = retirement.versions
+  const remaining = (retirement.hasWebhook ? retirement.versions : [retirement.storage])
     .map(({ version }) => version)
     .filter(name => name !== retirement.version)
   const isCurrent = (entry: ManagedFieldsEntry): boolean => remaining.includes(getEntryVersion(entry))
@@ -62,13 +62,13 @@ function mergeDuplicates(entries: readonly ManagedFieldsEntry[]): readonly Manag
 
 /** The mapper returns a field's paths in the storage version: none if it is gone, or null if unknown. */
 function createPathMapper(
-  { versions, divergent, storage, hasWebhook }: Retirement,
+  { versions, compatible, storage, hasWebhook }: Retirement,
   version: string,
   object: KubeObject,
   views: ObjectViews,
 ): (path: FieldPath) => readonly FieldPath[] | null {
   const source = versions.find(entry => entry.version === version)
-  if (source !== undefined && !divergent.includes(source)) return path => [path]
+  if (source !== undefined && compatible.includes(source)) return path => [path]
   const oldView = views.get(version)
   const oldFields = toFieldSet(oldView ?? object, (source ?? storage).mergeSchema)
   const newFields = toFieldSet(object, storage.mergeSchema)

@@ -28,7 +28,9 @@ export interface Retirement {
   readonly storage: CrdVersion
   readonly storedVersions: readonly string[]
   readonly hasWebhook: boolean
-  /** The retired and stored versions with fields that the storage version lacks or defines differently. */
+  /** The versions whose fields all exist in the storage version, with the same definition. */
+  readonly compatible: readonly CrdVersion[]
+  /** The retired and stored versions that are not compatible. */
   readonly divergent: readonly CrdVersion[]
 }
 
@@ -50,11 +52,12 @@ export function readRetirement(ctx: OperationContext, crd: Target, version: stri
     throw operationError('StorageNotServed', message)
   }
   const storedVersions = stringsOf(at(status, 'storedVersions'))
+  const compatible = versions.filter(({ schema }) => fitsInto(schema, storage.schema))
   const divergent = versions
     .filter(entry => entry.version === version || storedVersions.includes(entry.version))
-    .filter(({ schema }) => !fitsInto(schema, storage.schema))
+    .filter(entry => !compatible.includes(entry))
   const hasWebhook = at(spec, 'conversion', 'strategy') === 'Webhook'
-  return { crd, version, versions, storage, storedVersions, hasWebhook, divergent }
+  return { crd, version, versions, storage, storedVersions, hasWebhook, compatible, divergent }
 }
 
 function readVersion(spec: unknown, entry: unknown): CrdVersion {
