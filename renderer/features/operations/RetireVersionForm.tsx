@@ -39,7 +39,9 @@ export function RetireVersionForm({
           options={versions.map(id => ({ id, label: id }))}
           onChange={selected => onChange({ ...operation, version: selected })}
         />
-        <Button onPress={() => setIsSaving(true)}>Save backup…</Button>
+        <Button autoFocus onPress={() => setIsSaving(true)}>
+          Save backup…
+        </Button>
       </div>
       <Checkbox
         isChecked={allowLoss}

@@ -91,6 +91,7 @@ export function getInapplicableActions(object: KubeObject): ReadonlySet<ActionId
       ? (['suspend', 'unsuspend', 'shell'] as const)
       : []),
     ...(hasNoPods ? (['shell', 'forward'] as const) : []),
+    ...(listAt(object, 'spec', 'versions').length === 1 ? (['retireVersion'] as const) : []),
     ...(revision === '1' ? (['rollBack'] as const) : []),
     ...(hasCondition('Approved', 'Denied') ? (['approve', 'deny'] as const) : []),
     ...(object.kind === 'Pod'

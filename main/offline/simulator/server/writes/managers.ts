@@ -1,8 +1,9 @@
 import { formatServerPath } from '#shared/apiserver/apply/formatServerPath.ts'
+import { withManagedFields } from '#shared/apiserver/apply/owners.ts'
 import { predictApply, predictUpdate } from '#shared/apiserver/apply/predict.ts'
 import type { SchemaLookup } from '#shared/apiserver/request/types.ts'
 import { createMergeSchema, type MergeSchema, unknownSchema } from '#shared/diff/index.ts'
-import { type KubeObject, listOf } from '#shared/kube/index.ts'
+import { type KubeObject, listOf, objectsAt } from '#shared/kube/index.ts'
 import { formatTimestamp } from '../../lifecycle/deletion.ts'
 import { toText } from '../../tables/index.ts'
 import { badRequest, invalidOptions, StatusError } from '../status.ts'
@@ -33,8 +34,12 @@ export function updateManagedFields(
   { live, manager, schema, now }: FieldManagerContext,
 ): KubeObject['metadata']['managedFields'] {
   const subresourceOption = subresource === '' ? {} : { subresource }
+  // Entries in the request replace the stored ones, except on a subresource.
+  const submitted = objectsAt(updated, 'metadata', 'managedFields')
+  const isReplaced = live !== null && subresource === '' && submitted.length > 0
+  const base = isReplaced ? withManagedFields(live, submitted) : live
   return predictUpdate({
-    live: live ?? createEmptyObject(updated),
+    live: base ?? createEmptyObject(updated),
     updated,
     manager,
     schema,
