@@ -11,6 +11,7 @@ import {
 } from '#shared/admission/findings/types.ts'
 import type { FindingsView } from '#shared/ipc/index.ts'
 import { formatFindingsJson, formatFindingsSarif, getFindingsGaps } from '#shared/policy/findings/export.ts'
+import { type ExtraFindings, mergeFindings } from '#shared/policy/findings/view.ts'
 import { ExitError } from './exit.ts'
 import { addSourceCommand, failOnOption, outputOption } from './flags.ts'
 import { optionalChecks } from './optionalFindings.ts'
@@ -63,7 +64,9 @@ function reachesSeverity(findings: readonly Finding[], failOn: FindingSeverity |
 }
 
 async function loadFindings(source: OpenedSource, options: FindingsOptions): Promise<FindingsView> {
-  const view = await waitForFindings(source, options)
+  const view = mergeFindings(
+    ...(await Promise.all([waitForFindings(source, options), waitForCrdScan(source)])),
+  )
   const included = await Promise.all([...new Set(options.include)].map(name => optionalChecks[name](source)))
   const rank = ({ severity }: Finding): number => severities.indexOf(severity)
   return {
@@ -82,6 +85,14 @@ function waitForFindings(
 ): Promise<FindingsView> {
   const params = { context: entry.id, readSecrets, probeServers: handshake }
   return waitForSettled(notify => engine.handlers['admission.findings'](params, notify), isSettled, signal)
+}
+
+function waitForCrdScan({ engine, entry, signal }: OpenedSource): Promise<ExtraFindings> {
+  return waitForSettled(
+    notify => engine.handlers['apis.scan']({ context: entry.id, withCounts: false }, notify),
+    scan => scan.pendingCount === 0,
+    signal,
+  )
 }
 
 function isSettled({ pendingCount, sampleRuns }: FindingsView): boolean {

@@ -38,6 +38,7 @@ import {
   previewPods,
   type TraceService,
 } from '#main/features/admission/index.ts'
+import { createApiHandlers } from '#main/features/apis/index.ts'
 import { createCompareHandlers, expandHome } from '#main/features/compare/index.ts'
 import { createEventHandlers } from '#main/features/events/index.ts'
 import { createExplorerHandlers } from '#main/features/explorer/handlers.ts'
@@ -333,6 +334,7 @@ function createViewHandlers(
     ...createAccessHandlers(deps, context => getDefaultNamespace(kubeconfig, context)),
     ...createNetworkHandlers(deps),
     ...createSearch(deps),
+    ...createApiHandlers({ ...deps, chartCrdReader: helm.chartCrdReader }),
     ...usage.handlers,
     ...createEventHandlers(deps),
     ...admission.handlers,

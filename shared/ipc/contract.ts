@@ -1,5 +1,6 @@
 import { access } from './access.ts'
 import { admission } from './admission.ts'
+import { apis } from './apis.ts'
 import { causes } from './causes.ts'
 import { compare } from './compare.ts'
 import { contexts } from './contexts.ts'
@@ -32,6 +33,7 @@ import { writes } from './writes.ts'
 /** Every method and stream between renderer and main. */
 export const contract = {
   ...admission,
+  ...apis,
   ...causes,
   ...compare,
   ...contexts,

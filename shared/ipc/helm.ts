@@ -99,6 +99,8 @@ const storage = objectRef
 const reveal = z.boolean()
 
 export const helm = {
+  /** The YAML of a CRD in the chart's `crds/` folder. */
+  'helm.crd': method<string>()(z.strictObject({ context: contextId, storage, name: z.string().max(253) })),
   /** The latest revision of each release. */
   'helm.releases': stateStream<HelmRevisions>()(z.strictObject({ context: contextId }), noParams),
   /** All revisions of a release, newest first. */

@@ -5,6 +5,7 @@
 
 export type * from './access.ts'
 export type * from './admission.ts'
+export type * from './apis.ts'
 export type * from './causes.ts'
 export { type HistoryRange, historyRanges, type LogLevelName, logLevels } from './choices.ts'
 export { encode, encodeFrames, FrameDecoder } from './codec.ts'

@@ -5,6 +5,7 @@
 export * from './admission.ts'
 export { applicationGroupId, detectApplication } from './applications.ts'
 export { bindingParamReferences, webhookKinds } from './configuration.ts'
+export * from './crdVersions.ts'
 export type * from './graphTypes.ts'
 export * from './health.ts'
 export { nodeStatus } from './healthCluster.ts'

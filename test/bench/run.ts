@@ -11,6 +11,7 @@ import { parseArgs } from 'node:util'
 import { ClusterUnavailableError } from '../cluster/harness/index.ts'
 import { benchAccess } from './access.ts'
 import { benchAdmission } from './admission.ts'
+import { benchApis } from './apis.ts'
 import { benchAudit } from './audit.ts'
 import { benchBundle } from './bundle.ts'
 import { benchChurn } from './churn.ts'
@@ -60,6 +61,7 @@ const benchmarks: Readonly<Record<string, () => Promise<void>>> = {
   policyTests: benchPolicyTests,
   map: benchMap,
   problems: benchProblems,
+  apis: benchApis,
   policies: benchPolicies,
   violations: () => benchViolations(),
   network: benchNetwork,

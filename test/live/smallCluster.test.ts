@@ -6,5 +6,6 @@ describeOnOneCluster({
   network: () => import('./network.suite.ts'),
   kinds: () => import('./kinds.suite.ts'),
   blockedIngress: () => import('./blockedIngress.suite.ts'),
+  apis: () => import('./apis.suite.ts'),
   policyTemplates: () => import('./policyTemplates.suite.ts'),
 })

@@ -19,17 +19,19 @@ export function readCatalog(
 ): PolicyCatalog {
   const snapshot = readPolicySnapshot(sources)
   const { policies, ...rest } = buildNativeCatalog(snapshot)
-  const expressionFindings = getFindings()?.findings.filter(
-    finding => /^(expression|mutation)-/.test(finding.id) && finding.severity === 'high',
+  const findings = getFindings()?.findings.filter(
+    ({ id, severity }) =>
+      id === 'rules-version-missing' || (/^(expression|mutation)-/.test(id) && severity === 'high'),
   )
   const policiesWithErrors = policies.map(policy => {
-    const failure = expressionFindings?.find(
+    const failure = findings?.find(
       ({ objects: [target] }) => target?.kind === policy.kind && target.ref.name === policy.name,
     )
     const problem = failure && {
       ...failure,
-      id: 'expression-fails' as const,
-      label: 'expression fails',
+      ...(failure.id === 'rules-version-missing'
+        ? { id: failure.id, label: 'version missing' }
+        : { id: 'expression-fails' as const, label: 'expression fails' }),
       detail: failure.evidence.join(' '),
     }
     return problem ? { ...policy, problems: [problem, ...policy.problems] } : policy

@@ -13,6 +13,7 @@ import { JobWorker } from '#main/platform/workers/jobWorker.ts'
 import { workerUrl } from '#main/platform/workers/spawn.ts'
 import type { FailureReport, HandlersOf } from '#shared/ipc/index.ts'
 import type { ObjectRef } from '#shared/kube/index.ts'
+import { type ChartCrdReader, createChartCrdReader } from './chartCrds.ts'
 import type { Job, RunJob } from './jobs.ts'
 import type { ManifestObjects } from './manifest.ts'
 import { watchResources } from './resources.ts'
@@ -28,6 +29,7 @@ export interface Helm {
   readonly handlers: HandlersOf<'helm'>
   /** Releases whose latest revision is failing. Healthy releases are not downloaded. */
   readonly failures: StreamFactory<never, FailureReport>
+  readonly chartCrdReader: (view: LiveView) => ChartCrdReader
   readonly releaseReader: (view: LiveView) => RevisionReader
   /** The objects in a revision's manifest. They include Secret data and must stay in the main process. */
   readObjects(context: string, storage: ObjectRef, signal: AbortSignal): Promise<ManifestObjects>
@@ -58,6 +60,8 @@ export function createHelm({ contexts, watches, clock, isSnapshot, getSnapshotTi
       watchResources(viewOptions(context, notify), storage, reveal),
     'helm.content': async ({ context, storage, reveal }, signal) =>
       runInWorker(signal, 'content', await readStoredRelease(contexts.get(context), storage, signal), reveal),
+    'helm.crd': async ({ context, storage, name }, signal) =>
+      runInWorker(signal, 'crd', await readStoredRelease(contexts.get(context), storage, signal), name),
     'helm.diff': async ({ context, before, after, reveal }, signal) => {
       const api = contexts.get(context)
       const [oldRelease, newRelease] = await Promise.all([
@@ -72,6 +76,7 @@ export function createHelm({ contexts, watches, clock, isSnapshot, getSnapshotTi
     failures: shareStream(({ context }, notify) => watchFailures(viewOptions(context, notify))),
     readObjects: async (context, storage, signal) =>
       runInWorker(signal, 'objects', await readStoredRelease(contexts.get(context), storage, signal)),
+    chartCrdReader: view => createChartCrdReader(viewOptions(view.api.context, view.onChange), view),
     releaseReader: view => createRevisionReader(viewOptions(view.api.context, view.onChange), view),
   }
 }

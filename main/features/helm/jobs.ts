@@ -1,5 +1,6 @@
 /** The work that runs in the Helm worker. */
-import { textAt } from '#shared/kube/index.ts'
+import { type KubeObject, textAt } from '#shared/kube/index.ts'
+import { compareCrdFiles, printCrdFile, readCrdFiles } from './crdFiles.ts'
 import { decodeRelease, type StoredRelease } from './decode.ts'
 import { detectDrift } from './drift.ts'
 import { parseManifestObjects } from './manifest.ts'
@@ -13,6 +14,10 @@ export const jobs = {
     diffReleases(before === null ? {} : decodeRelease(before), decodeRelease(after), revealSecrets),
   /** The result includes Secret data and must stay in the main process. */
   objects: (stored: StoredRelease) => parseManifestObjects(textAt(decodeRelease(stored), 'manifest')),
+  crdNames: (stored: StoredRelease) => [...readCrdFiles(decodeRelease(stored)).keys()],
+  crd: (stored: StoredRelease, name: string) => printCrdFile(decodeRelease(stored), name),
+  compareCrds: (stored: StoredRelease, history: readonly StoredRelease[], crds: readonly KubeObject[]) =>
+    compareCrdFiles(decodeRelease(stored), history.map(decodeRelease), crds),
   drift: detectDrift,
 }
 

@@ -1,6 +1,6 @@
 /** Streams the health and drift of a Helm revision's objects. Refetches an object when its metadata changes. */
 
-import { LiveView, type Sources } from '#main/cluster/live/index.ts'
+import { LiveView, Loader, type Sources } from '#main/cluster/live/index.ts'
 import type { HelmResource, HelmResources, StreamSource } from '#shared/ipc/index.ts'
 import { healthOf } from '#shared/kinds/index.ts'
 import {
@@ -12,7 +12,6 @@ import {
   textAt,
   toRef,
 } from '#shared/kube/index.ts'
-import { Loader } from './loader.ts'
 import type { ManifestObjects } from './manifest.ts'
 import { type HelmViewOptions, readStoredRelease } from './storage.ts'
 

@@ -1,7 +1,7 @@
 /** Lists Helm releases and their history. Watches only metadata, and decodes only the listed revisions. */
 
 import type { ApiClient } from '#main/cluster/api/index.ts'
-import { LiveView, type Sources } from '#main/cluster/live/index.ts'
+import { LiveView, Loader, type Sources } from '#main/cluster/live/index.ts'
 import type {
   FailureReport,
   HelmDetails,
@@ -20,10 +20,9 @@ import {
   timeAt,
 } from '#shared/kube/index.ts'
 import { detectReleaseFailure, findUpgradeBlocker, isFailedOrPending } from './failure.ts'
-import { Loader } from './loader.ts'
 import { type HelmViewOptions, readStoredRelease } from './storage.ts'
 
-interface StoredRevision
+export interface StoredRevision
   extends Pick<HelmRevision, 'namespace' | 'name' | 'revision' | 'status' | 'storage'> {
   readonly object: KubeObject
 }
@@ -70,6 +69,16 @@ async function loadDetails(
 const storageKinds = ['Secret', 'ConfigMap']
 const storageQuery = { labelSelector: 'owner=helm', allowPartial: true, format: 'metadata' } as const
 
+/** Newest first. */
+export function listStoredRevisions(
+  sources: Sources,
+  namespace: string,
+): { lists: readonly ObjectListState[]; revisions: readonly StoredRevision[] } {
+  const lists = storageKinds.map(kind => sources.readKind('', kind, { namespace, ...storageQuery }))
+  const revisions = lists.flatMap(itemsOf).flatMap(parseStoredRevision)
+  return { lists, revisions: revisions.sort((a, b) => b.revision - a.revision) }
+}
+
 interface Query {
   readonly namespace?: string
   /** Selects every revision of this release, instead of the latest revision of every release. */
@@ -110,12 +119,8 @@ export function createRevisionReader(options: HelmViewOptions, view: LiveView): 
   }
   return {
     read(sources, { namespace = '', name, statusFilter = () => true }) {
-      const lists = storageKinds.map(kind => sources.readKind('', kind, { namespace, ...storageQuery }))
-      const allRevisions = lists
-        .flatMap(itemsOf)
-        .flatMap(parseStoredRevision)
-        .filter(item => name === undefined || item.name === name)
-        .sort((a, b) => b.revision - a.revision)
+      const { lists, revisions: stored } = listStoredRevisions(sources, namespace)
+      const allRevisions = stored.filter(item => name === undefined || item.name === name)
       const revisions = uniqueBy(allRevisions, item =>
         name ? item.revision : `${item.namespace}/${item.name}`,
       )

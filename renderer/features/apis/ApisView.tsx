@@ -1,1 +1,121 @@
-export const ApisView = () => null
+import { type ReactNode, useCallback, useMemo, useState } from 'react'
+import { filterRows, LocalTable, type LocalTableProps } from '#renderer/components/table/index.ts'
+import { Banner, Button, NoMatches, SplitPane } from '#renderer/components/ui/index.ts'
+import { isStale } from '#renderer/components/view/isStale.ts'
+import { LoadingOrError } from '#renderer/components/view/LoadingOrError.tsx'
+import type { ContextProps } from '#renderer/components/view/props.ts'
+import { SourceBanners, SourceEmptyState } from '#renderer/components/view/SourceBanners.tsx'
+import { TextFilter } from '#renderer/components/view/TextFilter.tsx'
+import styles from '#renderer/components/view/View.module.css'
+import { useFindings, useStream } from '#renderer/platform/live/index.ts'
+import { formatAddress, navigate, urlFor } from '#renderer/routing/index.ts'
+import { sortBySeverity } from '#shared/admission/findings/types.ts'
+import type { ApiEntry } from '#shared/ipc/index.ts'
+import { ApiDetail, renderField } from './ApiDetail.tsx'
+import { columns, toRows } from './rows.ts'
+
+interface ApisViewProps extends ContextProps {
+  /** The selected CRD or APIService. */
+  readonly name: string
+}
+
+const initialSort = { column: 'Findings', descending: false }
+
+export function ApisView({ context, name }: ApisViewProps): ReactNode {
+  const { value, error } = useStream('apis.list', { context })
+  if (value === null) return <LoadingOrError noun="APIs" error={error} />
+  const { entries, sources } = value
+  if (entries.length === 0)
+    return (
+      <SourceEmptyState
+        sources={sources}
+        plural="CRDs or APIServices"
+        emptyDetail="Only built-in APIs exist."
+      />
+    )
+  return (
+    <div className={styles.view}>
+      <SourceBanners
+        context={context}
+        sources={sources.filter(({ state }) => state !== 'notServed')}
+        error={error}
+      />
+      <ApiTable
+        context={context}
+        name={name}
+        entries={entries}
+        isLoading={sources.some(({ state }) => state === 'loading')}
+      />
+    </div>
+  )
+}
+
+interface ApiTableProps extends ApisViewProps {
+  readonly entries: readonly ApiEntry[]
+  readonly isLoading: boolean
+}
+
+/** Opens the slower streams, so that they start after the first rows. */
+function ApiTable({ context, name, entries, isLoading }: ApiTableProps): ReactNode {
+  const [filter, setFilter] = useState('')
+  const [refreshCount, setRefreshCount] = useState(0)
+  const { value: scan, error } = useStream('apis.scan', { context, withCounts: true, refreshCount })
+  const { value: health, error: healthError } = useStream('admission.backends', { context })
+  const admission = useFindings(context).value
+  const allRows = useMemo(() => {
+    const findings = sortBySeverity([...(admission?.findings ?? []), ...(scan?.findings ?? [])])
+    const isOutdated = isStale(health?.sources ?? [], healthError)
+    return toRows(entries, { scan, findings, backends: health?.backends ?? [], isOutdated })
+  }, [entries, scan, admission, health, healthError])
+  const byName = useMemo(() => new Map(allRows.map(row => [row.name, row])), [allRows])
+  const rows = useMemo(() => filterRows(allRows, filter), [allRows, filter])
+  const reveal = useMemo(() => (name === '' ? undefined : { key: name }), [name])
+  const renderCell = useCallback<NonNullable<LocalTableProps['renderCell']>>(
+    ({ key }, column) => {
+      const row = byName.get(key)
+      return row && renderField(context, row, column.name)
+    },
+    [context, byName],
+  )
+  const selected = byName.get(name)
+  const isChecking = isLoading || scan?.pendingCount !== 0 || admission?.pendingCount !== 0
+  const isIncomplete = Boolean(scan?.notes.length) || admission?.sources.some(source => source.error)
+  const table = (
+    <LocalTable
+      {...{ context, columns, rows, initialSort, renderCell, reveal }}
+      label="APIs"
+      onActiveChange={row => {
+        if (row && row.name !== name)
+          navigate(formatAddress({ view: 'apis', context, name: row.name }), { replace: true })
+      }}
+      onOpen={({ key }) => {
+        const ref = byName.get(key)?.entry.ref
+        if (ref) navigate(urlFor.object(context, ref))
+      }}
+    />
+  )
+  return (
+    <>
+      {error !== null && <Banner tone="unknown">Could not check the CRDs: {error.message}</Banner>}
+      <div className={styles.toolbar}>
+        <TextFilter label="Filter APIs" value={filter} onChange={setFilter} />
+        <span className={styles.gap} />
+        {isIncomplete && <a href={urlFor.findings(context)}>Check incomplete</a>}
+        <span className={styles.hint}>
+          {isChecking ? 'Checking…' : `${rows.length} of ${allRows.length}`}
+        </span>
+        <Button onPress={() => setRefreshCount(refreshCount + 1)}>Refresh counts</Button>
+      </div>
+      {rows.length === 0 ? (
+        <NoMatches title="No matching APIs" onReset={() => setFilter('')} />
+      ) : (
+        <SplitPane
+          direction="rows"
+          label="Resize details pane"
+          first={table}
+          second={selected ? <ApiDetail context={context} row={selected} /> : null}
+        />
+      )}
+    </>
+  )
+}

@@ -83,6 +83,9 @@ export const findingIds = [
   'duplicate-webhook-name',
   'deprecated-version',
   'declaration-refused',
+  // CRD versions
+  'rules-version-missing',
+  'crd-stored-versions-stale',
   // Kyverno and Gatekeeper
   'engine-policy-not-ready',
   'template-errors',
@@ -96,6 +99,9 @@ export const findingIds = [
 ] as const
 
 export type FindingId = (typeof findingIds)[number]
+
+/** Checks that read custom resources or Helm releases, and so do not run in the background. */
+export type ScanFindingId = 'crd-managed-fields-stale' | 'crd-outdated'
 
 /** Checks that `gatehouse findings` runs only with `--include`. Their names are stable too. */
 export type OptionalFindingId =

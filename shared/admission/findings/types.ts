@@ -1,5 +1,5 @@
 import type { ObjectRef } from '#shared/kube/index.ts'
-import type { FindingId, OptionalFindingId } from './ids.ts'
+import type { FindingId, OptionalFindingId, ScanFindingId } from './ids.ts'
 
 /**
  * `high`: requests are being denied or checks bypassed. `medium`: that could happen. `low`: a minor risk.
@@ -49,7 +49,7 @@ export interface Fix {
 /** An error or risk in the admission configuration. */
 export interface Finding {
   /** The check's stable ID, such as `service-missing`. Each has a section in `docs/findings.md`. */
-  readonly id: FindingId | OptionalFindingId
+  readonly id: FindingId | OptionalFindingId | ScanFindingId
   /** Unique within a cluster and stable across runs. */
   readonly key: string
   readonly severity: FindingSeverity
@@ -96,6 +96,6 @@ export function groupFindings(findings: readonly Finding[]): readonly FindingRow
 export function toneOfFinding({
   id,
   severity,
-}: Pick<EntryFinding, 'id' | 'severity'>): 'bad' | 'warning' | 'unknown' {
+}: Pick<EntryFinding | Finding, 'id' | 'severity'>): 'bad' | 'warning' | 'unknown' {
   return id === 'unchecked' ? 'unknown' : severity === 'high' ? 'bad' : 'warning'
 }

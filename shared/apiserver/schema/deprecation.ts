@@ -27,7 +27,7 @@ const nameOf = (version: Fields): string => stringOf(version.name)
 const stages = ['alpha', 'beta', '']
 
 /** Compares by stability, then major, then minor: `v1` > `v2beta1` > `v1beta9`. */
-function compareVersions(left: string, right: string): number {
+export function compareVersions(left: string, right: string): number {
   const [a, b] = [parseVersion(left), parseVersion(right)]
   if (a === null || b === null) {
     // Nonstandard version names rank lowest, in reverse alphabetical order.

@@ -1,5 +1,5 @@
 import type { EngineState } from '#shared/admission/engines/model.ts'
-import type { FindingId } from '#shared/admission/findings/ids.ts'
+import type { FindingId, ScanFindingId } from '#shared/admission/findings/ids.ts'
 import { checkTexts } from '#shared/admission/findings/texts/index.ts'
 import type {
   Finding,
@@ -67,7 +67,7 @@ export interface CheckInput {
 
 /** A finding as a check returns it. Omitted fields default to the check's standard text. */
 export interface FindingDraft {
-  readonly id: FindingId
+  readonly id: FindingId | ScanFindingId
   readonly objects: readonly FindingObject[]
   readonly evidence: readonly string[]
   readonly severity?: FindingSeverity

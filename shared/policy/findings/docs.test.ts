@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { connectivityTexts } from '#shared/admission/findings/texts/connectivity.ts'
+import { crdTexts } from '#shared/admission/findings/texts/crds.ts'
 import { policyEngineTexts } from '#shared/admission/findings/texts/engines.ts'
 import { optionalCheckTexts } from '#shared/admission/findings/texts/optional.ts'
 import { policyTexts } from '#shared/admission/findings/texts/policies.ts'
@@ -16,6 +17,7 @@ const textsByHeading: Readonly<Record<string, Readonly<Record<string, CheckText>
   'Connectivity and certificates': connectivityTexts,
   'Availability, rules and selectors': matchingCheckTexts,
   'Policies, expressions and configuration': policyTexts,
+  'CRD versions': crdTexts,
   'Kyverno and Gatekeeper': policyEngineTexts,
   'Access and network (only with `--include`)': optionalCheckTexts,
 }

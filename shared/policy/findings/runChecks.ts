@@ -14,6 +14,7 @@ import { checkBackends } from './checks/backends.ts'
 import { checkBlastRadius } from './checks/blastRadius.ts'
 import { checkBypasses } from './checks/bypasses.ts'
 import { checkConnectivity } from './checks/connectivity.ts'
+import { checkMissingVersions, checkStoredVersions } from './checks/crds.ts'
 import { checkSpecs } from './checks/declarations.ts'
 import { checkEngines, getEngineNotes } from './checks/engines.ts'
 import { checkPolicyEntries, checkWebhookEntries, getUncheckedNotes } from './checks/entries.ts'
@@ -34,6 +35,8 @@ const checks: readonly Check[] = [
   checkObservedCalls,
   checkRules,
   checkApiVersions,
+  checkMissingVersions,
+  checkStoredVersions,
   checkBypasses,
   checkParameters,
   checkExpressionsStatically,

@@ -1,5 +1,5 @@
 import type { Engine } from '#shared/admission/engines/types.ts'
-import type { Finding } from '#shared/admission/findings/types.ts'
+import { type Finding, sortBySeverity } from '#shared/admission/findings/types.ts'
 import type { MetricsStatus, PolicyHealth, WebhookHealth } from '#shared/admission/health/types.ts'
 import type { SourceLoadState } from '#shared/kube/index.ts'
 
@@ -28,4 +28,15 @@ export interface FindingsView {
   readonly webhooks: readonly WebhookHealth[]
   readonly policies: readonly PolicyHealth[]
   readonly metrics: MetricsStatus
+}
+
+export type ExtraFindings = Pick<FindingsView, 'findings' | 'notes' | 'pendingCount'>
+
+export function mergeFindings(view: FindingsView, extra: ExtraFindings): FindingsView {
+  return {
+    ...view,
+    findings: sortBySeverity([...view.findings, ...extra.findings]),
+    notes: [...view.notes, ...extra.notes],
+    pendingCount: view.pendingCount + extra.pendingCount,
+  }
 }

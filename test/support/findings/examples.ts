@@ -1,5 +1,6 @@
 import type { FindingId } from '#shared/admission/findings/ids.ts'
 import { type Example, mutatingPolicyYaml, now, servingCertificate } from './builders.ts'
+import { crdCases } from './crdExamples.ts'
 import { engineCases } from './engineExamples.ts'
 import {
   apiService,
@@ -22,6 +23,7 @@ import {
  * builders.ts defines the shorthands, such as `hook:`, and the named CA bundles, such as `soon`.
  */
 export const cases: Readonly<Record<FindingId, Example | readonly Example[]>> = {
+  ...crdCases,
   ...engineCases,
   'no-target': { failing: webhookWithClient('{}'), passing: 'hook: {}' },
   'address-refused': [

@@ -119,6 +119,22 @@ export const streamProbes: readonly Probe[] = [
       },
     ),
   ),
+  probe('apis.list', contextParams, value => ({
+    claims: toClaims(value.entries, item => [item.ref, item.versions]),
+    gaps: gapsOf(value.sources),
+  })),
+  probe(
+    'apis.scan',
+    ({ context }) => ({ context, withCounts: true }),
+    value =>
+      value.pendingCount === 0 && {
+        claims: {
+          ...Object.fromEntries(value.usage.map(item => [item.name, item.count])),
+          ...toClaims(value.findings, item => item.key),
+        },
+        gaps: value.notes,
+      },
+  ),
   probe('admission.policies', contextParams, value => ({
     claims: toClaims([...value.policies, ...value.bindings], byId),
     gaps: gapsOf(value.sources),

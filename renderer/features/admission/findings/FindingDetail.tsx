@@ -1,7 +1,8 @@
 import { Button, Chip, copyText, Section, Select } from '#renderer/components/ui/index.ts'
 import { ObjectLink } from '#renderer/components/view/ObjectLink.tsx'
 import type { ContextProps } from '#renderer/components/view/props.ts'
-import { navigate, urlFor } from '#renderer/routing/index.ts'
+import { ReviewCrdButton } from '#renderer/components/view/ReviewCrdButton.tsx'
+import { formatAddress, navigate, urlFor } from '#renderer/routing/index.ts'
 import { checkTexts } from '#shared/admission/findings/texts/index.ts'
 import type { FindingObject, FindingRow } from '#shared/admission/findings/types.ts'
 import { escapeHidden } from '#shared/kube/index.ts'
@@ -65,7 +66,7 @@ export function FindingDetail({ context, row, selectedKey }: FindingDetailProps)
           <CodeText>{impact}</CodeText>
         </p>
       </Section>
-      <Section title="How to fix">
+      <Section title="How to fix" actions={<ReviewCrdButton context={context} finding={finding} />}>
         <p className={styles.paragraph}>
           <CodeText>{fix.description}</CodeText>
         </p>
@@ -101,6 +102,9 @@ function ObjectLine({ context, object: { kind, ref, field } }: ObjectLineProps) 
       <span className="secondary-text">{kind}</span>
       <ObjectLink context={context} target={ref} />
       {field !== undefined && <code className="secondary-text break-anywhere">{field}</code>}
+      {kind === 'CustomResourceDefinition' && (
+        <a href={formatAddress({ view: 'apis', context, name: ref.name })}>Open in APIs</a>
+      )}
       {policyKinds.has(kind) && (
         <a href={urlFor.playground(context, { type: 'policy', from: policyId })}>Open in Playground</a>
       )}

@@ -14,11 +14,11 @@ import { SourceBanners } from '#renderer/components/view/SourceBanners.tsx'
 import { TextFilter } from '#renderer/components/view/TextFilter.tsx'
 import { ToggleChip } from '#renderer/components/view/ToggleChip.tsx'
 import viewStyles from '#renderer/components/view/View.module.css'
-import { useFindings } from '#renderer/platform/live/index.ts'
+import { useFindings, useStream } from '#renderer/platform/live/index.ts'
 import { navigate, urlFor } from '#renderer/routing/index.ts'
 import { groupFindings } from '#shared/admission/findings/types.ts'
 import type { FindingsView as FindingsResult } from '#shared/ipc/index.ts'
-import type { ContextId } from '#shared/kube/index.ts'
+import { mergeFindings } from '#shared/policy/findings/view.ts'
 import { Engines } from './Engines.tsx'
 import { FindingDetail } from './FindingDetail.tsx'
 import { FindingList } from './FindingList.tsx'
@@ -42,11 +42,16 @@ export interface FindingsViewProps extends ContextProps {
   readonly finding: string
 }
 
+const pendingScan = { findings: [], notes: [], pendingCount: 1 }
+
 type Tab = 'findings' | 'engines'
 
 /** Shows problems in the admission configuration and the installed policy engines. */
 export function FindingsView({ context, finding }: FindingsViewProps) {
-  const { value, error } = useFindings(context)
+  const { value: admission, error: admissionError } = useFindings(context)
+  const { value: scan, error: scanError } = useStream('apis.scan', { context, withCounts: false })
+  const value = useMemo(() => admission && mergeFindings(admission, scan ?? pendingScan), [admission, scan])
+  const error = admissionError ?? scanError
   const [tab, setTab] = useState<Tab>('findings')
   if (value === null) {
     return <LoadingOrError noun="findings" loadingTitle="Checking admission configuration…" error={error} />
@@ -68,7 +73,14 @@ export function FindingsView({ context, finding }: FindingsViewProps) {
         selected={tab}
         onSelect={id => setTab(id === 'engines' ? id : 'findings')}
       >
-        {tab === 'findings' && <FindingsTab context={context} result={value} selectedKey={finding} />}
+        {tab === 'findings' && (
+          <FindingsTab
+            hasCrdGaps={Boolean(scan?.notes.length)}
+            context={context}
+            result={value}
+            selectedKey={finding}
+          />
+        )}
         {tab === 'engines' && (
           <Engines
             context={context}
@@ -89,15 +101,17 @@ function Count({ count }: { readonly count: number }) {
 interface FindingsTabProps extends ContextProps {
   readonly result: FindingsResult
   readonly selectedKey: string
+  readonly hasCrdGaps: boolean
 }
 
-function FindingsTab({ context, result, selectedKey }: FindingsTabProps) {
+function FindingsTab({ context, result, selectedKey, hasCrdGaps }: FindingsTabProps) {
   const [filter, setFilter] = useState(noFilter)
   const rows = useMemo(() => groupFindings(filterFindings(result, filter)), [result, filter])
   const selected =
     rows.find(({ members }) => members.some(({ key }) => key === selectedKey)) ?? rows[0] ?? null
   const select = (key: string) => navigate(urlFor.findings(context, key), { replace: true })
-  if (result.findings.length === 0) return <NoFindings context={context} result={result} />
+  if (result.findings.length === 0)
+    return <NoFindings context={context} result={result} hasCrdGaps={hasCrdGaps} />
   return (
     <>
       <Toolbar result={result} filter={filter} onChange={setFilter} />
@@ -182,7 +196,7 @@ function getScopeNotes(result: FindingsResult): readonly string[] {
 }
 
 /** Distinguishes a clean result from an incomplete check. */
-function NoFindings({ context, result }: { readonly context: ContextId; readonly result: FindingsResult }) {
+function NoFindings({ context, result, hasCrdGaps }: Omit<FindingsTabProps, 'selectedKey'>) {
   const unreadable = result.sources.filter(({ state }) => state === 'unreadable')
   if (result.pendingCount > 0 || result.sources.some(({ state }) => state === 'loading'))
     return <EmptyState title="Checking admission configuration…" detail={formatProgress(result)} />
@@ -197,7 +211,7 @@ function NoFindings({ context, result }: { readonly context: ContextId; readonly
     )
   return (
     <EmptyState
-      tone="good"
+      tone={hasCrdGaps ? 'unknown' : 'good'}
       title="No findings"
       actions={<ReadSecretsButton context={context} result={result} />}
       detail={

@@ -1,6 +1,7 @@
 /** The rows and filters of the Policies table. */
 
 import type { LocalRow } from '#renderer/components/table/index.ts'
+import { statusCell } from '#renderer/components/view/Status.tsx'
 import { describeResources } from '#shared/admission/model/format.ts'
 import { resourceMatches } from '#shared/admission/model/rules.ts'
 import type { Column } from '#shared/ipc/index.ts'
@@ -12,7 +13,6 @@ import {
 } from '#shared/policy/catalog/catalog.ts'
 import { canApply, computeCoverage, createNamespaceResolver } from '#shared/policy/catalog/coverage.ts'
 import type { CatalogPolicy, PolicyCatalog, PolicyStatus } from '#shared/policy/catalog/types.ts'
-import { statusCell } from '../detail/Status.tsx'
 import { formatViolationCount, getPolicyViolations, type PolicyResults } from './violations.ts'
 
 export interface PolicyRow extends LocalRow {

@@ -1,21 +1,22 @@
 import { type ReactNode, useCallback, useMemo, useState } from 'react'
 import { filterRows, LocalTable, type LocalTableProps } from '#renderer/components/table/index.ts'
 import { DefinitionList, Section, SplitPane } from '#renderer/components/ui/index.ts'
+import { getBackendStatus } from '#renderer/components/view/backendStatus.ts'
+import { isStale } from '#renderer/components/view/isStale.ts'
 import { LoadingOrError } from '#renderer/components/view/LoadingOrError.tsx'
 import { ObjectLink } from '#renderer/components/view/ObjectLink.tsx'
 import type { ContextProps } from '#renderer/components/view/props.ts'
 import { SourceBanners, SourceEmptyState } from '#renderer/components/view/SourceBanners.tsx'
+import { Status, statusCell } from '#renderer/components/view/Status.tsx'
 import { TextFilter } from '#renderer/components/view/TextFilter.tsx'
 import styles from '#renderer/components/view/View.module.css'
 import { useFindings, useStream } from '#renderer/platform/live/index.ts'
 import { navigate, urlFor } from '#renderer/routing/index.ts'
-import { type Finding, toneOfFinding } from '#shared/admission/findings/types.ts'
+import type { Finding } from '#shared/admission/findings/types.ts'
 import type { BackendEntry } from '#shared/admission/inventory/backendHealth.ts'
 import type { Column } from '#shared/ipc/index.ts'
 import detailStyles from '../detail/Detail.module.css'
 import { ProblemList } from '../detail/ProblemList.tsx'
-import { Status, type StatusProps, statusCell } from '../detail/Status.tsx'
-import { isStale } from '../isStale.ts'
 
 const columns: readonly Column[] = Object.entries({
   Name: 'Name of the CRD or APIService',
@@ -27,28 +28,9 @@ const columns: readonly Column[] = Object.entries({
 
 const defaultSort = { column: 'Status', descending: false }
 
-function getStatus(
-  { type, problems, endpoint, unavailableReason }: BackendEntry,
-  isOutdated: boolean,
-): StatusProps {
-  const worst = problems.find(({ severity }) => severity === 'high') ?? problems[0]
-  if (unavailableReason !== null && worst?.severity !== 'high') return { tone: 'bad', label: 'Unavailable' }
-  if (worst !== undefined) return { tone: toneOfFinding(worst), label: worst.title }
-  if (isOutdated || endpoint.tone === 'unknown') return { tone: 'unknown', label: 'Unknown' }
-  if (type !== 'APIService' && endpoint.tone === 'good') return { tone: 'unknown', label: 'Not verified' }
-  return {
-    tone: endpoint.tone,
-    label: endpoint.tone === 'good' ? 'Endpoints ready' : 'Endpoints not ready',
-  }
-}
-
 function toRow(entry: BackendEntry, isOutdated: boolean, findings: readonly Finding[] = []) {
   const { type, ref, endpoint, certificate } = entry
-  const isFailing = findings.some(
-    ({ id, objects: [first] }) =>
-      id === 'webhook-failing' && first?.kind === 'CustomResourceDefinition' && first.ref.name === ref.name,
-  )
-  const status: StatusProps = isFailing ? { tone: 'bad', label: 'Failing' } : getStatus(entry, isOutdated)
+  const status = getBackendStatus(entry, isOutdated, findings)
   const cells = [ref.name, type, endpoint.label, certificate.label, statusCell(status)]
   return { key: `${type} ${ref.name}`, namespace: '', name: ref.name, cells, metrics: {}, entry, status }
 }
