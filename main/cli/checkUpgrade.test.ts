@@ -38,8 +38,8 @@ describe('check-upgrade -f on a snapshot', () => {
 
   it.each([
     ['No API changes', 0, gadgetCrd()],
-    ['2 changes, none breaking', 0, gadgetCrd({ fields: withMaximum(20) })],
-    ['2 breaking changes, none in use', 0, gadgetCrd({ fields: withMaximum(8) })],
+    ['1 change, none breaking', 0, gadgetCrd({ fields: withMaximum(20) })],
+    ['1 breaking change, none in use', 0, gadgetCrd({ fields: withMaximum(8) })],
     [
       'Changes default values in 2 of 2 objects',
       0,

@@ -1,5 +1,5 @@
 import type { ApiClient } from '#main/cluster/api/index.ts'
-import { groupByEffect } from '#shared/apiserver/crd/effects.ts'
+import { groupByEffect, mergeVersions } from '#shared/apiserver/crd/grouping.ts'
 import type {
   AffectedObject,
   CrdReport,
@@ -49,7 +49,7 @@ function splitBreaking<Item extends { readonly isBreaking: boolean }, Result>(
 /** The lines below the headline, with at most `maxLines` in each section. */
 export function formatCrdDetails(report: CrdReport, maxLines: number): readonly string[] {
   const [broken, warnings] = splitBreaking(report.dependents, formatIssue)
-  const [breaking, compatible] = splitBreaking(report.changes, formatChange)
+  const [breaking, compatible] = splitBreaking(mergeVersions(report.changes), formatChange)
   const section = (title: string, lines: readonly string[]): readonly string[] =>
     formatSection(title, lines, maxLines)
   return [

@@ -1,7 +1,7 @@
 import { type ReactNode, Suspense, useMemo, useState } from 'react'
 import { lazyNamed } from '#renderer/components/ui/index.ts'
 import type { ContextProps } from '#renderer/components/view/props.ts'
-import { groupByEffect, isBreakingEffect } from '#shared/apiserver/crd/effects.ts'
+import { groupByEffect, isBreakingEffect, mergeVersions } from '#shared/apiserver/crd/grouping.ts'
 import type { FieldEffect } from '#shared/apiserver/crd/types.ts'
 import type { CrdReport, ReportedChange } from '#shared/ipc/index.ts'
 import type { ObjectRef } from '#shared/kube/index.ts'
@@ -12,7 +12,8 @@ const MarkedField = lazyNamed(async () => (await import('./MarkedField.tsx')).Ma
 
 /** The impact of a CRD change: the verdict, then objects, dependents and schema changes. */
 export function CrdReportView({ context, report }: ContextProps & { readonly report: CrdReport }): ReactNode {
-  const { rejections, objects, dependents, changes, newCrds } = report
+  const { rejections, objects, dependents, newCrds } = report
+  const changes = useMemo(() => mergeVersions(report.changes), [report.changes])
   const groups = useMemo(() => groupByEffect(objects), [objects])
   return (
     <div className="stack gap-1">

@@ -56,7 +56,7 @@ export function ReportGroup<Item>({
 export function Verdict({ report }: { readonly report: UpgradeVerdict }): ReactNode {
   return (
     <>
-      <p role="status" className="row item-title primary-text">
+      <p role="status" className="row view-title primary-text">
         <StatusIcon tone={report.tone} />
         {report.headline}
       </p>

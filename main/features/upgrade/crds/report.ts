@@ -1,4 +1,4 @@
-import { isBreakingEffect } from '#shared/apiserver/crd/effects.ts'
+import { isBreakingEffect, mergeVersions } from '#shared/apiserver/crd/grouping.ts'
 import type { CrdFindings, CrdReport, UpgradeVerdict } from '#shared/ipc/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 
@@ -23,7 +23,8 @@ export function toCrdReport(findings: CrdFindings, incomplete: readonly string[]
 }
 
 function summarize(findings: CrdFindings, isComplete: boolean): [UpgradeVerdict['tone'], string] {
-  const { rejections, objects, dependents, changes, newCrds, checked } = findings
+  const { rejections, objects, dependents, newCrds, checked } = findings
+  const changes = mergeVersions(findings.changes)
   const rejectedCount = new Set(rejections.map(({ crd }) => crd)).size
   const brokenCount = objects.filter(({ effects }) => effects.some(isBreakingEffect)).length
   const brokenDependents = dependents.filter(({ isBreaking }) => isBreaking)

@@ -17,23 +17,34 @@ export function getSchemaExcerpts(
 ): Pick<ReportedChange, 'before' | 'after'> {
   const oldNode = findNode(before, change)
   const newNode = findNode(after, change)
-  const print = (node: Fields): string => {
-    const entries = Object.entries(node).filter(
-      ([key, value]) =>
-        !(nestedKeys.has(key) && isMapping(value)) &&
-        (key === 'description') === (change.type === 'descriptionChanged') &&
-        !isEqual(oldNode[key], newNode[key]),
-    )
+  const print = (node: Fields, other: Fields): string => {
+    const entries = Object.entries(node)
+      .filter(
+        ([key, value]) =>
+          !(nestedKeys.has(key) && isMapping(value)) &&
+          (key === 'description') === (change.type === 'descriptionChanged') &&
+          (key === 'required') === change.type.startsWith('required') &&
+          !isEqual(value, other[key]),
+      )
+      .map(([key, value]) => [key, withoutCommonItems(value, other[key])] as const)
+      .filter(([, value]) => !isEqual(value, []))
     return entries.length === 0 ? '' : truncate(printYaml(Object.fromEntries(entries)).trimEnd(), maxLength)
   }
-  return { before: print(oldNode), after: print(newNode) }
+  return { before: print(oldNode, newNode), after: print(newNode, oldNode) }
 }
 
-function findNode(crd: Fields, { version, path }: CrdChange): Fields {
+function withoutCommonItems(value: unknown, other: unknown): unknown {
+  if (!Array.isArray(value) || !Array.isArray(other)) return value
+  return value.filter(item => !other.some(otherItem => isEqual(item, otherItem)))
+}
+
+function findNode(crd: Fields, { version, path, type }: CrdChange): Fields {
   const versionSpec = objectsAt(crd, 'spec', 'versions').find(({ name }) => name === version)
   let node = at(versionSpec, 'schema', 'openAPIV3Schema')
   if (path === '') return { ...versionSpec, ...fieldsOf(node) }
-  for (const name of splitSchemaPath(path))
+  const names = splitSchemaPath(path)
+  // A field's parent declares whether it is required.
+  for (const name of type.startsWith('required') ? names.slice(0, -1) : names)
     node =
       name === anyItem
         ? (at(node, 'items') ?? at(node, 'additionalProperties'))

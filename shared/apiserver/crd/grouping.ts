@@ -1,4 +1,4 @@
-import type { CrdEffect, FieldEffect } from './types.ts'
+import type { CrdChange, CrdEffect, FieldEffect } from './types.ts'
 
 /** Most severe first. */
 const effectTitles: ReadonlyMap<CrdEffect, string> = new Map([
@@ -28,5 +28,14 @@ export function groupByEffect<Item extends { readonly effects: readonly FieldEff
       .map(item => ({ ...item, effects: item.effects.filter(entry => entry.effect === effect) }))
       .filter(({ effects }) => effects.length > 0)
     return items.length === 0 ? [] : { effect, title, items }
+  })
+}
+
+/** Merges changes that are the same in several versions. `version` then lists them all. */
+export function mergeVersions<Change extends CrdChange>(changes: readonly Change[]): readonly Change[] {
+  const groups = Map.groupBy(changes, change => JSON.stringify({ ...change, version: '' }))
+  return [...groups.values()].flatMap(group => {
+    const version = [...new Set(group.map(change => change.version))].join(', ')
+    return group[0] ? { ...group[0], version } : []
   })
 }
