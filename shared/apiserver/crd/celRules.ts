@@ -21,7 +21,7 @@ import {
 import { getCompatibilityMinor, RuleCompiler } from '#shared/cel/kubernetes/index.ts'
 import { type Fields, fieldsOf, stringOf } from '#shared/kube/index.ts'
 import { estimateCost, maxOccurrences } from './cost.ts'
-import { isResource, listType, pathTo, type SchemaNode, validations } from './schemaNodes.ts'
+import { isMetaField, isResource, listType, pathTo, type SchemaNode, validations } from './schemaNodes.ts'
 
 const ruleCostLimit = 10_000_000
 const schemaCostLimit = 100_000_000
@@ -79,6 +79,14 @@ function validateOldSelf(rule: Field, node: SchemaNode, usesOldSelf: boolean): R
     .invalid(`oldSelf cannot be used on the uncorrelatable portion of the schema within ${list.field.path}`)
 }
 
+/** Below another rule, the metadata of a resource has its names even if the schema does not declare them. */
+function schemaOfSelf(node: SchemaNode): Fields {
+  const schema = fieldsOf(node.field.value)
+  if (!isMetaField(node) || !pathTo(node).some(({ parent }) => parent?.field.has(validations))) return schema
+  const names = { name: { type: 'string' }, generateName: { type: 'string' } }
+  return { ...schema, properties: { ...names, ...fieldsOf(schema.properties) } }
+}
+
 interface Cost {
   readonly field: string
   readonly cost: number
@@ -100,7 +108,7 @@ export function validateCelRules(
   const { minor } = root.context
   const costs: Cost[] = []
   function compile(node: SchemaNode, rule: Field, name: 'rule' | 'messageExpression'): Result {
-    const [field, schema, isRoot] = [rule.get(name), fieldsOf(node.field.value), isResource(node)]
+    const [field, schema, isRoot] = [rule.get(name), schemaOfSelf(node), isResource(node)]
     const compiler = new RuleCompiler({
       minor: getCompatibilityMinor(minor, stored.has(field.text) ? 'stored' : 'new'),
       schema,

@@ -102,7 +102,7 @@ function callCost(
   if (name.startsWith('sets.')) return [1 + first * second * (name === 'sets.equivalent' ? 2 : 1)]
   if (name === '.distinct' || name === '.sort') return [11 + 2 * first ** 2, first]
   if (name === '.validate') return [scanCost(second) * 32]
-  if (name === 'string' && kinds[0] === 'bytes') return [scanCost(first), first]
+  if (name === 'string' && (kinds[0] === 'bytes' || kinds[0] === 'dyn')) return [scanCost(first), first]
   if (name === 'bytes' && kinds[0] === 'string') return [scanCost(first), first * 4]
   return name === 'dyn' ? [1, first] : [1]
 }

@@ -72,8 +72,12 @@ const intOrStringSchema: Rule = sameRuleFor(`${preserveUnknown} ${embeddedResour
   field.invalid(`must be false if ${intOrString} is true`),
 )
 
+/** Kubernetes 1.31 ignores `example` and `externalDocs` here, and 1.36 does not. */
+const metadataKeywords = (minor: number): readonly string[] =>
+  ['type', 'default', 'properties'].concat(minor < 36 ? ['example', 'externalDocs'] : [])
+
 const restrictsOnlyNames = (metadata: Field): boolean =>
-  metadata.keys.every(key => ['type', 'default', 'properties'].includes(key) || !metadata.has(key)) &&
+  metadata.keys.every(key => metadataKeywords(metadata.context.minor).includes(key) || !metadata.has(key)) &&
   metadata.get('properties').keys.every(name => name === 'name' || name === 'generateName')
 
 const rootSchema: Rule = {

@@ -51,6 +51,9 @@
           properties:
             port: {x-kubernetes-int-or-string: true, anyOf: [{type: integer}, {type: string}], default: 80}
             surge: {x-kubernetes-int-or-string: true, default: 0.5}
+            size:
+              x-kubernetes-int-or-string: true
+              x-kubernetes-validations: [{rule: self != 0, messageExpression: "'bad: ' + string(self)"}]
             hosts:
               type: array
               maxItems: 16
