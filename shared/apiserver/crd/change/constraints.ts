@@ -76,6 +76,12 @@ export class ConstraintChecker {
     }))
   }
 
+  /** Whether this node's own constraints may depend on the presence of a field. */
+  hasConstraintsOn(field: string): boolean {
+    const { type, required, ...others } = this.#keywords
+    return this.#rules.length > 0 || Object.keys(others).length > 0 || listOf(required).includes(field)
+  }
+
   findNewErrors(after: WrittenValue, before: WrittenValue, path = ''): readonly FieldEffect[] {
     const { value, correlation } = after
     const isSameInput = isEqual(value, before.value) && isEqual(correlation?.old, before.correlation?.old)
@@ -135,7 +141,14 @@ export class ConstraintChecker {
       'rejectsUpdates',
       problems.filter(({ reason }) => reason === 'FieldValueRequired' || !isRatcheted()),
     )
-    if (Array.isArray(value)) report('cannotRecreate', validateList(value, schema, path))
+    const duplicates = Array.isArray(value) ? validateList(value, schema, path) : []
+    report('cannotRecreate', duplicates)
+    if (
+      duplicates.length > 0 &&
+      correlation &&
+      validateList(listOf(correlation.old), schema, path).length === 0
+    )
+      report('rejectsUpdates', duplicates)
     if (schema.isEmbeddedResource && isMapping(value)) {
       report('cannotRecreate', validateResource(value, path))
       report('rejectsUpdates', validateResource(value, path))

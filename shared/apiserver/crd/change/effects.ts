@@ -3,7 +3,7 @@ import { validateShape } from '#shared/apiserver/patch/validateShape.ts'
 import { Correlation } from '#shared/apiserver/schema/correlation.ts'
 import { validateScalePaths } from '#shared/apiserver/schema/scale.ts'
 import { childPath } from '#shared/apiserver/schema/structuralSchema.ts'
-import { fieldsOf, isMapping, type JsonObject, maxJsonDepth } from '#shared/kube/index.ts'
+import { fieldsOf, isMapping, type JsonObject, maxJsonDepth, stringOf } from '#shared/kube/index.ts'
 import type { FieldEffect } from '../types.ts'
 import { type ConstraintChecker, toEffect, type WrittenValue } from './constraints.ts'
 import { compareFields } from './keywords.ts'
@@ -11,9 +11,23 @@ import { decodeObject, type VersionModel } from './revision.ts'
 
 /** An object as it reads in one version. */
 export interface View {
+  readonly version: string
   readonly object: JsonObject
   readonly model: VersionModel
 }
+
+const keyOf = ({ effect, path }: FieldEffect): string => `${effect} ${path}`
+
+export function subtractEffects(
+  effects: readonly FieldEffect[],
+  known: readonly FieldEffect[],
+): readonly FieldEffect[] {
+  const keys = new Set(known.map(keyOf))
+  return effects.filter(effect => !keys.has(keyOf(effect)))
+}
+
+export const addNote = (effects: readonly FieldEffect[], note: string): readonly FieldEffect[] =>
+  note === '' ? effects : effects.map(effect => ({ ...effect, message: `${effect.message} (${note})` }))
 
 export function findReadEffects(old: unknown, next: unknown, path = '', depth = 0): readonly FieldEffect[] {
   if (old === next || path === 'apiVersion' || depth > maxJsonDepth) return []
@@ -43,26 +57,27 @@ export function findWriteEffects(
   }
   const [old, next] = [toUpdate(before), toUpdate(after)]
   const effects = check(old, next)
-  // A create drops the status, which can cause an error only at the root.
-  const { type, properties, ...rootConstraints } = after.model.schema.json
-  const readsStatus = /status|Properties|enum|x-kubernetes-validations/.test(toGoJson(rootConstraints))
-  if (
-    effects.length === 0 &&
-    !readsStatus &&
-    before.model.options.hasStatus === after.model.options.hasStatus
+  // A create drops the status, so it can fail on its own only if the root constrains the status.
+  const canCreateFail =
+    effects.length > 0 ||
+    checker.hasConstraintsOn('status') ||
+    before.model.options.hasStatus !== after.model.options.hasStatus
+  const createEffects = canCreateFail ? check(toCreate(old, before), toCreate(next, after)) : []
+  const newDefaults = subtractEffects(
+    findReadEffects(after.object, next.value),
+    findReadEffects(before.object, old.value),
   )
-    return []
   return [
     ...effects.filter(({ effect }) => effect === 'rejectsUpdates'),
-    ...check(toCreate(old, before), toCreate(next, after)).filter(
-      ({ effect }) => effect === 'cannotRecreate',
-    ),
+    ...createEffects.filter(({ effect }) => effect === 'cannotRecreate'),
+    ...addNote(newDefaults, 'on the next write'),
   ]
 }
 
-function toUpdate({ object, model }: View): WrittenValue {
-  const value = decodeObject(object, model)
-  return { value, correlation: new Correlation(value, object, model.schema) }
+function toUpdate({ object, model, version }: View): WrittenValue {
+  const stored = { ...object, apiVersion: stringOf(object.apiVersion).replace(/[^/]*$/, version) }
+  const value = decodeObject(stored, model)
+  return { value, correlation: new Correlation(value, stored, model.schema) }
 }
 
 function toCreate({ value }: WrittenValue, { model }: View): WrittenValue {
@@ -81,6 +96,5 @@ export function findApplyEffects(
       ({ path, message }) => ({ effect: 'breaksApply', path: path.slice(1), message }),
     )
   const effects = check(after)
-  const existing = new Set(effects.length === 0 ? [] : check(before).map(({ path }) => path))
-  return effects.filter(({ path }) => !existing.has(path))
+  return effects.length === 0 ? [] : subtractEffects(effects, check(before))
 }

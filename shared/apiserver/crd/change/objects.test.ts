@@ -61,10 +61,11 @@ it.each<[string, Fields, Fields, Json, string]>([
   expect(predict(crd(after), crd(after), widget(spec))).toBe('')
 })
 
-it('reports a changed default as unknown unless the old value is certainly stored', () => {
+it('reports a changed default unless the old value is certainly stored', () => {
   const [before, after] = [crd(withDefault(2)), crd(withDefault(3))]
   const owner = { apiVersion: 'example.com/v1', fieldsV1: { 'f:spec': { 'f:a': {} } } }
-  expect(predict(before, after, object)).toBe('unknown')
+  expect(predict(before, after, object)).toBe('changesValue spec.a')
+  expect(predict(before, crd(plain), object)).toBe('unknown')
   expect(predict(before, after, widget({ a: 2 }, 'v1', [owner]))).toBe('')
   expect(predict({ ...before, metadata: { generation: 1 } }, after, object)).toBe('')
 })

@@ -11,7 +11,15 @@ import {
 import type { FieldEffect, ObjectPrediction } from '../types.ts'
 import { compareSchemas } from './classify.ts'
 import { ConstraintChecker } from './constraints.ts'
-import { findApplyEffects, findReadEffects, findWriteEffects, type View } from './effects.ts'
+import { createConversion, type Reads } from './conversion.ts'
+import {
+  addNote,
+  findApplyEffects,
+  findReadEffects,
+  findWriteEffects,
+  subtractEffects,
+  type View,
+} from './effects.ts'
 import { decodeObject, pruneObject, type Revision, readRevision, type VersionModel } from './revision.ts'
 import { hasStoredDefaults, withoutChangedDefaults } from './storedDefaults.ts'
 
@@ -36,26 +44,13 @@ interface Comparison {
   readonly readsVersion: boolean
 }
 
-interface StoredView extends View {
-  readonly version: string
-}
-
 const versionOf = (value: unknown): string => textAt(value, 'apiVersion').replace(/^.*\//, '')
 const managersOf = (object: JsonObject): readonly Fields[] => objectsAt(object, 'metadata', 'managedFields')
-const keyOf = ({ effect, path }: FieldEffect): string => `${effect} ${path}`
 const unknown = (unknownReason: string): ObjectPrediction => ({ effects: [], unknownReason })
 const unreadable = (message: string): ObjectPrediction => ({
   effects: [{ effect: 'unreadable', path: '', message }],
   unknownReason: '',
 })
-
-function subtractEffects(
-  effects: readonly FieldEffect[],
-  known: readonly FieldEffect[],
-): readonly FieldEffect[] {
-  const keys = new Set(known.map(keyOf))
-  return effects.filter(effect => !keys.has(keyOf(effect)))
-}
 
 class ObjectPredictor {
   readonly #crd: Fields
@@ -105,7 +100,7 @@ class ObjectPredictor {
   }
 
   /** The API does not report an object's stored version, so this lists every version that fits. */
-  #findStoredViews(listed: View, reads: ReadonlyMap<string, JsonObject>): readonly StoredView[] {
+  #findStoredViews(listed: View, reads: Reads): readonly View[] {
     const { storage, models, webhook } = this.#before
     const views = [...new Set([storage, ...stringsOf(at(this.#crd, 'status', 'storedVersions'))])].flatMap(
       version => {
@@ -122,11 +117,7 @@ class ObjectPredictor {
     return fitting.length > 0 ? fitting : views
   }
 
-  #predictStored(
-    stored: StoredView,
-    listed: StoredView,
-    reads: ReadonlyMap<string, JsonObject>,
-  ): ObjectPrediction {
+  #predictStored(stored: View, listed: View, reads: Reads): ObjectPrediction {
     const model = this.#after.models.get(stored.version)
     if (model === undefined) return unreadable(`The stored version ${stored.version} is removed`)
     const prediction = this.#predictVersions(stored, decodeObject(stored.object, model), listed, reads)
@@ -135,117 +126,80 @@ class ObjectPredictor {
     const usesStorageSchema = managers.every(
       entry => this.#before.models.get(versionOf(entry)) === stored.model,
     )
-    if (usesStorageSchema && hasStoredDefaults(listed.object, this.#crd)) return prediction
-    const bare = objectOf(
-      withoutChangedDefaults(
-        stored.object,
-        stored.model.schema,
-        model.schema,
-        managers.map(entry => entry.fieldsV1),
-      ),
-    )
+    const owners = managers.map(entry => entry.fieldsV1)
+    let bare = objectOf(withoutChangedDefaults(stored.object, stored.model.schema, model.schema, owners))
+    if (usesStorageSchema && hasStoredDefaults(listed.object, this.#crd)) {
+      // A create does not store the status, or its defaults, if there is a status subresource.
+      if (!stored.model.options.hasStatus || managers.some(entry => entry.subresource === 'status'))
+        return prediction
+      const { status, ...written } = stored.object
+      bare = { ...bare, ...written }
+    }
     if (isEqual(bare, stored.object)) return prediction
-    const { effects, unknownReason } = this.#predictVersions(stored, decodeObject(bare, model), listed, reads)
-    if (unknownReason === '' && subtractEffects(effects, prediction.effects).length === 0) return prediction
+    const alternative = this.#predictVersions(stored, decodeObject(bare, model), listed, reads)
+    const possible = subtractEffects(alternative.effects, prediction.effects)
+    const newValues = possible.filter(({ effect }) => effect === 'changesValue')
     return {
-      ...prediction,
+      effects: [...prediction.effects, ...addNote(newValues, 'unless the old default is stored')],
       unknownReason:
-        unknownReason ||
-        'A default changes, and the API server does not report whether the old value is stored or added on each read.',
+        possible.length > newValues.length
+          ? 'A default changes, and the API server does not report whether the old default is stored.'
+          : prediction.unknownReason || alternative.unknownReason,
     }
   }
 
   /** @param decoded The stored object, as the new CRD decodes it. */
-  #predictVersions(
-    stored: StoredView,
-    decoded: JsonObject,
-    listed: StoredView,
-    reads: ReadonlyMap<string, JsonObject>,
-  ): ObjectPrediction {
+  #predictVersions(stored: View, decoded: JsonObject, listed: View, reads: Reads): ObjectPrediction {
     const [before, after] = [this.#before, this.#after]
-    const isVisible = reads.has(stored.version) || !before.webhook
-    const isSameConversion =
-      isEqual(before.webhook, after.webhook) &&
-      (isVisible ? isEqual(stored.object, decoded) : stored.model === after.models.get(stored.version))
-    const readBefore = (version: string): View | undefined => {
-      const model = before.models.get(version)
-      const source =
-        before.webhook && !(version === stored.version && isVisible) ? reads.get(version) : stored.object
-      return (
-        model && source && { model, object: model === stored.model ? source : pruneObject(source, model) }
-      )
-    }
-    const readAfter = (version: string): View | undefined => {
-      const model = after.models.get(version)
-      const needsWebhook = !isVisible || (after.webhook && version !== stored.version)
-      const source = needsWebhook ? (isSameConversion ? reads.get(version) : undefined) : decoded
-      const isPruned = !needsWebhook && model === after.models.get(stored.version)
-      return model && source && { model, object: isPruned ? source : pruneObject(source, model) }
-    }
+    const { readBefore, readAfter, isUnchanged } = createConversion(before, after, stored, decoded, reads)
+    const hasHiddenFields =
+      !reads.has(stored.version) && !before.webhook && this.#compare(stored.model, listed.model).dropsFields
     let effects: readonly FieldEffect[] = []
     let unknownReason = ''
     const add = (found: readonly FieldEffect[], note: string): void => {
-      effects = [
-        ...effects,
-        ...subtractEffects(found, effects).map(item =>
-          note ? { ...item, message: `${item.message} (${note})` } : item,
-        ),
-      ]
+      effects = [...effects, ...addNote(subtractEffects(found, effects), note)]
     }
-    const checked: (readonly [View, View])[] = []
-    const versions = new Set(
-      [listed.version, ...after.served].filter(version => after.served.includes(version)),
+    if (
+      hasHiddenFields &&
+      (before.storage !== after.storage ||
+        ![stored.version, ...after.served].every(isUnchanged) ||
+        after.served.some(version => !before.served.includes(version)))
     )
-    for (const version of versions) {
+      unknownReason = `The stored version ${stored.version} has fields that are not visible in ${listed.version}.`
+    const checked: (readonly [View, View])[] = []
+    for (const version of new Set([listed.version, ...after.served])) {
+      if (!after.served.includes(version)) continue
       const wasServed = before.served.includes(version)
+      const isAffected = !wasServed || !isUnchanged(version)
       const [old, next] = [readBefore(wasServed ? version : listed.version), readAfter(version)]
-      const isUnchanged =
-        wasServed && isSameConversion && before.models.get(version) === after.models.get(version)
       if (!old || !next) {
-        if (!isUnchanged) unknownReason ||= `Reading version ${version} depends on the conversion webhook.`
+        if (isAffected) unknownReason ||= `Reading version ${version} depends on the conversion webhook.`
         continue
       }
-      if (
-        !reads.has(stored.version) &&
-        !isUnchanged &&
-        !before.webhook &&
-        this.#compare(stored.model, listed.model).dropsFields
-      )
-        unknownReason ||= `The stored version ${stored.version} has fields that are not visible in ${listed.version}.`
       const { checker, readsVersion } = this.#compare(old.model, next.model)
       if (!readsVersion && checked.some(pair => isSameView(pair[0], old) && isSameView(pair[1], next)))
         continue
       checked.push([old, next])
       const note = version === listed.version ? '' : `in ${version}`
-      if (!isUnchanged) {
+      if (isAffected) {
         add(findReadEffects(old.object, next.object), note)
-        add(
-          findWriteEffects(
-            this.#inVersion(old, wasServed ? version : listed.version),
-            this.#inVersion(next, version),
-            checker,
-          ),
-          note,
-        )
+        add(findWriteEffects(old, next, checker), note)
         add(findApplyEffects(old, next, false), note)
       }
       if (!after.webhook) add(this.#checkManagerVersions(old, next), note)
     }
     if (
       after.storage !== stored.version &&
-      !(
-        isSameConversion &&
-        before.storage === after.storage &&
-        before.models.get(before.storage) === after.models.get(after.storage)
-      )
+      (after.storage !== before.storage || !isUnchanged(after.storage))
     ) {
-      const next = readAfter(after.storage)
-      const old = after.webhook ? reads.get(after.storage) : decoded
-      if (old && next)
-        add(
-          findReadEffects(old, decodeObject(next.object, next.model)),
-          `when next stored as ${after.storage}`,
-        )
+      const store = (
+        source: JsonObject | undefined,
+        view: View | undefined,
+      ): readonly FieldEffect[] | undefined =>
+        source && view && findReadEffects(source, decodeObject(view.object, view.model))
+      const found = store(after.webhook ? reads.get(after.storage) : decoded, readAfter(after.storage))
+      const existing = before.webhook ? [] : store(stored.object, readBefore(before.storage))
+      if (found) add(subtractEffects(found, existing ?? []), `when next stored as ${after.storage}`)
       else unknownReason ||= `Storing version ${after.storage} depends on the conversion webhook.`
     }
     return { effects, unknownReason }
@@ -255,14 +209,10 @@ class ObjectPredictor {
   #checkManagerVersions(old: View, next: View): readonly FieldEffect[] {
     return [...new Set(managersOf(next.object).map(versionOf))].flatMap(version => {
       const [from, to] = [this.#before.models.get(version), this.#after.models.get(version)]
-      return from && to && to !== next.model
+      return from && to && (to !== next.model || from !== old.model)
         ? findApplyEffects({ ...old, model: from }, { ...next, model: to }, true)
         : []
     })
-  }
-
-  #inVersion({ object, model }: View, version: string): View {
-    return { model, object: { ...object, apiVersion: `${textAt(this.#crd, 'spec', 'group')}/${version}` } }
   }
 
   #compare(old: VersionModel, next: VersionModel): Comparison {
