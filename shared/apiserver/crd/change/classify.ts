@@ -13,6 +13,7 @@ import {
   textAt,
 } from '#shared/kube/index.ts'
 import type { CrdChange } from '../types.ts'
+import { resourceFields } from './decoder.ts'
 import {
   compareFields,
   compareKeyword,
@@ -133,7 +134,7 @@ export function compareSchemas(before: Fields, after: Fields, path = ''): readon
       return compareFields(fieldsOf(old), fieldsOf(next), (name, from, to) => {
         if (from && to) return compareSchemas(fieldsOf(from), fieldsOf(to), childPath(path, name))
         // Every object has these fields, whether or not the schema declares them.
-        if (path === '' && ['apiVersion', 'kind', 'metadata'].includes(name)) {
+        if (path === '' && resourceFields.includes(name)) {
           const implicit = { type: at(from ?? to, 'type') }
           return compareSchemas(fieldsOf(from ?? implicit), fieldsOf(to ?? implicit), name)
         }

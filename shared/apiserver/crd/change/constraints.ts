@@ -13,6 +13,7 @@ import {
 import { type Fields, fieldsOf, isEqual, isMapping, listOf, ownValue, textAt } from '#shared/kube/index.ts'
 import type { CrdEffect, FieldEffect } from '../types.ts'
 import { compareSchemas } from './classify.ts'
+import type { Difference } from './keywords.ts'
 
 /** A value in a write request. `correlation` is null if an update cannot match it to a stored value. */
 export interface WrittenValue {
@@ -25,8 +26,13 @@ interface Violation extends FieldEffect {
   readonly source: string
 }
 
-/** Changes that can alter the result of an unchanged CEL rule for an unchanged value. */
-const celTypeChange = /^(type|format|list|nullable|intOrString|embedded|additional|preserve|fieldUndeclared)/
+/** Whether a change can alter how CEL or server-side apply interprets an unchanged value. */
+export const changesTyping = ({ type, isBreaking }: Difference): boolean =>
+  type === 'fieldAdded'
+    ? isBreaking
+    : /^(type|format|list|nullable|intOrString|embedded|additional|preserve|fieldUndeclared|unknown)/.test(
+        type,
+      )
 
 /** Validates values against one schema node, and reports only the errors that the old node did not have. */
 export class ConstraintChecker {
@@ -37,6 +43,7 @@ export class ConstraintChecker {
   readonly #keywords: Fields
   readonly #rules: readonly { readonly text: string; readonly tree: RuleTree; readonly isNew: boolean }[]
   readonly #isUnchanged: boolean
+  readonly #hasSameKeywords: boolean
   readonly #children = new Map<unknown, ConstraintChecker>()
 
   constructor(
@@ -57,12 +64,8 @@ export class ConstraintChecker {
     this.#minor = minor
     this.#keywords = additionalProperties === false ? schema.json : keywords
     this.#isUnchanged = isEqual(schema.json, old?.json)
-    const hasSameTypes =
-      old &&
-      rules &&
-      !compareSchemas(old.json, schema.json).some(({ type, isBreaking }) =>
-        type === 'fieldAdded' ? isBreaking : celTypeChange.test(type),
-      )
+    this.#hasSameKeywords = this.#old !== undefined && isEqual(this.#keywords, this.#old.#keywords)
+    const hasSameTypes = old && rules && !compareSchemas(old.json, schema.json).some(changesTyping)
     const oldRules = hasSameTypes ? listOf(old.json['x-kubernetes-validations']) : []
     this.#rules = listOf(rules).map(rule => ({
       text: textAt(rule, 'rule'),
@@ -86,7 +89,8 @@ export class ConstraintChecker {
     const { value, correlation } = after
     const isSameInput = isEqual(value, before.value) && isEqual(correlation?.old, before.correlation?.old)
     if (isSameInput && this.#isUnchanged) return []
-    const violations = this.#validate(after, path, isSameInput)
+    const hasNewConstraints = !this.#hasSameKeywords || this.#rules.some(({ isNew }) => isNew)
+    const violations = isSameInput && !hasNewConstraints ? [] : this.#validate(after, path, isSameInput)
     const existing =
       violations.length > 0 && this.#old && before.value !== undefined
         ? this.#old.#validate(before, path, false)
@@ -96,7 +100,7 @@ export class ConstraintChecker {
       .map(({ source, ...effect }) => effect)
     for (const key of Array.isArray(value) ? value.keys() : Object.keys(fieldsOf(value))) {
       const child = this.#getChild(key)
-      if (child === undefined) continue
+      if (child === undefined || (isSameInput && this.#hasSameKeywords && child.#isUnchanged)) continue
       const keyPath = typeof key === 'number' ? `${path}[${key}]` : childPath(path, key)
       for (const effect of child.findNewErrors(descend(after, key), descend(before, key), keyPath))
         effects.push(effect)

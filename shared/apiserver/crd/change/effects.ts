@@ -57,12 +57,12 @@ export function findWriteEffects(
   }
   const [old, next] = [toUpdate(before), toUpdate(after)]
   const effects = check(old, next)
-  // A create drops the status, so it can fail on its own only if the root constrains the status.
-  const canCreateFail =
-    effects.length > 0 ||
-    checker.hasConstraintsOn('status') ||
-    before.model.options.hasStatus !== after.model.options.hasStatus
-  const createEffects = canCreateFail ? check(toCreate(old, before), toCreate(next, after)) : []
+  // A create drops the status. That needs a second pass only if it can change the result at the root.
+  const { hasStatus } = after.model.options
+  const createEffects =
+    checker.hasConstraintsOn('status') || before.model.options.hasStatus !== hasStatus
+      ? check(toCreate(old, before), toCreate(next, after))
+      : effects.filter(({ path }) => !(hasStatus && /^status($|[.[])/.test(path)))
   const newDefaults = subtractEffects(
     findReadEffects(after.object, next.value),
     findReadEffects(before.object, old.value),

@@ -10,7 +10,7 @@ import {
 } from '#shared/kube/index.ts'
 import type { FieldEffect, ObjectPrediction } from '../types.ts'
 import { compareSchemas } from './classify.ts'
-import { ConstraintChecker } from './constraints.ts'
+import { ConstraintChecker, changesTyping } from './constraints.ts'
 import { createConversion, type Reads } from './conversion.ts'
 import {
   addNote,
@@ -39,6 +39,7 @@ export function createObjectPredictor(
 interface Comparison {
   readonly checker: ConstraintChecker
   readonly changesDefaults: boolean
+  readonly changesTypes: boolean
   readonly dropsFields: boolean
   /** Whether the schema may constrain `apiVersion`, so that equal versions can give different results. */
   readonly readsVersion: boolean
@@ -176,7 +177,7 @@ class ObjectPredictor {
         if (isAffected) unknownReason ||= `Reading version ${version} depends on the conversion webhook.`
         continue
       }
-      const { checker, readsVersion } = this.#compare(old.model, next.model)
+      const { checker, readsVersion, changesTypes, changesDefaults } = this.#compare(old.model, next.model)
       if (!readsVersion && checked.some(pair => isSameView(pair[0], old) && isSameView(pair[1], next)))
         continue
       checked.push([old, next])
@@ -184,7 +185,8 @@ class ObjectPredictor {
       if (isAffected) {
         add(findReadEffects(old.object, next.object), note)
         add(findWriteEffects(old, next, checker), note)
-        add(findApplyEffects(old, next, false), note)
+        if (changesTypes || changesDefaults || !isEqual(old.object, next.object))
+          add(findApplyEffects(old, next, false), note)
       }
       if (!after.webhook) add(this.#checkManagerVersions(old, next), note)
     }
@@ -219,10 +221,12 @@ class ObjectPredictor {
     const comparisons = this.#comparisons.get(old) ?? new Map<VersionModel, Comparison>()
     const cached = comparisons.get(next)
     if (cached) return cached
-    const types = compareSchemas(old.schema.json, next.schema.json).map(({ type }) => type)
+    const changes = compareSchemas(old.schema.json, next.schema.json)
+    const types = changes.map(({ type }) => type)
     const comparison = {
       checker: new ConstraintChecker(next.schema, old.schema, this.#minor, true),
       changesDefaults: types.some(type => /^(default(Changed|Removed)|fieldUndeclared)/.test(type)),
+      changesTypes: changes.some(changesTyping) || old.options.isPruned !== next.options.isPruned,
       dropsFields: types.some(type =>
         /^(field|preserveUnknownFields|additionalProperties)Removed/.test(type),
       ),

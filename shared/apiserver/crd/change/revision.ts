@@ -1,7 +1,4 @@
 import { type MergeSchema, ShapeResolver } from '#shared/apiserver/patch/shapeResolver.ts'
-import { coerceEmbedded } from '#shared/apiserver/schema/coerce.ts'
-import { withoutNulls, withSchemaDefaults } from '#shared/apiserver/schema/defaults.ts'
-import { prune } from '#shared/apiserver/schema/prune.ts'
 import { readStructural, type StructuralSchema } from '#shared/apiserver/schema/structuralSchema.ts'
 import {
   at,
@@ -14,12 +11,15 @@ import {
   objectsAt,
   stringOf,
 } from '#shared/kube/index.ts'
+import { createDecoder, type Decoder, resourceFields } from './decoder.ts'
 import { documentationKeywords, normalizeConversion, normalizeSchema } from './normalize.ts'
 
 /** What determines how a version treats objects. Versions that behave alike share one instance. */
 export interface VersionModel {
   readonly schema: StructuralSchema
   readonly shape: MergeSchema | null
+  readonly prune: Decoder
+  readonly decode: Decoder
   readonly options: { readonly hasStatus: boolean; readonly scale: unknown; readonly isPruned: boolean }
 }
 
@@ -45,11 +45,7 @@ export function readRevision(crd: Fields, previous?: Revision): Revision {
     const model = [...models.values(), ...(previous?.models.values() ?? [])].find(
       other => isEqual(other.options, options) && isEqual(other.schema.json, json),
     )
-    const shapes = new ShapeResolver({ root: options.isPruned ? withResourceFields(json, true) : {} })
-    models.set(
-      stringOf(version.name),
-      model ?? { schema: readStructural(json), shape: shapes.get('root'), options },
-    )
+    models.set(stringOf(version.name), model ?? createModel(json, options))
   }
   const { strategy, service, url } = normalizeConversion(at(crd, 'spec'))
   return {
@@ -57,6 +53,17 @@ export function readRevision(crd: Fields, previous?: Revision): Revision {
     served: versions.filter(({ served }) => served === true).map(({ name }) => stringOf(name)),
     storage: stringOf(versions.find(({ storage }) => storage === true)?.name),
     webhook: strategy === 'Webhook' ? { service, url } : null,
+  }
+}
+
+function createModel(json: Fields, options: VersionModel['options']): VersionModel {
+  const schema = readStructural(json)
+  return {
+    schema,
+    options,
+    shape: new ShapeResolver({ root: options.isPruned ? withResourceFields(json, true) : {} }).get('root'),
+    prune: createDecoder(schema, { prunes: options.isPruned, defaults: false }),
+    decode: createDecoder(schema, { prunes: options.isPruned, defaults: true }),
   }
 }
 
@@ -68,7 +75,7 @@ function withResourceFields(json: unknown, isRoot = false): unknown {
     withResourceFields(child),
   ])
   if (isRoot || json['x-kubernetes-embedded-resource'])
-    properties.push(['apiVersion', {}], ['kind', {}], ['metadata', {}])
+    properties.push(...resourceFields.map(name => [name, {}]))
   return {
     ...json,
     properties: Object.fromEntries(properties),
@@ -78,28 +85,9 @@ function withResourceFields(json: unknown, isRoot = false): unknown {
 }
 
 /** Prunes an object, as after a conversion. */
-export function pruneObject(object: JsonObject, { schema, options }: VersionModel): JsonObject {
-  if (!options.isPruned || isDecoded(object, schema, true)) return object
-  return objectOf(coerceEmbedded(withoutNulls(prune(object, schema).value, schema), schema).value)
-}
+export const pruneObject = (object: JsonObject, model: VersionModel): JsonObject =>
+  objectOf(model.prune(object))
 
 /** Prunes and defaults an object, as when it is read from etcd or from a request. */
-export function decodeObject(object: JsonObject, model: VersionModel): JsonObject {
-  if (isDecoded(object, model.schema, true)) return object
-  return objectOf(withSchemaDefaults(pruneObject(object, model), model.schema))
-}
-
-/** True only if there is nothing to prune or default. This avoids four copies of most objects. */
-function isDecoded(value: unknown, schema: StructuralSchema | null | undefined, isRoot = false): boolean {
-  if (!schema || schema.isEmbeddedResource) return false
-  if (Array.isArray(value)) return value.every(item => isDecoded(item, schema.items))
-  if (!isMapping(value)) return value !== null || schema.isNullable
-  const { properties } = schema
-  for (const name in value) {
-    if (isRoot && (name === 'apiVersion' || name === 'kind' || name === 'metadata')) continue
-    if (!isDecoded(value[name], properties.get(name) ?? schema.additional)) return false
-  }
-  return properties.names.every(
-    name => Object.hasOwn(value, name) || properties.get(name)?.default === undefined,
-  )
-}
+export const decodeObject = (object: JsonObject, model: VersionModel): JsonObject =>
+  objectOf(model.decode(object))
