@@ -42,7 +42,11 @@ function RetireButton({ context, row: { entry, retirable: version } }: RowProps)
   if (useContextEntry(context)?.origin === 'snapshot' || version === undefined) return null
   const type = 'retireVersion'
   const open = (): void => openOperation({ type, context, targets: [entry.ref], initial: { type, version } })
-  return <Button variant="quiet" onPress={open}>{`Retire ${version}…`}</Button>
+  return (
+    <span className={styles.action}>
+      <Button onPress={open}>Retire…</Button>
+    </span>
+  )
 }
 
 export function ApiDetail({ context, row }: RowProps): ReactNode {
@@ -50,7 +54,10 @@ export function ApiDetail({ context, row }: RowProps): ReactNode {
   const items = [
     { term: entry.type, description: <ObjectLink context={context} target={entry.ref} /> },
     { term: 'Storage version', description: entry.versions.storage },
-    ...['Objects', 'Owner'].map(term => ({ term, description: renderField(context, row, term) })),
+    ...['Objects', 'Conversion', 'Owner'].map(term => ({
+      term,
+      description: renderField(context, row, term),
+    })),
     { term: 'Incomplete', description: usage?.gap },
   ]
   return (

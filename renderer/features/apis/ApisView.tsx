@@ -111,6 +111,7 @@ function ApiTable({ context, name, entries, isLoading }: ApiTableProps): ReactNo
       ) : (
         <SplitPane
           direction="rows"
+          initialPercent={50}
           label="Resize details pane"
           first={table}
           second={selected ? <ApiDetail context={context} row={selected} /> : null}

@@ -6,7 +6,6 @@ import type { BackendEntry } from '#shared/admission/inventory/backendHealth.ts'
 import { compareVersions } from '#shared/apiserver/schema/deprecation.ts'
 import type { ApiEntry, Column, CrdScan, CrdUsage } from '#shared/ipc/index.ts'
 import { refKey } from '#shared/kube/index.ts'
-import { pluralize } from '#shared/text/index.ts'
 
 export const columns: readonly Column[] = [
   column('Name'),
@@ -65,7 +64,7 @@ export function toRows(entries: readonly ApiEntry[], sources: RowSources): reado
     const cells = [
       name,
       status ? statusCell(status) : '',
-      retirable ? `Retire ${retirable}…` : '',
+      retirable ? 'Retirable' : '',
       ...[versions.served, versions.stored, versions.deprecated].map(names => names.join(', ')),
       usage ? (usage.count ?? 'Unknown') : type === 'CRD' ? '…' : '',
       backend ? statusCell(backend) : type === 'CRD' ? 'None' : 'Local',
@@ -79,7 +78,7 @@ export function toRows(entries: readonly ApiEntry[], sources: RowSources): reado
 
 function getStatus({ health }: ApiEntry, findings: readonly Finding[]): StatusProps | undefined {
   const [worst] = findings
-  if (worst) return { tone: toneOfFinding(worst), label: pluralize(findings.length, 'finding') }
+  if (worst) return { tone: toneOfFinding(worst), label: String(findings.length) }
   return health.state === 'degraded' ? { tone: 'bad', label: health.reason } : undefined
 }
 

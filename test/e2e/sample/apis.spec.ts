@@ -8,13 +8,13 @@ test('lists APIs, and leads from their findings to the fixes', async ({ page, op
   const row = grid.getByRole('row', { name: /backupschedules/ })
 
   await test.step('shows versions, the object count and the owner', async () => {
-    await expect(row).toContainText('3 findings')
+    await expect(row.getByRole('gridcell').nth(1)).toHaveText('3')
     await expect(row).toContainText('v1alpha1, v1')
     await expect(row.getByRole('link')).toHaveText(['5', 'Helm backup-operator'])
   })
 
   await test.step('opens Retire from the row', async () => {
-    await row.getByRole('button', { name: 'Retire v1alpha1…' }).click()
+    await row.getByRole('button', { name: 'Retire…' }).click()
     await expect(page.getByRole('dialog')).toContainText('v1alpha1')
     await page.keyboard.press('Escape')
   })
