@@ -21,7 +21,16 @@ import {
 import { getCompatibilityMinor, RuleCompiler } from '#shared/cel/kubernetes/index.ts'
 import { type Fields, fieldsOf, stringOf } from '#shared/kube/index.ts'
 import { estimateCost, maxOccurrences } from './cost.ts'
-import { isMetaField, isResource, listType, pathTo, type SchemaNode, validations } from './schemaNodes.ts'
+import { isSupported } from './keywords.ts'
+import {
+  isMetaField,
+  isResource,
+  listNodes,
+  listType,
+  pathTo,
+  type SchemaNode,
+  validations,
+} from './schemaNodes.ts'
 
 const ruleCostLimit = 10_000_000
 const schemaCostLimit = 100_000_000
@@ -47,7 +56,9 @@ export const ruleFields = (schema: Field): Rule => ({
         notBlank,
         invalidIf(({ text }) => /[\n\r]/.test(text), 'must not contain line breaks'),
         invalidIf(
-          ({ text }) => 'error' in resolveFieldPath(text, readStructural(schema.value)),
+          ({ text }) =>
+            'error' in resolveFieldPath(text, readStructural(schema.value)) &&
+            listNodes(schema).every(isSupported),
           'must be a valid path',
         ),
       ],

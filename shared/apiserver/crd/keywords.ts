@@ -38,6 +38,9 @@ export const supportedKeywords: Rule = {
   [preserveUnknown]: invalidIf(field => field.is(false), 'must be true or undefined'),
 }
 
+export const isSupported = ({ field }: SchemaNode): boolean =>
+  !field.has('$schema') && validate(supportedKeywords, field).length === 0
+
 function validateMapList(list: Field): Result {
   const [items, keys, type] = [list.get('items'), list.get(listKeys), list.get('items.type')]
   const condition = `if parent array's ${listType} is map`

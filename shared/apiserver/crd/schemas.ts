@@ -3,7 +3,7 @@ import type { Field } from '#shared/apiserver/validation/field.ts'
 import { forbidden, type Result, type Rule, validate } from '#shared/apiserver/validation/rules.ts'
 import { ruleFields, validateCelRules } from './celRules.ts'
 import { hasCheckedDefault, hasUnprunedDefault, validateDefault } from './defaultValues.ts'
-import { keywordValues, metaFieldRule, ratchetedRules, supportedKeywords } from './keywords.ts'
+import { isSupported, keywordValues, metaFieldRule, ratchetedRules, supportedKeywords } from './keywords.ts'
 import {
   embeddedResource,
   intOrString,
@@ -30,9 +30,6 @@ const listSpecNodes = (spec: Field): readonly SchemaNode[] =>
 
 export const usesKeyword = (spec: Field, ...keywords: readonly string[]): boolean =>
   listSpecNodes(spec).some(({ field }) => keywords.some(keyword => field.has(keyword)))
-
-const isSupported = ({ field }: SchemaNode): boolean =>
-  !field.has('$schema') && validate(supportedKeywords, field).length === 0
 
 export function getSchemaOptions(spec: Field): SchemaOptions {
   const stored = listSpecNodes(spec.withValue(spec.old))
@@ -68,6 +65,8 @@ const rootKeywords = [...rootFields.toLowerCase().split(' '), preserveUnknown, v
 export function validateRootWithStatus(root: Field): Result {
   const condition = 'at the root of the schema if the status subresource is enabled'
   const type = root.get('type')
+  // The API server stops at these keywords, which have their own errors.
+  if (root.has('id') || root.has('$ref')) return false
   if (!type.is(undefined, 'object')) return type.invalid(`only "object" is allowed as the type ${condition}`)
   const isValid = root.keys.every(keyword => rootKeywords.includes(keyword.toLowerCase()))
   // The API server also prints the whole schema.
