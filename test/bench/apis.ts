@@ -1,6 +1,6 @@
 import { startCluster } from '../cluster/harness/index.ts'
 import { startApp } from '../e2e/app.ts'
-import { widgetCrd } from '../support/widgetCrd.ts'
+import { minimalCrd } from '../support/minimalCrd.ts'
 import {
   getLastInputTime,
   kindLink,
@@ -21,7 +21,7 @@ async function measure(count: number): Promise<void> {
   await using cluster = await startCluster()
   const fields = Array.from({ length: 100 }, (_, index) => `field${index}`)
   const crds = Array.from({ length: count }, (_, index) =>
-    widgetCrd(`group${index}.example.com`, fields, ['v1beta1', 'v1']),
+    minimalCrd(`group${index}.example.com`, fields, ['v1beta1', 'v1']),
   )
   const input = crds.map(crd => JSON.stringify(crd)).join('\n')
   const { code, stderr } = await cluster.kubectl(['create', '--validate=false', '-f', '-'], { input })

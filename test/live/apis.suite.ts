@@ -2,8 +2,8 @@ import { mkdir, writeFile } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { runCli } from '../support/cli.ts'
+import { minimalCrd } from '../support/minimalCrd.ts'
 import { hasHelm, runHelm } from '../support/realistic/index.ts'
-import { widgetCrd } from '../support/widgetCrd.ts'
 import { type RunningApp, startGatehouse } from './runningApp.ts'
 import { sharedCluster } from './sharedCluster.ts'
 
@@ -42,7 +42,7 @@ afterAll(() => app?.stop())
 
 it.concurrent('counts objects without reading a deprecated storage version', async () => {
   const group = 'counted.example.com'
-  const crd = JSON.stringify(widgetCrd(group, ['a'], ['v1', 'v1beta1']))
+  const crd = JSON.stringify(minimalCrd(group, ['a'], ['v1', 'v1beta1']))
   await applyCrd(JSON.parse(crd.replace('"storage":true', '$&,"deprecated":true')))
   await kubectl(
     applyCommand,
@@ -67,7 +67,7 @@ it.concurrent('reports what a removed version leaves behind', async () => {
     metadata: { name },
     spec: { matchConstraints: { resourceRules: [rule] }, validations: [{ expression: 'has(object.spec)' }] },
   }
-  await applyCrd(widgetCrd(group, ['a'], ['v1beta1', 'v1']))
+  await applyCrd(minimalCrd(group, ['a'], ['v1beta1', 'v1']))
   await kubectl(applyCommand, policy, {
     apiVersion: `${group}/v1beta1`,
     kind: 'Widget',
@@ -92,7 +92,7 @@ it.concurrent('reports what a removed version leaves behind', async () => {
   await setStored('v1beta1', 'v1')
   await waitForOnly('crd-stored-versions-stale')
   await setStored('v1')
-  await applyCrd(widgetCrd(group, ['a']))
+  await applyCrd(minimalCrd(group, ['a']))
   await waitForOnly('rules-version-missing')
   const scan = app.client.open('apis.scan', { context, withCounts: false })
   const waitForStale = (versions: string) =>
@@ -113,7 +113,7 @@ it.skipIf(!hasHelm).concurrent('reports a CRD that helm upgrade skipped, until i
   await mkdir(join(chart, 'crds'), { recursive: true })
   const deploy = async (version: string, fields: readonly string[]): Promise<void> => {
     await writeFile(join(chart, 'Chart.yaml'), JSON.stringify({ apiVersion: 'v2', name: 'widgets', version }))
-    await writeFile(join(chart, 'crds/widgets.yaml'), JSON.stringify(widgetCrd(group, fields)))
+    await writeFile(join(chart, 'crds/widgets.yaml'), JSON.stringify(minimalCrd(group, fields)))
     await runHelm(sharedCluster(), ['upgrade', '--install', 'widgets', chart, '-n', 'default'])
   }
   const scan = app.client.open('apis.scan', { context, withCounts: false })

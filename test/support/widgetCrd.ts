@@ -1,18 +1,40 @@
-import type { KubeObject } from '#shared/kube/index.ts'
+import type { Fields, Json, JsonObject } from '#shared/kube/index.ts'
 
-/** A cluster-scoped CRD with string fields in its spec. The last version is the storage version. */
-export function widgetCrd(group: string, fields: readonly string[], versions = ['v1']): KubeObject {
-  const properties = Object.fromEntries(fields.map(name => [name, { type: 'string' }]))
-  const schema = { openAPIV3Schema: { type: 'object', properties: { spec: { type: 'object', properties } } } }
-  return {
-    apiVersion: 'apiextensions.k8s.io/v1',
-    kind: 'CustomResourceDefinition',
-    metadata: { name: `widgets.${group}` },
-    spec: {
-      group,
-      scope: 'Cluster',
-      names: { plural: 'widgets', kind: 'Widget' },
-      versions: versions.map(name => ({ name, served: true, storage: name === versions.at(-1), schema })),
-    },
-  }
-}
+export const objectSchema = (properties: Fields, keywords: Fields = {}): Fields => ({
+  type: 'object',
+  properties,
+  ...keywords,
+})
+
+/** `v1` is the storage version, unless `fields` says otherwise. */
+export const widgetVersion = (name: string, spec: unknown, fields: Fields = {}): Fields => ({
+  name,
+  served: true,
+  storage: name === 'v1',
+  schema: { openAPIV3Schema: objectSchema({ spec }) },
+  ...fields,
+})
+
+export const widgetCrd = (versions: readonly Fields[], spec: Fields = {}): Fields => ({
+  apiVersion: 'apiextensions.k8s.io/v1',
+  kind: 'CustomResourceDefinition',
+  metadata: { name: 'widgets.example.com' },
+  spec: {
+    group: 'example.com',
+    scope: 'Namespaced',
+    names: { kind: 'Widget', plural: 'widgets' },
+    versions,
+    ...spec,
+  },
+})
+
+export const widget = (
+  spec: Json,
+  version = 'v1',
+  managedFields: readonly JsonObject[] = [],
+): JsonObject => ({
+  apiVersion: `example.com/${version}`,
+  kind: 'Widget',
+  metadata: { name: 'a', managedFields },
+  spec,
+})

@@ -1,9 +1,10 @@
 import { expect, it } from 'vitest'
 import { type Fields, fieldsOf, type KubeObject } from '#shared/kube/index.ts'
-import { widgetCrd } from '#test/support/widgetCrd.ts'
+import { minimalCrd } from '#test/support/minimalCrd.ts'
 import { compareCrdFiles, readCrdFiles } from './crdFiles.ts'
 
-const crd = (fields: string, versions?: string[]): KubeObject => widgetCrd('a.example', [...fields], versions)
+const crd = (fields: string, versions?: string[]): KubeObject =>
+  minimalCrd('a.example', [...fields], versions)
 const withMetadata = (object: KubeObject, fields: object): KubeObject => ({
   ...object,
   metadata: { ...object.metadata, ...fields },

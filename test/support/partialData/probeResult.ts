@@ -14,6 +14,12 @@ export function toClaims<Item>(
   return Object.fromEntries(items.map(item => [JSON.stringify(key(item)), verdict(item)]))
 }
 
+export function toCountClaims(
+  items: readonly { name: string; count: number | null }[],
+): ProbeResult['claims'] {
+  return Object.fromEntries(items.map(({ name, count }) => [name, count]))
+}
+
 const isUnknown = (verdict: unknown): boolean =>
   verdict === null || verdict === 'unknown' || verdict === 'incomplete' || verdict === 'none'
 

@@ -5,7 +5,7 @@ import { AppError, errorBody, isAppError } from '#shared/errors/index.ts'
 import type { Contract, HelmRevisions, ParamsOf, StreamSource, ValueOf } from '#shared/ipc/index.ts'
 import { isBuiltInGroup } from '#shared/kinds/index.ts'
 import { sampleCrdUpgrade } from '../upgradeObjects.ts'
-import { type ProbeResult, toClaims } from './probeResult.ts'
+import { type ProbeResult, toClaims, toCountClaims } from './probeResult.ts'
 
 export interface Target {
   readonly engine: Engine
@@ -128,10 +128,7 @@ export const streamProbes: readonly Probe[] = [
     ({ context }) => ({ context, withCounts: true }),
     value =>
       value.pendingCount === 0 && {
-        claims: {
-          ...Object.fromEntries(value.usage.map(item => [item.name, item.count])),
-          ...toClaims(value.findings, item => item.key),
-        },
+        claims: { ...toCountClaims(value.usage), ...toClaims(value.findings, item => item.key) },
         gaps: value.notes,
       },
   ),

@@ -185,6 +185,10 @@ export const clusterPrinters: Readonly<Record<string, Printer>> = {
   '/resourcequotas': (object, now) => [...formatQuotaCells(object), objectAge(object, now)],
   '/limitranges': object => [createdAt(object)],
   'storage.k8s.io/storageclasses': printStorageClass,
+  'storage.k8s.io/volumeattributesclasses': (object, now) => [
+    toText(at(object, 'driverName')),
+    objectAge(object, now),
+  ],
   'coordination.k8s.io/leases': (object, now) => [
     toText(at(object, 'spec', 'holderIdentity')),
     objectAge(object, now),
