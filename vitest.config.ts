@@ -20,6 +20,7 @@ const slowestFiles = [
     'listParity',
   ),
   ...liveTests(
+    'crdChanges/crdChanges',
     'applyInterop',
     'workloadPods',
     'trace',

@@ -1,3 +1,4 @@
+import { withSchemaDefaults } from '#shared/apiserver/schema/defaults.ts'
 import type { StructuralSchema } from '#shared/apiserver/schema/structuralSchema.ts'
 import {
   at,
@@ -42,7 +43,11 @@ export function withoutChangedDefaults(
   const entries = Object.entries(value).flatMap(([name, field]) => {
     const [from, to] = [getChildSchema(old, name), next && getChildSchema(next, name)]
     const fieldOwners = owners.flatMap(owner => fieldsOf(owner)[`f:${name}`] ?? [])
-    const isOldDefault = isEqual(field, old.properties.get(name)?.default) && !isEqual(field, to?.default)
+    const isOldDefault =
+      from?.default !== undefined &&
+      !isEqual(from.default, to?.default) &&
+      old.properties.get(name) &&
+      isEqual(field, withSchemaDefaults(from.default, from))
     return isOldDefault && fieldOwners.length === 0
       ? []
       : [[name, withoutChangedDefaults(field, from, to, fieldOwners)]]
