@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { Fields } from '#shared/kube/index.ts'
-import { objectSchema, widgetCrd, widgetVersion } from '../../../../test/support/crdChanges.ts'
+import { objectSchema, widgetCrd, widgetVersion } from '#test/support/crdChanges.ts'
 import { classifyCrdChanges } from './classify.ts'
 
 /** `!` marks a breaking change. */

@@ -2,9 +2,9 @@ import { expect, it } from 'vitest'
 import { readCustomKind } from '#shared/apiserver/schema/crd.ts'
 import { readStructural } from '#shared/apiserver/schema/structuralSchema.ts'
 import { objectOf } from '#shared/kube/index.ts'
-import { generateValue, randomCrdSchema } from '../../../../test/live/customRandom.ts'
-import { SeededRandom } from '../../../../test/live/patchRandom.ts'
-import { widgetCrd } from '../../../../test/support/crdChanges.ts'
+import { generateValue, randomCrdSchema } from '#test/live/customRandom.ts'
+import { SeededRandom } from '#test/live/patchRandom.ts'
+import { widgetCrd } from '#test/support/crdChanges.ts'
 import { createDecoder } from './decoder.ts'
 
 it('decodes random objects like CustomKind, and does not copy a decoded object', () => {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { type Fields, isMapping, type Json, type JsonObject, objectOf } from '#shared/kube/index.ts'
-import { objectSchema, widget, widgetCrd, widgetVersion } from '../../../../test/support/crdChanges.ts'
+import { objectSchema, widget, widgetCrd, widgetVersion } from '#test/support/crdChanges.ts'
 import { classifyCrdChanges } from './classify.ts'
 import { createObjectPredictor } from './objects.ts'
 
