@@ -97,6 +97,12 @@ describe('versions', () => {
       expect(predict(crd(plain), widgetCrd([version]), object)).toBe('unreadable')
   })
 
+  it('reports unknown if the listed version hides stored fields', () => {
+    const hiding = (stored: Fields): Fields =>
+      widgetCrd([widgetVersion('v1', list(stored), { served: false }), widgetVersion('v2', integer)])
+    expect(predict(hiding(plain), hiding(objectSchema({})), widget([{}], 'v2'))).toBe('unknown')
+  })
+
   it('reports unknown if the result depends on the stored version', () => {
     expect(
       predict({ ...crd(plain, plain), status: { storedVersions: ['v2', 'v1'] } }, crd(plain), object),

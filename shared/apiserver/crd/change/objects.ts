@@ -228,7 +228,7 @@ class ObjectPredictor {
       changesDefaults: types.some(type => /^(default(Changed|Removed)|fieldUndeclared)/.test(type)),
       changesTypes: changes.some(changesTyping) || old.options.isPruned !== next.options.isPruned,
       dropsFields: types.some(type =>
-        /^(field|preserveUnknownFields|additionalProperties)Removed/.test(type),
+        /^(typeChanged|(field|preserveUnknownFields|additionalProperties)Removed)/.test(type),
       ),
       readsVersion:
         next.schema.rules.some(({ rule }) => rule.includes('apiVersion')) ||
