@@ -91,7 +91,8 @@ async function observeWrites(crd: InstalledCrd, version: string, read: JsonObjec
 
 /** Errors of `not`, `anyOf` and the like name their field only in the message. */
 function offendingPath({ field, text }: { field: string; text: string }): string {
-  const named = /"([^"]*)" must (not )?validate/.exec(text)?.[1]
+  const named =
+    /"([^"]*)" must (not )?validate/.exec(text)?.[1] ?? /Checked value must be .* in (\S+)$/.exec(text)?.[1]
   const path = named === undefined ? field : `${field}.${named}`.replace('<nil>.', '')
   return path.replaceAll(/\[([^\]]*)\]/g, '.$1')
 }
