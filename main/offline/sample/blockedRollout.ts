@@ -4,9 +4,9 @@ import { makeEvent } from './events.ts'
 import { minuteMs, toTimestamp } from './objects.ts'
 import { podName } from './pods.ts'
 import {
+  addReplicaSets,
   makeDeployment,
   makePodTemplate,
-  makeReplicaPod,
   makeReplicaSet,
   type WorkloadOptions,
 } from './workloads.ts'
@@ -40,13 +40,7 @@ export function addBlockedRollout(
   const message = getError(podName(newReplicaSet, 0))
   const replicaSetName = newReplicaSet.metadata.name
   builder.add(withStalledRollout(deployment, updatedWorkload, { startedAt, message, replicaSetName }))
-  for (const [tagIndex] of workload.imageTags.entries()) {
-    const isCurrent = tagIndex === newTagIndex - 1
-    const replicaSet = makeReplicaSet(builder, deployment, workload, tagIndex, isCurrent)
-    builder.add(replicaSet)
-    for (let podIndex = 0; isCurrent && podIndex < workload.replicas; podIndex++)
-      builder.add(makeReplicaPod(builder, replicaSet, workload, podIndex))
-  }
+  addReplicaSets(builder, deployment, workload)
   const blockedReplicaSet = {
     ...newReplicaSet,
     metadata: { ...newReplicaSet.metadata, creationTimestamp: toTimestamp(startedAt) },

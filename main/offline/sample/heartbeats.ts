@@ -2,8 +2,8 @@ import type { SnapshotStore } from '#main/offline/simulator/store/index.ts'
 import { toInteger } from '#main/offline/simulator/tables/index.ts'
 import { at, isPodReady, type KubeObject, listAt } from '#shared/kube/index.ts'
 import { nodeNames } from './builder.ts'
-import { makeBackOffEvent, makeStartedEvent } from './incidents.ts'
-import { getStoredResource, kinds } from './kinds.ts'
+import { type EventSeries, makeBackOffEvent, makeStartedEvent } from './incidents.ts'
+import { kinds } from './kinds.ts'
 import { minuteMs, toMicroTime, toTimestamp } from './objects.ts'
 import { fraudWorkload } from './payments.ts'
 import { makeContainerStatus } from './pods.ts'
@@ -44,14 +44,9 @@ export function recordCrash(store: SnapshotStore, now: number): void {
     const status = makeContainerStatus(pod, container, state, now)
     const updated = mergeFields(pod, 'status', { containerStatuses: [status] })
     const crashedPod = store.put(kinds.Pod, touchManagedFields(updated, 'kubelet', now))
-    upsertEvent(store, event => makeBackOffEvent(crashedPod, event.firstSeen, now, event.count + 2), now)
-    upsertEvent(store, event => makeStartedEvent(crashedPod, event.firstSeen, now, event.count + 1), now)
+    upsertEvent(store, event => makeBackOffEvent(crashedPod, { ...event, count: event.count + 2 }), now)
+    upsertEvent(store, event => makeStartedEvent(crashedPod, { ...event, count: event.count + 1 }), now)
   }
-}
-
-interface EventSeries {
-  readonly firstSeen: number
-  readonly count: number
 }
 
 /** Increments the count of an existing Event, or creates it. */
@@ -60,21 +55,22 @@ function upsertEvent(
   createEvent: (series: EventSeries) => KubeObject,
   now: number,
 ): void {
-  const template = createEvent({ firstSeen: now, count: 0 })
+  const template = createEvent({ firstSeen: now, lastSeen: now, count: 0 })
   const getUid = (event: KubeObject) => (event.involvedObject as { readonly uid?: string }).uid
   const events = store.collection(kinds.Event).list(template.metadata.namespace)
   const existing = events.find(
     event => event.reason === template.reason && getUid(event) === getUid(template),
   )
   if (existing === undefined) {
-    store.put(getStoredResource(template), createEvent({ firstSeen: now - minuteMs, count: 1 }))
+    store.put(kinds.Event, createEvent({ firstSeen: now - minuteMs, lastSeen: now, count: 1 }))
     return
   }
   const updated = createEvent({
     firstSeen: Date.parse(String(existing.firstTimestamp)),
+    lastSeen: now,
     count: Number(existing.count),
   })
-  store.put(getStoredResource(updated), { ...updated, metadata: existing.metadata })
+  store.put(kinds.Event, { ...updated, metadata: existing.metadata })
 }
 
 /** Updates the timestamp of a managedFields entry. */

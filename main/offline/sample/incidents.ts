@@ -1,7 +1,9 @@
 import { type KubeObject, textAt } from '#shared/kube/index.ts'
 import type { SampleBuilder } from './builder.ts'
-import { makeEvent } from './events.ts'
+import { type EventOptions, makeEvent } from './events.ts'
 import { hourMs, minuteMs } from './objects.ts'
+
+export type EventSeries = Required<Pick<EventOptions, 'firstSeen' | 'lastSeen' | 'count'>>
 
 function getKubeletEventFields(pod: KubeObject, container: string) {
   const host = textAt(pod, 'spec', 'nodeName')
@@ -12,10 +14,9 @@ function getKubeletEventFields(pod: KubeObject, container: string) {
 export function addIncidents(builder: SampleBuilder): void {
   const { now } = builder
   for (const pod of builder.findPods('payments', { 'app.kubernetes.io/name': 'fraud-check' })) {
-    builder.add(
-      makeBackOffEvent(pod, now - 1 * hourMs, now - 3 * minuteMs, 41),
-      makeStartedEvent(pod, now - 1 * hourMs, now - 3 * minuteMs, 17),
-    )
+    const period = { firstSeen: now - 1 * hourMs, lastSeen: now - 3 * minuteMs }
+    builder.add(makeBackOffEvent(pod, { ...period, count: 41 }))
+    builder.add(makeStartedEvent(pod, { ...period, count: 17 }))
   }
   for (const pod of builder.findPods('platform', { 'app.kubernetes.io/name': 'image-verifier' })) {
     const message = 'Error: ImagePullBackOff'
@@ -58,33 +59,14 @@ export function addIncidents(builder: SampleBuilder): void {
     )
 }
 
-export function makeBackOffEvent(
-  pod: KubeObject,
-  firstSeen: number,
-  lastSeen: number,
-  count: number,
-): KubeObject {
+export function makeBackOffEvent(pod: KubeObject, series: EventSeries): KubeObject {
   const { name, namespace = '', uid = '' } = pod.metadata
   const message = `Back-off restarting failed container fraud-check in pod ${name}_${namespace}(${uid})`
   const kubeletFields = getKubeletEventFields(pod, 'fraud-check')
-  return makeEvent({
-    ...kubeletFields,
-    type: 'Warning',
-    reason: 'BackOff',
-    message,
-    firstSeen,
-    lastSeen,
-    count,
-  })
+  return makeEvent({ ...kubeletFields, ...series, type: 'Warning', reason: 'BackOff', message })
 }
 
-export function makeStartedEvent(
-  pod: KubeObject,
-  firstSeen: number,
-  lastSeen: number,
-  count: number,
-): KubeObject {
+export function makeStartedEvent(pod: KubeObject, series: EventSeries): KubeObject {
   const kubeletFields = getKubeletEventFields(pod, 'fraud-check')
-  const message = 'Container started'
-  return makeEvent({ ...kubeletFields, reason: 'Started', message, firstSeen, lastSeen, count })
+  return makeEvent({ ...kubeletFields, ...series, reason: 'Started', message: 'Container started' })
 }

@@ -12,7 +12,7 @@ export interface CronJobOptions extends Omit<WorkloadOptions, 'replicas'> {
 }
 
 /** Adds a CronJob with its recent completed Jobs and their Pods. */
-export function addCronJob(builder: SampleBuilder, options: CronJobOptions): KubeObject {
+export function addCronJob(builder: SampleBuilder, options: CronJobOptions): void {
   const { namespace, name, ageMs, schedule, runAges, durationMs } = options
   const container = makeContainer({ ...options, replicas: 1 })
   const podTemplate = {
@@ -38,7 +38,6 @@ export function addCronJob(builder: SampleBuilder, options: CronJobOptions): Kub
   const cronJob = makeObject('CronJob', namespace, name, created, { labels, generation: 2, spec, status })
   builder.apply(cronJob, { controller: 'kube-controller-manager', statusTime: lastRunAt + durationMs })
   for (const runAge of runAges) addJob(builder, cronJob, options, builder.ago(runAge), podTemplate, container)
-  return cronJob
 }
 
 function addJob(

@@ -85,9 +85,7 @@ export function withManagerEntries(object: KubeObject, entries: readonly Manager
       apiVersion: object.apiVersion,
       time: new Date(time).toISOString().replace(/\.\d+Z$/, 'Z'),
       fieldsType: 'FieldsV1',
-      fieldsV1: Object.fromEntries(
-        Object.entries(fields).map(([key, value]) => [`f:${key}`, toFieldsV1(value, key)]),
-      ),
+      fieldsV1: toFieldsV1(fields),
       ...(subresource === undefined ? {} : { subresource }),
     }),
   )

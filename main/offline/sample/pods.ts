@@ -22,7 +22,6 @@ export type PodState =
   | { readonly type: 'running'; readonly restarts?: number; readonly lastRestartAgeMs?: number }
   | { readonly type: 'crashLooping'; readonly restarts: number; readonly lastRestartAgeMs: number }
   | { readonly type: 'imagePullBackOff' }
-  | { readonly type: 'pending'; readonly reason: string }
   | { readonly type: 'completed'; readonly durationMs: number }
 
 const defaultState: PodState = { type: 'running' }
@@ -153,8 +152,6 @@ export function makeContainerStatus(
       const message = `Back-off pulling image "${container.image}": ErrImagePull: failed to pull and unpack image "${container.image}": not found`
       return { ...makeStatus({ waiting: { reason: 'ImagePullBackOff', message } }), imageID: '' }
     }
-    case 'pending':
-      return { ...makeStatus({ waiting: { reason: state.reason } }), imageID: '' }
     case 'completed': {
       const completed = makeTerminatedState(container, 0, createdAt + state.durationMs, state.durationMs, uid)
       return { ...makeStatus(completed), containerID: containerId(uid) }
@@ -201,7 +198,6 @@ function makePodStatus(
     running: 'Running',
     crashLooping: 'Running',
     imagePullBackOff: 'Pending',
-    pending: 'Pending',
     completed: 'Succeeded',
   }
   return {

@@ -19,7 +19,7 @@ import {
 /** Simulates a rolling update of `web`: creates a ReplicaSet, then replaces one Pod at a time. */
 export class RollingUpdate {
   readonly #store: SnapshotStore
-  readonly #builder: SampleBuilder
+  readonly #builder = new SampleBuilder(0)
   readonly #isManaged: (uid: string) => boolean
   #workload: WorkloadOptions = webWorkload
   #replacedCount: number | null = null
@@ -28,7 +28,6 @@ export class RollingUpdate {
   constructor(store: SnapshotStore, isManaged: (uid: string) => boolean = () => false) {
     this.#store = store
     this.#isManaged = isManaged
-    this.#builder = new SampleBuilder(0)
   }
 
   /** Runs the next step. Returns 'more' while the rollout is in progress. */

@@ -40,7 +40,7 @@ interface StatefulSetOptions extends WorkloadOptions {
   readonly storageClass: string
 }
 
-export function addStatefulSet(builder: SampleBuilder, options: StatefulSetOptions): KubeObject {
+export function addStatefulSet(builder: SampleBuilder, options: StatefulSetOptions): void {
   const { namespace, name, replicas, imageTags, ageMs, storage, storageClass } = options
   const createdAt = builder.ago(ageMs)
   const labels = appLabels(options)
@@ -87,7 +87,6 @@ export function addStatefulSet(builder: SampleBuilder, options: StatefulSetOptio
   builder.apply({ ...statefulSet, status }, { controller: 'kube-controller-manager' })
   for (let index = 0; index < replicas; index++)
     addStatefulReplica(builder, statefulSet, options, index, hash)
-  return statefulSet
 }
 
 function addStatefulReplica(
@@ -158,7 +157,7 @@ function addVolume(builder: SampleBuilder, options: StatefulSetOptions, claimNam
   builder.apply(object, { manager: 'csi-provisioner', controller: 'kube-controller-manager' })
 }
 
-export function addDaemonSet(builder: SampleBuilder, options: Omit<WorkloadOptions, 'replicas'>): KubeObject {
+export function addDaemonSet(builder: SampleBuilder, options: Omit<WorkloadOptions, 'replicas'>): void {
   const { namespace, name, imageTags, ageMs } = options
   const workload = { ...options, replicas: nodeNames.length }
   const createdAt = builder.ago(ageMs)
@@ -200,5 +199,4 @@ export function addDaemonSet(builder: SampleBuilder, options: Omit<WorkloadOptio
       makePod(builder, { name, createdAt: podCreatedAt, owner: daemonSet, labels, spec, container, node }),
     )
   }
-  return daemonSet
 }

@@ -1,12 +1,10 @@
 import type { KubeObject } from '#shared/kube/index.ts'
-import type { SampleBuilder } from './builder.ts'
+import { domain, type SampleBuilder } from './builder.ts'
 import { withManagerEntries } from './managedFields.ts'
 import { dayMs, makeObject, type ObjectFields, selectorWith } from './objects.ts'
 import { caBundle } from './platform.ts'
 
 type Webhook = Readonly<Record<string, unknown>> & { readonly name: string; readonly clientConfig: object }
-
-const domain = 'lanternfish.example'
 
 /** Includes the API server's defaults, so that the webhook looks like a stored one. */
 export function makeWebhook(
@@ -106,10 +104,7 @@ function withWebhookManagers(
       manager: 'argocd-controller',
       operation: 'Apply',
       time: createdAt,
-      fields: {
-        metadata: { labels, ...(annotations === undefined ? {} : { annotations }) },
-        webhooks: applied,
-      },
+      fields: { metadata: { labels, annotations }, webhooks: applied },
     },
     ...(caBundleFields.length === 0
       ? []

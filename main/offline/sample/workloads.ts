@@ -38,15 +38,19 @@ export function selectorOf(workload: { readonly name: string }): Record<string, 
 export function addDeployment(builder: SampleBuilder, workload: WorkloadOptions): KubeObject {
   const deployment = makeDeployment(builder, workload)
   builder.add(deployment)
+  addReplicaSets(builder, deployment, workload)
+  return deployment
+}
+
+export function addReplicaSets(builder: SampleBuilder, owner: KubeObject, workload: WorkloadOptions): void {
   for (const [index] of workload.imageTags.entries()) {
     const isCurrent = index === workload.imageTags.length - 1
-    const replicaSet = makeReplicaSet(builder, deployment, workload, index, isCurrent)
+    const replicaSet = makeReplicaSet(builder, owner, workload, index, isCurrent)
     builder.add(replicaSet)
     if (!isCurrent) continue
     for (let podIndex = 0; podIndex < workload.replicas; podIndex++)
       builder.add(makeReplicaPod(builder, replicaSet, workload, podIndex))
   }
-  return deployment
 }
 
 /** Returns the time when the rollout of `imageTags[index]` started. */

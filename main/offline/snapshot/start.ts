@@ -8,8 +8,6 @@ export interface SampleOptions {
   readonly folder?: string
   /** Disables background changes, for screenshots and deterministic tests. */
   readonly isStatic?: boolean
-  /** Random seed for simulated changes. */
-  readonly seed?: number
   /** Overrides the worker script. */
   readonly workerUrl?: URL
   /** Receives internal server errors. */
@@ -30,7 +28,6 @@ export async function startSample(options: SampleOptions = {}): Promise<SampleSe
     mode: 'sample',
     socketPath: address.socketPath,
     isStatic: options.isStatic ?? false,
-    seed: options.seed ?? 1,
   }
   const ready = Promise.withResolvers<void>()
   let isStopped = false

@@ -15,7 +15,7 @@ else {
   await serveSnapshot(options, postMessage)
 }
 
-async function serveSample({ socketPath, isStatic, seed }: SampleWorkerOptions): Promise<void> {
+async function serveSample({ socketPath, isStatic }: SampleWorkerOptions): Promise<void> {
   const sample = await import('#main/offline/sample/index.ts')
   const { createSnapshotServer } = await import('#main/offline/simulator/server/index.ts')
   const store = sample.createSampleStore(systemClock.now())
@@ -25,11 +25,10 @@ async function serveSample({ socketPath, isStatic, seed }: SampleWorkerOptions):
     extraKinds: sample.metricsKinds,
     dryRuns: { webhooks: sample.sampleWebhooks },
     isWritable: true,
-    seed,
     logs: sample.createSamplePodLogs(systemClock),
     log: text => postMessage({ kind: 'log', text }),
   })
-  if (!isStatic) sample.startSampleActivity(store, systemClock, { seed, isManaged: server.isManaged })
+  if (!isStatic) sample.startSampleActivity(store, systemClock, { isManaged: server.isManaged })
   await server.listen(socketPath)
   postMessage({ kind: 'ready' })
 }

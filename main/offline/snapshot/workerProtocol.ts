@@ -9,7 +9,6 @@ export interface SampleWorkerOptions {
   readonly mode: 'sample'
   readonly socketPath: string
   readonly isStatic: boolean
-  readonly seed: number
 }
 
 export interface SnapshotWorkerOptions {

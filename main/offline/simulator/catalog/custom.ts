@@ -28,17 +28,16 @@ function getServedVersions(crds: readonly KubeObject[]): readonly CustomVersion[
 
 /** Returns the groups defined by CRDs, with versions in order of preference. */
 export function buildCustomGroups(crds: readonly KubeObject[]): readonly GroupDiscovery[] {
-  const groups = new Map<string, Map<string, ResourceDiscovery[]>>()
-  for (const served of getServedVersions(crds)) {
-    const versions = groups.get(served.group) ?? new Map<string, ResourceDiscovery[]>()
-    groups.set(served.group, versions)
-    versions.set(served.version, [...(versions.get(served.version) ?? []), toResourceDiscovery(served)])
-  }
-  return [...groups].map(([name, versions]) => ({
+  const groups = Map.groupBy(getServedVersions(crds), ({ group }) => group)
+  return [...groups].map(([name, servedVersions]) => ({
     metadata: { name },
-    versions: [...versions]
+    versions: [...Map.groupBy(servedVersions, ({ version }) => version)]
       .sort(([a], [b]) => getVersionPriority(b) - getVersionPriority(a) || (a < b ? -1 : 1))
-      .map(([version, resources]) => ({ version, resources, freshness: 'Current' as const })),
+      .map(([version, served]) => ({
+        version,
+        resources: served.map(toResourceDiscovery),
+        freshness: 'Current',
+      })),
   }))
 }
 

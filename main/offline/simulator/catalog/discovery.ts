@@ -1,4 +1,4 @@
-import { apiVersionOf, type GroupVersionKind } from '#shared/kube/index.ts'
+import { apiVersionOf, type GroupVersionKind, omitUndefined } from '#shared/kube/index.ts'
 
 /** The subset of `apidiscovery.k8s.io/v2` that the simulator reads. Other fields pass through unchanged. */
 export interface GroupDiscovery {
@@ -42,8 +42,7 @@ export function toLegacyResourceList(group: string, { version, resources }: Vers
         namespaced: resource.scope === 'Namespaced',
         kind: resource.responseKind.kind,
         verbs: resource.verbs,
-        ...(resource.shortNames === undefined ? {} : { shortNames: resource.shortNames }),
-        ...(resource.categories === undefined ? {} : { categories: resource.categories }),
+        ...omitUndefined({ shortNames: resource.shortNames, categories: resource.categories }),
       },
       ...(resource.subresources ?? []).map(subresource => ({
         name: `${resource.resource}/${subresource.subresource}`,

@@ -1,16 +1,12 @@
 import { createHash } from 'node:crypto'
 import type { Clock } from '#shared/async/index.ts'
 import { at, fieldsOf, isEqual, type KubeObject, type OwnerReference } from '#shared/kube/index.ts'
-import type { Catalog } from '../catalog/catalog.ts'
 import { applyDeletion, formatTimestamp, isDeletionComplete } from '../lifecycle/deletion.ts'
 import type { SnapshotStore, StoredResource } from '../store/index.ts'
 
 export interface ControllerOptions {
   readonly store: SnapshotStore
-  readonly catalog: Catalog
   readonly clock: Clock
-  /** Makes generated names and UIDs deterministic. */
-  readonly seed: number
 }
 
 const core = (resource: string): StoredResource => ({ group: '', resource })
@@ -38,20 +34,18 @@ export const resourceTypes = {
 } as const
 
 const nameSuffixAlphabet = 'bcdfghjklmnpqrstvwxz2456789'
+/** Generated names and UIDs are deterministic. */
+const hashSeed = 1
 
 /** Reads and writes the store for the simulated controllers. These writes bypass admission. */
 export class ControllerClient {
   readonly store: SnapshotStore
-  readonly catalog: Catalog
   readonly #clock: Clock
-  readonly #seed: number
   #createdCount = 0
 
-  constructor({ store, catalog, clock, seed }: ControllerOptions) {
+  constructor({ store, clock }: ControllerOptions) {
     this.store = store
-    this.catalog = catalog
     this.#clock = clock
-    this.#seed = seed
   }
 
   /** Milliseconds since the epoch. */
@@ -129,7 +123,7 @@ export class ControllerClient {
 
   hashSuffix(length: number, ...hashInputs: readonly string[]): string {
     const hash = createHash('sha256')
-      .update([this.#seed, ...hashInputs].join('|'))
+      .update([hashSeed, ...hashInputs].join('|'))
       .digest()
     return [...hash.subarray(0, length)]
       .map(byte => nameSuffixAlphabet[byte % nameSuffixAlphabet.length])
@@ -138,7 +132,7 @@ export class ControllerClient {
 
   #generateUid(...hashInputs: readonly string[]): string {
     const hex = createHash('sha256')
-      .update([this.#seed, ++this.#createdCount, ...hashInputs].join('|'))
+      .update([hashSeed, ++this.#createdCount, ...hashInputs].join('|'))
       .digest('hex')
     return `${hex.slice(0, 8)}-${hex.slice(8, 12)}-4${hex.slice(13, 16)}-a${hex.slice(17, 20)}-${hex.slice(20, 32)}`
   }

@@ -203,8 +203,7 @@ export class Controllers {
   }
 
   #reconcileWorkloads(): void {
-    const changed = [...this.#dirty].map(uid => this.#managed.get(uid)).filter(entry => entry !== undefined)
-    this.#dirty.clear()
+    const changed = drain(this.#dirty).flatMap(uid => this.#managed.get(uid) ?? [])
     for (const [key, reconcile] of reconcilers)
       for (const { resource, object } of changed) {
         const current = keyOf(resource) === key ? this.#cluster.getLatest(resource, object) : null

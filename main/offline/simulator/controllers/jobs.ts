@@ -1,4 +1,4 @@
-import { at, fieldsOf, type KubeObject, listAt } from '#shared/kube/index.ts'
+import { at, fieldsOf, findCondition, type KubeObject } from '#shared/kube/index.ts'
 import { hasCondition, toInteger, toText } from '../tables/index.ts'
 import {
   type ControllerClient,
@@ -61,15 +61,14 @@ function buildConditions(
   isSuspended: boolean,
   isDone: boolean,
 ) {
-  const existing = listAt(job, 'status', 'conditions')
   const condition = (type: string, status: string, reason: string, message: string): unknown => {
-    const before = existing.find(item => at(item, 'type') === type)
+    const before = findCondition(job, type)
     const isSame = at(before, 'status') === status
     return isSame
       ? before
       : { type, status, lastProbeTime: timestamp, lastTransitionTime: timestamp, reason, message }
   }
-  const wasSuspended = existing.some(item => at(item, 'type') === 'Suspended')
+  const wasSuspended = findCondition(job, 'Suspended') !== undefined
   const completionMessage = 'Reached expected number of succeeded pods'
   const conditions = [
     ...(isSuspended ? [condition('Suspended', 'True', 'JobSuspended', 'Job suspended')] : []),

@@ -71,14 +71,8 @@ function buildConditions(
     const existing = oldConditions.find(item => at(item, 'type') === type && at(item, 'status') === status)
     return { type, status, lastTransitionTime: at(existing, 'lastTransitionTime') ?? now, reason, message }
   }
-  const remaining = countByName(contents.map(({ resource }) => qualifiedName(resource)))
-  const finalizers = countByName(contents.flatMap(({ object }) => object.metadata.finalizers ?? []))
-  const resourceSummary = remaining
-    .map(([name, count]) => `${name} has ${count} resource instances`)
-    .join(', ')
-  const finalizerSummary = finalizers
-    .map(([name, count]) => `${name} in ${count} resource instances`)
-    .join(', ')
+  const finalizers = contents.flatMap(({ object }) => object.metadata.finalizers ?? [])
+  const resourceNames = contents.map(({ resource }) => qualifiedName(resource))
   return [
     condition(
       'NamespaceDeletionDiscoveryFailure',
@@ -102,14 +96,14 @@ function buildConditions(
       'NamespaceContentRemaining',
       true,
       'SomeResourcesRemain',
-      `Some resources are remaining: ${resourceSummary}`,
+      `Some resources are remaining: ${formatCounts(resourceNames, 'has')}`,
     ),
     finalizers.length > 0
       ? condition(
           'NamespaceFinalizersRemaining',
           true,
           'SomeFinalizersRemain',
-          `Some content in the namespace has finalizers remaining: ${finalizerSummary}`,
+          `Some content in the namespace has finalizers remaining: ${formatCounts(finalizers, 'in')}`,
         )
       : condition(
           'NamespaceFinalizersRemaining',
@@ -122,8 +116,8 @@ function buildConditions(
 
 const qualifiedName = ({ group, resource }: StoredResource): string => `${resource}.${group}`
 
-function countByName(names: readonly string[]): readonly (readonly [string, number])[] {
-  const counts = new Map<string, number>()
-  for (const name of names) counts.set(name, (counts.get(name) ?? 0) + 1)
-  return [...counts].sort(([a], [b]) => (a < b ? -1 : 1))
+function formatCounts(names: readonly string[], relation: 'has' | 'in'): string {
+  return [...Map.groupBy(names.toSorted(), name => name)]
+    .map(([name, { length }]) => `${name} ${relation} ${length} resource instances`)
+    .join(', ')
 }

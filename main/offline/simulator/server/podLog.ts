@@ -73,9 +73,7 @@ export async function sendPodLog(
   response.end()
 }
 
-interface LogLimits {
-  readonly tailLines: number | null
-  readonly since: number | null
+interface LogLimits extends Pick<LogRequest, 'tailLines' | 'since'> {
   readonly limitBytes: number | null
 }
 

@@ -1,6 +1,7 @@
 import { EventEmitter } from 'node:events'
 import { createServer } from 'node:http'
 import { type Clock, once, systemClock } from '#shared/async/index.ts'
+import { getMinorOrNewest } from '#shared/kube/index.ts'
 import type { Subject } from '#shared/rbac/request.ts'
 import { Catalog } from '../catalog/catalog.ts'
 import type { ExtraKinds } from '../catalog/inferred.ts'
@@ -33,8 +34,6 @@ export interface SnapshotServerOptions {
   readonly dryRuns?: { readonly webhooks: ReadonlyMap<string, WebhookHandler> }
   /** Stores writes in memory and runs simulated controllers on them. Requires `dryRuns`. */
   readonly isWritable?: boolean
-  /** Seed for the names that simulated controllers generate. */
-  readonly seed?: number
   /** Error message for rejected dry runs. Defaults to `readOnlyReason`. */
   readonly noDryRunReason?: string
   /** Additional kinds that are neither built in nor defined by a CRD. */
@@ -77,11 +76,10 @@ export function createSnapshotServer(
     const writeModule = await import('./writes/index.ts')
     if (options.isWritable) {
       const controllerModule = await import('../controllers/index.ts')
-      if (!isClosed)
-        controllers = new controllerModule.Controllers({ store, catalog, clock, seed: options.seed ?? 1 })
+      if (!isClosed) controllers = new controllerModule.Controllers({ store, clock })
     }
     const onWrite: WriteListener = (resource, before, after) => controllers?.onWrite(resource, before, after)
-    const minor = getBundledMinorVersion()
+    const minor = getMinorOrNewest(readVersionFile().gitVersion)
     return new writeModule.WriteHandler({ store, catalog, clock, webhooks, minor, onWrite })
   }
   const context: HandlerContext = {
@@ -140,9 +138,4 @@ const internalError = (): StatusError =>
 function getVersionInfo(suffix: string): object {
   const upstream = readVersionFile()
   return { ...upstream, gitVersion: `${upstream.gitVersion}-${suffix}` }
-}
-
-/** Kubernetes minor version of the bundled schemas. */
-function getBundledMinorVersion(): number {
-  return Number(/^v1\.(\d+)/.exec(readVersionFile().gitVersion)?.[1])
 }

@@ -1,6 +1,6 @@
 import type { ServerResponse } from 'node:http'
 import type { Clock, Timer } from '#shared/async/index.ts'
-import type { KubeObject } from '#shared/kube/index.ts'
+import { apiVersionOf, type KubeObject, omitUndefined } from '#shared/kube/index.ts'
 import type { ServedResource } from '../catalog/served.ts'
 import { type Change, type Collection, PackedObject, unpack } from '../store/index.ts'
 import { formatObject, type ResponseFormat } from './format.ts'
@@ -75,10 +75,10 @@ export class WatchStream {
     if (timeoutSeconds !== null) this.#schedule(timeoutSeconds * 1000, () => this.end())
     this.#unsubscribe = this.#request.collection.subscribe(change => this.#handleChange(change))
     if (startPoint === 'objects') void this.#sendInitialObjects()
-    else if (startPoint === 'now') this.#startBookmarks()
+    else if (startPoint === 'now') this.#scheduleBookmark()
     else {
       for (const change of startPoint.changes) this.#handleChange(change)
-      this.#startBookmarks()
+      this.#scheduleBookmark()
     }
   }
 
@@ -131,14 +131,11 @@ export class WatchStream {
     const queued = this.#queuedChanges
     this.#queuedChanges = null
     for (const change of queued) this.#handleChange(change)
-    this.#startBookmarks()
-  }
-
-  #startBookmarks(): void {
-    if (readFlag(this.#request.query, 'allowWatchBookmarks')) this.#scheduleBookmark()
+    this.#scheduleBookmark()
   }
 
   #scheduleBookmark(): void {
+    if (!readFlag(this.#request.query, 'allowWatchBookmarks')) return
     this.#schedule(this.#request.bookmarkIntervalMs, () => {
       this.#sendBookmark(this.#request.currentVersion(), false)
       this.#scheduleBookmark()
@@ -147,12 +144,12 @@ export class WatchStream {
 
   #sendBookmark(resourceVersion: number, isInitialEnd: boolean): void {
     if (!readFlag(this.#request.query, 'allowWatchBookmarks')) return
-    const { group, version, kind } = this.#request.resource
+    const { resource } = this.#request
     const annotations = isInitialEnd ? { annotations: { 'k8s.io/initial-events-end': 'true' } } : {}
     // Bookmarks have no name, which KubeObject requires, hence the cast.
     this.#sendEvent('BOOKMARK', {
-      kind,
-      apiVersion: group === '' ? version : `${group}/${version}`,
+      kind: resource.kind,
+      apiVersion: apiVersionOf(resource),
       metadata: { resourceVersion: String(resourceVersion), ...annotations },
     } as unknown as KubeObject)
   }
@@ -237,8 +234,5 @@ export class WatchStream {
 /** Returns the previous state with the new resource version, for an object that no longer matches. */
 function toDeletedObject(previous: KubeObject, { metadata }: KubeObject): KubeObject {
   const { resourceVersion } = metadata
-  return {
-    ...previous,
-    metadata: { ...previous.metadata, ...(resourceVersion === undefined ? {} : { resourceVersion }) },
-  }
+  return { ...previous, metadata: { ...previous.metadata, ...omitUndefined({ resourceVersion }) } }
 }

@@ -60,7 +60,7 @@ export class Collection {
   listStored(namespace = ''): StoredObject[] {
     const sorted = this.#getSortedEntries()
     const prefix = objectKey(namespace, '')
-    const start = namespace === '' ? 0 : lowerBound(sorted, prefix)
+    const start = namespace === '' ? 0 : bisect(sorted.length, index => (sorted[index]?.key ?? '') >= prefix)
     const objects: StoredObject[] = []
     for (let index = start; index < sorted.length; index++) {
       const entry = sorted[index]
@@ -158,8 +158,4 @@ export class Collection {
     this.#hasDeletions = false
     return merged
   }
-}
-
-function lowerBound(sorted: readonly Entry[], key: string): number {
-  return bisect(sorted.length, index => (sorted[index]?.key ?? '') >= key)
 }

@@ -15,10 +15,6 @@ export class PackedObject {
     this.#bytes = bytes
   }
 
-  get size(): number {
-    return this.#bytes.length
-  }
-
   json(): string {
     const { buffer, byteOffset, length } = this.#bytes
     return Buffer.from(buffer, byteOffset, length).toString('utf8')
@@ -26,10 +22,6 @@ export class PackedObject {
 
   read(): KubeObject {
     return parseJsonExact(this.json()) as KubeObject
-  }
-
-  equals(other: PackedObject): boolean {
-    return Buffer.compare(this.#bytes, other.#bytes) === 0
   }
 }
 

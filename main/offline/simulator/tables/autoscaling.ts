@@ -46,7 +46,7 @@ function formatValueMetric(spec: unknown, status: unknown): string {
   return `${toText(at(status, 'current', 'value'), '<unknown>')}/${toText(at(spec, 'target', 'value'))}`
 }
 
-const printAutoscaler: Printer = (object, now) => [
+export const printAutoscaler: Printer = (object, now) => [
   `${toText(at(object, 'spec', 'scaleTargetRef', 'kind'))}/${toText(at(object, 'spec', 'scaleTargetRef', 'name'))}`,
   formatMetrics(listAt(object, 'spec', 'metrics'), listAt(object, 'status', 'currentMetrics')),
   toText(at(object, 'spec', 'minReplicas'), '<unset>'),
@@ -54,7 +54,3 @@ const printAutoscaler: Printer = (object, now) => [
   toInteger(at(object, 'status', 'currentReplicas')),
   ageCell(object.metadata.creationTimestamp, now),
 ]
-
-export const autoscalingPrinters: Readonly<Record<string, Printer>> = {
-  'autoscaling/horizontalpodautoscalers': printAutoscaler,
-}

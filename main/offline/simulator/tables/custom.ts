@@ -1,16 +1,12 @@
 import { at, listAt } from '#shared/kube/index.ts'
-import { createPrinter } from '#shared/printing/printer.ts'
-import { toText } from './cells.ts'
+import { createPrinter, type PrintedColumn } from '#shared/printing/printer.ts'
+import { toInteger, toText } from './cells.ts'
 import { ageCell } from './duration.ts'
 import type { Cell, Printer } from './print.ts'
 
 /** A `metav1.TableColumnDefinition`. */
-export interface ColumnDefinition {
-  readonly name: string
-  readonly type: string
+export interface ColumnDefinition extends PrintedColumn {
   readonly format: string
-  readonly description: string
-  readonly priority: number
 }
 
 interface CustomTable {
@@ -42,7 +38,6 @@ export function buildCustomTable(version: unknown, nameColumn: ColumnDefinition)
 }
 
 function toColumnDefinition(definition: unknown): ColumnDefinition {
-  const priority = at(definition, 'priority')
   const path = toText(at(definition, 'jsonPath')).replace(/^\.+/, '')
   return {
     name: toText(at(definition, 'name')),
@@ -52,6 +47,6 @@ function toColumnDefinition(definition: unknown): ColumnDefinition {
       at(definition, 'description'),
       `Custom resource definition column (in JSONPath format): .${path}`,
     ),
-    priority: typeof priority === 'number' ? priority : 0,
+    priority: toInteger(at(definition, 'priority')),
   }
 }

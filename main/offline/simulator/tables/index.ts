@@ -4,7 +4,7 @@
  */
 import { at, type Fields, hasCondition, type KubeObject } from '#shared/kube/index.ts'
 import { admissionPrinters } from './admission.ts'
-import { autoscalingPrinters } from './autoscaling.ts'
+import { printAutoscaler } from './autoscaling.ts'
 import { toInteger, toText } from './cells.ts'
 import { clusterPrinters, printEventRow } from './cluster.ts'
 import { buildCustomTable, type ColumnDefinition } from './custom.ts'
@@ -20,7 +20,7 @@ export { buildCustomTable, type ColumnDefinition, hasCondition, toInteger, toTex
 const printers: ReadonlyMap<string, Printer> = new Map([
   ['/pods', printPod],
   ...Object.entries(admissionPrinters),
-  ...Object.entries(autoscalingPrinters),
+  ['autoscaling/horizontalpodautoscalers', printAutoscaler],
   ...Object.entries(clusterPrinters),
   ...Object.entries(networkPrinters),
   ...Object.entries(workloadPrinters),

@@ -6,7 +6,7 @@ import { AppError, type AppErrorBody, errorMessage } from '#shared/errors/index.
 import type { Snapshot } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import { createPrivateAddress, type SocketAddress } from '../address.ts'
-import { getMemoryLimit } from '../memory.ts'
+import { getMemoryLimit, outOfMemoryError } from '../memory.ts'
 import { defaultWorkerUrl, type SnapshotWorkerData, type SnapshotWorkerMessage } from '../workerProtocol.ts'
 
 export interface OpenSnapshotOptions {
@@ -18,7 +18,6 @@ export interface OpenSnapshotOptions {
   /** Called when `state` changes. */
   readonly onChange: () => void
   readonly socketFolder?: string
-  readonly workerUrl?: URL
   readonly heapLimitMb?: number
 }
 
@@ -95,21 +94,14 @@ export class OpenSnapshot {
   }
 
   async #startWorker(resolve: () => void): Promise<void> {
-    const {
-      paths,
-      name,
-      workerUrl,
-      log,
-      assumeComplete = false,
-      heapLimitMb = getHeapLimitMb(),
-    } = this.#options
+    const { paths, name, log, assumeComplete = false, heapLimitMb = getHeapLimitMb() } = this.#options
     const socketPath = await this.socketPath()
     // A failed worker leaves its socket behind.
     if (process.platform !== 'win32') await rm(socketPath, { force: true })
     if (this.#isClosed) return
     const workerData: SnapshotWorkerData = { mode: 'snapshot', socketPath, paths, name, assumeComplete }
     const worker = spawnWorker({
-      url: workerUrl ?? defaultWorkerUrl,
+      url: defaultWorkerUrl,
       memoryMb: heapLimitMb,
       data: workerData,
       onExit: error => {
@@ -186,13 +178,6 @@ const emptyReport = { problems: [], problemCount: 0 } as const
 /** The objects themselves are stored outside the heap. */
 function getHeapLimitMb(): number {
   return Math.round(Math.min(4096, Math.max(512, getMemoryLimit() / 2 ** 20)))
-}
-
-function outOfMemoryError(name: string): AppErrorBody {
-  return {
-    kind: 'badConfig',
-    message: `Not enough memory to open the snapshot ${name}. Open a subfolder or fewer files.`,
-  }
 }
 
 function unexpectedError(error: unknown, name: string): AppErrorBody {

@@ -25,8 +25,6 @@ export interface SnapshotRegistryOptions {
   readonly log: (text: string) => void
   /** Parent of the private socket folders. Defaults to the system temp directory. */
   readonly folder?: string
-  /** Overrides the worker script. */
-  readonly workerUrl?: URL
 }
 
 /** The server of an open snapshot. `ready` resolves once the files are loaded. */
@@ -164,7 +162,7 @@ export class SnapshotRegistry {
   }
 
   #open(snapshot: SavedSnapshot): OpenSnapshot {
-    const { log, folder: socketFolder, workerUrl } = this.#options
+    const { log, folder: socketFolder } = this.#options
     const openSnapshot = new OpenSnapshot({
       context: snapshot.id,
       name: this.list.get().find(({ context }) => context === snapshot.id)?.name ?? '',
@@ -172,7 +170,7 @@ export class SnapshotRegistry {
       assumeComplete: this.isComplete(snapshot.id),
       log,
       onChange: () => this.#publishList(),
-      ...omitUndefined({ socketFolder, workerUrl }),
+      ...omitUndefined({ socketFolder }),
     })
     this.#openSnapshots.set(snapshot.id, openSnapshot)
     return openSnapshot

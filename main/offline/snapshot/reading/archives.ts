@@ -113,23 +113,13 @@ export async function* readTarEntries(source: AsyncIterable<Uint8Array>): AsyncG
   }
 }
 
-const zipOptions = {
-  lazyEntries: true,
-  autoClose: false,
-  decodeStrings: false,
-  validateEntrySizes: true,
-} as const
+const zipOptions = { autoClose: false, decodeStrings: false, validateEntrySizes: true } as const
 
 /** Opens a zip from a path or buffer. Rejects if it is not a valid zip. */
 export function openZip(source: string | Buffer): Promise<ZipFile> {
-  return new Promise((resolve, reject) => {
-    const onOpen = (error: Error | null, zip: ZipFile | undefined): void => {
-      if (zip === undefined) reject(error ?? new Error('not a zip file'))
-      else resolve(zip)
-    }
-    if (typeof source === 'string') yauzl.open(source, zipOptions, onOpen)
-    else yauzl.fromBuffer(source, zipOptions, onOpen)
-  })
+  return typeof source === 'string'
+    ? yauzl.openPromise(source, zipOptions)
+    : yauzl.fromBufferPromise(source, zipOptions)
 }
 
 /**
@@ -170,9 +160,7 @@ export interface ZipEntry {
 /** Yields the files in a zip, then closes it. */
 export async function* readZipEntries(zip: ZipFile, limiter: DecompressionLimiter): AsyncGenerator<ZipEntry> {
   try {
-    for (;;) {
-      const entry = await nextEntry(zip)
-      if (entry === null) return
+    for await (const entry of zip.eachEntry()) {
       // Decode names here, because yauzl's decoding rejects paths that escape the archive root.
       const name = (entry.fileName as unknown as Buffer).toString('utf8')
       if (name.endsWith('/')) continue
@@ -191,36 +179,8 @@ export async function* readZipEntries(zip: ZipFile, limiter: DecompressionLimite
   }
 }
 
-function nextEntry(zip: ZipFile): Promise<Entry | null> {
-  return new Promise((resolve, reject) => {
-    const removeListeners = (): void => {
-      zip.off('entry', onEntry)
-      zip.off('end', onEnd)
-      zip.off('error', onError)
-    }
-    const onEntry = (entry: Entry): void => {
-      removeListeners()
-      resolve(entry)
-    }
-    const onEnd = (): void => {
-      removeListeners()
-      resolve(null)
-    }
-    const onError = (error: Error): void => {
-      removeListeners()
-      reject(error)
-    }
-    zip.on('entry', onEntry)
-    zip.on('end', onEnd)
-    zip.on('error', onError)
-    zip.readEntry()
-  })
-}
-
 async function* readEntryContent(zip: ZipFile, entry: Entry): AsyncGenerator<Uint8Array> {
-  const stream = await new Promise<Readable>((resolve, reject) => {
-    zip.openReadStream(entry, (error, readable) => (error === null ? resolve(readable) : reject(error)))
-  })
+  const stream = await zip.openReadStreamPromise(entry)
   // yauzl does not verify checksums, and Node 20.12 has no `zlib.crc32`.
   let checksum = 0
   for await (const chunk of stream as AsyncIterable<Uint8Array>) {

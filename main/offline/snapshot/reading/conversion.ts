@@ -1,5 +1,4 @@
-import type { KubeObject } from '#shared/kube/index.ts'
-import { type Fields, fieldsOf, isMapping, listOf, stringOf } from '#shared/kube/index.ts'
+import { type Fields, fieldsOf, isMapping, type KubeObject, listOf, stringOf } from '#shared/kube/index.ts'
 
 /** Converts an older CRD or admission configuration to v1 like the API server. Null for other kinds. */
 export function convertToV1(group: string, version: string, object: KubeObject): KubeObject | null {

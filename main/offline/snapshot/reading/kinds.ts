@@ -1,9 +1,7 @@
 import { readBuiltInGroups } from '#main/offline/simulator/catalog/catalog.ts'
+import type { GroupVersionKind } from '#shared/kube/index.ts'
 
-export interface KnownKind {
-  readonly group: string
-  readonly version: string
-  readonly kind: string
+export interface KnownKind extends GroupVersionKind {
   readonly resource: string
   readonly namespaced: boolean
 }

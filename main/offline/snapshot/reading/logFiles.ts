@@ -39,7 +39,7 @@ export class LogFiles {
   addFromDisk(path: string): boolean {
     const id = parseLogPath(path)
     if (id === null) return false
-    this.#put({ ...id, content: { type: 'disk', path } })
+    this.#files.set(keyOf(id), { ...id, content: { type: 'disk', path } })
     return true
   }
 
@@ -54,7 +54,7 @@ export class LogFiles {
     const { bytes, droppedBytes } = await readTail(source)
     if (droppedBytes > 0) this.truncatedCount++
     this.#bufferedBytes += bytes.length
-    this.#put({ ...id, content: { type: 'memory', bytes } })
+    this.#files.set(keyOf(id), { ...id, content: { type: 'memory', bytes } })
     return true
   }
 
@@ -62,10 +62,6 @@ export class LogFiles {
   find(namespace: string, pod: string, container: string, isPrevious: boolean): LogFile | null {
     const podLog = isPrevious ? null : this.#files.get(keyOf({ namespace, pod, container: '', isPrevious }))
     return this.#files.get(keyOf({ namespace, pod, container, isPrevious })) ?? podLog ?? null
-  }
-
-  #put(file: LogFile): void {
-    this.#files.set(keyOf(file), file)
   }
 }
 

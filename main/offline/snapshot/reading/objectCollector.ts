@@ -1,6 +1,7 @@
 import {
   type Fields,
   fieldsOf,
+  type GroupVersionKind,
   isMapping,
   type KubeObject,
   kindError,
@@ -41,17 +42,12 @@ export interface CollectedObject {
 }
 
 /** All objects of one kind in one version. */
-export interface KindBucket {
-  readonly group: string
-  readonly version: string
-  readonly kind: string
+export interface KindBucket extends GroupVersionKind {
   /** By namespace and name. */
   readonly objects: Map<string, CollectedObject>
   /** Plural inferred from a file path, or empty. */
   plural: string
 }
-
-type GroupVersionKind = Pick<KindBucket, 'group' | 'version' | 'kind'>
 
 /** Thrown when the collected objects exceed the memory limit. */
 export class SnapshotTooLargeError extends Error {}

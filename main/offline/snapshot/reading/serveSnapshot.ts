@@ -1,6 +1,6 @@
 import { createSnapshotServer } from '#main/offline/simulator/server/index.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
-import { getMemoryLimit } from '../memory.ts'
+import { getMemoryLimit, outOfMemoryError } from '../memory.ts'
 import type {
   SnapshotLoadProgress,
   SnapshotLoadReport,
@@ -104,10 +104,7 @@ function toErrorBody(error: unknown, name: string): AppErrorBody | null {
   if (error instanceof LimitExceededError)
     return { kind: 'badConfig', message: `Cannot open ${name}. ${error.message}` }
   if (!(error instanceof SnapshotTooLargeError)) return null
-  return {
-    kind: 'badConfig',
-    message: `Not enough memory to open the snapshot ${name}. Open a subfolder or fewer files.`,
-  }
+  return outOfMemoryError(name)
 }
 
 /** Snapshots do not record the server version, so use the kubelet version as a lower bound. */

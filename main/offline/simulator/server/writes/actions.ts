@@ -11,7 +11,8 @@ import {
 } from '#shared/kube/index.ts'
 import { formatTimestamp } from '../../lifecycle/deletion.ts'
 import { toInteger, toText } from '../../tables/index.ts'
-import { StatusError } from '../status.ts'
+import type { StatusError } from '../status.ts'
+import { conflictError } from './conflicts.ts'
 
 /**
  * Assigns the Pod to the Binding's node.
@@ -22,9 +23,7 @@ export function bindPod(pod: KubeObject, binding: JsonObject, now: number): Kube
   const { name } = pod.metadata
   const node = toText(at(binding, 'target', 'name'))
   const conflict = (reason: string): StatusError =>
-    new StatusError(409, 'Conflict', `Operation cannot be fulfilled on pods/binding "${name}": ${reason}`, {
-      details: { name, kind: 'pods/binding' },
-    })
+    conflictError({ group: '', resource: 'pods/binding' }, name, reason)
   if (pod.metadata.deletionTimestamp !== undefined)
     throw conflict(`pod ${name} is being deleted, cannot be assigned to a host`)
   const currentNode = toText(at(pod, 'spec', 'nodeName'))

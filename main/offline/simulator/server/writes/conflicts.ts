@@ -1,9 +1,8 @@
 import type { KubeObject } from '#shared/kube/index.ts'
 import type { ServedResource } from '../../catalog/served.ts'
+import type { StoredResource } from '../../store/index.ts'
 import { toText } from '../../tables/index.ts'
 import { objectDetails, qualifiedName, StatusError } from '../status.ts'
-
-type GroupResource = Pick<ServedResource, 'group' | 'resource'>
 
 export function alreadyExists(
   resource: ServedResource,
@@ -32,7 +31,7 @@ export function findUpdateConflict(
   return conflictError(resource, metadata.name, reason)
 }
 
-function conflictError(resource: GroupResource, name: string, reason: string): StatusError {
+export function conflictError(resource: StoredResource, name: string, reason: string): StatusError {
   const message = `Operation cannot be fulfilled on ${qualifiedName(resource)} "${name}": ${reason}`
   return new StatusError(409, 'Conflict', message, { details: objectDetails(resource, name) })
 }

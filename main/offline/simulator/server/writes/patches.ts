@@ -1,6 +1,6 @@
 import { applyJsonPatch } from '#shared/apiserver/patch/jsonPatch.ts'
 import type { SchemaSet } from '#shared/diff/index.ts'
-import { isMapping, type Json, type JsonObject } from '#shared/kube/index.ts'
+import { isMapping, type Json, type JsonObject, objectOf } from '#shared/kube/index.ts'
 import { readValues } from '#shared/manifest/objects.ts'
 import { parseJson, unsupportedMediaType } from '../body.ts'
 import { badRequest, StatusError } from '../status.ts'
@@ -79,10 +79,8 @@ export function applyMergePatch(object: JsonObject, patch: JsonObject): JsonObje
   const result: Record<string, Json> = Object.assign(Object.create(null), object)
   for (const [name, value] of Object.entries(patch)) {
     if (value === null) delete result[name]
-    else if (isMapping(value)) {
-      const before = result[name]
-      result[name] = applyMergePatch(isMapping(before) ? (before as JsonObject) : {}, value as JsonObject)
-    } else result[name] = value
+    else if (isMapping(value)) result[name] = applyMergePatch(objectOf(result[name]), objectOf(value))
+    else result[name] = value
   }
   return result
 }

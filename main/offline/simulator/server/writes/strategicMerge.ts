@@ -1,5 +1,5 @@
 import type { SchemaSet } from '#shared/diff/index.ts'
-import { at, isEqual, isMapping, type Json, type JsonObject, ownValue } from '#shared/kube/index.ts'
+import { at, isEqual, isMapping, type Json, type JsonObject, objectOf, ownValue } from '#shared/kube/index.ts'
 import { toText } from '../../tables/index.ts'
 import { badRequest } from '../status.ts'
 
@@ -54,12 +54,7 @@ class Merger {
     else if (Array.isArray(value)) result[name] = this.#mergeList(listOf(original), value, schema)
     else if (isMapping(value)) {
       if (ownValue(value, '$patch') === 'delete') delete result[name]
-      else
-        result[name] = this.mergeObject(
-          isMapping(original) ? (original as JsonObject) : {},
-          value as JsonObject,
-          this.#resolveRef(schema),
-        )
+      else result[name] = this.mergeObject(objectOf(original), objectOf(value), this.#resolveRef(schema))
     } else result[name] = value
   }
 

@@ -52,7 +52,6 @@ import {
   resolveRequestKind,
   resolveVerb,
   type WriteRequest,
-  type WriteVerb,
 } from './write.ts'
 import {
   createdStatus,
@@ -82,7 +81,6 @@ const podResource = { group: '', resource: 'pods' }
 
 interface WriteContext {
   readonly write: WriteRequest
-  readonly verb: WriteVerb
   readonly kind: GroupVersionKind
   readonly baseRequest: TraceRequest
   readonly cluster: ClusterState
@@ -120,7 +118,7 @@ export class WriteHandler {
     const cluster = this.getClusterState()
     const { status } = getAuthorizationStep(baseRequest, cluster)
     const deadline = clock.elapsed() + requestTimeoutMs
-    const context = { write, verb, kind, baseRequest, cluster, now: cluster.now, deadline }
+    const context = { write, kind, baseRequest, cluster, now: cluster.now, deadline }
     if (status !== undefined) throw toStatusError(status, baseRequest, { ...emptyTrace, status })
     switch (verb) {
       case 'create':
@@ -259,12 +257,8 @@ export class WriteHandler {
     const live = stored === null ? null : this.#applyDefaults(context, this.#toObjectOrScale(context, stored))
     const conflict = stored === null ? null : findUpdateConflict(resource, stored, fieldsOf(applied.metadata))
     if (conflict !== null) throw conflict
-    const managerContext = { ...this.#getManagerContext(context), live: live as unknown as KubeObject | null }
-    const object = serverSideApply(
-      applied as unknown as KubeObject,
-      write.force,
-      managerContext,
-    ) as unknown as JsonObject
+    const managerContext = this.#getManagerContext(context, live)
+    const object = objectOf(serverSideApply(applied as unknown as KubeObject, write.force, managerContext))
     return stored === null
       ? this.#createApplied(context, object)
       : this.#admitAndUpdate(context, stored, object)
@@ -277,10 +271,10 @@ export class WriteHandler {
     return this.#storeNew(context, trace.objects.at(-1) ?? object, trace)
   }
 
-  #getManagerContext({ write, kind, now }: WriteContext): Omit<FieldManagerContext, 'live'> {
+  #getManagerContext({ write, kind, now }: WriteContext, live: JsonObject | null): FieldManagerContext {
     const builtInSchema = this.#stateProvider.schema({ group: '', version: 'v1', kind: 'ConfigMap' })
     const schema = buildMergeSchema(this.#stateProvider.schema(kind), builtInSchema)
-    return { manager: write.fieldManager, schema, now }
+    return { manager: write.fieldManager, schema, now, live: live as unknown as KubeObject | null }
   }
 
   #applyDefaults({ write, kind }: WriteContext, object: JsonObject): JsonObject {
@@ -296,10 +290,7 @@ export class WriteHandler {
     const before = live === null ? null : this.#applyDefaults(context, live)
     const isFullObject = subresource === '' || subresource === 'status'
     const updated = isFullObject ? prepareWrite(defaulted, before, { subresource, hasStatus }) : defaulted
-    const managerContext = {
-      ...this.#getManagerContext(context),
-      live: before as unknown as KubeObject | null,
-    }
+    const managerContext = this.#getManagerContext(context, before)
     const managedFields = updateManagedFields(updated as unknown as KubeObject, subresource, managerContext)
     if (submitted.metadata !== undefined && !isMapping(submitted.metadata)) return submitted
     const metadata = { ...fieldsOf(submitted.metadata), managedFields } as unknown as JsonObject
@@ -345,11 +336,9 @@ export class WriteHandler {
     return { ...successResponse(trace, 200, body), isResourceObject }
   }
 
-  #storeUpdate({ write, kind }: WriteContext, stored: KubeObject, prepared: JsonObject): KubeObject {
-    const { resource } = write
-    const previous = resource.isCustom
-      ? stored
-      : (withDefaults(kind, stored as unknown as JsonObject).object as unknown as KubeObject)
+  #storeUpdate(context: WriteContext, stored: KubeObject, prepared: JsonObject): KubeObject {
+    const { resource } = context.write
+    const previous = this.#applyDefaults(context, objectOf(stored)) as unknown as KubeObject
     const storageResource = resource.storageResource ?? resource
     return this.#writer.update(storageResource, previous, prepared as unknown as KubeObject)
   }
