@@ -69,10 +69,3 @@ export function createExitSignal({ ignoreClosedOutput = false } = {}): AbortSign
     process.stdout.on('error', () => controller.abort('stdoutClosed' satisfies ExitReason))
   return controller.signal
 }
-
-export function rejectOnAbort(signal: AbortSignal): Promise<never> {
-  return new Promise((_resolve, reject) => {
-    if (signal.aborted) reject(signal.reason)
-    else signal.addEventListener('abort', () => reject(signal.reason), { once: true })
-  })
-}

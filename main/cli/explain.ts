@@ -7,6 +7,8 @@ import { addSourceCommand } from './flags.ts'
 import { findKind } from './kinds.ts'
 import { type OpenedSource, type SourceOptions, withSource } from './session.ts'
 
+type ReadField = (path: readonly string[]) => Promise<SchemaFieldDetails>
+
 interface ExplainOptions extends SourceOptions {
   readonly apiVersion?: string
   readonly recursive: boolean
@@ -27,11 +29,11 @@ export function addExplainCommand(program: Command): void {
 async function explain(source: OpenedSource, target: string, options: ExplainOptions): Promise<void> {
   const { info, path } = parseTarget(source, target, options.apiVersion)
   const { group, version, kind } = info
-  const node = await source.engine.handlers['explorer.fields'](
-    { context: source.entry.id, group, version, kind, path: [...path] },
-    source.signal,
-  )
-  const nestedFields = options.recursive ? await collectFields(source, info, node) : null
+  const request = { context: source.entry.id, group, version, kind }
+  const readField: ReadField = fieldPath =>
+    source.engine.handlers['explorer.fields']({ ...request, path: [...fieldPath] }, source.signal)
+  const node = await readField(path)
+  const nestedFields = options.recursive ? await collectFields(node, readField) : null
   console.log(escapeHidden(formatSchema(info, node, nestedFields)).trimEnd())
 }
 
@@ -77,9 +79,8 @@ const maxFields = 5000
 
 /** Collects all nested fields with their depth, without descending into recursive types. */
 async function collectFields(
-  source: OpenedSource,
-  { group, version, kind }: GroupVersionKind,
   node: SchemaFieldDetails,
+  readField: ReadField,
 ): Promise<readonly NestedField[]> {
   const collected: NestedField[] = []
   const visit = async (fields: readonly SchemaField[], depth: number): Promise<void> => {
@@ -87,10 +88,7 @@ async function collectFields(
       if (collected.length >= maxFields) return
       collected.push({ depth, field })
       if (!field.hasFields || field.isRecursive) continue
-      const child = await source.engine.handlers['explorer.fields'](
-        { context: source.entry.id, group, version, kind, path: [...field.path] },
-        source.signal,
-      )
+      const child = await readField(field.path)
       await visit(child.fields, depth + 1)
     }
   }

@@ -1,6 +1,6 @@
 import { formatGoValue, toGoJson } from '#shared/apiserver/go/index.ts'
 import { printYaml } from '#shared/diff/index.ts'
-import { formatAge, ownValue } from '#shared/kube/index.ts'
+import { formatAge, ownValue, withoutManagedFields } from '#shared/kube/index.ts'
 import { findAll } from '#shared/printing/jsonPath.ts'
 import { evaluateTemplate } from '#shared/printing/template.ts'
 import { alignColumns } from './columns.ts'
@@ -53,8 +53,7 @@ export class RowPrinter {
   #toPrintable({ object }: Row): unknown {
     if (object === null || this.#options.showManagedFields || 'template' in this.#options.output)
       return object
-    const { managedFields: _, ...metadata } = object.metadata
-    return { ...object, metadata }
+    return withoutManagedFields(object)
   }
 
   #formatDocument(document: unknown): string {

@@ -1,9 +1,10 @@
 import type { ApiClient } from '#main/cluster/api/index.ts'
+import { raceWithAbort } from '#main/cluster/session/index.ts'
 import type { Engine } from '#main/engine/engine.ts'
 import { AppError, type AppErrorBody, isAppError } from '#shared/errors/index.ts'
 import type { ContextEntry } from '#shared/ipc/index.ts'
 import { startEngine } from './engine.ts'
-import { createExitSignal, ExitError, rejectOnAbort, UsageError } from './exit.ts'
+import { createExitSignal, ExitError, UsageError } from './exit.ts'
 import type { GlobalOptions } from './flags.ts'
 import { chooseContexts, waitUntilReady } from './ready.ts'
 import { addSnapshot, formatSnapshotProblems } from './snapshot.ts'
@@ -55,7 +56,7 @@ export async function withEngine<T>(
 ): Promise<T> {
   const engine = await startEngine({ useTerminal: true, kubeconfig, impersonate })
   try {
-    return await Promise.race([run(engine), rejectOnAbort(signal)])
+    return await raceWithAbort(run(engine), signal)
   } finally {
     // Cancels any pending requests, plugins, watches and workers.
     await engine.close()

@@ -1,3 +1,4 @@
+import { raceWithAbort } from '#main/cluster/session/index.ts'
 import {
   nameSelector,
   type ReceivedColumn,
@@ -7,7 +8,6 @@ import {
 } from '#main/cluster/watch/index.ts'
 import { AppError } from '#shared/errors/index.ts'
 import type { SourcePhase } from '#shared/ipc/index.ts'
-import { rejectOnAbort } from './exit.ts'
 import { getResponseFormat } from './output.ts'
 import { RowPrinter } from './rowPrinter.ts'
 import { type Row, sortRows } from './rows.ts'
@@ -69,7 +69,7 @@ export async function watchRows(
     })
     return sharedWatch
   })
-  await Promise.race([failure.promise, rejectOnAbort(signal)]).finally(() => {
+  await raceWithAbort(failure.promise, signal).finally(() => {
     for (const sharedWatch of sharedWatches) sharedWatch.release()
   })
 }

@@ -1,6 +1,7 @@
 import { randomBytes } from 'node:crypto'
 import { readFile } from 'node:fs/promises'
 import { extname, join, posix } from 'node:path'
+import { decodeUrlPart } from '#shared/text/index.ts'
 import { contentSecurityPolicy, withNonce } from './csp.ts'
 
 export interface StaticResponse {
@@ -64,12 +65,8 @@ const notFound = errorResponse(404, 'File not found.')
 
 /** Returns the path relative to the renderer folder, or null if it is invalid or escapes the folder. */
 function toRelativePath(path: string): string | null {
-  let decoded: string
-  try {
-    decoded = decodeURIComponent(path)
-  } catch {
-    return null
-  }
+  const decoded = decodeUrlPart(path)
+  if (decoded === null) return null
   if (decoded.includes('\0') || /[\\:]/.test(decoded)) return null
   const name = posix.normalize(decoded).replace(/^\/+/, '')
   if (name.split('/').includes('..')) return null

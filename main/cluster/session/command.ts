@@ -4,7 +4,7 @@ import path from 'node:path'
 
 export type Environment = Readonly<Record<string, string | undefined>>
 
-interface Command {
+export interface Command {
   readonly command: string
   readonly args: readonly string[]
   readonly env: Environment

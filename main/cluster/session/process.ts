@@ -2,12 +2,9 @@ import { type ChildProcess, execFile, spawn } from 'node:child_process'
 import type { Socket } from 'node:net'
 import path from 'node:path'
 import type { Readable } from 'node:stream'
-import { type Environment, getSpawnArguments } from './command.ts'
+import { type Command, getSpawnArguments } from './command.ts'
 
-export interface ProcessOptions {
-  readonly command: string
-  readonly args: readonly string[]
-  readonly env: Environment
+export interface ProcessOptions extends Command {
   /** Stops the process. */
   readonly signal: AbortSignal
   /** Keeps the controlling terminal, so that the process can open /dev/tty and receives Ctrl+C. */

@@ -2,6 +2,7 @@ import type { Buffer } from 'node:buffer'
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import {
   apiVersionOf,
+  type Fields,
   isMapping,
   type KubeObject,
   type ObjectMeta,
@@ -32,8 +33,6 @@ export interface ListPage {
   /** The server's `remainingItemCount`, if present. */
   readonly remaining: number | null
 }
-
-type Fields = Readonly<Record<string, unknown>>
 
 /** Decodes the responses of one list or watch. Malformed content is reported, not thrown. */
 export class Decoder {
@@ -230,7 +229,7 @@ function toItem(metadata: Fields, cells: readonly unknown[], object: KubeObject 
     name: metadata.name,
     uid: stringOf(metadata.uid),
     version: stringOf(metadata.resourceVersion),
-    created: parseTime(metadata.creationTimestamp),
+    created: Date.parse(stringOf(metadata.creationTimestamp)) || 0,
     deleting: typeof metadata.deletionTimestamp === 'string',
     cells,
     object,
@@ -245,11 +244,6 @@ function parseColumns(definitions: unknown): readonly ReceivedColumn[] | null {
     description: stringOf(description),
     priority: typeof priority === 'number' ? priority : 0,
   }))
-}
-
-function parseTime(text: unknown): number {
-  const time = typeof text === 'string' ? Date.parse(text) : Number.NaN
-  return Number.isNaN(time) ? 0 : time
 }
 
 export function getTotalCount(page: ListPage, receivedCount: number): number | null {

@@ -2,6 +2,7 @@ import type { ApiClient } from '#main/cluster/api/index.ts'
 import type { ReadonlyObservable, Unsubscribe } from '#shared/async/index.ts'
 import type { SourcePhase, WatchFallback } from '#shared/ipc/index.ts'
 import type { KubeObject, Resource } from '#shared/kube/index.ts'
+import type { PrintedColumn } from '#shared/printing/printer.ts'
 
 /** Equal targets in one context share a watch. */
 export interface WatchTarget {
@@ -50,12 +51,7 @@ export interface Watches {
 export type WatchFormat = 'table' | 'objects' | 'metadata'
 
 /** A Table column definition. */
-export interface ReceivedColumn {
-  readonly name: string
-  readonly type: string
-  readonly description: string
-  readonly priority: number
-}
+export type ReceivedColumn = PrintedColumn
 
 /** An object or Table row received from the server. */
 export interface ReceivedItem {

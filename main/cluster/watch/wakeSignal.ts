@@ -3,16 +3,14 @@ import type { Clock } from '#shared/async/index.ts'
 /** Lets a loop sleep until it is notified or a timeout expires. */
 export class WakeSignal {
   readonly #clock: Clock
-  #waiters: (() => void)[] = []
+  readonly #waiters = new Set<() => void>()
 
   constructor(clock: Clock) {
     this.#clock = clock
   }
 
   notify(): void {
-    const waiters = this.#waiters
-    this.#waiters = []
-    for (const wake of waiters) wake()
+    for (const wake of this.#waiters) wake()
   }
 
   /** Pass `Infinity` to wait without a timeout. */
@@ -21,10 +19,10 @@ export class WakeSignal {
       const timer = Number.isFinite(timeoutMs) ? this.#clock.after(timeoutMs, () => wake()) : null
       const wake = () => {
         timer?.cancel()
-        this.#waiters = this.#waiters.filter(other => other !== wake)
+        this.#waiters.delete(wake)
         resolve()
       }
-      this.#waiters.push(wake)
+      this.#waiters.add(wake)
     })
   }
 }

@@ -1,25 +1,21 @@
 import type { ClusterSession } from '#main/cluster/session/index.ts'
 import { LineSplitter } from '#main/cluster/watch/index.ts'
-import type { Clock } from '#shared/async/index.ts'
 import { isAppError } from '#shared/errors/index.ts'
 import type { ApiStreamEntry, ApiStreamFrame, StreamSource } from '#shared/ipc/index.ts'
 import { type Fields, fieldsOf, stringOf, tryParseJsonExact } from '#shared/kube/index.ts'
+import type { ChannelOptions } from './channel.ts'
 import { type Mask, maskSecretsDeep, returnsSecrets } from './masking.ts'
 import type { BuiltRequest } from './request.ts'
-import type { ResponseHead } from './sendRequest.ts'
-import { getResponseHead, toApiRequest } from './sendRequest.ts'
+import { getResponseHead, type ResponseHead, toApiRequest } from './sendRequest.ts'
 
 /** Buffer limits. The oldest entries are dropped if the renderer falls behind. */
 const maxBufferedEntries = 1000
 const maxBufferedChars = 4_000_000
 const maxEntryLength = 400_000
 
-export interface ResponseStreamOptions {
-  readonly clock: Clock
-  readonly notify: () => void
+export interface ResponseStreamOptions extends ChannelOptions {
   readonly reveal: boolean
   readonly mask: Mask
-  readonly onInternalError: (error: unknown) => void
 }
 
 /** Streams a watch or a followed log. Each frame contains the entries received since the previous one. */

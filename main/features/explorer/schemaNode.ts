@@ -1,5 +1,5 @@
 import type { KindSchema, SchemaField } from '#shared/ipc/index.ts'
-import { type Fields, fieldsOf, listOf, stringOf } from '#shared/kube/index.ts'
+import { type Fields, fieldsOf, listOf, referenceOf, stringOf } from '#shared/kube/index.ts'
 
 const refPrefix = '#/components/schemas/'
 /** Guards against reference cycles. No real schema has a chain this long. */
@@ -80,21 +80,14 @@ function createNode(
   let target = rawSchema
   let reference = ''
   for (let depth = 0; depth < maxRefDepth; depth++) {
-    const next = referenceOf(target)
+    const ref = referenceOf(target)
+    const next = ref?.startsWith(refPrefix) ? ref.slice(refPrefix.length) : ''
     if (next === '' || !Object.hasOwn(kindSchema.schemas, next)) break
     reference = next
     target = fieldsOf(kindSchema.schemas[next])
   }
   const ancestors = parent.reference === '' ? parent.ancestors : [...parent.ancestors, parent.reference]
   return { path: [...parent.path, name], name, schema: target, rawSchema, reference, isRequired, ancestors }
-}
-
-/** Reads a `$ref`, or a single-element `allOf`, which OpenAPI uses to give a reference a default. */
-function referenceOf(schema: Fields): string {
-  const directRef = stringOf(schema.$ref)
-  const allOf = listOf(schema.allOf)
-  const text = directRef !== '' || allOf.length !== 1 ? directRef : stringOf(fieldsOf(allOf[0]).$ref)
-  return text.startsWith(refPrefix) ? text.slice(refPrefix.length) : ''
 }
 
 /** Whether the node's type is also one of its ancestors. */

@@ -34,7 +34,6 @@ const retryPodTimeoutMs = 3000
 
 /** An active port forward, with its listeners, target Pods and connections. */
 export class RunningForward {
-  readonly id: string
   readonly #options: ForwardOptions
   readonly #pods: TargetPods
   readonly #connections: Connections
@@ -48,8 +47,7 @@ export class RunningForward {
   #isClosed = false
 
   constructor(options: ForwardOptions) {
-    const { id, api, watches, target, clock, onChange, onInternalError } = options
-    this.id = id
+    const { api, watches, target, clock, onChange, onInternalError } = options
     this.#options = options
     this.#startedAt = clock.now()
     this.#pods = new TargetPods(api, watches, target)

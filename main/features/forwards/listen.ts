@@ -1,3 +1,4 @@
+import { once } from 'node:events'
 import { createServer, type Server, type Socket } from 'node:net'
 import { AppError } from '#shared/errors/index.ts'
 import { findPortOwner } from './portOwner.ts'
@@ -54,15 +55,10 @@ export async function findFreePort(preferred: number, excluded: ReadonlySet<numb
   return 0
 }
 
-function bind(server: Server, address: string, port: number): Promise<number> {
-  const { promise, resolve, reject } = Promise.withResolvers<number>()
-  server.once('error', reject)
-  server.listen({ host: address, port, ipv6Only: true, exclusive: true }, () => {
-    server.off('error', reject)
-    const bound = server.address()
-    resolve(typeof bound === 'object' && bound !== null ? bound.port : port)
-  })
-  return promise
+async function bind(server: Server, address: string, port: number): Promise<number> {
+  await once(server.listen({ host: address, port, ipv6Only: true, exclusive: true }), 'listening')
+  const bound = server.address()
+  return typeof bound === 'object' && bound !== null ? bound.port : port
 }
 
 async function toListenError(error: unknown, { address, port, describeForwardOnPort }: ListenOptions) {

@@ -1,19 +1,13 @@
 import { appError } from '#shared/errors/index.ts'
-import type { ForwardedPort } from '#shared/ipc/index.ts'
+import type { ForwardChoices } from '#shared/ipc/index.ts'
 import { isPortNumber, podPorts, podSpecOf, resolveTargetPort } from '#shared/kinds/index.ts'
 import { listAt, numberAt, textAt } from '#shared/kube/index.ts'
 import { guessScheme } from './scheme.ts'
 import { type ForwardTarget, formatTarget } from './target.ts'
 
-export interface DeclaredPort {
-  /** The port name or number to request. */
-  readonly requested: string
+export interface DeclaredPort extends Omit<ForwardChoices['ports'][number], 'local'> {
   /** The container port, or 0 if it cannot be resolved without a Pod. */
   readonly remote: number
-  readonly name: string
-  readonly protocol: string
-  readonly container: string
-  readonly scheme: ForwardedPort['scheme']
 }
 
 /**

@@ -2,16 +2,12 @@ import { TimeSlicer } from '#main/cluster/watch/index.ts'
 import { appError } from '#shared/errors/index.ts'
 import type { HandlersOf } from '#shared/ipc/index.ts'
 import { exportLog, getClipboardText, getFullLine } from './exportLog.ts'
-import { defaultStoreLimits, type StoreLimits } from './lineStore.ts'
 import { saveText } from './saveText.ts'
 import { LogSession, type SessionDependencies } from './session.ts'
 
-export interface LogsOptions extends Omit<SessionDependencies, 'random' | 'limits' | 'slicer'> {
+export interface LogsOptions extends Omit<SessionDependencies, 'random' | 'slicer'> {
   /** The user's home folder. */
   readonly home: string
-  /** In [0, 1), for the jitter of retries. */
-  readonly random?: () => number
-  readonly limits?: StoreLimits
 }
 
 export interface Logs {
@@ -21,11 +17,10 @@ export interface Logs {
 
 /** Handlers for the `logs.*` methods. A session lives as long as its stream. */
 export function createLogs(options: LogsOptions): Logs {
-  const { random = Math.random, limits = defaultStoreLimits } = options
   const sessions = new Map<string, LogSession>()
   // Logs yield after only 4 ms, because rendering runs in the same event loop iteration.
   const slicer = new TimeSlicer(4)
-  const dependencies = { ...options, random, limits, slicer }
+  const dependencies = { ...options, random: Math.random, slicer }
   const getSession = (id: string): LogSession => {
     const session = sessions.get(id)
     if (session !== undefined) return session

@@ -7,7 +7,7 @@ export interface StoreLimits {
   readonly lines: number
 }
 
-export const defaultStoreLimits: StoreLimits = { bytes: 64 * 1024 * 1024, lines: 500_000 }
+const defaultStoreLimits: StoreLimits = { bytes: 64 * 1024 * 1024, lines: 500_000 }
 
 /** Longer lines are truncated. */
 export const maxLineBytes = 1024 * 1024

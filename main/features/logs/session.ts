@@ -4,7 +4,7 @@ import type { Timer } from '#shared/async/index.ts'
 import { type AppErrorBody, isAppError } from '#shared/errors/index.ts'
 import type { Contract, LogViewParams, ParamsOf, PodLogFrame, StreamSource } from '#shared/ipc/index.ts'
 import { JsonKeySampler } from './keys.ts'
-import { LineStore, type StoreLimits } from './lineStore.ts'
+import { LineStore } from './lineStore.ts'
 import { LogSources } from './logSources.ts'
 import { LineRate } from './rate.ts'
 import { LogTargetWatcher } from './targets.ts'
@@ -15,7 +15,6 @@ export type FollowParams = ParamsOf<Contract['logs.follow']>
 export interface SessionDependencies extends ViewDependencies {
   readonly random: () => number
   readonly slicer: TimeSlicer
-  readonly limits: StoreLimits
   /** Snapshot logs are static and cannot be followed. */
   readonly isSnapshot: (context: string) => boolean
   readonly onInternalError: (error: unknown) => void
@@ -31,7 +30,7 @@ const rateIntervalMs = 1000
 
 /** A log session, with its sources, line buffer and view. */
 export class LogSession implements StreamSource<{ readonly view: LogViewParams }, PodLogFrame> {
-  readonly store: LineStore
+  readonly store = new LineStore()
   readonly view: LinesView
   readonly #params: FollowParams
   readonly #deps: SessionDependencies
@@ -54,7 +53,6 @@ export class LogSession implements StreamSource<{ readonly view: LogViewParams }
     this.#params = params
     this.#deps = deps
     this.#notify = notify
-    this.store = new LineStore(deps.limits)
     this.view = new LinesView(this.store, params.view, deps.slicer, () => this.#markChanged())
     this.#open()
     queueMicrotask(notify)

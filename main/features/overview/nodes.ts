@@ -74,11 +74,9 @@ function countByColumn(
   summaries: readonly NodeSummary[],
   column: 'status' | 'roles' | 'version',
 ): readonly StateCount[] {
-  const counts = new Map<string, number>()
-  for (const node of summaries) counts.set(node[column], (counts.get(node[column]) ?? 0) + 1)
-  return [...counts].map(([state, count]) => ({
+  return [...Map.groupBy(summaries, node => node[column])].map(([state, nodes]) => ({
     state,
-    count,
+    count: nodes.length,
     tone: null,
     filter: buildColumnFilter(column, state),
   }))

@@ -159,8 +159,7 @@ export class MetricsFeed {
   }
 
   #findResource(kind: Scope['kind']) {
-    const info = this.#api.findKind(metricsGroup, kind === 'pods' ? 'PodMetrics' : 'NodeMetrics')
-    return info === null ? null : { group: info.group, version: info.version, resource: info.resource }
+    return this.#api.findKind(metricsGroup, kind === 'pods' ? 'PodMetrics' : 'NodeMetrics')
   }
 
   /** Polls early for a new scope, otherwise at the regular interval. Stops without subscribers. */

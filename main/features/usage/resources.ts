@@ -1,19 +1,13 @@
 import { defineSummaryStore } from '#main/cluster/live/index.ts'
 import type { ReceivedItem } from '#main/cluster/watch/index.ts'
-import type { ContainerResourceUsage, NodeCapacity, QuotaEntry } from '#shared/ipc/index.ts'
+import type { ContainerResourceUsage, NodeCapacity, PodUsage, QuotaEntry } from '#shared/ipc/index.ts'
 import { nodeStatus } from '#shared/kinds/index.ts'
 import { at, listAt, textAt } from '#shared/kube/index.ts'
 import { isPodLevelResource, sumPodResources } from '#shared/quantity/podResources.ts'
 import { type CpuMemory, parseMillicores, parseWholeUnits, toCpuMemory } from './quantities.ts'
 
 /** A Pod's requests and limits, computed as the scheduler does. */
-export interface PodResources {
-  readonly namespace: string
-  readonly name: string
-  readonly node: string
-  readonly phase: string
-  /** Milliseconds since the epoch. */
-  readonly created: number
+export interface PodResources extends Pick<PodUsage, 'namespace' | 'name' | 'node' | 'phase' | 'created'> {
   readonly requests: CpuMemory
   readonly limits: CpuMemory
   /** Fields, such as `cpu request`, that at least one container omits and that are not set at Pod level. */

@@ -15,7 +15,7 @@ import { getPlannedChanges, Plans } from './plan/plans.ts'
 import { planRetry } from './runs/retry.ts'
 import { RunRegistry } from './runs/runRegistry.ts'
 import { formatFilesTitle, joinFilesForEditing, planFiles } from './text/files.ts'
-import { planManifest, planPatch } from './text/plan.ts'
+import { type PlanServices, planManifest, planPatch } from './text/plan.ts'
 import type { Writes, WritesDependencies } from './types.ts'
 import { ManifestWorker } from './work/manifestWorker.ts'
 
@@ -31,7 +31,7 @@ export function createWrites(deps: WritesDependencies): Writes {
     history,
     onEnd: run => void updateDraftAfterRun(drafts, run, deps.onInternalError),
   })
-  const services: Services = { deps, plans, history, drafts, runs, worker }
+  const services: Services = { deps, plans, drafts, runs, worker }
   return {
     plan: (context, request, signal) => plans.create(context, request, signal),
     planFiles: (files, params, signal) =>
@@ -68,13 +68,8 @@ export function createWrites(deps: WritesDependencies): Writes {
   }
 }
 
-interface Services {
-  readonly deps: WritesDependencies
-  readonly plans: Plans
-  readonly history: WriteHistory
-  readonly drafts: Drafts
+interface Services extends PlanServices {
   readonly runs: RunRegistry
-  readonly worker: ManifestWorker
 }
 
 function createDraftHandlers({ deps, drafts, worker }: Services) {

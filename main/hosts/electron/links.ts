@@ -1,3 +1,5 @@
+import { decodeUrlPart } from '#shared/text/index.ts'
+
 /** Scheme of the links that open Gatehouse. */
 export const linkScheme = 'gatehouse'
 
@@ -33,9 +35,6 @@ function isValidSegment(text: string): boolean {
 
 /** Whether the text percent-decodes to a string without control characters. */
 function isSafelyEncoded(text: string): boolean {
-  try {
-    return !/[\u0000-\u001f\u007f-\u009f]/.test(decodeURIComponent(text))
-  } catch {
-    return false
-  }
+  const decoded = decodeUrlPart(text)
+  return decoded !== null && !/[\u0000-\u001f\u007f-\u009f]/.test(decoded)
 }

@@ -48,13 +48,11 @@ export function closeBeforeQuit(close: () => Promise<void>, log: ErrorLogger): v
 }
 
 async function closeWithTimeout(close: () => Promise<void>, log: ErrorLogger): Promise<void> {
-  let timer: NodeJS.Timeout | undefined
-  const timeout = new Promise<void>(resolve => {
-    timer = setTimeout(() => {
-      log.error('engine shutdown timed out', { milliseconds: shutdownTimeoutMs })
-      resolve()
-    }, shutdownTimeoutMs)
-  })
+  const { promise: timeout, resolve } = Promise.withResolvers<void>()
+  const timer = setTimeout(() => {
+    log.error('engine shutdown timed out', { milliseconds: shutdownTimeoutMs })
+    resolve()
+  }, shutdownTimeoutMs)
   try {
     await Promise.race([close(), timeout])
   } catch (error) {

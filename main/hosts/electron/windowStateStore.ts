@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { ErrorLogger } from '#main/platform/ipc/router.ts'
 import { writeAtomically } from '#main/platform/settings/file.ts'
+import { listOf, tryParseJson } from '#shared/kube/index.ts'
 import { parseWindowState, type WindowState } from './bounds.ts'
 
 const openWindowsFile = 'open-windows.json'
@@ -27,13 +28,9 @@ export class WindowStateStore {
 
   /** Returns the window indexes in the order to open them. Never empty. */
   readOpenWindows(): readonly number[] {
-    try {
-      const saved: unknown[] = JSON.parse(this.#read(openWindowsFile))
-      const indexes = [...new Set(saved.filter(isIndex))].slice(-maxRestoredWindows)
-      return indexes.length > 0 ? indexes : [0]
-    } catch {
-      return [0]
-    }
+    const saved = listOf(tryParseJson(this.#read(openWindowsFile)))
+    const indexes = [...new Set(saved.filter(isIndex))].slice(-maxRestoredWindows)
+    return indexes.length > 0 ? indexes : [0]
   }
 
   writeOpenWindows(indexes: readonly number[]): void {

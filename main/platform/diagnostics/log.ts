@@ -7,7 +7,6 @@ type LogFields = Readonly<Record<string, unknown>>
 
 /** A JSON Lines log. Credentials are redacted from messages and fields before they are written. */
 export interface Log {
-  debug(message: string, fields?: LogFields): void
   info(message: string, fields?: LogFields): void
   warn(message: string, fields?: LogFields): void
   error(message: string, fields?: LogFields): void
@@ -18,7 +17,6 @@ type LogTarget = string | LineSink
 
 /** A no-op log for tests and for commands that print their own errors. */
 export const silentLog: Log = {
-  debug: () => undefined,
   info: () => undefined,
   warn: () => undefined,
   error: () => undefined,
@@ -26,7 +24,6 @@ export const silentLog: Log = {
 }
 
 interface LogOptions {
-  readonly level?: 'debug' | 'info' | 'warn' | 'error'
   /** Size in bytes at which the file is rotated. Two older files are kept. Default 5 MB. */
   readonly maxBytes?: number
   /** Credentials to mask in every line. */
@@ -47,14 +44,10 @@ export function createLog(target: LogTarget, options: LogOptions = {}): Log {
       options.extraSink?.write(masked)
     },
   }
-  const logger = pino(
-    { level: options.level ?? 'info', base: null, timestamp: pino.stdTimeFunctions.isoTime },
-    destination,
-  )
-  const logAt = (level: 'debug' | 'info' | 'warn' | 'error') => (message: string, fields?: LogFields) =>
+  const logger = pino({ level: 'info', base: null, timestamp: pino.stdTimeFunctions.isoTime }, destination)
+  const logAt = (level: 'info' | 'warn' | 'error') => (message: string, fields?: LogFields) =>
     logger[level](redact(fields ?? {}) as object, redactText(message))
   return {
-    debug: logAt('debug'),
     info: logAt('info'),
     warn: logAt('warn'),
     error: logAt('error'),

@@ -1,6 +1,6 @@
 import { redactText } from './redact.ts'
 
-interface RequestTarget {
+export interface RequestTarget {
   readonly method: string
   /** Absolute path, each segment encoded once. */
   readonly path: string

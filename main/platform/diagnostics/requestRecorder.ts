@@ -3,18 +3,15 @@ import type { AppErrorKind } from '#shared/errors/index.ts'
 import type { ContextTimings, RequestTiming } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import type { KnownSecrets } from './knownSecrets.ts'
-import { describeOperation, formatRequestPath } from './operation.ts'
+import { describeOperation, formatRequestPath, type RequestTarget } from './operation.ts'
 import { summarizeRequests } from './summary.ts'
 
 const maxRequestsPerContext = 200
 /** The least recently used contexts are evicted beyond this limit. */
 const maxContexts = 60
 
-interface StartedRequest {
+interface StartedRequest extends RequestTarget {
   readonly context: ContextId
-  readonly method: string
-  readonly path: string
-  readonly query: Readonly<Record<string, string | number | boolean | undefined>>
   readonly isStream: boolean
 }
 

@@ -95,8 +95,7 @@ export class WorkerExpressions implements ExpressionProvider {
   ): Promise<void> {
     this.#inFlight.add(key)
     try {
-      const result = await this.#send({ job, stateKey })
-      cache.set(key, result as FindingJobResults[J['type']])
+      cache.set(key, await this.#send<J>({ job, stateKey }))
     } catch (error) {
       if (isCanceled(error)) return
       // Cache a fallback so that jobs that exceed the time or memory limit are not retried.

@@ -2,6 +2,12 @@ import type { Cell, Column, Row } from '#shared/ipc/index.ts'
 import { healthText } from '#shared/kinds/index.ts'
 import { type RowStore, rowKey, type StoredRow } from './rowStore.ts'
 
+interface ColumnOptions {
+  readonly showContext: boolean
+  readonly showNamespace: boolean
+  readonly getContextName: (context: string) => string
+}
+
 function textColumn(name: string, description: string): Column {
   return { name, description, type: 'string', priority: 0 }
 }
@@ -16,24 +22,13 @@ const healthColumn = textColumn('Health', 'Health, computed from the status of t
  */
 export class ViewColumns {
   readonly columns: readonly Column[]
-  readonly #showContext: boolean
-  readonly #showNamespace: boolean
+  readonly #options: ColumnOptions
   readonly #showHealth: boolean
-  readonly #getContextName: (context: string) => string
   /** For each store, the cell index of each column, or -1 if the store does not have it. */
   readonly #cellIndexes = new Map<RowStore, readonly number[]>()
 
-  constructor(
-    stores: readonly RowStore[],
-    options: {
-      readonly showContext: boolean
-      readonly showNamespace: boolean
-      readonly getContextName: (context: string) => string
-    },
-  ) {
-    this.#showContext = options.showContext
-    this.#showNamespace = options.showNamespace
-    this.#getContextName = options.getContextName
+  constructor(stores: readonly RowStore[], options: ColumnOptions) {
+    this.#options = options
     const byName = new Map<string, Column>()
     for (const store of stores)
       for (const column of store.columns) if (!byName.has(column.name)) byName.set(column.name, column)
@@ -45,8 +40,8 @@ export class ViewColumns {
     const hasColumns = storeColumns.length > 0
     this.#showHealth = !byName.has(healthColumn.name) && stores.some(store => store.needsHealthColumn)
     this.columns = [
-      ...(hasColumns && this.#showContext ? [contextColumn] : []),
-      ...(hasColumns && this.#showNamespace ? [namespaceColumn] : []),
+      ...(hasColumns && options.showContext ? [contextColumn] : []),
+      ...(hasColumns && options.showNamespace ? [namespaceColumn] : []),
       ...storeColumns,
       ...(this.#showHealth ? [healthColumn] : []),
     ]
@@ -56,8 +51,8 @@ export class ViewColumns {
     const { store, namespace, name, uid, created, deleting, changedAt } = row
     const indexes = this.#cellIndexes.get(store) ?? []
     const cells: Cell[] = []
-    if (this.#showContext) cells.push(this.#getContextName(store.context))
-    if (this.#showNamespace) cells.push(namespace)
+    if (this.#options.showContext) cells.push(this.#options.getContextName(store.context))
+    if (this.#options.showNamespace) cells.push(namespace)
     for (const index of indexes) cells.push(row.cells[index] ?? null)
     const health = store.healthOf(row)
     if (this.#showHealth) cells.push(healthText(health))

@@ -1,13 +1,5 @@
 import type { Clock, Timer } from '#shared/async/index.ts'
-import type {
-  Column,
-  Contract,
-  ParamsOf,
-  SourceStatus,
-  StreamSource,
-  TableFrame,
-  UpdateOf,
-} from '#shared/ipc/index.ts'
+import type { Contract, ParamsOf, StreamSource, TableFrame, UpdateOf } from '#shared/ipc/index.ts'
 import { rowKey, type StoredRow } from './rowStore.ts'
 import { RowView, type ViewOptions } from './rowView.ts'
 
@@ -23,15 +15,8 @@ const notifyIntervalMs = 16
 const loadingNotifyIntervalMs = 100
 
 /** The state of a frame, compared with the next one so that only changes are sent. */
-interface FrameState {
+interface FrameState extends Omit<TableFrame, 'rows'> {
   readonly rows: ReadonlyMap<string, StoredRow>
-  readonly keys: readonly string[]
-  readonly columns: readonly Column[]
-  readonly matchCount: number
-  readonly total: number
-  readonly statuses: readonly SourceStatus[]
-  readonly changesPerSecond: number
-  readonly start: number
 }
 
 /** Streams the visible rows (the window) of a table as incremental updates (frames). */
@@ -68,17 +53,11 @@ export class TableViewStream implements StreamSource<ViewUpdate, TableFrame> {
     )
     if (previous !== null && changedKeys.length === 0 && isSameState(previous, next)) return undefined
     return {
-      columns: next.columns,
-      start: next.start,
-      keys: next.keys,
+      ...next,
       rows: changedKeys.flatMap(key => {
         const row = next.rows.get(key)
         return row === undefined ? [] : [this.#view.toRow(row)]
       }),
-      matchCount: next.matchCount,
-      total: next.total,
-      sources: next.statuses,
-      changesPerSecond: next.changesPerSecond,
     }
   }
 
@@ -106,7 +85,7 @@ export class TableViewStream implements StreamSource<ViewUpdate, TableFrame> {
       columns: view.columns,
       matchCount: view.matchCount,
       total: view.total,
-      statuses: view.statuses,
+      sources: view.statuses,
       changesPerSecond: view.changesPerSecond,
       start,
     }
@@ -154,10 +133,10 @@ function isSameState(a: FrameState, b: FrameState): boolean {
     a.changesPerSecond === b.changesPerSecond &&
     a.keys.length === b.keys.length &&
     a.keys.every((key, index) => key === b.keys[index]) &&
-    a.statuses.length === b.statuses.length &&
-    a.statuses.every(
+    a.sources.length === b.sources.length &&
+    a.sources.every(
       ({ status, namespace }, index) =>
-        status === b.statuses[index]?.status && namespace === b.statuses[index].namespace,
+        status === b.sources[index]?.status && namespace === b.sources[index].namespace,
     )
   )
 }

@@ -1,6 +1,6 @@
 import { listObjects, type OpenContexts } from '#main/cluster/api/index.ts'
 import type { Contract, LabelSuggestions, ParamsOf } from '#shared/ipc/index.ts'
-import { isMapping } from '#shared/kube/index.ts'
+import { objectAt } from '#shared/kube/index.ts'
 
 const sampleSize = 500
 const maxKeys = 100
@@ -31,9 +31,7 @@ export async function fetchLabelSuggestions(
 export function rankLabels(items: readonly unknown[]): LabelSuggestions['labels'] {
   const countsByKey = new Map<string, Map<string, number>>()
   for (const item of items) {
-    const labels = isMapping(item) && isMapping(item.metadata) ? item.metadata.labels : undefined
-    if (!isMapping(labels)) continue
-    for (const [key, value] of Object.entries(labels)) {
+    for (const [key, value] of Object.entries(objectAt(item, 'metadata', 'labels'))) {
       if (typeof value !== 'string') continue
       const valueCounts = countsByKey.get(key) ?? new Map<string, number>()
       countsByKey.set(key, valueCounts)

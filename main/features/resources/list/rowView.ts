@@ -1,7 +1,7 @@
 import type { TimeSlicer } from '#main/cluster/watch/index.ts'
 import type { Timer } from '#shared/async/index.ts'
 import type { Column, Row, SourceStatus } from '#shared/ipc/index.ts'
-import { type ContextId, type Resource, resourceKey } from '#shared/kube/index.ts'
+import { type ContextId, resourceKey } from '#shared/kube/index.ts'
 import { ViewColumns } from './columns.ts'
 import { parseFilter } from './filter.ts'
 import { RateMeter } from './rateMeter.ts'
@@ -9,14 +9,10 @@ import type { RowStore, StoredRow } from './rowStore.ts'
 import { SortedRows } from './sortedRows.ts'
 import { createRowComparator, type Sort } from './sorting.ts'
 import { type SourceListener, type TableDependencies, ViewSource } from './source.ts'
-import { ViewMetrics, type WatchMetric } from './viewMetrics.ts'
+import { type SourceSpec, ViewMetrics, type WatchMetric } from './viewMetrics.ts'
 
 export interface ViewSpec {
-  readonly sources: readonly {
-    readonly context: ContextId
-    readonly resource: Resource
-    readonly namespaces: readonly string[]
-  }[]
+  readonly sources: readonly SourceSpec[]
   readonly labelSelector: string
   readonly fieldSelector: string
   readonly filter: string

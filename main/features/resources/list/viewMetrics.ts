@@ -21,7 +21,7 @@ export type WatchMetric = (
   onChange: () => void,
 ) => MetricWatch | null
 
-interface MetricSource {
+export interface SourceSpec {
   readonly context: ContextId
   readonly resource: Resource
   readonly namespaces: readonly string[]
@@ -30,12 +30,12 @@ interface MetricSource {
 /** Watches the metric that a view is sorted by, in all its contexts. */
 export class ViewMetrics {
   readonly #watchMetric: WatchMetric
-  readonly #sources: readonly MetricSource[]
+  readonly #sources: readonly SourceSpec[]
   readonly #onChange: () => void
   readonly #watches = new Map<ContextId, MetricWatch>()
   #column = ''
 
-  constructor(watchMetric: WatchMetric, sources: readonly MetricSource[], onChange: () => void) {
+  constructor(watchMetric: WatchMetric, sources: readonly SourceSpec[], onChange: () => void) {
     this.#watchMetric = watchMetric
     this.#sources = sources
     this.#onChange = onChange

@@ -72,7 +72,7 @@ export function createDebugHandlers(deps: DebugHandlerOptions): Pick<HandlersOf<
     'terminals.planDebug': async ({ context, target }, signal) => {
       const description = target.kind === 'node' ? `node ${target.node}` : `pod ${target.pod}`
       const api = getWritableApi(context, `debug ${description}`)
-      const prepared = await planDebug(api, target, Math.random, signal)
+      const prepared = await planDebug(api, target, signal)
       plans.set(prepared.plan.id, prepared)
       for (const staleId of [...plans.keys()].slice(0, -maxPlans)) plans.delete(staleId)
       return prepared.plan

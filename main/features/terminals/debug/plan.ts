@@ -44,13 +44,10 @@ interface DebugChange extends Omit<PreparedDebug, 'plan' | 'context'> {
 export async function planDebug(
   api: ApiClient,
   target: DebugTarget,
-  random: () => number,
   signal: AbortSignal,
 ): Promise<PreparedDebug> {
   const change =
-    target.kind === 'container'
-      ? await prepareContainerDebug(api, target, random, signal)
-      : prepareNodeDebug(target, random)
+    target.kind === 'container' ? await prepareContainerDebug(api, target, signal) : prepareNodeDebug(target)
   const { object, name, ...rest } = change
   const { method, path } = change.request
   const preview = await dryRun(api, change, signal)
@@ -62,11 +59,10 @@ export async function planDebug(
 async function prepareContainerDebug(
   api: ApiClient,
   target: Extract<DebugTarget, { kind: 'container' }>,
-  random: () => number,
   signal: AbortSignal,
 ): Promise<DebugChange> {
   const { namespace, pod } = target
-  const name = generateName('debugger', random)
+  const name = generateName('debugger', Math.random)
   const { metadata } = await readPod(api, { namespace, pod }, signal)
   const object = buildContainerPatch(target, name, metadata.uid)
   return {
@@ -82,9 +78,9 @@ async function prepareContainerDebug(
   }
 }
 
-function prepareNodeDebug(target: Extract<DebugTarget, { kind: 'node' }>, random: () => number): DebugChange {
+function prepareNodeDebug(target: Extract<DebugTarget, { kind: 'node' }>): DebugChange {
   const { namespace, node } = target
-  const name = generateName(`node-debugger-${node}`, random)
+  const name = generateName(`node-debugger-${node}`, Math.random)
   const object = buildNodeDebugPod(target, name)
   return {
     ...{ target, namespace, pod: name, name, container: nodeContainerName, object },

@@ -1,7 +1,7 @@
 import { access, constants, realpath, stat } from 'node:fs/promises'
 import path from 'node:path'
 import { resolveLocalPath } from '#main/platform/files/localPath.ts'
-import { AppError, type AppErrorBody } from '#shared/errors/index.ts'
+import { appError } from '#shared/errors/index.ts'
 import { alreadyExistsError, getPathKind } from '../unpack/moveIntoPlace.ts'
 
 export interface LocalPaths {
@@ -31,15 +31,15 @@ export async function resolveLocalTarget(
   const requested = resolveLocalPath(input, localPaths.home)
   const isFolderDestination = await isFolder(requested)
   if (isFolderDestination && name === '')
-    throw pathError(`“${requested}” is a folder. Add a file or folder name to the end of the path.`)
+    throw appError('invalid', `“${requested}” is a folder. Add a file or folder name to the end of the path.`)
   if (!isFolderDestination && /[/\\]$/.test(input))
-    throw pathError(`The folder “${requested}” does not exist.`)
+    throw appError('invalid', `The folder “${requested}” does not exist.`)
   const parent = isFolderDestination ? requested : path.dirname(requested)
   const folder = await resolveWritableFolder(parent)
   const file = path.join(folder, isFolderDestination ? name : path.basename(requested))
   const guard = await createGuard(localPaths.getGuardedPaths())
   const reason = guard.getBlockReason(file)
-  if (reason !== '') throw pathError(`Cannot write to “${file}”. ${reason}`)
+  if (reason !== '') throw appError('invalid', `Cannot write to “${file}”. ${reason}`)
   if (!overwrite && (await getPathKind(file)) !== null) throw alreadyExistsError(file)
   return { file, folder, ...guard }
 }
@@ -54,14 +54,15 @@ async function isFolder(file: string): Promise<boolean> {
 async function resolveWritableFolder(folder: string): Promise<string> {
   try {
     const resolved = await realpath(folder)
-    if (!(await isFolder(resolved))) throw pathError(`“${folder}” is not a folder.`)
+    if (!(await isFolder(resolved))) throw appError('invalid', `“${folder}” is not a folder.`)
     await access(resolved, constants.W_OK | constants.X_OK)
     return resolved
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException
-    if (code === 'ENOENT' || code === 'ENOTDIR') throw pathError(`The folder “${folder}” does not exist.`)
+    if (code === 'ENOENT' || code === 'ENOTDIR')
+      throw appError('invalid', `The folder “${folder}” does not exist.`)
     if (code === 'EACCES' || code === 'EPERM' || code === 'EROFS')
-      throw pathError(`The folder “${folder}” is not writable.`, 'denied')
+      throw appError('denied', `The folder “${folder}” is not writable.`)
     throw error
   }
 }
@@ -85,8 +86,4 @@ async function createGuard(
 function isWithin(file: string, folder: string): boolean {
   const relative = path.relative(folder.toLowerCase(), file.toLowerCase())
   return relative !== '..' && !relative.startsWith(`..${path.sep}`) && !path.isAbsolute(relative)
-}
-
-function pathError(message: string, kind: AppErrorBody['kind'] = 'invalid'): AppError {
-  return new AppError({ kind, message })
 }

@@ -4,7 +4,7 @@ import { open, readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { Observable } from '#shared/async/index.ts'
 import { appError } from '#shared/errors/index.ts'
-import type { WriteHistoryEntry } from '#shared/ipc/index.ts'
+import type { Contract, ParamsOf, WriteHistoryEntry } from '#shared/ipc/index.ts'
 import { type KubeObject, renameKeys, tryParseJsonExact } from '#shared/kube/index.ts'
 import { splitFilterTerms } from '#shared/text/index.ts'
 
@@ -69,12 +69,9 @@ export class WriteHistory {
   }
 
   /** Newest first. */
-  async search(query: {
-    readonly search: string
-    readonly context: string
-    readonly from: number
-    readonly count: number
-  }): Promise<{ readonly entries: readonly WriteHistoryEntry[]; readonly total: number }> {
+  async search(
+    query: ParamsOf<Contract['writes.history']>,
+  ): Promise<{ readonly entries: readonly WriteHistoryEntry[]; readonly total: number }> {
     const terms = splitFilterTerms(query.search)
     const matches = (await this.#loadAll()).filter(entry => {
       if (query.context !== '' && entry.context !== query.context) return false

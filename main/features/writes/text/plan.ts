@@ -33,7 +33,7 @@ import type { WriteTarget } from './types.ts'
 
 type PlanParams = Parameters<HandlersOf<'writes'>['writes.plan']>[0]
 
-interface Services {
+export interface PlanServices {
   readonly deps: WritesDependencies
   readonly plans: Plans
   readonly drafts: Drafts
@@ -60,7 +60,7 @@ const concurrency = 8
  * @throws AppError if the manifest cannot be parsed
  */
 export async function planManifest(
-  services: Services,
+  services: PlanServices,
   params: PlanParams,
   signal: AbortSignal,
 ): Promise<Plan> {
@@ -74,7 +74,7 @@ export async function planManifest(
 
 /** Plans a JSON patch pinned to the current resourceVersion, because list indexes can shift. */
 export async function planPatch(
-  { deps, plans }: Pick<Services, 'deps' | 'plans'>,
+  { deps, plans }: Pick<PlanServices, 'deps' | 'plans'>,
   { context, ref, kind, patch }: Parameters<HandlersOf<'writes'>['writes.planPatch']>[0],
   signal: AbortSignal,
 ): Promise<Plan> {
@@ -92,7 +92,7 @@ const getSourceId = ({ document, path }: LocatedObject): string => JSON.stringif
 
 /** @param sourceIds IDs from `getSourceId` of the objects to include, or null for all */
 async function buildPlanInput(
-  services: Services,
+  services: PlanServices,
   params: PlanParams,
   draftMetadata: DraftMetadata | null,
   sourceIds: ReadonlySet<string> | null,
