@@ -42,6 +42,7 @@ test('navigates with the sidebar and preview tabs', async ({ page, open }) => {
       'Pods',
       'Deployments',
       'Helm releases',
+      'APIs',
     ])
     await expect(sidebar(page).getByRole('button', { expanded: true })).toHaveCount(0)
     expect(await sidebar(page).evaluate(nav => nav.scrollHeight - nav.clientHeight)).toBe(0)
@@ -59,6 +60,7 @@ test('navigates with the sidebar and preview tabs', async ({ page, open }) => {
         Playground: 'scratchpad',
         Clusters: 'fleet',
       },
+      APIs: { APIs: 'apis', Upgrade: 'upgrade' },
       Changes: { Drafts: 'drafts', History: 'journal' },
     })) {
       await openInSidebar(page, ...(entry === 'Changes' ? ['Tools', entry] : [entry]))
