@@ -126,6 +126,40 @@ describe('check-upgrade -f on a snapshot', () => {
     })
   })
 
+  it('reports the autoscalers and field managers of a removed scale subresource', async () => {
+    const scalable = gadgetCrd()
+    const scale = { specReplicasPath: '.spec.size', statusReplicasPath: '.status.size' }
+    for (const version of scalable.spec.versions) Object.assign(version, { subresources: { scale } })
+    const autoscaler = (name: string, apiVersion: string) => ({
+      apiVersion: 'autoscaling/v2',
+      kind: 'HorizontalPodAutoscaler',
+      metadata: { name, namespace: 'default' },
+      spec: { maxReplicas: 3, scaleTargetRef: { apiVersion, kind: 'Gadget', name: 'a' } },
+    })
+    const scaled = gadget('a', { size: 1 })
+    const entry = {
+      manager: 'keda',
+      operation: 'Update',
+      apiVersion: scaled.apiVersion,
+      subresource: 'scale',
+    }
+    Object.assign(scaled.metadata, { managedFields: [entry] })
+    const unrelated = [scalable, autoscaler('other', 'other.example.com/v1')]
+    expect(await check(unrelated, gadgetCrd())).toMatchObject({
+      code: 0,
+      summary: '1 breaking change, no objects affected. Check your clients.',
+    })
+    expect(
+      await check([...unrelated, scaled, autoscaler('a', scaled.apiVersion)], gadgetCrd()),
+    ).toMatchObject({
+      code: 1,
+      dependents: [
+        { code: 'autoscaler-removed-scale', object: { name: 'a' } },
+        { code: 'field-manager', reason: expect.stringContaining('keda used the removed subresource scale') },
+      ],
+    })
+  })
+
   it.each([
     ['contains no CRDs', gadget('a', {})],
     ['has no metadata.name', { ...gadgetCrd(), metadata: {} }],

@@ -9,16 +9,14 @@ import type {
   ReportedChange,
   UpgradeIssue,
 } from '#shared/ipc/index.ts'
-import type { LinkedObject } from '#shared/kinds/index.ts'
-import { getMinorOrNewest, type KubeObject, listAt, objectsAt, textAt, toRef } from '#shared/kube/index.ts'
+import { type CrdVersions, crdRef, type LinkedObject } from '#shared/kinds/index.ts'
+import { getMinorOrNewest, type KubeObject, textAt, toRef } from '#shared/kube/index.ts'
 import { type Check, linkTo, listPages, recordFailure, requireManagedFields } from '../check.ts'
 import { findDependents } from './dependents.ts'
 import { type ManagerUse, summarizeManagerUses } from './fieldManagers.ts'
 import type { Job, RunJob } from './jobs.ts'
 import { getRemovals, type Removals } from './removals.ts'
 import { pendingReport, toCrdReport } from './report.ts'
-
-const crdResource = { group: 'apiextensions.k8s.io', version: 'v1', resource: 'customresourcedefinitions' }
 
 /** Compares new CRDs with the cluster's, and evaluates their objects in a worker, one page at a time. */
 export class CrdCheck {
@@ -66,7 +64,7 @@ export class CrdCheck {
   async #checkCrd(after: KubeObject): Promise<void> {
     const { api, signal, isPartial, incomplete } = this.#check
     const crd = after.metadata.name
-    const before = await api.get(toRef(crdResource, '', crd), signal).catch(ignoreErrors('gone'))
+    const before = await api.get(crdRef(crd), signal).catch(ignoreErrors('gone'))
     const minor = getMinorOrNewest(api.session.state.get().serverVersion)
     const problems = await this.#run('validate', before, after, minor)
     for (const { message } of problems) this.#findings.rejections.push({ crd, message })
@@ -93,7 +91,7 @@ export class CrdCheck {
     const check = this.#check
     const findings = this.#findings
     const { group, resource, kind } = removals
-    const [version, ...otherVersions] = chooseVersions(check, crd, removals.before.served)
+    const [version, ...otherVersions] = chooseVersions(check, crd, removals.before)
     if (version === undefined) {
       check.incomplete.add(`Could not list ${crd.metadata.name}, because the CRD serves no version.`)
       return
@@ -110,7 +108,7 @@ export class CrdCheck {
       const converted = await Promise.all(
         otherLists.map(async list => (await list.next()).value?.items ?? []),
       )
-      if (removals.versions.length > 0) requireManagedFields(check, items)
+      if (removals.versions.length + removals.subresources.length > 0) requireManagedFields(check, items)
       const predictions = await this.#run('predict', items, converted.flat(), removals)
       for (const [index, { effects, unknownReason, ...prediction }] of predictions.entries()) {
         const { namespace = '', name = '' } = items[index]?.metadata ?? {}
@@ -131,12 +129,9 @@ export class CrdCheck {
 function chooseVersions(
   { isSnapshot }: Check,
   crd: KubeObject,
-  served: readonly string[],
+  { served, storage, stored }: CrdVersions,
 ): readonly string[] {
-  const storage = objectsAt(crd, 'spec', 'versions').find(version => version.storage === true)?.name
   const versions = served.toSorted((a, b) => Number(b === storage) - Number(a === storage))
-  const canDiffer =
-    textAt(crd, 'spec', 'conversion', 'strategy') === 'Webhook' ||
-    listAt(crd, 'status', 'storedVersions').length > 1
+  const canDiffer = textAt(crd, 'spec', 'conversion', 'strategy') === 'Webhook' || stored.length > 1
   return canDiffer && !isSnapshot ? versions : versions.slice(0, 1)
 }

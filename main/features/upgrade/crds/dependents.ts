@@ -1,20 +1,22 @@
 import { formatNameList } from '#shared/admission/model/format.ts'
 import type { HelmRevision, UpgradeIssue } from '#shared/ipc/index.ts'
+import { objectAt, parseApiVersion, stringOf } from '#shared/kube/index.ts'
 import { listMatchedRequests, type RuleSet, readRuleSets, stopsMatching } from '../admissionRules.ts'
-import { type Check, recordFailure } from '../check.ts'
+import { type Check, linkTo, listKind, recordFailure } from '../check.ts'
 import { linkToRelease, readReleases } from '../releases.ts'
 import { hasField, readsField, splitSchemaPath } from './fieldUse.ts'
 import type { Removals } from './removals.ts'
 
-/** Finds the policies, webhooks and Helm releases that use a removed version or field. */
+/** Finds the policies, webhooks, Helm releases and autoscalers that use a removed version, field or subresource. */
 export async function findDependents(
   check: Check,
   crds: readonly Removals[],
 ): Promise<readonly UpgradeIssue[]> {
-  const affected = crds.filter(({ versions, fields }) => versions.length + fields.length > 0)
-  if (affected.length === 0) return []
-  const [ruleSets, releases] = await Promise.all([readRuleSets(check), readReleases(check)])
   const issues: UpgradeIssue[] = []
+  for (const removals of crds) for await (const issue of checkAutoscalers(check, removals)) issues.push(issue)
+  const affected = crds.filter(({ versions, fields }) => versions.length + fields.length > 0)
+  if (affected.length === 0) return issues
+  const [ruleSets, releases] = await Promise.all([readRuleSets(check), readReleases(check)])
   for (const removals of affected) {
     for (const ruleSet of ruleSets)
       issues.push(...checkVersions(ruleSet, removals), ...checkFields(check, ruleSet, removals))
@@ -28,6 +30,19 @@ export async function findDependents(
   return issues
 }
 
+async function* checkAutoscalers(
+  check: Check,
+  { group, kind, subresources }: Removals,
+): AsyncGenerator<UpgradeIssue> {
+  if (!subresources.includes('scale')) return
+  for (const hpa of await listKind(check, 'autoscaling', 'HorizontalPodAutoscaler')) {
+    const target = objectAt(hpa.object, 'spec', 'scaleTargetRef')
+    if (target.kind !== kind || parseApiVersion(stringOf(target.apiVersion)).group !== group) continue
+    const reason = `The autoscaler cannot scale ${kind} ${stringOf(target.name)} without the scale subresource.`
+    yield { code: 'autoscaler-removed-scale', object: linkTo(hpa), reason, isBreaking: true }
+  }
+}
+
 function usesParameters({ policy }: RuleSet, { group, kind }: Removals, version: string): boolean {
   return policy?.paramKind?.kind === kind && policy.paramKind.apiVersion === `${group}/${version}`
 }
@@ -37,7 +52,7 @@ function* checkVersions(ruleSet: RuleSet, removals: Removals): Generator<Upgrade
   const { kind, before, after, versions } = removals
   const names = formatNameList(versions)
   // Equivalent matching also converts requests to versions that are not served.
-  const usable = isEquivalent ? 'all' : 'served'
+  const usable = isEquivalent ? 'defined' : 'served'
   if (stopsMatching(rules, removals, before[usable], after[usable])) {
     const reason = `${subject} stops matching ${kind} requests without ${names}. Add a served version to its rules.`
     yield { code: 'rule-removed-api', object, reason, isBreaking: true }

@@ -7,14 +7,14 @@ import type { Removals } from './removals.ts'
 
 export interface ManagerUse {
   readonly manager: string
-  readonly type: 'removed version' | 'unserved version' | 'removed field'
-  /** The version or the field's path. */
+  readonly type: 'removed version' | 'unserved version' | 'removed field' | 'removed subresource'
+  /** The version, the subresource or the field's path. */
   readonly name: string
 }
 
 export function* findManagerUses(
   object: KubeObject,
-  { versions, fields, after }: Removals,
+  { versions, fields, subresources, after }: Removals,
 ): Generator<ManagerUse> {
   for (const entry of objectsAt(object, 'metadata', 'managedFields')) {
     const manager = stringOf(entry.manager)
@@ -22,9 +22,11 @@ export function* findManagerUses(
     if (versions.includes(version))
       yield {
         manager,
-        type: after.all.includes(version) ? 'unserved version' : 'removed version',
+        type: after.defined.includes(version) ? 'unserved version' : 'removed version',
         name: version,
       }
+    for (const name of subresources)
+      if (entry.subresource === name) yield { manager, type: 'removed subresource', name }
     for (const field of fields)
       if (field.version === version && hasField(entry.fieldsV1, splitSchemaPath(field.path), 'f:'))
         yield { manager, type: 'removed field', name: field.path }

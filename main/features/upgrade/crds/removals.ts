@@ -1,29 +1,23 @@
 import type { CrdChange } from '#shared/apiserver/crd/types.ts'
-import { type KubeObject, objectsAt, stringOf, textAt } from '#shared/kube/index.ts'
-
-interface VersionNames {
-  readonly all: readonly string[]
-  readonly served: readonly string[]
-}
+import { type CrdVersions, getCrdVersions } from '#shared/kinds/index.ts'
+import { at, type KubeObject, objectsAt, textAt } from '#shared/kube/index.ts'
 
 /** What a CRD change takes away from the API. */
 export interface Removals {
   readonly group: string
   readonly kind: string
   readonly resource: string
-  readonly before: VersionNames
-  readonly after: VersionNames
+  readonly before: CrdVersions
+  readonly after: CrdVersions
   /** The versions that are removed or no longer served. */
   readonly versions: readonly string[]
   readonly fields: readonly CrdChange[]
+  /** The subresources that no served version has anymore. */
+  readonly subresources: readonly string[]
 }
 
-function getVersionNames(crd: KubeObject): VersionNames {
-  const versions = objectsAt(crd, 'spec', 'versions')
-  return {
-    all: versions.map(({ name }) => stringOf(name)),
-    served: versions.flatMap(({ name, served }) => (served === true ? stringOf(name) : [])),
-  }
+function hasSubresource(crd: KubeObject, name: string): boolean {
+  return objectsAt(crd, 'spec', 'versions').some(entry => entry.served && at(entry, 'subresources', name))
 }
 
 export function getRemovals(before: KubeObject, after: KubeObject, changes: readonly CrdChange[]): Removals {
@@ -31,11 +25,14 @@ export function getRemovals(before: KubeObject, after: KubeObject, changes: read
     group: textAt(before, 'spec', 'group'),
     kind: textAt(before, 'spec', 'names', 'kind'),
     resource: textAt(before, 'spec', 'names', 'plural'),
-    before: getVersionNames(before),
-    after: getVersionNames(after),
+    before: getCrdVersions(before),
+    after: getCrdVersions(after),
     versions: changes.flatMap(({ type, version }) =>
       type === 'versionRemoved' || type === 'versionUnserved' ? version : [],
     ),
     fields: changes.filter(({ type }) => type === 'fieldRemoved'),
+    subresources: ['status', 'scale'].filter(
+      name => hasSubresource(before, name) && !hasSubresource(after, name),
+    ),
   }
 }

@@ -16,6 +16,9 @@ export const pendingReport: CrdReport = {
   rejections: [],
 }
 
+/** Changes that can break a client without leaving a trace in the objects, so their use is unknown. */
+const clientChangeTypes = /^(shortName|category|selectableField|name|subresource|conversion|unknown)/
+
 export function toCrdReport(findings: CrdFindings, incomplete: readonly string[]): CrdReport {
   const [tone, headline] = summarize(findings, incomplete.length === 0)
   const changes = findings.changes.toSorted((a, b) => Number(b.isBreaking) - Number(a.isBreaking))
@@ -39,6 +42,8 @@ function summarize(findings: CrdFindings, isComplete: boolean): [UpgradeVerdict[
   if (dependents.length > 0)
     return ['warning', `${breaking}, ${pluralize(dependents.length, 'dependent')} to review`]
   if (objects.length > 0) return ['warning', `Changes default values in ${formatShare(objects.length)}`]
+  if (changes.some(({ type, isBreaking }) => isBreaking && clientChangeTypes.test(type)))
+    return ['warning', `${breaking}, no objects affected. Check your clients.`]
   if (breakingCount > 0) return ['warning', `${breaking}, none in use`]
   if (changes.length > 0) return ['good', `${pluralize(changes.length, 'change')}, none breaking`]
   return ['good', newCrds.length > 0 ? `Adds ${pluralize(newCrds.length, 'CRD')}` : 'No API changes']
