@@ -5,7 +5,7 @@ import { validate } from './check/validators.ts'
 import { comprehensionLibrary } from './libraries/comprehensions.ts'
 import { conversionLibrary } from './libraries/conversions.ts'
 import type { Library, Validator } from './libraries/define.ts'
-import { crossTypeOverloads, operatorLibrary } from './libraries/operators.ts'
+import { isCrossTypeComparison, operatorLibrary } from './libraries/operators.ts'
 import { optionalLibrary } from './libraries/optionals.ts'
 import { standardStringLibrary } from './libraries/standardStrings.ts'
 import { timeLibrary } from './libraries/times.ts'
@@ -122,7 +122,7 @@ function buildLanguage(extraLibraries: readonly Library[], minor: number): Langu
   const functions = [...standardFunctions, ...libraries.flatMap(library => library.functions ?? [])]
   return {
     functions: new FunctionTable(
-      minor < 28 ? functions.filter(({ id }) => !crossTypeOverloads.has(id)) : functions,
+      minor < 28 ? functions.filter(definition => !isCrossTypeComparison(definition)) : functions,
     ),
     namedTypes,
     validators: libraries.flatMap(({ validate }) => validate ?? []),

@@ -194,7 +194,7 @@ class Checker {
   #checkLogical(
     operands: readonly Expr[],
     argTypes: readonly Type[],
-    [signature]: readonly Signature[],
+    signatures: readonly Signature[],
   ): Resolution | null {
     let isValid = true
     for (const [index, type] of argTypes.entries()) {
@@ -202,7 +202,7 @@ class Checker {
       this.#reportMismatch(operands[index]?.offset ?? -1, types.bool, type)
       isValid = false
     }
-    return isValid ? { overloads: signature === undefined ? [] : [signature.id], result: types.bool } : null
+    return isValid ? { overloads: signatures, result: types.bool } : null
   }
 
   #resolveOverload(
@@ -210,7 +210,7 @@ class Checker {
     argTypes: readonly Type[],
     isMember: boolean,
   ): Resolution | null {
-    const overloads: string[] = []
+    const overloads: Signature[] = []
     let result: Type | null = null
     for (const signature of signatures) {
       if (signature.member !== isMember) continue
@@ -218,7 +218,7 @@ class Checker {
       const substitutions = unifyAll(this.#substitutions, argTypes, instance.args)
       if (substitutions === null) continue
       this.#substitutions = substitutions
-      overloads.push(signature.id)
+      overloads.push(signature)
       const candidate = substitutions.apply(instance.result)
       if (result === null) result = candidate
       else if (result.kind !== 'dyn' && !isSameType(candidate, result)) result = types.dyn
@@ -252,7 +252,7 @@ class Checker {
     this.#references.set(expr.id, {
       type: 'function',
       name: operators.optSelect,
-      overloads: ['select_optional_field'],
+      overloads: [],
       member: false,
     })
     return this.#substitutions.apply(result)
@@ -404,7 +404,7 @@ class Checker {
 }
 
 interface Resolution {
-  readonly overloads: readonly string[]
+  readonly overloads: readonly Signature[]
   readonly result: Type
 }
 

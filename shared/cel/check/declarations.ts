@@ -1,8 +1,6 @@
 import type { Type } from './types.ts'
 
 export interface Signature {
-  /** The upstream overload ID, such as `string_contains`. Costs are keyed by it. */
-  readonly id: string
   /** True for `receiver.name(…)`; the receiver is then the first of `args`. */
   readonly member: boolean
   readonly args: readonly Type[]
@@ -32,8 +30,8 @@ export type Reference =
   | {
       readonly type: 'function'
       readonly name: string
-      /** IDs of the overloads that match the argument types. */
-      readonly overloads: readonly string[]
+      /** The overloads that match the argument types. */
+      readonly overloads: readonly Signature[]
       /** False for a namespaced function such as `sets.contains(…)`. */
       readonly member: boolean
     }

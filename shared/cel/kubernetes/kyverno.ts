@@ -107,41 +107,23 @@ const library: Library = {
   since: 0,
   macros: ['kyverno'],
   functions: [
-    globalFunction('@orValue', 'kyverno_or_value', [dyn, dyn], dyn, orValue),
-    ...['image', 'parseImageReference'].map(name =>
-      globalFunction(name, name, [string], imageType, parseImage),
-    ),
-    globalFunction('isImage', 'is_image', [string], bool, (text: string) => imagePattern.test(text)),
-    memberFunction(
-      'containsDigest',
-      'image_has_digest',
-      [imageType],
-      bool,
-      (image: ImageValue) => image.digest !== '',
-    ),
-    memberFunction(
-      'identifier',
-      'image_identifier',
-      [imageType],
-      string,
-      (image: ImageValue) => image.digest || image.tag,
-    ),
+    globalFunction('@orValue', [dyn, dyn], dyn, orValue),
+    ...['image', 'parseImageReference'].map(name => globalFunction(name, [string], imageType, parseImage)),
+    globalFunction('isImage', [string], bool, (text: string) => imagePattern.test(text)),
+    memberFunction('containsDigest', [imageType], bool, (image: ImageValue) => image.digest !== ''),
+    memberFunction('identifier', [imageType], string, (image: ImageValue) => image.digest || image.tag),
     ...(['registry', 'repository', 'tag', 'digest'] as const).map(part =>
-      memberFunction(part, `image_${part}`, [imageType], string, (image: ImageValue) => image[part]),
+      memberFunction(part, [imageType], string, (image: ImageValue) => image[part]),
     ),
     ...['parseServiceAccount', 'user.parseServiceAccount'].map(name =>
-      globalFunction(name, name, [string], types.map(string, string), parseServiceAccount),
+      globalFunction(name, [string], types.map(string, string), parseServiceAccount),
     ),
-    memberFunction('Get', 'resource_get', [resourceType, string, string, string, string], dyn, getResource),
-    memberFunction('List', 'resource_list', [resourceType, string, string, string], dyn, listResources),
-    memberFunction(
-      'GetMetadata',
-      'image_metadata',
-      [imageDataType, string],
-      dyn,
-      ({ host }: HostValue, image: string) => fromJson(host.imageMetadata(image)),
+    memberFunction('Get', [resourceType, string, string, string, string], dyn, getResource),
+    memberFunction('List', [resourceType, string, string, string], dyn, listResources),
+    memberFunction('GetMetadata', [imageDataType, string], dyn, ({ host }: HostValue, image: string) =>
+      fromJson(host.imageMetadata(image)),
     ),
-    memberFunction('now', 'time_now', [timeType], types.timestamp, ({ host }: HostValue) =>
+    memberFunction('now', [timeType], types.timestamp, ({ host }: HostValue) =>
       createTimestamp(BigInt(Math.trunc(host.now)) * 1_000_000n),
     ),
   ],

@@ -142,7 +142,6 @@ function withResource({ authorizer, target: group }: GroupCheck, name: string): 
 const attributeSetter = (name: 'subresource' | 'namespace' | 'name'): FunctionDefinition =>
   memberFunction(
     name,
-    `resourcecheck_${name}`,
     [resourceCheckType, types.string],
     resourceCheckType,
     (check: ResourceCheck, text: string) => check.with({ [name]: text }),
@@ -156,7 +155,6 @@ const decisionGetter = (
 ) =>
   memberFunction(
     name,
-    `decision_${name}`,
     [decisionType],
     resultType,
     ({ authorization }: Decision) => read(authorization),
@@ -169,37 +167,22 @@ const checkCost = { cost: () => 350_000, hasDynamicCost: true } as const
 const method = methodsOf<AuthorizerValue>(authorizerType)
 
 export const authorizerFunctions: readonly FunctionDefinition[] = [
-  method('path', 'authorizer_path', [types.string], pathCheckType, (authorizer, path: string) =>
+  method('path', [types.string], pathCheckType, (authorizer, path: string) =>
     path.trim() === '' ? new CelError('path must not be empty') : new PathCheck(authorizer, path),
   ),
   method(
     'group',
-    'authorizer_group',
     [types.string],
     groupCheckType,
     (authorizer, group: string) => new GroupCheck(authorizer, group),
   ),
-  method(
-    'serviceAccount',
-    'authorizer_serviceaccount',
-    [types.string, types.string],
-    authorizerType,
-    asServiceAccount,
-  ),
-  memberFunction(
-    'resource',
-    'groupcheck_resource',
-    [groupCheckType, types.string],
-    resourceCheckType,
-    withResource,
-    unitCost,
-  ),
+  method('serviceAccount', [types.string, types.string], authorizerType, asServiceAccount),
+  memberFunction('resource', [groupCheckType, types.string], resourceCheckType, withResource, unitCost),
   attributeSetter('subresource'),
   attributeSetter('namespace'),
   attributeSetter('name'),
   memberFunction(
     'check',
-    'pathcheck_check',
     [pathCheckType, types.string],
     decisionType,
     ({ authorizer, target: path }: PathCheck, verb: string) =>
@@ -208,7 +191,6 @@ export const authorizerFunctions: readonly FunctionDefinition[] = [
   ),
   memberFunction(
     'check',
-    'resourcecheck_check',
     [resourceCheckType, types.string],
     decisionType,
     ({ authorizer, target: attributes }: ResourceCheck, verb: string) =>
@@ -233,7 +215,6 @@ const selectorCost = {
 const selectorSetter = (name: 'fieldSelector' | 'labelSelector'): FunctionDefinition =>
   memberFunction(
     name,
-    `authorizer_${name.toLowerCase()}`,
     [resourceCheckType, types.string],
     resourceCheckType,
     (check: ResourceCheck, text: string) => check.with({ [name]: text }),

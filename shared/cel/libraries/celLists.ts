@@ -129,52 +129,36 @@ function pairwiseCost(values: Result | undefined): number {
 export const celListFunctions: readonly FunctionDefinition[] = [
   globalFunction(
     'lists.range',
-    'lists_range',
     [types.int],
     types.list(types.int),
     (size: bigint) => new RangeList(Math.max(0, Number(size))),
     { cost: resultSizeCost },
   ),
-  memberFunction('slice', 'list_slice', [listType, types.int, types.int], listType, slice, {
+  memberFunction('slice', [listType, types.int, types.int], listType, slice, {
     cost: resultSizeCost,
   }),
-  memberFunction('flatten', 'list_flatten', [types.list(listType)], listType, flatten, flattenOptions),
-  memberFunction(
-    'flatten',
-    'list_flatten_int',
-    [dynListType, types.int],
-    dynListType,
-    flatten,
-    flattenOptions,
-  ),
-  memberFunction('distinct', 'list_distinct', [listType], listType, distinct, {
+  memberFunction('flatten', [types.list(listType)], listType, flatten, flattenOptions),
+  memberFunction('flatten', [dynListType, types.int], dynListType, flatten, flattenOptions),
+  memberFunction('distinct', [listType], listType, distinct, {
     cost: ([values]) => pairwiseCost(values),
   }),
   memberFunction(
     'reverse',
-    'list_reverse',
     [listType],
     listType,
     (values: ListValue) => new ArrayList([...values].reverse()),
     { cost: resultSizeCost },
   ),
-  ...comparableTypes.map(([id, type]) =>
-    memberFunction('sort', `list_${id}_sort`, [types.list(type)], types.list(type), sort, {
+  ...comparableTypes.map(type =>
+    memberFunction('sort', [types.list(type)], types.list(type), sort, {
       cost: ([values]) => pairwiseCost(values),
       singletonBinding: sortDynamic('sort'),
     }),
   ),
-  ...comparableTypes.map(([id, type]) =>
-    memberFunction(
-      sortByAssociatedKeys,
-      `list_${id}_sortByAssociatedKeys`,
-      [listType, types.list(type)],
-      listType,
-      sortBy,
-      {
-        cost: ([, keys]) => pairwiseCost(keys),
-        singletonBinding: sortDynamic(sortByAssociatedKeys),
-      },
-    ),
+  ...comparableTypes.map(type =>
+    memberFunction(sortByAssociatedKeys, [listType, types.list(type)], listType, sortBy, {
+      cost: ([, keys]) => pairwiseCost(keys),
+      singletonBinding: sortDynamic(sortByAssociatedKeys),
+    }),
   ),
 ]

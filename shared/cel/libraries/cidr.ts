@@ -97,38 +97,36 @@ const comparisonCost = (size: number): number => traversalCost(2 * size)
 const cidrMethod = methodsOf<CidrValue>(cidrType)
 
 export const cidrFunctions: readonly FunctionDefinition[] = [
-  globalFunction('cidr', 'string_to_cidr', [string], cidrType, parseCidr, oneTraversalCost),
+  globalFunction('cidr', [string], cidrType, parseCidr, oneTraversalCost),
   globalFunction(
     'isCIDR',
-    'is_cidr',
     [string],
     bool,
     (text: string) => parseCidr(text) instanceof CidrValue,
     oneTraversalCost,
   ),
   // `hasDynamicCost`: as upstream, a dynamically dispatched call costs the same as the non-string overload.
-  memberFunction('containsIP', 'cidr_contains_ip_string', [cidrType, string], bool, containsIpString, {
+  memberFunction('containsIP', [cidrType, string], bool, containsIpString, {
     cost: containsIpCost(true),
   }),
-  memberFunction('containsIP', 'cidr_contains_ip_ip', [cidrType, ipType], bool, containsIp, {
+  memberFunction('containsIP', [cidrType, ipType], bool, containsIp, {
     cost: containsIpCost(false),
     hasDynamicCost: true,
   }),
-  memberFunction('containsCIDR', 'cidr_contains_cidr_string', [cidrType, string], bool, containsCidrString, {
+  memberFunction('containsCIDR', [cidrType, string], bool, containsCidrString, {
     cost: containsCidrCost(true),
   }),
-  memberFunction('containsCIDR', 'cidr_contains_cidr', [cidrType, cidrType], bool, containsCidr, {
+  memberFunction('containsCIDR', [cidrType, cidrType], bool, containsCidr, {
     cost: containsCidrCost(false),
     hasDynamicCost: true,
   }),
-  cidrMethod('ip', 'cidr_ip', [], ipType, ({ network }) => new IpValue(network.address)),
-  cidrMethod('prefixLength', 'cidr_prefix_length', [], int, ({ network }) => BigInt(network.bits)),
+  cidrMethod('ip', [], ipType, ({ network }) => new IpValue(network.address)),
+  cidrMethod('prefixLength', [], int, ({ network }) => BigInt(network.bits)),
   cidrMethod(
     'masked',
-    'cidr_masked',
     [],
     cidrType,
     ({ network: { address, bits } }) => new CidrValue({ address: maskAddress(address, bits), bits }),
   ),
-  globalFunction('string', 'cidr_to_string', [cidrType], string, (cidr: CidrValue) => cidr.toString()),
+  globalFunction('string', [cidrType], string, (cidr: CidrValue) => cidr.toString()),
 ]

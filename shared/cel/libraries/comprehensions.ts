@@ -21,13 +21,9 @@ function insertAll(map: MapValue, entries: MapValue): Result {
 export const comprehensionLibrary: Library = {
   since: 32, // Kubernetes 1.32.
   functions: [
-    globalFunction(
-      operators.mapInsert,
-      '@mapInsert_map_key_value',
-      [mapKV, K, V],
-      mapKV,
-      (map: MapValue, key: Value, value: Value) => insertEntry(map, key, value),
+    globalFunction(operators.mapInsert, [mapKV, K, V], mapKV, (map: MapValue, key: Value, value: Value) =>
+      insertEntry(map, key, value),
     ),
-    globalFunction(operators.mapInsert, '@mapInsert_map_map', [mapKV, mapKV], mapKV, insertAll),
+    globalFunction(operators.mapInsert, [mapKV, mapKV], mapKV, insertAll),
   ],
 }

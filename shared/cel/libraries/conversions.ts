@@ -91,86 +91,69 @@ function bytesToString(value: Uint8Array): Result {
 
 const identity = (value: Value): Value => value
 
+const sizeOptions = { singletonBinding: ([value = null]: readonly Value[]) => sizeOfValue(value) }
+
 export const conversionLibrary: readonly FunctionDefinition[] = [
-  globalFunction('type', 'type', [A], types.type(A), (value: Value) => new TypeValue(typeNameOf(value))),
-  globalFunction('dyn', 'to_dyn', [A], dyn, identity),
-  globalFunction('bool', 'bool_to_bool', [bool], bool, identity),
+  globalFunction('type', [A], types.type(A), (value: Value) => new TypeValue(typeNameOf(value))),
+  globalFunction('dyn', [A], dyn, identity),
+  globalFunction('bool', [bool], bool, identity),
   globalFunction(
     'bool',
-    'string_to_bool',
     [string],
     bool,
     (text: string) => booleanStrings.get(text) ?? conversionError('string', 'bool'),
   ),
-  globalFunction('bytes', 'bytes_to_bytes', [bytes], bytes, identity),
-  globalFunction(
-    'bytes',
-    'string_to_bytes',
-    [string],
-    bytes,
-    (text: string) => new TextEncoder().encode(text),
-    {
-      cost: traversalCost,
-    },
-  ),
-  globalFunction('double', 'double_to_double', [double], double, identity),
-  globalFunction('double', 'int64_to_double', [int], double, (value: bigint) => Number(value)),
-  globalFunction('double', 'string_to_double', [string], double, stringToDouble),
-  globalFunction('double', 'uint64_to_double', [uint], double, ({ value }: UintValue) => Number(value)),
-  globalFunction('duration', 'duration_to_duration', [duration], duration, identity),
+  globalFunction('bytes', [bytes], bytes, identity),
+  globalFunction('bytes', [string], bytes, (text: string) => new TextEncoder().encode(text), {
+    cost: traversalCost,
+  }),
+  globalFunction('double', [double], double, identity),
+  globalFunction('double', [int], double, (value: bigint) => Number(value)),
+  globalFunction('double', [string], double, stringToDouble),
+  globalFunction('double', [uint], double, ({ value }: UintValue) => Number(value)),
+  globalFunction('duration', [duration], duration, identity),
   // This overload is declared but always fails at run time.
-  globalFunction('duration', 'int64_to_duration', [int], duration, () =>
-    conversionError('int', 'google.protobuf.Duration'),
-  ),
+  globalFunction('duration', [int], duration, () => conversionError('int', 'google.protobuf.Duration')),
   globalFunction(
     'duration',
-    'string_to_duration',
     [string],
     duration,
     (text: string) => parseDuration(text) ?? conversionError('string', 'google.protobuf.Duration'),
   ),
-  globalFunction('int', 'int64_to_int64', [int], int, identity),
-  globalFunction('int', 'double_to_int64', [double], int, doubleToInt),
-  globalFunction(
-    'int',
-    'duration_to_int64',
-    [duration],
-    int,
-    ({ nanoseconds }: DurationValue) => nanoseconds,
-  ),
-  globalFunction('int', 'string_to_int64', [string], int, stringToInt),
-  globalFunction('int', 'timestamp_to_int64', [timestamp], int, ({ nanoseconds }: TimestampValue) =>
-    floorSeconds(nanoseconds),
-  ),
-  globalFunction('int', 'uint64_to_int64', [uint], int, ({ value }: UintValue) =>
+  globalFunction('int', [int], int, identity),
+  globalFunction('int', [double], int, doubleToInt),
+  globalFunction('int', [duration], int, ({ nanoseconds }: DurationValue) => nanoseconds),
+  globalFunction('int', [string], int, stringToInt),
+  globalFunction('int', [timestamp], int, ({ nanoseconds }: TimestampValue) => floorSeconds(nanoseconds)),
+  globalFunction('int', [uint], int, ({ value }: UintValue) =>
     fitsInt64(value) ? value : new CelError('integer overflow'),
   ),
-  globalFunction('string', 'string_to_string', [string], string, identity),
-  globalFunction('string', 'bool_to_string', [bool], string, (value: boolean) => String(value)),
-  globalFunction('string', 'bytes_to_string', [bytes], string, bytesToString, { cost: traversalCost }),
-  globalFunction('string', 'double_to_string', [double], string, printDouble),
-  globalFunction('string', 'duration_to_string', [duration], string, formatCelDuration),
-  globalFunction('string', 'int64_to_string', [int], string, (value: bigint) => String(value)),
-  globalFunction('string', 'timestamp_to_string', [timestamp], string, formatTimestamp),
-  globalFunction('string', 'uint64_to_string', [uint], string, ({ value }: UintValue) => String(value)),
-  globalFunction('timestamp', 'timestamp_to_timestamp', [timestamp], timestamp, identity),
-  globalFunction('timestamp', 'int64_to_timestamp', [int], timestamp, (value: bigint) =>
-    createTimestamp(value * 1_000_000_000n),
-  ),
+  globalFunction('string', [string], string, identity),
+  globalFunction('string', [bool], string, (value: boolean) => String(value)),
+  globalFunction('string', [bytes], string, bytesToString, { cost: traversalCost }),
+  globalFunction('string', [double], string, printDouble),
+  globalFunction('string', [duration], string, formatCelDuration),
+  globalFunction('string', [int], string, (value: bigint) => String(value)),
+  globalFunction('string', [timestamp], string, formatTimestamp),
+  globalFunction('string', [uint], string, ({ value }: UintValue) => String(value)),
+  globalFunction('timestamp', [timestamp], timestamp, identity),
+  globalFunction('timestamp', [int], timestamp, (value: bigint) => createTimestamp(value * 1_000_000_000n)),
   globalFunction(
     'timestamp',
-    'string_to_timestamp',
     [string],
     timestamp,
     (text: string) => parseTimestamp(text) ?? conversionError('string', 'google.protobuf.Timestamp'),
   ),
-  globalFunction('uint', 'uint64_to_uint64', [uint], uint, identity),
-  globalFunction('uint', 'double_to_uint64', [double], uint, doubleToUint),
-  globalFunction('uint', 'int64_to_uint64', [int], uint, (value: bigint) =>
+  globalFunction('uint', [uint], uint, identity),
+  globalFunction('uint', [double], uint, doubleToUint),
+  globalFunction('uint', [int], uint, (value: bigint) =>
     fitsUint64(value) ? new UintValue(value) : new CelError('unsigned integer overflow'),
   ),
-  globalFunction('uint', 'string_to_uint64', [string], uint, stringToUint),
-  ...sizeOverloads(),
+  globalFunction('uint', [string], uint, stringToUint),
+  ...[bytes, types.list(A), types.map(A, B), string].flatMap(type => [
+    globalFunction('size', [type], int, sizeOfValue, sizeOptions),
+    memberFunction('size', [type], int, sizeOfValue, sizeOptions),
+  ]),
 ]
 
 function floorSeconds(nanoseconds: bigint): bigint {
@@ -184,18 +167,4 @@ function sizeOfValue(value: Value): Result {
   return value instanceof ListValue || value instanceof MapValue
     ? BigInt(value.size)
     : missingTraitError('size', value)
-}
-
-function sizeOverloads(): readonly FunctionDefinition[] {
-  const options = { singletonBinding: ([value = null]: readonly Value[]) => sizeOfValue(value) }
-  const sizedTypes = [
-    ['bytes', bytes],
-    ['list', types.list(A)],
-    ['map', types.map(A, B)],
-    ['string', string],
-  ] as const
-  return sizedTypes.flatMap(([name, type]) => [
-    globalFunction('size', `size_${name}`, [type], int, sizeOfValue, options),
-    memberFunction('size', `${name}_size`, [type], int, sizeOfValue, options),
-  ])
 }

@@ -35,7 +35,6 @@ type OverloadOptions = Pick<
 /** Defines a global function. The evaluator checks argument types before invoking `call`. */
 export function globalFunction<Arguments extends readonly (Value | undefined)[]>(
   name: string,
-  id: string,
   args: readonly Type[],
   result: Type,
   call: (...args: Arguments) => Result,
@@ -43,7 +42,6 @@ export function globalFunction<Arguments extends readonly (Value | undefined)[]>
 ): FunctionDefinition {
   return {
     name,
-    id,
     member: false,
     args,
     result,
@@ -55,11 +53,10 @@ export function globalFunction<Arguments extends readonly (Value | undefined)[]>
 /** Defines a function called `receiver.name(…)`; the receiver is the first of `args`. */
 export function memberFunction<Arguments extends readonly (Value | undefined)[]>(
   name: string,
-  id: string,
   args: readonly Type[],
   result: Type,
   call: (...args: Arguments) => Result,
   options: OverloadOptions = {},
 ): FunctionDefinition {
-  return { ...globalFunction(name, id, args, result, call, options), member: true }
+  return { ...globalFunction(name, args, result, call, options), member: true }
 }

@@ -40,11 +40,10 @@ const validateCost: CostFunction = ([value, text]) =>
 export const formatFunctions: readonly FunctionDefinition[] = [
   ...[...formats].map(([name, format]) => {
     const value = new FormatValue(format)
-    return globalFunction(`format.${name}`, `format.${name}`, [], formatType, () => value)
+    return globalFunction(`format.${name}`, [], formatType, () => value)
   }),
   globalFunction(
     'format.named',
-    'format-named',
     [string],
     types.optional(formatType),
     (name: string) => {
@@ -53,15 +52,8 @@ export const formatFunctions: readonly FunctionDefinition[] = [
     },
     unitCost,
   ),
-  memberFunction(
-    'validate',
-    'format-validate',
-    [formatType, string],
-    types.optional(types.list(string)),
-    validate,
-    {
-      cost: validateCost,
-      hasDynamicCost: true,
-    },
-  ),
+  memberFunction('validate', [formatType, string], types.optional(types.list(string)), validate, {
+    cost: validateCost,
+    hasDynamicCost: true,
+  }),
 ]

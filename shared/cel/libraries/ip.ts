@@ -78,31 +78,26 @@ function isGlobalUnicast(address: Address): boolean {
   )
 }
 
-const definePredicate = (
-  name: string,
-  id: string,
-  predicate: (address: Address) => boolean,
-): FunctionDefinition =>
-  memberFunction(name, id, [ipType], bool, ({ address }: IpValue) => predicate(address), unitCost)
+const definePredicate = (name: string, predicate: (address: Address) => boolean): FunctionDefinition =>
+  memberFunction(name, [ipType], bool, ({ address }: IpValue) => predicate(address), unitCost)
 
 const method = methodsOf<IpValue>(ipType)
 
 export const ipFunctions: readonly FunctionDefinition[] = [
-  globalFunction('ip', 'string_to_ip', [string], ipType, parseIp, oneTraversalCost),
+  globalFunction('ip', [string], ipType, parseIp, oneTraversalCost),
   globalFunction(
     'isIP',
-    'is_ip',
     [string],
     bool,
     (text: string) => parseIp(text) instanceof IpValue,
     oneTraversalCost,
   ),
-  globalFunction('ip.isCanonical', 'ip_is_canonical', [string], bool, isCanonical, twoTraversalsCost),
-  method('family', 'ip_family', [], int, ({ address }) => (address.bytes.length === 4 ? 4n : 6n)),
-  definePredicate('isUnspecified', 'ip_is_unspecified', isUnspecified),
-  definePredicate('isLoopback', 'ip_is_loopback', isLoopback),
-  definePredicate('isLinkLocalMulticast', 'ip_is_link_local_multicast', isLinkLocalMulticast),
-  definePredicate('isLinkLocalUnicast', 'ip_is_link_local_unicast', isLinkLocalUnicast),
-  definePredicate('isGlobalUnicast', 'ip_is_global_unicast', isGlobalUnicast),
-  globalFunction('string', 'ip_to_string', [ipType], string, (ip: IpValue) => ip.toString()),
+  globalFunction('ip.isCanonical', [string], bool, isCanonical, twoTraversalsCost),
+  method('family', [], int, ({ address }) => (address.bytes.length === 4 ? 4n : 6n)),
+  definePredicate('isUnspecified', isUnspecified),
+  definePredicate('isLoopback', isLoopback),
+  definePredicate('isLinkLocalMulticast', isLinkLocalMulticast),
+  definePredicate('isLinkLocalUnicast', isLinkLocalUnicast),
+  definePredicate('isGlobalUnicast', isGlobalUnicast),
+  globalFunction('string', [ipType], string, (ip: IpValue) => ip.toString()),
 ]

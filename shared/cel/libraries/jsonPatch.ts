@@ -7,7 +7,6 @@ import { globalFunction } from './define.ts'
 export const jsonPatchFunctions: readonly FunctionDefinition[] = [
   globalFunction(
     'jsonpatch.escapeKey',
-    'string_jsonpatch_escapeKey_string',
     [types.string],
     types.string,
     (key: string) => key.replaceAll('~', '~0').replaceAll('/', '~1'),

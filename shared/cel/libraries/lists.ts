@@ -14,11 +14,11 @@ import { deepTraversalCost } from './costs.ts'
 import { A, memberFunction } from './define.ts'
 import { comparableTypes, compareValues, isComparable } from './order.ts'
 
-const summableTypes: readonly (readonly [name: string, type: Type, zero: Value])[] = [
-  ['int', types.int, 0n],
-  ['uint', types.uint, new UintValue(0n)],
-  ['double', types.double, 0],
-  ['duration', types.duration, new DurationValue(0n)],
+const summableTypes: readonly (readonly [type: Type, zero: Value])[] = [
+  [types.int, 0n],
+  [types.uint, new UintValue(0n)],
+  [types.double, 0],
+  [types.duration, new DurationValue(0n)],
 ]
 
 const noOverloadError = (): CelError => new CelError('no such overload')
@@ -83,48 +83,20 @@ function lastIndexOf(list: ListValue, value: Value): Result {
 }
 
 const extremumOverloads = (name: string, order: 1 | -1): readonly FunctionDefinition[] =>
-  comparableTypes.map(([id, type]) =>
-    memberFunction(
-      name,
-      `list_${id}_${name}_${id}`,
-      [types.list(type)],
-      type,
-      extremum(name, order),
-      deepTraversalCost,
-    ),
+  comparableTypes.map(type =>
+    memberFunction(name, [types.list(type)], type, extremum(name, order), deepTraversalCost),
   )
 
 /** The Kubernetes list library. Source: `library/lists.go`. */
 export const listFunctions: readonly FunctionDefinition[] = [
-  ...comparableTypes.map(([id, type]) =>
-    memberFunction(
-      'isSorted',
-      `list_${id}_is_sorted_bool`,
-      [types.list(type)],
-      types.bool,
-      isSorted,
-      deepTraversalCost,
-    ),
+  ...comparableTypes.map(type =>
+    memberFunction('isSorted', [types.list(type)], types.bool, isSorted, deepTraversalCost),
   ),
-  ...summableTypes.map(([typeName, type, zero]) =>
-    memberFunction(
-      'sum',
-      `list_${typeName}_sum_${typeName}`,
-      [types.list(type)],
-      type,
-      sum(zero),
-      deepTraversalCost,
-    ),
+  ...summableTypes.map(([type, zero]) =>
+    memberFunction('sum', [types.list(type)], type, sum(zero), deepTraversalCost),
   ),
   ...extremumOverloads('max', -1),
   ...extremumOverloads('min', 1),
-  memberFunction('indexOf', 'list_a_index_of_int', [types.list(A), A], types.int, indexOf, deepTraversalCost),
-  memberFunction(
-    'lastIndexOf',
-    'list_a_last_index_of_int',
-    [types.list(A), A],
-    types.int,
-    lastIndexOf,
-    deepTraversalCost,
-  ),
+  memberFunction('indexOf', [types.list(A), A], types.int, indexOf, deepTraversalCost),
+  memberFunction('lastIndexOf', [types.list(A), A], types.int, lastIndexOf, deepTraversalCost),
 ]

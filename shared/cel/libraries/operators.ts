@@ -34,13 +34,7 @@ function checkedUint(value: bigint): Result {
 const concatCost: CostFunction = ([lhs, rhs]) => Math.ceil((sizeOf(lhs) + sizeOf(rhs)) * traversalFactor)
 
 type BinaryOperation = (left: Value, right: Value) => Result
-type OperatorSignature = readonly [
-  id: string,
-  left: Type,
-  right: Type,
-  result: Type,
-  cost?: CostFunction | undefined,
-]
+type OperatorSignature = readonly [left: Type, right: Type, result: Type, cost?: CostFunction | undefined]
 
 /** Declares an operator's overloads. As in cel-go, `singletonBinding` is one implementation for all of them. */
 const operator = (
@@ -48,23 +42,23 @@ const operator = (
   apply: BinaryOperation,
   signatures: readonly OperatorSignature[],
 ): readonly FunctionDefinition[] =>
-  signatures.map(([id, left, right, result, cost]) =>
-    globalFunction(name, id, [left, right], result, apply, {
+  signatures.map(([left, right, result, cost]) =>
+    globalFunction(name, [left, right], result, apply, {
       singletonBinding: ([lhs = null, rhs = null]) => apply(lhs, rhs),
       ...(cost === undefined ? {} : { cost }),
     }),
   )
 
 const addOverloads = operator(operators.add, add, [
-  ['add_bytes', bytes, bytes, bytes, concatCost],
-  ['add_double', double, double, double],
-  ['add_duration_duration', duration, duration, duration],
-  ['add_duration_timestamp', duration, timestamp, timestamp],
-  ['add_timestamp_duration', timestamp, duration, timestamp],
-  ['add_int64', int, int, int],
-  ['add_list', types.list(A), types.list(A), types.list(A)],
-  ['add_string', string, string, string, concatCost],
-  ['add_uint64', uint, uint, uint],
+  [bytes, bytes, bytes, concatCost],
+  [double, double, double],
+  [duration, duration, duration],
+  [duration, timestamp, timestamp],
+  [timestamp, duration, timestamp],
+  [int, int, int],
+  [types.list(A), types.list(A), types.list(A)],
+  [string, string, string, concatCost],
+  [uint, uint, uint],
 ])
 
 function add(lhs: Value, rhs: Value): Result {
@@ -97,12 +91,12 @@ function concatBytes(lhs: Uint8Array, rhs: Uint8Array): Uint8Array {
 }
 
 const subtractOverloads = operator(operators.subtract, subtract, [
-  ['subtract_double', double, double, double],
-  ['subtract_duration_duration', duration, duration, duration],
-  ['subtract_int64', int, int, int],
-  ['subtract_timestamp_duration', timestamp, duration, timestamp],
-  ['subtract_timestamp_timestamp', timestamp, timestamp, duration],
-  ['subtract_uint64', uint, uint, uint],
+  [double, double, double],
+  [duration, duration, duration],
+  [int, int, int],
+  [timestamp, duration, timestamp],
+  [timestamp, timestamp, duration],
+  [uint, uint, uint],
 ])
 
 function subtract(lhs: Value, rhs: Value): Result {
@@ -165,18 +159,18 @@ const modulo = arithmetic(operators.modulo, {
 
 const multiplicativeOverloads: readonly FunctionDefinition[] = [
   ...operator(operators.multiply, multiply, [
-    ['multiply_double', double, double, double],
-    ['multiply_int64', int, int, int],
-    ['multiply_uint64', uint, uint, uint],
+    [double, double, double],
+    [int, int, int],
+    [uint, uint, uint],
   ]),
   ...operator(operators.divide, divide, [
-    ['divide_double', double, double, double],
-    ['divide_int64', int, int, int],
-    ['divide_uint64', uint, uint, uint],
+    [double, double, double],
+    [int, int, int],
+    [uint, uint, uint],
   ]),
   ...operator(operators.modulo, modulo, [
-    ['modulo_int64', int, int, int],
-    ['modulo_uint64', uint, uint, uint],
+    [int, int, int],
+    [uint, uint, uint],
   ]),
 ]
 
@@ -189,69 +183,57 @@ function negate(value: Value): Result {
 
 const not = (value: Value): Result => (typeof value === 'boolean' ? !value : noSuchOverload())
 
-const unary = (name: string, id: string, type: Type, apply: (value: Value) => Result): FunctionDefinition =>
-  globalFunction(name, id, [type], type, apply, { singletonBinding: ([value = null]) => apply(value) })
+const unary = (name: string, type: Type, apply: (value: Value) => Result): FunctionDefinition =>
+  globalFunction(name, [type], type, apply, { singletonBinding: ([value = null]) => apply(value) })
 
 const unaryOperators: readonly FunctionDefinition[] = [
-  unary(operators.negate, 'negate_double', double, negate),
-  unary(operators.negate, 'negate_int64', int, negate),
-  unary(operators.not, 'logical_not', bool, not),
+  unary(operators.negate, double, negate),
+  unary(operators.negate, int, negate),
+  unary(operators.not, bool, not),
 ]
 
-const comparisons: readonly (readonly [
-  operator: string,
-  prefix: string,
-  predicate: (order: number) => boolean,
-])[] = [
-  [operators.less, 'less', order => order < 0],
-  [operators.lessEquals, 'less_equals', order => order <= 0],
-  [operators.greater, 'greater', order => order > 0],
-  [operators.greaterEquals, 'greater_equals', order => order >= 0],
+const comparisons: readonly (readonly [operator: string, predicate: (order: number) => boolean])[] = [
+  [operators.less, order => order < 0],
+  [operators.lessEquals, order => order <= 0],
+  [operators.greater, order => order > 0],
+  [operators.greaterEquals, order => order >= 0],
 ]
 
-/** Comparable type pairs, with their overload ID suffixes. */
-const comparablePairs: readonly (readonly [suffix: string, left: Type, right: Type])[] = [
-  ['bool', bool, bool],
-  ['int64', int, int],
-  ['int64_double', int, double],
-  ['int64_uint64', int, uint],
-  ['uint64', uint, uint],
-  ['uint64_double', uint, double],
-  ['uint64_int64', uint, int],
-  ['double', double, double],
-  ['double_int64', double, int],
-  ['double_uint64', double, uint],
-  ['string', string, string],
-  ['bytes', bytes, bytes],
-  ['timestamp', timestamp, timestamp],
-  ['duration', duration, duration],
+const comparablePairs: readonly (readonly [left: Type, right: Type])[] = [
+  [bool, bool],
+  [int, int],
+  [int, double],
+  [int, uint],
+  [uint, uint],
+  [uint, double],
+  [uint, int],
+  [double, double],
+  [double, int],
+  [double, uint],
+  [string, string],
+  [bytes, bytes],
+  [timestamp, timestamp],
+  [duration, duration],
 ]
 
 /** Comparisons across numeric types, which require Kubernetes 1.28. */
-export const crossTypeOverloads: ReadonlySet<string> = new Set(
-  comparisons.flatMap(([, prefix]) =>
-    comparablePairs
-      .filter(([, left, right]) => left.kind !== right.kind)
-      .map(([suffix]) => `${prefix}_${suffix}`),
-  ),
-)
+export const isCrossTypeComparison = (definition: FunctionDefinition): boolean =>
+  comparisonOverloads.includes(definition) && definition.args[0] !== definition.args[1]
 
-const comparisonOverloads: readonly FunctionDefinition[] = comparisons.flatMap(
-  ([name, prefix, predicate]) => {
-    const apply: BinaryOperation = (lhs, rhs) => {
-      const order = compareOperands(name, lhs, rhs)
-      return typeof order === 'number' ? predicate(order) : order
-    }
-    return operator(
-      name,
-      apply,
-      comparablePairs.map(([suffix, left, right]): OperatorSignature => {
-        const isVariableLength = left.kind === 'string' || left.kind === 'bytes'
-        return [`${prefix}_${suffix}`, left, right, bool, isVariableLength ? shorterOperandCost : undefined]
-      }),
-    )
-  },
-)
+const comparisonOverloads: readonly FunctionDefinition[] = comparisons.flatMap(([name, predicate]) => {
+  const apply: BinaryOperation = (lhs, rhs) => {
+    const order = compareOperands(name, lhs, rhs)
+    return typeof order === 'number' ? predicate(order) : order
+  }
+  return operator(
+    name,
+    apply,
+    comparablePairs.map(([left, right]): OperatorSignature => {
+      const isVariableLength = left.kind === 'string' || left.kind === 'bytes'
+      return [left, right, bool, isVariableLength ? shorterOperandCost : undefined]
+    }),
+  )
+})
 
 function compareOperands(name: string, lhs: Value, rhs: Value): number | CelError {
   const number = numberOf(lhs)
@@ -276,31 +258,28 @@ const inSingleton: FunctionDefinition['singletonBinding'] = ([value = null, cont
   contains(value, container)
 
 const inOverloads: readonly FunctionDefinition[] = [
-  globalFunction(operators.in, 'in_list', [A, types.list(A)], bool, contains, {
+  globalFunction(operators.in, [A, types.list(A)], bool, contains, {
     cost: ([, list]) => sizeOf(list),
     singletonBinding: inSingleton,
   }),
-  globalFunction(operators.in, 'in_map', [A, types.map(A, B)], bool, contains, {
+  globalFunction(operators.in, [A, types.map(A, B)], bool, contains, {
     singletonBinding: inSingleton,
   }),
 ]
 
 /** The planner implements these operators. The signatures are for type checking only. */
 const plannerOperators: readonly FunctionDefinition[] = [
-  globalFunction(operators.conditional, 'conditional', [bool, A, A], A, (a: boolean, b: Value, c: Value) =>
-    a ? b : c,
-  ),
-  globalFunction(operators.and, 'logical_and', [bool, bool], bool, (a: boolean, b: boolean) => a && b),
-  globalFunction(operators.or, 'logical_or', [bool, bool], bool, (a: boolean, b: boolean) => a || b),
-  globalFunction(operators.notStrictlyFalse, 'not_strictly_false', [bool], bool, (a: boolean) => a),
-  globalFunction(operators.equals, 'equals', [A, A], bool, (a: Value, b: Value) => equal(a, b)),
-  globalFunction(operators.notEquals, 'not_equals', [A, A], bool, (a: Value, b: Value) => !equal(a, b)),
-  globalFunction(operators.index, 'index_list', [types.list(A), int], A, (list: ListValue, index: bigint) =>
+  globalFunction(operators.conditional, [bool, A, A], A, (a: boolean, b: Value, c: Value) => (a ? b : c)),
+  globalFunction(operators.and, [bool, bool], bool, (a: boolean, b: boolean) => a && b),
+  globalFunction(operators.or, [bool, bool], bool, (a: boolean, b: boolean) => a || b),
+  globalFunction(operators.notStrictlyFalse, [bool], bool, (a: boolean) => a),
+  globalFunction(operators.equals, [A, A], bool, (a: Value, b: Value) => equal(a, b)),
+  globalFunction(operators.notEquals, [A, A], bool, (a: Value, b: Value) => !equal(a, b)),
+  globalFunction(operators.index, [types.list(A), int], A, (list: ListValue, index: bigint) =>
     list.at(Number(index)),
   ),
   globalFunction(
     operators.index,
-    'index_map',
     [types.map(A, B), A],
     B,
     (map: MapValue, key: Value) => map.get(key) ?? null,

@@ -24,8 +24,8 @@ const mapKV = types.map(K, V)
 /** The planner implements these functions. The signatures are for type checking only. */
 const handledByPlanner = (): Result => new CelError('no such overload')
 
-const accessOperator = (name: string, id: string, args: readonly Type[]) =>
-  globalFunction(name, id, args, optionalV, handledByPlanner)
+const accessOperator = (name: string, args: readonly Type[]) =>
+  globalFunction(name, args, optionalV, handledByPlanner)
 
 /** Go's zero `time.Time`, in nanoseconds since the epoch. */
 const zeroTime = -62_135_596_800_000_000_000n
@@ -57,35 +57,27 @@ export const optionalLibrary: Library = {
   since: 28, // Kubernetes 1.28
   types: new Map([['optional_type', types.optional(V)]]),
   functions: [
-    globalFunction('optional.of', 'optional_of', [V], optionalV, (value: Value) => OptionalValue.of(value)),
-    globalFunction('optional.ofNonZeroValue', 'optional_ofNonZeroValue', [V], optionalV, (value: Value) =>
+    globalFunction('optional.of', [V], optionalV, (value: Value) => OptionalValue.of(value)),
+    globalFunction('optional.ofNonZeroValue', [V], optionalV, (value: Value) =>
       isZero(value) ? OptionalValue.none : OptionalValue.of(value),
     ),
-    globalFunction('optional.none', 'optional_none', [], optionalV, () => OptionalValue.none),
-    memberFunction('value', 'optional_value', [optionalV], V, ({ value }: OptionalValue) =>
+    globalFunction('optional.none', [], optionalV, () => OptionalValue.none),
+    memberFunction('value', [optionalV], V, ({ value }: OptionalValue) =>
       value === undefined ? new CelError('optional.none() dereference') : value,
     ),
-    memberFunction(
-      'hasValue',
-      'optional_hasValue',
-      [optionalV],
-      bool,
-      ({ value }: OptionalValue) => value !== undefined,
-    ),
-    memberFunction('or', 'optional_or_optional', [optionalV, optionalV], optionalV, handledByPlanner),
-    memberFunction('orValue', 'optional_orValue_value', [optionalV, V], V, handledByPlanner),
-    accessOperator(operators.optSelect, 'select_optional_field', [dyn, string]),
-    accessOperator(operators.optIndex, 'list_optindex_optional_int', [listV, int]),
-    accessOperator(operators.optIndex, 'optional_list_optindex_optional_int', [types.optional(listV), int]),
-    accessOperator(operators.optIndex, 'map_optindex_optional_value', [mapKV, K]),
-    accessOperator(operators.optIndex, 'optional_map_optindex_optional_value', [types.optional(mapKV), K]),
-    accessOperator(operators.index, 'optional_list_index_int', [types.optional(listV), int]),
-    accessOperator(operators.index, 'optional_map_index_value', [types.optional(mapKV), K]),
-    memberFunction('last', 'list_last', [listV], optionalV, (list: ListValue) =>
-      optionalAt(list, list.size - 1),
-    ),
-    memberFunction('first', 'list_first', [listV], optionalV, (list: ListValue) => optionalAt(list, 0)),
-    globalFunction('optional.unwrap', 'optional_unwrap', [types.list(optionalV)], listV, unwrap),
-    memberFunction('unwrapOpt', 'optional_unwrapOpt', [types.list(optionalV)], listV, unwrap),
+    memberFunction('hasValue', [optionalV], bool, ({ value }: OptionalValue) => value !== undefined),
+    memberFunction('or', [optionalV, optionalV], optionalV, handledByPlanner),
+    memberFunction('orValue', [optionalV, V], V, handledByPlanner),
+    accessOperator(operators.optSelect, [dyn, string]),
+    accessOperator(operators.optIndex, [listV, int]),
+    accessOperator(operators.optIndex, [types.optional(listV), int]),
+    accessOperator(operators.optIndex, [mapKV, K]),
+    accessOperator(operators.optIndex, [types.optional(mapKV), K]),
+    accessOperator(operators.index, [types.optional(listV), int]),
+    accessOperator(operators.index, [types.optional(mapKV), K]),
+    memberFunction('last', [listV], optionalV, (list: ListValue) => optionalAt(list, list.size - 1)),
+    memberFunction('first', [listV], optionalV, (list: ListValue) => optionalAt(list, 0)),
+    globalFunction('optional.unwrap', [types.list(optionalV)], listV, unwrap),
+    memberFunction('unwrapOpt', [types.list(optionalV)], listV, unwrap),
   ],
 }

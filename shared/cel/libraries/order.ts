@@ -2,17 +2,10 @@ import { type Type, types } from '../check/types.ts'
 import { compareBytes, compareNumbers, compareStrings, numberOf } from '../values/equality.ts'
 import { DurationValue, TimestampValue, type Value } from '../values/value.ts'
 
-/** Ordered types, with the names used in overload IDs. */
-export const comparableTypes: readonly (readonly [name: string, type: Type])[] = [
-  ['int', types.int],
-  ['uint', types.uint],
-  ['double', types.double],
-  ['bool', types.bool],
-  ['duration', types.duration],
-  ['timestamp', types.timestamp],
-  ['string', types.string],
-  ['bytes', types.bytes],
-]
+const { bool, bytes, double, duration, int, string, timestamp, uint } = types
+
+/** The types that have an order. */
+export const comparableTypes: readonly Type[] = [int, uint, double, bool, duration, timestamp, string, bytes]
 
 export const isComparable = (value: Value): boolean =>
   typeof value === 'string' ||

@@ -48,7 +48,6 @@ const method = methodsOf<QuantityValue>(quantityType)
 export const quantityFunctions: readonly FunctionDefinition[] = [
   globalFunction(
     'quantity',
-    'string_to_quantity',
     [string],
     quantityType,
     (text: string) => toQuantityValue(parseExactQuantity(text)),
@@ -56,7 +55,6 @@ export const quantityFunctions: readonly FunctionDefinition[] = [
   ),
   globalFunction(
     'isQuantity',
-    'is_quantity_string',
     [string],
     bool,
     (text: string) => typeof parseExactQuantity(text) !== 'string',
@@ -64,28 +62,22 @@ export const quantityFunctions: readonly FunctionDefinition[] = [
   ),
   globalFunction(
     'sign',
-    'quantity_sign',
     [quantityType],
     int,
     ({ quantity }: QuantityValue) => (quantity.unscaled > 0n ? 1n : quantity.unscaled < 0n ? -1n : 0n),
     unitCost,
   ),
-  ...orderingMethods<QuantityValue>('quantity', quantityType, (a, b) =>
-    compareQuantities(a.quantity, b.quantity),
-  ),
-  method('asApproximateFloat', 'quantity_get_float', [], double, ({ quantity }) => asFloat(quantity)),
+  ...orderingMethods<QuantityValue>(quantityType, (a, b) => compareQuantities(a.quantity, b.quantity)),
+  method('asApproximateFloat', [], double, ({ quantity }) => asFloat(quantity)),
   method(
     'asInteger',
-    'quantity_get_int',
     [],
     int,
     ({ quantity }) => asInt64(quantity) ?? new CelError('cannot convert value to integer'),
   ),
-  method('isInteger', 'quantity_is_integer', [], bool, ({ quantity }) => asInt64(quantity) !== null),
-  method('add', 'quantity_add', [quantityType], quantityType, (a, b: QuantityValue) => add(a, b.quantity)),
-  method('add', 'quantity_add_int', [int], quantityType, (a, b: bigint) => add(a, integerQuantity(b))),
-  method('sub', 'quantity_sub', [quantityType], quantityType, (a, b: QuantityValue) =>
-    add(a, negateQuantity(b.quantity)),
-  ),
-  method('sub', 'quantity_sub_int', [int], quantityType, (a, b: bigint) => add(a, integerQuantity(-b))),
+  method('isInteger', [], bool, ({ quantity }) => asInt64(quantity) !== null),
+  method('add', [quantityType], quantityType, (a, b: QuantityValue) => add(a, b.quantity)),
+  method('add', [int], quantityType, (a, b: bigint) => add(a, integerQuantity(b))),
+  method('sub', [quantityType], quantityType, (a, b: QuantityValue) => add(a, negateQuantity(b.quantity))),
+  method('sub', [int], quantityType, (a, b: bigint) => add(a, integerQuantity(-b))),
 ]

@@ -37,21 +37,7 @@ function findAll(text: string, pattern: string, limit = -1n): Result {
 const searchOptions = { ...regexCost, patternIndex: 1 } as const
 
 export const regexFunctions: readonly FunctionDefinition[] = [
-  memberFunction('find', 'string_find_string', [string, string], string, find, searchOptions),
-  memberFunction(
-    'findAll',
-    'string_find_all_string',
-    [string, string],
-    types.list(string),
-    findAll,
-    searchOptions,
-  ),
-  memberFunction(
-    'findAll',
-    'string_find_all_string_int',
-    [string, string, int],
-    types.list(string),
-    findAll,
-    searchOptions,
-  ),
+  memberFunction('find', [string, string], string, find, searchOptions),
+  memberFunction('findAll', [string, string], types.list(string), findAll, searchOptions),
+  memberFunction('findAll', [string, string, int], types.list(string), findAll, searchOptions),
 ]

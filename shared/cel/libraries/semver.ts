@@ -177,13 +177,13 @@ const isSemver = (text: string, isLoose?: boolean): boolean =>
 const method = methodsOf<SemverValue>(semverType)
 
 export const semverFunctions: readonly FunctionDefinition[] = [
-  globalFunction('semver', 'string_to_semver', [string], semverType, toSemver, oneTraversalCost),
-  globalFunction('semver', 'string_bool_to_semver', [string, bool], semverType, toSemver, oneTraversalCost),
-  globalFunction('isSemver', 'is_semver_string', [string], bool, isSemver, oneTraversalCost),
-  globalFunction('isSemver', 'is_semver_string_bool', [string, bool], bool, isSemver, oneTraversalCost),
-  ...orderingMethods<SemverValue>('semver', semverType, (a, b) => compareVersions(a.version, b.version)),
+  globalFunction('semver', [string], semverType, toSemver, oneTraversalCost),
+  globalFunction('semver', [string, bool], semverType, toSemver, oneTraversalCost),
+  globalFunction('isSemver', [string], bool, isSemver, oneTraversalCost),
+  globalFunction('isSemver', [string, bool], bool, isSemver, oneTraversalCost),
+  ...orderingMethods<SemverValue>(semverType, (a, b) => compareVersions(a.version, b.version)),
   // As upstream, uint64 components silently wrap to int64.
   ...componentNames.map(([name], index) =>
-    method(name, `semver_${name}`, [], int, ({ version }) => BigInt.asIntN(64, version.numbers[index] ?? 0n)),
+    method(name, [], int, ({ version }) => BigInt.asIntN(64, version.numbers[index] ?? 0n)),
   ),
 ]

@@ -37,27 +37,13 @@ const pairwiseCost =
     1 + shallowSize(a) * shallowSize(b) * factor
 
 export const setFunctions: readonly FunctionDefinition[] = [
-  globalFunction('sets.contains', 'list_sets_contains_list', [listType, listType], types.bool, contains, {
+  globalFunction('sets.contains', [listType, listType], types.bool, contains, {
     cost: pairwiseCost(1),
   }),
-  globalFunction(
-    'sets.equivalent',
-    'list_sets_equivalent_list',
-    [listType, listType],
-    types.bool,
-    equivalent,
-    {
-      cost: pairwiseCost(2),
-    },
-  ),
-  globalFunction(
-    'sets.intersects',
-    'list_sets_intersects_list',
-    [listType, listType],
-    types.bool,
-    intersects,
-    {
-      cost: pairwiseCost(1),
-    },
-  ),
+  globalFunction('sets.equivalent', [listType, listType], types.bool, equivalent, {
+    cost: pairwiseCost(2),
+  }),
+  globalFunction('sets.intersects', [listType, listType], types.bool, intersects, {
+    cost: pairwiseCost(1),
+  }),
 ]

@@ -32,21 +32,15 @@ function matchesDynamic([text = null, pattern = null]: readonly Value[]): Result
 
 const matchOptions = { patternIndex: 1, singletonBinding: matchesDynamic } as const
 
-const definePredicate = (
-  name: string,
-  id: string,
-  cost: CostFunction,
-  test: (text: string, part: string) => boolean,
-) => memberFunction(name, id, [string, string], bool, test, { cost, omitTypesInError: true })
+const definePredicate = (name: string, cost: CostFunction, test: (text: string, part: string) => boolean) =>
+  memberFunction(name, [string, string], bool, test, { cost, omitTypesInError: true })
 
 export const standardStringLibrary: readonly FunctionDefinition[] = [
-  definePredicate('contains', 'contains_string', containsCost, (text, part) => text.includes(part)),
-  definePredicate('endsWith', 'ends_with_string', traversalCost, (text, suffix) => text.endsWith(suffix)),
-  definePredicate('startsWith', 'starts_with_string', traversalCost, (text, prefix) =>
-    text.startsWith(prefix),
-  ),
-  globalFunction('matches', 'matches', [string, string], bool, matches, matchOptions),
-  memberFunction('matches', 'matches_string', [string, string], bool, matches, {
+  definePredicate('contains', containsCost, (text, part) => text.includes(part)),
+  definePredicate('endsWith', traversalCost, (text, suffix) => text.endsWith(suffix)),
+  definePredicate('startsWith', traversalCost, (text, prefix) => text.startsWith(prefix)),
+  globalFunction('matches', [string, string], bool, matches, matchOptions),
+  memberFunction('matches', [string, string], bool, matches, {
     cost: matchCost,
     ...matchOptions,
   }),

@@ -163,7 +163,6 @@ function formatKey(key: Value): FormatResult {
 
 export const formatFunction: FunctionDefinition = memberFunction(
   'format',
-  'string_format',
   [types.string, types.list(types.dyn)],
   types.string,
   format,

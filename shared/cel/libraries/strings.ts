@@ -112,8 +112,8 @@ const createJoin =
 const joinOverloads = (
   join: (list: ListValue, separator?: string) => Result,
 ): readonly FunctionDefinition[] => [
-  memberFunction('join', 'list_join', [stringList], string, join, resultSizeCost),
-  memberFunction('join', 'list_join_string', [stringList, string], string, join, resultSizeCost),
+  memberFunction('join', [stringList], string, join, resultSizeCost),
+  memberFunction('join', [stringList, string], string, join, resultSizeCost),
 ]
 
 /** `join` from library version 0, used before Kubernetes 1.29. */
@@ -128,35 +128,13 @@ export const joinFunctions = joinOverloads(
 
 /** cel-go's strings library, version 0, which is available in every Kubernetes version. */
 export const stringFunctions: readonly FunctionDefinition[] = [
-  memberFunction('charAt', 'string_char_at_int', [string, int], string, charAt),
-  memberFunction('indexOf', 'string_index_of_string', [string, string], int, indexOf, deepTraversalCost),
-  memberFunction(
-    'indexOf',
-    'string_index_of_string_int',
-    [string, string, int],
-    int,
-    indexOf,
-    deepTraversalCost,
-  ),
-  memberFunction(
-    'lastIndexOf',
-    'string_last_index_of_string',
-    [string, string],
-    int,
-    lastIndexOf,
-    deepTraversalCost,
-  ),
-  memberFunction(
-    'lastIndexOf',
-    'string_last_index_of_string_int',
-    [string, string, int],
-    int,
-    lastIndexFrom,
-    deepTraversalCost,
-  ),
+  memberFunction('charAt', [string, int], string, charAt),
+  memberFunction('indexOf', [string, string], int, indexOf, deepTraversalCost),
+  memberFunction('indexOf', [string, string, int], int, indexOf, deepTraversalCost),
+  memberFunction('lastIndexOf', [string, string], int, lastIndexOf, deepTraversalCost),
+  memberFunction('lastIndexOf', [string, string, int], int, lastIndexFrom, deepTraversalCost),
   memberFunction(
     'lowerAscii',
-    'string_lower_ascii',
     [string],
     string,
     (text: string) => text.replace(/[A-Z]/g, letter => letter.toLowerCase()),
@@ -164,65 +142,24 @@ export const stringFunctions: readonly FunctionDefinition[] = [
   ),
   memberFunction(
     'upperAscii',
-    'string_upper_ascii',
     [string],
     string,
     (text: string) => text.replace(/[a-z]/g, letter => letter.toUpperCase()),
     oneTraversalCost,
   ),
-  memberFunction(
-    'replace',
-    'string_replace_string_string',
-    [string, string, string],
-    string,
-    replace,
-    twoTraversalsCost,
-  ),
-  memberFunction(
-    'replace',
-    'string_replace_string_string_int',
-    [string, string, string, int],
-    string,
-    replace,
-    twoTraversalsCost,
-  ),
-  memberFunction('split', 'string_split_string', [string, string], stringList, split, twoTraversalsCost),
-  memberFunction(
-    'split',
-    'string_split_string_int',
-    [string, string, int],
-    stringList,
-    split,
-    twoTraversalsCost,
-  ),
-  memberFunction('substring', 'string_substring_int', [string, int], string, substring, oneTraversalCost),
-  memberFunction(
-    'substring',
-    'string_substring_int_int',
-    [string, int, int],
-    string,
-    substringRange,
-    oneTraversalCost,
-  ),
-  memberFunction(
-    'trim',
-    'string_trim',
-    [string],
-    string,
-    (text: string) => text.replace(trimPattern, ''),
-    oneTraversalCost,
-  ),
+  memberFunction('replace', [string, string, string], string, replace, twoTraversalsCost),
+  memberFunction('replace', [string, string, string, int], string, replace, twoTraversalsCost),
+  memberFunction('split', [string, string], stringList, split, twoTraversalsCost),
+  memberFunction('split', [string, string, int], stringList, split, twoTraversalsCost),
+  memberFunction('substring', [string, int], string, substring, oneTraversalCost),
+  memberFunction('substring', [string, int, int], string, substringRange, oneTraversalCost),
+  memberFunction('trim', [string], string, (text: string) => text.replace(trimPattern, ''), oneTraversalCost),
 ]
 
 /** Added in library version 2. */
-export const quoteFunction: FunctionDefinition = globalFunction(
-  'strings.quote',
-  'strings_quote',
-  [string],
-  string,
-  quoteCel,
-  { cost: oneTraversalCost.cost },
-)
+export const quoteFunction: FunctionDefinition = globalFunction('strings.quote', [string], string, quoteCel, {
+  cost: oneTraversalCost.cost,
+})
 
 /** Quotes a CEL string literal. Only characters that have a short escape are escaped. */
 export function quoteCel(text: string): string {

@@ -105,31 +105,23 @@ function decodePair(pair: readonly [string, string]): readonly [string, string] 
   }
 }
 
-const defineGetter = (name: string, id: string, read: (url: UrlValue) => string): FunctionDefinition =>
-  memberFunction(name, id, [urlType], string, (url: UrlValue) => fromByteString(read(url)), unitCost)
+const defineGetter = (name: string, read: (url: UrlValue) => string): FunctionDefinition =>
+  memberFunction(name, [urlType], string, (url: UrlValue) => fromByteString(read(url)), unitCost)
 
 export const urlFunctions: readonly FunctionDefinition[] = [
-  globalFunction('url', 'string_to_url', [string], urlType, toUrl, oneTraversalCost),
+  globalFunction('url', [string], urlType, toUrl, oneTraversalCost),
   globalFunction(
     'isURL',
-    'is_url_string',
     [string],
     types.bool,
     (text: string) => catchParseError(() => parseUrl(toByteString(text), true), text) === null,
   ),
-  defineGetter('getScheme', 'url_get_scheme', ({ parts }) => parts.scheme),
-  defineGetter('getHost', 'url_get_host', ({ parts }) => parts.host),
-  defineGetter('getHostname', 'url_get_hostname', ({ parts }) => splitHost(parts.host).name),
-  defineGetter('getPort', 'url_get_port', ({ parts }) => splitHost(parts.host).port),
-  defineGetter('getEscapedPath', 'url_get_escaped_path', ({ parts }) => escapedPath(parts)),
-  memberFunction(
-    'getQuery',
-    'url_get_query',
-    [urlType],
-    types.map(string, types.list(string)),
-    getQuery,
-    unitCost,
-  ),
+  defineGetter('getScheme', ({ parts }) => parts.scheme),
+  defineGetter('getHost', ({ parts }) => parts.host),
+  defineGetter('getHostname', ({ parts }) => splitHost(parts.host).name),
+  defineGetter('getPort', ({ parts }) => splitHost(parts.host).port),
+  defineGetter('getEscapedPath', ({ parts }) => escapedPath(parts)),
+  memberFunction('getQuery', [urlType], types.map(string, types.list(string)), getQuery, unitCost),
 ]
 
 /** Validates text for `format.uri`. Returns null if it is valid. */

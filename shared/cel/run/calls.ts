@@ -35,11 +35,12 @@ export function planCall(planner: NodePlanner, expr: Expr & { kind: 'call' }): P
   const specialStep = planSpecialCall(name, steps, expr.id)
   if (specialStep !== null) return { kind: 'step', run: specialStep }
   const overloads = planner.context.functions.find(name) ?? []
-  const matchingIds = reference?.type === 'function' ? new Set(reference.overloads) : null
-  const candidates = overloads.filter(({ id }) => matchingIds?.has(id) === true)
+  const matching = reference?.type === 'function' ? reference.overloads : []
+  const candidates = overloads.filter(overload => matching.includes(overload))
   const resolved = candidates.length === 1 ? candidates[0] : undefined
   const [first, second] = args
-  if (resolved?.id === 'in_list' && first !== undefined && second?.kind === 'constant') {
+  const isListMembership = name === operators.in && resolved?.args[1]?.kind === 'list'
+  if (isListMembership && first !== undefined && second?.kind === 'constant') {
     const membershipPlan =
       second.value instanceof ListValue ? planSetMembership(first.run, second.value) : null
     if (membershipPlan !== null) return membershipPlan
@@ -168,15 +169,12 @@ function planFunction(call: Call): NodeEvaluator {
   const apply = withErrorNodeId(sharedImpl ?? dispatch(call), id)
   const applyRegex = planConstantRegex(call)
   if (applyRegex !== null) return planVariadic(steps, withErrorNodeId(applyRegex, id), cost)
-  const isDispatched = sharedImpl === undefined && resolved === undefined && countOverloads(overloads) > 1
+  const isDispatched = sharedImpl === undefined && resolved === undefined && overloads.length > 1
   const [first, second] = steps
   if (isDispatched || args.length > 2 || first === undefined) return planVariadic(steps, apply, cost)
   if (name === '' || second === undefined) return planUnary(first, apply, cost)
   return planBinary(first, second, apply, cost)
 }
-
-const countOverloads = (definitions: readonly FunctionDefinition[]): number =>
-  new Set(definitions.map(({ id }) => id)).size
 
 /** Calls the resolved overload, or else the first one that accepts the runtime values. */
 function dispatch({ name, overloads, resolved }: Call): Apply {
