@@ -16,7 +16,7 @@ import {
   type NodeEvaluator,
   type NodeObservation,
 } from './run/frame.ts'
-import { type FunctionDefinition, FunctionTable } from './run/functions.ts'
+import type { FunctionDefinition, FunctionTable } from './run/functions.ts'
 import { plan } from './run/plan.ts'
 import { PlanError } from './run/planned.ts'
 import type { Expr } from './syntax/ast.ts'
@@ -58,7 +58,7 @@ export interface EvaluateOptions {
   readonly costLimit?: number
   /** Records the value of every node. */
   readonly trace?: boolean
-  readonly isCanceled?: () => boolean
+  readonly isCanceled?: (() => boolean) | undefined
 }
 
 export interface Evaluation {
@@ -113,16 +113,22 @@ function getLanguage(extraLibraries: readonly Library[], minor: number): Languag
   return language
 }
 
-function buildLanguage(extraLibraries: readonly Library[], minor: number): Language {
-  const libraries = [optionalLibrary, comprehensionLibrary, ...extraLibraries].filter(
+/** Returns the libraries that a Kubernetes version has. */
+export function selectLibraries(extraLibraries: readonly Library[], minor: number): readonly Library[] {
+  return [optionalLibrary, comprehensionLibrary, ...extraLibraries].filter(
     ({ since, until = Number.POSITIVE_INFINITY }) => since <= minor && minor < until,
   )
+}
+
+function buildLanguage(extraLibraries: readonly Library[], minor: number): Language {
+  const libraries = selectLibraries(extraLibraries, minor)
   const namedTypes = new Map(simpleTypes)
   for (const library of libraries) for (const [name, type] of library.types ?? []) namedTypes.set(name, type)
   const functions = [...standardFunctions, ...libraries.flatMap(library => library.functions ?? [])]
   return {
-    functions: new FunctionTable(
+    functions: Map.groupBy(
       minor < 28 ? functions.filter(definition => !isCrossTypeComparison(definition)) : functions,
+      ({ name }) => name,
     ),
     namedTypes,
     validators: libraries.flatMap(({ validate }) => validate ?? []),
@@ -155,7 +161,7 @@ export class Environment {
       options.minor >= 29 && !options.libraries.some(library => library.allowsMixedLiterals)
     this.#declarations = {
       variable: name => options.variables.get(name),
-      signatures: name => this.#functions.find(name),
+      signatures: name => functions.get(name),
       findType: name => namedTypes.get(name),
       provider: options.provider,
     }
@@ -165,7 +171,7 @@ export class Environment {
   compile(source: string, options: CompileOptions = {}): CompiledExpression {
     try {
       const expr = parse(source, { macros: this.#macros, optionalSyntax: this.#options.minor >= 28 })
-      const checked = check(expr, this.#declarations, { homogeneousLiterals: false })
+      const checked = check(expr, this.#declarations)
       if (checked.issues.length > 0) return compileFailure(source, checked.issues, expr)
       const validationIssues = [
         ...validate(expr, checked.types, { checkLiterals: this.#validateLiterals }),

@@ -25,6 +25,7 @@ import {
   when,
   withDefault,
 } from '#shared/apiserver/validation/rules.ts'
+import { reservedWords } from '#shared/cel/index.ts'
 import {
   byteLength,
   dns1035LabelErrors,
@@ -90,13 +91,8 @@ const mutatingOperations: Check = match => {
   return validate({ resourceRules: each({ operations: each(operation) }) }, match)
 }
 
-const celReservedWords: ReadonlySet<string> = new Set([
-  ...['true', 'false', 'null', 'in', 'as', 'break', 'const', 'continue', 'else', 'for', 'function', 'if'],
-  ...['import', 'let', 'loop', 'package', 'namespace', 'return', 'var', 'void', 'while'],
-])
-
 const celIdentifier = invalidIf(
-  ({ text }) => !/^[_a-zA-Z]\w*$/.test(text) || celReservedWords.has(text),
+  ({ text }) => !/^[_a-zA-Z]\w*$/.test(text) || reservedWords.has(text),
   'must be a valid CEL identifier',
 )
 

@@ -15,11 +15,6 @@ import {
   unwrapOptionalType,
 } from './types.ts'
 
-export interface CheckOptions {
-  /** Whether elements of a list and values of a map must be of one type. */
-  readonly homogeneousLiterals: boolean
-}
-
 export interface CheckedExpr {
   readonly expr: Expr
   /** Types by node ID. Unresolved type parameters become `dyn`. */
@@ -31,8 +26,8 @@ export interface CheckedExpr {
 }
 
 /** Type-checks an expression and resolves its references. */
-export function check(expr: Expr, declarations: Declarations, options: CheckOptions): CheckedExpr {
-  return new Checker(declarations, options).run(expr)
+export function check(expr: Expr, declarations: Declarations): CheckedExpr {
+  return new Checker(declarations).run(expr)
 }
 
 interface Scope {
@@ -42,7 +37,6 @@ interface Scope {
 
 class Checker {
   readonly #declarations: Declarations
-  readonly #options: CheckOptions
   readonly #types = new Map<number, Type>()
   readonly #references = new Map<number, Reference>()
   readonly #issues: Issue[] = []
@@ -50,9 +44,8 @@ class Checker {
   #scope: Scope | null = null
   #nextTypeVariable = 0
 
-  constructor(declarations: Declarations, options: CheckOptions) {
+  constructor(declarations: Declarations) {
     this.#declarations = declarations
-    this.#options = options
   }
 
   run(expr: Expr): CheckedExpr {
@@ -263,7 +256,7 @@ class Checker {
     for (const [index, element] of elements.entries()) {
       const type = this.#check(element)
       const elementType = optional.includes(index) ? this.#unwrapOptional(element, type) : type
-      joined = this.#joinTypes(element, joined, elementType)
+      joined = this.#joinTypes(joined, elementType)
     }
     return types.list(joined ?? this.#newTypeVariable())
   }
@@ -272,10 +265,10 @@ class Checker {
     let key: Type | null = null
     let value: Type | null = null
     for (const entry of entries) {
-      key = this.#joinTypes(entry.key, key, this.#check(entry.key))
+      key = this.#joinTypes(key, this.#check(entry.key))
       const type = this.#check(entry.value)
       const valueType = entry.optional ? this.#unwrapOptional(entry.value, type) : type
-      value = this.#joinTypes(entry.value, value, valueType)
+      value = this.#joinTypes(value, valueType)
     }
     return types.map(key ?? this.#newTypeVariable(), value ?? this.#newTypeVariable())
   }
@@ -287,12 +280,9 @@ class Checker {
     return inner ?? type
   }
 
-  #joinTypes(expr: Expr, previous: Type | null, current: Type): Type {
+  #joinTypes(previous: Type | null, current: Type): Type {
     if (previous === null) return current
-    if (this.#tryAssign(previous, current)) return moreGeneral(previous, current)
-    if (!this.#options.homogeneousLiterals) return types.dyn
-    this.#reportMismatch(expr.offset, previous, current)
-    return types.error
+    return this.#tryAssign(previous, current) ? moreGeneral(previous, current) : types.dyn
   }
 
   #checkStruct(expr: Expr & { kind: 'struct' }): Type {

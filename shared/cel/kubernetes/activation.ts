@@ -1,15 +1,11 @@
-import type { GroupVersionKind } from '#shared/kube/index.ts'
-import type { AuthorizationLookup, ResourceAttributes, Subject } from '#shared/rbac/request.ts'
+import { fieldsOf, type GroupVersionKind, type Resource } from '#shared/kube/index.ts'
+import type { AuthorizationLookup, Subject } from '#shared/rbac/request.ts'
 import { createAuthorizer, createResourceCheck } from '../libraries/authorizer.ts'
 import type { Activation } from '../run/frame.ts'
 import { fromJson } from '../values/json.ts'
 import type { Result, Value } from '../values/value.ts'
 
-export interface GroupVersionResource {
-  readonly group: string
-  readonly version: string
-  readonly resource: string
-}
+export type GroupVersionResource = Resource
 
 /** The attributes of an admission request. Unset strings are empty. */
 export interface RequestAttributes {
@@ -31,15 +27,9 @@ export interface RequestAttributes {
 
 type JsonFields = Record<string, unknown>
 
-const toRecord = (entries: Iterable<readonly [string, unknown]>): JsonFields => {
-  const fields: JsonFields = Object.create(null)
-  for (const [name, value] of entries) fields[name] = value
-  return fields
-}
-
 /** Mimics Go's `omitempty`. */
 const omitEmpty = (fields: JsonFields): JsonFields =>
-  toRecord(Object.entries(fields).filter(([, value]) => !isEmpty(value)))
+  Object.fromEntries(Object.entries(fields).filter(([, value]) => !isEmpty(value)))
 
 function isEmpty(value: unknown): boolean {
   if (value === '' || value === undefined) return true
@@ -49,29 +39,27 @@ function isEmpty(value: unknown): boolean {
 /** The value of `request`, as JSON. */
 export function toRequestJson(request: RequestAttributes): JsonFields {
   const { user, subResource } = request
-  const extra = user.extra === undefined || user.extra.size === 0 ? undefined : toRecord(user.extra)
+  const extra = user.extra === undefined || user.extra.size === 0 ? undefined : Object.fromEntries(user.extra)
   const userInfo = omitEmpty({ username: user.username, uid: user.uid, groups: user.groups, extra })
-  return toRecord(
-    Object.entries({
-      uid: '',
-      kind: request.kind,
-      resource: request.resource,
-      requestKind: request.requestKind,
-      requestResource: request.requestResource,
-      operation: request.operation,
-      userInfo,
-      object: null,
-      oldObject: null,
-      dryRun: request.dryRun,
-      options: request.options ?? null,
-      ...omitEmpty({
-        subResource,
-        requestSubResource: subResource,
-        name: request.name,
-        namespace: request.namespace,
-      }),
+  return {
+    uid: '',
+    kind: request.kind,
+    resource: request.resource,
+    requestKind: request.requestKind,
+    requestResource: request.requestResource,
+    operation: request.operation,
+    userInfo,
+    object: null,
+    oldObject: null,
+    dryRun: request.dryRun,
+    options: request.options ?? null,
+    ...omitEmpty({
+      subResource,
+      requestSubResource: subResource,
+      name: request.name,
+      namespace: request.namespace,
     }),
-  )
+  }
 }
 
 const visibleMetadataKeys = [
@@ -84,19 +72,15 @@ export function toNamespaceJson(namespace: unknown): JsonFields {
   const { metadata, spec, status } = fieldsOf(namespace)
   const allMetadata = fieldsOf(metadata)
   const visibleMetadata = omitEmpty(
-    toRecord(visibleMetadataKeys.map(name => [name, allMetadata[name]] as const)),
+    Object.fromEntries(visibleMetadataKeys.map(name => [name, allMetadata[name]])),
   )
-  // The API server serializes this field even if it is unset.
-  const timestampEntry = ['creationTimestamp', allMetadata.creationTimestamp ?? null] as const
-  return toRecord([
-    ['metadata', toRecord([...Object.entries(visibleMetadata), timestampEntry])],
-    ['spec', fieldsOf(spec)],
-    ['status', fieldsOf(status)],
-  ])
+  return {
+    // The API server serializes creationTimestamp even if it is unset.
+    metadata: { ...visibleMetadata, creationTimestamp: allMetadata.creationTimestamp ?? null },
+    spec: fieldsOf(spec),
+    status: fieldsOf(status),
+  }
 }
-
-const fieldsOf = (value: unknown): JsonFields =>
-  toRecord(typeof value === 'object' && value !== null && !Array.isArray(value) ? Object.entries(value) : [])
 
 /** The inputs to a policy's or webhook's expressions. */
 export interface AdmissionInput {
@@ -147,23 +131,14 @@ function resolveVariable(name: string, input: AdmissionInput): Result | undefine
     case 'authorizer.requestResource':
       return authorize === null
         ? undefined
-        : createResourceCheck(request.user, authorize, toResourceAttributes(request))
+        : createResourceCheck(request.user, authorize, {
+            group: request.requestResource.group,
+            resource: request.requestResource.resource,
+            subresource: request.subResource,
+            namespace: request.namespace,
+            name: request.name,
+          })
     default:
       return input.extras?.get(name)
-  }
-}
-
-function toResourceAttributes({
-  requestResource,
-  subResource,
-  namespace,
-  name,
-}: RequestAttributes): Omit<ResourceAttributes, 'fieldSelector' | 'labelSelector'> {
-  return {
-    group: requestResource.group,
-    resource: requestResource.resource,
-    subresource: subResource,
-    namespace,
-    name,
   }
 }

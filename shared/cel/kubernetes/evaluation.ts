@@ -1,5 +1,5 @@
 import type { AuthorizationQuery } from '#shared/rbac/request.ts'
-import { type CompiledExpression, expressionCostLimit } from '../environment.ts'
+import type { CompiledExpression } from '../environment.ts'
 import { PendingAuthorizationError } from '../libraries/authorizer.ts'
 import type { NodeObservation } from '../run/frame.ts'
 import { CelError, type Value } from '../values/value.ts'
@@ -45,7 +45,7 @@ export interface GroupOptions {
   /** A value from `costBudgets`, or the remaining budget of another group. */
   readonly budget: number
   readonly trace?: boolean
-  readonly isCanceled?: () => boolean
+  readonly isCanceled?: (() => boolean) | undefined
 }
 
 /**
@@ -63,7 +63,7 @@ export class EvaluationGroup {
     this.#remainingBudget = options.budget
     this.#activation = createActivation(options.input, () => this.#variables)
     this.#variables = new LazyVariables(options.variables, compiled =>
-      compiled.evaluate({ activation: this.#activation, ...this.#getLimits() }),
+      compiled.evaluate({ activation: this.#activation, isCanceled: options.isCanceled }),
     )
   }
 
@@ -86,8 +86,8 @@ export class EvaluationGroup {
   }
 
   #run(compiled: CompiledExpression): Outcome {
-    const trace = this.#options.trace === true
-    const evaluation = compiled.evaluate({ activation: this.#activation, trace, ...this.#getLimits() })
+    const { trace = false, isCanceled } = this.#options
+    const evaluation = compiled.evaluate({ activation: this.#activation, trace, isCanceled })
     const cost = evaluation.cost + this.#variables.takeCost()
     this.#remainingBudget = cost > this.#remainingBudget ? -1 : this.#remainingBudget - cost
     if (this.#remainingBudget < 0) return { kind: 'outOfBudget', message: outOfBudgetMessage }
@@ -95,10 +95,5 @@ export class EvaluationGroup {
     if (!(result instanceof CelError)) return { kind: 'value', value: result, cost, trace: evaluation.trace }
     const message = `expression '${compiled.source}' resulted in error: ${result.message}`
     return { kind: 'error', message, cost, trace: evaluation.trace }
-  }
-
-  #getLimits(): { readonly costLimit: number; readonly isCanceled?: () => boolean } {
-    const { isCanceled } = this.#options
-    return { costLimit: expressionCostLimit, ...(isCanceled === undefined ? {} : { isCanceled }) }
   }
 }

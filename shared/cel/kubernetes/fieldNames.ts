@@ -1,4 +1,4 @@
-import { reservedWords } from './structs.ts'
+import { reservedWords } from '../syntax/grammar.ts'
 
 /** Escapes for field names that are not valid CEL identifiers. Source: `pkg/cel/escaping.go`. */
 

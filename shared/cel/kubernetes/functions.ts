@@ -1,8 +1,6 @@
 import { formatRuntimeType } from '../check/types.ts'
-import { standardFunctions } from '../environment.ts'
-import { comprehensionLibrary } from '../libraries/comprehensions.ts'
+import { selectLibraries, standardFunctions } from '../environment.ts'
 import { kubernetesLibraries } from '../libraries/index.ts'
-import { optionalLibrary } from '../libraries/optionals.ts'
 
 /** A function or macro that is available to expressions. */
 export interface KnownFunction {
@@ -43,9 +41,7 @@ const macros: readonly Macro[] = [
 
 /** Lists the functions and macros of a Kubernetes version, sorted by name. Excludes operators. */
 export function listFunctions(minor: number): readonly KnownFunction[] {
-  const libraries = [optionalLibrary, comprehensionLibrary, ...kubernetesLibraries].filter(
-    ({ since, until = Number.POSITIVE_INFINITY }) => since <= minor && minor < until,
-  )
+  const libraries = selectLibraries(kubernetesLibraries, minor)
   const definitions = [...standardFunctions, ...libraries.flatMap(({ functions = [] }) => functions)]
   const nonOperators = definitions.filter(({ name }) => /^[a-z][\w.]*$/i.test(name))
   const groups = Map.groupBy(nonOperators, ({ name, member }) => `${name} ${member}`)

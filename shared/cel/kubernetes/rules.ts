@@ -39,7 +39,6 @@ export interface RuleInput {
   readonly oldSelf?: unknown
   readonly costLimit?: number
   readonly trace?: boolean
-  readonly isCanceled?: () => boolean
 }
 
 /** Compiles and evaluates the validation rules at one node of a schema. */
@@ -87,7 +86,6 @@ export class RuleCompiler {
       },
       costLimit: input.costLimit ?? expressionCostLimit,
       trace: input.trace === true,
-      ...(input.isCanceled === undefined ? {} : { isCanceled: input.isCanceled }),
     })
   }
 

@@ -20,7 +20,6 @@ export interface Schema {
   readonly isNullable: boolean
   readonly isIntOrString: boolean
   readonly isEmbeddedResource: boolean
-  readonly preservesUnknown: boolean
   readonly listType: string
   readonly listKeys: readonly string[]
 }
@@ -52,7 +51,6 @@ export function readSchema(root: unknown, resolve: ResolveReference = () => unde
       isNullable: fields.nullable === true,
       isIntOrString: fields['x-kubernetes-int-or-string'] === true || fields.format === 'int-or-string',
       isEmbeddedResource: fields['x-kubernetes-embedded-resource'] === true,
-      preservesUnknown: fields['x-kubernetes-preserve-unknown-fields'] === true,
       listType: stringOf(fields['x-kubernetes-list-type']),
       listKeys: stringsOf(fields['x-kubernetes-list-map-keys']),
     }

@@ -1,5 +1,6 @@
 import type { TypeProvider } from '../check/declarations.ts'
 import { type Type, types } from '../check/types.ts'
+import { reservedWords } from '../syntax/grammar.ts'
 
 /** Field types by struct name. */
 export type Structs = ReadonlyMap<string, ReadonlyMap<string, Type>>
@@ -79,12 +80,7 @@ export const admissionStructs: Structs = new Map([
   ],
 ])
 
-/** A field with one of these names is declared as `__name__`. */
-export const reservedWords: ReadonlySet<string> = new Set([
-  ...['true', 'false', 'null', 'in', 'as', 'break', 'const', 'continue', 'else', 'for', 'function'],
-  ...['if', 'import', 'let', 'loop', 'package', 'namespace', 'return', 'var', 'void', 'while'],
-])
-
+/** A field whose name is a reserved word is declared as `__name__`. */
 export function createTypeProvider(structs: Structs, allowReservedWords = false): TypeProvider {
   return {
     findStruct: name => (structs.has(name) ? types.struct(name) : undefined),

@@ -7,11 +7,7 @@ export const variablesType = types.struct('kubernetes.variables')
 
 /** The policy variables declared so far, with their types. */
 export class DeclaredVariables implements TypeProvider {
-  readonly #expressions: Map<string, CompiledExpression>
-
-  constructor(compiled: ReadonlyMap<string, CompiledExpression> = new Map()) {
-    this.#expressions = new Map(compiled)
-  }
+  readonly #expressions = new Map<string, CompiledExpression>()
 
   get names(): readonly string[] {
     return [...this.#expressions.keys()]

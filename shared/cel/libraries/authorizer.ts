@@ -16,7 +16,7 @@ import type { FunctionDefinition } from '../run/functions.ts'
 import { traversalFactor } from '../run/sizes.ts'
 import { CelError, OpaqueValue, type Result, type Value } from '../values/value.ts'
 import { shallowSize, unitCost } from './costs.ts'
-import { memberFunction } from './define.ts'
+import { memberFunction, type OverloadOptions } from './define.ts'
 import { methodsOf } from './methods.ts'
 
 /** Aborts an evaluation that needs a missing decision. Resolve the query and evaluate again. */
@@ -139,13 +139,16 @@ function withResource({ authorizer, target: group }: GroupCheck, name: string): 
 }
 
 /** Declares a builder method that sets one resource attribute. */
-const attributeSetter = (name: 'subresource' | 'namespace' | 'name'): FunctionDefinition =>
+const attributeSetter = (
+  name: keyof ResourceAttributes,
+  cost: OverloadOptions = unitCost,
+): FunctionDefinition =>
   memberFunction(
     name,
     [resourceCheckType, types.string],
     resourceCheckType,
     (check: ResourceCheck, text: string) => check.with({ [name]: text }),
-    unitCost,
+    cost,
   )
 
 const decisionGetter = (
@@ -212,16 +215,7 @@ const selectorCost = {
   hasDynamicCost: true,
 } as const
 
-const selectorSetter = (name: 'fieldSelector' | 'labelSelector'): FunctionDefinition =>
-  memberFunction(
-    name,
-    [resourceCheckType, types.string],
-    resourceCheckType,
-    (check: ResourceCheck, text: string) => check.with({ [name]: text }),
-    selectorCost,
-  )
-
 export const selectorFunctions: readonly FunctionDefinition[] = [
-  selectorSetter('fieldSelector'),
-  selectorSetter('labelSelector'),
+  attributeSetter('fieldSelector', selectorCost),
+  attributeSetter('labelSelector', selectorCost),
 ]

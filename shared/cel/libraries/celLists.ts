@@ -1,6 +1,6 @@
 import { types } from '../check/types.ts'
 import type { CostFunction, FunctionDefinition } from '../run/functions.ts'
-import { ArrayList, concatLists, equalInOrder } from '../values/containers.ts'
+import { ArrayList, PlainList } from '../values/containers.ts'
 import { CelError, ListValue, type Result, typeNameOf, type Value } from '../values/value.ts'
 import { shallowSize } from './costs.ts'
 import { globalFunction, memberFunction } from './define.ts'
@@ -15,7 +15,7 @@ const listType = types.list(types.param('T'))
 const dynListType = types.list(types.dyn)
 
 /** A lazy range, so a huge size reaches the cost limit without allocating. */
-class RangeList extends ListValue {
+class RangeList extends PlainList {
   readonly size: number
 
   constructor(size: number) {
@@ -25,14 +25,6 @@ class RangeList extends ListValue {
 
   at(index: number): Value {
     return BigInt(index)
-  }
-
-  equals(other: ListValue, isEqual: (value: Value, other: Value) => boolean): boolean {
-    return equalInOrder(this, other, isEqual)
-  }
-
-  concat(other: ListValue): ListValue | CelError {
-    return concatLists(this, other)
   }
 }
 

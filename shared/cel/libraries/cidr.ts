@@ -9,7 +9,7 @@ import {
 import { quoteGo } from '#shared/text/index.ts'
 import { types } from '../check/types.ts'
 import type { CostFunction, FunctionDefinition } from '../run/functions.ts'
-import { traversalFactor } from '../run/sizes.ts'
+import { traversalCost } from '../run/sizes.ts'
 import { CelError, OpaqueValue, type Result } from '../values/value.ts'
 import { oneTraversalCost, shallowSize } from './costs.ts'
 import { globalFunction, memberFunction } from './define.ts'
@@ -91,7 +91,6 @@ const containsCidrCost =
     1 +
     (isStringArgument ? traversalCost(shallowSize(other)) : 0)
 
-const traversalCost = (size: number): number => Math.ceil(size * traversalFactor)
 const comparisonCost = (size: number): number => traversalCost(2 * size)
 
 const cidrMethod = methodsOf<CidrValue>(cidrType)

@@ -1,10 +1,11 @@
 import { decodeUtf8 } from '#shared/text/index.ts'
 import { types } from '../check/types.ts'
-import type { CostFunction, FunctionDefinition } from '../run/functions.ts'
-import { countCodePoints, sizeOf, traversalFactor } from '../run/sizes.ts'
+import type { FunctionDefinition } from '../run/functions.ts'
+import { countCodePoints, firstArgumentCost } from '../run/sizes.ts'
 import { printDouble } from '../values/numbers.ts'
 import {
   createTimestamp,
+  floorSeconds,
   formatCelDuration,
   formatTimestamp,
   parseDuration,
@@ -23,11 +24,10 @@ import {
   type Value,
 } from '../values/value.ts'
 import { A, B, globalFunction, memberFunction } from './define.ts'
+import { checkedInt, checkedUint } from './operators.ts'
 import { missingTraitError } from './traits.ts'
 
 const { bool, bytes, double, duration, dyn, int, string, timestamp, uint } = types
-
-const traversalCost: CostFunction = ([text]) => Math.ceil(sizeOf(text) * traversalFactor)
 
 const conversionError = (from: string, to: string): CelError =>
   new CelError(`type conversion error from '${from}' to '${to}'`)
@@ -105,7 +105,7 @@ export const conversionLibrary: readonly FunctionDefinition[] = [
   ),
   globalFunction('bytes', [bytes], bytes, identity),
   globalFunction('bytes', [string], bytes, (text: string) => new TextEncoder().encode(text), {
-    cost: traversalCost,
+    cost: firstArgumentCost,
   }),
   globalFunction('double', [double], double, identity),
   globalFunction('double', [int], double, (value: bigint) => Number(value)),
@@ -125,12 +125,10 @@ export const conversionLibrary: readonly FunctionDefinition[] = [
   globalFunction('int', [duration], int, ({ nanoseconds }: DurationValue) => nanoseconds),
   globalFunction('int', [string], int, stringToInt),
   globalFunction('int', [timestamp], int, ({ nanoseconds }: TimestampValue) => floorSeconds(nanoseconds)),
-  globalFunction('int', [uint], int, ({ value }: UintValue) =>
-    fitsInt64(value) ? value : new CelError('integer overflow'),
-  ),
+  globalFunction('int', [uint], int, ({ value }: UintValue) => checkedInt(value)),
   globalFunction('string', [string], string, identity),
   globalFunction('string', [bool], string, (value: boolean) => String(value)),
-  globalFunction('string', [bytes], string, bytesToString, { cost: traversalCost }),
+  globalFunction('string', [bytes], string, bytesToString, { cost: firstArgumentCost }),
   globalFunction('string', [double], string, printDouble),
   globalFunction('string', [duration], string, formatCelDuration),
   globalFunction('string', [int], string, (value: bigint) => String(value)),
@@ -146,20 +144,13 @@ export const conversionLibrary: readonly FunctionDefinition[] = [
   ),
   globalFunction('uint', [uint], uint, identity),
   globalFunction('uint', [double], uint, doubleToUint),
-  globalFunction('uint', [int], uint, (value: bigint) =>
-    fitsUint64(value) ? new UintValue(value) : new CelError('unsigned integer overflow'),
-  ),
+  globalFunction('uint', [int], uint, checkedUint),
   globalFunction('uint', [string], uint, stringToUint),
   ...[bytes, types.list(A), types.map(A, B), string].flatMap(type => [
     globalFunction('size', [type], int, sizeOfValue, sizeOptions),
     memberFunction('size', [type], int, sizeOfValue, sizeOptions),
   ]),
 ]
-
-function floorSeconds(nanoseconds: bigint): bigint {
-  const remainder = ((nanoseconds % 1_000_000_000n) + 1_000_000_000n) % 1_000_000_000n
-  return (nanoseconds - remainder) / 1_000_000_000n
-}
 
 function sizeOfValue(value: Value): Result {
   if (typeof value === 'string') return BigInt(countCodePoints(value))

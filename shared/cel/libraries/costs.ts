@@ -1,5 +1,5 @@
 import type { CostFunction } from '../run/functions.ts'
-import { patternFactor, sizeOf, traversalFactor } from '../run/sizes.ts'
+import { patternFactor, sizeOf, traversalCost, traversalFactor } from '../run/sizes.ts'
 import { isError, ListValue, MapValue, OptionalValue, type Result, UintValue } from '../values/value.ts'
 
 /**
@@ -11,8 +11,6 @@ import { isError, ListValue, MapValue, OptionalValue, type Result, UintValue } f
 export function shallowSize(value: Result | undefined): number {
   return value instanceof OptionalValue ? 1 : sizeOf(value)
 }
-
-const traversalCost = (size: number): number => Math.ceil(size * traversalFactor)
 
 export const unitCost = { cost: (): number => 1, hasDynamicCost: true } as const
 

@@ -27,7 +27,7 @@ export interface Library {
 export const A = types.param('A')
 export const B = types.param('B')
 
-type OverloadOptions = Pick<
+export type OverloadOptions = Pick<
   FunctionDefinition,
   'cost' | 'hasDynamicCost' | 'singletonBinding' | 'omitTypesInError' | 'patternIndex'
 >

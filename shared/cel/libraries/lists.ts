@@ -1,18 +1,20 @@
 import { type Type, types } from '../check/types.ts'
 import type { FunctionDefinition } from '../run/functions.ts'
 import { equal } from '../values/equality.ts'
-import { createDuration } from '../values/time.ts'
 import {
   CelError,
   DurationValue,
   type ListValue,
   type Result,
+  TimestampValue,
   UintValue,
   type Value,
 } from '../values/value.ts'
 import { deepTraversalCost } from './costs.ts'
 import { A, memberFunction } from './define.ts'
+import { add } from './operators.ts'
 import { comparableTypes, compareValues, isComparable } from './order.ts'
+import { noSuchOverload } from './traits.ts'
 
 const summableTypes: readonly (readonly [type: Type, zero: Value])[] = [
   [types.int, 0n],
@@ -21,12 +23,10 @@ const summableTypes: readonly (readonly [type: Type, zero: Value])[] = [
   [types.duration, new DurationValue(0n)],
 ]
 
-const noOverloadError = (): CelError => new CelError('no such overload')
-
 function isSorted(list: ListValue): Result {
   let previous: Value | undefined
   for (const element of list) {
-    if (!isComparable(element)) return noOverloadError()
+    if (!isComparable(element)) return noSuchOverload()
     if (previous !== undefined && compareValues(previous, element) === 1) return false
     previous = element
   }
@@ -38,33 +38,19 @@ function extremum(name: string, order: 1 | -1): (list: ListValue) => Result {
   return list => {
     let best: Value | undefined
     for (const element of list) {
-      if (!isComparable(element)) return noOverloadError()
+      if (!isComparable(element)) return noSuchOverload()
       if (best === undefined || compareValues(best, element) === order) best = element
     }
     return best === undefined ? new CelError(`${name} called on empty list`) : best
   }
 }
 
-function add(a: Value, b: Value): Result {
-  if (typeof a === 'bigint' && typeof b === 'bigint') {
-    const sum = a + b
-    return BigInt.asIntN(64, sum) === sum ? sum : new CelError('integer overflow')
-  }
-  if (typeof a === 'number' && typeof b === 'number') return a + b
-  if (a instanceof UintValue && b instanceof UintValue) {
-    const sum = a.value + b.value
-    return BigInt.asUintN(64, sum) === sum ? new UintValue(sum) : new CelError('unsigned integer overflow')
-  }
-  if (a instanceof DurationValue && b instanceof DurationValue)
-    return createDuration(a.nanoseconds + b.nanoseconds)
-  return noOverloadError()
-}
-
 function sum(zero: Value): (list: ListValue) => Result {
   return list => {
     let total = zero
     for (const element of list) {
-      const next = add(total, element)
+      // Unlike `+`, `sum` does not add a timestamp to a duration.
+      const next = element instanceof TimestampValue ? noSuchOverload() : add(total, element)
       if (next instanceof CelError) return next
       total = next
     }

@@ -1,37 +1,37 @@
 import { type Type, types } from '../check/types.ts'
 import { contains } from '../run/access.ts'
 import type { CostFunction, FunctionDefinition } from '../run/functions.ts'
-import { shorterOperandCost, sizeOf, traversalFactor } from '../run/sizes.ts'
+import { shorterOperandCost, sizeOf, traversalCost } from '../run/sizes.ts'
 import { operators } from '../syntax/ast.ts'
-import { compareBytes, compareNumbers, compareStrings, equal, numberOf } from '../values/equality.ts'
+import { compareNumbers, numberOf } from '../values/equality.ts'
 import { addTime, createDuration, subtractTimes } from '../values/time.ts'
 import {
   CelError,
   DurationValue,
   ListValue,
-  type MapValue,
   type Result,
   TimestampValue,
   UintValue,
   type Value,
 } from '../values/value.ts'
 import { A, B, globalFunction } from './define.ts'
+import { compareValues, isComparable } from './order.ts'
 import { missingTraitError, noSuchOverload } from './traits.ts'
 
 const { bool, bytes, double, duration, int, string, timestamp, uint } = types
 
-function checkedInt(value: bigint): Result {
+export function checkedInt(value: bigint): Result {
   return BigInt.asIntN(64, value) === value ? value : new CelError('integer overflow')
 }
 
-function checkedUint(value: bigint): Result {
+export function checkedUint(value: bigint): Result {
   return BigInt.asUintN(64, value) === value
     ? new UintValue(value)
     : new CelError('unsigned integer overflow')
 }
 
 /** The cost of concatenating two strings or byte arrays. */
-const concatCost: CostFunction = ([lhs, rhs]) => Math.ceil((sizeOf(lhs) + sizeOf(rhs)) * traversalFactor)
+const concatCost: CostFunction = ([lhs, rhs]) => traversalCost(sizeOf(lhs) + sizeOf(rhs))
 
 type BinaryOperation = (left: Value, right: Value) => Result
 type OperatorSignature = readonly [left: Type, right: Type, result: Type, cost?: CostFunction | undefined]
@@ -61,7 +61,7 @@ const addOverloads = operator(operators.add, add, [
   [uint, uint, uint],
 ])
 
-function add(lhs: Value, rhs: Value): Result {
+export function add(lhs: Value, rhs: Value): Result {
   switch (typeof lhs) {
     case 'bigint':
       return typeof rhs === 'bigint' ? checkedInt(lhs + rhs) : noSuchOverload()
@@ -238,13 +238,9 @@ const comparisonOverloads: readonly FunctionDefinition[] = comparisons.flatMap((
 function compareOperands(name: string, lhs: Value, rhs: Value): number | CelError {
   const number = numberOf(lhs)
   if (number !== null) return compareNumeric(number, rhs)
-  if (typeof lhs === 'string') return typeof rhs === 'string' ? compareStrings(lhs, rhs) : noSuchOverload()
-  if (typeof lhs === 'boolean') return typeof rhs === 'boolean' ? Number(lhs) - Number(rhs) : noSuchOverload()
-  if (lhs instanceof Uint8Array) return rhs instanceof Uint8Array ? compareBytes(lhs, rhs) : noSuchOverload()
-  if (lhs instanceof TimestampValue)
-    return rhs instanceof TimestampValue ? compareNumbers(lhs.nanoseconds, rhs.nanoseconds) : noSuchOverload()
-  if (!(lhs instanceof DurationValue)) return missingTraitError(name, lhs)
-  return rhs instanceof DurationValue ? compareNumbers(lhs.nanoseconds, rhs.nanoseconds) : noSuchOverload()
+  if (!isComparable(lhs)) return missingTraitError(name, lhs)
+  const order = compareValues(lhs, rhs)
+  return Number.isNaN(order) ? noSuchOverload() : order
 }
 
 function compareNumeric(number: bigint | number, rhs: Value): number | CelError {
@@ -267,23 +263,19 @@ const inOverloads: readonly FunctionDefinition[] = [
   }),
 ]
 
+const plannerOperator = (name: string, args: readonly Type[], result: Type): FunctionDefinition =>
+  globalFunction(name, args, result, noSuchOverload)
+
 /** The planner implements these operators. The signatures are for type checking only. */
 const plannerOperators: readonly FunctionDefinition[] = [
-  globalFunction(operators.conditional, [bool, A, A], A, (a: boolean, b: Value, c: Value) => (a ? b : c)),
-  globalFunction(operators.and, [bool, bool], bool, (a: boolean, b: boolean) => a && b),
-  globalFunction(operators.or, [bool, bool], bool, (a: boolean, b: boolean) => a || b),
-  globalFunction(operators.notStrictlyFalse, [bool], bool, (a: boolean) => a),
-  globalFunction(operators.equals, [A, A], bool, (a: Value, b: Value) => equal(a, b)),
-  globalFunction(operators.notEquals, [A, A], bool, (a: Value, b: Value) => !equal(a, b)),
-  globalFunction(operators.index, [types.list(A), int], A, (list: ListValue, index: bigint) =>
-    list.at(Number(index)),
-  ),
-  globalFunction(
-    operators.index,
-    [types.map(A, B), A],
-    B,
-    (map: MapValue, key: Value) => map.get(key) ?? null,
-  ),
+  plannerOperator(operators.conditional, [bool, A, A], A),
+  plannerOperator(operators.and, [bool, bool], bool),
+  plannerOperator(operators.or, [bool, bool], bool),
+  plannerOperator(operators.notStrictlyFalse, [bool], bool),
+  plannerOperator(operators.equals, [A, A], bool),
+  plannerOperator(operators.notEquals, [A, A], bool),
+  plannerOperator(operators.index, [types.list(A), int], A),
+  plannerOperator(operators.index, [types.map(A, B), A], B),
 ]
 
 export const operatorLibrary: readonly FunctionDefinition[] = [

@@ -1,7 +1,7 @@
 import { quoteGo } from '#shared/text/index.ts'
 import { types } from '../check/types.ts'
 import type { FunctionDefinition } from '../run/functions.ts'
-import { compareStrings } from '../values/equality.ts'
+import { compareNumbers, compareStrings } from '../values/equality.ts'
 import { CelError, OpaqueValue, type Result } from '../values/value.ts'
 import { oneTraversalCost } from './costs.ts'
 import { globalFunction } from './define.ts'
@@ -140,16 +140,14 @@ function parseLoosely(text: string): Version | CelError {
   return parseStrictly([...parts, '0', '0'].slice(0, 3).join('.'))
 }
 
-const compareBigInts = (a: bigint, b: bigint): number => (a > b ? 1 : a < b ? -1 : 0)
-
 function compareParts(a: bigint | string, b: bigint | string): number {
-  if (typeof a === 'bigint') return typeof b === 'bigint' ? compareBigInts(a, b) : -1
+  if (typeof a === 'bigint') return typeof b === 'bigint' ? compareNumbers(a, b) : -1
   return typeof b === 'bigint' ? 1 : compareStrings(a, b)
 }
 
 function compareVersions(a: Version, b: Version): number {
   for (const [index, value] of a.numbers.entries()) {
-    const order = compareBigInts(value, b.numbers[index] ?? 0n)
+    const order = compareNumbers(value, b.numbers[index] ?? 0n)
     if (order !== 0) return order
   }
   const [aParts, bParts] = [a.preRelease, b.preRelease]

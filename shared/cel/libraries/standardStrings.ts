@@ -1,23 +1,18 @@
 import { types } from '../check/types.ts'
 import type { CostFunction, FunctionDefinition } from '../run/functions.ts'
-import { patternFactor, sizeOf, traversalFactor } from '../run/sizes.ts'
+import { firstArgumentCost, sizeOf, traversalCost } from '../run/sizes.ts'
 import { compilePattern } from '../values/patterns.ts'
 import { CelError, type Result, type Value } from '../values/value.ts'
+import { patternCost } from './costs.ts'
 import { globalFunction, memberFunction } from './define.ts'
 import { missingTraitError, noSuchOverload } from './traits.ts'
 
-export { compilePattern }
-
 const { bool, string } = types
 
-const traversalCost: CostFunction = ([text]) => Math.ceil(sizeOf(text) * traversalFactor)
-
-const containsCost: CostFunction = ([text, part]) =>
-  Math.ceil(sizeOf(text) * traversalFactor) * Math.ceil(sizeOf(part) * traversalFactor)
+const containsCost: CostFunction = ([text, part]) => traversalCost(sizeOf(text)) * traversalCost(sizeOf(part))
 
 /** The added 1 keeps the cost nonzero for an empty string. */
-const matchCost: CostFunction = ([text, pattern]) =>
-  Math.ceil((1 + sizeOf(text)) * traversalFactor) * Math.ceil(sizeOf(pattern) * patternFactor)
+const matchCost: CostFunction = ([text, pattern]) => patternCost(sizeOf(text), sizeOf(pattern))
 
 function matches(text: string, pattern: string): Result {
   const regex = compilePattern(pattern)
@@ -37,8 +32,8 @@ const definePredicate = (name: string, cost: CostFunction, test: (text: string, 
 
 export const standardStringLibrary: readonly FunctionDefinition[] = [
   definePredicate('contains', containsCost, (text, part) => text.includes(part)),
-  definePredicate('endsWith', traversalCost, (text, suffix) => text.endsWith(suffix)),
-  definePredicate('startsWith', traversalCost, (text, prefix) => text.startsWith(prefix)),
+  definePredicate('endsWith', firstArgumentCost, (text, suffix) => text.endsWith(suffix)),
+  definePredicate('startsWith', firstArgumentCost, (text, prefix) => text.startsWith(prefix)),
   globalFunction('matches', [string, string], bool, matches, matchOptions),
   memberFunction('matches', [string, string], bool, matches, {
     cost: matchCost,

@@ -3,6 +3,7 @@ import { types } from '../check/types.ts'
 import type { FunctionDefinition } from '../run/functions.ts'
 import { compareStrings } from '../values/equality.ts'
 import { printDouble } from '../values/numbers.ts'
+import { formatValue } from '../values/show.ts'
 import { formatCelDuration, formatTimestamp } from '../values/time.ts'
 import {
   CelError,
@@ -10,9 +11,10 @@ import {
   isError,
   ListValue,
   MapValue,
+  OpaqueValue,
+  OptionalValue,
   type Result,
   TimestampValue,
-  TypeValue,
   typeNameOf,
   UintValue,
   type Value,
@@ -96,17 +98,14 @@ function formatFloat(value: Value, verb: Clause['verb'], formatter: (value: numb
 }
 
 function formatString(value: Value): FormatResult {
-  if (value === null) return 'null'
-  if (typeof value === 'string') return value
-  if (typeof value === 'number') return printDouble(value)
-  if (typeof value !== 'object') return String(value)
   if (value instanceof ListValue) return formatList(value)
   if (value instanceof MapValue) return formatMap(value)
-  if (value instanceof UintValue) return String(value.value)
   if (value instanceof TimestampValue) return formatTimestamp(value)
   if (value instanceof DurationValue) return formatCelDuration(value)
-  if (value instanceof TypeValue) return value.name
-  return value instanceof Uint8Array ? decode(value) : typeError('s', value)
+  if (value instanceof Uint8Array) return decode(value)
+  return value instanceof OptionalValue || value instanceof OpaqueValue
+    ? typeError('s', value)
+    : formatValue(value)
 }
 
 function decode(bytes: Uint8Array): FormatResult {

@@ -2,7 +2,7 @@ import { shortEscapes } from '#shared/text/index.ts'
 import { types } from '../check/types.ts'
 import type { FunctionDefinition } from '../run/functions.ts'
 import { StringList } from '../values/containers.ts'
-import { formatValue } from '../values/show.ts'
+import { formatElement } from '../values/goFormat.ts'
 import { CelError, type ListValue, type Result, typeNameOf, type Value } from '../values/value.ts'
 import { deepTraversalCost, oneTraversalCost, resultSizeCost, twoTraversalsCost } from './costs.ts'
 import { globalFunction, memberFunction } from './define.ts'
@@ -91,9 +91,6 @@ function replace(text: string, old: string, replacement: string, limit = -1n): R
 /** Go's whitespace. Unlike JavaScript's, it includes U+0085 and excludes the byte order mark. */
 const space = '[\\t\\n\\v\\f\\r \\u0085\\u00a0\\u1680\\u2000-\\u200a\\u2028\\u2029\\u202f\\u205f\\u3000]'
 const trimPattern = new RegExp(`^${space}+|${space}+$`, 'g')
-
-/** The API server prints null as its protobuf enum value, 0. */
-const formatElement = (value: Value): string => (value === null ? '0' : formatValue(value))
 
 const createJoin =
   (formatError: (element: Value) => string) =>

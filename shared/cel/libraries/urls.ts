@@ -110,12 +110,7 @@ const defineGetter = (name: string, read: (url: UrlValue) => string): FunctionDe
 
 export const urlFunctions: readonly FunctionDefinition[] = [
   globalFunction('url', [string], urlType, toUrl, oneTraversalCost),
-  globalFunction(
-    'isURL',
-    [string],
-    types.bool,
-    (text: string) => catchParseError(() => parseUrl(toByteString(text), true), text) === null,
-  ),
+  globalFunction('isURL', [string], types.bool, (text: string) => getRequestUriError(text) === null),
   defineGetter('getScheme', ({ parts }) => parts.scheme),
   defineGetter('getHost', ({ parts }) => parts.host),
   defineGetter('getHostname', ({ parts }) => splitHost(parts.host).name),

@@ -34,7 +34,7 @@ export function planCall(planner: NodePlanner, expr: Expr & { kind: 'call' }): P
   const steps = args.map(({ run }) => run)
   const specialStep = planSpecialCall(name, steps, expr.id)
   if (specialStep !== null) return { kind: 'step', run: specialStep }
-  const overloads = planner.context.functions.find(name) ?? []
+  const overloads = planner.context.functions.get(name) ?? []
   const matching = reference?.type === 'function' ? reference.overloads : []
   const candidates = overloads.filter(overload => matching.includes(overload))
   const resolved = candidates.length === 1 ? candidates[0] : undefined
@@ -159,7 +159,7 @@ interface Call {
 type Apply = (args: readonly Value[]) => Result
 
 function planFunction(call: Call): NodeEvaluator {
-  const { name, id, overloads, resolved, args, steps } = call
+  const { id, overloads, resolved, args, steps } = call
   const cost =
     resolved === undefined
       ? overloads.find(({ hasDynamicCost }) => hasDynamicCost === true)?.cost
@@ -172,7 +172,7 @@ function planFunction(call: Call): NodeEvaluator {
   const isDispatched = sharedImpl === undefined && resolved === undefined && overloads.length > 1
   const [first, second] = steps
   if (isDispatched || args.length > 2 || first === undefined) return planVariadic(steps, apply, cost)
-  if (name === '' || second === undefined) return planUnary(first, apply, cost)
+  if (second === undefined) return planUnary(first, apply, cost)
   return planBinary(first, second, apply, cost)
 }
 

@@ -107,10 +107,7 @@ const shouldContinue = (frame: Frame, { condition }: Fold): boolean => condition
 
 function runIteration(frame: Frame, fold: Fold, key: Value, value: Result): void {
   frame.locals[fold.accumulatorSlot] = fold.step(frame)
-  if (frame.trace !== null) {
-    const previous = frame.trace.get(fold.id)
-    frame.trace.set(fold.id, { lastValue: null, count: previous?.count ?? 0, element: { key, value } })
-  }
+  frame.trace?.set(fold.id, { lastValue: null, element: { key, value } })
   frame.iterations += 1
   if (frame.iterations % cancelCheckInterval === 0 && frame.isCanceled())
     throw new CancellationError('operation interrupted')

@@ -1,12 +1,7 @@
 import type { Result, Value } from '../values/value.ts'
 
 /** Aborts an evaluation. Unlike a CEL error, it cannot be absorbed by `&&` or `||`. */
-export class CancellationError extends Error {
-  constructor(message: string) {
-    super(message)
-    this.name = 'Cancelled'
-  }
-}
+export class CancellationError extends Error {}
 
 /** Values of the variables an expression may use. */
 export interface Activation {
@@ -33,10 +28,9 @@ export class CostMeter {
   }
 }
 
-/** A node's last value and evaluation count. A macro body is evaluated once per element. */
+/** A node's last value. A macro body is evaluated once per element. */
 export interface NodeObservation {
   readonly lastValue: Result
-  readonly count: number
   /** For a macro: the last element that it visited. */
   readonly element?: ObservedElement
 }
@@ -65,6 +59,5 @@ export type NodeEvaluator = (frame: Frame) => Result
 
 /** Records a node's value in the trace. */
 export function recordValue(trace: Map<number, NodeObservation>, id: number, lastValue: Result): void {
-  const previous = trace.get(id)
-  trace.set(id, { ...previous, lastValue, count: (previous?.count ?? 0) + 1 })
+  trace.set(id, { ...trace.get(id), lastValue })
 }

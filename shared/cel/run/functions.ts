@@ -22,18 +22,4 @@ export interface FunctionDefinition extends Signature {
 }
 
 /** Overloads by function name, in resolution order. */
-export class FunctionTable {
-  readonly #byName = new Map<string, FunctionDefinition[]>()
-
-  constructor(definitions: Iterable<FunctionDefinition>) {
-    for (const definition of definitions) {
-      const overloads = this.#byName.get(definition.name)
-      if (overloads === undefined) this.#byName.set(definition.name, [definition])
-      else overloads.push(definition)
-    }
-  }
-
-  find(name: string): readonly FunctionDefinition[] | undefined {
-    return this.#byName.get(name)
-  }
-}
+export type FunctionTable = ReadonlyMap<string, readonly FunctionDefinition[]>

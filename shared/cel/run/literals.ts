@@ -1,5 +1,5 @@
 import type { Expr } from '../syntax/ast.ts'
-import { ArrayList, EntriesMap } from '../values/containers.ts'
+import { ArrayList, EntriesMap, MutableMap } from '../values/containers.ts'
 import { formatValue } from '../values/show.ts'
 import { CelError, isError, OptionalValue, type Result, type Value } from '../values/value.ts'
 import type { Frame, NodeEvaluator } from './frame.ts'
@@ -79,7 +79,7 @@ export function planMap(planner: NodePlanner, { entries, id }: Expr & { kind: 'm
   if (keys !== null && values !== null)
     return constant(EntriesMap.of(keys.map((key, index) => [key, values[index] ?? null])))
   return withCost(baseCost.map, frame => {
-    const builder = EntriesMap.builder()
+    const builder = new MutableMap()
     for (const entry of plannedEntries) {
       const key = entry.key.run(frame)
       if (isError(key)) return key

@@ -1,3 +1,4 @@
+import { typedHashKey } from '../values/containers.ts'
 import { isError, type ListValue, UintValue, unhashablePanic, type Value } from '../values/value.ts'
 import type { NodeEvaluator } from './frame.ts'
 import { constant, type PlannedNode } from './planned.ts'
@@ -18,26 +19,10 @@ export function planSetMembership(operand: NodeEvaluator, list: ListValue): Plan
     const value = operand(frame)
     if (isError(value)) return value
     if (value instanceof Uint8Array) throw unhashablePanic()
-    const key = hashKey(value)
+    const key = typedHashKey(value)
     return key !== null && members.has(key)
   }
   return { kind: 'step', run }
-}
-
-function hashKey(value: Value): string | null {
-  switch (typeof value) {
-    case 'string':
-      return `s${value}`
-    case 'boolean':
-      return `b${value}`
-    case 'bigint':
-      return `i${value}`
-    case 'number':
-      // Adding 0 normalizes -0. NaN never equals anything.
-      return Number.isNaN(value) ? null : `d${value + 0}`
-    default:
-      return value instanceof UintValue ? `u${value.value}` : null
-  }
 }
 
 /** A number gets a key for each numeric type that it can be converted to. */
@@ -45,11 +30,11 @@ function memberKeys(element: Value): readonly string[] | null {
   if (typeof element === 'number') {
     if (Number.isNaN(element)) return []
     const integer = Number.isInteger(element) ? BigInt(element) : null
-    return [hashKey(element) ?? '', ...(integer === null ? [] : integerKeys(integer))]
+    return [typedHashKey(element) ?? '', ...(integer === null ? [] : integerKeys(integer))]
   }
   const integer = typeof element === 'bigint' ? element : element instanceof UintValue ? element.value : null
-  if (integer !== null) return [...integerKeys(integer), hashKey(Number(integer)) ?? '']
-  const key = hashKey(element)
+  if (integer !== null) return [...integerKeys(integer), typedHashKey(Number(integer)) ?? '']
+  const key = typedHashKey(element)
   return key === null ? null : [key]
 }
 

@@ -16,12 +16,7 @@ export interface PlanContext {
 }
 
 /** A constant subexpression failed, so the API server cannot instantiate the program. */
-export class PlanError extends Error {
-  constructor(message: string) {
-    super(message)
-    this.name = 'PlanError'
-  }
-}
+export class PlanError extends Error {}
 
 /** A node compiled for evaluation. Constants can be folded, and attributes can take more qualifiers. */
 export type PlannedNode =

@@ -16,9 +16,13 @@ export function sizeOf(value: Result | undefined): number {
   return 1
 }
 
+export const traversalCost = (size: number): number => Math.ceil(size * traversalFactor)
+
+export const firstArgumentCost = ([first]: readonly Result[]): number => traversalCost(sizeOf(first))
+
 /** The cost of traversing the smaller of two values. */
 export const shorterOperandCost = ([a, b]: readonly Result[]): number =>
-  Math.ceil(Math.min(sizeOf(a), sizeOf(b)) * traversalFactor)
+  traversalCost(Math.min(sizeOf(a), sizeOf(b)))
 
 export function countCodePoints(text: string): number {
   let count = text.length

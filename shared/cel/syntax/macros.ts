@@ -31,14 +31,14 @@ const receiverMacros: ReadonlyMap<string, Macro> = new Map<string, Macro>([
   [key('map', 2), { family: 'standard', expand: map }],
   [key('map', 3), { family: 'standard', expand: map }],
   [key('filter', 2), { family: 'standard', expand: filter }],
-  [key('optMap', 2), { family: 'optional', expand: optMap }],
-  [key('optFlatMap', 2), { family: 'optional', expand: optFlatMap }],
+  [key('optMap', 2), { family: 'optional', expand: expandOptional }],
+  [key('optFlatMap', 2), { family: 'optional', expand: expandOptional }],
   [key('all', 3), { family: 'twoVariables', expand: all }],
   [key('exists', 3), { family: 'twoVariables', expand: exists }],
   [key('existsOne', 3), { family: 'twoVariables', expand: existsOne }],
   [key('exists_one', 3), { family: 'twoVariables', expand: existsOne }],
-  [key('transformList', 3), { family: 'twoVariables', expand: transformList }],
-  [key('transformList', 4), { family: 'twoVariables', expand: transformList }],
+  [key('transformList', 3), { family: 'twoVariables', expand: map }],
+  [key('transformList', 4), { family: 'twoVariables', expand: map }],
   [key('transformMap', 3), { family: 'twoVariables', expand: transformMap }],
   [key('transformMap', 4), { family: 'twoVariables', expand: transformMap }],
   [key('transformMapEntry', 3), { family: 'twoVariables', expand: transformMapEntry }],
@@ -191,26 +191,21 @@ function splitFilterArgs(rest: readonly Expr[]): {
   return { filter: requireArgument(first), transform: second }
 }
 
+/** Expands `map`, which has one variable, and `transformList`, which has two. */
 function map(call: ReceiverCall, builder: AstBuilder): Expr {
   const createFold: FoldFactory = ({ rest }, span) => {
     const { filter, transform } = splitFilterArgs(rest)
     return createListFold(builder, span, filter, transform)
   }
-  return fold(call, builder, 1, createFold, notIdentifierMessage)
+  return call.name === 'transformList'
+    ? fold(call, builder, 2, createFold, simpleNameMessage)
+    : fold(call, builder, 1, createFold, notIdentifierMessage)
 }
 
 function filter(call: ReceiverCall, builder: AstBuilder): Expr {
   const createFold: FoldFactory = ({ rest: [predicate] }, span) =>
     createListFold(builder, span, requireArgument(predicate), requireArgument(call.args[0]))
   return fold(call, builder, 1, createFold, notIdentifierMessage)
-}
-
-function transformList(call: ReceiverCall, builder: AstBuilder): Expr {
-  const createFold: FoldFactory = ({ rest }, span) => {
-    const { filter, transform } = splitFilterArgs(rest)
-    return createListFold(builder, span, filter, transform)
-  }
-  return fold(call, builder, 2, createFold, simpleNameMessage)
 }
 
 function transformMap(call: ReceiverCall, builder: AstBuilder): Expr {
@@ -244,29 +239,14 @@ function createMapFold(
   }
 }
 
-function optMap(call: ReceiverCall, builder: AstBuilder): Expr {
-  return expandOptional(call, builder, 'optMap', value =>
-    builder.call(generatedSpan(call.span), 'optional.of', [value]),
-  )
-}
-
-function optFlatMap(call: ReceiverCall, builder: AstBuilder): Expr {
-  return expandOptional(call, builder, 'optFlatMap', value => value)
-}
-
 /**
- * Expands to `target.hasValue() ? wrap(transform) : optional.none()`. An empty comprehension binds the
- * variable to `target.value()`.
+ * Expands to `target.hasValue() ? transform : optional.none()`, where `optMap` wraps the transform in
+ * `optional.of`. An empty comprehension binds the variable to `target.value()`.
  */
-function expandOptional(
-  call: ReceiverCall,
-  builder: AstBuilder,
-  name: string,
-  wrap: (value: Expr) => Expr,
-): Expr {
+function expandOptional(call: ReceiverCall, builder: AstBuilder): Expr {
   const [variable, transform] = call.args
   if (variable?.kind !== 'ident')
-    throw macroError(variable, `${name}() variable name must be a simple identifier`)
+    throw macroError(variable, `${call.name}() variable name must be a simple identifier`)
   const span = generatedSpan(call.span)
   const binding = builder.comprehension(call.span, {
     range: builder.list(span, []),
@@ -277,11 +257,11 @@ function expandOptional(
     condition: builder.literal(span, { type: 'bool', value: false }),
     step: builder.ident(span, variable.name),
     result: requireArgument(transform),
-    macro: name,
+    macro: call.name,
   })
   return builder.call(call.span, operators.conditional, [
     builder.call(span, 'hasValue', [], call.target),
-    wrap(binding),
+    call.name === 'optMap' ? builder.call(span, 'optional.of', [binding]) : binding,
     builder.call(span, 'optional.none', []),
   ])
 }

@@ -7,7 +7,25 @@ import { CelError, ListValue, MapValue, UintValue, unhashablePanic, type Value }
  */
 const maxListSize = 2 ** 22
 
-export class ArrayList extends ListValue {
+/** A list without a schema. It compares elements in order, and `+` concatenates it lazily. */
+export abstract class PlainList extends ListValue {
+  equals(other: ListValue, equalElements: (left: Value, right: Value) => boolean): boolean {
+    if (this.size !== other.size) return false
+    for (let index = 0; index < this.size; index++)
+      if (!equalElements(this.at(index), other.at(index))) return false
+    return true
+  }
+
+  concat(other: ListValue): ListValue | CelError {
+    if (this.size === 0) return other
+    if (other.size === 0) return this
+    if (this.size + other.size > maxListSize)
+      return new CelError(`list exceeds the Gatehouse limit of ${maxListSize} elements`)
+    return new ConcatList(this, other)
+  }
+}
+
+export class ArrayList extends PlainList {
   readonly #elements: readonly Value[]
 
   constructor(elements: readonly Value[]) {
@@ -21,14 +39,6 @@ export class ArrayList extends ListValue {
 
   at(index: number): Value {
     return this.#elements[index] ?? null
-  }
-
-  equals(other: ListValue, equalElements: (left: Value, other: Value) => boolean): boolean {
-    return equalInOrder(this, other, equalElements)
-  }
-
-  concat(other: ListValue): ListValue | CelError {
-    return concatLists(this, other)
   }
 }
 
@@ -46,17 +56,8 @@ export const isLiteralList = (value: Value): value is ListValue =>
   !(value instanceof ConcatList) &&
   !(value instanceof StringList)
 
-/** Implements `+` for plain lists. */
-export function concatLists(left: ListValue, right: ListValue): ListValue | CelError {
-  if (left.size === 0) return right
-  if (right.size === 0) return left
-  if (left.size + right.size > maxListSize)
-    return new CelError(`list exceeds the Gatehouse limit of ${maxListSize} elements`)
-  return new ConcatList(left, right)
-}
-
 /** A lazy concatenation, which makes appending to a long list cheap. */
-export class ConcatList extends ListValue {
+export class ConcatList extends PlainList {
   readonly #first: ListValue
   readonly #second: ListValue
   readonly size: number
@@ -79,29 +80,10 @@ export class ConcatList extends ListValue {
     }
     return list.at(offset)
   }
-
-  equals(other: ListValue, equalElements: (left: Value, other: Value) => boolean): boolean {
-    return equalInOrder(this, other, equalElements)
-  }
-
-  concat(other: ListValue): ListValue | CelError {
-    return concatLists(this, other)
-  }
-}
-
-export function equalInOrder(
-  left: ListValue,
-  right: ListValue,
-  equalElements: (left: Value, right: Value) => boolean,
-): boolean {
-  if (left.size !== right.size) return false
-  for (let index = 0; index < left.size; index++)
-    if (!equalElements(left.at(index), right.at(index))) return false
-  return true
 }
 
 /** A comprehension's list accumulator. Only the macro can access it, so `plus` mutates in place. */
-export class MutableList extends ListValue {
+export class MutableList extends PlainList {
   readonly #elements: Value[] = []
 
   get size(): number {
@@ -112,11 +94,7 @@ export class MutableList extends ListValue {
     return this.#elements[index] ?? null
   }
 
-  equals(other: ListValue, equalElements: (left: Value, other: Value) => boolean): boolean {
-    return equalInOrder(this, other, equalElements)
-  }
-
-  concat(other: ListValue): ListValue | CelError {
+  override concat(other: ListValue): ListValue | CelError {
     const size = other.size
     if (this.#elements.length + size > maxListSize)
       return new CelError(`list exceeds the Gatehouse limit of ${maxListSize} elements`)
@@ -139,11 +117,12 @@ export function valueHashKey(value: Value): string | null {
 }
 
 /** Returns a type-specific hash key, since a map can contain `1`, `1u` and `1.0` together. */
-function typedHashKey(value: Value): string | null {
+export function typedHashKey(value: Value): string | null {
   if (typeof value === 'string') return `s${value}`
   if (typeof value === 'bigint') return `i${value}`
   if (value instanceof UintValue) return `u${value.value}`
   if (typeof value === 'boolean') return `b${value}`
+  // Adding 0 normalizes -0. NaN never equals anything.
   return typeof value === 'number' && !Number.isNaN(value) ? `d${value + 0}` : null
 }
 
@@ -182,81 +161,50 @@ function findByIdentity(entries: Entries, key: Value): Value | undefined {
 }
 
 export class EntriesMap extends MapValue {
-  readonly #entries: Entries
+  protected readonly entries: Entries
 
-  constructor(entries: Entries) {
+  constructor(entries: Entries = new Map()) {
     super()
-    this.#entries = entries
+    this.entries = entries
   }
 
   /** The last duplicate key wins. Unhashable keys can only be looked up by identity. */
   static of(entries: Iterable<readonly [key: Value, value: Value]>): EntriesMap {
-    const builder = EntriesMap.builder()
+    const builder = new MutableMap()
     for (const [key, value] of entries) builder.set(key, value)
     return builder.build()
   }
 
-  static builder(): MapBuilder {
-    return new MapBuilder()
-  }
-
   get size(): number {
-    return this.#entries.size
+    return this.entries.size
   }
 
   get(key: Value): Value | undefined {
-    return findValue(this.#entries, key)
+    return findValue(this.entries, key)
   }
 
   *keys(): Generator<Value> {
-    for (const [key] of this.#entries.values()) yield key
+    for (const [key] of this.entries.values()) yield key
   }
 }
 
-class MapBuilder {
-  readonly #entries: Entries = new Map()
-
+/** Builds a map literal, or serves as a comprehension's map accumulator. */
+export class MutableMap extends EntriesMap {
   /** @throws ServerPanic for a bytes key, which the API server cannot hash */
   set(key: Value, value: Value): void {
     if (key instanceof Uint8Array) throw unhashablePanic()
     // Each unhashable key gets its own entry, like a Go pointer.
-    this.#entries.set(typedHashKey(key) ?? `?${this.#entries.size}`, [key, value])
+    this.entries.set(typedHashKey(key) ?? `?${this.entries.size}`, [key, value])
   }
 
   remove(key: Value): void {
     if (key instanceof Uint8Array) throw unhashablePanic()
     const hashKey = typedHashKey(key)
-    if (hashKey !== null) this.#entries.delete(hashKey)
+    if (hashKey !== null) this.entries.delete(hashKey)
   }
 
   build(): EntriesMap {
-    return new EntriesMap(this.#entries)
-  }
-}
-
-/** A comprehension's map accumulator. */
-export class MutableMap extends MapValue {
-  readonly #entries: Entries = new Map()
-
-  get size(): number {
-    return this.#entries.size
-  }
-
-  get(key: Value): Value | undefined {
-    return findValue(this.#entries, key)
-  }
-
-  *keys(): Generator<Value> {
-    for (const [key] of this.#entries.values()) yield key
-  }
-
-  insert(key: Value, value: Value): void {
-    if (key instanceof Uint8Array) throw unhashablePanic()
-    this.#entries.set(typedHashKey(key) ?? `?${this.#entries.size}`, [key, value])
-  }
-
-  build(): MapValue {
-    return new EntriesMap(this.#entries)
+    return new EntriesMap(this.entries)
   }
 }
 
@@ -264,7 +212,7 @@ export class MutableMap extends MapValue {
 export function insertEntry(map: MapValue, key: Value, value: Value): MapValue | CelError {
   if (map.has(key)) return new CelError(`insert failed: key ${formatValue(key)} already exists`)
   if (map instanceof MutableMap) {
-    map.insert(key, value)
+    map.set(key, value)
     return map
   }
   const entries = [...map.keys()].map(existingKey => [existingKey, map.get(existingKey) ?? null] as const)

@@ -19,7 +19,7 @@ export function formatGoValue(value: Value): string {
 }
 
 // cel-go's null is a numeric type, so it prints as 0 inside a collection.
-const formatElement = (value: Value): string => (value === null ? '0' : formatValue(value))
+export const formatElement = (value: Value): string => (value === null ? '0' : formatValue(value))
 
 const formatEntries = (map: MapValue, format: (value: Value) => string): readonly string[] =>
   Array.from(map.keys(), key => `${format(key)}:${format(map.get(key) ?? null)}`).sort()

@@ -1,5 +1,5 @@
-import { concatLists, equalInOrder } from './containers.ts'
-import { type CelError, ListValue, MapValue, type Value } from './value.ts'
+import { PlainList } from './containers.ts'
+import { MapValue, type Value } from './value.ts'
 
 /**
  * Converts untyped JSON as the API server does for policies: integers become `int` and other numbers
@@ -22,7 +22,7 @@ export function fromJson(json: unknown): Value {
   }
 }
 
-class JsonList extends ListValue {
+class JsonList extends PlainList {
   override get isNative(): boolean {
     return true
   }
@@ -40,14 +40,6 @@ class JsonList extends ListValue {
 
   at(index: number): Value {
     return fromJson(this.#json[index])
-  }
-
-  equals(other: ListValue, equal: (left: Value, other: Value) => boolean): boolean {
-    return equalInOrder(this, other, equal)
-  }
-
-  concat(other: ListValue): ListValue | CelError {
-    return concatLists(this, other)
   }
 }
 

@@ -27,7 +27,7 @@ export const addTime = (
 export const subtractTimes = (a: TimestampValue, b: TimestampValue): DurationValue | CelError =>
   createDuration(a.nanoseconds - b.nanoseconds)
 
-function floorSeconds(nanoseconds: bigint): bigint {
+export function floorSeconds(nanoseconds: bigint): bigint {
   return (nanoseconds - subsecondNanos(nanoseconds)) / nanosPerSecond
 }
 
