@@ -1,6 +1,8 @@
 /** Skips peer pairs that are definitely denied, so that work scales with the allowed connections. */
+
+import { getOrCreate } from '#shared/async/index.ts'
 import type { Endpoint } from './matching.ts'
-import { getOrCreate, type NetworkModel, type Peer } from './model.ts'
+import type { NetworkModel, Peer } from './model.ts'
 
 /**
  * Returns a function that lists the indexes of the `targets` that a source might reach, in ascending order.

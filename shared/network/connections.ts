@@ -1,9 +1,11 @@
 /** Lists and summarizes connections, in forms that can be sent as JSON. */
+
+import { getOrCreate } from '#shared/async/index.ts'
 import { toCidrs } from './addresses.ts'
 import { createTargetFinder, sortedUnique } from './candidates.ts'
 import type { Outcome } from './decide.ts'
 import { getNodeOverlap } from './matching.ts'
-import { getOrCreate, type NetworkModel, type Peer, type Workload } from './model.ts'
+import type { NetworkModel, Peer, Workload } from './model.ts'
 import { allPorts, type Ports, toPorts } from './ports.ts'
 import { covers, intersect, type Ranges, subtract, union } from './ranges.ts'
 import { type NetworkRef, refId } from './refs.ts'

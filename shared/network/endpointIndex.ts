@@ -1,3 +1,4 @@
+import { getOrCreate } from '#shared/async/index.ts'
 import type { LabelSelector, Labels } from '#shared/kube/index.ts'
 import { type Endpoint, matchPeer, noMatch } from './matching.ts'
 import type { PeerSelector, Tier } from './policies.ts'
@@ -24,12 +25,9 @@ export class EndpointIndex {
    * selector requirement has several values.
    */
   findMatches(selector: PeerSelector, tier: Tier): readonly Endpoint[] {
-    const key = JSON.stringify([selector, tier])
-    const matches =
-      this.#matchCache.get(key) ??
-      this.#findCandidates(selector).filter(endpoint => matchPeer(selector, tier, endpoint) !== noMatch)
-    this.#matchCache.set(key, matches)
-    return matches
+    return getOrCreate(this.#matchCache, JSON.stringify([selector, tier]), () =>
+      this.#findCandidates(selector).filter(endpoint => matchPeer(selector, tier, endpoint) !== noMatch),
+    )
   }
 
   /** The endpoints that satisfy the most selective `in` requirement. */
@@ -56,9 +54,6 @@ export class EndpointIndex {
 const labelId = (key: string, value: string): string => `${key}\n${value}`
 
 function addToIndex(index: LabelIndex, labels: Labels, endpoint: Endpoint): void {
-  for (const [key, value] of Object.entries(labels)) {
-    const endpoints = index.get(labelId(key, value)) ?? []
-    endpoints.push(endpoint)
-    index.set(labelId(key, value), endpoints)
-  }
+  for (const [key, value] of Object.entries(labels))
+    getOrCreate(index, labelId(key, value), () => []).push(endpoint)
 }

@@ -1,3 +1,4 @@
+import { getOrCreate } from '#shared/async/index.ts'
 import { type GroupKind, kindOf } from '#shared/kinds/index.ts'
 import { at, type KubeObject, type Labels, parseApiVersion, stringMapAt } from '#shared/kube/index.ts'
 import { allIpv4, allIpv6 } from './addresses.ts'
@@ -22,6 +23,8 @@ import { allPorts } from './ports.ts'
 import { intersect, overlaps, pairsOf, type Ranges, subtract, union, unionAll } from './ranges.ts'
 import { type NetworkRef, refId, refOf } from './refs.ts'
 import { groupWorkloads, portsKey, type WorkloadInfo } from './workloads.ts'
+
+export { getOrCreate }
 
 export const policyKinds = [
   { group: 'networking.k8s.io', kind: 'NetworkPolicy' },
@@ -354,10 +357,6 @@ function intersectOutcomes(a: Outcome, b: Outcome): Outcome {
     allowed: intersect(a.allowed, b.allowed),
     uncertain: intersect(possible, union(a.uncertain, b.uncertain)),
   }
-}
-
-export function getOrCreate<Key, Value>(map: Map<Key, Value>, key: Key, create: () => Value): Value {
-  return map.get(key) ?? setAndReturn(map, key, create())
 }
 
 /** Hot loops use this instead of `getOrCreate`, which would allocate a closure on each call. */

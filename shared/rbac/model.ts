@@ -1,3 +1,4 @@
+import { getOrCreate } from '#shared/async/index.ts'
 import {
   at,
   isEqual,
@@ -110,11 +111,8 @@ export class AccessModel {
     for (const binding of this.bindings)
       for (const key of binding.subjects
         .map(subjectKey)
-        .flatMap(item => [item, `${item}\n${binding.ref.namespace}`])) {
-        const list = this.#bySubject.get(key)
-        if (list === undefined) this.#bySubject.set(key, [binding])
-        else list.push(binding)
-      }
+        .flatMap(item => [item, `${item}\n${binding.ref.namespace}`]))
+        getOrCreate(this.#bySubject, key, () => []).push(binding)
   }
 
   /** The subjects that may make a request. With `inAnyNamespace`, the RoleBindings of every namespace count. */
@@ -133,9 +131,7 @@ export class AccessModel {
       const rule = matchCache.get(rules)
       if (rule === undefined) continue
       for (const subject of binding.subjects) {
-        const key = subjectKey(subject)
-        const entry = bySubject.get(key) ?? { ...subject, grants: [] }
-        bySubject.set(key, entry)
+        const entry = getOrCreate(bySubject, subjectKey(subject), () => ({ ...subject, grants: [] }))
         entry.grants.push(toGrant(binding, rule))
       }
     }
@@ -228,18 +224,16 @@ export class AccessModel {
    * as the aggregation controller would.
    */
   #resolveRules(role: KubeObject): readonly BoundRule[] {
-    const cached = this.#rulesCache.get(role)
-    if (cached !== undefined) return cached
-    const stored = getValidRules(role)
-    const collected = this.#findAggregatedRoles(role, new Set([role])).flatMap(source =>
-      getValidRules(source).map(rule => ({ rule, aggregatedFrom: source.metadata.name })),
-    )
-    const useCollected = collected.length > 0 && (this.#reaggregate || stored.length === 0)
-    const rules = useCollected
-      ? collected
-      : stored.map(rule => collected.find(item => isEqual(item.rule, rule)) ?? { rule, aggregatedFrom: '' })
-    this.#rulesCache.set(role, rules)
-    return rules
+    return getOrCreate(this.#rulesCache, role, () => {
+      const stored = getValidRules(role)
+      const collected = this.#findAggregatedRoles(role, new Set([role])).flatMap(source =>
+        getValidRules(source).map(rule => ({ rule, aggregatedFrom: source.metadata.name })),
+      )
+      const useCollected = collected.length > 0 && (this.#reaggregate || stored.length === 0)
+      return useCollected
+        ? collected
+        : stored.map(rule => collected.find(item => isEqual(item.rule, rule)) ?? { rule, aggregatedFrom: '' })
+    })
   }
 
   /** Returns the ClusterRoles that contribute rules to an aggregated role, following nested aggregation. */

@@ -11,6 +11,7 @@ import {
 } from '#shared/admission/evaluation/evaluationContext.ts'
 import type { LabelSelector, NamespaceCondition } from '#shared/admission/model/selectors.ts'
 import { toGoJson } from '#shared/apiserver/go/index.ts'
+import { getOrCreate } from '#shared/async/index.ts'
 import { type Fields, type JsonObject, type KubeObject, listOf, textAt } from '#shared/kube/index.ts'
 import type { Mismatch } from './matcher.ts'
 import type { CheckOutcome, EngineContext, EngineExpression } from './model.ts'
@@ -68,11 +69,7 @@ export function memoizeByObject<Source extends { readonly object: KubeObject }, 
   compute: (source: Source) => Value,
 ): (source: Source) => Value {
   const cache = new WeakMap<KubeObject, Value>()
-  return source => {
-    const value = cache.get(source.object) ?? compute(source)
-    cache.set(source.object, value)
-    return value
-  }
+  return source => getOrCreate(cache, source.object, () => compute(source))
 }
 
 /** Keyed by content, so that a status update does not cause a recompilation. */
@@ -80,11 +77,10 @@ const nativePrograms = new LRUCache<string, CompiledPolicy>({ max: 4000 })
 
 /** Compiles `spec` as a native ValidatingAdmissionPolicy, as Kyverno's `validate.cel` and Gatekeeper do. */
 export function compileAsNative(spec: Fields): CompiledPolicy {
-  const key = toGoJson(spec)
   const object = { apiVersion: '', kind: 'ValidatingAdmissionPolicy', metadata: { name: '' }, spec }
-  const program = nativePrograms.get(key) ?? new PolicyCache().policy(object, engineMinorVersion)
-  nativePrograms.set(key, program)
-  return program
+  return getOrCreate(nativePrograms, toGoJson(spec), () =>
+    new PolicyCache().policy(object, engineMinorVersion),
+  )
 }
 
 export function createCelContext(

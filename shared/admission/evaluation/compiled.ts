@@ -2,7 +2,7 @@ import { LRUCache } from 'lru-cache'
 import { type Binding, type Policy, readBinding, readPolicy } from '#shared/admission/model/policies.ts'
 import { readWebhooks, type Webhook } from '#shared/admission/model/webhooks.ts'
 import { compareUtf8 } from '#shared/apiserver/go/index.ts'
-import { once } from '#shared/async/index.ts'
+import { getOrCreate, once } from '#shared/async/index.ts'
 import type { CompiledExpression } from '#shared/cel/index.ts'
 import { type DeclaredVariables, PolicyCompiler } from '#shared/cel/kubernetes/index.ts'
 import { fieldsOf, type KubeObject, stringOf } from '#shared/kube/index.ts'
@@ -67,14 +67,12 @@ export class PolicyCache {
 
   /** Groups bindings by policy name. Each group is sorted by binding name. */
   bindings(objects: readonly KubeObject[]): ReadonlyMap<string, readonly Binding[]> {
-    const cached = this.#groupedBindings.get(objects)
-    if (cached !== undefined) return cached
-    const bindings = objects
-      .map(object => this.#bindings.get(object, 0, () => readBinding(object)))
-      .sort((a, b) => compareUtf8(a.name, b.name))
-    const grouped = Map.groupBy(bindings, ({ policyName }) => policyName)
-    this.#groupedBindings.set(objects, grouped)
-    return grouped
+    return getOrCreate(this.#groupedBindings, objects, () => {
+      const bindings = objects
+        .map(object => this.#bindings.get(object, 0, () => readBinding(object)))
+        .sort((a, b) => compareUtf8(a.name, b.name))
+      return Map.groupBy(bindings, ({ policyName }) => policyName)
+    })
   }
 
   webhooks(object: KubeObject, minor: number): readonly CompiledWebhook[] {
@@ -111,18 +109,6 @@ class ObjectCache<Value extends object> {
     this.#byObject.set(object, { minor, value })
     return value
   }
-}
-
-function getOrCreate<Key extends string | number, Value extends object>(
-  cache: Map<Key, Value> | LRUCache<Key, Value>,
-  key: Key,
-  create: () => Value,
-): Value {
-  const cached = cache.get(key)
-  if (cached !== undefined) return cached
-  const value = create()
-  cache.set(key, value)
-  return value
 }
 
 function resourceVersionKey(object: KubeObject): string | null {

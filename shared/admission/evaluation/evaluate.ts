@@ -1,6 +1,7 @@
 import type { MatchCondition } from '#shared/admission/model/conditions.ts'
 import { joinErrors } from '#shared/apiserver/go/index.ts'
 import type { Evidence, ExpressionTrace } from '#shared/apiserver/request/types.ts'
+import { getOrCreate } from '#shared/async/index.ts'
 import {
   type CompiledExpression,
   childrenOf,
@@ -24,7 +25,7 @@ export interface EvaluationContext {
   /** Maps each unavailable variable, such as `object`, to the reason. */
   readonly unknownVariables: ReadonlyMap<string, string>
   readonly variables: DeclaredVariables
-  readonly isCanceled?: () => boolean
+  readonly isCanceled?: (() => boolean) | undefined
   /** Computes only the outcome, without formatted values or subexpression traces. */
   readonly omitValues?: boolean
 }
@@ -67,7 +68,7 @@ export class TracingEvaluator {
       variables,
       budget: this.#budget,
       trace: !omitValues,
-      ...(isCanceled === undefined ? {} : { isCanceled }),
+      isCanceled,
     })
     return this.#cachedGroup
   }
@@ -180,11 +181,11 @@ const identifierCache = new WeakMap<CompiledExpression, ReadonlySet<string>>()
  * overestimates the variables used.
  */
 function findIdentifiers(compiled: CompiledExpression): ReadonlySet<string> {
-  const cached = identifierCache.get(compiled)
-  if (cached !== undefined) return cached
-  const names = new Set(compiled.source.match(/[A-Za-z_][A-Za-z0-9_]*/g) ?? [])
-  identifierCache.set(compiled, names)
-  return names
+  return getOrCreate(
+    identifierCache,
+    compiled,
+    () => new Set(compiled.source.match(/[A-Za-z_][A-Za-z0-9_]*/g) ?? []),
+  )
 }
 
 /** Whether an expression uses any of the names, directly or through policy variables. */

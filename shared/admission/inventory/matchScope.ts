@@ -9,6 +9,7 @@ import {
   selectorMatches,
 } from '#shared/admission/model/selectors.ts'
 import type { ServedResources } from '#shared/apiserver/request/served.ts'
+import { getOrCreate } from '#shared/async/index.ts'
 import { isNotInSnapshot } from '#shared/errors/index.ts'
 import {
   getListError,
@@ -57,12 +58,8 @@ export function createScopeContext(namespaces: ObjectListState, servedApis: Serv
       ? 'namespaces not in snapshot'
       : 'namespaces unknown',
     servedApis,
-    selectNamespaces: selector => {
-      const key = JSON.stringify(selector)
-      const names = cache.get(key) ?? findMatchingNames(selector, identities ?? [])
-      cache.set(key, names)
-      return names
-    },
+    selectNamespaces: selector =>
+      getOrCreate(cache, JSON.stringify(selector), () => findMatchingNames(selector, identities ?? [])),
   }
 }
 

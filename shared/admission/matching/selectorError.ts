@@ -1,6 +1,7 @@
 import type { LabelRequirement, LabelSelector } from '#shared/admission/model/selectors.ts'
 import { joinErrors } from '#shared/apiserver/go/index.ts'
 import { invalid } from '#shared/apiserver/schema/problem.ts'
+import { getOrCreate } from '#shared/async/index.ts'
 import { requirementErrors } from '#shared/kube/index.ts'
 
 const errorCache = new WeakMap<LabelSelector, string | null>()
@@ -10,12 +11,8 @@ const errorCache = new WeakMap<LabelSelector, string | null>()
  * Source: apimachinery, LabelSelectorAsSelector.
  */
 export function getSelectorError(selector: LabelSelector): string | null {
-  if (!errorCache.has(selector))
-    errorCache.set(
-      selector,
-      selector.requirements.map(getRequirementError).find(error => error !== null) ?? null,
-    )
-  return errorCache.get(selector) ?? null
+  const findError = () => selector.requirements.map(getRequirementError).find(error => error !== null) ?? null
+  return getOrCreate(errorCache, selector, findError)
 }
 
 function getRequirementError({ key, operator, values }: LabelRequirement): string | null {

@@ -12,6 +12,7 @@ import type { Binding, Policy } from '#shared/admission/model/policies.ts'
 import { goStructJson } from '#shared/apiserver/go/index.ts'
 import { admissionForbidden } from '#shared/apiserver/plugins/statuses.ts'
 import type { TraceStatus } from '#shared/apiserver/request/types.ts'
+import { getOrCreate } from '#shared/async/index.ts'
 import {
   type ConfigurationError,
   createPolicyStep,
@@ -139,10 +140,8 @@ function collectAnnotations(
 ): void {
   for (const annotation of decision.annotations) {
     if (annotation.type !== 'published') continue
-    const valuesByKey = annotations.get(policy.name) ?? new Map<string, Set<string>>()
-    annotations.set(policy.name, valuesByKey)
-    const values = valuesByKey.get(annotation.key) ?? new Set<string>()
-    valuesByKey.set(annotation.key, values.add(annotation.value))
+    const valuesByKey = getOrCreate(annotations, policy.name, () => new Map())
+    getOrCreate(valuesByKey, annotation.key, () => new Set()).add(annotation.value)
   }
 }
 

@@ -30,7 +30,7 @@ interface FieldLocation {
   readonly path: string
 }
 
-const rootLocation: FieldLocation = { struct: '', path: '' }
+export const rootLocation: FieldLocation = { struct: '', path: '' }
 
 const goTypeNames: Readonly<Record<string, string>> = {
   float: 'float64',

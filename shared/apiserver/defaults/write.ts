@@ -1,6 +1,7 @@
 import { goStructJson } from '#shared/apiserver/go/index.ts'
+import { getOrCreate } from '#shared/async/index.ts'
 import type { Json, JsonObject } from '#shared/kube/index.ts'
-import { emptyFields, type Fields, isObject, readValue, type Value, zeroValue } from './read.ts'
+import { emptyFields, type Fields, isObject, readValue, rootLocation, type Value, zeroValue } from './read.ts'
 import { defaultingRules } from './rules/index.ts'
 import { type Field, type GoType, getStruct, type Struct } from './table.ts'
 
@@ -12,8 +13,6 @@ export interface WriteOptions {
   /** Sorts map keys like encoding/json. Needed if the result is serialized. */
   readonly sortKeys?: boolean
 }
-
-const rootLocation = { struct: '', path: '' }
 
 /** Empty lists and maps count as absent for defaulting. */
 function isAbsent(value: Value | undefined, type: GoType): boolean {
@@ -28,12 +27,10 @@ function isAbsent(value: Value | undefined, type: GoType): boolean {
 const staticDefaults = new Map<Struct, Struct['defaults']>()
 
 function getStaticDefaults(struct: Struct): Struct['defaults'] {
-  const cached = staticDefaults.get(struct)
-  if (cached !== undefined) return cached
-  const ruleFields = defaultingRules.get(struct.name)?.overrides ?? []
-  const defaults = struct.defaults.filter(([field]) => !ruleFields.includes(field.name))
-  staticDefaults.set(struct, defaults)
-  return defaults
+  return getOrCreate(staticDefaults, struct, () => {
+    const ruleFields = defaultingRules.get(struct.name)?.overrides ?? []
+    return struct.defaults.filter(([field]) => !ruleFields.includes(field.name))
+  })
 }
 
 /** Serializes a value like Go's encoding/json, without applying defaults. */

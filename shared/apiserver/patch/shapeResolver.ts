@@ -1,4 +1,4 @@
-import { once } from '#shared/async/index.ts'
+import { getOrCreate, once } from '#shared/async/index.ts'
 import { type Fields, isMapping, ownValue, referenceOf } from '#shared/kube/index.ts'
 
 /** The merge schema of a type: how it merges as a scalar, list or map. `Atom` in structured-merge-diff. */
@@ -66,13 +66,12 @@ export class ShapeResolver {
   get(name: string): MergeSchema | null {
     const special = specialShapes.get(name)
     if (special !== undefined) return special
-    const cached = this.#cache.get(name)
-    if (cached !== undefined) return cached
-    const schema = ownValue(this.#schemas, name)
-    const shape =
-      !isMapping(schema) || typeof ownValue(schema, '$ref') === 'string' ? null : this.#read(schema, false)
-    this.#cache.set(name, shape)
-    return shape
+    return getOrCreate(this.#cache, name, () => {
+      const schema = ownValue(this.#schemas, name)
+      return !isMapping(schema) || typeof ownValue(schema, '$ref') === 'string'
+        ? null
+        : this.#read(schema, false)
+    })
   }
 
   #read(schema: Fields, parentPreservesUnknown: boolean): MergeSchema {

@@ -1,3 +1,4 @@
+import { getOrCreate } from '#shared/async/index.ts'
 import type { SchemaSet } from '#shared/diff/index.ts'
 import {
   at,
@@ -119,16 +120,12 @@ interface CompiledSchema {
 const schemaCache = new WeakMap<object, Map<string, CompiledSchema>>()
 
 function compileSchema({ root, schemas }: SchemaSet, minor: number): CompiledSchema {
-  const byRoot = schemaCache.get(schemas) ?? new Map<string, CompiledSchema>()
-  schemaCache.set(schemas, byRoot)
-  const key = `${minor}/${root}`
-  const cached = byRoot.get(key)
-  if (cached !== undefined) return cached
-  const resolve = createResolver(schemas)
-  // Load through a `$ref` so that the schema keeps its name.
-  const schema = readStructural({ $ref: `#/components/schemas/${root}` }, resolve)
-  const rules = hasRules(schema) ? new RuleTree(schema, schema, true, { minor, resolve }) : null
-  const compiled = { schema, rules }
-  byRoot.set(key, compiled)
-  return compiled
+  const byRoot = getOrCreate(schemaCache, schemas, () => new Map())
+  return getOrCreate(byRoot, `${minor}/${root}`, () => {
+    const resolve = createResolver(schemas)
+    // Load through a `$ref` so that the schema keeps its name.
+    const schema = readStructural({ $ref: `#/components/schemas/${root}` }, resolve)
+    const rules = hasRules(schema) ? new RuleTree(schema, schema, true, { minor, resolve }) : null
+    return { schema, rules }
+  })
 }

@@ -1,4 +1,5 @@
 import { isInt64 } from '#shared/apiserver/go/index.ts'
+import { getOrCreate } from '#shared/async/index.ts'
 import { isEqual, isMapping, maxJsonDepth, ownValue } from '#shared/kube/index.ts'
 import type { StructuralSchema } from './structuralSchema.ts'
 
@@ -46,7 +47,7 @@ export class Correlation {
 
   /** Returns null unless both values have the field. */
   key(name: string): Correlation | null {
-    return this.#child(name, () => {
+    return getOrCreate(this.#children, name, () => {
       if (!isMapping(this.value) || !isMapping(this.old)) return null
       if (!Object.hasOwn(this.value, name) || !Object.hasOwn(this.old, name)) return null
       const schema = this.#schema.properties.get(name) ?? this.#schema.additional ?? null
@@ -58,7 +59,7 @@ export class Correlation {
 
   /** Returns null if no old element has the same key. Sets and atomic lists never correlate. */
   index(index: number): Correlation | null {
-    return this.#child(index, () => {
+    return getOrCreate(this.#children, index, () => {
       if (!Array.isArray(this.value) || !Array.isArray(this.old) || this.#schema.items === null) return null
       if (this.#schema.listType !== 'map') return null
       this.#oldByKey ??= indexByKey(this.old, this.#schema.listKeys)
@@ -68,14 +69,6 @@ export class Correlation {
         ? null
         : new Correlation(this.value[index], old, this.#schema.items, this.#depth + 1)
     })
-  }
-
-  #child(key: string | number, create: () => Correlation | null): Correlation | null {
-    const cached = this.#children.get(key)
-    if (cached !== undefined) return cached
-    const child = create()
-    this.#children.set(key, child)
-    return child
   }
 }
 

@@ -1,3 +1,4 @@
+import { getOrCreate } from '#shared/async/index.ts'
 import { at, type JsonObject, objectAt, objectsAt } from '#shared/kube/index.ts'
 import { CustomKind } from './customResource.ts'
 
@@ -15,17 +16,13 @@ export function readCustomKind(
   version: string,
   options: CrdOptions = { minor: 36 },
 ): CustomKind | null {
-  const kindsByVersion = cache.get(crd) ?? new Map<string, CustomKind | null>()
-  cache.set(crd, kindsByVersion)
-  const key = `${options.minor}/${version}`
-  const cached = kindsByVersion.get(key)
-  if (cached !== undefined) return cached
-  const spec = objectAt(crd, 'spec')
-  const versionSpec = objectsAt(spec, 'versions').find(({ name }) => name === version)
-  const hasGroupAndKind = typeof spec.group === 'string' && typeof at(spec, 'names', 'kind') === 'string'
-  const customKind = versionSpec && hasGroupAndKind ? new CustomKind(spec, versionSpec, options.minor) : null
-  kindsByVersion.set(key, customKind)
-  return customKind
+  const kindsByVersion = getOrCreate(cache, crd, () => new Map())
+  return getOrCreate(kindsByVersion, `${options.minor}/${version}`, () => {
+    const spec = objectAt(crd, 'spec')
+    const versionSpec = objectsAt(spec, 'versions').find(({ name }) => name === version)
+    const hasGroupAndKind = typeof spec.group === 'string' && typeof at(spec, 'names', 'kind') === 'string'
+    return versionSpec && hasGroupAndKind ? new CustomKind(spec, versionSpec, options.minor) : null
+  })
 }
 
 /** Converts an object to `version`. Returns null if that version is unknown or needs a webhook. */

@@ -18,6 +18,7 @@ import { runMutatingPolicies } from '#shared/admission/trace/mutatingPolicies.ts
 import { createReinvocationState } from '#shared/admission/trace/reinvocationTracker.ts'
 import { TraceRun } from '#shared/admission/trace/traceRun.ts'
 import type { ClusterState, TraceRequest, TraceStep } from '#shared/apiserver/request/types.ts'
+import { getOrCreate } from '#shared/async/index.ts'
 import { compare, listChanges } from '#shared/diff/index.ts'
 import {
   formatPath,
@@ -172,11 +173,7 @@ export function admissionKindQuery(kind: string) {
 const policyCache = new WeakMap<KubeObject, Policy>()
 
 export function getParsedPolicy(object: KubeObject): Policy {
-  const cached = policyCache.get(object)
-  if (cached !== undefined) return cached
-  const policy = readPolicy(object)
-  policyCache.set(object, policy)
-  return policy
+  return getOrCreate(policyCache, object, () => readPolicy(object))
 }
 
 function matchesOperation({ match }: Policy, operation: string): boolean {

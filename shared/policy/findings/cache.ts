@@ -1,6 +1,7 @@
 import { LRUCache } from 'lru-cache'
 import type { Policy } from '#shared/admission/model/policies.ts'
 import type { Webhook } from '#shared/admission/model/webhooks.ts'
+import { getOrCreate } from '#shared/async/index.ts'
 import { PolicyCompiler } from '#shared/cel/kubernetes/index.ts'
 import {
   type CompiledExpressions,
@@ -31,30 +32,23 @@ export class ExpressionCache implements ExpressionProvider {
 
   compileExpressions({ texts, hasParams }: ExpressionTexts, minor: number): CompiledExpressions {
     const key = JSON.stringify([minor, hasParams, texts])
-    const cached = this.#compiled.get(key)
-    if (cached !== undefined) return cached
-    const compiled = compile(texts, this.#getCompiler({ texts, hasParams }, minor))
-    this.#compiled.set(key, compiled)
-    return compiled
+    return getOrCreate(this.#compiled, key, () =>
+      compile(texts, this.#getCompiler({ texts, hasParams }, minor)),
+    )
   }
 
   matchesRequest(webhook: Webhook, request: ProbeRequest, minor: number): boolean {
     const expressions = getWebhookExpressions(webhook)
     const key = JSON.stringify([request, expressions, minor])
-    const cached = this.#conditionResults.get(key)
-    if (cached !== undefined) return cached
-    const matches = matchesConditions(this.compileExpressions(expressions, minor), request)
-    this.#conditionResults.set(key, matches)
-    return matches
+    return getOrCreate(this.#conditionResults, key, () =>
+      matchesConditions(this.compileExpressions(expressions, minor), request),
+    )
   }
 
   // Creating a CEL environment is expensive, so expressions without variables share a compiler.
   #getCompiler({ texts, hasParams }: ExpressionTexts, minor: number): PolicyCompiler {
     const options = { minor, hasParams }
     if (texts.some(({ name }) => name !== undefined)) return new PolicyCompiler(options)
-    const key = `${minor}/${hasParams}`
-    const compiler = this.#compilers.get(key) ?? new PolicyCompiler(options)
-    this.#compilers.set(key, compiler)
-    return compiler
+    return getOrCreate(this.#compilers, `${minor}/${hasParams}`, () => new PolicyCompiler(options))
   }
 }

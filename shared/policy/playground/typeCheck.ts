@@ -1,6 +1,7 @@
 import { readPolicy } from '#shared/admission/model/policies.ts'
 import type { Rule } from '#shared/admission/model/rules.ts'
 import { readWebhooks } from '#shared/admission/model/webhooks.ts'
+import { getOrCreate } from '#shared/async/index.ts'
 import type { CompiledExpression } from '#shared/cel/index.ts'
 import {
   createTypeProvider,
@@ -108,13 +109,9 @@ function findIssues(texts: readonly ExpressionText[], compiler: PolicyCompiler):
 const typeCache = new WeakMap<SchemaSet, ReturnType<typeof declareSchema>>()
 
 function getSchemaTypes(schemaSet: SchemaSet): ReturnType<typeof declareSchema> {
-  if (!typeCache.has(schemaSet)) {
+  return getOrCreate(typeCache, schemaSet, () => {
     const resolveRef = (reference: string): unknown =>
       ownValue(schemaSet.schemas, reference.slice(reference.lastIndexOf('/') + 1))
-    typeCache.set(
-      schemaSet,
-      declareSchema(readSchema(resolveRef(schemaSet.root), resolveRef), schemaSet.root, true),
-    )
-  }
-  return typeCache.get(schemaSet) ?? null
+    return declareSchema(readSchema(resolveRef(schemaSet.root), resolveRef), schemaSet.root, true)
+  })
 }

@@ -12,6 +12,7 @@ import { hiddenText } from '#shared/admission/evaluation/redaction.ts'
 import { type Policy, readPolicy } from '#shared/admission/model/policies.ts'
 import { toGoJson } from '#shared/apiserver/go/index.ts'
 import type { ExpressionTrace } from '#shared/apiserver/request/types.ts'
+import { getOrCreate } from '#shared/async/index.ts'
 import type { CompiledExpression } from '#shared/cel/index.ts'
 import {
   costBudgets,
@@ -49,10 +50,7 @@ export type AllowLists = Pick<KyvernoHost, 'allowedImages' | 'allowedValues'>
 const programCache = new LRUCache<string, Program>({ max: 4000 })
 
 export function compileProgram(spec: Fields, type: Program['type']): Program {
-  const key = `${type} ${toGoJson(spec)}`
-  const program = programCache.get(key) ?? compile(spec, type)
-  programCache.set(key, program)
-  return program
+  return getOrCreate(programCache, `${type} ${toGoJson(spec)}`, () => compile(spec, type))
 }
 
 export const getMutationPath = (patchType: string, index: number): string =>

@@ -1,4 +1,5 @@
 import { joinErrors } from '#shared/apiserver/go/index.ts'
+import { getOrCreate } from '#shared/async/index.ts'
 import { compareNames, identityOf, isEqual, type KubeObject, objectAt, objectOf } from '#shared/kube/index.ts'
 import type { PluginResult, PluginRun } from '../admissionPlugin.ts'
 import { findViolations } from './evaluate.ts'
@@ -50,10 +51,7 @@ function getPodWarnings(
     const reasons = findViolations(enforce, checkedPod, minorVersion)
       .map(({ reason }) => reason)
       .join(', ')
-    if (reasons === '') continue
-    const podNames = podsByReason.get(reasons) ?? []
-    podNames.push(identityOf(pod).name)
-    podsByReason.set(reasons, podNames)
+    if (reasons !== '') getOrCreate(podsByReason, reasons, () => []).push(identityOf(pod).name)
   }
   return [...podsByReason]
     .map(([reasons, podNames]) => {
