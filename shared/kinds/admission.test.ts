@@ -1,13 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { KubeObject } from '#shared/kube/index.ts'
-import {
-  findServiceSlices,
-  getBoundPolicy,
-  getServicePorts,
-  getSliceEndpoints,
-  getWebhookServiceRefs,
-  matchesName,
-} from './admission.ts'
+import { findServiceSlices, getServicePorts, getSliceEndpoints, matchesName } from './admission.ts'
+import { policyBindingReferences, webhookReferences } from './configuration.ts'
 
 const createObject = (fields: object): KubeObject => ({
   apiVersion: 'v1',
@@ -19,26 +13,27 @@ const serviceRef = { group: '', kind: 'Service', namespace: 'shop', name: 'hook'
 
 it('resolves a binding to a policy of the matching kind', () => {
   const spec = { policyName: 'p' }
-  expect(getBoundPolicy(createObject({ kind: 'MutatingAdmissionPolicyBinding', spec }))?.kind).toBe(
-    'MutatingAdmissionPolicy',
-  )
-  expect(getBoundPolicy(createObject({ kind: 'ValidatingAdmissionPolicyBinding', spec }))?.kind).toBe(
-    'ValidatingAdmissionPolicy',
-  )
-  expect(getBoundPolicy(createObject({ spec: { policyName: 7 } }))).toBeNull()
+  for (const kind of ['MutatingAdmissionPolicy', 'ValidatingAdmissionPolicy'])
+    expect(policyBindingReferences(createObject({ kind: `${kind}Binding`, spec }))).toMatchObject([
+      { kind: { kind }, name: 'p' },
+    ])
+  expect(policyBindingReferences(createObject({ spec: { policyName: 7 } }))).toEqual([])
 })
 
-it('resolves webhook Services and defaults to port 443', () => {
+it('resolves webhook Services', () => {
   const webhooks = [
     { name: 'a', clientConfig: { service: { namespace: 'shop', name: 'hook' } } },
     { name: 'b', clientConfig: { url: 'https://x.test' } },
     { name: 'c', clientConfig: { service: { namespace: 'shop', name: 'hook', port: 8443 } } },
     null,
   ]
-  expect(getWebhookServiceRefs(createObject({ webhooks }))).toEqual([
-    { webhook: 'a', service: serviceRef, port: 443 },
-    { webhook: 'c', service: serviceRef, port: 8443 },
-  ])
+  const reference = {
+    relation: 'calls',
+    kind: { group: '', kind: 'Service' },
+    namespace: 'shop',
+    name: 'hook',
+  }
+  expect(webhookReferences(createObject({ webhooks }))).toMatchObject([reference, reference])
 })
 
 describe('Services', () => {

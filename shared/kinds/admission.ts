@@ -1,4 +1,4 @@
-import { at, isMapping, type KubeObject, listAt, numberAt, textAt } from '#shared/kube/index.ts'
+import { at, type KubeObject, listAt, numberAt, textAt } from '#shared/kube/index.ts'
 
 /** A reference to an object by kind rather than by resource. */
 export interface NamedObject {
@@ -8,13 +8,6 @@ export interface NamedObject {
   /** Empty for cluster-scoped kinds. */
   readonly namespace: string
   readonly name: string
-}
-
-export interface WebhookServiceRef {
-  /** Name of the webhook within its configuration. */
-  readonly webhook: string
-  readonly service: NamedObject
-  readonly port: number
 }
 
 export interface ServicePort {
@@ -30,36 +23,6 @@ export interface Endpoint {
   readonly isTerminating: boolean
   /** The Pod from `targetRef`, if any. */
   readonly pod: NamedObject | null
-}
-
-const admissionGroup = 'admissionregistration.k8s.io'
-
-/** Returns null if the binding has no `policyName`. */
-export function getBoundPolicy(binding: KubeObject): NamedObject | null {
-  const name = textAt(binding, 'spec', 'policyName')
-  if (name === '') return null
-  const kind = binding.kind.startsWith('Mutating') ? 'MutatingAdmissionPolicy' : 'ValidatingAdmissionPolicy'
-  return { group: admissionGroup, kind, namespace: '', name }
-}
-
-/** Returns the Service that each webhook calls, in configuration order. */
-export function getWebhookServiceRefs(configuration: KubeObject): readonly WebhookServiceRef[] {
-  const refs: WebhookServiceRef[] = []
-  for (const webhook of listAt(configuration, 'webhooks')) {
-    const service = at(webhook, 'clientConfig', 'service')
-    if (!isMapping(service)) continue
-    refs.push({
-      webhook: textAt(webhook, 'name'),
-      service: {
-        group: '',
-        kind: 'Service',
-        namespace: textAt(service, 'namespace'),
-        name: textAt(service, 'name'),
-      },
-      port: numberAt(service, 'port') ?? 443,
-    })
-  }
-  return refs
 }
 
 /** Compares only the namespace and name. */

@@ -1,29 +1,31 @@
-import { at, type KubeObject, parseApiVersion, textAt } from '#shared/kube/index.ts'
-import { getBoundPolicy, getWebhookServiceRefs } from './admission.ts'
-import { kinds, kindsIn, type Reference, referenceByName, selectorAt } from './lookup.ts'
+import { at, type KubeObject, listAt, parseApiVersion, textAt } from '#shared/kube/index.ts'
+import { kinds, kindsIn, type Reference, type Relation, referenceByName, selectorAt } from './lookup.ts'
 
 const group = 'admissionregistration.k8s.io'
 export const webhookKinds = kindsIn(group, 'ValidatingWebhookConfiguration', 'MutatingWebhookConfiguration')
 
+function referenceToService(relation: Relation, service: unknown): readonly Reference[] {
+  return referenceByName(relation, kinds.service, textAt(service, 'namespace'), textAt(service, 'name'))
+}
+
 export function webhookReferences(configuration: KubeObject): readonly Reference[] {
-  return getWebhookServiceRefs(configuration).flatMap(({ service }) =>
-    referenceByName('calls', kinds.service, service.namespace, service.name),
+  return listAt(configuration, 'webhooks').flatMap(webhook =>
+    referenceToService('calls', at(webhook, 'clientConfig', 'service')),
   )
 }
 
 export function crdReferences(object: KubeObject): readonly Reference[] {
   const service = at(object, 'spec', 'conversion', 'webhook', 'clientConfig', 'service')
-  return referenceByName('converted by', kinds.service, textAt(service, 'namespace'), textAt(service, 'name'))
+  return referenceToService('converted by', service)
 }
 
 export function apiServiceReferences(object: KubeObject): readonly Reference[] {
-  const service = at(object, 'spec', 'service')
-  return referenceByName('served by', kinds.service, textAt(service, 'namespace'), textAt(service, 'name'))
+  return referenceToService('served by', at(object, 'spec', 'service'))
 }
 
 export function policyBindingReferences(binding: KubeObject): readonly Reference[] {
-  const policy = getBoundPolicy(binding)
-  return policy === null ? [] : referenceByName('binds', { group, kind: policy.kind }, '', policy.name)
+  const kind = binding.kind.startsWith('Mutating') ? 'MutatingAdmissionPolicy' : 'ValidatingAdmissionPolicy'
+  return referenceByName('binds', { group, kind }, '', textAt(binding, 'spec', 'policyName'))
 }
 
 /**

@@ -1,4 +1,5 @@
 import {
+  apiVersionOf,
   at,
   compareNames,
   guessResourceName,
@@ -112,7 +113,7 @@ export type CreatableKind = Pick<ResourceInfo, 'group' | 'version' | 'kind' | 'n
 export function starterManifest({ group, version, kind }: CreatableKind, namespace: string): string {
   const { starterYaml = '' } = kindInfo({ group, kind })
   const values: Readonly<Record<string, string>> = {
-    $apiVersion: group === '' ? version : `${group}/${version}`,
+    $apiVersion: apiVersionOf({ group, version }),
     $name: `my-${kind.toLowerCase()}`,
     $namespace: namespace,
   }

@@ -1,11 +1,4 @@
-import {
-  isMapping,
-  type KubeObject,
-  listAt,
-  type OwnerReference,
-  parseApiVersion,
-  textAt,
-} from '#shared/kube/index.ts'
+import { isMapping, type KubeObject, listAt, parseApiVersion, textAt } from '#shared/kube/index.ts'
 import type { GroupKind } from './lookup.ts'
 
 export interface Owner {
@@ -19,15 +12,12 @@ export interface Owner {
 export function ownersOf(object: KubeObject): readonly Owner[] {
   return listAt(object, 'metadata', 'ownerReferences')
     .filter(isMapping)
-    .map(reference => {
-      const owner = reference as unknown as OwnerReference
-      return {
-        kind: { group: parseApiVersion(textAt(owner, 'apiVersion')).group, kind: textAt(owner, 'kind') },
-        name: textAt(owner, 'name'),
-        uid: textAt(owner, 'uid'),
-        isController: owner.controller === true,
-      }
-    })
+    .map(owner => ({
+      kind: { group: parseApiVersion(textAt(owner, 'apiVersion')).group, kind: textAt(owner, 'kind') },
+      name: textAt(owner, 'name'),
+      uid: textAt(owner, 'uid'),
+      isController: owner.controller === true,
+    }))
 }
 
 /** Returns the controller, falling back to the first owner. */
