@@ -5,8 +5,11 @@ const maxEditLength = 2000
 
 type IndexPair = readonly [before: number, after: number]
 
-/** Index pairs of a longest common subsequence. Above the edit limit, pairs only the prefix and suffix. */
-export function alignSequences(before: readonly string[], after: readonly string[]): readonly IndexPair[] {
+/** The lengths of the common prefix and suffix of two strings or lists. The two never overlap. */
+export function measureCommonEnds(
+  before: string | readonly string[],
+  after: string | readonly string[],
+): { readonly prefixLength: number; readonly suffixLength: number } {
   const minLength = Math.min(before.length, after.length)
   let prefixLength = 0
   while (prefixLength < minLength && before[prefixLength] === after[prefixLength]) prefixLength++
@@ -16,6 +19,12 @@ export function alignSequences(before: readonly string[], after: readonly string
     before.at(-1 - suffixLength) === after.at(-1 - suffixLength)
   )
     suffixLength++
+  return { prefixLength, suffixLength }
+}
+
+/** Index pairs of a longest common subsequence. Above the edit limit, pairs only the prefix and suffix. */
+export function alignSequences(before: readonly string[], after: readonly string[]): readonly IndexPair[] {
+  const { prefixLength, suffixLength } = measureCommonEnds(before, after)
   return [
     ...Array.from({ length: prefixLength }, (_, index): IndexPair => [index, index]),
     ...pairCommonEntries(

@@ -1,4 +1,4 @@
-import { isMapping, isScalar, ownValue } from '#shared/kube/index.ts'
+import { isMapping, isScalar, ownValue, tryParseJson } from '#shared/kube/index.ts'
 import { fallbackKeyDefaults } from './pairing.ts'
 
 /** Matches one path segment: a field by name or a list item by index. */
@@ -48,12 +48,7 @@ function createMatcher({ name, quoted, index, keys }: Readonly<Record<string, st
 }
 
 function unquote(text: string): string {
-  if (!text.startsWith('"')) return text
-  try {
-    return String(JSON.parse(text))
-  } catch {
-    return text
-  }
+  return text.startsWith('"') ? String(tryParseJson(text) ?? text) : text
 }
 
 /** Returns a copy of the value without the given paths. Invalid paths are skipped. */

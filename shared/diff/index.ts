@@ -4,6 +4,7 @@
  * renders it as side-by-side YAML. `printYaml` prints an object like kubectl, in a form that is safe for both
  * YAML 1.1 and 1.2 parsers.
  */
+export { measureCommonEnds } from './align.ts'
 export { applyChanges } from './apply.ts'
 export { type Change, listChanges } from './changes.ts'
 export { compare, type DiffItem, type DiffNode } from './compare.ts'

@@ -18,10 +18,6 @@ const leadingFields = ['apiVersion', 'kind', 'metadata']
 export const maxImplicitKeyLength = 1024
 const trailingFields = ['status']
 
-function orderedFields(value: Readonly<Record<string, unknown>>, isRoot: boolean): readonly string[] {
-  return sortFieldNames(definedKeys(value), isRoot)
-}
-
 export function definedKeys(value: Readonly<Record<string, unknown>>): string[] {
   return Object.keys(value).filter(name => value[name] !== undefined)
 }
@@ -105,7 +101,7 @@ function writeFields(
   isRoot: boolean,
 ): void {
   let nextPrefix = prefix
-  for (const name of orderedFields(value, isRoot)) {
+  for (const name of sortFieldNames(definedKeys(value), isRoot)) {
     writeField(name, value[name], nextPrefix, indent, { parent, element: name }, lines)
     nextPrefix = indent
   }

@@ -84,10 +84,8 @@ function parseSemicolonColor(codes: readonly string[]): ParsedColor {
 
 /** Parses `38:5:N` or `38:2:SPACE:R:G:B`. Older programs omit the color space. */
 function parseColonColor(subparams: readonly string[]): ParsedColor {
-  if (subparams[0] === '5') return { color: parseIndexedColor(subparams[1]), consumed: 0 }
-  if (subparams[0] === '2')
-    return { color: parseRgbColor(subparams.slice(subparams.length > 4 ? 2 : 1).slice(0, 3)), consumed: 0 }
-  return { color: null, consumed: 0 }
+  const hasColorSpace = subparams[0] === '2' && subparams.length > 4
+  return parseSemicolonColor(hasColorSpace ? subparams.toSpliced(1, 1) : subparams)
 }
 
 function parseIndexedColor(text: string | undefined): number | null {

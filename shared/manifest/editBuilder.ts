@@ -1,4 +1,4 @@
-import { compare, type DiffNode, type MergeSchema } from '#shared/diff/index.ts'
+import { compare, type DiffNode, type MergeSchema, measureCommonEnds } from '#shared/diff/index.ts'
 import { type Fields, isMapping } from '#shared/kube/index.ts'
 import { BlockEntryEditor } from './blockEntryEditor.ts'
 import type { EditableEntry, EditCollector, ValueLocation } from './editTypes.ts'
@@ -233,15 +233,7 @@ function sortEdits(edits: TextEdit[]): readonly TextEdit[] {
 
 /** Trims the prefix and suffix that an edit shares with the text it replaces. */
 function trimEdit(text: string, { from, to, insert }: TextEdit): TextEdit {
-  const minLength = Math.min(to - from, insert.length)
-  let prefixLength = 0
-  while (prefixLength < minLength && text[from + prefixLength] === insert[prefixLength]) prefixLength++
-  let suffixLength = 0
-  while (
-    suffixLength < minLength - prefixLength &&
-    text[to - 1 - suffixLength] === insert[insert.length - 1 - suffixLength]
-  )
-    suffixLength++
+  const { prefixLength, suffixLength } = measureCommonEnds(text.slice(from, to), insert)
   return {
     from: from + prefixLength,
     to: to - suffixLength,

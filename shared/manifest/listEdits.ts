@@ -1,3 +1,4 @@
+import { getOrCreate } from '#shared/async/index.ts'
 import type { DiffItem, DiffNode } from '#shared/diff/index.ts'
 import { isMapping } from '#shared/kube/index.ts'
 import type { Addition } from './editTypes.ts'
@@ -88,8 +89,7 @@ export function getListAdditions(
     const addition = { name: null, value: after[to] }
     if (from !== null) previousIndex = from
     else if (previousIndex < 0) prepended.push(addition)
-    else if (insertedAfter.has(previousIndex)) insertedAfter.get(previousIndex)?.push(addition)
-    else insertedAfter.set(previousIndex, [addition])
+    else getOrCreate(insertedAfter, previousIndex, () => []).push(addition)
   }
   return { prepended, insertedAfter }
 }

@@ -1,7 +1,8 @@
+import { getOrCreate } from '#shared/async/index.ts'
 import { compare } from '#shared/diff/index.ts'
 import { type Fields, isMapping } from '#shared/kube/index.ts'
 import type { Addition } from './editTypes.ts'
-import type { MapEntry, MapNode, TreeNode } from './tree.ts'
+import { getMergeSources, type MapEntry, type MapNode, type TreeNode } from './tree.ts'
 
 export interface FieldStates {
   readonly isKept: (entry: MapEntry) => boolean
@@ -47,10 +48,9 @@ function mergedValues(
   anchorValues: ReadonlyMap<TreeNode, unknown>,
 ): ReadonlyMap<string, unknown> {
   const values = new Map<string, unknown>()
-  for (const { isMerge, value } of node.entries) {
-    if (!isMerge) continue
-    const sources = value?.type === 'list' ? value.items.map(item => item.value).reverse() : [value]
-    for (const source of sources) {
+  for (const entry of node.entries) {
+    if (!entry.isMerge) continue
+    for (const source of getMergeSources(entry).toReversed()) {
       const target = source?.type === 'alias' ? source.target : source
       const fields = target === null ? null : anchorValues.get(target)
       if (isMapping(fields)) for (const [name, field] of Object.entries(fields)) values.set(name, field)
@@ -90,8 +90,7 @@ export function getMapAdditions(
     }
     const predecessor = finalEntry ?? previousEntry
     if (predecessor === undefined) prepended.push({ name, value })
-    else if (insertedAfter.has(predecessor)) insertedAfter.get(predecessor)?.push({ name, value })
-    else insertedAfter.set(predecessor, [{ name, value }])
+    else getOrCreate(insertedAfter, predecessor, () => []).push({ name, value })
   }
   return { prepended, insertedAfter }
 }

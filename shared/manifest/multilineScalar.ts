@@ -1,3 +1,4 @@
+import { measureCommonEnds } from '#shared/diff/index.ts'
 import type { ScalarNode } from './tree.ts'
 
 /**
@@ -8,15 +9,7 @@ export function rewriteMultilineScalar(node: ScalarNode, source: string, newValu
   const lines = splitScalarLines(node, source)
   if (lines === null) return null
   const oldValue = node.text
-  const minLength = Math.min(oldValue.length, newValue.length)
-  let prefixLength = 0
-  while (prefixLength < minLength && oldValue[prefixLength] === newValue[prefixLength]) prefixLength++
-  let suffixLength = 0
-  while (
-    suffixLength < minLength - prefixLength &&
-    oldValue[oldValue.length - 1 - suffixLength] === newValue[newValue.length - 1 - suffixLength]
-  )
-    suffixLength++
+  const { prefixLength, suffixLength } = measureCommonEnds(oldValue, newValue)
   const first = lines.findLast(line => line.offset <= prefixLength)
   const last = lines.find(line => line.offset + line.text.length >= oldValue.length - suffixLength)
   if (first === undefined || last === undefined || last.offset < first.offset) return null

@@ -1,3 +1,4 @@
+import { measureCommonEnds } from '#shared/diff/index.ts'
 import { isMapping, isNumeric } from '#shared/kube/index.ts'
 import { pluralize, truncate } from '#shared/text/index.ts'
 import { getPatternError, matchesPattern } from './patterns.ts'
@@ -223,12 +224,7 @@ function* numberErrors(value: number | bigint, { keywords, format }: FieldSchema
 function isLikelyTypo(a: string, b: string): boolean {
   if (a === b || Math.abs(a.length - b.length) > 1 || b.length < 3) return false
   if (a.toLowerCase() === b.toLowerCase()) return true
-  let prefixLength = 0
-  while (prefixLength < a.length && a[prefixLength] === b[prefixLength]) prefixLength++
-  let suffixLength = 0
-  const maxSuffix = Math.min(a.length, b.length) - prefixLength
-  while (suffixLength < maxSuffix && a[a.length - 1 - suffixLength] === b[b.length - 1 - suffixLength])
-    suffixLength++
+  const { prefixLength, suffixLength } = measureCommonEnds(a, b)
   const restA = a.slice(prefixLength, a.length - suffixLength)
   const restB = b.slice(prefixLength, b.length - suffixLength)
   if (restA.length <= 1 && restB.length <= 1) return true

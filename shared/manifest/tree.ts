@@ -57,7 +57,6 @@ export interface ListItem {
 
 export interface AliasNode extends BaseNode {
   readonly type: 'alias'
-  readonly name: string
   readonly target: TreeNode
 }
 

@@ -88,16 +88,7 @@ export class NodeFactory {
     const name = cursor.text.slice(from + 1, cursor.offset)
     const target = this.#anchors.get(name)?.node
     if (!target) throw cursor.error(target === null ? 'recursiveAlias' : 'unknownAlias', from)
-    return {
-      type: 'alias',
-      name,
-      target,
-      from,
-      contentFrom: from,
-      to: cursor.offset,
-      anchor: null,
-      tag: null,
-    }
+    return { type: 'alias', target, from, contentFrom: from, to: cursor.offset, anchor: null, tag: null }
   }
 
   scalar(style: ScalarStyle, text: string, from: number, to: number = this.#cursor.offset): TreeNode {
