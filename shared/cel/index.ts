@@ -10,6 +10,7 @@ export { childrenOf, type Expr } from './syntax/ast.ts'
 export { reservedWords } from './syntax/grammar.ts'
 export { getSourcePosition } from './syntax/issue.ts'
 export { describeValue } from './values/describe.ts'
+export { printDouble } from './values/numbers.ts'
 export { compilePattern } from './values/patterns.ts'
 export {
   CelError,

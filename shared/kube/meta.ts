@@ -12,17 +12,21 @@ export interface ObjectIdentity {
 
 export function identityOf(object: KubeObject): ObjectIdentity {
   const metadata = fieldsOf(object.metadata)
-  const labels: Record<string, string> = Object.create(null)
-  for (const [key, value] of Object.entries(fieldsOf(metadata.labels))) {
-    if (typeof value === 'string') labels[key] = value
-  }
   return {
     name: stringOf(metadata.name),
     namespace: stringOf(metadata.namespace),
     uid: stringOf(metadata.uid),
     generation: numberOf(metadata.generation),
-    labels,
+    labels: readLabels(metadata.labels),
   }
+}
+
+/** Reads a label map, and ignores values that are not strings. */
+export function readLabels(value: unknown): Readonly<Record<string, string>> {
+  const labels: Record<string, string> = Object.create(null)
+  for (const [key, label] of Object.entries(fieldsOf(value)))
+    if (typeof label === 'string') labels[key] = label
+  return labels
 }
 
 /** A field manager from `managedFields`. */

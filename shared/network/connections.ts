@@ -48,22 +48,19 @@ export function* listConnections(model: NetworkModel, filter: ConnectionFilter =
         allowed.length + uncertain.length > 0 && { ports: toPorts(allowed), uncertain: toPorts(uncertain) }
       )
     })
-  for (const { source, target, result } of evaluatePairs(from, to, createTargetFinder(model, to), (a, b) =>
-    getPorts(model.evaluatePeers(a, b)),
-  ))
-    yield { from: source, to: target, ...result }
+  yield* evaluatePairs(from, to, createTargetFinder(model, to), (a, b) => getPorts(model.evaluatePeers(a, b)))
 }
 
 /**
  * Evaluates each source and target pair, and skips those for which `evaluate` returns false. External address
  * ranges with the same result are merged into CIDR blocks.
  */
-function* evaluatePairs<Result>(
+function* evaluatePairs<Result extends object>(
   from: readonly Peer[],
   to: readonly Peer[],
   getTargetIndexes: (source: Peer) => readonly number[],
   evaluate: (source: Peer, target: Peer) => Result | false,
-): Generator<{ readonly source: PeerRef; readonly target: PeerRef; readonly result: Result }> {
+): Generator<{ from: PeerRef; to: PeerRef } & Result> {
   function* mergeIntoCidrs(
     peers: readonly Peer[],
     evaluatePeer: (peer: Peer) => Result | false,
@@ -86,15 +83,15 @@ function* evaluatePairs<Result>(
       const target = to[index]
       if (target === undefined || target.ref === null || target === source) continue
       const result = evaluate(source, target)
-      if (result !== false) yield { source: source.ref, target: target.ref, result }
+      if (result !== false) yield { from: source.ref, to: target.ref, ...result }
     }
     for (const [target, result] of mergeIntoCidrs(externalTo, peer => evaluate(source, peer)))
-      yield { source: source.ref, target, result }
+      yield { from: source.ref, to: target, ...result }
   }
   for (const target of to)
     if (target.ref !== null)
       for (const [source, result] of mergeIntoCidrs(externalFrom, peer => evaluate(peer, target)))
-        yield { source, target: target.ref, result }
+        yield { from: source, to: target.ref, ...result }
 }
 
 export type Reachability = 'all' | 'some' | 'none' | 'unknown'
@@ -201,11 +198,5 @@ export function* diffConnections(before: NetworkModel, after: NetworkModel): Gen
       candidateLists.find(({ length }) => length === allPeers.length) ?? sortedUnique(candidateLists.flat())
     )
   }
-  for (const { source, target, result } of evaluatePairs<PortChange>(
-    allPeers,
-    allPeers,
-    getTargetIndexes,
-    getChange,
-  ))
-    yield { from: source, to: target, ...result }
+  yield* evaluatePairs<PortChange>(allPeers, allPeers, getTargetIndexes, getChange)
 }

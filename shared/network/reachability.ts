@@ -9,7 +9,7 @@ import {
   textAt,
 } from '#shared/kube/index.ts'
 import { parseCidrBlock, toCidrs } from './addresses.ts'
-import type { PeerRef } from './connections.ts'
+import { getExternalPeers, type PeerRef } from './connections.ts'
 import type { PortDecision } from './decide.ts'
 import { type Endpoint, getNodeOverlap } from './matching.ts'
 import type { NetworkModel, Peer } from './model.ts'
@@ -87,10 +87,7 @@ export function findTargets(
       : isSingleIp && endpoint.pod?.isHostNetwork === false && covers(endpoint.addresses, addresses),
   )
   if (workloads.length > 0) return workloads
-  if (addresses !== null)
-    return toTargets(
-      model.getExternalEndpoints(addresses).map(endpoint => ({ ref: null, endpoints: [endpoint] })),
-    )
+  if (addresses !== null) return toTargets(getExternalPeers(model, addresses))
   const owner = findTopOwner(model.ungroupedWorkloads, matchesName)
   if (owner !== null) return `${text} is listed under its owner. Use ${refId(owner)}.`
   return `No single workload or Service matches ${text}. Use NAMESPACE/KIND/NAME, an address or a CIDR block.`

@@ -1,5 +1,6 @@
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import {
+  checkIncomplete,
   type Fields,
   fieldsOf,
   type GroupVersionKind,
@@ -57,9 +58,9 @@ export function decideByRbac(source: ObjectSource, request: AuthorizationQuery):
     }
   }
   const search = new RuleSearch(source, request)
-  search.tryBindings(listObjects(source, clusterRoleBindingKind, ''), '')
+  search.tryBindings(clusterRoleBindingKind, '')
   const namespace = request.kind === 'resource' ? request.resource.namespace : ''
-  if (namespace !== '') search.tryBindings(() => listObjects(source, roleBindingKind, namespace), namespace)
+  if (namespace !== '') search.tryBindings(roleBindingKind, namespace)
   return search.decision()
 }
 
@@ -77,9 +78,9 @@ class RuleSearch {
     this.#request = request
   }
 
-  tryBindings(lookup: ListLookup | (() => ListLookup), namespace: string): void {
+  tryBindings(kind: GroupVersionKind, namespace: string): void {
     if (this.#allowDecision !== null) return
-    const bindings = this.#getItems(typeof lookup === 'function' ? lookup() : lookup)
+    const bindings = this.#getItems(listObjects(this.#source, kind, namespace))
     for (const binding of bindings) {
       const subject = findMatchingSubject(binding, this.#request.subject, namespace)
       if (subject !== null && this.#allows(binding, namespace)) {
@@ -102,17 +103,13 @@ class RuleSearch {
   }
 
   #getItems(lookup: ListLookup): readonly KubeObject[] {
-    if (lookup.state === 'unknown') {
-      this.#recordUnknown(lookup.reason, lookup.error)
-      return []
+    const incomplete = checkIncomplete(lookup)
+    if (incomplete !== null) {
+      const { reason, error } = incomplete
+      this.#unknownReason ||= reason
+      if (error !== undefined && !this.#gaps.includes(error)) this.#gaps.push(error)
     }
-    if (lookup.error !== undefined) this.#recordUnknown(lookup.error.message, lookup.error)
-    return lookup.items
-  }
-
-  #recordUnknown(reason: string, gap: AppErrorBody | undefined): void {
-    if (this.#unknownReason === '') this.#unknownReason = reason
-    if (gap !== undefined && !this.#gaps.includes(gap)) this.#gaps.push(gap)
+    return lookup.state === 'known' ? lookup.items : []
   }
 
   #allows(binding: KubeObject, namespace: string): boolean {
@@ -127,12 +124,7 @@ class RuleSearch {
       )
       return false
     }
-    const isClusterRole = kind === 'ClusterRole'
-    const lookup = listObjects(
-      this.#source,
-      isClusterRole ? clusterRoleKind : roleKind,
-      isClusterRole ? '' : namespace,
-    )
+    const lookup = listRoles(this.#source, kind, namespace)
     const role = this.#getItems(lookup).find(candidate => identityOf(candidate).name === name)
     if (role === undefined && lookup.state === 'known' && lookup.error === undefined)
       this.#roleRefErrors.add(
@@ -209,6 +201,10 @@ function rulesAllow(role: KubeObject, request: AuthorizationQuery): boolean {
   return listOf(role.rules).some(rule => isMapping(rule) && ruleAllows(rule, request))
 }
 
+/** Lists the roles that a `roleRef` of this kind can refer to. */
+export const listRoles = (source: ObjectSource, kind: unknown, namespace: string): ListLookup =>
+  kind === 'ClusterRole' ? listObjects(source, clusterRoleKind, '') : listObjects(source, roleKind, namespace)
+
 /** Source: pkg/apis/rbac/v1/evaluation_helpers.go. */
 export function ruleAllows(rule: Fields | RoleRule, request: AuthorizationQuery): boolean {
   const verbs = stringsOf(rule.verbs)
@@ -230,7 +226,6 @@ export function ruleAllows(rule: Fields | RoleRule, request: AuthorizationQuery)
   return names.length === 0 || names.includes(name)
 }
 
-function pathMatches(pattern: string, path: string): boolean {
-  if (pattern === '*' || pattern === path) return true
-  return pattern.endsWith('*') && path.startsWith(pattern.replace(/\*+$/, ''))
+export function pathMatches(pattern: string, path: string): boolean {
+  return pattern === path || (pattern.endsWith('*') && path.startsWith(pattern.replace(/\*+$/, '')))
 }

@@ -12,11 +12,11 @@ import {
 } from '#shared/kube/index.ts'
 import {
   clusterRoleBindingKind,
-  clusterRoleKind,
   decideByRbac,
   findMatchingSubject,
+  listRoles,
+  pathMatches,
   roleBindingKind,
-  roleKind,
 } from './authorize.ts'
 import type { AuthorizationLookup, AuthorizationQuery, AuthorizationResult, Subject } from './request.ts'
 import { type RoleRule, readRoleRules } from './roleRule.ts'
@@ -72,12 +72,7 @@ export function resolveRoleRef(
   resource: string,
 ): ReferencedRules {
   const name = stringOf(roleRef.name)
-  const isClusterRole = stringOf(roleRef.kind) === 'ClusterRole'
-  const lookup = listObjects(
-    source,
-    isClusterRole ? clusterRoleKind : roleKind,
-    isClusterRole ? '' : namespace,
-  )
+  const lookup = listRoles(source, roleRef.kind, namespace)
   const role =
     lookup.state === 'known' ? lookup.items.find(item => identityOf(item).name === name) : undefined
   if (role !== undefined) return { state: 'found', rules: readRoleRules(role.rules) }
@@ -153,7 +148,7 @@ export function ruleCovers(held: RoleRule, subrule: RoleRule): boolean {
     (held.resources.includes('*') || subrule.resources.every(item => coversResource(held.resources, item))) &&
     (names.length === 0 ||
       (subrule.resourceNames.length > 0 && subrule.resourceNames.every(item => names.includes(item)))) &&
-    subrule.nonResourceURLs.every(path => held.nonResourceURLs.some(url => coversPath(url, path)))
+    subrule.nonResourceURLs.every(path => held.nonResourceURLs.some(url => pathMatches(url, path)))
   )
 }
 
@@ -162,9 +157,6 @@ function coversResource(held: readonly string[], resource: string): boolean {
   const slash = resource.indexOf('/')
   return slash >= 0 && held.includes(`*${resource.slice(slash)}`)
 }
-
-const coversPath = (held: string, path: string): boolean =>
-  held === path || (held.endsWith('*') && path.startsWith(held.replace(/\*+$/, '')))
 
 function formatRule(rule: RoleRule): string {
   const parts = (

@@ -9,7 +9,7 @@ import {
   findRequestNamespace,
   withNamespace,
 } from '#shared/admission/evaluation/evaluationContext.ts'
-import type { LabelSelector, NamespaceCondition } from '#shared/admission/model/selectors.ts'
+import type { NamespaceCondition } from '#shared/admission/model/selectors.ts'
 import { toGoJson } from '#shared/apiserver/go/index.ts'
 import { getOrCreate } from '#shared/async/index.ts'
 import { type Fields, type JsonObject, type KubeObject, listOf, textAt } from '#shared/kube/index.ts'
@@ -147,9 +147,3 @@ export const toNameConditions = (
   names: readonly string[],
   excludes = false,
 ): readonly NamespaceCondition[] => (names.length === 0 ? [] : [{ type: 'names', field, names, excludes }])
-
-export const toSelectorConditions = (
-  field: string,
-  selector: LabelSelector,
-): readonly NamespaceCondition[] =>
-  selector.requirements.length === 0 ? [] : [{ type: 'selector', field, selector }]

@@ -1,5 +1,11 @@
 import { LRUCache } from 'lru-cache'
-import { type Binding, type Policy, readBinding, readPolicy } from '#shared/admission/model/policies.ts'
+import {
+  type Binding,
+  mutationRole,
+  type Policy,
+  readBinding,
+  readPolicy,
+} from '#shared/admission/model/policies.ts'
 import { readWebhooks, type Webhook } from '#shared/admission/model/webhooks.ts'
 import { compareUtf8 } from '#shared/apiserver/go/index.ts'
 import { getOrCreate, once } from '#shared/async/index.ts'
@@ -133,7 +139,7 @@ function compilePolicy(policy: Policy, minor: number): PolicyExpressions {
       compiler.compile('auditAnnotation', item.valueExpression),
     ),
     mutations: policy.mutations.map(({ patchType, expression }) =>
-      compiler.compile(patchType === 'JSONPatch' ? 'jsonPatch' : 'applyConfiguration', expression),
+      compiler.compile(mutationRole(patchType), expression),
     ),
   }
 }

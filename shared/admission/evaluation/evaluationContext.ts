@@ -54,8 +54,7 @@ export function createEvaluationContext(
       ? query => decideByRbac(cluster, query).result
       : cluster.authorize,
   }
-  const { isCanceled } = run
-  return { input, unknownVariables, variables, ...(isCanceled === undefined ? {} : { isCanceled }) }
+  return { input, unknownVariables, variables, isCanceled: run.isCanceled }
 }
 
 /** Match conditions see the originally requested resource and no `namespaceObject`. */

@@ -6,16 +6,19 @@ import {
 } from '#shared/admission/model/webhooks.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import { findServiceSlices, getServicePorts, getSliceEndpoints, matchesName } from '#shared/kinds/index.ts'
-import type { KubeObject, ObjectRef } from '#shared/kube/index.ts'
 import {
   fieldsOf,
   getListError,
   identityOf,
   itemsOf,
+  type KubeObject,
   listAt,
   type ObjectListState,
+  type ObjectRef,
+  readLabels,
   stringOf,
   textAt,
+  toRef,
 } from '#shared/kube/index.ts'
 
 /** The state of one hop between the API server and a webhook. */
@@ -101,7 +104,7 @@ function resolveServicePath(target: ServiceTarget, sources: ServiceSources): Ser
   const endpoints = slices.filter(hasPort).flatMap(slice => getSliceEndpoints(slice))
   const spec = fieldsOf(service?.spec)
   return {
-    ref: createRef('', 'v1', 'services', target.namespace, target.name),
+    ref: toRef({ group: '', version: 'v1', resource: 'services' }, target.namespace, target.name),
     state: service === null ? getMissingState(serviceList) : 'exists',
     error: getListError(serviceList),
     port: target.port.value,
@@ -120,7 +123,7 @@ function resolveServicePath(target: ServiceTarget, sources: ServiceSources): Ser
     pods: collectPods(slices),
     ready: endpoints.filter(item => item.isReady).length,
     total: endpoints.length,
-    podLabels: parseLabels(spec.selector),
+    podLabels: readLabels(spec.selector),
   }
 }
 
@@ -134,7 +137,7 @@ function summarizeSlice(slice: KubeObject): SliceSummary {
   const { namespace, name } = identityOf(slice)
   const endpoints = getSliceEndpoints(slice)
   return {
-    ref: createRef('discovery.k8s.io', 'v1', 'endpointslices', namespace, name),
+    ref: toRef({ group: 'discovery.k8s.io', version: 'v1', resource: 'endpointslices' }, namespace, name),
     ready: endpoints.filter(item => item.isReady).length,
     total: endpoints.length,
   }
@@ -148,27 +151,10 @@ function collectPods(slices: readonly KubeObject[]): readonly PodSummary[] {
     const { namespace, name } = endpoint.pod
     const existing = pods.get(`${namespace}/${name}`)
     pods.set(`${namespace}/${name}`, {
-      ref: createRef('', 'v1', 'pods', namespace, name),
+      ref: toRef({ group: '', version: 'v1', resource: 'pods' }, namespace, name),
       isReady: endpoint.isReady && existing?.isReady !== false,
       isTerminating: endpoint.isTerminating,
     })
   }
   return [...pods.values()]
-}
-
-function parseLabels(value: unknown): Readonly<Record<string, string>> {
-  const labels: Record<string, string> = Object.create(null)
-  for (const [key, label] of Object.entries(fieldsOf(value)))
-    if (typeof label === 'string') labels[key] = label
-  return labels
-}
-
-function createRef(
-  group: string,
-  version: string,
-  resource: string,
-  namespace: string,
-  name: string,
-): ObjectRef {
-  return { resource: { group, version, resource }, namespace, name }
 }

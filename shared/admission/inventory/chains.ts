@@ -3,7 +3,10 @@ import { isEmptySelector, type LabelSelector, selectorMatches } from '#shared/ad
 import type { Webhook } from '#shared/admission/model/webhooks.ts'
 import type { Labels } from '#shared/kube/index.ts'
 
-/** The API server's deadline for a mutating request. */
+/**
+ * The API server's deadline for a mutating request. Source: apiserver, pkg/endpoints/handlers/rest.go,
+ * requestTimeoutUpperBound.
+ */
 export const requestDeadlineSeconds = 34
 
 /** Webhooks that are called in series for one request. */

@@ -11,6 +11,7 @@ import {
   type MatchResources,
   type Policy,
   type PolicyFlavor,
+  policyKind,
   readBinding,
   readPolicy,
 } from '#shared/admission/model/policies.ts'
@@ -116,8 +117,8 @@ export function* buildPolicyInventorySteps(snapshot: PolicySnapshot): Steps<Poli
   return {
     sources: flavors
       .flatMap(flavor => [
-        toSourceLoadState(getKindName(flavor, ''), snapshot.policies[flavor]),
-        toSourceLoadState(getKindName(flavor, 'Binding'), snapshot.bindings[flavor]),
+        toSourceLoadState(policyKind(flavor), snapshot.policies[flavor]),
+        toSourceLoadState(`${policyKind(flavor)}Binding`, snapshot.bindings[flavor]),
       ])
       .concat(toSourceLoadState('Namespace', snapshot.namespaces)),
     policies: yield* mapSteps(policies, ([id, policy]) =>
@@ -130,10 +131,6 @@ export function* buildPolicyInventorySteps(snapshot: PolicySnapshot): Steps<Poli
 
 function toMapEntry<T extends Policy | Binding>(entry: T): [string, T] {
   return [`${entry.flavor}/${entry.name}`, entry]
-}
-
-function getKindName(flavor: PolicyFlavor, suffix: string): string {
-  return `${flavor === 'mutating' ? 'Mutating' : 'Validating'}AdmissionPolicy${suffix}`
 }
 
 function toRef(entry: Policy | Binding, type: 'policy' | 'binding'): ObjectRef {

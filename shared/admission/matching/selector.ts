@@ -7,7 +7,7 @@ import {
 } from '#shared/admission/model/selectors.ts'
 import { internalError } from '#shared/admission/model/statuses.ts'
 import type { ClusterState, TraceRequest } from '#shared/apiserver/request/types.ts'
-import { fieldsOf, identityOf, type JsonObject, type Labels } from '#shared/kube/index.ts'
+import { at, identityOf, type JsonObject, type Labels, readLabels } from '#shared/kube/index.ts'
 import { findNamespace } from './namespace.ts'
 import type { MatchError, SelectorResult } from './result.ts'
 import { getSelectorError } from './selectorError.ts'
@@ -17,14 +17,7 @@ const matched: SelectorResult = { type: 'passes', dependsOnContent: false }
 const matchedByContent: SelectorResult = { type: 'passes', dependsOnContent: true }
 
 /** Returns the object's labels, ignoring malformed values. */
-function labelsOf(object: JsonObject | null): Labels {
-  const labels: Record<string, string> = Object.create(null)
-  const { labels: rawLabels } = fieldsOf(fieldsOf(object).metadata)
-  for (const [key, value] of Object.entries(fieldsOf(rawLabels))) {
-    if (typeof value === 'string') labels[key] = value
-  }
-  return labels
-}
+const labelsOf = (object: JsonObject | null): Labels => readLabels(at(object, 'metadata', 'labels'))
 
 function validateSelector(selector: LabelSelector, field: string): MatchError | null {
   const message = getSelectorError(selector)

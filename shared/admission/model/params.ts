@@ -7,6 +7,7 @@ import {
   type ObjectListState,
   type ObjectRef,
   type ResourceInfo,
+  toResource,
 } from '#shared/kube/index.ts'
 import type { Binding, ParamKind, Policy } from './policies.ts'
 import { formatSelectorQuery, type LabelSelector } from './selectors.ts'
@@ -122,8 +123,4 @@ export function resolveParams(
 function matchesLookup(lookup: ParamLookup, name: string, namespace: string): boolean {
   if (lookup.name !== '' && name !== lookup.name) return false
   return lookup.perNamespace || namespace === lookup.namespace
-}
-
-function toResource({ group, version, resource }: ResourceInfo): ObjectRef['resource'] {
-  return { group, version, resource }
 }

@@ -33,11 +33,6 @@ export interface ParamKind {
   readonly kind: string
 }
 
-interface Variable {
-  readonly name: string
-  readonly expression: string
-}
-
 interface Validation {
   readonly expression: string
   readonly message: string
@@ -65,7 +60,7 @@ export interface Policy {
   readonly paramKind: ParamKind | null
   readonly match: MatchResources
   readonly matchConditions: readonly MatchCondition[]
-  readonly variables: readonly Variable[]
+  readonly variables: readonly MatchCondition[] // Variables have the same fields.
   readonly validations: readonly Validation[]
   readonly auditAnnotations: readonly AuditAnnotation[]
   readonly mutations: readonly Mutation[]
@@ -110,7 +105,7 @@ export function readPolicy(object: KubeObject): Policy {
     paramKind: readParamKind(spec.paramKind),
     match,
     matchConditions: readMatchConditions(spec.matchConditions),
-    variables: listOf(spec.variables).map(readVariable),
+    variables: readMatchConditions(spec.variables),
     validations: listOf(spec.validations).map(readValidation),
     auditAnnotations: listOf(spec.auditAnnotations).map(readAuditAnnotation),
     mutations: listOf(spec.mutations).map(readMutation),
@@ -167,11 +162,6 @@ function readParamRef(fields: Fields): ParamRef {
   }
 }
 
-function readVariable(value: unknown): Variable {
-  const fields = fieldsOf(value)
-  return { name: stringOf(fields.name), expression: stringOf(fields.expression) }
-}
-
 function readValidation(value: unknown): Validation {
   const fields = fieldsOf(value)
   return {
@@ -190,7 +180,17 @@ function readAuditAnnotation(value: unknown): AuditAnnotation {
 function readMutation(value: unknown): Mutation {
   const fields = fieldsOf(value)
   const patchType = stringOf(fields.patchType)
-  const body = fieldsOf(patchType === 'JSONPatch' ? fields.jsonPatch : fields.applyConfiguration)
+  const body = fieldsOf(fields[mutationRole(patchType)])
   // Early versions of the API had `expression` directly on the mutation.
   return { patchType, expression: stringOf(body.expression) || stringOf(fields.expression) }
 }
+
+export const policyKind = (flavor: PolicyFlavor): string =>
+  flavor === 'mutating' ? 'MutatingAdmissionPolicy' : 'ValidatingAdmissionPolicy'
+
+/** The field that contains a mutation's expression, which is also the expression's role. */
+export const mutationRole = (patchType: string): 'jsonPatch' | 'applyConfiguration' =>
+  patchType === 'JSONPatch' ? 'jsonPatch' : 'applyConfiguration'
+
+export const getMutationPath = (patchType: string, index: number): string =>
+  `spec.mutations[${index}].${mutationRole(patchType)}.expression`

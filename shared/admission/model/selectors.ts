@@ -152,3 +152,10 @@ export type NamespaceCondition = { readonly field: string; readonly excludes?: b
   /** Matches if all conditions of at least one alternative hold. */
   | { readonly type: 'any'; readonly alternatives: readonly (readonly NamespaceCondition[])[] }
 )
+
+export function toSelectorConditions(
+  field: string,
+  selector: LabelSelector | undefined,
+): NamespaceCondition[] {
+  return selector === undefined || isEmptySelector(selector) ? [] : [{ type: 'selector', field, selector }]
+}

@@ -33,6 +33,9 @@ type ClientConfig =
 
 export type WebhookPhase = 'mutating' | 'validating'
 
+export const webhookKind = (phase: WebhookPhase): string =>
+  phase === 'mutating' ? 'MutatingWebhookConfiguration' : 'ValidatingWebhookConfiguration'
+
 /** One webhook of a configuration, with defaults applied. A `Setting` records whether it was explicit. */
 export interface Webhook {
   readonly phase: WebhookPhase

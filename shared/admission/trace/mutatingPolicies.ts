@@ -8,11 +8,11 @@ import {
 } from '#shared/admission/evaluation/evaluationContext.ts'
 import { mutate } from '#shared/admission/evaluation/mutation.ts'
 import { convertObject, decodeMutated } from '#shared/admission/evaluation/versions.ts'
-import type { Policy } from '#shared/admission/model/policies.ts'
+import { getMutationPath, type Policy } from '#shared/admission/model/policies.ts'
 import { formatGvk, internalError } from '#shared/admission/model/statuses.ts'
 import { isCustomGroup } from '#shared/apiserver/request/served.ts'
 import type { ExpressionTrace, TraceStatus, TraceStep } from '#shared/apiserver/request/types.ts'
-import { isEqual, type JsonObject } from '#shared/kube/index.ts'
+import { apiVersionOf, isEqual, type JsonObject } from '#shared/kube/index.ts'
 import { describeMutation } from './describeMutation.ts'
 import {
   type ConfigurationError,
@@ -159,8 +159,7 @@ class MutationPass {
   }
 
   #toRequestVersion(object: JsonObject): JsonObject {
-    const { kind } = this.#run.request
-    const apiVersion = kind.group === '' ? kind.version : `${kind.group}/${kind.version}`
+    const apiVersion = apiVersionOf(this.#run.request.kind)
     return object.apiVersion === apiVersion ? object : { ...object, apiVersion }
   }
 
@@ -259,7 +258,7 @@ class MutationPass {
     const { mutations, variables } = compiled.expressions()
     for (const [index, mutation] of mutations.entries()) {
       const patchType = policy.mutations[index]?.patchType ?? ''
-      const field = `spec.mutations[${index}].${patchType === 'JSONPatch' ? 'jsonPatch' : 'applyConfiguration'}.expression`
+      const field = getMutationPath(patchType, index)
       const { object } = versioned
       const input = createEvaluationContext(run, invocation, variables, param.object, object)
       const mutationInput = { compiled: mutation, patchType, field, object, schema }

@@ -6,6 +6,7 @@ import { isCustomGroup } from '#shared/apiserver/request/served.ts'
 import type { ClusterState, TraceRequest } from '#shared/apiserver/request/types.ts'
 import {
   apiVersionOf,
+  compareNames,
   getListError,
   identityOf,
   itemsOf,
@@ -115,7 +116,10 @@ function findParams(
       type: 'error',
       message: 'no params found for policy binding with `Deny` parameterNotFoundAction',
     }
-  return { type: 'params', params: matches.map(item => toParam(item, resource)).sort(byName) }
+  return {
+    type: 'params',
+    params: matches.map(item => toParam(item, resource)).sort((a, b) => compareNames(a.name, b.name)),
+  }
 }
 
 function toParam(item: KubeObject, resource: ResourceInfo): Param {
@@ -123,8 +127,6 @@ function toParam(item: KubeObject, resource: ResourceInfo): Param {
   const object = { ...item, apiVersion: apiVersionOf(resource), kind: resource.kind } as unknown as JsonObject
   return { object, name: namespace === '' ? name : `${namespace}/${name}` }
 }
-
-const byName = (a: Param, b: Param): number => (a.name < b.name ? -1 : a.name > b.name ? 1 : 0)
 
 /** Returns the cache assumption for a built-in parameter kind, or null for other kinds. */
 export function getParamAssumption(lookup: ParamKindLookup): string | null {

@@ -1,4 +1,5 @@
 import { convertObject } from '#shared/admission/evaluation/versions.ts'
+import { requestDeadlineSeconds } from '#shared/admission/inventory/chains.ts'
 import type { Match } from '#shared/admission/matching/result.ts'
 import { badRequest } from '#shared/admission/model/statuses.ts'
 import type { Webhook } from '#shared/admission/model/webhooks.ts'
@@ -162,12 +163,9 @@ function toDenialStatus(
   }
 }
 
-/** The timeout for writes. Source: apiserver, pkg/endpoints/handlers/rest.go, requestTimeoutUpperBound. */
-const requestTimeoutSeconds = 34
-
 const timeoutBranch = branch(
   'this webhook and all earlier webhooks time out',
-  `After ${requestTimeoutSeconds} seconds, the request fails with 504 regardless of failurePolicy: Timeout: request did not complete within requested timeout - context deadline exceeded`,
+  `After ${requestDeadlineSeconds} seconds, the request fails with 504 regardless of failurePolicy: Timeout: request did not complete within requested timeout - context deadline exceeded`,
 )
 
 /** Lists the outcome of each possible webhook response. */
@@ -194,6 +192,6 @@ export function getWebhookBranches(
       `The request fails with 400 or the webhook’s status code: admission webhook "${name}" denied the request.`,
     ),
     branch('the webhook is unreachable', unreachableOutcome),
-    ...(run.maxWaitSeconds + timeoutSeconds.value > requestTimeoutSeconds ? [timeoutBranch] : []),
+    ...(run.maxWaitSeconds + timeoutSeconds.value > requestDeadlineSeconds ? [timeoutBranch] : []),
   ]
 }

@@ -7,23 +7,18 @@ import {
 import type { Match } from '#shared/admission/matching/result.ts'
 import { matchWebhook } from '#shared/admission/matching/webhook.ts'
 import { forbiddenWithName } from '#shared/admission/model/statuses.ts'
-import type { WebhookPhase } from '#shared/admission/model/webhooks.ts'
+import { type WebhookPhase, webhookKind } from '#shared/admission/model/webhooks.ts'
 import { compareUtf8 } from '#shared/apiserver/go/index.ts'
 import type { ExpressionTrace, TraceStatus, TraceStep } from '#shared/apiserver/request/types.ts'
-import { itemsOf } from '#shared/kube/index.ts'
+import { apiVersionOf, itemsOf } from '#shared/kube/index.ts'
 import { describeMismatch, qualifyMismatch, type StepDetails, type TraceRun } from './traceRun.ts'
-
-const configurationKinds: Readonly<Record<WebhookPhase, string>> = {
-  mutating: 'MutatingWebhookConfiguration',
-  validating: 'ValidatingWebhookConfiguration',
-}
 
 /** All webhooks of a phase in calling order: by name of the configuration, then by position. */
 export function listWebhooks(phase: WebhookPhase, run: TraceRun): readonly CompiledWebhook[] {
   const list = run.cluster.objects({
     group: 'admissionregistration.k8s.io',
     version: '',
-    kind: configurationKinds[phase],
+    kind: webhookKind(phase),
     namespace: '',
     name: '',
   })
@@ -40,7 +35,7 @@ export function createWebhookStep({ webhook }: CompiledWebhook, details: StepDet
   const isUnknown = details.outcome === 'unknown' || details.outcome === 'called'
   return {
     phase: phase === 'mutating' ? 'mutatingWebhook' : 'validatingWebhook',
-    kind: configurationKinds[phase],
+    kind: webhookKind(phase),
     name: configuration,
     webhook: name,
     round: 0,
@@ -129,6 +124,5 @@ const usesObject = (compiled: CompiledWebhook): boolean =>
 
 /** Sets `matchedAs` if the webhook matched an equivalent version. */
 export function toMatchedAsField({ isEquivalent, resource }: Matched): { readonly matchedAs?: string } {
-  const version = resource.group === '' ? resource.version : `${resource.group}/${resource.version}`
-  return isEquivalent ? { matchedAs: `${version} ${resource.resource}` } : {}
+  return isEquivalent ? { matchedAs: `${apiVersionOf(resource)} ${resource.resource}` } : {}
 }

@@ -188,8 +188,6 @@ export function serializeFieldSet(set: FieldSet): Readonly<Record<string, unknow
 }
 
 function serializeElement(element: PathElement): string {
-  if (typeof element === 'string') return `f:${element}`
-  if (typeof element === 'number') return `i:${element}`
-  if ('value' in element) return `v:${JSON.stringify(element.value)}`
-  return `k:${JSON.stringify(Object.fromEntries(element.key))}`
+  const isKey = typeof element === 'object' && 'key' in element
+  return isKey ? `k:${JSON.stringify(Object.fromEntries(element.key))}` : elementKey(element)
 }

@@ -1,5 +1,5 @@
 import type { MergeSchema } from '#shared/diff/index.ts'
-import { isMapping, type KubeObject, type ManagedFieldsEntry, parseJsonExact } from '#shared/kube/index.ts'
+import { isMapping, type KubeObject, type ManagedFieldsEntry, tryParseJsonExact } from '#shared/kube/index.ts'
 import { FieldSet, fieldSetFromPaths, parseFieldSet } from './fieldSet.ts'
 import { isAppliedBy, unionFields, withFields, withManagedFields } from './owners.ts'
 import { diffFields, toFieldSet } from './walk.ts'
@@ -16,12 +16,8 @@ const annotationField = fieldSetFromPaths([lastAppliedPath])
 
 /** The manifest in the last-applied annotation, or null if it is missing or malformed. */
 export function parseLastApplied({ metadata }: KubeObject): Readonly<Record<string, unknown>> | null {
-  try {
-    const manifest = parseJsonExact(metadata.annotations?.[lastAppliedKey] ?? 'null')
-    return isMapping(manifest) ? manifest : null
-  } catch {
-    return null
-  }
+  const manifest = tryParseJsonExact(metadata.annotations?.[lastAppliedKey] ?? 'null')
+  return isMapping(manifest) ? manifest : null
 }
 
 /** Whether `kubectl apply` has been used on the object, client-side or server-side. */

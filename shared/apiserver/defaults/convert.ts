@@ -1,4 +1,4 @@
-import { apiVersionOf, type GroupVersionKind, type JsonObject } from '#shared/kube/index.ts'
+import { apiVersionOf, type GroupVersionKind, type JsonObject, parseApiVersion } from '#shared/kube/index.ts'
 import { DecodeError, type Fields, readStruct } from './read.ts'
 import { convertHpaToV1, convertHpaToV2 } from './rules/index.ts'
 import { findStructName, type GoType, getStruct } from './table.ts'
@@ -68,9 +68,6 @@ function isSameShape(
   )
 }
 
-const groupOf = (apiVersion: string): string =>
-  apiVersion.includes('/') ? (apiVersion.split('/')[0] ?? '') : ''
-
 /**
  * Converts an object to another API version without reapplying defaults. Supports HPAs, Events, and versions
  * with identical fields. Returns null if the conversion is unsupported or decoding fails.
@@ -82,7 +79,11 @@ export function convertBuiltIn(object: JsonObject, to: GroupVersionKind): JsonOb
   const target = findStructName(apiVersionOf(to), to.kind)
   if (source === undefined || target === undefined) return null
   const convert = conversions.get(`${source} ${target}`)
-  if (convert === undefined && (groupOf(apiVersion) !== to.group || !isSameShape(source, target))) return null
+  if (
+    convert === undefined &&
+    (parseApiVersion(apiVersion).group !== to.group || !isSameShape(source, target))
+  )
+    return null
   try {
     const fields = readStruct(object, getStruct(source))
     if (source !== target) convert?.(fields)

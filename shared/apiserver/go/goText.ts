@@ -1,3 +1,4 @@
+import { printDouble } from '#shared/cel/index.ts'
 import { NonJsonValue } from '#shared/cel/kubernetes/index.ts'
 import { byteLength, isMapping, isNumeric, type Json, maxJsonDepth, ownValue } from '#shared/kube/index.ts'
 import { quoteGo } from '#shared/text/index.ts'
@@ -7,13 +8,8 @@ import { quoteGo } from '#shared/text/index.ts'
 /** Like `%v`: uses scientific notation if the exponent is below -4 or at least 21. */
 export function formatGoNumber(value: number | bigint): string {
   if (typeof value === 'bigint' || isInt64(value)) return String(value)
-  if (!Number.isFinite(value)) return Number.isNaN(value) ? 'NaN' : value > 0 ? '+Inf' : '-Inf'
-  const [, sign = '', firstDigit = '', fraction = '', exponent = '0'] =
-    /^(-?)(\d)(?:\.(\d+))?e([+-]\d+)$/.exec(value.toExponential()) ?? []
-  const power = Number(exponent)
-  if (power >= -4 && power < 21) return String(value)
-  const exponentDigits = String(Math.abs(power)).padStart(2, '0')
-  return `${sign}${firstDigit}${fraction === '' ? '' : `.${fraction}`}e${power < 0 ? '-' : '+'}${exponentDigits}`
+  const magnitude = Math.abs(value)
+  return magnitude >= 1e-4 && magnitude < 1e21 ? String(value) : printDouble(value)
 }
 
 /** Whether the API server decodes the number as an int64. */

@@ -1,5 +1,5 @@
 import type { TraceRequest, TraceStatus } from '#shared/apiserver/request/types.ts'
-import { fieldsOf, type JsonObject, stringOf } from '#shared/kube/index.ts'
+import { type JsonObject, textAt } from '#shared/kube/index.ts'
 
 /** `deployments.apps`, or `pods` for the core group. */
 export function formatGroupResource(resource: { readonly group: string; readonly resource: string }): string {
@@ -29,11 +29,7 @@ export function admissionForbidden(
   object: JsonObject | null,
   detail: string,
 ): TraceStatus {
-  return forbidden(request.resource, nameOf(request, object), detail)
-}
-
-function nameOf(request: TraceRequest, object: JsonObject | null): string {
-  if (request.name !== '') return request.name
-  const metadata = fieldsOf(fieldsOf(object).metadata)
-  return stringOf(metadata.name) || stringOf(metadata.generateName) || 'Unknown'
+  const name =
+    request.name || textAt(object, 'metadata', 'name') || textAt(object, 'metadata', 'generateName')
+  return forbidden(request.resource, name || 'Unknown', detail)
 }

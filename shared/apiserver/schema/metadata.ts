@@ -58,11 +58,6 @@ export function* validateMetadata(
   yield* validateManagedFields(metadata, `${path}.managedFields`)
 }
 
-/** Validates metadata on update. Assumes that the resourceVersion is current. */
-export function validateMetadataUpdate(object: unknown, old: unknown): readonly FieldProblem[] {
-  return [...validateUpdate(metadataOf(object), metadataOf(old))]
-}
-
 const immutableFields = [
   'name',
   'namespace',
@@ -72,12 +67,11 @@ const immutableFields = [
   'deletionGracePeriodSeconds',
 ]
 
-function* validateUpdate(metadata: Fields, oldMetadata: Fields): Generator<FieldProblem> {
+/** Validates metadata on update. Assumes that the resourceVersion is current. */
+export function* validateMetadataUpdate(object: unknown, old: unknown): Generator<FieldProblem> {
+  const [metadata, oldMetadata] = [metadataOf(object), metadataOf(old)]
   if (textAt(oldMetadata, 'deletionTimestamp') !== '') {
-    const previous = new Set(getStrings(oldMetadata, 'finalizers'))
-    const added = [...new Set(getStrings(metadata, 'finalizers'))]
-      .filter(item => !previous.has(item))
-      .sort(compareUtf8)
+    const added = getAddedFinalizers(object, old)
     if (added.length > 0)
       yield forbidden(
         'metadata.finalizers',
@@ -143,7 +137,7 @@ function* validateOwnerReferences(metadata: Fields, path: string): Generator<Fie
 }
 
 function* validateFinalizers(metadata: Fields, path: string): Generator<FieldProblem> {
-  const finalizers = getStrings(metadata, 'finalizers')
+  const finalizers = stringsOf(metadata.finalizers)
   for (const finalizer of finalizers)
     for (const message of qualifiedNameErrors(finalizer)) yield invalid(path, finalizer, message)
   if (finalizers.includes('orphan') && finalizers.includes('foregroundDeletion'))
@@ -163,9 +157,7 @@ function* validateManagedFields(metadata: Fields, path: string): Generator<Field
 }
 
 export function getFinalizerWarnings(object: unknown, old: unknown): readonly string[] {
-  const previous = new Set(getStrings(metadataOf(old), 'finalizers'))
-  const added = [...new Set(getStrings(metadataOf(object), 'finalizers'))].filter(item => !previous.has(item))
-  return added.sort(compareUtf8).flatMap(finalizer => {
+  return getAddedFinalizers(object, old).flatMap(finalizer => {
     const prefix = `metadata.finalizers: ${JSON.stringify(finalizer)}: `
     const warnings = qualifiedNameErrors(finalizer).map(message => prefix + message)
     if (finalizer.includes('/') || standardFinalizers.has(finalizer)) return warnings
@@ -179,7 +171,11 @@ export function getFinalizerWarnings(object: unknown, old: unknown): readonly st
 
 const standardFinalizers: ReadonlySet<string> = new Set(['orphan', 'foregroundDeletion', 'kubernetes'])
 
-const getStrings = (fields: Fields, name: string): readonly string[] => stringsOf(fields[name])
+function getAddedFinalizers(object: unknown, old: unknown): readonly string[] {
+  const previous = new Set(stringsOf(metadataOf(old).finalizers))
+  const current = new Set(stringsOf(metadataOf(object).finalizers))
+  return [...current].filter(item => !previous.has(item)).sort(compareUtf8)
+}
 
 function sortedStringEntries(value: unknown): readonly (readonly [string, string])[] {
   if (!isMapping(value)) return []
@@ -242,7 +238,7 @@ const lenientFinalizerGroups: ReadonlySet<string> = new Set([
 function validateFinalizerNames(object: unknown): readonly FieldProblem[] {
   const apiVersion = isMapping(object) ? textAt(object, 'apiVersion') : ''
   if (lenientFinalizerGroups.has(apiVersion.split('/')[0] ?? '')) return []
-  return getStrings(metadataOf(object), 'finalizers').flatMap((finalizer, index) =>
+  return stringsOf(metadataOf(object).finalizers).flatMap((finalizer, index) =>
     finalizer.includes('/') || standardFinalizers.has(finalizer)
       ? []
       : [

@@ -1,3 +1,4 @@
+import { getOrCreate } from '#shared/async/index.ts'
 import { type Rule, RuleCompiler } from '#shared/cel/kubernetes/index.ts'
 import type { RefResolver, StructuralSchema, ValidationRule } from './structuralSchema.ts'
 
@@ -70,11 +71,9 @@ export class RuleTree {
   }
 
   property(name: string): RuleTree | null {
-    const cached = this.#properties.get(name)
-    if (cached !== undefined) return cached
-    const child = this.#createChild(this.#ruleSource.properties.get(name), this.schema.properties.get(name))
-    this.#properties.set(name, child)
-    return child
+    return getOrCreate(this.#properties, name, () =>
+      this.#createChild(this.#ruleSource.properties.get(name), this.schema.properties.get(name)),
+    )
   }
 
   get allOf(): readonly RuleTree[] {
@@ -94,20 +93,10 @@ export class RuleTree {
 
   #compile(): readonly CompiledRule[] {
     const { minor, resolve } = this.#options
+    const options = { minor, schema: this.schema.json, isRoot: this.#isResource, resolve }
     const compilers = new Map<boolean, RuleCompiler>()
-    const getCompiler = (hasOptionalOldSelf: boolean): RuleCompiler => {
-      const compiler =
-        compilers.get(hasOptionalOldSelf) ??
-        new RuleCompiler({
-          minor,
-          schema: this.schema.json,
-          isRoot: this.#isResource,
-          hasOptionalOldSelf,
-          resolve,
-        })
-      compilers.set(hasOptionalOldSelf, compiler)
-      return compiler
-    }
+    const getCompiler = (hasOptionalOldSelf: boolean): RuleCompiler =>
+      getOrCreate(compilers, hasOptionalOldSelf, () => new RuleCompiler({ ...options, hasOptionalOldSelf }))
     return this.#ruleSource.rules.flatMap(ruleSpec => {
       if (ruleSpec.rule.trim() === '') return []
       const compiler = getCompiler(ruleSpec.hasOptionalOldSelf)

@@ -6,7 +6,7 @@ import {
   withNamespace,
 } from '#shared/admission/evaluation/evaluationContext.ts'
 import { decodeMutated } from '#shared/admission/evaluation/versions.ts'
-import { type Policy, type PolicyFlavor, readPolicy } from '#shared/admission/model/policies.ts'
+import { type Policy, readPolicy } from '#shared/admission/model/policies.ts'
 import {
   formatConfigurationError,
   type Invocation,
@@ -111,7 +111,7 @@ export class Auditor {
       if (item.type === 'invocation') {
         results.evaluations++
         results.findings.push(...getValidationFindings(item.invocation, run, object, results.coverage))
-      } else results.findings.push(...getMatchFindings(item, 'validating', object))
+      } else results.findings.push(...getMatchFindings(item, object))
     }
   }
 
@@ -214,10 +214,9 @@ export function toAuditedObject({ apiVersion, kind, metadata }: KubeObject): Aud
 /** Returns findings for configuration errors and unknown matches. */
 function getMatchFindings(
   item: Exclude<PolicyMatchItem, { type: 'invocation' }>,
-  flavor: PolicyFlavor,
   object: KubeObject,
 ): readonly AuditFinding[] {
-  const { kind } = policyStepLabels[flavor]
+  const { kind } = policyStepLabels.validating
   if (item.type === 'step') {
     const { outcome, name, binding, reason, field } = item.step
     if (outcome !== 'unknown') return []

@@ -1,15 +1,12 @@
 import type { CompiledWebhook } from '#shared/admission/evaluation/compiled.ts'
-import { evaluateConditions } from '#shared/admission/evaluation/evaluate.ts'
+import { evaluateConditions, noVariables } from '#shared/admission/evaluation/evaluate.ts'
 import {
   createEvaluationContext,
   toConditionContext,
 } from '#shared/admission/evaluation/evaluationContext.ts'
 import { matchWebhook } from '#shared/admission/matching/webhook.ts'
 import type { TraceRun } from '#shared/admission/trace/traceRun.ts'
-import { DeclaredVariables } from '#shared/cel/kubernetes/index.ts'
 import type { AuditFinding } from './types.ts'
-
-const noVariables = new DeclaredVariables()
 
 /** Predicts a webhook's effect on a request without calling it. Null if the webhook does not match. */
 export function auditWebhook(

@@ -2,22 +2,11 @@
 
 import type { MatchCondition } from '#shared/admission/model/conditions.ts'
 import { formatNameList } from '#shared/admission/model/format.ts'
-import {
-  isEmptySelector,
-  type LabelSelector,
-  type NamespaceCondition,
-} from '#shared/admission/model/selectors.ts'
+import { isEmptySelector, type LabelSelector } from '#shared/admission/model/selectors.ts'
 import type { Setting } from '#shared/admission/model/setting.ts'
 import type { FieldManager } from '#shared/kube/index.ts'
 import { describeSelector } from './coverage.ts'
 import type { CatalogField } from './types.ts'
-
-export function toSelectorConditions(
-  field: string,
-  selector: LabelSelector | undefined,
-): NamespaceCondition[] {
-  return selector === undefined || isEmptySelector(selector) ? [] : [{ type: 'selector', field, selector }]
-}
 
 export function describeRestrictions(
   objectSelectors: readonly (LabelSelector | undefined)[],

@@ -7,16 +7,11 @@ import {
   type PolicySnapshot,
 } from '#shared/admission/inventory/policyInventory.ts'
 import { describeResources, formatNameList } from '#shared/admission/model/format.ts'
-import type { Policy } from '#shared/admission/model/policies.ts'
+import { type Policy, policyKind } from '#shared/admission/model/policies.ts'
+import { toSelectorConditions } from '#shared/admission/model/selectors.ts'
 import { getListError } from '#shared/kube/index.ts'
 import { describeSelector } from './coverage.ts'
-import {
-  createField,
-  createManagersField,
-  createSettingField,
-  describeRestrictions,
-  toSelectorConditions,
-} from './match.ts'
+import { createField, createManagersField, createSettingField, describeRestrictions } from './match.ts'
 import { getTypeCheckStatus, toCatalogRules } from './nativeRules.ts'
 import type {
   CatalogBinding,
@@ -27,7 +22,6 @@ import type {
 } from './types.ts'
 
 const engine = 'Kubernetes'
-const policyKinds = { validating: 'ValidatingAdmissionPolicy', mutating: 'MutatingAdmissionPolicy' }
 const validationActions = ['Deny', 'Warn', 'Audit'] as const
 
 export function buildNativeCatalog(snapshot: PolicySnapshot): CatalogSource {
@@ -70,7 +64,7 @@ function toCatalogPolicy(
   return {
     id,
     engine,
-    kind: policyKinds[policy.flavor],
+    kind: policyKind(policy.flavor),
     name: policy.name,
     ref,
     resourceRules: match.rules,
@@ -102,7 +96,7 @@ function createPlaceholderPolicy(id: string, bindings: readonly BindingEntry[]):
   return bindings.slice(0, 1).map(({ binding }) => ({
     id,
     engine,
-    kind: policyKinds[binding.flavor],
+    kind: policyKind(binding.flavor),
     name: binding.policyName || '(no policyName)',
     ref: null,
     resourceRules: [],

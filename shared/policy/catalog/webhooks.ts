@@ -1,7 +1,8 @@
 import { getFailureReason } from '#shared/admission/health/health.ts'
 import type { WebhookHealth } from '#shared/admission/health/types.ts'
 import type { WebhookEntry } from '#shared/admission/inventory/webhookInventory.ts'
-import { describeRestrictions, toSelectorConditions } from './match.ts'
+import { toSelectorConditions } from '#shared/admission/model/selectors.ts'
+import { describeRestrictions } from './match.ts'
 import type { CatalogPolicy, CoverageOutcome } from './types.ts'
 
 /** Converts a webhook to a catalog policy so that the Coverage view can list it. */

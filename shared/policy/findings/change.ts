@@ -1,11 +1,11 @@
 import type { FindingObject, FixDiff, FixOperation } from '#shared/admission/findings/types.ts'
 import { printYaml, withoutServerFields } from '#shared/diff/index.ts'
 import {
+  at,
   formatPointer,
   guessResourceName,
   isMapping,
   type KubeObject,
-  ownValue,
   parseApiVersion,
   parsePointer,
 } from '#shared/kube/index.ts'
@@ -101,13 +101,12 @@ export function setFieldOperation(
   path: readonly (string | number)[],
   value: unknown,
 ): FixOperation {
-  let current = resource
-  for (const segment of path) {
-    current = Array.isArray(current)
-      ? current[Number(segment)]
-      : isMapping(current)
-        ? ownValue(current, String(segment))
-        : undefined
-  }
-  return { op: current === undefined ? 'add' : 'replace', path: jsonPointer(...path), value }
+  return { op: valueAt(resource, path) === undefined ? 'add' : 'replace', path: jsonPointer(...path), value }
+}
+
+export function valueAt(object: unknown, path: readonly (string | number)[]): unknown {
+  return path.reduce<unknown>(
+    (value, segment) => (Array.isArray(value) ? value[Number(segment)] : at(value, String(segment))),
+    object,
+  )
 }

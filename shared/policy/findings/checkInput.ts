@@ -22,8 +22,8 @@ import {
   type WebhookInputs,
   type WebhookInventory,
 } from '#shared/admission/inventory/webhookInventory.ts'
-import type { PolicyFlavor } from '#shared/admission/model/policies.ts'
-import type { WebhookPhase } from '#shared/admission/model/webhooks.ts'
+import { policyKind } from '#shared/admission/model/policies.ts'
+import { webhookKind } from '#shared/admission/model/webhooks.ts'
 import { mapSteps, type Steps } from '#shared/async/index.ts'
 import {
   identityOf,
@@ -143,14 +143,6 @@ export function getDraftKey({ id, objects, discriminator }: FindingDraft): strin
 
 function keyOf({ kind, ref, field }: FindingObject): string {
   return `${kind}/${ref.namespace}/${ref.name}${field === undefined ? '' : `#${field}`}`
-}
-
-export function webhookKind(phase: WebhookPhase): string {
-  return phase === 'mutating' ? 'MutatingWebhookConfiguration' : 'ValidatingWebhookConfiguration'
-}
-
-export function policyKind(flavor: PolicyFlavor): string {
-  return flavor === 'mutating' ? 'MutatingAdmissionPolicy' : 'ValidatingAdmissionPolicy'
 }
 
 /** Returns a reference to a webhook, or to one of its fields, within its configuration. */

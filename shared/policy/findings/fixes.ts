@@ -1,6 +1,6 @@
 import type { FixOperation } from '#shared/admission/findings/types.ts'
 import { fieldsOf, type KubeObject, listOf, stringOf, stringsOf } from '#shared/kube/index.ts'
-import { jsonPointer, setFieldOperation } from './change.ts'
+import { jsonPointer, setFieldOperation, valueAt } from './change.ts'
 
 /** Set on every namespace to the namespace's name. */
 const nameLabel = 'kubernetes.io/metadata.name'
@@ -25,13 +25,6 @@ export function addNamespaceExclusions(
   const exclusion = { key: nameLabel, operator: 'NotIn', values: [...namespaces] }
   const value = { ...selector, matchExpressions: [...expressions, exclusion] }
   return [setFieldOperation(object, path, value)]
-}
-
-export function valueAt(object: unknown, path: readonly (string | number)[]): unknown {
-  return path.reduce<unknown>(
-    (value, segment) => (Array.isArray(value) ? value[Number(segment)] : fieldsOf(value)[String(segment)]),
-    object,
-  )
 }
 
 /** Returns a patch that removes an operation, such as DELETE, from each rule at `path` that has others. */

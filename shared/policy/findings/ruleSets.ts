@@ -1,4 +1,4 @@
-import { exactOrWildcard, type Rule } from '#shared/admission/model/rules.ts'
+import { exactOrWildcard, type Rule, resourceMatches } from '#shared/admission/model/rules.ts'
 
 /** Whether `rule` matches every request that `other` matches. Versions are compared literally. */
 export function covers(rule: Rule, other: Rule): boolean {
@@ -56,11 +56,8 @@ function parsePattern(pattern: string): ResourcePattern {
 
 // A subresource of `*` covers the resource itself too.
 function coversPattern(pattern: string, other: string): boolean {
-  const [a, b] = [parsePattern(pattern), parsePattern(other)]
-  return (
-    (a.resource === '*' || a.resource === b.resource) &&
-    (a.subresource === '*' || a.subresource === b.subresource)
-  )
+  const { resource, subresource } = parsePattern(other)
+  return resourceMatches(pattern, resource, subresource)
 }
 
 function patternsOverlap(left: string, right: string): boolean {

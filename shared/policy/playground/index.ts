@@ -4,13 +4,12 @@ import { PolicyCache } from '#shared/admission/evaluation/compiled.ts'
 import { toRequestAttributes } from '#shared/admission/evaluation/evaluationContext.ts'
 import { createValueFormatter, type ValueFormatter } from '#shared/admission/evaluation/redaction.ts'
 import { findNamespace } from '#shared/admission/matching/namespace.ts'
-import { type Policy, readPolicy } from '#shared/admission/model/policies.ts'
+import { getMutationPath, mutationRole, type Policy, readPolicy } from '#shared/admission/model/policies.ts'
 import { matchPolicies } from '#shared/admission/trace/invocations.ts'
 import { TraceRun } from '#shared/admission/trace/traceRun.ts'
 import type { ClusterState, TraceRequest } from '#shared/apiserver/request/types.ts'
 import {
   type CompiledExpression,
-  childrenOf,
   type Expr,
   explain,
   formatRuntimeType,
@@ -26,6 +25,7 @@ import {
   PolicyCompiler,
 } from '#shared/cel/kubernetes/index.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
+import { walkExpr } from '#shared/policy/findings/expressions.ts'
 
 export {
   checkExpressions,
@@ -144,11 +144,8 @@ export function evaluatePolicy(
         collectSources(auditAnnotations, 'auditAnnotations', 'valueExpression'),
       ),
       ...mutations.flatMap(({ patchType, expression }, index) =>
-        evaluateAll(patchType === 'JSONPatch' ? 'jsonPatch' : 'applyConfiguration', costBudgets.mutation, [
-          {
-            field: `spec.mutations[${index}].${patchType === 'JSONPatch' ? 'jsonPatch' : 'applyConfiguration'}.expression`,
-            source: expression,
-          },
+        evaluateAll(mutationRole(patchType), costBudgets.mutation, [
+          { field: getMutationPath(patchType, index), source: expression },
         ]),
       ),
     ],
@@ -176,15 +173,8 @@ function createBudgetGroup(
   budget: number,
   { isCanceled }: EvaluateOptions,
 ): BudgetGroup {
-  const cancelOptions = isCanceled === undefined ? {} : { isCanceled }
   return {
-    evaluator: new EvaluationGroup({
-      input,
-      variables: compiler.variables,
-      budget,
-      trace: true,
-      ...cancelOptions,
-    }),
+    evaluator: new EvaluationGroup({ input, variables: compiler.variables, budget, trace: true, isCanceled }),
     getFormatter: compiled => createValueFormatter(input, compiled),
   }
 }
@@ -301,8 +291,8 @@ function collectSubexpressions(
   formatter: ValueFormatter,
 ): readonly Subexpression[] {
   const parts = new Map<string, Subexpression>()
-  const stack: Expr[] = [root]
-  for (let expr = stack.pop(); expr !== undefined && parts.size < maxSubexpressions; expr = stack.pop()) {
+  for (const expr of walkExpr(root)) {
+    if (parts.size >= maxSubexpressions) break
     const { start, end } = expr
     const observed = trace.get(expr.id)
     const key = `${start} ${end}`
@@ -310,7 +300,6 @@ function collectSubexpressions(
       const { lastValue } = observed
       parts.set(key, { start, end, text: formatter.formatValue(lastValue, expr) })
     }
-    stack.push(...[...childrenOf(expr)].reverse())
   }
   return [...parts.values()]
 }

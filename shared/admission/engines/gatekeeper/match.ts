@@ -1,7 +1,11 @@
 /** `spec.match` of constraints and mutators. Source: gatekeeper, pkg/mutation/match. */
 
 import type { Rule } from '#shared/admission/model/rules.ts'
-import { type NamespaceCondition, readSelector } from '#shared/admission/model/selectors.ts'
+import {
+  type NamespaceCondition,
+  readSelector,
+  toSelectorConditions,
+} from '#shared/admission/model/selectors.ts'
 import {
   at,
   type Fields,
@@ -23,7 +27,7 @@ import {
   notListed,
   testSelector,
 } from '../matcher.ts'
-import { toNameConditions, toSelectorConditions } from '../outcomes.ts'
+import { toNameConditions } from '../outcomes.ts'
 
 /** Gatekeeper allows `*` only at the start and the end of a name. */
 export function matchesGlob(pattern: string, name: string): boolean {

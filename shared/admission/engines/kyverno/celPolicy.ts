@@ -1,7 +1,8 @@
 /** Reads the policy kinds in `policies.kyverno.io`. Only ValidatingPolicy and MutatingPolicy are evaluated. */
 
 import { matchPolicy } from '#shared/admission/matching/policy.ts'
-import { type Policy, readPolicy } from '#shared/admission/model/policies.ts'
+import { getMutationPath, type Policy, readPolicy } from '#shared/admission/model/policies.ts'
+import { toSelectorConditions } from '#shared/admission/model/selectors.ts'
 import { once } from '#shared/async/index.ts'
 import { at, type Fields, fieldsOf, isSet, listAt, stringsOf } from '#shared/kube/index.ts'
 import { type Mismatch, noMatch } from '../matcher.ts'
@@ -13,7 +14,7 @@ import type {
   EngineResource,
   EngineRule,
 } from '../model.ts'
-import { mismatchToOutcome, notEvaluated, readExpressions, toSelectorConditions } from '../outcomes.ts'
+import { mismatchToOutcome, notEvaluated, readExpressions } from '../outcomes.ts'
 import {
   type AutogenTarget,
   getCelAutogenTargets,
@@ -21,7 +22,7 @@ import {
   rewriteValidatingSpec,
 } from './autogen.ts'
 import { withExceptions } from './exceptions.ts'
-import { compileProgram, getMutationPath, runProgram } from './program.ts'
+import { compileProgram, runProgram } from './program.ts'
 import { createOwnNamespaceMatcher, getOwnNamespaceConditions } from './spec.ts'
 
 interface KindTraits {

@@ -1,6 +1,10 @@
 /** `match` and `exclude` of Kyverno's legacy kinds. Source: kyverno, pkg/engine/utils/match.go. */
 
-import { type NamespaceCondition, readSelector } from '#shared/admission/model/selectors.ts'
+import {
+  type NamespaceCondition,
+  readSelector,
+  toSelectorConditions,
+} from '#shared/admission/model/selectors.ts'
 import type { TraceRequest } from '#shared/apiserver/request/types.ts'
 import {
   apiVersionOf,
@@ -32,7 +36,7 @@ import {
   testSelector,
   unknownMatch,
 } from '../matcher.ts'
-import { toNameConditions, toSelectorConditions } from '../outcomes.ts'
+import { toNameConditions } from '../outcomes.ts'
 
 export interface KindSelector {
   readonly group: string

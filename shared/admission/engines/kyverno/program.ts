@@ -9,7 +9,7 @@ import {
 } from '#shared/admission/evaluation/evaluate.ts'
 import { mutate } from '#shared/admission/evaluation/mutation.ts'
 import { hiddenText } from '#shared/admission/evaluation/redaction.ts'
-import { type Policy, readPolicy } from '#shared/admission/model/policies.ts'
+import { getMutationPath, mutationRole, type Policy, readPolicy } from '#shared/admission/model/policies.ts'
 import { toGoJson } from '#shared/apiserver/go/index.ts'
 import type { ExpressionTrace } from '#shared/apiserver/request/types.ts'
 import { getOrCreate } from '#shared/async/index.ts'
@@ -53,9 +53,6 @@ export function compileProgram(spec: Fields, type: Program['type']): Program {
   return getOrCreate(programCache, `${type} ${toGoJson(spec)}`, () => compile(spec, type))
 }
 
-export const getMutationPath = (patchType: string, index: number): string =>
-  `spec.mutations[${index}].${patchType === 'JSONPatch' ? 'jsonPatch' : 'applyConfiguration'}.expression`
-
 function compile(spec: Fields, type: Program['type']): Program {
   const policy = readPolicy({ apiVersion: '', kind: '', metadata: { name: '' }, spec })
   const compiler = new PolicyCompiler({
@@ -91,10 +88,7 @@ function compile(spec: Fields, type: Program['type']): Program {
           ),
     ),
     mutations: policy.mutations.map(({ patchType, expression }, index) =>
-      recordIssues(
-        getMutationPath(patchType, index),
-        compiler.compile(patchType === 'JSONPatch' ? 'jsonPatch' : 'applyConfiguration', expression),
-      ),
+      recordIssues(getMutationPath(patchType, index), compiler.compile(mutationRole(patchType), expression)),
     ),
   }
   return { ...expressions, type, policy, compileError }

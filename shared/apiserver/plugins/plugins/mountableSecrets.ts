@@ -1,4 +1,4 @@
-import { isSet, type JsonObject, objectOf, objectsAt, ownValue, textAt } from '#shared/kube/index.ts'
+import { isSet, type JsonObject, objectAt, objectsAt, textAt } from '#shared/kube/index.ts'
 
 interface SecretReference {
   readonly secret: string
@@ -26,30 +26,22 @@ const volumeSecretRefFields = [
 ]
 
 function getVolumeSecrets(volume: JsonObject): readonly string[] {
-  const getSource = (name: string): JsonObject => objectOf(ownValue(volume, name))
   return [
-    textAt(getSource('azureFile'), 'secretName'),
-    textAt(getSource('secret'), 'secretName'),
-    ...objectsAt(getSource('projected'), 'sources').map(projection =>
-      textAt(objectOf(ownValue(projection, 'secret')), 'name'),
-    ),
-    ...volumeSecretRefFields.map(([kind, field]) =>
-      textAt(objectOf(ownValue(getSource(kind), field)), 'name'),
-    ),
+    textAt(volume, 'azureFile', 'secretName'),
+    textAt(volume, 'secret', 'secretName'),
+    ...objectsAt(volume, 'projected', 'sources').map(projection => textAt(projection, 'secret', 'name')),
+    ...volumeSecretRefFields.map(([kind, field]) => textAt(volume, kind, field, 'name')),
   ]
 }
 
 function getContainerSecrets(container: JsonObject): readonly SecretReference[] {
   const envRefs = objectsAt(container, 'env').flatMap(variable => {
-    const reference = objectOf(ownValue(variable, 'valueFrom'))
-    if (!isSet(reference, 'secretKeyRef')) return []
-    const secret = textAt(objectOf(ownValue(reference, 'secretKeyRef')), 'name')
+    if (!isSet(variable, 'valueFrom', 'secretKeyRef')) return []
+    const secret = textAt(variable, 'valueFrom', 'secretKeyRef', 'name')
     return [{ secret, source: `envVar ${textAt(variable, 'name')}` }]
   })
   const envFromRefs = objectsAt(container, 'envFrom').flatMap(source =>
-    isSet(source, 'secretRef')
-      ? [{ secret: textAt(objectOf(ownValue(source, 'secretRef')), 'name'), source: 'envFrom' }]
-      : [],
+    isSet(source, 'secretRef') ? [{ secret: textAt(source, 'secretRef', 'name'), source: 'envFrom' }] : [],
   )
   return [...envRefs, ...envFromRefs]
 }
@@ -64,7 +56,7 @@ export function checkMountableSecrets(
   accountName: string,
   isEphemeralUpdate: boolean,
 ): string | null {
-  const spec = objectOf(ownValue(pod, 'spec'))
+  const spec = objectAt(pod, 'spec')
   const namesAt = (field: string): ReadonlySet<string> =>
     new Set(objectsAt(account, field).map(secret => textAt(secret, 'name')))
   const mountable = namesAt('secrets')
@@ -74,7 +66,7 @@ export function checkMountableSecrets(
     return checkContainerSecrets(spec, 'ephemeralContainers', 'ephemeral container', mountable, formatError)
   for (const volume of objectsAt(spec, 'volumes')) {
     if (!isSet(volume, 'secret')) continue
-    const secret = textAt(objectOf(ownValue(volume, 'secret')), 'secretName')
+    const secret = textAt(volume, 'secret', 'secretName')
     if (!mountable.has(secret)) return formatError('volume with secret.secretName', secret)
   }
   const containerError =

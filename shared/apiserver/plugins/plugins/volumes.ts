@@ -1,4 +1,4 @@
-import { at, findObject, type JsonObject, objectOf, ownValue, stringsOf, textAt } from '#shared/kube/index.ts'
+import { at, findObject, type JsonObject, stringsOf, textAt } from '#shared/kube/index.ts'
 import { compareQuantities } from '#shared/quantity/quantity.ts'
 import { toQuantity } from '#shared/quantity/resourceList.ts'
 import { defineWritePlugin } from '../admissionPlugin.ts'
@@ -55,8 +55,6 @@ function isExpansion(object: JsonObject, oldObject: JsonObject): boolean {
 
 /** The legacy annotation takes precedence over `spec.storageClassName`. */
 export function getStorageClassName(claim: JsonObject): string {
-  const annotations = objectOf(ownValue(objectOf(ownValue(claim, 'metadata')), 'annotations'))
-  const legacyName = ownValue(annotations, 'volume.beta.kubernetes.io/storage-class')
-  if (typeof legacyName === 'string') return legacyName
-  return textAt(objectOf(ownValue(claim, 'spec')), 'storageClassName')
+  const legacyName = at(claim, 'metadata', 'annotations', 'volume.beta.kubernetes.io/storage-class')
+  return typeof legacyName === 'string' ? legacyName : textAt(claim, 'spec', 'storageClassName')
 }

@@ -2,7 +2,7 @@ import {
   isSet,
   type JsonObject,
   type KubeObject,
-  objectOf,
+  objectAt,
   objectsAt,
   ownValue,
   stringsOf,
@@ -20,27 +20,25 @@ export interface Scope {
 }
 
 export function readScopes(quota: KubeObject): readonly Scope[] {
-  const spec = objectOf(ownValue(objectOf(quota), 'spec'))
+  const spec = objectAt(quota, 'spec')
   const listedScopes = stringsOf(ownValue(spec, 'scopes')).map((name, index) => ({
     name,
     operator: 'Exists',
     values: [],
     field: `spec.scopes[${index}]`,
   }))
-  const selectorScopes = objectsAt(objectOf(ownValue(spec, 'scopeSelector')), 'matchExpressions').map(
-    (expression, index) => ({
-      name: textAt(expression, 'scopeName'),
-      operator: textAt(expression, 'operator'),
-      values: stringsOf(ownValue(expression, 'values')),
-      field: `spec.scopeSelector.matchExpressions[${index}]`,
-    }),
-  )
+  const selectorScopes = objectsAt(spec, 'scopeSelector', 'matchExpressions').map((expression, index) => ({
+    name: textAt(expression, 'scopeName'),
+    operator: textAt(expression, 'operator'),
+    values: stringsOf(ownValue(expression, 'values')),
+    field: `spec.scopeSelector.matchExpressions[${index}]`,
+  }))
   return [...listedScopes, ...selectorScopes]
 }
 
 /** Whether a pod is in a scope. Source: kubernetes, pkg/quota/v1/evaluator/core/pods.go. */
 export function isPodInScope(scope: Scope, pod: JsonObject, minorVersion: number): boolean {
-  const spec = objectOf(ownValue(pod, 'spec'))
+  const spec = objectAt(pod, 'spec')
   switch (scope.name) {
     case 'Terminating':
       return hasActiveDeadline(pod)
@@ -64,11 +62,10 @@ export function isPodInScope(scope: Scope, pod: JsonObject, minorVersion: number
 /** VolumeAttributesClass is the only scope that applies to PVCs. */
 export function isPvcInScope(scope: Scope, pvc: JsonObject): boolean {
   if (scope.name !== 'VolumeAttributesClass') return false
-  const status = objectOf(ownValue(pvc, 'status'))
   const names = [
-    textAt(objectOf(ownValue(pvc, 'spec')), 'volumeAttributesClassName'),
-    textAt(status, 'currentVolumeAttributesClassName'),
-    textAt(objectOf(ownValue(status, 'modifyVolumeStatus')), 'targetVolumeAttributesClassName'),
+    textAt(pvc, 'spec', 'volumeAttributesClassName'),
+    textAt(pvc, 'status', 'currentVolumeAttributesClassName'),
+    textAt(pvc, 'status', 'modifyVolumeStatus', 'targetVolumeAttributesClassName'),
   ]
   return matchesScope(
     scope,
@@ -93,17 +90,17 @@ function matchesScope({ operator, values }: Scope, names: readonly string[]): bo
 }
 
 export function hasActiveDeadline(pod: JsonObject): boolean {
-  const seconds = integerAt(objectOf(ownValue(pod, 'spec')), 'activeDeadlineSeconds')
+  const seconds = integerAt(objectAt(pod, 'spec'), 'activeDeadlineSeconds')
   return seconds !== null && seconds >= 0
 }
 
 /** A Pod is BestEffort if it has no CPU or memory requests or limits. */
 function isBestEffort(pod: JsonObject, minorVersion: number): boolean {
-  const qosClass = textAt(objectOf(ownValue(pod, 'status')), 'qosClass')
+  const qosClass = textAt(pod, 'status', 'qosClass')
   if (qosClass !== '') return qosClass === 'BestEffort'
-  const spec = objectOf(ownValue(pod, 'spec'))
+  const spec = objectAt(pod, 'spec')
   const hasResources = (specOrContainer: JsonObject): boolean => {
-    const resources = objectOf(ownValue(specOrContainer, 'resources'))
+    const resources = objectAt(specOrContainer, 'resources')
     return ['requests', 'limits'].some(field => {
       const quantities = resourceListAt(resources, field)
       return ['cpu', 'memory'].some(name => (quantities.get(name)?.unscaled ?? 0n) > 0n)
@@ -115,15 +112,14 @@ function isBestEffort(pod: JsonObject, minorVersion: number): boolean {
 }
 
 function hasCrossNamespaceAffinity(spec: JsonObject): boolean {
-  const affinity = objectOf(ownValue(spec, 'affinity'))
   const isCrossNamespace = (term: JsonObject): boolean =>
     stringsOf(ownValue(term, 'namespaces')).length > 0 || isSet(term, 'namespaceSelector')
   return ['podAffinity', 'podAntiAffinity'].some(affinityType => {
-    const terms = objectOf(ownValue(affinity, affinityType))
+    const terms = objectAt(spec, 'affinity', affinityType)
     return (
       objectsAt(terms, 'requiredDuringSchedulingIgnoredDuringExecution').some(isCrossNamespace) ||
       objectsAt(terms, 'preferredDuringSchedulingIgnoredDuringExecution').some(weightedTerm =>
-        isCrossNamespace(objectOf(ownValue(weightedTerm, 'podAffinityTerm'))),
+        isCrossNamespace(objectAt(weightedTerm, 'podAffinityTerm')),
       )
     )
   })

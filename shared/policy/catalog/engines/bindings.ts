@@ -6,11 +6,15 @@ import type { EngineCheck, EnginePolicy } from '#shared/admission/engines/model.
 import { toNameConditions } from '#shared/admission/engines/outcomes.ts'
 import { formatNameList } from '#shared/admission/model/format.ts'
 import { matchesNamespaceKind } from '#shared/admission/model/rules.ts'
-import { type NamespaceCondition, readSelector } from '#shared/admission/model/selectors.ts'
+import {
+  type NamespaceCondition,
+  readSelector,
+  toSelectorConditions,
+} from '#shared/admission/model/selectors.ts'
 import { toGoJson } from '#shared/apiserver/go/index.ts'
 import { at, listAt, stringsOf, textAt } from '#shared/kube/index.ts'
 import { describeSelector } from '../coverage.ts'
-import { createField, toSelectorConditions } from '../match.ts'
+import { createField } from '../match.ts'
 import type { CatalogBinding, CoverageOutcome } from '../types.ts'
 import { type EngineCluster, findWebhookProblem } from './problems.ts'
 

@@ -2,14 +2,8 @@ import type { FindingObject } from '#shared/admission/findings/types.ts'
 import type { BindingEntry, PolicyEntry } from '#shared/admission/inventory/policyInventory.ts'
 import type { WebhookEntry } from '#shared/admission/inventory/webhookInventory.ts'
 import type { Rule } from '#shared/admission/model/rules.ts'
-import {
-  bindingRef,
-  type CheckInput,
-  type FindingDraft,
-  policyRef,
-  webhookKind,
-  webhookRef,
-} from '../checkInput.ts'
+import { webhookKind } from '#shared/admission/model/webhooks.ts'
+import { bindingRef, type CheckInput, type FindingDraft, policyRef, webhookRef } from '../checkInput.ts'
 
 /** Checks for duplicate webhook names and for specs that the API server rejects (`declaration-refused`). */
 export function checkSpecs(input: CheckInput): readonly FindingDraft[] {

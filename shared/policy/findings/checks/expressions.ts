@@ -1,5 +1,5 @@
 import type { FindingObject } from '#shared/admission/findings/types.ts'
-import type { Expr } from '#shared/cel/index.ts'
+import { type Expr, expressionCostLimit } from '#shared/cel/index.ts'
 import { newestMinor } from '#shared/kube/index.ts'
 import { type CheckInput, type FindingDraft, policyRef, webhookRef } from '../checkInput.ts'
 import {
@@ -91,7 +91,6 @@ function checkNamespaceObject(
 }
 
 const authorizerCheckCost = 350_000
-const expressionCostLimit = 1_000_000
 
 function checkAuthorizerCost(
   owner: ExpressionOwner,

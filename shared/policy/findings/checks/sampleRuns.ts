@@ -1,9 +1,8 @@
 import type { FindingObject } from '#shared/admission/findings/types.ts'
+import { policyKind } from '#shared/admission/model/policies.ts'
+import { expressionCostLimit } from '#shared/cel/index.ts'
 import { pluralize } from '#shared/text/index.ts'
-import { type CheckInput, type FindingDraft, failsClosed, policyKind } from '../checkInput.ts'
-
-/** The CEL cost limit per expression. */
-const costLimit = 1_000_000
+import { type CheckInput, type FindingDraft, failsClosed } from '../checkInput.ts'
 
 /** Reports the errors and high costs seen when evaluating expressions against existing objects. */
 export function checkSampleRuns(input: CheckInput): readonly FindingDraft[] {
@@ -24,12 +23,12 @@ export function checkSampleRuns(input: CheckInput): readonly FindingDraft[] {
         ],
       })
     }
-    if (sampleRun.highestCost > costLimit / 2 && sampleRun.costliestObject !== null)
+    if (sampleRun.highestCost > expressionCostLimit / 2 && sampleRun.costliestObject !== null)
       drafts.push({
         id: 'cost-near-limit',
         objects: [sampleRun.expression, sampleRun.costliestObject],
         evidence: [
-          `Evaluation on ${formatObject(sampleRun.costliestObject)} has a CEL cost of ${sampleRun.highestCost.toLocaleString('en')}. The limit is ${costLimit.toLocaleString('en')}.`,
+          `Evaluation on ${formatObject(sampleRun.costliestObject)} has a CEL cost of ${sampleRun.highestCost.toLocaleString('en')}. The limit is ${expressionCostLimit.toLocaleString('en')}.`,
         ],
       })
     return drafts
