@@ -195,7 +195,7 @@ export const operations = {
     }),
   ),
   /** Saves the objects of a CRD as a manifest, before `version` is retired. */
-  'operations.saveBackup': method<{ readonly path: string }>()(
+  'operations.saveBackup': method<{ readonly path: string; readonly otherPaths: readonly string[] }>()(
     z.strictObject({ context: contextId, ref: objectRef, version: nameSchema, folder: z.string().max(4096) }),
   ),
   'operations.keys': method<readonly KeySummary[]>()(z.strictObject({ context: contextId, ref: objectRef })),

@@ -74,7 +74,8 @@ export function createOperationHandlers(options: OperationsOptions): HandlersOf<
     },
     'operations.saveBackup': async ({ context, ref, version, folder }, signal) => {
       const { ctx, target } = await loadTarget(context, ref, signal)
-      return { path: await saveBackup(ctx, readRetirement(ctx, target, version), folder) }
+      const [path = '', ...otherPaths] = await saveBackup(ctx, readRetirement(ctx, target, version), folder)
+      return { path, otherPaths }
     },
     'operations.keys': async ({ context, ref }, signal) =>
       listDataKeys((await loadTarget(context, ref, signal)).target),

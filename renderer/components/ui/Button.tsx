@@ -9,6 +9,8 @@ export interface ButtonProps {
   readonly variant?: 'plain' | 'primary' | 'quiet'
   /** Required for icon-only buttons. */
   readonly label?: string | undefined
+  /** Ignores presses like `isDisabled`, but keeps the focus, so that Escape still reaches a dialog. */
+  readonly isPending?: boolean
   /** A shortcut hint shown after the text, such as `y`. */
   readonly keys?: string | undefined
   readonly isDisabled?: boolean

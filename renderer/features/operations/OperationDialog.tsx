@@ -113,7 +113,8 @@ function PlanDialog({ request, title, object, isReadable, skipForm, onClose }: P
       }
       primary={{
         text: failure === null ? 'Review' : 'Retry',
-        isDisabled: !canPlan,
+        isDisabled: validationError !== null,
+        isPending: isPlanning,
         keys: 'Mod ↵',
         onPress: submit,
       }}

@@ -2,6 +2,8 @@ import { type ReactNode, useState } from 'react'
 import { createSaveProps } from '#renderer/components/panels/saving.ts'
 import { Banner, Button, Checkbox, SaveToFolderDialog, Select } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
+import { compareVersions } from '#shared/apiserver/schema/deprecation.ts'
+import { getCrdVersions } from '#shared/kinds/index.ts'
 import { getRetirableVersions } from './draft.ts'
 import type { FormProps } from './form.ts'
 
@@ -18,6 +20,8 @@ export function RetireVersionForm({
   // The initial version may exist only in managedFields.
   const [initialVersion] = useState(version)
   const [isSaving, setIsSaving] = useState(false)
+  const [otherPaths, setOtherPaths] = useState<readonly string[]>([])
+  const { storage } = getCrdVersions(object)
   const versions = [...new Set([...getRetirableVersions(object), initialVersion])]
   if (ref === undefined || version === '')
     return (
@@ -43,6 +47,16 @@ export function RetireVersionForm({
           Save backup…
         </Button>
       </div>
+      {storage !== '' && compareVersions(version, storage) > 0 && (
+        <Banner tone="warning">
+          {`${version} is newer than the storage version ${storage}. To retire ${storage} instead, edit the CRD to store ${version} first.`}
+        </Banner>
+      )}
+      {otherPaths.length > 0 && (
+        <Banner tone="warning">
+          {`The old version can contain fields that ${storage} lacks, so it has its own backup: ${otherPaths.join(', ')}`}
+        </Banner>
+      )}
       <Checkbox
         isChecked={allowLoss}
         onChange={isChecked => onChange({ ...operation, allowLoss: isChecked })}
@@ -53,9 +67,11 @@ export function RetireVersionForm({
       {isSaving && (
         <SaveToFolderDialog
           title="Save backup"
-          {...createSaveProps(folder =>
-            engine.call('operations.saveBackup', { context, ref, version, folder }),
-          )}
+          {...createSaveProps(async folder => {
+            const saved = await engine.call('operations.saveBackup', { context, ref, version, folder })
+            setOtherPaths(saved.otherPaths)
+            return saved
+          })}
           onClose={() => setIsSaving(false)}
         />
       )}

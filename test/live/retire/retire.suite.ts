@@ -7,6 +7,7 @@ import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
 import type { Plan, Run } from '#shared/ipc/index.ts'
 import { parseJsonExact } from '#shared/kube/index.ts'
 import { isSoak } from '../../support/soak.ts'
+import { createRule, toManifest } from '../../support/upgradeObjects.ts'
 import { reportFigure } from '../figures.ts'
 import { eventually } from '../operationsEngine.ts'
 import { sharedCluster } from '../sharedCluster.ts'
@@ -146,8 +147,11 @@ describe('many objects', { concurrent: !isSoak }, () => {
   it('leaves the CRD alone while a webhook denies one object', async () => {
     const gadgets = await server.create('denied', { count })
     const before = await readContent(gadgets)
+    // The denial starts after the review.
+    const planned = await plan(gadgets)
     gadgets.denied.add('g0040')
-    const run = await execute(await plan(gadgets))
+    expect(noticesOf(await plan(gadgets))).toMatch(/The dry run failed for 1 object.*denied the request/)
+    const run = await execute(planned)
     expect(run.counts).toMatchObject({ done: count - 1, failed: 3 })
     expect(run.steps[40]?.error?.message).toContain('denied the request')
     expect(await gadgets.versions()).toEqual(untouched)
@@ -239,6 +243,31 @@ describe.concurrent('data loss', () => {
     const allowed = await plan(gadgets, { allowLoss: true })
     expect(allowed.confirmation?.text).toBe('v1alpha1')
     await expectRetired(gadgets, await execute(allowed), field)
+  })
+
+  it('blocks a rewrite that a mutating policy would change', async () => {
+    const gadgets = await server.create('mutated', { count: 30 })
+    const rule = { ...createRule(['*'], gadgets.group), operations: ['UPDATE'], resourceNames: ['g0025'] }
+    const base = { apiVersion: 'admissionregistration.k8s.io/v1', metadata: { name: gadgets.group } }
+    const jsonPatch = { expression: '[JSONPatch{op: "replace", path: "/spec/size", value: 99}]' }
+    const spec = {
+      matchConstraints: { resourceRules: [rule] },
+      reinvocationPolicy: 'Never',
+      mutations: [{ patchType: 'JSONPatch', jsonPatch }],
+    }
+    const manifest = toManifest(
+      { ...base, kind: 'MutatingAdmissionPolicy', spec },
+      { ...base, kind: 'MutatingAdmissionPolicyBinding', spec: { policyName: gadgets.group } },
+    )
+    await sharedCluster().apply(manifest)
+    const before = await gadgets.list()
+    await eventually('the policy takes effect', async () =>
+      noticesOf(await plan(gadgets)).includes('Admission overwrites spec.size'),
+    )
+    await execute(await plan(gadgets))
+    expect((await gadgets.list()).map(item => item.spec)).toEqual(before.map(item => item.spec))
+    expect(await gadgets.versions()).toEqual(untouched)
+    await sharedCluster().kubectl(['delete', '-f', '-'], { input: manifest })
   })
 
   it('reports unknown loss if a version with other fields is not served', async () => {

@@ -9,15 +9,18 @@ const header = `# Restore the objects: kubectl apply --server-side --force-confl
 # To restore a status subresource, run the command again with --subresource=status.
 `
 
+const oldVersionHeader =
+  '# Before you restore this file, make its version the served storage version of the CRD again.\n'
+
 /**
- * Saves all objects in the storage version, and returns that file's path. An old version that can contain
- * other data gets its own file.
+ * Saves all objects in the storage version, and returns the paths of the files. An old version that can
+ * contain other data gets its own file.
  */
 export async function saveBackup(
   ctx: OperationContext,
   { crd, storage, divergent }: Retirement,
   folder: string,
-): Promise<string> {
+): Promise<readonly string[]> {
   const save = async (source: CrdVersion): Promise<string> => {
     const documents: string[] = []
     for (const { object } of await listAll(ctx, source)) {
@@ -32,10 +35,11 @@ export async function saveBackup(
     return writeNewFile({
       folder,
       name,
-      content: header + documents.join('---\n'),
+      content: (source === storage ? '' : oldVersionHeader) + header + documents.join('---\n'),
       description: 'The backup',
     })
   }
-  for (const source of divergent) if (source.isServed) await save(source)
-  return save(storage)
+  const paths: string[] = []
+  for (const source of [storage, ...divergent]) if (source.isServed) paths.push(await save(source))
+  return paths
 }

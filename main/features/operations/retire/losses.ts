@@ -15,9 +15,13 @@ export interface Rewrite extends Target {
   readonly views: ObjectViews
   /** Messages about the data or field ownership that the rewrite would lose. */
   readonly losses: readonly string[]
+  /** The error of the dry run, or an empty string. */
+  readonly denial: string
 }
 
 const dryRunConcurrency = 8
+/** More dry runs would delay the review by minutes. */
+export const maxAdmissionChecks = 5000
 
 /** Checks what rewriting each object loses. A field that the storage version lacks shows only in old versions. */
 export async function inspectRewrites(
@@ -36,14 +40,25 @@ export async function inspectRewrites(
       ({ version }) =>
         `Data loss is unknown: ${version} has a different schema than ${storage.version} and is not served. Serve ${version} again to check.`,
     )
-  return mapConcurrent(targets, dryRunConcurrency, async target => {
+  return mapConcurrent([...targets.entries()], dryRunConcurrency, async ([index, target]) => {
     const copies = copiesByUid.get(target.object.metadata.uid) ?? []
     const views = new Map([target, ...copies].map(({ ref, object }) => [ref.resource.version, object]))
     const losses = [...unchecked, ...findOwnershipLoss(retirement, target.object, views)]
     for (const copy of copies)
       if (storedVersions.includes(copy.ref.resource.version))
         losses.push(...(await findDataLoss(ctx, retirement, copy)))
-    return { ...target, views, losses }
+    let denial = ''
+    try {
+      const fields = index < maxAdmissionChecks ? await findDryRunChanges(ctx, target) : []
+      if (fields.length > 0)
+        losses.push(
+          `Admission overwrites ${formatFields(fields)} in a rewrite. Check the mutating policies and webhooks.`,
+        )
+    } catch (error) {
+      if (!isAppError(error) || ctx.signal.aborted) throw error
+      if (error.body.kind !== 'gone') denial = error.message
+    }
+    return { ...target, views, losses, denial }
   })
 }
 
@@ -71,7 +86,7 @@ async function findDataLoss(
 ): Promise<readonly string[]> {
   try {
     const fields = hasWebhook
-      ? await findRoundTripChanges(ctx, copy)
+      ? await findDryRunChanges(ctx, copy)
       : prune(copy.object as unknown as Json, storage.schema).prunedPaths
     if (fields.length === 0) return []
     return [
@@ -83,12 +98,12 @@ async function findDataLoss(
   }
 }
 
-/** A dry run converts the object to the storage version and back. */
-async function findRoundTripChanges(
+/** A dry run of an empty patch passes through admission, and converts to the storage version and back. */
+async function findDryRunChanges(
   { api, signal }: OperationContext,
   copy: Target,
 ): Promise<readonly string[]> {
-  const request = patchRequest(copy, 'check the conversion webhook', 'merge', {})
+  const request = patchRequest(copy, 'check a rewrite', 'merge', {})
   // Every served version of a CRD supports dry runs.
   const { result } = await sendDryRun(
     api,

@@ -8,11 +8,11 @@ import { replaceIfUnchanged } from '../patches.ts'
 import { consequenceIfAny, createConsequence, type Planner, patchRequest, warningIf } from '../requests.ts'
 import { operationError } from '../targets.ts'
 import { createRetireExecutor, maxRewritesPerSecond } from './execute.ts'
-import { findOwnershipLoss, inspectRewrites, type Rewrite } from './losses.ts'
+import { findOwnershipLoss, inspectRewrites, maxAdmissionChecks, type Rewrite } from './losses.ts'
 import { migrateOwnership } from './ownership.ts'
 import { getManagersOf, listAll, type Retirement, readRetirement } from './versions.ts'
 
-/** Dry runs of all objects would take as long as the operation itself. */
+/** The review shows the dry run's diff for this many objects. `inspectRewrites` checks the others. */
 const maxDryRuns = 20
 const maxListedLosses = 5
 
@@ -28,7 +28,9 @@ export const planRetireVersion: Planner<'retireVersion'> = async (ctx, targets, 
     ({ object }) => retirement.storedVersions.includes(version) || getManagersOf(object, version).length > 0,
   )
   const inspected = await inspectRewrites(ctx, retirement, outdated)
-  const rewrites = inspected.toSorted((a, b) => b.losses.length - a.losses.length)
+  const rewrites = inspected.toSorted(
+    (a, b) => b.losses.length - a.losses.length || b.denial.length - a.denial.length,
+  )
   const requests = rewrites.map((rewrite, index) => buildRewrite(retirement, rewrite, index, allowLoss))
   for (const request of buildCrdChanges(retirement))
     requests.push({ ...request, dependsOn: [...requests.keys()] })
@@ -41,7 +43,11 @@ export const planRetireVersion: Planner<'retireVersion'> = async (ctx, targets, 
   return {
     title: `Retire ${version} of ${crd.ref.name}`,
     requests,
-    consequences: [...describeLosses(rewrites, allowLoss), ...describeSteps(retirement, rewrites)],
+    consequences: [
+      ...describeDenials(rewrites),
+      ...describeLosses(rewrites, allowLoss),
+      ...describeSteps(retirement, rewrites),
+    ],
     confirmation: isLossy
       ? { text: version, reason: 'Lost data and field ownership cannot be restored by an undo.' }
       : null,
@@ -114,6 +120,12 @@ function buildCrdChanges({ crd, version, versions, storedVersions }: Retirement)
   return requests
 }
 
+function describeDenials(rewrites: readonly Rewrite[]): readonly Consequence[] {
+  const denied = rewrites.filter(({ denial }) => denial !== '')
+  const text = `The dry run failed for ${pluralize(denied.length, 'object')}. The version stays stored and served until every rewrite succeeds. The first error is: ${denied[0]?.denial}`
+  return consequenceIfAny(denied, 'danger', text)
+}
+
 function describeLosses(rewrites: readonly Rewrite[], allowLoss: boolean): readonly Consequence[] {
   const lossy = rewrites.filter(({ losses }) => losses.length > 0)
   if (lossy.length === 0) return []
@@ -143,8 +155,8 @@ function describeSteps(
   const notes = [
     rewrites.length > 0 &&
       `${pluralize(rewrites.length, 'object')} will be rewritten as ${storage.version}, at most ${maxRewritesPerSecond} per second.`,
-    rewrites.length > maxDryRuns &&
-      `Only the first ${maxDryRuns} rewrites have a dry run. Admission may deny others.`,
+    rewrites.length > maxAdmissionChecks &&
+      `Only ${pluralize(maxAdmissionChecks, 'rewrite')} had a dry run. Admission may deny or change the others.`,
     managers.length > 0 &&
       `These field managers used ${version}, and their ownership moves to ${storage.version}: ${truncate(managers.join(', '), 300)}.`,
     storedVersions.includes(version) &&
