@@ -78,7 +78,7 @@ describe('check-upgrade -f on a snapshot', () => {
       '-n',
       'default',
     ])
-    expect(result).toMatchObject({ code: 0, checked: 1 })
+    expect(result).toMatchObject({ code: 0, checked: 1, summary: expect.stringContaining('except default') })
   })
 
   it.each([
@@ -157,6 +157,63 @@ describe('check-upgrade -f on a snapshot', () => {
         { code: 'autoscaler-removed-scale', object: { name: 'a' } },
         { code: 'field-manager', reason: expect.stringContaining('keda used the removed subresource scale') },
       ],
+    })
+  })
+
+  it('reports objects whose owner is named in a version that is no longer served', async () => {
+    const child = (name: string, version: string) => {
+      const owner = { apiVersion: `${gadgetGroup}/${version}`, kind: 'Gadget', name: 'small', uid: '1' }
+      return {
+        apiVersion: 'v1',
+        kind: 'ConfigMap',
+        metadata: { name, namespace: 'default', ownerReferences: [owner] },
+      }
+    }
+    const snapshot = [...objects, child('a', 'v1beta1'), child('b', 'v1beta1'), child('c', 'v1')]
+    expect(await check(snapshot, gadgetCrd({ unserved: 'v1beta1' }))).toMatchObject({
+      code: 1,
+      incomplete: [],
+      dependents: [
+        {
+          code: 'owner-removed-api',
+          object: { name: 'a' },
+          reason: expect.stringContaining('1 other object.'),
+        },
+      ],
+    })
+  })
+
+  it('warns about a status value that becomes invalid', async () => {
+    const withPhases = (phases: string[]) => {
+      const crd = gadgetCrd({ versions: ['v1'] })
+      const status = { type: 'object', properties: { phase: { type: 'string', enum: phases } } }
+      Object.assign(crd.spec.versions[0]!, { subresources: { status: {} } })
+      Object.assign(crd.spec.versions[0]!.schema.openAPIV3Schema.properties, { status })
+      return crd
+    }
+    const snapshot = [withPhases(['Old', 'Ready']), { ...gadget('a', {}), status: { phase: 'Old' } }]
+    expect(await check(snapshot, withPhases(['Ready']))).toMatchObject({
+      code: 0,
+      summary: '1 breaking change, 1 dependent to review',
+      objects: [],
+      dependents: [{ code: 'invalid-status', reason: expect.stringContaining('status.phase') }],
+    })
+  })
+
+  it('is unknown if a policy reads a field whose type changes', async () => {
+    const policy = boundPolicy('a', createRule(['v1']), { expression: 'object.spec.color != "red"' })
+    const retyped = gadgetCrd({ fields: { ...gadgetFields, color: { type: 'integer' } } })
+    expect(await check([...objects, ...policy], retyped)).toMatchObject({
+      code: 3,
+      dependents: [{ code: 'rule-retyped-field', object: { name: 'a' } }],
+    })
+  })
+
+  it('explains how to remove a stored version, and counts the objects that break', async () => {
+    const stored = { ...gadgetCrd(), status: { storedVersions: ['v1'] } }
+    expect(await check([stored, gadget('a', {})], gadgetCrd({ versions: ['v1beta1'] }))).toMatchObject({
+      summary: 'The API server would reject 1 CRD. Breaks 1 of 1 object',
+      rejections: [{ advice: expect.stringContaining('retire the old version') }],
     })
   })
 

@@ -47,7 +47,10 @@ async function checkUpgrade(options: CheckUpgradeOptions): Promise<void> {
   if (hasInput(options) === Boolean(options.to))
     throw new UsageError('Specify either new CRDs with -f or -k, or a Kubernetes version with --to.')
   const { report, lines, json } = await (options.to ? checkKubernetes(options) : checkCrds(options))
-  const { headline, tone, incomplete } = report
+  const { tone, incomplete } = report
+  const headline = options.namespace
+    ? `${report.headline} (skipped all namespaces except ${options.namespace})`
+    : report.headline
   console.log(
     options.output === 'json'
       ? JSON.stringify({ version: 1, summary: headline, ...json, incomplete }, null, 2)

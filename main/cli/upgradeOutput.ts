@@ -55,7 +55,7 @@ export function formatCrdDetails(report: CrdReport, maxLines: number): readonly 
   return [
     ...section(
       'Rejected by the API server',
-      report.rejections.map(({ crd, message }) => `${crd}: ${message}`),
+      report.rejections.map(({ crd, message, advice }) => `${crd}: ${message}${advice && `. ${advice}`}`),
     ),
     ...groupByEffect(report.objects).flatMap(({ title, items }) => section(title, items.map(formatObject))),
     ...section('Dependents that break', broken),

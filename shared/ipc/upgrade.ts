@@ -45,7 +45,8 @@ export interface CrdFindings {
   readonly changes: readonly ReportedChange[]
   readonly objects: readonly AffectedObject[]
   readonly dependents: readonly UpgradeIssue[]
-  readonly rejections: readonly { readonly crd: string; readonly message: string }[]
+  /** `message` is the API server's. `advice` can be empty. */
+  readonly rejections: readonly Readonly<Record<'crd' | 'message' | 'advice', string>>[]
 }
 
 /** The lists are empty until `isDone`. */

@@ -19,10 +19,13 @@ export function CrdReportView({ context, report }: ContextProps & { readonly rep
     <div className="stack gap-1">
       <Verdict report={report} />
       <ReportGroup title="Rejected by the API server" tone="bad" items={rejections}>
-        {({ crd, message }) => (
+        {({ crd, message, advice }) => (
           <>
             <p>{crd}</p>
-            <p>{message}</p>
+            <div>
+              <p>{message}</p>
+              <p className="primary-text">{advice}</p>
+            </div>
           </>
         )}
       </ReportGroup>

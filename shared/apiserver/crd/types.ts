@@ -20,6 +20,8 @@ export type CrdEffect =
   | 'cannotRecreate'
   | 'breaksApply'
   | 'changesValue'
+  // Reported as a dependent, because the status is not part of a create request.
+  | 'invalidStatus'
 
 export interface FieldEffect {
   readonly effect: CrdEffect

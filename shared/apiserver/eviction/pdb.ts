@@ -101,6 +101,10 @@ function evaluatePdb(pdb: Target, isReady: boolean, pendingPods: readonly Target
     const text = `PodDisruptionBudget ${ref.name} (${formatPdbRule(pdb)}) never allows eviction because it requires ${expected === 1 ? 'its only Pod' : `all ${expected} Pods`} to be healthy. Change the PodDisruptionBudget${scalingHelps ? ' or run more Pods' : ''}.`
     return { type: 'unsatisfiable', text, pdbs }
   }
+  if (expected === 0 && healthy > 0) {
+    const text = `PodDisruptionBudget ${ref.name} (${formatPdbRule(pdb)}) allows no eviction because it expects no Pods. For Pods without a controller, set minAvailable to a number.`
+    return { type: 'delayed', text, pdbs }
+  }
   const unreadyHint = isReady
     ? ''
     : ' This Pod is not ready. To allow its eviction, set the PodDisruptionBudget’s unhealthyPodEvictionPolicy to AlwaysAllow.'

@@ -197,5 +197,20 @@ export function compareObservations(
       else record(effect, message)
     }
   }
+  for (const [version, old] of before) {
+    if (after.has(version) || after.size === 0) continue
+    // The version is no longer served, so one of the others must take its place.
+    const remaining = [...after.values()]
+    const [lost = [], ...alsoLost] = remaining.map(next =>
+      [...compareValues(old.read, next.read)].flatMap(([effect, path]) =>
+        effect === 'losesData' ? path : [],
+      ),
+    )
+    if (lost.some(path => alsoLost.every(paths => paths.includes(path))))
+      caused.set('losesData', `without ${version}`)
+    if (!remaining.every(({ failures }) => failures.has('cannotRecreate'))) continue
+    if (old.failures.has('cannotRecreate')) existing.add('cannotRecreate')
+    else caused.set('cannotRecreate', `without ${version}`)
+  }
   return { caused, existing }
 }

@@ -1,6 +1,7 @@
 import type { ManifestFile } from '#main/features/writes/text/folders.ts'
 import { JobWorker } from '#main/platform/workers/jobWorker.ts'
 import { workerUrl } from '#main/platform/workers/spawn.ts'
+import type { FieldProblem } from '#shared/apiserver/schema/problem.ts'
 import { ignoreErrors } from '#shared/errors/index.ts'
 import type {
   AffectedObject,
@@ -9,14 +10,19 @@ import type {
   ReportedChange,
   UpgradeIssue,
 } from '#shared/ipc/index.ts'
-import { type CrdVersions, crdRef, type LinkedObject } from '#shared/kinds/index.ts'
+import { type CrdVersions, crdRef } from '#shared/kinds/index.ts'
 import { getMinorOrNewest, type KubeObject, textAt, toRef } from '#shared/kube/index.ts'
 import { type Check, linkTo, listPages, recordFailure, requireManagedFields } from '../check.ts'
 import { findDependents } from './dependents.ts'
-import { type ManagerUse, summarizeManagerUses } from './fieldManagers.ts'
 import type { Job, RunJob } from './jobs.ts'
+import { mergeIssues } from './objectNotes.ts'
+import { findOrphans } from './ownerReferences.ts'
 import { getRemovals, type Removals } from './removals.ts'
 import { pendingReport, toCrdReport } from './report.ts'
+
+const needsMigration = ({ field }: FieldProblem): boolean => field.startsWith('status.storedVersions')
+const migrationAdvice =
+  'First apply a CRD that has both versions and stores the new one. Then retire the old version in the APIs view.'
 
 /** Compares new CRDs with the cluster's, and evaluates their objects in a worker, one page at a time. */
 export class CrdCheck {
@@ -32,6 +38,8 @@ export class CrdCheck {
   readonly #run = ((name, ...args) =>
     this.#worker.run(() => ({ name, args }), { signal: this.#check.signal })) as RunJob
   readonly #removals: Removals[] = []
+  /** The changed CRDs that have objects. */
+  readonly #possibleOwners: Removals[] = []
   readonly #findings = {
     checked: 0,
     total: 0,
@@ -57,7 +65,10 @@ export class CrdCheck {
     } finally {
       this.#worker.close()
     }
-    this.#findings.dependents.unshift(...(await findDependents(this.#check, this.#removals)))
+    this.#findings.dependents.unshift(
+      ...(await findDependents(this.#check, this.#removals)),
+      ...(await findOrphans(this.#check, this.#possibleOwners)),
+    )
     return toCrdReport(this.#findings, [...this.#check.incomplete])
   }
 
@@ -67,7 +78,12 @@ export class CrdCheck {
     const before = await api.get(crdRef(crd), signal).catch(ignoreErrors('gone'))
     const minor = getMinorOrNewest(api.session.state.get().serverVersion)
     const problems = await this.#run('validate', before, after, minor)
-    for (const { message } of problems) this.#findings.rejections.push({ crd, message })
+    for (const problem of problems)
+      this.#findings.rejections.push({
+        crd,
+        message: problem.message,
+        advice: needsMigration(problem) ? migrationAdvice : '',
+      })
     if (before === null) {
       const hasObjects =
         api.findKind(textAt(after, 'spec', 'group'), textAt(after, 'spec', 'names', 'kind')) !== null
@@ -79,12 +95,14 @@ export class CrdCheck {
     const changes = await this.#run('classify', before, after)
     for (const change of changes) this.#findings.changes.push(change)
     // A CRD that only conflicts with storedVersions is accepted after a migration, so its effects still matter.
-    if (problems.some(({ field }) => !field.startsWith('status.storedVersions'))) return
+    if (!problems.every(needsMigration)) return
     if (changes.every(({ type }) => type === 'descriptionChanged')) return
     const removals = getRemovals(before, after, changes)
     this.#removals.push(removals)
     await this.#run('prepare', before, after, minor)
+    const { checked } = this.#findings
     await this.#checkObjects(before, removals)
+    if (this.#findings.checked > checked) this.#possibleOwners.push(removals)
   }
 
   async #checkObjects(crd: KubeObject, removals: Removals): Promise<void> {
@@ -103,25 +121,25 @@ export class CrdCheck {
     const otherLists = otherVersions.map(other =>
       listPages(check, { group, resource, version: other }, options),
     )
-    const managerUses: (ManagerUse & { readonly object: LinkedObject })[] = []
+    const issues: UpgradeIssue[] = []
     for await (const { items, remaining } of listPages(check, { group, resource, version }, options)) {
       const converted = await Promise.all(
         otherLists.map(async list => (await list.next()).value?.items ?? []),
       )
       if (removals.versions.length + removals.subresources.length > 0) requireManagedFields(check, items)
       const predictions = await this.#run('predict', items, converted.flat(), removals)
-      for (const [index, { effects, unknownReason, ...prediction }] of predictions.entries()) {
+      for (const [index, { effects, unknownReason, notes }] of predictions.entries()) {
         const { namespace = '', name = '' } = items[index]?.metadata ?? {}
         const object = linkTo({ kind, ref: toRef({ group, resource, version }, namespace, name) })
         if (effects.length > 0) findings.objects.push({ object, effects })
         if (unknownReason !== '') check.incomplete.add(`${crd.metadata.name}: ${unknownReason}`)
-        for (const use of prediction.managerUses) managerUses.push({ ...use, object })
+        for (const note of notes) issues.push({ ...note, object })
       }
       findings.checked += items.length
       findings.total = findings.checked + (remaining ?? 0)
       this.#onProgress({ ...pendingReport, checked: findings.checked, total: findings.total })
     }
-    findings.dependents.push(...summarizeManagerUses(managerUses))
+    findings.dependents.push(...mergeIssues(issues))
   }
 }
 

@@ -14,7 +14,9 @@ export async function findDependents(
 ): Promise<readonly UpgradeIssue[]> {
   const issues: UpgradeIssue[] = []
   for (const removals of crds) for await (const issue of checkAutoscalers(check, removals)) issues.push(issue)
-  const affected = crds.filter(({ versions, fields }) => versions.length + fields.length > 0)
+  const affected = crds.filter(
+    ({ versions, fields, retypedFields }) => versions.length + fields.length + retypedFields.length > 0,
+  )
   if (affected.length === 0) return issues
   const [ruleSets, releases] = await Promise.all([readRuleSets(check), readReleases(check)])
   for (const removals of affected) {
@@ -72,7 +74,10 @@ function* checkVersions(ruleSet: RuleSet, removals: Removals): Generator<Upgrade
 
 function* checkFields(check: Check, ruleSet: RuleSet, removals: Removals): Generator<UpgradeIssue> {
   const { object, subject, rules, code } = ruleSet
-  for (const [path, changes] of Map.groupBy(removals.fields, change => change.path)) {
+  for (const [path, changes] of Map.groupBy(
+    [...removals.fields, ...removals.retypedFields],
+    change => change.path,
+  )) {
     const versions = changes.map(({ version }) => version)
     const roots = [
       ...(listMatchedRequests(rules, removals, versions).length > 0 ? ['object', 'oldObject'] : []),
@@ -80,10 +85,14 @@ function* checkFields(check: Check, ruleSet: RuleSet, removals: Removals): Gener
     ]
     const use = roots.length === 0 ? 'no' : readsField(code, roots, path)
     if (use === 'no') continue
-    if (use === 'maybe')
-      check.incomplete.add(`Could not determine whether ${object.kind} ${object.name} reads ${path}.`)
-    const reason = `${subject} ${use === 'yes' ? 'reads' : 'may read'} ${path}, which is removed from ${removals.kind}.`
-    yield { code: 'rule-removed-field', object, reason, isBreaking: use === 'yes' }
+    const isRemoved = changes.some(({ type }) => type === 'fieldRemoved')
+    const isBreaking = isRemoved && use === 'yes'
+    if (!isBreaking)
+      check.incomplete.add(
+        `Could not determine whether the change to ${path} breaks ${object.kind} ${object.name}.`,
+      )
+    const reason = `${subject} ${use === 'yes' ? 'reads' : 'may read'} ${path}, which ${isRemoved ? 'is removed from' : 'changes its type in'} ${removals.kind}.`
+    yield { code: isRemoved ? 'rule-removed-field' : 'rule-retyped-field', object, reason, isBreaking }
   }
 }
 

@@ -6,8 +6,8 @@ import type { ObjectPrediction } from '#shared/apiserver/crd/types.ts'
 import type { FieldProblem } from '#shared/apiserver/schema/problem.ts'
 import type { ReportedChange } from '#shared/ipc/index.ts'
 import { type KubeObject, objectOf } from '#shared/kube/index.ts'
-import { findManagerUses, type ManagerUse } from './fieldManagers.ts'
 import { parseCrds } from './input.ts'
+import { findManagerUses, type ObjectNote, toStatusNote } from './objectNotes.ts'
 import type { Removals } from './removals.ts'
 import { getSchemaExcerpts } from './schemaExcerpt.ts'
 
@@ -32,12 +32,20 @@ export const jobs = {
     objects: readonly KubeObject[],
     converted: readonly KubeObject[],
     removals: Removals,
-  ): readonly (ObjectPrediction & { readonly managerUses: readonly ManagerUse[] })[] {
+  ): readonly (ObjectPrediction & { readonly notes: readonly ObjectNote[] })[] {
     const convertedByUid = Map.groupBy(converted, ({ metadata }) => metadata.uid)
-    return objects.map(object => ({
-      ...predictObject(objectOf(object), convertedByUid.get(object.metadata.uid)?.map(objectOf)),
-      managerUses: [...findManagerUses(object, removals)],
-    }))
+    return objects.map(object => {
+      const { effects, unknownReason } = predictObject(
+        objectOf(object),
+        convertedByUid.get(object.metadata.uid)?.map(objectOf),
+      )
+      const statusErrors = effects.filter(({ effect }) => effect === 'invalidStatus')
+      return {
+        effects: effects.filter(effect => !statusErrors.includes(effect)),
+        unknownReason,
+        notes: [...findManagerUses(object, removals), ...statusErrors.map(toStatusNote)],
+      }
+    })
   },
 }
 

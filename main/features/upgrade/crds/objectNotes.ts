@@ -1,49 +1,48 @@
+import type { FieldEffect } from '#shared/apiserver/crd/types.ts'
 import type { UpgradeIssue } from '#shared/ipc/index.ts'
-import type { LinkedObject } from '#shared/kinds/index.ts'
 import { type KubeObject, objectsAt, parseApiVersion, stringOf } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { hasField, splitSchemaPath } from './fieldUse.ts'
 import type { Removals } from './removals.ts'
 
-export interface ManagerUse {
-  readonly manager: string
-  readonly type: 'removed version' | 'unserved version' | 'removed field' | 'removed subresource'
-  /** The version, the subresource or the field's path. */
-  readonly name: string
-}
+/** An issue whose reason does not name the object, so that many objects can share it. */
+export type ObjectNote = Omit<UpgradeIssue, 'object'>
 
 export function* findManagerUses(
   object: KubeObject,
   { versions, fields, subresources, after }: Removals,
-): Generator<ManagerUse> {
+): Generator<ObjectNote> {
   for (const entry of objectsAt(object, 'metadata', 'managedFields')) {
-    const manager = stringOf(entry.manager)
+    const toNote = (use: string, isBreaking = true): ObjectNote => ({
+      code: 'field-manager',
+      reason: `Field manager ${stringOf(entry.manager)} used the ${use}. Update that client or its manifests.`,
+      isBreaking,
+    })
     const { version } = parseApiVersion(stringOf(entry.apiVersion))
     if (versions.includes(version))
-      yield {
-        manager,
-        type: after.defined.includes(version) ? 'unserved version' : 'removed version',
-        name: version,
-      }
+      yield after.defined.includes(version)
+        ? toNote(`unserved version ${version}`, false)
+        : toNote(`removed version ${version}`)
     for (const name of subresources)
-      if (entry.subresource === name) yield { manager, type: 'removed subresource', name }
+      if (entry.subresource === name) yield toNote(`removed subresource ${name}`)
     for (const field of fields)
       if (field.version === version && hasField(entry.fieldsV1, splitSchemaPath(field.path), 'f:'))
-        yield { manager, type: 'removed field', name: field.path }
+        yield toNote(`removed field ${field.path}`)
   }
 }
 
-/** Reports each use once, on the first object that has it. */
-export function summarizeManagerUses(
-  uses: readonly (ManagerUse & { readonly object: LinkedObject })[],
-): readonly UpgradeIssue[] {
-  const groups = Map.groupBy(uses, ({ manager, type, name }) => `${type} ${name} ${manager}`)
-  return [...groups.values()].flatMap(group => {
-    if (group[0] === undefined) return []
-    const { manager, type, name, object } = group[0]
-    const count = new Set(group.map(use => use.object)).size
-    const scope = count === 1 ? 'this object' : `this object and ${pluralize(count - 1, 'other')}`
-    const reason = `Field manager ${manager} used the ${type} ${name} in ${scope}. Update that client or its manifests.`
-    return { code: 'field-manager', object, reason, isBreaking: type !== 'unserved version' }
+export function toStatusNote({ path }: FieldEffect): ObjectNote {
+  const reason = `The value of ${path.replaceAll(/\[\d+\]/g, '[*]')} becomes invalid, so a controller or a restore cannot write it again.`
+  return { code: 'invalid-status', reason, isBreaking: false }
+}
+
+/** Reports each reason once, on the first object that has it. */
+export function mergeIssues(issues: readonly UpgradeIssue[]): readonly UpgradeIssue[] {
+  return [...Map.groupBy(issues, ({ reason }) => reason).values()].flatMap(group => {
+    const [first] = group
+    if (first === undefined) return []
+    const otherCount = new Set(group.map(({ object }) => object)).size - 1
+    const reason = `${first.reason} The same applies to ${pluralize(otherCount, 'other object')}.`
+    return otherCount === 0 ? first : { ...first, reason }
   })
 }

@@ -12,6 +12,7 @@ export interface Removals {
   /** The versions that are removed or no longer served. */
   readonly versions: readonly string[]
   readonly fields: readonly CrdChange[]
+  readonly retypedFields: readonly CrdChange[]
   /** The subresources that no served version has anymore. */
   readonly subresources: readonly string[]
 }
@@ -31,6 +32,7 @@ export function getRemovals(before: KubeObject, after: KubeObject, changes: read
       type === 'versionRemoved' || type === 'versionUnserved' ? version : [],
     ),
     fields: changes.filter(({ type }) => type === 'fieldRemoved'),
+    retypedFields: changes.filter(({ type }) => type === 'typeChanged'),
     subresources: ['status', 'scale'].filter(
       name => hasSubresource(before, name) && !hasSubresource(after, name),
     ),

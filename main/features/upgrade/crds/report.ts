@@ -35,7 +35,9 @@ function summarize(findings: CrdFindings, isComplete: boolean): [UpgradeVerdict[
   const breaking = pluralize(breakingCount, 'breaking change')
   const formatShare = (count: number): string =>
     `${count.toLocaleString('en-US')} of ${pluralize(checked, 'object')}`
-  if (rejectedCount > 0) return ['bad', `The API server would reject ${pluralize(rejectedCount, 'CRD')}`]
+  const rejection = `The API server would reject ${pluralize(rejectedCount, 'CRD')}`
+  if (rejectedCount > 0)
+    return ['bad', brokenCount > 0 ? `${rejection}. Breaks ${formatShare(brokenCount)}` : rejection]
   if (brokenCount > 0) return ['bad', `Breaks ${formatShare(brokenCount)}`]
   if (brokenDependents.length > 0) return ['bad', `Breaks ${pluralize(brokenDependents.length, 'dependent')}`]
   if (!isComplete) return ['unknown', breakingCount > 0 ? `${breaking}, impact unknown` : 'Impact unknown']

@@ -47,6 +47,7 @@ export async function* checkRequests(
   for (const [api, count] of counts) {
     const object = linkTo({ kind: 'APIService', ref: toRef(apiServices, '', `${api.version}.${api.group}`) })
     const reason = `Since it started, the API server has received ${pluralize(count, 'request')} for ${describeRemoval(api)}. Find the clients in the audit log.`
-    yield { code: 'requested-removed-api', object, reason, isBreaking: true }
+    // No client can leave the newest served version, and the control plane itself writes some of those.
+    yield { code: 'requested-removed-api', object, reason, isBreaking: !check.api.find(api)?.preferred }
   }
 }

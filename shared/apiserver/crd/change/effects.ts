@@ -59,10 +59,11 @@ export function findWriteEffects(
   const effects = check(old, next)
   // A create drops the status. That needs a second pass only if it can change the result at the root.
   const { hasStatus } = after.model.options
+  const isStatus = ({ path }: FieldEffect): boolean => hasStatus && /^status($|[.[])/.test(path)
   const createEffects =
     checker.hasConstraintsOn('status') || before.model.options.hasStatus !== hasStatus
       ? check(toCreate(old, before), toCreate(next, after))
-      : effects.filter(({ path }) => !(hasStatus && /^status($|[.[])/.test(path)))
+      : effects.filter(effect => !isStatus(effect))
   const newDefaults = subtractEffects(
     findReadEffects(after.object, next.value),
     findReadEffects(before.object, old.value),
@@ -70,6 +71,7 @@ export function findWriteEffects(
   return [
     ...effects.filter(({ effect }) => effect === 'rejectsUpdates'),
     ...createEffects.filter(({ effect }) => effect === 'cannotRecreate'),
+    ...effects.filter(isStatus).map((effect): FieldEffect => ({ ...effect, effect: 'invalidStatus' })),
     ...addNote(newDefaults, 'on the next write'),
   ]
 }

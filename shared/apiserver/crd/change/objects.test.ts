@@ -83,6 +83,22 @@ describe('versions', () => {
     expect(predict(crd(plain), after, object)).toBe('losesData spec.a')
   })
 
+  it('checks what only a version that is no longer served accepts or shows', () => {
+    const dropping = (storage: Fields, ...others: Fields[]): [Fields, Fields] => {
+      const kept = [widgetVersion('v1', storage), ...others.map(spec => widgetVersion('v2', spec))]
+      const status = { storedVersions: ['v0', 'v1'] }
+      return [
+        { ...widgetCrd([...kept, widgetVersion('v0', plain)]), status },
+        widgetCrd([...kept, widgetVersion('v0', plain, { served: false })]),
+      ]
+    }
+    const old = widget({ a: 2 }, 'v0')
+    expect(predict(...dropping(limited), object, old)).toBe('cannotRecreate spec.a')
+    expect(predict(...dropping(objectSchema({})), widget({}), old)).toBe('losesData spec.a')
+    expect(predict(...dropping(limited, plain), object, old)).toBe('')
+    expect(predict(...dropping(objectSchema({}), plain), widget({}), old)).toBe('')
+  })
+
   it('finds managedFields that name a removed version', () => {
     expect(predict(crd(plain, plain), crd(plain), widget({}, 'v1', [{ apiVersion: 'example.com/v2' }]))).toBe(
       'breaksApply metadata.managedFields',

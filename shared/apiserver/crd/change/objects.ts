@@ -112,8 +112,11 @@ class ObjectPredictor {
       },
     )
     if (views.length === 1 || webhook) return views
-    const fitting = views.filter(
-      ({ object }) => findReadEffects(listed.object, pruneObject(object, listed.model)).length === 0,
+    const fitting = views.filter(({ object, version }) =>
+      [...(reads.has(version) ? reads.values() : [listed.object])].every(read => {
+        const model = models.get(versionOf(read))
+        return !model || findReadEffects(read, pruneObject(object, model)).length === 0
+      }),
     )
     return fitting.length > 0 ? fitting : views
   }
@@ -181,7 +184,7 @@ class ObjectPredictor {
       if (!readsVersion && checked.some(pair => isSameView(pair[0], old) && isSameView(pair[1], next)))
         continue
       checked.push([old, next])
-      const note = version === listed.version ? '' : `in ${version}`
+      const note = version === listed.version ? '' : `when read or written as ${version}`
       if (isAffected) {
         add(findReadEffects(old.object, next.object), note)
         add(findWriteEffects(old, next, checker), note)
@@ -190,6 +193,8 @@ class ObjectPredictor {
       }
       if (!after.webhook) add(this.#checkManagerVersions(old, next), note)
     }
+    for (const version of before.served.filter(name => !after.served.includes(name)))
+      add(this.#checkDroppedVersion(readBefore(version), after.served.map(readAfter)), `without ${version}`)
     if (
       after.storage !== stored.version &&
       (after.storage !== before.storage || !isUnchanged(after.storage))
@@ -205,6 +210,29 @@ class ObjectPredictor {
       else unknownReason ||= `Storing version ${after.storage} depends on the conversion webhook.`
     }
     return { effects, unknownReason }
+  }
+
+  /** A version that is no longer served can be the only one that shows a field or accepts the object. */
+  #checkDroppedVersion(
+    old: View | undefined,
+    remaining: readonly (View | undefined)[],
+  ): readonly FieldEffect[] {
+    if (!old || !remaining.every(view => view !== undefined)) return []
+    const errors = remaining.map(next =>
+      findWriteEffects(old, next, this.#compare(old.model, next.model).checker).filter(
+        ({ effect }) => effect === 'cannotRecreate',
+      ),
+    )
+    // A webhook can move a field, so a missing path is not a loss.
+    const [losses = [], ...otherLosses] = this.#after.webhook
+      ? []
+      : remaining.map(next =>
+          findReadEffects(old.object, next.object).filter(({ effect }) => effect === 'losesData'),
+        )
+    return [
+      ...losses.filter(loss => otherLosses.every(others => others.some(({ path }) => path === loss.path))),
+      ...(errors.every(({ length }) => length > 0) ? (errors[0] ?? []) : []),
+    ]
   }
 
   /** Server-side apply also converts the object to each field manager's version, without pruning. */
