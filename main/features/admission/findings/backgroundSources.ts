@@ -50,14 +50,8 @@ export class BackgroundSources {
 
   /** Starts loading the data needed for the current webhooks and policies. */
   update(input: CheckInput): void {
-    const { webhooks } = input.webhooks
-    this.#secretCerts?.update(webhooks, ({ webhook }) =>
-      input.getObject(
-        webhook.phase === 'mutating' ? 'MutatingWebhookConfiguration' : 'ValidatingWebhookConfiguration',
-        webhook.configuration,
-      ),
-    )
-    this.#prober?.update(webhooks)
+    this.#secretCerts?.update(input)
+    this.#prober?.update(input)
     this.sampleRunner.update(input)
   }
 

@@ -11,6 +11,7 @@ import { findServicePort, resolveTargetPort } from '#shared/kinds/index.ts'
 import type { ObjectRef } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { describeCertificate, isTrusted, readPem } from '../bundle.ts'
+import { CertificateLookup, unknownResult, type WebhookService } from './certificateLookup.ts'
 import { fetchCertificateChain } from './handshake.ts'
 
 /**
@@ -23,10 +24,6 @@ export type OpenPortForward = (
   signal: AbortSignal,
 ) => Promise<Duplex>
 
-const cacheTtlMs = 600_000
-const maxServices = 100
-const maxConcurrency = 4
-
 type ProbeResult =
   | { readonly chain: readonly X509Certificate[]; readonly pod: ObjectRef; readonly serverName: string }
   | { readonly reason: string }
@@ -35,58 +32,24 @@ type ProbeResult =
  * Fetches webhook serving certificates with a TLS handshake over a port forward to one Pod of each Service,
  * using the same server name as the API server. Requires the user's consent. No application data is sent.
  */
-export class CertificateProber {
-  readonly #api: ApiClient
+export class CertificateProber extends CertificateLookup<ProbeResult> {
   readonly #openPortForward: OpenPortForward
-  readonly #clock: Clock
-  readonly #onChange: () => void
-  readonly #cache = new Map<string, { readonly fetchedAt: number; readonly result: ProbeResult }>()
-  readonly #queue = new Map<string, WebhookEntry>()
-  readonly #abortController = new AbortController()
-  readonly #running = new Set<string>()
+  protected readonly maxConcurrency = 4
+  protected readonly reasons = {
+    pending: 'Waiting for the TLS handshake…',
+    url: 'The webhook uses a URL. Gatehouse does not connect to hosts outside the cluster.',
+  }
+  protected readonly evaluate = evaluateChain
 
   constructor(api: ApiClient, openPortForward: OpenPortForward, clock: Clock, onChange: () => void) {
-    this.#api = api
+    super(api, clock, onChange)
     this.#openPortForward = openPortForward
-    this.#clock = clock
-    this.#onChange = onChange
-  }
-
-  /** Starts probing the Services whose result is missing or expired. */
-  update(entries: readonly WebhookEntry[]): void {
-    for (const entry of entries) {
-      const key = getServiceKey(entry)
-      if (key === '' || this.#queue.has(key)) continue
-      const cached = this.#cache.get(key)
-      if (cached !== undefined && this.#clock.now() - cached.fetchedAt < cacheTtlMs) continue
-      if (cached === undefined && this.#cache.size + this.#queue.size >= maxServices) continue
-      this.#queue.set(key, entry)
-    }
-    this.#drainQueue()
-  }
-
-  get pendingCount(): number {
-    return this.#queue.size
-  }
-
-  get(entry: WebhookEntry): ServingCertificate {
-    const key = getServiceKey(entry)
-    if (key === '') return { state: 'unknown', reason: getSkipReason(entry) }
-    const result = this.#cache.get(key)?.result
-    if (result === undefined)
-      return {
-        state: 'unknown',
-        reason: this.#queue.has(key)
-          ? 'Waiting for the TLS handshake…'
-          : 'The serving certificate was not checked because there are too many webhook Services to check.',
-      }
-    return 'reason' in result ? { state: 'unknown', reason: result.reason } : evaluateChain(result, entry)
   }
 
   /** User-facing notes about failed probes, grouped by reason. */
   get notes(): readonly string[] {
     const servicesByReason = new Map<string, string[]>()
-    for (const [service, { result }] of this.#cache)
+    for (const [service, { result }] of this.cache)
       if ('reason' in result)
         servicesByReason.set(result.reason, [...(servicesByReason.get(result.reason) ?? []), service])
     return [...servicesByReason].map(
@@ -95,36 +58,17 @@ export class CertificateProber {
     )
   }
 
-  close(): void {
-    this.#abortController.abort()
+  protected keyOf({ ref, port }: WebhookService): string {
+    return `${ref.namespace}/${ref.name}:${port}`
   }
 
-  #drainQueue(): void {
-    for (const [key, entry] of this.#queue) {
-      if (this.#running.size >= maxConcurrency) return
-      if (!this.#running.has(key)) void this.#probeAndCache(key, entry)
-    }
-  }
-
-  async #probeAndCache(key: string, entry: WebhookEntry): Promise<void> {
-    this.#running.add(key)
-    const result = await this.#probe(entry)
-    this.#running.delete(key)
-    this.#queue.delete(key)
-    if (this.#abortController.signal.aborted) return
-    this.#cache.set(key, { fetchedAt: this.#clock.now(), result })
-    this.#onChange()
-    this.#drainQueue()
-  }
-
-  async #probe(entry: WebhookEntry): Promise<ProbeResult> {
-    const { signal } = this.#abortController
+  protected async load(entry: WebhookEntry): Promise<ProbeResult> {
     const { serverName } = entry.path
     try {
       const { pod, port } = await this.#resolveTarget(entry)
       const target = { namespace: pod.namespace, pod: pod.name, port }
-      const stream = await this.#openPortForward(this.#api.session, target, signal)
-      return { chain: await fetchCertificateChain(stream, serverName, signal), pod, serverName }
+      const stream = await this.#openPortForward(this.api.session, target, this.signal)
+      return { chain: await fetchCertificateChain(stream, serverName, this.signal), pod, serverName }
     } catch (error) {
       if (isCanceled(error)) return { reason: 'The certificate check was canceled.' }
       if (!isAppError(error)) throw error
@@ -137,10 +81,9 @@ export class CertificateProber {
     const { service } = path
     const readyPod = service?.pods.find(({ isReady, isTerminating }) => isReady && !isTerminating)
     if (service === null || readyPod === undefined) throw appError('gone', 'The Service has no ready Pod.')
-    const { signal } = this.#abortController
     const [serviceObject, pod] = await Promise.all([
-      this.#api.get(service.ref, signal),
-      this.#api.get(readyPod.ref, signal),
+      this.api.get(service.ref, this.signal),
+      this.api.get(readyPod.ref, this.signal),
     ])
     const servicePort = findServicePort(serviceObject, String(service.port))
     const port = servicePort === null ? null : resolveTargetPort(serviceObject, servicePort, pod.spec)
@@ -153,23 +96,11 @@ export class CertificateProber {
   }
 }
 
-function getServiceKey({ path: { service } }: WebhookEntry): string {
-  if (service === null || service.state !== 'exists' || service.pods.length === 0) return ''
-  return `${service.ref.namespace}/${service.ref.name}:${service.port}`
-}
-
-function getSkipReason({ path: { service } }: WebhookEntry): string {
-  return service === null
-    ? 'The webhook uses a URL. Gatehouse does not connect to hosts outside the cluster.'
-    : 'No Pods were found for the Service.'
-}
-
-function evaluateChain(
-  { chain, pod, serverName }: Extract<ProbeResult, { readonly chain: unknown }>,
-  entry: WebhookEntry,
-): ServingCertificate {
+function evaluateChain(result: ProbeResult, entry: WebhookEntry): ServingCertificate {
+  if ('reason' in result) return unknownResult(result.reason)
+  const { chain, pod, serverName } = result
   const [leaf] = chain
-  if (leaf === undefined) return { state: 'unknown', reason: 'The webhook presented no certificate.' }
+  if (leaf === undefined) return unknownResult('The webhook presented no certificate.')
   const bundle = readPem(Buffer.from(entry.webhook.caBundle, 'base64').toString('latin1'))
   const certificate = describeCertificate(leaf)
   return {

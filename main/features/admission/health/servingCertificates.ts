@@ -1,21 +1,16 @@
 import type { X509Certificate } from 'node:crypto'
-import type { ApiClient } from '#main/cluster/api/index.ts'
 import { checkServingCertificate } from '#shared/admission/health/servingCertificate.ts'
 import type { ServingCertificate } from '#shared/admission/health/types.ts'
 import type { WebhookEntry } from '#shared/admission/inventory/webhookInventory.ts'
-import type { Clock } from '#shared/async/index.ts'
 import { isAppError } from '#shared/errors/index.ts'
 import { type KubeObject, listAt, type ObjectRef, textAt } from '#shared/kube/index.ts'
+import type { CheckInput } from '#shared/policy/findings/checkInput.ts'
 import { describeCertificate, isTrusted, readPem } from '../bundle.ts'
+import { CertificateLookup, unknownResult, type WebhookService } from './certificateLookup.ts'
 
-const cacheTtlMs = 600_000
-/** Clusters rarely have more webhook Services than this. */
-const maxServices = 100
 const maxSecretsPerService = 6
 
 const coreV1 = { group: '', version: 'v1' }
-const unknownResult = (reason: string): ServingCertificate => ({ state: 'unknown', reason })
-const pendingResult = unknownResult('Looking for the webhook’s serving certificate…')
 
 /** A Secret that may contain the serving certificate. Only its certificates are retained. */
 interface Candidate {
@@ -25,7 +20,6 @@ interface Candidate {
 }
 
 interface CacheEntry {
-  readonly fetchedAt: number
   readonly candidates: readonly Candidate[]
   /** Why no candidates were found. Empty if there are candidates. */
   readonly reason: string
@@ -35,58 +29,22 @@ interface CacheEntry {
  * Reads webhook serving certificates from the Secrets that their Pods mount or that cert-manager's
  * `inject-ca-from` annotation references. See `CertificateProber` for live handshakes.
  */
-export class ServingCertificates {
-  readonly #api: ApiClient
-  readonly #clock: Clock
-  readonly #onChange: () => void
-  readonly #cache = new Map<string, CacheEntry>()
-  readonly #inFlight = new Set<string>()
-  readonly #abortController = new AbortController()
+export class ServingCertificates extends CertificateLookup<CacheEntry> {
+  protected readonly maxConcurrency = Number.POSITIVE_INFINITY
+  protected readonly reasons = {
+    pending: 'Looking for the webhook’s serving certificate…',
+    url: 'The webhook uses a URL, so its certificate cannot be read from the cluster.',
+  }
+  protected readonly evaluate = selectCertificate
 
-  constructor(api: ApiClient, clock: Clock, onChange: () => void) {
-    this.#api = api
-    this.#clock = clock
-    this.#onChange = onChange
+  protected keyOf({ ref }: WebhookService): string {
+    return `${ref.namespace}/${ref.name}`
   }
 
-  /** Starts a lookup for each Service whose result is missing or expired. */
-  update(
-    entries: readonly WebhookEntry[],
-    getConfiguration: (entry: WebhookEntry) => KubeObject | null,
-  ): void {
-    for (const entry of entries) {
-      const key = getServiceKey(entry)
-      if (key === '' || this.#inFlight.has(key)) continue
-      const cached = this.#cache.get(key)
-      if (cached !== undefined && this.#clock.now() - cached.fetchedAt < cacheTtlMs) continue
-      if (cached === undefined && this.#cache.size + this.#inFlight.size >= maxServices) continue
-      this.#inFlight.add(key)
-      void this.#loadCandidates(key, entry, getConfiguration(entry))
-    }
-  }
-
-  get pendingCount(): number {
-    return this.#inFlight.size
-  }
-
-  get(entry: WebhookEntry): ServingCertificate {
-    const key = getServiceKey(entry)
-    if (key === '') return unknownResult(getSkipReason(entry))
-    const cached = this.#cache.get(key)
-    if (cached === undefined)
-      return this.#inFlight.has(key)
-        ? pendingResult
-        : unknownResult(
-            'The serving certificate was not checked because there are too many webhook Services to check.',
-          )
-    return selectCertificate(cached, entry)
-  }
-
-  close(): void {
-    this.#abortController.abort()
-  }
-
-  async #loadCandidates(key: string, entry: WebhookEntry, configuration: KubeObject | null): Promise<void> {
+  protected async load(entry: WebhookEntry, input: CheckInput): Promise<CacheEntry> {
+    const { phase, configuration: name } = entry.webhook
+    const kind = phase === 'mutating' ? 'MutatingWebhookConfiguration' : 'ValidatingWebhookConfiguration'
+    const configuration = input.getObject(kind, name)
     const errorMessages: string[] = []
     const candidates: Candidate[] = []
     for (const { ref, foundBy } of await this.#findSecrets(entry, configuration, errorMessages)) {
@@ -95,17 +53,10 @@ export class ServingCertificates {
       const chain = readPem(Buffer.from(encodedPem, 'base64').toString('latin1'))
       if (chain.length > 0) candidates.push({ ref, foundBy, chain })
     }
-    this.#inFlight.delete(key)
-    if (this.#abortController.signal.aborted) return
     const reason =
       errorMessages[0] ??
       'The webhook’s Pods do not mount a Secret that contains a certificate. The webhook may generate its certificate or load it from another source.'
-    this.#cache.set(key, {
-      fetchedAt: this.#clock.now(),
-      candidates,
-      reason: candidates.length > 0 ? '' : reason,
-    })
-    this.#onChange()
+    return { candidates, reason: candidates.length > 0 ? '' : reason }
   }
 
   async #findSecrets(
@@ -129,7 +80,7 @@ export class ServingCertificates {
     }
     const source = textAt(configuration, 'metadata', 'annotations', 'cert-manager.io/inject-ca-from')
     const [namespace = '', name = ''] = source.split('/')
-    const resource = name === '' ? null : this.#api.findKind('cert-manager.io', 'Certificate')
+    const resource = name === '' ? null : this.api.findKind('cert-manager.io', 'Certificate')
     const certificate = resource && (await this.#tryGetObject({ resource, namespace, name }, errorMessages))
     add(namespace, textAt(certificate, 'spec', 'secretName'), `Managed by cert-manager Certificate ${name}.`)
     return [...secrets.values()]
@@ -137,26 +88,13 @@ export class ServingCertificates {
 
   async #tryGetObject(ref: ObjectRef, errorMessages: string[]): Promise<KubeObject | null> {
     try {
-      return await this.#api.get(ref, this.#abortController.signal)
+      return await this.api.get(ref, this.signal)
     } catch (error) {
       if (!isAppError(error)) throw error
       errorMessages.push(error.body.message)
       return null
     }
   }
-}
-
-/** Empty if the webhook has no Service with Pods. */
-function getServiceKey(entry: WebhookEntry): string {
-  const service = entry.path.service
-  if (service === null || service.state !== 'exists' || service.pods.length === 0) return ''
-  return `${service.ref.namespace}/${service.ref.name}`
-}
-
-function getSkipReason(entry: WebhookEntry): string {
-  return entry.path.service === null
-    ? 'The webhook uses a URL, so its certificate cannot be read from the cluster.'
-    : 'No Pods were found for the Service.'
 }
 
 /** Picks a certificate that matches the server name or is trusted by the CA bundle, preferably both. */
