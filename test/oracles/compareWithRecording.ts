@@ -106,7 +106,6 @@ function attributeToRules(trace: Trace, { code, message = '', warnings = [] }: O
     reason: '',
     message,
     warnings,
-    causes: [],
     object: null,
     durationMs: 0,
   }

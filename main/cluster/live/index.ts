@@ -12,7 +12,7 @@ export { Loader, type LoadResult } from './loader.ts'
 export { missingKindState } from './loadState.ts'
 export { maxFallbackNamespaces, NamespaceFallback } from './namespaceFallback.ts'
 export { waitForSettled } from './settled.ts'
-export { createSources, type Sources } from './sources.ts'
+export { createSources, mapSources, type SnapshotChecks, type Sources } from './sources.ts'
 export {
   combineStreams,
   mapStream,

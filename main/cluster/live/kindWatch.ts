@@ -1,7 +1,7 @@
 import type { ApiClient } from '#main/cluster/api/index.ts'
 import type { SharedWatch, StoreFactory, Watches } from '#main/cluster/watch/index.ts'
 import type { OverviewSource } from '#shared/ipc/index.ts'
-import { type ResourceInfo, resourceKey } from '#shared/kube/index.ts'
+import { type ResourceInfo, resourceKey, toResource } from '#shared/kube/index.ts'
 import { loadStateOf, missingKindState } from './loadState.ts'
 import { NamespaceFallback } from './namespaceFallback.ts'
 import type { SummaryStore } from './summaryStore.ts'
@@ -101,8 +101,7 @@ export class KindWatch<Summary> {
   /** The kind's load state, progress and error. */
   getStatus(): OverviewSource {
     const { kind } = this.#query
-    const info = this.#info
-    const resource = info && { group: info.group, version: info.version, resource: info.resource }
+    const resource = this.#info && toResource(this.#info)
     const base = { kind, resource, received: 0, expected: null, since: 0, error: null, namespaces: [] }
     if (this.#primary === null)
       return { ...base, ...missingKindState(this.#options.api.discovery.get(), this.#query.group) }
@@ -134,10 +133,10 @@ export class KindWatch<Summary> {
     return this.#fallback?.watches ?? []
   }
 
-  #acquire({ group, version, resource }: ResourceInfo, namespace: string): WatchHandle<Summary> {
+  #acquire(info: ResourceInfo, namespace: string): WatchHandle<Summary> {
     const { api, watches, onChange } = this.#options
     const { storeFactory, labelSelector = '', fieldSelector = '' } = this.#query
-    const target = { resource: { group, version, resource }, namespace, labelSelector, fieldSelector }
+    const target = { resource: toResource(info), namespace, labelSelector, fieldSelector }
     const watch = watches.share(api, target, storeFactory)
     const subscriptions = [
       watch.store.subscribe(onChange),

@@ -1,4 +1,5 @@
 import type { ObjectWatch } from '#main/cluster/watch/index.ts'
+import { once } from '#shared/async/index.ts'
 import { apiVersionOf, type KubeObject, type ObjectListState, type ResourceInfo } from '#shared/kube/index.ts'
 
 /** A view of one watch's objects. Unchanged objects keep their identity, and the array is built lazily. */
@@ -48,11 +49,7 @@ export class ListedObjects {
   }
 
   #createResult(staleSince: number | null): ObjectListState {
-    let items: readonly KubeObject[] | null = null
-    const getItems = (): readonly KubeObject[] => {
-      items ??= [...this.#watch.objects.values()].map(object => this.#withTypeMeta(object))
-      return items
-    }
+    const getItems = once(() => [...this.#watch.objects.values()].map(object => this.#withTypeMeta(object)))
     const phase = this.#watch.phase.get()
     const result: ObjectListState = {
       state: 'known',

@@ -1,6 +1,7 @@
 import type { ApiClient } from '#main/cluster/api/index.ts'
 import type { ServedResources } from '#shared/apiserver/request/served.ts'
-import { type ObjectListState, parseApiVersion } from '#shared/kube/index.ts'
+import type { GroupKind } from '#shared/kinds/index.ts'
+import { type ContextId, type ObjectListState, parseApiVersion } from '#shared/kube/index.ts'
 import { missingKindState } from './loadState.ts'
 import type { LiveQuery, WatchSet } from './watchSet.ts'
 
@@ -11,6 +12,26 @@ export interface Sources {
   readKind(group: string, kind: string, options?: Omit<LiveQuery, 'info'>): ObjectListState
   read(query: LiveQuery): ObjectListState
   readonly now: number
+}
+
+export interface SnapshotChecks {
+  /** Whether the context is a snapshot instead of a live cluster. */
+  readonly isSnapshot: (context: ContextId) => boolean
+  /** Flags data that may be missing from a snapshot. Returns a live cluster's sources unchanged. */
+  readonly sourcesFor: (context: ContextId, sources: Sources) => Sources
+}
+
+/** Passes the result of every read through `convert`. */
+export function mapSources(
+  sources: Sources,
+  convert: (list: ObjectListState, kind: GroupKind, query: Omit<LiveQuery, 'info'>) => ObjectListState,
+): Sources {
+  return {
+    ...sources,
+    read: query => convert(sources.read(query), query.info, query),
+    readKind: (group, kind, query = {}) =>
+      convert(sources.readKind(group, kind, query), { group, kind }, query),
+  }
 }
 
 /** Creates `Sources` that register every read with `watchSet`. */

@@ -1,6 +1,12 @@
 import type { ApiClient } from '#main/cluster/api/index.ts'
 import type { ObjectWatch, Watches } from '#main/cluster/watch/index.ts'
-import { itemsOf, type ObjectListState, type ResourceInfo, resourceKey } from '#shared/kube/index.ts'
+import {
+  itemsOf,
+  type ObjectListState,
+  type ResourceInfo,
+  resourceKey,
+  toResource,
+} from '#shared/kube/index.ts'
 import { ListedObjects } from './listedObjects.ts'
 import { loadStateOf } from './loadState.ts'
 import { NamespaceFallback } from './namespaceFallback.ts'
@@ -74,8 +80,7 @@ export class WatchSet {
 
   #open(query: LiveQuery): Entry {
     const { info, namespace = '', labelSelector = '', fieldSelector = '', format = 'objects' } = query
-    const { group, version, resource } = info
-    const target = { resource: { group, version, resource }, namespace, labelSelector, fieldSelector }
+    const target = { resource: toResource(info), namespace, labelSelector, fieldSelector }
     const watch = this.#watches.objects(this.#api, target, format)
     const unsubscribe = watch.subscribe(this.#onChange)
     const fallback = new NamespaceFallback(namespace => this.#open({ ...query, namespace }))

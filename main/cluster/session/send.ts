@@ -68,7 +68,7 @@ function assertSingleImpersonation(config: RequestConfig, { headers, purpose }: 
   throw new AppError({ kind: 'invalid', reason: 'ActsAsAnother', resource: purpose, message })
 }
 
-function formatQuery({ query }: ApiRequest): string {
+export function formatQuery({ query }: Pick<ApiRequest, 'query'>): string {
   const parameters = new URLSearchParams()
   for (const [name, value] of Object.entries(query ?? {})) {
     if (value !== undefined) parameters.append(name, String(value))

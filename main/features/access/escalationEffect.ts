@@ -1,9 +1,9 @@
+import { createCause, createEffect } from '#main/features/writes/effects.ts'
 import type { ImpactEffect } from '#shared/ipc/index.ts'
 import { type EscalationPath, findEscalationPaths } from '#shared/rbac/escalation.ts'
 import type { AccessModel } from '#shared/rbac/model.ts'
 import { identityOfSubject, rbacLabel, subjectKey, subjectKeysOf } from '#shared/rbac/subjects.ts'
 import { pluralize } from '#shared/text/index.ts'
-import { createCause, createEffect } from './effects.ts'
 
 /** Passing no Pods or token Secrets limits the search to escalations that RBAC alone allows. */
 const rbacOnly = { pods: [], tokens: [] }

@@ -1,8 +1,7 @@
-import type { Sources, ViewDependencies } from '#main/cluster/live/index.ts'
+import type { SnapshotChecks, Sources, ViewDependencies } from '#main/cluster/live/index.ts'
 import { CachingJobWorker } from '#main/platform/workers/cachingJobWorker.ts'
 import { workerUrl } from '#main/platform/workers/spawn.ts'
 import {
-  type ContextId,
   getListError,
   itemsOf,
   type KubeObject,
@@ -12,11 +11,7 @@ import {
 import { AccessModel } from '#shared/rbac/model.ts'
 import { rbacLabel } from '#shared/rbac/subjects.ts'
 
-export interface AccessDependencies extends ViewDependencies {
-  /** Wraps `sources` to flag data that may be missing from a snapshot. */
-  readonly sourcesFor: (context: ContextId, sources: Sources) => Sources
-  readonly isSnapshot: (context: ContextId) => boolean
-}
+export type AccessDependencies = ViewDependencies & SnapshotChecks
 
 export interface Rbac {
   readonly loadStates: readonly SourceLoadState[]

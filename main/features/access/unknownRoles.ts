@@ -1,9 +1,9 @@
+import { createCause, createEffect } from '#main/features/writes/effects.ts'
 import type { ImpactCause, ImpactEffect } from '#shared/ipc/index.ts'
 import type { AccessModel, Binding } from '#shared/rbac/model.ts'
 import type { Subject } from '#shared/rbac/request.ts'
 import { accessRequest, identityOfSubject, rbacLabel } from '#shared/rbac/subjects.ts'
 import { pluralize } from '#shared/text/index.ts'
-import { createCause, createEffect } from './effects.ts'
 
 const formatRole = ({ ref, role }: Binding): string =>
   ref.namespace === ''

@@ -9,6 +9,7 @@ import {
   combineStreams,
   LiveView,
   mapStream,
+  type SnapshotChecks,
   type Sources,
   type StreamFactory,
   shareStream,
@@ -30,7 +31,7 @@ import { readBackends } from './backends.ts'
 import { createBundleDecoder } from './bundle.ts'
 import { readCatalog } from './catalog.ts'
 import { createCauseReader, type HelmRevisionReader } from './causes/index.ts'
-import { createSnapshotChecks, type SnapshotChecks } from './createSnapshotChecks.ts'
+import { createSnapshotChecks } from './createSnapshotChecks.ts'
 import { openFindings } from './findings/index.ts'
 import { ObservedCalls } from './health/calls.ts'
 import type { OpenPortForward } from './health/certificateProber.ts'

@@ -1,4 +1,4 @@
-import type { LiveQuery, Sources } from '#main/cluster/live/index.ts'
+import { type LiveQuery, mapSources, type Sources } from '#main/cluster/live/index.ts'
 import {
   createDefaultNamespace,
   createDefaultServiceAccount,
@@ -50,12 +50,7 @@ export function toSnapshotSources(sources: Sources, assumeComplete = false): Sou
 
 /** Implements `assumeComplete`: treats the snapshot as the whole cluster, in which every namespace exists. */
 function toWholeClusterSources(sources: Sources): Sources {
-  const withImplicitObjects = (
-    list: ObjectListState,
-    group: string,
-    kind: string,
-    query: Omit<LiveQuery, 'info'>,
-  ): ObjectListState => {
+  const withImplicitObjects = mapSources(sources, (list, { group, kind }, query) => {
     if (list.state !== 'known') return list
     const isEmpty = kind === 'Namespace' ? list.items.every(isInferred) : list.items.length === 0
     if (!isEmpty) return list
@@ -75,18 +70,15 @@ function toWholeClusterSources(sources: Sources): Sources {
       default:
         return list
     }
-  }
+  })
   return {
-    ...sources,
+    ...withImplicitObjects,
     servedApis: {
       ...sources.servedApis,
       resources: withAutoscalingV1(sources.servedApis.resources),
       mayLackCrds: true,
       assumeComplete: true,
     },
-    readKind: (group, kind, options = {}) =>
-      withImplicitObjects(sources.readKind(group, kind, options), group, kind, options),
-    read: query => withImplicitObjects(sources.read(query), query.info.group, query.info.kind, query),
   }
 }
 

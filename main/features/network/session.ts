@@ -1,4 +1,4 @@
-import { LiveView, type Sources, type ViewDependencies } from '#main/cluster/live/index.ts'
+import { LiveView, type SnapshotChecks, type ViewDependencies } from '#main/cluster/live/index.ts'
 import { CachingJobWorker } from '#main/platform/workers/cachingJobWorker.ts'
 import { workerUrl } from '#main/platform/workers/spawn.ts'
 import type { NetworkQuery, StreamSource } from '#shared/ipc/index.ts'
@@ -14,10 +14,7 @@ export interface NetworkJob {
   readonly query: NetworkRequest
 }
 
-export interface NetworkOptions extends ViewDependencies {
-  /** Wraps `sources` to flag data that may be missing from a snapshot. */
-  readonly sourcesFor: (context: ContextId, sources: Sources) => Sources
-}
+export type NetworkOptions = ViewDependencies & Pick<SnapshotChecks, 'sourcesFor'>
 
 const debounceMs = 400
 

@@ -1,4 +1,4 @@
-import { listObjects } from '#main/cluster/api/index.ts'
+import { type ListOptions as ApiListOptions, listObjects } from '#main/cluster/api/index.ts'
 import { mapConcurrent } from '#shared/async/index.ts'
 import { isAppError } from '#shared/errors/index.ts'
 import { type GroupKind, kinds } from '#shared/kinds/index.ts'
@@ -12,10 +12,7 @@ import {
 } from '#shared/kube/index.ts'
 import type { OperationContext, Target } from './targets.ts'
 
-interface ListOptions {
-  readonly namespace?: string
-  readonly labelSelector?: string
-  readonly fieldSelector?: string
+interface ListOptions extends Pick<ApiListOptions, 'namespace' | 'labelSelector' | 'fieldSelector'> {
   /** The maximum number of objects to read. */
   readonly limit?: number
   /** Reads only metadata, which is enough for owners and counts and avoids fetching sensitive data. */

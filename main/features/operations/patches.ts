@@ -1,3 +1,5 @@
+import { withValue } from '#main/features/writes/plan/fields.ts'
+import type { PatchType } from '#main/features/writes/plan/request.ts'
 import type { PlannedRequest } from '#main/features/writes/types.ts'
 import {
   at,
@@ -15,8 +17,6 @@ export interface JsonPatchOperation {
   readonly path: string
   readonly value?: unknown
 }
-
-export type PatchType = 'json' | 'merge' | 'strategic'
 
 /**
  * Sets a field only if it is unchanged since it was read, to avoid overwriting concurrent writes. The parent
@@ -47,17 +47,11 @@ export function getPatchIntent(
   const removals = operations.filter(({ op }) => op === 'remove')
   return {
     requestedObject: writes.reduce<unknown>(
-      (object, { path, value }) => withField(object, parsePointer(path), value),
+      (object, { path, value }) => withValue(object, parsePointer(path), value),
       {},
     ),
     droppedFields: removals.map(({ path }) => formatPath(parsePointer(path))),
   }
-}
-
-function withField(object: unknown, [field, ...rest]: readonly string[], value: unknown): unknown {
-  if (field === undefined) return value
-  const fields = isMapping(object) ? object : {}
-  return { ...fields, [field]: withField(fields[field], rest, value) }
 }
 
 /** Returns the paths that a merge patch removes. List items are identified by name. */

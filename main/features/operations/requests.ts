@@ -1,11 +1,16 @@
 import { resourcePath } from '#main/cluster/api/index.ts'
-import { formatObjectName } from '#main/features/writes/plan/request.ts'
+import {
+  appFieldManager,
+  formatObjectName,
+  type PatchType,
+  patchContentTypes,
+} from '#main/features/writes/plan/request.ts'
 import type { PlannedRequest, PlanRequest } from '#main/features/writes/types.ts'
 import { type AppErrorBody, isAppError } from '#shared/errors/index.ts'
 import type { Consequence, Operation } from '#shared/ipc/index.ts'
 import { type ObjectRef, pluralOf, type ResourceInfo, refKey } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
-import { getPatchIntent, type PatchType } from './patches.ts'
+import { getPatchIntent } from './patches.ts'
 import { type OperationContext, refsOf, type Target, type Targets } from './targets.ts'
 
 export type Planner<Type extends Operation['type']> = (
@@ -14,15 +19,7 @@ export type Planner<Type extends Operation['type']> = (
   operation: Operation & { readonly type: Type },
 ) => Promise<PlanRequest>
 
-const fieldManager = 'gatehouse'
-
 type RequestOverrides = Partial<PlannedRequest>
-
-const contentTypes: Readonly<Record<PatchType, string>> = {
-  json: 'application/json-patch+json',
-  merge: 'application/merge-patch+json',
-  strategic: 'application/strategic-merge-patch+json',
-}
 
 /** Builds a PATCH request for an object or subresource. */
 export function patchRequest(
@@ -38,8 +35,8 @@ export function patchRequest(
     title,
     method: 'PATCH',
     path: resourcePath(ref.resource, subresource === undefined ? ref : { ...ref, subresource }),
-    query: { fieldManager },
-    contentType: contentTypes[type],
+    query: { fieldManager: appFieldManager },
+    contentType: patchContentTypes[type],
     body: JSON.stringify(patch),
     dryRun: 'query',
     ...getPatchIntent(type, patch),
@@ -56,7 +53,7 @@ export function postRequest(
   return {
     ...target,
     method: 'POST',
-    query: { fieldManager },
+    query: { fieldManager: appFieldManager },
     contentType: 'application/json',
     body: JSON.stringify(body),
     dryRun: 'query',

@@ -1,5 +1,13 @@
 import { isDeepStrictEqual } from 'node:util'
-import { kindInfo, kindOf, podTemplatePath, revisionTemplate, selectorAt } from '#shared/kinds/index.ts'
+import type { Contract, ResultOf } from '#shared/ipc/index.ts'
+import {
+  kindInfo,
+  kindOf,
+  ownersOf,
+  podTemplatePath,
+  revisionTemplate,
+  selectorAt,
+} from '#shared/kinds/index.ts'
 import {
   at,
   isMapping,
@@ -13,17 +21,8 @@ import {
 import { listByGroupKind } from './listing.ts'
 import { type OperationContext, operationError, type Target } from './targets.ts'
 
-export interface WorkloadRevision {
-  readonly revision: number
-  /** The name of the ReplicaSet or ControllerRevision. */
-  readonly name: string
-  readonly at: number
-  /** The `kubernetes.io/change-cause` annotation, or '' if unset. */
-  readonly changeCause: string
-  readonly images: readonly string[]
-  readonly isCurrent: boolean
-  readonly template: Readonly<Record<string, unknown>>
-}
+/** `name` is the ReplicaSet or ControllerRevision. `changeCause` is the annotation, or '' if unset. */
+export type WorkloadRevision = ResultOf<Contract['operations.revisions']>[number]
 
 export const changeCauseAnnotation = 'kubernetes.io/change-cause'
 const revisionAnnotation = 'deployment.kubernetes.io/revision'
@@ -56,9 +55,7 @@ export async function listRevisions(
 }
 
 function isOwnedBy(object: KubeObject, owner: KubeObject): boolean {
-  return listAt(object, 'metadata', 'ownerReferences').some(
-    reference => textAt(reference, 'uid') === owner.metadata.uid && at(reference, 'controller') === true,
-  )
+  return ownersOf(object).some(({ uid, isController }) => uid === owner.metadata.uid && isController)
 }
 
 function parseRevision(object: KubeObject, owner: KubeObject): readonly WorkloadRevision[] {

@@ -5,7 +5,7 @@ import type { ApplyConflict } from '#shared/apiserver/apply/predict.ts'
 import type { Clock } from '#shared/async/index.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { Consequence, HandlersOf, Plan, PodPreview, StepPhase } from '#shared/ipc/index.ts'
-import type { ContextId, KubeObject, ObjectRef, Resource } from '#shared/kube/index.ts'
+import type { ContextId, KubeObject, ObjectRef, Resource, Target } from '#shared/kube/index.ts'
 import type { PlannedChanges } from '#shared/policy/audit/types.ts'
 import type { FilesPlan, PlanFilesOptions } from './text/filePlan.ts'
 import type { ManifestFile } from './text/folders.ts'
@@ -157,6 +157,14 @@ export interface WatchedObject {
   readonly error?: AppErrorBody
 }
 
+export interface DryRunWrite {
+  readonly ref: ObjectRef
+  /** The submitted object. `old` is the existing one, and `stored` is the result of the dry run. */
+  readonly object: KubeObject
+  readonly old: KubeObject | null
+  readonly stored: KubeObject
+}
+
 /** Attributes a changed field to an admission policy or webhook, based on a trace. */
 export interface AdmissionChange {
   /** Uses the format of `FieldConflict.field`. Includes nested fields. */
@@ -198,18 +206,13 @@ export interface WritesDependencies {
   /** Returns the known admission mutations of an object, which may be none. */
   readonly getAdmissionChanges: (
     api: ApiClient,
-    params: {
-      readonly object: KubeObject
-      readonly old: KubeObject | null
-      readonly stored: KubeObject
-      readonly ref: ObjectRef
-    },
+    write: DryRunWrite,
     signal: AbortSignal,
   ) => Promise<readonly AdmissionChange[]>
   /** Predicts Pod admission for each workload after the plan is applied. Null for other objects. */
   readonly previewPods: (
     api: ApiClient,
-    objects: readonly { readonly ref: ObjectRef; readonly object: KubeObject }[],
+    objects: readonly Pick<Target, 'ref' | 'object'>[],
     signal: AbortSignal,
   ) => Promise<readonly (PodPreview | null)[]>
   /**

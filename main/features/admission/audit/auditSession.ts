@@ -1,5 +1,5 @@
 import type { ApiClient } from '#main/cluster/api/index.ts'
-import type { Watches } from '#main/cluster/watch/index.ts'
+import type { SnapshotChecks } from '#main/cluster/live/index.ts'
 import type { Opa } from '#main/platform/opa/opa.ts'
 import { formatStaleWarning } from '#shared/admission/trace/stale.ts'
 import { type Clock, mapConcurrent, Observable, pause } from '#shared/async/index.ts'
@@ -10,14 +10,13 @@ import { admissionKindQuery } from '#shared/policy/audit/auditor.ts'
 import { compactFinding } from '#shared/policy/audit/reported.ts'
 import { AuditCounter } from '#shared/policy/audit/tally.ts'
 import type { AuditCaveats, AuditFinding, EngineAudit, UnevaluatedRule } from '#shared/policy/audit/types.ts'
-import type { SnapshotChecks } from '../createSnapshotChecks.ts'
 import type { OwnerIndex } from '../owners.ts'
 import { bindingKinds, policyKinds } from '../policies.ts'
 import { AdmissionWorker } from '../trace/admissionWorker.ts'
 import { dependencyKey, newStateKey } from '../trace/keys.ts'
 import { maskSecretsIn } from '../trace/mask.ts'
 import type { AuditJob, Job, JobResults } from '../trace/messages.ts'
-import { ClusterStateLoader } from '../trace/stateLoader.ts'
+import { ClusterStateLoader, type LoaderOptions } from '../trace/stateLoader.ts'
 import { assumedAdmin, getVersionAssumption } from '../trace/user.ts'
 import { createMissingBindings, toDraft } from './draft.ts'
 import type { AuditProgress, ObjectId, WriteReview } from './messages.ts'
@@ -31,12 +30,9 @@ import {
   waitForDiscovery,
 } from './waiting.ts'
 
-export interface AuditSessionOptions {
-  readonly api: ApiClient
-  readonly watches: Pick<Watches, 'objects'>
+export interface AuditSessionOptions extends Pick<LoaderOptions, 'api' | 'watches' | 'isSnapshot'> {
   readonly clock: Clock
   readonly opa: Pick<Opa, 'evaluate'>
-  readonly isSnapshot: boolean
   readonly sourcesFor: SnapshotChecks['sourcesFor']
   readonly onChange: () => void
   readonly review?: WriteReview // The planned writes, if the audit previews their impact.

@@ -1,9 +1,8 @@
-import { streamChanges, type ViewDependencies } from '#main/cluster/live/index.ts'
+import { type SnapshotChecks, streamChanges, type ViewDependencies } from '#main/cluster/live/index.ts'
 import { writeNewFile } from '#main/platform/diagnostics/newFile.ts'
 import type { Opa } from '#main/platform/opa/opa.ts'
 import { appError } from '#shared/errors/index.ts'
 import type { HandlersOf } from '#shared/ipc/index.ts'
-import type { SnapshotChecks } from '../createSnapshotChecks.ts'
 import { AuditSession } from './auditSession.ts'
 import type { OpenAudits } from './openAudits.ts'
 

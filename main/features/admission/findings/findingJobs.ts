@@ -9,6 +9,7 @@ import {
   type FindingJob,
   type FindingJobResults,
   maxSamplesPerKind,
+  type SampleJob,
   type SampleRunResults,
   sampleQuery,
 } from './messages.ts'
@@ -37,10 +38,7 @@ export function runFindingJob(
   }
 }
 
-function evaluateSamples(
-  job: Extract<FindingJob, { type: 'evaluateSamples' }>,
-  store: ClusterStateStore,
-): SampleRunResults {
+function evaluateSamples(job: SampleJob, store: ClusterStateStore): SampleRunResults {
   const { owner, matchers, params, samples } = job
   const compiled = expressionCache.compileExpressions(job.texts, job.minor)
   const getFieldRef = (field: string) => ({ ...owner, field: `${owner.field ?? ''}${field}` })

@@ -4,26 +4,27 @@ import type { ExpressionSet, ExpressionTexts } from '#shared/policy/findings/exp
 import type { ProbeRequest } from '#shared/policy/findings/probeRequest.ts'
 import type { ExpressionOwner, SampleRun } from '#shared/policy/findings/sampleEvaluator.ts'
 
-/** Worker jobs that compile or evaluate CEL for findings. `minor` is the Kubernetes minor version. */
+interface ExpressionJob {
+  readonly texts: ExpressionTexts
+  /** The Kubernetes minor version. */
+  readonly minor: number
+}
+
+export interface SampleJob extends ExpressionJob {
+  readonly type: 'evaluateSamples'
+  /** The policy or webhook. Its `field` is the prefix of each expression's field path. */
+  readonly owner: FindingObject
+  readonly matchers: ExpressionOwner['matchers']
+  readonly params: unknown
+  /** Kinds whose sample objects were sent to the worker, along with their namespaces. */
+  readonly samples: readonly SampleSource[]
+}
+
+/** Worker jobs that compile or evaluate CEL for findings. */
 export type FindingJob =
-  | { readonly type: 'compile'; readonly texts: ExpressionTexts; readonly minor: number }
-  | {
-      readonly type: 'matchConditions'
-      readonly texts: ExpressionTexts
-      readonly minor: number
-      readonly request: ProbeRequest
-    }
-  | {
-      readonly type: 'evaluateSamples'
-      readonly texts: ExpressionTexts
-      readonly minor: number
-      /** The policy or webhook. Its `field` is the prefix of each expression's field path. */
-      readonly owner: FindingObject
-      readonly matchers: ExpressionOwner['matchers']
-      readonly params: unknown
-      /** Kinds whose sample objects were sent to the worker, along with their namespaces. */
-      readonly samples: readonly SampleSource[]
-    }
+  | (ExpressionJob & { readonly type: 'compile' })
+  | (ExpressionJob & { readonly type: 'matchConditions'; readonly request: ProbeRequest })
+  | SampleJob
 
 /** A kind in one namespace, or in all if `namespace` is empty. */
 export interface SampleSource {

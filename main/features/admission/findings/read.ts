@@ -1,4 +1,4 @@
-import type { Sources } from '#main/cluster/live/index.ts'
+import { mapSources, type Sources } from '#main/cluster/live/index.ts'
 import { nameSelector } from '#main/cluster/watch/index.ts'
 import { detectEngines } from '#shared/admission/engines/detectEngines.ts'
 import type { Engine } from '#shared/admission/engines/types.ts'
@@ -35,7 +35,11 @@ export function* computeFindings(
   options: CheckOptions,
   background?: BackgroundSources,
 ): Steps<FindingsResult> {
-  const { sources, countLoading } = trackLoading(baseSources)
+  let loadingCount = 0
+  const sources = mapSources(baseSources, list => {
+    if (list.state === 'loading') loadingCount += 1
+    return list
+  })
   const isFullCheck = background !== undefined
   const crds = isFullCheck
     ? sources.readKind('apiextensions.k8s.io', 'CustomResourceDefinition')
@@ -87,29 +91,12 @@ export function* computeFindings(
     engines: isFullCheck ? yield* findEngines(sources, input) : [],
     sources: [...new Map(loadStates.map(state => [state.kind, state])).values()],
     notes: [...(background?.notes ?? []), ...result.notes].slice(0, maxNotes),
-    pendingCount: countLoading() + (background?.pendingCount ?? 0) + options.expressions.pendingCount,
+    pendingCount: loadingCount + (background?.pendingCount ?? 0) + options.expressions.pendingCount,
   }
 }
 
 /** Skipped kinds are treated as still loading, so they produce no findings. */
 const notRequested: ObjectListState = { state: 'loading' }
-
-/** Wraps `sources` to count the reads that are still loading. */
-function trackLoading(sources: Sources): { readonly sources: Sources; readonly countLoading: () => number } {
-  let loadingCount = 0
-  const track = (list: ObjectListState): ObjectListState => {
-    if (list.state === 'loading') loadingCount += 1
-    return list
-  }
-  return {
-    sources: {
-      ...sources,
-      read: query => track(sources.read(query)),
-      readKind: (group, kind, options) => track(sources.readKind(group, kind, options)),
-    },
-    countLoading: () => loadingCount,
-  }
-}
 
 const maxNotes = 100
 

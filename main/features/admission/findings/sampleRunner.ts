@@ -1,24 +1,25 @@
 import { LRUCache } from 'lru-cache'
 import { type ApiClient, getRequestBudget } from '#main/cluster/api/index.ts'
-import type { FindingObject } from '#shared/admission/findings/types.ts'
 import type { BindingEntry, PolicyEntry } from '#shared/admission/inventory/policyInventory.ts'
-import { resourceMatches } from '#shared/admission/model/rules.ts'
+import { exactOrWildcard, resourceMatches } from '#shared/admission/model/rules.ts'
 import { type Clock, mapConcurrent, type Timer } from '#shared/async/index.ts'
 import { isAppError, isCanceled } from '#shared/errors/index.ts'
 import { itemsOf, type KubeObject, type ObjectRef, type ResourceInfo } from '#shared/kube/index.ts'
 import { type CheckInput, policyRef, webhookRef } from '#shared/policy/findings/checkInput.ts'
-import {
-  type ExpressionTexts,
-  getPolicyExpressions,
-  getWebhookExpressions,
-} from '#shared/policy/findings/expressions.ts'
-import type { ExpressionOwner, SampleRun } from '#shared/policy/findings/sampleEvaluator.ts'
+import { getPolicyExpressions, getWebhookExpressions } from '#shared/policy/findings/expressions.ts'
+import type { SampleRun } from '#shared/policy/findings/sampleEvaluator.ts'
 import { pluralize } from '#shared/text/index.ts'
 import type { AdmissionWorker } from '../trace/admissionWorker.ts'
 import { newStateKey, objectKey, objectQueryKey } from '../trace/keys.ts'
 import type { StateUpdate } from '../trace/messages.ts'
 import { batchSize, createBatchRunner, type RunBatched } from './batches.ts'
-import { maxSamplesPerKind, type SampleRunResults, type SampleSource, sampleQuery } from './messages.ts'
+import {
+  maxSamplesPerKind,
+  type SampleJob,
+  type SampleRunResults,
+  type SampleSource,
+  sampleQuery,
+} from './messages.ts'
 
 /** Expressions that read `namespaceObject` are skipped for objects in namespaces beyond this limit. */
 const maxNamespaces = 1000
@@ -40,15 +41,10 @@ interface TaskResult extends SampleRunResults {
 
 const emptyResults: SampleRunResults = { sampleRuns: [], skippedCount: 0 }
 
-interface SampleRunTask {
+interface SampleRunTask extends Omit<SampleJob, 'type' | 'params'> {
   readonly key: string
-  readonly texts: ExpressionTexts
-  readonly minor: number
-  readonly owner: FindingObject
-  readonly matchers: ExpressionOwner['matchers']
   readonly param: ObjectRef | null
   readonly paramKey: string
-  readonly samples: readonly SampleSource[]
 }
 
 /**
@@ -317,16 +313,12 @@ function findMatchingKinds(rules: Rules, resources: readonly ResourceInfo[]): re
   for (const rule of rules) {
     for (const info of resources) {
       const isMatch =
-        includesOrWildcard(rule.apiGroups, info.group) &&
-        includesOrWildcard(rule.apiVersions, info.version) &&
+        exactOrWildcard(rule.apiGroups, info.group) &&
+        exactOrWildcard(rule.apiVersions, info.version) &&
         rule.resources.some(pattern => resourceMatches(pattern, info.resource, ''))
       if (isMatch && info.verbs.includes('list') && info.resource !== 'secrets') kinds.add(info)
       if (kinds.size >= maxSampledKinds) return [...kinds]
     }
   }
   return [...kinds]
-}
-
-function includesOrWildcard(list: readonly string[], value: string): boolean {
-  return list.includes('*') || list.includes(value)
 }

@@ -1,4 +1,5 @@
 import { isDeepStrictEqual } from 'node:util'
+import { createCause } from '#main/features/writes/effects.ts'
 import { type Finding, groupFindings } from '#shared/admission/findings/types.ts'
 import type { ImpactCause, ImpactEffect } from '#shared/ipc/index.ts'
 import { at, type KubeObject, listAt, listOf, pluralOf, stringsOf, textAt } from '#shared/kube/index.ts'
@@ -28,12 +29,6 @@ const headlines: Readonly<Record<ImpactType, readonly [Severity, (objects: strin
 }
 
 const maxCauses = 20
-const createCause = (source: string, message: string): ImpactCause => ({
-  source,
-  message,
-  count: 0,
-  examples: [],
-})
 
 export function getObjectEffects(groups: readonly ImpactGroup[]): readonly ImpactEffect[] {
   return Object.entries(headlines).flatMap(([id, [severity, headline]]) =>

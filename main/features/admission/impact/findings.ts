@@ -1,6 +1,6 @@
-import type { LiveQuery, Sources } from '#main/cluster/live/index.ts'
+import { mapSources, type Sources } from '#main/cluster/live/index.ts'
 import { type Finding, severities } from '#shared/admission/findings/types.ts'
-import { matchesLabels, type ObjectListState, parseLabelSelector } from '#shared/kube/index.ts'
+import { matchesLabels, parseLabelSelector } from '#shared/kube/index.ts'
 import { applyChanges } from '#shared/policy/audit/overlay.ts'
 import type { ObjectChange } from '#shared/policy/audit/types.ts'
 import type { ExpressionProvider } from '#shared/policy/findings/expressions.ts'
@@ -64,12 +64,7 @@ export function createScopedProvider(
 }
 
 function withPlannedChanges(sources: Sources, changes: readonly ObjectChange[]): Sources {
-  const withChanges = (
-    list: ObjectListState,
-    group: string,
-    kind: string,
-    query: Omit<LiveQuery, 'info'> = {},
-  ): ObjectListState => {
+  return mapSources(sources, (list, { group, kind }, query) => {
     const { namespace = '', fieldSelector = '', labelSelector = '' } = query
     const name = /^metadata\.name=(.+)$/.exec(fieldSelector)?.[1] ?? ''
     const parsed = parseLabelSelector(labelSelector)
@@ -79,10 +74,5 @@ function withPlannedChanges(sources: Sources, changes: readonly ObjectChange[]):
       { group, version: '', kind, namespace, name },
       ({ metadata }) => parsed.ok && matchesLabels(parsed.selector, metadata.labels),
     )
-  }
-  return {
-    ...sources,
-    read: query => withChanges(sources.read(query), query.info.group, query.info.kind, query),
-    readKind: (group, kind, query) => withChanges(sources.readKind(group, kind, query), group, kind, query),
-  }
+  })
 }

@@ -1,25 +1,12 @@
 import type { ApiClient } from '#main/cluster/api/index.ts'
+import type { AdmissionChange, DryRunWrite } from '#main/features/writes/types.ts'
 import { formatOriginTitle } from '#shared/admission/trace/children.ts'
 import type { Trace, TraceStep } from '#shared/apiserver/request/types.ts'
 import { compare, listChanges } from '#shared/diff/index.ts'
-import { formatPath, type JsonObject, type KubeObject, type ObjectRef } from '#shared/kube/index.ts'
+import { formatPath, type JsonObject, type KubeObject } from '#shared/kube/index.ts'
 import type { TraceService } from './handlers.ts'
 import { findDifferingFields, hasUnknownMutation } from './mergeDryRun.ts'
 import { buildCreateQuery } from './request.ts'
-
-/** A field that admission changes. `changedBy` is null if the responsible step is unknown. */
-interface FieldChange {
-  readonly field: string
-  readonly changedBy: string | null
-}
-
-interface DryRunWrite {
-  readonly ref: ObjectRef
-  /** The submitted object. `old` is the existing one, and `stored` is the result of the dry run. */
-  readonly object: KubeObject
-  readonly old: KubeObject | null
-  readonly stored: KubeObject
-}
 
 /** Fields that the API server allocates for Services and Jobs after admission. */
 const allocatedFieldPattern = /^spec\.(?:clusterIPs?|ipFamilies|ipFamilyPolicy)$|[nN]odePort$|controller-uid/
@@ -30,13 +17,13 @@ export async function findAdmissionChanges(
   api: ApiClient,
   { object, old, stored, ref }: DryRunWrite,
   signal: AbortSignal,
-): Promise<readonly FieldChange[]> {
+): Promise<readonly AdmissionChange[]> {
   const updateOptions = old && ({ operation: 'UPDATE', old: JSON.stringify(old) } as const)
   const { trace } = await traces.trace(api, { ...buildCreateQuery(ref, object), ...updateOptions }, signal)
   return [...getPredictedChanges(trace), ...getUnexplainedChanges(trace, stored)]
 }
 
-function getPredictedChanges({ steps, objects }: Trace): readonly FieldChange[] {
+function getPredictedChanges({ steps, objects }: Trace): readonly AdmissionChange[] {
   return steps.flatMap(step => {
     const { change, phase } = step
     // Defaults are not attributed to admission.
@@ -49,7 +36,7 @@ function getPredictedChanges({ steps, objects }: Trace): readonly FieldChange[] 
 }
 
 /** Changes that defaults and policies do not explain are attributed to the called webhooks. */
-function getUnexplainedChanges({ steps, objects }: Trace, stored: KubeObject): readonly FieldChange[] {
+function getUnexplainedChanges({ steps, objects }: Trace, stored: KubeObject): readonly AdmissionChange[] {
   const changedBy = [...new Set(steps.filter(hasUnknownMutation).map(describeStep))].join(' or ') || null
   return findDifferingFields(objects.at(-1) ?? {}, stored as unknown as JsonObject)
     .filter(field => !allocatedFieldPattern.test(field))

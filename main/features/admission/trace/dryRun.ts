@@ -4,22 +4,14 @@ import { attributeDenial } from '#shared/admission/trace/attribution.ts'
 import { findDenials } from '#shared/admission/trace/denials.ts'
 import type { TraceRequest } from '#shared/apiserver/request/types.ts'
 import { AppError, type AppErrorBody, isAppError } from '#shared/errors/index.ts'
-import type { TraceQuery } from '#shared/ipc/index.ts'
+import type { DryRunCheckResult, TraceQuery } from '#shared/ipc/index.ts'
 import { isJsonObject, isMapping, type JsonObject } from '#shared/kube/index.ts'
 import { assertDryRunSupported, noDryRunError } from './dryRunSupport.ts'
 
 /** The API server's response to a dry run. */
-export interface DryRunResponse {
-  readonly allowed: boolean
-  /** The HTTP status code. */
-  readonly code: number
-  readonly reason: string
-  readonly message: string
-  readonly causes: readonly string[]
-  readonly warnings: readonly string[]
+export interface DryRunResponse extends Omit<DryRunCheckResult, 'trace' | 'differences'> {
   /** The object as it would be stored. Null if the response has none. */
   readonly object: JsonObject | null
-  readonly durationMs: number
 }
 
 const fieldManager = 'gatehouse'
@@ -47,7 +39,6 @@ export async function dryRun(
       code: response.status,
       reason: '',
       message: '',
-      causes: [],
       warnings: response.warnings,
       object: isJsonObject(body) && !isStatus(body) ? body : null,
       durationMs: performance.now() - start,
@@ -71,10 +62,10 @@ export const isTimeout = (message: string): boolean =>
  * @throws AppError for any other failure
  */
 function toDenial(error: AppError, durationMs: number): DryRunResponse {
-  const { status = 0, reason = '', message, causes = [], warnings = [], kind } = error.body
+  const { status = 0, reason = '', message, warnings = [], kind } = error.body
   if (status < 400 || kind === 'loginNeeded' || kind === 'throttled') throw error
   if (status >= 500 && attributeDenial(message, status) === null && !isTimeout(message)) throw error
-  return { allowed: false, code: status, reason, message, causes, warnings, object: null, durationMs }
+  return { allowed: false, code: status, reason, message, warnings, object: null, durationMs }
 }
 
 function toApiRequest(request: TraceRequest, user: TraceQuery['user'], signal: AbortSignal): ApiRequest {

@@ -35,7 +35,6 @@ const response = (overrides: Partial<DryRunResponse> = {}): DryRunResponse => ({
   code: 201,
   reason: '',
   message: '',
-  causes: [],
   warnings: [],
   object: { kind: 'ConfigMap', metadata: { name: 'x', uid: 'u', managedFields: [] }, data: { a: '1' } },
   durationMs: 1,

@@ -6,9 +6,8 @@ import type {
   Trace,
   TraceRequest,
 } from '#shared/apiserver/request/types.ts'
-import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { AuditFile, PlaygroundInput, PlaygroundResult } from '#shared/ipc/index.ts'
-import type { KubeObject, ResourceInfo } from '#shared/kube/index.ts'
+import type { KubeObject, ObjectListState, ResourceInfo } from '#shared/kube/index.ts'
 import type {
   AuditCaveats,
   AuditedObject,
@@ -52,10 +51,28 @@ export type StateUpdate =
 
 /** `ObjectListState` without its items. */
 export type ObjectsState =
-  | { readonly state: 'known'; readonly staleSince: number | null; readonly partialError?: AppErrorBody }
-  | { readonly state: 'loading' }
-  | { readonly state: 'notServed' }
-  | { readonly state: 'unreadable'; readonly error: AppErrorBody }
+  | Omit<Extract<ObjectListState, { state: 'known' }>, 'items'>
+  | Exclude<ObjectListState, { state: 'known' }>
+
+interface RequestJob {
+  readonly request: TraceRequest
+  /** Manifests that were parsed as outlines. The worker restores the request's objects from them. */
+  readonly texts?: FullManifests
+  readonly minor: number
+  /** Milliseconds since the epoch. */
+  readonly now: number
+}
+
+export interface TraceJob extends RequestJob {
+  readonly type: 'trace'
+  /** Returns large objects as JSON text. */
+  readonly isForRenderer?: boolean
+  /** The request's object is an admitted workload, and only its Pod is traced. */
+  readonly isPodOnly?: boolean
+  readonly assumeWebhooks: AssumeWebhooks
+  /** Results of the `queries` from an earlier run of the same job, by key. */
+  readonly regoResults?: ReadonlyMap<string, RegoResult>
+}
 
 /** A job for the admission worker. */
 export type Job =
@@ -65,30 +82,8 @@ export type Job =
       /** Returns an outline, which only identifies each object. The full objects stay in the worker. */
       readonly isOutline?: boolean
     }
-  | {
-      readonly type: 'trace'
-      readonly request: TraceRequest
-      /** Manifests that were parsed as outlines. The worker restores the request's objects from them. */
-      readonly texts?: FullManifests
-      /** Returns large objects as JSON text. */
-      readonly isForRenderer?: boolean
-      /** The request's object is an admitted workload, and only its Pod is traced. */
-      readonly isPodOnly?: boolean
-      readonly minor: number
-      /** Milliseconds since the epoch. */
-      readonly now: number
-      readonly assumeWebhooks: AssumeWebhooks
-      /** Results of the `queries` from an earlier run of the same job, by key. */
-      readonly regoResults?: ReadonlyMap<string, RegoResult>
-    }
-  | {
-      readonly type: 'evaluate'
-      readonly playgroundInput: PlaygroundInput
-      readonly request: TraceRequest
-      readonly texts?: FullManifests
-      readonly minor: number
-      readonly now: number
-    }
+  | TraceJob
+  | (RequestJob & { readonly type: 'evaluate'; readonly playgroundInput: PlaygroundInput })
   | { readonly type: 'auditFindings'; readonly start: number }
   | { readonly type: 'auditNotEvaluated'; readonly object: ObjectId }
   | { readonly type: 'beginAudit'; readonly config: AuditConfig }

@@ -3,14 +3,11 @@ import { explainPodOutcome, getPodOutcome } from '#shared/admission/trace/headli
 import { getWorkloadTemplate } from '#shared/admission/trace/workloadPod.ts'
 import { isAppError } from '#shared/errors/index.ts'
 import type { PodPreview } from '#shared/ipc/index.ts'
-import type { KubeObject, ObjectRef } from '#shared/kube/index.ts'
+import type { Target } from '#shared/kube/index.ts'
 import type { TraceService } from './handlers.ts'
 import { buildCreateQuery } from './request.ts'
 
-interface PlannedObject {
-  readonly ref: ObjectRef
-  readonly object: KubeObject
-}
+type PlannedObject = Pick<Target, 'ref' | 'object'>
 
 /**
  * Predicts the admission outcome for each workload's Pods, assuming that all `objects` have been applied.

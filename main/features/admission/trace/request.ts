@@ -15,6 +15,7 @@ import {
   parseApiVersion,
   type ResourceInfo,
   stringOf,
+  toResource,
   withoutManagedFields,
 } from '#shared/kube/index.ts'
 import type { Subject } from '#shared/rbac/request.ts'
@@ -106,16 +107,15 @@ function assembleRequest(
     return invalidRequest('gone', `${info.resource} "${target.name}" not found`)
   if (operation === 'DELETE' && existing === null && query.object.type === 'stored')
     return invalidRequest('gone', `${info.resource} "${target.name}" not found`)
-  const { group, version, resource } = info
   return {
     type: 'request',
     request: {
       operation: isNew ? 'CREATE' : operation,
       verb: verbOf(query, minor),
-      resource: { group, version, resource },
+      resource: toResource(info),
       kind,
       subresource,
-      namespace: group === '' && resource === 'namespaces' ? target.name : target.namespace,
+      namespace: info.group === '' && info.resource === 'namespaces' ? target.name : target.namespace,
       name: target.name,
       object: operation === 'DELETE' ? null : asJson(body),
       oldObject:

@@ -1,5 +1,5 @@
 import type { ApiClient, OpenContexts } from '#main/cluster/api/index.ts'
-import type { Sources } from '#main/cluster/live/index.ts'
+import type { SnapshotChecks, Sources } from '#main/cluster/live/index.ts'
 import type { Watches } from '#main/cluster/watch/index.ts'
 import type { Opa } from '#main/platform/opa/opa.ts'
 import { createPodRequest, getWorkloadTemplate } from '#shared/admission/trace/workloadPod.ts'
@@ -8,7 +8,6 @@ import { type Clock, pause } from '#shared/async/index.ts'
 import { AppError, appError, isAppError, isCanceled } from '#shared/errors/index.ts'
 import type { DryRunCheckResult, TraceQuery } from '#shared/ipc/index.ts'
 import type { ContextId, JsonObject, KubeObject } from '#shared/kube/index.ts'
-import type { SnapshotChecks } from '../createSnapshotChecks.ts'
 import type { AdmissionWorker } from './admissionWorker.ts'
 import { type DryRunResponse, dryRun } from './dryRun.ts'
 import type { ManifestError } from './manifest.ts'
@@ -91,13 +90,14 @@ export async function dryRunOnce(call: TraceCall, query: TraceQuery): Promise<Dr
   const prediction = requireTrace(state)
   const response = await dryRun(api, prediction.request, query.user, signal)
   const webhook = findSideEffectWebhook(response)
-  const { allowed, code, reason, message, warnings, durationMs } = response
+  const { object: _object, ...outcome } = response
+  const { code, message, warnings } = outcome
   if (webhook !== null) {
     const { trace } = await traceOnce(call, query)
     const differences = [
       `The API server rejected the dry run (${code}) because webhook ${webhook} may have side effects. The trace shows the prediction for a real request.`,
     ]
-    return { allowed, code, reason, message, warnings, trace, differences, durationMs }
+    return { ...outcome, trace, differences }
   }
   const { trace, differences } = mergeDryRun(applySizeLimits(prediction.trace, prediction.request), response)
   const objects = trace.objects as unknown as readonly KubeObject[]
@@ -105,14 +105,7 @@ export async function dryRunOnce(call: TraceCall, query: TraceQuery): Promise<Dr
   const masked = maskTrace(trace, secrets, deps.maskSecret)
   // The workload's own mutations may have copied Secret values into the template.
   const pods = maskSecretsIn(await traceWorkloadPod(call, query, prediction, response), secrets)
-  return {
-    allowed,
-    code,
-    reason,
-    ...messages,
-    trace: pods === null ? masked : { ...masked, pods },
-    durationMs,
-  }
+  return { ...outcome, ...messages, trace: pods === null ? masked : { ...masked, pods } }
 }
 
 /** Traces and dry-runs the Pod of the workload that a dry run returned. Returns null for other objects. */

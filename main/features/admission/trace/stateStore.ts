@@ -1,6 +1,5 @@
 import type { ServedResources } from '#shared/apiserver/request/served.ts'
 import type {
-  AssumeWebhooks,
   ClusterState,
   Dependency,
   SchemaLookup,
@@ -11,7 +10,7 @@ import { assertNever } from '#shared/errors/index.ts'
 import type { KubeObject, ObjectListState, ObjectQuery, ResourceInfo } from '#shared/kube/index.ts'
 import { EarlierObjects, getCrdResources } from './earlierObjects.ts'
 import { dependencyKey, kindKey, objectQueryKey } from './keys.ts'
-import type { ObjectsState, StateUpdate } from './messages.ts'
+import type { ObjectsState, StateUpdate, TraceJob } from './messages.ts'
 
 interface StoredObjects {
   state: ObjectsState
@@ -40,10 +39,6 @@ export class ClusterStateStore {
   readonly #earlierObjects = new EarlierObjects()
   /** Resource types defined by CRDs in earlier documents of the traced manifest. */
   readonly #crdResources: ResourceInfo[] = []
-
-  get servedApis(): ServedResources {
-    return this.#servedApis
-  }
 
   apply(update: StateUpdate): void {
     switch (update.type) {
@@ -117,11 +112,7 @@ export class ClusterStateStore {
   }
 
   /** Creates the cluster state for one trace. */
-  createTrackedState(options: {
-    readonly minor: number
-    readonly now: number
-    readonly assumeWebhooks: AssumeWebhooks
-  }): TrackedState {
+  createTrackedState(options: Pick<TraceJob, 'minor' | 'now' | 'assumeWebhooks'>): TrackedState {
     const dependencies = new Map<string, Dependency>()
     const record = (dependency: Dependency): void =>
       void dependencies.set(dependencyKey(dependency), dependency)

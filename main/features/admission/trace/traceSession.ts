@@ -1,7 +1,5 @@
 import { LRUCache } from 'lru-cache'
-import { type ApiClient, readCurrentUser } from '#main/cluster/api/index.ts'
-import type { Sources } from '#main/cluster/live/index.ts'
-import type { Watches } from '#main/cluster/watch/index.ts'
+import { readCurrentUser } from '#main/cluster/api/index.ts'
 import type { Opa } from '#main/platform/opa/opa.ts'
 import { formatStaleWarning } from '#shared/admission/trace/stale.ts'
 import type { Dependency, Trace, TraceRequest } from '#shared/apiserver/request/types.ts'
@@ -25,19 +23,16 @@ import { getSingleObject, type ManifestError, type ManifestResult } from './mani
 import type { JobResults } from './messages.ts'
 import { type FullManifests, largeTextThreshold } from './outline.ts'
 import { buildTraceRequest, needsStoredObject, type RequestResult, resolveTarget } from './request.ts'
-import { ClusterStateLoader } from './stateLoader.ts'
+import { ClusterStateLoader, type LoaderOptions } from './stateLoader.ts'
 import { assumedAdmin, getVersionAssumption, unidentifiedUser } from './user.ts'
 
-export interface TraceSessionOptions {
-  readonly api: ApiClient
-  readonly watches: Pick<Watches, 'objects'>
+export interface TraceSessionOptions
+  extends Pick<LoaderOptions, 'api' | 'watches' | 'wrapSources' | 'isSnapshot'> {
   readonly clock: Clock
   readonly worker: AdmissionWorker
   readonly opa?: Pick<Opa, 'evaluate'> | undefined
   /** A fixed time for all requests. The default is the clock's time. */
   readonly now?: number
-  readonly wrapSources: (sources: Sources) => Sources
-  readonly isSnapshot: boolean
   /** The traced request is itself a dry run. */
   readonly dryRun: boolean
   /**

@@ -11,7 +11,7 @@ import { runFindingJob } from '../findings/findingJobs.ts'
 import type { WorkerReply, WorkerRequest } from './admissionWorker.ts'
 import { contextOf } from './keys.ts'
 import { type ManifestResult, readManifest } from './manifest.ts'
-import type { DependencyReport, Job, JobResults } from './messages.ts'
+import type { DependencyReport, Job, JobResults, TraceJob } from './messages.ts'
 import { outlineManifest, restoreRequest, serializeIfLarge } from './outline.ts'
 import { packSteps } from './packedSteps.ts'
 import { evaluatePlayground } from './playground.ts'
@@ -81,11 +81,7 @@ function runJob(job: Job, stateKey: string, isCanceled: () => boolean): JobResul
   }
 }
 
-function runTrace(
-  job: Extract<Job, { type: 'trace' }>,
-  stateKey: string,
-  isCanceled: () => boolean,
-): JobResults['trace'] {
+function runTrace(job: TraceJob, stateKey: string, isCanceled: () => boolean): JobResults['trace'] {
   const start = performance.now()
   const store = getStore(stateKey)
   const { cluster, getDependencies } = store.createTrackedState(job)

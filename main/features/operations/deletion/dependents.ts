@@ -1,6 +1,7 @@
 import { mapConcurrent } from '#shared/async/index.ts'
 import { isAppError } from '#shared/errors/index.ts'
-import { at, type KubeObject, listAt, parseApiVersion, textAt } from '#shared/kube/index.ts'
+import { ownersOf } from '#shared/kinds/index.ts'
+import { at, listAt, textAt } from '#shared/kube/index.ts'
 import { getDeletableKinds, listKind } from '../listing.ts'
 import type { OperationContext, Target } from '../targets.ts'
 
@@ -74,8 +75,22 @@ async function simulateGc(
   )
   const byOwner = Map.groupBy(ownerships, ({ uid }) => uid)
   const existingUids = new Set(objects.map(({ object }) => object.metadata.uid))
-  const deletedDepths = new Map<string, number>(targets.map(({ object }) => [object.metadata.uid ?? '', 0]))
-  const ownerLookup = new OwnerLookup(ctx, existingUids)
+  const deletedUids = new Set(targets.map(({ object }) => object.metadata.uid ?? ''))
+  const fetchedOwners = new Map<string, boolean>()
+  /** Whether the object has an existing owner that is not being deleted. */
+  const hasSurvivingOwner = async ({ object, ref }: Target): Promise<boolean> => {
+    for (const owner of ownersOf(object)) {
+      if (deletedUids.has(owner.uid)) continue
+      if (existingUids.has(owner.uid)) return true
+      // Past the lookup limit, assume that the owner exists.
+      const exists =
+        fetchedOwners.get(owner.uid) ??
+        (fetchedOwners.size >= maxOwnerLookups || (await ownerExists(ctx, owner, ref.namespace)))
+      fetchedOwners.set(owner.uid, exists)
+      if (exists) return true
+    }
+    return false
+  }
   const deleted: Dependent[] = []
   const retained = new Map<string, Target>()
   let frontier: readonly Target[] = targets
@@ -87,14 +102,14 @@ async function simulateGc(
       for (const { dependent } of byOwner.get(object.metadata.uid ?? '') ?? [])
         candidates.set(dependent.object.metadata.uid ?? '', dependent)
     for (const [uid, candidate] of candidates) {
-      if (deletedDepths.has(uid)) continue
-      if (await ownerLookup.hasSurvivingOwner(candidate, deletedDepths)) {
+      if (deletedUids.has(uid)) continue
+      if (await hasSurvivingOwner(candidate)) {
         retained.set(uid, candidate)
         continue
       }
       retained.delete(uid)
-      deletedDepths.set(uid, depth)
-      next.push({ ...candidate, depth, isBlocking: isBlocking(candidate, deletedDepths) })
+      deletedUids.add(uid)
+      next.push({ ...candidate, depth, isBlocking: isBlocking(candidate, deletedUids) })
     }
     deleted.push(...next)
     frontier = next
@@ -102,68 +117,26 @@ async function simulateGc(
   return { deleted, retained: [...retained.values()] }
 }
 
-interface OwnerReference {
-  readonly uid: string
-  readonly name: string
-  readonly group: string
-  readonly kind: string
-  readonly blocksDeletion: boolean
+type Owner = ReturnType<typeof ownersOf>[number]
+
+function isBlocking({ object }: Target, deletedUids: ReadonlySet<string>): boolean {
+  return listAt(object, 'metadata', 'ownerReferences').some(
+    owner => at(owner, 'blockOwnerDeletion') === true && deletedUids.has(textAt(owner, 'uid')),
+  )
 }
 
-function ownersOf(object: KubeObject): readonly OwnerReference[] {
-  return listAt(object, 'metadata', 'ownerReferences').map(reference => ({
-    uid: textAt(reference, 'uid'),
-    name: textAt(reference, 'name'),
-    group: parseApiVersion(textAt(reference, 'apiVersion')).group,
-    kind: textAt(reference, 'kind'),
-    blocksDeletion: at(reference, 'blockOwnerDeletion') === true,
-  }))
-}
-
-function isBlocking({ object }: Target, deleted: ReadonlyMap<string, number>): boolean {
-  return ownersOf(object).some(({ uid, blocksDeletion }) => blocksDeletion && deleted.has(uid))
-}
-
-/** Checks whether a dependent's other owners exist. */
-class OwnerLookup {
-  readonly #ctx: OperationContext
-  readonly #existingUids: ReadonlySet<string | undefined>
-  readonly #cache = new Map<string, Promise<boolean>>()
-
-  constructor(ctx: OperationContext, existingUids: ReadonlySet<string | undefined>) {
-    this.#ctx = ctx
-    this.#existingUids = existingUids
-  }
-
-  /** Whether the object has an existing owner that is not being deleted. */
-  async hasSurvivingOwner(target: Target, deleted: ReadonlyMap<string, number>): Promise<boolean> {
-    for (const owner of ownersOf(target.object)) {
-      if (deleted.has(owner.uid)) continue
-      if (this.#existingUids.has(owner.uid) || (await this.#exists(owner, target.ref.namespace))) return true
-    }
-    return false
-  }
-
-  #exists(owner: OwnerReference, namespace: string): Promise<boolean> {
-    const cached = this.#cache.get(owner.uid)
-    if (cached !== undefined) return cached
-    // Past the lookup limit, assume that the owner exists.
-    const lookup =
-      this.#cache.size >= maxOwnerLookups ? Promise.resolve(true) : this.#fetchExists(owner, namespace)
-    this.#cache.set(owner.uid, lookup)
-    return lookup
-  }
-
-  async #fetchExists({ group, kind, name, uid }: OwnerReference, namespace: string): Promise<boolean> {
-    const { api, signal } = this.#ctx
-    const info = api.findKind(group, kind)
-    if (info === null) return true
-    try {
-      const ref = { resource: info, namespace: info.namespaced ? namespace : '', name }
-      return (await api.get(ref, signal)).metadata.uid === uid
-    } catch (error) {
-      if (!isAppError(error) || signal.aborted) throw error
-      return error.body.kind !== 'gone'
-    }
+async function ownerExists(
+  { api, signal }: OperationContext,
+  { kind, name, uid }: Owner,
+  namespace: string,
+): Promise<boolean> {
+  const info = api.findKind(kind.group, kind.kind)
+  if (info === null) return true
+  try {
+    const ref = { resource: info, namespace: info.namespaced ? namespace : '', name }
+    return (await api.get(ref, signal)).metadata.uid === uid
+  } catch (error) {
+    if (!isAppError(error) || signal.aborted) throw error
+    return error.body.kind !== 'gone'
   }
 }

@@ -2,19 +2,16 @@ import { formatObjectName } from '#main/features/writes/plan/request.ts'
 import { isAppError } from '#shared/errors/index.ts'
 import { longRunningWorkloads } from '#shared/kinds/index.ts'
 import { at, formatAge, numberAt, ownersAt, readOwnership, textAt } from '#shared/kube/index.ts'
-import { type ListResult, listByGroupKind } from '../listing.ts'
+import { listByGroupKind } from '../listing.ts'
 import type { OperationContext, Target } from '../targets.ts'
-import { type ControllerHealthCheck, findKnownFinalizer } from './knownFinalizers.ts'
+import { type ControllerHealthCheck, findKnownFinalizer, type KnownFinalizer } from './knownFinalizers.ts'
 
 /** A finalizer, the controller that removes it, and that controller's status. */
-export interface FinalizerStatus {
+export interface FinalizerStatus extends Omit<KnownFinalizer, 'healthCheck'> {
   readonly name: string
-  readonly controller: string // Describes the controller.
   readonly state: string
   /** Whether the controller appears to be running, or null if unknown. */
   readonly isOwnerRunning: boolean | null
-  readonly waitsFor: string
-  readonly removalRisk: string
 }
 
 /** Leaders renew their Lease within 10 s, so an older Lease means that the controller is down. */
@@ -99,7 +96,7 @@ export class FinalizerInspector {
   }
 
   async #readWorkloads(): Promise<readonly Target[]> {
-    const lists: readonly ListResult[] = await Promise.all(
+    const lists = await Promise.all(
       longRunningWorkloads.map(kind => listByGroupKind(this.#ctx, kind, { limit: 2000 })),
     )
     return lists.flatMap(({ items }) => items)

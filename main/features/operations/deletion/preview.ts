@@ -56,15 +56,12 @@ function describeDeleted(
   deleted: readonly Dependent[],
   { propagation }: DeletionOptions,
 ): readonly Consequence[] {
-  if (deleted.length === 0) return []
   const blocking = deleted.filter(({ isBlocking }) => isBlocking)
   const timing =
     propagation === 'Foreground'
       ? ` The owner remains until its ${pluralize(blocking.length, 'blocking dependent')} ${blocking.length === 1 ? 'is' : 'are'} deleted.`
       : ' Dependents are deleted in the background.'
-  return [
-    createConsequence('warning', `${formatKindCounts(deleted)} will also be deleted.${timing}`, deleted),
-  ]
+  return consequenceIfAny(deleted, 'warning', `${formatKindCounts(deleted)} will also be deleted.${timing}`)
 }
 
 function describeRetained(retained: readonly Target[]): readonly Consequence[] {
@@ -78,10 +75,9 @@ function describeOrphans(
   { propagation }: DeletionOptions,
 ): readonly Consequence[] {
   const orphaned = [...deleted.filter(({ depth }) => depth === 1), ...retained]
-  if (orphaned.length === 0) return []
   const kind = targets[0]?.kind ?? ''
   const note = propagation === null ? ` The default propagation policy for a ${kind} is Orphan.` : ''
-  return [createConsequence('warning', `${formatKindCounts(orphaned)} will be orphaned.${note}`, orphaned)]
+  return consequenceIfAny(orphaned, 'warning', `${formatKindCounts(orphaned)} will be orphaned.${note}`)
 }
 
 /** Formats counts by kind, largest first: "3 Pods and 1 ReplicaSet". */
@@ -98,11 +94,10 @@ export function formatKindCounts(objects: readonly { readonly kind: string }[]):
 /** Notes the targets that a controller may recreate. */
 function describeReplacements(targets: readonly Target[]): readonly Consequence[] {
   const owned = targets.filter(({ object }) => mainOwner(object)?.isController === true)
-  if (owned.length === 0) return []
   const owner = owned[0] && mainOwner(owned[0].object)
   const controller = owned.length === 1 && owner ? `${owner.kind.kind} ${owner.name}` : 'Controllers'
   const text = `${controller} may immediately create ${owned.length === 1 ? 'a replacement' : `replacements for ${owned.length} objects`}.`
-  return [createConsequence('info', text, owned)]
+  return consequenceIfAny(owned, 'info', text)
 }
 
 const maxFinalizerChecks = 2000

@@ -1,5 +1,6 @@
 import type { ApiClient, OpenContexts } from '#main/cluster/api/index.ts'
 import { nameSelector, type Watches } from '#main/cluster/watch/index.ts'
+import type { WatchedObject } from '#main/features/writes/types.ts'
 import { backoffDelays, type Clock, pause } from '#shared/async/index.ts'
 import { AppError, type AppErrorBody, isAppError, isCanceled } from '#shared/errors/index.ts'
 import type { ObjectPhase, ObjectState, SourcePhase } from '#shared/ipc/index.ts'
@@ -73,11 +74,7 @@ export class ObjectFeed {
   }
 
   /** Returns the object without masking. For use in the main process only. */
-  unmaskedState(): {
-    readonly object: KubeObject | null
-    readonly phase: ObjectPhase['phase']
-    readonly error?: AppErrorBody
-  } {
+  unmaskedState(): WatchedObject {
     const status = this.#status
     const error =
       status.phase === 'failed' ? status.error : status.phase === 'stale' ? status.reason : undefined

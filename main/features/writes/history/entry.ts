@@ -1,21 +1,15 @@
 import type { AppErrorBody } from '#shared/errors/index.ts'
-import { type KubeObject, type ObjectRef, withoutManagedFields } from '#shared/kube/index.ts'
+import { type ObjectRef, withoutManagedFields } from '#shared/kube/index.ts'
 import { isSecretRequest } from '../plan/display.ts'
 import { isKubeObject } from '../plan/dryRun.ts'
 import { parseRequestPath } from '../plan/request.ts'
 import type { PlannedStep } from '../plan/step.ts'
+import type { SendResult } from '../runs/send.ts'
 import type { PlannedRequest, WritesDependencies } from '../types.ts'
 import { maxUndoBytes, type StoredEntry, type UndoData } from './writeHistory.ts'
 
 type WriteResult =
-  | {
-      readonly outcome: 'done'
-      readonly sent: {
-        readonly response: unknown
-        readonly before: KubeObject | null
-        readonly isCreated: boolean
-      }
-    }
+  | { readonly outcome: 'done'; readonly sent: SendResult }
   | { readonly outcome: 'failed' | 'unknown'; readonly error: AppErrorBody }
 
 const maxFields = 200
@@ -51,10 +45,7 @@ function getRedactedMessage({ message, status, reason }: AppErrorBody, isSecret:
     : message
 }
 
-function toUndoData(
-  { method }: PlannedRequest,
-  { response, before }: { readonly response: unknown; readonly before: KubeObject | null },
-): UndoData {
+function toUndoData({ method }: PlannedRequest, { response, before }: SendResult): UndoData {
   const after = method !== 'DELETE' && isKubeObject(response) ? response : null
   return {
     object: before && withoutManagedFields(before),

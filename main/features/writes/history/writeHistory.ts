@@ -143,12 +143,7 @@ export class WriteHistory {
       if (error.code === 'ENOENT') return null // The history was cleared concurrently.
       throw error
     })
-    if (handle === null) return
-    try {
-      await handle.sync()
-    } finally {
-      await handle.close()
-    }
+    await handle?.sync().finally(() => handle.close())
   }
 }
 

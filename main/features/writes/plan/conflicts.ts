@@ -2,7 +2,7 @@ import { kubectlManager, lastAppliedPath } from '#shared/apiserver/apply/kubectl
 import type { ApplyConflict } from '#shared/apiserver/apply/predict.ts'
 import { type AppErrorBody, isAppError } from '#shared/errors/index.ts'
 import type { FieldConflict } from '#shared/ipc/index.ts'
-import { formatPath, type KubeObject } from '#shared/kube/index.ts'
+import { formatPath, type KubeObject, omitUndefined } from '#shared/kube/index.ts'
 import type { PlannedRequest } from '../types.ts'
 import { formatValue } from './display.ts'
 import { parseServerPath, valueAt } from './fields.ts'
@@ -60,9 +60,6 @@ export function formatConflictValues(
   live: unknown,
   path: FieldConflict['path'],
 ): Pick<FieldConflict, 'draftValue' | 'liveValue'> {
-  const [requestedText, liveText] = [requested, live].map(value => formatValue(valueAt(value, path)))
-  return {
-    ...(requestedText === undefined ? {} : { draftValue: requestedText }),
-    ...(liveText === undefined ? {} : { liveValue: liveText }),
-  }
+  const [draftValue, liveValue] = [requested, live].map(value => formatValue(valueAt(value, path)))
+  return omitUndefined({ draftValue, liveValue })
 }

@@ -1,4 +1,5 @@
 import {
+  at,
   type FieldPath,
   isMapping,
   isScalar,
@@ -10,17 +11,11 @@ import {
 
 /** Returns undefined if the path does not exist. */
 export function valueAt(value: unknown, path: FieldPath): unknown {
-  let current = value
-  for (const element of path) {
-    current = getChild(current, element)
-    if (current === undefined) return undefined
-  }
-  return current
+  return path.reduce(getChild, value)
 }
 
 function getChild(value: unknown, element: PathElement): unknown {
-  if (typeof element === 'string')
-    return isMapping(value) && Object.hasOwn(value, element) ? value[element] : undefined
+  if (typeof element === 'string') return at(value, element)
   if (!Array.isArray(value)) return undefined
   const index = findItemIndex(value, element)
   return index < 0 ? undefined : (value as readonly unknown[])[index]

@@ -5,6 +5,12 @@ import type { PlannedRequest } from '../types.ts'
 export const appFieldManager = 'gatehouse'
 export const applyPatchType = 'application/apply-patch+yaml'
 export const jsonPatchType = 'application/json-patch+json'
+export const patchContentTypes = {
+  json: jsonPatchType,
+  merge: 'application/merge-patch+json',
+  strategic: 'application/strategic-merge-patch+json',
+} as const
+export type PatchType = keyof typeof patchContentTypes
 
 /**
  * Serializes a server-side apply body. The API server parses it as YAML, so escape the characters that JSON

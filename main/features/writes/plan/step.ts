@@ -1,4 +1,5 @@
 import type { ApiClient } from '#main/cluster/api/index.ts'
+import { formatQuery } from '#main/cluster/session/index.ts'
 import { applyJsonPatch } from '#shared/apiserver/patch/jsonPatch.ts'
 import { applyChanges, type Change, compare, listChanges, type MergeSchema } from '#shared/diff/index.ts'
 import { type AppErrorBody, isAppError, isCanceled } from '#shared/errors/index.ts'
@@ -98,7 +99,7 @@ export async function planStep(
       kind: request.kind,
       title: request.title,
       method: methodOf(request),
-      path: formatPathWithQuery(finalRequest),
+      path: `${finalRequest.path}${formatQuery(finalRequest)}`,
       body: formatBody(request, deps),
       live,
       result,
@@ -359,13 +360,6 @@ function hasSameOwners(live: KubeObject, result: KubeObject): boolean {
 
 function methodOf({ method }: PlannedRequest): PlanStep['method'] {
   return method === 'HEAD' || method === 'OPTIONS' ? 'GET' : method
-}
-
-function formatPathWithQuery({ path, query = {} }: PlannedRequest): string {
-  const parameters = new URLSearchParams()
-  for (const [name, value] of Object.entries(query)) parameters.append(name, String(value))
-  const text = parameters.toString()
-  return text === '' ? path : `${path}?${text}`
 }
 
 /** The position of the error's field, or of the document. Undefined for API errors without a field. */

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto'
 import type { AppErrorBody } from '#shared/errors/index.ts'
-import { type FieldPath, isMapping, type KubeObject } from '#shared/kube/index.ts'
+import { at, type FieldPath, type KubeObject } from '#shared/kube/index.ts'
 import { valueAt } from '../plan/fields.ts'
 import { parseRequestBody, parseRequestPath } from '../plan/request.ts'
 import type { PlannedStep } from '../plan/step.ts'
@@ -104,10 +104,8 @@ function inferFromMissingObject(before: KubeObject | null): WriteOutcome {
 }
 
 function inferBinding(request: PlannedRequest, current: KubeObject): WriteOutcome {
-  const target = parseRequestBody(request)?.target
-  const node = isMapping(target) ? target.name : undefined
-  const boundNode = isMapping(current.spec) ? current.spec.nodeName : undefined
-  if (boundNode === node) return applied(`The Pod is bound to node ${String(node)}.`)
+  const node = at(parseRequestBody(request), 'target', 'name')
+  if (at(current, 'spec', 'nodeName') === node) return applied(`The Pod is bound to node ${String(node)}.`)
   return notApplied('The Pod is not bound to the requested node.')
 }
 

@@ -2,7 +2,7 @@ import type { ApiClient } from '#main/cluster/api/index.ts'
 import { type ConsentedRequest, createConsent } from '#main/cluster/session/index.ts'
 import { type Clock, pause } from '#shared/async/index.ts'
 import { AppError, type AppErrorBody, isAppError } from '#shared/errors/index.ts'
-import { type KubeObject, tryParseJsonExact } from '#shared/kube/index.ts'
+import { type KubeObject, omitUndefined, tryParseJsonExact } from '#shared/kube/index.ts'
 import { isVersionConflict, maxVersionRetries } from '../plan/conflicts.ts'
 import { readLive } from '../plan/dryRun.ts'
 import { replacesLastApplied } from '../plan/lastApplied.ts'
@@ -95,13 +95,7 @@ async function sendAttempt(
       ? withPrecondition(baseBody, before, precondition)
       : null
   const body = conditionalBody ?? baseBody
-  const write: ConsentedRequest = {
-    method,
-    path,
-    ...(query === undefined ? {} : { query }),
-    ...(contentType === undefined ? {} : { contentType }),
-    ...(body === undefined ? {} : { body }),
-  }
+  const write: ConsentedRequest = { method, path, ...omitUndefined({ query, contentType, body }) }
   onBeforeSend()
   try {
     const startedAt = clock.elapsed()

@@ -18,8 +18,9 @@ import { containsAll } from '../plan/changes.ts'
 import { readIfAllowed } from '../plan/dryRun.ts'
 import type { PlanInput, Plans } from '../plan/plans.ts'
 import { prepareForRecreate } from '../plan/prepareForRecreate.ts'
-import { appFieldManager, formatObjectName } from '../plan/request.ts'
-import { createSchemaLookup, type SchemaLookup } from '../plan/schemas.ts'
+import { appFieldManager, formatObjectName, type PatchType, patchContentTypes } from '../plan/request.ts'
+import { createSchemaLookup } from '../plan/schemas.ts'
+import type { StepContext } from '../plan/step.ts'
 import type { PlannedRequest, WritesDependencies } from '../types.ts'
 import { getMergeSchema } from '../work/jobs.ts'
 import type { ManifestWorker } from '../work/manifestWorker.ts'
@@ -199,12 +200,11 @@ function toResolvedObject(
   return { source, object, namespace, ref, resolved, problem: null }
 }
 
-interface PlanContext extends WriteOptions, Pick<PlanParams, 'leave' | 'release'> {
-  readonly api: ApiClient
+interface PlanContext
+  extends WriteOptions,
+    Pick<PlanParams, 'leave' | 'release'>,
+    Omit<StepContext, 'deps' | 'traceBudget'> {
   readonly draftMetadata: DraftMetadata | null
-  readonly getSchema: SchemaLookup
-  readonly worker: ManifestWorker
-  readonly signal: AbortSignal
 }
 
 const missingNameError: AppErrorBody = {
@@ -306,15 +306,9 @@ function buildFailedRequest(
   return { ref: null, kind, objectLabel, title, method: 'PATCH', path: '/', dryRun: 'none', knownError }
 }
 
-const patchTypes = {
-  json: 'application/json-patch+json',
-  merge: 'application/merge-patch+json',
-  strategic: 'application/strategic-merge-patch+json',
-} as const
-
 function buildPatchRequest(
   draftMetadata: Pick<DraftMetadata, 'ref' | 'kind'> | null,
-  patchType: keyof typeof patchTypes,
+  patchType: PatchType,
   values: readonly unknown[],
   fieldValidation: string,
 ): PlannedRequest {
@@ -335,7 +329,7 @@ function buildPatchRequest(
     method: 'PATCH',
     path: resourcePath(ref.resource, ref),
     query: { fieldManager: appFieldManager, fieldValidation },
-    contentType: patchTypes[patchType],
+    contentType: patchContentTypes[patchType],
     dryRun: 'query',
     body: JSON.stringify(patch),
   }

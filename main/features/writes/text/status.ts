@@ -1,12 +1,10 @@
 import type { ApiClient } from '#main/cluster/api/index.ts'
-import { isMapping, type Resource, resourceKey, textAt } from '#shared/kube/index.ts'
+import { isMapping, type Resource, textAt } from '#shared/kube/index.ts'
 import type { PlannedRequest } from '../types.ts'
 
 /** If true, the API server ignores `status` in requests to the object itself. */
 export function hasStatusSubresource(api: ApiClient, resource: Resource): boolean {
-  const key = resourceKey(resource)
-  const info = api.discovery.get().resources.find(candidate => resourceKey(candidate) === key)
-  return info?.subresources.some(({ name }) => name === 'status') ?? false
+  return api.find(resource)?.subresources.some(({ name }) => name === 'status') ?? false
 }
 
 export function isStatusPatch(patch: unknown): boolean {

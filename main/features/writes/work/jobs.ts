@@ -58,9 +58,7 @@ const mergeSchemas = new WeakMap<KindSchema, MergeSchema>()
 /** Derives the list types and merge keys from an OpenAPI schema. The result is cached. */
 export function getMergeSchema(schema: KindSchema | null): MergeSchema {
   if (schema === null) return unknownSchema
-  const cached = mergeSchemas.get(schema)
-  if (cached !== undefined) return cached
-  const mergeSchema = createMergeSchema(schema)
+  const mergeSchema = mergeSchemas.get(schema) ?? createMergeSchema(schema)
   mergeSchemas.set(schema, mergeSchema)
   return mergeSchema
 }
