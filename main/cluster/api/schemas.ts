@@ -14,6 +14,20 @@ const maxCachedDocuments = 6
  * of their own group's. The core document contains all of them.
  */
 const coreGroupPath = 'api/v1'
+const purpose = 'read the OpenAPI schemas'
+
+/** Gets the JSON at a URL from the OpenAPI index, whose query contains the document's hash. */
+export async function getJsonAtUrl(
+  session: ClusterSession,
+  url: string,
+  purpose: string,
+  signal?: AbortSignal,
+): Promise<unknown> {
+  const [path = '', search = ''] = url.split('?')
+  const query = Object.fromEntries(new URLSearchParams(search))
+  const request = { method: 'GET', path, query, accept: 'application/json', purpose } as const
+  return (await session.request({ ...request, ...(signal && { signal }) })).json()
+}
 
 /** Lazily loads a server's OpenAPI v3 documents, one per group version. */
 export class OpenApiSchemas {
@@ -28,7 +42,7 @@ export class OpenApiSchemas {
   /** @throws AppError `gone` when the server has no schema for the kind. */
   async getSchema(group: string, version: string, kind: string): Promise<KindSchema> {
     const groupPath = `${group === '' ? 'api' : `apis/${group}`}/${version}`
-    const index = fieldsOf(fieldsOf(await this.#fetchJson('/openapi/v3')).paths)
+    const index = fieldsOf(fieldsOf(await getJsonAtUrl(this.#session, '/openapi/v3', purpose)).paths)
     const isServed = Object.hasOwn(index, groupPath)
     for (const key of isServed ? new Set([groupPath, coreGroupPath]) : []) {
       const url = stringOf(fieldsOf(index[key]).serverRelativeURL)
@@ -43,24 +57,12 @@ export class OpenApiSchemas {
   #loadDocument(url: string): Promise<Schemas> {
     const cached = this.#documents.get(url)
     if (cached !== undefined) return cached
-    const promise = this.#fetchJson(url).then(document =>
+    const promise = getJsonAtUrl(this.#session, url, purpose).then(document =>
       fieldsOf(fieldsOf(fieldsOf(document).components).schemas),
     )
     this.#documents.set(url, promise)
     promise.catch(() => this.#documents.delete(url))
     return promise
-  }
-
-  async #fetchJson(url: string): Promise<unknown> {
-    const [path = '', search = ''] = url.split('?')
-    const response = await this.#session.request({
-      method: 'GET',
-      path,
-      query: Object.fromEntries(new URLSearchParams(search)),
-      accept: 'application/json',
-      purpose: 'read the OpenAPI schemas',
-    })
-    return response.json()
   }
 }
 

@@ -1,7 +1,7 @@
 import type { ChannelSocket, ClusterSession } from '#main/cluster/session/index.ts'
 import type { Clock } from '#shared/async/index.ts'
 import { isAppError } from '#shared/errors/index.ts'
-import type { ChannelFrame, StreamSource } from '#shared/ipc/index.ts'
+import type { ChannelFrame } from '#shared/ipc/index.ts'
 import { formatHex } from '#shared/text/index.ts'
 import type { BuiltRequest } from './request.ts'
 
@@ -22,7 +22,7 @@ export interface ChannelOptions {
 }
 
 /** Streams the messages of a WebSocket connection to a Pod, labeled by channel. */
-export class ChannelStream implements StreamSource<{ readonly input: string }, ChannelFrame> {
+export class ChannelStream {
   readonly #request: BuiltRequest
   readonly #options: ChannelOptions
   readonly #abortController = new AbortController()
@@ -34,19 +34,15 @@ export class ChannelStream implements StreamSource<{ readonly input: string }, C
   #skippedCount = 0
   #closeCode: number | undefined
   #error: ChannelFrame['error']
-  #isChanged = true
 
   constructor(session: ClusterSession, request: BuiltRequest, options: ChannelOptions) {
     this.#request = request
     this.#options = options
     this.#isPortForward = request.operation.subresource === 'portforward'
-    queueMicrotask(options.notify)
     this.#run(session).catch(options.onInternalError)
   }
 
-  nextValue(): ChannelFrame | undefined {
-    if (!this.#isChanged) return undefined
-    this.#isChanged = false
+  nextValue(): ChannelFrame {
     const messages = this.#buffer
     this.#buffer = []
     return {
@@ -100,7 +96,7 @@ export class ChannelStream implements StreamSource<{ readonly input: string }, C
 
   #setPhase(phase: ChannelFrame['phase']): void {
     this.#phase = phase
-    this.#notifyChanged()
+    this.#options.notify()
   }
 
   #addMessage(message: Buffer): void {
@@ -117,7 +113,7 @@ export class ChannelStream implements StreamSource<{ readonly input: string }, C
       this.#buffer.shift()
       this.#skippedCount++
     }
-    this.#notifyChanged()
+    this.#options.notify()
   }
 
   /** Each forwarded port has a data channel and an error channel. */
@@ -125,12 +121,6 @@ export class ChannelStream implements StreamSource<{ readonly input: string }, C
     if (!this.#isPortForward) return remoteChannels[channel] ?? `channel ${channel}`
     const ports = this.#request.query.filter(([name]) => name === 'ports').map(([, value]) => value)
     return `${channel % 2 === 0 ? 'port' : 'errors for port'} ${ports[Math.floor(channel / 2)] ?? channel}`
-  }
-
-  #notifyChanged(): void {
-    if (this.#abortController.signal.aborted) return
-    this.#isChanged = true
-    this.#options.notify()
   }
 }
 

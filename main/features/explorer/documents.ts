@@ -1,5 +1,5 @@
 import { setImmediate } from 'node:timers/promises'
-import type { ApiClient } from '#main/cluster/api/index.ts'
+import { type ApiClient, getJsonAtUrl } from '#main/cluster/api/index.ts'
 import { mapConcurrent, Observable, type ReadonlyObservable } from '#shared/async/index.ts'
 import { AppError, isAppError } from '#shared/errors/index.ts'
 import type { ApiCatalog, ApiOperation, ApiOperationSummary } from '#shared/ipc/index.ts'
@@ -113,17 +113,8 @@ export class ApiCatalogLoader {
     this.#documents.set(name, { url, operations: parseOperations(document) })
   }
 
-  async #fetchJson(url: string): Promise<unknown> {
-    const [path = '', search = ''] = url.split('?')
-    const response = await this.#api.session.request({
-      method: 'GET',
-      path,
-      query: Object.fromEntries(new URLSearchParams(search)),
-      accept: 'application/json',
-      purpose: 'load the OpenAPI documents',
-      signal: this.#abortController.signal,
-    })
-    return response.json()
+  #fetchJson(url: string): Promise<unknown> {
+    return getJsonAtUrl(this.#api.session, url, 'load the OpenAPI documents', this.#abortController.signal)
   }
 
   /** OpenAPI operations take precedence over those derived from discovery. */

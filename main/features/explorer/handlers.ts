@@ -1,5 +1,5 @@
 import type { ApiClient, OpenContexts } from '#main/cluster/api/index.ts'
-import { perSession } from '#main/cluster/live/index.ts'
+import { perSession, streamChanges } from '#main/cluster/live/index.ts'
 import type { Writes } from '#main/features/writes/types.ts'
 import { type Clock, observeState } from '#shared/async/index.ts'
 import { ignoreErrors } from '#shared/errors/index.ts'
@@ -58,20 +58,22 @@ export function createExplorerHandlers(deps: ExplorerDependencies): HandlersOf<'
     },
     'explorer.stream': (call, notify) => {
       const { session } = contexts.get(call.context)
-      const options = { clock, mask, onInternalError, notify, reveal: call.reveal }
-      return deferStream(
-        toValidRequest(call),
-        request => new ResponseStream(session, request, options),
-        notify,
+      const options = { clock, mask, onInternalError, reveal: call.reveal }
+      return deferStream(toValidRequest(call), notify, request =>
+        streamChanges(
+          notify,
+          onChange => new ResponseStream(session, request, { ...options, notify: onChange }),
+        ),
       )
     },
     'explorer.channel': (call, notify) => {
       const { session } = contexts.get(call.context)
-      const options = { clock, onInternalError, notify }
-      return deferStream(
-        toValidRequest(call),
-        request => new ChannelStream(session, request, options),
-        notify,
+      const options = { clock, onInternalError }
+      return deferStream(toValidRequest(call), notify, request =>
+        streamChanges(
+          notify,
+          onChange => new ChannelStream(session, request, { ...options, notify: onChange }),
+        ),
       )
     },
     'explorer.plan': async (call, signal) => {
@@ -119,15 +121,17 @@ function tryLoadSchema(api: ApiClient, group: string, version: string, kind: str
 /** Opens a stream once `request` resolves. It emits nothing until then, and throws if `request` rejects. */
 function deferStream<Request, Update, Value>(
   request: Promise<Request>,
-  open: (request: Request) => StreamSource<Update, Value>,
   notify: () => void,
+  open: (request: Request) => StreamSource<Update, Value>,
 ): StreamSource<Update, Value> {
   let stream: StreamSource<Update, Value> | null = null
   let failure: { readonly error: unknown } | null = null
   let isClosed = false
   request.then(
     resolved => {
-      if (!isClosed) stream = open(resolved)
+      if (isClosed) return
+      stream = open(resolved)
+      notify()
     },
     (error: unknown) => {
       failure = { error }

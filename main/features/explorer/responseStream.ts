@@ -1,7 +1,7 @@
 import type { ClusterSession } from '#main/cluster/session/index.ts'
 import { LineSplitter } from '#main/cluster/watch/index.ts'
 import { isAppError } from '#shared/errors/index.ts'
-import type { ApiStreamEntry, ApiStreamFrame, StreamSource } from '#shared/ipc/index.ts'
+import type { ApiStreamEntry, ApiStreamFrame } from '#shared/ipc/index.ts'
 import { type Fields, fieldsOf, stringOf, tryParseJsonExact } from '#shared/kube/index.ts'
 import type { ChannelOptions } from './channel.ts'
 import { type Mask, maskSecretsDeep, returnsSecrets } from './masking.ts'
@@ -19,7 +19,7 @@ export interface ResponseStreamOptions extends ChannelOptions {
 }
 
 /** Streams a watch or a followed log. Each frame contains the entries received since the previous one. */
-export class ResponseStream implements StreamSource<unknown, ApiStreamFrame> {
+export class ResponseStream {
   readonly #request: BuiltRequest
   readonly #options: ResponseStreamOptions
   readonly #abortController = new AbortController()
@@ -32,19 +32,15 @@ export class ResponseStream implements StreamSource<unknown, ApiStreamFrame> {
   #total = 0
   #droppedCount = 0
   #bytes = 0
-  #isChanged = true
 
   constructor(session: ClusterSession, request: BuiltRequest, options: ResponseStreamOptions) {
     this.#request = request
     this.#options = options
     this.#isMasked = returnsSecrets(request) && !options.reveal
-    queueMicrotask(options.notify)
     this.#run(session).catch(options.onInternalError)
   }
 
-  nextValue(): ApiStreamFrame | undefined {
-    if (!this.#isChanged) return undefined
-    this.#isChanged = false
+  nextValue(): ApiStreamFrame {
     const entries = this.#buffer
     this.#buffer = []
     this.#bufferedChars = 0
@@ -58,10 +54,6 @@ export class ResponseStream implements StreamSource<unknown, ApiStreamFrame> {
       isMasked: this.#isMasked,
       ...(this.#error === undefined ? {} : { error: this.#error }),
     }
-  }
-
-  update(): void {
-    // This stream has no parameters.
   }
 
   close(): void {
@@ -97,12 +89,6 @@ export class ResponseStream implements StreamSource<unknown, ApiStreamFrame> {
 
   #setPhase(phase: ApiStreamFrame['phase']): void {
     this.#phase = phase
-    this.#notifyChanged()
-  }
-
-  #notifyChanged(): void {
-    if (this.#abortController.signal.aborted) return
-    this.#isChanged = true
     this.#options.notify()
   }
 
@@ -120,7 +106,7 @@ export class ResponseStream implements StreamSource<unknown, ApiStreamFrame> {
       this.#bufferedChars -= dropped.text.length
       this.#droppedCount++
     }
-    this.#notifyChanged()
+    this.#options.notify()
   }
 
   #toEntry(line: string, isJson: boolean): Omit<ApiStreamEntry, 'seq' | 'receivedAt'> {
