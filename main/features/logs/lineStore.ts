@@ -1,3 +1,4 @@
+import { bisect } from '#shared/async/index.ts'
 import type { LogNotice } from '#shared/ipc/index.ts'
 import { Block, blockBytes } from './block.ts'
 import { detectLevelCode } from './decodeLine.ts'
@@ -90,14 +91,8 @@ export class LineStore {
 
   /** Returns the block that contains a buffered entry. */
   blockAt(seq: number): Block {
-    let low = 0
-    let high = this.#blocks.length - 1
-    while (low < high) {
-      const middle = (low + high + 1) >>> 1
-      if ((this.#blocks[middle]?.firstSeq ?? 0) <= seq) low = middle
-      else high = middle - 1
-    }
-    const block = this.#blocks[low]
+    const nextIndex = bisect(this.#blocks.length, index => (this.#blocks[index]?.firstSeq ?? 0) > seq)
+    const block = this.#blocks[Math.max(0, nextIndex - 1)]
     if (block === undefined) throw new RangeError(`no entry ${seq}`)
     return block
   }

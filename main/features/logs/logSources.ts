@@ -3,6 +3,7 @@ import type { TimeSlicer } from '#main/cluster/watch/index.ts'
 import type { Clock } from '#shared/async/index.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { LogNotice, LogOptions, LogSource } from '#shared/ipc/index.ts'
+import { compareNames } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { Follower } from './follower.ts'
 import type { ContainerRecord, PodRecord } from './pods.ts'
@@ -238,8 +239,7 @@ function isFinished(phase: LogSource['phase']): boolean {
 
 function byName(a: Candidate, b: Candidate): number {
   const [nameA, nameB] = [a, b].map(({ pod }) => `${pod.namespace}/${pod.name}`) as [string, string]
-  if (nameA === nameB) return a.index - b.index
-  return nameA < nameB ? -1 : 1
+  return compareNames(nameA, nameB) || a.index - b.index
 }
 
 /** Running containers first, then those of the newest Pods. */

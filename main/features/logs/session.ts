@@ -1,12 +1,12 @@
 import type { ViewDependencies } from '#main/cluster/live/index.ts'
 import type { TimeSlicer } from '#main/cluster/watch/index.ts'
+import { SlidingCount } from '#main/platform/diagnostics/slidingCount.ts'
 import type { Timer } from '#shared/async/index.ts'
 import { type AppErrorBody, isAppError } from '#shared/errors/index.ts'
 import type { Contract, LogViewParams, ParamsOf, PodLogFrame, StreamSource } from '#shared/ipc/index.ts'
 import { JsonKeySampler } from './keys.ts'
 import { LineStore } from './lineStore.ts'
 import { LogSources } from './logSources.ts'
-import { LineRate } from './rate.ts'
 import { LogTargetWatcher } from './targets.ts'
 import { getLevelCounts, LinesView } from './view.ts'
 
@@ -35,7 +35,7 @@ export class LogSession implements StreamSource<{ readonly view: LogViewParams }
   readonly #params: FollowParams
   readonly #deps: SessionDependencies
   readonly #notify: () => void
-  readonly #rate = new LineRate()
+  readonly #linesInLastSecond = new SlidingCount({ bucketMs: 100, bucketCount: 10 })
   readonly #keySampler = new JsonKeySampler()
   readonly #timers = new Map<string, Timer>()
   #targetPods: LogTargetWatcher | null = null
@@ -61,7 +61,7 @@ export class LogSession implements StreamSource<{ readonly view: LogViewParams }
   nextValue(): PodLogFrame | undefined {
     if (!this.#isChanged || this.#isClosed) return undefined
     this.#isChanged = false
-    const linesPerSecond = this.#rate.perSecond(this.#deps.clock.elapsed())
+    const linesPerSecond = this.#linesInLastSecond.total(this.#deps.clock.elapsed())
     // Refresh later so that the rate drops to zero if lines stop arriving.
     if (linesPerSecond > 0) this.#scheduleOnce('rate', rateIntervalMs, () => this.#markChanged())
     return {
@@ -156,7 +156,7 @@ export class LogSession implements StreamSource<{ readonly view: LogViewParams }
     setImmediate(() => {
       this.#isUpdateScheduled = false
       if (this.#isClosed) return
-      this.#rate.add(this.#newLineCount, this.#deps.clock.elapsed())
+      this.#linesInLastSecond.add(this.#newLineCount, this.#deps.clock.elapsed())
       this.#newLineCount = 0
       this.view.advance()
       this.#markChanged()

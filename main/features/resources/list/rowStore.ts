@@ -15,15 +15,8 @@ import type { ContextId, Resource } from '#shared/kube/index.ts'
 import { CellReader, getCellText } from './cells.ts'
 
 /** Immutable. A change replaces the row. */
-export interface StoredRow {
+export interface StoredRow extends Omit<ReceivedItem, 'cells' | 'finalPhase' | 'object'> {
   readonly store: RowStore
-  readonly namespace: string
-  readonly name: string
-  readonly uid: string
-  readonly version: string // The object's resourceVersion.
-  /** Milliseconds since the epoch; 0 when unknown. */
-  readonly created: number
-  readonly deleting: boolean
   /** In the order of the store's columns. */
   readonly cells: readonly Cell[]
   /** Time of the last change after the initial list, in milliseconds since the epoch, or 0. */

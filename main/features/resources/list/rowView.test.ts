@@ -394,7 +394,7 @@ test('SortedList matches a sorted array across many chunks', () => {
     }
   }
   const expected = [...model.values()].sort((a, b) => a.key - b.key)
-  expect([...list]).toEqual(expected)
+  expect(list.slice(0, Number.POSITIVE_INFINITY)).toEqual(expected)
   expect(list.size).toBe(expected.length)
   expect(list.slice(1234, 10)).toEqual(expected.slice(1234, 1244))
 })

@@ -1,15 +1,17 @@
 import type { TimeSlicer } from '#main/cluster/watch/index.ts'
+import { SlidingCount } from '#main/platform/diagnostics/slidingCount.ts'
 import type { Timer } from '#shared/async/index.ts'
 import type { Column, Row, SourceStatus } from '#shared/ipc/index.ts'
 import { type ContextId, resourceKey } from '#shared/kube/index.ts'
 import { ViewColumns } from './columns.ts'
 import { parseFilter } from './filter.ts'
-import { RateMeter } from './rateMeter.ts'
 import type { RowStore, StoredRow } from './rowStore.ts'
 import { SortedRows } from './sortedRows.ts'
 import { createRowComparator, type Sort } from './sorting.ts'
 import { type SourceListener, type TableDependencies, ViewSource } from './source.ts'
 import { type SourceSpec, ViewMetrics, type WatchMetric } from './viewMetrics.ts'
+
+const rateWindowSeconds = 5
 
 export interface ViewSpec {
   readonly sources: readonly SourceSpec[]
@@ -39,7 +41,7 @@ export class RowView implements SourceListener {
   readonly #options: ViewOptions
   readonly #sources: readonly ViewSource[]
   readonly #stores = new Set<RowStore>()
-  readonly #changeRate = new RateMeter()
+  readonly #recentChanges = new SlidingCount({ bucketMs: 1000, bucketCount: rateWindowSeconds })
   readonly #metrics: ViewMetrics
   #filter: string
   #sort: Sort
@@ -97,8 +99,11 @@ export class RowView implements SourceListener {
     return this.#sources.flatMap(source => source.statuses)
   }
 
+  /** Rounds up, so a single change in the window gives a rate of 1. */
   get changesPerSecond(): number {
-    return this.#changeRate.perSecond(this.#options.deps.clock.elapsed())
+    const now = this.#options.deps.clock.elapsed()
+    // Count only the elapsed part of the current second.
+    return Math.ceil(this.#recentChanges.total(now) / (rateWindowSeconds - 1 + (now % 1000) / 1000))
   }
 
   get columns(): readonly Column[] {
@@ -224,7 +229,7 @@ export class RowView implements SourceListener {
 
   #recordChange(): void {
     const { clock } = this.#options.deps
-    this.#changeRate.record(clock.elapsed())
+    this.#recentChanges.add(1, clock.elapsed())
     if (this.#rateTimer === null) this.#scheduleRateUpdate()
   }
 

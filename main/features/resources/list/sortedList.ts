@@ -1,3 +1,5 @@
+import { bisect } from '#shared/async/index.ts'
+
 const maxChunkSize = 512
 
 /**
@@ -67,21 +69,10 @@ export class SortedList<T> {
     return elements
   }
 
-  *[Symbol.iterator](): Generator<T> {
-    for (const chunk of this.#chunks) yield* chunk
-  }
-
   /** Returns the index of the last chunk that starts at or before the element, or 0. */
   #findChunk(element: T): number {
-    let low = 0
-    let high = this.#chunks.length - 1
-    while (low < high) {
-      const middle = (low + high + 1) >> 1
-      const first = this.#chunks[middle]?.[0] as T
-      if (this.#compare(first, element) <= 0) low = middle
-      else high = middle - 1
-    }
-    return low
+    const startsAfter = (index: number): boolean => this.#compare(this.#chunks[index]?.[0] as T, element) > 0
+    return Math.max(0, bisect(this.#chunks.length, startsAfter) - 1)
   }
 
   #search(chunk: readonly T[], element: T): { readonly index: number; readonly isFound: boolean } {

@@ -67,10 +67,6 @@ export class ViewSource {
     this.#timer = this.#deps.clock.after(openRetryMs, () => this.open())
   }
 
-  get stores(): readonly RowStore[] {
-    return this.#handles.map(({ watch }) => watch.store)
-  }
-
   get statuses(): readonly SourceStatus[] {
     if (this.#handle === null) return [this.#toStatus(this.#target.namespace, { phase: 'waiting' })]
     return this.#handles.map(({ watch, namespace }) => this.#toStatus(namespace, watch.phase.get()))

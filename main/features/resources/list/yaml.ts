@@ -1,4 +1,5 @@
 import type { OpenContexts } from '#main/cluster/api/index.ts'
+import { mapConcurrent } from '#shared/async/index.ts'
 import { printYaml } from '#shared/diff/index.ts'
 import { AppError, type AppErrorBody, isAppError } from '#shared/errors/index.ts'
 import type { Contract, ParamsOf, StreamSource, UpdateOf, YamlCopyProgress } from '#shared/ipc/index.ts'
@@ -32,7 +33,6 @@ export class YamlCopyStream implements StreamSource<UpdateOf<Contract['tables.ya
   readonly #notify: () => void
   readonly #results: (FetchResult | undefined)[]
   readonly #controller = new AbortController()
-  #nextIndex = 0
   #doneCount = 0
   #totalLength = 0
   #hasUpdate = true
@@ -42,7 +42,7 @@ export class YamlCopyStream implements StreamSource<UpdateOf<Contract['tables.ya
     this.#options = options
     this.#notify = notify
     this.#results = objects.map(() => undefined)
-    for (let worker = 0; worker < concurrency; worker++) void this.#runWorker()
+    void mapConcurrent([...objects.entries()], concurrency, ([index, target]) => this.#copy(index, target))
   }
 
   nextValue(): YamlCopyProgress | undefined {
@@ -68,17 +68,13 @@ export class YamlCopyStream implements StreamSource<UpdateOf<Contract['tables.ya
     this.#controller.abort()
   }
 
-  async #runWorker(): Promise<void> {
-    while (this.#nextIndex < this.#objects.length && !this.#controller.signal.aborted) {
-      const index = this.#nextIndex++
-      const target = this.#objects[index]
-      if (target === undefined) return
-      this.#results[index] = await this.#fetch(target)
-      if (this.#controller.signal.aborted) return
-      this.#doneCount++
-      this.#hasUpdate = true
-      this.#notify()
-    }
+  async #copy(index: number, target: YamlParams['objects'][number]): Promise<void> {
+    if (this.#controller.signal.aborted) return
+    this.#results[index] = await this.#fetch(target)
+    if (this.#controller.signal.aborted) return
+    this.#doneCount++
+    this.#hasUpdate = true
+    this.#notify()
   }
 
   async #fetch({ context, ref }: YamlParams['objects'][number]): Promise<FetchResult> {
