@@ -10,28 +10,13 @@ import {
 } from '#shared/kube/index.ts'
 import { readOpenApiDocument } from '../schemas.ts'
 import { readBuiltInGroups } from './catalog.ts'
+import { toResourceInfo } from './discovery.ts'
 
 /** The built-in resources, for code that needs discovery without a server. */
 export function getBuiltInResources(): readonly ResourceInfo[] {
   return readBuiltInGroups().flatMap(({ metadata, versions }) =>
     versions.flatMap(({ version, resources }, index) =>
-      resources.map(entry => ({
-        group: metadata.name ?? '',
-        version,
-        resource: entry.resource,
-        kind: entry.responseKind.kind,
-        singular: entry.singularResource,
-        shortNames: entry.shortNames ?? [],
-        categories: entry.categories ?? [],
-        namespaced: entry.scope === 'Namespaced',
-        verbs: entry.verbs,
-        preferred: index === 0,
-        subresources: (entry.subresources ?? []).map(({ subresource, responseKind, verbs }) => ({
-          name: subresource,
-          kind: responseKind.kind,
-          verbs,
-        })),
-      })),
+      resources.map(entry => toResourceInfo(metadata.name ?? '', version, entry, index === 0)),
     ),
   )
 }

@@ -1,4 +1,4 @@
-import { apiVersionOf, type GroupVersionKind, omitUndefined } from '#shared/kube/index.ts'
+import { apiVersionOf, type GroupVersionKind, omitUndefined, type ResourceInfo } from '#shared/kube/index.ts'
 
 /** The subset of `apidiscovery.k8s.io/v2` that the simulator reads. Other fields pass through unchanged. */
 export interface GroupDiscovery {
@@ -27,6 +27,31 @@ interface SubresourceDiscovery {
   readonly subresource: string
   readonly responseKind: GroupVersionKind
   readonly verbs: readonly string[]
+}
+
+export function toResourceInfo(
+  group: string,
+  version: string,
+  entry: ResourceDiscovery,
+  preferred: boolean,
+): ResourceInfo {
+  return {
+    group,
+    version,
+    resource: entry.resource,
+    kind: entry.responseKind.kind,
+    singular: entry.singularResource,
+    shortNames: entry.shortNames ?? [],
+    categories: entry.categories ?? [],
+    namespaced: entry.scope === 'Namespaced',
+    verbs: entry.verbs,
+    preferred,
+    subresources: (entry.subresources ?? []).map(({ subresource, responseKind, verbs }) => ({
+      name: subresource,
+      kind: responseKind.kind,
+      verbs,
+    })),
+  }
 }
 
 /** Builds a legacy `APIResourceList`, with subresources named `resource/subresource`. */

@@ -1,5 +1,5 @@
 import { bisect } from '#shared/async/index.ts'
-import { fieldsOf, type KubeObject, tryParseJson } from '#shared/kube/index.ts'
+import { apiVersionOf, fieldsOf, type KubeObject, tryParseJson } from '#shared/kube/index.ts'
 import type { ServedResource } from '../catalog/served.ts'
 import { type Collection, keyOf, type StoredObject, unpack } from '../store/index.ts'
 import { formatListItem, type ResponseFormat } from './format.ts'
@@ -119,12 +119,9 @@ function decodeToken(token: string): Cursor | null {
 }
 
 /** Converts a custom resource to the requested API version by changing only its apiVersion. */
-export function convertToVersion(
-  object: KubeObject,
-  { group, version, isCustom }: ServedResource,
-): KubeObject {
-  const apiVersion = group === '' ? version : `${group}/${version}`
-  return !isCustom || object.apiVersion === apiVersion ? object : { ...object, apiVersion }
+export function convertToVersion(object: KubeObject, resource: ServedResource): KubeObject {
+  const apiVersion = apiVersionOf(resource)
+  return !resource.isCustom || object.apiVersion === apiVersion ? object : { ...object, apiVersion }
 }
 
 const chunkSize = 64 * 1024

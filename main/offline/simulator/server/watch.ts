@@ -1,20 +1,14 @@
 import type { ServerResponse } from 'node:http'
 import type { Clock, Timer } from '#shared/async/index.ts'
 import { apiVersionOf, type KubeObject, omitUndefined } from '#shared/kube/index.ts'
-import type { ServedResource } from '../catalog/served.ts'
-import { type Change, type Collection, PackedObject, unpack } from '../store/index.ts'
+import { type Change, PackedObject, unpack } from '../store/index.ts'
 import { formatObject, type ResponseFormat } from './format.ts'
-import { convertToVersion } from './list.ts'
-import { type ObjectPredicate, readCount, readFlag, readResourceVersion } from './query.ts'
+import { convertToVersion, type ListRequest } from './list.ts'
+import { readCount, readFlag, readResourceVersion } from './query.ts'
 import { forbiddenVersionMatch, type StatusError, versionTooOld } from './status.ts'
 
-export interface WatchRequest {
-  readonly resource: ServedResource
-  readonly collection: Collection
-  readonly namespace: string
-  readonly matches: ObjectPredicate | null
+export interface WatchRequest extends Omit<ListRequest, 'version'> {
   readonly format: ResponseFormat
-  readonly query: URLSearchParams
   readonly clock: Clock
   readonly bookmarkIntervalMs: number
   /** Returns the store's current resource version. */

@@ -52,10 +52,6 @@ export class Collection {
     return this.listStored(namespace).map(unpack)
   }
 
-  listAt(version: number, namespace = ''): KubeObject[] | null {
-    return this.listStoredAt(version, namespace)?.map(unpack) ?? null
-  }
-
   /** Like `list`, but does not unpack, for callers that process one object at a time. */
   listStored(namespace = ''): StoredObject[] {
     const sorted = this.#getSortedEntries()

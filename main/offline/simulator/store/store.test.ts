@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { KubeObject } from '#shared/kube/index.ts'
+import { unpack } from './packed.ts'
 import { SnapshotStore } from './store.ts'
 
 const pods = { group: '', resource: 'pods' }
@@ -47,7 +48,7 @@ describe('a collection', () => {
     store.put(pods, pod('removed', 'a', { recreated: 'yes' }))
     store.put(pods, pod('zz', 'z'))
     store.remove(pods, 'z', 'zz')
-    const earlier = store.collection(pods).listAt(version)
+    const earlier = store.collection(pods).listStoredAt(version)?.map(unpack) ?? null
     expect(names(earlier)).toEqual(['a/changed', 'a/removed'])
     expect(earlier?.map(({ metadata }) => metadata.labels)).toEqual([{}, {}])
   })
@@ -69,8 +70,8 @@ it('reconstructs every earlier list after random changes', () => {
     checkpoints.push({ version: store.version, all: collection.list(), namespaced: collection.list('a') })
   }
   for (const { version, all, namespaced } of checkpoints) {
-    expect(store.collection(pods).listAt(version)).toEqual(all)
-    expect(store.collection(pods).listAt(version, 'a')).toEqual(namespaced)
+    expect(store.collection(pods).listStoredAt(version)).toEqual(all)
+    expect(store.collection(pods).listStoredAt(version, 'a')).toEqual(namespaced)
   }
 })
 

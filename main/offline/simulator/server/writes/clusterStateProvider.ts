@@ -12,6 +12,7 @@ import {
 } from '#shared/kube/index.ts'
 import { authorizerFromRbac } from '#shared/rbac/authorize.ts'
 import type { Catalog } from '../../catalog/catalog.ts'
+import { toResourceInfo } from '../../catalog/discovery.ts'
 import { getOpenApiDocument } from '../../catalog/openapi.ts'
 import type { ServedResource } from '../../catalog/served.ts'
 import type { SnapshotStore } from '../../store/index.ts'
@@ -97,7 +98,7 @@ export class ClusterStateProvider {
         for (const item of candidates) {
           const served = this.#catalog.find(group, version, item.resource)
           if (served === null) continue
-          resources.push(toResourceInfo(served, item, !seen.has(item.resource)))
+          resources.push(toResourceInfo(group, version, item, !seen.has(item.resource)))
           seen.add(item.resource)
           const key = `${group}/${served.kind}`
           byKind.set(key, [...(byKind.get(key) ?? []), served])
@@ -116,24 +117,6 @@ export class ClusterStateProvider {
     const parsed = document === null ? null : readDocument(document)
     this.#documents.set(path, parsed)
     return parsed
-  }
-}
-
-type DiscoveredResource = Catalog['groups'][number]['versions'][number]['resources'][number]
-
-function toResourceInfo(
-  { group, version, resource, kind, namespaced, verbs }: ServedResource,
-  { singularResource, shortNames = [], categories = [], subresources = [] }: DiscoveredResource,
-  preferred: boolean,
-): ResourceInfo {
-  return {
-    ...{ group, version, resource, kind, namespaced, verbs, shortNames, categories, preferred },
-    singular: singularResource,
-    subresources: subresources.map(({ subresource, responseKind, verbs: subresourceVerbs }) => ({
-      name: subresource,
-      kind: responseKind.kind,
-      verbs: subresourceVerbs,
-    })),
   }
 }
 
