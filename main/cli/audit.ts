@@ -6,10 +6,11 @@ import {
   notFoundReason,
   OwnerIndex,
 } from '#main/features/admission/index.ts'
+import { formatObjectName } from '#main/features/writes/plan/request.ts'
 import { systemClock } from '#shared/async/index.ts'
 import { AppError } from '#shared/errors/index.ts'
 import type { AuditGroup, AuditTotals, AuditView } from '#shared/ipc/index.ts'
-import { isMapping } from '#shared/kube/index.ts'
+import { isMapping, textAt } from '#shared/kube/index.ts'
 import { getEngineGaps, toSarifLevel } from '#shared/policy/audit/export.ts'
 import { describeOmittedFindings } from '#shared/policy/audit/omitted.ts'
 import { groupByOwner } from '#shared/policy/audit/owners.ts'
@@ -26,7 +27,7 @@ import {
   readInputObjects,
   withInputOptions,
 } from './input.ts'
-import { declaredNamespace, defaultNamespace } from './namespace.ts'
+import { defaultNamespace } from './namespace.ts'
 import { type OpenedSource, type SourceOptions, withSource } from './session.ts'
 import { indentLines, oneLine } from './terminal.ts'
 
@@ -103,7 +104,7 @@ function serializeDraft(
       return JSON.stringify(object)
     return JSON.stringify({
       ...object,
-      metadata: { ...metadata, namespace: declaredNamespace(object) || fallbackNamespace },
+      metadata: { ...metadata, namespace: textAt(metadata, 'namespace') || fallbackNamespace },
     })
   })
   return lines.join('\n--- ')
@@ -280,8 +281,6 @@ function formatGroup(group: AuditGroup): readonly string[] {
     `${change === undefined ? '' : changePrefixes[change]}${policy}${ruleName === undefined ? '' : `, ${ruleName}`}: ${pluralize(group.count, 'object')} ${effectLabels[effect]}${source}`,
     ...indentLines(message),
     `  ${namespaceCounts.join(', ')}${moreNamespaces > 0 ? ` and ${moreNamespaces} more namespaces` : ''}`,
-    ...(first === undefined
-      ? []
-      : [`  e.g. ${first.kind} ${first.namespace === '' ? '' : `${first.namespace}/`}${first.name}`]),
+    ...(first === undefined ? [] : [`  e.g. ${formatObjectName(first.kind, first)}`]),
   ]
 }

@@ -1,16 +1,12 @@
 import { type AppErrorBody, isNotInSnapshot } from '#shared/errors/index.ts'
 import { type Health, healthLabel } from '#shared/kinds/index.ts'
+import type { AuditedObject } from '#shared/policy/audit/types.ts'
 import { pluralize, truncate } from '#shared/text/index.ts'
 import { alignColumns } from './columns.ts'
 import { oneLine } from './terminal.ts'
 
 export interface HealthItem {
-  readonly object: {
-    readonly apiVersion: string
-    readonly kind: string
-    readonly namespace: string
-    readonly name: string
-  }
+  readonly object: AuditedObject
   readonly health: Health
 }
 

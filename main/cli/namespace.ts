@@ -1,5 +1,4 @@
 import { Option } from 'commander'
-import { isMapping } from '#shared/kube/index.ts'
 import type { OpenedSource } from './session.ts'
 
 export function namespaceOption(): Option {
@@ -13,10 +12,6 @@ export function namespaceOption(): Option {
 export function defaultNamespace({ engine, entry }: OpenedSource, namespaceFlag: string): string {
   if (namespaceFlag) return namespaceFlag
   return (entry.origin === 'kubeconfig' && engine.kubeconfig.resolve(entry.id).namespace) || 'default'
-}
-
-export function declaredNamespace({ metadata }: Readonly<Record<string, unknown>>): string {
-  return isMapping(metadata) && typeof metadata.namespace === 'string' ? metadata.namespace : ''
 }
 
 /** Returns an error message if an object's namespace differs from -n, as kubectl does. */

@@ -6,7 +6,7 @@ import { optionalCheckTexts } from '#shared/admission/findings/texts/optional.ts
 import type { Finding } from '#shared/admission/findings/types.ts'
 import { parseApiVersion, type SourceLoadState } from '#shared/kube/index.ts'
 import type { NetworkRef } from '#shared/network/refs.ts'
-import type { RbacSubject } from '#shared/rbac/subjects.ts'
+import { rbacLabel } from '#shared/rbac/subjects.ts'
 import type { OpenedSource } from './session.ts'
 
 export interface OptionalFindings {
@@ -67,9 +67,6 @@ async function loadNetworkFindings(source: OpenedSource): Promise<OptionalFindin
   return { findings, sources: [...sources, ...unreadable] }
 }
 
-const formatSubject = ({ kind, namespace, name }: RbacSubject): string =>
-  `${kind} ${namespace}${namespace && '/'}${name}`
-
 async function loadAccessFindings(source: OpenedSource): Promise<OptionalFindings> {
   const { engine, entry, signal } = source
   const query = { type: 'risks', verb: '', resource: '', name: '', namespace: '', subject: '' } as const
@@ -89,7 +86,7 @@ async function loadAccessFindings(source: OpenedSource): Promise<OptionalFinding
     const binding = (permissions.find(({ grant }) => !grant.isDefault) ?? permissions[0])?.grant.binding
     const evidence = steps.map(
       ({ from, summary, to }) =>
-        `${formatSubject(from)} can ${summary}${to === null ? '' : ` ${formatSubject(to)}`}.`,
+        `${rbacLabel(from)} can ${summary}${to === null ? '' : ` ${rbacLabel(to)}`}.`,
     )
     if (isDefault || binding === undefined) return []
     return createFinding(source, 'rbac-escalation', binding, evidence)

@@ -16,13 +16,12 @@ import {
 } from './flags.ts'
 import { chooseContexts } from './ready.ts'
 import { openSource, withEngine } from './session.ts'
+import type { GetOptions } from './target.ts'
 import { oneLine } from './terminal.ts'
 
-interface SearchOptions extends GlobalOptions {
-  readonly namespace?: readonly string[]
-  readonly allNamespaces?: boolean
-  readonly context?: readonly string[]
-  readonly snapshot?: readonly string[]
+interface SearchOptions
+  extends GlobalOptions,
+    Pick<GetOptions, 'namespace' | 'allNamespaces' | 'context' | 'snapshot'> {
   readonly output: 'text' | 'json'
 }
 

@@ -6,7 +6,7 @@ import {
 } from '#main/features/admission/index.ts'
 import { isAppError, isCanceled } from '#shared/errors/index.ts'
 import type { TraceQuery } from '#shared/ipc/index.ts'
-import type { ResourceInfo } from '#shared/kube/index.ts'
+import { type ResourceInfo, textAt } from '#shared/kube/index.ts'
 import { ExitError, UsageError } from './exit.ts'
 import { addSourceCommand, appendValue, outputOption } from './flags.ts'
 import {
@@ -18,12 +18,7 @@ import {
   withInputOptions,
 } from './input.ts'
 import { findKind, requireKind } from './kinds.ts'
-import {
-  declaredNamespace,
-  defaultNamespace,
-  getNamespaceMismatchError,
-  namespaceOption,
-} from './namespace.ts'
+import { defaultNamespace, getNamespaceMismatchError, namespaceOption } from './namespace.ts'
 import { startProgress } from './progress.ts'
 import { type OpenedSource, type SourceOptions, withSource } from './session.ts'
 import { formatTrace, type TracedRequest, tracesToJson } from './traceOutput.ts'
@@ -133,7 +128,7 @@ async function readOldObject(path: string): Promise<string> {
 /** @throws UsageError if the object's namespace contradicts -n */
 function resolveNamespace(source: OpenedSource, input: InputObject | null, namespaceFlag: string): string {
   if (input === null) return defaultNamespace(source, namespaceFlag)
-  const declared = declaredNamespace(input.object)
+  const declared = textAt(input.object, 'metadata', 'namespace')
   const mismatch = getNamespaceMismatchError(declared, namespaceFlag)
   if (mismatch !== undefined) throw inputError(input, mismatch, 'metadata.namespace')
   return declared || defaultNamespace(source, namespaceFlag)

@@ -2,8 +2,9 @@ import { Buffer } from 'node:buffer'
 import { Duplex } from 'node:stream'
 import { resourcePath } from '#main/cluster/api/index.ts'
 import type { ChannelSocket, ClusterSession } from '#main/cluster/session/index.ts'
-import { AppError, type AppErrorBody, isAppError } from '#shared/errors/index.ts'
+import { AppError, type AppErrorBody } from '#shared/errors/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
+import { encodeFrame } from './remoteProcess.ts'
 
 export interface PortTarget {
   readonly namespace: string
@@ -80,13 +81,8 @@ class PortStream extends Duplex {
   }
 
   async #send(chunk: Buffer): Promise<void> {
-    for (let offset = 0; offset < chunk.byteLength; offset += maxMessageBytes) {
-      const part = chunk.subarray(offset, offset + maxMessageBytes)
-      const message = Buffer.allocUnsafe(part.byteLength + 1)
-      message[0] = dataChannel
-      part.copy(message, 1)
-      await this.#socket.send(message)
-    }
+    for (let offset = 0; offset < chunk.byteLength; offset += maxMessageBytes)
+      await this.#socket.send(encodeFrame(dataChannel, chunk.subarray(offset, offset + maxMessageBytes)))
   }
 
   /** Reads messages until one contains data. */
@@ -152,5 +148,5 @@ class PortStream extends Duplex {
 }
 
 function asError(error: unknown): Error {
-  return isAppError(error) || error instanceof Error ? error : new Error(String(error))
+  return error instanceof Error ? error : new Error(String(error))
 }

@@ -135,7 +135,7 @@ export class SocketProcess implements RemoteProcess {
   }
 }
 
-function encodeFrame(channelId: number, bytes: Uint8Array): Uint8Array {
+export function encodeFrame(channelId: number, bytes: Uint8Array): Uint8Array {
   const message = Buffer.allocUnsafe(bytes.byteLength + 1)
   message[0] = channelId
   message.set(bytes, 1)

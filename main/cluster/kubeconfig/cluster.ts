@@ -1,14 +1,10 @@
 import path from 'node:path'
 import { at, listAt } from '#shared/kube/index.ts'
 import { parseYamlBoolean, scalarText } from './scalars.ts'
-import type { TlsConfig, TlsMaterial } from './types.ts'
+import type { ResolvedContext, TlsMaterial } from './types.ts'
 
 /** A kubeconfig `clusters` entry, with paths resolved relative to its file. */
-export interface Cluster {
-  readonly server: string
-  readonly tls: TlsConfig
-  readonly proxyUrl: string
-  readonly disableCompression: boolean
+export interface Cluster extends Pick<ResolvedContext, 'server' | 'tls' | 'proxyUrl' | 'disableCompression'> {
   /** The extension that is passed to exec plugins. */
   readonly execConfig: unknown
   /** Why the cluster is unusable, such as "has no server URL". Empty if it is valid. */

@@ -9,7 +9,7 @@ import {
   NotRegularFileError,
   type TimeoutFileSystem,
 } from './fileSystem.ts'
-import { parseKubeconfigSteps } from './parse.ts'
+import { noEntries, parseKubeconfigSteps } from './parse.ts'
 import { runSliced } from './steps.ts'
 import type { ParsedKubeconfig } from './types.ts'
 
@@ -41,7 +41,10 @@ export async function findCandidates(
 ): Promise<readonly CandidateFile[]> {
   const candidates = [...configuredFiles(searchPaths)]
   for (const rawPath of searchPaths.addedPaths) {
-    candidates.push(...(await expandPath(absolutePath(rawPath, searchPaths.home), 'added', fileSystem)))
+    const file = absolutePath(rawPath, searchPaths.home)
+    if ((await fileSystem.tryStat(file))?.isDirectory())
+      candidates.push(...(await listFolderFiles(file, 'added', fileSystem)))
+    else candidates.push({ path: file, from: 'added', isFromFolder: false })
   }
   candidates.push(...(await listFolderFiles(searchPaths.pastedFolder, 'pasted', fileSystem)))
   const seen = new Map<string, CandidateFile>()
@@ -82,15 +85,6 @@ export function absolutePath(rawPath: string, home: string): string {
   return path.resolve(rawPath.replace(/^~(?=$|[/\\])/, home))
 }
 
-async function expandPath(
-  file: string,
-  from: KubeconfigSource,
-  fileSystem: TimeoutFileSystem,
-): Promise<readonly CandidateFile[]> {
-  const isFolder = (await fileSystem.tryStat(file))?.isDirectory() === true
-  return isFolder ? listFolderFiles(file, from, fileSystem) : [{ path: file, from, isFromFolder: false }]
-}
-
 /** Returns no files if the folder is missing or unreadable. The folder is watched and may appear later. */
 async function listFolderFiles(
   folder: string,
@@ -107,8 +101,6 @@ async function listFolderFiles(
   }
   return files
 }
-
-const emptyKubeconfig = { currentContext: '', contexts: [], clusters: [], users: [] }
 
 /** Parses kubeconfig files and caches each result until the file's size, timestamps or inode change. */
 export class KubeconfigReader {
@@ -149,7 +141,7 @@ export class KubeconfigReader {
 }
 
 function failedResult(message: string, kind: AppErrorBody['kind'] = 'badConfig') {
-  return { ...emptyKubeconfig, isKubeconfig: true, problem: { kind, message } } satisfies ParsedKubeconfig
+  return { ...noEntries, isKubeconfig: true, problem: { kind, message } } satisfies ParsedKubeconfig
 }
 
 /** Uses only the error code, because the system's message includes the path, which the UI already shows. */

@@ -51,8 +51,8 @@ export function* joinContexts(files: readonly LoadedFile[]): Steps<readonly Join
     const others = file.from === 'KUBECONFIG' ? envFiles.filter(other => other !== file) : []
     const indexes = [file, ...others].map(source => ({
       file: source,
-      clusters: groupByName(source.parsed.clusters),
-      users: groupByName(source.parsed.users),
+      clusters: Map.groupBy(source.parsed.clusters, ({ name }) => name),
+      users: Map.groupBy(source.parsed.users, ({ name }) => name),
     }))
     const countByName = new Map<string, number>()
     for (const context of file.parsed.contexts) {
@@ -71,10 +71,6 @@ type FileIndexes = readonly {
   readonly clusters: EntriesByName
   readonly users: EntriesByName
 }[]
-
-function groupByName(entries: readonly NamedEntry[]): EntriesByName {
-  return Map.groupBy(entries, entry => entry.name)
-}
 
 function findEntry(indexes: FileIndexes, list: 'clusters' | 'users', name: string): EntryMatch | null {
   for (const candidate of indexes) {

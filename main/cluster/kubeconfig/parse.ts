@@ -41,7 +41,7 @@ export function* parseKubeconfigSteps(text: string): Steps<ParsedKubeconfig> {
   }
 }
 
-const noEntries = { currentContext: '', contexts: [], clusters: [], users: [] }
+export const noEntries = { currentContext: '', contexts: [], clusters: [], users: [] }
 
 /** Control characters that are invalid in both YAML and JSON. */
 const controlCharacter = /[\0-\x08\x0e-\x1f]/

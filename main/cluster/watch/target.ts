@@ -2,11 +2,6 @@ import { resourcePath } from '#main/cluster/api/index.ts'
 import type { ApiRequest } from '#main/cluster/session/index.ts'
 import type { ReceivedItem, WatchFormat, WatchTarget } from './types.ts'
 
-/** @throws AppError `invalid` if a path segment is not a valid name */
-export function collectionPath({ resource, namespace }: WatchTarget): string {
-  return resourcePath(resource, { namespace })
-}
-
 /** `pods in namespace shop`, `pods in all namespaces`, `nodes`. */
 export function describeTarget({ resource, namespace }: WatchTarget, isNamespaced: boolean): string {
   const name = resource.group === '' ? resource.resource : `${resource.resource}.${resource.group}`
@@ -112,7 +107,7 @@ function collectionRequest(
 function baseRequest(options: RequestOptions, verb: 'list' | 'watch') {
   return {
     method: 'GET',
-    path: collectionPath(options.target),
+    path: resourcePath(options.target.resource, { namespace: options.target.namespace }),
     accept: getAcceptHeader(options.format, verb),
     signal: options.signal,
     ...(verb === 'watch' && { idleTimeoutMs: null }),

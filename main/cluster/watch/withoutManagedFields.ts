@@ -1,5 +1,5 @@
 import { Buffer } from 'node:buffer'
-import { tryParseJson } from '#shared/kube/index.ts'
+import { at, listAt, tryParseJson } from '#shared/kube/index.ts'
 
 const managedFieldsKey = Buffer.from(',"managedFields":[')
 /** The brackets that close a Table watch event whose last field is managedFields. */
@@ -34,8 +34,6 @@ function endsWith(line: Buffer, suffix: Buffer): boolean {
 }
 
 function hasName(event: unknown): boolean {
-  const name = (
-    event as { object?: { rows?: readonly { object?: { metadata?: { name?: unknown } } }[] } } | null
-  )?.object?.rows?.[0]?.object?.metadata?.name
-  return typeof name === 'string'
+  const [row] = listAt(event, 'object', 'rows')
+  return typeof at(row, 'object', 'metadata', 'name') === 'string'
 }

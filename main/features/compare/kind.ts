@@ -9,7 +9,7 @@ import {
 } from '#shared/diff/index.ts'
 import { AppError, appError } from '#shared/errors/index.ts'
 import type { HandlersOf, KindComparison, ObjectDifference } from '#shared/ipc/index.ts'
-import { type ContextId, formatPath, type KubeObject } from '#shared/kube/index.ts'
+import { type ContextId, formatPath, type KubeObject, withoutManagedFields } from '#shared/kube/index.ts'
 import { ComparisonRun } from './run.ts'
 
 type CompareRequest = Parameters<HandlersOf<'compare'>['compare.kind']>[0]
@@ -73,8 +73,7 @@ export class KindComparisonRun extends ComparisonRun<KindComparison> {
         signal: this.signal,
       })
       for (const object of page.items) {
-        const { managedFields: _managedFields, ...metadata } = object.metadata
-        const trimmed = { ...object, metadata }
+        const trimmed = withoutManagedFields(object)
         objects.set(keyOf(trimmed), trimmed)
         this.#totalBytes += JSON.stringify(trimmed).length
       }

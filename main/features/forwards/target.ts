@@ -2,7 +2,13 @@ import { type ApiClient, getJson, resourcePath } from '#main/cluster/api/index.t
 import type { WatchTarget } from '#main/cluster/watch/index.ts'
 import { AppError, ignoreErrors } from '#shared/errors/index.ts'
 import { labelMapSelectorAt, podSelectorQuery } from '#shared/kinds/index.ts'
-import { type KubeObject, type ObjectRef, printLabelSelector, textAt } from '#shared/kube/index.ts'
+import {
+  type KubeObject,
+  type ObjectRef,
+  printLabelSelector,
+  type Target,
+  textAt,
+} from '#shared/kube/index.ts'
 
 /** How to find a target's Pods. */
 export type PodSource =
@@ -13,10 +19,7 @@ export type PodSource =
   | { readonly type: 'slices'; readonly service: string }
 
 /** The object to forward to, as read when the forward started. */
-export interface ForwardTarget {
-  readonly ref: ObjectRef
-  readonly kind: string
-  readonly object: KubeObject
+export interface ForwardTarget extends Target {
   readonly podSource: PodSource
   /** Set if the target is a Service, whose ports must be mapped to Pod ports. */
   readonly service: KubeObject | null

@@ -1,5 +1,5 @@
-import { Buffer } from 'node:buffer'
-import type { ApiClient } from '#main/cluster/api/index.ts'
+import type { Buffer } from 'node:buffer'
+import { type ApiClient, readUpTo } from '#main/cluster/api/index.ts'
 import { listRequest, TimeSlicer } from '#main/cluster/watch/index.ts'
 import { type AppError, appError } from '#shared/errors/index.ts'
 import { at, listAt, type ResourceInfo, stringMapAt, textAt, tryParseJson } from '#shared/kube/index.ts'
@@ -34,10 +34,8 @@ export async function* listMetadata(
       whenThrottled: 'wait',
       idleTimeoutMs,
     })
-    const chunks: Uint8Array[] = []
-    for await (const chunk of response.body) chunks.push(chunk)
+    const body = await readUpTo(response.body, Number.POSITIVE_INFINITY)
     if (timeSlicer.shouldYield()) await timeSlicer.pause()
-    const body = Buffer.concat(chunks)
     if (isProtobuf(body)) pageSize = protobufPageSize
     const page = isProtobuf(body) ? decodeMetadataList(body) : decodeJsonList(body)
     const entries: ObjectEntry[] = []

@@ -21,8 +21,6 @@ export interface ServeHost {
   /** The URL to open, with the one-time token in its fragment. */
   readonly address: string
   readonly port: number
-  /** The number of connected renderers. */
-  readonly connectionCount: number
   close(): Promise<void>
 }
 
@@ -56,9 +54,6 @@ export async function serve(options: ServeOptions): Promise<ServeHost> {
   return {
     address: `http://127.0.0.1:${port}/#token=${authenticator.token}`,
     port,
-    get connectionCount() {
-      return connections.size
-    },
     close: async () => {
       // Release subscriptions now instead of waiting for each socket's close event.
       for (const connection of connections) connection.close()

@@ -33,19 +33,11 @@ export interface ConnectionCertificates {
   readonly verification: 'plain' | 'verified' | 'notVerified' // `plain` is HTTP without TLS.
 }
 
-interface RequestRecord extends StartedRequest {
-  readonly id: number
-  readonly startedAt: number
+type Measurements = Omit<RequestTiming, keyof StartedRequest | 'operation'>
+type MutableMeasurements = { -readonly [Key in keyof Measurements]: Measurements[Key] }
+
+interface RequestRecord extends StartedRequest, MutableMeasurements {
   readonly monotonicStartMs: number
-  status: number | null
-  failure: AppErrorKind | null
-  headersMs: number | null
-  totalMs: number | null
-  bytes: number
-  retries: number
-  warnings: number
-  auditId: string
-  lastBytesAt: number
 }
 
 interface RequestLog {

@@ -1,12 +1,8 @@
+import type { MapGroup } from '#shared/ipc/index.ts'
 import { type Application, applicationGroupId } from '#shared/kinds/index.ts'
 import type { GraphResource } from './graphResource.ts'
 
-export interface GroupIdentity {
-  readonly id: string
-  readonly title: string
-  readonly application: Application | null
-  readonly namespace: string
-}
+export type GroupIdentity = Pick<MapGroup, 'id' | 'title' | 'application' | 'namespace'>
 
 export interface Group extends GroupIdentity {
   readonly members: Map<string, GraphResource>

@@ -1,6 +1,7 @@
 import { constants, type Stats } from 'node:fs'
 import { type FileHandle, lstat, open, opendir, readlink, stat } from 'node:fs/promises'
 import path from 'node:path'
+import type { ProgressCallbacks } from '../copies/copy.ts'
 import { createTarPadding, encodeTarHeader, tarEnd } from '../tar/writer.ts'
 
 /** Reports a skipped or altered entry, by its path relative to the root. */
@@ -22,12 +23,10 @@ export async function measureTree(root: string, signal: AbortSignal): Promise<nu
   return size
 }
 
-export interface TreeOptions {
+export interface TreeOptions extends Pick<ProgressCallbacks, 'onBytes' | 'onEntry'> {
   /** Name of the root entry in the archive. */
   readonly rootName: string
   readonly signal: AbortSignal
-  readonly onBytes: (bytes: number) => void
-  readonly onEntry: () => void
   readonly onSkipped: OnSkipped
 }
 

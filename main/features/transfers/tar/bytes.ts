@@ -40,13 +40,9 @@ export class ByteSource {
     return buffer
   }
 
-  section(size: number): ByteSection {
-    return new ByteSection(this, size)
-  }
-
   /** @throws UnexpectedEofError */
   async skip(size: number): Promise<void> {
-    for await (const _ of this.section(size));
+    for await (const _ of new ByteSection(this, size));
   }
 
   async close(): Promise<void> {

@@ -1,5 +1,6 @@
+import { isUtf8 } from 'node:buffer'
 import { blockBytes, paddingAfter } from './blocks.ts'
-import { ByteSource } from './bytes.ts'
+import { ByteSection, ByteSource } from './bytes.ts'
 import { isEmptyBlock, readHeader, type TarHeader, trimAtNul } from './header.ts'
 
 export interface TarEntry {
@@ -109,7 +110,7 @@ export class TarReader {
 
   async *#readEntry(header: TarHeader, extended: ExtendedHeaders): AsyncGenerator<TarEntry> {
     const size = hasContent(header.type) ? resolveSize(extended.pax, header.size) : 0
-    const content = this.#bytes.section(size ?? 0)
+    const content = new ByteSection(this.#bytes, size ?? 0)
     yield toEntry(header, extended, size, content)
     await this.#bytes.skip(content.remaining + paddingAfter(size ?? 0))
   }
@@ -129,19 +130,19 @@ function toEntry(
   size: number | null,
   content: AsyncIterable<Uint8Array>,
 ): TarEntry {
-  const path = decodeUtf8(pax?.get('path') ?? name ?? header.name)
-  const link = decodeUtf8(pax?.get('linkpath') ?? target ?? header.linkTarget)
+  const path = pax?.get('path') ?? name ?? header.name
+  const link = pax?.get('linkpath') ?? target ?? header.linkTarget
   const problems = [
     problem,
     size === null && 'The tar header has an invalid size.',
-    !path.isValid && 'The file name is not valid UTF-8.',
-    !link.isValid && 'The link target is not valid UTF-8.',
+    !isUtf8(path) && 'The file name is not valid UTF-8.',
+    !isUtf8(link) && 'The link target is not valid UTF-8.',
     isSparse(header.type, pax) && 'Sparse files are not supported.',
   ]
   return {
     type: typesByFlag[header.type] ?? 'other',
-    path: path.text,
-    target: link.text,
+    path: path.toString('utf8'),
+    target: link.toString('utf8'),
     mode: header.mode & 0o7777,
     size: size ?? 0,
     mtimeMs: header.modifiedAt,
@@ -174,16 +175,6 @@ function resolveSize(pax: ReadonlyMap<string, Buffer> | undefined, size: number)
 
 function isSparse(type: string, pax: ReadonlyMap<string, Buffer> | undefined): boolean {
   return type === 'S' || [...(pax?.keys() ?? [])].some(key => key.startsWith('GNU.sparse.'))
-}
-
-const strictDecoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true })
-
-function decodeUtf8(bytes: Buffer): { readonly text: string; readonly isValid: boolean } {
-  try {
-    return { text: strictDecoder.decode(bytes), isValid: true }
-  } catch {
-    return { text: bytes.toString('utf8'), isValid: false }
-  }
 }
 
 /** Parses `<length> <key>=<value>\n` records, or returns null if malformed. Source: POSIX.1-2017, pax. */
