@@ -1,13 +1,6 @@
 import { createHash } from 'node:crypto'
 import type { Clock } from '#shared/async/index.ts'
-import {
-  at,
-  fieldsOf,
-  isEqual,
-  type KubeObject,
-  type OwnerReference,
-  omitUndefined,
-} from '#shared/kube/index.ts'
+import { at, fieldsOf, isEqual, type KubeObject, type OwnerReference } from '#shared/kube/index.ts'
 import { applyDeletion, formatTimestamp, isDeletionComplete } from '../lifecycle/deletion.ts'
 import type { SnapshotStore, StoredResource } from '../store/index.ts'
 
@@ -95,16 +88,18 @@ export class ControllerClient {
 
   /** Merges fields into the status. Undefined values remove the field. */
   setStatus(resource: StoredResource, object: KubeObject, fields: object): void {
-    const status = omitUndefined({ ...fieldsOf(object.status), ...fields })
+    const status = Object.fromEntries(
+      Object.entries({ ...fieldsOf(object.status), ...fields }).filter(([, value]) => value !== undefined),
+    )
     this.update(resource, { ...object, status })
   }
 
   /** Merges fields into the spec and increments the generation if it changed. */
-  setSpec(resource: StoredResource, object: KubeObject, fields: object): void {
+  setSpec(resource: StoredResource, object: KubeObject, fields: object): KubeObject {
     const spec = { ...fieldsOf(object.spec), ...fields }
-    if (isEqual(spec as never, object.spec as never)) return
+    if (isEqual(spec as never, object.spec as never)) return object
     const generation = (object.metadata.generation ?? 0) + 1
-    this.store.put(resource, { ...object, metadata: { ...object.metadata, generation }, spec })
+    return this.store.put(resource, { ...object, metadata: { ...object.metadata, generation }, spec })
   }
 
   delete(resource: StoredResource, object: KubeObject, options: object = {}): void {
