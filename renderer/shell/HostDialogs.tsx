@@ -10,7 +10,6 @@ import {
 import { engine } from '#renderer/platform/bridge/index.ts'
 import { formatAddress, navigate } from '#renderer/routing/index.ts'
 import type { ContextEntry } from '#shared/ipc/index.ts'
-import { escapeHidden } from '#shared/kube/index.ts'
 import type { LinkOutcome } from './deepLinks.ts'
 import styles from './HostRequests.module.css'
 import { addKubeconfigs } from './openFiles.ts'
@@ -53,7 +52,7 @@ export function LinkDialog({ outcome, onOpen, onClose }: LinkDialogProps) {
             label="Context"
             options={candidates.map(({ id, name, server }) => ({
               id,
-              label: `${escapeHidden(name)} · ${escapeHidden(server)}`,
+              label: `${name} · ${server}`,
             }))}
             value={selectedId}
             onChange={setSelectedId}

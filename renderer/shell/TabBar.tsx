@@ -10,7 +10,7 @@ import {
 import type { ContextProps } from '#renderer/components/view/props.ts'
 import { useDiscovery, useStream } from '#renderer/platform/live/index.ts'
 import { navigate, parseAddress } from '#renderer/routing/index.ts'
-import { type ContextId, escapeHidden } from '#shared/kube/index.ts'
+import type { ContextId } from '#shared/kube/index.ts'
 import styles from './TabBar.module.css'
 import { closeTabAt, closeTabsBeside, keepTabOpen, moveTabTo, reopenClosedTab, useTabs } from './tabStore.ts'
 import { tabIdentity } from './tabs.ts'
@@ -195,7 +195,7 @@ function AllTabsMenu({ context, addresses, activeIndex, getTitle }: AllTabsMenuP
     const { title, detail } = getTitle(address)
     return {
       id: tabIdentity(address),
-      label: escapeHidden(detail === '' ? title : `${title} · ${detail}`),
+      label: detail === '' ? title : `${title} · ${detail}`,
       icon: <span className={styles.mark}>{index === activeIndex && <Icon name="check" />}</span>,
       run: () => navigate(address),
     }

@@ -1,4 +1,3 @@
-import { escapeHidden } from '#shared/kube/index.ts'
 import styles from './DiffView.module.css'
 import type { LineParts } from './intraline.ts'
 import { hangingIndent } from './LineTable.tsx'
@@ -11,12 +10,12 @@ export function LineText({ text, parts }: { readonly text: string; readonly part
         isChanged ? (
           // biome-ignore lint/suspicious/noArrayIndexKey: parts are identified by position
           <mark key={index} className={styles.changedText}>
-            {escapeHidden(value)}
+            {value}
           </mark>
         ) : (
-          escapeHidden(value)
+          value
         ),
-      ) ?? escapeHidden(text)}
+      ) ?? text}
     </span>
   )
 }

@@ -13,7 +13,6 @@ import {
 import { rowKeyTargetProps } from '#renderer/components/table/index.ts'
 import { getKeyCommand } from '#renderer/platform/keys/keymap.ts'
 import { getRowForKey } from '#renderer/platform/keys/rowKeys.ts'
-import { escapeHidden } from '#shared/kube/index.ts'
 import styles from './Matrix.module.css'
 
 /** Cell size in pixels. Must match Matrix.module.css. */
@@ -157,7 +156,7 @@ function MatrixHead({
       style={{ height: Math.min(150, maxTitleLength * 6.6 + 20) }}
     >
       <div role="columnheader" aria-colindex={1} className={styles.corner}>
-        {escapeHidden(cornerLabel)}
+        {cornerLabel}
       </div>
       {columns.slice(left, right).map(({ id, title }, index) => (
         <div
@@ -165,11 +164,11 @@ function MatrixHead({
           role="columnheader"
           aria-colindex={left + index + 2}
           className={styles.column}
-          title={escapeHidden(title)}
+          title={title}
           data-opens={onOpenColumn && true}
           data-active={left + index === active.column || undefined}
         >
-          {escapeHidden(title)}
+          {title}
         </div>
       ))}
     </div>
@@ -184,7 +183,6 @@ interface MatrixRowProps extends VisibleColumnsProps {
 
 function MatrixRow(props: MatrixRowProps): ReactNode {
   const { header, row, columns, left, right, active, activeId, cellAt } = props
-  const name = escapeHidden(header.title)
   return (
     <div
       role="row"
@@ -192,9 +190,9 @@ function MatrixRow(props: MatrixRowProps): ReactNode {
       className={styles.row}
       data-active={row === active.row || undefined}
     >
-      <div role="rowheader" aria-colindex={1} className={styles.header} title={name}>
-        <span className="truncated grow">{name}</span>
-        <span className="caption-text no-wrap">{escapeHidden(header.detail ?? '')}</span>
+      <div role="rowheader" aria-colindex={1} className={styles.header} title={header.title}>
+        <span className="truncated grow">{header.title}</span>
+        <span className="caption-text no-wrap">{header.detail}</span>
       </div>
       {columns.slice(left, right).map(({ id, title }, offset) => {
         const { mark, label, detail } = cellAt({ row, column: left + offset })
@@ -205,9 +203,9 @@ function MatrixRow(props: MatrixRowProps): ReactNode {
             id={isActive ? activeId : undefined}
             role="gridcell"
             aria-colindex={left + offset + 2}
-            aria-label={escapeHidden(`${title}: ${label}`)}
+            aria-label={`${title}: ${label}`}
             aria-selected={isActive}
-            title={escapeHidden(`${label}. ${detail}`)}
+            title={`${label}. ${detail}`}
             className={styles.cell}
             data-mark={mark}
           />

@@ -3,7 +3,7 @@ import { useStream } from '#renderer/platform/live/index.ts'
 import { urlFor } from '#renderer/routing/index.ts'
 import { findDenials } from '#shared/admission/trace/denials.ts'
 import type { CauseTarget } from '#shared/ipc/index.ts'
-import { type ContextId, escapeHidden } from '#shared/kube/index.ts'
+import type { ContextId } from '#shared/kube/index.ts'
 import styles from './CauseNotice.module.css'
 
 interface LinkedMessageProps {
@@ -32,16 +32,16 @@ export function LinkedMessage({ context, namespace, text, onNavigate }: LinkedMe
     for (const [spanIndex, { start, end }] of spans.entries()) {
       const href = urlFor.cause(context, getSpanTarget(target, spanIndex))
       parts.push(
-        escapeHidden(text.slice(position, start)),
+        text.slice(position, start),
         <a key={start} className={styles.link} href={href} onClick={onNavigate}>
-          {escapeHidden(text.slice(start, end))}
+          {text.slice(start, end)}
         </a>,
       )
       position = end
     }
   }
   // Return a fragment, not an array: overly long text is truncated only in JSX children.
-  return <>{[...parts, escapeHidden(text.slice(position))]}</>
+  return <>{[...parts, text.slice(position)]}</>
 }
 
 /** A policy denial message mentions the policy first and its binding second. */

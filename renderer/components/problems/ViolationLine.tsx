@@ -3,7 +3,7 @@ import { Age, Chip, type Tone } from '#renderer/components/ui/index.ts'
 import { useDiscovery } from '#renderer/platform/live/index.ts'
 import { formatAddress, urlFor } from '#renderer/routing/index.ts'
 import type { Discovery, Violation } from '#shared/ipc/index.ts'
-import { type ContextId, escapeHidden, type ObjectRef, parseApiVersion } from '#shared/kube/index.ts'
+import { type ContextId, type ObjectRef, parseApiVersion } from '#shared/kube/index.ts'
 import { getSourceRule, ruleLabel } from '#shared/policy/audit/labels.ts'
 import type { AuditEffect } from '#shared/policy/audit/types.ts'
 import { pluralize } from '#shared/text/index.ts'
@@ -74,10 +74,10 @@ export function ViolationLine({ context, violation, omit }: ViolationLineProps):
   const { effect, object, objects: objectCount, message, time, change, members, count = 0 } = violation
   const ref = resolveViolationRef(useDiscovery(context), object)
   const policyUrl = change === undefined ? getPolicyUrl(context, violation) : null
-  const label = escapeHidden(ruleLabel(violation))
+  const label = ruleLabel(violation)
   const objectLabel =
     objectCount === undefined
-      ? escapeHidden([object.namespace, object.name].filter(Boolean).join('/'))
+      ? [object.namespace, object.name].filter(Boolean).join('/')
       : pluralize(objectCount, 'object')
   return (
     <div className={styles.violation}>
@@ -88,7 +88,7 @@ export function ViolationLine({ context, violation, omit }: ViolationLineProps):
         {omit !== 'policy' && (policyUrl === null ? <span>{label}</span> : <a href={policyUrl}>{label}</a>)}
         {omit !== 'object' && (
           <span>
-            {escapeHidden(object.kind)}{' '}
+            {object.kind}{' '}
             {ref === null ? objectLabel : <a href={urlFor.object(context, ref)}>{objectLabel}</a>}
           </span>
         )}
@@ -101,7 +101,7 @@ export function ViolationLine({ context, violation, omit }: ViolationLineProps):
           ) : null}
         </span>
       </div>
-      {escapeHidden(message)}
+      {message}
       {members !== undefined && (
         <details className={styles.members} open={omit === undefined}>
           <summary>{count > 1 ? pluralize(count, 'result') : `1 ${members[0]?.object.kind}`}</summary>

@@ -2,7 +2,6 @@
 // biome-ignore-all lint/a11y/useFocusableInteractive: the grid keeps focus and uses aria-activedescendant
 
 import { Icon } from '#renderer/components/ui/index.ts'
-import { escapeHidden } from '#shared/kube/index.ts'
 import { ColumnHandle } from './ColumnHandle.tsx'
 import { type DisplayColumn, getColumnKeys } from './columns.ts'
 import styles from './VirtualTable.module.css'
@@ -48,12 +47,12 @@ export function TableHead({ columns, sort, onSort, widthOf, onDrag, onResize }: 
                 title={column.description || undefined}
                 onClick={() => onSort({ column: column.name, descending: isSorted && !sort.descending })}
               >
-                {escapeHidden(column.name)}
+                {column.name}
                 {isSorted && <Icon name={sort.descending ? 'arrowDown' : 'arrowUp'} />}
               </button>
               {onResize !== undefined && (
                 <ColumnHandle
-                  columnName={escapeHidden(column.name)}
+                  columnName={column.name}
                   getWidth={() => widthOf(column)}
                   onDrag={pixels => onDrag(column.name, pixels)}
                   onResize={pixels => onResize(column.name, pixels)}

@@ -1,6 +1,5 @@
 import type { ReactNode } from 'react'
 import styles from './Banner.module.css'
-import { escapeHiddenInNode } from './escapeHiddenInNode.ts'
 import { StatusIcon } from './StatusIcon.tsx'
 import type { Tone } from './tone.ts'
 
@@ -15,7 +14,7 @@ export function Banner({ tone, children, actions }: BannerProps) {
   return (
     <div className={styles.banner} data-tone={tone} role="status">
       <StatusIcon tone={tone} />
-      <div className={styles.text}>{escapeHiddenInNode(children)}</div>
+      <div className={styles.text}>{children}</div>
       {actions ? <div className="wrapping-row">{actions}</div> : null}
     </div>
   )

@@ -1,6 +1,5 @@
 import type { ReactNode } from 'react'
 import styles from './Chip.module.css'
-import { escapeHiddenInNode } from './escapeHiddenInNode.ts'
 import { StatusIcon } from './StatusIcon.tsx'
 import type { Tone } from './tone.ts'
 
@@ -17,7 +16,7 @@ export function Chip({ tone, children, title }: ChipProps) {
   return (
     <span className={styles.chip} data-tone={tone} title={title}>
       {tone !== undefined && <StatusIcon tone={tone} />}
-      <span className="clipped">{escapeHiddenInNode(children)}</span>
+      <span className="clipped">{children}</span>
     </span>
   )
 }

@@ -1,12 +1,11 @@
 import styles from './CodeBlock.module.css'
-import { escapeHiddenInNode } from './escapeHiddenInNode.ts'
 import { ScrollRegion } from './ScrollRegion.tsx'
 
 /** Preformatted text that can be scrolled with the keyboard. */
 export function CodeBlock({ label, children }: { readonly label: string; readonly children: string }) {
   return (
     <ScrollRegion className={styles.block} aria-label={label}>
-      <pre>{escapeHiddenInNode(children)}</pre>
+      <pre>{children}</pre>
     </ScrollRegion>
   )
 }

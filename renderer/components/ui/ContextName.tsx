@@ -1,5 +1,3 @@
-import { escapeHidden } from '#shared/kube/index.ts'
-
 export interface ContextNameProps {
   /** Null if the context is no longer in any kubeconfig. `color` is a palette index, from 0 to 11. */
   readonly entry: { readonly name: string; readonly label: string; readonly color: number } | null
@@ -8,7 +6,7 @@ export interface ContextNameProps {
 /** The label and color of a context, with its full name on hover. */
 export function ContextName({ entry }: ContextNameProps) {
   return (
-    <span className="inline-row no-wrap" title={escapeHidden(entry?.name ?? '')}>
+    <span className="inline-row no-wrap" title={entry?.name ?? ''}>
       <span className="context-dot" data-context-color={entry?.color ?? 11} />
       {entry?.label ?? 'Unknown context'}
     </span>

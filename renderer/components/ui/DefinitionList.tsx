@@ -1,6 +1,5 @@
 import type { ReactNode } from 'react'
 import styles from './DefinitionList.module.css'
-import { escapeHiddenInNode } from './escapeHiddenInNode.ts'
 
 export interface Definition {
   readonly term: string
@@ -13,8 +12,8 @@ export function DefinitionList({ items }: { readonly items: readonly Definition[
     <dl className={styles.list}>
       {items.map(({ term, description }) => (
         <div key={term} className={styles.item}>
-          <dt className="secondary-text break-anywhere">{escapeHiddenInNode(term)}</dt>
-          <dd className="break-anywhere primary-text">{escapeHiddenInNode(description)}</dd>
+          <dt className="secondary-text break-anywhere">{term}</dt>
+          <dd className="break-anywhere primary-text">{description}</dd>
         </div>
       ))}
     </dl>

@@ -1,6 +1,5 @@
 import type { ReactNode } from 'react'
 import styles from './EmptyState.module.css'
-import { escapeHiddenInNode } from './escapeHiddenInNode.ts'
 import { StatusIcon } from './StatusIcon.tsx'
 import type { Tone } from './tone.ts'
 
@@ -21,13 +20,13 @@ export function EmptyState({ title, detail, causes, actions, tone }: EmptyStateP
       <div className={styles.state} role="status">
         <h2 className={styles.title}>
           {tone !== undefined && <StatusIcon tone={tone} />}
-          {escapeHiddenInNode(title)}
+          {title}
         </h2>
-        {detail !== undefined && <div className={styles.detail}>{escapeHiddenInNode(detail)}</div>}
+        {detail !== undefined && <div className={styles.detail}>{detail}</div>}
         {causes !== undefined && causes.length > 0 && (
           <ul className={styles.causes}>
             {causes.map(cause => (
-              <li key={cause}>{escapeHiddenInNode(cause)}</li>
+              <li key={cause}>{cause}</li>
             ))}
           </ul>
         )}

@@ -1,6 +1,5 @@
 import { useVirtualizer } from '@tanstack/react-virtual'
 import { type KeyboardEvent, useEffect, useId, useRef } from 'react'
-import { escapeHidden } from '#shared/kube/index.ts'
 import styles from './KeyList.module.css'
 
 export interface KeyListItem {
@@ -71,7 +70,7 @@ export function KeyList({ keys, selectedKey, onSelect, rowHeight, className = ''
               onClick={() => onSelect(entry.key)}
             >
               <span className={`truncated mono grow ${entry.isRemoved === true ? styles.removed : ''}`}>
-                {entry.key === '' ? '(empty key)' : escapeHidden(entry.key)}
+                {entry.key === '' ? '(empty key)' : entry.key}
               </span>
               <span className="secondary-text">{entry.detail}</span>
             </div>

@@ -1,5 +1,4 @@
 import { type ReactNode, useId } from 'react'
-import { escapeHiddenInNode } from './escapeHiddenInNode.ts'
 import styles from './Panel.module.css'
 import type { Tone } from './tone.ts'
 
@@ -41,7 +40,7 @@ export function Section({ title, subtitle, actions, children }: SectionProps) {
     <section className="stack gap-2" aria-labelledby={id}>
       <div className="row shrinkable">
         <h2 id={id} className="section-title">
-          {escapeHiddenInNode(title)}
+          {title}
         </h2>
         {subtitle !== undefined && <span className="faint-text">{subtitle}</span>}
         <span className="spacer" />

@@ -1,5 +1,4 @@
 import { type KeyboardEvent, type ReactNode, useEffect, useId, useRef, useState } from 'react'
-import { escapeHidden } from '#shared/kube/index.ts'
 import { commonPrefix } from './commonPrefix.ts'
 import styles from './PathField.module.css'
 
@@ -105,7 +104,7 @@ export function PathField(props: PathFieldProps) {
               onClick={() => accept(entry)}
               onKeyDown={onKeyDown}
             >
-              {escapeHidden(entry)}
+              {entry}
             </div>
           ))}
         </div>

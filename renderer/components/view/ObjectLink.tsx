@@ -1,5 +1,5 @@
 import { urlFor } from '#renderer/routing/index.ts'
-import { type ContextId, escapeHidden, type ObjectRef } from '#shared/kube/index.ts'
+import type { ContextId, ObjectRef } from '#shared/kube/index.ts'
 import styles from './ObjectLink.module.css'
 
 export interface ObjectLinkProps {
@@ -13,7 +13,7 @@ export function ObjectLink({ context, target, children }: ObjectLinkProps) {
   const text = target.namespace === '' ? target.name : `${target.namespace}/${target.name}`
   return (
     <a className={styles.link} href={urlFor.object(context, target)}>
-      {escapeHidden(children ?? text)}
+      {children ?? text}
     </a>
   )
 }

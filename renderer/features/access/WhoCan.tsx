@@ -7,7 +7,6 @@ import { Banner, Button, Checkbox, EmptyState, SplitPane, StatusIcon } from '#re
 import type { ContextProps } from '#renderer/components/view/props.ts'
 import { navigate, urlFor } from '#renderer/routing/index.ts'
 import type { AccessReview, AllowedSubject, WhoCanResult } from '#shared/ipc/index.ts'
-import { escapeHidden } from '#shared/kube/index.ts'
 import type { RbacRef } from '#shared/rbac/model.ts'
 import { formatAccessRequest, rbacLabel, subjectId, subjectKey } from '#shared/rbac/subjects.ts'
 import { pluralize } from '#shared/text/index.ts'
@@ -126,7 +125,7 @@ export function WhoCan({
         }
       />
       <p className="footnote-line footer-bar">
-        {notes.map(note => `${escapeHidden(note)} `)}
+        {notes.map(note => `${note} `)}
         {query.verb === readVerbs && 'Read means get, list or watch: each returns the full object. '}
         {request.name === '' &&
           request.path === '' &&

@@ -9,13 +9,12 @@ import {
   TimeAgo,
 } from '#renderer/components/ui/index.ts'
 import type { OperationSummary, RequestTiming } from '#shared/ipc/index.ts'
-import { escapeHidden } from '#shared/kube/index.ts'
 import { formatBytes } from '#shared/text/index.ts'
 import styles from './Diagnostics.module.css'
 import { formatCount, formatMs, getRequestOutcome } from './format.ts'
 
 const operationColumns: readonly DataColumn<OperationSummary>[] = [
-  { title: 'Request', isRowHeader: true, cell: row => escapeHidden(row.operation) },
+  { title: 'Request', isRowHeader: true, cell: row => row.operation },
   { title: 'Count', cell: row => formatCount(row.count) },
   {
     title: 'Failed',
@@ -114,7 +113,7 @@ export function RequestTable({ requests }: { readonly requests: readonly Request
           columns={requestColumns}
           rows={visible}
           getKey={row => row.id}
-          getTooltip={({ path, auditId }) => escapeHidden(auditId ? `${path}\nAudit ID: ${auditId}` : path)}
+          getTooltip={({ path, auditId }) => (auditId ? `${path}\nAudit ID: ${auditId}` : path)}
         />
       )}
       {visible.length < matching.length && (

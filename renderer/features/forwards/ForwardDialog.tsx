@@ -17,7 +17,7 @@ import type { ContextProps } from '#renderer/components/view/props.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
 import { useCall, useContextEntry } from '#renderer/platform/live/index.ts'
 import type { ForwardChoices } from '#shared/ipc/index.ts'
-import { escapeHidden, type ObjectRef, toResource } from '#shared/kube/index.ts'
+import { type ObjectRef, toResource } from '#shared/kube/index.ts'
 import { createDraft, isDraftValid, toPortRequests, validateDraft } from './draft.ts'
 import styles from './Forwards.module.css'
 import { PortFields } from './PortFields.tsx'
@@ -33,7 +33,7 @@ export function ForwardDialog({ context, objectRef, onClose }: ForwardDialogProp
   const { namespace, name } = objectRef
   const ref = { resource: toResource(objectRef.resource), namespace, name }
   const { value, error } = useCall('forwards.choices', { context, ref })
-  const title = `Port forward to ${escapeHidden(name)}`
+  const title = `Port forward to ${name}`
   if (value === null)
     return (
       <Dialog title={title} onClose={onClose} actions={<Button onPress={onClose}>Close</Button>}>

@@ -1,6 +1,6 @@
 import { Button, TextField } from '#renderer/components/ui/index.ts'
 import { omitKeys } from '#renderer/components/view/omitKeys.ts'
-import { at, escapeHidden, isMapping, listAt, textAt } from '#shared/kube/index.ts'
+import { at, isMapping, listAt, textAt } from '#shared/kube/index.ts'
 import type { FormProps } from './form.ts'
 import { normalizeLineEndings, restoreLineEndings } from './lineEndings.ts'
 import styles from './Operations.module.css'
@@ -90,7 +90,7 @@ function VariableRow({ name, variable, newValue, onSet, onRemove, onRevert }: Va
         </label>
       ) : (
         <TextField
-          label={escapeHidden(name)}
+          label={name}
           value={newValue ?? original ?? ''}
           isMono
           onChange={value => onSet(value, original)}

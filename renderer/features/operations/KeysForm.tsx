@@ -8,7 +8,7 @@ import {
   TextField,
 } from '#renderer/components/ui/index.ts'
 import { useCall } from '#renderer/platform/live/index.ts'
-import { escapeHidden, ownValue } from '#shared/kube/index.ts'
+import { ownValue } from '#shared/kube/index.ts'
 import { validateDataKey } from './draft.ts'
 import { FileButton } from './FileButton.tsx'
 import type { FormProps } from './form.ts'
@@ -123,7 +123,7 @@ function AddKey({ validate, onAdd }: AddKeyProps) {
   const addFile = (bytes: ValueBytes, fileName: string) => {
     const name = key === '' ? fileName : key
     const error = validate(name)
-    setFileError(error === null ? null : `${escapeHidden(name)}: ${error}`)
+    setFileError(error === null ? null : `${name}: ${error}`)
     if (error !== null) return
     onAdd(name, bytes)
     setKey('')

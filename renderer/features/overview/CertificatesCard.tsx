@@ -5,7 +5,7 @@ import { useCall, useStream } from '#renderer/platform/live/index.ts'
 import { urlFor } from '#renderer/routing/index.ts'
 import { commonName, formatTimeUntil } from '#shared/admission/model/certificates.ts'
 import type { ClusterCertificate, ControlPlane, TlsSecretCertificates } from '#shared/ipc/index.ts'
-import { type ContextId, escapeHidden } from '#shared/kube/index.ts'
+import type { ContextId } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { Card, CardLink, CardNote } from './Card.tsx'
 import { getCertificateLabel, getExpiryTone, getWebhookCaCertificates } from './certificates.ts'
@@ -126,8 +126,7 @@ function ConnectionNote({ connection }: Pick<ControlPlane['certificates'], 'conn
 function SecretsSummary({ result }: { readonly result: TlsSecretCertificates }) {
   const { secretCount, undecodable, isComplete } = result
   const summary = `Checked ${pluralize(secretCount, 'TLS Secret')}`
-  const invalidText =
-    undecodable.length === 0 ? '' : `. No valid certificate in ${undecodable.map(escapeHidden).join(', ')}`
+  const invalidText = undecodable.length === 0 ? '' : `. No valid certificate in ${undecodable.join(', ')}`
   return (
     <CardNote>{`${summary}${invalidText}${isComplete ? '' : '. Some TLS Secrets were not checked'}.`}</CardNote>
   )

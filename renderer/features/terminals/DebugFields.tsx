@@ -1,7 +1,6 @@
 import { Select, TextField } from '#renderer/components/ui/index.ts'
 import type { PodContainer } from '#renderer/platform/live/index.ts'
 import type { DebugTarget } from '#shared/ipc/index.ts'
-import { escapeHidden } from '#shared/kube/index.ts'
 import styles from './Terminal.module.css'
 
 export interface DebugOptions {
@@ -68,8 +67,8 @@ export function DebugFields({ options, containers, onChange, onSubmit }: DebugFi
             options={[
               ...containers.map(({ name, image }) => ({
                 id: name,
-                label: escapeHidden(name),
-                detail: escapeHidden(image),
+                label: name,
+                detail: image,
               })),
               { id: noTargetId, label: 'none' },
             ]}

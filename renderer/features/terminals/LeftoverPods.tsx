@@ -4,7 +4,6 @@ import type { ContextProps } from '#renderer/components/view/props.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
 import { useLeftoverPods } from '#renderer/platform/live/index.ts'
 import type { LeftoverPod } from '#shared/ipc/index.ts'
-import { escapeHidden } from '#shared/kube/index.ts'
 
 export interface LeftoverPodsProps extends ContextProps {
   readonly node: string
@@ -19,7 +18,7 @@ export function LeftoverPods({ context, node }: LeftoverPodsProps) {
 function LeftoverPodBanner({ leftover }: { readonly leftover: LeftoverPod }) {
   const { run, isBusy } = useAction(announceError)
   const [isDeleted, setIsDeleted] = useState(false)
-  const podName = escapeHidden(`${leftover.namespace}/${leftover.pod}`)
+  const podName = `${leftover.namespace}/${leftover.pod}`
   const deletePod = async () => {
     await engine.call('terminals.removeLeftoverPod', { id: leftover.id })
     setIsDeleted(true)

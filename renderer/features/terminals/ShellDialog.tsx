@@ -17,7 +17,7 @@ import {
   useContextEntry,
   useStream,
 } from '#renderer/platform/live/index.ts'
-import { type ContextId, escapeHidden, type ObjectRef } from '#shared/kube/index.ts'
+import type { ContextId, ObjectRef } from '#shared/kube/index.ts'
 import { openTerminal } from './openTerminal.ts'
 import styles from './Terminal.module.css'
 
@@ -126,7 +126,7 @@ function ContainerPicker(props: ContainerPickerProps) {
             label="Pod"
             options={pods.map(({ name, isReady }) => ({
               id: name,
-              label: escapeHidden(name),
+              label: name,
               ...(isReady ? {} : { detail: 'not ready' }),
             }))}
             value={pod}
@@ -137,8 +137,8 @@ function ContainerPicker(props: ContainerPickerProps) {
           label="Container"
           options={containers.map(({ name, image, isRunning }) => ({
             id: name,
-            label: escapeHidden(name),
-            detail: `${escapeHidden(image)}${isRunning ? '' : ', not running'}`,
+            label: name,
+            detail: `${image}${isRunning ? '' : ', not running'}`,
           }))}
           value={container.name}
           onChange={setSelectedName}

@@ -17,7 +17,7 @@ import {
   useContextEntry,
   useStream,
 } from '#renderer/platform/live/index.ts'
-import { escapeHidden, type ObjectRef } from '#shared/kube/index.ts'
+import type { ObjectRef } from '#shared/kube/index.ts'
 import { FileBrowser } from './FileBrowser.tsx'
 import styles from './Transfers.module.css'
 
@@ -103,7 +103,7 @@ function PodFiles({ context, objectRef, containers, isDeleted, onClose }: PodFil
           label="Container"
           options={containers.map(({ name, isRunning }) => ({
             id: name,
-            label: escapeHidden(name),
+            label: name,
             ...(isRunning ? {} : { detail: 'not running' }),
           }))}
           value={selected.name}

@@ -3,7 +3,6 @@ import { announceError, Button, ContextName, EmptyState, Select } from '#rendere
 import { engine } from '#renderer/platform/bridge/index.ts'
 import { useContextEntry, useStream } from '#renderer/platform/live/index.ts'
 import type { Run, RunSummary } from '#shared/ipc/index.ts'
-import { escapeHidden } from '#shared/kube/index.ts'
 import { RunResult, reviewWhenReady, undo } from './RunResult.tsx'
 import styles from './Writes.module.css'
 
@@ -77,7 +76,7 @@ function RunDetail({ summary, runs }: RunDetailProps) {
             options={runs.map(({ id, title, phase }, index) => ({
               id,
               label: index === runs.length - 1 ? 'Latest' : `#${index + 1}`,
-              detail: `${escapeHidden(title)} (${runPhaseLabels[phase]})`,
+              detail: `${title} (${runPhaseLabels[phase]})`,
             }))}
             onChange={showRun}
           />

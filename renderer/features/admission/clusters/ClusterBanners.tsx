@@ -1,6 +1,5 @@
 import { Banner, EmptyState } from '#renderer/components/ui/index.ts'
 import { useContextLabels } from '#renderer/platform/live/index.ts'
-import { escapeHidden } from '#shared/kube/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import { describeMissingKinds, getStaleSince, isClusterLoading } from './sources.ts'
 import type { ClusterInventories } from './useClusterInventories.ts'
@@ -14,7 +13,7 @@ export function ClusterBanners({ clusters, failures }: ClusterInventories) {
     <>
       {clusters.map(cluster => {
         const { context } = cluster
-        const name = escapeHidden(getContextName(context))
+        const name = getContextName(context)
         const error = failures.get(context)
         const warning = describeMissingKinds(cluster)
         const since = getStaleSince(cluster)
@@ -47,7 +46,7 @@ export function ClustersEmptyState({ clusters, failures }: ClusterInventories) {
     return <EmptyState title="Loading policies and webhooks…" />
   const causes = clusters.flatMap(cluster => {
     const warning = failures.get(cluster.context)?.message ?? describeMissingKinds(cluster)
-    return warning === null ? [] : [`${escapeHidden(getContextName(cluster.context))}: ${warning}`]
+    return warning === null ? [] : [`${getContextName(cluster.context)}: ${warning}`]
   })
   if (causes.length > 0)
     return (

@@ -5,7 +5,6 @@ import { ReviewCrdButton } from '#renderer/components/view/ReviewCrdButton.tsx'
 import { formatAddress, navigate, urlFor } from '#renderer/routing/index.ts'
 import { checkTexts } from '#shared/admission/findings/texts/index.ts'
 import type { FindingObject, FindingRow } from '#shared/admission/findings/types.ts'
-import { escapeHidden } from '#shared/kube/index.ts'
 import { CodeText } from '../detail/CodeText.tsx'
 import styles from './Findings.module.css'
 import { FixLines } from './FixLines.tsx'
@@ -34,7 +33,7 @@ export function FindingDetail({ context, row, selectedKey }: FindingDetailProps)
           label={`Finding ${row.members.findIndex(({ key }) => key === finding.key) + 1} of ${row.members.length}:`}
           options={row.members.map(member => ({
             id: member.key,
-            label: escapeHidden(getFindingTargetName(member)),
+            label: getFindingTargetName(member),
             detail: member.objects[0]?.field ?? '',
           }))}
           value={finding.key}

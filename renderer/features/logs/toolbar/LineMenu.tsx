@@ -1,6 +1,7 @@
 import { copyText, type MenuEntry, PopupMenu } from '#renderer/components/ui/index.ts'
 import type { PodLogLine } from '#shared/ipc/index.ts'
-import { escapeHidden, ownValue } from '#shared/kube/index.ts'
+import { ownValue } from '#shared/kube/index.ts'
+import { excerpt } from '#shared/text/index.ts'
 import type { LineMenuTarget } from '../lines/LogLines.tsx'
 import type { LogViewerProps } from '../props.ts'
 import type { FieldFilter, LogActions } from '../useLogActions.ts'
@@ -62,12 +63,11 @@ export function suggestFilterTerms(
   value: string,
 ): readonly { readonly label: string; readonly term: FieldFilter }[] {
   if (value.length > maxTermLength) return []
-  const preview = escapeHidden(value.length > maxLabelLength ? `${value.slice(0, maxLabelLength)}…` : value)
-  const name = escapeHidden(key)
+  const preview = excerpt(value, maxLabelLength)
   return [
-    { label: `Only ${name} = ${preview}`, term: { key, how: 'is', value } },
-    { label: `Exclude ${name} = ${preview}`, term: { key, how: 'differs', value } },
-    { label: `${name} contains ${preview}`, term: { key, how: 'contains', value } },
+    { label: `Only ${key} = ${preview}`, term: { key, how: 'is', value } },
+    { label: `Exclude ${key} = ${preview}`, term: { key, how: 'differs', value } },
+    { label: `${key} contains ${preview}`, term: { key, how: 'contains', value } },
   ]
 }
 
@@ -76,7 +76,7 @@ function getSourceEntries(
   { logs: { tags }, actions }: LogViewerProps,
 ): readonly MenuEntry[] {
   if (tags.size < 2) return []
-  const name = escapeHidden(tags.get(source)?.label ?? '')
+  const name = tags.get(source)?.label ?? ''
   return [
     { id: 'only', label: `Only ${name}`, run: () => actions.showOnlySource(source, [...tags.keys()]) },
     { id: 'hide', label: `Hide ${name}`, run: () => actions.hideSource(source) },
@@ -91,7 +91,7 @@ function getColumnEntries(column: string, { params, actions }: LogViewerProps): 
   return [
     {
       id: 'exists',
-      label: `Only lines with ${escapeHidden(column)}`,
+      label: `Only lines with ${column}`,
       run: () => actions.addFieldFilter({ key: column, how: 'exists', value: '' }),
     },
     { id: 'left', label: 'Move left', isDisabled: index === 0, run: () => moveTo(index - 1) },

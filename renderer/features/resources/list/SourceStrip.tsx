@@ -3,7 +3,6 @@ import { announceError, Button, Icon, IconButton, StatusIcon } from '#renderer/c
 import { engine } from '#renderer/platform/bridge/index.ts'
 import { useContextList, useSessions } from '#renderer/platform/live/index.ts'
 import { type ListQuery, useContextOpener } from '#renderer/routing/index.ts'
-import { escapeHidden } from '#shared/kube/index.ts'
 import { type ContextListStatus, formatStatusSummary, getContextListStatus } from './contextStatus.ts'
 import type { ListModel } from './listModel.ts'
 import styles from './SourceStrip.module.css'
@@ -135,6 +134,6 @@ function ContextRow({ status, query, onChange }: ContextRowProps) {
 
 function formatPending(pending: readonly ContextListStatus[]): string {
   const [first] = pending
-  if (pending.length === 1 && first !== undefined) return `${escapeHidden(first.name)} ${first.state}`
+  if (pending.length === 1 && first !== undefined) return `${first.name} ${first.state}`
   return `${pending.length} contexts loading`
 }

@@ -1,6 +1,5 @@
 import { LinkedMessage } from '#renderer/components/problems/LinkedMessage.tsx'
 import { Age, Chip, type DataColumn, DataTable } from '#renderer/components/ui/index.ts'
-import { escapeHidden } from '#shared/kube/index.ts'
 import { useCurrentObject } from '../currentObject.ts'
 import styles from '../Object.module.css'
 import { getEndTime, type TimelineEntry } from './entries.ts'
@@ -28,14 +27,14 @@ export function EntryTable({ entries, caption }: EntryTableProps) {
     {
       title: 'Reason',
       className: entry => (entry.type === 'event' ? 'no-wrap' : styles.short),
-      cell: entry => escapeHidden(entry.title),
+      cell: entry => entry.title,
     },
     {
       title: 'Count',
       className: 'no-wrap',
       cell: entry => entry.type === 'event' && <OccurrenceCount entry={entry} />,
     },
-    { title: 'Source', className: styles.short, cell: entry => escapeHidden(entry.source) },
+    { title: 'Source', className: styles.short, cell: entry => entry.source },
     {
       title: 'Message',
       className: styles.message,

@@ -1,6 +1,5 @@
 import { useState } from 'react'
 import { formatTimestamp, Select, useNow } from '#renderer/components/ui/index.ts'
-import { escapeHidden } from '#shared/kube/index.ts'
 import {
   type Axis,
   buildLanes,
@@ -98,7 +97,7 @@ function Marker({ entry, axis }: { readonly entry: TimelineEntry; readonly axis:
   const end = getAxisPosition(axis, to ?? axis.end)
   const variant = tone ?? (entry.type === 'change' ? 'change' : 'plain')
   const lines = [title, count > 1 ? `${count} times` : '', formatTimestamp(to ?? from), detail]
-  const tooltip = escapeHidden(lines.filter(line => line !== '').join('\n'))
+  const tooltip = lines.filter(line => line !== '').join('\n')
   if (end - start < minBarWidth && to !== null)
     return (
       <span className={styles.point} data-tone={variant} style={{ left: `${end * 100}%` }} title={tooltip} />

@@ -8,7 +8,6 @@ import {
   type PrometheusService,
   type PrometheusState,
 } from '#shared/ipc/index.ts'
-import { escapeHidden } from '#shared/kube/index.ts'
 import { useCurrentObject } from '../../currentObject.ts'
 import styles from './Usage.module.css'
 
@@ -126,7 +125,5 @@ function ConnectPrompt({ services, onConnect }: ConnectPromptProps) {
 }
 
 function formatService(service: PrometheusService | undefined): string {
-  return service === undefined
-    ? 'Prometheus'
-    : `${service.product} (${escapeHidden(`${service.namespace}/${service.name}`)})`
+  return service === undefined ? 'Prometheus' : `${service.product} (${service.namespace}/${service.name})`
 }
