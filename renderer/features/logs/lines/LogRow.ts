@@ -121,7 +121,7 @@ export class LogRow {
     if (options.showSources) {
       setText(this.#source, escapeHidden(tag?.label ?? ''))
       this.#source.title = escapeHidden(tag?.title ?? '')
-      this.#source.dataset.color = String(tag?.color ?? 0)
+      this.#source.style.setProperty('--source', `var(--source-${tag?.color ?? 0})`)
     }
     const level = entry.level === null ? '' : levelLabels[entry.level]
     if (this.#gutter.ariaLabel !== level) this.#gutter.ariaLabel = level
@@ -206,10 +206,12 @@ function setSegments(element: HTMLElement, segments: readonly Segment[]): void {
     return
   }
   element.replaceChildren(
-    ...segments.map(({ text, classes }) => {
+    ...segments.map(({ text, classes, color, background }) => {
       if (classes.length === 0) return text
       const span = document.createElement(classes.includes('match') ? 'mark' : 'span')
       span.className = classes.map(name => spanStyles[name] ?? styles[name] ?? '').join(' ')
+      if (color !== undefined) span.style.setProperty('--span-color', `var(--ansi-${color})`)
+      if (background !== undefined) span.style.setProperty('--span-background', `var(--ansi-${background})`)
       span.textContent = text
       return span
     }),

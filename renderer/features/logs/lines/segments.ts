@@ -10,8 +10,11 @@ export interface TextRange {
 /** A run of text with one style. Invisible characters are replaced with markers. */
 export interface Segment {
   readonly text: string
-  /** For example `color3`, `background4`, `bold`, `italic`, `underlined`, `dim` or `hit` (a search match). */
+  /** Any of `color`, `background`, `bold`, `italic`, `underlined`, `dim` and `match` (a search match). */
   readonly classes: readonly string[]
+  /** Indexes in the ANSI palette. */
+  readonly color?: number | undefined
+  readonly background?: number | undefined
 }
 
 /**
@@ -25,11 +28,11 @@ export function splitSegments(
   matches: readonly TextRange[],
 ): readonly Segment[] {
   const splitOffsets = new Set([0, text.length])
-  const spanStarts: { readonly offset: number; readonly classes: readonly string[] }[] = []
+  const spanStarts: ({ readonly offset: number } & Omit<Segment, 'text'>)[] = []
   let offset = 0
   for (const span of spans) {
     if (offset >= text.length) break
-    spanStarts.push({ offset, classes: getSpanClasses(span) })
+    spanStarts.push({ offset, classes: getSpanClasses(span), color: span.color, background: span.background })
     splitOffsets.add(offset)
     offset += span.length
   }
@@ -45,11 +48,13 @@ export function splitSegments(
     const from = boundaries[index] ?? 0
     const to = boundaries[index + 1] ?? 0
     while ((spanStarts[spanIndex + 1]?.offset ?? Number.POSITIVE_INFINITY) <= from) spanIndex += 1
-    const classes = spanStarts[spanIndex]?.classes ?? []
+    const { classes = [], color, background } = spanStarts[spanIndex] ?? {}
     const isMatch = matches.some(match => match.from <= from && to <= match.to)
     segments.push({
       text: escapeHidden(text.slice(from, to)),
       classes: isMatch ? [...classes, 'match'] : classes,
+      color,
+      background,
     })
   }
   return segments
@@ -57,8 +62,8 @@ export function splitSegments(
 
 function getSpanClasses(span: LogSpan): readonly string[] {
   const classes: string[] = []
-  if (span.color !== undefined) classes.push(`color${span.color}`)
-  if (span.background !== undefined) classes.push(`background${span.background}`)
+  if (span.color !== undefined) classes.push('color')
+  if (span.background !== undefined) classes.push('background')
   if (span.isBold) classes.push('bold')
   if (span.isDim) classes.push('dim')
   if (span.isItalic) classes.push('italic')
