@@ -99,8 +99,6 @@ function Part({ part }: { readonly part: FieldPart }) {
       return <ObjectLink kind={part.kind} namespace={part.namespace} name={part.name} />
     case 'view':
       return <ViewLink text={part.text} getUrl={part.getUrl} />
-    default:
-      return null
   }
 }
 

@@ -2,13 +2,14 @@ import { formatUsage } from '#renderer/components/charts/format.ts'
 import { describeRules } from '#shared/admission/model/format.ts'
 import { readRules } from '#shared/admission/model/rules.ts'
 import { describeRequirement, readSelector } from '#shared/admission/model/selectors.ts'
+import { kinds } from '#shared/kinds/index.ts'
 import { at, isMapping, type KubeObject, listAt, numberAt, stringMapAt, textAt } from '#shared/kube/index.ts'
 import {
   chipPart,
   codePart,
-  type Field,
   type FieldPart,
   linkPart,
+  optionalLink,
   type Summary,
   type SummaryTable,
   scalarPart,
@@ -18,7 +19,6 @@ import {
 } from './summaryFields.ts'
 import { toLabelParts } from './workloads.ts'
 
-const serviceKind = { group: '', kind: 'Service' }
 const rbacGroup = 'rbac.authorization.k8s.io'
 
 export function summarizeService(object: KubeObject): Summary {
@@ -43,32 +43,30 @@ export function summarizeService(object: KubeObject): Summary {
 
 export function summarizeNode(node: KubeObject): Summary {
   const nodeInfo = (name: string): FieldPart | null => scalarPart(at(node, 'status', 'nodeInfo', name))
+  const label = (name: string): FieldPart | null => scalarPart(node.metadata.labels?.[name])
   const capacity = stringMapAt(node, 'status', 'capacity') ?? {}
   const allocatable = stringMapAt(node, 'status', 'allocatable') ?? {}
   const taints = listAt(node, 'spec', 'taints').map(taint =>
     chipPart(`${textAt(taint, 'key')}=${textAt(taint, 'value')}:${textAt(taint, 'effect')}`, 'warning'),
   )
   return {
-    fields: [
-      ...toField(
-        'Schedulable',
+    fields: toFields({
+      Schedulable:
         at(node, 'spec', 'unschedulable') === true ? chipPart('cordoned', 'warning') : textPart('yes'),
-      ),
-      ...toField('Taints', ...taints),
-      ...toField('Roles', ...rolesOf(node).map(role => chipPart(role))),
-      ...describeTopology(node),
-      ...toField('Kubelet', nodeInfo('kubeletVersion')),
-      ...toField('OS image', nodeInfo('osImage')),
-      ...toField('Kernel', nodeInfo('kernelVersion')),
-      ...toField('Runtime', nodeInfo('containerRuntimeVersion')),
-      ...toField('Architecture', nodeInfo('architecture')),
-      ...toField(
-        'Addresses',
-        ...listAt(node, 'status', 'addresses').map(address => codePart(textAt(address, 'address'))),
-      ),
-      ...toField('Pod CIDR', scalarPart(at(node, 'spec', 'podCIDR'))),
-      ...toField('Images', textPart(formatImages(node))),
-    ],
+      Taints: taints,
+      Roles: rolesOf(node).map(role => chipPart(role)),
+      Zone: label('topology.kubernetes.io/zone'),
+      Region: label('topology.kubernetes.io/region'),
+      'Instance type': label('node.kubernetes.io/instance-type'),
+      Kubelet: nodeInfo('kubeletVersion'),
+      'OS image': nodeInfo('osImage'),
+      Kernel: nodeInfo('kernelVersion'),
+      Runtime: nodeInfo('containerRuntimeVersion'),
+      Architecture: nodeInfo('architecture'),
+      Addresses: listAt(node, 'status', 'addresses').map(address => codePart(textAt(address, 'address'))),
+      'Pod CIDR': scalarPart(at(node, 'spec', 'podCIDR')),
+      Images: textPart(formatImages(node)),
+    }),
     tables: [
       {
         title: 'Capacity',
@@ -91,16 +89,6 @@ function rolesOf(node: KubeObject): readonly string[] {
     .map(label => label.slice(rolePrefix.length))
 }
 
-const topologyLabels = [
-  ['Zone', 'topology.kubernetes.io/zone'],
-  ['Region', 'topology.kubernetes.io/region'],
-  ['Instance type', 'node.kubernetes.io/instance-type'],
-] as const
-
-function describeTopology(node: KubeObject): readonly Field[] {
-  return topologyLabels.flatMap(([title, label]) => toField(title, scalarPart(node.metadata.labels?.[label])))
-}
-
 /** The kubelet reports only the 50 largest images. */
 function formatImages(node: KubeObject): string {
   const images = listAt(node, 'status', 'images')
@@ -117,11 +105,8 @@ export function summarizePvc(pvc: KubeObject): Summary {
       Phase: scalarPart(at(pvc, 'status', 'phase')),
       Requested: scalarPart(at(pvc, 'spec', 'resources', 'requests', 'storage')),
       Capacity: scalarPart(at(pvc, 'status', 'capacity', 'storage')),
-      Volume: volume === '' ? null : linkPart({ group: '', kind: 'PersistentVolume' }, '', volume),
-      StorageClass:
-        storageClass === ''
-          ? null
-          : linkPart({ group: 'storage.k8s.io', kind: 'StorageClass' }, '', storageClass),
+      Volume: optionalLink(kinds.volume, '', volume),
+      StorageClass: optionalLink(kinds.storageClass, '', storageClass),
       'Access modes': listAt(pvc, 'spec', 'accessModes').map(mode => codePart(String(mode))),
     }),
     tables: [],
@@ -163,11 +148,7 @@ export function summarizeRoleBinding(binding: KubeObject): Summary {
     const isServiceAccount = textAt(subject, 'kind') === 'ServiceAccount'
     return [
       [textPart(textAt(subject, 'kind'))],
-      [
-        isServiceAccount
-          ? linkPart({ group: '', kind: 'ServiceAccount' }, subjectNamespace, name)
-          : codePart(name),
-      ],
+      [isServiceAccount ? linkPart(kinds.serviceAccount, subjectNamespace, name) : codePart(name)],
       [codePart(isServiceAccount ? subjectNamespace : '')],
     ]
   })
@@ -190,7 +171,7 @@ export function summarizeWebhooks(configuration: KubeObject): Summary {
       [codePart(textAt(webhook, 'name'))],
       isMapping(serviceRef)
         ? [
-            linkPart(serviceKind, textAt(serviceRef, 'namespace'), textAt(serviceRef, 'name')),
+            linkPart(kinds.service, textAt(serviceRef, 'namespace'), textAt(serviceRef, 'name')),
             codePart(textAt(serviceRef, 'namespace')),
           ]
         : [codePart(textAt(webhook, 'clientConfig', 'url'))],
@@ -207,17 +188,17 @@ export function summarizeWebhooks(configuration: KubeObject): Summary {
 const toSelectorChips = (selector: unknown): readonly FieldPart[] =>
   readSelector(selector).requirements.map(requirement => chipPart(describeRequirement(requirement)))
 
-function describeMatchResources(match: unknown): readonly Field[] {
-  const describeSelector = (title: string, field: string): readonly Field[] => {
+function describeMatchResources(match: unknown) {
+  const describeSelector = (field: string): readonly FieldPart[] => {
     const parts = toSelectorChips(at(match, field))
-    return toField(title, ...parts, parts.length === 0 ? textPart('Not set') : null)
+    return parts.length === 0 ? [textPart('Not set')] : parts
   }
-  return [
-    ...describeSelector('Namespace selector', 'namespaceSelector'),
-    ...describeSelector('Object selector', 'objectSelector'),
-    ...toField('Resources', scalarPart(describeRules(readRules(at(match, 'resourceRules'))))),
-    ...toField('Excluded resources', scalarPart(describeRules(readRules(at(match, 'excludeResourceRules'))))),
-  ]
+  return {
+    'Namespace selector': describeSelector('namespaceSelector'),
+    'Object selector': describeSelector('objectSelector'),
+    Resources: scalarPart(describeRules(readRules(at(match, 'resourceRules')))),
+    'Excluded resources': scalarPart(describeRules(readRules(at(match, 'excludeResourceRules')))),
+  }
 }
 
 export function summarizeAdmissionPolicy(policy: KubeObject): Summary {
@@ -232,15 +213,11 @@ export function summarizeAdmissionPolicy(policy: KubeObject): Summary {
     return rows.length === 0 ? [] : [{ title, columns, rows }]
   }
   return {
-    fields: [
-      ...toField('failurePolicy', chipPart(textAt(policy, 'spec', 'failurePolicy') || 'Fail')),
+    fields: toFields({
+      failurePolicy: chipPart(textAt(policy, 'spec', 'failurePolicy') || 'Fail'),
       ...describeMatchResources(at(policy, 'spec', 'matchConstraints')),
-      ...toField(
-        'Parameters',
-        scalarPart(at(policy, 'spec', 'paramKind', 'kind')),
-        scalarPart(at(policy, 'spec', 'paramKind', 'apiVersion')),
-      ),
-    ],
+      Parameters: ['kind', 'apiVersion'].map(field => scalarPart(at(policy, 'spec', 'paramKind', field))),
+    }),
     tables: [
       ...buildTable('Validations', 'validations', 'Expression', 'Message'),
       ...buildTable('Match conditions', 'matchConditions', 'Name', 'Expression'),
@@ -251,29 +228,20 @@ export function summarizeAdmissionPolicy(policy: KubeObject): Summary {
 
 export function summarizePolicyBinding(binding: KubeObject): Summary {
   const kind = binding.kind.replace(/Binding$/, '')
-  const paramName = textAt(binding, 'spec', 'paramRef', 'name')
+  const policyKind = { group: 'admissionregistration.k8s.io', kind }
+  const paramRef = at(binding, 'spec', 'paramRef')
   return {
-    fields: [
-      ...toField(
-        'Policy',
-        linkPart({ group: 'admissionregistration.k8s.io', kind }, '', textAt(binding, 'spec', 'policyName')),
-      ),
-      ...toField(
-        'Actions',
-        ...listAt(binding, 'spec', 'validationActions').map(action => chipPart(String(action))),
-      ),
+    fields: toFields({
+      Policy: linkPart(policyKind, '', textAt(binding, 'spec', 'policyName')),
+      Actions: listAt(binding, 'spec', 'validationActions').map(action => chipPart(String(action))),
       ...describeMatchResources(at(binding, 'spec', 'matchResources')),
-      ...toField(
-        'Parameters',
-        paramName === '' ? null : codePart(paramName),
-        ...toSelectorChips(at(binding, 'spec', 'paramRef', 'selector')),
-        scalarPart(at(binding, 'spec', 'paramRef', 'namespace')),
-      ),
-      ...toField(
-        'parameterNotFoundAction',
-        scalarPart(at(binding, 'spec', 'paramRef', 'parameterNotFoundAction')),
-      ),
-    ],
+      Parameters: [
+        scalarPart(textAt(paramRef, 'name')),
+        ...toSelectorChips(at(paramRef, 'selector')),
+        scalarPart(at(paramRef, 'namespace')),
+      ],
+      parameterNotFoundAction: scalarPart(at(paramRef, 'parameterNotFoundAction')),
+    }),
     tables: [],
   }
 }

@@ -1,4 +1,4 @@
-import { isMapping, type KubeObject } from '#shared/kube/index.ts'
+import { fieldsOf, type KubeObject, stringOf } from '#shared/kube/index.ts'
 
 /** One key of a ConfigMap or Secret. */
 export interface DataEntry {
@@ -21,12 +21,7 @@ export function getDataEntries(object: KubeObject): readonly DataEntry[] | null 
 }
 
 function toEntries(values: unknown, type: DataEntry['type']): readonly DataEntry[] {
-  if (!isMapping(values)) return []
-  return Object.entries(values).map(([key, value]) => ({
-    key,
-    type,
-    text: typeof value === 'string' ? value : '',
-  }))
+  return Object.entries(fieldsOf(values)).map(([key, value]) => ({ key, type, text: stringOf(value) }))
 }
 
 /** Extracts the size from a mask such as `(12 bytes, fingerprint 3fa9c1)`. */

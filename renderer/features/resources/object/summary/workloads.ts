@@ -1,11 +1,11 @@
-import { podSpecOf } from '#shared/kinds/index.ts'
-import { at, isMapping, type KubeObject, listAt, numberAt, stringMapAt, textAt } from '#shared/kube/index.ts'
+import { kinds, podSpecOf } from '#shared/kinds/index.ts'
+import { at, fieldsOf, type KubeObject, listAt, numberAt, stringMapAt, textAt } from '#shared/kube/index.ts'
 import {
   chipPart,
   codePart,
   type Field,
   type FieldPart,
-  linkPart,
+  optionalLink,
   type Summary,
   type SummaryTable,
   scalarPart,
@@ -13,21 +13,14 @@ import {
   toField,
 } from './summaryFields.ts'
 
-const nodeKind = { group: '', kind: 'Node' }
-const serviceAccountKind = { group: '', kind: 'ServiceAccount' }
-const pvcKind = { group: '', kind: 'PersistentVolumeClaim' }
-const configMapKind = { group: '', kind: 'ConfigMap' }
-const secretKind = { group: '', kind: 'Secret' }
-
 export function summarizePodDetails(pod: KubeObject): Summary {
   const namespace = pod.metadata.namespace ?? ''
-  const nodeName = textAt(pod, 'spec', 'nodeName')
   return {
     fields: [
       ...toField('Phase', scalarPart(at(pod, 'status', 'phase'))),
       ...toField('Reason', scalarPart(at(pod, 'status', 'reason'))),
       ...toField('Message', scalarPart(at(pod, 'status', 'message'))),
-      ...toField('Node', nodeName === '' ? null : linkPart(nodeKind, '', nodeName)),
+      ...toField('Node', optionalLink(kinds.node, '', textAt(pod, 'spec', 'nodeName'))),
       ...toField('Pod IP', scalarPart(at(pod, 'status', 'podIP'))),
       ...describeServiceAccount(pod, namespace),
       ...toField('QoS class', scalarPart(at(pod, 'status', 'qosClass'))),
@@ -94,7 +87,7 @@ export function summarizeCronJob(cronJob: KubeObject): Summary {
 
 function describeServiceAccount(object: KubeObject, namespace: string): readonly Field[] {
   const name = textAt(podSpecOf(object), 'serviceAccountName')
-  return toField('Service account', name === '' ? null : linkPart(serviceAccountKind, namespace, name))
+  return toField('Service account', optionalLink(kinds.serviceAccount, namespace, name))
 }
 
 export function toLabelParts(labels: Readonly<Record<string, string>> | null): readonly FieldPart[] {
@@ -160,29 +153,25 @@ function formatPorts(container: unknown): string {
 
 function formatResources(container: unknown, requirement: string): string {
   const resources = at(container, 'resources', requirement)
-  if (!isMapping(resources)) return ''
-  return Object.entries(resources)
+  return Object.entries(fieldsOf(resources))
     .map(([name, quantity]) => `${name} ${String(quantity)}`)
     .join(', ')
 }
 
 function buildVolumeTable(object: KubeObject, namespace: string): readonly SummaryTable[] {
   const rows = listAt(podSpecOf(object), 'volumes').map(volume => {
-    const type = isMapping(volume) ? (Object.keys(volume).find(key => key !== 'name') ?? '') : ''
+    const type = Object.keys(fieldsOf(volume)).find(key => key !== 'name') ?? ''
     return [[codePart(textAt(volume, 'name'))], [textPart(type)], describeVolumeSource(volume, namespace)]
   })
   return rows.length === 0 ? [] : [{ title: 'Volumes', columns: ['Name', 'Type', 'Source'], rows }]
 }
 
 function describeVolumeSource(volume: unknown, namespace: string): readonly FieldPart[] {
-  const sources = [
-    { kind: configMapKind, name: textAt(volume, 'configMap', 'name') },
-    { kind: secretKind, name: textAt(volume, 'secret', 'secretName') },
-    { kind: pvcKind, name: textAt(volume, 'persistentVolumeClaim', 'claimName') },
-  ]
-  const links = sources
-    .filter(({ name }) => name !== '')
-    .map(({ kind, name }) => linkPart(kind, namespace, name))
+  const links = [
+    optionalLink(kinds.configMap, namespace, textAt(volume, 'configMap', 'name')),
+    optionalLink(kinds.secret, namespace, textAt(volume, 'secret', 'secretName')),
+    optionalLink(kinds.volumeClaim, namespace, textAt(volume, 'persistentVolumeClaim', 'claimName')),
+  ].filter(link => link !== null)
   const pathOrDriver = textAt(volume, 'hostPath', 'path') || textAt(volume, 'csi', 'driver')
   return pathOrDriver === '' ? links : [codePart(pathOrDriver)]
 }

@@ -1,6 +1,6 @@
 import { Age, Chip, Section, useAge } from '#renderer/components/ui/index.ts'
 import { useStream } from '#renderer/platform/live/index.ts'
-import { at, listAt, numberAt, textAt } from '#shared/kube/index.ts'
+import { at, findCondition, numberAt, textAt } from '#shared/kube/index.ts'
 import { useCurrentObject } from '../../currentObject.ts'
 
 const leaseResource = { group: 'coordination.k8s.io', version: 'v1', resource: 'leases' }
@@ -18,9 +18,7 @@ export function NodeHeartbeat() {
   const spec = at(lease.value?.object, 'spec')
   const renewTime = Date.parse(textAt(spec, 'renewTime'))
   const durationSeconds = numberAt(spec, 'leaseDurationSeconds') ?? defaultLeaseSeconds
-  const readyCondition = listAt(object, 'status', 'conditions').find(
-    condition => textAt(condition, 'type') === 'Ready',
-  )
+  const readyCondition = findCondition(object, 'Ready')
   const heartbeatTime = Date.parse(textAt(readyCondition, 'lastHeartbeatTime'))
   const failure = lease.value?.status.phase === 'failed' ? lease.value.status.error : lease.error
   return (

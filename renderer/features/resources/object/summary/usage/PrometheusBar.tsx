@@ -30,17 +30,10 @@ export function RangeSelect({ prometheus, range, onRangeChange }: RangeSelectPro
     prometheus?.state === 'found' && prometheus.approvedId !== null && !prometheus.isReadOnly
   if (!isConnected) return null
   const options = [
-    { id: 'live', label: 'live' },
-    ...historyRanges.map(id => ({ id: id as string, label: rangeLabels[id] })),
+    { id: 'live', label: 'live' } as const,
+    ...historyRanges.map(id => ({ id, label: rangeLabels[id] })),
   ]
-  return (
-    <Select
-      label="Range"
-      options={options}
-      value={range}
-      onChange={id => onRangeChange(historyRanges.find(candidate => candidate === id) ?? 'live')}
-    />
-  )
+  return <Select label="Range" options={options} value={range} onChange={onRangeChange} />
 }
 
 /** Offers to connect to a discovered Prometheus, and shows the source of the metrics. */
@@ -59,17 +52,13 @@ export function PrometheusBar({ prometheus }: { readonly prometheus: PrometheusS
     case 'unreadable':
       return <p className="help-text">{`Could not search for Prometheus: ${prometheus.error.message}`}</p>
     case 'found':
-      return <ConnectionBar prometheus={prometheus} />
+      return <ConnectionBar {...prometheus} />
   }
 }
 
 type DiscoveredPrometheus = Extract<PrometheusState, { readonly state: 'found' }>
 
-interface ConnectionBarProps {
-  readonly prometheus: DiscoveredPrometheus
-}
-
-function ConnectionBar({ prometheus: { services, approvedId, isReadOnly } }: ConnectionBarProps) {
+function ConnectionBar({ services, approvedId, isReadOnly }: DiscoveredPrometheus) {
   const { context } = useCurrentObject()
   const selectService = (service: string | null) =>
     engine.call('usage.approvePrometheus', { context, service }).catch(announceError)
