@@ -122,9 +122,8 @@ function ListStatus({ stats, isSnapshot }: { readonly stats: ListStats; readonly
         <SyncStatusLabel syncStatus={syncStatus} isSnapshot={isSnapshot} />
       )}
       <span>
-        {matchCount === total
-          ? `${formatProgress(total, null)} ${total === 1 ? 'row' : 'rows'}`
-          : `${formatProgress(total, null)} ${total === 1 ? 'row' : 'rows'} · ${formatProgress(matchCount, null)} match`}
+        {`${formatProgress(total, null)} ${total === 1 ? 'row' : 'rows'}`}
+        {matchCount !== total && ` · ${formatProgress(matchCount, null)} match`}
       </span>
       {!isDisconnected && changesPerSecond > 0 && <span>{formatChangeRate(changesPerSecond)}</span>}
     </>

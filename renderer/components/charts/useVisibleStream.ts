@@ -1,4 +1,5 @@
 import { useEffect, useState } from 'react'
+import { useEventListener } from '#renderer/components/ui/index.ts'
 import { useIsViewActive, useStream } from '#renderer/platform/live/index.ts'
 import type { AppErrorBody } from '#shared/errors/index.ts'
 import type { Contract, ParamsOf, StreamName, ValueOf } from '#shared/ipc/index.ts'
@@ -11,11 +12,7 @@ export function useIsRecentlyVisible(): boolean {
   const isActive = useIsViewActive()
   const [isPageVisible, setIsPageVisible] = useState(() => !document.hidden)
   const [isInGracePeriod, setIsInGracePeriod] = useState(true)
-  useEffect(() => {
-    const onVisibilityChange = (): void => setIsPageVisible(!document.hidden)
-    document.addEventListener('visibilitychange', onVisibilityChange)
-    return () => document.removeEventListener('visibilitychange', onVisibilityChange)
-  }, [])
+  useEventListener(document, 'visibilitychange', () => setIsPageVisible(!document.hidden))
   const isVisible = isActive && isPageVisible
   useEffect(() => {
     if (isVisible) {

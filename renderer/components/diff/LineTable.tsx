@@ -8,7 +8,6 @@ import styles from './LineTable.module.css'
 
 export interface LineTableProps {
   readonly label: string
-  readonly className?: string | undefined
   /** A sticky header. */
   readonly header?: ReactNode
   readonly count: number
@@ -19,14 +18,7 @@ export interface LineTableProps {
 }
 
 /** A virtualized table of text lines with variable heights. */
-export function LineTable({
-  label,
-  className = '',
-  header,
-  count,
-  changeStarts = [],
-  children,
-}: LineTableProps) {
+export function LineTable({ label, header, count, changeStarts = [], children }: LineTableProps) {
   const scroller = useRef<HTMLDivElement>(null)
   const virtualizer = useVirtualizer({
     count,
@@ -53,7 +45,7 @@ export function LineTable({
       </span>
       <div
         ref={scroller}
-        className={`${styles.table} ${className}`}
+        className={styles.table}
         role="table"
         aria-label={label}
         aria-rowcount={count}

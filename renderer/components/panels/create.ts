@@ -1,5 +1,5 @@
 import { announceError } from '#renderer/components/ui/index.ts'
-import { currentContexts } from '#renderer/platform/live/index.ts'
+import { findContextEntry } from '#renderer/platform/live/index.ts'
 import { type CreatableKind, starterManifest } from '#shared/kinds/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import { type PolicyTemplate, renderPolicyTemplate } from '#shared/policy/authoring/templates.ts'
@@ -7,8 +7,7 @@ import { openEditor } from './review.ts'
 
 /** Opens a starter manifest in create mode. Defaults to the context's namespace. */
 export function createObject(context: ContextId, kind: CreatableKind, namespace?: string): void {
-  const entry = currentContexts().find(({ id }) => id === context)
-  const targetNamespace = namespace || entry?.namespace || 'default'
+  const targetNamespace = namespace || findContextEntry(context)?.namespace || 'default'
   const text = starterManifest(kind, targetNamespace)
   const choices = {
     name: 'create', // The write method.

@@ -1,7 +1,7 @@
 import { create } from 'zustand'
 import { announce, announceError } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
-import { currentContexts } from '#renderer/platform/live/index.ts'
+import { findContextEntry } from '#renderer/platform/live/index.ts'
 import { navigate, urlFor } from '#renderer/routing/index.ts'
 import type { DraftChoices, Plan } from '#shared/ipc/index.ts'
 import type { ContextId, ObjectRef } from '#shared/kube/index.ts'
@@ -37,10 +37,6 @@ export function useSelectedRunId(): string | null {
   return useReviewStore(state => state.run)
 }
 
-export function getDraftUrl(context: ContextId, draftId: string): string {
-  return urlFor.edit(context, draftId)
-}
-
 export interface OpenEditorOptions {
   readonly context: ContextId
   /** Null for free-form text, which may contain several documents. */
@@ -52,8 +48,7 @@ export interface OpenEditorOptions {
 
 /** Opens an object in the editor, or reports why it cannot be edited. */
 export function editObject(context: ContextId, ref: ObjectRef): void {
-  const entry = currentContexts().find(({ id }) => id === context)
-  if (entry?.origin === 'snapshot') announce('Snapshots are read-only.')
+  if (findContextEntry(context)?.origin === 'snapshot') announce('Snapshots are read-only.')
   else openEditor({ context, ref }).catch(announceError)
 }
 
@@ -63,7 +58,7 @@ export function editObject(context: ContextId, ref: ObjectRef): void {
  */
 export async function openFilesToApply(context: ContextId, paths: readonly string[]): Promise<void> {
   const { id } = await engine.call('writes.openFiles', { context, paths: [...paths] })
-  navigate(getDraftUrl(context, id))
+  navigate(urlFor.edit(context, id))
 }
 
 /**
@@ -72,5 +67,5 @@ export async function openFilesToApply(context: ContextId, paths: readonly strin
  */
 export async function openEditor(options: OpenEditorOptions): Promise<void> {
   const { id } = await engine.call('writes.openDraft', options)
-  navigate(getDraftUrl(options.context, id))
+  navigate(urlFor.edit(options.context, id))
 }

@@ -1,5 +1,4 @@
 import { useCallback, useMemo, useState } from 'react'
-import { useSettings } from '#renderer/platform/live/index.ts'
 import type { Column, Row } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import { type DisplayColumn, getDisplayColumns } from './columns.ts'
@@ -30,7 +29,6 @@ const noop = () => undefined
 export function LocalTable(props: LocalTableProps) {
   const { label, context, columns, metricColumns = noMetricColumns, rows, onOpen, onActiveChange } = props
   const [sort, setSort] = useState(props.initialSort)
-  const rowHeight = useSettings()?.density === 'comfortable' ? 32 : 26
   const displayColumns = useMemo(
     () => [
       ...getDisplayColumns(columns, { isWide: true, hidden: [], isMultiContext: false }),
@@ -53,26 +51,18 @@ export function LocalTable(props: LocalTableProps) {
       snapshot={snapshot}
       columns={displayColumns}
       sort={sort}
-      rowHeight={rowHeight}
-      setWindow={noop}
       onSort={setSort}
       onOpen={row => {
         const local = byKey.get(row.key)
         if (local !== undefined) onOpen(local)
       }}
       onCursorChange={onCursorChange}
-      onKey={noop}
-      contextName={noName}
-      contextColor={noColor}
       metrics={metrics}
       reveal={props.reveal}
       {...(props.renderCell && { renderCell: props.renderCell })}
     />
   )
 }
-
-const noName = () => ''
-const noColor = () => 0
 
 /** Memoized so that unchanged rows are not redrawn. */
 function useTableSnapshot(
@@ -89,7 +79,6 @@ function useTableSnapshot(
       }),
       matchCount: sorted.length,
       total: sorted.length,
-
       isLoaded: true,
     }),
     [context, columns, sorted],
@@ -98,7 +87,7 @@ function useTableSnapshot(
 
 function createRowMetrics(rows: ReadonlyMap<string, LocalRow>): RowMetrics {
   return {
-    get: (row, column) => rows.get(row.key)?.metrics[column]?.cell,
+    get: (row, column) => rows.get(row.key)?.metrics?.[column]?.cell,
     setVisibleRows: noop,
     subscribe: () => noop,
   }

@@ -39,7 +39,7 @@ export interface GridHost {
 }
 
 const ageRefreshMs = 1000
-const emptyProps: GridProps = {
+export const defaultGridProps: GridProps = {
   snapshot: emptySnapshot,
   columns: [],
   rowHeight: 26,
@@ -63,8 +63,8 @@ export class TableGrid {
   readonly #reducedMotion = matchMedia('(prefers-reduced-motion: reduce)')
   readonly #resizeObserver = new ResizeObserver(() => this.#measure())
   readonly #ageTimer: ReturnType<typeof setInterval>
-  #props: GridProps = emptyProps
-  #rowOptions: RowRenderOptions = emptyProps
+  #props: GridProps = defaultGridProps
+  #rowOptions: RowRenderOptions = defaultGridProps
   #liveRows: LiveRows | undefined
   #unsubscribe: () => void = () => undefined
   #unsubscribeMetrics: () => void = () => undefined

@@ -12,6 +12,7 @@ import {
 } from 'react'
 import { createPortal, flushSync } from 'react-dom'
 import { getKeyCommand } from '#renderer/platform/keys/keymap.ts'
+import { useSettings } from '#renderer/platform/live/index.ts'
 import type { Row } from '#shared/ipc/index.ts'
 import type { DisplayColumn } from './columns.ts'
 import type { Cursor } from './cursor.ts'
@@ -19,7 +20,7 @@ import { type CustomCell, getContainerKey } from './customCells.ts'
 import { rowKeyTargetProps } from './focus.ts'
 import type { RowMetrics } from './metrics.ts'
 import type { TableSnapshot } from './snapshot.ts'
-import { TableGrid } from './TableGrid.ts'
+import { defaultGridProps, TableGrid } from './TableGrid.ts'
 import { type Sort, TableHead } from './TableHead.tsx'
 import styles from './VirtualTable.module.css'
 import type { RowWindow } from './window.ts'
@@ -37,9 +38,7 @@ export interface VirtualTableProps {
   readonly snapshot: TableSnapshot
   readonly columns: readonly DisplayColumn[]
   readonly sort: Sort
-  /** Pixels: 26 compact, 32 comfortable. */
-  readonly rowHeight: number
-  readonly setWindow: (window: RowWindow) => void
+  readonly setWindow?: (window: RowWindow) => void
   readonly onSort: (sort: Sort) => void
   readonly onOpen: (row: Row) => void
   /** Called when the active row or the selection changes. */
@@ -48,13 +47,13 @@ export interface VirtualTableProps {
    * Called for keys that the table does not handle. Receives the current row and selection, because
    * `onCursorChange` is deferred.
    */
-  readonly onKey: (event: KeyboardEvent, row: Row | undefined, selected: ReadonlySet<string>) => void
+  readonly onKey?: (event: KeyboardEvent, row: Row | undefined, selected: ReadonlySet<string>) => void
   /** Called on right-click, Shift+F10, the Menu key or `m`. */
   readonly onMenu?: (request: RowMenuRequest) => void
   /** Activates and scrolls to the row with this key. Pass a new object to trigger it again. */
   readonly reveal?: { readonly key: string } | undefined
-  readonly contextName: (row: Row) => string
-  readonly contextColor: (row: Row) => number
+  readonly contextName?: (row: Row) => string
+  readonly contextColor?: (row: Row) => number
   /** Renders a custom cell. Return undefined for the default rendering. */
   readonly renderCell?: (row: Row, column: DisplayColumn) => ReactNode | undefined
   /** The data source for metric columns. Must be stable while the table shows the same rows. */
@@ -78,7 +77,8 @@ export function VirtualTable(props: VirtualTableProps) {
   const [customCells, setCustomCells] = useState<readonly CustomCell[]>([])
   const [drag, setDrag] = useState<{ readonly column: string; readonly pixels: number } | null>(null)
   const widths = useWidths(props.widths, drag)
-  const gridProps = { ...props, renderCell: props.renderCell, widths }
+  const rowHeight = useSettings()?.density === 'comfortable' ? 32 : 26
+  const gridProps = { ...defaultGridProps, ...props, rowHeight, widths }
   const isInLayoutEffect = useRef(false)
   useLayoutEffect(() => {
     if (scroller.current === null || body.current === null) return
@@ -127,7 +127,7 @@ export function VirtualTable(props: VirtualTableProps) {
           event.preventDefault()
           event.stopPropagation()
         } else if (isMenuKey(event)) openMenu(event, getMenuPosition(event.currentTarget))
-        else props.onKey(event, grid.current?.activeRow, grid.current?.selected ?? new Set())
+        else props.onKey?.(event, grid.current?.activeRow, grid.current?.selected ?? new Set())
       }}
     >
       <TableHead

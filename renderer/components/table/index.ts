@@ -19,7 +19,7 @@ export {
   type Notice,
   type SyncStatus,
 } from './phase.ts'
-export type { TableSnapshot } from './snapshot.ts'
+export { emptySnapshot, type TableSnapshot } from './snapshot.ts'
 export type { Sort } from './TableHead.tsx'
 export { useTable, type ViewParams } from './useTable.ts'
 export { type RowMenuRequest, VirtualTable, type VirtualTableProps } from './VirtualTable.tsx'

@@ -10,7 +10,9 @@ export interface LocalRow {
   readonly name: string
   readonly cells: readonly Cell[]
   /** Keyed by column name. */
-  readonly metrics: Readonly<Record<string, { readonly cell: CellMetric; readonly sortValue: number | null }>>
+  readonly metrics?: Readonly<
+    Record<string, { readonly cell: CellMetric; readonly sortValue: number | null }>
+  >
 }
 
 const collator = new Intl.Collator('en', { numeric: true })
@@ -25,7 +27,7 @@ export function sortRows(
   const isDate = columns[columnIndex]?.type === 'date'
   const getSortValue = (row: LocalRow): Cell => {
     if (column === 'Name') return row.name
-    if (columnIndex < 0) return row.metrics[column]?.sortValue ?? null
+    if (columnIndex < 0) return row.metrics?.[column]?.sortValue ?? null
     const cell = row.cells[columnIndex] ?? null
     return isDate && typeof cell === 'number' ? -cell : cell
   }

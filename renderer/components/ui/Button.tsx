@@ -17,7 +17,6 @@ export interface ButtonProps {
   readonly isPressed?: boolean | undefined
   /** Focuses the button on mount, and when its view is activated with no previous focus. */
   readonly autoFocus?: boolean
-  readonly type?: 'button' | 'submit'
   readonly onPress?: (() => void) | undefined
   readonly ref?: Ref<HTMLButtonElement>
 }

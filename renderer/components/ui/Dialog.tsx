@@ -6,7 +6,6 @@ import { getPortalProps } from './portalProps.ts'
 
 export interface DialogProps {
   readonly title: string
-  readonly isOpen?: boolean
   readonly onClose: () => void
   readonly children: ReactNode
   /** Footer content before the primary button. */
@@ -16,13 +15,13 @@ export interface DialogProps {
 }
 
 /** A modal dialog that traps focus, closes on Escape, and restores focus when it closes. */
-export function Dialog({ title, isOpen = true, onClose, children, actions, primary, isWide }: DialogProps) {
+export function Dialog({ title, onClose, children, actions, primary, isWide }: DialogProps) {
   const { text, ...button } = primary ?? {}
   return (
     <ModalOverlay
       {...getPortalProps()}
       className={styles.backdrop ?? ''}
-      isOpen={isOpen}
+      isOpen
       isDismissable
       onOpenChange={open => !open && onClose()}
     >

@@ -1,4 +1,3 @@
-import type { Ref } from 'react'
 import { IconButton } from './buttons.tsx'
 import { Icon } from './Icon.tsx'
 import { KeyHint } from './KeyHint.tsx'
@@ -12,8 +11,6 @@ export interface FilterFieldProps {
   readonly onSubmit?: (() => void) | undefined
   /** Whether `/` focuses this field. Defaults to true. */
   readonly hasShortcut?: boolean
-  readonly error?: string | undefined
-  readonly ref?: Ref<HTMLInputElement>
 }
 
 /** A view's filter. Escape clears it, or blurs it if it is already empty. */

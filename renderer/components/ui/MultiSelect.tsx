@@ -1,7 +1,7 @@
 import { type ReactNode, useRef, useState } from 'react'
 import { Dialog, DialogTrigger, ListBox, ListBoxItem, Popover } from 'react-aria-components'
 import { Button } from './Button.tsx'
-import { Icon } from './Icon.tsx'
+import { DropdownButton } from './buttons.tsx'
 import { OptionCheckbox } from './OptionCheckbox.tsx'
 import styles from './Overlay.module.css'
 import { getPortalProps } from './portalProps.ts'
@@ -28,11 +28,10 @@ export function MultiSelect(props: MultiSelectProps) {
   const { label, selected, placeholder } = props
   return (
     <DialogTrigger>
-      <Button label={`${label}: ${selected.length === 0 ? placeholder : selected.join(', ')}`}>
+      <DropdownButton label={`${label}: ${selected.length === 0 ? placeholder : selected.join(', ')}`}>
         {label}
         {!props.isSelectionHidden && <span className={styles.value}>{formatSelection(props)}</span>}
-        <Icon name="chevronDown" />
-      </Button>
+      </DropdownButton>
       <Popover {...getPortalProps()} className={styles.popover ?? ''} offset={4} placement="bottom start">
         <Dialog aria-label={label}>
           <OptionList {...props} />

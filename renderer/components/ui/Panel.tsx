@@ -4,22 +4,16 @@ import type { Tone } from './tone.ts'
 
 export interface PanelProps {
   readonly title?: ReactNode
-  readonly actions?: ReactNode
   readonly children: ReactNode
   /** Sets the border color. */
   readonly tone?: Tone | undefined
 }
 
 /** A bordered card with an optional header. */
-export function Panel({ title, actions, children, tone }: PanelProps) {
+export function Panel({ title, children, tone }: PanelProps) {
   return (
     <div className={styles.panel} data-tone={tone}>
-      {(title !== undefined || actions !== undefined) && (
-        <div className="row shrinkable">
-          <div className="fill strong">{title}</div>
-          {actions}
-        </div>
-      )}
+      {title !== undefined && <div className="strong">{title}</div>}
       {children}
     </div>
   )

@@ -1,7 +1,7 @@
 import { type ReactNode, useRef, useState } from 'react'
 import { Dialog, DialogTrigger, ListBox, ListBoxItem, Popover } from 'react-aria-components'
 import { Button } from './Button.tsx'
-import { Icon } from './Icon.tsx'
+import { DropdownButton } from './buttons.tsx'
 import { focusFirstOption } from './MultiSelect.tsx'
 import styles from './Overlay.module.css'
 import { getPortalProps } from './portalProps.ts'
@@ -41,11 +41,10 @@ export function SearchSelect(props: SearchSelectProps) {
   return (
     <DialogTrigger isOpen={isOpen} onOpenChange={setIsOpen}>
       {props.trigger ?? (
-        <Button label={`${title} ${displayValue}`}>
+        <DropdownButton label={`${title} ${displayValue}`}>
           {title}
           {selected?.content ?? <span className={styles.value}>{displayValue}</span>}
-          <Icon name="chevronDown" />
-        </Button>
+        </DropdownButton>
       )}
       <Popover {...getPortalProps()} className={styles.popover ?? ''} offset={4} placement="bottom start">
         <Dialog aria-label={label}>

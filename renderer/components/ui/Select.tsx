@@ -1,6 +1,5 @@
 import { Select as AriaSelect, ListBox, ListBoxItem, Popover, SelectValue, Text } from 'react-aria-components'
-import { Button } from './Button.tsx'
-import { Icon } from './Icon.tsx'
+import { DropdownButton } from './buttons.tsx'
 import styles from './Overlay.module.css'
 import { getPortalProps } from './portalProps.ts'
 
@@ -22,11 +21,10 @@ export interface SelectProps<Id extends string> {
 export function Select<Id extends string>({ label, options, value, onChange }: SelectProps<Id>) {
   return (
     <AriaSelect aria-label={label} value={value} onChange={key => key !== null && onChange(key as Id)}>
-      <Button>
+      <DropdownButton>
         {label}
         <SelectValue className={styles.value ?? ''}>{({ selectedText }) => selectedText}</SelectValue>
-        <Icon name="chevronDown" />
-      </Button>
+      </DropdownButton>
       <Popover {...getPortalProps()} className={styles.popover ?? ''} offset={4}>
         <ListBox className={styles.list ?? ''} items={options}>
           {option => (

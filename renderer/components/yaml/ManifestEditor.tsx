@@ -1,5 +1,6 @@
 import { type Ref, useEffect, useImperativeHandle, useLayoutEffect, useRef, useState } from 'react'
 import type { CelEditorContext } from '#renderer/components/cel/targets.ts'
+import { useLatest } from '#renderer/components/ui/index.ts'
 import { useSettings } from '#renderer/platform/live/index.ts'
 import { defaultSettings } from '#shared/ipc/index.ts'
 import { type EditorProblem, ManifestView } from './manifestView.ts'
@@ -25,7 +26,6 @@ export interface ManifestEditorProps {
   readonly loadSchema?: SchemaLoader
   /** Turns on CEL checks and completion in policies and webhook configurations. */
   readonly cel?: CelEditorContext | null
-  readonly onProblems?: (problems: readonly EditorProblem[]) => void
   readonly ref?: Ref<ManifestEditorHandle>
 }
 
@@ -39,8 +39,7 @@ export function ManifestEditor(props: ManifestEditorProps) {
   const { text, problems = noProblems, isReadOnly = false, validationMode = 'full', cel = null, ref } = props
   const containerRef = useRef<HTMLDivElement>(null)
   const viewRef = useRef<ManifestView | null>(null)
-  const propsRef = useRef(props)
-  propsRef.current = props
+  const propsRef = useLatest(props)
   const [allProblems, setAllProblems] = useState<readonly EditorProblem[]>(noProblems)
   const settings = useSettings()?.editor ?? defaultSettings.editor
   useEffect(() => {
@@ -79,7 +78,7 @@ export function ManifestEditor(props: ManifestEditorProps) {
 function createView(
   container: HTMLElement,
   propsRef: { readonly current: ManifestEditorProps },
-  setAllProblems: (problems: readonly EditorProblem[]) => void,
+  onProblems: (problems: readonly EditorProblem[]) => void,
 ): ManifestView {
   const { label, text, placeholder = '', isReadOnly = false, autoFocus = false } = propsRef.current
   const instance = new ManifestView(container, {
@@ -89,10 +88,7 @@ function createView(
     isReadOnly,
     onChange: next => propsRef.current.onChange(next),
     loadSchema: async (apiVersion, kind) => (await propsRef.current.loadSchema?.(apiVersion, kind)) ?? null,
-    onProblems: problems => {
-      setAllProblems(problems)
-      propsRef.current.onProblems?.(problems)
-    },
+    onProblems,
   })
   if (autoFocus) instance.focus()
   return instance

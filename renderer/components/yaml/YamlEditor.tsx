@@ -1,4 +1,5 @@
 import { useEffect, useRef } from 'react'
+import { useLatest } from '#renderer/components/ui/index.ts'
 import { useSettings } from '#renderer/platform/live/index.ts'
 import { defaultSettings } from '#shared/ipc/index.ts'
 import styles from './YamlEditor.module.css'
@@ -20,8 +21,7 @@ export function YamlEditor(props: YamlEditorProps) {
   const { text, problem = null } = props
   const containerRef = useRef<HTMLDivElement>(null)
   const editorRef = useRef<YamlTextEditor | null>(null)
-  const latestProps = useRef(props)
-  latestProps.current = props
+  const latestProps = useLatest(props)
   const settings = useSettings()?.editor ?? defaultSettings.editor
   useEffect(() => {
     if (containerRef.current === null) return

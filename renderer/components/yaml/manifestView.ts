@@ -5,7 +5,7 @@ import { searchKeymap } from '@codemirror/search'
 import { Compartment, EditorState, type Extension, StateEffect, Transaction } from '@codemirror/state'
 import { EditorView, keymap, placeholder } from '@codemirror/view'
 import type { CelEditorContext, CelScope } from '#renderer/components/cel/targets.ts'
-import { announce } from '#renderer/components/ui/index.ts'
+import { announce, computeReplacement } from '#renderer/components/ui/index.ts'
 import type { TextEdit } from '#shared/manifest/problems.ts'
 import { baseYamlExtensions } from './baseExtensions.ts'
 import { editingExtensions } from './editingExtensions.ts'
@@ -19,7 +19,6 @@ import {
   problemMarks,
   showProblems,
 } from './problemMarks.ts'
-import { computeReplacement } from './replacement.ts'
 import { TextEditor } from './textEditor.ts'
 import type { ValidationMode, ValidationResult } from './validation.ts'
 import { ManifestValidator, type SchemaLoader } from './validator.ts'

@@ -1,8 +1,8 @@
 import { Compartment, EditorState, type Extension, type TransactionSpec } from '@codemirror/state'
 import { EditorView } from '@codemirror/view'
+import { computeReplacement } from '#renderer/components/ui/index.ts'
 import type { EditorSettings } from '#shared/ipc/index.ts'
 import { createAppearance } from './appearance.ts'
-import { computeReplacement } from './replacement.ts'
 
 /** A CodeMirror view that follows the editor settings. `onChange` reports the user's edits, not `setText`. */
 export class TextEditor {

@@ -19,7 +19,6 @@ export function FlowControl({ context, params, result, isIncomplete }: TabProps<
           namespace: '',
           name,
           cells: [name, precedence, priorityLevel, limit],
-          metrics: {},
         }),
       ),
     [schemas],

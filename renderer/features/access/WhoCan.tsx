@@ -39,7 +39,7 @@ function toRows(subject: AllowedSubject): readonly LocalRow[] {
     const scopeLabel = summarizeList(namespaces) || 'cluster-wide'
     const roleLabel = summarizeList(roles) || 'built in'
     const cells = [name, kind, verbs.join(', '), scopeLabel, reviewLabels[review.state], roleLabel]
-    return { key: `${index} ${subjectKey(subject)}`, namespace: '', name, cells, metrics: {} }
+    return { key: `${index} ${subjectKey(subject)}`, namespace: '', name, cells }
   })
 }
 

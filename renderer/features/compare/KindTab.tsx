@@ -181,5 +181,5 @@ function toRow(row: ObjectDifference, beforeLabel: string, afterLabel: string): 
   const stateLabel =
     state === 'different' ? 'different' : `only in ${state === 'onlyBefore' ? beforeLabel : afterLabel}`
   const cells = [namespace, name, stateLabel, state === 'different' ? changes : null, fields.join(', ')]
-  return { key: keyOf(row), namespace, name, cells, metrics: {} }
+  return { key: keyOf(row), namespace, name, cells }
 }

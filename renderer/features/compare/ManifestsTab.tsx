@@ -1,7 +1,14 @@
 import { useMemo, useState } from 'react'
 import { pickPaths } from '#renderer/components/panels/saving.ts'
 import { column, type LocalRow } from '#renderer/components/table/index.ts'
-import { Button, EmptyState, FilterField, PathField, useDelay } from '#renderer/components/ui/index.ts'
+import {
+  Button,
+  EmptyState,
+  FilterField,
+  Loading,
+  PathField,
+  useDelay,
+} from '#renderer/components/ui/index.ts'
 import type { ContextProps } from '#renderer/components/view/props.ts'
 import { isDesktop } from '#renderer/platform/bridge/index.ts'
 import { useCall, useContextEntry, usePathCompletions, useStream } from '#renderer/platform/live/index.ts'
@@ -68,17 +75,16 @@ function DriftResult({ context, path }: { readonly context: ContextId; readonly 
     namespace: '',
     rules: useIgnoreRules(),
   })
-  const showLoading = useDelay(200)
   const failure = error ?? value?.error
   if (failure !== undefined)
     return <EmptyState tone="bad" title="Comparison failed" detail={failure.message} />
   if (value === null || value.phase !== 'done')
-    return showLoading ? (
-      <EmptyState
+    return (
+      <Loading
         title={value?.phase === 'comparing' ? 'Running dry run…' : 'Loading manifests…'}
         detail={value === null || value.fileCount === 0 ? '' : pluralize(value.fileCount, 'file')}
       />
-    ) : null
+    )
   if (value.rows.length === 0)
     return <EmptyState title="No manifests found" detail="Only .yaml, .yml and .json files are compared." />
   return <DriftTable context={context} drift={value} />
@@ -159,7 +165,7 @@ function toRow({ index, kind, ref, title, state, changes, fields, file, line, me
     `${file}:${line}`,
     details,
   ]
-  return { key: String(index), namespace, name, cells, metrics: {} }
+  return { key: String(index), namespace, name, cells }
 }
 
 interface ManifestDiffProps extends ContextProps {

@@ -8,7 +8,7 @@ import {
 } from '#renderer/components/table/index.ts'
 import { Button, EmptyState, PopupMenu, SplitPane } from '#renderer/components/ui/index.ts'
 import { getBoundAction } from '#renderer/platform/keys/keymap.ts'
-import { useSessions, useSettings } from '#renderer/platform/live/index.ts'
+import { useSessions } from '#renderer/platform/live/index.ts'
 import type { ContextEntry, ContextList, Row } from '#shared/ipc/index.ts'
 import { ContextCell } from './ContextCell.tsx'
 import { ContextDetails } from './ContextDetails.tsx'
@@ -16,8 +16,6 @@ import { ContextOptionsDialog } from './ContextOptions.tsx'
 import { getContextActions } from './contextActions.ts'
 import type { ContextListProps } from './props.ts'
 import { buildContextRows, contextColumns, withRemovedOpenContexts } from './rows.ts'
-
-const noop = () => undefined
 
 interface ContextTableProps extends ContextListProps {
   /** Called when a row is selected or the selection is cleared. */
@@ -35,7 +33,6 @@ export function ContextTable({
   opener,
 }: ContextTableProps) {
   const sessions = useSessions()
-  const rowHeight = useSettings()?.density === 'comfortable' ? 32 : 26
   const [sort, setSort] = useState<Sort>({ column: 'Name', descending: false })
   const [selectedId, setSelectedId] = useState<string>()
   const [menu, setMenu] = useState<RowMenuRequest | null>(null)
@@ -77,8 +74,6 @@ export function ContextTable({
               snapshot={snapshot}
               columns={contextColumns}
               sort={sort}
-              rowHeight={rowHeight}
-              setWindow={noop}
               onSort={setSort}
               onOpen={open}
               onCursorChange={({ row }) => {

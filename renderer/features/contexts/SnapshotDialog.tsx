@@ -1,7 +1,7 @@
 import { type KeyboardEvent, useState } from 'react'
 import { openFilesToApply } from '#renderer/components/panels/review.ts'
 import {
-  announce,
+  announceError,
   Button,
   ConfirmDialog,
   Icon,
@@ -12,7 +12,7 @@ import {
 import { engine } from '#renderer/platform/bridge/index.ts'
 import { usePathCompletions, waitForContext } from '#renderer/platform/live/index.ts'
 import { navigate, urlFor } from '#renderer/routing/index.ts'
-import { errorBody } from '#shared/errors/index.ts'
+import { isCanceled } from '#shared/errors/index.ts'
 import { ApplyFiles } from './ApplyFiles.tsx'
 import styles from './Snapshot.module.css'
 
@@ -130,7 +130,6 @@ export async function openSnapshot(paths: readonly string[]): Promise<void> {
   navigate(urlFor.context(context))
   // The context's view shows loading progress and errors. Only report a failure to start.
   engine.call('contexts.open', { context }).catch((error: unknown) => {
-    const body = errorBody(error)
-    if (body.kind !== 'cancelled') announce(body.message)
+    if (!isCanceled(error)) announceError(error)
   })
 }

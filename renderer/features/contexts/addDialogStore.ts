@@ -11,30 +11,26 @@ interface AddDialogState {
   readonly paths: readonly string[]
 }
 
-const useDialogStore = create<AddDialogState>()(() => ({ dialog: null, paths: [] }))
-
-export function useAddDialog(): AddDialogState {
-  return useDialogStore()
-}
+export const useAddDialog = create<AddDialogState>()(() => ({ dialog: null, paths: [] }))
 
 export function closeAddDialog(): void {
-  useDialogStore.setState({ dialog: null, paths: [] })
+  useAddDialog.setState({ dialog: null, paths: [] })
 }
 
 /** Opens a dialog. For a snapshot, the desktop app first shows the native file picker. */
 export function showAddDialog(dialog: AddDialogType, paths: readonly string[] = []): void {
   if (dialog === 'snapshot' && paths.length === 0) pickSnapshotFiles().catch(announceError)
-  else useDialogStore.setState({ dialog, paths })
+  else useAddDialog.setState({ dialog, paths })
 }
 
 async function pickSnapshotFiles(): Promise<void> {
   const { host } = await engine.call('diagnostics.info', {})
   if (host === 'serve') {
-    useDialogStore.setState({ dialog: 'snapshot', paths: [] })
+    useAddDialog.setState({ dialog: 'snapshot', paths: [] })
     return
   }
   const title = 'Open snapshot or YAML'
   const paths = await engine.call('host.pickPaths', { title, mode: 'filesOrFolders' })
   // Show the selection in the dialog, so that the user can add more paths.
-  if (paths !== null && paths.length > 0) useDialogStore.setState({ dialog: 'snapshot', paths })
+  if (paths !== null && paths.length > 0) useAddDialog.setState({ dialog: 'snapshot', paths })
 }

@@ -1,4 +1,9 @@
-import type { DisplayColumn, Sort, TableSnapshot } from '#renderer/components/table/index.ts'
+import {
+  type DisplayColumn,
+  emptySnapshot,
+  type Sort,
+  type TableSnapshot,
+} from '#renderer/components/table/index.ts'
 import type { Tone } from '#renderer/components/ui/index.ts'
 import type { ContextEntry, Row, SessionState } from '#shared/ipc/index.ts'
 import { splitFilterTerms } from '#shared/text/index.ts'
@@ -135,17 +140,7 @@ export function buildContextRows(
       (sort.descending ? compare(b, a) : compare(a, b)) ||
       collator.compare(a.name, b.name),
   )
-  return {
-    columns: [],
-    start: 0,
-    rows,
-    matchCount: rows.length,
-    total: entries.length,
-    sources: [],
-    changesPerSecond: 0,
-    error: null,
-    isLoaded: true,
-  }
+  return { ...emptySnapshot, rows, matchCount: rows.length, total: entries.length, isLoaded: true }
 }
 
 /** Returns the text that the filter searches: the row's cells, and the context and cluster names. */

@@ -1,8 +1,8 @@
 import { useState } from 'react'
-import { announce, CodeBlock, ConfirmDialog, Dialog } from '#renderer/components/ui/index.ts'
+import { announceError, CodeBlock, ConfirmDialog, Dialog } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
 import { navigate, urlFor } from '#renderer/routing/index.ts'
-import { errorBody } from '#shared/errors/index.ts'
+import { isCanceled } from '#shared/errors/index.ts'
 import type { ContextEntry } from '#shared/ipc/index.ts'
 import styles from './Contexts.module.css'
 
@@ -18,11 +18,7 @@ export interface ContextOpener {
  * Opens contexts, handling invalid entries and consent prompts. Navigates to the opened context unless
  * `skipNavigation` is set.
  */
-export function useOpenContext({
-  skipNavigation = false,
-}: {
-  readonly skipNavigation?: boolean
-} = {}): ContextOpener {
+export function useOpenContext({ skipNavigation = false } = {}): ContextOpener {
   const [pendingEntry, setPendingEntry] = useState<ContextEntry | null>(null)
   const openContext = async (entry: ContextEntry, hasConsent: boolean) => {
     try {
@@ -33,8 +29,7 @@ export function useOpenContext({
       await opened
       if (!skipNavigation) navigate(urlFor.context(entry.id))
     } catch (error) {
-      const body = errorBody(error)
-      if (body.kind !== 'cancelled') announce(body.message)
+      if (!isCanceled(error)) announceError(error)
     }
   }
   return {

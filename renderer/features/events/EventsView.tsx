@@ -131,7 +131,6 @@ function toRow(group: EventGroup): LocalRow {
     namespace,
     name,
     cells: [lastSeen, type, reason, name, message, count, kind, namespace, firstSeen],
-    metrics: {},
   }
 }
 

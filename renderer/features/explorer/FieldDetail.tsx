@@ -21,9 +21,9 @@ interface FieldDetailProps {
 
 /** Shows the schema of a field, or of the kind itself if `fieldKey` is empty. */
 export function FieldDetail({ kindRef, fieldKey }: FieldDetailProps) {
-  const { context, group, version, kind } = kindRef
+  const { context, group, kind } = kindRef
   const path = [...parseFieldKey(fieldKey)]
-  const { value, error } = useCall('explorer.fields', { context, group, version, kind, path })
+  const { value, error } = useCall('explorer.fields', { ...kindRef, path })
   const versions = useCall('explorer.fieldVersions', { context, group, kind, path }).value
   if (error !== null) return <EmptyState tone="warning" title="Field not found" detail={error.message} />
   if (value === null) return null

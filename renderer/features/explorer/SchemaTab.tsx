@@ -18,7 +18,7 @@ import { FieldSummary } from './FieldSummary.tsx'
 import { toFieldKey } from './fieldKey.ts'
 import type { ContextKindRef } from './kindRef.ts'
 import { Tree, type TreeRow } from './Tree.tsx'
-import { useFieldTree } from './useFieldTree.ts'
+import { rootKey, useFieldTree } from './useFieldTree.ts'
 import { VersionDifferences } from './VersionDifferences.tsx'
 
 interface SchemaTabProps extends ContextProps {
@@ -88,10 +88,9 @@ interface KindSchemaViewProps {
 function KindSchemaView({ kindRef, versions, path, onNavigate }: KindSchemaViewProps) {
   const [search, setSearch] = useState('')
   const tree = useFieldTree(kindRef, path)
-  const { context, group, version, kind } = kindRef
   const results = useCall(
     'explorer.searchFields',
-    search.trim() === '' ? null : { context, group, version, kind, text: search.trim().slice(0, 200) },
+    search.trim() === '' ? null : { ...kindRef, text: search.trim().slice(0, 200) },
   )
   if (tree.error !== null) return <ErrorState tone="warning" title="No schema available" error={tree.error} />
   const isSearch = search.trim() !== ''
@@ -113,7 +112,7 @@ function KindSchemaView({ kindRef, versions, path, onNavigate }: KindSchemaViewP
           )}
           {rows.length > 0 && (
             <Tree
-              label={`Fields of ${kind}`}
+              label={`Fields of ${kindRef.kind}`}
               rows={rows}
               onToggle={tree.toggle}
               onSelect={id => onNavigate({ path: id === rootKey ? '' : id })}
@@ -130,9 +129,6 @@ function KindSchemaView({ kindRef, versions, path, onNavigate }: KindSchemaViewP
     />
   )
 }
-
-/** The key that `useFieldTree` uses for the kind itself. */
-const rootKey = toFieldKey([])
 
 function formatResultCount(count: number): string {
   if (count === 0) return 'No matching fields.'

@@ -1,5 +1,5 @@
 import { printYaml } from '#shared/diff/index.ts'
-import { isMapping, tryParseJsonExact } from '#shared/kube/index.ts'
+import { isMapping, listAt, tryParseJsonExact } from '#shared/kube/index.ts'
 
 /** Longer bodies are truncated for display but can still be copied in full. */
 export const maxDisplayLength = 400_000
@@ -26,22 +26,15 @@ export function parseTable(text: string): ParsedTable | null {
   const value = tryParseJsonExact(text)
   if (!isMapping(value) || value.kind !== 'Table' || !Array.isArray(value.columnDefinitions)) return null
   const columns = value.columnDefinitions.map(column => (isMapping(column) ? String(column.name) : ''))
-  const rows = (Array.isArray(value.rows) ? value.rows : []).map(row =>
-    isMapping(row) && Array.isArray(row.cells) ? row.cells.map(formatCell) : [],
-  )
+  const rows = listAt(value, 'rows').map(row => listAt(row, 'cells').map(formatCell))
   return { columns, rows }
 }
 
 function formatCell(value: unknown): string {
-  return value === null || value === undefined
-    ? ''
-    : typeof value === 'string'
-      ? value
-      : JSON.stringify(value)
+  if (value === null || value === undefined) return ''
+  return typeof value === 'string' ? value : JSON.stringify(value)
 }
 
 export function truncateForDisplay(text: string): { readonly text: string; readonly isTruncated: boolean } {
-  return text.length <= maxDisplayLength
-    ? { text, isTruncated: false }
-    : { text: text.slice(0, maxDisplayLength), isTruncated: true }
+  return { text: text.slice(0, maxDisplayLength), isTruncated: text.length > maxDisplayLength }
 }

@@ -8,7 +8,8 @@ import { parseFieldKey, toFieldKey } from './fieldKey.ts'
 import type { ContextKindRef } from './kindRef.ts'
 import type { TreeRow } from './Tree.tsx'
 
-const rootKey = toFieldKey([])
+/** The key of the kind itself. */
+export const rootKey = toFieldKey([])
 
 export interface FieldTree {
   readonly rows: readonly TreeRow[]

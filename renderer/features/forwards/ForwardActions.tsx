@@ -4,12 +4,8 @@ import { engine } from '#renderer/platform/bridge/index.ts'
 import type { Forward } from '#shared/ipc/index.ts'
 import { canStop, getBrowserUrl, getConnectAddress } from './format.ts'
 
-export interface ForwardActionsProps {
-  readonly forward: Forward
-}
-
 /** The Start/Stop, Copy and Remove buttons of a port forward. */
-export function ForwardActions({ forward }: ForwardActionsProps) {
+export function ForwardActions({ forward }: { readonly forward: Forward }) {
   const { id, ref, address, ports } = forward
   /** Starting can take minutes and can be stopped, so only stopping or removing disables the buttons. */
   const [isBusy, setIsBusy] = useState(false)

@@ -47,7 +47,6 @@ function toRow(release: HelmRevision): LocalRow {
       updatedAt || null,
       error?.message ?? (release.upgradeBlocker || description),
     ],
-    metrics: {},
   }
 }
 

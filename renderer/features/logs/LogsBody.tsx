@@ -1,8 +1,6 @@
 import { type KeyboardEvent, type RefObject, useEffect, useRef, useState } from 'react'
 import { SplitPane } from '#renderer/components/ui/index.ts'
-import type { ContextProps } from '#renderer/components/view/props.ts'
 import { useDiscovery, useSettings, useStableValue } from '#renderer/platform/live/index.ts'
-import type { LogParams } from '#renderer/routing/index.ts'
 import type { LogTarget } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import { LineDetail } from './detail/LineDetail.tsx'
@@ -22,19 +20,14 @@ import { LogToolbar } from './toolbar/LogToolbar.tsx'
 import { useLogActions } from './useLogActions.ts'
 import { useLogSession } from './useLogSession.ts'
 
-export interface LogsBodyProps extends ContextProps {
-  readonly params: LogParams
-  readonly onChange: (patch: Partial<Omit<LogParams, 'target'>>) => void
-  /** Opens the same logs in a tab or in the dock. */
-  readonly moveAction: { readonly label: string; readonly open: () => void }
-}
+export type LogsBodyProps = Pick<LogViewerProps, 'context' | 'params' | 'onChange' | 'moveAction'>
 
 const noHiddenSources: readonly number[] = []
 
 /** The log viewer with its toolbars, details pane and status bar. */
 export function LogsBody({ context, params, onChange, moveAction }: LogsBodyProps) {
   const targetLabel = useTargetLabel(context, params.target)
-  const [hiddenSources, setHiddenSources] = useState(noHiddenSources)
+  const [hiddenSourceIds, setHiddenSourceIds] = useState(noHiddenSources)
   const [mode, setMode] = useState<FollowMode>('following')
   const [cursor, setCursor] = useState<CursorState>({ entry: undefined, selectedCount: 0 })
   const [isDetailOpen, setIsDetailOpen] = useState(false)
@@ -42,16 +35,16 @@ export function LogsBody({ context, params, onChange, moveAction }: LogsBodyProp
   const [menu, setMenu] = useState<MenuTarget | null>(null)
   const grid = useRef<LogGrid>(null)
   const root = useRef<HTMLDivElement>(null)
-  const logs = useLogSession(context, params, hiddenSources)
+  const logs = useLogSession(context, params, hiddenSourceIds)
   const { feed, tags: sourceTags } = logs
   // Source IDs are specific to a feed, so reset the hidden sources when the feed changes.
-  useEffect(() => (feed === null ? undefined : setHiddenSources(noHiddenSources)), [feed])
-  const viewState = { params, hiddenSourceIds: hiddenSources, isDetailOpen, onChange }
+  useEffect(() => (feed === null ? undefined : setHiddenSourceIds(noHiddenSources)), [feed])
+  const viewState = { params, hiddenSourceIds, isDetailOpen, onChange }
   const actions = useLogActions({
     ...viewState,
     feed,
     grid,
-    setHiddenSourceIds: setHiddenSources,
+    setHiddenSourceIds,
     setIsSaving,
     setIsDetailOpen,
   })

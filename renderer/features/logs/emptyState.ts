@@ -2,14 +2,12 @@ import type { Tone } from '#renderer/components/ui/index.ts'
 import type { LogParams } from '#renderer/routing/index.ts'
 import { type AppErrorBody, isNotInSnapshot } from '#shared/errors/index.ts'
 import type { LogSource } from '#shared/ipc/index.ts'
-import type { LogStats } from './feed/LogFeed.ts'
+import type { LogState } from './feed/LogFeed.ts'
 
-export interface EmptyLogsInput {
+export interface EmptyLogsInput extends LogState {
   readonly params: LogParams
   /** For example `Deployment web`. */
   readonly targetLabel: string
-  readonly stats: LogStats | null
-  readonly error: AppErrorBody | null
   readonly isSnapshot: boolean
 }
 
@@ -26,9 +24,7 @@ export interface EmptyLogsState {
 /** Explains why there are no lines to show. */
 export function getEmptyState(input: EmptyLogsInput): EmptyLogsState {
   const { stats, error, targetLabel } = input
-  const toErrorState = (cause: AppErrorBody, otherErrors: readonly AppErrorBody[] = []) =>
-    createErrorState(input, cause, otherErrors)
-  if (error !== null) return toErrorState(error)
+  if (error !== null) return createErrorState(input, error)
   if (stats === null) return createLoadingState('Loading logs', `Source: ${targetLabel}.`)
   if (stats.unscannedCount !== undefined)
     return createLoadingState(
@@ -43,7 +39,7 @@ export function getEmptyState(input: EmptyLogsInput): EmptyLogsState {
       canClearFilter: true,
     }
   const [problem, ...problems] = stats.problems
-  if (stats.sources.length === 0 && problem !== undefined) return toErrorState(problem, problems)
+  if (stats.sources.length === 0 && problem !== undefined) return createErrorState(input, problem, problems)
   return describeSources(input, stats.sources)
 }
 

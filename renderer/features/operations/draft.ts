@@ -1,5 +1,13 @@
 import type { Operation, OperationType } from '#shared/ipc/index.ts'
-import { type KubeObject, numberAt, objectsAt, textAt } from '#shared/kube/index.ts'
+import {
+  configKeyErrors,
+  type KubeObject,
+  labelValueErrors,
+  numberAt,
+  objectsAt,
+  qualifiedNameErrors,
+  textAt,
+} from '#shared/kube/index.ts'
 
 /** Operations without options, which go straight to the review. */
 export const operationsWithoutForm: ReadonlySet<OperationType> = new Set([
@@ -76,33 +84,23 @@ function generateJobName(name: string): string {
   return `${name.slice(0, 48).replace(/\.$/, '')}-${Date.now().toString(36)}`
 }
 
-const qualifiedNamePattern = /^([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)$/
-const labelValuePattern = /^([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?$/
-const dnsPrefixPattern = /^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$/
-const dataKeyPattern = /^[-._a-zA-Z0-9]{1,253}$/
-
 /** Validates a label, annotation or taint key (IsQualifiedName). Returns an error message or null. */
 export function validateMetadataKey(key: string): string | null {
-  const [name = '', domain, ...extra] = key.split('/').reverse()
-  const isValid =
-    extra.length === 0 &&
-    qualifiedNamePattern.test(name) &&
-    (domain === undefined || (domain.length <= 253 && dnsPrefixPattern.test(domain)))
-  return isValid
+  return qualifiedNameErrors(key).length === 0
     ? null
     : 'A key can have up to 63 letters, digits, “-”, “_” or “.”. It must start and end with a letter or digit. It can have a DNS prefix, such as example.com/.'
 }
 
 /** Validates a label value (IsValidLabelValue). Returns an error message or null. */
 export function validateLabelValue(value: string): string | null {
-  return labelValuePattern.test(value)
+  return labelValueErrors(value).length === 0
     ? null
     : 'A value can have up to 63 letters, digits, “-”, “_” or “.”. Unless it is empty, it must start and end with a letter or digit.'
 }
 
 /** Validates a ConfigMap or Secret key (IsConfigMapKey). Returns an error message or null. */
 export function validateDataKey(key: string): string | null {
-  return dataKeyPattern.test(key) && key !== '.' && !key.startsWith('..')
+  return configKeyErrors(key).length === 0
     ? null
     : 'A key can have up to 253 letters, digits, “-”, “_” or “.”. It must not be “.” or start with “..”.'
 }

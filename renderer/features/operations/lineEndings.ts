@@ -1,3 +1,5 @@
+import { computeReplacement } from '#renderer/components/ui/index.ts'
+
 const lineEndingPattern = /\r\n|\r|\n/g
 
 /** Converts all line endings to LF, as a textarea does. */
@@ -12,16 +14,10 @@ export function normalizeLineEndings(text: string): string {
 export function restoreLineEndings(original: string, edited: string): string {
   const endings = original.match(lineEndingPattern) ?? []
   const normalized = normalizeLineEndings(original)
-  const maxCommon = Math.min(normalized.length, edited.length)
-  let prefixLength = 0
-  while (prefixLength < maxCommon && normalized[prefixLength] === edited[prefixLength]) prefixLength++
-  let suffixLength = 0
-  while (
-    suffixLength < maxCommon - prefixLength &&
-    normalized.at(-1 - suffixLength) === edited.at(-1 - suffixLength)
-  )
-    suffixLength++
-  const middleEnd = edited.length - suffixLength
+  const edit = computeReplacement(normalized, edited)
+  if (edit === null) return original
+  const prefixLength = edit.from
+  const middleEnd = edit.from + edit.insert.length
   const defaultEnding = findDominantEnding(endings)
   let prefixIndex = 0
   const suffixCount = countEndings(edited.slice(middleEnd))

@@ -1,4 +1,4 @@
-import { Button, Icon, Menu, type MenuEntry } from '#renderer/components/ui/index.ts'
+import { Button, DropdownButton, Menu, type MenuEntry } from '#renderer/components/ui/index.ts'
 import type { OperationAction } from './operationActions.ts'
 
 interface OperationButtonsProps {
@@ -23,9 +23,9 @@ export function OperationButtons({ actions, maxButtons }: OperationButtonsProps)
         <Menu
           label="Actions"
           trigger={
-            <Button label="More actions">
-              {buttonActions.length === 0 ? 'Actions' : 'More'} <Icon name="chevronDown" />
-            </Button>
+            <DropdownButton label="More actions">
+              {buttonActions.length === 0 ? 'Actions' : 'More'}{' '}
+            </DropdownButton>
           }
           entries={toMenuEntries(menuActions)}
         />

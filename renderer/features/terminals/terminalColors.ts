@@ -1,4 +1,5 @@
 import type { ITheme } from '@xterm/xterm'
+import { resolveColor } from '#renderer/components/charts/colors.ts'
 
 /** Maps xterm.js theme keys to CSS tokens. */
 const tokens = {
@@ -33,20 +34,13 @@ const tokens = {
 /** Resolves the current theme's colors within a container. */
 export function getTerminalTheme(container: HTMLElement): ITheme {
   return Object.fromEntries(
-    Object.entries(tokens).map(([name, token]) => [name, resolveColor(container, token)]),
+    Object.entries(tokens).map(([name, token]) => [name, resolveColor(container, `--${token}`)]),
   )
 }
 
-/** A token contains both light and dark values, so it must be resolved through an element's style. */
-function resolveColor(container: HTMLElement, token: string): string {
-  const probe = container.appendChild(document.createElement('span'))
-  probe.style.color = `var(--${token})`
-  const { color } = getComputedStyle(probe)
-  probe.remove()
-  return color
-}
-
 export function resolveHexColor(container: HTMLElement, token: string): string {
-  const [red = 0, green = 0, blue = 0] = (resolveColor(container, token).match(/[\d.]+/g) ?? []).map(Number)
+  const [red = 0, green = 0, blue = 0] = (resolveColor(container, `--${token}`).match(/[\d.]+/g) ?? []).map(
+    Number,
+  )
   return `#${[red, green, blue].map(channel => Math.round(channel).toString(16).padStart(2, '0')).join('')}`
 }

@@ -49,29 +49,15 @@ export function FilesDialog({ context, objectRef, onClose }: FilesDialogProps) {
     )
   return (
     <Dialog title={title} onClose={onClose} actions={<Button onPress={onClose}>Close</Button>}>
-      <Placeholder
-        errorText={disabledReason ?? failure?.message ?? null}
-        isBlocked={disabledReason !== null}
-      />
+      {disabledReason !== null ? (
+        <EmptyState tone="unknown" title="Files unavailable" detail={disabledReason} />
+      ) : failure !== null ? (
+        <EmptyState tone="bad" title="Cannot load the Pod" detail={failure.message} />
+      ) : (
+        <Loading title="Loading Pod…" />
+      )}
     </Dialog>
   )
-}
-
-interface PlaceholderProps {
-  readonly errorText: string | null
-  readonly isBlocked: boolean
-}
-
-function Placeholder({ errorText, isBlocked }: PlaceholderProps) {
-  if (errorText !== null)
-    return (
-      <EmptyState
-        tone={isBlocked ? 'unknown' : 'bad'}
-        title={isBlocked ? 'Files unavailable' : 'Cannot load the Pod'}
-        detail={errorText}
-      />
-    )
-  return <Loading title="Loading Pod…" />
 }
 
 /** Init containers have usually exited, so they are offered only while running. */

@@ -3,12 +3,8 @@ import { engine } from '#renderer/platform/bridge/index.ts'
 import type { Transfer } from '#shared/ipc/index.ts'
 import { basename } from './paths.ts'
 
-export interface TransferActionsProps {
-  readonly transfer: Transfer
-}
-
 /** Shows Cancel for a running transfer. Otherwise, offers to retry, copy the path or remove it. */
-export function TransferActions({ transfer }: TransferActionsProps) {
+export function TransferActions({ transfer }: { readonly transfer: Transfer }) {
   const { id, phase, source, destination, reason } = transfer
   const { run, isBusy } = useAction(announceError)
   const name = basename(source) || source

@@ -39,7 +39,7 @@ export const allMetricColumns = computeResources.flatMap(([, name]) => [
 ])
 export const usageColumns = computeResources.map(([, name]) => ({ name, description: `${name} usage` }))
 
-type MetricCells = LocalRow['metrics']
+type MetricCells = NonNullable<LocalRow['metrics']>
 
 /**
  * Builds the usage, request and limit cells. Each is shown as a share of a bound: the node's allocatable

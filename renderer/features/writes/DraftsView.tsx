@@ -1,7 +1,8 @@
-import { getDraftUrl, openEditor } from '#renderer/components/panels/review.ts'
+import { openEditor } from '#renderer/components/panels/review.ts'
 import { Age, announceError, Button, Chip, DockTable, EmptyState } from '#renderer/components/ui/index.ts'
 import type { ContextProps } from '#renderer/components/view/props.ts'
 import { useContextEntry, useStream } from '#renderer/platform/live/index.ts'
+import { urlFor } from '#renderer/routing/index.ts'
 import { DiscardButton } from './DiscardButton.tsx'
 import styles from './Writes.module.css'
 
@@ -36,7 +37,7 @@ export function DraftsView({ context }: ContextProps) {
             <tbody key={draft.id}>
               <tr>
                 <td>
-                  <a href={getDraftUrl(context, draft.id)}>{draft.title}</a>
+                  <a href={urlFor.edit(context, draft.id)}>{draft.title}</a>
                 </td>
                 <td>{draft.kind}</td>
                 <td>{draft.isOnDisk ? 'Disk' : 'Memory only (contains Secret values)'}</td>

@@ -3,7 +3,7 @@ import { resolveViolationRef, ViolationLine } from '#renderer/components/problem
 import { VirtualTable } from '#renderer/components/table/index.ts'
 import { ScrollRegion, useMinWidth } from '#renderer/components/ui/index.ts'
 import type { ContextProps } from '#renderer/components/view/props.ts'
-import { useDiscovery, useSettings } from '#renderer/platform/live/index.ts'
+import { useDiscovery } from '#renderer/platform/live/index.ts'
 import { navigate, urlFor } from '#renderer/routing/index.ts'
 import type { Row, Violation, ViolationQuery, ViolationsView } from '#shared/ipc/index.ts'
 import styles from './Audit.module.css'
@@ -15,7 +15,7 @@ import {
   violationColumns,
 } from './violationRows.ts'
 
-interface ViolationTableProps extends ContextProps {
+export interface ViolationTableProps extends ContextProps {
   readonly view: ViolationsView
   /** The query that produced `view`. */
   readonly query: ViolationQuery
@@ -23,9 +23,6 @@ interface ViolationTableProps extends ContextProps {
   readonly onChange: (patch: Partial<ViolationQuery>) => void
 }
 
-const noop = (): void => undefined
-const emptyContextName = (): string => ''
-const defaultContextColor = (): number => 0
 const sortByResult = { column: 'Result', descending: false }
 const sortByDraft = { column: 'Draft', descending: false }
 const sortByCount = { column: 'Violations', descending: true }
@@ -36,7 +33,6 @@ export const getDefaultSort = (isDraft: boolean): NonNullable<ViolationQuery['so
 /** Shows the visible rows and the full message of the active row. */
 export function ViolationTable({ context, view, query, isDraft, onChange }: ViolationTableProps): ReactNode {
   const discovery = useDiscovery(context)
-  const rowHeight = useSettings()?.density === 'comfortable' ? 32 : 26
   const snapshot = useMemo(() => toTableSnapshot(context, view), [context, view])
   const isNarrow = !useMinWidth(1200) || isDraft
   const allColumns = isDraft ? draftColumns : violationColumns
@@ -54,7 +50,7 @@ export function ViolationTable({ context, view, query, isDraft, onChange }: Viol
   return (
     <>
       <VirtualTable
-        {...{ snapshot, rowHeight }}
+        snapshot={snapshot}
         label="Violations"
         columns={groupBy !== undefined ? groupColumns[groupBy] : columns}
         sort={query.sort ?? (groupBy === undefined ? getDefaultSort(isDraft) : sortByCount)}
@@ -62,9 +58,6 @@ export function ViolationTable({ context, view, query, isDraft, onChange }: Viol
         onSort={sort => onChange({ sort })}
         onOpen={open}
         onCursorChange={({ row }) => setActive(findViolation(row))}
-        onKey={noop}
-        contextName={emptyContextName}
-        contextColor={defaultContextColor}
       />
       {active !== undefined && (
         <ScrollRegion className={styles.active} aria-label="Selected result">

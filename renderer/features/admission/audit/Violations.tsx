@@ -17,7 +17,7 @@ import {
   getCombinedTotals,
 } from './auditSummary.ts'
 import { SaveMenu } from './SaveMenu.tsx'
-import { getDefaultSort, ViolationTable } from './ViolationTable.tsx'
+import { getDefaultSort, ViolationTable, type ViolationTableProps } from './ViolationTable.tsx'
 
 interface ViolationsProps {
   readonly scope: ViolationScope
@@ -102,13 +102,11 @@ function SourceNotices({ view }: { readonly view: ViolationsView }): ReactNode {
   )
 }
 
-interface FiltersProps {
-  readonly view: ViolationsView
-  readonly query: ViolationQuery
-  readonly onChange: (patch: Partial<ViolationQuery>) => void
-}
-
-function Filters({ view: { byEffect, byChange }, query, onChange }: FiltersProps): ReactNode {
+function Filters({
+  view: { byEffect, byChange },
+  query,
+  onChange,
+}: Pick<ViolationTableProps, 'view' | 'query' | 'onChange'>): ReactNode {
   const chips = [
     // `change` is whether the draft adds a violation (`new`), resolves it (`gone`) or keeps it (`same`).
     ...auditChanges.map(id => ({

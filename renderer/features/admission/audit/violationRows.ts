@@ -1,7 +1,7 @@
 /** The columns and rows of the Violations table. */
 
 import { effectDisplay, getSourceLabel } from '#renderer/components/problems/ViolationLine.tsx'
-import type { DisplayColumn, TableSnapshot } from '#renderer/components/table/index.ts'
+import { type DisplayColumn, emptySnapshot, type TableSnapshot } from '#renderer/components/table/index.ts'
 import type { Cell, Row, Violation, ViolationGroup, ViolationsView } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import { ruleLabel } from '#shared/policy/audit/labels.ts'
@@ -116,13 +116,10 @@ export function toTableSnapshot(
   { start, rows, groups, matchCount, total }: ViolationsView,
 ): TableSnapshot {
   return {
+    ...emptySnapshot,
     start,
     matchCount,
     total,
-    columns: [],
-    sources: [],
-    changesPerSecond: 0,
-    error: null,
     isLoaded: true,
     rows: [
       ...rows.map(row => toViolationRow(context, row)),

@@ -3,7 +3,7 @@ import type { WebhookEntry } from '#shared/admission/inventory/webhookInventory.
 import type { Policy } from '#shared/admission/model/policies.ts'
 import { isNotInSnapshot } from '#shared/errors/index.ts'
 import type { PolicyInventory, WebhookInventory } from '#shared/ipc/index.ts'
-import type { ContextId, ObjectRef, SourceLoadState } from '#shared/kube/index.ts'
+import { type ContextId, compareNames, type ObjectRef, type SourceLoadState } from '#shared/kube/index.ts'
 import { actionsOf } from '#shared/policy/catalog/catalog.ts'
 import type { CatalogPolicy, PolicyCatalog } from '#shared/policy/catalog/types.ts'
 
@@ -123,13 +123,9 @@ export function compareClusters(clusters: readonly ComparedCluster[]): readonly 
   return rows.sort(
     (a, b) =>
       rowKinds.indexOf(a.kind) - rowKinds.indexOf(b.kind) ||
-      compareText(a.configuration, b.configuration) ||
-      compareText(a.name, b.name),
+      compareNames(a.configuration, b.configuration) ||
+      compareNames(a.name, b.name),
   )
-}
-
-function compareText(a: string, b: string): number {
-  return a < b ? -1 : a > b ? 1 : 0
 }
 
 function buildRow(

@@ -55,17 +55,14 @@ export function MatchConditions({ conditions }: { readonly conditions: readonly 
   )
 }
 
-interface NameListProps {
-  readonly names: readonly string[]
-  readonly limit?: number
-}
+const maxNames = 12
 
-/** Shows the first `limit` names and a count of the rest. */
-export function NameList({ names, limit = 12 }: NameListProps) {
+/** Shows the first names and a count of the rest. */
+export function NameList({ names }: { readonly names: readonly string[] }) {
   return (
     <span className="mono-text mono-name">
-      {names.slice(0, limit).join(', ')}
-      {names.length > limit && <span className="secondary-text"> and {names.length - limit} more</span>}
+      {names.slice(0, maxNames).join(', ')}
+      {names.length > maxNames && <span className="secondary-text"> and {names.length - maxNames} more</span>}
     </span>
   )
 }

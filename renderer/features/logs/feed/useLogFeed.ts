@@ -69,10 +69,8 @@ export function useLogFeed(request: LogRequest, isActive: boolean): LogFeedState
     }
   }, [feed, streamParams])
   useEffect(() => streamRef.current?.setBackground(!isActive))
-  const filterKey = JSON.stringify(filter)
-  const searchKey = JSON.stringify(search)
-  const stableFilter = useStableValue(filterKey, filter)
-  const stableSearch = useStableValue(searchKey, search)
+  const stableFilter = useStableValue(JSON.stringify(filter), filter)
+  const stableSearch = useStableValue(JSON.stringify(search), search)
   useEffect(
     () => feed.updateView({ filter: stableFilter, search: stableSearch }),
     [feed, stableFilter, stableSearch],

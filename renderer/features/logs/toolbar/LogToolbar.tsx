@@ -1,3 +1,4 @@
+import type { ComponentProps } from 'react'
 import { Button, Icon, KeyHint, Select, TextField } from '#renderer/components/ui/index.ts'
 import type { LogFilterParams, LogParams } from '#renderer/routing/index.ts'
 import styles from '../Logs.module.css'
@@ -58,7 +59,7 @@ function LogFilterField({ params, logs, onChange, actions }: LogViewerProps) {
   const { filter } = params
   const setFilter = (patch: Partial<LogFilterParams>) => onChange({ filter: { ...filter, ...patch } })
   const getToggleProps = (flag: 'isCaseSensitive' | 'isPattern' | 'isInverted') => ({
-    isOn: filter[flag],
+    isPressed: filter[flag],
     onPress: () => setFilter({ [flag]: !filter[flag] }),
   })
   return (
@@ -113,7 +114,7 @@ function LogSearchField({ params, logs, onChange, actions }: LogViewerProps) {
   const setSearch = (patch: Partial<typeof search>) =>
     onChange({ looks: { ...display, search: { ...search, ...patch } } })
   const getToggleProps = (flag: 'isCaseSensitive' | 'isPattern') => ({
-    isOn: search[flag],
+    isPressed: search[flag],
     onPress: () => setSearch({ [flag]: !search[flag] }),
   })
   const submit = () => {
@@ -171,20 +172,11 @@ function formatMatchCount(count: number | null): string {
   return count === 1 ? '1 match' : `${count.toLocaleString('en')} matches`
 }
 
-interface InlineButtonProps {
-  readonly label: string
-  readonly isOn?: boolean
-  readonly onPress: () => void
-  readonly children: React.ReactNode
-}
-
-/** A small button inside a text field. It is a toggle if `isOn` is set. */
-function InlineButton({ label, isOn, onPress, children }: InlineButtonProps) {
+/** A small button inside a text field. It is a toggle if `isPressed` is set. */
+function InlineButton(props: ComponentProps<typeof Button>) {
   return (
     <span className={styles.flag}>
-      <Button variant="quiet" label={label} isPressed={isOn} onPress={onPress}>
-        {children}
-      </Button>
+      <Button variant="quiet" {...props} />
     </span>
   )
 }

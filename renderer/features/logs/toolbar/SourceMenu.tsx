@@ -1,6 +1,6 @@
 import { useRef } from 'react'
 import { Dialog, DialogTrigger, Popover } from 'react-aria-components'
-import { Button, Checkbox, getPortalProps, Icon, Section } from '#renderer/components/ui/index.ts'
+import { Checkbox, DropdownButton, getPortalProps, Section } from '#renderer/components/ui/index.ts'
 import type { LogParams } from '#renderer/routing/index.ts'
 import { pluralize } from '#shared/text/index.ts'
 import type { LogStats } from '../feed/LogFeed.ts'
@@ -20,11 +20,10 @@ export function SourceMenu(props: SourceMenuProps) {
   const { targetLabel, options, stats } = props
   return (
     <DialogTrigger>
-      <Button label={`Log sources: ${targetLabel}, ${summarizeSources(options, stats)}`}>
+      <DropdownButton label={`Log sources: ${targetLabel}, ${summarizeSources(options, stats)}`}>
         <span className={styles.source}>{targetLabel}</span>
         <span className={styles.sourceMore}>{summarizeSources(options, stats)}</span>
-        <Icon name="chevronDown" />
-      </Button>
+      </DropdownButton>
       <Popover {...getPortalProps()} className={styles.popover ?? ''} offset={4} placement="bottom start">
         <Dialog aria-label="Log sources" className={styles.choices ?? ''}>
           <SourceOptions {...props} />

@@ -3,9 +3,9 @@ import { Dialog, DialogTrigger, ListBox, ListBoxItem, Popover } from 'react-aria
 import {
   Button,
   ContextName,
+  DropdownButton,
   focusFirstOption,
   getPortalProps,
-  Icon,
   OptionCheckbox,
   TextField,
 } from '#renderer/components/ui/index.ts'
@@ -31,14 +31,12 @@ export function ContextsSelect(props: ContextsSelectProps) {
   const list = useContextList()
   const getContextLabel = useContextLabels()
   if ((list?.contexts.length ?? 0) < 2 && merged.length === 0) return null
-  const countText = String(merged.length + 1)
   return (
     <DialogTrigger>
-      <Button label={`Contexts: ${[primary, ...merged].map(getContextLabel).join(', ')}`}>
+      <DropdownButton label={`Contexts: ${[primary, ...merged].map(getContextLabel).join(', ')}`}>
         Contexts
-        <span className="strong">{countText}</span>
-        <Icon name="chevronDown" />
-      </Button>
+        <span className="strong">{merged.length + 1}</span>
+      </DropdownButton>
       <Popover {...getPortalProps()} className={styles.popover ?? ''} offset={4} placement="bottom start">
         <Dialog aria-label="Contexts in this list" className={styles.dialog ?? ''}>
           <ContextOptions {...props} />

@@ -11,6 +11,7 @@ import type { YamlCopyController } from './useYamlCopy.ts'
 export function CopyMenu({ params, selected, targetRows, snapshot, yamlCopy, contextDisplay }: ListModel) {
   const { matchCount } = snapshot
   const scope = describeCopyScope(selected.size, matchCount)
+  const copyAs = (format: 'names' | 'csv') => () => void copyTable(params, selected, matchCount, format)
   return (
     <>
       {yamlCopy.isRunning && <Progress yamlCopy={yamlCopy} />}
@@ -23,22 +24,14 @@ export function CopyMenu({ params, selected, targetRows, snapshot, yamlCopy, con
           </Button>
         }
         entries={[
-          {
-            id: 'names',
-            label: `Names (${scope})`,
-            run: () => void copyTable(params, selected, matchCount, 'names'),
-          },
+          { id: 'names', label: `Names (${scope})`, run: copyAs('names') },
           {
             id: 'yaml',
             label: getYamlCopyLabel(targetRows, selected.size),
             isDisabled: targetRows.length === 0,
             run: () => yamlCopy.start(targetRows),
           },
-          {
-            id: 'csv',
-            label: `CSV (${scope})`,
-            run: () => void copyTable(params, selected, matchCount, 'csv'),
-          },
+          { id: 'csv', label: `CSV (${scope})`, run: copyAs('csv') },
         ]}
       />
       {!yamlCopy.isRunning && yamlCopy.state !== null && (

@@ -1,5 +1,12 @@
 import { CellContent } from '#renderer/components/table/index.ts'
-import { Age, Button, Chip, DefinitionList, useDelay } from '#renderer/components/ui/index.ts'
+import {
+  Button,
+  buildDefinitions,
+  Chip,
+  DefinitionList,
+  TimeAgo,
+  useDelay,
+} from '#renderer/components/ui/index.ts'
 import { useContextEntry, useStream } from '#renderer/platform/live/index.ts'
 import type { Row } from '#shared/ipc/index.ts'
 import { healthLabel, healthTone } from '#shared/kinds/index.ts'
@@ -80,7 +87,13 @@ export function Inspector({
               </span>
             ),
           })),
-          ...(row.created > 0 ? [{ term: 'Created', description: <Created timestamp={row.created} /> }] : []),
+          ...buildDefinitions({
+            Created: row.created > 0 && (
+              <span className="mono-text">
+                <TimeAgo since={row.created} />
+              </span>
+            ),
+          }),
         ]}
       />
       <div className={styles.inspectorActions}>
@@ -114,12 +127,4 @@ function PodFailures({ row, refOf }: Pick<InspectorProps, 'row' | 'refOf'>) {
   const params = useDelay(150) ? { context: row.context, ref: refOf(row) } : null
   const pod = useStream('objects.watch', params).value?.object
   return pod ? <ContainerFailureList failures={getContainerFailures(pod)} /> : null
-}
-
-function Created({ timestamp }: { readonly timestamp: number }) {
-  return (
-    <span className="mono-text">
-      <Age since={timestamp} /> ago
-    </span>
-  )
 }

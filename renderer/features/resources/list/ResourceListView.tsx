@@ -138,22 +138,11 @@ interface ListRowsProps extends Pick<VirtualTableProps, 'setWindow' | 'onCursorC
 
 /** The table with its banners, or the empty state. */
 function ListRows({ list, ...handlers }: ListRowsProps) {
-  const {
-    snapshot,
-    kind,
-    plural,
-    resource,
-    query,
-    params,
-    contextDisplay,
-    columns: columnPrefs,
-    usage,
-    onChange,
-  } = list
+  const { snapshot, kind, plural, resource, query, params, contextDisplay, usage, onChange } = list
   const rowHeight = useSettings()?.density === 'comfortable' ? 32 : 26
   const container = useRef<HTMLDivElement>(null)
-  const { isWide, hidden } = columnPrefs
-  const [widths, resize] = useColumnWidths(kindKey(resource), columnPrefs.widths)
+  const { isWide, hidden } = list.columns
+  const [widths, resize] = useColumnWidths(kindKey(resource), list.columns.widths)
   const isMultiContext = query.merged.length > 0
   const { store: metricsStore, hasUsage } = usage
   const visibleColumns = useMemo(
@@ -198,7 +187,6 @@ function ListRows({ list, ...handlers }: ListRowsProps) {
           snapshot={snapshot}
           columns={visibleColumns}
           sort={params.sort}
-          rowHeight={rowHeight}
           onOpen={list.open}
           onSort={sort => onChange({ sort })}
           contextName={contextDisplay.getCellText}
@@ -218,7 +206,7 @@ function ListRows({ list, ...handlers }: ListRowsProps) {
 function createRowKeyHandler(
   { getOperations, open, refOf }: RowActions,
   onToggleInspector: () => void,
-): VirtualTableProps['onKey'] {
+): NonNullable<VirtualTableProps['onKey']> {
   return (event, row, selected) => {
     if (isDeleteKey(event)) {
       event.preventDefault()

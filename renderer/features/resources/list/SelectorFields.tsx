@@ -3,7 +3,7 @@ import type { TableSnapshot } from '#renderer/components/table/index.ts'
 import { TextField } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
 import type { LabelSuggestions } from '#shared/ipc/index.ts'
-import type { ContextId, Resource } from '#shared/kube/index.ts'
+import { type ContextId, type Resource, toResource } from '#shared/kube/index.ts'
 import {
   type Completion,
   completeSelector,
@@ -58,8 +58,7 @@ function useLabels(context: ContextId, resource: Resource): readonly [LabelSugge
   const load = () => {
     if (requestedKey.current === key) return
     requestedKey.current = key
-    const { group, version, resource: plural } = resource
-    engine.call('tables.labels', { context, resource: { group, version, resource: plural } }).then(
+    engine.call('tables.labels', { context, resource: toResource(resource) }).then(
       labels => setLoaded({ key, labels }),
       // Completions are optional, so ignore the error and retry on the next focus.
       () => {

@@ -2,29 +2,25 @@ import { openOperation } from '#renderer/components/panels/operationDialog.ts'
 import type { TableSnapshot } from '#renderer/components/table/index.ts'
 import { announce } from '#renderer/components/ui/index.ts'
 import { findContextEntry } from '#renderer/platform/live/index.ts'
-import type { ListQuery } from '#renderer/routing/index.ts'
 import type { Operation, Row } from '#shared/ipc/index.ts'
-import type { ContextId, ObjectRef, ResourceInfo } from '#shared/kube/index.ts'
 import { getWriteDisabledReason, type OperationAction } from '../operationActions.ts'
+import type { ListModel } from './listModel.ts'
 import { getRowOperations } from './rowOperations.ts'
 
-export interface ListOperationInput {
-  readonly context: ContextId
-  readonly kind: ResourceInfo | null
-  readonly query: ListQuery
+export interface ListOperationInput
+  extends Pick<ListModel, 'context' | 'kind' | 'query' | 'targetRows' | 'refOf'> {
   readonly snapshot: Pick<TableSnapshot, 'rows' | 'columns'>
-  readonly targetRows: readonly Row[]
-  readonly refOf: (row: Row) => ObjectRef
 }
 
 /** Returns the operations for the target rows, plus "Delete matching". */
 export function getListOperations(
-  { context, kind, query, snapshot, targetRows, refOf }: ListOperationInput,
+  list: ListOperationInput,
   selectedCount: number,
 ): readonly OperationAction[] {
+  const { kind, snapshot, targetRows, refOf } = list
   return [
     ...getRowOperations(targetRows, selectedCount, kind, refOf, snapshot.columns),
-    ...getDeleteCollectionActions(context, kind, query, targetRows[0] ?? snapshot.rows[0], refOf),
+    ...getDeleteCollectionActions(list, targetRows[0] ?? snapshot.rows[0]),
   ]
 }
 
@@ -33,11 +29,8 @@ export function getListOperations(
  * @param row any row; its namespace is the default if the list spans several namespaces
  */
 function getDeleteCollectionActions(
-  context: ContextId,
-  kind: ResourceInfo | null,
-  query: ListQuery,
+  { context, kind, query, refOf }: ListOperationInput,
   row: Row | undefined,
-  refOf: (row: Row) => ObjectRef,
 ): readonly OperationAction[] {
   if (row === undefined || query.merged.length > 0 || kind?.verbs.includes('deletecollection') !== true)
     return []

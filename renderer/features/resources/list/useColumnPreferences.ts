@@ -3,6 +3,7 @@ import { announceError } from '#renderer/components/ui/index.ts'
 import { changeSettings, currentSettings, useSettings } from '#renderer/platform/live/index.ts'
 import type { ListQuery } from '#renderer/routing/index.ts'
 import type { Settings } from '#shared/ipc/index.ts'
+import { ownValue } from '#shared/kube/index.ts'
 
 export interface ColumnPreferences {
   readonly isWide: boolean
@@ -41,8 +42,7 @@ export function saveColumnPreferences(kind: string, patch: Partial<ColumnPrefere
 }
 
 function readPreferences(settings: Settings | null, kind: string): ColumnPreferences {
-  if (settings === null || !Object.hasOwn(settings.lists, kind)) return defaults
-  return settings.lists[kind] ?? defaults
+  return ownValue(settings?.lists, kind) ?? defaults
 }
 
 type Widths = ColumnPreferences['widths']

@@ -18,17 +18,10 @@ function buildActions(list: ListModel): readonly ViewAction[] {
   const { matchCount } = snapshot
   if (matchCount === 0) return []
   const scope = describeCopyScope(selected.size, matchCount)
+  const copyAs = (format: 'names' | 'csv') => () => void copyTable(params, selected, matchCount, format)
   const copyActions: readonly ViewAction[] = [
-    {
-      title: `Copy names (${scope})`,
-      aliases: ['copy', 'copy names'],
-      run: () => void copyTable(params, selected, matchCount, 'names'),
-    },
-    {
-      title: `Copy as CSV (${scope})`,
-      aliases: ['copy', 'csv'],
-      run: () => void copyTable(params, selected, matchCount, 'csv'),
-    },
+    { title: `Copy names (${scope})`, aliases: ['copy', 'copy names'], run: copyAs('names') },
+    { title: `Copy as CSV (${scope})`, aliases: ['copy', 'csv'], run: copyAs('csv') },
   ]
   if (targetRows.length === 0) return copyActions
   const copyYaml: ViewAction = {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { computeReplacement } from '#renderer/components/yaml/replacement.ts'
+import { computeReplacement } from '#renderer/components/ui/replacement.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
 import { createYamlDocument } from './document.ts'
 import { FieldDocs } from './fieldDocs.ts'
