@@ -134,7 +134,7 @@ export function AddFilesDialog({ paths, onClose }: AddFilesDialogProps) {
       <div className="column gap-3">
         <ul className={styles.paths}>
           {paths.map(path => (
-            <li key={path}>
+            <li className="break-anywhere" key={path}>
               <code>{path}</code>
             </li>
           ))}
@@ -145,7 +145,7 @@ export function AddFilesDialog({ paths, onClose }: AddFilesDialogProps) {
           save refreshed OIDC tokens.
         </p>
         {error !== null && (
-          <p role="alert" className={styles.error}>
+          <p role="alert" className="tone-text" data-tone="bad">
             {error.message}
           </p>
         )}

@@ -96,6 +96,7 @@ function ContextStatus({ context, address }: { readonly context: ContextId; read
   return (
     <>
       <span className={styles.context} data-context-color={entry?.color ?? 0}>
+        <span className="context-dot" />
         <span title={entry?.name}>{entry?.label ?? context}</span>
       </span>
       {otherContextCount > 0 && (
@@ -145,7 +146,8 @@ function WatchFallbackLabel({ fallback }: { readonly fallback: WatchFallback | u
     case 'polling':
       return (
         <span
-          className={styles.warning}
+          className="icon-label tone-text"
+          data-tone="warning"
           title="Gatehouse polls every 5 to 30 seconds because watches are forbidden, unsupported, or buffered by a proxy."
         >
           <StatusIcon tone="warning" />
@@ -173,7 +175,7 @@ function SyncStatusLabel({ syncStatus, isSnapshot }: SyncStatusLabelProps) {
   switch (syncStatus.state) {
     case 'live':
       return (
-        <span className={styles.good}>
+        <span className="icon-label tone-text" data-tone="good">
           <StatusIcon tone="good" />
           live
         </span>
@@ -224,7 +226,7 @@ function ConnectionSummary({ context }: ContextProps) {
 
 function Warning({ children }: { readonly children: ReactNode }) {
   return (
-    <span className={styles.warning}>
+    <span className="icon-label tone-text" data-tone="warning">
       <StatusIcon tone="warning" /> {children}
     </span>
   )

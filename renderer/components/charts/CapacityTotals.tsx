@@ -27,7 +27,7 @@ function TotalCard({ resource, title, nodes }: TotalCardProps) {
     const share = (value ?? 0) / allocatable
     return (
       <>
-        <dt>{label}</dt>
+        <dt className="secondary-text">{label}</dt>
         <dd className={styles.barCell}>
           <ShareBar share={share} variant={field === 'used' ? getUsageLevel(share) : 'reserved'} />
           <span className="mono align-right">

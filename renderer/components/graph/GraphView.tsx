@@ -57,7 +57,7 @@ export function GraphView(props: GraphViewProps): ReactNode {
   const resetKey = `${isLoading ? `loading ${groups.length}` : 'loaded'} ${props.resetKey}`
   const hasCanvas = !isOutline && groups.length > 0
   return (
-    <div className={styles.view} data-map-complete={!isLoading && (isOutline || paintedKey === resetKey)}>
+    <div className="pane relative" data-map-complete={!isLoading && (isOutline || paintedKey === resetKey)}>
       {props.isCompact ? (
         <div className={styles.floating}>
           <Button label="Outline" isPressed={isOutline} onPress={() => setIsOutline(!isOutline)}>

@@ -42,11 +42,11 @@ export function CauseNotice({ context, cause, affected }: CauseNoticeProps): Rea
     <div className={styles.notice} data-tone={tone} role="note" aria-label="Cause">
       <p className={styles.head}>
         <StatusIcon tone={tone} />
-        <strong>{cause.title}</strong>
+        <strong className="card-title grow">{cause.title}</strong>
         {cause.since > 0 && <Age since={cause.since} />}
       </p>
       {cause.detail !== '' && (
-        <p className={styles.detail}>
+        <p className="secondary-text preformatted">
           <LinkedMessage
             context={context}
             namespace={cause.responsibleObject.namespace}

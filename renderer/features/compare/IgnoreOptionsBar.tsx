@@ -91,7 +91,7 @@ function IgnoredPathList({ kind, title, paths, autoFocus }: IgnoredPathListProps
         <ul>
           {paths.map(path => (
             <li key={path}>
-              <code>{path}</code>
+              <code className="break-anywhere">{path}</code>
               <Button
                 variant="quiet"
                 label={`Stop ignoring ${path}`}

@@ -119,7 +119,7 @@ function SnapshotDetails({ entry, isOpen }: { readonly entry: ContextEntry; read
 function CopyableValue({ text, label }: { readonly text: string; readonly label: string }): ReactNode {
   return (
     <span className={styles.copyable}>
-      <code>{text}</code>
+      <code className="fill">{text}</code>
       <CopyButton label={`Copy ${label}`} text={text} subject={label} />
     </span>
   )

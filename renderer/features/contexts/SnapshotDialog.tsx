@@ -75,7 +75,7 @@ export function SnapshotDialog({ paths: initialPaths, onClose }: SnapshotDialogP
           <ul className="column framed" aria-label="Paths to open">
             {paths.map(path => (
               <li key={path} className={styles.path}>
-                <code>{path}</code>
+                <code className="growing-cell">{path}</code>
                 <IconButton
                   icon="close"
                   label={`Remove ${path}`}

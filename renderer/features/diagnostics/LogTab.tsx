@@ -173,8 +173,8 @@ const Line = memo(function Line({ line, contextName }: LineProps) {
         {tone !== null && <StatusIcon tone={tone} />}
         {line.level}
       </span>
-      <span className={styles.message}>
-        <strong>{line.message}</strong>
+      <span className="break-anywhere">
+        <strong className="medium">{line.message}</strong>
         {contextName !== '' && <span className={styles.context}>{contextName}</span>}
         {line.fields !== '' && <span className={styles.fields}>{line.fields}</span>}
       </span>

@@ -55,8 +55,8 @@ function ProcessSummary({ stats }: { readonly stats: ProcessStats }) {
     <dl className={styles.stats}>
       {items.map(([term, text]) => (
         <div key={term}>
-          <dt>{term}</dt>
-          <dd>{text}</dd>
+          <dt className="caption-text">{term}</dt>
+          <dd className="small tabular medium">{text}</dd>
         </div>
       ))}
     </dl>

@@ -144,7 +144,7 @@ function PreviewText({ text }: { readonly text: string }) {
   const isTruncated = !isExpanded && text.length > initialPreviewLength
   return (
     <>
-      <pre>
+      <pre className="preformatted">
         {isTruncated ? text.slice(0, initialPreviewLength) : text === '' ? 'This file is empty.' : text}
       </pre>
       {isTruncated && (

@@ -3,7 +3,6 @@ import { Age, Chip, DefinitionList, formatTimestamp } from '#renderer/components
 import type { ContextProps } from '#renderer/components/view/props.ts'
 import { urlFor } from '#renderer/routing/index.ts'
 import type { EventGroup } from '#shared/ipc/index.ts'
-import styles from './Events.module.css'
 
 export interface EventDetailProps extends ContextProps {
   readonly group: EventGroup
@@ -31,7 +30,7 @@ export function EventDetail({ context, group }: EventDetailProps) {
         <h2 className="mono-text card-title">{reason}</h2>
         <Chip tone={type === 'Warning' ? 'warning' : type === 'Normal' ? undefined : 'unknown'}>{type}</Chip>
       </div>
-      <p className={styles.message}>
+      <p className="help-text primary-text break-anywhere">
         <LinkedMessage context={context} namespace={namespace} text={message} />
       </p>
       <DefinitionList

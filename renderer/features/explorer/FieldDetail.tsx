@@ -33,7 +33,7 @@ export function FieldDetail({ kindRef, fieldKey }: FieldDetailProps) {
     <section className="spaced-column" aria-label={title}>
       <div className="split-row">
         <h2 className={styles.title}>
-          <code>{title}</code>
+          <code className="break-anywhere">{title}</code>
         </h2>
         <CopyButton label="Copy path" text={title} subject="the field path" />
       </div>

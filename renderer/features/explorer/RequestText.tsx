@@ -39,7 +39,7 @@ export function RequestHeader({
       <div className="split-row">
         <h2 className={styles.title}>
           <MethodBadge method={operation.method} />
-          <code>{operation.path}</code>
+          <code className="break-anywhere">{operation.path}</code>
           {operation.isDeprecated && <Chip tone="warning">deprecated</Chip>}
         </h2>
         {sender.isBusy ? (

@@ -1,7 +1,6 @@
 import { useState } from 'react'
 import { Chip, Section, Select } from '#renderer/components/ui/index.ts'
 import { useCall } from '#renderer/platform/live/index.ts'
-import styles from './Explorer.module.css'
 import { formatSchemaPath } from './FieldSummary.tsx'
 import type { ContextKindRef } from './kindRef.ts'
 
@@ -44,11 +43,11 @@ export function VersionDifferences({ kindRef, versions }: VersionDifferencesProp
         <p className="caption-text">{`${version} and ${baseVersion} have the same fields.`}</p>
       )}
       {differences !== null && differences.length > 0 && (
-        <ul className={styles.differences} aria-label={`Differences between ${version} and ${baseVersion}`}>
+        <ul className="spaced-column" aria-label={`Differences between ${version} and ${baseVersion}`}>
           {differences.map(({ path, change, detail }) => (
-            <li key={`${change} ${path.join('.')}`}>
+            <li className="text-line small gap-2" key={`${change} ${path.join('.')}`}>
               <Chip tone={tones[change]}>{change}</Chip>
-              <code>{formatSchemaPath(path)}</code>
+              <code className="break-anywhere">{formatSchemaPath(path)}</code>
               {detail !== '' && <span className="caption-text">{detail}</span>}
             </li>
           ))}

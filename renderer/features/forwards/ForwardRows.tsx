@@ -20,7 +20,9 @@ export function ForwardRows({ forward }: ForwardRowsProps) {
     <tbody className={styles.rows}>
       <tr>
         <th scope="row" className={styles.target} title={`${kind} ${ref.namespace}/${ref.name}`}>
-          <a href={urlFor.object(context, ref)}>{ref.name}</a>{' '}
+          <a className="medium" href={urlFor.object(context, ref)}>
+            {ref.name}
+          </a>{' '}
           <span className="secondary-text">
             {kind} in {ref.namespace}
           </span>
@@ -66,7 +68,7 @@ function PortMapping({ address, port, isOpen }: PortMappingProps) {
   const url = isOpen ? getBrowserUrl(address, port) : null
   const hostPort = formatHostPort(address, port)
   return (
-    <div className={styles.portMapping}>
+    <div className="button-group gap-2">
       {url === null ? (
         <span className={styles.mono}>{hostPort}</span>
       ) : (

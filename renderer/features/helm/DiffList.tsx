@@ -29,7 +29,7 @@ export function DiffList({ entries, ...labels }: DiffListProps): ReactNode {
         // biome-ignore lint/suspicious/noArrayIndexKey: titles are not unique
         <article key={index} className={styles.diff}>
           <div className={styles.diffHead}>
-            <h2>{title}</h2>
+            <h2 className="card-title break-anywhere">{title}</h2>
             {chip}
             <span className="note-text">{note}</span>
           </div>

@@ -68,7 +68,7 @@ function PathDetails({ context, path, showVerdict, isIncomplete }: PathProps): R
     <dl className={styles.path}>
       {(['egress', 'ingress'] as const).map(direction => (
         <Fragment key={direction}>
-          <dt>
+          <dt className="secondary-text">
             {direction === 'egress' ? 'Egress from ' : 'Ingress to '}
             <RefLink context={context} target={direction === 'egress' ? path.from : path.to} />
           </dt>
@@ -88,7 +88,7 @@ function PathDetails({ context, path, showVerdict, isIncomplete }: PathProps): R
       ))}
       {showVerdict && (
         <>
-          <dt>Result</dt>
+          <dt className="secondary-text">Result</dt>
           <dd>
             {path.verdict === 'partial' && path.ports.length > 0
               ? formatPorts(path.ports)
@@ -119,7 +119,7 @@ function DecisionLine({ context, decision, isCatchAll, isIncomplete }: DecisionL
           <RefLink context={context} target={policy} />
         </Fragment>
       ))}
-      <span className={styles.note}>
+      <span className="secondary-text">
         {' '}
         {[field, ruleName && `(${ruleName})`, uncertainty].filter(Boolean).join(' ')}
       </span>

@@ -32,7 +32,7 @@ export function Problems({ context, problems, isIncomplete }: ProblemsProps): Re
             <div>
               {policy.kind} <RefLink context={context} target={policy} />: {message}
               {workloads.length > 0 && (
-                <div className={styles.note}>
+                <div className="secondary-text">
                   {workloads.slice(0, maxListedWorkloads).map((workload, index) => (
                     <Fragment key={refId(workload)}>
                       {index === 0 ? 'Affects ' : ', '}

@@ -42,7 +42,7 @@ export const ProblemRow = memo(function ProblemRow({ context, problem }: Problem
         <Icon name={isExpanded ? 'chevronDown' : 'chevronRight'} />
         <StatusIcon tone={healthTone(state) ?? 'unknown'} />
         <span className="visually-hidden">{`${stateLabels[state]}: `}</span>
-        <strong>{title}</strong>
+        <strong className="card-title break-anywhere">{title}</strong>
       </button>
       <span className="secondary-text tabular">{since > 0 && <Age since={since} />}</span>
       <span className="action-row">

@@ -23,7 +23,7 @@ interface StateCountTagProps extends ContextProps {
 /** A count with its state label. Links to the matching objects if they have a list. */
 export function StateCountTag({ context, source, stateCount }: StateCountTagProps) {
   const to = stateCount.filter === null ? null : getListUrl(context, source, { filter: stateCount.filter })
-  const className = `${styles.tally} ${stateCount.tone === null ? styles.plain : styles[stateCount.tone]}`
+  const props = { className: styles.tally, 'data-tone': stateCount.tone }
   const content = (
     <>
       {stateCount.tone !== null && <StatusIcon tone={stateCount.tone} />}
@@ -31,9 +31,9 @@ export function StateCountTag({ context, source, stateCount }: StateCountTagProp
       <span className="ellipsis">{stateCount.state === '' ? 'no status' : stateCount.state}</span>
     </>
   )
-  if (to === null) return <span className={className}>{content}</span>
+  if (to === null) return <span {...props}>{content}</span>
   return (
-    <CardLink to={to} className={className}>
+    <CardLink to={to} {...props}>
       {content}
     </CardLink>
   )

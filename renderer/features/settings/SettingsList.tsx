@@ -12,7 +12,7 @@ export function SettingsRow({ children, action }: SettingsRowProps) {
   return (
     <li className={styles.item}>
       <span className={styles.itemText}>{children}</span>
-      {action !== undefined && <span className={styles.itemActions}>{action}</span>}
+      {action !== undefined && <span className="button-group no-shrink gap-2">{action}</span>}
     </li>
   )
 }

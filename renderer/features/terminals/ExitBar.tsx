@@ -21,7 +21,7 @@ export function ExitBar({ terminal, onReopen, onClose }: ExitBarProps) {
   const hasNoShell = kind === 'shell' && phase === 'failed'
   const podRef = { resource: { group: '', version: 'v1', resource: 'pods' }, namespace, name: pod }
   return (
-    <div className={`${styles.exitBar} ${styles[status.tone]}`} role="status">
+    <div className={styles.exitBar} data-tone={status.tone} role="status">
       <StatusIcon tone={status.tone} />
       <div className="growing-cell">
         <strong>{status.title}</strong> {status.detail}

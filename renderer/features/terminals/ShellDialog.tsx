@@ -118,7 +118,8 @@ function ContainerPicker(props: ContainerPickerProps) {
       primary={{ text: actionLabels[kind], autoFocus: true, onPress: () => open(container) }}
     >
       <div className="stack gap-3">
-        <p className={styles.location} data-context-color={entry?.color ?? 0}>
+        <p className="row">
+          <span className="context-dot" data-context-color={entry?.color ?? 0} />
           {`In ${entry?.label ?? context}, namespace ${namespace}.`}
         </p>
         {pods.length > 1 && (

@@ -15,7 +15,7 @@ export function ProblemList({ problems }: { readonly problems: readonly EntryFin
                 <StatusIcon tone={toneOfFinding(problem)} />
                 {problem.title}
               </p>
-              <p className={styles.detail}>{problem.detail}</p>
+              <p className="help-text primary-text break-anywhere">{problem.detail}</p>
             </Panel>
           </li>
         ))}

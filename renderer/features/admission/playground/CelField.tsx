@@ -80,7 +80,7 @@ export function CelField(props: CelFieldProps) {
           <>
             <code>{cursor.source}</code>
             <span className="secondary-text">{cursor.isError ? 'fails:' : '='}</span>
-            <code className={cursor.isError ? styles.cursorError : styles.cursorResult}>
+            <code className="tone-text" data-tone={cursor.isError ? 'bad' : 'good'}>
               {cursor.isError ? formatCursorError(cursor, expressions, props.schema) : cursor.value}
             </code>
           </>

@@ -21,7 +21,7 @@ export function StageDiagram({ stages, selected, onSelect }: StageDiagramProps) 
             aria-pressed={id === selected}
             onClick={() => onSelect(id === selected ? null : id)}
           >
-            <strong>{title}</strong>{' '}
+            <strong className="strong">{title}</strong>{' '}
             <span className={styles.summary}>
               {tone !== null && <StatusIcon tone={tone} />}
               {summary}

@@ -16,7 +16,7 @@ export function InspectorUsage({ row, store }: { readonly row: Row; readonly sto
     <dl className={styles.usage}>
       {(['cpu', 'memory'] as const).map(metric => (
         <div key={metric}>
-          <dt>{metric === 'cpu' ? 'CPU' : 'Memory'}</dt>
+          <dt className="secondary-text">{metric === 'cpu' ? 'CPU' : 'Memory'}</dt>
           <dd>{toUsageDisplay(metric, usage[metric], limitLabel).description}</dd>
         </div>
       ))}

@@ -198,7 +198,7 @@ function ObjectButtons(
 function DetailRow({ label, children }: { readonly label: string; readonly children: ReactNode }) {
   return (
     <div>
-      <dt>{label}</dt>
+      <dt className="secondary-text no-shrink">{label}</dt>
       <dd>{children}</dd>
     </div>
   )

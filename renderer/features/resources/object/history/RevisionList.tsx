@@ -48,9 +48,9 @@ export function RevisionList({ revisions, before, after, onSelect }: RevisionLis
   return (
     <div className={styles.list}>
       <FlappingWarning revisions={revisions} />
-      <p className={styles.hint}>
-        Select two versions to compare: the <strong>from</strong> version in the first column and the{' '}
-        <strong>to</strong> version in the second.
+      <p className="hint-text">
+        Select two versions to compare: the <strong className="emphasis">from</strong> version in the first
+        column and the <strong className="emphasis">to</strong> version in the second.
       </p>
       {renderGroup('Changes since you opened this object', 'observed')}
       {renderGroup('Rollout revisions', 'stored')}

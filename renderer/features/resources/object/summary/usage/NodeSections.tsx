@@ -65,7 +65,7 @@ function Bars({ title, rows }: { readonly title: string; readonly rows: readonly
       <dl className={styles.bars}>
         {rows.map(({ name, text, share, variant }) => (
           <div key={name} className={styles.barLine}>
-            <dt>{name}</dt>
+            <dt className="secondary-text">{name}</dt>
             <dd>
               <ShareBar share={share} variant={variant} />
               <span className="mono no-wrap align-right">{text}</span>

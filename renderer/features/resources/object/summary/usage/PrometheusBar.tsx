@@ -9,7 +9,6 @@ import {
   type PrometheusState,
 } from '#shared/ipc/index.ts'
 import { useCurrentObject } from '../../currentObject.ts'
-import styles from './Usage.module.css'
 
 const rangeLabels: Readonly<Record<HistoryRange, string>> = {
   '1h': '1 hour',
@@ -71,7 +70,7 @@ function ConnectionBar({ services, approvedId, isReadOnly }: DiscoveredPrometheu
     )
   if (activeService === undefined) return <ConnectPrompt services={services} onConnect={selectService} />
   return (
-    <p className={`help-text ${styles.source}`}>
+    <p className="help-text wrapping-row">
       <span>{`Metrics for longer time ranges come from ${formatService(activeService)} through the API server proxy.`}</span>
       <Button variant="quiet" onPress={() => void selectService(null)}>
         Disconnect Prometheus
