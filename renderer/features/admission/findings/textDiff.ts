@@ -1,10 +1,12 @@
+import { diffArrays } from 'diff'
+
 export interface TextDiffLine {
   readonly kind: 'same' | 'removed' | 'added'
   readonly text: string
 }
 
 /** Above this line count, the whole changed region is reported as replaced. */
-const maxLcsLines = 1500
+const maxComparedLines = 1500
 
 export function computeTextDiff(before: string, after: string): readonly TextDiffLine[] {
   const [oldLines, newLines] = [splitLines(before), splitLines(after)]
@@ -17,15 +19,13 @@ export function computeTextDiff(before: string, after: string): readonly TextDif
     oldLines[oldLines.length - 1 - suffixLength] === newLines[newLines.length - 1 - suffixLength]
   )
     suffixLength++
-  const toUnchanged = (lines: readonly string[]) =>
-    lines.map((text): TextDiffLine => ({ kind: 'same', text }))
   return [
-    ...toUnchanged(oldLines.slice(0, prefixLength)),
+    ...toLines('same', oldLines.slice(0, prefixLength)),
     ...diffChangedRegion(
       oldLines.slice(prefixLength, oldLines.length - suffixLength),
       newLines.slice(prefixLength, newLines.length - suffixLength),
     ),
-    ...toUnchanged(oldLines.slice(oldLines.length - suffixLength)),
+    ...toLines('same', oldLines.slice(oldLines.length - suffixLength)),
   ]
 }
 
@@ -36,42 +36,16 @@ function splitLines(text: string): readonly string[] {
   return lines.at(-1) === '' ? lines.slice(0, -1) : lines
 }
 
-/** Diffs the changed region using the longest common subsequence (LCS). */
-function diffChangedRegion(
-  oldLines: readonly string[],
-  newLines: readonly string[],
-): readonly TextDiffLine[] {
-  const lengths = oldLines.length + newLines.length > maxLcsLines ? null : buildLcsTable(oldLines, newLines)
-  const lines: TextDiffLine[] = []
-  let [oldIndex, newIndex] = [0, 0]
-  while (lengths !== null && oldIndex < oldLines.length && newIndex < newLines.length) {
-    if (oldLines[oldIndex] === newLines[newIndex]) {
-      lines.push({ kind: 'same', text: oldLines[oldIndex] ?? '' })
-      oldIndex++
-      newIndex++
-    } else if ((lengths[oldIndex + 1]?.[newIndex] ?? 0) >= (lengths[oldIndex]?.[newIndex + 1] ?? 0))
-      lines.push({ kind: 'removed', text: oldLines[oldIndex++] ?? '' })
-    else lines.push({ kind: 'added', text: newLines[newIndex++] ?? '' })
-  }
-  return [
-    ...lines,
-    ...oldLines.slice(oldIndex).map((text): TextDiffLine => ({ kind: 'removed', text })),
-    ...newLines.slice(newIndex).map((text): TextDiffLine => ({ kind: 'added', text })),
-  ]
+function diffChangedRegion(oldLines: string[], newLines: string[]): readonly TextDiffLine[] {
+  if (oldLines.length + newLines.length > maxComparedLines)
+    return [...toLines('removed', oldLines), ...toLines('added', newLines)]
+  return diffArrays(oldLines, newLines).flatMap(({ added, removed, value }) =>
+    toLines(added ? 'added' : removed ? 'removed' : 'same', value),
+  )
 }
 
-function buildLcsTable(oldLines: readonly string[], newLines: readonly string[]): readonly Uint16Array[] {
-  const lengths = Array.from({ length: oldLines.length + 1 }, () => new Uint16Array(newLines.length + 1))
-  for (let oldIndex = oldLines.length - 1; oldIndex >= 0; oldIndex--) {
-    const [row, below] = [lengths[oldIndex], lengths[oldIndex + 1]]
-    if (row === undefined || below === undefined) continue
-    for (let newIndex = newLines.length - 1; newIndex >= 0; newIndex--)
-      row[newIndex] =
-        oldLines[oldIndex] === newLines[newIndex]
-          ? (below[newIndex + 1] ?? 0) + 1
-          : Math.max(below[newIndex] ?? 0, row[newIndex + 1] ?? 0)
-  }
-  return lengths
+function toLines(kind: TextDiffLine['kind'], lines: readonly string[]): readonly TextDiffLine[] {
+  return lines.map(text => ({ kind, text }))
 }
 
 /** The number of unchanged lines shown around each change. */
