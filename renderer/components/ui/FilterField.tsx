@@ -1,14 +1,11 @@
 import { IconButton } from './buttons.tsx'
 import { Icon } from './Icon.tsx'
 import { KeyHint } from './KeyHint.tsx'
-import { TextField } from './TextField.tsx'
+import { TextField, type TextFieldProps } from './TextField.tsx'
 
-export interface FilterFieldProps {
+export interface FilterFieldProps extends Pick<TextFieldProps, 'value' | 'onChange' | 'onSubmit'> {
   /** Accessible name and placeholder, e.g. `Filter pods`. */
   readonly label: string
-  readonly value: string
-  readonly onChange: (value: string) => void
-  readonly onSubmit?: (() => void) | undefined
   /** Whether `/` focuses this field. Defaults to true. */
   readonly hasShortcut?: boolean
 }

@@ -3,13 +3,9 @@ import { useLatest } from '#renderer/components/ui/index.ts'
 import { useSettings } from '#renderer/platform/live/index.ts'
 import { defaultSettings } from '#shared/ipc/index.ts'
 import styles from './YamlEditor.module.css'
-import { YamlTextEditor } from './yamlTextEditor.ts'
+import { YamlTextEditor, type YamlTextEditorOptions } from './yamlTextEditor.ts'
 
-export interface YamlEditorProps {
-  readonly label: string
-  readonly text: string
-  readonly onChange: (text: string) => void
-  readonly placeholder: string
+export interface YamlEditorProps extends Omit<YamlTextEditorOptions, 'isReadOnly'> {
   /** An error to highlight. `line` is 1-based. */
   readonly problem?: { readonly line: number; readonly message: string } | null
   readonly isReadOnly?: boolean

@@ -19,7 +19,7 @@ import { toFieldKey } from './fieldKey.ts'
 import type { ContextKindRef } from './kindRef.ts'
 import { Tree, type TreeRow } from './Tree.tsx'
 import { rootKey, useFieldTree } from './useFieldTree.ts'
-import { VersionDifferences } from './VersionDifferences.tsx'
+import { VersionDifferences, type VersionDifferencesProps } from './VersionDifferences.tsx'
 
 interface SchemaTabProps extends ContextProps {
   /** For example `apps/v1/Deployment`. Empty if no kind is selected. */
@@ -78,12 +78,7 @@ const formatKindId = (ref: Omit<ContextKindRef, 'context'>): string => `${apiVer
 
 const noResources: readonly ResourceInfo[] = []
 
-interface KindSchemaViewProps {
-  readonly kindRef: ContextKindRef
-  readonly versions: readonly string[]
-  readonly path: string
-  readonly onNavigate: SchemaTabProps['onNavigate']
-}
+type KindSchemaViewProps = SchemaTabProps & VersionDifferencesProps
 
 function KindSchemaView({ kindRef, versions, path, onNavigate }: KindSchemaViewProps) {
   const [search, setSearch] = useState('')

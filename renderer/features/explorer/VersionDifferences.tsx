@@ -4,7 +4,7 @@ import { useCall } from '#renderer/platform/live/index.ts'
 import { formatSchemaPath } from './FieldSummary.tsx'
 import type { ContextKindRef } from './kindRef.ts'
 
-interface VersionDifferencesProps {
+export interface VersionDifferencesProps {
   readonly kindRef: ContextKindRef
   readonly versions: readonly string[]
 }

@@ -12,10 +12,6 @@ export function kindKey({ group, resource }: { readonly group: string; readonly 
   return `${group}/${resource}`
 }
 
-function isListable(kind: ResourceInfo): boolean {
-  return kind.verbs.includes('list')
-}
-
 /** Listable kinds in their preferred version, grouped for the navigation. */
 export function groupKinds(resources: readonly ResourceInfo[]): readonly KindGroup[] {
   const groups = new Map<string, ResourceInfo[]>(navGroups.map(title => [title, []]))
@@ -36,7 +32,7 @@ export function groupKinds(resources: readonly ResourceInfo[]): readonly KindGro
 export function getPreferredKinds(resources: readonly ResourceInfo[]): readonly ResourceInfo[] {
   const kinds = new Map<string, ResourceInfo>()
   for (const kind of resources) {
-    if (!isListable(kind)) continue
+    if (!kind.verbs.includes('list')) continue
     const existing = kinds.get(kindKey(kind))
     if (existing === undefined || (kind.preferred && !existing.preferred)) kinds.set(kindKey(kind), kind)
   }

@@ -2,6 +2,7 @@ import { useState } from 'react'
 import { announceError, Button, CodeBlock, copyText } from '#renderer/components/ui/index.ts'
 import { engine } from '#renderer/platform/bridge/index.ts'
 import type { RunStep } from '#shared/ipc/index.ts'
+import { textAt } from '#shared/kube/index.ts'
 import styles from './Writes.module.css'
 
 /** Reveals a write's unmasked API response on demand. The main process discards it after one read. */
@@ -10,7 +11,10 @@ export function RunResponse({ run, step }: { readonly run: string; readonly step
   const showResponse = () => {
     engine
       .call('writes.response', { run, step: step.index })
-      .then(response => setText(extractToken(response) ?? JSON.stringify(response, null, 2)), announceError)
+      .then(
+        response => setText(textAt(response, 'status', 'token') || JSON.stringify(response, null, 2)),
+        announceError,
+      )
   }
   if (text === null)
     return step.hasResponse ? (
@@ -32,9 +36,4 @@ export function RunResponse({ run, step }: { readonly run: string; readonly step
       </p>
     </>
   )
-}
-
-function extractToken(response: unknown): string | null {
-  const status = (response as { readonly status?: { readonly token?: unknown } } | null)?.status
-  return typeof status?.token === 'string' ? status.token : null
 }

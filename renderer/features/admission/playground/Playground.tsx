@@ -1,15 +1,14 @@
 import { Suspense, useMemo } from 'react'
 import { lazyNamed, SplitPane } from '#renderer/components/ui/index.ts'
 import { LazyYamlEditor } from '#renderer/components/view/LazyYamlEditor.tsx'
-import type { ContextProps } from '#renderer/components/view/props.ts'
 import viewStyles from '#renderer/components/view/View.module.css'
 import { useContextEntry, useDiscovery, useSchema, useSession } from '#renderer/platform/live/index.ts'
-import type { AdmissionQuery, PlaygroundParams } from '#renderer/routing/index.ts'
+import type { AdmissionQuery } from '#renderer/routing/index.ts'
 import type { Discovery, KindSchema } from '#shared/ipc/index.ts'
 import { apiVersionOf, type ContextId, getMinorOrNewest } from '#shared/kube/index.ts'
 import { RequestBar } from '../trace/RequestBar.tsx'
 import { findResourceInfo, type ResolvedRequest, resolveRequest } from '../trace/resolveRequest.ts'
-import { InputControls } from './InputControls.tsx'
+import { InputControls, type InputControlsProps } from './InputControls.tsx'
 import { parseParamKind } from './paramKind.ts'
 import { Results } from './Results.tsx'
 import { useEvaluation } from './useEvaluation.ts'
@@ -17,11 +16,8 @@ import { useStoredPolicy } from './useStoredPolicy.ts'
 
 const CelField = lazyNamed(async () => (await import('./CelField.tsx')).CelField)
 
-export interface PlaygroundProps extends ContextProps {
-  readonly input: PlaygroundParams
+export interface PlaygroundProps extends InputControlsProps {
   readonly query: AdmissionQuery
-  readonly onInputChange: (patch: Partial<PlaygroundParams>) => void
-  readonly onQueryChange: (patch: Partial<AdmissionQuery>) => void
 }
 
 /** Evaluates an expression or policy against a request as the user types. */

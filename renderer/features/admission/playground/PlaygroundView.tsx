@@ -1,15 +1,13 @@
 import { useLatest } from '#renderer/components/ui/index.ts'
-import type { ContextProps } from '#renderer/components/view/props.ts'
-import { type AdmissionQuery, navigate, type PlaygroundParams, urlFor } from '#renderer/routing/index.ts'
-import { Playground } from './Playground.tsx'
-
-export interface PlaygroundViewProps extends ContextProps {
-  readonly input: PlaygroundParams
-  readonly query: AdmissionQuery
-}
+import { type AdmissionQuery, navigate, urlFor } from '#renderer/routing/index.ts'
+import { Playground, type PlaygroundProps } from './Playground.tsx'
 
 /** A Playground that stores all of its state in the URL. */
-export function PlaygroundView({ context, input, query }: PlaygroundViewProps) {
+export function PlaygroundView({
+  context,
+  input,
+  query,
+}: Pick<PlaygroundProps, 'context' | 'input' | 'query'>) {
   const effectiveQuery: AdmissionQuery =
     query.object.type === 'unknown' ? { ...query, object: { type: 'stored' } } : query
   // One click can make two changes before the URL updates, so accumulate them in a ref.

@@ -8,6 +8,7 @@ import {
 } from '#renderer/components/ui/index.ts'
 import type { EvaluatedExpression, KindSchema, PlaygroundResult } from '#shared/ipc/index.ts'
 import { describeIssue } from '#shared/policy/authoring/issues.ts'
+import { excerpt } from '#shared/text/index.ts'
 import { CelExpression } from '../detail/CelExpression.tsx'
 import { CodeText } from '../detail/CodeText.tsx'
 import { fieldTitle, formatCost, getCostPercent } from './costs.ts'
@@ -169,6 +170,5 @@ function ResultText({ expression, schema }: ExpressionProps) {
     return <p className={styles.problem}>{formatEvaluationError(result.message, expression, schema)}</p>
   if (result.type === 'unknown') return <p className="help-text break-anywhere">{result.reason}</p>
   if (type === 'bool') return null
-  const text = result.text.length > maxValueLength ? `${result.text.slice(0, maxValueLength)}…` : result.text
-  return <pre className={styles.value}>{text}</pre>
+  return <pre className={styles.value}>{excerpt(result.text, maxValueLength)}</pre>
 }

@@ -1,12 +1,9 @@
-export interface ParamKind {
-  readonly apiVersion: string
-  readonly kind: string
-}
+import type { KindRef } from '#renderer/components/cel/targets.ts'
 
 const maxScanLength = 100_000
 
 /** Extracts `paramKind` from policy YAML that may be incomplete. Returns null if it is not set. */
-export function parseParamKind(text: string): ParamKind | null {
+export function parseParamKind(text: string): KindRef | null {
   const block = /^( *)["']?paramKind["']?:([^\n]*\n?(?:\1[ \t]+[^\n]*\n?)*)/m.exec(
     text.slice(0, maxScanLength),
   )?.[2]
