@@ -1,10 +1,9 @@
-import { type Ref, useEffect, useImperativeHandle, useLayoutEffect, useRef, useState } from 'react'
+import { type Ref, useEffect, useImperativeHandle, useLayoutEffect, useState } from 'react'
 import type { CelEditorContext } from '#renderer/components/cel/targets.ts'
 import { useLatest } from '#renderer/components/ui/index.ts'
-import { useSettings } from '#renderer/platform/live/index.ts'
-import { defaultSettings } from '#shared/ipc/index.ts'
 import { type EditorProblem, ManifestView } from './manifestView.ts'
 import { ProblemList } from './ProblemList.tsx'
+import { useTextEditor } from './useTextEditor.ts'
 import type { ValidationMode } from './validation.ts'
 import type { SchemaLoader } from './validator.ts'
 import styles from './YamlEditor.module.css'
@@ -37,23 +36,11 @@ const noProblems: readonly EditorProblem[] = []
  */
 export function ManifestEditor(props: ManifestEditorProps) {
   const { text, problems = noProblems, isReadOnly = false, validationMode = 'full', cel = null, ref } = props
-  const containerRef = useRef<HTMLDivElement>(null)
-  const viewRef = useRef<ManifestView | null>(null)
   const propsRef = useLatest(props)
   const [allProblems, setAllProblems] = useState<readonly EditorProblem[]>(noProblems)
-  const settings = useSettings()?.editor ?? defaultSettings.editor
-  useEffect(() => {
-    if (containerRef.current === null) return
-    const instance = createView(containerRef.current, propsRef, setAllProblems)
-    viewRef.current = instance
-    return () => {
-      viewRef.current = null
-      instance.destroy()
-    }
-  }, [])
+  const [containerRef, viewRef] = useTextEditor(container => createView(container, propsRef, setAllProblems))
   // Must be synchronous, or stale text would overwrite a keystroke typed in between.
   useLayoutEffect(() => viewRef.current?.setText(text), [text])
-  useEffect(() => viewRef.current?.applySettings(settings), [settings])
   useEffect(() => viewRef.current?.setReadOnly(isReadOnly), [isReadOnly])
   useEffect(() => viewRef.current?.setValidationMode(validationMode), [validationMode])
   useEffect(() => viewRef.current?.setCel(cel), [cel])

@@ -1,19 +1,16 @@
-import { useEffect, useMemo, useRef, useState } from 'react'
+import { useEffect, useMemo, useState } from 'react'
 import { findExpressions, wholeTextLocation } from '#renderer/components/cel/locations.ts'
 import { useLatest } from '#renderer/components/ui/index.ts'
-import { useCall, useSettings } from '#renderer/platform/live/index.ts'
-import {
-  defaultSettings,
-  type EvaluatedExpression,
-  type KindSchema,
-  type KnownFunction,
-} from '#shared/ipc/index.ts'
+import { useTextEditor } from '#renderer/components/yaml/useTextEditor.ts'
+import { useCall } from '#renderer/platform/live/index.ts'
+import type { EvaluatedExpression, KindSchema, KnownFunction } from '#shared/ipc/index.ts'
 import { CelEditor, type CursorValue, noOverlay, type Overlay } from './editor.ts'
 import { formatEvaluationError, stripErrorPrefix } from './evaluationErrors.ts'
 import { formatLineHints, getIssueMarks, getLineHints, getSubexpressions } from './hints.ts'
 import styles from './Playground.module.css'
 
 export interface CelFieldProps {
+  /** Read only on mount, so use it as the `key` too. */
   readonly type: 'expression' | 'policy'
   readonly text: string
   readonly onChange: (text: string) => void
@@ -31,39 +28,32 @@ const noFunctions: readonly KnownFunction[] = []
 /** The Playground editor, with the value at the cursor shown below it. */
 export function CelField(props: CelFieldProps) {
   const { type, text, expressions } = props
-  const containerRef = useRef<HTMLDivElement>(null)
-  const editorRef = useRef<CelEditor | null>(null)
   const [cursor, setCursor] = useState<CursorValue | null>(null)
   const functions = useCall('admission.functions', { minor: props.minor }).value ?? noFunctions
   const variables = useMemo(() => (type === 'policy' ? parseVariableNames(text) : []), [type, text])
   const latest = useLatest({ ...props, functions, variables })
-  const editorSettings = useSettings()?.editor ?? defaultSettings.editor
+  const [containerRef, editorRef] = useTextEditor(
+    container =>
+      new CelEditor(container, {
+        label: type === 'policy' ? 'Policy' : 'Expression',
+        type,
+        text,
+        placeholder: placeholders[type],
+        onChange: next => latest.current.onChange(next),
+        onCursorValue: setCursor,
+        completions: () => latest.current,
+      }),
+  )
   useEffect(() => {
-    if (containerRef.current === null) return
-    const instance = new CelEditor(containerRef.current, {
-      label: type === 'policy' ? 'Policy' : 'Expression',
-      type,
-      text: latest.current.text,
-      placeholder: placeholders[type],
-      onChange: next => latest.current.onChange(next),
-      onCursorValue: setCursor,
-      completions: () => latest.current,
-    })
-    editorRef.current = instance
     // Focus an empty editor. Retry once, because the control that opened it may briefly keep focus.
     const focusIfEmpty = () => {
-      if (latest.current.text === '' && isNothingFocused()) instance.focus()
+      if (latest.current.text === '' && isNothingFocused()) editorRef.current?.focus()
     }
     focusIfEmpty()
     const timer = setTimeout(focusIfEmpty, 250)
-    return () => {
-      clearTimeout(timer)
-      editorRef.current = null
-      instance.destroy()
-    }
-  }, [type])
+    return () => clearTimeout(timer)
+  }, [])
   useEffect(() => editorRef.current?.setText(text), [text])
-  useEffect(() => editorRef.current?.applySettings(editorSettings), [editorSettings])
   const overlay = useMemo(() => buildOverlay(type, text, expressions), [type, text, expressions])
   useEffect(() => editorRef.current?.setOverlay(overlay), [overlay])
   return (

@@ -1,8 +1,9 @@
-import { useEffect, useMemo, useRef, useState } from 'react'
+import { useEffect, useMemo, useState } from 'react'
 import { Age, Button, copyText, useEventListener, useLatest } from '#renderer/components/ui/index.ts'
+import { useTextEditor } from '#renderer/components/yaml/useTextEditor.ts'
 import { chordOf } from '#renderer/platform/keys/keymap.ts'
 import { useIsViewActive, useSchema, useSettings } from '#renderer/platform/live/index.ts'
-import { defaultSettings, type EditorSettings } from '#shared/ipc/index.ts'
+import { defaultSettings } from '#shared/ipc/index.ts'
 import { escapeHidden } from '#shared/kube/index.ts'
 import { useCurrentObject } from '../currentObject.ts'
 import styles from '../Object.module.css'
@@ -25,11 +26,12 @@ export function YamlTab() {
     const names = new Set(fieldDocs.owners(yaml.pathAt(lineNumber)).map(owner => owner.manager))
     return [...names].join(', ')
   }
-  const { containerRef, viewer } = useViewer(
-    yaml.text,
-    { label: `YAML of ${escapeHidden(ref.name)}`, fieldDocAt, managersAt, onLineChange: setLine },
-    settings,
-  )
+  const [containerRef, viewer] = useViewer(yaml.text, {
+    label: `YAML of ${escapeHidden(ref.name)}`,
+    fieldDocAt,
+    managersAt,
+    onLineChange: setLine,
+  })
   useShortcut('Mod F', () => viewer.current?.openSearch())
   const toggleManagers = () => {
     viewer.current?.showManagers(!showManagers)
@@ -77,28 +79,19 @@ function useShortcut(chord: string, handler: () => void): void {
 }
 
 /** Creates one editor for the tab's lifetime. Its callbacks always come from the latest render. */
-function useViewer(text: string, options: ViewerOptions, settings: EditorSettings) {
-  const containerRef = useRef<HTMLDivElement>(null)
-  const viewer = useRef<YamlViewer | null>(null)
+function useViewer(text: string, options: ViewerOptions) {
   const latestOptions = useLatest(options)
-  const initialText = useLatest(text)
-  useEffect(() => {
-    if (containerRef.current === null) return
-    const instance = new YamlViewer(containerRef.current, initialText.current, {
-      label: latestOptions.current.label,
-      fieldDocAt: lineNumber => latestOptions.current.fieldDocAt(lineNumber),
-      managersAt: lineNumber => latestOptions.current.managersAt(lineNumber),
-      onLineChange: lineNumber => latestOptions.current.onLineChange(lineNumber),
-    })
-    viewer.current = instance
-    return () => {
-      viewer.current = null
-      instance.destroy()
-    }
-  }, [])
+  const [containerRef, viewer] = useTextEditor(
+    container =>
+      new YamlViewer(container, text, {
+        label: options.label,
+        fieldDocAt: lineNumber => latestOptions.current.fieldDocAt(lineNumber),
+        managersAt: lineNumber => latestOptions.current.managersAt(lineNumber),
+        onLineChange: lineNumber => latestOptions.current.onLineChange(lineNumber),
+      }),
+  )
   useEffect(() => viewer.current?.setText(text), [text])
-  useEffect(() => viewer.current?.applySettings(settings), [settings])
-  return { containerRef, viewer }
+  return [containerRef, viewer] as const
 }
 
 /** Shows the type, field managers and description of the field under the cursor. */
