@@ -11,11 +11,9 @@ import { type ContextId, ownValue } from '#shared/kube/index.ts'
 import { copyCurrentLink } from './actions.ts'
 import { addKubeconfigs } from './openFiles.ts'
 import { closeActiveTab, cycleTab, useTabs } from './tabStore.ts'
+import type { ShortcutOptions } from './useShortcuts.ts'
 
-export interface CommandOptions {
-  readonly context: ContextId | null
-  readonly showPalette: () => void
-  readonly showShortcuts: () => void
+export interface CommandOptions extends ShortcutOptions {
   /** The palette or the cheat sheet is open. */
   readonly hasOverlay: boolean
   readonly closeOverlay: () => void

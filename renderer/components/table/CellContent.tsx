@@ -1,6 +1,5 @@
 import { formatTimestamp, useAge } from '#renderer/components/ui/index.ts'
 import type { Cell } from '#shared/ipc/index.ts'
-import { escapeHidden } from '#shared/kube/index.ts'
 import styles from './VirtualTable.module.css'
 
 export interface CellContentProps {
@@ -15,9 +14,8 @@ export function CellContent({ cell, isDate = false }: CellContentProps) {
   if (typeof cell === 'object') return <AgeCell cell={cell} />
   if (isDate && typeof cell === 'number') return <AgeCell cell={{ prefix: '', since: cell, suffix: '' }} />
   const text = String(cell)
-  const displayText = escapeHidden(text)
 
-  return <span className={text === '<none>' || text === '<unset>' ? styles.faint : ''}>{displayText}</span>
+  return <span className={text === '<none>' || text === '<unset>' ? styles.faint : ''}>{text}</span>
 }
 
 function AgeCell({ cell }: { readonly cell: Exclude<Cell, string | number | boolean | null> }) {
@@ -28,11 +26,11 @@ function AgeCell({ cell }: { readonly cell: Exclude<Cell, string | number | bool
   const agePrefix = parenIndex < 0 ? '' : cell.prefix.slice(parenIndex)
   return (
     <span title={formatTimestamp(cell.since)}>
-      {escapeHidden(mainText)}
+      {mainText}
       <span className={parenIndex < 0 ? '' : styles.faint}>
-        {escapeHidden(agePrefix)}
+        {agePrefix}
         {age}
-        {escapeHidden(cell.suffix)}
+        {cell.suffix}
       </span>
     </span>
   )

@@ -59,7 +59,7 @@ export function LocalTable(props: LocalTableProps) {
       onCursorChange={onCursorChange}
       metrics={metrics}
       reveal={props.reveal}
-      {...(props.renderCell && { renderCell: props.renderCell })}
+      renderCell={props.renderCell}
     />
   )
 }

@@ -1,4 +1,5 @@
 import { startTransition } from 'react'
+import { shallow } from 'zustand/shallow'
 import type { Row } from '#shared/ipc/index.ts'
 import type { RowRenderOptions } from './cellModel.ts'
 import { type DisplayColumn, fitWidths } from './columns.ts'
@@ -14,7 +15,7 @@ import {
 import { fadeStepMs } from './RowRenderer.ts'
 import { RowPool } from './rowPool.ts'
 import { emptySnapshot, type LiveRows, rowAt, type TableSnapshot } from './snapshot.ts'
-import { planWindow, type RowWindow } from './window.ts'
+import { initialWindow, planWindow, type RowWindow } from './window.ts'
 
 export interface GridProps extends RowRenderOptions {
   readonly snapshot: TableSnapshot
@@ -24,8 +25,10 @@ export interface GridProps extends RowRenderOptions {
   readonly widths: ReadonlyMap<string, number>
   readonly setWindow: (window: RowWindow) => void
   readonly onOpen: (row: Row) => void
+  /** Called when the active row or the selection changes. */
   readonly onCursorChange: (cursor: Cursor) => void
-  readonly reveal?: { readonly key: string } | undefined // Each new object scrolls that row into view.
+  /** Activates and scrolls to the row with this key. Pass a new object to trigger it again. */
+  readonly reveal?: { readonly key: string } | undefined
 }
 
 export interface GridHost {
@@ -50,7 +53,6 @@ export const defaultGridProps: GridProps = {
   contextName: () => '',
   contextColor: () => 0,
 }
-const initialWindow: RowWindow = { start: 0, count: 120 }
 
 /**
  * Renders the visible rows directly to the DOM. React renders only the surrounding UI, because reconciling
@@ -121,7 +123,9 @@ export class TableGrid {
       this.#pool.clear()
       this.#measuredRows = new WeakSet()
     }
-    if (!areRowOptionsEqual(this.#rowOptions, props)) this.#rowOptions = pickRowOptions(props)
+    const { columns, contextName, contextColor, renderCell, metrics } = props
+    const rowOptions = { columns, contextName, contextColor, renderCell, metrics }
+    if (!shallow(this.#rowOptions, rowOptions)) this.#rowOptions = rowOptions
     if (props.reveal !== undefined && props.reveal !== previous.reveal) {
       // The body needs its height before it can scroll.
       this.#layOut(this.#snapshot)
@@ -313,24 +317,4 @@ export class TableGrid {
     // Use a transition so that the rows paint before dependent UI re-renders.
     startTransition(() => this.#props.onCursorChange({ row, selected, clearSelection }))
   }
-}
-
-function pickRowOptions({
-  columns,
-  contextName,
-  contextColor,
-  renderCell,
-  metrics,
-}: RowRenderOptions): RowRenderOptions {
-  return { columns, contextName, contextColor, renderCell, metrics }
-}
-
-function areRowOptionsEqual(a: RowRenderOptions, b: RowRenderOptions): boolean {
-  return (
-    a.columns === b.columns &&
-    a.contextName === b.contextName &&
-    a.contextColor === b.contextColor &&
-    a.renderCell === b.renderCell &&
-    a.metrics === b.metrics
-  )
 }

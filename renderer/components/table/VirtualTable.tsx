@@ -2,7 +2,6 @@
 
 import {
   type KeyboardEvent,
-  type ReactNode,
   type SyntheticEvent,
   useId,
   useLayoutEffect,
@@ -14,16 +13,11 @@ import { createPortal, flushSync } from 'react-dom'
 import { getKeyCommand } from '#renderer/platform/keys/keymap.ts'
 import { useSettings } from '#renderer/platform/live/index.ts'
 import type { Row } from '#shared/ipc/index.ts'
-import type { DisplayColumn } from './columns.ts'
-import type { Cursor } from './cursor.ts'
 import { type CustomCell, getContainerKey } from './customCells.ts'
 import { rowKeyTargetProps } from './focus.ts'
-import type { RowMetrics } from './metrics.ts'
-import type { TableSnapshot } from './snapshot.ts'
-import { defaultGridProps, TableGrid } from './TableGrid.ts'
+import { defaultGridProps, type GridProps, TableGrid } from './TableGrid.ts'
 import { type Sort, TableHead } from './TableHead.tsx'
 import styles from './VirtualTable.module.css'
-import type { RowWindow } from './window.ts'
 
 export interface RowMenuRequest {
   /** Viewport coordinates in pixels. */
@@ -32,17 +26,13 @@ export interface RowMenuRequest {
   readonly selected: ReadonlySet<string>
 }
 
-export interface VirtualTableProps {
+export interface VirtualTableProps
+  extends Pick<GridProps, 'snapshot' | 'columns' | 'onOpen' | 'onCursorChange' | 'reveal'>,
+    Partial<Pick<GridProps, 'setWindow' | 'contextName' | 'contextColor' | 'renderCell' | 'metrics'>> {
   /** Accessible name, e.g. `Pods`. */
   readonly label: string
-  readonly snapshot: TableSnapshot
-  readonly columns: readonly DisplayColumn[]
   readonly sort: Sort
-  readonly setWindow?: (window: RowWindow) => void
   readonly onSort: (sort: Sort) => void
-  readonly onOpen: (row: Row) => void
-  /** Called when the active row or the selection changes. */
-  readonly onCursorChange: (cursor: Cursor) => void
   /**
    * Called for keys that the table does not handle. Receives the current row and selection, because
    * `onCursorChange` is deferred.
@@ -50,14 +40,6 @@ export interface VirtualTableProps {
   readonly onKey?: (event: KeyboardEvent, row: Row | undefined, selected: ReadonlySet<string>) => void
   /** Called on right-click, Shift+F10, the Menu key or `m`. */
   readonly onMenu?: (request: RowMenuRequest) => void
-  /** Activates and scrolls to the row with this key. Pass a new object to trigger it again. */
-  readonly reveal?: { readonly key: string } | undefined
-  readonly contextName?: (row: Row) => string
-  readonly contextColor?: (row: Row) => number
-  /** Renders a custom cell. Return undefined for the default rendering. */
-  readonly renderCell?: (row: Row, column: DisplayColumn) => ReactNode | undefined
-  /** The data source for metric columns. Must be stable while the table shows the same rows. */
-  readonly metrics?: RowMetrics | undefined
   /** User-set widths in pixels, by column name. Other columns fit their content. */
   readonly widths?: Readonly<Record<string, number>> | undefined
   /** Called when the user resizes a column, or with null to fit its content. Omit to disable resizing. */

@@ -31,7 +31,7 @@ export interface RowRenderOptions {
   readonly contextColor: (row: Row) => number
   /** Renders a custom cell. Return undefined for the default rendering. */
   readonly renderCell?: ((row: Row, column: DisplayColumn) => ReactNode | undefined) | undefined
-  /** The data source for metric columns. */
+  /** The data source for metric columns. Must be stable while the table shows the same rows. */
   readonly metrics?: RowMetrics | undefined
 }
 

@@ -126,9 +126,7 @@ export class TableCursor {
   }
 
   #toggle(key: string): void {
-    const next = new Set(this.#selected)
-    if (!next.delete(key)) next.add(key)
-    this.#selected = next
+    this.#selected = this.#selected.symmetricDifference(new Set([key]))
   }
 }
 

@@ -5,7 +5,7 @@ import { systemClock } from '#shared/async/index.ts'
 import type { Contract, ParamsOf, UpdateOf } from '#shared/ipc/index.ts'
 import { RowFeed } from './liveRows.ts'
 import { emptySnapshot, FrameMerger, type TableSnapshot } from './snapshot.ts'
-import type { RowWindow } from './window.ts'
+import { initialWindow, type RowWindow } from './window.ts'
 
 export type ViewParams = Omit<ParamsOf<Contract['tables.view']>, 'window'>
 
@@ -14,8 +14,6 @@ export interface Table {
   /** Requests another range of rows. The current rows remain until it arrives. */
   readonly setWindow: (window: RowWindow) => void
 }
-
-const initialWindow: RowWindow = { start: 0, count: 120 }
 
 /** Streams rows from the main process. Filter and sort changes update the stream; other changes reopen it. */
 export function useTable(params: ViewParams): Table {

@@ -3,6 +3,7 @@ export interface RowWindow {
   readonly count: number
 }
 
+export const initialWindow: RowWindow = { start: 0, count: 120 }
 /** The number of extra pages to prefetch per side. */
 const prefetchPages = 2
 const minWindowSize = 60

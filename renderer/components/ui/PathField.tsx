@@ -1,20 +1,17 @@
 import { type KeyboardEvent, type ReactNode, useEffect, useId, useRef, useState } from 'react'
 import { commonPrefix } from './commonPrefix.ts'
 import styles from './PathField.module.css'
+import type { TextFieldProps } from './TextField.tsx'
 
-export interface PathFieldProps {
-  readonly label: string
-  readonly value: string
+export interface PathFieldProps
+  extends Pick<TextFieldProps, 'label' | 'value' | 'onChange' | 'error' | 'autoFocus'> {
   /** File system paths that start with the value. */
   readonly completions: readonly string[]
   readonly placeholder: string
   /** Shown below the field when there are no completions. */
   readonly hint: ReactNode
-  readonly error?: string | undefined
-  readonly autoFocus?: boolean
   /** Shows completions as an overlay, so that the layout does not shift. */
   readonly isCompact?: boolean
-  readonly onChange: (value: string) => void
   /** Called on Enter if no completion is selected. */
   readonly onSubmit: () => void
 }

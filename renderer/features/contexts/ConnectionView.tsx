@@ -3,18 +3,13 @@ import { engine } from '#renderer/platform/bridge/index.ts'
 import { useSnapshot, useStream } from '#renderer/platform/live/index.ts'
 import { navigate, urlFor } from '#renderer/routing/index.ts'
 import type { ContextEntry, SessionDegradation, SessionState } from '#shared/ipc/index.ts'
-import { KubeconfigChangeBanner } from './KubeconfigChangeBanner.tsx'
+import { type EntryBannerProps, KubeconfigChangeBanner } from './KubeconfigChangeBanner.tsx'
 import { SnapshotBanner } from './SnapshotProblems.tsx'
 import { SnapshotView } from './SnapshotView.tsx'
 import { OpenContextDialog, useOpenContext } from './useOpenContext.tsx'
 
-export interface ConnectionViewProps {
-  readonly entry: ContextEntry
-  readonly session: SessionState | null
-}
-
 /** Shown instead of a context's views while it is not connected. */
-export function ConnectionView({ entry, session }: ConnectionViewProps) {
+export function ConnectionView({ entry, session }: EntryBannerProps) {
   const opener = useOpenContext()
   const snapshot = useSnapshot(entry.id)
   const reconnect = () => void engine.call('contexts.retry', { context: entry.id })
@@ -91,7 +86,7 @@ function Connecting({ entry, session }: { readonly entry: ContextEntry; readonly
 }
 
 /** Banners for a context's connection state, kubeconfig changes and missing snapshot data. */
-export function ConnectionBanner(props: ConnectionViewProps) {
+export function ConnectionBanner(props: EntryBannerProps) {
   const snapshot = useSnapshot(props.entry.id)
   return (
     <>
@@ -102,7 +97,7 @@ export function ConnectionBanner(props: ConnectionViewProps) {
   )
 }
 
-function PhaseBanner({ entry, session }: ConnectionViewProps) {
+function PhaseBanner({ entry, session }: EntryBannerProps) {
   if (session?.phase === 'ready' && session.degradation !== undefined) {
     return <DegradedBanner entry={entry} degradation={session.degradation} />
   }

@@ -17,17 +17,13 @@ import {
   type ResourceInfo,
   textAt,
 } from '#shared/kube/index.ts'
+import type { StreamAction } from './streamActions.ts'
 
 /** An operation offered for objects of one kind. */
-export interface OperationAction {
+/** Running it opens the operation's dialog, or announces why the operation is unavailable. */
+export interface OperationAction
+  extends Pick<StreamAction, 'label' | 'aliases' | 'keys' | 'disabledReason' | 'run'> {
   readonly id: OperationType
-  readonly label: string
-  readonly aliases: readonly string[]
-  readonly keys?: string // The keyboard shortcut.
-  /** Why the operation is unavailable in this context, or null. */
-  readonly disabledReason: string | null
-  /** Opens the dialog, or announces why the operation is unavailable. */
-  readonly run: () => void
 }
 
 /** Operations on a subresource, which the server may not serve. */

@@ -1,6 +1,5 @@
 import type { ReactNode } from 'react'
 import type { ExpressionTrace, TraceStep } from '#shared/apiserver/request/types.ts'
-import { escapeHidden } from '#shared/kube/index.ts'
 import styles from './StepDetail.module.css'
 
 type Operands = NonNullable<TraceStep['evidence']>[number]['operands']
@@ -21,18 +20,10 @@ export function Expression({ expression, operands }: ExpressionProps) {
         {`${field}: ${formatResult(result)}`}
         {cost !== undefined && ` · cost ${cost.toLocaleString('en')}`}
       </p>
-      <pre>
-        {operands === undefined
-          ? escapeHiddenInLines(explanation ?? source)
-          : highlightOperands(source, operands)}
-      </pre>
-      {values.size > 0 && <pre className={styles.values}>{[...values].map(escapeHidden).join('\n')}</pre>}
+      <pre>{operands === undefined ? (explanation ?? source) : highlightOperands(source, operands)}</pre>
+      {values.size > 0 && <pre className={styles.values}>{[...values].join('\n')}</pre>}
     </div>
   )
-}
-
-function escapeHiddenInLines(text: string): string {
-  return text.split('\n').map(escapeHidden).join('\n')
 }
 
 function highlightOperands(source: string, operands: Operands): ReactNode {
@@ -41,13 +32,10 @@ function highlightOperands(source: string, operands: Operands): ReactNode {
   for (const { start, end } of operands) {
     // Operands can be nested, as in `labels[key]`.
     if (start < position) continue
-    parts.push(
-      escapeHiddenInLines(source.slice(position, start)),
-      <mark key={start}>{escapeHiddenInLines(source.slice(start, end))}</mark>,
-    )
+    parts.push(source.slice(position, start), <mark key={start}>{source.slice(start, end)}</mark>)
     position = end
   }
-  return [...parts, escapeHiddenInLines(source.slice(position).trimEnd())]
+  return [...parts, source.slice(position).trimEnd()]
 }
 
 function formatResult(result: ExpressionTrace['result']): string {

@@ -32,7 +32,7 @@ function toRow(entry: BackendEntry, isOutdated: boolean, findings: readonly Find
   const { type, ref, endpoint, certificate } = entry
   const status = getBackendStatus(entry, isOutdated, findings)
   const cells = [ref.name, type, endpoint.label, certificate.label, statusCell(status)]
-  return { key: `${type} ${ref.name}`, namespace: '', name: ref.name, cells, metrics: {}, entry, status }
+  return { key: `${type} ${ref.name}`, namespace: '', name: ref.name, cells, entry, status }
 }
 
 /** CRD conversion webhooks and aggregated APIs, with the health of the servers behind them. */

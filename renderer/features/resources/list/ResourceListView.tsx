@@ -9,13 +9,12 @@ import {
   type VirtualTableProps,
 } from '#renderer/components/table/index.ts'
 import { SplitPane, useMinWidth } from '#renderer/components/ui/index.ts'
-import type { ContextProps } from '#renderer/components/view/props.ts'
 import { shortcutKey } from '#renderer/platform/keys/keyEvents.ts'
 import { getKeyCommand } from '#renderer/platform/keys/keymap.ts'
 import { useSettings } from '#renderer/platform/live/index.ts'
 import { type ListQuery, navigate, urlFor } from '#renderer/routing/index.ts'
 import type { Row } from '#shared/ipc/index.ts'
-import { pluralOf, type Resource, type ResourceInfo } from '#shared/kube/index.ts'
+import { pluralOf } from '#shared/kube/index.ts'
 import { kindKey } from '../kinds.ts'
 import { Inspector } from './Inspector.tsx'
 import { ListEmptyState, ListNotices } from './ListState.tsx'
@@ -38,12 +37,7 @@ import { useScrollPosition } from './useScrollPosition.ts'
 import { useTargetRows } from './useTargetRows.ts'
 import { useYamlCopy } from './useYamlCopy.ts'
 
-export interface ResourceListViewProps extends ContextProps {
-  readonly resource: Resource
-  /** Null until discovery has loaded, or if the kind is not served. */
-  readonly kind: ResourceInfo | null
-  readonly query: ListQuery
-}
+export type ResourceListViewProps = Pick<ListModel, 'context' | 'resource' | 'kind' | 'query'>
 
 type CursorState = Pick<Cursor, 'row' | 'selected' | 'clearSelection'>
 const emptyCursor: CursorState = { row: undefined, selected: new Set(), clearSelection: () => undefined }

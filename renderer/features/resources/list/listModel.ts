@@ -12,6 +12,7 @@ import type { YamlCopyController } from './useYamlCopy.ts'
 export interface ListModel {
   readonly context: ContextId
   readonly resource: Resource
+  /** Null until discovery has loaded, or if the kind is not served. */
   readonly kind: ResourceInfo | null
   readonly plural: string
   readonly query: ListQuery

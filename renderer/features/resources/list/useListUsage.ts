@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react'
 import { useIsRecentlyVisible } from '#renderer/components/charts/useVisibleStream.ts'
-import type { DisplayColumn } from '#renderer/components/table/index.ts'
+import { column, type DisplayColumn } from '#renderer/components/table/index.ts'
 import { useLatest } from '#renderer/components/ui/index.ts'
 import { useIsViewActive } from '#renderer/platform/live/index.ts'
 import type { Column, MetricsState } from '#shared/ipc/index.ts'
@@ -18,13 +18,8 @@ export interface ListUsage {
 
 /** The usage columns offered in the column chooser. */
 export const usageColumns: readonly Column[] = [
-  { name: 'CPU', description: 'CPU usage, relative to the limit or request', type: 'number', priority: 0 },
-  {
-    name: 'Memory',
-    description: 'Memory usage, relative to the limit or request',
-    type: 'number',
-    priority: 0,
-  },
+  column('CPU', 'number', 'CPU usage, relative to the limit or request'),
+  column('Memory', 'number', 'Memory usage, relative to the limit or request'),
 ]
 
 /** Loads CPU and memory usage for Pod and Node lists while the view is visible. */
@@ -70,6 +65,5 @@ export function withUsageColumns(
     .map(({ name, description }): DisplayColumn => ({ type: 'metric', name, description }))
   if (added.length === 0) return columns
   const ageIndex = columns.findIndex(({ name }) => name === 'Age')
-  const index = ageIndex < 0 ? columns.length : ageIndex
-  return [...columns.slice(0, index), ...added, ...columns.slice(index)]
+  return columns.toSpliced(ageIndex < 0 ? columns.length : ageIndex, 0, ...added)
 }

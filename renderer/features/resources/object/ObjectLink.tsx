@@ -1,7 +1,6 @@
 import type { ReactNode } from 'react'
 import { urlFor } from '#renderer/routing/index.ts'
 import type { GroupKind } from '#shared/kinds/index.ts'
-import { escapeHidden } from '#shared/kube/index.ts'
 import { resolveObjectRef, useCurrentObject } from './currentObject.ts'
 import styles from './Object.module.css'
 
@@ -16,7 +15,7 @@ export interface ObjectLinkProps {
 export function ObjectLink({ kind, namespace, name, children }: ObjectLinkProps) {
   const { context, discovery } = useCurrentObject()
   const ref = resolveObjectRef(discovery, kind, namespace, name)
-  const text = children ?? escapeHidden(name)
+  const text = children ?? name
   if (ref === null) return <span className={styles.mono}>{text}</span>
   return (
     <a className={styles.mono} href={urlFor.object(context, ref)}>
