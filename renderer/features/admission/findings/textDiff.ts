@@ -1,4 +1,5 @@
 import { diffArrays } from 'diff'
+import { toLineRanges } from '../lineRanges.ts'
 
 export interface TextDiffLine {
   readonly kind: 'same' | 'removed' | 'added'
@@ -62,22 +63,10 @@ export function foldUnchangedLines(lines: readonly TextDiffLine[]): readonly Dif
       .slice(Math.max(0, index - contextLines), index + contextLines + 1)
       .some(({ kind }) => kind !== 'same'),
   )
-  const chunks: DiffChunk[] = []
-  for (let index = 0; index < lines.length; ) {
-    const isNear = nearChange[index] === true
-    let end = index
-    while (end < lines.length && (nearChange[end] === true) === isNear) end++
-    // Folding a single line would save no space.
-    const isVisible = isNear || end - index < 2
-    const last = chunks.at(-1)
-    const run = lines.slice(index, end)
-    if (!isVisible) chunks.push({ type: 'fold', count: end - index })
-    else if (last?.type === 'lines')
-      chunks[chunks.length - 1] = { type: 'lines', lines: [...last.lines, ...run] }
-    else chunks.push({ type: 'lines', lines: run })
-    index = end
-  }
-  return chunks
+  // Folding a single line would save no space.
+  return toLineRanges(nearChange, 2).map(({ type, from, to }) =>
+    type === 'fold' ? { type, count: to - from } : { type, lines: lines.slice(from, to) },
+  )
 }
 
 const signs = { same: ' ', removed: '-', added: '+' } as const

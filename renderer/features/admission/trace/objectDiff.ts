@@ -1,6 +1,7 @@
 import type { ObjectPath, TraceStep } from '#shared/apiserver/request/types.ts'
 import { compare, type DiffRow, diffLines, type LinePath, yamlLines } from '#shared/diff/index.ts'
 import { formatPath } from '#shared/kube/index.ts'
+import { type LineRange, toLineRanges } from '../lineRanges.ts'
 import { type FieldMark, getExistingPrefix } from './fields.ts'
 import { getStepTitle } from './steps.ts'
 
@@ -131,13 +132,6 @@ function toUnifiedDiff(
   return lines
 }
 
-/** A range of lines that is shown or folded. */
-interface LineRange {
-  readonly type: 'lines' | 'fold'
-  readonly from: number
-  readonly to: number
-}
-
 const contextLines = 2
 const minFoldedLines = 4
 
@@ -159,17 +153,7 @@ export function foldLines(
     parents.push({ index, depth })
   }
   if (!visible.includes(1)) visible.fill(1)
-  const ranges: LineRange[] = []
-  for (let from = 0; from < lines.length; ) {
-    let to = from
-    while (to < lines.length && visible[to] === visible[from]) to++
-    const isFold = visible[from] === 0 && to - from >= minFoldedLines
-    const last = ranges.at(-1)
-    if (!isFold && last?.type === 'lines') ranges[ranges.length - 1] = { ...last, to }
-    else ranges.push({ type: isFold ? 'fold' : 'lines', from, to })
-    from = to
-  }
-  return ranges
+  return toLineRanges(visible, minFoldedLines)
 }
 
 interface LineMark {
