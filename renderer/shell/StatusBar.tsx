@@ -68,7 +68,7 @@ function DockCounts() {
       )}
       {unreadCount > 0 && !isOpen && (
         <button type="button" className={styles.dockButton} onClick={toggleDock}>
-          <span className={styles.activityDot} /> new dock activity
+          <span className="activity-dot" /> new dock activity
         </button>
       )}
     </>

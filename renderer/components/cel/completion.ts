@@ -1,6 +1,6 @@
 import { tokenizeCel } from '#shared/admission/model/celTokens.ts'
 import type { KindSchema, KnownFunction } from '#shared/ipc/index.ts'
-import { at, fieldsOf, isMapping, textAt } from '#shared/kube/index.ts'
+import { at, type Fields, fieldsOf, isMapping, textAt } from '#shared/kube/index.ts'
 
 /** The names and schemas available to an expression. */
 export interface CompletionSources {
@@ -51,12 +51,11 @@ export function getCelSuggestions(text: string, sources: CompletionSources): Sug
 }
 
 type InferredType =
-  | { readonly type: 'schema'; readonly schema: Mapping; readonly kindSchema: KindSchema }
+  | { readonly type: 'schema'; readonly schema: Fields; readonly kindSchema: KindSchema }
   | { readonly type: 'record'; readonly fields: ReadonlyMap<string, string> }
   | { readonly type: 'variables' }
   | { readonly type: 'unknown' }
 
-type Mapping = Readonly<Record<string, unknown>>
 const unknownType: InferredType = { type: 'unknown' }
 
 const requestFields = new Map([
@@ -254,7 +253,7 @@ function getDescription(schema: unknown): string {
 }
 
 /** Returns the base type name used in CEL signatures, or null for a dynamic type. */
-function toCelType(schema: Mapping): string | null {
+function toCelType(schema: Fields): string | null {
   const { type, properties } = schema
   if (schema['x-kubernetes-int-or-string'] === true) return null
   const names = new Map([

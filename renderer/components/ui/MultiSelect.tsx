@@ -87,7 +87,7 @@ function OptionList({ label, options, selected, onChange, note, allowsCustomValu
         )}
       </ListBox>
       {note !== undefined && <div className={styles.note}>{note}</div>}
-      <div className={styles.footer}>
+      <div className="popover-footer">
         <Button
           isDisabled={selected.length === 0}
           onPress={() => {

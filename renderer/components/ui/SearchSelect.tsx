@@ -115,7 +115,7 @@ function OptionList(props: SearchSelectProps & { readonly onDone: () => void }) 
       {hiddenCount > 0 && <div className={styles.note}>{`${hiddenCount} more options. Type to filter.`}</div>}
       {note !== undefined && <div className={styles.note}>{note}</div>}
       {canUseCustom && (
-        <div className={styles.footer}>
+        <div className="popover-footer">
           <Button onPress={() => select(query)}>{`Use “${query}”`}</Button>
         </div>
       )}

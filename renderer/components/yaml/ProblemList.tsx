@@ -12,6 +12,7 @@ interface ProblemListProps {
 
 const severityIcons = { error: '■', warning: '▲', note: '●' } as const
 const severityLabels = { error: 'Error', warning: 'Warning', note: 'Note' } as const
+const severityTones = { error: 'bad', warning: 'warning', note: undefined } as const
 /** Limits only the list. The editor marks every problem. */
 const maxRows = 100
 
@@ -32,7 +33,8 @@ export function ProblemList({ problems, onGoTo, onFix }: ProblemListProps) {
             <li key={index} className={styles.row}>
               <button type="button" className={styles.location} onClick={() => onGoTo(problem)}>
                 <span
-                  className={`${styles.mark} ${styles[problem.severity]}`}
+                  className={styles.mark}
+                  data-tone={severityTones[problem.severity]}
                   title={severityLabels[problem.severity]}
                 >
                   {severityIcons[problem.severity]}

@@ -60,7 +60,7 @@ export function Comparison({
   )
   const Diff = layout === 'unified' ? UnifiedDiff : DiffView
   return (
-    <section className={styles.filled} aria-label="Comparison">
+    <section className={styles.view} aria-label="Comparison">
       <div className={styles.toolbar}>
         <span className="hint-text">
           {changes.length === 0 ? 'No differences' : pluralize(changes.length, 'difference')}

@@ -32,7 +32,7 @@ export function KindTab({ context, params, onChange }: CompareTabProps) {
   )
   const isReady = resource !== null && params.other !== ''
   return (
-    <div className={styles.filled}>
+    <div className={styles.view}>
       <div className={styles.toolbar}>
         <KindPicker
           context={context}

@@ -35,7 +35,7 @@ export function ManifestsTab({ context, params, onChange }: CompareTabProps) {
   }
   const browse = () => pickPaths('Manifests to compare', 'folder', ([path = pathInput]) => setPathInput(path))
   return (
-    <div className={styles.filled}>
+    <div className={styles.view}>
       <div className={styles.toolbar}>
         <div className={styles.path}>
           <PathField

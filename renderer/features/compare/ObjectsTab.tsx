@@ -23,7 +23,7 @@ export function ObjectsTab({ context, params, onChange }: CompareTabProps) {
     before.swapWith(after)
   }
   return (
-    <div className={styles.filled}>
+    <div className={styles.view}>
       <div className={styles.sides}>
         <SidePicker label="Before" {...pickerProps('before', 'after')} side={before} />
         <Button variant="quiet" label="Swap sides" onPress={swap}>

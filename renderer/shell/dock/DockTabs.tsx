@@ -103,7 +103,7 @@ function Tab({ tab, isSelected, onSelect, onClose }: TabProps) {
           </span>
         )}
         {tab.status !== undefined && <StatusIcon tone={tab.status.tone} />}
-        {tab.hasUnread && <span className={styles.activityDot} />}
+        {tab.hasUnread && <span className="activity-dot no-shrink" />}
       </button>
       <button
         type="button"

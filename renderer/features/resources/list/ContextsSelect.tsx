@@ -117,7 +117,7 @@ function ContextOptions({ primary, merged, onChange }: ContextsSelectProps) {
         firstButtonRef={firstOpenButton}
         onAdd={entry => setSelection([...merged, entry.id])}
       />
-      <div className={styles.footer}>
+      <div className="popover-footer">
         <Button
           isDisabled={openIds.every(isIncluded)}
           onPress={() => setSelection([...new Set([...merged, ...openIds])])}
