@@ -24,7 +24,7 @@ export function OperationButtons({ actions, maxButtons }: OperationButtonsProps)
           label="Actions"
           trigger={
             <DropdownButton label="More actions">
-              {buttonActions.length === 0 ? 'Actions' : 'More'}{' '}
+              {buttonActions.length === 0 ? 'Actions' : 'More'}
             </DropdownButton>
           }
           entries={toMenuEntries(menuActions)}

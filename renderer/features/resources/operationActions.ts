@@ -19,8 +19,7 @@ import {
 } from '#shared/kube/index.ts'
 import type { StreamAction } from './streamActions.ts'
 
-/** An operation offered for objects of one kind. */
-/** Running it opens the operation's dialog, or announces why the operation is unavailable. */
+/** An operation for objects of one kind. `run` opens its dialog, or announces why it is unavailable. */
 export interface OperationAction
   extends Pick<StreamAction, 'label' | 'aliases' | 'keys' | 'disabledReason' | 'run'> {
   readonly id: OperationType

@@ -39,8 +39,7 @@ export function getTerminalTheme(container: HTMLElement): ITheme {
 }
 
 export function resolveHexColor(container: HTMLElement, token: string): string {
-  const [red = 0, green = 0, blue = 0] = (resolveColor(container, `--${token}`).match(/[\d.]+/g) ?? []).map(
-    Number,
-  )
+  const color = resolveColor(container, `--${token}`)
+  const [red = 0, green = 0, blue = 0] = (color.match(/[\d.]+/g) ?? []).map(Number)
   return `#${[red, green, blue].map(channel => Math.round(channel).toString(16).padStart(2, '0')).join('')}`
 }

@@ -10,7 +10,7 @@ import { formatLineHints, getIssueMarks, getLineHints, getSubexpressions } from 
 import styles from './Playground.module.css'
 
 export interface CelFieldProps {
-  /** Read only on mount, so use it as the `key` too. */
+  /** The editor is created for one type, so also pass this as the `key`. */
   readonly type: 'expression' | 'policy'
   readonly text: string
   readonly onChange: (text: string) => void
