@@ -1,21 +1,26 @@
-import { useRef, useState } from 'react'
+import { type ReactNode, useRef, useState } from 'react'
 import { Dialog, DialogTrigger, ListBox, ListBoxItem, Popover } from 'react-aria-components'
 import { Button } from './Button.tsx'
 import { DropdownButton } from './buttons.tsx'
 import { OptionCheckbox } from './OptionCheckbox.tsx'
 import styles from './Overlay.module.css'
 import { getPortalProps } from './portalProps.ts'
-import type { SearchSelectProps } from './SearchSelect.tsx'
 import type { Option } from './Select.tsx'
 import { TextField } from './TextField.tsx'
 
-export interface MultiSelectProps
-  extends Pick<SearchSelectProps, 'label' | 'placeholder' | 'note' | 'allowsCustomValue'> {
+export interface MultiSelectProps {
+  readonly label: string
   readonly options: readonly Option[]
   readonly selected: readonly string[]
   readonly onChange: (ids: readonly string[]) => void
   /** Shows only the label on the button, without the selection. */
   readonly isSelectionHidden?: boolean
+  /** Text of the button when nothing is selected, e.g. `all`. */
+  readonly placeholder: string
+  /** Shown below the list, such as why it may be incomplete. */
+  readonly note?: ReactNode
+  /** Lets the user add a value that is not among the options. */
+  readonly allowsCustomValue?: boolean
 }
 
 /** A filterable multi-select. The button shows up to two selected values. */

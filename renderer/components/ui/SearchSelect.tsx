@@ -2,28 +2,22 @@ import { type ReactNode, useRef, useState } from 'react'
 import { Dialog, DialogTrigger, ListBox, ListBoxItem, Popover } from 'react-aria-components'
 import { Button } from './Button.tsx'
 import { DropdownButton } from './buttons.tsx'
-import { focusFirstOption } from './MultiSelect.tsx'
+import { focusFirstOption, type MultiSelectProps } from './MultiSelect.tsx'
 import styles from './Overlay.module.css'
 import { getPortalProps } from './portalProps.ts'
 import { type SearchOption, searchOptions } from './searchOptions.ts'
 import { TextField } from './TextField.tsx'
 
-export interface SearchSelectProps {
-  readonly label: string
+export interface SearchSelectProps
+  extends Pick<MultiSelectProps, 'label' | 'placeholder' | 'note' | 'allowsCustomValue'> {
   readonly options: readonly SearchOption[]
   /** The selected ID, which need not be among the options. Empty if nothing is selected. */
   readonly value: string
   readonly onChange: (id: string) => void
-  /** The button text when nothing is selected. */
-  readonly placeholder: string
   /** The label and detail that the button shows for a value. By default, it shows only the option's label. */
   readonly describeValue?: (id: string) => Pick<SearchOption, 'label' | 'detail'>
   /** Called as the user types, so that options can be loaded on demand. */
   readonly onInputChange?: (text: string) => void
-  /** Shown below the list, such as why it may be incomplete. */
-  readonly note?: ReactNode
-  /** Accepts a value that is not among the options. */
-  readonly allowsCustomValue?: boolean
   /** A `Button` to show instead of the default one. */
   readonly trigger?: ReactNode
 }

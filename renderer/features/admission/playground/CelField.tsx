@@ -1,7 +1,7 @@
 import { useEffect, useMemo, useState } from 'react'
 import { findExpressions, wholeTextLocation } from '#renderer/components/cel/locations.ts'
 import { useLatest } from '#renderer/components/ui/index.ts'
-import { useTextEditor } from '#renderer/components/yaml/useTextEditor.ts'
+import { useTextEditor } from '#renderer/components/yaml/index.ts'
 import { useCall } from '#renderer/platform/live/index.ts'
 import type { EvaluatedExpression, KindSchema, KnownFunction } from '#shared/ipc/index.ts'
 import { CelEditor, type CursorValue, noOverlay, type Overlay } from './editor.ts'

@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useState } from 'react'
 import { Age, Button, copyText, useEventListener, useLatest } from '#renderer/components/ui/index.ts'
-import { useTextEditor } from '#renderer/components/yaml/useTextEditor.ts'
+import { useTextEditor } from '#renderer/components/yaml/index.ts'
 import { chordOf } from '#renderer/platform/keys/keymap.ts'
 import { useIsViewActive, useSchema, useSettings } from '#renderer/platform/live/index.ts'
 import { defaultSettings } from '#shared/ipc/index.ts'
