@@ -24,8 +24,6 @@ import { intersect, overlaps, pairsOf, type Ranges, subtract, union, unionAll } 
 import { type NetworkRef, refId, refOf } from './refs.ts'
 import { groupWorkloads, portsKey, type WorkloadInfo } from './workloads.ts'
 
-export { getOrCreate }
-
 export const policyKinds = [
   { group: 'networking.k8s.io', kind: 'NetworkPolicy' },
   ...['ClusterNetworkPolicy', 'AdminNetworkPolicy', 'BaselineAdminNetworkPolicy'].map(kind => ({

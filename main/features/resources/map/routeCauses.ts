@@ -1,4 +1,6 @@
 /** Finds Ingresses and Gateway API routes whose backend is blocked by network policies. */
+
+import { getOrCreate } from '#shared/async/index.ts'
 import { isBuiltInGroup, kinds, labelMapSelectorAt } from '#shared/kinds/index.ts'
 import {
   apiVersionOf,
@@ -12,7 +14,7 @@ import {
 } from '#shared/kube/index.ts'
 import { anyAddress, privateIpv4OrIpv6 } from '#shared/network/addresses.ts'
 import { findBlockingPolicy } from '#shared/network/blockingPolicy.ts'
-import { getOrCreate, isUnevaluatedKind, NetworkModel, policyKinds } from '#shared/network/model.ts'
+import { isUnevaluatedKind, NetworkModel, policyKinds } from '#shared/network/model.ts'
 import { refId, refOf } from '#shared/network/refs.ts'
 import { toWorkloadInfo } from '#shared/network/workloads.ts'
 import { createExplanation, type Explanation } from './causes.ts'
