@@ -5,6 +5,7 @@ import { expect, it, onTestFinished } from 'vitest'
 import { parseAllDocuments } from 'yaml'
 import { waitUntilReady } from '#main/cli/ready.ts'
 import { waitForSettled } from '#main/cluster/live/index.ts'
+import type { Row } from '#shared/ipc/index.ts'
 import { healthLabel, healthOf, referencesOf } from '#shared/kinds/index.ts'
 import type { KubeObject } from '#shared/kube/index.ts'
 import { createEngine } from './engine.ts'
@@ -41,9 +42,14 @@ it('reports the same Pod health in table rows as healthOf does', async () => {
     sort: { column: 'Name', descending: false },
     window: { start: 0, count: 10 },
   }
-  const { rows } = await waitForSettled(
+  // A frame has only the rows that changed since the previous one.
+  const rows: Row[] = []
+  await waitForSettled(
     notify => engine.handlers['tables.view'](view, notify),
-    ({ total }) => total === 3,
+    frame => {
+      rows.unshift(...frame.rows)
+      return frame.keys.length === 3
+    },
     new AbortController().signal,
   )
   for (const pod of readCase('pods'))
