@@ -12,6 +12,8 @@ export interface PathFieldProps
   readonly hint: ReactNode
   /** Shows completions as an overlay, so that the layout does not shift. */
   readonly isCompact?: boolean
+  /** Places that overlay below the field, for a field at the top of a page. */
+  readonly opensBelow?: boolean
   /** Called on Enter if no completion is selected. */
   readonly onSubmit: () => void
 }
@@ -31,12 +33,16 @@ export function PathField(props: PathFieldProps) {
     setIsOpen(/[/\\]$/.test(entry))
     inputRef.current?.focus()
   }
+  const submit = () => {
+    setIsOpen(false)
+    onSubmit()
+  }
   const onKeyDown = (event: KeyboardEvent) => {
     const selected = suggestions[activeIndex]
     if (event.key === 'ArrowDown') setActiveIndex(Math.min(activeIndex + 1, suggestions.length - 1))
     else if (event.key === 'ArrowUp') setActiveIndex(Math.max(activeIndex - 1, -1))
     else if (event.key === 'Enter' && !event.ctrlKey && !event.metaKey)
-      selected === undefined ? onSubmit() : accept(selected)
+      selected === undefined ? submit() : accept(selected)
     else if (event.key === 'Tab' && !event.shiftKey && canComplete(value, suggestions, selected)) {
       accept(selected ?? commonPrefix(suggestions))
       // Prevent the dialog from moving focus.
@@ -52,7 +58,7 @@ export function PathField(props: PathFieldProps) {
     if (activeIndex >= 0) document.getElementById(`${id}${activeIndex}`)?.scrollIntoView({ block: 'nearest' })
   }, [id, activeIndex])
   return (
-    <div className={styles.field} data-compact={isCompact ? '' : undefined}>
+    <div className={styles.field} data-compact={isCompact ? (props.opensBelow ? 'below' : '') : undefined}>
       <label htmlFor={id} className={styles.label}>
         {label}
       </label>

@@ -26,17 +26,20 @@ export function CrdSection({ context }: ContextProps): ReactNode {
   const source = run && ('path' in run.input ? run.input.path : 'Pasted text')
   return (
     <Section title="CRD upgrade" subtitle={source}>
-      <PathField
-        label="File or folder with the new CRDs"
-        value={path}
-        completions={usePathCompletions(path)}
-        placeholder="~/Downloads/install.yaml"
-        hint="An install manifest, or the output of helm template --include-crds. Nothing is applied."
-        isCompact
-        onChange={setPath}
-        onSubmit={checkPath}
-      />
       <div className="row">
+        <div className="grow">
+          <PathField
+            label="File or folder with the new CRDs"
+            value={path}
+            completions={usePathCompletions(path).filter(entry => entry !== path)}
+            placeholder="~/Downloads/install.yaml"
+            hint="An install manifest, or the output of helm template --include-crds. Nothing is applied."
+            isCompact
+            opensBelow
+            onChange={setPath}
+            onSubmit={checkPath}
+          />
+        </div>
         <Button isDisabled={path.trim() === ''} onPress={checkPath}>
           Check CRDs
         </Button>

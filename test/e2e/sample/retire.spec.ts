@@ -28,4 +28,24 @@ test('backs up the objects and retires a CRD version from the APIs view', async 
   const results = page.getByRole('region', { name: 'Change results' })
   await expect(results.getByRole('status')).toHaveText('done: 7 of 7')
   await expect(retireButton).toHaveCount(0)
+
+  await test.step('keeps the focus in the form after planning fails', async () => {
+    await page
+      .getByRole('row', { name: /backupschedules/ })
+      .getByRole('gridcell')
+      .nth(3)
+      .dblclick()
+    await expect(page.getByRole('heading', { name: /backupschedules/ }).first()).toBeVisible()
+    await page.keyboard.press('ControlOrMeta+k')
+    await page.keyboard.type('Retire version')
+    await page
+      .getByRole('option', { name: /Retire version/ })
+      .first()
+      .click()
+    const form = page.getByRole('dialog', { name: /^Retire a version/ })
+    await form.getByRole('button', { name: 'Review' }).click()
+    await expect(form.getByRole('alert')).toContainText('Nothing to retire')
+    await page.keyboard.press('Escape')
+    await expect(form).toHaveCount(0)
+  })
 })

@@ -21,6 +21,7 @@ test('shows what an upgrade would break', async ({ page, open }, testInfo) => {
     await crds.getByRole('combobox').fill(file)
     await page.keyboard.press('Enter')
     await expect(crds.getByRole('status')).toHaveText('Breaks 3 of 5 objects')
+    await expect(crds.getByRole('listbox')).toHaveCount(0)
     const dataLoss = crds.getByRole('list', { name: 'Loses data' })
     await dataLoss.getByText('spec.compression').first().click()
     await expect(dataLoss.locator('pre mark')).toHaveText('compression: gzip')
