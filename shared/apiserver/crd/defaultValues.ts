@@ -1,5 +1,6 @@
 import { joinErrors } from '#shared/apiserver/go/index.ts'
 import { checkSchema } from '#shared/apiserver/schema/check.ts'
+import { coerceEmbedded } from '#shared/apiserver/schema/coerce.ts'
 import { validateEmbeddedResources } from '#shared/apiserver/schema/embedded.ts'
 import type { FieldProblem } from '#shared/apiserver/schema/problem.ts'
 import { prune } from '#shared/apiserver/schema/prune.ts'
@@ -45,11 +46,13 @@ export function validateDefault(node: SchemaNode): readonly FieldProblem[] {
   const metaProblems =
     metaPathTo(node).length > 0 ? validateMetaDefault(node) : validateEmbeddedResources(value, schema, path)
   if (metaProblems.length > 0) return metaProblems
-  const { failures } = checkSchema(schema.json, value, '', { minor: context.minor, isDefault: true })
+  // The API server normalizes the metadata of embedded resources first.
+  const coerced = coerceEmbedded(schema.default ?? null, schema).value
+  const { failures } = checkSchema(schema.json, coerced, '', { minor: context.minor, isDefault: true })
   if (failures.length > 0) return failures.map(({ toProblem }) => toProblem(path))
   const tree = new RuleTree(schema, schema, isResource(node), {
     minor: context.minor,
     resolve: () => undefined,
   })
-  return evaluateDefaultRules(tree, value, path)
+  return evaluateDefaultRules(tree, coerced, path)
 }

@@ -114,6 +114,21 @@ it.each([
   expect(invalidFields(withField(schema))[0]).toBe(`${fieldPath}.${field}`)
 })
 
+it.each([null, { labels: null }])('accepts a default with the embedded metadata %j', metadata => {
+  const schema = {
+    type: 'object',
+    'x-kubernetes-embedded-resource': true,
+    properties: { metadata: { type: 'object', properties: { labels: { type: 'object' } } } },
+    default: { apiVersion: 'v1', kind: 'Pod', metadata },
+  }
+  expect(invalidFields(withField(schema))).toEqual([])
+})
+
+it.each([false, 1, 'a'])('ignores items: %j in a branch of an int-or-string', items => {
+  const anyOf = [{ type: 'integer' }, { type: 'string', items }]
+  expect(invalidFields(withField({ 'x-kubernetes-int-or-string': true, anyOf }))).toEqual([])
+})
+
 it('reports a field that cannot be decoded', () => {
   expect(validateCrd(withField({ type: 'string', required: true }), minorVersion)).toMatchObject([
     { stage: 'decode', message: expect.stringContaining('cannot unmarshal bool') },

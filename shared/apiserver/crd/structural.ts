@@ -12,7 +12,7 @@ import {
   validate,
   when,
 } from '#shared/apiserver/validation/rules.ts'
-import { isEqual, isMapping } from '#shared/kube/index.ts'
+import { fieldsOf, isEqual, isMapping } from '#shared/kube/index.ts'
 import { getPatternError } from '#shared/manifest/patterns.ts'
 import {
   childNodes,
@@ -53,8 +53,12 @@ const nestedSchema: Rule = {
 
 /** The only nested schemas that may have a type. Their `anyOf` may be inside the first `allOf` branch. */
 function isIntOrStringBranch({ field, keyword, parent }: SchemaNode): boolean {
-  if (keyword !== 'anyOf' || !isEqual(field.parent.value, [{ type: 'integer' }, { type: 'string' }]))
-    return false
+  if (keyword !== 'anyOf') return false
+  // A scalar `items` is decoded as null, and the API server ignores it.
+  const branches = field.parent.items.map(({ value }) =>
+    Object.fromEntries(Object.entries(fieldsOf(value)).filter(([, item]) => item !== null)),
+  )
+  if (!isEqual(branches, [{ type: 'integer' }, { type: 'string' }])) return false
   return !parent?.isNested || (!parent.parent?.isNested && parent.field.path.endsWith('.allOf[0]'))
 }
 

@@ -52,5 +52,5 @@ function coerceResource(resource: Record<string, Json>, path: string, problems: 
     if (problem.stage === 'strict') problems.push(unknownField(childPath(path, problem.field)))
     else problems.push(undecodable(metadataPath, invalid(metadataPath, metadata, problem.message).message))
   }
-  resource.metadata = normalizeMetadata(metadata)
+  resource.metadata = normalizeMetadata(metadata ?? {})
 }
