@@ -27,6 +27,7 @@ export function Button({
   variant = 'plain',
   label,
   keys,
+  isPending = false,
   isPressed,
   onPress,
   ...rest
@@ -38,7 +39,9 @@ export function Button({
       {...(label === undefined ? {} : { 'aria-label': label })}
       {...(rest.autoFocus === true ? { 'data-takes-focus': '' } : {})}
       {...(isPressed === undefined ? {} : { 'aria-pressed': isPressed })}
-      {...(onPress === undefined ? {} : { onPress: () => onPress() })}
+      // React Aria's own `isPending` adds an announcement that outlives the button and then has no text.
+      {...(isPending ? { 'aria-disabled': true } : {})}
+      {...(onPress === undefined || isPending ? {} : { onPress: () => onPress() })}
     >
       {children}
       {keys !== undefined && <KeyHint keys={keys} />}
