@@ -212,4 +212,36 @@ describe('CRD upgrades', () => {
     await expectOutput('conversion webhook', 'get gadgets.v1beta1.converted.example.com large')
     expect(await check('-f -', buildCrd(5, failing))).toMatchObject({ code: 3, objects: [] })
   })
+
+  it('is unknown if an unavailable API hides owner references', async () => {
+    const group = 'owners.example.com'
+    const buildCrd = (unserved = '') => ({
+      ...gadgetCrd({ unserved, spec: { group } }),
+      metadata: { name: `gadgets.${group}` },
+    })
+    await apply(buildCrd())
+    await apply({ ...gadget('owner', {}), apiVersion: `${group}/v1` })
+    await eventually(async () =>
+      expect(await check('-f -', buildCrd('v1beta1'))).toMatchObject({ code: 0, incomplete: [] }),
+    )
+    await apply({
+      apiVersion: 'apiregistration.k8s.io/v1',
+      kind: 'APIService',
+      metadata: { name: 'v1.down.example.com' },
+      spec: {
+        group: 'down.example.com',
+        version: 'v1',
+        groupPriorityMinimum: 100,
+        versionPriority: 100,
+        insecureSkipTLSVerify: true,
+        service: { namespace: 'default', name: 'missing' },
+      },
+    })
+    await eventually(async () =>
+      expect(await check('-f -', buildCrd('v1beta1'))).toMatchObject({
+        code: 3,
+        incomplete: [expect.stringContaining('down.example.com/v1')],
+      }),
+    )
+  })
 })

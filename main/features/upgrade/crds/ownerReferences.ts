@@ -13,13 +13,14 @@ export async function findOrphans(check: Check, crds: readonly Removals[]): Prom
     versions.map(version => `${group}/${version} ${kind}`),
   )
   if (owners.length === 0) return []
-  const kinds = check.api.discovery
-    .get()
-    .resources.filter(
-      ({ preferred, resource, verbs }) => preferred && resource !== 'events' && verbs.includes('watch'),
-    )
+  const { resources, failures } = check.api.discovery.get()
+  const kinds = resources.filter(
+    ({ preferred, resource, verbs }) => preferred && resource !== 'events' && verbs.includes('watch'),
+  )
   // One gap stands for all kinds, because a user with few permissions would get hundreds.
   const scan = { ...check, isPartial: false, incomplete: new Set<string>() }
+  for (const { groupVersion, error } of failures)
+    scan.incomplete.add(`Could not discover ${groupVersion}. ${error.message}`)
   const issues = await mapConcurrent(kinds, concurrency, async info => {
     const found: UpgradeIssue[] = []
     const options = { namespace: info.namespaced ? check.namespace : '', metadataOnly: true }
