@@ -102,7 +102,7 @@ function getBuildHint({ file, text }: ManifestFile): string | undefined {
   if (apiVersion && kind && !String(apiVersion).startsWith('kustomize.config.k8s.io/')) return undefined
   const folder = dirname(file)
   return isChart
-    ? `This is a Helm chart, not a manifest. Pipe \`helm template ${folder}\` into -f -.`
+    ? `This is a Helm chart, not a manifest. Pipe \`helm template ${folder} --include-crds\` into -f -.`
     : `This is a Kustomize file, not a manifest. Use -k ${folder}, or pipe \`kubectl kustomize ${folder}\` into -f -.`
 }
 

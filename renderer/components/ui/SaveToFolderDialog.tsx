@@ -43,6 +43,7 @@ export function SaveToFolderDialog(props: SaveToFolderDialogProps) {
         ) : (
           <>
             {pickFolder !== undefined && <Button onPress={() => void browse()}>Browse…</Button>}
+            <Button onPress={onClose}>Cancel</Button>
             <Button variant="primary" isDisabled={folder.trim() === ''} onPress={() => void submit()}>
               Save
             </Button>

@@ -54,7 +54,7 @@ export function RetireVersionForm({
       )}
       {otherPaths.length > 0 && (
         <Banner tone="warning">
-          {`The old version can contain fields that ${storage} lacks, so it has its own backup: ${otherPaths.join(', ')}`}
+          {`Fields that ${storage} lacks are saved in a separate backup: ${otherPaths.join(', ')}`}
         </Banner>
       )}
       <Checkbox

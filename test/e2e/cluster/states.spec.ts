@@ -2,6 +2,7 @@ import type { Locator, Page } from '@playwright/test'
 import { type Cluster, type FaultProxy, startCluster, startProxy } from '../../cluster/harness/index.ts'
 import { startGateway } from '../../support/gateways.ts'
 import { findTool } from '../../support/tools.ts'
+import { gadget, gadgetCrd, gadgetGroup, toManifest } from '../../support/upgradeObjects.ts'
 import { expect, expectAccessible, test } from '../fixtures.ts'
 import { goTo, openPods, openSection, runCommand, sidebar } from '../navigation.ts'
 
@@ -237,6 +238,31 @@ test('hides Create and Shell only where they are forbidden', async ({ page, open
   await expect(details.getByRole('button', { name: /^Shell/ })).toBeHidden()
   await expect(createButton).toBeVisible()
   await cluster.kubectl(['delete', 'clusterrolebinding', 'lister'])
+})
+
+test('the Retire form warns about a newer version, and names its separate backup', async ({
+  page,
+  open,
+}, info) => {
+  const crd = gadgetCrd({ versions: ['v1beta1'], fields: {} })
+  crd.spec.versions.push(gadgetCrd({ versions: ['v1beta1', 'v1'] }).spec.versions[1]!)
+  await cluster.apply(toManifest(crd))
+  await expect(() => cluster.apply(toManifest(gadget('plain', {})))).toPass()
+  await open({ kubeconfig: cluster.kubeconfig })
+  await testClusterRow(page).dblclick()
+  await goTo(page, `o/apiextensions.k8s.io/v1/customresourcedefinitions/_/gadgets.${gadgetGroup}/summary`)
+  await page.getByRole('button', { name: 'Retire version…' }).click()
+  const form = page.getByRole('dialog', { name: /^Retire a version/ })
+  await expect(form).toContainText('v1 is newer than the storage version v1beta1')
+  const backup = page.getByRole('dialog', { name: 'Save backup' })
+  await form.getByRole('button', { name: 'Save backup…' }).click()
+  await backup.getByRole('button', { name: 'Cancel' }).click()
+  await form.getByRole('button', { name: 'Save backup…' }).click()
+  await backup.getByRole('textbox', { name: 'Folder' }).fill(info.outputDir)
+  await page.keyboard.press('Enter')
+  await backup.getByRole('button', { name: 'Close' }).click()
+  await expect(form).toContainText(/a separate backup: .*gadgets\.upgrade\.example\.com-v1\.yaml/)
+  await expectAccessible(page)
 })
 
 test('Summary shows a failing condition without scrolling at 1024×700', async ({ page, open }) => {

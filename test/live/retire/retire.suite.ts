@@ -172,7 +172,9 @@ describe('many objects', { concurrent: !isSoak }, () => {
 
   it.runIf(isSoak)('rewrites more than 5,000 objects', async () => {
     const gadgets = await server.create('large', { count: 5100 })
-    await expectRetired(gadgets, await execute(await plan(gadgets)))
+    const planned = await plan(gadgets)
+    expect(noticesOf(planned)).toContain('Only 5,000 rewrites had a dry run')
+    await expectRetired(gadgets, await execute(planned))
   })
 })
 

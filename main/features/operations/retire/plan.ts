@@ -155,8 +155,6 @@ function describeSteps(
   const notes = [
     rewrites.length > 0 &&
       `${pluralize(rewrites.length, 'object')} will be rewritten as ${storage.version}, at most ${maxRewritesPerSecond} per second.`,
-    rewrites.length > maxAdmissionChecks &&
-      `Only ${pluralize(maxAdmissionChecks, 'rewrite')} had a dry run. Admission may deny or change the others.`,
     managers.length > 0 &&
       `These field managers used ${version}, and their ownership moves to ${storage.version}: ${truncate(managers.join(', '), 300)}.`,
     storedVersions.includes(version) &&
@@ -166,6 +164,10 @@ function describeSteps(
     ...warningIf(
       isServed,
       `${version} will no longer be served. Clients and manifests that use it will fail until they use ${storage.version}.`,
+    ),
+    ...warningIf(
+      rewrites.length > maxAdmissionChecks,
+      `Only ${pluralize(maxAdmissionChecks, 'rewrite')} had a dry run. Admission may deny or change the others.`,
     ),
     ...notes.filter(note => note !== false).map(note => createConsequence('info', note)),
   ]
