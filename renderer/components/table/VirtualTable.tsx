@@ -11,7 +11,7 @@ import {
 } from 'react'
 import { createPortal, flushSync } from 'react-dom'
 import { getKeyCommand } from '#renderer/platform/keys/keymap.ts'
-import { useSettings } from '#renderer/platform/live/index.ts'
+import { useRowHeight } from '#renderer/platform/live/index.ts'
 import type { Row } from '#shared/ipc/index.ts'
 import { type CustomCell, getContainerKey } from './customCells.ts'
 import { rowKeyTargetProps } from './focus.ts'
@@ -59,7 +59,7 @@ export function VirtualTable(props: VirtualTableProps) {
   const [customCells, setCustomCells] = useState<readonly CustomCell[]>([])
   const [drag, setDrag] = useState<{ readonly column: string; readonly pixels: number } | null>(null)
   const widths = useWidths(props.widths, drag)
-  const rowHeight = useSettings()?.density === 'comfortable' ? 32 : 26
+  const rowHeight = useRowHeight()
   const gridProps = { ...defaultGridProps, ...props, rowHeight, widths }
   const isInLayoutEffect = useRef(false)
   useLayoutEffect(() => {

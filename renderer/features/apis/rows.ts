@@ -71,7 +71,7 @@ export function toRows(entries: readonly ApiEntry[], sources: RowSources): reado
       owner,
       type,
     ]
-    const row = { key: name, namespace: '', name, cells, metrics: {} }
+    const row = { key: name, namespace: '', name, cells }
     return { ...row, entry, usage, findings, status, backend, owner, release, retirable }
   })
 }

@@ -26,6 +26,7 @@ export {
   useLeftoverPods,
   useOpenContexts,
   useReadyContexts,
+  useRowHeight,
   useSession,
   useSessions,
   useSettings,

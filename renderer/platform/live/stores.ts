@@ -152,6 +152,11 @@ export function useSettings(): Settings | null {
   return settingsStore(state => state.value)
 }
 
+/** The height of a table row in pixels. */
+export function useRowHeight(): number {
+  return useSettings()?.density === 'comfortable' ? 32 : 26
+}
+
 /** Returns the current contexts for use outside React. Empty until loaded. */
 export function currentContexts(): readonly ContextEntry[] {
   return contextStore.getState().value?.contexts ?? []

@@ -2,6 +2,7 @@ import type { X509Certificate } from 'node:crypto'
 import { checkServingCertificate } from '#shared/admission/health/servingCertificate.ts'
 import type { ServingCertificate } from '#shared/admission/health/types.ts'
 import type { WebhookEntry } from '#shared/admission/inventory/webhookInventory.ts'
+import { webhookKind } from '#shared/admission/model/webhooks.ts'
 import { isAppError } from '#shared/errors/index.ts'
 import { type KubeObject, listAt, type ObjectRef, textAt } from '#shared/kube/index.ts'
 import type { CheckInput } from '#shared/policy/findings/checkInput.ts'
@@ -42,9 +43,7 @@ export class ServingCertificates extends CertificateLookup<CacheEntry> {
   }
 
   protected async load(entry: WebhookEntry, input: CheckInput): Promise<CacheEntry> {
-    const { phase, configuration: name } = entry.webhook
-    const kind = phase === 'mutating' ? 'MutatingWebhookConfiguration' : 'ValidatingWebhookConfiguration'
-    const configuration = input.getObject(kind, name)
+    const configuration = input.getObject(webhookKind(entry.webhook.phase), entry.webhook.configuration)
     const errorMessages: string[] = []
     const candidates: Candidate[] = []
     for (const { ref, foundBy } of await this.#findSecrets(entry, configuration, errorMessages)) {

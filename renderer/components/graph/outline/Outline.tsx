@@ -3,7 +3,7 @@ import { type KeyboardEvent, type ReactNode, useEffect, useId, useMemo, useRef, 
 import { Icon } from '#renderer/components/ui/index.ts'
 import { getKeyCommand } from '#renderer/platform/keys/keymap.ts'
 import { getRowForStepKey } from '#renderer/platform/keys/rowKeys.ts'
-import { useSettings } from '#renderer/platform/live/index.ts'
+import { useRowHeight } from '#renderer/platform/live/index.ts'
 import { type GraphProps, headerLabel, nodeLabel } from '../model.ts'
 import { handleSelectionKey } from '../navigation.ts'
 import { Status } from '../Status.tsx'
@@ -18,7 +18,7 @@ export function Outline(props: GraphProps): ReactNode {
   const [collapsedIds, setCollapsedIds] = useState<ReadonlySet<string>>(new Set())
   const rows = useMemo(() => buildOutlineRows(groups, collapsedIds), [groups, collapsedIds])
   const activeIndex = rows.findIndex(row => row.id === selected)
-  const rowHeight = useSettings()?.density === 'comfortable' ? 32 : 26
+  const rowHeight = useRowHeight()
   const virtualizer = useVirtualizer({
     count: rows.length,
     getScrollElement: () => scroller.current,

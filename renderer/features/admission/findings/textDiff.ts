@@ -1,4 +1,5 @@
 import { diffArrays } from 'diff'
+import { measureCommonEnds } from '#shared/diff/index.ts'
 import { toLineRanges } from '../lineRanges.ts'
 
 export interface TextDiffLine {
@@ -11,15 +12,7 @@ const maxComparedLines = 1500
 
 export function computeTextDiff(before: string, after: string): readonly TextDiffLine[] {
   const [oldLines, newLines] = [splitLines(before), splitLines(after)]
-  const minLength = Math.min(oldLines.length, newLines.length)
-  let prefixLength = 0
-  while (prefixLength < minLength && oldLines[prefixLength] === newLines[prefixLength]) prefixLength++
-  let suffixLength = 0
-  while (
-    suffixLength < minLength - prefixLength &&
-    oldLines[oldLines.length - 1 - suffixLength] === newLines[newLines.length - 1 - suffixLength]
-  )
-    suffixLength++
+  const { prefixLength, suffixLength } = measureCommonEnds(oldLines, newLines)
   return [
     ...toLines('same', oldLines.slice(0, prefixLength)),
     ...diffChangedRegion(

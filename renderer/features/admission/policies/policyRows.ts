@@ -81,7 +81,7 @@ export function buildPolicyRows(
     ]
     const terms = [policy.name, policy.engine, ...actionsOf(policy), status.label, ...getSearchTerms(policy)]
     const searchText = terms.join('\n').toLowerCase()
-    return { key, namespace: '', name, cells, metrics: {}, policy, status, searchText }
+    return { key, namespace: '', name, cells, policy, status, searchText }
   })
   return rows.sort(
     (a, b) =>

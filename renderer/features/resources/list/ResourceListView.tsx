@@ -11,7 +11,7 @@ import {
 import { SplitPane, useMinWidth } from '#renderer/components/ui/index.ts'
 import { shortcutKey } from '#renderer/platform/keys/keyEvents.ts'
 import { getKeyCommand } from '#renderer/platform/keys/keymap.ts'
-import { useSettings } from '#renderer/platform/live/index.ts'
+import { useRowHeight } from '#renderer/platform/live/index.ts'
 import { type ListQuery, navigate, urlFor } from '#renderer/routing/index.ts'
 import type { Row } from '#shared/ipc/index.ts'
 import { pluralOf } from '#shared/kube/index.ts'
@@ -133,7 +133,7 @@ interface ListRowsProps extends Pick<VirtualTableProps, 'setWindow' | 'onCursorC
 /** The table with its banners, or the empty state. */
 function ListRows({ list, ...handlers }: ListRowsProps) {
   const { snapshot, kind, plural, resource, query, params, contextDisplay, usage, onChange } = list
-  const rowHeight = useSettings()?.density === 'comfortable' ? 32 : 26
+  const rowHeight = useRowHeight()
   const container = useRef<HTMLDivElement>(null)
   const { isWide, hidden } = list.columns
   const [widths, resize] = useColumnWidths(kindKey(resource), list.columns.widths)

@@ -5,7 +5,7 @@ import { getUsageLevel, toUsageDisplay } from '#renderer/components/charts/usage
 import { useVisibleStream } from '#renderer/components/charts/useVisibleStream.ts'
 import { column, type LocalRow, LocalTable } from '#renderer/components/table/index.ts'
 import { Section } from '#renderer/components/ui/index.ts'
-import { useSettings } from '#renderer/platform/live/index.ts'
+import { useRowHeight } from '#renderer/platform/live/index.ts'
 import { navigate, urlFor } from '#renderer/routing/index.ts'
 import type { Column, NodeUsage, ObjectUsage, PodUsage } from '#shared/ipc/index.ts'
 import { useCurrentObject } from '../../currentObject.ts'
@@ -110,7 +110,7 @@ const defaultSort = { column: 'Memory', descending: true }
 
 function PodTable({ usage }: { readonly usage: ObjectUsage }) {
   const { context } = useCurrentObject()
-  const rowHeight = useSettings()?.density === 'comfortable' ? 32 : 26
+  const rowHeight = useRowHeight()
   const rows = useMemo(() => usage.podList.map(toRow), [usage.podList])
   if (usage.podSource.state === 'unreadable')
     return <p className="help-text">{usage.podSource.error?.message ?? 'Could not list Pods.'}</p>
