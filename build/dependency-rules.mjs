@@ -26,6 +26,7 @@ const layers = {
     'apiserver',
     'admission',
     'policy',
+    'drift',
     'ipc',
     'logs',
   ],

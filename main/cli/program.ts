@@ -6,6 +6,7 @@ import { addAudit } from './audit.ts'
 import { addCheckUpgrade } from './checkUpgrade.ts'
 import { listContexts } from './contexts.ts'
 import { addDiff } from './diff.ts'
+import { addDrift } from './drift.ts'
 import { ExitError, type ExitReason, signalExitCode, terminationSignals, UsageError } from './exit.ts'
 import { addExplainCommand } from './explain.ts'
 import { addFindingsCommand } from './findings.ts'
@@ -14,10 +15,12 @@ import { addGetCommand } from './get.ts'
 import { addHealth } from './health.ts'
 import { addNetwork } from './network.ts'
 import { addProblems } from './problems.ts'
+import { addReport } from './report.ts'
 import { addSearch } from './search.ts'
 import { serveCommand } from './serve.ts'
 import { escapeTerminalOutput, printError } from './terminal.ts'
 import { addTestCommand } from './testCommand.ts'
+import { addTimeline } from './timeline.ts'
 import { addTraceCommand } from './trace.ts'
 import { addTree } from './tree.ts'
 import { version } from './version.ts'
@@ -40,6 +43,9 @@ export function createProgram(): Command {
   addGetCommand(program)
   addProblems(program)
   addCheckUpgrade(program)
+  addDrift(program)
+  addTimeline(program)
+  addReport(program)
   addHealth(program)
   addTree(program)
   addSearch(program)

@@ -1,45 +1,23 @@
 import { join } from 'node:path'
-import {
-  type ApiClient,
-  Contexts,
-  contextHandlers,
-  createNamespaceRecorder,
-  resourceHandlers,
-} from '#main/cluster/api/index.ts'
-import {
-  createKubeconfig,
-  homeFolder,
-  type ImpersonationOverride,
-  type Kubeconfig,
-  tokenUpdatesSettled,
-} from '#main/cluster/kubeconfig/index.ts'
-import {
-  createPluginPathLoader,
-  type OwnedSession,
-  openSession,
-  type SessionTarget,
-  SignIns,
-} from '#main/cluster/session/index.ts'
-import {
-  createWatches,
-  namespaceHandlers,
-  type Watches,
-  watchApiExtensions,
-} from '#main/cluster/watch/index.ts'
+import { type Contexts, contextHandlers, resourceHandlers } from '#main/cluster/api/index.ts'
+import { type Kubeconfig, tokenUpdatesSettled } from '#main/cluster/kubeconfig/index.ts'
+import type { SignIns } from '#main/cluster/session/index.ts'
+import { namespaceHandlers, type Watches } from '#main/cluster/watch/index.ts'
 import { createAccessHandlers, watchAccessImpact } from '#main/features/access/index.ts'
 import {
   assertDryRunSupported,
   createAdmission,
   createAdmissionImpact,
   createBundleDecoder,
-  createSnapshotChecks,
   createTraceService,
   findAdmissionChanges,
   previewPods,
   type TraceService,
 } from '#main/features/admission/index.ts'
 import { createApiHandlers } from '#main/features/apis/index.ts'
-import { createCompareHandlers, expandHome } from '#main/features/compare/index.ts'
+import { createClusterHandlers } from '#main/features/clusters/index.ts'
+import { createCompareHandlers } from '#main/features/compare/index.ts'
+import { createDriftHandlers } from '#main/features/drift/index.ts'
 import { createEventHandlers } from '#main/features/events/index.ts'
 import { createExplorerHandlers } from '#main/features/explorer/handlers.ts'
 import { createForwards, type Forwards } from '#main/features/forwards/index.ts'
@@ -48,6 +26,8 @@ import { createLogs } from '#main/features/logs/handlers.ts'
 import { createNetworkHandlers, watchNetworkImpact } from '#main/features/network/index.ts'
 import { createOperationHandlers } from '#main/features/operations/handlers.ts'
 import { createOverview } from '#main/features/overview/index.ts'
+import { createPromotionHandlers } from '#main/features/promotion/index.ts'
+import { createReportHandlers } from '#main/features/report/index.ts'
 import { createTableHandlers } from '#main/features/resources/list/handlers.ts'
 import { createGraphHandlers } from '#main/features/resources/map/index.ts'
 import { createObjectService } from '#main/features/resources/object/handlers.ts'
@@ -60,44 +40,21 @@ import { createUsage } from '#main/features/usage/index.ts'
 import { createWrites } from '#main/features/writes/create.ts'
 import { createImpactHandlers } from '#main/features/writes/impact.ts'
 import { withPlanNamespaces } from '#main/features/writes/planSources.ts'
-import { readManifests } from '#main/features/writes/text/folders.ts'
 import type { Writes } from '#main/features/writes/types.ts'
 import { snapshotHandlers } from '#main/offline/snapshot/files/handlers.ts'
-import { SnapshotRegistry } from '#main/offline/snapshot/files/snapshotRegistry.ts'
-import { SampleCluster } from '#main/offline/snapshot/sampleCluster.ts'
-import { sampleEntry } from '#main/offline/snapshot/sampleEntry.ts'
+import type { SnapshotRegistry } from '#main/offline/snapshot/files/snapshotRegistry.ts'
 import type { BundleContext } from '#main/platform/diagnostics/bundleContent.ts'
-import { collectSecrets } from '#main/platform/diagnostics/collectSecrets.ts'
-import { createDiagnostics, type Diagnostics } from '#main/platform/diagnostics/create.ts'
 import type { Log } from '#main/platform/diagnostics/log.ts'
-import { Opa } from '#main/platform/opa/opa.ts'
-import { createContextUsage } from '#main/platform/settings/contextUsage.ts'
-import { settingsFolder } from '#main/platform/settings/folder.ts'
+import type { Opa } from '#main/platform/opa/opa.ts'
 import { settingsHandlers } from '#main/platform/settings/handlers.ts'
-import { createSettings, type SettingsStore } from '#main/platform/settings/store.ts'
-import { Observable, type ReadonlyObservable, systemClock } from '#shared/async/index.ts'
-import type { AppInfo, ContextEntry, EngineHandlers, Settings } from '#shared/ipc/index.ts'
+import type { SettingsStore } from '#main/platform/settings/store.ts'
+import { type ReadonlyObservable, systemClock } from '#shared/async/index.ts'
+import type { EngineHandlers, Settings } from '#shared/ipc/index.ts'
 import type { ContextId } from '#shared/kube/index.ts'
 import type { PlannedChanges } from '#shared/policy/audit/types.ts'
+import { createErrorLogger, createServices, type EngineOptions, type Services } from './services.ts'
 
-export interface EngineOptions {
-  readonly host: AppInfo['host']
-  readonly version: string
-  /** Overrides `KUBECONFIG`. */
-  readonly kubeconfig?: string | undefined
-  /** `--as`, `--as-group` and `--as-uid`. Applies to kubeconfig contexts only. */
-  readonly impersonate?: ImpersonationOverride | undefined
-  /** Exec plugins use this process's terminal instead of the window. */
-  readonly useTerminal?: boolean
-  /** If the sample cluster is the only context, start it early, while the window loads. */
-  readonly preloadSample?: boolean
-  /**
-   * Login shell variables. They override `env`, except for locating the settings folder. Null if the shell
-   * failed.
-   */
-  readonly shellEnv?: Readonly<Record<string, string | undefined>> | null
-  readonly env?: Readonly<Record<string, string | undefined>>
-}
+export type { EngineOptions }
 
 /** The application backend, shared by the desktop host, the browser host and the CLI. */
 export interface Engine {
@@ -158,6 +115,7 @@ export async function createEngine(options: EngineOptions): Promise<Engine> {
       ...writeServices.handlers,
       ...views,
       ...upgrade.handlers,
+      ...createMultiClusterHandlers(services, { ...views, ...upgrade.handlers }),
       ...createPlanImpactHandlers(services, writeServices.writes, upgrade),
       ...streams.handlers,
       ...snapshotHandlers(snapshots, home),
@@ -189,117 +147,6 @@ export async function createEngine(options: EngineOptions): Promise<Engine> {
       await sample.stop()
       log.close()
     },
-  }
-}
-
-type Services = Awaited<ReturnType<typeof createServices>>
-
-/** Creates the services shared by all features. */
-async function createServices(options: EngineOptions) {
-  const env = {
-    ...(options.env ?? process.env),
-    ...options.shellEnv,
-    ...(options.kubeconfig && { KUBECONFIG: options.kubeconfig }),
-  }
-  const folder = settingsFolder(options.env ?? process.env, process.platform)
-  const logFile = join(folder, 'gatehouse.log')
-  const diagnostics = createDiagnostics({ logFile, clock, env })
-  const { log } = diagnostics
-  if (options.shellEnv === null) log.warn('The login shell failed or timed out. Its variables are not used.')
-  const settingsFile = join(folder, 'settings.json')
-  const settings = createSettings(settingsFile, { clock })
-  const home = homeFolder(env)
-  const snapshots = createSnapshotRegistry(settings, home, log, context => contexts.close(context))
-  const extraContexts = new Observable<readonly ContextEntry[]>([sampleEntry, ...snapshots.entries.get()])
-  snapshots.entries.subscribe(entries => extraContexts.set([sampleEntry, ...entries]))
-  const kubeconfig = await createKubeconfig({
-    settings,
-    clock,
-    env,
-    home,
-    dataFolder: folder,
-    offlineContexts: extraContexts,
-    impersonate: options.impersonate,
-    hasShellFailed: options.shellEnv === null,
-  })
-  const watches = createWatches({
-    clock,
-    random: Math.random,
-    log: (level, message, error) => log[level](message, error === undefined ? {} : { error: String(error) }),
-  })
-  const sample = new SampleCluster(text => log.warn('sample cluster', { text }))
-  if (options.preloadSample && kubeconfig.list.get().contexts.length === 1) sample.preload()
-  const signIns = new SignIns(options.useTerminal)
-  const opa = new Opa({ configuredPath: () => settings.value.get().opaPath, env })
-  const base = { settings, kubeconfig, snapshots, env, diagnostics, watches, sample, signIns }
-  const contextDeps = createContextDeps(base)
-  const contexts: Contexts = new Contexts(contextDeps)
-  const paths = { folder, home, settingsFile, logFile }
-  return {
-    ...base,
-    ...paths,
-    ...createSnapshotChecks(snapshots),
-    contextDeps,
-    contexts,
-    opa,
-    clock,
-    log,
-    maskSecret,
-    readManifests: (files: readonly string[], signal: AbortSignal) =>
-      readManifests(
-        files.map(path => expandHome(path, home)),
-        { signal },
-      ),
-    isSnapshot: (context: ContextId) => snapshots.has(context),
-    getSnapshotTime: (context: ContextId) => snapshots.getSnapshotTime(context),
-    getContextEntry: (context: ContextId) => kubeconfig.find(context),
-  }
-}
-
-const createErrorLogger = (log: Log, component: string) => (error: unknown) =>
-  log.error(component, { error: String(error) })
-
-interface ContextServices {
-  readonly settings: SettingsStore
-  readonly env: Readonly<Record<string, string | undefined>>
-  readonly kubeconfig: Kubeconfig
-  readonly diagnostics: Diagnostics
-  readonly snapshots: SnapshotRegistry
-  readonly watches: Watches
-  readonly sample: SampleCluster
-  readonly signIns: SignIns
-}
-
-/** Dependencies for resolving a context's target and opening its session. */
-function createContextDeps(services: ContextServices) {
-  const { settings, env, kubeconfig, diagnostics, snapshots, watches, sample, signIns } = services
-  const { log, recorder, secrets } = diagnostics
-  const pluginPath = createPluginPathLoader(env, clock)
-  const sessionOptions = { settings, clock, env, log, random: Math.random, pluginPath, recorder, signIns }
-  const resolveTarget = async (context: ContextId): Promise<SessionTarget> => {
-    if (snapshots.has(context)) return { type: 'socket', ...(await snapshots.getEndpoint(context)) }
-    if (context === sampleEntry.id) return { type: 'socket', socketPath: await sample.socketPath() }
-    const resolved = kubeconfig.resolve(context)
-    secrets.add(...collectSecrets(resolved))
-    return { type: 'kubeconfig', resolved }
-  }
-  const open = (entry: ContextEntry, target: SessionTarget): OwnedSession =>
-    openSession({
-      ...sessionOptions,
-      entry,
-      target,
-      aliases: () => kubeconfig.aliasesOf(entry.id),
-      onSuccess: createNamespaceRecorder(settings, entry.id),
-    })
-  return {
-    kubeconfig,
-    clock,
-    resolveTarget,
-    openSession: (entry: ContextEntry, target: SessionTarget) =>
-      bindSnapshotToSession(open(entry, target), snapshots),
-    watchDiscovery: (api: ApiClient) => watchApiExtensions(api, watches, clock),
-    onInternalError: createErrorLogger(log, 'contexts'),
-    ...createContextUsage(settings, clock),
   }
 }
 
@@ -339,6 +186,21 @@ function createViewHandlers(
     ...createEventHandlers(deps),
     ...admission.handlers,
     ...overview.handlers,
+  }
+}
+
+/** Features that combine the views of several clusters. */
+function createMultiClusterHandlers(
+  services: Services,
+  views: ReturnType<typeof createViewHandlers> & Upgrade['handlers'],
+) {
+  const deps = { ...services, views }
+  const drift = createDriftHandlers(deps)
+  return {
+    ...drift,
+    ...createClusterHandlers(deps),
+    ...createPromotionHandlers(deps),
+    ...createReportHandlers({ ...deps, views: { ...views, ...drift } }),
   }
 }
 
@@ -431,36 +293,6 @@ function createWriteServices(
       ...createCompareHandlers({ ...deps, writes, onInternalError: createErrorLogger(log, 'compare') }),
     },
   }
-}
-
-function createSnapshotRegistry(
-  settings: SettingsStore,
-  home: string,
-  log: Log,
-  closeContext: (context: ContextId) => void,
-): SnapshotRegistry {
-  const savedSnapshots = new Observable(settings.value.get().snapshots)
-  settings.value.subscribe(({ snapshots }) => savedSnapshots.set(snapshots))
-  return new SnapshotRegistry({
-    home,
-    saved: savedSnapshots,
-    save: snapshots =>
-      settings.change({
-        snapshots: snapshots.map(snapshot => ({ ...snapshot, paths: [...snapshot.paths] })),
-      }),
-    closeContext,
-    log: text => log.warn('snapshot', { text }),
-  })
-}
-
-/** Closes the snapshot when its session closes, and reloads it when the user retries. */
-function bindSnapshotToSession(session: OwnedSession, snapshots: SnapshotRegistry): OwnedSession {
-  session.state.subscribe(({ phase, reason }) => {
-    if (phase === 'closed') snapshots.close(session.context)
-    // Automatic reconnects keep the previous `reason`, so a missing reason means a manual retry.
-    else if (phase === 'connecting' && reason === undefined) snapshots.retry(session.context)
-  })
-  return session
 }
 
 /** Returns the context's default namespace, or '' for the sample cluster and snapshots. */

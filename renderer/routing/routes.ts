@@ -121,6 +121,8 @@ export const routes = {
   /** `to` is the Kubernetes version to check. Empty for the next minor version. */
   upgrade: contextRoute('upgrade', stringParams('to')),
   events: contextRoute('events'),
+  /** `since` is a duration such as `1h`. `problem` limits the list to the changes that preceded that problem. */
+  timeline: contextRoute('timeline', stringParams('since', 'problem')),
   usage: contextRoute('usage'),
   policies: contextRoute('policies', policyParams),
   coverage: contextRoute('coverage', stringParams('namespace')),

@@ -65,6 +65,14 @@ registerView('events', {
   keywords: ['warnings', 'ev'],
   component: lazyView(async () => (await import('#renderer/features/events/EventsView.tsx')).EventsView),
 })
+registerView('timeline', {
+  title: 'Timeline',
+  nav: overviewNav,
+  keywords: ['what changed', 'changes', 'history', 'field manager'],
+  component: lazyView(
+    async () => (await import('#renderer/features/timeline/TimelineView.tsx')).TimelineView,
+  ),
+})
 registerView('usage', {
   title: 'Usage',
   nav: overviewNav,

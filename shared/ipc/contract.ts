@@ -2,9 +2,11 @@ import { access } from './access.ts'
 import { admission } from './admission.ts'
 import { apis } from './apis.ts'
 import { causes } from './causes.ts'
+import { clusters } from './clusters.ts'
 import { compare } from './compare.ts'
 import { contexts } from './contexts.ts'
 import { diagnostics } from './diagnostics.ts'
+import { drift } from './drift.ts'
 import { events } from './events.ts'
 import { explorer } from './explorer.ts'
 import { forwards } from './forwards.ts'
@@ -17,6 +19,8 @@ import { network } from './network.ts'
 import { objects } from './objects.ts'
 import { operations } from './operations.ts'
 import { overview } from './overview.ts'
+import { promotion } from './promotion.ts'
+import { report } from './report.ts'
 import { resources } from './resources.ts'
 import { search } from './search.ts'
 import { settings } from './settings.ts'
@@ -24,6 +28,7 @@ import { signIns } from './signIns.ts'
 import { snapshots } from './snapshots.ts'
 import { tables } from './tables.ts'
 import { terminals } from './terminals.ts'
+import { timeline } from './timeline.ts'
 import { transfers } from './transfers.ts'
 import { upgrade } from './upgrade.ts'
 import { usage } from './usage.ts'
@@ -35,10 +40,12 @@ export const contract = {
   ...admission,
   ...apis,
   ...causes,
+  ...clusters,
   ...compare,
   ...contexts,
   ...signIns,
   ...diagnostics,
+  ...drift,
   ...events,
   ...explorer,
   ...forwards,
@@ -53,11 +60,14 @@ export const contract = {
   ...objects,
   ...operations,
   ...overview,
+  ...promotion,
+  ...report,
   ...resources,
   ...settings,
   ...snapshots,
   ...tables,
   ...terminals,
+  ...timeline,
   ...transfers,
   ...upgrade,
   ...usage,

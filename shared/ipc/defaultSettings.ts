@@ -18,6 +18,9 @@ export const defaultSettings: Settings = {
   tabs: {},
   windows: {},
   rail: [], // Contexts in the sidebar.
+  clusterGroups: [],
+  expectedDrift: {},
+  recordTimeline: true,
   lists: {},
   pinned: ['/pods', 'apps/deployments'],
   snapshots: [],

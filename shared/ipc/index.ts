@@ -8,6 +8,7 @@ export type * from './admission.ts'
 export type * from './apis.ts'
 export type * from './causes.ts'
 export { type HistoryRange, historyRanges, type LogLevelName, logLevels } from './choices.ts'
+export type * from './clusters.ts'
 export { encode, encodeFrames, FrameDecoder } from './codec.ts'
 export type { DriftReport, DriftRow, KindComparison, ObjectDifference } from './compare.ts'
 export { getContextIds, withReadOnly } from './contextIds.ts'
@@ -38,6 +39,7 @@ export type {
   RequestTiming,
   Timings,
 } from './diagnostics.ts'
+export type * from './drift.ts'
 export {
   type EventFacet,
   type EventFilter,
@@ -118,6 +120,8 @@ export type {
   StateCount,
   TlsSecretCertificates,
 } from './overview.ts'
+export type * from './promotion.ts'
+export type * from './report.ts'
 export type { Discovery, DiscoveryFailure, KindSchema, NamespaceList } from './resources.ts'
 export type * from './search.ts'
 export { affectsNamespace, findProblemsForObject } from './selectProblems.ts'
@@ -152,6 +156,7 @@ export type {
   TerminalOutput,
   TerminalTarget,
 } from './terminals.ts'
+export type * from './timeline.ts'
 export type { Tone } from './tone.ts'
 export type { ContainerFile, ContainerFolder, Transfer } from './transfers.ts'
 export type {

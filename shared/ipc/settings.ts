@@ -70,6 +70,12 @@ export const settingsSchema = z.strictObject({
   windows: z.record(z.string(), layoutSchema),
   /** The contexts in the sidebar, in order, including those left open at exit. */
   rail: z.array(z.string()),
+  /** Saved groups of contexts. The first context of a group is its reference for drift. */
+  clusterGroups: z.array(z.strictObject({ name: z.string().min(1).max(100), contexts: z.array(z.string()) })),
+  /** The `fingerprint` of each drift cell that the user marked as expected, by context ID. */
+  expectedDrift: z.record(z.string(), z.array(z.string())),
+  /** Whether earlier versions of policies, webhooks, CRDs and RBAC are kept on disk for the Timeline. */
+  recordTimeline: z.boolean(),
   /** Column visibility and pixel widths by kind, e.g. `apps/deployments`. */
   lists: z.record(
     z.string(),

@@ -5,9 +5,9 @@ import { posix, win32 } from 'node:path'
 
 /** On Linux `gatehouse` is both the app and the CLI. Any of these arguments selects the CLI. */
 export const cliArguments: readonly string[] = [
-  ...['apply', 'audit', 'check-upgrade', 'contexts', 'diff', 'explain', 'findings', 'get', 'health', 'help'],
-  ...['network', 'problems', 'search', 'serve', 'test', 'trace', 'tree', 'who-can', 'why'],
-  ...['--help', '-h', '--version', '-V'],
+  ...['apply', 'audit', 'check-upgrade', 'contexts', 'diff', 'drift', 'explain', 'findings', 'get'],
+  ...['health', 'help', 'network', 'problems', 'report', 'search', 'serve', 'test', 'timeline', 'trace'],
+  ...['tree', 'who-can', 'why', '--help', '-h', '--version', '-V'],
 ]
 
 export interface InstalledApp {

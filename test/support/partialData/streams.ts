@@ -1,52 +1,13 @@
-/** Probes check how an IPC stream reports incomplete cluster data. Each stream has one or is exempt. */
-import { waitForSettled } from '#main/cluster/live/index.ts'
-import type { Engine } from '#main/engine/engine.ts'
-import { AppError, errorBody, isAppError } from '#shared/errors/index.ts'
-import type { Contract, HelmRevisions, ParamsOf, StreamSource, ValueOf } from '#shared/ipc/index.ts'
+import { AppError } from '#shared/errors/index.ts'
+import type { HelmRevisions } from '#shared/ipc/index.ts'
 import { isBuiltInGroup } from '#shared/kinds/index.ts'
 import { sampleCrdUpgrade } from '../upgradeObjects.ts'
-import { type ProbeResult, toClaims, toCountClaims } from './probeResult.ts'
-
-export interface Target {
-  readonly engine: Engine
-  readonly context: string
-  /** The context without a fault. */
-  readonly reference: string
-  readonly manifest: string
-  readonly eventSubject: { readonly namespace: string; readonly uid: string }
-}
-
-interface Probe {
-  readonly name: keyof Contract
-  run(target: Target): Promise<ProbeResult>
-}
-
-/** @param read returns false while the value is loading. An expected error counts as a gap. */
-function probe<Name extends keyof Contract & keyof Engine['handlers']>(
-  name: Name,
-  params: (target: Target) => ParamsOf<Contract[Name]> | Promise<ParamsOf<Contract[Name]>>,
-  read: (value: ValueOf<Contract[Name]>) => ProbeResult | false,
-): Probe {
-  const run = async (target: Target): Promise<ProbeResult> => {
-    const open = target.engine.handlers[name] as (
-      params: unknown,
-      notify: () => void,
-    ) => StreamSource<never, ValueOf<Contract[Name]>>
-    const resolvedParams = await params(target)
-    const isSettled = (value: ValueOf<Contract[Name]>): boolean =>
-      !/[sS]tate":"loading"|"label":"[^"]*…"/.test(JSON.stringify(value)) && read(value) !== false
-    const value = await waitForSettled(notify => open(resolvedParams, notify), isSettled, signal)
-    if (!isSettled(value)) throw new Error(`${name} did not finish loading`)
-    return read(value) as ProbeResult
-  }
-  return {
-    name,
-    run: target =>
-      run(target).catch((error: unknown) =>
-        isAppError(error) ? { claims: {}, gaps: [errorBody(error).message] } : Promise.reject(error),
-      ),
-  }
-}
+import { clustersProbes } from './clustersProbes.ts'
+import { driftProbes } from './driftProbes.ts'
+import { type Probe, probe, type Target } from './probe.ts'
+import { toClaims, toCountClaims } from './probeResult.ts'
+import { reportProbes } from './reportProbes.ts'
+import { timelineProbes } from './timelineProbes.ts'
 
 const { signal } = new AbortController()
 const contextParams = ({ context }: Target) => ({ context })
@@ -89,6 +50,7 @@ subjects: [{kind: User, name: probe}]
 `
 
 export const streamProbes: readonly Probe[] = [
+  ...[...clustersProbes, ...driftProbes, ...reportProbes, ...timelineProbes],
   ...(['whoCan', 'permissions', 'risks', 'flow'] as const).map(type =>
     probe(
       'access.view',

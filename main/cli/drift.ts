@@ -1,0 +1,3 @@
+import type { Command } from 'commander'
+
+export function addDrift(_program: Command): void {}

@@ -1,0 +1,55 @@
+import type { DriftCategory, DriftCell, DriftMatrix } from './types.ts'
+
+/** In display order. */
+export const driftCategories: Readonly<Record<DriftCategory, string>> = {
+  policy: 'Policies',
+  webhook: 'Webhooks',
+  podSecurity: 'Pod Security',
+  crd: 'CRDs',
+  helm: 'Helm releases',
+  rbac: 'RBAC',
+}
+
+/** True for a difference that the user has not marked as expected. */
+export function isDrift({ state, isExpected }: DriftCell): boolean {
+  return state !== 'same' && state !== 'unknown' && !isExpected
+}
+
+export function describeCell({ state, differences, isExpected }: DriftCell): string {
+  const details = differences.map(({ summary }) => summary).join('; ')
+  const text = state === 'same' ? 'Same' : state === 'unknown' ? `Unknown: ${details}` : details
+  return isExpected ? `${text} (expected)` : text
+}
+
+/** The one verdict of the Drift tab, the CLI and the report. */
+export function summarizeDrift({ isLoading, items, sameCount, incomplete }: DriftMatrix): {
+  readonly headline: string
+  readonly tone: 'warning' | 'unknown' | 'good'
+} {
+  if (isLoading) return { headline: 'Comparing…', tone: 'unknown' }
+  const total = sameCount + items.filter(({ cells }) => cells.some(({ state }) => state !== 'same')).length
+  const count = items.filter(({ cells }) => cells.some(isDrift)).length
+  if (count > 0)
+    return { headline: `${count} of ${total} objects ${count === 1 ? 'differs' : 'differ'}`, tone: 'warning' }
+  if (incomplete.length > 0 || items.some(({ cells }) => cells.some(({ state }) => state === 'unknown')))
+    return { headline: 'Unknown: some objects could not be compared', tone: 'unknown' }
+  const expected = total > sameCount ? 'unexpected ' : ''
+  return { headline: `No ${expected}drift in ${total} objects`, tone: 'good' }
+}
+
+/** The matrix as text cells, with a header row. `names` are the context names, starting with the reference. */
+export function toDriftTable(
+  { items }: DriftMatrix,
+  names: readonly string[],
+): readonly (readonly string[])[] {
+  return [
+    ['Category', 'Kind', 'Namespace', 'Name', ...names.slice(1)],
+    ...items.map(({ category, object: { kind, namespace, name }, cells }) => [
+      driftCategories[category],
+      kind,
+      namespace,
+      name,
+      ...cells.map(describeCell),
+    ]),
+  ]
+}

@@ -1,0 +1,44 @@
+import type { LinkedObject } from '#shared/kinds/index.ts'
+import type { ContextId } from '#shared/kube/index.ts'
+
+export type DriftCategory = 'policy' | 'webhook' | 'podSecurity' | 'crd' | 'helm' | 'rbac'
+
+/** `extra`: the reference lacks the object. `unknown`: something that decides the result could not be read. */
+export type DriftState = 'same' | 'different' | 'missing' | 'extra' | 'unknown'
+
+export interface Difference {
+  /** A few words, such as `Warn here, Deny in staging`. */
+  readonly summary: string
+  /** The object that differs in each cluster, such as a policy's parameter. Null if the cluster lacks it. */
+  readonly object: LinkedObject | null
+  readonly reference: LinkedObject | null
+}
+
+export interface DriftCell {
+  readonly state: DriftState
+  /** Empty for `same`. For `unknown`, the summary says what could not be read. */
+  readonly differences: readonly Difference[]
+  /** Changes whenever the differences do. Empty for `same` and `unknown`, which cannot be marked as expected. */
+  readonly fingerprint: string
+  /** True if the `expectedDrift` setting has the fingerprint. */
+  readonly isExpected: boolean
+}
+
+export interface DriftItem {
+  readonly id: string
+  readonly category: DriftCategory
+  /** From the reference, or from the first cluster that has the object. */
+  readonly object: LinkedObject
+  /** One for each context after the reference. */
+  readonly cells: readonly DriftCell[]
+}
+
+export interface DriftMatrix {
+  readonly isLoading: boolean
+  /** Sorted by category and name. */
+  readonly items: readonly DriftItem[]
+  /** The number of objects that are the same in every cluster. */
+  readonly sameCount: number
+  /** What could not be read. Objects of these kinds may be missing from `items`. */
+  readonly incomplete: readonly { readonly context: ContextId; readonly message: string }[]
+}

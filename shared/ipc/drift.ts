@@ -1,0 +1,24 @@
+import type { DriftMatrix } from '#shared/drift/types.ts'
+import type { KubeObject } from '#shared/kube/index.ts'
+import { method, stateStream } from './define.ts'
+import { contextId, noParams, z } from './schemas.ts'
+
+/** Open contexts, starting with the reference. */
+const contexts = z.array(contextId).min(2).max(100)
+
+export const drift = {
+  /** Items that are the same everywhere are only counted, unless `includeSame` is set. */
+  'drift.matrix': stateStream<DriftMatrix>()(
+    z.strictObject({ contexts, includeSame: z.boolean() }),
+    noParams,
+  ),
+  /**
+   * Both sides of each difference in a cell, in the order of `differences`, without the ignored fields and with
+   * Secret values masked. For a cell that is the same, the one entry is the object itself.
+   */
+  'drift.sides': stateStream<readonly Readonly<Record<'reference' | 'object', KubeObject | null>>[]>()(
+    z.strictObject({ reference: contextId, context: contextId, item: z.string().max(2000) }),
+    noParams,
+  ),
+  'drift.export': method<string>()(z.strictObject({ contexts, format: z.enum(['csv', 'markdown']) })),
+}
